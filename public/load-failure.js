@@ -19,7 +19,9 @@
   // Without the site, the page would have no landmark or heading.
   const addEmptyPage = () => {
     const emptyPage = create('main', {});
-    emptyPage.replaceChildren(create('h1', { textContent: 'Zablab' }, 'margin: 0; padding: 24px; font: bold 24px system-ui'));
+    emptyPage.replaceChildren(
+      create('h1', { textContent: 'Zablab' }, 'margin: 0; padding: 24px; font: bold 24px system-ui'),
+    );
     document.querySelector('#root')?.append(emptyPage);
   };
   /** @type {(text: string, ...controls: HTMLElement[]) => void} */
@@ -46,7 +48,8 @@
     document.head.append(probe);
   };
   /** @type {(textContent: string, onclick: () => void) => HTMLElement} */
-  const button = (textContent, onclick) => create('button', { type: 'button', textContent, onclick }, 'min-height: 32px; padding: 0 12px');
+  const button = (textContent, onclick) =>
+    create('button', { type: 'button', textContent, onclick }, 'min-height: 32px; padding: 0 12px');
   const showFailure = () =>
     show(
       "Part of Zablab couldn't be loaded. Check your connection, and that its web server is running.",
@@ -57,5 +60,9 @@
     if (!banner.isConnected) show(`Zablab couldn't start in this browser: ${detail}`, button('Try again', retry));
   });
   addEventListener('vite:preloadError', showFailure);
-  addEventListener('error', ({ target }) => (target.type === 'module' || target.rel === 'stylesheet') && showFailure(), true);
+  addEventListener(
+    'error',
+    ({ target }) => (target.type === 'module' || target.rel === 'stylesheet') && showFailure(),
+    true,
+  );
 })();

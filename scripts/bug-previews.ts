@@ -1,22 +1,24 @@
 /**
- * Builds a small page for each bug, with the tags from which chat apps and social sites make a link's preview. They can't see the part of an
- * address after `#`, so the bug's real page can't have its own. The small page forwards readers there.
+ * Builds a small page for each bug, with the tags from which chat apps and social sites make a link's preview. They
+ * can't see the part of an address after `#`, so the bug's real page can't have its own. The small page forwards
+ * readers there.
  */
 import { existsSync, readFileSync } from 'node:fs';
 import type { Plugin } from 'vite';
+import { escapeXml } from '../src/base/xml.ts';
 import { MUTATIONS } from '../src/mutations/catalog.ts';
 import type { Mutation } from '../src/mutations/mutation.ts';
 import { readHeaderField } from '../src/scenario/header.ts';
 import { bugScenarioId, makeBugCatalogEntry } from '../src/text/bugs/entry.ts';
 import { addressOf, bugPreviewPath } from '../web/store/route.ts';
-import { escapeXml } from '../src/base/xml.ts';
 
 export const bugPreviews: Plugin = {
   name: 'zablab-bug-previews',
   generateBundle() {
     for (const mutation of MUTATIONS) {
-      if (mutation.harm !== null && mutation.harm !== 'none')
+      if (mutation.harm !== null && mutation.harm !== 'none') {
         this.emitFile({ type: 'asset', fileName: bugPreviewPath(mutation.id), source: previewPage(mutation) });
+      }
     }
   },
 };

@@ -1,4 +1,5 @@
-// `npm run build`: builds whatever is missing or stale in the published package. Arguments limit it to some of Vite's modes.
+// `npm run build`: builds whatever is missing or stale in the published package. Arguments limit it to some of Vite's
+// modes.
 
 import { ready, readyBuilds } from './ready.mjs';
 

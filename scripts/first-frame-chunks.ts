@@ -1,6 +1,7 @@
 /**
- * Bundles what the workbench needs for its first frame into a few files. By default, every module that two lazy pages share is a request.
- * The first frame's panes and text must import only types from files that load the simulator, or the page downloads a second copy of it.
+ * Bundles what the workbench needs for its first frame into a few files. By default, every module that two lazy pages
+ * share is a request. The first frame's panes and text must import only types from files that load the simulator, or
+ * the page downloads a second copy of it.
  */
 import { realpathSync } from 'node:fs';
 import { normalizePath, type Rolldown } from 'vite';
@@ -46,6 +47,7 @@ export function pageChunks(): Rolldown.OutputOptions {
     const [, d3] = /node_modules\/(d3-[\w-]+|internmap)\//.exec(id) ?? [];
     if (d3 !== undefined) return d3;
     if (LATER_CONTROLS.test(id)) return null;
+
     imports ??= { home: listImports(HOME, graph), workbench: listImports(WORKBENCH, graph) };
     if (!imports.workbench.has(id)) return null;
     return imports.home.has(id) ? 'site' : 'workbench';

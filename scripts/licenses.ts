@@ -1,6 +1,6 @@
 /**
- * Gives a build Zablab's own license, and LICENSES.md for its packages. Vite's own `build.license` leaves out workers, and notices that a
- * package keeps in its README.
+ * Gives a build Zablab's own license, and LICENSES.md for its packages. Vite's own `build.license` leaves out workers,
+ * and notices that a package keeps in its README.
  */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -42,7 +42,9 @@ export function licensePlugins(): { readonly collect: Plugin; readonly emit: Plu
       const notices = [...packages].map(formatLicenseNotice).toSorted();
       const source = ['# Licenses', 'This build of Zablab contains the following packages.', ...notices].join('\n\n');
       this.emitFile({ type: 'asset', fileName: 'LICENSES.md', source: `${source}\n` });
-      for (const fileName of ['LICENSE', 'NOTICE']) this.emitFile({ type: 'asset', fileName, source: readFileSync(fileName) });
+      for (const fileName of ['LICENSE', 'NOTICE']) {
+        this.emitFile({ type: 'asset', fileName, source: readFileSync(fileName) });
+      }
     },
   };
   return { collect, emit };
@@ -55,11 +57,20 @@ export function formatLicenseNotice(folder: string): string {
     readdirSync(folder, { withFileTypes: true })
       .filter((entry) => entry.isFile() && pattern.test(entry.name))
       .map(({ name }) => readFileSync(join(folder, name), 'utf8').trim());
+
   const files = read(/^(?:licen[cs]e|copying|notice)/i);
-  const inReadme = read(/^readme/i).flatMap((text) => /^Copyright [^]*Permission is hereby granted[^]*/m.exec(text)?.[0] ?? []);
+  const inReadme = read(/^readme/i).flatMap(
+    (text) => /^Copyright [^]*Permission is hereby granted[^]*/m.exec(text)?.[0] ?? [],
+  );
   const texts = files.length > 0 ? files : inReadme.length > 0 ? inReadme : [standardMitNotice(manifest)];
-  const compiledIn = (COMPILED_IN[manifest.name] ?? []).map(([part, copyright]) => `### ${part}\n\n${mitNotice(copyright)}`);
-  return [`## ${manifest.name} - ${manifest.version} (${manifest.license ?? 'see below'})`, ...texts, ...compiledIn].join('\n\n');
+  const compiledIn = (COMPILED_IN[manifest.name] ?? []).map(
+    ([part, copyright]) => `### ${part}\n\n${mitNotice(copyright)}`,
+  );
+  return [
+    `## ${manifest.name} - ${manifest.version} (${manifest.license ?? 'see below'})`,
+    ...texts,
+    ...compiledIn,
+  ].join('\n\n');
 }
 
 function standardMitNotice({ name, license, author }: PackageManifest): string {

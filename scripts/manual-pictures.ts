@@ -7,7 +7,10 @@ const PICTURE_PATH = /(^|[\\/])docs[\\/]images[\\/]/;
 
 export const isManualPicture = (path: string): boolean => PICTURE_PATH.test(path);
 
-/** Names a file of the hosted site. Pictures have a folder of their own, which a lab's copy of Zablab leaves out (src/cli/lab/reduced-copy.ts). */
+/**
+ * Names a file of the hosted site. Pictures have a folder of their own, which a lab's copy of Zablab leaves out
+ * (src/cli/lab/reduced-copy.ts).
+ */
 export function assetFileName({ originalFileNames }: Rolldown.PreRenderedAsset): string {
   return `${originalFileNames.some(isManualPicture) ? 'pictures' : 'assets'}/[name]-[hash][extname]`;
 }

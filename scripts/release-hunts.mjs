@@ -1,6 +1,7 @@
-// `npm run hunt:release`: hunts the seeds that users reach first, where a false alarm costs the most. It keeps going after an alarm, and exits with 1
-// if there was any. Options: --fixed, --release, and --apps take a range such as 1..500, or `none`. --jobs is the number of threads, and
-// --results saves what was hunted as JSON. Every 25th seed of --fixed adds a seed of walks on housekeeping.yaml.
+// `npm run hunt:release`: hunts the seeds that users reach first, where a false alarm costs the most. It keeps going
+// after an alarm, and exits with 1 if there was any. Options: --fixed, --release, and --apps take a range such as
+// 1..500, or `none`. --jobs is the number of threads, and --results saves what was hunted as JSON. Every 25th seed of
+// --fixed adds a seed of walks on housekeeping.yaml.
 
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -46,6 +47,7 @@ function parseRange(option) {
   if (values[option] === 'none') return null;
   const [first, last] = /^(\d+)\.\.(\d+)$/.exec(values[option])?.slice(1).map(Number) ?? [];
   if (first <= last) return { first, last };
+
   console.error(`--${option} must be a range such as 1..500, or none, but got "${values[option]}".`);
   return process.exit(2);
 }
@@ -90,11 +92,15 @@ function hunt(target, seeds) {
       folder,
       '--resume',
     );
+
     const lines = listAlarms(json).map((text) => `ALARM ${target.join(' ')}: ${text}`);
     for (const line of lines.filter((each) => !alarms.has(each))) console.log(line);
     for (const line of lines) alarms.add(line);
-    console.log(`${target.join(' ')}, seeds ${range}: ${json.runs} runs in ${Math.round(json.wallMs / 1000)} s, ${lines.length} alarms`);
+    console.log(
+      `${target.join(' ')}, seeds ${range}: ${json.runs} runs in ${Math.round(json.wallMs / 1000)} s, ${lines.length} alarms`,
+    );
   }
+
   rmSync(folder, { recursive: true });
   hunts.push({ target: target.at(-1), ...seeds, alarms: alarms.size - earlierAlarms });
 }

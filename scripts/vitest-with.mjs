@@ -1,4 +1,5 @@
-// Runs Vitest with one environment variable set to 1. npm scripts can't use `NAME=1 command`, because Windows runs them in cmd.
+// Runs Vitest with one environment variable set to 1. npm scripts can't use `NAME=1 command`, because Windows runs them
+// in cmd.
 
 import { spawnSync } from 'node:child_process';
 

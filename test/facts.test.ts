@@ -2,8 +2,8 @@
 
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { factsJson } from '../src/cli/list/facts.ts';
 import { factAreaOf, expandFactIds } from '../src/cli/list/facts-file.ts';
+import { factsJson } from '../src/cli/list/facts.ts';
 import { ZOO_CFG_SETTING_TEXT, SYSTEM_PROPERTY_TEXT } from '../src/text/settings.ts';
 import { file, inSources, inTests, leftOut, statusOf, tested } from './generated/facts.ts';
 import { bracketed, idsIn } from './support/cited-facts.ts';
@@ -15,12 +15,17 @@ const known = new Set(file.facts.map(({ id }) => id));
 function isThere(title: string): boolean {
   const [, kind = '', name = ''] = /^(operation|error|setting|\w+:) ?([\w.]*)/.exec(title) ?? [];
   const quoted = `'${name}'`;
+
   // The protocol knows reconfig, but servers refuse it here, so it does not count as a feature.
-  if (kind === 'operation')
+  if (kind === 'operation') {
     return name !== 'reconfig' && readFileSync('src/zookeeper/server/protocol.ts', 'utf8').includes(`op: ${quoted}`);
+  }
+
   if (kind === 'error') return code.some(([path, text]) => !path.endsWith('/protocol.ts') && text.includes(quoted));
-  if (kind === 'setting')
+  if (kind === 'setting') {
     return name in ZOO_CFG_SETTING_TEXT || name in SYSTEM_PROPERTY_TEXT || `zookeeper.${name}` in SYSTEM_PROPERTY_TEXT;
+  }
+
   return kind !== '' && existsSync(`src/zookeeper/client/${kind.slice(0, -1)}-recipe.ts`);
 }
 
@@ -46,9 +51,12 @@ describe('facts.json', () => {
   });
 
   test("an implemented feature is recognized from its fact's title", () => {
-    for (const title of ['operation getACL', 'error NOAUTH -102', 'setting snapCount', 'lock: acquiring'])
+    for (const title of ['operation getACL', 'error NOAUTH -102', 'setting snapCount', 'lock: acquiring']) {
       expect(isThere(title), title).toBe(true);
-    for (const title of ['error SYSTEMERROR -1', 'setting flushDelay', 'priority queue']) expect(isThere(title), title).toBe(false);
+    }
+    for (const title of ['error SYSTEMERROR -1', 'setting flushDelay', 'priority queue']) {
+      expect(isThere(title), title).toBe(false);
+    }
   });
 
   test('a statement cites only facts that exist', () => {
@@ -91,7 +99,10 @@ describe('fact citations', () => {
       'SESS-30',
       'SESS-31',
     ]);
-    expect(bracketed('a name [ELEC-17, CNX-18] with (ID-01) [ZOOKEEPER-1419] and [1, 2]')).toEqual(['ELEC-17', 'CNX-18']);
+    expect(bracketed('a name [ELEC-17, CNX-18] with (ID-01) [ZOOKEEPER-1419] and [1, 2]')).toEqual([
+      'ELEC-17',
+      'CNX-18',
+    ]);
     expect(expandFactIds('QV-02..04 CFG-09/10')).toEqual(['QV-02', 'QV-03', 'QV-04', 'CFG-09', 'CFG-10']);
   });
 });
@@ -116,7 +127,9 @@ describe('zablab facts', () => {
   });
 
   test('states a single fact and names its Java method', async () => {
-    expect((await zablab(['facts', 'BCAST-07'])).out).toMatch(/allowedToCommit.*\n\n {2}In ZooKeeper: Leader.processAck\n$/s);
+    expect((await zablab(['facts', 'BCAST-07'])).out).toMatch(
+      /allowedToCommit.*\n\n {2}In ZooKeeper: Leader.processAck\n$/s,
+    );
     expect((await zablab(['facts', 'BCAST'])).out).not.toContain('In ZooKeeper');
   });
 

@@ -1,21 +1,22 @@
-// Links, counterexamples, recorded sessions and hunts from earlier versions. Each must give the same run as before, or name the version that made it.
+// Links, counterexamples, recorded sessions and hunts from earlier versions. Each must give the same run as before, or
+// name the version that made it.
 
 import { cpSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { hashText } from '../src/base/hash.ts';
+import { VERSION } from '../src/base/version.ts';
 import { huntJson } from '../src/cli/hunt/json.ts';
-import { FAULT_SEARCH_PROPERTIES } from '../src/properties/catalog.ts';
-import { makeLinkDivergenceChecker } from '../src/cli/run/link-watcher.ts';
 import { readLink } from '../src/cli/io/link.ts';
 import { parseRunOptions } from '../src/cli/io/run-options.ts';
-import { VERSION } from '../src/base/version.ts';
-import { parseRecording } from '../src/simulation/recording-file.ts';
+import { makeLinkDivergenceChecker } from '../src/cli/run/link-watcher.ts';
+import { FAULT_SEARCH_PROPERTIES } from '../src/properties/catalog.ts';
 import { checkpointEvents, shortenHash } from '../src/scenario/link.ts';
 import { parseScenario } from '../src/scenario/parse-scenario.ts';
+import { writeFragment } from '../src/scenario/share/fragment.ts';
+import { parseRecording } from '../src/simulation/recording-file.ts';
 import { runToEnd } from '../src/simulation/result.ts';
 import { openRun } from '../src/simulation/run-scenario.ts';
-import { writeFragment } from '../src/scenario/share/fragment.ts';
 import { zablab } from './support/command-line.ts';
 import { newFolder } from './support/folder.ts';
 
@@ -34,7 +35,10 @@ describe.for(filesWith('.link'))('%s', async (name) => {
   });
 
   test('is written as it was, apart from the version that its text may have gained', async () => {
-    const scenario = 'text' in link.scenario ? { text: link.scenario.text.replace(`traceVersion: ${link.engine}\n`, '') } : link.scenario;
+    const scenario =
+      'text' in link.scenario
+        ? { text: link.scenario.text.replace(`traceVersion: ${link.engine}\n`, '') }
+        : link.scenario;
     expect(await writeFragment({ ...link, scenario })).toBe(fragment);
   });
 
@@ -49,14 +53,21 @@ describe.for(filesWith('.link'))('%s', async (name) => {
 test('a link that another version made, and whose run is another here, says both and where they part', async () => {
   const { link } = await readLink(textOf('first-steps.link').trim());
   const event = link.event ?? 0;
-  const open = () => openRun(parseScenario(readFileSync('scenarios/basics/first-steps.yaml', 'utf8'), 'kept'), parseRunOptions({}, link));
+  const open = () =>
+    openRun(
+      parseScenario(readFileSync('scenarios/basics/first-steps.yaml', 'utf8'), 'kept'),
+      parseRunOptions({}, link),
+    );
+
   const hashes: string[] = [];
   runToEnd(open(), ({ world }) => void (hashes[world.events] = hashText(world.hash)));
   const marks = checkpointEvents(event).map((at, i) => (i < 3 ? shortenHash(hashes[at] ?? '') : '0000'));
   const watcher = makeLinkDivergenceChecker({ ...link, engine: '0.0.1', marks, hash: '0'.repeat(16) });
   runToEnd(open(), watcher.onEvent);
   const [, , after, upTo] = checkpointEvents(event);
-  expect(watcher.verdict()).toMatch(new RegExp(`event ${after} .* event ${upTo}\\. .* version 0.0.1, .* ${VERSION}\\.$`));
+  expect(watcher.verdict()).toMatch(
+    new RegExp(`event ${after} .* event ${upTo}\\. .* version 0.0.1, .* ${VERSION}\\.$`),
+  );
 });
 
 test.for(readdirSync(`${FOLDER}/inspect`))('%s, saved by inspect, still starts from its data', async (name) => {
@@ -65,16 +76,17 @@ test.for(readdirSync(`${FOLDER}/inspect`))('%s, saved by inspect, still starts f
   expect(code).toBe(0);
 });
 
-describe.for(filesWith('.yaml').filter((name) => dirname(name) !== 'inspect' && !/^(?:lab|course|experiment|command-inputs)/.test(name)))(
-  '%s',
-  (name) => {
-    test('the counterexample is still one', async () => {
-      const { code, out } = await zablab(['replay', `${FOLDER}/${name}`]);
-      expect(out).toContain('Reproduced ');
-      expect(code).toBe(0);
-    });
-  },
-);
+describe.for(
+  filesWith('.yaml').filter(
+    (name) => dirname(name) !== 'inspect' && !/^(?:lab|course|experiment|command-inputs)/.test(name),
+  ),
+)('%s', (name) => {
+  test('the counterexample is still one', async () => {
+    const { code, out } = await zablab(['replay', `${FOLDER}/${name}`]);
+    expect(out).toContain('Reproduced ');
+    expect(code).toBe(0);
+  });
+});
 
 describe.for(filesWith('.ndjson'))('%s', (name) => {
   const { head, inputs } = parseRecording(textOf(name), name);
@@ -87,14 +99,21 @@ describe.for(filesWith('.ndjson'))('%s', (name) => {
   });
 });
 
-test.for(['3.4.14', '3.6.3'])('a session of format version 1 with preset %s keeps the features that the release lacks', async (preset) => {
-  const file = `${FOLDER}/preset-${preset}.ndjson`;
-  expect((await zablab(['replay', file])).out).toContain('The replay matches the recording.');
-  expect((await zablab(['run', file])).out).toMatch(/ip: 127\.0\.0\.1[^]*reply: QUOTAEXCEEDED[^]*version: 3\.10\.0-zablab[^]*datadir_size/);
-});
+test.for(['3.4.14', '3.6.3'])(
+  'a session of format version 1 with preset %s keeps the features that the release lacks',
+  async (preset) => {
+    const file = `${FOLDER}/preset-${preset}.ndjson`;
+    expect((await zablab(['replay', file])).out).toContain('The replay matches the recording.');
+    expect((await zablab(['run', file])).out).toMatch(
+      /ip: 127\.0\.0\.1[^]*reply: QUOTAEXCEEDED[^]*version: 3\.10\.0-zablab[^]*datadir_size/,
+    );
+  },
+);
 
 test('a recording of confirm in lockstep replays with the timing of a simulated run', async () => {
-  expect((await zablab(['replay', `${FOLDER}/confirm-lockstep.ndjson`])).out).toContain('The replay matches the recording.');
+  expect((await zablab(['replay', `${FOLDER}/confirm-lockstep.ndjson`])).out).toContain(
+    'The replay matches the recording.',
+  );
 });
 
 test("a recording of confirm replays without Java, including the real server's violation", async () => {
@@ -102,7 +121,9 @@ test("a recording of confirm replays without Java, including the real server's v
   expect(out).toContain('1,110 events');
   expect(out).toMatch(/^The replay matches the recording\.[^]*trace becc984a48820e76/);
   expect(code).toBe(0);
-  expect((await zablab(['run', `${FOLDER}/confirm.ndjson`])).out).toContain('I-LOSS (no committed write is lost) violated at event 1050');
+  expect((await zablab(['run', `${FOLDER}/confirm.ndjson`])).out).toContain(
+    'I-LOSS (no committed write is lost) violated at event 1050',
+  );
 });
 
 describe.for(filesWith('hunt.json').map(dirname))('%s', (name) => {
@@ -124,9 +145,23 @@ test.for([
   cpSync(`${FOLDER}/hunt-${version}`, out, { recursive: true });
   const hunt = async (...argv: string[]) =>
     JSON.parse(
-      (await zablab(['hunt', '--mutate', 'ZOOKEEPER-2845', '--no-shrink', '--all', '--seeds', '1..10', '--jobs', '1', '--json', ...argv]))
-        .out,
+      (
+        await zablab([
+          'hunt',
+          '--mutate',
+          'ZOOKEEPER-2845',
+          '--no-shrink',
+          '--all',
+          '--seeds',
+          '1..10',
+          '--jobs',
+          '1',
+          '--json',
+          ...argv,
+        ])
+      ).out,
     );
+
   const checkedThen = FAULT_SEARCH_PROPERTIES.filter((id) => id !== 'I-SPEC' && id !== 'I-WORK' && id !== 'I-TIME');
   const { runs, events, faults } = await hunt('--strategy', strategy, '--invariant', checkedThen.join());
   expect(await hunt('--out', out, '--resume')).toMatchObject({
@@ -147,7 +182,10 @@ test.for([
 ] as const)('a hunt of version %s resumes', async ([version, property]) => {
   const out = newFolder();
   cpSync(`${FOLDER}/hunt-${version}`, out, { recursive: true });
-  const resumed = await zablab([...'hunt --bug ack-before-fsync --runs 6 --no-shrink --jobs 1 --resume --out'.split(' '), out]);
+  const resumed = await zablab([
+    ...'hunt --bug ack-before-fsync --runs 6 --no-shrink --jobs 1 --resume --out'.split(' '),
+    out,
+  ]);
   expect(resumed).toMatchObject({ code: 1, out: expect.stringContaining(property) as string });
 });
 
@@ -182,6 +220,14 @@ test("the address of an experiment's page in version 0.4.0 still holds its text"
 });
 
 test('serve accepts a script that version 0.4.0 saved', async () => {
-  const { out, err } = await zablab(['serve', '--port', '0', '--control-port', '0', '--script', `${FOLDER}/chaos-script-0.4.0.yml`]);
+  const { out, err } = await zablab([
+    'serve',
+    '--port',
+    '0',
+    '--control-port',
+    '0',
+    '--script',
+    `${FOLDER}/chaos-script-0.4.0.yml`,
+  ]);
   expect(out, err).toContain('serving 3 servers');
 });

@@ -1,10 +1,18 @@
-// Enforces the rules of the repository: layers, purity, code structure and tests. Each rule is data and a function in test/tidy. Each is also tested
-// on samples that it must reject.
+// Enforces the rules of the repository: layers, purity, code structure and tests. Each rule is data and a function in
+// test/tidy. Each is also tested on samples that it must reject.
 
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { noBareText } from './tidy/bare-text.ts';
-import { allowedLayers, allowedPackages, extensions, knownFolders, noCycles, undescribedLayers, upwardLayers } from './tidy/layers.ts';
+import {
+  allowedLayers,
+  allowedPackages,
+  extensions,
+  knownFolders,
+  noCycles,
+  undescribedLayers,
+  upwardLayers,
+} from './tidy/layers.ts';
 import { deadLinks, missingPaths, unnamedPages } from './tidy/pages.ts';
 import { noPathnames, unportableNames } from './tidy/portability.ts';
 import { exactMathOnly, noAsync, noBannedNames, noLocale, sortWithComparator } from './tidy/purity.ts';
@@ -17,7 +25,16 @@ import { noneLeftOut, onlyNode, orphans, uniqueNames } from './tidy/tests.ts';
 import { webLayers } from './tidy/web-layers.ts';
 import { textInWebText } from './tidy/words.ts';
 
-const layerRules = [knownFolders, allowedLayers, extensions, allowedPackages, noCycles, webLayers, textInWebText, noBareText];
+const layerRules = [
+  knownFolders,
+  allowedLayers,
+  extensions,
+  allowedPackages,
+  noCycles,
+  webLayers,
+  textInWebText,
+  noBareText,
+];
 const pureRules = [noBannedNames, noAsync, exactMathOnly, noLocale, sortWithComparator];
 const shapeRules = [shortFiles, shortFunctions, refusedTypeScript, casts, noBarrels, noMarks, americanSpelling];
 const testRules = [uniqueNames, noneLeftOut, onlyNode];
@@ -48,12 +65,18 @@ describe('tidy', () => {
 
   test('Windows and macOS accept the name of every file', () => {
     expect(unportableNames(files)).toEqual([]);
-    expect(unportableNames(['a/Row.ts', 'a/row.ts', 'aux.ts', 'a:b', 'console.ts'])).toEqual(['a/Row.ts', 'aux.ts', 'a:b']);
+    expect(unportableNames(['a/Row.ts', 'a/row.ts', 'aux.ts', 'a:b', 'console.ts'])).toEqual([
+      'a/Row.ts',
+      'aux.ts',
+      'a:b',
+    ]);
   });
 
   test('scenarios use American spelling', () => {
     const scenarios = files.filter((path) => /^scenarios\/.*\.yaml$/.test(path));
-    const found = scenarios.flatMap((path) => findBritishSpellings(readFileSync(path, 'utf8')).map((message) => `${path}: ${message}`));
+    const found = scenarios.flatMap((path) =>
+      findBritishSpellings(readFileSync(path, 'utf8')).map((message) => `${path}: ${message}`),
+    );
     expect(found, found.join('\n')).toEqual([]);
   });
 
@@ -74,7 +97,9 @@ describe('tidy', () => {
     expect(pages.flatMap((path) => deadLinks(path, readFileSync(path, 'utf8')))).toEqual([]);
     const manual = pages.filter((path) => /^docs\/(reference\/)?[^/]+$/.test(path));
     expect(manual.flatMap((path) => missingPaths(path, readFileSync(path, 'utf8')))).toEqual([]);
-    expect(unnamedPages(readFileSync('README.md', 'utf8'), readFileSync('docs/reference.md', 'utf8'), manual)).toEqual([]);
+    expect(unnamedPages(readFileSync('README.md', 'utf8'), readFileSync('docs/reference.md', 'utf8'), manual)).toEqual(
+      [],
+    );
   });
 
   test("no file contains a machine-specific path or address, or a registry's host name", () => {
@@ -83,8 +108,12 @@ describe('tidy', () => {
   });
 
   test('a stylesheet that comes with its part of the page styles that part alone', () => {
-    const styleSheets = files.filter((path) => path.endsWith('.css')).map((path) => [path, readFileSync(path, 'utf8')] as const);
-    const main = code.filter(({ path }) => path === 'web/main.tsx' || path === 'web/workbench.tsx').flatMap(({ imports }) => imports);
+    const styleSheets = files
+      .filter((path) => path.endsWith('.css'))
+      .map((path) => [path, readFileSync(path, 'utf8')] as const);
+    const main = code
+      .filter(({ path }) => path === 'web/main.tsx' || path === 'web/workbench.tsx')
+      .flatMap(({ imports }) => imports);
     const always = main.map(({ specifier }) => specifier.replace('./', 'web/'));
     const found = strayStyles(Object.fromEntries(styleSheets), always);
     expect(found, found.join('\n')).toEqual([]);
@@ -114,7 +143,8 @@ describe('a rule bites', () => {
   }
 
   test('pages', () => {
-    const page = 'see [a](README.md), [b](#pages), [c](gone.md), [d](README.md#gone), `[e](gone.md)` and [f](https://x.org)\n# Pages';
+    const page =
+      'see [a](README.md), [b](#pages), [c](gone.md), [d](README.md#gone), `[e](gone.md)` and [f](https://x.org)\n# Pages';
     expect(deadLinks('README.md', page.replace('# Pages', ''))).toHaveLength(3);
     expect(missingPaths('a.md', '`src/index.ts`, `src/gone.ts`, `a/b`')).toEqual(['a.md: src/gone.ts']);
     expect(unnamedPages('[a](docs/a.md)', '[c](c.md)', ['docs/a.md', 'docs/b.md', 'docs/c.md'])).toEqual(['docs/b.md']);
@@ -123,7 +153,10 @@ describe('a rule bites', () => {
 
   test('golden files', () => {
     const goldens = ['a/one.txt', 'a/two.txt', 'b/help-run.txt', 'b/run.txt'];
-    expect(orphans(goldens, "compare('a/one.txt'); compare(`b/help-${command}.txt`);")).toEqual(['a/two.txt', 'b/run.txt']);
+    expect(orphans(goldens, "compare('a/one.txt'); compare(`b/help-${command}.txt`);")).toEqual([
+      'a/two.txt',
+      'b/run.txt',
+    ]);
   });
 
   test('addresses', () => {
@@ -143,8 +176,10 @@ describe('a rule bites', () => {
       'li, .own { a: 1 }',
       '.row:not(.own) { a: 1 }',
       '@media (x) { .row li { a: 1 } }',
-    ])
+    ]) {
       expect(found(stray), stray).toHaveLength(1);
+    }
+
     const own =
       '/* .row {} */ .own .facts, .page:has(.own, .row) .row { a: 1 } @keyframes in { from { a: 1 } to { a: 2 } } .row[data-own] { a: 1 }';
     expect(found(own)).toEqual([]);

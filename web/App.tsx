@@ -21,11 +21,23 @@ import { showsRun } from './store/route.ts';
 import type { State } from './store/state.ts';
 import { useStore } from './store/store.ts';
 import { NOTICE_ACTION_LABELS } from './text/notices.ts';
-import { LOADING_TEXT, PRODUCT_NAME, NO_RUN_TEXT, STARTING_TEXT, progressText, startingServersText, SITE_TEXT } from './text/page.ts';
+import {
+  LOADING_TEXT,
+  PRODUCT_NAME,
+  NO_RUN_TEXT,
+  STARTING_TEXT,
+  progressText,
+  startingServersText,
+  SITE_TEXT,
+} from './text/page.ts';
 
 const Help = lazy(async () => ({ default: (await import('./pages/help/Help.tsx')).HelpContent }));
 
-function screenOf({ route: { page }, isProjecting, lessonProgress }: State): keyof typeof PAGE_COMPONENTS | 'workbench' {
+function screenOf({
+  route: { page },
+  isProjecting,
+  lessonProgress,
+}: State): keyof typeof PAGE_COMPONENTS | 'workbench' {
   if (page !== 'workbench') return page;
   return isProjecting ? 'present' : lessonProgress === null ? page : 'lesson';
 }
@@ -44,6 +56,7 @@ export function App(): ReactElement {
   const subject = useStore(({ route, run, navigations }) => (showsRun(route.page) ? run : navigations));
   useEffect(listenToKeys, []);
   useEffect(() => void (document.title = title), [title]);
+
   // oxlint-disable-next-line react/exhaustive-effect-dependencies
   useEffect(startAtHeading, [screen]);
   const isFullWorkbench = screen === 'workbench' && !lacksRun && EMBEDDED === null;
@@ -59,7 +72,9 @@ export function App(): ReactElement {
       <Notices isAbove />
       <main key={screen}>
         <ErrorBoundary subject={subject}>
-          <Suspense fallback={<output className="no-run muted">{LOADING_TEXT}</output>}>{lacksRun ? <NoRun /> : <Screen />}</Suspense>
+          <Suspense fallback={<output className="no-run muted">{LOADING_TEXT}</output>}>
+            {lacksRun ? <NoRun /> : <Screen />}
+          </Suspense>
         </ErrorBoundary>
         {isReplacingRun && <OpeningStatus className="run-opening" />}
       </main>
@@ -81,7 +96,13 @@ function Root({ scrolls, children }: { readonly scrolls: boolean; readonly child
   const phase = useStore((state) => state.phase);
   const cursor = useStore((state) => state.cursor);
   return (
-    <div className="page" data-scrolls={scrolls || undefined} data-phase={phase} data-event={cursor.event} data-hash={cursor.hash}>
+    <div
+      className="page"
+      data-scrolls={scrolls || undefined}
+      data-phase={phase}
+      data-event={cursor.event}
+      data-hash={cursor.hash}
+    >
       {children}
     </div>
   );
@@ -111,7 +132,11 @@ function OpeningStatus({ className }: { readonly className: string }): ReactElem
   const progress = useStore((state) => state.progress);
   const servers = useStore((state) => state.startingServers);
   if (servers !== null) return <output className={className}>{startingServersText(servers)}</output>;
-  return <output className={className}>{progress === null ? STARTING_TEXT : progressText(progress.goal, progress.events)}</output>;
+  return (
+    <output className={className}>
+      {progress === null ? STARTING_TEXT : progressText(progress.goal, progress.events)}
+    </output>
+  );
 }
 
 function NoRun(): ReactElement {

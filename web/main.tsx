@@ -1,4 +1,7 @@
-/** Entry point. Opens the home page or the workbench, depending on the address, so that the home page doesn't pay for the workbench's libraries. */
+/**
+ * Entry point. Opens the home page or the workbench, depending on the address, so that the home page doesn't pay for
+ * the workbench's libraries.
+ */
 import { keepFocus } from './browser/keep-focus.ts';
 import { isHomePage } from './pages/home/challenge-link.ts';
 import { listenToDrops } from './site/drop.ts';
@@ -22,7 +25,9 @@ const workbenchReady = new Promise<void>((resolve) => (markReady = resolve));
 listenToDrops((dropped) => {
   // The home page can't show dropped files, so switch to a page that doesn't open a run of its own.
   if (isHomePage(location)) location.hash = addressOf('incident');
-  void Promise.all([import('./shell/open-dropped.ts'), workbenchReady]).then(([{ openDroppedFiles }]) => openDroppedFiles(dropped));
+  void Promise.all([import('./shell/open-dropped.ts'), workbenchReady]).then(([{ openDroppedFiles }]) =>
+    openDroppedFiles(dropped),
+  );
 });
 
 let closeHomePage: (() => void) | null = null;
@@ -33,11 +38,13 @@ async function show(): Promise<void> {
   const navigation = ++navigations;
   const page = await (isHomePage(location) ? loadHomePage() : loadWorkbench());
   if (navigation !== navigations) return;
+
   closeHomePage?.();
   if ('openHomePage' in page) {
     closeHomePage = page.openHomePage(place);
     return;
   }
+
   removeEventListener('hashchange', navigate);
   await page.openWorkbench(place);
   markReady();

@@ -42,6 +42,7 @@ function followWindowSize(): void {
     });
     refreshFrame();
   };
+
   follow();
   for (const query of [narrow, broad, tall]) query.addEventListener('change', follow);
 }
@@ -53,8 +54,11 @@ function beginEmbedded(): void {
   update((draft) => {
     draft.recentPanes = [...panes];
     draft.isEditing = panes.includes('editor');
-    if (names.includes('compare') && panes.every((pane) => pane === 'timeline')) draft.route = { page: 'compare', id: '' };
+    if (names.includes('compare') && panes.every((pane) => pane === 'timeline')) {
+      draft.route = { page: 'compare', id: '' };
+    }
   });
+
   if (EMBEDDED.unknown.length === 0) return;
   const text = EMBED_TEXT.unknownText(EMBEDDED.unknown.join(', ').slice(0, 200), PANE_NAMES.join(', '));
   notify({ id: 'embed', of: 'page', kind: 'info', title: EMBED_TEXT.unknown, text, offers: [] });
@@ -76,13 +80,18 @@ export async function openWorkbench(place: HTMLElement): Promise<void> {
       </ErrorBoundary>
     </StrictMode>,
   );
+
   beginEmbedded();
   // The panes load while the worker starts, instead of after its first reply.
-  if (routeOf(location.hash) === null) for (const pane of PANE_NAMES) if (isPaneVisible(getState(), pane)) PANE_COMPONENTS[pane].preload();
+  if (routeOf(location.hash) === null) {
+    for (const pane of PANE_NAMES) if (isPaneVisible(getState(), pane)) PANE_COMPONENTS[pane].preload();
+  }
+
   addEventListener('hashchange', () => {
     // Returns to the home page. A reload resets its state.
     if (isHomePage(location)) location.reload();
     else void openFromAddress();
   });
+
   await openFromAddress();
 }

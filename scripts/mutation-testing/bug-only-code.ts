@@ -1,6 +1,6 @@
 /**
- * Finds the code that only runs with a bug enabled, by evaluating a file's conditions with the decisions of `fixed`. A condition that
- * depends on anything else counts as going both ways, so code that `fixed` can run is never included.
+ * Finds the code that only runs with a bug enabled, by evaluating a file's conditions with the decisions of `fixed`. A
+ * condition that depends on anything else counts as going both ways, so code that `fixed` can run is never included.
  */
 import type { Node } from 'oxc-parser';
 import { childrenOf } from './syntax-tree.ts';
@@ -24,9 +24,16 @@ export function findBugOnlyCode(program: Node, decisions: KnownValues): SourceRa
     ranges.push(...skipped);
     for (const child of childrenOf(node)) if (!skipped.includes(child)) visit(child, withConstants(node, known));
   };
+
   visit(program, decisions);
-  for (let unused = uncalledFunctions(program, ranges); unused.length > 0; unused = uncalledFunctions(program, ranges))
+  for (
+    let unused = uncalledFunctions(program, ranges);
+    unused.length > 0;
+    unused = uncalledFunctions(program, ranges)
+  ) {
     ranges.push(...unused);
+  }
+
   return ranges;
 }
 
@@ -34,10 +41,15 @@ export function isInRanges(ranges: readonly SourceRange[], { start, end }: Sourc
   return ranges.some((range) => range.start <= start && end <= range.end);
 }
 
-/** Adds the constants that a block copies from decisions, as in `const drains = ctx.decide.server.drainsRequestsBeforeCommit`. */
+/**
+ * Adds the constants that a block copies from decisions, as in `const drains =
+ * ctx.decide.server.drainsRequestsBeforeCommit`.
+ */
 function withConstants(node: Node, known: KnownValues): KnownValues {
   if (node.type !== 'BlockStatement') return known;
-  const constants = node.body.flatMap((each) => (each.type === 'VariableDeclaration' && each.kind === 'const' ? each.declarations : []));
+  const constants = node.body.flatMap((each) =>
+    each.type === 'VariableDeclaration' && each.kind === 'const' ? each.declarations : [],
+  );
   const values = constants.flatMap(({ id, init }) => {
     const value = init === null ? UNKNOWN : evaluate(init, known);
     return id.type === 'Identifier' ? [[id.name, value] as const] : [];
@@ -51,13 +63,16 @@ function evaluate(node: Node, known: KnownValues): unknown {
   if (node.type === 'Identifier') return known.has(node.name) ? known.get(node.name) : UNKNOWN;
   if (node.type === 'MemberExpression') return isDecisionTable(node.object) ? evaluate(node.property, known) : UNKNOWN;
   if (node.type !== 'BinaryExpression' || (node.operator !== '===' && node.operator !== '!==')) return UNKNOWN;
+
   const [left, right] = [evaluate(node.left, known), evaluate(node.right, known)];
   return left === UNKNOWN || right === UNKNOWN ? UNKNOWN : (left === right) === (node.operator === '===');
 }
 
 /** Whether the expression has `decide` in its path, as `ctx.decide.zab` has. */
 function isDecisionTable(node: Node): boolean {
-  return node.type === 'Identifier' ? node.name === 'decide' : node.type === 'MemberExpression' && childrenOf(node).some(isDecisionTable);
+  return node.type === 'Identifier'
+    ? node.name === 'decide'
+    : node.type === 'MemberExpression' && childrenOf(node).some(isDecisionTable);
 }
 
 /** Returns the way that a condition always goes, or null if it can go both ways. */
@@ -67,11 +82,13 @@ function outcomeOf(node: Node, known: KnownValues): boolean | null {
     const outcome = outcomeOf(node.argument, known);
     return outcome === null ? null : !outcome;
   }
+
   if (node.type === 'LogicalExpression' && node.operator !== '??') {
     const outcomes = [outcomeOf(node.left, known), outcomeOf(node.right, known)];
     const decisive = node.operator === '||';
     return outcomes.includes(decisive) ? decisive : outcomes.includes(null) ? null : !decisive;
   }
+
   const value = evaluate(node, known);
   return value === UNKNOWN ? null : Boolean(value);
 }
@@ -83,8 +100,11 @@ function skippedChildren(node: Node, known: KnownValues): Node[] {
     const skipped = outcome === null ? null : outcome ? node.alternate : node.consequent;
     return skipped === null ? [] : [skipped];
   }
-  if (node.type === 'LogicalExpression' && node.operator !== '??')
+
+  if (node.type === 'LogicalExpression' && node.operator !== '??') {
     return outcomeOf(node.left, known) === (node.operator === '||') ? [node.right] : [];
+  }
+
   const statements = node.type === 'BlockStatement' ? node.body : node.type === 'SwitchCase' ? node.consequent : [];
   const last = statements.findIndex((each) => alwaysReturns(each, withConstants(node, known)));
   return last === -1 ? [] : statements.slice(last + 1);
@@ -99,7 +119,9 @@ function alwaysReturns(node: Node, known: KnownValues): boolean {
 /** Returns the file's private functions that are mentioned in `ranges`, and nowhere else. */
 function uncalledFunctions(program: Node, ranges: readonly SourceRange[]): Node[] {
   const mentions = (node: Node, name: string): Node[] =>
-    node.type === 'Identifier' && node.name === name ? [node] : childrenOf(node).flatMap((child) => mentions(child, name));
+    node.type === 'Identifier' && node.name === name
+      ? [node]
+      : childrenOf(node).flatMap((child) => mentions(child, name));
   return childrenOf(program).filter((node) => {
     if (node.type !== 'FunctionDeclaration' || node.id === null || isInRanges(ranges, node)) return false;
     const calls = mentions(program, node.id.name).filter((mention) => !isInRanges([node], mention));

@@ -28,9 +28,13 @@ interface Options {
 }
 
 function allMutants(): Mutant[] {
-  const files = readdirSync(SOURCE_DIRECTORY, { recursive: true, encoding: 'utf8' }).filter((file) => file.endsWith('.ts'));
+  const files = readdirSync(SOURCE_DIRECTORY, { recursive: true, encoding: 'utf8' }).filter((file) =>
+    file.endsWith('.ts'),
+  );
   const decisions = new Map([FIXED_ZAB, FIXED_SERVER, FIXED_CLIENT].flatMap((table) => Object.entries(table)));
-  return files.sort().flatMap((file) => findMutants(normalizePath(file), readFileSync(join(SOURCE_DIRECTORY, file), 'utf8'), decisions));
+  return files
+    .sort()
+    .flatMap((file) => findMutants(normalizePath(file), readFileSync(join(SOURCE_DIRECTORY, file), 'utf8'), decisions));
 }
 
 /** Bundles the worker with all the mutants in it. */
@@ -40,7 +44,9 @@ async function buildWorker(mutants: readonly Mutant[], outDir: string): Promise<
     enforce: 'pre',
     transform: (source, path) => {
       const instrumented = instrument(normalizePath(relative(SOURCE_DIRECTORY, path)), source, mutants);
-      return instrumented === source ? null : `import { isMutantOn } from ${JSON.stringify(SWITCH_MODULE)};${instrumented}`;
+      return instrumented === source
+        ? null
+        : `import { isMutantOn } from ${JSON.stringify(SWITCH_MODULE)};${instrumented}`;
     },
   };
   await buildAlteredWorker('scripts/mutation-testing/worker.ts', switches, outDir);
@@ -53,16 +59,23 @@ function describeOutcome({ id, original, replacement, needsBug }: Mutant, result
   return `${result.fate.padEnd(9)}  ${id}${runs}${needsBug ? '  only runs with a bug enabled' : ''}\n           ${change}`;
 }
 
-async function testMutants(runner: MutantRunner, mutants: readonly Mutant[], { seeds, firstSeed, runs }: Options): Promise<void> {
+async function testMutants(
+  runner: MutantRunner,
+  mutants: readonly Mutant[],
+  { seeds, firstSeed, runs }: Options,
+): Promise<void> {
   const originals = await runBaseline(runner, seeds, firstSeed);
-  for (const [seed, { failure }] of originals)
+  for (const [seed, { failure }] of originals) {
     if (failure !== null) console.log(`Skipping seed ${seed}, which fails without a mutant: ${failure}`);
+  }
+
   const counts = { killed: 0, survived: 0, 'never ran': 0 };
   for (const [number, mutant] of mutants.entries()) {
     const result = await testMutant(runner, originals, number, runs);
     counts[result.fate] += 1;
     console.log(describeOutcome(mutant, result));
   }
+
   const { user, system } = process.cpuUsage();
   const totals = Object.entries(counts).map(([fate, count]) => `${count} ${fate}`);
   console.log(`\n${totals.join(', ')} (${Math.round((user + system) / 1e6)} CPU seconds)`);
@@ -85,11 +98,16 @@ async function main(places: readonly string[], options: Options): Promise<void> 
 
 const command = new Command('npm run mutate --')
   .description('measure how many one-line changes to src/zookeeper the default hunt notices')
-  .argument('[places...]', 'folders, files, or lines below src/zookeeper, such as zab/reconfig.ts:20 (default: all code that hunts run)')
+  .argument(
+    '[places...]',
+    'folders, files, or lines below src/zookeeper, such as zab/reconfig.ts:20 (default: all code that hunts run)',
+  )
   .option('--sample <n>', 'number of mutants to draw', parsePositiveInteger, 100)
   .option('--seed <text>', 'seed for drawing them', '1')
   .option('--seeds <n>', "number of the hunt's seeds to use", parsePositiveInteger, 1500)
   .option('--first-seed <n>', 'first of those seeds', parsePositiveInteger, 1)
   .option('--runs <n>', 'most runs per mutant, among those that reach its line', parsePositiveInteger, 300)
   .action(main);
-await command.parseAsync().catch((error: unknown) => command.error(error instanceof Error ? error.message : String(error)));
+await command
+  .parseAsync()
+  .catch((error: unknown) => command.error(error instanceof Error ? error.message : String(error)));

@@ -1,6 +1,7 @@
 /**
- * Finds the mutants of a source file, and rewrites the file so that each one can be switched on at run time. Stryker's instrumenter switches mutants
- * the same way, but the versions that run on Node 20 can't delete a single statement, which is what many real bugs amount to.
+ * Finds the mutants of a source file, and rewrites the file so that each one can be switched on at run time. Stryker's
+ * instrumenter switches mutants the same way, but the versions that run on Node 20 can't delete a single statement,
+ * which is what many real bugs amount to.
  */
 import { parseSync, type Node } from 'oxc-parser';
 import { findBugOnlyCode, isInRanges } from './bug-only-code.ts';
@@ -34,7 +35,11 @@ const OPERATOR_SWAPS: Readonly<Record<string, string>> = {
 const REPORTING_CODE = /^(if \(ctx\.traced\)|ctx\.note\(|assert\w*\(|unreachable\(|throw new Bug\()/;
 
 /** `decisions` has the value of every decision in `fixed`, by name. */
-export function findMutants(file: string, source: string, decisions: ReadonlyMap<string, unknown> = new Map()): Mutant[] {
+export function findMutants(
+  file: string,
+  source: string,
+  decisions: ReadonlyMap<string, unknown> = new Map(),
+): Mutant[] {
   const { program } = parseSync(file, source);
   const bugOnly = findBugOnlyCode(program, decisions);
   const mutants: Mutant[] = [];
@@ -54,19 +59,27 @@ export function findMutants(file: string, source: string, decisions: ReadonlyMap
       needsBug: isInRanges(bugOnly, node),
     });
   };
+
   const mutate = (node: Node): void => {
     if (node.type === 'ExpressionStatement') add(node, 'delete', null);
-    else if (node.type === 'IfStatement' || node.type === 'ConditionalExpression') add(node.test, 'negate', `!(${textOf(node.test)})`);
-    else if (node.type === 'Literal' && typeof node.value === 'boolean') add(node, 'flip', String(!node.value));
-    else if ((node.type === 'BinaryExpression' || node.type === 'LogicalExpression') && node.operator in OPERATOR_SWAPS)
+    else if (node.type === 'IfStatement' || node.type === 'ConditionalExpression') {
+      add(node.test, 'negate', `!(${textOf(node.test)})`);
+    } else if (node.type === 'Literal' && typeof node.value === 'boolean') add(node, 'flip', String(!node.value));
+    else if (
+      (node.type === 'BinaryExpression' || node.type === 'LogicalExpression') &&
+      node.operator in OPERATOR_SWAPS
+    ) {
       add(node, 'swap', `(${textOf(node.left)}) ${OPERATOR_SWAPS[node.operator]} (${textOf(node.right)})`);
+    }
   };
+
   // Code outside functions runs once, before any mutant is switched on.
   const visit = (node: Node, isInFunction: boolean): void => {
     if (node.type.endsWith('Type') || (node.type.endsWith('Statement') && REPORTING_CODE.test(textOf(node)))) return;
     if (isInFunction) mutate(node);
     for (const child of childrenOf(node)) visit(child, isInFunction || node.type.includes('Function'));
   };
+
   visit(program, false);
   return mutants;
 }
@@ -76,14 +89,18 @@ export function instrument(file: string, source: string, mutants: readonly Mutan
   // Outer mutants come first, and a statement comes before an expression of the same extent.
   const queue = mutants
     .filter((mutant) => mutant.file === file)
-    .sort((a, b) => a.start - b.start || b.end - a.end || Number(a.replacement !== null) - Number(b.replacement !== null));
+    .sort(
+      (a, b) => a.start - b.start || b.end - a.end || Number(a.replacement !== null) - Number(b.replacement !== null),
+    );
   const render = (from: number, to: number): string => {
     const [mutant] = queue;
     if (mutant === undefined || mutant.start >= to) return source.slice(from, to);
+
     queue.shift();
     const isOn = `isMutantOn(${mutants.indexOf(mutant)})`;
     const original = render(mutant.start, mutant.end);
-    const switched = mutant.replacement === null ? `{ if (!${isOn}) ${original} }` : `(${isOn} ? ${mutant.replacement} : ${original})`;
+    const switched =
+      mutant.replacement === null ? `{ if (!${isOn}) ${original} }` : `(${isOn} ? ${mutant.replacement} : ${original})`;
     return source.slice(from, mutant.start) + switched + render(mutant.end, to);
   };
   return render(0, source.length);

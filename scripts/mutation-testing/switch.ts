@@ -1,6 +1,12 @@
-/** The switch that instrumented code checks before each mutant, to decide whether to run the mutant or the original code. */
+/**
+ * The switch that instrumented code checks before each mutant, to decide whether to run the mutant or the original
+ * code.
+ */
 
-/** A mutant that runs this often within one event is in an endless loop. Counting is much faster than waiting for the timeout. */
+/**
+ * A mutant that runs this often within one event is in an endless loop. Counting is much faster than waiting for the
+ * timeout.
+ */
 const HITS_MAX = 1_000_000;
 
 export const mutantSwitch = {

@@ -1,6 +1,6 @@
 /**
- * Decides whether a mutant is killed or survives. A run that never reaches the mutant's line can't differ from the original, so only the
- * seeds that reach it are repeated.
+ * Decides whether a mutant is killed or survives. A run that never reaches the mutant's line can't differ from the
+ * original, so only the seeds that reach it are repeated.
  */
 
 export interface MutantTask {
@@ -12,7 +12,10 @@ export interface MutantTask {
 export interface MutantRunResult {
   /** The violated invariant, crash, or hang. Null if the run passed. */
   readonly failure: string | null;
-  /** Fingerprint of the run: its event count, its virtual duration, and what its clients got. Runs with different fingerprints behaved differently. */
+  /**
+   * Fingerprint of the run: its event count, its virtual duration, and what its clients got. Runs with different
+   * fingerprints behaved differently.
+   */
   readonly course: string;
   /** Mutants whose location was executed. Only recorded while no mutant is switched on. */
   readonly reached: readonly number[];
@@ -40,21 +43,30 @@ export async function runBaseline(runner: MutantRunner, seeds: number, firstSeed
   let failures = 0;
   for (let seed = firstSeed; seed < firstSeed + seeds; seed++) {
     const run = await runner.run({ seed, mutant: null });
-    if (run.failure !== null && ++failures === FAILURES_MAX)
+    if (run.failure !== null && ++failures === FAILURES_MAX) {
       throw new Error(`${failures} seeds fail without a mutant. Seed ${seed}: ${run.failure}`);
+    }
     runs.set(seed, run);
   }
   return runs;
 }
 
 /** Tries the mutant on at most `runsMax` seeds. Seeds that fail on the original code prove nothing, so they're skipped. */
-export async function testMutant(runner: MutantRunner, originals: BaselineRuns, mutant: number, runsMax: number): Promise<MutantOutcome> {
-  const reaching = [...originals].filter(([, { failure, reached }]) => failure === null && reached.includes(mutant)).slice(0, runsMax);
+export async function testMutant(
+  runner: MutantRunner,
+  originals: BaselineRuns,
+  mutant: number,
+  runsMax: number,
+): Promise<MutantOutcome> {
+  const reaching = [...originals]
+    .filter(([, { failure, reached }]) => failure === null && reached.includes(mutant))
+    .slice(0, runsMax);
   let changed = 0;
   for (const [seed, original] of reaching) {
     const { failure, course } = await runner.run({ seed, mutant });
     if (course !== original.course) changed += 1;
     if (failure === null) continue;
+
     // The mutant may have left wrong values in a cache, which would kill the next one.
     const control = await runner.run({ seed, mutant: null });
     if (control.failure !== null || control.course !== original.course) await runner.reset();

@@ -4,11 +4,11 @@ import { parentPort } from 'node:worker_threads';
 import { notesOf } from '../../src/actions/note.ts';
 import { BUG_FREE_DECISIONS } from '../../src/ensemble/spec.ts';
 import type { World } from '../../src/kernel/world.ts';
+import { CLIENT_RESULTS } from '../../src/search/effect/run-hash.ts';
+import { listWalkKinds } from '../../src/search/hunt/campaign.ts';
 import { huntedProperties, runHuntPlan } from '../../src/search/hunt/hunt-run.ts';
 import { DEFAULT_STRATEGY, listHuntPlans, recoveryCheckOf } from '../../src/search/strategies/strategy.ts';
-import { listWalkKinds } from '../../src/search/hunt/campaign.ts';
 import { runWalkBatch } from '../../src/search/walk/batch.ts';
-import { CLIENT_RESULTS } from '../../src/search/effect/run-hash.ts';
 import { mutantSwitch } from './switch.ts';
 import type { MutantRunResult, MutantTask } from './trial.ts';
 
@@ -20,7 +20,9 @@ function run({ seed, mutant }: MutantTask): MutantRunResult {
     for (const note of notesOf(record)) if (CLIENT_RESULTS.has(note.type)) results.update(JSON.stringify(note));
   };
   try {
-    const runs = listHuntPlans(DEFAULT_STRATEGY, seed).map((plan) => runHuntPlan(plan, BUG_FREE_DECISIONS, { stops: true, onEvent }));
+    const runs = listHuntPlans(DEFAULT_STRATEGY, seed).map((plan) =>
+      runHuntPlan(plan, BUG_FREE_DECISIONS, { stops: true, onEvent }),
+    );
     for (const kind of listWalkKinds({ strategy: DEFAULT_STRATEGY }, seed)) {
       const properties = huntedProperties(recoveryCheckOf(DEFAULT_STRATEGY));
       runs.push(...runWalkBatch(seed, BUG_FREE_DECISIONS, { kind, ensemble: null, properties, onEvent }).walks);

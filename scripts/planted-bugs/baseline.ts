@@ -1,4 +1,7 @@
-/** Runs of the unedited build. Each seed runs once, and is kept for later commands until the code or the strategy changes. */
+/**
+ * Runs of the unedited build. Each seed runs once, and is kept for later commands until the code or the strategy
+ * changes.
+ */
 import { appendFileSync, existsSync, mkdirSync, readFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import type { SeedResult, SeedRunner } from './trial.ts';
@@ -14,6 +17,7 @@ export function cacheSeeds(runSeed: SeedRunner, file: string): SeedRunner {
     appendFileSync(file, `${JSON.stringify([seed, result])}\n`);
     return result;
   };
+
   return (seed) => {
     const result = results.get(seed) ?? runAndSave(seed);
     results.set(seed, result);

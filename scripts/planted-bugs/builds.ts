@@ -38,8 +38,9 @@ export interface Build {
 }
 
 export function openCheckout(directory = ROOT): Checkout {
-  if (!existsSync(join(directory, HASH_EDIT.file)) || !existsSync(join(directory, 'node_modules')))
+  if (!existsSync(join(directory, HASH_EDIT.file)) || !existsSync(join(directory, 'node_modules'))) {
     throw new Error(`--checkout: "${directory}" must be a checkout of Zablab in which you have run npm ci.`);
+  }
   return { root: realpathSync(directory), sources: new Map() };
 }
 
@@ -53,6 +54,7 @@ export async function openBuild(checkout: Checkout, edits: readonly Edit[], stra
     remove();
     throw error;
   }
+
   const child = fork(join(folder, 'worker.mjs'), strategy === undefined ? [] : [strategy], { execArgv: [] });
   const waiting: ((reply: WorkerReply) => void)[] = [];
   const failAll = (error: string): void => waiting.splice(0).forEach((settle) => settle({ error }));
@@ -98,7 +100,9 @@ function editing({ root, sources }: Checkout, edits: readonly Edit[]): Plugin {
       },
     },
     generateBundle: () => {
-      if (unapplied.size > 0) throw new Error(`The hunt doesn't load ${[...unapplied].join(' or ')}, so it can't be edited.`);
+      if (unapplied.size > 0) {
+        throw new Error(`The hunt doesn't load ${[...unapplied].join(' or ')}, so it can't be edited.`);
+      }
     },
   };
 }

@@ -38,7 +38,10 @@ function parseSeconds(text: string): number {
 }
 
 function chooseLimits({ runs, cpuLimit }: Options): TrialLimits {
-  return { runsMax: runs ?? Infinity, cpuLimitSeconds: cpuLimit ?? (runs === undefined ? DEFAULT_CPU_SECONDS : Infinity) };
+  return {
+    runsMax: runs ?? Infinity,
+    cpuLimitSeconds: cpuLimit ?? (runs === undefined ? DEFAULT_CPU_SECONDS : Infinity),
+  };
 }
 
 function describeLimits({ runsMax, cpuLimitSeconds }: TrialLimits): string {
@@ -65,6 +68,7 @@ async function forEachBug(
       edited?.close();
     }
   };
+
   const queue = bugs.values();
   const runJob = async (): Promise<void> => {
     for (const bug of queue) console.log(`${bug.id.padEnd(width)}  ${await tryBug(bug)}`);
@@ -75,7 +79,11 @@ async function forEachBug(
 async function huntBugs(measurement: Measurement): Promise<void> {
   const { bugs, unedited, options } = measurement;
   const strategy = await unedited.call('strategy');
-  const baseline = cacheSeeds((seed) => unedited.call('runSeed', seed), join(CACHE_DIRECTORY, `${unedited.id}-${strategy}.jsonl`));
+  const baseline = cacheSeeds(
+    (seed) => unedited.call('runSeed', seed),
+    join(CACHE_DIRECTORY, `${unedited.id}-${strategy}.jsonl`),
+  );
+
   const limits = chooseLimits(options);
   const trials = new Map<string, TrialResult>();
   const save = (): void => {
@@ -93,6 +101,7 @@ async function huntBugs(measurement: Measurement): Promise<void> {
     const json = { version, machine: currentMachine(), strategy, ...limits, bugs: results };
     writeFileSync(options.results, `${JSON.stringify(json, null, 2)}\n`);
   };
+
   mkdirSync(dirname(options.results), { recursive: true });
   save();
   console.log(`Hunting with the strategy ${strategy}, for up to ${describeLimits(limits)} per bug`);
@@ -102,9 +111,13 @@ async function huntBugs(measurement: Measurement): Promise<void> {
     save();
     return describeTrial(trial);
   });
-  const count = (outcome: TrialResult['outcome']): number => [...trials.values()].filter((trial) => trial.outcome === outcome).length;
+
+  const count = (outcome: TrialResult['outcome']): number =>
+    [...trials.values()].filter((trial) => trial.outcome === outcome).length;
   const misses = `${count('unnoticed')} changed runs unnoticed, and ${count('unchanged')} never changed a run`;
-  console.log(`\nFound ${count('found')} of ${bugs.length}. Of the rest, ${misses}. The results are in ${options.results}.`);
+  console.log(
+    `\nFound ${count('found')} of ${bugs.length}. Of the rest, ${misses}. The results are in ${options.results}.`,
+  );
 }
 
 async function checkScenarios(measurement: Measurement): Promise<void> {
@@ -135,7 +148,11 @@ const command = new Command('npm run hunt:planted --')
   .description('hunt for the bugs in test/planted, each in an edited build, and stop at its first violation')
   .argument('[bugs...]', 'the sets tuning and unseen, or the IDs of single bugs', ['tuning'])
   .option('--strategy <name>', "how to generate runs (default: the checkout's default)")
-  .option('--runs <n>', 'number of seeds for each hunt, so that every machine finds the same bugs', parsePositiveInteger)
+  .option(
+    '--runs <n>',
+    'number of seeds for each hunt, so that every machine finds the same bugs',
+    parsePositiveInteger,
+  )
   .option(
     '--cpu-limit <time>',
     `CPU seconds for each hunt, not counting its build (default: ${DEFAULT_CPU_SECONDS}, or none with --runs)`,

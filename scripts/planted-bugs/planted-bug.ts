@@ -1,4 +1,7 @@
-/** Bugs outside the catalog. Each is a file in test/planted, with edits of the simulated ZooKeeper and a scenario that shows the harm. */
+/**
+ * Bugs outside the catalog. Each is a file in test/planted, with edits of the simulated ZooKeeper and a scenario that
+ * shows the harm.
+ */
 import { readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -42,11 +45,15 @@ export function readPlantedBugs(names: readonly string[] = SETS): PlantedBug[] {
   const files = SETS.flatMap((set) => listIds(set).map((id) => ({ set, id })));
   const known = new Set([...SETS, ...files.map(({ id }) => id)]);
   const unknown = names.find((name) => !known.has(name));
-  if (unknown !== undefined)
+  if (unknown !== undefined) {
     throw new Error(
       `No planted bug or set named "${unknown}". Pass ${SETS.join(', ')}, or the name of a file in test/planted without .yaml.`,
     );
-  return files.filter(({ set, id }) => names.includes(set) || names.includes(id)).map(({ set, id }) => readPlantedBug(set, id));
+  }
+
+  return files
+    .filter(({ set, id }) => names.includes(set) || names.includes(id))
+    .map(({ set, id }) => readPlantedBug(set, id));
 }
 
 /** Applies the edits of one file in order. Throws unless each edit's old text occurs exactly once. */
@@ -54,7 +61,9 @@ export function applyEdits(file: string, source: string, edits: readonly Edit[])
   let text = source;
   for (const edit of edits.filter((each) => each.file === file)) {
     const pieces = text.split(edit.old);
-    if (pieces.length !== 2) throw new Error(`${file} must contain this text once, but has it ${pieces.length - 1} times: ${edit.old}`);
+    if (pieces.length !== 2) {
+      throw new Error(`${file} must contain this text once, but has it ${pieces.length - 1} times: ${edit.old}`);
+    }
     text = pieces.join(edit.new);
   }
   return text;
@@ -62,7 +71,9 @@ export function applyEdits(file: string, source: string, edits: readonly Edit[])
 
 function listIds(set: PlantedBug['set']): string[] {
   const paths = readdirSync(DIRECTORY, { recursive: true, encoding: 'utf8' });
-  return paths.flatMap((path) => (path.startsWith(set) && path.endsWith('.yaml') ? basename(path, '.yaml') : [])).sort();
+  return paths
+    .flatMap((path) => (path.startsWith(set) && path.endsWith('.yaml') ? basename(path, '.yaml') : []))
+    .sort();
 }
 
 function readPlantedBug(set: PlantedBug['set'], id: string): PlantedBug {

@@ -1,4 +1,7 @@
-/** One build with every planted bug behind a switch, for tests. Each edited function gets a copy, and calls it while that bug is on. */
+/**
+ * One build with every planted bug behind a switch, for tests. Each edited function gets a copy, and calls it while
+ * that bug is on.
+ */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, relative } from 'node:path';
@@ -31,7 +34,10 @@ export async function importWithPlantedBugs<Module>(
 
   const folder = mkdtempSync(join(tmpdir(), 'zablab-planted-'));
   try {
-    writeFileSync(join(folder, 'entry.mjs'), `export * from ${JSON.stringify(fileURLToPath(entry))}; export * from ${SWITCH};`);
+    writeFileSync(
+      join(folder, 'entry.mjs'),
+      `export * from ${JSON.stringify(fileURLToPath(entry))}; export * from ${SWITCH};`,
+    );
     await buildAlteredWorker(join(folder, 'entry.mjs'), planting, join(folder, 'out'));
     return (await import(pathToFileURL(join(folder, 'out', 'entry.mjs')).href)) as Module & {
       readonly withPlantedBug: typeof withPlantedBug;
@@ -57,14 +63,22 @@ function addSwitches(file: string, source: string, allBugs: readonly Patch[]): s
       }
 
       const original = originals.find((each) => each.declared?.name === declared?.name)?.declared;
-      if (original === undefined) throw new Error(`${id} may only edit functions and add imports, but in ${file} it has: ${text}`);
+      if (original === undefined) {
+        throw new Error(`${id} may only edit functions and add imports, but in ${file} it has: ${text}`);
+      }
+
       const copy = text.replace(/^export /, '');
-      switches.push({ at: original.bodyAt, code: `if (isPlanted(${JSON.stringify(id)})) return (${copy})(...arguments);` });
+      switches.push({
+        at: original.bodyAt,
+        code: `if (isPlanted(${JSON.stringify(id)})) return (${copy})(...arguments);`,
+      });
     }
   }
 
   const lastFirst = switches.toSorted((a, b) => b.at - a.at);
-  return [lastFirst.reduce((text, { at, code }) => text.slice(0, at) + code + text.slice(at), source), ...imports].join('\n');
+  return [lastFirst.reduce((text, { at, code }) => text.slice(0, at) + code + text.slice(at), source), ...imports].join(
+    '\n',
+  );
 }
 
 /** Returns the top-level statements. `declared` is set for a function. */

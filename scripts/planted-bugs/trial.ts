@@ -33,8 +33,15 @@ export interface TrialLimits {
   readonly cpuLimitSeconds: number;
 }
 
-/** Runs seeds from 1 until one fails because of the bug, or a limit is reached. As in `zablab bench all-bugs`, the last run may overrun the time. */
-export async function huntPlantedBug(edited: SeedRunner, unedited: SeedRunner, limits: TrialLimits): Promise<TrialResult> {
+/**
+ * Runs seeds from 1 until one fails because of the bug, or a limit is reached. As in `zablab bench all-bugs`, the last
+ * run may overrun the time.
+ */
+export async function huntPlantedBug(
+  edited: SeedRunner,
+  unedited: SeedRunner,
+  limits: TrialLimits,
+): Promise<TrialResult> {
   const hashes = new Map<number, string>();
   const falseAlarms: number[] = [];
   let runs = 0;
@@ -47,6 +54,7 @@ export async function huntPlantedBug(edited: SeedRunner, unedited: SeedRunner, l
     else if ((await unedited(seed)).failure !== null) falseAlarms.push(seed);
     else return { outcome: 'found', seed, ...run.failure, runs, cpuSeconds, falseAlarms };
   }
+
   const changedSeeds: number[] = [];
   for (const [seed, hash] of hashes) if ((await unedited(seed)).hash !== hash) changedSeeds.push(seed);
   return { outcome: changedSeeds.length > 0 ? 'unnoticed' : 'unchanged', changedSeeds, runs, cpuSeconds, falseAlarms };
@@ -56,7 +64,10 @@ export function describeTrial(result: TrialResult): string {
   const { runs, cpuSeconds, falseAlarms } = result;
   const alarms = falseAlarms.length === 0 ? '' : `; seeds that fail without the bug too: ${falseAlarms.join(', ')}`;
   const effort = `${cpuSeconds.toFixed(1)} CPU s${alarms}`;
-  if (result.outcome === 'found') return `found   seed ${result.seed}, ${`${result.invariant} ${result.detail}`.trim()}, ${effort}`;
+  if (result.outcome === 'found') {
+    return `found   seed ${result.seed}, ${`${result.invariant} ${result.detail}`.trim()}, ${effort}`;
+  }
+
   if (result.outcome === 'unchanged') return `missed  changed none of ${runs} runs, ${effort}`;
   return `missed  changed ${result.changedSeeds.length} of ${runs} runs unnoticed (first: seed ${result.changedSeeds[0]}), ${effort}`;
 }

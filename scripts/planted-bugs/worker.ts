@@ -1,4 +1,7 @@
-/** Runs seeds as `zablab hunt` does, or a scenario, in one build. It's a process of its own, so that its CPU time is the hunt's alone. */
+/**
+ * Runs seeds as `zablab hunt` does, or a scenario, in one build. It's a process of its own, so that its CPU time is the
+ * hunt's alone.
+ */
 import { parseHuntOptions } from '../../src/cli/hunt/options.ts';
 import { NODE_CHUNK_HOST } from '../../src/cli/workers/watchdog.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
@@ -48,13 +51,17 @@ function runSeed(seed: number): SeedResult {
   const { user, system } = process.cpuUsage(huntStart);
   const result = { hash: currentRunHash(), cpuSeconds: (user + system) / 1e6 };
   if (find !== null) return { ...result, failure: { invariant: find.property, detail: find.kind } };
+
   const [abort] = aborted;
   return { ...result, failure: abort === undefined ? null : { invariant: abort.kind, detail: abort.message } };
 }
 
 function runScenario(text: string): string[] {
   const { unexpected, expectations } = runToEnd(openRun(parseScenario(text, 'scenario')));
-  return [...unexpected.map(({ id }) => id), ...expectations.filter(failsRun).map((unmet) => `${unmet.text} (${unmet.found})`)];
+  return [
+    ...unexpected.map(({ id }) => id),
+    ...expectations.filter(failsRun).map((unmet) => `${unmet.text} (${unmet.found})`),
+  ];
 }
 
 const CALLS: WorkerCalls = { strategy: () => huntSettings().strategy, runSeed, runScenario };

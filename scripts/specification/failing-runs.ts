@@ -1,4 +1,7 @@
-/** Switches off one condition at a time, and searches for a short run that then breaks a guarantee. The Zab page plays these runs. */
+/**
+ * Switches off one condition at a time, and searches for a short run that then breaks a guarantee. The Zab page plays
+ * these runs.
+ */
 import { assert } from '../../src/base/assert.ts';
 import { makeEmptyEnsemble, replaySteps } from '../../src/spec/replay.ts';
 import type { Scope } from '../../src/spec/rule.ts';
@@ -32,7 +35,11 @@ const FIRST_EPOCH = [
 const SEARCHES: Readonly<Record<string, Search>> = {
   'one epoch': { bounds: { ...CORE, epochs: 1 } },
   'one epoch with two writes': { bounds: { ...CORE, epochs: 1, transactions: 2, isReduced: true } },
-  'three epochs in a row': { bounds: { ...CORE, epochs: 3, isReduced: true }, allows: isOneEpochAtATime, statesMax: 200_000 },
+  'three epochs in a row': {
+    bounds: { ...CORE, epochs: 3, isReduced: true },
+    allows: isOneEpochAtATime,
+    statesMax: 200_000,
+  },
   'two overlapping epochs': { bounds: { ...CORE, epochs: 2, isReduced: true } },
   'two overlapping epochs that begin normally': { bounds: { ...CORE, epochs: 2, isReduced: true }, start: FIRST_EPOCH },
   'one epoch with two active servers': {
@@ -54,8 +61,12 @@ const UNSEARCHABLE: readonly string[] = [
 function isOneEpochAtATime({ rule }: Step, { zab, me, peer, epoch }: Scope): boolean {
   const latest = Math.max(...zab.servers.map(({ acceptedEpoch }) => acceptedEpoch));
   const joined = zab.servers.filter(({ acceptedEpoch }) => acceptedEpoch === latest);
-  if (rule === 'acceptEpoch')
-    return epoch === latest ? joined.length < 2 : epoch === latest + 1 && (latest === 0 || at(zab.epochs, latest).leader !== NONE);
+  if (rule === 'acceptEpoch') {
+    return epoch === latest
+      ? joined.length < 2
+      : epoch === latest + 1 && (latest === 0 || at(zab.epochs, latest).leader !== NONE);
+  }
+
   const hasPeerJoined = !RULES[rule].parameters.includes('peer') || joined.includes(at(zab.servers, peer));
   return joined.length === 2 && joined.includes(me) && hasPeerJoined && (epoch === 0 || epoch === latest);
 }
@@ -97,7 +108,11 @@ export function searchWithout(waiver: Waiver): SearchRecord {
 export function findFailingRun(waiver: Waiver, name: string): string[] | null {
   const options = SEARCHES[name];
   assert(options !== undefined, 'a search has this name');
-  const { failure } = search(options.bounds, { ...options, waiver, givesUp: (states) => states > (options.statesMax ?? STATES_MAX) });
+  const { failure } = search(options.bounds, {
+    ...options,
+    waiver,
+    givesUp: (states) => states > (options.statesMax ?? STATES_MAX),
+  });
   return failure && replaySteps(withOmittedSteps(failure.steps)).map(({ firing }) => firing.call);
 }
 
@@ -109,17 +124,22 @@ function withOmittedSteps(steps: readonly Step[]): Step[] {
     RULES[step.rule].effect(scopeOf(zab, step));
     run.push(step);
   };
+
   for (const step of steps) {
     const { e, me, epoch, server } = scopeOf(zab, step);
     if (step.rule === 'acceptEpoch' && !e.isProposed) {
       const leader = steps.find((each) => each.rule === 'chooseHistory' && each.epoch === epoch)?.server ?? server;
       const proposal = { rule: 'proposeEpoch', server: leader, epoch } as const;
-      const joiners = steps.flatMap((each) => (each.rule === 'acceptEpoch' && each.epoch === epoch ? [each.server] : []));
+      const joiners = steps.flatMap((each) =>
+        each.rule === 'acceptEpoch' && each.epoch === epoch ? [each.server] : [],
+      );
       for (const follower of new Set([leader, ...joiners, 0, 1, 2])) {
         const { acceptedEpoch } = at(zab.servers, follower);
-        if (acceptedEpoch < epoch && !mayFire(RULES.proposeEpoch, scopeOf(zab, proposal)))
+        if (acceptedEpoch < epoch && !mayFire(RULES.proposeEpoch, scopeOf(zab, proposal))) {
           take({ rule: 'reportEpoch', server: follower, peer: leader, epoch: acceptedEpoch });
+        }
       }
+
       take(proposal);
     }
     if (step.rule === 'propose' && !e.isReady && e.leader === server && e.committed !== NONE) {
@@ -128,5 +148,6 @@ function withOmittedSteps(steps: readonly Step[]): Step[] {
     }
     take(step);
   }
+
   return run;
 }

@@ -1,8 +1,11 @@
 /**
- * Recognizes visited states by 64-bit fingerprints, as TLC does. States that differ only in the servers' names have the same one.
+ * Recognizes visited states by 64-bit fingerprints, as TLC does. States that differ only in the servers' names have the
+ * same one.
  *
  * A reduced fingerprint also leaves out what no core rule can use again:
- * - Once an epoch has a leader: who it is, and the promises. This assumes one leader per epoch, which only an unreduced search checks.
+ *
+ * - Once an epoch has a leader: who it is, and the promises. This assumes one leader per epoch, which only an unreduced
+ *   search checks.
  * - Promises to a server that can no longer lead the epoch.
  * - The synchronization of a server that has accepted a later epoch.
  * - The acks of an epoch that has nothing left to commit.
@@ -34,18 +37,27 @@ export function makeVisitedSet(bounds: Bounds): (zab: Zab) => boolean {
     const { acceptedEpoch, currentEpoch, history, applied, isServing } = at(zab.servers, server);
     const row = at(rows, server);
     lo = hi = 1;
-    mix((acceptedEpoch << 24) | (currentEpoch << 20) | (byteOf(history) << 12) | (byteOf(applied) << 4) | Number(isServing));
+    mix(
+      (acceptedEpoch << 24) |
+        (currentEpoch << 20) |
+        (byteOf(history) << 12) |
+        (byteOf(applied) << 4) |
+        Number(isServing),
+    );
+
     for (let epoch = 1; epoch <= epochs; epoch++) {
       const e = at(zab.epochs, epoch);
       const { promisedTo, promisedEpoch, promisedHistory, syncingTo, acked, isAdmitted } = at(e.members, server);
       const hasMovedOn = isReduced && acceptedEpoch > epoch;
       const isSettled = isReduced && !mayPropose && e.committed !== NONE && e.committed === e.proposed;
-      const isSpent = isReduced && (e.leader !== NONE || (promisedTo === NONE ? hasMovedOn : !mayLead(zab, promisedTo, epoch)));
+      const isSpent =
+        isReduced && (e.leader !== NONE || (promisedTo === NONE ? hasMovedOn : !mayLead(zab, promisedTo, epoch)));
       const flags = 2 * Number(isAdmitted) + Number(!isReduced && e.leader === server);
       mix((byteOf(hasMovedOn ? NONE : syncingTo) << 16) | (byteOf(isSettled ? NONE : acked) << 8) | flags);
       mix(isSpent ? -1 : (promisedEpoch << 8) | byteOf(promisedHistory));
       row.promisedTo[epoch] = isSpent ? NONE : promisedTo;
     }
+
     row.lo = lo;
     row.hi = hi;
   };
@@ -54,7 +66,12 @@ export function makeVisitedSet(bounds: Bounds): (zab: Zab) => boolean {
     lo = hi = 1;
     for (let epoch = 1; epoch <= epochs; epoch++) {
       const { initial, proposed, committed, isProposed, isReady } = at(zab.epochs, epoch);
-      mix((byteOf(initial) << 18) | (byteOf(proposed) << 10) | (byteOf(committed) << 2) | (2 * Number(isProposed) + Number(isReady)));
+      mix(
+        (byteOf(initial) << 18) |
+          (byteOf(proposed) << 10) |
+          (byteOf(committed) << 2) |
+          (2 * Number(isProposed) + Number(isReady)),
+      );
     }
     for (const server of order) {
       const row = at(rows, server);
@@ -73,9 +90,11 @@ export function makeVisitedSet(bounds: Bounds): (zab: Zab) => boolean {
       if (!isSorted(order, rows)) continue;
       hashInOrder(zab, order);
       if (lo > leastLo || (lo === leastLo && hi > leastHi)) continue;
+
       leastLo = lo;
       leastHi = hi;
     }
+
     return add(leastLo, leastHi);
   };
 }
@@ -103,6 +122,7 @@ function makeFingerprintSet(): (low: number, high: number) => boolean {
     for (let i = (high << 1) & (slots.length - 1); ; i = (i + 2) & (slots.length - 1)) {
       if (slots[i] === low && slots[i + 1] === high) return false;
       if (slots[i] !== 0 || slots[i + 1] !== 0) continue;
+
       slots[i] = low;
       slots[i + 1] = high;
       return true;
@@ -111,6 +131,7 @@ function makeFingerprintSet(): (low: number, high: number) => boolean {
   return (low, high) => {
     if (!insert(low, high)) return false;
     if (3 * ++size < slots.length) return true;
+
     const old = slots;
     slots = new Int32Array(2 * old.length);
     for (let i = 0; i < old.length; i += 2) insert(old[i] ?? 0, old[i + 1] ?? 0);

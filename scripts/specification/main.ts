@@ -1,4 +1,7 @@
-/** `npm run spec`: the checks of the specification that take too long for the tests. docs/specification.md has their results. */
+/**
+ * `npm run spec`: the checks of the specification that take too long for the tests. docs/specification.md has their
+ * results.
+ */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { Argument, Command, InvalidArgumentError, Option } from 'commander';
 import { findStrategy } from '../../src/search/strategies/strategy.ts';
@@ -10,7 +13,9 @@ import { cpuSeconds, measureOverhead, verdictOfSeed } from './seeds.ts';
 
 function integerUpTo(max: number): (text: string) => number {
   return (text) => {
-    if (!/^[1-9]\d*$/.test(text) || Number(text) > max) throw new InvalidArgumentError(`It must be an integer from 1 to ${max}.`);
+    if (!/^[1-9]\d*$/.test(text) || Number(text) > max) {
+      throw new InvalidArgumentError(`It must be an integer from 1 to ${max}.`);
+    }
     return Number(text);
   };
 }
@@ -19,14 +24,28 @@ interface Budget {
   readonly cpu?: number;
 }
 
-function checkModel(servers: number, epochs: number, transactions: number, mode: Bounds['rules'] | 'reduced', { cpu }: Budget): void {
-  const bounds = { servers, epochs, transactions, rules: mode === 'reduced' ? 'core' : mode, isReduced: mode === 'reduced' } as const;
+function checkModel(
+  servers: number,
+  epochs: number,
+  transactions: number,
+  mode: Bounds['rules'] | 'reduced',
+  { cpu }: Budget,
+): void {
+  const bounds = {
+    servers,
+    epochs,
+    transactions,
+    rules: mode === 'reduced' ? 'core' : mode,
+    isReduced: mode === 'reduced',
+  } as const;
+
   const { states, depth, isExhausted, failure } = search(bounds, {
     givesUp: (found, level) => {
       console.error(`depth ${level}: ${found} states`);
       return cpuSeconds() > (cpu ?? Infinity);
     },
   });
+
   for (const step of failure?.steps ?? []) console.log(JSON.stringify(step));
   const verdict = failure === null ? (isExhausted ? 'Safe' : 'Not exhausted') : `Broken (${failure.broken.join(', ')})`;
   console.log(`${verdict}: ${states} states, depth ${depth}, ${Math.round(cpuSeconds())} CPU seconds`);
@@ -36,7 +55,10 @@ function checkModel(servers: number, epochs: number, transactions: number, mode:
 function checkSeeds(first: number, last: number, options: Budget & { readonly strategy: string }): void {
   const strategy = findStrategy(options.strategy);
   if (strategy === null) throw new InvalidArgumentError(`There is no strategy named "${options.strategy}".`);
-  if (strategy === 'walks') throw new InvalidArgumentError('To check walks, run: zablab hunt --strategy walks --invariant I-SPEC');
+
+  if (strategy === 'walks') {
+    throw new InvalidArgumentError('To check walks, run: zablab hunt --strategy walks --invariant I-SPEC');
+  }
 
   const counts = new Map<string, number>();
   const report = (seed: number): void =>
@@ -48,6 +70,7 @@ function checkSeeds(first: number, last: number, options: Budget & { readonly st
       console.log(`Seed ${seed} is ${verdict}`);
       process.exitCode = 1;
     }
+
     if (seed === last || cpuSeconds() > (options.cpu ?? Infinity)) return report(seed);
     if (seed % 500 === 0) report(seed);
   }
@@ -58,7 +81,10 @@ const RUNS_FILE = 'web/pages/zab/runs.generated.json';
 /** Without IDs, it searches for every condition. */
 function writeRuns(ids: readonly string[]): void {
   const unknown = ids.find((id) => !WAIVERS.has(id));
-  if (unknown !== undefined) throw new InvalidArgumentError(`There is no condition named "${unknown}". For example: adoptEpoch-2`);
+  if (unknown !== undefined) {
+    throw new InvalidArgumentError(`There is no condition named "${unknown}". For example: adoptEpoch-2`);
+  }
+
   const stored: unknown = ids.length === 0 ? {} : JSON.parse(readFileSync(RUNS_FILE, 'utf8'));
   const records = [...WAIVERS]
     .filter(([id]) => ids.length === 0 || ids.includes(id))
@@ -69,6 +95,7 @@ function writeRuns(ids: readonly string[]): void {
       );
       return [id, record] as const;
     });
+
   writeFileSync(RUNS_FILE, `${JSON.stringify(Object.assign({}, stored, Object.fromEntries(records)), null, 2)}\n`);
   console.log(`Wrote ${RUNS_FILE} in ${Math.round(cpuSeconds())} CPU seconds`);
 }
@@ -103,4 +130,6 @@ program
   .description('measure how much the specification slows a hunt down')
   .argument('[seeds]', 'number of seeds', anyCount, 400)
   .action((seeds: number) => console.log(`${(100 * measureOverhead(seeds) - 100).toFixed(1)}% more CPU time`));
-await program.parseAsync().catch((error: unknown) => program.error(error instanceof Error ? error.message : String(error)));
+await program
+  .parseAsync()
+  .catch((error: unknown) => program.error(error instanceof Error ? error.message : String(error)));

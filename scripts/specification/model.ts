@@ -1,4 +1,7 @@
-/** The specification within bounds: its first state, and all the steps that the model checker tries. The voters never change. */
+/**
+ * The specification within bounds: its first state, and all the steps that the model checker tries. The voters never
+ * change.
+ */
 import { counterOf, makeZxid } from '../../src/base/zxid.ts';
 import { makeEmptyEnsemble } from '../../src/spec/replay.ts';
 import type { Rule, Scope } from '../../src/spec/rule.ts';
@@ -12,8 +15,9 @@ export interface Bounds {
   /** Most transactions in all epochs together. */
   readonly transactions: number;
   /**
-   * `delivery` leaves out how a leader picks its epoch, so every epoch counts as proposed. `core` also leaves out delivery, so every leader counts as
-   * ready. Both allow more behavior than `all`, so what holds for them holds for it.
+   * `delivery` leaves out how a leader picks its epoch, so every epoch counts as proposed. `core` also leaves out
+   * delivery, so every leader counts as ready. Both allow more behavior than `all`, so what holds for them holds for
+   * it.
    */
   readonly rules: 'all' | 'delivery' | 'core';
   /** Whether states that differ only in what no rule can use again count as one (fingerprint.ts). Only for `core`. */
@@ -44,8 +48,9 @@ export function rulesIn({ rules }: Bounds): RuleName[] {
 
 export function initialState({ servers, epochs, rules }: Bounds): Zab {
   const zab = makeEmptyEnsemble(servers);
-  for (const number of range(0, epochs + 1))
+  for (const number of range(0, epochs + 1)) {
     Object.assign(epochAt(zab, number), { isProposed: rules !== 'all', isReady: rules === 'core' });
+  }
   return zab;
 }
 
@@ -56,9 +61,12 @@ export function movesOf(bounds: Bounds, waiver: Waiver | null): Move[] {
   const zxids = [0, ...epochs.flatMap((epoch) => range(makeZxid(epoch, 1), bounds.transactions))];
   return rulesIn(bounds).flatMap((rule) => {
     const { parameters } = RULES[rule];
-    const kept = Object.entries(RULES[rule].conditions).filter(([text]) => waiver?.rule !== rule || waiver.condition !== text);
+    const kept = Object.entries(RULES[rule].conditions).filter(
+      ([text]) => waiver?.rule !== rule || waiver.condition !== text,
+    );
     const conditions = [...kept.map(([, holds]) => holds), ...limitsOf(bounds, rule)];
-    const values = (name: Rule['parameters'][number], all: number[]): number[] => (parameters.includes(name) ? all : [0]);
+    const values = (name: Rule['parameters'][number], all: number[]): number[] =>
+      parameters.includes(name) ? all : [0];
     return servers.flatMap((server) =>
       values('peer', servers).flatMap((peer) =>
         values('epoch', rule === 'reportEpoch' ? [0, ...epochs] : epochs).flatMap((epoch) =>
@@ -69,7 +77,10 @@ export function movesOf(bounds: Bounds, waiver: Waiver | null): Move[] {
   });
 }
 
-/** Conditions that come from the bounds. A step names only transactions that exist, and reporting more than one's history has no further effect. */
+/**
+ * Conditions that come from the bounds. A step names only transactions that exist, and reporting more than one's
+ * history has no further effect.
+ */
 function limitsOf({ transactions }: Bounds, rule: RuleName): ((scope: Scope) => boolean)[] {
   if (rule === 'propose') return [({ zab, e, zxid }) => zxid > e.proposed && proposalsIn(zab) < transactions];
   const exists = ({ zab, zxid }: Scope): boolean => zxid === 0 || parentOf(zab, zxid) !== NONE;

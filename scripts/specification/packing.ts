@@ -53,6 +53,7 @@ export function unpack({ servers, epochs }: Zab, bytes: Uint8Array, offset: numb
     server.isServing = byte() === 1;
     for (let peer = 0; peer < servers.length; peer++) server.reported[peer] = byte() - 1;
   }
+
   for (let number = 1; number < epochs.length; number++) {
     const e = at(epochs, number);
     const flags = byte();

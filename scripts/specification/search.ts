@@ -30,7 +30,10 @@ export interface SearchResult {
 /** Steps that can break a guarantee on their way to a state that was already visited. */
 const ALWAYS_CHECKED: readonly string[] = ['chooseHistory', 'commit', 'deliver'];
 
-export function search(bounds: Bounds, { waiver, start = [], allows, onState, givesUp }: SearchOptions = {}): SearchResult {
+export function search(
+  bounds: Bounds,
+  { waiver, start = [], allows, onState, givesUp }: SearchOptions = {},
+): SearchResult {
   const [before, zab] = [initialState(bounds), initialState(bounds)];
   const moves = movesOf(bounds, waiver ?? null).map(({ step, conditions }) => ({
     step,
@@ -40,6 +43,7 @@ export function search(bounds: Bounds, { waiver, start = [], allows, onState, gi
     tested: scopeOf(before, step),
     changed: scopeOf(zab, step),
   }));
+
   const visit = makeVisitedSet(bounds);
   const size = packedSize(zab);
   /** For each state in the order found: the state that it came from, and the move that led to it. */
@@ -60,12 +64,20 @@ export function search(bounds: Bounds, { waiver, start = [], allows, onState, gi
       for (let index = 0; index < moves.length; index++) {
         const move = at(moves, index);
         if (!allHold(move.conditions, move.tested)) continue;
+
         unpack(zab, level, offset);
         move.effect(move.changed);
         const isNew = visit(zab);
         const broken = isNew || move.isAlwaysChecked ? brokenGuarantees({ before, step: move.step, zab }) : [];
-        if (broken.length > 0)
-          return { states: parents.length, depth, isExhausted: false, failure: { steps: [...pathTo(state), move.step], broken } };
+        if (broken.length > 0) {
+          return {
+            states: parents.length,
+            depth,
+            isExhausted: false,
+            failure: { steps: [...pathTo(state), move.step], broken },
+          };
+        }
+
         if (!isNew) continue;
         if ((parents.length - end) * size === next.length) next = doubled(next);
         pack(zab, next, (parents.length - end) * size);
@@ -73,8 +85,12 @@ export function search(bounds: Bounds, { waiver, start = [], allows, onState, gi
         lastMoves.push(index);
       }
     }
+
     const isExhausted = parents.length === end;
-    if (isExhausted || givesUp?.(parents.length, depth + 1) === true) return { states: parents.length, depth, isExhausted, failure: null };
+    if (isExhausted || givesUp?.(parents.length, depth + 1) === true) {
+      return { states: parents.length, depth, isExhausted, failure: null };
+    }
+
     [level, first] = [next, end];
   }
 }

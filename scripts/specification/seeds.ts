@@ -21,10 +21,12 @@ export function verdictOfSeed(strategy: PlannedStrategy, seed: number): string {
 
 /** Returns the CPU time of the default hunt's runs with the specification, relative to the same runs without it. */
 export function measureOverhead(seeds: number): number {
-  const sides = [FAULT_SEARCH_PROPERTIES, FAULT_SEARCH_PROPERTIES.filter((id) => id !== 'I-SPEC')].map((properties) => ({
-    properties,
-    seconds: 0,
-  }));
+  const sides = [FAULT_SEARCH_PROPERTIES, FAULT_SEARCH_PROPERTIES.filter((id) => id !== 'I-SPEC')].map(
+    (properties) => ({
+      properties,
+      seconds: 0,
+    }),
+  );
   for (let seed = 1; seed <= seeds; seed++) {
     for (const side of seed % 2 === 0 ? sides : sides.toReversed()) {
       const start = cpuSeconds();

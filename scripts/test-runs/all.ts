@@ -1,4 +1,5 @@
-// `npm run test:all`: runs every test with all of its cases, in parts, and skips the files that have passed on this commit.
+// `npm run test:all`: runs every test with all of its cases, in parts, and skips the files that have passed on this
+// commit.
 
 import { existsSync } from 'node:fs';
 import { readDurations } from '../../test/support/durations.ts';
@@ -60,6 +61,7 @@ function runNamed(args: readonly string[], files: readonly string[]): number {
     console.error(`No test file's path contains "${first}".\n${USAGE}`);
     return 2;
   }
+
   return runVitest(args, FULL_RUN);
 }
 
@@ -74,7 +76,10 @@ function runPart({ name, files }: Part, progress: string | null): number | 'outd
   if (progress === null || findProgressFile() === progress) return status;
 
   writePassed(progress, passed);
-  console.log(`The project's files changed during part ${name}, so its results don't count. Run \`npm run test:all\` again.`);
+  console.log(
+    `The project's files changed during part ${name}, so its results don't count. Run \`npm run test:all\` again.`,
+  );
+
   return 'outdated';
 }
 
@@ -85,7 +90,10 @@ function describeProgress(files: readonly string[], progress: string | null): st
   const count = files.filter((path) => passed.has(path)).length;
   const state = git('status', '--porcelain') === '' ? 'on this commit' : 'with your uncommitted changes';
 
-  if (count === files.length) return `All ${count} files have passed ${state}. To run them again, delete ${PROGRESS_FOLDER}.`;
+  if (count === files.length) {
+    return `All ${count} files have passed ${state}. To run them again, delete ${PROGRESS_FOLDER}.`;
+  }
+
   return `${count} of ${files.length} files have passed ${state}. \`npm run test:all\` runs the rest, including any that lacked a tool.`;
 }
 

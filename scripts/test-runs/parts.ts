@@ -11,7 +11,10 @@ export interface Part {
   readonly files: readonly string[];
 }
 
-/** Returns all parts, or the one that `choice` names. With `2/8`, it also sets their number. Throws an Error if there's no such part. */
+/**
+ * Returns all parts, or the one that `choice` names. With `2/8`, it also sets their number. Throws an Error if there's
+ * no such part.
+ */
 export function chooseParts(durations: Durations, files: readonly string[], choice?: string): Part[] {
   const usualCount = Math.ceil(sumCosts(durations, files, true) / PART_SECONDS);
   const [, index = '0', count = String(usualCount)] = /^(\d{1,3})(?:\/(\d{1,3}))?$/.exec(choice ?? '') ?? [];

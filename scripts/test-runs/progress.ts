@@ -10,14 +10,25 @@ export const PROGRESS_FOLDER = 'test-results/test-all';
 /** Their values change what a passing file has shown. Other variables name a tool, whose place doesn't matter. */
 const SETTINGS: readonly string[] = ['ZABLAB_REQUIRE', 'ZABLAB_SEED'];
 
-/** Returns the file for this commit, its uncommitted changes, and the tests' settings. Returns null without Git, which can't tell what has changed. */
+/**
+ * Returns the file for this commit, its uncommitted changes, and the tests' settings. Returns null without Git, which
+ * can't tell what has changed.
+ */
 export function findProgressFile(): string | null {
   const commit = git('rev-parse', 'HEAD');
   const isOwnRepository = git('rev-parse', '--show-prefix')?.trim() === '';
   if (commit === null || !isOwnRepository) return null;
 
   // A run that saves the durations changes that file itself.
-  const changes = git('diff', 'HEAD', '--binary', '--', '.', ...(SAVES_DURATIONS ? [':!test/support/durations.json'] : []));
+  const changes = git(
+    'diff',
+    'HEAD',
+    '--binary',
+    '--',
+    '.',
+    ...(SAVES_DURATIONS ? [':!test/support/durations.json'] : []),
+  );
+
   const variables = Object.keys(process.env).filter((name) => name.startsWith('ZABLAB_'));
   const settings = variables.toSorted().map((name) => (SETTINGS.includes(name) ? [name, process.env[name]] : name));
 

@@ -37,6 +37,7 @@ export function chooseTests(tests: readonly string[], evidence: Evidence, second
     chosen.push(test);
     left -= costOf(test);
   }
+
   return chosen;
 }
 
@@ -66,13 +67,19 @@ function scoreImports(test: string, { changed, importsOf }: Evidence): number {
   return [...changed].reduce((sum, path) => sum + (weights.get(path) ?? 0), 0);
 }
 
-/** The folders of `test` mirror those of `src`, and `web`. Sharing one counts more than an import through two other files. */
+/**
+ * The folders of `test` mirror those of `src`, and `web`. Sharing one counts more than an import through two other
+ * files.
+ */
 function scoreFolder(test: string, { changed }: Evidence): number {
   const folder = `${test.split('/')[1]}/`;
   return [...changed].some((path) => path.replace(/^src\//, '').startsWith(folder)) ? 0.01 : 0;
 }
 
-/** Scores the tests that earlier commits changed along with the same files. Browser tests import little, so this is how they're found. */
+/**
+ * Scores the tests that earlier commits changed along with the same files. Browser tests import little, so this is how
+ * they're found.
+ */
 function scoreHistory(tests: readonly string[], { changed, commits }: Evidence): ReadonlyMap<string, number> {
   const candidates = new Set(tests);
   const scores = new Map<string, number>();

@@ -1,5 +1,6 @@
-// `npm run test:related -- [BASE]`: runs the quick tier, every changed test file, and the long files that the changes since BASE are most likely to
-// break. It's a guess, so CI still runs every file. Like CI, it skips the tests that are tagged `full`.
+// `npm run test:related -- [BASE]`: runs the quick tier, every changed test file, and the long files that the changes
+// since BASE are most likely to break. It's a guess, so CI still runs every file. Like CI, it skips the tests that are
+// tagged `full`.
 
 import { availableParallelism } from 'node:os';
 import { costOf, readDurations, sumCosts } from '../../test/support/durations.ts';
@@ -12,7 +13,10 @@ const BUDGET_SECONDS = 150;
 const COMMITS_READ = 1500;
 const DEFAULT_BASES = ['origin/HEAD', 'origin/main', 'main', 'HEAD'];
 
-/** Every process compiles the simulator, which so few files repay only with one process per core. Passing files get one line each. */
+/**
+ * Every process compiles the simulator, which so few files repay only with one process per core. Passing files get one
+ * line each.
+ */
 const LONG_OPTIONS = [`--maxWorkers=${availableParallelism()}`, '--silent=passed-only', '--slowTestThreshold=600000'];
 
 const USAGE = `Usage: npm run test:related -- [BASE]
@@ -26,7 +30,8 @@ function main([given, ...others]: readonly string[]): number {
 
   const base = others.length === 0 ? findBase(given === undefined ? DEFAULT_BASES : [given]) : null;
   if (base === null) {
-    const problem = given === undefined ? "This isn't a Git checkout" : `"${[given, ...others].join(' ')}" isn't a branch or commit`;
+    const problem =
+      given === undefined ? "This isn't a Git checkout" : `"${[given, ...others].join(' ')}" isn't a branch or commit`;
     console.error(`${problem}, so there's nothing to compare with. In a clone, try: npm run test:related -- main`);
     return 2;
   }
@@ -40,11 +45,13 @@ function main([given, ...others]: readonly string[]): number {
     importsOf: makeImportReader(),
     costOf: (path: string) => costOf(durations, path),
   };
+
   const chosen = chooseTests(long, evidence, BUDGET_SECONDS);
 
   console.log(
     `Changed files since ${base.name}: ${changed.size}. Running the quick tier, and then ${chosen.length} of the ${long.length} long files.`,
   );
+
   if (runVitest(['--mode', 'quick']) !== 0) {
     console.log('The quick tier failed, so none of the long files ran.');
     return 1;
@@ -59,6 +66,7 @@ function main([given, ...others]: readonly string[]): number {
   console.log(
     `Left out ${long.length - chosen.length} of the ${long.length} long files (${percent}% of their time). \`npm run test:rest\` runs them all.`,
   );
+
   return status;
 }
 

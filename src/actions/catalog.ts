@@ -1,18 +1,21 @@
-/** The catalog of all verbs (the commands of a scenario script). Error messages, the schema, and the editor list them in this order. */
+/**
+ * The catalog of all verbs (the commands of a scenario script). Error messages, the schema, and the editor list them in
+ * this order.
+ */
 import type { Action, OtherAction } from './action.ts';
 import type { ActionWithFields } from './fields.ts';
-import type { ParsedValue } from './value-shape.ts';
 import { OPERATION_LINES } from './operation.ts';
+import type { ParsedValue } from './value-shape.ts';
 import type { ActionDefinition, LineFormatters, Verb } from './verb.ts';
 import { addVerb } from './verbs/add.ts';
 import { breakVerb } from './verbs/break.ts';
 import { calmVerb } from './verbs/calm.ts';
-import { disconnectVerb, moveVerb, openVerb } from './verbs/client.ts';
 import { chaosVerb } from './verbs/chaos.ts';
+import { disconnectVerb, moveVerb, openVerb } from './verbs/client.ts';
 import { clockVerb } from './verbs/clock.ts';
 import { closeVerb } from './verbs/close.ts';
-import { cutVerb } from './verbs/cut.ts';
 import { cutOffVerb } from './verbs/cut-off.ts';
+import { cutVerb } from './verbs/cut.ts';
 import { diskVerb } from './verbs/disk.ts';
 import { dnsVerb } from './verbs/dns.ts';
 import { expireVerb } from './verbs/expire.ts';
@@ -24,9 +27,9 @@ import { letBackVerb } from './verbs/let-back.ts';
 import { linkVerb } from './verbs/link.ts';
 import { loseReplyVerb, loseRequestVerb } from './verbs/lose.ts';
 import { mendVerb } from './verbs/mend.ts';
-import { delayVerb, deliverVerb, dropVerb, duplicateVerb, holdVerb, releaseVerb } from './verbs/packets.ts';
 import { nameClientVerb } from './verbs/name-client.ts';
 import { networkVerb } from './verbs/network.ts';
+import { delayVerb, deliverVerb, dropVerb, duplicateVerb, holdVerb, releaseVerb } from './verbs/packets.ts';
 import { partitionVerb } from './verbs/partition.ts';
 import { pauseVerb } from './verbs/pause.ts';
 import { powerLossVerb } from './verbs/power-loss.ts';
@@ -103,7 +106,9 @@ export type VerbName = keyof Catalog;
 type VerbValues = { readonly [V in VerbName]: ParsedValue<Catalog[V]['valueShape']> };
 
 /** A verb with its value, as read from a file. */
-export type VerbLine<V extends VerbName = VerbName> = { readonly [K in V]: { readonly verb: K; readonly value: VerbValues[K] } }[V];
+export type VerbLine<V extends VerbName = VerbName> = {
+  readonly [K in V]: { readonly verb: K; readonly value: VerbValues[K] };
+}[V];
 
 /** The catalog with one common type, so that a lookup by any name returns a `Verb`. */
 export const VERBS_BY_NAME: { readonly [V in VerbName]: Verb<VerbValues[V]> } = CATALOG;
@@ -112,7 +117,10 @@ export function isVerb(name: string): name is VerbName {
   return Object.hasOwn(CATALOG, name);
 }
 
-/** The library's name for the verb `kill`, which scripts accept too. It isn't reserved: a client named `crash` takes precedence. */
+/**
+ * The library's name for the verb `kill`, which scripts accept too. It isn't reserved: a client named `crash` takes
+ * precedence.
+ */
 export const KILL_ALIAS = 'crash';
 
 /** Returns the verb or client that a script line's key names, resolving the alias `crash` to `kill`. */
@@ -135,12 +143,19 @@ export function isFaultVerb(name: string): boolean {
 }
 
 /** Verbs that define their own action, by the type of that action. */
-type VerbsByActionType = { [V in VerbName as Catalog[V] extends { readonly type: infer T extends string } ? T : never]: Catalog[V] };
+type VerbsByActionType = {
+  [V in VerbName as Catalog[V] extends { readonly type: infer T extends string } ? T : never]: Catalog[V];
+};
 type RecordName = keyof VerbsByActionType;
 type ActionNamed<N extends RecordName> = ActionWithFields<N, VerbsByActionType[N]['fields']>;
 export type VerbDefinedAction = { [N in RecordName]: ActionNamed<N> }[RecordName];
 
-const BY_TYPE = { ...CATALOG, [moveVerb.type]: moveVerb, [disconnectVerb.type]: disconnectVerb, [openVerb.type]: openVerb };
+const BY_TYPE = {
+  ...CATALOG,
+  [moveVerb.type]: moveVerb,
+  [disconnectVerb.type]: disconnectVerb,
+  [openVerb.type]: openVerb,
+};
 export const ACTION_RECORDS: { readonly [N in RecordName]: ActionDefinition<ActionNamed<N>> } = BY_TYPE;
 
 /** Maps the type of each verb-defined action to the verb that expresses it in a script. */
@@ -167,13 +182,19 @@ export function damagesDisk(action: Action): boolean {
   return isVerbDefinedAction(action) && ACTION_RECORDS[action.type].damagesDisk;
 }
 
-/** Whether the notes of the action's event already describe it fully, so that the narration and the timeline omit the action. */
+/**
+ * Whether the notes of the action's event already describe it fully, so that the narration and the timeline omit the
+ * action.
+ */
 export function isCoveredByNotes(action: Action): boolean {
   return isVerbDefinedAction(action) && ACTION_RECORDS[action.type].isCoveredByNotes === true;
 }
 
 /** Calls `then` with the action and its definition, which keeps their types correlated. */
-export function withActionRecord<R>(action: VerbDefinedAction, then: <A>(record: ActionDefinition<A>, action: A) => R): R {
+export function withActionRecord<R>(
+  action: VerbDefinedAction,
+  then: <A>(record: ActionDefinition<A>, action: A) => R,
+): R {
   return callWithRecord(action.type, action, then);
 }
 
@@ -191,8 +212,8 @@ type ScriptableActionType =
   | keyof typeof OPERATION_LINES;
 
 /**
- * Actions that no script line can express: traffic and processes of real clients and servers, and actions on a packet or rule identified by number. An
- * action that is neither listed here nor produced by a verb is a compile error.
+ * Actions that no script line can express: traffic and processes of real clients and servers, and actions on a packet
+ * or rule identified by number. An action that is neither listed here nor produced by a verb is a compile error.
  */
 const UNSCRIPTABLE_ACTIONS: LineFormatters<Exclude<ActionType, ScriptableActionType>> = {
   packet: () => null,
@@ -216,5 +237,8 @@ export const LINE_FORMATTERS = Object.values(CATALOG).reduce<Partial<LineFormatt
 
 /** Whether a disk may lose data that it has reported as durable. */
 export function endangersDurability(action: Action): boolean {
-  return damagesDisk(action) || (action.type === 'disk' && (action.faults.lying === true || action.faults.lateNames === true));
+  return (
+    damagesDisk(action) ||
+    (action.type === 'disk' && (action.faults.lying === true || action.faults.lateNames === true))
+  );
 }

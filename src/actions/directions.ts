@@ -11,7 +11,9 @@ interface Direction {
 
 /** Commas separate links in a text with several arrows. With one arrow, they separate the names at an end. */
 function splitLinks(texts: readonly string[]): string[] {
-  return texts.flatMap((text) => (text.indexOf('>') === text.lastIndexOf('>') ? text : text.split(',').map((part) => part.trim())));
+  return texts.flatMap((text) =>
+    text.indexOf('>') === text.lastIndexOf('>') ? text : text.split(',').map((part) => part.trim()),
+  );
 }
 
 /** Parses one direction; null for invalid text. */
@@ -35,7 +37,10 @@ export function validateDirections(texts: readonly string[]): string | null {
 }
 
 /** Lists the directions as pairs of nodes. `<>` gives two. */
-export function parseDirections(texts: readonly string[], { pairs }: VerbContext): { readonly from: number; readonly to: number }[] {
+export function parseDirections(
+  texts: readonly string[],
+  { pairs }: VerbContext,
+): { readonly from: number; readonly to: number }[] {
   return splitLinks(texts).flatMap((text) => {
     const direction = parseDirection(text);
     if (direction === null) return [];

@@ -1,4 +1,7 @@
-/** Schemas for the fields of actions. They validate recorded sessions, and TypeScript derives the type of each action from them. */
+/**
+ * Schemas for the fields of actions. They validate recorded sessions, and TypeScript derives the type of each action
+ * from them.
+ */
 import * as z from 'zod/mini';
 
 export const COUNT_SCHEMA = z.int().check(z.minimum(0));
@@ -9,8 +12,8 @@ export const NODE_INDEX_SCHEMA = z.int().check(z.minimum(0));
 const SESSION = z.string().check(z.regex(/^[0-9a-f]{16}$/));
 
 /**
- * Identifies a client: a simulated one by its node, a real one by its session, or by its connection if it has no session. `app` covers every
- * connection of an application, including future ones.
+ * Identifies a client: a simulated one by its node, a real one by its session, or by its connection if it has no
+ * session. `app` covers every connection of an application, including future ones.
  */
 export const CLIENT_NAME_SCHEMA = z.union([
   z.strictObject({ node: NODE_INDEX_SCHEMA }),

@@ -7,7 +7,10 @@ import { COUNT_SCHEMA } from './fields.ts';
 import { optionalField, type ParsedValue } from './value-shape.ts';
 import type { RawScriptLine } from './verb.ts';
 
-/** Lowest bandwidth, in bytes per microsecond. Anything slower could make a transfer's end time exceed the safe integers. */
+/**
+ * Lowest bandwidth, in bytes per microsecond. Anything slower could make a transfer's end time exceed the safe
+ * integers.
+ */
 export const BANDWIDTH_MIN = 0.001;
 
 export const LINK_QUALITY_SHAPES = {
@@ -17,7 +20,10 @@ export const LINK_QUALITY_SHAPES = {
     "The share of packets that are lost. TCP retransmits each one, and later packets wait behind it. How soon depends on the scenario's `timing`.",
   ),
 };
-export const LINK_QUALITY_FIELDS = { latencies: z.array(COUNT_SCHEMA).check(z.minLength(1)), lossPerMillion: COUNT_SCHEMA };
+export const LINK_QUALITY_FIELDS = {
+  latencies: z.array(COUNT_SCHEMA).check(z.minLength(1)),
+  lossPerMillion: COUNT_SCHEMA,
+};
 
 export function linkQualityFromScript(
   { latency, loss }: ParsedValue<{ is: 'map'; fields: typeof LINK_QUALITY_SHAPES }>,

@@ -1,13 +1,20 @@
-/** `as` gives the path that a `create` returned a name, and `$name` then stands for that path. Any other `$` is plain text. */
+/**
+ * `as` gives the path that a `create` returned a name, and `$name` then stands for that path. Any other `$` is plain
+ * text.
+ */
 import { bytesOfUtf8 } from '../base/bytes.ts';
 import type { Ensemble } from '../ensemble/ensemble.ts';
 import type { World } from '../kernel/world.ts';
 import type { Submission } from '../zookeeper/client/items.ts';
-import { scriptMemoryOf } from './script-memory.ts';
 import type { Operation } from '../zookeeper/server/protocol.ts';
+import { scriptMemoryOf } from './script-memory.ts';
 
 /** Replaces each `$name` and `${name}` for which `pathOf` has a path. */
-export function replacePathNames(text: string, names: readonly string[], pathOf: (name: string) => string | null): string {
+export function replacePathNames(
+  text: string,
+  names: readonly string[],
+  pathOf: (name: string) => string | null,
+): string {
   if (names.length === 0 || !text.includes('$')) return text;
   const choices = names.toSorted((a, b) => b.length - a.length).join('|');
   const reference = new RegExp(`\\$(?:(${choices})(?!\\w)|\\{(${choices})\\})`, 'g');
@@ -42,9 +49,14 @@ export function placeholderFor(name: string): string {
 }
 
 /** Fills in the placeholders of these names. */
-export function resolveOperation<T extends Submission | Operation>(world: World, operation: T, names: readonly string[]): T {
-  if (operation.op === 'multi' || operation.op === 'multiRead')
+export function resolveOperation<T extends Submission | Operation>(
+  world: World,
+  operation: T,
+  names: readonly string[],
+): T {
+  if (operation.op === 'multi' || operation.op === 'multiRead') {
     return { ...operation, ops: operation.ops.map((each) => resolveOperation(world, each, names)) };
+  }
   const filled = Object.entries(operation).flatMap(([key, value]: readonly [string, unknown]) => {
     if (typeof value !== 'string') return [];
     const encode = (path: string): string => (key === 'data' ? bytesOfUtf8(path) : path);

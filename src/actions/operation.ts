@@ -1,10 +1,10 @@
 /** Lines such as `alice: create /a hello`: a client's name, and an operation in the syntax of zkCli. */
 import { ANY_SERVER } from '../zookeeper/client/items.ts';
+import { withPaddedData } from '../zookeeper/client/workload.ts';
 import { formatCommand } from '../zookeeper/client/zkcli-print.ts';
 import type { Command } from '../zookeeper/client/zkcli.ts';
-import type { ActionOfType, LineFormatters, LineModifiers, VerbContext } from './verb.ts';
 import { resolveOperation } from './named-paths.ts';
-import { withPaddedData } from '../zookeeper/client/workload.ts';
+import type { ActionOfType, LineFormatters, LineModifiers, VerbContext } from './verb.ts';
 
 export interface OperationLine extends Command {
   readonly verb: 'operation';

@@ -1,4 +1,7 @@
-/** The state of a real client, for conditions. An application may have several sessions and connections, and is in a state if any of them is. */
+/**
+ * The state of a real client, for conditions. An application may have several sessions and connections, and is in a
+ * state if any of them is.
+ */
 import { peek } from '../base/parts.ts';
 import type { Ensemble } from '../ensemble/ensemble.ts';
 import type { ExternalClient } from '../ensemble/external-clients-state.ts';
@@ -24,18 +27,27 @@ export interface RealClientState {
 export function realClientState(ensemble: Ensemble, ref: string): RealClientState {
   const { world, outside } = ensemble;
   const [client] = resolveClientOrApp(ensemble, ref);
-  if (client === undefined || 'node' in client || outside === null)
+  if (client === undefined || 'node' in client || outside === null) {
     return { state: 'closed', servers: [], isReadOnly: false, pending: 0, sessions: [], received: undefined };
+  }
+
   const { callers, connections, apps, received } = peek(world.parts, outside.outside);
   const isIts = (number: number | null, { app, session }: Pick<ExternalClient, 'app' | 'session'>): boolean =>
-    'app' in client ? app === client.app : 'session' in client ? session === client.session : number === client.connection;
+    'app' in client
+      ? app === client.app
+      : 'session' in client
+        ? session === client.session
+        : number === client.connection;
+
   const own = [...callers].filter(([number, caller]) => isIts(number, caller));
   const open = own.flatMap(([number]) => connections.get(number) ?? []);
+
   // The client may not have noticed a reset yet, but a script that has just caused one shouldn't find it connected.
   const servers = open.flatMap(({ access, link }) => {
     const ends = access === null ? undefined : linkOf(world, link)?.ends;
     return ends?.[0].reset === null ? [ends[1].node] : [];
   });
+
   const isDown = 'app' in client && apps.get(client.app)?.process === 'down';
   const isTrying = (): boolean => realClients(ensemble).some((each) => isIts(each.connection, each));
   return {

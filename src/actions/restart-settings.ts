@@ -14,11 +14,17 @@ export const SETTING_SHAPES = {
     { ...integerShape(1024, 1_000_000_000), unitBytes: 1 },
     'Longest request in bytes. Clients keep their own limit.',
   ),
-  maxClientCnxns: optionalField(integerShape(0, 1_000_000), 'Maximum number of connections from one address. 0 means no limit.'),
+  maxClientCnxns: optionalField(
+    integerShape(0, 1_000_000),
+    'Maximum number of connections from one address. 0 means no limit.',
+  ),
   snapCount: optionalField(integerShape(2, 100_000_000), 'Transactions between snapshots.'),
   snapRetainCount: optionalField(integerShape(3, 1_000_000), 'Number of snapshots that a purge keeps.'),
   purgeInterval: optionalField(DURATION_SHAPE, 'How often old snapshots and logs are deleted.'),
-  'autopurge.snapRetainCount': optionalField({ is: 'setting', name: 'autopurge.snapRetainCount' }, 'The same as `snapRetainCount`.'),
+  'autopurge.snapRetainCount': optionalField(
+    { is: 'setting', name: 'autopurge.snapRetainCount' },
+    'The same as `snapRetainCount`.',
+  ),
   'autopurge.purgeInterval': optionalField(
     { is: 'setting', name: 'autopurge.purgeInterval' },
     'The same as `purgeInterval`. A plain number means hours.',
@@ -49,7 +55,8 @@ export const SETTING_FIELDS = {
 
 /** ZooKeeper's name wins over the short one. */
 export function parseServerSettings(written: WrittenSettings): ServerSettings {
-  const toMs = (us: number | undefined, min = 0) => (us === undefined ? undefined : Math.max(min, Math.floor(us / 1000)));
+  const toMs = (us: number | undefined, min = 0) =>
+    us === undefined ? undefined : Math.max(min, Math.floor(us / 1000));
 
   return pickServerSettings({
     ...written,
@@ -65,8 +72,12 @@ export function parseServerSettings(written: WrittenSettings): ServerSettings {
 }
 
 /** Returns the settings that are present among an action's fields. */
-export function pickServerSettings(fields: { readonly [K in keyof ServerSettings]?: ServerSettings[K] | undefined }): ServerSettings {
-  return Object.fromEntries(Object.entries(fields).filter(([key, value]) => key in SETTING_FIELDS && value !== undefined));
+export function pickServerSettings(fields: {
+  readonly [K in keyof ServerSettings]?: ServerSettings[K] | undefined;
+}): ServerSettings {
+  return Object.fromEntries(
+    Object.entries(fields).filter(([key, value]) => key in SETTING_FIELDS && value !== undefined),
+  );
 }
 
 /** Returns the name and value of each setting, as a script would write them. */

@@ -1,4 +1,7 @@
-/** What a script remembers of earlier events: the paths that `as` has named, how sessions ended, and the last commit. It forks with the world. */
+/**
+ * What a script remembers of earlier events: the paths that `as` has named, how sessions ended, and the last commit. It
+ * forks with the world.
+ */
 import { own, peek } from '../base/parts.ts';
 import type { Item } from '../base/step.ts';
 import { counterOf, type Zxid } from '../base/zxid.ts';
@@ -23,7 +26,13 @@ interface ScriptMemory extends Item {
   readonly epoch: number | null;
 }
 
-const EMPTY: ScriptMemory = { type: 'script-memory', paths: [], sessions: { known: [], expiries: [] }, lastCommit: 0, epoch: null };
+const EMPTY: ScriptMemory = {
+  type: 'script-memory',
+  paths: [],
+  sessions: { known: [], expiries: [] },
+  lastCommit: 0,
+  epoch: null,
+};
 
 export function scriptMemoryOf({ parts, driver }: World): ScriptMemory {
   const isMemory = (item: Item): item is ScriptMemory => item.type === 'script-memory';
@@ -47,7 +56,9 @@ function changeFor(world: World, note: EventNote): Partial<ScriptMemory> | null 
     case 'acted': {
       if (note.action.type !== 'invoke' || note.action.as === undefined) return null;
       const { as: name, call } = note.action;
-      return { paths: [...scriptMemoryOf(world).paths.filter((each) => each.name !== name), { name, call, path: null }] };
+      return {
+        paths: [...scriptMemoryOf(world).paths.filter((each) => each.name !== name), { name, call, path: null }],
+      };
     }
     case 'client-returned': {
       const { paths } = scriptMemoryOf(world);
@@ -58,7 +69,8 @@ function changeFor(world: World, note: EventNote): Partial<ScriptMemory> | null 
     case 'committed':
       return note.zxid > scriptMemoryOf(world).lastCommit ? { lastCommit: note.zxid } : null;
     case 'established': {
-      // A new leader's history replaces the old one, even if it has lost writes. The start of an epoch isn't a transaction.
+      // A new leader's history replaces the old one, even if it has lost writes. The start of an epoch isn't a
+      // transaction.
       const { history, epoch } = note;
       const lastCommit = counterOf(history) === 0 ? Math.min(history, scriptMemoryOf(world).lastCommit) : history;
       return { lastCommit, epoch, ...sessionChangeFor(world, note) };

@@ -1,6 +1,7 @@
 /**
- * The one record of how each session ended, which conditions, measurements, and explanations all read. The invariants keep their own.
- * A session counts as expired when the servers end it for a timeout or its client gives it up, whichever comes first.
+ * The one record of how each session ended, which conditions, measurements, and explanations all read. The invariants
+ * keep their own. A session counts as expired when the servers end it for a timeout or its client gives it up,
+ * whichever comes first.
  */
 import { peek } from '../base/parts.ts';
 import type { Zxid } from '../base/zxid.ts';
@@ -27,7 +28,10 @@ export interface KnownSession {
   readonly decision: ExpiryDecision | null;
   /** The proposal of its client's own request to close it. */
   readonly closeZxid: Zxid | null;
-  /** How the servers ended it; null while they have it. It's `dropped` if neither a timeout nor its client asked for that. */
+  /**
+   * How the servers ended it; null while they have it. It's `dropped` if neither a timeout nor its client asked for
+   * that.
+   */
   readonly end: 'closed' | 'expired' | 'dropped' | null;
   /** When its client concluded that it had expired: because a server said so, or by its own clock. */
   readonly givenUp: { readonly event: number; readonly by: 'server' | 'client' } | null;
@@ -99,7 +103,11 @@ function onDecision(record: SessionRecord, world: World, session: string, isForc
   return update(record, world, session, { decision: { event, at, node, isForced } });
 }
 
-function onProposal(record: SessionRecord, world: World, { txn }: Extract<EventNote, { type: 'broadcast' }>): SessionRecord {
+function onProposal(
+  record: SessionRecord,
+  world: World,
+  { txn }: Extract<EventNote, { type: 'broadcast' }>,
+): SessionRecord {
   // Only a client's own request has a cxid.
   const isOwnClose = txn.body.type === 'closeSession' && txn.cxid !== 0;
   if (!isOwnClose || findSession(record, txn.session) === undefined) return record;
@@ -107,7 +115,11 @@ function onProposal(record: SessionRecord, world: World, { txn }: Extract<EventN
   return update(record, world, txn.session, { closeZxid: txn.zxid });
 }
 
-function onCloseApplied(record: SessionRecord, world: World, note: Extract<EventNote, { type: 'session-closed' }>): SessionRecord {
+function onCloseApplied(
+  record: SessionRecord,
+  world: World,
+  note: Extract<EventNote, { type: 'session-closed' }>,
+): SessionRecord {
   // A server that isn't serving may be replaying a log that it will truncate.
   const { serving } = peek(world.parts, serverRefsAt(world, world.record.node).peer);
   const known = findSession(record, note.session);
@@ -118,7 +130,11 @@ function onCloseApplied(record: SessionRecord, world: World, note: Extract<Event
 }
 
 /** Only one server knows a local session, so its end needs no commit. */
-function onLocalSession(record: SessionRecord, world: World, note: Extract<EventNote, { type: 'local-session' }>): SessionRecord {
+function onLocalSession(
+  record: SessionRecord,
+  world: World,
+  note: Extract<EventNote, { type: 'local-session' }>,
+): SessionRecord {
   if (note.what === 'opened') return update(record, world, note.session, { home: world.record.node });
   if (note.what === 'upgraded') return update(record, world, note.session, { home: null });
   if (note.what === 'expired') return onDecision(record, world, note.session, false);
@@ -134,7 +150,10 @@ function dropLocalSessions(record: SessionRecord, world: World): SessionRecord {
   return lost.reduce((sofar, { session }) => update(sofar, world, session, { end: 'dropped' }), record);
 }
 
-/** A new leader commits its whole log, which settles every end that was proposed. If data was lost, it may even bring a session back. */
+/**
+ * A new leader commits its whole log, which settles every end that was proposed. If data was lost, it may even bring a
+ * session back.
+ */
 function onNewLeader(record: SessionRecord, world: World): SessionRecord {
   const { sessions } = serverRefsAt(world, world.record.node);
 
@@ -157,7 +176,8 @@ function update(record: SessionRecord, world: World, session: string, change: Pa
 
   const before = findSession(record, session);
   const after = { session, ...UNTOUCHED, ...before, ...change };
-  const known = before === undefined ? [...record.known, after] : record.known.with(record.known.lastIndexOf(before), after);
+  const known =
+    before === undefined ? [...record.known, after] : record.known.with(record.known.lastIndexOf(before), after);
 
   const isExpired = after.end === 'expired' || (after.end !== 'closed' && after.givenUp !== null);
   if (!isExpired || hasExpired(record, session)) return { ...record, known };

@@ -1,6 +1,6 @@
 /**
- * Faults that last `for` a time. Each one holds the settings that it changed, and restores them at its end. A later action on the same setting takes
- * it over, so ending one fault never ends another.
+ * Faults that last `for` a time. Each one holds the settings that it changed, and restores them at its end. A later
+ * action on the same setting takes it over, so ending one fault never ends another.
  */
 import { isMissing } from '../base/action-result.ts';
 import { own, peek } from '../base/parts.ts';
@@ -34,7 +34,8 @@ function holdsOf({ parts, driver }: World): readonly Hold[] {
 
 function setHolds({ parts, driver }: World, holds: readonly Hold[]): void {
   const state: TimedFaults = { type: 'timed-faults', holds };
-  own(parts, driver).alarm = holds.length === 0 ? null : { at: holds.reduce((at, { endsAt }) => Math.min(at, endsAt), Infinity), state };
+  own(parts, driver).alarm =
+    holds.length === 0 ? null : { at: holds.reduce((at, { endsAt }) => Math.min(at, endsAt), Infinity), state };
 }
 
 /** Null if no fault is waiting for its end. */
@@ -56,7 +57,9 @@ export function prolongsTimedFault(world: World, action: Action): boolean {
   if (holdsOf(world).length === 0) return false;
 
   const endsAt = world.now + (action.lastsUs ?? Infinity);
-  return listSettings(world, action).some(({ key, isReset }) => isReset !== true && (findRestoreTime(world, key) ?? Infinity) < endsAt);
+  return listSettings(world, action).some(
+    ({ key, isReset }) => isReset !== true && (findRestoreTime(world, key) ?? Infinity) < endsAt,
+  );
 }
 
 /** Calls `act`, which performs the action, and keeps track of what it holds or takes over. */
@@ -64,9 +67,11 @@ export function trackTimedFaults(world: World, action: Action, act: () => Action
   const holds = holdsOf(world);
   const { lastsUs } = action;
   if (lastsUs === undefined && holds.length === 0) return act();
+
   const settings = listSettings(world, action);
   const acted = act();
   if (isMissing(acted.upshot)) return acted;
+
   const isHeld = ({ isReset }: Setting): boolean => lastsUs !== undefined && isReset !== true;
   const added = settings.filter(isHeld).map((setting) => ({ setting, endsAt: world.now + (lastsUs ?? 0) }));
   const keys = new Set(settings.flatMap((setting) => (isHeld(setting) ? [] : setting.key)));
@@ -77,7 +82,10 @@ export function trackTimedFaults(world: World, action: Action, act: () => Action
   return acted;
 }
 
-/** Returns the action that restores one setting that's due, or all such links together. A later fault on the same setting inherits the task. */
+/**
+ * Returns the action that restores one setting that's due, or all such links together. A later fault on the same
+ * setting inherits the task.
+ */
 export function takeDueEnding(world: World): Action | null {
   const holds = [...holdsOf(world)];
   const due = holds.filter(({ endsAt }) => endsAt <= world.now);
@@ -89,7 +97,8 @@ export function takeDueEnding(world: World): Action | null {
 
   // A restart starts its server even if that was already down, so an earlier fault may still hold it.
   const [action = null] = actions;
-  const isStillHeld = action?.type === 'start' && first !== undefined && findRestoreTime(world, first.setting.key) !== null;
+  const isStillHeld =
+    action?.type === 'start' && first !== undefined && findRestoreTime(world, first.setting.key) !== null;
   if (isStillHeld && !lacks(world, 'longer-fault')) return null;
 
   const links = actions.flatMap((action) => (action.type === 'mend' ? [[action.from, action.to] as const] : []));
@@ -104,10 +113,12 @@ function release(world: World, holds: Hold[], hold: Hold): Action | null {
     holds[index] = { ...hold, endsAt: world.now + SHUTDOWN_POLL_US };
     return null;
   }
+
   holds.splice(index, 1);
   const heir = holds.findIndex(({ setting }, i) => i >= index && setting.key === hold.setting.key);
   const later = holds[heir];
   if (later === undefined) return action;
+
   holds[heir] = { ...later, setting: hold.setting };
   return null;
 }

@@ -1,12 +1,14 @@
 /**
- * A shape describes, as plain data, the value that a script verb accepts. The file schema, the published JSON Schema, name checking, and
- * the editor's completion are all derived from shapes. So is the type of the value that a verb's `actions` function receives.
+ * A shape describes, as plain data, the value that a script verb accepts. The file schema, the published JSON Schema,
+ * name checking, and the editor's completion are all derived from shapes. So is the type of the value that a verb's
+ * `actions` function receives.
  */
 import type { ZooConfig } from '../ensemble/spec.ts';
 
 /**
- * What a name in a script refers to. `node` is a server or client. `end` (a network endpoint) may also be the node that represents all real
- * clients. `any-client` may also be a single real client, and `clients` a group. `command` is a workload's zkCli command.
+ * What a name in a script refers to. `node` is a server or client. `end` (a network endpoint) may also be the node that
+ * represents all real clients. `any-client` may also be a single real client, and `clients` a group. `command` is a
+ * workload's zkCli command.
  */
 export type RefKind =
   | 'server'
@@ -108,7 +110,15 @@ export interface MapShape {
   readonly short?: string;
 }
 
-export type ValueShape = TextShape | PlainShape | NumberShape | SettingShape | ChoiceShape | UnionShape | ListShape | MapShape;
+export type ValueShape =
+  | TextShape
+  | PlainShape
+  | NumberShape
+  | SettingShape
+  | ChoiceShape
+  | UnionShape
+  | ListShape
+  | MapShape;
 
 export interface OptionalField {
   readonly optional: ValueShape;
@@ -172,6 +182,9 @@ export function choiceShape<const T extends readonly string[]>(...of: T) {
   return { is: 'choice', of } as const;
 }
 
-export function optionalField<const F extends ValueShape>(form: F, about?: string): OptionalField & { readonly optional: F } {
+export function optionalField<const F extends ValueShape>(
+  form: F,
+  about?: string,
+): OptionalField & { readonly optional: F } {
   return about === undefined ? { optional: form } : { optional: form, about };
 }

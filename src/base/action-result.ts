@@ -1,6 +1,6 @@
 /**
- * Effect of an action on a run: it was carried out, the world was already in that state, or there was nothing to act on and why. Only `done` changes
- * the world.
+ * Effect of an action on a run: it was carried out, the world was already in that state, or there was nothing to act on
+ * and why. Only `done` changes the world.
  */
 export type ActionResult = 'done' | 'already' | MissingTarget;
 

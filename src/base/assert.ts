@@ -8,7 +8,10 @@ export function assert(ok: boolean, message: string | (() => string)): asserts o
   if (!ok) throw new InternalError(typeof message === 'string' ? message : message());
 }
 
-/** Marks the end of an exhaustive switch. The compiler proves that it is never reached; at run time it throws InternalError. */
+/**
+ * Marks the end of an exhaustive switch. The compiler proves that it is never reached; at run time it throws
+ * InternalError.
+ */
 export function unreachable(x: never): never {
   throw new InternalError(`no case for ${String(JSON.stringify(x))}`);
 }

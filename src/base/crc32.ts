@@ -8,7 +8,10 @@ const remainders = Int32Array.from({ length: 256 }, (_, byte) => {
   return crc;
 });
 
-/** CRC remainder of each byte value followed by one, two and three zero bytes. A 32-bit word then takes one round instead of four. */
+/**
+ * CRC remainder of each byte value followed by one, two and three zero bytes. A 32-bit word then takes one round
+ * instead of four.
+ */
 const remainders1 = remainders.map((crc) => afterZero(crc));
 const remainders2 = remainders1.map((crc) => afterZero(crc));
 const remainders3 = remainders2.map((crc) => afterZero(crc));

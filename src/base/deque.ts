@@ -9,7 +9,10 @@ export type Deque<T> = { items: T[]; head: number };
 
 const shortMax = 16;
 
-/** Empty array that V8 already treats as an array of objects. A literal `[]` starts as an integer array, which slows every `push` here. */
+/**
+ * Empty array that V8 already treats as an array of objects. A literal `[]` starts as an integer array, which slows
+ * every `push` here.
+ */
 const NO_ITEMS: readonly never[] = [null as never].slice(1);
 
 export function makeDeque<T>(items: readonly T[] = NO_ITEMS): Deque<T> {
@@ -63,10 +66,14 @@ export function at<T>(queue: Deque<T>, i: number): T {
   return item;
 }
 
-/** Moves the items to the start of the array. A loop, because splice and copyWithin take ten times as long for a few items. */
+/**
+ * Moves the items to the start of the array. A loop, because splice and copyWithin take ten times as long for a few
+ * items.
+ */
 function compact(queue: Deque<unknown>): void {
   const { items, head } = queue;
   if (head === 0) return;
+
   const length = items.length - head;
   for (let i = 0; i < length; i++) items[i] = items[head + i];
   while (items.length > length) items.pop();

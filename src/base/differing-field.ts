@@ -12,7 +12,11 @@ export interface DifferingField {
 }
 
 /** Returns null if the values are equal. The order of keys doesn't matter. */
-export function findDifferingField(here: unknown, there: unknown, keys: readonly FieldKey[] = []): DifferingField | null {
+export function findDifferingField(
+  here: unknown,
+  there: unknown,
+  keys: readonly FieldKey[] = [],
+): DifferingField | null {
   if (here === there) return null;
   const mine = fieldsOf(here);
   const theirs = fieldsOf(there);
@@ -20,10 +24,12 @@ export function findDifferingField(here: unknown, there: unknown, keys: readonly
     const values = { here: stringifyValue(here), there: stringifyValue(there) };
     return values.here === values.there ? null : { keys, path: pathOf(keys), ...values };
   }
+
   for (const key of new Set([...mine.keys(), ...theirs.keys()])) {
     const found = findDifferingField(mine.get(key), theirs.get(key), [...keys, key]);
     if (found !== null) return found;
   }
+
   return null;
 }
 
@@ -34,7 +40,9 @@ function fieldsOf(value: unknown): ReadonlyMap<FieldKey, unknown> | null {
 }
 
 function pathOf(keys: readonly FieldKey[]): string {
-  const steps = keys.map((key) => (typeof key === 'string' && /^[a-z_]\w*$/i.test(key) ? `.${key}` : `[${JSON.stringify(key)}]`));
+  const steps = keys.map((key) =>
+    typeof key === 'string' && /^[a-z_]\w*$/i.test(key) ? `.${key}` : `[${JSON.stringify(key)}]`,
+  );
   return steps.join('').replace(/^\./, '');
 }
 

@@ -11,7 +11,9 @@ const DURATION = new RegExp(DURATION_PATTERN);
 export function parseDuration(text: string): number | null {
   if (!DURATION.test(text.trim())) return null;
   let us = 0;
-  for (const [, whole, fraction = '', name = ''] of text.replaceAll(',', '').matchAll(/(\d+)(?:\.(\d+))? ?([^\d\s]+)/g)) {
+  for (const [, whole, fraction = '', name = ''] of text
+    .replaceAll(',', '')
+    .matchAll(/(\d+)(?:\.(\d+))? ?([^\d\s]+)/g)) {
     if (fraction.length > 6) return null;
     // Whole numbers keep a time such as 1.001s exact.
     const unit = TIME_UNITS.get(name) ?? 0;

@@ -67,9 +67,10 @@ export function hashString(text: string): number {
 }
 
 /**
- * Writes the hash of `value` to `out`. Accepts plain data only: null, booleans, safe integers, strings, arrays, plain objects, and Maps
- * with string keys. Anything else (fractions, undefined, functions, class instances) throws InternalError. Object properties named in
- * `skip` are ignored at every depth. Map keys are never skipped, because they come from users.
+ * Writes the hash of `value` to `out`. Accepts plain data only: null, booleans, safe integers, strings, arrays, plain
+ * objects, and Maps with string keys. Anything else (fractions, undefined, functions, class instances) throws
+ * InternalError. Object properties named in `skip` are ignored at every depth. Map keys are never skipped, because they
+ * come from users.
  */
 export function hashPlain(value: unknown, skip: ReadonlySet<string>, out: Hash64): void {
   mixValue(value, skip.size === 0 ? noSkip : skip);
@@ -108,7 +109,8 @@ function mixNumber(n: number): void {
 }
 
 /**
- * Hashes an object according to its type. Throws InternalError for Sets, Dates, and class instances, whose content can't be listed here.
+ * Hashes an object according to its type. Throws InternalError for Sets, Dates, and class instances, whose content
+ * can't be listed here.
  */
 function mixComposite(value: object | null, skip: ReadonlySet<string>): void {
   if (value === null) {
@@ -151,6 +153,7 @@ function mixObject(value: object, skip: ReadonlySet<string>): void {
     hi = (hi + mixedHi()) | 0;
     count++;
   }
+
   mix(lo ^ objectLo ^ count, hi ^ kindHi);
 }
 
@@ -172,10 +175,12 @@ function mixEntry(key: string, value: unknown, skip: ReadonlySet<string>): void 
     mix(mixedLo() ^ value, mixedHi() ^ numberHi ^ (value >> 31));
     return;
   }
+
   mixValue(value, skip);
   const lo = mixedLo();
   const hi = mixedHi();
   mixCachedText(key);
+
   // The value's hash is rotated, so that {a: 'b'} and {b: 'a'} differ.
   mix(mixedLo() ^ ((lo << 13) | (lo >>> 19)), mixedHi() ^ ((hi << 7) | (hi >>> 25)));
 }
@@ -187,11 +192,16 @@ export function mixText(text: string): void {
   let lo = textLo ^ length;
   let hi = kindHi;
   for (let i = 0; i < whole; i += 4) {
-    mix(lo ^ text.charCodeAt(i) ^ (text.charCodeAt(i + 1) << 16), hi ^ text.charCodeAt(i + 2) ^ (text.charCodeAt(i + 3) << 16));
+    mix(
+      lo ^ text.charCodeAt(i) ^ (text.charCodeAt(i + 1) << 16),
+      hi ^ text.charCodeAt(i + 2) ^ (text.charCodeAt(i + 3) << 16),
+    );
     lo = mixedLo();
     hi = mixedHi();
   }
-  // In a string of odd length, the last UTF-16 unit is hashed alone. The seed includes the length, so padding with zero is safe.
+
+  // In a string of odd length, the last UTF-16 unit is hashed alone. The seed includes the length, so padding with zero
+  // is safe.
   if (whole < length) lo ^= text.charCodeAt(whole);
   if (whole + 1 < length) lo ^= text.charCodeAt(whole + 1) << 16;
   if (whole + 2 < length) hi ^= text.charCodeAt(whole + 2);
@@ -214,12 +224,15 @@ function mixCachedText(text: string): void {
     mixed[1] = textLanes[slot + 1] ?? 0;
     return;
   }
+
   mixText(text);
   if (text.length > textLengthMax) return;
+
   if (slotOfText.size === textsMax) slotOfText.clear();
   const free = 2 * slotOfText.size;
   textLanes[free] = mixedLo();
   textLanes[free + 1] = mixedHi();
+
   // The key is stored last, because a watchdog can interrupt any call.
   slotOfText.set(text, free);
 }

@@ -5,7 +5,10 @@
  */
 import { assert } from './assert.ts';
 
-/** Use the functions below. `capacity` is a power of two; `winners[1]` is the root, and the children of node i are 2i and 2i + 1. */
+/**
+ * Use the functions below. `capacity` is a power of two; `winners[1]` is the root, and the children of node i are 2i
+ * and 2i + 1.
+ */
 export type SlotHeap = {
   capacity: number;
   times: number[];
@@ -27,6 +30,7 @@ export function makeSlotHeap(slots = 16): SlotHeap {
     ties.push(0);
     winners.push(0);
   }
+
   const heap = { capacity, times, ties, tiesShared: false, winners };
   playAll(heap);
   return heap;
@@ -56,12 +60,16 @@ function changeTime(heap: SlotHeap, slot: number, time: number): void {
   replay(heap, slot);
 }
 
-/** Sets the tie-breaker of `slot`, 0 by default. Among slots due at the same time, the lower tie-breaker goes first, then the lower slot. */
+/**
+ * Sets the tie-breaker of `slot`, 0 by default. Among slots due at the same time, the lower tie-breaker goes first,
+ * then the lower slot.
+ */
 export function setTie(heap: SlotHeap, slot: number, tie: number): void {
   assert(!Number.isNaN(tie), 'a tie is a number');
   assert(slot >= 0 && (slot | 0) === slot, () => `${slot} is not a slot`);
   if (slot >= heap.capacity) grow(heap, slot);
   if (heap.ties[slot] === tie) return;
+
   ownTies(heap);
   heap.ties[slot] = tie;
   replay(heap, slot);
@@ -82,13 +90,17 @@ function winnerOf(heap: SlotHeap, a: number, b: number): number {
   const timeA = heap.times[a] ?? Infinity;
   const timeB = heap.times[b] ?? Infinity;
   if (timeA !== timeB) return timeA < timeB ? a : b;
+
   const tieA = heap.ties[a] ?? 0;
   const tieB = heap.ties[b] ?? 0;
   if (tieA !== tieB) return tieA < tieB ? a : b;
   return a < b ? a : b;
 }
 
-/** Recomputes the tournament tree's winners from `slot` up to the root. Stops early where another slot remains the winner. */
+/**
+ * Recomputes the tournament tree's winners from `slot` up to the root. Stops early where another slot remains the
+ * winner.
+ */
 function replay(heap: SlotHeap, slot: number): void {
   const { capacity, times, winners } = heap;
   let winner = slot;
@@ -100,9 +112,11 @@ function replay(heap: SlotHeap, slot: number): void {
       winner = rival;
       time = rivalTime;
     }
+
     if (winners[node] === winner && winner !== slot) return;
     winners[node] = winner;
     if (node === 1) return;
+
     rival = winners[node ^ 1] ?? 0;
   }
 }

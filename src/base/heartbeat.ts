@@ -1,4 +1,7 @@
-/** Tells the host that this thread is still simulating, so that it can tell slow work from a hang. Nothing flows back into a run. */
+/**
+ * Tells the host that this thread is still simulating, so that it can tell slow work from a hang. Nothing flows back
+ * into a run.
+ */
 let listener: (() => void) | null = null;
 
 export function onHeartbeat(listen: (() => void) | null): void {

@@ -13,8 +13,8 @@ export const zeroInt64: Int64 = '0000000000000000';
 const twoTo32 = 0x1_0000_0000;
 
 /**
- * Builds the text from two 32-bit halves, signed or unsigned. It is built in one piece, because every transaction stores a digest: a concatenated
- * string takes twice the memory and five times as long.
+ * Builds the text from two 32-bit halves, signed or unsigned. It is built in one piece, because every transaction
+ * stores a digest: a concatenated string takes twice the memory and five times as long.
  */
 export function int64(hi: number, lo: number): Int64 {
   return String.fromCharCode(
@@ -79,6 +79,7 @@ export function int64Decimal(value: Int64): string {
     hi = ((lo === 0 ? 0 : -1) - hi) >>> 0;
     lo = -lo >>> 0;
   }
+
   let digits = '';
   // Converts six digits at a time, so that remainder * 2^32 + lo stays a safe integer.
   while (hi > 0 || lo >= 1_000_000) {
@@ -88,5 +89,6 @@ export function int64Decimal(value: Int64): string {
     hi = Math.floor(hi / 1_000_000);
     lo = (rest - group) / 1_000_000;
   }
+
   return (negative ? '-' : '') + String(lo) + digits;
 }

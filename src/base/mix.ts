@@ -5,7 +5,8 @@
  */
 
 /**
- * Result of the last `mix`: [lo, hi] as signed 32-bit integers. Read it before the next call. A shared typed array, so that `mix` allocates nothing.
+ * Result of the last `mix`: [lo, hi] as signed 32-bit integers. Read it before the next call. A shared typed array, so
+ * that `mix` allocates nothing.
  */
 export const mixed = new Int32Array(2);
 

@@ -1,6 +1,6 @@
 /**
- * Snapshots of a world's parts, for the explorer, which visits a hundred thousand states a second. One world runs all of them; of each state only the
- * difference from an image is stored.
+ * Snapshots of a world's parts, for the explorer, which visits a hundred thousand states a second. One world runs all
+ * of them; of each state only the difference from an image is stored.
  */
 import type { Hash64 } from './hash.ts';
 import { disown, ownedSlots, type Parts } from './parts.ts';
@@ -13,7 +13,10 @@ export interface PartsImage {
   readonly free: readonly number[];
 }
 
-/** The slots that differ from a saved copy of the parts (`PartsImage`). `kinds` is non-null if slots were added or removed. */
+/**
+ * The slots that differ from a saved copy of the parts (`PartsImage`). `kinds` is non-null if slots were added or
+ * removed.
+ */
 export interface PartsChange {
   readonly slots: readonly number[];
   readonly values: readonly unknown[];
@@ -62,6 +65,7 @@ export function undo(parts: Parts, image: PartsImage, { slots, kinds }: PartsCha
     values[slot] = image.values[slot];
     parts.owned[slot >> 4] = 0;
   }
+
   if (kinds === null) return;
   // Removes the slots that were allotted after the image was taken.
   values.length = image.values.length;
@@ -83,5 +87,6 @@ export function applyChanges(image: PartsImage, changes: readonly PartsChange[])
     }
     if (change.kinds !== null) ({ kinds, free } = { kinds: change.kinds, free: change.free });
   }
+
   return { values, hashes, kinds, free };
 }

@@ -1,8 +1,8 @@
 /**
- * The world as a flat list of parts: a thread's mailbox, a file, a log chunk, a tree chunk, a link, a client. Each part is plain data in a slot. A
- * step reads a part with `peek` and obtains a writable one with `own`. A fork copies only the list of references: parts stay shared until one side
- * owns them. Scrubbing, exploration, shrinking and what-if all use this mechanism. The parts whose reference changed are also the answer to "what did
- * this event change".
+ * The world as a flat list of parts: a thread's mailbox, a file, a log chunk, a tree chunk, a link, a client. Each part
+ * is plain data in a slot. A step reads a part with `peek` and obtains a writable one with `own`. A fork copies only
+ * the list of references: parts stay shared until one side owns them. Scrubbing, exploration, shrinking and what-if all
+ * use this mechanism. The parts whose reference changed are also the answer to "what did this event change".
  */
 import { assert } from './assert.ts';
 import { hashPlain, hashString, mixLanes, type Hash64 } from './hash.ts';
@@ -19,9 +19,15 @@ export interface PartKind<T> {
   readonly copy: (part: T) => T;
   /** Names of fields that the state hash ignores at every depth: times, sequence numbers, causes. */
   readonly skip: ReadonlySet<string>;
-  /** Selects the fields that enter the state hash, for parts where `skip` would omit too much; null hashes the whole part. */
+  /**
+   * Selects the fields that enter the state hash, for parts where `skip` would omit too much; null hashes the whole
+   * part.
+   */
   readonly essence: ((part: T) => unknown) | null;
-  /** Whether the part's content identifies it. The state hash then ignores its slot number, which depends on allocation order. */
+  /**
+   * Whether the part's content identifies it. The state hash then ignores its slot number, which depends on allocation
+   * order.
+   */
   readonly named: boolean;
   /** Hash of the kind's name. */
   readonly tag: number;
@@ -38,8 +44,9 @@ interface AnyKind {
 
 export interface PartKindOptions<T> {
   /**
-   * Copies the part with one literal that names every field in the maker's order, so that all copies have one hidden class. A spread would create a
-   * new hidden class for each generation of copies and slow down every read after a fork.
+   * Copies the part with one literal that names every field in the maker's order, so that all copies have one hidden
+   * class. A spread would create a new hidden class for each generation of copies and slow down every read after a
+   * fork.
    */
   readonly copy?: (part: T) => T;
   readonly skip?: readonly string[];
@@ -67,7 +74,10 @@ export interface Parts {
 
 const NO_SKIP: ReadonlySet<string> = new Set();
 
-/** Defines a kind of part. By default, a part is copied by walking its arrays, plain objects, and tables, which suits small ones. */
+/**
+ * Defines a kind of part. By default, a part is copied by walking its arrays, plain objects, and tables, which suits
+ * small ones.
+ */
 export function makePartKind<T>(name: string, options: PartKindOptions<T> = {}): PartKind<T> {
   return {
     name,
@@ -161,17 +171,25 @@ export function forkParts(parts: Parts): Parts {
   };
 }
 
-/** Gives up ownership of every part, so that each is copied before its next write. With `guard` this happens at every event. */
+/**
+ * Gives up ownership of every part, so that each is copied before its next write. With `guard` this happens at every
+ * event.
+ */
 export function seal(parts: Parts): void {
   for (const slot of ownedSlots(parts)) freezeDeep(parts.values[slot]);
   disown(parts);
 }
 
-/** Lists the owned slots in ascending order. Only they can have changed since the last fork, because every write owns its slot first. */
+/**
+ * Lists the owned slots in ascending order. Only they can have changed since the last fork, because every write owns
+ * its slot first.
+ */
 export function ownedSlots({ owned }: Parts): number[] {
   const slots: number[] = [];
   for (let word = 0; word < owned.length; word++) {
-    for (let bits = owned[word] ?? 0; bits !== 0; bits &= bits - 1) slots.push((word << 4) + 31 - Math.clz32(bits & -bits));
+    for (let bits = owned[word] ?? 0; bits !== 0; bits &= bits - 1) {
+      slots.push((word << 4) + 31 - Math.clz32(bits & -bits));
+    }
   }
   return slots;
 }
@@ -198,11 +216,13 @@ export function hashParts(parts: Parts, into: Hash64): void {
   for (let slot = 0; slot < values.length; slot++) {
     const kind = kinds[slot];
     if (kind === null || kind === undefined) continue;
+
     let hash = parts.hashes[slot];
     if (hash === null || hash === undefined) {
       hash = hashOf(values[slot], kind, slot);
       parts.hashes[slot] = hash;
     }
+
     into.lo = (into.lo + hash.lo) | 0;
     into.hi = (into.hi + hash.hi) | 0;
   }
@@ -230,11 +250,13 @@ export function copyPlain<T>(value: T): T {
 function copyValue(value: unknown): unknown {
   if (typeof value !== 'object' || value === null) return value;
   if (Array.isArray(value)) return value.map(copyValue);
+
   if (value instanceof Map) {
     const copy = new Map<unknown, unknown>();
     for (const [key, entry] of value) copy.set(key, copyValue(entry));
     return copy;
   }
+
   const copy: Record<string, unknown> = {};
   for (const key of Object.keys(value)) copy[key] = copyValue((value as Record<string, unknown>)[key]);
   return copy;
@@ -252,6 +274,7 @@ function freezeDeep(value: unknown): void {
     Object.freeze(value);
     return;
   }
+
   if (ArrayBuffer.isView(value)) return;
   Object.freeze(value);
   for (const key of Object.keys(value)) freezeDeep((value as Record<string, unknown>)[key]);

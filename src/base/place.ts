@@ -1,4 +1,7 @@
-/** Names a place in the user's input. An object is read as YAML that its author never sees, so its places go by their paths. */
+/**
+ * Names a place in the user's input. An object is read as YAML that its author never sees, so its places go by their
+ * paths.
+ */
 
 export interface Place {
   /** For an object, this is the call that received it, such as `simulate()`. */

@@ -21,7 +21,17 @@ export const TIME_UNITS: ReadonlyMap<string, number> = new Map(
 );
 
 const PREFIXES = new Map(
-  Object.entries({ '': 1, k: 1e3, m: 1e6, g: 1e9, t: 1e12, ki: 0x400, mi: 0x10_0000, gi: 0x4000_0000, ti: 0x100_0000_0000 }),
+  Object.entries({
+    '': 1,
+    k: 1e3,
+    m: 1e6,
+    g: 1e9,
+    t: 1e12,
+    ki: 0x400,
+    mi: 0x10_0000,
+    gi: 0x4000_0000,
+    ti: 0x100_0000_0000,
+  }),
 );
 
 /** Returns null if the text isn't an amount of this dimension. */
@@ -49,7 +59,9 @@ const CONVERSIONS: Readonly<Record<Dimension, (amount: number, unit: string) => 
   },
   rate: (amount, unit) => {
     const match = /^([kK]?) ?(?:rps|qps|Hz|(?:ops?|reqs?|requests?|reads?|writes?)?\/(.+))$/.exec(unit);
-    return match === null ? Number.NaN : (amount * factorOf(match[1] ?? '')) / (microsecondsIn(match[2] ?? 's') / 1_000_000);
+    return match === null
+      ? Number.NaN
+      : (amount * factorOf(match[1] ?? '')) / (microsecondsIn(match[2] ?? 's') / 1_000_000);
   },
 };
 

@@ -12,7 +12,10 @@ import { mix, mixed, highLane } from './mix.ts';
 /** Key of all draws of a run: four signed 32-bit words. */
 export type DrawKey = { readonly a: number; readonly b: number; readonly c: number; readonly d: number };
 
-/** Identifies a sequence of draws. Any safe integer: `streamOf` makes one from a name, `subStream` from a parent stream and a number. */
+/**
+ * Identifies a sequence of draws. Any safe integer: `streamOf` makes one from a name, `subStream` from a parent stream
+ * and a number.
+ */
 export type Stream = number;
 
 export function makeKey(seedText: string): DrawKey {
@@ -37,7 +40,10 @@ function safeIntegerOfMixed(): number {
   return ((mixed[1] ?? 0) >>> 11) * 0x1_0000_0000 + ((mixed[0] ?? 0) >>> 0);
 }
 
-/** Returns the random number at position `counter` of `stream`, as an unsigned 32-bit integer. Both arguments are safe integers. */
+/**
+ * Returns the random number at position `counter` of `stream`, as an unsigned 32-bit integer. Both arguments are safe
+ * integers.
+ */
 export function draw(key: DrawKey, stream: Stream, counter: number): number {
   mix(key.a ^ stream, key.b ^ highLane(stream));
   mix((mixed[0] ?? 0) ^ key.c ^ counter, (mixed[1] ?? 0) ^ key.d ^ highLane(counter));
@@ -46,7 +52,8 @@ export function draw(key: DrawKey, stream: Stream, counter: number): number {
 }
 
 /**
- * Integer in 0..n-1, for 1 <= n <= 2^32: the upper word of the 64-bit product draw * n. The bias is at most n / 2^32 of a value's share.
+ * Integer in 0..n-1, for 1 <= n <= 2^32: the upper word of the 64-bit product draw * n. The bias is at most n / 2^32 of
+ * a value's share.
  */
 export function drawBelow(key: DrawKey, stream: Stream, counter: number, n: number): number {
   const bits = draw(key, stream, counter);

@@ -1,14 +1,14 @@
 /**
- * Contract between the code of a thread and its host: the simulator, the explorer or the gateway. A step is a function of its context and one input.
- * It reads and writes the memory of its own process immediately. Everything else it requests by pushing effects: packets, disk operations, items for
- * other threads.
+ * Contract between the code of a thread and its host: the simulator, the explorer or the gateway. A step is a function
+ * of its context and one input. It reads and writes the memory of its own process immediately. Everything else it
+ * requests by pushing effects: packets, disk operations, items for other threads.
  *
- * One event performs one effect. If a step pushes several, the host performs the first in the step's own event and stores the rest as the thread's
- * `todo`, one later event each, in order. A crash or another thread can therefore come between any two effects, without any handler being split by
- * hand.
+ * One event performs one effect. If a step pushes several, the host performs the first in the step's own event and
+ * stores the rest as the thread's `todo`, one later event each, in order. A crash or another thread can therefore come
+ * between any two effects, without any handler being split by hand.
  *
- * An `atomic` effect holds what must not be divided, because the original Java code holds a monitor there. A `continue` effect runs the thread's own
- * code at that later moment, including its memory writes.
+ * An `atomic` effect holds what must not be divided, because the original Java code holds a monitor there. A `continue`
+ * effect runs the thread's own code at that later moment, including its memory writes.
  */
 import type { Parts } from './parts.ts';
 
@@ -19,8 +19,8 @@ export interface Item {
 }
 
 /**
- * Remains of a failed write: a part of a record, or only the name of a file that was being created. It counts as a record, and later writes follow
- * it. A power loss may also keep the end of a record without its middle.
+ * Remains of a failed write: a part of a record, or only the name of a file that was being created. It counts as a
+ * record, and later writes follow it. A power loss may also keep the end of a record without its middle.
  */
 export interface PartialWrite extends Item {
   readonly type: 'partial-create' | 'partial-append' | 'torn-middle';
@@ -33,8 +33,8 @@ export type ThreadId = number;
 export type LinkId = number;
 
 /**
- * Packs a thread's address into one safe integer: kinds 0..127, incarnations below 2^22, keys 0..2^20-1. Kinds from 0 belong to Zab, from 32 to the
- * server, from 64 to clients.
+ * Packs a thread's address into one safe integer: kinds 0..127, incarnations below 2^22, keys 0..2^20-1. Kinds from 0
+ * belong to Zab, from 32 to the server, from 64 to clients.
  */
 export function threadId(kind: number, incarnation: number, key = 0): ThreadId {
   return (kind * 0x400000 + incarnation) * 0x100000 + key;
@@ -49,7 +49,10 @@ export function keyOf(id: ThreadId): number {
   return id % 0x100000;
 }
 
-/** `skips` is the number of effects to skip if this one fails. Without `skips`, a failure drops all of the thread's pending effects. */
+/**
+ * `skips` is the number of effects to skip if this one fails. Without `skips`, a failure drops all of the thread's
+ * pending effects.
+ */
 interface Caught {
   readonly skips?: number;
 }
@@ -58,19 +61,31 @@ interface Caught {
 export type Effect =
   // connections
   /**
-   * Followed by a block on 'connect'. `address` is this side's address as the other side sees it, where that matters. `origin` is the endpoint of
-   * the guest that connects, if it isn't the node itself.
+   * Followed by a block on 'connect'. `address` is this side's address as the other side sees it, where that matters.
+   * `origin` is the endpoint of the guest that connects, if it isn't the node itself.
    */
-  | { readonly type: 'connect'; readonly to: number; readonly port: string; readonly address?: string; readonly origin?: number }
+  | {
+      readonly type: 'connect';
+      readonly to: number;
+      readonly port: string;
+      readonly address?: string;
+      readonly origin?: number;
+    }
   | { readonly type: 'listen'; readonly port: string } // fails if the process already listens on the port
   | { readonly type: 'unlisten'; readonly port: string } // resets the connections in the port's backlog
   | { readonly type: 'send'; readonly link: LinkId; readonly packet: Item } // blocks while the receiver's buffer is full
   | { readonly type: 'close'; readonly link: LinkId } // bytes already sent still arrive, then end of stream
   /**
-   * Sends a datagram to a thread of another process. It may get lost, arrive twice, or overtake another. If the machine is on but has no such
-   * thread, it sends `refusal` back to the sender's thread with the same ID.
+   * Sends a datagram to a thread of another process. It may get lost, arrive twice, or overtake another. If the machine
+   * is on but has no such thread, it sends `refusal` back to the sender's thread with the same ID.
    */
-  | { readonly type: 'cast'; readonly to: number; readonly thread: ThreadId; readonly packet: Item; readonly refusal?: Item }
+  | {
+      readonly type: 'cast';
+      readonly to: number;
+      readonly thread: ThreadId;
+      readonly packet: Item;
+      readonly refusal?: Item;
+    }
   // disk: every operation but fsync completes at once, in the page cache
   | ({ readonly type: 'create'; readonly file: string } & Caught) // empties an existing file
   | ({ readonly type: 'append'; readonly file: string; readonly record: Item; readonly bytes: number } & Caught)
@@ -89,8 +104,8 @@ export type Effect =
   | { readonly type: 'atomic'; readonly effects: readonly Effect[] }; // enqueue and signal only: a section under one lock
 
 /**
- * Input that a thread waits for once its pending effects are done. `null` is the next item of its mailbox. Deadlines are in virtual
- * microseconds.
+ * Input that a thread waits for once its pending effects are done. `null` is the next item of its mailbox. Deadlines
+ * are in virtual microseconds.
  */
 export type Block =
   | { readonly on: 'queue'; readonly deadline: number } // the mailbox, or a timeout
@@ -120,8 +135,8 @@ export type HostInput =
   | { readonly type: 'interrupted' }
   | { readonly type: 'timeout' }
   /**
-   * An effect failed: an I/O error, a full disk, or a write to a broken connection. The thread's pending effects are dropped, as by an
-   * exception.
+   * An effect failed: an I/O error, a full disk, or a write to a broken connection. The thread's pending effects are
+   * dropped, as by an exception.
    */
   | { readonly type: 'failed'; readonly effect: Effect; readonly error: 'io' | 'full' | 'broken' };
 
@@ -165,9 +180,15 @@ export interface Context {
   draw(stream: string, n: number): number;
   /** Index of the most recently added node with this server ID; -1 if there is none. */
   nodeWithId(id: number): number;
-  /** Whether a lookup of the node's name succeeds. With `mayUseCache`, an address that this process found earlier counts too. */
+  /**
+   * Whether a lookup of the node's name succeeds. With `mayUseCache`, an address that this process found earlier counts
+   * too.
+   */
   canResolve(node: number, mayUseCache: boolean): boolean;
-  /** Records what happened and why, for the trace and the invariant checks. Never changes behavior. Notes are read later, so copy what can change. */
+  /**
+   * Records what happened and why, for the trace and the invariant checks. Never changes behavior. Notes are read
+   * later, so copy what can change.
+   */
   note(note: Item): void;
 }
 

@@ -36,6 +36,7 @@ function putPoint(bytes: Uint8Array, start: number, point: number): number {
     bytes[at++] = point;
     return at;
   }
+
   if (point < 0x800) {
     bytes[at++] = 0xc0 | (point >> 6);
   } else {
@@ -47,6 +48,7 @@ function putPoint(bytes: Uint8Array, start: number, point: number): number {
     }
     bytes[at++] = 0x80 | ((point >> 6) & 0x3f);
   }
+
   bytes[at++] = 0x80 | (point & 0x3f);
   return at;
 }
@@ -71,7 +73,10 @@ export function textOfUnits(units: Uint8Array | Uint16Array): string {
   return text;
 }
 
-/** Converts one piece. `apply` is ten times faster than spreading a typed array; it takes any ArrayLike, though its type does not say so. */
+/**
+ * Converts one piece. `apply` is ten times faster than spreading a typed array; it takes any ArrayLike, though its type
+ * does not say so.
+ */
 function textOfSome(units: ArrayLike<number>): string {
   return String.fromCharCode.apply(null, units as number[]);
 }
@@ -81,12 +86,14 @@ function sequenceLength(bytes: Uint8Array, at: number): number {
   const lead = bytes[at] ?? 0;
   if (lead < 0x80) return 1;
   if (lead < 0xc2 || lead > 0xf4) return -1;
+
   const length = lead < 0xe0 ? 2 : lead < 0xf0 ? 3 : 4;
   // Bounds of the second byte, which exclude overlong forms, surrogates and code points above U+10FFFF.
   const low = lead === 0xe0 ? 0xa0 : lead === 0xf0 ? 0x90 : 0x80;
   const high = lead === 0xed ? 0x9f : lead === 0xf4 ? 0x8f : 0xbf;
   const second = bytes[at + 1] ?? 0;
   if (second < low || second > high) return -1;
+
   for (let i = 2; i < length; i++) if (((bytes[at + i] ?? 0) & 0xc0) !== 0x80) return -i;
   return length;
 }
@@ -95,6 +102,7 @@ function sequenceLength(bytes: Uint8Array, at: number): number {
 export function codePointAt(bytes: Uint8Array, at: number, length: number): number {
   const lead = bytes[at] ?? 0;
   if (length === 1) return lead;
+
   let point = lead & (0x7f >> length);
   for (let i = 1; i < length; i++) point = (point << 6) | ((bytes[at + i] ?? 0) & 0x3f);
   return point;

@@ -4,8 +4,8 @@ import { escapeControlChars } from './text.ts';
 const ENTITIES: Readonly<Record<string, string>> = { '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&quot;' };
 
 /**
- * Escapes an element's text or an attribute in double quotes, and makes control characters visible, except those in `exempt`.
- * Lone surrogates and characters that XML 1.0 does not allow become U+FFFD.
+ * Escapes an element's text or an attribute in double quotes, and makes control characters visible, except those in
+ * `exempt`. Lone surrogates and characters that XML 1.0 does not allow become U+FFFD.
  */
 export function escapeXml(text: string, exempt = ''): string {
   return escapeControlChars(text, exempt)

@@ -48,8 +48,10 @@ export function parseZxid(text: string): Zxid | null {
     const counter = Number(parts[2]);
     return epoch < epochLimit && counter <= counterMax ? makeZxid(epoch, counter) : null;
   }
+
   if (!/^0x[0-9a-f]{1,16}$/i.test(text)) return null;
   if (/^0xf{16}$/i.test(text)) return noZxid;
+
   const zxid = Number(text);
   return Number.isSafeInteger(zxid) ? zxid : null;
 }

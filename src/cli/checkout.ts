@@ -16,8 +16,9 @@ export function isCheckout(): boolean {
 export function buildInCheckout(command: string, ...modes: readonly ('production' | 'classic')[]): void {
   // Tests run the sources, and mustn't replace a build that other tests are using.
   if (import.meta.url.endsWith('.ts') || !isCheckout() || !isWritable(packageFolder)) return;
-  if (spawnSync(process.execPath, [BUILD_SCRIPT, ...modes], { stdio: ['ignore', 2, 2] }).status !== 0)
+  if (spawnSync(process.execPath, [BUILD_SCRIPT, ...modes], { stdio: ['ignore', 2, 2] }).status !== 0) {
     throw new InputError({ file: command, line: 0, column: 0 }, 'the build failed. See its messages above.');
+  }
 }
 
 function isWritable(folder: string): boolean {

@@ -11,9 +11,17 @@ import { packageFolder } from './package-root.ts';
 export const OWN_PREFIX = 'own/';
 
 /** `scenarios` has texts by file name. An instructor's lab replaces the built-in one of the same name. */
-export function listCourseMaterial(scenarios: ReadonlyMap<string, string>, labs: ReadonlyMap<string, Lab>): CourseMaterial {
+export function listCourseMaterial(
+  scenarios: ReadonlyMap<string, string>,
+  labs: ReadonlyMap<string, Lab>,
+): CourseMaterial {
   const readBuiltIn = (id: string): string => readFileSync(join(packageFolder, 'scenarios', `${id}.yaml`), 'utf8');
-  const summarize = ({ id, number, title }: Lab, isBuiltIn: boolean): AvailableLab => ({ id, number, title, isBuiltIn });
+  const summarize = ({ id, number, title }: Lab, isBuiltIn: boolean): AvailableLab => ({
+    id,
+    number,
+    title,
+    isBuiltIn,
+  });
 
   return {
     scenarios: new Map([

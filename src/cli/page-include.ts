@@ -1,4 +1,7 @@
-/** `zablab page --include`: reads a directory's course, lessons, and labs, and puts them into the page's HTML, so that they load from a file too. */
+/**
+ * `zablab page --include`: reads a directory's course, lessons, and labs, and puts them into the page's HTML, so that
+ * they load from a file too.
+ */
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve } from 'node:path';
 import { assert } from '../base/assert.ts';
@@ -8,6 +11,7 @@ import { isLab as isLabStop, stopsOf, type Course } from '../lab/course.ts';
 import { MANIFEST } from '../lab/directory/define.ts';
 import { withoutHiddenFiles, type LoadedLab } from '../lab/directory/load.ts';
 import { LAB_PREFIX, readCourse } from '../lab/read-course.ts';
+import { SCRIPT_FILE } from '../programs/files.ts';
 import { scenarioKind } from '../scenario/header.ts';
 import { InputError } from '../scenario/input-error.ts';
 import { parseScenario } from '../scenario/parse-scenario.ts';
@@ -19,7 +23,6 @@ import { readScenarioOrExperiment, wholeFileLocation } from './io/scenario-input
 import type { Terminal } from './io/terminal.ts';
 import { requireLab } from './lab/lab-directory.ts';
 import { findExperimentProblem } from './run/step-experiment.ts';
-import { SCRIPT_FILE } from '../programs/files.ts';
 
 const YAML_ENDING = /\.ya?ml$/i;
 
@@ -36,7 +39,10 @@ export async function readIncluded(directory: string, terminal: Terminal): Promi
   const refuse = (why: string): InputError => new InputError(wholeFileLocation('--include'), why);
   const stats = statSync(directory, { throwIfNoEntry: false });
   if (stats === undefined) throw refuse(`there's no directory "${directory}".`);
-  if (!stats.isDirectory()) throw refuse(`"${directory}" is a file. Name its directory, as in --include ${dirname(directory)}`);
+
+  if (!stats.isDirectory()) {
+    throw refuse(`"${directory}" is a file. Name its directory, as in --include ${dirname(directory)}`);
+  }
 
   const included: Included = { scenarios: new Map(), labs: new Map(), course: null };
   const skipped: string[] = [];
@@ -46,21 +52,31 @@ export async function readIncluded(directory: string, terminal: Terminal): Promi
       courseFiles.push(join(directory, relative(directory, path)));
       continue;
     }
+
     if (!isLab && !YAML_ENDING.test(path)) {
       if (!SCRIPT_FILE.test(path)) skipped.push(relative(directory, path));
       continue;
     }
+
     const name = isLab ? basename(path) : basename(path).replace(YAML_ENDING, '');
-    if ((isLab ? included.labs : included.scenarios).has(name)) throw refuse(`"${name}" appears twice in ${directory}. Rename ${path}.`);
+    if ((isLab ? included.labs : included.scenarios).has(name)) {
+      throw refuse(`"${name}" appears twice in ${directory}. Rename ${path}.`);
+    }
+
     if (isLab) included.labs.set(name, requireLab(path, '--include'));
     else included.scenarios.set(name, await readValidScenario(path, terminal));
   }
+
   const { scenarios, labs } = included;
   const [courseFile, secondCourse] = courseFiles;
-  if (secondCourse !== undefined) throw refuse(`a site has one course, but there are both ${courseFile} and ${secondCourse}. Remove one.`);
+  if (secondCourse !== undefined) {
+    throw refuse(`a site has one course, but there are both ${courseFile} and ${secondCourse}. Remove one.`);
+  }
+
   if (scenarios.size + labs.size === 0 && courseFile === undefined) {
     throw refuse(`"${directory}" has no lessons (.yaml files), labs (directories with ${MANIFEST}), or course.yaml.`);
   }
+
   for (const [name, text] of scenarios) {
     const beats = parseScenario(text, name).document.beats ?? [];
     for (const [i, beat] of beats.entries()) {
@@ -68,8 +84,12 @@ export async function readIncluded(directory: string, terminal: Terminal): Promi
       if (problem !== null) throw refuse(`step ${i + 1} of "${name}" can't be shown: ${problem}.`);
     }
   }
+
   terminal.err(`including ${pluralize(scenarios.size, 'scenario')} and ${pluralize(labs.size, 'lab')}\n`);
-  if (skipped.length > 0) terminal.err(`skipped ${joinFirstFew(skipped)}, because a lesson's file name ends in .yaml or .yml\n`);
+  if (skipped.length > 0) {
+    terminal.err(`skipped ${joinFirstFew(skipped)}, because a lesson's file name ends in .yaml or .yml\n`);
+  }
+
   return courseFile === undefined ? included : { ...included, course: readOwnCourse(courseFile, included, terminal) };
 }
 
@@ -82,19 +102,29 @@ function readOwnCourse(file: string, { scenarios, labs }: Included, terminal: Te
   for (const { message } of warnings) terminal.err(`Warning: ${message}\n`);
 
   // An experiment may be there only for a lesson's step.
-  const ownScenarios = [...scenarios].flatMap(([name, source]) => (scenarioKind(source) === 'experiment' ? [] : [OWN_PREFIX + name]));
-  const unlisted = [...ownScenarios, ...[...labs.keys()].map((name) => LAB_PREFIX + name)].filter((name) => !stops.includes(name));
+  const ownScenarios = [...scenarios].flatMap(([name, source]) =>
+    scenarioKind(source) === 'experiment' ? [] : [OWN_PREFIX + name],
+  );
+  const unlisted = [...ownScenarios, ...[...labs.keys()].map((name) => LAB_PREFIX + name)].filter(
+    (name) => !stops.includes(name),
+  );
   if (unlisted.length > 0 && !course.hasExtras) {
     const them = unlisted.length === 1 ? 'it' : 'them';
-    terminal.err(escapeControlChars(`Warning: ${file} has no stop for ${joinFirstFew(unlisted)}, so Learn won't list ${them}.`) + '\n');
+    terminal.err(
+      escapeControlChars(`Warning: ${file} has no stop for ${joinFirstFew(unlisted)}, so Learn won't list ${them}.`) +
+        '\n',
+    );
   }
+
   return course;
 }
 
 /** Doesn't look inside a lab, whose hidden scenarios must stay private. */
 function findContent(directory: string): { readonly path: string; readonly isLab: boolean }[] {
   if (existsSync(join(directory, MANIFEST))) return [{ path: directory, isLab: true }];
-  const entries = readdirSync(directory, { withFileTypes: true }).filter(({ name }) => !name.startsWith('.') && name !== 'node_modules');
+  const entries = readdirSync(directory, { withFileTypes: true }).filter(
+    ({ name }) => !name.startsWith('.') && name !== 'node_modules',
+  );
   return entries
     .toSorted((a, b) => (a.name < b.name ? -1 : 1))
     .flatMap((entry) => {
@@ -114,7 +144,12 @@ export function addToPage(html: string, { scenarios, labs, course }: Included): 
     `<script type="application/json" id="${id}">${JSON.stringify(Object.fromEntries(data)).replaceAll('<', '\\u003c')}</script>\n`;
   const files = [...labs].map(([name, lab]) => [name, withoutHiddenFiles(lab)] as const);
   const summaries = [...labs].map(([name, { number, title, about }]) => [name, { number, title, about }] as const);
-  const elements = [element('zablab-scenarios', scenarios), element('zablab-labs', files), element('zablab-lab-summaries', summaries)];
+  const elements = [
+    element('zablab-scenarios', scenarios),
+    element('zablab-labs', files),
+    element('zablab-lab-summaries', summaries),
+  ];
+
   if (course !== null) elements.push(element('zablab-course', Object.entries(course)));
   return html.replace('</head>', () => `${elements.join('')}</head>`);
 }

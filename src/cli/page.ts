@@ -1,6 +1,6 @@
 /**
- * `zablab page`: serves the web UI on localhost, with a file that it follows if one is named, or exports it to a directory. The exported
- * page works on any static host and when opened as a file.
+ * `zablab page`: serves the web UI on localhost, with a file that it follows if one is named, or exports it to a
+ * directory. The exported page works on any static host and when opened as a file.
  */
 import { once } from 'node:events';
 import { cpSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
@@ -10,15 +10,15 @@ import { fileURLToPath } from 'node:url';
 import sirv from 'sirv';
 import { escapeControlChars } from '../base/text.ts';
 import { InputError } from '../scenario/input-error.ts';
+import { buildInCheckout } from './checkout.ts';
+import type { FollowRoute } from './follow/follow-route.ts';
 import { EXIT_CODE, type ExitCode } from './io/exit-code.ts';
 import { ensureWritableDirectory } from './io/output.ts';
-import { addToPage, readIncluded } from './page-include.ts';
 import { parsePort } from './io/port.ts';
-import type { Terminal } from './io/terminal.ts';
-import type { FollowRoute } from './follow/follow-route.ts';
 import { flagName, type RunFlags } from './io/run-options.ts';
-import { buildInCheckout } from './checkout.ts';
+import type { Terminal } from './io/terminal.ts';
 import { isReducedCopy, REDUCED_EXPORT_WARNING } from './lab/reduced-copy.ts';
+import { addToPage, readIncluded } from './page-include.ts';
 
 export interface PageFlags extends RunFlags {
   /** The scenario or trace to open and follow. */
@@ -31,7 +31,10 @@ export interface PageFlags extends RunFlags {
 
 /** Default port. Links of failed tests use it unless ZABLAB_PAGE names another page. */
 const DEFAULT_PORT = 4173;
-/** With a file, the page takes one of the next ports if the default one is in use. They're tried in order, so that saved work stays in reach. */
+/**
+ * With a file, the page takes one of the next ports if the default one is in use. They're tried in order, so that saved
+ * work stays in reach.
+ */
 const SPARE_PORTS = 20;
 
 const STORED_BY_PORT = `Browsers store work by port, so what you saved on the usual port, ${DEFAULT_PORT}, stays there.`;
@@ -50,11 +53,13 @@ export async function pageCommand(
   if (folder !== undefined) ensureWritableDirectory('--out', folder);
   if (folder !== undefined) buildInCheckout('page', 'production', 'classic');
   else buildInCheckout('page', 'production');
-  if (!existsSync(join(built, 'index.html')))
+  if (!existsSync(join(built, 'index.html'))) {
     throw new InputError(
       { file: 'page', line: 0, column: 0 },
       "the web UI isn't built in this checkout. Run `npm start` to build and serve it.",
     );
+  }
+
   const html = readFileSync(join(built, 'index.html'), 'utf8');
   const index = included === null ? null : addToPage(html, included);
   if (folder !== undefined) {
@@ -86,7 +91,10 @@ async function follow(named: string, flags: RunFlags, terminal: Terminal): Promi
   const { namesTrace } = await import('./io/trace-input.ts');
   if (namesTrace(named)) return (await import('./follow/follow-trace.ts')).followTrace(named, flags);
 
-  return (await import('./follow/follow-scenario.ts')).followScenario({ named, flags: { set: [], ...flags } }, terminal);
+  return (await import('./follow/follow-scenario.ts')).followScenario(
+    { named, flags: { set: [], ...flags } },
+    terminal,
+  );
 }
 
 /** `index` replaces the built index.html, unless it's null. */
@@ -108,16 +116,20 @@ function makeServer(built: string, index: string | null, followed: FollowRoute |
   return createServer((request, response) => {
     if (followed?.handle(request, response) === true) return;
 
-    // After an upgrade, a cached page would ask for files that no longer exist. Those under assets have their content's hash in their names.
+    // After an upgrade, a cached page would ask for files that no longer exist. Those under assets have their content's
+    // hash in their names.
     if (request.url?.startsWith('/assets/') !== true) response.setHeader('Cache-Control', 'no-cache');
 
-    if (index !== null && /^\/(index\.html)?(\?|$)/.test(request.url ?? ''))
+    if (index !== null && /^\/(index\.html)?(\?|$)/.test(request.url ?? '')) {
       response.writeHead(200, { 'content-type': 'text/html; charset=utf-8' }).end(index);
-    else sendBuiltFile(files, request, response);
+    } else sendBuiltFile(files, request, response);
   });
 }
 
-/** sirv throws on some ranges, and doesn't expect a file to vanish, as it does during a rebuild. Either would end the command. */
+/**
+ * sirv throws on some ranges, and doesn't expect a file to vanish, as it does during a rebuild. Either would end the
+ * command.
+ */
 function sendBuiltFile(files: ReturnType<typeof sirv>, request: IncomingMessage, response: ServerResponse): void {
   // The page asks for no ranges, and a server may answer one with the whole file.
   delete request.headers.range;
@@ -147,12 +159,14 @@ async function listen(server: Server, port: number, spare: number): Promise<numb
 
 function assertFlagsFit(named: string | undefined, folder: string | undefined, flags: RunFlags): void {
   const refuse = (flag: string, why: string): InputError => new InputError({ file: flag, line: 0, column: 0 }, why);
-  if (named !== undefined && folder !== undefined)
+  if (named !== undefined && folder !== undefined) {
     throw refuse('--out', "an exported site can't follow a file. To add scenarios to it, use --include DIR.");
+  }
 
   const [runFlag] = Object.keys(flags).map(flagName);
-  if (named === undefined && runFlag !== undefined)
+  if (named === undefined && runFlag !== undefined) {
     throw refuse(runFlag, `only works with a scenario. For example: zablab page failures/leader-crash ${runFlag} ...`);
+  }
 }
 
 function codeOf(error: unknown): string {

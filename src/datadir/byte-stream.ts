@@ -5,7 +5,10 @@ import { adler32 } from './adler32.ts';
 /** Successive chunks of a file, or of its decompressed content. */
 export type ByteChunks = Iterator<Uint8Array, unknown>;
 
-/** A read position in a file. The wire protocol's codecs read from it after `hasBytes` has loaded the bytes that they need. */
+/**
+ * A read position in a file. The wire protocol's codecs read from it after `hasBytes` has loaded the bytes that they
+ * need.
+ */
 export interface ByteStream extends Reader {
   bytes: Uint8Array;
   /** Offset in the file of the first byte of `bytes`. */
@@ -33,6 +36,7 @@ export function streamOffset({ base, at }: Readonly<ByteStream>): number {
 export function hasBytes(from: ByteStream, count: number): boolean {
   if (from.bytes.length - from.at >= count) return true;
   if (from.isOver) return false;
+
   if (from.sums) checksumSoFar(from);
   const chunks = [from.bytes.subarray(from.at)];
   let length = chunks[0]?.length ?? 0;
@@ -45,6 +49,7 @@ export function hasBytes(from: ByteStream, count: number): boolean {
       length += value.length;
     }
   }
+
   from.base += from.at;
   from.at = 0;
   from.summedTo = 0;
@@ -65,14 +70,19 @@ export function readTotalLength(from: ByteStream): number {
   return from.base + from.bytes.length;
 }
 
-export function concatChunks(pieces: readonly Uint8Array[], length = pieces.reduce((sum, piece) => sum + piece.length, 0)): Uint8Array {
+export function concatChunks(
+  pieces: readonly Uint8Array[],
+  length = pieces.reduce((sum, piece) => sum + piece.length, 0),
+): Uint8Array {
   const filled = pieces.filter((piece) => piece.length > 0);
   if (filled.length === 1 && filled[0] !== undefined) return filled[0];
+
   const whole = new Uint8Array(length);
   let at = 0;
   for (const piece of filled) {
     whole.set(piece, at);
     at += piece.length;
   }
+
   return whole;
 }

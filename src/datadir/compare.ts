@@ -22,7 +22,10 @@ interface History {
   readonly knownFrom: number;
 }
 
-/** Merges the logs in zxid order. For each zxid, yields its distinct transactions, starting with the one that the most directories have. */
+/**
+ * Merges the logs in zxid order. For each zxid, yields its distinct transactions, starting with the one that the most
+ * directories have.
+ */
 export function* mergedHistory(directories: readonly DataDirectory[]): Generator<readonly TxnWithHolders[]> {
   const histories = directories.map(historyOf);
   for (;;) {
@@ -34,7 +37,13 @@ export function* mergedHistory(directories: readonly DataDirectory[]): Generator
 
 /** Merges the logs into ranges of zxids that the same directories have. */
 export function compareDirectories(directories: readonly DataDirectory[]): ZxidRangeWithHolders[] {
-  const stretches: { first: number; last: number; count: number; holders: readonly number[]; others: readonly number[] }[] = [];
+  const stretches: {
+    first: number;
+    last: number;
+    count: number;
+    holders: readonly number[];
+    others: readonly number[];
+  }[] = [];
   for (const [most, ...rest] of mergedHistory(directories)) {
     if (most === undefined) continue;
     const { zxid } = most.txn;
@@ -72,11 +81,13 @@ function takeTxnsAt(histories: readonly History[], zxid: number): TxnWithHolders
       if (zxid < history.knownFrom) silent.push(i);
       return;
     }
+
     const known = versions.find((version) => isSameTxn(version.txn, txn));
     if (known === undefined) versions.push({ txn, holders: [i] });
     else known.holders.push(i);
     while (history.txns[history.at]?.zxid === zxid) history.at += 1;
   });
+
   versions.sort((a, b) => b.holders.length - a.holders.length);
   const [most] = versions;
   if (most !== undefined && silent.length > 0) most.holders = [...most.holders, ...silent].sort((a, b) => a - b);

@@ -1,8 +1,11 @@
-/** Reads a data directory as a server does: recognizes logs, snapshots, and epoch files by name, and reads their content. */
+/**
+ * Reads a data directory as a server does: recognizes logs, snapshots, and epoch files by name, and reads their
+ * content.
+ */
 import type { ByteChunks } from './byte-stream.ts';
-import { readTxnLog, type TxnLogContent } from './log-file.ts';
 import { compressionOf, decompress, type Compression } from './compression.ts';
 import { EPOCH_FILE_NAMES, type EpochFileName } from './epoch-file-names.ts';
+import { readTxnLog, type TxnLogContent } from './log-file.ts';
 import { NO_SHARING, type RecordPool } from './record-pool.ts';
 import { isSnappyStream } from './snappy.ts';
 import { readSnapshot, type SnapshotReadResult } from './snapshot-file.ts';
@@ -14,7 +17,10 @@ export interface DirectoryFile {
   readonly pieces: () => ByteChunks;
   /** Returns `count` bytes from offset `at`, or fewer at the end of the file. */
   readonly slice: (at: number, count: number) => Uint8Array;
-  /** Called for each piece of a compressed snapshot once it's unpacked, which can be a thousand times larger. It may throw. */
+  /**
+   * Called for each piece of a compressed snapshot once it's unpacked, which can be a thousand times larger. It may
+   * throw.
+   */
   readonly onUnpacked?: () => void;
 }
 
@@ -43,8 +49,8 @@ export interface DataDirectory {
 }
 
 /**
- * Zxid in a file name; null if the name has none. Like Util.getZxidFromName, it ignores everything after a second dot. So `log.1.bak` counts as a log
- * that begins at 0x1.
+ * Zxid in a file name; null if the name has none. Like Util.getZxidFromName, it ignores everything after a second dot.
+ * So `log.1.bak` counts as a log that begins at 0x1.
  */
 export function parseZxidFromFileName(name: string, prefix: 'log' | 'snapshot'): number | null {
   const [first, digits = ''] = name.split('.');
@@ -61,6 +67,7 @@ export function readDataDirectory(files: readonly DirectoryFile[], pool = NO_SHA
     'currentEpoch.tmp': null,
     'acceptedEpoch.tmp': null,
   };
+
   const others: string[] = [];
   for (const file of files) {
     const { name } = file;
@@ -72,6 +79,7 @@ export function readDataDirectory(files: readonly DirectoryFile[], pool = NO_SHA
     else if (epoch !== undefined) epochs[epoch] = parseEpoch(file.slice(0, EPOCH_BYTES));
     else others.push(name);
   }
+
   const byZxid = (a: { readonly zxid: number }, b: { readonly zxid: number }): number => a.zxid - b.zxid;
   return { logs: logs.sort(byZxid), snapshots: snapshots.sort(byZxid), epochs, others };
 }
@@ -92,12 +100,13 @@ function* unpack(file: DirectoryFile, packing: Compression): Generator<Uint8Arra
 }
 
 /**
- * Whether the file looks complete to SnapStream.isValidSnapshot. An uncompressed snapshot must end with the string '/', a compressed one must begin
- * with the magic bytes of its format.
+ * Whether the file looks complete to SnapStream.isValidSnapshot. An uncompressed snapshot must end with the string '/',
+ * a compressed one must begin with the magic bytes of its format.
  */
 function looksComplete({ size, slice }: DirectoryFile, packing: Compression): boolean {
   if (packing === 'snappy') return isSnappyStream(slice(0, 8));
-  const [bytes, expected] = packing === 'gz' ? [slice(0, 2), [0x1f, 0x8b]] : [slice(Math.max(0, size - 5), 5), [0, 0, 0, 1, 0x2f]];
+  const [bytes, expected] =
+    packing === 'gz' ? [slice(0, 2), [0x1f, 0x8b]] : [slice(Math.max(0, size - 5), 5), [0, 0, 0, 1, 0x2f]];
   return size >= 10 && expected.every((byte, i) => bytes[i] === byte);
 }
 

@@ -1,6 +1,6 @@
 /**
- * Reads and writes transaction logs, the files `log.<zxid>` (DISK-01, DISK-02). A header is followed by records and by zeros that preallocate space.
- * Each record has a checksum and a length before its content, and an end mark after it.
+ * Reads and writes transaction logs, the files `log.<zxid>` (DISK-01, DISK-02). A header is followed by records and by
+ * zeros that preallocate space. Each record has a checksum and a length before its content, and an end mark after it.
  */
 import { int, long, record } from '../zookeeper/wire/codec.ts';
 import { readInt, readLong, WireError } from '../zookeeper/wire/reader.ts';
@@ -8,7 +8,15 @@ import { decodeTxn, encodeTxn, UnknownTxnType } from '../zookeeper/wire/transact
 import { frameOf, makeFrame } from '../zookeeper/wire/writer.ts';
 import type { Txn } from '../zookeeper/zab/txn.ts';
 import { adler32 } from './adler32.ts';
-import { hasBytes, concatChunks, readTotalLength, streamOffset, openByteStream, type ByteStream, type ByteChunks } from './byte-stream.ts';
+import {
+  hasBytes,
+  concatChunks,
+  readTotalLength,
+  streamOffset,
+  openByteStream,
+  type ByteStream,
+  type ByteChunks,
+} from './byte-stream.ts';
 import { NO_SHARING, type RecordPool } from './record-pool.ts';
 
 export const fileHeaderCodec = record<{ readonly magic: number; readonly version: number; readonly dbid: number }>({
@@ -28,8 +36,8 @@ const RECORD_BYTES_MIN = 32;
 export const RECORD_BYTES_MAX = 2 * 0xfffff;
 
 /**
- * Reason why reading a log stops. For those in FATAL_STOP_REASONS, the server refuses to start. For the rest, ZooKeeper assumes the end of
- * the file and continues with the next one, perhaps after logging an error.
+ * Reason why reading a log stops. For those in FATAL_STOP_REASONS, the server refuses to start. For the rest, ZooKeeper
+ * assumes the end of the file and continues with the next one, perhaps after logging an error.
  */
 export type LogStopReason =
   | 'end-of-file'
@@ -42,7 +50,13 @@ export type LogStopReason =
   | 'unknown-type'
   | 'no-header'
   | 'bad-magic';
-const FATAL_STOP_REASONS: readonly LogStopReason[] = ['bad-checksum', 'bad-length', 'unknown-type', 'no-header', 'bad-magic'];
+const FATAL_STOP_REASONS: readonly LogStopReason[] = [
+  'bad-checksum',
+  'bad-length',
+  'unknown-type',
+  'no-header',
+  'bad-magic',
+];
 
 /** A sequence of log records: how many there are, and the first and last zxid. */
 export interface ZxidRange {
@@ -86,19 +100,26 @@ function readRecords(from: ByteStream, txns: Txn[], pool: RecordPool): LogStopRe
   }
 }
 
-/** Reads the next record without moving the position. The checks are in ZooKeeper's order: length, available bytes, end mark, checksum, content. */
+/**
+ * Reads the next record without moving the position. The checks are in ZooKeeper's order: length, available bytes, end
+ * mark, checksum, content.
+ */
 function peekRecord(from: ByteStream): Txn | LogStopReason {
   if (!hasBytes(from, 1)) return 'end-of-file';
   if (!hasBytes(from, CONTENT_OFFSET)) return 'cut-record';
+
   const length = intAt(from, LENGTH_OFFSET);
   if (length === 0) return 'padding';
   if (length < 0 || length > RECORD_BYTES_MAX) return 'bad-length';
   if (!hasBytes(from, CONTENT_OFFSET + length + 1)) return 'cut-record';
+
   const { bytes, at } = from;
   const end = at + CONTENT_OFFSET + length;
   if (bytes[end] !== END_MARK) return 'no-end-mark';
+
   const content = bytes.subarray(at + CONTENT_OFFSET, end);
   if (adler32(content) !== readLong({ bytes, at })) return 'bad-checksum';
+
   try {
     return decodeTxn(content);
   } catch (error) {
@@ -134,8 +155,9 @@ export function findNextIntactRecord(bytes: Uint8Array, at: number): number | nu
 }
 
 /**
- * Moves on to the next intact record, looking at every offset after the current one. Returns null if there is none. A false match is practically
- * impossible, because checksum and end mark must fit. `search.left` is the number of bytes that may still be checksummed.
+ * Moves on to the next intact record, looking at every offset after the current one. Returns null if there is none. A
+ * false match is practically impossible, because checksum and end mark must fit. `search.left` is the number of bytes
+ * that may still be checksummed.
  */
 function seekRecord(from: ByteStream, search: { left: number }): Txn | null {
   from.at += 1;
@@ -145,10 +167,16 @@ function seekRecord(from: ByteStream, search: { left: number }): Txn | null {
       skipZeros(from);
       continue;
     }
+
     const isLikely =
-      length >= RECORD_BYTES_MIN && length <= RECORD_BYTES_MAX && intAt(from, 0) === 0 && hasBytes(from, CONTENT_OFFSET + length + 1);
+      length >= RECORD_BYTES_MIN &&
+      length <= RECORD_BYTES_MAX &&
+      intAt(from, 0) === 0 &&
+      hasBytes(from, CONTENT_OFFSET + length + 1);
+
     const txn = isLikely ? peekRecord(from) : 'padding';
     if (typeof txn !== 'string') return txn;
+
     if (isLikely) search.left -= length;
     from.at += 1;
   }

@@ -1,11 +1,14 @@
+import { compressionOf } from './compression.ts';
 /** Lets a caller follow how much of a file has been read, to show progress and to stop before the memory runs out. */
 import type { DirectoryFile } from './directory.ts';
-import { compressionOf } from './compression.ts';
 
 /** Typical compression ratio of a snapshot. */
 const COMPRESSION_RATIO = 5;
 
-/** `onPiece` gets the bytes read, and an estimate of the content in them. The zeros that a server preallocates aren't content. */
+/**
+ * `onPiece` gets the bytes read, and an estimate of the content in them. The zeros that a server preallocates aren't
+ * content.
+ */
 export function withReadProgress(file: DirectoryFile, onPiece: (read: number, content: number) => void): DirectoryFile {
   const ratio = compressionOf(file.name) === 'none' ? 1 : COMPRESSION_RATIO;
   return {

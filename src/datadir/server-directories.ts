@@ -28,7 +28,10 @@ export function parseMyid(text: string): number | null {
   return /^\d{1,3}$/.test(text.trim()) ? Number(text) : null;
 }
 
-/** Pairs each directory that has only logs with one that has none. Siblings are paired first, and the rest in the order given. */
+/**
+ * Pairs each directory that has only logs with one that has none. Siblings are paired first, and the rest in the order
+ * given.
+ */
 export function pairDataAndLogDirectories(all: readonly ScannedDirectory[]): ServerDirectory[] {
   const logDirs = all.filter(
     ({ files }) => files.some(({ name }) => isLog(name)) && files.every(({ name }) => isLog(name) || !isDataFile(name)),
@@ -45,19 +48,29 @@ export function pairDataAndLogDirectories(all: readonly ScannedDirectory[]): Ser
       if (other !== undefined && (one.sid ?? other.sid) === (other.sid ?? one.sid)) partners.set(one, other);
     }
   };
-  for (const { path } of logDirs) pairUp((each) => parentOf(each.path) === parentOf(path) || each.path === parentOf(path));
+
+  for (const { path } of logDirs) {
+    pairUp((each) => parentOf(each.path) === parentOf(path) || each.path === parentOf(path));
+  }
+
   pairUp(() => true);
   // A dataDir keeps its old logs if a dataLogDir is added later.
   for (const logs of logDirs.filter((each) => each.sid === null && !isTaken(each))) {
     const [home, ...more] = all.filter((each) => each !== logs && parentOf(each.path) === parentOf(logs.path));
-    if (home !== undefined && more.length === 0 && home.sid !== null && !partners.has(home) && !isTaken(home)) partners.set(home, logs);
+    if (home !== undefined && more.length === 0 && home.sid !== null && !partners.has(home) && !isTaken(home)) {
+      partners.set(home, logs);
+    }
   }
+
   return all
     .filter((directory) => !isTaken(directory))
     .map((directory) => {
       const logs = partners.get(directory);
       const isSwapped =
-        logs !== undefined && logs.sid !== null && directory.sid === null && directory.files.some(({ name }) => isSnapshot(name));
+        logs !== undefined &&
+        logs.sid !== null &&
+        directory.sid === null &&
+        directory.files.some(({ name }) => isSnapshot(name));
       const hasOldLogs = logs !== undefined && directory.files.some(({ name }) => isLog(name));
       return {
         path: isSwapped ? logs.path : directory.path,

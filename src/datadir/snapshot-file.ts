@@ -1,6 +1,6 @@
 /**
- * Reads and writes decompressed snapshots, the files `snapshot.<zxid>`. They contain sessions, ACLs and znodes. Up to three seals follow, each with a
- * checksum of all preceding bytes.
+ * Reads and writes decompressed snapshots, the files `snapshot.<zxid>`. They contain sessions, ACLs and znodes. Up to
+ * three seals follow, each with a checksum of all preceding bytes.
  */
 import { int64OfNumber } from '../base/int64.ts';
 import type { SessionEntry } from '../zookeeper/server/session-table.ts';
@@ -10,7 +10,14 @@ import { readInt, readLong, WireError } from '../zookeeper/wire/reader.ts';
 import { readTree, writeTree, type Tree, type TreeReader } from '../zookeeper/wire/tree-bytes.ts';
 import { frameOf, makeFrame, type Writer } from '../zookeeper/wire/writer.ts';
 import { adler32 } from './adler32.ts';
-import { hasBytes, streamOffset, openByteStream, checksumSoFar, type ByteStream, type ByteChunks } from './byte-stream.ts';
+import {
+  hasBytes,
+  streamOffset,
+  openByteStream,
+  checksumSoFar,
+  type ByteStream,
+  type ByteChunks,
+} from './byte-stream.ts';
 import { FILE_HEADER_BYTES, fileHeaderCodec, RECORD_BYTES_MAX } from './log-file.ts';
 import { NO_SHARING } from './record-pool.ts';
 
@@ -45,23 +52,30 @@ export function readSnapshot(pieces: ByteChunks, pool = NO_SHARING): SnapshotRea
   const made: { digest: TreeDigest | null; lastZxid: number | null } = { digest: null, lastZxid: null };
   try {
     expect(from, FILE_HEADER_BYTES, 'the header');
-    if (fileHeaderCodec.read(from).magic !== SNAPSHOT_MAGIC) throw new UnreadableSnapshotError(0, 'the file has no snapshot header');
+    if (fileHeaderCodec.read(from).magic !== SNAPSHOT_MAGIC) {
+      throw new UnreadableSnapshotError(0, 'the file has no snapshot header');
+    }
+
     readTree(from, makeTreeReader(from), tree, pool.shareZnode);
     checkSeal(from);
     if (hasBytes(from, TREE_DIGEST_BYTES + SEAL_BYTES)) {
       made.digest = treeDigest.read(from);
       checkSeal(from);
     }
+
     if (hasBytes(from, 1)) {
       expect(from, 8, 'the last zxid');
       made.lastZxid = readLong(from);
       checkSeal(from);
     }
   } catch (error) {
-    if (error instanceof WireError) return { ...tree, ...made, problem: `byte ${streamOffset(from)}: a record that cannot be read` };
+    if (error instanceof WireError) {
+      return { ...tree, ...made, problem: `byte ${streamOffset(from)}: a record that cannot be read` };
+    }
     if (!(error instanceof UnreadableSnapshotError)) throw error;
     return { ...tree, ...made, problem: error.message };
   }
+
   return { ...tree, ...made, problem: null };
 }
 
@@ -83,7 +97,9 @@ function makeTreeReader(from: ByteStream): TreeReader {
     expectRecord: () => void hasBytes(from, RECORD_BYTES_MAX),
     onPath: (path) => {
       const parent = path.slice(0, Math.max(0, path.lastIndexOf('/')));
-      if (path !== '' && !paths.has(parent)) throw new UnreadableSnapshotError(streamOffset(from), `${path} comes without its parent`);
+      if (path !== '' && !paths.has(parent)) {
+        throw new UnreadableSnapshotError(streamOffset(from), `${path} comes without its parent`);
+      }
       paths.add(path);
     },
     refuse: (what) => {
@@ -92,15 +108,19 @@ function makeTreeReader(from: ByteStream): TreeReader {
   };
 }
 
-/** Loads a string or buffer that begins with its length. Throws UnreadableSnapshotError for a length that servers reject. */
+/**
+ * Loads a string or buffer that begins with its length. Throws UnreadableSnapshotError for a length that servers
+ * reject.
+ */
 function requireLengthPrefixed(from: ByteStream, what: string): void {
   expect(from, 4, what);
   const length = readInt({ bytes: from.bytes, at: from.at });
-  if (length < -1 || length > RECORD_BYTES_MAX)
+  if (length < -1 || length > RECORD_BYTES_MAX) {
     throw new UnreadableSnapshotError(
       streamOffset(from),
       `${what} of ${length} bytes, expected at most ${RECORD_BYTES_MAX} (jute.maxbuffer and its extrasize)`,
     );
+  }
   expect(from, 4 + Math.max(0, length), what);
 }
 
@@ -123,10 +143,12 @@ export function writeSnapshot(content: SnapshotContent): Uint8Array {
     treeDigest.write(to, digest);
     putSeal(to);
   }
+
   if (lastZxid !== null) {
     long.write(to, lastZxid);
     putSeal(to);
   }
+
   return frameOf(to).subarray(4);
 }
 

@@ -1,4 +1,7 @@
-/** Reconstructs the state before the first logged transaction. A snapshot shows the sessions and znodes that still existed. */
+/**
+ * Reconstructs the state before the first logged transaction. A snapshot shows the sessions and znodes that still
+ * existed.
+ */
 import type { TxnBody } from '../zookeeper/server/tree/txn-body.ts';
 import { isEphemeral, type Znode } from '../zookeeper/server/tree/znode.ts';
 import type { Txn } from '../zookeeper/zab/txn.ts';
@@ -13,6 +16,7 @@ export function synthesizeSnapshotTxns(directories: readonly DataDirectory[]): T
     .sort((a, b) => a.zxid - b.zxid);
   const base = whole.find(({ zxid }) => zxid >= first - 1) ?? whole.at(-1);
   if (base === undefined) return [];
+
   const opened = new Set(logged.filter(({ body }) => body.type === 'createSession').map(({ session }) => session));
   const sessions = base.sessions.filter(({ session }) => !opened.has(session));
   const nodes = base.nodes.filter(({ czxid }) => czxid > 0 && czxid < first).sort((a, b) => a.czxid - b.czxid);

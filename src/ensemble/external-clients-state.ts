@@ -8,7 +8,8 @@ import type { ReceivedEvents } from '../zookeeper/client/received-events.ts';
 import type { ClientPacket, Operation } from '../zookeeper/server/protocol.ts';
 
 /**
- * Connection of a real client. `link` is -1 until the connection is established. `held` is set while the client does not read.
+ * Connection of a real client. `link` is -1 until the connection is established. `held` is set while the client does
+ * not read.
  *
  * `unsent` holds packets sent before the connection was established. Only a replay by another version has any, because
  * connecting may take longer there.
@@ -65,7 +66,9 @@ export interface ExternalClientsState {
 
 export const EXTERNAL_CLIENTS_STATE = makePartKind<ExternalClientsState>('outside', {
   copy: ({ connections, callers, cutOff, apps, moves, received }) => ({
-    connections: new Map([...connections].map(([number, each]) => [number, { ...each, pending: new Map(each.pending) }])),
+    connections: new Map(
+      [...connections].map(([number, each]) => [number, { ...each, pending: new Map(each.pending) }]),
+    ),
     callers: new Map(callers),
     cutOff: new Set(cutOff),
     apps: new Map(apps),
@@ -79,7 +82,14 @@ export const EXTERNAL_CLIENTS_STATE = makePartKind<ExternalClientsState>('outsid
 });
 
 export function makeExternalClientsState(): ExternalClientsState {
-  return { connections: new Map(), callers: new Map(), cutOff: new Set(), apps: new Map(), moves: new Map(), received: new Map() };
+  return {
+    connections: new Map(),
+    callers: new Map(),
+    cutOff: new Set(),
+    apps: new Map(),
+    moves: new Map(),
+    received: new Map(),
+  };
 }
 
 const CALLERS_MAX = 1000;
@@ -96,13 +106,18 @@ export function addExternalClient(
     if (callers.size <= CALLERS_MAX) return;
     if (connections.has(oldest)) continue;
     callers.delete(oldest);
-    if (received.has(session) && ![...callers.values()].some((each) => each.session === session)) received.delete(session);
+    if (received.has(session) && ![...callers.values()].some((each) => each.session === session)) {
+      received.delete(session);
+    }
   }
 }
 
 export function setExternalClientSession({ callers }: ExternalClientsState, connection: number, session: string): void {
   const { address = '', name = '', app = '' } = callers.get(connection) ?? {};
-  const named = session === '' ? undefined : [...callers.values()].findLast((caller) => caller.session === session && caller.name !== '');
+  const named =
+    session === ''
+      ? undefined
+      : [...callers.values()].findLast((caller) => caller.session === session && caller.name !== '');
   callers.set(connection, { address, session, name: named?.name ?? name, app: app === '' ? (named?.app ?? '') : app });
 }
 
@@ -114,14 +129,19 @@ export function isExternalClientCutOff(
   return cutOff.has(session) || apps.get(app)?.isCutOff === true;
 }
 
-/** Names the client of these connections, and its application unless `app` is ''. The name is removed from any other client. */
+/**
+ * Names the client of these connections, and its application unless `app` is ''. The name is removed from any other
+ * client.
+ */
 export function nameExternalClients(
   { callers, apps }: ExternalClientsState,
   connections: readonly number[],
   app: string,
   name: string,
 ): void {
-  for (const [each, state] of apps) if (each === app || state.name === name) apps.set(each, { ...state, name: each === app ? name : '' });
+  for (const [each, state] of apps) {
+    if (each === app || state.name === name) apps.set(each, { ...state, name: each === app ? name : '' });
+  }
   for (const [connection, caller] of callers) {
     if (connections.includes(connection)) callers.set(connection, { ...caller, name });
     else if (caller.name === name) callers.set(connection, { ...caller, name: '' });

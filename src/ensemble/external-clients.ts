@@ -1,21 +1,23 @@
 /**
- * Program of the node `outside`, which stands for all real clients. Each of their connections is a thread that connects to a server and reads its
- * packets. Faults therefore affect real clients as well: a killed process closes their connections, while a power loss or a partition is silent.
+ * Program of the node `outside`, which stands for all real clients. Each of their connections is a thread that connects
+ * to a server and reads its packets. Faults therefore affect real clients as well: a killed process closes their
+ * connections, while a power loss or a partition is silent.
  *
- * Input from real clients arrives as the actions of tcp-action.ts. The gateway observes the input of these threads and forwards it to the clients.
+ * Input from real clients arrives as the actions of tcp-action.ts. The gateway observes the input of these threads and
+ * forwards it to the clients.
  */
 import { allocate, own, peek, type Parts, type Ref } from '../base/parts.ts';
 import type { Context, HostInput, LinkId, ThreadControl } from '../base/step.ts';
 import type { Program } from '../kernel/world.ts';
-import { CLIENT_PORT, NO_SESSION, PING_XID, type Operation, type ServerPacket } from '../zookeeper/server/protocol.ts';
 import { countReceivedEvent } from '../zookeeper/client/received-events.ts';
-import type { EnsembleFact } from './note.ts';
+import { CLIENT_PORT, NO_SESSION, PING_XID, type Operation, type ServerPacket } from '../zookeeper/server/protocol.ts';
 import {
   makeExternalClientsState,
   EXTERNAL_CLIENTS_STATE,
   setExternalClientSession,
   type ExternalClientsState,
 } from './external-clients-state.ts';
+import type { EnsembleFact } from './note.ts';
 import { serviceTimesOf } from './service-times.ts';
 import type { TcpItem } from './tcp-action.ts';
 import { threadNameOf } from './thread-names.ts';
@@ -44,7 +46,13 @@ export function connectionIdOf({ incarnation, key }: Pick<ThreadControl, 'incarn
 function stepConnection(ctx: OutsideContext, input: TcpItem | HostInput): void {
   switch (input.type) {
     case 'dial':
-      ctx.effects.push({ type: 'connect', to: input.server, port: CLIENT_PORT, address: input.address, origin: input.origin });
+      ctx.effects.push({
+        type: 'connect',
+        to: input.server,
+        port: CLIENT_PORT,
+        address: input.address,
+        origin: input.origin,
+      });
       ctx.thread.blockedOn = { on: 'connect', deadline: null };
       return;
     case 'connected':
@@ -79,16 +87,21 @@ function onConnected(ctx: OutsideContext, link: LinkId): void {
   receive(ctx, link);
 }
 
-/** Records the client's session, its answered requests, and its watch events. Adds a note for every packet except replies to pings. */
+/**
+ * Records the client's session, its answered requests, and its watch events. Adds a note for every packet except
+ * replies to pings.
+ */
 function recordServerPacket(ctx: OutsideContext, packet: ServerPacket): void {
   const connection = connectionIdOf(ctx.thread);
   if (packet.type === 'REPLY' && packet.xid === PING_XID) return;
+
   const state = own(ctx.parts, ctx.refs.outside);
   const known = state.connections.get(connection);
   if (packet.type === 'CONNECTED') {
     setExternalClientSession(state, connection, packet.session === NO_SESSION ? '' : packet.session);
-    if (known !== undefined && packet.session !== NO_SESSION)
+    if (known !== undefined && packet.session !== NO_SESSION) {
       state.connections.set(connection, { ...known, access: packet.readOnly === true ? 'read-only' : 'read-write' });
+    }
   } else if (packet.type === 'REPLY') known?.pending.delete(packet.xid);
   else if (packet.type === 'EVENT') {
     const { app = '', session = '' } = state.callers.get(connection) ?? {};
@@ -96,6 +109,7 @@ function recordServerPacket(ctx: OutsideContext, packet: ServerPacket): void {
     state.received.set(app || session, received);
     countReceivedEvent(received, packet.event, packet.path);
   }
+
   addNote(ctx, { type: 'outside-heard', connection, packet });
 }
 

@@ -1,8 +1,8 @@
 /** Finds the memory of a server or client by its node, for code that has the world but not the ensemble. */
 import type { Ref } from '../base/parts.ts';
-import type { ClientState } from '../zookeeper/client/client-state.ts';
 import { nodeOf } from '../kernel/node-index.ts';
 import type { World } from '../kernel/world.ts';
+import type { ClientState } from '../zookeeper/client/client-state.ts';
 import type { ServerRefs } from '../zookeeper/server/server-state.ts';
 
 export function clientRefAt(world: World, node: number): Ref<ClientState> {

@@ -1,13 +1,13 @@
 /** Display names for nodes, servers, sessions, and connections, which event notes refer to by number. */
 import { peek } from '../base/parts.ts';
+import { zxidText } from '../base/zxid.ts';
 import { groupOfEndpoint } from '../kernel/network-faults.ts';
 import { guestAt, isGuest } from '../kernel/node-index.ts';
-import { currentServers } from './views.ts';
+import { sessionHex } from '../zookeeper/server/session-id.ts';
 import type { Ensemble } from './ensemble.ts';
 import { externalClientName, type ExternalClient } from './external-clients-state.ts';
 import { FIRST_REAL_CLIENT_INDEX } from './real-clients.ts';
-import { sessionHex } from '../zookeeper/server/session-id.ts';
-import { zxidText } from '../base/zxid.ts';
+import { currentServers } from './views.ts';
 
 interface PartitionSide {
   readonly apps: readonly string[];
@@ -44,24 +44,29 @@ export interface NameLookup {
 
 export function makeNameLookup(ensemble: Ensemble): NameLookup {
   const { world, outside } = ensemble;
-  const callers = (): ReadonlyMap<number, ExternalClient> => (outside === null ? new Map() : peek(world.parts, outside.outside).callers);
+  const callers = (): ReadonlyMap<number, ExternalClient> =>
+    outside === null ? new Map() : peek(world.parts, outside.outside).callers;
   const server = (sid: number): string =>
     ensemble.servers.findLast((handle) => handle.sid === sid)?.name ?? (sid < 0 ? 'nobody' : `server ${sid}`);
   const addressOf = (session: string): string | undefined => {
     const caller = [...callers().values()].findLast((each) => each.session === session);
     return caller === undefined ? undefined : externalClientName(caller);
   };
+
   // Real clients are numbered from FIRST_REAL_CLIENT_INDEX, above all node indexes (ensemble/real-clients.ts).
   const realClient = (place: number): string => {
     const caller = callers().get(place - FIRST_REAL_CLIENT_INDEX);
     if (caller === undefined) return `node ${place}`;
     return (caller.session === '' ? undefined : addressOf(caller.session)) ?? externalClientName(caller);
   };
-  const app = (name: string): string => (outside === null ? '' : (peek(world.parts, outside.outside).apps.get(name)?.name ?? '')) || name;
+
+  const app = (name: string): string =>
+    (outside === null ? '' : (peek(world.parts, outside.outside).apps.get(name)?.name ?? '')) || name;
   const node = (index: number): string =>
     world.nodes[index]?.name ??
     ensemble.spec.joiners[index - world.founders] ??
     (app(guestAt(world, index)?.name ?? '') || realClient(index));
+
   return {
     node: (index) => (index === null || index < 0 ? 'nobody' : node(index)),
     isClient: (name) => ensemble.clients.some((client) => client.name === name),
@@ -86,7 +91,9 @@ export function makeNameLookup(ensemble: Ensemble): NameLookup {
 /** The simulated clients that a partition cuts off from every server, only because it lists all servers and not them. */
 export function strandedClients(ensemble: Ensemble, groups: readonly (readonly number[])[]): Ensemble['clients'] {
   const listed = new Set(groups.flat());
-  return currentServers(ensemble).every(({ node }) => listed.has(node)) ? ensemble.clients.filter(({ node }) => !listed.has(node)) : [];
+  return currentServers(ensemble).every(({ node }) => listed.has(node))
+    ? ensemble.clients.filter(({ node }) => !listed.has(node))
+    : [];
 }
 
 function realClientSides(
@@ -97,7 +104,8 @@ function realClientSides(
   const { world, outside } = ensemble;
   if (outside === null) return [];
   const sides = [...groups, []].map((group, i) => {
-    const isHere = (endpoint: number): boolean => groupOfEndpoint(world, groups, endpoint) === (i === groups.length ? -1 : i);
+    const isHere = (endpoint: number): boolean =>
+      groupOfEndpoint(world, groups, endpoint) === (i === groups.length ? -1 : i);
     const servers = currentServers(ensemble).flatMap(({ name, node }) => (isHere(node) ? [name] : []));
     return { apps: group.filter(isGuest).map(nameOf), hasOutside: isHere(outside.node), servers };
   });

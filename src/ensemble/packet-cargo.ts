@@ -1,4 +1,7 @@
-/** Finds out what a packet is about. A COMMIT or an ACK has only a zxid, so its transaction comes from the servers at the connection's ends. */
+/**
+ * Finds out what a packet is about. A COMMIT or an ACK has only a zxid, so its transaction comes from the servers at
+ * the connection's ends.
+ */
 import { peek } from '../base/parts.ts';
 import type { Item } from '../base/step.ts';
 import { counterOf, type Zxid } from '../base/zxid.ts';
@@ -9,7 +12,13 @@ import type { ContentPattern, LinkPart } from '../kernel/network-state.ts';
 import { nodeOf } from '../kernel/node-index.ts';
 import type { World } from '../kernel/world.ts';
 import type { ServerRequest } from '../zookeeper/server/processors/request.ts';
-import { CLIENT_PORT, NO_SESSION, type ClientPacket, type Operation, type ServerPacket } from '../zookeeper/server/protocol.ts';
+import {
+  CLIENT_PORT,
+  NO_SESSION,
+  type ClientPacket,
+  type Operation,
+  type ServerPacket,
+} from '../zookeeper/server/protocol.ts';
 import { QUORUM_PORT, type QuorumPacket } from '../zookeeper/zab/packet.ts';
 import { isTxn } from '../zookeeper/zab/txn-log.ts';
 import type { Txn } from '../zookeeper/zab/txn.ts';
@@ -31,7 +40,14 @@ export interface Cargo extends Item {
 }
 
 /** The zxid of any other packet only reports progress. */
-const ABOUT_ONE_TXN: readonly string[] = ['PROPOSAL', 'ACK', 'COMMIT', 'INFORM', 'COMMITANDACTIVATE', 'INFORMANDACTIVATE'];
+const ABOUT_ONE_TXN: readonly string[] = [
+  'PROPOSAL',
+  'ACK',
+  'COMMIT',
+  'INFORM',
+  'COMMITANDACTIVATE',
+  'INFORMANDACTIVATE',
+];
 
 /** `write` stands for the zxids of the transactions that change that path. The other keys pick a client's request. */
 export function matchesContent(world: World, link: Readonly<LinkPart>, packet: Item, pattern: ContentPattern): boolean {
@@ -47,17 +63,26 @@ export function findCargo(world: World, link: Readonly<LinkPart>, item: Item): C
   const packet = item as QuorumPacket | ClientPacket | ServerPacket;
   if (link.port === CLIENT_PORT) {
     const operation = packet.type === 'OP' || packet.type === 'REPLY' ? operationIn(world, link, packet) : undefined;
-    return { type: 'cargo', client: link.origin, ...(operation && { operation }), ...(packet.type === 'EVENT' && { event: packet }) };
+    return {
+      type: 'cargo',
+      client: link.origin,
+      ...(operation && { operation }),
+      ...(packet.type === 'EVENT' && { event: packet }),
+    };
   }
+
   if (link.port !== QUORUM_PORT) return { type: 'cargo' };
 
   const txn = ABOUT_ONE_TXN.includes(packet.type) ? findTxn(world, link, packet) : undefined;
   const request = packet.type === 'REQUEST' ? (packet.request as ServerRequest) : undefined;
   const session = (txn ?? request)?.session;
   const client = session === undefined ? undefined : findClient(world, session);
+
   // Learners open these connections.
   const leader = link.ends[1].node;
-  const followers = isSimulatedServer(world, leader) ? peek(world.parts, serverRefsAt(world, leader).leader).forwardingFollowers : [];
+  const followers = isSimulatedServer(world, leader)
+    ? peek(world.parts, serverRefsAt(world, leader).leader).forwardingFollowers
+    : [];
   return {
     type: 'cargo',
     followers: followers.length,
@@ -70,7 +95,9 @@ export function findCargo(world: World, link: Readonly<LinkPart>, item: Item): C
 /** Whether the packet asks for a new session, or is a step on the way to one. */
 export function opensSession(item: Item, { txn, operation }: Cargo): boolean {
   const packet = item as ClientPacket;
-  return packet.type === 'CONNECT' ? packet.session === NO_SESSION : (txn?.body.type ?? operation?.op) === 'createSession';
+  return packet.type === 'CONNECT'
+    ? packet.session === NO_SESSION
+    : (txn?.body.type ?? operation?.op) === 'createSession';
 }
 
 /** The kernel passes on what `findCargo` returned, without knowing its type. */
@@ -84,7 +111,8 @@ function findTxn(world: World, link: Readonly<LinkPart>, packet: Item): Txn | un
   if (zxid <= 0 || counterOf(zxid) === 0) return undefined;
 
   const servers = link.ends.map(({ node }) => node).filter((node) => isSimulatedServer(world, node));
-  const search = (find: typeof findInLog): Txn | undefined => servers.map((node) => find(world, node, zxid)).find(Boolean);
+  const search = (find: typeof findInLog): Txn | undefined =>
+    servers.map((node) => find(world, node, zxid)).find(Boolean);
   return search(findInMemory) ?? findInFlight(link, zxid) ?? search(findInLog);
 }
 

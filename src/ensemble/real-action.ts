@@ -1,16 +1,16 @@
+import type { ActionResult } from '../base/action-result.ts';
 /**
- * Input from a real ZooKeeper server that backs a simulated node: its connections, its packets, and observations of its process
- * (real-server.ts).
+ * Input from a real ZooKeeper server that backs a simulated node: its connections, its packets, and observations of its
+ * process (real-server.ts).
  */
 import { peek } from '../base/parts.ts';
 import { threadId, type Item, type ThreadId } from '../base/step.ts';
-import type { ActionResult } from '../base/action-result.ts';
 import type { Zxid } from '../base/zxid.ts';
 import { nodeOf, threadRef } from '../kernel/node-index.ts';
 import { interruptThread, postItem, startThread } from '../kernel/thread.ts';
 import type { World } from '../kernel/world.ts';
-import type { ZabState } from '../zookeeper/zab/note.ts';
 import type { EpochFile } from '../zookeeper/zab/epoch-file.ts';
+import type { ZabState } from '../zookeeper/zab/note.ts';
 import type { ServerState } from '../zookeeper/zab/packet.ts';
 import type { Txn } from '../zookeeper/zab/txn.ts';
 
@@ -33,7 +33,10 @@ export type RealServerObservation =
   | { readonly type: 'queued'; readonly zxid: Zxid }
   /** CommitProcessor.processWrite: a committed transaction is about to be applied. */
   | { readonly type: 'committing'; readonly zxid: Zxid }
-  /** A record was appended to a log file. It may still be in the page cache only. `log-synced` reports the end of FileTxnLog.commit. */
+  /**
+   * A record was appended to a log file. It may still be in the page cache only. `log-synced` reports the end of
+   * FileTxnLog.commit.
+   */
   | { readonly type: 'logged'; readonly file: string; readonly txn: Txn }
   /** A failed write left a part of a record in a log file, and other records follow it. */
   | { readonly type: 'log-partial'; readonly file: string }
@@ -84,9 +87,13 @@ export function applyRealServerAction(world: World, { node, input }: RealServerA
     startThread(world, node, socketThread(REAL_READER_THREAD, input.socket), input);
     return 'done';
   }
-  const thread = input.type === 'fact' ? threadId(REAL_SERVER_THREAD, 0) : socketThread(REAL_WRITER_THREAD, input.socket);
-  if (threadRef(world, node, thread) === null)
+
+  const thread =
+    input.type === 'fact' ? threadId(REAL_SERVER_THREAD, 0) : socketThread(REAL_WRITER_THREAD, input.socket);
+  if (threadRef(world, node, thread) === null) {
     return input.type === 'hang-up' ? stopConnecting(world, node, input.socket) : 'no-connection';
+  }
+
   postItem(world, node, thread, input.type === 'fact' ? input.fact : input);
   return 'done';
 }
@@ -96,6 +103,7 @@ function stopConnecting(world: World, node: number, socket: number): ActionResul
   const reader = socketThread(REAL_READER_THREAD, socket);
   const ref = threadRef(world, node, reader);
   if (ref === null || peek(world.parts, ref).waitsFor !== 'connect') return 'no-connection';
+
   interruptThread(world, node, reader);
   return 'done';
 }

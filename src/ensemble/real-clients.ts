@@ -1,4 +1,7 @@
-/** Real clients, each identified by its session or, without one, by its connection. A client stays the same across reconnects. */
+/**
+ * Real clients, each identified by its session or, without one, by its connection. A client stays the same across
+ * reconnects.
+ */
 import { peek } from '../base/parts.ts';
 import type { LinkId } from '../base/step.ts';
 import { NODES_MAX } from '../kernel/link-connect.ts';
@@ -13,7 +16,10 @@ import { processStatus } from './views.ts';
 export const FIRST_REAL_CLIENT_INDEX = NODES_MAX;
 
 export interface RealClient {
-  /** The client's index in view models. It is greater than all node indexes and does not change when the client reconnects. */
+  /**
+   * The client's index in view models. It is greater than all node indexes and does not change when the client
+   * reconnects.
+   */
   readonly place: number;
   /** Address of the newest connection. */
   readonly address: string;
@@ -36,25 +42,49 @@ export interface RealClient {
 export function realClients(ensemble: Ensemble): RealClient[] {
   const { world, outside } = ensemble;
   if (outside === null) return [];
+
   const state = peek(world.parts, outside.outside);
   const { callers, connections, cutOff, apps } = state;
-  const clients = new Map<number | string, Pick<RealClient, 'place' | 'address' | 'name' | 'app' | 'session' | 'connection'>>();
+  const clients = new Map<
+    number | string,
+    Pick<RealClient, 'place' | 'address' | 'name' | 'app' | 'session' | 'connection'>
+  >();
+
   for (const [number, { address, session, name, app }] of callers) {
     const who = session === '' ? number : session;
     const before = clients.get(who);
     const connection = connections.has(number) ? number : (before?.connection ?? null);
-    clients.set(who, { place: before?.place ?? FIRST_REAL_CLIENT_INDEX + number, address, name, app, session, connection });
+    clients.set(who, {
+      place: before?.place ?? FIRST_REAL_CLIENT_INDEX + number,
+      address,
+      name,
+      app,
+      session,
+      connection,
+    });
   }
+
   const all = [...clients.values()];
-  const present = all.filter(({ connection, session }) => connection !== null || cutOff.has(session) || isSessionOpen(ensemble, session));
+  const present = all.filter(
+    ({ connection, session }) => connection !== null || cutOff.has(session) || isSessionOpen(ensemble, session),
+  );
+
   // An application that is cut off stays on the list between two attempts to connect.
   const absent = [...apps].flatMap(([app, { isCutOff }]) =>
-    isCutOff && !present.some((client) => client.app === app) ? (all.findLast((client) => client.app === app) ?? []) : [],
+    isCutOff && !present.some((client) => client.app === app)
+      ? (all.findLast((client) => client.app === app) ?? [])
+      : [],
   );
+
   return [...present, ...absent].map((client) => {
     const link = client.connection === null ? -1 : linkOfConnection(world, outside.node, client.connection);
     const part = linkOf(world, link);
-    return { ...client, link, server: part?.ends[1].node ?? -1, isCutOff: part?.isCut === true || isExternalClientCutOff(state, client) };
+    return {
+      ...client,
+      link,
+      server: part?.ends[1].node ?? -1,
+      isCutOff: part?.isCut === true || isExternalClientCutOff(state, client),
+    };
   });
 }
 
@@ -68,7 +98,10 @@ export function findRealClient(ensemble: Ensemble, who: string): RealClient | nu
   return realClients(ensemble).find(isIt) ?? null;
 }
 
-/** Finds an application by its current name or by the name that it connects under, and returns the name that it connects under. */
+/**
+ * Finds an application by its current name or by the name that it connects under, and returns the name that it connects
+ * under.
+ */
 export function findAppName({ world, outside }: Ensemble, who: string): string | null {
   if (outside === null) return null;
   const { apps, callers } = peek(world.parts, outside.outside);
@@ -79,6 +112,8 @@ export function findAppName({ world, outside }: Ensemble, who: string): string |
 function isSessionOpen({ world, servers }: Ensemble, session: string): boolean {
   return (
     session !== '' &&
-    servers.some(({ node, refs }) => processStatus(world, node) === 'up' && hasSession(world.parts, refs.sessions, session))
+    servers.some(
+      ({ node, refs }) => processStatus(world, node) === 'up' && hasSession(world.parts, refs.sessions, session),
+    )
   );
 }

@@ -3,10 +3,10 @@ import { assert, unreachable } from '../base/assert.ts';
 import { own, peek } from '../base/parts.ts';
 import { threadId, type Item, type PartialWrite } from '../base/step.ts';
 import { epochOf, type Zxid } from '../base/zxid.ts';
-import { ELECTION_PORT, QUORUM_PORT, type ServerState } from '../zookeeper/zab/packet.ts';
 import { COMMIT } from '../zookeeper/server/thread-kinds.ts';
 import { clearDatabase } from '../zookeeper/zab/database.ts';
 import { assignEpoch, epochFileEffects } from '../zookeeper/zab/epoch-file.ts';
+import { ELECTION_PORT, QUORUM_PORT, type ServerState } from '../zookeeper/zab/packet.ts';
 import { fastForward, restoreDatabase } from '../zookeeper/zab/recovery.ts';
 import { pushWholeSnapshot } from '../zookeeper/zab/snapshot-file.ts';
 import { QUORUM_PEER } from '../zookeeper/zab/thread-kinds.ts';
@@ -34,7 +34,9 @@ export function applyObservation(ctx: RealServerContext, input: RealServerObserv
       return onState(ctx, input.state);
     case 'refused-to-start': {
       const [zxid = -1, last = -1] = input.operands;
-      if (input.why === 'hole-in-log') ctx.note({ type: 'bad', what: 'commit', zxid, expected: last + 1, why: 'hole-in-committed-log' });
+      if (input.why === 'hole-in-log') {
+        ctx.note({ type: 'bad', what: 'commit', zxid, expected: last + 1, why: 'hole-in-committed-log' });
+      }
       return ctx.note(input);
     }
     case 'null-pointer': {
@@ -52,7 +54,8 @@ export function applyObservation(ctx: RealServerContext, input: RealServerObserv
       ctx.effects.push(...epochFileEffects(input.file, input.epoch));
       return awaitEffects(ctx, input);
     case 'queued':
-      // Enqueues the transaction from the thread that does so in the real server, so that a script can wait for this event.
+      // Enqueues the transaction from the thread that does so in the real server, so that a script can wait for this
+      // event.
       ctx.effects.push({ type: 'enqueue', to: threadId(QUORUM_PEER, 0), item: { type: 'queue', zxid: input.zxid } });
       return;
     case 'committing':
@@ -67,7 +70,9 @@ export function applyObservation(ctx: RealServerContext, input: RealServerObserv
       return awaitEffects(ctx, input);
     case 'log-cut':
       ctx.effects.push(
-        input.records === 0 ? { type: 'delete', file: input.file } : { type: 'truncate', file: input.file, records: input.records },
+        input.records === 0
+          ? { type: 'delete', file: input.file }
+          : { type: 'truncate', file: input.file, records: input.records },
       );
       return awaitEffects(ctx, input);
     case 'snapshot-saved':
@@ -88,7 +93,10 @@ export function applyObservation(ctx: RealServerContext, input: RealServerObserv
   }
 }
 
-/** Writes the tree as the snapshot named `zxid`. The tree may already contain later transactions, as in any fuzzy snapshot (DISK-13). */
+/**
+ * Writes the tree as the snapshot named `zxid`. The tree may already contain later transactions, as in any fuzzy
+ * snapshot (DISK-13).
+ */
 function saveSnapshot(ctx: RealServerContext, zxid: Zxid, isSynced: boolean): void {
   const database = own(ctx.parts, ctx.refs.database);
   const { lastProcessedZxid } = database;
@@ -133,6 +141,7 @@ function onState(ctx: RealServerContext, state: ServerState): void {
     own(ctx.parts, ctx.refs.real).acks.clear();
     ctx.effects.push(listenEffect(QUORUM_PORT));
   }
+
   if (peer.stage === 'boot') ctx.effects.push(listenEffect(ELECTION_PORT));
   peer.stage = state === 'LOOKING' ? 'looking' : 'role';
   peer.state = state;
@@ -145,6 +154,7 @@ function onLogged(ctx: RealServerContext, fact: Extract<RealServerObservation, {
     ctx.effects.push({ type: 'create', file });
     return awaitEffects(ctx, fact);
   }
+
   noteBroadcast(ctx, txn);
   ctx.effects.push({ type: 'append', file, record: txn, bytes: txn.bytes + RECORD_BYTES });
   ctx.note({ type: 'logged', zxid: txn.zxid, txn });
@@ -169,6 +179,7 @@ function lastLogged(ctx: RealServerContext): Zxid {
 function onDatabase(ctx: RealServerContext, how: 'loaded' | 'fast-forwarded' | 'received'): void {
   if (how === 'loaded') return void restoreDatabase(ctx);
   if (how === 'fast-forwarded') return fastForward(ctx);
+
   const real = own(ctx.parts, ctx.refs.real);
   const { snapshot, snapshotZxid: zxid } = real;
   real.snapshot = [];
@@ -181,13 +192,22 @@ function onDatabase(ctx: RealServerContext, how: 'loaded' | 'fast-forwarded' | '
 }
 
 /** Applies a transaction that the process has applied. Its content comes from an observed proposal or from the log. */
-function onApplied(ctx: RealServerContext, { zxid, isCommit }: Extract<RealServerObservation, { type: 'applied' }>): void {
+function onApplied(
+  ctx: RealServerContext,
+  { zxid, isCommit }: Extract<RealServerObservation, { type: 'applied' }>,
+): void {
   const { proposals } = peek(ctx.parts, ctx.refs.real);
   const txn = proposals.find((each) => each.zxid === zxid) ?? txnInLog(ctx, zxid);
   if (txn === null) return;
+
   if (proposals.length > 0) own(ctx.parts, ctx.refs.real).proposals = proposals.filter((each) => each.zxid > zxid);
   ctx.app.applyTxn(ctx, txn, 'leader');
-  ctx.note({ type: 'delivered', zxid, txn, via: isCommit === true || peek(ctx.parts, ctx.refs.peer).serving ? 'commit' : 'sync' });
+  ctx.note({
+    type: 'delivered',
+    zxid,
+    txn,
+    via: isCommit === true || peek(ctx.parts, ctx.refs.peer).serving ? 'commit' : 'sync',
+  });
 }
 
 function txnInLog(ctx: RealServerContext, zxid: Zxid): Txn | null {
@@ -200,7 +220,9 @@ function txnInLog(ctx: RealServerContext, zxid: Zxid): Txn | null {
 /** Notes the commit and the servers that acknowledged it. The leader counts if the transaction is in its own log. */
 function onCommitted(ctx: RealServerContext, zxid: Zxid): void {
   const { acks } = peek(ctx.parts, ctx.refs.real);
-  const learners = [...acks].flatMap(([sid, acked]) => (acked >= zxid && epochOf(acked) === epochOf(zxid) ? [sid] : []));
+  const learners = [...acks].flatMap(([sid, acked]) =>
+    acked >= zxid && epochOf(acked) === epochOf(zxid) ? [sid] : [],
+  );
   const own_ = txnInLog(ctx, zxid) === null ? [] : [ctx.config.sid];
   ctx.note({ type: 'committed', zxid, acks: [...own_, ...learners].sort((a, b) => a - b) });
 }

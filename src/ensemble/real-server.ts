@@ -1,9 +1,10 @@
 /**
- * Program of a node whose process is a real ZooKeeper server. Each of the process's TCP connections is a pair of threads here, with a link
- * to another node. Partitions, held packets, and crashes therefore affect the real server like any other.
+ * Program of a node whose process is a real ZooKeeper server. Each of the process's TCP connections is a pair of
+ * threads here, with a link to another node. Partitions, held packets, and crashes therefore affect the real server
+ * like any other.
  *
- * Observations of the process (real-action.ts) fill the same memory and disk that a simulated server has. Conditions, invariants, and view
- * models read them there.
+ * Observations of the process (real-action.ts) fill the same memory and disk that a simulated server has. Conditions,
+ * invariants, and view models read them there.
  */
 import { assert } from '../base/assert.ts';
 import { allocate, own, peek, replace, type Parts } from '../base/parts.ts';
@@ -50,7 +51,9 @@ export function realServerProgram(program: ServerProgram): ServerProgram {
     hasRealDisk: true,
     edited: () => null,
     allot: (parts: Parts) =>
-      Object.assign(program.allot(parts) as ServerContext['refs'], { real: allocate(parts, REAL_SERVER_STATE, makeRealServerState()) }),
+      Object.assign(program.allot(parts) as ServerContext['refs'], {
+        real: allocate(parts, REAL_SERVER_STATE, makeRealServerState()),
+      }),
     context: (base, memory) => allowLogGaps(program.context(base, memory) as ServerContext),
     boot: (ctx) => boot(ctx as RealServerContext),
     step: (ctx, input) => step(ctx as RealServerContext, input),
@@ -59,7 +62,8 @@ export function realServerProgram(program: ServerProgram): ServerProgram {
 }
 
 /**
- * Disables the check for gaps in the log. If the real process loaded a log with a gap, the node that mirrors it must accept that log too.
+ * Disables the check for gaps in the log. If the real process loaded a log with a gap, the node that mirrors it must
+ * accept that log too.
  */
 function allowLogGaps(ctx: ServerContext): ServerContext {
   const { decide } = ctx;
@@ -72,8 +76,11 @@ function boot(ctx: RealServerContext): void {
   ctx.effects.length = 0; // drops the threads that a simulated server would start
   replace(ctx.parts, ctx.refs.real, makeRealServerState());
   ctx.effects.push(startThreadEffect(threadId(REAL_SERVER_THREAD, 0)), listenEffect(CLIENT_PORT));
+
   // These threads represent the real process's threads. They are idle, but a script can stall them.
-  for (const kind of [QUORUM_PEER, SYNC, FOLLOWER_REQUEST, COMMIT]) ctx.effects.push(startThreadEffect(threadId(kind, 0)));
+  for (const kind of [QUORUM_PEER, SYNC, FOLLOWER_REQUEST, COMMIT]) {
+    ctx.effects.push(startThreadEffect(threadId(kind, 0)));
+  }
 }
 
 function step(ctx: RealServerContext, input: Item): void {
@@ -87,7 +94,9 @@ function step(ctx: RealServerContext, input: Item): void {
     case REAL_WRITER_THREAD:
       return stepWriter(ctx, input as HostInput | WriterInput);
     case QUORUM_PEER:
-      if (input.type === 'queue') ctx.effects.push({ type: 'enqueue', to: threadId(SYNC, 0), item: { ...input, type: 'log' } });
+      if (input.type === 'queue') {
+        ctx.effects.push({ type: 'enqueue', to: threadId(SYNC, 0), item: { ...input, type: 'log' } });
+      }
       break;
     default:
   }
@@ -101,6 +110,7 @@ function stepListener(ctx: RealServerContext, input: HostInput | { readonly type
     ctx.thread.ending = true;
     return;
   }
+
   if (input.type === 'run') ctx.effects.push({ type: 'listen', port });
   if (input.type === 'accepted') {
     const real = own(ctx.parts, ctx.refs.real);
@@ -113,6 +123,7 @@ function stepListener(ctx: RealServerContext, input: HostInput | { readonly type
       startThreadEffect(socketThread(REAL_READER_THREAD, socket), item),
     );
   }
+
   ctx.thread.blockedOn = { on: 'accept', port };
 }
 
@@ -167,10 +178,13 @@ function stepWriter(ctx: RealServerContext, input: HostInput | WriterInput | { r
       ctx.effects.push({ type: 'send', link: known.link, packet: input.packet });
       return;
     case 'hang-up':
-      if (known !== undefined) ctx.effects.push({ type: 'interrupt', thread: socketThread(REAL_READER_THREAD, socket) });
+      if (known !== undefined) {
+        ctx.effects.push({ type: 'interrupt', thread: socketThread(REAL_READER_THREAD, socket) });
+      }
       break;
     default:
   }
+
   ctx.thread.ending = true;
 }
 
@@ -216,12 +230,21 @@ function recordOutgoingPacket(ctx: RealServerContext, { sid }: RealServerConnect
     case 'SNAP': {
       const { lastProcessedZxid } = peek(ctx.parts, ctx.refs.database);
       const unknown = { peerLastZxid: 0, minCommittedLog: 0, maxCommittedLog: 0, proposals: 0, withData: false };
-      ctx.note({ type: 'sync-plan', sid, mode: packet.type, row: '', zxid: packet.zxid, lastProcessedZxid, ...unknown });
+      ctx.note({
+        type: 'sync-plan',
+        sid,
+        mode: packet.type,
+        row: '',
+        zxid: packet.zxid,
+        lastProcessedZxid,
+        ...unknown,
+      });
       return;
     }
     case 'ACK':
-      if (counterOf(packet.zxid) === 0 && !peek(ctx.parts, ctx.refs.peer).serving)
+      if (counterOf(packet.zxid) === 0 && !peek(ctx.parts, ctx.refs.peer).serving) {
         ctx.note({ type: 'learner-acked-newleader', epoch: epochOf(packet.zxid), mode: 'DIFF' });
+      }
       break;
     default:
   }

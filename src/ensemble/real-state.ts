@@ -65,10 +65,14 @@ export function closePortEffect(port: string): Effect {
   return { type: 'interrupt', thread: threadId(REAL_LISTENER_THREAD, 0, REAL_PORTS.indexOf(port)) };
 }
 
-/** Records a leader's new proposal exactly once. It first appears either in the leader's log or in the first packet to a learner. */
+/**
+ * Records a leader's new proposal exactly once. It first appears either in the leader's log or in the first packet to a
+ * learner.
+ */
 export function noteBroadcast(ctx: RealServerContext, txn: Txn): void {
   const { state } = peek(ctx.parts, ctx.refs.peer);
   if (state !== 'LEADING' || txn.zxid <= peek(ctx.parts, ctx.refs.real).lastBroadcast) return;
+
   // Proposals from older epochs are sent only to synchronize a learner.
   if (epochOf(txn.zxid) !== peek(ctx.parts, ctx.refs.peer).acceptedEpoch) return;
   const real = own(ctx.parts, ctx.refs.real);

@@ -5,7 +5,13 @@ import type { Item } from '../base/step.ts';
 import type { LinkPart } from '../kernel/network-state.ts';
 import { nodeOf } from '../kernel/node-index.ts';
 import type { World } from '../kernel/world.ts';
-import { CLIENT_PORT, PING_XID, type ClientPacket, type Operation, type ServerPacket } from '../zookeeper/server/protocol.ts';
+import {
+  CLIENT_PORT,
+  PING_XID,
+  type ClientPacket,
+  type Operation,
+  type ServerPacket,
+} from '../zookeeper/server/protocol.ts';
 import { sessionHex } from '../zookeeper/server/session-id.ts';
 import { externalClientsRefAt } from './external-clients-state.ts';
 import { clientRefAt, isSimulatedClient } from './memory.ts';
@@ -22,7 +28,10 @@ export interface RequestPattern {
 const CREATE_OPERATIONS = ['create', 'create2', 'createContainer', 'createTTL'] as const;
 const LIST_OPERATIONS = ['getChildren', 'getChildren2'] as const;
 
-/** The operations that each name stands for. The names are those of the Java client's methods, and zkCli's where they differ. */
+/**
+ * The operations that each name stands for. The names are those of the Java client's methods, and zkCli's where they
+ * differ.
+ */
 const OPERATIONS: ReadonlyMap<string, readonly Operation['op'][]> = new Map(
   Object.entries({
     create: CREATE_OPERATIONS,
@@ -67,12 +76,14 @@ export function matchesPath(pattern: string, path: string): boolean {
   const [first = '', ...middle] = pattern.split('*');
   const last = middle.pop();
   if (last === undefined || !path.startsWith(first)) return path === pattern;
+
   let from = first.length;
   for (const piece of middle) {
     const found = path.indexOf(piece, from);
     if (found === -1) return false;
     from = found + piece.length;
   }
+
   return path.length - last.length >= from && path.endsWith(last);
 }
 
@@ -86,6 +97,7 @@ export function matchesRequest(world: World, link: Readonly<LinkPart>, item: Ite
   if (result !== undefined && (packet.type !== 'REPLY' || errorOf(packet) !== result.toUpperCase())) return false;
   if (packet.type === 'EVENT') return op === undefined && (path === undefined || matchesPath(path, packet.path));
   if (packet.type !== 'OP' && packet.type !== 'REPLY') return op === undefined && path === undefined;
+
   const operation = operationIn(world, link, packet);
   return operation !== undefined && (operation.op !== 'ping' || op === 'ping') && matchesOperation(operation, pattern);
 }
@@ -108,7 +120,8 @@ function errorOf({ error, result }: Extract<ServerPacket, { type: 'REPLY' }>): s
 /** A multi also matches if one of its parts does. */
 export function matchesOperation(operation: Operation, { op, path }: RequestPattern): boolean {
   const hasName = (each: Operation): boolean => op === undefined || OPERATIONS.get(op)?.includes(each.op) === true;
-  const hasPath = (each: Operation): boolean => path === undefined || ('path' in each && matchesPath(path, each.path ?? ''));
+  const hasPath = (each: Operation): boolean =>
+    path === undefined || ('path' in each && matchesPath(path, each.path ?? ''));
   const parts = 'ops' in operation ? operation.ops : [];
   return [operation, ...parts].some((each) => (hasName(each) || hasName(operation)) && hasPath(each));
 }
@@ -129,8 +142,12 @@ function senderOf(world: World, link: Readonly<LinkPart>): Sender {
     };
     return { names: [nodeOf(world, node).name], requestOf };
   }
+
   const { connections, callers } = peek(world.parts, externalClientsRefAt(world, node));
   const [number = -1, connection] = [...connections].find(([, each]) => each.link === link.id) ?? [];
   const { app = '', session = '' } = callers.get(number) ?? {};
-  return { names: session === '' ? [app] : [app, sessionHex(session)], requestOf: (xid) => connection?.pending.get(xid) };
+  return {
+    names: session === '' ? [app] : [app, sessionHex(session)],
+    requestOf: (xid) => connection?.pending.get(xid),
+  };
 }

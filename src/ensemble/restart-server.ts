@@ -1,8 +1,8 @@
+import type { ActionResult } from '../base/action-result.ts';
 /** Restarts a server on the same disk with an edited zoo.cfg: a different release, membership, role, or settings. */
 import { peek } from '../base/parts.ts';
-import type { ActionResult } from '../base/action-result.ts';
-import { boot, isUp, kill, wipe } from '../kernel/node.ts';
 import { nodeOf } from '../kernel/node-index.ts';
+import { boot, isUp, kill, wipe } from '../kernel/node.ts';
 import { replaceProgram, type World } from '../kernel/world.ts';
 import { serverLines } from '../zookeeper/server/config/config-text.ts';
 import { formatServerLine } from '../zookeeper/server/config/server-line.ts';
@@ -18,7 +18,10 @@ export interface ConfigEdit {
   readonly settings: ServerSettings;
 }
 
-/** Kills the process and starts it with the edited configuration. Its files stay. A server that is not running is started. */
+/**
+ * Kills the process and starts it with the edited configuration. Its files stay. A server that is not running is
+ * started.
+ */
 export function restartServer(world: World, index: number, edit: ConfigEdit): ActionResult {
   const result = stopAndEdit(world, index, edit);
   return result === 'done' ? boot(world, index) : result;
@@ -31,6 +34,7 @@ export function stopAndEdit(world: World, index: number, { preset, members, sett
   const edited = serverProgramOf(node)?.edited({ preset, known, settings }) ?? null;
   if (edited === null) return 'no-release';
   if (peek(world.parts, node.part).gone) return 'gone';
+
   kill(world, index);
   // Deletes the dynamic configuration file, which would override the new lines of zoo.cfg (ID-27).
   if (members !== null) wipe(world, index, (file) => !isConfigFile(file));
@@ -52,11 +56,22 @@ function buildMembers(world: World, { voters, observers }: NonNullable<ConfigEdi
   const listed = [...voters, ...observers].flatMap((node) => {
     const server = serverProgramOf(nodeOf(world, node))?.server;
     if (server === undefined) return [];
+
     const { sid, name } = server;
     const learnerType: ServerSpec['learnerType'] = voters.includes(node) ? 'PARTICIPANT' : 'OBSERVER';
-    const line = lines.find((each) => each.sid === sid) ?? { host: name, quorumPort: 2888, electionPort: 3888, client: null };
+    const line = lines.find((each) => each.sid === sid) ?? {
+      host: name,
+      quorumPort: 2888,
+      electionPort: 3888,
+      client: null,
+    };
+
     return [{ spec: { sid, learnerType, node }, text: formatServerLine({ ...line, sid, learnerType }) }];
   });
+
   listed.sort((a, b) => a.spec.sid - b.spec.sid);
-  return { servers: listed.map(({ spec }) => spec), lines: lines.length === 0 ? '' : listed.map(({ text }) => text).join('\n') };
+  return {
+    servers: listed.map(({ spec }) => spec),
+    lines: lines.length === 0 ? '' : listed.map(({ text }) => text).join('\n'),
+  };
 }

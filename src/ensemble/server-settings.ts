@@ -6,7 +6,9 @@ type TimeoutSetting = 'tickTimeMs' | 'initLimit' | 'syncLimit';
 type StorageSetting = 'juteMaxBuffer' | 'snapCount' | 'snapRetainCount' | 'purgeIntervalMs' | 'trustsEmptySnapshot';
 type ClientSetting = 'minSessionTimeoutMs' | 'maxSessionTimeoutMs' | 'maxClientCnxns';
 
-export type ServerSettings = Partial<Pick<ZooConfig, TimeoutSetting | StorageSetting> & Pick<ServerConfig, ClientSetting>>;
+export type ServerSettings = Partial<
+  Pick<ZooConfig, TimeoutSetting | StorageSetting> & Pick<ServerConfig, ClientSetting>
+>;
 
 export function withServerSettings(spec: EnsembleSpec, settings: ServerSettings): EnsembleSpec {
   const { zoo, server } = splitServerSettings(settings);

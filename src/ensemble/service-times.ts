@@ -1,8 +1,8 @@
 /**
  * Duration of one event of a thread, in virtual microseconds. Each event draws one of the entries.
  *
- * Most events are fast. One in sixty-four stalls, like a thread delayed by the scheduler or the garbage collector. Threads of one process therefore
- * race in timed runs.
+ * Most events are fast. One in sixty-four stalls, like a thread delayed by the scheduler or the garbage collector.
+ * Threads of one process therefore race in timed runs.
  */
 
 const FAST_TIMES = [3, 3, 4, 4, 4, 5, 5, 5, 5, 6, 6, 6, 7, 7, 8, 8];

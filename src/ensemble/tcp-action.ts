@@ -1,11 +1,11 @@
+import type { ActionResult } from '../base/action-result.ts';
 /** Actions of real clients: connections, packets and closes. A gateway's input log consists of them. */
 import { unreachable } from '../base/assert.ts';
 import { own, peek } from '../base/parts.ts';
 import { threadId, type Item, type LinkId, type ThreadId } from '../base/step.ts';
-import type { ActionResult } from '../base/action-result.ts';
-import { send } from '../kernel/link.ts';
 import { breakLink, closeLink } from '../kernel/link-close.ts';
 import { linkOf } from '../kernel/link-index.ts';
+import { send } from '../kernel/link.ts';
 import { setLinkCut } from '../kernel/network-faults.ts';
 import { nodeOf, threadRef } from '../kernel/node-index.ts';
 import { interruptThread, postItem, startThread } from '../kernel/thread.ts';
@@ -21,8 +21,8 @@ import {
 } from './external-clients-state.ts';
 
 /**
- * Thread kind for the node that represents real clients. Each thread handles one connection, whose ID is encoded in the thread's
- * incarnation and key.
+ * Thread kind for the node that represents real clients. Each thread handles one connection, whose ID is encoded in the
+ * thread's incarnation and key.
  */
 export const EXTERNAL_CONNECTION_THREAD = 96;
 export const EXTERNAL_THREAD_NAMES: readonly string[] = ['TcpConnection'];
@@ -51,15 +51,21 @@ export type TcpItem =
 const KEYS_PER_INCARNATION = 0x100000;
 
 export function connectionThread(connection: number): ThreadId {
-  return threadId(EXTERNAL_CONNECTION_THREAD, Math.floor(connection / KEYS_PER_INCARNATION), connection % KEYS_PER_INCARNATION);
+  return threadId(
+    EXTERNAL_CONNECTION_THREAD,
+    Math.floor(connection / KEYS_PER_INCARNATION),
+    connection % KEYS_PER_INCARNATION,
+  );
 }
 
 export function applyTcpAction(world: World, action: TcpAction): ActionResult {
   const { node, connection } = action;
   if (peek(world.parts, nodeOf(world, node).part).power !== 'up') return 'not-running';
   if (action.type === 'tcp-open') return open(world, action);
+
   const known = findExternalConnection(world, node, connection);
   if (known === null) return 'no-connection';
+
   switch (action.type) {
     case 'tcp-packet':
       recordResumedSession(world, node, connection, action.packet);
@@ -90,7 +96,9 @@ function changeConnection(world: World, node: number, connection: number, change
 
 function recordRequest(world: World, node: number, connection: number, packet: ClientPacket): void {
   if (packet.type !== 'OP' || packet.operation.op === 'ping') return;
-  own(world.parts, externalClientsRefAt(world, node)).connections.get(connection)?.pending.set(packet.xid, packet.operation);
+  own(world.parts, externalClientsRefAt(world, node))
+    .connections.get(connection)
+    ?.pending.set(packet.xid, packet.operation);
 }
 
 /** Resets the connection if it resumes a session that has to move to another server. */
@@ -99,13 +107,19 @@ function isTurnedAway(world: World, node: number, link: LinkId, packet: ClientPa
   const { moves } = own(world.parts, externalClientsRefAt(world, node));
   const move = moves.get(packet.session);
   moves.delete(packet.session);
-  if (move === undefined || move.refusals === 0 || (linkOf(world, link)?.ends[1].node ?? move.server) === move.server) return false;
+  if (move === undefined || move.refusals === 0 || (linkOf(world, link)?.ends[1].node ?? move.server) === move.server) {
+    return false;
+  }
+
   moves.set(packet.session, { ...move, refusals: move.refusals - 1 });
   breakLink(world, link, { keep: [0, 0], noticeUs: [0, 0] });
   return true;
 }
 
-function open(world: World, { node, connection, server, address, app = '' }: Extract<TcpAction, { type: 'tcp-open' }>): ActionResult {
+function open(
+  world: World,
+  { node, connection, server, address, app = '' }: Extract<TcpAction, { type: 'tcp-open' }>,
+): ActionResult {
   const state = own(world.parts, externalClientsRefAt(world, node));
   state.connections.set(connection, { link: -1, held: false, unsent: [], access: null, pending: new Map() });
   addExternalClient(state, connection, address, app);
@@ -114,13 +128,21 @@ function open(world: World, { node, connection, server, address, app = '' }: Ext
   return 'done';
 }
 
-/** Records the session that a client resumes. If that session or the client's application is cut off, the new connection is cut off too. */
+/**
+ * Records the session that a client resumes. If that session or the client's application is cut off, the new connection
+ * is cut off too.
+ */
 function recordResumedSession(world: World, node: number, connection: number, packet: ClientPacket): void {
   if (packet.type !== 'CONNECT' && packet.type !== 'FOUR-LETTER-WORD') return;
   const outside = own(world.parts, externalClientsRefAt(world, node));
-  if (packet.type === 'CONNECT' && packet.session !== NO_SESSION) setExternalClientSession(outside, connection, packet.session);
+  if (packet.type === 'CONNECT' && packet.session !== NO_SESSION) {
+    setExternalClientSession(outside, connection, packet.session);
+  }
+
   const caller = outside.callers.get(connection);
-  if (caller !== undefined && isExternalClientCutOff(outside, caller)) setLinkCut(world, linkOfConnection(world, node, connection), true);
+  if (caller !== undefined && isExternalClientCutOff(outside, caller)) {
+    setLinkCut(world, linkOfConnection(world, node, connection), true);
+  }
 }
 
 /** Link of a connection, even while it is being established; -1 for none. */
@@ -139,10 +161,15 @@ function sendPacket(world: World, node: number, link: LinkId, packet: ClientPack
 }
 
 /** Closes the connection. A reset discards packets that the client has not read; packets that it sent still arrive. */
-function close(world: World, { node, connection, how }: Extract<TcpAction, { type: 'tcp-close' }>, link: LinkId): ActionResult {
+function close(
+  world: World,
+  { node, connection, how }: Extract<TcpAction, { type: 'tcp-close' }>,
+  link: LinkId,
+): ActionResult {
   own(world.parts, externalClientsRefAt(world, node)).connections.delete(connection);
   interruptThread(world, node, connectionThread(connection));
   if (link === -1) return 'done';
+
   const side = linkOf(world, link);
   if (how === 'reset' && side !== null) breakLink(world, link, { keep: [Infinity, 0], noticeUs: [0, 0] });
   closeLink(world, node, link);

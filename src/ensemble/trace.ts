@@ -1,6 +1,6 @@
 /**
- * The stored trace: 32 bytes per event, in typed arrays that are split into blocks. A row holds time, node, thread, kind, zxid and cause. A
- * replay restores the full event with its notes. Long runs drop their oldest blocks.
+ * The stored trace: 32 bytes per event, in typed arrays that are split into blocks. A row holds time, node, thread,
+ * kind, zxid and cause. A replay restores the full event with its notes. Long runs drop their oldest blocks.
  */
 import { assert } from '../base/assert.ts';
 import type { Effect, Item } from '../base/step.ts';
@@ -67,6 +67,7 @@ function addBlock(trace: Trace): void {
   blocks.push(makeBlock());
   const forgotten = blocks.length - BLOCKS_MAX;
   if (forgotten <= 0) return;
+
   blocks[forgotten - 1] = null;
   trace.first = Math.max(trace.first, forgotten * ROWS_PER_BLOCK + 1);
 }
@@ -105,6 +106,7 @@ function kindIndexOf(trace: Trace, record: EventRecord): number {
     byEffect = new Map();
     trace.kindIndex.set(input, byEffect);
   }
+
   let index = byEffect.get(effect);
   if (index === undefined) {
     index = trace.kinds.length;
@@ -112,6 +114,7 @@ function kindIndexOf(trace: Trace, record: EventRecord): number {
     trace.kinds.push(effect === '' ? input : `${input}>${effect}`);
     byEffect.set(effect, index);
   }
+
   return index;
 }
 
@@ -150,13 +153,22 @@ export function copyTrace(trace: Trace, id: number): Trace {
   const blocks = trace.blocks.slice(0, Math.ceil(length / ROWS_PER_BLOCK));
   const last = blocks[blocks.length - 1];
   const isForgotten = length < trace.first;
-  if (length % ROWS_PER_BLOCK !== 0)
+  if (length % ROWS_PER_BLOCK !== 0) {
     blocks[blocks.length - 1] = isForgotten || last === undefined || last === null ? makeBlock() : copyBlock(last);
+  }
+
   const kindIndex: Trace['kindIndex'] = new Map();
   for (const [input, byEffect] of trace.kindIndex) kindIndex.set(input, new Map(byEffect));
   return { blocks, first: isForgotten ? length + 1 : trace.first, length, kinds: trace.kinds.slice(), kindIndex };
 }
 
 function copyBlock({ at, thread, zxid, cause, node, kind }: Block): Block {
-  return { at: at.slice(), thread: thread.slice(), zxid: zxid.slice(), cause: cause.slice(), node: node.slice(), kind: kind.slice() };
+  return {
+    at: at.slice(),
+    thread: thread.slice(),
+    zxid: zxid.slice(),
+    cause: cause.slice(),
+    node: node.slice(),
+    kind: kind.slice(),
+  };
 }

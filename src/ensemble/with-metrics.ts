@@ -1,9 +1,12 @@
-/** Wraps a server's program so that it collects metrics. Runs without metrics skip the wrapper, so they have no overhead. */
+/**
+ * Wraps a server's program so that it collects metrics. Runs without metrics skip the wrapper, so they have no
+ * overhead.
+ */
 import { lengthOf } from '../base/deque.ts';
 import type { Context, Item, ThreadControl } from '../base/step.ts';
 import type { ThreadPart } from '../kernel/thread-state.ts';
-import type { ServerContext } from '../zookeeper/server/context.ts';
 import { beginMetrics, meterInput, meterNote } from '../zookeeper/server/admin/meter.ts';
+import type { ServerContext } from '../zookeeper/server/context.ts';
 import type { ServerProgram } from './server-program.ts';
 
 export function withMetrics(program: ServerProgram): ServerProgram {

@@ -1,20 +1,23 @@
 /** Wraps a client so that it runs a program. Other clients skip the wrapper, so they have no extra state or events. */
 import { allocate, peek, type Ref } from '../base/parts.ts';
-import { isUp } from '../kernel/node.ts';
+import { threadId } from '../base/step.ts';
 import { nodeOf, threadRef } from '../kernel/node-index.ts';
+import { isUp } from '../kernel/node.ts';
+import { MAIN } from '../kernel/thread-state.ts';
 import type { Program, World } from '../kernel/world.ts';
 import { makeProgramHistory } from '../programs/history.ts';
 import { mainFileOf, type ClientProgram, type Report, type SourceLine } from '../programs/program.ts';
 import { makeProgramState, PROGRAM, type ProgramState } from '../programs/state.ts';
 import { stepProgram } from '../programs/thread.ts';
-import { threadId } from '../base/step.ts';
-import { MAIN } from '../kernel/thread-state.ts';
 import type { Ensemble } from './ensemble.ts';
 import { clientRefAt } from './memory.ts';
 import type { EnsembleSpec } from './spec.ts';
 
 /** Returns the wrapper for the clients of one ensemble. */
-export function makeProgramWrapper({ servers, clients }: EnsembleSpec): (client: Program, program: ClientProgram | undefined) => Program {
+export function makeProgramWrapper({
+  servers,
+  clients,
+}: EnsembleSpec): (client: Program, program: ClientProgram | undefined) => Program {
   const owner = { processes: clients.filter(({ program }) => program !== undefined).length };
   const peers = [...servers.map(() => null), ...clients.map(({ name }) => name)];
   return (client, program) => {
@@ -22,8 +25,10 @@ export function makeProgramWrapper({ servers, clients }: EnsembleSpec): (client:
     const history = makeProgramHistory(program, owner);
     return {
       ...client,
-      allot: (parts, ...rest) => Object.assign({ program: allocate(parts, PROGRAM, makeProgramState(0)) }, client.allot(parts, ...rest)),
-      context: (base, refs) => Object.assign(client.context(base, refs), { app: { step: stepProgram }, history, peers }),
+      allot: (parts, ...rest) =>
+        Object.assign({ program: allocate(parts, PROGRAM, makeProgramState(0)) }, client.allot(parts, ...rest)),
+      context: (base, refs) =>
+        Object.assign(client.context(base, refs), { app: { step: stepProgram }, history, peers }),
     };
   };
 }

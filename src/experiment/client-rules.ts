@@ -1,4 +1,7 @@
-/** When a client gives up its session depends on its library and release. This finds the runs in which that matters, and says so. */
+/**
+ * When a client gives up its session depends on its library and release. This finds the runs in which that matters, and
+ * says so.
+ */
 import { notesOf } from '../actions/note.ts';
 import { isServing } from '../actions/server-states.ts';
 import { joinWithAnd } from '../base/english.ts';
@@ -12,7 +15,10 @@ export interface ClientRule {
 
 export interface ClientRuleObserver {
   readonly onEvent: () => void;
-  /** The rules of the clients that were without a server long enough for some client to give up, although their session was still alive. */
+  /**
+   * The rules of the clients that were without a server long enough for some client to give up, although their session
+   * was still alive.
+   */
   readonly finish: () => ClientRule[];
 }
 
@@ -27,8 +33,10 @@ export function makeClientRuleObserver({ scenario, preset, ensemble }: Run): Cli
   const { world, spec, clients } = ensemble;
   const sessions = new Map<string, LiveSession>();
   const nodes = new Set<number>();
+
   // A cut-off leader's expiry never commits, although that server applies it when it steps down.
-  const isCommitted = (): boolean => ensemble.servers.some((server) => server.node === world.record.node && isServing(ensemble, server));
+  const isCommitted = (): boolean =>
+    ensemble.servers.some((server) => server.node === world.record.node && isServing(ensemble, server));
   const onEvent = (): void => {
     for (const note of notesOf(world.record)) {
       if (note.type === 'client-session') {
@@ -38,20 +46,29 @@ export function makeClientRuleObserver({ scenario, preset, ensemble }: Run): Cli
         const session = sessions.get(note.session);
         if (session === undefined || note.state !== 'CONNECTING') sessions.delete(note.session);
         // A silent server has already used up part of the time.
-        else session.doubtfulAt = world.now + (note.why === 'read-timeout' ? (2 * session.timeoutUs) / 3 : session.timeoutUs);
-      } else if (note.type === 'client-expired' && note.by === 'client' && sessions.has(note.session)) nodes.add(world.record.node);
-      else if (note.type === 'session-closed' && isCommitted()) sessions.delete(note.session);
+        else {
+          session.doubtfulAt =
+            world.now + (note.why === 'read-timeout' ? (2 * session.timeoutUs) / 3 : session.timeoutUs);
+        }
+      } else if (note.type === 'client-expired' && note.by === 'client' && sessions.has(note.session)) {
+        nodes.add(world.record.node);
+      } else if (note.type === 'session-closed' && isCommitted()) sessions.delete(note.session);
     }
   };
+
   const ruleOf = (node: number): ClientRule['rule'] => {
     const name = clients.find((client) => client.node === node)?.name;
-    if (scenario.document.clients?.some((client) => client.name === name && client.curator === true) === true) return 'curator';
+    if (scenario.document.clients?.some((client) => client.name === name && client.curator === true) === true) {
+      return 'curator';
+    }
     return spec.decisions.client.declaresExpiry ? 'gives-up' : 'keeps-trying';
   };
+
   const finish = (): ClientRule[] => {
     const waiting = [...sessions.values()].flatMap(({ node, doubtfulAt }) => (world.now >= doubtfulAt ? node : []));
     return [...new Set([...nodes, ...waiting].map(ruleOf))].map((rule) => ({ rule, preset }));
   };
+
   return { onEvent, finish };
 }
 
@@ -66,7 +83,9 @@ export function describeClientRules(rules: readonly ClientRule[]): string[] {
   const contrast = older === '' ? 'clients before 3.9.3 keep trying' : `${older} keeps trying`;
   return [
     newer === '' ? '' : `${newer} gives up its session ${GIVING_UP}, but ${contrast}`,
-    newer === '' && older !== '' ? `${older} keeps trying, as all do before 3.9.3, but later ones give up their session ${GIVING_UP}` : '',
+    newer === '' && older !== ''
+      ? `${older} keeps trying, as all do before 3.9.3, but later ones give up their session ${GIVING_UP}`
+      : '',
     nameOf('curator') === '' ? '' : 'Curator gives up its session after one timeout without a connection',
   ].filter((sentence) => sentence !== '');
 }

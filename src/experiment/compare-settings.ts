@@ -1,4 +1,7 @@
-/** Compares one measurement across the settings, and says how far the seeds support that. Two settings are compared only if they differ in one variable. */
+/**
+ * Compares one measurement across the settings, and says how far the seeds support that. Two settings are compared only
+ * if they differ in one variable.
+ */
 import { formatCount, joinWithAnd, pluralize } from '../base/english.ts';
 import { isUnrepresentative } from '../measurements/limits.ts';
 import { formatAmount, formatMeasurement, hasAmount, withNotes } from '../text/measurements.ts';
@@ -6,7 +9,15 @@ import { describeSettings, describeValues, emphasize, type Sentence } from './de
 import { settingAt, type Experiment } from './experiment.ts';
 import { listKnownCauses } from './outcome.ts';
 import { compareSpreads, splitIntoGroups, type Comparison } from './statistics.ts';
-import { compareFigures, computeSpread, describeSpreadBasis, formatRange, type Figure, type Spread, type Summary } from './summary.ts';
+import {
+  compareFigures,
+  computeSpread,
+  describeSpreadBasis,
+  formatRange,
+  type Figure,
+  type Spread,
+  type Summary,
+} from './summary.ts';
 
 interface MeasuredSetting extends Spread {
   readonly setting: number;
@@ -21,7 +32,9 @@ interface Contrast {
 const SEEDS_FOR_GROUPS = 20;
 
 export function describeSpreads(experiment: Experiment, ranked: readonly MeasuredSetting[], noun: string): Sentence[] {
-  const subject = ranked.some(({ figures }) => figures.length > 1) ? `the median ${noun}` : `with one seed, the ${noun}`;
+  const subject = ranked.some(({ figures }) => figures.length > 1)
+    ? `the median ${noun}`
+    : `with one seed, the ${noun}`;
   const isUniform = new Set(ranked.map(medianText)).size <= 1;
   return [
     ...(isUniform || listVaried(experiment).length < 2
@@ -36,7 +49,10 @@ export function hasTooFewSeeds(experiment: Experiment, ranked: readonly Measured
   return listContrasts(experiment, ranked).some((contrast) => compareEnds(contrast.ranked) === 'too-few-seeds');
 }
 
-/** Sorts by median. A setting whose figure would flatter it isn't ranked, and neither are lost writes. `describeHarm` covers both. */
+/**
+ * Sorts by median. A setting whose figure would flatter it isn't ranked, and neither are lost writes. `describeHarm`
+ * covers both.
+ */
 export function rankSettings({ rows, runs: all }: Summary, name: string): MeasuredSetting[] {
   const most = computeSpread(all, name)?.highest;
   if (most?.measured.kind === 'lost' && most.value > 0) return [];
@@ -45,7 +61,9 @@ export function rankSettings({ rows, runs: all }: Summary, name: string): Measur
   return rows
     .flatMap((runs, setting) => {
       const spread = computeSpread(runs, name);
-      return spread === null || 2 * spread.figures.filter(isFlattering).length >= spread.figures.length ? [] : [{ ...spread, setting }];
+      return spread === null || 2 * spread.figures.filter(isFlattering).length >= spread.figures.length
+        ? []
+        : [{ ...spread, setting }];
     })
     .sort((a, b) => compareFigures(a.median, b.median));
 }
@@ -53,12 +71,15 @@ export function rankSettings({ rows, runs: all }: Summary, name: string): Measur
 /** A table says that a wait ended `not within 60.0 s`, but a sentence says that its time is `over 60.0 s`. */
 function medianText({ median: { measured } }: Spread): string {
   const { kind, unit, value, atLeast } = measured;
-  return kind === 'wait' && value === null && atLeast !== undefined ? `over ${formatAmount(unit, atLeast)}` : formatMeasurement(measured);
+  return kind === 'wait' && value === null && atLeast !== undefined
+    ? `over ${formatAmount(unit, atLeast)}`
+    : formatMeasurement(measured);
 }
 
 function describeMedians(experiment: Experiment, ranked: readonly MeasuredSetting[], subject: string): Sentence {
   const [low, high] = [ranked[0], ranked.at(-1)];
   if (low === undefined || high === undefined) return [];
+
   const { kind, value } = low.median.measured;
   const state = (spread: Spread, extra = ''): Sentence => {
     const tied = ranked.filter((each) => medianText(each) === medianText(spread));
@@ -75,9 +96,13 @@ function describeMedians(experiment: Experiment, ranked: readonly MeasuredSettin
   // A bound below an exact figure isn't the top of a range.
   if (high.median.value < low.median.value) return [`${subject} is `, ...state(low), ' and ', ...state(high)];
   if (medianText(low) !== medianText(high)) return [`${subject} ranges from `, ...state(low), ' to ', ...state(high)];
+
   const range = ranked.length === 1 ? formatRange(low) : '';
   const verb = kind === 'latency' && value === null ? 'has' : 'is';
-  return [`${subject} ${verb} `, ...state(low, range === '' ? '' : `${range} over ${pluralize(low.figures.length, 'seed')}`)];
+  return [
+    `${subject} ${verb} `,
+    ...state(low, range === '' ? '' : `${range} over ${pluralize(low.figures.length, 'seed')}`),
+  ];
 }
 
 function listVaried({ variables }: Experiment): number[] {
@@ -87,6 +112,7 @@ function listVaried({ variables }: Experiment): number[] {
 function listContrasts(experiment: Experiment, ranked: readonly MeasuredSetting[]): Contrast[] {
   const high = ranked.at(-1);
   if (high === undefined) return [];
+
   const { values } = settingAt(experiment, high.setting);
   const isNeighbor = ({ setting }: MeasuredSetting, variable: number): boolean =>
     settingAt(experiment, setting).values.every((value, i) => i === variable || value === values[i]);
@@ -99,13 +125,17 @@ function listContrasts(experiment: Experiment, ranked: readonly MeasuredSetting[
 function describeContrasts(experiment: Experiment, ranked: readonly MeasuredSetting[], subject: string): Sentence[] {
   const high = ranked.at(-1);
   if (high === undefined) return [];
+
   const changes = listContrasts(experiment, ranked).flatMap(({ variable, ranked: own }): Sentence[] => {
     const [low = high] = own;
-    const tied = own.filter((each) => each !== high && medianText(each) === medianText(low)).sort((a, b) => a.setting - b.setting);
+    const tied = own
+      .filter((each) => each !== high && medianText(each) === medianText(low))
+      .sort((a, b) => a.setting - b.setting);
     const values = tied.map(({ setting }) => settingAt(experiment, setting).values[variable]);
     const basis = describeSpreadBasis({ figures: tied.flatMap(({ figures }) => figures) });
     return [[emphasize(medianText(low)), withNotes('', [describeValues(experiment, variable, values), basis], '; ')]];
   });
+
   const highest = withNotes('', [describeSettings(experiment, [high.setting]), describeSpreadBasis(high)], '; ');
   return [
     [`${subject} ${high.median.value === Infinity ? 'is' : 'reaches'} `, emphasize(medianText(high)), highest],
@@ -115,9 +145,12 @@ function describeContrasts(experiment: Experiment, ranked: readonly MeasuredSett
 
 /** Describes the setting whose upper group is highest, and counts the other settings that split. */
 function describeGroups(experiment: Experiment, ranked: readonly MeasuredSetting[]): Sentence {
-  const split = ranked.filter((spread) => splitIntoGroups(spread) !== null).sort((a, b) => compareFigures(b.highest, a.highest));
+  const split = ranked
+    .filter((spread) => splitIntoGroups(spread) !== null)
+    .sort((a, b) => compareFigures(b.highest, a.highest));
   const [worst] = split;
   if (worst === undefined) return [];
+
   const [lower = [], upper = []] = splitIntoGroups(worst) ?? [];
   const result = (figures: readonly Figure[]): Sentence => {
     const [lowest = worst.median, highest = lowest] = [figures[0], figures.at(-1)];
@@ -126,6 +159,7 @@ function describeGroups(experiment: Experiment, ranked: readonly MeasuredSetting
     if (kind === 'wait' && value === null) return ["didn't finish ", emphasize(text.replaceAll('not ', ''))];
     return [unit === 'us' && value !== null ? 'took ' : 'had ', emphasize(text)];
   };
+
   const where = describeSettings(experiment, [worst.setting]);
   return [
     `the runs${where === '' ? '' : ` with ${where}`} split into groups: ${formatCount(upper.length)} of ${pluralize(worst.figures.length, 'run')} `,
@@ -136,13 +170,21 @@ function describeGroups(experiment: Experiment, ranked: readonly MeasuredSetting
   ];
 }
 
-/** Null if there's no difference to test, or if more seeds wouldn't help: the cause is known, a figure is only a bound, or the groups are the finding. */
+/**
+ * Null if there's no difference to test, or if more seeds wouldn't help: the cause is known, a figure is only a bound,
+ * or the groups are the finding.
+ */
 function compareEnds(ranked: readonly Spread[]): Comparison | null {
   const [low, high] = [ranked[0], ranked.at(-1)];
   if (low === undefined || high === undefined || medianText(low) === medianText(high)) return null;
+
   const isExplained = ({ figures }: Spread): boolean => figures.every(({ run }) => listKnownCauses(run).length > 0);
   if (isExplained(low) !== isExplained(high)) return null;
-  if (ranked.some((spread) => spread.figures.length >= SEEDS_FOR_GROUPS && splitIntoGroups(spread) !== null)) return null;
+
+  if (ranked.some((spread) => spread.figures.length >= SEEDS_FOR_GROUPS && splitIntoGroups(spread) !== null)) {
+    return null;
+  }
+
   return high.figures.every(({ measured }) => measured.atLeast !== undefined) ? null : compareSpreads(low, high);
 }
 
@@ -152,6 +194,7 @@ function describeCertainty(experiment: Experiment, ranked: readonly MeasuredSett
     contrasts.flatMap((each) =>
       compareEnds(each.ranked) === wanted && isMeant(each) ? `"${experiment.variables[each.variable]?.name}"` : [],
     );
+
   const unsure = namesOf('too-few-seeds', () => true);
   // Similar medians don't make the settings alike if some runs are far from them.
   const alike = namesOf('alike', (each) => each.ranked.every((spread) => splitIntoGroups(spread) === null));
@@ -160,10 +203,13 @@ function describeCertainty(experiment: Experiment, ranked: readonly MeasuredSett
     seeds === 1
       ? 'one seed is too few to tell that from chance'
       : `${seeds} seeds are too few to tell whether ${joinWithAnd(unsure)} ${unsure.length === 1 ? 'matters' : 'matter'}`;
+
   return [
     unsure.length === 0 ? [] : [doubt],
     alike.length === 0
       ? []
-      : [`${joinWithAnd(alike)} ${alike.length === 1 ? 'makes' : 'make'} no clear difference, because the seeds vary as much`],
+      : [
+          `${joinWithAnd(alike)} ${alike.length === 1 ? 'makes' : 'make'} no clear difference, because the seeds vary as much`,
+        ],
   ];
 }

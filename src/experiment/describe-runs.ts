@@ -28,13 +28,14 @@ export function describeRuns({ experiment, rows, runs: all }: Summary, runs: rea
 }
 
 /**
- * Describes a group of variable combinations by their shared values, such as `fault=pause or power-loss, tick=2s`. If that would also match
- * combinations outside the group, it names only the first.
+ * Describes a group of variable combinations by their shared values, such as `fault=pause or power-loss, tick=2s`. If
+ * that would also match combinations outside the group, it names only the first.
  */
 export function describeSettings(experiment: Experiment, settings: readonly number[]): string {
   const used = listUsedValues(experiment, settings);
-  if (!isDescribedExactly(experiment, settings))
+  if (!isDescribedExactly(experiment, settings)) {
     return `${describeSettings(experiment, settings.slice(0, 1))}, and ${pluralize(settings.length - 1, 'other setting')}`;
+  }
   return experiment.variables
     .flatMap(({ values }, i) => (used[i]?.length === values.length ? [] : describeValues(experiment, i, used[i] ?? [])))
     .join(', ');
@@ -52,7 +53,9 @@ export function describeValues(
 
 /** Whether no other setting combines the same values. */
 export function isDescribedExactly(experiment: Experiment, settings: readonly number[]): boolean {
-  return listUsedValues(experiment, settings).reduce((product, values) => product * values.length, 1) === settings.length;
+  return (
+    listUsedValues(experiment, settings).reduce((product, values) => product * values.length, 1) === settings.length
+  );
 }
 
 function quoteValue(value = ''): string {
@@ -60,7 +63,9 @@ function quoteValue(value = ''): string {
 }
 
 function listUsedValues(experiment: Experiment, settings: readonly number[]): (string | undefined)[][] {
-  return experiment.variables.map((_, i) => [...new Set(settings.map((setting) => settingAt(experiment, setting).values[i]))]);
+  return experiment.variables.map((_, i) => [
+    ...new Set(settings.map((setting) => settingAt(experiment, setting).values[i])),
+  ]);
 }
 
 /** Such as `seeds 1 to 10`. */

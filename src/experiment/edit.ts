@@ -1,7 +1,16 @@
-/** Edits an experiment's text for a form: its seeds, and which of its values are variables. Everything else stays as it was written. */
-import { readScenarioYaml, withValues, parseSeedRange, type ScenarioYaml, type SeedRange } from '../scenario/variables.ts';
-import { isRecord, valueAt, type YamlPath } from '../scenario/yaml-text.ts';
 import { setEntry, withSeed } from '../scenario/edit-entry.ts';
+/**
+ * Edits an experiment's text for a form: its seeds, and which of its values are variables. Everything else stays as it
+ * was written.
+ */
+import {
+  readScenarioYaml,
+  withValues,
+  parseSeedRange,
+  type ScenarioYaml,
+  type SeedRange,
+} from '../scenario/variables.ts';
+import { isRecord, valueAt, type YamlPath } from '../scenario/yaml-text.ts';
 
 /** A number or a duration in the text that could become a variable. */
 export interface FixedValue {
@@ -48,6 +57,7 @@ export function varyValue(text: string, { key, value, offset }: FixedValue): str
 export function readScript(text: string): string {
   const { written } = readScenarioYaml(text, 'scenario');
   if (valueAt(written.plain, ['script']) === undefined) return '';
+
   const { from, to } = written.rangeOf(['script']);
   const lines = text.slice(from, to).replace(/^[^:]*:[ \t]*\r?\n?/, '');
   return lines.replaceAll(new RegExp(`^${/^ */.exec(lines)?.[0] ?? ''}`, 'gm'), '').trimEnd();
@@ -57,8 +67,12 @@ function findValues(text: string, yaml: ScenarioYaml, path: YamlPath): FixedValu
   const value = valueAt(yaml.written.plain, path);
   if (Array.isArray(value)) return value.flatMap((_, i) => findValues(text, yaml, [...path, i]));
   if (isRecord(value)) return Object.keys(value).flatMap((key) => findValues(text, yaml, [...path, key]));
+
   const key = path.at(-1);
-  if (typeof key !== 'string' || !/^[A-Za-z]/.test(key) || typeof value !== 'string' || !/^\d[\w./%]*$/.test(value)) return [];
+  if (typeof key !== 'string' || !/^[A-Za-z]/.test(key) || typeof value !== 'string' || !/^\d[\w./%]*$/.test(value)) {
+    return [];
+  }
+
   const { from, to } = yaml.written.rangeOf(path);
   const offset = text.lastIndexOf(value, to - value.length);
   return offset > from ? [{ key, value, line: yaml.written.placeOf(path).line, offset }] : [];

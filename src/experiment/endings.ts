@@ -1,8 +1,8 @@
 /** How an experiment's runs ended: which expectations they met, and the state that they were left in. */
 import { joinFirstFew, pluralize } from '../base/english.ts';
 import { parseThreshold } from '../scenario/workloads/measurement-names.ts';
-import type { Outsider } from '../view/end-state.ts';
 import { describeOutsiders } from '../view/end-state-text.ts';
+import type { Outsider } from '../view/end-state.ts';
 import { describeRuns, type Sentence } from './describe-runs.ts';
 import { settingAt } from './experiment.ts';
 import { describeDetail } from './line-answer.ts';
@@ -24,13 +24,17 @@ export function describeUnmet(summary: Summary): Sentence[] {
   const all = listUnmet(summary).filter((text) => !ofScript.has(text));
   const sentences = all.slice(0, NAMED_MAX).map((text) => {
     const runs = summary.runs.filter(({ unmet }) => unmet.includes(text));
-    const endings = runs.flatMap((run) => run.lines.flatMap((each) => (each.expected === text ? { ...each, run } : [])));
+    const endings = runs.flatMap((run) =>
+      run.lines.flatMap((each) => (each.expected === text ? { ...each, run } : [])),
+    );
     // A limit's figures are in the table.
     return [
       `the expectation "${text}" failed ${describeRuns(summary, runs)}${parseThreshold(text) === null ? describeDetail(endings) : ''}`,
     ];
   });
-  return all.length > NAMED_MAX ? [...sentences, [`${pluralize(all.length - NAMED_MAX, 'other expectation')} failed too`]] : sentences;
+  return all.length > NAMED_MAX
+    ? [...sentences, [`${pluralize(all.length - NAMED_MAX, 'other expectation')} failed too`]]
+    : sentences;
 }
 
 /** False if there are none. */
@@ -41,11 +45,19 @@ export function areExpectationsMet({ experiment, runs }: Summary): boolean {
   );
 }
 
-/** Empty if every run ended with a leader that all running servers follow. A question about a reply is asked under the script's faults, so it's no news that they last. */
+/**
+ * Empty if every run ended with a leader that all running servers follow. A question about a reply is asked under the
+ * script's faults, so it's no news that they last.
+ */
 export function describeEndStates(summary: Summary, isAboutReply: boolean): Sentence[] {
   const listOutsiders = (end: RunOutcome['end']): Outsider[] =>
-    (end?.outsiders ?? []).filter(({ why }) => !isAboutReply || why === 'backoff' || why === 'synchronizing' || why === 'looking');
-  const about = (isAffected: (end: NonNullable<RunOutcome['end']>) => boolean, say: (runs: RunOutcome[]) => string): Sentence[] => {
+    (end?.outsiders ?? []).filter(
+      ({ why }) => !isAboutReply || why === 'backoff' || why === 'synchronizing' || why === 'looking',
+    );
+  const about = (
+    isAffected: (end: NonNullable<RunOutcome['end']>) => boolean,
+    say: (runs: RunOutcome[]) => string,
+  ): Sentence[] => {
     const runs = summary.runs.filter(({ end }) => end !== null && isAffected(end));
     return runs.length === 0 ? [] : [[`${describeRuns(summary, runs)}, ${say(runs)}`]];
   };

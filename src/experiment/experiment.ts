@@ -1,14 +1,13 @@
+import { assert } from '../base/assert.ts';
+import { formatCount, pluralize } from '../base/english.ts';
 /** An experiment: a scenario that runs once for each combination of its variables' values (a setting) and each seed. */
 import { isObjectSource } from '../base/place.ts';
-import { formatCount, pluralize } from '../base/english.ts';
-import { assert } from '../base/assert.ts';
 import { isCommandOf } from '../measurements/command-names.ts';
-import { durationNames } from '../scenario/readings.ts';
+import { expectedCondition } from '../scenario/expected-condition.ts';
 import { defaultScenarioName } from '../scenario/header.ts';
 import { InputError, type SourceLocation } from '../scenario/input-error.ts';
-import { measurementUnits, parseThreshold, type Threshold } from '../scenario/workloads/measurement-names.ts';
-import type { MeasurementUnit } from '../text/measurements.ts';
 import { parseScenario, type Scenario } from '../scenario/parse-scenario.ts';
+import { durationNames } from '../scenario/readings.ts';
 import {
   overrideVariables,
   readScenarioYaml,
@@ -17,12 +16,13 @@ import {
   type SeedRange,
   type Variable,
 } from '../scenario/variables.ts';
-import { openRun, type Run } from '../simulation/run-scenario.ts';
+import { measurementUnits, parseThreshold, type Threshold } from '../scenario/workloads/measurement-names.ts';
+import { valueAt } from '../scenario/yaml-text.ts';
 import { measureReadings } from '../simulation/readings.ts';
+import { openRun, type Run } from '../simulation/run-scenario.ts';
 import { misreadVariables } from '../simulation/warnings/misread-values.ts';
 import type { RunWarning } from '../simulation/warnings/warning.ts';
-import { valueAt } from '../scenario/yaml-text.ts';
-import { expectedCondition } from '../scenario/expected-condition.ts';
+import type { MeasurementUnit } from '../text/measurements.ts';
 import { listWrittenLines, type WrittenLine } from './written-lines.ts';
 
 /** An expectation about a measurement, with its text. */
@@ -85,7 +85,10 @@ export interface ExperimentOverrides {
   readonly presets?: readonly string[];
   /** A range, or a single seed. */
   readonly seeds?: SeedRange | string;
-  /** Checks that a setting's scenario can run, and throws InputError if it can't. The default opens the scenario without options. */
+  /**
+   * Checks that a setting's scenario can run, and throws InputError if it can't. The default opens the scenario without
+   * options.
+   */
   readonly open?: SettingOpener;
 }
 
@@ -109,6 +112,7 @@ export function parseExperiment(text: string, file: string, overrides: Experimen
     settings: overrides.variables?.length || overrides.presets?.length ? wholeFile : yaml.written.keyPlaceOf(['vary']),
     runs: overrides.seeds === undefined ? yaml.written.keyPlaceOf(['seeds']) : wholeFile,
   });
+
   const settings = combinations(variables).map((values) => {
     const own = withValues(
       text,
@@ -116,17 +120,23 @@ export function parseExperiment(text: string, file: string, overrides: Experimen
     );
     const preset = values[inFile.length];
     try {
-      return parseSetting({ text: own, values, overrides: preset === undefined ? {} : { preset } }, file, overrides.open ?? openRun);
+      return parseSetting(
+        { text: own, values, overrides: preset === undefined ? {} : { preset } },
+        file,
+        overrides.open ?? openRun,
+      );
     } catch (error) {
       throw error instanceof InputError ? blameValue(error, yaml, values) : error;
     }
   });
+
   const ownSeed = valueAt(yaml.plain, ['seed']);
   const units = new Map(settings.flatMap((setting) => [...setting.units]));
   const header = (key: 'name' | 'about'): string => {
     const written = valueAt(yaml.written.plain, [key]);
     return typeof written === 'string' ? written.trim().replaceAll(/\s+/g, ' ') : '';
   };
+
   return {
     file,
     name: header('name') || defaultScenarioName(file),
@@ -151,7 +161,10 @@ export function countRuns({ settings, seeds }: Experiment): number {
   return settings.length * seeds.length;
 }
 
-/** Returns the run with this number. Seeds run in rounds across all settings, so stopping early leaves a fair comparison. */
+/**
+ * Returns the run with this number. Seeds run in rounds across all settings, so stopping early leaves a fair
+ * comparison.
+ */
 export function runKeyAt({ settings, seeds }: Experiment, index: number): RunKey {
   const seed = seeds[Math.floor(index / settings.length)];
   assert(seed !== undefined, 'the number of a run in this experiment');
@@ -187,7 +200,9 @@ export function isCommandMeasurement({ units }: Pick<Experiment, 'units'>, name:
 
 /** The same measurement for each command of the workload's list; empty if it has a single command. */
 export function listCommandMeasurements(experiment: Experiment, pooled: string): string[] {
-  return [...experiment.units.keys()].filter((name) => isCommandOf(pooled, name) && isCommandMeasurement(experiment, name));
+  return [...experiment.units.keys()].filter(
+    (name) => isCommandOf(pooled, name) && isCommandMeasurement(experiment, name),
+  );
 }
 
 function checkSize(
@@ -203,11 +218,16 @@ function checkSize(
       `"vary" has ${factors} combinations, but the limit is ${formatCount(SETTINGS_MAX)}. Remove some values.`,
     );
   }
+
   const count = seeds === null || typeof seeds === 'string' ? 1 : seeds.last - seeds.first + 1;
   if (settings * count <= RUNS_MAX) return;
+
   const size = `${pluralize(settings, 'setting')} and ${pluralize(count, 'seed')}`;
   const advice = `Use at most ${pluralize(Math.floor(RUNS_MAX / settings), 'seed')}.`;
-  throw new InputError(places.runs, `this experiment has ${size}, but the limit is ${formatCount(RUNS_MAX)} runs. ${advice}`);
+  throw new InputError(
+    places.runs,
+    `this experiment has ${size}, but the limit is ${formatCount(RUNS_MAX)} runs. ${advice}`,
+  );
 }
 
 function withPresets(variables: readonly Variable[], presets: readonly string[]): readonly Variable[] {
@@ -218,11 +238,16 @@ function withPresets(variables: readonly Variable[], presets: readonly string[])
 }
 
 function combinations(variables: readonly Variable[]): string[][] {
-  return variables.reduce<string[][]>((all, { values }) => all.flatMap((start) => values.map((value) => [...start, value])), [[]]);
+  return variables.reduce<string[][]>(
+    (all, { values }) => all.flatMap((start) => values.map((value) => [...start, value])),
+    [[]],
+  );
 }
 
 function listSeeds(seeds: SeedRange | string): string[] {
-  return typeof seeds === 'string' ? [seeds] : Array.from({ length: seeds.last - seeds.first + 1 }, (_, i) => String(seeds.first + i));
+  return typeof seeds === 'string'
+    ? [seeds]
+    : Array.from({ length: seeds.last - seeds.first + 1 }, (_, i) => String(seeds.first + i));
 }
 
 function parseSetting(
@@ -233,12 +258,15 @@ function parseSetting(
   const scenario = parseScenario(text, file);
   const { ensemble, monitor } = open(scenario, overrides);
   const presets = [...new Set(ensemble.servers.map(({ preset }) => preset))];
-  const expectations = (scenario.document.expect ?? []).flatMap((each) => ('before' in each ? [] : (expectedCondition(each) ?? [])));
+  const expectations = (scenario.document.expect ?? []).flatMap((each) =>
+    'before' in each ? [] : (expectedCondition(each) ?? []),
+  );
   const units = measurementUnits(scenario);
   const thresholds = expectations.flatMap((each) => {
     const threshold = parseThreshold(each);
     return threshold !== null && units.has(threshold.name) ? [{ ...threshold, text: each }] : [];
   });
+
   const readings = measureReadings(monitor.outcome.readings, ensemble, 0);
   return {
     values,
@@ -247,7 +275,8 @@ function parseSetting(
     presets,
     timing: scenario.document.timing ?? 'simple',
     hasChecks:
-      (scenario.document.expect ?? []).length > 0 || scenario.lines.some(({ verb, expect }) => verb === 'check' || expect !== undefined),
+      (scenario.document.expect ?? []).length > 0 ||
+      scenario.lines.some(({ verb, expect }) => verb === 'check' || expect !== undefined),
     units: new Map([...units, ...readings.map(({ name, unit }) => [name, unit] as const)]),
     unmeasured: monitor.outcome.unmeasured,
     expectations,
@@ -255,25 +284,49 @@ function parseSetting(
   };
 }
 
-/** Points an error in a variable's value at the place where the value is listed. Other errors keep their position and name the setting. */
-function blameValue(error: InputError, { written, variables, uses }: ScenarioYaml, values: readonly string[]): InputError {
+/**
+ * Points an error in a variable's value at the place where the value is listed. Other errors keep their position and
+ * name the setting.
+ */
+function blameValue(
+  error: InputError,
+  { written, variables, uses }: ScenarioYaml,
+  values: readonly string[],
+): InputError {
   const { file, line, column } = error.place;
   if (variables.length === 0 || line === 0) return error;
+
   const use = uses.find(({ path, isKey, isWhole }) => {
     const place = isKey ? written.keyPlaceOf(path) : written.placeOf(path);
     return isWhole && place.line === line && place.column === column;
   });
+
   const what = error.what.replace(/\.$/, '');
   const index = variables.findIndex(({ name }) => name === use?.name);
   const listedAt = variables[index]?.values.indexOf(values[index] ?? '') ?? -1;
-  if (use !== undefined && listedAt !== -1 && !isObjectSource(file))
-    return new InputError(written.placeOf(['vary', use.name, listedAt]), `${what} (line ${line} uses $${use.name})`, error.choices);
+  if (use !== undefined && listedAt !== -1 && !isObjectSource(file)) {
+    return new InputError(
+      written.placeOf(['vary', use.name, listedAt]),
+      `${what} (line ${line} uses $${use.name})`,
+      error.choices,
+    );
+  }
+
   const setting = variables.map(({ name }, i) => `${name}=${values[i]}`).join(', ');
-  return new InputError(error.place, `${what} (with ${setting})`, error.choices, use === undefined ? error.example : null);
+  return new InputError(
+    error.place,
+    `${what} (with ${setting})`,
+    error.choices,
+    use === undefined ? error.example : null,
+  );
 }
 
 /** Without `show`, the table leaves out the counts of each outcome, which `throughput` and `errors` sum up. */
-function checkShown({ written, shown }: ScenarioYaml, units: Experiment['units'], settings: readonly Setting[]): readonly string[] {
+function checkShown(
+  { written, shown }: ScenarioYaml,
+  units: Experiment['units'],
+  settings: readonly Setting[],
+): readonly string[] {
   const known = [...units.keys()];
   shown?.forEach((name, i) => {
     const problem = units.has(name) ? undefined : settings[0]?.unmeasured.get(name);
@@ -282,7 +335,9 @@ function checkShown({ written, shown }: ScenarioYaml, units: Experiment['units']
   return [
     ...new Set(
       shown?.flatMap((name) => [name, ...durationNames(name).filter((each) => units.has(each))]) ??
-        known.filter((name) => !/ (?:confirmed|failed|unknown|lost)$/.test(name) && !isCommandMeasurement({ units }, name)),
+        known.filter(
+          (name) => !/ (?:confirmed|failed|unknown|lost)$/.test(name) && !isCommandMeasurement({ units }, name),
+        ),
     ),
   ];
 }

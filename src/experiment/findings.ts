@@ -32,8 +32,8 @@ export interface Finding {
 const SEEDS_NAMED_MAX = 5;
 
 /**
- * Lists warnings first, then expectations, and then invariants. Known causes are in the answer instead. It leaves out what the table of lines
- * shows, and one finding names the seeds that fail there.
+ * Lists warnings first, then expectations, and then invariants. Known causes are in the answer instead. It leaves out
+ * what the table of lines shows, and one finding names the seeds that fail there.
  */
 export function listRemarks(summary: Summary): Finding[] {
   const isMeasured = listAsked(summary).length > 0;
@@ -44,7 +44,9 @@ export function listRemarks(summary: Summary): Finding[] {
     ...listWarnings(summary),
     ...expectations.filter(({ status }) => isMeasured || status !== 'passed'),
     ...listInvariants(summary),
-    ...describeFailingSeeds(summary, (run) => run.unmet.some((text) => isTabulated(run, text) && !run.excused.includes(text))),
+    ...describeFailingSeeds(summary, (run) =>
+      run.unmet.some((text) => isTabulated(run, text) && !run.excused.includes(text)),
+    ),
   ];
 }
 
@@ -53,6 +55,7 @@ function describeFailingSeeds({ experiment, rows }: Summary, fails: (run: RunOut
   const failing = runs.filter(fails);
   const [example] = failing;
   if (example === undefined) return [];
+
   const setting = describeSettings(experiment, [example.setting]);
   const text = `${nameSeeds(failing, runs.length)} ${failing.length === 1 ? 'fails' : 'fail'}${setting === '' ? '' : ` with ${setting}`}.`;
 
@@ -67,9 +70,13 @@ function nameSeeds(runs: readonly RunOutcome[], total: number): string {
   return `${runs.length === 1 ? 'Seed' : 'Seeds'} ${joinWithAnd(runs.map(({ seed }) => seed))}`;
 }
 
-/** Returns the distinct warnings that are worth printing. An error that only some runs get is a result, and not a slip in the script. */
+/**
+ * Returns the distinct warnings that are worth printing. An error that only some runs get is a result, and not a slip
+ * in the script.
+ */
 export function listSlips(summary: Summary): RunWarning[] {
-  const isInEveryRun = (text: string): boolean => summary.runs.every(({ warnings }) => warnings.some((each) => each.text === text));
+  const isInEveryRun = (text: string): boolean =>
+    summary.runs.every(({ warnings }) => warnings.some((each) => each.text === text));
   return listDistinctWarnings(summary).filter(
     ({ kind, place, text }) => kind !== 'unchecked-failure' || place.line === 0 || isInEveryRun(text),
   );
@@ -82,8 +89,14 @@ function listWarnings(summary: Summary): Finding[] {
       .map(describeWarning),
   );
   return [
-    ...summary.experiment.warnings.map((each): Finding => ({ status: 'warning', text: describeWarning(each), occurrences: [] })),
-    ...groupRuns(summary, 'warning', ({ warnings }) => [...new Set(warnings.map(describeWarning))].filter((text) => wanted.has(text))),
+    ...summary.experiment.warnings.map((each): Finding => ({
+      status: 'warning',
+      text: describeWarning(each),
+      occurrences: [],
+    })),
+    ...groupRuns(summary, 'warning', ({ warnings }) =>
+      [...new Set(warnings.map(describeWarning))].filter((text) => wanted.has(text)),
+    ),
   ];
 }
 
@@ -102,6 +115,7 @@ function listExpectations(summary: Summary, isWanted: (run: RunOutcome, text: st
     const count = own.filter(({ measurements }) => listNotFinal(measurements).includes(name)).length;
     return count === 0 ? '' : ` (not final in ${pluralize(count, 'run')})`;
   };
+
   const met = [...new Set(settings.flatMap((setting) => settingAt(summary.experiment, setting).expectations))]
     .filter((text) => !checked.some((run) => run.unmet.includes(text)))
     .map((text): Finding => ({
@@ -109,6 +123,7 @@ function listExpectations(summary: Summary, isWanted: (run: RunOutcome, text: st
       text: `${summary.isComplete ? 'Met' : 'Met so far'}: ${text}${caveat(text)}`,
       occurrences: [],
     }));
+
   return [...met, ...unmet, ...excused];
 }
 
@@ -138,27 +153,50 @@ export function describeWarning({ text, place }: RunWarning): string {
   return `${formatWarning({ text, place: NO_PLACE })}${place.line === 0 ? '' : ` (line ${place.line})`}`;
 }
 
-function groupRuns({ rows }: Summary, status: Finding['status'], describe: (run: RunOutcome) => readonly string[]): Finding[] {
+function groupRuns(
+  { rows }: Summary,
+  status: Finding['status'],
+  describe: (run: RunOutcome) => readonly string[],
+): Finding[] {
   const groups = new Map<string, Occurrence[]>();
   for (const runs of rows) {
     const own = new Map<string, Occurrence>();
-    for (const run of runs)
-      for (const text of describe(run))
-        own.set(text, { count: (own.get(text)?.count ?? 0) + 1, total: runs.length, example: own.get(text)?.example ?? run });
+    for (const run of runs) {
+      for (const text of describe(run)) {
+        own.set(text, {
+          count: (own.get(text)?.count ?? 0) + 1,
+          total: runs.length,
+          example: own.get(text)?.example ?? run,
+        });
+      }
+    }
     for (const [text, occurrence] of own) groups.set(text, [...(groups.get(text) ?? []), occurrence]);
   }
   return [...groups].map(([text, occurrences]) => ({ status, text, occurrences }));
 }
 
-/** Covers the figures that are shown or checked. One that has already passed a limit under `may-miss` needs no longer wait. */
-function describeUnfinished(experiment: Experiment, { setting, measurements, warnings, excused, end }: RunOutcome): string[] {
+/**
+ * Covers the figures that are shown or checked. One that has already passed a limit under `may-miss` needs no longer
+ * wait.
+ */
+function describeUnfinished(
+  experiment: Experiment,
+  { setting, measurements, warnings, excused, end }: RunOutcome,
+): string[] {
   const { thresholds } = settingAt(experiment, setting);
   return withoutExplained(measurements, warnings).flatMap((measured) => {
     const { name, kind, atLeast } = measured;
     const limits = thresholds.filter((each) => each.name === name);
     if (atLeast === undefined || (limits.length === 0 && !experiment.shown.includes(name))) return [];
-    if (limits.some(({ text, than, limit }) => excused.includes(text) && than === 'below' && atLeast >= limit)) return [];
-    if (kind === 'wait') return `Unfinished: ${name} (${formatMeasurement(measured)}). To wait longer, raise "within" on its line`;
+
+    if (limits.some(({ text, than, limit }) => excused.includes(text) && than === 'below' && atLeast >= limit)) {
+      return [];
+    }
+
+    if (kind === 'wait') {
+      return `Unfinished: ${name} (${formatMeasurement(measured)}). To wait longer, raise "within" on its line`;
+    }
+
     if (kind !== 'outage') return [];
     if (end?.isQuorumPossible === false) return `Unfinished: ${name} (no quorum at the end)`;
     return `Unfinished: ${name}. To see whether it ends, lengthen the last "wait", and the workload's "for" if it has one`;

@@ -1,10 +1,14 @@
-/** What an answer says before its measurement, whatever `show` lists: lost data, how the runs ended, and requests that weren't served. */
+/**
+ * What an answer says before its measurement, whatever `show` lists: lost data, how the runs ended, and requests that
+ * weren't served.
+ */
 import { formatCount, joinFirstFew, joinWithAnd, pluralize } from '../base/english.ts';
-import { presetMutations } from '../mutations/presets.ts';
-import { markBugId } from '../text/bugs/model-only.ts';
 import { listWorkloads } from '../measurements/measure.ts';
 import { STUCK_US } from '../measurements/outages.ts';
 import { isRejection } from '../measurements/requests.ts';
+import { presetMutations } from '../mutations/presets.ts';
+import { invariantLabel } from '../properties/names.ts';
+import { markBugId } from '../text/bugs/model-only.ts';
 import {
   describeStop,
   formatAmount,
@@ -21,7 +25,6 @@ import { describeFailedLines, describeReplies } from './line-answer.ts';
 import type { ComparedLine } from './line-table.ts';
 import { countLostWrites, listKnownCauses, type RunOutcome } from './outcome.ts';
 import { pickRunToBlame, type Summary } from './summary.ts';
-import { invariantLabel } from '../properties/names.ts';
 
 /** One workload in one run. */
 interface Service extends RequestBasis {
@@ -31,7 +34,10 @@ interface Service extends RequestBasis {
   readonly isUnfinished: boolean;
 }
 
-/** `kind` is that of the measurement that the rest of the answer is about. The replies to a `question` follow any lost data. */
+/**
+ * `kind` is that of the measurement that the rest of the answer is about. The replies to a `question` follow any lost
+ * data.
+ */
 export function describeHarm(
   summary: Summary,
   kind: MeasurementKind,
@@ -39,7 +45,10 @@ export function describeHarm(
   tellsExcused = true,
 ): Sentence[] {
   const services = listServices(summary);
-  const about = (isAffected: (each: Service) => boolean, say: (who: string, where: string, own: Service[]) => Sentence): Sentence[] => {
+  const about = (
+    isAffected: (each: Service) => boolean,
+    say: (who: string, where: string, own: Service[]) => Sentence,
+  ): Sentence[] => {
     const affected = services.filter(isAffected);
     // Workloads share a sentence only if it's about the same runs.
     const byRuns = new Map<string, Service[]>();
@@ -51,8 +60,11 @@ export function describeHarm(
       );
       byRuns.set(where, [...(byRuns.get(where) ?? []), ...own]);
     }
-    return [...byRuns].map(([where, own]) => say(joinFirstFew(workloadsOf(own).map((name) => `"${name}"`)), where, own));
+    return [...byRuns].map(([where, own]) =>
+      say(joinFirstFew(workloadsOf(own).map((name) => `"${name}"`)), where, own),
+    );
   };
+
   const areMissesExcused = summary.runs.every(({ unmet, excused }) => unmet.length === excused.length);
   const isAboutSpeed = kind === 'latency' || kind === 'throughput';
   return [
@@ -65,7 +77,9 @@ export function describeHarm(
     ...describeKnownCauses(summary),
     ...about(
       ({ succeeded }) => succeeded === 0,
-      (who, where, own) => [withNotes(`no request succeeded for ${who} ${where.replace(/^in every/, 'in any')}`, listErrors(own))],
+      (who, where, own) => [
+        withNotes(`no request succeeded for ${who} ${where.replace(/^in every/, 'in any')}`, listErrors(own)),
+      ],
     ),
     ...[...new Set(services.flatMap(({ stop }) => stop ?? []))].flatMap((stop) =>
       about(
@@ -90,7 +104,10 @@ export function describeHarm(
     ...about(
       ({ succeeded, rejected }) => succeeded > 0 && rejected > 0,
       (who, where, own) => [
-        withNotes(`${where}, ${shareOf(own, 'rejected')} of the requests from ${who} were rejected`, listErrors(own).filter(isRejection)),
+        withNotes(
+          `${where}, ${shareOf(own, 'rejected')} of the requests from ${who} were rejected`,
+          listErrors(own).filter(isRejection),
+        ),
       ],
     ),
   ];
@@ -121,18 +138,26 @@ function describeLoss(summary: Summary): Sentence[] {
   const [least = 0, most = 0] = [counts[0], counts.at(-1)];
   const amount = `${least === most ? '' : `${formatCount(least)} to `}${pluralize(most, 'confirmed write')}`;
   const violating = summary.runs.filter((run) => run.violated.length > 0 && countLostWrites(run) === 0);
-  const undecided = summary.runs.filter((run) => run.measurements.some(({ kind, atLeast }) => kind === 'lost' && atLeast === 0));
+  const undecided = summary.runs.filter((run) =>
+    run.measurements.some(({ kind, atLeast }) => kind === 'lost' && atLeast === 0),
+  );
   const ids = [...new Set(violating.flatMap(({ violated }) => violated))];
   const isLoss = violating.every(({ hasLostData }) => hasLostData);
   const harm = isLoss ? 'data was lost' : 'an invariant was violated';
   const which = isLoss ? ` (${joinFirstFew(ids)})` : `: ${joinFirstFew(ids.map(invariantLabel))}`;
   const concession = losing.length === 0 && areExpectationsMet(summary) ? 'every expectation was met, but ' : '';
   return [
-    ...(losing.length === 0 ? [] : [[emphasize(amount), ` ${most === 1 ? 'was' : 'were'} lost ${describeRuns(summary, losing)}`]]),
+    ...(losing.length === 0
+      ? []
+      : [[emphasize(amount), ` ${most === 1 ? 'was' : 'were'} lost ${describeRuns(summary, losing)}`]]),
     ...(violating.length === 0 ? [] : [[`${concession}${harm} ${describeRuns(summary, violating)}${which}`]]),
     ...(undecided.length === 0
       ? []
-      : [[`confirmed writes may have been lost ${describeRuns(summary, undecided)}, but no leader was left to show it`]]),
+      : [
+          [
+            `confirmed writes may have been lost ${describeRuns(summary, undecided)}, but no leader was left to show it`,
+          ],
+        ]),
   ];
 }
 
@@ -140,10 +165,14 @@ function describeBlame(summary: Summary): Sentence[] {
   const { experiment, blamedBugs = [] } = summary;
   const run = pickRunToBlame(summary);
   if (run === null || blamedBugs.length === 0) return [];
-  const hasAll = (preset: string): boolean => blamedBugs.every((bug) => presetMutations(preset)?.some(({ id }) => id === bug) === true);
+
+  const hasAll = (preset: string): boolean =>
+    blamedBugs.every((bug) => presetMutations(preset)?.some(({ id }) => id === bug) === true);
   const release = settingAt(experiment, run.setting).presets.find(hasAll);
   const owner = release === undefined ? '' : `, ${blamedBugs.length === 1 ? 'a bug' : 'bugs'} of ${release}`;
-  return [[`the run with ${describeRun(experiment, run)} hit `, emphasize(joinWithAnd(blamedBugs.map(markBugId))), owner]];
+  return [
+    [`the run with ${describeRun(experiment, run)} hit `, emphasize(joinWithAnd(blamedBugs.map(markBugId))), owner],
+  ];
 }
 
 /** A wait of a second or two without any failure is only a slow request. */

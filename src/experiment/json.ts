@@ -59,7 +59,11 @@ export function exportBasis(measurements: readonly Measurement[]) {
     ({ workload, requests: { succeeded, rejected, errors, stop } }) =>
       [workload, { succeeded, rejected, errors, stopped: stop !== null && stop !== 'imminent' }] as const,
   );
-  return { atLeast: Object.fromEntries(bounds), notFinal: listNotFinal(measurements), requests: Object.fromEntries(workloads) };
+  return {
+    atLeast: Object.fromEntries(bounds),
+    notFinal: listNotFinal(measurements),
+    requests: Object.fromEntries(workloads),
+  };
 }
 
 function exportFigure({ unit, value }: Measurement): number | null {
@@ -80,5 +84,10 @@ function spreadEntry(runs: readonly RunOutcome[], name: string) {
   });
   return spread === null
     ? []
-    : [[name, { lowest: figure(spread.lowest), median: figure(spread.median), highest: figure(spread.highest) }] as const];
+    : [
+        [
+          name,
+          { lowest: figure(spread.lowest), median: figure(spread.median), highest: figure(spread.highest) },
+        ] as const,
+      ];
 }

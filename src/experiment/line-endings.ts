@@ -8,7 +8,10 @@ import type { Run } from '../simulation/run-scenario.ts';
 import type { RunWarning } from '../simulation/warnings/warning.ts';
 import { keyOfPath } from './written-lines.ts';
 
-/** The turns of one written line that ended alike in one run. A line that only acts has none, unless something went wrong. */
+/**
+ * The turns of one written line that ended alike in one run. A line that only acts has none, unless something went
+ * wrong.
+ */
 export interface LineEnding {
   readonly key: string;
   readonly kind: 'reply' | 'wait' | 'other';
@@ -16,7 +19,10 @@ export interface LineEnding {
   readonly text: string;
   /** `error`: a request failed, and its line expects nothing. `allowed`: an expectation under `may-miss` wasn't met. */
   readonly verdict: 'ok' | 'met' | 'allowed' | 'error' | 'failed';
-  /** For the first of these turns: the reply or condition that it expected, and what explains its failure. Either may be ''. */
+  /**
+   * For the first of these turns: the reply or condition that it expected, and what explains its failure. Either may be
+   * ''.
+   */
   readonly expected: string;
   readonly detail: string;
   readonly count: number;
@@ -36,8 +42,14 @@ type Turn = Omit<LineEnding, 'key' | 'count'>;
 
 export const PLAIN_TURN: Turn = { kind: 'other', text: '', verdict: 'ok', expected: '', detail: '', tookUs: 0 };
 
-export function listLineEndings({ scenario }: Run, progress: ReadonlyMap<ScriptLine, LineProgress>, result: RunResult): LineEnding[] {
-  const failures = new Map(result.expectations.flatMap((each) => (each.ok ? [] : [[each.place, each] as const])).reverse());
+export function listLineEndings(
+  { scenario }: Run,
+  progress: ReadonlyMap<ScriptLine, LineProgress>,
+  result: RunResult,
+): LineEnding[] {
+  const failures = new Map(
+    result.expectations.flatMap((each) => (each.ok ? [] : [[each.place, each] as const])).reverse(),
+  );
   const unchecked = result.warnings.filter(({ kind }) => kind === 'unchecked-failure');
   const byLine = new Map<string, LineEnding[]>();
   for (const line of scenario.lines) {
@@ -46,6 +58,7 @@ export function listLineEndings({ scenario }: Run, progress: ReadonlyMap<ScriptL
     const key = keyOfPath(line.path.slice(0, -1));
     if (turn !== null) byLine.set(key, withTurn(byLine.get(key) ?? [], key, turn));
   }
+
   const expectations = listFinalExpectations(scenario, result).flatMap((own, i) =>
     own === undefined ? [] : [{ ...describeCheck(own.ok ? undefined : own), key: keyOfPath(['expect', i]), count: 1 }],
   );
@@ -57,7 +70,8 @@ function isSamePlace(a: RunWarning['place'], b: RunWarning['place']): boolean {
 }
 
 function withTurn(endings: readonly LineEnding[], key: string, turn: Turn): LineEnding[] {
-  const indexOf = (text: string): number => endings.findIndex((each) => each.text === text && each.verdict === turn.verdict);
+  const indexOf = (text: string): number =>
+    endings.findIndex((each) => each.text === text && each.verdict === turn.verdict);
   const isExtra = endings.length >= REPLIES_MAX && turn.kind === 'reply' && indexOf(turn.text) === -1;
   const text = isExtra && turn.verdict !== 'error' && turn.verdict !== 'failed' ? 'other replies' : turn.text;
   const known = endings[indexOf(text)];
@@ -71,24 +85,36 @@ function describeTurn(
   failure: ExpectationResult | undefined,
   warning: RunWarning | undefined,
 ): Turn | null {
-  if (progress === undefined) return { ...PLAIN_TURN, text: NOT_REACHED, ...(failure && { verdict: 'failed', detail: failure.found }) };
+  if (progress === undefined) {
+    return { ...PLAIN_TURN, text: NOT_REACHED, ...(failure && { verdict: 'failed', detail: failure.found }) };
+  }
+
   const { status, reply, startedAt, at } = progress;
   const tookUs = at - startedAt;
   if (line.verb === 'check') return describeCheck(failure);
+
   if (line.verb === 'operation' && reply !== null) {
     const text = shortenMiddle(failure === undefined ? abbreviateReply(reply) : describeReply(reply), REPLY_LENGTH_MAX);
     const turn: Turn = { ...PLAIN_TURN, kind: 'reply', text, tookUs };
     if (failure !== undefined) return { ...turn, verdict: 'failed', expected: line.expect?.join(' or ') ?? '' };
     if (line.expect !== undefined) return { ...turn, verdict: 'met' };
-    return status === 'done' || warning === undefined ? turn : { ...turn, verdict: 'error', detail: warning.cause ?? '' };
+    return status === 'done' || warning === undefined
+      ? turn
+      : { ...turn, verdict: 'error', detail: warning.cause ?? '' };
   }
+
   if (status === 'timed-out') {
     const detail = failure?.found.replace(/^timed out(?:; )?/, '') ?? '';
     return { ...PLAIN_TURN, text: TIMED_OUT, verdict: failure === undefined ? 'ok' : 'failed', detail, tookUs };
   }
+
   if (failure !== undefined) return { ...PLAIN_TURN, text: 'failed', verdict: 'failed', detail: failure.found };
   if (status === 'waiting') return { ...PLAIN_TURN, text: line.verb === 'until' ? 'still waiting' : 'no reply' };
-  if (line.verb === 'until') return { ...PLAIN_TURN, kind: 'wait', text: status === 'done' ? 'met' : ALREADY_TRUE, verdict: 'met', tookUs };
+
+  if (line.verb === 'until') {
+    return { ...PLAIN_TURN, kind: 'wait', text: status === 'done' ? 'met' : ALREADY_TRUE, verdict: 'met', tookUs };
+  }
+
   return null;
 }
 
@@ -107,7 +133,11 @@ function describeCheck(failure: ExpectationResult | undefined): Turn {
 export function abbreviateReply(reply: ReplyNote): string {
   const text = describeReply(reply);
   if (reply.error !== 'OK') return text;
-  if (reply.type === 'client-sequence-done') return ['ls-recursive', 'listquota'].includes(reply.command.op) ? text : 'ok';
+
+  if (reply.type === 'client-sequence-done') {
+    return ['ls-recursive', 'listquota'].includes(reply.command.op) ? text : 'ok';
+  }
+
   const { operation, result } = reply;
   if (result?.op === 'getData') return result.data === null ? 'ok' : text.replace(/ \(version \d+\)$/, '');
   if (result === null || result.op === 'setData' || result.op === 'setACL') return 'ok';

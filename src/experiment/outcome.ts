@@ -1,17 +1,20 @@
-/** What an experiment keeps of each run. It's small plain data, so it can cross threads and queues, and memory doesn't depend on a run's length. */
+/**
+ * What an experiment keeps of each run. It's small plain data, so it can cross threads and queues, and memory doesn't
+ * depend on a run's length.
+ */
 import type { Measurement } from '../measurements/measure.ts';
 import type { Violation } from '../properties/catalog.ts';
 import { isDataLoss, leadingViolation } from '../properties/violation-order.ts';
+import { makeLineObserver } from '../simulation/line-observer.ts';
+import { failsRun } from '../simulation/outcome.ts';
 import { runToEnd } from '../simulation/result.ts';
 import type { Run } from '../simulation/run-scenario.ts';
 import { withEarlyEndWarnings } from '../simulation/warnings/early-end.ts';
 import type { RunWarning } from '../simulation/warnings/warning.ts';
 import { isNotFinal } from '../text/measurements.ts';
-import type { RunKey } from './experiment.ts';
-import { failsRun } from '../simulation/outcome.ts';
 import { findEndState, type EndState } from '../view/end-state.ts';
-import { makeLineObserver } from '../simulation/line-observer.ts';
 import { makeClientRuleObserver, type ClientRule } from './client-rules.ts';
+import type { RunKey } from './experiment.ts';
 import { listLineEndings, type LineEnding } from './line-endings.ts';
 import { makeWatchEventObserver } from './watch-events.ts';
 
@@ -53,17 +56,23 @@ interface MeasureOptions {
 }
 
 /** Runs a scenario to its end. */
-export function measureRun(setting: number, run: Run, { looksAhead = false, onEvent }: MeasureOptions = {}): RunOutcome {
+export function measureRun(
+  setting: number,
+  run: Run,
+  { looksAhead = false, onEvent }: MeasureOptions = {},
+): RunOutcome {
   const lines = makeLineObserver(run.scenario.lines);
   const clientRules = makeClientRuleObserver(run);
   const watches = makeWatchEventObserver(run);
   const result = runToEnd(run, (ensemble) => {
     onEvent?.();
     if (ensemble.world.record.notes.length === 0) return;
+
     lines.onEvent(ensemble);
     clientRules.onEvent();
     watches.onEvent();
   });
+
   const { seed, measurements, expectations, properties, unexpected, timingCaveat, events, traceHash } = result;
   const { warnings } = looksAhead ? withEarlyEndWarnings(run, result) : result;
   const places = new Set(run.scenario.lines.map(({ place }) => place));

@@ -11,8 +11,9 @@ import { describeSpreadBasis, type Spread, type Summary } from './summary.ts';
 const FIGURES_MAX = 4;
 
 /**
- * Returns the medians for the values of the variable that the question is about; empty if the question has no such terms, or if those medians
- * don't tell the whole story. Any other variable has its value from the setting with the highest median.
+ * Returns the medians for the values of the variable that the question is about; empty if the question has no such
+ * terms, or if those medians don't tell the whole story. Any other variable has its value from the setting with the
+ * highest median.
  */
 export function answerPlainly(summary: Summary, name: string): Sentence {
   const { experiment } = summary;
@@ -43,7 +44,11 @@ export function answerPlainly(summary: Summary, name: string): Sentence {
     i === asked || variable.values.length === 1 ? [] : describeValues(experiment, i, [values[i]]),
   );
   const separator = (i: number): string => (i === clauses.length - 1 ? ', and ' : ', ');
-  return [`${claim} `, ...clauses.flatMap((clause, i) => (i === 0 ? clause : [separator(i), ...clause])), withNotes('', fixed, ', ')];
+  return [
+    `${claim} `,
+    ...clauses.flatMap((clause, i) => (i === 0 ? clause : [separator(i), ...clause])),
+    withNotes('', fixed, ', '),
+  ];
 }
 
 function figureText({ median: { measured } }: Spread): string {

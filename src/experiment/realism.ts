@@ -18,7 +18,10 @@ export function describeRealism(experiment: Experiment): string {
     ...(settings.every(({ presets }) => presets.includes('fixed')) ? [`"preset: ${NEWEST_RELEASE}"`] : []),
     ...(settings.every(({ timing }) => timing === 'simple') ? ['"timing: realistic"'] : []),
   ];
-  return describePresets(experiment) + (lacking.length === 0 ? '' : ` To describe real servers, use ${joinWithAnd(lacking)}.`);
+  return (
+    describePresets(experiment) +
+    (lacking.length === 0 ? '' : ` To describe real servers, use ${joinWithAnd(lacking)}.`)
+  );
 }
 
 /** Returns what simple timing left out of the runs. An experiment that also has realistic timing shows that itself. */

@@ -19,6 +19,7 @@ export function compareSpreads(low: Spread, high: Spread): Comparison {
   const isClose = high.median.value <= CLOSE_RATIO * low.median.value;
   // A throughput is already an average over many requests.
   if (gap > 0 && !isClose && low.median.measured.kind === 'throughput') return 'different';
+
   const isFarApart =
     gap === Infinity ||
     isWideGap(low.median, low.highest.value, high.lowest.value) ||
@@ -27,8 +28,14 @@ export function compareSpreads(low: Spread, high: Spread): Comparison {
   return seeds >= ENOUGH_SEEDS * (isClose ? 1 : 10) ? 'alike' : 'too-few-seeds';
 }
 
-/** Splits the runs at a wide gap; null if there's none. Counts split only into none and some, and only if the median hides that. */
-export function splitIntoGroups({ figures, median }: Spread): readonly [lower: readonly Figure[], upper: readonly Figure[]] | null {
+/**
+ * Splits the runs at a wide gap; null if there's none. Counts split only into none and some, and only if the median
+ * hides that.
+ */
+export function splitIntoGroups({
+  figures,
+  median,
+}: Spread): readonly [lower: readonly Figure[], upper: readonly Figure[]] | null {
   const { unit } = median.measured;
   const at = figures.findLastIndex(({ value }, i) => {
     const below = figures[i - 1]?.value ?? Infinity;
@@ -50,6 +57,7 @@ function hasHigherRanks(low: readonly Figure[], high: readonly Figure[]): boolea
     while ((low[notAbove]?.value ?? NaN) <= value) notAbove += 1;
     wins += (below + notAbove) / 2;
   }
+
   const pairs = low.length * high.length;
   const excess = (wins - pairs / 2) / DEVIATIONS_MIN;
   return excess > 0 && excess * excess >= (pairs * (low.length + high.length + 1)) / 12;

@@ -1,6 +1,9 @@
-/** An experiment's main measurement in a few hundred bytes of JSON, so that a gallery can draw it without running anything. */
-import type { MeasuredValue, MeasurementKind, MeasurementUnit } from '../text/measurements.ts';
 import type { Variable } from '../scenario/variables.ts';
+/**
+ * An experiment's main measurement in a few hundred bytes of JSON, so that a gallery can draw it without running
+ * anything.
+ */
+import type { MeasuredValue, MeasurementKind, MeasurementUnit } from '../text/measurements.ts';
 import type { Experiment } from './experiment.ts';
 import { emptyOutcome, type RunOutcome } from './outcome.ts';
 import { summarize, type Summary } from './summary.ts';
@@ -34,6 +37,7 @@ export function restoreResults({ measurement: name, unit, kind, variables, rows 
     expectations: [],
     thresholds: [],
   }));
+
   const seeds = (rows[0]?.figures ?? []).map((_, i) => String(i + 1));
   const experiment: Experiment = {
     file: '',
@@ -48,11 +52,13 @@ export function restoreResults({ measurement: name, unit, kind, variables, rows 
     hasShow: true,
     warnings: [],
   };
+
   const outcomes = rows.flatMap(({ figures }, setting) =>
     figures.map((value, i): RunOutcome => ({
       ...emptyOutcome({ setting, seed: String(i + 1) }),
       measurements: [{ name, unit, kind, ...(typeof value === 'number' ? { value } : value) }],
     })),
   );
+
   return summarize(experiment, outcomes);
 }

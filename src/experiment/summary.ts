@@ -13,7 +13,10 @@ export interface Summary {
   /** All rows, one after another. */
   readonly runs: readonly RunOutcome[];
   readonly isComplete: boolean;
-  /** The release's bugs that cause the violation in the run that `pickRunToBlame` names. Finding them takes further runs. */
+  /**
+   * The release's bugs that cause the violation in the run that `pickRunToBlame` names. Finding them takes further
+   * runs.
+   */
   readonly blamedBugs?: readonly string[];
 }
 
@@ -30,7 +33,10 @@ export interface Spread {
   /** The measured value of each run, from lowest to highest. */
   readonly figures: readonly Figure[];
   readonly lowest: Figure;
-  /** The median. With an even number of runs, it's the higher of the middle two, so that it belongs to a run that can be replayed. */
+  /**
+   * The median. With an even number of runs, it's the higher of the middle two, so that it belongs to a run that can be
+   * replayed.
+   */
   readonly median: Figure;
   readonly highest: Figure;
 }
@@ -48,7 +54,9 @@ export function computeSpread(runs: readonly RunOutcome[], name: string): Spread
   const figures = runs
     .flatMap((run) => {
       const measured = findMeasurement(run, name);
-      return measured === undefined ? [] : [{ value: hasAmount(measured) ? (measured.value ?? 0) : Infinity, measured, run }];
+      return measured === undefined
+        ? []
+        : [{ value: hasAmount(measured) ? (measured.value ?? 0) : Infinity, measured, run }];
     })
     .sort((a, b) => (a.value === b.value ? 0 : a.value - b.value));
   // An unfinished run could still overtake the ones above it, which makes their ranks lower bounds too.
@@ -58,7 +66,9 @@ export function computeSpread(runs: readonly RunOutcome[], name: string): Spread
     if (figure === undefined || firstBound === -1 || rank <= firstBound || figure.value === Infinity) return figure;
     return { ...figure, measured: { ...figure.measured, atLeast: figure.value } };
   });
-  return lowest === undefined || median === undefined || highest === undefined ? null : { figures, lowest, median, highest };
+  return lowest === undefined || median === undefined || highest === undefined
+    ? null
+    : { figures, lowest, median, highest };
 }
 
 export function findUnit({ experiment }: Summary, name: string): MeasurementUnit {
@@ -88,7 +98,9 @@ export function describeSpreadBasis({ figures }: Pick<Spread, 'figures'>): strin
 
 /** The measurements under `show`, and then those without which they'd mislead: lost writes, and each command of a list. */
 export function listShown({ experiment, runs }: Summary): string[] {
-  const lost = runs.flatMap(({ measurements }) => measurements.filter(({ kind, value }) => kind === 'lost' && value !== 0));
+  const lost = runs.flatMap(({ measurements }) =>
+    measurements.filter(({ kind, value }) => kind === 'lost' && value !== 0),
+  );
   const speeds = experiment.shown.filter((name) => experiment.units.get(name) !== 'count');
   return [
     ...new Set([
@@ -99,7 +111,10 @@ export function listShown({ experiment, runs }: Summary): string[] {
   ];
 }
 
-/** Like `listShown`, but without the count of elections that every run has, unless the file asks about it. It may be empty. */
+/**
+ * Like `listShown`, but without the count of elections that every run has, unless the file asks about it. It may be
+ * empty.
+ */
 export function listAsked(summary: Summary): string[] {
   const { hasShow, settings } = summary.experiment;
   const isAsked = hasShow || settings.some(({ thresholds }) => thresholds.some(({ name }) => name === ELECTIONS));
@@ -107,26 +122,34 @@ export function listAsked(summary: Summary): string[] {
 }
 
 /**
- * The measurement that answers the question: the first under `show`. Without `show`, it's lost writes, then one with an expectation, and then
- * the first that depends on the setting, with a timed wait or a real outage before any speed. If nothing differs, a failover's
- * outage is the answer, however short.
+ * The measurement that answers the question: the first under `show`. Without `show`, it's lost writes, then one with an
+ * expectation, and then the first that depends on the setting, with a timed wait or a real outage before any speed. If
+ * nothing differs, a failover's outage is the answer, however short.
  */
 export function mainMeasurement(summary: Summary): string {
   const { experiment, runs } = summary;
   const { shown, hasShow, settings } = experiment;
-  const lost = runs.find((run) => countLostWrites(run) > 0)?.measurements.find(({ kind, value }) => kind === 'lost' && value !== 0);
-  const isExpected = (name: string): boolean => settings.some(({ thresholds }) => thresholds.some((each) => each.name === name));
+  const lost = runs
+    .find((run) => countLostWrites(run) > 0)
+    ?.measurements.find(({ kind, value }) => kind === 'lost' && value !== 0);
+  const isExpected = (name: string): boolean =>
+    settings.some(({ thresholds }) => thresholds.some((each) => each.name === name));
   const isDowntime = (name: string): boolean =>
-    listMedians(summary, name).some(({ value, measured: { kind } }) => kind === 'wait' || (kind === 'outage' && value >= STUCK_US));
+    listMedians(summary, name).some(
+      ({ value, measured: { kind } }) => kind === 'wait' || (kind === 'outage' && value >= STUCK_US),
+    );
+
   const unpooled = shown.flatMap((name) => [
     ...(findUnit(summary, name) === 'count' ? [] : listCommandMeasurements(experiment, name)),
     name,
   ]);
   if (hasShow) return shown.slice(0, 1).find(isExpected) ?? unpooled[0] ?? ELECTIONS;
+
   const downtimes = shown.filter(isDowntime);
   const candidates = downtimes.length > 0 ? downtimes : unpooled.filter((name) => name !== ELECTIONS);
   const hasFailover = downtimes.length === 0 && listMedians(summary, ELECTIONS).some(({ value }) => value > 0);
-  const fallback = (hasFailover ? shown.find((name) => name.endsWith(' outage')) : undefined) ?? candidates[0] ?? ELECTIONS;
+  const fallback =
+    (hasFailover ? shown.find((name) => name.endsWith(' outage')) : undefined) ?? candidates[0] ?? ELECTIONS;
   return lost?.name ?? shown.find(isExpected) ?? candidates.find((name) => dependsOnSetting(summary, name)) ?? fallback;
 }
 
@@ -138,7 +161,8 @@ export function dependsOnSetting(summary: Summary, name: string): boolean {
 export function pickExampleRun(summary: Summary, name: string): RunOutcome | null {
   const sign = findUnit(summary, name) === 'per-second' ? -1 : 1;
   const [worst] = listMedians(summary, name).sort(
-    (a, b) => Number(isUnrepresentative(b.measured)) - Number(isUnrepresentative(a.measured)) || sign * compareFigures(b, a),
+    (a, b) =>
+      Number(isUnrepresentative(b.measured)) - Number(isUnrepresentative(a.measured)) || sign * compareFigures(b, a),
   );
   return summary.runs.find((run) => countLostWrites(run) > 0) ?? worst?.run ?? null;
 }
@@ -146,7 +170,9 @@ export function pickExampleRun(summary: Summary, name: string): RunOutcome | nul
 /** The first run with a violation, if a release's bugs may have caused it. */
 export function pickRunToBlame({ experiment, runs, isComplete }: Summary): RunOutcome | null {
   const run = runs.find(({ violation }) => violation !== null);
-  return isComplete && run !== undefined && settingAt(experiment, run.setting).presets.some((name) => name !== 'fixed') ? run : null;
+  return isComplete && run !== undefined && settingAt(experiment, run.setting).presets.some((name) => name !== 'fixed')
+    ? run
+    : null;
 }
 
 function listMedians({ rows }: Summary, name: string): Figure[] {

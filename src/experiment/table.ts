@@ -1,15 +1,23 @@
+import { formatCsvRows } from '../base/csv.ts';
 /** An experiment's results as a table for people, and as CSV with one row per run. */
 import { formatCount, pluralize } from '../base/english.ts';
 import { listWorkloads } from '../measurements/measure.ts';
-import { formatMeasurement, withNotes, type MeasurementUnit } from '../text/measurements.ts';
-import { formatCsvRows } from '../base/csv.ts';
 import { readsMetric } from '../scenario/metric-readings.ts';
 import { parseThreshold } from '../scenario/workloads/measurement-names.ts';
+import { formatMeasurement, withNotes, type MeasurementUnit } from '../text/measurements.ts';
 import { describeSeeds } from './describe-runs.ts';
 import { listUnmet } from './endings.ts';
 import { countRuns, isCommandMeasurement, settingAt, type Experiment } from './experiment.ts';
 import { findMeasurement, hasPassed, listNotFinal, type RunOutcome } from './outcome.ts';
-import { computeSpread, describeSpreadBasis, findUnit, formatRange, listAsked, listShown, type Summary } from './summary.ts';
+import {
+  computeSpread,
+  describeSpreadBasis,
+  findUnit,
+  formatRange,
+  listAsked,
+  listShown,
+  type Summary,
+} from './summary.ts';
 
 const UNMET_COLUMNS_MAX = 3;
 /** The measurements of a workload whose CSV columns have been released. Don't add to them. */
@@ -18,17 +26,28 @@ const RELEASED_MEASURE = /^(\S+) (?:throughput|p50|p99|outage|errors|expired|con
 /** Describes the size, such as `6 settings, seeds 1 to 20`. */
 export function describeSize({ experiment, runs, isComplete }: Summary): string {
   const size = `${pluralize(experiment.settings.length, 'setting')}, ${describeSeeds(experiment)}`;
-  return isComplete ? size : `${size}, ${formatCount(runs.length)} of ${pluralize(countRuns(experiment), 'run')} finished`;
+  return isComplete
+    ? size
+    : `${size}, ${formatCount(runs.length)} of ${pluralize(countRuns(experiment), 'run')} finished`;
 }
 
-/** The table of measurements that goes with the table of lines, so it leaves the script's failures to that one. Null if nothing was measured. */
+/**
+ * The table of measurements that goes with the table of lines, so it leaves the script's failures to that one. Null if
+ * nothing was measured.
+ */
 export function tabulateAsked(summary: Summary): string[][] | null {
   const asked = listAsked(summary);
-  return asked.length === 0 ? null : tabulate(summary, asked, new Set(summary.runs.flatMap(({ failedLines }) => failedLines)));
+  return asked.length === 0
+    ? null
+    : tabulate(summary, asked, new Set(summary.runs.flatMap(({ failedLines }) => failedLines)));
 }
 
 /** Returns the header and one row per setting. A cell is the median, followed by the range if the seeds differ. */
-export function tabulate(summary: Summary, shown = listShown(summary), omitted: ReadonlySet<string> = new Set()): string[][] {
+export function tabulate(
+  summary: Summary,
+  shown = listShown(summary),
+  omitted: ReadonlySet<string> = new Set(),
+): string[][] {
   const { experiment, rows, isComplete } = summary;
   // A limit already has its measurement's column.
   const unmet = listUnmet(summary)
@@ -42,6 +61,7 @@ export function tabulate(summary: Summary, shown = listShown(summary), omitted: 
     ...unmet,
     ...(hasLostQuorum ? ['quorum at the end'] : []),
   ];
+
   const body = rows.map((runs, setting) => [
     ...settingAt(experiment, setting).values,
     ...(isComplete ? [] : [formatCount(runs.length)]),
@@ -49,17 +69,23 @@ export function tabulate(summary: Summary, shown = listShown(summary), omitted: 
     ...unmet.map((text) => formatFailures(runs.filter((run) => run.unmet.includes(text)).length, runs.length)),
     ...(hasLostQuorum ? [formatQuorums(runs)] : []),
   ]);
+
   return [header, ...body];
 }
 
 const CSV_UNITS: Readonly<Record<MeasurementUnit, string>> = { us: ' (ms)', 'per-second': ' (per second)', count: '' };
 
-/** Formats every measurement of every run. A cell says `never` for something that didn't happen, and is empty if the run lacks it. */
+/**
+ * Formats every measurement of every run. A cell says `never` for something that didn't happen, and is empty if the run
+ * lacks it.
+ */
 export function formatCsv(summary: Summary): string {
   const { experiment, runs } = summary;
   const names = listMeasurements(summary);
+
   // Programs read columns by position, so new ones come last.
-  const isNew = (name: string): number => Number(!RELEASED_MEASURE.test(name) || !isCommandMeasurement(experiment, name));
+  const isNew = (name: string): number =>
+    Number(!RELEASED_MEASURE.test(name) || !isCommandMeasurement(experiment, name));
   const late = names.filter((name) => !comesBeforeVerdict(experiment, name)).toSorted((a, b) => isNew(a) - isNew(b));
   const early = names.filter((name) => !late.includes(name));
   const titleOf = (name: string): string => name + CSV_UNITS[findUnit(summary, name)];
@@ -72,14 +98,19 @@ export function formatCsv(summary: Summary): string {
     String(hasPassed(run)),
     [...run.unmet, ...run.violated, ...(run.crash === null ? [] : [run.crash])].join('; '),
     run.traceHash,
-    run.measurements.flatMap((each) => (each.atLeast === undefined ? [] : `${each.name} ${formatMeasurement(each)}`)).join('; '),
+    run.measurements
+      .flatMap((each) => (each.atLeast === undefined ? [] : `${each.name} ${formatMeasurement(each)}`))
+      .join('; '),
     listWorkloads(run.measurements)
-      .flatMap(({ workload, requests }) => Object.entries(requests.errors).map(([error, count]) => `${workload} ${error} ${count}`))
+      .flatMap(({ workload, requests }) =>
+        Object.entries(requests.errors).map(([error, count]) => `${workload} ${error} ${count}`),
+      )
       .join('; '),
     run.warnings.map(({ text }) => text).join('; '),
     listNotFinal(run.measurements).join('; '),
     ...late.map((name) => formatCsvCell(run, name)),
   ]);
+
   return formatCsvRows([header, ...body]);
 }
 
@@ -96,7 +127,9 @@ export function exportValue(unit: MeasurementUnit, value: number): number {
 function comesBeforeVerdict(experiment: Experiment, name: string): boolean {
   const [, workload] = RELEASED_MEASURE.exec(name) ?? [];
   if (workload === undefined) return !name.includes(' ') || (/^\S+ (?:has )?\w+$/.test(name) && readsMetric(name));
-  return isCommandMeasurement(experiment, name) ? experiment.shown.includes(name) : experiment.units.has(`${workload} outage`);
+  return isCommandMeasurement(experiment, name)
+    ? experiment.shown.includes(name)
+    : experiment.units.has(`${workload} outage`);
 }
 
 /** A setting without a failure may not have that line at all, so its cell doesn't say "met". */

@@ -1,4 +1,7 @@
-/** The lines of an experiment as its author wrote them: with their variables, and before `repeat` and groups are unrolled. */
+/**
+ * The lines of an experiment as its author wrote them: with their variables, and before `repeat` and groups are
+ * unrolled.
+ */
 import { formatInlineValue } from '../scenario/inline-value.ts';
 import { actorKey } from '../scenario/modifiers.ts';
 import { isRecord, valueAt, type YamlPath } from '../scenario/yaml-text.ts';
@@ -34,7 +37,8 @@ function listScriptLines(plain: unknown, at: YamlPath, depth: number): WrittenLi
   return pathsUnder(plain, at).flatMap((path) => {
     const line = valueAt(plain, path);
     const actor = isRecord(line) ? actorKey(Object.keys(line)) : undefined;
-    const text = actor === undefined ? formatInlineValue(line) : `${actor}: ${formatInlineValue(valueAt(line, [actor]))}`;
+    const text =
+      actor === undefined ? formatInlineValue(line) : `${actor}: ${formatInlineValue(valueAt(line, [actor]))}`;
     return [
       { key: keyOfPath(path), section: 'script', text, actor: actor ?? '', depth },
       ...listScriptLines(plain, [...path, 'do'], depth + 1),

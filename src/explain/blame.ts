@@ -5,8 +5,8 @@ import type { Violation } from '../properties/catalog.ts';
 import { invariantLabel } from '../properties/names.ts';
 import { runsPrograms } from '../scenario/programs/client-programs.ts';
 import type { Run } from '../simulation/run-scenario.ts';
-import type { Explanation } from './steps/explanation.ts';
 import { describeModelOnly } from '../text/bugs/model-only.ts';
+import type { Explanation } from './steps/explanation.ts';
 
 /** `run` must have reached the violation. Returns '' if the answer is obvious or unknown. */
 export function describeBlame(run: Run, violation: Violation, causes: Explanation['causes']): string {
@@ -16,7 +16,9 @@ export function describeBlame(run: Run, violation: Violation, causes: Explanatio
 /** Returns the blamed bugs that are in the catalog. An application may need a bug only for its timing, so it has none. */
 export function listKnownBugs({ property }: Violation, [bugs = []]: Explanation['causes']): string[] {
   if (property === 'I-APP') return [];
-  return weighBugs(bugs, property).blamed.filter((id) => MUTATIONS.some((bug) => bug.id === id && bug.properties.length > 0));
+  return weighBugs(bugs, property).blamed.filter((id) =>
+    MUTATIONS.some((bug) => bug.id === id && bug.properties.length > 0),
+  );
 }
 
 function assignBlame(run: Run, violation: Violation, causes: Explanation['causes']): string {
@@ -33,11 +35,13 @@ export function describeRuleBlame(run: Run, violation: Violation, causes: Explan
 }
 
 function blameForApplication(run: Run, violation: Violation, causes: Explanation['causes']): string {
-  if (violation.kind === 'limit')
+  if (violation.kind === 'limit') {
     return "Zablab's sandbox couldn't run the program any further, so this run doesn't show whether the application is correct.";
+  }
   const earlier = findEarlierViolation(run, violation);
-  if (earlier !== undefined)
+  if (earlier !== undefined) {
     return `ZooKeeper had already violated ${invariantLabel(earlier.property)}, so the application may not be at fault.`;
+  }
   return `The application broke its rule, and ZooKeeper violated none of its invariants.${describeNeededBugs(causes)}`;
 }
 
@@ -49,8 +53,14 @@ function describeNeededBugs([bugs = []]: Explanation['causes']): string {
   return bugs.length === 0 ? '' : ` This run also needs ${joinWithAnd(bugs)}, perhaps only for its timing.`;
 }
 
-/** Of the bugs that a run needs, blames those that are known to violate the invariant, and any that they can't do without. */
-export function weighBugs(ids: readonly string[], property: string): { readonly blamed: readonly string[]; readonly aside: string } {
+/**
+ * Of the bugs that a run needs, blames those that are known to violate the invariant, and any that they can't do
+ * without.
+ */
+export function weighBugs(
+  ids: readonly string[],
+  property: string,
+): { readonly blamed: readonly string[]; readonly aside: string } {
   const known = ids.flatMap((id) => findMutation(id) ?? []).filter(({ properties }) => properties.includes(property));
   const isBlamed = (id: string): boolean =>
     findMutation(id) === null || known.some((bug) => bug.id === id || bug.beside?.includes(id) === true);

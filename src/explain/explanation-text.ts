@@ -3,10 +3,10 @@ import { joinFirstFew } from '../base/english.ts';
 import { escapeControlChars } from '../base/text.ts';
 import { brokenCondition, describePurge } from '../spec/firing.ts';
 import { RULES } from '../spec/step.ts';
-import type { Explanation, ExplanationStep } from './steps/explanation.ts';
+import { contrastLines } from '../text/decisive-step.ts';
 import { shortTimeText } from '../text/time.ts';
 import { escapeMarkdown } from './report/markdown.ts';
-import { contrastLines } from '../text/decisive-step.ts';
+import type { Explanation, ExplanationStep } from './steps/explanation.ts';
 
 function stepParagraphs(step: ExplanationStep): string[] {
   const sides = contrastLines(step).map((side) => escapeControlChars(side));
@@ -14,7 +14,9 @@ function stepParagraphs(step: ExplanationStep): string[] {
 }
 
 function scriptLinesText({ scriptLines }: ExplanationStep): string {
-  return scriptLines.length === 0 ? '' : ` (${scriptLines.length === 1 ? 'line' : 'lines'} ${joinFirstFew(scriptLines.map(String))})`;
+  return scriptLines.length === 0
+    ? ''
+    : ` (${scriptLines.length === 1 ? 'line' : 'lines'} ${joinFirstFew(scriptLines.map(String))})`;
 }
 
 export function wrapText(text: string, width: number): string[] {
@@ -27,18 +29,28 @@ export function wrapText(text: string, width: number): string[] {
   return lines;
 }
 
-export function stepLines(steps: readonly ExplanationStep[], bold: (text: string) => string = String, width = 100): string[] {
+export function stepLines(
+  steps: readonly ExplanationStep[],
+  bold: (text: string) => string = String,
+  width = 100,
+): string[] {
   const numberWidth = String(steps.length).length + 2;
   const timeWidth = shortTimeText(steps.at(-1)?.at ?? 0).length;
   const indent = ' '.repeat(numberWidth + timeWidth + 4);
   return steps.flatMap((step) => [
     `${String(step.number).padStart(numberWidth)}. ${shortTimeText(step.at).padStart(timeWidth)}  ${bold(step.title)}${scriptLinesText(step)}`,
-    ...stepParagraphs(step).flatMap((detail) => wrapText(detail, width - indent.length).map((line) => `${indent}${line}`)),
+    ...stepParagraphs(step).flatMap((detail) =>
+      wrapText(detail, width - indent.length).map((line) => `${indent}${line}`),
+    ),
   ]);
 }
 
 /** Returns the text with a line break at its end. `bold` styles the headline and the titles. */
-export function explanationText({ headline, invariant, blame, steps }: Explanation, bold: (text: string) => string, width = 100): string {
+export function explanationText(
+  { headline, invariant, blame, steps }: Explanation,
+  bold: (text: string) => string,
+  width = 100,
+): string {
   return [
     bold(headline),
     `Broken rule ${invariant.id}: ${invariant.statement}`,
@@ -56,6 +68,7 @@ export function brokenRuleText({ brokenRule }: Explanation, bold: (text: string)
   const title = bold(`${firing.server} breaks a rule of Zab at ${shortTimeText(at)} (event ${event})`);
   const purge = describePurge(firing);
   if (purge !== null) return `${title}\n${wrapText(`${purge}.`, width).join('\n')}\n\n`;
+
   const broken = brokenCondition(firing);
   const condition = wrapText(`✗ ${broken?.text} (${broken?.values})`, width - 4).join('\n    ');
   return `${title}\n${RULES[firing.rule].title} only if:\n  ${condition}\n\n`;
@@ -66,7 +79,9 @@ export function replaysText({ replays }: Explanation, isDetailed: boolean, width
   if (replays === null) return '';
   // The steps already show the faults that were needed.
   const shown = replays.rows.filter(({ isNeeded }) => isDetailed || !isNeeded);
-  const rows = shown.map(({ label, outcome }) => `  ${wrapText(escapeControlChars(`${label}: ${outcome}`), width - 4).join('\n    ')}`);
+  const rows = shown.map(
+    ({ label, outcome }) => `  ${wrapText(escapeControlChars(`${label}: ${outcome}`), width - 4).join('\n    ')}`,
+  );
   return [...wrapText(replays.summary, width), ...rows, '', ''].join('\n');
 }
 

@@ -1,4 +1,7 @@
-/** Finds the settings that a counterexample needs, by repeating its run without each. If no bug explains a violation, one of them often does. */
+/**
+ * Finds the settings that a counterexample needs, by repeating its run without each. If no bug explains a violation,
+ * one of them often does.
+ */
 import { joinWithAnd } from '../base/english.ts';
 import type { Violation } from '../properties/catalog.ts';
 import type { Scenario } from '../scenario/parse-scenario.ts';
@@ -9,8 +12,15 @@ import type { RunOptions } from '../simulation/run-scenario.ts';
 /** More events than this in all the repeated runs would take over a few seconds. */
 const EVENTS_MAX = 2_000_000;
 
-/** Returns sentences that name the settings that a counterexample needs. They're empty for any other scenario, whose author chose its settings. */
-export function* describeNeededSettings(scenario: Scenario, options: RunOptions, violation: Violation): Generator<void, string> {
+/**
+ * Returns sentences that name the settings that a counterexample needs. They're empty for any other scenario, whose
+ * author chose its settings.
+ */
+export function* describeNeededSettings(
+  scenario: Scenario,
+  options: RunOptions,
+  violation: Violation,
+): Generator<void, string> {
   if (scenario.document.traceHash === undefined || violation.property === 'I-APP') return '';
 
   const document = readAllKeys(scenario);

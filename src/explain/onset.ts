@@ -1,17 +1,18 @@
 /**
- * Finds a bug's onset: the point in a failing run at which the bug takes effect. The run is forked at several points, and each fork is
- * continued many times with new random seeds. The share of forks that violate the same invariant rises where the damage was done.
+ * Finds a bug's onset: the point in a failing run at which the bug takes effect. The run is forked at several points,
+ * and each fork is continued many times with new random seeds. The share of forks that violate the same invariant rises
+ * where the damage was done.
  *
  * The first points are evenly spaced. Later ones bisect the interval with the steepest rise, down to a single event.
  */
 import { assert } from '../base/assert.ts';
-import { finalPropertyReports } from '../properties/checker.ts';
 import type { PropertyId, Violation } from '../properties/catalog.ts';
+import { finalPropertyReports } from '../properties/checker.ts';
+import type { Scenario } from '../scenario/parse-scenario.ts';
 import { runToEnd } from '../simulation/result.ts';
 import { openRun, type Run, type RunOptions } from '../simulation/run-scenario.ts';
 import type { ScenarioSimulation } from '../simulation/scenario-checker.ts';
 import { advanceSimulation, forkSimulation, openSimulation, type StopReason } from '../simulation/simulation.ts';
-import type { Scenario } from '../scenario/parse-scenario.ts';
 
 export interface OnsetPoint {
   /** Number of the event after which the run is forked with new random seeds. */
@@ -55,7 +56,10 @@ export const RUNS_PER_ONSET_POINT = 12;
 const COARSE_POINTS = 12;
 const REFINED_POINTS_MAX = 12;
 
-/** Prepares a search for `property`, or for the first violated property if it is null. Returns null if there is no such violation. */
+/**
+ * Prepares a search for `property`, or for the first violated property if it is null. Returns null if there is no such
+ * violation.
+ */
 export function startOnsetSearch(
   scenario: Scenario,
   property: PropertyId | null,
@@ -63,9 +67,19 @@ export function startOnsetSearch(
   options: RunOptions = {},
 ): OnsetSearch | null {
   const whole = runToEnd(openRun(scenario, options)).properties.flatMap(({ violation }) => violation ?? []);
-  const [violation] = whole.filter((each) => property === null || each.property === property).sort((a, b) => a.event - b.event);
+  const [violation] = whole
+    .filter((each) => property === null || each.property === property)
+    .sort((a, b) => a.event - b.event);
   if (violation === undefined) return null;
-  const onset: OnsetAnalysisProgress = { violation, points: [], runs: 0, runsMax: (coarse + 1 + refined) * runs, events: 0 };
+
+  const onset: OnsetAnalysisProgress = {
+    violation,
+    points: [],
+    runs: 0,
+    runsMax: (coarse + 1 + refined) * runs,
+    events: 0,
+  };
+
   const run = openRun(scenario, options);
   const moments = [openSimulation(run)];
   return { onset, steps: search({ run, onset, moments, runs }, coarse, refined) };
@@ -74,7 +88,10 @@ export function startOnsetSearch(
 interface SearchState {
   readonly run: Run;
   readonly onset: OnsetAnalysisProgress;
-  /** Simulation states at the measured points, in order. The first is the start of the run; later ones are forked from earlier ones. */
+  /**
+   * Simulation states at the measured points, in order. The first is the start of the run; later ones are forked from
+   * earlier ones.
+   */
   readonly moments: ScenarioSimulation[];
   readonly runs: number;
 }
@@ -98,7 +115,10 @@ export interface FailureRateRise {
   readonly to: OnsetPoint;
 }
 
-/** Returns the steepest rise in failure rate between neighboring points (the first, if several tie). Null if the rate never rises. */
+/**
+ * Returns the steepest rise in failure rate between neighboring points (the first, if several tie). Null if the rate
+ * never rises.
+ */
 export function steepestRise(points: readonly OnsetPoint[], eventsMin = 1): FailureRateRise | null {
   let steepest: FailureRateRise | null = null;
   points.forEach((to, i) => {
@@ -109,10 +129,14 @@ export function steepestRise(points: readonly OnsetPoint[], eventsMin = 1): Fail
   return steepest;
 }
 
-/** Measures the failure rate of runs forked after `event`. Every point uses the same seeds, so only the fork point affects the result. */
+/**
+ * Measures the failure rate of runs forked after `event`. Every point uses the same seeds, so only the fork point
+ * affects the result.
+ */
 function* measureFailureRate(of: SearchState, event: number): Generator<void> {
   const { onset, run, runs } = of;
   if (onset.points.some((point) => point.event === event)) return;
+
   const moment = forkAfterEvent(of, event);
   let fails = 0;
   for (let i = 1; i <= runs; i++) {
@@ -120,6 +144,7 @@ function* measureFailureRate(of: SearchState, event: number): Generator<void> {
     onset.runs += 1;
     yield;
   }
+
   const point = { event, at: moment.ensemble.world.now, fails, runs };
   onset.points = [...onset.points, point].sort((a, b) => a.event - b.event);
 }
@@ -130,6 +155,7 @@ function forkAfterEvent({ moments }: SearchState, event: number): ScenarioSimula
   assert(from !== undefined, 'the first moment is before every event');
   const missing = event - from.ensemble.world.events;
   if (missing === 0) return from;
+
   const made = forkSimulation(from);
   advanceSimulation(made, { until: Infinity, events: missing });
   assert(made.ensemble.world.events === event, 'the run has that event');
@@ -138,8 +164,8 @@ function forkAfterEvent({ moments }: SearchState, event: number): ScenarioSimula
 }
 
 /**
- * Whether a fork with this seed violates the property again. It gets more time than the original run, because elections may take longer. An event
- * limit ends runs that never settle.
+ * Whether a fork with this seed violates the property again. It gets more time than the original run, because elections
+ * may take longer. An event limit ends runs that never settle.
  */
 function failsAgain({ onset }: SearchState, moment: ScenarioSimulation, seed: string): boolean {
   const again = forkSimulation(moment, seed);
@@ -153,7 +179,10 @@ function failsAgain({ onset }: SearchState, moment: ScenarioSimulation, seed: st
     advanceSimulation(again, { ...(until === undefined ? {} : { until }), events: last - world.events, stops });
   if (!stops() && goOn() === 'time') goOn(at + Math.floor(at / 4) + SLACK_US);
   onset.events += world.events - before;
-  return stops() || finalPropertyReports(checker, again.ensemble).some(({ id, status }) => id === property && status === 'violated');
+  return (
+    stops() ||
+    finalPropertyReports(checker, again.ensemble).some(({ id, status }) => id === property && status === 'violated')
+  );
 }
 
 const SLACK_US = 2_000_000;

@@ -1,12 +1,13 @@
-/**
- * Explains a violation without comparing versions of the rules. It looks for the smallest change of the run that prevents the violation: leaving out
- * a single line of the script, or delaying a single message between servers. Later messages are tried first.
- */
-import type { Violation } from '../properties/catalog.ts';
 import { isVerb } from '../actions/catalog.ts';
 import type { Ensemble } from '../ensemble/ensemble.ts';
 import { makeNameLookup } from '../ensemble/names.ts';
 import { addRule } from '../kernel/message-rules.ts';
+/**
+ * Explains a violation without comparing versions of the rules. It looks for the smallest change of the run that
+ * prevents the violation: leaving out a single line of the script, or delaying a single message between servers. Later
+ * messages are tried first.
+ */
+import type { Violation } from '../properties/catalog.ts';
 import { formatInlineValue } from '../scenario/inline-value.ts';
 import type { Scenario, ScriptLine } from '../scenario/parse-scenario.ts';
 import { readScenarioYaml } from '../scenario/variables.ts';
@@ -17,12 +18,12 @@ import { runToEnd } from '../simulation/result.ts';
 import { openRun, type RunOptions } from '../simulation/run-scenario.ts';
 import type { ScenarioSimulation } from '../simulation/scenario-checker.ts';
 import { advanceSimulation, applyInput, forkSimulation, openSimulation } from '../simulation/simulation.ts';
-import { itemTitle } from '../view/timeline/event-row.ts';
 import { connectionPeer } from '../view/inspector/part-names.ts';
-import { inquireIntoViolation } from './replay/violation-faults.ts';
-import { makeBudget, openReplayer, type Inquiry } from './replay/replayer.ts';
+import { itemTitle } from '../view/timeline/event-row.ts';
 import { isScriptLine } from './replay/replay.ts';
+import { makeBudget, openReplayer, type Inquiry } from './replay/replayer.ts';
 import { lineOfSuspect, listTurns } from './replay/suspects.ts';
+import { inquireIntoViolation } from './replay/violation-faults.ts';
 import { runToCompletion, violationToExplain } from './run-in-slices.ts';
 
 export interface PreventingChanges {
@@ -52,7 +53,11 @@ export function findPreventingChanges(scenario: Scenario, options: RunOptions = 
   if (violation === null) return null;
   // A change that leads to another violation prevents nothing.
   const inquiry = { ...inquireIntoViolation(scenario, options, violation, () => true), budget: makeBudget(Infinity) };
-  return { violation, faults: runToCompletion(findPreventingLines(inquiry)), message: findPreventingMessage(inquiry, violation) };
+  return {
+    violation,
+    faults: runToCompletion(findPreventingLines(inquiry)),
+    message: findPreventingMessage(inquiry, violation),
+  };
 }
 
 type ViolationInquiry = Inquiry<readonly Violation[]>;
@@ -60,17 +65,20 @@ type ViolationInquiry = Inquiry<readonly Violation[]>;
 function* findPreventingLines(inquiry: ViolationInquiry): Generator<void, string[]> {
   const replayer = yield* openReplayer(inquiry);
   if (typeof replayer === 'string') return [];
+
   const { scenario } = inquiry;
   const tried = new Set<ScriptLine>();
   const lines: string[] = [];
   for (const origin of replayer.log.acted.keys()) {
     const line = lineOfSuspect({ origins: [origin] });
     if (line === undefined || !isVerb(line.verb) || tried.has(line)) continue;
+
     const turns = isScriptLine(origin) ? listTurns(scenario.lines, origin) : [];
     for (const turn of turns) tried.add(turn);
     const changed = yield* replayer.replay({ without: [origin, ...turns] });
     if (typeof changed !== 'string' && !changed.hasSameHarm) lines.push(formatWholeLine(scenario, line));
   }
+
   return lines;
 }
 
@@ -90,7 +98,10 @@ const DELAYED_MESSAGES_MAX = 400;
 /** Delays to try, in microseconds, the shortest first. */
 const DELAYS_US = [5000, 50_000, 500_000] as const;
 
-function findPreventingMessage({ scenario, options, play }: ViolationInquiry, violation: Violation): PreventingMessage | null {
+function findPreventingMessage(
+  { scenario, options, play }: ViolationInquiry,
+  violation: Violation,
+): PreventingMessage | null {
   const sent = messagesSentUntil(scenario, options, violation.event).slice(-DELAYED_MESSAGES_MAX);
   const moments: { readonly before: ScenarioSimulation; readonly send: SentMessage }[] = [];
   const simulation = openSimulation(openRun(scenario, options));
@@ -103,9 +114,17 @@ function findPreventingMessage({ scenario, options, play }: ViolationInquiry, vi
     const violations = runToCompletion(play(changed, Infinity, []));
     return typeof violations !== 'string' && !violations.some(isHarm);
   };
+
   for (const laterUs of DELAYS_US) {
     for (const { before, send } of moments.toReversed()) {
-      const rule = { match: { from: send.node, to: send.peer }, action: 'delay', delayUs: laterUs, skip: 0, times: 1 } as const;
+      const rule = {
+        match: { from: send.node, to: send.peer },
+        action: 'delay',
+        delayUs: laterUs,
+        skip: 0,
+        times: 1,
+      } as const;
+
       const changed = forkSimulation(before);
       applyInput(changed, { type: 'message-rule', ...rule });
       if (!endsWithout(changed, () => true)) continue;
@@ -113,9 +132,12 @@ function findPreventingMessage({ scenario, options, play }: ViolationInquiry, vi
       // Some invariants excuse whatever follows a fault, so the harm must also be gone if they don't know of the delay.
       const unannounced = forkSimulation(before);
       addRule(unannounced.ensemble.world, rule);
-      if (endsWithout(unannounced, ({ property }) => property === violation.property)) return { ...send.message, laterUs };
+      if (endsWithout(unannounced, ({ property }) => property === violation.property)) {
+        return { ...send.message, laterUs };
+      }
     }
   }
+
   return null;
 }
 
@@ -134,9 +156,16 @@ function messagesSentUntil(scenario: Scenario, options: RunOptions, last: number
     const { id: event, at, node, effect } = ensemble.world.record;
     const peer = effect?.type === 'send' ? connectionPeer(ensemble, node, effect.link) : null;
     if (effect?.type !== 'send' || peer === null || ![node, peer].every((each) => isServer(ensemble, each))) return;
+
     const { node: nameOf } = makeNameLookup(ensemble);
-    sends.push({ event, node, peer, message: { event, at, from: nameOf(node), to: nameOf(peer), title: itemTitle(effect.packet) } });
+    sends.push({
+      event,
+      node,
+      peer,
+      message: { event, at, from: nameOf(node), to: nameOf(peer), title: itemTitle(effect.packet) },
+    });
   });
+
   advanceSimulation(simulation, { events: last });
   return sends;
 }

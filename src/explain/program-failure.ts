@@ -1,4 +1,7 @@
-/** The steps of a failure in a client's code. It usually takes one replay, and needs no violation, so grades and failed lines use it. */
+/**
+ * The steps of a failure in a client's code. It usually takes one replay, and needs no violation, so grades and failed
+ * lines use it.
+ */
 import { escapeControlChars } from '../base/text.ts';
 import type { Violation } from '../properties/catalog.ts';
 import { InputError } from '../scenario/input-error.ts';
@@ -44,7 +47,8 @@ export function* explainProgramFailure(
     thrower = ensemble.clients.find(({ node }) => node === ensemble.world.record.node)?.name;
   }
 
-  const violation = 'property' in failure ? failure : asBrokenRule(run, { ...failure, client: thrower ?? failure.client });
+  const violation =
+    'property' in failure ? failure : asBrokenRule(run, { ...failure, client: thrower ?? failure.client });
   const { ghost } = run.monitor.checker.state;
   const replayed = { violation, history, ensemble, ghost, needed: [], unneeded: [], scriptLines: new Map() };
   if ('property' in failure && history.functions === null && needsReplays(gatherEvidence(replayed))) {
@@ -53,13 +57,17 @@ export function* explainProgramFailure(
 
   const { steps } = buildExplanation(replayed, null);
   if ('property' in failure) return steps;
-  return steps.map((step) => (step.kind === 'violation' ? { ...step, title: escapeControlChars(failure.title), callouts: [] } : step));
+  return steps.map((step) =>
+    step.kind === 'violation' ? { ...step, title: escapeControlChars(failure.title), callouts: [] } : step,
+  );
 }
 
 /** To the steps, a symptom is one more of the application's own rules. */
 function asBrokenRule({ ensemble }: Run, { title, client, condition = '' }: Symptom): Violation {
   const when = { property: 'I-APP', event: ensemble.world.events, at: ensemble.world.now } as const;
   const node = ensemble.clients.find(({ name }) => name === client)?.node;
-  if (client === undefined || node === undefined) return { ...when, kind: 'eventually', operands: { condition, found: title } };
+  if (client === undefined || node === undefined) {
+    return { ...when, kind: 'eventually', operands: { condition, found: title } };
+  }
   return { ...when, kind: 'assertion', operands: { client, node, message: title, place: null } };
 }

@@ -1,8 +1,8 @@
 /** Names the bugs of a run's release that made it fail. Someone who picks a preset usually asks about something else. */
 import { presetMutations } from '../mutations/presets.ts';
+import type { ReleaseBugs } from '../simulation/release-bugs-text.ts';
 import type { RunResult } from '../simulation/result.ts';
 import type { Run, RunOptions } from '../simulation/run-scenario.ts';
-import type { ReleaseBugs } from '../simulation/release-bugs-text.ts';
 import { weighBugs } from './blame.ts';
 import { findCausingBugs } from './blamed-bugs.ts';
 import { earliestViolation } from './run-in-slices.ts';

@@ -1,11 +1,14 @@
-/** Runs a simulation in slices, so that the workbench stays responsive and Ctrl-C works while a long run is being explained. */
-import { leadingViolation } from '../properties/violation-order.ts';
 import type { Violation } from '../properties/catalog.ts';
+/**
+ * Runs a simulation in slices, so that the workbench stays responsive and Ctrl-C works while a long run is being
+ * explained.
+ */
+import { leadingViolation } from '../properties/violation-order.ts';
+import type { Scenario } from '../scenario/parse-scenario.ts';
+import { reportedInvariant } from '../simulation/outcome.ts';
 import type { RunResult } from '../simulation/result.ts';
 import type { ScenarioSimulation } from '../simulation/scenario-checker.ts';
 import { advanceSimulation, type AdvanceLimits, type RunMonitor, type Simulation } from '../simulation/simulation.ts';
-import type { Scenario } from '../scenario/parse-scenario.ts';
-import { reportedInvariant } from '../simulation/outcome.ts';
 
 const SLICE_EVENTS = 5000;
 
@@ -19,8 +22,9 @@ export function* runInSlices<C extends RunMonitor>(
   while (
     world.events < last &&
     advanceSimulation(simulation, { ...bounds, events: Math.min(SLICE_EVENTS, last - world.events) }) === 'events'
-  )
+  ) {
     yield;
+  }
 }
 
 /** Repeats a known run up to event `last`, even if that's after the end of its scenario. */

@@ -1,6 +1,6 @@
 /**
- * Client ports that belong to one application. Nothing in ZooKeeper's protocol ties a new session to an earlier one, so the port that a connection
- * arrives on is the only reliable way to tell whose it is.
+ * Client ports that belong to one application. Nothing in ZooKeeper's protocol ties a new session to an earlier one, so
+ * the port that a connection arrives on is the only reliable way to tell whose it is.
  */
 import { CLIENT_NAME_PATTERN } from '../actions/verbs/name-client.ts';
 import { InputError } from '../scenario/input-error.ts';
@@ -16,13 +16,15 @@ export interface ClientApplication {
 export function validateAppNames(apps: readonly ClientApplication[], taken: readonly string[]): void {
   const place = { file: 'app', line: 0, column: 0 };
   for (const [i, { name }] of apps.entries()) {
-    if (typeof name !== 'string' || !CLIENT_NAME_PATTERN.test(name))
+    if (typeof name !== 'string' || !CLIENT_NAME_PATTERN.test(name)) {
       throw new InputError(
         place,
         `"${name}" isn't a valid application name. Start with a letter and use only letters, digits, "_", and "-". For example: nn1`,
       );
-    if (taken.includes(name) || apps.findIndex((app) => app.name === name) < i)
+    }
+    if (taken.includes(name) || apps.findIndex((app) => app.name === name) < i) {
       throw new InputError(place, `the name "${name}" is already taken. Give each application a name of its own.`);
+    }
   }
 }
 
@@ -49,6 +51,7 @@ export async function bindAppPorts(
 
 /** Returns each application's connect string. */
 export function connectStringsByApp(ports: readonly ClientPort[]): Record<string, string> {
-  const of = (name: string): string[] => ports.filter(({ app }) => app === name).map(({ host, port }) => `${host}:${port}`);
+  const of = (name: string): string[] =>
+    ports.filter(({ app }) => app === name).map(({ host, port }) => `${host}:${port}`);
   return Object.fromEntries(ports.map(({ app }) => [app, of(app).join(',')]));
 }

@@ -1,4 +1,7 @@
-/** The faults of a served ensemble that wait for a packet: the network's rules, and lines that `after` runs once a request has its reply. */
+/**
+ * The faults of a served ensemble that wait for a packet: the network's rules, and lines that `after` runs once a
+ * request has its reply.
+ */
 import * as z from 'zod/mini';
 import type { Action } from '../actions/action.ts';
 import { findAppName } from '../ensemble/real-clients.ts';
@@ -43,8 +46,12 @@ export class ArmedFaults {
   /** A fault keeps its key for as long as it's listed. */
   unfired(): Map<unknown, UnfiredFault> {
     const faults = new Map<unknown, UnfiredFault>(this.#triggers);
-    for (const rule of this.#rules.unfired)
-      faults.set(rule.source, { text: describeUnfiredRule(rule, this.#gateway.ensemble.world), isCleared: rule.isCleared });
+    for (const rule of this.#rules.unfired) {
+      faults.set(rule.source, {
+        text: describeUnfiredRule(rule, this.#gateway.ensemble.world),
+        isCleared: rule.isCleared,
+      });
+    }
     return faults;
   }
 
@@ -57,14 +64,19 @@ export class ArmedFaults {
     const trigger = parseControlInput(TRIGGER, value, USAGE);
     const { after } = trigger;
     const client = findAppName(this.#gateway.ensemble, after.client);
-    if (client === null) throw controlError(`there is no application "${after.client}". Add it with --app ${after.client}.`);
+    if (client === null) {
+      throw controlError(`there is no application "${after.client}". Add it with --app ${after.client}.`);
+    }
+
     const play = prepare(JSON.stringify(trigger.do));
     const name = `"after: ${formatInlineValue(after)}"`;
-    const report = (problem: string): void => void this.#triggers.set(trigger, { text: `${name} ${problem}`, isCleared: false });
+    const report = (problem: string): void =>
+      void this.#triggers.set(trigger, { text: `${name} ${problem}`, isCleared: false });
     const fire = async (): Promise<void> => {
       const { missed } = await play();
       if (missed.length > 0) report(`didn't run as written: ${missed.join('; ')}`);
     };
+
     report('never fired, because no such request got a reply');
     let toSkip = Number(after.skip ?? 0);
     const unwatch = watchRequests(this.#gateway, 'answered', ({ app, operation }) => {
@@ -74,6 +86,7 @@ export class ArmedFaults {
       // This runs once the pacer's turn has sent the reply, and before the client's next request is read.
       queueMicrotask(() => void fire().catch((error: unknown) => report(`failed: ${String(error)}`)));
     });
+
     return { did: [`${name} is armed`], missed: [], applied: true, bit: true, already: false };
   }
 }

@@ -29,18 +29,23 @@ export class ChaosScript {
   /** The script starts by waiting for the applications, because they won't take the same time to start again. */
   get text(): string {
     if (this.#lines.length === 0) return '[]\n';
-    return [...[...this.#apps].map((app) => `until: ${app} is connected`), ...this.#lines].map((line) => `- ${line}\n`).join('');
+    return [...[...this.#apps].map((app) => `until: ${app} is connected`), ...this.#lines]
+      .map((line) => `- ${line}\n`)
+      .join('');
   }
 
   /** Call this after every event. */
   observe(): void {
     const { parts, record, driver } = this.#ensemble.world;
     if (record.actor === 'thread' && this.#lines.length === 0) return this.#noteConnections();
+
     const state = chaosStateOf(peek(parts, driver).timer);
     if (state === this.#state) return;
+
     this.#state = state;
     const [entry] = Object.entries(state === null ? { calm: 'all' } : (state.performed ?? {}));
     if (entry === undefined) return;
+
     const line = `${entry[0]}: ${formatFlowYaml(entry[1])}`;
     const waitMs = this.#nowMs - this.#reachedMs;
     this.#lines.push(...(waitMs === 0 ? [] : [`wait: ${formatDuration(waitMs * 1000)}`]), line);
@@ -54,6 +59,7 @@ export class ChaosScript {
       if (note.type !== 'outside-heard' || note.packet.type !== 'CONNECTED' || outside === null) continue;
       const app = peek(world.parts, outside.outside).callers.get(note.connection)?.app ?? '';
       if (app === '' || this.#apps.has(app)) continue;
+
       this.#apps.add(app);
       this.#reachedMs = this.#nowMs;
     }

@@ -1,4 +1,7 @@
-/** The real TCP port on which clients reach one simulated server. It's closed whenever the simulated server would refuse connections. */
+/**
+ * The real TCP port on which clients reach one simulated server. It's closed whenever the simulated server would refuse
+ * connections.
+ */
 import { createServer, type Server, type Socket } from 'node:net';
 import { InputError } from '../scenario/input-error.ts';
 
@@ -21,7 +24,10 @@ export interface ClientPort {
   listener: Server | null;
   /** Accepts a new connection. Until the gateway sets it, connections are reset. */
   onSocket: (socket: Socket) => void;
-  /** Earliest time of the next attempt to open the port, in milliseconds on the process clock. Set when another program has taken the port. */
+  /**
+   * Earliest time of the next attempt to open the port, in milliseconds on the process clock. Set when another program
+   * has taken the port.
+   */
   retryAt: number;
 }
 
@@ -30,10 +36,17 @@ const RETRY_MS = 1000;
 const BACKLOG = 4096;
 
 /** Binds a port for each address. If one fails, closes the others and rejects with the system's error. */
-export async function bindPorts(addresses: readonly { readonly host: string; readonly port: number }[]): Promise<ClientPort[]> {
+export async function bindPorts(
+  addresses: readonly { readonly host: string; readonly port: number }[],
+): Promise<ClientPort[]> {
   const tooHigh = addresses.find(({ port }) => port > PORT_MAX);
-  if (tooHigh !== undefined)
-    throw new InputError({ file: `port ${tooHigh.port}`, line: 0, column: 0 }, `ports end at ${PORT_MAX}. Choose a lower first port.`);
+  if (tooHigh !== undefined) {
+    throw new InputError(
+      { file: `port ${tooHigh.port}`, line: 0, column: 0 },
+      `ports end at ${PORT_MAX}. Choose a lower first port.`,
+    );
+  }
+
   const ports = addresses.map((address, server) => makeClientPort(server, address));
   try {
     for (const port of ports) await open(port);
@@ -41,16 +54,35 @@ export async function bindPorts(addresses: readonly { readonly host: string; rea
     for (const port of ports) closePort(port);
     throw error;
   }
+
   return ports;
 }
 
 /** Creates the record of a port, which is still closed. */
-export function makeClientPort(server: number, { host, port }: { readonly host: string; readonly port: number }): ClientPort {
+export function makeClientPort(
+  server: number,
+  { host, port }: { readonly host: string; readonly port: number },
+): ClientPort {
   const origin = port === 0 ? 'system' : 'user';
-  return { server, app: '', host, port, origin, named: null, tls: 'off', lines: '', listener: null, onSocket: reset, retryAt: 0 };
+  return {
+    server,
+    app: '',
+    host,
+    port,
+    origin,
+    named: null,
+    tls: 'off',
+    lines: '',
+    listener: null,
+    onSocket: reset,
+    retryAt: 0,
+  };
 }
 
-/** Creates an added server's port, numbered one above the last. If any free port was wanted and that one is taken, it gets another. */
+/**
+ * Creates an added server's port, numbered one above the last. If any free port was wanted and that one is taken, it
+ * gets another.
+ */
 export function makeNextPort(server: number, { host, port, tls, origin }: ClientPort): ClientPort {
   return { ...makeClientPort(server, { host, port: port + 1 }), tls, origin: origin === 'user' ? 'user' : 'guess' };
 }
@@ -68,6 +100,7 @@ function open(port: ClientPort): Promise<void> {
       if (port.listener !== listener) return reject(error);
       port.listener = null;
       if (port.origin !== 'guess' || port.port === 0) return reject(error);
+
       port.port = 0;
       resolve(open(port));
     });
@@ -88,8 +121,8 @@ export function closePort(port: ClientPort): void {
 }
 
 /**
- * Changes the port as ServerCnxnFactory.reconfigure does: existing connections stay, new ones use the new port. The next call of
- * `setPortOpen` opens it.
+ * Changes the port as ServerCnxnFactory.reconfigure does: existing connections stay, new ones use the new port. The
+ * next call of `setPortOpen` opens it.
  */
 export function changePortNumber(port: ClientPort, to: number): void {
   closePort(port);

@@ -11,7 +11,11 @@ export interface ClientRequest {
 }
 
 /** Calls `listener` whenever a request from now on reaches that stage. Returns a function that unsubscribes it. */
-export function watchRequests(gateway: Gateway, stage: 'sent' | 'answered', listener: (request: ClientRequest) => void): () => void {
+export function watchRequests(
+  gateway: Gateway,
+  stage: 'sent' | 'answered',
+  listener: (request: ClientRequest) => void,
+): () => void {
   const { world, outside } = gateway.ensemble;
   const pending = new Map<string, ClientRequest>();
   return gateway.watch(() => {
@@ -19,7 +23,10 @@ export function watchRequests(gateway: Gateway, stage: 'sent' | 'answered', list
       if (note.type === 'acted' && note.action.type === 'tcp-packet' && outside !== null) {
         const { connection, packet } = note.action;
         if (packet.type !== 'OP' || packet.operation.op === 'ping') continue;
-        const request = { app: peek(world.parts, outside.outside).callers.get(connection)?.app ?? '', operation: packet.operation };
+        const request = {
+          app: peek(world.parts, outside.outside).callers.get(connection)?.app ?? '',
+          operation: packet.operation,
+        };
         if (stage === 'sent') listener(request);
         else pending.set(`${connection} ${packet.xid}`, request);
       } else if (note.type === 'outside-heard' && note.packet.type === 'REPLY') {

@@ -20,9 +20,15 @@ export function parseJsonBody(body: string): unknown {
 export function parseControlInput<T>(schema: z.ZodMiniType<T>, value: unknown, usage: string, source?: string): T {
   const parsed = schema.safeParse(value, { reportInput: true });
   if (parsed.success) return parsed.data;
+
   const [issue] = parsed.error.issues;
   if (issue?.code === 'unrecognized_keys') throw controlError(`unknown key "${issue.keys[0]}". ${usage}`, source);
+
   const field = issue?.path.findLast((key) => typeof key === 'string');
-  const problem = issue?.input === undefined ? 'is missing' : `has the invalid value ${truncateText(JSON.stringify(issue.input), 60)}`;
+  const problem =
+    issue?.input === undefined
+      ? 'is missing'
+      : `has the invalid value ${truncateText(JSON.stringify(issue.input), 60)}`;
+
   throw controlError(`${field === undefined ? 'the body' : `"${field}"`} ${problem}. ${usage}`, source);
 }

@@ -1,19 +1,20 @@
 /**
- * Control port of a served ensemble: HTTP on loopback. `POST /fault` executes lines of the scenario language and answers when the last one is done.
- * `GET /status` returns the state of the servers, `GET /script` the faults that `chaos` has injected, and `POST /reset` starts a new ensemble.
- * Test fixtures also use `GET /unfired` and the steps of a sweep.
+ * Control port of a served ensemble: HTTP on loopback. `POST /fault` executes lines of the scenario language and
+ * answers when the last one is done. `GET /status` returns the state of the servers, `GET /script` the faults that
+ * `chaos` has injected, and `POST /reset` starts a new ensemble. Test fixtures also use `GET /unfired` and the steps of
+ * a sweep.
  */
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import { InputError } from '../scenario/input-error.ts';
 import { readYaml } from '../scenario/yaml-text.ts';
+import { withOwnForLine } from '../simulation/parse-line.ts';
 import { checkRequestOrigin } from './browser-guard.ts';
 import { controlError, parseJsonBody } from './control-input.ts';
 import type { ResettableEnsemble } from './reset.ts';
+import { listRefusedActions } from './script-player.ts';
 import type { ServedEnsemble } from './start-serving.ts';
 import { buildEnsembleStatus } from './status.ts';
-import { listRefusedActions } from './script-player.ts';
 import { Sweep } from './sweep/sweep.ts';
-import { withOwnForLine } from '../simulation/parse-line.ts';
 
 export interface ControlPort {
   readonly url: string;
@@ -99,25 +100,37 @@ function errorResponse(status: number, error: string): ControlResponse {
   return { status, body: { formatVersion: 1, error } };
 }
 
-async function handleRequest(state: ControlState, request: IncomingMessage, gone: AbortSignal): Promise<ControlResponse> {
+async function handleRequest(
+  state: ControlState,
+  request: IncomingMessage,
+  gone: AbortSignal,
+): Promise<ControlResponse> {
   const { ensemble } = state;
   const refused = checkRequestOrigin(request.headers, []);
   if (refused !== null) return errorResponse(403, refused);
+
   const path = (request.url ?? '').replace(/\?.*$/, '');
   const method = METHODS.get(path);
-  if (method === undefined) return errorResponse(404, `There's no ${path}. Use GET /status, POST /fault, GET /script, or POST /reset.`);
+  if (method === undefined) {
+    return errorResponse(404, `There's no ${path}. Use GET /status, POST /fault, GET /script, or POST /reset.`);
+  }
+
   if (request.method !== method) return errorResponse(405, `${path} needs ${method}, but got ${request.method ?? ''}.`);
   if (path === '/reset' && ensemble.refusal !== null) return errorResponse(409, ensemble.refusal);
   if (path === '/reset') return { status: 200, body: { formatVersion: 1, ...(await ensemble.reset()) } };
+
   const serving = await ensemble.current();
   if (path === '/status') return { status: 200, body: buildEnsembleStatus(serving.gateway) };
   if (path === '/script') return { status: 200, body: { formatVersion: 1, script: serving.chaos.text } };
+
   if (path === '/unfired') {
     const unfired = [...serving.armed.unfired().values()].flatMap(({ text, isCleared }) => (isCleared ? [] : text));
     return { status: 200, body: { formatVersion: 1, unfired } };
   }
+
   const body = await readBody(request);
   if (body === null) return errorResponse(413, `The body is larger than ${BODY_BYTES_MAX} bytes. ${USAGE_HINT}`);
+
   try {
     if (path === '/fault') return await handleFault(state, serving, body, gone);
     return { status: 200, body: { formatVersion: 1, ...handleSweep(state, serving, path, body) } };
@@ -135,6 +148,7 @@ function handleSweep(state: ControlState, serving: ServedEnsemble, path: string,
     state.sweep = new Sweep(plain);
     return {};
   }
+
   if (state.sweep === null) throw controlError('no sweep is in progress. Start one with POST /sweep.');
   if (path === '/sweep/begin') return state.sweep.begin(serving);
   return path === '/sweep/end' ? state.sweep.end() : state.sweep.result(serving, plain);
@@ -152,18 +166,27 @@ async function readBody(request: IncomingMessage): Promise<string | null> {
   return Buffer.concat(chunks).toString('utf8');
 }
 
-async function handleFault({ sweep }: ControlState, serving: ServedEnsemble, body: string, gone: AbortSignal): Promise<ControlResponse> {
+async function handleFault(
+  { sweep }: ControlState,
+  serving: ServedEnsemble,
+  body: string,
+  gone: AbortSignal,
+): Promise<ControlResponse> {
   const text = withOwnForLine(body.trim());
   if (text === '') return errorResponse(400, `The body is empty. ${USAGE_HINT}`);
+
   const done = isScript(text) ? await serving.play(text, { signal: gone }) : serving.act(text);
   sweep?.noteRefusals(listRefusedActions(done));
   return { status: 200, body: { formatVersion: 1, ...done, status: buildEnsembleStatus(serving.gateway) } };
 }
 
 /**
- * Whether the text is a script: a list of lines, or a line that waits. A single action is executed at once and rejected if its target does not exist.
+ * Whether the text is a script: a list of lines, or a line that waits. A single action is executed at once and rejected
+ * if its target does not exist.
  */
 function isScript(text: string): boolean {
   const { plain } = readYaml(text, 'control');
-  return Array.isArray(plain) || ['at', 'wait', 'until', 'check', 'script'].some((key) => Object.hasOwn(plain ?? {}, key));
+  return (
+    Array.isArray(plain) || ['at', 'wait', 'until', 'check', 'script'].some((key) => Object.hasOwn(plain ?? {}, key))
+  );
 }

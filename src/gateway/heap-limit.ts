@@ -15,10 +15,14 @@ export function oldGenerationLimitBytes({ heapLimit, v8Major, flags }: V8HeapInf
     const given = [...flags.matchAll(new RegExp(`--${name.replaceAll('-', '[-_]')}=(\\d+)`, 'g'))];
     return Number(given.at(-1)?.[1] ?? 0) * MB;
   };
+
   const old = flag('max-old-space-size');
   if (old > 0) return Math.min(old, heapLimit);
+
   const semiSpace = flag('max-semi-space-size');
   if (semiSpace > 0) return heapLimit - 3 * semiSpace;
-  // The young generation is three semi-spaces: 16 MB each up to Node 22, and 64 MB since Node 24. A small machine gets smaller ones.
+
+  // The young generation is three semi-spaces: 16 MB each up to Node 22, and 64 MB since Node 24. A small machine gets
+  // smaller ones.
   return heapLimit - Math.min(3 * (v8Major >= 13 ? 64 : 16) * MB, heapLimit / 4);
 }

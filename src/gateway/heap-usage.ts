@@ -16,24 +16,31 @@ export function heapLimitBytes(): number {
 
 const RESERVE_BYTES = 64e6;
 
-/** Leaves room for what's allocated between two looks at the heap. In a small heap, a fraction of the limit isn't enough. */
+/**
+ * Leaves room for what's allocated between two looks at the heap. In a small heap, a fraction of the limit isn't
+ * enough.
+ */
 export function withoutReserve(limitBytes: number): number {
   return limitBytes - Math.min(RESERVE_BYTES, limitBytes / 3);
 }
 
 /**
- * Returns the size of the old generation in bytes. It includes free gaps between objects: they count toward the limit, and large objects do
- * not fit into them.
+ * Returns the size of the old generation in bytes. It includes free gaps between objects: they count toward the limit,
+ * and large objects do not fit into them.
  */
 export function oldGenerationBytes(): number {
   const spaces = getHeapSpaceStatistics().filter(({ space_name }) => !space_name.startsWith('new_'));
   return spaces.reduce((bytes, { space_size }) => bytes + space_size, 0);
 }
 
-/** Whether the heap is full even after garbage collection. For synchronous work, during which Node can't deliver GC notifications. */
+/**
+ * Whether the heap is full even after garbage collection. For synchronous work, during which Node can't deliver GC
+ * notifications.
+ */
 export function isHeapFull(limitBytes: number): boolean {
   const isOverLimit = (): boolean => oldGenerationBytes() >= USABLE_HEAP_FRACTION * limitBytes;
   if (!isOverLimit()) return false;
+
   setFlagsFromString('--expose-gc');
   runInNewContext('gc()');
   return isOverLimit();

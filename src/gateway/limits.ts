@@ -1,15 +1,21 @@
 /**
  * Resource limits of a served ensemble: this process's memory and the number of znodes.
  *
- * A real server exits when its heap is full, and so does this ensemble. It first prints a warning, then the cause and the remedy. Without
- * this check, the JavaScript engine would abort with a stack trace.
+ * A real server exits when its heap is full, and so does this ensemble. It first prints a warning, then the cause and
+ * the remedy. Without this check, the JavaScript engine would abort with a stack trace.
  */
 import { constants, PerformanceObserver, type PerformanceEntry } from 'node:perf_hooks';
 import { peek } from '../base/parts.ts';
 import type { Ensemble } from '../ensemble/ensemble.ts';
 import { InputError } from '../scenario/input-error.ts';
 import { ZNODES_MAX } from '../zookeeper/server/tree/digest.ts';
-import { describeHeapLimit, heapLimitBytes, oldGenerationBytes, USABLE_HEAP_FRACTION, withoutReserve } from './heap-usage.ts';
+import {
+  describeHeapLimit,
+  heapLimitBytes,
+  oldGenerationBytes,
+  USABLE_HEAP_FRACTION,
+  withoutReserve,
+} from './heap-usage.ts';
 
 interface Limits {
   /** Throws an InputError if a limit is reached. Called every turn, so it must be cheap. */
@@ -26,23 +32,34 @@ interface Limit {
 }
 
 const WARNING_FRACTION = 0.8;
-/** Fraction of the heap that an ensemble with a data directory may fill. Opening the directory again takes more than writing it did. */
+/**
+ * Fraction of the heap that an ensemble with a data directory may fill. Opening the directory again takes more than
+ * writing it did.
+ */
 const STORED_HEAP_FRACTION = 0.75;
 /**
- * Fraction of the heap that an ensemble may always use beyond the data it loaded, so that a full data directory can be read and cleaned up.
+ * Fraction of the heap that an ensemble may always use beyond the data it loaded, so that a full data directory can be
+ * read and cleaned up.
  */
 const REOPENED_HEAP_FRACTION = 0.05;
 
 export function watchResourceLimits(ensemble: Ensemble, warn: (line: string) => void, isStored = false): Limits {
   const limitBytes = heapLimitBytes();
   let usedBytes = 0;
-  let usableBytes: number | null = isStored ? null : Math.min(USABLE_HEAP_FRACTION * limitBytes, withoutReserve(limitBytes));
+  let usableBytes: number | null = isStored
+    ? null
+    : Math.min(USABLE_HEAP_FRACTION * limitBytes, withoutReserve(limitBytes));
+
   // Memory is measured only after a full collection, because otherwise garbage would count too.
   const observer = new PerformanceObserver((list) => {
     if (list.getEntries().some(isFullCollection)) usedBytes = oldGenerationBytes();
   });
   observer.observe({ entryTypes: ['gc'] });
-  const limits = [memoryLimit(limitBytes, () => usedBytes / (usableBytes ??= usableWithStore(limitBytes))), znodeLimit(ensemble)];
+  const limits = [
+    memoryLimit(limitBytes, () => usedBytes / (usableBytes ??= usableWithStore(limitBytes))),
+    znodeLimit(ensemble),
+  ];
+
   const warned = new Set<Limit>();
   const check = (): void => {
     for (const limit of limits) {
@@ -50,14 +67,19 @@ export function watchResourceLimits(ensemble: Ensemble, warn: (line: string) => 
       if (share < WARNING_FRACTION) continue;
       if (share >= 1) throw new InputError({ file: limit.name, line: 0, column: 0 }, limit.end);
       if (warned.has(limit)) continue;
+
       warned.add(limit);
       warn(`${limit.name}: ${limit.warning}`);
     }
   };
+
   return { check, stop: () => observer.disconnect() };
 }
 
-/** Returns how many heap bytes an ensemble with a data directory may use. Call it once the servers have loaded their data. */
+/**
+ * Returns how many heap bytes an ensemble with a data directory may use. Call it once the servers have loaded their
+ * data.
+ */
 function usableWithStore(limitBytes: number): number {
   const fraction = Math.max(STORED_HEAP_FRACTION, oldGenerationBytes() / limitBytes + REOPENED_HEAP_FRACTION);
   return Math.min(USABLE_HEAP_FRACTION, fraction) * limitBytes;

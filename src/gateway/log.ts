@@ -1,4 +1,7 @@
-/** The gateway's log for its operator. Similar lines are rate-limited, so that thousands of failing clients can't fill a disk. */
+/**
+ * The gateway's log for its operator. Similar lines are rate-limited, so that thousands of failing clients can't fill a
+ * disk.
+ */
 
 export interface RateLimitedLog {
   /** Writes a line. The limit applies to each `kind` separately. */
@@ -8,7 +11,10 @@ export interface RateLimitedLog {
 const LINES_MAX = 10;
 const RATE_WINDOW_MS = 10_000;
 
-export function makeRateLimitedLog(write: (line: string) => void, now: () => number = () => performance.now()): RateLimitedLog {
+export function makeRateLimitedLog(
+  write: (line: string) => void,
+  now: () => number = () => performance.now(),
+): RateLimitedLog {
   const kinds = new Map<string, { since: number; said: number; left: number }>();
   return {
     say: (kind, line) => {
@@ -22,6 +28,7 @@ export function makeRateLimitedLog(write: (line: string) => void, now: () => num
         known.said += 1;
         return write(line);
       }
+
       if (known !== undefined && known.left > 0) write(`${known.left} similar lines were omitted (${kind})`);
       kinds.set(kind, { since: at, said: 1, left: 0 });
       write(line);

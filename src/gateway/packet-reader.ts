@@ -4,7 +4,10 @@ import { decodeConnect, decodeRequest } from '../zookeeper/wire/client-packet.ts
 import { makeFramer, piecesOf, type Piece } from '../zookeeper/wire/framer.ts';
 
 export interface PacketReader {
-  /** Returns the packets completed by these bytes. After a four-letter word or an invalid frame, further bytes are ignored. */
+  /**
+   * Returns the packets completed by these bytes. After a four-letter word or an invalid frame, further bytes are
+   * ignored.
+   */
   readonly take: (chunk: Uint8Array) => ClientPacket[];
 }
 
@@ -25,6 +28,7 @@ export function makePacketReader(frameMax: number): PacketReader {
       }
     }
   };
+
   return {
     take: (chunk) => {
       const packets: ClientPacket[] = [];

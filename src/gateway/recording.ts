@@ -25,14 +25,18 @@ export function openRecording(file: string, head: RecordingHeader, log: (line: s
     try {
       const before = bytes;
       bytes += writeSync(handle, lines);
-      if (before <= RECORDING_BYTES_MAX && bytes > RECORDING_BYTES_MAX)
-        log(`the recording ${file} has passed ${RECORDING_BYTES_MAX / 1e6} MB, so it's too large to replay. Record a shorter session`);
+      if (before <= RECORDING_BYTES_MAX && bytes > RECORDING_BYTES_MAX) {
+        log(
+          `the recording ${file} has passed ${RECORDING_BYTES_MAX / 1e6} MB, so it's too large to replay. Record a shorter session`,
+        );
+      }
     } catch (error) {
       isOver = true;
       log(`the recording has stopped because ${file} can't be written: ${messageOf(error)}`);
     }
     lines = '';
   };
+
   const add = (line: object): void => {
     if (!isOver) lines += `${JSON.stringify(line)}\n`;
   };

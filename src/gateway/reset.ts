@@ -1,6 +1,7 @@
 /**
- * Resets a served ensemble between tests by starting a new one. Nothing carries over: no data, sessions, faults, or names. Ports that the system
- * chose are chosen again, so a client that a test left running can't disturb the next test.
+ * Resets a served ensemble between tests by starting a new one. Nothing carries over: no data, sessions, faults, or
+ * names. Ports that the system chose are chosen again, so a client that a test left running can't disturb the next
+ * test.
  */
 import { statSync } from 'node:fs';
 import { format, parse, resolve } from 'node:path';
@@ -35,7 +36,11 @@ interface ResetHooks {
 }
 
 /** `options` started `first`. If a later start fails, their `onBroken` is called. */
-export function makeResettable(first: ServedEnsemble, options: ServingOptions, { refusal, onStarted }: ResetHooks): ResettableEnsemble {
+export function makeResettable(
+  first: ServedEnsemble,
+  options: ServingOptions,
+  { refusal, onStarted }: ResetHooks,
+): ResettableEnsemble {
   const startedMs = Date.now();
   let current = Promise.resolve(first);
   let { recordTo } = options;
@@ -45,12 +50,14 @@ export function makeResettable(first: ServedEnsemble, options: ServingOptions, {
     const recording = recordTo === null ? null : resolve(recordTo);
     count += 1;
     recordTo = options.recordTo === null ? null : numberedFile(options.recordTo, count);
+
     // Session IDs come from the clock, and an old client must not find its ID in use again.
     const head = { ...options.head, startUs: options.head.startUs + (Date.now() - startedMs) * 1000 };
     const serving = await startServing({ ...options, head, recordTo });
     await onStarted(serving);
     return { serving, recording };
   };
+
   return {
     current: () => current,
     refusal,

@@ -1,24 +1,27 @@
+import { describeAssumedReleases } from '../mutations/releases.ts';
 /**
- * Resolves the input of `zablab serve` into a configuration. The input is a scenario, a zoo.cfg, or neither, plus system properties that
- * override it.
+ * Resolves the input of `zablab serve` into a configuration. The input is a scenario, a zoo.cfg, or neither, plus
+ * system properties that override it.
  */
 import { parseScenario } from '../scenario/parse-scenario.ts';
-import { scenarioClients, scenarioServers, tableSettingsOf } from '../simulation/ensemble-spec.ts';
-import { validateAppNames, type ClientApplication } from './app-ports.ts';
-import type { ListenAddress } from './start-serving.ts';
-import { createRecordingHeader, type RecordingHeader } from '../simulation/recording-file.ts';
-import type { SaslLogins } from './secure/logins.ts';
 import { withAuthProvider } from '../scenario/settings/security-settings.ts';
+import type { RawSetting } from '../scenario/settings/setting-handlers.ts';
+import { scenarioClients, scenarioServers, tableSettingsOf } from '../simulation/ensemble-spec.ts';
+import { createRecordingHeader, type RecordingHeader } from '../simulation/recording-file.ts';
+import { describeLaterPatches } from '../simulation/releases.ts';
+import { readSettings, type ResolvedSettings } from '../zoocfg/zoo-cfg-settings.ts';
+import { validateAppNames, type ClientApplication } from './app-ports.ts';
+import type { SaslLogins } from './secure/logins.ts';
 import { checkRequiredAuthSchemes, readSaslConfig } from './secure/security.ts';
 import { planTls, type TlsPlan } from './secure/tls-plan.ts';
+import type { ListenAddress } from './start-serving.ts';
 import { readZooCfg, type ZooCfg } from './zoo-cfg.ts';
-import { readSettings, type ResolvedSettings } from '../zoocfg/zoo-cfg-settings.ts';
-import type { RawSetting } from '../scenario/settings/setting-handlers.ts';
-import { describeAssumedReleases } from '../mutations/releases.ts';
-import { describeLaterPatches } from '../simulation/releases.ts';
 
 export interface ServeRequest {
-  /** Text of the scenario or zoo.cfg; null for three default servers. A zoo.cfg has one character per byte, as Java reads it. */
+  /**
+   * Text of the scenario or zoo.cfg; null for three default servers. A zoo.cfg has one character per byte, as Java
+   * reads it.
+   */
   readonly source: { readonly text: string; readonly file: string } | null;
   /** Reads a file that the zoo.cfg names, also with one character per byte. Returns null if it does not exist. */
   readonly readFile: (name: string) => string | null;
@@ -26,7 +29,10 @@ export interface ServeRequest {
   readonly config?: readonly RawSetting[];
   readonly properties: readonly RawSetting[];
   readonly host: string;
-  /** Client port of the first server; the others count up from it. 0 means any free ports, and null means the ports in `source`. */
+  /**
+   * Client port of the first server; the others count up from it. 0 means any free ports, and null means the ports in
+   * `source`.
+   */
   readonly firstPort: number | null;
   /** AdminServer port of the first server. If it is null or absent, the source decides. */
   readonly adminPort?: number | null;
@@ -55,14 +61,16 @@ export const DEFAULT_CLIENT_PORT = 2181;
 const THREE_SERVERS = { text: 'name: three servers\n', file: 'three servers' };
 
 /**
- * Approximate length of the first election, in microseconds. It's fast-forwarded, so virtual time starts this much before the wall clock.
+ * Approximate length of the first election, in microseconds. It's fast-forwarded, so virtual time starts this much
+ * before the wall clock.
  */
 const ELECTION_US = 700_000;
 
 /**
  * Default purge interval in milliseconds. Simulated disks are in memory, which old snapshots and logs would fill.
  *
- * The default does not apply if the source names a release, a bug or an interval of its own: some releases purge files that they still need.
+ * The default does not apply if the source names a release, a bug or an interval of its own: some releases purge files
+ * that they still need.
  */
 const PURGE_INTERVAL_MS = 60_000;
 
@@ -78,11 +86,13 @@ export function resolveServeConfig(requested: ServeRequest): ServeConfig {
   const chosen = firstPort === null ? null : consecutivePorts(firstPort, ports.length);
   const taken = [...(source.hasPlainPort ? (chosen ?? ports) : []), ...adminPorts, ...metricsPorts];
   const { server, logins, tls, warnings } = resolveSecurity(requested, source, taken);
-  if (apps.length > 0)
+  if (apps.length > 0) {
     validateAppNames(
       apps,
       scenarioClients(parseScenario(scenario, file).document).map(({ name }) => name),
     );
+  }
+
   const head = createRecordingHeader({
     version,
     file,
@@ -95,6 +105,7 @@ export function resolveServeConfig(requested: ServeRequest): ServeConfig {
     server,
     ...(apps.length === 0 ? {} : { apps: apps.map(({ name }) => name) }),
   });
+
   const addresses = (chosen ?? (tls?.isOnly === true ? tls.ports : ports)).map((port) => ({ host, port }));
   return {
     head,
@@ -113,11 +124,14 @@ function resolveAdminPort(
   { adminPort = null, preset }: ServeRequest,
   { settings, preset: named }: ParsedSource,
 ): { readonly port: number | null; readonly warnings: readonly string[] } {
-  const isOff = adminPort === null && settings.adminPort !== null && (preset ?? named) === 'master' && !settings.requestsAdmin;
+  const isOff =
+    adminPort === null && settings.adminPort !== null && (preset ?? named) === 'master' && !settings.requestsAdmin;
   return isOff
     ? {
         port: null,
-        warnings: ["admin.serverPort has no effect, because master's AdminServer is off by default. Add admin.enableServer=true"],
+        warnings: [
+          "admin.serverPort has no effect, because master's AdminServer is off by default. Add admin.enableServer=true",
+        ],
       }
     : { port: adminPort ?? settings.adminPort, warnings: [] };
 }
@@ -132,12 +146,14 @@ function resolveSecurity(
   const warn = (line: string): void => void warnings.push(line);
   const release = preset ?? named ?? 'fixed';
   const tls = planTls(settings, { linePorts, hasPlainPort, taken, preset: release, readBeside }, warn);
+
   // Configuring a secure port also enables the X.509 authentication provider (TLS-15).
   const hasSecurePort = tls !== null && tls.ports.length > 0;
   const server = {
     ...settings.server,
     ...(hasSecurePort ? { authProviders: withAuthProvider(settings.server.authProviders, 'x509') } : {}),
   };
+
   checkRequiredAuthSchemes(server, settings.secure);
   return { server, logins: readSaslConfig(settings, { properties, readBeside, preset: release }, warn), tls, warnings };
 }
@@ -165,6 +181,7 @@ function parseSource({ source, readFile, config = [], properties, preset }: Serv
     const differences = [...cfg.differences, ...describeAssumedReleases([preset ?? 'fixed'])];
     return { ...cfg, file, settings: cfg, preset: undefined, isPlain: true, differences };
   }
+
   const scenario = parseScenario(text, file);
   const { document } = scenario;
   const servers = scenarioServers(document);

@@ -1,20 +1,21 @@
 /**
- * Plays a script on an ensemble with real clients, so that faults occur in step with the application. Lines can wait for a time or a condition while
- * clients continue. Each action enters the run separately, so that a recording contains it.
+ * Plays a script on an ensemble with real clients, so that faults occur in step with the application. Lines can wait
+ * for a time or a condition while clients continue. Each action enters the run separately, so that a recording contains
+ * it.
  */
 import { setTimeout as pause } from 'node:timers/promises';
-import { assert } from '../base/assert.ts';
 import { findUnresolvedRef, actionsForLine } from '../actions/line.ts';
+import { assert } from '../base/assert.ts';
 import { parseCondition, type Condition } from '../scenario/condition.ts';
 import { DURATION_DEFAULTS } from '../scenario/defaults.ts';
 import type { ScriptLine } from '../scenario/parse-scenario.ts';
+import { describeActualState } from '../simulation/conditions/actual-state.ts';
 import { mayHoldAfter } from '../simulation/conditions/evaluate-condition.ts';
+import { awaitsShutdown } from '../simulation/conditions/shutdown.ts';
+import type { LiveScript } from '../simulation/live-script.ts';
 import { findAppWithoutSession } from '../simulation/parse-line.ts';
 import type { Gateway } from './gateway.ts';
 import type { Done } from './library-types.d.ts';
-import type { LiveScript } from '../simulation/live-script.ts';
-import { awaitsShutdown } from '../simulation/conditions/shutdown.ts';
-import { describeActualState } from '../simulation/conditions/actual-state.ts';
 
 interface PlayScriptOptions {
   readonly lines: readonly ScriptLine[];
@@ -28,7 +29,11 @@ interface PlayScriptOptions {
 const TIMER_MAX_MS = 0x7fff_ffff;
 
 /** Plays the script. Times count from now. Rejects with the signal's reason if the signal aborts it. */
-export async function playScript(gateway: Gateway, live: LiveScript, { lines, signal, onDid }: PlayScriptOptions): Promise<Done> {
+export async function playScript(
+  gateway: Gateway,
+  live: LiveScript,
+  { lines, signal, onDid }: PlayScriptOptions,
+): Promise<Done> {
   const startMs = performance.now();
   const did: string[] = [];
   const missed: string[] = [];
@@ -36,6 +41,7 @@ export async function playScript(gateway: Gateway, live: LiveScript, { lines, si
     list.push(text);
     onDid?.(text);
   };
+
   let isApplied = false;
   let isAlready = true;
   for (const line of lines) {
@@ -62,6 +68,7 @@ export async function playScript(gateway: Gateway, live: LiveScript, { lines, si
       isAlready &&= done?.already === true;
     }
   }
+
   return { did, missed, applied: isApplied, bit: isApplied, already: isAlready && missed.length === 0 };
 }
 
@@ -95,21 +102,33 @@ interface WaitOptions {
 }
 
 /** Waits for a condition. Returns null as soon as it holds, or after `withinMs` a description of the actual state. */
-async function waitForCondition(gateway: Gateway, live: LiveScript, condition: Condition, options: WaitOptions): Promise<string | null> {
+async function waitForCondition(
+  gateway: Gateway,
+  live: LiveScript,
+  condition: Condition,
+  options: WaitOptions,
+): Promise<string | null> {
   const { ensemble } = gateway;
   const holds = live.testOf(condition);
-  const isMet = holds() || (await waitForEvent(gateway, () => mayHoldAfter(ensemble.world.record, condition) && holds(), options));
+  const isMet =
+    holds() || (await waitForEvent(gateway, () => mayHoldAfter(ensemble.world.record, condition) && holds(), options));
   return isMet ? null : describeActualState(ensemble, condition, live.bindings);
 }
 
 /** Resolves with false if `isMet` isn't true after any event in time. */
-async function waitForEvent(gateway: Gateway, isMet: () => boolean, { withinMs, signal }: WaitOptions): Promise<boolean> {
+async function waitForEvent(
+  gateway: Gateway,
+  isMet: () => boolean,
+  { withinMs, signal }: WaitOptions,
+): Promise<boolean> {
   const come = new AbortController();
   const unwatch = gateway.watch(() => {
     if (isMet()) come.abort();
   });
   try {
-    await sleep(withinMs, AbortSignal.any([come.signal, ...(signal === undefined ? [] : [signal])])).catch(() => undefined);
+    await sleep(withinMs, AbortSignal.any([come.signal, ...(signal === undefined ? [] : [signal])])).catch(
+      () => undefined,
+    );
     signal?.throwIfAborted();
     return come.signal.aborted;
   } finally {

@@ -1,6 +1,6 @@
 /**
- * HTTP port of each simulated server. It resets connections while the server is down, and does not answer while the process is paused or
- * the server is unreachable.
+ * HTTP port of each simulated server. It resets connections while the server is down, and does not answer while the
+ * process is paused or the server is unreachable.
  */
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import { hostname } from 'node:os';
@@ -43,12 +43,18 @@ const BODY_LENGTH_MAX = 8192;
 const CONNECTIONS_MAX = 100;
 const GET_ONLY: HttpResponse = { status: 405, type: 'text/plain', body: 'GET only\n' };
 
-/** Names by which a container or a virtual machine reaches its host. No web site can have one, because `.internal` is reserved for private use. */
+/**
+ * Names by which a container or a virtual machine reaches its host. No web site can have one, because `.internal` is
+ * reserved for private use.
+ */
 const CONTAINER_HOST_NAMES = [
   'gateway.docker.internal',
-  ...['docker', 'containers', 'lima', 'minikube', 'k3d', 'rancher-desktop', 'orb'].map((tool) => `host.${tool}.internal`),
+  ...['docker', 'containers', 'lima', 'minikube', 'k3d', 'rancher-desktop', 'orb'].map(
+    (tool) => `host.${tool}.internal`,
+  ),
 ];
-const ALLOW_HOST_HINT = 'Use localhost, or allow this name with `zablab serve --allow-host NAME` (`allowedHosts` in startEnsemble).';
+const ALLOW_HOST_HINT =
+  'Use localhost, or allow this name with `zablab serve --allow-host NAME` (`allowedHosts` in startEnsemble).';
 
 /** Opens a port for each server. If one is in use, closes the others and rejects with the system's error. */
 export async function openHttpPorts(
@@ -63,15 +69,18 @@ export async function openHttpPorts(
     hostname(),
     ...CONTAINER_HOST_NAMES,
     ...allowedHosts,
-    ...serverLines(gateway.ensemble.spec.server.quorumConfig ?? '').flatMap((line) => [line.host, line.client?.host ?? []].flat()),
+    ...serverLines(gateway.ensemble.spec.server.quorumConfig ?? '').flatMap((line) =>
+      [line.host, line.client?.host ?? []].flat(),
+    ),
   ];
   try {
-    for (const [node, port] of ports.entries())
+    for (const [node, port] of ports.entries()) {
       opened.push(
         await openPort(host, port, names, (request, response) =>
           afterBody(request, (body) => handleRequest(gateway, node, handler, request, body, response)),
         ),
       );
+    }
   } catch (error) {
     for (const { close } of opened) close();
     throw error;
@@ -87,7 +96,8 @@ function openPort(
 ): Promise<HttpPort> {
   const server: Server = createServer({ maxHeaderSize: HEADER_BYTES_MAX }, (request, response) => {
     const bound = server.address();
-    // A port that's open to the network may be reached under host names that this process doesn't know, such as a container's.
+    // A port that's open to the network may be reached under host names that this process doesn't know, such as a
+    // container's.
     const isLocal = bound !== null && typeof bound === 'object' && isLoopback(bound.address);
     const refusal = checkRequestOrigin(request.headers, isLocal ? names : null, ALLOW_HOST_HINT);
     if (refusal === null) listener(request, response);
@@ -100,7 +110,10 @@ function openPort(
       server.removeListener('error', reject);
       server.on('error', () => undefined);
       const address = server.address();
-      resolve({ port: address !== null && typeof address === 'object' ? address.port : 0, close: () => closeServer(server) });
+      resolve({
+        port: address !== null && typeof address === 'object' ? address.port : 0,
+        close: () => closeServer(server),
+      });
     });
   });
 }
@@ -127,16 +140,19 @@ function handleRequest(
 ): void {
   const state = reachabilityOf(gateway, node);
   if (state === 'silent') return; // no response, so the client times out
+
   const path = (request.url ?? '').replace(/\?.*$/, '');
   const answer = (): HttpResponse | null => {
     if (request.method === 'GET') return handler.get(node, path, request);
     return (request.method === 'POST' ? handler.post?.(node, path, request, sent) : null) ?? GET_ONLY;
   };
+
   const answered = state === 'down' ? null : answer();
   if (answered === null) {
     request.socket.destroy();
     return;
   }
+
   const { status, type, body } = answered;
   response.writeHead(status, { 'content-type': `${type}; charset=utf-8`, 'cache-control': 'no-store' });
   response.end(body);

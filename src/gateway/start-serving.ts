@@ -1,14 +1,26 @@
-/** Starts an ensemble for real clients: its run, first election, gateway and recording. `zablab serve` and the library both use it. */
+import { establishedLeader } from '../actions/server-ref.ts';
+/**
+ * Starts an ensemble for real clients: its run, first election, gateway and recording. `zablab serve` and the library
+ * both use it.
+ */
 import { assert } from '../base/assert.ts';
 import { peek } from '../base/parts.ts';
 import type { Ensemble, ServerHandle } from '../ensemble/ensemble.ts';
 import { isUp } from '../kernel/node.ts';
 import { InputError } from '../scenario/input-error.ts';
 import { isRecord, readYaml } from '../scenario/yaml-text.ts';
+import { LiveScript } from '../simulation/live-script.ts';
 import { parseScriptLines } from '../simulation/parse-line.ts';
+import type { RecordingHeader } from '../simulation/recording-file.ts';
+import { runArgumentsFromHeader } from '../simulation/recording-run.ts';
 import { openRun, type Run } from '../simulation/run-scenario.ts';
-import { advanceSimulation, NO_MONITOR, openSimulation, type RunMonitor, type Simulation } from '../simulation/simulation.ts';
-import { establishedLeader } from '../actions/server-ref.ts';
+import {
+  advanceSimulation,
+  NO_MONITOR,
+  openSimulation,
+  type RunMonitor,
+  type Simulation,
+} from '../simulation/simulation.ts';
 import { makeAdminServerHandler } from './admin-server.ts';
 import { bindAppPorts, type ClientApplication } from './app-ports.ts';
 import { ArmedFaults } from './armed-faults.ts';
@@ -16,19 +28,16 @@ import { ChaosScript } from './chaos-script.ts';
 import { bindPorts, closePort, type ClientPort } from './client-port.ts';
 import type { DataStore } from './data/store.ts';
 import { Gateway, type GatewayOptions } from './gateway.ts';
+import type { Done } from './library-types.d.ts';
 import { watchResourceLimits } from './limits.ts';
 import { makeRateLimitedLog } from './log.ts';
-import type { Done } from './library-types.d.ts';
-import { LiveScript } from '../simulation/live-script.ts';
 import { makeMetricsHandler } from './metrics-endpoint.ts';
 import { openRecording } from './recording.ts';
+import { playScript } from './script-player.ts';
 import type { SaslLogins } from './secure/logins.ts';
 import { NO_TLS, openTls, type TlsEndpoints } from './secure/open-tls.ts';
 import type { TlsPlan } from './secure/tls-plan.ts';
-import type { RecordingHeader } from '../simulation/recording-file.ts';
-import { runArgumentsFromHeader } from '../simulation/recording-run.ts';
 import { openHttpPorts, type HttpPort } from './server-http.ts';
-import { playScript } from './script-player.ts';
 import { acceptsClients } from './status.ts';
 
 export interface ListenAddress {
@@ -74,8 +83,8 @@ export interface ServedEnsemble {
   /** Executes a line of the scenario language immediately, or arms an `after`. Throws InputError if the line is invalid. */
   readonly act: (line: string) => Done;
   /**
-   * Plays a script: a single line, a list, or a file with a `script` key. Throws InputError at once if it is invalid. Rejects if the ensemble stops
-   * or the signal aborts it.
+   * Plays a script: a single line, a list, or a file with a `script` key. Throws InputError at once if it is invalid.
+   * Rejects if the ensemble stops or the signal aborts it.
    */
   readonly play: (
     text: string,
@@ -85,14 +94,14 @@ export interface ServedEnsemble {
 }
 
 /**
- * Longest virtual time for the first election, which is fast-forwarded, in microseconds. After it, clients are admitted even without a
- * leader.
+ * Longest virtual time for the first election, which is fast-forwarded, in microseconds. After it, clients are admitted
+ * even without a leader.
  */
 const ELECTION_MAX_US = 60_000_000;
 
 /**
- * Time from process start to the first election, in microseconds. Three servers of ZooKeeper 3.8 on one machine serve 3.9 s after their start,
- * including the election.
+ * Time from process start to the first election, in microseconds. Three servers of ZooKeeper 3.8 on one machine serve
+ * 3.9 s after their start, including the election.
  */
 const WARM_UP_US = 3_500_000;
 
@@ -116,7 +125,10 @@ export async function startServing(options: ServingOptions): Promise<ServedEnsem
   }
 }
 
-async function withTls(ports: readonly ClientPort[], { tls: plan = null, addresses, store, log }: ServingOptions): Promise<TlsEndpoints> {
+async function withTls(
+  ports: readonly ClientPort[],
+  { tls: plan = null, addresses, store, log }: ServingOptions,
+): Promise<TlsEndpoints> {
   if (plan === null) return NO_TLS;
   const host = addresses[0]?.host ?? '127.0.0.1';
   const bind = (numbers: readonly number[]): Promise<ClientPort[]> =>
@@ -148,12 +160,18 @@ async function withHttpPorts(
     for (const port of opened) port.close();
     serving.close();
   };
+
   try {
     const admin = await wrapBindErrors(openHttpPorts(gateway, where, adminPorts, makeAdminServerHandler(gateway)));
     opened.push(...admin);
     const metrics = await wrapBindErrors(openHttpPorts(gateway, where, metricsPorts, makeMetricsHandler(gateway)));
     opened.push(...metrics);
-    return { ...serving, adminPorts: admin.map(({ port }) => port), metricsPorts: metrics.map(({ port }) => port), close };
+    return {
+      ...serving,
+      adminPorts: admin.map(({ port }) => port),
+      metricsPorts: metrics.map(({ port }) => port),
+      close,
+    };
   } catch (error) {
     close();
     throw error;
@@ -161,16 +179,22 @@ async function withHttpPorts(
 }
 
 /**
- * Writes the actual client ports into the servers' configuration. Clients that follow /zookeeper/config connect to these addresses, and the
- * hosts in the file do not exist.
+ * Writes the actual client ports into the servers' configuration. Clients that follow /zookeeper/config connect to
+ * these addresses, and the hosts in the file do not exist.
  */
 function withPorts(head: RecordingHeader, ports: readonly ClientPort[], tls: TlsEndpoints): RecordingHeader {
   const config = String(head.server.quorumConfig ?? '');
   const sids = [...config.matchAll(/^server\.(\d+)=/gm)].map(([, id]) => Number(id));
-  const reachable = config.replace(/^(server\.(\d+)=[^;\n]*)(;.*)?$/gm, (_, server: string, id: string, client: string | undefined) => {
-    const port = ports[sids.filter((sid) => sid < Number(id)).length];
-    return client === undefined || port === undefined ? `${server}${client ?? ''}` : `${server};${clientHost(port)}:${port.port}`;
-  });
+  const reachable = config.replace(
+    /^(server\.(\d+)=[^;\n]*)(;.*)?$/gm,
+    (_, server: string, id: string, client: string | undefined) => {
+      const port = ports[sids.filter((sid) => sid < Number(id)).length];
+      return client === undefined || port === undefined
+        ? `${server}${client ?? ''}`
+        : `${server};${clientHost(port)}:${port.port}`;
+    },
+  );
+
   const clientPorts = ports.map((port) => (port.tls === 'required' ? -1 : port.port)).join(',');
   const secureClientPorts = portNumbers([...ports, ...tls.ports].filter((port) => port.tls === 'required')).join(',');
   return {
@@ -201,19 +225,27 @@ function serveOn(
     ...(store && { data: store.initial }),
     ...(recovery && { wrapDecisions: recovery.wrapDecisions }),
   });
+
   const { ensemble } = run;
   store?.restore(ensemble, portNumbers(ports));
+
   // Converts server indexes to node indexes. They differ because added servers are numbered after the clients.
-  for (const port of [...ports, ...tls.ports, ...appPorts]) port.server = ensemble.servers[port.server]?.node ?? port.server;
+  for (const port of [...ports, ...tls.ports, ...appPorts]) {
+    port.server = ensemble.servers[port.server]?.node ?? port.server;
+  }
+
   const save = (): void => store?.save(ensemble, portNumbers(gateway.ports));
   const simulation = openSimulation({ ensemble, monitor: NO_MONITOR });
   assert(ports.length === ensemble.servers.length, 'a port for each server');
   const recording = recordTo === null ? null : openRecording(recordTo, head, log);
-  // Moves the logged inputs to the recording. Without a recording they're dropped, because a served run is never rewound.
+
+  // Moves the logged inputs to the recording. Without a recording they're dropped, because a served run is never
+  // rewound.
   const flush = (): void => {
     const entries = simulation.log.splice(0);
     recording?.add(entries);
   };
+
   const limits = watchResourceLimits(ensemble, log, store !== null);
   const gateway: Gateway = new Gateway(simulation, {
     ports,
@@ -233,9 +265,12 @@ function serveOn(
       onBroken(error);
     },
   });
+
   // With a real server the election cannot be skipped, because that server runs in real time.
-  if (run.scenario.lines.length === 0 && run.scenario.document.start !== 'none' && head.real === undefined)
+  if (run.scenario.lines.length === 0 && run.scenario.document.start !== 'none' && head.real === undefined) {
     skipElection(simulation, recovery?.afterEvent);
+  }
+
   recovery?.stop();
   gateway.start();
   let isClosed = false;
@@ -275,10 +310,12 @@ function scriptControls(
       return [acted];
     },
   });
+
   const prepare = (script: string): (() => Promise<Done>) => {
     const lines = parseScriptLines(ensemble, script, 'do', live.bindings);
     return () => playScript(gateway, live, { lines, signal: ending });
   };
+
   const chaos = new ChaosScript(ensemble, onChaos);
   gateway.watch(() => chaos.observe());
   return {
@@ -318,7 +355,10 @@ async function wrapBindErrors<T>(ports: Promise<T>): Promise<T> {
   }
 }
 
-/** Runs the first election in virtual time, before pacing starts. No client can observe it, so there is no need to wait for it. */
+/**
+ * Runs the first election in virtual time, before pacing starts. No client can observe it, so there is no need to wait
+ * for it.
+ */
 function skipElection(simulation: Simulation<RunMonitor>, afterEvent?: () => void): void {
   const stops = (ensemble: Ensemble): boolean => {
     afterEvent?.();
@@ -331,6 +371,7 @@ function skipElection(simulation: Simulation<RunMonitor>, afterEvent?: () => voi
 export function isServing(ensemble: Ensemble): boolean {
   const { servers, world } = ensemble;
   if (servers.length > 1 && establishedLeader(ensemble) === null) return false;
+
   const up = servers.filter(({ node }) => isUp(world, node));
   const { leaderServes } = ensemble.spec.zoo;
   const isBusy = ({ refs }: ServerHandle): boolean => !leaderServes && peek(world.parts, refs.peer).state === 'LEADING';

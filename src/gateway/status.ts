@@ -1,3 +1,4 @@
+import { establishedLeader } from '../actions/server-ref.ts';
 /** Status of a served ensemble, for the control port and for the program that started it. */
 import { peek } from '../base/parts.ts';
 import { zxidHex } from '../base/zxid.ts';
@@ -7,12 +8,11 @@ import { serverProgramOf } from '../ensemble/server-program.ts';
 import { processStatus, findServer, serverView } from '../ensemble/views.ts';
 import { nodeOf } from '../kernel/node-index.ts';
 import type { World } from '../kernel/world.ts';
-import { establishedLeader } from '../actions/server-ref.ts';
-import { ephemeralsOf } from '../zookeeper/server/tree/data-tree.ts';
-import { sessionHex } from '../zookeeper/server/session-id.ts';
 import type { ServerRefs } from '../zookeeper/server/server-state.ts';
-import type { ClientStatus, EnsembleStatus } from './library-types.d.ts';
+import { sessionHex } from '../zookeeper/server/session-id.ts';
+import { ephemeralsOf } from '../zookeeper/server/tree/data-tree.ts';
 import type { Gateway } from './gateway.ts';
+import type { ClientStatus, EnsembleStatus } from './library-types.d.ts';
 
 export function buildEnsembleStatus(gateway: Gateway): EnsembleStatus {
   const { ensemble, ports, connectionCount } = gateway;
@@ -30,7 +30,8 @@ export function buildEnsembleStatus(gateway: Gateway): EnsembleStatus {
         sid,
         host: ports[i]?.host ?? '',
         port: ports[i]?.port ?? 0,
-        securePort: [gateway.securePorts[i], ports[i]].find((port) => port !== undefined && port.tls !== 'off')?.port ?? null,
+        securePort:
+          [gateway.securePorts[i], ports[i]].find((port) => port !== undefined && port.tls !== 'off')?.port ?? null,
         state: power === 'up' ? state : power,
         power: power === 'starting' ? 'up' : power,
         paused,

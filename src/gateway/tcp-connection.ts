@@ -1,6 +1,6 @@
 /**
- * TCP connection of a real client. It converts between bytes and packets and limits the amount of waiting data in both directions. It contains no
- * ZooKeeper rules.
+ * TCP connection of a real client. It converts between bytes and packets and limits the amount of waiting data in both
+ * directions. It contains no ZooKeeper rules.
  */
 import type { ClientPacket, ServerPacket } from '../zookeeper/server/protocol.ts';
 import { encodeServerPacket } from '../zookeeper/wire/server-packet.ts';
@@ -12,15 +12,18 @@ const INCOMING_PACKETS_MAX = 500;
 /** The simulation stops delivering to a client that has this many bytes left unread. */
 const UNREAD_BYTES_MAX = 1_000_000;
 /**
- * Time after which a client that does not read is disconnected, in milliseconds. It gets one more second per 100 kB of waiting data: a list of a
- * million children has 15 MB.
+ * Time after which a client that does not read is disconnected, in milliseconds. It gets one more second per 100 kB of
+ * waiting data: a list of a million children has 15 MB.
  */
 const SLOW_READER_TIMEOUT_MS = 30_000;
 const BYTES_PER_MS = 100;
 /** Time that a closing socket has to deliver its data before it is destroyed, in milliseconds. */
 const LINGER_MS = 10_000;
 
-/** The socket functions that a connection uses. A TCP socket has them, and so does the in-process socket of a client in this process. */
+/**
+ * The socket functions that a connection uses. A TCP socket has them, and so does the in-process socket of a client in
+ * this process.
+ */
 export interface ByteSocket {
   readonly writable: boolean;
   /** Number of bytes that the client has not read. */
@@ -37,7 +40,10 @@ export interface ByteSocket {
   destroy(): unknown;
   destroySoon(): void;
   resetAndDestroy(): unknown;
-  /** Called when the simulated server accepts the connection. TCP sockets omit it, because their clients are already connected by then. */
+  /**
+   * Called when the simulated server accepts the connection. TCP sockets omit it, because their clients are already
+   * connected by then.
+   */
   onAnswered?(): void;
 }
 
@@ -110,13 +116,18 @@ export class TcpConnection {
     try {
       return this.#reader.take(chunk).map((packet) => this.#credentials.conceal(packet));
     } catch (error) {
-      return [{ type: 'BAD-FRAME', why: `a bug in Zablab: ${error instanceof Error ? (error.stack ?? error.message) : String(error)}` }];
+      return [
+        {
+          type: 'BAD-FRAME',
+          why: `a bug in Zablab: ${error instanceof Error ? (error.stack ?? error.message) : String(error)}`,
+        },
+      ];
     }
   }
 
   /**
-   * Handles the end of the client's data. After a four-letter word the client still waits for the reply, and the server closes the
-   * connection.
+   * Handles the end of the client's data. After a four-letter word the client still waits for the reply, and the server
+   * closes the connection.
    */
   #onEnd(): void {
     if (!this.#sentWord) this.#leave('eof');
@@ -184,6 +195,7 @@ export class TcpConnection {
       this.#socket.resetAndDestroy();
       return;
     }
+
     this.#socket.resume(); // a paused socket never reports its end
     this.#socket.destroySoon();
     if (this.#patience !== null) clearTimeout(this.#patience);

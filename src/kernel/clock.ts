@@ -1,6 +1,6 @@
 /**
- * The monotonic clock by which the threads of one node wait, as ZooKeeper uses it. It may run too fast or too slow, and never jumps. Times of the
- * kernel itself, such as a packet's arrival, are in world time.
+ * The monotonic clock by which the threads of one node wait, as ZooKeeper uses it. It may run too fast or too slow, and
+ * never jumps. Times of the kernel itself, such as a packet's arrival, are in world time.
  */
 
 export interface Clock {

@@ -1,7 +1,7 @@
 /** Creates the context that the steps of one node get in one world. */
 import { assert } from '../base/assert.ts';
-import { drawBelow, streamOf, subStream } from '../base/random.ts';
 import { own, peek, type Parts } from '../base/parts.ts';
+import { drawBelow, streamOf, subStream } from '../base/random.ts';
 import type { Context, Effect, FileReader, Item, ThreadControl } from '../base/step.ts';
 import { localTimeAt } from './clock.ts';
 import { DiskReader } from './disk-reader.ts';
@@ -21,6 +21,7 @@ const NOBODY: ThreadControl = { id: -1, kind: -1, incarnation: -1, key: -1, bloc
 export function contextOf(world: World, node: NodeHandle): KernelContext {
   const known = world.contexts[node.index];
   if (known !== undefined && known !== null) return known;
+
   const made = makeContext(world, node);
   world.contexts[node.index] = made;
   return made;

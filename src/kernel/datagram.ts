@@ -1,10 +1,10 @@
-/**
- * Datagrams: messages without a connection. Each travels independently, so it may get lost, arrive twice, or overtake another. A datagram is an actor
- * of the world until it arrives.
- */
-import { drawBelow, streamOf, subStream } from '../base/random.ts';
 import { setTie, setTime } from '../base/heap.ts';
 import { allocate, makePartKind, own, peek, release, type Ref } from '../base/parts.ts';
+/**
+ * Datagrams: messages without a connection. Each travels independently, so it may get lost, arrive twice, or overtake
+ * another. A datagram is an actor of the world until it arrives.
+ */
+import { drawBelow, streamOf, subStream } from '../base/random.ts';
 import type { Effect, Item, ThreadId } from '../base/step.ts';
 import { isBlocked, isOff, qualityOf } from './link-path.ts';
 import { nodeOf, threadRef } from './node-index.ts';
@@ -30,7 +30,11 @@ const TWICE = 2;
 const DELAY = 3;
 
 /** Sends a datagram. The sender never learns whether it arrives. */
-export function sendDatagram(world: World, handle: NodeHandle, { to, thread, packet, refusal }: Extract<Effect, { type: 'cast' }>): void {
+export function sendDatagram(
+  world: World,
+  handle: NodeHandle,
+  { to, thread, packet, refusal }: Extract<Effect, { type: 'cast' }>,
+): void {
   const from = handle.index;
   const { draws } = own(world.parts, handle.part);
   const name = `cast ${to}`;
@@ -70,6 +74,9 @@ export function deliverDatagram(world: World, slot: Ref<DatagramPart>): void {
   world.record.input = packet;
   world.record.cause = cause;
   if (isBlocked(world, from, to)) return;
+
   if (refusal === undefined || threadRef(world, to, thread) !== null) postItem(world, to, thread, packet);
-  else if (!isOff(world, to)) sendDatagram(world, nodeOf(world, to), { type: 'cast', to: from, thread, packet: refusal });
+  else if (!isOff(world, to)) {
+    sendDatagram(world, nodeOf(world, to), { type: 'cast', to: from, thread, packet: refusal });
+  }
 }

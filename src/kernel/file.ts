@@ -13,7 +13,19 @@ export function createFile(parts: Parts, ref: Ref<DiskPart>, name: string): Ref<
 }
 
 function makeFile(node: number, name: string): FilePart {
-  return { node, name, full: [], records: [], sizes: [], length: 0, bytes: 0, synced: 0, durable: false, namedAt: 0, dirtiedAt: 0 };
+  return {
+    node,
+    name,
+    full: [],
+    records: [],
+    sizes: [],
+    length: 0,
+    bytes: 0,
+    synced: 0,
+    durable: false,
+    namedAt: 0,
+    dirtiedAt: 0,
+  };
 }
 
 export function appendRecord(parts: Parts, ref: Ref<FilePart>, record: Item, bytes: number): void {
@@ -23,6 +35,7 @@ export function appendRecord(parts: Parts, ref: Ref<FilePart>, record: Item, byt
   file.length += 1;
   file.bytes += bytes;
   if (file.records.length < CHUNK_RECORDS) return;
+
   // slice() drops the spare capacity that the growing array has.
   file.full.push({ records: file.records.slice(), sizes: textOfSizes(file.sizes) });
   file.records = [];
@@ -41,10 +54,12 @@ export function renameFile(parts: Parts, ref: Ref<DiskPart>, from: string, to: s
   const moved = peek(parts, ref).files.get(from);
   if (moved === undefined) return false;
   if (from === to) return true;
+
   removeFile(parts, ref, to);
   const disk = own(parts, ref);
   disk.files.delete(from);
   disk.files.set(to, moved);
+
   // A pending fsync follows the file to its new name.
   changeMarks(disk, from, (mark) => ({ ...mark, file: to }));
   const file = own(parts, moved);
@@ -79,14 +94,15 @@ export function cutFile(parts: Parts, ref: Ref<FilePart>, records: number): void
 function reopenChunk(file: FilePart, index: number): void {
   const chunk = file.full[index];
   if (chunk === undefined) return;
+
   file.full = file.full.slice(0, index);
   file.records = chunk.records.slice();
   file.sizes = sizesOfText(chunk.sizes);
 }
 
 /**
- * Packs record sizes into a compact string, because only truncation reads them. Each UTF-16 unit holds 15 bits, lowest first, and its top
- * bit means that more follow.
+ * Packs record sizes into a compact string, because only truncation reads them. Each UTF-16 unit holds 15 bits, lowest
+ * first, and its top bit means that more follow.
  */
 function textOfSizes(sizes: readonly number[]): string {
   const units: number[] = [];
@@ -107,10 +123,12 @@ function sizesOfText(text: string): number[] {
     size += (code % 0x8000) * unit;
     unit *= 0x8000;
     if (code >= 0x8000) continue;
+
     sizes.push(size);
     size = 0;
     unit = 1;
   }
+
   return sizes;
 }
 
@@ -126,9 +144,11 @@ export function tearRecord(parts: Parts, ref: Ref<FilePart>, index: number, left
 export function removeFile(parts: Parts, ref: Ref<DiskPart>, name: string): void {
   const removed = peek(parts, ref).files.get(name);
   if (removed === undefined) return;
+
   release(parts, removed);
   const disk = own(parts, ref);
   disk.files.delete(name);
+
   // A pending fsync does not cover a later file of that name.
   changeMarks(disk, name, () => null);
 }

@@ -1,13 +1,13 @@
 /** Connection establishment: a SYN, repeated while there is no answer, and the answer's way back. */
 import { assert } from '../base/assert.ts';
-import { streamOf, subStream } from '../base/random.ts';
-import { setTie } from '../base/heap.ts';
 import { hashString } from '../base/hash.ts';
+import { setTie } from '../base/heap.ts';
 import { allocate, own, peek, type Ref } from '../base/parts.ts';
+import { streamOf, subStream } from '../base/random.ts';
 import type { Effect, LinkId } from '../base/step.ts';
 import { closeLink, discard, onGiveUp } from './link-close.ts';
-import { canRoundTripOn, handshakeDelayOf } from './link-path.ts';
 import { linkSlot } from './link-index.ts';
+import { canRoundTripOn, handshakeDelayOf } from './link-path.ts';
 import { LINK, makeLink, type LinkPart } from './network-state.ts';
 import { nodeOf } from './node-index.ts';
 import { scheduleLink } from './schedule.ts';
@@ -20,7 +20,10 @@ const CONNECTION = streamOf('connection');
 /** Number of SYNs (tcp_syn_retries). The attempt fails after about two minutes of silence. */
 const SYNS_MAX = 7;
 const PORTS_MAX = 64;
-/** Connection IDs start here if either node was added during the run. They're above all other IDs, and distinct for each pair of nodes. */
+/**
+ * Connection IDs start here if either node was added during the run. They're above all other IDs, and distinct for each
+ * pair of nodes.
+ */
 const LATER = 0x10_0000_0000_0000;
 export const NODES_MAX = 1024;
 
@@ -44,13 +47,17 @@ export function connect(
   const incarnation = (table.dialled.get(pair) ?? 0) + 1;
   table.dialled.set(pair, incarnation);
   const id = incarnation * PORTS_MAX * nodes * nodes + pair;
-  // The random stream depends only on the nodes, the port, and the connection's ordinal there, so other connections don't affect it.
-  const stream = subStream(subStream(nodeOf(world, from).stream, CONNECTION + to), hashString(port) * 0x100000 + incarnation) & ~1;
+
+  // The random stream depends only on the nodes, the port, and the connection's ordinal there, so other connections
+  // don't affect it.
+  const stream =
+    subStream(subStream(nodeOf(world, from).stream, CONNECTION + to), hashString(port) * 0x100000 + incarnation) & ~1;
   const slot = allocate(
     parts,
     LINK,
     makeLink({ id, port, address: address ?? null, origin: origin ?? from, incarnation, stream }, from, to),
   );
+
   table.slots.set(id, slot);
   const link = own(parts, slot);
   link.dialler = dialler;
@@ -74,8 +81,10 @@ function onSyn(world: World, slot: Ref<LinkPart>): void {
   const link = own(world.parts, slot);
   link.cause = world.record.id;
   if (canRoundTripOn(world, link, 0)) return answerSyn(world, slot, link);
+
   link.attempts += 1;
   if (link.attempts >= SYNS_MAX) return answer(world, slot, 'refused', world.now);
+
   link.dueAt = world.now + timeoutUs(SYN_TIMEOUT_US, link.attempts - 1);
   scheduleLink(world, slot);
 }
@@ -87,6 +96,7 @@ function answerSyn(world: World, slot: Ref<LinkPart>, link: LinkPart): void {
   const { power, ports } = peek(world.parts, handle.part);
   const port = power === 'up' ? ports.get(link.port) : undefined;
   if (port === undefined) return answer(world, slot, 'refused', back);
+
   link.state = 'open';
   link.ends[1].state = 'open';
   link.flows[1].lastAt = back;
@@ -111,6 +121,7 @@ function answer(world: World, slot: Ref<LinkPart>, how: 'connected' | 'refused',
 export function takeConnectResult(world: World, id: LinkId): LinkId {
   const slot = linkSlot(world, id);
   if (slot === -1) return -1;
+
   const link = own(world.parts, slot);
   assert(link.answer !== null && link.answer.at <= world.now, 'takes an answer that has arrived');
   world.record.cause = link.answer.cause;
@@ -118,6 +129,7 @@ export function takeConnectResult(world: World, id: LinkId): LinkId {
     discard(world, slot);
     return -1;
   }
+
   link.answer = null;
   return id;
 }

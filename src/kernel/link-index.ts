@@ -47,6 +47,7 @@ export function headOf(world: World, id: LinkId, node: number): InFlight | null 
   const link = linkOf(world, id);
   const side = link === null ? -1 : sideAt(link, node);
   if (link === null || side === -1) return null;
+
   const { queue } = link.flows[otherSide(side)];
   return lengthOf(queue) > 0 ? at(queue, 0) : null;
 }

@@ -1,4 +1,7 @@
-/** Effects of new delays and losses on what TCP has yet to deliver. With Linux's TCP, a SYN, a FIN, or a reset keeps its arrival. */
+/**
+ * Effects of new delays and losses on what TCP has yet to deliver. With Linux's TCP, a SYN, a FIN, or a reset keeps its
+ * arrival.
+ */
 import { own, peek, type Ref } from '../base/parts.ts';
 import { lastArrival } from './link-close.ts';
 import { afterPathChange, holdArrivals } from './link-cut.ts';
@@ -8,7 +11,10 @@ import { hastenControlPackets, redrawRetries } from './tcp/fixed-retries.ts';
 import { catchUpSender, predictAgain, recoversLosses } from './tcp/loss-recovery.ts';
 import { lacks, type World } from './world.ts';
 
-/** Calls `change`, which sets the delays or losses of some paths, and corrects the arrivals that were predicted from the old ones. */
+/**
+ * Calls `change`, which sets the delays or losses of some paths, and corrects the arrivals that were predicted from the
+ * old ones.
+ */
 export function changePaths<T>(world: World, change: () => T): T {
   const { tcp, datagrams = false } = world.config.network;
   const hasFixedRetries = tcp === undefined && !datagrams && !world.choosing;
@@ -17,8 +23,14 @@ export function changePaths<T>(world: World, change: () => T): T {
 
   const directions = [...peek(world.parts, world.links).slots.values()].flatMap((slot) => {
     const link = own(world.parts, slot);
-    return ([0, 1] as const).map((side) => ({ slot, link, side, lossBefore: qualityOn(world, link, side).lossPerMillion }));
+    return ([0, 1] as const).map((side) => ({
+      slot,
+      link,
+      side,
+      lossBefore: qualityOn(world, link, side).lossPerMillion,
+    }));
   });
+
   for (const { link, side } of directions) catchUpSender(world, link, side);
 
   const result = change();
@@ -29,24 +41,30 @@ export function changePaths<T>(world: World, change: () => T): T {
     predictAgain(world, link, side, hasLossChanged);
     if (!hasLossChanged || loss > lossBefore || !isHeldBack(link.flows[side])) continue;
 
-    // A new sender resends what was held back. It must take over the other packets too, or the next change would miss them.
+    // A new sender resends what was held back. It must take over the other packets too, or the next change would miss
+    // them.
     if (noticesEveryRate) holdArrivals(world, link.flows[side]);
     afterPathChange(world, slot, side);
   }
+
   return result;
 }
 
 /** Touches only the links whose loss changes, because an action without an effect must leave the world as it is. */
 function changeFixedPaths<T>(world: World, change: () => T): T {
-  const lossOn = (slot: Ref<LinkPart>, side: Side): number => qualityOn(world, peek(world.parts, slot), side).lossPerMillion;
+  const lossOn = (slot: Ref<LinkPart>, side: Side): number =>
+    qualityOn(world, peek(world.parts, slot), side).lossPerMillion;
   const slots = [...peek(world.parts, world.links).slots.values()];
-  const directions = slots.flatMap((slot) => ([0, 1] as const).map((side) => ({ slot, side, lossBefore: lossOn(slot, side) })));
+  const directions = slots.flatMap((slot) =>
+    ([0, 1] as const).map((side) => ({ slot, side, lossBefore: lossOn(slot, side) })),
+  );
 
   const result = change();
   for (const { slot, side, lossBefore } of directions) {
     const loss = lossOn(slot, side);
     if (loss !== lossBefore) changeFixedRetries(world, slot, side, loss < lossBefore);
   }
+
   return result;
 }
 

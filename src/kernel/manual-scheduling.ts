@@ -1,7 +1,8 @@
 /**
- * Switches a world between clock-driven scheduling and manual scheduling, in which the caller picks each event. During manual scheduling,
- * sending, syncing, and handoffs between threads take no time. Virtual time doesn't advance, so every order of the enabled events is a
- * valid run, and two orders never differ only in their times. The exception is a timeout: picking one moves the clock to its deadline.
+ * Switches a world between clock-driven scheduling and manual scheduling, in which the caller picks each event. During
+ * manual scheduling, sending, syncing, and handoffs between threads take no time. Virtual time doesn't advance, so
+ * every order of the enabled events is a valid run, and two orders never differ only in their times. The exception is a
+ * timeout: picking one moves the clock to its deadline.
  */
 import { peek } from '../base/parts.ts';
 import { DISK, type DiskPart } from './disk-state.ts';

@@ -1,13 +1,22 @@
-/** Faults that select messages by type: for example, the next PROPOSAL from A to C is dropped, held, duplicated or delayed. */
+import type { ActionResult } from '../base/action-result.ts';
+/**
+ * Faults that select messages by type: for example, the next PROPOSAL from A to C is dropped, held, duplicated or
+ * delayed.
+ */
 import { own, peek } from '../base/parts.ts';
 import type { Item } from '../base/step.ts';
-import type { ActionResult } from '../base/action-result.ts';
 import { isSideOf, otherSide } from './link-index.ts';
 import type { LinkPart, MessageMatch, MessageRule, Side } from './network-state.ts';
 import type { World } from './world.ts';
 
 /** Whether a packet that this side of the link sends matches the pattern. */
-export function matches(world: World, match: MessageMatch, link: Readonly<LinkPart>, side: Side, packet: Item): boolean {
+export function matches(
+  world: World,
+  match: MessageMatch,
+  link: Readonly<LinkPart>,
+  side: Side,
+  packet: Item,
+): boolean {
   if (match.from !== undefined && !isSideOf(link, side, match.from)) return false;
   if (match.to !== undefined && !isSideOf(link, otherSide(side), match.to)) return false;
   if (match.port !== undefined && match.port !== link.port) return false;
@@ -26,10 +35,12 @@ function takeRule(world: World, link: Readonly<LinkPart>, side: Side, packet: It
   for (let i = 0; i < network.rules.length; i++) {
     const rule = network.rules[i];
     if (rule === undefined || !matches(world, rule.match, link, side, packet)) continue;
+
     if (rule.skip > 0) {
       network.rules[i] = { ...rule, skip: rule.skip - 1 };
       continue;
     }
+
     if (rule.times > 1) network.rules[i] = { ...rule, times: rule.times - 1, taken: (rule.taken ?? 0) + 1 };
     else network.rules.splice(i, 1);
     return rule;
@@ -37,7 +48,10 @@ function takeRule(world: World, link: Readonly<LinkPart>, side: Side, packet: It
   return null;
 }
 
-/** The rule that releases a packet which the timed hold `taker` has caught. A longer hold on all such packets takes it over. */
+/**
+ * The rule that releases a packet which the timed hold `taker` has caught. A longer hold on all such packets takes it
+ * over.
+ */
 export function holderOf(world: World, taker: MessageRule, link: Readonly<LinkPart>, side: Side, packet: Item): number {
   const endOf = ({ term }: MessageRule): number => term?.endsAt ?? Infinity;
   const others = peek(world.parts, world.network).rules.filter(

@@ -1,16 +1,32 @@
+import type { ActionResult } from '../base/action-result.ts';
 /** Network faults: partitions, broken connections, and interventions on single messages. */
 import { lengthOf } from '../base/deque.ts';
-import { drawBelow, streamOf, subStream } from '../base/random.ts';
 import { own, peek, type Ref } from '../base/parts.ts';
+import { drawBelow, streamOf, subStream } from '../base/random.ts';
 import type { Item, LinkId } from '../base/step.ts';
-import type { ActionResult } from '../base/action-result.ts';
 import { breakLink, type Break } from './link-close.ts';
 import { afterPathChange, rescheduleArrivals } from './link-cut.ts';
-import { canRoundTripOn, canDeliverOn, isBlocked, isBlockedOn, listRetries, retriesMax, retryDelay } from './link-path.ts';
 import { isSideOf, linkOf, linkSlot, linkSlots, otherSide } from './link-index.ts';
+import {
+  canRoundTripOn,
+  canDeliverOn,
+  isBlocked,
+  isBlockedOn,
+  listRetries,
+  retriesMax,
+  retryDelay,
+} from './link-path.ts';
 import { matches } from './message-rules.ts';
 import { aboutPacket, noteNetwork } from './network-note.ts';
-import { FIRST_GUEST, guestDirection, type Guest, type InFlight, type LinkPart, type MessageMatch, type Side } from './network-state.ts';
+import {
+  FIRST_GUEST,
+  guestDirection,
+  type Guest,
+  type InFlight,
+  type LinkPart,
+  type MessageMatch,
+  type Side,
+} from './network-state.ts';
 import { hostOfEndpoint, isGuest, withGuests } from './node-index.ts';
 import { isUp } from './node.ts';
 import { loseTransmission, recoversLosses } from './tcp/loss-recovery.ts';
@@ -35,6 +51,7 @@ export function addGuest(world: World, guest: Guest): number {
     ...(isBlocked(world, guest.host, other) ? [[endpoint, other] as const] : []),
     ...(isBlocked(world, other, guest.host) ? [[other, endpoint] as const] : []),
   ]);
+
   setAllBlocked(world, inherited, true);
   return endpoint;
 }
@@ -48,7 +65,10 @@ function directionsBetween(world: World, from: number, to: number): Direction[] 
   return withGuests(world, from).flatMap((a) => withGuests(world, to).map((b) => [a, b] as const));
 }
 
-/** Cuts or restores the direction from one endpoint to another. Packets in flight are held back; after a heal they arrive by retransmission. */
+/**
+ * Cuts or restores the direction from one endpoint to another. Packets in flight are held back; after a heal they
+ * arrive by retransmission.
+ */
 export function setBlocked(world: World, from: number, to: number, blocked: boolean): ActionResult {
   return from === to ? 'already' : setAllBlocked(world, directionsBetween(world, from, to), blocked);
 }
@@ -58,6 +78,7 @@ function setAllBlocked(world: World, directions: readonly Direction[], blocked: 
   const changed = directions.filter(([from, to]) => from !== to && isBlocked(world, from, to) !== blocked);
   const [first] = changed;
   if (first === undefined) return 'already';
+
   const network = own(world.parts, world.network);
   for (const [from, to] of changed) {
     if (!isGuest(from) && !isGuest(to)) network.blocked[from * world.nodes.length + to] = blocked;
@@ -65,11 +86,13 @@ function setAllBlocked(world: World, directions: readonly Direction[], blocked: 
     else network.guestCuts.delete(guestDirection(from, to));
     network.cuts += blocked ? 1 : -1;
   }
+
   for (const slot of linkSlots(world, hostOfEndpoint(world, first[0]))) {
     const { origin, ends } = peek(world.parts, slot);
     if (changed.some(([from, to]) => origin === from && ends[1].node === to)) afterPathChange(world, slot, 0);
     if (changed.some(([from, to]) => ends[1].node === from && origin === to)) afterPathChange(world, slot, 1);
   }
+
   return 'done';
 }
 
@@ -78,36 +101,49 @@ export function setLinkCut(world: World, id: LinkId, isCut: boolean): ActionResu
   const slot = linkSlot(world, id);
   if (slot === -1) return 'no-connection';
   if (peek(world.parts, slot).isCut === isCut) return 'already';
+
   own(world.parts, slot).isCut = isCut;
   for (const side of [0, 1] as const) afterPathChange(world, slot, side);
   return 'done';
 }
 
-/** Returns the index of the endpoint's group, or -1 for those in no group. A guest that isn't listed is in its host's group. */
+/**
+ * Returns the index of the endpoint's group, or -1 for those in no group. A guest that isn't listed is in its host's
+ * group.
+ */
 export function groupOfEndpoint(world: World, groups: readonly (readonly number[])[], endpoint: number): number {
   const listed = groups.findIndex((group) => group.includes(endpoint));
-  return listed === -1 && isGuest(endpoint) ? groups.findIndex((group) => group.includes(hostOfEndpoint(world, endpoint))) : listed;
+  return listed === -1 && isGuest(endpoint)
+    ? groups.findIndex((group) => group.includes(hostOfEndpoint(world, endpoint)))
+    : listed;
 }
 
 /** Cuts every direction between endpoints of different groups. Those in no group form a group of their own. */
 export function partition(world: World, groups: readonly (readonly number[])[]): ActionResult {
-  const isApart = ([from, to]: Direction): boolean => groupOfEndpoint(world, groups, from) !== groupOfEndpoint(world, groups, to);
+  const isApart = ([from, to]: Direction): boolean =>
+    groupOfEndpoint(world, groups, from) !== groupOfEndpoint(world, groups, to);
   const { cuts } = peek(world.parts, world.network);
-  for (const a of world.nodes)
+  for (const a of world.nodes) {
     for (const b of world.nodes) setAllBlocked(world, directionsBetween(world, a.index, b.index).filter(isApart), true);
+  }
   return peek(world.parts, world.network).cuts === cuts ? 'already' : 'done';
 }
 
 export function healAll(world: World): ActionResult {
   const cut = openLinks(world).filter(({ isCut }) => isCut);
   if (peek(world.parts, world.network).cuts === 0 && cut.length === 0) return 'already';
-  for (const a of world.nodes) for (const b of world.nodes) setAllBlocked(world, directionsBetween(world, a.index, b.index), false);
+
+  for (const a of world.nodes) {
+    for (const b of world.nodes) setAllBlocked(world, directionsBetween(world, a.index, b.index), false);
+  }
+
   for (const { id } of cut) setLinkCut(world, id, false);
   return 'done';
 }
 
 /**
- * Breaks every connection between two endpoints, on one port or on all. Unless `how` is given, a random number of packets in flight is lost.
+ * Breaks every connection between two endpoints, on one port or on all. Unless `how` is given, a random number of
+ * packets in flight is lost.
  */
 export function breakBetween(world: World, a: number, b: number, port: string | null, how: Break | null): ActionResult {
   let result: ActionResult = 'no-connection';
@@ -126,7 +162,10 @@ export function isLinkIntact(world: World, id: LinkId): boolean {
   return link !== null && isUnbroken(world, link) && canRoundTripOn(world, link, 0);
 }
 
-/** Whether both processes have the connection or are about to get it. False once one side has ended or a break is pending. */
+/**
+ * Whether both processes have the connection or are about to get it. False once one side has ended or a break is
+ * pending.
+ */
 function isUnbroken(world: World, { state, ends, answer }: Readonly<LinkPart>): boolean {
   if (state === 'connecting') return answer === null && isUp(world, ends[1].node);
   return ends.every((end) => end.state === 'open' && end.reset === null);
@@ -191,14 +230,17 @@ type Touch = 'lose' | 'drop' | 'hold' | 'release' | 'deliver' | 'duplicate' | { 
 export function applyPacketFault(world: World, name: PacketName, action: Touch): ActionResult {
   const slot: Ref<LinkPart> = linkSlot(world, name.link);
   if (slot === -1) return 'no-packet';
+
   const link = peek(world.parts, slot);
   const { queue } = link.flows[name.direction];
   const i = queue.items.findIndex((entry, index) => index >= queue.head && entry.n === name.n);
   if (i === -1) return 'no-packet';
+
   const { datagrams = false } = world.config.network;
   const first = datagrams || action !== 'deliver' ? i : queue.head;
   const result = predictResult(world, link, name.direction, queue.items.slice(first, i + 1), action);
   if (result !== 'done') return result;
+
   rescheduleArrivals(world, slot, name.direction, (items) => {
     const entry = items[i];
     if (entry === undefined) return;
@@ -206,18 +248,33 @@ export function applyPacketFault(world: World, name: PacketName, action: Touch):
     else if (action === 'lose') loseOnce(world, own(world.parts, slot), name.direction, i, entry);
     else if (action === 'duplicate') items.splice(i, 0, entry);
     else if (action === 'hold') items[i] = { ...entry, at: Infinity, held: 'rule' };
-    else if (action === 'release')
+    else if (action === 'release') {
       items[i] = { ...entry, at: canDeliverOn(world, link, name.direction) ? world.now : Infinity, held: null };
-    else if (action === 'deliver') bringForward(items, first, i, world.now);
+    } else if (action === 'deliver') bringForward(items, first, i, world.now);
     else items[i] = { ...entry, at: Math.max(world.now, action.at), held: null };
-    if (datagrams)
-      items.splice(queue.head, items.length, ...items.slice(queue.head).sort((a, b) => (a.at < b.at ? -1 : a.at > b.at ? 1 : 0)));
+    if (datagrams) {
+      items.splice(
+        queue.head,
+        items.length,
+        ...items.slice(queue.head).sort((a, b) => (a.at < b.at ? -1 : a.at > b.at ? 1 : 0)),
+      );
+    }
   });
+
   return 'done';
 }
 
-/** Predicts the effect of an action on the last of `packets`. No action bypasses a partition: a released packet arrives once the network is whole. */
-function predictResult(world: World, link: Readonly<LinkPart>, side: Side, packets: readonly InFlight[], action: Touch): ActionResult {
+/**
+ * Predicts the effect of an action on the last of `packets`. No action bypasses a partition: a released packet arrives
+ * once the network is whole.
+ */
+function predictResult(
+  world: World,
+  link: Readonly<LinkPart>,
+  side: Side,
+  packets: readonly InFlight[],
+  action: Touch,
+): ActionResult {
   const held = packets.at(-1)?.held ?? null;
   if (action === 'drop' || action === 'duplicate') return 'done';
   if (action === 'lose' && (held === 'rule' || (packets.at(-1)?.drops ?? 0) >= retriesMax(world))) return 'no-packet';
@@ -228,7 +285,10 @@ function predictResult(world: World, link: Readonly<LinkPart>, side: Side, packe
   return held === 'partition' || !canDeliverOn(world, link, side) ? 'no-receiver' : 'done';
 }
 
-/** Loses the latest transmission of the packet at this index of its queue, so that TCP repeats it as it would on a lossy link. */
+/**
+ * Loses the latest transmission of the packet at this index of its queue, so that TCP repeats it as it would on a lossy
+ * link.
+ */
 function loseOnce(world: World, link: LinkPart, side: Side, index: number, entry: InFlight): void {
   const { items } = link.flows[side].queue;
   if (recoversLosses(world)) loseTransmission(world, link, side, index);
@@ -241,10 +301,17 @@ function loseOnce(world: World, link: LinkPart, side: Side, index: number, entry
       at: Math.max(world.now, entry.at) + retryDelay(world, link, drops) - retryDelay(world, link, entry.drops),
     };
   }
+
   if (!world.traced) return;
 
   const retriesAt = listRetries(world, link, items[index] ?? entry);
-  noteNetwork(world, { type: 'packet-dropped', ...aboutPacket(link, side, entry.packet), why: 'loss', retriesAt, arrives: true });
+  noteNetwork(world, {
+    type: 'packet-dropped',
+    ...aboutPacket(link, side, entry.packet),
+    why: 'loss',
+    retriesAt,
+    arrives: true,
+  });
 }
 
 /** Delivers a range of packets now. A stream is read in order, so everything before the selected packet arrives as well. */

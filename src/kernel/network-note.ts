@@ -1,4 +1,7 @@
-/** Notes about caught and dropped packets, retransmissions, and resets. They never affect the run. Except for catches, only traced runs have them. */
+/**
+ * Notes about caught and dropped packets, retransmissions, and resets. They never affect the run. Except for catches,
+ * only traced runs have them.
+ */
 import type { Item, LinkId } from '../base/step.ts';
 import { endpointAt, linkOf, otherSide } from './link-index.ts';
 import type { InFlight, LinkPart, MessageMatch, ResetReason, Side } from './network-state.ts';
@@ -40,8 +43,9 @@ export interface CaughtNote extends AboutPacket, Catch {
 export type NetworkNote =
   | CaughtNote
   /**
-   * Noted by the event that sends the packet. Retransmissions aren't events, so `retriesAt` lists their virtual times in advance. Under Linux's TCP,
-   * later packets can still move them. It's empty unless `why` is 'loss'. `arrives` tells whether the last of them gets through.
+   * Noted by the event that sends the packet. Retransmissions aren't events, so `retriesAt` lists their virtual times
+   * in advance. Under Linux's TCP, later packets can still move them. It's empty unless `why` is 'loss'. `arrives`
+   * tells whether the last of them gets through.
    */
   | (AboutPacket & {
       readonly type: 'packet-dropped';
@@ -51,26 +55,44 @@ export type NetworkNote =
       /** The number of the message rule that dropped it. */
       readonly rule?: number;
     })
-  /** Recorded when the packet is read. `drops` counts its randomly lost transmissions, and is 0 if only a network cut delayed it. */
+  /**
+   * Recorded when the packet is read. `drops` counts its randomly lost transmissions, and is 0 if only a network cut
+   * delayed it.
+   */
   | (AboutPacket & { readonly type: 'packet-retransmitted'; readonly drops: number; readonly afterUs: number })
   /** Noted by the event that reads the reset. `other` is the node at the far end. */
   | { readonly type: 'connection-reset'; readonly other: number; readonly port: string; readonly why: ResetReason };
 
 export function aboutPacket(link: Readonly<LinkPart>, side: Side, { type, zxid = -1 }: Item): AboutPacket {
-  return { sender: endpointAt(link, side), receiver: endpointAt(link, otherSide(side)), port: link.port, packet: type, zxid };
+  return {
+    sender: endpointAt(link, side),
+    receiver: endpointAt(link, otherSide(side)),
+    port: link.port,
+    packet: type,
+    zxid,
+  };
 }
 
 export function noteNetwork({ record }: World, note: NetworkNote): void {
   record.notes.push(note);
 }
 
-/** A hunt's drivers hear no notes, but their choices depend on which events have any. Their runs get this one only if they're traced. */
+/**
+ * A hunt's drivers hear no notes, but their choices depend on which events have any. Their runs get this one only if
+ * they're traced.
+ */
 export function noteCatch(world: World, link: Readonly<LinkPart>, side: Side, packet: Item, how: Catch): void {
   const { cargoOf, driver, network } = world.config;
   if (cargoOf === undefined || (!world.traced && driver?.hear === undefined)) return;
 
   const where = { ...aboutPacket(link, side, packet), link: link.id, side };
-  noteNetwork(world, { type: 'packet-caught', ...where, ...how, blocks: network.datagrams !== true, cargo: cargoOf(world, link, packet) });
+  noteNetwork(world, {
+    type: 'packet-caught',
+    ...where,
+    ...how,
+    blocks: network.datagrams !== true,
+    cargo: cargoOf(world, link, packet),
+  });
 }
 
 /** Whether a caught packet is still late. It isn't if it waits for the network anyway. */
@@ -84,7 +106,10 @@ export function listBlockedPackets(world: World, note: CaughtNote): InFlight[] {
   return found === null ? [] : found.items.slice(found.index, note.blocks ? undefined : found.index + 1);
 }
 
-function findCaught(world: World, { link, side, n }: CaughtNote): { readonly items: readonly InFlight[]; readonly index: number } | null {
+function findCaught(
+  world: World,
+  { link, side, n }: CaughtNote,
+): { readonly items: readonly InFlight[]; readonly index: number } | null {
   const queue = linkOf(world, link)?.flows[side].queue;
   if (queue === undefined) return null;
 
@@ -93,5 +118,6 @@ function findCaught(world: World, { link, side, n }: CaughtNote): { readonly ite
     const entry = items[index];
     if (entry?.n === n && entry.at > world.now && entry.held !== 'partition') return { items, index };
   }
+
   return null;
 }

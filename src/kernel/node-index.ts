@@ -1,9 +1,9 @@
-/** Lookup of nodes, their guests, and their threads by number. */
-import type { Clock } from './clock.ts';
 import { InternalError } from '../base/assert.ts';
 import { highLane } from '../base/mix.ts';
 import { peek, type Ref } from '../base/parts.ts';
 import type { ThreadId } from '../base/step.ts';
+/** Lookup of nodes, their guests, and their threads by number. */
+import type { Clock } from './clock.ts';
 import { FIRST_GUEST, type Guest } from './network-state.ts';
 import { hintIndex, makeHints } from './slot-cache.ts';
 import { THREAD, type ThreadPart } from './thread-state.ts';
@@ -34,7 +34,9 @@ export function hostOfEndpoint(world: World, endpoint: number): number {
 /** Returns the endpoint, followed by its guests. */
 export function withGuests(world: World, endpoint: number): number[] {
   const { guests } = peek(world.parts, world.network);
-  return guests.length === 0 ? [endpoint] : [endpoint, ...guests.flatMap(({ host }, i) => (host === endpoint ? [FIRST_GUEST + i] : []))];
+  return guests.length === 0
+    ? [endpoint]
+    : [endpoint, ...guests.flatMap(({ host }, i) => (host === endpoint ? [FIRST_GUEST + i] : []))];
 }
 
 /** Nodes that `start: all` starts. */
@@ -53,6 +55,7 @@ export function threadRef(world: World, node: number, id: ThreadId): Ref<ThreadP
     const thread = peek(parts, hint);
     if (thread.id === id && thread.node === node) return hint;
   }
+
   return lookUpThread(world, node, id, at);
 }
 

@@ -4,19 +4,24 @@ import { own, peek, type Ref } from '../base/parts.ts';
 import type { Effect, HostInput } from '../base/step.ts';
 import { sendDatagram } from './datagram.ts';
 import { performDisk, startSync } from './disk.ts';
-import { send, waitForRoom } from './link.ts';
-import { connect } from './link-connect.ts';
 import { closeLink } from './link-close.ts';
+import { connect } from './link-connect.ts';
+import { send, waitForRoom } from './link.ts';
 import { kill } from './node.ts';
-import { interruptThread, postItem, signal, startThread } from './thread.ts';
 import type { ThreadPart } from './thread-state.ts';
+import { interruptThread, postItem, signal, startThread } from './thread.ts';
 import { wakeAcceptors } from './wake.ts';
 import type { NodeHandle, World } from './world.ts';
 
 export type Failure = Extract<HostInput, { type: 'failed' }>['error'];
 
 /** Returns the error if the effect failed, and 'wait' if nothing was done because a receiver's window is full. */
-export function perform(world: World, handle: NodeHandle, slot: Ref<ThreadPart>, effect: Effect): Failure | 'wait' | null {
+export function perform(
+  world: World,
+  handle: NodeHandle,
+  slot: Ref<ThreadPart>,
+  effect: Effect,
+): Failure | 'wait' | null {
   const node = handle.index;
   switch (effect.type) {
     case 'enqueue':
@@ -78,6 +83,7 @@ function sendOrWait(
   const how = send(world, node, effect.link, effect.packet);
   if (how === 'broken') return 'broken';
   if (how === 'sent') return null;
+
   waitForRoom(world, slot, effect.link);
   return 'wait';
 }
@@ -100,6 +106,7 @@ function listen(world: World, handle: NodeHandle, port: string): 'io' | null {
 function unlisten(world: World, handle: NodeHandle, port: string): void {
   const bound = peek(world.parts, handle.part).ports.get(port);
   if (bound === undefined) return;
+
   own(world.parts, handle.part).ports.delete(port);
   wakeAcceptors(world, peek(world.parts, handle.part), port);
   for (const { link } of bound.backlog) closeLink(world, handle.index, link);

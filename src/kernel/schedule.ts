@@ -1,22 +1,27 @@
-/** Computes when each actor can act next. Called whenever one of its preconditions has changed. */
-import { drawBelow } from '../base/random.ts';
 import { setTime } from '../base/heap.ts';
 import { peek, type Ref } from '../base/parts.ts';
+/** Computes when each actor can act next. Called whenever one of its preconditions has changed. */
+import { drawBelow } from '../base/random.ts';
 import type { Effect, Item, LinkId } from '../base/step.ts';
 import { worldTimeOf } from './clock.ts';
 import type { DiskPart } from './disk-state.ts';
 import { connectResultAt, headOf, linkOf, sideAt } from './link-index.ts';
 import type { LinkPart } from './network-state.ts';
-import type { NodePart, Stall } from './node-state.ts';
 import { nodeOf } from './node-index.ts';
+import type { NodePart, Stall } from './node-state.ts';
 import type { ThreadPart } from './thread-state.ts';
 import type { NodeHandle, World } from './world.ts';
 
 /** Earliest time of the thread's next event; Infinity while its precondition has not occurred. */
-function availableAt(world: World, thread: Readonly<ThreadPart>, { paused, stalls, clock }: Readonly<NodePart>): number {
+function availableAt(
+  world: World,
+  thread: Readonly<ThreadPart>,
+  { paused, stalls, clock }: Readonly<NodePart>,
+): number {
   if (paused || thread.syncing || thread.writing !== -1) return Infinity;
   const from = stalls.length === 0 ? thread.readyAt : Math.max(thread.readyAt, stalledUntil(stalls, thread));
   if (thread.todo.length > 0) return from;
+
   const event = eventAt(world, thread);
   const deadline = clock === null ? thread.waitsUntil : worldTimeOf(clock, thread.waitsUntil);
   const time = event < deadline ? event : deadline;
@@ -48,6 +53,7 @@ function readableAt(world: World, id: LinkId, node: number): number {
   const link = linkOf(world, id);
   const side = link === null ? -1 : sideAt(link, node);
   if (link === null || side === -1) return 0; // closed long ago: the read ends at once
+
   const { queue, end } = link.flows[side === 0 ? 1 : 0];
   if (queue.head < queue.items.length) return queue.items[queue.head]?.at ?? Infinity;
   return end === null ? Infinity : end.at;
@@ -93,7 +99,10 @@ function joinQueue(world: World, slot: number): void {
   setTime(world.heap, slot, Infinity);
 }
 
-/** Whether the thread waits for a packet or a connection. In manual scheduling, the caller picks when it runs, even in coarse mode. */
+/**
+ * Whether the thread waits for a packet or a connection. In manual scheduling, the caller picks when it runs, even in
+ * coarse mode.
+ */
 function waitsForOthers({ todo, answer, waitsFor }: Readonly<ThreadPart>): boolean {
   if (todo.length > 0 || answer !== null) return false;
   return waitsFor === 'read' || waitsFor === 'accept' || waitsFor === 'connect';
@@ -106,12 +115,13 @@ export function leaveQueue(world: World, slot: number): void {
 }
 
 /**
- * Random delay before the thread's next event. It's keyed by the event's zxid, or else by the millisecond in which it's due, so adding an
- * event doesn't change other delays.
+ * Random delay before the thread's next event. It's keyed by the event's zxid, or else by the millisecond in which it's
+ * due, so adding an event doesn't change other delays.
  */
 function serviceTime(world: World, { program }: NodeHandle, thread: Readonly<ThreadPart>, available: number): number {
   const times = program.serviceTimes(thread.kind);
   if (times.length === 0) return 0;
+
   const { todo } = thread;
   const zxid = (todo.length > 0 ? itemOfEffect(todo[todo.length - 1]) : awaitedItem(world, thread))?.zxid ?? -1;
   const counter = zxid > 0 ? zxid : Math.floor(available / 1024);

@@ -1,6 +1,7 @@
 /**
- * Caches of the slots in which threads and links were last found. Nearly every event looks one up by its id, and a Map takes several times as long
- * for that. All worlds share the caches, so a hint may be wrong: its user checks the part in the slot, and no result depends on a hint.
+ * Caches of the slots in which threads and links were last found. Nearly every event looks one up by its id, and a Map
+ * takes several times as long for that. All worlds share the caches, so a hint may be wrong: its user checks the part
+ * in the slot, and no result depends on a hint.
  */
 
 const BITS = 11;

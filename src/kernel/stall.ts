@@ -1,9 +1,12 @@
-/** Stalls one thread of a process while the others run on, as an operating system's scheduler may. This decides which of two threads comes first. */
+import type { ActionResult } from '../base/action-result.ts';
+/**
+ * Stalls one thread of a process while the others run on, as an operating system's scheduler may. This decides which of
+ * two threads comes first.
+ */
 import { own, peek } from '../base/parts.ts';
 import { keyOf, kindOf } from '../base/step.ts';
-import type { ActionResult } from '../base/action-result.ts';
-import type { Stall } from './node-state.ts';
 import { nodeOf } from './node-index.ts';
+import type { Stall } from './node-state.ts';
 import { scheduleNode } from './schedule.ts';
 import type { World } from './world.ts';
 
@@ -18,14 +21,21 @@ export interface StallOptions {
 }
 
 /** Stalls threads of one kind. */
-export function stallThreads(world: World, index: number, { kind, key, untilUs, onlyLiving }: StallOptions): ActionResult {
+export function stallThreads(
+  world: World,
+  index: number,
+  { kind, key, untilUs, onlyLiving }: StallOptions,
+): ActionResult {
   const handle = nodeOf(world, index);
   const { power, threads, stalls } = peek(world.parts, handle.part);
   if (power !== 'up') return 'not-running';
+
   const living = [...threads.keys()].filter((id) => kindOf(id) === kind && (key === null || keyOf(id) === key));
   if (onlyLiving && living.length === 0) return 'not-running';
+
   const stall = { kind, key, until: untilUs ?? Infinity, threads: onlyLiving ? living : null };
   if (stalls.some((other) => covers(other, stall))) return 'already';
+
   own(world.parts, handle.part).stalls = [...stalls.filter(({ until }) => until > world.now), stall];
   scheduleNode(world, index);
   return 'done';
@@ -44,6 +54,7 @@ export function releaseStall(world: World, index: number, kind: number): ActionR
   const { power, stalls } = peek(world.parts, part);
   if (power !== 'up') return 'not-running';
   if (!stalls.some((stall) => stall.kind === kind && stall.until > world.now)) return 'already';
+
   own(world.parts, part).stalls = stalls.filter((stall) => stall.kind !== kind);
   scheduleNode(world, index);
   return 'done';
@@ -52,6 +63,7 @@ export function releaseStall(world: World, index: number, kind: number): ActionR
 export function releaseAllStalls(world: World, index: number): ActionResult {
   const { part } = nodeOf(world, index);
   if (!peek(world.parts, part).stalls.some(({ until }) => until > world.now)) return 'already';
+
   own(world.parts, part).stalls = [];
   scheduleNode(world, index);
   return 'done';

@@ -1,6 +1,7 @@
 /**
- * Selects the parts of an event that enter `traceHash`: its time, actor, input, effect and object, and the event that caused it. They are codes of
- * names and plain numbers. Notes are left out, so a run has the same hash with and without tracing.
+ * Selects the parts of an event that enter `traceHash`: its time, actor, input, effect and object, and the event that
+ * caused it. They are codes of names and plain numbers. Notes are left out, so a run has the same hash with and without
+ * tracing.
  */
 import { unreachable } from '../base/assert.ts';
 import { hashString, type Hash64 } from '../base/hash.ts';
@@ -31,9 +32,11 @@ function codeOfInput(input: HostFields): number {
   const { type, link, packet } = input;
   const code = link === undefined ? 0 : Math.imul(link, 0x2545f491);
   if (type === 'packet' && packet !== undefined) return code ^ PACKET ^ codeOfItem(packet);
+
   const { how, error } = input;
   const subject = packet === undefined ? numberCode(input.zxid ?? -1) : codeOfItem(packet);
-  const outcome = (how === undefined ? 0 : Math.imul(codeOf(how), 3)) ^ (error === undefined ? 0 : Math.imul(codeOf(error), 7));
+  const outcome =
+    (how === undefined ? 0 : Math.imul(codeOf(how), 3)) ^ (error === undefined ? 0 : Math.imul(codeOf(error), 7));
   return code ^ codeOf(type) ^ subject ^ outcome;
 }
 
@@ -48,7 +51,9 @@ function codeOfEffect(effect: Effect): number {
     case 'start':
       return 0x3c6ef372 ^ threadCode(effect.thread) ^ codeOfItem(effect.item);
     case 'append':
-      return 0x5be0cd19 ^ Math.imul(codeOf(effect.file), 3) ^ Math.imul(effect.bytes, 0x2545f491) ^ codeOfItem(effect.record);
+      return (
+        0x5be0cd19 ^ Math.imul(codeOf(effect.file), 3) ^ Math.imul(effect.bytes, 0x2545f491) ^ codeOfItem(effect.record)
+      );
     case 'atomic':
       return codeOfAll(effect.effects);
     case 'fsync':
@@ -107,7 +112,10 @@ function numberCode(n: number): number {
   return Math.imul(n, 0x27d4eb2f) ^ Math.imul(highLane(n), 0x165667b1);
 }
 
-/** Cache of recent names and their codes. A name's place depends on its length and three of its characters, which is faster than a Map. */
+/**
+ * Cache of recent names and their codes. A name's place depends on its length and three of its characters, which is
+ * faster than a Map.
+ */
 const PLACES = 1024;
 const names: (string | null)[] = Array.from({ length: PLACES }, () => null);
 const codes = new Int32Array(PLACES);
@@ -115,7 +123,10 @@ const codes = new Int32Array(PLACES);
 function codeOf(name: string): number {
   const { length } = name;
   const place =
-    length === 0 ? 0 : (length * 131 + name.charCodeAt(0) * 29 + name.charCodeAt(length >> 1) * 7 + name.charCodeAt(length - 1)) % PLACES;
+    length === 0
+      ? 0
+      : (length * 131 + name.charCodeAt(0) * 29 + name.charCodeAt(length >> 1) * 7 + name.charCodeAt(length - 1)) %
+        PLACES;
   if (names[place] !== name) {
     // The key is stored last, because a watchdog can interrupt any call.
     names[place] = null;

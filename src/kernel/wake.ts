@@ -1,4 +1,7 @@
-/** Makes threads that wait for a connection check it again. Links store these threads' slots only as hints, because slots are reused. */
+/**
+ * Makes threads that wait for a connection check it again. Links store these threads' slots only as hints, because
+ * slots are reused.
+ */
 import { own, peek, type Ref } from '../base/parts.ts';
 import type { LinkPart, Side } from './network-state.ts';
 import type { NodePart } from './node-state.ts';
@@ -23,6 +26,7 @@ export function wakeWriters(world: World, link: LinkPart, side: Side): void {
     if (world.parts.kinds[slot] !== THREAD) continue;
     const thread = peek(world.parts, slot);
     if (thread.node !== node || thread.writing !== link.id) continue;
+
     own(world.parts, slot).writing = -1;
     scheduleThread(world, slot);
   }
@@ -47,7 +51,8 @@ export function wakeAcceptors(world: World, node: Readonly<NodePart>, port: stri
       blockedOn !== null &&
       blockedOn.on === 'accept' &&
       blockedOn.port === port
-    )
+    ) {
       scheduleThread(world, slot);
+    }
   }
 }

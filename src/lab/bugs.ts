@@ -1,5 +1,6 @@
 /**
- * The bugs that students look for in lab 6. The Bugs pages don't show them, so that only teachers and the grader know them.
+ * The bugs that students look for in lab 6. The Bugs pages don't show them, so that only teachers and the grader know
+ * them.
  *
  * Each bug replaces rules of the servers (sealed-bug.ts). Scripts that reveal them are in test/lab/find.
  */

@@ -1,8 +1,8 @@
 /** Checks the results of functions that a student wrote. */
 import { InputError } from '../scenario/input-error.ts';
 import { formatCallInline } from '../text/lab-calls.ts';
-import { placeOfExport, type ModuleExports } from './sandboxed-code.ts';
 import type { QuestionResult } from './lab.ts';
+import { placeOfExport, type ModuleExports } from './sandboxed-code.ts';
 
 /** Calls a function that must return a boolean. Throws an InputError for any other result. */
 export function callPredicate(code: ModuleExports, name: string, requested: readonly unknown[]): boolean {

@@ -1,8 +1,14 @@
-/** A course: lessons, labs, and other stops in order. `read-course.ts` makes one from a file, and ours are in docs/courses. */
+/**
+ * A course: lessons, labs, and other stops in order. `read-course.ts` makes one from a file, and ours are in
+ * docs/courses.
+ */
 
 export interface CourseLesson {
   readonly kind: 'lesson';
-  /** A scenario's name. The number in a name is only part of that name: a lesson's number is its place among the course's lessons. */
+  /**
+   * A scenario's name. The number in a name is only part of that name: a lesson's number is its place among the
+   * course's lessons.
+   */
   readonly id: string;
   readonly title: string;
   readonly about: string;
@@ -55,10 +61,12 @@ export interface Course {
 
 export const isLesson = (stop: CourseStop): stop is CourseLesson => stop.kind === 'lesson';
 export const isLab = (stop: CourseStop): stop is CourseLab => stop.kind === 'lab';
-export const isScenario = (stop: CourseStop): stop is CourseScenario => stop.kind === 'scenario' || stop.kind === 'lecture';
+export const isScenario = (stop: CourseStop): stop is CourseScenario =>
+  stop.kind === 'scenario' || stop.kind === 'lecture';
 
 export const stopsOf = ({ parts }: Course): CourseStop[] => parts.flatMap(({ stops }) => stops);
-export const tasksOf = (course: Course): CourseTask[] => stopsOf(course).filter((stop) => isLesson(stop) || isLab(stop));
+export const tasksOf = (course: Course): CourseTask[] =>
+  stopsOf(course).filter((stop) => isLesson(stop) || isLab(stop));
 export const lessonsOf = (course: Course): CourseLesson[] => stopsOf(course).filter(isLesson);
 export const labsOf = (course: Course): CourseLab[] => stopsOf(course).filter(isLab);
 

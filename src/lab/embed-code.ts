@@ -17,5 +17,9 @@ export function codeKeyOf({ id, isInstructors }: NamedLab): string {
 export function embedStudentCode(text: string, file: string, lab: NamedLab, source: string): string {
   const { plain } = readYaml(text, file);
   const values = Object.fromEntries(Object.entries(plain ?? {}));
-  return formatScenarioYaml({ ...values, mutations: customMutationName(lab.id, source), code: { [codeKeyOf(lab)]: source } });
+  return formatScenarioYaml({
+    ...values,
+    mutations: customMutationName(lab.id, source),
+    code: { [codeKeyOf(lab)]: source },
+  });
 }

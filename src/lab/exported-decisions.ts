@@ -1,4 +1,7 @@
-/** A module whose exports replace the servers' decisions of the same names. Lab 6's bugs and instructors' labs are limited to these. */
+/**
+ * A module whose exports replace the servers' decisions of the same names. Lab 6's bugs and instructors' labs are
+ * limited to these.
+ */
 import { BUG_FREE_DECISIONS } from '../ensemble/spec.ts';
 import type { DecisionEdit } from '../mutations/mutation.ts';
 import { InputError } from '../scenario/input-error.ts';
@@ -10,24 +13,42 @@ import { placeOfExport, type ModuleExports } from './sandboxed-code.ts';
 import { SYNC_LAB, syncEdits } from './sync-lab.ts';
 
 const RULES: Readonly<Record<string, (code: ModuleExports) => readonly DecisionEdit[]>> = {
-  voteBeats: (code) => [{ layer: 'zab', set: 'voteBeats', to: (...requested) => callPredicate(code, 'voteBeats', requested) }],
+  voteBeats: (code) => [
+    { layer: 'zab', set: 'voteBeats', to: (...requested) => callPredicate(code, 'voteBeats', requested) },
+  ],
   containsQuorum: (code) => [
     { layer: 'zab', set: 'containsQuorum', to: (...requested) => callPredicate(code, 'containsQuorum', requested) },
   ],
-  commits: (code) => [{ layer: 'zab', set: 'commits', to: (...requested) => callPredicate(code, 'commits', requested) }],
-  raisesEpoch: (code) => [{ layer: 'zab', set: 'raisesEpoch', to: (...requested) => callPredicate(code, 'raisesEpoch', requested) }],
+  commits: (code) => [
+    { layer: 'zab', set: 'commits', to: (...requested) => callPredicate(code, 'commits', requested) },
+  ],
+  raisesEpoch: (code) => [
+    { layer: 'zab', set: 'raisesEpoch', to: (...requested) => callPredicate(code, 'raisesEpoch', requested) },
+  ],
   needsSnapshotAfter: (code) => [
     { layer: 'zab', set: 'needsSnapshotAfter', to: (mode) => callPredicate(code, 'needsSnapshotAfter', [mode]) },
   ],
-  truncationKeeps: (code) => [{ layer: 'zab', set: 'truncationKeeps', to: (records) => callForCount(code, 'truncationKeeps', records) }],
+  truncationKeeps: (code) => [
+    { layer: 'zab', set: 'truncationKeeps', to: (records) => callForCount(code, 'truncationKeeps', records) },
+  ],
   planSync: syncEdits,
   newLeaderPlan: (code) => [
-    { layer: 'zab', set: 'newLeaderPlan', to: readExportedSteps(code, 'newLeaderPlan', BUG_FREE_DECISIONS.zab.newLeaderPlan) },
+    {
+      layer: 'zab',
+      set: 'newLeaderPlan',
+      to: readExportedSteps(code, 'newLeaderPlan', BUG_FREE_DECISIONS.zab.newLeaderPlan),
+    },
   ],
   upToDatePlan: (code) => [
-    { layer: 'zab', set: 'upToDatePlan', to: readExportedSteps(code, 'upToDatePlan', BUG_FREE_DECISIONS.zab.upToDatePlan) },
+    {
+      layer: 'zab',
+      set: 'upToDatePlan',
+      to: readExportedSteps(code, 'upToDatePlan', BUG_FREE_DECISIONS.zab.upToDatePlan),
+    },
   ],
-  flushPlan: (code) => [{ layer: 'zab', set: 'flushPlan', to: readExportedSteps(code, 'flushPlan', BUG_FREE_DECISIONS.zab.flushPlan) }],
+  flushPlan: (code) => [
+    { layer: 'zab', set: 'flushPlan', to: readExportedSteps(code, 'flushPlan', BUG_FREE_DECISIONS.zab.flushPlan) },
+  ],
   learnerShutdownPlan: (code) => [
     {
       layer: 'zab',
@@ -36,7 +57,11 @@ const RULES: Readonly<Record<string, (code: ModuleExports) => readonly DecisionE
     },
   ],
   leaderLoadPlan: (code) => [
-    { layer: 'zab', set: 'leaderLoadPlan', to: readExportedSteps(code, 'leaderLoadPlan', BUG_FREE_DECISIONS.zab.leaderLoadPlan) },
+    {
+      layer: 'zab',
+      set: 'leaderLoadPlan',
+      to: readExportedSteps(code, 'leaderLoadPlan', BUG_FREE_DECISIONS.zab.leaderLoadPlan),
+    },
   ],
 };
 
@@ -48,13 +73,18 @@ export function exportedDecisions(code: ModuleExports): DecisionEdit[] {
 }
 
 /** Reports each call in which a student's function disagrees with ZooKeeper's. */
-export function compareDecisions(mine: ZabDecisions, reference: ZabDecisions, onOther: DifferenceListener): Partial<ZabDecisions> {
+export function compareDecisions(
+  mine: ZabDecisions,
+  reference: ZabDecisions,
+  onOther: DifferenceListener,
+): Partial<ZabDecisions> {
   const compared =
     <Args extends readonly unknown[], Result>(name: string, pick: (all: ZabDecisions) => (...args: Args) => Result) =>
     (...args: Args): Result => {
       const answer = pick(mine)(...args);
       const right = pick(reference)(...args);
       if (answer === right) return answer;
+
       // Format the message now, because servers later modify the lists that they passed as arguments.
       const text = LAB_TEXT.otherAnswer(name, args, answer, right);
       onOther(() => text);
@@ -78,7 +108,8 @@ function callForCount(code: ModuleExports, name: string, requested: number): num
 }
 
 /**
- * Returns the steps that a bug exports, which must be the correct steps, reordered or incomplete. Throws an InputError for anything else.
+ * Returns the steps that a bug exports, which must be the correct steps, reordered or incomplete. Throws an InputError
+ * for anything else.
  */
 function readExportedSteps<Step extends string>(
   code: ModuleExports,
@@ -87,8 +118,11 @@ function readExportedSteps<Step extends string>(
 ): readonly Step[] {
   const listed = code.read(name);
   const known = right.flatMap((each): readonly Step[] => (typeof each === 'string' ? [each] : each));
-  const steps = Array.isArray(listed) ? listed.flatMap((each: unknown) => known.find((step) => step === each) ?? []) : [];
+  const steps = Array.isArray(listed)
+    ? listed.flatMap((each: unknown) => known.find((step) => step === each) ?? [])
+    : [];
   if (Array.isArray(listed) && steps.length === listed.length && new Set(steps).size === steps.length) return steps;
+
   throw new InputError(
     placeOfExport(code, name),
     `${name} must list steps from ${known.join(', ')} without repeating any, but got ${JSON.stringify(listed)}.`,

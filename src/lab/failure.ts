@@ -1,22 +1,28 @@
-/** Explains a run that fails with a student's code: the wrong decision, its consequences, and a scenario file that reproduces it. */
-import { differenceAtDecisiveEvent } from '../explain/divergence/decisive-difference.ts';
-import { BUG_FREE_DECISIONS } from '../ensemble/spec.ts';
-import { parseScenario, type Scenario } from '../scenario/parse-scenario.ts';
-import { openRun, type Run } from '../simulation/run-scenario.ts';
-import { runToEnd, type RunResult } from '../simulation/result.ts';
-import { describeViolation, PROPERTIES_BY_ID } from '../properties/catalog.ts';
-import { describeUnmetExpectation } from '../text/unmet-expectation.ts';
 import { makeNameLookup, type NameLookup } from '../ensemble/names.ts';
-import { embedStudentCode } from './embed-code.ts';
-import type { Submission } from './submission.ts';
+import { BUG_FREE_DECISIONS } from '../ensemble/spec.ts';
+/**
+ * Explains a run that fails with a student's code: the wrong decision, its consequences, and a scenario file that
+ * reproduces it.
+ */
+import { differenceAtDecisiveEvent } from '../explain/divergence/decisive-difference.ts';
+import { describeViolation, PROPERTIES_BY_ID } from '../properties/catalog.ts';
 import type { PropertyReport } from '../properties/checker.ts';
+import { parseScenario, type Scenario } from '../scenario/parse-scenario.ts';
 import { compareHarm } from '../search/hunt/harm-level.ts';
+import { runToEnd, type RunResult } from '../simulation/result.ts';
+import { openRun, type Run } from '../simulation/run-scenario.ts';
 import type { FunctionCall } from '../text/lab-calls.ts';
-import { harmOf } from './worst-failure.ts';
+import { describeUnmetExpectation } from '../text/unmet-expectation.ts';
+import { embedStudentCode } from './embed-code.ts';
 import type { StepSource } from './failure-steps.ts';
+import type { Submission } from './submission.ts';
+import { harmOf } from './worst-failure.ts';
 
 export interface SubmissionFailure {
-  /** The decision in which the student's code differs from the reference solution and that explains the failure; null if there is none. */
+  /**
+   * The decision in which the student's code differs from the reference solution and that explains the failure; null if
+   * there is none.
+   */
   readonly decision: string | null;
   /** The call that went wrong; null if no single one did. */
   readonly call: FunctionCall | null;
@@ -40,6 +46,7 @@ export interface SubmissionFailure {
 export function findSubmissionFailure(submission: Submission, text: string, file: string): SubmissionFailure | null {
   const { lab, mutation, source, code } = submission;
   if (typeof lab.hidden === 'object') return lab.hidden.findFailure(submission, text, file);
+
   const scenario = parseScenario(text, file);
   const others: DecisionDifference[] = [];
   const wasteful: DecisionDifference[] = [];
@@ -47,20 +54,30 @@ export function findSubmissionFailure(submission: Submission, text: string, file
     mutations: [mutation],
     wrapDecisions: (table, eventNow) => {
       const onOther = (report: DecisionDifference['tell'], isWasteful = false): void =>
-        void (isWasteful ? wasteful : others).push({ event: eventNow(), tell: report, call: code.lastCall(), output: code.output() });
+        void (isWasteful ? wasteful : others).push({
+          event: eventNow(),
+          tell: report,
+          call: code.lastCall(),
+          output: code.output(),
+        });
       return { ...table, zab: { ...table.zab, ...lab.compared(table.zab, BUG_FREE_DECISIONS.zab, onOther) } };
     },
   });
+
   const result = runToEnd(run);
   if (result.ok && result.violation === null) return null;
+
   const lastOutput = code.output();
-  const other = result.violation === null ? (others[0] ?? wasteful.at(-1)) : findDecisiveDifference(others, scenario, mutation);
+  const other =
+    result.violation === null ? (others[0] ?? wasteful.at(-1)) : findDecisiveDifference(others, scenario, mutation);
   return {
     decision: other?.tell(makeNameLookup(run.ensemble)) ?? null,
     call: other?.call ?? null,
     worst: describeSymptoms(run, { ...result, unexpected: result.unexpected.toSorted(compareViolations) }).slice(0, 1),
     seen: describeSymptoms(run, result),
-    promises: result.properties.flatMap(({ id, status }) => (status === 'violated' ? [`${id}: ${PROPERTIES_BY_ID[id].statement}`] : [])),
+    promises: result.properties.flatMap(({ id, status }) =>
+      status === 'violated' ? [`${id}: ${PROPERTIES_BY_ID[id].statement}`] : [],
+    ),
     scenario: embedStudentCode(text, file, lab, source),
     // A wrong order of steps is a difference at event 0, so the run opens at its violation or its end instead.
     event: other !== undefined && other.event > 0 ? other.event : (result.violation?.violation?.event ?? result.events),
@@ -82,7 +99,10 @@ interface DecisionDifference {
   readonly tell: (names: NameLookup) => string;
 }
 
-/** Finds the decision that differs from the reference solution and causes the violation. Falls back to the first difference. */
+/**
+ * Finds the decision that differs from the reference solution and causes the violation. Falls back to the first
+ * difference.
+ */
 function findDecisiveDifference(
   others: readonly DecisionDifference[],
   scenario: Scenario,

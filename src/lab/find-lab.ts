@@ -1,23 +1,23 @@
+import { customMutationName } from '../mutations/custom-mutations.ts';
+import { invariantLabel } from '../properties/names.ts';
+import { formatScenarioYaml } from '../scenario/format.ts';
 /**
- * Lab 6: finding and explaining bugs. For each of four bugs, the student writes a script that reveals it, a near miss and an explanation. A
- * near miss is the same script with one line changed, so that it no longer reveals the bug.
+ * Lab 6: finding and explaining bugs. For each of four bugs, the student writes a script that reveals it, a near miss
+ * and an explanation. A near miss is the same script with one line changed, so that it no longer reveals the bug.
  */
 import { InputError } from '../scenario/input-error.ts';
 import { parseScenario, type Scenario } from '../scenario/parse-scenario.ts';
-import { formatScenarioYaml } from '../scenario/format.ts';
 import { readYaml, type ParsedYaml } from '../scenario/yaml-text.ts';
-import { customMutationName } from '../mutations/custom-mutations.ts';
 import { failsRun } from '../simulation/outcome.ts';
 import type { RunResult } from '../simulation/result.ts';
 import { openRun } from '../simulation/run-scenario.ts';
 import { LAB_TEXT } from '../text/labs.ts';
-import type { SandboxedCode } from './sandboxed-code.ts';
+import { runAndLocateFailure } from './failure-event.ts';
 import type { GradeTask, GradedItemTimer, GradedItem, WrittenAnswer } from './grade.ts';
 import type { BugFindingLab } from './lab.ts';
-import { loadSealedBug, unsealBug } from './sealed-bug.ts';
-import { invariantLabel } from '../properties/names.ts';
-import { runAndLocateFailure } from './failure-event.ts';
 import { NEAR_MISS_SUFFIX, SETUP_KEYS } from './run-edits.ts';
+import type { SandboxedCode } from './sandboxed-code.ts';
+import { loadSealedBug, unsealBug } from './sealed-bug.ts';
 
 export const BUG_FINDING_LAB: BugFindingLab = {
   id: 'find',
@@ -60,8 +60,13 @@ interface SeedResult {
 export function readSealedBugs(source: string, file: string): readonly string[] {
   const { plain, placeOf } = readYaml(source, file);
   const bugs = fieldOf(plain, 'bugs');
-  if (Array.isArray(bugs) && bugs.length === BUG_FINDING_LAB.hiddenBugs.length && bugs.every((each) => typeof each === 'string'))
+  if (
+    Array.isArray(bugs) &&
+    bugs.length === BUG_FINDING_LAB.hiddenBugs.length &&
+    bugs.every((each) => typeof each === 'string')
+  ) {
     return bugs;
+  }
   throw new InputError(
     placeOf(['bugs']),
     `"bugs" must list the ${BUG_FINDING_LAB.hiddenBugs.length} encoded bugs that came with this file. Restore those lines.`,
@@ -93,7 +98,9 @@ export function* gradeFindLab(
     const before = i * SEEDS * 3;
     try {
       const found = parseBugAnswer(name, source, file);
-      if (bugs !== undefined && !bugs.includes(found.sealed)) throw new InputError({ file, line: 0, column: 0 }, LAB_TEXT.otherBugs);
+      if (bugs !== undefined && !bugs.includes(found.sealed)) {
+        throw new InputError({ file, line: 0, column: 0 }, LAB_TEXT.otherBugs);
+      }
       const code = loadSealedBug(BUG_FINDING_LAB.id, found.sealed, open);
       try {
         marks.push(...(yield* gradeBugAnswer(name, found, before)).map(lap));
@@ -102,7 +109,14 @@ export function* gradeFindLab(
       }
     } catch (error) {
       if (!(error instanceof InputError)) throw error;
-      const item = makeGradedItem(name, 'violates an invariant', 0, POINTS.breaks + POINTS.short + POINTS.nearMiss, error.message, null);
+      const item = makeGradedItem(
+        name,
+        'violates an invariant',
+        0,
+        POINTS.breaks + POINTS.short + POINTS.nearMiss,
+        error.message,
+        null,
+      );
       marks.push(lap({ ...item, heading: LAB_TEXT.invalidAnswer(name) }));
     }
   }
@@ -138,7 +152,15 @@ function* gradeBugAnswer(name: string, found: BugAnswer, before: number): Genera
     ? yield* checkNearMiss(name, found, mutation, before + 2 * SEEDS)
     : { why: LAB_TEXT.firstTheScript, text: null };
   const scenario = formatScenario(name, found, firstViolation(broken));
-  const main = makeGradedItem(name, 'violates an invariant', isRight ? POINTS.breaks : 0, POINTS.breaks, flaw, scenario);
+  const main = makeGradedItem(
+    name,
+    'violates an invariant',
+    isRight ? POINTS.breaks : 0,
+    POINTS.breaks,
+    flaw,
+    scenario,
+  );
+
   const why = seldom === null ? main.why : [...main.why, ...describeFailedLine(broken)];
   const heading = LAB_TEXT.notTriggered(name, times > 0 && withoutIt === undefined);
 
@@ -152,6 +174,7 @@ function* gradeBugAnswer(name: string, found: BugAnswer, before: number): Genera
     missed.why,
     missed.text,
   );
+
   return [
     isRight ? main : { ...main, why, heading, event: broken[0]?.event },
     { ...length, heading: LAB_TEXT.needsShorterScript(name) },
@@ -166,12 +189,24 @@ interface NearMissResult {
   readonly event?: number | undefined;
 }
 
-function* checkNearMiss(name: string, found: BugAnswer, mutation: string, before: number): Generator<number, NearMissResult> {
+function* checkNearMiss(
+  name: string,
+  found: BugAnswer,
+  mutation: string,
+  before: number,
+): Generator<number, NearMissResult> {
   const [changed, ...more] = found.nearMiss;
   const at = (changed?.[0] ?? 0) - 1;
   const line = found.script[at];
-  if (changed === undefined || more.length > 0 || line === undefined || JSON.stringify(line) === JSON.stringify(changed[1]))
+  if (
+    changed === undefined ||
+    more.length > 0 ||
+    line === undefined ||
+    JSON.stringify(line) === JSON.stringify(changed[1])
+  ) {
     return { why: LAB_TEXT.noNearMiss(found.script.length), text: null };
+  }
+
   const title = name + NEAR_MISS_SUFFIX;
   const text = formatScenario(title, { ...found, script: found.script.with(at, changed[1]) });
   try {
@@ -185,7 +220,12 @@ function* checkNearMiss(name: string, found: BugAnswer, mutation: string, before
   }
 }
 
-function* runEachSeed(name: string, text: string, mutations: readonly string[], before: number): Generator<number, SeedResult[]> {
+function* runEachSeed(
+  name: string,
+  text: string,
+  mutations: readonly string[],
+  before: number,
+): Generator<number, SeedResult[]> {
   const scenario = parseScenario(text, name);
   const results: SeedResult[] = [];
   for (let seed = 1; seed <= SEEDS; seed++) {
@@ -206,7 +246,9 @@ function findFailedLine({ document, placeOf }: Scenario, { expectations, warning
     .filter(failsRun)
     .map(({ place, text, found }) => ({ place, text: found === '' ? text : `${text}: ${found}` }));
   const idle = warnings.filter(({ kind }) => kind === 'no-effect');
-  const [first] = [...failed, ...idle].filter(({ place }) => place.line > 0).toSorted((a, b) => a.place.line - b.place.line);
+  const [first] = [...failed, ...idle]
+    .filter(({ place }) => place.line > 0)
+    .toSorted((a, b) => a.place.line - b.place.line);
   if (first === undefined) return null;
 
   // The place is in the generated scenario, which the student hasn't seen.
@@ -231,16 +273,22 @@ function parseBugAnswer(name: string, source: string, file: string): BugAnswer {
   const yaml = readYaml(source, file);
   const found = fieldOf(yaml.plain, name);
   const script = fieldOf(found, 'script');
-  if (!Array.isArray(script)) throw new InputError(yaml.placeOf([name]), `${name} needs a "script" with a list of lines.`);
+  if (!Array.isArray(script)) {
+    throw new InputError(yaml.placeOf([name]), `${name} needs a "script" with a list of lines.`);
+  }
+
   rejectUnknownKeys(
     name,
     entriesOf(found).map(([key]) => key),
     yaml,
   );
+
   const why = fieldOf(found, 'why');
   return {
     sealed,
-    head: Object.fromEntries(SETUP_KEYS.flatMap((key) => (fieldOf(found, key) === undefined ? [] : [[key, fieldOf(found, key)]]))),
+    head: Object.fromEntries(
+      SETUP_KEYS.flatMap((key) => (fieldOf(found, key) === undefined ? [] : [[key, fieldOf(found, key)]])),
+    ),
     script,
     nearMiss: entriesOf(fieldOf(found, 'near-miss')).map(([line, changed]) => [Number(line), changed]),
     why: typeof why === 'string' ? why : '',
@@ -249,8 +297,12 @@ function parseBugAnswer(name: string, source: string, file: string): BugAnswer {
 
 function rejectUnknownKeys(name: string, keys: readonly string[], { keyPlaceOf }: ParsedYaml): void {
   const other = keys.find((key) => !ANSWER_KEYS.includes(key));
-  if (other !== undefined)
-    throw new InputError(keyPlaceOf([name, other]), `"${other}" isn't allowed here. The keys are ${ANSWER_KEYS.join(', ')}.`);
+  if (other !== undefined) {
+    throw new InputError(
+      keyPlaceOf([name, other]),
+      `"${other}" isn't allowed here. The keys are ${ANSWER_KEYS.join(', ')}.`,
+    );
+  }
 }
 
 function entriesOf(value: unknown): [string, unknown][] {
@@ -273,6 +325,13 @@ function formatScenario(name: string, { sealed, head, script }: BugAnswer, prope
   });
 }
 
-function makeGradedItem(name: string, what: string, points: number, of: number, why: string | null, scenario: string | null): GradedItem {
+function makeGradedItem(
+  name: string,
+  what: string,
+  points: number,
+  of: number,
+  why: string | null,
+  scenario: string | null,
+): GradedItem {
   return { title: `${name} ${what}`, points, of, why: why === null ? [] : [why], scenario };
 }

@@ -24,7 +24,10 @@ export function indexOfFirstMistake(items: readonly Item[]): number {
 /** Whether one error kept every item from running, so that it belongs to none of them. */
 export function isFileRejected(items: readonly Item[]): boolean {
   const error = items[0]?.why[0];
-  return error !== undefined && items.every(({ why, scenario, story }) => why[0] === error && scenario === null && story === undefined);
+  return (
+    error !== undefined &&
+    items.every(({ why, scenario, story }) => why[0] === error && scenario === null && story === undefined)
+  );
 }
 
 /** Returns the mistake and its worst result, without the other consequences. */

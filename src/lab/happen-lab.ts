@@ -1,16 +1,16 @@
+import { invariantLabel } from '../properties/names.ts';
+import { formatScenarioYaml } from '../scenario/format.ts';
 /** Lab 0. Instead of code, students write script lines that provoke a given situation. */
 import { InputError } from '../scenario/input-error.ts';
 import { parseScenario } from '../scenario/parse-scenario.ts';
-import { formatScenarioYaml } from '../scenario/format.ts';
 import { readYaml } from '../scenario/yaml-text.ts';
+import type { RunResult } from '../simulation/result.ts';
 import { openRun } from '../simulation/run-scenario.ts';
 import { LAB_TEXT } from '../text/labs.ts';
 import { describeUnmetExpectation } from '../text/unmet-expectation.ts';
+import { runAndLocateFailure } from './failure-event.ts';
 import type { GradeTask, GradedItemTimer, GradedItem } from './grade.ts';
 import type { ScriptLab } from './lab.ts';
-import { invariantLabel } from '../properties/names.ts';
-import type { RunResult } from '../simulation/result.ts';
-import { runAndLocateFailure } from './failure-event.ts';
 import { STUDENT_LINES } from './run-edits.ts';
 
 export const SCRIPTING_LAB: ScriptLab = {
@@ -32,7 +32,10 @@ export function gradeScriptLab({ goals }: ScriptLab, task: GradeTask, lap: Grade
   return goals.map((goal) => lap(gradeGoal(goal, task)));
 }
 
-function gradeGoal({ scenario, lines }: ScriptLab['goals'][number], { source, file, scenarios }: GradeTask): GradedItem {
+function gradeGoal(
+  { scenario, lines }: ScriptLab['goals'][number],
+  { source, file, scenarios }: GradeTask,
+): GradedItem {
   const text = scenarios.find((each) => each.file === `${scenario}.yaml`)?.text ?? '';
   const mark = { title: scenario, of: POINTS.reached + POINTS.short, scenario: null };
   try {
@@ -44,7 +47,9 @@ function gradeGoal({ scenario, lines }: ScriptLab['goals'][number], { source, fi
     if (own.length > lines) return { ...mark, points: POINTS.reached, why: [LAB_TEXT.longer(own.length, lines)] };
     return { ...mark, points: mark.of, why: [] };
   } catch (error) {
-    if (error instanceof InputError) return { ...mark, points: 0, why: [relocateError(error, text, scenario, source, file).message] };
+    if (error instanceof InputError) {
+      return { ...mark, points: 0, why: [relocateError(error, text, scenario, source, file).message] };
+    }
     throw error;
   }
 }
@@ -53,10 +58,12 @@ function gradeGoal({ scenario, lines }: ScriptLab['goals'][number], { source, fi
 function relocateError(error: InputError, text: string, scenario: string, source: string, file: string): InputError {
   const { place, what, example } = error;
   if (place.file !== `${scenario}.yaml`) return error;
+
   const whole = insertStudentLines(text, readStudentLines(scenario, source, file)).split('\n');
   const begin = whole.findIndex((line) => line.includes(STUDENT_LINES_MARKER));
   const items = whole.slice(begin, place.line).filter((line) => /^ {2}- /.test(line));
   if (items.length === 0) return error;
+
   // A grade gives each reason one line.
   const message = example === null ? what : `${what} For example: ${example.text}`;
   return new InputError(readYaml(source, file).placeOf([scenario, items.length - 1]), message);

@@ -1,22 +1,22 @@
 /** Hidden runs test the student's code under random faults that the student hasn't seen. */
 import { assert } from '../base/assert.ts';
-import { runSeedRange } from '../search/hunt/campaign.ts';
-import { decisionsForBugs } from '../search/hunt/required-mutations.ts';
-import { runHuntPlan } from '../search/hunt/hunt-run.ts';
 import type { PropertyReport } from '../properties/checker.ts';
+import { formatScenarioYaml } from '../scenario/format.ts';
 import { parseScenario } from '../scenario/parse-scenario.ts';
+import { runSeedRange } from '../search/hunt/campaign.ts';
+import { runHuntPlan } from '../search/hunt/hunt-run.ts';
+import { decisionsForBugs } from '../search/hunt/required-mutations.ts';
+import { readRunKeys } from '../search/shrink/document.ts';
+import { prepareShrinkJob, currentShrinkResult } from '../search/shrink/shrink.ts';
+import type { FixedEnsemble } from '../search/strategies/plan.ts';
+import { makeHuntPlan } from '../search/strategies/strategy.ts';
 import { runToEnd } from '../simulation/result.ts';
 import { openRun, type RunOptions } from '../simulation/run-scenario.ts';
-import { prepareShrinkJob, currentShrinkResult } from '../search/shrink/shrink.ts';
-import { makeHuntPlan } from '../search/strategies/strategy.ts';
-import { formatScenarioYaml } from '../scenario/format.ts';
-import { readRunKeys } from '../search/shrink/document.ts';
-import type { FixedEnsemble } from '../search/strategies/plan.ts';
 import { isStudentError } from './check-answers.ts';
-import { countMessages } from './message-count.ts';
 import { findSubmissionFailure, type SubmissionFailure } from './failure.ts';
 import type { GradeTask } from './grade.ts';
 import { PRACTICE_RUNS, type BehaviorJudge, type CodeLab, type HiddenRunSetting, type JudgedFailure } from './lab.ts';
+import { countMessages } from './message-count.ts';
 import { cachedResult, type RecordedCode, type RunCache } from './run-cache.ts';
 import type { Submission } from './submission.ts';
 import { harmOf, type Harm, type RunVerdict } from './worst-failure.ts';
@@ -28,8 +28,8 @@ export interface HiddenRunResults {
   /** Seeds of the failed runs. `error` is the message if the code itself failed, and null if a property was violated. */
   readonly failed: readonly { readonly seed: number; readonly error: string | null }[];
   /**
-   * Messages between servers as a percentage of the reference's, measured in some successful runs. Null if no run succeeded or the lab does not count
-   * messages.
+   * Messages between servers as a percentage of the reference's, measured in some successful runs. Null if no run
+   * succeeded or the lab does not count messages.
    */
   readonly messages: number | null;
   /** The fewest runs that a grade can ask for and still meet every situation. Set if that depends on the submission. */
@@ -54,7 +54,10 @@ function settingForSeed({ grounds }: Pick<CodeLab, 'grounds'>, seed: number): Hi
 /** After this many runs with errors in the student's code, the remaining runs are skipped and count as failed. */
 const ERRORS_MAX = 10;
 
-/** Runs the seeds `first` to `last`. Yields the number of runs so far before each one. `verdicts` has the runs that weren't skipped. */
+/**
+ * Runs the seeds `first` to `last`. Yields the number of runs so far before each one. `verdicts` has the runs that
+ * weren't skipped.
+ */
 export function* runHiddenTests(
   submission: RecordedSubmission,
   first: number,
@@ -63,6 +66,7 @@ export function* runHiddenTests(
   const { lab, code, known } = submission;
   const failed: { seed: number; error: string | null }[] = [];
   const verdicts: RunVerdict[] = [];
+
   // Errors in some situations mustn't hide a worse failure in another.
   const firstToSkip = lab.hidden === 'by worst failure' ? first + lab.grounds.length : first;
   for (let seed = first; seed <= last; seed++) {
@@ -71,6 +75,7 @@ export function* runHiddenTests(
       failed.push({ seed, error: errors[0]?.error ?? null });
       continue;
     }
+
     yield seed - first;
     const setting = settingForSeed(lab, seed);
     try {
@@ -90,7 +95,12 @@ export function* runHiddenTests(
 
   const runs = last - first + 1 + followUps.length;
   return {
-    results: { runs, held: runs - failed.length, failed, messages: relativeMessageCount(submission, first, last, failed) },
+    results: {
+      runs,
+      held: runs - failed.length,
+      failed,
+      messages: relativeMessageCount(submission, first, last, failed),
+    },
     verdicts,
   };
 }
@@ -132,12 +142,15 @@ export function* runJudgedTests(
       failed.push({ seed, error: error.message });
       continue;
     }
+
     if (text === null) continue;
     const failure = judge.findFailure(submission, text, FAILING_RUN_FILE);
     if (failure === null || !judge.passesWithReference(lab, text)) continue;
+
     failed.push({ seed, error: failure.error });
     if (worst === null || (failure.share - worst.share || failure.event - worst.event) < 0) worst = failure;
   }
+
   const runs = last - first + 1;
   return { results: { runs, held: runs - failed.length, failed, messages: null, runsNeeded }, worst };
 }
@@ -146,8 +159,10 @@ export function* runJudgedTests(
 function scenarioToJudge(submission: Submission, seed: number): string | null {
   const ground = settingForSeed(submission.lab, seed);
   if (typeof ground === 'function') return ground(seed);
+
   const repro = findCounterexample(submission, ground, seed);
   if (repro === null) return null;
+
   const { mutations: _, code: __, ...keys } = readRunKeys(parseScenario(repro, 'hidden.yaml'));
   return formatScenarioYaml(keys);
 }
@@ -183,10 +198,15 @@ export function findScriptedHarm(text: string, options: RunOptions): Harm | null
 function findHarm({ lab, mutation }: Submission, setting: HiddenRunSetting, seed: number): Harm | null {
   if (typeof setting === 'function') return findScriptedHarm(setting(seed), { mutations: [mutation] });
   const reportsOf = (mutations: readonly string[]): readonly PropertyReport[] =>
-    runHuntPlan(makeHuntPlan(STRATEGY, String(seed), setting), decisionsForBugs({ preset: 'fixed', mutations, without: [] }), {
-      stops: true,
-      properties: lab.properties,
-    }).properties;
+    runHuntPlan(
+      makeHuntPlan(STRATEGY, String(seed), setting),
+      decisionsForBugs({ preset: 'fixed', mutations, without: [] }),
+      {
+        stops: true,
+        properties: lab.properties,
+      },
+    ).properties;
+
   const reports = reportsOf([mutation]);
   const violated = reports.filter(({ status }) => status === 'violated');
   return violated.length > 0 || (isExcused(reports) && !isExcused(reportsOf([]))) ? harmOf(violated) : null;
@@ -201,11 +221,16 @@ function isExcused(reports: readonly PropertyReport[]): boolean {
 const CANDIDATES_MAX = 600;
 
 /** Minimizes the failed run of a seed. Returns null if it cannot be written as a scenario file. */
-export function minimizeFailedRun(submission: Submission, ground: HiddenRunSetting, seed: number): SubmissionFailure | null {
+export function minimizeFailedRun(
+  submission: Submission,
+  ground: HiddenRunSetting,
+  seed: number,
+): SubmissionFailure | null {
   if (typeof ground === 'function') return findSubmissionFailure(submission, ground(seed), FAILING_RUN_FILE);
   const repro = findCounterexample(submission, ground, seed);
   const open = repro === null ? null : prepareShrinkJob(repro, 'hidden.yaml');
   if (open === null) return null;
+
   for (let tried = 0; tried < CANDIDATES_MAX && open.passes.next().done !== true; tried++);
   return findSubmissionFailure(submission, currentShrinkResult(open).text, FAILING_RUN_FILE);
 }

@@ -10,12 +10,19 @@ export function randomFaultSetting(voters: number): FixedEnsemble {
   return {
     voters,
     observers: 0,
-    head: { ensemble: { servers: String(voters), ...SHORT_TIMEOUT_ENSEMBLE }, network: FAST_RETRANSMIT_NETWORK, clients },
+    head: {
+      ensemble: { servers: String(voters), ...SHORT_TIMEOUT_ENSEMBLE },
+      network: FAST_RETRANSMIT_NETWORK,
+      clients,
+    },
   };
 }
 
 /** Fills a round of hidden runs: each situation once, and random faults for the rest. */
-export function withRandomRuns(situations: readonly HiddenRunSetting[], ensembles: readonly FixedEnsemble[]): HiddenRunSetting[] {
+export function withRandomRuns(
+  situations: readonly HiddenRunSetting[],
+  ensembles: readonly FixedEnsemble[],
+): HiddenRunSetting[] {
   const random = Array.from({ length: ROUND_RUNS }, () => ensembles).flat();
   return [...situations, ...random.slice(0, ROUND_RUNS - situations.length)];
 }

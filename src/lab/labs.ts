@@ -1,10 +1,10 @@
-/** All labs, in the order of the course. */
-import type { ApplicationLab, Lab } from './lab.ts';
 import { BUG_FINDING_LAB } from './find-lab.ts';
 import { SCRIPTING_LAB } from './happen-lab.ts';
-import { LOG_LAB } from './replicated-log/log-lab.ts';
+/** All labs, in the order of the course. */
+import type { ApplicationLab, Lab } from './lab.ts';
 import { LOCK_LAB } from './lock-lab.ts';
 import { STEP_ORDER_LAB } from './order-lab.ts';
+import { LOG_LAB } from './replicated-log/log-lab.ts';
 import { SYNC_LAB } from './sync-lab.ts';
 import { VOTE_LAB } from './vote-lab.ts';
 
@@ -21,7 +21,16 @@ const REPAIR_LAB: ApplicationLab = {
   points: { public: 30, hidden: 70 },
 };
 
-export const LABS: readonly Lab[] = [SCRIPTING_LAB, VOTE_LAB, STEP_ORDER_LAB, SYNC_LAB, LOCK_LAB, REPAIR_LAB, BUG_FINDING_LAB, LOG_LAB];
+export const LABS: readonly Lab[] = [
+  SCRIPTING_LAB,
+  VOTE_LAB,
+  STEP_ORDER_LAB,
+  SYNC_LAB,
+  LOCK_LAB,
+  REPAIR_LAB,
+  BUG_FINDING_LAB,
+  LOG_LAB,
+];
 
 export function findLab(id: string): Lab | null {
   return LABS.find((lab) => lab.id === id || String(lab.number) === id) ?? null;

@@ -25,8 +25,8 @@ export function findLastFailure(marks: readonly TitledItem[]): LastFailure | nul
 }
 
 /**
- * Whether the failure stays for the next grade. `retried` is null if it couldn't be tried: then either the student's file doesn't load,
- * or the failure's scenario is damaged.
+ * Whether the failure stays for the next grade. `retried` is null if it couldn't be tried: then either the student's
+ * file doesn't load, or the failure's scenario is damaged.
  */
 export function keepsLastFailure(retried: Item | null, marks: readonly Item[]): boolean {
   return retried === null ? isFileRejected(marks) : !isPassed(retried);

@@ -41,13 +41,13 @@ export function listStorySteps(trace: LabTrace, story: TraceStory, rows: readonl
   for (const step of rows.map((row) => listStoryStep(trace, story, row))) {
     const before = listed.at(-1);
     const sharesRow = step.number === null && before?.number === null && before.at === step.at;
-    if (sharesRow)
+    if (sharesRow) {
       listed[listed.length - 1] = {
         ...before,
         title: `${before.title} ${step.title}`,
         details: `${before.details} ${step.details}`.trim(),
       };
-    else listed.push(step);
+    } else listed.push(step);
   }
   return listed;
 }

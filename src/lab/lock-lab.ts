@@ -1,4 +1,7 @@
-/** Lab 4: a distributed lock. The student's async functions run as programs of simulated clients, and are graded by what they do. */
+/**
+ * Lab 4: a distributed lock. The student's async functions run as programs of simulated clients, and are graded by what
+ * they do.
+ */
 import { utf8OfBytes } from '../base/bytes.ts';
 import type { CodeLab } from './lab.ts';
 import { EFFICIENCY_QUESTIONS } from './lock/efficiency.ts';
@@ -16,7 +19,11 @@ export const LOCK_LAB: CodeLab = {
   editsOf: (code) => [
     { layer: 'client', set: 'acquires', to: (path, tag) => acquireWithStudentCode(code, path, tag) },
     { layer: 'client', set: 'releases', to: (held) => releaseWithStudentCode(code, held) },
-    { layer: 'client', set: 'writesGuarded', to: (target, data, held) => writeWithStudentCode(code, target, utf8OfBytes(data), held) },
+    {
+      layer: 'client',
+      set: 'writesGuarded',
+      to: (target, data, held) => writeWithStudentCode(code, target, utf8OfBytes(data), held),
+    },
   ],
   tracerOf: (code) => (sequence) => traceLockFunction(code, sequence),
   compared: () => ({}),

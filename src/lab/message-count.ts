@@ -1,11 +1,11 @@
-/** Counts the messages that servers exchange, with a student's rules or with those of the reference solution. */
-import { decisionsForBugs } from '../search/hunt/required-mutations.ts';
-import { runHuntPlan } from '../search/hunt/hunt-run.ts';
 import type { World } from '../kernel/world.ts';
 import { parseScenario } from '../scenario/parse-scenario.ts';
+import { runHuntPlan } from '../search/hunt/hunt-run.ts';
+/** Counts the messages that servers exchange, with a student's rules or with those of the reference solution. */
+import { decisionsForBugs } from '../search/hunt/required-mutations.ts';
+import type { HuntPlan } from '../search/strategies/plan.ts';
 import { runToEnd } from '../simulation/result.ts';
 import { openRun } from '../simulation/run-scenario.ts';
-import type { HuntPlan } from '../search/strategies/plan.ts';
 
 /** Counts the messages delivered in a run. `run` is a scenario's text, or the plan of a randomized run. */
 export function countMessages(run: string | HuntPlan, mutations: readonly string[]): number {
@@ -13,7 +13,8 @@ export function countMessages(run: string | HuntPlan, mutations: readonly string
   const onEvent = ({ record }: World): void => {
     if (record.input?.type === 'packet') messages += 1;
   };
-  if (typeof run === 'string') runToEnd(openRun(parseScenario(run, 'hidden.yaml'), { mutations }), ({ world }) => onEvent(world));
-  else runHuntPlan(run, decisionsForBugs({ preset: 'fixed', mutations, without: [] }), { properties: [], onEvent });
+  if (typeof run === 'string') {
+    runToEnd(openRun(parseScenario(run, 'hidden.yaml'), { mutations }), ({ world }) => onEvent(world));
+  } else runHuntPlan(run, decisionsForBugs({ preset: 'fixed', mutations, without: [] }), { properties: [], onEvent });
   return messages;
 }

@@ -1,14 +1,20 @@
 /** Lab 2: ordering. The student orders the steps that a follower takes after it has received a new leader's history. */
 import { makeKey, streamOf } from '../base/random.ts';
-import { InputError } from '../scenario/input-error.ts';
 import { formatScenarioYaml } from '../scenario/format.ts';
+import { InputError } from '../scenario/input-error.ts';
 import { makeRandomInt, SHORT_TIMEOUT_ENSEMBLE, FAST_RETRANSMIT_NETWORK } from '../search/strategies/plan.ts';
 import { LAB_TEXT } from '../text/labs.ts';
 import type { NewLeaderStep } from '../zookeeper/zab/plan-steps.ts';
-import type { SandboxedCode } from './sandboxed-code.ts';
 import type { QuestionResult, CodeLab } from './lab.ts';
+import type { SandboxedCode } from './sandboxed-code.ts';
 
-const STEPS = ['snapshot', 'append-synced', 'fsync', 'write-current-epoch', 'ack'] as const satisfies readonly NewLeaderStep[];
+const STEPS = [
+  'snapshot',
+  'append-synced',
+  'fsync',
+  'write-current-epoch',
+  'ack',
+] as const satisfies readonly NewLeaderStep[];
 type FollowerStep = (typeof STEPS)[number];
 
 /** Pairs of follower steps that must stay in order, because the second one relies on the first being done. */
@@ -57,7 +63,9 @@ export const STEP_ORDER_LAB: CodeLab = {
   points: { public: 30, hidden: 50 },
   hidden: 'all or nothing',
   countsMessages: true,
-  questions: [{ title: 'which pairs of steps can be swapped', points: 20, mark: ({ code }) => gradeSwappablePairs(code) }],
+  questions: [
+    { title: 'which pairs of steps can be swapped', points: 20, mark: ({ code }) => gradeSwappablePairs(code) },
+  ],
 };
 
 function readStudentSteps(code: SandboxedCode): FollowerStep[] {
@@ -74,7 +82,10 @@ const RANDOM_STREAM = streamOf('order-lab');
 /** Upper limit for the time from the first packet of a synchronization to its ack, in virtual microseconds. */
 const SYNC_US = 9000;
 
-/** s1 has missed a write, and loses power while it enters the new epoch. It then elects a leader together with s3, which has the write. */
+/**
+ * s1 has missed a write, and loses power while it enters the new epoch. It then elects a leader together with s3, which
+ * has the write.
+ */
 function newEpochScenario(seed: number, isExact: boolean, settings: Readonly<Record<string, number>>): string {
   const below = makeRandomInt(makeKey(String(seed)), RANDOM_STREAM);
   return formatScenarioYaml({
@@ -139,8 +150,8 @@ function soleCopyScenario(seed: number, isExact: boolean): string {
 }
 
 /**
- * Like `soleCopyScenario`, but s2 previously led an unfinished epoch, and s1 loses power instead. s2 then has the newer epoch, unless s1
- * stored s3's epoch before its ack.
+ * Like `soleCopyScenario`, but s2 previously led an unfinished epoch, and s1 loses power instead. s2 then has the newer
+ * epoch, unless s1 stored s3's epoch before its ack.
  */
 function interveningEpochScenario(seed: number, isExact: boolean): string {
   const below = makeRandomInt(makeKey(String(seed)), RANDOM_STREAM);
@@ -178,10 +189,12 @@ function gradeSwappablePairs(code: SandboxedCode): QuestionResult {
     const first = plan[i];
     const second = plan[i + 1];
     if (first === undefined || second === undefined) continue;
+
     const claim = ORDERED_PAIRS.find((each) => each.includes(first) && each.includes(second));
     const pair: unknown = Array.isArray(claimed) ? claimed[i] : null;
     const said: unknown = typeof pair === 'object' && pair !== null ? Reflect.get(pair, 'matters') : null;
     if (said !== (claim !== undefined)) why.push(LAB_TEXT.pair(first, second, claim?.[0] ?? null));
   }
+
   return { points: POINTS_PER_PAIR * (STEPS.length - 1 - why.length), why };
 }

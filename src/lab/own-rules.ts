@@ -1,4 +1,7 @@
-/** Reads a user's own change to ZooKeeper from a module. Unlike a lab, it may replace every rule that takes and returns plain data. */
+/**
+ * Reads a user's own change to ZooKeeper from a module. Unlike a lab, it may replace every rule that takes and returns
+ * plain data.
+ */
 import { z } from 'zod';
 import { closestMatch } from '../base/text.ts';
 import { BUG_FREE_DECISIONS } from '../ensemble/spec.ts';
@@ -30,7 +33,11 @@ export function namedRuleEdits(code: ModuleExports): DecisionEdit[] {
   return code.exports.flatMap((name) => {
     const rule = RULES.get(name);
     if (rule === undefined) return [];
-    if (name === 'losesPacket') return [{ layer: 'kernel', set: name, to: (...args) => callPredicate(code, name, args) }];
+
+    if (name === 'losesPacket') {
+      return [{ layer: 'kernel', set: name, to: (...args) => callPredicate(code, name, args) }];
+    }
+
     if (typeof rule.fixed === 'function') return exportedDecisions({ ...code, exports: [name] });
     const edit = { layer: rule.layer, set: name, to: code.read(name) };
     assertValidValue(code, edit, rule);
@@ -56,9 +63,14 @@ function whyIgnored(name: string, hasDeclaration: boolean): string | null {
 export function noRuleError(code: NamedExports): InputError {
   for (const name of code.exports) {
     const near = closestMatch(name, [...RULES.keys()]);
-    if (near !== null) return new InputError(placeOfExport(code, name), `"${name}" isn't a rule. Did you mean ${near}?`);
+    if (near !== null) {
+      return new InputError(placeOfExport(code, name), `"${name}" isn't a rule. Did you mean ${near}?`);
+    }
   }
-  return errorIn(code, "this module doesn't export a bug. It needs `export default { id, edits }`, or a rule from `zablab list rules`.");
+  return errorIn(
+    code,
+    "this module doesn't export a bug. It needs `export default { id, edits }`, or a rule from `zablab list rules`.",
+  );
 }
 
 const DECLARATION = z.object({ id: z.string(), edits: z.array(z.unknown()) });
@@ -72,21 +84,27 @@ const PLAN_EDIT = z.union([
   z.strictObject({ plan: text, insert: text, before: text }),
 ]);
 
-/** Reads the bug `id` from untrusted code, which declares it as `{ id, edits }` or exports its rules by name. Throws an InputError. */
+/**
+ * Reads the bug `id` from untrusted code, which declares it as `{ id, edits }` or exports its rules by name. Throws an
+ * InputError.
+ */
 export function readCarriedRules(code: ModuleExports, id: string): { edits: DecisionEdit[]; warnings: InputError[] } {
   const declared = code.exports.flatMap((name) => {
     const { data } = DECLARATION.safeParse(RULES.has(name) ? null : code.read(name));
     return data === undefined ? [] : [{ name, ...data }];
   });
+
   const warnings = describeIgnoredExports(
     code,
     declared.map(({ name }) => name),
   );
+
   if (declared.length === 0) {
     const edits = namedRuleEdits(code);
     if (edits.length === 0) throw noRuleError(code);
     return { edits, warnings };
   }
+
   const own = declared.length === 1 ? declared[0] : declared.find((each) => each.id === id);
   if (own === undefined) throw errorIn(code, `this module exports several bugs, but none has the ID "${id}".`);
   return { edits: own.edits.flatMap((edit, i) => readDeclaredEdit(code, edit, `${own.name}/${i}`)), warnings };
@@ -94,14 +112,28 @@ export function readCarriedRules(code: ModuleExports, id: string): { edits: Deci
 
 function readDeclaredEdit(code: ModuleExports, edit: unknown, path: string): DecisionEdit[] {
   const { data: setting } = SET_EDIT.safeParse(edit);
-  if (setting?.set === 'planSync') throw errorIn(code, 'a scenario can carry planSync only as a named export, in the form of lab 3.');
+  if (setting?.set === 'planSync') {
+    throw errorIn(code, 'a scenario can carry planSync only as a named export, in the form of lab 3.');
+  }
+
   if (setting !== undefined && RULES.get(setting.set)?.layer === setting.layer) {
     const call: ModuleExports['call'] = (name, args) => code.call(`${path}/${name}`, args);
-    return namedRuleEdits({ file: code.file, lineOf: code.lineOf, exports: [setting.set], read: () => setting.to, call });
+    return namedRuleEdits({
+      file: code.file,
+      lineOf: code.lineOf,
+      exports: [setting.set],
+      read: () => setting.to,
+      call,
+    });
   }
+
   const { data: change } = PLAN_EDIT.safeParse(edit);
   if (change !== undefined && hasKnownSteps(change)) return [change];
-  throw errorIn(code, `${JSON.stringify(edit)} isn't an edit of a rule that a scenario can carry. See \`zablab list rules\`.`);
+
+  throw errorIn(
+    code,
+    `${JSON.stringify(edit)} isn't an edit of a rule that a scenario can carry. See \`zablab list rules\`.`,
+  );
 }
 
 function hasKnownSteps(change: { readonly plan: string }): change is Extract<DecisionEdit, { readonly plan: string }> {
@@ -127,10 +159,14 @@ function assertValidValue(
 /** Returns what the value should have been, or null if it's valid. */
 function unmetExpectation(name: string, fixed: unknown, value: unknown): string | null {
   if (typeof fixed === 'boolean') return typeof value === 'boolean' ? null : 'be true or false';
-  if (typeof fixed === 'number') return Number.isSafeInteger(value) && Number(value) >= 0 ? null : 'be a nonnegative integer';
+  if (typeof fixed === 'number') {
+    return Number.isSafeInteger(value) && Number(value) >= 0 ? null : 'be a nonnegative integer';
+  }
+
   if (name === 'versionText') return typeof value === 'string' ? null : 'be a string';
   const known = knownChoices(name);
   if (!Array.isArray(fixed)) return known.includes(value) ? null : `be one of ${known.join(', ')}`;
+
   // A flush waits for the disk, so its steps can't form an atomic group.
   const steps: unknown[] = Array.isArray(value) ? value.flat(name === 'flushPlan' ? 0 : 1) : [null];
   const isValid = steps.every((step) => known.includes(step)) && new Set(steps).size === steps.length;

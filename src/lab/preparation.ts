@@ -1,4 +1,7 @@
-/** What each built-in lab asks of a student, in any course. `npm run generate` writes the handouts' lists of lessons from this. */
+/**
+ * What each built-in lab asks of a student, in any course. `npm run generate` writes the handouts' lists of lessons
+ * from this.
+ */
 
 interface Preparation {
   /** The lessons that it builds on. */
@@ -7,7 +10,13 @@ interface Preparation {
 }
 
 export const LAB_PREPARATION: ReadonlyMap<string, Preparation> = new Map([
-  ['happen', { lessons: ['lessons/01-the-machine-in-both-pairs', 'lessons/02-one-two-done', 'lessons/03-did-it-happen'], hours: '1' }],
+  [
+    'happen',
+    {
+      lessons: ['lessons/01-the-machine-in-both-pairs', 'lessons/02-one-two-done', 'lessons/03-did-it-happen'],
+      hours: '1',
+    },
+  ],
   ['vote', { lessons: ['lessons/01-the-machine-in-both-pairs', 'lessons/04-who-gets-the-crown'], hours: '2' }],
   ['order', { lessons: ['lessons/03-did-it-happen', 'lessons/07-lightning'], hours: '2' }],
   ['sync', { lessons: ['lessons/03-did-it-happen', 'lessons/07-lightning', 'lessons/on-two-disks'], hours: '5' }],

@@ -4,7 +4,15 @@ import { defaultScenarioName } from '../scenario/header.ts';
 import { nearestName, type InputError } from '../scenario/input-error.ts';
 import { splitHeading } from '../scenario/lesson/beats.ts';
 import { readYaml, valueAt, type YamlPath } from '../scenario/yaml-text.ts';
-import { COURSE_PAGES, isLesson, type Course, type CourseLab, type CourseLesson, type CourseScenario, type CourseStop } from './course.ts';
+import {
+  COURSE_PAGES,
+  isLesson,
+  type Course,
+  type CourseLab,
+  type CourseLesson,
+  type CourseScenario,
+  type CourseStop,
+} from './course.ts';
 import { openFields, type FieldReader } from './directory/fields.ts';
 import { LAB_PREPARATION } from './preparation.ts';
 
@@ -38,10 +46,15 @@ const STOP_EXAMPLE = 'lessons/02-one-two-done';
 const PLAIN_NAME = /^[\p{L}\p{M}\p{N}_./()-]+$/u;
 
 /** Throws an InputError for a mistake in the file. */
-export function readCourse(text: string, file: string, material: CourseMaterial): { course: Course; warnings: readonly InputError[] } {
+export function readCourse(
+  text: string,
+  file: string,
+  material: CourseMaterial,
+): { course: Course; warnings: readonly InputError[] } {
   const fields = openFields(text, file);
   fields.keys([], '"title: Week 7"', ['title', 'about', 'goal', 'extras', 'parts']);
-  const optionalText = (key: string): string => (fields.has(key) ? fields.text([key], '"How ZooKeeper keeps a write safe."') : '');
+  const optionalText = (key: string): string =>
+    fields.has(key) ? fields.text([key], '"How ZooKeeper keeps a write safe."') : '';
 
   const reading: Reading = { fields, material, earlier: [], warnings: [] };
   const course = {
@@ -49,14 +62,19 @@ export function readCourse(text: string, file: string, material: CourseMaterial)
     about: optionalText('about'),
     goal: optionalText('goal'),
     hasExtras: fields.has('extras') && fields.boolean(['extras']),
-    parts: requireItems(fields, ['parts'], `[{ title: Monday, stops: [${STOP_EXAMPLE}] }]`).map((path) => readPart(reading, path)),
+    parts: requireItems(fields, ['parts'], `[{ title: Monday, stops: [${STOP_EXAMPLE}] }]`).map((path) =>
+      readPart(reading, path),
+    ),
   };
+
   return { course, warnings: reading.warnings };
 }
 
 function requireItems(fields: FieldReader, path: YamlPath, example: string): YamlPath[] {
   const items = fields.items(path, example);
-  if (items.length === 0) throw fields.error(path, `"${path.at(-1)}" is empty. It needs at least one item, such as ${example}.`);
+  if (items.length === 0) {
+    throw fields.error(path, `"${path.at(-1)}" is empty. It needs at least one item, such as ${example}.`);
+  }
   return items;
 }
 
@@ -73,6 +91,7 @@ function readPart(reading: Reading, path: YamlPath): Course['parts'][number] {
     }
     earlier.push(stop);
   }
+
   return { title, stops: earlier.slice(first) };
 }
 
@@ -86,9 +105,14 @@ function readStop(reading: Reading, path: YamlPath): CourseStop {
   const lab = name.startsWith(LAB_PREFIX) ? material.labs.get(labName) : undefined;
   const stop = lab === undefined ? describeScenario(name, material) : placeLab(reading, path, labName, lab);
   if (stop === null) throw fields.error(path, describeUnknownStop(name, material));
+
   if (!PLAIN_NAME.test(name)) {
-    throw fields.error(path, `"${name}" can't be a stop's name. Rename it with only letters, digits, and hyphens, such as "week-2".`);
+    throw fields.error(
+      path,
+      `"${name}" can't be a stop's name. Rename it with only letters, digits, and hyphens, such as "week-2".`,
+    );
   }
+
   return stop;
 }
 
@@ -102,6 +126,7 @@ function describeScenario(id: string, { scenarios }: CourseMaterial): CourseLess
     const value = valueAt(plain, [key]);
     return typeof value === 'string' ? value.trim() : '';
   };
+
   const title = field('name') || defaultScenarioName(`${id}.yaml`);
   const [about] = splitHeading(field('about'));
 
@@ -110,11 +135,22 @@ function describeScenario(id: string, { scenarios }: CourseMaterial): CourseLess
     const challenges = beats.flatMap((beat, i) => (valueAt(beat, ['goal']) === undefined ? [] : [i + 1]));
     return { kind: 'lesson', id, title, about, challenges };
   }
-  return field('ask') === '' ? { kind: 'scenario', id, title, about } : { kind: 'lecture', id, title, about: field('ask') };
+
+  return field('ask') === ''
+    ? { kind: 'scenario', id, title, about }
+    : { kind: 'lecture', id, title, about: field('ask') };
 }
 
-/** The last lesson that a lab needs offers it. If one of them is missing, the lesson before the lab does, and the author gets a warning. */
-function placeLab({ fields, material, earlier, warnings }: Reading, path: YamlPath, name: string, lab: AvailableLab): CourseLab {
+/**
+ * The last lesson that a lab needs offers it. If one of them is missing, the lesson before the lab does, and the author
+ * gets a warning.
+ */
+function placeLab(
+  { fields, material, earlier, warnings }: Reading,
+  path: YamlPath,
+  name: string,
+  lab: AvailableLab,
+): CourseLab {
   const preparation = LAB_PREPARATION.get(lab.id);
   const needed = preparation?.lessons ?? [];
   const before = earlier.filter(isLesson).map(({ id }) => id);
@@ -148,11 +184,13 @@ function describeUnknownStop(name: string, { scenarios, labs }: CourseMaterial):
 
   const known = [...scenarios.keys(), ...[...labs.keys()].map((lab) => LAB_PREFIX + lab), ...COURSE_PAGES];
   const lastPart = name.replace(/^.*\/|\.ya?ml$/g, '');
+
   // The instructor's own files come last, and an old lesson in scenarios/earlier comes before its successor.
   const near = known.findLast((each) => each.endsWith(`/${lastPart}`)) ?? nearestName(name, known);
   const advice =
     near === null
       ? `Name one from \`zablab list scenarios\`, your own file as own/NAME, or a lab as ${LAB_PREFIX}NAME.`
       : `Did you mean ${near}?`;
+
   return `there's no lesson, scenario, or lab named "${name}". ${advice}`;
 }

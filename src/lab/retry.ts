@@ -28,8 +28,9 @@ import { openSubmission, type Submission } from './submission.ts';
 const FILE = 'failing-run.yaml';
 
 /**
- * Returns a grade with one item that says whether the run passes, or with the reason if the student's file or the scenario doesn't load.
- * It opens the code for itself, so that code with global state earns the same points with or without a retry.
+ * Returns a grade with one item that says whether the run passes, or with the reason if the student's file or the
+ * scenario doesn't load. It opens the code for itself, so that code with global state earns the same points with or
+ * without a retry.
  */
 export function retryFailure(
   lab: CodeLab | ApplicationLab,
@@ -40,7 +41,9 @@ export function retryFailure(
   let code: SandboxedCode | undefined;
   try {
     const source = checkedSource(task);
-    if (isApplicationLab(lab)) return totalGrade(lab, withFailureSteps([retryApplication(lab, source, failure)], true), null);
+    if (isApplicationLab(lab)) {
+      return totalGrade(lab, withFailureSteps([retryApplication(lab, source, failure)], true), null);
+    }
 
     code = open(source, task.file);
     const submission = openSubmission(lab, source, code);
@@ -57,7 +60,11 @@ export function retryFailure(
 function retryApplication(lab: ApplicationLab, source: string, { title, scenario }: LastFailure): UnexplainedItem {
   checkExports(lab, source);
 
-  const student = { name: submissionFileName(lab), source: normalizeSource(source), readOther: makeSourceReader(lab, source) };
+  const student = {
+    name: submissionFileName(lab),
+    source: normalizeSource(source),
+    readOther: makeSourceReader(lab, source),
+  };
   const failure = findFailure(lab, { file: FILE, text: withStudentProgram(scenario, student) });
   return failure === null ? makeGradedItem(title, 1, 1, null) : { title, points: 0, of: 1, ...failure };
 }
@@ -68,11 +75,16 @@ function retryCode(submission: Submission, { title, scenario }: LastFailure): Un
   if (question !== undefined) return gradeQuestion(submission, question);
 
   const isPublic = title.startsWith('public-');
-  const failure = catchFailedCall(submission.code, () => findOwnFailure(submission, { file: isPublic ? title : FILE, text: scenario }));
+  const failure = catchFailedCall(submission.code, () =>
+    findOwnFailure(submission, { file: isPublic ? title : FILE, text: scenario }),
+  );
   return makeGradedItem(title, failure === null ? 1 : 0, 1, failure);
 }
 
-/** A minimized script can wait for something that only the mistake brought about. If ZooKeeper's code fails it too, only a violation counts. */
+/**
+ * A minimized script can wait for something that only the mistake brought about. If ZooKeeper's code fails it too, only
+ * a violation counts.
+ */
 function findOwnFailure(submission: Submission, { file, text }: PublicScenario): SubmissionFailure | null {
   const failure = findSubmissionFailure(submission, text, file);
   const isJudged = typeof submission.lab.hidden === 'object';

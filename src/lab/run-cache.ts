@@ -1,6 +1,7 @@
 /**
- * Results of earlier runs, for reuse. A student's code influences a run only through its answers. Another submission with the same answers therefore
- * produces the same run, which need not be repeated. Grading many correct submissions costs little more than grading one.
+ * Results of earlier runs, for reuse. A student's code influences a run only through its answers. Another submission
+ * with the same answers therefore produces the same run, which need not be repeated. Grading many correct submissions
+ * costs little more than grading one.
  */
 import type { SandboxedCode } from './sandboxed-code.ts';
 import type { Harm } from './worst-failure.ts';
@@ -13,7 +14,10 @@ interface RecordedAnswer {
 }
 
 interface CachedRun<T> {
-  /** The results of the student's functions, in call order. A submission that returns the same results produces the same run. */
+  /**
+   * The results of the student's functions, in call order. A submission that returns the same results produces the same
+   * run.
+   */
   readonly answers: readonly RecordedAnswer[];
   readonly result: T;
 }
@@ -41,8 +45,14 @@ export function makeRunCache(): RunCache {
 export interface RecordedCode extends SandboxedCode {
   /** Exported values that were read, in JSON. They influence runs as well. */
   readonly values: ReadonlyMap<string, string>;
-  /** Receives each answer; null while no run is recorded. `onDrive` reports an async function, whose answers are too long to store. */
-  hearer: { readonly onAnswer: (name: string, args: readonly unknown[], answer: unknown) => void; readonly onDrive: () => void } | null;
+  /**
+   * Receives each answer; null while no run is recorded. `onDrive` reports an async function, whose answers are too
+   * long to store.
+   */
+  hearer: {
+    readonly onAnswer: (name: string, args: readonly unknown[], answer: unknown) => void;
+    readonly onDrive: () => void;
+  } | null;
 }
 
 export function recordCalls(code: SandboxedCode): RecordedCode {
@@ -73,14 +83,17 @@ export function recordCalls(code: SandboxedCode): RecordedCode {
 const VARIANTS_MAX = 8;
 
 /**
- * Returns the cached result of a run, or executes the run. `run` names it independently of the code. `code` is null for the reference
- * solution. Errors in the student's code are thrown.
+ * Returns the cached result of a run, or executes the run. `run` names it independently of the code. `code` is null for
+ * the reference solution. Errors in the student's code are thrown.
  */
 export function cachedResult<T>(known: CachedRunsByName<T>, code: RecordedCode | null, run: string, make: () => T): T {
   const key = code === null ? `reference ${run}` : `${run} ${JSON.stringify([...code.values])}`;
   const ways = known.runs.get(key) ?? [];
-  const same = ways.find(({ answers }) => answers.every(({ name, args, answer }) => JSON.stringify(code?.call(name, args)) === answer));
+  const same = ways.find(({ answers }) =>
+    answers.every(({ name, args, answer }) => JSON.stringify(code?.call(name, args)) === answer),
+  );
   if (same !== undefined) return same.result;
+
   const recorded = new Map<string, RecordedAnswer>();
   let isWhole = true;
   const onAnswer = (name: string, args: readonly unknown[], answer: unknown): void => {
@@ -88,20 +101,29 @@ export function cachedResult<T>(known: CachedRunsByName<T>, code: RecordedCode |
     const question = `${name}${text}`;
     if (!recorded.has(question)) recorded.set(question, internAnswer(known, name, text, JSON.stringify(answer)));
   };
+
   if (code !== null) code.hearer = { onAnswer, onDrive: () => (isWhole = false) };
   try {
     const result = make();
-    if (isWhole && ways.length < VARIANTS_MAX) known.runs.set(key, [...ways, { answers: [...recorded.values()], result }]);
+    if (isWhole && ways.length < VARIANTS_MAX) {
+      known.runs.set(key, [...ways, { answers: [...recorded.values()], result }]);
+    }
     return result;
   } finally {
     if (code !== null) code.hearer = null;
   }
 }
 
-function internAnswer({ answers }: Pick<CachedRunsByName<unknown>, 'answers'>, name: string, args: string, answer: string): RecordedAnswer {
+function internAnswer(
+  { answers }: Pick<CachedRunsByName<unknown>, 'answers'>,
+  name: string,
+  args: string,
+  answer: string,
+): RecordedAnswer {
   const key = `${name}${args} ${answer}`;
   const earlier = answers.get(key);
   if (earlier !== undefined) return earlier;
+
   // Copied, because servers modify the lists that they passed as arguments.
   const copy: unknown = JSON.parse(args);
   const requested = { name, args: Array.isArray(copy) ? copy : [], answer };

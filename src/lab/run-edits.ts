@@ -1,6 +1,6 @@
+import { readListText, withEditedList, withValue } from '../scenario/edit-yaml.ts';
 /** Turns an edit of a run's scenario into an edit of the student's file from which the lab made that scenario. */
 import { isRecord, readPlainOrNull, valueAt, isSameValue } from '../scenario/yaml-text.ts';
-import { readListText, withEditedList, withValue } from '../scenario/edit-yaml.ts';
 
 export interface RunOrigin {
   /** The student's file, and the scenario that was made from it. */
@@ -60,6 +60,7 @@ function applyBugEdit({ source, scenario }: RunOrigin, name: string, edited: str
     bug === name
       ? withEditedList(source, [bug, 'script'], readListText(scenario, ['script']), readListText(edited, ['script']))
       : withNearMiss(source, bug, script);
+
   for (const key of SETUP_KEYS) text &&= withValue(text, [bug, key], valueAt(after, [key]));
   return text;
 }

@@ -8,8 +8,8 @@ export interface ModuleExports {
   /** Value of an export. */
   readonly read: (name: string) => unknown;
   /**
-   * Calls an exported function. A repeated call with the same arguments returns the stored result, so state that the program keeps between
-   * calls cannot influence a run. Throws an InputError that gives the line of the error.
+   * Calls an exported function. A repeated call with the same arguments returns the stored result, so state that the
+   * program keeps between calls cannot influence a run. Throws an InputError that gives the line of the error.
    */
   readonly call: (name: string, args: readonly unknown[]) => unknown;
   /** Line that defines a name, for an error that has no stack; 0 if it's unknown. */
@@ -27,12 +27,14 @@ export interface SandboxedCode extends ModuleExports {
   /** What the latest `call` passed; null before the first. */
   readonly lastCall: () => FunctionCall | null;
   /**
-   * Runs an exported async function that uses a client, until it needs an answer that is not in `answers`. Each call starts the function from its
-   * beginning.
+   * Runs an exported async function that uses a client, until it needs an answer that is not in `answers`. Each call
+   * starts the function from its beginning.
    */
   readonly drive: (name: string, args: readonly unknown[], answers: readonly ClientAnswer[]) => AsyncCallState;
   /** Repeats a `drive`, and lists what the function does. `turn` is the number of answers that it had by then. */
-  readonly trace: (...drive: Parameters<SandboxedCode['drive']>) => readonly (CodeAct & { readonly turn: number; readonly line: number })[];
+  readonly trace: (
+    ...drive: Parameters<SandboxedCode['drive']>
+  ) => readonly (CodeAct & { readonly turn: number; readonly line: number })[];
   /** Repeats a sample of the calls so far, and watches which fields they read. */
   readonly findUnknownFields: () => readonly UnknownField[];
   readonly close: () => void;
@@ -56,14 +58,16 @@ interface UnknownStatField extends FieldRead {
 export type UnknownField = UnknownArgumentField | UnknownStatField;
 
 /** Result of a client call: a value, or an error code. A wait that a watch ended also has the event's type. */
-export type ClientAnswer = { readonly value: unknown; readonly event?: string | undefined } | { readonly error: string };
+export type ClientAnswer =
+  | { readonly value: unknown; readonly event?: string | undefined }
+  | { readonly error: string };
 
 export type AsyncCallState =
   /** The function waits for the answer to this client call. */
   | { readonly is: 'asking'; readonly method: string; readonly args: readonly unknown[] }
   /**
-   * The function waits for watches on `paths`, or sleeps for `ms` milliseconds (null if it does not sleep). The next answer is the path of the
-   * changed znode, or '' when the time has passed.
+   * The function waits for watches on `paths`, or sleeps for `ms` milliseconds (null if it does not sleep). The next
+   * answer is the path of the changed znode, or '' when the time has passed.
    */
   | { readonly is: 'waiting'; readonly paths: readonly string[]; readonly ms: number | null }
   /** The function awaits a promise, but has no call, watch, or sleep that could resolve it. */

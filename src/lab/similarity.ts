@@ -1,4 +1,7 @@
-/** Measures how much code two submissions share beyond the starter. It compares sequences of tokens, and ignores layout and comments. */
+/**
+ * Measures how much code two submissions share beyond the starter. It compares sequences of tokens, and ignores layout
+ * and comments.
+ */
 
 /** Number of consecutive tokens in an n-gram, the unit of comparison. */
 const NGRAM_LENGTH = 3;
@@ -17,9 +20,15 @@ export interface SubmissionText {
 }
 
 /** Pairs that share at least `leastPercent`, most similar first. */
-export function findSimilarPairs(submissions: readonly SubmissionText[], starter: string, leastPercent: number): SimilarPair[] {
+export function findSimilarPairs(
+  submissions: readonly SubmissionText[],
+  starter: string,
+  leastPercent: number,
+): SimilarPair[] {
   const known = tokenNgrams(starter);
-  const pieces = submissions.map(({ source }) => new Set([...tokenNgrams(source)].filter((piece) => !known.has(piece))));
+  const pieces = submissions.map(
+    ({ source }) => new Set([...tokenNgrams(source)].filter((piece) => !known.has(piece))),
+  );
   const found: SimilarPair[] = [];
   submissions.forEach(({ student }, i) => {
     for (let j = i + 1; j < submissions.length; j++) {
@@ -27,6 +36,7 @@ export function findSimilarPairs(submissions: readonly SubmissionText[], starter
       if (percent >= leastPercent) found.push({ students: [student, submissions[j]?.student ?? ''], percent });
     }
   });
+
   return found.sort((a, b) => b.percent - a.percent);
 }
 

@@ -1,4 +1,7 @@
-/** A scenario's `studentFile` names the file that a student is editing, so that the scenario runs it instead of the code that it holds. */
+/**
+ * A scenario's `studentFile` names the file that a student is editing, so that the scenario runs it instead of the code
+ * that it holds.
+ */
 import { customMutationName } from '../mutations/custom-mutations.ts';
 import { collectFiles } from '../programs/files.ts';
 import { removeEntry, setEntry } from '../scenario/edit-entry.ts';
@@ -23,12 +26,14 @@ export function nameStudentFile(text: string, path: string): string {
 }
 
 /**
- * Returns a scenario that holds this source and names no file, so that a link or a counterexample made from it repeats the same run.
- * Its other lines keep their numbers.
+ * Returns a scenario that holds this source and names no file, so that a link or a counterexample made from it repeats
+ * the same run. Its other lines keep their numbers.
  */
 export function withStudentSource(named: string, student: StudentSource): string {
   const text = removeEntry(named, ['studentFile']);
-  return Object.hasOwn(readProgramFiles(text), student.name) ? withStudentProgram(text, student) : withStudentRules(text, student);
+  return Object.hasOwn(readProgramFiles(text), student.name)
+    ? withStudentProgram(text, student)
+    : withStudentRules(text, student);
 }
 
 /** Replaces the student's file in each of an application's programs that has it. */

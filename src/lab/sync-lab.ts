@@ -9,9 +9,9 @@ import { LAB_TEXT } from '../text/labs.ts';
 import type { SyncPlan, SyncInput } from '../zookeeper/zab/sync-plan.ts';
 import type { Txn } from '../zookeeper/zab/txn.ts';
 import { invalidAnswerError } from './check-answers.ts';
-import type { ModuleExports } from './sandboxed-code.ts';
 import { withRandomRuns } from './hidden-settings.ts';
 import type { QuestionResult, CodeLab } from './lab.ts';
+import type { ModuleExports } from './sandboxed-code.ts';
 import { SYNC_SITUATIONS } from './situations/sync.ts';
 
 const COST_POINTS = 20;
@@ -52,22 +52,39 @@ function studentSyncPlan(code: ModuleExports, question: SyncInput): SyncPlan {
   const all = { row: 'lab', proposals: [], minCommittedLog, maxCommittedLog };
   const snap: SyncPlan = { ...all, mode: 'SNAP', zxid: lastProcessedZxid, currentZxid: lastProcessedZxid };
   if (forceSnapshotSync) return snap;
+
   const requested = studentArguments(question);
   const answer = code.call('planSync', requested);
   const mode = fieldOf(answer, 'mode');
   const zxid = fieldOf(answer, 'zxid');
   if (mode === 'SNAP') return snap;
+
   if (mode === 'TRUNC' && typeof zxid === 'number' && Number.isSafeInteger(zxid) && zxid >= 0) {
-    // Truncating committed transactions is never allowed. The student's code cannot check this, because it does not see transactions that the leader
-    // has committed but not yet applied.
+    // Truncating committed transactions is never allowed. The student's code cannot check this, because it does not see
+    // transactions that the leader has committed but not yet applied.
     const cutsCommitted = toBeApplied.some((txn) => zxid < txn.zxid && txn.zxid <= peerLastZxid);
     return cutsCommitted ? snap : { ...all, mode, zxid, currentZxid: zxid };
   }
+
   const proposals = mode === 'DIFF' ? txnsOf(fieldOf(answer, 'proposals'), committedLog) : null;
-  if (proposals === null)
-    throw invalidAnswerError(code, 'planSync', requested, answer, 'DIFF with proposals from committedLog, TRUNC with a zxid, or SNAP');
+  if (proposals === null) {
+    throw invalidAnswerError(
+      code,
+      'planSync',
+      requested,
+      answer,
+      'DIFF with proposals from committedLog, TRUNC with a zxid, or SNAP',
+    );
+  }
+
   const last = proposals.at(-1)?.zxid;
-  return { ...all, mode: 'DIFF', proposals, zxid: last === undefined ? peerLastZxid : maxCommittedLog, currentZxid: last ?? peerLastZxid };
+  return {
+    ...all,
+    mode: 'DIFF',
+    proposals,
+    zxid: last === undefined ? peerLastZxid : maxCommittedLog,
+    currentZxid: last ?? peerLastZxid,
+  };
 }
 
 function studentArguments({ peerLastZxid, lastProcessedZxid, committedLog }: SyncInput): unknown[] {
@@ -85,11 +102,18 @@ function txnsOf(proposals: unknown, log: readonly Txn[]): Txn[] | null {
   return txns.length === proposals.length ? txns : null;
 }
 
-/** Whether the answer could lose or corrupt data. A snapshot is always safe; any other answer must be equivalent to the right one. */
+/**
+ * Whether the answer could lose or corrupt data. A snapshot is always safe; any other answer must be equivalent to the
+ * right one.
+ */
 function isUnsafe(answer: SyncPlan, right: SyncPlan): boolean {
   if (answer.mode === 'SNAP') return false;
   const zxids = ({ proposals }: SyncPlan): string => proposals.map(({ zxid }) => zxid).join();
-  return answer.mode !== right.mode || zxids(answer) !== zxids(right) || (answer.mode === 'TRUNC' && answer.zxid !== right.zxid);
+  return (
+    answer.mode !== right.mode ||
+    zxids(answer) !== zxids(right) ||
+    (answer.mode === 'TRUNC' && answer.zxid !== right.zxid)
+  );
 }
 
 function ensembleSetting(commitLogCount: number): FixedEnsemble {
@@ -101,15 +125,17 @@ const BYTES = { snapshot: 2_000_000, write: 200, cut: 20 } as const;
 
 /** Followers that return to a leader whose log has the transactions 101 to 600 of one epoch. */
 const makeSamples = (): SyncInput[] => [
-  ...[600, 599, 590, 500, 300, 101, 601, 640, 100, 1].map((counter) => sampleInput(makeZxid(1, counter), makeZxid(1, 600))),
+  ...[600, 599, 590, 500, 300, 101, 601, 640, 100, 1].map((counter) =>
+    sampleInput(makeZxid(1, counter), makeZxid(1, 600)),
+  ),
   // A deposed leader has one write too many, and its successor hasn't committed any yet.
   sampleInput(makeZxid(1, 601), makeZxid(2, 0)),
   sampleInput(makeZxid(9, 601), makeZxid(10, 0)),
 ];
 
 /**
- * Grades the number of bytes sent. Up to 120 percent of the necessary bytes earn all points, 300 percent or more earn none. A wrong answer counts as
- * a snapshot.
+ * Grades the number of bytes sent. Up to 120 percent of the necessary bytes earn all points, 300 percent or more earn
+ * none. A wrong answer counts as a snapshot.
  */
 function gradeBytesSent(code: ModuleExports): QuestionResult {
   const mistakes: { isWrong: boolean; reason: string; question: SyncInput }[] = [];
@@ -120,7 +146,10 @@ function gradeBytesSent(code: ModuleExports): QuestionResult {
     const right = BUG_FREE_DECISIONS.zab.planSync(question);
     const isWrong = isUnsafe(answer, right);
     if (isWrong) mistakes.push({ isWrong, question, reason: LAB_TEXT.wrongSync(peerLastZxid, answer, right) });
-    else if (answer.mode !== right.mode) mistakes.push({ isWrong, question, reason: LAB_TEXT.needlessSnapshot(peerLastZxid, right) });
+    else if (answer.mode !== right.mode) {
+      mistakes.push({ isWrong, question, reason: LAB_TEXT.needlessSnapshot(peerLastZxid, right) });
+    }
+
     sent.mine += isWrong ? BYTES.snapshot : bytesOf(answer);
     sent.needed += bytesOf(right);
   }

@@ -1,4 +1,7 @@
-/** Names the fields that a student's functions read although an argument or a Stat doesn't have them. The sandbox doesn't check types. */
+/**
+ * Names the fields that a student's functions read although an argument or a Stat doesn't have them. The sandbox
+ * doesn't check types.
+ */
 import { closestMatch } from '../base/text.ts';
 import { describeUnknownStatField, locateFieldRead } from '../library/client/stat-fields.ts';
 import { LAB_TEXT } from '../text/labs.ts';
@@ -9,7 +12,10 @@ const FIELDS_MAX = 3;
 
 export function describeUnknownFields(code: SandboxedCode, source: string): string[] {
   try {
-    return [...new Set(code.findUnknownFields().flatMap((read) => describeField(read, source) ?? []))].slice(0, FIELDS_MAX);
+    return [...new Set(code.findUnknownFields().flatMap((read) => describeField(read, source) ?? []))].slice(
+      0,
+      FIELDS_MAX,
+    );
   } catch (error) {
     if (isStudentError(code, error)) return []; // it exceeds a limit, which its grade already says
     throw error;

@@ -1,12 +1,12 @@
 /** Lab 1: leader election. The student implements the comparison of votes and the definition of a quorum. */
 import { makeZxid } from '../base/zxid.ts';
 import { BUG_FREE_DECISIONS } from '../ensemble/spec.ts';
-import type { SandboxedCode } from './sandboxed-code.ts';
 import { LAB_TEXT } from '../text/labs.ts';
 import { makeVote, type Vote } from '../zookeeper/zab/vote.ts';
 import { gradeAllOrNothing, callPredicate } from './check-answers.ts';
 import { randomFaultSetting, withRandomRuns } from './hidden-settings.ts';
 import type { CodeLab } from './lab.ts';
+import type { SandboxedCode } from './sandboxed-code.ts';
 import { TENTH_EPOCH, VOTE_SITUATIONS } from './situations/vote.ts';
 
 export const VOTE_LAB: CodeLab = {
@@ -25,13 +25,17 @@ export const VOTE_LAB: CodeLab = {
       const isOpen = isTie(candidate, own) && candidate.leader !== own.leader;
       const opposite = isOpen ? mine.voteBeats(own, candidate) : null;
       const answer = mine.voteBeats(candidate, own);
-      if (answer !== reference.voteBeats(candidate, own) && opposite !== !answer)
+      if (answer !== reference.voteBeats(candidate, own) && opposite !== !answer) {
         onOther((names) => LAB_TEXT.otherVote(candidate, own, answer, names));
+      }
+
       return answer;
     },
     containsQuorum: (sids, voters) => {
       const answer = mine.containsQuorum(sids, voters);
-      if (answer !== reference.containsQuorum(sids, voters)) onOther((names) => LAB_TEXT.otherQuorum(sids, voters, answer, names));
+      if (answer !== reference.containsQuorum(sids, voters)) {
+        onOther((names) => LAB_TEXT.otherQuorum(sids, voters, answer, names));
+      }
       return answer;
     },
   }),
@@ -42,8 +46,16 @@ export const VOTE_LAB: CodeLab = {
   hidden: 'by worst failure',
   countsMessages: true,
   questions: [
-    { title: '`voteBeats` is a strict total order', points: 10, mark: ({ code }) => gradeAllOrNothing(10, flawInVotes(code)) },
-    { title: '`containsQuorum` recognizes a majority', points: 10, mark: ({ code }) => gradeAllOrNothing(10, flawInQuorums(code)) },
+    {
+      title: '`voteBeats` is a strict total order',
+      points: 10,
+      mark: ({ code }) => gradeAllOrNothing(10, flawInVotes(code)),
+    },
+    {
+      title: '`containsQuorum` recognizes a majority',
+      points: 10,
+      mark: ({ code }) => gradeAllOrNothing(10, flawInQuorums(code)),
+    },
   ],
 };
 
@@ -105,8 +117,8 @@ function flawInOrder(code: SandboxedCode, votes: readonly Vote[]): string | null
 }
 
 /**
- * Finds a group of servers that `containsQuorum` gets wrong; null if there is none. Some groups contain an unknown server or list one
- * server repeatedly.
+ * Finds a group of servers that `containsQuorum` gets wrong; null if there is none. Some groups contain an unknown
+ * server or list one server repeatedly.
  */
 function flawInQuorums(code: SandboxedCode): string | null {
   for (const count of [1, 2, 3, 4, 5]) {
@@ -115,7 +127,9 @@ function flawInQuorums(code: SandboxedCode): string | null {
       const sids = voters.filter((_, i) => (group & (1 << i)) !== 0);
       for (const requested of [sids, [...sids, 9], [...sids, ...sids.slice(0, 1), ...sids.slice(0, 1)]]) {
         const answer = isQuorumPerStudent(code, requested, voters);
-        if (answer !== BUG_FREE_DECISIONS.zab.containsQuorum(requested, voters)) return LAB_TEXT.otherGroup(requested, voters, answer);
+        if (answer !== BUG_FREE_DECISIONS.zab.containsQuorum(requested, voters)) {
+          return LAB_TEXT.otherGroup(requested, voters, answer);
+        }
       }
     }
   }

@@ -39,8 +39,8 @@ const PROGRESS_PROPERTIES: readonly PropertyId[] = [
 ];
 
 /**
- * The situations that an answer handles earn up to this share, and being safe earns as much again. A stuck answer thus gets at most 70
- * points, and the most wasteful one that works, which always sends a SNAP, gets 72.
+ * The situations that an answer handles earn up to this share, and being safe earns as much again. A stuck answer thus
+ * gets at most 70 points, and the most wasteful one that works, which always sends a SNAP, gets 72.
  */
 const PARTIAL_SHARE = 0.2;
 
@@ -57,12 +57,15 @@ export function weighFailures(verdicts: readonly RunVerdict[]): WorstFailure | n
     .toSorted((a, b) => Number(isScripted(b)) - Number(isScripted(a)));
   const [first] = runs;
   if (first === undefined) return null;
+
   const scripted = verdicts.filter(isScripted);
   const situations = countSettings(scripted);
   const handled = situations - countSettings(scripted.filter(({ harm }) => harm !== null));
+
   // An answer that never works would otherwise earn points for being safe.
   const share = handled === 0 ? 0 : PARTIAL_SHARE * (handled / situations + (isUnsafe ? 0 : 1));
-  const example = typeof first.setting === 'function' ? parseScenario(first.setting(first.seed), 'hidden.yaml').document.name : null;
+  const example =
+    typeof first.setting === 'function' ? parseScenario(first.setting(first.seed), 'hidden.yaml').document.name : null;
   return { share, runs, summary: LAB_TEXT.worstFailure(isUnsafe, handled, situations, example) };
 }
 

@@ -1,6 +1,6 @@
 /**
- * Calls between the library's clients. They take the delays and losses that the network gives a sandboxed program's calls, but they aren't
- * events, so that the run still replays without the programs.
+ * Calls between the library's clients. They take the delays and losses that the network gives a sandboxed program's
+ * calls, but they aren't events, so that the run still replays without the programs.
  */
 import { datagramDelays } from '../kernel/datagram.ts';
 import { isBlocked, isOff } from '../kernel/link-path.ts';
@@ -27,8 +27,12 @@ export class ClientCalls {
 
   async call<Reply>(caller: Peer, name: string, message: unknown, timeoutUs: number): Promise<Reply> {
     const { timers, now, ensemble } = this.#runtime;
-    if (ensemble.spec.clients.some((client) => client.name === name && client.program !== undefined))
-      throw new TypeError(`call: ${name} runs the scenario's program, so only the scenario's other programs can call it`);
+    if (ensemble.spec.clients.some((client) => client.name === name && client.program !== undefined)) {
+      throw new TypeError(
+        `call: ${name} runs the scenario's program, so only the scenario's other programs can call it`,
+      );
+    }
+
     const json = JSON.stringify(message) ?? '';
     const peer = ensemble.clients.find((client) => client.name === name);
     const outcome = await new Promise<CallOutcome>((resolve) => {
@@ -39,10 +43,12 @@ export class ClientCalls {
       }
       const timeout = timers.add(now + timeoutUs, caller.node, () => resolve(timeoutFailure(name, timeoutUs)));
       // The timeout is gone if the caller's process has ended, and then the call must never settle.
-      const answer = (ended: CallOutcome): void => this.#send(peer, caller, () => timers.cancel(timeout) && resolve(ended));
+      const answer = (ended: CallOutcome): void =>
+        this.#send(peer, caller, () => timers.cancel(timeout) && resolve(ended));
       this.#send(caller, peer, () => void this.#handle(peer, caller.name, json).then(answer));
     });
     if ('reply' in outcome) return parseJson(outcome.reply);
+
     throw Object.assign(new Error(outcome.message), { code: outcome.code });
   }
 
@@ -53,7 +59,9 @@ export class ClientCalls {
     runtime.timers.add(runtime.now + Math.max(delayUs, 1), -1, () => {
       const { world } = runtime.ensemble;
       // The receiver's own timer waits while its process is paused.
-      if (!isBlocked(world, from.node, to.node) && !isOff(world, to.node)) runtime.timers.add(runtime.now, to.node, onArrival);
+      if (!isBlocked(world, from.node, to.node) && !isOff(world, to.node)) {
+        runtime.timers.add(runtime.now, to.node, onArrival);
+      }
     });
   }
 

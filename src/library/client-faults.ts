@@ -58,7 +58,10 @@ export function clientFaultSource(runtime: ProgramRuntime, kinds: readonly Clien
   };
 }
 
-/** Returns the clients whose code runs again after a crash. If any other crashed, the test would wait for its calls forever. */
+/**
+ * Returns the clients whose code runs again after a crash. If any other crashed, the test would wait for its calls
+ * forever.
+ */
 export function listRestartable({ ensemble, clientsWithPrograms }: ProgramRuntime): string[] {
   const scripted = ensemble.spec.clients.flatMap(({ name, program }) => (program === undefined ? [] : name));
   return [...scripted, ...clientsWithPrograms, ...applicationsOf(ensemble).keys()];

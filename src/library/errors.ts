@@ -55,6 +55,7 @@ export class Violation extends Error {
         ? [describeLink(link), `Scenario to reproduce it:\n\n${abbreviateScenario(scenario)}`]
         : [`This run can't be opened as a scenario: ${refusal}. To repeat it, run the program with seed ${seed}.`]),
     ];
+
     super(parts.join('\n\n'), options);
     this.ledTo = ledTo;
     this.answers = answers;
@@ -75,7 +76,10 @@ export function describeLink(link: string): string {
   return `Open it in the web UI${link.startsWith(LOCAL_WEB_UI_URL) ? ' (start it with `npx zablab page`)' : ''}: ${link}`;
 }
 
-/** Gives an error a `cause` whose text is made when it's first read. That takes a replay, which a test that expects the error shouldn't pay for. */
+/**
+ * Gives an error a `cause` whose text is made when it's first read. That takes a replay, which a test that expects the
+ * error shouldn't pay for.
+ */
 export function addLazyCause(error: Error, name: string, describe: () => string): void {
   const cause = new Error();
   // V8 reads the message when the stack is replaced, so the stack goes first.
@@ -89,7 +93,8 @@ export function addLazyCause(error: Error, name: string, describe: () => string)
 /** Test runners may overwrite the text. */
 function defineLazily(error: Error, key: keyof Error, make: () => string): void {
   let text: string | undefined;
-  const set = (value: unknown): unknown => Object.defineProperty(error, key, { value, writable: true, configurable: true });
+  const set = (value: unknown): unknown =>
+    Object.defineProperty(error, key, { value, writable: true, configurable: true });
   Object.defineProperty(error, key, { get: () => (text ??= make()), set, configurable: true });
 }
 
@@ -98,10 +103,13 @@ function paragraph(title: string, lines: readonly string[]): string[] {
 }
 
 /**
- * Shortens the scenario for the error message, which test runners print more than once. Recorded sessions are left out, because they are unreadable.
+ * Shortens the scenario for the error message, which test runners print more than once. Recorded sessions are left out,
+ * because they are unreadable.
  */
 function abbreviateScenario(scenario: string): string {
-  if (scenario.startsWith('{')) return "Save the error's `scenario` property (a recorded session) to a file and run `npx zablab run FILE`.";
+  if (scenario.startsWith('{')) {
+    return "Save the error's `scenario` property (a recorded session) to a file and run `npx zablab run FILE`.";
+  }
   const lines = scenario.split('\n');
   if (lines.length <= LINES_SHOWN) return scenario;
   return [

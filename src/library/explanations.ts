@@ -1,8 +1,17 @@
-/** Explains a timeout or a failed experiment in the command's words. It loads on demand, because a passing test needs none of it. */
+/**
+ * Explains a timeout or a failed experiment in the command's words. It loads on demand, because a passing test needs
+ * none of it.
+ */
 import { joinFirstFew } from '../base/english.ts';
 import { asSingleRun } from '../experiment/edit.ts';
 import { settingAt } from '../experiment/experiment.ts';
-import { countFailingRuns, introduceOtherFailure, introduceRun, listOtherFailures, pickFailingRun } from '../experiment/failing-runs.ts';
+import {
+  countFailingRuns,
+  introduceOtherFailure,
+  introduceRun,
+  listOtherFailures,
+  pickFailingRun,
+} from '../experiment/failing-runs.ts';
 import type { Summary } from '../experiment/summary.ts';
 import { explainViolation } from '../explain/explain-violation.ts';
 import { explanationText } from '../explain/explanation-text.ts';
@@ -10,13 +19,13 @@ import { explainLine } from '../explain/line/explain-line.ts';
 import { failuresText, lineHistoryText, lineVerdictText } from '../explain/line/line-text.ts';
 import { QUICK_EVENTS_MAX } from '../explain/line/replays.ts';
 import { explainWait, type FailedWait } from '../explain/line/wait.ts';
-import { releaseBugsText } from '../simulation/release-bugs-text.ts';
 import { blameRelease } from '../explain/release-bugs.ts';
-import type { Explanation } from '../explain/steps/explanation.ts';
 import { earliestViolation, runToCompletion, violationToExplain } from '../explain/run-in-slices.ts';
+import type { Explanation } from '../explain/steps/explanation.ts';
 import { parseScenario, type Scenario } from '../scenario/parse-scenario.ts';
 import { describeUnexpected } from '../simulation/failure-text.ts';
 import { failsRun } from '../simulation/outcome.ts';
+import { releaseBugsText } from '../simulation/release-bugs-text.ts';
 import { runToEnd } from '../simulation/result.ts';
 import { openRun } from '../simulation/run-scenario.ts';
 import { groupFailures } from '../text/failures.ts';
@@ -48,12 +57,16 @@ export function explainExperiment(summary: Summary, file: string): string {
 }
 
 /** `event` is where the run first failed. */
-function explainRun(scenario: Scenario, seed: string): { readonly paragraphs: readonly string[]; readonly event: number } {
+function explainRun(
+  scenario: Scenario,
+  seed: string,
+): { readonly paragraphs: readonly string[]; readonly event: number } {
   const run = openRun(scenario, { seed });
   const result = runToEnd(run);
 
   const violation = result.unexpected.length === 0 ? null : violationToExplain(scenario, result);
   const violations = describeUnexpected(run, result).map((summary) => `✗ ${summary}`);
+
   // The bugs' titles are in files that only the command reads.
   const releaseBugs = releaseBugsText(run, runToCompletion(blameRelease(run, { seed }, result, (id) => id)));
   const explanation = violation && runToCompletion(explainViolation(scenario, { seed }, violation));

@@ -1,16 +1,19 @@
-/** Exports a run as a scenario file or a link. Neither contains the user's programs: the log has everything that they did. */
+/**
+ * Exports a run as a scenario file or a link. Neither contains the user's programs: the log has everything that they
+ * did.
+ */
 import { formatDuration } from '../base/duration.ts';
 import { hashText } from '../base/hash.ts';
 import { VERSION } from '../base/version.ts';
 import { presetMutations } from '../mutations/presets.ts';
 import { replaceClicksSection, type ManualAction } from '../scenario/click.ts';
-import type { RunLink } from '../scenario/link.ts';
 import { formatScenarioYaml } from '../scenario/format.ts';
-import { readScenarioYaml } from '../scenario/variables.ts';
+import type { RunLink } from '../scenario/link.ts';
 import { writeFragment, writeFragmentSync } from '../scenario/share/fragment.ts';
+import { readScenarioYaml } from '../scenario/variables.ts';
 import { LOCAL_WEB_UI_URL, type ViolationRecord } from './errors.ts';
-import type { ScenarioClient } from './simulate-types.d.ts';
 import type { ProgramRuntime } from './runtime.ts';
+import type { ScenarioClient } from './simulate-types.d.ts';
 
 interface NodeProcess {
   readonly env?: Readonly<Record<string, string | undefined>>;
@@ -27,7 +30,11 @@ export function exportLink(runtime: ProgramRuntime): RunLink {
 }
 
 /** Returns a link for `text`, which is a scenario or a recorded session. */
-export function createRunLink({ ensemble: { world }, violation }: ProgramRuntime, text: string, clicks: readonly ManualAction[]): RunLink {
+export function createRunLink(
+  { ensemble: { world }, violation }: ProgramRuntime,
+  text: string,
+  clicks: readonly ManualAction[],
+): RunLink {
   const event = violation?.event ?? world.events;
   const hash = event === world.events ? hashText(world.hash) : null;
   return { ...linkFromStart(text), clicks, event, hash };
@@ -49,7 +56,16 @@ export function linkToScenario(text: string, event: number | null = null): Promi
 }
 
 export function linkFromStart(text: string): RunLink {
-  return { scenario: { text }, choices: {}, clicks: [], event: null, hash: null, marks: [], lesson: null, engine: VERSION };
+  return {
+    scenario: { text },
+    choices: {},
+    clicks: [],
+    event: null,
+    hash: null,
+    marks: [],
+    lesson: null,
+    engine: VERSION,
+  };
 }
 
 function pageAddress(): string {
@@ -69,8 +85,13 @@ export function exportScenarioWithClient(runtime: ProgramRuntime, client: Scenar
     ...head
   } = Object.fromEntries(Object.entries(readScenarioYaml(scenarioHeader(runtime), 'simulate').plain ?? {}));
   const { clients = [] } = runtime.run.scenario.document;
-  const names = Array.isArray(head['clients']) ? (head['clients'] as readonly unknown[]) : clients.map(({ name }) => name);
-  return replaceClicksSection(formatScenarioYaml({ ...head, clients: [...names, { ...client, start: 'none' }] }), recordedActions(runtime));
+  const names = Array.isArray(head['clients'])
+    ? (head['clients'] as readonly unknown[])
+    : clients.map(({ name }) => name);
+  return replaceClicksSection(
+    formatScenarioYaml({ ...head, clients: [...names, { ...client, start: 'none' }] }),
+    recordedActions(runtime),
+  );
 }
 
 /** Scenario without the calls: the options of the run, and the current time as its end. */
@@ -97,5 +118,7 @@ function failureMarker({ event, sentence }: ViolationRecord): { readonly event: 
 }
 
 function recordedActions({ simulation }: ProgramRuntime): ManualAction[] {
-  return simulation.log.flatMap(({ after, at, written }) => (written === undefined ? [] : [{ after, at, line: written }]));
+  return simulation.log.flatMap(({ after, at, written }) =>
+    written === undefined ? [] : [{ after, at, line: written }],
+  );
 }

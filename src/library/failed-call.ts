@@ -1,6 +1,6 @@
 /**
- * Tells a test where a ZooKeeper error that it didn't catch came from. Tests compare an error's class, `code`, and `message`, so the
- * context becomes its `cause`, which Node and the test runners all print.
+ * Tells a test where a ZooKeeper error that it didn't catch came from. Tests compare an error's class, `code`, and
+ * `message`, so the context becomes its `cause`, which Node and the test runners all print.
  */
 import { truncateText } from '../base/text.ts';
 import { operationText } from '../text/narration/operations.ts';
@@ -37,9 +37,12 @@ export function rememberFailedCall(error: ZooKeeperError, call: FailedCall): voi
 export async function addCallContext(thrown: unknown, runtime: ProgramRuntime, run: FailedRun): Promise<void> {
   const call = thrown instanceof Error ? failedCalls.get(thrown) : undefined;
   if (call?.runtime !== runtime || 'cause' in call.error || !Object.isExtensible(call.error)) return;
+
   const { error, client, operation, event, at } = call;
   const isLost = error.code === 'CONNECTIONLOSS' || error.code === 'SESSIONEXPIRED';
-  // Loaded on demand, because most runs lose no connection. If a test runner can't load it, that mustn't replace the error.
+
+  // Loaded on demand, because most runs lose no connection. If a test runner can't load it, that mustn't replace the
+  // error.
   const evidence = isLost ? await runtime.holdTime(import('./violation-evidence.ts').catch(() => null)) : null;
   const describe = (): string => {
     const input = run.open();
@@ -51,5 +54,6 @@ export async function addCallContext(thrown: unknown, runtime: ProgramRuntime, r
       ...(input === null ? [] : [describeLink(run.link())]),
     ].join('\n');
   };
+
   addLazyCause(error, 'FailedCall', describe);
 }

@@ -1,28 +1,37 @@
 /**
- * Runs one test under many seeds, each with its own faults. The first failure is repeated with fewer faults as long as it still occurs.
+ * Runs one test under many seeds, each with its own faults. The first failure is repeated with fewer faults as long as
+ * it still occurs.
  *
- * The first seed runs twice, to detect tests that depend on anything outside the simulation. The error names the first call that differs.
+ * The first seed runs twice, to detect tests that depend on anything outside the simulation. The error names the first
+ * call that differs.
  */
 import { formatDuration } from '../base/duration.ts';
-import { deltaDebug } from '../search/shrink/delta-debugging.ts';
-import { describeAction } from '../text/narration/ensemble.ts';
 import { makeNameLookup } from '../ensemble/names.ts';
+import { deltaDebug } from '../search/shrink/delta-debugging.ts';
 import { findMeantRange } from '../simulation/warnings/misread-values.ts';
 import { NO_PLACE } from '../simulation/warnings/warning.ts';
+import { describeAction } from '../text/narration/ensemble.ts';
+import { listRestartable, OPTIONAL_FAULT_KINDS } from './client-faults.ts';
 import { checkFunctionArgument } from './client/arguments.ts';
 import { Violation, type ViolationRecord } from './errors.ts';
-import { randomFaultSource, FAULT_KINDS, isRecoveryAction, describeLinkFault, replayFaultSource, type TimedFault } from './faults.ts';
 import { failureKey } from './failure-key.ts';
-import { ProgramSimulation, createRuntime, buildViolation } from './simulate.ts';
-import { listRestartable, OPTIONAL_FAULT_KINDS } from './client-faults.ts';
+import {
+  randomFaultSource,
+  FAULT_KINDS,
+  isRecoveryAction,
+  describeLinkFault,
+  replayFaultSource,
+  type TimedFault,
+} from './faults.ts';
 import { readOptions } from './options.ts';
+import type { ProgramRuntime } from './runtime.ts';
+import { loadPrograms } from './sandbox/load-programs.ts';
+import type { SeedsSetup, Simulation } from './simulate-types.d.ts';
+import { ProgramSimulation, createRuntime, buildViolation } from './simulate.ts';
 import { findCaller } from './stack-frames.ts';
 import { takeTimeoutExplanation } from './timeout.ts';
 import { addExposure, NO_EXPOSURE, unmetFaultsWarning } from './unmet-faults.ts';
 import { makeWarningPrinter, printWarning } from './warning-printer.ts';
-import type { SeedsSetup, Simulation } from './simulate-types.d.ts';
-import type { ProgramRuntime } from './runtime.ts';
-import { loadPrograms } from './sandbox/load-programs.ts';
 
 type Seeds = number | Iterable<number | string>;
 
@@ -40,7 +49,11 @@ interface TestAttempt extends Pick<SeedRun<unknown>, 'stage' | 'violationOf'> {
   readonly failure: { readonly error: unknown } | null;
 }
 
-export async function forSeeds(seeds: Seeds, given: SeedsSetup, test: (sim: Simulation) => Promise<void>): Promise<void> {
+export async function forSeeds(
+  seeds: Seeds,
+  given: SeedsSetup,
+  test: (sim: Simulation) => Promise<void>,
+): Promise<void> {
   const { faults, ...options } = readOptions(given, ['faults']);
   const caller = findCaller();
   if (typeof options.scenario === 'string') await loadPrograms(options.scenario);
@@ -50,6 +63,7 @@ export async function forSeeds(seeds: Seeds, given: SeedsSetup, test: (sim: Simu
       buildViolation(runtime, violated, options.page, cause);
     return { stage: runtime, sim: new ProgramSimulation(runtime, options.page), violationOf: violation };
   };
+
   return searchSeeds({ seeds, faults, caller }, open, test);
 }
 
@@ -77,6 +91,7 @@ export async function searchSeeds<S extends Pick<Simulation, 'check'>>(
     const run = (repeated: readonly TimedFault[] | null): Promise<TestAttempt> => {
       const opened = open(seed);
       const { stage: runtime } = opened;
+
       // A run with fewer faults isn't one that the author asked for.
       runtime.testWarnings.printer = repeated === null ? printer : null;
       runtime.setFaultSource(repeated === null ? randomFaultSource(runtime, faults) : replayFaultSource(repeated));
@@ -109,20 +124,32 @@ function warnIfSeedLooksLikeSeveral(seeds: Seeds, caller: string): void {
   const range = /^\d+$/.test(trimmed) ? { first: 1, last: Number(trimmed) } : findMeantRange(trimmed);
   if (range === null) return;
 
-  const advice = range.first === 1 ? `For seeds 1 to ${range.last}, pass the number ${range.last}` : 'For several, pass an array of seeds';
-  printWarning({ kind: 'misread', text: `forSeeds takes ${JSON.stringify(seeds)} for a single seed. ${advice}`, place: NO_PLACE, caller });
+  const advice =
+    range.first === 1
+      ? `For seeds 1 to ${range.last}, pass the number ${range.last}`
+      : 'For several, pass an array of seeds';
+
+  printWarning({
+    kind: 'misread',
+    text: `forSeeds takes ${JSON.stringify(seeds)} for a single seed. ${advice}`,
+    place: NO_PLACE,
+    caller,
+  });
 }
 
 /** Throws a TypeError for an unknown kind. */
 function validateFaultKinds(faults: SeedsSetup['faults'] = []): void {
   const kinds = [...FAULT_KINDS, ...OPTIONAL_FAULT_KINDS];
   const unknown = [...faults].find((kind) => !kinds.includes(kind));
-  if (unknown !== undefined) throw new TypeError(`faults: unknown kind "${unknown}". The kinds are ${kinds.join(', ')}.`);
+  if (unknown !== undefined) {
+    throw new TypeError(`faults: unknown kind "${unknown}". The kinds are ${kinds.join(', ')}.`);
+  }
 }
 
 function warnIfNothingCanCrash(runtime: ProgramRuntime): void {
   if (listRestartable(runtime).length > 0) return;
-  const text = "crash-client had no client to crash. Start a client's code with program(), so that it runs again after a restart";
+  const text =
+    "crash-client had no client to crash. Start a client's code with program(), so that it runs again after a restart";
   runtime.testWarnings.add({ kind: 'no-effect', text });
 }
 
@@ -144,14 +171,15 @@ async function tryOnce<S extends Pick<Simulation, 'check'>>(
 }
 
 /**
- * Throws an Error if the second run differs from the first. The message names the first call that differs. A third run tells whether state outlived
- * the first run.
+ * Throws an Error if the second run differs from the first. The message names the first call that differs. A third run
+ * tells whether state outlived the first run.
  */
 async function checkDeterminism(first: ProgramRuntime, again: () => Promise<ProgramRuntime>): Promise<void> {
   const one = callsOf(first);
   const other = callsOf(await again());
   const place = firstDifferenceIndex(one, other);
   if (place === -1) return;
+
   const hasSettled = firstDifferenceIndex(other, callsOf(await again())) === -1;
   throw new Error(
     `the test isn't deterministic: two runs of seed ${first.run.seed} differ at call ${place + 1}\n` +
@@ -176,14 +204,19 @@ function callsOf({ simulation }: ProgramRuntime): string[] {
 }
 
 /**
- * Removes faults as long as the same failure occurs. Entries that end a fault are always kept, so that no remaining fault lasts longer than before.
+ * Removes faults as long as the same failure occurs. Entries that end a fault are always kept, so that no remaining
+ * fault lasts longer than before.
  */
-async function minimizeFaults(tried: TestAttempt, run: (faults: readonly TimedFault[]) => Promise<TestAttempt>): Promise<Violation> {
+async function minimizeFaults(
+  tried: TestAttempt,
+  run: (faults: readonly TimedFault[]) => Promise<TestAttempt>,
+): Promise<Violation> {
   const wanted = keyOf(tried);
   const { faults } = tried.stage;
   let best = tried;
   let requested: readonly TimedFault[] = [];
   let isEnough = false;
+
   // Delta debugging as a generator: it proposes a set of faults, and each proposal takes one asynchronous run.
   const search = deltaDebug(
     faults.filter((fault) => !isRecoveryAction(fault)),
@@ -193,11 +226,13 @@ async function minimizeFaults(tried: TestAttempt, run: (faults: readonly TimedFa
       return isEnough;
     },
   );
+
   for (let runs = 0; runs < RUNS_MAX && search.next().done !== true; runs++) {
     const again = await run(requested);
     isEnough = again.failure !== null && keyOf(again) === wanted;
     if (isEnough) best = again;
   }
+
   return failureOf(best);
 }
 
@@ -212,11 +247,19 @@ function failureOf({ stage: runtime, failure, violationOf: violation }: TestAtte
   const error = failure?.error;
   const { now, ensemble, faults, violation: violated } = runtime;
   const text = error instanceof Error ? error.message : String(error);
-  const found: ViolationRecord = violated ?? { property: 'test', sentence: text, event: ensemble.world.events, at: now / 1000 };
+  const found: ViolationRecord = violated ?? {
+    property: 'test',
+    sentence: text,
+    event: ensemble.world.events,
+    at: now / 1000,
+  };
+
   const names = makeNameLookup(ensemble);
   const faultLines = faults.map(
-    ({ at, what }) => `${formatDuration(at)} ${typeof what === 'string' ? describeLinkFault(what) : describeAction(what, names)}`,
+    ({ at, what }) =>
+      `${formatDuration(at)} ${typeof what === 'string' ? describeLinkFault(what) : describeAction(what, names)}`,
   );
+
   const sentence = `${found.sentence}\n${faultLines.length === 0 ? 'No faults were needed' : `Faults: ${faultLines.join(', ')}`}`;
   const why = takeTimeoutExplanation(violated === null ? error : violated.cause);
   runtime.violation = found;

@@ -10,8 +10,8 @@ import { makeNameLookup } from '../ensemble/names.ts';
 import { isServer } from '../ensemble/views.ts';
 import type { ScriptLine } from '../scenario/parse-scenario.ts';
 import { describeMissingTarget } from '../text/narration/ensemble.ts';
-import { findCaller } from './stack-frames.ts';
 import type { ProgramRuntime } from './runtime.ts';
+import { findCaller } from './stack-frames.ts';
 
 /** Whether these have an effect depends only on their own process. */
 const PROCESS_ACTIONS: readonly Action['type'][] = ['kill', 'stop', 'start', 'power-loss', 'pause', 'resume', 'wipe'];
@@ -28,7 +28,12 @@ export function describeVacantRole(ensemble: Ensemble, line: ScriptLine, binding
 }
 
 /** `subject` is the fault as the test wrote it. */
-export function warnIfIdle(runtime: ProgramRuntime, subject: string, acted: readonly ActionNote[], vacancy: string | null = null): void {
+export function warnIfIdle(
+  runtime: ProgramRuntime,
+  subject: string,
+  acted: readonly ActionNote[],
+  vacancy: string | null = null,
+): void {
   const { ensemble, testWarnings } = runtime;
   const [first] = acted;
   // Tests heal just in case.
@@ -36,7 +41,10 @@ export function warnIfIdle(runtime: ProgramRuntime, subject: string, acted: read
 
   const hasEffect = acted.some((note) => affectsRun(note) || note.isProlonging === true);
   if (hasEffect && vacancy === null) return;
-  if (testWarnings.drawn.some((drawn) => vacancy !== null || acted.some(({ action }) => mayPreempt(drawn, action)))) return;
+
+  if (testWarnings.drawn.some((drawn) => vacancy !== null || acted.some(({ action }) => mayPreempt(drawn, action)))) {
+    return;
+  }
 
   const text = `${subject} ${hasEffect ? 'missed a target' : 'changed nothing'}, because ${vacancy ?? describeReason(ensemble, first)}`;
   testWarnings.add({ kind: 'no-effect', text, subject, caller: findCaller() });
@@ -45,7 +53,11 @@ export function warnIfIdle(runtime: ProgramRuntime, subject: string, acted: read
 export function warnOfIgnoredModifiers({ testWarnings }: ProgramRuntime, line: ScriptLine): void {
   for (const [key, advice] of IGNORED_MODIFIERS) {
     if (line[key] === undefined) continue;
-    testWarnings.add({ kind: 'misread', text: `sim.fault ignores the "${key}" of "${line.text}". ${advice}`, caller: findCaller() });
+    testWarnings.add({
+      kind: 'misread',
+      text: `sim.fault ignores the "${key}" of "${line.text}". ${advice}`,
+      caller: findCaller(),
+    });
   }
 }
 
@@ -57,7 +69,10 @@ function mayPreempt(drawn: Action, own: Action): boolean {
 function describeReason(ensemble: Ensemble, { action, upshot }: ActionNote): string {
   const names = makeNameLookup(ensemble);
   if (isMissing(upshot)) return describeMissingTarget(action, upshot, names);
-  if (action.type !== 'start') return `that was already the case${'node' in action ? ` for ${names.node(action.node)}` : ''}`;
+
+  if (action.type !== 'start') {
+    return `that was already the case${'node' in action ? ` for ${names.node(action.node)}` : ''}`;
+  }
 
   const name = names.node(action.node);
   const alternative = isServer(ensemble, action.node) ? `, or use sim.fault({ restart: '${name}' })` : '';

@@ -3,21 +3,21 @@ import type { EventNote } from '../actions/note.ts';
 import { own } from '../base/parts.ts';
 import { clientRefAt } from '../ensemble/memory.ts';
 import { clientView } from '../ensemble/views.ts';
+import { isUp } from '../kernel/node.ts';
 import { DEFAULT_CALL_TIMEOUT_MS } from '../programs/calls.ts';
+import type { ConnectionState, WarningCause } from '../programs/program.ts';
+import { mergeReport } from '../programs/state.ts';
+import { describeProgramWarning } from '../text/narration/programs.ts';
+import { NO_SESSION } from '../zookeeper/server/protocol.ts';
+import type { CallHandler } from './client-calls.ts';
 import { checkDurationArgument, checkFunctionArgument, checkWorkloadName, parseReport } from './client/arguments.ts';
+import { findRequestWarning, findWrongNumber } from './client/mistakes.ts';
 import { makeRandom } from './client/random.ts';
 import { REQUESTS, ZooKeeperError, type ClientRequest } from './client/requests.ts';
 import { Watchers } from './client/watchers.ts';
-import type { ConnectionState, WarningCause } from '../programs/program.ts';
-import { mergeReport } from '../programs/state.ts';
-import type { CallHandler } from './client-calls.ts';
 import { rememberFailedCall } from './failed-call.ts';
 import type { ProgramRuntime } from './runtime.ts';
 import type { Client, CreateOptions, Data, MultiResult, MultiStep, Stat, Watcher } from './simulate-types.d.ts';
-import { isUp } from '../kernel/node.ts';
-import { describeProgramWarning } from '../text/narration/programs.ts';
-import { NO_SESSION } from '../zookeeper/server/protocol.ts';
-import { findRequestWarning, findWrongNumber } from './client/mistakes.ts';
 import { startWithoutOptions } from './start-program.ts';
 
 type Method = (...args: unknown[]) => unknown;
@@ -51,10 +51,13 @@ export class ProgramClient implements Client {
     this.name = name;
     this.node = node;
     this.random = makeRandom(`${runtime.run.seed} ${name}`);
+
     // Programs may destructure their client.
-    for (const [key, member] of Object.entries(Object.getOwnPropertyDescriptors(ProgramClient.prototype)))
-      if (key !== 'constructor' && typeof member.value === 'function')
+    for (const [key, member] of Object.entries(Object.getOwnPropertyDescriptors(ProgramClient.prototype))) {
+      if (key !== 'constructor' && typeof member.value === 'function') {
         Object.defineProperty(this, key, { ...member, value: this.#bind(member.value as Method) });
+      }
+    }
   }
 
   #bind(method: Method): Method {
@@ -147,7 +150,10 @@ export class ProgramClient implements Client {
   program<Options>(main: (client: Client, options: Options) => unknown, options?: Options): void {
     checkFunctionArgument('program', main);
     const start = (): unknown =>
-      options === undefined || options === null ? startWithoutOptions<Client>(main, this, () => this.#calls) : main(this, options);
+      options === undefined || options === null
+        ? startWithoutOptions<Client>(main, this, () => this.#calls)
+        : main(this, options);
+
     this.#programs.push(start);
     this.#runtime.clientsWithPrograms.add(this.name);
     this.#spawn(start);
@@ -169,8 +175,9 @@ export class ProgramClient implements Client {
   }
 
   assert(holds: unknown, message = 'assertion failed'): void {
-    if (typeof holds === 'function' || holds instanceof Promise)
+    if (typeof holds === 'function' || holds instanceof Promise) {
       throw new TypeError('assert: the condition must be a value, not a function or a Promise');
+    }
     if (!holds) this.#runtime.failAssertion(this.name, message);
   }
 
@@ -191,7 +198,9 @@ export class ProgramClient implements Client {
     try {
       return await work();
     } catch (error) {
-      if (error instanceof TypeError || error instanceof ReferenceError) this.#warn('measure', String(error), error.stack);
+      if (error instanceof TypeError || error instanceof ReferenceError) {
+        this.#warn('measure', String(error), error.stack);
+      }
       throw error;
     }
   }
@@ -245,8 +254,15 @@ export class ProgramClient implements Client {
     } catch (error) {
       if (mistake !== undefined && error instanceof Error) error.message += ` (${mistake})`;
       const runtime = this.#runtime;
-      if (error instanceof ZooKeeperError)
-        rememberFailedCall(error, { runtime, client: this.name, operation, event: runtime.ensemble.world.events, at: this.now });
+      if (error instanceof ZooKeeperError) {
+        rememberFailedCall(error, {
+          runtime,
+          client: this.name,
+          operation,
+          event: runtime.ensemble.world.events,
+          at: this.now,
+        });
+      }
       throw error;
     }
   }

@@ -1,4 +1,7 @@
-/** Reads programs from the disk. A scenario can reach only the script files under its own directory, by their real paths. */
+/**
+ * Reads programs from the disk. A scenario can reach only the script files under its own directory, by their real
+ * paths.
+ */
 import { existsSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { dirname, isAbsolute, join, relative, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -18,13 +21,19 @@ export function makeProgramReader(directory: string): ProgramReader {
   return (name) => {
     const file = join(directory, name);
     if (!existsSync(file) || !statSync(file).isFile()) return null;
+
     const inside = relative(realpathSync(directory), realpathSync(file));
-    if (inside.split(sep)[0] === '..' || isAbsolute(inside) || !SCRIPT_FILE.test(inside))
+    if (inside.split(sep)[0] === '..' || isAbsolute(inside) || !SCRIPT_FILE.test(inside)) {
       throw fileError(
         file,
         "this is a link to something other than a script under the scenario's directory. Copy the script there instead.",
       );
-    if (statSync(file).size > PROGRAM_BYTES_MAX) throw fileError(file, `a program's file can have at most ${PROGRAM_BYTES_MAX} bytes.`);
+    }
+
+    if (statSync(file).size > PROGRAM_BYTES_MAX) {
+      throw fileError(file, `a program's file can have at most ${PROGRAM_BYTES_MAX} bytes.`);
+    }
+
     return normalizeSource(readText(file));
   };
 }

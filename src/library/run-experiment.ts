@@ -1,5 +1,14 @@
+import { asSingleRun } from '../experiment/edit.ts';
 /** `runExperiment`: runs a scenario over its settings and seeds in this thread, with the same results as `zablab run`. */
-import { countRuns, isOneScript, parseExperiment, runKeyAt, settingAt, type Experiment, type RunKey } from '../experiment/experiment.ts';
+import {
+  countRuns,
+  isOneScript,
+  parseExperiment,
+  runKeyAt,
+  settingAt,
+  type Experiment,
+  type RunKey,
+} from '../experiment/experiment.ts';
 import { describeWarning, listSlips } from '../experiment/findings.ts';
 import { buildResultsJson } from '../experiment/json.ts';
 import { measureRun, type RunOutcome } from '../experiment/outcome.ts';
@@ -7,24 +16,31 @@ import { formatExperimentSvg } from '../experiment/plot/experiment-svg.ts';
 import { recordLatencies } from '../experiment/plot/latency-data.ts';
 import { mainMeasurement, pickExampleRun, pickRunToBlame, summarize, type Summary } from '../experiment/summary.ts';
 import { formatCsv, tabulate } from '../experiment/table.ts';
-import { runToCompletion } from '../explain/run-in-slices.ts';
 import { findBlamedBugs } from '../explain/blamed-bugs.ts';
+import { runToCompletion } from '../explain/run-in-slices.ts';
 import { unknownNameMessage } from '../scenario/input-error.ts';
 import { parseScenario } from '../scenario/parse-scenario.ts';
 import { describeBadSeeds, parseSeedRange, type SeedRange, type Variable } from '../scenario/variables.ts';
 import { withOtherErrors } from '../simulation/other-errors.ts';
 import { openRun, type Run } from '../simulation/run-scenario.ts';
 import { checkOptionKeys, checkFunctionArgument } from './client/arguments.ts';
-import type { ExperimentOptions, ExperimentResult, Scenario } from './simulate-types.d.ts';
 import { loadedFileOf } from './load-scenario.ts';
 import { scenarioText } from './options.ts';
-import { printWarning } from './warning-printer.ts';
 import { loadPrograms } from './sandbox/load-programs.ts';
-import { asSingleRun } from '../experiment/edit.ts';
+import type { ExperimentOptions, ExperimentResult, Scenario } from './simulate-types.d.ts';
+import { printWarning } from './warning-printer.ts';
 
-const OPTION_KEYS: Readonly<Record<keyof ExperimentOptions, true>> = { set: true, seeds: true, onProgress: true, signal: true };
+const OPTION_KEYS: Readonly<Record<keyof ExperimentOptions, true>> = {
+  set: true,
+  seeds: true,
+  onProgress: true,
+  signal: true,
+};
 
-export async function runExperiment(given: string | Scenario, options: ExperimentOptions = {}): Promise<ExperimentResult> {
+export async function runExperiment(
+  given: string | Scenario,
+  options: ExperimentOptions = {},
+): Promise<ExperimentResult> {
   const scenario = textOf(given);
   checkOptionKeys('runExperiment', options, OPTION_KEYS);
   const { onProgress, signal } = options;
@@ -42,8 +58,11 @@ export async function runExperiment(given: string | Scenario, options: Experimen
     onProgress?.(outcomes.length, total);
     await yieldToEventLoop();
   }
+
   const summary = withBlame(summarize(experiment, outcomes));
-  const results = buildResultsJson(summary, ({ setting, seed }) => ({ scenario: asSingleRun(settingAt(experiment, setting).text, seed) }));
+  const results = buildResultsJson(summary, ({ setting, seed }) => ({
+    scenario: asSingleRun(settingAt(experiment, setting).text, seed),
+  }));
   printWarnings(scenario, summary);
 
   const explanations = results.ok ? null : await import('./explanations.ts');
@@ -58,9 +77,15 @@ export async function runExperiment(given: string | Scenario, options: Experimen
     table: tabulate(summary),
     csv: () => formatCsv(summary),
     svg: (name = mainMeasurement(summary)) => {
-      if (!experiment.units.has(name)) throw new TypeError(unknownNameMessage('measurement', name, [...experiment.units.keys()]));
+      if (!experiment.units.has(name)) {
+        throw new TypeError(unknownNameMessage('measurement', name, [...experiment.units.keys()]));
+      }
       const run = pickExampleRun(summary, name);
-      return formatExperimentSvg(summary, name, run === null ? null : { run, data: recordLatencies(openKeyedRun(experiment, run)) });
+      return formatExperimentSvg(
+        summary,
+        name,
+        run === null ? null : { run, data: recordLatencies(openKeyedRun(experiment, run)) },
+      );
     },
   };
 }
@@ -87,7 +112,9 @@ function textOf(scenario: string | Scenario): string {
 
 function printWarnings(source: string, summary: Summary): void {
   for (const warning of listSlips(summary)) {
-    const first = summary.runs.find(({ warnings }) => warnings.some((each) => describeWarning(each) === describeWarning(warning)));
+    const first = summary.runs.find(({ warnings }) =>
+      warnings.some((each) => describeWarning(each) === describeWarning(warning)),
+    );
     printWarning(warning, first === undefined ? { source } : { source, seed: first.seed });
   }
 }
@@ -96,6 +123,7 @@ function withBlame(summary: Summary): Summary {
   const { experiment } = summary;
   const run = pickRunToBlame(summary);
   if (run === null || run.violation === null) return summary;
+
   const scenario = parseScenario(settingAt(experiment, run.setting).text, experiment.file);
   return { ...summary, blamedBugs: runToCompletion(findBlamedBugs(scenario, { seed: run.seed }, run.violation)) };
 }
@@ -106,15 +134,20 @@ function openKeyedRun(experiment: Experiment, { setting, seed }: RunKey): Run {
 
 function parseVariable(name: string, given: unknown): Variable {
   const values: readonly unknown[] = Array.isArray(given) ? given : [given];
-  if (values.length === 0 || !values.every((value) => ['string', 'number', 'boolean'].includes(typeof value)))
-    throw new TypeError(`set.${name}: must be a string, a number, or an array of them, but got ${JSON.stringify(given)}`);
+  if (values.length === 0 || !values.every((value) => ['string', 'number', 'boolean'].includes(typeof value))) {
+    throw new TypeError(
+      `set.${name}: must be a string, a number, or an array of them, but got ${JSON.stringify(given)}`,
+    );
+  }
   return { name, values: [...new Set(values.map(String))] };
 }
 
 function parseSeeds(text: string): SeedRange {
   const range = parseSeedRange(text);
   if (range !== null) return range;
-  throw new TypeError(`seeds: ${describeBadSeeds(text, (key, value) => (key === 'seed' ? `'${value}..${value}'` : `'${value}'`))}`);
+  throw new TypeError(
+    `seeds: ${describeBadSeeds(text, (key, value) => (key === 'seed' ? `'${value}..${value}'` : `'${value}'`))}`,
+  );
 }
 
 /** Lets timers and signals run. A message channel works even where a test has replaced the timers with fake ones. */

@@ -1,41 +1,49 @@
+import type { Action } from '../actions/action.ts';
+import { actionToScriptLine } from '../actions/line.ts';
+import { notesOf, type ActionNote, type EventNote } from '../actions/note.ts';
+import { establishedLeader } from '../actions/server-ref.ts';
 /**
- * Runs a simulation together with the user's programs. Virtual time advances only while a program or the test waits for it.
+ * Runs a simulation together with the user's programs. Virtual time advances only while a program or the test waits for
+ * it.
  *
- * The runtime stops after each event that replies to a program and after each timer, until programs have nothing left to do at that time.
- * Their calls are recorded in the run's log, so the run can be replayed without them.
+ * The runtime stops after each event that replies to a program and after each timer, until programs have nothing left
+ * to do at that time. Their calls are recorded in the run's log, so the run can be replayed without them.
  */
 import { assert } from '../base/assert.ts';
 import { own, peek } from '../base/parts.ts';
 import { threadId } from '../base/step.ts';
-import type { Submission } from '../zookeeper/client/items.ts';
-import { isSequence } from '../zookeeper/client/sequence.ts';
-import { SEND_THREAD } from '../zookeeper/client/thread-kinds.ts';
-import type { Action } from '../actions/action.ts';
 import type { Ensemble } from '../ensemble/ensemble.ts';
-import { notesOf, type ActionNote, type EventNote } from '../actions/note.ts';
+import { clientRefAt } from '../ensemble/memory.ts';
+import { makeNameLookup } from '../ensemble/names.ts';
 import { clientView, isServer } from '../ensemble/views.ts';
+import { reportAt } from '../ensemble/with-program.ts';
 import { nodeOf, threadRef } from '../kernel/node-index.ts';
+import type { ZooKeeperReply } from '../programs/program.ts';
+import { describeViolation } from '../properties/catalog.ts';
+import { invariantLabel } from '../properties/names.ts';
 import type { ScriptLine } from '../scenario/parse-scenario.ts';
-import type { ErrorCode } from '../zookeeper/server/protocol.ts';
 import { parseLiveLine } from '../simulation/parse-line.ts';
 import type { Run } from '../simulation/run-scenario.ts';
 import type { ScenarioSimulation } from '../simulation/scenario-checker.ts';
-import { advanceSimulation, applyInput, forkSimulation, nextEventTime, openSimulation, advanceTimeTo } from '../simulation/simulation.ts';
-import { actionToScriptLine } from '../actions/line.ts';
-import { establishedLeader } from '../actions/server-ref.ts';
-import { describeViolation } from '../properties/catalog.ts';
-import { invariantLabel } from '../properties/names.ts';
-import { makeNameLookup } from '../ensemble/names.ts';
+import {
+  advanceSimulation,
+  applyInput,
+  forkSimulation,
+  nextEventTime,
+  openSimulation,
+  advanceTimeTo,
+} from '../simulation/simulation.ts';
+import { describeProgramFailure } from '../text/narration/programs.ts';
+import type { Submission } from '../zookeeper/client/items.ts';
+import { isSequence } from '../zookeeper/client/sequence.ts';
+import { SEND_THREAD } from '../zookeeper/client/thread-kinds.ts';
+import type { ErrorCode } from '../zookeeper/server/protocol.ts';
+import { ClientCalls } from './client-calls.ts';
 import type { ViolationRecord } from './errors.ts';
 import type { TimedFault, FaultSource } from './faults.ts';
 import { afterRealTime, waitForPendingPromises } from './settle.ts';
-import { VirtualTimerQueue } from './timers.ts';
 import { TestWarnings } from './test-warnings.ts';
-import { ClientCalls } from './client-calls.ts';
-import { clientRefAt } from '../ensemble/memory.ts';
-import { reportAt } from '../ensemble/with-program.ts';
-import type { ZooKeeperReply } from '../programs/program.ts';
-import { describeProgramFailure } from '../text/narration/programs.ts';
+import { VirtualTimerQueue } from './timers.ts';
 
 interface PendingCall {
   readonly node: number;
@@ -72,7 +80,14 @@ const STALLED_CALL_TIMEOUT_MS = 2000;
 const BOOT_MAX_US = 1_000_000;
 
 /** Types of client notes that are passed on to programs. */
-const RECEIVED: readonly string[] = ['client-returned', 'client-sequence-done', 'client-event', 'client-state', 'node-up', 'node-down'];
+const RECEIVED: readonly string[] = [
+  'client-returned',
+  'client-sequence-done',
+  'client-event',
+  'client-state',
+  'node-up',
+  'node-down',
+];
 
 export class ProgramRuntime {
   run: Run;
@@ -93,7 +108,10 @@ export class ProgramRuntime {
   #isBeginning = false;
   /** Work that takes real time, during which virtual time doesn't pass. */
   readonly #holds: Promise<unknown>[] = [];
-  /** Cancels the real-time timeout for a call that was made while virtual time isn't advancing; null if there is no such timeout. */
+  /**
+   * Cancels the real-time timeout for a call that was made while virtual time isn't advancing; null if there is no such
+   * timeout.
+   */
   #alarm: (() => void) | null = null;
   #heard: { readonly node: number; readonly note: EventNote }[] = [];
   /** Whether the notes wait until programs have handled the replies before them. */
@@ -114,7 +132,10 @@ export class ProgramRuntime {
     this.simulation = simulation;
     this.testWarnings = new TestWarnings(this, forked);
     simulation.onEvent = (ensemble) => this.#observe(ensemble);
-    this.timers = new VirtualTimerQueue((node) => peek(this.ensemble.world.parts, nodeOf(this.ensemble.world, node).part).paused);
+    this.timers = new VirtualTimerQueue(
+      (node) => peek(this.ensemble.world.parts, nodeOf(this.ensemble.world, node).part).paused,
+    );
+
     const { lines, document } = run.scenario;
     // Fast-forwards through the first election, unless the scenario has a script, which may need to observe it.
     if (this.ensemble.world.events === 0 && lines.length === 0 && document.start !== 'none') this.#skipElection();
@@ -128,8 +149,8 @@ export class ProgramRuntime {
   }
 
   /**
-   * Switches to a prepared run that extends this one, for example with another client. The new run is first replayed up to the current
-   * event.
+   * Switches to a prepared run that extends this one, for example with another client. The new run is first replayed up
+   * to the current event.
    */
   moveTo(run: Run): void {
     const { events, now } = this.ensemble.world;
@@ -137,9 +158,12 @@ export class ProgramRuntime {
     advanceSimulation(simulation, { until: now, events });
     advanceTimeTo(simulation, now);
     assert(run.ensemble.world.events === events && run.ensemble.world.now === now, 'a run goes the same way again');
+
     // The replay didn't run the test's programs, so it lacks their reports.
-    for (const { node } of this.ensemble.clients)
+    for (const { node } of this.ensemble.clients) {
       own(run.ensemble.world.parts, clientRefAt(run.ensemble.world, node)).report = reportAt(this.ensemble.world, node);
+    }
+
     simulation.onEvent = this.simulation.onEvent;
     this.run = run;
     this.simulation = simulation;
@@ -157,7 +181,8 @@ export class ProgramRuntime {
 
   #skipElection(): void {
     const { clients } = this.ensemble;
-    const isReady = (): boolean => establishedLeader(this.ensemble) !== null && clients.every(({ node }) => this.#isConnected(node));
+    const isReady = (): boolean =>
+      establishedLeader(this.ensemble) !== null && clients.every(({ node }) => this.#isConnected(node));
     advanceSimulation(this.simulation, { until: ELECTION_MAX_US, stops: isReady });
     this.#heard = [];
   }
@@ -213,7 +238,10 @@ export class ProgramRuntime {
     return this.#rules.filter((rule) => rule.by !== null && !holdsNow(rule)).map(({ name }) => name);
   }
 
-  /** Applies an action or a line to the run. All changes from outside pass through here. `written` is their form in files and links. */
+  /**
+   * Applies an action or a line to the run. All changes from outside pass through here. `written` is their form in
+   * files and links.
+   */
   enter(what: Action | ScriptLine, written = serializeAction(this.ensemble, what)): readonly ActionNote[] {
     const acted = applyInput(this.simulation, what, { at: this.now, ...(written === null ? {} : { written }) });
     this.#deliver();
@@ -221,7 +249,11 @@ export class ProgramRuntime {
   }
 
   /** Sends a client's request. `onAnswer` is called before the program continues and before any later event. */
-  call(node: number, operation: Submission, onAnswer: (error: ErrorCode) => void = () => undefined): Promise<ZooKeeperReply> {
+  call(
+    node: number,
+    operation: Submission,
+    onAnswer: (error: ErrorCode) => void = () => undefined,
+  ): Promise<ZooKeeperReply> {
     const call = this.ensemble.world.events + 1;
     return new Promise((resolve, reject) => {
       this.#calls.set(call, {
@@ -232,14 +264,17 @@ export class ProgramRuntime {
           resolve(answer);
         },
       });
-      if (this.enter({ type: 'invoke', node, call, operation }).some(({ applied }) => applied)) return this.#rejectIfTimeStalls(reject);
+      if (this.enter({ type: 'invoke', node, call, operation }).some(({ applied }) => applied)) {
+        return this.#rejectIfTimeStalls(reject);
+      }
       // No process exists to send the request, so it certainly had no effect.
       this.#answer(call, { error: 'CONNECTIONLOSS', result: null, output: [] });
     });
   }
 
   /**
-   * Rejects a call made outside `run` if nothing advances time within STALLED_CALL_TIMEOUT_MS. Without this, its caller would wait forever.
+   * Rejects a call made outside `run` if nothing advances time within STALLED_CALL_TIMEOUT_MS. Without this, its caller
+   * would wait forever.
    */
   #rejectIfTimeStalls(fail: (error: Error) => void): void {
     if (this.#isDriving || this.#isBeginning || this.#alarm !== null) return;
@@ -284,7 +319,10 @@ export class ProgramRuntime {
     this.#isStirred = true;
   }
 
-  /** Keeps other waiters from advancing time until `work` is done, so that the run doesn't depend on how long that takes. */
+  /**
+   * Keeps other waiters from advancing time until `work` is done, so that the run doesn't depend on how long that
+   * takes.
+   */
   holdTime<T>(work: Promise<T>): Promise<T> {
     if (this.#isDriving) this.#holds.push(work);
     return work;
@@ -296,9 +334,11 @@ export class ProgramRuntime {
   }
 
   /**
-   * Advances time until `isDone` holds, and resolves with true. Resolves with false at `limit`, or when a property is violated.
+   * Advances time until `isDone` holds, and resolves with true. Resolves with false at `limit`, or when a property is
+   * violated.
    *
-   * Several callers can wait at once. One loop runs the events for all of them, so that each continues at its own moment.
+   * Several callers can wait at once. One loop runs the events for all of them, so that each continues at its own
+   * moment.
    */
   advanceUntil(isDone: () => boolean, limit: number): Promise<boolean> {
     this.#isStirred = true;
@@ -316,6 +356,7 @@ export class ProgramRuntime {
       while (this.#waits.length > 0) {
         if (!this.#isStirred) this.#advanceToNextWakeup();
         if (!this.#isStirred) continue;
+
         this.#isStirred = false;
         await this.settled();
         while (this.#holds.length > 0) await Promise.allSettled(this.#holds.splice(0)).then(() => this.settled());
@@ -333,10 +374,12 @@ export class ProgramRuntime {
   #advanceToNextWakeup(): void {
     const ready = this.#waits.find(({ isDone }) => this.violation !== null || isDone());
     if (ready !== undefined) return this.#endWait(ready, this.violation === null);
+
     const [next] = this.#waits.toSorted((a, b) => a.limit - b.limit);
     assert(next !== undefined, 'somebody waits');
     const { limit } = next;
     const due = Math.min(this.timers.nextAt, this.#source?.nextAt() ?? Infinity);
+
     // A timer fires before the events of the same microsecond.
     const until = Math.min(limit, due - 1);
     this.testWarnings.judgeIfEnded(until);
@@ -345,20 +388,24 @@ export class ProgramRuntime {
       this.#judge();
       return this.#endWait(next, false);
     }
+
     const isSomethingToDo = (): boolean =>
       this.#isStirred ||
       this.#heard.length > 0 ||
       this.violation !== null ||
       this.#starting.some((node) => this.#isConnected(node)) ||
       this.#waits.some(({ isDone }) => isDone());
+
     const stops = (): boolean => {
       if (isSomethingToDo()) return true;
       this.testWarnings.judgeIfEnded(until);
       return false;
     };
+
     const stop = advanceSimulation(this.simulation, { until, stops });
     this.#deliver();
     if (stop === 'asked' || due > limit) return;
+
     advanceTimeTo(this.simulation, due);
     if (this.timers.nextAt <= due) this.timers.fire();
     else this.#doFault();
@@ -375,8 +422,10 @@ export class ProgramRuntime {
   #doFault(): void {
     const what = this.#source?.next(this.ensemble) ?? null;
     if (what === null) return;
+
     const at = this.now;
-    const acted = typeof what === 'string' ? this.enter(parseLiveLine(this.ensemble, what, 'forSeeds'), what) : this.enter(what);
+    const acted =
+      typeof what === 'string' ? this.enter(parseLiveLine(this.ensemble, what, 'forSeeds'), what) : this.enter(what);
     if (acted.some(({ applied }) => applied)) this.faults.push({ at, what });
     for (const { action, applied } of acted) if (applied) this.testWarnings.recordDrawn(action);
   }
@@ -387,13 +436,17 @@ export class ProgramRuntime {
 
     const notes = notesOf(record);
     for (const note of notes) {
-      if (RECEIVED.includes(note.type) && !isServer(ensemble, record.node) && record.node !== ensemble.outside?.node)
+      if (RECEIVED.includes(note.type) && !isServer(ensemble, record.node) && record.node !== ensemble.outside?.node) {
         this.#heard.push({ node: record.node, note });
+      }
+
       const listeners = this.#listeners.get(note.type);
       if (listeners === undefined) continue;
+
       this.#isStirred = true;
       for (const listener of listeners) listener(record.node, note);
     }
+
     if (notes.length > 0 && this.#rules.length > 0) this.#judge();
     const [violation] = this.run.monitor.checker.violations;
     if (violation !== undefined && this.violation === null) {
@@ -434,20 +487,24 @@ export class ProgramRuntime {
     let hasAnswered = false;
     for (const [i, { node, note }] of received.entries()) {
       this.#isStirred = true;
-      // Listeners run at once, but promises later. As in Java, a program must see its failed request before the change of state.
+      // Listeners run at once, but promises later. As in Java, a program must see its failed request before the change
+      // of state.
       if (note.type === 'client-state' && hasAnswered && this.#isDriving) {
         this.#isHolding = true;
         this.#heard.unshift(...received.slice(i));
         return;
       }
-      hasAnswered ||= note.type === 'client-returned' && note.operation.op !== 'closeSession' && this.#calls.has(note.call);
+      hasAnswered ||=
+        note.type === 'client-returned' && note.operation.op !== 'closeSession' && this.#calls.has(note.call);
       if (note.type === 'node-up') this.#starting = [...this.#starting, node];
       else if (note.type === 'node-down') this.#end(node);
-      else if (note.type === 'client-returned' && this.#calls.get(note.call)?.isSequence === false)
+      else if (note.type === 'client-returned' && this.#calls.get(note.call)?.isSequence === false) {
         this.#answer(note.call, { error: note.error, result: note.result, output: [] });
-      else if (note.type === 'client-sequence-done') this.#answer(note.call, { error: note.error, result: null, output: note.output });
-      else this.#hooks.onNote(node, note);
+      } else if (note.type === 'client-sequence-done') {
+        this.#answer(note.call, { error: note.error, result: null, output: note.output });
+      } else this.#hooks.onNote(node, note);
     }
+
     const ready = this.#starting.filter((node) => this.#isConnected(node));
     this.#starting = this.#starting.filter((node) => !ready.includes(node));
     for (const node of ready) this.#hooks.onRestart(node);
@@ -466,6 +523,7 @@ export class ProgramRuntime {
     this.#calls.delete(call);
     this.#isStirred = true;
     if (requested === undefined) return;
+
     this.#source?.onAnswer?.(requested.node, this.now);
     requested.onAnswer(answer);
   }
@@ -477,15 +535,18 @@ function serializeAction({ world }: Ensemble, what: Action | ScriptLine): string
 
   // A drawn partition may list a client that the test doesn't have.
   const exists = (node: number): boolean => node !== world.nodes.length;
-  const action = what.type === 'partition' ? { ...what, groups: what.groups.map((group) => group.filter(exists)) } : what;
+  const action =
+    what.type === 'partition' ? { ...what, groups: what.groups.map((group) => group.filter(exists)) } : what;
 
-  // A lone server's links all lead to that client, which no line can name. An empty partition is just as harmless, and also takes one event.
+  // A lone server's links all lead to that client, which no line can name. An empty partition is just as harmless, and
+  // also takes one event.
   const isOnMissingLink = world.nodes.length === 1 && farEndOf(action) === world.nodes.length;
   const line = actionToScriptLine(
     isOnMissingLink ? { type: 'partition', groups: [] } : action,
     world.nodes.map(({ name }) => name),
   );
   if (line === null) return null;
+
   const { async: _, ...said } = line;
   return JSON.stringify(said);
 }

@@ -11,8 +11,12 @@ export function firstUserFrame(stack: string): string {
 }
 
 function framesOf(stack: string): string[] {
-  return [...stack.matchAll(/^\s*at .*?\(?((?:file:\/\/|node:|\/|[A-Za-z]:\\)[^\s()]+:\d+):\d+\)?$/gm)].map(([, file = '']) => file);
+  return [...stack.matchAll(/^\s*at .*?\(?((?:file:\/\/|node:|\/|[A-Za-z]:\\)[^\s()]+:\d+):\d+\)?$/gm)].map(
+    ([, file = '']) => file,
+  );
 }
 
 /** Directory of the package's code. In a bundle, this file is directly inside it; in the sources, it's one level down. */
-const OWN_FOLDER = (framesOf(new Error('here').stack ?? '')[0] ?? 'unknown').replace(/[^/\\]*$/, '').replace(/library[/\\]$/, '');
+const OWN_FOLDER = (framesOf(new Error('here').stack ?? '')[0] ?? 'unknown')
+  .replace(/[^/\\]*$/, '')
+  .replace(/library[/\\]$/, '');

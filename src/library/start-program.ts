@@ -11,18 +11,24 @@ export async function startWithoutOptions<Client>(
   client: Client,
   countCalls: () => number,
 ): Promise<void> {
-  const start = (options: object | undefined): Promise<Attempt> => attempt(() => main(client, options as never), countCalls);
+  const start = (options: object | undefined): Promise<Attempt> =>
+    attempt(() => main(client, options as never), countCalls);
   const options = defaultOptions(main);
   const first = await start(options);
   if (first === null) return;
   if (options !== undefined || !(first.error instanceof TypeError)) throw first.error;
+
   if (first.isBeforeFirstCall) {
     const second = await start({});
     if (second === null) return;
     // `{}` got the program going, so this error is its own.
     if (!second.isBeforeFirstCall && !(second.error instanceof TypeError)) throw second.error;
   }
-  if (main.length !== 1 && first.error.message.includes('undefined')) first.error.message = first.error.message.replace(/\.?$/, ADVICE);
+
+  if (main.length !== 1 && first.error.message.includes('undefined')) {
+    first.error.message = first.error.message.replace(/\.?$/, ADVICE);
+  }
+
   throw first.error;
 }
 

@@ -1,10 +1,11 @@
 /**
- * Collects what went wrong in a test without failing it: the scenario's failed lines, and the test's own mistakes. A test can outlast its
- * scenario, so the scenario is judged in passing, at the moment when `zablab run` would end it.
+ * Collects what went wrong in a test without failing it: the scenario's failed lines, and the test's own mistakes. A
+ * test can outlast its scenario, so the scenario is judged in passing, at the moment when `zablab run` would end it.
  */
 import type { Action } from '../actions/action.ts';
 import { isControlVerb } from '../actions/catalog.ts';
 import type { EventRecord } from '../kernel/world.ts';
+import { scriptStateOf } from '../simulation/driver.ts';
 import { violatedText, violationsInEventOrder } from '../simulation/failure-text.ts';
 import { failsRun, type ExpectationResult } from '../simulation/outcome.ts';
 import { buildRunResult } from '../simulation/result.ts';
@@ -15,7 +16,6 @@ import { earlyEndWarnings } from '../simulation/warnings/early-end.ts';
 import { describeUnfiredRule, listWarnings } from '../simulation/warnings/list-warnings.ts';
 import { NO_PLACE, type RunWarning, type WarningKind } from '../simulation/warnings/warning.ts';
 import { groupFailures, timesClause } from '../text/failures.ts';
-import { scriptStateOf } from '../simulation/driver.ts';
 import type { ViolationRecord } from './errors.ts';
 import { findCaller } from './stack-frames.ts';
 import { recordProgress, type WatchedScenario } from './unfinished-scenarios.ts';
@@ -86,14 +86,18 @@ export class TestWarnings {
   }
 
   recordDrawn(action: Action): void {
-    if (this.drawn.length === 0) this.#firstDisturbedLine = Math.max(0, scriptStateOf(this.#test.run.ensemble.world).line);
+    if (this.drawn.length === 0) {
+      this.#firstDisturbedLine = Math.max(0, scriptStateOf(this.#test.run.ensemble.world).line);
+    }
     this.drawn.push(action);
     if (action.type === 'disk') this.#waitingOnDisks = [...this.#waitingOnDisks, action];
   }
 
   /** Call this for each event. */
   followDisks(record: EventRecord): void {
-    if (this.#waitingOnDisks.length > 0) this.#waitingOnDisks = this.#waitingOnDisks.filter((action) => !meetsDiskFault(record, action));
+    if (this.#waitingOnDisks.length > 0) {
+      this.#waitingOnDisks = this.#waitingOnDisks.filter((action) => !meetsDiskFault(record, action));
+    }
   }
 
   /** Returns the drawn actions, except for those that still wait for a packet or a disk's operation. */
@@ -171,7 +175,9 @@ export class TestWarnings {
     const { expectations, unexpected } = buildRunResult(run, simulation);
 
     // Any other violation has failed the test already.
-    const atEnd = unexpected.filter(({ id }) => !run.monitor.checker.violations.some(({ property }) => property === id));
+    const atEnd = unexpected.filter(
+      ({ id }) => !run.monitor.checker.violations.some(({ property }) => property === id),
+    );
     const violations = violationsInEventOrder({ properties: atEnd }).map((violation): TestWarning => ({
       kind: 'failed',
       text: violatedText(run, violation),
@@ -208,7 +214,9 @@ export class TestWarnings {
     const aboutDrawn = drawnRules.map((rule) => describeUnfiredRule(rule, run.ensemble.world));
 
     const isExcused = (warning: RunWarning): boolean => aboutDrawn.includes(warning.text) || this.#isPreempted(warning);
-    return listWarnings(run, simulation, isOver).filter((warning) => !(IDLE_FAULT_KINDS.includes(warning.kind) && isExcused(warning)));
+    return listWarnings(run, simulation, isOver).filter(
+      (warning) => !(IDLE_FAULT_KINDS.includes(warning.kind) && isExcused(warning)),
+    );
   }
 
   /** Whether this is about one of the script's faults, whose target a drawn fault may have taken away. */

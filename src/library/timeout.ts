@@ -1,4 +1,7 @@
-/** Explains a wait that timed out. Tests recognize a timeout by its message, so the explanation becomes its `cause`, as for a failed call. */
+/**
+ * Explains a wait that timed out. Tests recognize a timeout by its message, so the explanation becomes its `cause`, as
+ * for a failed call.
+ */
 import type { Condition } from '../scenario/condition.ts';
 import { InputError } from '../scenario/input-error.ts';
 import { describeActualState } from '../simulation/conditions/actual-state.ts';
@@ -16,7 +19,10 @@ export interface AwaitedCondition {
 
 const explainers = new WeakMap<Error, () => string>();
 
-/** Returns a timeout's state and Why? for another error to show, and removes its `cause`, which would repeat them. Returns '' for any other error. */
+/**
+ * Returns a timeout's state and Why? for another error to show, and removes its `cause`, which would repeat them.
+ * Returns '' for any other error.
+ */
 export function takeTimeoutExplanation(error: unknown): string {
   if (!(error instanceof Error)) return '';
 
@@ -37,7 +43,9 @@ export async function withTimeoutContext(
   const { ensemble, now: at } = runtime;
   const { events: event } = ensemble.world;
   const isUnmet = awaited !== null && !conditionHolds(ensemble, awaited.condition, awaited.scope);
-  const unmet = isUnmet ? { ...awaited, found: describeActualState(ensemble, awaited.condition, awaited.scope.bindings) } : null;
+  const unmet = isUnmet
+    ? { ...awaited, found: describeActualState(ensemble, awaited.condition, awaited.scope.bindings) }
+    : null;
   const state = unmet === null ? '' : describeStillUnmet(ensemble, unmet.condition, unmet.scope, at - unmet.since);
 
   // If a test runner can't load it, that mustn't replace the error.

@@ -1,7 +1,7 @@
 /**
- * Warns when a test leaves a scenario before its checks have run. `simulate` isn't told when its test ends, so this waits until no simulation is
- * advancing and no file is being read or written. That can be after the last test, when Jest fails a run that uses the console, so it emits a
- * process warning instead.
+ * Warns when a test leaves a scenario before its checks have run. `simulate` isn't told when its test ends, so this
+ * waits until no simulation is advancing and no file is being read or written. That can be after the last test, when
+ * Jest fails a run that uses the console, so it emits a process warning instead.
  */
 import { afterRealTime, waitForPendingPromises } from './settle.ts';
 
@@ -60,7 +60,10 @@ function printPending(): void {
   pending.clear();
 }
 
-/** Whether Node is carrying out a request, such as FSReqPromise. Unlike a timer or a socket, which test runners keep open, each has a caller that waits. */
+/**
+ * Whether Node is carrying out a request, such as FSReqPromise. Unlike a timer or a socket, which test runners keep
+ * open, each has a caller that waits.
+ */
 function hasPendingRequest(): boolean {
   const { process } = globalThis as { readonly process?: HostProcess };
   return process?.getActiveResourcesInfo?.().some((name) => name.includes('Req')) === true;

@@ -20,7 +20,13 @@ export interface Exposure {
   readonly longestUs: number;
 }
 
-export const NO_EXPOSURE: Exposure = { runs: 0, hasMetFault: false, hasClient: false, hasRestartableClient: false, longestUs: 0 };
+export const NO_EXPOSURE: Exposure = {
+  runs: 0,
+  hasMetFault: false,
+  hasClient: false,
+  hasRestartableClient: false,
+  longestUs: 0,
+};
 
 /** Most seeds have a fault of any one kind within this time. */
 const AMPLE_US = 20_000_000;
@@ -34,7 +40,8 @@ export function addExposure(exposure: Exposure, runtime: ProgramRuntime): Exposu
   const { clients, outside } = runtime.ensemble;
   return {
     runs: exposure.runs + 1,
-    hasMetFault: exposure.hasMetFault || runtime.testWarnings.listEffectiveDrawn().some((what) => !isRecoveryAction({ what })),
+    hasMetFault:
+      exposure.hasMetFault || runtime.testWarnings.listEffectiveDrawn().some((what) => !isRecoveryAction({ what })),
     hasClient: exposure.hasClient || clients.length > 0 || outside !== null,
     hasRestartableClient: exposure.hasRestartableClient || listRestartable(runtime).length > 0,
     longestUs: Math.max(exposure.longestUs, runtime.exposedUs),
@@ -47,7 +54,8 @@ export function unmetFaultsWarning(exposure: Exposure, kinds: Kinds): TestWarnin
   if (exposure.hasMetFault || wantsNoFaults) return null;
 
   // Each run has said so already.
-  const lacksOnlyVictim = exposure.runs > 0 && !exposure.hasRestartableClient && kinds?.every((kind) => kind === 'crash-client') === true;
+  const lacksOnlyVictim =
+    exposure.runs > 0 && !exposure.hasRestartableClient && kinds?.every((kind) => kind === 'crash-client') === true;
   if (lacksOnlyVictim) return null;
 
   return { kind: 'no-effect', text: describeUnmetFaults(exposure, kinds), place: NO_PLACE };

@@ -22,10 +22,17 @@ export type WarningPrinter = (warning: TestWarning, run: WarnedRun) => void;
 const firstSeeds = new Map<string, string>();
 
 /** `run` is the first one that had the warning. A warning about a whole test has none. */
-export function printWarning({ text, place, caller = '' }: TestWarning, { source, seed }: Partial<WarnedRun> = {}): void {
+export function printWarning(
+  { text, place, caller = '' }: TestWarning,
+  { source, seed }: Partial<WarnedRun> = {},
+): void {
   const loadedFile = source === undefined ? undefined : loadedFileOf(source);
   const file = isObjectSource(place.file) ? place.file : (loadedFile ?? 'scenario');
-  const origin = ['From Zablab', ...(seed === undefined ? [] : [`with seed ${seed}`]), ...(caller === '' ? [] : [`at ${caller}`])];
+  const origin = [
+    'From Zablab',
+    ...(seed === undefined ? [] : [`with seed ${seed}`]),
+    ...(caller === '' ? [] : [`at ${caller}`]),
+  ];
 
   console.warn(`${formatWarning({ text, place: { ...place, file } })}\n  ${origin.join(', ')}`);
 }
@@ -40,7 +47,10 @@ export function makeWarningPrinter(): WarningPrinter {
   };
 }
 
-/** Returns a printer for one simulation. A test may loop over seeds by itself, so it skips what another seed has printed. */
+/**
+ * Returns a printer for one simulation. A test may loop over seeds by itself, so it skips what another seed has
+ * printed.
+ */
 export function makeSingleRunPrinter(): WarningPrinter {
   const print = makeWarningPrinter();
 

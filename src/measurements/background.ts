@@ -1,6 +1,6 @@
 /**
- * Distinguishes a workload's requests, transactions, and packets from the user's own. Servers can't tell them apart, so this reads the
- * event notes. Entries are never removed, so the newest state is also valid for earlier events.
+ * Distinguishes a workload's requests, transactions, and packets from the user's own. Servers can't tell them apart, so
+ * this reads the event notes. Entries are never removed, so the newest state is also valid for earlier events.
  */
 import type { EventNote } from '../actions/note.ts';
 import type { Zxid } from '../base/zxid.ts';
@@ -28,7 +28,10 @@ export function recordBackgroundTraffic(background: BackgroundTraffic, note: Eve
     const ranges = background.xids.get(note.session) ?? [];
     background.xids.set(note.session, ranges);
     addToRanges(ranges, note.xid);
-  } else if ((note.type === 'broadcast' || note.type === 'logged') && isBackgroundRequest(background, note.txn.session, note.txn.cxid)) {
+  } else if (
+    (note.type === 'broadcast' || note.type === 'logged') &&
+    isBackgroundRequest(background, note.txn.session, note.txn.cxid)
+  ) {
     addToRanges(background.zxids, note.zxid);
   }
 }

@@ -1,6 +1,9 @@
 /** Names for the commands of a workload's list, which are also measured one by one. */
 
-/** Returns a name for each command, such as `app.lock`, or `app.get2` for a second, different `get`. Empty if all commands are the same. */
+/**
+ * Returns a name for each command, such as `app.lock`, or `app.get2` for a second, different `get`. Empty if all
+ * commands are the same.
+ */
 export function nameCommands(workload: string, commands: readonly string[]): string[] {
   const distinct = [...new Set(commands)];
   if (distinct.length < 2) return [];

@@ -22,19 +22,35 @@ export function isUnusuallyIdle(idleUs: number, usualUs: number): boolean {
   return idleUs >= 2 * Math.max(STUCK_US, usualUs);
 }
 
-export function followIdlePeriods(all: readonly IdlePeriods[], note: EventNote, node: number, now: number): readonly IdlePeriods[] {
+export function followIdlePeriods(
+  all: readonly IdlePeriods[],
+  note: EventNote,
+  node: number,
+  now: number,
+): readonly IdlePeriods[] {
   if (note.type === 'measure-began') {
     const { workload, call } = note;
     const known = all.find((each) => each.workload === workload);
-    const before = known === undefined ? { workload, open: [], since: now, longestDisturbed: 0, longestCalm: [] } : endPeriod(known, now);
-    return [...all.filter((each) => each !== known), { ...before, isDisturbed: false, open: [...before.open, { call, node }] }];
+    const before =
+      known === undefined
+        ? { workload, open: [], since: now, longestDisturbed: 0, longestCalm: [] }
+        : endPeriod(known, now);
+    return [
+      ...all.filter((each) => each !== known),
+      { ...before, isDisturbed: false, open: [...before.open, { call, node }] },
+    ];
   }
+
   if (all.length === 0) return all;
-  if (note.type === 'session-expired' || (note.type === 'acted' && faultEffectOf(note.action) === 'fault'))
+  if (note.type === 'session-expired' || (note.type === 'acted' && faultEffectOf(note.action) === 'fault')) {
     return all.map((each) => ({ ...each, isDisturbed: true }));
+  }
+
   if (note.type !== 'measure-ended' && note.type !== 'node-down') return all;
   return all.map((each) => {
-    const open = each.open.filter((request) => (note.type === 'node-down' ? request.node !== node : request.call !== note.call));
+    const open = each.open.filter((request) =>
+      note.type === 'node-down' ? request.node !== node : request.call !== note.call,
+    );
     return open.length === each.open.length ? each : { ...each, open, since: now };
   });
 }
@@ -61,6 +77,8 @@ export function listIncompleteOutages(
 function unusualIdleUs(periods: IdlePeriods, now: number): number {
   const { longestDisturbed, longestCalm } = endPeriod(periods, now);
   const [first = 0, second = 0] = longestCalm;
-  if (periods.longestCalm.length > 1 && first >= CALM_MIN_US && isUnusuallyIdle(first, second)) return Math.max(first, longestDisturbed);
+  if (periods.longestCalm.length > 1 && first >= CALM_MIN_US && isUnusuallyIdle(first, second)) {
+    return Math.max(first, longestDisturbed);
+  }
   return isUnusuallyIdle(longestDisturbed, first) ? longestDisturbed : 0;
 }

@@ -13,7 +13,10 @@ export function addConfirmedWrite(state: MeasurementState, { workload, zxid }: R
   if (epochOf(zxid) < (state.newestLeader?.epoch ?? 0)) state.mayHaveLostWrites = true;
 }
 
-/** A slow leader can be established after its successor. A lower epoch doesn't prove that, because wiped servers count from 1 again. */
+/**
+ * A slow leader can be established after its successor. A lower epoch doesn't prove that, because wiped servers count
+ * from 1 again.
+ */
 export function adoptLeader(state: MeasurementState, { state: { ghost } }: Checker, leader: EstablishedLeader): void {
   const voters = ghost.servers.flatMap((server) => (server?.isVoter === true ? server : []));
   if (2 * voters.filter(({ currentEpoch }) => currentEpoch > leader.epoch).length > voters.length) return;
@@ -25,8 +28,16 @@ export function adoptLeader(state: MeasurementState, { state: { ghost } }: Check
 export function findLostWrites(state: MeasurementState, { violations, state: { ghost } }: Checker): void {
   state.mayHaveLostWrites = false;
   const history = ghost.servers[state.newestLeader?.node ?? -1]?.line;
+
   // A loss violates an invariant, unless a standalone server is its own successor.
-  if ((violations.length === 0 && state.newestLeader?.epoch !== 0) || state.confirmedWrites.size === 0 || history === undefined) return;
+  if (
+    (violations.length === 0 && state.newestLeader?.epoch !== 0) ||
+    state.confirmedWrites.size === 0 ||
+    history === undefined
+  ) {
+    return;
+  }
+
   const known = new Set(history.tail.map(({ zxid }) => zxid));
   for (let i = 0; i < history.agree; i++) known.add(itemAt(ghost.committed, i)?.zxid ?? 0);
   const lost = new Set<Zxid>();
@@ -36,13 +47,19 @@ export function findLostWrites(state: MeasurementState, { violations, state: { g
       if (known.has(zxid)) pushItem(kept, zxid);
       else lost.add(zxid);
     }
+
     state.confirmedWrites.set(workload, kept);
     const outcomes = state.workloads.get(workload)?.outcomes;
     if (outcomes === undefined) continue;
+
     outcomes.confirmed -= zxids.length - kept.length;
     outcomes.lost += zxids.length - kept.length;
   }
+
   if (lost.size === 0) return;
-  state.samples = sampleListOf(listSamples(state.samples).map((each) => (lost.has(each.zxid) ? { ...each, outcome: 'lost' } : each)));
+  state.samples = sampleListOf(
+    listSamples(state.samples).map((each) => (lost.has(each.zxid) ? { ...each, outcome: 'lost' } : each)),
+  );
+
   state.changes?.push({ type: 'lost', zxids: lost });
 }

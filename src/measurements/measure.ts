@@ -28,7 +28,11 @@ function latencyAt(percent: number): Measure[2] {
 }
 
 export const WORKLOAD_MEASURES: Readonly<Record<string, Measure>> = {
-  throughput: ['per-second', 'throughput', ({ completed, measuredUs }) => (completed * 1_000_000) / Math.max(1, measuredUs)],
+  throughput: [
+    'per-second',
+    'throughput',
+    ({ completed, measuredUs }) => (completed * 1_000_000) / Math.max(1, measuredUs),
+  ],
   p50: ['us', 'latency', latencyAt(50)],
   p99: ['us', 'latency', latencyAt(99)],
   outage: ['us', 'outage', ({ outageUs }) => outageUs],
@@ -46,7 +50,9 @@ export const COMMAND_MEASURES = Object.entries(WORKLOAD_MEASURES).filter(([, [, 
 );
 
 /** A program's work has no transaction, so Zablab can't tell whether it took effect or was lost. */
-export const PROGRAM_MEASURES = Object.entries(WORKLOAD_MEASURES).filter(([name]) => name !== 'unknown' && name !== 'lost');
+export const PROGRAM_MEASURES = Object.entries(WORKLOAD_MEASURES).filter(
+  ([name]) => name !== 'unknown' && name !== 'lost',
+);
 
 /** Returns every measurement as if the run ended at `now`. */
 export function currentMeasurements(state: MeasurementState, ensemble: Ensemble, now: number): Measurement[] {
@@ -55,7 +61,13 @@ export function currentMeasurements(state: MeasurementState, ensemble: Ensemble,
     ...[...waits].map(([name, { longestUs, hasTimedOut }]): Measurement => {
       const isOpen = name === openWait?.name;
       if (!isOpen && !hasTimedOut) return { name, unit: 'us', kind: 'wait', value: longestUs };
-      return { name, unit: 'us', kind: 'wait', value: null, atLeast: Math.max(longestUs, isOpen ? now - openWait.since : 0) };
+      return {
+        name,
+        unit: 'us',
+        kind: 'wait',
+        value: null,
+        atLeast: Math.max(longestUs, isOpen ? now - openWait.since : 0),
+      };
     }),
     ...[...workloads.values()].flatMap((tally) => measureWorkload(state, tally, ensemble, now)),
     // Electing the first leader is part of startup, so it isn't counted.
@@ -70,19 +82,29 @@ export function currentMeasurements(state: MeasurementState, ensemble: Ensemble,
 }
 
 /** Each workload's name, with its outage and the requests behind it. */
-export function listWorkloads(measurements: readonly Measurement[]): { workload: string; outage: Measurement; requests: RequestBasis }[] {
+export function listWorkloads(
+  measurements: readonly Measurement[],
+): { workload: string; outage: Measurement; requests: RequestBasis }[] {
   return measurements.flatMap((outage) => {
     const { name, kind, requests } = outage;
-    return kind === 'outage' && requests !== undefined ? { workload: name.replace(/ outage$/, ''), outage, requests } : [];
+    return kind === 'outage' && requests !== undefined
+      ? { workload: name.replace(/ outage$/, ''), outage, requests }
+      : [];
   });
 }
 
-function measureWorkload(state: MeasurementState, tally: WorkloadTally, ensemble: Ensemble, now: number): Measurement[] {
+function measureWorkload(
+  state: MeasurementState,
+  tally: WorkloadTally,
+  ensemble: Ensemble,
+  now: number,
+): Measurement[] {
   const waits = openWaits(state, tally, ensemble, now);
   const unfinished = waits.flatMap((wait) => {
     const client = tally.clients.get(wait.node);
     return wait.isUnfinished && client !== undefined ? { ...wait, client } : [];
   });
+
   // A fault that only catches a workload's last request leaves its other figures valid.
   const blocked = unfinished.filter(({ from, client }) => client.to > now || client.to - from >= STUCK_US);
   const stop = classifyStop(state, blocked);
@@ -90,14 +112,20 @@ function measureWorkload(state: MeasurementState, tally: WorkloadTally, ensemble
     lost: isLossPending(state, tally, ensemble),
     expired: isExpiryPending(tally, ensemble, now),
   };
+
   const isLowerBound: Partial<Record<MeasurementKind, boolean>> = {
     outage: tally.hasUnfinishedWait || unfinished.length > 0,
     errors: unfinished.some(({ client }) => client.to > now),
     lost: isPending['lost'] === true,
   };
+
   const outageUs = Math.max(tally.outageUs, ...waits.map(({ from, to }) => to - from));
   const shared = { expired: tally.expired, outageUs, measuredUs: measuredTime(tally, now) };
-  const measure = (subject: string, own: RequestTally, measures: readonly (readonly [string, Measure])[]): Measurement[] => {
+  const measure = (
+    subject: string,
+    own: RequestTally,
+    measures: readonly (readonly [string, Measure])[],
+  ): Measurement[] => {
     const requests = basisOf(own, stop);
     return measures.map(([name, [unit, kind, compute]]) => {
       const value = compute({ ...own, ...shared });
@@ -112,15 +140,21 @@ function measureWorkload(state: MeasurementState, tally: WorkloadTally, ensemble
       };
     });
   };
+
   return [
     ...measure(tally.name, tally, tally.isScripted ? Object.entries(WORKLOAD_MEASURES) : PROGRAM_MEASURES),
     ...[...tally.commands].flatMap(([name, own]) => measure(name, own, COMMAND_MEASURES)),
   ];
 }
 
-function classifyStop({ connected, connectionLimit }: MeasurementState, blocked: readonly (Wait & { client: ClientTally })[]): Stop | null {
+function classifyStop(
+  { connected, connectionLimit }: MeasurementState,
+  blocked: readonly (Wait & { client: ClientTally })[],
+): Stop | null {
   if (blocked.length === 0) return null;
-  if (blocked.every(({ node, client }) => !connected.has(node) && client.answeredAt === 0)) return connectionLimit ?? 'unconnected';
+  if (blocked.every(({ node, client }) => !connected.has(node) && client.answeredAt === 0)) {
+    return connectionLimit ?? 'unconnected';
+  }
   if (blocked.some(({ client }) => client.hasFailed)) return 'stopped';
   return blocked.some(({ from, to }) => to - from >= STUCK_US) ? 'waiting' : 'imminent';
 }

@@ -19,7 +19,10 @@ export interface Wait {
   readonly node: number;
   readonly from: number;
   readonly to: number;
-  /** Whether the run, the workload, or the client ended before service resumed, so that the length is only a lower bound. */
+  /**
+   * Whether the run, the workload, or the client ended before service resumed, so that the length is only a lower
+   * bound.
+   */
   readonly isUnfinished: boolean;
 }
 
@@ -42,10 +45,14 @@ export function updateWait(
     client.needsWrite ||= error === 'NOTREADONLY';
     return;
   }
+
   if (client.needsWrite && !isWrite) return;
   const from = client.waitingSince ?? now;
   const isUsualOutdated = now - client.usualAt > 2 * client.usualUs;
-  if (!client.hasFailed && (now - from > client.usualUs || isUsualOutdated)) [client.usualUs, client.usualAt] = [now - from, now];
+  if (!client.hasFailed && (now - from > client.usualUs || isUsualOutdated)) {
+    [client.usualUs, client.usualAt] = [now - from, now];
+  }
+
   closeWait(state, tally, client, { workload: tally.name, node: client.node, from, to: now, isUnfinished: false });
   client.answeredAt = now;
   if (client.waiting > 0) client.waitingSince = now;
@@ -75,12 +82,17 @@ export function openWaits(state: MeasurementState, tally: WorkloadTally, ensembl
   return [...tally.clients.values()].flatMap((client) => {
     const overdueUs = overdueWhilePaused(world, tally, client, now);
     const isActive = client.waiting > 0 || now < client.to || overdueUs > 0;
-    const isRepeating = processStatus(world, client.node) === 'up' && workloadAt(world, client.node, tally.name) !== undefined;
+    const isRepeating =
+      processStatus(world, client.node) === 'up' && workloadAt(world, client.node, tally.name) !== undefined;
     const isStarting = quorum !== null && isAboutToConnect(state, client, now);
     const isBlocked = isActive && isRepeating && !isStarting && !canBeServed(ensemble, quorum, client);
     if (client.waitingSince === null && !isBlocked) return [];
+
     const wait = waitSoFar(state, tally, client, now);
-    if (client.waitingSince === null) return { ...wait, from: Math.max(client.answeredAt, now - overdueUs), to: now, isUnfinished: true };
+    if (client.waitingSince === null) {
+      return { ...wait, from: Math.max(client.answeredAt, now - overdueUs), to: now, isUnfinished: true };
+    }
+
     return isBlocked ? { ...wait, isUnfinished: true } : wait;
   });
 }
@@ -97,7 +109,9 @@ function isAboutToConnect(
   { node, waitingSince }: ClientTally,
   now: number,
 ): boolean {
-  return !connected.has(node) && !hasFaults && connectionLimit === null && now - (waitingSince ?? now) <= CONNECTING_MAX_US;
+  return (
+    !connected.has(node) && !hasFaults && connectionLimit === null && now - (waitingSince ?? now) <= CONNECTING_MAX_US
+  );
 }
 
 function waitSoFar(state: MeasurementState, { name }: WorkloadTally, client: ClientTally, now: number): Wait {
@@ -130,6 +144,13 @@ export function canBeServed(
   { node, hasWritten }: Pick<ClientTally, 'node' | 'hasWritten'>,
 ): boolean {
   const { phase, server, readOnly } = peek(world.parts, clientRefAt(world, node));
-  if (phase !== 'ESTABLISHED' || !isRunning(world, node) || !isRunning(world, server) || !canRoundTrip(world, node, server)) return false;
+  if (
+    phase !== 'ESTABLISHED' ||
+    !isRunning(world, node) ||
+    !isRunning(world, server) ||
+    !canRoundTrip(world, node, server)
+  ) {
+    return false;
+  }
   return readOnly ? !hasWritten : quorum?.members.some((member) => member.node === server) === true;
 }

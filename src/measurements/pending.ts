@@ -26,7 +26,10 @@ export function isExpiryPending({ clients }: WorkloadTally, ensemble: Ensemble, 
 }
 
 /** Whether one of the clients has a session that it can't keep alive. */
-export function hasUnservedSession(ensemble: Ensemble, clients: readonly Pick<ClientTally, 'node' | 'hasWritten'>[]): boolean {
+export function hasUnservedSession(
+  ensemble: Ensemble,
+  clients: readonly Pick<ClientTally, 'node' | 'hasWritten'>[],
+): boolean {
   const { world } = ensemble;
   const quorum = findWorkingQuorum(ensemble);
   return clients.some((client) => {

@@ -1,4 +1,7 @@
-/** A record of each request of a workload, for plots and timelines. Old ones are thinned out, so a long run needs no more memory. */
+/**
+ * A record of each request of a workload, for plots and timelines. Old ones are thinned out, so a long run needs no
+ * more memory.
+ */
 import type { Zxid } from '../base/zxid.ts';
 import { itemAt, makeChunkedList, pushItem, type ChunkedList } from '../properties/ghost/chunked-list.ts';
 
@@ -21,7 +24,10 @@ export interface RequestSample {
   readonly isWrite: boolean;
   /** Whether the command consists of several requests, as `lock` does. */
   readonly isSequence: boolean;
-  /** Whether its latency counts. It doesn't during a warmup, or if the request had to wait for its client's first connection. */
+  /**
+   * Whether its latency counts. It doesn't during a warmup, or if the request had to wait for its client's first
+   * connection.
+   */
   readonly isTimed: boolean;
   readonly dueAt: number;
   /** Together, these identify the request at the servers. `xid` is 0 if it was never sent. */
@@ -61,7 +67,10 @@ export function sampleListOf(samples: readonly RequestSample[]): ChunkedList<Req
   return list;
 }
 
-/** Keeps the slowest request of each client and outcome in each slot of time. Slots double in length until few enough samples remain. */
+/**
+ * Keeps the slowest request of each client and outcome in each slot of time. Slots double in length until few enough
+ * samples remain.
+ */
 function thinOut(samples: readonly RequestSample[]): readonly RequestSample[] {
   const spanUs = (samples.at(-1)?.endedAt ?? 0) - (samples[0]?.endedAt ?? 0);
   let slotUs = 1;
@@ -77,6 +86,7 @@ function thinOut(samples: readonly RequestSample[]): readonly RequestSample[] {
     const chosen = new Set(slowest.values());
     kept = kept.filter((sample) => chosen.has(sample));
   }
+
   return kept;
 }
 

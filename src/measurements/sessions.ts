@@ -11,13 +11,25 @@ export function onFirstConnection(state: MeasurementState, { node, at }: EventRe
     // A recipe holds up the commands after it.
     const client = state.workloads.get(request.workload)?.clients.get(node);
     if (client !== undefined && request.isSequence) client.connectionLagUs = at - request.dueAt;
-    updateRequest(state, { ...request, isTimed: false, dueAt: isOnlyConnecting(state, node, request.dueAt, at) ? at : request.dueAt });
+    updateRequest(state, {
+      ...request,
+      isTimed: false,
+      dueAt: isOnlyConnecting(state, node, request.dueAt, at) ? at : request.dueAt,
+    });
   }
   for (const { clients } of state.workloads.values()) {
     const client = clients.get(node);
-    if (client === undefined || client.waitingSince === null || !isOnlyConnecting(state, node, client.waitingSince, at)) continue;
+    if (
+      client === undefined ||
+      client.waitingSince === null ||
+      !isOnlyConnecting(state, node, client.waitingSince, at)
+    ) {
+      continue;
+    }
+
     client.waitingSince = client.waiting > 0 ? at : null;
     client.hasFailed = false;
+
     // A client with a rate makes up for the time that it took to connect, so its throughput is already right.
     if (!client.hasRate && client.answeredAt === 0) client.from = Math.max(client.from, at);
   }

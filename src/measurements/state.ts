@@ -1,4 +1,7 @@
-/** Follows a run's notes to measure its workloads, its timed waits, and its elections. The state is copied when the run forks. */
+/**
+ * Follows a run's notes to measure its workloads, its timed waits, and its elections. The state is copied when the run
+ * forks.
+ */
 import { faultEffectOf } from '../actions/action-effect.ts';
 import { endangersDurability } from '../actions/catalog.ts';
 import { notesOf, type ActionNote, type EventNote } from '../actions/note.ts';
@@ -7,14 +10,26 @@ import type { Zxid } from '../base/zxid.ts';
 import type { EventRecord, World } from '../kernel/world.ts';
 import type { Checker } from '../properties/checker.ts';
 import { copyChunkedList, makeChunkedList, type ChunkedList } from '../properties/ghost/chunked-list.ts';
-import { copyBackgroundTraffic, makeBackgroundTraffic, recordBackgroundTraffic, type BackgroundTraffic } from './background.ts';
+import {
+  copyBackgroundTraffic,
+  makeBackgroundTraffic,
+  recordBackgroundTraffic,
+  type BackgroundTraffic,
+} from './background.ts';
 import { nameCommands } from './command-names.ts';
 import { adoptLeader, findLostWrites } from './lost-writes.ts';
 import { abandonWait } from './outages.ts';
 import { followRequests, NO_WORKLOAD, type RequestChange } from './requests.ts';
 import { listSamples, type RequestSample } from './samples.ts';
 import { countExpiries, onFirstConnection } from './sessions.ts';
-import { copyWorkloadTally, joinWorkload, makeRequestTally, measuredTime, openWorkload, type WorkloadTally } from './tally.ts';
+import {
+  copyWorkloadTally,
+  joinWorkload,
+  makeRequestTally,
+  measuredTime,
+  openWorkload,
+  type WorkloadTally,
+} from './tally.ts';
 
 export interface EstablishedLeader {
   readonly node: number;
@@ -97,7 +112,10 @@ export function copyMeasurementState(state: MeasurementState): MeasurementState 
   };
 }
 
-/** Also follows the calls outside workloads, and reports each change. Only the workbench needs that, so other runs don't pay for it. */
+/**
+ * Also follows the calls outside workloads, and reports each change. Only the workbench needs that, so other runs don't
+ * pay for it.
+ */
 export function followEveryCall(state: MeasurementState): void {
   state.changes = [];
 }
@@ -123,6 +141,7 @@ export function recordMeasurements(state: MeasurementState, world: World, checke
     else if (note.type === 'node-down') onProcessEnd(state, record);
     else if (note.type === 'client-session' && !state.connected.has(record.node)) onFirstConnection(state, record);
   }
+
   if (record.notes.length > 0) countExpiries(state, world);
   if (state.mayHaveLostWrites) findLostWrites(state, checker);
 }
@@ -133,6 +152,7 @@ function onAction(state: MeasurementState, world: World, { action, applied }: Ac
   state.hasUnsafeDisk ||= endangersDurability(action) || action.type === 'wipe';
   state.hasLostPower ||= action.type === 'power-loss';
   if (action.type !== 'workload') return;
+
   const { now } = world;
   const { name, rate, warmupUs, forUs } = action;
   const tally = openWorkload(state.workloads, name);
@@ -142,24 +162,33 @@ function onAction(state: MeasurementState, world: World, { action, applied }: Ac
   for (const node of action.nodes) {
     const workload = workloadAt(world, node, name);
     if (workload === undefined) continue;
+
     const client = joinWorkload(state.workloads, name, node, now);
     if (client.waiting === 0 && client.to <= now) abandonWait(state, tally, client, now);
     [client.from, client.to] = rate === 0 ? [now, now] : [now + warmupUs, now + (forUs ?? Infinity)];
     client.hasRate = rate !== null;
     client.commands = nameCommands(name, workload.commands);
-    for (const command of client.commands) if (!tally.commands.has(command)) tally.commands.set(command, makeRequestTally());
+    for (const command of client.commands) {
+      if (!tally.commands.has(command)) tally.commands.set(command, makeRequestTally());
+    }
   }
 }
 
-function onScript(state: MeasurementState, { at }: EventRecord, { line, what }: Extract<EventNote, { type: 'script' }>): void {
+function onScript(
+  state: MeasurementState,
+  { at }: EventRecord,
+  { line, what }: Extract<EventNote, { type: 'script' }>,
+): void {
   const name = state.measuredLines[line] ?? null;
   if (name === null) return;
+
   const { longestUs = 0, hasTimedOut = false } = state.waits.get(name) ?? {};
   const waitedUs = what === 'entered' ? 0 : at - (state.openWait?.since ?? at);
   state.waits.set(name, {
     longestUs: Math.max(longestUs, waitedUs),
     hasTimedOut: hasTimedOut || (what !== 'entered' && what !== 'reached'),
   });
+
   state.openWait = what === 'entered' ? { name, since: at } : null;
 }
 

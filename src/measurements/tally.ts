@@ -54,7 +54,10 @@ export interface WorkloadTally extends RequestTally {
   /** Time up to `accountedUntil` in which some client was in its measuring period. */
   measuredUs: number;
   accountedUntil: number;
-  /** Longest time that a client went without an answer, and whether any gave up. Neither covers the waits still in progress. */
+  /**
+   * Longest time that a client went without an answer, and whether any gave up. Neither covers the waits still in
+   * progress.
+   */
   outageUs: number;
   hasUnfinishedWait: boolean;
 }
@@ -74,17 +77,32 @@ export function makeRequestTally(): RequestTally {
 export function openWorkload(workloads: Map<string, WorkloadTally>, name: string): WorkloadTally {
   const known = workloads.get(name);
   if (known !== undefined) return known;
-  const totals = { isScripted: false, expired: 0, measuredUs: 0, accountedUntil: 0, outageUs: 0, hasUnfinishedWait: false };
+
+  const totals = {
+    isScripted: false,
+    expired: 0,
+    measuredUs: 0,
+    accountedUntil: 0,
+    outageUs: 0,
+    hasUnfinishedWait: false,
+  };
+
   const tally: WorkloadTally = { ...makeRequestTally(), ...totals, name, clients: new Map(), commands: new Map() };
   workloads.set(name, tally);
   return tally;
 }
 
 /** Returns the client's tally in this workload. A new one is measured from now on. */
-export function joinWorkload(workloads: Map<string, WorkloadTally>, name: string, node: number, now: number): ClientTally {
+export function joinWorkload(
+  workloads: Map<string, WorkloadTally>,
+  name: string,
+  node: number,
+  now: number,
+): ClientTally {
   const { clients } = openWorkload(workloads, name);
   const known = clients.get(node);
   if (known !== undefined) return known;
+
   const client: ClientTally = {
     node,
     from: now,
@@ -102,6 +120,7 @@ export function joinWorkload(workloads: Map<string, WorkloadTally>, name: string
     usualUs: 0,
     usualAt: 0,
   };
+
   clients.set(node, client);
   return client;
 }
@@ -143,7 +162,13 @@ export function countSubmitted(client: ClientTally, { dueAt, isWrite }: RequestS
   client.hasWritten ||= isWrite;
 }
 
-export function countEnded(tally: WorkloadTally, client: ClientTally, request: RequestSample, ending: RequestEnding, now: number): void {
+export function countEnded(
+  tally: WorkloadTally,
+  client: ClientTally,
+  request: RequestSample,
+  ending: RequestEnding,
+  now: number,
+): void {
   client.waiting -= 1;
   client.lastEndedAt = now;
   countIn(tally, client, request, ending, now);
@@ -151,7 +176,13 @@ export function countEnded(tally: WorkloadTally, client: ClientTally, request: R
   if (own !== undefined) countIn(own, client, request, ending, now);
 }
 
-function countIn(tally: RequestTally, { from, to }: ClientTally, request: RequestSample, ending: RequestEnding, now: number): void {
+function countIn(
+  tally: RequestTally,
+  { from, to }: ClientTally,
+  request: RequestSample,
+  ending: RequestEnding,
+  now: number,
+): void {
   const { outcome, error, isAnswered } = ending;
   tally.outcomes[outcome] += 1;
   if (outcome === 'confirmed') {
@@ -160,6 +191,7 @@ function countIn(tally: RequestTally, { from, to }: ClientTally, request: Reques
     else if (now >= from) addLatency(tally.firstLatencies, now - request.dueAt);
     return;
   }
+
   if (error !== null) tally.errors.set(error, (tally.errors.get(error) ?? 0) + 1);
   if (isAnswered) tally.rejected += 1;
 }

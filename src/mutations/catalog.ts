@@ -43,7 +43,6 @@ import { noStepdown } from './bugs/no-stepdown.ts';
 import { sequenceNumberFromChildCount } from './bugs/numbered-by-children.ts';
 import { oldQuorumOnly } from './bugs/old-quorum-only.ts';
 import { outOfOrderCommit } from './bugs/out-of-order-commit.ts';
-import { findCustomMutation, isCustomMutation, customMutations } from './custom-mutations.ts';
 import { pendingAclIgnored } from './bugs/pending-acl-ignored.ts';
 import { pendingChildUncounted } from './bugs/pending-child-uncounted.ts';
 import { pendingConfigSkipped } from './bugs/pending-config-skipped.ts';
@@ -51,41 +50,45 @@ import { pr1848 } from './bugs/pr-1848.ts';
 import { pr1930 } from './bugs/pr-1930.ts';
 import { pr1993 } from './bugs/pr-1993.ts';
 import { pr2111 } from './bugs/pr-2111.ts';
+import { promotedObserverSkipsLog } from './bugs/promoted-observer-skips-log.ts';
+import { uncommittedConfigActivated } from './bugs/proposed-config-in-force.ts';
 import { purgeBeforeSnapshotSynced } from './bugs/purge-before-snapshot-synced.ts';
 import { readOnlyNeedsLocalSessions } from './bugs/read-only-needs-local-sessions.ts';
-import { unsavedConfig } from './bugs/unsaved-config.ts';
-import { upgradedSessionIgnored } from './bugs/upgraded-session-ignored.ts';
-import { throttledSetWatches } from './bugs/throttled-set-watches.ts';
+import { readOnlyServesUncommitted } from './bugs/read-only-serves-uncommitted.ts';
 import { joiningServerMissesReconfig } from './bugs/reconfig-behind-commit.ts';
+import { reconfigWithoutNewQuorum } from './bugs/reconfig-unasked.ts';
 import { reconfigWithoutHeader } from './bugs/reconfig-without-header.ts';
 import { recoveredLogNotFsynced } from './bugs/recovered-log-not-fsynced.ts';
 import { release380VersionString } from './bugs/release-3-8-0.ts';
 import { retryCreatesDuplicateZnode } from './bugs/retry-duplicates.ts';
 import { rolledLogNotFsynced } from './bugs/rolled-log-not-fsynced.ts';
 import { rootTrackedUnderTwoPaths } from './bugs/root-under-two-names.ts';
-import { sessionMovedUnchecked } from './bugs/session-moved-unchecked.ts';
 import { sequenceNumberSticks } from './bugs/sequence-number-sticks.ts';
+import { sessionMovedUnchecked } from './bugs/session-moved-unchecked.ts';
 import { sessionOwnedByServer } from './bugs/session-owned-by-server.ts';
 import { snapshotNamedAfterFinalZxid } from './bugs/snapshot-named-at-end.ts';
 import { snapshotOverwritesSameZxid } from './bugs/snapshot-overwrites-its-like.ts';
 import { snapshotReadUncommitted } from './bugs/snapshot-read-uncommitted.ts';
 import { queueItemTakenDespiteFailedDelete } from './bugs/take-when-read.ts';
+import { throttledSetWatches } from './bugs/throttled-set-watches.ts';
+import { tornLastRecordBlocksStartup } from './bugs/torn-middle-refused.ts';
+import { sessionHeartbeatsNotForwarded } from './bugs/touches-untold.ts';
 import { truncSnapshotNotFsynced } from './bugs/trunc-snapshot-not-fsynced.ts';
 import { truncationAcrossEpochs } from './bugs/truncation-across-epochs.ts';
 import { truncationKeepsExtraRecord } from './bugs/truncation-keeps-next-larger.ts';
-import { promotedObserverSkipsLog } from './bugs/promoted-observer-skips-log.ts';
-import { uncommittedConfigActivated } from './bugs/proposed-config-in-force.ts';
-import { reconfigWithoutNewQuorum } from './bugs/reconfig-unasked.ts';
-import { tornLastRecordBlocksStartup } from './bugs/torn-middle-refused.ts';
-import { sessionHeartbeatsNotForwarded } from './bugs/touches-untold.ts';
-import { truncationOldestFirst } from './bugs/truncation-oldest-first.ts';
 import { ackedTransactionsTruncated } from './bugs/truncation-of-acked.ts';
+import { truncationOldestFirst } from './bugs/truncation-oldest-first.ts';
 import { twoAcksSuffice } from './bugs/two-acks-suffice.ts';
+import { unsavedConfig } from './bugs/unsaved-config.ts';
+import { upgradedSessionIgnored } from './bugs/upgraded-session-ignored.ts';
 import { commitMissedBeforeUptodate } from './bugs/uptodate-commit-point.ts';
 import { voteWithoutEpoch } from './bugs/vote-without-epoch.ts';
 import { watchAfterRead } from './bugs/watch-after-read.ts';
 import { watchNotRearmed } from './bugs/watch-not-rearmed.ts';
 import { writeWaitsForOldVoters } from './bugs/write-waits-for-old-voters.ts';
+import { zookeeper335 } from './bugs/zookeeper-335.ts';
+import { zookeeper962 } from './bugs/zookeeper-962.ts';
+import { zookeeper975 } from './bugs/zookeeper-975.ts';
 import { zookeeper1090 } from './bugs/zookeeper-1090.ts';
 import { zookeeper1154 } from './bugs/zookeeper-1154.ts';
 import { zookeeper1156 } from './bugs/zookeeper-1156.ts';
@@ -126,7 +129,6 @@ import { zookeeper3125 } from './bugs/zookeeper-3125.ts';
 import { zookeeper3127 } from './bugs/zookeeper-3127.ts';
 import { zookeeper3145 } from './bugs/zookeeper-3145.ts';
 import { zookeeper3231 } from './bugs/zookeeper-3231.ts';
-import { zookeeper335 } from './bugs/zookeeper-335.ts';
 import { zookeeper3534 } from './bugs/zookeeper-3534.ts';
 import { zookeeper3598 } from './bugs/zookeeper-3598.ts';
 import { zookeeper3642 } from './bugs/zookeeper-3642.ts';
@@ -147,17 +149,15 @@ import { zookeeper4646 } from './bugs/zookeeper-4646.ts';
 import { zookeeper4655 } from './bugs/zookeeper-4655.ts';
 import { zookeeper4685 } from './bugs/zookeeper-4685.ts';
 import { zookeeper4712 } from './bugs/zookeeper-4712.ts';
+import { zookeeper4728 } from './bugs/zookeeper-4728.ts';
 import { zookeeper4743 } from './bugs/zookeeper-4743.ts';
 import { zookeeper4799 } from './bugs/zookeeper-4799.ts';
 import { zookeeper4915 } from './bugs/zookeeper-4915.ts';
 import { zookeeper4921 } from './bugs/zookeeper-4921.ts';
 import { zookeeper4925 } from './bugs/zookeeper-4925.ts';
 import { zookeeper5094 } from './bugs/zookeeper-5094.ts';
-import { zookeeper962 } from './bugs/zookeeper-962.ts';
-import { zookeeper975 } from './bugs/zookeeper-975.ts';
+import { findCustomMutation, isCustomMutation, customMutations } from './custom-mutations.ts';
 import type { Mutation } from './mutation.ts';
-import { readOnlyServesUncommitted } from './bugs/read-only-serves-uncommitted.ts';
-import { zookeeper4728 } from './bugs/zookeeper-4728.ts';
 
 export const MUTATIONS: readonly Mutation[] = [
   zookeeper3911,
@@ -320,8 +320,8 @@ export const MUTATIONS: readonly Mutation[] = [
 ];
 
 /**
- * Finds a built-in mutation by ID, slug, or catalog code (such as `A3`), ignoring case, or a user-defined one by name. Null if there is
- * none.
+ * Finds a built-in mutation by ID, slug, or catalog code (such as `A3`), ignoring case, or a user-defined one by name.
+ * Null if there is none.
  */
 export function findMutation(name: string): Mutation | null {
   const wanted = name.toLowerCase();
@@ -338,8 +338,8 @@ export function sortMutations(mutations: readonly Mutation[]): Mutation[] {
 }
 
 /**
- * Whether any invariant is known to detect one of these mutations. If not, searching for a counterexample is pointless. A user-defined
- * mutation always counts, because it may violate any invariant.
+ * Whether any invariant is known to detect one of these mutations. If not, searching for a counterexample is pointless.
+ * A user-defined mutation always counts, because it may violate any invariant.
  */
 export function isAnyMutationDetectable(ids: readonly string[]): boolean {
   return ids.some((id) => isCustomMutation(id) || (findMutation(id)?.properties ?? []).length > 0);

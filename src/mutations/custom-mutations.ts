@@ -23,8 +23,8 @@ export interface CustomMutation {
 let known = new Map<string, Mutation>();
 
 /**
- * Registers the mutation under its id and the hash of `code`, such as `mine@1f6ab03c`. Throws a TypeError if an edit refers to a decision point that
- * `table` lacks. Identical code replaces the earlier registration.
+ * Registers the mutation under its id and the hash of `code`, such as `mine@1f6ab03c`. Throws a TypeError if an edit
+ * refers to a decision point that `table` lacks. Identical code replaces the earlier registration.
  */
 export function addCustomMutation(
   { id, edits, carriedAs, isChange = false, isSealed = false, traceFunction, studentExports }: CustomMutation,
@@ -32,12 +32,15 @@ export function addCustomMutation(
   table: DecisionTable,
   file: string | null = null,
 ): Mutation {
-  if (!/^[\w.-]+$/.test(id))
+  if (!/^[\w.-]+$/.test(id)) {
     throw new TypeError(`"${id}" isn't a valid mutation ID. Use only letters, digits, dots, underscores, and hyphens.`);
+  }
+
   for (const edit of edits) {
     const flaw = describeInvalidEdit(edit, table);
     if (flaw !== null) throw new TypeError(`mutation ${id}: ${flaw}`);
   }
+
   const named = customMutationName(id, code);
   const own = {
     id: named,
@@ -53,18 +56,29 @@ export function addCustomMutation(
     ...(traceFunction && { traceFunction }),
     ...(studentExports && { studentExports }),
   } as const;
-  const mutation = carriedAs === undefined ? own : { ...own, code: { [carriedAs]: code }, change: isChange ? code : undefined, isSealed };
+
+  const mutation =
+    carriedAs === undefined
+      ? own
+      : { ...own, code: { [carriedAs]: code }, change: isChange ? code : undefined, isSealed };
+
   known.delete(named);
   known.set(named, mutation);
   return mutation;
 }
 
-/** Returns the name by which files refer to a user-defined mutation: its ID and the hash of its code, such as `mine@1f6ab03c`. */
+/**
+ * Returns the name by which files refer to a user-defined mutation: its ID and the hash of its code, such as
+ * `mine@1f6ab03c`.
+ */
 export function customMutationName(id: string, code: string): string {
   return `${id}@${hashString(code).toString(16).padStart(8, '0')}`;
 }
 
-/** Returns the `code` field to save with a run that uses these mutations. Empty unless one of them is set to embed its source code. */
+/**
+ * Returns the `code` field to save with a run that uses these mutations. Empty unless one of them is set to embed its
+ * source code.
+ */
 export function embeddedMutationCode(names: readonly string[]): { readonly code?: Readonly<Record<string, string>> } {
   const carried = names.flatMap((name) => Object.entries(known.get(name)?.code ?? {}));
   return carried.length === 0 ? {} : { code: Object.fromEntries(carried) };
@@ -96,7 +110,10 @@ export function findCustomMutation(name: string): Mutation | null {
   return known.get(name) ?? customMutations().findLast((mutation) => mutation.slug === slug) ?? null;
 }
 
-/** Returns the names of the rules that a user's own mutation replaces. Empty for a sealed bug and for any other mutation. */
+/**
+ * Returns the names of the rules that a user's own mutation replaces. Empty for a sealed bug and for any other
+ * mutation.
+ */
 export function customMutationRules(name: string): string[] {
   const mutation = isCustomMutation(name) ? findCustomMutation(name) : null;
   return mutation === null || mutation.isSealed === true ? [] : editedRules(mutation.edits);
@@ -128,6 +145,7 @@ function describeInvalidEdit(edit: DecisionEdit, table: DecisionTable): string |
     const near = closestMatch(name, [...points.keys()]);
     return `there's no decision named ${layer}.${name}${near === null ? '' : `. Did you mean ${near}?`}`;
   }
+
   if (!('set' in edit) || kindOf(edit.to) === kindOf(point)) return null;
   return `${layer}.${name} must be a ${kindOf(point)}, but got a ${kindOf(edit.to)}`;
 }

@@ -1,13 +1,13 @@
+import type { KernelDecisions } from '../kernel/decisions.ts';
 /**
- * A mutation injects a bug through a short list of edits to named decision points, the places where protocol behavior can vary. Correct and
- * mutated runs share all other code, so mutations can be combined. An edit moves, removes, replaces, or inserts a step in a plan (an
- * ordered list of protocol steps), or sets a predicate or flag.
+ * A mutation injects a bug through a short list of edits to named decision points, the places where protocol behavior
+ * can vary. Correct and mutated runs share all other code, so mutations can be combined. An edit moves, removes,
+ * replaces, or inserts a step in a plan (an ordered list of protocol steps), or sets a predicate or flag.
  */
 import type { ClientDecisions } from '../zookeeper/client/decisions.ts';
-import type { KernelDecisions } from '../kernel/decisions.ts';
+import type { FunctionTracer } from '../zookeeper/client/function-trace.ts';
 import type { ServerDecisions } from '../zookeeper/server/decisions.ts';
 import type { ZabDecisions } from '../zookeeper/zab/decisions.ts';
-import type { FunctionTracer } from '../zookeeper/client/function-trace.ts';
 
 /** Every decision point of a run, by layer: the flags, predicates, and step orders that a mutation can change. */
 export interface DecisionTable {
@@ -23,15 +23,25 @@ type PlanOf<T> = T extends readonly (infer Entry)[] ? Exclude<Entry, readonly un
 type PlanEdit = {
   [Name in keyof ZabDecisions]: ZabDecisions[Name] extends readonly unknown[]
     ?
-        | { readonly plan: Name; readonly move: PlanOf<ZabDecisions[Name]>; readonly before: PlanOf<ZabDecisions[Name]> }
+        | {
+            readonly plan: Name;
+            readonly move: PlanOf<ZabDecisions[Name]>;
+            readonly before: PlanOf<ZabDecisions[Name]>;
+          }
         | { readonly plan: Name; readonly move: PlanOf<ZabDecisions[Name]>; readonly after: PlanOf<ZabDecisions[Name]> }
         | { readonly plan: Name; readonly remove: PlanOf<ZabDecisions[Name]> }
         | { readonly plan: Name; readonly replace: PlanOf<ZabDecisions[Name]>; readonly by: PlanOf<ZabDecisions[Name]> }
-        | { readonly plan: Name; readonly insert: PlanOf<ZabDecisions[Name]>; readonly before: PlanOf<ZabDecisions[Name]> | 'end' }
+        | {
+            readonly plan: Name;
+            readonly insert: PlanOf<ZabDecisions[Name]>;
+            readonly before: PlanOf<ZabDecisions[Name]> | 'end';
+          }
     : never;
 }[keyof ZabDecisions];
 
-type SetEdit<Layer extends string, D> = { [Name in keyof D]: { readonly layer: Layer; readonly set: Name; readonly to: D[Name] } }[keyof D];
+type SetEdit<Layer extends string, D> = {
+  [Name in keyof D]: { readonly layer: Layer; readonly set: Name; readonly to: D[Name] };
+}[keyof D];
 
 export type DecisionEdit =
   | PlanEdit
@@ -45,6 +55,7 @@ type Releases = Release | `${Release}-${Release}`;
 
 /**
  * A bug's worst effect on users, most severe first.
+ *
  * - `lost-data`: an acknowledged write is lost, or a server lacks it permanently.
  * - `wrong-answers`: clients receive data or events that violate ZooKeeper's guarantees.
  * - `standstill`: servers or calls make no progress.
@@ -59,9 +70,9 @@ export interface Mutation {
   readonly id: string;
   readonly slug: string;
   /**
-   * The mutation's code in the bug catalog, such as `A3`. A new bug takes the next unused number for its subject: synchronization (A), logs
-   * and snapshots (B), epochs and elections (C), sessions (D), fuzzy snapshots (E), requests, watches, and clients (F), reconfiguration (G),
-   * other bugs (H), or teaching (T).
+   * The mutation's code in the bug catalog, such as `A3`. A new bug takes the next unused number for its subject:
+   * synchronization (A), logs and snapshots (B), epochs and elections (C), sessions (D), fuzzy snapshots (E), requests,
+   * watches, and clients (F), reconfiguration (G), other bugs (H), or teaching (T).
    */
   readonly letter: string;
   /** Numbers of other ZooKeeper issues about the same bug. */
@@ -73,11 +84,14 @@ export interface Mutation {
   readonly properties: readonly string[];
   /** Effect on users; null for a user's own mutation, whose effect is unknown. */
   readonly harm: BugImpact | null;
-  /** Set if the bug's harm isn't expected in production, because it needs a testing flag of ZooKeeper or occurs only in this model. */
+  /**
+   * Set if the bug's harm isn't expected in production, because it needs a testing flag of ZooKeeper or occurs only in
+   * this model.
+   */
   readonly shownOnlyBy?: 'testing-flag' | 'model';
   /**
-   * Affected releases in the format of `isInReleases` (releases.ts), such as `3.4.10-3.4.14, 3.5.3-master`. Presets are derived from this field
-   * (presets.ts). Empty for teaching mutations and for code that was never released.
+   * Affected releases in the format of `isInReleases` (releases.ts), such as `3.4.10-3.4.14, 3.5.3-master`. Presets are
+   * derived from this field (presets.ts). Empty for teaching mutations and for code that was never released.
    */
   readonly versions: '' | Releases | `${Releases}, ${string}`;
   /** Difficulty from 1 to 4, as listed in the bug catalog. */
@@ -115,11 +129,18 @@ type Plan = readonly (string | readonly string[])[];
 type RemovedSteps = Map<string, string | null>;
 
 /**
- * Returns the table with all edits applied in order. Mutations may contain the same edit. An edit positioned relative to a step that was
- * replaced uses the replacement instead. Throws MutationConflict if two mutations contradict each other.
+ * Returns the table with all edits applied in order. Mutations may contain the same edit. An edit positioned relative
+ * to a step that was replaced uses the replacement instead. Throws MutationConflict if two mutations contradict each
+ * other.
  */
 export function applyMutations(base: DecisionTable, mutations: readonly Mutation[]): DecisionTable {
-  const table = { zab: { ...base.zab }, server: { ...base.server }, client: { ...base.client }, kernel: { ...base.kernel } };
+  const table = {
+    zab: { ...base.zab },
+    server: { ...base.server },
+    client: { ...base.client },
+    kernel: { ...base.kernel },
+  };
+
   const set = new Map<string, { readonly by: Mutation; readonly to: unknown }>();
   const takenOf = new Map<string, RemovedSteps>();
   for (const mutation of mutations) {
@@ -131,6 +152,7 @@ export function applyMutations(base: DecisionTable, mutations: readonly Mutation
           const rule = mutation.isSealed === true || earlier.by.isSealed === true ? 'the same rule' : name;
           throw new MutationConflict(`${mutation.id} and ${earlier.by.id} both change ${rule}`);
         }
+
         set.set(name, { by: mutation, to: edit.to });
         Object.assign(table[edit.layer], { [edit.set]: edit.to });
       } else {
@@ -141,10 +163,14 @@ export function applyMutations(base: DecisionTable, mutations: readonly Mutation
       }
     }
   }
+
   return table;
 }
 
-/** Applies one edit to a plan. A step occurs at most once in a plan, so an edit that was already applied changes nothing. */
+/**
+ * Applies one edit to a plan. A step occurs at most once in a plan, so an edit that was already applied changes
+ * nothing.
+ */
 function editPlan(plan: Plan, edit: PlanEdit, id: string, taken: RemovedSteps): Plan {
   const gone = (step: string): MutationConflict =>
     new MutationConflict(`${id} edits step ${step}, which another bug has removed from ${edit.plan}`);
@@ -154,16 +180,21 @@ function editPlan(plan: Plan, edit: PlanEdit, id: string, taken: RemovedSteps): 
     if ('after' in edit) return insertAfter(rest, edit.move, resolveAnchorStep(plan, edit.after, taken, gone));
     return insert(rest, edit.move, resolveAnchorStep(plan, edit.before, taken, gone));
   }
+
   if ('remove' in edit) {
     if (!has(plan, edit.remove) && taken.get(edit.remove) !== null) throw gone(edit.remove);
     taken.set(edit.remove, null);
     return withoutStep(plan, edit.remove);
   }
+
   if ('replace' in edit) {
     if (!has(plan, edit.replace) && taken.get(edit.replace) !== edit.by) throw gone(edit.replace);
     taken.set(edit.replace, edit.by);
-    return plan.map((entry) => (typeof entry === 'string' ? replaceStep(entry, edit) : entry.map((step) => replaceStep(step, edit))));
+    return plan.map((entry) =>
+      typeof entry === 'string' ? replaceStep(entry, edit) : entry.map((step) => replaceStep(step, edit)),
+    );
   }
+
   if (has(plan, edit.insert)) return plan;
   return insert(plan, edit.insert, edit.before === 'end' ? null : resolveAnchorStep(plan, edit.before, taken, gone));
 }
@@ -177,7 +208,12 @@ function replaceStep(step: string, { replace, by }: { readonly replace: string; 
 }
 
 /** Returns the step, or its replacement if another mutation has replaced it. */
-function resolveAnchorStep(plan: Plan, step: string, taken: RemovedSteps, gone: (step: string) => MutationConflict): string {
+function resolveAnchorStep(
+  plan: Plan,
+  step: string,
+  taken: RemovedSteps,
+  gone: (step: string) => MutationConflict,
+): string {
   const anchor = has(plan, step) ? step : taken.get(step);
   if (anchor === undefined || anchor === null || !has(plan, anchor)) throw gone(step);
   return anchor;

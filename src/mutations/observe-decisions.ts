@@ -26,8 +26,14 @@ export interface EvaluatedDecision extends DecisionPoint {
   readonly args: readonly unknown[];
 }
 
-/** Returns a table that calls `onDecided` for every decision. A predicate decides when it is called, any other value when it is read. */
-export function observeDecisionResults(table: DecisionTable, onDecided: (decided: EvaluatedDecision) => void): DecisionTable {
+/**
+ * Returns a table that calls `onDecided` for every decision. A predicate decides when it is called, any other value
+ * when it is read.
+ */
+export function observeDecisionResults(
+  table: DecisionTable,
+  onDecided: (decided: EvaluatedDecision) => void,
+): DecisionTable {
   return mapDecisionPoints(table, (layer, name, value) => {
     if (typeof value !== 'function') {
       onDecided({ layer, name, args: [] });
@@ -40,10 +46,14 @@ export function observeDecisionResults(table: DecisionTable, onDecided: (decided
   });
 }
 
-/** Applies a fix partway through a run: uses the run's own decision table before event number `event`, and `right` from then on. */
+/**
+ * Applies a fix partway through a run: uses the run's own decision table before event number `event`, and `right` from
+ * then on.
+ */
 export function switchDecisionsAtEvent(event: number, right: DecisionTable): DecisionTableWrapper {
   const rules = new Map(LAYERS.map((layer) => [layer, new Map<string, unknown>(Object.entries(right[layer]))]));
-  return (table, eventNow) => mapDecisionPoints(table, (layer, name, value) => (eventNow() >= event ? rules.get(layer)?.get(name) : value));
+  return (table, eventNow) =>
+    mapDecisionPoints(table, (layer, name, value) => (eventNow() >= event ? rules.get(layer)?.get(name) : value));
 }
 
 /** Returns a copy of the table in which `answer` computes each point whenever it is read. */
@@ -51,7 +61,12 @@ function mapDecisionPoints(
   table: DecisionTable,
   answer: (layer: keyof DecisionTable, name: string, value: unknown) => unknown,
 ): DecisionTable {
-  const made = { zab: { ...table.zab }, server: { ...table.server }, client: { ...table.client }, kernel: { ...table.kernel } };
+  const made = {
+    zab: { ...table.zab },
+    server: { ...table.server },
+    client: { ...table.client },
+    kernel: { ...table.kernel },
+  };
   for (const layer of LAYERS) {
     for (const [name, value] of Object.entries(table[layer])) {
       Object.defineProperty(made[layer], name, { get: () => answer(layer, name, value), enumerable: true });

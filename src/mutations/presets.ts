@@ -11,7 +11,10 @@ const OLDEST_PRESET_RELEASE = '3.4.9';
 
 export const RELEASE_PRESETS: readonly string[] = [FIXED_PRESET, 'master', ...releasesSince(OLDEST_PRESET_RELEASE)];
 
-/** Mutations that the preset 3.8.0 omits. It models Debian's package, the reference for conformance tests, whose patches fix these bugs. */
+/**
+ * Mutations that the preset 3.8.0 omits. It models Debian's package, the reference for conformance tests, whose patches
+ * fix these bugs.
+ */
 const FIXED_BY_DEBIAN: readonly string[] = ['ZOOKEEPER-4799'];
 
 export function isPreset(name: string): boolean {

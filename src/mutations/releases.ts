@@ -1,6 +1,6 @@
 /**
- * Parses the releases that a bug affects, such as `3.4.10-3.4.14, 3.5.3-3.8.4, master`. Ranges include both ends. Releases are ordered by
- * version number, so a range may span several release lines.
+ * Parses the releases that a bug affects, such as `3.4.10-3.4.14, 3.5.3-3.8.4, master`. Ranges include both ends.
+ * Releases are ordered by version number, so a range may span several release lines.
  */
 import { assert } from '../base/assert.ts';
 
@@ -31,7 +31,9 @@ export function modeledRelease(name: string): string {
 /** Returns a sentence, without its period, for each of these names that counts as another release. */
 export function describeAssumedReleases(names: readonly string[]): string[] {
   const later = [...new Set(names)].filter((name) => modeledRelease(name) !== name);
-  return later.map((name) => `Zablab doesn't know what changed in ${name}, so it assumes the bugs of ${modeledRelease(name)}`);
+  return later.map(
+    (name) => `Zablab doesn't know what changed in ${name}, so it assumes the bugs of ${modeledRelease(name)}`,
+  );
 }
 
 /** The short form, which follows the release's number. It's empty for a known release. */
@@ -66,14 +68,16 @@ export function isInReleases(versions: string, release: string): boolean {
 }
 
 /**
- * Returns the releases after `release` that fix the bug, oldest first, or `master` if only the next release will. A release doesn't count if the bug
- * comes back later in its own line.
+ * Returns the releases after `release` that fix the bug, oldest first, or `master` if only the next release will. A
+ * release doesn't count if the bug comes back later in its own line.
  */
 export function fixingReleasesAfter(versions: string, release: string): string[] {
   const all = ['master', ...releasesSince(modeledRelease(release))].toReversed();
   const lineOf = (each: string): string => each.split('.', 2).join('.');
   const has = (each: string | undefined): boolean => each !== undefined && isInReleases(versions, each);
-  return all.filter((each, i) => has(all[i - 1]) && !all.slice(i).some((later) => lineOf(later) === lineOf(each) && has(later)));
+  return all.filter(
+    (each, i) => has(all[i - 1]) && !all.slice(i).some((later) => lineOf(later) === lineOf(each) && has(later)),
+  );
 }
 
 export function isRelease(text: string): boolean {

@@ -1,6 +1,6 @@
 /**
- * A simulated process of an application, with its timers and connections. All applications share one Node process, so the owner of a timer or socket
- * is found through its asynchronous context.
+ * A simulated process of an application, with its timers and connections. All applications share one Node process, so
+ * the owner of a timer or socket is found through its asynchronous context.
  *
  * While a process is paused, its callbacks wait. After its end they are dropped.
  */

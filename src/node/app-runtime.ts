@@ -1,28 +1,34 @@
+import { adaptToApplication } from '../actions/act-on-application.ts';
+import type { Action } from '../actions/action.ts';
+import { actionsForLine } from '../actions/line.ts';
+import { notesOf, type ActionNote } from '../actions/note.ts';
 /**
- * The runtime for unmodified applications. The simulation treats their connections as those of real clients, and logs them as in a recorded
- * session.
+ * The runtime for unmodified applications. The simulation treats their connections as those of real clients, and logs
+ * them as in a recorded session.
  */
 import { assert } from '../base/assert.ts';
-import type { Action } from '../actions/action.ts';
-import { notesOf, type ActionNote } from '../actions/note.ts';
 import { endpointOfApp } from '../ensemble/applications.ts';
-import { isGuest } from '../kernel/node-index.ts';
-import { adaptToApplication } from '../actions/act-on-application.ts';
 import { realClients } from '../ensemble/real-clients.ts';
+import { specOfServer } from '../ensemble/server-program.ts';
 import { isServing } from '../gateway/start-serving.ts';
 import { ClientTraffic } from '../gateway/traffic.ts';
+import { isGuest } from '../kernel/node-index.ts';
 import { ProgramRuntime } from '../library/runtime.ts';
 import type { ScriptLine } from '../scenario/parse-scenario.ts';
 import type { Run } from '../simulation/run-scenario.ts';
 import { advanceSimulation } from '../simulation/simulation.ts';
-import { actionsForLine } from '../actions/line.ts';
 import type { AppSettings } from './app-settings.ts';
-import { specOfServer } from '../ensemble/server-program.ts';
 
 const ELECTION_MAX_US = 60_000_000;
 
 /** Short asynchronous Node operations, such as reading a file. Virtual time doesn't advance until they have finished. */
-const SHORT_OPERATIONS: ReadonlySet<string> = new Set(['Immediate', 'FSReqCallback', 'FSReqPromise', 'CloseReq', 'GetAddrInfoReqWrap']);
+const SHORT_OPERATIONS: ReadonlySet<string> = new Set([
+  'Immediate',
+  'FSReqCallback',
+  'FSReqPromise',
+  'CloseReq',
+  'GetAddrInfoReqWrap',
+]);
 
 const SHORT_OPERATION_TIMEOUT_S = 30;
 /** Real uptime in seconds, stored before applications get the simulated clock. */
@@ -43,8 +49,10 @@ export class AppRuntime extends ProgramRuntime {
     const { ensemble } = run;
     const { outside } = ensemble;
     assert(outside !== null, 'applications stand at a door of the world');
-    if (run.scenario.lines.length === 0 && run.scenario.document.start !== 'none')
+    if (run.scenario.lines.length === 0 && run.scenario.document.start !== 'none') {
       advanceSimulation(this.simulation, { until: ELECTION_MAX_US, stops: isServing });
+    }
+
     this.traffic = new ClientTraffic(ensemble.world, outside, {
       frameMaxOf: (server) => specOfServer(ensemble.world, server).zoo.juteMaxBuffer,
       logins,
@@ -54,18 +62,24 @@ export class AppRuntime extends ProgramRuntime {
       wake: () => (this.#isWoken = true),
       log: () => undefined,
     });
+
     const { onEvent } = this.simulation;
     this.simulation.onEvent = (now) => {
       onEvent?.(now);
-      if (notesOf(now.world.record).some((note) => note.type === 'calm' || (note.type === 'acted' && note.action.type === 'app-process')))
+      if (
+        notesOf(now.world.record).some(
+          (note) => note.type === 'calm' || (note.type === 'acted' && note.action.type === 'app-process'),
+        )
+      ) {
         this.#hasProcessChanged = true;
+      }
       if (this.traffic.observe(now.world) || this.#hasProcessChanged) this.wakePrograms();
     };
   }
 
   /**
-   * Applies everything that applications have sent so far, then the given action or line. A line is split into its actions, because recorded sessions
-   * contain actions only.
+   * Applies everything that applications have sent so far, then the given action or line. A line is split into its
+   * actions, because recorded sessions contain actions only.
    */
   override enter(what: Action | ScriptLine): readonly ActionNote[] {
     this.traffic.takeInputs();
@@ -80,6 +94,7 @@ export class AppRuntime extends ProgramRuntime {
   #adapt(action: Action): readonly Action[] {
     const { ensemble } = this;
     if (!('node' in action) || action.node < ensemble.world.nodes.length) return [action];
+
     const app = realClients(ensemble).find(({ place }) => place === action.node)?.app ?? '';
     const node = isGuest(action.node) ? action.node : endpointOfApp(ensemble, app);
     return isGuest(node) ? adaptToApplication(ensemble, { ...action, node }) : [];
@@ -106,10 +121,13 @@ export class AppRuntime extends ProgramRuntime {
 
 /** Whether a short operation of Node is still running. Throws an Error after SHORT_OPERATION_TIMEOUT_S real seconds. */
 function isBusy(since: number, isWorking: boolean): boolean {
-  const kind = isWorking ? 'crypto or zlib' : process.getActiveResourcesInfo().find((each) => SHORT_OPERATIONS.has(each));
-  if (kind !== undefined && uptime() - since > SHORT_OPERATION_TIMEOUT_S)
+  const kind = isWorking
+    ? 'crypto or zlib'
+    : process.getActiveResourcesInfo().find((each) => SHORT_OPERATIONS.has(each));
+  if (kind !== undefined && uptime() - since > SHORT_OPERATION_TIMEOUT_S) {
     throw new Error(
       `virtual time has been blocked for ${SHORT_OPERATION_TIMEOUT_S} s by a file operation, DNS lookup, or background thread that hasn't finished (${kind})`,
     );
+  }
   return kind !== undefined;
 }

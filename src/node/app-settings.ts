@@ -1,4 +1,7 @@
-/** Reads the settings of `takeOver` that scenarios don't have: system properties, and the authentication keys of zoo.cfg. */
+/**
+ * Reads the settings of `takeOver` that scenarios don't have: system properties, and the authentication keys of
+ * zoo.cfg.
+ */
 import type { SaslLogins } from '../gateway/secure/logins.ts';
 import { checkRequiredAuthSchemes, readSaslConfig } from '../gateway/secure/security.ts';
 import { readSettings, optionsToSettings, type ResolvedSettings } from '../zoocfg/zoo-cfg-settings.ts';
@@ -26,15 +29,24 @@ export function warn(line: string): void {
 /** Throws an Error for an invalid setting. */
 export function readAppSettings({ config = {}, properties = {}, preset = 'fixed' }: TakeOverSetup): AppSettings {
   const tls = Object.keys({ ...config, ...properties }).find((key) => TLS.test(key));
-  if (tls !== undefined)
-    throw new TypeError(`${tls}: takeOver doesn't support TLS. Connect without it, or use startEnsemble from zablab/gateway.`);
+  if (tls !== undefined) {
+    throw new TypeError(
+      `${tls}: takeOver doesn't support TLS. Connect without it, or use startEnsemble from zablab/gateway.`,
+    );
+  }
+
   const system = optionsToSettings(properties);
   const settings = readSettings(
     optionsToSettings(config).filter(({ key }) => AUTHENTICATION.test(key)),
     system,
   );
+
   for (const warning of settings.warnings) warn(warning);
   checkRequiredAuthSchemes(settings.server, settings.secure);
   const rest = Object.fromEntries(Object.entries(config).filter(([key]) => !AUTHENTICATION.test(key)));
-  return { ...settings, logins: readSaslConfig(settings, { properties: system, readBeside: () => null, preset }, warn), config: rest };
+  return {
+    ...settings,
+    logins: readSaslConfig(settings, { properties: system, readBeside: () => null, preset }, warn),
+    config: rest,
+  };
 }

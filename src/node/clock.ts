@@ -24,14 +24,23 @@ export function clockReplacements(clock: VirtualClock): GlobalReplacement[] {
     { in: globalThis, values: { ...functions, Date: virtualDate(clock) } },
     { in: timersModule, values: functions },
     { in: promisesModule, values: virtualTimerPromises(clock) },
-    { in: AbortSignal, values: { timeout: withRealFallback(clock, virtualAbortTimeout(clock), AbortSignal.timeout.bind(AbortSignal)) } },
+    {
+      in: AbortSignal,
+      values: { timeout: withRealFallback(clock, virtualAbortTimeout(clock), AbortSignal.timeout.bind(AbortSignal)) },
+    },
     {
       in: performance,
-      values: { now: withRealFallback(clock, now, performance.now.bind(performance)), mark: virtualPerformanceMark(clock) },
+      values: {
+        now: withRealFallback(clock, now, performance.now.bind(performance)),
+        mark: virtualPerformanceMark(clock),
+      },
     },
     {
       in: process,
-      values: { hrtime: virtualHrtime(clock), uptime: withRealFallback(clock, () => now() / 1000, process.uptime.bind(process)) },
+      values: {
+        hrtime: virtualHrtime(clock),
+        uptime: withRealFallback(clock, () => now() / 1000, process.uptime.bind(process)),
+      },
     },
     { in: os, values: { uptime: withRealFallback(clock, () => now() / 1000, os.uptime) } },
   ];
@@ -43,14 +52,18 @@ function timerFunctions(clock: VirtualClock): Readonly<Record<string, unknown>> 
     if (typeof run !== 'function') throw new TypeError(`the timer callback must be a function, but got ${typeof run}`);
     return new VirtualTimer(clock, clock.process(), ms, () => run(...args), repeats);
   };
+
   const promises = virtualTimerPromises(clock);
   const after = (run: Callback, ms: unknown, ...args: unknown[]): VirtualTimer => make(normalizeDelay(ms), run, args);
-  const every = (run: Callback, ms: unknown, ...args: unknown[]): VirtualTimer => make(normalizeDelay(ms), run, args, true);
+  const every = (run: Callback, ms: unknown, ...args: unknown[]): VirtualTimer =>
+    make(normalizeDelay(ms), run, args, true);
   const soon = (run: Callback, ...args: unknown[]): VirtualTimer => make(0, run, args);
   return {
     setTimeout: Object.assign(withRealFallback(clock, after, setTimeout), { [promisify.custom]: promises.setTimeout }),
     setInterval: withRealFallback(clock, every, setInterval),
-    setImmediate: Object.assign(withRealFallback(clock, soon, setImmediate), { [promisify.custom]: promises.setImmediate }),
+    setImmediate: Object.assign(withRealFallback(clock, soon, setImmediate), {
+      [promisify.custom]: promises.setImmediate,
+    }),
   };
 }
 
@@ -64,7 +77,11 @@ function cancelFunctions(): Readonly<Record<string, unknown>> {
       if (timer === null) real(handle as never);
       else timer.close();
     };
-  return { clearTimeout: cancel(clearTimeout), clearInterval: cancel(clearInterval), clearImmediate: cancel(clearImmediate) };
+  return {
+    clearTimeout: cancel(clearTimeout),
+    clearInterval: cancel(clearInterval),
+    clearImmediate: cancel(clearImmediate),
+  };
 }
 
 interface Abortable {
@@ -77,7 +94,12 @@ function virtualTimerPromises(clock: VirtualClock) {
     new Promise((resolve, reject) => {
       const abort = (): void => {
         timer.close();
-        reject(Object.assign(new Error('The operation was aborted', { cause: signal?.reason }), { name: 'AbortError', code: 'ABORT_ERR' }));
+        reject(
+          Object.assign(new Error('The operation was aborted', { cause: signal?.reason }), {
+            name: 'AbortError',
+            code: 'ABORT_ERR',
+          }),
+        );
       };
       const timer = new VirtualTimer(clock, clock.process(), ms, () => {
         signal?.removeEventListener('abort', abort);
@@ -86,17 +108,24 @@ function virtualTimerPromises(clock: VirtualClock) {
       if (signal?.aborted === true) abort();
       else signal?.addEventListener('abort', abort, { once: true });
     });
-  const sleep = (ms: unknown, value?: unknown, options?: Abortable): Promise<unknown> => wait(normalizeDelay(ms), value, options);
+
+  const sleep = (ms: unknown, value?: unknown, options?: Abortable): Promise<unknown> =>
+    wait(normalizeDelay(ms), value, options);
   const soon = (value?: unknown, options?: Abortable): Promise<unknown> => wait(0, value, options);
   async function* every(ms: unknown, value?: unknown, options?: Abortable): AsyncGenerator {
     for (;;) yield await sleep(ms, value, options);
   }
+
   return {
     setTimeout: withRealFallback(clock, sleep, setTimeout),
     setImmediate: withRealFallback(clock, soon, setImmediate),
     setInterval: withRealFallback(clock, every, setInterval),
     scheduler: {
-      wait: withRealFallback(clock, (ms: unknown, options?: Abortable) => sleep(ms, undefined, options), scheduler.wait.bind(scheduler)),
+      wait: withRealFallback(
+        clock,
+        (ms: unknown, options?: Abortable) => sleep(ms, undefined, options),
+        scheduler.wait.bind(scheduler),
+      ),
       yield: withRealFallback(clock, () => soon(), scheduler.yield.bind(scheduler)),
     },
   };
@@ -123,7 +152,8 @@ function virtualDate(clock: VirtualClock): DateConstructor {
   const { Date: Real } = globalThis;
   const now = withRealFallback(clock, () => Math.floor((clock.startUs + clock.now()) / 1000), Real.now);
   return new Proxy(Real, {
-    construct: (target, args, newTarget) => Reflect.construct(target, args.length === 0 ? [now()] : args, newTarget) as object,
+    construct: (target, args, newTarget) =>
+      Reflect.construct(target, args.length === 0 ? [now()] : args, newTarget) as object,
     apply: () => String(new Real(now())),
     get: (target, name, receiver) => (name === 'now' ? now : (Reflect.get(target, name, receiver) as unknown)),
   });

@@ -1,11 +1,14 @@
-/** Replaces `socket.connect` in this process. It reaches the simulated servers and programs that listen, and refuses every other address. */
+/**
+ * Replaces `socket.connect` in this process. It reaches the simulated servers and programs that listen, and refuses
+ * every other address.
+ */
 import { Socket } from 'node:net';
 import type { ByteSocket } from '../gateway/tcp-connection.ts';
 import { bindToContext, type AppProcess } from './app-process.ts';
-import type { VirtualNetwork } from './virtual-network.ts';
-import { VirtualSocket, systemError, type SocketAddress } from './virtual-socket.ts';
 import type { GlobalReplacement } from './patch-globals.ts';
 import type { TimerHost } from './timer.ts';
+import type { VirtualNetwork } from './virtual-network.ts';
+import { VirtualSocket, systemError, type SocketAddress } from './virtual-socket.ts';
 
 /** Default address of the first server. */
 export const FIRST_SERVER_ADDRESS: SocketAddress = { host: '127.0.0.1', port: 2181 };
@@ -21,12 +24,18 @@ export interface ConnectHost extends TimerHost {
   readonly connect: VirtualNetwork['connect'];
 }
 
-/** Parses a ZooKeeper connect string such as `zk1:2181,zk2:2181`, optionally followed by a chroot path. Throws a TypeError for anything else. */
+/**
+ * Parses a ZooKeeper connect string such as `zk1:2181,zk2:2181`, optionally followed by a chroot path. Throws a
+ * TypeError for anything else.
+ */
 export function parseConnectString(connectString: string): SocketAddress[] {
   const servers = String(connectString).replace(/\/.*/, '').split(',');
   return servers.map((server) => {
-    const [, host = '', port = FIRST_SERVER_ADDRESS.port] = /^\s*([^\s:]+|\[[^\s\]]+\])(?::(\d{1,5}))?\s*$/.exec(server) ?? [];
-    if (host === '') throw new TypeError(`connectString: "${server}" isn't a valid address. For example: zk1:2181,zk2:2181`);
+    const [, host = '', port = FIRST_SERVER_ADDRESS.port] =
+      /^\s*([^\s:]+|\[[^\s\]]+\])(?::(\d{1,5}))?\s*$/.exec(server) ?? [];
+    if (host === '') {
+      throw new TypeError(`connectString: "${server}" isn't a valid address. For example: zk1:2181,zk2:2181`);
+    }
     return { host, port: Number(port) };
   });
 }
@@ -41,6 +50,7 @@ export function socketConnectReplacement(connecting: ConnectHost): GlobalReplace
       if (!connecting.connect(this, target, port++)) refuse(this, target, connecting.addresses);
       return this;
     }
+
     connecting.accept(server, new VirtualSocket(this, target, connecting.process(), port++, connecting));
     return this;
   };
@@ -67,8 +77,8 @@ interface ConnectArguments {
 }
 
 /**
- * Reads the arguments of `connect(port, host?, callback?)`, `connect(path, callback?)` and `connect(options, callback?)`. `net.connect` passes them
- * as one array.
+ * Reads the arguments of `connect(port, host?, callback?)`, `connect(path, callback?)` and `connect(options,
+ * callback?)`. `net.connect` passes them as one array.
  */
 function parseConnectArguments(args: readonly unknown[]): ConnectArguments {
   const [first, ...rest] = Array.isArray(args[0]) ? (args[0] as unknown[]) : args;

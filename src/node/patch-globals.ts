@@ -12,8 +12,8 @@ export interface SimulationStatus {
 }
 
 /**
- * Returns a function that calls `virtual` during the simulation and `real` afterwards. Code may keep it beyond the end of the simulation. Both
- * functions must have the same parameters and result.
+ * Returns a function that calls `virtual` during the simulation and `real` afterwards. Code may keep it beyond the end
+ * of the simulation. Both functions must have the same parameters and result.
  */
 export function withRealFallback<A extends unknown[], T>(
   { isOn }: SimulationStatus,
@@ -30,20 +30,28 @@ export function patchGlobals(replacements: readonly GlobalReplacement[]): () => 
     for (const undo of before.splice(0).reverse()) undo();
     syncBuiltinESMExports();
   };
+
   try {
-    for (const { in: object, values } of replacements)
+    for (const { in: object, values } of replacements) {
       for (const [name, value] of Object.entries(values)) before.push(replaceOne(object, name, value));
+    }
   } catch (error) {
     restore();
     throw error;
   }
+
   syncBuiltinESMExports(); // for `import { setTimeout } from 'node:timers'`
   return restore;
 }
 
 function replaceOne(object: object, name: string, value: unknown): () => void {
   const own = Object.getOwnPropertyDescriptor(object, name);
-  Object.defineProperty(object, name, { value, writable: true, configurable: true, enumerable: own?.enumerable ?? false });
+  Object.defineProperty(object, name, {
+    value,
+    writable: true,
+    configurable: true,
+    enumerable: own?.enumerable ?? false,
+  });
   return () => {
     if (own === undefined) Reflect.deleteProperty(object, name);
     else Object.defineProperty(object, name, own);

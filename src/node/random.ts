@@ -1,5 +1,6 @@
 /**
- * Replaces Node's random functions by draws from the seed of the simulation. This includes UUIDs and keys, which would otherwise differ between runs.
+ * Replaces Node's random functions by draws from the seed of the simulation. This includes UUIDs and keys, which would
+ * otherwise differ between runs.
  */
 import nodeCrypto from 'node:crypto';
 import { draw, makeKey, streamOf } from '../base/random.ts';
@@ -19,31 +20,49 @@ export function randomReplacements(seed: string, status: SimulationStatus): Glob
     for (let i = 0; i < bytes.length; i++) bytes[i] = next();
     return view;
   };
-  const randomBytes = (size: number, then?: Callback<Buffer>): unknown => returnOrCallBack(fill(Buffer.alloc(size)), then);
+
+  const randomBytes = (size: number, then?: Callback<Buffer>): unknown =>
+    returnOrCallBack(fill(Buffer.alloc(size)), then);
   const randomInt = (...args: unknown[]): unknown => {
     const [first = 0, second] = args.filter((each) => typeof each === 'number');
     const [min, max] = second === undefined ? [0, first] : [first, second];
     const then = args.find((each) => typeof each === 'function') as Callback<number> | undefined;
     return returnOrCallBack(min + Math.floor(random() * (max - min)), then);
   };
+
   /** `randomFill(view, offset?, size?, callback)`. */
   const randomFill = (view: View, ...rest: unknown[]): unknown => {
     const [offset, size] = rest.filter((each) => typeof each === 'number');
     return returnOrCallBack(fill(view, offset, size), rest.at(-1) as Callback<View>);
   };
+
   const keyOf = (type: string, { length }: { readonly length: number }): unknown => {
-    if (type !== 'hmac' && type !== 'aes') throw new TypeError(`the key type must be "hmac" or "aes", but got "${type}"`);
+    if (type !== 'hmac' && type !== 'aes') {
+      throw new TypeError(`the key type must be "hmac" or "aes", but got "${type}"`);
+    }
     return nodeCrypto.createSecretKey(fill(Buffer.alloc(Math.floor(length / 8))));
   };
+
   const generateKey = (type: string, options: { readonly length: number }, then: Callback<unknown>): unknown =>
     returnOrCallBack(keyOf(type, options), then);
   const randomUUID = (): string => formatUuid(fill(new Uint8Array(16)));
   const { webcrypto } = nodeCrypto;
-  const getRandomValues = withRealFallback(status, (view: View) => fill(view), webcrypto.getRandomValues.bind(webcrypto));
+  const getRandomValues = withRealFallback(
+    status,
+    (view: View) => fill(view),
+    webcrypto.getRandomValues.bind(webcrypto),
+  );
+
   return [
     { in: Math, values: { random: withRealFallback(status, random, Math.random) } },
     // `getRandomValues` of node:crypto calls this method, so it needs no replacement of its own.
-    { in: webcrypto, values: { getRandomValues, randomUUID: withRealFallback(status, randomUUID, webcrypto.randomUUID.bind(webcrypto)) } },
+    {
+      in: webcrypto,
+      values: {
+        getRandomValues,
+        randomUUID: withRealFallback(status, randomUUID, webcrypto.randomUUID.bind(webcrypto)),
+      },
+    },
     {
       in: nodeCrypto,
       values: {

@@ -1,36 +1,39 @@
-/** Implements the entry point `zablab/node`: applications of this process in virtual time. take-over-types.d.ts documents its interface. */
-import { drawBelow, makeKey, streamOf } from '../base/random.ts';
 import { peek } from '../base/parts.ts';
+/**
+ * Implements the entry point `zablab/node`: applications of this process in virtual time. take-over-types.d.ts
+ * documents its interface.
+ */
+import { drawBelow, makeKey, streamOf } from '../base/random.ts';
 import { addApplication, applicationsOf, endpointOfApp } from '../ensemble/applications.ts';
 import type { Ensemble } from '../ensemble/ensemble.ts';
+import { realClients } from '../ensemble/real-clients.ts';
+import type { ByteSocket } from '../gateway/tcp-connection.ts';
 import { isBlocked } from '../kernel/link-path.ts';
 import { guestDirection } from '../kernel/network-state.ts';
-import type { ByteSocket } from '../gateway/tcp-connection.ts';
-import { realClients } from '../ensemble/real-clients.ts';
-import type { Run } from '../simulation/run-scenario.ts';
 import { Violation, type ViolationRecord } from '../library/errors.ts';
+import { createRunLink } from '../library/export-run.ts';
 import { searchSeeds } from '../library/for-seeds.ts';
 import { readOptions } from '../library/options.ts';
-import { findCaller } from '../library/stack-frames.ts';
-import { createRunLink } from '../library/export-run.ts';
-import type { ReplayInput } from '../library/violation-evidence.ts';
-import { ProgramSimulation } from '../library/simulate.ts';
 import type { Done, Fault } from '../library/simulate-types.d.ts';
-import type { ScriptLine } from '../scenario/parse-scenario.ts';
+import { ProgramSimulation } from '../library/simulate.ts';
+import { findCaller } from '../library/stack-frames.ts';
+import type { ReplayInput } from '../library/violation-evidence.ts';
 import type { RunLink } from '../scenario/link.ts';
+import type { ScriptLine } from '../scenario/parse-scenario.ts';
 import type { RecordingHeader } from '../simulation/recording-file.ts';
 import { parseScenarioOrRecording } from '../simulation/recording-run.ts';
+import type { Run } from '../simulation/run-scenario.ts';
 import { AppProcess, currentAppProcess } from './app-process.ts';
-import { openAppSession, exportRecordedSession, TAKE_OVER_KEYS, type AppSession } from './app-session.ts';
 import { AppRuntime } from './app-runtime.ts';
-import { randomReplacements } from './random.ts';
+import { openAppSession, exportRecordedSession, TAKE_OVER_KEYS, type AppSession } from './app-session.ts';
 import { clockReplacements, type VirtualClock } from './clock.ts';
 import { socketConnectReplacement } from './connect.ts';
 import { patchGlobals } from './patch-globals.ts';
-import { makeVirtualNetwork } from './virtual-network.ts';
-import { clearVirtualTimers } from './timer.ts';
-import { trackThreadPool } from './thread-pool.ts';
+import { randomReplacements } from './random.ts';
 import type { forSeeds as promisedSeeds, TakenOver, takeOver as promised, TakeOverSetup } from './take-over-types.d.ts';
+import { trackThreadPool } from './thread-pool.ts';
+import { clearVirtualTimers } from './timer.ts';
+import { makeVirtualNetwork } from './virtual-network.ts';
 
 /** Simulation that currently provides this process's timers and sockets; null if there is none. */
 let activeSimulation: AppSimulation | null = null;
@@ -50,13 +53,19 @@ export const forSeeds: typeof promisedSeeds = (seeds, given, test) => {
 };
 
 function open({ page, ...options }: TakeOverSetup): AppSimulation {
-  if (activeSimulation !== null)
-    throw new Error("another simulation has already taken over this process's timers and sockets. Call its release() first.");
+  if (activeSimulation !== null) {
+    throw new Error(
+      "another simulation has already taken over this process's timers and sockets. Call its release() first.",
+    );
+  }
   activeSimulation = new AppSimulation(openAppSession(options), page);
   return activeSimulation;
 }
 
-/** Returns a function that draws latencies between programs, in milliseconds. Without a `link` fault, they're distributed like those between servers. */
+/**
+ * Returns a function that draws latencies between programs, in milliseconds. Without a `link` fault, they're
+ * distributed like those between servers.
+ */
 function makeLatencySampler({ ensemble, seed }: Run): (from: AppProcess, to: AppProcess) => number {
   const { world, spec } = ensemble;
   const key = makeKey(`programs ${seed}`);
@@ -72,8 +81,13 @@ const PROGRAM_LATENCY_STREAM = streamOf('between-programs');
 
 function isCutBetween(ensemble: Ensemble, from: AppProcess, to: AppProcess): boolean {
   const isCutOff = ({ name }: AppProcess): boolean =>
-    applicationsOf(ensemble).get(name)?.isCutOff ?? realClients(ensemble).some((client) => client.isCutOff && client.app === '');
-  return isCutOff(from) || isCutOff(to) || isBlocked(ensemble.world, endpointOfApp(ensemble, from.name), endpointOfApp(ensemble, to.name));
+    applicationsOf(ensemble).get(name)?.isCutOff ??
+    realClients(ensemble).some((client) => client.isCutOff && client.app === '');
+  return (
+    isCutOff(from) ||
+    isCutOff(to) ||
+    isBlocked(ensemble.world, endpointOfApp(ensemble, from.name), endpointOfApp(ensemble, to.name))
+  );
 }
 
 interface Program {
@@ -101,6 +115,7 @@ class AppSimulation extends ProgramSimulation implements TakenOver {
       const name = socket.remoteAddress ?? '';
       runtime.traffic.accept(server, socket, this.#programs.has(name) ? name : '');
     };
+
     const work = trackThreadPool(this.#clock);
     runtime.isWorking = work.isUnderWay;
     const isCut = (from: AppProcess, to: AppProcess): boolean => isCutBetween(run.ensemble, from, to);
@@ -129,7 +144,9 @@ class AppSimulation extends ProgramSimulation implements TakenOver {
   }
 
   override addClient(): never {
-    throw new Error("addClient isn't available after takeOver. Use program(name, main), or list the client in the clients option.");
+    throw new Error(
+      "addClient isn't available after takeOver. Use program(name, main), or list the client in the clients option.",
+    );
   }
 
   override fork(): never {
@@ -150,12 +167,17 @@ class AppSimulation extends ProgramSimulation implements TakenOver {
   }
 
   program<T>(name: string, main: () => T): T {
-    if (typeof main !== 'function') throw new TypeError(`program(name, main): main must be a function, but got ${typeof main}`);
+    if (typeof main !== 'function') {
+      throw new TypeError(`program(name, main): main must be a function, but got ${typeof main}`);
+    }
+
     const taken = this.processes();
-    if (!/^[\w-]+$/.test(name) || taken.includes(name))
+    if (!/^[\w-]+$/.test(name) || taken.includes(name)) {
       throw new TypeError(
         `"${name}" can't be a program's name. Use only letters, digits, "_", and "-", and avoid the names already taken (${taken.join(', ')}).`,
       );
+    }
+
     const process = new AppProcess(name);
     this.#programs.set(name, { main, process });
     addApplication(this.stage.ensemble, name);

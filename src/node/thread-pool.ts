@@ -1,6 +1,6 @@
 /**
- * Tracks work that Node does in its own threads, such as hashing, compression and compiling. Virtual time doesn't advance until the work
- * has finished.
+ * Tracks work that Node does in its own threads, such as hashing, compression and compiling. Virtual time doesn't
+ * advance until the work has finished.
  */
 import nodeCrypto from 'node:crypto';
 import zlib from 'node:zlib';
@@ -13,7 +13,16 @@ export interface ThreadPoolTracker {
 
 type Method = (this: unknown, ...args: unknown[]) => unknown;
 
-const CRYPTO_CALLBACK_METHODS = ['scrypt', 'pbkdf2', 'hkdf', 'sign', 'verify', 'generateKeyPair', 'generatePrime', 'checkPrime'] as const;
+const CRYPTO_CALLBACK_METHODS = [
+  'scrypt',
+  'pbkdf2',
+  'hkdf',
+  'sign',
+  'verify',
+  'generateKeyPair',
+  'generatePrime',
+  'checkPrime',
+] as const;
 const SUBTLE_CRYPTO_METHODS = [
   'digest',
   'sign',
@@ -40,15 +49,18 @@ export function trackThreadPool(status: SimulationStatus): ThreadPoolTracker {
       isOver = true;
     };
   };
+
   const byCallback = (real: Method): Method =>
     copyFunctionProperties(real, function (...args) {
       const then = args.at(-1);
       if (!status.isOn() || typeof then !== 'function') return real.apply(this, args);
+
       const end = begin();
       const callback = function (this: unknown, ...answer: unknown[]): unknown {
         end();
         return (then as Method).apply(this, answer);
       };
+
       try {
         return real.apply(this, [...args.slice(0, -1), callback]);
       } catch (error) {
@@ -56,14 +68,17 @@ export function trackThreadPool(status: SimulationStatus): ThreadPoolTracker {
         throw error;
       }
     });
+
   const byProperty = (real: Method): Method =>
     copyFunctionProperties(real, function (...args) {
       const promise = real.apply(this, args) as Promise<unknown>;
       if (!status.isOn()) return promise;
+
       const end = begin();
       promise.then(end, end);
       return promise;
     });
+
   const subtle = Object.getPrototypeOf(nodeCrypto.webcrypto.subtle) as object;
   return {
     isUnderWay: () => count > 0,
@@ -77,7 +92,11 @@ export function trackThreadPool(status: SimulationStatus): ThreadPoolTracker {
       {
         in: Atomics,
         values: {
-          waitAsync: withRealFallback(status, rejectAtomicsWaitAsync, (Atomics as unknown as Record<string, unknown>)['waitAsync']),
+          waitAsync: withRealFallback(
+            status,
+            rejectAtomicsWaitAsync,
+            (Atomics as unknown as Record<string, unknown>)['waitAsync'],
+          ),
         },
       },
     ],

@@ -1,14 +1,14 @@
 /**
- * Connections between the programs of a simulation. A program that listens can be reached by its name. A localhost address reaches the
- * caller's own listener on that port if there is one, and otherwise any other program's.
+ * Connections between the programs of a simulation. A program that listens can be reached by its name. A localhost
+ * address reaches the caller's own listener on that port if there is one, and otherwise any other program's.
  *
  * Latency is the same as to the servers. A program that is cut off can't reach any other.
  */
 import { Server, Socket } from 'node:net';
 import type { AppProcess } from './app-process.ts';
-import { VirtualSocket, systemError, type SocketAddress } from './virtual-socket.ts';
 import type { GlobalReplacement } from './patch-globals.ts';
 import type { TimerHost } from './timer.ts';
+import { VirtualSocket, systemError, type SocketAddress } from './virtual-socket.ts';
 
 export interface VirtualNetworkHost extends TimerHost {
   /** Virtual microseconds. */
@@ -56,10 +56,15 @@ export function makeVirtualNetwork(hooks: VirtualNetworkHost): VirtualNetwork {
     const port = Number(requested ?? 0) || freePort++;
     const isTaken = [...listeners].some((other) => other.process === process && other.port === port);
     if (isTaken) {
-      const error = systemError(`listen EADDRINUSE: address already in use :::${port}`, { code: 'EADDRINUSE', syscall: 'listen', port });
+      const error = systemError(`listen EADDRINUSE: address already in use :::${port}`, {
+        code: 'EADDRINUSE',
+        syscall: 'listen',
+        port,
+      });
       hooks.after(0, () => process.take(() => this.emit('error', error)));
       return this;
     }
+
     const listener = { server: this, process, port };
     const leave = { abandon: () => void listeners.delete(listener) };
     listeners.add(listener);
@@ -68,19 +73,23 @@ export function makeVirtualNetwork(hooks: VirtualNetworkHost): VirtualNetwork {
       leave.abandon();
       process.connections.delete(leave);
     };
+
     const getsockname = (out: object): void => void Object.assign(out, { address: '127.0.0.1', family: 'IPv4', port });
     Object.assign(this, { _handle: { close, getsockname, ref: () => undefined, unref: () => undefined } });
     hooks.after(0, () => process.take(() => this.emit('listening')));
     return this;
   };
+
   const find = ({ host, port }: SocketAddress): Listener | undefined => {
     const there = [...listeners].filter((each) => each.port === port);
     const own = there.find(({ process }) => process === hooks.process());
     return LOCAL_HOST_PATTERN.test(host) ? (own ?? there[0]) : there.find(({ process }) => process.name === host);
   };
+
   const connect = (socket: Socket, target: SocketAddress, port: number): boolean => {
     const listener = find(target);
     if (listener === undefined) return false;
+
     const near = new VirtualSocket(socket, target, hooks.process(), port, hooks);
     const accepted = new Socket();
     const far = new VirtualSocket(accepted, { host: near.remoteAddress, port }, listener.process, listener.port, hooks);
@@ -93,10 +102,12 @@ export function makeVirtualNetwork(hooks: VirtualNetworkHost): VirtualNetwork {
       listener.process.take(() => listener.server.emit('connection', accepted));
       back(() => near.onAnswered());
     });
+
     connectSockets(near, far, there);
     connectSockets(far, near, back);
     return true;
   };
+
   return { connect, replacement: { in: Server.prototype, values: { listen } } };
 }
 
@@ -115,7 +126,10 @@ function trackConnection(server: Server, accepted: Socket): void {
   });
 }
 
-/** Returns a function that delivers work after the network latency, in order. Nothing arrives while the connection is cut. */
+/**
+ * Returns a function that delivers work after the network latency, in order. Nothing arrives while the connection is
+ * cut.
+ */
 function makeOrderedDelivery(
   { now, after, latencyMs, isCut }: VirtualNetworkHost,
   from: AppProcess,

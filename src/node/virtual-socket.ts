@@ -1,5 +1,6 @@
 /**
- * The simulation's end of an application's connection. The application keeps its own `net.Socket`, which reads and writes here instead of over TCP.
+ * The simulation's end of an application's connection. The application keeps its own `net.Socket`, which reads and
+ * writes here instead of over TCP.
  *
  * In this file, "near" is the application's side, and "far" is the side of the server or of another program.
  */
@@ -56,6 +57,7 @@ export class VirtualSocket extends EventEmitter implements ByteSocket {
       if (this.#isPaused) this.#written = done;
       else done();
     };
+
     Object.assign(near, {
       connecting: true,
       _read: () => {
@@ -87,10 +89,19 @@ export class VirtualSocket extends EventEmitter implements ByteSocket {
       ref: () => near,
       unref: () => near,
     });
+
     this.on('given', () => idle.refresh());
     const { host, port } = this.#target;
-    const addresses = { remoteAddress: host, remotePort: port, localAddress: this.remoteAddress, localPort: this.remotePort };
-    for (const [name, value] of Object.entries(addresses)) Object.defineProperty(near, name, { value, configurable: true });
+    const addresses = {
+      remoteAddress: host,
+      remotePort: port,
+      localAddress: this.remoteAddress,
+      localPort: this.remotePort,
+    };
+
+    for (const [name, value] of Object.entries(addresses)) {
+      Object.defineProperty(near, name, { value, configurable: true });
+    }
   }
 
   /** Runs a callback in the application's process and context. */
@@ -168,7 +179,12 @@ export class VirtualSocket extends EventEmitter implements ByteSocket {
   #errorOfReset(): Error {
     const { host: address, port } = this.#target;
     return this.#near.connecting
-      ? systemError(`connect ECONNREFUSED ${address}:${port}`, { code: 'ECONNREFUSED', syscall: 'connect', address, port })
+      ? systemError(`connect ECONNREFUSED ${address}:${port}`, {
+          code: 'ECONNREFUSED',
+          syscall: 'connect',
+          address,
+          port,
+        })
       : systemError('read ECONNRESET', { code: 'ECONNRESET', syscall: 'read' });
   }
 
@@ -216,7 +232,8 @@ class IdleTimer {
   set(ms: number): void {
     this.#timer?.close();
     Object.assign(this.#socket, { timeout: ms });
-    this.#timer = ms === 0 ? null : new VirtualTimer(this.#alarms, this.#process, ms, () => this.#socket.emit('timeout'));
+    this.#timer =
+      ms === 0 ? null : new VirtualTimer(this.#alarms, this.#process, ms, () => this.#socket.emit('timeout'));
   }
 
   refresh(): void {

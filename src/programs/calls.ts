@@ -1,4 +1,7 @@
-/** Calls between clients. A call and its answer are one datagram each, so they obey the network, and nothing is delivered twice. */
+/**
+ * Calls between clients. A call and its answer are one datagram each, so they obey the network, and nothing is
+ * delivered twice.
+ */
 import { closestMatch } from '../base/text.ts';
 import type { CallFailure, CallOutcome } from './program.ts';
 
@@ -20,5 +23,8 @@ export function refusalFailure(peer: string): CallFailure {
 
 export function unknownPeerFailure(peer: string, known: readonly string[]): CallFailure {
   const near = peer === '' ? null : closestMatch(peer, known);
-  return { code: 'UNKNOWNPEER', message: `no client is named "${peer}"${near === null ? '' : ` (did you mean ${near}?)`}` };
+  return {
+    code: 'UNKNOWNPEER',
+    message: `no client is named "${peer}"${near === null ? '' : ` (did you mean ${near}?)`}`,
+  };
 }

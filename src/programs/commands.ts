@@ -72,13 +72,22 @@ function addTimer(ctx: ProgramContext, state: ProgramState, timer: ProgramTimer)
   state.timers = state.timers.toSpliced(state.timers.findLastIndex(({ at }) => at <= timer.at) + 1, 0, timer);
 }
 
-function sendCall(ctx: ProgramContext, state: ProgramState, { id, to: peer, message, timeoutUs, place }: Command<'call'>): void {
+function sendCall(
+  ctx: ProgramContext,
+  state: ProgramState,
+  { id, to: peer, message, timeoutUs, place }: Command<'call'>,
+): void {
   ctx.note({ type: 'call-sent', call: id, peer, message, place });
   const to = ctx.peers.indexOf(peer);
   if (to === -1) {
     const known = ctx.peers.filter((name) => name !== null);
-    return addTimer(ctx, state, { id, at: ctx.now + LOOKUP_US, call: { peer, failure: unknownPeerFailure(peer, known) } });
+    return addTimer(ctx, state, {
+      id,
+      at: ctx.now + LOOKUP_US,
+      call: { peer, failure: unknownPeerFailure(peer, known) },
+    });
   }
+
   addTimer(ctx, state, { id, at: ctx.now + timeoutUs, call: { peer, failure: timeoutFailure(peer, timeoutUs) } });
   const packet: CallPacket = { type: 'CALL', id, message };
   const refusal: CallPacket = { type: 'ANSWER', id, outcome: refusalFailure(peer) };
@@ -96,6 +105,7 @@ function report(ctx: ProgramContext, { values, place }: Command<'report'>): void
   const client = own(ctx.parts, ctx.refs.client);
   const changed = values.filter(([name, value]) => reportedValue(client.report, name) !== value);
   if (changed.length === 0) return;
+
   client.report = mergeReport(client.report, changed);
   ctx.note({ type: 'program-reported', values: changed, place });
 }

@@ -20,12 +20,14 @@ export function normalizeFileName(path: string): string | null {
 export function importCandidates(importer: string, specifier: string): string[] {
   const name = /^\.\.?\//.test(specifier) ? normalizeFileName(`${importer}/../${specifier}`) : null;
   if (name === null) return [];
-  return SCRIPT_FILE.test(name) ? [name, name.replace(/js$/, 'ts')] : ['ts', 'js', 'mts', 'mjs'].map((extension) => `${name}.${extension}`);
+  return SCRIPT_FILE.test(name)
+    ? [name, name.replace(/js$/, 'ts')]
+    : ['ts', 'js', 'mts', 'mjs'].map((extension) => `${name}.${extension}`);
 }
 
 /**
- * Returns a main file with everything that it imports. `read` returns null for a missing file, which is left out: the import may be in a
- * comment, and otherwise the interpreter reports it with its line.
+ * Returns a main file with everything that it imports. `read` returns null for a missing file, which is left out: the
+ * import may be in a comment, and otherwise the interpreter reports it with its line.
  */
 export function collectFiles(main: string, source: string, read: (name: string) => string | null): ProgramFiles {
   const files = new Map([[main, source]]);

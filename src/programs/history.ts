@@ -1,6 +1,7 @@
 /**
- * The inputs and outputs of one client's program, as a tree that all forks of a run share. A suspended function can't be copied, so a world
- * holds only the number of its latest turn. Repeating a turn needs no interpreter, and a new branch rebuilds the program from its inputs.
+ * The inputs and outputs of one client's program, as a tree that all forks of a run share. A suspended function can't
+ * be copied, so a world holds only the number of its latest turn. Repeating a turn needs no interpreter, and a new
+ * branch rebuilds the program from its inputs.
  */
 import { assert } from '../base/assert.ts';
 import { installedInterpreter, type ProgramOwner, type RunningProgram } from './interpreter.ts';
@@ -37,12 +38,14 @@ export function takeTurn(history: ProgramHistory, previous: number, input: Progr
   const siblings = following.get(previous) ?? [];
   const known = siblings.find((turn) => JSON.stringify(turn.input) === JSON.stringify(input));
   if (known !== undefined) return known;
+
   let program = running.get(previous) ?? rebuild(history, previous);
   let output = program(input);
   while (output === null) {
     program = rebuild(history, previous);
     output = program(input);
   }
+
   const turn = { id: turns.length, previous, input, output, size: estimateSize(input) + estimateSize(output.commands) };
   turns.push(turn);
   following.set(previous, [...siblings, turn]);
@@ -63,5 +66,7 @@ function rebuild({ program, owner, turns }: ProgramHistory, last: number): Runni
 
 function estimateSize(value: unknown): number {
   if (typeof value === 'string') return value.length;
-  return typeof value === 'object' && value !== null ? Object.values(value).reduce((sum: number, each) => sum + estimateSize(each), 0) : 8;
+  return typeof value === 'object' && value !== null
+    ? Object.values(value).reduce((sum: number, each) => sum + estimateSize(each), 0)
+    : 8;
 }

@@ -1,7 +1,13 @@
-/** The interpreter as the pure layers see it. It's large and loads asynchronously, so install it before opening a scenario with programs. */
+/**
+ * The interpreter as the pure layers see it. It's large and loads asynchronously, so install it before opening a
+ * scenario with programs.
+ */
 import type { ClientProgram, ProgramFiles, ProgramInput, ProgramOutput, SourceLine } from './program.ts';
 
-/** Handles the next input. Returns null if the interpreter has discarded the program to free memory, so it must be started again. */
+/**
+ * Handles the next input. Returns null if the interpreter has discarded the program to free memory, so it must be
+ * started again.
+ */
 export type RunningProgram = (input: ProgramInput) => ProgramOutput | null;
 
 /** Identifies a run together with its forks. */

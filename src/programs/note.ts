@@ -1,4 +1,7 @@
-/** What clients' programs record. `place` is the line of the program that did it, if that's known. Messages and replies are JSON. */
+/**
+ * What clients' programs record. `place` is the line of the program that did it, if that's known. Messages and replies
+ * are JSON.
+ */
 import type { CallOutcome, FailureKind, ProgramWarning, Report, SourceLine } from './program.ts';
 
 interface Placed {
@@ -18,7 +21,12 @@ export type ProgramNote =
   | { readonly type: 'program-asserted'; readonly place: SourceLine }
   | ({ readonly type: 'call-sent'; readonly call: number; readonly peer: string; readonly message: string } & Placed)
   | { readonly type: 'call-received'; readonly call: number; readonly peer: string; readonly message: string }
-  | ({ readonly type: 'call-answered'; readonly call: number; readonly peer: string; readonly outcome: CallOutcome } & Placed)
+  | ({
+      readonly type: 'call-answered';
+      readonly call: number;
+      readonly peer: string;
+      readonly outcome: CallOutcome;
+    } & Placed)
   | { readonly type: 'call-ended'; readonly call: number; readonly peer: string; readonly outcome: CallOutcome }
   | ({ readonly type: 'measure-began'; readonly call: number; readonly workload: string } & Placed)
   /** `error` is the code of what the work threw, or null if it succeeded. */

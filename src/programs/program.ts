@@ -1,6 +1,6 @@
 /**
- * What a client's program is, and how it talks to the world. A program's state depends only on its inputs, and it acts only through its
- * commands, so the same inputs rebuild it in any fork.
+ * What a client's program is, and how it talks to the world. A program's state depends only on its inputs, and it acts
+ * only through its commands, so the same inputs rebuild it in any fork.
  */
 import type { Submission } from '../zookeeper/client/items.ts';
 import type { ClientStateName, WatchTable } from '../zookeeper/client/note.ts';
@@ -15,7 +15,10 @@ export interface ClientProgram {
   /** The export that the client runs. */
   readonly entry: string;
   readonly options: Readonly<Record<string, unknown>>;
-  /** Whether the run was saved by 0.5, whose client called a watcher once per registration, reopened at every `open`, and let `close` fail. */
+  /**
+   * Whether the run was saved by 0.5, whose client called a watcher once per registration, reopened at every `open`,
+   * and let `close` fail.
+   */
   readonly isLegacy: boolean;
 }
 
@@ -82,7 +85,13 @@ export type ProgramAction =
   | { readonly type: 'request'; readonly id: number; readonly operation: Submission }
   | { readonly type: 'open' }
   | { readonly type: 'sleep'; readonly id: number; readonly us: number }
-  | { readonly type: 'call'; readonly id: number; readonly to: string; readonly message: string; readonly timeoutUs: number }
+  | {
+      readonly type: 'call';
+      readonly id: number;
+      readonly to: string;
+      readonly message: string;
+      readonly timeoutUs: number;
+    }
   | { readonly type: 'answer'; readonly id: number; readonly outcome: CallOutcome }
   | { readonly type: 'report'; readonly values: Report }
   | { readonly type: 'log'; readonly text: string }

@@ -6,7 +6,10 @@ import { NO_TURN, type ProgramHistory } from './history.ts';
 import type { ProgramNote } from './note.ts';
 import type { CallFailure, Report, SourceLine } from './program.ts';
 
-/** A sleep, or a call to another client that will fail at `at` unless it's answered. Times are on the client's clock, in microseconds. */
+/**
+ * A sleep, or a call to another client that will fail at `at` unless it's answered. Times are on the client's clock, in
+ * microseconds.
+ */
 export interface ProgramTimer {
   readonly id: number;
   readonly at: number;
@@ -33,7 +36,10 @@ export interface ProgramState {
 }
 
 /** A turn's number depends on the order in which forks ran, so it isn't part of the state's hash. */
-export const PROGRAM = makePartKind<ProgramState>('program', { copy: (state) => ({ ...state }), skip: ['turn', 'at', 'countedSince'] });
+export const PROGRAM = makePartKind<ProgramState>('program', {
+  copy: (state) => ({ ...state }),
+  skip: ['turn', 'at', 'countedSince'],
+});
 
 export interface ProgramContext extends ClientContext {
   readonly refs: ClientContext['refs'] & { readonly program: Ref<ProgramState> };

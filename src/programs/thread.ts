@@ -7,7 +7,14 @@ import { refusalFailure, type CallPacket } from './calls.ts';
 import { performCommand } from './commands.ts';
 import { NO_TURN, takeTurn } from './history.ts';
 import { findExceededLimit } from './limits.ts';
-import { callerOf, firstIdOf, type CallOutcome, type ConnectionState, type ProgramEvent, type ZooKeeperReply } from './program.ts';
+import {
+  callerOf,
+  firstIdOf,
+  type CallOutcome,
+  type ConnectionState,
+  type ProgramEvent,
+  type ZooKeeperReply,
+} from './program.ts';
 import { makeProgramState, type ProgramContext } from './state.ts';
 
 type ThreadInput = EventThreadItem | CallPacket | { readonly type: 'timeout' };
@@ -62,7 +69,12 @@ function onState(ctx: ProgramContext, item: StateItem): void {
     feed(ctx, { type: 'connection', state });
   } else if (state === 'connected') {
     ctx.note({ type: 'program-started', entry: ctx.history.program.entry });
-    runTurn(ctx, { type: 'start', name: ctx.config.name, seed: ctx.draw('program', 0x4000_0000), firstId: firstIdOf(ctx.node) + usedIds });
+    runTurn(ctx, {
+      type: 'start',
+      name: ctx.config.name,
+      seed: ctx.draw('program', 0x4000_0000),
+      firstId: firstIdOf(ctx.node) + usedIds,
+    });
   } else if (isClosed(ctx)) {
     performCommand(ctx, { type: 'open', place: null });
   }
@@ -73,6 +85,7 @@ function onReply(ctx: ProgramContext, id: number, isSequence: boolean, reply: Zo
   const { requests } = peek(ctx.parts, ctx.refs.program);
   const index = requests.findIndex((request) => request.id === id && request.isSequence === isSequence);
   if (index === -1) return;
+
   own(ctx.parts, ctx.refs.program).requests = requests.toSpliced(index, 1);
   feed(ctx, { type: 'reply', id, reply });
 }
@@ -89,8 +102,10 @@ function endTimer(ctx: ProgramContext, id: number, answer: CallOutcome | null): 
   const { timers } = peek(ctx.parts, ctx.refs.program);
   const timer = timers.find((each) => each.id === id);
   if (timer === undefined) return;
+
   own(ctx.parts, ctx.refs.program).timers = timers.filter((each) => each !== timer);
   if (timer.call === null) return feed(ctx, { type: 'wake', id });
+
   const outcome = answer ?? timer.call.failure;
   ctx.note({ type: 'call-ended', call: id, peer: timer.call.peer, outcome });
   feed(ctx, { type: 'call-end', id, outcome });
@@ -116,6 +131,7 @@ function runTurn(ctx: ProgramContext, event: ProgramEvent): void {
     program.countedSince = ctx.now;
     program.recentOperations = 0;
   }
+
   for (const command of output.commands) {
     const message = findExceededLimit(program, peek(ctx.parts, ctx.refs.client).report, isClosed(ctx));
     performCommand(ctx, message === null ? command : { type: 'fail', kind: 'limit', message, place: command.place });

@@ -50,6 +50,7 @@ export function recoverDurableFiles(server: ZabContext, disk: Ref<DiskPart>): Re
       if (note.type === 'recovered') snapshot = note.snapshot;
     },
   });
+
   return isLoaded ? { snapshot, replayed } : null;
 }
 

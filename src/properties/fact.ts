@@ -1,16 +1,17 @@
+import type { EventNote } from '../actions/note.ts';
 /**
- * The input of the invariants. A note is a record that a server, a client, or the ensemble emits about something it did. Invariants get one
- * note at a time, with the event that emitted it, plus a read-only view of state that no note reports.
+ * The input of the invariants. A note is a record that a server, a client, or the ensemble emits about something it
+ * did. Invariants get one note at a time, with the event that emitted it, plus a read-only view of state that no note
+ * reports.
  */
 import { isReceivedPacket, type Item } from '../base/step.ts';
 import type { Zxid } from '../base/zxid.ts';
-import type { EventNote } from '../actions/note.ts';
 import type { EnsembleSpec } from '../ensemble/spec.ts';
-import type { ResourceLeak } from './causes/leaks.ts';
 import type { Znode } from '../zookeeper/server/tree/znode.ts';
 import type { ZabContext } from '../zookeeper/zab/context.ts';
-import type { RecoveredHistory } from './durable-recovery.ts';
 import type { ElectionView } from './causes/election-rules.ts';
+import type { ResourceLeak } from './causes/leaks.ts';
+import type { RecoveredHistory } from './durable-recovery.ts';
 
 export type NoteType = EventNote['type'];
 export type NoteOf<T extends NoteType> = Extract<EventNote, { readonly type: T }>;
@@ -37,29 +38,41 @@ export interface CheckedClient {
 }
 
 /**
- * Ways in which a tree can be inconsistent: a znode without a parent, a znode that its parent doesn't list, or a listed name without a
- * znode.
+ * Ways in which a tree can be inconsistent: a znode without a parent, a znode that its parent doesn't list, or a listed
+ * name without a znode.
  */
 export type TreeInconsistency = 'no-parent' | 'unlisted' | 'no-node';
 
-/** Times by which the current faults will have ended by themselves: -Infinity if there are none, and Infinity if one lasts until it's cleared. */
+/**
+ * Times by which the current faults will have ended by themselves: -Infinity if there are none, and Infinity if one
+ * lasts until it's cleared.
+ */
 export interface ActiveFaults {
   readonly network: number;
   /** By node. A process that is down counts as a fault. */
   readonly nodes: readonly number[];
   /** Faults that hold up threads, clocks, disks, or single messages. */
   readonly delays: number;
-  /** Time by which the packets in flight have arrived and the current fsyncs have finished. A fault that has ended may have slowed them. */
+  /**
+   * Time by which the packets in flight have arrived and the current fsyncs have finished. A fault that has ended may
+   * have slowed them.
+   */
   readonly drainedAt: number;
 }
 
-/** Read-only access to the simulated world just after the event being checked. Each `node` argument is a server's process index. */
+/**
+ * Read-only access to the simulated world just after the event being checked. Each `node` argument is a server's
+ * process index.
+ */
 export interface WorldReader {
   /** Has the longest timeouts that any server has had (mixed-settings.ts). */
   readonly spec: EnsembleSpec;
   /** Has the server's own settings. */
   readonly specOf: (node: number) => EnsembleSpec;
-  /** The settings of the server that a client is using, newest first. Its handshake may have been answered before a restart. */
+  /**
+   * The settings of the server that a client is using, newest first. Its handshake may have been answered before a
+   * restart.
+   */
   readonly specsServing: (client: number) => readonly EnsembleSpec[];
   readonly haveSettingsConflict: () => boolean;
   readonly hasSmallerBuffer: (node: number) => boolean;
@@ -95,19 +108,24 @@ export interface WorldReader {
   /** The server's own view of its memory, its disk, and its decisions. */
   readonly contextOf: (node: number) => ZabContext;
   readonly isStandalone: (node: number) => boolean;
-  /** Whether the process's clock has ever run at another speed. Its timeouts and timestamps then don't follow virtual time. */
+  /**
+   * Whether the process's clock has ever run at another speed. Its timeouts and timestamps then don't follow virtual
+   * time.
+   */
   readonly hasSkewedClock: (node: number) => boolean;
   /** Whether this leader's QuorumPeer thread is blocked until another thread has written a configuration's file. */
   readonly waitsForConfigFile: (node: number) => boolean;
 }
 
 /**
- * Whether both are the same transaction. Replication shares the object. After the simulation is replayed, it is another object with equal
- * content. Two leaders that assign the same zxid create different content.
+ * Whether both are the same transaction. Replication shares the object. After the simulation is replayed, it is another
+ * object with equal content. Two leaders that assign the same zxid create different content.
  */
 export function isSameTxn(a: Txn, b: Txn): boolean {
   if (a === b) return true;
-  return a.zxid === b.zxid && a.session === b.session && a.cxid === b.cxid && a.timeMs === b.timeMs && a.digest === b.digest;
+  return (
+    a.zxid === b.zxid && a.session === b.session && a.cxid === b.cxid && a.timeMs === b.timeMs && a.digest === b.digest
+  );
 }
 
 /** Returns the packet that a thread's step has read, or null. */

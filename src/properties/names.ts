@@ -55,8 +55,8 @@ export function propertyTitle(id: string): string {
 }
 
 /**
- * Names an invariant in text for people, as in "I-LOSS (no committed write is lost)". The bare ID is enough only where the same output
- * already has this label, the invariant's statement, or the violation's headline.
+ * Names an invariant in text for people, as in "I-LOSS (no committed write is lost)". The bare ID is enough only where
+ * the same output already has this label, the invariant's statement, or the violation's headline.
  */
 export function invariantLabel(id: string): string {
   return isInvariantId(id) ? `${id} (${propertyTitle(id)})` : id;
@@ -65,6 +65,7 @@ export function invariantLabel(id: string): string {
 /** Finds an invariant by its ID, name, or title, whatever the case and the punctuation between the words. */
 export function findInvariant(text: string): PropertyId | null {
   const toWords = (each: string): string => each.toLowerCase().replaceAll(/[\s_-]+/g, ' ');
-  const isNamed = (id: PropertyId): boolean => [id, INVARIANT_NAMES[id].name, propertyTitle(id)].map(toWords).includes(toWords(text));
+  const isNamed = (id: PropertyId): boolean =>
+    [id, INVARIANT_NAMES[id].name, propertyTitle(id)].map(toWords).includes(toWords(text));
   return Object.keys(INVARIANT_NAMES).filter(isInvariantId).find(isNamed) ?? null;
 }

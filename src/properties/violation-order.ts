@@ -1,7 +1,10 @@
 /** Decides which of a run's violations is its headline. */
 import type { Violation } from './catalog.ts';
 
-/** Returns the violation of the invariant that a hunt has `reported`, or else the earliest. Among those of one event, lost data comes first. */
+/**
+ * Returns the violation of the invariant that a hunt has `reported`, or else the earliest. Among those of one event,
+ * lost data comes first.
+ */
 export function leadingViolation(violations: readonly Violation[], reported?: string): Violation | null {
   const harm = violations.find(({ property }) => property === reported);
   if (harm !== undefined) return harm;

@@ -1,4 +1,7 @@
-/** Adds a real server to an ensemble that the gateway serves. Clients reach it through the gateway's port, like any other server. */
+/**
+ * Adds a real server to an ensemble that the gateway serves. Clients reach it through the gateway's port, like any
+ * other server.
+ */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -46,6 +49,7 @@ export async function attachRealServer(
     wake: () => gateway.wake(),
     log,
   });
+
   gateway.addObserver(server);
   return async () => {
     await server.close();

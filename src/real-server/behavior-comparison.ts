@@ -1,4 +1,7 @@
-/** Compares the behavior of a run with a real server to the model's, and looks for a bug of the release or a timing that explains a difference. */
+/**
+ * Compares the behavior of a run with a real server to the model's, and looks for a bug of the release or a timing that
+ * explains a difference.
+ */
 import { findMutation } from '../mutations/catalog.ts';
 import { runToEnd } from '../simulation/result.ts';
 import type { Run } from '../simulation/run-scenario.ts';
@@ -58,22 +61,32 @@ export function simulateBehavior(run: Pick<Run, 'scenario' | 'seed'>, real: stri
 }
 
 /** `exactThrough` is the last event up to which the real server is known to have taken the model's steps. */
-export function compareBehavior(reference: BehaviorReference, found: Behavior, exactThrough: number): BehaviorComparison {
+export function compareBehavior(
+  reference: BehaviorReference,
+  found: Behavior,
+  exactThrough: number,
+): BehaviorComparison {
   const { run, real, releaseBugs } = reference;
   const model = simulateBehavior(
     run,
     real,
     run.mutations.map(({ id }) => id),
   );
+
   const compared = countCompared(model, found, real);
   const differences = listDifferences(model, found);
   const [first] = differences;
   if (first === undefined) return { compared, difference: null };
+
   const conclude = (observation: Observation, cause: DifferenceCause): BehaviorComparison => {
     const { kind, subject } = observation;
     const bugs = cause === 'release' ? findExplainingBugs(reference, found, observation) : [];
-    return { compared, difference: { kind, subject, model: valueIn(model, observation), real: valueIn(found, observation), cause, bugs } };
+    return {
+      compared,
+      difference: { kind, subject, model: valueIn(model, observation), real: valueIn(found, observation), cause, bugs },
+    };
   };
+
   const ofRelease = simulateBehavior(run, real, releaseBugs);
   const reseed = (bugs: readonly string[]): Behavior[] =>
     Array.from({ length: OTHER_SEEDS }, (_, i) => simulateBehavior({ ...run, seed: `${run.seed}-${i}` }, real, bugs));
@@ -82,17 +95,23 @@ export function compareBehavior(reference: BehaviorReference, found: Behavior, e
   if (unexplained === undefined) {
     // A bug also shifts the timing, so it's blamed only for what no seed shows without it.
     const own = reseed(run.mutations.map(({ id }) => id));
-    const ofBug = differences.find((each) => agreesOn(ofRelease, found, each) && !own.some((other) => agreesOn(other, found, each)));
+    const ofBug = differences.find(
+      (each) => agreesOn(ofRelease, found, each) && !own.some((other) => agreesOn(other, found, each)),
+    );
     return ofBug === undefined ? conclude(first, 'timing') : conclude(ofBug, 'release');
   }
+
   const isCertain =
     (found.observations.get(unexplained.subject)?.event ?? Infinity) <= exactThrough &&
     listDifferences(ofRelease, found)[0]?.subject === unexplained.subject &&
     possible.every((other) => agreesOn(other, ofRelease, unexplained)) &&
     // A condition may read state that Zablab only mirrors.
     unexplained.kind !== 'expectation' &&
-    ![ofRelease, found].some(({ observations }) => TIMEOUT_ERRORS.includes(observations.get(unexplained.subject)?.error ?? 'OK')) &&
+    ![ofRelease, found].some(({ observations }) =>
+      TIMEOUT_ERRORS.includes(observations.get(unexplained.subject)?.error ?? 'OK'),
+    ) &&
     !UNCONTROLLED_FEATURES.test(run.scenario.source);
+
   return conclude(unexplained, isCertain ? 'server' : 'unknown');
 }
 
@@ -129,8 +148,15 @@ function countCompared(model: Behavior, found: Behavior, real: string): Behavior
   };
 }
 
-/** Moves from the release's bugs toward the scenario's, one at a time, and returns those that the observation depends on. */
-function findExplainingBugs({ run, real, releaseBugs }: BehaviorReference, found: Behavior, observation: Observation): string[] {
+/**
+ * Moves from the release's bugs toward the scenario's, one at a time, and returns those that the observation depends
+ * on.
+ */
+function findExplainingBugs(
+  { run, real, releaseBugs }: BehaviorReference,
+  found: Behavior,
+  observation: Observation,
+): string[] {
   const own = run.mutations.map(({ id }) => id);
   const showsIt = (ids: readonly string[]): boolean => agreesOn(simulateBehavior(run, real, ids), found, observation);
   let bugs = releaseBugs;
@@ -138,6 +164,7 @@ function findExplainingBugs({ run, real, releaseBugs }: BehaviorReference, found
     const fewer = bugs.filter((other) => other !== id);
     if (showsIt(fewer)) bugs = fewer;
   }
+
   const added = bugs.filter((id) => !own.includes(id));
   return added.length > 0 ? added : own.filter((id) => !bugs.includes(id) && !showsIt([...bugs, id]));
 }

@@ -1,6 +1,6 @@
 /**
- * Records a run's behavior as text that another run can be compared with. It leaves out what no two runs share: times, zxids, ports, and addresses.
- * A session appears as its client's name.
+ * Records a run's behavior as text that another run can be compared with. It leaves out what no two runs share: times,
+ * zxids, ports, and addresses. A session appears as its client's name.
  */
 import { notesOf } from '../actions/note.ts';
 import { utf8OfBytes, type Bytes } from '../base/bytes.ts';
@@ -47,9 +47,13 @@ export class BehaviorRecorder {
   readonly #observations: Observation[] = [];
   readonly #counts = new Map<string, number>();
   readonly #owners = new Map<string, string>();
-  /** A recipe names its znode after its client and its call. A call's number is an event's, so each client's calls are counted from 1 instead. */
+  /**
+   * A recipe names its znode after its client and its call. A call's number is an event's, so each client's calls are
+   * counted from 1 instead.
+   */
   readonly #calls = new Map<RegExp, string>();
-  readonly #renumber = (text: string): string => [...this.#calls].reduce((all, [name, counted]) => all.replaceAll(name, counted), text);
+  readonly #renumber = (text: string): string =>
+    [...this.#calls].reduce((all, [name, counted]) => all.replaceAll(name, counted), text);
 
   observe(ensemble: Ensemble): void {
     const { record, events: event } = ensemble.world;
@@ -64,8 +68,17 @@ export class BehaviorRecorder {
         const client = nameOf(record.node);
         this.#calls.set(new RegExp(`${client}-${note.call}\\b`, 'g'), `${client}-#${this.#count(client)}`);
       }
-      if (note.type === 'client-event')
-        this.#add({ kind: 'event', subject: next('watch event'), value: `${note.event} ${note.path}`, event, server: null });
+
+      if (note.type === 'client-event') {
+        this.#add({
+          kind: 'event',
+          subject: next('watch event'),
+          value: `${note.event} ${note.path}`,
+          event,
+          server: null,
+        });
+      }
+
       if (note.type !== 'client-returned') continue;
       const { operation, error, result } = note;
       const request = isClientOperation(operation) ? formatOperation(operation) : operation.op;
@@ -77,10 +90,20 @@ export class BehaviorRecorder {
   }
 
   /** `realTrees` replaces the trees that Zablab only mirrors. */
-  finish(ensemble: Ensemble, result: RunResult, realTrees: ReadonlyMap<string, FinalTree | null> = new Map()): Behavior {
+  finish(
+    ensemble: Ensemble,
+    result: RunResult,
+    realTrees: ReadonlyMap<string, FinalTree | null> = new Map(),
+  ): Behavior {
     const violation = firstViolationOf(result);
-    if (violation !== null)
-      return { observations: bySubject(this.#observations.filter(({ event }) => event < violation.event)), trees: [], isWhole: false };
+    if (violation !== null) {
+      return {
+        observations: bySubject(this.#observations.filter(({ event }) => event < violation.event)),
+        trees: [],
+        isWhole: false,
+      };
+    }
+
     const trees: string[] = [];
     for (const { name, node, refs } of ensemble.servers) {
       const tree = realTrees.has(name) ? (realTrees.get(name) ?? null) : dumpTree(ensemble.world.parts, refs);
@@ -88,17 +111,23 @@ export class BehaviorRecorder {
       trees.push(name);
       this.#addTree(name, tree);
     }
+
     for (const { text, ok } of result.expectations) {
       if (!isVisibleFromOutside(text) || EXPECTS_UNSHARED_VALUE.test(text)) continue;
       const count = this.#count(text);
       const subject = count === 1 ? `"${text}"` : `"${text}" (number ${count})`;
       this.#add({ kind: 'expectation', subject, value: ok ? 'met' : 'not met', event: Infinity, server: null });
     }
+
     return { observations: bySubject(this.#observations), trees, isWhole: true };
   }
 
   #add(observation: Observation): void {
-    this.#observations.push({ ...observation, subject: this.#renumber(observation.subject), value: this.#renumber(observation.value) });
+    this.#observations.push({
+      ...observation,
+      subject: this.#renumber(observation.subject),
+      value: this.#renumber(observation.value),
+    });
   }
 
   #addTree(server: string, tree: FinalTree): void {
@@ -116,8 +145,10 @@ export class BehaviorRecorder {
   }
 
   #describeReply(error: ErrorCode, result: Result | null): string {
-    if (result !== null && 'results' in result)
+    if (result !== null && 'results' in result) {
       return result.results.map((part) => this.#describeReply(part.error, part.result)).join('; ');
+    }
+
     if (error !== 'OK' || result === null) return error;
     // The model keeps a Stat for these two, but it never goes on the wire.
     const stat = 'stat' in result && result.op !== 'create' && result.op !== 'getChildren' ? result.stat : null;
@@ -136,8 +167,15 @@ function describeContent(result: Result, renumber: (name: string) => string): st
   if ('data' in result) return quoteData(result.data);
   if ('children' in result) return list(result.children);
   if ('ephemerals' in result) return list(result.ephemerals);
-  if ('acl' in result) return list(result.acl.map(({ scheme, id, perms }) => `${scheme}:${id}:${permissionsText(perms)}`));
-  if ('clientInfo' in result) return list(result.clientInfo.map(({ scheme, user }) => (scheme === 'ip' ? scheme : `${scheme}:${user}`)));
+
+  if ('acl' in result) {
+    return list(result.acl.map(({ scheme, id, perms }) => `${scheme}:${id}:${permissionsText(perms)}`));
+  }
+
+  if ('clientInfo' in result) {
+    return list(result.clientInfo.map(({ scheme, user }) => (scheme === 'ip' ? scheme : `${scheme}:${user}`)));
+  }
+
   if ('totalNumber' in result) return String(result.totalNumber);
   return 'path' in result ? String(result.path) : 'OK';
 }
@@ -150,9 +188,14 @@ function bySubject(observations: readonly Observation[]): Map<string, Observatio
   return new Map(observations.map((each) => [each.subject, each]));
 }
 
-/** A real server reveals only some of a trace's records and none of its metrics, and its timings are the debugger's. Invariants are compared separately. */
+/**
+ * A real server reveals only some of a trace's records and none of its metrics, and its timings are the debugger's.
+ * Invariants are compared separately.
+ */
 function isVisibleFromOutside(expectation: string): boolean {
   const condition = expectation.replace(/^(until|check): /, '');
-  if (/^(trace:|order:|holds |violates |I-[A-Z]+\b)/.test(condition) || parseThreshold(condition) !== null) return false;
+  if (/^(trace:|order:|holds |violates |I-[A-Z]+\b)/.test(condition) || parseThreshold(condition) !== null) {
+    return false;
+  }
   return parseCondition(condition.replace(/^not /, ''))?.is !== 'metric';
 }

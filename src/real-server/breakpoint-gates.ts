@@ -1,12 +1,15 @@
+import type { FactBreakpoint, LockstepGate } from './breakpoints.ts';
 /**
- * Decides which of a real server's suspended threads may continue in lockstep. A gate is a breakpoint that a real thread may pass only once
- * the matching thread in the model has passed the same point.
+ * Decides which of a real server's suspended threads may continue in lockstep. A gate is a breakpoint that a real
+ * thread may pass only once the matching thread in the model has passed the same point.
  */
 import type { SuspendedThread } from './jdwp.ts';
-import type { FactBreakpoint, LockstepGate } from './breakpoints.ts';
 
 export class BreakpointGates {
-  /** How many more times the model has passed each gate (a lockstep breakpoint) than the real server has, by gate and value. */
+  /**
+   * How many more times the model has passed each gate (a lockstep breakpoint) than the real server has, by gate and
+   * value.
+   */
   readonly #lead = new Map<string, number>();
   /** Zxids that the real server has logged since its last fsync. */
   #unsynced: number[] = [];
@@ -44,6 +47,7 @@ export class BreakpointGates {
     if (gate === undefined) return true;
     if (gate === 'connection-expiry') return false;
     if (gate === 'session-check') return this.isBehind('session-expired', 0);
+
     if (gate === 'vote' || gate === 'state') this.#isVoting = false;
     const values = this.#valuesAt(gate, stop, value);
     if (gate === 'state') this.#hasDecided = this.#state === 'LOOKING' && values.length > 0;
@@ -51,6 +55,7 @@ export class BreakpointGates {
       if (!this.#opened.includes(gate)) return false;
       this.#opened = [];
     }
+
     for (const each of values) this.#add(gate, each, -1);
     if (gate === 'state' && values.length > 0) this.#enter(String(values[0]));
     if (gate === 'vote') this.#isVoting = true;
@@ -65,7 +70,10 @@ export class BreakpointGates {
     this.#lead.delete('vote 0');
   }
 
-  /** Returns the values, such as zxids or a state, with which a thread passes the gate; none if this breakpoint hit changes nothing. */
+  /**
+   * Returns the values, such as zxids or a state, with which a thread passes the gate; none if this breakpoint hit
+   * changes nothing.
+   */
   #valuesAt(gate: LockstepGate, stop: FactBreakpoint, value: number): readonly (number | string)[] {
     if (gate === 'log-synced') return this.#unsynced;
     const fact = stop.fact?.(value);

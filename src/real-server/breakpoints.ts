@@ -1,6 +1,6 @@
 /**
- * The methods at which the debugger stops a real server's threads, and the fact that each breakpoint reports to the simulation. Method
- * names and argument slots are those of ZooKeeper 3.6 to 3.9.
+ * The methods at which the debugger stops a real server's threads, and the fact that each breakpoint reports to the
+ * simulation. Method names and argument slots are those of ZooKeeper 3.6 to 3.9.
  */
 import type { RealServerObservation } from '../ensemble/real-action.ts';
 import { COMMIT, FOLLOWER_REQUEST, PREP } from '../zookeeper/server/thread-kinds.ts';
@@ -13,8 +13,8 @@ import type { BreakpointArgument, Breakpoint } from './jdwp.ts';
 export type DataFileKind = 'acceptedEpoch' | 'currentEpoch' | 'log' | 'synced-log' | 'snapshot';
 
 /**
- * Points at which a real server's thread waits for the model in lockstep (breakpoint-gates.ts). Most are named after the trace note that
- * the model emits for the same step.
+ * Points at which a real server's thread waits for the model in lockstep (breakpoint-gates.ts). Most are named after
+ * the trace note that the model emits for the same step.
  */
 export type LockstepGate =
   | 'state'
@@ -50,7 +50,10 @@ export const JAVA_THREAD_PREFIXES: ReadonlyMap<number, string> = new Map([
 ]);
 
 const SERVER_PACKAGE = 'org.apache.zookeeper.server';
-/** States by ordinal of the Java enums QuorumPeer.ServerState and QuorumPeer.ZabState. RUNNING is an ordinal of ZooKeeperServer.State. */
+/**
+ * States by ordinal of the Java enums QuorumPeer.ServerState and QuorumPeer.ZabState. RUNNING is an ordinal of
+ * ZooKeeperServer.State.
+ */
 const SERVER_STATES: readonly ServerState[] = ['LOOKING', 'FOLLOWING', 'LEADING', 'OBSERVING'];
 const ZAB_STATES: readonly ZabState[] = ['ELECTION', 'DISCOVERY', 'SYNCHRONIZATION', 'BROADCAST'];
 const RUNNING = 1;
@@ -109,11 +112,23 @@ export const FACT_BREAKPOINTS: readonly FactBreakpoint[] = [
     gate: 'delivered',
     fact: (value) => (value > 0 ? { type: 'committing', zxid: value } : null),
   },
-  // FileTxnLog.truncate has truncated one file and continues with the next. A crash in between leaves a gap in the history.
-  { className: `${SERVER_PACKAGE}.persistence.FileTxnLog$FileTxnIterator`, method: 'goToNextLog', at: 'begin', looksAt: 'log' },
+  // FileTxnLog.truncate has truncated one file and continues with the next. A crash in between leaves a gap in the
+  // history.
+  {
+    className: `${SERVER_PACKAGE}.persistence.FileTxnLog$FileTxnIterator`,
+    method: 'goToNextLog',
+    at: 'begin',
+    looksAt: 'log',
+  },
   // FileTxnLog.commit has written its records, but not synced them yet.
   { className: 'sun.nio.ch.FileChannelImpl', method: 'force', at: 'begin', looksAt: 'log' },
-  { className: `${SERVER_PACKAGE}.persistence.FileTxnLog`, method: 'commit', at: 'end', looksAt: 'synced-log', gate: 'log-synced' },
+  {
+    className: `${SERVER_PACKAGE}.persistence.FileTxnLog`,
+    method: 'commit',
+    at: 'end',
+    looksAt: 'synced-log',
+    gate: 'log-synced',
+  },
   {
     className: `${SERVER_PACKAGE}.persistence.FileTxnSnapLog`,
     method: 'save',
@@ -170,7 +185,10 @@ export const FACT_BREAKPOINTS: readonly FactBreakpoint[] = [
   { className: `${SERVER_PACKAGE}.PrepRequestProcessor`, method: 'run', at: 'begin' },
 ];
 
-/** Additional breakpoints for lockstep. They hold a thread back before it changes the disk, or before it acts on a wall-clock timer. */
+/**
+ * Additional breakpoints for lockstep. They hold a thread back before it changes the disk, or before it acts on a
+ * wall-clock timer.
+ */
 export const LOCKSTEP_BREAKPOINTS: readonly FactBreakpoint[] = [
   { className: `${SERVER_PACKAGE}.quorum.FastLeaderElection`, method: 'lookForLeader', at: 'poll', gate: 'vote' },
   {
@@ -180,8 +198,20 @@ export const LOCKSTEP_BREAKPOINTS: readonly FactBreakpoint[] = [
     reads: { slot: 2, field: { className: 'java.lang.Long', name: 'value' } },
     hasConnected: true,
   },
-  { className: `${SERVER_PACKAGE}.quorum.QuorumPeer`, method: 'setAcceptedEpoch', at: 'begin', reads: long, gate: 'accepted-epoch' },
-  { className: `${SERVER_PACKAGE}.quorum.QuorumPeer`, method: 'setCurrentEpoch', at: 'begin', reads: long, gate: 'current-epoch' },
+  {
+    className: `${SERVER_PACKAGE}.quorum.QuorumPeer`,
+    method: 'setAcceptedEpoch',
+    at: 'begin',
+    reads: long,
+    gate: 'accepted-epoch',
+  },
+  {
+    className: `${SERVER_PACKAGE}.quorum.QuorumPeer`,
+    method: 'setCurrentEpoch',
+    at: 'begin',
+    reads: long,
+    gate: 'current-epoch',
+  },
   { className: `${SERVER_PACKAGE}.ZKDatabase`, method: 'append', at: 'begin', reads: requestZxid, gate: 'logged' },
   { className: `${SERVER_PACKAGE}.ExpiryQueue`, method: 'poll', at: 'begin', gate: 'session-check' },
   {
@@ -191,11 +221,21 @@ export const LOCKSTEP_BREAKPOINTS: readonly FactBreakpoint[] = [
     at: 'begin',
     gate: 'session-expired',
   },
-  { className: `${SERVER_PACKAGE}.NIOServerCnxnFactory$ConnectionExpirerThread`, method: 'run', at: 'begin', gate: 'connection-expiry' },
+  {
+    className: `${SERVER_PACKAGE}.NIOServerCnxnFactory$ConnectionExpirerThread`,
+    method: 'run',
+    at: 'begin',
+    gate: 'connection-expiry',
+  },
   { className: `${SERVER_PACKAGE}.ContainerManager`, method: 'checkContainers', at: 'begin', gate: 'containers' },
 ];
 
 /** Chooses the random number that decides when SyncRequestProcessor rolls its log and takes a snapshot. */
 export function logRollBreakpoint(value: () => number | null): FactBreakpoint {
-  return { className: `${SERVER_PACKAGE}.SyncRequestProcessor`, method: 'shouldSnapshot', at: 'begin', sets: { field: 'randRoll', value } };
+  return {
+    className: `${SERVER_PACKAGE}.SyncRequestProcessor`,
+    method: 'shouldSnapshot',
+    at: 'begin',
+    sets: { field: 'randRoll', value },
+  };
 }

@@ -33,7 +33,9 @@ const INSTRUCTION_LENGTHS: readonly (readonly [first: number, last: number, byte
 
 /** Returns the offset of each return instruction. A method's last instruction may be a throw instead. */
 export function findReturnOffsets(code: Buffer): number[] {
-  return instructionOffsets(code).filter((at) => code.readUInt8(at) >= FIRST_RETURN && code.readUInt8(at) <= LAST_RETURN);
+  return instructionOffsets(code).filter(
+    (at) => code.readUInt8(at) >= FIRST_RETURN && code.readUInt8(at) <= LAST_RETURN,
+  );
 }
 
 /** Returns the offset of each timed poll of a queue. */

@@ -1,14 +1,25 @@
 /**
- * Reports what a real server has written to its data directory since the last check, as facts for the simulation. Also applies power losses
- * to the files.
+ * Reports what a real server has written to its data directory since the last check, as facts for the simulation. Also
+ * applies power losses to the files.
  */
-import { closeSync, existsSync, fstatSync, openSync, readdirSync, readFileSync, readSync, rmSync, truncateSync, writeSync } from 'node:fs';
+import {
+  closeSync,
+  existsSync,
+  fstatSync,
+  openSync,
+  readdirSync,
+  readFileSync,
+  readSync,
+  rmSync,
+  truncateSync,
+  writeSync,
+} from 'node:fs';
 import { join } from 'node:path';
+import { adler32 } from '../datadir/adler32.ts';
+import { findNextIntactRecord } from '../datadir/log-file.ts';
 import type { RealServerObservation } from '../ensemble/real-action.ts';
 import { decodeTxn } from '../zookeeper/wire/transaction.ts';
 import type { DataFileKind } from './breakpoints.ts';
-import { adler32 } from '../datadir/adler32.ts';
-import { findNextIntactRecord } from '../datadir/log-file.ts';
 
 /** Length of a log's header: magic, version and database id. */
 const HEADER_BYTES = 16;
@@ -48,8 +59,8 @@ export class DataDirectoryWatcher {
   }
 
   /**
-   * Returns the changes to one kind of file. `value` is the number that the debugger read at the breakpoint; for a snapshot, 1 means that
-   * it was synced.
+   * Returns the changes to one kind of file. `value` is the number that the debugger read at the breakpoint; for a
+   * snapshot, 1 means that it was synced.
    */
   look(at: DataFileKind, value: number): readonly RealServerObservation[] {
     if (at === 'log') return this.#lookAtLogs();
@@ -67,8 +78,12 @@ export class DataDirectoryWatcher {
   }
 
   #numbered(prefix: string): { readonly name: string; readonly zxid: number }[] {
-    const names = readdirSync(this.#path).filter((name) => name.startsWith(prefix) && /^[0-9a-f]{1,14}$/.test(name.slice(prefix.length)));
-    return names.map((name) => ({ name, zxid: Number.parseInt(name.slice(prefix.length), 16) })).sort((a, b) => a.zxid - b.zxid);
+    const names = readdirSync(this.#path).filter(
+      (name) => name.startsWith(prefix) && /^[0-9a-f]{1,14}$/.test(name.slice(prefix.length)),
+    );
+    return names
+      .map((name) => ({ name, zxid: Number.parseInt(name.slice(prefix.length), 16) }))
+      .sort((a, b) => a.zxid - b.zxid);
   }
 
   #lookAtLogs(): RealServerObservation[] {
@@ -91,8 +106,8 @@ export class DataDirectoryWatcher {
   }
 
   /**
-   * The file size limit, in bytes, that would cut off the newest log's next record after its checksum and length; 0 if that log has no
-   * record.
+   * The file size limit, in bytes, that would cut off the newest log's next record after its checksum and length; 0 if
+   * that log has no record.
    */
   lengthWithHalfRecord(): number {
     const last = this.#numbered('log.').at(-1);
@@ -106,8 +121,9 @@ export class DataDirectoryWatcher {
   }
 
   /**
-   * Applies a power loss. `left` lists the files that survive it: complete snapshots, and logs with the number of records that each keeps.
-   * All other snapshots are emptied. Epoch files that aren't listed are deleted, because their directory entries weren't durable.
+   * Applies a power loss. `left` lists the files that survive it: complete snapshots, and logs with the number of
+   * records that each keeps. All other snapshots are emptied. Epoch files that aren't listed are deleted, because their
+   * directory entries weren't durable.
    */
   lose(left: SurvivingFiles): void {
     for (const { name } of this.#numbered('snapshot.')) if (!left.has(name)) truncateSync(join(this.#path, name), 0);
@@ -133,6 +149,7 @@ export class DataDirectoryWatcher {
       const { ends } = this.#logs.get(name) ?? { ends: [] };
       const end = ends.at(-1);
       if (last === 'whole' || !existsSync(path)) continue;
+
       if (end === undefined) truncateSync(path, 0);
       else damageRecord(path, ends.at(-2) ?? HEADER_BYTES, end, last);
     }
@@ -152,23 +169,31 @@ export class DataDirectoryWatcher {
       const { size } = fstatSync(handle);
       const facts: RealServerObservation[] = [];
       const before = known.ends.length;
-      while (known.ends.length > 0 && checksumAt(handle, known.ends.at(-2) ?? HEADER_BYTES) !== known.checksums.at(-1)) {
+      while (
+        known.ends.length > 0 &&
+        checksumAt(handle, known.ends.at(-2) ?? HEADER_BYTES) !== known.checksums.at(-1)
+      ) {
         known.ends.pop();
         known.checksums.pop();
       }
+
       if (known.ends.length < before) facts.push({ type: 'log-cut', file, records: known.ends.length });
       for (let at = known.ends.at(-1) ?? HEADER_BYTES; at + RECORD_PREFIX_BYTES < size;) {
         const front = read(handle, at, RECORD_PREFIX_BYTES);
         const length = front.readInt32BE(8);
         if (length === 0) break;
+
         const content = contentAt(handle, at, front, size);
-        const end = content === null ? findNextIntactRecord(read(handle, at, size - at), 0) : RECORD_PREFIX_BYTES + length + 1;
+        const end =
+          content === null ? findNextIntactRecord(read(handle, at, size - at), 0) : RECORD_PREFIX_BYTES + length + 1;
         if (end === null) break;
+
         at += end;
         known.ends.push(at);
         known.checksums.push(front.readBigInt64BE(0));
         facts.push(content === null ? { type: 'log-partial', file } : this.#loggedIn(file, content));
       }
+
       this.#logs.set(file, known);
       return facts;
     } finally {
@@ -181,12 +206,16 @@ export class DataDirectoryWatcher {
 function contentAt(handle: number, at: number, front: Buffer, size: number): Buffer | null {
   const length = front.readInt32BE(8);
   if (length < 0 || at + RECORD_PREFIX_BYTES + length >= size) return null;
+
   const record = read(handle, at + RECORD_PREFIX_BYTES, length + 1);
   const content = record.subarray(0, length);
   return record[length] === END_OF_RECORD && BigInt(adler32(content)) === front.readBigInt64BE(0) ? content : null;
 }
 
-/** Damages a record. `half` truncates the file in the middle of the record, and `without-middle` zeroes the record's middle part. */
+/**
+ * Damages a record. `half` truncates the file in the middle of the record, and `without-middle` zeroes the record's
+ * middle part.
+ */
 function damageRecord(path: string, from: number, end: number, left: 'half' | 'without-middle'): void {
   if (left === 'half') return truncateSync(path, from + ((end - from) >> 1));
   const handle = openSync(path, 'r+');

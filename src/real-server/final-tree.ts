@@ -1,4 +1,7 @@
-/** Reads a real server's DataTree from its memory. A client couldn't, because it would need a quorum for its session, and every permission. */
+/**
+ * Reads a real server's DataTree from its memory. A client couldn't, because it would need a quorum for its session,
+ * and every permission.
+ */
 import { setTimeout } from 'node:timers/promises';
 import { bytesOfArray } from '../base/bytes.ts';
 import type { Znode } from '../zookeeper/server/tree/znode.ts';
@@ -25,6 +28,7 @@ async function readNodes(heap: JavaHeap): Promise<FinalTree> {
   await heap.freeze();
   const peer = await heap.instanceOf('org.apache.zookeeper.server.quorum.QuorumPeer');
   const nodes = await heap.entries(await heap.field(peer, 'zkDb.dataTree.nodes.nodes'));
+
   // The root is stored under both '' and '/'.
   nodes.delete('/');
   return Promise.all([...nodes].map(async ([path, node]) => ({ path: path || '/', node: await readNode(heap, node) })));

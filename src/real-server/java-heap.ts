@@ -1,4 +1,7 @@
-/** Reads a JVM's objects through its debugger. An object is its ID, and 0 is null. Methods throw a JdwpError if what they ask for is missing. */
+/**
+ * Reads a JVM's objects through its debugger. An object is its ID, and 0 is null. Methods throw a JdwpError if what
+ * they ask for is missing.
+ */
 import {
   ARRAY_LENGTH,
   ARRAY_VALUES,
@@ -59,6 +62,7 @@ export class JavaHeap {
       byte(type);
       const field = (await this.#fieldsOf(id(type))).get(name);
       if (field === undefined) throw new JdwpError(`there is no field ${name}`);
+
       const values = await this.#ask(OBJECT_VALUES, pack(value, 1, field));
       int(values);
       value = byte(values) === 'I'.charCodeAt(0) ? BigInt(int(values)) : id(values);
@@ -93,6 +97,7 @@ export class JavaHeap {
   async #fieldsOf(type: bigint): Promise<ReadonlyMap<string, bigint>> {
     const known = this.#fieldsByType.get(type);
     if (known !== undefined) return known;
+
     const parent = id(await this.#ask(SUPERCLASS, pack(type)));
     const fields = new Map(parent === 0n ? [] : await this.#fieldsOf(parent));
     const declared = await this.#ask(FIELDS, pack(type));
@@ -102,6 +107,7 @@ export class JavaHeap {
       text(declared);
       int(declared);
     }
+
     this.#fieldsByType.set(type, fields);
     return fields;
   }

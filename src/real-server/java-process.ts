@@ -1,6 +1,6 @@
 /**
- * Starts and ends the process of a real ZooKeeper server, and writes its configuration. The server never outlives this process, even if this process
- * is killed.
+ * Starts and ends the process of a real ZooKeeper server, and writes its configuration. The server never outlives this
+ * process, even if this process is killed.
  */
 import { spawn, spawnSync, type ChildProcess } from 'node:child_process';
 import { appendFileSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
@@ -99,13 +99,19 @@ export class JavaProcess {
       MAIN_CLASS,
       join(directory, 'zoo.cfg'),
     ];
+
     const watcher = startWatcher(isTemporary ? directory : null);
     const child =
       watcher === null
         ? spawn('java', java, { stdio: ['ignore', 'pipe', 'pipe'] })
         : spawn('sh', ['-c', REPORT_PID, 'sh', 'java', ...java], { stdio: ['ignore', 'pipe', 'pipe', watcher.stdin] });
-    // The server's output is piped to the log from here, because a simulated full disk would stop the server from writing it.
-    for (const output of [child.stdout, child.stderr]) output?.on('data', (chunk: Buffer) => appendFileSync(this.#log, chunk));
+
+    // The server's output is piped to the log from here, because a simulated full disk would stop the server from
+    // writing it.
+    for (const output of [child.stdout, child.stderr]) {
+      output?.on('data', (chunk: Buffer) => appendFileSync(this.#log, chunk));
+    }
+
     this.#child = child;
     this.#isPaused = false;
     if (this.#fileBytesMax !== null) this.#limit(child);
@@ -114,6 +120,7 @@ export class JavaProcess {
         watcher?.kill('SIGKILL');
         resolve();
         if (this.#child !== child) return;
+
         this.#child = null;
         this.#options.onExit();
       };
@@ -139,12 +146,14 @@ export class JavaProcess {
 
   #limit({ pid }: ChildProcess): void {
     const { status } = spawnSync('prlimit', [`--pid=${pid}`, `--fsize=${this.#fileBytesMax ?? 'unlimited'}:unlimited`]);
-    if (status !== 0) this.#options.log("couldn't make the real server's disk full, because Linux's `prlimit` failed or is missing");
+    if (status !== 0) {
+      this.#options.log("couldn't make the real server's disk full, because Linux's `prlimit` failed or is missing");
+    }
   }
 
   /**
-   * Whether any of the server's threads is running, or waiting for a processor or the disk. Only Linux reports this, so it's false
-   * elsewhere.
+   * Whether any of the server's threads is running, or waiting for a processor or the disk. Only Linux reports this, so
+   * it's false elsewhere.
    */
   isBusy(): boolean {
     return this.#threads().some(({ state }) => state === 'R' || this.#isHeldUp(state));
@@ -154,7 +163,10 @@ export class JavaProcess {
   takeWaitedMs(elapsedMs: number): number {
     const threads = this.#threads();
     const before = this.#waits;
-    this.#waits = new Map(threads.map(({ path }) => [path, Number(readIfThere(join(path, 'schedstat')).split(' ')[1] ?? 0)]));
+    this.#waits = new Map(
+      threads.map(({ path }) => [path, Number(readIfThere(join(path, 'schedstat')).split(' ')[1] ?? 0)]),
+    );
+
     if (threads.some(({ state }) => this.#isHeldUp(state))) return elapsedMs;
     return Math.max(0, ...[...this.#waits].map(([path, ns]) => (ns - (before.get(path) ?? 0)) / 1e6));
   }
@@ -206,18 +218,22 @@ function readIfThere(path: string): string {
 }
 
 /**
- * A shell command that sends its pid to the watcher and then execs the server. That way, the watcher knows the server's pid even if this
- * process is killed during startup.
+ * A shell command that sends its pid to the watcher and then execs the server. That way, the watcher knows the server's
+ * pid even if this process is killed during startup.
  */
 const REPORT_PID = 'echo $$ >&3; exec "$@" 3>&-';
 
 /**
- * Starts a shell that kills the server when this process ends, even by `kill -9`, and deletes its directory. The shell reads the server's
- * pid from a pipe, and then blocks on it until the system closes it. Returns null if the system has no shell.
+ * Starts a shell that kills the server when this process ends, even by `kill -9`, and deletes its directory. The shell
+ * reads the server's pid from a pipe, and then blocks on it until the system closes it. Returns null if the system has
+ * no shell.
  */
 function startWatcher(directory: string | null): ChildProcess | null {
   const script = 'read -r pid && { read -r _; kill -9 "$pid"; }; [ -z "$1" ] || { sleep 1; rm -rf "$1"; }';
-  const watcher = spawn('sh', ['-c', script, 'sh', directory ?? ''], { stdio: ['pipe', 'ignore', 'ignore'], detached: true });
+  const watcher = spawn('sh', ['-c', script, 'sh', directory ?? ''], {
+    stdio: ['pipe', 'ignore', 'ignore'],
+    detached: true,
+  });
   watcher.on('error', () => undefined);
   return watcher.pid === undefined ? null : watcher;
 }

@@ -46,12 +46,16 @@ export function text(from: Reader): string {
   return from.bytes.toString('utf8', from.at - length, from.at);
 }
 
-/** Encodes values for a request: numbers as 32-bit integers, bigints as 64-bit ids, strings with their length, arrays as single bytes. */
+/**
+ * Encodes values for a request: numbers as 32-bit integers, bigints as 64-bit ids, strings with their length, arrays as
+ * single bytes.
+ */
 export function pack(...values: readonly (number | bigint | string | readonly number[])[]): Buffer {
   return Buffer.concat(
     values.map((value) => {
       if (typeof value === 'string') return Buffer.concat([pack(Buffer.byteLength(value)), Buffer.from(value)]);
       if (typeof value === 'object') return Buffer.from(value);
+
       const bytes = Buffer.alloc(typeof value === 'bigint' ? 8 : 4);
       if (typeof value === 'bigint') bytes.writeBigUInt64BE(value);
       else bytes.writeInt32BE(value);

@@ -1,6 +1,6 @@
 /**
- * Client for the Java Debug Wire Protocol, which every JVM supports. It stops threads at the beginning or end of a method, reads or sets a number there, and
- * suspends threads by name. The server's code is not modified.
+ * Client for the Java Debug Wire Protocol, which every JVM supports. It stops threads at the beginning or end of a
+ * method, reads or sets a number there, and suspends threads by name. The server's code is not modified.
  */
 import { createServer, type Server, type Socket } from 'node:net';
 import { assert } from '../base/assert.ts';
@@ -42,8 +42,8 @@ const CLASS_PREPARE = 8;
 const EVENT_THREAD = 1;
 
 /**
- * A number to read at a breakpoint: an argument of the method, or a field of an argument. Slot 0 is `this`. A long argument takes two
- * slots.
+ * A number to read at a breakpoint: an argument of the method, or a field of an argument. Slot 0 is `this`. A long
+ * argument takes two slots.
  */
 export interface BreakpointArgument {
   readonly slot: number;
@@ -86,31 +86,46 @@ export class JavaDebugger<S extends Breakpoint> {
     listener.on('connection', (socket) => this.#greet(socket));
   }
 
-  /** A connection counts as the JVM only once it has echoed the handshake, so that a port scan or a health check can't take its place. */
+  /**
+   * A connection counts as the JVM only once it has echoed the handshake, so that a port scan or a health check can't
+   * take its place.
+   */
   #greet(socket: Socket): void {
     this.#sockets.add(socket);
     socket.once('close', () => this.#sockets.delete(socket));
     socket.on('error', () => socket.destroy()); // expected when the process ends
     if (this.#vm?.isConnected === true) return void socket.destroy();
+
     let answer = Buffer.alloc(0);
     const onData = (chunk: Buffer): void => {
       answer = Buffer.concat([answer, chunk]);
       if (answer.length < HANDSHAKE.length) return;
+
       socket.off('data', onData);
-      if (answer.toString('latin1', 0, HANDSHAKE.length) !== HANDSHAKE || this.#vm?.isConnected === true) return void socket.destroy();
+      if (answer.toString('latin1', 0, HANDSHAKE.length) !== HANDSHAKE || this.#vm?.isConnected === true) {
+        return void socket.destroy();
+      }
+
       this.#vm?.close();
       this.#vm = new VirtualMachine(socket, answer.subarray(HANDSHAKE.length), this.#stops, this.#onStopped);
     };
+
     socket.setNoDelay(true).on('data', onData).write(HANDSHAKE);
   }
 
-  static async open<S extends Breakpoint>(stops: readonly S[], onStopped: (stopped: SuspendedThread<S>) => void): Promise<JavaDebugger<S>> {
+  static async open<S extends Breakpoint>(
+    stops: readonly S[],
+    onStopped: (stopped: SuspendedThread<S>) => void,
+  ): Promise<JavaDebugger<S>> {
     const listener = createServer();
     await new Promise<void>((resolve, reject) => listener.once('error', reject).listen(0, '127.0.0.1', resolve));
     return new JavaDebugger(listener, stops, onStopped);
   }
 
-  /** Command-line option for the JVM. It makes the JVM connect before it runs any code, and wait until the breakpoints are set. */
+  /**
+   * Command-line option for the JVM. It makes the JVM connect before it runs any code, and wait until the breakpoints
+   * are set.
+   */
   get javaOption(): string {
     const address = this.#listener.address();
     assert(address !== null && typeof address === 'object', 'the debugger listens');
@@ -181,11 +196,12 @@ class VirtualMachine<S extends Breakpoint> {
 
   async #begin(): Promise<void> {
     const classNames = [...new Set(this.#stops.map(({ className }) => className))];
-    for (const name of classNames)
+    for (const name of classNames) {
       await this.#awaitClass(
         name,
         this.#stops.filter(({ className }) => className === name),
       );
+    }
     await this.#ask(RESUME_ALL);
   }
 
@@ -208,6 +224,7 @@ class VirtualMachine<S extends Breakpoint> {
   #onEvents(from: Reader): void {
     byte(from);
     if (int(from) === 0) return;
+
     byte(from);
     const request = int(from);
     const listener = this.#requests.get(request);
@@ -224,7 +241,9 @@ class VirtualMachine<S extends Breakpoint> {
   #ask([set, command]: Command, data: Uint8Array = Buffer.alloc(0)): Promise<Reader> {
     const number = this.#next;
     this.#next += 1;
-    if (!this.#socket.destroyed) this.#socket.write(Buffer.concat([pack(HEADER_BYTES + data.length, number, [0, set, command]), data]));
+    if (!this.#socket.destroyed) {
+      this.#socket.write(Buffer.concat([pack(HEADER_BYTES + data.length, number, [0, set, command]), data]));
+    }
     return new Promise((resolve, reject) =>
       this.#answers.set(number, (answer) => {
         if (answer === null) reject(new JdwpError(`the JVM refused debugger command ${set}.${command}`));
@@ -234,8 +253,8 @@ class VirtualMachine<S extends Breakpoint> {
   }
 
   /**
-   * Sets a class's breakpoints as soon as it is loaded. The loading thread waits until they are set. Some classes of the Java library are
-   * already loaded when the JVM connects.
+   * Sets a class's breakpoints as soon as it is loaded. The loading thread waits until they are set. Some classes of
+   * the Java library are already loaded when the JVM connects.
    */
   async #awaitClass(className: string, stops: readonly S[]): Promise<void> {
     const loaded = await this.#ask(CLASSES_BY_SIGNATURE, pack(signatureOf(className)));
@@ -258,14 +277,19 @@ class VirtualMachine<S extends Breakpoint> {
       const name = text(methods);
       const signature = text(methods);
       int(methods);
-      for (const stop of stops)
-        if (stop.method === name && (stop.signature ?? signature) === signature) await this.#setStop(tag, type, method, stop);
+      for (const stop of stops) {
+        if (stop.method === name && (stop.signature ?? signature) === signature) {
+          await this.#setStop(tag, type, method, stop);
+        }
+      }
     }
   }
 
   async #setStop(tag: number, type: bigint, method: bigint, stop: S): Promise<void> {
     for (const offset of stop.at === 'begin' ? [0] : await this.#offsetsOf(type, method, stop.at)) {
-      const request = int(await this.#ask(SET_EVENT, pack([BREAKPOINT, EVENT_THREAD], 1, [7, tag], type, method, BigInt(offset))));
+      const request = int(
+        await this.#ask(SET_EVENT, pack([BREAKPOINT, EVENT_THREAD], 1, [7, tag], type, method, BigInt(offset))),
+      );
       this.#expect(request, (event) => {
         const thread = id(event);
         void this.#set(thread, stop)
@@ -281,7 +305,10 @@ class VirtualMachine<S extends Breakpoint> {
     return (at === 'end' ? findReturnOffsets : findQueuePollOffsets)(code.bytes.subarray(code.at));
   }
 
-  /** Reads a number at a breakpoint. Returns -1 if the breakpoint reads none, or if the JVM has already discarded the variable. */
+  /**
+   * Reads a number at a breakpoint. Returns -1 if the breakpoint reads none, or if the JVM has already discarded the
+   * variable.
+   */
   async #read(thread: bigint, argument: BreakpointArgument | undefined): Promise<number> {
     if (argument === undefined) return -1;
     try {
@@ -304,7 +331,10 @@ class VirtualMachine<S extends Breakpoint> {
     }
   }
 
-  /** Returns a reader at the value of a local variable in the thread's top frame. `tag` is the JVM's letter for its type. */
+  /**
+   * Returns a reader at the value of a local variable in the thread's top frame. `tag` is the JVM's letter for its
+   * type.
+   */
   async #slotOf(thread: bigint, slot: number, tag: string): Promise<Reader> {
     const frames = await this.#ask(FRAMES, pack(thread, 0, 1));
     int(frames);
@@ -317,8 +347,10 @@ class VirtualMachine<S extends Breakpoint> {
   async #readAt(thread: bigint, { slot, field }: BreakpointArgument): Promise<number> {
     const values = await this.#slotOf(thread, slot, field === 'long' ? 'J' : field === 'flag' ? 'Z' : 'L');
     if (field === 'flag') return byte(values);
+
     const value = id(values);
     if (field === 'long') return Number(BigInt.asIntN(64, value));
+
     const fields = await this.#ask(OBJECT_VALUES, pack(value, 1, await this.#fieldOf(field)));
     int(fields);
     return byte(fields) === 'I'.charCodeAt(0) ? int(fields) : Number(BigInt.asIntN(64, id(fields)));
@@ -327,6 +359,7 @@ class VirtualMachine<S extends Breakpoint> {
   async #fieldOf({ className, name }: Exclude<BreakpointArgument['field'], string>): Promise<bigint> {
     const known = this.#fields.get(`${className}.${name}`);
     if (known !== undefined) return known;
+
     const classes = await this.#ask(CLASSES_BY_SIGNATURE, pack(signatureOf(className)));
     int(classes);
     byte(classes);
@@ -337,6 +370,7 @@ class VirtualMachine<S extends Breakpoint> {
       text(fields);
       int(fields);
     }
+
     const found = this.#fields.get(`${className}.${name}`);
     assert(found !== undefined, () => `${className} has no field ${name}`);
     return found;

@@ -1,6 +1,6 @@
 /**
- * Measures how far a busy machine holds up a run while virtual time follows the wall clock. To the simulated servers, a real one that waits for a
- * processor looks the same as one that hangs.
+ * Measures how far a busy machine holds up a run while virtual time follows the wall clock. To the simulated servers, a
+ * real one that waits for a processor looks the same as one that hangs.
  */
 const SAMPLE_MS = 100;
 /** A run is slow if its delays add up to this much, plus a share of the measured time. */
@@ -32,6 +32,7 @@ export class LagMeter {
     this.#sampledAt = now;
     const waitedMs = this.#source.takeWaitedMs(elapsedMs);
     if (!this.#source.matters()) return;
+
     this.#measuredMs += elapsedMs;
     // A late timer means that this process was held up too.
     this.#lagMs += Math.max(waitedMs, elapsedMs - SAMPLE_MS);

@@ -1,20 +1,20 @@
 /**
- * Ties a timed script to the real server's progress. A counterexample from a fault search injects faults at exact times, which a JVM can't
- * meet. So virtual time waits at each of the simulated server's steps (steps.ts) until the real server has taken that step too, and
- * whatever the real server does sooner is held back until then. Each script line therefore finds the real server in the same state as the
- * simulated one.
+ * Ties a timed script to the real server's progress. A counterexample from a fault search injects faults at exact
+ * times, which a JVM can't meet. So virtual time waits at each of the simulated server's steps (steps.ts) until the
+ * real server has taken that step too, and whatever the real server does sooner is held back until then. Each script
+ * line therefore finds the real server in the same state as the simulated one.
  *
- * Everything here is something that a network or a scheduler could do: it delays threads and packets, drops duplicates, and resets
- * connections. It also picks the random point at which the log rolls, within ZooKeeper's own range.
+ * Everything here is something that a network or a scheduler could do: it delays threads and packets, drops duplicates,
+ * and resets connections. It also picks the random point at which the log rolls, within ZooKeeper's own range.
  */
 import type { HostInput } from '../base/step.ts';
 import type { RealServerInput } from '../ensemble/real-action.ts';
 import { QUORUM_PORT } from '../zookeeper/zab/packet.ts';
 import { BreakpointGates } from './breakpoint-gates.ts';
-import { TrafficBuffer, isResentOnTimer, type BufferedConnection } from './traffic-buffer.ts';
+import { LOCKSTEP_BREAKPOINTS, logRollBreakpoint, type FactBreakpoint } from './breakpoints.ts';
 import type { SuspendedThread } from './jdwp.ts';
 import { CLOSE_LABEL, type LockstepStep } from './steps.ts';
-import { LOCKSTEP_BREAKPOINTS, logRollBreakpoint, type FactBreakpoint } from './breakpoints.ts';
+import { TrafficBuffer, isResentOnTimer, type BufferedConnection } from './traffic-buffer.ts';
 
 export interface LockstepSchedule {
   readonly steps: readonly LockstepStep[];
@@ -49,7 +49,10 @@ export interface LockstepHooks {
   readonly timeoutMs: number;
 }
 
-/** Waiting times in milliseconds. They count only time in which the JVM is idle, so that they don't depend on system load. */
+/**
+ * Waiting times in milliseconds. They count only time in which the JVM is idle, so that they don't depend on system
+ * load.
+ */
 const POLL_MS = 2;
 const SETTLED_MS = process.platform === 'linux' ? 4 : 40;
 const STUCK_MS = 60;
@@ -59,7 +62,10 @@ const SETTLE_POLLS_MAX = 1000;
 /** How long to wait for a packet or a script line that comes later than in the model, in virtual microseconds. */
 const LATENESS_US_MAX = 2000;
 const LATENESS_STEP_US = 50;
-/** How long to hold a packet that the model never sends, in virtual microseconds. Holding it forever could cause a violation by itself. */
+/**
+ * How long to hold a packet that the model never sends, in virtual microseconds. Holding it forever could cause a
+ * violation by itself.
+ */
 const UNPLANNED_HOLD_US = 200_000;
 const MISSES_MAX = 4;
 /** Socket numbers for the model's failed connection attempts start here, above those of the real server's own. */
@@ -89,7 +95,10 @@ export class LockstepController {
   #quietMs = 0;
   /** The virtual time at which the election last took a step. */
   #votedAt = 0;
-  /** Whether the model rolls its log after the transaction that the real server is appending; null if the model doesn't log it. */
+  /**
+   * Whether the model rolls its log after the transaction that the real server is appending; null if the model doesn't
+   * log it.
+   */
   #rollsLog: boolean | null = null;
   #starts = 0;
 
@@ -108,7 +117,8 @@ export class LockstepController {
   breakpoints(): readonly FactBreakpoint[] {
     const { snapCount } = this.#schedule;
     if (snapCount === null) return LOCKSTEP_BREAKPOINTS;
-    // The log rolls once it has more than snapCount / 2 + randRoll transactions, and randRoll is less than snapCount / 2.
+    // The log rolls once it has more than snapCount / 2 + randRoll transactions, and randRoll is less than snapCount /
+    // 2.
     const latest = Math.floor(snapCount / 2) - 1;
     return [
       ...LOCKSTEP_BREAKPOINTS,
@@ -116,7 +126,10 @@ export class LockstepController {
     ];
   }
 
-  /** Compares the files that a new process finds with the model's. They differ if a fault hit the real server at another moment. */
+  /**
+   * Compares the files that a new process finds with the model's. They differ if a fault hit the real server at another
+   * moment.
+   */
   noteStart(disk: string): void {
     const planned = this.#schedule.steps.filter((step) => step.type === 'start')[this.#starts++];
     if (planned?.disk !== disk) this.#hooks.onDoubt();
@@ -126,7 +139,8 @@ export class LockstepController {
   restart(at: number): void {
     this.#gates = new BreakpointGates();
     this.#traffic = new TrafficBuffer(this.#hooks.act);
-    const isLeft = (step: LockstepStep | undefined): boolean => step !== undefined && step.at <= at && step.type !== 'start';
+    const isLeft = (step: LockstepStep | undefined): boolean =>
+      step !== undefined && step.at <= at && step.type !== 'start';
     while (isLeft(this.#schedule.steps[this.#index])) this.#next();
   }
 
@@ -134,14 +148,16 @@ export class LockstepController {
   admits(stopped: SuspendedThread<FactBreakpoint>): boolean {
     if (this.#isOver) return true;
     if (!this.#gates.admits(stopped)) return false;
+
     if (stopped.stop.gate !== 'session-check') this.#stir();
     if (stopped.stop.gate === 'logged') this.#rollsLog = this.#isRolledAfter(stopped.value);
     return true;
   }
 
   #isRolledAfter(zxid: number): boolean | null {
-    for (const step of this.#schedule.steps.slice(this.#index))
+    for (const step of this.#schedule.steps.slice(this.#index)) {
       if (step.type === 'pass' && step.gate === 'logged' && step.value === zxid) return step.rollsLog === true;
+    }
     return null;
   }
 
@@ -164,12 +180,13 @@ export class LockstepController {
   }
 
   /**
-   * Advances the schedule as far as it can, and arranges to be called again. Call it once virtual time has reached the time last passed to
-   * `runTo`.
+   * Advances the schedule as far as it can, and arranges to be called again. Call it once virtual time has reached the
+   * time last passed to `runTo`.
    */
   proceed(): void {
     if (this.#isOver) return;
     if (this.#isSettling && this.#idleMs < SETTLED_MS && this.#polls < SETTLE_POLLS_MAX) return this.#poll();
+
     if (this.#isSettling && this.#idleMs < SETTLED_MS) this.#hooks.onDoubt();
     this.#polls = 0;
     this.#isSettling = false;
@@ -177,8 +194,13 @@ export class LockstepController {
     const at = step?.at ?? this.#schedule.endsAt;
     if (this.#now < at) return this.#runTo(at);
     if (step === undefined && this.#hooks.activity() === 'starting') return this.#poll();
-    // Leave lockstep when the steps run out, too many were missed, or the script is late, since later steps then no longer apply.
-    if (step === undefined || this.missed.length >= MISSES_MAX || this.missed.at(-1)?.type === 'reach') return this.#end();
+
+    // Leave lockstep when the steps run out, too many were missed, or the script is late, since later steps then no
+    // longer apply.
+    if (step === undefined || this.missed.length >= MISSES_MAX || this.missed.at(-1)?.type === 'reach') {
+      return this.#end();
+    }
+
     if (!this.#isBegun) this.#begin(step);
     if (!this.#take(step)) {
       const isSimulated = step.type === 'receive' || step.type === 'reach';
@@ -186,6 +208,7 @@ export class LockstepController {
       if (!isSimulated && this.#idleMs < this.#patienceFor(step)) return this.#await(step);
       this.#skip(step);
     }
+
     if (step.type === 'pass' && (step.gate === 'vote' || step.gate === 'state')) this.#votedAt = this.#now;
     this.#next();
     this.#hooks.runTo(this.#now);
@@ -202,10 +225,14 @@ export class LockstepController {
   #runTo(at: number): void {
     const ms = (at - this.#now) / 1000;
     if (this.#isPaced && this.#idleMs + POLL_MS < ms) return this.#poll();
+
     this.#quietMs += ms;
     this.#now = at;
     this.#idleMs = 0;
-    for (const connection of this.#traffic.connections) if (this.#isUnplanned(connection)) this.#traffic.free(connection, 'send');
+    for (const connection of this.#traffic.connections) {
+      if (this.#isUnplanned(connection)) this.#traffic.free(connection, 'send');
+    }
+
     this.#hooks.runTo(at);
   }
 
@@ -223,6 +250,7 @@ export class LockstepController {
     if (activity === 'down') this.#idleMs = Infinity;
     else if (activity === 'idle') this.#idleMs += ms;
     else if (this.#idleMs < STUCK_MS) this.#idleMs = 0;
+
     if (activity !== 'starting') this.#polls += 1;
     this.#timer = setTimeout(() => {
       this.#timer = null;
@@ -247,7 +275,12 @@ export class LockstepController {
       case 'connect':
         if (step.link !== null) return this.#traffic.connect(step.server, step.port, step.link);
         // A failed connection attempt is replayed only because it determines the latencies of the next connection.
-        this.#hooks.act({ type: 'dial', socket: FIRST_FAILED_SOCKET + this.#index, server: step.server, port: step.port });
+        this.#hooks.act({
+          type: 'dial',
+          socket: FIRST_FAILED_SOCKET + this.#index,
+          server: step.server,
+          port: step.port,
+        });
         return true;
       case 'start':
         return true;
@@ -266,28 +299,39 @@ export class LockstepController {
     if (connection === null) return type === 'send' || label === CLOSE_LABEL;
     if (this.#traffic.pass(connection, type, label)) return true;
     if (type === 'receive') return connection.closedBy === 'real';
+
     if (connection.closedBy === 'peer' && label === CLOSE_LABEL) this.#traffic.free(connection, 'receive');
     return connection.closedBy === 'peer' || (connection.closedBy === 'real' && label === CLOSE_LABEL);
   }
 
   #patienceFor(step: LockstepStep): number {
-    if (step.type === 'pass' && (step.value === 'LOOKING' || step.gate === 'session-expired'))
+    if (step.type === 'pass' && (step.value === 'LOOKING' || step.gate === 'session-expired')) {
       return STEP_TIMEOUT_MS + this.#hooks.timeoutMs;
-    // Allow extra time for the real server's timers. Its election timeout starts only when its thread resumes from the `vote` breakpoint.
-    return STEP_TIMEOUT_MS + (step.type === 'pass' && step.gate === 'vote' ? (this.#now - this.#votedAt) / 1000 : this.#quietMs);
+    }
+    // Allow extra time for the real server's timers. Its election timeout starts only when its thread resumes from the
+    // `vote` breakpoint.
+    return (
+      STEP_TIMEOUT_MS +
+      (step.type === 'pass' && step.gate === 'vote' ? (this.#now - this.#votedAt) / 1000 : this.#quietMs)
+    );
   }
 
   /** Waits for the real server to take `step`, and unblocks it if it can't get there by itself. */
   #await(step: LockstepStep): void {
     if (this.#idleMs >= STUCK_MS) {
       // The real server may batch its fsyncs differently.
-      if (step.type === 'pass' && (step.gate === 'logged' || step.gate === 'log-synced')) this.#gates.open(['logged', 'log-synced']);
+      if (step.type === 'pass' && (step.gate === 'logged' || step.gate === 'log-synced')) {
+        this.#gates.open(['logged', 'log-synced']);
+      }
       // The real server may also have one more vote to process than the model had.
       if (step.type === 'pass' && step.gate === 'state') this.#gates.open(['vote']);
-      // The real server's syncLimit is too long to expire (settings.ts), so a connection reset stands in for the timeout.
+      // The real server's syncLimit is too long to expire (settings.ts), so a connection reset stands in for the
+      // timeout.
       for (const { socket, link, port, closedBy } of this.#traffic.connections) {
         const isDue =
-          step.type === 'pass' ? step.value === 'LOOKING' : step.type === 'send' && step.label === CLOSE_LABEL && step.link === link;
+          step.type === 'pass'
+            ? step.value === 'LOOKING'
+            : step.type === 'send' && step.label === CLOSE_LABEL && step.link === link;
         if (isDue && port === QUORUM_PORT && closedBy !== 'real') this.#hooks.reset(socket);
       }
     }

@@ -1,9 +1,15 @@
-/** Configures each logging library that ZooKeeper's jars may come with, because some failures of a real server show only in its log. */
+/**
+ * Configures each logging library that ZooKeeper's jars may come with, because some failures of a real server show only
+ * in its log.
+ */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 
-/** The layout of ZooKeeper's own configuration, which `zablab logs` reads. All three libraries print a stack trace after it. */
+/**
+ * The layout of ZooKeeper's own configuration, which `zablab logs` reads. All three libraries print a stack trace after
+ * it.
+ */
 const PATTERN = '%d{yyyy-MM-dd HH:mm:ss,SSS} [myid:%X{myid}] - %-5p [%t:%c{1}] - %m%n';
 
 const CONFIGURATIONS: readonly (readonly [property: string, file: string, lines: readonly string[]])[] = [

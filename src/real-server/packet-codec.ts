@@ -1,20 +1,25 @@
 /**
- * Encodes and decodes the bytes between a real server and the simulated nodes, with one protocol for each port. Throws a WireError for bytes that
- * cannot begin a packet.
+ * Encodes and decodes the bytes between a real server and the simulated nodes, with one protocol for each port. Throws
+ * a WireError for bytes that cannot begin a packet.
  */
 import type { Item } from '../base/step.ts';
-import { CLIENT_PORT, type ClientPacket } from '../zookeeper/server/protocol.ts';
 import { restoreCredentials } from '../gateway/secure/credentials.ts';
+import { NO_CONNECTION } from '../zookeeper/server/processors/request.ts';
+import { CLIENT_PORT, type ClientPacket } from '../zookeeper/server/protocol.ts';
 import { encodeClientPacket } from '../zookeeper/wire/client-packet.ts';
 import { decodeNotification, encodeElectionPacket, takeInitial } from '../zookeeper/wire/election-packet.ts';
 import { JUTE_MAXBUFFER, makeFramer, piecesOf, type Framer } from '../zookeeper/wire/framer.ts';
 import type { OperationName } from '../zookeeper/wire/numbers.ts';
-import { decodeQuorumPacket, encodeQuorumPacket, quorumPacketLength, type Sender } from '../zookeeper/wire/quorum-packet.ts';
+import {
+  decodeQuorumPacket,
+  encodeQuorumPacket,
+  quorumPacketLength,
+  type Sender,
+} from '../zookeeper/wire/quorum-packet.ts';
 import { readerOfFrame, readInt, WireError } from '../zookeeper/wire/reader.ts';
 import { decodeConnected, decodeServerPacket } from '../zookeeper/wire/server-packet.ts';
 import { decodeSnapshotStream, encodeSnapshotStream, snapshotStreamLength } from '../zookeeper/wire/snapshot-stream.ts';
 import { ELECTION_PORT, type ElectionPacket, type QuorumPacket } from '../zookeeper/zab/packet.ts';
-import { NO_CONNECTION } from '../zookeeper/server/processors/request.ts';
 
 export interface PacketCodec {
   /** Adds bytes from the real server. Returns the packets that are complete now. */
@@ -32,7 +37,9 @@ export interface PacketCodecOptions {
 
 export function makePacketCodec({ port, isOpenedByReal, own }: PacketCodecOptions): PacketCodec {
   if (port === CLIENT_PORT) return new ClientCodec();
-  return port === ELECTION_PORT ? new ElectionCodec(own, isOpenedByReal) : new QuorumCodec(isOpenedByReal ? 'leader' : 'learner');
+  return port === ELECTION_PORT
+    ? new ElectionCodec(own, isOpenedByReal)
+    : new QuorumCodec(isOpenedByReal ? 'leader' : 'learner');
 }
 
 class ElectionCodec implements PacketCodec {
@@ -51,6 +58,7 @@ class ElectionCodec implements PacketCodec {
     this.#unread = Buffer.concat([this.#unread, chunk]);
     const taken = takeInitial(this.#unread);
     if (taken === null) return [];
+
     this.#expectsInitial = false;
     return [taken.packet, ...this.receive(this.#unread.subarray(taken.length))];
   }
@@ -70,7 +78,10 @@ class QuorumCodec implements PacketCodec {
   #isSnapshotNext = false;
   /** Number of unread bytes already searched for the end of the snapshot. */
   #searched = 0;
-  /** Parts of a snapshot that a simulated leader sends. They wait for the last part, because the stream begins with the ACLs of all nodes. */
+  /**
+   * Parts of a snapshot that a simulated leader sends. They wait for the last part, because the stream begins with the
+   * ACLs of all nodes.
+   */
   #pieces: Item[] = [];
   /** Connection that asked to revalidate a session, by session id. The reply on the wire names only the session. */
   readonly #asking = new Map<string, number>();
@@ -90,24 +101,42 @@ class QuorumCodec implements PacketCodec {
     if (this.#isSnapshotNext) return this.#takeSnapshot();
     const length = quorumPacketLength(this.#unread, JUTE_MAXBUFFER);
     if (length === null) return null;
-    const packet = decodeQuorumPacket(this.#unread.subarray(0, length), this.#model === 'leader' ? 'learner' : 'leader');
+
+    const packet = decodeQuorumPacket(
+      this.#unread.subarray(0, length),
+      this.#model === 'leader' ? 'learner' : 'leader',
+    );
+
     this.#unread = this.#unread.subarray(length);
     this.#isSnapshotNext = packet.type === 'SNAP';
-    return [packet.type === 'REVALIDATE' ? { ...packet, connection: this.#asking.get(packet.session) ?? NO_CONNECTION } : packet];
+    return [
+      packet.type === 'REVALIDATE'
+        ? { ...packet, connection: this.#asking.get(packet.session) ?? NO_CONNECTION }
+        : packet,
+    ];
   }
 
   #takeSnapshot(): readonly QuorumPacket[] | null {
     const length = snapshotStreamLength(this.#unread, this.#searched);
     if (length === null) {
-      if (this.#unread.length > SNAPSHOT_BYTES_MAX) throw new WireError(`expected a snapshot of at most ${SNAPSHOT_BYTES_MAX} bytes`);
+      if (this.#unread.length > SNAPSHOT_BYTES_MAX) {
+        throw new WireError(`expected a snapshot of at most ${SNAPSHOT_BYTES_MAX} bytes`);
+      }
       this.#searched = this.#unread.length;
       return null;
     }
-    const pieces = decodeSnapshotStream(this.#unread.subarray(0, length)).map((record): QuorumPacket => ({ type: 'SNAPDATA', record }));
+
+    const pieces = decodeSnapshotStream(this.#unread.subarray(0, length)).map((record): QuorumPacket => ({
+      type: 'SNAPDATA',
+      record,
+    }));
+
     this.#unread = this.#unread.subarray(length);
     this.#isSnapshotNext = false;
     this.#searched = 0;
-    // A simulated leader sends one more record, its digest. Repeating the first, which is harmless, keeps the packets in step with the model's.
+
+    // A simulated leader sends one more record, its digest. Repeating the first, which is harmless, keeps the packets
+    // in step with the model's.
     return [...pieces.slice(0, 1), ...pieces, { type: 'SNAPEND' }];
   }
 
@@ -117,6 +146,7 @@ class QuorumCodec implements PacketCodec {
       this.#pieces.push(packet.record);
       return null;
     }
+
     if (packet.type === 'SNAPEND') return encodeSnapshotStream(this.#pieces.splice(0));
     if (packet.type === 'REVALIDATE') this.#asking.set(packet.session, packet.connection);
     return encodeQuorumPacket(packet, this.#model);
@@ -137,7 +167,8 @@ class ClientCodec implements PacketCodec {
   receive(chunk: Uint8Array): Item[] {
     if (this.#isAskedWord) return [{ type: 'TEXT', text: Buffer.from(chunk).toString('utf8') } as Item];
     return splitFrames(this.#framer, chunk).map((body) => {
-      // A read-only server refuses a global session with a bare reply header (ReadOnlyRequestProcessor.sendErrorResponse).
+      // A read-only server refuses a global session with a bare reply header
+      // (ReadOnlyRequestProcessor.sendErrorResponse).
       if (!this.#isConnected && body.length !== REPLY_HEADER_BYTES) {
         this.#isConnected = true;
         return decodeConnected(body);

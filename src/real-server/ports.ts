@@ -16,8 +16,8 @@ class PortTakenError extends Error {}
 const TRIES_MAX = 3;
 
 /**
- * Starts `run` again if it loses a port. A chosen port is closed whenever its server is down, so any other program may take it. `run` gets the
- * error to fail with then, or null for the last try, which has to carry on.
+ * Starts `run` again if it loses a port. A chosen port is closed whenever its server is down, so any other program may
+ * take it. `run` gets the error to fail with then, or null for the last try, which has to carry on.
  */
 export async function retryIfPortTaken<T>(run: (taken: Error | null) => Promise<T>): Promise<T> {
   for (let tries = 1; tries < TRIES_MAX; tries++) {

@@ -1,4 +1,7 @@
-/** Runs a scenario with one real server, either in lockstep with the model or at the speed of the wall clock. The run replays without Java. */
+/**
+ * Runs a scenario with one real server, either in lockstep with the model or at the speed of the wall clock. The run
+ * replays without Java.
+ */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -7,26 +10,26 @@ import { hashText } from '../base/hash.ts';
 import { VERSION } from '../base/version.ts';
 import type { Ensemble } from '../ensemble/ensemble.ts';
 import type { RealServerInput } from '../ensemble/real-action.ts';
-import { toRecordedInput } from '../gateway/recording.ts';
 import { WallClockPacer } from '../gateway/pacer.ts';
+import { toRecordedInput } from '../gateway/recording.ts';
 import { firstViolation } from '../properties/checker.ts';
 import type { Scenario } from '../scenario/parse-scenario.ts';
 import { scriptStateOf } from '../simulation/driver.ts';
+import { scenarioServers } from '../simulation/ensemble-spec.ts';
+import { formatRecording, createRecordingHeader, type RecordingHeader } from '../simulation/recording-file.ts';
+import { runArgumentsFromHeader } from '../simulation/recording-run.ts';
 import { buildRunResult, type RunResult } from '../simulation/result.ts';
 import { openRun, type Run } from '../simulation/run-scenario.ts';
 import type { ScenarioChecker, ScenarioSimulation } from '../simulation/scenario-checker.ts';
-import { formatRecording, createRecordingHeader, type RecordingHeader } from '../simulation/recording-file.ts';
-import { runArgumentsFromHeader } from '../simulation/recording-run.ts';
 import { hasPendingWork, openSimulation } from '../simulation/simulation.ts';
-import { scenarioServers } from '../simulation/ensemble-spec.ts';
+import type { FinalTree } from './final-tree.ts';
 import { LagMeter } from './lag-meter.ts';
 import { LockstepController, type LockstepSchedule } from './lockstep.ts';
 import { choosePorts, formatQuorumConfig, type ServerPorts } from './ports.ts';
-import { RealServer } from './server.ts';
 import { scenarioWithoutPaths } from './scenario-variants.ts';
+import { RealServer } from './server.ts';
 import { withExtendedTimeouts } from './settings.ts';
 import type { RealOutcome } from './verdict.ts';
-import type { FinalTree } from './final-tree.ts';
 
 export interface RealRunOptions {
   /** The scenario to run. The simulated servers run it without its bugs. */
@@ -61,13 +64,13 @@ export interface RealRunResult extends RealOutcome {
 }
 
 /**
- * Time for which simulated servers wait for a better vote, in milliseconds. ZooKeeper's 200 ms are too short for a JVM that runs its code for the
- * first time, unless virtual time waits for it.
+ * Time for which simulated servers wait for a better vote, in milliseconds. ZooKeeper's 200 ms are too short for a JVM
+ * that runs its code for the first time, unless virtual time waits for it.
  */
 const FINALIZE_WAIT_MS = 1000;
 /**
- * How long a run continues after its first violation, in microseconds. The verdict is settled by then, and the script may be waiting for
- * something that will never happen.
+ * How long a run continues after its first violation, in microseconds. The verdict is settled by then, and the script
+ * may be waiting for something that will never happen.
  */
 const AFTER_VIOLATION_US = 10_000_000;
 /** How long a run continues after the scenario's `until` while nothing is violated, in microseconds. */
@@ -91,10 +94,12 @@ export async function runWithRealServer(options: RealRunOptions): Promise<RealRu
     matters: () => lockstep === null || lockstep.isOver || options.schedule?.isLiveness === true,
     takeWaitedMs: (elapsedMs) => server.takeWaitedMs(elapsedMs),
   });
+
   simulation.onEvent = (ensemble) => {
     server.observe(ensemble.world);
     options.onEvent?.(ensemble);
   };
+
   if (lockstep !== null) pacer.hold();
   pacer.start();
   try {
@@ -129,13 +134,26 @@ interface ServerSetup {
 }
 
 /** Connects the real server, the pacer, and the lockstep to the simulation and to each other. */
-async function connect(simulation: ScenarioSimulation, options: RealRunOptions, { onDoubt, ...site }: ServerSetup, ending: RunCompletion) {
+async function connect(
+  simulation: ScenarioSimulation,
+  options: RealRunOptions,
+  { onDoubt, ...site }: ServerSetup,
+  ending: RunCompletion,
+) {
   const { real, classPath, schedule, keepsFirstSnapshot, log, portError = null } = options;
   const { ensemble } = simulation;
   const node = ensemble.servers.findIndex(({ name }) => name === real);
   assert(node !== -1, 'the real server is one of the scenario');
-  const settings = schedule === null || schedule.isLiveness ? ensemble.spec : withExtendedTimeouts(ensemble.spec, schedule.needsInitLimit);
-  const shared = { act: (input: RealServerInput) => void pacer.act({ type: 'real', node, input }), wake: () => pacer.wake() };
+  const settings =
+    schedule === null || schedule.isLiveness
+      ? ensemble.spec
+      : withExtendedTimeouts(ensemble.spec, schedule.needsInitLimit);
+
+  const shared = {
+    act: (input: RealServerInput) => void pacer.act({ type: 'real', node, input }),
+    wake: () => pacer.wake(),
+  };
+
   const lockstep: LockstepController | null =
     schedule === null
       ? null
@@ -149,6 +167,7 @@ async function connect(simulation: ScenarioSimulation, options: RealRunOptions, 
           onDoubt,
           timeoutMs: (schedule.needsInitLimit ? settings : ensemble.spec).zoo.initLimit * settings.zoo.tickTimeMs,
         });
+
   const server = await RealServer.open(ensemble, {
     ...site,
     ...shared,
@@ -166,6 +185,7 @@ async function connect(simulation: ScenarioSimulation, options: RealRunOptions, 
     letGo: () => (lockstep?.isOver === false ? undefined : pacer.letGo()),
     log,
   });
+
   const pacer: WallClockPacer<ScenarioChecker> = new WallClockPacer(simulation, {
     canHold: true,
     takeInputs: () => server.takeInputs(),
@@ -180,19 +200,31 @@ async function connect(simulation: ScenarioSimulation, options: RealRunOptions, 
     log,
     onBroken: ending.fail,
   });
+
   return { server, pacer, lockstep };
 }
 
-/** Returns the virtual time at which the run ends unless something else happens first, and whether that's its normal end. */
-function plannedEnd(simulation: ScenarioSimulation, { document: { until } }: Scenario): { at: number; isComplete: boolean } {
+/**
+ * Returns the virtual time at which the run ends unless something else happens first, and whether that's its normal
+ * end.
+ */
+function plannedEnd(
+  simulation: ScenarioSimulation,
+  { document: { until } }: Scenario,
+): { at: number; isComplete: boolean } {
   const violation = firstViolation(simulation.monitor.checker);
   const endsAt =
-    until === undefined ? simulation.monitor.endsAt(hasPendingWork(simulation)) : until + (violation === null ? AFTER_UNTIL_US : 0);
+    until === undefined
+      ? simulation.monitor.endsAt(hasPendingWork(simulation))
+      : until + (violation === null ? AFTER_UNTIL_US : 0);
   const cutOffAt = violation === null ? Infinity : violation.at + AFTER_VIOLATION_US;
   return { at: Math.min(endsAt, cutOffAt), isComplete: endsAt <= cutOffAt };
 }
 
-function makeRecordingHeader({ scenario, real, seed, schedule }: RealRunOptions, quorumConfig: string): RecordingHeader {
+function makeRecordingHeader(
+  { scenario, real, seed, schedule }: RealRunOptions,
+  quorumConfig: string,
+): RecordingHeader {
   const { until } = scenario.document;
   return createRecordingHeader({
     version: VERSION,
@@ -230,6 +262,7 @@ class RunCompletion {
       clearTimeout(timer);
       signal.removeEventListener('abort', onAbort);
     };
+
     this.come = new Promise<boolean>((resolve, reject) => {
       this.end = (isComplete) => {
         stopWaiting();
@@ -240,6 +273,7 @@ class RunCompletion {
         reject(error);
       };
     });
+
     if (signal.aborted) this.end(false);
   }
 }

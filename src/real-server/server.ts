@@ -1,33 +1,33 @@
 /**
- * Connects a real server process to its node in the simulation. The simulation controls the process: it's started, killed, paused, and
- * stalled together with its node.
+ * Connects a real server process to its node in the simulation. The simulation controls the process: it's started,
+ * killed, paused, and stalled together with its node.
  *
- * In return, each breakpoint hit is reported to the simulation as a fact. The thread stays suspended until the fact has been processed, so
- * that a script can act before the thread's next step.
+ * In return, each breakpoint hit is reported to the simulation as a fact. The thread stays suspended until the fact has
+ * been processed, so that a script can act before the thread's next step.
  */
 import { lengthOf } from '../base/deque.ts';
 import { peek } from '../base/parts.ts';
 import { threadId } from '../base/step.ts';
-import { REAL_SERVER_THREAD, type RealServerObservation, type RealServerInput } from '../ensemble/real-action.ts';
 import type { Ensemble } from '../ensemble/ensemble.ts';
+import { REAL_SERVER_THREAD, type RealServerObservation, type RealServerInput } from '../ensemble/real-action.ts';
 import { canRoundTrip } from '../kernel/link-path.ts';
-import type { Stall } from '../kernel/node-state.ts';
 import { nodeOf, threadRef } from '../kernel/node-index.ts';
+import type { Stall } from '../kernel/node-state.ts';
 import type { World } from '../kernel/world.ts';
 import { COMMIT, FOLLOWER_REQUEST, PREP } from '../zookeeper/server/thread-kinds.ts';
 import { SYNC } from '../zookeeper/zab/thread-kinds.ts';
+import { FACT_BREAKPOINTS, JAVA_THREAD_PREFIXES, type FactBreakpoint } from './breakpoints.ts';
 import { DataDirectoryWatcher } from './data-directory.ts';
+import { readFinalTree, type FinalTree } from './final-tree.ts';
 import { JavaProcess } from './java-process.ts';
 import { JavaDebugger, type SuspendedThread } from './jdwp.ts';
 import type { JvmActivity, LockstepController } from './lockstep.ts';
-import { lastExceptionLine, countSyncNullPointers, findSetupError, parseStartupFailure } from './startup-failure.ts';
 import type { ServerPorts } from './ports.ts';
 import { findClassPathError } from './release.ts';
 import type { RealServerSettings } from './settings.ts';
 import { describeDisk, filesOnDisk } from './simulated-disk.ts';
 import { RealServerSockets } from './sockets.ts';
-import { FACT_BREAKPOINTS, JAVA_THREAD_PREFIXES, type FactBreakpoint } from './breakpoints.ts';
-import { readFinalTree, type FinalTree } from './final-tree.ts';
+import { lastExceptionLine, countSyncNullPointers, findSetupError, parseStartupFailure } from './startup-failure.ts';
 
 export interface RealServerOptions {
   readonly node: number;
@@ -40,7 +40,10 @@ export interface RealServerOptions {
   readonly settings: RealServerSettings;
   /** Holds the server to the steps of a simulated run; null if it runs freely. */
   readonly lockstep: LockstepController | null;
-  /** Whether the snapshot that the server writes to an empty data directory survives a power loss, although it isn't fsynced. */
+  /**
+   * Whether the snapshot that the server writes to an empty data directory survives a power loss, although it isn't
+   * fsynced.
+   */
   readonly keepsFirstSnapshot: boolean;
   readonly act: (input: RealServerInput) => void;
   /** Called with an InputError if the jars, the configuration, or this machine keep the server from starting. */
@@ -64,8 +67,8 @@ const THREAD_KIND_BY_CLASS: ReadonlyMap<string, number> = new Map([
 ]);
 
 /**
- * How long to wait for a process's first message after its first election begins, in real milliseconds. It sends none if no other server is
- * running.
+ * How long to wait for a process's first message after its first election begins, in real milliseconds. It sends none
+ * if no other server is running.
  */
 const SILENCE_MS_MAX = 2000;
 /** How often the log is searched for a missing class or a taken port, which may end just one thread of the process. */
@@ -80,7 +83,10 @@ export class RealServer {
   readonly #sockets: RealServerSockets;
   readonly #directory: DataDirectoryWatcher;
   readonly #logCheck: NodeJS.Timeout;
-  /** Threads stopped at a breakpoint that the simulation hasn't been told about yet. Afterward they move to `#processing`. */
+  /**
+   * Threads stopped at a breakpoint that the simulation hasn't been told about yet. Afterward they move to
+   * `#processing`.
+   */
   #stopped: SuspendedThread<FactBreakpoint>[] = [];
   #processing: SuspendedThread<FactBreakpoint>[] = [];
   /** Those of them that have connected across a partition. */
@@ -123,14 +129,17 @@ export class RealServer {
       onExit: () => this.#onExit(),
       log,
     });
+
     this.#directory = new DataDirectoryWatcher(this.#process.data);
     this.#sockets = new RealServerSockets(node, ports, config, {
       act: (input) => this.#act(input),
-      toServer: (socket, port, input, deliver) => (lockstep === null ? deliver() : lockstep.toServer(socket, port, input, deliver)),
+      toServer: (socket, port, input, deliver) =>
+        lockstep === null ? deliver() : lockstep.toServer(socket, port, input, deliver),
       wake,
       log,
       onPortTaken: options.onPortTaken,
     });
+
     this.#logCheck = setInterval(() => this.#hasUsableSetup(), LOG_CHECK_MS).unref();
   }
 
@@ -152,6 +161,7 @@ export class RealServer {
 
     const error = findClassPathError(log);
     if (error === null) return true;
+
     clearInterval(this.#logCheck);
     this.#options.onBroken(error);
     return false;
@@ -162,6 +172,7 @@ export class RealServer {
     const log = this.#process.newLog();
     const error = this.#isReady || this.#isDiskFull ? null : findSetupError(log);
     if (error !== null) return this.#options.onBroken(error);
+
     this.#options.log(`the real server exited on its own: ${lastExceptionLine(log)}`);
     if (!this.#isReady) this.#options.act({ type: 'fact', fact: parseStartupFailure(log) });
     this.#endWait('start');
@@ -175,6 +186,7 @@ export class RealServer {
         this.#stopped.push(stopped);
         continue;
       }
+
       const isFirstElection = stopped.stop.method === 'lookForLeader' && !this.#isReady;
       if (isFirstElection) this.#beReady();
       const read = isFirstElection ? this.#directory.epochs() : [];
@@ -186,8 +198,8 @@ export class RealServer {
   }
 
   /**
-   * On loopback, a connection succeeds at once, but across a partition it would still be pending. A server that takes it for established closes it when
-   * its peer calls, and so loses that peer's vote.
+   * On loopback, a connection succeeds at once, but across a partition it would still be pending. A server that takes
+   * it for established closes it when its peer calls, and so loses that peer's vote.
    */
   #awaitsNetwork(stopped: SuspendedThread<FactBreakpoint>): boolean {
     const { node, ports, lockstep } = this.#options;
@@ -199,8 +211,8 @@ export class RealServer {
   }
 
   /**
-   * Called when the process begins its first election. Virtual time stays paused until the process has sent something to another server.
-   * Otherwise the simulated servers would often elect a leader without it.
+   * Called when the process begins its first election. Virtual time stays paused until the process has sent something
+   * to another server. Otherwise the simulated servers would often elect a leader without it.
    */
   #beReady(): void {
     this.#isReady = true;
@@ -218,7 +230,9 @@ export class RealServer {
   activity(): JvmActivity {
     if (this.#running === 0) return 'down';
     if (!this.#isReady && this.#stopped.every(({ stop }) => stop.gate !== 'state')) return 'starting';
-    return this.#processing.length > 0 || this.#debugger.isBusy || this.#sockets.isConnecting || this.#process.isBusy() ? 'busy' : 'idle';
+    return this.#processing.length > 0 || this.#debugger.isBusy || this.#sockets.isConnecting || this.#process.isBusy()
+      ? 'busy'
+      : 'idle';
   }
 
   /** How long the server's threads have waited for the machine since the last call, which was `elapsedMs` ago. */
@@ -251,8 +265,8 @@ export class RealServer {
   }
 
   /**
-   * Returns the failures that the process has logged and survived. They're checked when it begins an election, because a running server
-   * that has lost its database and can't reload it just starts one election after another.
+   * Returns the failures that the process has logged and survived. They're checked when it begins an election, because
+   * a running server that has lost its database and can't reload it just starts one election after another.
    */
   #failuresAfter(facts: readonly RealServerObservation[]): readonly RealServerObservation[] {
     if (!facts.some((fact) => fact.type === 'state' && fact.state === 'LOOKING')) return [];
@@ -265,6 +279,7 @@ export class RealServer {
       this.#hasRefused = true;
       found.push(parseStartupFailure(log));
     }
+
     return found;
   }
 
@@ -278,16 +293,21 @@ export class RealServer {
       this.#isPaused = paused;
       this.#process.setPaused(paused);
     }
+
     const { full } = peek(world.parts, nodeOf(world, this.#options.node).disk).faults;
     if (full !== this.#isDiskFull) {
       this.#isDiskFull = full;
       this.#process.limitFiles(full ? this.#directory.lengthWithHalfRecord() : null);
     }
+
     if (stalls !== this.#stalls) {
       this.#stalls = stalls;
       for (const kind of JAVA_THREAD_PREFIXES.keys()) if (this.#isStalled(kind)) this.#holdUp(kind);
     }
-    if (world.record.notes.some(({ type }) => type === 'disk-wiped') && world.record.node === this.#options.node) this.#process.wipe();
+
+    if (world.record.notes.some(({ type }) => type === 'disk-wiped') && world.record.node === this.#options.node) {
+      this.#process.wipe();
+    }
   }
 
   #follow(running: number): void {
@@ -301,6 +321,7 @@ export class RealServer {
       this.#held.clear();
       this.#commitThreads.clear();
     }
+
     this.#running = running;
     this.#isPaused = false;
     this.#isReady = false;
@@ -308,6 +329,7 @@ export class RealServer {
     this.#nullPointers = 0;
     this.#waits.clear();
     if (running === 0) return this.#options.letGo();
+
     this.#await('start');
     const left = filesOnDisk(this.#ensemble, this.#options.node);
     this.#options.lockstep?.noteStart(describeDisk(this.#ensemble, this.#options.node));
@@ -328,6 +350,7 @@ export class RealServer {
     if (this.#held.has(kind)) return;
     const held = new Set<bigint>();
     this.#held.set(kind, held);
+
     // If the JVM is still starting, `passOn` stalls the thread later, when it hits the breakpoint at its start.
     if (!this.#isReady) return;
     // Virtual time stops until the threads are suspended, because simulated threads stall immediately.
@@ -343,7 +366,8 @@ export class RealServer {
       this.#held.delete(kind);
       for (const thread of threads) this.#debugger.resume(thread);
     }
-    // A pending stall may target one of these threads, so none is resumed until the debugger has suspended it a second time.
+    // A pending stall may target one of these threads, so none is resumed until the debugger has suspended it a second
+    // time.
     if (this.#processing.length === 0 || this.#waits.has('stall') || !this.#hasHeard()) return;
     for (const { stop, thread } of this.#processing.splice(0)) {
       const kind = stop.method === 'run' ? THREAD_KIND_BY_CLASS.get(stop.className.replace(/.*\./, '')) : undefined;

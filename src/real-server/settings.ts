@@ -13,8 +13,8 @@ const SILENCE_MS_MAX = 120_000;
 const INIT_MS_MIN = 15_000;
 
 /**
- * Returns the settings with timeouts long enough not to expire while virtual time is paused. With `needsInitLimit`, initLimit still expires
- * eventually.
+ * Returns the settings with timeouts long enough not to expire while virtual time is paused. With `needsInitLimit`,
+ * initLimit still expires eventually.
  */
 export function withExtendedTimeouts({ zoo, server }: RealServerSettings, needsInitLimit: boolean): RealServerSettings {
   const atLeast = (ticks: number, ms: number): number => Math.max(ticks, Math.ceil(ms / zoo.tickTimeMs));
@@ -22,7 +22,12 @@ export function withExtendedTimeouts({ zoo, server }: RealServerSettings, needsI
   return { server, zoo: { ...zoo, initLimit, syncLimit: atLeast(zoo.syncLimit, SILENCE_MS_MAX) } };
 }
 
-export function formatZooCfg({ zoo, server }: RealServerSettings, directory: string, sid: number, ports: readonly ServerPorts[]): string {
+export function formatZooCfg(
+  { zoo, server }: RealServerSettings,
+  directory: string,
+  sid: number,
+  ports: readonly ServerPorts[],
+): string {
   const own = ports.find((each) => each.sid === sid);
   const optional = {
     minSessionTimeout: server.minSessionTimeoutMs,
@@ -30,7 +35,8 @@ export function formatZooCfg({ zoo, server }: RealServerSettings, directory: str
     maxClientCnxns: server.maxClientCnxns,
     localSessionsEnabled: server.localSessionsEnabled,
     localSessionsUpgradingEnabled: server.localSessionsUpgradingEnabled,
-    // ZooKeeper counts this interval in whole hours. It also purges once at each start, and no run lasts long enough for another purge.
+    // ZooKeeper counts this interval in whole hours. It also purges once at each start, and no run lasts long enough
+    // for another purge.
     'autopurge.purgeInterval': Math.ceil(zoo.purgeIntervalMs / HOUR_MS),
     'autopurge.snapRetainCount': zoo.snapRetainCount,
   };
@@ -52,16 +58,22 @@ export function formatZooCfg({ zoo, server }: RealServerSettings, directory: str
   return `${lines.join('\n')}\n`;
 }
 
-/** Java reads zoo.cfg as Latin-1 and treats a backslash as an escape, so a Windows path or an accented user name must be escaped. */
+/**
+ * Java reads zoo.cfg as Latin-1 and treats a backslash as an escape, so a Windows path or an accented user name must be
+ * escaped.
+ */
 function escapePropertyValue(text: string): string {
-  return text.replaceAll('\\', '\\\\').replace(/[^ -~]/g, (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`);
+  return text
+    .replaceAll('\\', '\\\\')
+    .replace(/[^ -~]/g, (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`);
 }
 
 /** Options of the `java` command that set the system properties. */
 export function javaPropertyFlags({ zoo, server }: RealServerSettings): string[] {
   const properties = {
-    // Delay between attempts to connect to a new leader. The real server finishes an election before the simulated ones do (run.ts). With
-    // the default of 100 ms, its attempts would run out before a simulated leader accepts connections.
+    // Delay between attempts to connect to a new leader. The real server finishes an election before the simulated ones
+    // do (run.ts). With the default of 100 ms, its attempts would run out before a simulated leader accepts
+    // connections.
     'zookeeper.leaderConnectDelayDuringRetryMs': '500',
     'zookeeper.cnxTimeout': String(zoo.cnxTimeoutMs),
     'zookeeper.fastleader.maxNotificationInterval': String(zoo.maxNotificationIntervalMs),
@@ -98,5 +110,7 @@ export function javaPropertyFlags({ zoo, server }: RealServerSettings): string[]
     'znode.container.maxPerMinute': server.containerMaxPerMinute,
     'znode.container.maxNeverUsedIntervalMs': server.containerMaxNeverUsedIntervalMs,
   };
-  return Object.entries(properties).flatMap(([key, value]) => (value === undefined || value === null ? [] : [`-D${key}=${value}`]));
+  return Object.entries(properties).flatMap(([key, value]) =>
+    value === undefined || value === null ? [] : [`-D${key}=${value}`],
+  );
 }

@@ -1,4 +1,7 @@
-/** Reads the simulated disk of a server. For a real server, that disk mirrors its data directory and decides what survives a power loss. */
+/**
+ * Reads the simulated disk of a server. For a real server, that disk mirrors its data directory and decides what
+ * survives a power loss.
+ */
 import type { Context } from '../base/step.ts';
 import type { Ensemble } from '../ensemble/ensemble.ts';
 import { serverContextOf } from '../ensemble/views.ts';
@@ -7,8 +10,13 @@ import { EPOCH_FILES, type SurvivingFile, type SurvivingFiles } from './data-dir
 /** Lists the logs, the epoch files, and the finished snapshots. */
 export function filesOnDisk(ensemble: Ensemble, node: number): SurvivingFiles {
   const { disk } = serverContextOf(ensemble, node);
-  const isFinished = (name: string): boolean => [undefined, 'snapshot-seal'].includes(disk.record(name, disk.records(name) - 1)?.type);
-  const names = [...disk.names('log.'), ...disk.names('snapshot.').filter(isFinished), ...EPOCH_FILES.filter((name) => disk.exists(name))];
+  const isFinished = (name: string): boolean =>
+    [undefined, 'snapshot-seal'].includes(disk.record(name, disk.records(name) - 1)?.type);
+  const names = [
+    ...disk.names('log.'),
+    ...disk.names('snapshot.').filter(isFinished),
+    ...EPOCH_FILES.filter((name) => disk.exists(name)),
+  ];
   return new Map(names.map((name) => [name, { records: disk.records(name), last: lastRecordCondition(disk, name) }]));
 }
 

@@ -1,6 +1,7 @@
 /**
- * The TCP connections between a real server and the simulated nodes. Packets from the real server enter the simulation as actions, and
- * packets that arrive at its node are sent to it as bytes. The pacer determines when, as for real clients (gateway/traffic.ts).
+ * The TCP connections between a real server and the simulated nodes. Packets from the real server enter the simulation
+ * as actions, and packets that arrive at its node are sent to it as bytes. The pacer determines when, as for real
+ * clients (gateway/traffic.ts).
  */
 import { connect, type Socket } from 'node:net';
 import { peek } from '../base/parts.ts';
@@ -12,8 +13,8 @@ import { nodeOf } from '../kernel/node-index.ts';
 import type { World } from '../kernel/world.ts';
 import { WireError } from '../zookeeper/wire/reader.ts';
 import { ELECTION_PORT, QUORUM_PORT } from '../zookeeper/zab/packet.ts';
-import type { ServerPorts } from './ports.ts';
 import { makePacketCodec, type PacketCodec } from './packet-codec.ts';
+import type { ServerPorts } from './ports.ts';
 
 export interface RealServerSocketHooks {
   readonly act: (input: RealServerInput) => void;
@@ -27,8 +28,8 @@ export interface RealServerSocketHooks {
 }
 
 /**
- * Number of attempts to connect to the real server. A process opens a port some time after it starts or reports its new role. A refusal would make the simulated
- * server wait for a second.
+ * Number of attempts to connect to the real server. A process opens a port some time after it starts or reports its new
+ * role. A refusal would make the simulated server wait for a second.
  */
 const CONNECT_ATTEMPTS_MAX = 600;
 const RECONNECT_MS = 100;
@@ -66,9 +67,14 @@ export class RealServerSockets {
     this.#ports = ports;
     this.#config = config;
     this.#hooks = hooks;
-    for (const [server, { quorum, election }] of ports.entries())
-      if (server !== node)
-        this.#listeners.push(this.#listener(server, QUORUM_PORT, quorum), this.#listener(server, ELECTION_PORT, election));
+    for (const [server, { quorum, election }] of ports.entries()) {
+      if (server !== node) {
+        this.#listeners.push(
+          this.#listener(server, QUORUM_PORT, quorum),
+          this.#listener(server, ELECTION_PORT, election),
+        );
+      }
+    }
   }
 
   #listener(server: number, name: string, number: number): readonly [string, ClientPort] {
@@ -78,8 +84,8 @@ export class RealServerSockets {
   }
 
   /**
-   * Opens and closes the TCP ports that stand for simulated servers. A port is closed where the simulation would refuse the connection, so
-   * that the real server retries as usual. With `acceptsAll`, every port is open.
+   * Opens and closes the TCP ports that stand for simulated servers. A port is closed where the simulation would refuse
+   * the connection, so that the real server retries as usual. With `acceptsAll`, every port is open.
    */
   showPorts(world: World, acceptsAll: boolean): void {
     for (const [name, port] of this.#listeners) {
@@ -118,6 +124,7 @@ export class RealServerSockets {
       connection.hasLeft = true;
       this.#hooks.wake();
     };
+
     socket.setNoDelay(true);
     socket.on('data', (chunk) => this.#receive(connection, chunk));
     for (const event of ['end', 'error', 'close']) socket.on(event, leave);
@@ -145,9 +152,11 @@ export class RealServerSockets {
         connection.isOpened = true;
         this.#hooks.act({ type: 'dial', socket: number, server, port });
       }
+
       if (!connection.isConnected) continue;
       for (const packet of incoming.splice(0)) this.#hooks.act({ type: 'say', socket: number, packet });
       if (!connection.hasLeft) continue;
+
       this.#hooks.act({ type: 'hang-up', socket: number });
       this.#end(connection);
     }
@@ -167,11 +176,17 @@ export class RealServerSockets {
       const number = socketOf({ incarnation: incarnationOf(effect.thread), key: keyOf(effect.thread) });
       this.#attempt(this.#add(number, effect.item.from, effect.item.port, false));
     }
+
     if (record.actor !== 'thread' || kindOf(record.thread) !== REAL_READER_THREAD || record.input === null) return;
     const number = socketOf({ incarnation: incarnationOf(record.thread), key: keyOf(record.thread) });
     const connection = this.#connections.get(number);
     const input = record.input as HostInput;
-    this.#hooks.toServer(number, connection?.port ?? '', input, () => connection !== undefined && this.#tell(connection, input));
+    this.#hooks.toServer(
+      number,
+      connection?.port ?? '',
+      input,
+      () => connection !== undefined && this.#tell(connection, input),
+    );
   }
 
   #tell(connection: Connection, input: HostInput): void {
@@ -185,13 +200,21 @@ export class RealServerSockets {
       if (bytes === undefined) return;
       if (connection.socket === null) connection.unsent.push(bytes);
       else connection.socket.write(bytes);
-    } else if (input.type === 'refused' || input.type === 'closed' || input.type === 'interrupted') this.#end(connection);
+    } else if (input.type === 'refused' || input.type === 'closed' || input.type === 'interrupted') {
+      this.#end(connection);
+    }
   }
 
   #attempt(connection: Connection): void {
     const own = this.#ports[this.#node];
     const port =
-      own === undefined ? 0 : connection.port === ELECTION_PORT ? own.election : connection.port === QUORUM_PORT ? own.quorum : own.client;
+      own === undefined
+        ? 0
+        : connection.port === ELECTION_PORT
+          ? own.election
+          : connection.port === QUORUM_PORT
+            ? own.quorum
+            : own.client;
     const attempt = (triesLeft: number): void => {
       const socket = connect({ host: '127.0.0.1', port, allowHalfOpen: true });
       const onRefused = (): void => {
@@ -204,8 +227,9 @@ export class RealServerSockets {
       socket.once('connect', () => {
         socket.off('error', onRefused);
         if (!connection.isOver) return this.#attach(connection, socket);
-        // The simulated peer has already hung up, but deliver what it sent: in an election, a server with a smaller ID sends its ID, hangs
-        // up, and expects the real server to connect back.
+
+        // The simulated peer has already hung up, but deliver what it sent: in an election, a server with a smaller ID
+        // sends its ID, hangs up, and expects the real server to connect back.
         socket.on('error', () => socket.destroy());
         socket.end(Buffer.concat(connection.unsent));
         socket.resume();
@@ -219,7 +243,10 @@ export class RealServerSockets {
     return [...this.#connections.values()].some(({ socket, hasLeft }) => socket === null && !hasLeft);
   }
 
-  /** Whether the real server has connected to this node's election port, but the simulated network hasn't delivered that attempt yet. */
+  /**
+   * Whether the real server has connected to this node's election port, but the simulated network hasn't delivered that
+   * attempt yet.
+   */
   isAttemptPending(node: number): boolean {
     return [...this.#connections.values()].some(
       ({ server, port, isConnected }) => server === node && port === ELECTION_PORT && !isConnected,

@@ -1,4 +1,7 @@
-/** Finds failures in a real server's log, and translates its reason for not starting into the model's name for that reason. */
+/**
+ * Finds failures in a real server's log, and translates its reason for not starting into the model's name for that
+ * reason.
+ */
 import type { RealServerObservation } from '../ensemble/real-action.ts';
 import { InputError } from '../scenario/input-error.ts';
 
@@ -16,12 +19,16 @@ export function isRecognizedStartupFailure(why: string): boolean {
 }
 
 /**
- * Returns the error for a server that exited before its first election for a reason other than its data, or null. A refused configuration or a
- * port that's taken says nothing about ZooKeeper's bugs.
+ * Returns the error for a server that exited before its first election for a reason other than its data, or null. A
+ * refused configuration or a port that's taken says nothing about ZooKeeper's bugs.
  */
 export function findSetupError(log: string): InputError | null {
-  if (/Unable to load database on disk|\.loadDataBase\(/.test(log) || STARTUP_FAILURE_PATTERNS.some(([pattern]) => pattern.test(log)))
+  if (
+    /Unable to load database on disk|\.loadDataBase\(/.test(log) ||
+    STARTUP_FAILURE_PATTERNS.some(([pattern]) => pattern.test(log))
+  ) {
     return null;
+  }
   const what = /Invalid (config|arguments), exiting abnormally/.test(log)
     ? 'refused its configuration'
     : 'ended before it had loaded its data';
@@ -36,12 +43,15 @@ export function parseStartupFailure(log: string): Extract<RealServerObservation,
   for (const [pattern, why] of STARTUP_FAILURE_PATTERNS) {
     const found = pattern.exec(log);
     // The numbers are hexadecimal, except for the zxid that is compared with an epoch.
-    if (found !== null)
+    if (found !== null) {
       return {
         type: 'refused-to-start',
         why,
-        operands: found.slice(1).map((text, i) => Number.parseInt(text, i === 1 && why.startsWith('history') ? 10 : 16)),
+        operands: found
+          .slice(1)
+          .map((text, i) => Number.parseInt(text, i === 1 && why.startsWith('history') ? 10 : 16)),
       };
+    }
   }
   const [, cause] = /Unable to load database on disk\r?\n(.{1,300})/.exec(log) ?? [];
   return { type: 'refused-to-start', why: cause ?? lastExceptionLine(log), operands: [] };
@@ -50,7 +60,10 @@ export function parseStartupFailure(log: string): Extract<RealServerObservation,
 /** First line of the last exception in a log, or the log's last line if there is none. */
 export function lastExceptionLine(log: string): string {
   const lines = log.trimEnd().split('\n');
-  return (lines.findLast((line) => /^(Caused by: )?[\w.]+(Exception|Error): /.test(line)) ?? lines.at(-1) ?? '').slice(0, 300);
+  return (lines.findLast((line) => /^(Caused by: )?[\w.]+(Exception|Error): /.test(line)) ?? lines.at(-1) ?? '').slice(
+    0,
+    300,
+  );
 }
 
 /** Number of times that a NullPointerException has aborted synchronization with a leader. */

@@ -26,7 +26,10 @@ export type LockstepStep = { at: number } & (
   | { readonly type: 'start'; readonly disk: string }
   /** The script finishes waiting in the line with this index. */
   | { readonly type: 'reach'; readonly line: number }
-  /** One of the server's threads passes a gate, with a zxid, an epoch, or a state. `rollsLog`: it then starts a new log file. */
+  /**
+   * One of the server's threads passes a gate, with a zxid, an epoch, or a state. `rollsLog`: it then starts a new log
+   * file.
+   */
   | { readonly type: 'pass'; readonly gate: LockstepGate; readonly value: number | string; readonly rollsLog?: boolean }
 );
 
@@ -43,7 +46,10 @@ export class StepRecorder {
   readonly #node: number;
   /** The index of each unanswered `connect` step, by thread. */
   readonly #connecting = new Map<number, number>();
-  /** Zxids that the server has logged and that haven't yet been the last zxid of an fsync. Only an fsync with new data counts as a step. */
+  /**
+   * Zxids that the server has logged and that haven't yet been the last zxid of an fsync. Only an fsync with new data
+   * counts as a step.
+   */
   readonly #unsynced = new Set<number>();
   /** The server's state; '' until its first election, because nothing holds a real server back while it boots. */
   #state = '';
@@ -58,9 +64,16 @@ export class StepRecorder {
     const { world } = ensemble;
     const { record } = world;
     if (record.actor === 'driver') this.#onScript(record);
-    if (notesOf(record).some((note) => this.#isStart(note))) this.#restart(record.at, describeDisk(ensemble, this.#node));
-    // Record an fsync when the disk completes it, because a script that waits for it may act before the server's thread resumes.
-    if (record.node === this.#node && record.actor === 'disk') this.#onSynced(record.at, serverView(ensemble, this.#node).lastSyncedZxid);
+    if (notesOf(record).some((note) => this.#isStart(note))) {
+      this.#restart(record.at, describeDisk(ensemble, this.#node));
+    }
+
+    // Record an fsync when the disk completes it, because a script that waits for it may act before the server's thread
+    // resumes.
+    if (record.node === this.#node && record.actor === 'disk') {
+      this.#onSynced(record.at, serverView(ensemble, this.#node).lastSyncedZxid);
+    }
+
     if (record.node !== this.#node || record.actor !== 'thread') return;
     if (record.input !== null && kindOf(record.thread) === QUORUM_PEER) this.#onElectionInput(record.at, record.input);
     this.#votes = peek(world.parts, serverAt(ensemble, this.#node).refs.election).recvqueue.length;
@@ -73,7 +86,11 @@ export class StepRecorder {
 
   #isStart(note: EventNote): boolean {
     return (
-      note.type === 'acted' && note.applied && 'node' in note.action && note.action.node === this.#node && note.action.type === 'start'
+      note.type === 'acted' &&
+      note.applied &&
+      'node' in note.action &&
+      note.action.node === this.#node &&
+      note.action.type === 'start'
     );
   }
 
@@ -84,15 +101,18 @@ export class StepRecorder {
   }
 
   /**
-   * In lockstep, a step runs after all simulated events with the same time. So a step that preceded a timed script line with the same time
-   * is moved one microsecond earlier.
+   * In lockstep, a step runs after all simulated events with the same time. So a step that preceded a timed script line
+   * with the same time is moved one microsecond earlier.
    */
   #onScript(record: EventRecord): void {
     const { at } = record;
-    const isTimed = at !== this.scriptAt && notesOf(record).some((note) => note.type === 'script' && note.what === 'entered');
+    const isTimed =
+      at !== this.scriptAt && notesOf(record).some((note) => note.type === 'script' && note.what === 'entered');
     this.scriptAt = at;
-    for (const note of notesOf(record))
+    for (const note of notesOf(record)) {
       if (note.type === 'script' && note.what === 'reached') this.steps.push({ at, type: 'reach', line: note.line });
+    }
+
     if (!isTimed) return;
     for (const step of this.steps.slice(this.steps.findLastIndex((each) => each.at < at) + 1)) step.at -= 1;
   }
@@ -115,7 +135,10 @@ export class StepRecorder {
     else if (input.type === 'timeout' && kindOf(thread) === CONTAINER_MANAGER) this.#pass(at, 'containers', 0);
   }
 
-  /** An epoch is saved once its file is in place. A server that's killed just then finds the new epoch, although it never noted it. */
+  /**
+   * An epoch is saved once its file is in place. A server that's killed just then finds the new epoch, although it
+   * never noted it.
+   */
   #onRename(ensemble: Ensemble, file: string): void {
     if (this.#state === '' || (file !== 'acceptedEpoch' && file !== 'currentEpoch')) return;
 
@@ -149,8 +172,13 @@ export class StepRecorder {
       this.steps.push({ at, type: 'pass', gate: note.type, value: note.zxid, rollsLog: hasClosedLog });
     } else if (note.type === 'log-synced') this.#onSynced(at, note.zxid);
     else if (note.type === 'delivered' && note.via === 'commit') this.#pass(at, 'delivered', note.zxid);
-    else if (note.type === 'session-expired' || note.type === 'established' || (note.type === 'serving' && note.serving))
+    else if (
+      note.type === 'session-expired' ||
+      note.type === 'established' ||
+      (note.type === 'serving' && note.serving)
+    ) {
       this.#pass(at, note.type, 0);
+    }
   }
 
   #onSynced(at: number, zxid: number): void {

@@ -1,4 +1,7 @@
-/** Holds back a real server's packets and connection attempts in both directions, until the lockstep schedule reaches them. */
+/**
+ * Holds back a real server's packets and connection attempts in both directions, until the lockstep schedule reaches
+ * them.
+ */
 import type { HostInput, LinkId } from '../base/step.ts';
 import type { RealServerInput } from '../ensemble/real-action.ts';
 import { QUORUM_PORT } from '../zookeeper/zab/packet.ts';
@@ -52,7 +55,11 @@ export class TrafficBuffer {
       return;
     }
     if (input.type === 'hang-up') connection.closedBy ??= 'real';
-    hold(connection.send, { label: input.type === 'say' ? packetLabel(input.packet) : CLOSE_LABEL, since, letGo: () => this.#act(input) });
+    hold(connection.send, {
+      label: input.type === 'say' ? packetLabel(input.packet) : CLOSE_LABEL,
+      since,
+      letGo: () => this.#act(input),
+    });
   }
 
   /** Buffers something that has arrived for the real server. */
@@ -62,7 +69,11 @@ export class TrafficBuffer {
     connection.link ??= input.link;
     connection.port = port;
     if (input.type === 'closed') connection.closedBy ??= 'peer';
-    hold(connection.receive, { label: input.type === 'packet' ? packetLabel(input.packet) : CLOSE_LABEL, since, letGo });
+    hold(connection.receive, {
+      label: input.type === 'packet' ? packetLabel(input.packet) : CLOSE_LABEL,
+      since,
+      letGo,
+    });
   }
 
   #connectionOf(socket: number): BufferedConnection {
@@ -87,6 +98,7 @@ export class TrafficBuffer {
   connect(server: number, port: string, link: LinkId): boolean {
     const attempt = this.#connects.get(`${server} ${port}`);
     if (attempt === undefined) return false;
+
     this.#connects.delete(`${server} ${port}`);
     this.#connectionOf(attempt.socket).link = link;
     this.#act(attempt);
@@ -102,9 +114,13 @@ export class TrafficBuffer {
   pass(connection: BufferedConnection, direction: TrafficDirection, label: string): boolean {
     const queue = connection[direction];
     if (queue === null) return true;
+
     const last = queue.findIndex((held) => held.label === label);
     if (last === -1) return false;
-    const isDue = (held: HeldItem, i: number): boolean => i === last || (i < last && !isResentOnTimer(connection, direction, held.label));
+
+    const isDue = (held: HeldItem, i: number): boolean =>
+      i === last || (i < last && !isResentOnTimer(connection, direction, held.label));
+
     // A server that learns of a broken connection may never read the packets that were queued before the break.
     const isAlone = isResentOnTimer(connection, direction, label) || (direction === 'receive' && label === CLOSE_LABEL);
     const due = isAlone ? queue.slice(last, last + 1) : queue.filter(isDue);
@@ -123,7 +139,9 @@ export class TrafficBuffer {
 
   freeAll(): void {
     for (const attempt of this.#connects.values()) this.#act(attempt);
-    for (const connection of this.connections) for (const direction of ['send', 'receive'] as const) this.free(connection, direction);
+    for (const connection of this.connections) {
+      for (const direction of ['send', 'receive'] as const) this.free(connection, direction);
+    }
   }
 }
 
@@ -133,9 +151,13 @@ function hold(queue: HeldItem[] | null, held: HeldItem): void {
 }
 
 /**
- * Whether the real server repeats this packet on a timer: a vote, or a leader's ping. Its timers follow the wall clock, so it sends more of them than
- * the model does, and the extra ones are dropped.
+ * Whether the real server repeats this packet on a timer: a vote, or a leader's ping. Its timers follow the wall clock,
+ * so it sends more of them than the model does, and the extra ones are dropped.
  */
-export function isResentOnTimer({ isOutgoing }: BufferedConnection, direction: TrafficDirection, label: string): boolean {
+export function isResentOnTimer(
+  { isOutgoing }: BufferedConnection,
+  direction: TrafficDirection,
+  label: string,
+): boolean {
   return direction === 'send' && (label.startsWith('NOTIFICATION') || (label === 'PING' && !isOutgoing));
 }

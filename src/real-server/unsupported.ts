@@ -5,10 +5,10 @@ import type { Ensemble } from '../ensemble/ensemble.ts';
 import { threadNameOf } from '../ensemble/thread-names.ts';
 import type { Violation } from '../properties/catalog.ts';
 import { affirmed, parseCondition } from '../scenario/condition.ts';
-import { groupSettingsOf } from '../scenario/settings/quorum-groups.ts';
 import { InputError } from '../scenario/input-error.ts';
 import { isReasonNote } from '../scenario/note-names.ts';
 import type { Scenario, ScriptLine } from '../scenario/parse-scenario.ts';
+import { groupSettingsOf } from '../scenario/settings/quorum-groups.ts';
 import type { YamlPath } from '../scenario/yaml-text.ts';
 import { scriptStateOf } from '../simulation/driver.ts';
 import { JAVA_THREAD_PREFIXES } from './breakpoints.ts';
@@ -36,10 +36,17 @@ const NETWORK_THREADS =
 const STALLABLE_THREADS = [...JAVA_THREAD_PREFIXES.keys()].map(threadNameOf);
 
 function unsupportedReason({ verb, text }: ScriptLine, thread: string | undefined): string | undefined {
-  if (verb === 'disk' && /\bfail: (?!none)/.test(text))
+  if (verb === 'disk' && /\bfail: (?!none)/.test(text)) {
     return "a real server's disk can be filled, slowed, or made to ignore fsync, but a single operation can't be made to fail";
-  if (verb === 'stall' && thread !== undefined && !STALLABLE_THREADS.includes(thread) && !NETWORK_THREADS.test(thread))
+  }
+  if (
+    verb === 'stall' &&
+    thread !== undefined &&
+    !STALLABLE_THREADS.includes(thread) &&
+    !NETWORK_THREADS.test(thread)
+  ) {
     return `its ${thread} can't be held from outside`;
+  }
   return UNSUPPORTED_VERB_REASONS[verb];
 }
 
@@ -57,12 +64,24 @@ export function unsupportedEnsembleSettings({ document, lines, placeOf }: Scenar
   const fixed = "the real server's members are fixed in its zoo.cfg";
   return [
     ...(document.ensemble?.reconfigEnabled === true ? [setting('reconfigEnabled', fixed)] : []),
-    ...groupSettingsOf(document.ensemble).map(({ key }) => setting(key, "the real server's zoo.cfg has no quorum groups")),
-    ...(document.ensemble?.forceSync === false ? [setting('forceSync', "a real server's log counts as fsynced once it's flushed")] : []),
-    ...(document.ensemble?.maxCounter === undefined ? [] : [setting('maxCounter', "a real server's zxid counter always has 32 bits")]),
-    ...lines.filter(({ verb }) => verb === 'dns').map((line) => unsupportedLine(line, 'a real server reaches its peers by IP address')),
-    ...lines.filter(({ verb }) => verb === 'chaos').map((line) => unsupportedLine(line, "its faults aren't known in advance")),
-    ...lines.filter(({ verb }) => verb === 'set-counter').map((line) => unsupportedLine(line, 'only a simulated leader can skip ahead')),
+    ...groupSettingsOf(document.ensemble).map(({ key }) =>
+      setting(key, "the real server's zoo.cfg has no quorum groups"),
+    ),
+    ...(document.ensemble?.forceSync === false
+      ? [setting('forceSync', "a real server's log counts as fsynced once it's flushed")]
+      : []),
+    ...(document.ensemble?.maxCounter === undefined
+      ? []
+      : [setting('maxCounter', "a real server's zxid counter always has 32 bits")]),
+    ...lines
+      .filter(({ verb }) => verb === 'dns')
+      .map((line) => unsupportedLine(line, 'a real server reaches its peers by IP address')),
+    ...lines
+      .filter(({ verb }) => verb === 'chaos')
+      .map((line) => unsupportedLine(line, "its faults aren't known in advance")),
+    ...lines
+      .filter(({ verb }) => verb === 'set-counter')
+      .map((line) => unsupportedLine(line, 'only a simulated leader can skip ahead')),
     ...lines.filter(({ verb }) => verb === 'add').map((line) => unsupportedLine(line, fixed)),
   ];
 }
@@ -71,33 +90,45 @@ export function unsupportedEnsembleSettings({ document, lines, placeOf }: Scenar
 export function assertSupportedOnRealServer(scenario: Scenario, real: string): void {
   for (const line of scenario.lines) {
     const reason = unsupportedReason(line, undefined);
-    if (reason !== undefined && new RegExp(`\\b(${real}|all)\\b`).test(line.text)) throw unsupportedLine(line, reason).error;
+    if (reason !== undefined && new RegExp(`\\b(${real}|all)\\b`).test(line.text)) {
+      throw unsupportedLine(line, reason).error;
+    }
   }
   const [obstacle] = unsupportedEnsembleSettings(scenario);
   if (obstacle !== undefined) throw obstacle.error;
 }
 
 /**
- * Returns the unsupported step that the simulated run's latest event reveals, if any. It takes a run to know which server a name such as
- * `leader` refers to.
+ * Returns the unsupported step that the simulated run's latest event reveals, if any. It takes a run to know which
+ * server a name such as `leader` refers to.
  */
 export function findUnsupportedStep(ensemble: Ensemble, { lines }: Scenario, node: number): UnsupportedStep | null {
   const { world } = ensemble;
   if (world.record.actor !== 'driver') return null;
+
   const notes = notesOf(world.record);
   const entered = notes.find((note) => note.type === 'script' && note.what === 'entered');
   const acted = notes.find((note) => note.type === 'acted');
+
   // A line with several actions has an event for each, and the script moves on in the last one.
   const { line: index, phase } = scriptStateOf(world);
   const line = lines[entered?.type === 'script' ? entered.line : phase === 'enter' ? index - 1 : index];
   if (line === undefined) return null;
   if (line.verb === 'until') return findUnsupportedWait(ensemble, line, node);
   if (acted === undefined || acted.isEnding === true) return null;
+
   const { action } = acted;
-  if (action.type === 'stop' && action.node === node && acted.upshot === 'done')
+  if (action.type === 'stop' && action.node === node && acted.upshot === 'done') {
     return { ...unsupportedLine(line, 'its process has no clean shutdown'), isStop: true };
-  const target = action.type === 'expire' ? establishedLeader(ensemble)?.node : 'node' in action ? action.node : undefined;
-  const reason = target === node ? unsupportedReason(line, action.type === 'stall' ? threadNameOf(action.kind) : undefined) : undefined;
+  }
+
+  const target =
+    action.type === 'expire' ? establishedLeader(ensemble)?.node : 'node' in action ? action.node : undefined;
+  const reason =
+    target === node
+      ? unsupportedReason(line, action.type === 'stall' ? threadNameOf(action.kind) : undefined)
+      : undefined;
+
   return reason === undefined ? null : unsupportedLine(line, reason);
 }
 
@@ -105,12 +136,13 @@ export function findUnsupportedStep(ensemble: Ensemble, { lines }: Scenario, nod
 const LOGGED_STATES = ['null-pointer', 'hole-in-committed-log'];
 
 /**
- * Invariants that need only a real server's packets, files, and breakpoints. The others also read its tree, its sessions, or its threads, which
- * Zablab only mirrors, so they can miss a violation.
+ * Invariants that need only a real server's packets, files, and breakpoints. The others also read its tree, its
+ * sessions, or its threads, which Zablab only mirrors, so they can miss a violation.
  */
-const FULLY_OBSERVED = 'I-LOSS I-BOOT I-LOG I-AGR I-PO I-INT I-DUR I-LEAD I-LIVE I-LIN I-MONO I-SYNC I-WLOST I-WORD I-MUTEX I-RECIPE'.split(
-  ' ',
-);
+const FULLY_OBSERVED =
+  'I-LOSS I-BOOT I-LOG I-AGR I-PO I-INT I-DUR I-LEAD I-LIVE I-LIN I-MONO I-SYNC I-WLOST I-WORD I-MUTEX I-RECIPE'.split(
+    ' ',
+  );
 
 /** Whether a real server couldn't have this violation unnoticed. */
 export function isAlwaysObserved({ property, operands }: Violation, realSid: number): boolean {
@@ -118,9 +150,14 @@ export function isAlwaysObserved({ property, operands }: Violation, realSid: num
   return FULLY_OBSERVED.includes(property);
 }
 
-/** Whether the violation is one that the model finds in a server's memory and threads, which a real server doesn't reveal. */
+/**
+ * Whether the violation is one that the model finds in a server's memory and threads, which a real server doesn't
+ * reveal.
+ */
 export function isUnobservableViolation({ property, kind, operands }: Violation, realSid: number): boolean {
-  if (property === 'I-CODE' && 'why' in operands) return operands.sid === realSid && !LOGGED_STATES.includes(operands.why);
+  if (property === 'I-CODE' && 'why' in operands) {
+    return operands.sid === realSid && !LOGGED_STATES.includes(operands.why);
+  }
   if (property === 'I-WORK') return kind === 'leftover' || kind === 'statistics';
   const kinds = { 'I-CAUSE': ['lost-role', 'exit'], 'I-RULE': ['leak', 'busy-loop', 'needless-snapshot'] };
   return (property === 'I-CAUSE' || property === 'I-RULE') && kinds[property].includes(kind);
@@ -129,7 +166,11 @@ export function isUnobservableViolation({ property, kind, operands }: Violation,
 /** The steps of a real server's threads that a script can wait for (ensemble/real-facts.ts). */
 const VISIBLE_STEPS = /^(QuorumPeer enqueue log|CommitProcessor commit)\(/;
 
-function findUnsupportedWait(ensemble: Ensemble, line: Extract<ScriptLine, { verb: 'until' }>, node: number): UnsupportedStep | null {
+function findUnsupportedWait(
+  ensemble: Ensemble,
+  line: Extract<ScriptLine, { verb: 'until' }>,
+  node: number,
+): UnsupportedStep | null {
   const parsed = parseCondition(line.value);
   const condition = parsed === null ? null : affirmed(parsed);
   const isHidden =
@@ -137,10 +178,14 @@ function findUnsupportedWait(ensemble: Ensemble, line: Extract<ScriptLine, { ver
     (condition?.is === 'noted' && isReasonNote(condition.match['note'] ?? '')) ||
     condition?.is === 'metric';
   if (!isHidden) return null;
+
   const nodes = resolveServerRefs(
     ensemble,
     condition.is === 'noted' ? condition.nodes : condition.servers,
     scriptStateOf(ensemble.world).bindings,
   );
-  return nodes.length === 1 && nodes[0] === node ? unsupportedLine(line, "that moment can't be seen from outside") : null;
+
+  return nodes.length === 1 && nodes[0] === node
+    ? unsupportedLine(line, "that moment can't be seen from outside")
+    : null;
 }

@@ -1,6 +1,6 @@
 /**
- * Compares a run with a real server to the model's runs of the same scenario. A match counts however it came about, but a difference counts only
- * if neither chance nor a slow machine can explain it.
+ * Compares a run with a real server to the model's runs of the same scenario. A match counts however it came about, but
+ * a difference counts only if neither chance nor a slow machine can explain it.
  */
 import type { Violation } from '../properties/catalog.ts';
 import type { PropertyReport } from '../properties/checker.ts';
@@ -11,7 +11,10 @@ import { isRecognizedStartupFailure } from './startup-failure.ts';
 export const VERDICT_BY_REASON = {
   /** The real server causes the model's first violation, or neither run has any. */
   'like-model': 'same',
-  /** The run ends as it does in the model with all of the release's bugs, which keep the scenario's own bug from being tested. */
+  /**
+   * The run ends as it does in the model with all of the release's bugs, which keep the scenario's own bug from being
+   * tested.
+   */
   'like-preset': 'same',
   /** The release has fixed the scenario's bug, and the model's violation didn't occur. */
   fixed: 'fixed',
@@ -70,14 +73,20 @@ export function decideVerdict(comparison: RunComparison): VerdictReason {
   const expected = firstViolationOf(model);
   const found = violationsInOrder(real.result);
   const index = found.findIndex((violation) => isSameViolation(violation, expected));
-  // An unexpected earlier violation could have caused the expected one, so the release's other bugs must account for it.
-  const unexplained = found.slice(0, index === -1 ? 1 : index).find((violation) => !hasViolationLike(ofRelease, violation));
+
+  // An unexpected earlier violation could have caused the expected one, so the release's other bugs must account for
+  // it.
+  const unexplained = found
+    .slice(0, index === -1 ? 1 : index)
+    .find((violation) => !hasViolationLike(ofRelease, violation));
   if (unexplained !== undefined) {
     if (real.wasSlow && dependsOnSpeed(unexplained)) return 'slow-machine';
     return unexplained.event <= real.exactThrough && !real.wasSlow ? 'extra-violation' : 'other-violation';
   }
+
   if (expected === null || index === -1) return decideWithoutViolation(comparison);
   if (bug === 'present') return 'like-model';
+
   // If the release's other bugs cause the same violation, it says nothing about the bug that the release lacks.
   if (hasViolationLike(ofRelease, expected)) return 'like-preset';
   return real.wasSlow && dependsOnSpeed(expected) ? 'slow-machine' : 'like-model';
@@ -101,30 +110,47 @@ function decideWithoutViolation({ model, ofRelease, bug, isNoticeable, real }: R
 }
 
 /**
- * Why a run's behavior differs from the model's. The model does the same with the `release`'s bugs, or with another seed (`timing`). Otherwise the
- * cause is the real `server` if timing is ruled out, and `unknown` if it isn't.
+ * Why a run's behavior differs from the model's. The model does the same with the `release`'s bugs, or with another
+ * seed (`timing`). Otherwise the cause is the real `server` if timing is ruled out, and `unknown` if it isn't.
  */
 export type DifferenceCause = 'release' | 'timing' | 'server' | 'unknown';
 
-/** Revises a verdict on the invariants by a difference in behavior. A run that has or expects a violation keeps its verdict unless the difference is certain. */
-export function reviseVerdict(reason: VerdictReason, cause: DifferenceCause | undefined, testsBug: boolean): VerdictReason {
+/**
+ * Revises a verdict on the invariants by a difference in behavior. A run that has or expects a violation keeps its
+ * verdict unless the difference is certain.
+ */
+export function reviseVerdict(
+  reason: VerdictReason,
+  cause: DifferenceCause | undefined,
+  testsBug: boolean,
+): VerdictReason {
   if (reason === 'unfinished' || VERDICT_BY_REASON[reason] === 'parted') return reason;
   if (cause === 'server') return 'different-behavior';
   if (testsBug) return reason;
-  // If everything agrees with the model or the preset, including the script's waits, it doesn't matter how the server got there.
+
+  // If everything agrees with the model or the preset, including the script's waits, it doesn't matter how the server
+  // got there.
   if (reason !== 'like-model' && reason !== 'off-schedule' && reason !== 'slow-machine') return reason;
   if (cause === undefined) return 'like-model';
   if (cause === 'release') return 'like-preset';
   return reason === 'like-model' && cause === 'unknown' ? 'unexplained-behavior' : reason;
 }
 
-/** Whether a run in real time couldn't improve on a run in lockstep. Avoiding the release's other bugs helps only if there's a bug to show. */
+/**
+ * Whether a run in real time couldn't improve on a run in lockstep. Avoiding the release's other bugs helps only if
+ * there's a bug to show.
+ */
 export function isSettled(reason: VerdictReason, expectsViolation: boolean): boolean {
   if (reason === 'like-preset') return !expectsViolation;
-  return reason === 'like-model' || reason === 'fixed' || reason === 'extra-violation' || reason === 'different-behavior';
+  return (
+    reason === 'like-model' || reason === 'fixed' || reason === 'extra-violation' || reason === 'different-behavior'
+  );
 }
 
-/** Returns the attempt that says the most. A run that passes never outranks one with a violation that no known bug accounts for. */
+/**
+ * Returns the attempt that says the most. A run that passes never outranks one with a violation that no known bug
+ * accounts for.
+ */
 export function chooseAttempt<A extends { readonly reason: VerdictReason; readonly real: Pick<RealOutcome, 'result'> }>(
   attempts: readonly A[],
   ofRelease: CheckResults,
@@ -159,7 +185,10 @@ export function isMissedDeadline({ property, kind }: Violation): boolean {
   return property === 'I-LIVE' || property === 'I-WLOST' || OVERDUE_KINDS.test(kind);
 }
 
-/** Whether a correct server could cause the violation just by being slow. I-CAUSE reports timeouts that no fault explains. */
+/**
+ * Whether a correct server could cause the violation just by being slow. I-CAUSE reports timeouts that no fault
+ * explains.
+ */
 function dependsOnSpeed(violation: Violation): boolean {
   return violation.property === 'I-CAUSE' || isMissedDeadline(violation);
 }
@@ -168,9 +197,14 @@ export function violatedInvariants({ properties }: Pick<RunResult, 'properties'>
   return properties.filter(({ status }) => status === 'violated');
 }
 
-/** Returns each invariant's first violation, earliest first. I-SPEC is left out, because it isn't checked in a run with a real server. */
+/**
+ * Returns each invariant's first violation, earliest first. I-SPEC is left out, because it isn't checked in a run with
+ * a real server.
+ */
 export function violationsInOrder({ properties }: Pick<RunResult, 'properties'>): Violation[] {
-  return properties.flatMap(({ id, violation }) => (id === 'I-SPEC' ? [] : (violation ?? []))).sort((a, b) => a.event - b.event);
+  return properties
+    .flatMap(({ id, violation }) => (id === 'I-SPEC' ? [] : (violation ?? [])))
+    .sort((a, b) => a.event - b.event);
 }
 
 export function firstViolationOf(result: Pick<RunResult, 'properties'>): Violation | null {
@@ -182,13 +216,17 @@ export function hasViolationLike(result: Pick<RunResult, 'properties'>, violatio
   return violationsInOrder(result).some((each) => isSameViolation(each, violation));
 }
 
-/** Whether both violate the same invariant in the same way, on the same server. Zxids and times may differ between two runs. */
+/**
+ * Whether both violate the same invariant in the same way, on the same server. Zxids and times may differ between two
+ * runs.
+ */
 export function isSameViolation(one: Violation | null, other: Violation | null): boolean {
   return one !== null && other !== null && signatureOf(one) === signatureOf(other);
 }
 
 function signatureOf({ property, kind, operands }: Violation): string {
-  const why = 'why' in operands && (property !== 'I-BOOT' || isRecognizedStartupFailure(operands.why)) ? operands.why : null;
+  const why =
+    'why' in operands && (property !== 'I-BOOT' || isRecognizedStartupFailure(operands.why)) ? operands.why : null;
   return JSON.stringify([property, kind, 'sid' in operands ? operands.sid : null, why]);
 }
 

@@ -1,4 +1,7 @@
-/** Clicks: actions that a person performed by hand during a run. A scenario file stores them as lines under `clicks`, beside the script. */
+/**
+ * Clicks: actions that a person performed by hand during a run. A scenario file stores them as lines under `clicks`,
+ * beside the script.
+ */
 import { formatDuration } from '../base/duration.ts';
 import { contentStart, FLOW_TOKEN, indentOfKeys } from './header.ts';
 import { alignWhitespace } from './whitespace.ts';
@@ -21,7 +24,9 @@ export interface ActionOrigins {
 /** Replaces the `clicks` section of a scenario file. The rest of the text stays unchanged, even if it has syntax errors. */
 export function replaceClicksSection(text: string, clicks: readonly ManualAction[]): string {
   const start = contentStart(text);
-  if (text[start] === '{' && text.includes('}')) return text.slice(0, start + 1) + withFlowClicks(text.slice(start + 1), clicks);
+  if (text[start] === '{' && text.includes('}')) {
+    return text.slice(0, start + 1) + withFlowClicks(text.slice(start + 1), clicks);
+  }
 
   const source = alignWhitespace(text);
   const { from, to } = locateClicks(source);
@@ -52,9 +57,11 @@ function withoutFlowClicks(entries: string): string {
 
     const endsEntry = depth === 0 && (token === ',' || token === '}');
     if (endsEntry && from !== null) return entries.slice(0, from) + entries.slice(token === ',' ? index + 1 : index);
+
     if (token === '[' || token === '{') depth += 1;
     if (token === ']' || token === '}') depth -= 1;
   }
+
   return entries;
 }
 
@@ -63,7 +70,9 @@ function locateClicks(text: string): { readonly from: number; readonly to: numbe
   const indent = indentOfKeys(text);
   const lines = text.split(/(?<=\n)/);
 
-  const first = lines.findIndex((line) => line.startsWith(indent) && /^["']?clicks["']?[ \t]*:/.test(line.slice(indent.length)));
+  const first = lines.findIndex(
+    (line) => line.startsWith(indent) && /^["']?clicks["']?[ \t]*:/.test(line.slice(indent.length)),
+  );
   if (first === -1) {
     const end = text.search(/^\.\.\.\s*$|$(?![^])/m);
     return { from: end, to: end };
@@ -77,6 +86,7 @@ function locateClicks(text: string): { readonly from: number; readonly to: numbe
     if (!/^[ \t\]-]/.test(line)) break;
     end = i + 1;
   }
+
   return { from: lines.slice(0, first).join('').length, to: lines.slice(0, end).join('').length };
 }
 

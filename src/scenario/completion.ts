@@ -1,11 +1,22 @@
 /**
- * Completion and hints for the scenario editor, based on the published schema. The text may be incomplete. It is parsed with a marker in place of the
- * word at the cursor, and syntax errors are ignored.
+ * Completion and hints for the scenario editor, based on the published schema. The text may be incomplete. It is parsed
+ * with a marker in place of the word at the cursor, and syntax errors are ignored.
  */
 import { isMap, isPair, isScalar, isSeq, type Pair } from 'yaml';
-import { PROPERTY_IDS } from '../properties/catalog.ts';
+import { isFaultVerb, isControlVerb, isVerb, VERBS_BY_NAME } from '../actions/catalog.ts';
+import { ROLE_NAMES } from '../actions/server-ref.ts';
+import { shapeOfField, type ValueShape, type RefKind } from '../actions/value-shape.ts';
+import { OPERATION_NAMES } from '../ensemble/request-pattern.ts';
+import { THREAD_NAMES } from '../ensemble/thread-names.ts';
 import { MUTATIONS } from '../mutations/catalog.ts';
 import { RELEASE_PRESETS } from '../mutations/presets.ts';
+import { PROPERTY_IDS } from '../properties/catalog.ts';
+import { listNextWords, listWordForms } from './condition-words.ts';
+import { CONDITION_SEPARATOR, parseCondition } from './condition.ts';
+import { exampleForPath, OPERATION_EXAMPLES, pathWithinLine, type NodeNames } from './examples.ts';
+import { isKeyword } from './modifiers.ts';
+import { PACKET_NAMES } from './packet-names.ts';
+import { RESULT_NAMES } from './result-match.ts';
 import {
   flattenAlternatives,
   schemaDescription,
@@ -16,17 +27,6 @@ import {
   suggestedValues,
   type JsonSchema,
 } from './schema-view.ts';
-import { isFaultVerb, isControlVerb, isVerb, VERBS_BY_NAME } from '../actions/catalog.ts';
-import { shapeOfField, type ValueShape, type RefKind } from '../actions/value-shape.ts';
-import { ROLE_NAMES } from '../actions/server-ref.ts';
-import { THREAD_NAMES } from '../ensemble/thread-names.ts';
-import { exampleForPath, OPERATION_EXAMPLES, pathWithinLine, type NodeNames } from './examples.ts';
-import { listNextWords, listWordForms } from './condition-words.ts';
-import { CONDITION_SEPARATOR, parseCondition } from './condition.ts';
-import { isKeyword } from './modifiers.ts';
-import { OPERATION_NAMES } from '../ensemble/request-pattern.ts';
-import { RESULT_NAMES } from './result-match.ts';
-import { PACKET_NAMES } from './packet-names.ts';
 import { alignWhitespace } from './whitespace.ts';
 import { parseDraft, type YamlPath } from './yaml-text.ts';
 
@@ -67,7 +67,10 @@ const WORD = /\$?[\w./-]*$/;
 /** The `as` of a create, in the same line of the script. */
 const NAMED_CREATE = /\bcreate .*(?:\n +[a-z].*)*?(?:, |\n +)as: +([\w-]+)/g;
 
-/** Returns the suggestions at a cursor position; null for none. `scenarios` holds the names that the keys `next` and `pitfall` may have. */
+/**
+ * Returns the suggestions at a cursor position; null for none. `scenarios` holds the names that the keys `next` and
+ * `pitfall` may have.
+ */
 export function suggestionsAt(draft: string, offset: number, scenarios: readonly string[] = []): SuggestionList | null {
   const text = alignWhitespace(draft);
   const from = offset - (WORD.exec(text.slice(0, offset))?.[0].length ?? 0);
@@ -75,20 +78,28 @@ export function suggestionsAt(draft: string, offset: number, scenarios: readonly
   const before = text.slice(text.lastIndexOf('\n', from - 1) + 1, from);
   const after = text.slice(to, (text.indexOf('\n', to) + text.length + 1) % (text.length + 1));
   if (before.includes('#')) return null;
+
   // A word at the start of an entry may be a key without its colon yet.
   const asKey = /^\s*(?:- +)*$/.test(before) && after.trim() === '';
   const marked = text.slice(0, from) + (asKey ? `${CURSOR_MARKER}:` : CURSOR_MARKER) + text.slice(to);
   const place = findCursorContext(marked);
   if (place === null) return null;
+
   const typed = place.typed.split(CONDITION_SEPARATOR).at(-1) ?? '';
   const isCondition = takesCondition(place.path) && place.siblings.length === 0;
-  const others = place.isKey ? keyOptions(place, after, namesOf(text)) : place.typed === '' ? valueOptions(place, text, scenarios) : [];
+  const others = place.isKey
+    ? keyOptions(place, after, namesOf(text))
+    : place.typed === ''
+      ? valueOptions(place, text, scenarios)
+      : [];
+
   const options = [...others, ...(isCondition ? conditionOptions(typed, text) : [])];
   if (options.length === 0) return null;
   return { from, to, options, ...(typed !== '' && parseCondition(typed) === null && { isNeeded: true }) };
 }
 
-const CONDITION_PATHS = /^(?:begin|(?:expect|always|eventually)\.\d+(?:\.state|\.may-miss)?|watch\.\d+\.when|beats\.\d+\.(?:goal|until))$/;
+const CONDITION_PATHS =
+  /^(?:begin|(?:expect|always|eventually)\.\d+(?:\.state|\.may-miss)?|watch\.\d+\.when|beats\.\d+\.(?:goal|until))$/;
 
 function takesCondition(path: YamlPath): boolean {
   const [verb, ...rest] = pathWithinLine(path) ?? [];
@@ -102,10 +113,15 @@ function conditionOptions(typed: string, text: string): Suggestion[] {
   const { servers, clients, groups } = namesOf(text);
   const captured = (pattern: RegExp): string[] => [...text.matchAll(pattern)].flatMap(([, word]) => word ?? []);
   const forms = listWordForms({
-    servers: [...servers, ...siteNamesIn(text), ...captured(/\bas: +([\w-]+)/g).filter((name) => !captured(NAMED_CREATE).includes(name))],
+    servers: [
+      ...servers,
+      ...siteNamesIn(text),
+      ...captured(/\bas: +([\w-]+)/g).filter((name) => !captured(NAMED_CREATE).includes(name)),
+    ],
     clients: [...groups, ...clients],
     paths: [...captured(/\bcreate(?: -\w+)* (\/[\w./-]+)/g), ...captured(NAMED_CREATE).map((name) => `$${name}`)],
   });
+
   const common = ['leader elected', 'new leader', 'all serving', 'no leader', 'same tree on all'];
   const whole = typed === '' ? [...common, ...clients.map((name) => `${name} is connected`)] : [];
   return [...whole, ...listNextWords(forms, typed)].map((label) => ({ label, apply: label, info: '' }));
@@ -131,20 +147,29 @@ function findMark(node: unknown, path: YamlPath): CursorContext | null {
     const [typed = '', rest] = String(node.value).split(CURSOR_MARKER);
     return rest === undefined ? null : { path, isKey: false, siblings: [], typed };
   }
+
   if (isSeq(node)) {
     for (const [i, item] of node.items.entries()) {
       const found = findMark(item, [...path, i]);
       if (found !== null) return found;
     }
   }
+
   if (!isMap(node)) return null;
   for (const pair of node.items) {
     const key = keyOf(pair);
-    if (key === CURSOR_MARKER)
-      return { path, isKey: true, typed: '', siblings: node.items.map(keyOf).filter((other) => other !== CURSOR_MARKER) };
+    if (key === CURSOR_MARKER) {
+      return {
+        path,
+        isKey: true,
+        typed: '',
+        siblings: node.items.map(keyOf).filter((other) => other !== CURSOR_MARKER),
+      };
+    }
     const found = findMark(pair.value, [...path, key]);
     if (found !== null) return found;
   }
+
   return null;
 }
 
@@ -160,27 +185,44 @@ function keyOptions({ path, siblings }: CursorContext, after: string, names: Nod
     info,
     ...(isWritten || value === undefined ? {} : { example: `${key}: ${value}` }),
   });
+
   const made = new Map<string, Suggestion>();
   for (const schema of flattenAlternatives(schemaAt(cachedScenarioSchema(), path))) {
     const fields = schemaProperties(schema);
-    if (!siblings.every((key) => key in fields || (isOperation(schema, key) && (!isKeyword(key) || names.clients.includes(key))))) continue;
+    if (
+      !siblings.every(
+        (key) => key in fields || (isOperation(schema, key) && (!isKeyword(key) || names.clients.includes(key))),
+      )
+    ) {
+      continue;
+    }
     for (const [key, field] of Object.entries(fields)) {
       // Suggests modifiers only after the line has a verb.
       const isLate = siblings.length === 0 && isLine(path) && (!requires(schema, key) || key === 'do');
       if (siblings.includes(key) || isLate || made.has(key)) continue;
+
       const [info = ''] = schemaDescription(field).split('\n');
       const value = exampleForPath([...path, key], names) ?? suggestedValues([field])[0];
       const isScript = isControlVerb(key) || key === 'repeat';
-      const kind = isLine(path) && (isVerb(key) || isScript) ? { kind: isScript ? 'script' : isFaultVerb(key) ? 'fault' : 'action' } : {};
+      const kind =
+        isLine(path) && (isVerb(key) || isScript)
+          ? { kind: isScript ? 'script' : isFaultVerb(key) ? 'fault' : 'action' }
+          : {};
+
       made.set(key, { ...keyOption(key, info, value), ...kind });
     }
   }
+
   const clients =
-    isLine(path) && siblings.every((key) => !isVerb(key) && key !== 'repeat' && !names.clients.includes(key)) ? names.clients : [];
+    isLine(path) && siblings.every((key) => !isVerb(key) && key !== 'repeat' && !names.clients.includes(key))
+      ? names.clients
+      : [];
+
   const operations = clients.map((name) => ({
     ...keyOption(name, `Runs a zkCli command as ${name}.`, OPERATION_EXAMPLES[0]),
     kind: 'client',
   }));
+
   return [...operations, ...made.values()];
 }
 
@@ -203,18 +245,30 @@ function valueOptions({ path }: CursorContext, text: string, scenarios: readonly
   return [...values, ...nameOptions(path, text, scenarios)];
 }
 
-/** Suggests names that the schema does not list: presets, mutations, properties, scenarios, and the servers and clients of this text. */
+/**
+ * Suggests names that the schema does not list: presets, mutations, properties, scenarios, and the servers and clients
+ * of this text.
+ */
 function nameOptions(path: YamlPath, text: string, scenarios: readonly string[]): Suggestion[] {
   const key = path.findLast((part) => typeof part === 'string');
-  const plain = (names: readonly string[]): Suggestion[] => names.map((name) => ({ label: name, apply: name, info: '' }));
+  const plain = (names: readonly string[]): Suggestion[] =>
+    names.map((name) => ({ label: name, apply: name, info: '' }));
   if (key === 'preset' && (path.length === 1 || path[0] === 'ensemble')) return plain(RELEASE_PRESETS);
   if (path[0] === 'next' || (path[0] === 'beats' && key === 'pitfall')) return plain(scenarios);
-  if (key === 'mutations') return MUTATIONS.map(({ id, slug }) => ({ label: id, apply: id, info: slug === id ? '' : slug }));
+
+  if (key === 'mutations') {
+    return MUTATIONS.map(({ id, slug }) => ({ label: id, apply: id, info: slug === id ? '' : slug }));
+  }
+
   if ((key === 'check' && path[0] === 'check') || key === 'violates' || key === 'holds') return plain(PROPERTY_IDS);
-  if ((path[0] === 'beats' || path[0] === 'watch') && (key === 'show' || key === 'click' || path.includes('as')))
+  if ((path[0] === 'beats' || path[0] === 'watch') && (key === 'show' || key === 'click' || path.includes('as'))) {
     return plain([...namesFor('server', text), ...namesFor('client', text)]);
+  }
+
   const [verb, ...rest] = pathWithinLine(path) ?? [];
-  return typeof verb === 'string' && isVerb(verb) ? plain(namesFor(refKindAt(VERBS_BY_NAME[verb].valueShape, rest), text)) : [];
+  return typeof verb === 'string' && isVerb(verb)
+    ? plain(namesFor(refKindAt(VERBS_BY_NAME[verb].valueShape, rest), text))
+    : [];
 }
 
 /** Kind of reference expected at a path within a verb's value shape; null if none is expected. */
@@ -222,6 +276,7 @@ function refKindAt(form: ValueShape, path: YamlPath): RefKind | null {
   const [part, ...rest] = path;
   if (form.is === 'list') return refKindAt(form.of, rest);
   if (form.is !== 'map') return 'names' in form ? (form.names ?? null) : null;
+
   const field = form.fields[part ?? form.short ?? ''];
   return field === undefined ? null : refKindAt(shapeOfField(field), rest);
 }
@@ -261,12 +316,17 @@ function namesOf(text: string): NodeNames & { readonly groups: readonly string[]
     const name = isMap(item) ? item.get('name') : isScalar(item) ? item.value : null;
     return typeof name === 'string' ? [name] : [];
   };
+
   const servers = document.getIn(['ensemble', 'servers'], true);
   const clients = document.getIn(['clients'], true);
   const declared = isSeq(clients) ? clients.items : [];
-  const countOf = (item: unknown): number => (isMap(item) ? Math.min(SUGGESTED_MEMBERS_MAX, Number(item.get('count')) || 0) : 0);
+  const countOf = (item: unknown): number =>
+    isMap(item) ? Math.min(SUGGESTED_MEMBERS_MAX, Number(item.get('count')) || 0) : 0;
   const membersOf = (item: unknown): string[] =>
-    nameOf(item).flatMap((name) => (countOf(item) > 0 ? Array.from({ length: countOf(item) }, (_, i) => `${name}${i + 1}`) : name));
+    nameOf(item).flatMap((name) =>
+      countOf(item) > 0 ? Array.from({ length: countOf(item) }, (_, i) => `${name}${i + 1}`) : name,
+    );
+
   const count = isScalar(servers) ? Math.min(99, Number(servers.value) || 3) : 3;
   return {
     servers: isSeq(servers) ? servers.items.flatMap(nameOf) : Array.from({ length: count }, (_, i) => `s${i + 1}`),
@@ -285,12 +345,19 @@ export function hintAt(text: string, offset: number): EditorHint | null {
   const { contents } = parseDraft(text);
   const found = findPair(contents, [], offset);
   if (found === null) return null;
+
   const { path, from, to } = found;
   const schema = schemaAt(cachedScenarioSchema(), path);
   const [description] = schema.map(schemaDescription).filter((each) => each !== '');
   const form = describeAllowedValues(schema);
   if (description === undefined && form === '') return null;
-  return { from, to, title: String(path.findLast((part) => typeof part === 'string') ?? ''), text: description ?? '', form };
+  return {
+    from,
+    to,
+    title: String(path.findLast((part) => typeof part === 'string') ?? ''),
+    text: description ?? '',
+    form,
+  };
 }
 
 interface FoundPair {
@@ -311,6 +378,7 @@ function findPair(node: unknown, path: YamlPath, offset: number): FoundPair | nu
     const own = [...path, keyOf(pair)];
     const inside = findPair(pair.value, own, offset);
     if (inside !== null) return inside;
+
     const range = [rangeOf(pair.key), isScalar(pair.value) ? rangeOf(pair.value) : null].find(
       (each) => each !== null && each[0] <= offset && offset <= each[1],
     );

@@ -1,7 +1,7 @@
 /** Corrects a condition that's nearly right. A correction keeps every word that carries meaning, and never adds one. */
 import { closestMatch } from '../base/text.ts';
-import { countFittingWords, isNameSlot, splitWords, type WordForm, type WordSlot } from './condition-words.ts';
 import { reword } from './condition-rewordings.ts';
+import { countFittingWords, isNameSlot, splitWords, type WordForm, type WordSlot } from './condition-words.ts';
 
 interface Correction {
   readonly words: readonly string[];
@@ -36,9 +36,14 @@ const FILLERS: readonly string[] = [
 ];
 
 /** Returns the valid condition that's closest to the text; null if none is close, or if several are equally close. */
-export function correctCondition(text: string, forms: readonly WordForm[], isValid: (condition: string) => boolean): string | null {
+export function correctCondition(
+  text: string,
+  forms: readonly WordForm[],
+  isValid: (condition: string) => boolean,
+): string | null {
   const typed = splitWords(text);
   if (typed.length > WORDS_MAX || text.length > LENGTH_MAX) return null;
+
   const plain = typed.join(' ');
   const denied = /^not (.+)$/.exec(plain)?.[1];
   const affirmative = denied === undefined ? null : correctCondition(denied, forms, (each) => isValid(`not ${each}`));
@@ -46,14 +51,17 @@ export function correctCondition(text: string, forms: readonly WordForm[], isVal
     const everywhere = typed.includes('all') ? null : denyOnEveryServer(affirmative);
     return everywhere !== null && isValid(everywhere) ? everywhere : `not ${affirmative}`;
   }
+
   const reworded = splitWords(reword(plain));
   if (isValid(reworded.join(' '))) return reworded.join(' ');
+
   const found = forms.flatMap(({ slots }) => fitWords(reworded, slots, EDITS_MAX));
   for (let edits = 0; edits <= EDITS_MAX; edits++) {
     const texts = new Set(found.flatMap((each) => (each.edits === edits ? each.words.join(' ') : [])));
     const [only, rival] = [...texts].filter(isValid);
     if (only !== undefined) return rival === undefined ? only : null;
   }
+
   return null;
 }
 
@@ -79,6 +87,7 @@ export function listNearestForms(text: string, forms: readonly WordForm[]): stri
 function fitWords(words: readonly string[], slots: readonly WordSlot[], budget: number): Correction[] {
   const [word, slot] = [words[0], slots[0]];
   if (word === undefined && slot === undefined) return [{ words: [], edits: 0 }];
+
   const step = (written: readonly string[], wordsUsed: number, slotsUsed: number, edits: number): Correction[] =>
     edits > budget
       ? []
@@ -86,13 +95,19 @@ function fitWords(words: readonly string[], slots: readonly WordSlot[], budget: 
           words: [...written, ...rest.words],
           edits: edits + rest.edits,
         }));
+
   const dropped =
-    word !== undefined && FILLERS.includes(word) && slot?.label !== 'DATA' && slot?.label !== 'NAMES' ? step([], 1, 0, 1) : [];
+    word !== undefined && FILLERS.includes(word) && slot?.label !== 'DATA' && slot?.label !== 'NAMES'
+      ? step([], 1, 0, 1)
+      : [];
   if (slot === undefined) return dropped;
+
   const added = FILLERS.includes(slot.label) ? step([slot.label], 0, 1, 1) : [];
   if (word === undefined) return slot.label === 'on' ? step(['on', 'all'], 0, 2, 1) : added;
+
   const same = slot.accepts(word) ? word : slot.options.find((each) => each.toLowerCase() === word.toLowerCase());
   if (same !== undefined) return [...step([same], 1, 1, 0), ...dropped, ...added];
+
   const respelled = respell(word, slot);
   return [...(respelled === null ? [] : step([respelled], 1, 1, RESPELLING_EDITS)), ...dropped, ...added];
 }

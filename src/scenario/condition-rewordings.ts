@@ -1,4 +1,7 @@
-/** Other ways to say a condition. Each rewording keeps the meaning, where spelling alone would take "disconnected" for "connected". */
+/**
+ * Other ways to say a condition. Each rewording keeps the meaning, where spelling alone would take "disconnected" for
+ * "connected".
+ */
 
 type Rewording = readonly [RegExp, string];
 
@@ -87,13 +90,19 @@ const COMPARISONS: readonly Rewording[] = [
 
 /** As in zkCli, quotes only show where the data ends. */
 function withoutQuotes(comparison: string): string {
-  return comparison.replace(/= (["'])(.+)\1( on .+)?$/, (_, __, data: string, on = ' on all') => `= ${data}${String(on)}`);
+  return comparison.replace(
+    /= (["'])(.+)\1( on .+)?$/,
+    (_, __, data: string, on = ' on all') => `= ${data}${String(on)}`,
+  );
 }
 
 export function reword(text: string): string {
   const comparison = COMPARISONS.find(([from]) => from.test(text));
-  if (comparison !== undefined)
-    return withoutQuotes(text.replace(...comparison)).replace(/ on (?!.* on ).*$/, (servers) => servers.replace(...NAME_LIST));
+  if (comparison !== undefined) {
+    return withoutQuotes(text.replace(...comparison)).replace(/ on (?!.* on ).*$/, (servers) =>
+      servers.replace(...NAME_LIST),
+    );
+  }
   const rewordings = [...SESSIONS, ...WATCH_EVENTS, ...ZNODES, ...STATES];
   return rewordings.reduce((sofar, [from, to]) => sofar.replace(from, to), text.replace(CONTRACTION, ' $1 not'));
 }

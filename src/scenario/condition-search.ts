@@ -33,8 +33,16 @@ const COMMON_CONDITIONS: readonly (readonly [form: string, meaning: string])[] =
 
 const MATCHES_MAX = 3;
 
-/** Returns a line for each valid condition that has the most of `words`, with its meaning. The names come from `text`, if it has any. */
-export function searchConditions(text: string, words: readonly string[], scope: Scope, isValid: (condition: string) => boolean): string[] {
+/**
+ * Returns a line for each valid condition that has the most of `words`, with its meaning. The names come from `text`,
+ * if it has any.
+ */
+export function searchConditions(
+  text: string,
+  words: readonly string[],
+  scope: Scope,
+  isValid: (condition: string) => boolean,
+): string[] {
   // A path alone says nothing about what's meant.
   if (/^[/$]\S*$/.test(text)) return [];
 
@@ -43,6 +51,7 @@ export function searchConditions(text: string, words: readonly string[], scope: 
   const meaningful = words.filter((word) => !names.includes(word)).map((word) => (/^[/$]/.test(word) ? 'znode' : word));
   const stems = listStems(meaningful.join(' '));
   const vocabularies = COMMON_CONDITIONS.map(([form, meaning]) => listStems(`${form.replace(OPERAND, '')} ${meaning}`));
+
   // A word says less if many conditions have it.
   const weigh = (stem: string): number => 1 / vocabularies.filter((own) => own.includes(stem)).length;
 

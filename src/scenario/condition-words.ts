@@ -48,7 +48,10 @@ const LIST_JOINT = /\s*,\s*|\s+except\s+/;
 /** `own` adds the forms and the placeholders that only the caller has. */
 export function listWordForms(
   { servers, clients, paths }: ConditionNames,
-  own: { readonly forms: readonly string[]; readonly words: Readonly<Record<string, readonly string[]>> } = { forms: [], words: {} },
+  own: { readonly forms: readonly string[]; readonly words: Readonly<Record<string, readonly string[]>> } = {
+    forms: [],
+    words: {},
+  },
 ): WordForm[] {
   const words: Readonly<Record<string, readonly string[]>> = {
     SERVER: [...servers, ...ROLE_NAMES],
@@ -67,7 +70,10 @@ export function listWordForms(
     return { label, options, accepts: FREE_WORDS[label] ?? isListed };
   };
   return [...CONDITION_FORMS, ...own.forms].flatMap((written) =>
-    expandChoices(written.replace(/,.*$| \[OPERAND.*$/, '')).map((form) => ({ written, slots: splitWords(form).map(slotOf) })),
+    expandChoices(written.replace(/,.*$| \[OPERAND.*$/, '')).map((form) => ({
+      written,
+      slots: splitWords(form).map(slotOf),
+    })),
   );
 }
 

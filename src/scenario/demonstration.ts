@@ -1,10 +1,19 @@
 /** Recognizes a demonstration by its form, so that it stays one when it's edited or resized. */
 
-/** It opens after its setup, and its last line says what was shown. A scenario with a guide or a lesson is told in another way. */
+/**
+ * It opens after its setup, and its last line says what was shown. A scenario with a guide or a lesson is told in
+ * another way.
+ */
 export function isDemonstration(document: unknown): boolean {
   const has = (map: unknown, key: string): boolean => valueAt(map, key) !== undefined;
   const script = valueAt(document, 'script');
-  return has(document, 'begin') && !has(document, 'watch') && !has(document, 'beats') && Array.isArray(script) && has(script.at(-1), 'say');
+  return (
+    has(document, 'begin') &&
+    !has(document, 'watch') &&
+    !has(document, 'beats') &&
+    Array.isArray(script) &&
+    has(script.at(-1), 'say')
+  );
 }
 
 /** One that opens as a server starts to follow is about the repair of its log. */

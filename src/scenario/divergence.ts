@@ -7,7 +7,10 @@ export interface Divergence {
   readonly upTo: number;
 }
 
-/** Finds the first difference; null if the traces are equal at all `events`. `isSame` compares them at the event with the given index in `events`. */
+/**
+ * Finds the first difference; null if the traces are equal at all `events`. `isSame` compares them at the event with
+ * the given index in `events`.
+ */
 export function findDivergence(events: readonly number[], isSame: (index: number) => boolean): Divergence | null {
   const index = events.findIndex((_, i) => !isSame(i));
   return index === -1 ? null : { after: events[index - 1] ?? 0, upTo: events[index] ?? 0 };

@@ -30,7 +30,9 @@ function checkWorkloadCommand(command: string, scope: Scope): void {
   const [name] = listUsedPathNames(command, scope.pathNames ?? []);
   if (name === undefined || commandProblem(command, 'client') === null) return;
 
-  fail({ ...scope, path: [...scope.path, 'do'] }, `$${name} ${WHERE}. Give the workload a fixed path`, { skipsDefault: true });
+  fail({ ...scope, path: [...scope.path, 'do'] }, `$${name} ${WHERE}. Give the workload a fixed path`, {
+    skipsDefault: true,
+  });
 }
 
 function checkTarget(text: string, lines: readonly ScriptLine[], scope: Scope): void {

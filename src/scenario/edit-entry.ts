@@ -1,14 +1,26 @@
 /**
- * Edits one entry of a scenario's text. The edit is made on the parsed data first, and an edit in place counts only if it parses to that data.
- * Otherwise the text is written again from the data, which loses its comments and layout. All of these throw InputError for invalid YAML.
+ * Edits one entry of a scenario's text. The edit is made on the parsed data first, and an edit in place counts only if
+ * it parses to that data. Otherwise the text is written again from the data, which loses its comments and layout. All
+ * of these throw InputError for invalid YAML.
  */
 import { escapeControlChars } from '../base/text.ts';
-import { isRecord, isSameValue, readPlainOrNull, readYaml, valueAt, type ParsedYaml, type YamlPath } from './yaml-text.ts';
 import { InputError } from './input-error.ts';
+import {
+  isRecord,
+  isSameValue,
+  readPlainOrNull,
+  readYaml,
+  valueAt,
+  type ParsedYaml,
+  type YamlPath,
+} from './yaml-text.ts';
 
 type Entries = readonly (readonly [string, unknown])[];
 
-/** Replaces the key and value at a path with `entry`. Unless that has more lines, later lines keep their numbers, so errors still point into the file. */
+/**
+ * Replaces the key and value at a path with `entry`. Unless that has more lines, later lines keep their numbers, so
+ * errors still point into the file.
+ */
 export function replaceEntry(text: string, path: YamlPath, entry: string): string {
   const source = text.replace(/^\ufeff/, '');
   const yaml = readYaml(source, 'scenario');
@@ -29,7 +41,9 @@ export function removeEntry(text: string, path: YamlPath): string {
 
   const { from, to } = yaml.rangeOf(path);
   const comma = /^\s*,/.exec(source.slice(to))?.[0] ?? '';
-  const wanted = editMapping(yaml.plain, path.slice(0, -1), (entries) => entries.filter(([key]) => key !== path.at(-1)));
+  const wanted = editMapping(yaml.plain, path.slice(0, -1), (entries) =>
+    entries.filter(([key]) => key !== path.at(-1)),
+  );
   return chooseText(replaceRange(source, from, to + comma.length, ''), wanted);
 }
 
@@ -42,7 +56,8 @@ export function setEntry(text: string, key: string, value: string, after?: strin
   if (keys.includes(key)) return replaceEntry(source, [key], entry);
 
   const previous = keys.find((each) => each === after) ?? keys.at(-1);
-  const inserted = previous === undefined ? `${source}\n${entry}\n`.trimStart() : insertAfter(source, yaml, previous, entry);
+  const inserted =
+    previous === undefined ? `${source}\n${entry}\n`.trimStart() : insertAfter(source, yaml, previous, entry);
   // The scenario's parser reports a text that isn't a mapping.
   if (!isRecord(yaml.plain) && yaml.plain !== '') return inserted;
 
@@ -66,7 +81,9 @@ export function withSeed(text: string, seed: string): string {
 
 function chooseText(edited: string, wanted: unknown): string {
   // JSON is YAML, and it can hold any text exactly.
-  return isSameValue(readPlainOrNull(edited), wanted) ? edited : `${escapeControlChars(JSON.stringify(wanted, null, 2), '\n')}\n`;
+  return isSameValue(readPlainOrNull(edited), wanted)
+    ? edited
+    : `${escapeControlChars(JSON.stringify(wanted, null, 2), '\n')}\n`;
 }
 
 function entriesOf(value: unknown): Entries {
@@ -76,17 +93,25 @@ function entriesOf(value: unknown): Entries {
 /** Returns a copy of the data in which the mapping at this path has other entries. */
 function editMapping(value: unknown, [first, ...rest]: YamlPath, edit: (entries: Entries) => Entries): unknown {
   if (first === undefined) return Object.fromEntries(edit(entriesOf(value)));
-  if (Array.isArray(value)) return value.map((item: unknown, i) => (i === first ? editMapping(item, rest, edit) : item));
-  return Object.fromEntries(entriesOf(value).map(([key, each]) => [key, key === first ? editMapping(each, rest, edit) : each]));
+  if (Array.isArray(value)) {
+    return value.map((item: unknown, i) => (i === first ? editMapping(item, rest, edit) : item));
+  }
+  return Object.fromEntries(
+    entriesOf(value).map(([key, each]) => [key, key === first ? editMapping(each, rest, edit) : each]),
+  );
 }
 
-/** Keeps the number of lines where it can. What follows the range keeps its column, because a line in braces must stay indented. */
+/**
+ * Keeps the number of lines where it can. What follows the range keeps its column, because a line in braces must stay
+ * indented.
+ */
 function replaceRange(source: string, from: number, to: number, replacement: string): string {
   const lines = source.slice(from, to).split(/(\r\n?|\n)/);
   const breaks = lines
     .filter((_, i) => i % 2 === 1)
     .slice(replacement.split('\n').length - 1)
     .join('');
+
   const rest = source.slice(to);
 
   const needsIndent = breaks !== '' && /^[^\r\n]/.test(rest);

@@ -20,7 +20,10 @@ export function readListText(text: string, path: YamlPath): string {
   return list === null ? '' : list.indent + source.slice(list.from, list.to);
 }
 
-/** `before` is a reformatted copy of the list at `path`, and `after` is that copy with an edit. Returns null if it's no longer a list. */
+/**
+ * `before` is a reformatted copy of the list at `path`, and `after` is that copy with an edit. Returns null if it's no
+ * longer a list.
+ */
 export function withEditedList(text: string, path: YamlPath, before: string, after: string): string | null {
   if (before === after) return text;
   const isEmpty = after.replaceAll(COMMENT, '').trim() === '';
@@ -36,6 +39,7 @@ export function withEditedList(text: string, path: YamlPath, before: string, aft
     .join('')
     .trimEnd()
     .replaceAll(/\n(?=.)/g, `\n${list.indent}`);
+
   const spliced = source.slice(0, list.from) + lines + source.slice(list.to);
 
   // A list in brackets, for example, can't be changed line by line.
@@ -54,7 +58,9 @@ export function withValue(text: string, path: YamlPath, value: unknown): string 
 
   // A map in braces, for example, can't be changed line by line.
   const spliced = copyEntry(reformatted, source, path);
-  return spliced !== null && isSameValue(readPlainOrNull(spliced), readPlainOrNull(reformatted)) ? spliced : reformatted;
+  return spliced !== null && isSameValue(readPlainOrNull(spliced), readPlainOrNull(reformatted))
+    ? spliced
+    : reformatted;
 }
 
 /** Gives `target` the lines that `origin` has for one key. */
@@ -63,7 +69,9 @@ function copyEntry(origin: string, target: string, path: YamlPath): string | nul
   const [copied, replaced] = [locateEntry(origin, path), locateEntry(text, path)];
   if (copied === null || replaced === null) return null;
 
-  const lines = origin.slice(copied.from, copied.to).replaceAll(new RegExp(`^${copied.indent}(?=.)`, 'gm'), replaced.indent);
+  const lines = origin
+    .slice(copied.from, copied.to)
+    .replaceAll(new RegExp(`^${copied.indent}(?=.)`, 'gm'), replaced.indent);
   return text.slice(0, replaced.from) + lines + text.slice(replaced.to);
 }
 

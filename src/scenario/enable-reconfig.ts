@@ -7,16 +7,21 @@ import { parseDraft } from './yaml-text.ts';
 /** Settings that must be true. `skipACL` is needed because the ACL otherwise allows a reconfig only to the super user. */
 const SETTINGS = ['reconfigEnabled', 'skipACL'] as const;
 
-/** Turns the settings on, and adds a client if there is none. The rest of the text stays unchanged. Returns null if the text is not a map. */
+/**
+ * Turns the settings on, and adds a client if there is none. The rest of the text stays unchanged. Returns null if the
+ * text is not a map.
+ */
 export function enableReconfig(text: string): string | null {
   const source = alignWhitespace(text);
   const { contents } = parseDraft(source);
   if (!isMap(contents)) return null;
+
   const ensemble = contents.get('ensemble', true);
   const edits = isMap(ensemble)
     ? SETTINGS.map((key) => setTrue(source, ensemble, key))
     : [insertEntryEdit(source, contents, `ensemble: { ${SETTINGS.map((key) => `${key}: true`).join(', ')} }`)];
   if (!contents.has('clients')) edits.push(insertEntryEdit(source, contents, 'clients: [operator]'));
+
   // Applies the last edit first, so that the offsets of the others stay valid.
   return edits
     .toSorted((a, b) => b.from - a.from)

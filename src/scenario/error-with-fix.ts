@@ -39,61 +39,89 @@ function buildExample(
 ): FixExample | null {
   const found = valueAt(yaml.plain, path);
   const parent = valueAt(yaml.plain, path.slice(0, -1));
-  const others = isRecord(parent) ? Object.fromEntries(Object.entries(parent).filter(([name]) => name !== path.at(-1))) : null;
-  if (key !== undefined && beside !== undefined)
+  const others = isRecord(parent)
+    ? Object.fromEntries(Object.entries(parent).filter(([name]) => name !== path.at(-1)))
+    : null;
+  if (key !== undefined && beside !== undefined) {
     return replacementExample(yaml, path.slice(0, -1), { [key]: value ?? found, ...beside, ...others });
+  }
+
   if (key !== undefined) {
     const text = `${scalarText(key)}: ${flowYaml(value ?? found)}`;
-    if (value !== undefined || text.length <= REPEATED_VALUE_LENGTH_MAX) return { text, insert: text, ...yaml.rangeOf(path) };
+    if (value !== undefined || text.length <= REPEATED_VALUE_LENGTH_MAX) {
+      return { text, insert: text, ...yaml.rangeOf(path) };
+    }
     const { from } = yaml.rangeOf(path);
     return { text: `${key}:`, insert: key, from, to: from + String(path.at(-1)).length };
   }
+
   if (value !== undefined) return replacementExample(yaml, path, value);
   // The word may come from `$it` or from a group's count, and then the file doesn't have it.
   const swapped = swap === undefined ? found : replaceWord(found, swap);
   if (JSON.stringify(swapped) !== JSON.stringify(found)) return replacementExample(yaml, path, swapped);
   if (isUnwanted === true && others !== null) return replacementExample(yaml, path.slice(0, -1), others);
   if (skipsDefault === true) return null;
+
   const names = extractNodeNames(yaml.plain);
   for (let at = path; at.length > 0; at = at.slice(0, -1)) {
     const example = exampleForPath(at, names);
     if (example === null) continue;
+
     const needsClient = names.clients.length === 0 && pathWithinLine(at) !== null && /\balice\b/.test(example);
     if (needsClient) return replacementExample(yaml, ['clients'], ['alice']);
 
     // A whole section without the wrong key wouldn't show how to write it, and would replace the user's other keys.
     const key = path.findLast((part) => typeof part === 'string');
     const hidesKey =
-      found !== undefined && pathWithinLine(path) === null && key !== undefined && !at.includes(key) && !example.includes(`${key}:`);
+      found !== undefined &&
+      pathWithinLine(path) === null &&
+      key !== undefined &&
+      !at.includes(key) &&
+      !example.includes(`${key}:`);
+
     return hidesKey ? null : replacementExample(yaml, at, readYaml(example, 'example').plain);
   }
+
   return path.length === 0 ? replacementExample(yaml, [], { name: 'My scenario' }) : null;
 }
 
-/** Shows the new value with its key, or as a whole entry of a section such as `script`, because a bare value doesn't say where it goes. */
+/**
+ * Shows the new value with its key, or as a whole entry of a section such as `script`, because a bare value doesn't say
+ * where it goes.
+ */
 function replacementExample(yaml: ParsedYaml, path: YamlPath, value: unknown): FixExample {
   const last = path.at(-1);
   const outer = path.slice(0, -1);
   const parent = valueAt(yaml.plain, outer);
   const isSection = outer.length === 1 && !['clients', 'mutations', 'check', 'next'].includes(String(outer[0]));
-  if (typeof last === 'number' && !isSection)
+  if (typeof last === 'number' && !isSection) {
     return replacementExample(yaml, outer, Array.isArray(parent) ? parent.with(last, value) : value);
+  }
+
   if (typeof last !== 'string') {
     const text = entryText(value);
     return { text, insert: text, ...yaml.rangeOf(path) };
   }
+
   const text = `${scalarText(last)}: ${flowYaml(value)}`;
   if (valueAt(yaml.plain, path) !== undefined) return { text, insert: text, ...yaml.rangeOf(path) };
   if (outer.length > 0) return replacementExample(yaml, outer, { ...(isRecord(parent) ? parent : {}), [last]: value });
+
   const { from } = yaml.rangeOf(last !== 'name' && valueAt(yaml.plain, ['script']) !== undefined ? ['script'] : []);
   return { text, insert: `${text}\n`, from, to: from };
 }
 
 function replaceWord(value: unknown, swap: readonly [string, string]): unknown {
   // An entry that's wrong as a whole may also be the start of a correct one.
-  if (Array.isArray(value) && value.includes(swap[0])) return value.map((each: unknown) => (each === swap[0] ? swap[1] : each));
+  if (Array.isArray(value) && value.includes(swap[0])) {
+    return value.map((each: unknown) => (each === swap[0] ? swap[1] : each));
+  }
+
   if (Array.isArray(value)) return value.map((each) => replaceWord(each, swap));
-  if (isRecord(value)) return Object.fromEntries(Object.entries(value).map(([key, each]) => [key, replaceWord(each, swap)]));
+  if (isRecord(value)) {
+    return Object.fromEntries(Object.entries(value).map(([key, each]) => [key, replaceWord(each, swap)]));
+  }
+
   const word = new RegExp(`(?<![\\w/.-])${swap[0].replace(/[^\w\s]/g, '\\$&')}(?![\\w/.-])`, 'g');
   return String(value).replace(word, () => swap[1]);
 }

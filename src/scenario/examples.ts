@@ -1,4 +1,7 @@
-/** Short examples of the keys, verbs, and operations of a scenario, for error messages and completion. Tests paste each one and parse it. */
+/**
+ * Short examples of the keys, verbs, and operations of a scenario, for error messages and completion. Tests paste each
+ * one and parse it.
+ */
 import { isVerb, VERBS_BY_NAME, type VerbName } from '../actions/catalog.ts';
 import type { YamlPath } from './yaml-text.ts';
 
@@ -151,7 +154,10 @@ export function pathWithinLine([section, first, second, ...rest]: YamlPath): Yam
   return section === 'beats' && (second === 'do' || second === 'setup') ? behind(rest) : null;
 }
 
-/** Returns a valid value for the path as YAML, using the scenario's own servers and clients. Null if there's no example for exactly this path. */
+/**
+ * Returns a valid value for the path as YAML, using the scenario's own servers and clients. Null if there's no example
+ * for exactly this path.
+ */
 export function exampleForPath(path: YamlPath, names: NodeNames): string | null {
   const example = genericExample(path);
   if (example === null || (path[0] === 'clients' && path.length === 1)) return example;
@@ -162,7 +168,10 @@ export function exampleForPath(path: YamlPath, names: NodeNames): string | null 
 export function listVerbExamples(verb: VerbName, names: NodeNames): string[] {
   const definition = VERBS_BY_NAME[verb];
   const short = exampleForPath(['script', 0, verb], names) ?? [];
-  const full = 'example' in definition && definition.valueShape.is === 'map' ? withOwnNames(String(definition.example), names) : [];
+  const full =
+    'example' in definition && definition.valueShape.is === 'map'
+      ? withOwnNames(String(definition.example), names)
+      : [];
   return [...new Set([short, full].flat())];
 }
 
@@ -178,7 +187,13 @@ function genericExample(path: YamlPath): string | null {
     const definition = VERBS_BY_NAME[verb];
     return VERB_EXAMPLES[verb] ?? ('example' in definition ? String(definition.example) : null);
   }
-  if (path[0] === 'script' && path[2] === 'do' && path.length > 3) return genericExample(['script', 0, ...(pathWithinLine(path) ?? [])]);
-  const dotted = path.map((part, i) => (typeof part === 'number' ? '[]' : i === 0 ? part : path[0] === 'try' ? '.*' : `.${part}`)).join('');
+
+  if (path[0] === 'script' && path[2] === 'do' && path.length > 3) {
+    return genericExample(['script', 0, ...(pathWithinLine(path) ?? [])]);
+  }
+
+  const dotted = path
+    .map((part, i) => (typeof part === 'number' ? '[]' : i === 0 ? part : path[0] === 'try' ? '.*' : `.${part}`))
+    .join('');
   return Object.hasOwn(KEY_EXAMPLES, dotted) ? (KEY_EXAMPLES[dotted] ?? null) : null;
 }

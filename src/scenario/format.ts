@@ -1,27 +1,34 @@
-/** Formats the data of a scenario as a readable YAML file. Each entry has its own line, and short values stay on one line. */
+import { Document, isCollection, isMap, isPair, isScalar, isSeq, visit } from 'yaml';
+/**
+ * Formats the data of a scenario as a readable YAML file. Each entry has its own line, and short values stay on one
+ * line.
+ */
 import { escapeControlChars } from '../base/text.ts';
 import { SCRIPT_FILE } from '../programs/files.ts';
-import { Document, isCollection, isMap, isPair, isScalar, isSeq, visit } from 'yaml';
 
 /** Longest map or list that stays on one line, in characters of JSON. */
 const FLOW_MAX = 120;
 
 /**
- * Formats the data. Scalars are written as strings, so numbers need no quotes. Control characters are escaped, so that editors
- * and terminals show them.
+ * Formats the data. Scalars are written as strings, so numbers need no quotes. Control characters are escaped, so that
+ * editors and terminals show them.
  */
 export function formatScenarioYaml(plain: Readonly<Record<string, unknown>>): string {
   const document = new Document(stringifyScalars(plain), { schema: 'failsafe', aliasDuplicateObjects: false });
   visit(document, {
     Scalar: (_, scalar) => {
-      if (typeof scalar.value === 'string' && escapeControlChars(scalar.value, '\n\t') !== scalar.value) scalar.type = 'QUOTE_DOUBLE';
+      if (typeof scalar.value === 'string' && escapeControlChars(scalar.value, '\n\t') !== scalar.value) {
+        scalar.type = 'QUOTE_DOUBLE';
+      }
     },
     Pair: (_, pair) => {
       const key = isScalar(pair.key) ? pair.key.value : '';
       // Writes the description as a folded paragraph, and the sections in BLOCK_SECTIONS with one entry on each line.
       if (key === 'about' && isScalar(pair.value)) pair.value.type = 'BLOCK_FOLDED';
       else if (isScalar(pair.value) && SCRIPT_FILE.test(String(key))) pair.value.type = 'BLOCK_LITERAL';
-      else if (!BLOCK_SECTIONS.some((name) => name === key) && isCollection(pair.value)) pair.value.flow = isShort(pair.value);
+      else if (!BLOCK_SECTIONS.some((name) => name === key) && isCollection(pair.value)) {
+        pair.value.flow = isShort(pair.value);
+      }
     },
     Seq: (_, seq, path) => {
       const parent = path.at(-1);
@@ -34,7 +41,10 @@ export function formatScenarioYaml(plain: Readonly<Record<string, unknown>>): st
       if (typeof key === 'number' && map.items.length > 1 && (isClick || map.has('name'))) map.flow = true;
     },
   });
-  return escapeControlChars(document.toString({ lineWidth: 140, flowCollectionPadding: true, doubleQuotedAsJSON: true }), '\n\t');
+  return escapeControlChars(
+    document.toString({ lineWidth: 140, flowCollectionPadding: true, doubleQuotedAsJSON: true }),
+    '\n\t',
+  );
 }
 
 const BLOCK_SECTIONS = ['clients', 'script', 'schedule', 'clicks', 'expect', 'program'] as const;

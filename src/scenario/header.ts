@@ -14,7 +14,10 @@ export function readHeaderField(text: string, key: 'name' | 'about'): string {
     .replace(/^(["'])(.*)\1$/, '$2');
 }
 
-/** The name of a scenario that has none. Text from the editor, a link, or standard input has a label without an extension instead of a file. */
+/**
+ * The name of a scenario that has none. Text from the editor, a link, or standard input has a label without an
+ * extension instead of a file.
+ */
 export function defaultScenarioName(file: string): string {
   return /([^/\\]*[^/\\\s])\.\w+$/.exec(file)?.[1] ?? 'Untitled';
 }
@@ -40,7 +43,8 @@ export function indentOfKeys(text: string): string {
 }
 
 /** Quoted text, a comment, a bracket, or plain text. */
-export const FLOW_TOKEN = /"(?:[^"\\]|\\.)*"|'[^']*'|#.*|[[\]{},:]|[^\s[\]{},:](?:[^\s[\]{},:]|[ \t]+(?=[^\s#[\]{},:]))*/g;
+export const FLOW_TOKEN =
+  /"(?:[^"\\]|\\.)*"|'[^']*'|#.*|[[\]{},:]|[^\s[\]{},:](?:[^\s[\]{},:]|[ \t]+(?=[^\s#[\]{},:]))*/g;
 
 export function topLevelKeys(written: string): string[] {
   const text = alignWhitespace(written);
@@ -49,6 +53,7 @@ export function topLevelKeys(written: string): string[] {
     const keyLine = new RegExp(`^ {${indentOfKeys(text).length}}["']?(\\w+)["']?[ \\t]*:`, 'gm');
     return [...text.matchAll(keyLine)].map(([, key = '']) => key);
   }
+
   const tokens = text.slice(start).match(FLOW_TOKEN) ?? [];
   let depth = 0;
   return tokens.flatMap((token, i) => {

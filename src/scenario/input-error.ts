@@ -22,7 +22,12 @@ export class InputError extends Error {
   readonly example: FixExample | null;
 
   /** The example and the `choices` follow the message, each on its own line. */
-  constructor(place: SourceLocation, message: string, choices: readonly string[] = [], example: FixExample | null = null) {
+  constructor(
+    place: SourceLocation,
+    message: string,
+    choices: readonly string[] = [],
+    example: FixExample | null = null,
+  ) {
     const at = formatPlace(place);
     const what = example === null || /[.?]$/.test(message) ? message : `${message}.`;
     super(
@@ -32,6 +37,7 @@ export class InputError extends Error {
         ...choices,
       ].join('\n  '),
     );
+
     this.place = place;
     this.what = what;
     this.choices = choices;
@@ -45,13 +51,18 @@ export class InputErrorList extends InputError {
     super(first.place, first.what, first.choices, first.example);
     this.message = [first, ...others].map(({ message }) => message).join('\n');
     // Node prints the stack of an uncaught error, which has the message from the time of construction.
-    if (this.stack?.includes(this.message) === false) this.stack = this.stack.replace(first.message, () => this.message);
+    if (this.stack?.includes(this.message) === false) {
+      this.stack = this.stack.replace(first.message, () => this.message);
+    }
   }
 }
 
 const NAMES_MAX = 40;
 
-/** The known name that the author probably meant; null if none is close. Another number is a slip only in an ID such as ELEC-07: s9 doesn't mean s1. */
+/**
+ * The known name that the author probably meant; null if none is close. Another number is a slip only in an ID such as
+ * ELEC-07: s9 doesn't mean s1.
+ */
 export function nearestName(found: string, known: readonly string[]): string | null {
   const stem = /^(.*[a-z][_-]?)\d{1,2}$/.exec(found)?.[1];
   if (stem !== undefined && known.some((name) => name.replace(/\d{1,2}$/, '') === stem)) return null;
@@ -62,6 +73,7 @@ export function nearestName(found: string, known: readonly string[]): string | n
 export function unknownNameMessage(what: string, found: string, known: readonly string[]): string {
   const near = nearestName(found, known);
   if (near !== null && known.length > 2 * NAMES_MAX) return `unknown ${what} "${found}": did you mean ${near}?`;
+
   const more = known.length > NAMES_MAX ? ` and ${known.length - NAMES_MAX} more` : '';
   const list = `one of ${known.slice(0, NAMES_MAX).join(', ')}${more}`;
   const expected = near === null ? `expected ${list}` : `did you mean ${near}? Expected ${list}`;
@@ -69,7 +81,9 @@ export function unknownNameMessage(what: string, found: string, known: readonly 
 }
 
 export function describeFoundValue(value: unknown): string {
-  if (typeof value === 'string') return value === '' ? 'nothing' : JSON.stringify(value.length > 60 ? `${value.slice(0, 60)}...` : value);
+  if (typeof value === 'string') {
+    return value === '' ? 'nothing' : JSON.stringify(value.length > 60 ? `${value.slice(0, 60)}...` : value);
+  }
   if (!Array.isArray(value)) return 'a mapping';
   return value.length === 0 ? 'an empty list' : `a list of ${value.length}`;
 }

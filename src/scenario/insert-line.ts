@@ -13,17 +13,27 @@ type PlacedLine = { readonly text: string } & (
   | { readonly position: 'end' }
 );
 
-/** Returns the edit that adds a script line after the one at the offset, or at the end of the script. `alice` stands for the first client. */
+/**
+ * Returns the edit that adds a script line after the one at the offset, or at the end of the script. `alice` stands for
+ * the first client.
+ */
 export function insertLineEdit(draft: string, offset: number, line: string): TextEdit {
   const text = alignWhitespace(draft);
   const document = parseDraft(text);
-  const client = [document.getIn(['clients', 0, 'name']), document.getIn(['clients', 0])].find((name) => typeof name === 'string');
+  const client = [document.getIn(['clients', 0, 'name']), document.getIn(['clients', 0])].find(
+    (name) => typeof name === 'string',
+  );
   const own = line.replace(/^alice:/, () => `${client ?? 'alice'}:`);
 
   const script = document.get('script', true);
   const ranges = isSeq(script) ? listItemRanges(script) : [];
-  const index = ranges.findIndex(([from, to]) => offset >= text.lastIndexOf('\n', from) + 1 && offset <= lineEnd(text, to));
-  return placeLine(text, index === -1 ? { text: own, position: 'end' } : { text: own, position: 'after', path: ['script', index] });
+  const index = ranges.findIndex(
+    ([from, to]) => offset >= text.lastIndexOf('\n', from) + 1 && offset <= lineEnd(text, to),
+  );
+  return placeLine(
+    text,
+    index === -1 ? { text: own, position: 'end' } : { text: own, position: 'after', path: ['script', index] },
+  );
 }
 
 /** Lines for one place keep their order. */
@@ -50,6 +60,7 @@ function placeLine(text: string, line: PlacedLine): TextEdit {
     const index = typeof last === 'number' ? last : list.items.length - 1;
     return itemEdit(text, list, line.position === 'before' ? index : index + 1, line.text);
   }
+
   // A list that's shared through an alias can't be changed, so the line goes beside the `repeat` that uses it.
   if ('path' in line && path.length > 2) return placeLine(text, { ...line, path: path.slice(0, 2) });
   return firstLineEdit(text, document.contents, line.text);
@@ -60,11 +71,16 @@ function itemEdit(text: string, list: YAMLSeq, index: number, line: string): Tex
   const at = (from: number, insert: string): TextEdit => ({ from, to: from, insert });
   const start = list.range?.[0] ?? 0;
   const previousEnd = listItemRanges(list)[index - 1]?.[1];
-  if (list.flow === true)
-    return previousEnd === undefined ? at(start + 1, `${toFlowItem(line)}, `) : at(previousEnd, `, ${toFlowItem(line)}`);
+  if (list.flow === true) {
+    return previousEnd === undefined
+      ? at(start + 1, `${toFlowItem(line)}, `)
+      : at(previousEnd, `, ${toFlowItem(line)}`);
+  }
 
   const indent = ' '.repeat(start - text.lastIndexOf('\n', start - 1) - 1);
-  return previousEnd === undefined ? at(start, `- ${line}\n${indent}`) : at(lineEnd(text, previousEnd), `\n${indent}- ${line}`);
+  return previousEnd === undefined
+    ? at(start, `- ${line}\n${indent}`)
+    : at(lineEnd(text, previousEnd), `\n${indent}- ${line}`);
 }
 
 function listItemRanges({ items }: YAMLSeq): (readonly [from: number, to: number, ...rest: number[]])[] {
@@ -98,7 +114,8 @@ function firstLineEdit(text: string, root: unknown, line: string): TextEdit {
     return { from: end, to: end, insert: `\n${indent}${entry}` };
   }
 
-  // Only the key and an empty value are replaced, so that no text of the user's is lost, and a comment keeps the space before it.
+  // Only the key and an empty value are replaced, so that no text of the user's is lost, and a comment keeps the space
+  // before it.
   const [from, to] = rangeOf(script);
   const [empty = ''] = /^[^:]*:?(?:\s*(?:\[\s*\]|(?:null|Null|NULL|~)$))?/.exec(text.slice(from, to)) ?? [];
   return { from, to: from + empty.length, insert: entry };

@@ -1,15 +1,19 @@
 /**
- * Publishes the scenario format as JSON Schema, for completion and checks in editors. It uses draft 7, which editors support best.
+ * Publishes the scenario format as JSON Schema, for completion and checks in editors. It uses draft 7, which editors
+ * support best.
  *
- * Editors parse YAML scalars into numbers and booleans, so the schema allows these where our parser expects strings. Rules that JSON Schema cannot
- * express, such as references to names, are left to the parser.
+ * Editors parse YAML scalars into numbers and booleans, so the schema allows these where our parser expects strings.
+ * Rules that JSON Schema cannot express, such as references to names, are left to the parser.
  */
 import { parse } from 'yaml';
 import * as z from 'zod/mini';
-import type { ValueShape } from '../actions/value-shape.ts';
 import { isVerb, KILL_ALIAS, VERBS_BY_NAME, VERB_NAMES, type VerbName } from '../actions/catalog.ts';
+import type { ValueShape } from '../actions/value-shape.ts';
+import { RELEASE_PRESETS } from '../mutations/presets.ts';
 import { CONDITION_FORMS, NEGATED_FORM } from './condition.ts';
 import { scenarioDocumentSchema } from './document.ts';
+import { listVerbExamples } from './examples.ts';
+import { ALL_MODIFIERS } from './modifier-names.ts';
 import {
   actionModifiersOf,
   CLICK_MODIFIERS,
@@ -20,12 +24,9 @@ import {
   RESERVED_WORDS,
   type LineModifier,
 } from './modifiers.ts';
-import { ALL_MODIFIERS } from './modifier-names.ts';
 import { NAME_PATTERN } from './scalars.ts';
 import { EXPERIMENT_KEYS } from './variables.ts';
 import { BARE_VERBS, verbSchema } from './verb-schema.ts';
-import { RELEASE_PRESETS } from '../mutations/presets.ts';
-import { listVerbExamples } from './examples.ts';
 
 type Json = Record<string, unknown>;
 
@@ -117,7 +118,8 @@ function anyLineSchema(
 function repeatSchema(): Json {
   const repeat = {
     type: ['integer', 'string', 'array'],
-    description: 'Runs the lines under `do` this many times, or once for each name in a list. $it is the number or the name.',
+    description:
+      'Runs the lines under `do` this many times, or once for each name in a list. $it is the number or the name.',
     examples: ['3', 'all', '[s1, s2]'],
   };
   // `$it` can stand for any key or value, so a line that has it can't be checked until it's unrolled.
@@ -129,7 +131,10 @@ function repeatSchema(): Json {
 function verbLineSchema(verb: VerbName, beside: readonly LineModifier[], key: string = verb): Json {
   const { $schema: _, ...own } = toJsonSchema(verbSchema(verb));
   const examples = listVerbExamples(verb, EXAMPLE_NAMES).map((text): unknown => parse(text));
-  return lineSchema({ [key]: { ...own, description: descriptionOf(verb), examples }, ...modifierFields(beside) }, { required: [key] });
+  return lineSchema(
+    { [key]: { ...own, description: descriptionOf(verb), examples }, ...modifierFields(beside) },
+    { required: [key] },
+  );
 }
 
 function descriptionOf(verb: VerbName): string {
@@ -144,13 +149,17 @@ function operationSchema(beside: readonly LineModifier[]): Json {
   // A verb that accepts a string already matches the line of a client with its name, and a line must match only once.
   const takesString = (valueShape: ValueShape): boolean => valueShape.is !== 'map' || valueShape.short !== undefined;
   const isReserved = (word: string): boolean =>
-    word === KILL_ALIAS || RESERVED_WORDS.includes(word) || (isVerb(word) && takesString(VERBS_BY_NAME[word].valueShape));
+    word === KILL_ALIAS ||
+    RESERVED_WORDS.includes(word) ||
+    (isVerb(word) && takesString(VERBS_BY_NAME[word].valueShape));
+
   const words = [...VERB_NAMES, KILL_ALIAS, ...ALL_MODIFIERS].filter(isReserved).join('|');
   const operation = {
     type: 'string',
     description: 'An operation in zkCli syntax.',
     examples: ['create /a hello', 'set -v 0 /a there', 'get -w /a', 'ls /'],
   };
+
   // A client may be named "size".
   const { size, ...fields } = modifierFields(beside);
   const { description, examples } = recordOf(size);

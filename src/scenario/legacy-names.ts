@@ -2,8 +2,8 @@
 import { predates } from '../base/version.ts';
 
 /**
- * Directory in `scenarios/` for the earlier texts of built-in lessons, experiments, applications, and bugs. Links and commands of released
- * versions refer to them by their former names, and must still open them.
+ * Directory in `scenarios/` for the earlier texts of built-in lessons, experiments, applications, and bugs. Links and
+ * commands of released versions refer to them by their former names, and must still open them.
  */
 export const LEGACY_DIRECTORY = 'earlier';
 
@@ -13,7 +13,9 @@ export function resolveLegacyName(id: string): string {
 }
 
 const CHANGED_AFTER_0_4 =
-  'distance ensemble-size failover large-snapshot noisy-tenant observers rolling-restart session-timeout slow-disks three-sites'.split(' ');
+  'distance ensemble-size failover large-snapshot noisy-tenant observers rolling-restart session-timeout slow-disks three-sites'.split(
+    ' ',
+  );
 
 const CHANGED_AFTER_0_10 = [
   'apps/configuration',
@@ -25,23 +27,36 @@ const CHANGED_AFTER_0_10 = [
 
 const CHANGED_AFTER_0_12 = ['lessons/11-the-table-by-the-window', 'lessons/an-epoch-nobody-led'];
 
-/** Returns the name of the text that a link from this version meant. A built-in scenario whose run changes keeps its old text. */
+/**
+ * Returns the name of the text that a link from this version meant. A built-in scenario whose run changes keeps its old
+ * text.
+ */
 export function resolveLinkedName(id: string, version: string | null): string {
   if (id === 'bugs/zookeeper-3231' && predates(version, '0.14.0')) return `${LEGACY_DIRECTORY}/zookeeper-3231`;
   if (CHANGED_AFTER_0_12.includes(id) && predates(version, '0.13.0')) return resolveLegacyName(id);
   if (id === 'basics/best-log-wins' && predates(version, '0.12.0')) return `${LEGACY_DIRECTORY}/best-log-wins`;
   if (CHANGED_AFTER_0_10.includes(id) && predates(version, '0.11.0')) return id.replace(/^\w+/, LEGACY_DIRECTORY);
-  if (id === 'basics/live-ensemble' && predates(version, '0.10.0')) return `${LEGACY_DIRECTORY}/live-ensemble-simple-timing`;
+
+  if (id === 'basics/live-ensemble' && predates(version, '0.10.0')) {
+    return `${LEGACY_DIRECTORY}/live-ensemble-simple-timing`;
+  }
+
   if (id === 'lessons/08-bob-in-the-rain' && predates(version, '0.7.0')) return resolveLegacyName(id);
   if (!predates(version, '0.5.0')) return id;
   if (id === 'lessons/04-who-gets-the-crown') return resolveLegacyName(id);
+
   const changed = CHANGED_AFTER_0_4.find((name) => id === `experiments/${name}`);
   return changed === undefined ? id : `${LEGACY_DIRECTORY}/${changed}-experiment`;
 }
 
-const REPLACED_SERVICES = ['configuration', 'group-membership', 'leader-election', 'lock', 'naming'].map((name) => `services/${name}`);
+const REPLACED_SERVICES = ['configuration', 'group-membership', 'leader-election', 'lock', 'naming'].map(
+  (name) => `services/${name}`,
+);
 
-/** Whether menus leave a built-in scenario out, because a newer lesson or an application has replaced it. It still runs by its name. */
+/**
+ * Whether menus leave a built-in scenario out, because a newer lesson or an application has replaced it. It still runs
+ * by its name.
+ */
 export function isSuperseded(id: string): boolean {
   return id.startsWith(`${LEGACY_DIRECTORY}/`) || REPLACED_SERVICES.includes(id);
 }

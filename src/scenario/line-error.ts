@@ -1,10 +1,10 @@
+import { isVerb, VERB_NAMES, VERBS_BY_NAME, type VerbName } from '../actions/catalog.ts';
 /** Errors for script lines with a word that isn't recognized. They guess what the author meant. */
 import { closestMatch } from '../base/text.ts';
-import { isVerb, VERB_NAMES, VERBS_BY_NAME, type VerbName } from '../actions/catalog.ts';
 import { parseCondition } from './condition.ts';
-import { isOperation } from './operation-error.ts';
 import { entryText, extractNodeNames, inputErrorAt } from './error-with-fix.ts';
 import type { InputError } from './input-error.ts';
+import { isOperation } from './operation-error.ts';
 import { NAME_PATTERN } from './scalars.ts';
 import { keyBesideVerbError, omitKey, strayKeyError } from './stray-key-error.ts';
 import { extractLineNames } from './verb-line.ts';
@@ -32,11 +32,17 @@ const SYNONYMS = new Map([
 /** Keys that have no single counterpart, with what to write instead. */
 const UNSAYABLE = new Map([
   ['retry', 'A client never retries a request. Wait with "until: CLIENT is connected", and write the line again'],
-  ['slow', 'Say what is slow: "link: { from: s1, to: all, latency: 100ms }", "disk: { server: s1, slow: 10 }", or "pause: s1" with "for"'],
+  [
+    'slow',
+    'Say what is slow: "link: { from: s1, to: all, latency: 100ms }", "disk: { server: s1, slow: 10 }", or "pause: s1" with "for"',
+  ],
   ['always', 'Put "always" at the top level, beside "script"'],
   ['never', 'Put "always: [not CONDITION]" at the top level, beside "script"'],
   ['times', 'To run a line several times, put it under "do" in a "repeat"'],
-  ['include', 'A scenario is a single file, so copy the lines into it. To run one script with several values, use "vary"'],
+  [
+    'include',
+    'A scenario is a single file, so copy the lines into it. To run one script with several values, use "vary"',
+  ],
 ]);
 
 /** For a line whose key `actor` is a verb, or a client if `verb` is null. `path` ends in the unknown key. */
@@ -54,18 +60,26 @@ export function unknownLineKeyError(
 
   const near = SYNONYMS.get(key) ?? closestMatch(key, allowed);
   if (near === null || !allowed.includes(near)) return strayKeyError(yaml, path, actor, verb, allowed);
-  return inputErrorAt(yaml, path, `unknown option "${key}". Did you mean ${near}?`, { place: yaml.keyPlaceOf(path), key: near });
+  return inputErrorAt(yaml, path, `unknown option "${key}". Did you mean ${near}?`, {
+    place: yaml.keyPlaceOf(path),
+    key: near,
+  });
 }
 
 function unsayableKeyError(yaml: ParsedYaml, path: YamlPath): InputError | null {
   const key = String(path.at(-1));
   const place = yaml.keyPlaceOf(path);
-  if (key === 'repeat') return inputErrorAt(yaml, path, '"repeat" only works under "script"', { place, at: path.slice(0, -1) });
+  if (key === 'repeat') {
+    return inputErrorAt(yaml, path, '"repeat" only works under "script"', { place, at: path.slice(0, -1) });
+  }
+
   if (key === 'rolling') return rollingError(yaml, path);
   if (key === 'parallel') return parallelError(yaml, path);
 
   const instead = UNSAYABLE.get(key.replace('retries', 'retry'));
-  return instead === undefined ? null : inputErrorAt(yaml, path, `a line can't have "${key}". ${instead}`, { place, skipsDefault: true });
+  return instead === undefined
+    ? null
+    : inputErrorAt(yaml, path, `a line can't have "${key}". ${instead}`, { place, skipsDefault: true });
 }
 
 function rollingError(yaml: ParsedYaml, path: YamlPath): InputError | null {
@@ -91,6 +105,7 @@ function parallelError(yaml: ParsedYaml, path: YamlPath): InputError | null {
     valueAt(yaml.plain, path),
     clients.map((name) => ({ [name]: 'ls /' })),
   ].flat();
+
   const request = candidates.find(isRequest);
 
   const message = `a line can't have "parallel". Give each request its own line with "async: true", so that the script doesn't wait for it`;
@@ -111,29 +126,41 @@ export function unknownVerbOrClientError(
   const text = typeof value === 'string' ? value : '';
   const unsayable = isOperation(text) ? null : unsayableKeyError(yaml, path);
   if (unsayable !== null) return unsayable;
-  if (key === 'not' && parseCondition(`not ${text}`) !== null)
+
+  if (key === 'not' && parseCondition(`not ${text}`) !== null) {
     return inputErrorAt(yaml, path, '"not" is part of a condition', { place, key: 'check', value: `not ${text}` });
+  }
+
   if (isGroup(yaml, key)) {
     const message = `"${key}" is a group, and a group can run an operation only under "script"`;
     return inputErrorAt(yaml, path, message, { place, key: `${key}1` });
   }
+
   if (isOperation(text) && new RegExp(`^${NAME_PATTERN}$`).test(key) && closestMatch(key, clients) === null) {
     const listed = valueAt(yaml.plain, ['clients']);
     const fix = { place, at: ['clients'], value: [listed ?? [], key].flat() };
     return inputErrorAt(yaml, path, `unknown client "${key}". Add it to "clients"`, fix);
   }
+
   if (isOperation(`${key} ${text}`)) {
     const [client] = clients;
     const message = `"${key}" is an operation, so it must follow the name of a client`;
-    if (client === undefined) return inputErrorAt(yaml, path, `${message}. Declare one first`, { place, at: ['clients'] });
+    if (client === undefined) {
+      return inputErrorAt(yaml, path, `${message}. Declare one first`, { place, at: ['clients'] });
+    }
     return inputErrorAt(yaml, path, message, { place, key: client, value: `${key} ${text}` });
   }
-  const near = SYNONYMS.get(key) ?? closestMatch(key, isOperation(text) ? clients : [...VERB_NAMES, 'repeat', ...clients, ...modifiers]);
+
+  const near =
+    SYNONYMS.get(key) ??
+    closestMatch(key, isOperation(text) ? clients : [...VERB_NAMES, 'repeat', ...clients, ...modifiers]);
+
   // A slip rarely changes the first letter: "block" doesn't mean "clock", nor "unpartition" "partition".
   const isSlip = SYNONYMS.has(key) || near?.[0] === key[0]?.toLowerCase();
   const guessed = isSlip || isOperation(text) ? null : guessedVerbError(yaml, path, clients);
   if (guessed !== null) return guessed;
   if (near === null) return unknownWordError(yaml, path, clients);
+
   const what = isVerb(near) || near === 'repeat' ? 'verb' : clients.includes(near) ? 'client' : 'option';
   const better = near === 'partition' && text !== '' ? { value: [text.split(/,\s*/)] } : {};
   return inputErrorAt(yaml, path, `unknown ${what} "${key}". Did you mean ${near}?`, { place, key: near, ...better });
@@ -163,10 +190,16 @@ function unknownWordError(yaml: ParsedYaml, path: YamlPath, clients: readonly st
 
 function isGroup({ plain }: ParsedYaml, name: string): boolean {
   const declared = valueAt(plain, ['clients']);
-  return Array.isArray(declared) && declared.some((each) => valueAt(each, ['name']) === name && valueAt(each, ['count']) !== undefined);
+  return (
+    Array.isArray(declared) &&
+    declared.some((each) => valueAt(each, ['name']) === name && valueAt(each, ['count']) !== undefined)
+  );
 }
 
-/** Corrects a script line that was written as plain text, such as `kill s1`; undefined if its first word is neither a verb nor a client. */
+/**
+ * Corrects a script line that was written as plain text, such as `kill s1`; undefined if its first word is neither a
+ * verb nor a client.
+ */
 export function guessLineFromText(text: string, clients: readonly string[]): unknown {
   const [, actor = '', rest = ''] = /^([\w-]+)[:\s]*(.*)$/.exec(text) ?? [];
   if (parseCondition(text) !== null) return { check: text };

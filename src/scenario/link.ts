@@ -1,25 +1,27 @@
 /**
- * Links to a run: everything needed to repeat it, as the fragment of a URL. The page and the command line use the same format:
- * `#k=<check>&v=<format>-<engine>&s=<scenario>&seed=<seed>&e=<event>&h=<hash>&do=<clicks>`.
+ * Links to a run: everything needed to repeat it, as the fragment of a URL. The page and the command line use the same
+ * format: `#k=<check>&v=<format>-<engine>&s=<scenario>&seed=<seed>&e=<event>&h=<hash>&do=<clicks>`.
  *
- * `k` is a checksum of the rest. `s` names a scenario of the library, or holds `~` and the packed text of one; `t` may hold that text instead.
- * `do` holds packed clicks. `seed`, `preset`, `mutate`, `mode` and `until` override the head of the file.
+ * `k` is a checksum of the rest. `s` names a scenario of the library, or holds `~` and the packed text of one; `t` may
+ * hold that text instead. `do` holds packed clicks. `seed`, `preset`, `mutate`, `mode` and `until` override the head of
+ * the file.
  *
- * `e` is the selected event, and `h` the hash of the trace there. `m` holds shortened hashes at earlier events. `lesson` is the position in a lesson.
- * `at` is the clock's time if it's after the event's, and `head` is a later event that the run has reached. `by` lists the clicks that
- * were made by hand and the periods of chaos, as in `0.1.4000000-9000000`. `own=1` says that the user wrote or opened the
- * scenario, so that the page judges its `expect` with the clicks.
+ * `e` is the selected event, and `h` the hash of the trace there. `m` holds shortened hashes at earlier events.
+ * `lesson` is the position in a lesson. `at` is the clock's time if it's after the event's, and `head` is a later event
+ * that the run has reached. `by` lists the clicks that were made by hand and the periods of chaos, as in
+ * `0.1.4000000-9000000`. `own=1` says that the user wrote or opened the scenario, so that the page judges its `expect`
+ * with the clicks.
  *
- * Packed text is base64url of UTF-8, usually after a raw deflate. The caller must unpack it, because browsers inflate asynchronously and this layer
- * is synchronous.
+ * Packed text is base64url of UTF-8, usually after a raw deflate. The caller must unpack it, because browsers inflate
+ * asynchronously and this layer is synchronous.
  */
 import { joinFirstFew } from '../base/english.ts';
 import { hashString } from '../base/hash.ts';
 import { truncateText } from '../base/text.ts';
 import type { ManualAction, ActionOrigins } from './click.ts';
+import { findDivergence, type Divergence } from './divergence.ts';
 import { InputError } from './input-error.ts';
 import { resolveLinkedName } from './legacy-names.ts';
-import { findDivergence, type Divergence } from './divergence.ts';
 
 /** Version of the link format. Raise it when older versions would misread new links. */
 const FORMAT = 1;
@@ -105,12 +107,16 @@ export interface PackedLink extends LinkViewState {
 export function readPackedLink(fragment: string): PackedLink | null {
   const [, check, rest = ''] = /^#?(?:k=([^&]*)(?:&|$))?(.*)$/s.exec(fragment) ?? [];
   if (rest === '' && check === undefined) return null;
+
   const fields = parseFields(rest);
-  const isChanged = check !== undefined && check !== computeChecksum(withoutLesson(rest)) && check !== computeChecksum(rest);
+  const isChanged =
+    check !== undefined && check !== computeChecksum(withoutLesson(rest)) && check !== computeChecksum(rest);
   const engine = parseEngineVersion(fields, isChanged);
   const seed = fields.get('seed')?.[0];
-  if (seed !== undefined && seed.length > SEED_MAX)
+  if (seed !== undefined && seed.length > SEED_MAX) {
     throw invalidLinkError(`its seed has ${seed.length} characters, but the limit is ${SEED_MAX}`, isChanged);
+  }
+
   const hash = fields.get('h')?.[0] ?? null;
   const time = parseNumberField(fields, 'at', isChanged);
   const head = parseNumberField(fields, 'head', isChanged);
@@ -153,14 +159,20 @@ export function completeLink(
 }
 
 /** Returns the parts of a link that must be packed; null for those that it does not have. */
-export function partsToPack({ scenario, clicks }: RunLink): { readonly text: string | null; readonly clicks: string | null } {
+export function partsToPack({ scenario, clicks }: RunLink): {
+  readonly text: string | null;
+  readonly clicks: string | null;
+} {
   return {
     text: 'text' in scenario ? scenario.text : null,
     clicks: clicks.length === 0 ? null : clicks.map(({ after, at, line }) => `${after} ${at} ${line}`).join('\n'),
   };
 }
 
-export function formatLinkFragment(link: RunLink, packed: { readonly text: string | null; readonly clicks: string | null }): string {
+export function formatLinkFragment(
+  link: RunLink,
+  packed: { readonly text: string | null; readonly clicks: string | null },
+): string {
   const { scenario, choices, event, hash, marks, origins, lesson, engine } = link;
   const { seed, preset, mutate, mode, until } = choices;
   const fields: (readonly [Field, string | null | undefined])[] = [
@@ -181,7 +193,10 @@ export function formatLinkFragment(link: RunLink, packed: { readonly text: strin
     ['lesson', encoded(lesson ?? undefined)],
     ['do', packed.clicks],
   ];
-  const rest = fields.flatMap(([key, value]) => (value === null || value === undefined ? [] : [`${key}=${value}`])).join('&');
+
+  const rest = fields
+    .flatMap(([key, value]) => (value === null || value === undefined ? [] : [`${key}=${value}`]))
+    .join('&');
   return `#k=${computeChecksum(withoutLesson(rest))}&${rest}`;
 }
 
@@ -196,10 +211,13 @@ export function shortenHash(hash: string): string {
 }
 
 /**
- * Finds where a run diverges from the run of the link. Null if no difference is found. `hashAt` returns null for an event that the run has not
- * reached.
+ * Finds where a run diverges from the run of the link. Null if no difference is found. `hashAt` returns null for an
+ * event that the run has not reached.
  */
-export function findDivergenceFromLink({ event, hash, marks }: RunLink, hashAt: (event: number) => string | null): Divergence | null {
+export function findDivergenceFromLink(
+  { event, hash, marks }: RunLink,
+  hashAt: (event: number) => string | null,
+): Divergence | null {
   if (event === null || hash === null || hashAt(event) === hash) return null;
   const said = [...checkpointEvents(event).slice(0, marks.length), event];
   const known = said.filter((at) => hashAt(at) !== null);
@@ -247,21 +265,31 @@ function decoded(text: string): string {
 function parseEngineVersion(fields: Fields, isChanged: boolean): string | null {
   const version = fields.get('v')?.[0];
   if (version === undefined) return null;
+
   const [, format = '', engine = ''] = /^(\d{1,9})(?:-(.{0,40}))?$/s.exec(version) ?? [];
-  if (format === '') throw invalidLinkError(`its format version must be a number, but got "${version.slice(0, 40)}"`, isChanged);
-  if (Number(format) > FORMAT)
+  if (format === '') {
+    throw invalidLinkError(`its format version must be a number, but got "${version.slice(0, 40)}"`, isChanged);
+  }
+
+  if (Number(format) > FORMAT) {
     throw invalidLinkError(
       `it uses format ${format}, so it needs ${engine === '' ? 'a newer Zablab' : `Zablab ${engine}`}. This version reads format ${FORMAT}`,
       isChanged,
     );
+  }
+
   return engine === '' ? null : engine;
 }
 
 function parseScenarioField(fields: Fields, engine: string | null, isChanged: boolean): PackedLink['scenario'] {
   const packed = fields.get('t')?.[0];
   if (packed !== undefined) return { packed };
+
   const scenario = fields.get('s')?.[0];
-  if (scenario === undefined) throw invalidLinkError("it doesn't name a scenario. A link looks like #s=failures/leader-crash", isChanged);
+  if (scenario === undefined) {
+    throw invalidLinkError("it doesn't name a scenario. A link looks like #s=failures/leader-crash", isChanged);
+  }
+
   return scenario.startsWith('~') ? { packed: scenario.slice(1) } : { name: resolveLinkedName(scenario, engine) };
 }
 
@@ -290,6 +318,7 @@ function parseNumberField(fields: Fields, key: keyof typeof NUMBER_FIELDS, isCha
 
   const { name, max } = NUMBER_FIELDS[key];
   if (/^\d+$/.test(text) && Number(text) <= max) return Number(text);
+
   throw invalidLinkError(`its ${name} must be a number up to ${max}, but got "${text.slice(0, 40)}"`, isChanged);
 }
 
@@ -304,8 +333,12 @@ function parseOrigins(fields: Fields): Pick<LinkViewState, 'origins'> {
 /** Parses a click in the form `<after> <at> <line>`. */
 function parseClick(row: string, isChanged: boolean): ManualAction {
   const [, after, at, line] = /^(\d{1,9}) (\d{1,15}) (\{.*\})$/.exec(row) ?? [];
-  if (line === undefined || !isJson(line))
-    throw invalidLinkError(`each recorded action must have an event, a time, and a script line, but got "${row.slice(0, 80)}"`, isChanged);
+  if (line === undefined || !isJson(line)) {
+    throw invalidLinkError(
+      `each recorded action must have an event, a time, and a script line, but got "${row.slice(0, 80)}"`,
+      isChanged,
+    );
+  }
   return { after: Number(after), at: Number(at), line };
 }
 

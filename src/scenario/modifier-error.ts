@@ -1,13 +1,16 @@
-/** Errors for script lines whose keys are known, but don't go together. Dropping a key would change the line's meaning, so no example does that. */
+import { ROLE_NAMES } from '../actions/server-ref.ts';
+/**
+ * Errors for script lines whose keys are known, but don't go together. Dropping a key would change the line's meaning,
+ * so no example does that.
+ */
 import { joinWithAnd } from '../base/english.ts';
+import { reword } from './condition-rewordings.ts';
 import { parseCondition, affirmed } from './condition.ts';
 import { inputErrorAt, extractNodeNames, type SuggestedFix } from './error-with-fix.ts';
 import type { InputError } from './input-error.ts';
 import { isOperation } from './operation-error.ts';
 import { parseThreshold } from './workloads/measurement-names.ts';
 import { isRecord, valueAt, type ParsedYaml, type YamlPath } from './yaml-text.ts';
-import { ROLE_NAMES } from '../actions/server-ref.ts';
-import { reword } from './condition-rewordings.ts';
 
 const LASTING_DISCONNECTION = 'To keep a client away for a time, use "cut-off"';
 
@@ -24,7 +27,10 @@ const INSTEAD_OF_FOR = new Map([
 
 export function isConditionText(value: unknown): boolean {
   const texts: readonly unknown[] = [value].flat();
-  return texts.length > 0 && texts.every((text) => typeof text === 'string' && (parseCondition(text) ?? parseThreshold(text)) !== null);
+  return (
+    texts.length > 0 &&
+    texts.every((text) => typeof text === 'string' && (parseCondition(text) ?? parseThreshold(text)) !== null)
+  );
 }
 
 /** `path` is that of the line. */
@@ -47,7 +53,10 @@ export function missingActorError(yaml: ParsedYaml, path: YamlPath): InputError 
   });
 }
 
-/** In "alice is not expired", the last word parses as a name. If nobody has it, the example needs other words, or there's none. */
+/**
+ * In "alice is not expired", the last word parses as a name. If nobody has it, the example needs other words, or
+ * there's none.
+ */
 function suggestCheck({ plain }: ParsedYaml, expected: unknown): SuggestedFix {
   const { servers, clients } = extractNodeNames(plain);
   const bound = [valueAt(plain, ['script'])].flat().map((line) => valueAt(line, ['as']));
@@ -55,7 +64,9 @@ function suggestCheck({ plain }: ParsedYaml, expected: unknown): SuggestedFix {
   const isValid = (text: string): boolean => {
     const parsed = parseCondition(text);
     const condition = parsed && affirmed(parsed);
-    return condition?.is === 'same' ? condition.others.every(({ name }) => known.includes(name)) : isConditionText(text);
+    return condition?.is === 'same'
+      ? condition.others.every(({ name }) => known.includes(name))
+      : isConditionText(text);
   };
 
   const written = [expected].flat().map(String);
@@ -77,7 +88,12 @@ export function secondActorError(yaml: ParsedYaml, path: YamlPath, first: string
 }
 
 /** `path` ends in the modifier, which isn't among those `allowed` beside `verb`. */
-export function unwantedModifierError(yaml: ParsedYaml, path: YamlPath, verb: string, allowed: readonly string[]): InputError {
+export function unwantedModifierError(
+  yaml: ParsedYaml,
+  path: YamlPath,
+  verb: string,
+  allowed: readonly string[],
+): InputError {
   const key = String(path.at(-1));
   const line = path.slice(0, -1);
   const [value, own] = [valueAt(yaml.plain, path), valueAt(yaml.plain, [...line, verb])];
@@ -91,15 +107,31 @@ export function unwantedModifierError(yaml: ParsedYaml, path: YamlPath, verb: st
       value: { ...Object.fromEntries(others), [verb]: { ...own, [key]: value } },
     });
   }
-  if (key === 'for' && verb === 'chaos') return refuse('"chaos" doesn\'t take "for". To end it, write a "wait" and then "calm: all"');
+
+  if (key === 'for' && verb === 'chaos') {
+    return refuse('"chaos" doesn\'t take "for". To end it, write a "wait" and then "calm: all"');
+  }
+
   if (key === 'for') {
     const instead = INSTEAD_OF_FOR.get(verb);
-    return refuse(`"${verb}" doesn't take "for", because it leaves nothing to undo${instead === undefined ? '' : `. ${instead}`}`);
+    return refuse(
+      `"${verb}" doesn't take "for", because it leaves nothing to undo${instead === undefined ? '' : `. ${instead}`}`,
+    );
   }
-  if (key === 'within' && verb === 'check' && typeof own === 'string')
-    return refuse('"check" never waits, so it doesn\'t take "within". Use "until"', { at: [...line, verb], key: 'until' });
-  if (key === 'expect' && isConditionText(value))
-    return refuse(`"${verb}" doesn't take "expect". Give the condition its own line, as in "- check: ${[value].flat().join(', ')}"`);
+
+  if (key === 'within' && verb === 'check' && typeof own === 'string') {
+    return refuse('"check" never waits, so it doesn\'t take "within". Use "until"', {
+      at: [...line, verb],
+      key: 'until',
+    });
+  }
+
+  if (key === 'expect' && isConditionText(value)) {
+    return refuse(
+      `"${verb}" doesn't take "expect". Give the condition its own line, as in "- check: ${[value].flat().join(', ')}"`,
+    );
+  }
+
   const choices = allowed.length === 0 ? ' here' : `. It takes only ${joinWithAnd(allowed.map((each) => `"${each}"`))}`;
   // A verb that takes neither of these doesn't wait, so the line means the same without them.
   return refuse(

@@ -21,7 +21,10 @@ const accepted = withSchemaMetadata(textListSchema, {
 const modifiers = {
   at: optionalSchema(durationSchema, 'Runs the line no earlier than this time.'),
   within: optionalSchema(durationSchema, 'How long to wait for the condition or the reply. Default: 60s.'),
-  as: optionalSchema(nameSchema, "Names this line's servers, or the path that its create returns. Later lines write that path as $name."),
+  as: optionalSchema(
+    nameSchema,
+    "Names this line's servers, or the path that its create returns. Later lines write that path as $name.",
+  ),
   for: optionalSchema(durationSchema, 'Undoes the fault after this time. The script continues meanwhile.'),
   size: optionalSchema(dataSizeSchema, "Pads the operation's data to this size."),
   expect: optionalSchema(accepted),
@@ -31,12 +34,18 @@ const modifiers = {
     'Records how long the line waits, under this name. A timeout is then the result "never", not a failure.',
   ),
   off: optionalSchema(booleanSchema, 'Skips the line.'),
-  after: optionalSchema(integerSchema(0, 1_000_000_000), 'For a recorded action, the number of the event that it follows.'),
+  after: optionalSchema(
+    integerSchema(0, 1_000_000_000),
+    'For a recorded action, the number of the event that it follows.',
+  ),
 } as const;
 
 export type LineModifier = keyof typeof modifiers;
 
-/** The first release's verbs and modifiers. This list never grows, because a stored scenario may give a client any other name. */
+/**
+ * The first release's verbs and modifiers. This list never grows, because a stored scenario may give a client any other
+ * name.
+ */
 export const RESERVED_WORDS: readonly string[] = [
   'start stop kill power-loss pause resume stall unstall partition cut mend heal break disk tear-tail clock link network drop hold release',
   'deliver duplicate delay wait until check pick move disconnect open expire close cut-off let-back name-client add remove wipe upgrade',

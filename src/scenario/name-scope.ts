@@ -1,18 +1,18 @@
-/** The names that a place in a scenario may use, and the checks of references against them. */
-import { type ServerRefList } from './condition.ts';
-import { type RealClientNames } from './real-clients/check-real-client.ts';
-import type { SuggestedFix } from './error-with-fix.ts';
-import { nearestName, unknownNameMessage } from './input-error.ts';
-import { explainPacketName, findMeantPackets, PACKET_NAMES } from './packet-names.ts';
-import type { Scenario } from './parse-scenario.ts';
-import type { MeasurementUnit } from '../text/measurements.ts';
-import type { YamlPath } from './yaml-text.ts';
-import { STATE_SELECTORS } from '../actions/server-states.ts';
 import { isOwnerRef } from '../actions/client-ref.ts';
 import { parseServerRefs, ROLE_NAMES } from '../actions/server-ref.ts';
+import { STATE_SELECTORS } from '../actions/server-states.ts';
 import { parseDuration } from '../base/duration.ts';
-import { takesFor } from './modifiers.ts';
 import { explainUnknownTicket } from '../text/bugs/tickets.ts';
+import type { MeasurementUnit } from '../text/measurements.ts';
+/** The names that a place in a scenario may use, and the checks of references against them. */
+import { type ServerRefList } from './condition.ts';
+import type { SuggestedFix } from './error-with-fix.ts';
+import { nearestName, unknownNameMessage } from './input-error.ts';
+import { takesFor } from './modifiers.ts';
+import { explainPacketName, findMeantPackets, PACKET_NAMES } from './packet-names.ts';
+import type { Scenario } from './parse-scenario.ts';
+import { type RealClientNames } from './real-clients/check-real-client.ts';
+import type { YamlPath } from './yaml-text.ts';
 
 export interface KnownNames {
   readonly servers: readonly string[];
@@ -44,18 +44,28 @@ export function fail({ errorAt, path }: Scope, message: string, fix?: SuggestedF
 
 export function checkKnownName(what: string, name: string, known: readonly string[], scope: Scope): void {
   if (known.includes(name)) return;
-  if (what === 'server' && scope.realClients.apps.includes(name))
+  if (what === 'server' && scope.realClients.apps.includes(name)) {
     fail(scope, `"${name}" is an application, but this needs a server. Use a server's name, or a role such as leader`);
-  if (what === 'server' && (scope.clients.includes(name) || scope.groups.includes(name) || isOwnerRef(name)))
+  }
+
+  if (what === 'server' && (scope.clients.includes(name) || scope.groups.includes(name) || isOwnerRef(name))) {
     fail(
       scope,
       `"${name}" ${scope.groups.includes(name) ? 'is a group of clients' : 'is a client'}, but this needs a server. Use a server's name, or a verb for clients, such as "kill: ${name}" or "cut-off: ${name}"`,
     );
+  }
+
   const isServer = scope.servers.includes(name) || ROLE_NAMES.includes(name);
-  if (what === 'client' && isServer && ['disconnect', 'cut-off'].includes(String(scope.path.at(-1))))
+  if (what === 'client' && isServer && ['disconnect', 'cut-off'].includes(String(scope.path.at(-1)))) {
     fail(scope, `"${scope.path.at(-1)}" is for clients. To cut off a server, use "isolate"`, { key: 'isolate' });
+  }
+
   const better = nearestName(name, known);
-  fail(scope, unknownNameMessage(what, name, known), better === null || name === '' ? { skipsDefault: true } : { swap: [name, better] });
+  fail(
+    scope,
+    unknownNameMessage(what, name, known),
+    better === null || name === '' ? { skipsDefault: true } : { swap: [name, better] },
+  );
 }
 
 export function checkPacketName(name: string, scope: Scope): void {
@@ -80,10 +90,14 @@ export function checkClientRefs(text: string, scope: Scope, what = 'client'): vo
 }
 
 export function checkRefs(text: string, scope: Scope, orClient: boolean): void {
-  const refs = parseServerRefs(text) ?? (scope.realClients.apps.includes(text) || isOwnerRef(text) ? [{ name: text, except: [] }] : null);
+  const refs =
+    parseServerRefs(text) ??
+    (scope.realClients.apps.includes(text) || isOwnerRef(text) ? [{ name: text, except: [] }] : null);
   if (refs === null) failForNoServers(text, scope);
+
   // A client may have a state's name, and the list in an error message shouldn't have every state.
-  const isState = (name: string): boolean => STATE_SELECTORS.includes(name) && ![...scope.clients, ...scope.groups].includes(name);
+  const isState = (name: string): boolean =>
+    STATE_SELECTORS.includes(name) && ![...scope.clients, ...scope.groups].includes(name);
   const used = refs.flatMap(({ name, except }) => [name, ...except]).map((name) => name.toLowerCase());
   const states = STATE_SELECTORS.filter((name) => isState(name) && used.includes(name.toLowerCase()));
   checkNamesOf(refs, { ...scope, bound: [...scope.bound, ...states] }, orClient);
@@ -92,10 +106,15 @@ export function checkRefs(text: string, scope: Scope, orClient: boolean): void {
 function failForNoServers(text: string, scope: Scope): never {
   const [, who = '', time = ''] = /^(.+?),? (?:for )?(\d.*)$/.exec(text) ?? [];
   const verb = String(scope.path.at(-1));
-  if (parseDuration(time) !== null && takesFor(verb))
+  if (parseDuration(time) !== null && takesFor(verb)) {
     fail(scope, '"for" is a key of its own', { key: verb, value: who, beside: { for: time } });
+  }
+
   const count = Number(/^(\d+) followers?$/.exec(text)?.[1]);
-  if (count === 1) fail(scope, `a line can't count servers, but "follower" is one of them`, { swap: [text, 'follower'] });
+  if (count === 1) {
+    fail(scope, `a line can't count servers, but "follower" is one of them`, { swap: [text, 'follower'] });
+  }
+
   if (count > 1) {
     const advice = `"followers" is all of them. For fewer, write a line with "follower" for each, or name them with "pick" and "as"`;
     fail(scope, `a line can't count servers. ${advice}`, {
@@ -103,16 +122,35 @@ function failForNoServers(text: string, scope: Scope): never {
       ...(count === scope.servers.length - 1 && { swap: [text, 'followers'] }),
     });
   }
+
   const listed = text
     .replace(/^the /, '')
     .replace(/^(?=\d+$)/, 's')
     .replace(/,? and /, ', ');
-  const fix: SuggestedFix = text === '' ? {} : parseServerRefs(listed) === null ? { skipsDefault: true } : { swap: [text, listed] };
-  return fail(scope, `"${text}" doesn't name any servers. Use a name, a role such as leader, or "all except NAME"`, fix);
+
+  const fix: SuggestedFix =
+    text === '' ? {} : parseServerRefs(listed) === null ? { skipsDefault: true } : { swap: [text, listed] };
+  return fail(
+    scope,
+    `"${text}" doesn't name any servers. Use a name, a role such as leader, or "all except NAME"`,
+    fix,
+  );
 }
 
-export function checkNamesOf(refs: ServerRefList, scope: Scope, orClient: boolean, what = orClient ? 'server or client' : 'server'): void {
-  const names = [...scope.servers, ...(orClient ? [...scope.groups, ...scope.clients] : []), ...scope.sites, ...ROLE_NAMES, ...scope.bound];
-  for (const name of refs.flatMap((ref) => [ref.name, ...ref.except]))
+export function checkNamesOf(
+  refs: ServerRefList,
+  scope: Scope,
+  orClient: boolean,
+  what = orClient ? 'server or client' : 'server',
+): void {
+  const names = [
+    ...scope.servers,
+    ...(orClient ? [...scope.groups, ...scope.clients] : []),
+    ...scope.sites,
+    ...ROLE_NAMES,
+    ...scope.bound,
+  ];
+  for (const name of refs.flatMap((ref) => [ref.name, ...ref.except])) {
     if (!orClient || !isOwnerRef(name)) checkKnownName(what, name, names, scope);
+  }
 }

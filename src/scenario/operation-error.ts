@@ -30,20 +30,31 @@ export function operationError(
       skipsDefault: true,
       ...fix,
     });
-  if (CLIENT_VERBS.includes(text.trim()))
+
+  if (CLIENT_VERBS.includes(text.trim())) {
     return refuse(`"${text.trim()}" is a verb of the script`, { key: text.trim(), value: path.at(-1) });
+  }
+
   if (text.trim() === 'reconnect') {
-    const advice = 'a client reconnects by itself. "open" gives it a new session, and "disconnect" makes it reconnect with the one it has';
+    const advice =
+      'a client reconnects by itself. "open" gives it a new session, and "disconnect" makes it reconnect with the one it has';
     return refuse(advice, { key: 'open', value: path.at(-1) });
   }
+
   if (expected === 'one-server') return refuse(problem, { value: `connect ${found.replace(/[\s,/].*/s, '')}` });
-  if (/^create(?: -\w+)* (?:-p|--parents)\b/.test(text))
+  if (/^create(?: -\w+)* (?:-p|--parents)\b/.test(text)) {
     return refuse(`create has no -p. ${describeLevels(/\/\S+/.exec(text)?.[0] ?? '/')}`);
+  }
+
   if (expected === 'command' && found === 'watch') {
     const advice = '"get -w", "stat -w", and "ls -w" set a watch that fires once, and "addWatch" sets one that stays';
     return refuse(advice, { value: [text.replace('watch', 'get -w')].find(isOperation) });
   }
-  if (expected === 'leading-slash' && found.startsWith('$')) return refuse(`no earlier create names ${found} with "as"`);
+
+  if (expected === 'leading-slash' && found.startsWith('$')) {
+    return refuse(`no earlier create names ${found} with "as"`);
+  }
+
   const [before, after] = [parsed.slice(0, column - 1), parsed.slice(column - 1)];
   const guesses = [
     withWordsAsOptions(parsed),
@@ -60,7 +71,12 @@ export function operationError(
       "$1'$2'",
     ),
   ];
-  const value = pathNames.reduce((sofar, name) => sofar?.replaceAll(placeholderFor(name), () => `$${name}`), guesses.find(isOperation));
+
+  const value = pathNames.reduce(
+    (sofar, name) => sofar?.replaceAll(placeholderFor(name), () => `$${name}`),
+    guesses.find(isOperation),
+  );
+
   return refuse(problem, { value });
 }
 

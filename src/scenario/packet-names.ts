@@ -2,7 +2,9 @@
 import type { ClientPacket, ServerPacket } from '../zookeeper/server/protocol.ts';
 import type { ElectionPacket, QuorumPacket } from '../zookeeper/zab/packet.ts';
 
-const PACKETS: Readonly<Record<QuorumPacket['type'] | ElectionPacket['type'] | ClientPacket['type'] | ServerPacket['type'], true>> = {
+const PACKETS: Readonly<
+  Record<QuorumPacket['type'] | ElectionPacket['type'] | ClientPacket['type'] | ServerPacket['type'], true>
+> = {
   REQUEST: true,
   PROPOSAL: true,
   ACK: true,
@@ -62,7 +64,8 @@ export function explainPacketName(name: string): string {
 export function findMeantPackets(text: string): string[] {
   // The first letters are the same in a word's other forms.
   const stems = (text.toLowerCase().match(/[a-z]{3,}/g) ?? []).map((word) => word.replace(/s$/, '').slice(0, 6));
-  const countIn = (name: string): number => stems.filter((stem) => new RegExp(`\\b${stem}`, 'i').test(explainPacketName(name))).length;
+  const countIn = (name: string): number =>
+    stems.filter((stem) => new RegExp(`\\b${stem}`, 'i').test(explainPacketName(name))).length;
 
   const best = Math.max(1, ...PACKET_NAMES.map(countIn));
   return PACKET_NAMES.filter((name) => countIn(name) === best);

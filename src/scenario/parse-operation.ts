@@ -5,8 +5,8 @@ import { bytesLength } from '../base/bytes.ts';
 import { CommandError } from '../zookeeper/client/command-error.ts';
 import type { Submission } from '../zookeeper/client/items.ts';
 import { withPaddedData } from '../zookeeper/client/workload.ts';
-import { parseCommand } from '../zookeeper/client/zkcli.ts';
 import { parseConnect } from '../zookeeper/client/zkcli-connect.ts';
+import { parseCommand } from '../zookeeper/client/zkcli.ts';
 import type { Operation } from '../zookeeper/server/protocol.ts';
 import { inputErrorAt } from './error-with-fix.ts';
 import { OPERATION_EXAMPLES } from './examples.ts';
@@ -28,21 +28,38 @@ export function parseOperation(
   known: readonly string[],
 ): Omit<OperationLine, 'verb' | 'client'> {
   const text = valueAt(yaml.plain, path);
-  if (typeof text !== 'string')
+  if (typeof text !== 'string') {
     throw inputErrorAt(yaml, path, `a client's line must be a zkCli command, but got ${describeFoundValue(text)}`, {
       value: OPERATION_EXAMPLES[0],
     });
-  const refuse = (key: string, message: string): Error => inputErrorAt(yaml, siblingPath(path, key), message, { skipsDefault: true });
+  }
+
+  const refuse = (key: string, message: string): Error =>
+    inputErrorAt(yaml, siblingPath(path, key), message, { skipsDefault: true });
+
   // With a size, `set` needs no data.
   const whole = size !== undefined && /^set(?: -v \S+| -s)* [/$]\S*$/.test(text.trim()) ? `${text} ''` : text;
   const command = parseText(yaml, path, whole, known);
   const { operation } = command;
-  if (as !== undefined && !('acl' in operation && 'mode' in operation))
-    throw refuse('as', `"as" names the path that a create returns, but "${text}" isn't a create. To test a result, use "expect"`);
-  if (as !== undefined && BUILT_IN_VARIABLES.includes(as)) throw refuse('as', `$${as} is built in, so "as" needs another name`);
+  if (as !== undefined && !('acl' in operation && 'mode' in operation)) {
+    throw refuse(
+      'as',
+      `"as" names the path that a create returns, but "${text}" isn't a create. To test a result, use "expect"`,
+    );
+  }
+
+  if (as !== undefined && BUILT_IN_VARIABLES.includes(as)) {
+    throw refuse('as', `$${as} is built in, so "as" needs another name`);
+  }
+
   const lengths = listDataLengths(operation);
-  if (size !== undefined && lengths.length === 0) throw refuse('size', `"size" pads an operation's data, but "${text}" writes none`);
-  if (size !== undefined && Math.max(...lengths) > size) throw refuse('size', `the data in "${text}" is already longer than its "size"`);
+  if (size !== undefined && lengths.length === 0) {
+    throw refuse('size', `"size" pads an operation's data, but "${text}" writes none`);
+  }
+
+  if (size !== undefined && Math.max(...lengths) > size) {
+    throw refuse('size', `the data in "${text}" is already longer than its "size"`);
+  }
 
   // The names' paths aren't known until the line runs, so its data is padded then.
   const pathNames = listUsedPathNames(text, known);
@@ -51,7 +68,12 @@ export function parseOperation(
   return { ...command, operation: size === undefined ? operation : withPaddedData(operation, size) };
 }
 
-function parseText(yaml: ParsedYaml, path: YamlPath, text: string, known: readonly string[]): Omit<OperationLine, 'verb' | 'client'> {
+function parseText(
+  yaml: ParsedYaml,
+  path: YamlPath,
+  text: string,
+  known: readonly string[],
+): Omit<OperationLine, 'verb' | 'client'> {
   try {
     const connectsTo = parseConnect(text);
     if (connectsTo !== null) return { operation: { op: 'closeSession' }, showsStat: false, connectsTo };

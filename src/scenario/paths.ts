@@ -1,3 +1,4 @@
+import { isPathPattern } from '../actions/path-pattern.ts';
 /** Collects the paths that a script creates, so that a misspelled path is reported before the run. */
 import type { Submission } from '../zookeeper/client/items.ts';
 import { isSequence } from '../zookeeper/client/sequence.ts';
@@ -6,7 +7,6 @@ import type { Operation } from '../zookeeper/server/protocol.ts';
 import { ancestorsOf } from '../zookeeper/server/tree/path.ts';
 import type { ScenarioDocument } from './document.ts';
 import type { ScriptLine } from './parse-scenario.ts';
-import { isPathPattern } from '../actions/path-pattern.ts';
 
 interface Creation {
   readonly path: string;
@@ -20,7 +20,9 @@ export function createdPaths(lines: readonly ScriptLine[]): string[] {
 
 /** Lists the paths that the lines create, and those that clients create when they register. */
 export function scenarioPaths({ clients = [] }: ScenarioDocument, lines: readonly ScriptLine[]): string[] {
-  const registered = clients.flatMap(({ name, registers }) => (registers === undefined ? [] : withClientName(registers, name)));
+  const registered = clients.flatMap(({ name, registers }) =>
+    registers === undefined ? [] : withClientName(registers, name),
+  );
   return [...new Set([...createdPaths(lines), ...registered.flatMap((path) => [...ancestorsOf(path), path])])];
 }
 
@@ -36,13 +38,19 @@ export function pathNamesIn(lines: readonly ScriptLine[]): string[] {
 
 /** Whether the run starts with an empty tree, and `scenarioPaths` lists all that's added to it. */
 export function isTreeScripted({ ensemble }: ScenarioDocument, lines: readonly ScriptLine[]): boolean {
-  const startsFromData = typeof ensemble?.servers === 'object' && ensemble.servers.some(({ data }) => data !== undefined);
+  const startsFromData =
+    typeof ensemble?.servers === 'object' && ensemble.servers.some(({ data }) => data !== undefined);
   return !startsFromData && !lines.some(mayCreateAnyPath);
 }
 
-/** A workload's paths can depend on its clients and its counter, and a name from `as` on the run, so those aren't listed. */
+/**
+ * A workload's paths can depend on its clients and its counter, and a name from `as` on the run, so those aren't
+ * listed.
+ */
 function mayCreateAnyPath(line: ScriptLine): boolean {
-  if (line.verb === 'operation') return line.pathNames !== undefined && createdBy(line.operation).some(({ path }) => path.includes('$'));
+  if (line.verb === 'operation') {
+    return line.pathNames !== undefined && createdBy(line.operation).some(({ path }) => path.includes('$'));
+  }
   return line.verb === 'workload' && (line.value.do ?? []).some((command) => command.includes('create'));
 }
 
@@ -57,10 +65,15 @@ function createdBy(operation: Operation | Submission): Creation[] {
   return [{ path: operation.path, isSequential: operation.mode.includes('SEQUENTIAL') }];
 }
 
-/** Whether the script creates the path, or it exists from the start as a system node. A pattern may match a recipe's znodes. */
+/**
+ * Whether the script creates the path, or it exists from the start as a system node. A pattern may match a recipe's
+ * znodes.
+ */
 export function isKnownPath(path: string, created: readonly string[]): boolean {
   if (isPathPattern(path) || path === '/' || path === '/zookeeper' || path.startsWith('/zookeeper/')) return true;
   return created.some(
-    (each) => each === path || (each.endsWith('*') && path.startsWith(each.slice(0, -1)) && /^\d{10}$/.test(path.slice(each.length - 1))),
+    (each) =>
+      each === path ||
+      (each.endsWith('*') && path.startsWith(each.slice(0, -1)) && /^\d{10}$/.test(path.slice(each.length - 1))),
   );
 }

@@ -6,7 +6,10 @@ import { parseDraft } from './yaml-text.ts';
 
 /** Keys that describe or predict the run with the old size. */
 const SIZE_DEPENDENT_KEYS = ['about', 'ask', 'answer', 'watch', 'beats', 'mark', 'clicks'];
-/** Keys that a user's own scenario keeps, because its verdict depends on them. A built-in scenario's are written for its one run. */
+/**
+ * Keys that a user's own scenario keeps, because its verdict depends on them. A built-in scenario's are written for its
+ * one run.
+ */
 const VERDICT_KEYS = ['expect', 'schedule', 'explore'];
 /** Long enough for a server to connect to the earlier ones before the next starts, so their attempts don't collide. */
 const STAGGER = '3ms';
@@ -19,8 +22,8 @@ interface ResizeOptions {
 }
 
 /**
- * Keeps the settings, clients, and script, unless they name a server that no longer exists. In that case, and for text that isn't a scenario, a
- * simple example replaces it.
+ * Keeps the settings, clients, and script, unless they name a server that no longer exists. In that case, and for text
+ * that isn't a scenario, a simple example replaces it.
  */
 export function resizeEnsemble(
   text: string,
@@ -49,13 +52,18 @@ export function resizeEnsemble(
       const kept = names.filter((name) => listed.includes(name) || !oldNames.includes(name));
       if (kept.length > 0) document.setIn(path, document.createNode(kept, { flow: true }));
     }
+
     const isGone = (name: string): boolean => words.has(name) && !names.includes(name);
     // A script that adds a server would find its name taken.
     const isTaken = (name: string): boolean => words.has(name) && !oldNames.includes(name);
+
     // A new server would be in no site.
     const lacksSite = document.has('sites') && names.some((name) => !oldNames.includes(name));
-    if (!lacksSite && !oldNames.some(isGone) && !names.some(isTaken)) return { text: writeDraft(document), isReplaced: false };
+    if (!lacksSite && !oldNames.some(isGone) && !names.some(isTaken)) {
+      return { text: writeDraft(document), isReplaced: false };
+    }
   }
+
   const ensemble = { servers: voters, ...(observers > 0 && { observers }) };
   const script = [{ until: 'all serving' }, { alice: 'create /greeting hello' }];
   const name = voters === 1 ? 'One server' : `${voters} servers`;
@@ -78,12 +86,17 @@ function writeDraft(document: Document): string {
 }
 
 /** Finds the clients that can choose among several servers. They learn of the new ones, and forget those that are gone. */
-function serverLists(document: Document, servers: readonly string[]): { path: (string | number)[]; listed: string[] }[] {
+function serverLists(
+  document: Document,
+  servers: readonly string[],
+): { path: (string | number)[]; listed: string[] }[] {
   const clients = document.get('clients');
   return (isSeq(clients) ? clients.items : []).flatMap((client, i) => {
     const list = isMap(client) ? client.get('servers') : null;
     const listed = isSeq(list) ? list.toJSON().map(String) : [];
-    return listed.length > 1 && listed.every((name) => servers.includes(name)) ? [{ path: ['clients', i, 'servers'], listed }] : [];
+    return listed.length > 1 && listed.every((name) => servers.includes(name))
+      ? [{ path: ['clients', i, 'servers'], listed }]
+      : [];
   });
 }
 
@@ -106,6 +119,8 @@ export function addSpareClients(text: string, taken: readonly string[]): string 
 /** Returns the path at which the last client that registers does so under its own name, so that new clients can join it. */
 function findGroupPath(document: Document): string | undefined {
   const clients = document.get('clients');
-  const paths = (isSeq(clients) ? clients.items : []).map((client) => (isMap(client) ? client.get('registers') : undefined));
+  const paths = (isSeq(clients) ? clients.items : []).map((client) =>
+    isMap(client) ? client.get('registers') : undefined,
+  );
   return paths.filter((path) => typeof path === 'string').findLast((path) => withClientName(path, '') !== path);
 }

@@ -2,12 +2,12 @@
 import { utf8OfBytes, type Bytes } from '../base/bytes.ts';
 import { compareText } from '../base/text.ts';
 import { zxidText } from '../base/zxid.ts';
+import { withoutPadding } from '../text/narration/operations.ts';
 import type { Submission } from '../zookeeper/client/items.ts';
 import { errorOf, type OperationResult, type SequenceOutcome } from '../zookeeper/client/sequence.ts';
 import { formatAcl } from '../zookeeper/client/zkcli-acl.ts';
 import { STAT_FIELDS, type ErrorCode, type Result } from '../zookeeper/server/protocol.ts';
 import { parseCondition } from './condition.ts';
-import { withoutPadding } from '../text/narration/operations.ts';
 
 /** All error codes. Omitting one is a compile error. */
 const ERRORS: Readonly<Record<ErrorCode, true>> = {
@@ -69,32 +69,55 @@ const OPS_WITHOUT_OUTPUT: readonly Submission['op'][] = [
 ];
 const OPS_WITH_STAT: readonly Submission['op'][] = ['exists', 'setData', 'setACL'];
 
-/** Checks an expected result before the run. Returns the valid choices if the operation can never have this result, otherwise null. */
+/**
+ * Checks an expected result before the run. Returns the valid choices if the operation can never have this result,
+ * otherwise null.
+ */
 export function choicesIfImpossibleResult({ op }: Submission, text: string): readonly string[] | null {
   if (!OPS_WITHOUT_OUTPUT.includes(op)) return null;
   const field = FIELD.exec(text)?.[1];
-  if (OPS_WITH_STAT.includes(op) && field !== undefined) return FIELDS.includes(field) ? null : FIELDS.map((each) => `${each} = VALUE`);
+  if (OPS_WITH_STAT.includes(op) && field !== undefined) {
+    return FIELDS.includes(field) ? null : FIELDS.map((each) => `${each} = VALUE`);
+  }
   return RESULT_NAMES.includes(text) ? null : RESULT_NAMES;
 }
 
 /** Client libraries spell a result in their own ways, such as NoNodeException, NoNodeError, or NO_NODE. */
 function resultNamed(text: string): string | undefined {
   const letters = text.replace(/^KeeperException\W|[_ -]/g, '').toUpperCase();
-  return RESULT_NAMES.find((name) => ['', 'EXCEPTION', 'ERROR'].some((suffix) => name.toUpperCase() + suffix === letters));
+  return RESULT_NAMES.find((name) =>
+    ['', 'EXCEPTION', 'ERROR'].some((suffix) => name.toUpperCase() + suffix === letters),
+  );
 }
 
 /** What to write instead of an expected result that's probably not meant as data; null for any other. */
-export function adviseOnExpectedResult(text: string, operation?: Submission): { readonly text: string; readonly result?: string } | null {
+export function adviseOnExpectedResult(
+  text: string,
+  operation?: Submission,
+): { readonly text: string; readonly result?: string } | null {
   const denied = /^(?:not|!=|no) (.+)$/.exec(text)?.[1];
   const name = resultNamed(text);
   if (name !== undefined && name !== text && text !== 'OK') return { text: `Write "expect: ${name}"`, result: name };
-  if (/^(?:success|succeeds|exists|(?:not|no) error)$/.test(text) || (resultNamed(denied ?? '') ?? 'ok') !== 'ok')
+
+  if (/^(?:success|succeeds|exists|(?:not|no) error)$/.test(text) || (resultNamed(denied ?? '') ?? 'ok') !== 'ok') {
     return { text: 'To expect success, write "expect: ok"', result: 'ok' };
-  if (/^(?:error|fails?|failure|not ok|missing)$/i.test(text)) return { text: 'Name the error, such as NONODE, or list several' };
-  if (denied !== undefined && operation?.op.startsWith('getChildren') === true && 'path' in operation)
+  }
+
+  if (/^(?:error|fails?|failure|not ok|missing)$/i.test(text)) {
+    return { text: 'Name the error, such as NONODE, or list several' };
+  }
+
+  if (denied !== undefined && operation?.op.startsWith('getChildren') === true && 'path' in operation) {
     return { text: adviseOnDeniedListing(denied, operation.path) };
-  if (denied !== undefined) return { text: `"expect" can't be negated, but a condition can, as in "check: /a != ${denied} on all"` };
-  return /^[/$]/.test(text) && parseCondition(text) !== null ? { text: `A condition needs a line of its own: "check: ${text}"` } : null;
+  }
+
+  if (denied !== undefined) {
+    return { text: `"expect" can't be negated, but a condition can, as in "check: /a != ${denied} on all"` };
+  }
+
+  return /^[/$]/.test(text) && parseCondition(text) !== null
+    ? { text: `A condition needs a line of its own: "check: ${text}"` }
+    : null;
 }
 
 /** A list of children isn't data, so `!=` can't check it. */
@@ -105,13 +128,18 @@ function adviseOnDeniedListing(denied: string, path: string): string {
   return `"expect" can't be negated, but a condition can, as in "check: ${child} missing on all"`;
 }
 
-/** Whether a result meets the expectation: `ok`, an error code, the printed text, or a field of the Stat such as `version = 3`. */
+/**
+ * Whether a result meets the expectation: `ok`, an error code, the printed text, or a field of the Stat such as
+ * `version = 3`.
+ */
 export function matchesResult(text: string, answer: OperationResult): boolean {
   const error = errorOf(answer);
   if (text === error || (text === 'ok' && error === 'OK')) return true;
+
   const { result } = answer;
   if (error !== 'OK' || result === null) return false;
   if (resultText(result) === text) return true;
+
   const [, field = '', value = ''] = FIELD.exec(text) ?? [];
   return field !== '' && statField(result, field) === value;
 }
@@ -137,6 +165,7 @@ function statField(result: Result, field: string): string | null {
   const stat = 'stat' in result ? result.stat : null;
   const found: readonly [string, unknown] | undefined = Object.entries(stat ?? {}).find(([key]) => key === field);
   if (found === undefined) return null;
+
   const [key, value] = found;
   return key.endsWith('zxid') && typeof value === 'number' ? zxidText(value) : String(value);
 }

@@ -49,8 +49,12 @@ function stepInto(schema: JsonSchema, part: string | number): JsonSchema[] {
   if (typeof part === 'number') return schema['items'] === undefined ? [] : [recordOf(schema['items'])];
   const field = Object.entries(schemaProperties(schema)).find(([key]) => key === part);
   if (field !== undefined) return [field[1]];
-  const patterns = Object.entries(recordOf(schema['patternProperties'])).filter(([pattern]) => new RegExp(pattern).test(part));
-  const others = patterns.length === 0 && typeof schema['additionalProperties'] === 'object' ? [schema['additionalProperties']] : [];
+
+  const patterns = Object.entries(recordOf(schema['patternProperties'])).filter(([pattern]) =>
+    new RegExp(pattern).test(part),
+  );
+  const others =
+    patterns.length === 0 && typeof schema['additionalProperties'] === 'object' ? [schema['additionalProperties']] : [];
   return [...patterns.map(([, own]) => own), ...others].map(recordOf);
 }
 
@@ -83,6 +87,7 @@ export function describeAllowedValues(schemas: readonly JsonSchema[]): string {
     if (pattern === DURATION_PATTERN) return DURATION_FORM;
     if (type === 'boolean') return 'true or false';
     if (Array.isArray(schema['examples'])) return `such as ${schema['examples'].join('; ')}`;
+
     const keys = Object.keys(schemaProperties(schema));
     return keys.length > 0 && keys.length <= 12 ? `{ ${keys.join(', ')} }` : '';
   });

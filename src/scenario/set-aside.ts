@@ -1,4 +1,7 @@
-/** Takes the entry with an error out of a scenario's data, so that the rest can be checked. Every other entry keeps its path. */
+/**
+ * Takes the entry with an error out of a scenario's data, so that the rest can be checked. Every other entry keeps its
+ * path.
+ */
 import { isVerb } from '../actions/catalog.ts';
 import { ROLE_NAMES } from '../actions/server-ref.ts';
 import { extractNodeNames } from './error-with-fix.ts';
@@ -49,7 +52,9 @@ export function setAside(yaml: ParsedYaml, error: InputError): SetAsideEntry {
     rest: canContinue ? { ...yaml, plain: replaceAt(yaml.plain, path, placeholder) } : null,
     uses: listWords(entry),
     mayDefine: isLine ? listPossibleNames(entry, yaml) : [],
-    mayCreateZnodes: isLine ? ['check', 'until'].every((verb) => valueAt(entry, [verb]) === undefined) : key === 'registers',
+    mayCreateZnodes: isLine
+      ? ['check', 'until'].every((verb) => valueAt(entry, [verb]) === undefined)
+      : key === 'registers',
   };
 }
 
@@ -109,5 +114,7 @@ function replaceAt(value: unknown, [key, ...inner]: YamlPath, replacement: unkno
 
   const own = replaceAt(valueAt(value, [key]), inner, replacement);
   if (Array.isArray(value)) return value.with(Number(key), own);
-  return Object.fromEntries(Object.entries({ ...(isRecord(value) && value), [key]: own }).filter(([, each]) => each !== undefined));
+  return Object.fromEntries(
+    Object.entries({ ...(isRecord(value) && value), [key]: own }).filter(([, each]) => each !== undefined),
+  );
 }

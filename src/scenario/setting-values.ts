@@ -11,7 +11,8 @@ export function allowedSettingValues(
 ): 'flag' | { readonly minimum: number; readonly maximum: number } | null {
   const shape: Readonly<Record<string, z.ZodMiniType>> = SETTING_SCHEMAS[section].shape;
   const schema = shape[name];
-  const { type, minimum, maximum } = (schema instanceof z.ZodMiniOptional ? z.globalRegistry.get(schema.def.innerType) : undefined) ?? {};
+  const { type, minimum, maximum } =
+    (schema instanceof z.ZodMiniOptional ? z.globalRegistry.get(schema.def.innerType) : undefined) ?? {};
   if ([type].flat()[0] === 'boolean') return 'flag';
   return typeof minimum === 'number' && typeof maximum === 'number' ? { minimum, maximum } : null;
 }

@@ -44,6 +44,7 @@ function stepOf(text: string, map: YAMLMap): Omit<ScriptStep, 'section' | 'index
   const own = pairs.find((pair) => keyOf(pair) === actor);
   const [from, to] = own === undefined ? [-1, -1] : rangeOf(own);
   if (own === undefined || from === -1) return null;
+
   const off = pairs.find((pair) => keyOf(pair) === 'off');
   const isOn = off === undefined || !isScalar(off.value) || off.value.value !== 'true';
   return {
@@ -71,13 +72,16 @@ function disableStepEdit(text: string, map: YAMLMap, off: Pair | undefined): Tex
     const [from, to] = rangeOf(off);
     return from === -1 ? null : { from, to, insert: 'off: true' };
   }
+
   const first = map.items[0];
   const last = map.items.at(-1);
   if (first === undefined || last === undefined) return null;
+
   const [start] = rangeOf(first);
   const [, end] = rangeOf(last);
   if (start === -1) return null;
   if (map.flow === true) return { from: end, to: end, insert: ', off: true' };
+
   const column = start - (text.lastIndexOf('\n', start - 1) + 1);
   // Inserts after the end of the line, because a comment may follow the last value.
   const at = text.slice(0, end).trimEnd().length;
@@ -95,6 +99,7 @@ function enableStepEdit(text: string, map: YAMLMap, off: Pair | undefined): Text
   if (from === -1) return null;
   if (before === undefined) return next === undefined ? null : { from, to: rangeOf(next)[0], insert: '' };
   if (map.flow === true) return { from: rangeOf(before)[1], to, insert: '' };
+
   const lineStart = text.lastIndexOf('\n', from - 1);
   const lineEnd = text.indexOf('\n', to);
   return { from: lineStart, to: lineEnd === -1 ? text.length : lineEnd, insert: '' };

@@ -55,18 +55,34 @@ export function strayKeyError(
   const known = verb === null ? [] : listVerbKeys(verb);
 
   const near = closestMatch(key, known);
-  if (near !== null) return inputErrorAt(yaml, path, `unknown key "${key}". Did you mean ${near}, inside the braces of "${actor}"?`, fix);
+  if (near !== null) {
+    return inputErrorAt(
+      yaml,
+      path,
+      `unknown key "${key}". Did you mean ${near}, inside the braces of "${actor}"?`,
+      fix,
+    );
+  }
 
   const beside = allowed.length === 0 ? 'Here it takes no other key' : `Its line can have ${quoteAll(allowed)}`;
   const inside = known.length === 0 ? '' : `. Inside its braces, it takes ${known.join(', ')}`;
   const message = `"${actor}" doesn't take "${key}". ${beside}${inside}`;
   const isDuration = parseDuration(String(valueAt(yaml.plain, path))) !== null;
   const [timeKey, meaning] =
-    TIME_KEYS.find(([each]) => allowed.includes(each) && valueAt(yaml.plain, siblingPath(path, each)) === undefined) ?? [];
-  if (isDuration && timeKey !== undefined)
-    return inputErrorAt(yaml, path, `${message}. "at" says when the line runs, and "${timeKey}" ${meaning}`, { ...fix, key: timeKey });
+    TIME_KEYS.find(([each]) => allowed.includes(each) && valueAt(yaml.plain, siblingPath(path, each)) === undefined) ??
+    [];
+  if (isDuration && timeKey !== undefined) {
+    return inputErrorAt(yaml, path, `${message}. "at" says when the line runs, and "${timeKey}" ${meaning}`, {
+      ...fix,
+      key: timeKey,
+    });
+  }
 
-  const correction = verb === null ? suggestForOperation(yaml, path, actor, allowed) : suggestForVerb(yaml, path.slice(0, -1), actor, verb);
+  const correction =
+    verb === null
+      ? suggestForOperation(yaml, path, actor, allowed)
+      : suggestForVerb(yaml, path.slice(0, -1), actor, verb);
+
   return inputErrorAt(yaml, path, message, { ...fix, ...correction });
 }
 
@@ -77,8 +93,16 @@ function suggestForVerb(yaml: ParsedYaml, line: YamlPath, actor: string, verb: V
   return built.isFaithful ? { at: line, value: built.line } : {};
 }
 
-/** Moves the key into the command if zkCli has an option for it, or renames it to `expect` if its value could be the result. */
-function suggestForOperation(yaml: ParsedYaml, path: YamlPath, client: string, allowed: readonly string[]): SuggestedFix {
+/**
+ * Moves the key into the command if zkCli has an option for it, or renames it to `expect` if its value could be the
+ * result.
+ */
+function suggestForOperation(
+  yaml: ParsedYaml,
+  path: YamlPath,
+  client: string,
+  allowed: readonly string[],
+): SuggestedFix {
   const [key, line] = [String(path.at(-1)), path.slice(0, -1)];
   const [value, command] = [valueAt(yaml.plain, path), valueAt(yaml.plain, [...line, client])];
   if (typeof value !== 'string' || typeof command !== 'string' || !isOperation(command)) return {};
@@ -86,11 +110,14 @@ function suggestForOperation(yaml: ParsedYaml, path: YamlPath, client: string, a
   if (COMMAND_OPTIONS.includes(key)) {
     const option = `-${key[0]}${value === 'true' ? '' : ` ${value}`}`;
     const changed = command.replace(' ', () => ` ${option} `);
-    return value !== 'false' && isOperation(changed) ? { at: line, value: { ...omitKey(yaml, line, key), [client]: changed } } : {};
+    return value !== 'false' && isOperation(changed)
+      ? { at: line, value: { ...omitKey(yaml, line, key), [client]: changed } }
+      : {};
   }
 
   const canExpect = allowed.includes('expect') && valueAt(yaml.plain, [...line, 'expect']) === undefined;
-  const isResult = !/^(?:true|false)$/.test(value) && choicesIfImpossibleResult(parseCommand(command).operation, value) === null;
+  const isResult =
+    !/^(?:true|false)$/.test(value) && choicesIfImpossibleResult(parseCommand(command).operation, value) === null;
   return canExpect && isResult ? { key: 'expect' } : {};
 }
 
@@ -103,10 +130,15 @@ export function keyOfOtherVerbError(yaml: ParsedYaml, path: YamlPath): InputErro
   for (const other of VERB_NAMES) {
     if (!Object.keys(value).every((each) => listVerbKeys(other).includes(each))) continue;
 
-    const built = buildVerbLine(other, { value, others: omitKey(yaml, line, verb), stems: [] }, extractLineNames(yaml.plain));
+    const built = buildVerbLine(
+      other,
+      { value, others: omitKey(yaml, line, verb), stems: [] },
+      extractLineNames(yaml.plain),
+    );
     const fix = { place: yaml.keyPlaceOf(path), at: line, value: built.line };
     if (built.isFaithful) return inputErrorAt(yaml, path, `"${verb}" doesn't take "${key}", but "${other}" does`, fix);
   }
+
   return null;
 }
 

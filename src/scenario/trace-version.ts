@@ -6,7 +6,10 @@ import { InputError } from './input-error.ts';
 import { hasPrograms } from './programs/embed.ts';
 import { readYaml, valueAt } from './yaml-text.ts';
 
-/** Returns the text as that version ran it. It stays as it is if it has a version already, or if it's a draft that isn't valid YAML. */
+/**
+ * Returns the text as that version ran it. It stays as it is if it has a version already, or if it's a draft that isn't
+ * valid YAML.
+ */
 export function withTraceVersion(text: string, version: string): string {
   try {
     if (readTraceVersion(text) !== null) return text;

@@ -1,14 +1,15 @@
 /**
- * Reads the keys that make a scenario an experiment (`vary`, `seeds`, and `show`), and replaces its `$` variables. The rest of the parser
- * sees an ordinary scenario: the one with each variable's first value and the first seed. To select another, `withValues` edits the text.
+ * Reads the keys that make a scenario an experiment (`vary`, `seeds`, and `show`), and replaces its `$` variables. The
+ * rest of the parser sees an ordinary scenario: the one with each variable's first value and the first seed. To select
+ * another, `withValues` edits the text.
  */
 import { closestMatch } from '../base/text.ts';
 import { replaceEntry } from './edit-entry.ts';
 import { inputErrorAt } from './error-with-fix.ts';
 import { InputError, unknownNameMessage, describeFoundValue } from './input-error.ts';
+import { isProgramPath } from './programs/embed.ts';
 import { commaListSchema } from './scalars.ts';
 import { isRecord, readYaml, valueAt, type ParsedYaml, type YamlPath } from './yaml-text.ts';
-import { isProgramPath } from './programs/embed.ts';
 
 export interface Variable {
   readonly name: string;
@@ -49,8 +50,10 @@ const REFERENCE = /\$(?:([A-Za-z_]\w*)|\{([A-Za-z_]\w*)\}|\$)/g;
 export function readScenarioYaml(text: string, file: string): ScenarioYaml {
   const written = readYaml(text, file);
   const { plain } = written;
-  if (!isRecord(plain) || !EXPERIMENT_KEYS.some((key) => Object.hasOwn(plain, key)))
+  if (!isRecord(plain) || !EXPERIMENT_KEYS.some((key) => Object.hasOwn(plain, key))) {
     return { ...written, written, variables: [], uses: [], seeds: null, shown: null };
+  }
+
   const variables = readVariables(written);
   const seeds = readSeeds(written);
   const shown = readShown(written);
@@ -59,10 +62,19 @@ export function readScenarioYaml(text: string, file: string): ScenarioYaml {
     ...(seeds === null || Object.hasOwn(plain, 'seed') ? {} : { seed: String(seeds.first) }),
   };
   if (variables.length === 0) return { ...written, plain: rest, written, variables, uses: [], seeds, shown };
+
   const substitution: Substitution = { written, variables, uses: [], writtenPaths: new Map() };
   const substituted = substitute(substitution, rest, [], []);
   rejectUnused(substitution);
-  return { ...locateInWritten(substitution), plain: substituted, written, variables, uses: substitution.uses, seeds, shown };
+  return {
+    ...locateInWritten(substitution),
+    plain: substituted,
+    written,
+    variables,
+    uses: substitution.uses,
+    seeds,
+    shown,
+  };
 }
 
 /** Whether a file runs as an experiment, in the terminal and in the web UI alike. */
@@ -70,7 +82,10 @@ export function hasSeveralRuns({ variables, seeds }: Pick<ScenarioYaml, 'variabl
   return (seeds !== null && seeds.last > seeds.first) || variables.some(({ values }) => values.length > 1);
 }
 
-/** Returns the text with these variables in place of its own. Every other line keeps its number, so errors still point into the file. */
+/**
+ * Returns the text with these variables in place of its own. Every other line keeps its number, so errors still point
+ * into the file.
+ */
 export function withValues(text: string, variables: readonly Variable[]): string {
   if (variables.length === 0) return text;
   const source = text.replace(/^\ufeff/, '');
@@ -78,12 +93,16 @@ export function withValues(text: string, variables: readonly Variable[]): string
   const breaks = source.slice(from, to).split('\n').length - 1;
   const quote = (value: string): string => (/^\w[\w./%-]*$/.test(value) ? value : JSON.stringify(value));
   const entries = variables.map(({ name, values }) => `${name}: [${values.map(quote).join(', ')}]`);
-  const isBlock = /(?:^|\n)$/.test(source.slice(0, from)) && /^vary:\s*\w/.test(source.slice(from)) && breaks >= entries.length;
+  const isBlock =
+    /(?:^|\n)$/.test(source.slice(0, from)) && /^vary:\s*\w/.test(source.slice(from)) && breaks >= entries.length;
   const vary = isBlock ? ['vary:', ...entries].join('\n  ') : `vary: { ${entries.join(', ')} }`;
   return replaceEntry(source, ['vary'], vary);
 }
 
-/** Returns the file's variables with the given ones in their place. Throws InputError for a name that the file doesn't vary. */
+/**
+ * Returns the file's variables with the given ones in their place. Throws InputError for a name that the file doesn't
+ * vary.
+ */
 export function overrideVariables(own: readonly Variable[], given: readonly Variable[], file: string): Variable[] {
   const names = own.map(({ name }) => name);
   const unknown = given.find(({ name }) => !names.includes(name));
@@ -104,26 +123,40 @@ export function parseSeedRange(text: string): SeedRange | null {
 
 /** Explains why a text isn't a range of seeds. `spell` writes an option or a key with its value. */
 export function describeBadSeeds(text: string, spell: (key: 'seed' | 'seeds', value: string) => string): string {
-  if (!/^[1-9]\d{0,14}$/.test(text)) return `must be a range from low to high, such as ${spell('seeds', '1..20')}, but got "${text}".`;
+  if (!/^[1-9]\d{0,14}$/.test(text)) {
+    return `must be a range from low to high, such as ${spell('seeds', '1..20')}, but got "${text}".`;
+  }
   return `must be a range, but got "${text}". Write ${spell('seeds', `1..${text}`)} for that many seeds, or ${spell('seed', text)} for just that one.`;
 }
 
 function readSeeds(yaml: ParsedYaml): SeedRange | null {
   const found = valueAt(yaml.plain, ['seeds']);
   if (found === undefined) return null;
-  if (typeof found !== 'string')
-    throw inputErrorAt(yaml, ['seeds'], `"seeds" must be a range, but got ${describeFoundValue(found)}`, { value: '1..20' });
+
+  if (typeof found !== 'string') {
+    throw inputErrorAt(yaml, ['seeds'], `"seeds" must be a range, but got ${describeFoundValue(found)}`, {
+      value: '1..20',
+    });
+  }
+
   const range = parseSeedRange(found);
   if (range !== null) return range;
+
   const message = `"seeds" ${describeBadSeeds(found, (key, value) => `\`${key}: ${value}\``)}`;
-  throw inputErrorAt(yaml, ['seeds'], message, { value: parseSeedRange(`1..${found}`) === null ? '1..20' : `1..${found}` });
+  throw inputErrorAt(yaml, ['seeds'], message, {
+    value: parseSeedRange(`1..${found}`) === null ? '1..20' : `1..${found}`,
+  });
 }
 
 function readShown(yaml: ParsedYaml): string[] | null {
   const found = valueAt(yaml.plain, ['show']);
   if (found === undefined) return null;
+
   const names = commaListSchema.safeParse(found);
-  if (!names.success) throw inputErrorAt(yaml, ['show'], `"show" must be a list of measurements, but got ${describeFoundValue(found)}`);
+  if (!names.success) {
+    throw inputErrorAt(yaml, ['show'], `"show" must be a list of measurements, but got ${describeFoundValue(found)}`);
+  }
+
   return names.data.map((name) => name.trim().replaceAll(/\s+/g, ' '));
 }
 
@@ -137,18 +170,30 @@ function readVariables(yaml: ParsedYaml): Variable[] {
   return Object.entries(vary).map(([name, found]) => {
     const path = ['vary', name];
     const place = yaml.keyPlaceOf(path);
-    if (!/^[A-Za-z]\w{0,31}$/.test(name))
+    if (!/^[A-Za-z]\w{0,31}$/.test(name)) {
       throw new InputError(
         place,
         `a variable's name must be a letter followed by up to 31 letters, digits, or underscores, but got "${name}"`,
       );
-    if (BUILT_IN_VARIABLES.includes(name))
+    }
+
+    if (BUILT_IN_VARIABLES.includes(name)) {
       throw new InputError(place, `$${name} is built in, so "vary" can't define it. Choose another name`);
-    if (valueAt(yaml.plain, ['options', name]) !== undefined)
-      throw new InputError(place, `"${name}" is also an option. Give the variable another name, as in \`options: { ${name}: $value }\``);
+    }
+
+    if (valueAt(yaml.plain, ['options', name]) !== undefined) {
+      throw new InputError(
+        place,
+        `"${name}" is also an option. Give the variable another name, as in \`options: { ${name}: $value }\``,
+      );
+    }
+
     if (name === 'seed') throw new InputError(place, `to vary the seed, write \`seeds: 1..20\` outside "vary"`);
     const list: readonly unknown[] = Array.isArray(found) ? found : [found];
-    if (list.length === 0 || found === '') throw new InputError(place, `"${name}" needs at least one value. For example: ${name}: [1, 2]`);
+    if (list.length === 0 || found === '') {
+      throw new InputError(place, `"${name}" needs at least one value. For example: ${name}: [1, 2]`);
+    }
+
     const values = new Set<string>();
     list.forEach((value, i) => values.add(checkValue(yaml, [...path, i], joinNames(value), values)));
     return { name, values: [...values] };
@@ -162,12 +207,21 @@ function joinNames(value: unknown): unknown {
 }
 
 function checkValue(yaml: ParsedYaml, path: YamlPath, value: unknown, earlier: ReadonlySet<string>): string {
-  const fail = (problem: string): InputError => new InputError(yaml.placeOf(path), `a value of "${path[1]}" ${problem}`);
-  if (typeof value !== 'string')
-    throw fail(`must be text, a number, or a list of names or links, but got ${describeFoundValue(value)}. Use one variable for each part`);
+  const fail = (problem: string): InputError =>
+    new InputError(yaml.placeOf(path), `a value of "${path[1]}" ${problem}`);
+  if (typeof value !== 'string') {
+    throw fail(
+      `must be text, a number, or a list of names or links, but got ${describeFoundValue(value)}. Use one variable for each part`,
+    );
+  }
+
   if (earlier.has(value)) throw fail(`appears twice: "${value}". Remove one`);
-  for (const [reference, bare, braced] of value.matchAll(REFERENCE))
-    if (!BUILT_IN_VARIABLES.includes(bare ?? braced ?? 'n')) throw fail(`can't use another variable, but it has ${reference}`);
+  for (const [reference, bare, braced] of value.matchAll(REFERENCE)) {
+    if (!BUILT_IN_VARIABLES.includes(bare ?? braced ?? 'n')) {
+      throw fail(`can't use another variable, but it has ${reference}`);
+    }
+  }
+
   return value;
 }
 
@@ -185,28 +239,45 @@ function substitute(substitution: Substitution, value: unknown, from: YamlPath, 
   if (isProgramPath(from)) return value;
   if (Array.isArray(value)) return value.map((each, i) => substitute(substitution, each, [...from, i], [...to, i]));
   if (!isRecord(value)) return substituteText(substitution, String(value), from, false);
+
   const entries = new Map<string, unknown>();
   for (const [writtenKey, each] of Object.entries(value)) {
     const path = [...from, writtenKey];
     const key = substituteText(substitution, writtenKey, path, true);
-    if (entries.has(key) || (from.length === 0 && EXPERIMENT_KEYS.includes(key)))
-      throw new InputError(substitution.written.keyPlaceOf(path), `"${key}" appears twice in this mapping once its variables are replaced`);
+    if (entries.has(key) || (from.length === 0 && EXPERIMENT_KEYS.includes(key))) {
+      throw new InputError(
+        substitution.written.keyPlaceOf(path),
+        `"${key}" appears twice in this mapping once its variables are replaced`,
+      );
+    }
+
     if (key !== writtenKey) substitution.writtenPaths.set(JSON.stringify([...to, key]), path);
     entries.set(key, substitute(substitution, each, path, [...to, key]));
   }
+
   return Object.fromEntries(entries);
 }
 
-function substituteText({ written, variables, uses }: Substitution, text: string, path: YamlPath, isKey: boolean): string {
+function substituteText(
+  { written, variables, uses }: Substitution,
+  text: string,
+  path: YamlPath,
+  isKey: boolean,
+): string {
   return text.replace(REFERENCE, (reference, bare: string | undefined, braced: string | undefined, offset: number) => {
     const name = bare ?? braced;
     if (name === undefined) return '$';
     if (BUILT_IN_VARIABLES.includes(name)) return reference;
+
     const place = isKey ? written.keyPlaceOf(path) : written.placeInside(path, offset);
     const value = variables.find((variable) => variable.name === name)?.values[0];
     if (value === undefined && isPathName(written.plain, text.slice(offset))) return reference;
     if (value === undefined) throw new InputError(place, describeUndefined(name, variables));
-    if (path.length === 1 && path[0] === 'seed') throw new InputError(place, `"seed" can't be a variable. Write \`seeds: 1..20\` instead`);
+
+    if (path.length === 1 && path[0] === 'seed') {
+      throw new InputError(place, `"seed" can't be a variable. Write \`seeds: 1..20\` instead`);
+    }
+
     uses.push({ name, path, isKey, isWhole: reference === text });
     return value;
   });
@@ -217,8 +288,14 @@ function isPathName(value: unknown, text: string): boolean {
   if (typeof value !== 'object' || value === null) return false;
   const parts = Object.values(value);
   const as = valueAt(value, ['as']);
-  const stem = typeof as === 'string' && parts.some((each) => /^create2? /.test(String(each))) ? /^[\w-]+/.exec(as)?.[0] : undefined;
-  return (stem !== undefined && text.replace(/^\$\{?/, '').startsWith(stem)) || parts.some((each) => isPathName(each, text));
+  const stem =
+    typeof as === 'string' && parts.some((each) => /^create2? /.test(String(each)))
+      ? /^[\w-]+/.exec(as)?.[0]
+      : undefined;
+
+  return (
+    (stem !== undefined && text.replace(/^\$\{?/, '').startsWith(stem)) || parts.some((each) => isPathName(each, text))
+  );
 }
 
 function describeUndefined(name: string, variables: readonly Variable[]): string {
@@ -226,7 +303,8 @@ function describeUndefined(name: string, variables: readonly Variable[]): string
   // One extra letter is a typo, unless it's a unit.
   const prefix = names.find((each) => name.startsWith(each) && !/^(?![sh]$)[a-z]$/.test(name.slice(each.length)));
   const near = closestMatch(name, names);
-  const guess = prefix === undefined ? (near === null ? null : `$${near}`) : `"\${${prefix}}${name.slice(prefix.length)}"`;
+  const guess =
+    prefix === undefined ? (near === null ? null : `$${near}`) : `"\${${prefix}}${name.slice(prefix.length)}"`;
   const advice = guess === null ? `Add it there, or write $$${name} for the literal text` : `Did you mean ${guess}?`;
   return `$${name} isn't defined under "vary". ${advice}`;
 }

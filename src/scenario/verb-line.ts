@@ -1,4 +1,7 @@
-/** Builds a valid line for a verb out of what its author wrote. The verb's shape says where each value goes, and its examples fill the gaps. */
+/**
+ * Builds a valid line for a verb out of what its author wrote. The verb's shape says where each value goes, and its
+ * examples fill the gaps.
+ */
 import { VERBS_BY_NAME, type VerbName } from '../actions/catalog.ts';
 import { refsInLine, validateLine } from '../actions/line.ts';
 import { parseServerRefs, ROLE_NAMES } from '../actions/server-ref.ts';
@@ -60,8 +63,13 @@ export function buildVerbLine(verb: VerbName, { value, others, stems }: WrittenL
     return buildVerbLine(verb, { value: server, others: { ...rest, ...others }, stems }, names);
   }
 
-  const isModifier = ([key]: readonly [string, unknown]): boolean => modifiersOf(verb).some((modifier) => modifier === key);
-  const modifiers = { ...(verb === 'pick' && { as: 'chosen' }), ...Object.fromEntries(Object.entries(others).filter(isModifier)) };
+  const isModifier = ([key]: readonly [string, unknown]): boolean =>
+    modifiersOf(verb).some((modifier) => modifier === key);
+  const modifiers = {
+    ...(verb === 'pick' && { as: 'chosen' }),
+    ...Object.fromEntries(Object.entries(others).filter(isModifier)),
+  };
+
   const strays = Object.entries(others).filter((entry) => !isModifier(entry));
   const examples = listVerbExamples(verb, names).map((text) => readYaml(text, 'example').plain);
 
@@ -69,6 +77,7 @@ export function buildVerbLine(verb: VerbName, { value, others, stems }: WrittenL
     const parsed = verbSchema(verb).safeParse(own);
     return parsed.success && validateLine(parsed.data, { as: 'chosen' }) === null;
   };
+
   const fallback = { line: { [verb]: examples[0], ...modifiers }, isFaithful: false, borrowed: 1 };
 
   if (shape.is !== 'map') {
@@ -84,7 +93,12 @@ export function buildVerbLine(verb: VerbName, { value, others, stems }: WrittenL
     shape,
     stems.filter((stem) => !listStems(verb).includes(stem)),
   );
-  const given = [...listGivenValues(value), ...strays.flatMap((entry) => (entry[0] in shape.fields ? [entry] : unwrap(entry)))];
+
+  const given = [
+    ...listGivenValues(value),
+    ...strays.flatMap((entry) => (entry[0] in shape.fields ? [entry] : unwrap(entry))),
+  ];
+
   const placed = placeValues(shape, given, named, names);
   const filled = fillFields(shape, placed, named, examples);
   const own = [filled, { ...toMapping(examples[0]), ...filled }].find(isValid);
@@ -134,10 +148,19 @@ function toMapping(value: unknown): Mapping {
   return isRecord(value) ? value : {};
 }
 
-/** Puts each value under its own key, or else under the first free key that can hold it. Values that fit nowhere are left out. */
-function placeValues({ fields }: MapShape, given: readonly GivenValue[], named: readonly string[], names: LineNames): Mapping {
+/**
+ * Puts each value under its own key, or else under the first free key that can hold it. Values that fit nowhere are
+ * left out.
+ */
+function placeValues(
+  { fields }: MapShape,
+  given: readonly GivenValue[],
+  named: readonly string[],
+  names: LineNames,
+): Mapping {
   const keys = Object.keys(fields);
-  const canHold = (key: string, value: unknown): boolean => fields[key] !== undefined && fits(shapeOfField(fields[key]), value, names);
+  const canHold = (key: string, value: unknown): boolean =>
+    fields[key] !== undefined && fits(shapeOfField(fields[key]), value, names);
   const placed = new Map<string, unknown>();
 
   for (const [written, value] of given) {
@@ -148,11 +171,20 @@ function placeValues({ fields }: MapShape, given: readonly GivenValue[], named: 
     const key = candidates.find((each) => !placed.has(each) && canHold(each, value));
     if (key !== undefined) placed.set(key, value);
   }
+
   return Object.fromEntries(placed);
 }
 
-/** Adds the keys that are required or named. A line that still has no effect, such as `disk: { server: s1 }`, gets the example's. */
-function fillFields({ fields, short }: MapShape, placed: Mapping, named: readonly string[], examples: readonly unknown[]): Mapping {
+/**
+ * Adds the keys that are required or named. A line that still has no effect, such as `disk: { server: s1 }`, gets the
+ * example's.
+ */
+function fillFields(
+  { fields, short }: MapShape,
+  placed: Mapping,
+  named: readonly string[],
+  examples: readonly unknown[],
+): Mapping {
   const isRequired = (key: string): boolean => !('optional' in (fields[key] ?? {}));
   const needsEffect = short === undefined && [...Object.keys(placed), ...named].every(isRequired);
 
@@ -172,16 +204,22 @@ function fits(shape: ValueShape, value: unknown, names: LineNames): boolean {
   if (shape.is === 'list') return [value].flat().every((each) => fits(shape.of, each, names));
 
   const kind = 'names' in shape ? shape.names : undefined;
-  const texts = [value].flat().flatMap((each) => (shape.is === 'pair' ? String(each).split(/\s+-\s+|,/) : String(each)));
+  const texts = [value]
+    .flat()
+    .flatMap((each) => (shape.is === 'pair' ? String(each).split(/\s+-\s+|,/) : String(each)));
   if (shape.is === 'pair' && texts.length !== 2) return false;
+
   // Without a kind, a text is a name such as a file's, and never a sentence.
-  return texts.every((text) => (kind === undefined ? shape.is !== 'text' || !text.includes(' ') : isKnown(kind, text, names)));
+  return texts.every((text) =>
+    kind === undefined ? shape.is !== 'text' || !text.includes(' ') : isKnown(kind, text, names),
+  );
 }
 
 function isKnown(kind: RefKind, text: string, { servers, clients, bound }: LineNames): boolean {
   const serverNames = [...servers, ...ROLE_NAMES, ...bound];
   const isAmong = (known: readonly string[]): boolean =>
-    parseServerRefs(text)?.every(({ name, except }) => [name, ...except].every((each) => known.includes(each))) === true;
+    parseServerRefs(text)?.every(({ name, except }) => [name, ...except].every((each) => known.includes(each))) ===
+    true;
 
   switch (kind) {
     case 'server':

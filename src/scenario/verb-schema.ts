@@ -1,9 +1,16 @@
 /** Schemas for the values of verbs, derived from the value shape that each verb declares. */
 import * as z from 'zod/mini';
-import { assert, unreachable } from '../base/assert.ts';
 import { VERB_NAMES, VERBS_BY_NAME, type VerbLine, type VerbName } from '../actions/catalog.ts';
 import { SETTING_SHAPES } from '../actions/restart-settings.ts';
-import { shapeOfField, type ParsedValue, type ValueShape, type MapShape, type RefKind, type ShapeField } from '../actions/value-shape.ts';
+import {
+  shapeOfField,
+  type ParsedValue,
+  type ValueShape,
+  type MapShape,
+  type RefKind,
+  type ShapeField,
+} from '../actions/value-shape.ts';
+import { assert, unreachable } from '../base/assert.ts';
 import {
   dataRateSchema,
   durationSchema,
@@ -27,7 +34,10 @@ import { isRecord } from './yaml-text.ts';
 /** References that can match several nodes, so a list means the same as commas. */
 const LISTABLE_REFS: readonly RefKind[] = ['server', 'node', 'end', 'client', 'any-client'];
 
-const joinedListSchema = z.union([textSchema, mapSchemaOutput(z.array(textSchema).check(z.minLength(1)), (list) => list.join(', '))]);
+const joinedListSchema = z.union([
+  textSchema,
+  mapSchemaOutput(z.array(textSchema).check(z.minLength(1)), (list) => list.join(', ')),
+]);
 
 const SCHEMAS = new Map(
   Object.entries(VERBS_BY_NAME).map(([verb, { valueShape }]) => [
@@ -47,7 +57,10 @@ type SharedSettings = typeof SETTING_SHAPES;
 
 /** Returns the schema of a setting that `restart` can change, for use under `ensemble`. */
 export function sharedSettingSchema<Name extends keyof SharedSettings>(name: Name, description: string) {
-  const schema = shapeSchema(SETTING_SHAPES[name].optional) as z.ZodMiniType<ParsedValue<SharedSettings[Name]['optional']>, string>;
+  const schema = shapeSchema(SETTING_SHAPES[name].optional) as z.ZodMiniType<
+    ParsedValue<SharedSettings[Name]['optional']>,
+    string
+  >;
   return optionalSchema(schema, description);
 }
 
@@ -103,14 +116,20 @@ function mapSchema({ fields, short }: MapShape): z.ZodMiniType {
     key,
     'optional' in field ? optionalSchema(shapeSchema(field.optional), field.about) : shapeSchema(field),
   ]);
+
   const map = z.strictObject(Object.fromEntries(entries));
   if (short === undefined) return map;
+
   const field = fields[short];
-  if (field !== undefined && shapeOfField(field).is === 'refs' && !isListable(field))
+  if (field !== undefined && shapeOfField(field).is === 'refs' && !isListable(field)) {
     return z.union([mapSchemaOutput(refListSchema, (found) => ({ [short]: found })), map]);
+  }
+
   const isPair = field !== undefined && shapeOfField(field).is === 'pair';
   return z.union([
-    mapSchemaOutput(isPair || isListable(field) ? joinedListSchema : textSchema, (found) => ({ [short]: isPair ? pairOf(found) : found })),
+    mapSchemaOutput(isPair || isListable(field) ? joinedListSchema : textSchema, (found) => ({
+      [short]: isPair ? pairOf(found) : found,
+    })),
     map,
   ]);
 }
@@ -125,9 +144,14 @@ function pairOf(found: string): string[] {
 }
 
 /** Verbs that take no value, and so may stand alone, as in `- heal`. */
-export const BARE_VERBS: readonly string[] = VERB_NAMES.filter((name) => VERBS_BY_NAME[name].valueShape.is === 'nothing');
+export const BARE_VERBS: readonly string[] = VERB_NAMES.filter(
+  (name) => VERBS_BY_NAME[name].valueShape.is === 'nothing',
+);
 
-/** Rewrites bare verbs in a scenario's plain data to their usual form, `heal: all`. A `schedule` is left alone, because a word there names an event. */
+/**
+ * Rewrites bare verbs in a scenario's plain data to their usual form, `heal: all`. A `schedule` is left alone, because
+ * a word there names an event.
+ */
 export function expandBareVerbs(document: unknown): unknown {
   if (!isRecord(document)) return document;
   const { script, beats, try: tries } = document;
@@ -135,7 +159,9 @@ export function expandBareVerbs(document: unknown): unknown {
     ...document,
     ...(Array.isArray(script) && { script: expandLines(script) }),
     ...(Array.isArray(beats) && { beats: beats.map(expandBody) }),
-    ...(isRecord(tries) && { try: Object.fromEntries(Object.entries(tries).map(([label, lines]) => [label, expandLines(lines)])) }),
+    ...(isRecord(tries) && {
+      try: Object.fromEntries(Object.entries(tries).map(([label, lines]) => [label, expandLines(lines)])),
+    }),
   };
 }
 
@@ -148,5 +174,7 @@ function expandLines(lines: unknown): unknown {
 function expandBody(owner: unknown): unknown {
   if (!isRecord(owner) || !('repeat' in owner || 'say' in owner)) return owner;
   const keys = ['do', 'setup'].filter((key) => key in owner);
-  return keys.length === 0 ? owner : { ...owner, ...Object.fromEntries(keys.map((key) => [key, expandLines(owner[key])])) };
+  return keys.length === 0
+    ? owner
+    : { ...owner, ...Object.fromEntries(keys.map((key) => [key, expandLines(owner[key])])) };
 }

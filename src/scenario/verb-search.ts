@@ -1,4 +1,7 @@
-/** Finds the verbs that a guessed word may mean, from their own names, keys, descriptions, and examples. It only runs after an error. */
+/**
+ * Finds the verbs that a guessed word may mean, from their own names, keys, descriptions, and examples. It only runs
+ * after an error.
+ */
 import { isFaultVerb, VERB_NAMES, VERBS_BY_NAME, type VerbName } from '../actions/catalog.ts';
 import { ROLE_NAMES } from '../actions/server-ref.ts';
 import { parseCondition } from './condition.ts';
@@ -31,7 +34,9 @@ export function searchVerbs(guess: string, written: Omit<WrittenLine, 'stems'>, 
   // In "kill-leader", the second word is the value.
   const words = (undone ?? guess).split(/[-_ ]/);
   const hasValue = typeof written.value !== 'string' || !/^(?:true|1|)$/.test(written.value);
-  const subject = hasValue ? undefined : words.find((word) => [...ROLE_NAMES, ...names.servers, ...names.clients].includes(word));
+  const subject = hasValue
+    ? undefined
+    : words.find((word) => [...ROLE_NAMES, ...names.servers, ...names.clients].includes(word));
   const stems = listStems(words.filter((word) => word !== subject).join(' '));
   const value = subject ?? written.value;
 
@@ -55,7 +60,12 @@ export function searchVerbs(guess: string, written: Omit<WrittenLine, 'stems'>, 
 /** Whether the value alone points to the verb. A name or a duration would suit too many. */
 function isTypicalValue(verb: VerbName, value: unknown): boolean {
   const shape = VERBS_BY_NAME[verb].valueShape;
-  if (isRecord(value)) return shape.is === 'map' && Object.keys(value).length > 1 && Object.keys(value).every((key) => key in shape.fields);
+  if (isRecord(value)) {
+    return (
+      shape.is === 'map' && Object.keys(value).length > 1 && Object.keys(value).every((key) => key in shape.fields)
+    );
+  }
+
   if (typeof value !== 'string') return shape.is === 'list' && Array.isArray(value) && value.some(Array.isArray);
 
   if (parseCondition(value) !== null) return verb === 'until';
@@ -72,7 +82,11 @@ function shareOfKeys(verb: VerbName, value: unknown): number {
 function weighStems(verb: VerbName, stems: readonly string[], names: LineNames): number[] {
   const { description, valueShape } = VERBS_BY_NAME[verb];
   const fields = Object.entries(valueShape.is === 'map' ? valueShape.fields : {});
-  const details = [...fields.map(([, field]) => ('about' in field ? field.about : '')), ...listVerbExamples(verb, names)];
+  const details = [
+    ...fields.map(([, field]) => ('about' in field ? field.about : '')),
+    ...listVerbExamples(verb, names),
+  ];
+
   const isWholeName = listStems(verb).every((stem) => stems.includes(stem));
 
   const sources: readonly (readonly [weight: number, stems: readonly string[]])[] = [
@@ -82,5 +96,6 @@ function weighStems(verb: VerbName, stems: readonly string[], names: LineNames):
     [WEIGHTS.description, listStems(description)],
     [WEIGHTS.detail, listStems(details.join(' '))],
   ];
+
   return stems.map((stem) => Math.max(...sources.map(([weight, own]) => (own.includes(stem) ? weight : 0))));
 }

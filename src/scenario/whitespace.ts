@@ -6,12 +6,15 @@ const BYTE_ORDER_MARK = /^\ufeff/;
 const LINE_START = /^(?:[ \u00a0\u2007\u202f]|-(?=[ \u00a0\u2007\u202f]))*(?:[\w.-]+:[ \u00a0\u2007\u202f]+)?/gm;
 
 /**
- * Replaces line ends of a single CR, and no-break spaces in a line's structure. Values keep their text. Every offset stays the same, so an edit that's
- * planned on the result fits the user's text. That's why a byte order mark becomes an empty line.
+ * Replaces line ends of a single CR, and no-break spaces in a line's structure. Values keep their text. Every offset
+ * stays the same, so an edit that's planned on the result fits the user's text. That's why a byte order mark becomes an
+ * empty line.
  */
 export function alignWhitespace(text: string): string {
   const lines = text.replace(/\r(?!\n)/g, '\n').replace(BYTE_ORDER_MARK, '\n');
-  return lines.search(NO_BREAK_SPACE) === -1 ? lines : lines.replace(LINE_START, (start) => start.replace(NO_BREAK_SPACE, ' '));
+  return lines.search(NO_BREAK_SPACE) === -1
+    ? lines
+    : lines.replace(LINE_START, (start) => start.replace(NO_BREAK_SPACE, ' '));
 }
 
 /** Like `alignWhitespace`, but removes a byte order mark, so that every line keeps its number. */

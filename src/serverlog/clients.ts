@@ -9,14 +9,17 @@ export interface ConnectedClient {
 }
 
 /**
- * Returns a function that lists a server's clients, sorted by session. Call it with ascending times. A client can reach a leader without a log entry,
- * so there may be more.
+ * Returns a function that lists a server's clients, sorted by session. Call it with ascending times. A client can reach
+ * a leader without a log entry, so there may be more.
  */
-export function makeClientTracker(servers: readonly LoggedServer[]): (server: string, atMs: number) => ConnectedClient[] {
+export function makeClientTracker(
+  servers: readonly LoggedServer[],
+): (server: string, atMs: number) => ConnectedClient[] {
   const addresses = new Map<string, string>();
   const changes = servers.flatMap(({ name, facts, periods, absences }) => {
-    for (const { about, address } of facts)
+    for (const { about, address } of facts) {
       if (address !== null && !addresses.has(`${name} ${about}`)) addresses.set(`${name} ${about}`, address);
+    }
     // A server closes all connections when it stops or starts an election.
     const resets = [...absences, ...periods.filter(({ state }) => state === 'looking')].map(({ fromMs }) => ({
       name,
@@ -25,10 +28,13 @@ export function makeClientTracker(servers: readonly LoggedServer[]): (server: st
       about: '',
     }));
     return [
-      ...facts.filter(({ about }) => about.startsWith('0x')).map(({ atMs, shows, about }) => ({ name, atMs, shows, about })),
+      ...facts
+        .filter(({ about }) => about.startsWith('0x'))
+        .map(({ atMs, shows, about }) => ({ name, atMs, shows, about })),
       ...resets,
     ];
   });
+
   changes.sort((a, b) => (a.atMs === b.atMs ? 0 : a.atMs - b.atMs));
   const places = new Map<string, string>();
   const sessions = new Map(servers.map(({ name }) => [name, new Set<string>()]));
@@ -37,6 +43,7 @@ export function makeClientTracker(servers: readonly LoggedServer[]): (server: st
     sessions.get(server)?.add(session);
     places.set(session, server);
   };
+
   let next = 0;
   return (server, atMs) => {
     for (let change = changes[next]; change !== undefined && change.atMs <= atMs; change = changes[++next]) {

@@ -1,6 +1,6 @@
 /**
- * Estimates clock differences between servers from the votes in their logs. No server can receive a vote before it was sent. A server also receives
- * its own votes, immediately, so its log shows when it sent them.
+ * Estimates clock differences between servers from the votes in their logs. No server can receive a vote before it was
+ * sent. A server also receives its own votes, immediately, so its log shows when it sent them.
  */
 import type { PatternValues } from './match-patterns.ts';
 
@@ -28,13 +28,18 @@ export function estimateClockSkews(servers: ReadonlyMap<string, VoteArrivalTimes
       for (const [vote, at] of voteArrivals) {
         const there = theirs.get(vote);
         if (there === undefined) continue;
+
         const ahead = at - there + error;
         if (isVoteOf(other, vote)) most = Math.min(most, ahead);
         if (isVoteOf(name, vote)) least = Math.max(least, ahead);
       }
     }
+
     const nearest = least > 0 ? least : most < 0 ? most : 0;
-    errors.set(name, Math.abs(nearest) > CLOCK_SKEW_TOLERANCE_MS && least <= most + CLOCK_SKEW_TOLERANCE_MS ? nearest : 0);
+    errors.set(
+      name,
+      Math.abs(nearest) > CLOCK_SKEW_TOLERANCE_MS && least <= most + CLOCK_SKEW_TOLERANCE_MS ? nearest : 0,
+    );
   }
   return errors;
 }

@@ -1,4 +1,7 @@
-/** Reads from log messages who leads which epoch, which servers are in contact, and to which server each client is connected. */
+/**
+ * Reads from log messages who leads which epoch, which servers are in contact, and to which server each client is
+ * connected.
+ */
 import { epochOf, parseZxid } from '../base/zxid.ts';
 import type { ServerState, LoggedFactKind } from './log-patterns.ts';
 import type { PatternMatch } from './match-patterns.ts';
@@ -19,9 +22,16 @@ export function extractFacts({ pattern: { shows }, values }: PatternMatch, atMs:
   const session = values.get('session');
   const sid = values.get('sid') ?? values.get('from');
   if (sid !== undefined && !isServerId(sid)) return [];
+
   const address = session === undefined ? null : (values.get('address')?.replace(/^\//, '') ?? null);
-  if (session !== undefined && values.has('ms')) return [{ atMs, shows, about: session, address, timeoutMs: Number(values.get('ms')) }];
-  if (shows !== 'established') return [{ atMs, shows, about: session ?? (sid === undefined ? '' : `s${sid}`), address }];
+  if (session !== undefined && values.has('ms')) {
+    return [{ atMs, shows, about: session, address, timeoutMs: Number(values.get('ms')) }];
+  }
+
+  if (shows !== 'established') {
+    return [{ atMs, shows, about: session ?? (sid === undefined ? '' : `s${sid}`), address }];
+  }
+
   const zxid = parseZxid(values.get('zxid') ?? '');
   const supporters = new Set(values.get('sids')?.match(/\d+/g));
   return [
@@ -53,17 +63,22 @@ export function impliedServerState({ pattern: { shows }, values }: PatternMatch,
 }
 
 /**
- * Contact with the same server is recorded again only after this many milliseconds, because servers exchange messages constantly during an
- * election.
+ * Contact with the same server is recorded again only after this many milliseconds, because servers exchange messages
+ * constantly during an election.
  */
 const CONTACT_REPEAT_MS = 1000;
 
-/** Whether the fact adds to what the same log showed before. `contacts` holds the latest fact about each of the other servers. */
+/**
+ * Whether the fact adds to what the same log showed before. `contacts` holds the latest fact about each of the other
+ * servers.
+ */
 export function isNewFact(fact: LoggedFact, contacts: Map<string, LoggedFact>): boolean {
   const { shows, about, atMs } = fact;
   if (shows !== 'hears' && shows !== 'loses') return true;
+
   const before = contacts.get(about);
   if (before?.shows === shows && atMs - before.atMs < CONTACT_REPEAT_MS) return false;
+
   contacts.set(about, fact);
   return true;
 }

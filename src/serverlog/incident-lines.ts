@@ -25,7 +25,8 @@ export function listIncidents(report: IncidentReport): IncidentLine[] {
   const folded = new Map<string, { readonly incident: LogIncident; readonly repeats: Outage[] }>();
   for (const [i, incident] of report.incidents.entries()) {
     const [worst] = incident.outages;
-    const key = i === 0 ? 'verdict' : `${incident.cause?.id} ${severityOf(worst)} ${worst.kind === 'server' ? worst.server : ''}`;
+    const key =
+      i === 0 ? 'verdict' : `${incident.cause?.id} ${severityOf(worst)} ${worst.kind === 'server' ? worst.server : ''}`;
     const same = folded.get(key);
     if (same === undefined) folded.set(key, { incident, repeats: [] });
     else same.repeats.push(worst);
@@ -46,7 +47,9 @@ function repeatsText(outages: readonly Outage[]): string {
   const count = `${pluralize(outages.length, 'more incident')} like this`;
   const lostMs = outages.reduce((sum, outage) => sum + outageMs(outage), 0);
   const [bound, ...others] = new Set(outages.map(lengthBound).filter((each) => each !== 'exact'));
-  return lostMs === 0 || others.length > 0 ? count : `${count}, ${BOUNDS[bound ?? 'exact']} ${roughDurationText(lostMs)} in all`;
+  return lostMs === 0 || others.length > 0
+    ? count
+    : `${count}, ${BOUNDS[bound ?? 'exact']} ${roughDurationText(lostMs)} in all`;
 }
 
 export function formatIncidentLine({ time, impact, cause, repeats }: IncidentLine): string {
@@ -87,7 +90,13 @@ function lengthText(outage: Outage): string {
 
   const length = roughDurationText(toMs - fromMs);
   if (end === 'unknown') return toMs === fromMs ? 'for an unknown time' : `for at least ${length}`;
-  if (end === 'open') return toMs === fromMs ? 'with no recovery in these logs' : `for at least ${length}, with no recovery in these logs`;
+
+  if (end === 'open') {
+    return toMs === fromMs
+      ? 'with no recovery in these logs'
+      : `for at least ${length}, with no recovery in these logs`;
+  }
+
   if (began === 'earlier') return `for one timeout plus ${length}`;
   return `${BOUNDS[lengthBound(outage)]} ${length}`;
 }

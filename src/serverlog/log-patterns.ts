@@ -1,6 +1,7 @@
 /**
- * Messages that say what a server or client is doing. In `message`, `{name}` stands for a value and `{}` for text to ignore. Messages about problems
- * are explained by the rules in rules/; they appear here only if they also state a fact.
+ * Messages that say what a server or client is doing. In `message`, `{name}` stands for a value and `{}` for text to
+ * ignore. Messages about problems are explained by the rules in rules/; they appear here only if they also state a
+ * fact.
  */
 export interface LogPattern {
   readonly message: string;
@@ -24,6 +25,7 @@ export type LoggedState = ServerState | 'started' | 'stopped';
 
 /**
  * What a message shows about the server that logged it:
+ *
  * - `established`: it leads the epoch of {zxid}, supported by {sids}.
  * - `resigns`: it steps down.
  * - `leaves`: it gives up its role for an election. Unlike LOOKING, this is a warning.
@@ -73,7 +75,8 @@ const election: readonly LogPattern[] = [
     ...vote,
   },
   {
-    message: 'Notification: {leader} (n.leader), {zxid} (n.zxid), {round} (n.round), {state} (n.state), {from} (n.sid), {epoch} (n.peer{}',
+    message:
+      'Notification: {leader} (n.leader), {zxid} (n.zxid), {round} (n.round), {state} (n.state), {from} (n.sid), {epoch} (n.peer{}',
     ...vote,
   },
   { message: 'LEADING - LEADER ELECTION TOOK - {ms}', text: 'was elected in {ms} ms' },
@@ -85,8 +88,16 @@ const election: readonly LogPattern[] = [
   { message: 'PeerState set to LOOKING', text: '', shows: 'leaves' },
   { message: 'Peer state changed: following - broadcast', text: '', shows: 'syncs' },
   { message: 'Peer state changed: {state}', text: '' },
-  { message: 'Cannot open channel to {sid} at election address {address}', text: "can't reach s{sid}'s election port", shows: 'loses' },
-  { message: 'Connection broken for id {sid}, my id = {mine}{}', text: 'loses its election connection to s{sid}', shows: 'loses' },
+  {
+    message: 'Cannot open channel to {sid} at election address {address}',
+    text: "can't reach s{sid}'s election port",
+    shows: 'loses',
+  },
+  {
+    message: 'Connection broken for id {sid}, my id = {mine}{}',
+    text: 'loses its election connection to s{sid}',
+    shows: 'loses',
+  },
 ];
 
 const synchronization: readonly LogPattern[] = [
@@ -108,7 +119,8 @@ const synchronization: readonly LogPattern[] = [
     isDetail: true,
   },
   {
-    message: 'Synchronizing with Follower sid: {sid} maxCommittedLog={max} minCommittedLog={min} {}peerLastZxid={theirs}',
+    message:
+      'Synchronizing with Follower sid: {sid} maxCommittedLog={max} minCommittedLog={min} {}peerLastZxid={theirs}',
     text: 'finds s{sid} at {theirs} (it has {min} to {max} in memory)',
     isDetail: true,
   },
@@ -121,7 +133,10 @@ const synchronization: readonly LogPattern[] = [
   { message: 'Unable to find proposals from txnlog for zxid: {zxid}', text: 'has no log that goes back to {zxid}' },
   { message: 'Getting a diff from the leader {zxid}', text: 'receives a DIFF through {zxid}' },
   { message: 'Getting a snapshot from leader{}', text: 'receives a snapshot from the leader' },
-  { message: 'Truncating log to get in sync with the leader {zxid}', text: "truncates its log after {zxid} to match the leader's" },
+  {
+    message: 'Truncating log to get in sync with the leader {zxid}',
+    text: "truncates its log after {zxid} to match the leader's",
+  },
   { message: 'Learner received NEWLEADER message', text: "has received the leader's history" },
   { message: 'Learner received UPTODATE message', text: 'is in sync and serving clients', shows: 'syncs' },
   { message: 'Got zxid {zxid} expected 0x1', text: '', shows: 'follows' },
@@ -137,7 +152,10 @@ const loss: readonly LogPattern[] = [
   { message: 'Shutdown called. For the reason {why}', text: 'steps down ({why})', shows: 'resigns' },
   { message: 'shutdown Leader! reason: {why}', text: 'steps down ({why})', shows: 'resigns' },
   { message: 'Synchronously closing socket to learner {sid}.', text: '', shows: 'dismisses' },
-  { message: '******* GOODBYE {address} ********', text: 'closes its connection to the follower or observer at {address}' },
+  {
+    message: '******* GOODBYE {address} ********',
+    text: 'closes its connection to the follower or observer at {address}',
+  },
 ];
 
 const lifetime: readonly LogPattern[] = [
@@ -156,15 +174,25 @@ const lifetime: readonly LogPattern[] = [
 ];
 
 const sessions: readonly LogPattern[] = [
-  { message: 'Committing global session {session}', text: 'commits new session {session}', isShared: true, shows: 'opens' },
-  { message: 'Submitting global closeSession request for session {session}', text: 'asks to close session {session}', shows: 'drops' },
+  {
+    message: 'Committing global session {session}',
+    text: 'commits new session {session}',
+    isShared: true,
+    shows: 'opens',
+  },
+  {
+    message: 'Submitting global closeSession request for session {session}',
+    text: 'asks to close session {session}',
+    shows: 'drops',
+  },
   {
     message: 'Invalid session {session} for client {address}, probably expired',
     text: 'tells {address} that session {session} has expired',
   },
   { message: 'Revalidating client: {session}', text: 'takes over session {session}', shows: 'serves' },
   {
-    message: 'Unable to read additional data from client, it probably closed the socket: address = {address}, session = {session}',
+    message:
+      'Unable to read additional data from client, it probably closed the socket: address = {address}, session = {session}',
     text: '',
     shows: 'drops',
   },
@@ -186,7 +214,8 @@ const client: readonly LogPattern[] = [
   { message: 'Opening socket connection to server {}', text: '' },
   { message: 'Socket connection established{}', text: '' },
   {
-    message: 'Session establishment complete on server {address}, session{}id = {session}, negotiated timeout = {timeout}',
+    message:
+      'Session establishment complete on server {address}, session{}id = {session}, negotiated timeout = {timeout}',
     text: 'is connected to {address} with session {session} (timeout {timeout} ms)',
   },
   { message: 'Session: {session} closed', text: 'closes session {session}' },

@@ -1,7 +1,8 @@
+import { describePatternMatch, matchPattern, type PatternMatch } from './match-patterns.ts';
 /** Reads logs line by line, in bounded memory, and keeps what the timeline and the diagnosis need. */
 import { makeLogEntryReader, type ServerLogEntry, type LogEntryReader } from './read/entries.ts';
-import { addRuleMatch } from './rule-matches.ts';
 import { isRefusedByAll, recordAttempt } from './refusals.ts';
+import { addRuleMatch } from './rule-matches.ts';
 import { fillTemplate, isBelowWarnLevel, findMatchingRule, writerOf, type RuleMatch } from './rules/match.ts';
 import {
   isStandalone,
@@ -15,13 +16,12 @@ import {
   type Writable,
 } from './source.ts';
 import { recordFacts, recordSettings, recordState, syncLimitMs } from './states.ts';
-import { describePatternMatch, matchPattern, type PatternMatch } from './match-patterns.ts';
 
 /** Default number of events in a timeline. Later ones are only counted, and the diagnosis still covers them. */
 export const TIMELINE_EVENTS_MAX = 500_000;
 /**
- * Facts about elections and connections between servers can't be dropped, so a log is rejected if it has more than this many per allowed
- * event.
+ * Facts about elections and connections between servers can't be dropped, so a log is rejected if it has more than this
+ * many per allowed event.
  */
 const FACTS_PER_EVENT = 4;
 const UNRECOGNIZED_MAX = 500;
@@ -59,7 +59,14 @@ export interface ParsedLogs {
   readonly unrecognized: Map<string, UnrecognizedEntryGroup>;
   /** Recent texts, so that entries that say the same share one string. */
   readonly texts: Map<string, string>;
-  readonly counts: { events: number; routine: number; omitted: number; facts: number; warnings: number; unrecognized: number };
+  readonly counts: {
+    events: number;
+    routine: number;
+    omitted: number;
+    facts: number;
+    warnings: number;
+    unrecognized: number;
+  };
 }
 
 export function emptyLogs(eventsMax: number = TIMELINE_EVENTS_MAX): ParsedLogs {
@@ -81,7 +88,9 @@ export function openLog(logs: ParsedLogs, name: string): LogEntryReader & { read
     },
     end: () => {
       entries.end();
-      for (const source of sources.all) for (const host of source.strangers.keys()) flushHeldEntries(logs, source, host, false);
+      for (const source of sources.all) {
+        for (const host of source.strangers.keys()) flushHeldEntries(logs, source, host, false);
+      }
       logs.sources.push(...sources.all);
     },
   };
@@ -94,8 +103,9 @@ function take(logs: ParsedLogs, file: LogFileSummary, sources: LogFileSources, e
 
   if (isText && known === null && matchEntry(entry, null, false) === null) recordUnreadLine(file, entry);
   else takeEntry(logs, file, sources, entry, known);
+
   // A line without a time or level can still be a known message, such as an error from the JVM.
-  for (const { line, text } of entry.extra)
+  for (const { line, text } of entry.extra) {
     take(logs, file, sources, {
       ...entry,
       line,
@@ -108,6 +118,7 @@ function take(logs: ParsedLogs, file: LogFileSummary, sources: LogFileSources, e
       frames: [],
       extra: [],
     });
+  }
 }
 
 /** A server that can't start logs the error, and then prints its message once more, without the reason. */
@@ -136,6 +147,7 @@ function takeEntry(
   if (source.sid !== null) source.introduction ??= quote;
   const periods = source.periods.length + source.absences.length;
   recordState(source, quote, known, entry.context);
+
   // Without INFO lines, nothing else keeps this election's events apart from those of the previous one.
   if (!source.hasInfo && known?.pattern.shows === 'leaves') source.latest.clear();
   source.last = quote;
@@ -145,26 +157,39 @@ function takeEntry(
   if (stated?.pattern.isRoutine === true) {
     if (counts.routine < logs.eventsMax / 2) counts.routine += Math.max(1, recordFacts(source, entry.atMs, stated));
   } else if (stated !== null) counts.facts += recordFacts(source, entry.atMs, stated);
+
   counts.facts += source.periods.length + source.absences.length - periods;
   if (counts.facts > logs.eventsMax * FACTS_PER_EVENT) throw new TooManyEventsError(file.name);
+
   const isProbe = isPortProbe(logs, source, entry, known);
   if (isProbe !== null) explainEntry(logs, source, entry, known, isProbe);
   file.isLog ||= entry.level !== '' || known !== null || source.sightings.size > 0;
 }
 
 /**
- * Whether the entry is about a port probe, such as a health check, on the quorum port. A follower identifies itself first, so a host that
- * connects twice without doing so isn't a follower. Returns null if the entry has to wait for that second connection.
+ * Whether the entry is about a port probe, such as a health check, on the quorum port. A follower identifies itself
+ * first, so a host that connects twice without doing so isn't a follower. Returns null if the entry has to wait for
+ * that second connection.
  */
-function isPortProbe(logs: ParsedLogs, source: LogSource, entry: ServerLogEntry, known: PatternMatch | null): boolean | null {
+function isPortProbe(
+  logs: ParsedLogs,
+  source: LogSource,
+  entry: ServerLogEntry,
+  known: PatternMatch | null,
+): boolean | null {
   if (!entry.context.includes('LearnerHandler-')) return false;
   const [, host, port = ''] = /LearnerHandler-\S*?\/(\S+?):(\d+)(?!:?\d)/.exec(entry.context) ?? [];
   if (host === undefined || source.learners.has(host)) return false;
-  if (known?.pattern.shows === 'follower' || (isBelowWarnLevel(entry.level) && !entry.message.includes('closing socket'))) {
+
+  if (
+    known?.pattern.shows === 'follower' ||
+    (isBelowWarnLevel(entry.level) && !entry.message.includes('closing socket'))
+  ) {
     source.learners.add(host);
     flushHeldEntries(logs, source, host, false);
     return false;
   }
+
   // Without INFO lines in the log, followers look the same as probes.
   if (source.learners.size === 0 || source.strangers.size > SIGHTINGS_MAX) return false;
   const stranger = source.strangers.get(host) ?? { port, held: [] };
@@ -173,6 +198,7 @@ function isPortProbe(logs: ParsedLogs, source: LogSource, entry: ServerLogEntry,
     stranger.held.push(entry);
     return null;
   }
+
   flushHeldEntries(logs, source, host, true);
   return true;
 }
@@ -199,30 +225,43 @@ function matchEntry(entry: ServerLogEntry, source: LogSource | null, isProbe: bo
   });
 }
 
-function explainEntry(logs: ParsedLogs, source: LogSource, entry: ServerLogEntry, known: PatternMatch | null, isProbe: boolean): void {
+function explainEntry(
+  logs: ParsedLogs,
+  source: LogSource,
+  entry: ServerLogEntry,
+  known: PatternMatch | null,
+  isProbe: boolean,
+): void {
   const { level, exceptions } = entry;
   const isWarning = level !== '' && !isBelowWarnLevel(level);
   const isRoutine = known?.pattern.isRoutine === true && !isWarning && exceptions.length === 0;
   const match = isRoutine ? null : matchEntry(entry, source, isProbe);
   if (match === null && known === null && !isWarning) return;
+
   if (match !== null) source.role ??= writerOf(match, entry.message);
   if (match !== null && source.role === 'client') recordAttempt(source, entry.message, match);
   if (isRoutine && logs.counts.routine >= logs.eventsMax / 2) {
     if (known.pattern.text !== '') logs.counts.omitted += 1;
     return;
   }
+
   const said = quoteLogEntry(source.file, entry);
   const { file, line, atMs } = said;
   const message = shareText(logs, said.message);
   const exception = said.exception === null ? null : shareText(logs, said.exception);
   const quote = { file, line, atMs, message, exception };
   if (isWarning) logs.counts.warnings += 1;
+
   // A known message with an unknown exception is still unexplained.
-  if (match === null && isWarning && (known === null || exception !== null)) recordUnrecognized(logs, source, level, quote);
+  if (match === null && isWarning && (known === null || exception !== null)) {
+    recordUnrecognized(logs, source, level, quote);
+  }
+
   const text = shareText(logs, match === null ? describeEntry(message, known) : eventTitle(match, source));
   if (match !== null && match.rule.title !== '') recordRuleMatch(source, match, quote, text);
+
   // The fields are copied one by one, because spreading `quote` would be several times slower.
-  if (text !== '')
+  if (text !== '') {
     recordEvent(logs, source, {
       file,
       line,
@@ -236,9 +275,13 @@ function explainEntry(logs: ParsedLogs, source: LogSource, entry: ServerLogEntry
       match,
       repeated: 0,
     });
+  }
 }
 
-/** Returns an equal string that's already stored, if there is one. A message would otherwise keep its whole line in memory. */
+/**
+ * Returns an equal string that's already stored, if there is one. A message would otherwise keep its whole line in
+ * memory.
+ */
 function shareText({ texts }: ParsedLogs, text: string): string {
   const stored = texts.get(text);
   if (stored !== undefined) return stored;
@@ -260,7 +303,12 @@ function eventTitle({ rule, groups }: RuleMatch, { role }: LogSource): string {
   return title === rule.title && title !== '' ? `reports: ${text}` : text;
 }
 
-function recordUnrecognized({ unrecognized, counts }: ParsedLogs, source: LogSource, level: string, quote: LogQuote): void {
+function recordUnrecognized(
+  { unrecognized, counts }: ParsedLogs,
+  source: LogSource,
+  level: string,
+  quote: LogQuote,
+): void {
   const key = `${quote.message.slice(0, 100)} ${quote.exception?.slice(0, 100)}`.replace(/0x[\da-f]+|\d+/g, '#');
   const group = unrecognized.get(key) ?? { level, quote, source, count: 0 };
   group.count += 1;
@@ -270,7 +318,12 @@ function recordUnrecognized({ unrecognized, counts }: ParsedLogs, source: LogSou
 
 function recordRuleMatch(source: LogSource, match: RuleMatch, quote: LogQuote, text: string): void {
   const { sightings } = source;
-  const key = sightingKey(match.rule.id, match.reach, sightings.size < SIGHTINGS_MAX ? (match.groups['sid'] ?? '') : '');
+  const key = sightingKey(
+    match.rule.id,
+    match.reach,
+    sightings.size < SIGHTINGS_MAX ? (match.groups['sid'] ?? '') : '',
+  );
+
   const bursts = sightings.get(key) ?? [];
   addRuleMatch(bursts, { match, quote, text, stateKey: stateKeyOf(source) });
   sightings.set(key, bursts);
@@ -281,15 +334,19 @@ function stateKeyOf({ periods, absences, connections }: LogSource): number {
 }
 
 /**
- * An event that repeats within this time is counted instead of listed again. Problems get a longer window, as long as the server's state
- * stays the same.
+ * An event that repeats within this time is counted instead of listed again. Problems get a longer window, as long as
+ * the server's state stays the same.
  */
 const REPEAT_MS = { any: 1000, problem: 600_000 };
 const RECENT_EVENTS_MAX = 5000;
 
 function recordEvent({ counts, eventsMax }: ParsedLogs, source: LogSource, event: Writable<LogEvent>): void {
   const { latest } = source;
-  const key = event.exception === null || event.match?.rule.weight === 'harmless' ? event.text : `${event.text} ${event.exception}`;
+  const key =
+    event.exception === null || event.match?.rule.weight === 'harmless'
+      ? event.text
+      : `${event.text} ${event.exception}`;
+
   const before = latest.get(key);
   const changes = stateKeyOf(source);
   const isProblem = (event.match !== null || event.pattern === null) && before?.changes === changes;

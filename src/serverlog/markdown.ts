@@ -1,21 +1,34 @@
 /** Formats the verdict of an incident report for a ticket or a chat. */
 import { occurrencesText } from './diagnosis/finding.ts';
 import { describeWorstIncident, formatIncidentLine, listIncidents } from './incident-lines.ts';
-import { NO_ROOT_CAUSE, otherFindingsHeading, explainMissingRootCause, describeLeaderOverlap, type IncidentReport } from './report.ts';
+import {
+  NO_ROOT_CAUSE,
+  otherFindingsHeading,
+  explainMissingRootCause,
+  describeLeaderOverlap,
+  type IncidentReport,
+} from './report.ts';
 import type { LogQuote } from './source.ts';
 import { formatLogTime } from './timeline.ts';
 
 export function formatReportAsMarkdown(report: IncidentReport): string {
   const { rootCause, others, unrecognized, caveats } = report;
-  const section = (title: string, lines: readonly string[]): string[] => (lines.length === 0 ? [] : [`## ${title}`, lines.join('\n')]);
+  const section = (title: string, lines: readonly string[]): string[] =>
+    lines.length === 0 ? [] : [`## ${title}`, lines.join('\n')];
   const evidence = (rootCause?.evidence ?? []).map(
     ({ text, quotes }) =>
       `${text === '' ? '' : `${escapeMarkdown(text)}\n\n`}${quotes.map((quote) => quoteBlock(quote, report)).join('\n')}\n`,
   );
+
   const parts = [
     `# ${rootCause === null ? NO_ROOT_CAUSE : `Likely root cause: ${escapeMarkdown(rootCause.title)}`}`,
     escapeMarkdown(
-      [rootCause?.summary ?? explainMissingRootCause(report), describeLeaderOverlap(report), describeWorstIncident(report), ...caveats]
+      [
+        rootCause?.summary ?? explainMissingRootCause(report),
+        describeLeaderOverlap(report),
+        describeWorstIncident(report),
+        ...caveats,
+      ]
         .filter((text) => text !== null)
         .join(' ')
         .trim(),
@@ -33,13 +46,16 @@ export function formatReportAsMarkdown(report: IncidentReport): string {
     ),
     ...section(
       otherFindingsHeading(report),
-      others.filter(({ weight }) => weight !== 'harmless').map((each) => `- ${escapeMarkdown(each.title)} (${occurrencesText(each)})`),
+      others
+        .filter(({ weight }) => weight !== 'harmless')
+        .map((each) => `- ${escapeMarkdown(each.title)} (${occurrencesText(each)})`),
     ),
     ...section(
       'Unrecognized warnings and errors',
       unrecognized.slice(0, 10).map((each) => `    ${each.count}× ${quoteBlock(each, report).trimStart()}`),
     ),
   ];
+
   return `${parts
     .filter((part) => part !== '')
     .map((part) => part.trimEnd())

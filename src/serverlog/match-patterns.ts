@@ -23,7 +23,11 @@ const index = new Map<string, CompiledPattern[]>();
 for (const pattern of LOG_PATTERNS) {
   const parts = pattern.message.split(/\{(\w*)\}/);
   const key = pattern.message.slice(0, INDEX_PREFIX_LENGTH);
-  const compiled = { pattern, literals: parts.filter((_, i) => i % 2 === 0), names: parts.filter((_, i) => i % 2 === 1) };
+  const compiled = {
+    pattern,
+    literals: parts.filter((_, i) => i % 2 === 0),
+    names: parts.filter((_, i) => i % 2 === 1),
+  };
   index.set(key, [...(index.get(key) ?? []), compiled]);
 }
 
@@ -31,11 +35,13 @@ for (const pattern of LOG_PATTERNS) {
 export function matchPattern(message: string): PatternMatch | null {
   const candidates = index.get(message.slice(0, INDEX_PREFIX_LENGTH));
   if (candidates === undefined) return null;
+
   const text = message.trim().replace(/ {2,}/g, ' ');
   for (const compiled of candidates) {
     const values = extractValues(text, compiled);
     if (values !== null) return { pattern: compiled.pattern, values };
   }
+
   return null;
 }
 
@@ -47,6 +53,7 @@ export function describePatternMatch({ pattern, values }: PatternMatch): string 
 export function formatLogValue(name: string, value: string): string {
   if (name === 'ms') return value.replace(/ ?ms$/i, '');
   if (name === 'address' || name === 'host') return value.replace(/^\/|\/<unresolved>|\.$/g, '');
+
   // During a reconfiguration, the message lists two quorums: [1, 3],[1, 3].
   if (name === 'sids') return [...new Set(value.match(/\d+/g))].map((sid) => `s${sid}`).join(', ');
   const zxid = name === 'session' || name === 'round' || !/^0x[0-9a-f]+$/i.test(value) ? null : parseZxid(value);
@@ -54,13 +61,14 @@ export function formatLogValue(name: string, value: string): string {
 }
 
 /**
- * Values in a text that matches the pattern; null if it does not match. Each value ends at the first occurrence of the next literal. Only values
- * without a name may be empty.
+ * Values in a text that matches the pattern; null if it does not match. Each value ends at the first occurrence of the
+ * next literal. Only values without a name may be empty.
  */
 function extractValues(text: string, { literals, names }: CompiledPattern): PatternValues | null {
   const values = new Map<string, string>();
   const [first = ''] = literals;
   if (!text.startsWith(first)) return null;
+
   let at = first.length;
   for (const [i, name] of names.entries()) {
     const literal = literals[i + 1] ?? '';
@@ -68,8 +76,10 @@ function extractValues(text: string, { literals, names }: CompiledPattern): Patt
     const from = at + (name === '' ? 0 : 1);
     const end = isLast ? text.length - literal.length : text.indexOf(literal, from);
     if (end < from || (isLast && !text.endsWith(literal))) return null;
+
     values.set(name, text.slice(at, end));
     at = end + literal.length;
   }
+
   return at === text.length ? values : null;
 }

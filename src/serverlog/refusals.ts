@@ -13,10 +13,17 @@ function serverIn(message: string): string | null {
 
 export function recordAttempt({ refusals }: LogSource, message: string, { rule }: RuleMatch): void {
   const server = serverIn(message);
-  if (server !== null && refusals.size < SERVERS_MAX) refusals.set(server, rule.id === 'server-refuses' || rule.id === 'ensemble-down');
+  if (server !== null && refusals.size < SERVERS_MAX) {
+    refusals.set(server, rule.id === 'server-refuses' || rule.id === 'ensemble-down');
+  }
 }
 
 /** A client tries its servers in turn, so it has tried them all once it comes back to one that refused it. */
 export function isRefusedByAll({ refusals, connections }: LogSource, message: string): boolean {
-  return connections.length > 0 && refusals.size > 1 && refusals.has(serverIn(message) ?? '') && [...refusals.values()].every(Boolean);
+  return (
+    connections.length > 0 &&
+    refusals.size > 1 &&
+    refusals.has(serverIn(message) ?? '') &&
+    [...refusals.values()].every(Boolean)
+  );
 }

@@ -1,5 +1,6 @@
 /** The incident report that the terminal and the browser both show. */
 import { joinWithAnd, pluralize } from '../base/english.ts';
+import { describeAssumedReleases } from '../mutations/releases.ts';
 import { diagnose, type Diagnosis } from './diagnosis/diagnose.ts';
 import { roughDurationText } from './diagnosis/finding.ts';
 import type { LogFileSummary, ParsedLogs } from './log-reader.ts';
@@ -7,7 +8,6 @@ import { fillTemplate } from './rules/match.ts';
 import type { LogEvent, LogQuote } from './source.ts';
 import { correctClockSkew, buildLogTimeline, formatLogTime, type LogTimeline } from './timeline.ts';
 import { longestSpan, findLeaderOverlaps, type LeaderOverlap } from './two-leaders.ts';
-import { describeAssumedReleases } from '../mutations/releases.ts';
 
 export interface UnrecognizedWarning extends LogQuote {
   readonly server: string;
@@ -30,17 +30,22 @@ export interface IncidentReport extends LogTimeline, Diagnosis {
 export function buildIncidentReport(logs: ParsedLogs): IncidentReport {
   const timeline = buildLogTimeline(logs);
   const { files, counts } = logs;
-  const owners = new Map(timeline.servers.flatMap((server) => server.sources.map((source) => [source, server] as const)));
+  const owners = new Map(
+    timeline.servers.flatMap((server) => server.sources.map((source) => [source, server] as const)),
+  );
   const unrecognized = [...logs.unrecognized.values()].map(({ quote, source, level, count }) => {
     const { name = '', aheadMs = 0 } = owners.get(source) ?? {};
     return { ...correctClockSkew(quote, aheadMs), server: name, level, count };
   });
+
   return {
     ...timeline,
     ...diagnose(timeline),
     files,
     twoLeaders: findLeaderOverlaps(timeline.servers),
-    unrecognized: unrecognized.sort((a, b) => Number(a.level === 'WARN') - Number(b.level === 'WARN') || b.count - a.count),
+    unrecognized: unrecognized.sort(
+      (a, b) => Number(a.level === 'WARN') - Number(b.level === 'WARN') || b.count - a.count,
+    ),
     warnings: { total: counts.warnings, unrecognized: counts.unrecognized },
     omitted: counts.omitted,
     caveats: [...files.flatMap(fileCaveats), ...caveatsOf(timeline, counts.omitted)],
@@ -50,8 +55,12 @@ export function buildIncidentReport(logs: ParsedLogs): IncidentReport {
 function fileCaveats({ name, lines, unread, firstUnread, isTruncated, isLog }: LogFileSummary): string[] {
   const example = `${unread === 1 ? "It's" : 'The first is'} line ${firstUnread?.line}: "${firstUnread?.text}"`;
   return [
-    ...(isTruncated ? [`${name} is a truncated or damaged gzip file. Only its first ${pluralize(lines, 'line')} could be read.`] : []),
-    ...(unread === 0 || !isLog ? [] : [`Couldn't read ${pluralize(unread, 'line')} of ${lines} in ${name}. ${example}`]),
+    ...(isTruncated
+      ? [`${name} is a truncated or damaged gzip file. Only its first ${pluralize(lines, 'line')} could be read.`]
+      : []),
+    ...(unread === 0 || !isLog
+      ? []
+      : [`Couldn't read ${pluralize(unread, 'line')} of ${lines} in ${name}. ${example}`]),
   ];
 }
 
@@ -65,7 +74,9 @@ function caveatsOf({ servers }: LogTimeline, omitted: number): string[] {
     ),
     ...(omitted === 0
       ? []
-      : [`The timeline leaves out ${pluralize(omitted, 'event')} to save memory. Their log entries are still diagnosed individually.`]),
+      : [
+          `The timeline leaves out ${pluralize(omitted, 'event')} to save memory. Their log entries are still diagnosed individually.`,
+        ]),
   ];
 }
 
@@ -79,18 +90,32 @@ export function otherFindingsHeading({ rootCause }: { readonly rootCause: object
 
 /** The text to show when no root cause was found. */
 export function explainMissingRootCause({ incidents, others, warnings, servers, files }: IncidentReport): string {
-  const showsFailure = others.some(({ weight, lacksHarm }) => weight === 'symptom' && (lacksHarm !== true || incidents.length > 0));
+  const showsFailure = others.some(
+    ({ weight, lacksHarm }) => weight === 'symptom' && (lacksHarm !== true || incidents.length > 0),
+  );
   if (showsFailure) return 'The logs show that something failed, but not why. What they do show is listed below.';
   if (incidents.length > 0) return 'The logs show that the servers lost their leader, but not why.';
   if (warnings.unrecognized > 0) return 'Zablab has no rule for some of the warnings and errors, so read those first.';
-  if (others.length === 0 && servers.every(({ role }) => role === null))
+
+  if (others.length === 0 && servers.every(({ role }) => role === null)) {
     return 'None of these lines seems to come from a ZooKeeper server or client.';
-  const incomplete = files.filter(({ unread, isLog, isTruncated }) => isLog && (unread > 0 || isTruncated)).map(({ name }) => name);
-  if (incomplete.length > 0)
+  }
+
+  const incomplete = files
+    .filter(({ unread, isLog, isTruncated }) => isLog && (unread > 0 || isTruncated))
+    .map(({ name }) => name);
+  if (incomplete.length > 0) {
     return `Zablab could read only part of ${joinWithAnd(incomplete)}, and found no failure there. Check the lines that it couldn't read.`;
-  if (others.some(({ weight }) => weight !== 'harmless')) return `${NO_INCIDENT}: no outage, no lost data, and no refused client.`;
-  if (warnings.total > 0)
+  }
+
+  if (others.some(({ weight }) => weight !== 'harmless')) {
+    return `${NO_INCIDENT}: no outage, no lost data, and no refused client.`;
+  }
+
+  if (warnings.total > 0) {
     return `${NO_INCIDENT}, and have only warnings that healthy servers also log. If something failed, add the logs of the other servers and the clients.`;
+  }
+
   return `${NO_INCIDENT}. If there was one, add the logs of the other servers or a longer time span.`;
 }
 
@@ -107,7 +132,9 @@ export function formatLogEvent(event: LogEvent): string {
 
 /** The explanation and the suggested steps from the event's rule; empty if it has none. */
 export function adviceForEvent({ match, server }: LogEvent): string {
-  return match === null ? '' : fillTemplate([match.rule.why ?? '', ...(match.rule.steps ?? [])].join(' ').trim(), match.groups, server);
+  return match === null
+    ? ''
+    : fillTemplate([match.rule.why ?? '', ...(match.rule.steps ?? [])].join(' ').trim(), match.groups, server);
 }
 
 const NAMED_MAX = 4;
@@ -118,9 +145,11 @@ export function describeLeaderOverlap(report: IncidentReport, incident = report.
     incident === undefined || (incident.lines.fromMs < fromMs && fromMs < incident.lines.toMs);
   const longest = longestSpan(report.twoLeaders.filter(isOwn));
   if (longest === null) return null;
+
   const { old, next, fromMs, toMs, clients } = longest;
   const both = `After ${next} took over, ${old} still considered itself the leader from ${formatLogTime(fromMs, report)} to ${formatLogTime(toMs, report)}.`;
   if (clients.length === 0) return both;
+
   const names = clients.slice(0, NAMED_MAX).map(({ address, session }) => address ?? `session ${session}`);
   const named = `${names.join(', ')}${clients.length > NAMED_MAX ? ', …' : ''}`;
   return `${both} At least ${pluralize(clients.length, 'client')} ${clients.length === 1 ? 'was' : 'were'} connected to ${old} and may have read stale data (${named}).`;

@@ -1,4 +1,7 @@
-/** Keeps the entries that match a rule in bounded space, as bursts, so that the diagnosis can tell one episode from the next. */
+/**
+ * Keeps the entries that match a rule in bounded space, as bursts, so that the diagnosis can tell one episode from the
+ * next.
+ */
 import type { RuleMatch } from './rules/match.ts';
 import type { LogQuote } from './source.ts';
 
@@ -25,7 +28,10 @@ export const BURSTS_MAX = 2048;
 const SAME_BURST_MS = 1000;
 const TEXTS_MAX = 32;
 
-export function addRuleMatch(bursts: RuleMatches[], entry: Pick<RuleMatches, 'match' | 'quote' | 'text' | 'stateKey'>): void {
+export function addRuleMatch(
+  bursts: RuleMatches[],
+  entry: Pick<RuleMatches, 'match' | 'quote' | 'text' | 'stateKey'>,
+): void {
   const { match, quote, text, stateKey } = entry;
   const burst = { match, quote, text, stateKey, countsByText: null, firstMs: quote.atMs, lastMs: quote.atMs, count: 1 };
   const last = bursts.at(-1);
@@ -56,7 +62,10 @@ function gapBetween(earlier: RuleMatches | undefined, later: RuleMatches): numbe
 }
 
 /** Joins the bursts into episodes. `isBreak` says whether an episode ends between two times. */
-export function joinBursts(bursts: readonly RuleMatches[], isBreak: (fromMs: number, toMs: number) => boolean): RuleMatches[] {
+export function joinBursts(
+  bursts: readonly RuleMatches[],
+  isBreak: (fromMs: number, toMs: number) => boolean,
+): RuleMatches[] {
   const episodes: RuleMatches[] = [];
   for (const burst of bursts) {
     const last = episodes.at(-1);
@@ -69,12 +78,15 @@ export function joinBursts(bursts: readonly RuleMatches[], isBreak: (fromMs: num
 function absorbMatches(into: RuleMatches, later: RuleMatches): void {
   if (into.text !== later.text || into.countsByText !== null || later.countsByText !== null) {
     const counts = (into.countsByText ??= new Map([[into.text, into.count]]));
-    for (const [text, count] of later.countsByText ?? [[later.text, later.count] as const])
+    for (const [text, count] of later.countsByText ?? [[later.text, later.count] as const]) {
       if (counts.size < TEXTS_MAX || counts.has(text)) counts.set(text, (counts.get(text) ?? 0) + count);
+    }
   }
 
-  if (Number(later.match.groups['ms']) > Number(into.match.groups['ms']))
+  if (Number(later.match.groups['ms']) > Number(into.match.groups['ms'])) {
     [into.match, into.quote, into.text] = [later.match, later.quote, later.text];
+  }
+
   into.count += later.count;
   into.firstMs = Math.min(into.firstMs, later.firstMs);
   into.lastMs = Math.max(into.lastMs, later.lastMs);

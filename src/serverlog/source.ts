@@ -1,11 +1,11 @@
 /** Attributes log entries to processes. A source is everything that one process wrote to one file. */
 import type { VoteArrivalTimes } from './clock-skew.ts';
 import type { LoggedFact } from './facts.ts';
-import type { Reach } from './rules/rule.ts';
 import type { LoggedState, LogPattern, ServerState } from './log-patterns.ts';
 import type { ServerLogEntry } from './read/entries.ts';
 import type { RuleMatches } from './rule-matches.ts';
 import type { RuleMatch } from './rules/match.ts';
+import type { Reach } from './rules/rule.ts';
 
 /** A quoted log entry. */
 export interface LogQuote {
@@ -89,8 +89,8 @@ export interface LogSource {
   /** Hosts that have identified themselves on this server's quorum port. */
   readonly learners: Set<string>;
   /**
-   * Hosts that connected to the quorum port without identifying themselves, with the log entries of their first connection. `held` is null
-   * once it's known whether the host is a probe.
+   * Hosts that connected to the quorum port without identifying themselves, with the log entries of their first
+   * connection. `held` is null once it's known whether the host is a probe.
    */
   readonly strangers: Map<string, { readonly port: string; held: ServerLogEntry[] | null }>;
 }
@@ -110,17 +110,25 @@ const CLIENT =
   /ClientCnxn|-SendThread|-EventThread|[Cc]urator|ZkClient|kazoo|:ZOO_|StaticHostProvider|ZooKeeperSaslClient|zookeeper\.ZooKeeper\b|:ZooKeeper@/;
 const CLIENT_MESSAGE =
   /^(?:Client environment:|Client session timed out|Session 0x\w+ for se|Opening socket connection|Unable to read additional data from server|Unable to reconnect to ZooKeeper|Socket error occurred)/;
-const SERVER = /zookeeper\.server\.|o\.a\.z\.s\.|Quorum|ServerCnxn|ZooKeeperServer|Learner|SyncThread|RequestProcessor|FastLeaderElection/;
+const SERVER =
+  /zookeeper\.server\.|o\.a\.z\.s\.|Quorum|ServerCnxn|ZooKeeperServer|Learner|SyncThread|RequestProcessor|FastLeaderElection/;
 /** Threads write slightly out of order. A longer step back in time means that another log begins. */
 const STEP_BACK_MS = 2000;
 /** Bounds the work for input in which every line seems to come from somewhere else. */
 const SOURCES_MAX = 2000;
 
-export function attributeToSource(sources: LogFileSources, entry: ServerLogEntry, pattern: LogPattern | null): LogSource {
+export function attributeToSource(
+  sources: LogFileSources,
+  entry: ServerLogEntry,
+  pattern: LogPattern | null,
+): LogSource {
   const { context, message, origin, frames } = entry;
-  const isClient = pattern?.isClient === true || CLIENT.test(context) || CLIENT_MESSAGE.test(message) || isClientTrace(entry);
+  const isClient =
+    pattern?.isClient === true || CLIENT.test(context) || CLIENT_MESSAGE.test(message) || isClientTrace(entry);
   const sid = isClient ? null : (OWN_ID.exec(context)?.[1] ?? OWN_ID_IN_MESSAGE.exec(message)?.[1] ?? null);
-  const isServer = !isClient && (sid !== null || pattern !== null || SERVER.test(context) || frames.some((frame) => SERVER.test(frame)));
+  const isServer =
+    !isClient &&
+    (sid !== null || pattern !== null || SERVER.test(context) || frames.some((frame) => SERVER.test(frame)));
   const current = sources.current.get(origin);
   const leader = sid === null && context.includes('LearnerHandler') ? findLeaderSource(sources, entry) : undefined;
   const before = leader ?? (isServer ? (current?.server ?? current?.any) : current?.any) ?? null;
@@ -130,14 +138,17 @@ export function attributeToSource(sources: LogFileSources, entry: ServerLogEntry
     before !== null &&
     (isClient
       ? before.role === null
-      : !(isServer && before.role === 'client') && (sid === null ? !isBack || before.sid === null : before.sid === null));
+      : !(isServer && before.role === 'client') &&
+        (sid === null ? !isBack || before.sid === null : before.sid === null));
+
   const source = (key === null ? undefined : sources.named.get(key)) ?? (fits ? before : newSource(sources, entry));
   if (key !== null) sources.named.set(key, source);
   source.role ??= isClient ? 'client' : isServer ? 'server' : null;
   source.sid ??= sid;
-  if (source !== current?.any)
+  if (source !== current?.any) {
     sources.current.set(origin, { any: source, server: source.role === 'server' ? source : (current?.server ?? null) });
-  else if (source.role === 'server') current.server = source;
+  } else if (source.role === 'server') current.server = source;
+
   return source;
 }
 
@@ -161,6 +172,7 @@ function isClientTrace({ frames, exceptions, context }: ServerLogEntry): boolean
 function newSource({ file, all }: LogFileSources, entry: ServerLogEntry): LogSource {
   const last = all.at(-1);
   if (last !== undefined && all.length >= SOURCES_MAX) return last;
+
   const source: LogSource = {
     file,
     origin: entry.origin,
@@ -192,6 +204,7 @@ function newSource({ file, all }: LogFileSources, entry: ServerLogEntry): LogSou
     learners: new Set(),
     strangers: new Map(),
   };
+
   all.push(source);
   return source;
 }
@@ -200,7 +213,13 @@ const QUOTED_MAX = 400;
 
 export function quoteLogEntry(file: string, { line, atMs, message, exceptions }: ServerLogEntry): LogQuote {
   const exception = exceptions.at(-1);
-  return { file, line, atMs, message: truncateQuote(message), exception: exception === undefined ? null : truncateQuote(exception) };
+  return {
+    file,
+    line,
+    atMs,
+    message: truncateQuote(message),
+    exception: exception === undefined ? null : truncateQuote(exception),
+  };
 }
 
 function truncateQuote(text: string): string {

@@ -1,8 +1,8 @@
 /** Follows a process through its log: its release, its settings, and the states that it goes through. */
 import { voteKey } from './clock-skew.ts';
 import { extractFacts, isNewFact, impliedServerState } from './facts.ts';
-import type { StatePeriod, LogQuote, LogSource } from './source.ts';
 import type { PatternMatch } from './match-patterns.ts';
+import type { StatePeriod, LogQuote, LogSource } from './source.ts';
 
 const ENVIRONMENT = /^(?:Server|Client) environment:(zookeeper\.version|host\.name)=(\S+)/;
 const SETTING = /^(tickTime|syncLimit|initLimit) set to (\d+)/;
@@ -14,6 +14,7 @@ export function recordSettings(source: LogSource, message: string, known: Patter
     source.connections.push(source.last.atMs);
     source.refusals.clear();
   }
+
   if (known !== null) return;
   const [, name, value = ''] = ENVIRONMENT.exec(message) ?? [];
   if (name === 'host.name') source.host = value;
@@ -27,23 +28,31 @@ export function syncLimitMs(settings: ReadonlyMap<string, number>): number | nul
   return (settings.get('tickTime') ?? 0) * (settings.get('syncLimit') ?? 0) || null;
 }
 
-/** Extends the current period to this entry, or begins a new one. A killed process logs no end, so its period ends with its last entry. */
+/**
+ * Extends the current period to this entry, or begins a new one. A killed process logs no end, so its period ends with
+ * its last entry.
+ */
 export function recordState(source: LogSource, quote: LogQuote, known: PatternMatch | null, context: string): void {
   const { atMs, message } = quote;
   const state = known?.pattern.state ?? null;
+
   // A log that begins in the middle of a state may turn out to be a leader's.
   if ((source.state ?? 'leading') === 'leading' && state !== 'started') recordSilence(source, quote);
   if (source.period !== null && state !== 'started') source.period.toMs = Math.max(atMs, source.period.toMs);
   if (message.startsWith('Getting a ')) source.isSyncing = true;
-  else if (state !== null || /UPTODATE|- broadcast|^Got zxid|^Established session|^Committing global/.test(message))
+  else if (state !== null || /UPTODATE|- broadcast|^Got zxid|^Established session|^Committing global/.test(message)) {
     source.isSyncing = false;
+  }
+
   // A rotated log begins in the middle of a state, which has to be inferred from its messages.
   const before = source.state === null && known !== null ? impliedServerState(known, context) : null;
   if (before !== null && state === null) beginPeriod(source, { fromMs: source.firstMs, toMs: atMs, state: before });
   if (state === null || state === source.state) return;
+
   if (state === 'started') recordStart(source, atMs);
   else if (state === 'stopped') source.absences.push({ fromMs: atMs, toMs: Infinity });
   else beginPeriod(source, { fromMs: atMs, toMs: atMs, state });
+
   if (state === 'started' || state === 'stopped') source.period = null;
   source.state = state;
 }

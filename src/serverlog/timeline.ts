@@ -40,12 +40,18 @@ export interface LogTimeline {
 export function buildLogTimeline({ sources, counts, eventsMax }: ParsedLogs): LogTimeline {
   const groups = groupSourcesByServer(sources);
   const ahead = estimateClockSkews(new Map([...groups].map(([name, parts]) => [name, earliestVoteArrivals(parts)])));
+
   // With some session entries missing, the rest would put clients on servers that they have left.
   const hasSessions = counts.routine < eventsMax / 2;
-  const servers = [...groups].map(([name, parts]) => mergeSources(name, parts, ahead.get(name) ?? 0, hasSessions, groups.size === 1));
-  const events = servers.flatMap(({ name, aheadMs, sources: parts }) =>
-    parts.flatMap((part) => part.events.map((event) => Object.assign(event, { server: name, atMs: event.atMs - aheadMs }))),
+  const servers = [...groups].map(([name, parts]) =>
+    mergeSources(name, parts, ahead.get(name) ?? 0, hasSessions, groups.size === 1),
   );
+  const events = servers.flatMap(({ name, aheadMs, sources: parts }) =>
+    parts.flatMap((part) =>
+      part.events.map((event) => Object.assign(event, { server: name, atMs: event.atMs - aheadMs })),
+    ),
+  );
+
   const dates = new Set(servers.flatMap(({ firstMs, lastMs }) => [firstMs, lastMs].filter(hasDate).map(formatDate)));
   return {
     servers,
@@ -73,20 +79,34 @@ export function serversEndMs(servers: readonly LoggedServer[]): number {
 function groupSourcesByServer(sources: readonly LogSource[]): Map<string, LogSource[]> {
   const groups = new Map<string, LogSource[]>();
   const identified = sources.filter(({ sid }) => sid !== null);
-  const shared = new Set(identified.filter((one) => identified.some((other) => haveConflictingIds(one, other))).map(({ sid }) => sid));
+  const shared = new Set(
+    identified.filter((one) => identified.some((other) => haveConflictingIds(one, other))).map(({ sid }) => sid),
+  );
   for (const source of sources) {
     const { file, origin, role } = source;
     const neighbors = sources.filter((other) => other.file === file && other.origin === origin && other !== source);
     const ids = new Set(neighbors.flatMap(({ sid }) => sid ?? []));
+
     // An excerpt without an ID belongs to the only server in its file.
     const sid = source.sid ?? (role !== 'client' && ids.size === 1 ? ([...ids][0] ?? null) : null);
     const place = origin ?? file;
     const client =
-      origin === null && sources.every((other) => other.role !== 'client' || other.file === file) ? 'client' : `${place} (client)`;
+      origin === null && sources.every((other) => other.role !== 'client' || other.file === file)
+        ? 'client'
+        : `${place} (client)`;
+
     const name =
-      role === 'client' ? client : sid === null ? place : shared.has(sid) ? `s${sid} (${sourceHostName(source) ?? place})` : `s${sid}`;
+      role === 'client'
+        ? client
+        : sid === null
+          ? place
+          : shared.has(sid)
+            ? `s${sid} (${sourceHostName(source) ?? place})`
+            : `s${sid}`;
+
     groups.set(name, [...(groups.get(name) ?? []), source]);
   }
+
   return groups;
 }
 
@@ -97,18 +117,39 @@ export function sourceHostName({ origin, host }: LogSource): string | null {
 /** Containers of one Compose project start within this time of each other. */
 export const SIMULTANEOUS_START_MS = 10_000;
 
-/** Whether two hosts use the same ID at the same time. A container that replaces another has a new name too, but runs later. */
+/**
+ * Whether two hosts use the same ID at the same time. A container that replaces another has a new name too, but runs
+ * later.
+ */
 function haveConflictingIds(one: LogSource, other: LogSource): boolean {
   const a = sourceHostName(one);
   const b = sourceHostName(other);
-  if (one.sid !== other.sid || a === null || b === null || a === b || (one.origin === null) !== (other.origin === null)) return false;
+  if (
+    one.sid !== other.sid ||
+    a === null ||
+    b === null ||
+    a === b ||
+    (one.origin === null) !== (other.origin === null)
+  ) {
+    return false;
+  }
+
   const service = (host: string): string => host.replace(/\.\w{12,}@.*$|-\w{8,10}-\w{5}$/, '');
   const overlaps = one.firstMs < other.last.atMs && other.firstMs < one.last.atMs;
-  return overlaps || (one.origin !== null && service(a) !== service(b) && Math.abs(one.firstMs - other.firstMs) < SIMULTANEOUS_START_MS);
+  return (
+    overlaps ||
+    (one.origin !== null && service(a) !== service(b) && Math.abs(one.firstMs - other.firstMs) < SIMULTANEOUS_START_MS)
+  );
 }
 
 /** Joins the parts of one server's log, which rotation may have spread over several files. */
-function mergeSources(name: string, unsorted: readonly LogSource[], aheadMs: number, hasSessions: boolean, isAlone: boolean): LoggedServer {
+function mergeSources(
+  name: string,
+  unsorted: readonly LogSource[],
+  aheadMs: number,
+  hasSessions: boolean,
+  isAlone: boolean,
+): LoggedServer {
   const parts = unsorted.toSorted((a, b) => a.firstMs - b.firstMs);
   const earlier = <T extends TimeSpan>(span: T): T =>
     aheadMs === 0 ? span : { ...span, fromMs: span.fromMs - aheadMs, toMs: span.toMs - aheadMs };
@@ -116,7 +157,8 @@ function mergeSources(name: string, unsorted: readonly LogSource[], aheadMs: num
   const isFile = parts.some(({ file }) => file === name);
   return {
     name,
-    subject: name === 'client' ? 'the client' : !isFile ? name : `the ${role ?? 'process'}${isAlone ? '' : ` in ${name}`}`,
+    subject:
+      name === 'client' ? 'the client' : !isFile ? name : `the ${role ?? 'process'}${isAlone ? '' : ` in ${name}`}`,
     role,
     sid: parts.find(({ sid }) => sid !== null)?.sid ?? null,
     release: parts.findLast(({ release }) => release !== null)?.release ?? null,
@@ -131,11 +173,16 @@ function mergeSources(name: string, unsorted: readonly LogSource[], aheadMs: num
       }),
     ),
     silences: parts.flatMap(({ silences }) =>
-      silences.map(({ before, after }) => ({ before: correctClockSkew(before, aheadMs), after: correctClockSkew(after, aheadMs) })),
+      silences.map(({ before, after }) => ({
+        before: correctClockSkew(before, aheadMs),
+        after: correctClockSkew(after, aheadMs),
+      })),
     ),
     facts: parts
       .flatMap(({ facts }) =>
-        facts.filter(({ about }) => hasSessions || !about.startsWith('0x')).map((fact) => correctClockSkew(fact, aheadMs)),
+        facts
+          .filter(({ about }) => hasSessions || !about.startsWith('0x'))
+          .map((fact) => correctClockSkew(fact, aheadMs)),
       )
       .sort((a, b) => a.atMs - b.atMs),
     firstMs: Math.min(...parts.map(({ firstMs }) => firstMs)) - aheadMs,
@@ -151,13 +198,18 @@ export function correctClockSkew<T extends Pick<LogQuote, 'atMs'>>(item: T, ahea
 /** Keeps only the first of the events that all servers log for one transaction. */
 function dropSharedDuplicates(events: readonly LogEvent[]): LogEvent[] {
   const known = new Set<string>();
-  return events.filter(({ pattern, text }) => pattern?.isShared !== true || (!known.has(text) && known.add(text).has(text)));
+  return events.filter(
+    ({ pattern, text }) => pattern?.isShared !== true || (!known.has(text) && known.add(text).has(text)),
+  );
 }
 
 function earliestVoteArrivals(parts: readonly LogSource[]): VoteArrivalTimes {
   const voteArrivals: VoteArrivalTimes = new Map();
-  for (const part of parts)
-    for (const [vote, at] of part.voteArrivals) voteArrivals.set(vote, Math.min(at, voteArrivals.get(vote) ?? Infinity));
+  for (const part of parts) {
+    for (const [vote, at] of part.voteArrivals) {
+      voteArrivals.set(vote, Math.min(at, voteArrivals.get(vote) ?? Infinity));
+    }
+  }
   return voteArrivals;
 }
 
@@ -181,7 +233,10 @@ export function firstAfter<T>(items: readonly T[], timeOf: (item: T) => number, 
 
 /** The items from `fromMs` through `toMs`, in a list sorted by that time. Logs count whole milliseconds. */
 export function between<T>(items: readonly T[], timeOf: (item: T) => number, fromMs: number, toMs: number): T[] {
-  return items.slice(lastIndexAtOrBefore(items, timeOf, fromMs - 0.5) + 1, lastIndexAtOrBefore(items, timeOf, toMs) + 1);
+  return items.slice(
+    lastIndexAtOrBefore(items, timeOf, fromMs - 0.5) + 1,
+    lastIndexAtOrBefore(items, timeOf, toMs) + 1,
+  );
 }
 
 function serverNames(servers: readonly LoggedServer[]): string[] {

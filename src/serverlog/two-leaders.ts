@@ -28,15 +28,25 @@ export function findLeaderOverlaps(servers: readonly LoggedServer[]): LeaderOver
       const toMs = Math.min(old.toMs, next.toMs);
       if (old.name === next.name || toMs - next.fromMs <= CLOCK_SKEW_TOLERANCE_MS) continue;
       clientsOf ??= makeClientTracker(servers);
-      overlaps.push({ old: old.name, next: next.name, fromMs: next.fromMs, toMs, clients: clientsOf(old.name, next.fromMs) });
+      overlaps.push({
+        old: old.name,
+        next: next.name,
+        fromMs: next.fromMs,
+        toMs,
+        clients: clientsOf(old.name, next.fromMs),
+      });
     }
     latest.set(next.name, next);
   }
+
   return overlaps;
 }
 
 export function longestSpan<T extends TimeSpan>(spans: readonly T[]): T | null {
-  return spans.reduce<T | null>((best, span) => (best === null || span.toMs - span.fromMs > best.toMs - best.fromMs ? span : best), null);
+  return spans.reduce<T | null>(
+    (best, span) => (best === null || span.toMs - span.fromMs > best.toMs - best.fromMs ? span : best),
+    null,
+  );
 }
 
 export function findLeaderTerms(server: LoggedServer): LeaderTerm[] {
@@ -45,8 +55,9 @@ export function findLeaderTerms(server: LoggedServer): LeaderTerm[] {
   for (const { shows, atMs, about } of server.facts.toReversed()) {
     if (shows === 'resigns') resignedMs = atMs;
     const period = shows === 'established' ? periodAt(server, atMs) : undefined;
-    if (period?.state === 'leading' && atMs <= period.toMs)
+    if (period?.state === 'leading' && atMs <= period.toMs) {
       terms.push({ name: server.name, epoch: about, fromMs: atMs, toMs: Math.min(resignedMs, period.toMs) });
+    }
   }
   return terms.reverse();
 }

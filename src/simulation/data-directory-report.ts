@@ -105,6 +105,7 @@ function fileWarnings(servers: readonly InspectedDirectory[], { preset }: StartP
       ? (describeMissingFiles(name, directory) ?? [])
       : `Back up ${name}'s directories. Then move its snapshots and epoch files to the dataDir, and its logs to the dataLogDir. A scenario made from these directories starts as if you had.`,
   );
+
   const bare = servers.filter(({ directory }) => directory.snapshots.length === 0).map(({ name }) => name);
   const renamed = servers.flatMap(({ name, sid, myid, path }) =>
     myid === null || myid === sid
@@ -112,6 +113,7 @@ function fileWarnings(servers: readonly InspectedDirectory[], { preset }: StartP
       : `${path} has the same myid as s${myid}, so it's treated as ${name}. Real servers with one ID can't both join, so give each its own.`,
   );
   if (bare.length === 0 || !preset.startsWith('3.4.')) return [...renamed, ...missing];
+
   const upgrade = `${bare.join(', ')} ${bare.length === 1 ? 'has' : 'have'} no snapshot. ZooKeeper 3.4 starts without one, but 3.5.3 and later refuse to. To upgrade, start once with snapshot.trust.empty=true (3.5.6 and later).`;
   return [...renamed, ...missing, upgrade];
 }
@@ -123,10 +125,20 @@ function startText(
   if (refusal !== null) return refusal;
   const from = snapshot === null ? 'starts without a snapshot' : `loads snapshot ${zxidText(snapshot)}`;
   const replay =
-    replayed === 0 ? 'has nothing to replay' : `replays ${pluralize(replayed, 'transaction')} through ${zxidText(lastZxid ?? 0)}`;
+    replayed === 0
+      ? 'has nothing to replay'
+      : `replays ${pluralize(replayed, 'transaction')} through ${zxidText(lastZxid ?? 0)}`;
+
   const hasAll = next.servers.find((server) => server.name === next.leader)?.lastZxid === lastZxid;
   const joins =
-    name === next.leader ? 'becomes the leader' : sync === null ? null : hasAll ? 'is already up to date' : SYNC_MODE_TEXT[sync];
+    name === next.leader
+      ? 'becomes the leader'
+      : sync === null
+        ? null
+        : hasAll
+          ? 'is already up to date'
+          : SYNC_MODE_TEXT[sync];
+
   const then = joinFailure === null ? joins : "can't join";
   const wrong = `. ${digests.wrong} of ${digests.compared} digests don't match, starting at ${zxidText(digests.firstWrong ?? 0)}`;
   return `${then === null ? `${from} and ${replay}` : `${from}, ${replay}, and ${then}`}${digests.wrong === 0 ? '' : wrong}`;

@@ -31,17 +31,25 @@ const EARLIER_RULES: readonly EarlierRules[] = [
   { before: 'blocked-by-config', zab: { countsObserversAsSynced: true } },
   { before: 'config-writes', zab: { reconfiguresAfterStepDown: true } },
   // joiner-blocks-election included unsaved-config.
-  { before: 'saved-configs', onlyIf: ({ zab }) => zab.nonVoterRejectsShorterLog, zab: { votesWithUnsavedConfig: true } },
+  {
+    before: 'saved-configs',
+    onlyIf: ({ zab }) => zab.nonVoterRejectsShorterLog,
+    zab: { votesWithUnsavedConfig: true },
+  },
 ];
 
 /** Returns the table without the corrections that came after this version. */
 export function decisionsAsOf(version: string | undefined, table: DecisionTable): DecisionTable {
-  const rules = EARLIER_RULES.filter(({ before, onlyIf }) => lacksCorrection(version, before) && onlyIf?.(table) !== false);
+  const rules = EARLIER_RULES.filter(
+    ({ before, onlyIf }) => lacksCorrection(version, before) && onlyIf?.(table) !== false,
+  );
   return rules.reduce(withRules, table);
 }
 
 function hasFollowerLogBug({ zab }: DecisionTable): boolean {
-  return !zab.appliesSyncedBeforeAck || !zab.keepsPendingAfterNewLeader || zab.newLeaderPlan.includes('enqueue-to-sync');
+  return (
+    !zab.appliesSyncedBeforeAck || !zab.keepsPendingAfterNewLeader || zab.newLeaderPlan.includes('enqueue-to-sync')
+  );
 }
 
 function withRules(table: DecisionTable, { zab, server }: EarlierRules): DecisionTable {

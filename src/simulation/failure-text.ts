@@ -19,7 +19,10 @@ export function violatedText(run: Run, violation: Violation): string {
 
 /** Returns one line for each unexpected violation and each failed line; empty if the run is ok. */
 export function describeFailures(run: Run, result: RunResult): string[] {
-  return [...describeUnexpected(run, result), ...groupFailures(result.expectations.filter(failsRun)).map(summarizeFailure)];
+  return [
+    ...describeUnexpected(run, result),
+    ...groupFailures(result.expectations.filter(failsRun)).map(summarizeFailure),
+  ];
 }
 
 export function describeUnexpected(run: Run, { unexpected }: RunResult): string[] {

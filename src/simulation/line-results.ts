@@ -1,4 +1,7 @@
-/** Runs a scenario to find out what each script line did and which expectations fail, for the notes in the editor's margin. */
+/**
+ * Runs a scenario to find out what each script line did and which expectations fail, for the notes in the editor's
+ * margin.
+ */
 import type { ScriptLine } from '../scenario/parse-scenario.ts';
 import { scriptStateOf } from './driver.ts';
 import { describeReply, makeLineObserver, type LineProgress, type LineStatus } from './line-observer.ts';
@@ -21,7 +24,10 @@ interface Moment {
 export interface LineResult {
   /** Line of the file, from 1. */
   readonly line: number;
-  /** When the line finished or failed, or else began. An entry of `expect` has the run's end, and a line that only has a warning has null. */
+  /**
+   * When the line finished or failed, or else began. An entry of `expect` has the run's end, and a line that only has a
+   * warning has null.
+   */
   readonly moment: Moment | null;
   readonly isInScript: boolean;
   readonly status: LineStatus;
@@ -53,7 +59,10 @@ interface Moments {
 
 const TROUBLED: readonly LineStatus[] = ['rejected', 'unknown', 'timed-out', 'waiting'];
 
-/** Returns a function that plays some more events of the run, and gives the results so far. Lines that it hasn't reached have none. */
+/**
+ * Returns a function that plays some more events of the run, and gives the results so far. Lines that it hasn't reached
+ * have none.
+ */
 export function startLineTrial(run: Run): (events: number) => LineTrial {
   const { onEvent, progress } = makeLineObserver(run.scenario.lines);
   const moments: Moments = { passed: new Map(), decided: new Map() };
@@ -81,8 +90,11 @@ function listResults({ run, simulation, progress, moments }: ObservedRun, isOver
   const results = new Map<number, LineResult>();
   const add = (result: LineResult): void => {
     const known = results.get(result.line);
-    if (known === undefined || severityOf(known) === 0 || severityOf(result) > severityOf(known)) results.set(result.line, result);
+    if (known === undefined || severityOf(known) === 0 || severityOf(result) > severityOf(known)) {
+      results.set(result.line, result);
+    }
   };
+
   const resultAt = (line: number, moment: Moment | null): LineResult =>
     results.get(line) ?? { line, moment, isInScript: false, status: 'done', reply: '', problem: '' };
 
@@ -92,13 +104,20 @@ function listResults({ run, simulation, progress, moments }: ObservedRun, isOver
     if (failure === undefined) add(result);
     else add({ ...result, moment: moments.decided.get(failure) ?? end, problem: describeProblem(line, own, failure) });
   }
+
   for (const { place, found, ok, mayMiss } of expectations) {
     const result = resultAt(place.line, end);
-    add(mayMiss === true && !ok ? { ...result, warning: `missed, which may-miss allows: ${found}` } : { ...result, problem: found });
+    add(
+      mayMiss === true && !ok
+        ? { ...result, warning: `missed, which may-miss allows: ${found}` }
+        : { ...result, problem: found },
+    );
   }
+
   for (const { place, text, advisedLines = [] } of warnings) {
     results.set(place.line, { ...resultAt(place.line, null), warning: text, advisedLines });
   }
+
   return [...results.values()];
 }
 
@@ -114,9 +133,11 @@ function recordPassedLine({ passed }: Moments, run: Run): void {
   if (line === undefined || scriptStateOf(world).line === index) return;
 
   const known = passed.get(line);
-  if (known === undefined) passed.set(line, { event: world.events, time: world.now + (line.verb === 'wait' ? line.value : 0) });
-  else if (line.verb === 'wait' && world.now <= known.time && !run.monitor.outcome.scriptDone)
+  if (known === undefined) {
+    passed.set(line, { event: world.events, time: world.now + (line.verb === 'wait' ? line.value : 0) });
+  } else if (line.verb === 'wait' && world.now <= known.time && !run.monitor.outcome.scriptDone) {
     passed.set(line, { ...known, event: world.events });
+  }
 }
 
 function recordDecisions({ decided }: Moments, run: Run): void {
@@ -126,7 +147,12 @@ function recordDecisions({ decided }: Moments, run: Run): void {
 }
 
 /** A request ends with its reply, which comes after the script has passed an `async` line. */
-function scriptLineResult(line: ScriptLine, progress: LineProgress, passed: Moment | undefined, end: Moment): LineResult {
+function scriptLineResult(
+  line: ScriptLine,
+  progress: LineProgress,
+  passed: Moment | undefined,
+  end: Moment,
+): LineResult {
   const { status, event, at, reply } = progress;
   const isCutShort = passed !== undefined && passed.time > end.time;
   const endsWhenPassed = passed !== undefined && !isCutShort && line.verb !== 'operation';

@@ -1,22 +1,22 @@
 /**
- * Performs script lines one at a time from outside the run, for the libraries and the control API. A test asserts between its faults, so what one line leaves for the next,
- * such as a name from `as`, lasts as long as the ensemble.
+ * Performs script lines one at a time from outside the run, for the libraries and the control API. A test asserts
+ * between its faults, so what one line leaves for the next, such as a name from `as`, lasts as long as the ensemble.
  */
 import type { Action } from '../actions/action.ts';
+import { isControlVerb } from '../actions/catalog.ts';
 import { actionsForLine, affectedNodes, findUnresolvedRef } from '../actions/line.ts';
 import type { ActionNote } from '../actions/note.ts';
 import { resolveAllRefs, type NameBindings } from '../actions/server-ref.ts';
+import { peek } from '../base/parts.ts';
 import type { Ensemble } from '../ensemble/ensemble.ts';
 import { makeNameLookup } from '../ensemble/names.ts';
 import { affirmed, type Condition } from '../scenario/condition.ts';
 import type { ScriptLine } from '../scenario/parse-scenario.ts';
-import { nodesInCondition, scriptStateOf } from './driver.ts';
+import { describeActionNote } from '../text/narration/ensemble.ts';
 import { conditionHolds, type ConditionScope } from './conditions/evaluate-condition.ts';
 import { leaderEpoch, oldEpochAfter } from './conditions/new-leader.ts';
+import { nodesInCondition, scriptStateOf } from './driver.ts';
 import { noTargetError, parseScriptLine } from './parse-line.ts';
-import { describeActionNote } from '../text/narration/ensemble.ts';
-import { peek } from '../base/parts.ts';
-import { isControlVerb } from '../actions/catalog.ts';
 
 export interface LiveScriptHost {
   readonly ensemble: () => Ensemble;
@@ -62,22 +62,29 @@ export class LiveScript implements ConditionScope {
     return done;
   }
 
-  /** Performs a line that doesn't wait. Returns null if it has no target. A whole line acts on whichever of its targets exist, as a click does. */
+  /**
+   * Performs a line that doesn't wait. Returns null if it has no target. A whole line acts on whichever of its targets
+   * exist, as a click does.
+   */
   perform(line: ScriptLine, enterLine?: EnterLine): LineEffect | null {
     const ensemble = this.#ensemble;
     const names = makeNameLookup(ensemble);
     this.lastActed = [];
+
     // A saved run doesn't have the names from `as`.
     const isWhole = enterLine !== undefined && !isControlVerb(line.verb) && !this.#usesBoundName(line);
     if (!isWhole && findUnresolvedRef(ensemble, line, this.bindings) !== null) return null;
     if (line.verb === 'say') return effectOf([line.value], []);
+
     if (line.verb === 'pick') {
       const picked = resolveAllRefs(ensemble, line.value, this.bindings);
       this.#bind(line, picked);
       return effectOf([`${line.as} is ${picked.map(names.node).join(', ')}`], []);
     }
+
     const actions = actionsForLine(ensemble, line, this.bindings, ensemble.world.events + 1);
     if (actions.length === 0) return null;
+
     for (const action of actions) this.oldEpoch = oldEpochAfter(ensemble, action, this.oldEpoch);
     const acted = isWhole ? enterLine(line) : actions.flatMap((action) => this.#host.act(action, line));
     this.lastActed = acted;
@@ -113,7 +120,9 @@ export class LiveScript implements ConditionScope {
   }
 
   #bind({ as, verb }: ScriptLine, nodes: readonly number[]): void {
-    if (as !== undefined && verb !== 'operation') this.bindings = [...this.bindings.filter(([name]) => name !== as), [as, nodes]];
+    if (as !== undefined && verb !== 'operation') {
+      this.bindings = [...this.bindings.filter(([name]) => name !== as), [as, nodes]];
+    }
   }
 }
 

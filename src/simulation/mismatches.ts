@@ -42,7 +42,12 @@ export function describeUnfinishedWait(ensemble: Ensemble, line: ScriptLine, ent
   return describeStillUnmet(ensemble, condition, scriptStateOf(ensemble.world), ensemble.world.now - enteredAt);
 }
 
-export function describeStillUnmet(ensemble: Ensemble, condition: Condition, scope: ConditionScope, waitedUs: number): string {
+export function describeStillUnmet(
+  ensemble: Ensemble,
+  condition: Condition,
+  scope: ConditionScope,
+  waitedUs: number,
+): string {
   const waited = timeSpanText(waitedUs);
   return `Still ${readCondition(ensemble, condition, scope)} after ${waited} (${describeActualState(ensemble, condition, scope.bindings)})`;
 }

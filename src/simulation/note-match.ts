@@ -1,19 +1,19 @@
+import type { EventNote } from '../actions/note.ts';
+import { resolveNodes, type NameBindings } from '../actions/server-ref.ts';
 /** Matches event notes against the patterns in a scenario's expectations: type, node and operands. */
 import { zxidText } from '../base/zxid.ts';
 import type { Ensemble } from '../ensemble/ensemble.ts';
-import { findServer } from '../ensemble/views.ts';
-import type { EventNote } from '../actions/note.ts';
-import type { Expectation, NoteMatch } from '../scenario/document.ts';
-import { resolveNodes, type NameBindings } from '../actions/server-ref.ts';
 import { matchesPath } from '../ensemble/request-pattern.ts';
+import { findServer } from '../ensemble/views.ts';
+import type { Expectation, NoteMatch } from '../scenario/document.ts';
 
 /** Names of operands that hold server ids. `NODE_OPERANDS` lists those that hold node indexes. */
 const SID_OPERANDS = ['sid', 'leader', 'from', 'peer', 'voters', 'members', 'acks', 'have'];
 const NODE_OPERANDS = ['server', 'node', 'sender', 'receiver', 'other'];
 
 /**
- * Whether the note matches the pattern. Names such as `leader` refer to the state at this event. `mine.leader` refers to a nested operand. Zxids are
- * written as epoch and counter, lists with commas.
+ * Whether the note matches the pattern. Names such as `leader` refer to the state at this event. `mine.leader` refers
+ * to a nested operand. Zxids are written as epoch and counter, lists with commas.
  */
 export function matchesNote(wanted: NoteMatch, note: EventNote, ensemble: Ensemble, bindings: NameBindings): boolean {
   if (wanted['note'] !== note.type) return false;
@@ -35,13 +35,20 @@ const LEGACY_OPERAND_NAMES = new Map([
 ]);
 
 /** Whether one operand has the expected value. */
-function matchesOperand(key: string, value: string, note: EventNote, ensemble: Ensemble, bindings: NameBindings): boolean {
+function matchesOperand(
+  key: string,
+  value: string,
+  note: EventNote,
+  ensemble: Ensemble,
+  bindings: NameBindings,
+): boolean {
   const name = key.slice(key.lastIndexOf('.') + 1);
   const found = operandOf(note, operandPath(key));
   if (found === undefined) return false;
   if (operandText(name, found) === value) return true;
   if (value.startsWith('/') && typeof found === 'string') return matchesPath(value, found);
   if (!namesNodes(name)) return false;
+
   const isSid = SID_OPERANDS.includes(name);
   const nodes = resolveNodes(ensemble, value, bindings);
   const numbers = nodes.map((node) => (isSid ? (findServer(ensemble, node)?.sid ?? -1) : node));

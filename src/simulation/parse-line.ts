@@ -1,34 +1,47 @@
+import {
+  describeKnownClients,
+  resolveClientRef,
+  resolveSessionRefs,
+  describeNobody,
+  isOwnerRef,
+} from '../actions/client-ref.ts';
+import { actionsForLine, addedServerNames, findUnresolvedRef, refsInLine } from '../actions/line.ts';
+import { describeUnnamedPath, listKnownPathNames } from '../actions/named-paths.ts';
+import type { NameBindings } from '../actions/server-ref.ts';
 /**
- * Reads script lines that a user enters during a run, for example by a click on the page. The scenario's own parser reads them, so they mean the same
- * as in a file.
+ * Reads script lines that a user enters during a run, for example by a click on the page. The scenario's own parser
+ * reads them, so they mean the same as in a file.
  */
 import { assert } from '../base/assert.ts';
-import type { Ensemble } from '../ensemble/ensemble.ts';
-import { validateScenarioNames } from '../scenario/check-names.ts';
-import type { ManualAction } from '../scenario/click.ts';
 import { applicationsOf } from '../ensemble/applications.ts';
+import type { Ensemble } from '../ensemble/ensemble.ts';
 import { realClients } from '../ensemble/real-clients.ts';
 import { siteNames } from '../ensemble/sites.ts';
+import { validateScenarioNames } from '../scenario/check-names.ts';
+import type { ManualAction } from '../scenario/click.ts';
 import { InputError } from '../scenario/input-error.ts';
 import { parseScenario, type Scenario, type ScriptLine } from '../scenario/parse-scenario.ts';
 import { pathNamesIn } from '../scenario/paths.ts';
+import { describeOwnRequests, type RealClientNames } from '../scenario/real-clients/check-real-client.ts';
 import { groupNames } from '../scenario/workloads/client-groups.ts';
 import { parseLimit } from '../scenario/workloads/measurement-names.ts';
-import { describeOwnRequests, type RealClientNames } from '../scenario/real-clients/check-real-client.ts';
 import { isRecord, readYaml } from '../scenario/yaml-text.ts';
 import type { RunInput } from './entry.ts';
 import type { RunOptions } from './run-scenario.ts';
-import { describeKnownClients, resolveClientRef, resolveSessionRefs, describeNobody, isOwnerRef } from '../actions/client-ref.ts';
-import { actionsForLine, addedServerNames, findUnresolvedRef, refsInLine } from '../actions/line.ts';
-import type { NameBindings } from '../actions/server-ref.ts';
-import { describeUnnamedPath, listKnownPathNames } from '../actions/named-paths.ts';
 
 /**
- * Parses a line and checks its names against the ensemble; returns null for a disabled line. `file` is the name used in error messages. Throws
- * InputError.
+ * Parses a line and checks its names against the ensemble; returns null for a disabled line. `file` is the name used in
+ * error messages. Throws InputError.
  */
-export function parseScriptLine(ensemble: Ensemble, text: string, file: string, bindings: NameBindings = []): ScriptLine | null {
-  return withUsersPlaces(true, () => checkedLine(ensemble, withBoundNames(readLine(ensemble, text, file), bindings), []));
+export function parseScriptLine(
+  ensemble: Ensemble,
+  text: string,
+  file: string,
+  bindings: NameBindings = [],
+): ScriptLine | null {
+  return withUsersPlaces(true, () =>
+    checkedLine(ensemble, withBoundNames(readLine(ensemble, text, file), bindings), []),
+  );
 }
 
 /** A line without braces may end in its `for`, as in `pause: leader, for: 5s`. */
@@ -47,14 +60,22 @@ function readLine(ensemble: Ensemble, text: string, file: string, pathNames = li
     pathNames,
   );
   if (parsed.document.script?.length === 1 && parsed.lines.length <= 1) return parsed;
-  throw new InputError({ file, line: 0, column: 0 }, `"${text}" must be a single script line, such as { kill: leader }`);
+  throw new InputError(
+    { file, line: 0, column: 0 },
+    `"${text}" must be a single script line, such as { kill: leader }`,
+  );
 }
 
 /**
- * Parses several lines and checks them together, because one may use a name that another defines. `text` is a YAML list, a single line, or a file
- * with a `script` list. Throws InputError.
+ * Parses several lines and checks them together, because one may use a name that another defines. `text` is a YAML
+ * list, a single line, or a file with a `script` list. Throws InputError.
  */
-export function parseScriptLines(ensemble: Ensemble, text: string, file: string, bindings: NameBindings): readonly ScriptLine[] {
+export function parseScriptLines(
+  ensemble: Ensemble,
+  text: string,
+  file: string,
+  bindings: NameBindings,
+): readonly ScriptLine[] {
   const { plain } = readYaml(text, file);
   const read = (whole: string): readonly ScriptLine[] => {
     const parsed = withBoundNames(readScript(ensemble, whole, file), bindings);
@@ -62,6 +83,7 @@ export function parseScriptLines(ensemble: Ensemble, text: string, file: string,
     return parsed.lines;
   };
   if (isRecord(plain) && 'script' in plain) return read(text);
+
   // A text with a document marker can't be nested in another document.
   const isNestable = !/^(?:---|\.\.\.|%|\uFEFF)/m.test(text);
   const nested = `${Array.isArray(plain) ? '  ' : '- '}${isNestable ? text.replaceAll('\n', '\n  ') : JSON.stringify(plain)}`;
@@ -84,12 +106,22 @@ function withUsersPlaces<T>(isVerbatim: boolean, parse: () => T): T {
     if (!(error instanceof InputError)) throw error;
     const { place, what, choices, example } = error;
     const line = isVerbatim ? Math.max(0, place.line - HEAD_LINES) : 0;
-    throw new InputError({ file: place.file, line, column: Math.max(1, place.column - INDENT) }, what, choices, example);
+    throw new InputError(
+      { file: place.file, line, column: Math.max(1, place.column - INDENT) },
+      what,
+      choices,
+      example,
+    );
   }
 }
 
 /** Parses a scenario, whose parser doesn't know the applications. */
-function readScript(ensemble: Ensemble, text: string, file: string, pathNames = listKnownPathNames(ensemble)): Scenario {
+function readScript(
+  ensemble: Ensemble,
+  text: string,
+  file: string,
+  pathNames = listKnownPathNames(ensemble),
+): Scenario {
   try {
     return parseScenario(text, file, pathNames);
   } catch (error) {
@@ -105,8 +137,12 @@ function withBoundNames(parsed: Scenario, bindings: NameBindings): Scenario {
 
 /** Names that these lines will give count as applications' names, because only the run can tell. */
 function realClientNames(ensemble: Ensemble, lines: readonly ScriptLine[]): RealClientNames {
-  const apps = [...applicationsOf(ensemble)].flatMap(([app, { name, endpoint }]) => (endpoint === null ? [] : [app, name]));
-  const given = lines.flatMap((line) => (line.verb === 'name-client' && ensemble.outside !== null ? [line.value.to] : []));
+  const apps = [...applicationsOf(ensemble)].flatMap(([app, { name, endpoint }]) =>
+    endpoint === null ? [] : [app, name],
+  );
+  const given = lines.flatMap((line) =>
+    line.verb === 'name-client' && ensemble.outside !== null ? [line.value.to] : [],
+  );
   const named = (names: readonly string[]): string[] => [...new Set(names)].filter((name) => name !== '');
   return {
     apps: named([...apps, ...given]),
@@ -123,10 +159,18 @@ function checkedLine(ensemble: Ensemble, parsed: Scenario, others: readonly Scri
 
 function checkScript(ensemble: Ensemble, parsed: Scenario, others: readonly ScriptLine[]): void {
   const measured = parsed.lines.find(
-    (line) => line.measure !== undefined || (line.verb === 'check' && line.value.some((text) => parseLimit(text, parsed) !== null)),
+    (line) =>
+      line.measure !== undefined ||
+      (line.verb === 'check' && line.value.some((text) => parseLimit(text, parsed) !== null)),
   );
-  if (measured !== undefined)
-    throw new InputError(measured.place, "measurements only work in a scenario's own script, not in lines that are added to a run");
+
+  if (measured !== undefined) {
+    throw new InputError(
+      measured.place,
+      "measurements only work in a scenario's own script, not in lines that are added to a run",
+    );
+  }
+
   const clients = ensemble.clients.map(({ name }) => name);
   const outside = ensemble.outside === null ? [] : [ensemble.outside.name];
   const there = ensemble.servers.map(({ name }) => name);
@@ -191,18 +235,27 @@ export function noTargetError(
 
 function describeNoTarget(ensemble: Ensemble, line: ScriptLine | null, bindings: NameBindings): string {
   const unmatched = line && findUnresolvedRef(ensemble, line, bindings);
-  if (unmatched?.names === 'any-client') return `there is no client named ${unmatched.text} (${describeKnownClients(ensemble)})`;
+  if (unmatched?.names === 'any-client') {
+    return `there is no client named ${unmatched.text} (${describeKnownClients(ensemble)})`;
+  }
+
   if (unmatched?.names === 'path-pattern') return describeUnnamedPath(unmatched.text);
 
   const idle = line === null || unmatched !== null ? null : findAppWithoutSession(ensemble, line);
   if (idle !== null) return `${idle} has no session`;
 
-  return describeNobody(ensemble, unmatched !== null && isOwnerRef(unmatched.text) ? unmatched.text : 'matching server or client');
+  return describeNobody(
+    ensemble,
+    unmatched !== null && isOwnerRef(unmatched.text) ? unmatched.text : 'matching server or client',
+  );
 }
 
 /** Returns the application that the line names, if it has no session. */
 export function findAppWithoutSession(ensemble: Ensemble, line: ScriptLine): string | null {
-  const clients = refsInLine(line).flatMap(({ names, text }) => (names === 'client' || names === 'any-client' ? [text] : []));
-  const hasNone = (name: string): boolean => resolveSessionRefs(ensemble, name).every((each) => !('session' in each || 'node' in each));
+  const clients = refsInLine(line).flatMap(({ names, text }) =>
+    names === 'client' || names === 'any-client' ? [text] : [],
+  );
+  const hasNone = (name: string): boolean =>
+    resolveSessionRefs(ensemble, name).every((each) => !('session' in each || 'node' in each));
   return clients.find((name) => resolveClientRef(ensemble, name) !== null && hasNone(name)) ?? null;
 }

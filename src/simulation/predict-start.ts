@@ -1,17 +1,20 @@
-/** Predicts what servers would do if they started from the given data directories, by simulating servers of the same release. */
+import { notesOf, type EventNote } from '../actions/note.ts';
+/**
+ * Predicts what servers would do if they started from the given data directories, by simulating servers of the same
+ * release.
+ */
 import { peek } from '../base/parts.ts';
 import { zxidText } from '../base/zxid.ts';
 import type { DataDirectory } from '../datadir/directory.ts';
-import { makeNameLookup, type NameLookup } from '../ensemble/names.ts';
-import { notesOf, type EventNote } from '../actions/note.ts';
-import { parseScenario } from '../scenario/parse-scenario.ts';
-import { formatScenarioYaml } from '../scenario/format.ts';
-import { describeNote, narratedNotes } from '../text/narration/narrate.ts';
 import type { Ensemble } from '../ensemble/ensemble.ts';
+import { makeNameLookup, type NameLookup } from '../ensemble/names.ts';
+import { serverAt } from '../ensemble/views.ts';
+import { formatScenarioYaml } from '../scenario/format.ts';
+import { parseScenario } from '../scenario/parse-scenario.ts';
+import { describeLeaveReason } from '../text/narration/left-role.ts';
+import { describeNote, narratedNotes } from '../text/narration/narrate.ts';
 import { openRun, type RunOptions } from './run-scenario.ts';
 import { advanceSimulation, NO_MONITOR, openSimulation } from './simulation.ts';
-import { serverAt } from '../ensemble/views.ts';
-import { describeLeaveReason } from '../text/narration/left-role.ts';
 
 export interface ServerWithDirectory {
   readonly name: string;
@@ -65,6 +68,7 @@ export function predictStart(
     data: new Map(servers.map(({ name, directory }) => [name, directory])),
     isUnjudged: true,
   });
+
   const drafts = servers.map(({ name, refusal = null }): DraftPrediction => ({
     name,
     lastZxid: null,
@@ -75,6 +79,7 @@ export function predictStart(
     sync: null,
     joinFailure: null,
   }));
+
   const made: { leader: string | null; epoch: number | null } = { leader: null, epoch: null };
   const narration: { atMs: number; server: string; text: string }[] = [];
   const onEvent = (ensemble: Ensemble): void => {
@@ -84,20 +89,32 @@ export function predictStart(
     for (const note of notesOf(record)) {
       if (note.type === 'established') [made.leader, made.epoch] = [names.node(record.node), note.epoch];
       if (draft !== undefined) updatePrediction(draft, note, names);
-      const learner = note.type === 'sync-plan' ? drafts.find(({ name }) => name === names.server(note.sid)) : undefined;
+      const learner =
+        note.type === 'sync-plan' ? drafts.find(({ name }) => name === names.server(note.sid)) : undefined;
       if (learner !== undefined && note.type === 'sync-plan') learner.sync = note.mode;
     }
-    for (const note of narratedNotes(ensemble, 'story'))
+
+    for (const note of narratedNotes(ensemble, 'story')) {
       narration.push({ atMs: record.at / 1000, server: names.node(record.node), text: describeNote(note, names) });
+    }
   };
+
   const { ensemble } = run;
   const simulation = openSimulation({ ensemble, monitor: NO_MONITOR }, onEvent);
   const isSettled = ({ refusal }: DraftPrediction, node: number): boolean =>
     refusal !== null || peek(ensemble.world.parts, serverAt(ensemble, node).refs.peer).serving;
-  advanceSimulation(simulation, { until: run.untilUs ?? 0, stops: () => made.leader !== null && drafts.every(isSettled) });
-  for (const [node, draft] of drafts.entries())
+  advanceSimulation(simulation, {
+    until: run.untilUs ?? 0,
+    stops: () => made.leader !== null && drafts.every(isSettled),
+  });
+
+  for (const [node, draft] of drafts.entries()) {
     draft.joinFailure =
-      made.leader === null || isSettled(draft, node) ? null : (draft.joinFailure ?? `it isn't synchronized within ${ELECTION_TIMEOUT}`);
+      made.leader === null || isSettled(draft, node)
+        ? null
+        : (draft.joinFailure ?? `it isn't synchronized within ${ELECTION_TIMEOUT}`);
+  }
+
   return { preset, ...made, racing: findRacingServers(servers, drafts, made.leader), servers: drafts, narration };
 }
 
@@ -124,13 +141,21 @@ function updatePrediction(draft: DraftPrediction, note: EventNote, names: NameLo
   }
 }
 
-/** A leader's epoch is one more than the highest acceptedEpoch in the first quorum that connects (Leader.getEpochToPropose). */
-function findRacingServers(servers: readonly ServerWithDirectory[], drafts: readonly DraftPrediction[], leader: string | null): string[] {
+/**
+ * A leader's epoch is one more than the highest acceptedEpoch in the first quorum that connects
+ * (Leader.getEpochToPropose).
+ */
+function findRacingServers(
+  servers: readonly ServerWithDirectory[],
+  drafts: readonly DraftPrediction[],
+  leader: string | null,
+): string[] {
   const started = servers
     .filter((_, i) => drafts[i]?.refusal === null)
     .map(({ name, directory }) => ({ name, accepted: directory.epochs.acceptedEpoch ?? 0 }));
   const own = started.find(({ name }) => name === leader);
   if (own === undefined) return [];
+
   const followers = started.filter((each) => each !== own).sort((a, b) => a.accepted - b.accepted);
   const lowestEpoch = 1 + Math.max(own.accepted, followers[Math.floor(servers.length / 2) - 1]?.accepted ?? 0);
   return followers.filter(({ accepted }) => accepted > lowestEpoch).map(({ name }) => name);
@@ -151,17 +176,29 @@ function startScenarioText(servers: readonly ServerWithDirectory[]): string {
 export function ensembleSection(servers: readonly ServerWithDirectory[]) {
   // Epoch files show that the server belongs to an ensemble, even if only its directory was given.
   const isAlone = servers.length === 1 && servers.every(({ directory }) => directory.epochs.currentEpoch === null);
-  return { servers: servers.map(({ name, sid }) => ({ name, sid })), standaloneEnabled: isAlone, extendedTypesEnabled: true };
+  return {
+    servers: servers.map(({ name, sid }) => ({ name, sid })),
+    standaloneEnabled: isAlone,
+    extendedTypesEnabled: true,
+  };
 }
 
-/** Infers the release from the file formats: 3.9 stores the last zxid in snapshots, 3.6 introduced digests, and 3.5 added /zookeeper/config. */
+/**
+ * Infers the release from the file formats: 3.9 stores the last zxid in snapshots, 3.6 introduced digests, and 3.5
+ * added /zookeeper/config.
+ */
 export function inferRelease(servers: readonly Pick<ServerWithDirectory, 'directory'>[]): string {
   const snapshots = servers.flatMap(({ directory }) => directory.snapshots);
   if (snapshots.some(({ lastZxid }) => lastZxid !== null)) return '3.9.5';
-  const hasDigests = servers.some(({ directory }) => directory.logs.some(({ txns }) => txns.some(({ digest }) => digest !== '')));
+
+  const hasDigests = servers.some(({ directory }) =>
+    directory.logs.some(({ txns }) => txns.some(({ digest }) => digest !== '')),
+  );
   if (hasDigests || snapshots.some(({ digest }) => digest !== null)) return '3.8.6';
+
   const readable = snapshots.filter(({ looksWhole, problem }) => looksWhole && problem === null);
   const hasConfig = readable.some(({ nodes }) => nodes.some(({ path }) => path === '/zookeeper/config'));
+
   // Only 3.4 runs without writing a first snapshot.
   return hasConfig || (readable.length === 0 && snapshots.length > 0) ? '3.5.10' : '3.4.14';
 }

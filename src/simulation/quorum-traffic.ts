@@ -1,4 +1,7 @@
-/** Records the messages that a server sends and receives on its quorum port, and finds where two runs of a scenario differ there. */
+/**
+ * Records the messages that a server sends and receives on its quorum port, and finds where two runs of a scenario
+ * differ there.
+ */
 import { isReceivedPacket, type Item } from '../base/step.ts';
 import type { Zxid } from '../base/zxid.ts';
 import type { Ensemble } from '../ensemble/ensemble.ts';
@@ -25,12 +28,19 @@ const IGNORED_PACKETS: readonly string[] = ['PING', 'SNAPDATA', 'SNAPEND'];
 export function latestQuorumMessage({ world }: Ensemble, node: number): QuorumPortMessage | null {
   const { record } = world;
   if (record.node !== node) return null;
+
   const { effect, input } = record;
   if (effect?.type === 'send') return messageOn(world, node, effect.link, effect.packet, true);
   return input !== null && isReceivedPacket(input) ? messageOn(world, node, input.link, input.packet, false) : null;
 }
 
-function messageOn(world: Ensemble['world'], node: number, link: number, packet: Item, isSent: boolean): QuorumPortMessage | null {
+function messageOn(
+  world: Ensemble['world'],
+  node: number,
+  link: number,
+  packet: Item,
+  isSent: boolean,
+): QuorumPortMessage | null {
   const known = linkOf(world, link);
   if (known === null || known.port !== QUORUM_PORT || IGNORED_PACKETS.includes(packet.type)) return null;
   const other = known.ends[0].node === node ? known.ends[1].node : known.ends[0].node;
@@ -46,9 +56,9 @@ export interface QuorumTrafficDifference {
 }
 
 /**
- * Returns the first message that the server sends differently in the two runs; null for none. Connections are compared in the order of their first
- * message. Received messages are ignored, because they may differ as a consequence. A connection that merely ends early counts only if there is no
- * other difference.
+ * Returns the first message that the server sends differently in the two runs; null for none. Connections are compared
+ * in the order of their first message. Received messages are ignored, because they may differ as a consequence. A
+ * connection that merely ends early counts only if there is no other difference.
  */
 export function findQuorumTrafficDifference(
   model: readonly QuorumPortMessage[],
@@ -62,10 +72,13 @@ export function findQuorumTrafficDifference(
     const after = wanted.findIndex((message, at) => !isSame(message, said[at]));
     const first = after === -1 ? Math.min(wanted.length, said.length) : after;
     if (first === wanted.length && first === said.length) continue;
+
     const difference = { model: wanted[first] ?? null, real: said[first] ?? null, after: first };
     if (difference.model !== null && difference.real !== null) return difference;
+
     silence ??= difference;
   }
+
   return silence;
 }
 

@@ -1,6 +1,7 @@
+import { sessionRecordOf } from '../actions/script-memory.ts';
+import { isUp, resolveNodes } from '../actions/server-ref.ts';
 /** Takes a scenario's readings as the run goes on, through the code that evaluates conditions. */
 import { unreachable } from '../base/assert.ts';
-import { isUp, resolveNodes } from '../actions/server-ref.ts';
 import { peek } from '../base/parts.ts';
 import type { Ensemble } from '../ensemble/ensemble.ts';
 import { clientRefAt } from '../ensemble/memory.ts';
@@ -8,13 +9,12 @@ import { serverView } from '../ensemble/views.ts';
 import { reportAt } from '../ensemble/with-program.ts';
 import type { Measurement } from '../measurements/measure.ts';
 import { hasUnservedSession } from '../measurements/pending.ts';
-import { sessionRecordOf } from '../actions/script-memory.ts';
 import { reportedValue } from '../programs/state.ts';
 import type { Scenario } from '../scenario/parse-scenario.ts';
 import { durationNames, type NumberSource, type Reading } from '../scenario/readings.ts';
 import { conditionHolds, metricAt } from './conditions/evaluate-condition.ts';
-import { dataAt, existingPaths } from './conditions/znode-facts.ts';
 import { reportedNumber } from './conditions/reports.ts';
+import { dataAt, existingPaths } from './conditions/znode-facts.ts';
 import { scriptStateOf } from './driver.ts';
 
 /** The periods in which something was true. */
@@ -49,7 +49,12 @@ export function makeReadingState({ lines }: Scenario, readings: readonly Reading
 
 export function copyReadingState(state: ReadingState): ReadingState {
   if (state.readings.length === 0) return state;
-  return { ...state, numbers: new Map(state.numbers), held: new Map(state.held), disconnected: new Map(state.disconnected) };
+  return {
+    ...state,
+    numbers: new Map(state.numbers),
+    held: new Map(state.held),
+    disconnected: new Map(state.disconnected),
+  };
 }
 
 /** Call this after each event. */
@@ -59,15 +64,22 @@ export function takeReadings(state: ReadingState, ensemble: Ensemble): void {
   const script = scriptStateOf(world);
   if (readings.some((each) => 'clients' in each)) followConnection(state, ensemble);
   if (script.line < state.firstLine) return;
+
   state.startedAt ??= world.now;
   for (const reading of readings) {
     const { name } = reading;
-    if (reading.is === 'state')
-      held.set(name, observe(held.get(name) ?? NO_PERIODS, conditionHolds(ensemble, reading.condition, script), world.now));
-    else if (reading.is === 'event' && conditionHolds(ensemble, reading.condition, script)) numbers.set(name, (numbers.get(name) ?? 0) + 1);
-    else if (reading.is === 'number' && reading.which !== 'last') {
+    if (reading.is === 'state') {
+      held.set(
+        name,
+        observe(held.get(name) ?? NO_PERIODS, conditionHolds(ensemble, reading.condition, script), world.now),
+      );
+    } else if (reading.is === 'event' && conditionHolds(ensemble, reading.condition, script)) {
+      numbers.set(name, (numbers.get(name) ?? 0) + 1);
+    } else if (reading.is === 'number' && reading.which !== 'last') {
       const value = readNumber(ensemble, reading.source);
-      if (value !== null) numbers.set(name, (reading.which === 'highest' ? Math.max : Math.min)(value, numbers.get(name) ?? value));
+      if (value !== null) {
+        numbers.set(name, (reading.which === 'highest' ? Math.max : Math.min)(value, numbers.get(name) ?? value));
+      }
     }
   }
 }
@@ -81,8 +93,9 @@ export function measureReadings(state: ReadingState, ensemble: Ensemble, now: nu
     const gaps = nodes.flatMap((node) => state.disconnected.get(node) ?? []);
     switch (reading.is) {
       case 'number':
-        if (reading.which === 'last')
+        if (reading.which === 'last') {
           return { name, unit: 'count', kind: 'metric', value: readNumber(ensemble, reading.source), isLast: true };
+        }
         return { name, unit: 'count', kind: 'metric', value: state.numbers.get(name) ?? null };
       case 'event':
         return { name, unit: 'count', kind: 'count', value: state.numbers.get(name) ?? 0 };
@@ -90,13 +103,21 @@ export function measureReadings(state: ReadingState, ensemble: Ensemble, now: nu
         const [whileTrue, whileFalse] = durationNames(name);
         const trueUs = totalUntil(state.held.get(name) ?? NO_PERIODS, now);
         return [
-          { name, unit: 'count', kind: 'condition', value: Number(conditionHolds(ensemble, reading.condition, script)), isLast: true },
+          {
+            name,
+            unit: 'count',
+            kind: 'condition',
+            value: Number(conditionHolds(ensemble, reading.condition, script)),
+            isLast: true,
+          },
           { name: whileTrue, unit: 'us', kind: 'duration', value: trueUs },
           { name: whileFalse, unit: 'us', kind: 'duration', value: now - (state.startedAt ?? now) - trueUs },
         ];
       }
       case 'expired': {
-        const value = sessionRecordOf(ensemble.world).expiries.filter(({ client }) => client !== null && nodes.includes(client)).length;
+        const value = sessionRecordOf(ensemble.world).expiries.filter(
+          ({ client }) => client !== null && nodes.includes(client),
+        ).length;
         const isPending = hasUnservedSession(
           ensemble,
           nodes.map((node) => ({ node, hasWritten: false })),
@@ -108,7 +129,13 @@ export function measureReadings(state: ReadingState, ensemble: Ensemble, now: nu
       case 'disconnected': {
         if (gaps.length === 0) return { name, unit: 'us', kind: 'duration', value: null };
         const value = Math.max(...gaps.map((each) => totalUntil(each, now)));
-        return { name, unit: 'us', kind: 'duration', value, ...(gaps.some(({ since }) => since !== null) && { atLeast: value }) };
+        return {
+          name,
+          unit: 'us',
+          kind: 'duration',
+          value,
+          ...(gaps.some(({ since }) => since !== null) && { atLeast: value }),
+        };
       }
       default:
         return unreachable(reading);
@@ -121,14 +148,19 @@ function followConnection({ disconnected }: ReadingState, ensemble: Ensemble): v
   const { world, clients } = ensemble;
   const { node } = world.record;
   if (!clients.some((client) => client.node === node)) return;
+
   const { state, closing } = peek(world.parts, clientRefAt(world, node));
   const periods = disconnected.get(node) ?? (state === 'CONNECTED' ? NO_PERIODS : null);
-  if (periods !== null) disconnected.set(node, observe(periods, isUp(ensemble, node) && !closing && state !== 'CONNECTED', world.now));
+  if (periods !== null) {
+    disconnected.set(node, observe(periods, isUp(ensemble, node) && !closing && state !== 'CONNECTED', world.now));
+  }
 }
 
 function observe(periods: Periods, isTrue: boolean, now: number): Periods {
   if (isTrue === (periods.since !== null)) return periods;
-  return isTrue ? { ...periods, count: periods.count + 1, since: now } : { ...periods, totalUs: totalUntil(periods, now), since: null };
+  return isTrue
+    ? { ...periods, count: periods.count + 1, since: now }
+    : { ...periods, totalUs: totalUntil(periods, now), since: null };
 }
 
 const totalUntil = ({ totalUs, since }: Periods, now: number): number => totalUs + now - (since ?? now);
@@ -141,10 +173,12 @@ function readNumber(ensemble: Ensemble, source: NumberSource): number | null {
     const reported = nodes.flatMap((node) => reportedNumber(reportedValue(reportAt(world, node), source.key)) ?? []);
     return reported.length === 0 ? null : reported.reduce((sum, each) => sum + each);
   }
+
   const server = servers.find(({ node }) => nodes.length === 1 && node === nodes[0] && isUp(ensemble, node));
   if (server === undefined) return null;
   if (source.from === 'epoch') return serverView(ensemble, server.node)[source.key];
   if (source.from === 'metric') return metricAt(ensemble, server, source.key);
+
   const paths = [...existingPaths(ensemble, server, source.key)];
   if (source.key.includes('*')) return paths.length;
   return paths.length === 0 ? null : reportedNumber(dataAt(ensemble, server, source.key) ?? undefined);

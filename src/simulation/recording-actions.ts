@@ -1,17 +1,17 @@
 /**
- * Validates the actions in a recorded session before the replay begins, because an invalid one would break the world midway. The codec checks
- * clients' packets: each must survive encoding and decoding.
+ * Validates the actions in a recorded session before the replay begins, because an invalid one would break the world
+ * midway. The codec checks clients' packets: each must survive encoding and decoding.
  */
 import { z } from 'zod';
-import { assert } from '../base/assert.ts';
 import { PROCESS_CHANGES } from '../actions/act-on-application.ts';
 import type { Action, OtherAction } from '../actions/action.ts';
 import { VERB_DEFINED_ACTION_TYPES, ACTION_RECORDS } from '../actions/catalog.ts';
-import { realServerInputSchema } from './recording-real-input.ts';
+import { assert } from '../base/assert.ts';
 import { ANY_SERVER } from '../zookeeper/client/items.ts';
 import { COMMAND_VARIANTS } from '../zookeeper/client/zkcli.ts';
 import { SASL_FAILURES, type ClientPacket } from '../zookeeper/server/protocol.ts';
 import { decodeRequest, encodeClientPacket } from '../zookeeper/wire/client-packet.ts';
+import { realServerInputSchema } from './recording-real-input.ts';
 
 const node = z.int().min(0);
 const count = z.int().min(0);
@@ -25,7 +25,10 @@ const match = z.strictObject({
   content: z.partialRecord(z.enum(['client', 'op', 'path', 'result', 'write']), z.string()).optional(),
 });
 const ruleAction = z.enum(['drop', 'hold', 'duplicate', 'delay', 'reset']);
-const packetAction = z.union([z.enum(['lose', 'drop', 'hold', 'release', 'deliver', 'duplicate']), z.strictObject({ delayUs: count })]);
+const packetAction = z.union([
+  z.enum(['lose', 'drop', 'hold', 'release', 'deliver', 'duplicate']),
+  z.strictObject({ delayUs: count }),
+]);
 
 const connect = z.strictObject({
   type: z.literal('CONNECT'),
@@ -36,7 +39,10 @@ const connect = z.strictObject({
   readOnly: z.boolean().nullable(),
 });
 const operation = z.looseObject({ op: z.string() }).refine(isOperation, 'must be a client operation');
-/** Operation of a simulated client. It includes commands that send several requests and have no wire format of their own. */
+/**
+ * Operation of a simulated client. It includes commands that send several requests and have no wire format of their
+ * own.
+ */
 const submission = z.union([
   operation,
   z.looseObject({
@@ -77,7 +83,12 @@ const clientPacket = z.discriminatedUnion('type', [
   connect,
   z.strictObject({ type: z.literal('OP'), xid: z.int(), operation }),
   z.strictObject({ type: z.literal('FOUR-LETTER-WORD'), word: z.string().max(32) }),
-  z.strictObject({ type: z.literal('TLS'), isSecurePort: z.boolean(), subject: z.string().nullable(), failure: z.string().nullable() }),
+  z.strictObject({
+    type: z.literal('TLS'),
+    isSecurePort: z.boolean(),
+    subject: z.string().nullable(),
+    failure: z.string().nullable(),
+  }),
   z.strictObject({ type: z.literal('BAD-FRAME'), why: z.string() }),
 ]);
 
@@ -116,7 +127,9 @@ const FIELDS: Fields = {
 const lastsUs = count.optional();
 const [first, ...others] = [
   ...Object.entries(FIELDS).map(([type, fields]) => z.strictObject({ type: z.literal(type), ...fields, lastsUs })),
-  ...VERB_DEFINED_ACTION_TYPES.map((type) => z.strictObject({ type: z.literal(type), ...ACTION_RECORDS[type].fields, lastsUs })),
+  ...VERB_DEFINED_ACTION_TYPES.map((type) =>
+    z.strictObject({ type: z.literal(type), ...ACTION_RECORDS[type].fields, lastsUs }),
+  ),
 ];
 assert(first !== undefined, 'there are actions');
 const sessionAction = z.discriminatedUnion('type', [first, ...others]);
@@ -149,7 +162,10 @@ function isOperation(value: { readonly op: string }): boolean {
 }
 
 function hasShapeOf(value: unknown, other: unknown): boolean {
-  if (typeof value !== 'object' || value === null) return other === null || value === null || typeof value === typeof other;
+  if (typeof value !== 'object' || value === null) {
+    return other === null || value === null || typeof value === typeof other;
+  }
+
   if (typeof other !== 'object' || other === null) return false;
   const left = Object.entries(value);
   const right = new Map(Object.entries(other));

@@ -1,15 +1,18 @@
 /**
- * File of a recorded session, with one JSON object per line. The first describes the served ensemble. Each further line is an input; the last holds
- * the number of events and the hash of their trace. A replay needs no clocks or sockets.
+ * File of a recorded session, with one JSON object per line. The first describes the served ensemble. Each further line
+ * is an input; the last holds the number of events and the hash of their trace. A replay needs no clocks or sockets.
  */
 import { z } from 'zod';
 import type { Action } from '../actions/action.ts';
 import { InputError } from '../scenario/input-error.ts';
-import { RECORDING_FORMAT } from './recording-format.ts';
 import { parseRecordedAction } from './recording-actions.ts';
+import { RECORDING_FORMAT } from './recording-format.ts';
 
 /** Overrides of fields in ZooConfig and ServerConfig. */
-const settings = z.record(z.string(), z.union([z.number(), z.boolean(), z.string(), z.null(), z.array(z.string()).readonly()]));
+const settings = z.record(
+  z.string(),
+  z.union([z.number(), z.boolean(), z.string(), z.null(), z.array(z.string()).readonly()]),
+);
 
 const sessionHead = z.object({
   format: z.literal(RECORDING_FORMAT),
@@ -35,7 +38,10 @@ const sessionHead = z.object({
   apps: z.array(z.string().min(1)).optional(),
   /** Set if the applications were programs of `zablab/node`. */
   runsApps: z.literal(true).optional(),
-  /** Set if the network and the disks took as long as in a simulated run, instead of being as fast as loopback and a RAM disk. */
+  /**
+   * Set if the network and the disks took as long as in a simulated run, instead of being as fast as loopback and a RAM
+   * disk.
+   */
   hasSimulatedTiming: z.literal(true).optional(),
 });
 
@@ -46,7 +52,10 @@ const sessionEnd = z.object({ events: z.int().min(0), traceHash: z.string() });
 
 export type RecordingEnd = z.output<typeof sessionEnd>;
 
-/** Recorded action of a client or user. `after` is the id of the preceding event, and `at` the time on the servers' clocks in microseconds. */
+/**
+ * Recorded action of a client or user. `after` is the id of the preceding event, and `at` the time on the servers'
+ * clocks in microseconds.
+ */
 export interface RecordedInput {
   readonly after: number;
   readonly at: number;
@@ -73,10 +82,13 @@ export function parseRecording(text: string, file: string): RecordedRun {
   let end: RecordingEnd | null = null;
   for (const [i, line] of lines.entries()) {
     if (i === 0) continue;
-    if (end !== null) throw new InputError({ file, line: i + 1, column: 1 }, 'unexpected line after the end of the recording');
+    if (end !== null) {
+      throw new InputError({ file, line: i + 1, column: 1 }, 'unexpected line after the end of the recording');
+    }
     if (line.startsWith('{"events"')) end = read(sessionEnd, line, { file, line: i + 1 });
     else inputs.push(parseInputLine(line, inputs.at(-1), { file, line: i + 1 }));
   }
+
   return { head, inputs, end };
 }
 
@@ -102,11 +114,12 @@ function parseAction(value: unknown, ctx: z.RefinementCtx): Action {
 
 function parseInputLine(text: string, before: RecordedInput | undefined, place: LinePlace): RecordedInput {
   const entry = read(inputEntry, text, place);
-  if (before !== undefined && (entry.after <= before.after || entry.at < before.at))
+  if (before !== undefined && (entry.after <= before.after || entry.at < before.at)) {
     throw new InputError(
       { ...place, column: 1 },
       `this input (after event ${entry.after}) is out of order. It must come later than the one on the previous line.`,
     );
+  }
   return entry;
 }
 
@@ -115,7 +128,9 @@ function read<S extends z.ZodType>(schema: S, text: string, place: LinePlace): z
     return schema.parse(JSON.parse(text));
   } catch (error) {
     const why =
-      error instanceof z.ZodError ? error.issues.map(({ path, message }) => `${path.join('.')}: ${message}`).join('; ') : String(error);
+      error instanceof z.ZodError
+        ? error.issues.map(({ path, message }) => `${path.join('.')}: ${message}`).join('; ')
+        : String(error);
     throw new InputError({ ...place, column: 1 }, `this line isn't part of a valid recording: ${why}`);
   }
 }

@@ -1,12 +1,12 @@
 /** Validates the recorded inputs of a real server. Each packet must survive encoding and decoding. */
 import { z } from 'zod';
+import type { Item } from '../base/step.ts';
+import type { ServerPacket } from '../zookeeper/server/protocol.ts';
 import { decodeNotification, encodeElectionPacket, takeInitial } from '../zookeeper/wire/election-packet.ts';
 import { decodeQuorumPacket, encodeQuorumPacket } from '../zookeeper/wire/quorum-packet.ts';
 import { encodeServerPacket } from '../zookeeper/wire/server-packet.ts';
 import { decodeSnapshotStream, encodeSnapshotStream } from '../zookeeper/wire/snapshot-stream.ts';
 import { decodeTxn, encodeTxn } from '../zookeeper/wire/transaction.ts';
-import type { Item } from '../base/step.ts';
-import type { ServerPacket } from '../zookeeper/server/protocol.ts';
 import { isQuorumPacket, type ElectionPacket, type QuorumPacket } from '../zookeeper/zab/packet.ts';
 import type { Txn } from '../zookeeper/zab/txn.ts';
 
@@ -18,7 +18,10 @@ const item = z.looseObject({ type: z.string() });
 
 const fact = z.discriminatedUnion('type', [
   z.strictObject({ type: z.literal('state'), state: z.enum(['LOOKING', 'FOLLOWING', 'LEADING', 'OBSERVING']) }),
-  z.strictObject({ type: z.literal('zab-state'), zabState: z.enum(['ELECTION', 'DISCOVERY', 'SYNCHRONIZATION', 'BROADCAST']) }),
+  z.strictObject({
+    type: z.literal('zab-state'),
+    zabState: z.enum(['ELECTION', 'DISCOVERY', 'SYNCHRONIZATION', 'BROADCAST']),
+  }),
   z.strictObject({ type: z.literal('serving'), serving: z.boolean() }),
   z.strictObject({ type: z.literal('epoch'), file: z.enum(['acceptedEpoch', 'currentEpoch']), epoch: count }),
   z.strictObject({ type: z.literal('queued'), zxid }),
@@ -71,7 +74,9 @@ function roundTripPacket(packet: Item): unknown {
 }
 
 function roundTripQuorumPacket(packet: QuorumPacket): unknown {
-  if (packet.type === 'SNAPDATA') return { type: 'SNAPDATA', record: decodeSnapshotStream(encodeSnapshotStream([packet.record])).at(-1) };
+  if (packet.type === 'SNAPDATA') {
+    return { type: 'SNAPDATA', record: decodeSnapshotStream(encodeSnapshotStream([packet.record])).at(-1) };
+  }
   // These packets have fields that the wire format lacks, so decoding cannot restore them.
   if (packet.type === 'SNAPEND' || packet.type === 'REVALIDATE') return packet;
   return decodeQuorumPacket(encodeQuorumPacket(packet, 'learner'), 'learner');

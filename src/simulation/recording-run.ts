@@ -1,19 +1,19 @@
+import type { Action } from '../actions/action.ts';
+import { lacksAnyCorrection, lacksCorrection } from '../base/corrections.ts';
 /** Opens a recorded session like any other run, from its scenario and its recorded inputs. */
 import { hashText } from '../base/hash.ts';
-import { InputError, type SourceLocation } from '../scenario/input-error.ts';
-import { parseScenario, type Scenario } from '../scenario/parse-scenario.ts';
-import { hashNamed } from '../zookeeper/server/tree/digest-hashes.ts';
-import type { Action } from '../actions/action.ts';
 import type { Ensemble } from '../ensemble/ensemble.ts';
 import { isServer } from '../ensemble/views.ts';
 import { guestAt } from '../kernel/node-index.ts';
-import type { RunOptions } from './run-scenario.ts';
-import type { RunMonitor, Simulation } from './simulation.ts';
-import { isRecordingFile } from './recording-format.ts';
+import { InputError, type SourceLocation } from '../scenario/input-error.ts';
+import { parseScenario, type Scenario } from '../scenario/parse-scenario.ts';
+import { withTraceVersion } from '../scenario/trace-version.ts';
+import { hashNamed } from '../zookeeper/server/tree/digest-hashes.ts';
 import { nodesInAction } from './recording-actions.ts';
 import { parseRecording, type RecordedRun, type RecordingHeader } from './recording-file.ts';
-import { lacksAnyCorrection, lacksCorrection } from '../base/corrections.ts';
-import { withTraceVersion } from '../scenario/trace-version.ts';
+import { isRecordingFile } from './recording-format.ts';
+import type { RunOptions } from './run-scenario.ts';
+import type { RunMonitor, Simulation } from './simulation.ts';
 
 /** Arguments for `openRun`. */
 export interface RunArguments {
@@ -32,7 +32,10 @@ const MODEL_THROUGH_0_4: RunOptions = {
 };
 
 /** Reads a file that is either a scenario or a recorded session. Throws InputError. */
-export function parseScenarioOrRecording(text: string, file: string): RunArguments & { readonly session: RecordedRun | null } {
+export function parseScenarioOrRecording(
+  text: string,
+  file: string,
+): RunArguments & { readonly session: RecordedRun | null } {
   if (!isRecordingFile(text)) return { scenario: parseScenario(text, file), options: {}, session: null };
   const session = parseRecording(text, file);
   return { ...runArgumentsFromRecording(session, file), session };
@@ -59,6 +62,7 @@ export function runArgumentsFromHeader(head: RecordingHeader): RunArguments {
       ...(real === undefined ? {} : { real }),
     },
   };
+
   const text = lacksAnyCorrection(version) ? withTraceVersion(scenario, version) : scenario;
   return { scenario: parseScenario(text, file), options };
 }
@@ -90,18 +94,25 @@ export function findReplayDivergence(
 }
 
 /**
- * Checks that all nodes in the action exist and have the right kind, which the world takes for granted. `added` is the number of servers that earlier
- * inputs add.
+ * Checks that all nodes in the action exist and have the right kind, which the world takes for granted. `added` is the
+ * number of servers that earlier inputs add.
  */
 function checkNodes(ensemble: Ensemble, action: Action, added: number, place: SourceLocation): void {
   const { world, clients, outside } = ensemble;
-  const isOne = (node: number): boolean => isServer(ensemble, node) || (node >= world.nodes.length && node < world.nodes.length + added);
+  const isOne = (node: number): boolean =>
+    isServer(ensemble, node) || (node >= world.nodes.length && node < world.nodes.length + added);
   const check = (node: number, isRight: boolean, expected: string): void => {
     if (!isRight) throw new InputError(place, `this input refers to node ${node}, but it must be ${expected}`);
   };
   const isApp = (node: number): boolean => !('node' in action) && guestAt(world, node) !== null;
-  for (const node of nodesInAction(action))
-    check(node, node < world.nodes.length + added || isApp(node), `one of the ${world.nodes.length} nodes in the recording`);
+  for (const node of nodesInAction(action)) {
+    check(
+      node,
+      node < world.nodes.length + added || isApp(node),
+      `one of the ${world.nodes.length} nodes in the recording`,
+    );
+  }
+
   if ('server' in action) check(action.server, isOne(action.server), 'a server');
   if (action.type === 'reset-stats') check(action.node, isOne(action.node), 'a server');
   if ('client' in action && 'node' in action.client) {
@@ -112,6 +123,7 @@ function checkNodes(ensemble: Ensemble, action: Action, added: number, place: So
       'a client',
     );
   }
+
   if ('connection' in action) check(action.node, action.node === outside?.node, 'the node for real clients');
 }
 
@@ -119,10 +131,11 @@ function checkNodes(ensemble: Ensemble, action: Action, added: number, place: So
 function withHash({ digestAlg, ...server }: RecordingHeader['server']): NonNullable<RunOptions['serving']>['server'] {
   if (digestAlg === undefined) return server;
   const digestHash = hashNamed(String(digestAlg));
-  if (digestHash === null)
+  if (digestHash === null) {
     throw new InputError(
       { file: 'server.digestAlg', line: 0, column: 0 },
       `must be SHA1, SHA-256, or SHA-512, but got "${String(digestAlg)}"`,
     );
+  }
   return { ...server, digestHash };
 }

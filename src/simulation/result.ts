@@ -2,16 +2,16 @@
 import { formatCount } from '../base/english.ts';
 import { hashText } from '../base/hash.ts';
 import { zxidHex } from '../base/zxid.ts';
-import { finalPropertyReports, type PropertyReport } from '../properties/checker.ts';
 import type { Ensemble } from '../ensemble/ensemble.ts';
 import { isRemoved, serverView } from '../ensemble/views.ts';
 import { currentMeasurements, REQUESTS_MAX, type Measurement } from '../measurements/measure.ts';
 import type { MeasurementState } from '../measurements/state.ts';
+import { finalPropertyReports, type PropertyReport } from '../properties/checker.ts';
 import type { Scenario } from '../scenario/parse-scenario.ts';
 import { failsRun, unperformedLineResult, type ExpectationResult } from './outcome.ts';
+import { measureReadings } from './readings.ts';
 import type { Run } from './run-scenario.ts';
 import type { ScenarioSimulation } from './scenario-checker.ts';
-import { measureReadings } from './readings.ts';
 import { hasPendingWork, nextEventTime, hasEnded, advanceSimulation, openSimulation } from './simulation.ts';
 import { describeTimingCaveat } from './timing-caveat.ts';
 import { finalExpectationResults, unexpectedViolations, hasOwnMutations } from './verdict.ts';
@@ -63,14 +63,20 @@ function requestLimitResults({ scenario }: Run, { submitted }: MeasurementState)
 }
 
 /** The result of each entry under `expect`, in their order. */
-export function listFinalExpectations({ document, placeOf }: Scenario, { expectations }: RunResult): (ExpectationResult | undefined)[] {
+export function listFinalExpectations(
+  { document, placeOf }: Scenario,
+  { expectations }: RunResult,
+): (ExpectationResult | undefined)[] {
   return (document.expect ?? []).map((_, i) => {
     const { line, column } = placeOf(['expect', i]);
     return expectations.find(({ place }) => place.line === line && place.column === column);
   });
 }
 
-/** Runs the scenario to its end and returns the result. `onEvent` is called after the invariants have been checked for each event. */
+/**
+ * Runs the scenario to its end and returns the result. `onEvent` is called after the invariants have been checked for
+ * each event.
+ */
 export function runToEnd(run: Run, onEvent?: (ensemble: Ensemble) => void): RunResult {
   const simulation = openSimulation(run, onEvent);
   advanceSimulation(simulation);
@@ -78,8 +84,8 @@ export function runToEnd(run: Run, onEvent?: (ensemble: Ensemble) => void): RunR
 }
 
 /**
- * Plays a run to its end, but for no more than `events` events, and yields after every `slice` of them. Returns its result, and the event at
- * which a line first failed on the way.
+ * Plays a run to its end, but for no more than `events` events, and yields after every `slice` of them. Returns its
+ * result, and the event at which a line first failed on the way.
  */
 export function* playToResult(
   run: Run,
@@ -96,6 +102,7 @@ export function* playToResult(
     seen = decided.length;
     return world.events >= events;
   };
+
   while (advanceSimulation(simulation, { events: slice, stops }) === 'events') yield;
 
   return { result: buildRunResult(run, simulation), failedAt };
@@ -111,13 +118,17 @@ export function buildRunResult(run: Run, simulation: ScenarioSimulation): RunRes
     ...currentMeasurements(monitor.measurements, ensemble, timeReached(simulation)),
     ...measureReadings(monitor.outcome.readings, ensemble, timeReached(simulation)),
   ];
+
   const expectations = [
     ...finalExpectationResults(monitor.outcome, run.scenario, ensemble, properties, hasOwnMutations(run), measurements),
     ...requestLimitResults(run, monitor.measurements),
     ...coming
       .slice(next)
-      .flatMap(({ what }) => (what !== null && 'verb' in what ? [unperformedLineResult(what, 'the run ended before this step')] : [])),
+      .flatMap(({ what }) =>
+        what !== null && 'verb' in what ? [unperformedLineResult(what, 'the run ended before this step')] : [],
+      ),
   ];
+
   const unexpected = unexpectedViolations(run.scenario, properties, hasOwnMutations(run), run.mutations);
   return {
     scenario: run.scenario.document.name,
@@ -133,7 +144,12 @@ export function buildRunResult(run: Run, simulation: ScenarioSimulation): RunRes
     expectations,
     measurements,
     warnings: listWarnings(run, simulation, hasEnded(simulation)),
-    timingCaveat: describeTimingCaveat(run.scenario, monitor.outcome.account.timingGaps, measurements, monitor.checker.violations),
+    timingCaveat: describeTimingCaveat(
+      run.scenario,
+      monitor.outcome.account.timingGaps,
+      measurements,
+      monitor.checker.violations,
+    ),
     violation: unexpected[0] ?? violated[0] ?? null,
     unexpected,
     servers: ensemble.servers.map(({ node, preset }) => {

@@ -1,4 +1,7 @@
-/** RunMonitor of a scenario's run. It checks the invariants and the expectations, takes the measurements, and decides when the run is over. */
+/**
+ * RunMonitor of a scenario's run. It checks the invariants and the expectations, takes the measurements, and decides
+ * when the run is over.
+ */
 import { REQUESTS_MAX } from '../measurements/measure.ts';
 import { copyMeasurementState, recordMeasurements, type MeasurementState } from '../measurements/state.ts';
 import { copyChecker, isLoopingForever, observeEvent, type Checker } from '../properties/checker.ts';
@@ -7,9 +10,9 @@ import { DURATION_DEFAULTS } from '../scenario/defaults.ts';
 import type { Scenario } from '../scenario/parse-scenario.ts';
 import { listApplicationRules } from './application-rules.ts';
 import { copyExpectationState, unperformedLineResult, updateExpectations, type ExpectationState } from './outcome.ts';
+import { checkRunGuard } from './run-guard.ts';
 import type { RunMonitor, Simulation } from './simulation.ts';
 import type { Copyable } from './timeline.ts';
-import { checkRunGuard } from './run-guard.ts';
 
 interface CheckerState {
   readonly checker: Checker;
@@ -22,8 +25,8 @@ export interface ScenarioChecker extends CheckerState, RunMonitor, Copyable<Scen
 export type ScenarioSimulation = Simulation<ScenarioChecker>;
 
 /**
- * Requested end of a run: a virtual time in microseconds, or a number of events after the last external input. If both are null, the run
- * ends some time after its script and all inputs.
+ * Requested end of a run: a virtual time in microseconds, or a number of events after the last external input. If both
+ * are null, the run ends some time after its script and all inputs.
  */
 export interface RequestedEnd {
   readonly at: number | null;
@@ -68,7 +71,9 @@ export function makeScenarioChecker(
 }
 
 function endOf(outcome: ExpectationState, hasPendingWork: boolean, { tailEvents, throughUs }: RequestedEnd): number {
-  if (tailEvents !== null) return hasPendingWork || outcome.events < outcome.lastEntry + tailEvents ? Infinity : -Infinity;
+  if (tailEvents !== null) {
+    return hasPendingWork || outcome.events < outcome.lastEntry + tailEvents ? Infinity : -Infinity;
+  }
   return hasPendingWork ? DURATION_DEFAULTS.runUs : Math.max(defaultEndOf(outcome), throughUs);
 }
 

@@ -6,7 +6,11 @@ import type { InspectedDirectory } from './data-directory-report.ts';
 import { ensembleSection } from './predict-start.ts';
 
 /** Returns the text of the scenario. If `hasValues` is false, the data of all znodes is replaced by placeholders. */
-export function scenarioFromDirectories(servers: readonly InspectedDirectory[], preset: string, hasValues: boolean): string {
+export function scenarioFromDirectories(
+  servers: readonly InspectedDirectory[],
+  preset: string,
+  hasValues: boolean,
+): string {
   const ensemble = ensembleSection(servers);
   const list = ensemble.servers.map((server, i) => ({ ...server, data: packServerDirectory(servers[i], hasValues) }));
   return formatScenarioYaml({

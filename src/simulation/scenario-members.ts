@@ -13,18 +13,28 @@ export function editsVoters(line: ScriptLine): boolean {
 
 /** Throws InputError. */
 export function checkQuorumGroups({ document, lines, placeOf }: Scenario): void {
-  const settings = groupSettingsOf(document.ensemble).map((each) => ({ ...each, place: placeOf(['ensemble', each.key]) }));
+  const settings = groupSettingsOf(document.ensemble).map((each) => ({
+    ...each,
+    place: placeOf(['ensemble', each.key]),
+  }));
   if (settings.length === 0) return;
+
   const voters = voterIdsOf({ servers: scenarioServers(document) });
   parseQuorumGroups(settings, voters);
   for (const { key, value, place } of settings) {
-    const stranger = (key.startsWith('group') ? value.split(':') : key.split('.').slice(1)).find((sid) => !voters.includes(Number(sid)));
-    if (stranger !== undefined) throw new InputError(place, `${key} refers to ${stranger}, but the voters' IDs are ${voters.join(', ')}`);
+    const stranger = (key.startsWith('group') ? value.split(':') : key.split('.').slice(1)).find(
+      (sid) => !voters.includes(Number(sid)),
+    );
+    if (stranger !== undefined) {
+      throw new InputError(place, `${key} refers to ${stranger}, but the voters' IDs are ${voters.join(', ')}`);
+    }
   }
+
   const edit = lines.find(editsVoters);
-  if (edit !== undefined)
+  if (edit !== undefined) {
     throw new InputError(
       edit.place,
       `new voters would need new quorum groups, which "${edit.verb}" can't set. Remove the line or the groups`,
     );
+  }
 }

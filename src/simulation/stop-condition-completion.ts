@@ -16,7 +16,12 @@ export function completeStopCondition(ensemble: Ensemble, text: string): string[
     ...[...servers, 'leader'].flatMap((name) => SERVER_FIELDS.map((field) => `${name}.${field}`)),
     ...clients.flatMap((name) => CLIENT_FIELDS.map((field) => `${name}.${field}`)),
   ];
-  const forms = listWordForms({ servers, clients, paths: [] }, { forms: OTHER_FORMS, words: { FIELD: fields, PROPERTY: PROPERTY_IDS } });
+
+  const forms = listWordForms(
+    { servers, clients, paths: [] },
+    { forms: OTHER_FORMS, words: { FIELD: fields, PROPERTY: PROPERTY_IDS } },
+  );
+
   const partial = text.split(/\s/).at(-1) ?? '';
   const before = text.slice(0, text.length - partial.length);
   return listNextWords(forms, before.split(CONDITION_SEPARATOR).at(-1) ?? '')

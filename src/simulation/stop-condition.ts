@@ -1,20 +1,26 @@
+import { formatServerRefs, parseServerRefs, resolveServerRefs, type ServerRef } from '../actions/server-ref.ts';
 /**
- * A stop condition is the target of a search through a run, forward or backward. The search stops where conditions become true, a value of
- * a server or client changes, or a property is violated. Examples: `leader elected`, `s1 is down && s2 is LEADING`, `s3.acceptedEpoch
- * changed`, `I-LOSS violated`.
+ * A stop condition is the target of a search through a run, forward or backward. The search stops where conditions
+ * become true, a value of a server or client changes, or a property is violated. Examples: `leader elected`, `s1 is
+ * down && s2 is LEADING`, `s3.acceptedEpoch changed`, `I-LOSS violated`.
  */
 import { unreachable } from '../base/assert.ts';
 import { closestMatch } from '../base/text.ts';
-import { PROPERTY_IDS } from '../properties/catalog.ts';
 import type { Ensemble } from '../ensemble/ensemble.ts';
 import { clientView, isServer, serverView } from '../ensemble/views.ts';
-import { mayHoldAfter } from './conditions/evaluate-condition.ts';
+import { PROPERTY_IDS } from '../properties/catalog.ts';
 import { InputError } from '../scenario/input-error.ts';
-import { parseScriptLine } from './parse-line.ts';
-import { formatServerRefs, parseServerRefs, resolveServerRefs, type ServerRef } from '../actions/server-ref.ts';
-import { isMomentary, parseConditions, parseRunCondition, splitConditions, type RunCondition } from '../scenario/run-condition.ts';
+import {
+  isMomentary,
+  parseConditions,
+  parseRunCondition,
+  splitConditions,
+  type RunCondition,
+} from '../scenario/run-condition.ts';
+import { mayHoldAfter } from './conditions/evaluate-condition.ts';
 import { allConditionsHold, countViolations, type RunContext } from './conditions/run-conditions.ts';
 import { scriptStateOf } from './driver.ts';
+import { parseScriptLine } from './parse-line.ts';
 
 export const SERVER_FIELDS = [
   'state',
@@ -45,8 +51,10 @@ export type StopCondition =
 export function parseStopCondition(ensemble: Ensemble, text: string): StopCondition {
   const trimmed = text.trim();
   if (trimmed === '') throw inputError('enter a condition to stop at, such as "leader elected"');
+
   const changed = /^(.*\S)\s+changed$/.exec(trimmed)?.[1];
   if (changed !== undefined) return parseChanged(ensemble, changed);
+
   for (const part of splitConditions(trimmed)) checkCondition(ensemble, part);
   const conditions = parseConditions(trimmed) ?? [];
   const [first] = conditions;
@@ -70,13 +78,18 @@ function parseChanged(ensemble: Ensemble, text: string): StopCondition {
   const [names = '', field] = text.split('.');
   const refs = parseServerRefs(names);
   if (refs === null) throw inputError(`"${names}" isn't a server, a client, or a role`);
+
   // Builds a condition with these names, so that the same checks apply.
   const isClient = ensemble.clients.some(({ name }) => name === names);
   checkCondition(ensemble, isClient ? `${names} is connected` : `${formatServerRefs(refs)} is LOOKING`);
   if (field === undefined) return { on: 'role', refs };
+
   const fields: readonly string[] = isClient ? CLIENT_FIELDS : SERVER_FIELDS;
   if (fields.includes(field)) return { on: 'field', refs, field };
-  throw inputError(`unknown field "${field}"${didYouMean(closestMatch(field, fields))}. The fields are ${fields.join(', ')}`);
+
+  throw inputError(
+    `unknown field "${field}"${didYouMean(closestMatch(field, fields))}. The fields are ${fields.join(', ')}`,
+  );
 }
 
 function checkInvariant(text: string | null): void {
@@ -138,7 +151,13 @@ function watchConditions(conditions: readonly RunCondition[], start: RunContext)
   let held = !isOfEvents && allConditionsHold(start, conditions);
   return {
     sees: (now) => {
-      if (!held && !conditions.some((each) => each.is === 'violated' || mayHoldAfter(now.ensemble.world.record, each))) return false;
+      if (
+        !held &&
+        !conditions.some((each) => each.is === 'violated' || mayHoldAfter(now.ensemble.world.record, each))
+      ) {
+        return false;
+      }
+
       const holdsNow = allConditionsHold(now, conditions);
       const isStop = holdsNow && !held;
       held = holdsNow && !isOfEvents;

@@ -1,4 +1,7 @@
-/** The line with which a run says what its simple timing left out. It isn't a warning, because nothing is wrong with the scenario. */
+/**
+ * The line with which a run says what its simple timing left out. It isn't a warning, because nothing is wrong with the
+ * scenario.
+ */
 import { TIMINGS } from '../ensemble/timing.ts';
 import type { Measurement } from '../measurements/measure.ts';
 import type { Violation } from '../properties/catalog.ts';
@@ -24,10 +27,15 @@ export function describeTimingCaveat(
   const hasLatency = measurements.some(({ kind, value }) => kind === 'wait' || (kind === 'latency' && value !== null));
   const omitted = [
     ...(gaps.hasNarrowHeal ? ["TCP's backoff, which could stretch this partition past a timeout"] : []),
-    ...(gaps.hasWaitUnderLoss && hasLatency ? ["TCP's fast retransmission, so its latencies under loss aren't realistic"] : []),
+    ...(gaps.hasWaitUnderLoss && hasLatency
+      ? ["TCP's fast retransmission, so its latencies under loss aren't realistic"]
+      : []),
     ...describeWriteBack(gaps, violations),
   ];
-  return omitted.length === 0 ? null : `Simple timing leaves out ${omitted.join(', and ')}. Add "timing: realistic" to include that.`;
+
+  return omitted.length === 0
+    ? null
+    : `Simple timing leaves out ${omitted.join(', and ')}. Add "timing: realistic" to include that.`;
 }
 
 function describeWriteBack({ powerLostAt, hasLostSnapshot }: TimingGaps, violations: readonly Violation[]): string[] {
@@ -37,5 +45,7 @@ function describeWriteBack({ powerLostAt, hasLostSnapshot }: TimingGaps, violati
   const { writeBackUs } = TIMINGS.realistic;
   const couldBeWritten = powerLostAt !== null && writeBackUs !== null && powerLostAt >= writeBackUs;
   const isHarmed = violations.some(({ property }) => STORAGE_INVARIANTS.includes(property));
-  return couldBeWritten && isHarmed ? [`${writeBack}, which limits a real power loss to the last half minute's writes`] : [];
+  return couldBeWritten && isHarmed
+    ? [`${writeBack}, which limits a real power loss to the last half minute's writes`]
+    : [];
 }

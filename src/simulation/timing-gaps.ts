@@ -27,13 +27,19 @@ interface Deadline {
   readonly heartbeatUs: number;
 }
 
-export const NO_TIMING_GAPS: TimingGaps = { hasNarrowHeal: false, hasWaitUnderLoss: false, powerLostAt: null, hasLostSnapshot: false };
+export const NO_TIMING_GAPS: TimingGaps = {
+  hasNarrowHeal: false,
+  hasWaitUnderLoss: false,
+  powerLostAt: null,
+  hasLostSnapshot: false,
+};
 
 export function followTimingGaps(gaps: TimingGaps, ensemble: Ensemble, note: EventNote): TimingGaps {
   const { world } = ensemble;
   if (note.type === 'node-down' && note.how === 'power-loss' && isServer(ensemble, world.record.node)) {
     return { ...gaps, powerLostAt: world.now };
   }
+
   if (note.type === 'refused-to-start' && note.why === 'log-without-snapshot' && gaps.powerLostAt !== null) {
     return { ...gaps, hasLostSnapshot: true };
   }
@@ -56,7 +62,9 @@ function couldTimeOut(ensemble: Ensemble, link: Readonly<LinkPart>): boolean {
 
     const waitUs = oldest.at - oldest.sentAt;
     const linuxWaitUs = nextLinuxRetransmission(world, link, oldest.sentAt).at - oldest.sentAt;
-    return listDeadlines(ensemble, link).some(({ timeoutUs, heartbeatUs }) => waitUs < timeoutUs && timeoutUs < linuxWaitUs + heartbeatUs);
+    return listDeadlines(ensemble, link).some(
+      ({ timeoutUs, heartbeatUs }) => waitUs < timeoutUs && timeoutUs < linuxWaitUs + heartbeatUs,
+    );
   });
 }
 

@@ -1,6 +1,6 @@
 /**
- * Formats the events of a run as NDJSON. The first line describes the run. Each further line is an event with its input, effect, notes and cause.
- * `at` is virtual microseconds, and `node` an index into the first line's `nodes`.
+ * Formats the events of a run as NDJSON. The first line describes the run. Each further line is an event with its
+ * input, effect, notes and cause. `at` is virtual microseconds, and `node` an index into the first line's `nodes`.
  */
 import type { EventNote } from '../actions/note.ts';
 import { traceEventOf } from '../actions/trace-event.ts';
@@ -29,7 +29,9 @@ export function formatTraceLine({ ensemble }: Run, record: EventRecord): string 
 }
 
 /** Adds the former names of two fields, for existing readers of traces: `bit` for `applied`, and `told` for `output`. */
-function withLegacyFields(note: EventNote): EventNote & { readonly bit?: boolean; readonly told?: readonly OutputLine[] } {
+function withLegacyFields(
+  note: EventNote,
+): EventNote & { readonly bit?: boolean; readonly told?: readonly OutputLine[] } {
   if (note.type === 'acted') return { ...note, bit: note.applied };
   return note.type === 'client-sequence-done' ? { ...note, told: note.output } : note;
 }

@@ -1,12 +1,12 @@
+import type { EventNote } from '../actions/note.ts';
 /** Formats a run as text, one line per note, for the terminal and for golden files. */
 import type { Ensemble } from '../ensemble/ensemble.ts';
-import type { EventNote } from '../actions/note.ts';
+import { makeNameLookup, type NameLookup } from '../ensemble/names.ts';
 import { isBackgroundNote } from '../measurements/background.ts';
 import type { MeasurementState } from '../measurements/state.ts';
 import { describeRequests, type OutcomeCounts } from '../text/measurements.ts';
 import { narrateLatestEvent } from '../text/narration/event-lines.ts';
 import { needsSubject, type NarrationLevel } from '../text/narration/narrate.ts';
-import { makeNameLookup, type NameLookup } from '../ensemble/names.ts';
 
 export interface TranscriptLine {
   readonly event: number;
@@ -56,8 +56,8 @@ interface Fold {
 const NO_OUTCOMES: Counts = { confirmed: 0, failed: 0, unknown: 0, lost: 0, errors: new Map() };
 
 /**
- * Narrates a run. At the level `story`, the requests that a workload finishes between two narrated events share one line. With
- * `countsOnRequest`, that line waits for a call of `finish`, which may come at any time.
+ * Narrates a run. At the level `story`, the requests that a workload finishes between two narrated events share one
+ * line. With `countsOnRequest`, that line waits for a call of `finish`, which may come at any time.
  */
 export function makeTranscriber(
   measurements: MeasurementState,
@@ -67,7 +67,9 @@ export function makeTranscriber(
 ): Transcriber {
   const folds = new Map<string, Fold>();
   const finish = (): TranscriptLine[] => {
-    const untold = [...folds].filter(([, { told, counts }]) => told !== counts).sort(([, a], [, b]) => a.event - b.event);
+    const untold = [...folds]
+      .filter(([, { told, counts }]) => told !== counts)
+      .sort(([, a], [, b]) => a.event - b.event);
     for (const [name, fold] of untold) folds.set(name, { ...fold, told: fold.counts });
     return untold.map(([name, { told, counts, event, at }]) => ({
       event,
@@ -84,8 +86,17 @@ export function makeTranscriber(
   };
   const next = (ensemble: Ensemble): TranscriptLine[] => {
     const { id: event, at, notes } = ensemble.world.record;
-    if (level === 'detail' || measurements.workloads.size === 0 || notes.length === 0) return latestTranscriptLines(ensemble, level, names);
-    const own = latestTranscriptLines(ensemble, level, names, (note) => !isBackgroundNote(measurements.background, note));
+    if (level === 'detail' || measurements.workloads.size === 0 || notes.length === 0) {
+      return latestTranscriptLines(ensemble, level, names);
+    }
+
+    const own = latestTranscriptLines(
+      ensemble,
+      level,
+      names,
+      (note) => !isBackgroundNote(measurements.background, note),
+    );
+
     const folded = own.length === 0 || countsOnRequest ? [] : finish();
     for (const [name, { outcomes, errors }] of measurements.workloads) {
       const { told = NO_OUTCOMES, counts = NO_OUTCOMES } = folds.get(name) ?? {};
@@ -94,9 +105,11 @@ export function makeTranscriber(
         outcomes.failed !== counts.failed ||
         outcomes.unknown !== counts.unknown ||
         outcomes.lost !== counts.lost
-      )
+      ) {
         folds.set(name, { told, counts: { ...outcomes, errors: new Map(errors) }, event, at });
+      }
     }
+
     return [...folded, ...own];
   };
   return { next, finish };

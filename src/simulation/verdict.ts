@@ -1,14 +1,20 @@
+import { formatDuration } from '../base/duration.ts';
+import type { Ensemble } from '../ensemble/ensemble.ts';
+import type { Measurement } from '../measurements/measure.ts';
+import { findMutation } from '../mutations/catalog.ts';
+import type { Mutation } from '../mutations/mutation.ts';
 /** Final verdict on a run: the result of every expectation, and the unexpected violations. */
 import type { PropertyReport } from '../properties/checker.ts';
-import type { Ensemble } from '../ensemble/ensemble.ts';
 import { matchesCountRange } from '../scenario/count-range.ts';
 import type { Expectation } from '../scenario/document.ts';
 import { expectedCondition } from '../scenario/expected-condition.ts';
+import type { SourceLocation } from '../scenario/input-error.ts';
+import type { Scenario } from '../scenario/parse-scenario.ts';
+import { parseLimit } from '../scenario/workloads/measurement-names.ts';
 import { capitalizeSentence } from '../text/capitalization.ts';
 import { shortTimeText } from '../text/time.ts';
 import { scriptStateOf } from './driver.ts';
-import { formatDuration } from '../base/duration.ts';
-import type { SourceLocation } from '../scenario/input-error.ts';
+import { describeUnfinishedWait } from './mismatches.ts';
 import { formatNoteMatch } from './note-match.ts';
 import {
   expectedViolations,
@@ -18,17 +24,12 @@ import {
   type ExpectationResult,
   type ExpectationState,
 } from './outcome.ts';
-import type { Measurement } from '../measurements/measure.ts';
-import { parseLimit } from '../scenario/workloads/measurement-names.ts';
-import type { Mutation } from '../mutations/mutation.ts';
-import type { Scenario } from '../scenario/parse-scenario.ts';
 import type { Run } from './run-scenario.ts';
-import { findMutation } from '../mutations/catalog.ts';
-import { describeUnfinishedWait } from './mismatches.ts';
 
 /**
- * Returns the results of all expectations in the order decided, with those under `expect` last. `violates` refers to a run with the scenario's own
- * mutations. If they were removed (`isMutated` is false), those properties must not be violated.
+ * Returns the results of all expectations in the order decided, with those under `expect` last. `violates` refers to a
+ * run with the scenario's own mutations. If they were removed (`isMutated` is false), those properties must not be
+ * violated.
  */
 export function finalExpectationResults(
   outcome: ExpectationState,
@@ -46,6 +47,7 @@ export function finalExpectationResults(
     if (line?.expect === undefined || (!outcome.scriptDone && index === scriptStateOf(ensemble.world).line)) continue;
     results.push(failedRequestResult(ensemble, line, 'no reply arrived before the run ended'));
   }
+
   (document.expect ?? []).forEach((expectation, i) => {
     const place = placeOf(['expect', i]);
     const text = expectedCondition(expectation) ?? '';
@@ -54,16 +56,29 @@ export function finalExpectationResults(
       threshold === null
         ? decide(expectation, i, outcome, ensemble, properties, isMutated, place)
         : evaluateThreshold(measurements, threshold, text, place);
+
     results.push('may-miss' in expectation ? { ...result, mayMiss: true } : result);
   });
+
   if (!outcome.scriptDone) {
     const line = lines[Math.max(0, scriptStateOf(ensemble.world).line)];
     const found = `the run ended at ${formatDuration(Math.floor(ensemble.world.now / 1000) * 1000)}, before ${line === undefined ? 'its last line' : `"${line.text}"`} finished`;
     const isWaiting = line !== undefined && scriptStateOf(ensemble.world).phase === 'waiting';
     const wait = isWaiting ? describeUnfinishedWait(ensemble, line, outcome.enteredAt) : null;
-    const wording = { ...(line !== undefined && { line: line.text }), mismatch: wait ?? capitalizeSentence(found, { ensemble }) };
-    results.push({ text: 'the script finishes', place: line?.place ?? placeOf(['script']), ok: false, found, ...wording });
+    const wording = {
+      ...(line !== undefined && { line: line.text }),
+      mismatch: wait ?? capitalizeSentence(found, { ensemble }),
+    };
+
+    results.push({
+      text: 'the script finishes',
+      place: line?.place ?? placeOf(['script']),
+      ok: false,
+      found,
+      ...wording,
+    });
   }
+
   return results;
 }
 
@@ -80,8 +95,11 @@ function decide(
     ok ? { text, place, ok, found: '' } : { text, place, ok, found, mismatch: capitalizeSentence(found, { ensemble }) };
   const notSo = (ids: readonly string[], wanted: PropertyReport['status']): string => {
     const others = properties.filter(({ id, status }) => ids.includes(id) && status !== wanted);
-    return others.map(({ id, status, reason }) => `${id}: ${status}${reason === undefined ? '' : ` (${reason})`}`).join(', ');
+    return others
+      .map(({ id, status, reason }) => `${id}: ${status}${reason === undefined ? '' : ` (${reason})`}`)
+      .join(', ');
   };
+
   if ('violates' in expectation && !isMutated) {
     const broken = properties.filter(({ id, status }) => expectation.violates.includes(id) && status === 'violated');
     return made(
@@ -90,14 +108,17 @@ function decide(
       broken.map(({ id }) => id).join(', '),
     );
   }
+
   if ('violates' in expectation) {
     const found = notSo(expectation.violates, 'violated');
     return made(`violates ${expectation.violates.join(', ')}`, found === '', found);
   }
+
   if ('holds' in expectation) {
     const found = notSo(expectation.holds, 'held');
     return made(`holds ${expectation.holds.join(', ')}`, found === '', found);
   }
+
   const count = outcome.traced[i] ?? 0;
   if ('trace' in expectation) {
     const { trace, times = '1+', after, before } = expectation;
@@ -108,6 +129,7 @@ function decide(
       `it happened ${count === 1 ? 'once' : `${count} times`}`,
     );
   }
+
   if ('order' in expectation) {
     const next = expectation.order[count];
     return made(
@@ -116,9 +138,11 @@ function decide(
       next === undefined ? '' : `item ${count + 1} (${formatNoteMatch(next)}) never followed`,
     );
   }
+
   const condition = outcome.wanted.states[i] ?? null;
   const text = expectedCondition(expectation) ?? '';
   if (condition === null) return made(text, false, "this isn't a valid condition");
+
   const now = evaluateStateExpectation(ensemble, condition, text, place);
   return 'before' in expectation ? withDeadline(now, expectation.before, outcome.heldAt[i] ?? null) : now;
 }
@@ -128,13 +152,19 @@ function withDeadline(atEnd: ExpectationResult, deadline: number, heldAt: number
   if (heldAt !== null && heldAt <= deadline) return { text, place: atEnd.place, ok: true, found: '' };
 
   const found = atEnd.ok ? 'it holds now, but it became true too late' : atEnd.found;
-  return { ...atEnd, text, ok: false, found, ...(heldAt !== null && { mismatch: `It became true only at ${shortTimeText(heldAt)}` }) };
+  return {
+    ...atEnd,
+    text,
+    ok: false,
+    found,
+    ...(heldAt !== null && { mismatch: `It became true only at ${shortTimeText(heldAt)}` }),
+  };
 }
 
 /**
- * Returns the violations that the scenario does not expect, earliest first. Violations after an expected one are ignored, because they are its
- * consequences. If the scenario expects any violation, all properties that its mutations are known to violate are expected too. A property newer than
- * the scenario may detect the bug earlier.
+ * Returns the violations that the scenario does not expect, earliest first. Violations after an expected one are
+ * ignored, because they are its consequences. If the scenario expects any violation, all properties that its mutations
+ * are known to violate are expected too. A property newer than the scenario may detect the bug earlier.
  */
 export function unexpectedViolations(
   scenario: Scenario,
@@ -146,7 +176,9 @@ export function unexpectedViolations(
   const expected = named.length === 0 ? named : [...named, ...mutations.flatMap((mutation) => mutation.properties)];
   const violated = properties.filter(({ status }) => status === 'violated').sort((a, b) => eventOf(a) - eventOf(b));
   const first = violated.find(({ id }) => expected.includes(id));
-  return violated.filter((report) => !expected.includes(report.id) && (first === undefined || eventOf(report) < eventOf(first)));
+  return violated.filter(
+    (report) => !expected.includes(report.id) && (first === undefined || eventOf(report) < eventOf(first)),
+  );
 }
 
 function eventOf({ violation }: PropertyReport): number {

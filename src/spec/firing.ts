@@ -3,7 +3,18 @@ import { zxidText, type Zxid } from '../base/zxid.ts';
 import { ackedConfig } from './reconfiguration.ts';
 import type { Scope } from './rule.ts';
 import { ackedThrough, promisedAndNotAhead, reportedLower } from './rules.ts';
-import { at, commonPrefix, isCommitted, lastConfigIn, NONE, parentOf, serversWhere, type Config, type Server, type Zab } from './state.ts';
+import {
+  at,
+  commonPrefix,
+  isCommitted,
+  lastConfigIn,
+  NONE,
+  parentOf,
+  serversWhere,
+  type Config,
+  type Server,
+  type Zab,
+} from './state.ts';
 import { RULES, scopeOf, type ConditionText, type RuleName, type Step } from './step.ts';
 
 export interface CheckedCondition {
@@ -32,7 +43,13 @@ export function describeStep(zab: Zab, step: Step): Firing {
   const scope = scopeOf(zab, step);
   const { parameters, conditions } = RULES[step.rule];
   const { me, peer, epoch, zxid, config } = scope;
-  const texts = { peer: nameOf(scope, peer), epoch: `epoch ${epoch}`, zxid: historyText(zxid), config: votersText(zab, config) };
+  const texts = {
+    peer: nameOf(scope, peer),
+    epoch: `epoch ${epoch}`,
+    zxid: historyText(zxid),
+    config: votersText(zab, config),
+  };
+
   const values: Readonly<Record<string, (scope: Scope) => string>> = VALUES;
   return {
     rule: step.rule,
@@ -40,7 +57,11 @@ export function describeStep(zab: Zab, step: Step): Firing {
     sid: me.sid,
     zxid,
     call: `${me.name} ${step.rule}(${parameters.map((name) => texts[name]).join(', ')})`,
-    conditions: Object.entries(conditions).map(([text, holds]) => ({ text, holds: holds(scope), values: values[text]?.(scope) ?? '' })),
+    conditions: Object.entries(conditions).map(([text, holds]) => ({
+      text,
+      holds: holds(scope),
+      values: values[text]?.(scope) ?? '',
+    })),
   };
 }
 
@@ -56,21 +77,26 @@ export function brokenCondition({ conditions }: Firing): CheckedCondition | unde
 }
 
 const VALUES: Readonly<Record<ConditionText, (scope: Scope) => string>> = {
-  'it reports the epoch on its disk': ({ me, epoch }) => `it reports ${epoch}, and acceptedEpoch is ${me.acceptedEpoch}`,
+  'it reports the epoch on its disk': ({ me, epoch }) =>
+    `it reports ${epoch}, and acceptedEpoch is ${me.acceptedEpoch}`,
   'a quorum has reported lower epochs': (scope) => quorumText(scope, reportedLower(scope), scope.me.config),
   'someone proposed the epoch': ({ e, epoch }) => `epoch ${epoch} was ${e.isProposed ? '' : 'never '}proposed`,
   'the epoch is higher than its acceptedEpoch': acceptedText,
   'the epoch is on its disk': acceptedText,
   'it promises each epoch only once': promisedText,
-  'it reports its whole history': ({ me, zxid }) => `it reports ${historyText(zxid)}, and its history ${endText(me.history)}`,
-  'it has promised the epoch to itself': (scope) => `${promisedText(scope)}, and acceptedEpoch is ${scope.me.acceptedEpoch}`,
+  'it reports its whole history': ({ me, zxid }) =>
+    `it reports ${historyText(zxid)}, and its history ${endText(me.history)}`,
+  'it has promised the epoch to itself': (scope) =>
+    `${promisedText(scope)}, and acceptedEpoch is ${scope.me.acceptedEpoch}`,
   'it chooses only once': leaderText,
-  'the history is the one on its disk': ({ me, zxid }) => `it chooses ${historyText(zxid)}, and its history ${endText(me.history)}`,
+  'the history is the one on its disk': ({ me, zxid }) =>
+    `it chooses ${historyText(zxid)}, and its history ${endText(me.history)}`,
   'a quorum has promised, and none of them is more recent': promisesText,
   'it leads the epoch': leaderText,
   'it is synchronizing with its latest leader': ({ me, mine, epoch }) =>
     `it's ${mine.syncingTo === NONE ? 'not ' : ''}synchronizing in epoch ${epoch}, and acceptedEpoch is ${me.acceptedEpoch}`,
-  'it only removes from the end': ({ me, zxid }) => `its history goes from ${historyText(me.history)} to ${historyText(zxid)}`,
+  'it only removes from the end': ({ me, zxid }) =>
+    `its history goes from ${historyText(me.history)} to ${historyText(zxid)}`,
   "it keeps what it shares with the leader's history": ({ zab, me, mine, zxid }) =>
     mine.syncingTo === NONE
       ? 'no leader is sending it a history'
@@ -91,14 +117,19 @@ const VALUES: Readonly<Record<ConditionText, (scope: Scope) => string>> = {
   'it is the established leader, and the primary': leaderText,
   'the zxid is the next one of its epoch': ({ e, zxid }) =>
     `it proposes ${historyText(zxid)}, and the leader's history ${endText(e.proposed)}`,
-  'the transaction is the next one after its history': (scope) => `${followsText(scope)}, and its history ${endText(scope.me.history)}`,
+  'the transaction is the next one after its history': (scope) =>
+    `${followsText(scope)}, and its history ${endText(scope.me.history)}`,
   'it comes from the current leader or a later one that it accepted': ({ me, zxid }) =>
     `the transaction is ${historyText(zxid)}, currentEpoch is ${me.currentEpoch}, and acceptedEpoch is ${me.acceptedEpoch}`,
   'it has not accepted a later epoch': acceptedText,
   'it has acked NEWLEADER': ({ mine, epoch }) =>
-    mine.syncingTo === NONE ? `it has${mine.acked === NONE ? "n't" : ''} in epoch ${epoch}` : "it's still synchronizing",
-  'the proposal is on its disk': ({ me, zxid }) => `it acks ${historyText(zxid)}, and its history ${endText(me.history)}`,
-  'all earlier proposals are committed': (scope) => `${followsText(scope)}, and the committed history ${endText(scope.e.committed)}`,
+    mine.syncingTo === NONE
+      ? `it has${mine.acked === NONE ? "n't" : ''} in epoch ${epoch}`
+      : "it's still synchronizing",
+  'the proposal is on its disk': ({ me, zxid }) =>
+    `it acks ${historyText(zxid)}, and its history ${endText(me.history)}`,
+  'all earlier proposals are committed': (scope) =>
+    `${followsText(scope)}, and the committed history ${endText(scope.e.committed)}`,
   'a quorum has acked the proposal': (scope) => quorumText(scope, ackedThrough(scope, scope.zxid), scope.e.config),
   'any reconfiguration up to it is committed': pendingText,
   'the follower has acked NEWLEADER, unless it only observes': ({ zab, e, peer }) => {
@@ -106,11 +137,14 @@ const VALUES: Readonly<Record<ConditionText, (scope: Scope) => string>> = {
     return `${name} ${isObserver ? 'observes' : at(e.members, peer).acked === NONE ? "hasn't acked" : 'has acked'}`;
   },
   'it is not serving': ({ me }) => servingText(me),
-  'the leader has admitted it': ({ me, mine, epoch }) => `${me.name} is ${mine.isAdmitted ? '' : 'not '}admitted to epoch ${epoch}`,
+  'the leader has admitted it': ({ me, mine, epoch }) =>
+    `${me.name} is ${mine.isAdmitted ? '' : 'not '}admitted to epoch ${epoch}`,
   'it has applied the initial history, unless it only observes': (scope) =>
     scope.me.isObserver ? `${scope.me.name} observes` : appliedInitialText(scope),
   'it has applied only committed transactions': ({ zab, me }) =>
-    me.applied === 0 ? 'it has applied nothing' : `it has applied ${historyText(me.applied)}, which ${committedText(zab, me.applied)}`,
+    me.applied === 0
+      ? 'it has applied nothing'
+      : `it has applied ${historyText(me.applied)}, which ${committedText(zab, me.applied)}`,
   'the transaction is the next one after those it applied': (scope) =>
     `${followsText(scope)}, and what it applied ${endText(scope.me.applied)}`,
   'the transaction is committed, or the server is not serving': ({ zab, me, zxid }) =>
@@ -148,7 +182,9 @@ function promisedText(scope: Scope): string {
 function promisesText(scope: Scope): string {
   const { zab, e, me, server } = scope;
   const counted = promisedAndNotAhead(scope);
-  const ahead = serversWhere(zab, e.members, ({ promisedTo }) => promisedTo === server).filter((each) => !counted.includes(each));
+  const ahead = serversWhere(zab, e.members, ({ promisedTo }) => promisedTo === server).filter(
+    (each) => !counted.includes(each),
+  );
   return `${quorumText(scope, counted, me.config)}${ahead.length === 0 ? '' : `; more recent: ${ahead.map(({ name }) => name).join(', ')}`}`;
 }
 

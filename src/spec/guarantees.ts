@@ -1,10 +1,23 @@
 /**
- * What the rules must guarantee: the paper's six properties, and three facts that they rest on. The model checker tests them after every step.
+ * What the rules must guarantee: the paper's six properties, and three facts that they rest on. The model checker tests
+ * them after every step.
  *
- * The paper's "delivers" means two things here. A leader delivers what it commits, and a serving server delivers what it has applied.
+ * The paper's "delivers" means two things here. A leader delivers what it commits, and a serving server delivers what
+ * it has applied.
  */
 import { counterOf, epochOf, type Zxid } from '../base/zxid.ts';
-import { at, isCommitted, isPrefix, isQuorumOf, NONE, parentOf, serversWhere, transactionsOf, type Epoch, type Zab } from './state.ts';
+import {
+  at,
+  isCommitted,
+  isPrefix,
+  isQuorumOf,
+  NONE,
+  parentOf,
+  serversWhere,
+  transactionsOf,
+  type Epoch,
+  type Zab,
+} from './state.ts';
 import type { Step } from './step.ts';
 
 /** A step, with the states before and after it. */
@@ -37,19 +50,23 @@ export const PAPER_PROPERTIES = {
     statement: 'If any server delivers a before b, then every server that delivers b has delivered a.',
     holds: (delivered) =>
       everyPair(delivered, (one, other) =>
-        one.every((b, i) => !other.includes(b) || one.slice(0, i).every((a) => other.slice(0, other.indexOf(b)).includes(a))),
+        one.every(
+          (b, i) => !other.includes(b) || one.slice(0, i).every((a) => other.slice(0, other.indexOf(b)).includes(a)),
+        ),
       ),
   },
   Agreement: {
     statement: 'If one server delivers a and another delivers b, then one of them delivers both.',
-    holds: (delivered) => everyPair(delivered, (one, other) => one.every((a) => other.includes(a)) || other.every((b) => one.includes(b))),
+    holds: (delivered) =>
+      everyPair(delivered, (one, other) => one.every((a) => other.includes(a)) || other.every((b) => one.includes(b))),
   },
   'Primary integrity': {
     statement: "A primary starts with every earlier primary's transaction that anyone ever delivers.",
     holds: (delivered, zab) =>
       zab.epochs.every(
         (e, epoch) =>
-          !isEstablished(e) || delivered.every((list) => list.every((zxid) => epochOf(zxid) >= epoch || isPrefix(zab, zxid, e.initial))),
+          !isEstablished(e) ||
+          delivered.every((list) => list.every((zxid) => epochOf(zxid) >= epoch || isPrefix(zab, zxid, e.initial))),
       ),
   },
 } satisfies Record<string, Property>;
@@ -57,7 +74,8 @@ export const PAPER_PROPERTIES = {
 export const SUPPORTING_FACTS = {
   'One leader per epoch': {
     statement: 'An epoch starts only once.',
-    holds: ({ before, step }) => step.rule !== 'chooseHistory' || (before.epochs[step.epoch ?? 0]?.leader ?? NONE) === NONE,
+    holds: ({ before, step }) =>
+      step.rule !== 'chooseHistory' || (before.epochs[step.epoch ?? 0]?.leader ?? NONE) === NONE,
   },
   'Durable commits': {
     statement: 'Every commit stays on the disks of a quorum.',
@@ -76,7 +94,10 @@ export function brokenGuarantees(transition: Transition): string[] {
   const delivered = deliveriesOf(transition);
   const broken: string[] = [];
   for (const [name, { holds }] of FACTS) if (!holds(transition)) broken.push(name);
-  if (delivered.length > 0) for (const [name, { holds }] of PROPERTIES) if (!holds(delivered, transition.zab)) broken.push(name);
+  if (delivered.length > 0) {
+    for (const [name, { holds }] of PROPERTIES) if (!holds(delivered, transition.zab)) broken.push(name);
+  }
+
   return broken;
 }
 
@@ -86,8 +107,12 @@ const PROPERTIES: readonly [string, Property][] = Object.entries(PAPER_PROPERTIE
 function deliveriesOf({ before, step, zab }: Transition): Zxid[][] {
   const lists: Zxid[][] = [];
   for (const e of zab.epochs) if (isEstablished(e) && e.committed !== 0) lists.push(transactionsOf(zab, e.committed));
-  for (const { isServing, applied } of zab.servers) if (isServing && applied !== 0) lists.push(transactionsOf(zab, applied));
-  // The state stores a history as its last zxid, which can't show a gap. Append the step's own zxid to expose a skipped transaction.
+  for (const { isServing, applied } of zab.servers) {
+    if (isServing && applied !== 0) lists.push(transactionsOf(zab, applied));
+  }
+
+  // The state stores a history as its last zxid, which can't show a gap. Append the step's own zxid to expose a skipped
+  // transaction.
   const { rule, server, epoch = 0, zxid = 0 } = step;
   const me = at(before.servers, server);
   if (rule === 'commit') lists.push([...transactionsOf(before, before.epochs[epoch]?.committed ?? NONE), zxid]);

@@ -1,6 +1,6 @@
 /**
- * Rules for changing the voters, after Shraer, Reed, Malkhi, and Junqueira (USENIX ATC 2012). The Zab paper has none. A configuration takes over once
- * a quorum of the old voters and a quorum of the new ones have acked it.
+ * Rules for changing the voters, after Shraer, Reed, Malkhi, and Junqueira (USENIX ATC 2012). The Zab paper has none. A
+ * configuration takes over once a quorum of the old voters and a quorum of the new ones have acked it.
  */
 import type { Rule, Scope } from './rule.ts';
 import { ackedThrough } from './rules.ts';
@@ -25,7 +25,8 @@ export const RECONFIGURATION = {
     paper: [],
     parameters: ['epoch', 'config'],
     conditions: {
-      'it has proposed the configuration': ({ e, server, config }) => e.leader === server && e.nextConfig?.version === config.version,
+      'it has proposed the configuration': ({ e, server, config }) =>
+        e.leader === server && e.nextConfig?.version === config.version,
       'a quorum of the old voters has acked it': (scope) => isQuorumOf(scope.e.config, ackedConfig(scope)),
       'a quorum of the new voters has acked it': (scope) => isQuorumOf(scope.config, ackedConfig(scope)),
     },
@@ -68,7 +69,10 @@ export const RECONFIGURATION = {
   },
 } satisfies Record<string, Rule>;
 
-/** Servers that have acked the configuration. A new leader sends an uncommitted one with NEWLEADER, so an ack of NEWLEADER counts. */
+/**
+ * Servers that have acked the configuration. A new leader sends an uncommitted one with NEWLEADER, so an ack of
+ * NEWLEADER counts.
+ */
 export function ackedConfig(scope: Scope): Server[] {
   return ackedThrough(scope, scope.e.committed === NONE ? 0 : scope.config.version);
 }

@@ -1,4 +1,7 @@
-/** Checks that a run refines the specification: each event maps to a few steps, usually none, and each step's rule must be able to fire. */
+/**
+ * Checks that a run refines the specification: each event maps to a few steps, usually none, and each step's rule must
+ * be able to fire.
+ */
 import { endangersDurability } from '../actions/catalog.ts';
 import { notesOf, type EventNote } from '../actions/note.ts';
 import { peek } from '../base/parts.ts';
@@ -31,10 +34,16 @@ export interface Refinement {
 export type StepListener = (zab: Zab, step: Step) => void;
 
 /**
- * Starts checking a run against the specification. Call it before any server writes to disk: at the latest, right after the first event.
+ * Starts checking a run against the specification. Call it before any server writes to disk: at the latest, right after
+ * the first event.
  */
 export function openRefinement({ spec, world }: Ensemble): Refinement {
-  const servers = spec.servers.map(({ name, sid, learnerType }) => ({ name, sid, isObserver: learnerType === 'OBSERVER' }));
+  const servers = spec.servers.map(({ name, sid, learnerType }) => ({
+    name,
+    sid,
+    isObserver: learnerType === 'OBSERVER',
+  }));
+
   const voters = servers.flatMap(({ sid, isObserver }) => (isObserver ? [] : [sid]));
   const zab = makeZab(servers, makeVerifier(voters, spec.server.quorumConfig ?? ''));
   const nodes = servers.map((_, node) => node);
@@ -53,6 +62,7 @@ export function refineEvent(refinement: Refinement, world: World, onStep?: StepL
   const { record } = world;
   const { effect } = record;
   if (refinement.end !== null || (record.notes.length === 0 && effect === null)) return;
+
   const server = refinement.nodes.indexOf(record.node);
   const moment: Moment | null = server === -1 ? null : { refinement, zab: refinement.zab, world, server, onStep };
   if (moment !== null && refinement.zab.committedConfigs.length > 0) mapConfigWritten(moment);
@@ -64,6 +74,7 @@ export function refineEvent(refinement: Refinement, world: World, onStep?: StepL
       refinement.nodes = [...refinement.nodes, record.node];
     } else if (moment !== null) mapNote(moment, note);
   }
+
   if (moment !== null && effect !== null) mapEffect(moment, effect);
 }
 

@@ -25,7 +25,10 @@ export interface Scope extends RuleArguments {
 
 export interface Rule {
   readonly title: string;
-  /** The paper's numbers for this step: `f` is a follower and `l` the leader. docs/specification.md says why some rules have none. */
+  /**
+   * The paper's numbers for this step: `f` is a follower and `l` the leader. docs/specification.md says why some rules
+   * have none.
+   */
   readonly paper: readonly string[];
   /** The message that the step sends, by ZooKeeper's name and by the paper's. */
   readonly message?: readonly [zookeeper: string, paper: string];

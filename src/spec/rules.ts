@@ -1,15 +1,26 @@
 /**
- * Zab as rules, after Junqueira, Reed, and Serafini (DSN 2011). A rule may fire whenever all of its conditions hold. A lost message or a crash is
- * just a rule that never fires, and any server may try to lead, so there's no election.
+ * Zab as rules, after Junqueira, Reed, and Serafini (DSN 2011). A rule may fire whenever all of its conditions hold. A
+ * lost message or a crash is just a rule that never fires, and any server may try to lead, so there's no election.
  *
  * The rules depart from the paper in three ways, as ZooKeeper does:
+ *
  * 1. The leader doesn't fetch the most recent history. It must already have it.
  * 2. Step f.2.1 isn't atomic. It's split into `truncate`, `accept`, `adoptEpoch`, and `ackNewLeader`.
  * 3. A server that isn't serving may apply uncommitted transactions.
  */
 import { epochOf, makeZxid } from '../base/zxid.ts';
 import type { Rule, Scope } from './rule.ts';
-import { at, commonPrefix, isCommitted, isPrefix, isQuorumOf, lastConfigIn, NONE, parentOf, serversWhere } from './state.ts';
+import {
+  at,
+  commonPrefix,
+  isCommitted,
+  isPrefix,
+  isQuorumOf,
+  lastConfigIn,
+  NONE,
+  parentOf,
+  serversWhere,
+} from './state.ts';
 import type { Member, Server } from './state.ts';
 
 export const DISCOVERY = {
@@ -66,10 +77,12 @@ export const DISCOVERY = {
     paper: ['l.1.2'],
     parameters: ['epoch', 'zxid'],
     conditions: {
-      'it has promised the epoch to itself': ({ me, mine, server, epoch }) => mine.promisedTo === server && me.acceptedEpoch === epoch,
+      'it has promised the epoch to itself': ({ me, mine, server, epoch }) =>
+        mine.promisedTo === server && me.acceptedEpoch === epoch,
       'it chooses only once': ({ e, server }) => e.leader !== server,
       'the history is the one on its disk': ({ me, zxid }) => zxid === me.history,
-      'a quorum has promised, and none of them is more recent': (scope) => isQuorumOf(scope.me.config, promisedAndNotAhead(scope)),
+      'a quorum has promised, and none of them is more recent': (scope) =>
+        isQuorumOf(scope.me.config, promisedAndNotAhead(scope)),
     },
     effect: ({ me, e, mine, server, zxid }) => {
       e.leader = server;
@@ -138,7 +151,8 @@ export const SYNCHRONIZATION = {
     conditions: {
       'it leads the epoch and is not established yet': ({ e, server }) => e.leader === server && e.committed === NONE,
       'a quorum has acked NEWLEADER': (scope) => isQuorumOf(scope.e.config, ackedThrough(scope, 0)),
-      'it has taken over any reconfiguration in that history': ({ zab, e }) => lastConfigIn(zab, e.initial) <= e.config.version,
+      'it has taken over any reconfiguration in that history': ({ zab, e }) =>
+        lastConfigIn(zab, e.initial) <= e.config.version,
     },
     effect: ({ e }) => void (e.committed = e.initial),
   },
@@ -174,7 +188,9 @@ export const BROADCAST = {
     conditions: {
       'the transaction is the next one after its history': ({ zab, me, zxid }) => parentOf(zab, zxid) === me.history,
       'it comes from the current leader or a later one that it accepted': ({ zab, me, zxid }) =>
-        zab.epochs.slice(me.currentEpoch, me.acceptedEpoch + 1).some((e) => e !== undefined && isPrefix(zab, zxid, e.proposed)),
+        zab.epochs
+          .slice(me.currentEpoch, me.acceptedEpoch + 1)
+          .some((e) => e !== undefined && isPrefix(zab, zxid, e.proposed)),
     },
     effect: ({ me, zxid }) => void (me.history = zxid),
   },
@@ -197,11 +213,13 @@ export const BROADCAST = {
     parameters: ['epoch', 'zxid'],
     conditions: {
       'it is the established leader': isEstablished,
-      'all earlier proposals are committed': ({ zab, e, epoch, zxid }) => epochOf(zxid) === epoch && parentOf(zab, zxid) === e.committed,
+      'all earlier proposals are committed': ({ zab, e, epoch, zxid }) =>
+        epochOf(zxid) === epoch && parentOf(zab, zxid) === e.committed,
       // For a reconfiguration, `commitConfig` has counted the acks already.
       'a quorum has acked the proposal': (scope) =>
         scope.zxid === scope.e.config.version || isQuorumOf(scope.e.config, ackedThrough(scope, scope.zxid)),
-      'any reconfiguration up to it is committed': ({ e, zxid }) => e.nextConfig === null || zxid < e.nextConfig.version,
+      'any reconfiguration up to it is committed': ({ e, zxid }) =>
+        e.nextConfig === null || zxid < e.nextConfig.version,
     },
     effect: ({ e, zxid }) => void (e.committed = zxid),
   },
@@ -244,8 +262,10 @@ export const DELIVERY = {
     paper: ['f.3.3'],
     parameters: ['zxid'],
     conditions: {
-      'the transaction is the next one after those it applied': ({ zab, me, zxid }) => parentOf(zab, zxid) === me.applied,
-      'the transaction is committed, or the server is not serving': ({ zab, me, zxid }) => !me.isServing || isCommitted(zab, zxid),
+      'the transaction is the next one after those it applied': ({ zab, me, zxid }) =>
+        parentOf(zab, zxid) === me.applied,
+      'the transaction is committed, or the server is not serving': ({ zab, me, zxid }) =>
+        !me.isServing || isCommitted(zab, zxid),
     },
     effect: ({ me, zxid }) => void (me.applied = zxid),
   },

@@ -1,7 +1,9 @@
 /**
- * State of the Zab specification: what each server has on disk, and what has been said in each epoch. There are no threads, queues, or files.
+ * State of the Zab specification: what each server has on disk, and what has been said in each epoch. There are no
+ * threads, queues, or files.
  *
- * Each transaction is proposed after exactly one other, so all histories form a tree, and the zxid of its last transaction names a whole history.
+ * Each transaction is proposed after exactly one other, so all histories form a tree, and the zxid of its last
+ * transaction names a whole history.
  */
 import { assert } from '../base/assert.ts';
 import { counterOf, epochOf, type Zxid } from '../base/zxid.ts';
@@ -45,7 +47,10 @@ export interface Server {
 
 /** One server's part in one epoch. */
 export interface Member {
-  /** The leader that got this server's ACKEPOCH. The next fields hold the server's currentEpoch and history at that moment. */
+  /**
+   * The leader that got this server's ACKEPOCH. The next fields hold the server's currentEpoch and history at that
+   * moment.
+   */
   promisedTo: number;
   promisedEpoch: number;
   promisedHistory: Zxid;
@@ -86,7 +91,13 @@ export interface Zab {
 }
 
 export function makeZab(servers: readonly ServerIdentity[], verifier: QuorumVerifier): Zab {
-  const zab: Zab = { servers: [], epochs: [], firstConfig: { version: 0, verifier }, proposedConfigs: [], committedConfigs: [] };
+  const zab: Zab = {
+    servers: [],
+    epochs: [],
+    firstConfig: { version: 0, verifier },
+    proposedConfigs: [],
+    committedConfigs: [],
+  };
   for (const server of servers) addServer(zab, server);
   return zab;
 }
@@ -107,6 +118,7 @@ export function addServer(zab: Zab, { name, sid, isObserver }: ServerIdentity): 
     config,
     reported,
   });
+
   for (const server of zab.servers) server.reported.push(NONE);
   for (const epoch of zab.epochs) epoch?.members.push(makeMember());
 }
@@ -164,17 +176,25 @@ export function isPrefix(zab: Zab, prefix: Zxid, history: Zxid): boolean {
 /** Returns the transactions that `history` has after its prefix, in order. */
 export function transactionsOf(zab: Zab, history: Zxid, prefix: Zxid = 0): Zxid[] {
   const zxids: Zxid[] = [];
-  for (let zxid = history; zxid > prefix && zxid < (zxids.at(-1) ?? Infinity); zxid = parentOf(zab, zxid)) zxids.push(zxid);
+  for (let zxid = history; zxid > prefix && zxid < (zxids.at(-1) ?? Infinity); zxid = parentOf(zab, zxid)) {
+    zxids.push(zxid);
+  }
   return zxids.reverse();
 }
 
 export function isCommitted(zab: Zab, history: Zxid): boolean {
-  return history === 0 || zab.epochs.findLast((epoch) => epoch !== undefined && isPrefix(zab, history, epoch.committed)) !== undefined;
+  return (
+    history === 0 ||
+    zab.epochs.findLast((epoch) => epoch !== undefined && isPrefix(zab, history, epoch.committed)) !== undefined
+  );
 }
 
 /** Returns the last reconfiguration in a history, or 0 if there is none. */
 export function lastConfigIn(zab: Zab, history: Zxid): Zxid {
-  return zab.proposedConfigs.reduce((last, version) => (version > last && isPrefix(zab, version, history) ? version : last), 0);
+  return zab.proposedConfigs.reduce(
+    (last, version) => (version > last && isPrefix(zab, version, history) ? version : last),
+    0,
+  );
 }
 
 /** Returns the servers whose entries pass the test. */

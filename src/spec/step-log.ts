@@ -24,8 +24,13 @@ export function logSteps({ refinement, steps, checkpoints }: StepLog, world: Wor
   refineEvent(refinement, world, (zab, step) => {
     const last = checkpoints.at(-1);
     // A new server also needs a checkpoint, because adding one isn't a step and can't be replayed.
-    if (last === undefined || steps.length - last.index >= CHECKPOINT_STEPS || last.zab.servers.length < zab.servers.length)
+    if (
+      last === undefined ||
+      steps.length - last.index >= CHECKPOINT_STEPS ||
+      last.zab.servers.length < zab.servers.length
+    ) {
       checkpoints.push({ index: steps.length, zab: copyZab(zab) });
+    }
     steps.push({ event: world.record.id, step, phase: phaseOf(zab, step) });
   });
 }

@@ -24,7 +24,8 @@ export const CLIENT_HISTORY_TEXT = {
   fails: (server: string, cause: string): string => `can't connect to ${server} because ${cause}`,
   failsAgain: (times: number, reasons: number): string =>
     `${times === 1 ? 'one more attempt to connect fails' : `${times} more attempts to connect fail`} for the same ${reasons === 1 ? 'reason' : 'reasons'}`,
-  losesAgain: (times: number): string => `reconnects ${times} more times, and is disconnected each time for the same reason`,
+  losesAgain: (times: number): string =>
+    `reconnects ${times} more times, and is disconnected each time for the same reason`,
   finished: 'is disconnected after the last reply',
   summary: (name: string, sessions: number, calls: number, losses: number, warnings: number): string =>
     `${name}: ${pluralize(sessions, 'session')}, ${pluralize(calls, 'request')}, ${pluralize(losses, 'lost connection')}, ${warnings === 0 ? 'no warnings' : pluralize(warnings, 'warning')}`,
@@ -33,7 +34,8 @@ export const CLIENT_HISTORY_TEXT = {
     shortenLongWords(answer === null ? `${operation} → no reply` : `${operation} → ${answer} (${timeSpanText(us)})`),
   missed: (path: string, change: ZnodeChange, changes: string): string =>
     `never learns that ${path} ${ZNODE_CHANGE_TEXT[change]} (${changes})`,
-  tookEffect: (path: string, change: ZnodeChange): string => shortenLongWords(`It took effect: ${path} ${ZNODE_CHANGE_TEXT[change]}.`),
+  tookEffect: (path: string, change: ZnodeChange): string =>
+    shortenLongWords(`It took effect: ${path} ${ZNODE_CHANGE_TEXT[change]}.`),
   unreplaced: (path: string): string =>
     shortenLongWords(`has a new session, but never replaces ${path}, which was deleted with the old one`),
   successor: (name: string, path: string): string => `${name} takes over and now owns ${path}`,
@@ -44,7 +46,8 @@ export const CLIENT_HISTORY_TEXT = {
 export const CLIENT_REPORT_TEXT = {
   about: (scenario: string, calls: number): string =>
     `This page follows one client through "${scenario}", across all its connections. It made ${calls} ${calls === 1 ? 'request' : 'requests'}.`,
-  violated: (property: string, at: string, explanation: string): string => `**${property}** was violated at ${at}: ${explanation}.`,
+  violated: (property: string, at: string, explanation: string): string =>
+    `**${property}** was violated at ${at}: ${explanation}.`,
   turns: 'Key events',
   quiet: "Its session stayed alive, and it didn't miss any changes to the data it had read.",
   history: 'Timeline',

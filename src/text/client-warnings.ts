@@ -6,7 +6,8 @@ const at = (us: number): string => `At ${shortTimeText(us)},`;
 
 export const CLIENT_WARNING_TEXT = {
   line: (text: string): string => `Warning: ${text}`,
-  headline: (client: string, us: number, text: string): string => `Warning for ${client} at ${shortTimeText(us)}: ${text}`,
+  headline: (client: string, us: number, text: string): string =>
+    `Warning for ${client} at ${shortTimeText(us)}: ${text}`,
   more: (count: number): string => `and ${pluralize(count, 'more warning')}`,
   evidence: (command: string): string => `For the evidence: ${command}`,
 
@@ -25,13 +26,20 @@ export const CLIENT_WARNING_TEXT = {
   watchedBy: (session: string): string => `Session ${session} set a watch on the znode.`,
   leftoverRemedy: 'Retry a delete after a connection loss, until it succeeds or gets NONODE.',
 
-  stale: (path: string): string => `it seems to rely on ${path}, which is deleted because it belongs to an earlier session`,
-  createdEarlier: (us: number, session: string, path: string): string => `${at(us)} its session ${session} created ${path}.`,
+  stale: (path: string): string =>
+    `it seems to rely on ${path}, which is deleted because it belongs to an earlier session`,
+  createdEarlier: (us: number, session: string, path: string): string =>
+    `${at(us)} its session ${session} created ${path}.`,
   seen: (us: number, session: string, request: string, op: string): string =>
     `${at(us)} its new session ${session} sent ${request} and ${
-      op === 'exists' ? 'found the znode' : op.startsWith('getChildren') ? 'saw that znode first in line' : 'got NODEEXISTS'
+      op === 'exists'
+        ? 'found the znode'
+        : op.startsWith('getChildren')
+          ? 'saw that znode first in line'
+          : 'got NODEEXISTS'
     }.`,
   vanished: (us: number, connectedUs: number): string =>
     `${at(us)} the earlier session ended. The client stayed connected for ${timeSpanText(connectedUs)} without creating a replacement.`,
-  staleRemedy: "Compare the znode's ephemeralOwner with the current session ID, or watch the znode and create it again.",
+  staleRemedy:
+    "Compare the znode's ephemeralOwner with the current session ID, or watch the znode and create it again.",
 } as const;

@@ -1,13 +1,18 @@
-/** Says what's wrong with a zkCli command. It's apart from the parser, which workloads bring into the home page's download. */
+/**
+ * Says what's wrong with a zkCli command. It's apart from the parser, which workloads bring into the home page's
+ * download.
+ */
 import type { CommandFault, Expectation } from '../zookeeper/client/command-error.ts';
 
 /** Describes an argument that's missing or doesn't have the required form. */
 function argument(name: string, form: string): (fault: CommandFault) => string {
-  return (fault) => (isMissing(fault) ? `${name} is missing. It must be ${form}` : `${name} must be ${form}, but got "${fault.found}"`);
+  return (fault) =>
+    isMissing(fault) ? `${name} is missing. It must be ${form}` : `${name} must be ${form}, but got "${fault.found}"`;
 }
 
 const MESSAGES: Readonly<Record<Expectation, (fault: CommandFault) => string>> = {
-  command: (fault) => `${fault.found === '' ? 'the command is missing' : `unknown command "${fault.found}"`}. ${suggestion(fault)}`,
+  command: (fault) =>
+    `${fault.found === '' ? 'the command is missing' : `unknown command "${fault.found}"`}. ${suggestion(fault)}`,
   'multi-command': (fault) => `"${fault.found}" isn't allowed between these braces. ${suggestion(fault)}`,
   path: () => 'the path is missing',
   data: () => 'the data is missing',
@@ -29,7 +34,8 @@ const MESSAGES: Readonly<Record<Expectation, (fault: CommandFault) => string>> =
   option: ({ found, choices }) =>
     `unknown option "${found}". ${choices.length === 0 ? 'This command has no options' : `This command takes ${choices.join(', ')}`}. Put quotes around data that starts with a dash`,
   'version-option': ({ found }) => `unexpected argument "${found}". Since 3.5, a version goes after -v`,
-  'watch-option': ({ found }) => `unexpected argument "${found}". Use -w to set a watch, and put quotes around a path that contains spaces`,
+  'watch-option': ({ found }) =>
+    `unexpected argument "${found}". Use -w to set a watch, and put quotes around a path that contains spaces`,
   'one-server': ({ found }) => `connect takes one server and no chroot, but got "${found}"`,
   base64: ({ found }) => `with -b, the data must be padded base64, but got "${found}"`,
   end: ({ found }) => `unexpected argument "${found}". Put quotes around data that contains spaces`,
@@ -39,7 +45,8 @@ const MESSAGES: Readonly<Record<Expectation, (fault: CommandFault) => string>> =
   'closing-brace': () => 'the closing brace is missing',
   'leading-slash': ({ found }) => `the path must start with a slash, but got "${found}"`,
   'no-trailing-slash': ({ found }) => `the path "${found}" must not end with a slash`,
-  'node-name': ({ found }) => `the path "${found}" has an empty or relative segment. Remove the extra slash, ".", or ".." from it`,
+  'node-name': ({ found }) =>
+    `the path "${found}" has an empty or relative segment. Remove the extra slash, ".", or ".." from it`,
   'path-character': ({ found }) =>
     `a path can't contain the character U+${found.charCodeAt(0).toString(16).toUpperCase().padStart(4, '0')}`,
 };

@@ -1,6 +1,6 @@
+import { verbOfAction } from '../actions/action-verb.ts';
 /** Says why a client lost its connection: in the present for Story and its history, and in the past for a failed line. */
 import type { Action } from '../actions/action.ts';
-import { verbOfAction } from '../actions/action-verb.ts';
 import { unreachable } from '../base/assert.ts';
 import { formatCount, pluralize } from '../base/english.ts';
 import type { NameLookup } from '../ensemble/names.ts';
@@ -8,13 +8,22 @@ import { describeReasonCode } from './narration/zab.ts';
 
 export type ConnectionLoss =
   | { readonly why: 'cut-off' | 'client-paused' | 'expired' | 'moved' | 'bad-password' }
-  | { readonly why: 'partitioned' | 'paused' | 'down' | 'restarted' | 'starting' | 'redirected'; readonly server: string }
+  | {
+      readonly why: 'partitioned' | 'paused' | 'down' | 'restarted' | 'starting' | 'redirected';
+      readonly server: string;
+    }
   | { readonly why: 'crashed'; readonly server: string; readonly verb: Action['type'] }
   /** `fault` is from `describeFault`. */
   | { readonly why: 'left-quorum'; readonly server: string; readonly fault: string | null }
   | { readonly why: 'reset'; readonly verb: 'close' | 'break' | 'lose-reply' | 'lose-request' }
   | { readonly why: 'too-long'; readonly bytes: number; readonly limit: number; readonly watches: number }
-  | { readonly why: 'too-many'; readonly server: string; readonly host: string; readonly setting: string; readonly limit: number }
+  | {
+      readonly why: 'too-many';
+      readonly server: string;
+      readonly host: string;
+      readonly setting: string;
+      readonly limit: number;
+    }
   | { readonly why: 'ahead'; readonly server: string; readonly seen: string; readonly last: string }
   | { readonly why: 'rejected'; readonly server: string; readonly error: string }
   | { readonly why: 'closed'; readonly server: string; readonly code: string };
@@ -77,7 +86,8 @@ export function describeConnectionLoss(loss: ConnectionLoss, tense: 'present' | 
     case 'redirected':
       return `a \`move\` fault ${verb('sends', 'sent')} it to ${loss.server}`;
     case 'too-long': {
-      const request = loss.watches === 0 ? 'request' : `request to restore ${pluralize(loss.watches, 'watch', 'watches')}`;
+      const request =
+        loss.watches === 0 ? 'request' : `request to restore ${pluralize(loss.watches, 'watch', 'watches')}`;
       return `its ${request} ${has} ${formatCount(loss.bytes)} bytes, which exceeds jute.maxbuffer (${formatCount(loss.limit)})`;
     }
     case 'too-many': {
@@ -93,7 +103,10 @@ export function describeConnectionLoss(loss: ConnectionLoss, tense: 'present' | 
     case 'rejected':
       return `${loss.server} ${verb('hangs', 'hung')} up after replying ${loss.error}`;
     case 'closed':
-      return SERVER_CLOSE_TEXT[loss.code]?.(loss.server) ?? `${loss.server} rejected what it sent (${describeReasonCode(loss.code)})`;
+      return (
+        SERVER_CLOSE_TEXT[loss.code]?.(loss.server) ??
+        `${loss.server} rejected what it sent (${describeReasonCode(loss.code)})`
+      );
     default:
       return unreachable(loss);
   }

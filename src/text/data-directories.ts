@@ -1,9 +1,9 @@
 /** Describes the files in real servers' data directories. */
 import { pluralize } from '../base/english.ts';
 import { counterOf, epochOf, zxidText } from '../base/zxid.ts';
+import type { ZxidRangeWithHolders } from '../datadir/compare.ts';
 import type { DataDirectory, LogFile, SnapshotFile } from '../datadir/directory.ts';
 import { EPOCH_FILE_NAMES } from '../datadir/epoch-file-names.ts';
-import type { ZxidRangeWithHolders } from '../datadir/compare.ts';
 import type { LogStopReason, ZxidRange } from '../datadir/log-file.ts';
 import { computeTreeDigest } from '../datadir/snapshot-file.ts';
 
@@ -20,16 +20,34 @@ const range = ({ first, last }: Pick<ZxidRange, 'first' | 'last'>): string =>
 const DIGEST_MISMATCH_TEXT =
   'Its znodes don\'t match its digest, which a concurrent write can cause. A server logs "Digests are not matching" and starts anyway.';
 
-export function describeSnapshot({ name, packing, looksWhole, zxid, nodes, sessions, digest, problem }: SnapshotFile): DataFileDescription {
-  if (!looksWhole) return { name, says: 'incomplete', notes: [`A server skips it${problem === null ? '' : ` (${problem})`}.`] };
-  if (problem !== null) return { name, says: 'corrupt', notes: [`A server can't read it and tries an older snapshot (${problem}).`] };
+export function describeSnapshot({
+  name,
+  packing,
+  looksWhole,
+  zxid,
+  nodes,
+  sessions,
+  digest,
+  problem,
+}: SnapshotFile): DataFileDescription {
+  if (!looksWhole) {
+    return { name, says: 'incomplete', notes: [`A server skips it${problem === null ? '' : ` (${problem})`}.`] };
+  }
+
+  if (problem !== null) {
+    return { name, says: 'corrupt', notes: [`A server can't read it and tries an older snapshot (${problem}).`] };
+  }
+
   const isFuzzy = digest !== null && digest.zxid > zxid;
-  const isOther = digest?.version === 2 && zxid > 0 && digest.zxid === zxid && computeTreeDigest(nodes) !== digest.digest;
+  const isOther =
+    digest?.version === 2 && zxid > 0 && digest.zxid === zxid && computeTreeDigest(nodes) !== digest.digest;
   return {
     name,
     says: `valid${packing === 'none' ? '' : ` (${packing})`}, ${pluralize(nodes.length, 'znode')} and ${pluralize(sessions.length, 'session')} as of ${zxidText(zxid)}`,
     notes: [
-      ...(isFuzzy ? [`It was written while transactions through ${zxidText(digest.zxid)} were being applied, which is normal.`] : []),
+      ...(isFuzzy
+        ? [`It was written while transactions through ${zxidText(digest.zxid)} were being applied, which is normal.`]
+        : []),
       ...(isOther ? [DIGEST_MISMATCH_TEXT] : []),
     ],
   };
@@ -55,14 +73,24 @@ export function describeLog({ name, txns, stop, stopsAt, isFatal, behind }: LogF
     first === undefined || last === undefined
       ? 'no transactions'
       : `${pluralize(txns.length, 'transaction')}, ${range({ first: first.zxid, last: last.zxid })}`;
+
   const notes: string[] = [];
   if (isFatal) notes.push(`At byte ${stopsAt}, ${LOG_END_REASONS[stop]}. A server that reads this file won't start.`);
-  else if (stop !== 'end-of-file' && stop !== 'padding')
+  else if (stop !== 'end-of-file' && stop !== 'padding') {
     notes.push(`At byte ${stopsAt}, ${LOG_END_REASONS[stop]}. A server ignores the rest of the file and starts.`);
-  if (behind !== null)
-    notes.push(`No server will read the ${pluralize(behind.count, 'intact transaction')} after that point (${range(behind)}).`);
+  }
+
+  if (behind !== null) {
+    notes.push(
+      `No server will read the ${pluralize(behind.count, 'intact transaction')} after that point (${range(behind)}).`,
+    );
+  }
+
   const gap = txns.findIndex((txn, i) => isGap(txns[i - 1]?.zxid ?? txn.zxid - 1, txn.zxid));
-  if (gap > 0) notes.push(`The log jumps from ${zxidText(txns[gap - 1]?.zxid ?? 0)} to ${zxidText(txns[gap]?.zxid ?? 0)}.`);
+  if (gap > 0) {
+    notes.push(`The log jumps from ${zxidText(txns[gap - 1]?.zxid ?? 0)} to ${zxidText(txns[gap]?.zxid ?? 0)}.`);
+  }
+
   return { name, says, notes };
 }
 
@@ -78,11 +106,15 @@ export function describeDirectory({ logs, snapshots, epochs, others }: DataDirec
     return [{ name, says: Number.isNaN(epoch) ? 'not a number' : String(epoch), notes: [] }];
   });
   const copies = [...logs, ...snapshots]
-    .filter(({ name, zxid }, i, all) => all.some((other, j) => j < i && other.zxid === zxid && other.name[0] === name[0]))
+    .filter(({ name, zxid }, i, all) =>
+      all.some((other, j) => j < i && other.zxid === zxid && other.name[0] === name[0]),
+    )
     .map(({ name }) => name);
   const odd: DataFileDescription[] = others.map((name) => ({ name, says: 'ignored by ZooKeeper', notes: [] }));
   return [...snapshots.map(describeSnapshot), ...logs.map(describeLog), ...numbers, ...odd].map((each) =>
-    copies.includes(each.name) ? { ...each, notes: [...each.notes, 'A server reads this copy too. Move it out of the directory.'] } : each,
+    copies.includes(each.name)
+      ? { ...each, notes: [...each.notes, 'A server reads this copy too. Move it out of the directory.'] }
+      : each,
   );
 }
 
@@ -90,12 +122,16 @@ export function describeDirectory({ logs, snapshots, epochs, others }: DataDirec
 export function describeMissingFiles(name: string, { logs, snapshots, epochs }: DataDirectory): string | null {
   const newest = snapshots.findLast(({ looksWhole, problem }) => looksWhole && problem === null)?.zxid;
   const epoch = epochs.currentEpoch ?? 0;
-  if (logs.length === 0 && (epoch > 0 || (newest ?? 0) > 0))
+  if (logs.length === 0 && (epoch > 0 || (newest ?? 0) > 0)) {
     return `${name} has ${epoch > 0 ? `reached epoch ${epoch}` : 'a snapshot'} but has no transaction logs, so its latest writes may be missing here. If it has a separate dataLogDir, add that directory.`;
-  if (snapshots.length === 0 && epochs.currentEpoch === null)
+  }
+
+  if (snapshots.length === 0 && epochs.currentEpoch === null) {
     return logs.length === 0
       ? `${name} has no data, so it starts empty.`
       : `${name} has only transaction logs. If this is its dataLogDir, add its dataDir too.`;
+  }
+
   const from = newest ?? 0;
   const later = logs.flatMap(({ txns }) => txns.find(({ zxid }) => zxid > from)?.zxid ?? [])[0];
   if (later === undefined || counterOf(later) <= 1 || later === from + 1) return null;

@@ -27,5 +27,7 @@ export function contrastLabels(studentCode: string | undefined): Sides<string> {
 /** Returns a line for each side, or none if the step has no contrast. */
 export function contrastLines({ contrast, studentCode }: ContrastedStep): string[] {
   const labels = contrastLabels(studentCode);
-  return contrast === null ? [] : [`${labels.bug}: ${contrast.bug.join(' → ')}`, `${labels.fix}: ${contrast.fix.join(' → ')}`];
+  return contrast === null
+    ? []
+    : [`${labels.bug}: ${contrast.bug.join(' → ')}`, `${labels.fix}: ${contrast.fix.join(' → ')}`];
 }

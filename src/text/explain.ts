@@ -48,7 +48,8 @@ export const DIFFERENCE_TEXT = {
   shared: (event: number, { runs }: SideNames): string =>
     event === 1 ? `${runs} differ from the start.` : `${runs} are identical through event ${event - 1}.`,
   event: (event: number, time: string): string => `They diverge at event ${event} (${time}).`,
-  state: (event: number, time: string): string => `Event ${event} (${time}) happens in both, but has different effects.`,
+  state: (event: number, time: string): string =>
+    `Event ${event} (${time}) happens in both, but has different effects.`,
   decisive: (event: number, time: string, { remedy }: SideNames): string =>
     `The deciding event is ${event} (${time}). It's the last decision at which switching to ${remedy} still prevents the violation.`,
   decisiveToo: ({ remedy }: SideNames): string =>
@@ -63,10 +64,14 @@ export const DIFFERENCE_TEXT = {
   servers: 'Servers after this event',
   sameServer: 'same in both runs',
   outcome: 'Outcome',
-  needsAllFixes: "That fix alone isn't enough, because the run then meets another bug. With all fixes, no invariant is violated.",
+  needsAllFixes:
+    "That fix alone isn't enough, because the run then meets another bug. With all fixes, no invariant is violated.",
   violated: (properties: readonly string[]): string =>
-    properties.length === 0 ? 'no invariant is violated' : `${properties.join(', ')} ${properties.length === 1 ? 'is' : 'are'} violated`,
-  failedExpectations: (count: number): string => `no invariant is violated, but the run fails ${pluralize(count, 'expectation')}`,
+    properties.length === 0
+      ? 'no invariant is violated'
+      : `${properties.join(', ')} ${properties.length === 1 ? 'is' : 'are'} violated`,
+  failedExpectations: (count: number): string =>
+    `no invariant is violated, but the run fails ${pluralize(count, 'expectation')}`,
   differingRule: (name: string): string => `The rule that differs is ${name}:`,
   ownChange: (name: string): string => `The change (${name}) is:`,
   moreLines: (count: number): string => `… and ${pluralize(count, 'more line')}`,
@@ -76,12 +81,16 @@ export const DIFFERENCE_TEXT = {
   rule: (name: string): string => (name === '' ? 'a replacement function' : `the function ${name}`),
   yes: 'yes',
   no: 'no',
-  change: (how: 'made' | 'changed' | 'ended'): string => ({ made: 'created', changed: 'changed', ended: 'removed' })[how],
+  change: (how: 'made' | 'changed' | 'ended'): string =>
+    ({ made: 'created', changed: 'changed', ended: 'removed' })[how],
   became: (name: string, before: string, after: string): string =>
     `${name} ${before === '' ? 'empty' : before} → ${after === '' ? 'empty' : after}`,
   listBecame: (name: string, gone: string, come: string): string =>
-    [gone === '' ? '' : `${name} − ${gone}`, come === '' ? '' : `${name} + ${come}`].filter((text) => text !== '').join('; '),
-  server: (state: string, zabState: string, epochs: string, zxids: string): string => `${state} ${zabState}, ${epochs}, ${zxids}`,
+    [gone === '' ? '' : `${name} − ${gone}`, come === '' ? '' : `${name} + ${come}`]
+      .filter((text) => text !== '')
+      .join('; '),
+  server: (state: string, zabState: string, epochs: string, zxids: string): string =>
+    `${state} ${zabState}, ${epochs}, ${zxids}`,
   epochs: (accepted: number, current: number): string => `acceptedEpoch ${accepted}, currentEpoch ${current}`,
   zxids: (applied: string, logged: string | null, synced: string | null): string =>
     `applied ${applied}, ${logged === null ? 'nothing logged' : `logged ${logged}, ${synced === null ? 'nothing fsynced' : `fsynced ${synced}`}`}`,

@@ -23,7 +23,12 @@ export interface LineFailure {
 const OTHERS_MAX = 10;
 
 export function describeFailure({ text, found, place, line = text, mismatch = found }: FailedResult): LineFailure {
-  return { line: escapeControlChars(truncateText(line, 200)), place, mismatch: escapeControlChars(truncateText(mismatch, 400)), times: 1 };
+  return {
+    line: escapeControlChars(truncateText(line, 200)),
+    place,
+    mismatch: escapeControlChars(truncateText(mismatch, 400)),
+    times: 1,
+  };
 }
 
 /** Returns each distinct failure once, in the order of their first turns. */

@@ -21,7 +21,10 @@ export const TRAFFIC_COUNT_TEXT = {
 } as const;
 
 export const FOLDED_TEXT = {
-  /** The subject is singular, so that it fits a sentence written for one server or client. `others` names those that it leaves out. */
+  /**
+   * The subject is singular, so that it fits a sentence written for one server or client. `others` names those that it
+   * leaves out.
+   */
   who: (names: readonly string[], noun: 'server' | 'client'): { readonly subject: string; readonly others: string } =>
     names.length > NAMES_MAX
       ? { subject: `Each of ${count(names.length, noun)}`, others: '' }
@@ -34,8 +37,10 @@ export const FOLDED_TEXT = {
     text: `${names.length === 1 ? 'is' : 'are'} isolated from the rest`,
   }),
   times: (n: number): string => `${formatCount(n)} times`,
-  median: (clients: readonly string[], us: number): string => `${namesText(clients, 'client')}, median ${timeSpanText(us)}`,
-  recentMedian: (requests: number, us: number): string => `median ${timeSpanText(us)} over the last ${formatCount(requests)}`,
+  median: (clients: readonly string[], us: number): string =>
+    `${namesText(clients, 'client')}, median ${timeSpanText(us)}`,
+  recentMedian: (requests: number, us: number): string =>
+    `median ${timeSpanText(us)} over the last ${formatCount(requests)}`,
 } as const;
 
 export const WRITE_LIST_TEXT = {

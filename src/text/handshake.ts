@@ -28,13 +28,16 @@ export const arrivalText = (sender: string, message: string): string => `only no
 export const OUTCOME_TEXT = {
   elected: (leader: string, vote: Vote | undefined): string =>
     `${leader} wins the election${vote === undefined ? '' : `, with currentEpoch ${vote.peerEpoch} and zxid ${zxidText(vote.zxid)}`}`,
-  promised: (leader: string, quorum: Names): string => `${leader} has a quorum of promises, from ${joinWithAnd(quorum)}`,
+  promised: (leader: string, quorum: Names): string =>
+    `${leader} has a quorum of promises, from ${joinWithAnd(quorum)}`,
   established: (leader: string, history: Zxid): string =>
     `A quorum has acked NEWLEADER, so ${leader} commits ${counterOf(history) === 0 ? 'its history' : `everything through ${zxidText(history)}`}`,
   committed: (leader: string, zxid: Zxid): string => `A quorum has acked, so ${leader} commits ${zxidText(zxid)}`,
-  refused: (leader: string, learner: string): string => `${leader} turns ${learner} away, because ${learner}’s history is more recent`,
+  refused: (leader: string, learner: string): string =>
+    `${leader} turns ${learner} away, because ${learner}’s history is more recent`,
   noPromises: (leader: string): string => `${leader} never got a quorum of promises`,
-  notEstablished: (leader: string): string => `${leader} never got a quorum of acks for NEWLEADER, so it committed nothing`,
+  notEstablished: (leader: string): string =>
+    `${leader} never got a quorum of acks for NEWLEADER, so it committed nothing`,
   notCommitted: (leader: string, zxid: Zxid): string => `${leader} never got a quorum of acks for ${zxidText(zxid)}`,
   waits: (learner: string, leader: string, leftUs: number): string =>
     `${learner} is still waiting for ${leader}, and will time out within ${timeSpanText(leftUs)}`,

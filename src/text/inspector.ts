@@ -162,7 +162,8 @@ export const INSPECTOR_TEXT = {
   proposal: (zxid: string): string => `Proposal ${zxid}`,
   config: (version: string): string => `Configuration ${version}`,
   nextConfig: (version: string): string => `Next: ${version}`,
-  members: (voters: string, observers: string): string => `voters: ${voters}${observers === '' ? '' : `; observers: ${observers}`}`,
+  members: (voters: string, observers: string): string =>
+    `voters: ${voters}${observers === '' ? '' : `; observers: ${observers}`}`,
   committed: 'committed',
   notCommitted: 'not committed',
   stored: {
@@ -190,7 +191,8 @@ export const INSPECTOR_TEXT = {
     sleep: 'sleeping',
     disk: 'waiting for the disk',
     room: (peer: string): string => `waiting for room on its connection to ${peer}`,
-    condition: (name: string): string => `waiting for ${WAIT_CONDITION_TEXT.find(([start]) => name.startsWith(start))?.[1] ?? name}`,
+    condition: (name: string): string =>
+      `waiting for ${WAIT_CONDITION_TEXT.find(([start]) => name.startsWith(start))?.[1] ?? name}`,
   },
   stalled: 'stalled',
   next: (what: string): string => `next: ${what}`,

@@ -25,7 +25,10 @@ const RANGE_MIN = 5;
 /** Returns a heading, and a line for each argument. */
 export function formatCall({ name, args }: FunctionCall): string {
   const named = PARAMETERS[name]?.map((parameter, i) => [parameter, args[i]] as const) ?? args.flatMap(fieldsOf);
-  return [`${name} was called with`, ...named.map(([parameter, value]) => `  ${parameter}: ${formatValue(value, parameter)}`)].join('\n');
+  return [
+    `${name} was called with`,
+    ...named.map(([parameter, value]) => `  ${parameter}: ${formatValue(value, parameter)}`),
+  ].join('\n');
 }
 
 export function formatCallInline({ name, args }: FunctionCall): string {
@@ -35,8 +38,11 @@ export function formatCallInline({ name, args }: FunctionCall): string {
 function formatValue(value: unknown, name: string): string {
   if (typeof value === 'number' && /zxid$/i.test(name) && value >= 0) return zxidText(value);
   if (typeof value !== 'object' || value === null) return JSON.stringify(value);
+
   if (Array.isArray(value)) {
-    const entries = value.every(isTransaction) ? formatTransactions(value) : value.map((each) => formatValue(each, name));
+    const entries = value.every(isTransaction)
+      ? formatTransactions(value)
+      : value.map((each) => formatValue(each, name));
     return `[${entries.join(', ')}]`;
   }
 

@@ -1,14 +1,14 @@
+import { pluralize } from '../base/english.ts';
+import { truncateText } from '../base/text.ts';
+import { epochOf, zxidText } from '../base/zxid.ts';
+import type { NameLookup } from '../ensemble/names.ts';
 /** Texts of course labs, which compare a student's answers with the correct ones. */
 import type { SourceLine } from '../programs/program.ts';
-import { atLine, sourceLineText } from './narration/programs.ts';
-import { shortTimeText } from './time.ts';
-import { pluralize } from '../base/english.ts';
-import { epochOf, zxidText } from '../base/zxid.ts';
 import type { SyncPlan } from '../zookeeper/zab/sync-plan.ts';
 import type { Vote } from '../zookeeper/zab/vote.ts';
-import type { NameLookup } from '../ensemble/names.ts';
-import { truncateText } from '../base/text.ts';
 import { formatCallInline } from './lab-calls.ts';
+import { atLine, sourceLineText } from './narration/programs.ts';
+import { shortTimeText } from './time.ts';
 
 function voteText({ leader, peerEpoch, zxid }: Vote, name = `s${leader}`): string {
   return `${name} (epoch ${peerEpoch}, zxid ${zxidText(zxid)})`;
@@ -40,7 +40,9 @@ export const LAB_TEXT = {
     `your \`containsQuorum\` said that {${sids.length === 0 ? '' : servers(sids)}} ${answer ? 'is' : "isn't"} a quorum of {${servers(voters)}}`,
   beatsItself: (vote: Vote): string => `a vote for ${voteText(vote)} beats an identical vote`,
   noOrder: (one: Vote, other: Vote, isBoth: boolean): string =>
-    isBoth ? `${voteText(one)} and ${voteText(other)} beat each other` : `neither ${voteText(one)} nor ${voteText(other)} beats the other`,
+    isBoth
+      ? `${voteText(one)} and ${voteText(other)} beat each other`
+      : `neither ${voteText(one)} nor ${voteText(other)} beats the other`,
   circle: (one: Vote, other: Vote, third: Vote): string =>
     `the order has a cycle: ${[one, other, third, one].map((vote) => voteText(vote)).join(' beats ')}`,
   twoDigitEpoch: (candidate: Vote, mine: Vote, answer: boolean): string =>
@@ -58,12 +60,15 @@ export const LAB_TEXT = {
     `${held} of ${runs} ${isPractice ? 'practice' : 'hidden'} runs passed${messages === null ? '' : `, using ${percentAsFactor(messages)} times as many messages as ZooKeeper`}`,
   worstFailure: (isUnsafe: boolean, handled: number, situations: number, example: string | null): string =>
     `The worst failure decides: your code ${isUnsafe ? 'is unsafe' : 'gets stuck or throws an error'} in ${example === null ? 'a run with random faults' : `the run "${example}"`}. It handles ${handled} of ${pluralize(situations, 'scripted situation')}.`,
-  hunt: (runs: number, isPractice: boolean): string => `a hunt with ${pluralize(runs, `${isPractice ? 'practice' : 'hidden'} run`)}`,
-  lastAnswer: (client: string, message: string): string => `${client}'s last answer to a call was an error: ${truncateText(message, 200)}`,
+  hunt: (runs: number, isPractice: boolean): string =>
+    `a hunt with ${pluralize(runs, `${isPractice ? 'practice' : 'hidden'} run`)}`,
+  lastAnswer: (client: string, message: string): string =>
+    `${client}'s last answer to a call was an error: ${truncateText(message, 200)}`,
   oneFile: (file: string): string => `Only the lab's own files can be imported, so keep all your code in ${file}.`,
   scenariosFirst: 'The hunt starts once every public scenario passes.',
   unrepeatable: (property: string): string => `a run violated ${property}, but it couldn't be saved as a scenario`,
-  tooBusy: 'a run reached its limit of events before it could be checked. Look for a loop that sends requests without waiting',
+  tooBusy:
+    'a run reached its limit of events before it could be checked. Look for a loop that sends requests without waiting',
   notCounted: (title: string): string => `no better than the starter yet (${title})`,
   unknownField: (caller: string, field: string, meant: string | null, known: readonly string[]): string =>
     `Your \`${caller}\` reads \`${truncateText(field, 40)}\`, but there's no such field. ${meant === null ? `The fields are ${known.join(', ')}.` : `Did you mean \`${meant}\`?`}`,
@@ -79,7 +84,8 @@ export const LAB_TEXT = {
     `your \`${formatCallInline({ name, args })}\` returned ${JSON.stringify(answer)}, but ZooKeeper's returns ${JSON.stringify(right)}`,
   likeStarter: (points: number, of: number): string =>
     `The starter earns this much too. You'll get ${points} of ${of} here once your code does better than the starter on any item.`,
-  notTriggered: (bug: string, isSometimes: boolean): string => `${bug} isn't triggered ${isSometimes ? 'reliably ' : ''}yet`,
+  notTriggered: (bug: string, isSometimes: boolean): string =>
+    `${bug} isn't triggered ${isSometimes ? 'reliably ' : ''}yet`,
   invalidAnswer: (bug: string): string => `${bug}'s answer can't run`,
   needsShorterScript: (bug: string): string => `${bug} needs a shorter script`,
   needsNearMiss: (bug: string): string => `${bug} needs a near miss`,
@@ -94,9 +100,14 @@ export const LAB_TEXT = {
     `"near-miss" must give exactly one line number (1 to ${lines}) and a different line to replace it with`,
   brokenToo: (property: string): string => `${property} is still violated in the near miss`,
   otherOrder: (first: string, second: string): string => `your plan has \`${first}\` before \`${second}\``,
-  /** Explains whether the order of two steps matters. `truth` is the step that must come first; null if either order is safe. */
+  /**
+   * Explains whether the order of two steps matters. `truth` is the step that must come first; null if either order is
+   * safe.
+   */
   pair: (first: string, second: string, truth: string | null): string => {
-    if (truth === null) return `\`${first}\` before \`${second}\`: the order doesn't matter, because swapping them is safe`;
+    if (truth === null) {
+      return `\`${first}\` before \`${second}\`: the order doesn't matter, because swapping them is safe`;
+    }
     const loses = truth === first ? 'swapping them can lose a write' : 'this order can lose a write';
     return `\`${first}\` before \`${second}\`: the order matters, because ${loses}`;
   },
@@ -105,14 +116,19 @@ export const LAB_TEXT = {
 /** Says why a TRUNC into an earlier epoch needed to be a SNAP. Empty for any other mistake. */
 function crossedEpochText(peerLastZxid: number, answer: SyncPlan, right: SyncPlan): string {
   const crossesEpoch = answer.mode === 'TRUNC' && right.mode === 'SNAP' && epochOf(answer.zxid) < epochOf(peerLastZxid);
-  return crossesEpoch ? '. A TRUNC across epochs is unsafe, because the follower may have the older transactions only in a snapshot' : '';
+  return crossesEpoch
+    ? '. A TRUNC across epochs is unsafe, because the follower may have the older transactions only in a snapshot'
+    : '';
 }
 
 function syncPlanText({ mode, zxid, proposals }: SyncPlan): string {
   if (mode === 'TRUNC') return `TRUNC to ${zxidText(zxid)}`;
   if (mode === 'SNAP') return 'SNAP';
+
   const first = proposals[0];
   const last = proposals.at(-1);
   if (first === undefined || last === undefined) return 'an empty DIFF';
-  return first === last ? `DIFF with ${zxidText(first.zxid)}` : `DIFF with ${zxidText(first.zxid)} to ${zxidText(last.zxid)}`;
+  return first === last
+    ? `DIFF with ${zxidText(first.zxid)}`
+    : `DIFF with ${zxidText(first.zxid)} to ${zxidText(last.zxid)}`;
 }

@@ -23,7 +23,8 @@ export const LOCK_TEXT = {
   },
   wroteAnyway: (client: string, path: string): string =>
     `${client}'s \`guardedSet\` failed with NONODE, but it had already written ${path}.`,
-  didNotWrite: (client: string, path: string): string => `${client}'s \`guardedSet\` returned normally, but it didn't write ${path}.`,
+  didNotWrite: (client: string, path: string): string =>
+    `${client}'s \`guardedSet\` returned normally, but it didn't write ${path}.`,
   deletedOther: (client: string, name: string, path: string, owner: string): string =>
     `${client}'s \`${name}\` deleted ${path}, which is ${owner}'s znode.`,
   succeededWithoutLock: (client: string, name: string): string =>
@@ -33,11 +34,15 @@ export const LOCK_TEXT = {
   failed: (client: string, name: string, error: string, [expected]: readonly string[]): string =>
     `${client}'s \`${name}\` failed with ${error === 'SYSTEMERROR' ? 'an error of its own' : error}, but it should have ${expected === 'ok' ? 'succeeded' : `failed with ${expected}`}.`,
   stuck: (client: string, name: string): string => `${client}'s \`${name}\` is stuck.`,
-  loops: (requests: number, last: { readonly operation: { readonly op: string }; readonly error: string } | undefined): string =>
+  loops: (
+    requests: number,
+    last: { readonly operation: { readonly op: string }; readonly error: string } | undefined,
+  ): string =>
     last === undefined
       ? "It hasn't had a reply to any request."
       : `It has finished ${pluralize(requests, 'request')}, and the last one, ${method(last.operation.op)}, ${last.error === 'OK' ? 'succeeded' : `got ${last.error}`}.`,
-  watches: (path: string, exists: boolean): string => `It watches ${path}, which ${exists ? 'still exists' : "doesn't exist"}.`,
+  watches: (path: string, exists: boolean): string =>
+    `It watches ${path}, which ${exists ? 'still exists' : "doesn't exist"}.`,
   watchesOwn: (path: string): string => `It watches ${path}, which it created itself.`,
   owner: (client: string, name: string, error: string | null, isEphemeral: boolean): string => {
     if (!isEphemeral) return `${client} created that znode, and it isn't ephemeral.`;

@@ -5,7 +5,10 @@ export type MeasurementUnit = 'us' | 'per-second' | 'count';
 
 export type OutcomeCounts = Readonly<Record<'confirmed' | 'failed' | 'unknown' | 'lost', number>>;
 
-/** `wait` is the time of a `measure` line, `metric` is a number that a server or a program reports, and a `condition` is 1 if it holds. */
+/**
+ * `wait` is the time of a `measure` line, `metric` is a number that a server or a program reports, and a `condition` is
+ * 1 if it holds.
+ */
 export type MeasurementKind =
   | 'lost'
   | 'outage'
@@ -24,8 +27,14 @@ const STOP_TEXT = {
     note: 'until requests stopped',
     say: (who: string) => `requests from ${who} stopped succeeding and hadn't all resumed by the end`,
   },
-  waiting: { note: 'some still waiting', say: (who: string) => `some requests from ${who} were still waiting at the end` },
-  imminent: { note: 'before the fault showed', say: (who: string) => `the run ended before the fault showed in the requests from ${who}` },
+  waiting: {
+    note: 'some still waiting',
+    say: (who: string) => `some requests from ${who} were still waiting at the end`,
+  },
+  imminent: {
+    note: 'before the fault showed',
+    say: (who: string) => `the run ended before the fault showed in the requests from ${who}`,
+  },
   unconnected: unconnectedText(''),
   maxCnxns: unconnectedText(' because of maxCnxns'),
   maxClientCnxns: unconnectedText(' because of maxClientCnxns'),
@@ -69,13 +78,19 @@ export interface MeasuredValue {
 }
 
 /** Sums up what became of a workload's requests between two counts. A lost write no longer counts as confirmed. */
-export function describeRequests(workload: string, before: OutcomeCounts, after: OutcomeCounts, errors: readonly string[]): string {
+export function describeRequests(
+  workload: string,
+  before: OutcomeCounts,
+  after: OutcomeCounts,
+  errors: readonly string[],
+): string {
   const lost = after.lost - before.lost;
   const ended = {
     confirmed: after.confirmed - before.confirmed + lost,
     failed: after.failed - before.failed,
     unknown: after.unknown - before.unknown,
   };
+
   const parts = Object.entries(ended)
     .filter(([, count]) => count > 0)
     .map(([outcome, count], i) => `${i === 0 ? pluralize(count, 'request') : formatCount(count)} ${outcome}`);
@@ -121,9 +136,13 @@ export function describeBasis(runs: readonly MeasuredValue[]): string {
   const kind = runs[0]?.kind;
   const bases = runs.flatMap(({ requests }) => requests ?? []);
   const succeeded = bases.reduce((sum, each) => sum + each.succeeded, 0);
-  if (kind === 'errors' || (succeeded === 0 && (kind === 'latency' || kind === 'outage'))) return listErrors(bases).join(', ');
+  if (kind === 'errors' || (succeeded === 0 && (kind === 'latency' || kind === 'outage'))) {
+    return listErrors(bases).join(', ');
+  }
+
   if (kind !== 'latency') return runs.some(isNotFinal) ? 'not final' : '';
   if (bases.some(({ failed }) => failed > 0)) return `${formatFailedShares(bases)} failed`;
+
   const [stop] = bases.flatMap((each) => each.stop ?? []);
   return stop === undefined ? '' : STOP_TEXT[stop].note;
 }
@@ -139,7 +158,9 @@ function formatFailedShares(bases: readonly RequestBasis[]): string {
 /** The names of the errors, most frequent first. */
 export function listErrors(bases: readonly Pick<RequestBasis, 'errors'>[]): string[] {
   const totals = new Map<string, number>();
-  for (const [name, count] of bases.flatMap(({ errors }) => Object.entries(errors))) totals.set(name, (totals.get(name) ?? 0) + count);
+  for (const [name, count] of bases.flatMap(({ errors }) => Object.entries(errors))) {
+    totals.set(name, (totals.get(name) ?? 0) + count);
+  }
   const names = [...totals].sort(([, a], [, b]) => b - a).map(([name]) => name);
   return names.length > 4 ? [...names.slice(0, 3), `${formatCount(names.length - 3)} others`] : names;
 }

@@ -16,10 +16,16 @@ const FAULTS: ReadonlyMap<string, string> = new Map([
 ]);
 
 const either = (values: readonly string[]): string => values.join(' or ');
-const quoted = (values: readonly string[]): string => either(values.map((value) => (value.includes(',') ? `"${value}"` : value)));
-const counted = (values: readonly string[], noun: string): string => `${either(values)} ${noun}${values.join() === '1' ? '' : 's'}`;
+const quoted = (values: readonly string[]): string =>
+  either(values.map((value) => (value.includes(',') ? `"${value}"` : value)));
+const counted = (values: readonly string[], noun: string): string =>
+  `${either(values)} ${noun}${values.join() === '1' ? '' : 's'}`;
 
-function terms(variable: string, circumstance: PlainTerms['circumstance'], claims: Readonly<Record<string, string>>): PlainTerms {
+function terms(
+  variable: string,
+  circumstance: PlainTerms['circumstance'],
+  claims: Readonly<Record<string, string>>,
+): PlainTerms {
   return { variable, circumstance, claims: new Map(Object.entries(claims)) };
 }
 
@@ -30,22 +36,34 @@ export const PLAIN_TERMS: ReadonlyMap<string, PlainTerms> = new Map(
       (faults) => `after ${either(faults.map((fault) => FAULTS.get(fault) ?? `"${fault}"`))}`,
       { 'app outage': 'writes stop for' },
     ),
-    'What does distance between servers cost a write?': terms('delay', (delays) => `with a delay of ${either(delays)}`, {
-      'at-follower p50': 'a write at a follower takes',
-      'at-leader p50': 'a write at the leader takes',
-      'reads p50': 'a read takes',
-    }),
+    'What does distance between servers cost a write?': terms(
+      'delay',
+      (delays) => `with a delay of ${either(delays)}`,
+      {
+        'at-follower p50': 'a write at a follower takes',
+        'at-leader p50': 'a write at the leader takes',
+        'reads p50': 'a read takes',
+      },
+    ),
     'What do more servers cost?': terms('servers', (counts) => `with ${counted(counts, 'server')}`, {
       'writes throughput': 'writes run at',
       'reads throughput': 'reads run at',
     }),
-    'Is initLimit long enough for this much data?': terms('initLimit', (limits) => `with an initLimit of ${either(limits)}`, {
-      recovery: 'the recovery takes',
-    }),
-    'How much does a noisy tenant slow down the others?': terms('size', (sizes) => `beside writes of ${either(sizes)}`, {
-      'quiet p50': 'the others typically wait',
-      'quiet p99': "the others' slowest 1% of requests take at least",
-    }),
+    'Is initLimit long enough for this much data?': terms(
+      'initLimit',
+      (limits) => `with an initLimit of ${either(limits)}`,
+      {
+        recovery: 'the recovery takes',
+      },
+    ),
+    'How much does a noisy tenant slow down the others?': terms(
+      'size',
+      (sizes) => `beside writes of ${either(sizes)}`,
+      {
+        'quiet p50': 'the others typically wait',
+        'quiet p99': "the others' slowest 1% of requests take at least",
+      },
+    ),
     'Do observers slow down writes?': terms('observers', (counts) => `with ${counted(counts, 'observer')}`, {
       'writes throughput': 'writes run at',
       'writes p50': 'a write takes',
@@ -54,12 +72,20 @@ export const PLAIN_TERMS: ReadonlyMap<string, PlainTerms> = new Map(
       elections: 'the number of elections is',
       'app outage': 'writes stop for',
     }),
-    'Which session timeout survives a long pause?': terms('timeout', (timeouts) => `with a timeout of ${either(timeouts)}`, {
-      'app expired': 'the number of expired sessions is',
-    }),
-    'How many slow disks does it take to slow down writes?': terms('slow', (servers) => `with slow disks on ${quoted(servers)}`, {
-      'app p50': 'a write takes',
-    }),
+    'Which session timeout survives a long pause?': terms(
+      'timeout',
+      (timeouts) => `with a timeout of ${either(timeouts)}`,
+      {
+        'app expired': 'the number of expired sessions is',
+      },
+    ),
+    'How many slow disks does it take to slow down writes?': terms(
+      'slow',
+      (servers) => `with slow disks on ${quoted(servers)}`,
+      {
+        'app p50': 'a write takes',
+      },
+    ),
     'What do clients see when a data center is lost?': terms('lost', (sites) => `if ${either(sites)} is lost`, {
       'after outage': 'writes stop for',
     }),

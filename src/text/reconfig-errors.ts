@@ -4,11 +4,14 @@ import type { ErrorCode } from '../zookeeper/server/protocol.ts';
 const REJECTION_ADVICE: Readonly<Partial<Record<ErrorCode, string>>> = {
   RECONFIGDISABLED:
     'Dynamic reconfiguration is disabled by default, so the membership comes from zoo.cfg. Run the ensemble with reconfigEnabled: true.',
-  NOAUTH: 'Only a superuser can change the membership. Authenticate with addauth, or run the ensemble with skipACL: true.',
-  NEWCONFIGNOQUORUM: 'A quorum of the new voters must be in sync with the leader. Start them, let them catch up, and try again.',
+  NOAUTH:
+    'Only a superuser can change the membership. Authenticate with addauth, or run the ensemble with skipACL: true.',
+  NEWCONFIGNOQUORUM:
+    'A quorum of the new voters must be in sync with the leader. Start them, let them catch up, and try again.',
   RECONFIGINPROGRESS: 'Another reconfiguration is in progress. Try again when it finishes.',
   BADVERSION: 'The membership has changed since that version. Check the current configuration and try again.',
-  BADARGUMENTS: 'The new configuration is invalid. It needs at least two voters, and each server needs its own address.',
+  BADARGUMENTS:
+    'The new configuration is invalid. It needs at least two voters, and each server needs its own address.',
   MARSHALLINGERROR: `The leader couldn't parse the request. Identify servers by their numeric IDs, as in "reconfig -remove 3".`,
   UNIMPLEMENTED: "A standalone server can't be reconfigured. Start with at least two servers.",
   CONNECTIONLOSS: "The client was disconnected before the reply arrived. Check each server's current configuration.",

@@ -20,7 +20,13 @@ export const REPORT_TEXT = {
   violationMark: (property: string): string => `${property} violated`,
   sends: (title: string, to: string): string => `sends ${title} to ${to}`,
   gets: (title: string, from: string): string => `receives ${title} from ${from}`,
-  legend: { election: 'election', discovery: 'discovery', sync: 'synchronization', broadcast: 'broadcast', client: 'clients' },
+  legend: {
+    election: 'election',
+    discovery: 'discovery',
+    sync: 'synchronization',
+    broadcast: 'broadcast',
+    client: 'clients',
+  },
   epoch: (epoch: number): string => `epoch ${epoch}`,
   onset: 'When the violation becomes inevitable',
   onsetTitle: (name: string): string => `${name}: when the violation becomes inevitable`,
@@ -29,7 +35,8 @@ export const REPORT_TEXT = {
   onsetFlat: "The failure rate never rises, so the violation doesn't depend on any one delay.",
   onsetRise: (from: number, to: number, first: number, last: number): string =>
     `The failure rate jumps from ${from}% to ${to}% ${first === last ? `at event ${last}` : `between events ${first} and ${last}`}.`,
-  onsetPoint: (event: number, fails: number, runs: number): string => `after event ${event}: ${fails} of ${runs} runs fail`,
+  onsetPoint: (event: number, fails: number, runs: number): string =>
+    `after event ${event}: ${fails} of ${runs} runs fail`,
   onsetEvents: 'event',
   cutShort: 'This report is incomplete because it was interrupted.',
   windowed: (time: string): string => `starts at ${time}; the timeline has the earlier events`,

@@ -17,7 +17,8 @@ type Names = readonly string[];
 const NAMES_MAX = 3;
 const DETAIL_MAX = 60;
 
-const list = (names: Names, noun = 'server'): string => (names.length > NAMES_MAX ? pluralize(names.length, noun) : joinWithAnd(names));
+const list = (names: Names, noun = 'server'): string =>
+  names.length > NAMES_MAX ? pluralize(names.length, noun) : joinWithAnd(names);
 const because = (reason: string | null): string => (reason === null ? '' : ` (${reason})`);
 /** Puts a regular verb after its subjects. */
 const acts = (names: Names, verb: string): string => `${list(names)} ${verb}${names.length === 1 ? 's' : ''}`;
@@ -86,7 +87,8 @@ export const WAIT_TEXT = {
   until: (node: string): string => `waiting for ${node}`,
   disk: (server: string): string => `${server} waits for its disk`,
   fsync: (servers: Names, reason: string | null): string => `until ${acts(servers, 'fsync')} it${because(reason)}`,
-  arrival: (message: string, nodes: Names, reason: string | null): string => `until ${acts(nodes, 'get')} ${message}${because(reason)}`,
+  arrival: (message: string, nodes: Names, reason: string | null): string =>
+    `until ${acts(nodes, 'get')} ${message}${because(reason)}`,
 } as const;
 
 /** At the end of a message's row. It names an end of the slowest copy if the others were faster. */
@@ -115,7 +117,11 @@ export const MISHAP_REASONS = {
 } as const;
 
 /** From the surest reason for a delay to the least sure. */
-export const FAULT_REASONS: readonly (readonly [kind: FaultKind, isOnLink: boolean, describe: (node: string) => string])[] = [
+export const FAULT_REASONS: readonly (readonly [
+  kind: FaultKind,
+  isOnLink: boolean,
+  describe: (node: string) => string,
+])[] = [
   ['paused', false, (node) => `${node} was paused`],
   ['held', true, () => 'held'],
   ['link', true, () => 'slow link'],

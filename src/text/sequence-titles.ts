@@ -1,4 +1,7 @@
-/** A sequence chart's title, and the sentence below it. A title states an outcome only once the chart has it, and otherwise the attempt. */
+/**
+ * A sequence chart's title, and the sentence below it. A title states an outcome only once the chart has it, and
+ * otherwise the attempt.
+ */
 import { joinWithAnd, pluralize } from '../base/english.ts';
 import { zxidText } from '../base/zxid.ts';
 import type { Txn } from '../zookeeper/zab/txn.ts';
@@ -75,7 +78,10 @@ export const JOIN_TITLES = {
   takeover(winner: string, old: string | null, tookUs: number, fault = 'the election began'): Heading {
     const summary = `It serves ${timeSpanText(tookUs)} after ${fault}.`;
     if (old === null) return { title: `${winner} becomes the leader`, summary };
-    return { title: old === winner ? `${winner} becomes the leader again` : `${winner} takes over from ${old}`, summary };
+    return {
+      title: old === winner ? `${winner} becomes the leader again` : `${winner} takes over from ${old}`,
+      summary,
+    };
   },
   rejoin({ learner, leader, reason, tookUs, isOver }: RejoinFacts): Heading {
     const why = reason === undefined ? undefined : SYNC_REASONS[reason];
@@ -106,29 +112,55 @@ export const REQUEST_TITLES = {
 
 function requestHeading({ client, server, what, isLocal, replyUs }: RequestFacts): Heading {
   const summary =
-    replyUs === null ? 'No reply has arrived.' : `Reply after ${timeSpanText(replyUs)}${isLocal ? ', without asking another server' : ''}.`;
+    replyUs === null
+      ? 'No reply has arrived.'
+      : `Reply after ${timeSpanText(replyUs)}${isLocal ? ', without asking another server' : ''}.`;
   if (what === 'connect') return { title: `${client} asks ${server} for a session`, summary };
-  return { title: replyUs === null ? `${client} sends a ${what} to ${server}` : `${server} answers ${client}’s ${what}`, summary };
+  return {
+    title: replyUs === null ? `${client} sends a ${what} to ${server}` : `${server} answers ${client}’s ${what}`,
+    summary,
+  };
 }
 
-function writeHeading({ client, leader, txn, fate, acks, voters, watchers, loggers, quorumUs, replyUs }: WriteFacts): Heading {
+function writeHeading({
+  client,
+  leader,
+  txn,
+  fate,
+  acks,
+  voters,
+  watchers,
+  loggers,
+  quorumUs,
+  replyUs,
+}: WriteFacts): Heading {
   const write = `${client === null ? 'write' : `${client}’s write`} ${zxidText(txn.zxid)}`;
   const subject = client === null ? `Write ${zxidText(txn.zxid)}` : write;
 
-  if (fate === 'open') return { title: `${subject} is waiting`, summary: `It has acks from ${acks} of ${pluralize(voters, 'voter')}.` };
+  if (fate === 'open') {
+    return { title: `${subject} is waiting`, summary: `It has acks from ${acks} of ${pluralize(voters, 'voter')}.` };
+  }
 
   const who = loggers.length > LOGGERS_MAX ? pluralize(loggers.length, 'server') : joinWithAnd(loggers) || 'No server';
   const unacked = `${leader} never got a quorum’s acks. ${who} had logged it`;
   if (fate === 'orphaned') return { title: `${subject} has lost its leader`, summary: `${unacked}.` };
   if (fate === 'kept') return { title: `${subject} survives`, summary: `${unacked}, and the next leader has it.` };
-  if (fate === 'dropped') return { title: `${subject} is discarded`, summary: `${unacked}, but the next leader doesn’t have it.` };
+
+  if (fate === 'dropped') {
+    return { title: `${subject} is discarded`, summary: `${unacked}, but the next leader doesn’t have it.` };
+  }
 
   const summary = `Quorum after ${timeSpanText(quorumUs)}${replyUs === null ? '' : `, reply after ${timeSpanText(replyUs)}`}.`;
-  if (watchers.length > 0)
+  if (watchers.length > 0) {
     return {
       title: `${subject} fires ${watchers.length === 1 ? `${watchers[0]}’s watch` : `${watchers.length} clients’ watches`}`,
       summary,
     };
-  if (client !== null && txn.body.type === 'createSession') return { title: `${leader} opens ${client}’s session`, summary };
+  }
+
+  if (client !== null && txn.body.type === 'createSession') {
+    return { title: `${leader} opens ${client}’s session`, summary };
+  }
+
   return { title: `${leader} ${txn.body.type === 'error' ? 'rejects' : 'commits'} ${write}`, summary };
 }

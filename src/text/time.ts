@@ -1,6 +1,9 @@
 /** Formats virtual times and speeds. Times are in virtual microseconds. */
 
-/** Formats a time to the microsecond, such as `5.091736 s`. The fixed number of decimals keeps the text steady while time runs. */
+/**
+ * Formats a time to the microsecond, such as `5.091736 s`. The fixed number of decimals keeps the text steady while
+ * time runs.
+ */
 export function timeText(us: number): string {
   const whole = Math.max(0, Math.floor(us));
   const fraction = String(whole % 1_000_000).padStart(6, '0');

@@ -6,7 +6,10 @@ const ZKCLI_COMMANDS: readonly Usage[] = [
   ['ls [-s] [-w] [-R] path', 'List the children, or with -R the subtree'],
   ['get [-s] [-w] [-b] [-x] path', 'Read the data, or its base64 (-b) or hex (-x)'],
   ['stat [-w] path', 'Show the Stat: versions, zxids, and owner'],
-  ['create [-s] [-e] [-c] [-t ttl] path [data] [acl]', 'Create a znode: sequential, ephemeral, a container, or with a TTL in ms'],
+  [
+    'create [-s] [-e] [-c] [-t ttl] path [data] [acl]',
+    'Create a znode: sequential, ephemeral, a container, or with a TTL in ms',
+  ],
   ['set [-s] [-v version] [-b] path data', 'Replace the data, given in base64 with -b'],
   ['delete [-v version] path', 'Delete a znode that has no children'],
   ['deleteall [-b batch] path', 'Delete a znode and its subtree'],
@@ -58,8 +61,14 @@ const SHELL_ADVICE: readonly (readonly [RegExp, string])[] = [
   [/^(?:history|redo)\b/, 'Press Up and Down to recall earlier commands.'],
   [/^printwatches\b/, 'This prompt always prints watch events.'],
   [/^version$/, 'Type “srvr” for the server’s version.'],
-  [/^(?:\$ )?\S*zkCli\b/, 'You’re already in zkCli. Type “connect” for a new session, or choose another client for a second terminal.'],
-  [/^(?:\$ )?(?:echo|telnet|nc|\S*zkServer)\b/, 'Type a four-letter word by itself, such as “srvr”, or with a server, as in “ruok s2”.'],
+  [
+    /^(?:\$ )?\S*zkCli\b/,
+    'You’re already in zkCli. Type “connect” for a new session, or choose another client for a second terminal.',
+  ],
+  [
+    /^(?:\$ )?(?:echo|telnet|nc|\S*zkServer)\b/,
+    'Type a four-letter word by itself, such as “srvr”, or with a server, as in “ruok s2”.',
+  ],
 ];
 
 /** Returns null for any other command. */
@@ -70,7 +79,10 @@ export function answerShellCommand(command: string): string | null {
 
 function helpText(): string {
   return [
-    section('ZKCLI’S COMMANDS\n-s adds the Stat, -w sets a watch that fires once, and -v requires a version.', ZKCLI_COMMANDS),
+    section(
+      'ZKCLI’S COMMANDS\n-s adds the Stat, -w sets a watch that fires once, and -v requires a version.',
+      ZKCLI_COMMANDS,
+    ),
     section('ZABLAB’S OWN COMMANDS\nzkCli doesn’t have these.', OWN_REQUESTS),
     section('ZABLAB’S RECIPES\nZooKeeper has no such requests. Each one is made of ordinary ones.', RECIPES),
   ].join('\n\n');

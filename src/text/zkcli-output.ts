@@ -88,7 +88,12 @@ function statLines(stat: StatRows | null): readonly string[] {
 }
 
 /** Returns what zkCli's watcher prints. An event about the connection has the type None, and neither a path nor a zxid. */
-export function watchedEventLines(state: string, type = 'None', path: string | null = null, zxid = -1): readonly string[] {
+export function watchedEventLines(
+  state: string,
+  type = 'None',
+  path: string | null = null,
+  zxid = -1,
+): readonly string[] {
   return ['WATCHER::', `WatchedEvent state:${state} type:${type} path:${path} zxid: ${zxid}`];
 }
 

@@ -4,9 +4,9 @@ import { base64OfBytes } from '../base/base64.ts';
 import { bytesOfUtf8, noBytes, utf8OfBytes, type Bytes } from '../base/bytes.ts';
 import type { ClientFact } from '../zookeeper/client/note.ts';
 import type { OutputLine } from '../zookeeper/client/sequence.ts';
-import type { CommandVariant } from '../zookeeper/client/zkcli.ts';
 import { CONFIG_NODE } from '../zookeeper/client/zkcli-operations.ts';
 import { formatResult } from '../zookeeper/client/zkcli-result.ts';
+import type { CommandVariant } from '../zookeeper/client/zkcli.ts';
 import { dateText } from '../zookeeper/server/config/java-text.ts';
 import type { Operation } from '../zookeeper/server/protocol.ts';
 import { limitsPath } from '../zookeeper/server/tree/quota.ts';
@@ -19,7 +19,10 @@ type SequenceReply = Extract<ClientFact, { readonly type: 'client-sequence-done'
 /** The second line is ours. */
 export const NOT_CONNECTED: readonly string[] = ['Not connected', 'Type “connect” to open a new session.'];
 
-/** A real ensemble lists its servers in /zookeeper/config even if it can't be reconfigured, so an empty line would mislead. */
+/**
+ * A real ensemble lists its servers in /zookeeper/config even if it can't be reconfigured, so an empty line would
+ * mislead.
+ */
 const EMPTY_CONFIG: readonly string[] = [
   'Zablab lists the servers here only with “reconfigEnabled: true”. Type “conf” for a server’s configuration.',
 ];
@@ -65,7 +68,11 @@ function dataText(data: Bytes, variant: CommandVariant | undefined): string {
 }
 
 const HEX_RULE = `+${'-'.repeat(8)}+${'-'.repeat(49)}+${'-'.repeat(16)}+`;
-const HEX_HEAD = [`         +${'-'.repeat(49)}+`, '         |  0  1  2  3  4  5  6  7  8  9  a  b  c  d  e  f |', HEX_RULE];
+const HEX_HEAD = [
+  `         +${'-'.repeat(49)}+`,
+  '         |  0  1  2  3  4  5  6  7  8  9  a  b  c  d  e  f |',
+  HEX_RULE,
+];
 
 /** Netty's ByteBufUtil.prettyHexDump. */
 function hexDump(data: Bytes): string {

@@ -28,8 +28,14 @@ type Tense = 'present' | 'past';
 
 /** One sentence for each thing that's wrong, the worst first. Empty if nothing is. */
 export function describeEndState({ leader, isQuorumPossible: isPossible, outsiders, brokenRules }: EndState): string[] {
-  const noQuorum = isPossible ? 'No leader has a quorum.' : 'There’s no quorum, because too few voters are running and in contact.';
-  return [...(leader === null ? [noQuorum] : []), ...brokenRules.map((rule) => describeBrokenRule(rule)), ...describeOutsiders(outsiders)];
+  const noQuorum = isPossible
+    ? 'No leader has a quorum.'
+    : 'There’s no quorum, because too few voters are running and in contact.';
+  return [
+    ...(leader === null ? [noQuorum] : []),
+    ...brokenRules.map((rule) => describeBrokenRule(rule)),
+    ...describeOutsiders(outsiders),
+  ];
 }
 
 export function describeBrokenRule({ text, found }: BrokenRule, tense: Tense = 'present'): string {

@@ -36,18 +36,27 @@ export function findEndState(ensemble: Ensemble, { state }: Checker): EndState {
   const brokenRules = state.rules
     .filter((rule) => !rule.holds(ensemble) && !rule.isExcused(ensemble))
     .map((rule) => ({ kind: rule.kind, text: rule.text, found: rule.describeActual(ensemble) }));
-  if (quorum === null) return { leader: null, isQuorumPossible: isQuorumPossible(ensemble), outsiders: [], brokenRules };
+  if (quorum === null) {
+    return { leader: null, isQuorumPossible: isQuorumPossible(ensemble), outsiders: [], brokenRules };
+  }
+
   const outsiders = currentServers(ensemble)
     .filter((server) => !quorum.members.includes(server))
     .filter(({ node }) => isRunning(world, node) || processStatus(world, node) === 'starting')
     .map((server) => ({ name: server.name, why: findOutsiderReason(ensemble, server, quorum.leader) }));
+
   return { leader: quorum.leader.name, isQuorumPossible: true, outsiders, brokenRules };
 }
 
-export function findOutsiderReason(ensemble: Ensemble, { node, refs }: ServerHandle, leader: ServerHandle): Outsider['why'] {
+export function findOutsiderReason(
+  ensemble: Ensemble,
+  { node, refs }: ServerHandle,
+  leader: ServerHandle,
+): Outsider['why'] {
   const { world } = ensemble;
   if (!canRoundTrip(world, node, leader.node)) return 'cut-off';
   if (peek(world.parts, nodeOf(world, node).disk).faults.full) return 'full-disk';
+
   const { state } = peek(world.parts, refs.peer);
   const isLearner = isRunning(world, node) && (state === 'FOLLOWING' || state === 'OBSERVING');
   const hasFoundLeader = isLearner && peek(world.parts, refs.learner).leader === leader.sid;

@@ -4,7 +4,12 @@ import type { Finding } from '../serverlog/diagnosis/finding.ts';
 import { describeWorstIncident, listIncidents, type IncidentLine } from '../serverlog/incident-lines.ts';
 import type { ServerState } from '../serverlog/log-patterns.ts';
 import { formatReportAsMarkdown } from '../serverlog/markdown.ts';
-import { formatLogEvent, explainMissingRootCause, describeLeaderOverlap, type IncidentReport } from '../serverlog/report.ts';
+import {
+  formatLogEvent,
+  explainMissingRootCause,
+  describeLeaderOverlap,
+  type IncidentReport,
+} from '../serverlog/report.ts';
 import type { LogEvent, TimeSpan } from '../serverlog/source.ts';
 import type { LoggedServer } from '../serverlog/timeline.ts';
 import { longestSpan, findLeaderTerms } from '../serverlog/two-leaders.ts';
@@ -19,7 +24,10 @@ export interface IncidentEvent {
 
 export interface IncidentLane {
   readonly name: string;
-  /** `epoch` is empty unless the server is the established leader. A process ends at an unknown time while it's `absent` from the log. */
+  /**
+   * `epoch` is empty unless the server is the established leader. A process ends at an unknown time while it's `absent`
+   * from the log.
+   */
   readonly bars: readonly (TimeSpan & { readonly state: ServerState | 'absent'; readonly epoch: string })[];
 }
 
@@ -43,7 +51,8 @@ export interface IncidentChoice extends Omit<IncidentLine, 'incident'> {
 }
 
 /** The whole report, with the details of the worst incident. */
-export interface Incident extends IncidentDetails, Pick<IncidentReport, 'others' | 'unrecognized' | 'warnings' | 'caveats' | 'spansDays'> {
+export interface Incident
+  extends IncidentDetails, Pick<IncidentReport, 'others' | 'unrecognized' | 'warnings' | 'caveats' | 'spansDays'> {
   /** Worst first. Empty unless there are several incidents. */
   readonly choices: readonly IncidentChoice[];
   readonly markdown: string;
@@ -64,7 +73,17 @@ export function incidentViewModel(report: IncidentReport): Incident {
     ...line,
     details: i === 0 ? worst : detailsOf(report, incident, events, OTHER_EVENTS_MAX),
   }));
-  return { ...worst, others, unrecognized, warnings, caveats, spansDays, choices, markdown: formatReportAsMarkdown(report) };
+
+  return {
+    ...worst,
+    others,
+    unrecognized,
+    warnings,
+    caveats,
+    spansDays,
+    choices,
+    markdown: formatReportAsMarkdown(report),
+  };
 }
 
 function detailsOf(
@@ -80,11 +99,18 @@ function detailsOf(
     0,
     events.findIndex(({ atMs }) => atMs >= (rootCause?.atMs ?? incident?.outages[0].fromMs ?? others[0]?.atMs ?? 0)),
   );
+
   const first = Math.max(0, Math.min(focus - eventsMax / 2, events.length - eventsMax));
   const overlaps = report.twoLeaders.filter((span) => isWithin(span, window));
+
   // With several incidents, their list gives each one's length.
   const length = report.incidents.length === 1 ? describeWorstIncident(report) : null;
-  const sentences = [rootCause?.summary ?? explainMissingRootCause(report), length, describeLeaderOverlap(report, incident)];
+  const sentences = [
+    rootCause?.summary ?? explainMissingRootCause(report),
+    length,
+    describeLeaderOverlap(report, incident),
+  ];
+
   return {
     rootCause,
     window,
@@ -97,23 +123,35 @@ function detailsOf(
       .slice(0, LANES_MAX)
       .map((server) => laneOf(server, window)),
     twoLeaders: longestSpan(overlaps.map(({ fromMs, toMs }) => ({ fromMs, toMs }))),
-    events: events
-      .slice(first, first + eventsMax)
-      .map((event) => ({ atMs: event.atMs, server: event.server, text: formatLogEvent(event), file: event.file, line: event.line })),
+    events: events.slice(first, first + eventsMax).map((event) => ({
+      atMs: event.atMs,
+      server: event.server,
+      text: formatLogEvent(event),
+      file: event.file,
+      line: event.line,
+    })),
     eventCount: events.length,
     focus: focus - first,
   };
 }
 
-function windowOf(servers: readonly LoggedServer[], cause: Finding | null, incident: LogIncident | undefined): TimeSpan {
+function windowOf(
+  servers: readonly LoggedServer[],
+  cause: Finding | null,
+  incident: LogIncident | undefined,
+): TimeSpan {
   const starts = servers.map(({ periods, firstMs }) => periods[0]?.fromMs ?? firstMs);
   const quoted = (cause?.evidence ?? []).flatMap(({ quotes }) => quotes.map(({ atMs }) => atMs));
   const worst = incident?.outages[0];
-  const times = worst === undefined ? quoted : [...quoted, worst.fromMs, worst.end === 'recovered' ? worst.toMs : worst.fromMs];
+  const times =
+    worst === undefined ? quoted : [...quoted, worst.fromMs, worst.end === 'recovered' ? worst.toMs : worst.fromMs];
   const fromMs = Math.min(...starts, ...times);
   const toMs = Math.max(...servers.map(({ lastMs }) => lastMs));
   if (toMs - fromMs <= FULL_WINDOW_MAX_MS || times.length === 0) return { fromMs, toMs: Math.max(toMs, fromMs + 1) };
-  return { fromMs: Math.max(fromMs, Math.min(...times) - MARGIN_MS), toMs: Math.min(toMs, Math.max(...times) + MARGIN_MS) };
+  return {
+    fromMs: Math.max(fromMs, Math.min(...times) - MARGIN_MS),
+    toMs: Math.min(toMs, Math.max(...times) + MARGIN_MS),
+  };
 }
 
 function isWithin({ fromMs, toMs }: TimeSpan, window: TimeSpan): boolean {
@@ -122,7 +160,9 @@ function isWithin({ fromMs, toMs }: TimeSpan, window: TimeSpan): boolean {
 
 function laneOf(server: LoggedServer, window: TimeSpan): IncidentLane {
   const terms = findLeaderTerms(server).filter((term) => term.fromMs < window.toMs && term.toMs >= window.fromMs);
-  const absences = server.absences.filter(({ fromMs }) => fromMs > -Infinity).map((span) => ({ ...span, state: 'absent' as const }));
+  const absences = server.absences
+    .filter(({ fromMs }) => fromMs > -Infinity)
+    .map((span) => ({ ...span, state: 'absent' as const }));
   const longest = [...server.periods, ...absences]
     .filter((span) => isWithin(span, window))
     .sort((a, b) => Math.min(b.toMs, window.toMs) - b.fromMs - (Math.min(a.toMs, window.toMs) - a.fromMs));
@@ -132,5 +172,6 @@ function laneOf(server: LoggedServer, window: TimeSpan): IncidentLane {
     toMs: Math.min(toMs, window.toMs),
     epoch: state === 'leading' ? (terms.find((term) => term.fromMs >= fromMs && term.fromMs <= toMs)?.epoch ?? '') : '',
   }));
+
   return { name: server.name, bars: bars.sort((a, b) => a.fromMs - b.fromMs) };
 }

@@ -1,13 +1,16 @@
-/** Decides whether a real server would start with a zoo.cfg or a Compose file, and names whatever that verdict doesn't cover. */
+/**
+ * Decides whether a real server would start with a zoo.cfg or a Compose file, and names whatever that verdict doesn't
+ * cover.
+ */
 import { joinWithAnd, pluralize } from '../base/english.ts';
+import { describeAssumedReleases } from '../mutations/releases.ts';
 import { InputError } from '../scenario/input-error.ts';
+import type { RawSetting } from '../scenario/settings/setting-handlers.ts';
 import { parseComposeFile, type ComposeService } from './compose-file.ts';
 import { configFileKind, type ConfigFileKind } from './file-kind.ts';
 import { findStartupError, formatStartupError } from './zoo-cfg-errors.ts';
 import { parseSettings, unknownSettingWarnings } from './zoo-cfg-settings.ts';
-import type { RawSetting } from '../scenario/settings/setting-handlers.ts';
 import { findZooCfgWarnings, NO_CLIENT_PORT_WARNING, type ZooCfgTarget } from './zoo-cfg-warnings.ts';
-import { describeAssumedReleases } from '../mutations/releases.ts';
 
 export interface ConfigCheck {
   readonly name: string;
@@ -24,11 +27,15 @@ export interface ConfigFile {
   readonly text: string;
   /** Reads a file next to this one in the same way; null if there is none. */
   readonly readFile: (name: string) => string | null;
-  /** Whether a path, relative to this file, is a directory on this machine. Omitted if there's no way to look, as in a browser. */
+  /**
+   * Whether a path, relative to this file, is a directory on this machine. Omitted if there's no way to look, as in a
+   * browser.
+   */
   readonly hasDirectory?: (path: string) => boolean;
 }
 
-const POD_ADVICE = "Copy the pod's zoo.cfg out, and check that. For example: kubectl exec POD -- cat /conf/zoo.cfg > zoo.cfg";
+const POD_ADVICE =
+  "Copy the pod's zoo.cfg out, and check that. For example: kubectl exec POD -- cat /conf/zoo.cfg > zoo.cfg";
 const CONTAINER_ADVICE =
   "To check a container's configuration, copy it out first. For example: docker exec NAME cat /conf/zoo.cfg > zoo.cfg";
 const WRONG_KINDS: Readonly<Partial<Record<ConfigFileKind, string>>> = {
@@ -43,6 +50,7 @@ export function checkConfigFile(file: ConfigFile, preset: string | null): Config
   const text = decodeText(file.text);
   const kind = configFileKind(name, text);
   if (kind === 'compose') return checkCompose(text, name, preset);
+
   const mismatch = (kind === null ? undefined : WRONG_KINDS[kind]) ?? whyNoConfig(text, name);
   if (mismatch !== null) return [uncheckedResult(name, mismatch)];
 
@@ -68,7 +76,8 @@ function checkDynamicFile({ name, text }: ConfigFile, preset: string | null): Co
   const refusal = findStartupError(ANY_STATIC_FILE, () => members, preset);
   if (refusal !== null) return refusedResult(name, formatStartupError(refusal));
 
-  const verdict = 'no errors found in this dynamic configuration file. Whether a server starts also depends on its zoo.cfg';
+  const verdict =
+    'no errors found in this dynamic configuration file. Whether a server starts also depends on its zoo.cfg';
   return { name, outcome: 'partial', verdict, warnings: [] };
 }
 
@@ -105,21 +114,34 @@ function checkZooCfg(
 ): ConfigCheck {
   const values = new Map(settings.map(({ key, value }) => [key, value]));
   const dynamic = values.get('dynamicConfigFile');
-  const lacksMembers = dynamic !== undefined && (readFile(dynamic) ?? readFile(dynamic.replace(/^.*[\\/]/, ''))) === null;
+  const lacksMembers =
+    dynamic !== undefined && (readFile(dynamic) ?? readFile(dynamic.replace(/^.*[\\/]/, ''))) === null;
+
   // If even its directory is missing, the path is meant for another machine.
   const isElsewhere = lacksMembers && hasDirectory?.(dynamic.replace(/[^\\/]*$/, '')) !== true;
   const refusal = findStartupError(text, isElsewhere ? () => ANY_MEMBERS : readFile, preset);
   const unknownKeys = unknownSettingWarnings(settings);
   if (refusal !== null) {
-    const advice = lacksMembers && !isElsewhere ? [`${name}: if ${dynamic} exists on the server, put a copy next to the zoo.cfg.`] : [];
+    const advice =
+      lacksMembers && !isElsewhere
+        ? [`${name}: if ${dynamic} exists on the server, put a copy next to the zoo.cfg.`]
+        : [];
     return { ...refusedResult(name, formatStartupError(refusal)), warnings: [...unknownKeys, ...advice] };
   }
-  const problems = findZooCfgWarnings(text, readFile, target).filter((each) => !lacksMembers || !each.startsWith(NO_CLIENT_PORT_WARNING));
+
+  const problems = findZooCfgWarnings(text, readFile, target).filter(
+    (each) => !lacksMembers || !each.startsWith(NO_CLIENT_PORT_WARNING),
+  );
   const warnings = [...unknownKeys, ...problems.map((problem) => `${name}: warning: ${problem}`)];
   const members = lacksMembers ? [`the members (${dynamic} isn't here, so put a copy next to the zoo.cfg)`] : [];
   const unchecked = [...members, ...findUncheckedSettings(values), ...alsoUnchecked];
   if (unchecked.length === 0) return { name, outcome: 'starts', verdict: 'starts', warnings };
-  return { name, outcome: 'partial', verdict: `no errors found, but Zablab didn't check ${joinWithAnd(unchecked)}`, warnings };
+  return {
+    name,
+    outcome: 'partial',
+    verdict: `no errors found, but Zablab didn't check ${joinWithAnd(unchecked)}`,
+    warnings,
+  };
 }
 
 const FILE_KEY = /Store\.(?:location|passwordPath)$|^oraclePath$/;
@@ -135,7 +157,9 @@ function findUncheckedSettings(values: ReadonlyMap<string, string>): string[] {
       if (FILE_KEY.test(key)) return `the file in ${key}`;
       return CLASS_KEY.test(key) && !BUILT_IN_CLASS.test(value) ? `the class in ${key}` : [];
     }),
-    ...(values.get('quorum.auth.enableSasl')?.toLowerCase() === 'true' ? ['the JAAS file that quorum.auth.enableSasl needs'] : []),
+    ...(values.get('quorum.auth.enableSasl')?.toLowerCase() === 'true'
+      ? ['the JAAS file that quorum.auth.enableSasl needs']
+      : []),
     ...(lacksNetty ? ['whether the JVM selects NettyServerCnxnFactory, which secureClientPort needs'] : []),
   ];
 }
@@ -146,18 +170,33 @@ function checkCompose(text: string, file: string, preset: string | null): Config
     compose = parseComposeFile(text, file);
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
-    return [uncheckedResult(file, error.place.line === 0 ? error.what : `line ${error.place.line}:${error.place.column}: ${error.what}`)];
+    return [
+      uncheckedResult(
+        file,
+        error.place.line === 0 ? error.what : `line ${error.place.line}:${error.place.column}: ${error.what}`,
+      ),
+    ];
   }
+
   const { servers, skipped, hasIncludes } = compose;
-  if (servers.length === 0)
-    return [uncheckedResult(file, `This Compose file has no ZooKeeper service that Zablab recognizes. ${CONTAINER_ADVICE}`)];
-  const checks = servers.map((service, i) => checkService(service, `${file} (${service.name})`, servers.slice(0, i), preset));
+  if (servers.length === 0) {
+    return [
+      uncheckedResult(file, `This Compose file has no ZooKeeper service that Zablab recognizes. ${CONTAINER_ADVICE}`),
+    ];
+  }
+
+  const checks = servers.map((service, i) =>
+    checkService(service, `${file} (${service.name})`, servers.slice(0, i), preset),
+  );
   const notes = [
     ...(skipped.length === 0
       ? []
       : [`skipped ${joinWithAnd(skipped)}, which ${skipped.length === 1 ? "doesn't" : "don't"} run a ZooKeeper image`]),
-    ...(hasIncludes ? ['skipped the files under "include". To cover them, check the output of `docker compose config`'] : []),
+    ...(hasIncludes
+      ? ['skipped the files under "include". To cover them, check the output of `docker compose config`']
+      : []),
   ];
+
   return [
     ...checks,
     ...(checks.some(({ outcome }) => outcome === 'refused') ? [] : summarizeServices(file, servers)),
@@ -172,6 +211,7 @@ function summarizeServices(file: string, services: readonly ComposeService[]): C
     service.start.lines.some((line) => line.startsWith('dynamicConfigFile')) ||
     findConflicts(service, services.slice(0, i)).length > 0;
   if (services.length < 2 || services.some(isUnclear)) return [];
+
   const namesOf = (some: readonly ComposeService[]): string => joinWithAnd(some.map(({ name }) => name));
   const alone = services.filter((service) => idsOf(service).length < 2);
   const ensembles: ComposeService[][] = [];
@@ -180,26 +220,45 @@ function summarizeServices(file: string, services: readonly ComposeService[]): C
     if (own === undefined) ensembles.push([service]);
     else own.push(service);
   }
+
   const parts = ensembles.map((members) => {
     const size = Math.max(...members.map((each) => idsOf(each).length));
     const verb = members.length === size ? 'form' : `${members.length === 1 ? 'is' : 'are'} part of`;
     return `${namesOf(members)} ${verb} an ensemble of ${pluralize(size, 'server')}`;
   });
-  const apart = alone.length === 0 ? [] : [`${namesOf(alone)} ${alone.length === 1 ? 'runs on its own' : 'each run on their own'}`];
+
+  const apart =
+    alone.length === 0 ? [] : [`${namesOf(alone)} ${alone.length === 1 ? 'runs on its own' : 'each run on their own'}`];
+
   // Different IDs, or another service's list, show that they were meant to work together.
-  const isMistake = new Set(alone.map(sidOf)).size > 1 || alone.some(({ name }) => ensembles.flat().flatMap(hostsOf).includes(name));
+  const isMistake =
+    new Set(alone.map(sidOf)).size > 1 || alone.some(({ name }) => ensembles.flat().flatMap(hostsOf).includes(name));
   const warning = `${file}: warning: ${namesOf(alone)} won't share any data. To form an ensemble, give every service the same list of servers in ZOO_SERVERS (ZOOKEEPER_SERVERS in Confluent's image).`;
-  return [{ name: file, outcome: 'summary', verdict: [...parts, ...apart].join('; '), warnings: isMistake ? [warning] : [] }];
+  return [
+    { name: file, outcome: 'summary', verdict: [...parts, ...apart].join('; '), warnings: isMistake ? [warning] : [] },
+  ];
 }
 
-function checkService(service: ComposeService, name: string, earlier: readonly ComposeService[], preset: string | null): ConfigCheck {
+function checkService(
+  service: ComposeService,
+  name: string,
+  earlier: readonly ComposeService[],
+  preset: string | null,
+): ConfigCheck {
   const { start, release, ignored, hasOwnNetwork } = service;
   if ('unknown' in start) return uncheckedResult(name, `Zablab can't check this service, because ${start.unknown}.`);
+
   const { sid, lines, refusals, unchecked } = start;
   const ids = idsOf(service);
   const text = `${lines.join('\n')}\n`;
+
   // Line numbers in the generated file would mean nothing to the reader.
-  const settings = parseSettings(text, name).map(({ key, value }) => ({ key, value, place: { file: name, line: 0, column: 0 } }));
+  const settings = parseSettings(text, name).map(({ key, value }) => ({
+    key,
+    value,
+    place: { file: name, line: 0, column: 0 },
+  }));
+
   const isEnsemble = ids.length > 1 || (ids.length === 1 && lines.includes('standaloneEnabled=false'));
   const [refusal] = [
     ...earlier.flatMap((other) =>
@@ -209,12 +268,22 @@ function checkService(service: ComposeService, name: string, earlier: readonly C
     ),
     ...refusals,
     ...(sid === null || /^[+-]?\d+$/.test(sid) ? [] : [`serverid ${sid} is not a number`]),
-    ...(sid !== null && isEnsemble && !ids.some((id) => Number(id) === Number(sid)) ? [`My id ${sid} not in the peer list`] : []),
+    ...(sid !== null && isEnsemble && !ids.some((id) => Number(id) === Number(sid))
+      ? [`My id ${sid} not in the peer list`]
+      : []),
   ];
+
   const result =
     refusal === undefined
-      ? checkZooCfg({ name, text, readFile: () => null }, settings, preset, { release: preset ?? release, sid, hasOwnNetwork }, unchecked)
+      ? checkZooCfg(
+          { name, text, readFile: () => null },
+          settings,
+          preset,
+          { release: preset ?? release, sid, hasOwnNetwork },
+          unchecked,
+        )
       : refusedResult(name, refusal);
+
   const isFirstOfRelease = preset === null && release !== null && earlier.every((other) => other.release !== release);
   const assumed = describeAssumedReleases(isFirstOfRelease ? [release] : []).map((note) => `${note}.`);
   const notes = [
@@ -222,6 +291,7 @@ function checkService(service: ComposeService, name: string, earlier: readonly C
     ...ignored.map((key) => `${key} has no effect, because this image doesn't read it.`),
     ...findConflicts(service, earlier),
   ];
+
   return { ...result, warnings: [...result.warnings, ...notes.map((each) => `${name}: warning: ${each}`)] };
 }
 
@@ -245,7 +315,9 @@ function hostsOf(service: ComposeService): string[] {
 
 /** Services are in one ensemble if they list each other, or one of the same hosts. */
 function arePeers(a: ComposeService, b: ComposeService): boolean {
-  return hostsOf(a).some((host) => hostsOf(b).includes(host)) || (hostsOf(a).includes(b.name) && hostsOf(b).includes(a.name));
+  return (
+    hostsOf(a).some((host) => hostsOf(b).includes(host)) || (hostsOf(a).includes(b.name) && hostsOf(b).includes(a.name))
+  );
 }
 
 function findConflicts(service: ComposeService, others: readonly ComposeService[]): string[] {
@@ -253,7 +325,11 @@ function findConflicts(service: ComposeService, others: readonly ComposeService[
   const namesake = peers.find((other) => sidOf(other) !== null && sidOf(other) === sidOf(service));
   const stranger = peers.find((other) => idsOf(other).join() !== idsOf(service).join());
   return [
-    ...(namesake === undefined ? [] : [`${namesake.name} also has the ID ${sidOf(service)}. Each server needs its own.`]),
-    ...(stranger === undefined ? [] : [`${stranger.name} has a different list of servers. All servers need the same one.`]),
+    ...(namesake === undefined
+      ? []
+      : [`${namesake.name} also has the ID ${sidOf(service)}. Each server needs its own.`]),
+    ...(stranger === undefined
+      ? []
+      : [`${stranger.name} has a different list of servers. All servers need the same one.`]),
   ];
 }

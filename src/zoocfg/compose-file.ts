@@ -1,4 +1,7 @@
-/** Derives the zoo.cfg that each ZooKeeper service in a Compose file would generate, and accounts for each of its variables. */
+/**
+ * Derives the zoo.cfg that each ZooKeeper service in a Compose file would generate, and accounts for each of its
+ * variables.
+ */
 import { readYaml } from '../scenario/yaml-text.ts';
 import { findImage, guessRepository, type ImageStart } from './images.ts';
 
@@ -41,9 +44,11 @@ export function parseComposeFile(
 /** Variables that only a server has. Applications have ZOOKEEPER_SERVERS too. */
 const SERVER_ID_VARIABLES = ['ZOO_MY_ID', 'ZOO_SERVER_ID', 'ZOOKEEPER_SERVER_ID'];
 /** Variables that don't affect whether a server starts. */
-const HARMLESS = /^(?:TZ|LANG|LANGUAGE|LC_\w+|BITNAMI_DEBUG|ZOO_HC_TIMEOUT|ZOO_LOG_LEVEL|ZOO_LOG4J_PROP|ZOOKEEPER_(?:TOOLS_)?LOG4J_\w+)$/;
+const HARMLESS =
+  /^(?:TZ|LANG|LANGUAGE|LC_\w+|BITNAMI_DEBUG|ZOO_HC_TIMEOUT|ZOO_LOG_LEVEL|ZOO_LOG4J_PROP|ZOOKEEPER_(?:TOOLS_)?LOG4J_\w+)$/;
 /** Variables that the scripts may read, for what lies outside the zoo.cfg. */
-const OUTSIDE_CONFIG = /^ZOO_(?:CONF_DIR|LOG_DIR|HEAP_SIZE|FIPS_MODE|NOEXEC|DATADIR_\w+|DAEMON\w*|ADMIN_SERVER_ADDRESS|TLS_\w+_TYPE)$/;
+const OUTSIDE_CONFIG =
+  /^ZOO_(?:CONF_DIR|LOG_DIR|HEAP_SIZE|FIPS_MODE|NOEXEC|DATADIR_\w+|DAEMON\w*|ADMIN_SERVER_ADDRESS|TLS_\w+_TYPE)$/;
 /** Keys of a service that are read here, or that don't affect whether its server starts. */
 const KNOWN_KEYS = new Set(
   [
@@ -69,16 +74,22 @@ function parseService(name: string, service: Entries): ComposeService | null {
     published: [],
     hasOwnNetwork,
   });
+
   const isHidden = /^(?:zookeeper|zoo|zk)[-_]?\d*$/.test(name) && (reference === '' || reference.includes('$'));
-  const hasServerVariables = [...written.keys()].some((key) => SERVER_ID_VARIABLES.includes(key) || (isHidden && key.startsWith('ZOO')));
+  const hasServerVariables = [...written.keys()].some(
+    (key) => SERVER_ID_VARIABLES.includes(key) || (isHidden && key.startsWith('ZOO')),
+  );
   const isServer = repository.endsWith('zookeeper') || hasServerVariables;
   const guess = isServer && findImage(repository) === null ? guessRepository([...written.keys()]) : null;
   const image = findImage(guess ?? repository);
   if (image === null) {
     return isHidden
-      ? unknown("it doesn't name the official, Bitnami, or Confluent image. Copy its zoo.cfg out of the container, and check that")
+      ? unknown(
+          "it doesn't name the official, Bitnami, or Confluent image. Copy its zoo.cfg out of the container, and check that",
+        )
       : null;
   }
+
   const values = new Map([...written].map(([key, value]) => [key, value.replace(WITH_DEFAULT, '$2')]));
   const read = new Set<string>();
   const release = image.isTaggedByRelease ? (/^3\.\d+(?:\.\d+)?/.exec(tag)?.[0] ?? null) : null;
@@ -86,34 +97,55 @@ function parseService(name: string, service: Entries): ComposeService | null {
     read.add(key);
     return values.get(key) || undefined;
   };
+
   const start = allowForChanges(image.start({ names: [...values.keys()], get }, release), service, guess);
   const used = [...values].filter(([key]) => read.has(key));
   const others = [...values.keys()].filter((key) => !read.has(key) && !HARMLESS.test(key));
   const why = findUnknownPart(service, used);
   if (why !== null) return unknown(why);
+
   const ignored = others.filter(
-    (key) => /^(?:ZOO|ZOOKEEPER|ALLOW)_/.test(key) && !OUTSIDE_CONFIG.test(key) && !FROM_FILE.test(key) && guess === null,
+    (key) =>
+      /^(?:ZOO|ZOOKEEPER|ALLOW)_/.test(key) && !OUTSIDE_CONFIG.test(key) && !FROM_FILE.test(key) && guess === null,
   );
+
   const unchecked = [
     ...start.unchecked,
     ...others.filter((key) => !ignored.includes(key)),
     ...used.flatMap(([key, value]) => (value === '' ? `the empty ${key}` : [])),
-    ...used.flatMap(([key]) => [...(written.get(key) ?? '').matchAll(WITH_DEFAULT)].map(([, outer]) => `other values of $${outer}`)),
+    ...used.flatMap(([key]) =>
+      [...(written.get(key) ?? '').matchAll(WITH_DEFAULT)].map(([, outer]) => `other values of $${outer}`),
+    ),
     ...(tag.includes('$') ? ["the image's tag"] : []),
     ...[...service.keys()].flatMap((key) => (KNOWN_KEYS.has(key) || key.startsWith('x-') ? [] : `its "${key}"`)),
   ];
-  return { name, release, start: { ...start, unchecked }, ignored, published: publishedPortsOf(service), hasOwnNetwork };
+
+  return {
+    name,
+    release,
+    start: { ...start, unchecked },
+    ignored,
+    published: publishedPortsOf(service),
+    hasOwnNetwork,
+  };
 }
 
-/** The image's own checks count only if its script surely runs, and sees these variables. `guess` is the image that was assumed. */
+/**
+ * The image's own checks count only if its script surely runs, and sees these variables. `guess` is the image that was
+ * assumed.
+ */
 function allowForChanges(start: ImageStart, service: Entries, guess: string | null): ImageStart {
   const fromFiles = [...environmentOf(service.get('environment')).keys()].filter((key) => FROM_FILE.test(key));
-  const mayDiffer = guess !== null || fromFiles.length > 0 || ['build', 'entrypoint', 'command'].some((key) => service.has(key));
+  const mayDiffer =
+    guess !== null || fromFiles.length > 0 || ['build', 'entrypoint', 'command'].some((key) => service.has(key));
   const hasOwnId = /\/myid\b/.test(mountsOf(service)) || fromFiles.includes('ZOO_SERVER_ID_FILE');
   const unchecked = [...start.unchecked];
   if (guess !== null) unchecked.push(`whether its image starts like "${guess}"`);
   if (hasOwnId) unchecked.push("the file with the server's ID");
-  if (mayDiffer) unchecked.push(...start.refusals.map((refusal) => `whether the usual startup script stops it (${refusal})`));
+  if (mayDiffer) {
+    unchecked.push(...start.refusals.map((refusal) => `whether the usual startup script stops it (${refusal})`));
+  }
+
   return { sid: hasOwnId ? null : start.sid, lines: start.lines, refusals: mayDiffer ? [] : start.refusals, unchecked };
 }
 
@@ -127,7 +159,9 @@ function publishedPortsOf(service: Entries): string[] {
   return [service.get('ports')].flat().flatMap((port) => {
     const long = entriesOf(port);
     const host =
-      typeof port === 'string' ? /^(.*):\d+(?:\/tcp)?$/.exec(port)?.[1] : `${textOf(long.get('host_ip'))}:${textOf(long.get('published'))}`;
+      typeof port === 'string'
+        ? /^(.*):\d+(?:\/tcp)?$/.exec(port)?.[1]
+        : `${textOf(long.get('host_ip'))}:${textOf(long.get('published'))}`;
     return /^(?:[\d.]*:)?[1-9]\d*$/.test(host ?? '') ? (host ?? '').replace(/^(?:0\.0\.0\.0)?:/, '') : [];
   });
 }
@@ -136,7 +170,11 @@ function findUnknownPart(service: Entries, used: readonly (readonly [string, str
   const settings = used.flatMap(([key, value]) => (key.includes('PASSWORD') ? [] : value.replaceAll('$$', '')));
   const variable = /\$\{?\w+\}?/.exec(settings.join(' '))?.[0];
   if (variable !== undefined) return `it depends on ${variable}. ${RESOLVE_ADVICE}`;
-  if (service.has('env_file') || service.has('extends')) return `it takes settings from another file. ${RESOLVE_ADVICE}`;
+
+  if (service.has('env_file') || service.has('extends')) {
+    return `it takes settings from another file. ${RESOLVE_ADVICE}`;
+  }
+
   const hasOwnConfig = /zoo\.cfg|zookeeper\.properties|(?:[:"]|zookeeper)\/conf\b/.test(mountsOf(service));
   return hasOwnConfig ? 'it mounts its own zoo.cfg. Check that file instead' : null;
 }

@@ -25,7 +25,11 @@ interface Image {
 }
 
 const IMAGES: readonly Image[] = [
-  { repository: /^(?:docker\.io\/|(?:.*\/)?(?:library|amd64|arm64v8)\/)?zookeeper$/, isTaggedByRelease: true, start: startOfficial },
+  {
+    repository: /^(?:docker\.io\/|(?:.*\/)?(?:library|amd64|arm64v8)\/)?zookeeper$/,
+    isTaggedByRelease: true,
+    start: startOfficial,
+  },
   { repository: /(?:^|\/)bitnami(?:legacy)?\/zookeeper$/, isTaggedByRelease: true, start: startBitnami },
   { repository: /(?:^|\/)cp-zookeeper$/, isTaggedByRelease: false, start: startConfluent },
 ];
@@ -120,6 +124,7 @@ function startBitnami(env: Environment): ImageStart {
         [`${key}.${store}.password`, `${variable}_${store.toUpperCase()}_PASSWORD`],
       ]),
     );
+
   const lines = [
     'dataDir=/bitnami/zookeeper/data',
     ...linesOf(env, BITNAMI_SETTINGS),
@@ -130,7 +135,10 @@ function startBitnami(env: Environment): ImageStart {
     ...(addresses.length < 2 ? [] : addresses).map(
       (address, i) => `server.${/::(\d+)$/.exec(address)?.[1] ?? i + 1}=${address.replace(/::\d+$/, '')};${port}`,
     ),
-    ...when('ZOO_ENABLE_PROMETHEUS_METRICS', linesOf(env, [['metricsProvider.httpPort', 'ZOO_PROMETHEUS_METRICS_PORT_NUMBER', '7000']])),
+    ...when(
+      'ZOO_ENABLE_PROMETHEUS_METRICS',
+      linesOf(env, [['metricsProvider.httpPort', 'ZOO_PROMETHEUS_METRICS_PORT_NUMBER', '7000']]),
+    ),
     ...when('ZOO_TLS_CLIENT_ENABLE', [
       NETTY_LINE,
       ...linesOf(env, [['secureClientPort', 'ZOO_TLS_PORT_NUMBER', '3181']]),
@@ -139,10 +147,14 @@ function startBitnami(env: Environment): ImageStart {
     ...when('ZOO_TLS_QUORUM_ENABLE', [NETTY_LINE, 'sslQuorum=true', ...storeLines('ssl.quorum', 'ZOO_TLS_QUORUM')]),
     ...linesOf(
       env,
-      env.names.filter((name) => name.startsWith('ZOO_CFG_')).map((name) => [name.slice('ZOO_CFG_'.length).replaceAll('_', '.'), name]),
+      env.names
+        .filter((name) => name.startsWith('ZOO_CFG_'))
+        .map((name) => [name.slice('ZOO_CFG_'.length).replaceAll('_', '.'), name]),
     ),
   ];
-  const mayClash = port === (env.get('ZOO_ADMIN_SERVER_PORT_NUMBER') ?? '8080') && env.get('ZOO_ENABLE_ADMIN_SERVER') === undefined;
+
+  const mayClash =
+    port === (env.get('ZOO_ADMIN_SERVER_PORT_NUMBER') ?? '8080') && env.get('ZOO_ENABLE_ADMIN_SERVER') === undefined;
   return {
     sid: env.get('ZOO_SERVER_ID') ?? '1',
     lines,
@@ -162,7 +174,9 @@ function bitnamiPortRefusals(env: Environment): string[] {
     ...(isYes(env, 'ZOO_ENABLE_ADMIN_SERVER') ? { ZOO_ADMIN_SERVER_PORT_NUMBER: '8080' } : {}),
   }).map(([name, usual]) => ({ name, port: env.get(name) ?? usual }));
   return ports.flatMap(({ name, port }, i) => {
-    if (!/^\d+$/.test(port) || Number(port) < 1024 || Number(port) > 65_535) return `${name} must be from 1024 to 65535, but got "${port}"`;
+    if (!/^\d+$/.test(port) || Number(port) < 1024 || Number(port) > 65_535) {
+      return `${name} must be from 1024 to 65535, but got "${port}"`;
+    }
     const other = ports.slice(0, i).find((each) => each.port === port);
     return other === undefined ? [] : `${other.name} and ${name} are both ${port}`;
   });
@@ -177,27 +191,38 @@ function bitnamiLoginRefusals(env: Environment): string[] {
   const uneven = (prefix: string): string[] => {
     const [users, passwords] = [env.get(`${prefix}_USERS`), env.get(`${prefix}_PASSWORDS`)];
     // A reference to a shell variable may stand for any number of passwords.
-    if (passwords?.startsWith('$') === true || split(users, BITNAMI_SEPARATOR).length === split(passwords, BITNAMI_SEPARATOR).length)
+    if (
+      passwords?.startsWith('$') === true ||
+      split(users, BITNAMI_SEPARATOR).length === split(passwords, BITNAMI_SEPARATOR).length
+    ) {
       return [];
+    }
     return [`${prefix}_USERS and ${prefix}_PASSWORDS must have the same number of entries`];
   };
+
   // Only the JAAS file uses these, and any value is valid there.
   for (const name of ['ZOO_CLIENT_USER', 'ZOO_CLIENT_PASSWORD']) env.get(name);
   return [
     ...(isOpen ? [] : ['the image needs ALLOW_ANONYMOUS_LOGIN=yes or ZOO_ENABLE_AUTH=yes']),
-    ...(hasQuorumAuth ? [...unset.map((name) => `ZOO_ENABLE_QUORUM_AUTH needs ${name}`), ...uneven('ZOO_QUORUM_SERVER')] : []),
+    ...(hasQuorumAuth
+      ? [...unset.map((name) => `ZOO_ENABLE_QUORUM_AUTH needs ${name}`), ...uneven('ZOO_QUORUM_SERVER')]
+      : []),
     ...uneven('ZOO_SERVER'),
   ];
 }
 
 function bitnamiSyntaxRefusals(env: Environment, addresses: readonly string[]): string[] {
   const hasIds = addresses.some((address) => address.includes('::'));
-  const form = hasIds ? /^[^=]+:\d+:\d+(?::observer|:participant)?::\d+$/ : /^[^=]+:\d+:\d+(?::observer|:participant)?$/;
+  const form = hasIds
+    ? /^[^=]+:\d+:\d+(?::observer|:participant)?::\d+$/
+    : /^[^=]+:\d+:\d+(?::observer|:participant)?$/;
   const wrong = addresses.find((address) => !form.test(address));
   const choice = (name: string, allowed: readonly string[]): string[] =>
     [undefined, ...allowed].includes(env.get(name)) ? [] : [`${name} must be one of ${allowed.join(', ')}`];
   return [
-    ...(wrong === undefined ? [] : [`each entry of ZOO_SERVERS must look like zk1:2888:3888${hasIds ? '::1' : ''}, but got "${wrong}"`]),
+    ...(wrong === undefined
+      ? []
+      : [`each entry of ZOO_SERVERS must look like zk1:2888:3888${hasIds ? '::1' : ''}, but got "${wrong}"`]),
     ...['ZOO_TLS_CLIENT_AUTH', 'ZOO_TLS_QUORUM_CLIENT_AUTH'].flatMap((name) => choice(name, ['none', 'want', 'need'])),
     ...choice('ZOO_PEER_TYPE', ['observer', 'participant']),
   ];
@@ -240,6 +265,7 @@ function startConfluent(env: Environment): ImageStart {
       .get(name)
       ?.split(';')
       .map((value, i) => `${key}.${i + 1}=${value}`) ?? [];
+
   const servers = numbered('server', 'ZOOKEEPER_SERVERS');
   const sid = env.get('ZOOKEEPER_SERVER_ID');
   const lines = [
@@ -253,11 +279,15 @@ function startConfluent(env: Environment): ImageStart {
     ...numbered('group', 'ZOOKEEPER_GROUPS'),
     ...numbered('weight', 'ZOOKEEPER_WEIGHTS'),
   ];
+
   const hasPort = (env.get('ZOOKEEPER_CLIENT_PORT') ?? env.get('ZOOKEEPER_SECURE_CLIENT_PORT')) !== undefined;
   const refusals = [
     ...(hasPort ? [] : ['the image needs ZOOKEEPER_CLIENT_PORT or ZOOKEEPER_SECURE_CLIENT_PORT']),
     ...(servers.length > 0 && sid === undefined ? ['ZOOKEEPER_SERVERS needs ZOOKEEPER_SERVER_ID'] : []),
-    ...(env.get('ZOOKEEPER_SERVERS')?.includes('=') === true ? ['ZOOKEEPER_SERVERS must look like zk1:2888:3888;zk2:2888:3888'] : []),
+    ...(env.get('ZOOKEEPER_SERVERS')?.includes('=') === true
+      ? ['ZOOKEEPER_SERVERS must look like zk1:2888:3888;zk2:2888:3888']
+      : []),
   ];
+
   return { sid: sid ?? '1', lines, refusals, unchecked: [] };
 }

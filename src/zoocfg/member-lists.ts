@@ -14,15 +14,21 @@ const VERSIONED_FILE = /^(.*\.dynamic)(?:\.([\da-f]+))?$/;
 
 /** Adds a warning to each accepted file that shares a server with an earlier one, but has another list. */
 export function withMemberWarnings(checks: readonly ConfigCheck[], files: readonly ConfigFile[]): ConfigCheck[] {
-  const accepted = checks.filter(({ outcome }) => outcome === 'starts' || outcome === 'partial').map(({ name }) => name);
-  const current = files.filter(({ name }) => accepted.includes(name) && !files.some((other) => supersedes(other.name, name)));
+  const accepted = checks
+    .filter(({ outcome }) => outcome === 'starts' || outcome === 'partial')
+    .map(({ name }) => name);
+  const current = files.filter(
+    ({ name }) => accepted.includes(name) && !files.some((other) => supersedes(other.name, name)),
+  );
   const lists = current.map((file) => ({ name: file.name, ...readMembersOfFile(file) }));
 
   return checks.map((check) => {
     const own = lists.find(({ name }) => name === check.name);
     if (own === undefined) return check;
 
-    const rivals = lists.slice(0, lists.indexOf(own)).filter((other) => shareServer(own, other) && !areSame(own, other));
+    const rivals = lists
+      .slice(0, lists.indexOf(own))
+      .filter((other) => shareServer(own, other) && !areSame(own, other));
     const unsafe = rivals.find((other) => haveDisjointQuorums(own, other));
     const rival = unsafe ?? rivals[0];
     if (rival === undefined) return check;
@@ -31,11 +37,18 @@ export function withMemberWarnings(checks: readonly ConfigCheck[], files: readon
       unsafe === undefined
         ? 'All servers need the same one once a change is complete.'
         : "Their quorums needn't overlap, so running both can elect two leaders and lose writes. Add or remove one voter at a time.";
-    return { ...check, warnings: [...check.warnings, `${own.name}: warning: ${rival.name} has a different list of servers. ${advice}`] };
+
+    return {
+      ...check,
+      warnings: [...check.warnings, `${own.name}: warning: ${rival.name} has a different list of servers. ${advice}`],
+    };
   });
 }
 
-/** Each `reconfig` leaves the earlier file behind in its directory, and a server uses only the one with the highest version. */
+/**
+ * Each `reconfig` leaves the earlier file behind in its directory, and a server uses only the one with the highest
+ * version.
+ */
 function supersedes(name: string, other: string): boolean {
   const [, stem, version = '0'] = VERSIONED_FILE.exec(name) ?? [];
   const [, otherStem, otherVersion = '0'] = VERSIONED_FILE.exec(other) ?? [];
@@ -57,7 +70,9 @@ function readMembersOfFile({ text, readFile }: ConfigFile): MembersText {
 
 function shareServer(a: MembersText, b: MembersText): boolean {
   const named = a.servers.filter(({ host }) => host !== ANY_HOST);
-  return named.some(({ host, quorumPort }) => b.servers.some((other) => other.host === host && other.quorumPort === quorumPort));
+  return named.some(({ host, quorumPort }) =>
+    b.servers.some((other) => other.host === host && other.quorumPort === quorumPort),
+  );
 }
 
 function areSame(a: MembersText, b: MembersText): boolean {
@@ -67,7 +82,9 @@ function areSame(a: MembersText, b: MembersText): boolean {
 
 function isSameMember(a: ServerLine, b: ServerLine): boolean {
   const isSameAddress = a.host === b.host && a.quorumPort === b.quorumPort && a.electionPort === b.electionPort;
-  return a.sid === b.sid && a.learnerType === b.learnerType && (isSameAddress || a.host === ANY_HOST || b.host === ANY_HOST);
+  return (
+    a.sid === b.sid && a.learnerType === b.learnerType && (isSameAddress || a.host === ANY_HOST || b.host === ANY_HOST)
+  );
 }
 
 /** Whether each list has a majority that shares no voter with one of the other's. Weighted groups aren't judged. */

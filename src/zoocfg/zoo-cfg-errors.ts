@@ -1,9 +1,16 @@
 /**
- * Determines whether a real server would start with a zoo.cfg. It applies the checks of QuorumPeerConfig in the same order and with the same
- * messages. Each server of the file is checked, as if it had this file and its own `myid`.
+ * Determines whether a real server would start with a zoo.cfg. It applies the checks of QuorumPeerConfig in the same
+ * order and with the same messages. Each server of the file is checked, as if it had this file and its own `myid`.
  */
 import { compareText } from '../base/text.ts';
-import { ConfigError, illegalArgument, parseInt32, parseInt64, readLine, trimmed } from '../zookeeper/server/config/config-error.ts';
+import {
+  ConfigError,
+  illegalArgument,
+  parseInt32,
+  parseInt64,
+  readLine,
+  trimmed,
+} from '../zookeeper/server/config/config-error.ts';
 import { isVoter } from '../zookeeper/server/config/config-text.ts';
 import { loadProperties, type Property } from '../zookeeper/server/config/java-properties.ts';
 import { readMembers, type MembersText } from '../zookeeper/server/config/members-text.ts';
@@ -15,7 +22,9 @@ const checkInt32: Check = (value) => void parseInt32(value);
 const checkInt64: Check = (value) => void parseInt64(value);
 
 const checkBoolean: Check = (value, key) => {
-  if (!/^(true|false)$/i.test(value)) throw new ConfigError(`Invalid option ${value} for ${key}. Choose 'true' or 'false.'`);
+  if (!/^(true|false)$/i.test(value)) {
+    throw new ConfigError(`Invalid option ${value} for ${key}. Choose 'true' or 'false.'`);
+  }
 };
 
 const checkPeerType: Check = (value) => {
@@ -52,7 +61,10 @@ function pairKeysWithCheck(keys: readonly string[], check: Check): [string, Chec
   return keys.flatMap((line) => line.split(' ')).map((key) => [key, check]);
 }
 
-/** Parses a time interval as Time.parseTimeInterval does. Master uses it for the purge interval; releases up to 3.9 accept only whole hours. */
+/**
+ * Parses a time interval as Time.parseTimeInterval does. Master uses it for the purge interval; releases up to 3.9
+ * accept only whole hours.
+ */
 const checkTimeInterval: Check = (value) => {
   const [, number = value, unit = ''] = /^(.*?)(ms|MS|[^\d])?$/.exec(value) ?? [];
   if (!/^(ms|[smhd]|)$/i.test(unit)) throw new ConfigError(`Illegal time interval suffix: ${value}`);
@@ -78,8 +90,8 @@ export function formatStartupError({ reason, hint }: StartupError): string {
 }
 
 /**
- * Returns the reason why a real server of release `preset` would not start; null if it would. A `preset` of null stands for any release. `text` has
- * one character per byte, as in Java.
+ * Returns the reason why a real server of release `preset` would not start; null if it would. A `preset` of null stands
+ * for any release. `text` has one character per byte, as in Java.
  */
 export function findStartupError(
   text: string,
@@ -97,6 +109,7 @@ export function findStartupError(
       standaloneEnabled,
       mayHaveOthers: dynamic === undefined,
     });
+
     checkClientPort(members, values);
     if (!standaloneEnabled || members.servers.filter(isVoter).length > 1) checkLimits(values);
     return null;
@@ -111,7 +124,11 @@ function hintOf({ message, at }: ConfigError): string {
   const { key, value } = at;
   if (/\sserver\.\d+=/.test(value)) return `several servers stand on the line of ${key}`;
   if (trimmed(value) !== value) return `a blank ends the line of ${key}`;
-  if (key === PURGE_INTERVAL && /^\d+(ms|[smhd])$/i.test(trimmed(value))) return `${key}: releases up to 3.9 take whole hours`;
+
+  if (key === PURGE_INTERVAL && /^\d+(ms|[smhd])$/i.test(trimmed(value))) {
+    return `${key}: releases up to 3.9 take whole hours`;
+  }
+
   return message.includes(key) ? '' : key;
 }
 
@@ -119,25 +136,32 @@ function hintOf({ message, at }: ConfigError): string {
 function checkValues(values: Values, preset: string | null): void {
   for (const [key, value] of [...values].sort(([a], [b]) => compareText(a, b))) {
     readLine(key, value, () => checkOf(key, preset)?.(value, key));
-    if (values.has('dynamicConfigFile') && /^(server\.|group|weight)/.test(key))
+    if (values.has('dynamicConfigFile') && /^(server\.|group|weight)/.test(key)) {
       throw new ConfigError(`parameter: ${key} must be in a separate dynamic config file`);
+    }
   }
 }
 
 function checkStatic(values: Values): void {
   checkSasl(values);
   if (!values.has('dataDir')) throw illegalArgument('dataDir is not set');
+
   for (const name of ['clientPort', 'secureClientPort']) {
     const port = numberOf(values, name, 0);
-    if (port === 0 && values.has(`${name}Address`)) throw illegalArgument(`${name}Address is set but ${name} is not set`);
+    if (port === 0 && values.has(`${name}Address`)) {
+      throw illegalArgument(`${name}Address is set but ${name} is not set`);
+    }
     if (port < 0 || port > 65_535) throw illegalArgument(`port out of range:${port}`);
   }
+
   const tickTime = numberOf(values, 'tickTime', 3000);
   if (tickTime === 0) throw illegalArgument('tickTime is not set');
+
   const min = numberOf(values, 'minSessionTimeout', -1);
   const max = numberOf(values, 'maxSessionTimeout', -1);
-  if ((min === -1 ? tickTime * 2 : min) > (max === -1 ? tickTime * 20 : max))
+  if ((min === -1 ? tickTime * 2 : min) > (max === -1 ? tickTime * 20 : max)) {
     throw illegalArgument('minSessionTimeout must not be larger than maxSessionTimeout');
+  }
 }
 
 function checkSasl(values: Values): void {
@@ -148,7 +172,9 @@ function checkSasl(values: Values): void {
     ['learnerRequireSasl', 'serverRequireSasl'],
   ] as const;
   for (const [needed, wanted] of pairs) {
-    if (isOn(wanted) && !isOn(needed)) throw illegalArgument(`quorum.auth.${needed} is disabled, so cannot enable quorum.auth.${wanted}`);
+    if (isOn(wanted) && !isOn(needed)) {
+      throw illegalArgument(`quorum.auth.${needed} is disabled, so cannot enable quorum.auth.${wanted}`);
+    }
   }
 }
 
@@ -160,8 +186,12 @@ function numberOf(values: Values, key: string, usual: number): number {
 export function dynamicProperties(name: string, readFile: (name: string) => string | null): Property[] {
   const text = readFile(name) ?? readFile(name.replace(/^.*[\\/]/, ''));
   if (text === null) throw illegalArgument(`${name} (No such file or directory)`);
+
   const properties = loadProperties(text);
-  if (properties.some(({ key }) => key === 'version')) throw new ConfigError("dynamic file shouldn't have version inside");
+  if (properties.some(({ key }) => key === 'version')) {
+    throw new ConfigError("dynamic file shouldn't have version inside");
+  }
+
   return properties;
 }
 
@@ -173,6 +203,7 @@ function checkClientPort({ servers }: MembersText, values: Values): void {
   const fits = ({ client }: ServerLine): boolean =>
     client === null || (client.port === port && (host === ANY_HOST || client.host === host));
   if (port === 0 || first === undefined || servers.some(fits)) return;
+
   throw new ConfigError(
     `client address for this server (id = ${first.sid}) in static config file is ${values.has('clientPortAddress') ? '' : host}/${host}:${port} is different from client address found in dynamic file: /${first.client?.host}:${first.client?.port}`,
   );
@@ -181,5 +212,7 @@ function checkClientPort({ servers }: MembersText, values: Values): void {
 const ANY_HOST = '0.0.0.0';
 
 function checkLimits(values: Values): void {
-  for (const key of ['initLimit', 'syncLimit']) if (numberOf(values, key, 0) === 0) throw illegalArgument(`${key} is not set`);
+  for (const key of ['initLimit', 'syncLimit']) {
+    if (numberOf(values, key, 0) === 0) throw illegalArgument(`${key} is not set`);
+  }
 }

@@ -1,7 +1,7 @@
 /** Finds errors in a zoo.cfg that a real server accepts, but that keep it from working. */
 import { isInReleases, isRelease } from '../mutations/releases.ts';
-import { parseProperties } from '../zookeeper/server/config/java-properties.ts';
 import { isTrue } from '../scenario/settings/setting-handlers.ts';
+import { parseProperties } from '../zookeeper/server/config/java-properties.ts';
 
 interface Member {
   readonly key: string;
@@ -30,24 +30,35 @@ export function findZooCfgWarnings(
   readFile: (name: string) => string | null,
   { release, sid, hasOwnNetwork = false }: ZooCfgTarget,
 ): string[] {
-  const read = (properties: string): [string, string][] => parseProperties(properties).map(({ key, value }) => [key.trim(), value.trim()]);
+  const read = (properties: string): [string, string][] =>
+    parseProperties(properties).map(({ key, value }) => [key.trim(), value.trim()]);
   const own = new Map(read(text));
   const dynamic = own.get('dynamicConfigFile');
   const values = new Map([
     ...own,
     ...read(dynamic === undefined ? '' : (readFile(dynamic) ?? readFile(dynamic.replace(/^.*[\\/]/, '')) ?? '')),
   ]);
+
   const members = [...values].flatMap(([key, value]): Member[] => {
-    const [, host, quorum = '', election = '', client] = /^(\[[^\]]*\]|[^:]+):(\d+):(\d+)[^;]*(?:;(?:[^;]*:)?(\d+))?/.exec(value) ?? [];
-    return key.startsWith('server.') && host !== undefined ? [{ key, host: host.toLowerCase(), quorum, election, client }] : [];
+    const [, host, quorum = '', election = '', client] =
+      /^(\[[^\]]*\]|[^:]+):(\d+):(\d+)[^;]*(?:;(?:[^;]*:)?(\d+))?/.exec(value) ?? [];
+    return key.startsWith('server.') && host !== undefined
+      ? [{ key, host: host.toLowerCase(), quorum, election, client }]
+      : [];
   });
+
   const mine = members.filter(({ key }) => sid === null || key === `server.${sid}`);
   const hasClientPort =
     values.has('clientPort') ||
     values.has('secureClientPort') ||
-    [...values].some(([key, value]) => key.startsWith('server.') && value.includes(';') && (sid === null || key === `server.${sid}`));
+    [...values].some(
+      ([key, value]) => key.startsWith('server.') && value.includes(';') && (sid === null || key === `server.${sid}`),
+    );
+
   return [
-    ...(hasClientPort ? [] : [`${NO_CLIENT_PORT_WARNING}. Add clientPort=2181, or end each server.N line with ";2181".`]),
+    ...(hasClientPort
+      ? []
+      : [`${NO_CLIENT_PORT_WARNING}. Add clientPort=2181, or end each server.N line with ";2181".`]),
     ...findPortClashes(values, mine, release),
     ...sharedAddresses(hasOwnNetwork ? members.map((member) => ({ ...member, client: undefined })) : members),
     ...unreachableHosts(members, release, sid),
@@ -55,7 +66,10 @@ export function findZooCfgWarnings(
   ];
 }
 
-/** QuorumHierarchical adds up a group's weights whether or not its IDs have servers. Zablab doesn't, so that recordings replay as they ran. */
+/**
+ * QuorumHierarchical adds up a group's weights whether or not its IDs have servers. Zablab doesn't, so that recordings
+ * replay as they ran.
+ */
 export function findWeightsWithoutServer(values: Values): string[] {
   return [...values].flatMap(([key, value]) =>
     (/^group\.\d+$/.test(key) ? value.split(':') : [])
@@ -68,12 +82,13 @@ export function findWeightsWithoutServer(values: Values): string[] {
 }
 
 /**
- * Finds ports that one process would open twice. If the server's ID is unknown, a clash counts only if it's within one `server.N` line or
- * affects every server.
+ * Finds ports that one process would open twice. If the server's ID is unknown, a clash counts only if it's within one
+ * `server.N` line or affects every server.
  */
 function findPortClashes(values: Values, members: readonly Member[], release: string | null): string[] {
   const enabled = values.get('admin.enableServer');
-  const hasAdmin = release === 'master' ? isTrue(enabled ?? '') : enabled !== 'false' && release?.startsWith('3.4') !== true;
+  const hasAdmin =
+    release === 'master' ? isTrue(enabled ?? '') : enabled !== 'false' && release?.startsWith('3.4') !== true;
   const clashesOf = (member?: Member): string[] => {
     const ports = [
       ['the client port', member?.client ?? values.get('clientPort')],
@@ -87,11 +102,15 @@ function findPortClashes(values: Values, members: readonly Member[], release: st
       const first = ports.slice(0, i).find(([, other]) => other === port);
       return first === undefined
         ? []
-        : [`port ${port} is both ${first[0]} and ${name}, so the server can't open one of them. Give each its own port.`];
+        : [
+            `port ${port} is both ${first[0]} and ${name}, so the server can't open one of them. Give each its own port.`,
+          ];
     });
   };
+
   const all = members.length < 2 ? [clashesOf(members[0])] : members.map(clashesOf);
-  const isCertain = (clash: string, i: number): boolean => members[i]?.client !== undefined || all.every((each) => each.includes(clash));
+  const isCertain = (clash: string, i: number): boolean =>
+    members[i]?.client !== undefined || all.every((each) => each.includes(clash));
   return [...new Set(all.flatMap((clashes, i) => clashes.filter((clash) => isCertain(clash, i))))];
 }
 
@@ -105,7 +124,9 @@ function sharedAddresses(members: readonly Member[]): string[] {
     const other = members.slice(0, i).find((each) => hostOf(each) === hostOf(one) && portOf(each) !== undefined);
     return other === undefined
       ? []
-      : [`${other.key} and ${one.key} both use ${one.host}:${portOf(other)}. Servers on one host need different ports.`];
+      : [
+          `${other.key} and ${one.key} both use ${one.host}:${portOf(other)}. Servers on one host need different ports.`,
+        ];
   });
 }
 
@@ -122,7 +143,9 @@ function unreachableHosts(members: readonly Member[], release: string | null, si
     ...(loopback !== undefined && isSpread
       ? [`${loopback.key} has the loopback address ${loopback.host}, which servers on other hosts can't reach.`]
       : []),
-    ...(foreign !== undefined && isSpread ? [`${foreign.key} is 0.0.0.0, so this server (ID ${sid}) can't reach that one.`] : []),
+    ...(foreign !== undefined && isSpread
+      ? [`${foreign.key} is 0.0.0.0, so this server (ID ${sid}) can't reach that one.`]
+      : []),
     ...wildcards
       .slice(0, hasBug ? 1 : 0)
       .map(

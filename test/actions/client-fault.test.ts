@@ -1,8 +1,17 @@
-// Faults that affect one simulated client on any server, while the others continue. test/gateway tests them with real clients.
+// Faults that affect one simulated client on any server, while the others continue. test/gateway tests them with real
+// clients.
 
 import { expect, test } from 'vitest';
-import { peek } from '../../src/base/parts.ts';
+import { expireSession } from '../../src/actions/act-on-client.ts';
 import { notesOf, type EventNote } from '../../src/actions/note.ts';
+import { peek } from '../../src/base/parts.ts';
+import { threadId } from '../../src/base/step.ts';
+import { serverRefsAt } from '../../src/ensemble/memory.ts';
+import { threadRef } from '../../src/kernel/node-index.ts';
+import { parseScenario } from '../../src/scenario/parse-scenario.ts';
+import { parseLiveLine } from '../../src/simulation/parse-line.ts';
+import { runToEnd } from '../../src/simulation/result.ts';
+import { openRun } from '../../src/simulation/run-scenario.ts';
 import {
   advanceSimulation,
   applyInput,
@@ -11,14 +20,6 @@ import {
   type RunMonitor,
   type Simulation,
 } from '../../src/simulation/simulation.ts';
-import { parseLiveLine } from '../../src/simulation/parse-line.ts';
-import { runToEnd } from '../../src/simulation/result.ts';
-import { openRun } from '../../src/simulation/run-scenario.ts';
-import { parseScenario } from '../../src/scenario/parse-scenario.ts';
-import { expireSession } from '../../src/actions/act-on-client.ts';
-import { threadId } from '../../src/base/step.ts';
-import { serverRefsAt } from '../../src/ensemble/memory.ts';
-import { threadRef } from '../../src/kernel/node-index.ts';
 import { SESSION_TRACKER } from '../../src/zookeeper/server/thread-kinds.ts';
 import { nodeAt } from '../../src/zookeeper/server/tree/data-tree.ts';
 import { QUORUM_PEER } from '../../src/zookeeper/zab/thread-kinds.ts';
@@ -36,7 +37,8 @@ interface Connected {
 
 /** Starts two connected clients, each with its own ephemeral node. */
 function connected(): Connected {
-  const script = '  - until: alice is connected\n  - alice: create -e /a\n  - until: bob is connected\n  - bob: create -e /b\n';
+  const script =
+    '  - until: alice is connected\n  - alice: create -e /a\n  - until: bob is connected\n  - bob: create -e /b\n';
   const { ensemble } = openRun(parseScenario(`name: x\nclients: [alice, bob]\nscript:\n${script}`, 'x.yaml'));
   const simulation = openSimulation({ ensemble, monitor: NO_MONITOR });
   const runFor = (us: number): void => void advanceSimulation(simulation, { until: ensemble.world.now + us });
@@ -97,7 +99,11 @@ test("close drops a client's connection, and the client reconnects with the same
   const { act, runFor, notes, stateOf } = connected();
   expect(act('close: alice')).toBe(true);
   runFor(5 * SECOND);
-  expect(notes.flatMap((note) => (note.type === 'client-state' ? [note.state] : []))).toEqual(['CONNECTING', 'CONNECTED']);
+  expect(notes.flatMap((note) => (note.type === 'client-state' ? [note.state] : []))).toEqual([
+    'CONNECTING',
+    'CONNECTED',
+  ]);
+
   expect(notes.some(({ type }) => type === 'session-closed')).toBe(false);
   expect(stateOf('alice')).toBe('CONNECTED');
 });
@@ -105,8 +111,9 @@ test("close drops a client's connection, and the client reconnects with the same
 test('the error for an unknown client lists the known ones', async () => {
   const { act } = connected();
   const answers = [];
-  for (const line of ['expire: /c', 'expire: 0x77', 'expire: carol', 'close: 127.0.0.1:5'])
+  for (const line of ['expire: /c', 'expire: 0x77', 'expire: carol', 'close: 127.0.0.1:5']) {
     answers.push({ what: line, answer: await refusalOf(() => act(line)) });
+  }
   await expectAnswers('actions/no-such-client.txt', answers);
 });
 
@@ -125,10 +132,18 @@ test('`expire` ends the session even at the first event at which a new leader ac
   advanceSimulation(simulation, { until: 5 * SECOND, stops: hasNote('node-down') });
   const leader = 1;
   const isTracking = () =>
-    threadRef(world, leader, threadId(SESSION_TRACKER, peek(world.parts, serverRefsAt(world, leader).peer).incarnation)) !== null;
+    threadRef(
+      world,
+      leader,
+      threadId(SESSION_TRACKER, peek(world.parts, serverRefsAt(world, leader).peer).incarnation),
+    ) !== null;
+
   advanceSimulation(simulation, { until: 5 * SECOND, stops: isTracking });
   applyInput(simulation, { type: 'stall', node: leader, kind: QUORUM_PEER, forUs: 10_000, onlyLiving: false });
-  while (world.now < 5 * SECOND && expireSession(world, { node: 3 }) !== 'done') advanceSimulation(simulation, { events: 1 });
+  while (world.now < 5 * SECOND && expireSession(world, { node: 3 }) !== 'done') {
+    advanceSimulation(simulation, { events: 1 });
+  }
+
   advanceSimulation(simulation, { until: 6 * SECOND });
   expect(nodeAt(world.parts, serverRefsAt(world, leader), '/a')).toBeNull();
 });

@@ -5,11 +5,23 @@ import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { runToEnd } from '../../src/simulation/result.ts';
 import { openRun } from '../../src/simulation/run-scenario.ts';
 
-/** Runs the lines after Alice, Bob, and Carol have queued up, with names that sort the other way. Returns the lines that failed. */
+/**
+ * Runs the lines after Alice, Bob, and Carol have queued up, with names that sort the other way. Returns the lines that
+ * failed.
+ */
 function failuresOf(...lines: readonly string[]): string[] {
-  const queue = ['alice: create /latch', 'carol: create /latch/config', 'alice: create -s -e /latch/z-', 'bob: create -s -e /latch/m-'];
-  const script = ['until: all serving', ...queue, 'carol: create -s -e /latch/a-', ...lines].map((line) => `  - ${line}\n`).join('');
-  const { expectations } = runToEnd(openRun(parseScenario(`name: x\nclients: [alice, bob, carol]\nscript:\n${script}`, 'x.yaml')));
+  const queue = [
+    'alice: create /latch',
+    'carol: create /latch/config',
+    'alice: create -s -e /latch/z-',
+    'bob: create -s -e /latch/m-',
+  ];
+  const script = ['until: all serving', ...queue, 'carol: create -s -e /latch/a-', ...lines]
+    .map((line) => `  - ${line}\n`)
+    .join('');
+  const { expectations } = runToEnd(
+    openRun(parseScenario(`name: x\nclients: [alice, bob, carol]\nscript:\n${script}`, 'x.yaml')),
+  );
   return expectations.filter(({ ok }) => !ok).map(({ text }) => text);
 }
 
@@ -20,7 +32,9 @@ test('a fault hits the owner of the child with the lowest sequence number', () =
 });
 
 test('the owner stays the same when a later child goes', () => {
-  expect(failuresOf('expire: bob', '{ until: owner of /latch/* changes, within: 2s }')).toEqual([expect.stringContaining('owner of')]);
+  expect(failuresOf('expire: bob', '{ until: owner of /latch/* changes, within: 2s }')).toEqual([
+    expect.stringContaining('owner of'),
+  ]);
 });
 
 test('a parent without ephemeral children has no such owner', () => {

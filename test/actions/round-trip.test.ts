@@ -1,9 +1,6 @@
 // Checks every verb: its line is parsed, has an effect, and the resulting action can be written as a line again.
 
 import { expect, test } from 'vitest';
-import { parseScenario } from '../../src/scenario/parse-scenario.ts';
-import { parseLiveLine } from '../../src/simulation/parse-line.ts';
-import { openRun } from '../../src/simulation/run-scenario.ts';
 import {
   isFaultVerb,
   isControlVerb,
@@ -15,6 +12,9 @@ import {
   type VerbName,
 } from '../../src/actions/catalog.ts';
 import { actionsForLine, actionToScriptLine } from '../../src/actions/line.ts';
+import { parseScenario } from '../../src/scenario/parse-scenario.ts';
+import { parseLiveLine } from '../../src/simulation/parse-line.ts';
+import { openRun } from '../../src/simulation/run-scenario.ts';
 import { startAll } from '../support/start-all.ts';
 
 /** One line for each verb, with all of its fields. The other verbs take theirs from the recorded actions. */
@@ -35,8 +35,11 @@ const LINES: Readonly<Record<Exclude<VerbName, VerbDefinedAction['type'] | 'move
   say: 'words',
 };
 
-const examples = new Map(VERB_DEFINED_ACTION_TYPES.map((name) => [VERB_OF_TYPE.get(name), ACTION_RECORDS[name].example]));
-const lineOf = (verb: VerbName): string => examples.get(verb) ?? new Map<string, string>(Object.entries(LINES)).get(verb) ?? '';
+const examples = new Map(
+  VERB_DEFINED_ACTION_TYPES.map((name) => [VERB_OF_TYPE.get(name), ACTION_RECORDS[name].example]),
+);
+const lineOf = (verb: VerbName): string =>
+  examples.get(verb) ?? new Map<string, string>(Object.entries(LINES)).get(verb) ?? '';
 
 const { ensemble } = openRun(parseScenario('name: x\nclients: [alice]\n', 'x.yaml'));
 startAll(ensemble);

@@ -30,8 +30,12 @@ describe('known answers', () => {
     expect([0, 1, 2, -1, 4294967296, Number.MAX_SAFE_INTEGER].map((counter) => draw(key, stream, counter))).toEqual([
       3144468703, 2212661512, 231095632, 561015635, 3532829705, 21330428,
     ]);
-    expect([0, 1, -1, 4294967296].map((stream) => draw(key, stream, 0))).toEqual([3210136714, 3067676730, 1125582328, 2813184536]);
-    expect([1, 2, 1000, 50_000_000, 2 ** 32].map((n) => drawBelow(key, stream, 7, n))).toEqual([0, 0, 377, 18862259, 1620255769]);
+    expect([0, 1, -1, 4294967296].map((stream) => draw(key, stream, 0))).toEqual([
+      3210136714, 3067676730, 1125582328, 2813184536,
+    ]);
+    expect([1, 2, 1000, 50_000_000, 2 ** 32].map((n) => drawBelow(key, stream, 7, n))).toEqual([
+      0, 0, 377, 18862259, 1620255769,
+    ]);
   });
 });
 
@@ -48,7 +52,9 @@ test('drawBelow is the upper word of the product', () => {
 
 test('drawBelow returns 0 for a bound of 1 and rejects invalid bounds', () => {
   for (let i = 0; i < 1000; i++) expect(drawBelow(key, stream, i, 1)).toBe(0);
-  for (const n of [0, -1, 1.5, Number.NaN, 2 ** 32 + 1]) expect(() => drawBelow(key, stream, 0, n)).toThrow(InternalError);
+  for (const n of [0, -1, 1.5, Number.NaN, 2 ** 32 + 1]) {
+    expect(() => drawBelow(key, stream, 0, n)).toThrow(InternalError);
+  }
 });
 
 test('a random chance succeeds at its stated probability', () => {
@@ -94,13 +100,19 @@ describe.each(walks)('%s', (_, walk) => {
   }
 
   test('the upper, middle and lower bits are uniform', () => {
-    for (const shift of [22, 11, 0]) expect(Math.abs(surprise(1024, (i) => (draws[i]! >>> shift) & 1023))).toBeLessThan(5);
+    for (const shift of [22, 11, 0]) {
+      expect(Math.abs(surprise(1024, (i) => (draws[i]! >>> shift) & 1023))).toBeLessThan(5);
+    }
   });
 
   test('consecutive draws are independent', () => {
     for (const lag of [1, 2, 16]) {
-      expect(Math.abs(surprise(1024, (i) => ((draws[i]! >>> 27) << 5) | (draws[(i + lag) % length]! >>> 27)))).toBeLessThan(5);
-      expect(Math.abs(surprise(1024, (i) => ((draws[i]! & 31) << 5) | (draws[(i + lag) % length]! & 31)))).toBeLessThan(5);
+      expect(
+        Math.abs(surprise(1024, (i) => ((draws[i]! >>> 27) << 5) | (draws[(i + lag) % length]! >>> 27))),
+      ).toBeLessThan(5);
+      expect(Math.abs(surprise(1024, (i) => ((draws[i]! & 31) << 5) | (draws[(i + lag) % length]! & 31)))).toBeLessThan(
+        5,
+      );
     }
   });
 
@@ -117,7 +129,9 @@ test('draws from different streams or seeds are uncorrelated', () => {
   const other = makeKey('2');
   for (const oracle of [(i: number) => draw(key, subStream(stream, 1), i), (i: number) => draw(other, stream, i)]) {
     let equalBits = 0;
-    for (let i = 0; i < length; i++) for (let bits = ~(draw(key, stream, i) ^ oracle(i)); bits !== 0; bits &= bits - 1) equalBits++;
+    for (let i = 0; i < length; i++) {
+      for (let bits = ~(draw(key, stream, i) ^ oracle(i)); bits !== 0; bits &= bits - 1) equalBits++;
+    }
     expect(Math.abs(equalBits - 16 * length)).toBeLessThan(5 * Math.sqrt(8 * length));
   }
 });

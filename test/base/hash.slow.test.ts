@@ -1,7 +1,16 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { InternalError } from '../../src/base/assert.ts';
-import { hashPlain, hashString, hashText, type Hash64, makeHash, roll, rollHash, rollText } from '../../src/base/hash.ts';
+import {
+  hashPlain,
+  hashString,
+  hashText,
+  type Hash64,
+  makeHash,
+  roll,
+  rollHash,
+  rollText,
+} from '../../src/base/hash.ts';
 import { mix, mixed } from '../../src/base/mix.ts';
 import { everyNth } from '../support/sample.ts';
 
@@ -51,7 +60,19 @@ test('distinct values have distinct hashes', () => {
   const groups: unknown[][] = [
     [null, true, false, 0, 1, -1, 2, 3, '', '0', '1', 'true', 'null', [], {}, new Map()],
     [[0], [[]], [{}], [null], ['0'], [0, 0], [1, 2], [2, 1], [[1], 2], [1, [2]], [[1, 2]], [[], []]],
-    [{ a: 1 }, { a: '1' }, { a: 'b' }, { b: 'a' }, { a: 'a' }, { a: null }, { a: [] }, { a: {} }, { a: { a: 1 } }, [{ a: 1 }], ['a', 1]],
+    [
+      { a: 1 },
+      { a: '1' },
+      { a: 'b' },
+      { b: 'a' },
+      { a: 'a' },
+      { a: null },
+      { a: [] },
+      { a: {} },
+      { a: { a: 1 } },
+      [{ a: 1 }],
+      ['a', 1],
+    ],
     [{ a: 1, b: 2 }, { a: 2, b: 1 }, { a: { b: 1 } }, { b: { a: 1 } }, { ab: 1 }],
     [new Map([['a', 1]]), new Map([['a', '1']]), new Map([['a', new Map()]]), new Map([['b', 1]])],
     [4294967296, 4294967297, -4294967296, 2147483648, -2147483648, Number.MAX_SAFE_INTEGER, Number.MIN_SAFE_INTEGER],
@@ -158,7 +179,17 @@ describe('known answers', () => {
   });
 
   test('hashOf returns the recorded hashes', () => {
-    const values = [null, true, 0, -1, 4294967297, 'COMMIT', [1, 2, 3], { sid: 1, state: 'LOOKING' }, new Map([['/a', { version: 0 }]])];
+    const values = [
+      null,
+      true,
+      0,
+      -1,
+      4294967297,
+      'COMMIT',
+      [1, 2, 3],
+      { sid: 1, state: 'LOOKING' },
+      new Map([['/a', { version: 0 }]]),
+    ];
     expect(values.map((value) => hashOf(value))).toEqual([
       'a8e4ffe006cae72b',
       '0b9060baab0985d2',
@@ -180,8 +211,9 @@ describe('known answers', () => {
 });
 
 /**
- * Hashes 2^19 values of each family. For random hashes, 32 of their bits collide 32 times on average, with a standard deviation of 5.7; 53 bits never
- * do. A hash that preserved the structure of a family would collide far more often, or never.
+ * Hashes 2^19 values of each family. For random hashes, 32 of their bits collide 32 times on average, with a standard
+ * deviation of 5.7; 53 bits never do. A hash that preserved the structure of a family would collide far more often, or
+ * never.
  */
 describe('half a million small variations collide as random numbers do', () => {
   const count = 1 << 19;
@@ -200,7 +232,10 @@ describe('half a million small variations collide as random numbers do', () => {
     ['fields', (i) => ({ a: low(i), b: high(i) })],
     ['zxid fields', (i) => ({ a: low(i) * 4294967296, b: high(i) * 4294967296 })],
     ['nineteen flags in an array', (i) => names.reduce((flags, _, k) => ((flags[k] = isSet(i, k)), flags), flagArray)],
-    ['nineteen flags in an object', (i) => names.reduce((flags, name, k) => ((flags[name] = isSet(i, k)), flags), flagObject)],
+    [
+      'nineteen flags in an object',
+      (i) => names.reduce((flags, name, k) => ((flags[name] = isSet(i, k)), flags), flagObject),
+    ],
     ['tables', (i) => new Map([[`/a/${low(i)}`, high(i)]])],
     ['paths', (i) => `/node-${i}`],
     ['sequential names', (i) => `/n${String(i).padStart(10, '0')}`],
@@ -217,6 +252,7 @@ describe('half a million small variations collide as random numbers do', () => {
       hi[i] = scratch.hi;
       both[i] = (hi[i]! >>> 11) * 4294967296 + lo[i]!; // 53 bits, the precision of a double.
     }
+
     expect(repeatsIn(both)).toBe(0);
     for (const repeats of [repeatsIn(lo), repeatsIn(hi)]) {
       expect(repeats).toBeGreaterThan(32 - 5 * 5.7);
@@ -248,6 +284,7 @@ test('avalanche: a flipped bit of a rolled number flips each output bit half of 
         roll(state, value);
         roll(state, 0);
       }
+
       for (let k = 0; k < 32; k++) {
         flips[k]! += ((a.lo ^ b.lo) >>> k) & 1;
         flips[32 + k]! += ((a.hi ^ b.hi) >>> k) & 1;

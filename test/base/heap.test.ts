@@ -27,19 +27,23 @@ const operation = fc.oneof(
 
 test('firstSlot matches a linear scan of all slots', () => {
   fc.assert(
-    fc.property(fc.array(operation, { maxLength: 120, size: 'max' }), fc.integer({ min: 1, max: 64 }), (operations, slots) => {
-      const heap = makeSlotHeap(slots);
-      const model: Model = new Map();
-      for (const operation of operations) {
-        const key = model.get(operation.slot) ?? { time: Infinity, tie: 0 };
-        if ('time' in operation) setTime(heap, operation.slot, operation.time);
-        else setTie(heap, operation.slot, operation.tie);
-        model.set(operation.slot, { ...key, ...operation });
-        const first = firstOf(model);
-        expect(firstSlot(heap)).toBe(first);
-        expect(firstTime(heap)).toBe(model.get(first)?.time ?? Infinity);
-      }
-    }),
+    fc.property(
+      fc.array(operation, { maxLength: 120, size: 'max' }),
+      fc.integer({ min: 1, max: 64 }),
+      (operations, slots) => {
+        const heap = makeSlotHeap(slots);
+        const model: Model = new Map();
+        for (const operation of operations) {
+          const key = model.get(operation.slot) ?? { time: Infinity, tie: 0 };
+          if ('time' in operation) setTime(heap, operation.slot, operation.time);
+          else setTie(heap, operation.slot, operation.tie);
+          model.set(operation.slot, { ...key, ...operation });
+          const first = firstOf(model);
+          expect(firstSlot(heap)).toBe(first);
+          expect(firstTime(heap)).toBe(model.get(first)?.time ?? Infinity);
+        }
+      },
+    ),
     { numRuns: 500 },
   );
 });
@@ -53,6 +57,7 @@ test('popping every slot returns them in sorted order', () => {
     popped.push(firstTime(heap));
     setTime(heap, slot, Infinity);
   }
+
   expect(popped).toEqual(times.sort((a, b) => a - b));
 });
 

@@ -97,6 +97,7 @@ describe('guarded parts', () => {
       expect(() => shared.table.set('l', [])).toThrow(TypeError);
       expect(() => shared.table.get('k')?.push(3)).toThrow(TypeError);
     }
+
     own(fork, a).table.set('l', []);
     own(fork, a).list[0]!.x = 3;
   });

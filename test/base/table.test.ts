@@ -38,6 +38,7 @@ test('a copy is independent', () => {
     ['a', 1],
     ['b', 2],
   ]);
+
   expect([...table]).toEqual([]);
 });
 

@@ -29,7 +29,9 @@ const leads = fc.constantFrom(
   0xf5,
   0xff,
 );
-const anyBytes = fc.array(fc.oneof(leads, fc.integer({ min: 0, max: 255 })), { maxLength: 40 }).map((bytes) => Uint8Array.from(bytes));
+const anyBytes = fc
+  .array(fc.oneof(leads, fc.integer({ min: 0, max: 255 })), { maxLength: 40 })
+  .map((bytes) => Uint8Array.from(bytes));
 
 test('encodes any text as the engine does', () => {
   const engine = new TextEncoder();

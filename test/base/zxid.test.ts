@@ -1,7 +1,17 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { InternalError } from '../../src/base/assert.ts';
-import { counterMax, counterOf, epochLimit, epochOf, makeZxid, noZxid, parseZxid, zxidHex, zxidText } from '../../src/base/zxid.ts';
+import {
+  counterMax,
+  counterOf,
+  epochLimit,
+  epochOf,
+  makeZxid,
+  noZxid,
+  parseZxid,
+  zxidHex,
+  zxidText,
+} from '../../src/base/zxid.ts';
 
 const epochs = fc.integer({ min: 0, max: epochLimit - 1 });
 const counters = fc.integer({ min: 0, max: counterMax });

@@ -8,10 +8,15 @@ import { IS_FULL_RUN } from '../support/sample.ts';
 const SOURCE = readFileSync('node_modules/axe-core/axe.min.js', 'utf8');
 
 /**
- * Returns one line for each violation of these rules, by default all, in the whole page or in the part that the selector matches. Waits until that
- * part is there. Contrast takes most of a whole page's scan, so outside the full run, such a scan checks it only if `rules` names it.
+ * Returns one line for each violation of these rules, by default all, in the whole page or in the part that the
+ * selector matches. Waits until that part is there. Contrast takes most of a whole page's scan, so outside the full
+ * run, such a scan checks it only if `rules` names it.
  */
-export async function accessibilityViolations(page: Page, part: string | null = null, rules: string[] | null = null): Promise<string[]> {
+export async function accessibilityViolations(
+  page: Page,
+  part: string | null = null,
+  rules: string[] | null = null,
+): Promise<string[]> {
   if (part !== null) await page.locator(part).first().waitFor({ state: 'attached' });
   if (!(await page.evaluate(() => 'axe' in globalThis))) await page.evaluate(SOURCE);
 
@@ -21,6 +26,7 @@ export async function accessibilityViolations(page: Page, part: string | null = 
     ...(rules === null ? {} : { runOnly: rules }),
     ...(skipsContrast ? { rules: { 'color-contrast': { enabled: false } } } : {}),
   };
+
   const { violations } = await page.evaluate(
     ([selector, chosen]) => {
       const context = selector === null ? document : { include: [[selector]] };
@@ -28,5 +34,6 @@ export async function accessibilityViolations(page: Page, part: string | null = 
     },
     [part, options] as const,
   );
+
   return violations.map(({ id, nodes }) => `${id}: ${nodes.map(({ html }) => html).join(' ')}`);
 }

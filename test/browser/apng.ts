@@ -1,4 +1,5 @@
-// Joins screenshots into an animated PNG. It stays small because it has 255 colors, and each frame holds only the pixels that changed.
+// Joins screenshots into an animated PNG. It stays small because it has 255 colors, and each frame holds only the
+// pixels that changed.
 
 import { crc32, deflateSync, inflateSync } from 'node:zlib';
 
@@ -23,6 +24,7 @@ export function animatedPng(screenshots: readonly TimedScreenshot[]): Buffer {
     }
     return nearest.get(color)!;
   };
+
   let sequence = 0;
   const frames = images.flatMap((image, i) => {
     // Each row starts with its filter type, which is 0 for none.
@@ -30,6 +32,7 @@ export function animatedPng(screenshots: readonly TimedScreenshot[]): Buffer {
     image.forEach((color, p) => {
       if (color !== images[i - 1]?.[p]) rows[p + 1 + Math.floor(p / width)] = indexOf(color);
     });
+
     const data = deflateSync(rows, { level: 9 });
     // The delay is in thousandths of a second. The last two bytes keep the previous frame, and draw over it.
     const control = chunk(
@@ -37,8 +40,10 @@ export function animatedPng(screenshots: readonly TimedScreenshot[]): Buffer {
       words(sequence++, width, height, 0, 0, screenshots[i]!.ms * 0x10000 + 1000),
       Buffer.from([0, i === 0 ? 0 : 1]),
     );
+
     return [control, i === 0 ? chunk('IDAT', data) : chunk('fdAT', words(sequence++), data)];
   });
+
   return Buffer.concat([
     SIGNATURE,
     chunk('IHDR', words(width, height), Buffer.from([8, 3, 0, 0, 0])),
@@ -51,7 +56,8 @@ export function animatedPng(screenshots: readonly TimedScreenshot[]): Buffer {
 }
 
 const channels = (color: number): number[] => [color >> 16, (color >> 8) & 255, color & 255];
-const distance = (a: number, b: number): number => Math.hypot(...channels(a).map((value, i) => value - channels(b)[i]!));
+const distance = (a: number, b: number): number =>
+  Math.hypot(...channels(a).map((value, i) => value - channels(b)[i]!));
 
 function words(...values: readonly number[]): Buffer {
   const bytes = Buffer.alloc(4 * values.length);
@@ -64,21 +70,32 @@ function chunk(type: string, ...parts: readonly Buffer[]): Buffer {
   return Buffer.concat([words(body.length - 4), body, words(crc32(body))]);
 }
 
-/** Takes the most frequent colors. After the first few, which are the page's own, it skips those that are close to one it has. */
+/**
+ * Takes the most frequent colors. After the first few, which are the page's own, it skips those that are close to one
+ * it has.
+ */
 function choosePalette(images: readonly Uint32Array[]): number[] {
   const counts = new Map<number, number>();
   for (const image of images) for (const color of image) counts.set(color, (counts.get(color) ?? 0) + 1);
   const palette: number[] = [];
-  for (const [color] of [...counts].sort((a, b) => b[1] - a[1]))
-    if (palette.length < 12 || (palette.length < 255 && palette.every((each) => distance(each, color) > 14))) palette.push(color);
+  for (const [color] of [...counts].sort((a, b) => b[1] - a[1])) {
+    if (palette.length < 12 || (palette.length < 255 && palette.every((each) => distance(each, color) > 14))) {
+      palette.push(color);
+    }
+  }
+
   return palette;
 }
 
 /** Decodes an 8-bit RGB or RGBA image to one 0xRRGGBB number per pixel. */
 function decode(png: Buffer, width: number, height: number): Uint32Array {
   const parts: Buffer[] = [];
-  for (let at = SIGNATURE.length; at < png.length; at += 12 + png.readUInt32BE(at))
-    if (png.toString('latin1', at + 4, at + 8) === 'IDAT') parts.push(png.subarray(at + 8, at + 8 + png.readUInt32BE(at)));
+  for (let at = SIGNATURE.length; at < png.length; at += 12 + png.readUInt32BE(at)) {
+    if (png.toString('latin1', at + 4, at + 8) === 'IDAT') {
+      parts.push(png.subarray(at + 8, at + 8 + png.readUInt32BE(at)));
+    }
+  }
+
   const bytes = inflateSync(Buffer.concat(parts));
   const size = png[25] === 6 ? 4 : 3;
   const stride = 1 + size * width;
@@ -93,6 +110,7 @@ function decode(png: Buffer, width: number, height: number): Uint32Array {
     }
     for (let x = 0; x < width; x++) pixels[y * width + x] = bytes.readUIntBE(row + size * x, 3);
   }
+
   return pixels;
 }
 

@@ -20,7 +20,10 @@ suite('browser', findChromium(), (chromium) => {
     await node(page, /^master1, active, paused, its silent session owns \/active/).waitFor();
     await page.locator('.app-tie-label', { hasText: /session ends in\s*[\d.]+\ss/ }).waitFor();
     await runCommand(page, '22s');
-    expect(await region(page, 'Result').innerText()).toMatch(/Edits stopped for [\d.]+ s\.\s+master2 took over \/active/);
+    expect(await region(page, 'Result').innerText()).toMatch(
+      /Edits stopped for [\d.]+ s\.\s+master2 took over \/active/,
+    );
+
     await page.getByRole('button', { name: 'Resume master1' }).press('Enter');
     await page.getByRole('button', { name: 'Resume master1' }).waitFor({ state: 'detached' });
     await runCommand(page, '24s');
@@ -31,29 +34,38 @@ suite('browser', findChromium(), (chromium) => {
     for (const part of ['.scene-server', '[data-lane="s1"]']) await page.locator(part).first().waitFor();
   });
 
-  test('Code widens the side pane and keeps the focus, a znode opens Inspect, and the servers bring Logs', { tags: ['full'] }, async () => {
-    const page = await openAt(900, 'apps/master-failover', LAPTOP);
-    const sideWidth = async () => Math.round((await region(page, 'Side pane').boundingBox())!.width);
-    expect(await page.getByRole('tab').allInnerTexts()).toEqual(['Story', 'Code', 'Inspect']);
-    await page.getByRole('tab', { name: 'Code' }).click();
-    await expect.poll(sideWidth).toBeGreaterThan(480);
-    expect(await page.locator(':focus').innerText()).toBe('Code');
+  test(
+    'Code widens the side pane and keeps the focus, a znode opens Inspect, and the servers bring Logs',
+    { tags: ['full'] },
+    async () => {
+      const page = await openAt(900, 'apps/master-failover', LAPTOP);
+      const sideWidth = async () => Math.round((await region(page, 'Side pane').boundingBox())!.width);
+      expect(await page.getByRole('tab').allInnerTexts()).toEqual(['Story', 'Code', 'Inspect']);
+      await page.getByRole('tab', { name: 'Code' }).click();
+      await expect.poll(sideWidth).toBeGreaterThan(480);
+      expect(await page.locator(':focus').innerText()).toBe('Code');
 
-    await node(page, /^\/active, ephemeral, master1/).click();
-    await region(page, 'Side pane').getByText('/active').filter({ visible: true }).first().waitFor();
-    expect(await page.getByRole('tab', { selected: true }).innerText()).toBe('Inspect');
-    await expect.poll(sideWidth).toBe(360);
+      await node(page, /^\/active, ephemeral, master1/).click();
+      await region(page, 'Side pane').getByText('/active').filter({ visible: true }).first().waitFor();
+      expect(await page.getByRole('tab', { selected: true }).innerText()).toBe('Inspect');
+      await expect.poll(sideWidth).toBe(360);
 
-    await page.getByRole('button', { name: APPLICATION_TEXT.showServers }).press('Enter');
-    await region(page, 'Logs').waitFor();
-    expect(await page.locator(':focus').innerText()).toBe(APPLICATION_TEXT.showApplication);
-  });
+      await page.getByRole('button', { name: APPLICATION_TEXT.showServers }).press('Enter');
+      await region(page, 'Logs').waitFor();
+      expect(await page.locator(':focus').innerText()).toBe(APPLICATION_TEXT.showApplication);
+    },
+  );
 
   test.for([LAPTOP, PHONE])(
     'every fault and its repair are in view, and no card moves ($viewport.width px)',
     { tags: ['full'] },
     async (options) => {
-      const page = await openAt(1500, 'apps/configuration', { ...options, colorScheme: 'dark', reducedMotion: 'reduce' });
+      const page = await openAt(1500, 'apps/configuration', {
+        ...options,
+        colorScheme: 'dark',
+        reducedMotion: 'reduce',
+      });
+
       const before = await node(page, /^database/).boundingBox();
       await page.getByRole('button', { name: /^Cut a worker off/ }).click();
       await page.getByRole('button', { name: 'Reconnect worker1', exact: true }).waitFor();
@@ -64,6 +76,7 @@ suite('browser', findChromium(), (chromium) => {
           return button.contains(document.elementFromPoint(right - 5, bottom - 5)) ? [] : button.textContent;
         }),
       );
+
       expect(covered).toEqual([]);
       expect(await node(page, /^database/).boundingBox()).toEqual(before);
       expect(await accessibilityViolations(page)).toEqual([]);

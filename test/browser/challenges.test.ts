@@ -20,7 +20,9 @@ import { eventOf, region, skipStills, workbench } from './workbench.ts';
 const CHALLENGES = SHIPPED.filter(([file]) => file.startsWith('scenarios/lessons/')).flatMap(([file, text]) => {
   const beats = parseScenario(text, file).document.beats!;
   const id = file.replace(/^scenarios\/|\.yaml$/g, '');
-  return beats.flatMap(({ goal }, i) => (goal === undefined ? [] : [{ id, file, text, step: i + 1, beats: beats.slice(0, i + 1) }]));
+  return beats.flatMap(({ goal }, i) =>
+    goal === undefined ? [] : [{ id, file, text, step: i + 1, beats: beats.slice(0, i + 1) }],
+  );
 });
 
 /** These lessons' solutions use the links' menus and the console. */
@@ -41,7 +43,10 @@ function listSolution({ file, text, beats }: (typeof CHALLENGES)[number]) {
   const begun: number[] = [];
   for (const beat of beats) playStep(session, beat, begun);
   const clicks = clicksOf(activeBranch(session)).filter(({ after }) => after >= begun.at(-1)!);
-  return clicks.map(({ at, line }, i) => ({ line: JSON.parse(line), seconds: Math.ceil((at - (clicks[i - 1]?.at ?? at)) / 1e6 - 0.1) }));
+  return clicks.map(({ at, line }, i) => ({
+    line: JSON.parse(line),
+    seconds: Math.ceil((at - (clicks[i - 1]?.at ?? at)) / 1e6 - 0.1),
+  }));
 }
 
 const figure = (page: Page, name: RegExp) =>
@@ -55,16 +60,18 @@ async function act(page: Page, action: () => Promise<unknown>): Promise<void> {
 }
 
 async function choose(page: Page, names: string, ...path: { label: string }[]): Promise<void> {
-  for (const name of names.replace('all', 's1, s2, s3').split(', '))
+  for (const name of names.replace('all', 's1, s2, s3').split(', ')) {
     await act(page, async () => {
       await figure(page, new RegExp(/leader|follower/.test(name) ? name : `^${name}\\b`, 'i')).press('Enter');
-      for (const { label } of path)
+      for (const { label } of path) {
         await page
           .getByRole('menuitem', { name: new RegExp(`^${label}`) })
           .last()
           .press('Enter');
+      }
       await page.getByRole('menu').first().waitFor({ state: 'detached' });
     });
+  }
 }
 
 async function cut(page: Page, from: string, to: string): Promise<void> {
@@ -78,11 +85,17 @@ async function perform(page: Page, { line }: ReturnType<typeof listSolution>[num
   const value = line[verb];
   const item = MENU_ITEMS.get(verb);
   if (item !== undefined) return choose(page, value, item);
+
   switch (verb) {
     case 'wipe':
       return choose(page, value, SUBMENUS.disk, SERVER_ACTIONS.wipe);
     case 'disk':
-      return choose(page, value.server, SUBMENUS.disk, Number(value.slow) > 1 ? SERVER_ACTIONS.slow : SERVER_ACTIONS.repair);
+      return choose(
+        page,
+        value.server,
+        SUBMENUS.disk,
+        Number(value.slow) > 1 ? SERVER_ACTIONS.slow : SERVER_ACTIONS.repair,
+      );
     case 'partition':
       // The last of several sides is what's left.
       return choose(page, value.slice(0, Math.max(1, value.length - 1)).join(', '), SERVER_ACTIONS.isolate);
@@ -121,11 +134,13 @@ suite('browser', findChromium(), (chromium) => {
     await region(page, GUIDE_TEXT.title)
       .getByText(new RegExp(`^${step} of`))
       .waitFor();
+
     await page.locator('.lesson-clock').waitFor();
     for (const action of listSolution(challenge)) {
       await wait(page, action.seconds);
       await perform(page, action);
     }
+
     await skipStills(page);
     expect(await page.locator('div.lesson-feedback').innerText()).toMatch(/^You solved it/);
   });

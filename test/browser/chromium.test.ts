@@ -1,8 +1,8 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { delimiter, dirname, join } from 'node:path';
 import { beforeEach, describe, expect, test } from 'vitest';
-import { findChromium } from './chromium.ts';
 import { newFolder } from '../support/folder.ts';
+import { findChromium } from './chromium.ts';
 
 describe('the search for Chromium', () => {
   let folder: string;
@@ -32,7 +32,9 @@ describe('the search for Chromium', () => {
 
   test('checks every directory in PATH', () => {
     const found = put('bin', 'google-chrome');
-    expect(findChromium({ PATH: [join(folder, 'none'), join(folder, 'bin')].join(delimiter) }, folder)).toEqual({ found });
+    expect(findChromium({ PATH: [join(folder, 'none'), join(folder, 'bin')].join(delimiter) }, folder)).toEqual({
+      found,
+    });
   });
 
   test('prefers the headless shell, except for measurements', () => {

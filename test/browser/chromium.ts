@@ -9,7 +9,10 @@ import type { Tool } from '../support/suites.ts';
 type Environment = Readonly<Record<string, string | undefined>>;
 
 const names = ['chromium', 'chromium-browser', 'google-chrome', 'google-chrome-stable', 'chrome'];
-/** Chromium without a window. It renders the same pages with little more than half of the CPU time. Benchmarks use the full browser, as users do. */
+/**
+ * Chromium without a window. It renders the same pages with little more than half of the CPU time. Benchmarks use the
+ * full browser, as users do.
+ */
 const SHELL = 'chromium-headless-shell';
 
 /** Paths of the executable within the chromium-NNNN folders of Playwright's cache. */
@@ -30,9 +33,12 @@ export function findChromium(env: Environment = process.env, home = homedir()): 
   if (path !== undefined && path !== '') {
     return existsSync(path) ? { found: path } : { install: `CHROME_PATH names ${path}, which does not exist` };
   }
+
   const wanted = env['ZABLAB_MEASURE'] === '1' ? names : [SHELL, ...names];
   const found = inPath(env, wanted) ?? installedChrome(env) ?? inPlaywrightCache(env, home);
-  return found === null ? { install: `install chromium (on Debian: apt-get install ${wanted[0]}) or set CHROME_PATH` } : { found };
+  return found === null
+    ? { install: `install chromium (on Debian: apt-get install ${wanted[0]}) or set CHROME_PATH` }
+    : { found };
 }
 
 function inPath(env: Environment, wanted: readonly string[]): string | null {
@@ -46,7 +52,10 @@ function installedChrome(env: Environment): string | null {
   const onWindows = [env['ProgramFiles'], env['ProgramFiles(x86)'], env['LOCALAPPDATA']].flatMap((folder) =>
     folder === undefined ? [] : [join(folder, 'Google', 'Chrome', 'Application', 'chrome.exe')],
   );
-  return ['/Applications/Google Chrome.app/Contents/MacOS/Google Chrome', ...onWindows].find((path) => existsSync(path)) ?? null;
+  return (
+    ['/Applications/Google Chrome.app/Contents/MacOS/Google Chrome', ...onWindows].find((path) => existsSync(path)) ??
+    null
+  );
 }
 
 function inPlaywrightCache(env: Environment, home: string): string | null {
@@ -78,9 +87,13 @@ const ARGS = [
 ];
 
 /** A test's page closes before the collector's threads pay off, or optimizing any but its hottest functions. */
-const SHORT_LIVED = '--js-flags=--no-turbofan --invocation-count-for-maglev=5000 --single-threaded-gc --min-semi-space-size=32';
+const SHORT_LIVED =
+  '--js-flags=--no-turbofan --invocation-count-for-maglev=5000 --single-threaded-gc --min-semi-space-size=32';
 
-/** Starts the browser with a profile in this folder. Only a profile on disk keeps the compiled scripts of workers between page loads. */
+/**
+ * Starts the browser with a profile in this folder. Only a profile on disk keeps the compiled scripts of workers
+ * between page loads.
+ */
 export function launchProfile(executablePath: string, folder: string): Promise<BrowserContext> {
   // Vitest ends a test process with SIGTERM. The browser then ends by itself, because its pipe closes.
   return chromium.launchPersistentContext(join(folder, 'profile'), {

@@ -13,68 +13,82 @@ const status = (page: Page, text: string) => page.locator('.code-status', { hasT
 suite('browser', findChromium(), (chromium) => {
   const bench = workbench(chromium);
 
-  test('deleting the fencing line survives a reload, and Find a bug marks the assertion that then fails', { tags: ['full'] }, async () => {
-    const page = await bench.open(FAILOVER, LAPTOP);
-    await openPanel(page, 'Code');
-    await page.getByRole('button', { name: 'master2 at line' }).click();
-    expect(await line(page, 'await own').and(page.locator('[data-who]')).getAttribute('data-who')).toBe('master2');
-    await page.locator('.cm-scroller').evaluate((scroller) => scroller.scrollTo(0, 0));
-    await line(page, 'if (fencing').click();
-    await page.keyboard.press('ControlOrMeta+Shift+K');
-    await button(page, 'Replay with my changes').waitFor();
-    await page.reload();
-    await button(page, 'Replay with my changes').waitFor();
-    await button(page, 'Find a bug').click();
-    await status(page, 'This run shows it');
-    expect(await page.locator('.cm-failed[data-who=journal]').textContent()).toContain('was overwritten');
-    await page.locator('.app-card.is-wrong').waitFor();
-    await saveScreenshot(page, 'code-violation');
+  test(
+    'deleting the fencing line survives a reload, and Find a bug marks the assertion that then fails',
+    { tags: ['full'] },
+    async () => {
+      const page = await bench.open(FAILOVER, LAPTOP);
+      await openPanel(page, 'Code');
+      await page.getByRole('button', { name: 'master2 at line' }).click();
+      expect(await line(page, 'await own').and(page.locator('[data-who]')).getAttribute('data-who')).toBe('master2');
+      await page.locator('.cm-scroller').evaluate((scroller) => scroller.scrollTo(0, 0));
+      await line(page, 'if (fencing').click();
+      await page.keyboard.press('ControlOrMeta+Shift+K');
+      await button(page, 'Replay with my changes').waitFor();
+      await page.reload();
+      await button(page, 'Replay with my changes').waitFor();
+      await button(page, 'Find a bug').click();
+      await status(page, 'This run shows it');
+      expect(await page.locator('.cm-failed[data-who=journal]').textContent()).toContain('was overwritten');
+      await page.locator('.app-card.is-wrong').waitFor();
+      await saveScreenshot(page, 'code-violation');
 
-    await line(page, 'Fencing:').click();
-    await page.keyboard.press('End');
-    await page.keyboard.insertText('\nif (fencing && token < newest) throw 1;');
-    await button(page, 'Replay with my changes').click();
-    await status(page, 'Replayed with the same faults: no violation');
-    await page.locator('.try-bar .ui-switch').click();
-    await page.locator('.cm-failed').waitFor();
-  });
+      await line(page, 'Fencing:').click();
+      await page.keyboard.press('End');
+      await page.keyboard.insertText('\nif (fencing && token < newest) throw 1;');
+      await button(page, 'Replay with my changes').click();
+      await status(page, 'Replayed with the same faults: no violation');
+      await page.locator('.try-bar .ui-switch').click();
+      await page.locator('.cm-failed').waitFor();
+    },
+  );
 
-  test('a new application is one draft with its scenario, takes a file, and shows a silent error', { tags: ['full'] }, async () => {
-    const page = await bench.open(FAILOVER, LAPTOP);
-    await button(page, 'Master failover').click();
-    await page.getByRole('menuitem', { name: /New application/ }).click();
-    await button(page, 'app.mjs').click();
-    await page.getByText('zablab/session.ts').click();
-    await line(page, 'function eachSession').waitFor();
-    await button(page, 'zablab/session.ts').click();
-    await page.getByText('Add a file…').click();
-    await page.getByLabel('File name').fill('extra');
-    await saveScreenshot(page, 'code-new-file');
-    await button(page, 'Add').click();
-    const rewrite = async (marker: string, source: string) => {
-      await line(page, marker).click();
-      await page.keyboard.press('ControlOrMeta+A');
-      await page.keyboard.insertText(source);
-    };
-    await rewrite('Import this', 'export async function oops() { typo; }');
-    await button(page, 'extra.js').click();
-    await page.getByText('app.mjs').click();
-    await page.getByRole('button', { name: 'Maximize Code' }).click();
-    await rewrite('Two clerks', "import { oops } from './extra.js';\nexport function clerk() { oops(); }\nexport function guard() {}");
-    await saveScreenshot(page, 'code-maximized');
-    await button(page, 'Edit scenario').click();
-    await line(page, 'name: usher').click();
-    for (const key of ['End', 'Shift+Home']) await page.keyboard.press(key);
-    await page.keyboard.insertText('- { name: guard, run: guard }');
-    await page.keyboard.press('ControlOrMeta+Enter');
-    await page
-      .getByRole('button', { name: /^guard/ })
-      .first()
-      .waitFor();
-    await button(page, 'Edit scenario').click();
-    await status(page, 'unhandled rejection at extra.js:1');
-    expect(await button(page, 'Replay with my changes').count()).toBe(0);
-  });
+  test(
+    'a new application is one draft with its scenario, takes a file, and shows a silent error',
+    { tags: ['full'] },
+    async () => {
+      const page = await bench.open(FAILOVER, LAPTOP);
+      await button(page, 'Master failover').click();
+      await page.getByRole('menuitem', { name: /New application/ }).click();
+      await button(page, 'app.mjs').click();
+      await page.getByText('zablab/session.ts').click();
+      await line(page, 'function eachSession').waitFor();
+      await button(page, 'zablab/session.ts').click();
+      await page.getByText('Add a file…').click();
+      await page.getByLabel('File name').fill('extra');
+      await saveScreenshot(page, 'code-new-file');
+      await button(page, 'Add').click();
+      const rewrite = async (marker: string, source: string) => {
+        await line(page, marker).click();
+        await page.keyboard.press('ControlOrMeta+A');
+        await page.keyboard.insertText(source);
+      };
+
+      await rewrite('Import this', 'export async function oops() { typo; }');
+      await button(page, 'extra.js').click();
+      await page.getByText('app.mjs').click();
+      await page.getByRole('button', { name: 'Maximize Code' }).click();
+      await rewrite(
+        'Two clerks',
+        "import { oops } from './extra.js';\nexport function clerk() { oops(); }\nexport function guard() {}",
+      );
+
+      await saveScreenshot(page, 'code-maximized');
+      await button(page, 'Edit scenario').click();
+      await line(page, 'name: usher').click();
+      for (const key of ['End', 'Shift+Home']) await page.keyboard.press(key);
+      await page.keyboard.insertText('- { name: guard, run: guard }');
+      await page.keyboard.press('ControlOrMeta+Enter');
+      await page
+        .getByRole('button', { name: /^guard/ })
+        .first()
+        .waitFor();
+
+      await button(page, 'Edit scenario').click();
+      await status(page, 'unhandled rejection at extra.js:1');
+      expect(await button(page, 'Replay with my changes').count()).toBe(0);
+    },
+  );
 
   test('fixing the error that stopped a run plays on to the next one', async () => {
     const page = await bench.open(FAILOVER, LAPTOP);
@@ -87,6 +101,7 @@ suite('browser', findChromium(), (chromium) => {
       await button(page, 'Replay with my changes').click();
       await page.locator('.cm-failed', { hasText: body }).waitFor();
     }
+
     await openPanel(page, 'Story');
     await page.locator('.violation-steps', { hasText: /second'? is not defined/ }).waitFor();
   });
@@ -114,19 +129,23 @@ suite('browser', findChromium(), (chromium) => {
     await line(page, 'function clerk').waitFor();
   });
 
-  test('only a run with programs loads the interpreter, and the home page leads to one', { tags: ['full'] }, async () => {
-    const page = await bench.browser.newPage(LAPTOP);
-    const loaded: string[] = [];
-    page.on('request', (request) => loaded.push(request.url()));
-    await page.goto(`${bench.address}#s=basics/first-steps&seed=1&e=300`);
-    await atEvent(page, 300);
-    expect(loaded.join()).not.toContain('emscripten');
-    await page.goto(`${bench.address}?home`);
-    await page.getByRole('link', { name: 'See what ZooKeeper is for' }).click();
-    await page.locator('.course-opening').getByRole('link', { name: 'Open in the workbench' }).click();
-    await titled(page, 'Master failover').waitFor();
-    expect(loaded.join()).toContain('emscripten');
-  });
+  test(
+    'only a run with programs loads the interpreter, and the home page leads to one',
+    { tags: ['full'] },
+    async () => {
+      const page = await bench.browser.newPage(LAPTOP);
+      const loaded: string[] = [];
+      page.on('request', (request) => loaded.push(request.url()));
+      await page.goto(`${bench.address}#s=basics/first-steps&seed=1&e=300`);
+      await atEvent(page, 300);
+      expect(loaded.join()).not.toContain('emscripten');
+      await page.goto(`${bench.address}?home`);
+      await page.getByRole('link', { name: 'See what ZooKeeper is for' }).click();
+      await page.locator('.course-opening').getByRole('link', { name: 'Open in the workbench' }).click();
+      await titled(page, 'Master failover').waitFor();
+      expect(loaded.join()).toContain('emscripten');
+    },
+  );
 
   test('on a phone, Code completes the API and marks a syntax error', { tags: ['full'] }, async () => {
     const page = await bench.open(FAILOVER, { viewport: { width: 390, height: 664 }, colorScheme: 'dark' });
@@ -144,20 +163,26 @@ suite('browser', findChromium(), (chromium) => {
     await line(page, 'sessionE').waitFor({ state: 'detached' });
   });
 
-  test('a scenario dropped with its program runs, and an endless built-in call leaves the page usable', { tags: ['full'] }, async () => {
-    const page = await bench.open(FAILOVER, LAPTOP);
-    const files = {
-      'mine.yaml': 'name: Mine\nprogram: mine.js\nclients: [{ name: a, run: a }]',
-      'mine.js': 'export function a() {\n  for (;;) [].indexOf.call({ length: 2 ** 50 }, 1);\n}',
-    };
-    await page.evaluate((texts) => {
-      const dataTransfer = new DataTransfer();
-      for (const [name, text] of Object.entries(texts)) dataTransfer.items.add(new File([text], name));
-      document.dispatchEvent(new DragEvent('drop', { dataTransfer }));
-    }, files);
-    await titled(page, 'Mine').waitFor();
-    await page.locator('.violation-steps').waitFor();
-    await openPanel(page, 'Code');
-    expect(await page.locator('.cm-failed').textContent()).toContain('indexOf');
-  });
+  test(
+    'a scenario dropped with its program runs, and an endless built-in call leaves the page usable',
+    { tags: ['full'] },
+    async () => {
+      const page = await bench.open(FAILOVER, LAPTOP);
+      const files = {
+        'mine.yaml': 'name: Mine\nprogram: mine.js\nclients: [{ name: a, run: a }]',
+        'mine.js': 'export function a() {\n  for (;;) [].indexOf.call({ length: 2 ** 50 }, 1);\n}',
+      };
+
+      await page.evaluate((texts) => {
+        const dataTransfer = new DataTransfer();
+        for (const [name, text] of Object.entries(texts)) dataTransfer.items.add(new File([text], name));
+        document.dispatchEvent(new DragEvent('drop', { dataTransfer }));
+      }, files);
+
+      await titled(page, 'Mine').waitFor();
+      await page.locator('.violation-steps').waitFor();
+      await openPanel(page, 'Code');
+      expect(await page.locator('.cm-failed').textContent()).toContain('indexOf');
+    },
+  );
 });

@@ -19,12 +19,21 @@ function findUnreadableTexts(scene: Element): string[] {
   const found = new Set<string>();
   const walker = document.createTreeWalker(scene, NodeFilter.SHOW_TEXT);
   while (walker.nextNode() !== null) {
-    const [range, owner, text] = [new Range(), walker.currentNode.parentElement!, walker.currentNode.textContent!.trim()];
+    const [range, owner, text] = [
+      new Range(),
+      walker.currentNode.parentElement!,
+      walker.currentNode.textContent!.trim(),
+    ];
+
     range.selectNode(walker.currentNode);
     const box = range.getBoundingClientRect();
     if (text === '' || box.width === 0 || owner.closest('.hidden, .client-news') !== null) continue;
 
-    const frame = owner.closest('.subject-znode, .scene-name, .scene-card, .scene-message, .scene-sign, .scene-key, .scene-tally') ?? scene;
+    const frame =
+      owner.closest(
+        '.subject-znode, .scene-name, .scene-card, .scene-message, .scene-sign, .scene-key, .scene-tally',
+      ) ?? scene;
+
     const limit = frame.getBoundingClientRect();
     if (box.left < limit.left - 1 || box.right > limit.right + 1) found.add(`"${text}" sticks out`);
 
@@ -38,6 +47,7 @@ function findUnreadableTexts(scene: Element): string[] {
       if (cover !== undefined) found.add(`"${text}" is covered by "${cover.textContent}"`);
     }
   }
+
   document.adoptedStyleSheets.pop();
   return [...found];
 }
@@ -49,11 +59,17 @@ function findStrayMessages(scene: Element): string[] {
     const ends = /(\S+) → (\S+)$/.exec(message.title)!.slice(1);
     const own = links.find((link) => ends.every((name) => link.textContent.split(/[ :]/).includes(name)));
     const { x, y, width, height } = message.getBoundingClientRect();
-    return own?.isPointInStroke(new DOMPoint(x + width / 2, y + height / 2).matrixTransform(own.getScreenCTM()!.inverse())) !== true;
+    return (
+      own?.isPointInStroke(
+        new DOMPoint(x + width / 2, y + height / 2).matrixTransform(own.getScreenCTM()!.inverse()),
+      ) !== true
+    );
   });
   return stray.map(({ title }) => `"${title}" is off its link`);
 }
 
 /** Returns the texts that are wider than their boxes. */
 export const listCut = (page: Page, selector: string): Promise<string[]> =>
-  page.locator(selector).evaluateAll((all) => all.flatMap((each) => (each.scrollWidth > each.clientWidth ? each.textContent : [])));
+  page
+    .locator(selector)
+    .evaluateAll((all) => all.flatMap((each) => (each.scrollWidth > each.clientWidth ? each.textContent : [])));

@@ -3,8 +3,8 @@
 import type { Page } from 'playwright-core';
 import { expect, test } from 'vitest';
 import { suite } from '../support/suites.ts';
-import { findChromium } from './chromium.ts';
 import { accessibilityViolations } from './accessibility.ts';
+import { findChromium } from './chromium.ts';
 import { chooseAction } from './ensemble.ts';
 import {
   latestResult,
@@ -43,6 +43,7 @@ suite('browser', findChromium(), (chromium) => {
     await region(page, 'With the bug')
       .getByText(/^Violates I-LOSS/)
       .waitFor();
+
     await region(page, 'With the fix from here on').getByText('No violations so far').waitFor();
     await saveScreenshot(page, 'side-by-side');
     expect(await accessibilityViolations(page)).toEqual([]);
@@ -59,17 +60,23 @@ suite('browser', findChromium(), (chromium) => {
     await page.getByRole('button', { name: /^\d violations?/ }).waitFor();
   });
 
-  test('if the search fails, a phone shows the first difference with the runs stacked', { tags: ['full'] }, async () => {
-    const page = await openAtViolation({ colorScheme: 'dark', viewport: { width: 390, height: 844 } });
-    await page.route('**/job-worker-*.js', (route) => route.abort());
-    await compareButton(page).click();
-    await headline(page, FIRST).waitFor();
-    const [mine, theirs] = await Promise.all(['With the bug', 'With the fix'].map((name) => region(page, name).boundingBox()));
-    expect(theirs!.y).toBeGreaterThanOrEqual(mine!.y + mine!.height);
-    expect(await page.locator('main').evaluate((main) => main.scrollWidth - main.clientWidth)).toBe(0);
-    await saveScreenshot(page, 'side-by-side-phone');
-    expect(await accessibilityViolations(page)).toEqual([]);
-  });
+  test(
+    'if the search fails, a phone shows the first difference with the runs stacked',
+    { tags: ['full'] },
+    async () => {
+      const page = await openAtViolation({ colorScheme: 'dark', viewport: { width: 390, height: 844 } });
+      await page.route('**/job-worker-*.js', (route) => route.abort());
+      await compareButton(page).click();
+      await headline(page, FIRST).waitFor();
+      const [mine, theirs] = await Promise.all(
+        ['With the bug', 'With the fix'].map((name) => region(page, name).boundingBox()),
+      );
+      expect(theirs!.y).toBeGreaterThanOrEqual(mine!.y + mine!.height);
+      expect(await page.locator('main').evaluate((main) => main.scrollWidth - main.clientWidth)).toBe(0);
+      await saveScreenshot(page, 'side-by-side-phone');
+      expect(await accessibilityViolations(page)).toEqual([]);
+    },
+  );
 
   test('a run opened during the search is left alone', async () => {
     const page = await openAtViolation();
@@ -85,19 +92,27 @@ suite('browser', findChromium(), (chromium) => {
     await headline(page, /only one run/).waitFor();
   });
 
-  test('a run can be compared with another seed, and a time in the table moves the cursor', { tags: ['full'] }, async () => {
-    const page = await openAt(700, 'failures/leader-crash');
-    await page.keyboard.press('c');
-    await page.getByRole('button', { name: 'Compare with' }).click();
-    await page.getByRole('menuitem', { name: 'Another seed' }).click();
-    await headline(page, /seed/).waitFor();
-    await page.getByRole('radio', { name: 'Events' }).click();
-    await page.getByRole('rowheader').getByRole('button').nth(3).click();
-    await expect.poll(() => eventOf(page)).toBeLessThan(700);
-  });
+  test(
+    'a run can be compared with another seed, and a time in the table moves the cursor',
+    { tags: ['full'] },
+    async () => {
+      const page = await openAt(700, 'failures/leader-crash');
+      await page.keyboard.press('c');
+      await page.getByRole('button', { name: 'Compare with' }).click();
+      await page.getByRole('menuitem', { name: 'Another seed' }).click();
+      await headline(page, /seed/).waitFor();
+      await page.getByRole('radio', { name: 'Events' }).click();
+      await page.getByRole('rowheader').getByRole('button').nth(3).click();
+      await expect.poll(() => eventOf(page)).toBeLessThan(700);
+    },
+  );
 
   test('a comparison leads with the card of each run', { tags: ['full'] }, async () => {
-    const page = await openAt(1000, 'basics/live-ensemble', { viewport: { width: 1366, height: 650 }, reducedMotion: 'reduce' });
+    const page = await openAt(1000, 'basics/live-ensemble', {
+      viewport: { width: 1366, height: 650 },
+      reducedMotion: 'reduce',
+    });
+
     await chooseAction(page, 's3', /^Isolate/);
     await runCommand(page, '30s');
     await latestResult(page).waitFor();
@@ -109,9 +124,11 @@ suite('browser', findChromium(), (chromium) => {
     await region(page, '1: main')
       .getByRole('heading', { name: /No write was possible.*took over/ })
       .waitFor();
+
     await region(page, '2: clear all faults')
       .getByRole('heading', { name: /No write was possible for \d(\.\d)? s/ })
       .waitFor();
+
     expect(await accessibilityViolations(page, '.compare-sides')).toEqual([]);
   });
 
@@ -123,6 +140,7 @@ suite('browser', findChromium(), (chromium) => {
       await chooseAction(page, name, /^Kill/);
       await page.getByRole('button', { name: `Branch kill ${name}` }).waitFor();
     }
+
     await page.getByRole('button', { name: 'Branch kill s2' }).click();
     await page.getByRole('menuitem', { name: 'Compare runs' }).click();
     await page.getByRole('button', { name: 'Compare with' }).click();

@@ -62,6 +62,7 @@ suite('browser', findChromium(), (chromium) => {
         await playLesson(page, number);
         await link(page, number === 3 ? 'Start lab 0' : 'Next lesson').click();
       }
+
       await write(page, solutionOf('happen'));
       await comeBack(page);
       await link(page, 'Continue lab 0').click();
@@ -94,40 +95,48 @@ suite('browser', findChromium(), (chromium) => {
     },
   );
 
-  test("a syntax error is marked before grading, and the report's place leads to its line", { tags: ['full'] }, async () => {
-    const page = await open('#labs=sync');
-    await write(page, '// one\nconst x = ;\n// three');
-    await page.locator('.cm-mistake', { hasText: 'syntax error' }).waitFor();
-    await press(page, 'Grade');
-    await press(page, /^sync\.ts:2:/);
-    await page.keyboard.insertText('1');
-    await page.locator('.cm-activeLine', { hasText: 'const x = 1;' }).waitFor();
-    await page.locator('.cm-mistake').waitFor({ state: 'detached' });
+  test(
+    "a syntax error is marked before grading, and the report's place leads to its line",
+    { tags: ['full'] },
+    async () => {
+      const page = await open('#labs=sync');
+      await write(page, '// one\nconst x = ;\n// three');
+      await page.locator('.cm-mistake', { hasText: 'syntax error' }).waitFor();
+      await press(page, 'Grade');
+      await press(page, /^sync\.ts:2:/);
+      await page.keyboard.insertText('1');
+      await page.locator('.cm-activeLine', { hasText: 'const x = 1;' }).waitFor();
+      await page.locator('.cm-mistake').waitFor({ state: 'detached' });
 
-    await link(page, 'All labs').click();
-    await page.getByRole('link', { name: 'Partitions and stale reads' }).click();
-    await write(page, 'a: [');
-    await page.locator('.cm-mistake').waitFor();
-  });
+      await link(page, 'All labs').click();
+      await page.getByRole('link', { name: 'Partitions and stale reads' }).click();
+      await write(page, 'a: [');
+      await page.locator('.cm-mistake').waitFor();
+    },
+  );
 
-  test("lab 0's scenarios can be read, and both its runs and the home page lead back to it", { tags: ['full'] }, async () => {
-    const page = await open('#labs=happen');
-    await press(page, 'Scenarios');
-    await page.getByRole('menuitem', { name: /^public-4/ }).click();
-    await page
-      .getByRole('textbox', { name: /^public-4/ })
-      .getByText('Your lines begin here')
-      .waitFor();
+  test(
+    "lab 0's scenarios can be read, and both its runs and the home page lead back to it",
+    { tags: ['full'] },
+    async () => {
+      const page = await open('#labs=happen');
+      await press(page, 'Scenarios');
+      await page.getByRole('menuitem', { name: /^public-4/ }).click();
+      await page
+        .getByRole('textbox', { name: /^public-4/ })
+        .getByText('Your lines begin here')
+        .waitFor();
 
-    await press(page, /^Run$/);
-    await page.getByRole('menuitem', { name: 'Two leaders at once' }).click();
-    await link(page, 'Back to the lab').click();
-    await region(page, 'Handout').waitFor();
+      await press(page, /^Run$/);
+      await page.getByRole('menuitem', { name: 'Two leaders at once' }).click();
+      await link(page, 'Back to the lab').click();
+      await region(page, 'Handout').waitFor();
 
-    await page.goto(page.url().replace(/#.*/, ''));
-    await link(page, 'Continue the course').click();
-    await link(page, 'Continue lab 0').waitFor();
-  });
+      await page.goto(page.url().replace(/#.*/, ''));
+      await link(page, 'Continue the course').click();
+      await link(page, 'Continue lab 0').waitFor();
+    },
+  );
 
   test("lab 5's other files can be read, but not edited", { tags: ['full'] }, async () => {
     const page = await open('#labs=repair');
@@ -145,6 +154,7 @@ suite('browser', findChromium(), (chromium) => {
       await page.locator('.zk-input').fill(command);
       await page.keyboard.press('Enter');
     };
+
     await page.locator('.lesson-say', { hasText: 'reconfig -remove 3' }).waitFor();
     await enter('reconfig -remove paris3,paris4');
     await notice.waitFor();
@@ -167,6 +177,7 @@ suite('browser', findChromium(), (chromium) => {
       await page.getByRole('menuitem', { name: item }).first().press('Enter');
       await page.getByRole('menu').waitFor({ state: 'detached' });
     };
+
     await page.locator('.lesson-clock').waitFor();
     for (const server of ['s1', 's2', 's3']) await choose(server, /^Start/);
     await page.getByText(GUIDE_TEXT.lost).waitFor();
@@ -181,11 +192,14 @@ suite('browser', findChromium(), (chromium) => {
     const page = await open(lessonAddress('lessons/on-two-disks', 1));
     await dropText(page, PROTOCOL_LESSON);
     await page.getByRole('button', { name: 'The history' }).waitFor();
+
     // The pane's rules would answer the question.
     expect(await page.locator('.lesson-panes').count()).toBe(0);
     await press(page, 'The history');
     await page.getByText(GUIDE_TEXT.right).waitFor();
-    const phases = page.locator('.protocol-rules > div', { has: page.locator('[aria-current=true]', { hasText: 'accept' }) });
+    const phases = page.locator('.protocol-rules > div', {
+      has: page.locator('[aria-current=true]', { hasText: 'accept' }),
+    });
     await expect.poll(() => phases.locator('dt').allTextContents()).toEqual(['Synchronization']);
   });
 });

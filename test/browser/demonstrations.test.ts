@@ -28,59 +28,71 @@ async function pressUntil(page: Page, text: string): Promise<void> {
 suite('browser', findChromium(), (chromium) => {
   const { open, openAt } = workbench(chromium);
 
-  test('on a laptop, the picture has the room, also with five servers, and a fault turns nothing red', { tags: ['full'] }, async () => {
-    const page = await open('#s=basics/one-write', LAPTOP);
-    await button(page, '3 servers').click();
-    await page.getByRole('radio', { name: '5', exact: true }).click();
-    await server(page, 's5').waitFor();
-    await page.keyboard.press('Escape');
-    await page.locator('.story-hint').waitFor();
-    expect((await page.locator('.live-scene').boundingBox())?.height).toBeGreaterThan(420);
-    expect(await page.locator('.lanes').count()).toBe(0);
-    expect(await accessibilityViolations(page)).toEqual([]);
-    await server(page, 's2').click();
-    await page.getByRole('menuitem', { name: /^Kill/ }).click();
-    await currentSentence(page).getByText('You killed s2').waitFor();
-    await pressUntil(page, 'confirms alice’s');
-    await runCommand(page, '90s');
-    await currentSentence(page).getByText('Nothing new for').waitFor();
-    await button(page, 'No violations').waitFor();
-    expect(await page.getByText(/until:|line failed/).count()).toBe(0);
-  });
+  test(
+    'on a laptop, the picture has the room, also with five servers, and a fault turns nothing red',
+    { tags: ['full'] },
+    async () => {
+      const page = await open('#s=basics/one-write', LAPTOP);
+      await button(page, '3 servers').click();
+      await page.getByRole('radio', { name: '5', exact: true }).click();
+      await server(page, 's5').waitFor();
+      await page.keyboard.press('Escape');
+      await page.locator('.story-hint').waitFor();
+      expect((await page.locator('.live-scene').boundingBox())?.height).toBeGreaterThan(420);
+      expect(await page.locator('.lanes').count()).toBe(0);
+      expect(await accessibilityViolations(page)).toEqual([]);
+      await server(page, 's2').click();
+      await page.getByRole('menuitem', { name: /^Kill/ }).click();
+      await currentSentence(page).getByText('You killed s2').waitFor();
+      await pressUntil(page, 'confirms alice’s');
+      await runCommand(page, '90s');
+      await currentSentence(page).getByText('Nothing new for').waitFor();
+      await button(page, 'No violations').waitFor();
+      expect(await page.getByText(/until:|line failed/).count()).toBe(0);
+    },
+  );
 
-  test('a phone’s first screen offers Story and the demonstrations, and no card covers their picture', { tags: ['full'] }, async () => {
-    const page = await open('#s=basics/live-group', PHONE);
-    await page.getByRole('tab', { name: 'Story' }).waitFor();
-    await button(page, /^Follow a demonstration/).tap();
-    await page.getByRole('menuitem', { name: 'An election' }).tap();
-    await titled(page, /best log/).waitFor();
-    await pressUntil(page, 's3 switches its vote to s1');
-    expect(await page.getByRole('tab').allTextContents()).toEqual(['Ensemble', 'Story', 'Logs', 'Znodes']);
-    expect(await page.locator('.lanes').count()).toBe(0);
-    await runCommand(page, '12s');
-    await page.locator('.result-row').waitFor();
-    expect(await page.locator('.result-card').count()).toBe(0);
-  });
+  test(
+    'a phone’s first screen offers Story and the demonstrations, and no card covers their picture',
+    { tags: ['full'] },
+    async () => {
+      const page = await open('#s=basics/live-group', PHONE);
+      await page.getByRole('tab', { name: 'Story' }).waitFor();
+      await button(page, /^Follow a demonstration/).tap();
+      await page.getByRole('menuitem', { name: 'An election' }).tap();
+      await titled(page, /best log/).waitFor();
+      await pressUntil(page, 's3 switches its vote to s1');
+      expect(await page.getByRole('tab').allTextContents()).toEqual(['Ensemble', 'Story', 'Logs', 'Znodes']);
+      expect(await page.locator('.lanes').count()).toBe(0);
+      await runCommand(page, '12s');
+      await page.locator('.result-row').waitFor();
+      expect(await page.locator('.result-card').count()).toBe(0);
+    },
+  );
 
-  test('Logs shows a repair in columns that stay still, and Story says each step once', { tags: ['full'] }, async () => {
-    const page = await open('#s=basics/live-ensemble', LAPTOP);
-    await button(page, 'Log repair').click();
-    await page.getByRole('menuitem', { name: /SNAP/ }).click();
-    await titled(page, /SNAP/).waitFor();
-    const edges = (): Promise<number[]> =>
-      page.locator('.log-zxid').evaluateAll((all) => all.map((each) => each.getBoundingClientRect().x));
+  test(
+    'Logs shows a repair in columns that stay still, and Story says each step once',
+    { tags: ['full'] },
+    async () => {
+      const page = await open('#s=basics/live-ensemble', LAPTOP);
+      await button(page, 'Log repair').click();
+      await page.getByRole('menuitem', { name: /SNAP/ }).click();
+      await titled(page, /SNAP/).waitFor();
+      const edges = (): Promise<number[]> =>
+        page.locator('.log-zxid').evaluateAll((all) => all.map((each) => each.getBoundingClientRect().x));
 
-    await pressUntil(page, 'sends a full snapshot');
-    await page.getByText('the same up to here').waitFor();
-    expect(await page.locator('.log-record[data-repair]').allTextContents()).toEqual(['blue', 'missing', 'missing']);
-    expect(await page.locator('.story-row, .timeline-caption').getByText('sends a full snapshot').count()).toBe(1);
-    expect(await accessibilityViolations(page)).toEqual([]);
-    const before = await edges();
+      await pressUntil(page, 'sends a full snapshot');
+      await page.getByText('the same up to here').waitFor();
+      expect(await page.locator('.log-record[data-repair]').allTextContents()).toEqual(['blue', 'missing', 'missing']);
+      expect(await page.locator('.story-row, .timeline-caption').getByText('sends a full snapshot').count()).toBe(1);
+      expect(await accessibilityViolations(page)).toEqual([]);
+      const before = await edges();
 
-    await pressUntil(page, 'may serve clients');
-    await page.getByText('Tree replaced, 1 discarded').waitFor();
-    expect(await edges()).toEqual(before);
-  });
+      await pressUntil(page, 'may serve clients');
+      await page.getByText('Tree replaced, 1 discarded').waitFor();
+      expect(await edges()).toEqual(before);
+    },
+  );
 
   test('a scenario opens at its subject, unless an older link meant its start', { tags: ['full'] }, async () => {
     const page = await open('#s=failures/long-absence', LAPTOP);
@@ -105,6 +117,7 @@ suite('browser', findChromium(), (chromium) => {
       await expect.poll(() => eventOf(page)).toBeGreaterThan(before);
       expect(await page.getByText('You delivered').count()).toBe(0);
     }
+
     await message.click();
     await page.getByRole('menuitem').first().getByText('Lose the packet').click();
     await currentSentence(page).getByText('(TCP resends it)').waitFor();
@@ -118,10 +131,17 @@ suite('browser', findChromium(), (chromium) => {
     await currentSentence(page).getByText('You isolated').waitFor();
     await runCommand(page, '25s');
     await openCard(page);
+
     // In a narrower window, Story shares its column with the znodes.
     await page.setViewportSize({ width: 1100, height: 520 });
     await page.getByText('More below').waitFor();
-    expect(await page.locator('.result-actions button').allTextContents()).toEqual(['Why?', 'Replay slowly', 'Try another tickTime', '']);
+    expect(await page.locator('.result-actions button').allTextContents()).toEqual([
+      'Why?',
+      'Replay slowly',
+      'Try another tickTime',
+      '',
+    ]);
+
     await page.locator('.result-body').evaluate((body) => body.scrollTo(0, body.scrollHeight));
     await page.getByText('More below').waitFor({ state: 'detached' });
   });

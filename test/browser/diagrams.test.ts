@@ -4,9 +4,19 @@ import { readFileSync } from 'node:fs';
 import type { Page } from 'playwright-core';
 import { expect, test } from 'vitest';
 import { suite } from '../support/suites.ts';
-import { findChromium } from './chromium.ts';
 import { accessibilityViolations } from './accessibility.ts';
-import { openCard, dropText, eventOf, runCommand, saveScreenshot, openPanel, titled, showLanes, workbench } from './workbench.ts';
+import { findChromium } from './chromium.ts';
+import {
+  openCard,
+  dropText,
+  eventOf,
+  runCommand,
+  saveScreenshot,
+  openPanel,
+  titled,
+  showLanes,
+  workbench,
+} from './workbench.ts';
 
 const SLOW_LINKS = `name: Slow links
 clients: [{ name: alice, servers: [s3] }]
@@ -22,8 +32,13 @@ script:
 suite('browser', findChromium(), (chromium) => {
   const { blank, openAt } = workbench(chromium);
   const moves = (page: Page, from: number): Promise<unknown> =>
-    page.waitForFunction((before) => Number(document.querySelector('.page')?.getAttribute('data-event')) !== before, from);
-  const described = (page: Page, words: RegExp): Promise<void> => page.locator('p.messages-line').getByText(words).waitFor();
+    page.waitForFunction(
+      (before) => Number(document.querySelector('.page')?.getAttribute('data-event')) !== before,
+      from,
+    );
+
+  const described = (page: Page, words: RegExp): Promise<void> =>
+    page.locator('p.messages-line').getByText(words).waitFor();
 
   test('the sequence chart steps through a write by key, click, or button', async () => {
     const page = await openAt(460, 'failures/leader-crash');
@@ -55,6 +70,7 @@ suite('browser', findChromium(), (chromium) => {
       await openCard(page);
       await page.getByRole('button', { name: /The servers elected/ }).click();
       await page.getByRole('button', { name: /s1 takes over from s3/ }).waitFor();
+
       // Discovery is the first phase to fold, and going there unfolds it.
       await page.getByRole('treeitem', { name: /^Discovery/ }).click();
       await page.getByRole('treeitem', { name: /LEADERINFO/ }).click();
@@ -74,32 +90,42 @@ suite('browser', findChromium(), (chromium) => {
       const download = page.waitForEvent('download');
       await page.getByRole('button', { name: 'SVG', exact: true }).click();
       const svg = readFileSync(await (await download).path(), 'utf8');
+
       // The workbench's own policy forbids the file's inline styles.
       const elsewhere = await blank();
       const saved = await elsewhere.evaluate(
         (text) => new DOMParser().parseFromString(text, 'image/svg+xml').querySelector('[data-saving]')?.textContent,
         svg,
       );
+
       expect(saved).toMatch(/from s3\uFFFD.*in case a better vote comes.*UPTODATE/);
     },
   );
 
-  test("a write's arrows are labeled at the default height, and a long delay is on its row", { tags: ['full'] }, async () => {
-    const page = await openAt(5);
-    await dropText(page, SLOW_LINKS);
-    await page.getByRole('button', { name: 'Pause', exact: true }).click();
-    await titled(page, 'Slow links').waitFor();
-    await expect
-      .poll(async () => Number(await page.getByRole('slider', { name: 'Event', exact: true }).getAttribute('max')))
-      .toBeGreaterThan(300);
-    await page.getByRole('slider', { name: 'Event', exact: true }).press('End');
-    await openPanel(page, 'Inspect');
-    await page
-      .locator('.inspector')
-      .getByRole('treeitem', { name: /^PROPOSAL .* 3 s$/ })
-      .waitFor();
-    expect(await page.locator('.sequence-words b').allTextContents()).toEqual(expect.arrayContaining(['PROPOSAL', 'ACK', 'COMMIT']));
-  });
+  test(
+    "a write's arrows are labeled at the default height, and a long delay is on its row",
+    { tags: ['full'] },
+    async () => {
+      const page = await openAt(5);
+      await dropText(page, SLOW_LINKS);
+      await page.getByRole('button', { name: 'Pause', exact: true }).click();
+      await titled(page, 'Slow links').waitFor();
+      await expect
+        .poll(async () => Number(await page.getByRole('slider', { name: 'Event', exact: true }).getAttribute('max')))
+        .toBeGreaterThan(300);
+
+      await page.getByRole('slider', { name: 'Event', exact: true }).press('End');
+      await openPanel(page, 'Inspect');
+      await page
+        .locator('.inspector')
+        .getByRole('treeitem', { name: /^PROPOSAL .* 3 s$/ })
+        .waitFor();
+
+      expect(await page.locator('.sequence-words b').allTextContents()).toEqual(
+        expect.arrayContaining(['PROPOSAL', 'ACK', 'COMMIT']),
+      );
+    },
+  );
 
   test('the space-time diagram supports hovering, clicking, and keyboard navigation along lines and messages', async () => {
     const page = await openAt(460, 'failures/leader-crash');
@@ -130,17 +156,21 @@ suite('browser', findChromium(), (chromium) => {
     await expect.poll(() => page.locator('.line-names li').allTextContents()).toEqual(['s1', 's2', 's3']);
   });
 
-  test('Whole run and Metrics fit the pane, highlight the selection, and are accessible', { tags: ['full'] }, async () => {
-    const page = await openAt(900, 'failures/leader-crash', { viewport: { width: 1440, height: 900 } });
-    await showLanes(page);
-    await openPanel(page, 'Whole run');
-    await page.locator('.line-names').getByRole('button', { name: 'alice' }).click();
-    expect(await accessibilityViolations(page, '[data-pane=whole-run]')).toEqual([]);
-    await openPanel(page, 'Metrics');
-    await page.getByRole('radio', { name: 'Servers' }).click();
-    await page.locator('.metrics-lanes li[aria-current=true]', { hasText: 'alice' }).waitFor();
-    expect(await page.locator('.metrics').evaluate((room) => room.scrollHeight - room.clientHeight)).toBe(0);
-    expect(await accessibilityViolations(page, '[data-pane=metrics]')).toEqual([]);
-    await saveScreenshot(page, 'diagrams-metrics');
-  });
+  test(
+    'Whole run and Metrics fit the pane, highlight the selection, and are accessible',
+    { tags: ['full'] },
+    async () => {
+      const page = await openAt(900, 'failures/leader-crash', { viewport: { width: 1440, height: 900 } });
+      await showLanes(page);
+      await openPanel(page, 'Whole run');
+      await page.locator('.line-names').getByRole('button', { name: 'alice' }).click();
+      expect(await accessibilityViolations(page, '[data-pane=whole-run]')).toEqual([]);
+      await openPanel(page, 'Metrics');
+      await page.getByRole('radio', { name: 'Servers' }).click();
+      await page.locator('.metrics-lanes li[aria-current=true]', { hasText: 'alice' }).waitFor();
+      expect(await page.locator('.metrics').evaluate((room) => room.scrollHeight - room.clientHeight)).toBe(0);
+      expect(await accessibilityViolations(page, '[data-pane=metrics]')).toEqual([]);
+      await saveScreenshot(page, 'diagrams-metrics');
+    },
+  );
 });

@@ -15,7 +15,8 @@ const SCRIPT_MAX = 324_000;
 suite('browser', findChromium(), (chromium) => {
   const bench = workbench(chromium);
   const headline = (page: Page, name: string | RegExp) => page.getByRole('heading', { level: 1, name });
-  const press = (page: Page, name: string | RegExp): Promise<void> => page.getByRole('button', { name }).first().click();
+  const press = (page: Page, name: string | RegExp): Promise<void> =>
+    page.getByRole('button', { name }).first().click();
 
   test('the home page shows servers before the simulator loads, keeps early actions, and loads little script', async () => {
     const context = await bench.browser.newContext({ viewport: { width: 1440, height: 900 } });
@@ -33,7 +34,9 @@ suite('browser', findChromium(), (chromium) => {
     expect(requested.filter((url) => !url.startsWith(bench.address) && !url.startsWith('data:'))).toEqual([]);
     const scripts = [...new Set(requested.flatMap((url) => /assets\/([^/]+\.js)$/.exec(url)?.[1] ?? []))];
     expect(scripts.some((name) => name.startsWith('worker-'))).toBe(true);
-    const sizes = scripts.map((name) => [name, gzipSync(readFileSync(join(bench.outDir, 'assets', name))).length] as const);
+    const sizes = scripts.map(
+      (name) => [name, gzipSync(readFileSync(join(bench.outDir, 'assets', name))).length] as const,
+    );
     expect(
       sizes.reduce((sum, [, size]) => sum + size, 0),
       JSON.stringify(sizes),
@@ -42,7 +45,9 @@ suite('browser', findChromium(), (chromium) => {
 
   test('the first frame needs neither the library nor a second copy of the simulator', async () => {
     const { files, requests, gzipBytes } = await measureFirstFrame(bench);
-    expect(files.filter((file) => /scenario-files|handle-request/.test(file))).toEqual([expect.stringContaining('handle-request')]);
+    expect(files.filter((file) => /scenario-files|handle-request/.test(file))).toEqual([
+      expect.stringContaining('handle-request'),
+    ]);
     expect(requests).toBeLessThanOrEqual(64);
     expect(gzipBytes).toBeLessThan(1_000_000);
   });
@@ -61,7 +66,9 @@ suite('browser', findChromium(), (chromium) => {
     expect(shown).not.toEqual([]);
     expect(new Set(requested.filter((url) => /\.(png|svg)$/.test(url)))).toEqual(new Set(shown));
     const scripts = requested.flatMap((url) => /assets\/[^/]+\.js$/.exec(url) ?? []);
-    expect(scripts.filter((path) => readFileSync(join(bench.outDir, path), 'utf8').includes('data:image/png;base64,iVBOR'))).toEqual([]);
+    expect(
+      scripts.filter((path) => readFileSync(join(bench.outDir, path), 'utf8').includes('data:image/png;base64,iVBOR')),
+    ).toEqual([]);
   });
 
   test('a picture has its room before it arrives, and says so if it never does', async () => {

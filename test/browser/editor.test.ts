@@ -4,14 +4,14 @@ import { readFileSync } from 'node:fs';
 import type { Page } from 'playwright-core';
 import { expect, test } from 'vitest';
 import { VERBS_BY_NAME } from '../../src/actions/catalog.ts';
-import { openSession } from '../../web/worker/perform-action.ts';
+import { EDITOR_TEXT } from '../../web/text/editor.ts';
 import { frameAt } from '../../web/worker/frame.ts';
+import { openSession } from '../../web/worker/perform-action.ts';
 import { suite } from '../support/suites.ts';
 import { NOTHING } from '../web/moment.ts';
-import { findChromium } from './chromium.ts';
 import { accessibilityViolations } from './accessibility.ts';
+import { findChromium } from './chromium.ts';
 import { atEvent, cursorOf, dropText, saveScreenshot, node, titled, workbench, showConsole } from './workbench.ts';
-import { EDITOR_TEXT } from '../../web/text/editor.ts';
 
 const hashOf = (page: Page): Promise<string | null> => page.locator('.page').getAttribute('data-hash');
 const editor = (page: Page) => page.getByRole('textbox', { name: 'Scenario (YAML)' });
@@ -37,8 +37,8 @@ async function openScript(page: Page): Promise<void> {
 }
 
 /**
- * Replaces the editor's text. Deletes the old text first, because Chromium adds inline styles to text inserted over a selection. The page's content
- * security policy would report them as an error.
+ * Replaces the editor's text. Deletes the old text first, because Chromium adds inline styles to text inserted over a
+ * selection. The page's content security policy would report them as an error.
  */
 async function rewrite(page: Page, text: string): Promise<void> {
   await editor(page).press('Control+a');
@@ -77,6 +77,7 @@ suite('browser', findChromium(), (chromium) => {
   test('help closes when a shorter scenario replaces the text', async () => {
     const page = await openAt(700);
     await openScript(page);
+
     // The editor places the help at the next frame. Without frames, it does so at the next click.
     await page.evaluate(() => void (window.requestAnimationFrame = () => 0));
     await editor(page).getByText('ensemble', { exact: true }).hover();
@@ -119,6 +120,7 @@ suite('browser', findChromium(), (chromium) => {
     await page.getByRole('menuitem', { name: /^New scenario/ }).click();
     await expect.poll(() => runningLine(page)).toContain('create /app hello');
     await page.getByRole('button', { name: 'Script passes' }).waitFor();
+
     // The editor has the focus.
     await page.keyboard.press('Control+End');
     await page.keyboard.insertText('  - { alice: get /app, expect: bye }');
@@ -140,7 +142,10 @@ suite('browser', findChromium(), (chromium) => {
     await resultOf('new leader').click();
     await expect.poll(() => runningLine(page)).toContain('until: new leader');
     await page.getByRole('button', { name: '1 line failed' }).waitFor();
-    expect(await page.locator('.cm-ahead').allInnerTexts()).toMatchObject([/heal/, /lost/].map((text) => expect.stringMatching(text)));
+    expect(await page.locator('.cm-ahead').allInnerTexts()).toMatchObject(
+      [/heal/, /lost/].map((text) => expect.stringMatching(text)),
+    );
+
     expect(await accessibilityViolations(page, '[data-pane=editor]')).toEqual([]);
 
     // The caret is still at the end.
@@ -206,6 +211,7 @@ suite('browser', findChromium(), (chromium) => {
         addEventListener('release', () => send.call(this, message), { once: true });
       };
     });
+
     // There's nothing to suggest on an empty line.
     await rewrite(page, 'name: mine\nscript:\n  - kill: leader\n');
     await page.locator('.is-held').waitFor();
@@ -266,27 +272,37 @@ suite('browser', findChromium(), (chromium) => {
       page.waitForEvent('filechooser'),
       page.getByRole('button', { name: 'Open', exact: true }).click(),
     ]);
-    await chooser.setFiles({ name: 'own.yaml', mimeType: 'text/yaml', buffer: Buffer.from('name: My own\nensemble: { servers: 4 }\n') });
+
+    await chooser.setFiles({
+      name: 'own.yaml',
+      mimeType: 'text/yaml',
+      buffer: Buffer.from('name: My own\nensemble: { servers: 4 }\n'),
+    });
+
     await node(page, /^s4\b/).first().waitFor();
     await page.getByText('name: My own').waitFor();
   });
 
-  test('switching a line off reruns without it, and undo restores the original run and event', { tags: ['full'] }, async () => {
-    const page = await openAt(780, 'failures/leader-crash');
-    const hash = await hashOf(page);
-    await openScript(page);
-    await page.getByRole('checkbox', { name: 'kill: leader' }).click();
-    await page.getByText(/The runs diverge between events \d+ and \d+/).waitFor();
-    expect(await hashOf(page)).not.toBe(hash);
-    expect(await shown(page)).toContain('off: true');
-    await saveScreenshot(page, 'script-step-off');
-    await page.keyboard.press('Control+z');
-    await page.locator(`.page[data-hash="${hash}"]`).waitFor();
-    await page.getByRole('checkbox', { name: 'kill: leader', checked: true }).waitFor();
-    await editor(page).locator('.cm-line', { hasText: 'kill: leader' }).click();
-    await page.keyboard.press('Alt+Enter');
-    await page.getByRole('checkbox', { name: 'kill: leader', checked: false }).waitFor();
-  });
+  test(
+    'switching a line off reruns without it, and undo restores the original run and event',
+    { tags: ['full'] },
+    async () => {
+      const page = await openAt(780, 'failures/leader-crash');
+      const hash = await hashOf(page);
+      await openScript(page);
+      await page.getByRole('checkbox', { name: 'kill: leader' }).click();
+      await page.getByText(/The runs diverge between events \d+ and \d+/).waitFor();
+      expect(await hashOf(page)).not.toBe(hash);
+      expect(await shown(page)).toContain('off: true');
+      await saveScreenshot(page, 'script-step-off');
+      await page.keyboard.press('Control+z');
+      await page.locator(`.page[data-hash="${hash}"]`).waitFor();
+      await page.getByRole('checkbox', { name: 'kill: leader', checked: true }).waitFor();
+      await editor(page).locator('.cm-line', { hasText: 'kill: leader' }).click();
+      await page.keyboard.press('Alt+Enter');
+      await page.getByRole('checkbox', { name: 'kill: leader', checked: false }).waitFor();
+    },
+  );
 
   test("Alt+Enter works on any of a line's rows", { tags: ['full'] }, async () => {
     const page = await openAt(780, 'failures/leader-crash');
@@ -324,7 +340,10 @@ suite('browser', findChromium(), (chromium) => {
   });
 
   test('axe finds no accessibility violations in the editor on a phone in dark mode', { tags: ['full'] }, async () => {
-    const page = await openAt(100, 'basics/first-steps', { colorScheme: 'dark', viewport: { width: 390, height: 844 } });
+    const page = await openAt(100, 'basics/first-steps', {
+      colorScheme: 'dark',
+      viewport: { width: 390, height: 844 },
+    });
     await dropText(page, 'name: mine\nensemble: three\n');
     await page.getByRole('button', { name: EDITOR_TEXT.useExample }).waitFor();
     expect(await accessibilityViolations(page, '[data-pane=editor]')).toEqual([]);

@@ -8,13 +8,26 @@ import { suite } from '../support/suites.ts';
 import { recordAnnouncements } from './announcements.ts';
 import { findChromium } from './chromium.ts';
 import { startTranslator, translatedTexts } from './translator.ts';
-import { atEvent, eventOf, openPanel, server, showElection, showEvents, showLanes, skipStills, workbench } from './workbench.ts';
+import {
+  atEvent,
+  eventOf,
+  openPanel,
+  server,
+  showElection,
+  showEvents,
+  showLanes,
+  skipStills,
+  workbench,
+} from './workbench.ts';
 
 /** A laptop's window at 200% and at 400%. */
 const DOUBLED = { viewport: { width: 683, height: 325 }, reducedMotion: 'reduce' } as const;
 const QUADRUPLED = { viewport: { width: 320, height: 256 }, reducedMotion: 'reduce' } as const;
 
-/** An ID for each page, and something that it shows once it has loaded. A lab's trace has no address to open, so its own test translates it. */
+/**
+ * An ID for each page, and something that it shows once it has loaded. A lab's trace has no address to open, so its own
+ * test translates it.
+ */
 const TOUR: Readonly<Record<Exclude<SitePage, 'trace'>, readonly [id: string, selector: string]>> = {
   learn: ['one-week', '.course-part'],
   recap: ['', '.recap-argument'],
@@ -29,10 +42,16 @@ const TOUR: Readonly<Record<Exclude<SitePage, 'trace'>, readonly [id: string, se
   docs: ['tutorial', '.docs-code'],
 };
 
-const button = (within: Page | FrameLocator, name: string): Locator => within.getByRole('button', { name, exact: true });
+const button = (within: Page | FrameLocator, name: string): Locator =>
+  within.getByRole('button', { name, exact: true });
 const heightOf = async (part: Locator): Promise<number> => (await part.boundingBox())!.height;
 const styleOf = (part: Locator, property: string, pseudo: string | null = null): Promise<string> =>
-  part.first().evaluate((element, [name, of]) => getComputedStyle(element, of).getPropertyValue(name), [property, pseudo] as const);
+  part
+    .first()
+    .evaluate((element, [name, of]) => getComputedStyle(element, of).getPropertyValue(name), [
+      property,
+      pseudo,
+    ] as const);
 
 async function stepForward(page: Page, steps: number): Promise<void> {
   for (let i = 0; i < steps; i++) {
@@ -60,50 +79,61 @@ suite('browser', findChromium(), (chromium) => {
     }
   });
 
-  test('a translated run steps through every pane and its slides, and keeps its names', { tags: ['full'] }, async () => {
-    const page = await open('#s=basics/one-write', { reducedMotion: 'reduce' });
-    await server(page, 's1').waitFor();
-    await startTranslator(page);
-    await stepForward(page, 3);
-    const texts = await translatedTexts(page);
-    expect(texts).toContain('Leader');
-    expect(texts.filter((text) => /^(alice|s1|\/\w+)$/.test(text))).toEqual([]);
+  test(
+    'a translated run steps through every pane and its slides, and keeps its names',
+    { tags: ['full'] },
+    async () => {
+      const page = await open('#s=basics/one-write', { reducedMotion: 'reduce' });
+      await server(page, 's1').waitFor();
+      await startTranslator(page);
+      await stepForward(page, 3);
+      const texts = await translatedTexts(page);
+      expect(texts).toContain('Leader');
+      expect(texts.filter((text) => /^(alice|s1|\/\w+)$/.test(text))).toEqual([]);
 
-    await showEvents(page);
-    for (const name of ['Logs', 'Znodes', 'Inspect']) await openPanel(page, name);
-    await showElection(page);
-    await showLanes(page);
+      await showEvents(page);
+      for (const name of ['Logs', 'Znodes', 'Inspect']) await openPanel(page, name);
+      await showElection(page);
+      await showLanes(page);
 
-    const heard = await recordAnnouncements(page);
-    await page.keyboard.press('f');
-    const slide = page.locator('.present-words h1');
-    await slide.waitFor();
-    await stepForward(page, 1);
-    await expect.poll(async () => (await heard(/./)).at(-1) === (await slide.textContent())).toBe(true);
-  });
+      const heard = await recordAnnouncements(page);
+      await page.keyboard.press('f');
+      const slide = page.locator('.present-words h1');
+      await slide.waitFor();
+      await stepForward(page, 1);
+      await expect.poll(async () => (await heard(/./)).at(-1) === (await slide.textContent())).toBe(true);
+    },
+  );
 
-  test('a challenge starts at its heading, and its replies and goal are announced once', { tags: ['full'] }, async () => {
-    const page = await open('#s=lessons/who-brings-the-soup&lesson=8', DOUBLED);
-    await startTranslator(page);
-    await skipStills(page);
-    await page.locator('.lesson-actions > button:last-child').press('Enter');
-    await button(page, GUIDE_TEXT.next).press('Enter');
-    await page.locator('.is-challenge h1:focus').waitFor();
-    for (const part of ['h1', '.lesson-stage']) expect((await page.locator(part).boundingBox())!.y, part).toBeLessThan(150);
-    await page.getByRole('list', { name: GUIDE_TEXT.goal }).waitFor();
-    await button(page, GUIDE_TEXT.hint).press('Enter');
-    await page.locator('.lesson-hint:focus').waitFor();
+  test(
+    'a challenge starts at its heading, and its replies and goal are announced once',
+    { tags: ['full'] },
+    async () => {
+      const page = await open('#s=lessons/who-brings-the-soup&lesson=8', DOUBLED);
+      await startTranslator(page);
+      await skipStills(page);
+      await page.locator('.lesson-actions > button:last-child').press('Enter');
+      await button(page, GUIDE_TEXT.next).press('Enter');
+      await page.locator('.is-challenge h1:focus').waitFor();
+      for (const part of ['h1', '.lesson-stage']) {
+        expect((await page.locator(part).boundingBox())!.y, part).toBeLessThan(150);
+      }
 
-    const heard = await recordAnnouncements(page);
-    const prompt = page.getByRole('textbox', { name: 'Command for alice' });
-    await prompt.fill('ls /party/dishes');
-    await prompt.press('Enter');
-    await expect.poll(() => heard(/bread, pie/)).toHaveLength(1);
-    await prompt.fill('set /party/dishes/pie/cook alice');
-    await prompt.press('Enter');
-    await expect.poll(() => heard(/^The cook of .* \(done\)$/)).toHaveLength(1);
-    expect(await heard(/bread, pie/)).toHaveLength(1);
-  });
+      await page.getByRole('list', { name: GUIDE_TEXT.goal }).waitFor();
+      await button(page, GUIDE_TEXT.hint).press('Enter');
+      await page.locator('.lesson-hint:focus').waitFor();
+
+      const heard = await recordAnnouncements(page);
+      const prompt = page.getByRole('textbox', { name: 'Command for alice' });
+      await prompt.fill('ls /party/dishes');
+      await prompt.press('Enter');
+      await expect.poll(() => heard(/bread, pie/)).toHaveLength(1);
+      await prompt.fill('set /party/dishes/pie/cook alice');
+      await prompt.press('Enter');
+      await expect.poll(() => heard(/^The cook of .* \(done\)$/)).toHaveLength(1);
+      expect(await heard(/bread, pie/)).toHaveLength(1);
+    },
+  );
 
   test("the workbench announces a typed command's reply once", async () => {
     const page = await openAt(900, 'basics/live-ensemble', { reducedMotion: 'reduce' });
@@ -119,20 +149,24 @@ suite('browser', findChromium(), (chromium) => {
     expect(await heard(/quota/)).toHaveLength(1);
   });
 
-  test('a lab announces its score and first mistake but no counts, and its editor shows the way out', { tags: ['full'] }, async () => {
-    const page = await open('#labs=vote', QUADRUPLED);
-    await startTranslator(page);
-    await page.getByRole('textbox', { name: 'Your program' }).focus();
-    expect(await heightOf(page.locator('.editor'))).toBeGreaterThan(150);
-    expect(await styleOf(page.locator('.cm-focused'), 'content', '::after')).toContain('Esc');
-    for (const key of ['ControlOrMeta+a', 'Escape', 'Shift+Tab']) await page.keyboard.press(key);
-    await page.locator('button:focus', { hasText: 'Grade' }).waitFor();
+  test(
+    'a lab announces its score and first mistake but no counts, and its editor shows the way out',
+    { tags: ['full'] },
+    async () => {
+      const page = await open('#labs=vote', QUADRUPLED);
+      await startTranslator(page);
+      await page.getByRole('textbox', { name: 'Your program' }).focus();
+      expect(await heightOf(page.locator('.editor'))).toBeGreaterThan(150);
+      expect(await styleOf(page.locator('.cm-focused'), 'content', '::after')).toContain('Esc');
+      for (const key of ['ControlOrMeta+a', 'Escape', 'Shift+Tab']) await page.keyboard.press(key);
+      await page.locator('button:focus', { hasText: 'Grade' }).waitFor();
 
-    const heard = await recordAnnouncements(page);
-    await button(page, 'Grade').press('Enter');
-    await expect.poll(() => heard(/^\d+ of 100 points\. Fix this first: .+/)).toHaveLength(1);
-    expect(await heard(/./)).toHaveLength(2);
-  });
+      const heard = await recordAnnouncements(page);
+      await button(page, 'Grade').press('Enter');
+      await expect.poll(() => heard(/^\d+ of 100 points\. Fix this first: .+/)).toHaveLength(1);
+      expect(await heard(/./)).toHaveLength(2);
+    },
+  );
 
   test('a service on Learn announces its steps', { tags: ['full'] }, async () => {
     const page = await open('#lessons=naming', DOUBLED);
@@ -141,6 +175,7 @@ suite('browser', findChromium(), (chromium) => {
       .getByRole('paragraph')
       .getByText(/creates the ephemeral znode/)
       .waitFor();
+
     expect(await heightOf(demo.owner())).toBeLessThan(DOUBLED.viewport.height);
     await startTranslator(page.frames()[1]!);
     await button(demo, 'Next').press('Enter');

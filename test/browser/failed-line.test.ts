@@ -33,6 +33,7 @@ suite('browser', findChromium(), (chromium) => {
     await page.getByRole('button', { name: 'Edit scenario' }).click();
     await page.locator('.cm-why').getByText('Why?').click();
     await page.locator('.cm-why').getByText(CAUSE).waitFor();
+
     // The empty last line comes after the explanation, and so must its number.
     const topOf = async (selector: string) => Math.round((await page.locator(selector).last().boundingBox())!.y);
     await expect.poll(async () => (await topOf('.cm-gutterElement')) - (await topOf('.cm-line'))).toBe(0);

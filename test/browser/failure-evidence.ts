@@ -18,7 +18,11 @@ export async function readEvidence(page: Page): Promise<PageEvidence> {
 }
 
 /** Saves the picture and the page's structure, and returns the text to print. */
-export async function saveEvidence(title: string, read: () => Promise<PageEvidence>, folder = FAILURES): Promise<string> {
+export async function saveEvidence(
+  title: string,
+  read: () => Promise<PageEvidence>,
+  folder = FAILURES,
+): Promise<string> {
   try {
     const { picture, structure } = await read();
     const path = join(folder, title.replaceAll(/\W+/g, '-').slice(0, 150));

@@ -38,7 +38,10 @@ const COMPARED_EVENTS = 10_000;
 const STEPPED_FRAMES = 40;
 const MILLION = 1_000_000;
 
-/** One write each millisecond, with a latency of ten milliseconds between servers. About 250 messages are in flight at any time. */
+/**
+ * One write each millisecond, with a latency of ten milliseconds between servers. About 250 messages are in flight at
+ * any time.
+ */
 const LOAD = [
   'name: Load',
   `ensemble: { servers: ${SERVERS} }`,
@@ -47,7 +50,10 @@ const LOAD = [
   'script:',
   '  - until: all serving',
   ...Array.from({ length: CLIENTS }, (_, i) => `  - until: c${i} is connected`),
-  ...Array.from({ length: 2 * ENTRIES }, (_, i) => `  - c${i % CLIENTS}: create /n${i} x\n    async: true\n  - wait: 1ms`),
+  ...Array.from(
+    { length: 2 * ENTRIES },
+    (_, i) => `  - c${i % CLIENTS}: create /n${i} x\n    async: true\n  - wait: 1ms`,
+  ),
   '',
 ].join('\n');
 
@@ -81,7 +87,8 @@ suite('browser', findChromium(), (chromium) => {
       visits.push({ clock, processor: 1000 * (metrics.find(({ name }) => name === 'TaskDuration')?.value ?? NaN) });
       await context.close();
     }
-    const medianOf = (times: readonly number[]): number => times.toSorted((x, y) => x - y)[Math.floor(VISITS / 2)] ?? NaN;
+    const medianOf = (times: readonly number[]): number =>
+      times.toSorted((x, y) => x - y)[Math.floor(VISITS / 2)] ?? NaN;
     keepFigures('first-page', {
       visits: VISITS,
       clock: medianOf(visits.map(({ clock }) => clock)),
@@ -106,9 +113,14 @@ suite('browser', findChromium(), (chromium) => {
     await page.getByRole('button', { name: RUN_UNTIL_TEXT.button }).click();
     await page.locator('#watch').fill(`/n${ENTRIES} exists on all`);
     await page.keyboard.press('Enter');
-    await page.waitForFunction(() => Number(document.querySelector('.page')?.getAttribute('data-event')) > 10_000, null, {
-      timeout: 400_000,
-    });
+    await page.waitForFunction(
+      () => Number(document.querySelector('.page')?.getAttribute('data-event')) > 10_000,
+      null,
+      {
+        timeout: 400_000,
+      },
+    );
+
     await page.keyboard.press('Escape');
     await showAllPanes(page);
     await chooseSpeed(page, /^2 ms/);
@@ -129,6 +141,7 @@ suite('browser', findChromium(), (chromium) => {
       const { processInfo } = await session.send('SystemInfo.getProcessInfo');
       return processInfo.reduce((sum, { type, cpuTime }) => sum + (type === 'renderer' ? 1000 * cpuTime : 0), 0);
     };
+
     const measure = async (thousands: number): Promise<number> => {
       const page = await bench.openWindow('#s=basics/first-steps&seed=1&e=5');
       await atEvent(page, 5);
@@ -145,15 +158,20 @@ suite('browser', findChromium(), (chromium) => {
       const before = await processorMs();
       for (let frame = 0, event = await eventOf(page); frame < STEPPED_FRAMES; frame++) {
         await page.locator('body').press('ArrowRight');
-        await page.waitForFunction((last) => document.querySelector('.page')?.getAttribute('data-event') !== String(last), event);
+        await page.waitForFunction(
+          (last) => document.querySelector('.page')?.getAttribute('data-event') !== String(last),
+          event,
+        );
         event = await eventOf(page);
         // Queries are throttled, and every frame has to pay for its tree.
         await page.waitForTimeout(250);
       }
+
       const perFrameMs = ((await processorMs()) - before) / STEPPED_FRAMES;
       await page.close();
       return perFrameMs;
     };
+
     const [smallMs, largeMs] = [await measure(10), await measure(100)];
     keepFigures('tree-size', { znodes: [10_000, 100_000], smallMs, largeMs, ratio: largeMs / smallMs });
   });
@@ -174,7 +192,14 @@ suite('browser', findChromium(), (chromium) => {
     await page.getByRole('button', { name: SPACE_TIME_TEXT.zoomAll }).click();
     for (let i = 0; i < 4; i++) await page.getByRole('button', { name: SPACE_TIME_TEXT.zoomIn }).click();
     const panning = await panMessages(page);
-    keepFigures('million', { events: MILLION, seekMs, longestFrameMs, playing, panning, memoryMB: await memoryOf(page) });
+    keepFigures('million', {
+      events: MILLION,
+      seekMs,
+      longestFrameMs,
+      playing,
+      panning,
+      memoryMB: await memoryOf(page),
+    });
   });
 
   test('frame rate at 100 writes per second, relative to a script at 2 ms/s', { timeout: 600_000 }, async () => {
@@ -184,7 +209,11 @@ suite('browser', findChromium(), (chromium) => {
     await chooseSpeed(page, /^2 ms/);
     await play(page);
     const script = await framesOf(page, SECONDS / 2);
-    await dropText(page, readFileSync('scenarios/basics/live-ensemble.yaml', 'utf8').replace('rate: 1/s', 'rate: 50/s'));
+    await dropText(
+      page,
+      readFileSync('scenarios/basics/live-ensemble.yaml', 'utf8').replace('rate: 1/s', 'rate: 50/s'),
+    );
+
     await page.getByRole('button', { name: 'Traffic: 100 writes/s' }).waitFor();
     await showAllPanes(page);
     const before = await confirmedWrites(page);
@@ -222,7 +251,11 @@ suite('browser', findChromium(), (chromium) => {
     await chooseSpeed(page, /^60 s/);
     await expect.poll(() => confirmedWrites(page), { timeout: 1_000_000, interval: 500 }).toBeGreaterThan(2 * 3600);
     await pause(page);
-    keepFigures('hour', { writes: await confirmedWrites(page), events: await eventOf(page), memoryMB: await memoryOf(page) });
+    keepFigures('hour', {
+      writes: await confirmedWrites(page),
+      events: await eventOf(page),
+      memoryMB: await memoryOf(page),
+    });
   });
 
   async function pan(page: Page): Promise<Frames> {
@@ -231,7 +264,10 @@ suite('browser', findChromium(), (chromium) => {
     await page.mouse.move(box.x + box.width - 20, y);
     await page.mouse.down();
     const measured = framesOf(page, SECONDS);
-    for (let i = 0; i < 300; i++) await page.mouse.move(box.x + box.width / 2 + Math.sin(i / 20) * (box.width / 2 - 30), y);
+    for (let i = 0; i < 300; i++) {
+      await page.mouse.move(box.x + box.width / 2 + Math.sin(i / 20) * (box.width / 2 - 30), y);
+    }
+
     await page.mouse.up();
     return measured;
   }
@@ -268,7 +304,9 @@ function percentiles(times: readonly number[]): object {
 function keepFigures(name: string, figures: object): void {
   const file = MEASUREMENT_FILES.page;
   const conditions = { version: VERSION, machine: currentMachine() };
-  const { figures: saved, ...savedConditions } = existsSync(file) ? JSON.parse(readFileSync(file, 'utf8')) : { figures: {} };
+  const { figures: saved, ...savedConditions } = existsSync(file)
+    ? JSON.parse(readFileSync(file, 'utf8'))
+    : { figures: {} };
   const others = JSON.stringify(savedConditions) === JSON.stringify(conditions) ? saved : {};
   writeFileSync(file, `${JSON.stringify({ ...conditions, figures: { ...others, [name]: figures } }, null, 2)}\n`);
 }
@@ -283,7 +321,9 @@ interface Frames {
 function framesOf(page: Page, seconds: number): Promise<Frames> {
   return page.evaluate(async (span) => {
     const times: number[] = [await new Promise<number>((resolve) => requestAnimationFrame(resolve))];
-    while (times.at(-1)! - times[0]! < span * 1000) times.push(await new Promise<number>((resolve) => requestAnimationFrame(resolve)));
+    while (times.at(-1)! - times[0]! < span * 1000) {
+      times.push(await new Promise<number>((resolve) => requestAnimationFrame(resolve)));
+    }
     const gaps = times
       .slice(1)
       .map((time, i) => time - times[i]!)

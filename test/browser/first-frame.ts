@@ -7,10 +7,13 @@ import { DEFAULT_ADDRESS } from '../../web/store/route.ts';
 import type { Workbench } from './workbench.ts';
 
 /** Uses an empty cache, and counts the worker's files and the fonts too. */
-export async function measureFirstFrame(bench: Workbench): Promise<{ files: string[]; requests: number; gzipBytes: number }> {
+export async function measureFirstFrame(
+  bench: Workbench,
+): Promise<{ files: string[]; requests: number; gzipBytes: number }> {
   const page = await bench.browser.newPage({ viewport: { width: 1366, height: 650 } });
   const requested: string[] = [];
   page.on('request', (request) => requested.push(new URL(request.url()).pathname.slice(1) || 'index.html'));
+
   // The worker loads more once the page asks for anything after the first frame, so nothing else gets through.
   await page.addInitScript(() => {
     window.Worker = class extends Worker {
@@ -19,6 +22,7 @@ export async function measureFirstFrame(bench: Workbench): Promise<{ files: stri
       }
     };
   });
+
   await page.goto(bench.address + DEFAULT_ADDRESS);
   await page.locator('.scene-server').first().waitFor();
   const files = [...new Set(requested)];

@@ -2,13 +2,13 @@
 
 import type { BrowserContextOptions, Page } from 'playwright-core';
 import { describe, expect, test } from 'vitest';
+import { HOME_TEXT, BUG_FILMSTRIP_TEXT, VERDICT_TEXTS } from '../../web/text/home.ts';
 import { FULL_COURSE } from '../support/course.ts';
 import { sampleOf } from '../support/sample.ts';
 import { suite } from '../support/suites.ts';
-import { findChromium } from './chromium.ts';
 import { accessibilityViolations } from './accessibility.ts';
+import { findChromium } from './chromium.ts';
 import { saveScreenshot, workbench } from './workbench.ts';
-import { HOME_TEXT, BUG_FILMSTRIP_TEXT, VERDICT_TEXTS } from '../../web/text/home.ts';
 
 const SCREENS = [
   ['light', 1440, 900],
@@ -28,35 +28,40 @@ suite('browser', findChromium(), (chromium) => {
   }
 
   const headline = (page: Page, name: string | RegExp) => page.getByRole('heading', { level: 1, name });
-  const press = (page: Page, name: string | RegExp): Promise<void> => page.getByRole('button', { name }).first().click();
+  const press = (page: Page, name: string | RegExp): Promise<void> =>
+    page.getByRole('button', { name }).first().click();
 
-  test('clicking through the home page shows the whole introduction and where to go next', { tags: ['full'] }, async () => {
-    const page = await open();
-    await headline(page, HOME_TEXT.before.headline).waitFor();
-    await press(page, 'Kill the leader');
-    await headline(page, 'You killed s3. They still remember.').waitFor();
-    await page.getByText(HOME_TEXT.wroteIt).waitFor();
-    await saveScreenshot(page, 'front-killed');
-    await page.getByRole('link', { name: 'Learn why' }).click();
-    await page.getByText('Any two majorities overlap.').waitFor();
-    await page.goBack();
-    await headline(page, 'You killed s3. They still remember.').waitFor();
-    await press(page, 'Now kill s2 too');
-    await headline(page, 'No answer. But nothing is lost.').waitFor();
-    await press(page, 'Restart s2');
-    await headline(page, 'They still remember.').waitFor();
-    await press(page, 'Watch it');
-    await press(page, /^Followers copy the leader/);
-    await headline(page, BUG_FILMSTRIP_TEXT.forgot).waitFor();
-    await page.getByText(HOME_TEXT.wasConfirmed, { exact: true }).waitFor();
-    await saveScreenshot(page, 'front-bug');
-    await page.getByRole('link', { name: /^Learn how it works/ }).click();
-    await page.getByRole('heading', { name: FULL_COURSE.title }).waitFor();
-    await page.goBack();
-    await headline(page, BUG_FILMSTRIP_TEXT.forgot).waitFor();
-    await page.getByRole('navigation', { name: 'Site' }).getByRole('link', { name: 'Hunt' }).click();
-    await page.locator('.page a[aria-current]', { hasText: 'Hunt' }).waitFor();
-  });
+  test(
+    'clicking through the home page shows the whole introduction and where to go next',
+    { tags: ['full'] },
+    async () => {
+      const page = await open();
+      await headline(page, HOME_TEXT.before.headline).waitFor();
+      await press(page, 'Kill the leader');
+      await headline(page, 'You killed s3. They still remember.').waitFor();
+      await page.getByText(HOME_TEXT.wroteIt).waitFor();
+      await saveScreenshot(page, 'front-killed');
+      await page.getByRole('link', { name: 'Learn why' }).click();
+      await page.getByText('Any two majorities overlap.').waitFor();
+      await page.goBack();
+      await headline(page, 'You killed s3. They still remember.').waitFor();
+      await press(page, 'Now kill s2 too');
+      await headline(page, 'No answer. But nothing is lost.').waitFor();
+      await press(page, 'Restart s2');
+      await headline(page, 'They still remember.').waitFor();
+      await press(page, 'Watch it');
+      await press(page, /^Followers copy the leader/);
+      await headline(page, BUG_FILMSTRIP_TEXT.forgot).waitFor();
+      await page.getByText(HOME_TEXT.wasConfirmed, { exact: true }).waitFor();
+      await saveScreenshot(page, 'front-bug');
+      await page.getByRole('link', { name: /^Learn how it works/ }).click();
+      await page.getByRole('heading', { name: FULL_COURSE.title }).waitFor();
+      await page.goBack();
+      await headline(page, BUG_FILMSTRIP_TEXT.forgot).waitFor();
+      await page.getByRole('navigation', { name: 'Site' }).getByRole('link', { name: 'Hunt' }).click();
+      await page.locator('.page a[aria-current]', { hasText: 'Hunt' }).waitFor();
+    },
+  );
 
   test("the Labs page's header has no link back, because the site's menu has one", async () => {
     const page = await bench.blank({});
@@ -102,7 +107,10 @@ suite('browser', findChromium(), (chromium) => {
     await headline(page, HOME_TEXT.way.headline).waitFor();
     const edges = await page
       .locator('.value-card')
-      .evaluateAll((cards) => cards.flatMap((card) => [card.getBoundingClientRect().left, card.getBoundingClientRect().right]));
+      .evaluateAll((cards) =>
+        cards.flatMap((card) => [card.getBoundingClientRect().left, card.getBoundingClientRect().right]),
+      );
+
     expect(edges.filter((x) => x < 0 || x > 390)).toEqual([]);
     await press(page, /^s2, follower/);
     await page.getByRole('group', { name: 'Actions for s2' }).getByText('s2').waitFor();
@@ -111,6 +119,7 @@ suite('browser', findChromium(), (chromium) => {
   test("the keyboard can use a server's buttons, cut a link, and wipe a disk", { tags: ['full'] }, async () => {
     const page = await open();
     await page.keyboard.press('Escape');
+
     // The robot face drawn on a server is part of the server's button.
     const { x, y } = (await page.locator('.robot-head').nth(1).boundingBox())!;
     await page.mouse.click(x + 20, y + 20);
@@ -127,23 +136,27 @@ suite('browser', findChromium(), (chromium) => {
     await expect.poll(() => page.getByRole('list', { name: 'Your attempts' }).getByRole('listitem').count()).toBe(2);
   });
 
-  test("a visitor's note and attempts go to a friend, and the same run opens in the workbench", { tags: ['full'] }, async () => {
-    const page = await open();
-    await press(page, 'Write your own note');
-    await page.getByRole('textbox').fill('<b>"Cake" & #tea</b>');
-    await page.keyboard.press('Enter');
-    await headline(page, 'Saved. Alice has her confirmation.').waitFor();
-    await press(page, 'Kill the leader');
-    await headline(page, 'You killed s3. They still remember.').waitFor();
-    await press(page, 'Dare a friend');
-    await page.waitForFunction(() => location.hash.startsWith('#note='));
-    const friend = await open(new URL(page.url()).hash);
-    await friend.getByText('A friend has dared you').waitFor();
-    await friend.getByText('Killed s3').waitFor();
-    await friend.getByRole('button', { name: 's2, follower. On disk: <b>"Cake" & #tea</b>' }).waitFor();
-    await press(page, HOME_TEXT.toWorkbench);
-    await page.getByRole('button', { name: /^s2 Leader, epoch 2/ }).waitFor();
-  });
+  test(
+    "a visitor's note and attempts go to a friend, and the same run opens in the workbench",
+    { tags: ['full'] },
+    async () => {
+      const page = await open();
+      await press(page, 'Write your own note');
+      await page.getByRole('textbox').fill('<b>"Cake" & #tea</b>');
+      await page.keyboard.press('Enter');
+      await headline(page, 'Saved. Alice has her confirmation.').waitFor();
+      await press(page, 'Kill the leader');
+      await headline(page, 'You killed s3. They still remember.').waitFor();
+      await press(page, 'Dare a friend');
+      await page.waitForFunction(() => location.hash.startsWith('#note='));
+      const friend = await open(new URL(page.url()).hash);
+      await friend.getByText('A friend has dared you').waitFor();
+      await friend.getByText('Killed s3').waitFor();
+      await friend.getByRole('button', { name: 's2, follower. On disk: <b>"Cake" & #tea</b>' }).waitFor();
+      await press(page, HOME_TEXT.toWorkbench);
+      await page.getByRole('button', { name: /^s2 Leader, epoch 2/ }).waitFor();
+    },
+  );
 
   test("killing the leader before the write is confirmed doesn't count as an attempt", async () => {
     const page = await open();
@@ -169,7 +182,9 @@ suite('browser', findChromium(), (chromium) => {
       found.push(...(await accessibilityViolations(page)));
       found.push(...(await accessibilityViolations(page, null, ['color-contrast'])));
       expect(found).toEqual([]);
-      const overflow = await page.evaluate(() => document.documentElement.scrollWidth - document.documentElement.clientWidth);
+      const overflow = await page.evaluate(
+        () => document.documentElement.scrollWidth - document.documentElement.clientWidth,
+      );
       expect(overflow).toBeLessThanOrEqual(0);
     });
   });

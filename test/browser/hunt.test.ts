@@ -4,17 +4,17 @@ import { readFileSync } from 'node:fs';
 import type { Page } from 'playwright-core';
 import { expect, test } from 'vitest';
 import { readBuiltInScenario } from '../../src/cli/io/scenario-input.ts';
-import { withOption } from '../../src/scenario/programs/options.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
+import { withOption } from '../../src/scenario/programs/options.ts';
 import { runToEnd } from '../../src/simulation/result.ts';
 import { openRun } from '../../src/simulation/run-scenario.ts';
-import { openSession } from '../../web/worker/perform-action.ts';
 import { frameAt } from '../../web/worker/frame.ts';
+import { openSession } from '../../web/worker/perform-action.ts';
 import { zablab } from '../support/command-line.ts';
 import { suite } from '../support/suites.ts';
 import { NOTHING } from '../web/moment.ts';
-import { findChromium } from './chromium.ts';
 import { accessibilityViolations } from './accessibility.ts';
+import { findChromium } from './chromium.ts';
 import {
   cursorOf,
   dropText,
@@ -50,6 +50,7 @@ suite('browser', findChromium(), (chromium) => {
       page,
       'name: One job\nclients: [a]\nscript:\n  - until: all serving\n  - a: create /j x\n  - a: get /j\n    expect: x\n',
     );
+
     await titled(page, 'One job').waitFor();
     await page.getByRole('link', { name: 'Hunt', exact: true }).click();
     await page.getByRole('radio', { name: 'Your scenario' }).click();
@@ -69,28 +70,41 @@ suite('browser', findChromium(), (chromium) => {
       await Promise.resolve();
       return { label: button.textContent, disabled: button.ariaDisabled };
     });
+
     expect(pressed).toEqual({ label: 'Opening…', disabled: 'true' });
     await page.getByText('This line fails: expected x, but got NONODE.').waitFor();
   });
 
-  test('a change that no run consults is inconclusive, and one click hunts it from a scenario that does', { tags: ['full'] }, async () => {
-    const page = await open('#hunt');
-    await page.getByRole('radio', { name: 'Your change to Zab' }).click();
-    await replaceCode(page.getByRole('textbox', { name: 'Your change to Zab' }), 'export const exitsWhenNotTruncated = false;');
-    await page.getByText('Advanced', { exact: true }).click();
-    await page.getByLabel('Last seed').fill('2');
-    await page.getByRole('button', { name: 'Start the hunt' }).click();
-    await page.getByRole('heading', { name: /^Inconclusive/ }).waitFor();
-    await page.getByText('The rule exitsWhenNotTruncated was consulted in none of 2 runs.').waitFor();
-    await page.getByRole('button', { name: 'Hunt from bugs/zookeeper-3701' }).click();
-    await page.getByText(/in the scenario bugs\/zookeeper-3701/).waitFor();
-    await page.locator('.hunt-results > li').waitFor();
-  });
+  test(
+    'a change that no run consults is inconclusive, and one click hunts it from a scenario that does',
+    { tags: ['full'] },
+    async () => {
+      const page = await open('#hunt');
+      await page.getByRole('radio', { name: 'Your change to Zab' }).click();
+      await replaceCode(
+        page.getByRole('textbox', { name: 'Your change to Zab' }),
+        'export const exitsWhenNotTruncated = false;',
+      );
+
+      await page.getByText('Advanced', { exact: true }).click();
+      await page.getByLabel('Last seed').fill('2');
+      await page.getByRole('button', { name: 'Start the hunt' }).click();
+      await page.getByRole('heading', { name: /^Inconclusive/ }).waitFor();
+      await page.getByText('The rule exitsWhenNotTruncated was consulted in none of 2 runs.').waitFor();
+      await page.getByRole('button', { name: 'Hunt from bugs/zookeeper-3701' }).click();
+      await page.getByText(/in the scenario bugs\/zookeeper-3701/).waitFor();
+      await page.locator('.hunt-results > li').waitFor();
+    },
+  );
 
   test('a running hunt keeps the counts of its rules folded', { tags: ['full'] }, async () => {
     const page = await open('#hunt');
     await page.getByRole('radio', { name: 'Your change to Zab' }).click();
-    await replaceCode(page.getByRole('textbox', { name: 'Your change to Zab' }), 'export const exitsWhenNotTruncated = false;');
+    await replaceCode(
+      page.getByRole('textbox', { name: 'Your change to Zab' }),
+      'export const exitsWhenNotTruncated = false;',
+    );
+
     await page.getByRole('button', { name: 'Start the hunt' }).click();
     const counts = page.getByText(/exitsWhenNotTruncated was consulted/);
     await counts.waitFor({ state: 'attached' });
@@ -100,20 +114,28 @@ suite('browser', findChromium(), (chromium) => {
     await page.getByRole('button', { name: 'Stop', exact: true }).click();
   });
 
-  test('a harmless change gets a short run, which opens beside the same run without it', { tags: ['full'] }, async () => {
-    const page = await open('#hunt');
-    await page.getByRole('radio', { name: 'Your change to Zab' }).click();
-    await replaceCode(page.getByRole('textbox', { name: 'Your change to Zab' }), 'export const needsSnapshotAfter = () => true;');
-    await page.getByText('Advanced', { exact: true }).click();
-    await page.getByLabel('Last seed').fill('1');
-    await page.getByRole('button', { name: 'Start the hunt' }).click();
-    await page.getByText(/^This run comes from seed 1, and was shortened/).waitFor({ timeout: 90_000 });
-    expect(await accessibilityViolations(page)).toEqual([]);
-    const question = await region(page, 'A run that your change altered').getByRole('heading').innerText();
-    await page.getByRole('button', { name: 'Compare the runs' }).click();
-    await page.getByRole('columnheader', { name: 'With the change' }).waitFor();
-    expect(await page.locator('.compare-heading h2').innerText()).toBe(question);
-  });
+  test(
+    'a harmless change gets a short run, which opens beside the same run without it',
+    { tags: ['full'] },
+    async () => {
+      const page = await open('#hunt');
+      await page.getByRole('radio', { name: 'Your change to Zab' }).click();
+      await replaceCode(
+        page.getByRole('textbox', { name: 'Your change to Zab' }),
+        'export const needsSnapshotAfter = () => true;',
+      );
+
+      await page.getByText('Advanced', { exact: true }).click();
+      await page.getByLabel('Last seed').fill('1');
+      await page.getByRole('button', { name: 'Start the hunt' }).click();
+      await page.getByText(/^This run comes from seed 1, and was shortened/).waitFor({ timeout: 90_000 });
+      expect(await accessibilityViolations(page)).toEqual([]);
+      const question = await region(page, 'A run that your change altered').getByRole('heading').innerText();
+      await page.getByRole('button', { name: 'Compare the runs' }).click();
+      await page.getByRole('columnheader', { name: 'With the change' }).waitFor();
+      expect(await page.locator('.compare-heading h2').innerText()).toBe(question);
+    },
+  );
 
   test(
     'an edited rule shows its errors at their line, is kept, and loses a write that its link shows anywhere',
@@ -131,15 +153,18 @@ suite('browser', findChromium(), (chromium) => {
         await page.keyboard.insertText(line);
         await page.getByRole('button', { name: 'Start the hunt' }).click();
       };
+
       await retype('return count;');
       await editor
         .getByRole('alert')
         .getByText(/must return true or false/)
         .waitFor();
+
       await page.getByText(/^Line 3: .*must return true or false/).waitFor();
       await page.reload();
       await retype('return count > 0;');
       await page.getByRole('heading', { name: 'Your change can lose a write' }).waitFor();
+
       // A link is withdrawn whenever the counterexample changes, so this waits for its final title.
       await page.getByRole('heading', { name: 'A committed write was lost' }).waitFor();
       await page.getByRole('button', { name: 'Copy link' }).click();
@@ -160,6 +185,7 @@ suite('browser', findChromium(), (chromium) => {
         .getByText(/write .*was lost/)
         .first()
         .waitFor();
+
       await fresh.getByRole('link', { name: 'Edit the change' }).click();
       await fresh.getByRole('textbox', { name: 'Your change to Zab' }).getByText('count > 0').waitFor();
     },
@@ -170,8 +196,13 @@ suite('browser', findChromium(), (chromium) => {
     await page.locator('.story').getByText('A committed write was lost').first().waitFor();
     await goToViolation(page);
     const event = await eventOf(page);
+
     // The page watches for itself, because the replay may be over before the first poll.
-    const rewound = page.waitForFunction((end) => Number(document.querySelector('.page')?.getAttribute('data-event')) < end, event);
+    const rewound = page.waitForFunction(
+      (end) => Number(document.querySelector('.page')?.getAttribute('data-event')) < end,
+      event,
+    );
+
     await Promise.all([rewound, page.getByRole('button', { name: 'Replay from step 1' }).click()]);
     await expect.poll(() => eventOf(page)).toBe(event);
   });
@@ -179,7 +210,11 @@ suite('browser', findChromium(), (chromium) => {
   test("kept code opens with its servers, and a link's code doesn't make the user's own unreachable", async () => {
     const page = await open('#hunt=change');
     const stored = JSON.parse(readFileSync('test/kept/change-storage-0.7.0.json', 'utf8')) as Record<string, string>;
-    await page.evaluate((entries) => entries.forEach(([key, value]) => localStorage.setItem(key, value)), Object.entries(stored));
+    await page.evaluate(
+      (entries) => entries.forEach(([key, value]) => localStorage.setItem(key, value)),
+      Object.entries(stored),
+    );
+
     await page.reload();
     const editor = page.getByRole('textbox', { name: 'Your change to Zab' });
     await editor.getByText('What if two acks').waitFor();
@@ -215,24 +250,33 @@ suite('browser', findChromium(), (chromium) => {
     await page.getByRole('button', { name: 'Remove ZOOKEEPER-2845' }).click();
     await page.getByRole('combobox', { name: 'Add bugs' }).pressSequentially('4643');
     await page.getByRole('option', { name: /^ZOOKEEPER-4643/ }).click();
+
     // Seed 487 finds the bug. From seed 1 on, the hunt would take most of a minute.
     await page.getByText('Advanced', { exact: true }).click();
     await page.getByRole('textbox', { name: 'First seed' }).fill('481');
     await page.getByRole('button', { name: 'Start the hunt' }).click();
+
     // The count of states rises with the first runs, and not only when the hunt ends.
     const firstFigures = await page.waitForFunction(() => {
       const figures = [...document.querySelectorAll('.hunt-figures dd')].map(({ textContent }) => textContent);
       return figures.length > 0 && figures[0] !== '0' && { states: figures[3] };
     });
+
     expect(await firstFigures.jsonValue()).toEqual({ states: expect.stringMatching(/^[1-9]/) as string });
     const found = page.getByRole('listitem', { name: /^Counterexample/ });
     await found.getByRole('link', { name: /^ZOOKEEPER-4643: Follower/ }).waitFor();
+
     // The harm is named while minimizing is under way.
     await found
       .filter({ hasText: /Minimizing: .* after [1-9]/ })
       .getByRole('heading', { name: 'A write was lost' })
       .waitFor();
-    const [early] = await Promise.all([page.waitForEvent('download'), found.getByRole('button', { name: 'Save', exact: true }).click()]);
+
+    const [early] = await Promise.all([
+      page.waitForEvent('download'),
+      found.getByRole('button', { name: 'Save', exact: true }).click(),
+    ]);
+
     expect(readFileSync(await early.path(), 'utf8')).toMatch(/^name: "A write was lost"$/m);
     await found.getByRole('button', { name: 'Stop minimizing' }).click();
     await found.locator('.bug-violation .bug-picture .scene').waitFor();
@@ -241,7 +285,11 @@ suite('browser', findChromium(), (chromium) => {
     expect(await found.locator('.bug-picture').count()).toBe(reported.length - 1);
     await saveScreenshot(page, 'hunt');
     expect(await accessibilityViolations(page)).toEqual([]);
-    const [saved] = await Promise.all([page.waitForEvent('download'), found.getByRole('button', { name: 'Save', exact: true }).click()]);
+    const [saved] = await Promise.all([
+      page.waitForEvent('download'),
+      found.getByRole('button', { name: 'Save', exact: true }).click(),
+    ]);
+
     await found.getByRole('button', { name: 'Open at the violation' }).click();
     for (const text of reported) await page.locator('.story').getByText(text).first().waitFor();
     await titled(page, 'A committed write was lost').waitFor();

@@ -5,8 +5,8 @@ import { expect, test } from 'vitest';
 import { fixtures } from '../datadir/files.ts';
 import { logLine, sample, sixIncidents } from '../serverlog/read.ts';
 import { suite } from '../support/suites.ts';
-import { findChromium } from './chromium.ts';
 import { accessibilityViolations } from './accessibility.ts';
+import { findChromium } from './chromium.ts';
 import { workbench } from './workbench.ts';
 
 async function drop(page: Page, name: string, text: string): Promise<void> {
@@ -74,16 +74,21 @@ suite('browser', findChromium(), (chromium) => {
     await page.getByText('Refused: the image needs ALLOW_ANONYMOUS_LOGIN').waitFor();
   });
 
-  test('a parent of dataDir and dataLogDir opens as one server, which can be simulated', { tags: ['full'] }, async () => {
-    const page = await open('#incident');
-    const [chooser] = await Promise.all([
-      page.waitForEvent('filechooser'),
-      page.getByRole('button', { name: 'Choose a directory' }).click(),
-    ]);
-    await chooser.setFiles(`${fixtures}3.8.0-separate-logs`);
-    await page.getByText('replays 11 transactions through 2.2').waitFor();
-    expect(await accessibilityViolations(page, '.incident')).toEqual([]);
-    await page.getByRole('button', { name: 'Simulate from here' }).click();
-    await page.getByText('From data directories').first().waitFor();
-  });
+  test(
+    'a parent of dataDir and dataLogDir opens as one server, which can be simulated',
+    { tags: ['full'] },
+    async () => {
+      const page = await open('#incident');
+      const [chooser] = await Promise.all([
+        page.waitForEvent('filechooser'),
+        page.getByRole('button', { name: 'Choose a directory' }).click(),
+      ]);
+
+      await chooser.setFiles(`${fixtures}3.8.0-separate-logs`);
+      await page.getByText('replays 11 transactions through 2.2').waitFor();
+      expect(await accessibilityViolations(page, '.incident')).toEqual([]);
+      await page.getByRole('button', { name: 'Simulate from here' }).click();
+      await page.getByText('From data directories').first().waitFor();
+    },
+  );
 });

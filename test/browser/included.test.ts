@@ -43,6 +43,7 @@ async function serveCourse(built: string, include: string): Promise<string> {
     stop();
     await ended;
   });
+
   await expect.poll(() => printed.out, { timeout: 20_000 }).toMatch(/^http:/);
   return printed.out.split(' ')[0]!;
 }
@@ -61,7 +62,10 @@ suite('browser', findChromium(), (chromium) => {
     await page.getByRole('link', { name: 'Count the ballots Pick a winner.' }).click();
     await page.getByText('This handout is our own.').waitFor();
     await runCommand(page, 'Warming up', /Lesson$/);
-    await page.getByText(/^With one seed, the "startup" time ranges from .+ \(servers=1\) to .+ \(servers=3\)/).waitFor();
+    await page
+      .getByText(/^With one seed, the "startup" time ranges from .+ \(servers=1\) to .+ \(servers=3\)/)
+      .waitFor();
+
     await runCommand(page, 'ballots', /Count the ballots/);
     await page.getByText('This handout is our own.').waitFor();
   });
@@ -76,6 +80,7 @@ suite('browser', findChromium(), (chromium) => {
       'Reading your own writes',
       'Week 2, a slow follower',
     ]);
+
     expect(await page.locator('.own-lessons, .course-opening, .course-others').count()).toBe(0);
     expect(await link(page, 'Start lesson 1').getAttribute('href')).toBe('#s=lessons/04-who-gets-the-crown');
     await saveScreenshot(page, 'own-course');
@@ -87,6 +92,7 @@ suite('browser', findChromium(), (chromium) => {
       document.querySelector<HTMLElement>('.lesson-actions > button:last-child')?.click();
       return false;
     });
+
     // The challenge's solution has Bob's commands, so it gets the console without asking for it.
     await page.locator('.zk-input').waitFor();
     await saveScreenshot(page, 'own-challenge');
@@ -94,6 +100,7 @@ suite('browser', findChromium(), (chromium) => {
       document.querySelector<HTMLElement>('.lesson-actions > button:last-child')?.click();
       return document.querySelector('.lesson-actions a') !== null;
     });
+
     await page.getByRole('link', { name: /^Week 2, a slow follower/ }).waitFor();
     expect(await link(page, GUIDE_TEXT.skipLab).getAttribute('href')).toBe('#s=lessons/08-bob-in-the-rain');
     await saveScreenshot(page, 'own-lesson-end');
@@ -120,23 +127,31 @@ suite('browser', findChromium(), (chromium) => {
     expect(await page.getByRole('button', { name: 'How a write is committed' }).count()).toBe(0);
   });
 
-  test("a short course that the reader chooses stays chosen, beside the directory's material", { tags: ['full'] }, async () => {
-    const [page, url] = [await bench.blank(), await serveCourse(bench.outDir, writeFiles())];
-    await page.goto(`${url}#learn`);
-    await link(page, 'ZooKeeper in one week').click();
-    await page.getByText('0 of 8 lessons · 0 of 1 lab').waitFor();
-    await page.getByRole('heading', { name: GUIDE_TEXT.own }).waitFor();
-    await saveScreenshot(page, 'one-week');
+  test(
+    "a short course that the reader chooses stays chosen, beside the directory's material",
+    { tags: ['full'] },
+    async () => {
+      const [page, url] = [await bench.blank(), await serveCourse(bench.outDir, writeFiles())];
+      await page.goto(`${url}#learn`);
+      await link(page, 'ZooKeeper in one week').click();
+      await page.getByText('0 of 8 lessons · 0 of 1 lab').waitFor();
+      await page.getByRole('heading', { name: GUIDE_TEXT.own }).waitFor();
+      await saveScreenshot(page, 'one-week');
 
-    await link(page, 'Labs').click();
-    await page.locator('.labs-list').waitFor();
-    expect(await page.locator('.labs-list b').allTextContents()).toEqual(['0 Partitions and stale reads', '1 Count the ballots']);
-    expect(await page.locator('.labs-list small').last().textContent()).toBe('TypeScript');
-    await page.locator('.labs-list a').first().click();
-    await link(page, 'Skip to the recap').waitFor();
+      await link(page, 'Labs').click();
+      await page.locator('.labs-list').waitFor();
+      expect(await page.locator('.labs-list b').allTextContents()).toEqual([
+        '0 Partitions and stale reads',
+        '1 Count the ballots',
+      ]);
 
-    await link(page, 'Learn').click();
-    await link(page, 'How ZooKeeper works').click();
-    await page.getByText('0 of 23 lessons · 0 of 8 labs').waitFor();
-  });
+      expect(await page.locator('.labs-list small').last().textContent()).toBe('TypeScript');
+      await page.locator('.labs-list a').first().click();
+      await link(page, 'Skip to the recap').waitFor();
+
+      await link(page, 'Learn').click();
+      await link(page, 'How ZooKeeper works').click();
+      await page.getByText('0 of 23 lessons · 0 of 8 labs').waitFor();
+    },
+  );
 });

@@ -2,8 +2,8 @@
 
 import { expect, test } from 'vitest';
 import { suite } from '../support/suites.ts';
-import { findChromium } from './chromium.ts';
 import { accessibilityViolations } from './accessibility.ts';
+import { findChromium } from './chromium.ts';
 import { atEvent, saveScreenshot, openPanel, workbench, showConsole } from './workbench.ts';
 
 suite('browser', findChromium(), (chromium) => {
@@ -22,6 +22,7 @@ suite('browser', findChromium(), (chromium) => {
       .locator('.inspect-facts > div', { hasText: /^Znodes/ })
       .getByRole('button')
       .click();
+
     await page.getByRole('group', { name: 'Details of /' }).getByRole('table').waitFor();
     expect(await accessibilityViolations(page, '.znode-card')).toEqual([]);
   });

@@ -23,28 +23,32 @@ suite('browser', findChromium(), (chromium) => {
     await expect.poll(() => editor(page).innerText()).not.toContain('my draft');
   });
 
-  test('branches come back after a reload, and Undo restores them after the ensemble is resized', { tags: ['full'] }, async () => {
-    const page = await site.openAt(700);
-    await runCommand(page, 'event 600');
-    await atEvent(page, 600);
-    await runCommand(page, 'kill s1');
-    await server(page, 's1', '.*[Dd]own').waitFor();
-    await runCommand(page, 'event 610');
-    await atEvent(page, 610);
-    const before = await cursorOf(page);
-    const branch = page.getByRole('button', { name: 'Branch kill s1' });
-    await page.reload();
-    await branch.waitFor();
-    expect(await cursorOf(page)).toEqual(before);
-    await runCommand(page, '5 servers');
-    await server(page, 's5').waitFor();
-    await page.keyboard.press('Control+z');
-    await branch.waitFor();
-    expect(await cursorOf(page)).toEqual(before);
-    await page.keyboard.press('c');
-    await page.getByText(/Both were played to 1\d\.\d+ s/).waitFor();
-    await saveScreenshot(page, 'compare-branches');
-  });
+  test(
+    'branches come back after a reload, and Undo restores them after the ensemble is resized',
+    { tags: ['full'] },
+    async () => {
+      const page = await site.openAt(700);
+      await runCommand(page, 'event 600');
+      await atEvent(page, 600);
+      await runCommand(page, 'kill s1');
+      await server(page, 's1', '.*[Dd]own').waitFor();
+      await runCommand(page, 'event 610');
+      await atEvent(page, 610);
+      const before = await cursorOf(page);
+      const branch = page.getByRole('button', { name: 'Branch kill s1' });
+      await page.reload();
+      await branch.waitFor();
+      expect(await cursorOf(page)).toEqual(before);
+      await runCommand(page, '5 servers');
+      await server(page, 's5').waitFor();
+      await page.keyboard.press('Control+z');
+      await branch.waitFor();
+      expect(await cursorOf(page)).toEqual(before);
+      await page.keyboard.press('c');
+      await page.getByText(/Both were played to 1\d\.\d+ s/).waitFor();
+      await saveScreenshot(page, 'compare-branches');
+    },
+  );
 
   test('branches come back when the address changes while the reload is under way', async () => {
     const page = await site.openAt(700);
@@ -53,30 +57,41 @@ suite('browser', findChromium(), (chromium) => {
     await runCommand(page, 'kill s1');
     await runCommand(page, 'event 610');
     await atEvent(page, 610);
+
     // The address follows the cursor after a delay, so it can change after the browser has picked the one to reload.
-    await page.evaluate(() => addEventListener('pagehide', () => history.replaceState(null, '', '#later'), { capture: true }));
+    await page.evaluate(() =>
+      addEventListener('pagehide', () => history.replaceState(null, '', '#later'), { capture: true }),
+    );
+
     await page.reload();
     await page.getByRole('button', { name: 'Branch kill s1' }).waitFor();
     await atEvent(page, 610);
   });
 
-  test('the header leads to the labs and fits a tablet, and a resize says what it is starting', { tags: ['full'] }, async () => {
-    const page = await site.openAt(100, 'basics/live-ensemble', { viewport: { width: 900, height: 800 } });
-    await expect.poll(() => page.locator('.site-nav').evaluate((nav) => nav.scrollWidth - nav.clientWidth)).toBe(0);
-    // A small ensemble starts too soon to see the text.
-    await page.evaluate(() => {
-      const note = (): void => void (document.body.dataset['opening'] ??= document.querySelector('.run-opening')?.textContent ?? '');
-      new MutationObserver(() => document.querySelector('.run-opening') !== null && note()).observe(document, {
-        subtree: true,
-        childList: true,
+  test(
+    'the header leads to the labs and fits a tablet, and a resize says what it is starting',
+    { tags: ['full'] },
+    async () => {
+      const page = await site.openAt(100, 'basics/live-ensemble', { viewport: { width: 900, height: 800 } });
+      await expect.poll(() => page.locator('.site-nav').evaluate((nav) => nav.scrollWidth - nav.clientWidth)).toBe(0);
+
+      // A small ensemble starts too soon to see the text.
+      await page.evaluate(() => {
+        const note = (): void =>
+          void (document.body.dataset['opening'] ??= document.querySelector('.run-opening')?.textContent ?? '');
+        new MutationObserver(() => document.querySelector('.run-opening') !== null && note()).observe(document, {
+          subtree: true,
+          childList: true,
+        });
       });
-    });
-    await runCommand(page, '5 servers');
-    await page.locator('body[data-opening="Starting 5 servers…"]').waitFor();
-    await server(page, 's5').waitFor();
-    await page.getByRole('link', { name: 'Labs', exact: true }).click();
-    await page.waitForURL(/#labs$/);
-  });
+
+      await runCommand(page, '5 servers');
+      await page.locator('body[data-opening="Starting 5 servers…"]').waitFor();
+      await server(page, 's5').waitFor();
+      await page.getByRole('link', { name: 'Labs', exact: true }).click();
+      await page.waitForURL(/#labs$/);
+    },
+  );
 
   test('skip links lead to Play and to each pane', { tags: ['full'] }, async () => {
     const page = await site.openAt(600);
@@ -89,6 +104,7 @@ suite('browser', findChromium(), (chromium) => {
       await page.getByRole('button', { name: `Skip to ${title}` }).press('Enter');
       expect(await page.locator(`[data-pane="${pane}"] :focus`).count()).toBe(1);
     }
+
     // The focused button's tooltip lies outside every landmark.
     await page.locator(':focus').blur();
     await page.getByRole('tooltip').waitFor({ state: 'detached' });
@@ -99,7 +115,10 @@ suite('browser', findChromium(), (chromium) => {
     const page = await site.openAt(600);
     await page.keyboard.press('Control+k');
     const first = page.getByRole('menuitem').first();
-    for (const [query, label] of Object.entries({ 'partition leader': 'Isolate the leader', 'create /foo': 'alice: create /foo' })) {
+    for (const [query, label] of Object.entries({
+      'partition leader': 'Isolate the leader',
+      'create /foo': 'alice: create /foo',
+    })) {
       await page.getByRole('dialog').getByRole('combobox').fill(query);
       await expect.poll(() => first.innerText()).toContain(label);
     }

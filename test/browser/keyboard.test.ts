@@ -4,8 +4,8 @@ import type { Page } from 'playwright-core';
 import { expect, test } from 'vitest';
 import { IS_FULL_RUN, sampleOf, sampleWhere } from '../support/sample.ts';
 import { suite } from '../support/suites.ts';
-import { findChromium } from './chromium.ts';
 import { accessibilityViolations } from './accessibility.ts';
+import { findChromium } from './chromium.ts';
 import {
   atEvent,
   eventOf,
@@ -72,28 +72,32 @@ suite('browser', findChromium(), (chromium) => {
     await page.getByRole('tabpanel', { name: 'Inspect' }).waitFor();
   });
 
-  test('keys control playback after a click, but a control reached by keyboard keeps its keys', { tags: ['full'] }, async () => {
-    const page = await openAt(650);
-    await page.getByRole('button', { name: 'First steps' }).click();
-    await page.getByRole('menuitem', { name: 'Basics' }).click();
-    await page.getByRole('menuitem', { name: 'Electing a leader among three servers' }).click();
-    await titled(page, 'Electing a leader among three servers').waitFor();
-    await playAndPause(page);
-    await page.getByRole('slider', { name: 'Event' }).fill('20');
-    await atEvent(page, 20);
-    await openPanel(page, 'Inspect');
-    await page.keyboard.press('ArrowRight');
-    await atEvent(page, 21);
-    await page.getByRole('tabpanel', { name: 'Inspect' }).waitFor();
-    await showLanes(page);
-    await page.getByRole('button', { name: 'Step back' }).click();
-    await playAndPause(page);
-    await page.getByRole('slider', { name: 'Event' }).fill('20');
-    await atEvent(page, 20);
-    await page.keyboard.press('Tab');
-    await page.getByRole('button', { name: 'Step forward' }).press(' ');
-    await atEvent(page, 21);
-  });
+  test(
+    'keys control playback after a click, but a control reached by keyboard keeps its keys',
+    { tags: ['full'] },
+    async () => {
+      const page = await openAt(650);
+      await page.getByRole('button', { name: 'First steps' }).click();
+      await page.getByRole('menuitem', { name: 'Basics' }).click();
+      await page.getByRole('menuitem', { name: 'Electing a leader among three servers' }).click();
+      await titled(page, 'Electing a leader among three servers').waitFor();
+      await playAndPause(page);
+      await page.getByRole('slider', { name: 'Event' }).fill('20');
+      await atEvent(page, 20);
+      await openPanel(page, 'Inspect');
+      await page.keyboard.press('ArrowRight');
+      await atEvent(page, 21);
+      await page.getByRole('tabpanel', { name: 'Inspect' }).waitFor();
+      await showLanes(page);
+      await page.getByRole('button', { name: 'Step back' }).click();
+      await playAndPause(page);
+      await page.getByRole('slider', { name: 'Event' }).fill('20');
+      await atEvent(page, 20);
+      await page.keyboard.press('Tab');
+      await page.getByRole('button', { name: 'Step forward' }).press(' ');
+      await atEvent(page, 21);
+    },
+  );
 
   test('each popup opens by its key, takes the focus, and closes with Escape', { tags: ['full'] }, async () => {
     const page = await openAt(650);
@@ -121,6 +125,7 @@ suite('browser', findChromium(), (chromium) => {
       await page.keyboard.press('Tab');
       names.push(await focused(page));
     }
+
     const wanted = [
       /^Docs$/,
       /^First steps$/,
@@ -132,43 +137,59 @@ suite('browser', findChromium(), (chromium) => {
       /^Play$/,
       /^Event$/,
     ];
+
     expect(wanted.filter((pattern) => !names.some((name) => pattern.test(name)))).toEqual([]);
   });
 
-  test.for(sampleOf(SCREENS, 1))('axe finds no problem in any tab or popup, light or dark: %s', async ([, width, height]) => {
-    const page = await openAt(650, 'basics/first-steps', { viewport: { width, height }, reducedMotion: 'reduce' });
-    const found: string[] = [];
-    const check = async (where: string, part?: string): Promise<void> => {
-      for (const line of await accessibilityViolations(page, part)) found.push(`${where}: ${line}`);
-      await page.emulateMedia({ colorScheme: 'dark' });
-      for (const line of await accessibilityViolations(page, part, ['color-contrast'])) found.push(`${where}, dark: ${line}`);
-      await page.emulateMedia({ colorScheme: 'light' });
-    };
-    await server(page, 's1').waitFor();
-    await check('page');
-    expect(await accessibilityViolations(page, null, ['color-contrast'])).toEqual([]);
-    const tabs = new Set([...(await page.getByRole('tab', { selected: false }).allTextContents()), 'Story', 'Inspect']);
-    for (const name of sampleWhere([...tabs], (tab) => tab === 'Inspect')) {
-      await openPanel(page, name);
-      await check(name, `[data-pane=${name.toLowerCase()}]:has(.pane-body > *)`);
-    }
-    for (const [show, part] of sampleOf(SECTIONS, 1)) {
-      await show(page);
-      await check(part, `[data-pane]:has(${part})`);
-    }
-    // Otherwise a drawer opens under the mouse, which opens a submenu.
-    await page.mouse.move(0, 0);
-    for (const key of sampleOf(['o', 'b', '?', 'Control+k'], 1)) {
-      await page.keyboard.press(key);
-      await check(key, '.ui-pop:has([role=menuitem], [role=tab])');
-      await page.keyboard.press('Escape');
-      await page.locator('.ui-pop').waitFor({ state: 'detached' });
-    }
-    if (IS_FULL_RUN) {
-      await page.evaluate(() => (location.hash = '#docs=lecture'));
-      await page.getByRole('article').waitFor();
-      await check('docs');
-    }
-    expect(found).toEqual([]);
-  });
+  test.for(sampleOf(SCREENS, 1))(
+    'axe finds no problem in any tab or popup, light or dark: %s',
+    async ([, width, height]) => {
+      const page = await openAt(650, 'basics/first-steps', { viewport: { width, height }, reducedMotion: 'reduce' });
+      const found: string[] = [];
+      const check = async (where: string, part?: string): Promise<void> => {
+        for (const line of await accessibilityViolations(page, part)) found.push(`${where}: ${line}`);
+        await page.emulateMedia({ colorScheme: 'dark' });
+        for (const line of await accessibilityViolations(page, part, ['color-contrast'])) {
+          found.push(`${where}, dark: ${line}`);
+        }
+        await page.emulateMedia({ colorScheme: 'light' });
+      };
+
+      await server(page, 's1').waitFor();
+      await check('page');
+      expect(await accessibilityViolations(page, null, ['color-contrast'])).toEqual([]);
+      const tabs = new Set([
+        ...(await page.getByRole('tab', { selected: false }).allTextContents()),
+        'Story',
+        'Inspect',
+      ]);
+
+      for (const name of sampleWhere([...tabs], (tab) => tab === 'Inspect')) {
+        await openPanel(page, name);
+        await check(name, `[data-pane=${name.toLowerCase()}]:has(.pane-body > *)`);
+      }
+
+      for (const [show, part] of sampleOf(SECTIONS, 1)) {
+        await show(page);
+        await check(part, `[data-pane]:has(${part})`);
+      }
+
+      // Otherwise a drawer opens under the mouse, which opens a submenu.
+      await page.mouse.move(0, 0);
+      for (const key of sampleOf(['o', 'b', '?', 'Control+k'], 1)) {
+        await page.keyboard.press(key);
+        await check(key, '.ui-pop:has([role=menuitem], [role=tab])');
+        await page.keyboard.press('Escape');
+        await page.locator('.ui-pop').waitFor({ state: 'detached' });
+      }
+
+      if (IS_FULL_RUN) {
+        await page.evaluate(() => (location.hash = '#docs=lecture'));
+        await page.getByRole('article').waitFor();
+        await check('docs');
+      }
+
+      expect(found).toEqual([]);
+    },
+  );
 });

@@ -20,7 +20,11 @@ suite('browser', findChromium(), (chromium) => {
       await program.press('ControlOrMeta+Enter');
     };
 
-    await Promise.all([glimpse(page, '.first-mistake', 'Still grading'), page.getByRole('button', { name: 'Grade' }).click()]);
+    await Promise.all([
+      glimpse(page, '.first-mistake', 'Still grading'),
+      page.getByRole('button', { name: 'Grade' }).click(),
+    ]);
+
     const run = (await results.getByRole('button', { name: 'Open the failing run' }).boundingBox())!;
     expect(run.y + run.height).toBeLessThan(650);
     const picture = (await results.getByRole('figure').boundingBox())!;
@@ -29,7 +33,10 @@ suite('browser', findChromium(), (chromium) => {
     expect((await program.locator('.cm-line', { hasText: 'function planSync' }).boundingBox())!.y).toBeLessThan(600);
     await results.getByText('0 of 100 points').waitFor();
     expect(await results.getByRole('figure').boundingBox()).toEqual(picture);
-    expect(await results.innerText()).toMatch(/needed TRUNC to 1\.2[^]*"fish"[^]*lastProcessedZxid: 2\.0\s+committedLog: \[1\.1, 1\.2\]/);
+    expect(await results.innerText()).toMatch(
+      /needed TRUNC to 1\.2[^]*"fish"[^]*lastProcessedZxid: 2\.0\s+committedLog: \[1\.1, 1\.2\]/,
+    );
+
     expect(await results.innerText()).not.toMatch(/digest|public-3/);
 
     await results.getByText('All tests: 1 of 6 passed').click();
@@ -44,44 +51,51 @@ suite('browser', findChromium(), (chromium) => {
       .waitFor();
   });
 
-  test('the syllabus leads to lab 0, whose editor keeps its place and gets an edit from the workbench', { tags: ['full'] }, async () => {
-    const page = await open('#labs', { viewport: { width: 1366, height: 650 } });
-    const press = (name: string): Promise<void> => page.getByRole('button', { name, exact: true }).click();
-    const last = (await page.getByRole('link', { name: /Raft.*20 to 30 hours · 5 languages · after lesson 21/ }).boundingBox())!;
-    expect(last.y + last.height).toBeLessThan(650);
-    expect(await accessibilityViolations(page)).toEqual([]);
-    await page.getByRole('link', { name: /^0 Partitions/ }).click();
+  test(
+    'the syllabus leads to lab 0, whose editor keeps its place and gets an edit from the workbench',
+    { tags: ['full'] },
+    async () => {
+      const page = await open('#labs', { viewport: { width: 1366, height: 650 } });
+      const press = (name: string): Promise<void> => page.getByRole('button', { name, exact: true }).click();
+      const last = (await page
+        .getByRole('link', { name: /Raft.*20 to 30 hours · 5 languages · after lesson 21/ })
+        .boundingBox())!;
+      expect(last.y + last.height).toBeLessThan(650);
+      expect(await accessibilityViolations(page)).toEqual([]);
+      await page.getByRole('link', { name: /^0 Partitions/ }).click();
 
-    const program = page.getByRole('textbox', { name: 'Your program' });
-    const scrollTop = (): Promise<number> => page.locator('.cm-scroller').evaluate((scroller) => scroller.scrollTop);
-    await program.press('ControlOrMeta+a');
-    await page.keyboard.insertText(`${'#\n'.repeat(60)}${solutionOf('happen', [['PROPOSAL', 'COMMIT']])}# my place`);
-    await press('Grade');
-    await page
-      .getByRole('figure')
-      .getByText(/COMMIT.*held/)
-      .waitFor();
-    const scrolled = await scrollTop();
+      const program = page.getByRole('textbox', { name: 'Your program' });
+      const scrollTop = (): Promise<number> => page.locator('.cm-scroller').evaluate((scroller) => scroller.scrollTop);
+      await program.press('ControlOrMeta+a');
+      await page.keyboard.insertText(`${'#\n'.repeat(60)}${solutionOf('happen', [['PROPOSAL', 'COMMIT']])}# my place`);
+      await press('Grade');
+      await page
+        .getByRole('figure')
+        .getByText(/COMMIT.*held/)
+        .waitFor();
 
-    await Promise.all([glimpse(page, '.first-mistake', 'Opening the run…'), press('Open the failing run')]);
-    await page.getByText('This is where the run goes wrong').waitFor();
-    await press('Edit scenario');
-    await page.locator('.cm-line', { hasText: 'COMMIT, to' }).click({ position: { x: 10, y: 8 } });
-    for (const key of ['End', 'Shift+Home']) await page.keyboard.press(key);
-    await page.keyboard.insertText('- hold: { type: PROPOSAL, ');
-    await page.keyboard.insertText('to: s1 }');
-    await page.keyboard.press('ControlOrMeta+Enter');
-    await page.getByText('This is where the run goes wrong').waitFor({ state: 'detached' });
-    await page.getByRole('link', { name: 'Back to the lab' }).click();
+      const scrolled = await scrollTop();
 
-    await program.getByText('PROPOSAL').waitFor();
-    expect(await page.locator('.cm-activeLine').textContent()).toBe('# my place');
-    await expect.poll(scrollTop).toBe(scrolled);
-    await program.press('ControlOrMeta+z');
-    await program.getByText('PROPOSAL').waitFor({ state: 'detached' });
-    await program.press('ControlOrMeta+z');
-    await program.getByText('Solved for you').waitFor();
-  });
+      await Promise.all([glimpse(page, '.first-mistake', 'Opening the run…'), press('Open the failing run')]);
+      await page.getByText('This is where the run goes wrong').waitFor();
+      await press('Edit scenario');
+      await page.locator('.cm-line', { hasText: 'COMMIT, to' }).click({ position: { x: 10, y: 8 } });
+      for (const key of ['End', 'Shift+Home']) await page.keyboard.press(key);
+      await page.keyboard.insertText('- hold: { type: PROPOSAL, ');
+      await page.keyboard.insertText('to: s1 }');
+      await page.keyboard.press('ControlOrMeta+Enter');
+      await page.getByText('This is where the run goes wrong').waitFor({ state: 'detached' });
+      await page.getByRole('link', { name: 'Back to the lab' }).click();
+
+      await program.getByText('PROPOSAL').waitFor();
+      expect(await page.locator('.cm-activeLine').textContent()).toBe('# my place');
+      await expect.poll(scrollTop).toBe(scrolled);
+      await program.press('ControlOrMeta+z');
+      await program.getByText('PROPOSAL').waitFor({ state: 'detached' });
+      await program.press('ControlOrMeta+z');
+      await program.getByText('Solved for you').waitFor();
+    },
+  );
 
   test("lab 4's steps are in view and mark their lines, and after a reload its failure is retried first", async () => {
     const page = await open('#labs=lock', { viewport: { width: 1366, height: 650 } });

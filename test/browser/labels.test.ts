@@ -56,19 +56,26 @@ const STEP_COUNTS = [
 suite('browser', findChromium(), (chromium) => {
   const { open, openAt } = workbench(chromium);
 
-  test.for(everyNth(STEP_COUNTS, 2, 1))('no step of %s has covered text or a message off its link', async ([name, steps]) => {
-    const page = await openAt(5, name, LAPTOP);
-    await server(page, 's1').waitFor();
-    expect(await collectCollisions(page, steps)).toEqual([]);
-  });
+  test.for(everyNth(STEP_COUNTS, 2, 1))(
+    'no step of %s has covered text or a message off its link',
+    async ([name, steps]) => {
+      const page = await openAt(5, name, LAPTOP);
+      await server(page, 's1').waitFor();
+      expect(await collectCollisions(page, steps)).toEqual([]);
+    },
+  );
 
-  test('long names and JSON stay readable on five servers, and the picture names the znode', { tags: ['full'] }, async () => {
-    const page = await openAt(5, undefined, LAPTOP);
-    await dropText(page, LONG_NAMES);
-    await titled(page, 'Long names').waitFor();
-    await page.locator('.scene').getByText('of-payments').first().waitFor();
-    expect(await collectCollisions(page, 12)).toEqual([]);
-  });
+  test(
+    'long names and JSON stay readable on five servers, and the picture names the znode',
+    { tags: ['full'] },
+    async () => {
+      const page = await openAt(5, undefined, LAPTOP);
+      await dropText(page, LONG_NAMES);
+      await titled(page, 'Long names').waitFor();
+      await page.locator('.scene').getByText('of-payments').first().waitFor();
+      expect(await collectCollisions(page, 12)).toEqual([]);
+    },
+  );
 
   test('an empty znode leaves its room to the path', { tags: ['full'] }, async () => {
     const page = await openAt(5, 'services/lock', LAPTOP);
@@ -84,7 +91,10 @@ suite('browser', findChromium(), (chromium) => {
     await page.locator('.story-hint').waitFor();
     expect(await collectCollisions(page, 2)).toEqual([]);
     const parcel = page.locator('.scene-message');
-    await expect.poll(() => parcel.allTextContents()).toEqual([expect.stringMatching(/TRUNC go back to 1\.3 red\s+then NEWLEADER/)]);
+    await expect
+      .poll(() => parcel.allTextContents())
+      .toEqual([expect.stringMatching(/TRUNC go back to 1\.3 red\s+then NEWLEADER/)]);
+
     expect(await server(page, 's3').locator('[data-look=uncommitted]').textContent()).toMatch(/uncommitted.*blue/);
     expect(await accessibilityViolations(page, '.scene')).toEqual([]);
 
@@ -94,6 +104,7 @@ suite('browser', findChromium(), (chromium) => {
       .getByRole('menu', { name: /^2\. NEWLEADER/ })
       .getByRole('menuitem', { name: /^Hold/ })
       .press('Enter');
+
     await page.getByRole('button', { name: /^Release: Held NEWLEADER/ }).waitFor();
   });
 

@@ -6,8 +6,8 @@ import { expect, test } from 'vitest';
 import { STARTER } from '../lab/repair/fixes.ts';
 import { solutionOf } from '../lab/solutions.ts';
 import { suite } from '../support/suites.ts';
-import { findChromium } from './chromium.ts';
 import { accessibilityViolations } from './accessibility.ts';
+import { findChromium } from './chromium.ts';
 import { openPanel, saveScreenshot, region, workbench } from './workbench.ts';
 
 /** Uses the browser's Back button once the run has its own history entry, which the page adds a moment after it opens. */
@@ -29,6 +29,7 @@ async function clickMessage(page: Page): Promise<void> {
     await page.mouse.click(box.x + 150 + x, box.y + 0.5 * box.height);
     return page.getByRole('tab', { name: 'Inspect', selected: true }).count();
   };
+
   await expect.poll(tryNext).toBe(1);
 }
 
@@ -48,6 +49,7 @@ suite('browser', findChromium(), (chromium) => {
       .getByText(/Your voteBeats preferred s3/)
       .first()
       .waitFor();
+
     await page.getByRole('heading', { name: 'Your task', level: 2 }).waitFor();
     await saveScreenshot(page, 'labs');
     expect(await accessibilityViolations(page)).toEqual([]);
@@ -74,7 +76,11 @@ suite('browser', findChromium(), (chromium) => {
     await page.getByRole('button', { name: 'Start over', exact: true }).click();
     await page.reload();
     await page.getByRole('button', { name: 'Undo Start over' }).click();
-    const [saved] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: 'Save', exact: true }).click()]);
+    const [saved] = await Promise.all([
+      page.waitForEvent('download'),
+      page.getByRole('button', { name: 'Save', exact: true }).click(),
+    ]);
+
     expect(saved.suggestedFilename()).toBe('vote.ts');
     expect(readFileSync(await saved.path(), 'utf8')).toBe(solutionOf('vote'));
   });
@@ -96,6 +102,7 @@ suite('browser', findChromium(), (chromium) => {
       .getByText(/no reply/)
       .first()
       .waitFor();
+
     await page.getByRole('slider', { name: 'Position in the run' }).fill('3');
     await page.getByRole('button', { name: 'Take over from here' }).click();
     await page.getByText(/you choose the faults/).waitFor();
@@ -123,13 +130,16 @@ suite('browser', findChromium(), (chromium) => {
       await region(page, 'Logs')
         .getByText(/won epoch [2-9]/)
         .waitFor();
+
       await region(page, 'Story')
         .getByText(/s\d crashes/)
         .waitFor();
+
       await region(page, 'Story')
         .getByText(/becomes the leader of epoch [2-9]/)
         .first()
         .waitFor();
+
       await press('Read');
       await page.getByText('Broken rule: linearizability').waitFor();
       await page.reload();
@@ -140,34 +150,46 @@ suite('browser', findChromium(), (chromium) => {
       await press('Replay with my changes');
       await page.getByText('Replayed with the same faults: no violation so far.', { exact: true }).waitFor();
       await region(page, 'Logs').getByText('Down').waitFor();
-      expect(await page.evaluate(() => Object.values(localStorage).join())).toContain(JSON.stringify(solutionOf('log')));
+      expect(await page.evaluate(() => Object.values(localStorage).join())).toContain(
+        JSON.stringify(solutionOf('log')),
+      );
+
       await clickMessage(page);
-      await expect.poll(() => page.locator('.cm-waiting').allTextContents()).toEqual([expect.stringContaining('send(')]);
+      await expect
+        .poll(() => page.locator('.cm-waiting').allTextContents())
+        .toEqual([expect.stringContaining('send(')]);
     },
   );
 
-  test("lab 5: an edit in the workbench reaches the lab, and the page warns if it can't be stored", { tags: ['full'] }, async () => {
-    const page = await open('#labs=repair', { reducedMotion: 'reduce' });
-    await run(page, 'public-1');
-    await page.waitForURL(/[#&]s=/);
-    await openPanel(page, 'Code');
-    await page.evaluate(() => Object.defineProperty(window, 'localStorage', { value: null }) && undefined);
-    await page.getByRole('textbox', { name: "The application's code" }).press('ControlOrMeta+Home');
-    await page.keyboard.insertText('// my fix\n');
-    await page.getByRole('button', { name: 'Replay with my changes' }).waitFor();
-    await page.goBack();
-    await page.getByText('This browser blocks storage').waitFor();
-    await page.getByText('// my fix').waitFor();
-    const prompt = page.waitForEvent('dialog').then(async (dialog) => (await dialog.accept(), dialog.type()));
-    await page.reload();
-    expect(await prompt).toBe('beforeunload');
-  });
+  test(
+    "lab 5: an edit in the workbench reaches the lab, and the page warns if it can't be stored",
+    { tags: ['full'] },
+    async () => {
+      const page = await open('#labs=repair', { reducedMotion: 'reduce' });
+      await run(page, 'public-1');
+      await page.waitForURL(/[#&]s=/);
+      await openPanel(page, 'Code');
+      await page.evaluate(() => Object.defineProperty(window, 'localStorage', { value: null }) && undefined);
+      await page.getByRole('textbox', { name: "The application's code" }).press('ControlOrMeta+Home');
+      await page.keyboard.insertText('// my fix\n');
+      await page.getByRole('button', { name: 'Replay with my changes' }).waitFor();
+      await page.goBack();
+      await page.getByText('This browser blocks storage').waitFor();
+      await page.getByText('// my fix').waitFor();
+      const prompt = page.waitForEvent('dialog').then(async (dialog) => (await dialog.accept(), dialog.type()));
+      await page.reload();
+      expect(await prompt).toBe('beforeunload');
+    },
+  );
 
   test("lab 5: the last prints stand with the failure, and a Stat's fields complete", { tags: ['full'] }, async () => {
     const page = await open('#labs=repair');
     const program = page.getByRole('textbox', { name: 'Your program' });
     await program.press('ControlOrMeta+a');
-    await page.keyboard.insertText(STARTER.replace("zk.report({ role: 'booking' });", "console.log('BOOKING', job); $&"));
+    await page.keyboard.insertText(
+      STARTER.replace("zk.report({ role: 'booking' });", "console.log('BOOKING', job); $&"),
+    );
+
     await program.press('ControlOrMeta+Enter');
     await page.locator('.first-mistake pre', { hasText: /repair\.ts:\d+: BOOKING/ }).waitFor();
     await saveScreenshot(page, 'labs-prints');
@@ -179,37 +201,48 @@ suite('browser', findChromium(), (chromium) => {
     expect(await page.getByRole('option', { name: /^string/ }).count()).toBe(0);
   });
 
-  test("an instructor's lab opens from data in the page, and shows what the failing call printed", { tags: ['full'] }, async () => {
-    const page = await open('#learn');
-    await page.reload();
-    const files = {
-      'lab.yaml': 'id: quorum\ntitle: Count to two\nexports: [containsQuorum]\nservers: []',
-      'handout.md': 'Count **servers**. <script>x</script>',
-      'starter.ts': "export function containsQuorum() { console.log('counting'); return false; }",
-      'public-1.yaml': 'name: a\nscript:\n  - until: all serving\n    within: 2s',
-    };
-    await page.evaluate(
-      (json) => {
-        document.head.append(
-          Object.assign(document.createElement('script'), { type: 'application/json', id: 'zablab-labs', textContent: json }),
-        );
-        location.hash = '#labs=mine';
-      },
-      JSON.stringify({ mine: files, broken: {}, exam: { 'lab.yaml': 'extends: vote' } }),
-    );
-    await page.getByText('Count servers. <script>x</script>').waitFor();
-    await page.getByText(/broken\/lab.yaml: this file is missing/).waitFor();
-    await page.getByRole('button', { name: 'Grade' }).click();
-    await page.getByText(/^All tests/).click();
-    await page.getByText('0 of 60 practice runs passed').waitFor();
-    await page
-      .getByText(/Your code printed:\s+counting/)
-      .first()
-      .waitFor();
-    await page.getByRole('link', { name: 'All labs' }).click();
-    await page.getByRole('link', { name: 'Leader election and quorums (exam)' }).waitFor();
-    await page.reload();
-  });
+  test(
+    "an instructor's lab opens from data in the page, and shows what the failing call printed",
+    { tags: ['full'] },
+    async () => {
+      const page = await open('#learn');
+      await page.reload();
+      const files = {
+        'lab.yaml': 'id: quorum\ntitle: Count to two\nexports: [containsQuorum]\nservers: []',
+        'handout.md': 'Count **servers**. <script>x</script>',
+        'starter.ts': "export function containsQuorum() { console.log('counting'); return false; }",
+        'public-1.yaml': 'name: a\nscript:\n  - until: all serving\n    within: 2s',
+      };
+
+      await page.evaluate(
+        (json) => {
+          document.head.append(
+            Object.assign(document.createElement('script'), {
+              type: 'application/json',
+              id: 'zablab-labs',
+              textContent: json,
+            }),
+          );
+          location.hash = '#labs=mine';
+        },
+        JSON.stringify({ mine: files, broken: {}, exam: { 'lab.yaml': 'extends: vote' } }),
+      );
+
+      await page.getByText('Count servers. <script>x</script>').waitFor();
+      await page.getByText(/broken\/lab.yaml: this file is missing/).waitFor();
+      await page.getByRole('button', { name: 'Grade' }).click();
+      await page.getByText(/^All tests/).click();
+      await page.getByText('0 of 60 practice runs passed').waitFor();
+      await page
+        .getByText(/Your code printed:\s+counting/)
+        .first()
+        .waitFor();
+
+      await page.getByRole('link', { name: 'All labs' }).click();
+      await page.getByRole('link', { name: 'Leader election and quorums (exam)' }).waitFor();
+      await page.reload();
+    },
+  );
 
   test('lab 6: a bug runs, and an invalid script is reported', async () => {
     const page = await open('#labs=find');

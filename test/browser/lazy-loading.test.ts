@@ -10,7 +10,10 @@ import { chooseScenario, delayRequests, openPanel, titled, workbench } from './w
 suite('browser', findChromium(), (chromium) => {
   const bench = workbench(chromium);
 
-  async function openWithout(files: string, fragment = ''): Promise<{ readonly page: Page; readonly release: () => void }> {
+  async function openWithout(
+    files: string,
+    fragment = '',
+  ): Promise<{ readonly page: Page; readonly release: () => void }> {
     const context = await bench.browser.newContext();
     const page = await context.newPage();
     const release = await delayRequests(page, files);
@@ -46,7 +49,8 @@ suite('browser', findChromium(), (chromium) => {
     ['another panel', 'Story'],
     ['the open panel', 'Inspect'],
   ] as const)('%s stays selected if the user selected it while a scenario was loading', async ([, before]) => {
-    // The page writes the old address with the first file. The worker needs the second one to open any scenario except the default one.
+    // The page writes the old address with the first file. The worker needs the second one to open any scenario except
+    // the default one.
     const { page, release } = await openWithout('**/{fragment,recording-file}-*.js', DEFAULT_ADDRESS);
     await page.locator('.page[data-phase=ready]').waitFor();
     await openPanel(page, before);
@@ -69,6 +73,7 @@ suite('browser', findChromium(), (chromium) => {
   test("a field that renders late doesn't steal the focus", async () => {
     const page = await bench.openAt(1);
     await openPanel(page, 'Inspect');
+
     // The prompt takes the focus in a later animation frame.
     const release = await page.evaluateHandle(() => {
       const [request, held] = [requestAnimationFrame, [] as FrameRequestCallback[]];
@@ -78,6 +83,7 @@ suite('browser', findChromium(), (chromium) => {
         for (const callback of held) request(callback);
       };
     });
+
     await page.keyboard.press('k');
     await page.keyboard.press('Control+k');
     const search = page.getByRole('combobox', { name: 'Search or run a command' });

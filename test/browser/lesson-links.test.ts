@@ -28,6 +28,7 @@ suite('browser', findChromium(), (chromium) => {
       await lesson(page).getByText(GUIDE_TEXT.wrong).waitFor();
       expect(await eventOf(page)).toBe(event);
     }
+
     await press(page, GUIDE_TEXT.back);
     await atStep(page, 1);
   });
@@ -37,6 +38,7 @@ suite('browser', findChromium(), (chromium) => {
       reducedMotion: 'reduce',
       viewport: { width: 1366, height: 650 },
     });
+
     await page.locator('.lesson-checklist').waitFor();
     await page.evaluate(() => document.fonts.ready);
     const clock = (await page.locator('.lesson-clock').boundingBox())!;
@@ -46,27 +48,32 @@ suite('browser', findChromium(), (chromium) => {
   test.for([
     ['07-lightning', 'The storm isn’t over.'],
     ['12-the-day-they-forgot', 'The fix: save the log first.'],
-  ] as const)('Back after a reload in the challenge of %s shows the run of the step before', async ([name, heading]) => {
-    const page = await open(`#s=lessons/${name}&seed=1&lesson=6`, { reducedMotion: 'reduce' });
-    const goBack = async (): Promise<unknown> => {
+  ] as const)(
+    'Back after a reload in the challenge of %s shows the run of the step before',
+    async ([name, heading]) => {
+      const page = await open(`#s=lessons/${name}&seed=1&lesson=6`, { reducedMotion: 'reduce' });
+      const goBack = async (): Promise<unknown> => {
+        await page.waitForFunction(() => /lesson=told-0(\.-?\d+){9}(&|$)/.test(location.hash));
+        const { hash } = new URL(page.url());
+        await press(page, GUIDE_TEXT.back);
+        await lesson(page).getByRole('heading', { name: heading }).waitFor();
+        const start = Number(/lesson=told-0(?:\.-?\d+){7}\.(\d+)/.exec(hash)?.[1]);
+        await atEvent(page, start);
+
+        // The address is written after a delay, and names the challenge until then.
+        await page.waitForFunction(() => /lesson=told-0(\.-?\d+){8}(&|$)/.test(location.hash));
+        return cursorOf(page);
+      };
+
+      const expected = await goBack();
+      await skipStills(page);
+      await press(page, GUIDE_TEXT.guess);
+      await press(page, GUIDE_TEXT.next);
       await page.waitForFunction(() => /lesson=told-0(\.-?\d+){9}(&|$)/.test(location.hash));
-      const { hash } = new URL(page.url());
-      await press(page, GUIDE_TEXT.back);
-      await lesson(page).getByRole('heading', { name: heading }).waitFor();
-      const start = Number(/lesson=told-0(?:\.-?\d+){7}\.(\d+)/.exec(hash)?.[1]);
-      await atEvent(page, start);
-      // The address is written after a delay, and names the challenge until then.
-      await page.waitForFunction(() => /lesson=told-0(\.-?\d+){8}(&|$)/.test(location.hash));
-      return cursorOf(page);
-    };
-    const expected = await goBack();
-    await skipStills(page);
-    await press(page, GUIDE_TEXT.guess);
-    await press(page, GUIDE_TEXT.next);
-    await page.waitForFunction(() => /lesson=told-0(\.-?\d+){9}(&|$)/.test(location.hash));
-    await page.reload();
-    expect(await goBack()).toEqual(expected);
-  });
+      await page.reload();
+      expect(await goBack()).toEqual(expected);
+    },
+  );
 
   test('a link to an earlier lesson opens at its step, and one with only an event opens the workbench', async () => {
     const page = await open('#s=lessons/first-five-minutes&seed=1&lesson=step-3', { reducedMotion: 'reduce' });

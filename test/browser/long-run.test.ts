@@ -1,5 +1,5 @@
-// A long run in the page, with a million events in the full run. Only memory is asserted, because it doesn't depend on the machine's load.
-// figures.measure.ts has the timings.
+// A long run in the page, with a million events in the full run. Only memory is asserted, because it doesn't depend on
+// the machine's load. figures.measure.ts has the timings.
 
 import { expect, test } from 'vitest';
 import { EVENTS_TEXT } from '../../web/text/events.ts';
@@ -26,6 +26,7 @@ suite('browser', findChromium(), (chromium) => {
     await page.locator(`[aria-posinset="${MIDDLE}"] [aria-current]`).waitFor();
     expect(await page.locator('.event-line').count()).toBeLessThan(80);
     await saveScreenshot(page, 'time-million');
+
     // The scrollbar covers a few thousand rows at a time.
     await page.locator('.events-scroller').hover();
     await page.mouse.wheel(0, -1_000_000);

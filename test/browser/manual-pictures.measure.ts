@@ -9,7 +9,10 @@ import { dropText, runCommand, titled, workbench } from './workbench.ts';
 
 const exampleOf = (page: string): string => blocksOf(`docs/${page}.md`).find(({ file }) => file !== null)!.code;
 
-/** Each picture's name, its address, the steps that lead from there to what it shows, and its element if that isn't the whole window. */
+/**
+ * Each picture's name, its address, the steps that lead from there to what it shows, and its element if that isn't the
+ * whole window.
+ */
 const IMAGES: [string, string, (page: Page) => Promise<unknown>, string?][] = [
   [
     'home',
@@ -19,6 +22,7 @@ const IMAGES: [string, string, (page: Page) => Promise<unknown>, string?][] = [
       await page.setViewportSize({ width: 1366, height: 720 });
       await page.getByRole('button', { name: 'Kill the leader' }).click();
       await page.getByRole('heading', { name: /They still remember/ }).waitFor();
+
       // The new leader then sends s1 its copy, which must have landed.
       await page.locator('.front-flying').waitFor();
       await page.locator('.front-flying').waitFor({ state: 'detached' });
@@ -56,7 +60,9 @@ const IMAGES: [string, string, (page: Page) => Promise<unknown>, string?][] = [
     'workbench-znodes',
     '#s=services/kafka-tree',
     async (page) => {
-      for (const name of ['Maximize Znodes', '2 differ', '2 differ: 1/2']) await page.getByRole('button', { name, exact: true }).click();
+      for (const name of ['Maximize Znodes', '2 differ', '2 differ: 1/2']) {
+        await page.getByRole('button', { name, exact: true }).click();
+      }
       await page.getByText('stale on s1').waitFor();
       await page.getByRole('button', { name: 'Set', exact: true }).click();
     },

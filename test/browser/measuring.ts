@@ -2,7 +2,10 @@
 
 import type { CDPSession, Page } from 'playwright-core';
 
-/** Returns the milliseconds from each move of the slider until the page shows its event, in ascending order. The page's clock measures them. */
+/**
+ * Returns the milliseconds from each move of the slider until the page shows its event, in ascending order. The page's
+ * clock measures them.
+ */
 export function seekTimes(page: Page, count: number, end: number): Promise<number[]> {
   return page.evaluate(
     async ([times, events]) => {
@@ -17,6 +20,7 @@ export function seekTimes(page: Page, count: number, end: number): Promise<numbe
         while (root.getAttribute('data-event') !== String(event)) await new Promise((resolve) => setTimeout(resolve));
         took.push(performance.now() - begun);
       }
+
       return took.sort((a, b) => a - b);
     },
     [count, end] as const,
@@ -36,11 +40,15 @@ export function longestFrame(page: Page, end: number): Promise<number> {
       longest = Math.max(longest, now - last);
       last = now;
     }
+
     return longest;
   }, end);
 }
 
-/** Measures the frame rate while the space-time diagram is dragged back and forth. The scale shows a large part of its arrows. */
+/**
+ * Measures the frame rate while the space-time diagram is dragged back and forth. The scale shows a large part of its
+ * arrows.
+ */
 export async function panMessages(
   page: Page,
 ): Promise<{ readonly framesPerSecond: number; readonly medianMs: number; readonly p95Ms: number }> {
@@ -48,7 +56,10 @@ export async function panMessages(
     const box = document.querySelector('.space-time-box')!;
     const { left, top } = box.getBoundingClientRect();
     const send = (target: EventTarget, type: string, x: number): boolean =>
-      target.dispatchEvent(new MouseEvent(type, { bubbles: true, cancelable: true, clientX: left + x, clientY: top + 40, view: window }));
+      target.dispatchEvent(
+        new MouseEvent(type, { bubbles: true, cancelable: true, clientX: left + x, clientY: top + 40, view: window }),
+      );
+
     const took: number[] = [];
     let last = performance.now();
     for (let drag = 0; drag < 6; drag++) {
@@ -62,6 +73,7 @@ export async function panMessages(
       }
       send(window, 'mouseup', at(50));
     }
+
     const all = took.reduce((sum, ms) => sum + ms, 0);
     took.sort((a, b) => a - b);
     return {
@@ -81,7 +93,9 @@ export async function memoryOf(page: Page): Promise<{ readonly worker: number; r
 }
 
 async function attachToWorker(client: CDPSession): Promise<string> {
-  const attached = new Promise<string>((resolve) => client.once('Target.attachedToTarget', ({ sessionId }) => resolve(sessionId)));
+  const attached = new Promise<string>((resolve) =>
+    client.once('Target.attachedToTarget', ({ sessionId }) => resolve(sessionId)),
+  );
   await client.send('Target.setAutoAttach', { autoAttach: true, waitForDebuggerOnStart: false, flatten: false });
   return attached;
 }
@@ -105,6 +119,7 @@ async function call(
     };
     client.on('Target.receivedMessageFromTarget', listener);
   });
+
   await client.send('Target.sendMessageToTarget', { sessionId: session, message: JSON.stringify({ id, method }) });
   return answer;
 }
@@ -116,6 +131,9 @@ async function collect(client: CDPSession, session: string): Promise<void> {
 
 /** Returns the bytes in use by objects and array buffers. */
 async function heapOf(client: CDPSession, session: string | null): Promise<number> {
-  const usage = (await call(client, session, 'Runtime.getHeapUsage')) as { usedSize: number; backingStorageSize?: number };
+  const usage = (await call(client, session, 'Runtime.getHeapUsage')) as {
+    usedSize: number;
+    backingStorageSize?: number;
+  };
   return usage.usedSize + (usage.backingStorageSize ?? 0);
 }

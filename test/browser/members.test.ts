@@ -6,12 +6,12 @@ import { expect, test } from 'vitest';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { runToEnd } from '../../src/simulation/result.ts';
 import { openRun } from '../../src/simulation/run-scenario.ts';
-import { openSession } from '../../web/worker/perform-action.ts';
 import { frameAt } from '../../web/worker/frame.ts';
+import { openSession } from '../../web/worker/perform-action.ts';
 import { suite } from '../support/suites.ts';
 import { NOTHING } from '../web/moment.ts';
-import { findChromium } from './chromium.ts';
 import { accessibilityViolations } from './accessibility.ts';
+import { findChromium } from './chromium.ts';
 import { chooseAction } from './ensemble.ts';
 import { cursorOf, dropText, glimpse, node, saveScreenshot, workbench } from './workbench.ts';
 
@@ -33,8 +33,16 @@ expect:
   - holds: [I-CFG, I-LOSS]
 `;
 
-/** Adds a new server as a voter in place of an old one, which is removed. `meanwhile` runs between the request and its effect. */
-async function replace(page: Page, joiner: string, leaver: string, meanwhile: () => Promise<void> = async () => {}): Promise<void> {
+/**
+ * Adds a new server as a voter in place of an old one, which is removed. `meanwhile` runs between the request and its
+ * effect.
+ */
+async function replace(
+  page: Page,
+  joiner: string,
+  leaver: string,
+  meanwhile: () => Promise<void> = async () => {},
+): Promise<void> {
   await page.getByRole('button', { name: /^\d servers$/ }).click();
   await page.getByRole('button', { name: 'Add a non-member' }).click();
   await page.keyboard.press('Escape');
@@ -64,6 +72,7 @@ suite('browser', findChromium(), (chromium) => {
       await replace(page, 's7', 's4', () => chooseAction(page, 's6', /^Kill/));
       await chooseAction(page, 's6', /^Start/);
       await node(page, /^s6 Follower(?!.*(discovery|syncing))/).waitFor();
+
       // The leader is replaced last.
       await replace(page, 's8', 's5');
       const members = node(page, /^s\d (?:Leader|Follower)(?!.*not a member)/);
@@ -72,7 +81,11 @@ suite('browser', findChromium(), (chromium) => {
       await page.getByRole('button', { name: 'Pause', exact: true }).click();
       await page.getByRole('button', { name: 'Edit scenario' }).click();
       const { event, hash } = await cursorOf(page);
-      const [saved] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: 'Save', exact: true }).click()]);
+      const [saved] = await Promise.all([
+        page.waitForEvent('download'),
+        page.getByRole('button', { name: 'Save', exact: true }).click(),
+      ]);
+
       const text = readFileSync(await saved.path(), 'utf8');
       expect(frameAt(openSession({ text, file: 'saved', event }), NOTHING).cursor.hash).toBe(hash);
       const { expectations, properties } = runToEnd(openRun(parseScenario(text, 'saved')));
@@ -92,6 +105,7 @@ suite('browser', findChromium(), (chromium) => {
       accessibilityViolations(page, '.notices'),
       glimpse(page, '.story-list', 'so a quorum is 3 of 4'),
     ]);
+
     expect(violations).toEqual([]);
     await node(page, /^s4 Follower(?!.*not a member)/).waitFor();
     await chooseAction(page, 's1', /^Membership/, /^Remove/);

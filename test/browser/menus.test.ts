@@ -20,6 +20,7 @@ suite('browser', findChromium(), (chromium) => {
       Object.assign(element.style, { transition: 'opacity 1000s', opacity: '0' });
       return element;
     });
+
     await server(page, 's1').press('Enter');
     await page.locator('[role=menu]:focus').waitFor();
     await page.keyboard.press('Escape');

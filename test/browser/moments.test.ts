@@ -15,7 +15,16 @@ const WIDE = { viewport: { width: 1440, height: 900 } };
 const MARKUP = '<img src=x>';
 
 const linkTo = (text: string, event: number): Promise<string> =>
-  writeFragment({ scenario: { text }, choices: {}, clicks: [], event, hash: null, engine: null, marks: [], lesson: null });
+  writeFragment({
+    scenario: { text },
+    choices: {},
+    clicks: [],
+    event,
+    hash: null,
+    engine: null,
+    marks: [],
+    lesson: null,
+  });
 
 suite('browser', findChromium(), (chromium) => {
   const { look } = workbench(chromium);
@@ -49,14 +58,19 @@ suite('browser', findChromium(), (chromium) => {
     const key = await looksOf('.log-legend .record');
     expect(new Set(key).size).toBe(5);
     expect(key).toEqual(expect.arrayContaining(await looksOf('.log-record[data-storage=fsynced]')));
-    for (const hatched of ['.log-record[data-diverged]', '.log-barrier']) expect((await looksOf(hatched))[0]).toContain('gradient');
+    for (const hatched of ['.log-record[data-diverged]', '.log-barrier']) {
+      expect((await looksOf(hatched))[0]).toContain('gradient');
+    }
   });
 
   test('only the newest record slides in, and none does with reduced motion', async () => {
     const page = await look('#s=basics/live-ensemble&seed=1&e=698', WIDE);
     const records = page.locator('[data-cells=small] .log-record');
     const listAnimated = (): Promise<string[]> =>
-      records.evaluateAll((all) => all.flatMap((each) => (getComputedStyle(each).animationName === 'log-slide' ? each.textContent : [])));
+      records.evaluateAll((all) =>
+        all.flatMap((each) => (getComputedStyle(each).animationName === 'log-slide' ? each.textContent : [])),
+      );
+
     await records.first().waitFor();
     expect(await listAnimated()).toEqual(['7', '7', '7']);
 

@@ -1,4 +1,5 @@
-// Opens the folder that `zablab page --export` writes from disk, without a server. Such a page can load no modules and no separate worker files.
+// Opens the folder that `zablab page --export` writes from disk, without a server. Such a page can load no modules and
+// no separate worker files.
 
 import { cpSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -15,14 +16,16 @@ suite('browser', findChromium(), (chromium) => {
 
   test("the license notices cover the workers' packages and the fonts", () => {
     const notices = readFileSync(join(bench.outDir, 'LICENSES.md'), 'utf8');
-    for (const name of ['quickjs-emscripten-core', 'sucrase', 'seedrandom', 'react', '@fontsource-variable/inter'])
+    for (const name of ['quickjs-emscripten-core', 'sucrase', 'seedrandom', 'react', '@fontsource-variable/inter']) {
       expect(notices).toContain(`## ${name} - `);
+    }
   });
 
   test('the home page, the workbench, the docs, and an application run without a server', async () => {
     buildPackage('production', 'classic');
     const folder = join(newFolder(), 'memory stick #1');
     cpSync('dist/web', folder, { recursive: true });
+
     // The browser refuses the page's modules from a file, which is why it falls back to one classic script.
     bench.expectError(/\/assets\/.*blocked by CORS policy|net::ERR_FAILED.*\/assets\//);
     const page = await bench.browser.newPage();

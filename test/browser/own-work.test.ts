@@ -60,8 +60,13 @@ suite('browser', findChromium(), (chromium) => {
     await page.goto(site.address + address);
     return page;
   };
+
   /** Opens the page in a tab that already has these values. */
-  const openWith = async (storage: 'localStorage' | 'sessionStorage', values: object, fragment: string): Promise<Page> => {
+  const openWith = async (
+    storage: 'localStorage' | 'sessionStorage',
+    values: object,
+    fragment: string,
+  ): Promise<Page> => {
     const page = await site.blank(LAPTOP);
     await page.goto(site.address + BLANK_PAGE);
     await page.evaluate(([name, all]) => void Object.assign(window[name], all), [storage, values] as const);
@@ -70,33 +75,37 @@ suite('browser', findChromium(), (chromium) => {
     return page;
   };
 
-  test('an application outlasts its tab with the edit that was never run, and can be deleted', { tags: ['full'] }, async () => {
-    const context = await site.browser.newContext(LAPTOP);
-    const first = await newTab(context, STEPS);
-    await atEvent(first, 100);
-    await choose(first, /New application/);
-    await line(first, 'Two clerks').waitFor();
-    expect(await storedLines(first)).toEqual([]);
-    await prepend(first, code, '// run');
-    await button(first, 'Replay with my changes').click();
-    await first.locator('.code-status', { hasText: 'Replayed' }).waitFor();
-    await prepend(first, code, '// never run');
-    await first.close();
+  test(
+    'an application outlasts its tab with the edit that was never run, and can be deleted',
+    { tags: ['full'] },
+    async () => {
+      const context = await site.browser.newContext(LAPTOP);
+      const first = await newTab(context, STEPS);
+      await atEvent(first, 100);
+      await choose(first, /New application/);
+      await line(first, 'Two clerks').waitFor();
+      expect(await storedLines(first)).toEqual([]);
+      await prepend(first, code, '// run');
+      await button(first, 'Replay with my changes').click();
+      await first.locator('.code-status', { hasText: 'Replayed' }).waitFor();
+      await prepend(first, code, '// never run');
+      await first.close();
 
-    const page = await newTab(context, STEPS);
-    await atEvent(page, 100);
-    await choose(page, /^My application/);
-    await line(page, '// never run').waitFor();
-    await prepend(page, code, '// later');
-    await choose(page, /New application/);
-    await line(page, '// later').waitFor({ state: 'detached' });
-    expect(await storedLines(page)).toEqual(['name: My application']);
-    await choose(page, /^My application/);
-    await line(page, '// later').waitFor();
-    page.once('dialog', (dialog) => void dialog.accept());
-    await choose(page, 'Delete', /^My application/);
-    await expect.poll(() => storedLines(page)).toEqual([]);
-  });
+      const page = await newTab(context, STEPS);
+      await atEvent(page, 100);
+      await choose(page, /^My application/);
+      await line(page, '// never run').waitFor();
+      await prepend(page, code, '// later');
+      await choose(page, /New application/);
+      await line(page, '// later').waitFor({ state: 'detached' });
+      expect(await storedLines(page)).toEqual(['name: My application']);
+      await choose(page, /^My application/);
+      await line(page, '// later').waitFor();
+      page.once('dialog', (dialog) => void dialog.accept());
+      await choose(page, 'Delete', /^My application/);
+      await expect.poll(() => storedLines(page)).toEqual([]);
+    },
+  );
 
   test('neither a link nor a second tab overwrites an entry', { tags: ['full'] }, async () => {
     const context = await site.browser.newContext(LAPTOP);
@@ -111,6 +120,7 @@ suite('browser', findChromium(), (chromium) => {
 
     await choose(two, /^One/);
     await line(two, 'name: One').waitFor();
+
     // Undo mustn't bring the other entry's text here.
     await editor(two).press('ControlOrMeta+Z');
     expect(await storedLines(two)).toEqual(['name: Linked', 'name: One']);
@@ -148,6 +158,7 @@ suite('browser', findChromium(), (chromium) => {
       .getByRole('menu', { name: 'Delete' })
       .getByRole('menuitem', { name: /a slip/ })
       .click();
+
     await button(old, 'Other versions').waitFor({ state: 'detached' });
     expect(await storedLines(old)).toEqual(['// an hour of work']);
   });
@@ -175,19 +186,27 @@ suite('browser', findChromium(), (chromium) => {
     expect(await storedLines(page)).toEqual(['# still broken']);
   });
 
-  test.for(sampleOf(KEPT_DRAFTS, 2))('the drafts in %s open at %s, and are read once', async ([file, fragment, marker, count]) => {
-    const values = file.includes('0.5') ? { 'zablab-0.5.0-program-drafts': kept(file) } : JSON.parse(kept(file));
-    // The scenario editor would push Code aside.
-    if (marker.startsWith('//')) delete values['zablab-0.6.0-draft'];
-    const page = await openWith('sessionStorage', values, fragment);
-    await line(page, marker).waitFor();
-    await page.reload();
-    await line(page, marker).waitFor();
-    expect(await storedLines(page)).toHaveLength(file.includes('0.6') && marker.startsWith('//') ? count - 1 : count);
-  });
+  test.for(sampleOf(KEPT_DRAFTS, 2))(
+    'the drafts in %s open at %s, and are read once',
+    async ([file, fragment, marker, count]) => {
+      const values = file.includes('0.5') ? { 'zablab-0.5.0-program-drafts': kept(file) } : JSON.parse(kept(file));
+      // The scenario editor would push Code aside.
+      if (marker.startsWith('//')) delete values['zablab-0.6.0-draft'];
+      const page = await openWith('sessionStorage', values, fragment);
+      await line(page, marker).waitFor();
+      await page.reload();
+      await line(page, marker).waitFor();
+      expect(await storedLines(page)).toHaveLength(file.includes('0.6') && marker.startsWith('//') ? count - 1 : count);
+    },
+  );
 
   test('kept entries open, and a damaged one is reported and stays', async () => {
-    const page = await openWith('localStorage', { ...JSON.parse(kept('saved-work.json')), 'zablab-work-bad': '{"text":"name: Ha' }, STEPS);
+    const page = await openWith(
+      'localStorage',
+      { ...JSON.parse(kept('saved-work.json')), 'zablab-work-bad': '{"text":"name: Ha' },
+      STEPS,
+    );
+
     await page.getByText('An entry of your saved work is damaged').waitFor();
     await page.locator('.run-title').click();
     await page.getByRole('menuitem', { name: /^Damaged entry/ }).waitFor();
@@ -203,28 +222,37 @@ suite('browser', findChromium(), (chromium) => {
     expect(await page.evaluate(() => localStorage.length)).toBe(3);
   });
 
-  test('full storage is reported and evicts nothing, and the edit is stored once there is room', { tags: ['full'] }, async () => {
-    const page = await openWith('localStorage', { 'zablab-theme': 'dark' }, STEPS);
-    await page.evaluate(() => {
-      for (let size = 2 ** 22; size >= 1; size /= 2)
-        try {
-          localStorage.setItem(`filler-${size}`, 'x'.repeat(size));
-        } catch {
-          // The next one is smaller.
+  test(
+    'full storage is reported and evicts nothing, and the edit is stored once there is room',
+    { tags: ['full'] },
+    async () => {
+      const page = await openWith('localStorage', { 'zablab-theme': 'dark' }, STEPS);
+      await page.evaluate(() => {
+        for (let size = 2 ** 22; size >= 1; size /= 2) {
+          try {
+            localStorage.setItem(`filler-${size}`, 'x'.repeat(size));
+          } catch {
+            // The next one is smaller.
+          }
         }
-    });
-    await rewrite(page, `name: Squeezed\n# ${'x'.repeat(100)}`);
-    await page.getByText('storage is full').waitFor();
-    await saveScreenshot(page, 'own-work-full');
-    const prompt = page.waitForEvent('dialog').then(async (dialog) => (await dialog.accept(), dialog.type()));
-    await page.reload();
-    expect(await prompt).toBe('beforeunload');
-    await line(page, 'name: Squeezed').waitFor();
-    await page.evaluate(() => localStorage.removeItem(`filler-${2 ** 22}`));
-    await prepend(page, editor, '# again');
-    await page.getByText('storage is full').waitFor({ state: 'detached' });
-    expect([await storedLines(page), await page.evaluate(() => localStorage['zablab-theme'])]).toEqual([['# again'], 'dark']);
-  });
+      });
+
+      await rewrite(page, `name: Squeezed\n# ${'x'.repeat(100)}`);
+      await page.getByText('storage is full').waitFor();
+      await saveScreenshot(page, 'own-work-full');
+      const prompt = page.waitForEvent('dialog').then(async (dialog) => (await dialog.accept(), dialog.type()));
+      await page.reload();
+      expect(await prompt).toBe('beforeunload');
+      await line(page, 'name: Squeezed').waitFor();
+      await page.evaluate(() => localStorage.removeItem(`filler-${2 ** 22}`));
+      await prepend(page, editor, '# again');
+      await page.getByText('storage is full').waitFor({ state: 'detached' });
+      expect([await storedLines(page), await page.evaluate(() => localStorage['zablab-theme'])]).toEqual([
+        ['# again'],
+        'dark',
+      ]);
+    },
+  );
 
   test('blocked storage and a text above 1 MB are reported', { tags: ['full'] }, async () => {
     const page = await newTab(await site.browser.newContext(LAPTOP), STEPS);
@@ -232,14 +260,16 @@ suite('browser', findChromium(), (chromium) => {
     await page.getByText('larger than 1 MB').waitFor();
     const blocked = await site.blank(LAPTOP);
     await blocked.addInitScript(() => {
-      for (const name of ['localStorage', 'sessionStorage'])
+      for (const name of ['localStorage', 'sessionStorage']) {
         Object.defineProperty(window, name, {
           get: () => {
             throw new DOMException('denied', 'SecurityError');
           },
           configurable: true,
         });
+      }
     });
+
     await blocked.goto(site.address + STEPS);
     await rewrite(blocked, 'name: Blocked\n');
     await blocked.getByText('This browser blocks storage').waitFor();

@@ -2,17 +2,20 @@
 
 import { expect, test } from 'vitest';
 import { advancePlayback } from '../../web/run/playback/pace.ts';
+import { frameAt } from '../../web/worker/frame.ts';
 import { performClick } from '../../web/worker/perform-action.ts';
 import { moveTo } from '../../web/worker/seek.ts';
 import type { Session } from '../../web/worker/session.ts';
-import { frameAt } from '../../web/worker/frame.ts';
 import { NOTHING, sessionAt } from '../web/moment.ts';
 
 /** Playback speed, in virtual microseconds a second. */
 const SPEED = 2000;
 const FRAME = 1 / 60;
 
-/** Plays frame by frame as the page does. Returns the duration in seconds, and how many of them ran at the selected speed. */
+/**
+ * Plays frame by frame as the page does. Returns the duration in seconds, and how many of them ran at the selected
+ * speed.
+ */
 function watch(session: Session, until: number): { readonly seconds: number; readonly unhurried: number } {
   let [shown, seconds, unhurried] = [session.time, 0, 0];
   while (shown < until && seconds < 120) {
@@ -37,7 +40,9 @@ test("playback doesn't wait minutes for retransmissions after a partition", () =
   const cutAt = session.time;
   moveTo(session, { time: cutAt + 50_000 });
   performClick(session, '{"heal":"all"}', session.time);
-  const waits = frameAt(session, NOTHING).stage.messages.some(({ arriveAt }) => arriveAt !== null && arriveAt > session.time + 100_000);
+  const waits = frameAt(session, NOTHING).stage.messages.some(
+    ({ arriveAt }) => arriveAt !== null && arriveAt > session.time + 100_000,
+  );
   expect(waits).toBe(true);
   expect(watch(session, cutAt + 500_000).seconds).toBeLessThan(10);
 });

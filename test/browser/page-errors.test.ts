@@ -33,6 +33,7 @@ suite('browser', findChromium(), (chromium) => {
         },
       });
     });
+
     await page.locator('.page').press('ArrowRight');
     await page.getByText('planted in the worker').waitFor();
 
@@ -45,6 +46,7 @@ suite('browser', findChromium(), (chromium) => {
         },
       });
     });
+
     await page.getByRole('tab', { name: 'Inspect' }).click();
     await page.locator('.failure[role=alert]').waitFor();
   });

@@ -1,4 +1,5 @@
-// Collects the errors of a browser's pages and their workers. React logs what an error boundary catches, and the workers log what they catch.
+// Collects the errors of a browser's pages and their workers. React logs what an error boundary catches, and the
+// workers log what they catch.
 
 import type { BrowserContext } from 'playwright-core';
 import { vi } from 'vitest';
@@ -22,12 +23,15 @@ export function watchErrors(context: BrowserContext, { seen }: PageErrors): void
 export async function checkErrors({ seen, expected }: PageErrors): Promise<void> {
   const findProblems = (): string[] => [
     ...seen.filter((text) => !expected.some((pattern) => pattern.test(text))).map((text) => `Unexpected: ${text}`),
-    ...expected.filter((pattern) => !seen.some((text) => pattern.test(text))).map((pattern) => `Expected, but it never came: ${pattern}`),
+    ...expected
+      .filter((pattern) => !seen.some((text) => pattern.test(text)))
+      .map((pattern) => `Expected, but it never came: ${pattern}`),
   ];
   const check = (): void => {
     const problems = findProblems();
-    if (problems.length > 0)
+    if (problems.length > 0) {
       throw new Error(`The page's errors aren't those that the test names with expectError.\n${problems.join('\n')}`);
+    }
   };
 
   if (expected.length === 0) check();

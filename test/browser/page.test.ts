@@ -1,6 +1,9 @@
 // Opening and playing runs, and recovering from a failed link or worker.
 
 import { expect, test } from 'vitest';
+import { SHARED_LINK_TEXT } from '../../web/text/link.ts';
+import { restartedNotice } from '../../web/text/notices.ts';
+import { STARTING_TEXT } from '../../web/text/page.ts';
 import { suite } from '../support/suites.ts';
 import { findChromium } from './chromium.ts';
 import { chooseAction } from './ensemble.ts';
@@ -20,9 +23,6 @@ import {
   showConsole,
   replaceCode,
 } from './workbench.ts';
-import { SHARED_LINK_TEXT } from '../../web/text/link.ts';
-import { STARTING_TEXT } from '../../web/text/page.ts';
-import { restartedNotice } from '../../web/text/notices.ts';
 
 suite('browser', findChromium(), (chromium) => {
   const bench = workbench(chromium);
@@ -68,14 +68,18 @@ suite('browser', findChromium(), (chromium) => {
     await page.getByRole('button', { name: 'Event 199', exact: true }).waitFor();
   });
 
-  test('killing the leader by a click elects a new one in a new epoch, and the invariants still hold', { tags: ['full'] }, async () => {
-    const page = await openAt(650);
-    await chooseAction(page, 's3', /^Kill/);
-    await server(page, 's3', 'Down').waitFor();
-    await play(page);
-    await node(page, /^s[12] Leader, epoch 2/).waitFor();
-    await page.getByRole('button', { name: 'No violations' }).waitFor();
-  });
+  test(
+    'killing the leader by a click elects a new one in a new epoch, and the invariants still hold',
+    { tags: ['full'] },
+    async () => {
+      const page = await openAt(650);
+      await chooseAction(page, 's3', /^Kill/);
+      await server(page, 's3', 'Down').waitFor();
+      await play(page);
+      await node(page, /^s[12] Leader, epoch 2/).waitFor();
+      await page.getByRole('button', { name: 'No violations' }).waitFor();
+    },
+  );
 
   test('a znode created in the console appears in the tree', async () => {
     const page = await openAt(726);
@@ -86,16 +90,19 @@ suite('browser', findChromium(), (chromium) => {
     await page.getByText('Did you mean create?').waitFor();
     await prompt.fill('create /zoo lions');
     await prompt.evaluate(async (input) => {
-      const enter = (): boolean => input.dispatchEvent(new KeyboardEvent('keydown', { key: 'Enter', bubbles: true, cancelable: true }));
+      const enter = (): boolean =>
+        input.dispatchEvent(new KeyboardEvent('keydown', { key: 'Enter', bubbles: true, cancelable: true }));
       enter();
       await new Promise((resolve) => setTimeout(resolve));
       enter();
     });
+
     // The second Enter, in the empty prompt, is Next.
     await page
       .getByRole('button', { name: /^PROPOSAL 1.7/ })
       .first()
       .waitFor();
+
     await play(page);
     await page.getByText('created /zoo').first().waitFor();
     expect(await page.getByText('alice> create /zoo lions', { exact: true }).count()).toBe(1);
@@ -124,7 +131,10 @@ suite('browser', findChromium(), (chromium) => {
     await page.locator('.page').press('ArrowRight');
     await expect.poll(() => eventOf(page)).toBeGreaterThan(cut);
     await page.waitForFunction(() => location.hash.includes('do='));
-    await page.waitForFunction(() => location.hash.includes(`e=${document.querySelector('.page')?.getAttribute('data-event')}`));
+    await page.waitForFunction(() =>
+      location.hash.includes(`e=${document.querySelector('.page')?.getAttribute('data-event')}`),
+    );
+
     const [hash, event] = [await page.locator('.page').getAttribute('data-hash'), await eventOf(page)];
     await page.reload();
     await atEvent(page, event);
@@ -143,6 +153,7 @@ suite('browser', findChromium(), (chromium) => {
       await page.getByText(reason).waitFor();
       await page.getByText(SHARED_LINK_TEXT.cannotOpen).waitFor();
     }
+
     await page.getByRole('button', { name: 'Choose a scenario' }).waitFor();
     await page.getByRole('button', { name: 'Open the default scenario' }).click();
     await server(page, 's1').waitFor();
@@ -161,11 +172,13 @@ suite('browser', findChromium(), (chromium) => {
   test('a handler that throws is shown as a bug with its seed and event, and the run before it stays', async () => {
     bench.expectError(/sabotage/);
     const page = await openAt(600, 'failures/stale-sync');
+
     // Otherwise the run that looks ahead would get the error.
     await page.getByRole('button', { name: /^Step 1: / }).waitFor();
     const [worker] = page.workers();
-    // Makes one event throw. The trace hash calls Math.imul with the cause of each event. Only a cause from 601 to 1000 throws, so that queries about
-    // the past still work.
+
+    // Makes one event throw. The trace hash calls Math.imul with the cause of each event. Only a cause from 601 to 1000
+    // throws, so that queries about the past still work.
     await worker!.evaluate(() => {
       const { imul } = Math;
       let isFirst = true;
@@ -175,6 +188,7 @@ suite('browser', findChromium(), (chromium) => {
         throw new TypeError('sabotage');
       };
     });
+
     await page.locator('.page').press(']');
     await play(page);
     await page.getByText(/Zablab hit a bug at event \d+/).waitFor();
@@ -192,6 +206,7 @@ suite('browser', findChromium(), (chromium) => {
         throw new Error('the end');
       });
     });
+
     await page.getByText(restartedNotice('', 0).title).waitFor();
     await atEvent(page, 600);
     await page.locator('.page').press('ArrowRight');
@@ -210,6 +225,7 @@ suite('browser', findChromium(), (chromium) => {
         throw new Error('the end');
       });
     });
+
     await inspector.getByRole('button', { name: 's2', exact: true }).first().click();
     await page.getByText(restartedNotice('', 0).title).waitFor();
     await page.locator('.page[data-phase=ready]').waitFor();
@@ -231,6 +247,7 @@ suite('browser', findChromium(), (chromium) => {
         },
       });
     });
+
     await dropText(page, 'name: Overtaken');
     await page.locator('.page[data-phase=opening]').waitFor();
     await page.evaluate(() => (location.hash = '#s=basics/watch&seed=1&e=10'));
@@ -245,6 +262,7 @@ suite('browser', findChromium(), (chromium) => {
       requested += 1;
       return route.abort();
     });
+
     const release = await delayRequests(page, '**/scenario-files-*.js');
     await page.goto(bench.address + DEFAULT_RUN);
     await page.getByText('Its worker failed because it couldn’t be loaded').waitFor();
@@ -280,6 +298,7 @@ suite('browser', findChromium(), (chromium) => {
   test('a killed worker is replaced with a notice, and the page resumes where it was', async () => {
     const page = await bench.openWindow('#s=basics/first-steps&seed=1&e=600');
     await atEvent(page, 600);
+
     // A request from before the fake clock would be timed by the real one, so the page starts anew.
     await page.clock.install();
     await page.reload();
@@ -287,6 +306,7 @@ suite('browser', findChromium(), (chromium) => {
     const [worker] = page.workers();
     await worker!.evaluate(() => self.close());
     await page.locator('.page').press('ArrowRight');
+
     // The browser does not report a closed worker. The page counts the seconds of silence, so every tick has to fire.
     const notice = page.getByText(restartedNotice('', 0).title);
     await expect.poll(() => page.clock.runFor(30_000).then(() => notice.isVisible())).toBe(true);

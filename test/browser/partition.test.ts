@@ -3,18 +3,30 @@
 import type { Page } from 'playwright-core';
 import { expect, test } from 'vitest';
 import { drawBelow, makeKey, streamOf } from '../../src/base/random.ts';
+import { sampleWhere } from '../support/sample.ts';
 import { suite } from '../support/suites.ts';
 import { accessibilityViolations } from './accessibility.ts';
 import { findChromium } from './chromium.ts';
-import { latestResult, openCard, dropText, glimpse, region, runCommand, saveScreenshot, server, titled, workbench } from './workbench.ts';
-import { sampleWhere } from '../support/sample.ts';
+import {
+  latestResult,
+  openCard,
+  dropText,
+  glimpse,
+  region,
+  runCommand,
+  saveScreenshot,
+  server,
+  titled,
+  workbench,
+} from './workbench.ts';
 
 const LAPTOP = { viewport: { width: 1366, height: 650 } };
 const SIZES = Array.from({ length: 13 }, (_, i) => i + 3);
 
 function randomScenario(servers: number): string {
   let draws = 0;
-  const below = (n: number): number => drawBelow(makeKey(`${servers} ${process.env['ZABLAB_SEED'] ?? 1}`), streamOf('stage'), draws++, n);
+  const below = (n: number): number =>
+    drawBelow(makeKey(`${servers} ${process.env['ZABLAB_SEED'] ?? 1}`), streamOf('stage'), draws++, n);
   const names = Array.from({ length: servers }, (_, i) => `s${i + 1}`);
   const sideCount = 2 + Number(below(3) === 0);
   const sides = Array.from({ length: sideCount }, (): string[] => []);
@@ -33,6 +45,7 @@ function randomScenario(servers: number): string {
     ];
     return faults[below(faults.length)]!;
   };
+
   const partition = sides.filter((side) => side.length > 0);
   const script = [{ wait: '2s' }, fault(), fault(), fault(), { wait: '3s' }, { partition }, { wait: '60s' }];
   return JSON.stringify({ name: `Random ${servers}`, ensemble: { servers }, clients: ['alice', 'bob'], script });
@@ -46,21 +59,41 @@ function listTextFlaws(page: Page): Promise<string[]> {
     const seen: { text: string; box: DOMRect }[] = [];
     const flaws: string[] = [];
     while (walker.nextNode() !== null) {
-      const [range, parent, text] = [new Range(), walker.currentNode.parentElement!, walker.currentNode.textContent!.trim()];
+      const [range, parent, text] = [
+        new Range(),
+        walker.currentNode.parentElement!,
+        walker.currentNode.textContent!.trim(),
+      ];
+
       range.selectNode(walker.currentNode);
       const box = range.getBoundingClientRect();
       if (text === '' || box.width === 0 || parent.closest('.hidden') !== null) continue;
+
       const limit = parent.closest('.scene-name, .scene-card, .scene-side')?.getBoundingClientRect() ?? stage;
-      if (box.left < limit.left - 1 || box.right > limit.right + 1 || box.top < stage.top - 1 || box.bottom > stage.bottom + 1)
+      if (
+        box.left < limit.left - 1 ||
+        box.right > limit.right + 1 ||
+        box.top < stage.top - 1 ||
+        box.bottom > stage.bottom + 1
+      ) {
         flaws.push(`"${text}" is clipped`);
+      }
+
       for (const {
         text: other,
         box: { left, right, top, bottom },
-      } of seen)
-        if (Math.min(right, box.right) - Math.max(left, box.left) > 1 && Math.min(bottom, box.bottom) - Math.max(top, box.top) > 3)
+      } of seen) {
+        if (
+          Math.min(right, box.right) - Math.max(left, box.left) > 1 &&
+          Math.min(bottom, box.bottom) - Math.max(top, box.top) > 3
+        ) {
           flaws.push(`"${text}" overlaps "${other}"`);
+        }
+      }
+
       seen.push({ text, box });
     }
+
     return flaws;
   });
 }
@@ -85,14 +118,17 @@ suite('browser', findChromium(), (chromium) => {
     expect(await accessibilityViolations(page)).toEqual([]);
     await page.getByRole('button', { name: 'Heal the partition' }).press('Enter');
     await glimpse(page, '.scene-message', 'SNAP');
-    for (const name of ['s2', 's5'])
+    for (const name of ['s2', 's5']) {
       await side
         .getByRole('button', { name: `${name} discards 1.` })
         .first()
         .waitFor();
+    }
+
     await region(page, 'Logs')
       .getByText(/\d+ discarded/)
       .waitFor();
+
     await side.locator('.story-open[data-lasting]').waitFor();
     const card = await openCard(page);
     await card.getByText(/you healed the network/i).waitFor();
@@ -109,7 +145,10 @@ suite('browser', findChromium(), (chromium) => {
         await runCommand(page, `${second}s`);
         await page.locator('.timeline-time', { hasText: new RegExp(`^${second}\\.`) }).waitFor();
         const found = await listTextFlaws(page);
-        if (servers <= 7 && (await page.locator('.scene-epoch:visible').count()) < servers) found.push('an epoch is hidden');
+        if (servers <= 7 && (await page.locator('.scene-epoch:visible').count()) < servers) {
+          found.push('an epoch is hidden');
+        }
+
         if (found.length > 0 || second === 10) await saveScreenshot(page, `stage-${servers}-${second}`);
         flaws.push(...found.map((flaw) => `${servers} servers at ${second} s: ${flaw}`));
       }

@@ -66,6 +66,7 @@ suite('browser', findChromium(), (chromium) => {
       const repeated = frames.at(-1)?.png.equals(png) === true ? frames.pop() : undefined;
       frames.push({ png, ms: (repeated?.ms ?? 0) + MOTION_FRAME_MS });
     };
+
     for (let ms = 0; ms < 2000; ms += MOTION_FRAME_MS) await record();
     await page.getByRole('button', { name: 'Kill the leader' }).dispatchEvent('click');
     while ((await latestResult(page).count()) === 0) await record();
@@ -106,8 +107,11 @@ suite('browser', findChromium(), (chromium) => {
   });
 
   test('a link is made lossy', { timeout: 300_000 }, async () => {
-    const page = await bench.openWindow('#s=basics/live-group&seed=1&e=900', { viewport: { width: 1440, height: 650 } });
+    const page = await bench.openWindow('#s=basics/live-group&seed=1&e=900', {
+      viewport: { width: 1440, height: 650 },
+    });
     await atEvent(page, 900);
+
     // At this time, no message covers the link.
     await runCommand(page, '4s');
     await page.getByText('4.000000 s').waitFor();

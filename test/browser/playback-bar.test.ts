@@ -2,16 +2,17 @@
 
 import type { Locator, Page } from 'playwright-core';
 import { expect, test } from 'vitest';
+import { RESULT_TEXT } from '../../web/text/fault-result.ts';
 import { suite } from '../support/suites.ts';
 import { accessibilityViolations } from './accessibility.ts';
 import { findChromium } from './chromium.ts';
 import { atEvent, eventOf, region, runCommand, server, showLanes, titled, workbench } from './workbench.ts';
-import { RESULT_TEXT } from '../../web/text/fault-result.ts';
 
 const LAPTOP = { viewport: { width: 1366, height: 650 }, reducedMotion: 'reduce' } as const;
 
 const button = (page: Page, name: string | RegExp): Locator => page.getByRole('button', { name, exact: true });
-const pictureHeight = async (page: Page): Promise<number> => (await page.locator('.live-scene').boundingBox())?.height ?? 0;
+const pictureHeight = async (page: Page): Promise<number> =>
+  (await page.locator('.live-scene').boundingBox())?.height ?? 0;
 
 suite('browser', findChromium(), (chromium) => {
   const { open, openAt } = workbench(chromium);
@@ -21,7 +22,10 @@ suite('browser', findChromium(), (chromium) => {
     await button(page, 'Isolate the leader').click();
     await runCommand(page, '40s');
     const strip = page.locator('.strip');
-    for (const text of [/^Isolate s\d/, /^(No writes for )?10\.7\ss$/, /^s\d leads epoch 2/]) await strip.getByText(text).first().waitFor();
+    for (const text of [/^Isolate s\d/, /^(No writes for )?10\.7\ss$/, /^s\d leads epoch 2/]) {
+      await strip.getByText(text).first().waitFor();
+    }
+
     expect(await strip.getByText(/^s\d leads/).count()).toBe(2);
     expect(await pictureHeight(page)).toBeGreaterThan(460);
     for (const name of [/^Speed/, 'Seed 1', '3 servers']) expect(await button(page, name).isVisible()).toBe(true);
@@ -50,28 +54,34 @@ suite('browser', findChromium(), (chromium) => {
     },
   );
 
-  test('a larger window has a larger picture with larger cards, and its lanes stay folded', { tags: ['full'] }, async () => {
-    const page = await openAt(900, 'basics/election-of-five', LAPTOP);
-    const cardWidth = async (): Promise<number> => (await server(page, 's1').boundingBox())!.width;
-    const first = await cardWidth();
-    for (const [width, height] of [
-      [1440, 779],
-      [1440, 790],
-      [1920, 950],
-    ] as const) {
-      const before = await pictureHeight(page);
-      await page.setViewportSize({ width, height });
-      await expect.poll(() => pictureHeight(page)).toBeGreaterThan(before);
-    }
-    await expect.poll(cardWidth).toBeGreaterThan(1.3 * first);
-    expect(await page.locator('.lanes').count()).toBe(0);
-  });
+  test(
+    'a larger window has a larger picture with larger cards, and its lanes stay folded',
+    { tags: ['full'] },
+    async () => {
+      const page = await openAt(900, 'basics/election-of-five', LAPTOP);
+      const cardWidth = async (): Promise<number> => (await server(page, 's1').boundingBox())!.width;
+      const first = await cardWidth();
+      for (const [width, height] of [
+        [1440, 779],
+        [1440, 790],
+        [1920, 950],
+      ] as const) {
+        const before = await pictureHeight(page);
+        await page.setViewportSize({ width, height });
+        await expect.poll(() => pictureHeight(page)).toBeGreaterThan(before);
+      }
+
+      await expect.poll(cardWidth).toBeGreaterThan(1.3 * first);
+      expect(await page.locator('.lanes').count()).toBe(0);
+    },
+  );
 
   test('after a fault, the bar offers its repair and the next fault, and the strip leads back to the start', async () => {
     const page = await openAt(1500, 'basics/live-ensemble', LAPTOP);
     await button(page, 'Kill the leader').click();
     await button(page, 'Start: Down s3').getByText('Start').waitFor();
     await runCommand(page, '55s');
+
     // The strip reaches back to the latest result's fault until its card is closed.
     await button(page, /Details$/).click();
     await button(page, RESULT_TEXT.close).click();
@@ -88,6 +98,7 @@ suite('browser', findChromium(), (chromium) => {
     await page.mouse.click(x, y);
     await page.locator('.fault-bar button:hover', { has: page.getByText('Kill the leader') }).waitFor();
     await page.mouse.click(x, y);
+
     // Commands run in order, so a kill would have come before this.
     await button(page, /^Heal:/).press('Enter');
     await button(page, /^Heal:/).waitFor({ state: 'detached' });
@@ -109,6 +120,7 @@ suite('browser', findChromium(), (chromium) => {
 
     await button(page, 'Kill the leader').dblclick();
     await server(page, 's3', 'Down').waitFor();
+
     // Commands run in order, so the second click would have had its effect before this.
     await runCommand(page, 'kill: s1');
     await server(page, 's1', 'Down').waitFor();
@@ -136,14 +148,16 @@ suite('browser', findChromium(), (chromium) => {
       .locator('.strip')
       .getByRole('button', { name: /^Step 1:/ })
       .click();
+
     await expect.poll(() => eventOf(page)).toBeLessThan(880);
     await runCommand(page, 'event 880');
     await atEvent(page, 880);
     await showLanes(page);
     for (const width of [1366, 1100, 840]) {
       await page.setViewportSize({ width, height: 650 });
-      for (const bar of ['.run-bar', '.timeline'])
+      for (const bar of ['.run-bar', '.timeline']) {
         await expect.poll(() => page.locator(bar).evaluate((of) => of.scrollWidth - of.clientWidth)).toBe(0);
+      }
     }
   });
 
@@ -157,16 +171,22 @@ suite('browser', findChromium(), (chromium) => {
       await last.waitFor();
       const [row, bar] = [await last.boundingBox(), await region(page, 'Timeline').boundingBox()];
       expect(row!.y + row!.height).toBeLessThan(bar!.y);
-      await expect.poll(() => page.locator('.compare-stage .subject-znode b').allTextContents()).toEqual(Array(6).fill('/a'));
+      await expect
+        .poll(() => page.locator('.compare-stage .subject-znode b').allTextContents())
+        .toEqual(Array(6).fill('/a'));
     },
   );
 
-  test('selected servers lose power together, and the palette offers another tickTime', { tags: ['full'] }, async () => {
-    const page = await openAt(1500, 'basics/live-ensemble', LAPTOP);
-    for (const name of ['s1', 's2']) await server(page, name).click({ modifiers: ['Shift'] });
-    await button(page, 'Cut power').click();
-    await page.locator('.strip').getByText('Power off s1 and s2').waitFor();
-    await runCommand(page, 'tickTime');
-    await titled(page, /tickTime/).waitFor();
-  });
+  test(
+    'selected servers lose power together, and the palette offers another tickTime',
+    { tags: ['full'] },
+    async () => {
+      const page = await openAt(1500, 'basics/live-ensemble', LAPTOP);
+      for (const name of ['s1', 's2']) await server(page, name).click({ modifiers: ['Shift'] });
+      await button(page, 'Cut power').click();
+      await page.locator('.strip').getByText('Power off s1 and s2').waitFor();
+      await runCommand(page, 'tickTime');
+      await titled(page, /tickTime/).waitFor();
+    },
+  );
 });

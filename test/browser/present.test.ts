@@ -4,8 +4,8 @@ import { readFileSync } from 'node:fs';
 import type { Page } from 'playwright-core';
 import { expect, test } from 'vitest';
 import { suite } from '../support/suites.ts';
-import { findChromium } from './chromium.ts';
 import { accessibilityViolations } from './accessibility.ts';
+import { findChromium } from './chromium.ts';
 import { dropText, eventOf, saveScreenshot, region, workbench } from './workbench.ts';
 
 suite('browser', findChromium(), (chromium) => {
@@ -58,12 +58,14 @@ suite('browser', findChromium(), (chromium) => {
     await page.keyboard.press('f');
     const goOnTo = async (slide: string): Promise<void> => {
       while ((await page.locator(`[data-slide=${slide}]`).count()) === 0) {
-        const shown = async (): Promise<string> => `${await eventOf(page)} ${await page.locator('.present').getAttribute('data-slide')}`;
+        const shown = async (): Promise<string> =>
+          `${await eventOf(page)} ${await page.locator('.present').getAttribute('data-slide')}`;
         const before = await shown();
         await page.keyboard.press('PageDown');
         await expect.poll(shown).not.toBe(before);
       }
     };
+
     await goOnTo('violation');
     await title(page, /write was lost/).waitFor();
     expect(await page.locator('.present-words li').count()).toBeGreaterThanOrEqual(3);
@@ -74,18 +76,22 @@ suite('browser', findChromium(), (chromium) => {
     await title(page, /write was lost/).waitFor();
   });
 
-  test('the narration is large and above the stage, arrow keys step, and F returns to the workbench', { tags: ['full'] }, async () => {
-    const page = await openAt(650, 'basics/first-steps', { viewport: { width: 1024, height: 768 } });
-    await page.keyboard.press('f');
-    const sentence = page.locator('.present-words h1');
-    const [words, stage] = [(await sentence.boundingBox())!, (await page.locator('.live-scene').boundingBox())!];
-    expect(words.y + words.height).toBeLessThanOrEqual(stage.y);
-    expect(await sentence.evaluate((heading) => parseFloat(getComputedStyle(heading).fontSize))).toBeGreaterThan(32);
-    expect(stage.height).toBeGreaterThan(600);
-    await page.keyboard.press('ArrowLeft');
-    await expect.poll(() => eventOf(page)).toBeLessThan(650);
-    await saveScreenshot(page, 'present-run');
-    await page.keyboard.press('f');
-    await region(page, 'Logs').waitFor();
-  });
+  test(
+    'the narration is large and above the stage, arrow keys step, and F returns to the workbench',
+    { tags: ['full'] },
+    async () => {
+      const page = await openAt(650, 'basics/first-steps', { viewport: { width: 1024, height: 768 } });
+      await page.keyboard.press('f');
+      const sentence = page.locator('.present-words h1');
+      const [words, stage] = [(await sentence.boundingBox())!, (await page.locator('.live-scene').boundingBox())!];
+      expect(words.y + words.height).toBeLessThanOrEqual(stage.y);
+      expect(await sentence.evaluate((heading) => parseFloat(getComputedStyle(heading).fontSize))).toBeGreaterThan(32);
+      expect(stage.height).toBeGreaterThan(600);
+      await page.keyboard.press('ArrowLeft');
+      await expect.poll(() => eventOf(page)).toBeLessThan(650);
+      await saveScreenshot(page, 'present-run');
+      await page.keyboard.press('f');
+      await region(page, 'Logs').waitFor();
+    },
+  );
 });

@@ -20,18 +20,25 @@ suite('browser', findChromium(), (chromium) => {
     await page.getByText("demote doesn't fire again").waitFor();
   });
 
-  test("a bug's step has the broken condition, which links to the run and to the Zab page", { tags: ['full'] }, async () => {
-    const page = await bench.open('#bug=ZOOKEEPER-4643');
-    const step = page.locator('.bug-card', { hasText: 'saves its epoch' });
-    await step.locator('.broken-rule .firing-broken', { hasText: "the leader's history is already on its disk" }).waitFor();
-    await page.getByRole('link', { name: /s1 breaks a rule of Zab/ }).click();
-    await atEvent(page, 713);
-    await showProtocol(page);
-    await page.locator('.protocol .firing-broken', { hasText: 'ends at 1.3, and its own ends at 1.2' }).waitFor();
-    await page.goBack();
-    await page.getByRole('link', { name: 'See this condition on the Zab page' }).click();
-    await page.getByRole('heading', { name: /Without “the leader's history is already on its disk”/ }).waitFor();
-  });
+  test(
+    "a bug's step has the broken condition, which links to the run and to the Zab page",
+    { tags: ['full'] },
+    async () => {
+      const page = await bench.open('#bug=ZOOKEEPER-4643');
+      const step = page.locator('.bug-card', { hasText: 'saves its epoch' });
+      await step
+        .locator('.broken-rule .firing-broken', { hasText: "the leader's history is already on its disk" })
+        .waitFor();
+
+      await page.getByRole('link', { name: /s1 breaks a rule of Zab/ }).click();
+      await atEvent(page, 713);
+      await showProtocol(page);
+      await page.locator('.protocol .firing-broken', { hasText: 'ends at 1.3, and its own ends at 1.2' }).waitFor();
+      await page.goBack();
+      await page.getByRole('link', { name: 'See this condition on the Zab page' }).click();
+      await page.getByRole('heading', { name: /Without “the leader's history is already on its disk”/ }).waitFor();
+    },
+  );
 
   test(
     'switching off a condition plays a run that pauses at the forbidden step, ends in harm, and links to the bug',
@@ -39,7 +46,8 @@ suite('browser', findChromium(), (chromium) => {
     async () => {
       const page = await bench.open('#zab', { reducedMotion: 'reduce' });
       await titled(page, 'Zab on one page').waitFor();
-      const marks = (hasText: string): Promise<number> => page.locator('.zab-condition', { hasText }).locator('.zab-has-run').count();
+      const marks = (hasText: string): Promise<number> =>
+        page.locator('.zab-condition', { hasText }).locator('.zab-has-run').count();
       await expect.poll(() => marks('a quorum has acked the proposal')).toBe(1);
       expect(await marks('someone proposed the epoch')).toBe(0);
       await page.locator('.zab-condition', { hasText: 'a quorum has acked the proposal' }).click();
@@ -54,7 +62,10 @@ suite('browser', findChromium(), (chromium) => {
       await page.getByText('You predicted it.').waitFor();
       expect(await page.locator('.zab-messages path').count()).toBeGreaterThan(0);
       expect(await accessibilityViolations(page, '.zab-page')).toEqual([]);
-      expect(await page.getByRole('link', { name: 'What if ZooKeeper did this?' }).getAttribute('href')).toBe('#bug=ack-before-fsync');
+      expect(await page.getByRole('link', { name: 'What if ZooKeeper did this?' }).getAttribute('href')).toBe(
+        '#bug=ack-before-fsync',
+      );
+
       await page.locator('.zab-condition', { hasText: 'someone proposed the epoch' }).click();
       await page.getByText('No failing run is known.').waitFor();
     },

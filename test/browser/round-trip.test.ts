@@ -1,30 +1,31 @@
-// Links of random runs. The page's worker and the terminal must both reproduce the run from its link, and from its scenario file.
+// Links of random runs. The page's worker and the terminal must both reproduce the run from its link, and from its
+// scenario file.
 
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { hashText } from '../../src/base/hash.ts';
+import { VERSION } from '../../src/base/version.ts';
 import { readLink } from '../../src/cli/io/link.ts';
 import { replaceClicksSection } from '../../src/scenario/click.ts';
+import { withSeed } from '../../src/scenario/edit-entry.ts';
 import type { RunLink } from '../../src/scenario/link.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
+import { readFragment, writeFragment } from '../../src/scenario/share/fragment.ts';
 import { readClicks } from '../../src/simulation/parse-line.ts';
 import { runToEnd } from '../../src/simulation/result.ts';
 import { openRun, type RunOptions } from '../../src/simulation/run-scenario.ts';
-import { hashText } from '../../src/base/hash.ts';
-import { VERSION } from '../../src/base/version.ts';
-import { readFragment, writeFragment } from '../../src/scenario/share/fragment.ts';
-import { openSession } from '../../web/worker/perform-action.ts';
 import { clicksOf } from '../../web/worker/branches.ts';
+import { frameAt } from '../../web/worker/frame.ts';
+import { openSession } from '../../web/worker/perform-action.ts';
 import { moveTo } from '../../web/worker/seek.ts';
 import { activeBranch, type Session } from '../../web/worker/session.ts';
-import { frameAt } from '../../web/worker/frame.ts';
-import { suite } from '../support/suites.ts';
 import { playRandom, randomRun, type RandomRun } from '../support/random-run.ts';
+import { repeats } from '../support/sample.ts';
 import { SHIPPED } from '../support/shipped-scenarios.ts';
+import { suite } from '../support/suites.ts';
 import { NOTHING } from '../web/moment.ts';
 import { findChromium } from './chromium.ts';
 import { workbench } from './workbench.ts';
-import { withSeed } from '../../src/scenario/edit-entry.ts';
-import { repeats } from '../support/sample.ts';
 
 const cursorOf = (session: Session) => {
   const { event, hash, at } = frameAt(session, NOTHING).cursor;
@@ -89,14 +90,18 @@ test('links and files reproduce random runs event for event', async () => {
     expect(read).toEqual({ link, isChanged: false, unknownFields: [] });
     const { event, hash, clicks, choices } = link;
     clicked += clicks.length;
+
     // The page reproduces the run.
     const other = openSession({ text, file: 'link', seed: choices.seed ?? null, clicks, event });
     expect(cursorOf(other)).toEqual(cursorOf(session));
     expect(clicksOf(activeBranch(other))).toEqual(clicksOf(activeBranch(session)));
-    // The terminal reproduces it, and so does a scenario file. In the page, a lesson that adds bugs starts without them, and its links record that.
+
+    // The terminal reproduces it, and so does a scenario file. In the page, a lesson that adds bugs starts without
+    // them, and its links record that.
     const options = { ...session.options, ...activeBranch(session).overrides };
     expect(hashAt(text, { ...options, seed: run.seed, entries: readClicks(clicks) }, event ?? 0)).toBe(hash);
     expect(hashAt(withSeed(replaceClicksSection(text, clicks), run.seed), options, event ?? 0)).toBe(hash);
+
     // Both sessions also continue in the same way.
     for (const one of [session, other]) moveTo(one, { event: (event ?? 0) + 300 });
     expect(cursorOf(other)).toEqual(cursorOf(session));
@@ -116,10 +121,16 @@ suite('browser', findChromium(), (chromium) => {
       await page.goto(bench.address + fragment);
       await page.locator(`.page[data-phase="ready"][data-event="${event}"]`).waitFor();
       await expect.poll(() => page.locator('.page').getAttribute('data-hash')).toBe(hash);
+
       // The page writes the same link, except for entries that only the page uses.
       await page.waitForFunction((own) => location.hash.includes(`&h=${own}`), hash);
       const written = await readFragment(new URL(page.url()).hash);
-      expect(written?.link).toMatchObject({ event, hash, clicks: clicksOf(activeBranch(session)), choices: { seed: run.seed } });
+      expect(written?.link).toMatchObject({
+        event,
+        hash,
+        clicks: clicksOf(activeBranch(session)),
+        choices: { seed: run.seed },
+      });
     }
   });
 });

@@ -1,15 +1,15 @@
 // Run until: the worker's search, forwards and backwards, without a browser.
 
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
-import { parseStopCondition } from '../../src/simulation/stop-condition.ts';
 import { serverView } from '../../src/ensemble/views.ts';
 import { checkpointsOf } from '../../src/simulation/simulation.ts';
+import { parseStopCondition } from '../../src/simulation/stop-condition.ts';
 import { seek } from '../../src/simulation/timeline.ts';
+import { frameAt } from '../../web/worker/frame.ts';
 import { performClick } from '../../web/worker/perform-action.ts';
 import { runSearch, searchForCondition } from '../../web/worker/run-until.ts';
 import { moveTo } from '../../web/worker/seek.ts';
 import { goTo, cursorEvent, eventCount, type Session } from '../../web/worker/session.ts';
-import { frameAt } from '../../web/worker/frame.ts';
 import { NOTHING, sessionAt } from '../web/moment.ts';
 
 /** Searches and moves the cursor to the event found, as the worker does. Returns null when nothing matches. */
@@ -19,6 +19,7 @@ function find(session: Session, text: string, direction: 1 | -1 = 1): number | n
     const piece = running.next();
     if (piece.done !== true) continue;
     if (typeof piece.value !== 'number') return null;
+
     goTo(session, piece.value);
     return piece.value;
   }
@@ -94,7 +95,11 @@ describe('searching backward', () => {
     moveTo(session, { event: 0 });
     const forth = [find(session, text), find(session, text)];
     moveTo(session, { event: 1000 });
-    expect([find(session, text, -1), find(session, text, -1), find(session, text, -1)]).toEqual([...forth.toReversed(), null]);
+    expect([find(session, text, -1), find(session, text, -1), find(session, text, -1)]).toEqual([
+      ...forth.toReversed(),
+      null,
+    ]);
+
     expect(cursorEvent(session)).toBe(forth[0]);
   });
 });
@@ -120,9 +125,11 @@ describe('a search that finds nothing', () => {
       () => undefined,
       () => false,
     );
+
     expect(found).toBe('quiet');
     expect(looked).toBeLessThan(50_000);
     expect(frameAt(session, NOTHING).cursor).toEqual(before);
+
     // The search also finds a new action.
     performClick(session, '{"alice":"set /greeting again"}', 0);
     expect(find(session, 'all noted committed')).toBeGreaterThan(900);
@@ -132,6 +139,7 @@ describe('a search that finds nothing', () => {
     const session = sessionAt('basics/first-steps', 800);
     const before = frameAt(session, NOTHING).cursor;
     const seen: number[] = [];
+
     // A fast machine would finish the search before its third rest, so each chunk takes a second on this clock.
     let nowMs = 0;
     const clock = vi.spyOn(performance, 'now').mockImplementation(() => (nowMs += 1000));
@@ -142,6 +150,7 @@ describe('a search that finds nothing', () => {
       (events) => seen.push(events),
       () => seen.length >= 3,
     );
+
     expect(found).toBeNull();
     expect(looked).toBe(seen.at(-1));
     expect(seen).toEqual(seen.toSorted((a, b) => a - b));

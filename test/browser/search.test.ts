@@ -44,29 +44,33 @@ suite('browser', findChromium(), (chromium) => {
     await page.getByRole('heading', { name: 'Tutorial', exact: true }).waitFor();
   });
 
-  test('a result opens at its term, rule, or row, and a ticket that is missing is called that', { tags: ['full'] }, async () => {
-    const page = await bench.open('#docs=tutorial');
-    const box = page.getByRole('searchbox', { name: 'Search the docs' });
-    const expectFound = async (text: string): Promise<void> => {
-      const place = page.locator('[data-found]', { hasText: text });
-      await place.waitFor();
-      const isInView = await place.evaluate((element) => {
-        const { top, bottom } = element.getBoundingClientRect();
-        return top >= 0 && bottom <= innerHeight;
-      });
-      expect([text, isInView, await page.locator('.error').count()]).toEqual([text, true, 0]);
-    };
+  test(
+    'a result opens at its term, rule, or row, and a ticket that is missing is called that',
+    { tags: ['full'] },
+    async () => {
+      const page = await bench.open('#docs=tutorial');
+      const box = page.getByRole('searchbox', { name: 'Search the docs' });
+      const expectFound = async (text: string): Promise<void> => {
+        const place = page.locator('[data-found]', { hasText: text });
+        await place.waitFor();
+        const isInView = await place.evaluate((element) => {
+          const { top, bottom } = element.getBoundingClientRect();
+          return top >= 0 && bottom <= innerHeight;
+        });
+        expect([text, isInView, await page.locator('.error').count()]).toEqual([text, true, 0]);
+      };
 
-    await box.fill('ZOOKEEPER-706');
-    await page.getByText("ZOOKEEPER-706 isn't modeled").waitFor();
-    await box.fill('what is a zxid');
-    await page.getByRole('article').getByRole('link').first().click();
-    await expectFound('A transaction ID');
-    await runCommand(page, 'single system image', /^Single system image/);
-    await expectFound('never have older data');
-    await runCommand(page, 'A server stops serving clients', /^A server stops serving clients/);
-    await expectFound('A server stops serving clients');
-  });
+      await box.fill('ZOOKEEPER-706');
+      await page.getByText("ZOOKEEPER-706 isn't modeled").waitFor();
+      await box.fill('what is a zxid');
+      await page.getByRole('article').getByRole('link').first().click();
+      await expectFound('A transaction ID');
+      await runCommand(page, 'single system image', /^Single system image/);
+      await expectFound('never have older data');
+      await runCommand(page, 'A server stops serving clients', /^A server stops serving clients/);
+      await expectFound('A server stops serving clients');
+    },
+  );
 
   test('a link from another site opens in both boxes without contacting it, and Share says so', async () => {
     let connections = 0;
@@ -81,7 +85,12 @@ suite('browser', findChromium(), (chromium) => {
     await box.fill(`${site}#s=basics/first-steps&seed=1&e=100`);
     await box.press('Enter');
     await titled(page, 'First steps').waitFor();
-    await runCommand(page, `${site}?${'long'.repeat(200)}#s=failures/leader-crash&preset=3.9.7&e=100`, /Open this link/);
+    await runCommand(
+      page,
+      `${site}?${'long'.repeat(200)}#s=failures/leader-crash&preset=3.9.7&e=100`,
+      /Open this link/,
+    );
+
     await titled(page, 'Leader crash').waitFor();
     await page.getByRole('button', { name: 'Share', exact: true }).click();
     await page.getByText('open Docs there, and paste the link into the search box').waitFor();

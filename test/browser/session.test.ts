@@ -2,12 +2,12 @@
 
 import { expect, test } from 'vitest';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
-import { performClick, openSession } from '../../web/worker/perform-action.ts';
 import { branchInfo, chooseBranch, clicksOf } from '../../web/worker/branches.ts';
 import { DEFAULT_SCENARIO } from '../../web/worker/default-scenario.ts';
+import { frameAt } from '../../web/worker/frame.ts';
+import { performClick, openSession } from '../../web/worker/perform-action.ts';
 import { moveTo } from '../../web/worker/seek.ts';
 import { activeBranch } from '../../web/worker/session.ts';
-import { frameAt } from '../../web/worker/frame.ts';
 import { ALL, eventOf, NOTHING, scenarioText, sessionAt } from '../web/moment.ts';
 
 test('the stored default scenario matches its parsed YAML', async () => {
@@ -70,6 +70,7 @@ test("replaying a run's clicks in a fresh session reproduces the run", () => {
     clicks: clicksOf(activeBranch(session)),
     event: cursor.event,
   });
+
   expect(frameAt(again, NOTHING).cursor).toMatchObject({ event: cursor.event, hash: cursor.hash });
   expect(clicksOf(activeBranch(again))).toEqual(clicksOf(activeBranch(session)));
 });
@@ -97,6 +98,7 @@ test('a simulator exception becomes a Bug with its seed and event, and earlier e
       },
     });
   }
+
   moveTo(session, { time: 60_000_000 });
   expect(session.bug).toMatchObject({ seed: '7', message: 'TypeError: a handler that throws' });
   const { cursor, stage } = frameAt(session, ALL);

@@ -29,30 +29,36 @@ function measureShownText(element: Element): 'whole' | 'absent' | 'cut' {
 
 suite('browser', findChromium(), (chromium) => {
   const { openAt } = workbench(chromium);
-  const openLive = (): Promise<Page> => openAt(700, 'basics/live-ensemble', { viewport: LAPTOP, reducedMotion: 'reduce' });
+  const openLive = (): Promise<Page> =>
+    openAt(700, 'basics/live-ensemble', { viewport: LAPTOP, reducedMotion: 'reduce' });
 
-  test('four faults cut no chip, value, or result, and the menu repairs those that have no chip', { tags: ['full'] }, async () => {
-    const page = await openLive();
-    await dropText(page, scenarioText('basics/live-ensemble').replace('servers: 3', 'servers: 7'));
-    await server(page, 's7').waitFor();
-    await actAt(page, 10, 'partition: [[s1, s3, s7]]');
-    await actAt(page, 26, 'kill: s2');
-    await actAt(page, 29, 'link: { from: s4, to: s5, loss: 30% }', 'pause: s3');
-    await actAt(page, 40);
-    await page.locator('.strip').getByText('4 faults').waitFor();
-    await region(page, 'Znodes')
-      .getByText(/still have “/)
-      .first()
-      .waitFor();
-    expect(await listCut(page, '.fault-chips, .result-row > span, .znode small > span')).toEqual([]);
+  test(
+    'four faults cut no chip, value, or result, and the menu repairs those that have no chip',
+    { tags: ['full'] },
+    async () => {
+      const page = await openLive();
+      await dropText(page, scenarioText('basics/live-ensemble').replace('servers: 3', 'servers: 7'));
+      await server(page, 's7').waitFor();
+      await actAt(page, 10, 'partition: [[s1, s3, s7]]');
+      await actAt(page, 26, 'kill: s2');
+      await actAt(page, 29, 'link: { from: s4, to: s5, loss: 30% }', 'pause: s3');
+      await actAt(page, 40);
+      await page.locator('.strip').getByText('4 faults').waitFor();
+      await region(page, 'Znodes')
+        .getByText(/still have “/)
+        .first()
+        .waitFor();
 
-    await page.setViewportSize(PHONE);
-    await page.getByRole('button', { name: /^Heal: Partition/ }).waitFor();
-    await expect.poll(() => listCut(page, '.fault-chips')).toEqual([]);
-    await page.getByRole('button', { name: /^\+\d more$/ }).click();
-    await page.getByRole('menuitem', { name: 'Resume: Paused s3' }).click();
-    await server(page, 's3', 'Looking').waitFor();
-  });
+      expect(await listCut(page, '.fault-chips, .result-row > span, .znode small > span')).toEqual([]);
+
+      await page.setViewportSize(PHONE);
+      await page.getByRole('button', { name: /^Heal: Partition/ }).waitFor();
+      await expect.poll(() => listCut(page, '.fault-chips')).toEqual([]);
+      await page.getByRole('button', { name: /^\+\d more$/ }).click();
+      await page.getByRole('menuitem', { name: 'Resume: Paused s3' }).click();
+      await server(page, 's3', 'Looking').waitFor();
+    },
+  );
 
   test('the quorum note is whole or absent, however little room the chips leave', async () => {
     const page = await openLive();
@@ -64,6 +70,7 @@ suite('browser', findChromium(), (chromium) => {
       await page.locator('.ensemble-foot').evaluate((foot, pixels) => (foot.style.width = `${pixels}px`), width);
       seen.add(await page.locator('.ensemble-quorum').evaluate(measureShownText));
     }
+
     expect([...seen]).toEqual(['whole', 'absent']);
   });
 
@@ -71,7 +78,8 @@ suite('browser', findChromium(), (chromium) => {
     const page = await openLive();
     await openPanel(page, 'Inspect');
     await page.keyboard.press('w');
-    const count = (name: string): Promise<number> => page.locator('.line-names, .inspect-chooser').getByRole('button', { name }).count();
+    const count = (name: string): Promise<number> =>
+      page.locator('.line-names, .inspect-chooser').getByRole('button', { name }).count();
     await expect.poll(() => count('bob')).toBe(2);
     expect(await count('carol')).toBe(0);
 
@@ -79,18 +87,22 @@ suite('browser', findChromium(), (chromium) => {
     await expect.poll(() => count('carol')).toBe(2);
   });
 
-  test('a kill and an isolation are compared by their outages, and a link copies the kill', { tags: ['full'] }, async () => {
-    const page = await openLive();
-    await actAt(page, 8, 'kill: s3');
-    await actAt(page, 12);
-    await actAt(page, 6, 'partition: [[s3]]');
-    await actAt(page, 25);
-    await page.getByRole('button', { name: 'Branch isolate s3' }).click();
-    await page.getByRole('menuitem', { name: 'Compare runs' }).click();
-    const firstRow = page.locator('.compare-differences tbody tr').first();
-    await firstRow.filter({ hasText: /^Result.*for [\d.]+ s.*for \d+ ms/ }).waitFor();
+  test(
+    'a kill and an isolation are compared by their outages, and a link copies the kill',
+    { tags: ['full'] },
+    async () => {
+      const page = await openLive();
+      await actAt(page, 8, 'kill: s3');
+      await actAt(page, 12);
+      await actAt(page, 6, 'partition: [[s3]]');
+      await actAt(page, 25);
+      await page.getByRole('button', { name: 'Branch isolate s3' }).click();
+      await page.getByRole('menuitem', { name: 'Compare runs' }).click();
+      const firstRow = page.locator('.compare-differences tbody tr').first();
+      await firstRow.filter({ hasText: /^Result.*for [\d.]+ s.*for \d+ ms/ }).waitFor();
 
-    await page.getByRole('button', { name: 'Give both the same later actions' }).click();
-    await page.getByText(/with the same later actions \(kill s3\)/).waitFor();
-  });
+      await page.getByRole('button', { name: 'Give both the same later actions' }).click();
+      await page.getByText(/with the same later actions \(kill s3\)/).waitFor();
+    },
+  );
 });

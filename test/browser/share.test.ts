@@ -1,4 +1,5 @@
-// Links: both codecs, the browser's and Node's, restore what a link contains. An invalid link is refused with the reason.
+// Links: both codecs, the browser's and Node's, restore what a link contains. An invalid link is refused with the
+// reason.
 
 import { readFileSync } from 'node:fs';
 import type { Page } from 'playwright-core';
@@ -7,9 +8,13 @@ import { readLink } from '../../src/cli/io/link.ts';
 import { simulate, type Violation } from '../../src/index.ts';
 import { checkpointEvents, findDivergenceFromLink, type RunLink } from '../../src/scenario/link.ts';
 import { readFragment, writeFragment } from '../../src/scenario/share/fragment.ts';
+import { LINK_DIVERGENCE_TEXT } from '../../web/text/compare.ts';
+import { SHARED_LINK_TEXT } from '../../web/text/link.ts';
+import { EXPORT_TEXT, SHARE_TEXT } from '../../web/text/share.ts';
 import { suite } from '../support/suites.ts';
-import { findChromium } from './chromium.ts';
 import { accessibilityViolations } from './accessibility.ts';
+import { findChromium } from './chromium.ts';
+import { chooseAction } from './ensemble.ts';
 import { serveFolder } from './static-host.ts';
 import {
   atEvent,
@@ -25,10 +30,6 @@ import {
   workbench,
   showInvariants,
 } from './workbench.ts';
-import { EXPORT_TEXT, SHARE_TEXT } from '../../web/text/share.ts';
-import { chooseAction } from './ensemble.ts';
-import { LINK_DIVERGENCE_TEXT } from '../../web/text/compare.ts';
-import { SHARED_LINK_TEXT } from '../../web/text/link.ts';
 
 const plain: RunLink = {
   scenario: { name: 'basics/first-steps' },
@@ -49,7 +50,10 @@ test.for<[string, RunLink]>([
   ['a scenario, seed, event and its hash', plain],
   ['no event', { ...plain, event: null, hash: null }],
   ['a seed with any characters', { ...plain, choices: { seed: 'a&b=c #%ä+' } }],
-  ['preset, mutations and mode', { ...plain, choices: { preset: '3.8.0', mutate: ['ack-before-fsync', 'ZOOKEEPER-335'], mode: 'coarse' } }],
+  [
+    'preset, mutations and mode',
+    { ...plain, choices: { preset: '3.8.0', mutate: ['ack-before-fsync', 'ZOOKEEPER-335'], mode: 'coarse' } },
+  ],
   ['no mutations at all', { ...plain, choices: { mutate: ['none'] } }],
   ['clicks', { ...plain, clicks }],
   ['marks of the trace', { ...plain, marks: ['0123', 'abcd'] }],
@@ -59,7 +63,11 @@ test.for<[string, RunLink]>([
 ])('the page and the CLI both read back what a link was made from: %s', async ([, link]) => {
   const fragment = await writeFragment(link);
   expect(await readFragment(fragment)).toEqual({ link, isChanged: false, unknownFields: [] });
-  expect(await readLink(`https://zablab.example/deep/path/?embed=stage${fragment}`)).toEqual({ link, isChanged: false, unknownFields: [] });
+  expect(await readLink(`https://zablab.example/deep/path/?embed=stage${fragment}`)).toEqual({
+    link,
+    isChanged: false,
+    unknownFields: [],
+  });
 });
 
 test('an address without a fragment names no run', async () => {
@@ -157,6 +165,7 @@ suite('browser', findChromium(), (chromium) => {
       clicks: [{ line: '{"kill":"s2"}' }],
       engine: expect.stringMatching(/^\d/),
     });
+
     expect((await readLink(link)).link.marks).toHaveLength(15);
     await dialog.getByRole('checkbox', { name: 'Logs' }).check();
     const frame = await dialog.getByRole('textbox', { name: SHARE_TEXT.embed }).inputValue();
@@ -185,6 +194,7 @@ suite('browser', findChromium(), (chromium) => {
         () => expect.fail('the property holds'),
         (error: unknown) => error as Violation,
       );
+
     const linked = await bench.open(link.slice(link.indexOf('#')));
     const dropped = await bench.openAt(1);
     await dropText(dropped, scenario);
@@ -195,6 +205,7 @@ suite('browser', findChromium(), (chromium) => {
       const broken = page.locator('.invariants-violated');
       expect(await broken.innerText()).toContain('It is never over');
     }
+
     await saveScreenshot(linked, 'mark');
   });
 
@@ -216,13 +227,16 @@ suite('browser', findChromium(), (chromium) => {
       await page.evaluate(() =>
         document.addEventListener('securitypolicyviolation', ({ violatedDirective }) => console.log(violatedDirective)),
       );
+
       for (const tab of await page.getByRole('tab').all()) await tab.click();
       await page.getByRole('button', { name: 'Edit scenario' }).click();
+
       // Types the text key by key. Playwright's fill() would make the browser add styles to it.
       await page.getByRole('textbox', { name: 'Scenario (YAML)' }).press('Control+a');
       await page.keyboard.type('name: mine\nensemble: { servers: 4 }');
       await page.keyboard.press('Control+Enter');
       await server(page, 's4').waitFor();
+
       // A menu keeps the items that it opened with, and s1 is down until the run starts it.
       await server(page, 's1', '(Looking|Follower)').waitFor();
       await chooseAction(page, 's1', /^Kill/);
@@ -237,9 +251,11 @@ suite('browser', findChromium(), (chromium) => {
           ),
         ),
       ).toBe('refused');
+
       expect(await page.workers()[0]!.evaluate(() => [typeof fetch, typeof XMLHttpRequest, typeof WebSocket])).toEqual(
         Array(3).fill('undefined'),
       );
+
       expect(requested.filter((url) => !url.startsWith(served.address) && !url.startsWith('data:'))).toEqual([]);
       expect(refused.filter((text) => !/connect-src|Fetch API cannot load|Connecting to/.test(text))).toEqual([]);
     } finally {
@@ -258,6 +274,7 @@ suite('browser', findChromium(), (chromium) => {
       clicks: [{ after: 650, at: 0, line: JSON.stringify({ alice: 'create /x <img/src=x/onerror=alert(1)>' }) }],
       engine: evil.slice(0, 30),
     });
+
     const page = await open(hostile);
     await page.locator('.page[data-phase="ready"]').waitFor();
     for (const tab of await page.getByRole('tab').all()) await tab.click();
@@ -276,6 +293,7 @@ suite('browser', findChromium(), (chromium) => {
         .waitFor();
       expect(await page.evaluate(() => 'polluted' in {})).toBe(false);
     }
+
     await follow({ name: '../../package' });
     await page.getByText('which doesn’t exist').waitFor();
   });
@@ -308,6 +326,7 @@ suite('browser', findChromium(), (chromium) => {
       const response = await context.request.get(route.request().url().replace(elsewhere, bench.address));
       await route.fulfill({ response });
     });
+
     const page = await context.newPage();
     await page.goto(`${elsewhere}#s=basics/first-steps&seed=1&e=300`);
     await atEvent(page, 300);
@@ -321,6 +340,7 @@ suite('browser', findChromium(), (chromium) => {
       .getByRole('button', { name: `Copy: ${SHARE_TEXT.terminal}` })
       .getByText('Press Ctrl+C')
       .waitFor();
+
     expect(await selected()).toMatch(/^npx zablab run/);
   });
 
@@ -331,6 +351,7 @@ suite('browser', findChromium(), (chromium) => {
     await page.goto(bench.address + (await writeFragment({ ...made, engine: '9.9.9', marks })));
     await page.getByText(SHARED_LINK_TEXT.otherRun).waitFor();
     await page.getByText('The two runs have diverged by event 20. The link is from version 9.9.9').waitFor();
+
     // The page for comparing runs also compares a link's run with the same run in this version.
     await page.getByRole('button', { name: 'Show where they diverge' }).click();
     await page.getByRole('heading', { name: LINK_DIVERGENCE_TEXT.question }).waitFor();
@@ -345,6 +366,7 @@ suite('browser', findChromium(), (chromium) => {
     await dropText(page, readFileSync('test/kept/lock-expired.ndjson', 'utf8'));
     const client = (state: string): RegExp => new RegExp(`^(client )?127\\.0\\.0\\.1:51806 ${state}`);
     await page.waitForFunction(() => location.hash.includes('s=~'));
+
     // Both clients are connected at this event.
     await runCommand(page, 'event 568');
     await atEvent(page, 568);
@@ -361,39 +383,51 @@ suite('browser', findChromium(), (chromium) => {
     await node(again, client('isolated')).waitFor();
   });
 
-  test('a file dropped on the page runs, and an invalid scenario is rejected with a message', { tags: ['full'] }, async () => {
-    const page = await openAt(100);
-    const drop = (name: string, content: string | number[]): Promise<void> =>
-      page.evaluate(
-        ([called, made]) => {
-          const data = new DataTransfer();
-          data.items.add(new File([typeof made === 'string' ? made : new Uint8Array(made)], called));
-          document.querySelector('main')?.dispatchEvent(new DragEvent('drop', { dataTransfer: data, bubbles: true, cancelable: true }));
-        },
-        [name, content] as const,
-      );
-    await drop('five.yaml', 'name: Five\nensemble: { servers: 5 }\n');
-    await server(page, 's5').waitFor();
-    await drop('picture.png', [0x89, 0x50, 0x4e, 0x47, 0, 0xff]);
-    await page.getByText("picture.png isn't UTF-8 text").waitFor();
-    await drop('huge.yaml', 'x'.repeat(1_000_001));
-    await page.getByText('huge.yaml is 1001 kB').waitFor();
-    await server(page, 's5').waitFor();
-    await drop('none.yaml', '{ not: [a scenario');
-    await page.getByText('The panes show the last valid run.').waitFor();
-    // The invalid scenario can be corrected in the editor, and the open run continues.
-    await page.getByRole('textbox', { name: 'Scenario (YAML)' }).getByText('{ not: [a scenario', { exact: true }).waitFor();
-    await server(page, 's5').waitFor();
-    await page.getByRole('slider', { name: 'Event' }).fill('50');
-    await atEvent(page, 50);
-    await page.evaluate(() => (location.hash = '#s=basics/no-such'));
-    await page.getByText(SHARED_LINK_TEXT.cannotOpen).waitFor();
-    await page.waitForFunction(() => location.hash.startsWith('#k='));
-    await atEvent(page, 50);
-    await drop('three.yaml', 'name: Three\n');
-    await server(page, 's5').waitFor({ state: 'detached' });
-    expect(await page.locator('.notice').count()).toBe(0);
-  });
+  test(
+    'a file dropped on the page runs, and an invalid scenario is rejected with a message',
+    { tags: ['full'] },
+    async () => {
+      const page = await openAt(100);
+      const drop = (name: string, content: string | number[]): Promise<void> =>
+        page.evaluate(
+          ([called, made]) => {
+            const data = new DataTransfer();
+            data.items.add(new File([typeof made === 'string' ? made : new Uint8Array(made)], called));
+            document
+              .querySelector('main')
+              ?.dispatchEvent(new DragEvent('drop', { dataTransfer: data, bubbles: true, cancelable: true }));
+          },
+          [name, content] as const,
+        );
+
+      await drop('five.yaml', 'name: Five\nensemble: { servers: 5 }\n');
+      await server(page, 's5').waitFor();
+      await drop('picture.png', [0x89, 0x50, 0x4e, 0x47, 0, 0xff]);
+      await page.getByText("picture.png isn't UTF-8 text").waitFor();
+      await drop('huge.yaml', 'x'.repeat(1_000_001));
+      await page.getByText('huge.yaml is 1001 kB').waitFor();
+      await server(page, 's5').waitFor();
+      await drop('none.yaml', '{ not: [a scenario');
+      await page.getByText('The panes show the last valid run.').waitFor();
+
+      // The invalid scenario can be corrected in the editor, and the open run continues.
+      await page
+        .getByRole('textbox', { name: 'Scenario (YAML)' })
+        .getByText('{ not: [a scenario', { exact: true })
+        .waitFor();
+
+      await server(page, 's5').waitFor();
+      await page.getByRole('slider', { name: 'Event' }).fill('50');
+      await atEvent(page, 50);
+      await page.evaluate(() => (location.hash = '#s=basics/no-such'));
+      await page.getByText(SHARED_LINK_TEXT.cannotOpen).waitFor();
+      await page.waitForFunction(() => location.hash.startsWith('#k='));
+      await atEvent(page, 50);
+      await drop('three.yaml', 'name: Three\n');
+      await server(page, 's5').waitFor({ state: 'detached' });
+      expect(await page.locator('.notice').count()).toBe(0);
+    },
+  );
 
   test('the run and each pane can be downloaded as files', { tags: ['full'] }, async () => {
     const page = await openAt(650);
@@ -404,17 +438,20 @@ suite('browser', findChromium(), (chromium) => {
       const [file] = await Promise.all([page.waitForEvent('download'), button.click()]);
       return readFileSync(await file.path());
     };
+
     expect(String(await saved(EXPORT_TEXT.files['space-time.svg']))).toMatch(/^<svg .*First steps/s);
     expect(String(await saved(EXPORT_TEXT.files['shiviz.log']))).toContain('(?<host>');
     expect(JSON.parse(String(await saved(EXPORT_TEXT.files['trace.ndjson'])).split('\n', 1)[0]!)).toMatchObject({
       formatVersion: 1,
       seed: '1',
     });
+
     await page.getByRole('combobox', { name: EXPORT_TEXT.pane }).selectOption('Ensemble');
     // The exported SVG renders without the page and its styles.
     const elsewhere = await bench.browser.newPage();
     await elsewhere.setContent(String(await saved('SVG')));
     await elsewhere.getByText('Leader', { exact: true }).waitFor();
+
     // In a window the size of the exported image, every element has the same position and font as in the page.
     await page.keyboard.press('Escape');
     const panel = region(page, 'Logs');
@@ -432,6 +469,7 @@ suite('browser', findChromium(), (chromium) => {
           return [getComputedStyle(part).fontFamily, left, top] as const;
         }),
       );
+
     const near = (place: number): unknown => expect.closeTo(place, 0);
     const shown = (await partsOf(page)).map(([font, left, top]) => [font, near(left - x), near(top - y)]);
     expect(await partsOf(elsewhere)).toEqual(shown);

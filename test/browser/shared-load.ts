@@ -19,10 +19,16 @@ export async function watchInput(page: Page): Promise<void> {
 /** Whether this is still the load that `watchInput` saw, and it has had no input and stored nothing. */
 export async function isUntouched(page: Page | null): Promise<boolean> {
   if (page === null || page.isClosed()) return false;
-  return page.evaluate((flag) => Reflect.get(window, flag) === false && localStorage.length + sessionStorage.length === 0, TOUCHED);
+  return page.evaluate(
+    (flag) => Reflect.get(window, flag) === false && localStorage.length + sessionStorage.length === 0,
+    TOUCHED,
+  );
 }
 
-/** Opens another link in the loaded page. Resolves once its run has replaced the old one, which may have been at the same event. */
+/**
+ * Opens another link in the loaded page. Resolves once its run has replaced the old one, which may have been at the
+ * same event.
+ */
 export async function changeFragment(page: Page, fragment: string): Promise<void> {
   const opening = await page.evaluateHandle((link) => {
     const seen = { hasBegun: false };
@@ -30,10 +36,14 @@ export async function changeFragment(page: Page, fragment: string): Promise<void
       seen.hasBegun = true;
       observer.disconnect();
     });
+
     observer.observe(document.querySelector('.page')!, { attributeFilter: ['data-phase'] });
     location.replace(link);
     return seen;
   }, fragment);
 
-  await page.waitForFunction((seen) => seen.hasBegun && document.querySelector('.page[data-phase=ready]') !== null, opening);
+  await page.waitForFunction(
+    (seen) => seen.hasBegun && document.querySelector('.page[data-phase=ready]') !== null,
+    opening,
+  );
 }

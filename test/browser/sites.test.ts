@@ -43,6 +43,7 @@ async function runToEnd(page: Page, text: string, expected: Locator): Promise<vo
     await page.getByRole('slider', { name: 'Event', exact: true }).press('End');
     return expected.isVisible();
   };
+
   await expect.poll(isThere, { interval: 500 }).toBe(true);
 }
 
@@ -58,7 +59,8 @@ const clippedTexts = (page: Page): Promise<string[]> =>
 
 suite('browser', findChromium(), (chromium) => {
   const { openAt } = workbench(chromium);
-  const open = (): Promise<Page> => openAt(5, 'basics/first-steps', { viewport: { width: 1440, height: 900 }, reducedMotion: 'reduce' });
+  const open = (): Promise<Page> =>
+    openAt(5, 'basics/first-steps', { viewport: { width: 1440, height: 900 }, reducedMotion: 'reduce' });
 
   test('the keyboard loses a site, slows its links, reaches a client in a group, and breaks DNS', async () => {
     const page = await open();
@@ -66,6 +68,7 @@ suite('browser', findChromium(), (chromium) => {
       for (const name of path) await page.getByRole('menuitem', { name }).last().press('Enter');
       await page.getByRole('menu').first().waitFor({ state: 'detached' });
     };
+
     await runToEnd(page, SITES, node(page, /^web ×4 connected/));
     await page.getByRole('button', { name: '5 servers in 3 sites' }).waitFor();
     await page.getByText('60 ms round trip').waitFor();
@@ -97,11 +100,15 @@ suite('browser', findChromium(), (chromium) => {
     expect(await clippedTexts(page)).toEqual([]);
   });
 
-  test('long names stay readable, a wide tree becomes a list, and an observer stands out', { tags: ['full'] }, async () => {
-    const page = await open();
-    await runToEnd(page, BROKERS, page.locator('.znode-tree[data-layout=list]').getByText(/^kafka-.*….*indeed$/));
-    await page.getByRole('button', { name: '9 + 1 observer' }).waitFor();
-    expect(await page.locator('.scene-server.is-observer').count()).toBe(1);
-    expect(await clippedTexts(page)).toEqual([]);
-  });
+  test(
+    'long names stay readable, a wide tree becomes a list, and an observer stands out',
+    { tags: ['full'] },
+    async () => {
+      const page = await open();
+      await runToEnd(page, BROKERS, page.locator('.znode-tree[data-layout=list]').getByText(/^kafka-.*….*indeed$/));
+      await page.getByRole('button', { name: '9 + 1 observer' }).waitFor();
+      expect(await page.locator('.scene-server.is-observer').count()).toBe(1);
+      expect(await clippedTexts(page)).toEqual([]);
+    },
+  );
 });

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
+import { suite } from '../support/suites.ts';
 import { findChromium } from './chromium.ts';
 import { eventOf, play, workbench } from './workbench.ts';
-import { suite } from '../support/suites.ts';
 
 suite('browser', findChromium(), (chromium) => {
   const bench = workbench(chromium);

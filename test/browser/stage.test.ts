@@ -3,8 +3,8 @@
 import type { Locator, Page } from 'playwright-core';
 import { expect, test } from 'vitest';
 import { suite } from '../support/suites.ts';
-import { findChromium } from './chromium.ts';
 import { accessibilityViolations } from './accessibility.ts';
+import { findChromium } from './chromium.ts';
 import { chooseAction } from './ensemble.ts';
 import { dropText, eventOf, saveScreenshot, node, openPanel, play, showElection, workbench } from './workbench.ts';
 
@@ -16,7 +16,10 @@ const seatsOf = (page: Page): Promise<string[]> =>
 async function pauseAndReload(page: Page): Promise<void> {
   const pause = page.getByRole('button', { name: 'Pause', exact: true });
   if (await pause.isVisible()) await pause.click();
-  await page.waitForFunction(() => location.hash.includes(`&e=${document.querySelector('.page')?.getAttribute('data-event')}&`));
+  await page.waitForFunction(() =>
+    location.hash.includes(`&e=${document.querySelector('.page')?.getAttribute('data-event')}&`),
+  );
+
   const hash = await page.locator('.page').getAttribute('data-hash');
   await page.reload();
   await page.locator(`.page[data-hash="${hash}"]`).waitFor();
@@ -35,6 +38,7 @@ suite('browser', findChromium(), (chromium) => {
       await node(page, /^s5 /).waitFor();
       await page.keyboard.press('Escape');
       await button(page, /^Pause$/).click();
+
       // Skips the election, which takes many seconds to play.
       await page.getByRole('slider', { name: 'Event' }).fill('700');
       await node(page, /^s5 Leader/).waitFor();
@@ -56,6 +60,7 @@ suite('browser', findChromium(), (chromium) => {
         .locator('.scene')
         .getByText(/No quorum 1 of 5/)
         .waitFor();
+
       expect(await seatsOf(page)).not.toEqual(seats);
       await pauseAndReload(page);
       await button(page, 'Heal: Isolate s5').click();
@@ -82,21 +87,28 @@ suite('browser', findChromium(), (chromium) => {
     await button(page, 'Heal: Cut s2 → s1').waitFor({ state: 'detached' });
   });
 
-  test('the Network popover changes all links, and chaos injects faults that a reload replays', { tags: ['full'] }, async () => {
-    const page = await openAt(650);
-    await page.getByRole('button', { name: 'Network', exact: true }).click();
-    await page.getByRole('radio', { name: 'Cross-region' }).click();
-    await button(page, 's1 → s2: 0.1%').waitFor();
-    await button(page, 's1 → s2: 0.1%').click({ modifiers: ['Alt'] });
-    await button(page, 's1 → s2: cut').waitFor();
-    expect(await accessibilityViolations(page, '.settings')).toEqual([]);
-    for (const kind of ['Crashes', 'Partitions', 'Lossy links']) await page.getByRole('checkbox', { name: kind }).uncheck();
-    await page.keyboard.press('Escape');
-    await button(page, 'Restore: All links 0.1% loss, 30–80 ms').click();
-    await page.locator('.ensemble-chaos').click();
-    await node(page, /^s\d Off/).waitFor();
-    await pauseAndReload(page);
-  });
+  test(
+    'the Network popover changes all links, and chaos injects faults that a reload replays',
+    { tags: ['full'] },
+    async () => {
+      const page = await openAt(650);
+      await page.getByRole('button', { name: 'Network', exact: true }).click();
+      await page.getByRole('radio', { name: 'Cross-region' }).click();
+      await button(page, 's1 → s2: 0.1%').waitFor();
+      await button(page, 's1 → s2: 0.1%').click({ modifiers: ['Alt'] });
+      await button(page, 's1 → s2: cut').waitFor();
+      expect(await accessibilityViolations(page, '.settings')).toEqual([]);
+      for (const kind of ['Crashes', 'Partitions', 'Lossy links']) {
+        await page.getByRole('checkbox', { name: kind }).uncheck();
+      }
+
+      await page.keyboard.press('Escape');
+      await button(page, 'Restore: All links 0.1% loss, 30–80 ms').click();
+      await page.locator('.ensemble-chaos').click();
+      await node(page, /^s\d Off/).waitFor();
+      await pauseAndReload(page);
+    },
+  );
 
   test('a message can be delayed, held, released, and dropped, also by keyboard', { tags: ['full'] }, async () => {
     const page = await openAt(420, 'basics/election-of-five');
@@ -174,20 +186,29 @@ suite('browser', findChromium(), (chromium) => {
     await page.getByRole('button', { name: 'Play', exact: true }).waitFor();
   });
 
-  test('on a phone, menus are titled panels that give access to messages, disks, and clocks', { tags: ['full'] }, async () => {
-    const page = await openAt(420, 'basics/election-of-five', { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
-    await page.locator('.scene-message:not(.is-dot)').last().tap();
-    await page.getByRole('menuitem', { name: /^Deliver now/ }).tap();
-    await expect.poll(() => eventOf(page)).toBe(421);
-    await node(page, /^s4 /).tap();
-    await page.getByRole('heading', { name: 's4, looking' }).waitFor();
-    await page.getByRole('menuitem', { name: /^Disk/ }).tap();
-    await page.getByRole('menuitem', { name: /^Full disk/ }).tap();
-    await node(page, /^s4 .*Disk s4, full/).waitFor();
-    await chooseAction(page, 's4', /^Clock/, /^Fast clock/);
-    await button(page, 'Fix: Clock s4, 1000% speed').tap();
-    await node(page, /^s4 (?!.*Clock)/).waitFor();
-  });
+  test(
+    'on a phone, menus are titled panels that give access to messages, disks, and clocks',
+    { tags: ['full'] },
+    async () => {
+      const page = await openAt(420, 'basics/election-of-five', {
+        viewport: { width: 390, height: 844 },
+        hasTouch: true,
+        isMobile: true,
+      });
+
+      await page.locator('.scene-message:not(.is-dot)').last().tap();
+      await page.getByRole('menuitem', { name: /^Deliver now/ }).tap();
+      await expect.poll(() => eventOf(page)).toBe(421);
+      await node(page, /^s4 /).tap();
+      await page.getByRole('heading', { name: 's4, looking' }).waitFor();
+      await page.getByRole('menuitem', { name: /^Disk/ }).tap();
+      await page.getByRole('menuitem', { name: /^Full disk/ }).tap();
+      await node(page, /^s4 .*Disk s4, full/).waitFor();
+      await chooseAction(page, 's4', /^Clock/, /^Fast clock/);
+      await button(page, 'Fix: Clock s4, 1000% speed').tap();
+      await node(page, /^s4 (?!.*Clock)/).waitFor();
+    },
+  );
 });
 
 /** A hundred simultaneous writes over a slow network. */

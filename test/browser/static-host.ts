@@ -9,7 +9,10 @@ export interface StaticHost {
   readonly close: () => void;
 }
 
-/** Serves only the files of this folder, on a free port. Browsers may cache them. `path` is where the folder appears; it starts and ends with a slash. */
+/**
+ * Serves only the files of this folder, on a free port. Browsers may cache them. `path` is where the folder appears; it
+ * starts and ends with a slash.
+ */
 export async function serveFolder(folder: string, path = '/'): Promise<StaticHost> {
   const files = sirv(folder, { maxAge: 3600, immutable: true });
   const server = createServer((request, response) => {
@@ -19,6 +22,7 @@ export async function serveFolder(folder: string, path = '/'): Promise<StaticHos
     if (url.startsWith(path)) files(request, response, refuse);
     else refuse();
   });
+
   // Closing an idle connection could reset a request that's already on its way.
   server.keepAliveTimeout = 0;
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));

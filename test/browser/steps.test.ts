@@ -5,7 +5,18 @@ import { expect, test } from 'vitest';
 import { suite } from '../support/suites.ts';
 import { accessibilityViolations } from './accessibility.ts';
 import { findChromium } from './chromium.ts';
-import { latestResult, atEvent, dropText, eventOf, openPanel, runCommand, server, titled, workbench, storyRows } from './workbench.ts';
+import {
+  latestResult,
+  atEvent,
+  dropText,
+  eventOf,
+  openPanel,
+  runCommand,
+  server,
+  titled,
+  workbench,
+  storyRows,
+} from './workbench.ts';
 
 const LAPTOP = { viewport: { width: 1366, height: 650 }, reducedMotion: 'reduce' } as const;
 
@@ -40,31 +51,35 @@ suite('browser', findChromium(), (chromium) => {
     await storyRows(page).getByText('It survived, because s2 had 1.3').waitFor();
   });
 
-  test('a demonstration opens paused, and the caption, the list, and the picture follow Next', { tags: ['full'] }, async () => {
-    const page = await open('#s=basics/live-ensemble', LAPTOP);
-    await storyRows(page).getByRole('button', { name: 'A stale read' }).click();
-    await page.locator('.story-about').getByText('hears from the leader 400 ms late').waitFor();
-    await page.getByRole('button', { name: 'Next step' }).click();
-    await marked(page).getByText('bob sends').waitFor();
-    await advance(page, 6);
-    await marked(page).getByText('That’s stale').waitFor();
-    expect(await page.locator('.timeline-caption').textContent()).toBe('');
-    await server(page, 's1').and(page.locator('.is-chosen')).waitFor();
-    await openPanel(page, 'Logs');
-    await page.locator('.log-zxid[data-chosen]', { hasText: '1.4' }).waitFor();
-    await page.locator('.timeline-caption').getByText('That’s stale').waitFor();
-    await openPanel(page, 'Znodes');
-    await page.locator('.znode[data-related]', { hasText: 'flag' }).waitFor();
-    await openPanel(page, 'Story');
-    expect(await accessibilityViolations(page, '[data-pane=story]')).toEqual([]);
-    const stale = await eventOf(page);
-    await page.getByRole('textbox', { name: /alice/ }).focus();
-    await advance(page, 5, 'Enter');
-    const row = storyRows(page).getByRole('button', { name: /stale It missed bob’s write, 1\.4/ });
-    await expect.poll(() => isInView(row)).toBe(true);
-    await row.click();
-    await atEvent(page, stale);
-  });
+  test(
+    'a demonstration opens paused, and the caption, the list, and the picture follow Next',
+    { tags: ['full'] },
+    async () => {
+      const page = await open('#s=basics/live-ensemble', LAPTOP);
+      await storyRows(page).getByRole('button', { name: 'A stale read' }).click();
+      await page.locator('.story-about').getByText('hears from the leader 400 ms late').waitFor();
+      await page.getByRole('button', { name: 'Next step' }).click();
+      await marked(page).getByText('bob sends').waitFor();
+      await advance(page, 6);
+      await marked(page).getByText('That’s stale').waitFor();
+      expect(await page.locator('.timeline-caption').textContent()).toBe('');
+      await server(page, 's1').and(page.locator('.is-chosen')).waitFor();
+      await openPanel(page, 'Logs');
+      await page.locator('.log-zxid[data-chosen]', { hasText: '1.4' }).waitFor();
+      await page.locator('.timeline-caption').getByText('That’s stale').waitFor();
+      await openPanel(page, 'Znodes');
+      await page.locator('.znode[data-related]', { hasText: 'flag' }).waitFor();
+      await openPanel(page, 'Story');
+      expect(await accessibilityViolations(page, '[data-pane=story]')).toEqual([]);
+      const stale = await eventOf(page);
+      await page.getByRole('textbox', { name: /alice/ }).focus();
+      await advance(page, 5, 'Enter');
+      const row = storyRows(page).getByRole('button', { name: /stale It missed bob’s write, 1\.4/ });
+      await expect.poll(() => isInView(row)).toBe(true);
+      await row.click();
+      await atEvent(page, stale);
+    },
+  );
 
   test('the step’s znode scrolls into view, beside the request’s chart', { tags: ['full'] }, async () => {
     const page = await openAt(900, 'basics/live-ensemble', LAPTOP);
@@ -87,12 +102,15 @@ suite('browser', findChromium(), (chromium) => {
     const places = await page.evaluateHandle(() => {
       const seen = new Set<string>();
       const look = (): void => {
-        for (const { style } of document.querySelectorAll<HTMLElement>('.scene-travelers [data-type=REQUEST]')) seen.add(style.translate);
+        for (const { style } of document.querySelectorAll<HTMLElement>('.scene-travelers [data-type=REQUEST]')) {
+          seen.add(style.translate);
+        }
         requestAnimationFrame(look);
       };
       look();
       return seen;
     });
+
     const message = (name: string): Locator => page.locator('.scene').getByRole('button', { name });
     await page.keyboard.press('n');
     await message('set /flag green, alice → s1').getByText('set /flag green').waitFor();
@@ -124,7 +142,8 @@ suite('browser', findChromium(), (chromium) => {
 
   test('a client’s timer stays on one line, within the room that the layout keeps for it', async () => {
     const page = await open('#s=basics/first-steps&e=1', LAPTOP);
-    const script = '[{ until: all serving }, { until: alice is connected }, { partition: [[s3, alice]] }, { alice: create /a }]';
+    const script =
+      '[{ until: all serving }, { until: alice is connected }, { partition: [[s3, alice]] }, { alice: create /a }]';
     await dropText(page, `name: Cut off\nclients: [{ name: alice, servers: s3, timeout: 30s }]\nscript: ${script}`);
     await titled(page, 'Cut off').waitFor();
     await runCommand(page, '5s');

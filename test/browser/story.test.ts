@@ -45,8 +45,12 @@ const textsInView = (page: Page, selector: string): Promise<string[]> =>
     .evaluateAll((parts) =>
       parts.flatMap((part) => {
         const { top, bottom, height } = part.getBoundingClientRect();
-        const boxes = ['.story-list', '.sequence-rows'].flatMap((box) => part.closest(box)?.getBoundingClientRect() ?? []);
-        return height > 0 && boxes.every((box) => top >= box.top - 1 && bottom <= box.bottom + 1) ? part.textContent : [];
+        const boxes = ['.story-list', '.sequence-rows'].flatMap(
+          (box) => part.closest(box)?.getBoundingClientRect() ?? [],
+        );
+        return height > 0 && boxes.every((box) => top >= box.top - 1 && bottom <= box.bottom + 1)
+          ? part.textContent
+          : [];
       }),
     );
 
@@ -79,7 +83,10 @@ suite('browser', findChromium(), (chromium) => {
     await send('get /nothing\nls /\nstat /online/bob');
     await expect
       .poll(() => output.inputValue())
-      .toMatch(/^> get \/nothing\nNode does not exist.*\n> ls \/\n\[alice.*\n> stat \/online\/bob\ncZxid[^]*ephemeralOwner/);
+      .toMatch(
+        /^> get \/nothing\nNode does not exist.*\n> ls \/\n\[alice.*\n> stat \/online\/bob\ncZxid[^]*ephemeralOwner/,
+      );
+
     await page.getByRole('button', { name: 'Kill the leader' }).click();
     await output.waitFor({ state: 'detached' });
     await send('help');
@@ -110,6 +117,7 @@ suite('browser', findChromium(), (chromium) => {
     await storyRows(page)
       .getByText(/^(\d+) of \1 expectations were met/)
       .waitFor();
+
     await storyRows(page).getByText('BADVERSION').waitFor();
     const last = await eventOf(page);
     for (const key of ['n', 'n', 'p']) await page.keyboard.press(key);
@@ -151,6 +159,7 @@ suite('browser', findChromium(), (chromium) => {
       's2 takes over from s3',
       expect.stringMatching(/^No write was possible for \d+ ms\. No confirmed write was lost\. Details$/),
     ]);
+
     await page.locator('output', { hasText: 'You killed s3. No write was possible' }).waitFor({ state: 'attached' });
 
     // Only one of the chart and the card fits, and the next action takes the card's place.
@@ -159,7 +168,10 @@ suite('browser', findChromium(), (chromium) => {
     expect(await page.locator('.story-open').count()).toBe(0);
     await button(page, /^Start/).click();
     await page.locator('.story-open[data-lasting]').waitFor();
-    await expect.poll(() => textsInView(page, `[data-action], ${ARROW_ROWS}`).then(String)).toMatch(/You started s3.*DIFF.*UPTODATE/);
+    await expect
+      .poll(() => textsInView(page, `[data-action], ${ARROW_ROWS}`).then(String))
+      .toMatch(/You started s3.*DIFF.*UPTODATE/);
+
     expect(await region(page, 'Result').count()).toBe(0);
   });
 
@@ -169,7 +181,9 @@ suite('browser', findChromium(), (chromium) => {
     await button(page, 'Kill the leader').click();
     await server(page, 's3', 'Down').waitFor();
     await latestResult(page).or(storyRows(page).getByText('takes over')).first().waitFor();
-    await expect.poll(() => members.allTextContents()).toEqual(['alice', 'bob'].map((name) => expect.stringContaining(`owned by ${name}`)));
+    await expect
+      .poll(() => members.allTextContents())
+      .toEqual(['alice', 'bob'].map((name) => expect.stringContaining(`owned by ${name}`)));
 
     await button(page, 'Kill bob').click();
     await glimpse(page, '.znode', 'its session expires in');
@@ -191,10 +205,14 @@ suite('browser', findChromium(), (chromium) => {
     await button(page, 'Isolate the leader').click();
     await currentSentence(page).getByText('You isolated').waitFor();
     await runCommand(page, '25s');
-    const told = (): Promise<string> => textsInView(page, '.story-reasons, .story-sentence, .sequence-row, .result-row').then(String);
+    const told = (): Promise<string> =>
+      textsInView(page, '.story-reasons, .story-sentence, .sequence-row, .result-row').then(String);
     await expect
       .poll(told)
-      .toMatch(/You isolated s3.*heard nothing from s\d.*cut off.*s2 wins: same zxid.*LEADERINFO.*UPTODATE.*No write was possible/);
+      .toMatch(
+        /You isolated s3.*heard nothing from s\d.*cut off.*s2 wins: same zxid.*LEADERINFO.*UPTODATE.*No write was possible/,
+      );
+
     expect(await accessibilityViolations(page, '.story')).toEqual([]);
     expect(await page.locator('.story-end').count()).toBe(0);
 
@@ -214,7 +232,9 @@ suite('browser', findChromium(), (chromium) => {
     await server(page, 's7', 'Leader').waitFor();
     for (const line of ['3s', 'kill: leader', '8s']) await runCommand(page, line);
     const told = (): Promise<string> => textsInView(page, `.story-sentence, ${ARROW_ROWS}, .result-row`).then(String);
-    await expect.poll(told).toMatch(/s6 wins: same zxid, highest ID.*FOLLOWERINFO.*ACKEPOCH.*DIFF.*UPTODATE.*No write was possible/);
+    await expect
+      .poll(told)
+      .toMatch(/s6 wins: same zxid, highest ID.*FOLLOWERINFO.*ACKEPOCH.*DIFF.*UPTODATE.*No write was possible/);
 
     await page.setViewportSize({ width: 1366, height: 520 });
     await expect.poll(told).toMatch(/^s6 wins the election\.[^›]*No write was possible/);
@@ -237,20 +257,24 @@ suite('browser', findChromium(), (chromium) => {
     await page.locator('.scene-subject', { hasText: 's3 is looking for a leader' }).waitFor();
   });
 
-  test('a harmless fault takes one row, and a lost write opens its steps, and else its card', { tags: ['full'] }, async () => {
-    const page = await openAt(740, 'basics/live-ensemble', LAPTOP);
-    await runCommand(page, 'clock: { server: s1, speed: 101% }');
-    await runCommand(page, '8s');
-    await latestResult(page).getByText('Writes weren’t interrupted').waitFor();
-    expect(await region(page, 'Result').count()).toBe(0);
+  test(
+    'a harmless fault takes one row, and a lost write opens its steps, and else its card',
+    { tags: ['full'] },
+    async () => {
+      const page = await openAt(740, 'basics/live-ensemble', LAPTOP);
+      await runCommand(page, 'clock: { server: s1, speed: 101% }');
+      await runCommand(page, '8s');
+      await latestResult(page).getByText('Writes weren’t interrupted').waitFor();
+      expect(await region(page, 'Result').count()).toBe(0);
 
-    for (const line of ['kill: all', 'wipe: [s1, s2, s3]', 'start: all', '30s']) await runCommand(page, line);
-    await page.locator('.violation-steps').waitFor();
-    await showStory(page, 'Main steps');
-    await region(page, 'Result')
-      .getByRole('heading', { name: /confirmed writes were lost/ })
-      .waitFor();
-  });
+      for (const line of ['kill: all', 'wipe: [s1, s2, s3]', 'start: all', '30s']) await runCommand(page, line);
+      await page.locator('.violation-steps').waitFor();
+      await showStory(page, 'Main steps');
+      await region(page, 'Result')
+        .getByRole('heading', { name: /confirmed writes were lost/ })
+        .waitFor();
+    },
+  );
 
   test.for(everyNth(EMBEDDED_SUBJECTS, 4, 2))('?embed=%s keeps its subject', async ([name, part]) => {
     const page = await open(`?embed=${name}#s=basics/first-steps&seed=1&e=650`);

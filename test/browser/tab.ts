@@ -1,5 +1,5 @@
-// One browser tab for each test process, which its tests use in turn. A new tab costs twice the CPU time, because it starts a renderer and compiles
-// the page again.
+// One browser tab for each test process, which its tests use in turn. A new tab costs twice the CPU time, because it
+// starts a renderer and compiles the page again.
 
 import { type BrowserContext, type BrowserContextOptions, type Disposable, type Page } from 'playwright-core';
 import { newFolder } from '../support/folder.ts';
@@ -46,6 +46,7 @@ async function start(chromium: string): Promise<Tab> {
     context.setDefaultTimeout(WAIT_MS);
     watchErrors(context, errors);
   });
+
   return { profile, outDir, address, page: null, scripts: [], errors };
 }
 
@@ -66,7 +67,10 @@ export function fitsTab(options: BrowserContextOptions): boolean {
 }
 
 /** Returns the tab with these options. */
-export async function takeTab(tab: Tab, { viewport, colorScheme = 'light', reducedMotion = 'no-preference' }: TabOptions): Promise<Page> {
+export async function takeTab(
+  tab: Tab,
+  { viewport, colorScheme = 'light', reducedMotion = 'no-preference' }: TabOptions,
+): Promise<Page> {
   const page = (tab.page ??= await newPage(tab));
   await page.setViewportSize(viewport ?? VIEWPORT);
   await page.emulateMedia({ colorScheme, reducedMotion, forcedColors: null, contrast: null, media: null });
@@ -82,16 +86,21 @@ async function newPage({ profile, scripts }: Tab): Promise<Page> {
     scripts.push(script);
     return script;
   };
+
   return page;
 }
 
-/** Removes all that a test has left in the tab: scripts, routes, listeners, storage and history. A tab that may be stuck is replaced. */
+/**
+ * Removes all that a test has left in the tab: scripts, routes, listeners, storage and history. A tab that may be stuck
+ * is replaced.
+ */
 export async function clearTab(tab: Tab, mayBeStuck: boolean): Promise<void> {
   const scripts = tab.scripts.splice(0);
   if (mayBeStuck || tab.page?.isClosed() === true) {
     await tab.page?.close();
     tab.page = null;
   } else await Promise.all(scripts.map((script) => script.dispose()));
+
   const page = (tab.page ??= await newPage(tab));
   for (const event of PAGE_EVENTS) page.removeAllListeners(event);
   await page.unrouteAll({ behavior: 'ignoreErrors' });
@@ -103,7 +112,10 @@ export async function clearTab(tab: Tab, mayBeStuck: boolean): Promise<void> {
   await client.detach();
 }
 
-/** Speeds up the page's clock as far as playback can follow it, for tests that only wait for playback to get somewhere. Call it before the page loads. */
+/**
+ * Speeds up the page's clock as far as playback can follow it, for tests that only wait for playback to get somewhere.
+ * Call it before the page loads.
+ */
 export async function fastForward(page: Page): Promise<void> {
   await page.addInitScript((factor) => {
     const [request, later, realNow] = [requestAnimationFrame, setTimeout, performance.now.bind(performance)];
@@ -131,6 +143,7 @@ function limitFrames(frameMs: number): void {
       }
     }
   };
+
   window.cancelAnimationFrame = (id) => void waiting.delete(id);
   window.requestAnimationFrame = (callback) => {
     const earlyMs = lastAt + frameMs - realNow();

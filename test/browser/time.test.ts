@@ -4,8 +4,8 @@ import type { Locator, Page } from 'playwright-core';
 import { expect, test } from 'vitest';
 import { TIMELINE_TEXT, RUN_UNTIL_TEXT } from '../../web/text/timeline.ts';
 import { suite } from '../support/suites.ts';
-import { findChromium } from './chromium.ts';
 import { accessibilityViolations } from './accessibility.ts';
+import { findChromium } from './chromium.ts';
 import { chooseAction } from './ensemble.ts';
 import { atEvent, dropText, eventOf, node, play, region, runCommand, showLanes, workbench } from './workbench.ts';
 
@@ -22,7 +22,11 @@ suite('browser', findChromium(), (chromium) => {
     const input = page.getByRole('combobox', { name: 'Condition to stop at' });
     await input.fill(text);
     await input.press(key);
-    await page.waitForFunction((from) => Number(document.querySelector('.page')?.getAttribute('data-event')) !== from, before);
+    await page.waitForFunction(
+      (from) => Number(document.querySelector('.page')?.getAttribute('data-event')) !== from,
+      before,
+    );
+
     return eventOf(page);
   }
 
@@ -46,10 +50,12 @@ suite('browser', findChromium(), (chromium) => {
           frames += 1;
           return request(callback);
         };
+
         await new Promise((resolve) => setTimeout(resolve, time));
         window.requestAnimationFrame = request;
         return frames;
       }, ms);
+
     await expect.poll(() => framesIn(500)).toBe(0);
     expect(await page.evaluate(() => document.getAnimations().length)).toBe(0);
     await play(page);
@@ -62,6 +68,7 @@ suite('browser', findChromium(), (chromium) => {
     const page = await openAt(100, 'failures/leader-crash');
     await showLanes(page);
     const { x, y } = (await region(page, 'Timeline').getByText('Kill s3').boundingBox())!;
+
     // A label starts 8 pixels after its mark.
     await page.mouse.move(x - 8, y + 5);
     await page.locator('.lanes-hint').getByText('Kill s3').waitFor();
@@ -69,6 +76,7 @@ suite('browser', findChromium(), (chromium) => {
     await node(page, /^s3 Down/)
       .first()
       .waitFor();
+
     const killed = await eventOf(page);
     await page.mouse.move(x - 150, y + 40);
     await page.mouse.up();
@@ -115,7 +123,10 @@ suite('browser', findChromium(), (chromium) => {
     const first = await search(page, 's3.acceptedEpoch changed', 'Shift+Enter');
     expect(first).toBeLessThan(second);
     await page.getByRole('button', { name: 'Next commit' }).click();
-    await page.waitForFunction((from) => Number(document.querySelector('.page')?.getAttribute('data-event')) > from, first);
+    await page.waitForFunction(
+      (from) => Number(document.querySelector('.page')?.getAttribute('data-event')) > from,
+      first,
+    );
   });
 
   test('a preset of "Run until" shows its own words, and can be completed and searched backward', async () => {
@@ -138,12 +149,16 @@ suite('browser', findChromium(), (chromium) => {
     const input = page.getByRole('combobox', { name: 'Condition to stop at' });
     await input.fill('all noted committ');
     await page
-      .locator('#watch-options option[value="all noted committed"], #watch-options option', { hasText: 'all noted committed' })
+      .locator('#watch-options option[value="all noted committed"], #watch-options option', {
+        hasText: 'all noted committed',
+      })
       .first()
       .waitFor({ state: 'attached' });
+
     await input.fill('s9 is LEADING');
     await input.press('Enter');
     await found(page, /s9/);
+
     // Only heartbeats are left in this run. The next run still has a script line to come.
     await page.getByRole('button', { name: 'Next violation' }).click();
     await found(page, RUN_UNTIL_TEXT.nothingComes);
@@ -188,9 +203,11 @@ suite('browser', findChromium(), (chromium) => {
       await button(page, TIMELINE_TEXT.stepForward).click();
       await atEvent(page, event);
     }
+
     await node(page, /^s1 Follower/)
       .first()
       .waitFor();
+
     await page.locator('.page').press('Control+Shift+Z');
     await node(page, /^s1 Down/)
       .first()
@@ -216,7 +233,11 @@ suite('browser', findChromium(), (chromium) => {
   });
 
   test('on a phone, the options are in a menu, and axe finds no violations', { tags: ['full'] }, async () => {
-    const page = await openAt(650, 'failures/leader-crash', { colorScheme: 'dark', viewport: { width: 390, height: 844 } });
+    const page = await openAt(650, 'failures/leader-crash', {
+      colorScheme: 'dark',
+      viewport: { width: 390, height: 844 },
+    });
+
     await button(page, TIMELINE_TEXT.more).click();
     await page.getByRole('menuitem', { name: TIMELINE_TEXT.zoomIn }).click();
     await page.getByRole('slider', { name: TIMELINE_TEXT.range }).waitFor();

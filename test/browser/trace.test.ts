@@ -9,8 +9,8 @@ import { newFolder } from '../support/folder.ts';
 import { serveFile } from '../support/followed-file.ts';
 import { saveTest } from '../support/saved-traces.ts';
 import { suite } from '../support/suites.ts';
-import { findChromium } from './chromium.ts';
 import { accessibilityViolations } from './accessibility.ts';
+import { findChromium } from './chromium.ts';
 import { startTranslator } from './translator.ts';
 import { dropText, saveScreenshot, openPanel, region, titled, workbench } from './workbench.ts';
 
@@ -27,7 +27,13 @@ function longTrace(length: number): string {
     actions: [{ do: 'send', to: `s${2 - (i % 2)}`, message: { type: 'ping', round: i } }],
   }));
   const violation = { rule: 'message limit', text: 'Too many.', steps: [length] };
-  return JSON.stringify({ ...(JSON.parse(APPLIED_TWICE) as object), servers: ['s1', 's2'], clients: [], violation, events });
+  return JSON.stringify({
+    ...(JSON.parse(APPLIED_TWICE) as object),
+    servers: ['s1', 's2'],
+    clients: [],
+    violation,
+    events,
+  });
 }
 
 async function choose(page: Page, menu: string, item: string): Promise<void> {
@@ -39,7 +45,8 @@ async function choose(page: Page, menu: string, item: string): Promise<void> {
 suite('browser', findChromium(), (chromium) => {
   const bench = workbench(chromium);
   const { open } = bench;
-  const atEvent = (page: Page, event: string): Promise<void> => page.locator('.timeline-clock').getByText(`event ${event} of`).waitFor();
+  const atEvent = (page: Page, event: string): Promise<void> =>
+    page.locator('.timeline-clock').getByText(`event ${event} of`).waitFor();
 
   async function openTrace(text: string, options: BrowserContextOptions = WIDE): Promise<Page> {
     const page = await open('#recap', options);
@@ -66,6 +73,7 @@ suite('browser', findChromium(), (chromium) => {
     await region(page, 'Logs')
       .getByRole('button', { name: /^s2, entry 3.*\(deleted\)/ })
       .waitFor();
+
     await region(page, 'Logs').getByRole('cell', { name: TRACE_TEXT.partition }).waitFor();
     await region(page, 'Messages').getByText('append [a2], duplicate').waitFor();
     await page.locator('.cm-waiting', { hasText: 'this.save()' }).waitFor();
@@ -79,27 +87,31 @@ suite('browser', findChromium(), (chromium) => {
     await page.getByText('step 1 of').waitFor();
   });
 
-  test("the page follows each test, and doesn't replace a trace that was opened there", { tags: ['full'] }, async () => {
-    const { page, runs } = await follow();
-    saveTest(runs, { 4: 'passed' }, true);
-    await page.getByText('Step 4 passed the last test').waitFor();
-    await page.getByText('The run below is from an earlier test').waitFor();
+  test(
+    "the page follows each test, and doesn't replace a trace that was opened there",
+    { tags: ['full'] },
+    async () => {
+      const { page, runs } = await follow();
+      saveTest(runs, { 4: 'passed' }, true);
+      await page.getByText('Step 4 passed the last test').waitFor();
+      await page.getByText('The run below is from an earlier test').waitFor();
 
-    saveTest(runs, { 3: 'two-leaders', 4: 'not run' });
-    await page.getByText('ada-log-3.trace.json ·').waitFor();
-    expect(await page.getByText('passed the last test').count()).toBe(0);
-    await page.reload();
-    await page.getByText('ada-log-3.trace.json ·').waitFor();
+      saveTest(runs, { 3: 'two-leaders', 4: 'not run' });
+      await page.getByText('ada-log-3.trace.json ·').waitFor();
+      expect(await page.getByText('passed the last test').count()).toBe(0);
+      await page.reload();
+      await page.getByText('ada-log-3.trace.json ·').waitFor();
 
-    saveTest(runs, { 3: 'passed' }, true);
-    await page.getByText('The run below is from an earlier test').waitFor();
-    await dropText(page, APPLIED_TWICE, 'other.trace.json');
-    await titled(page, /^Step 2/).waitFor();
-    expect(await page.getByText('The run below is from an earlier test').count()).toBe(0);
-    saveTest(runs, { 3: 'passed', 4: 'deleted-entry' });
-    await page.getByRole('button', { name: 'Open the trace' }).click();
-    await titled(page, /^Step 4/).waitFor();
-  });
+      saveTest(runs, { 3: 'passed' }, true);
+      await page.getByText('The run below is from an earlier test').waitFor();
+      await dropText(page, APPLIED_TWICE, 'other.trace.json');
+      await titled(page, /^Step 2/).waitFor();
+      expect(await page.getByText('The run below is from an earlier test').count()).toBe(0);
+      saveTest(runs, { 3: 'passed', 4: 'deleted-entry' });
+      await page.getByRole('button', { name: 'Open the trace' }).click();
+      await titled(page, /^Step 4/).waitFor();
+    },
+  );
 
   test('a dropped trace has its verdict, and a search leads to the reply that a crash prevented', async () => {
     const page = await openTrace(APPLIED_TWICE);
@@ -134,6 +146,7 @@ suite('browser', findChromium(), (chromium) => {
     await page.keyboard.press('ArrowLeft');
     await atEvent(page, '29,999');
     const diagram = page.getByRole('slider', { name: 'Space-time diagram' });
+
     // The diagram's keyboard shortcuts work once its first canvas has been drawn.
     await page.locator('.space-time-box canvas[width]').first().waitFor();
     await diagram.focus();
@@ -141,19 +154,30 @@ suite('browser', findChromium(), (chromium) => {
     await atEvent(page, '29,997');
     await diagram.press('Enter');
     await atEvent(page, '29,998');
-    expect(await diagram.getAttribute('aria-valuetext')).toContain('s2 receives ping from s1: {type: "ping", round: 29996}');
+    expect(await diagram.getAttribute('aria-valuetext')).toContain(
+      's2 receives ping from s1: {type: "ping", round: 29996}',
+    );
+
     await page.getByRole('button', { name: TRACE_TEXT.jump }).press('Enter');
     await page.getByText(/^step (\d+) of \1$/).waitFor();
   });
 
-  test('on a phone, a file can be selected, a damaged one is reported, and axe finds no violations', { tags: ['full'] }, async () => {
-    const page = await open('#trace', { colorScheme: 'dark', viewport: { width: 390, height: 844 } });
-    const [chooser] = await Promise.all([page.waitForEvent('filechooser'), page.getByRole('button', { name: TRACE_TEXT.open }).click()]);
-    await chooser.setFiles(FILE);
-    await openPanel(page, 'Servers');
-    expect(await accessibilityViolations(page)).toEqual([]);
-    await dropText(page, APPLIED_TWICE.slice(0, 999), 'half.trace.json');
-    await page.getByText("half.trace.json: this trace isn't valid JSON").first().waitFor();
-    await titled(page, 'Step 2: Persistence').waitFor();
-  });
+  test(
+    'on a phone, a file can be selected, a damaged one is reported, and axe finds no violations',
+    { tags: ['full'] },
+    async () => {
+      const page = await open('#trace', { colorScheme: 'dark', viewport: { width: 390, height: 844 } });
+      const [chooser] = await Promise.all([
+        page.waitForEvent('filechooser'),
+        page.getByRole('button', { name: TRACE_TEXT.open }).click(),
+      ]);
+
+      await chooser.setFiles(FILE);
+      await openPanel(page, 'Servers');
+      expect(await accessibilityViolations(page)).toEqual([]);
+      await dropText(page, APPLIED_TWICE.slice(0, 999), 'half.trace.json');
+      await page.getByText("half.trace.json: this trace isn't valid JSON").first().waitFor();
+      await titled(page, 'Step 2: Persistence').waitFor();
+    },
+  );
 });

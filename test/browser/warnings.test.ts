@@ -26,7 +26,10 @@ suite('browser', findChromium(), (chromium) => {
 
   test('an experiment in JSON opens as an experiment', async () => {
     const page = await bench.openAt(100);
-    await dropText(page, JSON.stringify({ name: 'JSON', seeds: '1..2', script: [{ until: 'all serving', measure: 'startup' }] }));
+    await dropText(
+      page,
+      JSON.stringify({ name: 'JSON', seeds: '1..2', script: [{ until: 'all serving', measure: 'startup' }] }),
+    );
     await expect.poll(() => page.url()).toContain('#experiment=');
   });
 });

@@ -24,7 +24,10 @@ script:
 `;
 
 async function download(page: Page, name: string): Promise<string> {
-  const [file] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name, exact: true }).click()]);
+  const [file] = await Promise.all([
+    page.waitForEvent('download'),
+    page.getByRole('button', { name, exact: true }).click(),
+  ]);
   return readFileSync(await file.path(), 'utf8');
 }
 
@@ -39,6 +42,7 @@ suite('browser', findChromium(), (chromium) => {
     expect(await page.locator('.gallery-cards li:has(.plot-points path)').count()).toBe(
       readdirSync('scenarios/experiments').filter((file) => file.endsWith('.yaml')).length,
     );
+
     expect(await accessibilityViolations(page)).toEqual([]);
     await page.setViewportSize({ width: 840, height: 768 });
     await expect.poll(() => page.locator('.site-nav').evaluate((nav) => nav.scrollWidth - nav.clientWidth)).toBe(0);
@@ -64,75 +68,90 @@ suite('browser', findChromium(), (chromium) => {
     expect(await stored.count()).toBe(0);
   });
 
-  test('a dropped experiment gives the files that the library gives, and a dot opens its run', { tags: ['full'] }, async () => {
-    const page = await openWindow('#what-if');
-    await dropText(page, EXPERIMENT);
-    await finished(page, 4);
-    await page.getByText('Preset fixed with simple timing. To describe real servers').waitFor();
-    const expected = await runExperiment(EXPERIMENT);
-    const csv = await download(page, 'CSV');
-    expect(csv).toBe(expected.csv());
-    expect(await download(page, 'SVG')).toBe(expected.svg());
+  test(
+    'a dropped experiment gives the files that the library gives, and a dot opens its run',
+    { tags: ['full'] },
+    async () => {
+      const page = await openWindow('#what-if');
+      await dropText(page, EXPERIMENT);
+      await finished(page, 4);
+      await page.getByText('Preset fixed with simple timing. To describe real servers').waitFor();
+      const expected = await runExperiment(EXPERIMENT);
+      const csv = await download(page, 'CSV');
+      expect(csv).toBe(expected.csv());
+      expect(await download(page, 'SVG')).toBe(expected.svg());
 
-    await page.getByRole('button', { name: /^fault=kill, seed/ }).press('ArrowDown');
-    const dot = page.getByRole('button', { name: /^fault=stop, seed/ });
-    const [, seed, outage] = /seed (\d): app outage (.*)/.exec((await dot.getAttribute('aria-label'))!)!;
-    await dot.press('Enter');
-    await page.locator('.metrics-sentence', { hasText: `The longest outage for a client was ${outage}` }).waitFor();
-    const row = csv.split('\n').find((line) => line.startsWith(`stop,${seed},`))!;
-    expect((await cursorOf(page)).hash).toBe(row.split(',')[csv.split(',').indexOf('trace hash')]);
-    expect(await accessibilityViolations(page, '[data-pane=metrics]')).toEqual([]);
-    expect(await download(page, 'CSV')).toMatch(/^client,request,.*\napp\d,set \/ x,/);
+      await page.getByRole('button', { name: /^fault=kill, seed/ }).press('ArrowDown');
+      const dot = page.getByRole('button', { name: /^fault=stop, seed/ });
+      const [, seed, outage] = /seed (\d): app outage (.*)/.exec((await dot.getAttribute('aria-label'))!)!;
+      await dot.press('Enter');
+      await page.locator('.metrics-sentence', { hasText: `The longest outage for a client was ${outage}` }).waitFor();
+      const row = csv.split('\n').find((line) => line.startsWith(`stop,${seed},`))!;
+      expect((await cursorOf(page)).hash).toBe(row.split(',')[csv.split(',').indexOf('trace hash')]);
+      expect(await accessibilityViolations(page, '[data-pane=metrics]')).toEqual([]);
+      expect(await download(page, 'CSV')).toMatch(/^client,request,.*\napp\d,set \/ x,/);
 
-    const end = await eventOf(page);
-    await page.locator('button.plot-ring').press('Enter');
-    await page.getByRole('tabpanel', { name: 'Inspect' }).waitFor();
-    await expect.poll(() => eventOf(page)).toBeLessThan(end);
-    await page.waitForURL(/[#&]e=/);
-    await page.goBack();
-    await finished(page, 4);
-  });
+      const end = await eventOf(page);
+      await page.locator('button.plot-ring').press('Enter');
+      await page.getByRole('tabpanel', { name: 'Inspect' }).waitFor();
+      await expect.poll(() => eventOf(page)).toBeLessThan(end);
+      await page.waitForURL(/[#&]e=/);
+      await page.goBack();
+      await finished(page, 4);
+    },
+  );
 
-  test('an experiment with nothing to measure shows its lines, and a failed result opens its run', { tags: ['full'] }, async () => {
-    const page = await open('#what-if');
-    await dropText(
-      page,
-      'name: Is it there?\nvary: { path: [/, /x] }\nclients: [a]\nscript: [until: all serving, { a: get $path, expect: ok }]\n',
-    );
-    await finished(page, 2);
-    await page.getByText('With path set to /x, "a: get $path" returned NONODE.').waitFor();
-    expect(await page.locator('.plot-points').count()).toBe(0);
-    expect(await accessibilityViolations(page)).toEqual([]);
-    await page
-      .getByRole('row', { name: /a: get/ })
-      .getByRole('button', { name: 'NONODE' })
-      .click();
-    await page.getByText('It has path=/x, seed 1.').first().waitFor();
-  });
+  test(
+    'an experiment with nothing to measure shows its lines, and a failed result opens its run',
+    { tags: ['full'] },
+    async () => {
+      const page = await open('#what-if');
+      await dropText(
+        page,
+        'name: Is it there?\nvary: { path: [/, /x] }\nclients: [a]\nscript: [until: all serving, { a: get $path, expect: ok }]\n',
+      );
 
-  test('values and text can be changed, errors keep the results, and a reload keeps the changes', { tags: ['full'] }, async () => {
-    const page = await open('#what-if');
-    await dropText(page, EXPERIMENT);
-    await finished(page, 4);
-    const add = async (value: string): Promise<void> => {
-      await page.getByRole('button', { name: 'Add a value of fault' }).click();
-      await page.getByRole('textbox').fill(value);
-      await page.keyboard.press('Enter');
-    };
-    await add('explode');
-    await page.getByRole('alert').getByText('explode').waitFor();
-    await finished(page, 4);
-    await add('pause');
-    await finished(page, 6);
-    await page.getByRole('button', { name: 'Edit scenario' }).click();
-    await page.getByRole('textbox').press('Control+Home');
-    await page.keyboard.press('End');
-    await page.keyboard.type('??');
-    await page.reload();
-    await finished(page, 6);
-    await page.getByRole('button', { name: 'Run', exact: true }).click();
-    await titled(page, 'Which fault is worse???').waitFor();
-  });
+      await finished(page, 2);
+      await page.getByText('With path set to /x, "a: get $path" returned NONODE.').waitFor();
+      expect(await page.locator('.plot-points').count()).toBe(0);
+      expect(await accessibilityViolations(page)).toEqual([]);
+      await page
+        .getByRole('row', { name: /a: get/ })
+        .getByRole('button', { name: 'NONODE' })
+        .click();
+
+      await page.getByText('It has path=/x, seed 1.').first().waitFor();
+    },
+  );
+
+  test(
+    'values and text can be changed, errors keep the results, and a reload keeps the changes',
+    { tags: ['full'] },
+    async () => {
+      const page = await open('#what-if');
+      await dropText(page, EXPERIMENT);
+      await finished(page, 4);
+      const add = async (value: string): Promise<void> => {
+        await page.getByRole('button', { name: 'Add a value of fault' }).click();
+        await page.getByRole('textbox').fill(value);
+        await page.keyboard.press('Enter');
+      };
+
+      await add('explode');
+      await page.getByRole('alert').getByText('explode').waitFor();
+      await finished(page, 4);
+      await add('pause');
+      await finished(page, 6);
+      await page.getByRole('button', { name: 'Edit scenario' }).click();
+      await page.getByRole('textbox').press('Control+Home');
+      await page.keyboard.press('End');
+      await page.keyboard.type('??');
+      await page.reload();
+      await finished(page, 6);
+      await page.getByRole('button', { name: 'Run', exact: true }).click();
+      await titled(page, 'Which fault is worse???').waitFor();
+    },
+  );
 
   test('an experiment in the workbench offers to run all of its settings', { tags: ['full'] }, async () => {
     const page = await open('#s=experiments/failover');

@@ -12,7 +12,8 @@ const STATE = '/brokers/topics/users/partitions/2/state';
 
 const press = (within: Page | Locator, name: string | RegExp): Promise<void> =>
   within.getByRole('button', { name, exact: true }).first().click();
-const cardOf = (page: Page, path: string): Locator => page.getByRole('group', { name: `Details of ${path}`, exact: true });
+const cardOf = (page: Page, path: string): Locator =>
+  page.getByRole('group', { name: `Details of ${path}`, exact: true });
 
 /** The texts of different znodes that overlap, and those that the pane cuts off. */
 function findUnreadable(box: Element): string[] {
@@ -25,7 +26,9 @@ function findUnreadable(box: Element): string[] {
     const overlaps = (other: DOMRect): boolean =>
       Math.min(rect.right, other.right) > Math.max(rect.left, other.left) &&
       Math.min(rect.bottom, other.bottom) > Math.max(rect.top, other.top) + 1;
-    const isCovered = texts.some((other) => other.text.closest('.znode') !== text.closest('.znode') && overlaps(other.rect));
+    const isCovered = texts.some(
+      (other) => other.text.closest('.znode') !== text.closest('.znode') && overlaps(other.rect),
+    );
     const isCut = rect.top < limit.top || rect.bottom > limit.bottom || text.scrollWidth > text.clientWidth;
     return isCovered || isCut ? [text.textContent] : [];
   });
@@ -61,7 +64,10 @@ suite('browser', findChromium(), (chromium) => {
     await find.fill('users');
     await press(card, 'Set');
     await card.locator('.zk-input:focus').waitFor();
-    for (const part of ['[data-pane=znodes]', '[data-pane=inspect]']) expect(await accessibilityViolations(page, part)).toEqual([]);
+    for (const part of ['[data-pane=znodes]', '[data-pane=inspect]']) {
+      expect(await accessibilityViolations(page, part)).toEqual([]);
+    }
+
     await page.keyboard.press('ArrowLeft');
     await page.keyboard.insertText(',"note":"<img src=x> 東京"');
     await page.keyboard.press('Enter');
@@ -89,6 +95,7 @@ suite('browser', findChromium(), (chromium) => {
       await page.keyboard.press('Enter');
       await cardOf(page, `/brokers/topics/${topic}`).waitFor();
     }
+
     await page.keyboard.press('Escape');
 
     await page.keyboard.press('Control+k');
@@ -102,15 +109,19 @@ suite('browser', findChromium(), (chromium) => {
     expect(await story.evaluate((box) => box.scrollTop)).toBe(20);
   });
 
-  test('on a phone, the details are under the tree, where a child is added and deleted', { tags: ['full'] }, async () => {
-    const page = await open(KAFKA, { viewport: { width: 390, height: 844 } });
-    await page.getByRole('tab', { name: 'Znodes' }).click();
-    await page.getByRole('treeitem', { name: /^brokers/ }).click();
-    await press(page, 'Add a child');
-    await page.locator('.zk-input:focus').pressSequentially('seqid\n');
-    await press(cardOf(page, '/brokers'), 'seqid');
-    await press(cardOf(page, '/brokers/seqid'), 'Delete');
-    await page.locator('.zk-input:focus').press('Enter');
-    await page.getByText(/doesn’t exist on .*s3/).waitFor();
-  });
+  test(
+    'on a phone, the details are under the tree, where a child is added and deleted',
+    { tags: ['full'] },
+    async () => {
+      const page = await open(KAFKA, { viewport: { width: 390, height: 844 } });
+      await page.getByRole('tab', { name: 'Znodes' }).click();
+      await page.getByRole('treeitem', { name: /^brokers/ }).click();
+      await press(page, 'Add a child');
+      await page.locator('.zk-input:focus').pressSequentially('seqid\n');
+      await press(cardOf(page, '/brokers'), 'seqid');
+      await press(cardOf(page, '/brokers/seqid'), 'Delete');
+      await page.locator('.zk-input:focus').press('Enter');
+      await page.getByText(/doesn’t exist on .*s3/).waitFor();
+    },
+  );
 });

@@ -31,7 +31,13 @@ test.for(['--invariant', '--property', '--check'])('run %s checks an optional in
 test('crash in a script is the same as kill', () => {
   const hashOf = (verb: string): string =>
     runToEnd(
-      openRun(parseScenario(`name: a\nscript:\n- until: leader elected\n- { ${verb}: leader, as: old }\n- start: old\n`, 'a.yaml'), {}),
+      openRun(
+        parseScenario(
+          `name: a\nscript:\n- until: leader elected\n- { ${verb}: leader, as: old }\n- start: old\n`,
+          'a.yaml',
+        ),
+        {},
+      ),
     ).traceHash;
   expect(hashOf('crash')).toBe(hashOf('kill'));
   expect(normalizeVerbAliases({ script: [{ crash: 's1' }] })).toEqual({ script: [{ kill: 's1' }] });
@@ -39,7 +45,9 @@ test('crash in a script is the same as kill', () => {
 
 test('a client named crash still makes requests', () => {
   const document = { name: 'a', clients: ['crash'], script: [{ crash: 'create /a' }] };
-  expect(parseScenario(JSON.stringify(document), 'a.yaml').lines).toMatchObject([{ verb: 'operation', client: 'crash' }]);
+  expect(parseScenario(JSON.stringify(document), 'a.yaml').lines).toMatchObject([
+    { verb: 'operation', client: 'crash' },
+  ]);
   expect(normalizeVerbAliases(document)).toEqual(document);
 });
 

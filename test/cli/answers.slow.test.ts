@@ -31,12 +31,19 @@ function runBuilt(line: string): { code: number | null; text: string } {
 const shown = async (line: string, columns?: number): Promise<string> => (await runLine(line, columns)).text;
 
 const tooWide = (text: string, columns: number): string[] =>
-  text.split('\n').filter((line) => line.length > columns && /\S\s+\S/.test(line) && !/^\s*(?:[\w ]+: )?(?:npx )?zablab [a-z]/.test(line));
+  text
+    .split('\n')
+    .filter(
+      (line) => line.length > columns && /\S\s+\S/.test(line) && !/^\s*(?:[\w ]+: )?(?:npx )?zablab [a-z]/.test(line),
+    );
 
 const served = { out: '', err: '' };
 const ctrlC = new AbortController();
 const interrupt = once(ctrlC.signal, 'abort').then(() => undefined);
-const serving = runInTerminal('serve --port 0 --control-port 0 --quiet'.split(' '), memoryTerminal(served, { interrupt }));
+const serving = runInTerminal(
+  'serve --port 0 --control-port 0 --quiet'.split(' '),
+  memoryTerminal(served, { interrupt }),
+);
 afterAll(async () => {
   ctrlC.abort();
   await serving;
@@ -50,7 +57,11 @@ writeFileSync(CONFIG, 'dataDir=/var/zk\nclientPort=2181\ntickTme=1000\n');
 
 const ANSWERS: readonly (readonly [line: string, code: number, answer: RegExp])[] = [
   ['run failures/leader-crash', 0, /^OK: every expectation was met/],
-  ['run failures/leader-crash --bug commit-with-minority --until 1ms', 1, /^FAILED: \d+ of \d+ expectations, on lines /],
+  [
+    'run failures/leader-crash --bug commit-with-minority --until 1ms',
+    1,
+    /^FAILED: \d+ of \d+ expectations, on lines /,
+  ],
   ['run bugs/ZOOKEEPER-2332', 0, /^Reproduced I-BOOT/],
   ['replay ZOOKEEPER-2332', 0, /^Reproduced I-BOOT/],
   ['replay test/kept/session.ndjson', 1, /^The replay had diverged/],
@@ -63,7 +74,11 @@ const ANSWERS: readonly (readonly [line: string, code: number, answer: RegExp])[
   ['inspect test/kept/serve-data', 0, /^Next start .* s3 becomes the leader/],
   ['facts', 0, /^[\d,]+ behaviors/],
   ['run failures/leader-crash ZOOKEEPER-2332', 0, /^2 passed, 0 failed\n/],
-  ['run experiments/failover --set tick=2s --set fault=kill --seeds 1..2', 0, /^How long.*\nThe median "app outage" is \d/],
+  [
+    'run experiments/failover --set tick=2s --set fault=kill --seeds 1..2',
+    0,
+    /^How long.*\nThe median "app outage" is \d/,
+  ],
   ['hunt --runs 2 --jobs 1', 0, /^No violations/],
   ['shrink ZOOKEEPER-2332 --out NEW', 0, /^Minimized from/],
   [
@@ -84,7 +99,9 @@ const TESTED_ELSEWHERE = ['page', 'serve', 'work', 'confirm'];
 
 test('every command has --quiet, and a row in the table of answers', () => {
   const commands = allCommands();
-  expect(commands.filter(({ command }) => !command.options.some(({ long }) => long === '--quiet')).map(({ name }) => name)).toEqual([]);
+  expect(
+    commands.filter(({ command }) => !command.options.some(({ long }) => long === '--quiet')).map(({ name }) => name),
+  ).toEqual([]);
   const untested = commands.filter(({ name }) => !ANSWERS.some(([line]) => `${line} `.startsWith(`${name} `)));
   expect(untested.map(({ name }) => name)).toEqual(TESTED_ELSEWHERE);
 });
@@ -93,7 +110,10 @@ test('serve opens with its addresses, and serve --check --quiet prints only the 
   expect(served.out).toMatch(/^serving 3 servers at .*\n$/);
   expect(withoutStalls(served.err)).toBe('');
   expect((await zablab(['serve', '--check', CONFIG])).err).toContain('tickTme');
-  expect(await zablab(['serve', '--check', CONFIG, '--quiet'])).toMatchObject({ out: expect.stringMatching(/: starts.*\n$/), err: '' });
+  expect(await zablab(['serve', '--check', CONFIG, '--quiet'])).toMatchObject({
+    out: expect.stringMatching(/: starts.*\n$/),
+    err: '',
+  });
 });
 
 let listed: Promise<string> | undefined;
@@ -137,7 +157,9 @@ test.for(sampleWhere(ANSWERS, ([line]) => !line.startsWith('bench')))(
 
 const LONG_HISTORY = newFolder();
 cpSync('test/kept/serve-data/s1', LONG_HISTORY, { recursive: true });
-for (let zxid = 1; zxid < 50; zxid++) cpSync(join(LONG_HISTORY, 'version-2/snapshot.0'), join(LONG_HISTORY, `version-2/snapshot.${zxid}`));
+for (let zxid = 1; zxid < 50; zxid++) {
+  cpSync(join(LONG_HISTORY, 'version-2/snapshot.0'), join(LONG_HISTORY, `version-2/snapshot.${zxid}`));
+}
 
 test.for([
   'facts',
@@ -150,7 +172,11 @@ test.for([
   const short = await shown(line, 100);
   expect(countLines(short)).toBeLessThanOrEqual(45);
   const [flag = ''] = /--level \w+/.exec(short) ?? [];
-  const [whole, piped] = [await zablab(`${line} ${flag}`.split(' '), { isTerminal: true, columns: 100 }), await zablab(line.split(' '))];
+  const [whole, piped] = [
+    await zablab(`${line} ${flag}`.split(' '), { isTerminal: true, columns: 100 }),
+    await zablab(line.split(' ')),
+  ];
+
   expect(whole.out.length).toBeGreaterThan(2 * short.length);
   expect(piped.out).not.toContain('--level');
 });
@@ -166,8 +192,9 @@ test('no help, list, or error is wider than the terminal', async () => {
     ...lists,
     ...allCommands().map(({ name }) => `${name} --help`),
   ];
-  for (const columns of sampleOf([40, 80], 1))
+  for (const columns of sampleOf([40, 80], 1)) {
     for (const line of lines) expect(tooWide(await shown(line, columns), columns), line).toEqual([]);
+  }
 });
 
 test('every command that ends by itself has --json', () => {
@@ -214,7 +241,10 @@ test('run folds a start only if nothing happens in it, and only at the default l
   const narrate = async (script: string, ...flags: string[]): Promise<string> =>
     (await zablab(['run', '-', ...flags], { stdin: `name: a\nscript: [${script}]\n` })).out;
   const quiet = '{ until: leader elected }, { kill: s1 }';
-  expect(await narrate(quiet)).toMatch(/mode\n\n +\S+ +s3 +is now the leader of epoch 1, after s1, s2, and s3 start with no data\n/);
+  expect(await narrate(quiet)).toMatch(
+    /mode\n\n +\S+ +s3 +is now the leader of epoch 1, after s1, s2, and s3 start with no data\n/,
+  );
+
   expect(await narrate(quiet, '--level', 'detail')).not.toContain('start with no data');
   expect(await narrate(`{ kill: s2, at: 100ms }, ${quiet}`)).toContain('wins the election');
 });
@@ -229,27 +259,37 @@ test('a mistyped ID gets a suggestion', async () => {
   expect(await shown('explain ZOOKEPER-4643', 200)).toContain('did you mean ZOOKEEPER-4643?');
 });
 
-test.for(['explain ZOOKEEPER-706', 'run bugs/zookeeper-706', 'explain 706', 'hunt --bug ZK-706', 'list --search ZOOKEEPER-706'])(
-  "%s says that the ticket isn't modeled, and names no other",
-  async (command) => {
-    const text = await shown(command, 200);
-    expect(text).toContain("ZOOKEEPER-706 isn't modeled");
-    expect(text).not.toMatch(/ZOOKEEPER-(?!706)/);
+test.for([
+  'explain ZOOKEEPER-706',
+  'run bugs/zookeeper-706',
+  'explain 706',
+  'hunt --bug ZK-706',
+  'list --search ZOOKEEPER-706',
+])("%s says that the ticket isn't modeled, and names no other", async (command) => {
+  const text = await shown(command, 200);
+  expect(text).toContain("ZOOKEEPER-706 isn't modeled");
+  expect(text).not.toMatch(/ZOOKEEPER-(?!706)/);
+});
+
+test.for(['--runs 5 --seeds 1..5', '--seed 1 --runs 5', '--seed 1..5', '--runs 0'])(
+  'hunt refuses %s',
+  async (flags) => {
+    expect(await zablab(['hunt', ...flags.split(' ')])).toMatchObject({ code: 2, out: '' });
   },
 );
-
-test.for(['--runs 5 --seeds 1..5', '--seed 1 --runs 5', '--seed 1..5', '--runs 0'])('hunt refuses %s', async (flags) => {
-  expect(await zablab(['hunt', ...flags.split(' ')])).toMatchObject({ code: 2, out: '' });
-});
 
 test('a scenario means the same with any line ends, and with no-break spaces in its structure', () => {
   const text = '# a comment\nname:_a\u00A0b\nclients:_[alice]\nscript:\n__-_alice:_create /a\n____async:_true\n';
   const wanted = parseScenario(text.replaceAll('_', ' '), 'a').document;
   expect(wanted.name).toBe('a\u00A0b');
   fc.assert(
-    fc.property(fc.constantFrom('\n', '\r', '\r\n'), fc.infiniteStream(fc.constantFrom(' ', '\u00A0', '\u202F')), (end, spaces) => {
-      const written = text.replaceAll('\n', end).replaceAll('_', () => spaces.next().value);
-      expect(parseScenario(written, 'a').document).toEqual(wanted);
-    }),
+    fc.property(
+      fc.constantFrom('\n', '\r', '\r\n'),
+      fc.infiniteStream(fc.constantFrom(' ', '\u00A0', '\u202F')),
+      (end, spaces) => {
+        const written = text.replaceAll('\n', end).replaceAll('_', () => spaces.next().value);
+        expect(parseScenario(written, 'a').document).toEqual(wanted);
+      },
+    ),
   );
 });

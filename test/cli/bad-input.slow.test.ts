@@ -1,5 +1,5 @@
-// Errors in scenarios and on the command line. Each gives exit code 2 and one message: the place, what was found, what was expected, and
-// the closest valid name.
+// Errors in scenarios and on the command line. Each gives exit code 2 and one message: the place, what was found, what
+// was expected, and the closest valid name.
 
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -175,6 +175,7 @@ test('run exits with 2 and says why when a file is binary, not UTF-8, or too lar
     ['a file of five million bytes', ' '.repeat(5_000_000)],
     ['a file of two million characters', ' '.repeat(2_000_000)],
   ];
+
   const answers = [];
   for (const [what, content] of contents) {
     writeFileSync(file, content);
@@ -182,5 +183,6 @@ test('run exits with 2 and says why when a file is binary, not UTF-8, or too lar
     expect({ what, code, out }).toEqual({ what, code: 2, out: '' });
     answers.push({ what, answer: err.replace(file, 'FILE') });
   }
+
   await expectAnswers('cli/no-scenario.txt', answers);
 });

@@ -19,8 +19,10 @@ function measure(id: string, budgetMs: number, runsMax = Infinity) {
 test('the benchmark finds what the default hunt finds, tells a broken rule from its harm, and names a miss', async () => {
   const results = [measure('commit-with-minority', Infinity), measure('ZOOKEEPER-4306', -1)];
   const { found } = JSON.parse(
-    (await zablab(['hunt', '--bug', 'commit-with-minority', '--runs', '50', '--jobs', '1', '--no-shrink', '--json'])).out,
+    (await zablab(['hunt', '--bug', 'commit-with-minority', '--runs', '50', '--jobs', '1', '--no-shrink', '--json']))
+      .out,
   );
+
   expect(results[0]!.hunts).toMatchObject([{ property: found[0].property, runs: found[0].seed, harm: 'I-LOSS' }]);
   expect(formatHuntTable(results)).toContain('→ I-LOSS');
   expect(formatHuntSummary(results)).toContain('Missed: ZOOKEEPER-4306');
@@ -38,29 +40,53 @@ test('a limit on runs also ends the search for harm', () => {
   expect(huntWithin(2)).toMatchObject({ property: 'I-SPEC', harm: 'I-LOSS' });
 });
 
-test.for([{ runsMax: 2 }, { cpuLimitMs: 5000 }])('`bench --runs 1` measures a bug again if its result has %o', async (otherLimit) => {
-  const stored = readHuntResults();
-  const file = join(newFolder(), 'bugs.json');
-  const bench = async (runs: string, ...hunts: object[]) => {
-    writeFileSync(file, JSON.stringify({ ...stored, version: VERSION, hunts }));
-    return JSON.parse((await zablab(['bench', 'all-bugs', '--runs', runs, '--results', file, '--json'])).out).hunts;
-  };
-  const [other, ...same] = bugsToBenchmark(true)
-    .toSorted((a, b) => Number(b.id === 'ZOOKEEPER-4306') - Number(a.id === 'ZOOKEEPER-4306'))
-    .map(({ id }) => ({ ...stored.hunts[0]!, mutation: id, runsMax: 1 }));
-  const results = await bench('1', { ...other, ...otherLimit }, ...same);
-  expect(results).toEqual(expect.arrayContaining(same));
-  expect(results).toContainEqual(expect.objectContaining({ mutation: other!.mutation, runsMax: 1, deviations: null }));
-});
+test.for([{ runsMax: 2 }, { cpuLimitMs: 5000 }])(
+  '`bench --runs 1` measures a bug again if its result has %o',
+  async (otherLimit) => {
+    const stored = readHuntResults();
+    const file = join(newFolder(), 'bugs.json');
+    const bench = async (runs: string, ...hunts: object[]) => {
+      writeFileSync(file, JSON.stringify({ ...stored, version: VERSION, hunts }));
+      return JSON.parse((await zablab(['bench', 'all-bugs', '--runs', runs, '--results', file, '--json'])).out).hunts;
+    };
+
+    const [other, ...same] = bugsToBenchmark(true)
+      .toSorted((a, b) => Number(b.id === 'ZOOKEEPER-4306') - Number(a.id === 'ZOOKEEPER-4306'))
+      .map(({ id }) => ({ ...stored.hunts[0]!, mutation: id, runsMax: 1 }));
+    const results = await bench('1', { ...other, ...otherLimit }, ...same);
+    expect(results).toEqual(expect.arrayContaining(same));
+    expect(results).toContainEqual(
+      expect.objectContaining({ mutation: other!.mutation, runsMax: 1, deviations: null }),
+    );
+  },
+);
 
 test('a result names a clock that could end its runs, and so does the command that repeats it', async () => {
   expect(measure('ZOOKEEPER-4306', 0, 2)).toMatchObject({ runsMax: 2, cpuLimitMs: 0 });
 
   const stored = readHuntResults();
-  const hunts = bugsToBenchmark(false).map(({ id }) => ({ ...stored.hunts[0]!, mutation: id, runsMax: 2, cpuLimitMs: 5000 }));
+  const hunts = bugsToBenchmark(false).map(({ id }) => ({
+    ...stored.hunts[0]!,
+    mutation: id,
+    runsMax: 2,
+    cpuLimitMs: 5000,
+  }));
+
   const file = join(newFolder(), 'bugs.json');
   writeFileSync(file, JSON.stringify({ ...stored, version: VERSION, hunts }));
-  const { out } = await zablab(['bench', 'hunt', '--quick', '--runs', '2', '--cpu-limit', '5s', '--results', file, '--markdown']);
+  const { out } = await zablab([
+    'bench',
+    'hunt',
+    '--quick',
+    '--runs',
+    '2',
+    '--cpu-limit',
+    '5s',
+    '--results',
+    file,
+    '--markdown',
+  ]);
+
   expect(out).toContain('npx zablab bench hunt --quick --runs 2 --cpu-limit 5s --markdown');
 });
 

@@ -17,20 +17,29 @@ function valuesOf(name: string, words: readonly string[]): unknown {
   return command.opts();
 }
 
-const sampleFor = (flags: string): string[] => (flags.includes('<') ? [flags.startsWith('--level') ? 'detail' : './a.ts'] : []);
+const sampleFor = (flags: string): string[] =>
+  flags.includes('<') ? [flags.startsWith('--level') ? 'detail' : './a.ts'] : [];
 
 test.for([
   ['0.3.0', 147],
   ['0.4.0', 211],
-] as const)('every flag of %s is still accepted, with or without a value as before, and sets something', ([version, count]) => {
-  const kept = z.record(z.string(), z.array(z.string())).parse(JSON.parse(readFileSync(`test/kept/flags-${version}.json`, 'utf8')));
-  expect(Object.values(kept).flat()).toHaveLength(count);
-  for (const [name, released] of Object.entries(kept)) {
-    const defaults = valuesOf(name, []);
-    for (const flags of released)
-      expect(valuesOf(name, [flags.split(' ')[0] ?? '', ...sampleFor(flags)]), `${name} ${flags}`).not.toEqual(defaults);
-  }
-});
+] as const)(
+  'every flag of %s is still accepted, with or without a value as before, and sets something',
+  ([version, count]) => {
+    const kept = z
+      .record(z.string(), z.array(z.string()))
+      .parse(JSON.parse(readFileSync(`test/kept/flags-${version}.json`, 'utf8')));
+    expect(Object.values(kept).flat()).toHaveLength(count);
+    for (const [name, released] of Object.entries(kept)) {
+      const defaults = valuesOf(name, []);
+      for (const flags of released) {
+        expect(valuesOf(name, [flags.split(' ')[0] ?? '', ...sampleFor(flags)]), `${name} ${flags}`).not.toEqual(
+          defaults,
+        );
+      }
+    }
+  },
+);
 
 test('an older spelling sets the same values as the flag that replaced it', () => {
   const aliases = COMMANDS.flatMap(({ name, command }) =>
@@ -39,7 +48,9 @@ test('an older spelling sets the same values as the flag that replaced it', () =
   expect(aliases.length).toBeGreaterThan(20);
   for (const { name, option } of aliases) {
     const sample = sampleFor(option.flags);
-    expect(valuesOf(name, [option.long ?? '', ...sample])).toEqual(valuesOf(name, [...option.preferred.split(' '), ...sample]));
+    expect(valuesOf(name, [option.long ?? '', ...sample])).toEqual(
+      valuesOf(name, [...option.preferred.split(' '), ...sample]),
+    );
   }
 });
 
@@ -60,16 +71,19 @@ test('a flag has the same value and meaning in the help of every command', () =>
   const meaningOf = ({ long, flags, description }: Option): string =>
     long === '--out' ? (description.split(' ')[0] ?? '') : `${flags}: ${description.replace(/ \(.*\)$/, '')}`;
   const listed = COMMANDS.flatMap(({ command }) => command.options.filter(({ hidden }) => !hidden));
-  const first = (option: Option): Option => listed.find(({ long, short }) => (long ?? short) === (option.long ?? option.short)) ?? option;
+  const first = (option: Option): Option =>
+    listed.find(({ long, short }) => (long ?? short) === (option.long ?? option.short)) ?? option;
   expect(listed.map(meaningOf)).toEqual(listed.map(first).map(meaningOf));
 });
 
 test('no help shows an older spelling', async () => {
   for (const { name, command } of COMMANDS) {
     const shown: readonly string[] = (await zablab([...name.split(' '), '--help'])).out.match(/--[\w-]+/g) ?? [];
-    expect(command.options.filter(({ hidden, long = '' }) => hidden && shown.includes(long)).map(({ long }) => `${name} ${long}`)).toEqual(
-      [],
-    );
+    expect(
+      command.options
+        .filter(({ hidden, long = '' }) => hidden && shown.includes(long))
+        .map(({ long }) => `${name} ${long}`),
+    ).toEqual([]);
   }
 });
 
@@ -83,14 +97,20 @@ test('every command reports an unknown flag, a missing value, and a missing argu
   for (const line of lines) {
     const { code, out, err } = await zablab(line.split(' '));
     const isExplained = line.includes(' -') || err.includes('For example: zablab ');
-    if (code !== 2 || out !== '' || !isExplained || !/^zablab: [\w -]+: [a-z][^'\n]*\.\n( {2}For example: .*\n)?$/.test(err))
+    if (
+      code !== 2 ||
+      out !== '' ||
+      !isExplained ||
+      !/^zablab: [\w -]+: [a-z][^'\n]*\.\n( {2}For example: .*\n)?$/.test(err)
+    ) {
       wrong.push(`${line}: ${err}`);
+    }
   }
   expect(wrong).toEqual([]);
 });
 
 test('a value that a later one replaces is reported, for every option that takes one', () => {
-  for (const { name, command } of COMMANDS)
+  for (const { name, command } of COMMANDS) {
     for (const option of command.options.filter(({ required, variadic, hidden }) => required && !variadic && !hidden)) {
       const flag = option.long ?? option.short ?? '';
       const fresh = allCommands().find((each) => each.name === name)?.command;
@@ -99,13 +119,16 @@ test('a value that a later one replaces is reported, for every option that takes
       const isCollected = Array.isArray(fresh.getOptionValue(option.attributeName()));
       expect(fresh.describeReplacedValues(), `${name} ${flag}`).toHaveLength(isCollected ? 0 : 1);
     }
+  }
 });
 
 test('a replaced value is reported on stderr, and so is whatever serve --check ignores', async () => {
   expect((await zablab('facts --level story --level detail'.split(' '))).err).toBe(
     'zablab: --level: only the last of its 2 values is used.\n',
   );
-  expect((await zablab('serve my.yaml --check zoo.cfg -D a=b'.split(' '))).err.match(/\S+(?=: has no effect)/g)).toEqual(['my.yaml', '-D']);
+  expect(
+    (await zablab('serve my.yaml --check zoo.cfg -D a=b'.split(' '))).err.match(/\S+(?=: has no effect)/g),
+  ).toEqual(['my.yaml', '-D']);
 });
 
 test('ui is page', async () => {

@@ -34,6 +34,7 @@ test('zablab --help leads with seven commands, and names all the others', async 
     'list',
     'serve',
   ]);
+
   for (const { name } of allCommands()) expect(out).toMatch(new RegExp(`(?:^  |, )${name.split(' ')[0]}(?:,|  )`, 'm'));
   await expect(out).toMatchFileSnapshot('../golden/cli/help.txt');
 });
@@ -48,7 +49,11 @@ test.for(commands)('zablab %s --help shows its options and examples', async (com
 test.for<[string, string[], string]>([
   ['no command', [], 'zablab page '],
   ['an unknown command', ['rnu'], 'zablab: unknown command "rnu": did you mean run? Expected one of page, run, '],
-  ['a command for a starter file', ['init'], 'zablab: unknown command "init". A scenario is a YAML file, and `zablab run --help` '],
+  [
+    'a command for a starter file',
+    ['init'],
+    'zablab: unknown command "init". A scenario is a YAML file, and `zablab run --help` ',
+  ],
   ['a file without a command', ['quorum.yaml'], 'write `zablab run quorum.yaml`'],
   ['a file without its extension', ['run', '.github/workflows/pages'], 'Did you mean .github/workflows/pages.yml?'],
   ["another command's flag", ['run', 'x', '--verbose'], 'unknown option "--verbose": did you mean --level detail? '],
@@ -62,7 +67,11 @@ test.for<[string, string[], string]>([
     ['report', 'a'],
     'zablab: report: needs --out <dir>.\n  For example: zablab report counterexample.yaml --out report\n',
   ],
-  ['an argument too many', ['replay', 'a', 'b'], 'zablab: replay: unexpected argument "b". Usage: zablab replay [options] <scenario>\n'],
+  [
+    'an argument too many',
+    ['replay', 'a', 'b'],
+    'zablab: replay: unexpected argument "b". Usage: zablab replay [options] <scenario>\n',
+  ],
   [
     'an option without its value',
     ['run', 'a', '--seed'],

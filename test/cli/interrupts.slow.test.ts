@@ -20,8 +20,16 @@ const at = (name: string): string => join(folder, name);
 beforeAll(() => {
   runNode([LAUNCHER, '--version']); // Rebuilds the bundle if it's out of date.
   writeFileSync(at('endless.yaml'), 'name: Endless\nmode: coarse\nuntil: 900h\n');
-  writeFileSync(at('expecting.yaml'), 'name: Endless\nseed: 1\nmode: coarse\nuntil: 900h\nexpect: [violates: I-LOSS]\n');
-  writeFileSync(at('loop.mjs'), `export default { id: 'loop', edits: [{ layer: 'zab', set: 'voteBeats', to: () => { for (;;); } }] };`);
+  writeFileSync(
+    at('expecting.yaml'),
+    'name: Endless\nseed: 1\nmode: coarse\nuntil: 900h\nexpect: [violates: I-LOSS]\n',
+  );
+
+  writeFileSync(
+    at('loop.mjs'),
+    `export default { id: 'loop', edits: [{ layer: 'zab', set: 'voteBeats', to: () => { for (;;); } }] };`,
+  );
+
   writeFileSync(at('never-loads.mjs'), 'for (;;);');
   for (const student of ['vote', 'log']) mkdirSync(join(folder, student, 'ann'), { recursive: true });
   writeFileSync(at('vote/ann/vote.ts'), solutionOf('vote'));
@@ -57,7 +65,10 @@ function survivors(temporary: string): string[] {
     .slice(0, -1);
 }
 
-/** One command for each way of working: in this thread, on threads, with sockets, in users' code, and with child processes. */
+/**
+ * One command for each way of working: in this thread, on threads, with sockets, in users' code, and with child
+ * processes.
+ */
 const SAMPLE = [
   'run',
   'run from stdin',
@@ -67,7 +78,9 @@ const SAMPLE = [
   'an experiment with an endless rule',
   'lab grade of a program',
 ];
-const SIGNALED = Object.entries(LONG).map(([name, argv], i) => [name, i % 2 === 0 ? 'SIGINT' : 'SIGTERM', argv] as const);
+const SIGNALED = Object.entries(LONG).map(
+  ([name, argv], i) => [name, i % 2 === 0 ? 'SIGINT' : 'SIGTERM', argv] as const,
+);
 
 test.concurrent.for(sampleWhere(SIGNALED, ([name]) => SAMPLE.includes(name)))(
   '%s stops on %s and leaves no process or temporary file',
@@ -77,10 +90,12 @@ test.concurrent.for(sampleWhere(SIGNALED, ([name]) => SAMPLE.includes(name)))(
       env: { ...process.env, TMPDIR: temporary },
       stdio: ['pipe', 'ignore', 'pipe'],
     });
+
     onTestFinished(() => void child.kill('SIGKILL'));
     let err = '';
     child.stderr.on('data', (chunk) => (err += String(chunk)));
     const exited = once(child, 'exit');
+
     // The signal must work at any moment, so this only gives the command a chance to get going.
     await pause(4000);
     expect(child.exitCode, err).toBeNull();
@@ -114,7 +129,10 @@ test.concurrent.for([
   const child = startNode([LAUNCHER, ...argv, '--bug', at('loop.mjs')], { stdio: ['ignore', 'ignore', 'pipe'] });
   onTestFinished(() => void child.kill('SIGKILL'));
   const [err, [code]] = await Promise.all([text(child.stderr), once(child, 'exit')]);
-  expect({ code, err }).toEqual({ code: 2, err: expect.stringMatching(/^zablab: .*loop\.mjs: voteBeats doesn't return\..*\n$/) });
+  expect({ code, err }).toEqual({
+    code: 2,
+    err: expect.stringMatching(/^zablab: .*loop\.mjs: voteBeats doesn't return\..*\n$/),
+  });
 });
 
 /** A path below a file, so that nothing can be created there. */

@@ -16,7 +16,10 @@ const LAUNCHER = 'src/cli/zablab.mjs';
 
 beforeAll(() => void runNode([LAUNCHER, '--version'])); // Rebuilds the bundle if it's out of date.
 
-/** Reports the peak memory, because a heap limit doesn't cover buffers. On Linux, maxRSS starts at the size of the parent process, but VmHWM doesn't. */
+/**
+ * Reports the peak memory, because a heap limit doesn't cover buffers. On Linux, maxRSS starts at the size of the
+ * parent process, but VmHWM doesn't.
+ */
 const PEAK = `data:text/javascript,${encodeURIComponent(String.raw`
   import { readFileSync } from 'node:fs';
   const peakKb = () =>
@@ -24,7 +27,10 @@ const PEAK = `data:text/javascript,${encodeURIComponent(String.raw`
   process.on('exit', () => console.log(Math.round(peakKb() / 1024)));
 `)}`;
 
-async function capped(argv: readonly string[], input: Iterable<string>): Promise<{ code: unknown; err: string; peakMb: number }> {
+async function capped(
+  argv: readonly string[],
+  input: Iterable<string>,
+): Promise<{ code: unknown; err: string; peakMb: number }> {
   const child = startNode(['--max-old-space-size=128', '--import', PEAK, LAUNCHER, ...argv]);
   child.stdin.on('error', () => undefined);
   Readable.from(input).pipe(child.stdin);
@@ -69,7 +75,9 @@ test.for(everyNth(['run -', 'explain -', 'hunt - --sweep', 'hunt - --from-script
   '%s stops with a message when it fills the heap',
   async (command) => {
     const workload = 'workload: { clients: app, do: set / $n, size: 900KB, outstanding: 10 }';
-    const { code, err } = await capped(command.split(' '), [`name: Large\nclients: [app]\nscript:\n  - ${workload}\n  - wait: 30s\n`]);
+    const { code, err } = await capped(command.split(' '), [
+      `name: Large\nclients: [app]\nscript:\n  - ${workload}\n  - wait: 30s\n`,
+    ]);
     expect([code, err]).toEqual([2, expect.stringContaining('filled its 128 MB of memory')]);
   },
 );
@@ -77,10 +85,20 @@ test.for(everyNth(['run -', 'explain -', 'hunt - --sweep', 'hunt - --from-script
 test('inspect refuses a small snapshot that fills the heap once it is unpacked', { tags: ['full'] }, async () => {
   const int = (n: number): Buffer => Buffer.from(n.toString(16).padStart(8, '0'), 'hex');
   const sized = (value: string): Buffer[] => [int(value.length), Buffer.from(value)];
-  const znode = (path: string): Buffer[] => [...sized(path), ...sized(path.padEnd(100_000)), Buffer.alloc(8, 0xff), Buffer.alloc(60)];
+  const znode = (path: string): Buffer[] => [
+    ...sized(path),
+    ...sized(path.padEnd(100_000)),
+    Buffer.alloc(8, 0xff),
+    Buffer.alloc(60),
+  ];
+
   const znodes = Array.from({ length: 1500 }, (_, i) => znode(i === 0 ? '' : `/n${i}`));
   const file = join(newFolder(), 'snapshot.1.gz');
-  writeFileSync(file, gzipSync(Buffer.concat([Buffer.from('ZKSN'), int(2), Buffer.alloc(16), ...znodes.flat()]), { level: 1 }));
+  writeFileSync(
+    file,
+    gzipSync(Buffer.concat([Buffer.from('ZKSN'), int(2), Buffer.alloc(16), ...znodes.flat()]), { level: 1 }),
+  );
+
   expect(await capped(['inspect', file], [])).toMatchObject({
     code: 2,
     err: expect.stringContaining("doesn't fit in 128 MB") as string,

@@ -8,7 +8,9 @@ const TEXT = readFileSync('test/kept/ack-before-fsync.yaml', 'utf8');
 /** Every other flag that takes a file writes it, so a new one is tested without being listed. */
 const NOT_REFUSED = /--(script|bug|bug-file|mutate|program|results)$|^(shrink|explore) --out$/;
 const OUTPUTS = allCommands()
-  .flatMap(({ name, command }) => command.options.flatMap(({ flags, long }) => (flags.endsWith('<file>') ? `${name} ${long}` : [])))
+  .flatMap(({ name, command }) =>
+    command.options.flatMap(({ flags, long }) => (flags.endsWith('<file>') ? `${name} ${long}` : [])),
+  )
   .filter((line) => !NOT_REFUSED.test(line));
 
 function makeInput(name: string) {

@@ -6,9 +6,9 @@ import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import type { PageFlags } from '../../src/cli/page.ts';
+import { loadCustomMutations } from '../../src/cli/workers/custom-mutations.ts';
 import { FOLLOWED_FILE } from '../../src/scenario/followed-file.ts';
 import { writeFragment } from '../../src/scenario/share/fragment.ts';
-import { loadCustomMutations } from '../../src/cli/workers/custom-mutations.ts';
 import { zablab } from '../support/command-line.ts';
 import { newFolder } from '../support/folder.ts';
 import { serveFile } from '../support/followed-file.ts';
@@ -31,6 +31,7 @@ async function follow(named: string, flags: PageFlags = { port: '0' }) {
     const response = await fetch(known === undefined ? route : `${route}?known=${known}`);
     return response.status === 204 ? null : JSON.parse(await response.text());
   };
+
   return { ...served, route, read, built };
 }
 
@@ -46,6 +47,7 @@ test('the page learns of each save, also by renaming, and of nothing else', asyn
     name: 'mine.yaml',
     content: { kind: 'run', link: { scenario: { text: GOOD }, event: null, isOwn: true } },
   });
+
   expect(await read(first.revision)).toBeNull();
 
   renameSync(write('mine.yaml~', FAILING), file);
@@ -61,7 +63,12 @@ test.each([
   const file = write('mine.yaml', encode(GOOD.replace('kill', 'kil')));
   const { read, printed } = await follow(file);
   const { content, revision } = await read();
-  expect(content).toEqual({ kind: 'mistake', message: expect.stringContaining('mine.yaml:5:5: '), excerpt: '5 |   - kil: s1' });
+  expect(content).toEqual({
+    kind: 'mistake',
+    message: expect.stringContaining('mine.yaml:5:5: '),
+    excerpt: '5 |   - kil: s1',
+  });
+
   expect(printed.err).toContain('mine.yaml:5:5: ');
 
   writeFileSync(file, encode(GOOD));
@@ -71,7 +78,9 @@ test.each([
 test('saving a program reruns its scenario', async () => {
   const folder = newFolder();
   write('app.js', 'export async function main() {}\n', folder);
-  const { read } = await follow(write('app.yaml', 'name: App\nprogram: app.js\nclients: [{ name: a, run: main }]\n', folder));
+  const { read } = await follow(
+    write('app.yaml', 'name: App\nprogram: app.js\nclients: [{ name: a, run: main }]\n', folder),
+  );
   const { revision } = await read();
 
   write('app.js', 'export async function main() { /* edited */ }\n', folder);
@@ -83,7 +92,8 @@ test("a bug's file travels with the run, and saving it changes the run", async (
   const named = write('mine.yaml', `${GOOD}  - until: alice is connected\n  - alice: create /a\n`);
   const { read } = await follow(named, { port: '0', mutate: await loadCustomMutations(bug) });
   const first = await read();
-  const traceOf = async ({ content }: typeof first) => (await runJson(await writeFragment({ ...content.link, event: null }))).traceHash;
+  const traceOf = async ({ content }: typeof first) =>
+    (await runJson(await writeFragment({ ...content.link, event: null }))).traceHash;
   expect(first.content.link).toMatchObject({ choices: { mutate: ['never'] }, event: expect.any(Number) });
   expect(await traceOf(first)).toBe((await runJson(named, '--bug', bug)).traceHash);
 
@@ -99,7 +109,11 @@ test.each([
   ['failures/leader-crash', {}, { kind: 'run', link: { scenario: { name: 'failures/leader-crash' }, event: null } }],
   ['lessons/03-did-it-happen', {}, { kind: 'run', link: { scenario: { name: 'lessons/03-did-it-happen' } } }],
   ['ZOOKEEPER-4643', {}, { kind: 'run', link: { event: expect.any(Number) } }],
-  ['experiments/failover', { preset: '3.8.0' }, { kind: 'experiment', text: expect.stringContaining('preset: "3.8.0"') }],
+  [
+    'experiments/failover',
+    { preset: '3.8.0' },
+    { kind: 'experiment', text: expect.stringContaining('preset: "3.8.0"') },
+  ],
   ['experiments/failover', { set: ['tick=2s'] }, { kind: 'experiment', text: expect.stringContaining('tick: [2s]') }],
 ])('it takes %s with %j', async (named, flags, content) => {
   expect((await (await follow(named, { port: '0', ...flags })).read()).content).toMatchObject(content);
@@ -117,6 +131,7 @@ test('the route answers only its own page, and reads nothing else', async () => 
   expect(await statusWith({ host: `localhost:${port}` })).toBe(200);
   expect(await statusWith({ host: `other.example:${port}` })).toBe(403);
   expect(await statusWith({ origin: 'http://other.example' })).toBe(403);
+
   // Through a forwarded port.
   expect(await statusWith({ host: 'localhost:8080', origin: 'http://localhost:8080' })).toBe(200);
   expect(await statusWith({ origin: 'http://localhost:8080' })).toBe(403);
@@ -125,8 +140,9 @@ test('the route answers only its own page, and reads nothing else', async () => 
   expect(await statusWith({ 'sec-fetch-site': 'same-site' })).toBe(403);
 
   expect((await fetch(route, { method: 'PUT', body: 'x' })).status).toBe(405);
-  for (const path of ['secret.yaml', 'mine.yaml', `${FOLLOWED_FILE}/secret.yaml`])
+  for (const path of ['secret.yaml', 'mine.yaml', `${FOLLOWED_FILE}/secret.yaml`]) {
     expect((await fetch(url.replace('#file', path))).status).toBe(404);
+  }
 });
 
 test('a browser asks for the page again, so that it gets the new one after an upgrade', async () => {
@@ -140,8 +156,10 @@ test('a browser asks for the page again, so that it gets the new one after an up
 test('neither a bad range nor a file that has vanished ends the server', async () => {
   const { url, built, read } = await follow(write('mine.yaml', GOOD));
   const script = url.replace('#file', 'page.js');
-  for (const range of ['bytes=9-2', 'bytes=-', 'bytes=1-2,4-3', 'lines'])
+  for (const range of ['bytes=9-2', 'bytes=-', 'bytes=1-2,4-3', 'lines']) {
     expect(await (await fetch(script, { headers: { range } })).text()).toBe('export {};');
+  }
+
   for (const path of ['%', '%00', '/']) expect((await fetch(url.replace('#file', path))).status).toBeLessThan(500);
 
   rmSync(join(built, 'page.js'));
@@ -162,6 +180,7 @@ test('the terminal gets one verdict for each save, even without a page', async (
     'mine.yaml passes with seed 1.',
     expect.stringMatching(/^mine.yaml fails with seed 1: .*s1 serving \(line 7\): \w/),
   ];
+
   await expect.poll(lines).toEqual([passes, fails, fails, expect.stringMatching(/has a mistake: .*:5:5/), passes]);
 });
 
@@ -192,7 +211,8 @@ test('a failed run ends with a command that opens the same trace at the failed l
   expect(out.trimEnd().split('\n').at(-1)).toBe(`To watch: zablab page ${named} ${flags.join(' ')}`);
   expect(out).not.toContain('To rerun');
 
-  const { link } = (await (await follow(named, { port: '0', seed: '7', preset: '3.8.0', mode: 'coarse' })).read()).content;
+  const { link } = (await (await follow(named, { port: '0', seed: '7', preset: '3.8.0', mode: 'coarse' })).read())
+    .content;
   const whole = await runJson(named, ...flags);
   expect((await runJson(await writeFragment(link))).traceHash).toBe(whole.traceHash);
 

@@ -5,8 +5,8 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { isCourseFile, scenariosIn } from '../../src/cli/io/scenario-files.ts';
-import { addToPage, readIncluded } from '../../src/cli/page-include.ts';
 import type { Terminal } from '../../src/cli/io/terminal.ts';
+import { addToPage, readIncluded } from '../../src/cli/page-include.ts';
 import { labsOf, stopsOf } from '../../src/lab/course.ts';
 
 const root = mkdtempSync(join(tmpdir(), 'zablab-include-'));
@@ -31,8 +31,10 @@ test('the page carries the lessons as they are, and labs without their hidden sc
     'my-vote/hidden-start.yaml': 'name: Unseen\nscript: [{ until: all serving }]\n',
     'my-vote/solution.ts': '// Unseen',
   });
+
   const html = addToPage(readFileSync('index.html', 'utf8'), await readIncluded(directory, terminal));
-  const carried = (id: string): Record<string, object> => JSON.parse(new RegExp(`id="${id}">(.*?)</script>`).exec(html)![1]!);
+  const carried = (id: string): Record<string, object> =>
+    JSON.parse(new RegExp(`id="${id}">(.*?)</script>`).exec(html)![1]!);
   expect(carried('zablab-scenarios')).toEqual({ mine: LESSON });
   const files = Object.keys(carried('zablab-labs')['my-vote']!);
   expect(files).toContain('handout.md');
@@ -55,7 +57,9 @@ test.for([
 test('it names the files that it skips', async () => {
   const said: string[] = [];
   const directory = directoryWith({ 'mine.YAML': LESSON, 'other.yaml.txt': LESSON, '.DS_Store': '' });
-  const { scenarios } = await readIncluded(directory, { err: (text: string) => said.push(text) } as unknown as Terminal);
+  const { scenarios } = await readIncluded(directory, {
+    err: (text: string) => said.push(text),
+  } as unknown as Terminal);
   expect([...scenarios.keys()]).toEqual(['mine']);
   expect(said.at(-1)).toMatch(/^skipped other\.yaml\.txt, because/);
 });
@@ -71,7 +75,11 @@ async function include(directory: string) {
 
 test('a course in the first version of the format opens with all of its stops', async () => {
   const { course, scenarios, warnings } = await include('test/kept/course-1');
-  expect(course).toMatchObject({ title: 'Week 7, ZooKeeper', goal: "You'll know *when a write is safe*.", hasExtras: false });
+  expect(course).toMatchObject({
+    title: 'Week 7, ZooKeeper',
+    goal: "You'll know *when a write is safe*.",
+    hasExtras: false,
+  });
   expect(stopsOf(course!)).toMatchObject([
     { kind: 'page', id: 'warm-up' },
     { kind: 'lesson', title: 'Who becomes the leader?' },
@@ -99,14 +107,18 @@ test.for([
   ['title: Mine\nparts: []', /course.yaml:2:8: "parts" is empty/],
   ['', /"title" is missing/],
 ] as const)('a mistake in a course gets its line: %j', async ([course, message]) => {
-  await expect(include(directoryWith({ 'course.yaml': course, 'mine.yaml': LESSON, 'week 2.yaml': LESSON }))).rejects.toThrow(message);
+  await expect(
+    include(directoryWith({ 'course.yaml': course, 'mine.yaml': LESSON, 'week 2.yaml': LESSON })),
+  ).rejects.toThrow(message);
 });
 
 test("it warns about a lab that comes before its lessons, and about material that the course doesn't list", async () => {
   const text = courseOf('lessons/01-the-machine-in-both-pairs', 'labs/vote', 'lessons/04-who-gets-the-crown');
   const { course, warnings } = await include(directoryWith({ 'course.yaml': text, 'mine.yaml': LESSON }));
   expect(warnings).toEqual([
-    expect.stringMatching(/course.yaml:6:9: labs\/vote builds on lessons\/04-who-gets-the-crown \("Who becomes the leader\?"\)\. Add it/),
+    expect.stringMatching(
+      /course.yaml:6:9: labs\/vote builds on lessons\/04-who-gets-the-crown \("Who becomes the leader\?"\)\. Add it/,
+    ),
     expect.stringContaining('has no stop for own/mine'),
   ]);
   expect(labsOf(course!)).toMatchObject([{ number: 1, offeredBy: 'lessons/01-the-machine-in-both-pairs' }]);
@@ -136,5 +148,7 @@ test.for([
 test('a course under another name, or in place of its directory, gets the way to include it', async () => {
   const directory = directoryWith({ 'one-week.yaml': courseOf('zab') });
   await expect(include(directory)).rejects.toThrow(/one-week.yaml: this is a course, not a scenario.*DIR\/course.yaml/);
-  await expect(include(join(directory, 'one-week.yaml'))).rejects.toThrow(`is a file. Name its directory, as in --include ${directory}`);
+  await expect(include(join(directory, 'one-week.yaml'))).rejects.toThrow(
+    `is a file. Name its directory, as in --include ${directory}`,
+  );
 });

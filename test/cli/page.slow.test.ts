@@ -43,6 +43,9 @@ test('page reports a port in use, an export path that is a file, and a missing b
   const terminal = memoryTerminal({ out: '', err: '' });
   await expect(pageCommand({ port: String(port) }, terminal, aPage())).rejects.toThrow(/--port: .*EADDRINUSE/);
   other.close();
-  await expect(pageCommand({ export: 'package.json' }, terminal, aPage())).rejects.toThrow('Choose a writable directory');
+  await expect(pageCommand({ export: 'package.json' }, terminal, aPage())).rejects.toThrow(
+    'Choose a writable directory',
+  );
+
   expect(await zablab(['page'])).toMatchObject({ code: 2, err: expect.stringContaining('npm start') });
 });

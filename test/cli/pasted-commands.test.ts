@@ -12,13 +12,16 @@ function print(text: string, { isUnderNpx = true, isData = false, stream = 'out'
   return printed.out + printed.err;
 }
 
-test.for(['', '  ', 'To rerun: ', 'FAILED\n\u001B[2mTo watch: '])('under npx, a command after %j starts with npx, once', (before) => {
-  const command = "zablab run 'my zablab run.yaml'\n";
-  const withNpx = `${before}npx ${command}`;
-  expect(print(before + command)).toBe(withNpx);
-  expect(print(before + command, { stream: 'err' })).toBe(withNpx);
-  expect(print(withNpx)).toBe(withNpx);
-});
+test.for(['', '  ', 'To rerun: ', 'FAILED\n\u001B[2mTo watch: '])(
+  'under npx, a command after %j starts with npx, once',
+  (before) => {
+    const command = "zablab run 'my zablab run.yaml'\n";
+    const withNpx = `${before}npx ${command}`;
+    expect(print(before + command)).toBe(withNpx);
+    expect(print(before + command, { stream: 'err' })).toBe(withNpx);
+    expect(print(withNpx)).toBe(withNpx);
+  },
+);
 
 test.for([{ isUnderNpx: false }, { isData: true }, { stream: 'data' }])('a command stays as it is with %j', (how) => {
   expect(print('zablab run a.yaml\n', how)).toBe('zablab run a.yaml\n');

@@ -2,16 +2,19 @@
 
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { quoteForWindows } from '../../src/cli/io/run-options.ts';
 import { wrapLines } from '../../src/cli/io/wrap-lines.ts';
 import { zablab } from '../support/command-line.ts';
-import { quoteForWindows } from '../../src/cli/io/run-options.ts';
 
 const wordsOf = (text: string): string[] => text.split(/\s+/).filter((word) => word !== '');
 
 test('wrapping keeps every word, and only a single word can exceed the width', () => {
-  const text = fc.array(fc.tuple(fc.constantFrom(' ', ' ', '  ', '     ', '\n'), fc.stringMatching(/^[a-z1.-]{1,30}$/)), {
-    size: 'medium',
-  });
+  const text = fc.array(
+    fc.tuple(fc.constantFrom(' ', ' ', '  ', '     ', '\n'), fc.stringMatching(/^[a-z1.-]{1,30}$/)),
+    {
+      size: 'medium',
+    },
+  );
   fc.assert(
     fc.property(text, fc.integer({ min: 20, max: 120 }), (parts, width) => {
       const wrapped = wrapLines(parts.flat().join(''), width);
@@ -22,7 +25,11 @@ test('wrapping keeps every word, and only a single word can exceed the width', (
 });
 
 test.for([
-  ['a table row', '0.4  s1  one two three four five six seven eight', '0.4  s1  one two three four five six\n         seven eight'],
+  [
+    'a table row',
+    '0.4  s1  one two three four five six seven eight',
+    '0.4  s1  one two three four five six\n         seven eight',
+  ],
   ['a list item', ' 10. one two three four five six seven eight', ' 10. one two three four five six seven\n     eight'],
   ['a sentence', 'One two three four five six seven eight nine', 'One two three four five six seven eight\n  nine'],
   ['wide characters', '一二三四五六七八九十 一二三四五六七八九十', '一二三四五六七八九十\n  一二三四五六七八九十'],

@@ -52,6 +52,7 @@ test('Ctrl-C stops a run with partial results and exit code 130', async () => {
   const closed = once(child, 'close');
   let out = '';
   child.stdout.on('data', (text: Buffer) => void (out += text.toString()));
+
   // The run prints nothing until it has a verdict, but its trace shows that it has begun.
   await expect.poll(() => statSync(trace, { throwIfNoEntry: false })?.size ?? 0).toBeGreaterThan(10_000);
   child.kill('SIGINT');

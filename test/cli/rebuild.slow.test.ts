@@ -18,22 +18,33 @@ fs.writeFileSync(file, process.env.NODE_ENV);
 function newCheckout(): string {
   const root = newFolder();
   cpSync('scripts', join(root, 'scripts'), { recursive: true });
-  for (const folder of ['src', 'web', 'docs', 'scenarios', 'node_modules/vite/bin']) mkdirSync(join(root, folder), { recursive: true });
-  for (const lock of ['package-lock.json', 'node_modules/.package-lock.json']) writeFileSync(join(root, lock), '{"packages":{}}');
+  for (const folder of ['src', 'web', 'docs', 'scenarios', 'node_modules/vite/bin']) {
+    mkdirSync(join(root, folder), { recursive: true });
+  }
+
+  for (const lock of ['package-lock.json', 'node_modules/.package-lock.json']) {
+    writeFileSync(join(root, lock), '{"packages":{}}');
+  }
+
   writeFileSync(join(root, 'node_modules/vite/bin/vite.js'), VITE);
   return root;
 }
 
 function builds(root: string): boolean {
-  return spawnSync(process.execPath, ['scripts/ready.mjs'], { cwd: root, encoding: 'utf8' }).stderr.includes('building');
+  return spawnSync(process.execPath, ['scripts/ready.mjs'], { cwd: root, encoding: 'utf8' }).stderr.includes(
+    'building',
+  );
 }
 
-test.for(['src/a.ts', 'scripts/vite-plugins.ts', 'vite.config.ts', 'tsconfig.json'])('a change to %s causes one rebuild', (input) => {
-  const root = newCheckout();
-  expect([builds(root), builds(root)]).toEqual([true, false]);
-  appendFileSync(join(root, input), '\n');
-  expect([builds(root), builds(root)]).toEqual([true, false]);
-});
+test.for(['src/a.ts', 'scripts/vite-plugins.ts', 'vite.config.ts', 'tsconfig.json'])(
+  'a change to %s causes one rebuild',
+  (input) => {
+    const root = newCheckout();
+    expect([builds(root), builds(root)]).toEqual([true, false]);
+    appendFileSync(join(root, input), '\n');
+    expect([builds(root), builds(root)]).toEqual([true, false]);
+  },
+);
 
 test.for(['src/a.ts', 'web/a.tsx', 'docs/a.md', 'scenarios/a.yaml'])(
   'npm start builds only the web UI, and again only after %s changes',
@@ -55,14 +66,19 @@ test.for([
   const root = newCheckout();
   const server = `{ resolvedUrls: { local: ['here'] }, httpServer: { address: () => ({ port: ${port} }) } }`;
   writeFileSync(join(root, 'node_modules/vite/index.js'), `exports.preview = () => (${server});`);
-  const { stdout, stderr } = spawnSync(process.execPath, ['scripts/start.mjs', ...flags], { cwd: root, encoding: 'utf8' });
+  const { stdout, stderr } = spawnSync(process.execPath, ['scripts/start.mjs', ...flags], {
+    cwd: root,
+    encoding: 'utf8',
+  });
+
   expect([stdout, stderr]).toEqual(['Zablab is running at here\n', `zablab: building the web UI\n${note}`]);
 });
 
 test('the build that `npm pack` runs makes whatever the package lacks, and nothing else', () => {
   const root = newCheckout();
   const count = (): number =>
-    spawnSync(process.execPath, ['scripts/build.mjs'], { cwd: root, encoding: 'utf8' }).stderr.split('building').length - 1;
+    spawnSync(process.execPath, ['scripts/build.mjs'], { cwd: root, encoding: 'utf8' }).stderr.split('building')
+      .length - 1;
   expect([count(), count()]).toEqual([4, 0]);
   rmSync(join(root, 'dist/web'), { recursive: true });
   expect(count()).toBe(2);
@@ -70,7 +86,10 @@ test('the build that `npm pack` runs makes whatever the package lacks, and nothi
 
 test('a build that a test starts is the one that users get', () => {
   const root = newCheckout();
-  spawnSync(process.execPath, ['scripts/build.mjs', 'production'], { cwd: root, env: { ...process.env, NODE_ENV: 'test' } });
+  spawnSync(process.execPath, ['scripts/build.mjs', 'production'], {
+    cwd: root,
+    env: { ...process.env, NODE_ENV: 'test' },
+  });
   expect(readFileSync(join(root, 'dist/web/index.html'), 'utf8')).toBe('production');
 });
 

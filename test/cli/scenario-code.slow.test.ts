@@ -22,16 +22,25 @@ async function run(text: string) {
 }
 
 test.for(Object.keys(LAYOUTS))('the code of a scenario runs if it is %s', async (name) => {
-  expect(await run(LAYOUTS[name]!(name))).toMatchObject({ code: 0, out: expect.stringContaining(`bug ${name}@`), err: '' });
+  expect(await run(LAYOUTS[name]!(name))).toMatchObject({
+    code: 0,
+    out: expect.stringContaining(`bug ${name}@`),
+    err: '',
+  });
 });
 
 test.for([
-  ['|\n    // Mine\n    export const commits = () => { throw new Error("boom"); };', 'own.yaml:7:5: `commits` threw an error: boom'],
+  [
+    '|\n    // Mine\n    export const commits = () => { throw new Error("boom"); };',
+    'own.yaml:7:5: `commits` threw an error: boom',
+  ],
   ['|\n\n\n    export const commits = (;', 'own.yaml:8:5: syntax error'],
   ['"// Mine\\nexport const commits = () => { throw 1; };"', 'own.yaml:5:9: `commits` threw'],
   [`|\n    ${RULE}\n    export const helper = 1;`, 'warning: own.yaml:7:5: "helper" is ignored'],
 ] as const)('a problem in the code %j is reported at its line of the scenario', async ([code, message]) => {
-  expect((await run(`mutations: mine\nclients: [ann]\nscript: [ann: create /a]\ncode:\n  mine: ${code}\n`)).err).toContain(message);
+  expect(
+    (await run(`mutations: mine\nclients: [ann]\nscript: [ann: create /a]\ncode:\n  mine: ${code}\n`)).err,
+  ).toContain(message);
 });
 
 test.for([
@@ -43,6 +52,7 @@ test.for([
   const cwd = newFolder();
   writeFileSync(join(cwd, 'own.yaml'), text);
   const argv = [resolve('src/cli/zablab.mjs'), ...line.split(' '), 'own.yaml'];
+
   // Several runs exit with 3 if any of them throws, even in the scenario's own code.
   expect(runNode(argv, { cwd, expectsCrash: line.startsWith('run') }).stdout).toContain(message);
 });

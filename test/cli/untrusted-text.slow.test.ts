@@ -1,10 +1,10 @@
-// Text from files, links and clients is printed but never interpreted. It can contain no escape sequence, and no line that imitates Zablab's own
-// output.
+// Text from files, links and clients is printed but never interpreted. It can contain no escape sequence, and no line
+// that imitates Zablab's own output.
 
 import { cpSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { describe, expect, test } from 'vitest';
 import { setTimeout as pause } from 'node:timers/promises';
+import { describe, expect, test } from 'vitest';
 import { writeFragment } from '../../src/scenario/share/fragment.ts';
 import { memoryTerminal, zablab, runInTerminal } from '../support/command-line.ts';
 import { newFolder } from '../support/folder.ts';
@@ -51,7 +51,10 @@ function expectHarmless(text: string): void {
 }
 
 const file = fileOf('evil.yaml', scenario);
-const model = fileOf('model.yaml', readFileSync('scenarios/models/one-write.yaml', 'utf8').replace(/^name: .*/m, `name: "${EVIL}"`));
+const model = fileOf(
+  'model.yaml',
+  readFileSync('scenarios/models/one-write.yaml', 'utf8').replace(/^name: .*/m, `name: "${EVIL}"`),
+);
 
 describe('control characters in untrusted text are escaped', () => {
   test.for<readonly [string, readonly string[]]>([
@@ -80,15 +83,27 @@ describe('control characters in untrusted text are escaped', () => {
   });
 
   test('run of a link', async () => {
-    const link = { scenario: { text: scenario }, choices: { seed: EVIL_ARGUMENT }, clicks: [], event: 500, marks: [], lesson: null };
-    const { out, err } = await zablab(['run', await writeFragment({ ...link, hash: '0'.repeat(16), engine: EVIL_ARGUMENT.slice(0, 30) })]);
+    const link = {
+      scenario: { text: scenario },
+      choices: { seed: EVIL_ARGUMENT },
+      clicks: [],
+      event: 500,
+      marks: [],
+      lesson: null,
+    };
+    const { out, err } = await zablab([
+      'run',
+      await writeFragment({ ...link, hash: '0'.repeat(16), engine: EVIL_ARGUMENT.slice(0, 30) }),
+    ]);
     expectHarmless(out + err);
     expect(err).toContain(String.raw`created with version \x1b[31m\nFORGED`);
   });
 
   test('replay of a recorded session', async () => {
     const session = readFileSync('test/kept/session.ndjson', 'utf8');
-    const changed = session.replace('"version":"0.1.0"', `"version":"${EVIL}"`).replace(/"traceHash":"\w+"/, `"traceHash":"${EVIL}"`);
+    const changed = session
+      .replace('"version":"0.1.0"', `"version":"${EVIL}"`)
+      .replace(/"traceHash":"\w+"/, `"traceHash":"${EVIL}"`);
     const { out, err } = await zablab(['replay', fileOf('evil.ndjson', changed)]);
     expectHarmless(out + err);
     expect(out).toContain(String.raw`version \x1b[31m\nFORGED`);
@@ -98,7 +113,9 @@ describe('control characters in untrusted text are escaped', () => {
     const from = join(folder, 'hunt');
     cpSync('test/kept/hunt', from, { recursive: true });
     const json = readFileSync(join(from, 'hunt.json'), 'utf8');
-    const changed = json.replace('"strategy": "mixed"', `"strategy": "${EVIL}"`).replaceAll('"ZOOKEEPER-2845"', `"${EVIL}"`);
+    const changed = json
+      .replace('"strategy": "mixed"', `"strategy": "${EVIL}"`)
+      .replaceAll('"ZOOKEEPER-2845"', `"${EVIL}"`);
     writeFileSync(join(from, 'hunt.json'), changed);
     const { out, err } = await zablab(['hunt', '--merge', from, '--level', 'detail']);
     expectHarmless(out + err);
@@ -109,7 +126,11 @@ describe('control characters in untrusted text are escaped', () => {
     const printed = { out: '', err: '' };
     let interrupt: () => void = () => undefined;
     const interrupted = new Promise<void>((resolve) => (interrupt = resolve));
-    const served = runInTerminal(['serve', file, '--port', '0', '--control', '0'], memoryTerminal(printed, { interrupt: interrupted }));
+    const served = runInTerminal(
+      ['serve', file, '--port', '0', '--control', '0'],
+      memoryTerminal(printed, { interrupt: interrupted }),
+    );
+
     while (printed.out === '') await pause(5);
     const control = /control (\S+)\)/.exec(printed.out)?.[1] ?? '';
     const { out, err } = await zablab(['fault', '--control', control, `c1: "create /x '${EVIL}'"`]);

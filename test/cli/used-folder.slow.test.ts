@@ -4,7 +4,8 @@ import { beforeAll, expect, test } from 'vitest';
 import { zablab } from '../support/command-line.ts';
 import { newFolder } from '../support/folder.ts';
 
-const hunt = (folder: string, words: string[]) => zablab(['hunt', '--runs', '1', '--jobs', '1', '--out', folder, ...words]);
+const hunt = (folder: string, words: string[]) =>
+  zablab(['hunt', '--runs', '1', '--jobs', '1', '--out', folder, ...words]);
 let saved = '';
 
 beforeAll(async () => {

@@ -3,7 +3,20 @@
 import { Buffer } from 'node:buffer';
 import { connect, type Socket } from 'node:net';
 import { codeName } from './error-codes.ts';
-import { bool, buffer, framed, int, long, readBool, readBuffer, type Reader, readInt, readLong, readText, rest } from './jute.ts';
+import {
+  bool,
+  buffer,
+  framed,
+  int,
+  long,
+  readBool,
+  readBuffer,
+  type Reader,
+  readInt,
+  readLong,
+  readText,
+  rest,
+} from './jute.ts';
 import { makerOf, type Names, passwordName, real, sessionName, withStableNames, zxidName } from './names.ts';
 import { closeSession, ping } from './operations.ts';
 import type { Fields, Request } from './request.ts';
@@ -113,13 +126,22 @@ export class Client {
   }
 
   private onEnd(): void {
-    if (!this.isOver) this.say(this.unread.length === 0 ? { end: 'closed' } : { end: 'closed', unread: this.unread.toString('hex') });
+    if (!this.isOver) {
+      this.say(this.unread.length === 0 ? { end: 'closed' } : { end: 'closed', unread: this.unread.toString('hex') });
+    }
     this.isOver = true;
   }
 
   /** Sends a ConnectRequest and reads the response. */
   async connect(options: ConnectOptions = {}): Promise<boolean> {
-    const { timeoutMs = 30_000, session = 0n, password = Buffer.alloc(16), lastZxid = 0n, protocol = 0, readOnly = false } = options;
+    const {
+      timeoutMs = 30_000,
+      session = 0n,
+      password = Buffer.alloc(16),
+      lastZxid = 0n,
+      protocol = 0,
+      readOnly = false,
+    } = options;
     const tail = readOnly === null ? Buffer.alloc(0) : bool(readOnly);
     this.raw(framed(int(protocol), long(lastZxid), int(timeoutMs), long(session), buffer(password), tail));
     return this.connected();
@@ -132,6 +154,7 @@ export class Client {
       this.onEnd();
       return false;
     }
+
     const r: Reader = { bytes, at: 0 };
     const [protocol, timeout, id, password] = [readInt(r), readInt(r), readLong(r), readBuffer(r)];
     const readOnly = r.at < bytes.length ? readBool(r) : null;
@@ -140,10 +163,19 @@ export class Client {
       this.password = Buffer.from(password ?? []);
       if (!this.names.sessions.has(id)) this.names.sessions.set(id, this.name);
     }
+
     const by = id === 0n ? {} : { by: makerOf(this.names, id) };
     this.say({
-      connected: { protocol, timeout, session: sessionName(this.names, id), ...by, password: passwordName(id, password), readOnly },
+      connected: {
+        protocol,
+        timeout,
+        session: sessionName(this.names, id),
+        ...by,
+        password: passwordName(id, password),
+        readOnly,
+      },
     });
+
     return id !== 0n;
   }
 
@@ -235,19 +267,32 @@ export class Client {
       this.onEvent(r, zxid, err);
       return null;
     }
+
     const [answered] = this.outstanding.splice(Math.max(waiting, 0), 1);
     if (zxid > this.lastZxid) this.lastZxid = zxid;
     if (answered?.request.type === -11 && err === 0) this.isSessionClosed = true;
     const result = resultOf(r, err, answered?.request, this.names);
     const other = answered?.xid === xid ? {} : { xid };
-    this.say({ reply: answered?.request.name ?? 'unasked', ...other, zxid: zxidName(this.names, zxid), err: codeName(err), ...result });
+    this.say({
+      reply: answered?.request.name ?? 'unasked',
+      ...other,
+      zxid: zxidName(this.names, zxid),
+      err: codeName(err),
+      ...result,
+    });
+
     return { zxid, err, result };
   }
 
   private onEvent(r: Reader, zxid: bigint, err: number): void {
     const [type, state, path] = [readInt(r), readInt(r), readText(r)];
     const odd = { ...(state === 3 ? {} : { state }), ...(err === 0 ? {} : { err }) };
-    this.say({ event: EVENTS[type] ?? type, path: withStableNames(this.names, path), zxid: zxidName(this.names, zxid), ...odd });
+    this.say({
+      event: EVENTS[type] ?? type,
+      path: withStableNames(this.names, path),
+      zxid: zxidName(this.names, zxid),
+      ...odd,
+    });
   }
 
   /** Reads everything that arrives before the reply to a ping. The ping itself is not in the transcript. */
@@ -261,6 +306,7 @@ export class Client {
       if (bytes.readInt32BE() === -2) break;
       this.onFrame(bytes);
     }
+
     this.outstanding.length = 0;
   }
 

@@ -6,7 +6,8 @@ type Rewrite = readonly [RegExp, string | ((names: Names, found: string) => stri
 
 const zxid = (names: Names, found: string): string =>
   found.replace(/0x[0-9a-f]+$/, (hex) => String(zxidName(names, BigInt.asIntN(64, BigInt(hex)))));
-const session = (names: Names, found: string): string => found.replace(/0x[0-9a-f]+$/, (hex) => String(sessionName(names, BigInt(hex))));
+const session = (names: Names, found: string): string =>
+  found.replace(/0x[0-9a-f]+$/, (hex) => String(sessionName(names, BigInt(hex))));
 
 /** Replaces times, ports, paths and values that depend on the test harness. */
 const everywhere: readonly Rewrite[] = [

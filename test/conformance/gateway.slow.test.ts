@@ -19,7 +19,10 @@ describe.for(RELEASES)('%s', (release) => {
   });
 });
 
-/** CI plays each of the base release's cases on at least one ensemble, and those that another release answers differently. */
+/**
+ * CI plays each of the base release's cases on at least one ensemble, and those that another release answers
+ * differently.
+ */
 function isSampled(release: string, setup: SetupName, subject: Subject, one: Case): boolean {
   // The path through a follower includes everything that a standalone server does.
   if (release === BASE_RELEASE) return setup !== 'standalone' || !subject.on.includes('three');

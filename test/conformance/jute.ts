@@ -1,5 +1,5 @@
-// A minimal Jute codec for scripts. It does not share code with src: an error in a shared codec would cancel out between writing and reading. Records
-// are built from parts, so a script can also send malformed ones.
+// A minimal Jute codec for scripts. It does not share code with src: an error in a shared codec would cancel out
+// between writing and reading. Records are built from parts, so a script can also send malformed ones.
 
 import { Buffer } from 'node:buffer';
 
@@ -41,7 +41,9 @@ export interface Reader {
 }
 
 function take(r: Reader, length: number): Buffer {
-  if (length < 0 || r.at + length > r.bytes.length) throw new RangeError(`${length} bytes wanted at ${r.at} of ${r.bytes.length}`);
+  if (length < 0 || r.at + length > r.bytes.length) {
+    throw new RangeError(`${length} bytes wanted at ${r.at} of ${r.bytes.length}`);
+  }
   r.at += length;
   return r.bytes.subarray(r.at - length, r.at);
 }

@@ -1,4 +1,5 @@
-// Known differences between Zablab's servers and the recordings, with their reasons. An entry that no longer differs fails its test.
+// Known differences between Zablab's servers and the recordings, with their reasons. An entry that no longer differs
+// fails its test.
 
 import type { SetupName } from './setups.ts';
 

@@ -1,5 +1,5 @@
-// Replaces values that differ between runs by stable names. Zxids are relative to the first one of the case. Sessions are named after their
-// connection, and ports after the server's role. `~` is the folder of the case.
+// Replaces values that differ between runs by stable names. Zxids are relative to the first one of the case. Sessions
+// are named after their connection, and ports after the server's role. `~` is the folder of the case.
 
 import type { Buffer } from 'node:buffer';
 
@@ -35,6 +35,7 @@ export function shortened(text: string): string {
 export function zxidName(names: Names, zxid: bigint): string | number {
   if (zxid <= 0n) return Number(zxid);
   if (names.base === 0n) return zxid >> 32n === 0n ? Number(zxid) : `${zxid >> 32n}.${zxid & 0xffffffffn}`;
+
   const epochs = (zxid >> 32n) - (names.base >> 32n);
   if (epochs > 0n) return `epoch+${epochs}:${zxid & 0xffffffffn}`;
   return zxid < names.base ? 'before' : `+${zxid - names.base}`;
@@ -67,6 +68,7 @@ function passwordOf(id: bigint): Uint8Array {
     const word = Number(seed >> 16n);
     for (let j = 0; j < 4; j += 1) bytes[i + j] = word / 256 ** j;
   }
+
   return bytes;
 }
 

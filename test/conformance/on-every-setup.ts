@@ -1,5 +1,5 @@
-// Runs every case on each ensemble that it is meant for. Cases share one running ensemble for each setup, unless the setup requires a fresh one for
-// every case.
+// Runs every case on each ensemble that it is meant for. Cases share one running ensemble for each setup, unless the
+// setup requires a fresh one for every case.
 
 import { afterAll, beforeAll, describe, test } from 'vitest';
 import { sampleWhere } from '../support/sample.ts';
@@ -37,7 +37,9 @@ export function onEverySetup(target: Target, check: Check): void {
       for (const { subject, cases } of subjects) {
         describe(subject.name, () => {
           for (const one of cases) {
-            test(one.name, { timeout: 120_000 }, () => stages.use((stage) => check.onCase({ setup, subject, one, stage })));
+            test(one.name, { timeout: 120_000 }, () =>
+              stages.use((stage) => check.onCase({ setup, subject, one, stage })),
+            );
           }
           afterAll(() => check.afterSubject(setup, subject));
         });

@@ -1,4 +1,5 @@
-// Client operations as scripts send them. They accept any value that the wire format can carry: null paths, unknown flags, wrong numbers.
+// Client operations as scripts send them. They accept any value that the wire format can carry: null paths, unknown
+// flags, wrong numbers.
 
 import { Buffer } from 'node:buffer';
 import { bool, buffer, int, long, type Reader, readInt, readText, readVector, vector } from './jute.ts';
@@ -81,7 +82,13 @@ export function createContainer(path: Path, options: CreateOptions = {}): Reques
 
 export function createTtl(path: Path, options: CreateOptions = {}): Request {
   const { ttl = 60_000 } = options;
-  return onPath('createTTL', 21, path, Buffer.concat([createBody({ flags: TTL, ...options }), long(ttl)]), readPathAndStat);
+  return onPath(
+    'createTTL',
+    21,
+    path,
+    Buffer.concat([createBody({ flags: TTL, ...options }), long(ttl)]),
+    readPathAndStat,
+  );
 }
 
 /** The `delete` operation. Its own name is a reserved word in JavaScript. */
@@ -164,7 +171,12 @@ export function createSession(timeoutMs: number): Request {
 
 export function whoAmI(): Request {
   const one = (r: Reader): string => `${readText(r)}:${readText(r)}`;
-  return { name: 'whoAmI', type: 107, body: () => Buffer.alloc(0), read: (r) => ({ who: readVector(r, one)?.sort(byText) ?? null }) };
+  return {
+    name: 'whoAmI',
+    type: 107,
+    body: () => Buffer.alloc(0),
+    read: (r) => ({ who: readVector(r, one)?.sort(byText) ?? null }),
+  };
 }
 
 export function addAuth(scheme: string | null, auth: string | null): Request {
@@ -227,7 +239,10 @@ export function setWatches2(relativeZxid: bigint, { data, exist, child, persiste
 const end = Buffer.concat([int(-1), bool(true), int(-1)]);
 
 function joined(requests: readonly Request[], text: (path: string) => string): Buffer {
-  return Buffer.concat([...requests.map((each) => Buffer.concat([int(each.type), bool(false), int(-1), each.body(text)])), end]);
+  return Buffer.concat([
+    ...requests.map((each) => Buffer.concat([int(each.type), bool(false), int(-1), each.body(text)])),
+    end,
+  ]);
 }
 
 export function multi(...requests: readonly Request[]): Request {
@@ -235,7 +250,12 @@ export function multi(...requests: readonly Request[]): Request {
 }
 
 export function multiRead(...requests: readonly Request[]): Request {
-  return { name: `multiRead of ${requests.length}`, type: 22, body: (text) => joined(requests, text), read: readResults };
+  return {
+    name: `multiRead of ${requests.length}`,
+    type: 22,
+    body: (text) => joined(requests, text),
+    read: readResults,
+  };
 }
 
 export interface Reconfig {

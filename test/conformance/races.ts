@@ -1,4 +1,5 @@
-// Cases in which threads of the real server race, so that its answers vary. The recording holds one variant; this file lists the others.
+// Cases in which threads of the real server race, so that its answers vary. The recording holds one variant; this file
+// lists the others.
 
 import type { Transcript } from './recordings.ts';
 
@@ -16,7 +17,10 @@ const RACES: readonly Race[] = [
     case: 'a create behind a setACL is checked by the list of before [VAL-16]',
     otherwise: (line) =>
       line
-        .replace('"reply":"create ~/a/b","zxid":"+4","err":"OK","path":"~/a/b"', '"reply":"create ~/a/b","zxid":"+4","err":"NOAUTH"')
+        .replace(
+          '"reply":"create ~/a/b","zxid":"+4","err":"OK","path":"~/a/b"',
+          '"reply":"create ~/a/b","zxid":"+4","err":"NOAUTH"',
+        )
         .replace(
           '"pzxid":"+4","version":0,"cversion":1,"aversion":1,"owner":0,"dataLength":0,"numChildren":1',
           '"pzxid":"+2","version":0,"cversion":0,"aversion":1,"owner":0,"dataLength":0,"numChildren":0',

@@ -1,11 +1,12 @@
-// Reads and writes the recorded answers of the real server. Each subject and ensemble has one file, with one JSON object a line and the cases in
-// order. Releases other than Debian's have a folder each, where a case without lines stands for the same answers as Debian's.
+// Reads and writes the recorded answers of the real server. Each subject and ensemble has one file, with one JSON
+// object a line and the cases in order. Releases other than Debian's have a folder each, where a case without lines
+// stands for the same answers as Debian's.
 
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
-import type { Fields } from './request.ts';
 import { BASE_RELEASE } from './releases.ts';
+import type { Fields } from './request.ts';
 import type { SetupName } from './setups.ts';
 
 const FOLDER = join(import.meta.dirname, 'recordings');
@@ -29,6 +30,7 @@ export function readRecordings(release: string, setup: SetupName, subject: strin
   const file = fileOf(release, setup, subject);
   const found = new Map<string, string[]>();
   if (!existsSync(file)) return found;
+
   let lines: string[] = [];
   for (const text of readFileSync(file, 'utf8')
     .split('\n')
@@ -37,11 +39,17 @@ export function readRecordings(release: string, setup: SetupName, subject: strin
     if (typeof name === 'string') found.set(name, (lines = []));
     else lines.push(text);
   }
+
   const base = baseOf(release, setup, subject);
   return new Map([...found].map(([name, own]) => [name, own.length > 0 ? own : (base.get(name) ?? [])]));
 }
 
-export function writeRecordings(release: string, setup: SetupName, subject: string, recorded: ReadonlyMap<string, Transcript>): void {
+export function writeRecordings(
+  release: string,
+  setup: SetupName,
+  subject: string,
+  recorded: ReadonlyMap<string, Transcript>,
+): void {
   const file = fileOf(release, setup, subject);
   mkdirSync(dirname(file), { recursive: true });
   const base = baseOf(release, setup, subject);
@@ -49,5 +57,6 @@ export function writeRecordings(release: string, setup: SetupName, subject: stri
     JSON.stringify({ case: name }),
     ...(isDeepStrictEqual(transcript, base.get(name)) ? [] : transcript),
   ]);
+
   writeFileSync(file, `${lines.join('\n')}\n`);
 }

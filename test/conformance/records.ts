@@ -29,7 +29,10 @@ export function byText(a: string | null, b: string | null): number {
   return (a ?? '') < (b ?? '') ? -1 : 1;
 }
 
-/** Reads the results of a multi, each according to its type [MULTI-05]. The end header [MULTI-07] appears only if it is unusual. */
+/**
+ * Reads the results of a multi, each according to its type [MULTI-05]. The end header [MULTI-07] appears only if it is
+ * unusual.
+ */
 export function readResults(r: Reader, names: Names): Fields {
   const results: Json[] = [];
   for (;;) {

@@ -1,5 +1,6 @@
-// Compares the recordings with the real server. `npm run conformance:record` records them again; `npm run test:all` checks that they are still correct.
-// ZABLAB_RELEASE=3.9.4 with ZABLAB_CLASSPATH='/opt/zookeeper-3.9.4/lib/*' selects another release than Debian's.
+// Compares the recordings with the real server. `npm run conformance:record` records them again; `npm run test:all`
+// checks that they are still correct. ZABLAB_RELEASE=3.9.4 with ZABLAB_CLASSPATH='/opt/zookeeper-3.9.4/lib/*' selects
+// another release than Debian's.
 
 import { isDeepStrictEqual } from 'node:util';
 import { expect } from 'vitest';
@@ -23,7 +24,10 @@ suite('reference server', findRelease(RELEASES), (reference) => {
   });
 });
 
-/** Debian's release doesn't change, so one subject shows that the comparison works. Recording, or choosing another release, plays them all. */
+/**
+ * Debian's release doesn't change, so one subject shows that the comparison works. Recording, or choosing another
+ * release, plays them all.
+ */
 function isSampled(setup: SetupName, subject: Subject): boolean {
   if (IS_RECORDING || release !== BASE_RELEASE) return true;
   return setup === 'standalone' && subject.name === 'permissions';
@@ -33,12 +37,15 @@ async function compareOrKeep({ setup, subject, one, stage }: Played): Promise<vo
   const transcript = textOf(await stage.transcript(one));
   const base = readRecordings(BASE_RELEASE, setup, subject.name).get(one.name) ?? [];
   // The other outcome of a race isn't a difference between releases.
-  const isAsBase = possibleTranscripts(subject.name, one.name, base).some((each) => isDeepStrictEqual(each, transcript));
+  const isAsBase = possibleTranscripts(subject.name, one.name, base).some((each) =>
+    isDeepStrictEqual(each, transcript),
+  );
   if (IS_RECORDING) received.set(keyOf(setup, subject, one.name), isAsBase ? base : transcript);
-  else
-    expect(possibleTranscripts(subject.name, one.name, readRecordings(release, setup, subject.name).get(one.name) ?? [])).toContainEqual(
-      transcript,
-    );
+  else {
+    expect(
+      possibleTranscripts(subject.name, one.name, readRecordings(release, setup, subject.name).get(one.name) ?? []),
+    ).toContainEqual(transcript);
+  }
 }
 
 /** Saves the new transcripts in the order of the cases. Cases that did not run keep their old recording. */

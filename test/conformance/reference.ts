@@ -7,6 +7,7 @@ import { once } from 'node:events';
 import { closeSync, existsSync, mkdirSync, openSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { join } from 'node:path';
+import { newFolder } from '../support/folder.ts';
 import type { Tool } from '../support/suites.ts';
 import type { Address } from './client.ts';
 import { openRelay, type Relay } from './relay.ts';
@@ -14,7 +15,6 @@ import { BASE_RELEASE } from './releases.ts';
 import { type Candidate, placesOf, rolesOf, waitForWord } from './roles.ts';
 import { memberLine, type Role, settingLines, type Setup } from './setups.ts';
 import type { Running, Target } from './target.ts';
-import { newFolder } from '../support/folder.ts';
 
 /** The recorded release. Debian puts the version into the file name. */
 const JAR = '/usr/share/java/zookeeper-3.8.0.jar';
@@ -33,16 +33,23 @@ export function findReference(jar = JAR): Tool<Reference> {
 export const IS_RECORDING = process.env['ZABLAB_RECORD'] === '1';
 export const CHOSEN_RELEASE = process.env['ZABLAB_RELEASE'] ?? BASE_RELEASE;
 
-/** Finds the selected release, which must be one of `releases`. Debian has only one, so the others need ZABLAB_CLASSPATH. */
+/**
+ * Finds the selected release, which must be one of `releases`. Debian has only one, so the others need
+ * ZABLAB_CLASSPATH.
+ */
 export function findRelease(releases: readonly string[]): Tool<Reference> {
   const release = CHOSEN_RELEASE;
   if (!releases.includes(release)) return { install: `set ZABLAB_RELEASE to one of ${releases.join(', ')}` };
   if (release === BASE_RELEASE) return findReference();
+
   const jar = process.env['ZABLAB_CLASSPATH'];
   if (jar === undefined) throw new Error(`Set ZABLAB_CLASSPATH to the absolute class path of ZooKeeper ${release}`);
+
   const printed = spawnSync('java', ['-cp', jar, 'org.apache.zookeeper.Version', '--short'], { encoding: 'utf8' });
-  if (printed.stdout?.trim().split('-')[0] !== release)
+  if (printed.stdout?.trim().split('-')[0] !== release) {
     throw new Error(`ZABLAB_CLASSPATH isn't ZooKeeper ${release}: ${printed.stdout}${printed.stderr}`);
+  }
+
   return { found: { java: 'java', jar } };
 }
 
@@ -66,7 +73,10 @@ export function referenceTarget(release: string, reference: Reference): Target {
   return { release, retries: 2, start: (setup) => startReference(reference, setup) };
 }
 
-/** Number of attempts to start an ensemble. Another program may take a port first, and real servers sometimes fail to connect to each other. */
+/**
+ * Number of attempts to start an ensemble. Another program may take a port first, and real servers sometimes fail to
+ * connect to each other.
+ */
 const STARTS = 3;
 
 async function startReference(reference: Reference, setup: Setup): Promise<Running> {
@@ -82,7 +92,12 @@ async function startReference(reference: Reference, setup: Setup): Promise<Runni
 async function startOnce(reference: Reference, setup: Setup): Promise<Running> {
   const folder = newFolder();
   const all = await freePorts(setup.roles.length * 3);
-  const ports = setup.roles.map((_, i): Ports => ({ client: all[i * 3]!, quorum: all[i * 3 + 1]!, election: all[i * 3 + 2]! }));
+  const ports = setup.roles.map((_, i): Ports => ({
+    client: all[i * 3]!,
+    quorum: all[i * 3 + 1]!,
+    election: all[i * 3 + 2]!,
+  }));
+
   const relays = await openRelays(ports);
   const servers = ports.map((own, i) => {
     const server: Server = {
@@ -91,11 +106,13 @@ async function startOnce(reference: Reference, setup: Setup): Promise<Running> {
       address: { host: '127.0.0.1', port: own.client },
       process: null,
     };
+
     mkdirSync(server.folder);
     writeFileSync(join(server.folder, 'myid'), `${server.sid}\n`);
     writeFileSync(join(server.folder, 'zoo.cfg'), zooCfg(setup, ports, relays, server));
     return server;
   });
+
   const parts: Parts = { ports, relays, servers, setup, run: (server) => startServer(reference, setup, server) };
   try {
     await startInOrder(servers, setup, parts.run);
@@ -135,17 +152,22 @@ async function running(parts: Parts): Promise<Running> {
   const sids = new Map<Role, number>();
   const reelected = async (): Promise<void> => {
     const candidates: Candidate[] = [];
-    for (const { sid, address, process } of servers) candidates.push({ sid, mode: process === null ? 'dead' : await waitForWord(address) });
+    for (const { sid, address, process } of servers) {
+      candidates.push({ sid, mode: process === null ? 'dead' : await waitForWord(address) });
+    }
     sids.clear();
     for (const [role, sid] of rolesOf(setup, candidates)) sids.set(role, sid);
   };
+
   await reelected();
   const serverOf = (role: Role): Server => {
     const server = servers.find(({ sid }) => sid === sids.get(role));
     if (server === undefined) throw new Error(`nobody plays ${role}`);
     return server;
   };
-  const relayOf = (role: Role): Relay[] => [...relays].filter(([key]) => key.startsWith(`${sids.get(role)} `)).map(([, relay]) => relay);
+
+  const relayOf = (role: Role): Relay[] =>
+    [...relays].filter(([key]) => key.startsWith(`${sids.get(role)} `)).map(([, relay]) => relay);
   return {
     sids,
     address: (role) => serverOf(role).address,
@@ -173,8 +195,18 @@ async function openRelays(ports: readonly Ports[]): Promise<ReadonlyMap<string, 
   return relays;
 }
 
-function zooCfg(setup: Setup, ports: readonly Ports[], relays: ReadonlyMap<string, Relay>, { sid, folder }: Server): string {
-  const own = { dataDir: folder, clientPort: ports[sid - 1]!.client, clientPortAddress: '127.0.0.1', 'admin.enableServer': 'false' };
+function zooCfg(
+  setup: Setup,
+  ports: readonly Ports[],
+  relays: ReadonlyMap<string, Relay>,
+  { sid, folder }: Server,
+): string {
+  const own = {
+    dataDir: folder,
+    clientPort: ports[sid - 1]!.client,
+    clientPortAddress: '127.0.0.1',
+    'admin.enableServer': 'false',
+  };
   const lines = settingLines({ ...setup, settings: { ...own, ...setup.settings } });
   if (ports.length > 1) {
     for (const [i, { quorum, election }] of ports.entries()) {
@@ -189,6 +221,7 @@ function zooCfg(setup: Setup, ports: readonly Ports[], relays: ReadonlyMap<strin
 function startServer({ java, jar }: Reference, setup: Setup, server: Server): void {
   const log = openSync(join(server.folder, 'out.txt'), 'a');
   const properties = Object.entries(setup.properties).map(([key, value]) => `-D${key}=${value}`);
+
   // Fsyncs would take most of the time, and these tests do not need durable disks.
   const more = ['-Dzookeeper.forceSync=no', '-Dzookeeper.preAllocSize=64'];
   const main = 'org.apache.zookeeper.server.quorum.QuorumPeerMain';
@@ -205,13 +238,14 @@ async function end(server: Server): Promise<void> {
   const child = server.process;
   server.process = null;
   if (child === null || child.exitCode !== null) return;
+
   child.kill('SIGKILL');
   await once(child, 'exit');
 }
 
 /**
- * Returns ports that were free a moment ago, below the system's range for outgoing connections. Within that range, a client that polls a server's
- * port could be assigned the same port and connect to itself.
+ * Returns ports that were free a moment ago, below the system's range for outgoing connections. Within that range, a
+ * client that polls a server's port could be assigned the same port and connect to itself.
  */
 export async function freePorts(count: number): Promise<number[]> {
   const ports: number[] = [];

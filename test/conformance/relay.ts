@@ -25,10 +25,12 @@ export async function openRelay(toPort: number): Promise<Relay> {
         pair.forEach((each) => each.destroy());
       });
     }
+
     near.on('data', (bytes) => far.write(bytes));
     far.on('data', (bytes) => near.write(bytes));
     if (isHeld) far.pause();
   });
+
   server.listen(0, '127.0.0.1');
   await once(server, 'listening');
   const address = server.address();

@@ -52,7 +52,8 @@ const LEFT_OUT: Readonly<Record<string, readonly string[]>> = {
 export function subjectsOf(release: string, setup: SetupName): Subject[] {
   const runs = ({ name }: { readonly name: string }): boolean => !LEFT_OUT[release]?.includes(name);
   // The path through a follower includes everything that a standalone server does.
-  const isRepeat = ({ on }: Subject): boolean => release !== BASE_RELEASE && setup === 'standalone' && on.includes('three');
+  const isRepeat = ({ on }: Subject): boolean =>
+    release !== BASE_RELEASE && setup === 'standalone' && on.includes('three');
   return subjectsOn(setup)
     .filter((subject) => runs(subject) && !isRepeat(subject))
     .map((subject) => ({ ...subject, cases: subject.cases.filter(runs) }));

@@ -37,7 +37,10 @@ export interface Candidate {
   readonly mode: string;
 }
 
-/** Assigns each role of the setup, in order, to the lowest sid with a matching mode. A dead server gets the role `other`. */
+/**
+ * Assigns each role of the setup, in order, to the lowest sid with a matching mode. A dead server gets the role
+ * `other`.
+ */
 export function rolesOf(setup: Setup, candidates: readonly Candidate[]): Map<Role, number> {
   const free = [...setup.roles];
   const sids = new Map<Role, number>();

@@ -1,5 +1,5 @@
-// Compares Zablab's reading of configuration files with that of the real parser. The real results are recorded, so the test also runs without Java.
-// ZABLAB_RECORD=1 records them again.
+// Compares Zablab's reading of configuration files with that of the real parser. The real results are recorded, so the
+// test also runs without Java. ZABLAB_RECORD=1 records them again.
 
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
@@ -31,6 +31,7 @@ function check({ text, members }: SettingsCase): string {
   const readFile = (name: string): string | null => (name === 'members' ? (members ?? null) : null);
   const refusal = findStartupError(text, readFile);
   if (refusal !== null) return `refused: ${refusal.reason}`;
+
   const { zoo, server, ports, differences } = readZooCfg(text, 'zoo.cfg', [], readFile);
   const tick = zoo.tickTimeMs ?? 0;
   const [min, max] = [server.minSessionTimeoutMs ?? tick * 2, server.maxSessionTimeoutMs ?? tick * 20];
@@ -50,12 +51,28 @@ function askAll({ java, jar }: Reference): string[] {
   const top = newFolder();
   for (const [i, { text, members }] of SETTINGS_CASES.entries()) {
     mkdirSync(join(top, String(i)));
-    writeFileSync(join(top, String(i), 'zoo.cfg'), text.replace('=members', `=${i}/members`).replace('=gone', `=${i}/gone`), 'latin1');
+    writeFileSync(
+      join(top, String(i), 'zoo.cfg'),
+      text.replace('=members', `=${i}/members`).replace('=gone', `=${i}/gone`),
+      'latin1',
+    );
     if (members !== undefined) writeFileSync(join(top, String(i), 'members'), members, 'latin1');
   }
-  const args = ['-XX:TieredStopAtLevel=1', '-XX:+UseSerialGC', '-cp', jar, join(import.meta.dirname, 'settings/ReadZooCfg.java')];
-  const { stdout, stderr, status } = spawnSync(java, [...args, ...SETTINGS_CASES.map((_, i) => String(i))], { cwd: top, encoding: 'utf8' });
+
+  const args = [
+    '-XX:TieredStopAtLevel=1',
+    '-XX:+UseSerialGC',
+    '-cp',
+    jar,
+    join(import.meta.dirname, 'settings/ReadZooCfg.java'),
+  ];
+
+  const { stdout, stderr, status } = spawnSync(java, [...args, ...SETTINGS_CASES.map((_, i) => String(i))], {
+    cwd: top,
+    encoding: 'utf8',
+  });
   if (status !== 0) throw new Error(stderr);
+
   const answers = stdout.trimEnd().split('\n');
   return SETTINGS_CASES.map(({ name }, i) => `${name}\t${answers[i]?.replaceAll(`${i}/`, '')}`);
 }

@@ -1,15 +1,15 @@
-// Gives a script named connections, four-letter words, and control over the ensemble. Cases run one after another on the same ensemble. Each has its
-// own folder, and its sessions and nodes are removed at the end.
+// Gives a script named connections, four-letter words, and control over the ensemble. Cases run one after another on
+// the same ensemble. Each has its own folder, and its sessions and nodes are removed at the end.
 
 import type { Buffer } from 'node:buffer';
 import { connect } from 'node:net';
 import { Client, type ConnectOptions } from './client.ts';
+import { stableLines } from './four-letter-replies.ts';
 import type { Names } from './names.ts';
 import { addAuth, closeSession, create2, exists, getChildren, remove, setData, sync } from './operations.ts';
 import type { Fields } from './request.ts';
 import type { Role, Setup } from './setups.ts';
 import type { Running } from './target.ts';
-import { stableLines } from './four-letter-replies.ts';
 
 export interface ClientOptions extends ConnectOptions {
   readonly at?: Role;
@@ -24,7 +24,10 @@ export interface Case {
 
 const FOLDER = '/stage';
 
-/** The real server counts a request only after it has passed it on. If the reply comes first, the count is -1 for a moment. */
+/**
+ * The real server counts a request only after it has passed it on. If the reply comes first, the count is -1 for a
+ * moment.
+ */
 const COUNTED_LATE = /^(Outstanding: |zk_outstanding_requests\t)-1$/m;
 
 export class Stage {
@@ -62,7 +65,10 @@ export class Stage {
     await this.running.reelected();
   }
 
-  /** Runs a case and returns its transcript. A failure marks the ensemble as broken; the error contains the transcript so far. */
+  /**
+   * Runs a case and returns its transcript. A failure marks the ensemble as broken; the error contains the transcript
+   * so far.
+   */
   async transcript(one: Case): Promise<readonly Fields[]> {
     if (this.broken !== '') throw new Error(`'${this.broken}' left '${this.setup.name}' in no state for more`);
     try {
@@ -89,6 +95,7 @@ export class Stage {
     const root = `/k${String(this.count).padStart(4, '0')}`;
     const made = await this.hand('write').call(create2(root));
     if (made?.err !== 0) throw new Error(`no folder for the case: ${JSON.stringify(made?.result)}`);
+
     this.names = this.namesWith(root, made.zxid);
     await this.catchUp(this.setup.roles);
   }
@@ -106,7 +113,10 @@ export class Stage {
     return hand;
   }
 
-  /** Waits until these servers have applied every acknowledged write. Uses one zxid, because the leader needs a write for it [SYNCOP-09]. */
+  /**
+   * Waits until these servers have applied every acknowledged write. Uses one zxid, because the leader needs a write
+   * for it [SYNCOP-09].
+   */
   async settle(roles: readonly Role[] = this.setup.roles): Promise<void> {
     await this.hand('write').call(setData(FOLDER, ''));
     await this.catchUp(roles);
@@ -133,7 +143,10 @@ export class Stage {
     return client;
   }
 
-  /** Waits until the leader has applied this zxid. A learner may answer a setACL earlier, and until then the leader checks by the old list [VAL-16]. */
+  /**
+   * Waits until the leader has applied this zxid. A learner may answer a setACL earlier, and until then the leader
+   * checks by the old list [VAL-16].
+   */
   private async leaderHas(zxid: bigint): Promise<void> {
     const hand = this.hand('leader');
     while (hand.lastZxid < zxid && hand.isOpen) await hand.call(exists(FOLDER));
@@ -143,7 +156,10 @@ export class Stage {
   async word(word: string, at: Role = this.home): Promise<void> {
     let answer = await this.ask(word, at);
     while (COUNTED_LATE.test(answer)) answer = await this.ask(word, at);
-    this.lines.push({ word: at === this.home ? word : `${word} at ${at}`, lines: stableLines(word, answer, this.names) });
+    this.lines.push({
+      word: at === this.home ? word : `${word} at ${at}`,
+      lines: stableLines(word, answer, this.names),
+    });
   }
 
   /** Sends `text` and returns everything that the server sends before it closes the connection. */
@@ -168,6 +184,7 @@ export class Stage {
     this.clients = [];
     this.lines = [];
     if (this.setup.isFresh || this.broken !== '') return clients.forEach((client) => client.drop());
+
     try {
       await this.clear(clients);
     } catch (error) {
@@ -184,6 +201,7 @@ export class Stage {
       isClosed.add(client.session);
       await this.closeSessionOf(client);
     }
+
     await this.removeBelow(this.names.root);
     await this.removeBelow(`/zookeeper/quota${this.names.root}`);
     await this.settle();
@@ -200,6 +218,7 @@ export class Stage {
     const hand = this.hand('write');
     const reply = await hand.call(getChildren(path));
     if (reply?.err !== 0) return;
+
     for (const child of reply.result['children'] as string[]) await this.removeBelow(`${path}/${child}`);
     await hand.call(remove(path));
   }

@@ -7,11 +7,11 @@ import { bodies, frames, greetings, types } from './cases/malformed.ts';
 import { multiReads, multis, multisAlone } from './cases/multi.ts';
 import { deletes, reads, writes } from './cases/nodes.ts';
 import { enforced, quotas } from './cases/quota.ts';
-import { connects, expiries } from './cases/sessions.ts';
 import { failovers, lags, moves, observers } from './cases/servers.ts';
+import { connects, expiries } from './cases/sessions.ts';
 import { ttls } from './cases/ttl.ts';
-import { refusedWords, words } from './cases/words.ts';
 import { persistent, removals, resets, triggers } from './cases/watches.ts';
+import { refusedWords, words } from './cases/words.ts';
 import type { Role, SetupName } from './setups.ts';
 import type { Case } from './stage.ts';
 
@@ -63,7 +63,10 @@ export function subjectsOn(setup: SetupName): Subject[] {
   return SUBJECTS.filter(({ on }) => on.includes(setup));
 }
 
-/** Returns the role that clients connect to by default. In an ensemble it is a follower, whose requests take the longest path. */
+/**
+ * Returns the role that clients connect to by default. In an ensemble it is a follower, whose requests take the longest
+ * path.
+ */
 export function homeOf(setup: SetupName): Role {
   return setup === 'three' || setup === 'failover' ? 'follower' : setup === 'observer' ? 'observer' : 'alone';
 }

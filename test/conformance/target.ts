@@ -6,7 +6,10 @@ import type { Role, Setup } from './setups.ts';
 export interface Target {
   /** The ZooKeeper release that the servers run or simulate. */
   readonly release: string;
-  /** Number of times that a timed-out case is repeated, each in a new ensemble. A real server occasionally leaves a request unanswered. */
+  /**
+   * Number of times that a timed-out case is repeated, each in a new ensemble. A real server occasionally leaves a
+   * request unanswered.
+   */
   readonly retries: number;
   start(setup: Setup): Promise<Running>;
 }
@@ -17,7 +20,10 @@ export interface Running {
   address(role: Role): Address;
   /** Patterns that match values of this run, such as ports, each with its replacement. */
   readonly places: readonly (readonly [RegExp, string])[];
-  /** Holds back all packets from the leader to this learner. The other direction stays open. `release` delivers everything. */
+  /**
+   * Holds back all packets from the leader to this learner. The other direction stays open. `release` delivers
+   * everything.
+   */
   hold(role: Role): void;
   release(role: Role): void;
   /** Kills the server as SIGKILL does. */

@@ -14,28 +14,35 @@ import { filesOf, folderOf } from './files.ts';
 
 const plain = (files: ReadonlyMap<string, Uint8Array>) => [...files].map(([name, bytes]) => ({ name, bytes }));
 
-test.each(['3.4.14', '3.5.10', '3.9.5-gz', '3.8.0-snappy', '3.8.0-leader-killed/s2'])('%s survives packing and unpacking', (name) => {
-  const files = filesOf(name);
-  const [before, after] = [folderOf(files), readPackedDirectory(packDirectory(plain(files)))];
-  expect(after.snapshots).toEqual(before.snapshots);
-  expect(after.epochs).toEqual(before.epochs);
-  expect(after.logs.map(({ txns }) => txns)).toEqual(before.logs.map(({ txns }) => txns));
-});
+test.each(['3.4.14', '3.5.10', '3.9.5-gz', '3.8.0-snappy', '3.8.0-leader-killed/s2'])(
+  '%s survives packing and unpacking',
+  (name) => {
+    const files = filesOf(name);
+    const [before, after] = [folderOf(files), readPackedDirectory(packDirectory(plain(files)))];
+    expect(after.snapshots).toEqual(before.snapshots);
+    expect(after.epochs).toEqual(before.epochs);
+    expect(after.logs.map(({ txns }) => txns)).toEqual(before.logs.map(({ txns }) => txns));
+  },
+);
 
-test.each(['3.4.14', '3.8.0-leader-killed/s2', '3.9.5-gz'])('a server starts the same way from %s after its values are masked', (name) => {
-  const before = folderOf(filesOf(name));
-  const files = redactValues(before);
-  const after = readPackedDirectory(packDirectory(files));
-  const start = (directory: typeof before) => {
-    const { name: _, digests, ...said } = predictStart([{ name: 's1', sid: 1, directory }], '3.8.6').servers[0]!;
-    return { ...said, wrong: digests.wrong };
-  };
-  expect(start(after)).toEqual(start(before));
-  const values = after.snapshots.flatMap(({ nodes }) =>
-    nodes.filter(({ path }) => !path.startsWith('/zookeeper')).map(({ data }) => data ?? ''),
-  );
-  expect(values.join('')).toMatch(/^x*$/);
-});
+test.each(['3.4.14', '3.8.0-leader-killed/s2', '3.9.5-gz'])(
+  'a server starts the same way from %s after its values are masked',
+  (name) => {
+    const before = folderOf(filesOf(name));
+    const files = redactValues(before);
+    const after = readPackedDirectory(packDirectory(files));
+    const start = (directory: typeof before) => {
+      const { name: _, digests, ...said } = predictStart([{ name: 's1', sid: 1, directory }], '3.8.6').servers[0]!;
+      return { ...said, wrong: digests.wrong };
+    };
+
+    expect(start(after)).toEqual(start(before));
+    const values = after.snapshots.flatMap(({ nodes }) =>
+      nodes.filter(({ path }) => !path.startsWith('/zookeeper')).map(({ data }) => data ?? ''),
+    );
+    expect(values.join('')).toMatch(/^x*$/);
+  },
+);
 
 test('packing preserves a truncated record and a fatal corruption', () => {
   const files = filesOf('3.8.0-leader-killed/s2');
@@ -57,8 +64,18 @@ test('a scenario with three packed data directories runs without other files', (
       pieces: () => [all].values(),
       slice: (at, count) => all.subarray(at, at + count),
     }));
-    return { name, sid: i + 1, path: name, myid: null, logPath: null, misplaced: null, directory: folderOf(bytes), files };
+    return {
+      name,
+      sid: i + 1,
+      path: name,
+      myid: null,
+      logPath: null,
+      misplaced: null,
+      directory: folderOf(bytes),
+      files,
+    };
   });
+
   const run = openRun(parseScenario(scenarioFromDirectories(servers, '3.8.6', true), 'saved.yaml'));
   const { ok, servers: ended } = runToEnd(run);
   expect(ok).toBe(true);

@@ -14,5 +14,7 @@ test.for([
   cpSync('docs/samples/data', folder, { recursive: true });
   writeFileSync(join(folder, server, 'version-2/acceptedEpoch'), String(epoch));
   const { out } = await zablab(['inspect', ...['s1', 's2', 's3'].map((name) => join(folder, name)), '--json']);
-  expect(JSON.parse(out)).toMatchObject({ warnings: warnings.map((pattern) => expect.stringMatching(pattern) as string) });
+  expect(JSON.parse(out)).toMatchObject({
+    warnings: warnings.map((pattern) => expect.stringMatching(pattern) as string),
+  });
 });

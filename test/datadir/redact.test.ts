@@ -10,11 +10,15 @@ test('only values under /zookeeper itself are kept, in snapshots and in logs', (
     path,
     data: bytesOfUtf8(`SECRET${path};`),
   }));
+
   const files = redactValues({
     ...directory,
-    logs: [{ ...log, txns: values.map((value) => ({ ...log.txns[0]!, body: { type: 'setData', ...value, version: 1 } })) }],
+    logs: [
+      { ...log, txns: values.map((value) => ({ ...log.txns[0]!, body: { type: 'setData', ...value, version: 1 } })) },
+    ],
     snapshots: [{ ...snapshot, nodes: values.map((value) => ({ ...snapshot.nodes[0]!, ...value })) }],
   });
+
   expect(
     Buffer.concat(files.map(({ bytes }) => bytes))
       .toString('latin1')

@@ -1,4 +1,5 @@
-// A note describes its event, and is read long afterward by stories and violations. So it must share nothing that a server or client still changes.
+// A note describes its event, and is read long afterward by stories and violations. So it must share nothing that a
+// server or client still changes.
 
 import { expect, test } from 'vitest';
 import { notesOf } from '../../src/actions/note.ts';
@@ -24,20 +25,25 @@ function changedNotes(play: (onEvent: (world: World) => void) => void): string[]
   return [...new Set(written.filter(({ note, text }) => JSON.stringify(note) !== text).map(({ note }) => note.type))];
 }
 
-test.for(['varied', 'members', 'features'] as const)('no note changes after its event in the runs of %s', (strategy) => {
-  const seeds = Array.from({ length: repeats(200, 4) }, (_, i) => String(PLAIN_SEEDS + 1 + i));
-  const changed = seeds.flatMap((seed) => {
-    const plan = { ...makeHuntPlan(strategy, seed), isProbed: false };
-    const types = changedNotes((onEvent) => runHuntPlan(plan, BUG_FREE_DECISIONS, { onEvent, properties: [] }));
-    return types.map((type) => `seed ${seed}: ${type}`);
-  });
-  expect(changed).toEqual([]);
-});
+test.for(['varied', 'members', 'features'] as const)(
+  'no note changes after its event in the runs of %s',
+  (strategy) => {
+    const seeds = Array.from({ length: repeats(200, 4) }, (_, i) => String(PLAIN_SEEDS + 1 + i));
+    const changed = seeds.flatMap((seed) => {
+      const plan = { ...makeHuntPlan(strategy, seed), isProbed: false };
+      const types = changedNotes((onEvent) => runHuntPlan(plan, BUG_FREE_DECISIONS, { onEvent, properties: [] }));
+      return types.map((type) => `seed ${seed}: ${type}`);
+    });
+    expect(changed).toEqual([]);
+  },
+);
 
 test("no note changes after its event in the scenarios, which reach the bugs' code and the programs'", () => {
   const sample = SHIPPED.filter((_, i) => i % repeats(1, 24) === 0);
   const changed = sample.flatMap(([file, text]) => {
-    const types = changedNotes((onEvent) => runToEnd(openRun(parseScenario(text, file)), ({ world }) => onEvent(world)));
+    const types = changedNotes((onEvent) =>
+      runToEnd(openRun(parseScenario(text, file)), ({ world }) => onEvent(world)),
+    );
     return types.map((type) => `${file}: ${type}`);
   });
   expect(changed).toEqual([]);

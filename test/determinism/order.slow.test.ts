@@ -57,6 +57,7 @@ function turn(value: unknown): void {
     for (const inner of Object.values(value)) turn(inner);
     return;
   }
+
   const entries = [...value].toReversed();
   value.clear();
   for (const [key, inner] of entries) {

@@ -1,10 +1,10 @@
-// Pinned trace hashes of some runs, which must be the same on every machine and engine. A commit that changes them gives the reason. `npx vitest run
-// -u` updates them.
+// Pinned trace hashes of some runs, which must be the same on every machine and engine. A commit that changes them
+// gives the reason. `npx vitest run -u` updates them.
 
 import { expect, test } from 'vitest';
 import { makeEnsemble } from '../../src/ensemble/ensemble.ts';
-import { DEFAULT_WRITE_LOAD, writeLoadSpec } from '../../src/search/strategies/write-load.ts';
 import { runUntil } from '../../src/kernel/run.ts';
+import { DEFAULT_WRITE_LOAD, writeLoadSpec } from '../../src/search/strategies/write-load.ts';
 import { stateKey } from '../support/state-key.ts';
 import { hashOf, openSwarm, playSwarm } from '../support/swarm-world.ts';
 

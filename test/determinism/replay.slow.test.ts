@@ -2,14 +2,15 @@
 
 import { expect, test } from 'vitest';
 import { drawBelow, makeKey, streamOf } from '../../src/base/random.ts';
-import { makeChecker, observeEvent } from '../../src/properties/checker.ts';
 import { forkEnsemble, type Ensemble } from '../../src/ensemble/ensemble.ts';
 import { runNext } from '../../src/kernel/run.ts';
-import { contentOf, hashOf, openSwarm, playSwarm } from '../support/swarm-world.ts';
+import { makeChecker, observeEvent } from '../../src/properties/checker.ts';
 import { repeats } from '../support/sample.ts';
+import { contentOf, hashOf, openSwarm, playSwarm } from '../support/swarm-world.ts';
 
 /** Returns the seeds of a range, of which CI tries the first two. */
-const seeds = (first: number, last: number): number[] => Array.from({ length: repeats(last + 1 - first, 2) }, (_, i) => first + i);
+const seeds = (first: number, last: number): number[] =>
+  Array.from({ length: repeats(last + 1 - first, 2) }, (_, i) => first + i);
 
 /** Draws a number below `n` for the `i`-th choice that this test makes for a seed. */
 function pick(seed: number, i: number, n: number): number {
@@ -56,6 +57,7 @@ test('a fork and its original both continue exactly like an unforked run', () =>
       playSwarm(original, pick(seed, i, whole.events));
       forks.push(forkEnsemble(original));
     }
+
     // One fork runs before the original and the others after it. Forks of forks must give the same run too.
     const [first, ...others] = forks;
     for (const fork of [first, original, ...others, ...others.map((each) => forkEnsemble(each))]) {

@@ -2,8 +2,8 @@
 
 import { expect, test } from 'vitest';
 import type { Ensemble } from '../../src/ensemble/ensemble.ts';
-import { contentOf, hashOf, openSwarm } from '../support/swarm-world.ts';
 import { playTurns, recordTurns } from '../support/schedule.ts';
+import { contentOf, hashOf, openSwarm } from '../support/swarm-world.ts';
 
 const EVENTS = 2500;
 

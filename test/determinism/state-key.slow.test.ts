@@ -5,11 +5,11 @@ import { expect, test } from 'vitest';
 import { forkEnsemble, type Ensemble } from '../../src/ensemble/ensemble.ts';
 import { choiceNamed, type Choice } from '../../src/kernel/enabled-events.ts';
 import { choose, runNext } from '../../src/kernel/run.ts';
-import { stateKey } from '../support/state-key.ts';
 import type { World } from '../../src/kernel/world.ts';
-import { essenceOf, openSwarm, playSwarm, type Memo } from '../support/swarm-world.ts';
 import { choices } from '../support/choices.ts';
 import { repeats } from '../support/sample.ts';
+import { stateKey } from '../support/state-key.ts';
+import { essenceOf, openSwarm, playSwarm, type Memo } from '../support/swarm-world.ts';
 
 test('state keys and state contents map one to one across thousands of states of random runs', () => {
   const contentOfKey = new Map<string, string>();
@@ -31,6 +31,7 @@ test('state keys and state contents map one to one across thousands of states of
       keyOfContent.set(content, key);
     }
   }
+
   expect(states).toBe(500 * seeds);
   // Some events change only times, such as a tick in which nothing is due. Their states have equal keys.
   expect(contentOfKey.size).toBeGreaterThan(0.9 * states);
@@ -49,12 +50,20 @@ test('the key of a state does not depend on what was hashed before', () => {
 });
 
 test('two events that are due now on different nodes reach the same state in either order', () => {
-  const { pairs } = comparePairs(1, repeats(40, 8), (a, b, now) => isLocal(a) && isLocal(b) && a.at <= now && b.at <= now);
+  const { pairs } = comparePairs(
+    1,
+    repeats(40, 8),
+    (a, b, now) => isLocal(a) && isLocal(b) && a.at <= now && b.at <= now,
+  );
   expect(pairs).toBeGreaterThan(repeats(500, 100));
 });
 
 test('events at different times also commute, unless the time decides a send or goes into a transaction or session ID', () => {
-  const { pairs } = comparePairs(1, repeats(16, 4), (a, b) => isLocal(a) && isLocal(b) && a.at !== b.at && !tellsTime(a) && !tellsTime(b));
+  const { pairs } = comparePairs(
+    1,
+    repeats(16, 4),
+    (a, b) => isLocal(a) && isLocal(b) && a.at !== b.at && !tellsTime(a) && !tellsTime(b),
+  );
   expect(pairs).toBeGreaterThan(repeats(500, 100));
 });
 
@@ -83,7 +92,11 @@ function nodeOf(name: string): string {
 }
 
 /** Runs pairs of possible events on different nodes in both orders, at many points of fine runs. */
-function comparePairs(first: number, last: number, isWanted: (a: Choice, b: Choice, now: number) => boolean): { pairs: number } {
+function comparePairs(
+  first: number,
+  last: number,
+  isWanted: (a: Choice, b: Choice, now: number) => boolean,
+): { pairs: number } {
   let pairs = 0;
   for (let seed = first; seed <= last; seed++) {
     const run = openSwarm(seed, { mode: 'fine' });
@@ -91,14 +104,18 @@ function comparePairs(first: number, last: number, isWanted: (a: Choice, b: Choi
       playSwarm(run, run.world.events + 40);
       const near = choices(run.world).filter(({ at }) => at <= run.world.now + 2000);
       for (const [i, a] of near.entries()) {
-        const b = near.slice(i + 1).find((other) => nodeOf(other.name) !== nodeOf(a.name) && isWanted(a, other, run.world.now));
+        const b = near
+          .slice(i + 1)
+          .find((other) => nodeOf(other.name) !== nodeOf(a.name) && isWanted(a, other, run.world.now));
         if (b === undefined) continue;
+
         const [ab, ba] = [inOrder(run, a, b), inOrder(run, b, a)];
         if (stateKey(ab) !== stateKey(ba)) {
           // A send that waits for a later event may find that the peer's reset has arrived in the meantime.
           if (Math.max(a.at, b.at) > run.world.now && countFailedSends(ab) !== countFailedSends(ba)) continue;
           expect(essenceOf(ba).split('\n'), `seed ${seed}: ${a.name}, ${b.name}`).toEqual(essenceOf(ab).split('\n'));
         }
+
         expect(stateKey(ba)).toBe(stateKey(ab));
         pairs += 1;
       }

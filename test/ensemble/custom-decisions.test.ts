@@ -37,6 +37,7 @@ test('elections, syncs, and commits call the containsQuorum and planSync decisio
       },
     }),
   });
+
   expect(runToEnd(run).ok).toBe(true);
   expect(requested.quorums).toBeGreaterThan(20);
   expect(requested.syncs).toBeGreaterThanOrEqual(4);

@@ -1,11 +1,12 @@
-// External connections without the gateway. They must cope with every fault that the kernel injects into servers and network.
+// External connections without the gateway. They must cope with every fault that the kernel injects into servers and
+// network.
 
 import { describe, expect, test } from 'vitest';
 import { performAction } from '../../src/actions/action.ts';
 import type { HostInput } from '../../src/base/step.ts';
-import type { TcpAction } from '../../src/ensemble/tcp-action.ts';
 import { makeEnsemble, type Ensemble } from '../../src/ensemble/ensemble.ts';
 import { makeEnsembleSpec } from '../../src/ensemble/spec.ts';
+import type { TcpAction } from '../../src/ensemble/tcp-action.ts';
 import { runUntil } from '../../src/kernel/run.ts';
 import { NO_SESSION } from '../../src/zookeeper/server/protocol.ts';
 import { startAll } from '../support/start-all.ts';
@@ -24,7 +25,9 @@ interface Received {
 type DistributiveOmit<T, K extends PropertyKey> = T extends unknown ? Omit<T, K> : never;
 
 function serving(): Received {
-  const ensemble = makeEnsemble(makeEnsembleSpec({ mode: 'coarse', outside: true, guard: true, startUs: 1_700_000_000 * SECOND }));
+  const ensemble = makeEnsemble(
+    makeEnsembleSpec({ mode: 'coarse', outside: true, guard: true, startUs: 1_700_000_000 * SECOND }),
+  );
   const { world } = ensemble;
   startAll(ensemble);
   runUntil(world, world.now + 5 * SECOND);
@@ -32,6 +35,7 @@ function serving(): Received {
   world.observe = ({ record: { node, actor, input } }) => {
     if (node === OUTSIDE && actor === 'thread' && input !== null) received.push(shortOf(input as HostInput));
   };
+
   return {
     ensemble,
     received,
@@ -89,6 +93,7 @@ describe('an external connection', () => {
     act({ type: 'tcp-hold', connection: 1 });
     act(hello);
     runFor(SECOND);
+
     // The read that was already in progress completes; the hold then stops all further ones.
     expect(received).toEqual(['dial', 'connected', 'CONNECTED']);
     act({ type: 'tcp-packet', connection: 1, packet: { type: 'OP', xid: 1, operation: { op: 'ping' } } });

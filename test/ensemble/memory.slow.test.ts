@@ -1,4 +1,5 @@
-// Measures the memory of an ensemble in objects. A million znodes and a million writes fit into one process only if this number stays small.
+// Measures the memory of an ensemble in objects. A million znodes and a million writes fit into one process only if
+// this number stays small.
 
 import { expect, test } from 'vitest';
 import { countCompletedWrites } from '../../src/cli/bench/load.ts';
@@ -36,10 +37,12 @@ function count(root: unknown): HeapSize {
   while (left.length > 0) {
     const value = left.pop();
     if (typeof value !== 'object' || value === null || seen.has(value)) continue;
+
     seen.add(value);
     if (Array.isArray(value)) places += value.length;
     for (const each of value instanceof Map ? value.values() : Object.values(value)) left.push(each);
   }
+
   return { objects: seen.size, places };
 }
 
@@ -72,6 +75,7 @@ test('a snapshot shares znodes with the tree instead of copying them', () => {
   const sizes = heapAfter({ ...load, snapCount: 400 });
   const records = sizes.places - without.places;
   expect(records).toBeGreaterThan(20_000); // Enough records for a meaningful ratio.
+
   // A snapshot may keep the old version of each changed node, and one array for every 64 records.
   expect((sizes.objects - without.objects) / records).toBeLessThan(0.2);
 });

@@ -12,50 +12,83 @@ function ask(keys: readonly string[], lines: readonly string[], clients = '[admi
 }
 
 test("an outage that didn't end is a lower bound everywhere, and its survivors' latency isn't ranked", async () => {
-  const keys = ['vary: { down: [s1, "s1, s2"] }', 'show: [app p50, app outage]', 'expect: [app has p50 below 1s, app has outage below 1h]'];
+  const keys = [
+    'vary: { down: [s1, "s1, s2"] }',
+    'show: [app p50, app outage]',
+    'expect: [app has p50 below 1s, app has outage below 1h]',
+  ];
+
   const result = await ask(keys, [WRITES, 'wait: 3s', 'kill: $down', 'wait: 8s']);
   expect(result.answer).toMatch(
     /\. With down="s1, s2", requests from "app" stopped.*% failed: CONNECTIONLOSS.* p50" latency is [\d.]+ ms \(down=s1/,
   );
+
   const [, latency, outage] = result.table[2]!;
   expect(`${latency}, ${outage}`).toMatch(/ms \(\d+% failed\), at least (9\.9|10\.0) s$/);
   expect(result.csv()).toContain(`app outage ${outage}`);
   expect(result.svg('app outage')).toContain(`>${outage}<`);
   expect(result.runs.map(({ unmet }) => unmet.length)).toEqual([0, 2]);
-  expect(result.runs.map(({ atLeast }) => atLeast['app outage'])).toEqual([undefined, result.runs[1]!.measurements['app outage']]);
+  expect(result.runs.map(({ atLeast }) => atLeast['app outage'])).toEqual([
+    undefined,
+    result.runs[1]!.measurements['app outage'],
+  ]);
 });
 
 test.for([
   ['set /none x', /\. No request succeeded for "app" in the one run \(NONODE\)\.$/, false],
   ['[set /k x, set /none x]', /% of the requests from "app" were rejected \(NONODE\)\..* is [\d.]+ ms/, true],
 ] as const)("a rejection is named, and isn't an outage: %s", async ([commands, answer, ok]) => {
-  const result = await ask(['expect: [app has outage below 100ms]'], [WRITES.replace('set /k x', commands), 'wait: 2s']);
+  const result = await ask(
+    ['expect: [app has outage below 100ms]'],
+    [WRITES.replace('set /k x', commands), 'wait: 2s'],
+  );
   expect([result.answer, result.ok]).toEqual([expect.stringMatching(answer), ok]);
 });
 
-test.for([[[]], [['restart: leader', 'wait: 3s']]])('lost writes come first, even if the epochs start over (%j)', async ([before]) => {
-  const lines = [...before!, WRITES.replace(' }', ', for: 2s }'), 'wait: 4s', 'kill: all', 'wipe: all', 'start: all'];
-  const { answer, table, runs } = await ask(['show: [app p50]'], lines);
-  expect(runs[0]!.violated).toContain('I-LOSS');
-  expect(answer).toMatch(/^10 confirmed writes were lost/);
-  expect(table.map((row) => row.at(-1))).toEqual(['app lost', '10']);
-});
+test.for([[[]], [['restart: leader', 'wait: 3s']]])(
+  'lost writes come first, even if the epochs start over (%j)',
+  async ([before]) => {
+    const lines = [...before!, WRITES.replace(' }', ', for: 2s }'), 'wait: 4s', 'kill: all', 'wipe: all', 'start: all'];
+    const { answer, table, runs } = await ask(['show: [app p50]'], lines);
+    expect(runs[0]!.violated).toContain('I-LOSS');
+    expect(answer).toMatch(/^10 confirmed writes were lost/);
+    expect(table.map((row) => row.at(-1))).toEqual(['app lost', '10']);
+  },
+);
 
 test('a first connection counts only if a fault delays it', async () => {
   const keys = ['vary: { fault: [say, pause] }', 'seeds: 1..3', 'expect: [app has outage below 50ms]'];
-  const { runs } = await ask(keys, [WRITES, '$fault: all', 'wait: 2s', 'calm: all', 'wait: 2s'], '[admin, { name: app, count: 5 }]');
+  const { runs } = await ask(
+    keys,
+    [WRITES, '$fault: all', 'wait: 2s', 'calm: all', 'wait: 2s'],
+    '[admin, { name: app, count: 5 }]',
+  );
   expect(runs.map(({ ok }) => ok)).toEqual([true, true, true, false, false, false]);
   expect(Math.max(...runs.slice(0, 3).map(({ measurements }) => measurements['app p99']!))).toBeLessThan(50);
 });
 
 test("a recipe's backlog is latency only if the first connection didn't cause it", async () => {
   const lines = ['workload: { clients: app, do: [lock /k, unlock /k], rate: $rate, for: 1.5s }', 'wait: 2s'];
-  const { runs } = await ask(['vary: { rate: [10/s, 400/s] }', 'seeds: 1..3'], lines, '[admin, { name: app, count: 3 }]');
-  expect(runs.map(({ measurements }) => measurements['app p99']! > 300)).toEqual([false, false, false, true, true, true]);
+  const { runs } = await ask(
+    ['vary: { rate: [10/s, 400/s] }', 'seeds: 1..3'],
+    lines,
+    '[admin, { name: app, count: 3 }]',
+  );
+  expect(runs.map(({ measurements }) => measurements['app p99']! > 300)).toEqual([
+    false,
+    false,
+    false,
+    true,
+    true,
+    true,
+  ]);
 });
 
 test("a count that isn't final says so everywhere", async () => {
-  const result = await ask(['vary: { wait: [1s, 30s] }', 'expect: [elections below 9]'], ['cut: leader > followers', 'wait: $wait']);
+  const result = await ask(
+    ['vary: { wait: [1s, 30s] }', 'expect: [elections below 9]'],
+    ['cut: leader > followers', 'wait: $wait'],
+  );
   expect(result.runs.map(({ notFinal }) => notFinal)).toEqual([['elections'], []]);
   expect(result.csv()).toMatch(/,not final\n.*,elections\n.*,\n$/);
 });
@@ -73,6 +106,7 @@ test("each command of a list is measured, in CSV columns after 0.4.0's", async (
     lines,
     '[admin, { name: app, count: 10 }]',
   );
+
   expect(result.runs[0]!.unmet).toEqual([]);
   expect(result.table[0]).toEqual(['app p50', 'app.lock p50', 'app.unlock p50']);
   expect(result.csv()).toMatch(/app lost,elections,passed,problems,trace hash,.*app\.lock p50/);
@@ -91,13 +125,22 @@ test('show takes mntr values', async () => {
 
 test('a standalone server can lose writes too', async () => {
   const keys = ['vary: { force: [true, false] }', 'ensemble: { servers: 1, forceSync: $force }'];
-  const { answer } = await ask(keys, [WRITES.replace(' }', ', for: 2s }'), 'wait: 4s', 'power-loss: all', 'start: all']);
+  const { answer } = await ask(keys, [
+    WRITES.replace(' }', ', for: 2s }'),
+    'wait: 4s',
+    'power-loss: all',
+    'start: all',
+  ]);
   expect(answer).toBe('10 confirmed writes were lost with force=false.');
 });
 
 test('a link from 0.4.0 opens the text that a built-in experiment had then', () => {
-  const names = ['&v=1-0.4.0', '&v=1-0.5.0', ''].map((version) => readPackedLink(`#s=experiments/failover${version}`)?.scenario);
-  expect(names).toEqual(['earlier/failover-experiment', 'experiments/failover', 'experiments/failover'].map((name) => ({ name })));
+  const names = ['&v=1-0.4.0', '&v=1-0.5.0', ''].map(
+    (version) => readPackedLink(`#s=experiments/failover${version}`)?.scenario,
+  );
+  expect(names).toEqual(
+    ['earlier/failover-experiment', 'experiments/failover', 'experiments/failover'].map((name) => ({ name })),
+  );
 });
 
 test("the answer says when a time isn't what the script meant to measure", async () => {
@@ -106,7 +149,11 @@ test("the answer says when a time isn't what the script meant to measure", async
 });
 
 test('every output has the warnings of the runs, and those about the variables', async () => {
-  const result = await ask(['vary: { size: [1,000] }'], ['say: $size', 'wait: 2s'], '[admin, { name: app, timeout: 5min }]');
+  const result = await ask(
+    ['vary: { size: [1,000] }'],
+    ['say: $size', 'wait: 2s'],
+    '[admin, { name: app, timeout: 5min }]',
+  );
   expect(result.warnings.map(({ kind }) => kind)).toEqual(['misread', 'timeout-changed']);
   for (const text of [result.csv(), result.svg()]) expect(text).toContain('maxSessionTimeout');
 });
@@ -120,7 +167,11 @@ test('a loss that no leader has seen yet meets no limit', async () => {
     [true, 0],
     [false, 1],
   ]);
-  expect((await ask(keys, [...lines, 'recover: all'])).answer).toMatch(/^\d+ confirmed writes were lost with sync=false/);
+
+  expect((await ask(keys, [...lines, 'recover: all'])).answer).toMatch(
+    /^\d+ confirmed writes were lost with sync=false/,
+  );
+
   expect((await ask(keys, [...lines, 'wipe: all'])).answer).toMatch(/may have been lost in every run/);
 });
 
@@ -129,7 +180,10 @@ test.for([
   ['app expired', 'kill: app'],
   ['app expired', 'pause: app'],
 ])('a limit on %s gets a warning while a timeout is running (%s)', async ([name, fault]) => {
-  const { runs } = await ask(['vary: { w: [1s, 30s] }', `expect: [${name} below 1]`], [WRITES, 'wait: 2s', fault!, 'wait: $w']);
+  const { runs } = await ask(
+    ['vary: { w: [1s, 30s] }', `expect: [${name} below 1]`],
+    [WRITES, 'wait: 2s', fault!, 'wait: $w'],
+  );
   expect(runs.map(({ ok, warnings }) => [ok, warnings.map(({ kind }) => kind)])).toEqual([
     [true, ['unfinished']],
     [false, []],
@@ -137,8 +191,14 @@ test.for([
 });
 
 test("requests that still succeed haven't stopped", async () => {
-  const { answer, table } = await ask(['show: [app errors]'], [WRITES.replace('set /k x', 'get /k'), 'wait: 2s', 'cut: s3 > s1, s3 > s2']);
-  expect([answer, table[1]]).toEqual([expect.stringContaining('ended before the fault showed'), ['0 so far', 'in 0 of 1']]);
+  const { answer, table } = await ask(
+    ['show: [app errors]'],
+    [WRITES.replace('set /k x', 'get /k'), 'wait: 2s', 'cut: s3 > s1, s3 > s2'],
+  );
+  expect([answer, table[1]]).toEqual([
+    expect.stringContaining('ended before the fault showed'),
+    ['0 so far', 'in 0 of 1'],
+  ]);
 });
 
 test('a client that a connection limit locks out has an outage', async () => {

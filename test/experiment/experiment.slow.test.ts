@@ -1,4 +1,5 @@
-// Parsing an experiment, and summarizing runs with made-up values: the table, the answer, the findings, the exports, and the plots.
+// Parsing an experiment, and summarizing runs with made-up values: the table, the answer, the findings, the exports,
+// and the plots.
 
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
@@ -56,7 +57,12 @@ const anyRows = fc.array(fc.array(seconds, { minLength: 3, maxLength: 3 }), { mi
 
 describe('parsing', () => {
   test('runs the seeds in rounds across all settings', () => {
-    expect(EXPERIMENT.settings.map(({ values }) => values.join(' '))).toEqual(['kill 2s', 'kill 500ms', 'pause 2s', 'pause 500ms']);
+    expect(EXPERIMENT.settings.map(({ values }) => values.join(' '))).toEqual([
+      'kill 2s',
+      'kill 500ms',
+      'pause 2s',
+      'pause 500ms',
+    ]);
     const keys = Array.from({ length: countRuns(EXPERIMENT) }, (_, i) => runKeyAt(EXPERIMENT, i));
     expect(keys.map(({ setting, seed }) => `${setting}${seed}`).join(' ')).toBe('01 11 21 31 02 12 22 32 03 13 23 33');
   });
@@ -99,9 +105,14 @@ describe('the answer', () => {
 
   test('is about the first entry of show, even if another has an expectation or differs', () => {
     const text = TEXT.replace('[recovery]', '[elections, recovery]');
-    const main = (own: string, ...rows: number[][]): string => mainMeasurement(summarize(parseExperiment(own, 'x'), outcomesOf(rows)));
+    const main = (own: string, ...rows: number[][]): string =>
+      mainMeasurement(summarize(parseExperiment(own, 'x'), outcomesOf(rows)));
     const unexpected = text.slice(0, text.indexOf('expect:'));
-    expect([main(text, [1], [1]), main(unexpected, [1], [2]), main(unexpected, [1], [1])]).toEqual(['elections', 'elections', 'elections']);
+    expect([main(text, [1], [1]), main(unexpected, [1], [2]), main(unexpected, [1], [1])]).toEqual([
+      'elections',
+      'elections',
+      'elections',
+    ]);
   });
 
   test('claims a difference only if two ranges are apart, and compares only settings that differ in one variable', () => {
@@ -113,8 +124,11 @@ describe('the answer', () => {
         const isApart = sorted.some((a) => sorted.some((b) => a[2]! < b[0]!));
         expect(isApart || /too few to tell|in every setting|over 60/.test(answer)).toBe(true);
         if (new Set(medians).size === 1) return;
+
         const highest = medians.lastIndexOf(Math.max(...medians));
-        const [top, otherFault, otherTick] = [0, 2, 1].map((flip) => `${medians[highest ^ flip]}.0 s`.replace('Infinity', 'over 60'));
+        const [top, otherFault, otherTick] = [0, 2, 1].map((flip) =>
+          `${medians[highest ^ flip]}.0 s`.replace('Infinity', 'over 60'),
+        );
         expect(answer).toContain(` ${top} (fault=${highest < 2 ? 'kill' : 'pause'}, tick=`);
         expect(answer).toContain(`that ${otherFault} (fault=${highest < 2 ? 'pause' : 'kill'}) or ${otherTick} (tick=`);
       }),
@@ -126,7 +140,11 @@ const repeat = (count: number, value: number): number[] => Array.from({ length: 
 
 describe('the seeds', () => {
   test.for([
-    [repeat(30, 1), [...repeat(21, 1.1), ...repeat(9, 10)], /groups: 9 of 30 runs took 10.0 s, and the rest took 1.1 s\.$/],
+    [
+      repeat(30, 1),
+      [...repeat(21, 1.1), ...repeat(9, 10)],
+      /groups: 9 of 30 runs took 10.0 s, and the rest took 1.1 s\.$/,
+    ],
     [[1, 1, 1, 20, 20], repeat(5, 19), /5 seeds are too few/],
     [repeat(5, 1), repeat(5, 1.2), /tick=2s\)\.$/],
     [[...repeat(6, 1), ...repeat(4, 2)], [...repeat(4, 0.9), ...repeat(6, 1.1)], /no clear difference/],
@@ -180,7 +198,13 @@ describe('the results', () => {
       [1, 2, 3],
       [4, 11],
     ]);
-    const runs = [a!, { ...b!, violated: ['I-LOSS'] }, { ...c!, inconclusive: ['I-LIN'] }, crashedOutcome(d!, new Error('boom')), e!];
+    const runs = [
+      a!,
+      { ...b!, violated: ['I-LOSS'] },
+      { ...c!, inconclusive: ['I-LIN'] },
+      crashedOutcome(d!, new Error('boom')),
+      e!,
+    ];
     const findings = listRemarks(summarize(EXPERIMENT, runs));
     expect(
       findings.map(({ text, occurrences }) => [
@@ -199,11 +223,16 @@ describe('the results', () => {
   test("keep users' text as text in CSV and SVG", () => {
     const experiment = parseExperiment(`name: a <b> & c\nvary: { x: ['=1+1, "<i>"'] }\nscript: [say: $x]`, 'x');
     const summary = summarize(experiment, [
-      { ...outcomesOf([[1]])[0]!, measurements: [{ name: 'elections', kind: 'count' as const, unit: 'count', value: 2 }] },
+      {
+        ...outcomesOf([[1]])[0]!,
+        measurements: [{ name: 'elections', kind: 'count' as const, unit: 'count', value: 2 }],
+      },
     ]);
+
     expect(formatCsv(summary)).toBe(
       `x,seed,elections,passed,problems,trace hash,unfinished,error names,warnings,not final\n"'=1+1, ""<i>""",1,2,true,,,,,,\n`,
     );
+
     const svg = formatExperimentSvg(summary, 'elections', null);
     expect(svg).toContain('a &lt;b&gt; &amp; c');
     expect(svg).not.toMatch(/<[bi]>/);
@@ -215,7 +244,13 @@ describe('the plots', () => {
     fc.assert(
       fc.property(anyRows, fc.integer({ min: 300, max: 1200 }), fc.boolean(), (rows, width, isCompact) => {
         const plot = layOutSpread(summaryOf(...rows), 'recovery', { width, isCompact });
-        const dots = plot.points.map(({ x, y, marker, run }) => ({ x, y, marker, value: run.measurements[0]!.value ?? Infinity }));
+        const dots = plot.points.map(({ x, y, marker, run }) => ({
+          x,
+          y,
+          marker,
+          value: run.measurements[0]!.value ?? Infinity,
+        }));
+
         expect(dots).toHaveLength(12);
         expect(dots.filter(({ x, y }) => !(x > 0 && x < width && y > 0 && y < plot.height))).toEqual([]);
         expect(dots.filter((a) => dots.some((b) => a.value < b.value && a.x >= b.x))).toEqual([]);
@@ -227,7 +262,9 @@ describe('the plots', () => {
   });
 
   test('use a logarithm that agrees with the built-in one', () => {
-    fc.assert(fc.property(fc.double({ min: 1, max: 1e13, noNaN: true }), (x) => Math.abs(log10(x) - Math.log10(x)) < 1e-4));
+    fc.assert(
+      fc.property(fc.double({ min: 1, max: 1e13, noNaN: true }), (x) => Math.abs(log10(x) - Math.log10(x)) < 1e-4),
+    );
   });
 });
 

@@ -3,7 +3,8 @@ import { runExperiment } from '../../src/index.ts';
 import { zablab } from '../support/command-line.ts';
 
 const LIMIT = 'up below 1ms';
-const scenario = (expected: string): string => `name: a\nscript: [{ until: all serving, measure: up }]\nexpect: [${expected}]\n`;
+const scenario = (expected: string): string =>
+  `name: a\nscript: [{ until: all serving, measure: up }]\nexpect: [${expected}]\n`;
 const run = (expected: string) => zablab(['run', '-'], { stdin: scenario(expected) });
 
 test('a run reports a limit under may-miss, which excuses nothing else', async () => {
@@ -17,6 +18,9 @@ test('a run reports a limit under may-miss, which excuses nothing else', async (
 });
 
 test('an experiment lists the miss and passes, unless it also expects the limit', async () => {
-  expect(await runExperiment(scenario(`may-miss: ${LIMIT}`))).toMatchObject({ ok: true, runs: [{ ok: true, unmet: [LIMIT] }] });
+  expect(await runExperiment(scenario(`may-miss: ${LIMIT}`))).toMatchObject({
+    ok: true,
+    runs: [{ ok: true, unmet: [LIMIT] }],
+  });
   expect((await runExperiment(scenario(`may-miss: ${LIMIT}, ${LIMIT}`))).ok).toBe(false);
 });

@@ -1,26 +1,34 @@
 // An experiment answers the question that its file asks, with or without a workload.
 
+import { execFileSync } from 'node:child_process';
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { runExperiment } from '../../src/library/run-experiment.ts';
 import { zablab } from '../support/command-line.ts';
 import { newFolder } from '../support/folder.ts';
 import { runText } from '../support/run-text.ts';
-import { execFileSync } from 'node:child_process';
-import { writeFileSync } from 'node:fs';
-import { join } from 'node:path';
 
 const textOf = (keys: string[], lines: string[]): string =>
   ['name: Why?', ...keys, 'script:', ...['until: all serving', ...lines].map((line) => `  - ${line}`)].join('\n');
 const ask = (keys: string[], lines: string[]) => runExperiment(textOf(keys, lines));
 const measure = async (keys: string[], lines: string[]) => (await ask(keys, lines)).runs[0]!.measurements;
 
-test.for(['s1', 's1, s2', 's1, s2, s3'])('after killing %s, the result names exactly the sizes that have no quorum', async (dead) => {
-  const { answer, runs } = await ask(['vary: { size: [3, 4, 5, 7] }', 'ensemble: { servers: $size }'], [`kill: ${dead}`, 'wait: 15s']);
-  const lost = [3, 4, 5, 7].filter((size) => 2 * dead.split(',').length >= size);
-  expect(runs.filter(({ leader }) => leader === null).map(({ values }) => Number(values['size']))).toEqual(lost);
-  expect(answer).toMatch(lost.length === 0 ? 'No line failed in any run.' : `With size=${lost.join(' or ')}, the ensemble ended without`);
-});
+test.for(['s1', 's1, s2', 's1, s2, s3'])(
+  'after killing %s, the result names exactly the sizes that have no quorum',
+  async (dead) => {
+    const { answer, runs } = await ask(
+      ['vary: { size: [3, 4, 5, 7] }', 'ensemble: { servers: $size }'],
+      [`kill: ${dead}`, 'wait: 15s'],
+    );
+    const lost = [3, 4, 5, 7].filter((size) => 2 * dead.split(',').length >= size);
+    expect(runs.filter(({ leader }) => leader === null).map(({ values }) => Number(values['size']))).toEqual(lost);
+    expect(answer).toMatch(
+      lost.length === 0 ? 'No line failed in any run.' : `With size=${lost.join(' or ')}, the ensemble ended without`,
+    );
+  },
+);
 
 test('a failed expectation comes first, then the state that is left, and then the first entry of show', async () => {
   const keys = ['vary: { fault: [resume, isolate] }', 'show: [elections]', 'expect: [all serving]'];
@@ -28,6 +36,7 @@ test('a failed expectation comes first, then the state that is left, and then th
   expect(answer).toMatch(
     /^The expectation "all serving" failed with fault=isolate \(.*\)\. With fault=isolate, s1 is still outside.*cut off.* "elections" count is 0/,
   );
+
   expect(table.map((row) => row.at(-1))).toEqual(['all serving', 'no failure', 'failed in 1 of 1']);
   expect(runs.map(({ outsideQuorum }) => outsideQuorum)).toEqual([[], ['s1']]);
 });
@@ -67,7 +76,9 @@ test.for([
 
 test('without show, a short failover is answered with its outage', async () => {
   const lines = ['workload: { clients: app, do: get /, rate: 5/s }', 'wait: 3s', 'restart: leader', 'wait: 3s'];
-  expect((await ask(['preset: 3.9.5', 'timing: realistic', 'clients: [app]'], lines)).answer).toMatch(/"app outage" is \d+ ms/);
+  expect((await ask(['preset: 3.9.5', 'timing: realistic', 'clients: [app]'], lines)).answer).toMatch(
+    /"app outage" is \d+ ms/,
+  );
 });
 
 test('a number gives its last, highest, or lowest value', async () => {
@@ -80,12 +91,17 @@ test('a number gives its last, highest, or lowest value', async () => {
     'leader currentEpoch': 1,
     's1 noted logged': 6,
   };
-  const lines = ['create /n 2', 'set /n 9', 'set /n 4', 'create -e /e', 'delete /e'].map((command) => `app: ${command}`);
-  expect(await measure(['clients: [app]', `show: ${JSON.stringify(Object.keys(expected))}`], lines)).toMatchObject(expected);
+  const lines = ['create /n 2', 'set /n 9', 'set /n 4', 'create -e /e', 'delete /e'].map(
+    (command) => `app: ${command}`,
+  );
+  expect(await measure(['clients: [app]', `show: ${JSON.stringify(Object.keys(expected))}`], lines)).toMatchObject(
+    expected,
+  );
 });
 
 test("a group's reports are added up", async () => {
-  const program = 'program: { a.js: "export async function w(zk) { zk.report({ n: 5 }); await zk.sleep(3000); zk.report({ n: 1 }); }" }';
+  const program =
+    'program: { a.js: "export async function w(zk) { zk.report({ n: 5 }); await zk.sleep(3000); zk.report({ n: 1 }); }" }';
   const keys = ['clients: [{ name: w, count: 2, run: w }]', program, 'show: [w n, highest w n, w1 reports n]'];
   expect(await measure(keys, ['wait: 6s'])).toMatchObject({ 'w n': 2, 'highest w n': 10, 'w1 reports n': 1 });
 });
@@ -95,7 +111,15 @@ test("idle clients' sessions are measured, and their CSV columns come last", asy
     'clients: [{ name: app, count: 4 }]',
     'show: [app expired, app disconnections, app1 disconnected, app2 disconnected, app3 disconnected]',
   ];
-  const result = await ask(keys, ['until: app is connected', 'cut-off: app1', 'disconnect: app2', 'app3: close', 'wait: 30s']);
+
+  const result = await ask(keys, [
+    'until: app is connected',
+    'cut-off: app1',
+    'disconnect: app2',
+    'app3: close',
+    'wait: 30s',
+  ]);
+
   const { measurements, atLeast } = result.runs[0]!;
   expect(measurements).toMatchObject({ 'app expired': 1, 'app disconnections': 2, 'app3 disconnected': 0 });
   expect(measurements['app2 disconnected']).toBeLessThan(2500);
@@ -116,7 +140,10 @@ test.for([
 
 test('requests that all waited for the first connection are timed from it', async () => {
   const lines = ['workload: { clients: app, do: get /, outstanding: 2, for: 20ms }', 'wait: 2s'];
-  expect((await ask(['clients: [app]', 'expect: [app has p99 below 10ms]'], lines)).runs[0]).toMatchObject({ ok: true, warnings: [] });
+  expect((await ask(['clients: [app]', 'expect: [app has p99 below 10ms]'], lines)).runs[0]).toMatchObject({
+    ok: true,
+    warnings: [],
+  });
 });
 
 test('a known cause is in the result, in place of the notices that follow from it', async () => {
@@ -125,10 +152,12 @@ test('a known cause is in the result, in place of the notices that follow from i
   const read = 'workload: { clients: app, as: reads, do: "multiread { get /k; get /k }", rate: 1/s, for: 5s }';
   const keys = ['timing: realistic', 'vary: { size: [400KB, 600KB] }', 'show: [reads errors]', 'clients: [app]'];
   writeFileSync(file, textOf(keys, ['app: create /k', fill, 'wait: 2s', read, 'wait: 10s']));
+
   // Only the built command has an experiment's threads.
   const out = execFileSync(process.execPath, ['src/cli/zablab.mjs', 'run', file, '--jobs', '1'], { encoding: 'utf8' });
   expect(out).toContain(
     "With size=600KB, requests failed with CONNECTIONLOSS, because a reply was longer than the client's own jute.maxbuffer.",
   );
+
   expect(out).not.toMatch(/Warning|Unfinished|seeds|too few/);
 });

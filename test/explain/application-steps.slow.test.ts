@@ -62,7 +62,9 @@ test('an expiry names the deleted znodes, even if a write of the session follows
     for (;;) { zk.set('/lease', 'x').catch(() => {}); await zk.sleep(1); if (zk.state !== 'CONNECTED') return; }
   }`;
   const script = [{ until: 'app is connected' }, { wait: '30ms' }, { expire: 'app' }, { wait: '1s' }];
-  expect(JSON.stringify(stepsOf(source, { script, eventually: ['app reports done 1'] }))).toContain('ZooKeeper deletes /lease');
+  expect(JSON.stringify(stepsOf(source, { script, eventually: ['app reports done 1'] }))).toContain(
+    'ZooKeeper deletes /lease',
+  );
 });
 
 const MEMBER = `export async function app(zk) { await zk.create('/me', '', { ephemeral: true }); await zk.sleep(1e6); }`;
@@ -77,7 +79,9 @@ test.for([
   [1, { 'cut-off': 'app' }, true],
 ] as const)('an expiry deletes znodes only if it commits: %i servers, %j', ([servers, fault, deletes]) => {
   const script = [{ wait: '2s' }, fault, { wait: '7s' }];
-  const text = JSON.stringify(stepsOf(MEMBER, { ensemble: { servers }, until: '9s', script, eventually: ['app reports done 1'] }));
+  const text = JSON.stringify(
+    stepsOf(MEMBER, { ensemble: { servers }, until: '9s', script, eventually: ['app reports done 1'] }),
+  );
   expect([text.includes('deletes /me'), text.includes('times out on')]).toEqual([deletes, !deletes]);
 });
 
@@ -144,24 +148,34 @@ test('a write whose reply was lost is shown with its retry', () => {
 test('a refused call says since when its receiver has been down', () => {
   const source = `export async function app(zk) { await zk.sleep(4000); await zk.call('store', 1); }
     export function store(zk) { zk.onCall(() => 1); }`;
-  expect(textOf(source, { script: [{ wait: '3s' }, { kill: 'store' }, { wait: '4s' }] })).toContain('store has been down since 3.000 s');
+  expect(textOf(source, { script: [{ wait: '3s' }, { kill: 'store' }, { wait: '4s' }] })).toContain(
+    'store has been down since 3.000 s',
+  );
 });
 
 /** Process i creates /p<i>, and waits for the znode of `targets[i]`. */
 function watchersText(targets: readonly (number | null)[], ephemeral = true): string {
   const programs = targets.map(
-    (target, i) => `export async function p${i}(zk) { await zk.create('/p${i}', '', { ephemeral: ${ephemeral} }); await zk.sleep(3000);
+    (
+      target,
+      i,
+    ) => `export async function p${i}(zk) { await zk.create('/p${i}', '', { ephemeral: ${ephemeral} }); await zk.sleep(3000);
       ${target === null ? 'await zk.sleep(1e6);' : `await zk.measure('turns', () => new Promise((done) => zk.exists('/p${target}', done)));`} }`,
   );
   return textOf(programs.join('\n'), { script: [{ wait: '6s' }, { recover: 'all' }] });
 }
 
-test.for([2, 3, 5])('a circle of %i watches names its members and each owner, but not a process that waits outside it', (size) => {
-  const members = Array.from({ length: size }, (_, i) => i + 1);
-  const text = watchersText([1, ...members.map((i) => (i % size) + 1)]);
-  expect(new Set(/Now (.*) are watching each other's/.exec(text)?.[1]?.match(/\d/g)?.map(Number))).toEqual(new Set(members));
-  for (const i of members) expect(text).toMatch(new RegExp(`exists /p${i} with a watch .* That's p${i}'s znode`));
-});
+test.for([2, 3, 5])(
+  'a circle of %i watches names its members and each owner, but not a process that waits outside it',
+  (size) => {
+    const members = Array.from({ length: size }, (_, i) => i + 1);
+    const text = watchersText([1, ...members.map((i) => (i % size) + 1)]);
+    expect(new Set(/Now (.*) are watching each other's/.exec(text)?.[1]?.match(/\d/g)?.map(Number))).toEqual(
+      new Set(members),
+    );
+    for (const i of members) expect(text).toMatch(new RegExp(`exists /p${i} with a watch .* That's p${i}'s znode`));
+  },
+);
 
 test('watches that end at an idle owner, or on znodes without an owner, are no circle', () => {
   for (const text of [watchersText([1, 2, null]), watchersText([1, 0], false)]) {
@@ -170,15 +184,18 @@ test('watches that end at an idle owner, or on znodes without an owner, are no c
   }
 });
 
-test.for(['create', 'getChildren'])('a process that queues twice after losing the reply to a %s is shown with both znodes', (op) => {
-  const source = `export async function app(zk) { await zk.sleep(4000);
+test.for(['create', 'getChildren'])(
+  'a process that queues twice after losing the reply to a %s is shown with both znodes',
+  (op) => {
+    const source = `export async function app(zk) { await zk.sleep(4000);
     for (;;) try { await zk.create('/n', '', { sequential: true, ephemeral: true }); await zk.children('/'); break; } catch {}
     await zk.measure('turns', () => new Promise((done) => zk.exists('/n0000000000', done))); }`;
-  const script = [{ wait: '3s' }, { 'lose-reply': { client: 'app', op } }, { wait: '6s' }, { recover: 'all' }];
-  expect(textOf(source, { script })).toMatch(
-    /^(?=[^]*CONNECTIONLOSS)[^]*create[sd] \/n0+\b[^]*created \/n0+1 .*still has \/n0+ [^]*its own znode/,
-  );
-});
+    const script = [{ wait: '3s' }, { 'lose-reply': { client: 'app', op } }, { wait: '6s' }, { recover: 'all' }];
+    expect(textOf(source, { script })).toMatch(
+      /^(?=[^]*CONNECTIONLOSS)[^]*create[sd] \/n0+\b[^]*created \/n0+1 .*still has \/n0+ [^]*its own znode/,
+    );
+  },
+);
 
 test("a watch on a process's own znode doesn't hide a change that it missed", () => {
   const source = `export async function writer(zk) { await zk.sleep(4000); await zk.create('/go'); await zk.set('/go', 'now'); }

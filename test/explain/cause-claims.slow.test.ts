@@ -1,4 +1,5 @@
-// Checks the facts of every cause against the trace, and its "yet" and the replays' verdicts by editing the scenario's text and running it again.
+// Checks the facts of every cause against the trace, and its "yet" and the replays' verdicts by editing the scenario's
+// text and running it again.
 
 import { expect, test } from 'vitest';
 import { chainOf } from '../../src/explain/line/cause.ts';
@@ -17,7 +18,10 @@ import { listFailures } from './generated-failures.ts';
 
 await loadPrograms('program: app.ts');
 
-/** These are too rare for a small sample: a cause with "yet", a cut that follows a pause, the second follower of a silent leader, and a taken lock behind a fault. */
+/**
+ * These are too rare for a small sample: a cause with "yet", a cut that follows a pause, the second follower of a
+ * silent leader, and a taken lock behind a fault.
+ */
 const RARE_SEEDS = [5011, 5111, 5262, 5019];
 
 const resultsOf = (text: string) => runToEnd(openRun(parseScenario(text, 't'), {})).expectations;
@@ -41,7 +45,9 @@ test('every fact of a cause is true of the run', () => {
     listFalseFacts(text, findings.event, findings.account.cause).map((each) => `${title}: ${each}`),
   );
   expect(wrong).toEqual([]);
-  expect(failures().filter(({ findings }) => findings.account.cause !== null).length / failures().length).toBeGreaterThan(0.8);
+  expect(
+    failures().filter(({ findings }) => findings.account.cause !== null).length / failures().length,
+  ).toBeGreaterThan(0.8);
 });
 
 test('a condition is false "yet" only if a longer wait makes it true', () => {
@@ -51,14 +57,17 @@ test('a condition is false "yet" only if a longer wait makes it true', () => {
       .exec(lines[findings.place.line - 1]!)
       ?.slice(1)
       .join('');
+
     const { cause } = concludeLine(findings, { sentences: [], needed: [] });
     // After a failed request, "yet" is about the moment of that request.
     if (
       condition === undefined ||
       !/\byet\b/.test(cause ?? '') ||
       chainOf(findings.account.cause).some(({ kind }) => REWINDING.includes(kind))
-    )
+    ) {
       return [];
+    }
+
     const patient = lines.with(findings.place.line - 1, `  - { until: ${condition}, within: 3min }`).join('\n');
     return { title, cause, isTrue: resultsOf(patient).every(({ ok }) => ok) };
   });

@@ -3,9 +3,14 @@
 import { expect, test } from 'vitest';
 import { notesOf } from '../../src/actions/note.ts';
 import { readBuiltInScenario } from '../../src/cli/io/scenario-input.ts';
+import { attempt } from '../../src/cli/workers/refine-task.ts';
 import { makeNameLookup } from '../../src/ensemble/names.ts';
 import { BUG_FREE_DECISIONS } from '../../src/ensemble/spec.ts';
-import { observerWithoutRules, startChangedRunSearch, type ChangedRun } from '../../src/explain/changed-run/changed-run.ts';
+import {
+  observerWithoutRules,
+  startChangedRunSearch,
+  type ChangedRun,
+} from '../../src/explain/changed-run/changed-run.ts';
 import { findRunDifference } from '../../src/explain/changed-run/difference.ts';
 import { observeScenario } from '../../src/explain/changed-run/observation.ts';
 import { addCustomMutation } from '../../src/mutations/custom-mutations.ts';
@@ -19,7 +24,6 @@ import { listHuntPlans } from '../../src/search/strategies/strategy.ts';
 import { runToEnd } from '../../src/simulation/result.ts';
 import { openRun, type RunOptions } from '../../src/simulation/run-scenario.ts';
 import { describeNote } from '../../src/text/narration/narrate.ts';
-import { attempt } from '../../src/cli/workers/refine-task.ts';
 import { repeats } from '../support/sample.ts';
 
 const FORGETS_WATCHES: DecisionEdit = { layer: 'client', set: 'rearmsWatches', to: false };
@@ -32,7 +36,11 @@ function bugOf(edit: DecisionEdit, isSealed = false): string {
 }
 
 /** Checks only an invariant that these changes keep. */
-function changedRun(more: Partial<HuntSettings>, [first, last]: [number, number], minimizes = false): ChangedRun | null {
+function changedRun(
+  more: Partial<HuntSettings>,
+  [first, last]: [number, number],
+  minimizes = false,
+): ChangedRun | null {
   const settings: HuntSettings = {
     preset: 'fixed',
     mutations: [],
@@ -42,6 +50,7 @@ function changedRun(more: Partial<HuntSettings>, [first, last]: [number, number]
     ensemble: null,
     ...more,
   };
+
   const change = findOwnChange(runChunk({ settings, first, last }, { now: () => 0, supervise: (run) => run() }).totals);
   if (change === null) return null;
 
@@ -59,8 +68,14 @@ function play(repro: string, options: RunOptions) {
     const { record, now } = ensemble.world;
     const names = makeNameLookup(ensemble);
     times.add(now);
-    for (const note of notesOf(record).filter(({ type }) => CLIENT_RESULTS.has(type)))
-      told.push({ client: names.node(record.node), atUs: now, text: describeNote(note, names), isState: note.type === 'client-state' });
+    for (const note of notesOf(record).filter(({ type }) => CLIENT_RESULTS.has(type))) {
+      told.push({
+        client: names.node(record.node),
+        atUs: now,
+        text: describeNote(note, names),
+        isState: note.type === 'client-state',
+      });
+    }
   });
   return { told, times, result };
 }
@@ -69,19 +84,27 @@ function expectTrueClaims({ repro, difference, firstEvent }: ChangedRun): void {
   const { client, changed, unchanged, isAfterShift } = difference;
   const [mine, theirs] = [play(repro, {}), play(repro, { mutations: [] })];
   const resultsOf = ({ told }: typeof mine, name: string, before = Infinity): string[] =>
-    told.flatMap((each) => (each.client === name && each.atUs < before && !each.isState ? each.text.replaceAll(/(c\d)-\d+/g, '$1') : []));
+    told.flatMap((each) =>
+      each.client === name && each.atUs < before && !each.isState ? each.text.replaceAll(/(c\d)-\d+/g, '$1') : [],
+    );
+
   const start = Math.min(changed?.atUs ?? Infinity, unchanged?.atUs ?? Infinity);
   for (const name of new Set(mine.told.map((each) => each.client))) {
     const [one, other] = [mine, theirs].map((run) => resultsOf(run, name, client === null ? Infinity : start));
     expect(one!.slice(0, other!.length), `what ${name} got before`).toEqual(other!.slice(0, one!.length));
   }
+
   if (client === null) {
     expect(mine.result.traceHash).not.toBe(theirs.result.traceHash);
     expect([mine.times.has(changed!.atUs), theirs.times.has(unchanged!.atUs)]).toEqual([true, true]);
     return;
   }
 
-  expect([mine.times.has(firstEvent!.changed!.atUs), theirs.times.has(firstEvent!.unchanged!.atUs)]).toEqual([true, true]);
+  expect([mine.times.has(firstEvent!.changed!.atUs), theirs.times.has(firstEvent!.unchanged!.atUs)]).toEqual([
+    true,
+    true,
+  ]);
+
   expect(firstEvent?.changed).not.toEqual(firstEvent?.unchanged);
 
   const [one, other] = [mine, theirs].map(({ told }) => told.filter((each) => each.client === client));
@@ -90,7 +113,8 @@ function expectTrueClaims({ repro, difference, firstEvent }: ChangedRun): void {
   const places = [...one!.keys(), one!.length].filter((i) => isAt(one![i], changed) && isAt(other![i], unchanged));
   expect(places, 'both sentences are at the same place in what the client saw').not.toEqual([]);
   expect(changed?.text).not.toBe(unchanged?.text);
-  const timesBefore = ({ told }: typeof mine): string => String(told.filter(({ atUs }) => atUs < start).map(({ atUs }) => atUs));
+  const timesBefore = ({ told }: typeof mine): string =>
+    String(told.filter(({ atUs }) => atUs < start).map(({ atUs }) => atUs));
   expect(isAfterShift).toBe(timesBefore(mine) !== timesBefore(theirs));
 }
 
@@ -144,9 +168,16 @@ test("a sealed bug has no run to show, and stays on in both runs of another chan
 
 test("a change that alters only a seed's second run is counted and shown", () => {
   const { voteBeats } = BUG_FREE_DECISIONS.zab;
-  const withLowId = <T extends { leader: number }>(vote: T): T => ({ ...vote, leader: vote.leader > 99 ? -vote.leader : vote.leader });
-  const mutations = [bugOf({ layer: 'zab', set: 'voteBeats', to: (one, other) => voteBeats(withLowId(one), withLowId(other)) })];
-  const hasLargeId = (seed: number): boolean => /"sid":"\d{3}"/.test(JSON.stringify(listHuntPlans('thorough', seed)[1]?.head ?? ''));
+  const withLowId = <T extends { leader: number }>(vote: T): T => ({
+    ...vote,
+    leader: vote.leader > 99 ? -vote.leader : vote.leader,
+  });
+
+  const mutations = [
+    bugOf({ layer: 'zab', set: 'voteBeats', to: (one, other) => voteBeats(withLowId(one), withLowId(other)) }),
+  ];
+  const hasLargeId = (seed: number): boolean =>
+    /"sid":"\d{3}"/.test(JSON.stringify(listHuntPlans('thorough', seed)[1]?.head ?? ''));
   const seed = Array.from({ length: 200 }, (_, i) => i + 1).find(hasLargeId)!;
   expect(changedRun({ mutations, strategy: 'varied' }, [seed, seed])).toBeNull();
 

@@ -1,4 +1,5 @@
-// Finds the decision that causes a violation. A run that drops the bug at this decision is correct; one that drops it a decision later is not.
+// Finds the decision that causes a violation. A run that drops the bug at this decision is correct; one that drops it a
+// decision later is not.
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
@@ -12,8 +13,12 @@ const read = (name: string) => {
 };
 
 test('ZOOKEEPER-4643: the decisive difference is on the server killed between saving its epoch and its log', () => {
-  const [first, decisive] = [findFirstDifference(read('zookeeper-4643')), differenceAtDecisiveEvent(read('zookeeper-4643'))];
+  const [first, decisive] = [
+    findFirstDifference(read('zookeeper-4643')),
+    differenceAtDecisiveEvent(read('zookeeper-4643')),
+  ];
   if (first === null || decisive === null) throw new Error('no difference');
+
   const { mutated, fixed } = decisive;
   expect(decisive.event).toBeGreaterThan(first.event);
   expect([first.mutated.event?.at, mutated.event?.at]).not.toContain(undefined);
@@ -23,6 +28,7 @@ test('ZOOKEEPER-4643: the decisive difference is on the server killed between sa
     result.properties.filter(({ status }) => status === 'violated').map(({ id }) => id),
   );
   expect(violated).toEqual([['I-LOSS'], []]);
+
   // Both runs have the same past up to this event. It includes the first difference from the run without the bug.
   expect(mutated.before.world.hash).toEqual(fixed.before.world.hash);
 });

@@ -23,17 +23,25 @@ function explain(text: string): Explanation {
 
 function tell(source: string): string {
   const { headline, steps, marks } = explain(source);
-  return [headline, ...steps.map(({ title, text, sequel }) => `${title}. ${text} ${sequel}`), ...marks.map(({ label }) => label)].join(
-    '\n',
-  );
+  return [
+    headline,
+    ...steps.map(({ title, text, sequel }) => `${title}. ${text} ${sequel}`),
+    ...marks.map(({ label }) => label),
+  ].join('\n');
 }
 
 test.for([
   ['numbered-by-children', /create -s \/q\/n- twice → .*\nalice calls delete \/q\/n-0000000000 → ok/],
   ['lead-when-woken', /^bob calls close /m],
-  ['log-behind-partial-record', /^s1 recovers only through 1\.2, although it had acked 1\.4[^]*can't read it back\. s3 still has 1\.4/m],
+  [
+    'log-behind-partial-record',
+    /^s1 recovers only through 1\.2, although it had acked 1\.4[^]*can't read it back\. s3 still has 1\.4/m,
+  ],
   ['ack-before-fsync', /s3 recovers only through 1\.2, although it had acked 1\.3\. s2 comes back without 1\.3 too/],
-  ['zookeeper-3598', /^A server applied a transaction twice[^]*s1 applied 1\.3 twice\. No client notices[^]*applied twice$/],
+  [
+    'zookeeper-3598',
+    /^A server applied a transaction twice[^]*s1 applied 1\.3 twice\. No client notices[^]*applied twice$/,
+  ],
   ['pr-2111', /null pointer\)\. Then s1 stops following, and doesn't serve clients until .* No client notices/],
   ['out-of-order-commit', /Later, .* \(I-LOSS\)/],
   ['zookeeper-1277', /Later, alice's set \/a 3 fails with CONNECTIONLOSS/],
@@ -59,7 +67,10 @@ script: [until: all serving,
   ann: close]`;
 
 test.for([
-  ['ann: setAcl /z world:anyone:r, ann: set /z 1', /Earlier, ann created \/unused\.[^]*calls setAcl \/z[^]*set \/z 1 → NOAUTH/],
+  [
+    'ann: setAcl /z world:anyone:r, ann: set /z 1',
+    /Earlier, ann created \/unused\.[^]*calls setAcl \/z[^]*set \/z 1 → NOAUTH/,
+  ],
   ['ann: create /z/a, ann: deleteall /z', /calls deleteall \/z → /],
   ['{ repeat: 30, do: [ann: set /z x] }', /set \/z x \(30 times\) → ok \(version 1\), and finally ok \(version 30\)/],
   [
@@ -71,7 +82,8 @@ test.for([
 });
 
 test('a run tells 20 requests, but not 21', () => {
-  const withReads = (count: number) => tell(survivorWith(Array.from({ length: count }, (_, i) => `ann: stat /k${i}`).join(',\n  ')));
+  const withReads = (count: number) =>
+    tell(survivorWith(Array.from({ length: count }, (_, i) => `ann: stat /k${i}`).join(',\n  ')));
   expect(withReads(16).match(/stat \/k/g)).toHaveLength(16);
   expect(withReads(17)).not.toContain('stat /k0');
 });
@@ -85,7 +97,9 @@ test("the servers' cards follow the parent of a sequential znode that was never 
 });
 
 function withReversedVotes(id: string, isSealed: boolean): string {
-  const edits = [{ layer: 'zab', set: 'voteBeats', to: (candidate: Vote, mine: Vote) => voteBeats(mine, candidate) }] as const;
+  const edits = [
+    { layer: 'zab', set: 'voteBeats', to: (candidate: Vote, mine: Vote) => voteBeats(mine, candidate) },
+  ] as const;
   return `mutations: ${addCustomMutation({ id, edits, carriedAs: id, isSealed }, '', BUG_FREE_DECISIONS).id}`;
 }
 
@@ -95,5 +109,7 @@ test.for([
   ['s3’s zero weight', (): string => 'ensemble: { group.1: "1:2:3", weight.3: 0 }'],
 ] as const)('a vote that %s overrides names only that cause', ([cause, settings]) => {
   const { comparisons } = frameAt(play(`name: t\n${settings()}\nscript: [wait: 2s]`, 1), NOTHING).stage.election;
-  expect(voteComparisonReason(comparisons.find(({ isByOrder }) => !isByOrder)!)).toContain(`, but ${cause} overrides them.`);
+  expect(voteComparisonReason(comparisons.find(({ isByOrder }) => !isByOrder)!)).toContain(
+    `, but ${cause} overrides them.`,
+  );
 });

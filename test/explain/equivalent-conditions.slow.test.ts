@@ -46,12 +46,15 @@ const OTHERS = [
   '2 of all are FOLLOWING; not at most 1 of all are FOLLOWING',
 ];
 const GROUPS = [
-  ...['s1', 's3', 'leader'].flatMap((server) => ON_A_SERVER.map((group) => group.split('; ').map((text) => `${text} on ${server}`))),
+  ...['s1', 's3', 'leader'].flatMap((server) =>
+    ON_A_SERVER.map((group) => group.split('; ').map((text) => `${text} on ${server}`)),
+  ),
   ...OTHERS.map((group) => group.split('; ')),
 ];
 const SEEDS = Array.from({ length: repeats(100, 6) }, (_, i) => i + 1);
 
-const textOf = (script: readonly string[], tail = ''): string => `${FAULTY_HEAD}\nscript:\n- ${script.join('\n- ')}\n${tail}`;
+const textOf = (script: readonly string[], tail = ''): string =>
+  `${FAULTY_HEAD}\nscript:\n- ${script.join('\n- ')}\n${tail}`;
 
 function explain(script: readonly string[], tail = '') {
   const scenario = parseScenario(textOf(script, tail), 't');
@@ -61,8 +64,15 @@ function explain(script: readonly string[], tail = '') {
 test.for(sampleOf(SEEDS, 3))('equivalent conditions get one verdict and one true cause, with seed %i', (seed) => {
   const text = textOf(generateFaultyScript(seed));
   const record = makeLineRecord();
-  const simulation = openSimulation(openRun(parseScenario(text, 't'), { traced: true }), (each) => recordLineEvent(record, each));
-  advanceSimulation(simulation, { events: Infinity, until: Infinity, stops: () => simulation.monitor.outcome.scriptDone });
+  const simulation = openSimulation(openRun(parseScenario(text, 't'), { traced: true }), (each) =>
+    recordLineEvent(record, each),
+  );
+  advanceSimulation(simulation, {
+    events: Infinity,
+    until: Infinity,
+    stops: () => simulation.monitor.outcome.scriptDone,
+  });
+
   const { ensemble } = simulation;
   const [scene, scope] = [makeScene(record, ensemble), scriptStateOf(ensemble.world)];
   const checked = new Set<string>();
@@ -92,7 +102,11 @@ test('an unfinished wait gets the same cause with and without "measure", whateve
     const plain = explain([...script, `{ ${wait} }`]);
     if (plain === null || plain.cause === null || !plain.line.startsWith('until')) return [];
 
-    const measured = explain([...script, `{ ${wait}, measure: took }`, 'kill: [bob, eve]', 'wait: 1s'], 'expect: [took below 1s]');
+    const measured = explain(
+      [...script, `{ ${wait}, measure: took }`, 'kill: [bob, eve]', 'wait: 1s'],
+      'expect: [took below 1s]',
+    );
+
     return { plain: plain.cause.toLowerCase(), measured: measured?.cause?.split('At that point, ')[1]?.toLowerCase() };
   });
 
@@ -112,14 +126,23 @@ test.for<[string, RegExp]>([
   ['expire: ann; wait: 1s; check: not /w has 1 children', /deleted the ephemeral znode \/w\/ann/],
   ['expire: ann; wait: 1s; check: not /w has children bob', /deleted the ephemeral znode \/w\/ann/],
   ['ann: get -w /w; ann: set /w 1; ann: set /w 2; check: not ann received exactly 1 events', /fires only once/],
-  ['eve: get -w /w; delay: { type: EVENT, by: 1s }; ann: set /w 1; wait: 100ms; check: not eve received no events', /still on its way/],
+  [
+    'eve: get -w /w; delay: { type: EVENT, by: 1s }; ann: set /w 1; wait: 100ms; check: not eve received no events',
+    /still on its way/,
+  ],
   ['kill: bob; check: /w has 1 children', /although bob was down/],
   ['check: /w has 1 children', /^2 children of \/w had been created, and none had been deleted/],
-  ['expire: ann; wait: 1s; bob: create /w/x; bob: delete /w/x; check: /w has 2 children', /deleted the ephemeral znode \/w\/ann/],
+  [
+    'expire: ann; wait: 1s; bob: create /w/x; bob: delete /w/x; check: /w has 2 children',
+    /deleted the ephemeral znode \/w\/ann/,
+  ],
   ['eve: stat -w /w/ann; kill: ann; check: eve received NodeDeleted /w/ann', LINGERS],
   ['eve: ls -w /w; kill: ann; check: eve received exactly 1 events', LINGERS],
   ['ann: get -w /w; ann: set /w 1; ann: set /w 2; check: ann received exactly 2 events', /fires only once/],
-  ['eve: addWatch /w; disconnect: eve; ann: set /w 1; wait: 3s; check: eve received exactly 1 events', /doesn't report what it missed/],
+  [
+    'eve: addWatch /w; disconnect: eve; ann: set /w 1; wait: 3s; check: eve received exactly 1 events',
+    /doesn't report what it missed/,
+  ],
   ['ann: get -w /w; ann: set -v 7 /w 1; check: ann received exactly 1 events', /had failed with BADVERSION/],
   [`${REPLAY}; check: /w has version 0`, /s1 and s2 were down/],
   [`bob: set /w x; ${REPLAY}; check: /w = x on s3`, /s3 had replayed bob's set \/w y .* uncommitted/],
@@ -130,5 +153,7 @@ test.for<[string, RegExp]>([
 
 test('a history leaves out the actions that changed nothing', () => {
   const { steps } = explain(['until: all serving', 'pause: s1', 'wait: 1s', 'resume: all', 'check: new leader'])!;
-  expect(steps.filter(({ text }) => text.includes('resumes')).map(({ subject, text }) => `${subject} ${text}`)).toEqual(['s1 resumes']);
+  expect(steps.filter(({ text }) => text.includes('resumes')).map(({ subject, text }) => `${subject} ${text}`)).toEqual(
+    ['s1 resumes'],
+  );
 });

@@ -3,20 +3,20 @@
 import { expect, test } from 'vitest';
 import { notesOf, type EventNote } from '../../src/actions/note.ts';
 import { parseZxid } from '../../src/base/zxid.ts';
-import { logView, serverView } from '../../src/ensemble/views.ts';
 import { BUG_FREE_DECISIONS } from '../../src/ensemble/spec.ts';
-import { addCustomMutation } from '../../src/mutations/custom-mutations.ts';
-import { PROPERTY_IDS, type Violation } from '../../src/properties/catalog.ts';
-import { parseScenario, type Scenario } from '../../src/scenario/parse-scenario.ts';
+import { logView, serverView } from '../../src/ensemble/views.ts';
 import { explainViolation } from '../../src/explain/explain-violation.ts';
 import { explanationText } from '../../src/explain/explanation-text.ts';
 import { earliestViolation, runToCompletion } from '../../src/explain/run-in-slices.ts';
+import type { Explanation } from '../../src/explain/steps/explanation.ts';
+import { addCustomMutation } from '../../src/mutations/custom-mutations.ts';
+import { PROPERTY_IDS, type Violation } from '../../src/properties/catalog.ts';
+import { parseScenario, type Scenario } from '../../src/scenario/parse-scenario.ts';
 import { runToEnd } from '../../src/simulation/result.ts';
 import { openRun, type RunOptions } from '../../src/simulation/run-scenario.ts';
 import { advanceSimulation, openSimulation } from '../../src/simulation/simulation.ts';
-import type { Explanation } from '../../src/explain/steps/explanation.ts';
-import { SHIPPED } from '../support/shipped-scenarios.ts';
 import { sampleWhere } from '../support/sample.ts';
+import { SHIPPED } from '../support/shipped-scenarios.ts';
 import { calloutFlaws, cardFlaws } from './picture-flaws.ts';
 import { untoldRequestFlaws } from './untold-requests.ts';
 
@@ -26,7 +26,9 @@ function read(name: string): Scenario {
 }
 
 function explain(scenario: Scenario, options: RunOptions = {}, violation?: Violation): Explanation {
-  return runToCompletion(explainViolation(scenario, options, violation ?? earliestViolation(runToEnd(openRun(scenario, options)))!));
+  return runToCompletion(
+    explainViolation(scenario, options, violation ?? earliestViolation(runToEnd(openRun(scenario, options)))!),
+  );
 }
 
 /** The note that a step's event must have if its title matches. */
@@ -72,13 +74,22 @@ function flawsOf(scenario: Scenario, { steps, marks, event: end }: Explanation):
     if (title.includes(' truncates ') && zxids.some((zxid) => has(node, zxid))) flaws.push(`"${title}" isn't true`);
     for (const [pattern, isProof] of kind === 'bug' ? [] : CLAIMS) {
       const match = pattern.exec(title);
-      const isProven = (): boolean => record.node === node && notesOf(record).some((note) => isProof(note, parseZxid(match?.[1] ?? '')));
+      const isProven = (): boolean =>
+        record.node === node && notesOf(record).some((note) => isProof(note, parseZxid(match?.[1] ?? '')));
       if (match !== null && event !== end && !isProven()) flaws.push(`"${title}" isn't true`);
     }
   }
-  for (const mark of marks)
-    if (mark.on === 'record' && mark.how === 'missing' && has(mark.node, mark.zxid) !== ['not applied', 'unreadable'].includes(mark.label))
+
+  for (const mark of marks) {
+    if (
+      mark.on === 'record' &&
+      mark.how === 'missing' &&
+      has(mark.node, mark.zxid) !== ['not applied', 'unreadable'].includes(mark.label)
+    ) {
       flaws.push(`the mark "${mark.label}" isn't true`);
+    }
+  }
+
   return flaws;
 }
 
@@ -129,23 +140,37 @@ const SAMPLED_BUGS = [
 test('every violation of every bug has a few true steps and labels with the requests that it needs, and together they cover all but two invariants', () => {
   const names = SHIPPED.flatMap(([file]) => /^scenarios\/(bugs\/.*)\.yaml$/.exec(file)?.[1] ?? []);
   const covered = new Set<string>();
-  const flaws = [...sampleWhere(names, (name) => SAMPLED_BUGS.includes(name)), 'failures/stale-sync'].flatMap((name) => {
-    const scenario = read(name);
-    const result = runToEnd(openRun(scenario));
-    const first = earliestViolation(result);
-    // A later violation is explained only if its invariant is new, which keeps the test short.
-    const wanted = result.properties.flatMap(({ id, violation }) => (violation === first || !covered.has(id) ? (violation ?? []) : []));
-    return wanted.flatMap((violation) => {
-      covered.add(violation.property);
-      const explanation = explain(scenario, {}, violation);
-      const lacksBug = violation === first && name.startsWith('bugs/') && !explanation.steps.some(({ mistake }) => mistake !== undefined);
-      const pictured = violation === first ? [...calloutFlaws(scenario, explanation), ...cardFlaws(scenario, explanation)] : [];
-      const untold = violation === first ? untoldRequestFlaws(scenario, explanation) : [];
-      return [...flawsOf(scenario, explanation), ...pictured, ...untold, ...(lacksBug ? ['no step says what the bug did'] : [])].map(
-        (flaw) => `${name} ${violation.property}: ${flaw}`,
+  const flaws = [...sampleWhere(names, (name) => SAMPLED_BUGS.includes(name)), 'failures/stale-sync'].flatMap(
+    (name) => {
+      const scenario = read(name);
+      const result = runToEnd(openRun(scenario));
+      const first = earliestViolation(result);
+
+      // A later violation is explained only if its invariant is new, which keeps the test short.
+      const wanted = result.properties.flatMap(({ id, violation }) =>
+        violation === first || !covered.has(id) ? (violation ?? []) : [],
       );
-    });
-  });
+      return wanted.flatMap((violation) => {
+        covered.add(violation.property);
+        const explanation = explain(scenario, {}, violation);
+        const lacksBug =
+          violation === first &&
+          name.startsWith('bugs/') &&
+          !explanation.steps.some(({ mistake }) => mistake !== undefined);
+
+        const pictured =
+          violation === first ? [...calloutFlaws(scenario, explanation), ...cardFlaws(scenario, explanation)] : [];
+        const untold = violation === first ? untoldRequestFlaws(scenario, explanation) : [];
+        return [
+          ...flawsOf(scenario, explanation),
+          ...pictured,
+          ...untold,
+          ...(lacksBug ? ['no step says what the bug did'] : []),
+        ].map((flaw) => `${name} ${violation.property}: ${flaw}`);
+      });
+    },
+  );
+
   expect(flaws).toEqual([]);
   // The tests of applications' hunts explain I-APP.
   expect(PROPERTY_IDS.filter((id) => !covered.has(id))).toEqual([
@@ -169,7 +194,8 @@ test.for([
   ['I-SPEC', 'zookeeper-4646'],
 ] as const)('%s is checked only on request, and its violation in %s is explained', async ([id, name]) => {
   const scenario = read(`bugs/${name}`);
-  const violationOf = (options: RunOptions) => runToEnd(openRun(scenario, options)).properties.find((each) => each.id === id)?.violation;
+  const violationOf = (options: RunOptions) =>
+    runToEnd(openRun(scenario, options)).properties.find((each) => each.id === id)?.violation;
   expect(violationOf({})).toBeUndefined();
   const explanation = explain(scenario, { check: [id] }, violationOf({ check: [id] })!);
   expect(flawsOf(scenario, explanation)).toEqual([]);
@@ -203,7 +229,11 @@ test("an explanation works in slices, so a long run doesn't block its caller", (
   expect([work.next().done, work.next().done]).toEqual([false, false]);
 });
 
-function withQuorumRule(id: string, to: (sids: readonly number[], voters: readonly number[]) => boolean, text: string): Scenario {
+function withQuorumRule(
+  id: string,
+  to: (sids: readonly number[], voters: readonly number[]) => boolean,
+  text: string,
+): Scenario {
   const bug = addCustomMutation({ id, edits: [{ layer: 'zab', set: 'containsQuorum', to }] }, '', BUG_FREE_DECISIONS);
   return parseScenario(`name: own\nmutations: ${bug.id}\n${text}`, 'own.yaml');
 }
@@ -222,7 +252,9 @@ script: [until: all serving, alice: create /a, partition: [[s1, s2${server === '
   );
   const explanation = explain(scenario);
   expect(flawsOf(scenario, explanation)).toEqual([]);
-  expect(explanation.steps.map(({ text }) => text).join(' ')).toContain('s4 still leads epoch 1, so there are two leaders.');
+  expect(explanation.steps.map(({ text }) => text).join(' ')).toContain(
+    's4 still leads epoch 1, so there are two leaders.',
+  );
 });
 
 test.for([
@@ -234,6 +266,7 @@ test.for([
     (sids, voters) => sids.length === voters.length,
     `check: I-STUCK\nclients: [{ name: alice, servers: s1 }]\nscript: [until: all serving, alice: create /a, ${lines}]`,
   );
+
   const explanation = explain(scenario);
   expect(explanation).toMatchObject({ headline, knownBugs: [] });
   expect(JSON.stringify(explanation.steps)).not.toContain('Bug: ');

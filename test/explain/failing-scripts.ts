@@ -1,4 +1,5 @@
-// Scripts that fail for ordinary reasons, each with words that its cause must contain, or null if the history proves none.
+// Scripts that fail for ordinary reasons, each with words that its cause must contain, or null if the history proves
+// none.
 
 import { parse, stringify } from 'yaml';
 import { ROWS_BY_KIND } from './failing-scripts-by-kind.ts';
@@ -36,7 +37,12 @@ const ROWS: readonly Row[] = [
     'until: all serving, alice: create /a 0, {alice: "multi { create /b; create /a }"}',
     'part of a multi that failed with NODEEXISTS',
   ],
-  ['a typo in a path', 'clients: [alice]', 'until: all serving, alice: create /config v1, {alice: get /confg, expect: v1}', 'only /config'],
+  [
+    'a typo in a path',
+    'clients: [alice]',
+    'until: all serving, alice: create /config v1, {alice: get /confg, expect: v1}',
+    'only /config',
+  ],
   [
     'a missing parent',
     'clients: [alice]\nexpect: [/a/b exists on all]',
@@ -74,7 +80,12 @@ const ROWS: readonly Row[] = [
     's1 was cut off from the leader',
   ],
   ['a paused leader', '', 'until: all serving, pause: leader, {until: new leader, within: 3s}', 'syncLimit is 10 s'],
-  ['a check during an election', '', 'until: all serving, kill: leader, wait: 50ms, check: leader elected', "hadn't elected a new leader"],
+  [
+    'a check during an election',
+    '',
+    'until: all serving, kill: leader, wait: 50ms, check: leader elected',
+    "hadn't elected a new leader",
+  ],
   ['the wrong leader', '', 'until: all serving, check: s1 is LEADING', 'a higher server ID'],
   [
     'a returning leader',
@@ -143,7 +154,12 @@ const ROWS: readonly Row[] = [
     'until: all serving, alice: create /b, {alice: enter /b 3, async: true}, {bob: enter /b 3, within: 3s}',
     'only 2 were in it',
   ],
-  ['a lock without its parent', 'clients: [alice]', 'until: all serving, {alice: lock /orders, expect: ok}', 'nothing had created /orders'],
+  [
+    'a lock without its parent',
+    'clients: [alice]',
+    'until: all serving, {alice: lock /orders, expect: ok}',
+    'nothing had created /orders',
+  ],
   [
     'a held lock',
     'clients: [alice, bob]',
@@ -205,7 +221,12 @@ const ROWS: readonly Row[] = [
     'until: all serving, alice: create /a, alice: close',
     'persistent znode',
   ],
-  ['a dead client', 'clients: [alice]', 'until: all serving, alice: create /a, kill: alice, alice: get /a', 'alice was down'],
+  [
+    'a dead client',
+    'clients: [alice]',
+    'until: all serving, alice: create /a, kill: alice, alice: get /a',
+    'alice was down',
+  ],
   [
     "an ephemeral znode's child",
     'clients: [alice]',
@@ -224,7 +245,12 @@ const ROWS: readonly Row[] = [
     'until: all serving, {repeat: 2, do: [kill: follower, wait: 1s]}, {alice: create /a, expect: ok}',
     'only 1 of the 3 voters',
   ],
-  ['a missing note', 'expect: [{trace: {note: truncated}}]', 'until: all serving, kill: leader, until: new leader', null],
+  [
+    'a missing note',
+    'expect: [{trace: {note: truncated}}]',
+    'until: all serving, kill: leader, until: new leader',
+    null,
+  ],
   [
     'a full disk',
     'clients: [{name: alice, servers: s3}]\nexpect: [same tree on all]',
@@ -256,8 +282,18 @@ const ROWS: readonly Row[] = [
     'until: all serving, wait: 1s, {until: s3 noted established, within: 2s}',
     'before this line began to wait',
   ],
-  ['an unaware leader', '', 'until: all serving, {isolate: leader, as: old}, wait: 1s, check: old is LOOKING', "hadn't noticed"],
-  ['a write during startup', 'clients: [alice]', 'alice: create /a 1, {alice: get /a, expect: "1"}', 'no server had started serving'],
+  [
+    'an unaware leader',
+    '',
+    'until: all serving, {isolate: leader, as: old}, wait: 1s, check: old is LOOKING',
+    "hadn't noticed",
+  ],
+  [
+    'a write during startup',
+    'clients: [alice]',
+    'alice: create /a 1, {alice: get /a, expect: "1"}',
+    'no server had started serving',
+  ],
   [
     'a write to a dead leader',
     'clients: [alice]',
@@ -306,7 +342,12 @@ const ROWS: readonly Row[] = [
     'until: all serving, alice: create /l, alice: lock /l, kill: alice, {bob: lock /l, within: 10s, expect: ok}',
     "hadn't expired yet",
   ],
-  ['an empty queue', 'clients: [alice]', 'until: all serving, alice: create /q, {alice: take /q, expect: ok}', 'was empty'],
+  [
+    'an empty queue',
+    'clients: [alice]',
+    'until: all serving, alice: create /q, {alice: take /q, expect: ok}',
+    'was empty',
+  ],
   [
     'an unenforced quota',
     'clients: [alice]',
@@ -319,7 +360,12 @@ const ROWS: readonly Row[] = [
     'until: alice is connected, kill: alice',
     "hadn't expired yet",
   ],
-  ['a client on another server', 'clients: [alice]\nexpect: [alice is connected to s1]', 'until: alice is connected', 'moves only when'],
+  [
+    'a client on another server',
+    'clients: [alice]\nexpect: [alice is connected to s1]',
+    'until: alice is connected',
+    'moves only when',
+  ],
   [
     'a zxid that never came',
     'clients: [alice]\nexpect: [all has applied 1.9]',
@@ -369,7 +415,12 @@ const ROWS: readonly Row[] = [
     'until: all serving, {alice: "create /a x auth::r", expect: ok}',
     "hadn't called addauth",
   ],
-  ['a TTL without its setting', 'clients: [alice]', 'until: all serving, {alice: create -t 100 /a, expect: ok}', 'extendedTypesEnabled'],
+  [
+    'a TTL without its setting',
+    'clients: [alice]',
+    'until: all serving, {alice: create -t 100 /a, expect: ok}',
+    'extendedTypesEnabled',
+  ],
   [
     'a value from two writes ago',
     'clients: [alice]',
@@ -382,7 +433,12 @@ const ROWS: readonly Row[] = [
     'until: all serving, alice: create /a, {alice: "multi { delete /a }", expect: NOTEMPTY}',
     null,
   ],
-  ['a watch on a missing znode', 'clients: [alice]', 'until: all serving, alice: create /a, {alice: addWatch /b, expect: NONODE}', null],
+  [
+    'a watch on a missing znode',
+    'clients: [alice]',
+    'until: all serving, alice: create /a, {alice: addWatch /b, expect: NONODE}',
+    null,
+  ],
   [
     'a stale listing of a deleted znode',
     'clients: [{name: alice, servers: [s3]}, {name: bob, servers: [s1]}]',
@@ -395,7 +451,12 @@ const ROWS: readonly Row[] = [
     'until: all serving, alice: create /p, alice: create /p/c, {alice: "multi { set /p x; create /p/c }", expect: ok}',
     'had created /p/c',
   ],
-  ['a znode that ZooKeeper writes', 'clients: [alice]', 'until: all serving, {alice: get /zookeeper/config, expect: x}', null],
+  [
+    'a znode that ZooKeeper writes',
+    'clients: [alice]',
+    'until: all serving, {alice: get /zookeeper/config, expect: x}',
+    null,
+  ],
   [
     'children as a YAML list',
     'clients: [alice]',
@@ -412,6 +473,8 @@ const ROWS: readonly Row[] = [
 
 /** Each script line starts a line of the text, so that a line number identifies it. */
 export const FAILING_SCRIPTS = [...ROWS, ...ROWS_BY_KIND].map(([title, head, script, cause]) => {
-  const lines = (parse(`[${script}]`) as unknown[]).map((line) => `  - ${stringify(line, { collectionStyle: 'flow', lineWidth: 0 })}`);
+  const lines = (parse(`[${script}]`) as unknown[]).map(
+    (line) => `  - ${stringify(line, { collectionStyle: 'flow', lineWidth: 0 })}`,
+  );
   return { title, cause, text: `name: t\n${head}\nscript:\n${lines.join('')}` };
 });

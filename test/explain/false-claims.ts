@@ -13,7 +13,8 @@ export const resultsOf = (text: string, seed?: string) =>
 
 /** Replaces a fault with a line that does nothing, so that the other lines keep their numbers and names. */
 export function withoutLines(text: string, numbers: readonly number[]): string {
-  const blank = (line: string): string => line.replace(/^ {2}- \{ [\w-]+: (.*), as: (\w+) \}$/, '  - { pick: $1, as: $2 }');
+  const blank = (line: string): string =>
+    line.replace(/^ {2}- \{ [\w-]+: (.*), as: (\w+) \}$/, '  - { pick: $1, as: $2 }');
   return text
     .split('\n')
     .map((line, i) => (!numbers.includes(i + 1) ? line : blank(line) === line ? '  - wait: 0s' : blank(line)))
@@ -24,9 +25,11 @@ function listFaultLines(text: string): number[] {
   const scenario = parseScenario(text, 't');
   const numbers: number[] = [];
   const follow = followLines(scenario.lines, (line, note) => {
-    const isFault = note.type === 'acted' && (faultEffectOf(note.action) === 'fault' || note.action.type === 'disconnect-client');
+    const isFault =
+      note.type === 'acted' && (faultEffectOf(note.action) === 'fault' || note.action.type === 'disconnect-client');
     if (isFault) numbers.push(line.place.line);
   });
+
   runToEnd(openRun(scenario), ({ world }) => void (notesOf(world.record).length > 0 && follow(world.record)));
   return numbers;
 }
@@ -43,9 +46,11 @@ export function listFalseClaims(text: string, { place, remarks }: LineHistory): 
       const faults = remark.includes('any fault') ? listFaultLines(text).filter((line) => line !== place.line) : named;
       return !fails(withoutLines(text, faults), /with seed (\d+)/.exec(remark)?.[1]);
     }
+
     if (remark.includes(' together')) {
       return fails(withoutLines(text, named)) || named.some((line) => !fails(withoutLines(text, [line])));
     }
+
     if (remark.includes('passes without')) return named.some((line) => fails(withoutLines(text, [line])));
     if (!remark.includes('would have passed') || !text.split('\n')[place.line - 1]!.includes('within')) return false;
     return fails(text.replace(/within: \w+/, 'within: 5min'));

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { differenceReport, differenceText } from '../../src/explain/divergence/report.ts';
 import { findFirstDifference } from '../../src/explain/divergence/first-difference.ts';
+import { differenceReport, differenceText } from '../../src/explain/divergence/report.ts';
 import { observeDecisionReads } from '../../src/mutations/observe-decisions.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { runToEnd } from '../../src/simulation/result.ts';
@@ -18,8 +18,10 @@ const sampled = sampleWhere(bugs, (name, i) => i % 8 === 0 || name === 'fsync-li
 test.for(sampled)('%s: the first differing event uses a mutated decision and is described in the report', (name) => {
   const found = findFirstDifference(read(name));
   if (found === null) throw new Error('no difference');
+
   const report = differenceReport(found);
   const decision = report.decisions[0];
+
   // A decision of the kernel about a disk may have no visible effect until a later power loss.
   if (decision?.point.startsWith('kernel.')) expect(decision.askedAt).toBeLessThanOrEqual(report.event);
   else expect(decision?.askedAt).toBe(report.event);
@@ -33,6 +35,7 @@ test.for(sampled)('%s: the first differing event uses a mutated decision and is 
 test('before the first difference both runs have the same events', () => {
   const found = findFirstDifference(read('zookeeper-4712.yaml'));
   if (found === null) throw new Error('no difference');
+
   const lines = (mutations: boolean): string[] => {
     const list: string[] = [];
     const run = openRun(read('zookeeper-4712.yaml'), mutations ? {} : { mutations: [] });
@@ -42,18 +45,25 @@ test('before the first difference both runs have the same events', () => {
     });
     return list;
   };
+
   const [left, right] = [lines(true), lines(false)];
   expect(left.slice(0, -1)).toEqual(right.slice(0, -1));
   expect(left.at(-1)).not.toBe(right.at(-1));
 });
 
 test('the outcome counts failed expectations, unless a violation tells the runs apart', () => {
-  const text = readFileSync(new URL('zookeeper-4712.yaml', folder), 'utf8').replace(/^expect:\n/m, '$&  - leader is FOLLOWING\n');
+  const text = readFileSync(new URL('zookeeper-4712.yaml', folder), 'utf8').replace(
+    /^expect:\n/m,
+    '$&  - leader is FOLLOWING\n',
+  );
+
   const report = differenceReport(findFirstDifference(parseScenario(text, 'mine.yaml'))!);
   expect(differenceText(report, null, 'outcome')).not.toContain('expectation');
 
   const harmless = { ...report, mutated: { ...report.mutated, violated: [] } };
-  expect(differenceText(harmless, null, 'outcome')).toContain('fix  no invariant is violated, but the run fails 1 expectation (');
+  expect(differenceText(harmless, null, 'outcome')).toContain(
+    'fix  no invariant is violated, but the run fails 1 expectation (',
+  );
 });
 
 test("a fix isn't blamed for a scenario that expects the bug", () => {

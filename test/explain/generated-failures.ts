@@ -6,7 +6,14 @@ import { runToEnd } from '../../src/simulation/result.ts';
 import { openRun } from '../../src/simulation/run-scenario.ts';
 
 // `<a|b>` is a choice, S and T are two different servers, and `;` separates lines.
-const ENSEMBLES = ['servers: 3', 'servers: 3', 'servers: 3, observers: 1', 'servers: 5', 'servers: 4', 'servers: 3, observers: 2'];
+const ENSEMBLES = [
+  'servers: 3',
+  'servers: 3',
+  'servers: 3, observers: 1',
+  'servers: 5',
+  'servers: 4',
+  'servers: 3, observers: 2',
+];
 const FAULTS = [
   'kill: <S|S|leader|follower|ann>',
   'kill: S; kill: T',
@@ -72,36 +79,45 @@ const PROGRAM = `program:
 
 export function generateFailure(seed: number): string {
   let draws = 0;
-  const pick = <T>(items: readonly T[]): T => items[drawBelow(makeKey(String(seed)), streamOf('failures'), draws++, items.length)]!;
+  const pick = <T>(items: readonly T[]): T =>
+    items[drawBelow(makeKey(String(seed)), streamOf('failures'), draws++, items.length)]!;
   const expand = (text: string, i = 0): string => {
     const first = pick([1, 2, 3]);
     const words: Record<string, string> = { S: `s${first}`, T: `s${(first % 3) + 1}`, NAME: `picked${i}` };
     const chosen = text.replaceAll(/<([^<>]*\|[^<>]*)>/g, (_, choices: string) => pick(choices.split('|')));
     return chosen.replaceAll(/\b(?:S|T|NAME)\b/g, (word) => words[word]!);
   };
+
   const extra = pick(['', '', 'workload', 'program']);
   const clients = [
     expand('{ name: ann, timeout: <4s|10s><|, servers: S|, servers: [S, T]> }'),
     expand('{ name: bob<|, servers: S> }'),
     ...(extra === '' ? [] : [extra === 'program' ? '{ name: w, run: w }' : 'app']),
   ];
-  const setup = 'until: all serving; bob: create /k 0; bob: create /d; bob: create /l; ann: create -e /d/e; ann: lock /l';
+
+  const setup =
+    'until: all serving; bob: create /k 0; bob: create /d; bob: create /l; ann: create -e /d/e; ann: lock /l';
   const watches = expand('<ann: get -w /k|ann: ls -w /d|ann: addWatch /k>');
   const load = extra === 'workload' ? [expand('workload: { clients: app, do: <set /d x|get /k>, rate: 5/s }')] : [];
   const request = (): string[] =>
     pick(REQUESTS)
       .split('; ')
       .map((line) => `{ ${line}, async: true }`);
+
   const faults = Array.from({ length: pick([0, 1, 1, 2, 2, 2, 3]) }, (_, i) => [
     expand(pick(FAULTS), i),
     ...(pick([true, false]) ? request() : []),
     ...pick([[], ['wait: 50ms'], ['wait: 1s'], ['wait: 6s']]),
   ]);
+
   const special = {
     program: ['w reports k <b|c>'],
     workload: ['app has <outage below 1s|errors below 1|p99 below 5ms>'],
   }[extra];
-  const condition = expand(pick([...CONDITIONS, ...(extra === 'program' ? [...special!, ...special!, ...special!] : [])]));
+
+  const condition = expand(
+    pick([...CONDITIONS, ...(extra === 'program' ? [...special!, ...special!, ...special!] : [])]),
+  );
   const endings = [`check: ${condition}`, `{ until: ${condition}, within: 3s }`, expand(pick(REPLIES))];
   const isMeasured = extra === 'workload' && pick([true, false, false]);
   const lines = [
@@ -112,6 +128,7 @@ export function generateFailure(seed: number): string {
     ...faults.flat(),
     isMeasured ? 'wait: 3s' : pick(endings),
   ];
+
   return [
     `name: Generated failure ${seed}`,
     `seed: ${seed}`,
@@ -125,12 +142,16 @@ export function generateFailure(seed: number): string {
   ].join('\n');
 }
 
-/** The generated scenarios in which a line fails and no invariant does, from this seed on. Programs must have been loaded. */
+/**
+ * The generated scenarios in which a line fails and no invariant does, from this seed on. Programs must have been
+ * loaded.
+ */
 export function* listFailures(count: number, firstSeed = 1) {
   for (let seed = firstSeed, found = 0; found < count; seed++) {
     const text = generateFailure(seed);
     const { expectations, unexpected } = runToEnd(openRun(parseScenario(text, 't'), {}));
     if (expectations.every(({ ok }) => ok) || unexpected.length > 0) continue;
+
     found += 1;
     yield { seed, text, expectations };
   }

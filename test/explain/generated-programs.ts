@@ -1,4 +1,5 @@
-// Seeded programs that keep several requests in flight, under faults. No two lines make the same request, so a packet tells its line.
+// Seeded programs that keep several requests in flight, under faults. No two lines make the same request, so a packet
+// tells its line.
 
 import { drawBelow, makeKey, streamOf } from '../../src/base/random.ts';
 
@@ -19,7 +20,8 @@ const PATHS = ['/a', '/a', '/ab', '/a/b'];
 
 export function generateProgram(seed: number): GeneratedProgram {
   let draws = 0;
-  const pick = <T>(items: readonly T[]): T => items[drawBelow(makeKey(String(seed)), streamOf('programs'), draws++, items.length)]!;
+  const pick = <T>(items: readonly T[]): T =>
+    items[drawBelow(makeKey(String(seed)), streamOf('programs'), draws++, items.length)]!;
 
   const source: string[] = [];
   const lines = new Map<string, number>();
@@ -33,7 +35,11 @@ export function generateProgram(seed: number): GeneratedProgram {
     lines.set(`${client} create /a first`, source.length);
 
     for (let burst = 0; burst < 3; burst++) {
-      source.push(`  await zk.sleep(${pick([50, 200, 400, 900])});`, `  if (zk.state === 'CLOSED') zk.open();`, '  all = [];');
+      source.push(
+        `  await zk.sleep(${pick([50, 200, 400, 900])});`,
+        `  if (zk.state === 'CLOSED') zk.open();`,
+        '  all = [];',
+      );
       for (let count = pick([2, 3, 4]); count > 0; count--) {
         const value = `v${source.length + 1}`;
         const { code, key } = pick(listRequests(pick(PATHS), value));
@@ -48,8 +54,12 @@ export function generateProgram(seed: number): GeneratedProgram {
     source.push(`  zk.assert(${pick(['true', 'true', 'false'])}, 'unexpected results');`, '}');
   }
 
-  const rules = ['lose-reply ann', 'lose-request ann', 'lose-reply bob', 'lose-request bob'].filter(() => pick([true, false, false]));
-  const losses = rules.map((rule) => rule.split(' ')).map(([verb = '', client]) => [{ [verb]: { client, skip: pick([0, 1, 2, 4]) } }]);
+  const rules = ['lose-reply ann', 'lose-request ann', 'lose-reply bob', 'lose-request bob'].filter(() =>
+    pick([true, false, false]),
+  );
+  const losses = rules
+    .map((rule) => rule.split(' '))
+    .map(([verb = '', client]) => [{ [verb]: { client, skip: pick([0, 1, 2, 4]) } }]);
   const faults = Array.from({ length: pick([0, 1, 2]) }, () => pick(listFaults(pick(CLIENTS))));
   const slow = CLIENTS.map((to) => ({ link: { from: 's1', to, latency: pick(['1ms', '50ms', '150ms']) } }));
   const rule = pick([true, true, false]) ? { always: [`/a != ${pick([...values, 'v0'])} on leader`] } : {};
@@ -68,6 +78,7 @@ export function generateProgram(seed: number): GeneratedProgram {
     eventually: [pick(['/a = never on leader', '/a has 99 children on leader'])],
     ...rule,
   });
+
   return { text, lines };
 }
 
@@ -76,7 +87,10 @@ function listRequests(path: string, value: string): Request[] {
     code: `zk.create('${target}', '${value}', ${options})`,
     key: `create ${target} ${value}`,
   });
-  const set = (version: number): Request => ({ code: `zk.set('${path}', '${value}', ${version})`, key: `setData ${path} ${value}` });
+  const set = (version: number): Request => ({
+    code: `zk.set('${path}', '${value}', ${version})`,
+    key: `setData ${path} ${value}`,
+  });
   return [
     create(path),
     create(path),
@@ -85,7 +99,10 @@ function listRequests(path: string, value: string): Request[] {
     set(-1),
     set(-1),
     set(0),
-    { code: `zk.multi([{ set: '${path}', data: '${value}' }, { create: '/a/${value}' }])`, key: `multi ${path} ${value}` },
+    {
+      code: `zk.multi([{ set: '${path}', data: '${value}' }, { create: '/a/${value}' }])`,
+      key: `multi ${path} ${value}`,
+    },
     { code: `zk.delete('${path}')`, key: `delete ${path} ` },
     { code: `zk.get('${path}')`, key: `getData ${path} ` },
   ];

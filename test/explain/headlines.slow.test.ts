@@ -1,6 +1,7 @@
 // A headline claims only the harm that the state of its run shows.
 
 import { expect, test } from 'vitest';
+import { makeNameLookup } from '../../src/ensemble/names.ts';
 import { logView } from '../../src/ensemble/views.ts';
 import { measureRun } from '../../src/experiment/outcome.ts';
 import { nodeOfSid } from '../../src/explain/steps/evidence.ts';
@@ -12,7 +13,6 @@ import { openRun } from '../../src/simulation/run-scenario.ts';
 import { zablab } from '../support/command-line.ts';
 import { everyNth, repeats } from '../support/sample.ts';
 import { SHIPPED } from '../support/shipped-scenarios.ts';
-import { makeNameLookup } from '../../src/ensemble/names.ts';
 
 const STRAY = `
 name: A stray transaction
@@ -35,6 +35,7 @@ test("a transaction is called missing only if its server hasn't both logged and 
       for (const violation of violations.filter(({ event }) => event === ensemble.world.events)) {
         const { headline, record, zxids: [zxid] = [] } = violationLabels(violation.property, violation);
         if (record !== MISSING_TXN_LABEL) continue;
+
         const { sid, leader } = violation.operands as { sid?: number; leader?: number };
         const node = nodeOfSid(ensemble, (sid ?? leader)!);
         const { agree, tail } = state.ghost.servers[node]!.line;
@@ -63,7 +64,9 @@ test("a purge that breaks Zab's rules is described as a purge", () => {
 
 test("an experiment doesn't count a stray transaction as lost data", () => {
   const [, loss] = SHIPPED.find(([name]) => name.endsWith('bugs/zookeeper-4643.yaml'))!;
-  const outcomes = [STRAY, loss].map((text) => measureRun(0, openRun(parseScenario(text.replace(/^expect:[^]*/m, ''), 'run.yaml'))));
+  const outcomes = [STRAY, loss].map((text) =>
+    measureRun(0, openRun(parseScenario(text.replace(/^expect:[^]*/m, ''), 'run.yaml'))),
+  );
   for (const { violated } of outcomes) expect(violated).toContain('I-LOSS');
   expect(outcomes.map(({ hasLostData }) => hasLostData)).toEqual([false, true]);
 });

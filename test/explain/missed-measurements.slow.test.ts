@@ -1,11 +1,16 @@
-// A missed measurement says where its time went, or what its count consists of. Each claim is checked against the run's own events.
+// A missed measurement says where its time went, or what its count consists of. Each claim is checked against the run's
+// own events.
 
 import { expect, test } from 'vitest';
 import { notesOf, type EventNote } from '../../src/actions/note.ts';
 import { explainLine } from '../../src/explain/line/explain-line.ts';
 import type { Span } from '../../src/explain/measurement/critical-path.ts';
 import type { Piece } from '../../src/explain/measurement/pieces.ts';
-import { finishMeasurementRecord, makeMeasurementRecord, recordMeasurementEvent } from '../../src/explain/measurement/record.ts';
+import {
+  finishMeasurementRecord,
+  makeMeasurementRecord,
+  recordMeasurementEvent,
+} from '../../src/explain/measurement/record.ts';
 import { splitTime } from '../../src/explain/measurement/time-split.ts';
 import { runToCompletion } from '../../src/explain/run-in-slices.ts';
 import { loadPrograms } from '../../src/library/sandbox/load-programs.ts';
@@ -41,6 +46,7 @@ function play(text: string) {
     rows.push({ at, who, actor, input: input?.type ?? '', cause, notes: [...notesOf(ensemble.world.record)] });
     recordMeasurementEvent(record, measurements, ensemble);
   });
+
   advanceSimulation(simulation, {});
   finishMeasurementRecord(record, measurements, run.ensemble, run.ensemble.world.now);
   const result = buildRunResult(run, simulation);
@@ -54,14 +60,17 @@ function isShown({ from, to, use, place }: Piece, span: Span, rows: readonly Row
   const has = (row: Row, ...types: string[]): boolean => row.notes.some(({ type }) => types.includes(type));
   const isThere = ({ who }: Row): boolean => place.includes(who);
   const endsInElection =
-    span.endEvent === null || rows.some((row) => row.at >= to && row.at <= span.to && has(row, 'established', 'serving'));
+    span.endEvent === null ||
+    rows.some((row) => row.at >= to && row.at <= span.to && has(row, 'established', 'serving'));
   const isSilent = (row: Row): boolean =>
     row.at >= to && row.notes.some((note) => 'limit' in note && JSON.stringify(note).includes('syncLimit'));
   switch (use) {
     case 'disk':
       return rows.some((row) => row.actor === 'disk' && isThere(row) && spans(row));
     case 'network':
-      return rows.some((row) => spans(row) && (rows[row.cause - 1]?.who !== row.who || ['closed', 'refused'].includes(row.input)));
+      return rows.some(
+        (row) => spans(row) && (rows[row.cause - 1]?.who !== row.who || ['closed', 'refused'].includes(row.input)),
+      );
     case 'timer':
     case 'session':
     case 'other-client':
@@ -89,8 +98,10 @@ function isShown({ from, to, use, place }: Piece, span: Span, rows: readonly Row
   }
 }
 
-const generated = (seed: number): string => formatScenario(generateScenario(seed)).replace('hardware: { data: 1MB }', '');
-const seeds = (all: number, sample: number): number[] => Array.from({ length: repeats(all, sample) }, (_, i) => 1 + i * 5);
+const generated = (seed: number): string =>
+  formatScenario(generateScenario(seed)).replace('hardware: { data: 1MB }', '');
+const seeds = (all: number, sample: number): number[] =>
+  Array.from({ length: repeats(all, sample) }, (_, i) => 1 + i * 5);
 
 test("the parts of a generated wait cover it exactly once, and the run's events show each", () => {
   const problems: string[] = [];
@@ -103,11 +114,18 @@ test("the parts of a generated wait cover it exactly once, and the run's events 
     for (const span of spans.flatMap((each) => (each && each.to > each.from ? each : []))) {
       const pieces = runToCompletion(splitTime(scenario, {}, span)).pieces.toSorted((a, b) => a.from - b.from);
       const starts = [...pieces.map(({ from }) => from), span.to];
-      if (starts.join() !== [span.from, ...pieces.map(({ to }) => to)].join()) problems.push(`seed ${seed}: a gap or an overlap`);
-      for (const piece of pieces) if (!isShown(piece, span, rows)) problems.push(`seed ${seed}: ${JSON.stringify([piece, span])}`);
+      if (starts.join() !== [span.from, ...pieces.map(({ to }) => to)].join()) {
+        problems.push(`seed ${seed}: a gap or an overlap`);
+      }
+
+      for (const piece of pieces) {
+        if (!isShown(piece, span, rows)) problems.push(`seed ${seed}: ${JSON.stringify([piece, span])}`);
+      }
+
       for (const { use } of pieces) uses.add(use);
     }
   }
+
   expect(problems).toEqual([]);
   expect([...uses]).toEqual(expect.arrayContaining(['network', 'disk', 'queue', 'timer', 'election', 'reconnect']));
 });
@@ -116,10 +134,15 @@ const usOf = (amount: string, unit: string): number => Math.round(Number(amount)
 
 /** The total, and each part with its words. */
 function readSplit(cause: string) {
-  const [, amount = '', unit = '', rest = ''] = /(?:took|unfinished after) ([\d.]+) (m?s)(.*?)(?:\. |\.$)/.exec(cause) ?? [];
+  const [, amount = '', unit = '', rest = ''] =
+    /(?:took|unfinished after) ([\d.]+) (m?s)(.*?)(?:\. |\.$)/.exec(cause) ?? [];
   const totalUs = usOf(amount, unit);
   const text = rest.replaceAll(/ \(.*?\)/g, '').replace('all of it', `${amount} ${unit}`);
-  const parts = [...text.matchAll(/([\d.]+) (m?s) (\D+)/g)].map(([, own, ownUnit, words]) => ({ us: usOf(own!, ownUnit!), words: words! }));
+  const parts = [...text.matchAll(/([\d.]+) (m?s) (\D+)/g)].map(([, own, ownUnit, words]) => ({
+    us: usOf(own!, ownUnit!),
+    words: words!,
+  }));
+
   return { totalUs, parts, usIn: (words: string): number => parts.find((part) => part.words.includes(words))?.us ?? 0 };
 }
 
@@ -130,11 +153,13 @@ test('the printed parts of a generated miss add up to the measured figure', () =
     const { result, why } = play(`${generated(seed)}expect: [app has ${measure} below 1us]`);
     const figure = result.measurements.find(({ name }) => name === `app ${measure}`)?.value ?? null;
     if (figure === null || result.expectations.slice(0, -1).some(({ ok }) => !ok)) continue;
+
     const cause = why();
     const { totalUs, parts } = readSplit(cause);
     const sum = parts.reduce((total, { us }) => total + us, 0);
-    if (Math.abs(totalUs - figure) > figure / 100 || (parts.length > 0 && sum !== totalUs))
+    if (Math.abs(totalUs - figure) > figure / 100 || (parts.length > 0 && sum !== totalUs)) {
       problems.push(`seed ${seed}, ${figure}: ${cause}`);
+    }
   }
   expect(problems).toEqual([]);
 });
@@ -146,11 +171,14 @@ test('the errors of a generated miss have the names, counts, and times of their 
     const replies = rows.flatMap(({ at, notes }) =>
       notes.flatMap((note) => ('call' in note && isWorkloadCall(note.call) ? { at, note } : [])),
     );
-    const isPlain = replies.every(({ note }) => note.type !== 'client-sequence' && !('operation' in note && note.operation.op === 'multi'));
+    const isPlain = replies.every(
+      ({ note }) => note.type !== 'client-sequence' && !('operation' in note && note.operation.op === 'multi'),
+    );
     const errors = replies.flatMap(({ at, note }) =>
       note.type === 'client-returned' && note.error !== 'OK' ? { at, name: note.error } : [],
     );
     if (!isPlain || errors.length === 0 || result.expectations.slice(0, -1).some(({ ok }) => !ok)) continue;
+
     const cause = why();
     for (const name of new Set(errors.map((each) => each.name))) {
       const times = errors.filter((each) => each.name === name).map(({ at }) => shortTimeText(at));
@@ -172,14 +200,22 @@ const writes = (pace: string): string => `{ workload: { clients: app, do: set /k
 const FAR =
   'sites: { east: [s1, app], west: [s2, s3] }\nnetwork: { between: { east - west: 40ms } }\nclients: [admin, { name: app, servers: east }]';
 
-test.each(['rate: 2/s', 'rate: 300/s'])('a round trip between sites counts as network, even if fsyncs serve batches (%s)', (pace) => {
-  const cause = explain(FAR, `{ disk: { server: all, slow: 10 } }, ${writes(pace)}, wait: 1s`, 'app has p50 below 20ms');
-  expect(cause).toContain('80');
-  expect(cause).toContain('between east and west');
-  expect(readSplit(cause).usIn('network')).toBeGreaterThanOrEqual(80_000);
-  expect(readSplit(cause).usIn('network')).toBeLessThan(90_000);
-  expect(readSplit(cause).usIn('disks')).toBeGreaterThan(readSplit(cause).usIn('queues'));
-});
+test.each(['rate: 2/s', 'rate: 300/s'])(
+  'a round trip between sites counts as network, even if fsyncs serve batches (%s)',
+  (pace) => {
+    const cause = explain(
+      FAR,
+      `{ disk: { server: all, slow: 10 } }, ${writes(pace)}, wait: 1s`,
+      'app has p50 below 20ms',
+    );
+
+    expect(cause).toContain('80');
+    expect(cause).toContain('between east and west');
+    expect(readSplit(cause).usIn('network')).toBeGreaterThanOrEqual(80_000);
+    expect(readSplit(cause).usIn('network')).toBeLessThan(90_000);
+    expect(readSplit(cause).usIn('disks')).toBeGreaterThan(readSplit(cause).usIn('queues'));
+  },
+);
 
 test.each([
   [
@@ -224,7 +260,12 @@ test.each([
     'app.lock has p50 below 1ms',
     /waiting for other clients/,
   ],
-  ['', `${writes('rate: 2/s')}, wait: 1s`, 'app has throughput above 50/s', /^The workload's own rate is only 6\/s in all\.$/],
+  [
+    '',
+    `${writes('rate: 2/s')}, wait: 1s`,
+    'app has throughput above 50/s',
+    /^The workload's own rate is only 6\/s in all\.$/,
+  ],
   [
     '',
     `${writes('outstanding: 2, for: 100ms')}, wait: 1s`,
@@ -274,7 +315,12 @@ test.each([
     'app has errors below 1',
     /got CONNECTIONLOSS between ([\d.]+) s .* At \1 s, app\d.* (killed|quorum)/,
   ],
-  ['', `${writes('rate: 1/s')}, pause: leader, wait: 1s`, 'app has errors below 1', /no reply .* At [\d.]+ s, app\d .* was paused/],
+  [
+    '',
+    `${writes('rate: 1/s')}, pause: leader, wait: 1s`,
+    'app has errors below 1',
+    /no reply .* At [\d.]+ s, app\d .* was paused/,
+  ],
   ['', 'kill: s3, wait: 2s', 'elections below 1', /1 more followed: s2 at/],
   [
     '',
@@ -304,7 +350,8 @@ test.each([
 });
 
 test('a limit that a line of the script checks is explained as of that line', () => {
-  const lines = '{ workload: { clients: app1, as: app, do: get /no, rate: 1/s } }, wait: 1500ms, check: app has errors below 1, wait: 5s';
+  const lines =
+    '{ workload: { clients: app1, as: app, do: get /no, rate: 1/s } }, wait: 1500ms, check: app has errors below 1, wait: 5s';
   expect(explain('', lines, '')).toMatch(/^Of app's 2 requests, 2 got NONODE/);
 });
 
@@ -316,7 +363,8 @@ test('an unfinished wait lasts until the end of the run, as its measurement does
 });
 
 test('a wait for a server that has fallen silent isn’t blamed on the client’s timers', () => {
-  const lines = '{ workload: { clients: app, do: set / x, rate: 5/s } }, wait: 1s, pause: s3, wait: 7s, resume: s3, wait: 3s';
+  const lines =
+    '{ workload: { clients: app, do: set / x, rate: 5/s } }, wait: 1s, pause: s3, wait: 7s, resume: s3, wait: 3s';
   expect(explain('clients: [admin, { name: app, servers: s1 }]', lines, 'app has outage below 1s')).toMatch(
     /: 6\.\d+ s on a connection that brought no answer/,
   );
@@ -327,12 +375,17 @@ test("a program's measured work is split too", async () => {
     "export async function app(zk) { for (;;) await zk.measure('job', async () => { await zk.sleep(300); await zk.set('/', 'x'); }); }";
   const head = `clients: [admin, { name: app, run: app }]\nprogram: { main.mjs: "${main}" }`;
   await loadPrograms(head);
-  expect(explain(head, 'wait: 2s', 'job has p50 below 100ms')).toMatch(/: 300 ms waiting for timeouts and timers \(on app\)/);
+  expect(explain(head, 'wait: 2s', 'job has p50 below 100ms')).toMatch(
+    /: 300 ms waiting for timeouts and timers \(on app\)/,
+  );
 });
 
 test("the followers' wait for syncLimit isn't charged to the election that their restarted leader begins", () => {
-  const lines = 'until: all serving, wait: 1500ms, { power-loss: s3, for: 4s }, { until: leader elected, measure: took }';
-  expect(play(`script: [${lines}]\nexpect: [took below 1s]`).why()).toMatch(/: 9\.\d+ s while the followers waited out syncLimit/);
+  const lines =
+    'until: all serving, wait: 1500ms, { power-loss: s3, for: 4s }, { until: leader elected, measure: took }';
+  expect(play(`script: [${lines}]\nexpect: [took below 1s]`).why()).toMatch(
+    /: 9\.\d+ s while the followers waited out syncLimit/,
+  );
 });
 
 test.each([
@@ -341,7 +394,11 @@ test.each([
   ['{ name: app, servers: s2 }', '{ cut: s2 <> app, for: 3s }', 'outage below 1s', 2.4e6, 's2 and app'],
   ['{ name: app, servers: s2 }', '{ cut: s2 <> s3, for: 14s }', 'outage below 1s', 13e6, 'app and the quorum'],
 ])('the time that %s spends behind "%s" is charged to that cut', (client, fault, limit, leastUs, ends) => {
-  const cause = explain(`clients: [admin, ${client}]`, `${writes('rate: 2/s')}, wait: 1s, ${fault}, wait: 16s`, `app has ${limit}`);
+  const cause = explain(
+    `clients: [admin, ${client}]`,
+    `${writes('rate: 2/s')}, wait: 1s, ${fault}, wait: 16s`,
+    `app has ${limit}`,
+  );
 
   expect(readSplit(cause).usIn('behind a cut'), cause).toBeGreaterThan(leastUs);
   expect(cause).toContain(`between ${ends})`);

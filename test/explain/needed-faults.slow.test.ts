@@ -8,7 +8,9 @@ async function explain(head: string, script: readonly string[]) {
   const stdin = `${head}\nscript:\n${script.map((line) => `  - ${line}\n`).join('')}`;
   const { out } = await zablab(['explain', '-', '--level', 'detail'], { stdin });
   const text = out.replaceAll(/\s+/g, ' ');
-  const needed = [...text.matchAll(/ithout "([\w-]+): (s\d)" at [\d.]+ s: /g)].map(([, verb, server]) => [verb!, server!] as const);
+  const needed = [...text.matchAll(/ithout "([\w-]+): (s\d)" at [\d.]+ s: /g)].map(
+    ([, verb, server]) => [verb!, server!] as const,
+  );
   return { steps: text.slice(0, text.indexOf('With this seed')), needed };
 }
 
@@ -22,19 +24,30 @@ const CLAUSES: Readonly<Record<string, RegExp>> = {
 
 test('the steps of a generated loss name each needed fault, and follow the write', { tags: ['full'] }, async () => {
   const down = fc.tuple(fc.constantFrom('kill', 'power-loss', 'stop'), fc.constantFrom([], [], ['wait: 300ms']));
-  const plans = fc.constantFrom(3, 5).chain((size) => fc.tuple(fc.array(down, { minLength: size, maxLength: size }), fc.boolean()));
+  const plans = fc
+    .constantFrom(3, 5)
+    .chain((size) => fc.tuple(fc.array(down, { minLength: size, maxLength: size }), fc.boolean()));
   await fc.assert(
     fc.asyncProperty(plans, async ([downs, isInTurn]) => {
       const stops = downs.map(([verb, pause], i) => [`${verb}: s${i + 1}`, ...pause]);
       const wipes = downs.map((_, i) => `wipe: s${i + 1}`);
       const faults = isInTurn ? stops.flatMap((lines, i) => [...lines, wipes[i]!]) : [...stops.flat(), ...wipes];
-      const script = ['until: all serving', 'bob: create /a x', 'wait: 1s', ...faults, 'start: all', 'until: all serving'];
+      const script = [
+        'until: all serving',
+        'bob: create /a x',
+        'wait: 1s',
+        ...faults,
+        'start: all',
+        'until: all serving',
+      ];
+
       const { steps, needed } = await explain(`ensemble: { servers: ${downs.length} }\nclients: [bob]`, script);
       expect(needed.length).toBeGreaterThan(1);
       expect(
         needed.filter(([verb, server]) => !steps.match(CLAUSES[verb]!)?.join().includes(server)),
         steps,
       ).toEqual([]);
+
       expect(steps).toMatch(/bob creates \/a.*\/a doesn't exist on/);
     }),
     { numRuns: 60, endOnFailure: true },
@@ -57,12 +70,10 @@ test('equal faults share a step, even if each follows its own kill', async () =>
 
 test("an application's steps have room for more than four needed faults", async () => {
   const kills = [1, 2, 3, 4, 5].flatMap((sid) => [`kill: s${sid}`, 'bob: sync /']);
-  const { steps, needed } = await explain('ensemble: { servers: 11 }\nclients: [{ name: bob, servers: s11 }]\nalways: [s11 is leader]', [
-    'until: all serving',
-    ...kills,
-    'kill: s6',
-    'wait: 5s',
-  ]);
+  const { steps, needed } = await explain(
+    'ensemble: { servers: 11 }\nclients: [{ name: bob, servers: s11 }]\nalways: [s11 is leader]',
+    ['until: all serving', ...kills, 'kill: s6', 'wait: 5s'],
+  );
   expect(needed).toHaveLength(6);
   expect(needed.filter(([, server]) => !steps.includes(`${server} is killed`))).toEqual([]);
 });

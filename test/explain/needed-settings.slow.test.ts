@@ -17,9 +17,14 @@ function blameOf(text: string): string {
 }
 
 test('a story names the setting that stops real servers too, and the others that the run needs', () => {
-  const text = readFileSync('test/kept/connect-delay-0.9.0.yaml', 'utf8').replace('servers: 2,', 'servers: 2, snapCount: 5000,');
+  const text = readFileSync('test/kept/connect-delay-0.9.0.yaml', 'utf8').replace(
+    'servers: 2,',
+    'servers: 2, snapCount: 5000,',
+  );
   const blame = blameOf(text);
-  expect(blame).toMatch(/^The cause is the setting "leaderConnectDelayDuringRetryMs: 0"\..* also needs "tickTime: 169ms"/);
+  expect(blame).toMatch(
+    /^The cause is the setting "leaderConnectDelayDuringRetryMs: 0"\..* also needs "tickTime: 169ms"/,
+  );
   expect(blame).not.toContain('snapCount');
 });
 

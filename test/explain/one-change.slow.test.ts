@@ -17,7 +17,12 @@ test.each([
 
 test("a harmful fault isn't cleared because the run would be too short without it", () => {
   const rest = 'expect: [a has confirmed above 60]\nclients: [{ name: a, timeout: 4s }]';
-  const script = ['a: ls /', 'workload: { clients: a, do: set / $n, rate: 5/s }', 'wait: 1s', '{ isolate: leader, for: 12s }'];
+  const script = [
+    'a: ls /',
+    'workload: { clients: a, do: set / $n, rate: 5/s }',
+    'wait: 1s',
+    '{ isolate: leader, for: 12s }',
+  ];
 
   expect(explainScript(rest, script).remarks).toEqual([
     'With this seed, line 7 passes without line 6 (isolate), in a run of the same length.',
@@ -35,7 +40,13 @@ test.each([
   '{ kill: a, for: 1s }',
 ])('a line that expects an expiry shows "%s" in its history, and blames no fault', (fault) => {
   for (const wait of ['wait: 5s', 'wait: 15s']) {
-    const script = ['until: a is connected', fault, 'disk: { server: s1, slow: 2 }', wait, 'check: session of a expired'];
+    const script = [
+      'until: a is connected',
+      fault,
+      'disk: { server: s1, slow: 2 }',
+      wait,
+      'check: session of a expired',
+    ];
     const { remarks, steps } = explainScript('clients: [{ name: a, timeout: 30s, servers: s2 }]', script);
 
     expect(steps.map(({ text }) => text).join()).toMatch(/killed|cut|paused|partitioned/);
@@ -54,15 +65,20 @@ test('a failover that restarts the timeout of a dead client is named and blamed'
 test('a line that fails alike but for another reason gets only that verdict', () => {
   const script = ['a: create -e /e', 'expire: a', 'wait: 1s', 'b: delete /e', 'wait: 1s', 'check: /e exists on all'];
 
-  expect(explainScript('clients: [a, b]', script).remarks).toEqual(['With this seed, line 8 also fails without any fault.']);
+  expect(explainScript('clients: [a, b]', script).remarks).toEqual([
+    'With this seed, line 8 also fails without any fault.',
+  ]);
 });
 
-test.each([3, 5])('with %i servers, an election that needs a follower of the paused leader waits for syncLimit', (servers) => {
-  const script = ['wait: 1s', '{ kill: s2, for: 1s }', 'pause: leader', '{ until: new leader, measure: recovery }'];
-  const { cause } = explainScript(`expect: [recovery below 2s]\nensemble: { servers: ${servers} }`, script);
+test.each([3, 5])(
+  'with %i servers, an election that needs a follower of the paused leader waits for syncLimit',
+  (servers) => {
+    const script = ['wait: 1s', '{ kill: s2, for: 1s }', 'pause: leader', '{ until: new leader, measure: recovery }'];
+    const { cause } = explainScript(`expect: [recovery below 2s]\nensemble: { servers: ${servers} }`, script);
 
-  expect(cause).toMatch(/s: (8|9|10)\.\d+ s while the followers waited out syncLimit/);
-});
+    expect(cause).toMatch(/s: (8|9|10)\.\d+ s while the followers waited out syncLimit/);
+  },
+);
 
 test('a replay lasts until the end of the run, even if its last event came earlier', () => {
   const clients = 'clients: [{ name: alice, servers: s1, timeout: 6s }]';
@@ -73,7 +89,16 @@ test('a replay lasts until the end of the run, even if its last event came earli
 });
 
 test("a client whose connection is about to end isn't said to stay on its server", () => {
-  const script = ['kill: s2', 'until: a is connected to s1', 'start: s2', 'until: all serving', 'pause: s1', 'check: a is connected to s2'];
+  const script = [
+    'kill: s2',
+    'until: a is connected to s1',
+    'start: s2',
+    'until: all serving',
+    'pause: s1',
+    'check: a is connected to s2',
+  ];
 
-  expect(explainScript('clients: [{ name: a, servers: [s1, s2] }]', script).cause).toBe('a was connected to s1, but s1 was paused.');
+  expect(explainScript('clients: [{ name: a, servers: [s1, s2] }]', script).cause).toBe(
+    'a was connected to s1, but s1 was paused.',
+  );
 });

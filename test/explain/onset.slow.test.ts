@@ -2,10 +2,16 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { hashText } from '../../src/base/hash.ts';
 import { forkEnsemble } from '../../src/ensemble/ensemble.ts';
-import { runUntil } from '../../src/kernel/run.ts';
-import { startOnsetSearch, steepestRise, type OnsetAnalysisProgress, type OnsetOptions, type OnsetPoint } from '../../src/explain/onset.ts';
-import { onsetSvg } from '../../src/explain/report/onset-chart.ts';
+import {
+  startOnsetSearch,
+  steepestRise,
+  type OnsetAnalysisProgress,
+  type OnsetOptions,
+  type OnsetPoint,
+} from '../../src/explain/onset.ts';
 import { startReportCollector } from '../../src/explain/report/collect.ts';
+import { onsetSvg } from '../../src/explain/report/onset-chart.ts';
+import { runUntil } from '../../src/kernel/run.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { openRun } from '../../src/simulation/run-scenario.ts';
 
@@ -76,7 +82,9 @@ test('a stopped search keeps the points it has measured', () => {
 });
 
 test("there's no onset if the requested invariant isn't violated", () => {
-  expect(startOnsetSearch(parseScenario(HALF_LOST.replace('mutations: ack-before-fsync\n', ''), 'x.yaml'), null)).toBeNull();
+  expect(
+    startOnsetSearch(parseScenario(HALF_LOST.replace('mutations: ack-before-fsync\n', ''), 'x.yaml'), null),
+  ).toBeNull();
   expect(startOnsetSearch(scenario, 'I-DIG')).toBeNull();
 });
 
@@ -89,7 +97,12 @@ test('a script that always fails has a flat curve with no rise', () => {
 });
 
 test('steepestRise picks the first of equal rises and respects the minimum distance', () => {
-  const points = [0, 4, 9, 9, 10].map((fails, i): OnsetPoint => ({ event: [0, 10, 11, 20, 30][i] ?? 0, at: 0, fails, runs: 10 }));
+  const points = [0, 4, 9, 9, 10].map((fails, i): OnsetPoint => ({
+    event: [0, 10, 11, 20, 30][i] ?? 0,
+    at: 0,
+    fails,
+    runs: 10,
+  }));
   expect(steepestRise(points)?.to).toBe(points[2]);
   expect(steepestRise(points, 2)?.to).toBe(points[1]);
   expect(steepestRise([...points].reverse())).toBeNull();

@@ -29,6 +29,7 @@ export interface WireRequest {
 export function makePacketOracle(lines: ReadonlyMap<string, number>) {
   const requests: WireRequest[] = [];
   const sessions = new Map<number, string>();
+
   // A generated script has at most one rule for each client and direction.
   const rules = new Map<string, number>();
   const findOnLink = (link: number, xid: number) => requests.find((each) => each.link === link && each.xid === xid);
@@ -51,6 +52,7 @@ export function makePacketOracle(lines: ReadonlyMap<string, number>) {
       const request = findOnLink(input.link, input.packet.xid);
       if (request !== undefined) request.reply = { event: id, error: errorOf(input.packet) };
     }
+
     if (effect?.type !== 'send') return;
 
     const { link, packet } = effect;
@@ -60,22 +62,26 @@ export function makePacketOracle(lines: ReadonlyMap<string, number>) {
       const lostTo = isLost ? rules.get(`OP ${nameOf(node)}`) : undefined;
       requests.push({ node, line, link, session: sessions.get(link), xid: packet.xid, lostTo, handledIn: [] });
     }
+
     if (isServerPacket(packet) && packet.type === 'REPLY') {
       const request = findOnLink(link, packet.xid);
       request?.handledIn.push(id);
       if (request !== undefined && isLost) request.lostTo = rules.get(`REPLY ${nameOf(request.node)}`);
     }
+
     if (isQuorumPacket(packet) && packet.type === 'PROPOSAL') {
       const request = findInSession(packet.txn);
       if (request !== undefined) request.zxid = packet.zxid;
     }
   };
+
   return { requests, onEvent };
 }
 
 function keyOf(operation: Operation): string {
   const [part] = 'ops' in operation ? operation.ops : [operation];
   const path = part !== undefined && 'path' in part ? part.path : '';
-  const data = part !== undefined && 'path' in part && 'data' in part && part.data !== null ? utf8OfBytes(part.data) : '';
+  const data =
+    part !== undefined && 'path' in part && 'data' in part && part.data !== null ? utf8OfBytes(part.data) : '';
   return `${operation.op.replace(/2$/, '')} ${path} ${data}`;
 }

@@ -1,4 +1,5 @@
-// Checks the labels in each step's picture against the notes of a separate replay, and against the picture's other parts.
+// Checks the labels in each step's picture against the notes of a separate replay, and against the picture's other
+// parts.
 
 import { notesOf, type EventNote } from '../../src/actions/note.ts';
 import { parseZxid, zxidText } from '../../src/base/zxid.ts';
@@ -16,7 +17,10 @@ import { NOTHING } from '../web/moment.ts';
 
 /** A note that a callout's node must have had by the time that the callout is shown. */
 const PROOFS: readonly (readonly [RegExp, (note: EventNote, zxid: number | null) => boolean])[] = [
-  [/^Was told that (\S+)/, (note, zxid) => note.type === 'client-returned' && note.error === 'OK' && note.zxid >= zxid!],
+  [
+    /^Was told that (\S+)/,
+    (note, zxid) => note.type === 'client-returned' && note.error === 'OK' && note.zxid >= zxid!,
+  ],
   [/^Acked (\S+)/, (note, zxid) => note.type === 'logged' && note.zxid === zxid],
   [/^Proposed (\S+)/, (note, zxid) => note.type === 'broadcast' && note.zxid === zxid],
   [/^Committed (\S+) alone/, (note, zxid) => note.type === 'committed' && note.zxid === zxid],
@@ -35,7 +39,9 @@ export function calloutFlaws(scenario: Scenario, { steps, event: end }: Explanat
   advanceSimulation(simulation, { events: end });
 
   return steps.flatMap(({ event, number }) => {
-    const shown = labeledStepsAt(steps, event).flatMap(({ kind, callouts }) => (kind === 'bug' || kind === 'violation' ? [] : callouts));
+    const shown = labeledStepsAt(steps, event).flatMap(({ kind, callouts }) =>
+      kind === 'bug' || kind === 'violation' ? [] : callouts,
+    );
     const unproven = shown.filter(({ node, text }) => {
       const [pattern, isProof] = PROOFS.find(([each]) => each.test(text))!;
       const zxid = parseZxid(pattern.exec(text)![1] ?? '');
@@ -54,19 +60,33 @@ export function cardFlaws({ source }: Scenario, explanation: Explanation): strin
     const { servers, subject, rejoins } = frameAt(session, NOTHING).stage;
     const marks = kind === 'violation' ? explanation.marks : [];
     const isCommitted = explanation.steps.some((each) => each.event < event && / commits \d/.test(each.title));
-    const isLoss = isCommitted && kind === 'sync' && title.includes(' truncates ') && explanation.invariant.id === 'I-LOSS';
+    const isLoss =
+      isCommitted && kind === 'sync' && title.includes(' truncates ') && explanation.invariant.id === 'I-LOSS';
 
     for (const server of servers) {
       const write = subject?.servers.find(({ node }) => node === server.node)?.write ?? null;
       const rejoin = rejoins.find(({ node }) => node === server.node);
-      const status = chooseStatus({ server, write, rejoin, marks, comparison: undefined, alerts: [], tags: [], serverNames: [] });
+      const status = chooseStatus({
+        server,
+        write,
+        rejoin,
+        marks,
+        comparison: undefined,
+        alerts: [],
+        tags: [],
+        serverNames: [],
+      });
       if (status?.kind !== 'stages') continue;
 
       const isMarked = marks.some((mark) => mark.on !== 'znode' && mark.node === server.node);
       if (isMarked) flaws.push(`${server.name} has checks instead of its harm`);
-      if (isLoss && server.node === actor)
+      if (isLoss && server.node === actor) {
         flaws.push(`${server.name} has checks as it loses ${zxids.map((zxid) => zxidText(zxid)).join()}`);
-      if (isStopped(server) && status.stages.some(({ isDone }) => !isDone)) flaws.push(`${server.name} is down with a pending stage`);
+      }
+
+      if (isStopped(server) && status.stages.some(({ isDone }) => !isDone)) {
+        flaws.push(`${server.name} is down with a pending stage`);
+      }
     }
   }
   return flaws;

@@ -41,6 +41,7 @@ function countMentions(story: string, request: string): number {
     setAcl: `setACL ${path}.`,
     multi: `multi (${words[1]} ${path}`,
   };
+
   const phrases = [` ${request} →`, ` ${request}, `, `calls ${request}.`, asTransaction[verb] ?? []].flat();
   const folded = story
     .split(`calls ${request} `)
@@ -61,9 +62,12 @@ test('each request on a znode that the last step names is mentioned', () => {
     const requests = story.requests.filter((request) => pathsIn(request).some((path) => harmed.includes(path)));
     checked += requests.length;
     for (const request of new Set(requests)) {
-      if (countMentions(textOf(story), request) < requests.filter((each) => each === request).length) missing.push(`${id}: ${request}`);
+      if (countMentions(textOf(story), request) < requests.filter((each) => each === request).length) {
+        missing.push(`${id}: ${request}`);
+      }
     }
   }
+
   expect(missing).toEqual([]);
   expect(checked).toBeGreaterThan(repeats(25, 2));
 });
@@ -92,7 +96,9 @@ script: [until: alice is connected, alice: create -c /a, alice: create /a/b, ali
 
 test('two replies that disagree are spelled out', () => {
   const [bug] = readPlantedBugs(['failed-multi']);
-  const story = withPlantedBug('failed-multi', () => tellMinimized(bug!.scenario.replaceAll('-v 0 ', ''), CANDIDATES, ['I-LIN']));
+  const story = withPlantedBug('failed-multi', () =>
+    tellMinimized(bug!.scenario.replaceAll('-v 0 ', ''), CANDIDATES, ['I-LIN']),
+  );
   expect(story?.explanation.steps.at(-1)?.text).toBe('Both writes returned version 1.');
 });
 
@@ -104,7 +110,9 @@ clients: [{ name: c1, timeout: 1200ms }]
 script: [until: c1 is connected, { c1: create -e /e0 v27, async: true }, { open: c1, async: true },
   wait: 100ms, kill: s1, wait: 2s, start: s1]`;
   const story = withPlantedBug(STALE_INDEX.id, () => tellMinimized(scenario, 0))!;
-  expect(textOf(story)).toMatch(/SESSIONEXPIRED, but .*takes effect[^]*s1's index of ephemeral znodes still lists \/e0/);
+  expect(textOf(story)).toMatch(
+    /SESSIONEXPIRED, but .*takes effect[^]*s1's index of ephemeral znodes still lists \/e0/,
+  );
   expect(story.explanation.marks).toEqual([{ on: 'node', node: 0, label: 'stale index' }]);
 });
 

@@ -1,11 +1,11 @@
 // A bug is blamed only if it's the cause, and its fix must help.
 
 import { expect, test } from 'vitest';
+import { readBuiltInScenario } from '../../src/cli/io/scenario-input.ts';
 import { runJson } from '../../src/cli/run/run-json.ts';
 import { findCausingBugs } from '../../src/explain/blamed-bugs.ts';
 import { findCauses, fixBugs } from '../../src/explain/divergence/fix.ts';
 import { earliestViolation, runToCompletion } from '../../src/explain/run-in-slices.ts';
-import { readBuiltInScenario } from '../../src/cli/io/scenario-input.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { runToEnd } from '../../src/simulation/result.ts';
 import { openRun, type RunOptions } from '../../src/simulation/run-scenario.ts';
@@ -86,20 +86,27 @@ script: [until: all serving, wait: 40s, alice: create /a, power-loss: all, wipe:
 test('a real race keeps its blame', () => {
   const text = readBuiltInScenario('bugs/zookeeper-3598');
   const options = { preset: '3.9.5', mutations: [] };
-  expect(runToCompletion(findCausingBugs(parse(text), options, violationOf(text, options)!))).toEqual(['ZOOKEEPER-3598']);
+  expect(runToCompletion(findCausingBugs(parse(text), options, violationOf(text, options)!))).toEqual([
+    'ZOOKEEPER-3598',
+  ]);
 });
 
 test.for(['3.5.9', '3.8.0'])('%s blames the bug that no upgrade fixes, and its fix keeps the write', (preset) => {
   const causes = runToCompletion(findCauses(parse(PROMOTION), { preset }, violationOf(PROMOTION, { preset })!));
 
   expect(causes[0]).toEqual(['promoted-observer-skips-log']);
-  expect(violationOf(PROMOTION, fixBugs(parse(PROMOTION), { preset }, causes.flat()).options)?.property).not.toBe('I-LOSS');
+  expect(violationOf(PROMOTION, fixBugs(parse(PROMOTION), { preset }, causes.flat()).options)?.property).not.toBe(
+    'I-LOSS',
+  );
 });
 
-test.for(['ZOOKEEPER-4394', 'ZOOKEEPER-4685', 'ZOOKEEPER-3023'])("%s undoes the observer's fix only in an older saved run", (bug) => {
-  expect(violationOf(PROMOTION, { mutations: [bug] })?.property).not.toBe('I-LOSS');
-  expect(violationOf(`${PROMOTION}traceVersion: 0.11.0`, { mutations: [bug] })?.property).toBe('I-LOSS');
-});
+test.for(['ZOOKEEPER-4394', 'ZOOKEEPER-4685', 'ZOOKEEPER-3023'])(
+  "%s undoes the observer's fix only in an older saved run",
+  (bug) => {
+    expect(violationOf(PROMOTION, { mutations: [bug] })?.property).not.toBe('I-LOSS');
+    expect(violationOf(`${PROMOTION}traceVersion: 0.11.0`, { mutations: [bug] })?.property).toBe('I-LOSS');
+  },
+);
 
 test('explain says so if its fix only gets the run as far as another bug', async () => {
   const { out } = await zablab(['explain', '-', '--preset', '3.8.0'], { stdin: PROMOTION });
@@ -123,7 +130,8 @@ expect: [leader elected]`;
 });
 
 test('a SNAP says so if releases send a TRUNC instead', async () => {
-  const story = async (...args: string[]) => (await zablab(['run', 'sync/sync-17-across-epochs', '--level', 'story', ...args])).out;
+  const story = async (...args: string[]) =>
+    (await zablab(['run', 'sync/sync-17-across-epochs', '--level', 'story', ...args])).out;
 
   expect(await story()).toContain('s2 with a SNAP (a full snapshot), where releases send a TRUNC');
   expect(await story('--bug', 'truncation-across-epochs')).toContain('s2 with a TRUNC');
@@ -136,7 +144,9 @@ ensemble: { commitLogCount: 5 }
 clients: [{ name: alice, servers: s2, timeout: 40s }]
 script: [until: all serving, alice: create /a, until: all has synced 1.2, kill: s3, until: s2 is leader, until: alice is connected,
   { repeat: 8, do: [alice: set /a x] }, start: s3, until: all serving]`;
-  const story = async (...args: string[]) => (await zablab(['run', '-', '--level', 'story', ...args], { stdin: text })).out;
+
+  const story = async (...args: string[]) =>
+    (await zablab(['run', '-', '--level', 'story', ...args], { stdin: text })).out;
 
   expect(await story()).toContain('s3 with a SNAP (a full snapshot), where releases send a DIFF\n');
   expect(await story('--preset', '3.9.5')).toMatch(/s3 with a DIFF \(\d+ transactions\)\n/);

@@ -3,10 +3,10 @@ import { expect, test } from 'vitest';
 import { findPreventingChanges } from '../../src/explain/prevention.ts';
 import { findViolationFaults, reportViolationFaults } from '../../src/explain/replay/violation-faults.ts';
 import { earliestViolation, runToCompletion } from '../../src/explain/run-in-slices.ts';
+import { loadPrograms } from '../../src/library/sandbox/load-programs.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { runToEnd } from '../../src/simulation/result.ts';
 import { openRun } from '../../src/simulation/run-scenario.ts';
-import { loadPrograms } from '../../src/library/sandbox/load-programs.ts';
 import { everyNth } from '../support/sample.ts';
 
 await loadPrograms('program: app.ts');
@@ -43,12 +43,16 @@ program:
     }`;
   const { summary, rows } = reportOf(text, seed);
   expect(summary).toBe('With this seed, 1 of the 2 faults was enough.');
-  expect(rows.filter(({ isNeeded }) => isNeeded).map(({ label }) => label)).toEqual([expect.stringContaining('expire: worker')]);
+  expect(rows.filter(({ isNeeded }) => isNeeded).map(({ label }) => label)).toEqual([
+    expect.stringContaining('expire: worker'),
+  ]);
 });
 
 test.each(['', 'until: 4s'])('no delayed message saves a write once every disk is wiped (%s)', (end) => {
   const script = `until: all serving, a: create /a, kill: leader, until: new leader, a: sync /a, power-loss: all, wipe: all, start: all, until: all serving`;
-  const found = findPreventingChanges(parseScenario(`name: t\n${end}\nclients: [{ name: a, timeout: 30s }]\nscript: [${script}]`, 't'));
+  const found = findPreventingChanges(
+    parseScenario(`name: t\n${end}\nclients: [{ name: a, timeout: 30s }]\nscript: [${script}]`, 't'),
+  );
   expect(found).toMatchObject({ message: null, faults: expect.arrayContaining(['wipe: all']) });
   expect(found?.faults).not.toContain('kill: leader');
 });
@@ -76,6 +80,7 @@ program:
       await zk.sleep(4000);
       zk.assert((await zk.get('/balance')).text === '2', 'a deposit is missing');
     }`;
+
   const { summary, rows } = reportOf(text('kill: leader,'), '2');
   const seed = /^It also happens without any fault, with seed (\d+)\./.exec(summary)![1]!;
   expect(rows).toMatchObject([{ isNeeded: true }]);

@@ -1,12 +1,12 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { markdownInlineCode, escapeMarkdown } from '../../src/explain/report/markdown.ts';
-import { formatJUnitXml } from '../../src/explain/report/junit.ts';
 import { escapeXml } from '../../src/base/xml.ts';
 import { startReportCollector, type RunReportData } from '../../src/explain/report/collect.ts';
+import { formatJUnitXml } from '../../src/explain/report/junit.ts';
+import { mainReportMarkdown } from '../../src/explain/report/main.ts';
+import { markdownInlineCode, escapeMarkdown } from '../../src/explain/report/markdown.ts';
 import { formatShiVizLog } from '../../src/explain/report/shiviz.ts';
 import { spaceTimeSvg } from '../../src/explain/report/space-time.ts';
-import { mainReportMarkdown } from '../../src/explain/report/main.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { openRun } from '../../src/simulation/run-scenario.ts';
 
@@ -46,6 +46,7 @@ test('the ShiViz log has two lines per event, and each host numbers its events w
     counts.set(host, (counts.get(host) ?? 0) + 1);
     expect(clock[host]).toBe(counts.get(host));
   }
+
   expect([...counts.keys()].sort()).toEqual(['alice', 's1', 's2', 's3']);
 });
 
@@ -53,14 +54,18 @@ test("the ShiViz log's vector clocks never go backward or refer to future events
   const last = new Map<string, Readonly<Record<string, number>>>();
   for (const { host, clock } of entriesOf(formatShiVizLog(report))) {
     for (const [other, n] of Object.entries(last.get(host) ?? {})) expect(clock[other]).toBeGreaterThanOrEqual(n);
-    for (const [other, n] of Object.entries(clock)) if (other !== host) expect(last.get(other)?.[other] ?? 0).toBeGreaterThanOrEqual(n);
+    for (const [other, n] of Object.entries(clock)) {
+      if (other !== host) expect(last.get(other)?.[other] ?? 0).toBeGreaterThanOrEqual(n);
+    }
     last.set(host, clock);
   }
 });
 
 test('the space-time diagram has a line for each server and client, an arrow for each message, and the violation', () => {
   const svg = spaceTimeSvg(report);
-  const wanted = report.messages.filter(({ family, received }) => family !== 'ping' && received <= (report.violation?.event ?? 0));
+  const wanted = report.messages.filter(
+    ({ family, received }) => family !== 'ping' && received <= (report.violation?.event ?? 0),
+  );
   expect(wanted.length).toBeGreaterThan(20);
   expect(svg.match(/class="arrow"/g)).toHaveLength(Math.min(wanted.length, 260));
   for (const name of report.nodes) expect(svg).toContain(`>${name}</text>`);
@@ -96,10 +101,19 @@ test('words with Markdown syntax are quoted as code, and other words are unchang
   expect(escapeMarkdown('Two servers, s1 and s2: "both" lead (epoch 2) - why?')).toBe(
     'Two servers, s1 and s2: "both" lead (epoch 2) - why?',
   );
+
   expect(escapeMarkdown('[a](http://x) <b>c</b> ![d](e) #1 @f **g** www.h.org')).toBe(
     '`[a](http://x)` `<b>c</b>` `![d](e)` `#1` `@f` `**g**` `www.h.org`',
   );
-  expect(['# a', '- a', '1. a', '=== a', '---'].map(escapeMarkdown)).toEqual(['`#` a', '`-` a', '`1.` a', '`===` a', '`---`']);
+
+  expect(['# a', '- a', '1. a', '=== a', '---'].map(escapeMarkdown)).toEqual([
+    '`#` a',
+    '`-` a',
+    '`1.` a',
+    '`===` a',
+    '`---`',
+  ]);
+
   expect(escapeMarkdown('a\n\n# b')).toBe('a `#` b');
   expect(['`', 'a``b', ' ', 'a\nb'].map(markdownInlineCode)).toEqual(['`` ` ``', '```a``b```', '`   `', '`a\\nb`']);
 });

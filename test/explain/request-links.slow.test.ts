@@ -8,9 +8,9 @@ import type { ExplanationStep } from '../../src/explain/steps/explanation.ts';
 import { listFaultHits } from '../../src/explain/steps/fault-hits.ts';
 import { makeRunHistory, notesOfType, recordLatestEvent } from '../../src/explain/steps/history.ts';
 import { buildExplanation } from '../../src/explain/steps/select-steps.ts';
+import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { buildRunResult } from '../../src/simulation/result.ts';
 import { openRun } from '../../src/simulation/run-scenario.ts';
-import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { advanceSimulation, openSimulation } from '../../src/simulation/simulation.ts';
 import type { RequestLife } from '../../src/view/record/requests.ts';
 import { errorOf } from '../../src/zookeeper/client/sequence.ts';
@@ -44,13 +44,23 @@ function replayProgram(seed: number): { replayed: ReplayedRun; wire: WireRequest
     recordLatestEvent(history, ensemble);
     oracle.onEvent(ensemble);
   });
+
   advanceSimulation(simulation, { stops: () => run.monitor.checker.violations.length > 0 });
 
   const violation = earliestViolation(buildRunResult(run, simulation));
   if (violation === null) throw new Error(`the program of seed ${seed} keeps its rules`);
 
   const { ghost } = run.monitor.checker.state;
-  const replayed = { violation, history, ensemble: run.ensemble, ghost, needed: [], unneeded: [], scriptLines: new Map() };
+  const replayed = {
+    violation,
+    history,
+    ensemble: run.ensemble,
+    ghost,
+    needed: [],
+    unneeded: [],
+    scriptLines: new Map(),
+  };
+
   return { replayed, wire: oracle.requests };
 }
 
@@ -65,23 +75,42 @@ function listRecordFlaws({ history }: ReplayedRun, wire: readonly WireRequest[],
 
     const { origin, proposal, reply } = life;
     const answer = reply !== undefined && reply.note.zxid >= 0 ? `${reply.event} ${errorOf(reply.note)}` : undefined;
+
     // A leader can go down between its proposal and the first packet.
     const zxid = truth.zxid === undefined && truth.reply === undefined ? undefined : proposal?.note.zxid;
     const recorded = [origin?.by === 'program' && origin.place?.line, zxid, answer, life.drop !== undefined];
-    const actual = [truth.line, truth.zxid, truth.reply && `${truth.reply.event} ${truth.reply.error}`, truth.lostTo !== undefined];
+    const actual = [
+      truth.line,
+      truth.zxid,
+      truth.reply && `${truth.reply.event} ${truth.reply.error}`,
+      truth.lostTo !== undefined,
+    ];
 
     const earlier = wire.slice(0, wire.indexOf(truth)).filter(({ node }) => node === truth.node);
     count('requests');
-    if (truth.zxid !== undefined && truth.reply?.error !== 'OK') count(truth.reply === undefined ? 'unanswered writes' : 'refused writes');
+    if (truth.zxid !== undefined && truth.reply?.error !== 'OK') {
+      count(truth.reply === undefined ? 'unanswered writes' : 'refused writes');
+    }
+
     if (earlier.some(({ line }) => line === truth.line)) count('retries');
     if (earlier.some(({ session }) => session !== truth.session)) count('requests in a new session');
-    if (notesOfType(history, 'node-down').some(({ node, event }) => node === truth.node && event < life.invoked.event))
+    if (
+      notesOfType(history, 'node-down').some(({ node, event }) => node === truth.node && event < life.invoked.event)
+    ) {
       count('requests after a crash');
-    return String(recorded) === String(actual) ? [] : `recorded ${String(recorded)}, but the packets say ${String(actual)}`;
+    }
+
+    return String(recorded) === String(actual)
+      ? []
+      : `recorded ${String(recorded)}, but the packets say ${String(actual)}`;
   });
 }
 
-function isRightCall({ node, place, zxids: [zxid], title, text, event }: ExplanationStep, wire: readonly WireRequest[], count: Tally) {
+function isRightCall(
+  { node, place, zxids: [zxid], title, text, event }: ExplanationStep,
+  wire: readonly WireRequest[],
+  count: Tally,
+) {
   const own = wire.filter((each) => each.node === node && each.line === place?.line);
   const result = /→ (\S+)/.exec(title)?.[1];
   const error = result !== undefined && /^[A-Z]+$/.test(result) ? result : 'OK';
@@ -93,6 +122,7 @@ function isRightCall({ node, place, zxids: [zxid], title, text, event }: Explana
     const named = /It commits as (\d+\.\d+)/.exec(text)?.[1] ?? zxidText(zxid);
     return named === zxidText(zxid) && own.some((each) => each.zxid === zxid && endsSo(each));
   }
+
   if (isUnanswered) return true;
 
   count('steps with a reply');
@@ -107,7 +137,9 @@ function isRightWait({ history }: ReplayedRun, { node, event, place }: Explanati
   const calls = notesOfType(history, 'program-requested').filter(
     (each) => each.node === node && each.event >= started && each.event <= event,
   );
-  const answered = notesOfType(history, 'client-returned').flatMap((each) => (each.event < event ? each.note.call : []));
+  const answered = notesOfType(history, 'client-returned').flatMap((each) =>
+    each.event < event ? each.note.call : [],
+  );
   return calls.some(({ note }) => note.place?.line === place?.line && !answered.includes(note.call));
 }
 
@@ -141,7 +173,9 @@ test.for(FIRST_SEEDS)('the record and the steps agree with the packets, from see
 
   const flaws = Array.from({ length: repeats(200, 20) }, (_, i) => first + i).flatMap((seed) => {
     const { replayed, wire } = replayProgram(seed);
-    return [listRecordFlaws, listStepFlaws, listHitFlaws].flatMap((list) => list(replayed, wire, count)).map((flaw) => `${seed}: ${flaw}`);
+    return [listRecordFlaws, listStepFlaws, listHitFlaws]
+      .flatMap((list) => list(replayed, wire, count))
+      .map((flaw) => `${seed}: ${flaw}`);
   });
 
   expect(flaws).toEqual([]);

@@ -29,7 +29,9 @@ test('a result that only one run has counts once the other has had time for it',
 
 test('a field that the sentence leaves out is named', () => {
   const run = observe('alice: create /a');
-  const sightings = run.sightings.map((each) => ('xid' in each.note ? { ...each, note: { ...each.note, xid: 9 } } : each));
+  const sightings = run.sightings.map((each) =>
+    'xid' in each.note ? { ...each, note: { ...each.note, xid: 9 } } : each,
+  );
   expect(findRunDifference({ ...run, sightings }, run)).toMatchObject({
     kind: 'detail',
     changed: { text: 'create /a → created /a, with xid 9' },

@@ -24,8 +24,18 @@ test('after any faults, the record agrees with what the servers applied and the 
 
   for (let seed = 0; seed < 40; seed++) {
     const draw = (i: number, below: number): number => drawBelow(makeKey(String(seed)), 0, i, below);
-    const lines = [0, 2, 4].flatMap((i) => [LINES[draw(i, LINES.length)]!, `wait: ${[1, 3000, 9000][draw(i + 1, 3)]}ms`]);
-    const { ensemble, notes } = runText(HEAD, ['until: a is connected', ...lines, 'wait: 30s', 'restart: s1', 'wait: 3s']);
+    const lines = [0, 2, 4].flatMap((i) => [
+      LINES[draw(i, LINES.length)]!,
+      `wait: ${[1, 3000, 9000][draw(i + 1, 3)]}ms`,
+    ]);
+
+    const { ensemble, notes } = runText(HEAD, [
+      'until: a is connected',
+      ...lines,
+      'wait: 30s',
+      'restart: s1',
+      'wait: 3s',
+    ]);
 
     // What s1 replays or receives at the end is the committed history.
     const restart = notes.findLastIndex(({ type }) => type === 'node-up');
@@ -49,14 +59,22 @@ test('after any faults, the record agrees with what the servers applied and the 
 
 test("a session that its client closes hasn't expired, even if a deposed leader timed it out", () => {
   const head = 'ensemble: { syncLimit: 10 }\nclients: [{ name: a, timeout: 10s, servers: s1 }]';
-  const script = ['until: a is connected', 'isolate: s3', 'restart: [s1, s2]', 'until: s3 noted session-expired', 'a: close', 'wait: 1s'];
+  const script = [
+    'until: a is connected',
+    'isolate: s3',
+    'restart: [s1, s2]',
+    'until: s3 noted session-expired',
+    'a: close',
+    'wait: 1s',
+  ];
 
   expect(explainScript(head, [...script, 'check: session of a expired']).cause).toBe('a closed its session.');
 });
 
 test('a local session can expire, or be closed', () => {
   const head = `${HEAD}\nensemble: { localSessionsEnabled: true }`;
-  const causeAfter = (line: string, check: string) => explainScript(head, ['a: ls /', line, 'wait: 9s', `check: ${check}`]).cause;
+  const causeAfter = (line: string, check: string) =>
+    explainScript(head, ['a: ls /', line, 'wait: 9s', `check: ${check}`]).cause;
 
   expect(causeAfter('kill: a', 'no sessions expired')).toBe("a's session (timeout 4 s) expired while a was down.");
   expect(causeAfter('a: close', 'session of a expired')).toBe('a closed its session.');
@@ -69,7 +87,12 @@ test.each([
   const head = `clients: [{ name: a, timeout: 4s${fault.includes('pause') ? ', servers: s1' : ''} }]`;
   const script = ['until: a is connected', fault, 'wait: 20s'];
 
-  for (const condition of ['no sessions expired', 'session of a not expired', 'not session of a expired', 'a has expired below 1']) {
+  for (const condition of [
+    'no sessions expired',
+    'session of a not expired',
+    'not session of a expired',
+    'a has expired below 1',
+  ]) {
     const why = explainScript(head, [...script, `check: ${condition}`]);
     expect(why.cause).toMatch(cause);
     expect(why.steps.map(({ text }) => text).join()).not.toContain('last message');
@@ -79,14 +102,23 @@ test.each([
 test("a workload's expiries get that cause too", () => {
   const script = ['until: a is connected', 'workload: { clients: a, do: get /, rate: 1/s }', 'kill: all', 'wait: 9s'];
 
-  expect(explainScript(HEAD, [...script, 'check: a has expired below 1']).cause).toMatch(/^1 session expired: .* no server was running/);
+  expect(explainScript(HEAD, [...script, 'check: a has expired below 1']).cause).toMatch(
+    /^1 session expired: .* no server was running/,
+  );
 });
 
 test('every way to ask for an expiry is explained through the client that a fault hit', () => {
   const script = ['until: a, b are connected', 'kill: b', 'wait: 1s'];
 
-  for (const condition of ['session of b expired', 'not no sessions expired', 'b has expired above 0', 'not session of b not expired']) {
-    expect(explainScript('clients: [a, b]', [...script, `check: ${condition}`]).cause).toContain("hadn't expired yet although b was down");
+  for (const condition of [
+    'session of b expired',
+    'not no sessions expired',
+    'b has expired above 0',
+    'not session of b not expired',
+  ]) {
+    expect(explainScript('clients: [a, b]', [...script, `check: ${condition}`]).cause).toContain(
+      "hadn't expired yet although b was down",
+    );
   }
 });
 
@@ -97,21 +129,36 @@ test("a missing expiry is explained through the session that's running out, and 
 });
 
 test("a wait that an earlier session's expiry satisfies gets a warning, whose advice waits for the next", () => {
-  const first = ['until: a is connected', 'expire: a', 'until: session of a expired', 'wait: 2s', 'open: a', 'a: ls /', 'pause: a'];
+  const first = [
+    'until: a is connected',
+    'expire: a',
+    'until: session of a expired',
+    'wait: 2s',
+    'open: a',
+    'a: ls /',
+    'pause: a',
+  ];
+
   const early = runText(HEAD, [...first, 'until: session of a expired']);
   const advised = runText(HEAD, [...first, 'until: a has expired above 1']);
 
-  expect(early.result.warnings.map(({ text }) => text)).toEqual([expect.stringMatching(/earlier session.*a has expired above 1/)]);
+  expect(early.result.warnings.map(({ text }) => text)).toEqual([
+    expect.stringMatching(/earlier session.*a has expired above 1/),
+  ]);
+
   expect(advised.result.warnings).toEqual([]);
   expect(sessionRecordOf(advised.ensemble.world).expiries).toHaveLength(2);
 });
 
-test.for(['isolate: a', 'pause: a', 'kill: all'])('a closed client and its expired session have one cause after "%s"', (fault) => {
-  const script = ['a: ls /', `{ ${fault}, for: 9s }`, 'wait: 20s'];
-  const whyOf = (line: string) => explainScript('clients: [{ name: a, timeout: 4s }]', [...script, line]).cause;
-  const cause = whyOf('check: session of a not expired');
+test.for(['isolate: a', 'pause: a', 'kill: all'])(
+  'a closed client and its expired session have one cause after "%s"',
+  (fault) => {
+    const script = ['a: ls /', `{ ${fault}, for: 9s }`, 'wait: 20s'];
+    const whyOf = (line: string) => explainScript('clients: [{ name: a, timeout: 4s }]', [...script, line]).cause;
+    const cause = whyOf('check: session of a not expired');
 
-  expect(cause).toMatch(/session \(timeout 4 s\)/);
-  expect(whyOf('check: a is connected')).toBe(cause);
-  expect(whyOf('{ a: ls /, expect: ok }')).toBe(cause);
-});
+    expect(cause).toMatch(/session \(timeout 4 s\)/);
+    expect(whyOf('check: a is connected')).toBe(cause);
+    expect(whyOf('{ a: ls /, expect: ok }')).toBe(cause);
+  },
+);

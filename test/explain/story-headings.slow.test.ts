@@ -13,7 +13,10 @@ import { scenarioText } from '../web/moment.ts';
 const read = (bug: string) => parseScenario(scenarioText(`bugs/${bug}`), 'bug.yaml');
 const headingsOf = ({ steps }: Explanation): string[] => steps.map(({ title }) => title);
 
-function explain(bug: string, how: typeof explainViolation | typeof explainWithReplays = explainViolation): Explanation {
+function explain(
+  bug: string,
+  how: typeof explainViolation | typeof explainWithReplays = explainViolation,
+): Explanation {
   const scenario = read(bug);
   return runToCompletion(how(scenario, {}, earliestViolation(runToEnd(openRun(scenario)))!));
 }
@@ -35,7 +38,9 @@ test("a fault is needed if the write survives without it, and the promoted obser
 });
 
 test('a committed reconfig has a step if the server at fault missed its commit', () => {
-  expect(headingsOf(explain('epoch-by-old-voters'))).toContain("s3 commits 1.3, alice's reconfig that adds s4 and removes s1");
+  expect(headingsOf(explain('epoch-by-old-voters'))).toContain(
+    "s3 commits 1.3, alice's reconfig that adds s4 and removes s1",
+  );
 });
 
 test('a stuck proposal is traced to the one that blocks it', () => {
@@ -45,21 +50,29 @@ test('a stuck proposal is traced to the one that blocks it', () => {
 });
 
 test("a winner that can't lead is told with the epoch that was rejected", () => {
-  expect(headingsOf(explain('zookeeper-2959')).join('\n')).toMatch(/s3 wins[^]*s1 rejects s3's epoch 2[^]*s3 is still trying to lead/);
+  expect(headingsOf(explain('zookeeper-2959')).join('\n')).toMatch(
+    /s3 wins[^]*s1 rejects s3's epoch 2[^]*s3 is still trying to lead/,
+  );
 });
 
-test.for(['zookeeper-2959', 'zookeeper-1514', 'joins-by-next-config'])('in %s, the servers are out for as long as the end says', (bug) => {
-  const { text, at, event } = explain(bug).steps.at(-1)!;
-  const [, names = '', seconds] = /^(.*) been able to serve clients for the last ([\d.]+) s\.$/.exec(text) ?? [];
-  const since = at - Number(seconds) * 1e6 + 1000;
+test.for(['zookeeper-2959', 'zookeeper-1514', 'joins-by-next-config'])(
+  'in %s, the servers are out for as long as the end says',
+  (bug) => {
+    const { text, at, event } = explain(bug).steps.at(-1)!;
+    const [, names = '', seconds] = /^(.*) been able to serve clients for the last ([\d.]+) s\.$/.exec(text) ?? [];
+    const since = at - Number(seconds) * 1e6 + 1000;
 
-  const states = new Set<boolean>();
-  runToEnd(openRun(read(bug)), (ensemble) => {
-    if (ensemble.world.now < since || ensemble.world.events > event) return;
-    for (const { name, node } of ensemble.servers) if (names.includes(name)) states.add(serverView(ensemble, node).serving);
-  });
-  expect([...states]).toEqual([false]);
-});
+    const states = new Set<boolean>();
+    runToEnd(openRun(read(bug)), (ensemble) => {
+      if (ensemble.world.now < since || ensemble.world.events > event) return;
+      for (const { name, node } of ensemble.servers) {
+        if (names.includes(name)) states.add(serverView(ensemble, node).serving);
+      }
+    });
+
+    expect([...states]).toEqual([false]);
+  },
+);
 
 test("a crash in a bug's heading isn't told again, and the picture names the mistake", () => {
   expect(explain('zookeeper-4643').steps[1]).toMatchObject({

@@ -1,4 +1,5 @@
-// Answers questions about one moment of a run from its raw notes and its world. It shares no code with the records that causes are made from.
+// Answers questions about one moment of a run from its raw notes and its world. It shares no code with the records that
+// causes are made from.
 
 import { notesOf, type EventNote } from '../../src/actions/note.ts';
 import { utf8OfBytes } from '../../src/base/bytes.ts';
@@ -49,17 +50,24 @@ export function momentOf(text: string, last: number) {
       }
     }
   });
+
   const find = <Type extends EventNote['type']>(type: Type, who?: string) =>
-    trace.filter((each) => each.note.type === type && (who === undefined || each.who === who)) as unknown as Entry<Type>[];
+    trace.filter(
+      (each) => each.note.type === type && (who === undefined || each.who === who),
+    ) as unknown as Entry<Type>[];
+
   advanceSimulation(simulation, { events: last, until: Infinity, stops: () => false });
   const { ensemble } = simulation;
   const { world } = ensemble;
   const handleOf = (name: string) => world.nodes.findLast((each) => each.name === name)!;
   const nodeOf = (name: string): number => handleOf(name).index;
-  const processOf = (name: string) => (isServer(ensemble, nodeOf(name)) ? serverView : clientView)(ensemble, nodeOf(name));
+  const processOf = (name: string) =>
+    (isServer(ensemble, nodeOf(name)) ? serverView : clientView)(ensemble, nodeOf(name));
   const isRunning = (name: string): boolean => processOf(name).power === 'up' && !processOf(name).paused;
   const servers = ensemble.servers.map(({ name }) => name);
-  const voters = membersOf(serverContextOf(ensemble, nodeOf(servers.find(isRunning) ?? 's1'))).verifier.voters.map((sid) => `s${sid}`);
+  const voters = membersOf(serverContextOf(ensemble, nodeOf(servers.find(isRunning) ?? 's1'))).verifier.voters.map(
+    (sid) => `s${sid}`,
+  );
   return {
     ensemble,
     find,
@@ -71,7 +79,8 @@ export function momentOf(text: string, last: number) {
     server: (name: string) => serverView(ensemble, nodeOf(name)),
     client: (name: string) => clientView(ensemble, nodeOf(name)),
     nameOf: (node: number | null) => world.nodes[node ?? -1]?.name,
-    reaches: (a: string, b: string): boolean => !isBlocked(world, nodeOf(a), nodeOf(b)) && !isBlocked(world, nodeOf(b), nodeOf(a)),
+    reaches: (a: string, b: string): boolean =>
+      !isBlocked(world, nodeOf(a), nodeOf(b)) && !isBlocked(world, nodeOf(b), nodeOf(a)),
     isFull: (name: string): boolean => peek(world.parts, handleOf(name).disk).faults.full,
     ownerOf: (session: string) => find('client-session').find(({ note }) => note.session === session)?.who,
     treeAt: (zxid: number) => buildTree(commits.flatMap(({ txn }) => (txn.zxid <= zxid ? txn : []))),
@@ -94,12 +103,19 @@ function buildTree(txns: readonly Txn[]): Map<string, Znode> {
       const value = ['data' in part && part.data !== null ? utf8OfBytes(part.data) : 'null', session] as const;
       if (part.type === 'closeSession') for (const path of part.paths2Delete) tree.delete(path);
       else if (part.type === 'delete' || part.type === 'deleteContainer') tree.delete(part.path);
-      else if (part.type === 'setData' && known)
+      else if (part.type === 'setData' && known) {
         tree.set(part.path, { ...known, version: known.version + 1, values: [...known.values, value] });
-      else if (part.type === 'setACL' && known) tree.set(part.path, { ...known, acl: formatAcl(part.acl) });
+      } else if (part.type === 'setACL' && known) tree.set(part.path, { ...known, acl: formatAcl(part.acl) });
       else if ('acl' in part && 'data' in part) {
         const isEphemeral = 'ephemeral' in part && part.ephemeral;
-        tree.set(part.path, { type: part.type, isEphemeral, session, acl: formatAcl(part.acl), version: 0, values: [value] });
+        tree.set(part.path, {
+          type: part.type,
+          isEphemeral,
+          session,
+          acl: formatAcl(part.acl),
+          version: 0,
+          values: [value],
+        });
       }
     }
   }

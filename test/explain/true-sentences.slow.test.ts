@@ -16,7 +16,9 @@ import { explainScript } from './explain-script.ts';
 function tell(text: string): string {
   const { run, result } = runText(text);
   const { steps } = runToCompletion(explainViolation(run.scenario, {}, earliestViolation(result)!));
-  return steps.map(({ title, text: body, sequel, scriptLines }) => `${title} [${scriptLines.join()}] ${body} ${sequel}`).join('\n');
+  return steps
+    .map(({ title, text: body, sequel, scriptLines }) => `${title} [${scriptLines.join()}] ${body} ${sequel}`)
+    .join('\n');
 }
 
 const WIPE = 'kill: all, wipe: all, start: all, until: all serving';
@@ -37,6 +39,7 @@ test("of two equal calls in flight, the second isn't a retry", () => {
       await zk.sleep(1);
     }
   }`;
+
   const script = [{ 'lose-reply': { client: 'app', op: 'create' } }, { wait: '3s' }];
   const story = tell(scenarioWith(source, { script, eventually: ['/n-0000000001 missing on leader'] }));
 
@@ -53,7 +56,9 @@ test('a retry is told although another write was in flight before it', () => {
   }`;
   const script = [{ 'lose-reply': { client: 'app', op: 'create' } }, { wait: '4s' }];
 
-  expect(tell(scenarioWith(source, { script, eventually: ['/n-0000000000 missing on leader'] }))).toContain('a retry after CONNECTIONLOSS');
+  expect(tell(scenarioWith(source, { script, eventually: ['/n-0000000000 missing on leader'] }))).toContain(
+    'a retry after CONNECTIONLOSS',
+  );
 });
 
 test('a write that the next leader commits is only said to be uncommitted so far', () => {
@@ -65,7 +70,9 @@ test('a write that the next leader commits is only said to be uncommitted so far
   ];
   const { steps } = explainScript('clients: [{ name: a, servers: s3 }]', script);
 
-  expect(steps.map(({ text }) => text)).toContainEqual(expect.stringMatching(/proposed but not committed by [\d.]+ s$/));
+  expect(steps.map(({ text }) => text)).toContainEqual(
+    expect.stringMatching(/proposed but not committed by [\d.]+ s$/),
+  );
 });
 
 /** The first reply to a `set` is lost, and the program then stops short of its report. */
@@ -76,13 +83,17 @@ function tellLostSet(body: string): string {
 }
 
 test("a call isn't said to be the last if another is in flight behind it", () => {
-  const story = tellLostSet("await Promise.allSettled([zk.set('/n', '1'), zk.create('/m')]);\nzk.report({ done: false });");
+  const story = tellLostSet(
+    "await Promise.allSettled([zk.set('/n', '1'), zk.create('/m')]);\nzk.report({ done: false });",
+  );
 
   expect(story.match(/.*no further call/g)).toEqual([expect.stringContaining('create /m')]);
 });
 
 test("the same call from another line isn't a repeat", () => {
-  const story = tellLostSet("await zk.set('/n', '1').catch(() => {});\nawait zk.sleep(1000);\nawait zk.set('/n', '1');");
+  const story = tellLostSet(
+    "await zk.set('/n', '1').catch(() => {});\nawait zk.sleep(1000);\nawait zk.set('/n', '1');",
+  );
 
   expect(story).toContain('next call is set /n "1" at any version (app.ts:5)');
 });
@@ -102,14 +113,22 @@ test('a read, a refused write, and a committed write in flight are told in their
 test('a replay that throws another error on the same line clears no fault', () => {
   const source = "export async function app(zk) { await zk.create('/lock', '', { ephemeral: true }); }";
   const held = [{ hold: { type: 'REPLY', client: 'app', op: 'create' } }, { until: '/lock exists on all' }];
-  const { run, result } = runText(scenarioWith(source, { script: [...held, { kill: 'app' }, { start: 'app' }, { wait: '4s' }] }));
+  const { run, result } = runText(
+    scenarioWith(source, { script: [...held, { kill: 'app' }, { start: 'app' }, { wait: '4s' }] }),
+  );
   const { steps } = runToCompletion(explainWithReplays(run.scenario, {}, earliestViolation(result)!));
 
   expect(steps.map(({ title }) => title)).toContain('app is killed');
 });
 
 test("data that looks like a server's name still tells two results apart", () => {
-  const script = ['a: create /a s2', '{ lose-request: { client: a } }', 'a: set /a s1', 'wait: 1s', 'check: /a = x on leader'];
+  const script = [
+    'a: create /a s2',
+    '{ lose-request: { client: a } }',
+    'a: set /a s1',
+    'wait: 1s',
+    'check: /a = x on leader',
+  ];
 
   expect(explainScript('clients: [a]', script).remarks).toEqual([expect.stringContaining('fails differently')]);
 });
@@ -125,7 +144,8 @@ test('a change of an ACL whose reply is lost is said to take effect', () => {
 });
 
 test('a lost event of a recursive watch names the watched znode and the changed one', () => {
-  const script = 'a: create /app, a: addWatch -m PERSISTENT_RECURSIVE /app, a: get -w /app, a: create /app/x, wait: 20s';
+  const script =
+    'a: create /app, a: addWatch -m PERSISTENT_RECURSIVE /app, a: get -w /app, a: create /app/x, wait: 20s';
 
   expect(tell(`mutations: [ZOOKEEPER-4466]\nclients: [a]\nscript: [until: a is connected, ${script}]`)).toContain(
     "a's recursive watch on /app never fired for the change to /app/x at zxid 1.3",
@@ -155,16 +175,38 @@ test.for([
   ['s1: missing', [], 'create /stock 5'],
   ['s1: /stock = 9', ['a: create /stock 9'], 'set /stock 5'],
 ] as const)("a line blames the lost write that it wanted, and isn't said to fail anyway: %s", ([, setup, write]) => {
-  const script = [...setup, 'wait: 1s', 'stop: s1', `a: ${write}`, 'a: set /stock 4', 'stop: s2, s3', 'wipe: s2', 'start: s1, s2'];
+  const script = [
+    ...setup,
+    'wait: 1s',
+    'stop: s1',
+    `a: ${write}`,
+    'a: set /stock 4',
+    'stop: s2, s3',
+    'wipe: s2',
+    'start: s1, s2',
+  ];
+
   const rest = 'clients: [{ name: a, servers: [s2, s3] }]\nexpect: [violates: I-LOSS]';
-  const { cause, remarks } = explainScript(rest, [...script, 'until: leader elected', 'wait: 100ms', 'check: /stock = 5 on s1']);
+  const { cause, remarks } = explainScript(rest, [
+    ...script,
+    'until: leader elected',
+    'wait: 100ms',
+    'check: /stock = 5 on s1',
+  ]);
 
   expect(cause).toContain(`a's ${write} had been committed`);
   expect(remarks).toEqual([expect.stringMatching(/fails differently without any fault.* \(it finds "s1: 4"\)\.$/)]);
 });
 
 test("a client's pause isn't counted as a silent connection", () => {
-  const script = ['a: ls /', 'workload: { clients: a, do: set / $n, rate: 5/s }', 'wait: 1s', '{ pause: a, for: 12s }', 'wait: 7s'];
+  const script = [
+    'a: ls /',
+    'workload: { clients: a, do: set / $n, rate: 5/s }',
+    'wait: 1s',
+    '{ pause: a, for: 12s }',
+    'wait: 7s',
+  ];
+
   const rest = 'clients: [{ name: a, timeout: 4s }]\nexpect: [a has throughput above 4.5/s]';
   const { cause } = explainScript(rest, [...script, 'cut-off: a', 'wait: 19s']);
 
@@ -191,12 +233,23 @@ test.for([
   ['pause: a', 's3 expires'],
 ])('a heading states an expiry only if it was committed: %s', ([fault, expected]) => {
   const script = `until: a is connected, ${fault}, wait: 8s, heal: all, ${WIPE}`;
-  const run = openRun(parseScenario(`clients: [{ name: a, timeout: 4s, servers: s1 }]\nscript: [${script}]`, 't'), { traced: true });
+  const run = openRun(parseScenario(`clients: [{ name: a, timeout: 4s, servers: s1 }]\nscript: [${script}]`, 't'), {
+    traced: true,
+  });
   const history = makeRunHistory([]);
   const violation = earliestViolation(runToEnd(run, (ensemble) => recordLatestEvent(history, ensemble)))!;
 
   const { ensemble, monitor } = run;
-  const replayed = { violation, history, ensemble, ghost: monitor.checker.state.ghost, needed: [], unneeded: [], scriptLines: new Map() };
+  const replayed = {
+    violation,
+    history,
+    ensemble,
+    ghost: monitor.checker.state.ghost,
+    needed: [],
+    unneeded: [],
+    scriptLines: new Map(),
+  };
+
   const steps = clientSteps({ ...gatherEvidence(replayed), clients: ensemble.clients.map(({ node }) => node) });
   expect(steps.map(({ title }) => title)).toContain(`${expected} a's session`);
 });

@@ -26,7 +26,10 @@ export function untoldRequestFlaws(scenario: Scenario, { steps, event, invariant
     return properties.every(({ id, violation }) => id !== invariant.id || violation === null);
   };
   return listRequests(scenario, event)
-    .filter((request) => !isPlainSetup(request) && !sentences.some((sentence) => tells(sentence, request)) && isNeeded(request))
+    .filter(
+      (request) =>
+        !isPlainSetup(request) && !sentences.some((sentence) => tells(sentence, request)) && isNeeded(request),
+    )
     .map(({ client, command }) => `no step tells ${client}'s ${command}`);
 }
 
@@ -46,6 +49,7 @@ function listRequests(scenario: Scenario, end: number): Request[] {
       } else if (requests.length > 0) isBeforeFaults = false;
     }
   });
+
   advanceSimulation(simulation, { events: end });
   return requests;
 }
@@ -69,5 +73,8 @@ function tells(sentence: string, { client, command }: Request): boolean {
     enter: [`enters the barrier ${path}`],
     'guarded-set': ['has taken the lock and writes'],
   };
-  return sentence.includes(client) && [command.slice(0, 35), ...(otherWordings[verb] ?? [])].some((each) => sentence.includes(each));
+  return (
+    sentence.includes(client) &&
+    [command.slice(0, 35), ...(otherWordings[verb] ?? [])].some((each) => sentence.includes(each))
+  );
 }

@@ -1,4 +1,5 @@
-// When a user's code fails, the steps contain the event that decided it, and the grade, `explain`, and the workbench agree on them.
+// When a user's code fails, the steps contain the event that decided it, and the grade, `explain`, and the workbench
+// agree on them.
 
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -17,9 +18,9 @@ import { findLockFailure } from '../../src/lab/lock/judge.ts';
 import { loadSandbox } from '../../src/lab/sandbox/sandbox.ts';
 import { openSubmission } from '../../src/lab/submission.ts';
 import { listFunctionErrorSteps } from '../../web/worker/function-error.ts';
+import { explainFile } from '../../web/worker/jobs/explain-file.ts';
 import { openSession } from '../../web/worker/perform-action.ts';
 import { moveTo } from '../../web/worker/seek.ts';
-import { explainFile } from '../../web/worker/jobs/explain-file.ts';
 import { gradeOf } from '../lab/solutions.ts';
 import { runProgram } from '../programs/run-program.ts';
 import { zablab } from '../support/command-line.ts';
@@ -51,6 +52,7 @@ const failLock = remembered((name) => {
       if (failure !== null) return { scenario: failure.scenario, steps: runToCompletion(failure.explain!()) };
     }
   }
+
   throw new Error(`no run fails with "${name}"`);
 });
 
@@ -58,6 +60,7 @@ const failQueue = remembered((name) => {
   const { run, source } = QUEUE_MISTAKES[name]!;
   const lab = requireLab('5', 'test');
   if (!isApplicationLab(lab)) throw new Error('lab 5 is an application');
+
   const [file, text] = Object.entries(lab.files).find(([each]) => each.startsWith(run)) ?? ['own.yaml', run];
   const scenario = embedApplication(lab, { file, text }, source);
   return { scenario, steps: runToCompletion(findFailure(lab, { file, text: scenario })!.explain!()) };
@@ -81,7 +84,10 @@ test.for(Object.entries(LOCK_MISTAKES))('a lock that %s', ([name, { tells, innoc
   expectTold(failLock(name).steps, tells, innocent);
 });
 
-/** Lab 5's runs are slow, so CI leaves out these mistakes, each of which fails in the same scenario as one that it keeps. */
+/**
+ * Lab 5's runs are slow, so CI leaves out these mistakes, each of which fails in the same scenario as one that it
+ * keeps.
+ */
 const SIMILAR_MISTAKES = new Set([
   'queues a repeated order again',
   'makes its claims persistent',
@@ -134,6 +140,7 @@ test.for([0, 1, 2, 3])('whichever letter the fault hits is the one that is follo
         .match(/ann|ben|cy|dee/g),
     ),
   ).toEqual(new Set([['ann', 'ben', 'cy', 'dee'][skip]]));
+
   expect(marks.filter(({ on }) => on === 'znode')).toMatchObject([{ path: `/outbox/m000000000${skip}` }]);
 });
 
@@ -153,12 +160,18 @@ test.for(sampleOf(KINDS_OF_FAILURE, 2))("explain tells the grade's steps for %s"
   expect(out).not.toContain('hits the bug');
 });
 
-test("the workbench tells the grade's steps, and its picture shows the harmed item in place of the latest one", { tags: ['full'] }, () => {
-  const { scenario, steps } = failQueue('names jobs after their orders, and keeps no record');
-  const { explanation, stages } = explainFile(scenario)!;
-  expect(titlesOf(explanation.steps)).toEqual(titlesOf(steps));
-  expect(stages.at(-1)?.application?.znodes.flatMap((row) => (row?.kind === 'deleted' ? row.path : []))).toEqual(['/queue/order-3']);
-});
+test(
+  "the workbench tells the grade's steps, and its picture shows the harmed item in place of the latest one",
+  { tags: ['full'] },
+  () => {
+    const { scenario, steps } = failQueue('names jobs after their orders, and keeps no record');
+    const { explanation, stages } = explainFile(scenario)!;
+    expect(titlesOf(explanation.steps)).toEqual(titlesOf(steps));
+    expect(stages.at(-1)?.application?.znodes.flatMap((row) => (row?.kind === 'deleted' ? row.path : []))).toEqual([
+      '/queue/order-3',
+    ]);
+  },
+);
 
 test("the workbench tells the grade's steps for an error in a lock", () => {
   const { scenario, steps } = failLock('drops an error');
@@ -194,7 +207,10 @@ test("a needed fault that hit none of the steps' calls is still named", () => {
 
 test('a failure that needs ten faults still has ten steps', () => {
   const source = `export async function app(zk) { zk.assert((await zk.set('/', '')).version < 11, 'worn out'); }`;
-  const script = [{ wait: '2s' }, ...Array.from({ length: 11 }, () => [{ kill: 'app' }, { start: 'app' }, { wait: '1s' }]).flat()];
+  const script = [
+    { wait: '2s' },
+    ...Array.from({ length: 11 }, () => [{ kill: 'app' }, { start: 'app' }, { wait: '1s' }]).flat(),
+  ];
   const { run, result } = runProgram(source, { ensemble: { servers: 1 }, script, until: '20s' });
   expect(runToCompletion(explainWithReplays(run.scenario, {}, earliestViolation(result)!)).steps).toHaveLength(10);
 });
@@ -202,7 +218,10 @@ test('a failure that needs ten faults still has ten steps', () => {
 test("a call that passes nothing on isn't a step, even right before a fault", () => {
   const source = `export async function app(zk) { await zk.create('/me', '', { ephemeral: true });
     for (;;) { await zk.exists('/unused'); await zk.sleep(500); } }`;
-  const { steps } = failApplication(source, { script: [{ wait: '3s' }, { kill: 'app' }, { wait: '15s' }], always: ['/me exists on all'] });
+  const { steps } = failApplication(source, {
+    script: [{ wait: '3s' }, { kill: 'app' }, { wait: '15s' }],
+    always: ['/me exists on all'],
+  });
   expect(titlesOf(steps).join()).toContain('app is killed');
   expect(titlesOf(steps).join()).not.toContain('/unused');
 });

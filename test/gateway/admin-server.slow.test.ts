@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { bytesOfUtf8 } from '../../src/base/bytes.ts';
-import { startEnsemble } from '../../src/gateway/library.ts';
 import type { RunningEnsemble } from '../../src/gateway/library-types.d.ts';
+import { startEnsemble } from '../../src/gateway/library.ts';
 import { ADMIN_COMMANDS } from '../../src/zookeeper/server/admin/admin-commands.ts';
 import { OPEN_ACL_UNSAFE } from '../../src/zookeeper/server/protocol.ts';
 import { tcpClient } from '../support/tcp-client.ts';
@@ -20,7 +20,11 @@ beforeAll(async () => {
 });
 afterAll(() => ensemble.stop());
 
-async function ask(name: string, server = 's1', withinMs = 30_000): Promise<{ readonly status: number; readonly text: string }> {
+async function ask(
+  name: string,
+  server = 's1',
+  withinMs = 30_000,
+): Promise<{ readonly status: number; readonly text: string }> {
   const port = ensemble.servers.find((each) => each.name === server)?.adminPort ?? 0;
   const response = await fetch(`http://127.0.0.1:${port}${name}`, { signal: AbortSignal.timeout(withinMs) });
   return { status: response.status, text: await response.text() };
@@ -34,8 +38,12 @@ describe('the AdminServer (ADM-10, ADM-11, ADM-12)', () => {
   test('lists its commands, and answers each of them and their short names with JSON', async () => {
     const { text } = await ask('/commands');
     for (const name of ADMIN_COMMANDS) expect(text).toContain(`<a href="/commands/${name}">${name}</a>`);
-    for (const name of ADMIN_COMMANDS)
-      expect(await fields(name)).toMatchObject({ command: name, error: name === 'set_trace_mask' ? expect.any(String) : null });
+    for (const name of ADMIN_COMMANDS) {
+      expect(await fields(name)).toMatchObject({
+        command: name,
+        error: name === 'set_trace_mask' ? expect.any(String) : null,
+      });
+    }
     expect(await fields('srvr')).toMatchObject({ command: 'server_stats' });
   });
 
@@ -50,14 +58,27 @@ describe('the AdminServer (ADM-10, ADM-11, ADM-12)', () => {
   });
 
   test('shows the fields of the real server', async () => {
-    expect(await fields('configuration')).toMatchObject({ client_port: ensemble.servers[0]?.port, tick_time: 500, max_client_cnxns: 60 });
+    expect(await fields('configuration')).toMatchObject({
+      client_port: ensemble.servers[0]?.port,
+      tick_time: 500,
+      max_client_cnxns: 60,
+    });
+
     expect(await fields('server_stats')).toMatchObject({
       server_stats: { server_state: 'follower', num_alive_client_connections: 1 },
       node_count: 6,
     });
+
     expect(await fields('watch_summary')).toMatchObject({ num_connections: 1, num_paths: 1, num_total_watches: 1 });
     expect(await fields('leader')).toMatchObject({ is_leader: false, leader_id: 3, leader_ip: '127.0.0.1' });
-    expect(await fields('zabstate', 's3')).toMatchObject({ myid: 3, is_leader: true, voting: true, zab_epoch: 1, zabstate: 'broadcast' });
+    expect(await fields('zabstate', 's3')).toMatchObject({
+      myid: 3,
+      is_leader: true,
+      voting: true,
+      zab_epoch: 1,
+      zabstate: 'broadcast',
+    });
+
     expect(await fields('ruok')).toEqual({ command: 'ruok', error: null });
     expect(await fields('nothing')).toEqual({ command: 'nothing', error: 'Unknown command: nothing' });
   });
@@ -76,11 +97,13 @@ describe('the AdminServer (ADM-10, ADM-11, ADM-12)', () => {
   test('is unreachable after a crash, hangs while paused, and reports when the server is not serving', async () => {
     ensemble.crash('s2');
     await expect(ask('/commands/ruok', 's2')).rejects.toThrow('fetch failed');
+
     // Without a quorum the remaining servers stop serving clients.
     ensemble.crash('s3');
     await expect
       .poll(() => fields('ruok'))
       .toEqual({ command: 'ruok', error: 'This ZooKeeper instance is not currently serving requests' });
+
     expect(await fields('zabstate')).toEqual({ voting: false, zabstate: '', command: 'zabstate', error: null });
     ensemble.pause('s1');
     await expect(ask('/commands/ruok', 's1', 1000)).rejects.toThrow('timeout');

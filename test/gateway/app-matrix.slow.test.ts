@@ -1,5 +1,5 @@
-// Tries an application's name in every place of every verb and condition, with `serve --app`, `zablab/gateway`, and `zablab/node`.
-// It must work wherever a simulated client's does, or else say why not.
+// Tries an application's name in every place of every verb and condition, with `serve --app`, `zablab/gateway`, and
+// `zablab/node`. It must work wherever a simulated client's does, or else say why not.
 
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -22,8 +22,20 @@ const SELECTOR = 'type: REPLY, from: s1, to: s2, client: alice';
 const EXAMPLES = new Map<string | undefined, string>([
   ...VERB_DEFINED_ACTION_TYPES.map((type) => [VERB_OF_TYPE.get(type), ACTION_RECORDS[type].example] as const),
   ...['drop', 'hold', 'release', 'deliver', 'duplicate'].map((verb) => [verb, `{ ${SELECTOR} }`] as const),
-  ...Object.entries({ delay: `{ ${SELECTOR}, by: 1ms }`, 'lose-reply': 'alice', 'lose-request': 'alice', isolate: 's1', kill: 's1' }),
-  ...Object.entries({ pick: 's1, as: picked', wait: '1ms', say: 'hello', until: 'leader elected', check: 'leader elected' }),
+  ...Object.entries({
+    delay: `{ ${SELECTOR}, by: 1ms }`,
+    'lose-reply': 'alice',
+    'lose-request': 'alice',
+    isolate: 's1',
+    kill: 's1',
+  }),
+  ...Object.entries({
+    pick: 's1, as: picked',
+    wait: '1ms',
+    say: 'hello',
+    until: 'leader elected',
+    check: 'leader elected',
+  }),
 ]);
 const OPERANDS: Readonly<Record<string, string>> = {
   SERVER: 's1',
@@ -46,7 +58,9 @@ const CONDITIONS = CONDITION_FORMS.flatMap((form) => {
     .replace('SERVER|CLIENT', 'CLIENT')
     .replace(/\((\w+).*?\)/, '$1');
   const choice = plain.match(/\S+\|\S+/g)?.at(-1) ?? '';
-  return choice.split('|').map((each) => plain.replace(choice, each).replaceAll(/\b[A-Z]+\b/g, (word) => OPERANDS[word] ?? word));
+  return choice
+    .split('|')
+    .map((each) => plain.replace(choice, each).replaceAll(/\b[A-Z]+\b/g, (word) => OPERANDS[word] ?? word));
 });
 
 const BASE_LINES = [
@@ -56,7 +70,9 @@ const BASE_LINES = [
 ];
 
 const LINES = BASE_LINES.flatMap((line) =>
-  [...line.matchAll(/\b(?:s[123]|alice)\b/g)].map(({ index, 0: name }) => `${line.slice(0, index)}w${line.slice(index + name.length)}`),
+  [...line.matchAll(/\b(?:s[123]|alice)\b/g)].map(
+    ({ index, 0: name }) => `${line.slice(0, index)}w${line.slice(index + name.length)}`,
+  ),
 );
 
 const simulated = openRun(parseScenario('name: x\nclients: [alice, w]\n', 'x')).ensemble;
@@ -97,14 +113,23 @@ async function withServe(record: string): Promise<Host> {
   writeFileSync(scenario, SCENARIO);
   let interrupt = (): void => undefined;
   const terminal = memoryTerminal(printed, { interrupt: new Promise((resolve) => (interrupt = resolve)) });
-  const ended = runInTerminal(['serve', scenario, '--port', '0', '--control-port', '0', '--app', 'w', '--record', record], terminal);
+  const ended = runInTerminal(
+    ['serve', scenario, '--port', '0', '--control-port', '0', '--app', 'w', '--record', record],
+    terminal,
+  );
+
   await vi.waitFor(() => expect(printed.out).toContain('w connects to'), { timeout: 30_000 });
   const [, control = '', port] = /control (\S+)\)\nw connects to \S+?:(\d+)/.exec(printed.out) ?? [];
   const run: Host['run'] = async (body) => {
     const reply = (await (await fetch(`${control}/fault`, { method: 'POST', body })).json()) as { error?: string };
     return reply.error ?? null;
   };
-  return { prepare: reconnecting(Number(port), () => run('calm: all')), run, stop: () => (interrupt(), ended.then(() => undefined)) };
+
+  return {
+    prepare: reconnecting(Number(port), () => run('calm: all')),
+    run,
+    stop: () => (interrupt(), ended.then(() => undefined)),
+  };
 }
 
 async function withGateway(record: string): Promise<Host> {
@@ -121,7 +146,9 @@ function withNode(record: string): Promise<Host> {
   const sim = takeOver({ clients: ['alice'] });
   sim.program('w', () => clientOf('127.0.0.1:2181').raw.connect());
   const until = (condition: string): Promise<unknown> =>
-    sim.until(condition, 1).catch((error: Error) => (error.message.startsWith('timed out') ? null : Promise.reject(error)));
+    sim
+      .until(condition, 1)
+      .catch((error: Error) => (error.message.startsWith('timed out') ? null : Promise.reject(error)));
   return Promise.resolve({
     prepare: () => (sim.kill('w'), sim.fault('calm: all'), sim.until('w is connected')),
     run: (line) => errorOf(() => (line.startsWith('{ check') ? until(line.split('"')[1] ?? '') : sim.fault(line))),
@@ -152,19 +179,22 @@ test.for(sampleOf(HOSTS, 2))('%s', async ([, start, impossible]) => {
       const isValid = (await errorOf(() => parseScriptLines(simulated, line, 'x', []))) === null;
       if (isValid) await host.prepare();
       const error = await host.run(isValid ? onlyOnW(line) : line);
-      if (isValid && /is a real application, so|doesn't run w's process/.test(error ?? '')) explained.add(/\w+/.exec(line)?.[0] ?? '');
-      else if (isValid !== (error === null) || /unknown (?:server|[\w ]*client[\w ]*) "w"/.test(error ?? ''))
+      if (isValid && /is a real application, so|doesn't run w's process/.test(error ?? '')) {
+        explained.add(/\w+/.exec(line)?.[0] ?? '');
+      } else if (isValid !== (error === null) || /unknown (?:server|[\w ]*client[\w ]*) "w"/.test(error ?? '')) {
         wrong.push(`${line}: ${error}`);
-      else if (isValid) accepted += 1;
+      } else if (isValid) accepted += 1;
     }
   } finally {
     await host.stop();
   }
+
   expect(wrong).toEqual([]);
   expect(accepted).toBeGreaterThan(50);
   expect([...explained]).toEqual([...impossible, 'stall', 'unstall', 'open', 'workload', 'recover', 'w']);
   expect((await zablab(['replay', record])).out).toContain('The replay matches the recording.');
   if (start !== withGateway) return;
+
   expect((await zablab(['run', record])).out).toContain('the link from w to s2 now has');
   expect((await zablab(['run', record, '--client', 'w'])).out).toContain('is connected with session');
 });

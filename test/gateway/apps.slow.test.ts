@@ -4,18 +4,18 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { afterEach, expect, test, vi } from 'vitest';
-import { startEnsemble } from '../../src/gateway/library.ts';
 import type { EnsembleOptions, RunningEnsemble } from '../../src/gateway/library-types.d.ts';
-import { openRun } from '../../src/simulation/run-scenario.ts';
+import { startEnsemble } from '../../src/gateway/library.ts';
 import { findReplayDivergence, parseScenarioOrRecording } from '../../src/simulation/recording-run.ts';
+import { openRun } from '../../src/simulation/run-scenario.ts';
 import { advanceSimulation, openSimulation } from '../../src/simulation/simulation.ts';
 import { makeClientActivityLog, recordClientActivity } from '../../src/view/client/activity-log.ts';
-import { clientHistory } from '../../src/view/client/history.ts';
 import { condenseHistory } from '../../src/view/client/condense-history.ts';
+import { clientHistory } from '../../src/view/client/history.ts';
 import { OPEN_ACL_UNSAFE } from '../../src/zookeeper/server/protocol.ts';
 import { newFolder } from '../support/folder.ts';
-import { tcpClient, type TcpClient } from '../support/tcp-client.ts';
 import { isStall } from '../support/stalls.ts';
+import { tcpClient, type TcpClient } from '../support/tcp-client.ts';
 
 let ensemble: RunningEnsemble;
 let record: string;
@@ -34,7 +34,9 @@ function connectTo(app: string, server = 0): Promise<TcpClient> {
 async function owner(app: string, path: string, server = 0): Promise<TcpClient> {
   const client = await connectTo(app, server);
   await client.handshake();
-  expect(await client.call({ op: 'create', path, data: null, acl: OPEN_ACL_UNSAFE, mode: 'EPHEMERAL' })).toMatchObject({ error: 'OK' });
+  expect(await client.call({ op: 'create', path, data: null, acl: OPEN_ACL_UNSAFE, mode: 'EPHEMERAL' })).toMatchObject({
+    error: 'OK',
+  });
   return client;
 }
 
@@ -47,7 +49,10 @@ async function attempt(app: string): Promise<boolean> {
   const client = await connectTo(app);
   const session = client.handshake().then(() => true);
   const address = `127.0.0.1:${client.socket.localPort}`;
-  await vi.waitFor(() => expect(ensemble.status().clients.map((each) => each.address)).toContain(address), { timeout: 20_000 });
+  await vi.waitFor(() => expect(ensemble.status().clients.map((each) => each.address)).toContain(address), {
+    timeout: 20_000,
+  });
+
   const isAnswered = await Promise.race([session, pause(100, false)]);
   client.socket.end();
   await client.ended;
@@ -65,24 +70,28 @@ async function narrationOf(name: string): Promise<string[]> {
   return condenseHistory(clientHistory(ledger, name) ?? []).map(({ text }) => text);
 }
 
-test.each(['let-back: active', 'let-back: nn1', 'heal: all'])('a new session stays cut off and keeps its name until %s', async (line) => {
-  await start();
-  const first = await owner('nn1', '/lock');
-  ensemble.fault('name-client: { client: /lock, to: active }');
-  ensemble.fault('cut-off: /lock');
-  first.socket.destroy();
-  await untilConnections(0);
-  ensemble.fault({ expire: 'active' });
-  await owner('nn2', '/lock');
-  expect(await attempt('nn1')).toBe(false);
-  expect(ensemble.status().clients.map(({ name, cutOff }) => ({ name, cutOff }))).toEqual([
-    { name: 'nn2', cutOff: false },
-    { name: 'active', cutOff: true },
-  ]);
-  ensemble.fault(line);
-  await owner('nn1', '/back');
-  expect(ensemble.status().clients.at(-1)).toMatchObject({ name: 'active', cutOff: false, ephemerals: ['/back'] });
-});
+test.each(['let-back: active', 'let-back: nn1', 'heal: all'])(
+  'a new session stays cut off and keeps its name until %s',
+  async (line) => {
+    await start();
+    const first = await owner('nn1', '/lock');
+    ensemble.fault('name-client: { client: /lock, to: active }');
+    ensemble.fault('cut-off: /lock');
+    first.socket.destroy();
+    await untilConnections(0);
+    ensemble.fault({ expire: 'active' });
+    await owner('nn2', '/lock');
+    expect(await attempt('nn1')).toBe(false);
+    expect(ensemble.status().clients.map(({ name, cutOff }) => ({ name, cutOff }))).toEqual([
+      { name: 'nn2', cutOff: false },
+      { name: 'active', cutOff: true },
+    ]);
+
+    ensemble.fault(line);
+    await owner('nn1', '/back');
+    expect(ensemble.status().clients.at(-1)).toMatchObject({ name: 'active', cutOff: false, ephemerals: ['/back'] });
+  },
+);
 
 test("expire ends all of an application's sessions", async () => {
   await start();
@@ -99,6 +108,7 @@ test("an application's history spans its sessions and says why each connection w
     ensemble.fault(line);
     await client.ended;
   };
+
   await lose(await owner('nn1', '/lock'), 'expire: nn1');
   await lose(await owner('nn1', '/lock'), 'close: /lock');
   await lose(await owner('nn1', '/a'), 'kill: s3');
@@ -120,15 +130,20 @@ test("an application's history spans its sessions and says why each connection w
     "can't connect to s1 because it's cut off from all servers",
     '3 more attempts to connect fail for the same reasons',
   ]);
+
   expect(history.filter((text) => text.startsWith('create -e /lock'))).toHaveLength(2);
 });
 
 test("an application's port refuses connections while its server is down", async () => {
   await start();
   ensemble.kill('s1');
-  await vi.waitFor(() => expect(connectTo('nn1').then(({ socket }) => socket.destroy())).rejects.toThrow('ECONNREFUSED'), {
-    timeout: 20_000,
-  });
+  await vi.waitFor(
+    () => expect(connectTo('nn1').then(({ socket }) => socket.destroy())).rejects.toThrow('ECONNREFUSED'),
+    {
+      timeout: 20_000,
+    },
+  );
+
   ensemble.restart('s1');
   await ensemble.untilServing();
   await vi.waitFor(() => owner('nn1', '/a'), { timeout: 20_000 });
@@ -147,7 +162,9 @@ test('an invalid or repeated application name is refused', async () => {
   await start();
   await expect(startEnsemble({ apps: ['a b'] })).rejects.toThrow(`"a b" isn't a valid application name`);
   await expect(startEnsemble({ apps: ['a', 'a'] })).rejects.toThrow('"a" is already taken');
-  await expect(startEnsemble({ apps: ['bob'], scenario: 'name: x\nclients: [bob]' })).rejects.toThrow('"bob" is already taken');
+  await expect(startEnsemble({ apps: ['bob'], scenario: 'name: x\nclients: [bob]' })).rejects.toThrow(
+    '"bob" is already taken',
+  );
 });
 
 test('each application has its own connection limit, but `ip:` ACLs still see its real address', async () => {
@@ -158,6 +175,7 @@ test('each application has its own connection limit, but `ip:` ACLs still see it
   await (
     await connectTo('nn1')
   ).ended;
+
   expect(log).toEqual(['s1 refuses a connection from nn1 because that address already has 2 (maxClientCnxns)']);
   const quiet = await owner('nn2', '/c');
   await quiet.call({ op: 'setACL', path: '/c', acl: [{ scheme: 'ip', id: '127.0.0.1', perms: 31 }], version: -1 });
@@ -190,7 +208,9 @@ test('names from `as` and the meaning of `new leader` last from one request to t
   ensemble.fault('start: old');
   await ensemble.untilServing();
   ensemble.fault('isolate: second');
-  expect((await ensemble.script('check: [leader is second, new leader]')).missed).toEqual(['new leader: not met (s2 is still the leader)']);
+  expect((await ensemble.script('check: [leader is second, new leader]')).missed).toEqual([
+    'new leader: not met (s2 is still the leader)',
+  ]);
 });
 
 test('the partition line says that it cuts off the clients, and the method leaves them connected', async () => {
@@ -200,7 +220,11 @@ test('the partition line says that it cuts off the clients, and the method leave
     ['s1', 'nn1'],
     ['s2', 'outside'],
   ]);
-  for (const client of [listed, other]) expect(await client.call({ op: 'exists', path: '/', watch: false })).toMatchObject({ error: 'OK' });
+
+  for (const client of [listed, other]) {
+    expect(await client.call({ op: 'exists', path: '/', watch: false })).toMatchObject({ error: 'OK' });
+  }
+
   expect(ensemble.fault('partition: [[s1], [s2], [s3]]').did).toEqual([
     'the network is partitioned into {s1} | {s2} | {s3}; real clients are cut off from every server',
   ]);
@@ -229,12 +253,16 @@ test('chaos injects the same faults for the same seed, and its script repeats th
   const run = async (waitMs: number, seed: number): Promise<string> => {
     await start();
     await owner('nn1', '/a');
-    await ensemble.script(`[wait: ${waitMs}ms, chaos: { every: 100ms, seed: ${seed}, faults: [pause, cut-off, lose-reply] }]`);
+    await ensemble.script(
+      `[wait: ${waitMs}ms, chaos: { every: 100ms, seed: ${seed}, faults: [pause, cut-off, lose-reply] }]`,
+    );
+
     await vi.waitFor(() => expect(faultsOf(ensemble.chaosScript()).length).toBeGreaterThan(8), { timeout: 20_000 });
     ensemble.fault('calm: all');
     await narrationOf('nn1');
     return ensemble.chaosScript();
   };
+
   const script = await run(1, 7);
   expect(script).toMatch(/^- until: nn1 is connected\n- wait: .*\n[^]*: nn[12][^]*- calm: all\n$/);
   expect(faultsOf(await run(30, 7)).slice(0, 8)).toEqual(faultsOf(script).slice(0, 8));

@@ -3,8 +3,8 @@
 import { get, type OutgoingHttpHeaders } from 'node:http';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { checkRequestOrigin } from '../../src/gateway/browser-guard.ts';
-import { startEnsemble } from '../../src/gateway/library.ts';
 import type { RunningEnsemble } from '../../src/gateway/library-types.d.ts';
+import { startEnsemble } from '../../src/gateway/library.ts';
 
 let ensemble: RunningEnsemble;
 
@@ -17,9 +17,15 @@ beforeAll(async () => {
 });
 afterAll(() => ensemble.stop());
 
-function statusOf(port: number | null | undefined, path: string, headers: OutgoingHttpHeaders): Promise<number | undefined> {
+function statusOf(
+  port: number | null | undefined,
+  path: string,
+  headers: OutgoingHttpHeaders,
+): Promise<number | undefined> {
   return new Promise((resolve, reject) => {
-    get({ host: '127.0.0.1', port, path, headers, agent: false }, (response) => resolve(response.resume().statusCode)).on('error', reject);
+    get({ host: '127.0.0.1', port, path, headers, agent: false }, (response) =>
+      resolve(response.resume().statusCode),
+    ).on('error', reject);
   });
 }
 
@@ -46,7 +52,12 @@ test.for([
 
 test('a refusal names the option that allows a host', async () => {
   const body = await new Promise<string>((resolve) => {
-    const request = { host: '127.0.0.1', port: ensemble.servers[0]?.metricsPort, headers: { host: 'other.test' }, agent: false };
+    const request = {
+      host: '127.0.0.1',
+      port: ensemble.servers[0]?.metricsPort,
+      headers: { host: 'other.test' },
+      agent: false,
+    };
     get(request, (response) => response.once('data', (chunk) => resolve(String(chunk))));
   });
   expect(body).toContain('--allow-host');

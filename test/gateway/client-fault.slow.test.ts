@@ -6,15 +6,15 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { afterEach, expect, test } from 'vitest';
 import { bytesOfUtf8 } from '../../src/base/bytes.ts';
 import { hashText } from '../../src/base/hash.ts';
-import { startEnsemble } from '../../src/gateway/library.ts';
 import type { RunningEnsemble } from '../../src/gateway/library-types.d.ts';
-import { OPEN_ACL_UNSAFE } from '../../src/zookeeper/server/protocol.ts';
+import { startEnsemble } from '../../src/gateway/library.ts';
 import { parseScenarioOrRecording } from '../../src/simulation/recording-run.ts';
 import { runToEnd } from '../../src/simulation/result.ts';
 import { openRun } from '../../src/simulation/run-scenario.ts';
 import { advanceSimulation, openSimulation } from '../../src/simulation/simulation.ts';
 import { makeClientActivityLog, recordClientActivity } from '../../src/view/client/activity-log.ts';
 import { clientHistory } from '../../src/view/client/history.ts';
+import { OPEN_ACL_UNSAFE } from '../../src/zookeeper/server/protocol.ts';
 import { newFolder } from '../support/folder.ts';
 import { tcpClient, type Call, type TcpClient } from '../support/tcp-client.ts';
 
@@ -61,34 +61,53 @@ const nameOf = {
   node: ({ path }: Guest): string => path,
 };
 
-test.each(['address', 'session', 'node'] as const)("expire by %s ends one client's session and deletes its ephemeral znode", async (by) => {
-  const ensemble = await start();
-  const [one, other] = [await guestAt(ensemble, 0, '/one'), await guestAt(ensemble, 0, '/other')];
-  expect(ensemble.fault(`expire: ${nameOf[by](one)}`)).toMatchObject({
-    did: [expect.stringContaining(one.address)],
-    applied: true,
-    bit: true,
-  });
-  await one.client.ended;
-  expect(await other.client.call({ op: 'exists', path: '/one', watch: false })).toMatchObject({ error: 'NONODE' });
-  expect(await other.client.call({ op: 'exists', path: '/other', watch: false })).toMatchObject({ error: 'OK' });
-  expect(ensemble.status().clients.map(({ address }) => address)).toEqual([other.address]);
-});
+test.each(['address', 'session', 'node'] as const)(
+  "expire by %s ends one client's session and deletes its ephemeral znode",
+  async (by) => {
+    const ensemble = await start();
+    const [one, other] = [await guestAt(ensemble, 0, '/one'), await guestAt(ensemble, 0, '/other')];
+    expect(ensemble.fault(`expire: ${nameOf[by](one)}`)).toMatchObject({
+      did: [expect.stringContaining(one.address)],
+      applied: true,
+      bit: true,
+    });
+
+    await one.client.ended;
+    expect(await other.client.call({ op: 'exists', path: '/one', watch: false })).toMatchObject({ error: 'NONODE' });
+    expect(await other.client.call({ op: 'exists', path: '/other', watch: false })).toMatchObject({ error: 'OK' });
+    expect(ensemble.status().clients.map(({ address }) => address)).toEqual([other.address]);
+  },
+);
 
 test('name-client gives a client a name that survives reconnects and appears in its narration', async () => {
   const record = join(newFolder(), 'named.ndjson');
   const ensemble = await start(record);
   const [one, other] = [await guestAt(ensemble, 0, '/one'), await guestAt(ensemble, 1, '/other')];
-  expect(ensemble.fault('name-client: { client: /one, to: pg1 }').did).toEqual([expect.stringMatching(`${nameOf.session(one)} .*pg1$`)]);
+  expect(ensemble.fault('name-client: { client: /one, to: pg1 }').did).toEqual([
+    expect.stringMatching(`${nameOf.session(one)} .*pg1$`),
+  ]);
+
   expect(() => ensemble.fault('name-client: { client: /one, to: 1 2 }')).toThrow(`"1 2" isn't a valid client name`);
   one.client.socket.destroy();
   const again = await tcpClient(ensemble.servers[2]?.port ?? 0);
   await again.handshake(one.session);
   await again.call(ROOT);
   const named = ensemble.status().clients.find(({ name }) => name === 'pg1');
-  expect(named).toMatchObject({ address: `127.0.0.1:${again.socket.localPort}`, session: nameOf.session(one), server: 's3' });
+  expect(named).toMatchObject({
+    address: `127.0.0.1:${again.socket.localPort}`,
+    session: nameOf.session(one),
+    server: 's3',
+  });
+
   expect(ensemble.fault('expire: pg1').did).toEqual([expect.stringContaining('pg1')]);
-  await other.client.call({ op: 'create', path: '/one', data: bytesOfUtf8('x'), acl: OPEN_ACL_UNSAFE, mode: 'EPHEMERAL' });
+  await other.client.call({
+    op: 'create',
+    path: '/one',
+    data: bytesOfUtf8('x'),
+    acl: OPEN_ACL_UNSAFE,
+    mode: 'EPHEMERAL',
+  });
+
   await ensemble.stop();
 
   const { scenario, options } = parseScenarioOrRecording(readFileSync(record, 'utf8'), 'named');

@@ -1,11 +1,11 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import { afterEach, describe, expect, test } from 'vitest';
 import { bytesOfUtf8 } from '../../src/base/bytes.ts';
-import { startEnsemble } from '../../src/gateway/library.ts';
 import type { EnsembleOptions, RunningEnsemble } from '../../src/gateway/library-types.d.ts';
+import { startEnsemble } from '../../src/gateway/library.ts';
 import { OPEN_ACL_UNSAFE } from '../../src/zookeeper/server/protocol.ts';
-import { tcpClient, type Call, type TcpClient } from '../support/tcp-client.ts';
 import { expectTexts, refusalOf } from '../support/messages.ts';
+import { tcpClient, type Call, type TcpClient } from '../support/tcp-client.ts';
 
 const running: RunningEnsemble[] = [];
 
@@ -29,7 +29,13 @@ async function connected(ensemble: RunningEnsemble, name: string): Promise<TcpCl
   return client;
 }
 
-const create = (path: string): Call => ({ op: 'create', path, data: bytesOfUtf8('x'), acl: OPEN_ACL_UNSAFE, mode: 'PERSISTENT' });
+const create = (path: string): Call => ({
+  op: 'create',
+  path,
+  data: bytesOfUtf8('x'),
+  acl: OPEN_ACL_UNSAFE,
+  mode: 'PERSISTENT',
+});
 const exists = (path: string): Call => ({ op: 'exists', path, watch: false });
 
 const SILENT = Symbol('silent');
@@ -58,7 +64,10 @@ describe('what a client sees over TCP', () => {
     expect(await one.call(create('/a'))).toMatchObject({ error: 'OK', result: { path: '/a' } });
     await other.call({ op: 'sync', path: '/a' });
     const { error, result } = await other.call(exists('/a'));
-    expect({ error, year: new Date(result !== null && 'stat' in result ? (result.stat?.ctime ?? 0) : 0).getFullYear() }).toEqual({
+    expect({
+      error,
+      year: new Date(result !== null && 'stat' in result ? (result.stat?.ctime ?? 0) : 0).getFullYear(),
+    }).toEqual({
       error: 'OK',
       year: new Date().getFullYear(),
     });
@@ -130,6 +139,7 @@ describe('what a client sees over TCP', () => {
     const leader = ensemble.leader() ?? '';
     const client = await connected(ensemble, leader);
     ensemble.partition([[leader]]);
+
     // The leader loses its followers and closes all connections. A client that is also cut off would not notice.
     expect(['eof', 'reset']).toContain(await client.ended);
   });
@@ -144,7 +154,8 @@ describe('what a client sees over TCP', () => {
 test('an invalid option is rejected with what was expected', async () => {
   const ensemble = await start();
   const port = ensemble.servers[0]?.port ?? 0;
-  const refused = (options: Parameters<typeof startEnsemble>[0]): Promise<string> => refusalOf(() => startEnsemble(options));
+  const refused = (options: Parameters<typeof startEnsemble>[0]): Promise<string> =>
+    refusalOf(() => startEnsemble(options));
   await expectTexts('gateway/refused-options.txt', {
     'preset: 3.8': await refused({ preset: '3.8' }),
     'tickTime: soon': await refused({ config: { tickTime: 'soon' } }),

@@ -1,4 +1,5 @@
-// An ensemble that exceeds the memory of its process. It warns first, then exits with the cause and the remedy instead of the engine's stack trace.
+// An ensemble that exceeds the memory of its process. It warns first, then exits with the cause and the remedy instead
+// of the engine's stack trace.
 
 import { type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
@@ -60,7 +61,15 @@ const WARNING = /^(zablab: )?memory: this process has used most of its 64 MB.* s
 const END = /^(zablab: )?memory: this process has used all of its 64 MB.* start with \S+=128$/m;
 
 test('zablab serve warns and then exits before it runs out of memory', async () => {
-  const { acknowledged, code, err } = await outgrow(join('src', 'cli', 'zablab.mjs'), 'serve', '--port', '0', '--control', '0');
+  const { acknowledged, code, err } = await outgrow(
+    join('src', 'cli', 'zablab.mjs'),
+    'serve',
+    '--port',
+    '0',
+    '--control',
+    '0',
+  );
+
   expect(acknowledged).toBeGreaterThan(100);
   expect(err).toMatch(WARNING);
   expect(err).toMatch(END);
@@ -68,27 +77,42 @@ test('zablab serve warns and then exits before it runs out of memory', async () 
   expect(code).toBe(2);
 });
 
-test('serve --data reopens a directory that it filled up to its limit, and refuses it with less memory', { tags: ['full'] }, async () => {
-  const argv = [join('src', 'cli', 'zablab.mjs'), 'serve', '--port', '0', '--control', '0', '--data', newFolder()];
-  const { acknowledged, err } = await outgrow(...argv);
-  expect(err).toMatch(END);
-  const child = startNode([`--max-old-space-size=${MEMORY_MB}`, ...argv], { stdio: ['ignore', 'pipe', 'ignore'] });
-  onTestFinished(() => void child.kill('SIGKILL'));
-  const client = await tcpClient(await portOf(child));
-  await client.handshake();
-  const listed = JSON.stringify(await client.call({ op: 'getChildren', path: '/', watch: false }));
-  expect(listed.match(/large-/g)?.length).toBeGreaterThanOrEqual(acknowledged);
-  child.kill('SIGKILL');
-  await once(child, 'exit');
-  const smaller = runNode([`--max-old-space-size=${MEMORY_MB / 2}`, ...argv], {
-    timeout: 60_000,
-  });
-  expect(smaller.stderr).toContain("doesn't fit into this process's 32 MB");
-  expect(smaller.status).toBe(2);
-});
+test(
+  'serve --data reopens a directory that it filled up to its limit, and refuses it with less memory',
+  { tags: ['full'] },
+  async () => {
+    const argv = [join('src', 'cli', 'zablab.mjs'), 'serve', '--port', '0', '--control', '0', '--data', newFolder()];
+    const { acknowledged, err } = await outgrow(...argv);
+    expect(err).toMatch(END);
+    const child = startNode([`--max-old-space-size=${MEMORY_MB}`, ...argv], { stdio: ['ignore', 'pipe', 'ignore'] });
+    onTestFinished(() => void child.kill('SIGKILL'));
+    const client = await tcpClient(await portOf(child));
+    await client.handshake();
+    const listed = JSON.stringify(await client.call({ op: 'getChildren', path: '/', watch: false }));
+    expect(listed.match(/large-/g)?.length).toBeGreaterThanOrEqual(acknowledged);
+    child.kill('SIGKILL');
+    await once(child, 'exit');
+    const smaller = runNode([`--max-old-space-size=${MEMORY_MB / 2}`, ...argv], {
+      timeout: 60_000,
+    });
+    expect(smaller.stderr).toContain("doesn't fit into this process's 32 MB");
+    expect(smaller.status).toBe(2);
+  },
+);
 
 test('serve --data refuses a directory whose logs fit in memory until the servers replay them', async () => {
-  const argv = [join('src', 'cli', 'zablab.mjs'), 'serve', '--port', '0', '--control', '0', '--fast-start', '--data', newFolder()];
+  const argv = [
+    join('src', 'cli', 'zablab.mjs'),
+    'serve',
+    '--port',
+    '0',
+    '--control',
+    '0',
+    '--fast-start',
+    '--data',
+    newFolder(),
+  ];
+
   const child = startNode(argv, { stdio: ['ignore', 'pipe', 'ignore'] });
   onTestFinished(() => void child.kill('SIGKILL'));
   const client = await tcpClient(await portOf(child));
@@ -97,6 +121,7 @@ test('serve --data refuses a directory whose logs fit in memory until the server
   for (let i = 0; i < 140; i++) await client.call({ op: 'multi', ops: Array.from({ length: 500 }, () => create) });
   child.kill('SIGKILL');
   await once(child, 'exit');
+
   // Servers that are down replay their logs too, in the check for damaged files.
   const stopped = join(newFolder(), 'stopped.yaml');
   writeFileSync(stopped, 'name: stopped\nstart: none\n');
@@ -116,6 +141,7 @@ test('a library ensemble stops at the memory limit and says why, without killing
     for (let reason = null; reason === null; await new Promise((resolve) => setTimeout(resolve, 20)))
       await ensemble.untilServing().catch((error) => { reason = error; console.error('rejected: ' + error.name); });
     await ensemble.stop();`;
+
   const { code, err } = await outgrow('--input-type=module', '--eval', program);
   expect(err).toMatch(WARNING);
   expect(err).toMatch(END);
@@ -128,7 +154,8 @@ test('an ensemble warns and then stops when it has too many znodes for an exact 
   const ensemble = makeEnsemble(makeEnsembleSpec({}));
   const warnings: string[] = [];
   const { check, stop } = watchResourceLimits(ensemble, (line) => warnings.push(line));
-  const grow = (nodeCount: number): void => void (own(ensemble.world.parts, ensemble.servers[1]!.refs.tree).nodeCount = nodeCount);
+  const grow = (nodeCount: number): void =>
+    void (own(ensemble.world.parts, ensemble.servers[1]!.refs.tree).nodeCount = nodeCount);
   grow(3_199_999);
   check();
   expect(warnings).toEqual([]);

@@ -1,25 +1,27 @@
-import { connect, type Socket } from 'node:net';
 import { readFileSync } from 'node:fs';
+import { connect, type Socket } from 'node:net';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { afterEach, describe, expect, test } from 'vitest';
-import { hashText } from '../../src/base/hash.ts';
 import { bytesOfUtf8 } from '../../src/base/bytes.ts';
-import { startEnsemble } from '../../src/gateway/library.ts';
+import { hashText } from '../../src/base/hash.ts';
 import type { EnsembleOptions, RunningEnsemble } from '../../src/gateway/library-types.d.ts';
+import { startEnsemble } from '../../src/gateway/library.ts';
 import { parseScenarioOrRecording, findReplayDivergence } from '../../src/simulation/recording-run.ts';
 import { openRun } from '../../src/simulation/run-scenario.ts';
 import { advanceSimulation, openSimulation } from '../../src/simulation/simulation.ts';
 import { OPEN_ACL_UNSAFE } from '../../src/zookeeper/server/protocol.ts';
 import { encodeClientPacket } from '../../src/zookeeper/wire/client-packet.ts';
-import { tcpClient, type Call } from '../support/tcp-client.ts';
 import { newFolder } from '../support/folder.ts';
 import { isStall } from '../support/stalls.ts';
+import { tcpClient, type Call } from '../support/tcp-client.ts';
 
 let ensemble: RunningEnsemble | null = null;
 let logged: string[] = [];
 
-async function start(options: EnsembleOptions = {}): Promise<{ readonly ensemble: RunningEnsemble; readonly port: number }> {
+async function start(
+  options: EnsembleOptions = {},
+): Promise<{ readonly ensemble: RunningEnsemble; readonly port: number }> {
   logged = [];
   ensemble = await startEnsemble({ ...options, log: (line) => isStall(line) || logged.push(line) });
   return { ensemble, port: ensemble.servers[0]?.port ?? 0 };
@@ -135,10 +137,14 @@ test('a client that keeps sending but never reads is throttled, while others are
   await client.call(create('/big', 500_000));
   client.socket.pause();
   for (let xid = 100; xid < 300; xid++) {
-    client.socket.write(encodeClientPacket({ type: 'OP', xid, operation: { op: 'getData', path: '/big', watch: false } }));
+    client.socket.write(
+      encodeClientPacket({ type: 'OP', xid, operation: { op: 'getData', path: '/big', watch: false } }),
+    );
   }
+
   await pause(100);
   await othersAreServed(port);
+
   // The client reads again, and all hundred megabytes arrive in order. No socket had buffered them.
   const total = 200 * 500_000;
   client.socket.removeAllListeners('data');
@@ -149,6 +155,7 @@ test('a client that keeps sending but never reads is throttled, while others are
       if (size >= total) resolve('all read');
     });
   });
+
   client.socket.resume();
   expect(await Promise.race([all, client.ended])).toBe('all read');
 });
@@ -158,7 +165,9 @@ test('a thousand pipelined requests are answered in order', async () => {
   const client = await tcpClient(port);
   await client.handshake();
   const replies = await Promise.all(Array.from({ length: 1000 }, (_, i) => client.call(create(`/n${i}`))));
-  expect(replies.map(({ xid, error }) => `${xid} ${error}`)).toEqual(Array.from({ length: 1000 }, (_, i) => `${i + 1} OK`));
+  expect(replies.map(({ xid, error }) => `${xid} ${error}`)).toEqual(
+    Array.from({ length: 1000 }, (_, i) => `${i + 1} OK`),
+  );
 });
 
 test('a thousand connections each get their own session', async () => {
@@ -170,6 +179,7 @@ test('a thousand connections each get their own session', async () => {
       return { client, session };
     }),
   );
+
   expect(new Set(clients.map(({ session }) => session)).size).toBe(1000);
   expect(many.status().connections).toBe(1000);
   for (const { client } of clients) client.socket.destroy();
@@ -182,8 +192,12 @@ test('a recorded session with faults replays with the same trace, but an edited 
   const client = await tcpClient(port);
   await client.handshake();
   for (let i = 0; i < 20; i++) await client.call(create(`/n${i}`));
+
   // Packets that arrive at the same time must not overtake events that are due between them.
-  for (let i = 0; i < 20; i++) await Promise.all(Array.from({ length: 20 }, (_, j) => client.call(create(`/n${i}/${j}`))));
+  for (let i = 0; i < 20; i++) {
+    await Promise.all(Array.from({ length: 20 }, (_, j) => client.call(create(`/n${i}/${j}`))));
+  }
+
   recorded.crash('leader');
   await recorded.untilServing();
   recorded.restart('s3');
@@ -196,6 +210,7 @@ test('a recorded session with faults replays with the same trace, but an edited 
   expect(replayed(text).partsBy).toBeNull();
   expect(replayed(text.replace('"path":"/n7"', '"path":"/m"')).inputs).toBe(inputs);
   expect(replayed(text.replace('"seed":"again"', '"seed":"other"')).traceHash).not.toBe(expected);
+
   // After a crash of the gateway the file lacks its last line, and the line before may be incomplete.
   const cut = text.slice(0, text.lastIndexOf('{"events"') - 5);
   expect(replayed(cut)).toMatchObject({ expected: null, inputs: inputs - 1 });

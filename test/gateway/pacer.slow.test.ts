@@ -2,8 +2,8 @@ import { setImmediate as nextTurn, setTimeout as pause } from 'node:timers/promi
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { makeEnsemble } from '../../src/ensemble/ensemble.ts';
 import { makeEnsembleSpec } from '../../src/ensemble/spec.ts';
-import { WallClockPacer } from '../../src/gateway/pacer.ts';
 import { makeRateLimitedLog } from '../../src/gateway/log.ts';
+import { WallClockPacer } from '../../src/gateway/pacer.ts';
 import { runUntil } from '../../src/kernel/run.ts';
 import type { RunInput } from '../../src/simulation/entry.ts';
 import { NO_MONITOR, openSimulation } from '../../src/simulation/simulation.ts';
@@ -30,6 +30,7 @@ function paced(takeInputs = (): void => {}): Paced {
       throw error;
     },
   });
+
   onTestFinished(() => pacer.stop());
   return { pacer, lines, inputs: simulation.log, now: () => ensemble.world.now };
 }
@@ -59,6 +60,7 @@ test.for(['between turns', 'during a turn', 'just before an action'])(
     await nextTurn();
     pacer.stop();
     expect(now() - before).toBeLessThan(2_000_000);
+
     // A stopped pacer isn't late.
     wallMs *= 2;
     pacer.act({ type: 'kill', node: 1 });
@@ -82,6 +84,7 @@ test('the log rate-limits each kind of line and counts the suppressed ones', () 
     (line) => lines.push(line),
     () => now,
   );
+
   for (let i = 0; i < 15; i++) log.say('a', `a${i}`);
   log.say('b', 'b');
   now = 10_000;

@@ -2,8 +2,8 @@
 
 import { setTimeout as pause } from 'node:timers/promises';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { startEnsemble } from '../../src/gateway/library.ts';
 import type { RunningEnsemble } from '../../src/gateway/library-types.d.ts';
+import { startEnsemble } from '../../src/gateway/library.ts';
 import { freePorts } from '../conformance/reference.ts';
 import { tcpClient, type TcpClient } from '../support/tcp-client.ts';
 
@@ -71,6 +71,7 @@ test('four-letter words and the AdminServer reflect membership changes [RCFG-20]
     without: (await fields(2, 'monitor'))['synced_non_voting_followers'],
     voters: Object.keys((await fields(2, 'voting_view'))['current_config'] as object).join(),
   });
+
   expect(await seen()).toEqual({ size: 3, without: 0, voters: '1,2,3' });
   await join(null, '1');
   await until(async () => (await fields(0, 'zabstate'))['voting'] === false);

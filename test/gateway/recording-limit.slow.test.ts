@@ -12,6 +12,7 @@ test('a recording warns once when it becomes too large to replay', () => {
     recording.add([entry]);
     return warnings.length;
   });
+
   expect(counts.slice(-3)).toEqual([0, 1, 1]);
   expect(warnings[0]).toContain('400 MB');
 });

@@ -2,11 +2,11 @@
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { nodeAt } from '../../src/zookeeper/server/tree/data-tree.ts';
 import { parseRecording, type RecordedRun } from '../../src/simulation/recording-file.ts';
 import { runArgumentsFromRecording } from '../../src/simulation/recording-run.ts';
 import { runToEnd } from '../../src/simulation/result.ts';
 import { openRun } from '../../src/simulation/run-scenario.ts';
+import { nodeAt } from '../../src/zookeeper/server/tree/data-tree.ts';
 
 const recorded = parseRecording(readFileSync('test/kept/session.ndjson', 'utf8'), 'session');
 

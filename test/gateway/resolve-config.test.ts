@@ -35,5 +35,7 @@ test('purging is off for release presets, which might purge files they still nee
   expect(purgeIntervalMs({ preset: '3.8.0' })).toBeUndefined();
   expect(purgeIntervalMs({ mutations: ['ZOOKEEPER-3231'] })).toBeUndefined();
   expect(purgeIntervalMs(file('x.yaml', 'name: x\npreset: 3.8.0\n'))).toBeUndefined();
-  expect(purgeIntervalMs(file('x.yaml', 'name: x\nensemble: { servers: [{ name: s1, preset: 3.8.0 }] }\n'))).toBeUndefined();
+  expect(
+    purgeIntervalMs(file('x.yaml', 'name: x\nensemble: { servers: [{ name: s1, preset: 3.8.0 }] }\n')),
+  ).toBeUndefined();
 });

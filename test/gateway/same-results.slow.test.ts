@@ -1,25 +1,31 @@
-// Runs one list of operations, including failing ones, through the simulated client and through a client on a socket. Both must get the same results.
+// Runs one list of operations, including failing ones, through the simulated client and through a client on a socket.
+// Both must get the same results.
 
 import { afterEach, expect, test } from 'vitest';
 import { performAction } from '../../src/actions/action.ts';
+import { notesOf, type EventNote } from '../../src/actions/note.ts';
 import { bytesOfUtf8 } from '../../src/base/bytes.ts';
-import { noZxid } from '../../src/base/zxid.ts';
 import { peek } from '../../src/base/parts.ts';
+import { noZxid } from '../../src/base/zxid.ts';
+import { makeEnsemble } from '../../src/ensemble/ensemble.ts';
+import { makeClientOptions, makeEnsembleSpec } from '../../src/ensemble/spec.ts';
+import type { RunningEnsemble } from '../../src/gateway/library-types.d.ts';
+import { startEnsemble } from '../../src/gateway/library.ts';
+import { runUntil } from '../../src/kernel/run.ts';
 import { FIXED_CLIENT } from '../../src/zookeeper/client/decisions.ts';
 import type { ClientOperation, Submission } from '../../src/zookeeper/client/items.ts';
 import { isOutcome, nextOf } from '../../src/zookeeper/client/run-sequence.ts';
-import { beginSequence, isSequence, type OperationResult, type SequenceOutcome } from '../../src/zookeeper/client/sequence.ts';
-import { makeEnsemble } from '../../src/ensemble/ensemble.ts';
-import { notesOf, type EventNote } from '../../src/actions/note.ts';
-import { makeClientOptions, makeEnsembleSpec } from '../../src/ensemble/spec.ts';
-import { startEnsemble } from '../../src/gateway/library.ts';
-import type { RunningEnsemble } from '../../src/gateway/library-types.d.ts';
-import { runUntil } from '../../src/kernel/run.ts';
+import {
+  beginSequence,
+  isSequence,
+  type OperationResult,
+  type SequenceOutcome,
+} from '../../src/zookeeper/client/sequence.ts';
 import { AUTH_XID, OPEN_ACL_UNSAFE, type ServerPacket } from '../../src/zookeeper/server/protocol.ts';
 import { decodeServerPacket, encodeServerPacket } from '../../src/zookeeper/wire/server-packet.ts';
-import { tcpClient, type Call } from '../support/tcp-client.ts';
 import { parseOperation } from '../support/parse-operation.ts';
 import { startAll } from '../support/start-all.ts';
+import { tcpClient, type Call } from '../support/tcp-client.ts';
 
 /** Operations of client a on s1 and client b on s2. A sync precedes b's reads of what a has written. */
 const LINES: readonly (readonly ['a' | 'b', string])[] = [
@@ -154,7 +160,11 @@ interface Clients {
 }
 
 interface Transcript {
-  readonly results: readonly { readonly line: string; readonly replies: readonly unknown[]; readonly outcome: SequenceOutcome | null }[];
+  readonly results: readonly {
+    readonly line: string;
+    readonly replies: readonly unknown[];
+    readonly outcome: SequenceOutcome | null;
+  }[];
   readonly events: Readonly<Record<Who, readonly Event[]>>;
 }
 
@@ -171,6 +181,7 @@ async function transcriptOf(clients: Clients): Promise<Transcript> {
       answers.push(reply);
       replies.push(plain(reply, clients.sessionOf(who)));
     };
+
     let outcome: SequenceOutcome | null = null;
     if (!isSequence(submission)) await ask(submission);
     else {
@@ -179,16 +190,19 @@ async function transcriptOf(clients: Clients): Promise<Transcript> {
       let next = nextAfter();
       for (; !isOutcome(next) && next.op !== 'await'; next = nextAfter()) await ask(next);
       if (!isOutcome(next)) throw new Error(`${line} waits`);
+
       outcome = next;
     }
+
     results.push({ line, replies, outcome });
   }
+
   return { results, events: { a: clients.eventsOf('a'), b: clients.eventsOf('b') } };
 }
 
 /**
- * Removes values that naturally differ: sessions, addresses and times. Also removes the zxid of NOWATCHER, because a library reports that error
- * without asking a server.
+ * Removes values that naturally differ: sessions, addresses and times. Also removes the zxid of NOWATCHER, because a
+ * library reports that error without asking a server.
  */
 function plain({ error, result, zxid }: Reply, session: string): unknown {
   return JSON.parse(
@@ -203,15 +217,21 @@ function plain({ error, result, zxid }: Reply, session: string): unknown {
 const SERVERS: Readonly<Record<Who, string>> = { a: 's1', b: 's2' };
 
 /** Output of `config` for an ensemble without a zoo.cfg. */
-const QUORUM_CONFIG = [...[1, 2, 3].map((sid) => `server.${sid}=s${sid}:2888:3888:participant`), 'version=0'].join('\n');
+const QUORUM_CONFIG = [...[1, 2, 3].map((sid) => `server.${sid}=s${sid}:2888:3888:participant`), 'version=0'].join(
+  '\n',
+);
 
 function simulatedClients(): Clients {
   const clients = Object.values(SERVERS).map((server) =>
     makeClientOptions(server, { servers: [server], shufflesServers: false, connectDelayMs: 0 }),
   );
   const ensemble = makeEnsemble(
-    makeEnsembleSpec({ clients, server: { extendedTypesEnabled: true, enforceQuota: true, quorumConfig: QUORUM_CONFIG } }),
+    makeEnsembleSpec({
+      clients,
+      server: { extendedTypesEnabled: true, enforceQuota: true, quorumConfig: QUORUM_CONFIG },
+    }),
   );
+
   const events: Readonly<Record<Who, Event[]>> = { a: [], b: [] };
   const nodeOf = (who: Who): number => ensemble.clients[who === 'a' ? 0 : 1]!.node;
   const returned: Extract<EventNote, { type: 'client-returned' }>[] = [];
@@ -221,6 +241,7 @@ function simulatedClients(): Clients {
       else if (note.type === 'client-event') events[record.node === nodeOf('a') ? 'a' : 'b'].push(...eventsOf(note));
     }
   };
+
   startAll(ensemble);
   runUntil(ensemble.world, 3_000_000);
   return {
@@ -238,7 +259,10 @@ function simulatedClients(): Clients {
 /** Encodes and decodes a reply. The server's own result has fields that its record on the wire does not contain. */
 function asOnTheWire({ xid, zxid, error, result, operation }: Extract<EventNote, { type: 'client-returned' }>): Reply {
   if (operation.op === 'auth') return { error, result, zxid };
-  const reply = decodeServerPacket(encodeServerPacket({ type: 'REPLY', xid, zxid, error, result }).subarray(4), (operation as Call).op);
+  const reply = decodeServerPacket(
+    encodeServerPacket({ type: 'REPLY', xid, zxid, error, result }).subarray(4),
+    (operation as Call).op,
+  );
   expect(reply.type).toBe('REPLY');
   return reply as Extract<ServerPacket, { type: 'REPLY' }>;
 }
@@ -249,7 +273,9 @@ function eventOf({ event, path, zxid }: Event): Event {
 
 /** Leaves out events about removed watches. The library creates them itself (WATCH-27); they are not sent over the wire. */
 function eventsOf({ event, path, zxid }: Extract<EventNote, { type: 'client-event' }>): Event[] {
-  return event === 'DataWatchRemoved' || event === 'ChildWatchRemoved' || event === 'PersistentWatchRemoved' ? [] : [{ event, path, zxid }];
+  return event === 'DataWatchRemoved' || event === 'ChildWatchRemoved' || event === 'PersistentWatchRemoved'
+    ? []
+    : [{ event, path, zxid }];
 }
 
 async function realClients(ensemble: RunningEnsemble): Promise<Clients> {
@@ -278,6 +304,7 @@ test('the simulated client and a client over TCP get identical results, Stats an
     servers: 3,
     properties: { 'zookeeper.extendedTypesEnabled': 'true', 'zookeeper.enforceQuota': 'true' },
   });
+
   await ensemble.untilServing();
   const real = await transcriptOf(await realClients(ensemble));
   const simulated = await transcriptOf(simulatedClients());

@@ -3,8 +3,8 @@
 import { afterEach, expect, test } from 'vitest';
 import { bytesOfUtf8 } from '../../src/base/bytes.ts';
 import { openControlPort, type ControlPort } from '../../src/gateway/control-port.ts';
-import { startEnsemble } from '../../src/gateway/library.ts';
 import type { RunningEnsemble } from '../../src/gateway/library-types.d.ts';
+import { startEnsemble } from '../../src/gateway/library.ts';
 import { makeResettable } from '../../src/gateway/reset.ts';
 import { resolveServeConfig } from '../../src/gateway/resolve-config.ts';
 import { startServing, type ServedEnsemble } from '../../src/gateway/start-serving.ts';
@@ -23,7 +23,9 @@ async function start(): Promise<RunningEnsemble> {
   return ensemble;
 }
 
-async function serve(startsSlowly = false): Promise<{ readonly serving: ServedEnsemble; readonly control: ControlPort }> {
+async function serve(
+  startsSlowly = false,
+): Promise<{ readonly serving: ServedEnsemble; readonly control: ControlPort }> {
   const requested = {
     source: null,
     readFile: () => null,
@@ -35,16 +37,27 @@ async function serve(startsSlowly = false): Promise<{ readonly serving: ServedEn
     preset: null,
     mutations: null,
   };
+
   const served = resolveServeConfig(requested);
   const options = { ...served, recordTo: null, startsSlowly, log: () => undefined, onBroken: () => undefined };
   const serving = await startServing(options);
   ends.push(() => serving.close());
-  const control = await openControlPort(makeResettable(serving, options, { refusal: null, onStarted: () => Promise.resolve() }), 0);
+  const control = await openControlPort(
+    makeResettable(serving, options, { refusal: null, onStarted: () => Promise.resolve() }),
+    0,
+  );
+
   ends.push(() => control.close());
   return { serving, control };
 }
 
-const own = (path: string): Call => ({ op: 'create', path, data: bytesOfUtf8('x'), acl: OPEN_ACL_UNSAFE, mode: 'EPHEMERAL' });
+const own = (path: string): Call => ({
+  op: 'create',
+  path,
+  data: bytesOfUtf8('x'),
+  acl: OPEN_ACL_UNSAFE,
+  mode: 'EPHEMERAL',
+});
 
 test("a script can inject a fault when an application's znode changes owner", async () => {
   const ensemble = await start();
@@ -58,13 +71,18 @@ test("a script can inject a fault when an application's znode changes owner", as
     { kill: 'old' },
     { until: 'old is down' },
   ]);
+
   const { leader } = ensemble;
   const before = leader();
   expect(await first.call({ op: 'setData', path: '/leader', data: null, version: -1 })).toMatchObject({ error: 'OK' });
   expect(leader()).toBe(before);
   expect(await first.call({ op: 'delete', path: '/leader', version: -1 })).toMatchObject({ error: 'OK' });
   void second.call(own('/leader')).catch(() => undefined);
-  expect(await over).toMatchObject({ did: ['owner of /leader changes', `${before} is killed`, 'old is down'], applied: true, missed: [] });
+  expect(await over).toMatchObject({
+    did: ['owner of /leader changes', `${before} is killed`, 'old is down'],
+    applied: true,
+    missed: [],
+  });
 });
 
 test('a script honors `at` and `wait`, and reports a state that is never reached as missed', async () => {
@@ -84,11 +102,17 @@ test('the control endpoint replies after running a script, and rejects a bad lin
     const response = await fetch(`${control.url}/fault`, { method: 'POST', body });
     return { status: response.status, answer: await response.json() };
   };
-  expect(await post('{ at: 20ms, kill: s1 }')).toMatchObject({ status: 200, answer: { did: ['s1 is killed'], applied: true } });
+
+  expect(await post('{ at: 20ms, kill: s1 }')).toMatchObject({
+    status: 200,
+    answer: { did: ['s1 is killed'], applied: true },
+  });
+
   expect(await post('- kill: s2\n- kil: s3\n')).toMatchObject({
     status: 400,
     answer: { error: expect.stringMatching(/^control:2:3: .* kill\?/) },
   });
+
   expect(serving.run.ensemble.world.nodes).toHaveLength(4);
   expect(await post('- { until: no leader, within: 5ms }\n- wait: 1ms\n')).toMatchObject({ status: 200 });
 });
@@ -121,7 +145,8 @@ test.for(['{"pause": "s1", "for": "300ms"}', 'pause: s1, for: 300ms', 'pause: s1
   'the control API ends the fault %j by itself',
   async (line) => {
     const { control } = await serve();
-    const post = async (body: string): Promise<unknown> => (await fetch(`${control.url}/fault`, { method: 'POST', body })).json();
+    const post = async (body: string): Promise<unknown> =>
+      (await fetch(`${control.url}/fault`, { method: 'POST', body })).json();
     expect(await post(line)).toMatchObject({ did: [expect.stringMatching(/^s1 is paused \(for /)], applied: true });
     expect(await post('{ until: not s1 is paused, within: 20s }')).toMatchObject({ missed: [] });
   },

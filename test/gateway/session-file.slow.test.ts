@@ -1,4 +1,5 @@
-// Validation of recorded session files. An error is reported with its line, and nothing reaches the simulation unchecked.
+// Validation of recorded session files. An error is reported with its line, and nothing reaches the simulation
+// unchecked.
 
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
@@ -46,11 +47,23 @@ describe('an invalid input in a session file is rejected with its line number', 
     ['an action without what it needs', input({ type: 'kill' }), 'action.node'],
     ['an action with more than it knows', input({ type: 'kill', node: 1, softly: true }), 'softly'],
     ['a node that there is not', input({ type: 'kill', node: 77 }), 'refers to node 77'],
-    ['a server that is none', input({ type: 'tcp-open', node: 3, connection: 1, server: 3, address: 'x' }), 'must be a server'],
+    [
+      'a server that is none',
+      input({ type: 'tcp-open', node: 3, connection: 1, server: 3, address: 'x' }),
+      'must be a server',
+    ],
     ['counters of a node that has none', input({ type: 'reset-stats', node: 3, of: 'server' }), 'must be a server'],
-    ['a connection of a server', input({ type: 'tcp-open', node: 0, connection: 1, server: 1, address: 'x' }), 'the node for real clients'],
+    [
+      'a connection of a server',
+      input({ type: 'tcp-open', node: 0, connection: 1, server: 1, address: 'x' }),
+      'the node for real clients',
+    ],
     ['a node in a group', input({ type: 'partition', groups: [[0], [9]] }), 'refers to node 9'],
-    ['a packet of no kind', input({ type: 'tcp-packet', node: 3, connection: 1, packet: { type: 'PLEASE' } }), 'action.packet'],
+    [
+      'a packet of no kind',
+      input({ type: 'tcp-packet', node: 3, connection: 1, packet: { type: 'PLEASE' } }),
+      'action.packet',
+    ],
     ['an operation that there is not', input(operation({ op: 'fly' })), 'a client operation'],
     ['an operation without its record', input(operation({ op: 'create' })), 'a client operation'],
     ['a field of another type', input(operation({ op: 'exists', path: 7, watch: false })), 'a client operation'],
@@ -90,7 +103,14 @@ test('faults and other user actions are valid session inputs', () => {
     { type: 'disk', node: 1, faults: { slow: 20 } },
     { type: 'break', a: 0, b: 1, port: null, how: null },
     { type: 'message-rule', match: { packet: 'PROPOSAL' }, action: 'delay', delayUs: 5, skip: 0, times: 1 },
-    { type: 'invoke', node: 3, call: 7, operation: { op: 'getData', path: '/a', watch: false }, showsStat: true, variant: 'hex' },
+    {
+      type: 'invoke',
+      node: 3,
+      call: 7,
+      operation: { op: 'getData', path: '/a', watch: false },
+      showsStat: true,
+      variant: 'hex',
+    },
     { type: 'invoke', node: 3, call: 8, operation: { op: 'closeSession' }, connectsTo: 1 },
     { type: 'calm' },
   ];

@@ -2,7 +2,10 @@ import { expect, test } from 'vitest';
 import { unsupportedSettings, ZOOKEEPER_SETTINGS } from '../../src/scenario/settings/setting-table.ts';
 import { ZOO_CFG_SETTING_TEXT, SYSTEM_PROPERTY_TEXT } from '../../src/text/settings.ts';
 
-/** Every key in the administrator's guide of the master branch. A system property may follow after a colon; by default it is `zookeeper.<key>`. */
+/**
+ * Every key in the administrator's guide of the master branch. A system property may follow after a colon; by default
+ * it is `zookeeper.<key>`.
+ */
 const GUIDE = `
   clientPort secureClientPort observerMasterPort dataDir tickTime dataLogDir globalOutstandingLimit: preAllocSize: snapCount:
   commitLogCount: snapSizeLimitInKb: txnLogSizeLimitInKb: maxCnxns: maxClientCnxns clientPortAddress minSessionTimeout maxSessionTimeout
@@ -60,7 +63,8 @@ test('the settings table has every key in the admin guide, with its system prope
       const [key = '', property] = entry.split(':');
       const name = property === '' ? `zookeeper.${key}` : property;
       return !ZOOKEEPER_SETTINGS.some(
-        (row) => matches(row.key, key) && (name === undefined || (row.property !== null && matches(row.property, name))),
+        (row) =>
+          matches(row.key, key) && (name === undefined || (row.property !== null && matches(row.property, name))),
       );
     });
   expect(missing).toEqual([]);
@@ -69,8 +73,11 @@ test('the settings table has every key in the admin guide, with its system prope
 test('each setting appears once, with a description if supported and a reason if not', () => {
   const names = ZOOKEEPER_SETTINGS.map(({ key, property }) => property ?? key);
   expect(names.filter((name, i) => names.indexOf(name) !== i)).toEqual([]);
-  const working = ZOOKEEPER_SETTINGS.filter(({ meaning }) => meaning.use === 'works').map(({ key, property }) => property ?? key);
+  const working = ZOOKEEPER_SETTINGS.filter(({ meaning }) => meaning.use === 'works').map(
+    ({ key, property }) => property ?? key,
+  );
   const worded = [...Object.keys(ZOO_CFG_SETTING_TEXT), ...Object.keys(SYSTEM_PROPERTY_TEXT)];
+
   // Settings that define the members of the ensemble.
   const ofServers = ['clientPort', 'server.*', 'group.*', 'weight.*', 'dynamicConfigFile', 'version'];
   expect(working.filter((name) => !ofServers.includes(name)).toSorted()).toEqual(worded.toSorted());

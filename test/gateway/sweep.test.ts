@@ -13,12 +13,19 @@ const DELETE = { op: 'delete', path: '/a', version: -1 } as const;
 const from = (operation: ClientRequest['operation']): ClientRequest => ({ app: 'w', operation });
 
 test("a plan has a distinct line for each fault at each of the applications' requests", () => {
-  const operation = fc.constantFrom<ClientRequest['operation']>(DELETE, { op: 'multi', ops: [DELETE] }, { op: 'closeSession' });
+  const operation = fc.constantFrom<ClientRequest['operation']>(
+    DELETE,
+    { op: 'multi', ops: [DELETE] },
+    { op: 'closeSession' },
+  );
   fc.assert(
     fc.property(fc.array(fc.record({ app: fc.constantFrom('', 'a', 'b'), operation })), (requests) => {
       const { cases, omissions } = planSweep(requests, SETTINGS);
       const { length } = requests.filter((each) => each.app !== '' && each.operation.op !== 'closeSession');
-      expect([new Set(cases.map(({ line }) => line)).size, omissions.length > 0]).toEqual([4 * length, length < requests.length]);
+      expect([new Set(cases.map(({ line }) => line)).size, omissions.length > 0]).toEqual([
+        4 * length,
+        length < requests.length,
+      ]);
     }),
   );
 });
@@ -37,13 +44,24 @@ test('a test with containers gets a long expiry, or is told how to get one', () 
 
 test('a report groups failures, and accounts for every case', () => {
   const plan = planSweep([from(DELETE), from(DELETE)], SETTINGS);
-  const errors = [['AssertionError'], ['AssertionError', 'ConnectionLoss'], ['ExecutionException', 'SessionExpiredException'], null, null];
+  const errors = [
+    ['AssertionError'],
+    ['AssertionError', 'ConnectionLoss'],
+    ['ExecutionException', 'SessionExpiredException'],
+    null,
+    null,
+  ];
+
   const reruns = errors.map((types, i): Rerun => {
     const error = types && { types, message: `run ${i}`, place: 'a.py:3', recording: 'R' };
     return { ...plan.cases[i]!, hasFired: i < 4, obstacle: null, error };
   });
+
   const report = formatSweepReport(plan, reruns, '5 reruns');
-  expect(report).toContain('2 failed, 1 ended in a connection error, 1 passed, 1 untested\nFailure in 2 reruns: AssertionError at a.py:3');
+  expect(report).toContain(
+    '2 failed, 1 ended in a connection error, 1 passed, 1 untested\nFailure in 2 reruns: AssertionError at a.py:3',
+  );
+
   expect(report).toMatch(/Connection error in 1 rerun[^]*never fired\nSkipped: 3 reruns beyond the budget of 5 reruns/);
   expect(report.match(/zablab\.fault/g)).toHaveLength(2);
   expect(formatSweepReport(plan, reruns, '5 reruns', true).match(/zablab\.fault/g)).toHaveLength(3);
@@ -66,5 +84,7 @@ test("a rerun isn't repeated once its fault is left out", () => {
 test("each line of a released .sweep file still repeats its rerun's fault", () => {
   const error = { types: ['AssertionError'], message: '', place: '', recording: '' };
   const lines = readFileSync('test/kept/junit-0.6.0.sweep', 'utf8').trimEnd().split('\n');
-  expect(lines.flatMap((line) => new Sweep({ only: JSON.parse(line) }).result({} as never, { error }).repeats)).toEqual(lines);
+  expect(lines.flatMap((line) => new Sweep({ only: JSON.parse(line) }).result({} as never, { error }).repeats)).toEqual(
+    lines,
+  );
 });

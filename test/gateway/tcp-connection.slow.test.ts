@@ -41,6 +41,7 @@ test.each([
     onGone: () => undefined,
     log,
   });
+
   const result = { op: 'create', path: 'x'.repeat(bytes), stat: null } as const;
   connection.receive({ type: 'REPLY', xid: 1, zxid: 1, error: 'OK', result });
   connection.flush();

@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest';
-import { readZooCfg, type ZooCfg } from '../../src/gateway/zoo-cfg.ts';
 import { ZOO_DEFAULTS } from '../../src/ensemble/spec.ts';
-import { readSettings } from '../../src/zoocfg/zoo-cfg-settings.ts';
-import type { RawSetting } from '../../src/scenario/settings/setting-handlers.ts';
+import { readZooCfg, type ZooCfg } from '../../src/gateway/zoo-cfg.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
-import { makeServerConfig } from '../../src/zookeeper/server/config/config.ts';
-import { ZOO_CFG_SETTING_TEXT, SYSTEM_PROPERTY_TEXT } from '../../src/text/settings.ts';
+import type { RawSetting } from '../../src/scenario/settings/setting-handlers.ts';
 import { scenarioServers } from '../../src/simulation/ensemble-spec.ts';
+import { ZOO_CFG_SETTING_TEXT, SYSTEM_PROPERTY_TEXT } from '../../src/text/settings.ts';
+import { readSettings } from '../../src/zoocfg/zoo-cfg-settings.ts';
+import { makeServerConfig } from '../../src/zookeeper/server/config/config.ts';
 import { expectAnswers, expectTexts, refusalOf } from '../support/messages.ts';
 
 const LIMITS = 'tickTime=500\ninitLimit=10\nsyncLimit=5\n';
@@ -21,7 +21,9 @@ function property(key: string, value: string): RawSetting {
 }
 
 function servers({ scenario }: ZooCfg): string[] {
-  return scenarioServers(parseScenario(scenario, 'zoo.cfg').document).map(({ name, sid, learnerType }) => `${name} ${sid} ${learnerType}`);
+  return scenarioServers(parseScenario(scenario, 'zoo.cfg').document).map(
+    ({ name, sid, learnerType }) => `${name} ${sid} ${learnerType}`,
+  );
 }
 
 describe('the servers', () => {
@@ -47,19 +49,34 @@ describe('the servers', () => {
 
   test('can come from a dynamic configuration file', () => {
     const dynamic = 'server.1=a:1:2;2181\nserver.2=b:1:2;2182\nversion=100000000\n';
-    expect(servers(read(`${LIMITS}dynamicConfigFile=zoo.cfg.dynamic\n`, [], dynamic))).toEqual(['s1 1 PARTICIPANT', 's2 2 PARTICIPANT']);
+    expect(servers(read(`${LIMITS}dynamicConfigFile=zoo.cfg.dynamic\n`, [], dynamic))).toEqual([
+      's1 1 PARTICIPANT',
+      's2 2 PARTICIPANT',
+    ]);
   });
 
   test('are read from next to zoo.cfg when the dynamic configuration file has a container path', () => {
-    const readFile = (name: string): string | null => (name === 'zoo.cfg.dynamic' ? 'server.0=a:1:2;2181\nserver.1001=b:1:2;2182\n' : null);
-    const cfg = readZooCfg(`${LIMITS}reconfigEnabled=true\ndynamicConfigFile=/conf/zoo.cfg.dynamic\n`, 'zoo.cfg', [], readFile);
+    const readFile = (name: string): string | null =>
+      name === 'zoo.cfg.dynamic' ? 'server.0=a:1:2;2181\nserver.1001=b:1:2;2182\n' : null;
+    const cfg = readZooCfg(
+      `${LIMITS}reconfigEnabled=true\ndynamicConfigFile=/conf/zoo.cfg.dynamic\n`,
+      'zoo.cfg',
+      [],
+      readFile,
+    );
     expect(servers(cfg)).toEqual(['s0 0 PARTICIPANT', 's1001 1001 PARTICIPANT']);
     expect(cfg.zoo).toMatchObject({ reconfigEnabled: true });
   });
 
   test('groups and weights are part of the configuration (QV-02)', () => {
     const cfg = read(`${THREE}group.1=1\ngroup.2=2\ngroup.3=3\nweight.3=0\n`);
-    expect(cfg.server.quorumConfig?.split('\n').slice(3)).toEqual(['group.1=1', 'group.2=2', 'group.3=3', 'weight.3=0', 'version=0']);
+    expect(cfg.server.quorumConfig?.split('\n').slice(3)).toEqual([
+      'group.1=1',
+      'group.2=2',
+      'group.3=3',
+      'weight.3=0',
+      'version=0',
+    ]);
   });
 });
 
@@ -72,12 +89,18 @@ describe('the settings', () => {
       enforceQuota: true,
       initialConfig: expect.stringContaining('snapCount=50'),
     });
-    const lines = 'server.1=zoo1:2888:3888:participant\nserver.2=zoo2:2888:3888:participant\nserver.3=zoo3:2888:3888:participant';
+
+    const lines =
+      'server.1=zoo1:2888:3888:participant\nserver.2=zoo2:2888:3888:participant\nserver.3=zoo3:2888:3888:participant';
     expect(cfg.server).toMatchObject({ serverLines: lines, quorumConfig: `${lines}\nversion=0` });
   });
 
   test('the command line overrides the file', () => {
-    const options = [property('zookeeper.snapCount', '7'), property('jute.maxbuffer', '1000'), property('zookeeper.skipACL', 'yes')];
+    const options = [
+      property('zookeeper.snapCount', '7'),
+      property('jute.maxbuffer', '1000'),
+      property('zookeeper.skipACL', 'yes'),
+    ];
     expect(read(`${THREE}snapCount=50\n`, options)).toMatchObject({
       zoo: { snapCount: 7, juteMaxBuffer: 1000 },
       server: { skipACL: true },
@@ -99,9 +122,17 @@ describe('the settings', () => {
       for (const [key, { default: value }] of Object.entries(words)) {
         if (value === '') continue;
         const { zoo, server } = readSettings([], []);
-        const one = words === ZOO_CFG_SETTING_TEXT ? readSettings([property(key, value)], []) : readSettings([], [property(key, value)]);
+        const one =
+          words === ZOO_CFG_SETTING_TEXT
+            ? readSettings([property(key, value)], [])
+            : readSettings([], [property(key, value)]);
+
         expect(usual, key).toMatchObject({ zoo: one.zoo, server: one.server });
-        expect({ key, ...one, zoo, server, warnings: one.warnings }).toMatchObject({ key, adminPort: null, warnings: [] });
+        expect({ key, ...one, zoo, server, warnings: one.warnings }).toMatchObject({
+          key,
+          adminPort: null,
+          warnings: [],
+        });
       }
     }
   });
@@ -139,7 +170,11 @@ describe('the settings', () => {
       ],
     ] as const;
     const answers = rows.map(([what, input]) => ({ what, input, answer: read(input).warnings }));
-    const line = { what: 'a line of zoo.cfg as a property', input: '-DtickTime=9', answer: read('', [property('tickTime', '9')]).warnings };
+    const line = {
+      what: 'a line of zoo.cfg as a property',
+      input: '-DtickTime=9',
+      answer: read('', [property('tickTime', '9')]).warnings,
+    };
     await expectAnswers('gateway/zoo-cfg-warnings.txt', [...answers, line]);
   });
 });
@@ -161,7 +196,9 @@ test("differences from a real server's behavior are reported", async () => {
 });
 
 test('a byte order mark hides the first key, as it does in ZooKeeper', async () => {
-  const { warnings, zoo, differences } = read(`\u00ef\u00bb\u00bftickTime=500\ninitLimit=9\ndataDir=/d\nclientPort=1\n`);
+  const { warnings, zoo, differences } = read(
+    `\u00ef\u00bb\u00bftickTime=500\ninitLimit=9\ndataDir=/d\nclientPort=1\n`,
+  );
   expect({ zoo, differences }).toEqual({ zoo: { tickTimeMs: 3000, initLimit: 9 }, differences: [] });
   await expectTexts('gateway/zoo-cfg-mark.txt', { 'a byte-order mark': warnings });
 });
@@ -191,8 +228,14 @@ test('bad input is rejected with its location and what was expected', async () =
     'dynamicConfigFile=gone\n',
     'dynamicConfigFile=d\nserver.1=a:1:2\n',
   ];
-  const refused = inputs.map(async (input) => ({ what: JSON.stringify(input), answer: await refusalOf(() => read(input)) }));
-  const file = { what: 'the dynamic file "tickTime=5"', answer: await refusalOf(() => read('dynamicConfigFile=d\n', [], 'tickTime=5\n')) };
+  const refused = inputs.map(async (input) => ({
+    what: JSON.stringify(input),
+    answer: await refusalOf(() => read(input)),
+  }));
+  const file = {
+    what: 'the dynamic file "tickTime=5"',
+    answer: await refusalOf(() => read('dynamicConfigFile=d\n', [], 'tickTime=5\n')),
+  };
   await expectAnswers('gateway/zoo-cfg-refused.txt', [...(await Promise.all(refused)), file]);
 });
 

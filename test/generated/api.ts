@@ -2,8 +2,16 @@ import { readFileSync } from 'node:fs';
 import { parseSync, type Comment, type Span } from 'oxc-parser';
 
 const ENTRY_POINTS = [
-  ['zablab', ['src/library/simulate-types.d.ts', 'src/library/option-types.d.ts'], '[Test with JavaScript](library.md)'],
-  ['zablab/node', ['src/node/take-over-types.d.ts'], '[Run a Node application unchanged](library.md#run-a-node-application-unchanged)'],
+  [
+    'zablab',
+    ['src/library/simulate-types.d.ts', 'src/library/option-types.d.ts'],
+    '[Test with JavaScript](library.md)',
+  ],
+  [
+    'zablab/node',
+    ['src/node/take-over-types.d.ts'],
+    '[Run a Node application unchanged](library.md#run-a-node-application-unchanged)',
+  ],
   ['zablab/gateway', ['src/gateway/library-types.d.ts'], '[Test any client over TCP](real-clients.md)'],
 ] as const;
 
@@ -22,6 +30,7 @@ function sectionsOf(path: string): string[] {
     const found = comments.find(({ end }: Comment) => end <= start && source.slice(end, start).trim() === '');
     return (found?.value ?? '').replaceAll(/^ *\* ?/gm, '').trim();
   };
+
   const memberOf = (member: Span): string => {
     const signature = source
       .slice(member.start, member.end)
@@ -30,7 +39,10 @@ function sectionsOf(path: string): string[] {
     const about = commentOf(member).replaceAll(/\s+/g, ' ').replace('@deprecated', 'Deprecated.');
     return `* \`${signature}\`${about === '' ? '' : `  \n  ${about}`}`;
   };
-  const exported = program.body.flatMap((node) => (node.type === 'ExportNamedDeclaration' && node.declaration ? [node] : []));
+
+  const exported = program.body.flatMap((node) =>
+    node.type === 'ExportNamedDeclaration' && node.declaration ? [node] : [],
+  );
   const isFunction = ({ declaration }: (typeof exported)[number]): boolean => declaration?.type === 'TSDeclareFunction';
   return [...exported.filter(isFunction), ...exported.filter((node) => !isFunction(node))].map((node) => {
     const { declaration } = node;
@@ -45,7 +57,11 @@ function sectionsOf(path: string): string[] {
 }
 
 export function apiPage(): string {
-  const parts = ENTRY_POINTS.flatMap(([name, paths, guide]) => [`## ${name}`, `The guide is ${guide}.`, ...paths.flatMap(sectionsOf)]);
+  const parts = ENTRY_POINTS.flatMap(([name, paths, guide]) => [
+    `## ${name}`,
+    `The guide is ${guide}.`,
+    ...paths.flatMap(sectionsOf),
+  ]);
   const page = ['# API reference', INTRODUCTION, ...parts].join('\n\n');
   return `${page}\n`;
 }

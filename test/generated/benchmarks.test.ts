@@ -13,7 +13,10 @@ test('the page and the README both follow the saved measurements', () => {
     speed.figures.find(({ id }) => id === 'first-minute')!.value = 567;
     alarms.hunts = [{ target: 'fixed', first: 11, last: 1010, alarms: 7 }];
     speed.figures.find(({ id }) => id === 'judged-runs')!.value = 1234;
-    for (const [i, bug] of catalog.hunts.entries()) Object.assign(bug.hunts[0]!, { property: i < 3 ? 'I-LOSS' : null, runs: 300 });
+    for (const [i, bug] of catalog.hunts.entries()) {
+      Object.assign(bug.hunts[0]!, { property: i < 3 ? 'I-LOSS' : null, runs: 300 });
+    }
+
     planted.bugs = ['found', 'unnoticed', 'unchanged'].map((outcome, i) => ({ id: `u${i}`, outcome, runs: 300 }));
   });
   expect(benchmarksPage(changed)).toMatch(

@@ -46,7 +46,10 @@ export function benchmarksPage(measured: Measurements): string {
 The speeds are from [one measurement](contributing.md#release-checklist) of Zablab ${version} on one machine (${describeMachine(machine)}). They're rounded, because
 they can drop by half on a shared machine. Counts of found bugs are the same on every machine.
 `;
-  return [opening, simulator(measured), workbench(measured), realClients(measured), hunts(measured), GRADING].join('\n');
+
+  return [opening, simulator(measured), workbench(measured), realClients(measured), hunts(measured), GRADING].join(
+    '\n',
+  );
 }
 
 function simulator({ speed }: Measurements): string {
@@ -64,7 +67,10 @@ function workbench({ page: { figures } }: Measurements): string {
   const rows = [
     ['Download before the first frame, with gzip', `${roughly(figures['first-frame'].gzipBytes / 1e6)} MB`],
     ['Frames per second, at 100 writes per second', roughly(figures.traffic.traffic.perSecond)],
-    [`Memory after an hour of the default traffic (${roughly(events)} events)`, `${roughly(memoryMB.page + memoryMB.worker)} MB`],
+    [
+      `Memory after an hour of the default traffic (${roughly(events)} events)`,
+      `${roughly(memoryMB.page + memoryMB.worker)} MB`,
+    ],
   ];
   return `## Workbench
 
@@ -87,7 +93,10 @@ ${table(['Measurement', 'Zablab', 'ZooKeeper'], rows)}`;
 function plantedMisses({ planted }: Measurements): string {
   const misses = planted.bugs
     .filter(({ outcome }) => outcome !== 'found')
-    .map(({ id, outcome }) => `${id} (${outcome === 'unnoticed' ? 'it changed a run, but violated no invariant' : 'it changed no run'})`);
+    .map(
+      ({ id, outcome }) =>
+        `${id} (${outcome === 'unnoticed' ? 'it changed a run, but violated no invariant' : 'it changed no run'})`,
+    );
   return misses.length === 0 ? '' : ` It misses ${joinWithAnd(misses)}.`;
 }
 
@@ -103,6 +112,7 @@ function hunts(measured: Measurements): string {
     `${formatCount(hunt.first)} to ${formatCount(hunt.last)}`,
     `${hunt.alarms}`,
   ]);
+
   return `## Hunts
 
 A default hunt lasts one minute, and tries about ${firstMinuteSeeds(speed)} seeds on ${speed.machine.cores} cores. Once Node has optimized the code, each core tries about ${warmSeedsPerMinute(speed)} a minute (\`npx zablab bench simulator\`).

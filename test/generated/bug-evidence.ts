@@ -19,7 +19,9 @@ function rowOf(bug: Mutation): Row {
   const { id, versions, shownOnlyBy } = bug;
   const evidence = bugEvidenceOf(bug);
   const { tickets, confirmedAs, note } = evidence;
-  const links = tickets.map((ticket) => `[${ticket.replace('ZOOKEEPER-', '')}](https://issues.apache.org/jira/browse/${ticket})`);
+  const links = tickets.map(
+    (ticket) => `[${ticket.replace('ZOOKEEPER-', '')}](https://issues.apache.org/jira/browse/${ticket})`,
+  );
   const label = links.length === 0 ? evidenceText(evidence) : `${evidenceText(evidence)} (${links.join(', ')})`;
   const sentences = [
     `${label}.`,
@@ -27,6 +29,7 @@ function rowOf(bug: Mutation): Row {
     shownOnlyBy === 'testing-flag' ? `${RELEASE_TEXT.notInProduction}.` : null,
     confirmedAs === null ? null : code(`--real ${confirmedAs}`),
   ];
+
   const title = `${code(id)}: ${stripIssueId(mutationTitle(id), id)}`;
   return [title, versions, sentences.filter((sentence) => sentence !== null).join(' ')];
 }

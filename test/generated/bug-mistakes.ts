@@ -1,4 +1,5 @@
-// What each bug makes a server or client do, for the heading of the decisive step. It's the bug's title without the subject and the consequence.
+// What each bug makes a server or client do, for the heading of the decisive step. It's the bug's title without the
+// subject and the consequence.
 
 import { ok } from 'node:assert';
 import { MUTATIONS } from '../../src/mutations/catalog.ts';
@@ -107,14 +108,20 @@ const SIDE_DECISIONS: Readonly<Record<string, string>> = {
 /** The keys are a bug's ID, or its ID and the name of a decision. */
 export function bugMistakes(): Record<string, string> {
   const bugs = MUTATIONS.filter(({ harm }) => harm !== 'none');
-  return Object.fromEntries(bugs.flatMap((bug) => [[bug.id, REWORDED[bug.id] ?? deriveMistake(bug)], ...listSideMistakes(bug)]));
+  return Object.fromEntries(
+    bugs.flatMap((bug) => [[bug.id, REWORDED[bug.id] ?? deriveMistake(bug)], ...listSideMistakes(bug)]),
+  );
 }
 
 function deriveMistake(bug: Mutation): string {
   const [, text = ''] = SHIPPED.find(([file]) => file === `scenarios/${bugScenarioId(bug)}.yaml`) ?? [];
   const { title } = makeBugCatalogEntry(bug, { name: readHeaderField(text, 'name'), about: '' });
   const mistake = TITLE.exec(title)?.[1];
-  ok(mistake !== undefined, `"${title}" doesn't start with who acts, so add ${bug.id} to REWORDED in test/generated/bug-mistakes.ts.`);
+  ok(
+    mistake !== undefined,
+    `"${title}" doesn't start with who acts, so add ${bug.id} to REWORDED in test/generated/bug-mistakes.ts.`,
+  );
+
   return mistake;
 }
 

@@ -41,7 +41,9 @@ function releasesWith(wanted: Verdict['outcome'], runs: readonly Verdict[]): str
 function listNotes(id: string, { earlier = {}, runs = [] }: BugRecord): string[] {
   const { shownOn = [], passedOn = [], note = '' } = earlier;
   const isShownByScript = runs.some(({ outcome, real }) => outcome === 'shown' && real === undefined);
-  const unsettled = releasesWith('inconclusive', runs).filter((release) => ![...shownOn, ...passedOn].includes(release));
+  const unsettled = releasesWith('inconclusive', runs).filter(
+    (release) => ![...shownOn, ...passedOn].includes(release),
+  );
   const naming = (opening: string, releases: readonly string[]): string =>
     releases.length === 0 ? '' : `${opening} ${joinWithAnd(sortReleases(releases))}.`;
 

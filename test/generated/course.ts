@@ -1,4 +1,5 @@
-// What comes from the files in docs/courses: the page's copy of them, the course plan's table, and the lessons in each handout.
+// What comes from the files in docs/courses: the page's copy of them, the course plan's table, and the lessons in each
+// handout.
 
 import { readFileSync } from 'node:fs';
 import { assert } from '../../src/base/assert.ts';
@@ -62,6 +63,7 @@ function planRows(course: Course): string {
       labs.map(({ id, number }) => `[${number}](${handoutOf(id)})`).join(' and '),
       labs.map(({ hours }) => hours).join(' + '),
     ];
+
     return `| ${cells.join(' | ')} |\n`;
   });
   assert(left.length === 0, 'every lesson and lab has a week');

@@ -15,13 +15,16 @@ test('every file that looks generated has a generator', () => {
   const looksGenerated = (path: string): boolean =>
     path.endsWith('.generated.json') ||
     (/^docs.*\.(md|svg)$/.test(path) && existsSync(path) && readFileSync(path, 'utf8').startsWith(NOTICE));
-  const others = repositoryFiles().filter((path) => looksGenerated(path) && !(path in QUICK_FILES || path in SLOW_FILES));
+  const others = repositoryFiles().filter(
+    (path) => looksGenerated(path) && !(path in QUICK_FILES || path in SLOW_FILES),
+  );
   expect(others.toSorted()).toEqual(MADE_ELSEWHERE);
 });
 
 test("`npm run generate` writes every scenario's transcript and every lesson's answers", async () => {
   const golden = repositoryFiles().filter((path) => /^test\/(scenario\/golden|golden\/lessons)\//.test(path));
   expect(Object.keys(TRANSCRIPT_FILES).toSorted()).toEqual(golden.toSorted());
-  for (const path of ['test/scenario/golden/failures/leader-crash.txt', 'test/golden/lessons/02-one-two-done.txt'])
+  for (const path of ['test/scenario/golden/failures/leader-crash.txt', 'test/golden/lessons/02-one-two-done.txt']) {
     expect(await TRANSCRIPT_FILES[path]!()).toBe(readFileSync(path, 'utf8'));
+  }
 });

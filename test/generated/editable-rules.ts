@@ -1,4 +1,5 @@
-// The rules that the Hunt page offers, each as code for its editor. The page can't read them itself, because its bundle is minified.
+// The rules that the Hunt page offers, each as code for its editor. The page can't read them itself, because its bundle
+// is minified.
 
 import { readFileSync } from 'node:fs';
 import { BUG_FREE_DECISIONS } from '../../src/ensemble/spec.ts';
@@ -28,8 +29,13 @@ function editableRule(name: string): object {
     ...(type.startsWith("'") ? [`It can be ${type.replaceAll('|', 'or')}.`] : []),
     `It protects ${protects}`,
   ];
+
   const code = fixed === null ? functionText(name, type) : `export const ${name} = ${fixed};`;
-  return { name, protects: protects.split(':')[0], code: `${comments.map((line) => `// ${line}\n`).join('')}${code}\n` };
+  return {
+    name,
+    protects: protects.split(':')[0],
+    code: `${comments.map((line) => `// ${line}\n`).join('')}${code}\n`,
+  };
 }
 
 function functionText(name: string, type: string): string {
@@ -39,9 +45,13 @@ function functionText(name: string, type: string): string {
     const helpers = [...lab.matchAll(/^export (const \w+ = .*)$/gm)].map(([, helper]) => withoutTypes(helper!));
     return [declarationOf(lab, name, name), ...helpers].join('\n');
   }
+
   const rule = Reflect.get(BUG_FREE_DECISIONS.zab, name) as () => unknown;
-  const inline = new RegExp(`^  ${name}: \\(.*?\\) => (.*),$`, 'm').exec(FILES.zab.map((file) => readFileSync(file, 'utf8')).join(''))?.[1];
+  const inline = new RegExp(`^  ${name}: \\(.*?\\) => (.*),$`, 'm').exec(
+    FILES.zab.map((file) => readFileSync(file, 'utf8')).join(''),
+  )?.[1];
   if (inline === undefined) return declarationOf(read('vote') + read('quorum-verifier'), rule.name, name);
+
   // The type names every parameter, also those that ZooKeeper's version doesn't need.
   return `export const ${name} = (${[...type.matchAll(/(\w+):/g)].map(([, parameter]) => parameter).join(', ')}) => ${inline};`;
 }

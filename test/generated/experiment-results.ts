@@ -1,5 +1,6 @@
-// The What if? gallery and the lessons draw stored results. Running every experiment takes minutes, so at most one run of each is repeated, and the rest
-// only if that run or the scenario has changed. To measure a heavy experiment again, delete its file first.
+// The What if? gallery and the lessons draw stored results. Running every experiment takes minutes, so at most one run
+// of each is repeated, and the rest only if that run or the scenario has changed. To measure a heavy experiment again,
+// delete its file first.
 
 import { deepStrictEqual } from 'node:assert';
 import { createHash } from 'node:crypto';
@@ -52,22 +53,30 @@ export function experimentResults(name: string): string {
     const { setting, seed } = runKeyAt(experiment, index);
     return measureRun(setting, openRun(parseScenario(settingAt(experiment, setting).text, name), { seed }));
   };
+
   const source = text.replaceAll(/^(#|name:|about:).*\n/gm, '');
   const fingerprint = createHash('sha256').update(source).digest('hex').slice(0, 16);
   const file = resultsPath(name);
   const stored = existsSync(file) ? (JSON.parse(readFileSync(file, 'utf8')) as StoredFile) : null;
-  const wanted = new Set(SHOWN_IN_LESSONS.flatMap((each) => (each.name === `experiments/${name}` ? (each.measurement ?? []) : [])));
-  const isStored = (each: string): boolean => [stored, ...(stored?.others ?? [])].some((results) => results?.measurement === each);
+  const wanted = new Set(
+    SHOWN_IN_LESSONS.flatMap((each) => (each.name === `experiments/${name}` ? (each.measurement ?? []) : [])),
+  );
+  const isStored = (each: string): boolean =>
+    [stored, ...(stored?.others ?? [])].some((results) => results?.measurement === each);
   if (stored?.fingerprint === fingerprint && [...wanted].every(isStored)) {
     const isHeavy = stored.events / countRuns(experiment) > HEAVY_EVENTS;
-    if (isHeavy || findMeasurement(measure(0), stored.measurement)?.value === stored.rows[0]!.figures[0]) return readFileSync(file, 'utf8');
+    if (isHeavy || findMeasurement(measure(0), stored.measurement)?.value === stored.rows[0]!.figures[0]) {
+      return readFileSync(file, 'utf8');
+    }
   }
+
   const outcomes = Array.from({ length: countRuns(experiment) }, (_, i) => measure(i));
   const summary = summarize(experiment, outcomes);
   deepStrictEqual(
     listRemarks(summary).filter(({ status }) => status !== 'passed' && status !== 'excused'),
     [],
   );
+
   const main = storeResults(summary, mainMeasurement(summary));
   const others = [...wanted].filter((each) => each !== main.measurement).map((each) => storeResults(summary, each));
   return `${JSON.stringify({ fingerprint, ...main, ...(others.length > 0 && { others }) })}\n`;

@@ -19,7 +19,8 @@ export function factsWithStatuses(): string {
   const facts = file.facts.map((fact) => ({ ...fact, status: statusOf(fact.id) }));
   const count = facts.filter(({ status }) => status === 'tested').length;
   const now: FactsFile = { ...file, testedMin: Math.max(file.testedMin, count), facts };
-  const list = (entries: readonly object[]): string => `[\n${entries.map((entry) => `    ${JSON.stringify(entry)}`).join(',\n')}\n  ]`;
+  const list = (entries: readonly object[]): string =>
+    `[\n${entries.map((entry) => `    ${JSON.stringify(entry)}`).join(',\n')}\n  ]`;
   const fields = Object.entries(now).map(
     ([key, value]) => `  ${JSON.stringify(key)}: ${Array.isArray(value) ? list(value) : JSON.stringify(value)}`,
   );

@@ -9,7 +9,13 @@ export function featuredBugs(): string {
   const previews = Object.keys(FEATURED_BUGS).map((id) => {
     const { explanation, stages } = explainFile(scenarioText(bugScenarioId({ id })))!;
     const { kind, at } = explanation.steps.at(-1)!;
-    return [id, { explanation: { steps: [{ kind, at }], marks: explanation.marks }, stages: [{ ...stages.at(-1), messages: [] }] }];
+    return [
+      id,
+      {
+        explanation: { steps: [{ kind, at }], marks: explanation.marks },
+        stages: [{ ...stages.at(-1), messages: [] }],
+      },
+    ];
   });
   return `${JSON.stringify(Object.fromEntries(previews))}\n`;
 }

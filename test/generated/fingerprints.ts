@@ -25,5 +25,7 @@ export function fingerprint(lab: string, source: string): string[] {
 }
 
 export function publishedFingerprints(): object {
-  return Object.fromEntries(builtInLabs().map(({ id }) => [id, SOLUTIONS[id]!.map((source) => fingerprint(id, source).join(' '))]));
+  return Object.fromEntries(
+    builtInLabs().map(({ id }) => [id, SOLUTIONS[id]!.map((source) => fingerprint(id, source).join(' '))]),
+  );
 }

@@ -20,6 +20,7 @@ for (const [path, generate] of files) {
   const text = await generate();
   // An untouched file keeps the builds current.
   if (existsSync(path) && readFileSync(path, 'utf8') === text) continue;
+
   writeFileSync(path, text);
   changed += 1;
   console.log(`Updated ${path}`);

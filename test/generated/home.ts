@@ -18,7 +18,10 @@ type IsThere = (servers: HomeState['servers'], ensemble: Ensemble) => boolean;
 /** For each frame of the animation, the condition at which it is taken. */
 const FILM: readonly IsThere[] = [
   ([s1, s2, s3], ensemble) =>
-    s1!.power === 'off' && s2!.note === 'saved' && s3!.note === 'saved' && clientView(ensemble, ensemble.clients[0]!.node).pending === 0,
+    s1!.power === 'off' &&
+    s2!.note === 'saved' &&
+    s3!.note === 'saved' &&
+    clientView(ensemble, ensemble.clients[0]!.node).pending === 0,
   ([s1, s2]) => s1!.power === 'off' && s1!.epoch === 2 && s2!.role === 'leads',
   ([s1, , s3]) => s1!.role === 'leads' && s3!.note === 'saved',
   ([s1, , s3]) => s1!.role === 'leads' && s3!.note === 'none',
@@ -26,7 +29,8 @@ const FILM: readonly IsThere[] = [
 
 export const parsedScenario = (id: string): Scenario => parseScenario(scenarioText(id), `${id}.yaml`);
 
-export const homeOpening = (): HomeState[] => [true, false].map((isEarly) => openHomeRun('Meet Bob at 7', isEarly).moment);
+export const homeOpening = (): HomeState[] =>
+  [true, false].map((isEarly) => openHomeRun('Meet Bob at 7', isEarly).moment);
 
 export function historicBugFilm(): object[] {
   const simulation = openSimulation(openRun(parsedScenario('bugs/zookeeper-4643')));

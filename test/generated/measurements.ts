@@ -23,7 +23,12 @@ export interface Measurements {
   };
   readonly alarms: {
     readonly version: string;
-    readonly hunts: readonly { readonly target: string; readonly first: number; readonly last: number; readonly alarms: number }[];
+    readonly hunts: readonly {
+      readonly target: string;
+      readonly first: number;
+      readonly last: number;
+      readonly alarms: number;
+    }[];
   };
 }
 
@@ -39,7 +44,13 @@ const readJson = (path: string) => JSON.parse(readFileSync(path, 'utf8'));
 
 export function readMeasurements(): Measurements {
   const { speed, page, catalog, planted, alarms } = MEASUREMENT_FILES;
-  return { speed: readJson(speed), page: readJson(page), catalog: readJson(catalog), planted: readJson(planted), alarms: readJson(alarms) };
+  return {
+    speed: readJson(speed),
+    page: readJson(page),
+    catalog: readJson(catalog),
+    planted: readJson(planted),
+    alarms: readJson(alarms),
+  };
 }
 
 /** Returns the files that another version measured. */
@@ -59,13 +70,21 @@ export function assertOneMachine({ speed, page }: Measurements): void {
 
 /** Throws unless the counts of found bugs are whole, are of one version, and don't depend on a clock. */
 export function assertRepeatableCounts({ catalog, planted }: Measurements): void {
-  if (catalog.version !== planted.version) throw new Error(`The counts mix versions: ${catalog.version}, ${planted.version}`);
-  if (!catalog.complete || planted.bugs.some(({ outcome }) => outcome === 'unfinished')) throw new Error('A count is unfinished');
+  if (catalog.version !== planted.version) {
+    throw new Error(`The counts mix versions: ${catalog.version}, ${planted.version}`);
+  }
+
+  if (!catalog.complete || planted.bugs.some(({ outcome }) => outcome === 'unfinished')) {
+    throw new Error('A count is unfinished');
+  }
 
   const misses = [
     ...catalog.hunts.flatMap(({ hunts }) => hunts.filter(({ property }) => property === null)),
     ...planted.bugs.filter(({ outcome }) => outcome !== 'found'),
   ];
+
   const limits = [planted.runsMax, ...catalog.hunts.map(({ runsMax }) => runsMax), ...misses.map(({ runs }) => runs)];
-  if (limits.some((limit) => limit !== SEEDS_PER_BUG)) throw new Error(`The hunts didn't get ${SEEDS_PER_BUG} seeds per bug`);
+  if (limits.some((limit) => limit !== SEEDS_PER_BUG)) {
+    throw new Error(`The hunts didn't get ${SEEDS_PER_BUG} seeds per bug`);
+  }
 }

@@ -11,12 +11,17 @@ export function outagePlot(): string {
   return readSaved('plot.svg', 'run - --jobs 1 --plot plot.svg', code);
 }
 
-export const sequenceDiagram = (): string => readSaved('report/space-time.svg', 'report ZOOKEEPER-4643 --out report --no-onset');
+export const sequenceDiagram = (): string =>
+  readSaved('report/space-time.svg', 'report ZOOKEEPER-4643 --out report --no-onset');
 
 function readSaved(name: string, line: string, input = ''): string {
   const cwd = mkdtempSync(join(tmpdir(), 'zablab-generate-'));
   try {
-    spawnSync(process.execPath, [resolve('src/cli/zablab.mjs'), ...line.split(' ')], { cwd, input, stdio: ['pipe', 'ignore', 'inherit'] });
+    spawnSync(process.execPath, [resolve('src/cli/zablab.mjs'), ...line.split(' ')], {
+      cwd,
+      input,
+      stdio: ['pipe', 'ignore', 'inherit'],
+    });
     return readFileSync(join(cwd, name), 'utf8');
   } finally {
     rmSync(cwd, { recursive: true });

@@ -1,10 +1,15 @@
-// The README's figures. Each is on a marked line, and comes from the saved measurements or from the page that records it.
+// The README's figures. Each is on a marked line, and comes from the saved measurements or from the page that records
+// it.
 
 import { readFileSync } from 'node:fs';
 import { findingSeeds } from './benchmarks.ts';
 import { SEEDS_PER_BUG, type Measurements } from './measurements.ts';
 
-export function readmeWithFigures(readme: string, measured: Measurements, fidelity = readFileSync('docs/fidelity.md', 'utf8')): string {
+export function readmeWithFigures(
+  readme: string,
+  measured: Measurements,
+  fidelity = readFileSync('docs/fidelity.md', 'utf8'),
+): string {
   const lines = { fidelity: fidelityLine(fidelity), hunts: huntsLine(measured) };
   return Object.entries(lines).reduce((text, [name, line]) => {
     const mark = `<!-- generated: ${name} -->`;

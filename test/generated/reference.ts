@@ -1,16 +1,16 @@
 // The reference pages that come from the command's help and lists.
 
 import { compareText } from '../../src/base/text.ts';
-import { listJson } from '../../src/cli/list/list-json.ts';
-import { buildScenarioJsonSchema } from '../../src/scenario/json-schema.ts';
-import { PROPERTIES } from '../../src/properties/catalog.ts';
-import { METRIC_NAMES } from '../../src/zookeeper/server/admin/four-letter-mntr.ts';
 import { AliasOption } from '../../src/cli/commands/option-aliases.ts';
+import { listJson } from '../../src/cli/list/list-json.ts';
+import { PROPERTIES } from '../../src/properties/catalog.ts';
+import { INVARIANT_NAMES } from '../../src/properties/names.ts';
+import { buildScenarioJsonSchema } from '../../src/scenario/json-schema.ts';
+import { METRIC_NAMES } from '../../src/zookeeper/server/admin/four-letter-mntr.ts';
+import { EXCEPTIONS } from '../properties/exceptions.ts';
+import { SESSION_PROMISES } from '../properties/session-promises.ts';
 import { allCommands, zablab } from '../support/command-line.ts';
 import { code, table, type Row } from './markdown.ts';
-import { SESSION_PROMISES } from '../properties/session-promises.ts';
-import { EXCEPTIONS } from '../properties/exceptions.ts';
-import { INVARIANT_NAMES } from '../../src/properties/names.ts';
 
 /** The tests are in test/properties: liveness.test.ts, stuck.test.ts, failure-cause.test.ts, and `boundaries`. */
 const ORDINARY_CAUSES = `The checks of progress also allow for how ZooKeeper works:
@@ -102,12 +102,19 @@ async function readCommands(name: string): Promise<CommandHelp[]> {
   const rows = [...(help.split('\nExamples:')[0] ?? '').matchAll(/^([A-Z][a-z ]+):$/gm)]
     .flatMap(([, section = '']) => rowsOf(help, section))
     .filter(([term, meaning]) => term !== '-h, --help' && !COMMON_OPTIONS.includes(`${term} ${meaning}`));
-  return [{ name, summary: `${does.charAt(0).toUpperCase()}${does.slice(1)}: ${code(usage.replace('Usage: ', ''))}`, rows }];
+  return [
+    { name, summary: `${does.charAt(0).toUpperCase()}${does.slice(1)}: ${code(usage.replace('Usage: ', ''))}`, rows },
+  ];
 }
 
-/** Returns the options that several commands describe in the same words. An option that has several such meanings gets its commonest. */
+/**
+ * Returns the options that several commands describe in the same words. An option that has several such meanings gets
+ * its commonest.
+ */
 function findSharedOptions(commands: readonly CommandHelp[]): Map<string, string> {
-  const options = commands.flatMap(({ rows }) => rows).filter(([term = '']) => term.startsWith('--') && term !== '--quiet');
+  const options = commands
+    .flatMap(({ rows }) => rows)
+    .filter(([term = '']) => term.startsWith('--') && term !== '--quiet');
   const countOf = (row: Row): number => options.filter((each) => each.join() === row.join()).length;
   const repeated = options.filter((row) => countOf(row) > 1).toSorted((a, b) => countOf(a) - countOf(b));
   const meanings = new Map(repeated.map(([term = '', meaning = '']) => [term, meaning]));
@@ -158,7 +165,10 @@ export function scenarioSettings(): Row[] {
   const schema = JSON.parse(JSON.stringify(buildScenarioJsonSchema()['else'])) as {
     readonly properties: { readonly ensemble: { readonly properties: Readonly<Record<string, SettingSchema>> } };
   };
-  return Object.entries(schema.properties.ensemble.properties).map(([name, { description = '' }]) => [code(name), description]);
+  return Object.entries(schema.properties.ensemble.properties).map(([name, { description = '' }]) => [
+    code(name),
+    description,
+  ]);
 }
 
 export async function commandsPage(): Promise<string> {
@@ -181,13 +191,17 @@ export async function settingsPage(): Promise<string> {
   const settings = (kind: string): string =>
     table(
       ['Setting', 'Default', 'Meaning'],
-      (lists.settings ?? []).filter((each) => each.kind === kind).map(({ name, does, default: usual }) => [code(name), code(usual), does]),
+      (lists.settings ?? [])
+        .filter((each) => each.kind === kind)
+        .map(({ name, does, default: usual }) => [code(name), code(usual), does]),
     );
+
   const isDescribedBelow = ([key = '', meaning]: Row): boolean =>
     (lists.settings ?? []).some(({ name, does }) => {
       const hasSameName = code(name.replace(/^zookeeper\./, '')) === key;
       return meaning === `As in ZooKeeper: ${does}.` || (hasSameName && !DIFFERS_IN_A_SCENARIO.test(does));
     });
+
   const ownKeys = scenarioSettings().filter((row) => !isDescribedBelow(row));
   const sharedKeys = scenarioSettings()
     .filter(isDescribedBelow)
@@ -202,7 +216,10 @@ export async function settingsPage(): Promise<string> {
     `## Unsupported settings\n\nThese are the remaining settings in ZooKeeper's administrator's guide. \`serve\` ignores them, but refuses the marked ones, because ignoring those would mislead you.\n\n${table(
       ['Settings', 'Reason'],
       mergeRows(
-        (lists.idleSettings ?? []).map(({ name, use, reason }) => [code(name), use === 'ignored' ? reason : `**${use}:** ${reason}`]),
+        (lists.idleSettings ?? []).map(({ name, use, reason }) => [
+          code(name),
+          use === 'ignored' ? reason : `**${use}:** ${reason}`,
+        ]),
       ),
     )}`,
     `## Metrics\n\nZablab models the following metrics of ZooKeeper's \`mntr\` command, and a scenario can use them in conditions and under \`show\`: ${METRIC_NAMES.map(code).join(', ')}.\n`,

@@ -9,9 +9,14 @@ import { playScript, scriptHuntProperties } from '../../src/search/from-script/s
 import { isApplication } from '../../src/simulation/application-rules.ts';
 import { bugScenarioId } from '../../src/text/bugs/entry.ts';
 
-/** A rule matters most in the scenarios of the bugs that edit it. Any other rule gets the first scenario that consults it. */
+/**
+ * A rule matters most in the scenarios of the bugs that edit it. Any other rule gets the first scenario that consults
+ * it.
+ */
 export function scenariosByRule(): Record<string, string[]> {
-  const names = ['failures/', 'bugs/'].flatMap((folder) => listBuiltInScenarios().filter((name) => name.startsWith(folder)));
+  const names = ['failures/', 'bugs/'].flatMap((folder) =>
+    listBuiltInScenarios().filter((name) => name.startsWith(folder)),
+  );
   const played = names.map((name) => ({ name, rules: consultedRules(name) }));
 
   const entries = [...new Set(played.flatMap(({ rules }) => rules))].toSorted().map((rule) => {
@@ -25,7 +30,10 @@ export function scenariosByRule(): Record<string, string[]> {
   return Object.fromEntries(entries);
 }
 
-/** Plays the script without its bugs, because `--bug` replaces them. Returns nothing if a hunt from it would test something else. */
+/**
+ * Plays the script without its bugs, because `--bug` replaces them. Returns nothing if a hunt from it would test
+ * something else.
+ */
 function consultedRules(name: string): string[] {
   const scenario = parseScenario(readBuiltInScenario(name), name);
   if (isApplication(scenario.document) || (scenario.document.preset ?? 'fixed') !== 'fixed') return [];
@@ -36,5 +44,6 @@ function consultedRules(name: string): string[] {
     check: scriptHuntProperties(scenario),
     wrapDecisions: (table) => observeDecisionResults(table, (decided) => rules.add(decided.name)),
   });
+
   return simulation.monitor.checker.violations.length > 0 ? [] : [...rules];
 }

@@ -6,7 +6,9 @@ import { BUG_FREE_DECISIONS } from '../../src/ensemble/spec.ts';
 import { code, table } from './markdown.ts';
 
 export const FILES = {
-  zab: ['election', 'discovery', 'sync', 'broadcast', 'storage'].map((phase) => `src/zookeeper/zab/decisions/${phase}.ts`),
+  zab: ['election', 'discovery', 'sync', 'broadcast', 'storage'].map(
+    (phase) => `src/zookeeper/zab/decisions/${phase}.ts`,
+  ),
   server: ['src/zookeeper/server/decisions.ts'],
   client: ['src/zookeeper/client/decisions.ts'],
   kernel: ['src/kernel/decisions.ts'],
@@ -15,7 +17,9 @@ export const LAYERS = ['zab', 'server', 'client', 'kernel'] as const;
 
 /** Returns the members of a layer's interfaces, with their comments. */
 function declarationsOf(layer: (typeof LAYERS)[number]): string {
-  return FILES[layer].map((file) => /^export interface \w+Decisions \{\n([^]*?)^\}/m.exec(readFileSync(file, 'utf8'))?.[1] ?? '').join('');
+  return FILES[layer]
+    .map((file) => /^export interface \w+Decisions \{\n([^]*?)^\}/m.exec(readFileSync(file, 'utf8'))?.[1] ?? '')
+    .join('');
 }
 
 /** Returns a comment as one line, without the IDs of facts, which only mean something beside the source. */
@@ -31,26 +35,32 @@ function proseOf(comment: string): string {
 
 function stepsOf(source: string, type: string): string[] {
   const body =
-    new RegExp(`export type ${type} =([^]*?);(?: //.*)?\\n\\n?(?:/\\*|export|$)`).exec(source)?.[1]?.replaceAll(/\/\/.*/g, '') ?? '';
-  return /^ \w+$/.test(body) ? stepsOf(source, body.trim()) : [...body.matchAll(/'([\w-]+)'/g)].map(([, step = '']) => step);
+    new RegExp(`export type ${type} =([^]*?);(?: //.*)?\\n\\n?(?:/\\*|export|$)`)
+      .exec(source)?.[1]
+      ?.replaceAll(/\/\/.*/g, '') ?? '';
+  return /^ \w+$/.test(body)
+    ? stepsOf(source, body.trim())
+    : [...body.matchAll(/'([\w-]+)'/g)].map(([, step = '']) => step);
 }
 
 function rulesOf(layer: (typeof LAYERS)[number]): RuleJson[] {
   const body = declarationsOf(layer);
   const stepSource = readFileSync('src/zookeeper/zab/plan-steps.ts', 'utf8');
   const values = new Map<string, unknown>(Object.entries(BUG_FREE_DECISIONS[layer]));
-  return [...body.matchAll(/(?:\/\*\*([^]*?)\*\/\s*)?readonly (\w+): ([^;]+);/g)].map(([, comment = '', name = '', type = '']) => {
-    const value = values.get(name);
-    const steps = Array.isArray(value) ? stepsOf(stepSource, /\w+Step/.exec(type)?.[0] ?? '') : null;
-    return {
-      layer,
-      name,
-      type: steps === null ? type.replaceAll(/\s+/g, ' ') : 'plan',
-      description: proseOf(comment) || (steps === null ? '' : proseOf(planComment(stepSource, type))),
-      fixed: typeof value === 'function' ? null : JSON.stringify(value).replaceAll('"', "'").replaceAll(',', ', '),
-      steps,
-    };
-  });
+  return [...body.matchAll(/(?:\/\*\*([^]*?)\*\/\s*)?readonly (\w+): ([^;]+);/g)].map(
+    ([, comment = '', name = '', type = '']) => {
+      const value = values.get(name);
+      const steps = Array.isArray(value) ? stepsOf(stepSource, /\w+Step/.exec(type)?.[0] ?? '') : null;
+      return {
+        layer,
+        name,
+        type: steps === null ? type.replaceAll(/\s+/g, ' ') : 'plan',
+        description: proseOf(comment) || (steps === null ? '' : proseOf(planComment(stepSource, type))),
+        fixed: typeof value === 'function' ? null : JSON.stringify(value).replaceAll('"', "'").replaceAll(',', ', '),
+        steps,
+      };
+    },
+  );
 }
 
 /** A plan without its own comment is described by the type of its steps. */
@@ -79,9 +89,13 @@ function argumentTypes(): string[] {
   const sources = readdirSync('src/zookeeper/zab').flatMap((name) =>
     name.endsWith('.ts') ? [readFileSync(`src/zookeeper/zab/${name}`, 'utf8')] : [],
   );
-  const names = new Set(RULES.filter(({ layer }) => layer === 'zab').flatMap(({ type }) => type.match(/\b[A-Z][a-z]\w+/g) ?? []));
+  const names = new Set(
+    RULES.filter(({ layer }) => layer === 'zab').flatMap(({ type }) => type.match(/\b[A-Z][a-z]\w+/g) ?? []),
+  );
   return [...names].map(
-    (name) => new RegExp(`^export (interface ${name} [^]*?^\\}|type ${name} [^]*?;$)`, 'm').exec(sources.join('\n'))?.[1] ?? name,
+    (name) =>
+      new RegExp(`^export (interface ${name} [^]*?^\\}|type ${name} [^]*?;$)`, 'm').exec(sources.join('\n'))?.[1] ??
+      name,
   );
 }
 

@@ -17,6 +17,8 @@ function lessonAnswers(file: string, text: string): string {
 const LESSONS = WITH_TRANSCRIPT.filter(([file]) => file.startsWith('scenarios/lessons/'));
 
 export const TRANSCRIPT_FILES: Readonly<Record<string, Generator>> = Object.fromEntries([
-  ...WITH_TRANSCRIPT.map(([file, text]) => [transcriptPath(file), () => transcribe(parseScenario(text, file)).transcript] as const),
+  ...WITH_TRANSCRIPT.map(
+    ([file, text]) => [transcriptPath(file), () => transcribe(parseScenario(text, file)).transcript] as const,
+  ),
   ...LESSONS.map(([file, text]) => [answersPath(file), () => lessonAnswers(file, text)] as const),
 ]);

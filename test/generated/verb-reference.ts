@@ -1,7 +1,13 @@
 // Generates the reference's section on script verbs from their definitions.
 
 import { VERBS_BY_NAME, VERB_NAMES, type VerbName } from '../../src/actions/catalog.ts';
-import { shapeOfField, type ShapeField, type ValueShape, type MapShape, type RefKind } from '../../src/actions/value-shape.ts';
+import {
+  shapeOfField,
+  type ShapeField,
+  type ValueShape,
+  type MapShape,
+  type RefKind,
+} from '../../src/actions/value-shape.ts';
 import { THREAD_NAMES } from '../../src/ensemble/thread-names.ts';
 import { listVerbExamples } from '../../src/scenario/examples.ts';
 import { PACKET_NAMES } from '../../src/scenario/packet-names.ts';
@@ -45,7 +51,8 @@ const PLAIN = {
 
 const SETTINGS = new Set(scenarioSettings().map(([name]) => name));
 
-const anyOf = (choices: readonly string[]): string => new Intl.ListFormat('en-US', { type: 'disjunction' }).format(choices);
+const anyOf = (choices: readonly string[]): string =>
+  new Intl.ListFormat('en-US', { type: 'disjunction' }).format(choices);
 const allOf = (parts: readonly string[]): string => new Intl.ListFormat('en-US').format(parts);
 
 function formText(form: ValueShape): string {
@@ -73,7 +80,9 @@ function formText(form: ValueShape): string {
 /** Names the required keys in a sentence, and describes the others in a table. */
 function keysText(verb: VerbName, { fields, short }: MapShape): string {
   const keys = Object.entries<ShapeField>(fields);
-  const required = keys.flatMap(([key, field]) => ('optional' in field ? [] : `${code(key)} (${formText(shapeOfField(field))})`));
+  const required = keys.flatMap(([key, field]) =>
+    'optional' in field ? [] : `${code(key)} (${formText(shapeOfField(field))})`,
+  );
   const settings = keys.flatMap(([key]) => (isSetting(key) ? code(key) : []));
   const rows = keys.flatMap(([key, field]) =>
     'optional' in field && !isSetting(key) ? [[code(key), formText(shapeOfField(field)), field.about ?? '']] : [],
@@ -83,8 +92,11 @@ function keysText(verb: VerbName, { fields, short }: MapShape): string {
   if (short !== undefined) blocks.push(`${code(`${verb}: …`)} is short for ${code(`${verb}: { ${short}: … }`)}.\n`);
   if (rows.length > 0) blocks.push(table(['Optional key', 'Value', 'Meaning'], rows));
   if (settings.length > 0) {
-    blocks.push(`To change a server's [setting](settings.md#scenario-settings), add it as a key. You can change ${allOf(settings)}.\n`);
+    blocks.push(
+      `To change a server's [setting](settings.md#scenario-settings), add it as a key. You can change ${allOf(settings)}.\n`,
+    );
   }
+
   return blocks.join('\n');
 }
 
@@ -106,12 +118,16 @@ function modifiersTable(): string {
 function takesText(verb: VerbName): string {
   const { valueShape } = VERBS_BY_NAME[verb];
   if (valueShape.is !== 'map') return `Takes ${formText(valueShape)}.\n`;
+
   const first = VERB_NAMES.find((each) => VERBS_BY_NAME[each].valueShape === valueShape);
   if (first !== verb) return `Takes the same keys as [\`${first}\`](#${first}).\n`;
+
   const short = valueShape.short === undefined ? '' : ` You can also give just the ${valueShape.short}'s name.`;
   // These share their keys with the verbs for packets.
-  if (verb === 'lose-reply' || verb === 'lose-request')
+  if (verb === 'lose-reply' || verb === 'lose-request') {
     return `Choose the request with [\`drop\`](#drop)'s keys ${anyOf(Object.keys(valueShape.fields).map(code))}.${short}\n`;
+  }
+
   return keysText(verb, valueShape);
 }
 

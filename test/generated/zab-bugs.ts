@@ -8,7 +8,11 @@ import { scenariosIn, verdictOf } from '../spec/support.ts';
 const BEST_KNOWN = ['ZOOKEEPER-4643', 'ZOOKEEPER-962', 'ZOOKEEPER-3642', 'ZOOKEEPER-4925', 'commit-with-minority'];
 
 export function bugsByCondition(): object {
-  const rows = scenariosIn('bugs').map(([name, scenario]) => ({ name, title: scenario.document.name, withBug: verdictOf(scenario) }));
+  const rows = scenariosIn('bugs').map(([name, scenario]) => ({
+    name,
+    title: scenario.document.name,
+    withBug: verdictOf(scenario),
+  }));
   const byCondition = [...WAIVERS].map(([id, { rule, condition }]) => {
     const bugs = rows
       .filter(({ withBug }) => withBug.violation?.kind === `${rule}: ${condition}`)

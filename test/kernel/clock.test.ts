@@ -2,10 +2,13 @@ import { expect, test } from 'vitest';
 import { threadId } from '../../src/base/step.ts';
 import { kill, setClock } from '../../src/kernel/node.ts';
 import { postItem } from '../../src/kernel/thread.ts';
-import { act, bootNode, makeLab, play, type Lab, type Script } from '../support/kernel-world.ts';
 import { choices } from '../support/choices.ts';
+import { act, bootNode, makeLab, play, type Lab, type Script } from '../support/kernel-world.ts';
 
-/** Makes a thread that repeatedly sleeps for a millisecond of its own clock. Records that clock's time and the world's time. */
+/**
+ * Makes a thread that repeatedly sleeps for a millisecond of its own clock. Records that clock's time and the world's
+ * time.
+ */
 function makeTicker(): Lab & { readonly seen: [own: number, world: number][] } {
   const seen: [number, number][] = [];
   const T: Script = (ctx) => {
@@ -20,12 +23,14 @@ test("a wait follows its node's clock, even if the clock changes speed mid-wait"
   const { world, seen } = makeTicker();
   act(world, () => setClock(world, 0, 1000), 500);
   play(world, 700);
+
   // The clock has normal speed for the first half of the first wait, then runs ten times as fast.
   expect(seen).toEqual([
     [0, 0],
     [1000, 550],
     [2000, 650],
   ]);
+
   act(world, () => setClock(world, 0, 10), 700);
   play(world, 10_000);
   expect(seen.slice(3)).toEqual([[3000, 5700]]);
@@ -45,6 +50,7 @@ test('a clock never jumps or runs backward, whatever happens to its speed or its
     act(world, () => postItem(world, 0, threadId(1, 0), { type: 'look' }), time);
     play(world, time);
   };
+
   for (const [i, percent] of [333, 7, 100, 10_000, 1, 100].entries()) {
     const time = 1000 * (i + 1);
     lookAt(time);
@@ -52,6 +58,7 @@ test('a clock never jumps or runs backward, whatever happens to its speed or its
     lookAt(time);
     lookAt(time + 999);
   }
+
   act(world, () => kill(world, 0));
   bootNode(world, 0);
   lookAt(7000);

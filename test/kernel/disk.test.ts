@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { peek } from '../../src/base/parts.ts';
-import { contextOf } from '../../src/kernel/context.ts';
 import { threadId, type Effect, type Item } from '../../src/base/step.ts';
-import { setDiskFaults, tearTail, type PowerLoss } from '../../src/kernel/disk.ts';
+import { contextOf } from '../../src/kernel/context.ts';
 import { HEALTHY } from '../../src/kernel/disk-state.ts';
+import { setDiskFaults, tearTail, type PowerLoss } from '../../src/kernel/disk.ts';
 import { boot, kill, powerLoss } from '../../src/kernel/node.ts';
 import { postItem } from '../../src/kernel/thread.ts';
 import { forkWorld, type World } from '../../src/kernel/world.ts';
@@ -64,7 +64,16 @@ describe('files', () => {
     play(world, 10);
     expect(content(world)).toEqual({ log: '' });
     const rename: Effect = { type: 'rename', from: 'new', to: 'log' };
-    perform(world, 'T', append('log', 'old'), { type: 'create', file: 'new' }, append('new', 'x'), append('new', 'y'), rename);
+    perform(
+      world,
+      'T',
+      append('log', 'old'),
+      { type: 'create', file: 'new' },
+      append('new', 'x'),
+      append('new', 'y'),
+      rename,
+    );
+
     play(world, 20);
     expect(content(world)).toEqual({ log: 'x y' });
     perform(world, 'T', { type: 'truncate', file: 'log', records: 1 });
@@ -91,6 +100,7 @@ describe('files', () => {
       perform(fork, 'T', { type: 'truncate', file: 'log', records });
       play(fork, fork.now + 10);
     }
+
     expect(contextOf(world, world.nodes[0]!).disk.records('log')).toBe(200);
   });
 
@@ -120,6 +130,7 @@ describe('a power loss [R1, R2]', () => {
       other,
       append('other', 'x'),
     );
+
     play(lab.world, 10_000);
     return lab;
   }
@@ -151,10 +162,12 @@ describe('a power loss [R1, R2]', () => {
         { type: 'create', file: 'other' },
         append('other', 'x'),
       );
+
       play(lab.world, 10_000);
       lose(lab.world, 'drawn');
       contents.add(JSON.stringify(content(lab.world)));
     }
+
     const logs = ['a', 'a b', 'a b c'];
     const expected = logs.flatMap((log) => [JSON.stringify({ log }), JSON.stringify({ log, other: 'x' })]);
     expect([...contents].sort()).toEqual(expected.sort());
@@ -207,7 +220,11 @@ describe('a power loss [R1, R2]', () => {
   test('keeps a file under its new name if it was fsynced before the rename', () => {
     const { world } = makeDisk();
     const tmp: Effect = { type: 'create', file: 'tmp' };
-    perform(world, 'T', CREATE, append('log', 'old'), SYNC, tmp, append('tmp', 'new'), { type: 'fsync', files: ['tmp'] });
+    perform(world, 'T', CREATE, append('log', 'old'), SYNC, tmp, append('tmp', 'new'), {
+      type: 'fsync',
+      files: ['tmp'],
+    });
+
     perform(world, 'T', { type: 'rename', from: 'tmp', to: 'log' });
     play(world, 10_000);
     lose(world, 'none');
@@ -217,8 +234,15 @@ describe('a power loss [R1, R2]', () => {
   test("draws each file's loss by name, so an extra file doesn't affect the others", () => {
     const keptOf = (files: readonly string[]): string | undefined => {
       const { world } = makeDisk({ seed: '7' });
-      for (const file of files)
-        perform(world, 'T', { type: 'create', file }, ...['a', 'b', 'c', 'd', 'e', 'f'].map((name) => append(file, name)));
+      for (const file of files) {
+        perform(
+          world,
+          'T',
+          { type: 'create', file },
+          ...['a', 'b', 'c', 'd', 'e', 'f'].map((name) => append(file, name)),
+        );
+      }
+
       play(world, 10);
       lose(world, 'drawn');
       return content(world)['log'];
@@ -292,7 +316,14 @@ describe('an fsync', () => {
     for (let seed = 0; seed < 20; seed++) {
       const { world, log } = makeDisk({ seed: String(seed), fsyncTimes: [500, 1000, 1500] });
       perform(world, 'T', CREATE, SYNC, { type: 'create', file: 't' });
-      perform(world, 'U', { type: 'create', file: 'other' }, { type: 'fsync', files: ['other'] }, { type: 'create', file: 'u' });
+      perform(
+        world,
+        'U',
+        { type: 'create', file: 'other' },
+        { type: 'fsync', files: ['other'] },
+        { type: 'create', file: 'u' },
+      );
+
       play(world, 10_000);
       orders.add(
         log
@@ -322,6 +353,7 @@ describe('a failing disk', () => {
         truncate: { type: 'truncate', file: 'log', records: 0 },
         delete: { type: 'delete', file: 'log' },
       };
+
       for (let i = 0; i < 3; i++) perform(world, 'T', effects[op]);
       play(world, 10_000);
       expect(log.filter((line) => line === 'A.T failed io')).toHaveLength(2);

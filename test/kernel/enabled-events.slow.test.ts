@@ -6,14 +6,14 @@ import { choiceNamed, type Choice } from '../../src/kernel/enabled-events.ts';
 import { addRule } from '../../src/kernel/message-rules.ts';
 import { kill, setPaused } from '../../src/kernel/node.ts';
 import { choose, runInput, runNext, runUntil } from '../../src/kernel/run.ts';
-import { stateKey } from '../support/state-key.ts';
 import { postItem } from '../../src/kernel/thread.ts';
 import { forkWorld, type Mode, type World } from '../../src/kernel/world.ts';
-import { makePeers, say, tell } from '../support/connected-pair.ts';
-import { act, idOf, makeLab, play, type Threads } from '../support/kernel-world.ts';
 import { choices } from '../support/choices.ts';
 import { nextChoice } from '../support/choices.ts';
+import { makePeers, say, tell } from '../support/connected-pair.ts';
+import { act, idOf, makeLab, play, type Threads } from '../support/kernel-world.ts';
 import { makeRing } from '../support/ring.ts';
+import { stateKey } from '../support/state-key.ts';
 
 function names(world: World): string[] {
   return choices(world).map((choice) => choice.name);
@@ -29,8 +29,9 @@ describe('choices', () => {
   test('list every possible next event, named by actor and operand [R21]', () => {
     const threads: Threads = {
       Prep: (ctx, input) => {
-        if (input.type === 'request')
+        if (input.type === 'request') {
           ctx.effects.push({ type: 'append', file: 'log', record: { type: 'txn', zxid: 0x1_0000_0002 }, bytes: 1 });
+        }
       },
       Sync: (ctx, input) => {
         if (input.type === 'go') ctx.effects.push({ type: 'create', file: 'log' }, { type: 'fsync', files: ['log'] });
@@ -39,12 +40,14 @@ describe('choices', () => {
         ctx.thread.blockedOn = { on: 'queue', deadline: ctx.now + 2000 };
       },
     };
+
     const { world } = makeLab({ C: threads });
     play(world, 100);
     act(world, () => {
       postItem(world, 0, idOf(threads, 'Prep'), { type: 'request', zxid: 0x1_0000_0002 });
       postItem(world, 0, idOf(threads, 'Tick'), { type: 'tock' });
     });
+
     expect(names(world)).toEqual(['C.Prep.request(1.2)', 'C.Tick.tock', 'C.Sync.synced', 'C.Tick.timeout']);
   });
 
@@ -65,7 +68,9 @@ describe('choices', () => {
     const { world } = makeLab({
       A: {
         T: (ctx, input) =>
-          void (input.type === 'go' && ctx.effects.push({ type: 'start', thread: threadId(1, 3, 2), item: { type: 'run' } })),
+          void (
+            input.type === 'go' && ctx.effects.push({ type: 'start', thread: threadId(1, 3, 2), item: { type: 'run' } })
+          ),
       },
     });
     play(world, 100);
@@ -92,7 +97,10 @@ describe('choices', () => {
       A: { T: (ctx) => void (ctx.thread.blockedOn = { on: 'queue', deadline: ctx.now + 2000 }), U: () => undefined },
     });
     play(world, 100);
-    for (let i = 0; i < 5; i++) runInput(world, 10_000 + i, { type: 'act' }, () => postItem(world, 0, threadId(2, 0), { type: 'other' }));
+    for (let i = 0; i < 5; i++) {
+      runInput(world, 10_000 + i, { type: 'act' }, () => postItem(world, 0, threadId(2, 0), { type: 'other' }));
+    }
+
     // The timeout is long overdue, but it can still be selected after all other events.
     for (let i = 0; i < 5; i++) take(world, 'A.U.other');
     expect(log.at(-1)).toBe('A.U other');
@@ -102,7 +110,9 @@ describe('choices', () => {
   });
 
   test('allow a wait to time out even though its message has arrived [R15]', () => {
-    const { world, log } = makeLab({ A: { T: (ctx) => void (ctx.thread.blockedOn = { on: 'queue', deadline: ctx.now + 2000 }) } });
+    const { world, log } = makeLab({
+      A: { T: (ctx) => void (ctx.thread.blockedOn = { on: 'queue', deadline: ctx.now + 2000 }) },
+    });
     play(world, 100);
     runInput(world, 5000, { type: 'act' }, () => postItem(world, 0, threadId(1, 0), { type: 'mail' }));
     take(world, 'A.T.timeout');
@@ -183,20 +193,26 @@ describe('random draws', () => {
     prepare(lab.world);
     lab.world.observe = (world) => {
       const { input, node } = world.record;
-      if (node === 1 && input?.type === 'packet') times.set((input as unknown as { packet: Item }).packet.type, world.now);
+      if (node === 1 && input?.type === 'packet') {
+        times.set((input as unknown as { packet: Item }).packet.type, world.now);
+      }
     };
+
     for (let i = 0; i < 20; i++) {
       act(lab.world, () => undefined, 20_000 + i * 1000);
       say(lab.world, 0, `n${i}`);
       play(lab.world, lab.world.now);
     }
+
     play(lab.world, 100_000);
     return times;
   }
 
   test("for other messages don't change when a fault drops one [R21]", () => {
     const all = arrivals(() => undefined);
-    const one = arrivals((world) => addRule(world, { match: { packet: 'n7' }, action: 'drop', delayUs: 0, skip: 0, times: 1 }));
+    const one = arrivals((world) =>
+      addRule(world, { match: { packet: 'n7' }, action: 'drop', delayUs: 0, skip: 0, times: 1 }),
+    );
     expect(all.size).toBe(20);
     expect(new Set([...all].map(([, at]) => at % 1000)).size).toBeGreaterThan(3);
     all.delete('n7');
@@ -221,7 +237,11 @@ describe('random draws', () => {
   test("for service times don't change when an unrelated event is removed [R21]", () => {
     const times = (noise: boolean): number[] => {
       const seen: number[] = [];
-      const { world } = makeLab({ A: { T: () => undefined, U: () => undefined } }, { serviceTimes: [3, 5, 8, 13, 21, 34, 55] });
+      const { world } = makeLab(
+        { A: { T: () => undefined, U: () => undefined } },
+        { serviceTimes: [3, 5, 8, 13, 21, 34, 55] },
+      );
+
       play(world, 1000);
       world.observe = () => void (world.record.thread === threadId(1, 0) && seen.push(world.now));
       for (let i = 0; i < 30; i++) {
@@ -231,8 +251,10 @@ describe('random draws', () => {
         if (noise && i === 3) act(world, () => postItem(world, 0, threadId(1, 0), { type: 'once' }), now + 500);
         play(world, now + 900);
       }
+
       return seen;
     };
+
     const quiet = times(false);
     const noisy = times(true);
     expect(quiet).toHaveLength(30);
@@ -272,6 +294,7 @@ describe('stateKey', () => {
         tell(lab.world, node, { type: 'dial', to: 0 });
         play(lab.world, lab.world.now + 20);
       }
+
       play(lab.world, lab.world.now + 20);
       return stateKey(lab.world);
     };
@@ -287,6 +310,7 @@ describe('stateKey', () => {
       what(world);
       keys.push(stateKey(world));
     };
+
     add((world) => tell(world, 1, { type: 'dial', to: 0 }));
     add((world) => act(world, () => kill(world, 0)));
     add((world) => act(world, () => setPaused(world, 0, true)));
@@ -316,8 +340,9 @@ describe('stateKey', () => {
       act(world, () => postItem(world, 0, threadId(1, 0), { type: 'plan', ...fields }));
       return stateKey(world);
     };
-    for (const field of ['at', 'cause', 'n', 'sent', 'deadline', 'head', 'stream'])
+    for (const field of ['at', 'cause', 'n', 'sent', 'deadline', 'head', 'stream']) {
       expect(keyOf({ [field]: 1 })).not.toBe(keyOf({ [field]: 2 }));
+    }
   });
 
   test('depends on which thread runs next in coarse mode', () => {
@@ -344,6 +369,7 @@ describe('traceHash', () => {
         runUntil(fork, Infinity, 1);
         if (fork.events % 100 === 0) fork = forkWorld(fork);
       }
+
       expect(hashText(fork.hash)).toBe(hashText(whole.hash));
     }
   });
@@ -359,7 +385,12 @@ describe('traceHash', () => {
       play(lab.world, 100_000);
       return hashText(lab.world.hash);
     };
-    const hashes = [hashOf('1', 'x', 20_000), hashOf('2', 'x', 20_000), hashOf('1', 'y', 20_000), hashOf('1', 'x', 20_001)];
+    const hashes = [
+      hashOf('1', 'x', 20_000),
+      hashOf('2', 'x', 20_000),
+      hashOf('1', 'y', 20_000),
+      hashOf('1', 'x', 20_001),
+    ];
     expect(new Set(hashes).size).toBe(4);
     expect(hashOf('1', 'x', 20_000)).toBe(hashes[0]);
   });

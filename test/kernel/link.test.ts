@@ -37,7 +37,9 @@ function links(world: World): number {
 
 describe('a connection', () => {
   test('delivers in order and without loss, both ways [R18]', () => {
-    const lab = connected({ network: { latencies: [50, 100, 900, 3000], lossPerMillion: 200_000, retransmissionsMax: 30 } });
+    const lab = connected({
+      network: { latencies: [50, 100, 900, 3000], lossPerMillion: 200_000, retransmissionsMax: 30 },
+    });
     const names = Array.from({ length: 60 }, (_, i) => `n${i}`);
     say(lab.world, A, ...names);
     say(lab.world, B, ...names);
@@ -198,7 +200,10 @@ describe('a connection', () => {
       play(lab.world, lab.world.now + 10);
       if (how === 'kill') act(lab.world, () => kill(lab.world, A));
       if (how === 'power') lossOfPower(lab.world, A);
-      if (how === 'break') act(lab.world, () => breakBetween(lab.world, A, B, PORT, { keep: [0, 0], noticeUs: [0, 0] }));
+      if (how === 'break') {
+        act(lab.world, () => breakBetween(lab.world, A, B, PORT, { keep: [0, 0], noticeUs: [0, 0] }));
+      }
+
       act(lab.world, () => boot(lab.world, A));
       later(lab.world, 100);
       tell(lab.world, B, { type: 'dial', to: A });
@@ -220,6 +225,7 @@ describe('a connection break', () => {
     say(lab.world, B, 'b1', 'b2', 'b3');
     play(lab.world, lab.world.now);
     const start = lab.world.now;
+
     // B opened the connection. Direction 0 therefore leads from B to A, and side 0 is B.
     act(lab.world, () => breakLink(lab.world, lab.id, { keep: [1, 2], noticeUs: [7000, 3000] }));
     play(lab.world, start + 5000);

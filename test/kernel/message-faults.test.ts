@@ -1,8 +1,15 @@
 import { describe, expect, test } from 'vitest';
-import { diffParts, forkParts, peek } from '../../src/base/parts.ts';
 import type { ActionResult } from '../../src/base/action-result.ts';
+import { diffParts, forkParts, peek } from '../../src/base/parts.ts';
 import { addRule, removeRule } from '../../src/kernel/message-rules.ts';
-import { findPackets, healAll, packetsInFlight, partition, applyPacketFault, type PacketName } from '../../src/kernel/network-faults.ts';
+import {
+  findPackets,
+  healAll,
+  packetsInFlight,
+  partition,
+  applyPacketFault,
+  type PacketName,
+} from '../../src/kernel/network-faults.ts';
 import { kill, powerLoss, setPaused } from '../../src/kernel/node.ts';
 import type { World } from '../../src/kernel/world.ts';
 import { failuresOf, linkIdOf, makePeers, PORT, readBy, say, tell } from '../support/connected-pair.ts';
@@ -64,7 +71,12 @@ describe('a full window', () => {
     say(lab.world, A, '1', '2', '3', '4');
     later(lab.world, SECOND);
     const slot = lab.world.nodes[A]!.part;
-    expect([...peek(lab.world.parts, slot).threads.values()].some((thread) => peek(lab.world.parts, thread).writing === lab.id)).toBe(true);
+    expect(
+      [...peek(lab.world.parts, slot).threads.values()].some(
+        (thread) => peek(lab.world.parts, thread).writing === lab.id,
+      ),
+    ).toBe(true);
+
     act(lab.world, () => kill(lab.world, B));
     later(lab.world, SECOND);
     say(lab.world, A, '5');
@@ -77,8 +89,15 @@ describe('a message', () => {
   test('that a rule matches is dropped, held, sent twice or delayed; others follow in order', () => {
     const lab = connected();
     for (const action of ['drop', 'hold', 'duplicate', 'delay'] as const) {
-      addRule(lab.world, { match: { from: A, to: B, port: PORT, packet: action }, action, delayUs: 5000, skip: 0, times: 1 });
+      addRule(lab.world, {
+        match: { from: A, to: B, port: PORT, packet: action },
+        action,
+        delayUs: 5000,
+        skip: 0,
+        times: 1,
+      });
     }
+
     say(lab.world, A, 'first', 'drop', 'duplicate', 'delay', 'last');
     later(lab.world, 1000);
     expect(readBy(lab, 'B')).toEqual(['first', 'duplicate', 'duplicate']);
@@ -107,7 +126,8 @@ describe('a message', () => {
     const lab = connected();
     say(lab.world, A, '1', '2', '3', '4');
     play(lab.world, lab.world.now);
-    const name = (packet: string): NonNullable<ReturnType<typeof findPackets>[number]> => findPackets(lab.world, { packet })[0]!;
+    const name = (packet: string): NonNullable<ReturnType<typeof findPackets>[number]> =>
+      findPackets(lab.world, { packet })[0]!;
     act(lab.world, () => applyPacketFault(lab.world, name('1'), 'drop'));
     act(lab.world, () => applyPacketFault(lab.world, name('2'), 'duplicate'));
     act(lab.world, () => applyPacketFault(lab.world, name('3'), { at: lab.world.now + 5000 }));
@@ -163,7 +183,11 @@ describe('a message', () => {
 
   /** Rows: the state of the second of two packets, how to reach it, and the upshot of each verb. */
   test.for<[string, (world: World) => void, Record<Verb, ActionResult>]>([
-    ['on its way', () => undefined, { drop: 'done', hold: 'done', release: 'already', deliver: 'done', duplicate: 'done', delay: 'done' }],
+    [
+      'on its way',
+      () => undefined,
+      { drop: 'done', hold: 'done', release: 'already', deliver: 'done', duplicate: 'done', delay: 'done' },
+    ],
     [
       'held by a rule',
       (world) => void applyPacketFault(world, packetNamed(world, '2'), 'hold'),
@@ -200,7 +224,14 @@ describe('a message', () => {
     [
       'sent to a dark machine',
       (world) => void powerLoss(world, B, { keep: 'none', torn: false }),
-      { drop: 'done', hold: 'done', release: 'no-receiver', deliver: 'no-receiver', duplicate: 'done', delay: 'no-receiver' },
+      {
+        drop: 'done',
+        hold: 'done',
+        release: 'no-receiver',
+        deliver: 'no-receiver',
+        duplicate: 'done',
+        delay: 'no-receiver',
+      },
     ],
   ])('%s', ([, prepare, expected]) => {
     const found = (Object.keys(expected) as Verb[]).map((verb): [Verb, ActionResult] => {
@@ -240,10 +271,12 @@ describe('a message', () => {
       const lab = connected({ seed: String(seed), network: { ...network } });
       play(lab.world, 2 * SECOND);
       if (linkIdOf(lab.world, A) === -1) continue;
+
       say(lab.world, A, '1', '2', '3', '4');
       later(lab.world, SECOND);
       orders.add(readBy(lab, 'B').join(''));
     }
+
     expect([...orders].some((order) => order.length === 4 && order !== '1234')).toBe(true);
     expect([...orders].some((order) => order.length < 4)).toBe(true);
   });

@@ -1,17 +1,17 @@
-// Races and partial operations that the kernel must be able to produce, because historic bugs depend on them. Each has one test; links, disks and
-// choices have further tests in their own files.
+// Races and partial operations that the kernel must be able to produce, because historic bugs depend on them. Each has
+// one test; links, disks and choices have further tests in their own files.
 
 import { expect, test } from 'vitest';
 import { own, peek } from '../../src/base/parts.ts';
-import { contextOf } from '../../src/kernel/context.ts';
 import { threadId, type Effect, type Item } from '../../src/base/step.ts';
+import { contextOf } from '../../src/kernel/context.ts';
 import { choiceNamed } from '../../src/kernel/enabled-events.ts';
-import { choose } from '../../src/kernel/run.ts';
 import { boot, kill, powerLoss, setPaused } from '../../src/kernel/node.ts';
+import { choose } from '../../src/kernel/run.ts';
 import { interruptThread, postItem } from '../../src/kernel/thread.ts';
 import { forkWorld, type World } from '../../src/kernel/world.ts';
-import { act, idOf, makeLab, play, type Lab, type Script, type Threads } from '../support/kernel-world.ts';
 import { choices } from '../support/choices.ts';
+import { act, idOf, makeLab, play, type Lab, type Script, type Threads } from '../support/kernel-world.ts';
 
 function filesOf(world: World): string[] {
   const { disk } = contextOf(world, world.nodes[0]!);
@@ -46,6 +46,7 @@ test('a kill keeps the page cache, a power loss drops it, a pause keeps all stat
     expect(filesOf(lab.world)).toEqual(['epoch.tmp:1']);
     return lab;
   };
+
   const killed = make();
   act(killed.world, () => kill(killed.world, 0));
   expect(filesOf(killed.world)).toEqual(['epoch.tmp:1']);
@@ -75,6 +76,7 @@ test('each disk operation is a separate event, so a crash can happen between any
     if (after.at(-1) !== left) after.push(left);
     const [next] = choices(world);
     if (next === undefined) break;
+
     choose(world, next);
     const memory = peek(world.parts, world.nodes[0]?.memory as number) as { readonly epoch?: number };
     if (memory.epoch === 2) expect(filesOf(world)).toEqual(['epoch:1']);
@@ -88,22 +90,35 @@ test('threads are independent actors and can outlive the role that started them 
     // Starts a processor for each role without waiting for the previous one to end.
     Peer: (ctx, input) => {
       const role = Number(input['role'] ?? 0);
-      if (input.type === 'role') ctx.effects.push({ type: 'start', thread: threadId(SYNC, role), item: { type: 'request', zxid: role } });
+      if (input.type === 'role') {
+        ctx.effects.push({ type: 'start', thread: threadId(SYNC, role), item: { type: 'request', zxid: role } });
+      }
     },
     'Sync?': (ctx, input) => {
       if (input.type !== 'request') return;
       const file = `log.${ctx.thread.incarnation}`;
-      ctx.effects.push({ type: 'create', file }, { type: 'fsync', files: [file] }, { type: 'continue', item: { type: 'ack' } });
+      ctx.effects.push(
+        { type: 'create', file },
+        { type: 'fsync', files: [file] },
+        { type: 'continue', item: { type: 'ack' } },
+      );
     },
   };
+
   const { world, log } = makeLab({ A: threads }, { fsyncTimes: [1000] });
   play(world, 10);
-  for (const role of [1, 2]) act(world, () => postItem(world, 0, idOf(threads, 'Peer'), { type: 'role', role } as Item));
+  for (const role of [1, 2]) {
+    act(world, () => postItem(world, 0, idOf(threads, 'Peer'), { type: 'role', role } as Item));
+  }
+
   play(world, 500);
   // Both processors wait for their fsync, and either may finish first. Here the old one acknowledges after the new one.
   const names = choices(world).map((choice) => choice.name);
   expect(names).toEqual(['A.Sync#1.synced', 'A.Sync#2.synced']);
-  for (const name of ['A.Sync#2.synced', 'A.Sync#2.ack', 'A.Sync#1.synced', 'A.Sync#1.ack']) choose(world, choiceNamed(world, name)!);
+  for (const name of ['A.Sync#2.synced', 'A.Sync#2.ack', 'A.Sync#1.synced', 'A.Sync#1.ack']) {
+    choose(world, choiceNamed(world, name)!);
+  }
+
   expect(log.slice(-4)).toEqual(['A.disk > fsync', 'A.Sync ack', 'A.disk > fsync', 'A.Sync ack']);
   expect(peek(world.parts, world.nodes[0]!.part).threads.size).toBe(3);
 });
@@ -114,6 +129,7 @@ test('timeouts are ordinary events, ordered by due time in timed play and freely
     (ctx, input) => {
       if (input.type === 'go') ctx.thread.blockedOn = { on: 'sleep', until: time };
     };
+
   const timed = makeLab({ A: { T: wait(2000), U: wait(1000) } });
   const chosen = makeLab({ A: { T: wait(2000), U: wait(1000) } });
   play(timed.world, 5000);
@@ -135,10 +151,13 @@ test('a choice has the same name in another world, regardless of slot numbers [R
       act(world, () => boot(world, 0));
       play(world, 200);
     }
+
     act(world, () => postItem(world, 1, idOf(threads, 'U'), { type: 'mail', zxid: 0x1_0000_0001 }), 300);
     return world;
   };
-  for (const world of [make(false), make(true)]) expect(choices(world).map(({ name }) => name)).toEqual(['B.U.mail(1.1)']);
+  for (const world of [make(false), make(true)]) {
+    expect(choices(world).map(({ name }) => name)).toEqual(['B.U.mail(1.1)']);
+  }
 });
 
 test('service times make threads race, so the winner varies by seed and a stalled thread is overtaken [R3]', () => {
@@ -155,10 +174,12 @@ test('service times make threads race, so the winner varies by seed and a stalle
       },
       1000,
     );
+
     play(world, 2000);
     const first = log.at(-2) ?? '';
     firsts.set(first, (firsts.get(first) ?? 0) + 1);
   }
+
   expect([...firsts.keys()].sort()).toEqual(['A.T mail', 'A.U mail']);
   for (const count of firsts.values()) expect(count).toBeGreaterThan(15);
 });
@@ -167,6 +188,9 @@ test("a steady stream of new items doesn't keep postponing a thread's next step 
   const threads: Threads = { T: () => undefined };
   const { world, log } = makeLab({ A: threads }, { serviceTimes: [100] });
   play(world, 1000);
-  for (let i = 0; i < 20; i++) act(world, () => postItem(world, 0, idOf(threads, 'T'), { type: `m${i}` }), 1000 + i * 50);
+  for (let i = 0; i < 20; i++) {
+    act(world, () => postItem(world, 0, idOf(threads, 'T'), { type: `m${i}` }), 1000 + i * 50);
+  }
+
   expect(log.filter((line) => line.startsWith('A.T m')).length).toBeGreaterThanOrEqual(8);
 });

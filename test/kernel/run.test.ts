@@ -1,12 +1,18 @@
 import { expect, test } from 'vitest';
+import { hashText } from '../../src/base/hash.ts';
 import type { Context, Item } from '../../src/base/step.ts';
 import { threadId } from '../../src/base/step.ts';
 import { boot } from '../../src/kernel/node.ts';
 import { runInput, runUntil } from '../../src/kernel/run.ts';
 import { forkWorld, makeWorld, type Program } from '../../src/kernel/world.ts';
-import { hashText } from '../../src/base/hash.ts';
 
-const NETWORK = { latencies: [100, 200, 300], lossPerMillion: 0, retransmitUs: 200_000, retransmissionsMax: 8, keepaliveUs: 0 };
+const NETWORK = {
+  latencies: [100, 200, 300],
+  lossPerMillion: 0,
+  retransmitUs: 200_000,
+  retransmissionsMax: 8,
+  keepaliveUs: 0,
+};
 const ECHO = threadId(1, 0);
 const got: string[] = [];
 
@@ -32,9 +38,13 @@ function stepEcho(ctx: Context, input: Item & { link?: number; packet?: Item }):
     }
     return;
   }
+
   const link = input.link ?? -1;
   if (input.type === 'connected') ctx.effects.push({ type: 'send', link, packet: { type: 'n', zxid: 1 } });
-  if (input.type === 'packet') ctx.effects.push({ type: 'send', link, packet: { type: 'n', zxid: (input.packet?.zxid ?? 0) + 1 } });
+  if (input.type === 'packet') {
+    ctx.effects.push({ type: 'send', link, packet: { type: 'n', zxid: (input.packet?.zxid ?? 0) + 1 } });
+  }
+
   ctx.thread.blockedOn = { on: 'read', link, deadline: null };
 }
 
@@ -48,6 +58,7 @@ function play(mode: 'fine' | 'coarse', until: number): string {
     ],
     true,
   );
+
   runInput(world, 0, { type: 'start' }, () => boot(world, 1));
   runInput(world, 100, { type: 'start' }, () => boot(world, 0));
   runUntil(world, until / 2);

@@ -29,7 +29,11 @@ describe('effects', () => {
     };
     const lab = makeLab({ A: threads }, { serviceTimes: [10] });
     play(lab.world, 1000);
-    expect(lab.log.filter((line) => line.startsWith('A.T'))).toEqual(['A.T go> enqueue a', 'A.T > enqueue b', 'A.T > enqueue c']);
+    expect(lab.log.filter((line) => line.startsWith('A.T'))).toEqual([
+      'A.T go> enqueue a',
+      'A.T > enqueue b',
+      'A.T > enqueue c',
+    ]);
   });
 
   test('another thread can run between two effects of one step', () => {
@@ -41,6 +45,7 @@ describe('effects', () => {
       },
       U: quiet,
     };
+
     const lab = makeLab({ A: threads });
     play(lab.world, 1000);
     expect(lab.log.slice(-4)).toEqual(expect.arrayContaining(['A.U a', 'A.U b']));
@@ -54,18 +59,24 @@ describe('effects', () => {
         const memory = own(ctx.parts, ctx.memory);
         if (input.type === 'go') {
           memory['first'] = 1;
-          ctx.effects.push({ type: 'create', file: 'f' }, { type: 'create', file: 'g' }, { type: 'continue', item: item('then') });
+          ctx.effects.push(
+            { type: 'create', file: 'f' },
+            { type: 'create', file: 'g' },
+            { type: 'continue', item: item('then') },
+          );
         } else if (input.type === 'then') {
           memory['second'] = 1;
         }
       },
     };
+
     const { world } = makeLab({ A: threads });
     world.observe = () => {
       const memory = peek(world.parts, world.nodes[0]?.memory as number) as object;
       const files = [...peek(world.parts, world.nodes[0]!.disk).files.keys()];
       seen.push([...Object.keys(memory), ...files].join(' '));
     };
+
     play(world, 1000);
     expect(seen).toEqual(['', 'first f', 'first f g', 'first second f g']);
   });
@@ -86,6 +97,7 @@ describe('effects', () => {
         if (input.type === 'go') ctx.thread.blockedOn = { on: 'condition', condition: 'c', deadline: null };
       },
     };
+
     const lab = makeLab({ A: threads }, { asleep: false });
     play(lab.world, 1000);
     expect(lab.log.filter((line) => line.startsWith('A.T'))).toEqual(['A.T go> atomic']);
@@ -93,7 +105,9 @@ describe('effects', () => {
   });
 
   test('an atomic effect holds nothing but enqueues and signals', () => {
-    const lab = makeLab({ A: { T: (ctx) => ctx.effects.push({ type: 'atomic', effects: [{ type: 'create', file: 'f' }] }) } });
+    const lab = makeLab({
+      A: { T: (ctx) => ctx.effects.push({ type: 'atomic', effects: [{ type: 'create', file: 'f' }] }) },
+    });
     expect(() => play(lab.world, 1000)).toThrow('create inside an atomic effect');
   });
 
@@ -128,28 +142,36 @@ describe('effects', () => {
         }
       },
     };
+
     const { world } = makeLab({ A: threads });
     play(world, 1000);
     expect(failures).toEqual([
       { type: 'failed', error: 'io', effect: { type: 'append', file: 'missing', record: { type: 'r' }, bytes: 1 } },
     ]);
+
     expect([...peek(world.parts, world.nodes[0]!.disk).files.keys()]).toEqual(['f']);
   });
 
   test('a full disk fails appends and creates with its own error', () => {
-    const lab = makeLab({ A: { T: (ctx, input) => void (input.type === 'write' && ctx.effects.push({ type: 'create', file: 'f' })) } });
+    const lab = makeLab({
+      A: { T: (ctx, input) => void (input.type === 'write' && ctx.effects.push({ type: 'create', file: 'f' })) },
+    });
     play(lab.world, 10);
     act(lab.world, () => {
       setDiskFaults(lab.world, lab.world.nodes[0]!, { full: true });
       postItem(lab.world, 0, threadId(1, 0), item('write'));
     });
+
     play(lab.world, 100);
     expect(lab.log.slice(-2)).toEqual(['A.T write> create', 'A.T failed full']);
   });
 
   test('an item for a nonexistent thread is dropped', () => {
     const lab = makeLab({
-      A: { T: (ctx, input) => void (input.type === 'go' && ctx.effects.push({ type: 'enqueue', to: threadId(9, 9), item: item('x') })) },
+      A: {
+        T: (ctx, input) =>
+          void (input.type === 'go' && ctx.effects.push({ type: 'enqueue', to: threadId(9, 9), item: item('x') })),
+      },
     });
     play(lab.world, 1000);
     expect(threadLog(lab)).toEqual(['A.T go> enqueue x']);
@@ -157,9 +179,15 @@ describe('effects', () => {
 
   test('exit ends the process like a kill, even with effects still pending', () => {
     const threads: Threads = {
-      T: (ctx) => ctx.effects.push({ type: 'create', file: 'f' }, { type: 'exit', reason: 'stopped' }, { type: 'create', file: 'g' }),
+      T: (ctx) =>
+        ctx.effects.push(
+          { type: 'create', file: 'f' },
+          { type: 'exit', reason: 'stopped' },
+          { type: 'create', file: 'g' },
+        ),
       U: quiet,
     };
+
     const lab = makeLab({ A: threads });
     play(lab.world, 1000);
     expect(lab.log.at(-1)).toBe('A.T > exit');
@@ -169,7 +197,9 @@ describe('effects', () => {
   });
 
   test('exit as the first effect of a step touches nothing of the dead process', () => {
-    const lab = makeLab({ A: { T: (ctx) => ctx.effects.push({ type: 'exit', reason: 'stopped' }, { type: 'create', file: 'g' }) } });
+    const lab = makeLab({
+      A: { T: (ctx) => ctx.effects.push({ type: 'exit', reason: 'stopped' }, { type: 'create', file: 'g' }) },
+    });
     play(lab.world, 1000);
     expect(lab.log.at(-1)).toBe('A.T go> exit');
     expect(runNext(lab.world)).toBe(false);
@@ -203,6 +233,7 @@ describe('threads', () => {
         ctx.thread.ending = true;
       },
     };
+
     const lab = makeLab({ A: threads });
     play(lab.world, 1000);
     expect(lab.log.slice(-3)).toEqual(['A.T go> enqueue lost', 'A.T > create', 'A.T > create']);
@@ -219,6 +250,7 @@ describe('threads', () => {
         if (input.type === 'go') ctx.thread.blockedOn = { on: 'end', thread: idOf(threads, 'T'), deadline: null };
       },
     };
+
     const lab = makeLab({ A: threads });
     play(lab.world, 10_000);
     expect(lab.log.slice(-2)).toEqual(['A.disk > fsync', 'A.U ended']);
@@ -236,6 +268,7 @@ describe('threads', () => {
         }
       },
     };
+
     const lab = makeLab({ A: threads });
     play(lab.world, 1000);
     expect(lab.log.slice(-2)).toEqual(['A.T go> append r', 'A.T failed io']);
@@ -246,9 +279,12 @@ describe('threads', () => {
     const threads: Threads = {
       T: (ctx, input) => void (input.type === 'end' && (ctx.thread.ending = true)),
       U: (ctx, input) => {
-        if (input.type === 'go' || input.type === 'again') ctx.thread.blockedOn = { on: 'end', thread: idOf(threads, 'T'), deadline: null };
+        if (input.type === 'go' || input.type === 'again') {
+          ctx.thread.blockedOn = { on: 'end', thread: idOf(threads, 'T'), deadline: null };
+        }
       },
     };
+
     const lab = makeLab({ A: threads });
     play(lab.world, 100);
     act(lab.world, () => postItem(lab.world, 0, idOf(threads, 'T'), item('end')));
@@ -265,6 +301,7 @@ describe('threads', () => {
         if (input.type === 'go') ctx.thread.blockedOn = { on: 'end', thread: idOf(threads, 'T'), deadline: 500 };
       },
     };
+
     const lab = makeLab({ A: threads });
     play(lab.world, 499);
     expect(lab.log.at(-1)).toBe('A.U go');
@@ -278,6 +315,7 @@ describe('threads', () => {
       seen.push(ctx.thread.blockedOn);
       if (input.type === 'go') ctx.thread.blockedOn = { on: 'sleep', until: 50 };
     };
+
     const lab = makeLab({ A: { T } });
     play(lab.world, 100);
     expect(seen).toEqual([null, null]);

@@ -1,23 +1,23 @@
 import { expect, test } from 'vitest';
 import { hashText } from '../../src/base/hash.ts';
-import { drawBelow, makeKey, streamOf } from '../../src/base/random.ts';
 import { own, peek } from '../../src/base/parts.ts';
+import { drawBelow, makeKey, streamOf } from '../../src/base/random.ts';
 import { threadId, type Item } from '../../src/base/step.ts';
-import { setDiskFaults } from '../../src/kernel/disk.ts';
 import { HEALTHY } from '../../src/kernel/disk-state.ts';
+import { setDiskFaults } from '../../src/kernel/disk.ts';
 import { addRule } from '../../src/kernel/message-rules.ts';
 import { breakBetween, healAll, openLinks, partition, setBlocked } from '../../src/kernel/network-faults.ts';
 import type { LinkEnd } from '../../src/kernel/network-state.ts';
-import { boot, isUp, kill, powerLoss, setPaused } from '../../src/kernel/node.ts';
 import { threadRef } from '../../src/kernel/node-index.ts';
+import { boot, isUp, kill, powerLoss, setPaused } from '../../src/kernel/node.ts';
 import { nextTime } from '../../src/kernel/run.ts';
-import { stateKey } from '../support/state-key.ts';
-import { interruptThread } from '../../src/kernel/thread.ts';
 import { THREAD, type ThreadPart } from '../../src/kernel/thread-state.ts';
+import { interruptThread } from '../../src/kernel/thread.ts';
 import { forkWorld, type Mode, type World } from '../../src/kernel/world.ts';
-import { act, idOf, makeLab, play, type LabContext, type LabInput, type Threads } from '../support/kernel-world.ts';
 import { choices, nextChoice } from '../support/choices.ts';
+import { act, idOf, makeLab, play, type LabContext, type LabInput, type Threads } from '../support/kernel-world.ts';
 import { repeats, sampleOf } from '../support/sample.ts';
+import { stateKey } from '../support/state-key.ts';
 
 const NODES = ['A', 'B', 'C', 'D'];
 
@@ -31,15 +31,16 @@ interface Numbered extends Item {
 type Received = Map<string, number[]>;
 
 /**
- * Each node keeps a connection to every other node and sends numbers on it. Readers record what they receive; a logger appends it to a file and
- * fsyncs. After a failure each thread starts over.
+ * Each node keeps a connection to every other node and sends numbers on it. Readers record what they receive; a logger
+ * appends it to a file and fsyncs. After a failure each thread starts over.
  */
 function makeThreads(received: Received): Threads {
   const threads: Threads = {
     Acceptor: (ctx, input) => {
       if (input.type === 'go') ctx.effects.push({ type: 'listen', port: 'p' });
-      if (input.type === 'accepted')
+      if (input.type === 'accepted') {
         ctx.effects.push({ type: 'start', thread: readerOf(ctx), item: { type: 'run', link: input.link } as Item });
+      }
       ctx.thread.blockedOn = { on: 'accept', port: 'p' };
     },
     Connector: (ctx, input) => connectTo(ctx, input),
@@ -76,8 +77,12 @@ function connectTo(ctx: LabContext, input: LabInput): void {
 
 function log(ctx: LabContext, input: LabInput): void {
   if (input.type === 'go' || input.type === 'failed') ctx.effects.push({ type: 'create', file: 'log' });
-  if (input.type === 'heard')
-    ctx.effects.push({ type: 'append', file: 'log', record: { type: 'r' }, bytes: 1 }, { type: 'fsync', files: ['log'] });
+  if (input.type === 'heard') {
+    ctx.effects.push(
+      { type: 'append', file: 'log', record: { type: 'r' }, bytes: 1 },
+      { type: 'fsync', files: ['log'] },
+    );
+  }
 }
 
 function read(ctx: LabContext, input: LabInput, received: Received, logger: number): void {
@@ -86,11 +91,13 @@ function read(ctx: LabContext, input: LabInput, received: Received, logger: numb
     ctx.thread.ending = true;
     return;
   }
+
   if (input.type === 'packet') {
     const { stream, n } = input.packet as Numbered;
     received.set(stream, [...(received.get(stream) ?? []), n]);
     ctx.effects.push({ type: 'enqueue', to: logger, item: { type: 'heard' } });
   }
+
   const memory = own(ctx.parts, ctx.memory);
   const name = `reads${ctx.thread.key}`;
   if (input.link !== undefined) memory[name] = input.link;
@@ -105,12 +112,14 @@ function send(ctx: LabContext, input: LabInput): void {
     memory[`link${key}`] = input.link ?? -1;
     memory[`stream${key}`] = String(input['stream']);
   }
+
   const link = Number(memory[`link${key}`]);
   if (input.type === 'failed' || ctx.draw('end', 30) === 0) {
     ctx.effects.push({ type: 'close', link });
     ctx.thread.ending = true;
     return;
   }
+
   const packet: Numbered = { type: 'n', stream: String(memory[`stream${key}`]), n: count(ctx, `n${key}`) };
   ctx.effects.push({ type: 'send', link, packet });
   ctx.thread.blockedOn = { on: 'sleep', until: ctx.now + ctx.draw('pause', 1500) + 1 };
@@ -132,7 +141,12 @@ function disturb(world: World, below: (n: number) => number): void {
     () => healAll(world),
     () => healAll(world),
     () => breakBetween(world, node, other, null, null),
-    () => setDiskFaults(world, world.nodes[node]!, { failing: { op: 'any', times: 1 }, slow: 1 + below(5), lying: below(2) === 0 }),
+    () =>
+      setDiskFaults(world, world.nodes[node]!, {
+        failing: { op: 'any', times: 1 },
+        slow: 1 + below(5),
+        lying: below(2) === 0,
+      }),
     () => setDiskFaults(world, world.nodes[node]!, HEALTHY),
     () => interruptThread(world, node, threadId(2, 0)),
     () => addRule(world, { match: { from: node }, action: 'delay', delayUs: below(3000), skip: below(3), times: 1 }),
@@ -155,13 +169,17 @@ function wrongThreads(world: World): string[] {
     if (power !== 'up' && threads.size > 0) wrong.push(`${name} is ${power} and has threads`);
     for (const [id, slot] of threads) {
       const thread = peek<ThreadPart>(parts, slot);
-      if (parts.kinds[slot] !== THREAD || thread.id !== id || thread.node !== index)
+      if (parts.kinds[slot] !== THREAD || thread.id !== id || thread.node !== index) {
         wrong.push(`thread ${id} of ${name} is not in its slot`);
+      }
       if (threadRef(world, index, id) !== slot) wrong.push(`thread ${id} of ${name} is not found`);
       listed.add(slot);
     }
   }
-  return parts.kinds.filter((kind) => kind === THREAD).length === listed.size ? wrong : [...wrong, 'a thread has no node'];
+
+  return parts.kinds.filter((kind) => kind === THREAD).length === listed.size
+    ? wrong
+    : [...wrong, 'a thread has no node'];
 }
 
 /** Returns the links that no process holds, that a dead one holds, or whose ended side still waits to give up. */
@@ -190,6 +208,7 @@ function narration(
     windowPackets: 5,
     ...(seed > LINUX_SEEDS_ABOVE && { tcp: 'linux' as const, lossPerMillion: 100_000 }),
   };
+
   const lab = makeLab(Object.fromEntries(NODES.map((name) => [name, threads])), {
     seed: String(seed),
     mode,
@@ -198,6 +217,7 @@ function narration(
     serviceTimes: [2, 3, 5, 40],
     fsyncTimes: [200, 900],
   });
+
   lab.world.observe = observe;
   const key = makeKey(String(seed));
   let draws = 0;
@@ -207,6 +227,7 @@ function narration(
     disturb(lab.world, below);
     examine(lab.world);
   }
+
   act(lab.world, () => {
     healAll(lab.world);
     for (const node of lab.world.nodes) {
@@ -215,6 +236,7 @@ function narration(
       setDiskFaults(lab.world, node, HEALTHY);
     }
   });
+
   play(lab.world, lab.world.now + 50_000);
   examine(lab.world);
   return { world: lab.world, received, hash: hashText(lab.world.hash) };
@@ -222,18 +244,22 @@ function narration(
 
 const SEEDS = Array.from({ length: 24 }, (_, i) => i + 1);
 
-test.for(['fine', 'coarse'] as const)('under any faults, a connection delivers an in-order prefix of what was sent: %s [R18]', (mode) => {
-  let longest = 0;
-  let connections = 0;
-  for (const seed of sampleOf(SEEDS, 4)) {
-    const { received } = narration(seed, mode, seed % 4 === 0);
-    expect([...received].filter(([, numbers]) => numbers.some((n, i) => n !== i + 1))).toEqual([]);
-    for (const numbers of received.values()) longest = Math.max(longest, numbers.length);
-    connections += received.size;
-  }
-  expect(longest).toBeGreaterThan(20);
-  expect(connections).toBeGreaterThan(repeats(24, 4) * 40);
-});
+test.for(['fine', 'coarse'] as const)(
+  'under any faults, a connection delivers an in-order prefix of what was sent: %s [R18]',
+  (mode) => {
+    let longest = 0;
+    let connections = 0;
+    for (const seed of sampleOf(SEEDS, 4)) {
+      const { received } = narration(seed, mode, seed % 4 === 0);
+      expect([...received].filter(([, numbers]) => numbers.some((n, i) => n !== i + 1))).toEqual([]);
+      for (const numbers of received.values()) longest = Math.max(longest, numbers.length);
+      connections += received.size;
+    }
+
+    expect(longest).toBeGreaterThan(20);
+    expect(connections).toBeGreaterThan(repeats(24, 4) * 40);
+  },
+);
 
 test("with Linux's TCP too, a connection delivers an in-order prefix, and forks don't share a sender", () => {
   for (const seed of sampleOf(SEEDS, 1).map((each) => each + LINUX_SEEDS_ABOVE)) {
@@ -265,7 +291,8 @@ test("querying the next choices after each event doesn't change the run", () => 
     forkWorld(world);
   };
   for (const mode of ['fine', 'coarse'] as const) {
-    for (const seed of sampleOf(SEEDS.slice(4, 8), 1))
+    for (const seed of sampleOf(SEEDS.slice(4, 8), 1)) {
       expect(narration(seed, mode, false, ask).hash).toBe(narration(seed, mode, false).hash);
+    }
   }
 });

@@ -13,7 +13,10 @@ const PATH: Path = {
   retriesMax: 15,
 };
 
-/** Each packet is its time in milliseconds, and how often it's lost. Returns the transmissions of each segment that isn't acked by the last. */
+/**
+ * Each packet is its time in milliseconds, and how often it's lost. Returns the transmissions of each segment that
+ * isn't acked by the last.
+ */
 function transmissionsMs(packets: readonly (readonly [number, number])[], path = PATH): number[][] {
   const sender = makeSender(0);
   packets.forEach(([ms, drops], i) => enqueue(sender, path, 1000 * ms, i + 1, drops));

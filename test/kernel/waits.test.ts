@@ -1,11 +1,19 @@
 import { describe, expect, test } from 'vitest';
 import { own, peek } from '../../src/base/parts.ts';
 import { threadId, type Item } from '../../src/base/step.ts';
-
 import { kill, setPaused } from '../../src/kernel/node.ts';
 import { runNext } from '../../src/kernel/run.ts';
 import { interruptThread, postItem } from '../../src/kernel/thread.ts';
-import { acceptScript, act, connectScript, idOf, makeLab, play, type Script, type Threads } from '../support/kernel-world.ts';
+import {
+  acceptScript,
+  act,
+  connectScript,
+  idOf,
+  makeLab,
+  play,
+  type Script,
+  type Threads,
+} from '../support/kernel-world.ts';
 
 const quiet: Script = () => undefined;
 
@@ -46,12 +54,14 @@ describe('waits', () => {
       (ctx, input) => {
         if (input.type === 'go') ctx.thread.blockedOn = { on: 'condition', condition, deadline: null };
       };
+
     const threads: Threads = {
       T: (ctx, input) => void (input.type === 'now' && ctx.effects.push({ type: 'signal', condition: 'c' })),
       U: wait('c'),
       V: wait('d'),
       W: wait('c'),
     };
+
     const lab = makeLab({ A: threads });
     play(lab.world, 10);
     act(lab.world, () => postItem(lab.world, 0, threadId(1, 0), item('now')));
@@ -68,6 +78,7 @@ describe('waits', () => {
       },
       U: (ctx, input) => void (input.type === 'go' && ctx.effects.push({ type: 'signal', condition: 'c' })),
     };
+
     const lab = makeLab({ A: threads });
     play(lab.world, 10_000);
     expect(lab.log.slice(-2)).toEqual(['A.disk > fsync', 'A.T signalled']);
@@ -78,7 +89,11 @@ describe('waits', () => {
     const threads: Threads = {
       T: (ctx, input) => {
         if (input.type === 'go') {
-          ctx.effects.push({ type: 'create', file: 'f' }, { type: 'fsync', files: ['f'] }, { type: 'continue', item: item('then') });
+          ctx.effects.push(
+            { type: 'create', file: 'f' },
+            { type: 'fsync', files: ['f'] },
+            { type: 'continue', item: item('then') },
+          );
           ctx.thread.blockedOn = { on: 'condition', condition: 'c', deadline: null };
         } else if (input.type === 'then') {
           ctx.thread.blockedOn = { on: 'condition', condition: 'd', deadline: null };
@@ -92,7 +107,11 @@ describe('waits', () => {
   });
 
   test('an interrupt ends any wait, including a mailbox wait', () => {
-    for (const block of [null, { on: 'condition', condition: 'c', deadline: null }, { on: 'sleep', until: 9999 }] as const) {
+    for (const block of [
+      null,
+      { on: 'condition', condition: 'c', deadline: null },
+      { on: 'sleep', until: 9999 },
+    ] as const) {
       const lab = makeLab({ A: { T: (ctx, input) => void (input.type === 'go' && (ctx.thread.blockedOn = block)) } });
       play(lab.world, 10);
       act(lab.world, () => interruptThread(lab.world, 0, threadId(1, 0)));
@@ -103,8 +122,10 @@ describe('waits', () => {
 
   test('a busy thread gets an interrupt at its next wait, even after an fsync', () => {
     const threads: Threads = {
-      T: (ctx, input) => void (input.type === 'go' && ctx.effects.push({ type: 'create', file: 'f' }, { type: 'fsync', files: ['f'] })),
-      U: (ctx, input) => void (input.type === 'go' && ctx.effects.push({ type: 'interrupt', thread: idOf(threads, 'T') })),
+      T: (ctx, input) =>
+        void (input.type === 'go' && ctx.effects.push({ type: 'create', file: 'f' }, { type: 'fsync', files: ['f'] })),
+      U: (ctx, input) =>
+        void (input.type === 'go' && ctx.effects.push({ type: 'interrupt', thread: idOf(threads, 'T') })),
     };
     const lab = makeLab({ A: threads });
     play(lab.world, 10_000);
@@ -114,13 +135,16 @@ describe('waits', () => {
   test('an interrupt survives another wake-up that came first', () => {
     const threads: Threads = {
       T: (ctx, input) => {
-        if (input.type === 'go' || input.type === 'signalled') ctx.thread.blockedOn = { on: 'condition', condition: 'c', deadline: null };
+        if (input.type === 'go' || input.type === 'signalled') {
+          ctx.thread.blockedOn = { on: 'condition', condition: 'c', deadline: null };
+        }
       },
       U: (ctx, input) => {
         if (input.type !== 'now') return;
         ctx.effects.push({ type: 'signal', condition: 'c' }, { type: 'interrupt', thread: idOf(threads, 'T') });
       },
     };
+
     const lab = makeLab({ A: threads }, { serviceTimes: [10, 20, 30] });
     play(lab.world, 1000);
     act(lab.world, () => {
@@ -128,6 +152,7 @@ describe('waits', () => {
       setPaused(lab.world, 0, false);
       postItem(lab.world, 0, idOf(threads, 'U'), item('now'));
     });
+
     play(lab.world, 2000);
     expect(lab.log.filter((line) => line.startsWith('A.T')).slice(-2)).toEqual(['A.T signalled', 'A.T interrupted']);
   });
@@ -136,16 +161,22 @@ describe('waits', () => {
     const threads: Threads = {
       T: (ctx, input) => {
         if (input.type !== 'go') return;
-        ctx.effects.push({ type: 'create', file: 'f' }, { type: 'fsync', files: ['f'] }, { type: 'create', file: 'after' });
+        ctx.effects.push(
+          { type: 'create', file: 'f' },
+          { type: 'fsync', files: ['f'] },
+          { type: 'create', file: 'after' },
+        );
       },
       U: quiet,
     };
+
     const lab = makeLab({ A: threads });
     play(lab.world, 500);
     act(lab.world, () => {
       postItem(lab.world, 0, threadId(1, 0), item('mail'));
       postItem(lab.world, 0, threadId(2, 0), item('mail'));
     });
+
     play(lab.world, 10_000);
     expect(lab.log.slice(-4)).toEqual(['A.U mail', 'A.disk > fsync', 'A.T > create', 'A.T mail']);
     expect(lab.world.now).toBe(1000);
@@ -158,6 +189,7 @@ describe('waits', () => {
         if (input.type === 'now') ctx.thread.blockedOn = { on: 'accept', port: 'p' };
       },
     };
+
     const lab = makeLab({ A: threads, B: { D: connectScript(0, 'p', quiet) } });
     play(lab.world, 5000);
     expect(lab.log.at(-1)).toBe('B.D connected');
@@ -173,6 +205,7 @@ describe('waits', () => {
         if (input.type === 'now') ctx.effects.push({ type: 'unlisten', port: 'p' });
       },
     };
+
     const D = connectScript(0, 'p', (ctx, { type, link = -1 }) => {
       if (type === 'connected') ctx.thread.blockedOn = { on: 'read', link, deadline: null };
     });
@@ -197,10 +230,17 @@ describe('waits', () => {
       if (type === 'connected') memory['link'] = link;
       ctx.thread.blockedOn = { on: 'read', link: Number(memory['link']), deadline: ctx.now + 300 };
     });
+
     const A = acceptScript('p', (ctx, { type, link = -1 }) => {
-      if (type === 'accepted')
-        ctx.effects.push({ type: 'create', file: 'f' }, { type: 'fsync', files: ['f'] }, { type: 'send', link, packet: item('late') });
+      if (type === 'accepted') {
+        ctx.effects.push(
+          { type: 'create', file: 'f' },
+          { type: 'fsync', files: ['f'] },
+          { type: 'send', link, packet: item('late') },
+        );
+      }
     });
+
     const lab = makeLab({ A: { A }, B: { D } });
     play(lab.world, 1300);
     expect(lab.log.filter((line) => line.startsWith('B.D'))).toEqual([
@@ -219,6 +259,7 @@ describe('waits', () => {
       ctx.effects.push({ type: 'connect', to: 0, port: 'p' });
       ctx.thread.blockedOn = { on: 'connect', deadline: 150 };
     };
+
     const lab = makeLab({ A: { A: acceptScript('p', quiet) }, B: { D } });
     play(lab.world, 10_000);
     expect(lab.log.filter((line) => line.startsWith('B.D'))).toEqual(['B.D go> connect', 'B.D timeout']);

@@ -1,4 +1,5 @@
-// The graders of labs 1 to 5, on answers that nobody picked. `npm run mutate:labs` tries more of them, with a much longer hunt.
+// The graders of labs 1 to 5, on answers that nobody picked. `npm run mutate:labs` tries more of them, with a much
+// longer hunt.
 
 import { expect, test } from 'vitest';
 import { LOCK_LAB } from '../../src/lab/lock-lab.ts';
@@ -7,7 +8,8 @@ import { sampleChanges } from './changed-answers/changes.ts';
 import { checkAnswer } from './changed-answers/check.ts';
 import { huntLong, randomLockScenario } from './changed-answers/long-hunt.ts';
 
-const changeOf = (lab: string, title: string) => sampleChanges(lab, '', Infinity).find((change) => change.title.includes(title))!;
+const changeOf = (lab: string, title: string) =>
+  sampleChanges(lab, '', Infinity).find((change) => change.title.includes(title))!;
 
 test.for(['vote', 'order', 'sync', 'lock'].flatMap((lab) => sampleChanges(lab, 'fixed sample', 10)))(
   'a random change gets the points that a hunt would give it: $lab, line $title',
@@ -17,9 +19,13 @@ test.for(['vote', 'order', 'sync', 'lock'].flatMap((lab) => sampleChanges(lab, '
   },
 );
 
-// Lab 5's runs are slow, so only its scenarios give the grade. The last change removes the claims, which only save work.
+// Lab 5's runs are slow, so only its scenarios give the grade. The last change removes the claims, which only save
+// work.
 test.for(
-  [...sampleChanges('repair', 'fixed sample', 2), changeOf('repair', 'continue; → ;')].map((change, i) => ({ ...change, works: i > 0 })),
+  [...sampleChanges('repair', 'fixed sample', 2), changeOf('repair', 'continue; → ;')].map((change, i) => ({
+    ...change,
+    works: i > 0,
+  })),
 )("lab 5's scenarios give a change the points that a hunt would: line $title", { tags: ['full'] }, async (change) => {
   const { points, gap } = await checkAnswer(change, 8, 0);
   expect([points === 100, gap]).toEqual([change.works, null]);

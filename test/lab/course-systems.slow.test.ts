@@ -10,7 +10,15 @@ const LABS = [VOTE_LAB];
 function gradesOf(students: readonly string[], lab = 'vote'): GradingReportJson {
   const marks = [
     { title: 'a tie', points: 8, of: 8, why: [], scenario: null, link: null, ms: 1200 },
-    { title: 'two of four', points: 0, of: 7, why: ['s1, s4 can "decide"', 'more'], scenario: 'name: x', link: 'http://x/#k=1', ms: 900 },
+    {
+      title: 'two of four',
+      points: 0,
+      of: 7,
+      why: ['s1, s4 can "decide"', 'more'],
+      scenario: 'name: x',
+      link: 'http://x/#k=1',
+      ms: 900,
+    },
   ];
   const submissions = students.map((student) => ({
     lab,
@@ -42,7 +50,9 @@ test('the Gradescope export has one test per mark', () => {
 
 test("the Gradescope export fails for a submission that wasn't graded", () => {
   const notJudged = [{ lab: 'vote', student: 'submission', file: 'vote.ts', why: 'it took too long' }];
-  expect(() => formatGradescopeResults({ ...gradesOf([]), notJudged }, LABS)).toThrow("wasn't graded: it took too long");
+  expect(() => formatGradescopeResults({ ...gradesOf([]), notJudged }, LABS)).toThrow(
+    "wasn't graded: it took too long",
+  );
 });
 
 test("the GitHub export has both of GitHub Classroom's notices, and no points for an ungraded submission", () => {
@@ -54,7 +64,11 @@ test("the GitHub export has both of GitHub Classroom's notices, and no points fo
 });
 
 test('the Moodle export identifies participants by the number in their folder names', () => {
-  const text = formatMoodleWorksheet(gradesOf(['Ann Lee_4711_assignsubmission_file', 'ben@uni.example']), LABS, new Date(0));
+  const text = formatMoodleWorksheet(
+    gradesOf(['Ann Lee_4711_assignsubmission_file', 'ben@uni.example']),
+    LABS,
+    new Date(0),
+  );
   expect(text.split('\r\n')).toEqual([
     'Identifier,Full name,Grade,Last modified (grade),Feedback comments',
     'Participant 4711,Ann Lee,8,1970-01-01T00:00:00.000Z,"two of four: 0/7. s1, s4 can ""decide"""',

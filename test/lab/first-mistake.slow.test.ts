@@ -14,13 +14,26 @@ const starterOf = (lab: string): string => requireLab(lab, 'test').files['starte
 async function report(lab: string, source: string, ...flags: string[]): Promise<string> {
   const folder = newFolder();
   writeFileSync(join(folder, `${lab}.ts`), source);
-  const { out } = await zablab(['lab', 'grade', folder, '--runs', '1', '--jobs', '1', '--out', join(folder, 'runs'), ...flags]);
+  const { out } = await zablab([
+    'lab',
+    'grade',
+    folder,
+    '--runs',
+    '1',
+    '--jobs',
+    '1',
+    '--out',
+    join(folder, 'runs'),
+    ...flags,
+  ]);
   return out.replaceAll(/zablab run .*-(\d)\.yaml.*/g, 'zablab run $1.yaml');
 }
 
 test('the command shows one mistake, and the others only in detail', async () => {
   await expect(await report('sync', starterOf('sync'))).toMatchFileSnapshot('../golden/lab/first-mistake.txt');
-  expect(await report('sync', starterOf('sync'), '--level', 'detail')).toMatch(/digest[^]*I-LOG: [^]*zablab run 4\.yaml/);
+  expect(await report('sync', starterOf('sync'), '--level', 'detail')).toMatch(
+    /digest[^]*I-LOG: [^]*zablab run 4\.yaml/,
+  );
 });
 
 test("the worst result is the one that a client would notice, although it isn't the first", async () => {
@@ -28,15 +41,28 @@ test("the worst result is the one that a client would notice, although it isn't 
 ensemble: { commitLogCount: 2, snapshotSizePermille: -1 }
 clients: [{ name: alice, servers: s3 }]
 script: [until: all serving, alice: create /a, kill: s2, { repeat: 5, do: [alice: create -s /b] }, start: s2, wait: 3s, kill: s3, wait: 3s]`;
-  const task = { lab: 'sync', source: starterOf('sync'), file: 'sync.ts', scenarios: [{ file: 'public-1.yaml', text }], seed: 0, seeds: 1 };
+  const task = {
+    lab: 'sync',
+    source: starterOf('sync'),
+    file: 'sync.ts',
+    scenarios: [{ file: 'public-1.yaml', text }],
+    seed: 0,
+    seeds: 1,
+  };
   const [mark] = (await gradeInSandbox(task)).marks;
-  expect([mark?.why[1], mark?.summary?.[1]]).toEqual([expect.stringContaining('skipped'), expect.stringContaining('without committed')]);
+  expect([mark?.why[1], mark?.summary?.[1]]).toEqual([
+    expect.stringContaining('skipped'),
+    expect.stringContaining('without committed'),
+  ]);
 });
 
 test('an error comes with the call that threw it, in public runs, hidden runs, and samples', async () => {
   const source = 'export function planSync({ committedLog }) { return committedLog[999].zxid; }';
   const { marks } = await gradeOf('sync', source, 1);
-  expect(marks.map(({ call }) => /committedLog: (.*)/.exec(call ?? '')?.[1])).toEqual([...Array(5).fill('[]'), '[1.101 to 1.600]']);
+  expect(marks.map(({ call }) => /committedLog: (.*)/.exec(call ?? '')?.[1])).toEqual([
+    ...Array(5).fill('[]'),
+    '[1.101 to 1.600]',
+  ]);
 });
 
 test("a syntax error isn't blamed on a test", async () => {
@@ -45,7 +71,9 @@ test("a syntax error isn't blamed on a test", async () => {
 
 test('a misspelled field comes before its symptoms', async () => {
   const out = await report('vote', solutionOf('vote').replaceAll('.peerEpoch', '.epoch'));
-  expect(out).toMatch(/Fix this first.*\n.*no such field[^]*candidate: \{ leader: \d, zxid: \d\.\d, electionEpoch: \d+, peerEpoch: \d \}/);
+  expect(out).toMatch(
+    /Fix this first.*\n.*no such field[^]*candidate: \{ leader: \d, zxid: \d\.\d, electionEpoch: \d+, peerEpoch: \d \}/,
+  );
 });
 
 test("a lock that uses zkCli's name for a Stat's field is told its line", async () => {

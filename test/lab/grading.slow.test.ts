@@ -22,7 +22,8 @@ function folderWith(files: Readonly<Record<string, string>>): string {
   return folder;
 }
 
-const grade = (folder: string, ...options: string[]) => zablab(['lab', 'grade', folder, '--runs', '1', '--jobs', '1', ...options]);
+const grade = (folder: string, ...options: string[]) =>
+  zablab(['lab', 'grade', folder, '--runs', '1', '--jobs', '1', ...options]);
 const read = (...path: string[]): string => readFileSync(join(...path), 'utf8');
 
 const VOTE = solutionOf('vote');
@@ -44,7 +45,15 @@ test.for([
   ['a misnamed file', 'syncing.ts'],
 ] as const)('%s gets 0 points and the expected name', async ([, name]) => {
   const folder = folderWith({ [`in/${name}`]: VOTE });
-  const { code, out } = await grade(join(folder, 'in'), '--lab', 'sync', '--gradescope', join(folder, 'r.json'), '--github');
+  const { code, out } = await grade(
+    join(folder, 'in'),
+    '--lab',
+    'sync',
+    '--gradescope',
+    join(folder, 'r.json'),
+    '--github',
+  );
+
   const output = `Nothing to grade: found ${name}, but your file must be named sync.ts, and there must be only one.`;
   expect(JSON.parse(read(folder, 'r.json'))).toMatchObject({ score: 0, output, tests: [] });
   expect([code, out.includes(output), out.includes('Points 0/100')]).toEqual([1, true, true]);
@@ -58,9 +67,16 @@ test("GitHub ignores workflow commands in a student's text", async () => {
 test('a Moodle worksheet holds one lab, escapes HTML, and lists missing files', async () => {
   const folder = folderWith({ 'A_1_assignsubmission_file/vote.ts': MARKUP, 'B_2_assignsubmission_file/sync.ts': '' });
   const csv = join(newFolder(), 'm.csv');
-  expect(await grade(folder, '--moodle', csv)).toMatchObject({ code: 2, out: '', err: expect.stringContaining('--lab') });
+  expect(await grade(folder, '--moodle', csv)).toMatchObject({
+    code: 2,
+    out: '',
+    err: expect.stringContaining('--lab'),
+  });
+
   await grade(folder, '--moodle', csv, '--lab', '1');
-  expect(read(csv)).toMatch(/\nParticipant 1,A,0,.*Array&lt;Vote&gt; &amp; .*\r\nParticipant 2,B,,.*must be named vote\.ts/);
+  expect(read(csv)).toMatch(
+    /\nParticipant 1,A,0,.*Array&lt;Vote&gt; &amp; .*\r\nParticipant 2,B,,.*must be named vote\.ts/,
+  );
 });
 
 test("a student's name is escaped in the written answers", async () => {
@@ -74,8 +90,13 @@ test("a student's name is escaped in the written answers", async () => {
 test("a broken --with command leaves the submission ungraded, and the result isn't saved", async () => {
   const folder = folderWith({ 'alice/log.py': 'raise ValueError("my own bug")' });
   const [box, saved] = [join(newFolder(), 'box'), newFolder()];
-  const gradeInBox = async () => gradingReportJson.parse(JSON.parse((await grade(folder, '--with', box, '--out', saved, '--json')).out));
-  expect(await gradeInBox()).toMatchObject({ submissions: [], notJudged: [{ why: expect.stringMatching(/--with .*box/) }] });
+  const gradeInBox = async () =>
+    gradingReportJson.parse(JSON.parse((await grade(folder, '--with', box, '--out', saved, '--json')).out));
+  expect(await gradeInBox()).toMatchObject({
+    submissions: [],
+    notJudged: [{ why: expect.stringMatching(/--with .*box/) }],
+  });
+
   expect(readdirSync(saved)).toEqual([]);
   writeFileSync(box, '#!/bin/sh\nexec "$@"\n', { mode: 0o755 });
   expect(await gradeInBox()).toMatchObject({ submissions: [{ points: 0 }], notJudged: [] });
@@ -88,7 +109,11 @@ test('a --with command with an open quote is rejected', async () => {
 
 test("the time limit ends a program's children and wrapper, and removes its temporary directory", async () => {
   // Without the limit, the first response may take 30 s, which would be reported differently.
-  const [temporary, folder] = [newFolder(), folderWith({ 'bob/log.py': 'import subprocess\nsubprocess.run(["sleep", "600"])\n' })];
+  const [temporary, folder] = [
+    newFolder(),
+    folderWith({ 'bob/log.py': 'import subprocess\nsubprocess.run(["sleep", "600"])\n' }),
+  ];
+
   const wrapper = `sh -c 'echo $$ > ${join(folder, 'group')}; "$@"; true' sh`;
   const argv = ['src/cli/zablab.mjs', 'lab', 'grade', folder, '--budget', '15s', '--with', wrapper];
   const { stdout } = runNode(argv, { env: { ...process.env, TMPDIR: temporary } });
@@ -101,17 +126,37 @@ test("the time limit ends a program's children and wrapper, and removes its temp
 test("a job's file names can't write outside its directory", () => {
   const outer = folderWith({ 'inner/keep': '' });
   const helpers = { '../evil.js': '', [join(outer, 'evil.js')]: '', 'x/../../evil.js': '' };
-  prepareStudentProgram({ file: '../evil.js', source: "require('../evil.js'); require('./x');", helpers }, join(outer, 'inner'));
+  prepareStudentProgram(
+    { file: '../evil.js', source: "require('../evil.js'); require('./x');", helpers },
+    join(outer, 'inner'),
+  );
   expect(readdirSync(outer)).toEqual(['inner']);
 });
 
 test('lab folders and a grade folder from the last release still work', async () => {
   const saved = newFolder();
   cpSync('test/kept/lab/grades', saved, { recursive: true });
-  const argv = ['lab', 'grade', 'test/kept/lab/class', '--seeds', '3', '--secret', 'winter', '--jobs', '1', '--out', saved, '--json'];
+  const argv = [
+    'lab',
+    'grade',
+    'test/kept/lab/class',
+    '--seeds',
+    '3',
+    '--secret',
+    'winter',
+    '--jobs',
+    '1',
+    '--out',
+    saved,
+    '--json',
+  ];
+
   const { submissions } = gradingReportJson.parse(JSON.parse((await zablab(argv)).out));
-  const before = ['ann-vote', 'ben-find'].map((name) => gradeJson.parse(JSON.parse(read('test/kept/lab/grades', `${name}.json`))));
+  const before = ['ann-vote', 'ben-find'].map((name) =>
+    gradeJson.parse(JSON.parse(read('test/kept/lab/grades', `${name}.json`))),
+  );
   const pointsOf = (grades: typeof before): number[][] => grades.map(({ marks }) => marks.map(({ points }) => points));
+
   // Ann submitted the starter, which now earns nothing.
   expect(pointsOf(submissions)).toEqual([before[0]!.marks.map(() => 0), pointsOf(before)[1]]);
   expect(await zablab(['run', 'test/kept/lab/grades/ann-vote-1.yaml'])).toMatchObject({ code: 1, err: '' });
@@ -121,10 +166,25 @@ test('lab folders and a grade folder from the last release still work', async ()
 test('`--out` says once that the grader changed, and whose points moved', async () => {
   const saved = newFolder();
   cpSync('test/kept/lab/grades-0.7.0', saved, { recursive: true });
-  const argv = ['lab', 'grade', 'test/kept/lab/sync-class', '--runs', '40', '--secret', 'winter', '--jobs', '1', '--out', saved, '--quiet'];
+  const argv = [
+    'lab',
+    'grade',
+    'test/kept/lab/sync-class',
+    '--runs',
+    '40',
+    '--secret',
+    'winter',
+    '--jobs',
+    '1',
+    '--out',
+    saved,
+    '--quiet',
+  ];
+
   expect((await zablab(argv)).out).toMatch(
     /Regraded 2 saved submissions because the grader changed. These points moved:\n {2}eve, sync: 100 → 50 .*\n {2}fay, sync: 91 → 81 .*\n$/,
   );
+
   expect((await zablab(argv)).out).not.toContain('Regraded');
   cpSync('test/kept/lab/grades-0.7.0', saved, { recursive: true });
   const { regraded } = gradingReportJson.parse(JSON.parse((await zablab([...argv.with(4, '1'), '--json'])).out));
@@ -140,6 +200,7 @@ test('a saved grade that records its version opens, and only another version say
     const { out } = await grade('test/kept/lab/sync-class/fay', '--secret', 'winter', '--out', saved, '--json');
     return gradingReportJson.parse(JSON.parse(out)).regraded;
   };
+
   expect(await regrade(VERSION)).toEqual([]);
   expect(await regrade('0.7.9')).toMatchObject([{ student: 'fay', before: 91, after: 81 }]);
 });
@@ -159,13 +220,15 @@ test('a lab 7 grade that was saved before the scripted runs existed is not reuse
   const { out } = await grade('test/kept/lab/log-class', '--out', saved);
   expect(JSON.parse(read('test/kept/lab/log-grades/cat-log.json'))).toMatchObject({ points: 15 });
   expect(out).toMatch(/^log: 5 of 100 \(partial grade.*\n[\s\S]*what happens when old attempts/);
+
   // An exception in step 3 doesn't stop the later steps.
   expect(out).not.toContain('Not run');
 });
 
 test('a TypeScript file can import the main file, and stack traces use the names of both', async () => {
   const starter = read('docs/labs/07-a-log-of-your-own/starter.ts').replace('const log =', 'export const log =');
-  const helper = "import { log } from './log.ts';\nexport function fail(): void {\n  log('hello');\n  throw new Error('oops');\n}";
+  const helper =
+    "import { log } from './log.ts';\nexport function fail(): void {\n  log('hello');\n  throw new Error('oops');\n}";
   const main = `import { fail } from './helper.ts';\n${starter.replace('refuse(request);', 'fail();')}`;
   const { out } = await grade(folderWith({ 'log.ts': main, 'helper.ts': helper }), '--step', '1');
   expect(out).toMatch(/Error: oops\n +at fail \(helper\.ts:4:\d+\)\n +at Server\.onRequest \(log\.ts:\d+:/);
@@ -195,12 +258,18 @@ test("the suggested --step and --seed repeat a failure with its full trace, and 
     expect.stringMatching(/^\..*last-test$/),
     expect.stringMatching(/-log-1-rerun\.trace\.json$/),
   ]);
+
   expect(await grade(folder, '--seed', '1', '--csv', join(saved, 'g.csv'))).toMatchObject({ code: 2 });
   expect(await grade(folderWith({ 'vote.ts': VOTE }), '--seed', '1')).toMatchObject({ code: 2 });
 });
 
 test.for([
-  { 'log.py': `import helper\n${RAFT}`, 'helper.py': 'from inner import X', 'inner.py': 'X = 1', 'enum.py': 'not Python' },
+  {
+    'log.py': `import helper\n${RAFT}`,
+    'helper.py': 'from inner import X',
+    'inner.py': 'X = 1',
+    'enum.py': 'not Python',
+  },
   {
     'log.ts': `import './helper';\n${read('test/lab/log/reference.ts')}`,
     'helper.ts': "export { x } from './inner.ts';",
@@ -208,5 +277,8 @@ test.for([
     'scratch.ts': 'const',
   },
 ] as Record<string, string>[])('a solution may import other files, and unused ones do no harm (%#)', async (files) => {
-  expect(await grade(folderWith(files), '--step', '1')).toMatchObject({ code: 0, out: expect.stringContaining('log: 5 of 5') });
+  expect(await grade(folderWith(files), '--step', '1')).toMatchObject({
+    code: 0,
+    out: expect.stringContaining('log: 5 of 5'),
+  });
 });

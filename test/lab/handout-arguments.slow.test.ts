@@ -17,12 +17,19 @@ import { solutionOf } from './solutions.ts';
 import type { SyncQuestion } from './sync/reference.ts';
 
 /** A quotation, and whether it's about every call or says that some call is like that. */
-type Claim<Args extends unknown[]> = readonly [quote: string, calls: 'every' | 'some', holds: (...args: Args) => boolean];
+type Claim<Args extends unknown[]> = readonly [
+  quote: string,
+  calls: 'every' | 'some',
+  holds: (...args: Args) => boolean,
+];
 
 const sandbox = await loadSandbox();
 
 /** Plays the lab's runs, without its samples, and returns a function that checks claims about one export's calls. */
-function recordLab(id: string, seeds: number): <Args extends unknown[]>(name: string, claims: readonly Claim<Args>[]) => void {
+function recordLab(
+  id: string,
+  seeds: number,
+): <Args extends unknown[]>(name: string, claims: readonly Claim<Args>[]) => void {
   const lab = requireLab(id, 'test');
   if (!isCodeLab(lab)) throw new Error(`${id} has no functions`);
 
@@ -31,6 +38,7 @@ function recordLab(id: string, seeds: number): <Args extends unknown[]>(name: st
     calls.push({ name, args: structuredClone(args) });
     return args;
   };
+
   const open = (source: string, file: string): SandboxedCode => {
     const code = sandbox.open(source, file);
     return {
@@ -39,7 +47,15 @@ function recordLab(id: string, seeds: number): <Args extends unknown[]>(name: st
       drive: (name, args, answers) => code.drive(name, record(name, args), answers),
     };
   };
-  const task = { source: solutionOf(id), file: `${id}.ts`, scenarios: scenarioFiles(lab.files, 'public'), seed: 0, seeds };
+
+  const task = {
+    source: solutionOf(id),
+    file: `${id}.ts`,
+    scenarios: scenarioFiles(lab.files, 'public'),
+    seed: 0,
+    seeds,
+  };
+
   const runsOnly = { ...lab, questions: [], followUp: () => null, countsMessages: false };
   Array.from(gradeSubmission(runsOnly, task, open, makeRunCache(), () => 0));
 
@@ -54,13 +70,14 @@ function recordLab(id: string, seeds: number): <Args extends unknown[]>(name: st
           `some call shows "${quote}"`,
         )
         .toBe(true);
-      if (scope === 'every')
+      if (scope === 'every') {
         expect
           .soft(
             made.find((args) => !holds(...args)),
             quote,
           )
           .toBeUndefined();
+      }
     }
   };
 }
@@ -74,14 +91,21 @@ test('lab 1 describes its votes and groups', () => {
     ['0 if it has no transactions', 'some', ({ zxid }) => zxid === 0],
     ["can be later than its zxid's epoch", 'some', ({ zxid, peerEpoch }) => peerEpoch > epochOf(zxid)],
   ]);
-  check<number[][]>('containsQuorum', [['three to five servers', 'every', (_, voters) => [3, 4, 5].includes(new Set(voters).size)]]);
+  check<number[][]>('containsQuorum', [
+    ['three to five servers', 'every', (_, voters) => [3, 4, 5].includes(new Set(voters).size)],
+  ]);
 });
 
 test('lab 3 describes its question', () => {
   const isEpochStart = (zxid: number): boolean => zxid > 0 && counterOf(zxid) === 0;
-  const follows = (zxid: number, before: number): boolean => zxid === before + 1 || (zxid > before && counterOf(zxid) === 1);
+  const follows = (zxid: number, before: number): boolean =>
+    zxid === before + 1 || (zxid > before && counterOf(zxid) === 1);
   recordLab('sync', 40)<[SyncQuestion]>('planSync', [
-    ['interface SyncQuestion', 'every', (question) => Object.keys(question).join() === 'peerLastZxid,lastProcessedZxid,committedLog'],
+    [
+      'interface SyncQuestion',
+      'every',
+      (question) => Object.keys(question).join() === 'peerLastZxid,lastProcessedZxid,committedLog',
+    ],
     ['0 if it has no history', 'some', ({ peerLastZxid }) => peerLastZxid === 0],
     ['A follower can report such a zxid too', 'some', ({ peerLastZxid }) => isEpochStart(peerLastZxid)],
     [
@@ -89,7 +113,11 @@ test('lab 3 describes its question', () => {
       'some',
       ({ committedLog, lastProcessedZxid }) => committedLog.length === 0 && lastProcessedZxid > makeZxid(1, 0),
     ],
-    ['oldest first, without gaps', 'every', ({ committedLog: log }) => log.slice(1).every(({ zxid }, i) => follows(zxid, log[i]!.zxid))],
+    [
+      'oldest first, without gaps',
+      'every',
+      ({ committedLog: log }) => log.slice(1).every(({ zxid }, i) => follows(zxid, log[i]!.zxid)),
+    ],
     [
       "the leader's last transaction, or the start of its epoch",
       'every',
@@ -98,7 +126,8 @@ test('lab 3 describes its question', () => {
     [
       '`lastProcessedZxid` is 2.0 while `committedLog` still ends at 1.2',
       'some',
-      ({ lastProcessedZxid, committedLog }) => lastProcessedZxid === makeZxid(2, 0) && committedLog.at(-1)?.zxid === makeZxid(1, 2),
+      ({ lastProcessedZxid, committedLog }) =>
+        lastProcessedZxid === makeZxid(2, 0) && committedLog.at(-1)?.zxid === makeZxid(1, 2),
     ],
   ]);
 });
@@ -109,6 +138,7 @@ test("lab 4 describes its client's name and its paths", () => {
     ['Only `acquire` gets a `zk.name`', 'every', (name) => name === ''],
     ['`own` is the path that `acquire` returned', 'every', (_, own) => /^\/[a-z-]+\/[a-z]+-\d+-\d{10}$/.test(own)],
   ];
+
   check<string[]>('acquire', [['such as alice-3', 'every', (name) => /^[a-z]+-\d+$/.test(name)]]);
   check('release', shared);
   check('guardedSet', [...shared, ['the znode `/till`', 'every', (_, __, path) => path === '/till']]);
@@ -119,6 +149,7 @@ test("lab 7's events have the fields of the protocol's examples", () => {
     Object.keys(JSON.parse(line) as object)
       .toSorted()
       .join();
+
   const examples = requireLab('log', 'test')
     .files['protocol.md']!.replaceAll('...', '0')
     .match(/\{"event".*?\}(?=`)/g)!;
@@ -135,6 +166,7 @@ test("lab 7's events have the fields of the protocol's examples", () => {
       },
     };
   };
+
   executePlan(generateRunPlan(4, 1), { ...programs, take });
 
   // A `get` has no value.

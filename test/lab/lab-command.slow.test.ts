@@ -25,7 +25,23 @@ test('grading a class writes a report per student and a table, and reuses existi
   handIn(folder, 'ben', 'vote', half);
   handIn(folder, '=cat', 'vote', 'export const voteBeats = ;');
   const [csv, junit] = [join(out, 'grades.csv'), join(out, 'grades.xml')];
-  const argv = ['lab', 'grade', folder, '--seeds', '1', '--jobs', '1', '--out', out, '--csv', csv, '--junit', junit, '--json'];
+  const argv = [
+    'lab',
+    'grade',
+    folder,
+    '--seeds',
+    '1',
+    '--jobs',
+    '1',
+    '--out',
+    out,
+    '--csv',
+    csv,
+    '--junit',
+    junit,
+    '--json',
+  ];
+
   const first = await zablab(argv);
   const json = gradingReportJson.parse(JSON.parse(first.out));
   expect(first.code).toBe(1);
@@ -34,6 +50,7 @@ test('grading a class writes a report per student and a table, and reuses existi
     ['ann', true],
     ['ben', false],
   ]);
+
   expect(json.alike).toEqual([{ lab: 'vote', students: ['ann', 'ben'], percent: expect.any(Number) }]);
   expect(readFileSync(csv, 'utf8')).toMatch(/\r\nann,vote,100,100,partial grade[^,;]*,\r\nben,vote,/);
   expect(readFileSync(csv, 'utf8')).toMatch(/^'=cat,vote,0,100,partial grade.*; vote\.ts:1:26: syntax error/m);
@@ -44,10 +61,13 @@ test('grading a class writes a report per student and a table, and reuses existi
     code: 1,
     out: expect.stringContaining('check: no leader'),
   });
+
   const record = join(out, 'ann-vote.json');
   writeFileSync(record, readFileSync(record, 'utf8').replace('"points": 100', '"points": 99'));
   const again = gradingReportJson.parse(JSON.parse((await zablab(argv)).out));
-  expect(again.submissions.map(({ points }) => points)).toEqual(json.submissions.map(({ points }) => Math.min(points, 99)));
+  expect(again.submissions.map(({ points }) => points)).toEqual(
+    json.submissions.map(({ points }) => Math.min(points, 99)),
+  );
 });
 
 test('grading finds files that browsers, editors, and course systems have renamed or reformatted', async () => {
@@ -56,6 +76,7 @@ test('grading finds files that browsers, editors, and course systems have rename
     mkdirSync(dirname(join(folder, path)), { recursive: true });
     writeFileSync(join(folder, path), data);
   };
+
   const source = solutionOf('vote');
   put('ann/Vote (1).ts', source.replaceAll('\n', '\r\n'));
   put('ben/vote.ts.txt', Buffer.from(`\ufeff${source}`, 'utf16le'));
@@ -69,7 +90,22 @@ test('grading finds files that browsers, editors, and course systems have rename
   put('fay/vote.ts', '/'.repeat(200_000));
   put('grades/old.json', '');
   const [csv, junit] = [join(folder, 'g.csv'), join(folder, 'g.xml')];
-  const argv = ['lab', 'grade', folder, '--seeds', '1', '--jobs', '1', '--out', join(folder, 'grades'), '--csv', csv, '--junit', junit];
+  const argv = [
+    'lab',
+    'grade',
+    folder,
+    '--seeds',
+    '1',
+    '--jobs',
+    '1',
+    '--out',
+    join(folder, 'grades'),
+    '--csv',
+    csv,
+    '--junit',
+    junit,
+  ];
+
   const { code, out } = await zablab(argv);
   expect(code).toBe(1);
   expect(out.match(/^\w+, vote: \d+ of 100\b/gm)).toEqual([
@@ -80,15 +116,20 @@ test('grading finds files that browsers, editors, and course systems have rename
     'fay, vote: 0 of 100',
     'gil, vote: 100 of 100',
   ]);
+
   expect(out).toContain('200000');
   expect(out).toMatch(
     /^6 graded, 5 .*\nNot graded: eve, .* vote\.js, vote\.md\nSimilar code in vote .*: ann, ben, cat, dan, gil\. This doesn't prove copying\.\nResembles a published solution of vote: dan \(100%\).*\n\n/,
   );
+
   expect(readFileSync(csv, 'utf8')).toContain('\r\neve,,,,"found vote.js, vote.md",\r\n');
   expect(readFileSync(junit, 'utf8')).toContain('<failure type="eve" message="found vote.js, vote.md">');
 });
 
-/** CI has three kinds of lab: a script, a server's rule, and sealed bugs. Lab 5's own tests start and grade an application. */
+/**
+ * CI has three kinds of lab: a script, a server's rule, and sealed bugs. Lab 5's own tests start and grade an
+ * application.
+ */
 const SAMPLED_LABS = ['happen', 'vote', 'find'];
 const STARTED_LABS = sampleWhere(LABS, ({ id }) => SAMPLED_LABS.includes(id)).filter((lab) => !isProgramLab(lab));
 
@@ -99,15 +140,30 @@ test.for(STARTED_LABS)('lab $number begins with a program that runs and fails it
   const folder = join(newFolder(), id);
   expect(await zablab(['lab', 'start', id, folder])).toMatchObject({ code: 0 });
   expect(readFileSync(join(folder, 'README.md'), 'utf8')).toContain(`\`${submissionFileName(lab)}\``);
-  const { devDependencies } = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8')) as { devDependencies: { zablab: string } };
+  const { devDependencies } = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8')) as {
+    devDependencies: { zablab: string };
+  };
+
   // The folder can be handed out, because it contains the Zablab package.
   expect(devDependencies.zablab).toMatch(/^file:zablab-[\d.]+\.tgz$/);
   expect(existsSync(join(folder, devDependencies.zablab.replace('file:', '')))).toBe(true);
-  const { code, out, err } = await zablab(['lab', 'grade', folder, '--seeds', '1', '--jobs', '1', '--out', join(folder, 'runs')]);
+  const { code, out, err } = await zablab([
+    'lab',
+    'grade',
+    folder,
+    '--seeds',
+    '1',
+    '--jobs',
+    '1',
+    '--out',
+    join(folder, 'runs'),
+  ]);
+
   expect([code, err]).toEqual([1, '']);
   expect(out).toMatch(/ 0\/\d+ {2}(public-[12]|bug-1)/);
   expect(out.split('\n')[1]).toMatch(/Fix this first \((public-[12]|bug-1)/);
   const [, run = ''] = /zablab (?:run|explain) (\S+)/.exec(out) ?? [];
+
   // A script that does not demonstrate the bug leads to a run without violations.
   expect(await zablab(['run', run])).toMatchObject({ code: isBugFindingLab(lab) ? 0 : 1 });
   expect(await zablab(['lab', 'start', id, folder])).toMatchObject({

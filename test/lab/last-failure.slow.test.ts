@@ -47,6 +47,7 @@ test('a failure that still happens comes first with its prints, and stands besid
   expect(failing.out).toMatch(
     /^The run that failed last time still fails:[^]*printed:\s+five[^]*: (\d+) of \1\n +The run that failed last time still fails/,
   );
+
   expect(readFileSync(KEPT_RUN, 'utf8')).toBe(saved);
 
   const passing = await grade(CORRECT);
@@ -80,7 +81,11 @@ test('a damaged failure gives way to a new one, whose run is then told only once
   expect((await grade(NO_QUORUM)).err).toMatch(/can't be retried\. runs.ann-quorum-1\.yaml:1/);
 
   const { out } = await grade(NO_QUORUM);
-  expect(out.match(/still fails|was called with|the run above/g)).toEqual(['still fails', 'was called with', 'the run above']);
+  expect(out.match(/still fails|was called with|the run above/g)).toEqual([
+    'still fails',
+    'was called with',
+    'the run above',
+  ]);
 });
 
 test("a syntax error keeps the last failure, and an instructor's grade ignores it", async () => {
@@ -101,7 +106,10 @@ test("lab 7's last failure is retried by its seed, but only with its step", asyn
   const gradeStep = async (step: string): Promise<string> =>
     (await zablab(['lab', 'grade', '.', '--lab', 'log', '--step', step, '--runs', '1', '--out', 'runs'])).out;
 
-  expect(await gradeStep('1')).toMatch(/^The run that failed last time still fails:\n.*seed 7\b[^]*still fails \(--step 1 --seed 7\)/);
+  expect(await gradeStep('1')).toMatch(
+    /^The run that failed last time still fails:\n.*seed 7\b[^]*still fails \(--step 1 --seed 7\)/,
+  );
+
   expect(await gradeStep('2')).toMatch(/^log: 0 of/);
   expect(JSON.parse(readFileSync('runs/.ann-log.last-failure', 'utf8'))).toMatchObject({ step: 2 });
 });
@@ -118,17 +126,25 @@ test('a kept counterexample no longer expects its violation', () => {
 
 test("a question's run is judged by that question", async () => {
   const starter = requireLab('lock', 'test').files['starter.ts']!;
-  expect(await retry('lock', starter, { title: 'no herd effect', scenario: 'script: [wait: 1ms]' })).toMatchObject({ points: 0 });
+  expect(await retry('lock', starter, { title: 'no herd effect', scenario: 'script: [wait: 1ms]' })).toMatchObject({
+    points: 0,
+  });
 });
 
 test("an application's failure runs the latest file", async () => {
   const lab = requireLab('repair', 'test');
   if (!isApplicationLab(lab)) throw new Error('lab 5 is an application');
+
   const text = 'program: starter.ts\nclients: [{ name: app, run: worker }]\nscript: [wait: 100ms]';
   const idle = 'export function frontend() {}\nexport function worker(zk) {}';
   const failure = { title: 'practice', scenario: embedApplication(lab, { file: 'a.yaml', text }, idle) };
 
-  const failing = await retry('repair', idle.replace('(zk) {}', "(zk) { console.log('here'); zk.assert(false, 'no'); }"), failure);
+  const failing = await retry(
+    'repair',
+    idle.replace('(zk) {}', "(zk) { console.log('here'); zk.assert(false, 'no'); }"),
+    failure,
+  );
+
   expect(failing).toMatchObject({ points: 0, output: [expect.stringContaining('here')] });
   expect(await retry('repair', idle, failure)).toMatchObject({ points: 1 });
 });

@@ -29,12 +29,13 @@ const submit = (source: string): Submission => openSubmission(LOCK_LAB, source, 
 function findFailure(source: string, run: string): JudgedFailure | null {
   const submission = submit(source);
   const grounds = [...FIXED_SCENARIOS, ...sweepRequests(submission)];
-  for (const seed of [0, 1, 2, 3])
+  for (const seed of [0, 1, 2, 3]) {
     for (const ground of grounds) {
       const text = typeof ground === 'function' ? ground(seed) : '';
       const failure = text.includes(run) ? findLockFailure(submission, text, 'hidden.yaml') : null;
       if (failure !== null && passesWithRecipe(LOCK_LAB, text)) return failure;
     }
+  }
   return null;
 }
 
@@ -50,11 +51,17 @@ test.for(everyNth(CORRECT_LOCKS, 4, 1))('a correct lock gets full points: $name'
 });
 
 test.for(Object.entries(UNSAFE))('an unsafe lock keeps none of the hidden points: %s', ([, [run, source, says]]) => {
-  expect(findFailure(source, run)).toMatchObject({ share: 0, seen: [expect.stringMatching(says), expect.stringContaining(run)] });
+  expect(findFailure(source, run)).toMatchObject({
+    share: 0,
+    seen: [expect.stringMatching(says), expect.stringContaining(run)],
+  });
 });
 
 test.for(Object.entries(STUCK))('a lock that gets stuck keeps half of them: %s', ([, [run, source, says]]) => {
-  expect(findFailure(source, run)).toMatchObject({ share: 0.5, seen: [expect.stringMatching(says), expect.stringContaining(run)] });
+  expect(findFailure(source, run)).toMatchObject({
+    share: 0.5,
+    seen: [expect.stringMatching(says), expect.stringContaining(run)],
+  });
 });
 
 /** CI keeps the herds, which are the hardest to notice, a lock that polls, and one that's late. */
@@ -75,14 +82,18 @@ test('the worst failure decides the points, and its saved run shows it', async (
     /await zk\.multi\([^]*?\]\);/,
     'await zk.sync(own); await zk.get(own); await zk.set(path, data);',
   );
+
   const { marks, hidden } = await gradeOf('lock', source, 8);
   expect(hidden?.failed.map(({ error }) => error === null)).toEqual([true, false, false]);
   expect(marks[5]).toMatchObject({
     points: 0,
     why: [expect.stringContaining('after losing the lock'), expect.stringContaining('write is on the way')],
   });
+
   submit(source);
-  expect(runToEnd(openRun(parseScenario(marks[5]!.scenario!, 'run.yaml'))).violation?.violation?.event).toBe(marks[5]!.event);
+  expect(runToEnd(openRun(parseScenario(marks[5]!.scenario!, 'run.yaml'))).violation?.violation?.event).toBe(
+    marks[5]!.event,
+  );
 });
 
 test('a full practice meets every situation, however many requests the lock makes', { tags: ['full'] }, async () => {
@@ -94,7 +105,11 @@ test('a full practice meets every situation, however many requests the lock make
 });
 
 test('a lock that lets nobody in earns nothing for being safe', async () => {
-  const { marks, points } = await gradeOf('lock', solutionOf('lock', [['if (before === undefined) return own;', '']]), 1);
+  const { marks, points } = await gradeOf(
+    'lock',
+    solutionOf('lock', [['if (before === undefined) return own;', '']]),
+    1,
+  );
   expect([points, marks[5]?.why[0]]).toEqual([0, expect.stringContaining('`acquire` is stuck')]);
 });
 
@@ -103,6 +118,7 @@ test('`run` explains a lock that made more requests than the recipe would have',
     ['await patiently(() => zk.sync(root));', ''],
     ['const mine =', 'await patiently(() => zk.sync(root)); const mine ='],
   ]);
+
   const text = `
 clients: [{ name: alice, servers: 's1, s2', timeout: 30s }]
 script:
@@ -115,6 +131,7 @@ script:
   - { alice: lock /lock, within: 10s }
   - alice: unlock /lock
 `;
+
   const file = join(newFolder(), 'lagging.yaml');
   writeFileSync(file, embedStudentCode(text, file, { id: 'lock' }, source));
   expect(await zablab(['run', file])).toMatchObject({
@@ -127,8 +144,25 @@ test('a grade folder from 0.6.0 is graded again, and its runs still open', async
   const saved = newFolder();
   cpSync('test/kept/lab/lock-grades-0.6.0', saved, { recursive: true });
   expect(JSON.parse(readFileSync(join(saved, 'dee-lock.json'), 'utf8'))).toMatchObject({ marks: { length: 7 } });
-  const argv = ['lab', 'grade', 'test/kept/lab/lock-class', '--runs', '5', '--secret', 'winter', '--jobs', '1', '--out', saved, '--json'];
-  expect(gradingReportJson.parse(JSON.parse((await zablab(argv)).out)).submissions).toMatchObject([{ marks: { length: 8 } }]);
+  const argv = [
+    'lab',
+    'grade',
+    'test/kept/lab/lock-class',
+    '--runs',
+    '5',
+    '--secret',
+    'winter',
+    '--jobs',
+    '1',
+    '--out',
+    saved,
+    '--json',
+  ];
+
+  expect(gradingReportJson.parse(JSON.parse((await zablab(argv)).out)).submissions).toMatchObject([
+    { marks: { length: 8 } },
+  ]);
+
   const { code, out } = await zablab(['run', 'test/kept/lab/lock-grades-0.6.0/dee-lock-4.yaml']);
   expect([code, out]).toEqual([1, expect.stringContaining('after losing the lock')]);
 });

@@ -1,13 +1,14 @@
-// Lab 7: a correct log gets full marks in two languages. Common mistakes are detected, and misbehaving programs get an explanation.
+// Lab 7: a correct log gets full marks in two languages. Common mistakes are detected, and misbehaving programs get an
+// explanation.
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { gradeLogLab } from '../../src/cli/workers/log-grader.ts';
+import type { Grade } from '../../src/lab/grade.ts';
 import { checkProgram } from '../../src/lab/replicated-log/check-program.ts';
 import { gradeLogSteps, LOG_LAB } from '../../src/lab/replicated-log/log-lab.ts';
 import { generateRunPlan } from '../../src/lab/replicated-log/plan.ts';
 import { executePlan } from '../../src/lab/replicated-log/run.ts';
-import type { Grade } from '../../src/lab/grade.ts';
 import { repeats, sampleOf } from '../support/sample.ts';
 import { edited, type Edits } from './log/edits.ts';
 import { inProcess } from './log/in-process.ts';
@@ -29,7 +30,8 @@ async function graded(file: string, source: string, steps = STEPS): Promise<Grad
   throw new Error(result.notJudged);
 }
 
-const whyOf = ({ marks }: Pick<Grade, 'marks'>): string => marks.flatMap(({ why, story = '' }) => [...why, story]).join('\n');
+const whyOf = ({ marks }: Pick<Grade, 'marks'>): string =>
+  marks.flatMap(({ why, story = '' }) => [...why, story]).join('\n');
 
 test('Raft gets full points in Python and TypeScript when run as processes', { tags: ['full'] }, async () => {
   expect(await graded('log.py', PYTHON)).toMatchObject({ points: FULL_POINTS, of: FULL_POINTS });
@@ -39,7 +41,11 @@ test('Raft gets full points in Python and TypeScript when run as processes', { t
 test('each starter runs and gets no points', async () => {
   const steps = sampleOf(STEPS, 1);
   for (const ending of ['.py', '.ts']) {
-    const starter = await graded(`log${ending}`, readFileSync(`docs/labs/07-a-log-of-your-own/starter${ending}`, 'utf8'), steps);
+    const starter = await graded(
+      `log${ending}`,
+      readFileSync(`docs/labs/07-a-log-of-your-own/starter${ending}`, 'utf8'),
+      steps,
+    );
     expect(starter.marks.map(({ points }) => points)).toEqual(steps.map(() => 0));
     expect(whyOf(starter)).toMatch(/c\d got no reply/);
   }
@@ -55,6 +61,7 @@ test('the same seed gives the same run', () => {
 test('a failure is reported with its smallest failing run', () => {
   const programs = inProcess(edited(TYPESCRIPT, [['    persist({ vote: [term, who] });\n', '']]));
   const lab = { ...LOG_LAB, steps: sampleOf(LOG_LAB.steps, 3) };
+
   // A script would find it too, but a random run has more to remove.
   const programCheck = checkProgram({ used: programs, fresh: programs }, lab, 2, 1, { suspect: 2 });
   let next = programCheck.next();
@@ -70,7 +77,11 @@ const REQUESTED = '        n, value = self.done';
 
 test.for<[string, string, RegExp]>([
   ['prints', 'print("hello")', /printed `hello`, which is not a JSON object/],
-  ['ends', 'r["nothing"]', /^Exception \(seed[^]*threw `KeyError: 'nothing'`[^]*Traceback[^]*s1 throws .*\(log\.py:\d+, called from/],
+  [
+    'ends',
+    'r["nothing"]',
+    /^Exception \(seed[^]*threw `KeyError: 'nothing'`[^]*Traceback[^]*s1 throws .*\(log\.py:\d+, called from/,
+  ],
   ['floods', 'for i in range(100000): log("x" * 50)', /printed more than 1000000 bytes/],
   ['sends to nobody', 'send("s9", 1)', /"to" must be one of s1/],
 ])('a program that %s gets no points and an explanation', async ([, line, says]) => {
@@ -90,5 +101,8 @@ test('a program that keeps global state is rerun in fresh processes', async () =
     ['        self.log = []\n', '        SEEN.append(me)\n        log(len(SEEN))\n        self.log = []\n'],
   ];
   const { marks, points } = await graded('log.py', edited(PYTHON, counts), sampleOf(STEPS, 2));
-  expect([points, marks.at(-1)?.title]).toEqual([repeats(100, 15), expect.stringContaining('keeps state across restarts')]);
+  expect([points, marks.at(-1)?.title]).toEqual([
+    repeats(100, 15),
+    expect.stringContaining('keeps state across restarts'),
+  ]);
 });

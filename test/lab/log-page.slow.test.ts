@@ -15,18 +15,27 @@ const STARTER = readFileSync('docs/labs/07-a-log-of-your-own/starter.ts', 'utf8'
 
 test('a run in the sandbox has the same hash as one outside it', async () => {
   const programs = openLogPrograms(await loadSandbox(), REFERENCE, 'log.ts');
-  for (const step of [2, 6])
+  for (const step of [2, 6]) {
     expect(executePlan(generateRunPlan(step, 3), programs)).toMatchObject({
       hash: executePlan(generateRunPlan(step, 3), inProcess(REFERENCE)).hash,
       violation: null,
     });
+  }
 });
 
 const STEPS = [1, 2, 3, 4, 5, 6, 7];
 
 /** CI grades only the steps up to `lastStep`. */
 const graded = (source: string, lastStep = 1, seed = 13) =>
-  gradeInSandbox({ lab: 'log', file: 'log.ts', source, scenarios: [], seed, seeds: 1, steps: sampleOf(STEPS, lastStep) });
+  gradeInSandbox({
+    lab: 'log',
+    file: 'log.ts',
+    source,
+    scenarios: [],
+    seed,
+    seeds: 1,
+    steps: sampleOf(STEPS, lastStep),
+  });
 
 test('the sandbox grades correct, incorrect, and invalid programs', async () => {
   const points = repeats(100, 15);
@@ -54,12 +63,20 @@ test.for([
   ['class Server {', 'console.info(1); class Server {', /log.ts:23:1: .*console.info\(\) prints/],
   ['class Server {', 'const buffer = []; class Server {', /syntax error/],
   [/^import .*/m, '', /the main loop needs this line/],
-] as const)('an edit that breaks the saved file fails in the sandbox too: %s to %s', async ([before, after, message]) => {
-  expect((await graded(STARTER.replace(before, after))).marks[0]?.why.join(' ')).toMatch(message);
-});
+] as const)(
+  'an edit that breaks the saved file fails in the sandbox too: %s to %s',
+  async ([before, after, message]) => {
+    expect((await graded(STARTER.replace(before, after))).marks[0]?.why.join(' ')).toMatch(message);
+  },
+);
 
 test("standard error and a student's own loop are allowed", async () => {
-  const source = REFERENCE.replace(/^(.* the loop\n)[^]*/m, "console.error(1);\n$1import { createInterface } from 'node:readline';");
+  const source = REFERENCE.replace(
+    /^(.* the loop\n)[^]*/m,
+    "console.error(1);\n$1import { createInterface } from 'node:readline';",
+  );
   expect(source).toContain('node:readline');
-  expect(executePlan(generateRunPlan(1, 3), openLogPrograms(await loadSandbox(), source, 'log.ts')).violation).toBeNull();
+  expect(
+    executePlan(generateRunPlan(1, 3), openLogPrograms(await loadSandbox(), source, 'log.ts')).violation,
+  ).toBeNull();
 });

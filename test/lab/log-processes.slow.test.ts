@@ -1,4 +1,5 @@
-// Lab 7's programs as processes: the lines behind their actions, grading without named pipes, and failures of the grader's own tools.
+// Lab 7's programs as processes: the lines behind their actions, grading without named pipes, and failures of the
+// grader's own tools.
 
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -51,6 +52,7 @@ test('without named pipes, a run has the same events', { tags: ['full'] }, async
     steps: [4],
     rerun: { seed: 3 },
   };
+
   const usual = await gradeLogLab(task, () => {});
   emptyPath();
   expect(usual).toMatchObject({ grade: { points: 15, marks: [{ trace: expect.any(String) }] } });

@@ -1,13 +1,14 @@
-// The first round of the search around leader changes, which every secret shares, catches wrong solutions and spares correct ones.
+// The first round of the search around leader changes, which every secret shares, catches wrong solutions and spares
+// correct ones.
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { checkProgram } from '../../src/lab/replicated-log/check-program.ts';
+import { gradeLogSteps, LOG_LAB } from '../../src/lab/replicated-log/log-lab.ts';
 import { generateRunPlan, PRACTICE_SEEDS, seedsForStep } from '../../src/lab/replicated-log/plan.ts';
 import { executePlan } from '../../src/lab/replicated-log/run.ts';
 import { faultSeeds, FIRST_SEARCH_SEED, SEARCH_STEP } from '../../src/lab/replicated-log/search/cases.ts';
 import { SITUATIONS } from '../../src/lab/replicated-log/search/situations.ts';
-import { checkProgram } from '../../src/lab/replicated-log/check-program.ts';
-import { gradeLogSteps, LOG_LAB } from '../../src/lab/replicated-log/log-lab.ts';
 import { sampleWhere } from '../support/sample.ts';
 import { CORRECT } from './log/correct.ts';
 import { HELD_OUT_MISTAKES } from './log/held-out.ts';
@@ -17,7 +18,10 @@ import { ZAB_RULE_MISTAKES } from './log/zab-mistakes.ts';
 
 const MISTAKES = [...ZAB_RULE_MISTAKES, ...HELD_OUT_MISTAKES];
 
-/** A case that catches each mistake, which saves searching for it. After a change to the search, `firstSearchFailure` finds the new ones. */
+/**
+ * A case that catches each mistake, which saves searching for it. After a change to the search, `firstSearchFailure`
+ * finds the new ones.
+ */
 const CASES: Readonly<Record<string, number>> = {
   'Paxos confirms a value before it persists it': 20711,
   'Raft rewrites its log by deleting it first': 1610,
@@ -61,16 +65,20 @@ const CASES: Readonly<Record<string, number>> = {
 /** Its run takes as long as all the others together. */
 const SLOW_CASE = 'Raft rewrites its log by deleting it first';
 
-test.for(sampleWhere(Object.entries(CASES), ([name]) => name !== SLOW_CASE))('the search catches: %s', ([name, code]) => {
-  const programs = inProcess(MISTAKES.find((each) => each.name === name)!.source);
-  const [seed, recording] = [FIRST_SEARCH_SEED + code, FIRST_SEARCH_SEED + code - (code % 10_000)];
-  const { points, names } = executePlan(generateRunPlan(SEARCH_STEP, recording), programs);
-  for (const first of [0, 2 ** 40 - 1]) expect(seedsForStep(SEARCH_STEP, first, PRACTICE_SEEDS)).toContain(recording);
-  expect([recording, ...faultSeeds(recording, points, names.length)]).toContain(seed);
-  const { violation } = executePlan(generateRunPlan(SEARCH_STEP, seed), programs);
-  // An exception would mean that the variant is broken rather than wrong.
-  expect(violation?.rule ?? 'I/O protocol').not.toBe('I/O protocol');
-});
+test.for(sampleWhere(Object.entries(CASES), ([name]) => name !== SLOW_CASE))(
+  'the search catches: %s',
+  ([name, code]) => {
+    const programs = inProcess(MISTAKES.find((each) => each.name === name)!.source);
+    const [seed, recording] = [FIRST_SEARCH_SEED + code, FIRST_SEARCH_SEED + code - (code % 10_000)];
+    const { points, names } = executePlan(generateRunPlan(SEARCH_STEP, recording), programs);
+    for (const first of [0, 2 ** 40 - 1]) expect(seedsForStep(SEARCH_STEP, first, PRACTICE_SEEDS)).toContain(recording);
+    expect([recording, ...faultSeeds(recording, points, names.length)]).toContain(seed);
+    const { violation } = executePlan(generateRunPlan(SEARCH_STEP, seed), programs);
+
+    // An exception would mean that the variant is broken rather than wrong.
+    expect(violation?.rule ?? 'I/O protocol').not.toBe('I/O protocol');
+  },
+);
 
 test('the first round misses only these mistakes', () => {
   expect(MISTAKES.map(({ name }) => name).filter((name) => !(name in CASES))).toEqual([
@@ -89,7 +97,9 @@ test('the manual says how many mistakes the search catches', () => {
 });
 
 test("lab 2's mistake costs step 6", () => {
-  const programs = inProcess(MISTAKES.find(({ name }) => name === 'f.2.1: persists currentEpoch before the history')!.source);
+  const programs = inProcess(
+    MISTAKES.find(({ name }) => name === 'f.2.1: persists currentEpoch before the history')!.source,
+  );
   const lab = { ...LOG_LAB, steps: [{ step: SEARCH_STEP, points: 25 }] };
   const [mark] = gradeLogSteps(finish(checkProgram({ used: programs, fresh: programs }, lab, 1, 1)));
   expect(mark).toMatchObject({
@@ -100,7 +110,10 @@ test("lab 2's mistake costs step 6", () => {
 
 const PAIRS = CORRECT.map(({ name, source }, i) => [name, i % SITUATIONS.length, source] as const);
 
-test.for(sampleWhere(PAIRS, ([name]) => name === 'Raft' || name === 'Zab in phases'))('%s passes situation %d', ([, situation, source]) => {
-  const failure = firstSearchFailure(source, situation);
-  expect(failure && [failure.plan.seed, failure.violation]).toBeNull();
-});
+test.for(sampleWhere(PAIRS, ([name]) => name === 'Raft' || name === 'Zab in phases'))(
+  '%s passes situation %d',
+  ([, situation, source]) => {
+    const failure = firstSearchFailure(source, situation);
+    expect(failure && [failure.plan.seed, failure.violation]).toBeNull();
+  },
+);

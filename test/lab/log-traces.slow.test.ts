@@ -24,7 +24,8 @@ const STEPS = ['--step', '1,2'];
 
 test('a failed step has a trace without the secret until the step passes', async () => {
   const [folder, out] = [newFolder(), newFolder()];
-  const grade = (...more: string[]) => zablab(['lab', 'grade', folder, '--runs', '1', '--jobs', '1', '--secret', 'midwinter', ...more]);
+  const grade = (...more: string[]) =>
+    zablab(['lab', 'grade', folder, '--runs', '1', '--jobs', '1', '--secret', 'midwinter', ...more]);
   const traces = (): string[] => readdirSync(out).filter((name) => name.endsWith('.trace.json'));
   writeFileSync(join(folder, 'log.py'), STARTER);
   expect((await grade('--step', '1')).out).toContain('save its trace by adding --out');
@@ -39,6 +40,7 @@ test('a failed step has a trace without the secret until the step passes', async
   const text = readFileSync(join(out, first), 'utf8');
   expect(readTrace(text, first).violation?.text).toContain('got no reply');
   expect(text).not.toContain('midwinter');
+
   // The second grading reuses the saved grade.
   expect((await grade('--out', out, ...STEPS)).out).toContain(first);
 

@@ -1,4 +1,5 @@
-// Lab 2: every plan that acknowledges something too early is detected. The two independent steps may be in either order.
+// Lab 2: every plan that acknowledges something too early is detected. The two independent steps may be in either
+// order.
 
 import { expect, test } from 'vitest';
 import { findScriptedHarm } from '../../src/lab/hidden-runs.ts';
@@ -17,37 +18,46 @@ test('the reference solution gets full points', async () => {
 });
 
 test('a plan that appends the missed writes before the snapshot passes the hidden runs', async () => {
-  const { hidden } = await gradeOf('order', withPlan(['append-synced', 'snapshot', 'fsync', 'write-current-epoch', 'ack']), RUNS);
+  const { hidden } = await gradeOf(
+    'order',
+    withPlan(['append-synced', 'snapshot', 'fsync', 'write-current-epoch', 'ack']),
+    RUNS,
+  );
   expect(hidden).toMatchObject({ held: RUNS });
 });
 
 test('two steps may be swapped exactly when no run of the swapped plan loses a write', { tags: ['full'] }, () => {
   const losesWith = (steps: readonly NewLeaderStep[]): boolean =>
-    STEP_ORDER_LAB.grounds
-      .slice(0, 4)
-      .some((ground) =>
-        [...Array(24).keys()].some(
-          (seed) =>
-            typeof ground === 'function' &&
-            findScriptedHarm(ground(seed), { wrapDecisions: (table) => ({ ...table, zab: { ...table.zab, newLeaderPlan: steps } }) }) !==
-              null,
-        ),
-      );
+    STEP_ORDER_LAB.grounds.slice(0, 4).some((ground) =>
+      [...Array(24).keys()].some(
+        (seed) =>
+          typeof ground === 'function' &&
+          findScriptedHarm(ground(seed), {
+            wrapDecisions: (table) => ({ ...table, zab: { ...table.zab, newLeaderPlan: steps } }),
+          }) !== null,
+      ),
+    );
   const swapped = RIGHT.slice(1).map((second, i) => losesWith(RIGHT.with(i, second).with(i + 1, RIGHT[i] ?? second)));
   expect(swapped).toEqual([false, true, true, true]);
 });
 
 const ordersOf = (steps: readonly NewLeaderStep[]): NewLeaderStep[][] =>
-  steps.length === 0 ? [[]] : steps.flatMap((step, i) => ordersOf(steps.toSpliced(i, 1)).map((rest) => [step, ...rest]));
+  steps.length === 0
+    ? [[]]
+    : steps.flatMap((step, i) => ordersOf(steps.toSpliced(i, 1)).map((rest) => [step, ...rest]));
 
 test('whatever the secret, one round of hidden runs exposes every unsafe plan', () => {
   const isSafe = (steps: readonly NewLeaderStep[]): boolean =>
     steps.slice(3).join() === 'write-current-epoch,ack' && steps.indexOf('append-synced') < steps.indexOf('fsync');
-  const fixedRuns = STEP_ORDER_LAB.grounds.flatMap((ground) => (typeof ground === 'function' && ground(1) === ground(2) ? ground(1) : []));
+  const fixedRuns = STEP_ORDER_LAB.grounds.flatMap((ground) =>
+    typeof ground === 'function' && ground(1) === ground(2) ? ground(1) : [],
+  );
   const isExposed = (steps: readonly NewLeaderStep[]): boolean =>
     fixedRuns.some(
       (text) =>
-        findScriptedHarm(text, { wrapDecisions: (table) => ({ ...table, zab: { ...table.zab, newLeaderPlan: steps } }) }) === 'unsafe',
+        findScriptedHarm(text, {
+          wrapDecisions: (table) => ({ ...table, zab: { ...table.zab, newLeaderPlan: steps } }),
+        }) === 'unsafe',
     );
   expect(sampleOf(ordersOf(RIGHT), 12).filter((steps) => isExposed(steps) === isSafe(steps))).toEqual([]);
 });

@@ -29,12 +29,17 @@ function examples(more: Readonly<Record<string, string>> = {}): string {
     mkdirSync(dirname(join(folder, path)), { recursive: true });
     writeFileSync(join(folder, path), text);
   }
+
   return folder;
 }
 
 test('a new lab is handed out without its secrets, graded, and its failing runs open without it', async () => {
   skipPacking();
-  const at = examples({ 'commit-lab/solution.ts': '', 'commit-lab/hidden-1.yaml': 'name: a\nscript:\n  - until: all serving\n' });
+  const at = examples({
+    'commit-lab/solution.ts': '',
+    'commit-lab/hidden-1.yaml': 'name: a\nscript:\n  - until: all serving\n',
+  });
+
   const [lab, student] = [join(at, 'commit-lab'), join(at, 'ann')];
   expect(await zablab(['lab', 'start', lab, student])).toMatchObject({ code: 0 });
   expect(readdirSync(student, { recursive: true }).join()).not.toMatch(/solution|hidden/);
@@ -44,6 +49,7 @@ test('a new lab is handed out without its secrets, graded, and its failing runs 
   expect((await grade('--out', join(student, 'runs'))).out).toMatch(
     /^commit: 0 of 100\b.*\n +Fix this first .*\n +your `commits\(false, \[3\]\)` returned true/,
   );
+
   expect(await zablab(['run', join(student, 'runs/ann-commit-1.yaml')])).toMatchObject({ code: 1, err: '' });
   expect(await grade('--secret', 'winter')).toMatchObject({ code: 2, err: expect.stringContaining('--lab DIR') });
   writeFileSync(join(student, 'commit.ts'), 'export const commits = (isQuorum: boolean) => isQuorum;');
@@ -79,11 +85,13 @@ test('a variant leaves out the hints, and inherits the rest', () => {
 test("a milestone has its own points, and an instructor's schedule can fail a step", () => {
   const lab = requireLab(join(examples(), 'milestone'), 'test');
   if (!isProgramLab(lab)) throw new Error('not lab 7');
+
   const marksFor = (source: string) => {
     const programs = inProcess(source);
     const check = checkProgram({ used: programs, fresh: programs }, lab, 0, 1);
     for (let next = check.next(); ; next = check.next()) if (next.done === true) return gradeLogSteps(next.value);
   };
+
   expect(marksFor(RAFT).map(({ points }) => points)).toEqual([40, 60]);
   const forgetful = marksFor(edited(RAFT, [['disk: Disk) {', 'disk: Disk) {\n    disk = {};']]));
   expect(forgetful[1]?.why[1]).toContain('what happens when a follower restarts with the only reachable copy');
@@ -94,19 +102,25 @@ test("a milestone's handout has its points, and a schedule outside its steps get
   const at = examples({ 'milestone/lab.yaml': 'extends: log\nsteps: { 3: 40, 4: 60 }' });
   const start = (from: string) => zablab(['lab', 'start', join(from, 'milestone'), join(from, 'ann')]);
   expect(await start(at)).toMatchObject({ code: 0, err: expect.stringContaining('"step: 5", but') });
-  expect(readFileSync(join(at, 'ann/README.md'), 'utf8')).toMatch(/^# .*\n\n.*gives 40 points for step 3 and 60 points for step 4/);
+  expect(readFileSync(join(at, 'ann/README.md'), 'utf8')).toMatch(
+    /^# .*\n\n.*gives 40 points for step 3 and 60 points for step 4/,
+  );
+
   expect((await start(examples())).err).not.toContain('Warning');
 });
 
 test("a handout names the student's file, and notes only points that differ from its own", () => {
   const load = (files: Record<string, string>) => loadLab('x', files, ({ id }) => requireLab(id, 'test').files);
-  for (const id of ['happen', 'vote', 'order', 'sync', 'lock', 'repair', 'find', 'log'])
+  for (const id of ['happen', 'vote', 'order', 'sync', 'lock', 'repair', 'find', 'log']) {
     expect(adaptHandout(load({ 'lab.yaml': `extends: ${id}` }), 'a.ts')).not.toContain('This assignment');
+  }
+
   const variant = { 'lab.yaml': 'extends: vote\npoints: { public: 5 }' };
   expect(adaptHandout(load(variant), 'vote.ts')).toContain('gives 5 points for the public');
   expect(adaptHandout(load({ ...variant, 'handout.md': 'Mine\n' }), 'vote.ts')).toBe('Mine\n');
   const log = requireLab('log', 'test');
   if (!isProgramLab(log)) throw new Error('not lab 7');
+
   expect(adaptHandout({ ...log, languages: ['.ts'] }, 'log.ts')).not.toContain('starter.py');
 });
 
@@ -116,14 +130,31 @@ test.for([
   ['export { offer } from "./mine.ts";', /can't import ".\/mine.ts".* keep all your code in queue.ts/],
 ] as const)("a recipe's grade names the student's mistake: %s", async ([offer, why]) => {
   const task = taskForLab(requireLab(join(examples(), 'queue-lab'), 'test'));
-  const { marks } = await gradeInSandbox({ ...task, source: `${offer}\nexport function take() {}`, file: 'queue.ts', seed: 0, seeds: 1 });
+  const { marks } = await gradeInSandbox({
+    ...task,
+    source: `${offer}\nexport function take() {}`,
+    file: 'queue.ts',
+    seed: 0,
+    seeds: 1,
+  });
   expect(marks[0]?.why.join('\n')).toMatch(why);
 });
 
 test('lab directories of version 0.4.0 still open', async () => {
   const kept = 'test/kept/lab/directories';
   const at = examples({ 'ann/commit.ts': readFileSync(`${kept}/commit-lab/starter.ts`, 'utf8') });
-  const { out } = await zablab(['lab', 'grade', join(at, 'ann'), '--lab', `${kept}/commit-lab`, '--runs', '1', '--jobs', '1']);
+  const { out } = await zablab([
+    'lab',
+    'grade',
+    join(at, 'ann'),
+    '--lab',
+    `${kept}/commit-lab`,
+    '--runs',
+    '1',
+    '--jobs',
+    '1',
+  ]);
+
   expect(out).toMatch(/^commit: 0 of 100\b.*\n +Fix this first .*\n +your `commits/);
   expect(JSON.stringify(requireLab(`${kept}/milestone`, 'test'))).toContain('restarts with the only reachable copy');
 });
@@ -131,7 +162,20 @@ test('lab directories of version 0.4.0 still open', async () => {
 test('--step grades and exports a milestone', async () => {
   const at = examples({ 'ann/log.py': readFileSync('test/lab/log/reference.py', 'utf8') });
   const grade = (steps: string) =>
-    zablab(['lab', 'grade', join(at, 'ann'), '--runs', '1', '--jobs', '1', '--step', steps, '--csv', join(at, 'g.csv')]);
+    zablab([
+      'lab',
+      'grade',
+      join(at, 'ann'),
+      '--runs',
+      '1',
+      '--jobs',
+      '1',
+      '--step',
+      steps,
+      '--csv',
+      join(at, 'g.csv'),
+    ]);
+
   expect(await grade('1,2,4')).toMatchObject({ code: 0 });
   expect(readFileSync(join(at, 'g.csv'), 'utf8')).toContain('ann,log,30,30');
   expect(await grade('3..1')).toMatchObject({ code: 2 });
@@ -144,28 +188,43 @@ test.for<[Record<string, string>, RegExp]>([
   [{ 'lab.yaml': 'id: a\ntitle: A\nexports: [commit]' }, /3:11: unknown decision "commit"/],
   [{ 'lab.yaml': 'id: a\ntitle: A\nexports: [commits]' }, /handout.md: this file is missing/],
   [{ 'lab.yaml': 'extends: log\nsteps: [9]' }, /unknown step "9"/],
-  [{ 'lab.yaml': 'extends: log', 'hidden-a.yaml': 'step: 6\nabout: a\nscript:\n  - crash: D' }, /hidden-a.yaml:4:12: unknown server "D"/],
-  [{ 'lab.yaml': 'extends: log', 'hidden-a.yaml': 'step: 6\nabout: a\nscript:\n  - retire: A, B' }, /a majority must stay/],
+  [
+    { 'lab.yaml': 'extends: log', 'hidden-a.yaml': 'step: 6\nabout: a\nscript:\n  - crash: D' },
+    /hidden-a.yaml:4:12: unknown server "D"/,
+  ],
+  [
+    { 'lab.yaml': 'extends: log', 'hidden-a.yaml': 'step: 6\nabout: a\nscript:\n  - retire: A, B' },
+    /a majority must stay/,
+  ],
   [{ 'lab.yaml': 'extends: log', 'hidden-a.yaml': 'step: 3\nabout: a\nscript:\n  - write: A' }, /has no clients/],
 ])('an invalid lab is refused: %j', ([files, message]) => {
   expect(() => loadLab('x', files, ({ id }) => requireLab(id, 'test').files)).toThrow(message);
 });
 
-test.for(everyNth(['vote', 'order', 'sync', 'lock'], 3))('the starter of %s earns nothing, even with a cosmetic change', async (id) => {
-  const task = taskForLab(requireLab(id, 'test'));
-  const { points, marks } = await gradeInSandbox({
-    ...task,
-    source: `${task.starter}\nconst unused = 1;`,
-    file: `${id}.ts`,
-    seed: 0,
-    seeds: 1,
-  });
-  expect([points, marks.length > 1]).toEqual([0, true]);
-});
+test.for(everyNth(['vote', 'order', 'sync', 'lock'], 3))(
+  'the starter of %s earns nothing, even with a cosmetic change',
+  async (id) => {
+    const task = taskForLab(requireLab(id, 'test'));
+    const { points, marks } = await gradeInSandbox({
+      ...task,
+      source: `${task.starter}\nconst unused = 1;`,
+      file: `${id}.ts`,
+      seed: 0,
+      seeds: 1,
+    });
+    expect([points, marks.length > 1]).toEqual([0, true]);
+  },
+);
 
 test('half a solution earns its points', async () => {
   const source = solutionOf('vote', [['> voters.length / 2', '>= voters.length / 2']]);
-  const { points } = await gradeInSandbox({ ...taskForLab(requireLab('vote', 'test')), source, file: 'vote.ts', seed: 0, seeds: 1 });
+  const { points } = await gradeInSandbox({
+    ...taskForLab(requireLab('vote', 'test')),
+    source,
+    file: 'vote.ts',
+    seed: 0,
+    seeds: 1,
+  });
   expect(points).toBe(83);
 });
 

@@ -21,12 +21,16 @@ function submit(lab: string): string {
 test('the terminal and every export say so, also for a saved grade, and the points and the exit code stay', async () => {
   const [folder, out] = [submit('vote'), newFolder()];
   const formats = ['csv', 'junit', 'gradescope', 'moodle'];
-  const grade = (...flags: string[]) => zablab(['lab', 'grade', folder, '--lab', 'vote', '--runs', '1', '--out', out, ...flags]);
+  const grade = (...flags: string[]) =>
+    zablab(['lab', 'grade', folder, '--lab', 'vote', '--runs', '1', '--out', out, ...flags]);
 
   const first = await grade('--github', ...formats.flatMap((format) => [`--${format}`, join(out, format)]));
   expect(first.code).toBe(0);
   expect(first.out).toContain(`vote: 100 of 100 (${WARNING})\n`);
-  expect(first.out).toContain(`::warning title=Partial grade::${WARNING}\n::notice title=Autograding complete::Points 100/100\n`);
+  expect(first.out).toContain(
+    `::warning title=Partial grade::${WARNING}\n::notice title=Autograding complete::Points 100/100\n`,
+  );
+
   for (const format of formats) expect(readFileSync(join(out, format), 'utf8'), format).toContain(WARNING);
   expect(readFileSync(join(out, 'csv'), 'utf8')).toContain(`,vote,100,100,${WARNING},\r\n`);
   const junit = readFileSync(join(out, 'junit'), 'utf8');
@@ -38,19 +42,36 @@ test('the terminal and every export say so, also for a saved grade, and the poin
 });
 
 test("lab 4 counts the situations of the student's own lock", async () => {
-  const { out } = await zablab(['lab', 'grade', submit('lock'), '--lab', 'lock', '--runs', '1', '--secret', 'winter', '--json']);
+  const { out } = await zablab([
+    'lab',
+    'grade',
+    submit('lock'),
+    '--lab',
+    'lock',
+    '--runs',
+    '1',
+    '--secret',
+    'winter',
+    '--json',
+  ]);
   const fixedOnly = findPartialGrade(requireLab('lock', 'test'), 1, { hidden: null });
   expect(JSON.parse(out).submissions[0].partial.runsNeeded).toBeGreaterThan(fixedOnly!.runsNeeded);
 });
 
-test.for(['happen', 'vote', 'order', 'sync', 'lock', 'repair', 'find', 'log'])("a student's npm test of %s is whole", (id) => {
-  const lab = requireLab(id, 'test');
-  const [, runs = '400'] = /--runs (\d+)/.exec(JSON.stringify(studentPackageJson(lab, false, true))) ?? [];
-  expect(findPartialGrade(lab, Number(runs), { hidden: null })).toBeNull();
-  expect(findPartialGrade(lab, 2, { hidden: null }) === null).toBe(id === 'happen' || id === 'find');
-});
+test.for(['happen', 'vote', 'order', 'sync', 'lock', 'repair', 'find', 'log'])(
+  "a student's npm test of %s is whole",
+  (id) => {
+    const lab = requireLab(id, 'test');
+    const [, runs = '400'] = /--runs (\d+)/.exec(JSON.stringify(studentPackageJson(lab, false, true))) ?? [];
+    expect(findPartialGrade(lab, Number(runs), { hidden: null })).toBeNull();
+    expect(findPartialGrade(lab, 2, { hidden: null }) === null).toBe(id === 'happen' || id === 'find');
+  },
+);
 
-test.for(['docs/labs.md', 'docs/grading.md'])('the first grade in %s has the fewest runs that make it whole', (page) => {
-  const [, runs] = /^\$ npx zablab lab grade .*--runs (\d+)/m.exec(readFileSync(page, 'utf8')) ?? [];
-  expect(findPartialGrade(requireLab('vote', 'test'), 1, { hidden: null })?.runsNeeded).toBe(Number(runs));
-});
+test.for(['docs/labs.md', 'docs/grading.md'])(
+  'the first grade in %s has the fewest runs that make it whole',
+  (page) => {
+    const [, runs] = /^\$ npx zablab lab grade .*--runs (\d+)/m.exec(readFileSync(page, 'utf8')) ?? [];
+    expect(findPartialGrade(requireLab('vote', 'test'), 1, { hidden: null })?.runsNeeded).toBe(Number(runs));
+  },
+);

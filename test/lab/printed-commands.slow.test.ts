@@ -80,7 +80,10 @@ test("the queue's hidden failure can be run, explained, replayed, and retried af
   writeFileSync('queue.ts', CORRECT_QUEUE);
   expect((await run(command)).code).toBe(0);
   expect(await run(`replay ${file}`)).toMatchObject({ code: 0, out: expect.stringMatching(/^Reproduced /) });
-  expect(await grade(1)).toMatchObject({ code: 0, out: expect.stringMatching(/^The run that failed last time passes now/) });
+  expect(await grade(1)).toMatchObject({
+    code: 0,
+    out: expect.stringMatching(/^The run that failed last time passes now/),
+  });
 });
 
 test.for(['./exam', 'happen', 'vote', 'order', 'sync', 'lock', 'repair', 'find'])(
@@ -113,6 +116,10 @@ test('replay and shrink use the code that a practice run of 0.13.0 saved, and le
   expect((await run('replay small.yaml')).out).toMatch(/^Reproduced I-/);
   expect(readFileSync(file, 'utf8')).toBe(saved);
 
-  expect(await run('run ada/runs/ada-mark-2.yaml')).toMatchObject({ code: 1, err: expect.stringMatching(/^Running your .*mark\.ts/) });
+  expect(await run('run ada/runs/ada-mark-2.yaml')).toMatchObject({
+    code: 1,
+    err: expect.stringMatching(/^Running your .*mark\.ts/),
+  });
+
   expect((await run('replay ada/runs/ada-mark-2.yaml')).code).toBe(0);
 });

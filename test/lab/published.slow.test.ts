@@ -25,11 +25,14 @@ test("solutions that share only some code aren't taken for each other", () => {
   const programs = SOLUTIONS['log']!;
   const files = readdirSync('src/kernel').filter((file) => file.endsWith('.ts'));
   const unrelated = files.map((file) => readFileSync(`src/kernel/${file}`, 'utf8'));
-  for (const one of programs)
+  for (const one of programs) {
     for (const other of [...programs.filter((each) => each !== one), unrelated.join('')]) {
       const hashes = new Set(hashSequences(other));
-      expect(fingerprint('log', one).filter((hash) => hashes.has(hash)).length / HASHES_MAX).toBeLessThan(RESEMBLANCE_MIN_PERCENT / 100);
+      expect(fingerprint('log', one).filter((hash) => hashes.has(hash)).length / HASHES_MAX).toBeLessThan(
+        RESEMBLANCE_MIN_PERCENT / 100,
+      );
     }
+  }
 });
 
 test.for(readdirSync('test/lab/independent'))("%s, which was written from the handout alone, isn't flagged", (file) => {

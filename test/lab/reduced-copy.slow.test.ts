@@ -25,7 +25,9 @@ let handedOutBytes = 0;
 const node = (cwd: string, ...words: string[]) => runNode(words, { cwd });
 
 function filesIn(folder: string): string[] {
-  return readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter((path) => statSync(join(folder, path)).isFile());
+  return readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter((path) =>
+    statSync(join(folder, path)).isFile(),
+  );
 }
 
 beforeAll(() => {
@@ -42,7 +44,9 @@ test("a lab's directory is under 10 MB", () => {
 
 test('the copy lacks only pictures, CommonJS, and the offline site, and the published package has them all', () => {
   const kept = new Set(filesIn(copy));
-  const lacking = filesIn(join(project, 'node_modules', 'zablab')).filter((path) => !kept.has(path) && path !== 'dist/cli/.sources');
+  const lacking = filesIn(join(project, 'node_modules', 'zablab')).filter(
+    (path) => !kept.has(path) && path !== 'dist/cli/.sources',
+  );
   const folders = new Set(
     lacking.map((path) => /^(docs\/images|dist\/web\/(?:pictures|without-server)|dist\/cjs)\//.exec(path)?.[1] ?? path),
   );
@@ -74,9 +78,12 @@ test('the copy serves a trace of lab 7 to its page', async () => {
   expect(await (await fetch(new URL(FOLLOWED_FILE, address))).json()).toMatchObject({ text });
 });
 
-test.for(['zablab', 'zablab/gateway', 'zablab/node'])('require("%s") says that the copy has no CommonJS build', (name) => {
-  expect(node(lab, '-e', `require('${name}')`).stderr).toContain('has no CommonJS build. Use `import`');
-});
+test.for(['zablab', 'zablab/gateway', 'zablab/node'])(
+  'require("%s") says that the copy has no CommonJS build',
+  (name) => {
+    expect(node(lab, '-e', `require('${name}')`).stderr).toContain('has no CommonJS build. Use `import`');
+  },
+);
 
 test('an export says that it needs a web server, both when it is made and when it is opened as a file', () => {
   const { status, stdout, stderr } = node(lab, LAUNCHER, 'page', '--out', 'site');
@@ -84,7 +91,10 @@ test('an export says that it needs a web server, both when it is made and when i
   expect(stderr).toContain('no pictures and no offline site');
 
   const root = { textContent: '' };
-  runInNewContext(readFileSync(join(lab, 'site/without-server/page.js'), 'utf8'), { document: { getElementById: () => root } });
+  runInNewContext(readFileSync(join(lab, 'site/without-server/page.js'), 'utf8'), {
+    document: { getElementById: () => root },
+  });
+
   expect(root.textContent).toContain('has no offline site');
 });
 
@@ -94,7 +104,12 @@ test('the copy starts the next lab', () => {
 });
 
 test('.gitignore leaves out the installed packages and the runs, but never the tarball', () => {
-  expect(readFileSync(join(lab, '.gitignore'), 'utf8').split('\n')).toEqual(['node_modules/', 'runs/', `!${TARBALL}`, '']);
+  expect(readFileSync(join(lab, '.gitignore'), 'utf8').split('\n')).toEqual([
+    'node_modules/',
+    'runs/',
+    `!${TARBALL}`,
+    '',
+  ]);
 });
 
 test.for(['.gitignore', TARBALL])('an existing %s is never overwritten', async (name) => {

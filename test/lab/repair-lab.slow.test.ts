@@ -35,7 +35,10 @@ test('an answer that remembers only the latest order fails when an old call arri
     if (last.text === order) return;
     await zk.multi([{ set: '/state/last', data: order, version: last.stat.version }, { create: '/queue/job-', data: order, sequential: true }])`;
   const late = Object.entries(LAB.files).filter(([name]) => name.startsWith('hidden-sweep-4'));
-  const { marks } = await grade(edited(REPAIRED, [[FIXES[2][1], remembersLatest]]), { ...SHORT_LAB, ...Object.fromEntries(late) });
+  const { marks } = await grade(edited(REPAIRED, [[FIXES[2][1], remembersLatest]]), {
+    ...SHORT_LAB,
+    ...Object.fromEntries(late),
+  });
   expect(marks).toMatchObject([
     { points: 30 },
     { points: 0, why: expect.arrayContaining([expect.stringContaining('too much was booked')]) },
@@ -79,12 +82,16 @@ export async function worker(zk) {
 });
 
 test("a failure comes with the student's last prints, but not the lab's own", async () => {
-  const source = edited(STARTER, [["zk.report({ role: 'booking' });", 'for (let i = 1; i <= 7; i++) console.log(i); $&']]);
+  const source = edited(STARTER, [
+    ["zk.report({ role: 'booking' });", 'for (let i = 1; i <= 7; i++) console.log(i); $&'],
+  ]);
   const line = source.split('\n').findIndex((text) => text.includes('console.log')) + 1;
   const shop = `${LAB.files['shop.ts']}\nsetInterval(() => console.log('tick'), 100);`;
   const { marks } = await grade(source, { ...SHORT_LAB, 'shop.ts': shop });
 
-  const printed = [3, 4, 5, 6, 7].map((i) => expect.stringMatching(new RegExp(`^[\\d.]+ s, worker\\d at repair.ts:${line}: ${i}$`)));
+  const printed = [3, 4, 5, 6, 7].map((i) =>
+    expect.stringMatching(new RegExp(`^[\\d.]+ s, worker\\d at repair.ts:${line}: ${i}$`)),
+  );
   expect(marks[0]?.output).toEqual(printed);
 });
 
@@ -94,7 +101,9 @@ test("zkCli's name for the version is pointed out with its line", async () => {
   const { points, marks } = await grade(source);
 
   expect(points).toBe(30);
-  expect(marks[3]?.why).toContain(`Warning for repair.ts:${line}: a Stat has no field "dataVersion". Did you mean version?`);
+  expect(marks[3]?.why).toContain(
+    `Warning for repair.ts:${line}: a Stat has no field "dataVersion". Did you mean version?`,
+  );
 });
 
 test.for([
@@ -124,9 +133,14 @@ test(
         .sort()
         .join(' '),
     ).toBe('lab/session.ts lab/shop.ts lab/starter.ts repair.ts sandbox.d.ts session.ts shop.ts');
+
     expect(readFileSync(join(student, 'repair.ts'), 'utf8')).toBe(STARTER);
     writeFileSync(join(student, 'shop.ts'), 'export function shop(zk) { zk.report({ booked: 9 }); }');
-    expect(await zablab(['lab', 'grade', student, '--lab', lab, '--quiet'])).toMatchObject({ out: 'repair: 0 of 100\n', err: '' });
+    expect(await zablab(['lab', 'grade', student, '--lab', lab, '--quiet'])).toMatchObject({
+      out: 'repair: 0 of 100\n',
+      err: '',
+    });
+
     writeFileSync(join(lab, 'public-0.yaml'), scenario.replace(/ {2}- start: [^]*/, ''));
     expect((await zablab(['lab', 'start', lab, newFolder()])).err).toContain('empty functions pass');
   },

@@ -1,15 +1,21 @@
 // Grading a class makes each run only once, and gives each submission the same points as when it is graded alone.
 
 import { expect, test } from 'vitest';
-import type { SandboxedCode } from '../../src/lab/sandboxed-code.ts';
 import { runHiddenTests, type HiddenRunResults } from '../../src/lab/hidden-runs.ts';
-import { recordCalls, makeRunCache, cachedResult, type CachedRunsByName, type RunCache } from '../../src/lab/run-cache.ts';
-import { SYNC_LAB } from '../../src/lab/sync-lab.ts';
-import { STEP_ORDER_LAB } from '../../src/lab/order-lab.ts';
-import { VOTE_LAB } from '../../src/lab/vote-lab.ts';
 import type { CodeLab } from '../../src/lab/lab.ts';
-import { openSubmission } from '../../src/lab/submission.ts';
+import { STEP_ORDER_LAB } from '../../src/lab/order-lab.ts';
+import {
+  recordCalls,
+  makeRunCache,
+  cachedResult,
+  type CachedRunsByName,
+  type RunCache,
+} from '../../src/lab/run-cache.ts';
 import { loadSandbox } from '../../src/lab/sandbox/sandbox.ts';
+import type { SandboxedCode } from '../../src/lab/sandboxed-code.ts';
+import { openSubmission } from '../../src/lab/submission.ts';
+import { SYNC_LAB } from '../../src/lab/sync-lab.ts';
+import { VOTE_LAB } from '../../src/lab/vote-lab.ts';
 import { sampleOf } from '../support/sample.ts';
 import { solutionOf } from './solutions.ts';
 
@@ -37,7 +43,9 @@ test.for(sampleOf([STEP_ORDER_LAB, VOTE_LAB, SYNC_LAB], 1))(
     const wrong = solutionOf(lab.id, [MISTAKES[lab.id as keyof typeof MISTAKES]]);
     const known = makeRunCache();
     const alone = [right, wrong].map((source) => hiddenRunsOf(lab, source, makeRunCache()));
-    for (const end of ['', '\n// again']) expect([right, wrong].map((source) => hiddenRunsOf(lab, source + end, known))).toEqual(alone);
+    for (const end of ['', '\n// again']) {
+      expect([right, wrong].map((source) => hiddenRunsOf(lab, source + end, known))).toEqual(alone);
+    }
   },
 );
 
@@ -68,6 +76,7 @@ test('submissions that give the same answers share a cached run, and a different
       return code.call('isEven', [2]) === true && code.call('isEven', [3]) === true;
     });
   };
+
   expect([run((n) => n % 2 === 0), run((n) => n === 2), made]).toEqual([false, false, 1]);
   expect([run(() => true), run(() => false), made]).toEqual([true, false, 3]);
   expect([run((n) => n < 4), made]).toEqual([true, 3]);

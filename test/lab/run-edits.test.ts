@@ -11,10 +11,18 @@ import { readPlainOrNull, valueAt } from '../../src/scenario/yaml-text.ts';
 
 const GOAL = readFileSync('docs/labs/00-make-it-happen/public-2-two-leaders.yaml', 'utf8');
 const BUGS = readFileSync('docs/labs/06-find-it-explain-it/starter.yaml', 'utf8');
-const originOf = (source: string) => ({ source, goal: 'b', scenario: insertStudentLines(GOAL, readStudentLines('b', source, 'a.yaml')) });
+const originOf = (source: string) => ({
+  source,
+  goal: 'b',
+  scenario: insertStudentLines(GOAL, readStudentLines('b', source, 'a.yaml')),
+});
 
 test("any edit of lab 0's lines returns, however the answer is laid out", () => {
-  const line = fc.constantFrom<object>({ kill: 's1' }, { partition: [['s3']] }, { alice: 'set /a "$& #1"', async: 'true' });
+  const line = fc.constantFrom<object>(
+    { kill: 's1' },
+    { partition: [['s3']] },
+    { alice: 'set /a "$& #1"', async: 'true' },
+  );
   const layout = fc.constantFrom(
     ' [{ kill: s1 }]',
     '\n- kill: s1\n- wait: 1s',
@@ -45,7 +53,9 @@ test("lab 6's script, setup, and near miss return to their bug", () => {
   expect(applyRunEdit(origin, scenario.replace('create /a', 'create /c'))).toBe(BUGS.replace('create /a', 'create /c'));
 
   const larger = `ensemble: { servers: 5 }\n${scenario.replace('alice', 'bob')}`;
-  expect(readPlainOrNull(scenarioForBugAnswer('bug-1', applyRunEdit(origin, larger)!, 'find.yaml'))).toEqual(readPlainOrNull(larger));
+  expect(readPlainOrNull(scenarioForBugAnswer('bug-1', applyRunEdit(origin, larger)!, 'find.yaml'))).toEqual(
+    readPlainOrNull(larger),
+  );
 
   const nearMiss = scenario.replace('bug-1', 'bug-1, near miss');
   const source = applyRunEdit({ ...origin, scenario: nearMiss }, nearMiss.replace('create /a', 'create /c'));
@@ -60,15 +70,21 @@ test.for(['  ', '    '])("an edit of lab 6's setup leaves every other line alone
   const without = scenario.replace(/^clients:.*\n(?: .*\n)*/m, '');
 
   expect(applyRunEdit(origin, without)).toBe(source.replace(clients, ''));
-  expect(applyRunEdit(origin, `clients: [bob]\n${without}`)).toBe(source.replace(clients, `${indent}clients:\n${indent}  - bob\n`));
+  expect(applyRunEdit(origin, `clients: [bob]\n${without}`)).toBe(
+    source.replace(clients, `${indent}clients:\n${indent}  - bob\n`),
+  );
+
   expect(applyRunEdit(origin, `ensemble: { servers: 5 }\n${scenario}`)).toBe(
     source.replace('\nbug-2:', `${indent}ensemble:\n${indent}  servers: 5\n\nbug-2:`),
   );
+
   expect(listUnreturnedKeys(origin, `about: Mine\nclients: [bob]\n${without}`)).toEqual(['about']);
 });
 
 test("an edit of a scenario's code returns", () => {
   const source = '// one\nconst a = 1;\n';
   const scenario = embedStudentCode(GOAL, 'a.yaml', { id: 'vote' }, source);
-  expect(applyRunEdit({ source, scenario, goal: null }, scenario.replace('a = 1', 'a = 2'))).toBe('// one\nconst a = 2;\n');
+  expect(applyRunEdit({ source, scenario, goal: null }, scenario.replace('a = 1', 'a = 2'))).toBe(
+    '// one\nconst a = 2;\n',
+  );
 });

@@ -1,4 +1,5 @@
-// Submitted code runs in a sandbox. It has no access to the outside and is always terminated. Its errors are reported with their place.
+// Submitted code runs in a sandbox. It has no access to the outside and is always terminated. Its errors are reported
+// with their place.
 
 import { expect, test } from 'vitest';
 import { loadSandbox } from '../../src/lab/sandbox/sandbox.ts';
@@ -53,6 +54,7 @@ test('a program can wait for the first of two watches and a timer', () => {
   expect(code.drive('f', ['me'], answers)).toEqual({ is: 'waiting', paths: ['/a', '/b'], ms: 50 });
   expect(code.drive('f', ['me'], [...answers, { value: '/b' }])).toEqual({ is: 'done', value: '/b' });
   expect(code.drive('f', ['me'], [...answers, { value: '' }])).toEqual({ is: 'done', value: 'late' });
+
   // A failed call must not leave a watch behind.
   expect(code.drive('f', ['me'], [{ error: 'CONNECTIONLOSS' }, { value: null }])).toMatchObject({ paths: ['/b'] });
   code.close();

@@ -9,12 +9,12 @@ import { scenarioForBugAnswer } from '../../src/lab/find-lab.ts';
 import { loadSandbox } from '../../src/lab/sandbox/sandbox.ts';
 import { loadSealedBug, sealBug } from '../../src/lab/sealed-bug.ts';
 import { customMutationName } from '../../src/mutations/custom-mutations.ts';
+import { chooseBranch } from '../../web/worker/branches.ts';
 import { compareWith } from '../../web/worker/compare.ts';
 import { runAgain } from '../../web/worker/counterpart.ts';
 import { openSession } from '../../web/worker/perform-action.ts';
 import { protocolAt } from '../../web/worker/protocol/steps.ts';
 import { moveTo } from '../../web/worker/seek.ts';
-import { chooseBranch } from '../../web/worker/branches.ts';
 import { zablab } from '../support/command-line.ts';
 import { newFolder } from '../support/folder.ts';
 import { sampleOf } from '../support/sample.ts';
@@ -56,8 +56,10 @@ test.for(IDS)('`explain`, `run`, and `report` keep the rule of %s', async (id) =
     expect(text).toContain('This bug is sealed');
     expect(text + (await outputOf('explain', id, answer, '--json'))).not.toMatch(RULE);
   }
+
   const report = newFolder();
   expect(await outputOf('report', id, HARMLESS, '--out', report)).not.toMatch(RULE);
+
   // With or without a bug, an event in the trace names the plan that it belongs to.
   const read = (name: string): string => readFileSync(join(report, name), 'utf8').replaceAll(/"plan":"\w+"/g, '');
   expect(readdirSync(report).filter((name) => RULE.test(read(name)))).toEqual([]);
@@ -65,11 +67,23 @@ test.for(IDS)('`explain`, `run`, and `report` keep the rule of %s', async (id) =
 });
 
 test('`explain` shows the rule once the bug violates an invariant', async () => {
-  expect(await outputOf('explain', 'fsync-of-nothing', solutionOf('fsync-of-nothing'))).toContain('snapshot, fsync, append-synced');
+  expect(await outputOf('explain', 'fsync-of-nothing', solutionOf('fsync-of-nothing'))).toContain(
+    'snapshot, fsync, append-synced',
+  );
 });
 
 test("a hunt that finds nothing doesn't name the rule", async () => {
-  const text = await outputOf('hunt', 'cuts-too-little', HARMLESS, '--seeds', '1..1', '--property', 'I-EPH', '--jobs', '1');
+  const text = await outputOf(
+    'hunt',
+    'cuts-too-little',
+    HARMLESS,
+    '--seeds',
+    '1..1',
+    '--property',
+    'I-EPH',
+    '--jobs',
+    '1',
+  );
   expect(text).toContain('found nothing');
   expect(text).not.toMatch(RULE);
 });
@@ -91,7 +105,11 @@ test('the Protocol tab shows the broken condition only after the bug has violate
     while (!view.isDone) view = protocolAt(session);
     return view;
   };
-  for (const answer of [HARMLESS, UNRELATED]) expect(protocolOf(answer)).toMatchObject({ isSealed: true, firings: [], end: null });
+
+  for (const answer of [HARMLESS, UNRELATED]) {
+    expect(protocolOf(answer)).toMatchObject({ isSealed: true, firings: [], end: null });
+  }
+
   expect(protocolOf(solutionOf(id))).toMatchObject({ end: { type: 'broken' } });
 });
 
@@ -106,6 +124,10 @@ test('Compare shows the differences from the fix only after a violation', () => 
     chooseBranch(session, 1);
     return [...views, compareWith(session, { branch: 0, since: null })];
   };
-  for (const view of compare(HARMLESS)) expect(view).toMatchObject({ isSealed: true, headline: null, first: null, narration: [] });
+
+  for (const view of compare(HARMLESS)) {
+    expect(view).toMatchObject({ isSealed: true, headline: null, first: null, narration: [] });
+  }
+
   expect(compare(solutionOf(id)).map((view) => view?.headline ?? null)).not.toContain(null);
 });

@@ -2,14 +2,14 @@
 
 import { expect, test } from 'vitest';
 import { ROUND_RUNS } from '../../src/lab/hidden-settings.ts';
-import { FIXED_SCENARIOS, sweepRequests } from '../../src/lab/lock/hidden-scenarios.ts';
+import type { HiddenRunSetting } from '../../src/lab/lab.ts';
 import { LOCK_LAB } from '../../src/lab/lock-lab.ts';
+import { FIXED_SCENARIOS, sweepRequests } from '../../src/lab/lock/hidden-scenarios.ts';
 import { passesWithRecipe } from '../../src/lab/lock/judge.ts';
 import { loadSandbox } from '../../src/lab/sandbox/sandbox.ts';
 import { openSubmission } from '../../src/lab/submission.ts';
 import { SYNC_LAB } from '../../src/lab/sync-lab.ts';
 import { VOTE_LAB } from '../../src/lab/vote-lab.ts';
-import type { HiddenRunSetting } from '../../src/lab/lab.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { runToEnd } from '../../src/simulation/result.ts';
 import { openRun } from '../../src/simulation/run-scenario.ts';
@@ -20,10 +20,13 @@ const SEEDS = Array.from({ length: repeats(8, 1) }, (_, i) => 2 ** 39 + i);
 const textsOf = (grounds: readonly HiddenRunSetting[]): string[] =>
   grounds.flatMap((ground) => (typeof ground === 'function' ? SEEDS.map((seed) => ground(seed)) : []));
 
-test.for([VOTE_LAB, SYNC_LAB])("lab $number: practice meets every situation, and ZooKeeper's code passes it", ({ grounds }) => {
-  expect(grounds.length).toBeLessThanOrEqual(ROUND_RUNS);
-  expect(textsOf(grounds).filter((text) => !runToEnd(openRun(parseScenario(text, 'hidden.yaml'))).ok)).toEqual([]);
-});
+test.for([VOTE_LAB, SYNC_LAB])(
+  "lab $number: practice meets every situation, and ZooKeeper's code passes it",
+  ({ grounds }) => {
+    expect(grounds.length).toBeLessThanOrEqual(ROUND_RUNS);
+    expect(textsOf(grounds).filter((text) => !runToEnd(openRun(parseScenario(text, 'hidden.yaml'))).ok)).toEqual([]);
+  },
+);
 
 test("lab 4: ZooKeeper's recipe passes every run with a lagging server", async () => {
   const source = solutionOf('lock');

@@ -1,4 +1,5 @@
-// Lab solutions as students might write them: the starter with other functions. The reference solutions are not part of the package.
+// Lab solutions as students might write them: the starter with other functions. The reference solutions are not part of
+// the package.
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -23,12 +24,21 @@ export function solutionOf(lab: string, edits: Edited = []): string {
 
 export async function gradeOf(id: string, source: string, seeds: number, seed = 0): Promise<Grade> {
   const lab = requireLab(id, 'test');
-  return gradeInSandbox({ lab: id, source, file: submissionFileName(lab), scenarios: scenarioFiles(lab.files, 'public'), seed, seeds });
+  return gradeInSandbox({
+    lab: id,
+    source,
+    file: submissionFileName(lab),
+    scenarios: scenarioFiles(lab.files, 'public'),
+    seed,
+    seeds,
+  });
 }
 
 /** The first seed whose hidden run has `name` in its scenario. */
 export function seedOfRun({ grounds }: CodeLab, name: string): number {
-  const seed = grounds.findIndex((ground) => typeof ground === 'function' && ground(0).replaceAll(/\s+/g, ' ').includes(name));
+  const seed = grounds.findIndex(
+    (ground) => typeof ground === 'function' && ground(0).replaceAll(/\s+/g, ' ').includes(name),
+  );
   if (seed === -1) throw new Error(`no hidden run is called ${name}`);
   return seed;
 }

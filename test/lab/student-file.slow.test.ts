@@ -17,7 +17,11 @@ const NO_QUORUM = solutionOf('vote', [['> voters.length / 2', '> voters.length']
 const SCRIPT = 'studentFile: ../vote.ts\nscript: [{ until: all serving, within: 1s }]\n';
 
 /** Returns the paths of a scenario in `runs`, and of the file that it names. */
-function makeLabFolder(text: string, source: string | Uint8Array | null, name = 'vote.ts'): { scenario: string; file: string } {
+function makeLabFolder(
+  text: string,
+  source: string | Uint8Array | null,
+  name = 'vote.ts',
+): { scenario: string; file: string } {
   const folder = newFolder();
   const [scenario, file] = [join(folder, 'runs', 'a.yaml'), join(folder, name)];
   mkdirSync(join(folder, 'runs'));
@@ -43,17 +47,27 @@ test("lab 4's starter fails its first public scenario", async () => {
 test('a saved run uses the named file, and its own code once that file is gone', async () => {
   const { scenario, file } = makeLabFolder(embedStudentCode(SCRIPT, 'a.yaml', { id: 'vote' }, NO_QUORUM), CORRECT);
   const edited = await zablab(['run', scenario]);
-  expect([edited.code, edited.out]).toEqual([0, expect.stringContaining('preset fixed, your voteBeats and containsQuorum')]);
+  expect([edited.code, edited.out]).toEqual([
+    0,
+    expect.stringContaining('preset fixed, your voteBeats and containsQuorum'),
+  ]);
+
   expect(edited.out).not.toMatch(/vote@|--bug/);
 
   rmSync(file);
   const shared = await zablab(['run', scenario, '--quiet']);
-  expect([shared.code, shared.err]).toEqual([1, expect.stringMatching(/^Running the code that is saved .*\(\.\.\/vote\.ts\)/)]);
+  expect([shared.code, shared.err]).toEqual([
+    1,
+    expect.stringMatching(/^Running the code that is saved .*\(\.\.\/vote\.ts\)/),
+  ]);
 });
 
 test("the output says when ZooKeeper's code runs instead, and doesn't name a file that a flag overrides", async () => {
   expect((await zablab(['run', makeLabFolder(SCRIPT, null).scenario])).err).toContain("Running ZooKeeper's own code");
-  expect(await zablab(['run', makeLabFolder(SCRIPT, NO_QUORUM).scenario, '--bug', 'none'])).toMatchObject({ code: 0, err: '' });
+  expect(await zablab(['run', makeLabFolder(SCRIPT, NO_QUORUM).scenario, '--bug', 'none'])).toMatchObject({
+    code: 0,
+    err: '',
+  });
 });
 
 test.for([
@@ -74,8 +88,9 @@ test('the same file gives the same scenario in any encoding, and that scenario n
   const expected = await readText(makeLabFolder(SCRIPT, CORRECT).scenario);
   expect(expected).not.toContain('studentFile');
 
-  for (const source of [windows, Buffer.from(windows, 'utf16le')])
+  for (const source of [windows, Buffer.from(windows, 'utf16le')]) {
     expect(await readText(makeLabFolder(SCRIPT, source).scenario)).toBe(expected);
+  }
 });
 
 test.for<[problem: string, text: string, source: string | Uint8Array, message: RegExp]>([
@@ -101,7 +116,11 @@ test("an application gets the student's file with its new imports, and keeps the
   const { scenario, file } = makeLabFolder(text, edited, 'queue.ts');
   for (const name of ['user.ts', 'extra.ts']) writeFileSync(join(file, '..', name), program['queue.ts']);
 
-  expect(readProgramFiles(await readText(scenario))).toEqual({ ...program, 'queue.ts': edited, 'extra.ts': program['queue.ts'] });
+  expect(readProgramFiles(await readText(scenario))).toEqual({
+    ...program,
+    'queue.ts': edited,
+    'extra.ts': program['queue.ts'],
+  });
 });
 
 test("saving the student's file counts as a change of a followed scenario", () => {

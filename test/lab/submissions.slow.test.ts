@@ -1,7 +1,15 @@
 // Nobody in a class directory is dropped silently, whatever a download or a file system has put there.
 
 import { execFileSync } from 'node:child_process';
-import { appendFileSync, mkdirSync, readdirSync, readFileSync, symlinkSync, truncateSync, writeFileSync } from 'node:fs';
+import {
+  appendFileSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  symlinkSync,
+  truncateSync,
+  writeFileSync,
+} from 'node:fs';
 import { dirname, join } from 'node:path';
 import fc from 'fast-check';
 import { zipSync } from 'fflate';
@@ -44,20 +52,25 @@ const GRADED: Readonly<Record<string, Kind>> = {
   resubmitted: (at, name) => put(at, { [`${name}_vote-1.ts`]: name }),
   renamed: (at, name) => put(at, { [`${name}/Vote (2).ts.txt`]: name }),
   project: (at, name) => put(at, { [`${name}/src/vote.ts`]: name, [`${name}/test/check.ts`]: '' }),
-  versions: (at, name) => put(at, { [`${name}/src/vote.ts`]: name, [`${name}/old/v1/vote.ts`]: '', [`${name}/foo/bar/vote.ts`]: '' }),
+  versions: (at, name) =>
+    put(at, { [`${name}/src/vote.ts`]: name, [`${name}/old/v1/vote.ts`]: '', [`${name}/foo/bar/vote.ts`]: '' }),
   zip: (at, name) => put(at, { [`${name}.zip`]: zip({ 'lab 1/vote.ts': name, '__MACOSX/lab 1/._vote.ts': '' }) }),
-  untidy: (at, name) => put(at, { [`${name}/vote.ts`]: name, [`${name}/monday/vote.ts`]: '', [`${name}/friday/vote.ts`]: '' }),
+  untidy: (at, name) =>
+    put(at, { [`${name}/vote.ts`]: name, [`${name}/monday/vote.ts`]: '', [`${name}/friday/vote.ts`]: '' }),
   'untidy and nested': (at, name) => put(at, { [`${name}/monday/vote.ts`]: name, [`${name}/friday/src/vote.ts`]: '' }),
-  'three zips': (at, name) => put(at, { [`${name}.zip`]: zip({ 'b.zip': zip({ 'c.zip': zip({ 'vote.ts': name }) }) }) }),
+  'three zips': (at, name) =>
+    put(at, { [`${name}.zip`]: zip({ 'b.zip': zip({ 'c.zip': zip({ 'vote.ts': name }) }) }) }),
   'zip from Windows': (at, name) => put(at, { [`${name}/work.ZIP`]: zip({ 'lab\\vote.ts': name }) }),
-  'zip and its contents': (at, name) => put(at, { [`${name}.zip`]: zip({ 'vote.ts': 'old' }), [`${name}/vote.ts`]: name }),
+  'zip and its contents': (at, name) =>
+    put(at, { [`${name}.zip`]: zip({ 'vote.ts': 'old' }), [`${name}/vote.ts`]: name }),
   moodle: (at, name) =>
     put(at, {
       [`${name}_${parseInt(name.slice(1), 10)}_assignsubmission_file/vote.ts`]: name,
       [`${name}_${parseInt(name.slice(1), 10)}_assignsubmission_onlinetext/onlinetext.html`]: '',
     }),
   'linked directory': (at, name) => symlinkSync(put(newFolder(), { 'vote.ts': name }), join(at, name)),
-  'Latin-1 name': (at, name) => writeFileSync(Buffer.concat([Buffer.from(at), Buffer.from(`/${name}\xfc_vote.ts`, 'latin1')]), name),
+  'Latin-1 name': (at, name) =>
+    writeFileSync(Buffer.concat([Buffer.from(at), Buffer.from(`/${name}\xfc_vote.ts`, 'latin1')]), name),
   'hidden directory': (at, name) => put(at, { [`.${name}/vote.ts`]: name }),
 };
 
@@ -78,7 +91,8 @@ const REPORTED: Readonly<Record<string, Kind>> = {
   'truncated zip': (at, name) => put(at, { [`${name}.zip`]: zip({ 'vote.ts': name }).subarray(0, 50) }),
   'encrypted zip': (at, name) => put(at, { [`${name}.zip`]: withHeader(zip({ 'vote.ts': name }), 8, 1) }),
   'zip with a wrong checksum': (at, name) => put(at, { [`${name}.zip`]: withHeader(zip({ 'vote.ts': name }), 16, 7) }),
-  'zip with a wrong size': (at, name) => put(at, { [`${name}.zip`]: withHeader(zip({ 'vote.ts': name.repeat(99) }), 24, 3) }),
+  'zip with a wrong size': (at, name) =>
+    put(at, { [`${name}.zip`]: withHeader(zip({ 'vote.ts': name.repeat(99) }), 24, 3) }),
   'zip with a large file': (at, name) => put(at, { [`${name}.zip`]: withHeader(zip({ 'vote.ts': name }), 26, 999) }),
   'zip that leads out': (at, name) => put(at, { [`${name}.zip`]: zip({ '../other/vote.ts': name }) }),
   'zips in zips': (at, name) =>
@@ -88,7 +102,10 @@ const REPORTED: Readonly<Record<string, Kind>> = {
 const KINDS = { ...GRADED, ...REPORTED };
 
 test('every student of a generated class is graded once with their own file, or else reported', () => {
-  const student = fc.tuple(fc.constantFrom(...Object.keys(KINDS)), fc.constantFrom('', ' Li', 'müller', "-o'b", '\n', '_2'));
+  const student = fc.tuple(
+    fc.constantFrom(...Object.keys(KINDS)),
+    fc.constantFrom('', ' Li', 'müller', "-o'b", '\n', '_2'),
+  );
   fc.assert(
     fc.property(fc.array(student, { minLength: 1, maxLength: 6 }), fc.boolean(), (students, hasStray) => {
       const folder = put(newFolder(), { '.DS_Store': '', ...(hasStray ? { 'vote.ts': 'stray' } : {}) });
@@ -98,12 +115,18 @@ test('every student of a generated class is graded once with their own file, or 
       const reported = [...missing.map((each) => each.student), ...skipped.map(({ file }) => file)].join();
       for (const [i, name] of names.entries()) {
         const isGraded = students[i]![0] in GRADED;
-        expect(submitted.filter((each) => each.student.includes(name)).map(({ source }) => source)).toEqual(isGraded ? [name] : []);
+        expect(submitted.filter((each) => each.student.includes(name)).map(({ source }) => source)).toEqual(
+          isGraded ? [name] : [],
+        );
+
         const isMissing = missing.some((each) => each.student.includes(name));
         if (isGraded) expect(isMissing).toBe(false);
         else expect(reported).toContain(name);
-        if (!isGraded && students[i]![0] !== 'hidden' && students.some(([kind]) => kind in GRADED)) expect(isMissing).toBe(true);
+        if (!isGraded && students[i]![0] !== 'hidden' && students.some(([kind]) => kind in GRADED)) {
+          expect(isMissing).toBe(true);
+        }
       }
+
       expect(readdirSync(folder)).toEqual(before);
     }),
     { numRuns: 120 },
@@ -122,12 +145,13 @@ test('other versions of the file are named, but what `lab start` made is not', (
     'runs/a-vote-1.yaml',
   ];
   const folder = put(newFolder(), Object.fromEntries(files.map((file) => [`ann/${file}`, ''])));
-  for (const path of [folder, join(folder, 'ann')])
+  for (const path of [folder, join(folder, 'ann')]) {
     expect(collect(path)).toMatchObject({
       submitted: [{ student: 'ann', file: join(folder, 'ann/vote.ts') }],
       missing: [],
       skipped: [{ file: join(folder, 'ann/vote (1).ts') }, { file: join(folder, 'ann/vote_final.ts') }],
     });
+  }
 });
 
 test("a program's helper isn't a student, but a program beside a stray starter is", () => {
@@ -141,27 +165,50 @@ test("a program's helper isn't a student, but a program beside a stray starter i
 
 test("Moodle's download is graded as it is, with one row per participant and commands that can be pasted", async () => {
   const download = zip({
-    "Zoë O'B_12_assignsubmission_file/lab.zip": zip({ 'vote.ts': 'export const voteBeats = () => false, containsQuorum = () => false;' }),
+    "Zoë O'B_12_assignsubmission_file/lab.zip": zip({
+      'vote.ts': 'export const voteBeats = () => false, containsQuorum = () => false;',
+    }),
     "Zoë O'B_12_assignsubmission_onlinetext/onlinetext.html": '',
     'Ben_13_assignsubmission_file/voting.ts': '',
   });
+
   const at = put(newFolder(), { 'all.zip': download });
   const files = ['--csv', join(at, 'g.csv'), '--moodle', join(at, 'm.csv'), '--out', at];
-  const { code, out } = await zablab(['lab', 'grade', join(at, 'all.zip'), '--lab', 'vote', '--runs', '1', '--jobs', '1', ...files]);
+  const { code, out } = await zablab([
+    'lab',
+    'grade',
+    join(at, 'all.zip'),
+    '--lab',
+    'vote',
+    '--runs',
+    '1',
+    '--jobs',
+    '1',
+    ...files,
+  ]);
+
   const firstCells = (file: string) => readFileSync(join(at, file), 'utf8').match(/^[^,\n]+/gm);
   expect([code, firstCells('g.csv'), firstCells('m.csv')]).toEqual([
     1,
     ['student', "Zoë O'B", 'Ben'],
     ['Identifier', 'Participant 12', 'Participant 13'],
   ]);
+
   const [, quoted] = /zablab run (.*)/.exec(out) ?? [];
   expect(execFileSync('sh', ['-c', `cat ${quoted}`], { encoding: 'utf8' })).toContain('voteBeats');
 });
 
-test.for(['README.md', 'roster.csv', 'syllabus.pdf', 'grade.sh', 'Makefile'])('%s beside the students is skipped by name', (name) => {
-  const folder = put(newFolder(), { 'ann/vote.ts': '', [name]: '' });
-  expect(collect(folder)).toMatchObject({ submitted: [{ student: 'ann' }], missing: [], skipped: [{ file: join(folder, name) }] });
-});
+test.for(['README.md', 'roster.csv', 'syllabus.pdf', 'grade.sh', 'Makefile'])(
+  '%s beside the students is skipped by name',
+  (name) => {
+    const folder = put(newFolder(), { 'ann/vote.ts': '', [name]: '' });
+    expect(collect(folder)).toMatchObject({
+      submitted: [{ student: 'ann' }],
+      missing: [],
+      skipped: [{ file: join(folder, name) }],
+    });
+  },
+);
 
 test('--excel starts the CSV with a byte order mark', async () => {
   const at = put(newFolder(), { 'ann/vote.ts': '' });
@@ -183,17 +230,29 @@ function wrap(files: Files, name: string): Files {
 }
 
 test('a class has the same students however it is zipped, nested, or divided into sections', () => {
-  const wrappers = fc.array(fc.constantFrom('class', 'class.zip', 'lab1', 'Fall 2026', 'download.zip'), { maxLength: 3 });
-  const sections = fc.array(fc.array(fc.constantFrom(...LAYOUTS), { minLength: 2, maxLength: 3 }), { minLength: 1, maxLength: 3 });
+  const wrappers = fc.array(fc.constantFrom('class', 'class.zip', 'lab1', 'Fall 2026', 'download.zip'), {
+    maxLength: 3,
+  });
+  const sections = fc.array(fc.array(fc.constantFrom(...LAYOUTS), { minLength: 2, maxLength: 3 }), {
+    minLength: 1,
+    maxLength: 3,
+  });
   fc.assert(
     fc.property(sections, wrappers, fc.constantFrom('ann', '', 'submission_', 'vote-x'), (layouts, around, prefix) => {
       const entries = layouts.flatMap((each, i) =>
         each.flatMap((layout, j) => Object.entries(wrap(layout(`${prefix}${i}${j}`), `section ${i}`))),
       );
-      const files = around.reduce((inner: Files, name) => wrap({ ...inner, 'README.md': '' }, name), Object.fromEntries(entries));
+      const files = around.reduce(
+        (inner: Files, name) => wrap({ ...inner, 'README.md': '' }, name),
+        Object.fromEntries(entries),
+      );
+
       const { submitted, missing } = collect(put(newFolder(), files));
       const names = layouts.flatMap((each, i) => each.map((_, j) => `${prefix}${i}${j}`));
-      expect(submitted.map(({ student, source }) => `${student}=${source}`).sort()).toEqual(names.map((name) => `${name}=${name}`));
+      expect(submitted.map(({ student, source }) => `${student}=${source}`).sort()).toEqual(
+        names.map((name) => `${name}=${name}`),
+      );
+
       expect(missing).toEqual([]);
     }),
     { numRuns: 60 },
@@ -201,15 +260,24 @@ test('a class has the same students however it is zipped, nested, or divided int
 });
 
 test("an entry with a class's name is never graded as one, and namesakes stay apart", () => {
-  const classOf = (...paths: string[]) => collect(put(newFolder(), Object.fromEntries(paths.map((path) => [path, '']))));
+  const classOf = (...paths: string[]) =>
+    collect(put(newFolder(), Object.fromEntries(paths.map((path) => [path, '']))));
   expect(classOf('ann/vote.ts', 'late/ben/vote.ts', 'late/cy/src/vote.ts')).toMatchObject({
     submitted: [{ student: 'ann' }, { student: 'ben' }, { student: 'cy' }],
     missing: [],
   });
-  expect(classOf('all/ann/vote.ts', 'all/ben/voting.ts')).toMatchObject({ submitted: [{ student: 'ann' }], missing: [{ student: 'ben' }] });
+
+  expect(classOf('all/ann/vote.ts', 'all/ben/voting.ts')).toMatchObject({
+    submitted: [{ student: 'ann' }],
+    missing: [{ student: 'ben' }],
+  });
+
   const handout = classOf('ann/vote.ts', 'ann/package.json', 'ann/monday/vote.ts', 'ann/friday/vote.ts');
   expect(handout).toMatchObject({ submitted: [{ student: 'ann' }], unclear: [] });
-  expect(classOf('cs1/ann/vote.ts', 'cs1/ben/voting.ts').unclear).toMatchObject([{ student: 'cs1', found: ['ann', 'ben'] }]);
+  expect(classOf('cs1/ann/vote.ts', 'cs1/ben/voting.ts').unclear).toMatchObject([
+    { student: 'cs1', found: ['ann', 'ben'] },
+  ]);
+
   expect(classOf('class/test1/vote.ts', 'class/test2/src/vote.ts').unclear).toHaveLength(1);
   const { submitted } = classOf('am/li/vote.ts', 'am/bo/vote.ts', 'pm/li/vote.ts', 'pm/cy/vote.ts');
   expect(submitted.map(({ student }) => student)).toEqual(['bo', 'li (am)', 'cy', 'li (pm)']);
@@ -220,35 +288,64 @@ test('whatever a class is named, each student is graded, at once or by following
     minLength: 1,
     maxLength: 3,
   });
+
   const layouts = fc.array(fc.constantFrom(...LAYOUTS), { minLength: 2, maxLength: 5 });
   const stray = fc.constantFrom<Files>({}, { 'vote.ts': '' }, { 'zoe/vote.ts': '' }, { 'roster.csv': '' });
   const follow = (path: string): string[] => {
     const { submitted, unclear } = collect(path);
-    return [...submitted.map(({ student, source }) => `${student}=${source}`), ...unclear.flatMap(({ directory }) => follow(directory))];
+    return [
+      ...submitted.map(({ student, source }) => `${student}=${source}`),
+      ...unclear.flatMap(({ directory }) => follow(directory)),
+    ];
   };
+
   fc.assert(
     fc.property(layouts, wrappers, stray, (students, around, beside) => {
       const inner = Object.fromEntries(students.flatMap((layout, i) => Object.entries(layout(`kim${i}`))));
       const files = around.reduce((each: Files, name) => ({ ...wrap(each, name), ...beside }), inner);
-      expect(follow(put(newFolder(), files))).toEqual(expect.arrayContaining(students.map((_, i) => `kim${i}=kim${i}`)));
+      expect(follow(put(newFolder(), files))).toEqual(
+        expect.arrayContaining(students.map((_, i) => `kim${i}=kim${i}`)),
+      );
     }),
     { numRuns: 150 },
   );
 });
 
 test("one student's least deep file is graded as in 0.4.0, however many copies there are, and usual names cause no warning", () => {
-  const usual = ['old/v1/vote.ts', 'hw1/src/vote.ts', 'backup/2026-01-02/vote.ts', 'first_vote.ts', 'wip-vote.ts', 'utils/print.ts'];
-  const odd = ['monday/x/vote.ts', 'friday/src/vote.ts', 'a/b/vote.ts', 'oops_vote.ts', 'at_1201_0900_vote.ts', 'at_1202_0900_vote.ts'];
+  const usual = [
+    'old/v1/vote.ts',
+    'hw1/src/vote.ts',
+    'backup/2026-01-02/vote.ts',
+    'first_vote.ts',
+    'wip-vote.ts',
+    'utils/print.ts',
+  ];
+  const odd = [
+    'monday/x/vote.ts',
+    'friday/src/vote.ts',
+    'a/b/vote.ts',
+    'oops_vote.ts',
+    'at_1201_0900_vote.ts',
+    'at_1202_0900_vote.ts',
+  ];
   fc.assert(
-    fc.property(fc.constantFrom('vote.ts', 'src/vote.ts', 'election/vote.ts'), fc.subarray(usual), fc.subarray(odd), (own, some, more) => {
-      const files = Object.fromEntries([own, ...some, ...more].map((path) => [`ann/${path}`, path]));
-      const archive = join(put(newFolder(), wrap(files, 'ann.zip')), 'ann.zip');
-      for (const path of [archive, put(newFolder(), files), put(newFolder(), { ...files, 'ben/vote.ts': '' })]) {
-        const { submitted, missing, unclear } = collect(path);
-        expect([submitted.filter(({ student }) => student !== 'ben'), missing]).toMatchObject([[{ student: 'ann', source: own }], []]);
-        if (more.length === 0) expect(unclear).toEqual([]);
-      }
-    }),
+    fc.property(
+      fc.constantFrom('vote.ts', 'src/vote.ts', 'election/vote.ts'),
+      fc.subarray(usual),
+      fc.subarray(odd),
+      (own, some, more) => {
+        const files = Object.fromEntries([own, ...some, ...more].map((path) => [`ann/${path}`, path]));
+        const archive = join(put(newFolder(), wrap(files, 'ann.zip')), 'ann.zip');
+        for (const path of [archive, put(newFolder(), files), put(newFolder(), { ...files, 'ben/vote.ts': '' })]) {
+          const { submitted, missing, unclear } = collect(path);
+          expect([submitted.filter(({ student }) => student !== 'ben'), missing]).toMatchObject([
+            [{ student: 'ann', source: own }],
+            [],
+          ]);
+          if (more.length === 0) expect(unclear).toEqual([]);
+        }
+      },
+    ),
     { numRuns: 50 },
   );
 });
@@ -259,7 +356,10 @@ test('what may be a class fails if another student would lose points, and the su
   const grade = (path: string) => zablab(['lab', 'grade', path, '--runs', '1', '--jobs', '1', '--quiet']);
   const { code, out, err } = await grade(join(at, 'cs1.zip'));
   expect([code, out]).toEqual([1, expect.stringMatching(/^vote: 100 of 100 \(partial grade.*\n$/)]);
-  expect(await grade(/zablab lab grade (.*)/.exec(err)![1]!)).toMatchObject({ code: 1, out: expect.stringContaining('2 graded, 1 with') });
+  expect(await grade(/zablab lab grade (.*)/.exec(err)![1]!)).toMatchObject({
+    code: 1,
+    out: expect.stringContaining('2 graded, 1 with'),
+  });
 });
 
 test.for(['repair.ts', 'lib/repair.ts', 'Repair-2.ts'])(
@@ -279,7 +379,11 @@ test('drafts, ties, deep backups, and helpers have the same results as in 0.4.0'
   const drafts = { 'vote.ts': 'a', 'drafts/first_vote.ts': '', 'drafts/second_vote.ts': '' };
   expect(collect(put(newFolder(), drafts))).toMatchObject({ submitted: [{ source: 'a' }], missing: [] });
   const tie = { 'ann/a/vote.ts': '', 'ann/b/vote.ts': '', 'ben/vote.ts': '' };
-  expect(collect(put(newFolder(), tie))).toMatchObject({ submitted: [{ student: 'ben' }], missing: [{ student: 'ann' }] });
+  expect(collect(put(newFolder(), tie))).toMatchObject({
+    submitted: [{ student: 'ben' }],
+    missing: [{ student: 'ann' }],
+  });
+
   const backup = wrap(wrap({ 'lab/src/vote.ts': 'a', 'old.zip': zip({ 'vote.ts': '' }) }, 'ann.zip'), 'all.zip');
   expect(collect(join(put(newFolder(), backup), 'all.zip')).submitted).toMatchObject([{ source: 'a' }]);
   const labs = [requireLab('repair', 'test'), ...LABS.log];
@@ -296,21 +400,31 @@ test('an archive of 5 GB in the ZIP64 format is read without loading it', () => 
   const records = Buffer.alloc(56 + 20);
   records.write('PK\x06\x06', 0, 'latin1');
   records.write('PK\x06\x07', 56, 'latin1');
-  for (const [at, value] of Object.entries({ 32: 2, 40: directory.length, 48: 5e9, 64: 5e9 + directory.length }))
+  for (const [at, value] of Object.entries({ 32: 2, 40: directory.length, 48: 5e9, 64: 5e9 + directory.length })) {
     records.writeBigUInt64LE(BigInt(value), Number(at));
+  }
+
   const file = join(put(newFolder(), { 'all.zip': small.subarray(0, start) }), 'all.zip');
   truncateSync(file, 5e9); // a sparse file takes no space
   appendFileSync(file, Buffer.concat([directory, records, small.subarray(-22)]));
   expect(collect(file).submitted.map(({ source }) => source)).toEqual(['a', 'b']);
 });
 
-test.for(['vote.ts', 'src/vote.ts'])("a student's %s passes beside copies with odd names, with a warning", async (own) => {
-  const at = put(newFolder(), { [`ann/${own}`]: solutionOf('vote'), 'ann/monday/x/vote.ts': '', 'ann/friday/x/vote.ts': '' });
-  const junit = join(newFolder(), 'grades.xml');
-  const { code, err } = await zablab(['lab', 'grade', at, '--runs', '1', '--jobs', '1', '--junit', junit]);
-  expect([code, err]).toEqual([0, expect.stringContaining('may hold several students')]);
-  expect(readFileSync(junit, 'utf8')).not.toContain('<failure');
-});
+test.for(['vote.ts', 'src/vote.ts'])(
+  "a student's %s passes beside copies with odd names, with a warning",
+  async (own) => {
+    const at = put(newFolder(), {
+      [`ann/${own}`]: solutionOf('vote'),
+      'ann/monday/x/vote.ts': '',
+      'ann/friday/x/vote.ts': '',
+    });
+
+    const junit = join(newFolder(), 'grades.xml');
+    const { code, err } = await zablab(['lab', 'grade', at, '--runs', '1', '--jobs', '1', '--junit', junit]);
+    expect([code, err]).toEqual([0, expect.stringContaining('may hold several students')]);
+    expect(readFileSync(junit, 'utf8')).not.toContain('<failure');
+  },
+);
 
 test("a Canvas download has one submission per student, with the latest upload and the helpers' original names", () => {
   const student = fc.record({
@@ -320,9 +434,17 @@ test("a Canvas download has one submission per student, with the latest upload a
   fc.assert(
     fc.property(fc.array(student, { minLength: 1, maxLength: 4 }), (students) => {
       const uploads = students.flatMap(({ isLate, others }, i) =>
-        ['log.py', ...others].map((name, j) => [`lee_${isLate ? 'LATE_' : ''}100${i}_90${i}${j}_${name}`, `${i} ${name}`]),
+        ['log.py', ...others].map((name, j) => [
+          `lee_${isLate ? 'LATE_' : ''}100${i}_90${i}${j}_${name}`,
+          `${i} ${name}`,
+        ]),
       );
-      const { submitted, missing } = collect(put(newFolder(), { ...Object.fromEntries(uploads), 'kim_2000_text.html': '' }), 'log');
+
+      const { submitted, missing } = collect(
+        put(newFolder(), { ...Object.fromEntries(uploads), 'kim_2000_text.html': '' }),
+        'log',
+      );
+
       expect(missing.map((each) => each.student)).toEqual(['kim_2000_text.html']);
       expect(submitted).toHaveLength(students.length);
       for (const [i, { others }] of students.entries()) {
@@ -341,7 +463,10 @@ test("a Canvas download gives a program's files their original names in every la
     fc.constantFrom('', '-3', '-12', ' (1)-2'),
     fc.uuid().map((id) => `-${id}`),
   );
-  const student = fc.record({ suffixes: fc.tuple(suffix, suffix), extension: fc.constantFrom('java', 'go', 'py', 'ts', 'js') });
+  const student = fc.record({
+    suffixes: fc.tuple(suffix, suffix),
+    extension: fc.constantFrom('java', 'go', 'py', 'ts', 'js'),
+  });
   const prefix = fc.constantFrom('lee_100#', 'lee_LATE_100#', 'anon_Zb4t#', 'LATE_anon_Zb4t#', 'anon_1234#');
   fc.assert(
     fc.property(prefix, fc.array(student, { minLength: 1, maxLength: 3 }), (prefix, students) => {
@@ -387,8 +512,22 @@ test.for([
 ] as const)(
   'an unclear entry whose other candidate is %s gets a warning, and fails only if the choice mattered',
   async ([, other, exitCode]) => {
-    const files = { 'ben/vote.ts': solutionOf('vote'), 'alice/submission/vote.ts': solutionOf('vote'), 'alice/scratch/old/vote.ts': other };
-    const { code, err } = await zablab(['lab', 'grade', put(newFolder(), files), '--lab', 'vote', '--runs', '1', '--jobs', '1']);
+    const files = {
+      'ben/vote.ts': solutionOf('vote'),
+      'alice/submission/vote.ts': solutionOf('vote'),
+      'alice/scratch/old/vote.ts': other,
+    };
+    const { code, err } = await zablab([
+      'lab',
+      'grade',
+      put(newFolder(), files),
+      '--lab',
+      'vote',
+      '--runs',
+      '1',
+      '--jobs',
+      '1',
+    ]);
     expect(err).toContain('--student-depth');
     expect(code).toBe(exitCode);
   },

@@ -39,7 +39,12 @@ test.for<[string, string, Edited, RegExp]>([
   ],
   ['the epoch is forgotten', 'newer epoch', [[EPOCH, '']], /your `voteBeats` (preferred|kept) s3/],
   ['the epoch comes second', 'newer epoch', [[`${EPOCH}\n  ${ZXID}`, `${ZXID}\n  ${EPOCH}`]], /your `voteBeats`/],
-  ['no tie-break', 'missed a write', [[NUMBER, 'return false;']], /your `voteBeats` kept s1 .* although s\d .* is the better vote/],
+  [
+    'no tie-break',
+    'missed a write',
+    [[NUMBER, 'return false;']],
+    /your `voteBeats` kept s1 .* although s\d .* is the better vote/,
+  ],
   [
     'a vote beats its equal',
     'missed a write',
@@ -74,8 +79,11 @@ test.for<[string, string, Edited, RegExp]>([
 });
 
 test('unsafe costs more than stuck, which costs more than a flaw that no run shows', { tags: ['full'] }, async () => {
-  const pointsOf = async (edits: Edited): Promise<number> => (await gradeOf('vote', solutionOf('vote', edits), 19, 40_000)).points;
-  expect(await pointsOf([['voters.filter((v) => sids.includes(v))', 'sids.filter((sid) => voters.includes(sid))']])).toBe(90);
+  const pointsOf = async (edits: Edited): Promise<number> =>
+    (await gradeOf('vote', solutionOf('vote', edits), 19, 40_000)).points;
+  expect(
+    await pointsOf([['voters.filter((v) => sids.includes(v))', 'sids.filter((sid) => voters.includes(sid))']]),
+  ).toBe(90);
   expect(await pointsOf([[ZXID, ZXID.replaceAll('.zxid', '.zxid % 2 ** 32')]])).toBe(68);
   expect(await pointsOf([['> voters.length / 2', '>= voters.length / 2']])).toBe(42);
 });
@@ -99,6 +107,10 @@ test('comparing epochs as text fails the samples and a run, even if no random ru
   const asText = EPOCH.replace('candidate.peerEpoch > mine.peerEpoch', '[candidate.peerEpoch] > [mine.peerEpoch]');
   const { points, marks } = await gradeOf('vote', solutionOf('vote', [[EPOCH, asText]]), 2);
   expect(points).toBeLessThan(70);
-  expect(marks[4]).toMatchObject({ scenario: expect.stringContaining('tenth epoch'), call: expect.stringContaining('peerEpoch: 10') });
+  expect(marks[4]).toMatchObject({
+    scenario: expect.stringContaining('tenth epoch'),
+    call: expect.stringContaining('peerEpoch: 10'),
+  });
+
   expect(marks[5]).toMatchObject({ points: 0, why: [expect.stringMatching(/epoch 9.*epoch 10/)] });
 });

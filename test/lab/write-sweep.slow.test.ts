@@ -32,10 +32,14 @@ const sweep = (faults: string, body: string): string[] =>
     text: embedApplication(LAB, { file: 'own.yaml', text: scenarioOf(faults) }, programOf(body)),
   }).map(clicksOf);
 
-const skipsOf = (body: string): number[] => sweep('lose-request', body).map((clicks) => Number(/skip: (\d+)/.exec(clicks)?.[1]));
+const skipsOf = (body: string): number[] =>
+  sweep('lose-request', body).map((clicks) => Number(/skip: (\d+)/.exec(clicks)?.[1]));
 
 test('a write gets every fault, but one that changes nothing is only lost and delayed', () => {
-  const runs = sweep('lose-request, lose-reply, pause, expire, crash', "await zk.create('/a'); await zk.create('/a').catch(() => {})");
+  const runs = sweep(
+    'lose-request, lose-reply, pause, expire, crash',
+    "await zk.create('/a'); await zk.create('/a').catch(() => {})",
+  );
   const verbs = runs.map((clicks) => [...clicks.matchAll(/s, ([\w-]+):/g)].map(([, verb]) => verb).join());
   expect(verbs).toEqual(['lose-request', 'lose-reply', 'delay', 'expire', 'kill,start', 'lose-request', 'delay']);
 });
@@ -62,26 +66,39 @@ async function gradeProgram(body: string, seeds: number) {
 
 test('a failure in the sweep costs the hidden points even without random runs, and is saved with its fault', async () => {
   const { marks } = await gradeProgram("await zk.create('/a')", 0);
-  expect(marks).toMatchObject([{ points: 30 }, { points: 0, scenario: expect.stringContaining('lose-request: { client: worker') }]);
+  expect(marks).toMatchObject([
+    { points: 30 },
+    { points: 0, scenario: expect.stringContaining('lose-request: { client: worker') },
+  ]);
 });
 
 test.for([
   [3, [0, 0, 0, 0, 1, 2]],
   [5, [0, 0, 1, 1, 2, 3, 4]],
 ] as const)('two runs of the sweep replace a random one, up to half of %i', async ([seeds, expected]) => {
-  const { progress } = await gradeProgram("for (const path of ['/x', '/y']) await zk.create(path).catch(() => {})", seeds);
+  const { progress } = await gradeProgram(
+    "for (const path of ['/x', '/y']) await zk.create(path).catch(() => {})",
+    seeds,
+  );
   expect(progress).toEqual(expected);
 });
 
 test.for(Object.entries(UNSAFE))('lab 5 fails a queue that %s', ([, { source, run, fault }]) => {
   const hidden = [...LAB.hunted, ...LAB.swept].find(({ file }) => file.includes(run))!;
   const scenario = { file: hidden.file, text: embedApplication(LAB, hidden, source) };
-  const runs = fault === undefined ? [scenario] : sweepWrites(scenario).filter((each) => clicksOf(each).includes(fault));
+  const runs =
+    fault === undefined ? [scenario] : sweepWrites(scenario).filter((each) => clicksOf(each).includes(fault));
 
   const failures = runs.flatMap((each) => findFailure(LAB, each)?.why ?? []);
   expect(failures).toContainEqual(expect.stringContaining('shop failed an assertion'));
 });
 
-test.for(Object.entries(CORRECT))('lab 5 gives full points to a queue that %s', { tags: ['full'] }, async ([, source]) => {
-  expect(await gradeInSandbox({ ...taskForLab(LAB), source, file: 'repair.ts', seed: 1, seeds: 4 })).toMatchObject({ points: 100 });
-});
+test.for(Object.entries(CORRECT))(
+  'lab 5 gives full points to a queue that %s',
+  { tags: ['full'] },
+  async ([, source]) => {
+    expect(await gradeInSandbox({ ...taskForLab(LAB), source, file: 'repair.ts', seed: 1, seeds: 4 })).toMatchObject({
+      points: 100,
+    });
+  },
+);

@@ -28,21 +28,24 @@ test('only crash-client finds a counter that is kept in memory, unless the clien
   await expect(crashing).rejects.toThrow(/issued twice.*\nFaults: .*counter is killed/);
 });
 
-test.each<ClientFaultKind>(['cut-off', 'expire', 'lose-reply', 'lose-request'])('%s fails calls, and its run replays', async (kind) => {
-  let retries = 0;
-  await forSeeds(2, { clients: ['alice'], faults: [kind] }, async (sim) => {
-    const alice = sim.clients['alice']!;
-    for (let i = 0; i < 20; i++) {
-      await sim.run(() => retry(alice, () => alice.exists('/').finally(() => (retries += 1))));
-      retries -= 1;
-      await sim.advance(1000);
-    }
+test.each<ClientFaultKind>(['cut-off', 'expire', 'lose-reply', 'lose-request'])(
+  '%s fails calls, and its run replays',
+  async (kind) => {
+    let retries = 0;
+    await forSeeds(2, { clients: ['alice'], faults: [kind] }, async (sim) => {
+      const alice = sim.clients['alice']!;
+      for (let i = 0; i < 20; i++) {
+        await sim.run(() => retry(alice, () => alice.exists('/').finally(() => (retries += 1))));
+        retries -= 1;
+        await sim.advance(1000);
+      }
 
-    expect(sim.toScenario()).toContain(`${kind}:`);
-    expect(runToEnd(openRun(parseScenario(sim.toScenario(), 'export'))).events).toBe(sim.events);
-  });
-  expect(retries).toBeGreaterThan(0);
-});
+      expect(sim.toScenario()).toContain(`${kind}:`);
+      expect(runToEnd(openRun(parseScenario(sim.toScenario(), 'export'))).events).toBe(sim.events);
+    });
+    expect(retries).toBeGreaterThan(0);
+  },
+);
 
 test('crash-client restarts a Node application', async () => {
   const crashing = forNodeSeeds(3, { faults: ['crash-client', 'expire', 'lose-reply', 'cut-off'] }, async (sim) => {

@@ -17,13 +17,19 @@ test('a client creates, reads, updates, and deletes znodes with arbitrary bytes'
     expect(await bob.get('/a')).toMatchObject({ text: 'one', stat: { version: 0, numChildren: 1 } });
     expect((await bob.get('/a/n-0000000000')).data).toEqual(new Uint8Array([0, 255, 10]));
     expect((await bob.set('/a', 'two', 0)).version).toBe(1);
-    await expect(alice.set('/a', 'three', 0)).rejects.toMatchObject({ name: 'ZooKeeperError', code: 'BADVERSION', path: '/a' });
+    await expect(alice.set('/a', 'three', 0)).rejects.toMatchObject({
+      name: 'ZooKeeperError',
+      code: 'BADVERSION',
+      path: '/a',
+    });
+
     await expect(alice.delete('/a')).rejects.toBeInstanceOf(ZooKeeperError);
     expect(await alice.exists('/b')).toBeNull();
     expect(await alice.command('multi { create /b x; delete /a/n-0000000000 }')).toContain('Created /b');
     expect(await alice.children('/a')).toEqual([]);
     await alice.sync('/');
   });
+
   expect(sim.tree('s1')).toEqual({ '/a': 'two', '/b': 'x' });
   // Repeats the run from its scenario alone, without the program. Binary data must be preserved.
   const again = simulate({ scenario: sim.toScenario() });
@@ -59,6 +65,7 @@ describe('processes', () => {
       await client.sleep(1000);
       log.push(`awakes at ${sim.now > 3000 ? 'the second time' : 'once'}`);
     });
+
     await sim.advance(500);
     sim.crash('alice');
     await sim.advance(3000);
@@ -113,8 +120,12 @@ test('the caller can inject faults, wait for conditions, and add invariants', as
 });
 
 test('simulate accepts a custom mutation and rejects one that names an unknown plan', async () => {
-  const { sim } = open({ mutations: [{ id: 'mine', edits: [{ plan: 'flushPlan', move: 'pass-on', before: 'fsync' }] }] });
-  expect(() => simulate({ mutations: [{ id: 'mine', edits: [{ plan: 'flushPlam', remove: 'fsync' }] }] })).toThrow(/flushPlan/);
+  const { sim } = open({
+    mutations: [{ id: 'mine', edits: [{ plan: 'flushPlan', move: 'pass-on', before: 'fsync' }] }],
+  });
+  expect(() => simulate({ mutations: [{ id: 'mine', edits: [{ plan: 'flushPlam', remove: 'fsync' }] }] })).toThrow(
+    /flushPlan/,
+  );
   await sim.advance(10);
   expect(sim.leader()).not.toBeNull();
 });

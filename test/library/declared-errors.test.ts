@@ -8,13 +8,19 @@ import type * as declared from '../../src/library/simulate-types.d.ts';
 type Undeclared<Actual, Declared> = Record<Exclude<keyof Actual, keyof Declared>, never>;
 
 test('ZooKeeperError has exactly the fields of its declaration', () => {
-  const error: declared.ZooKeeperError & Undeclared<ZooKeeperError, declared.ZooKeeperError> = new ZooKeeperError('NONODE', '/a');
+  const error: declared.ZooKeeperError & Undeclared<ZooKeeperError, declared.ZooKeeperError> = new ZooKeeperError(
+    'NONODE',
+    '/a',
+  );
   expect(error).toMatchObject({ code: 'NONODE', path: '/a' });
 });
 
 test('Violation has exactly the fields of its declaration', () => {
   const evidence = { ledTo: [], answers: [], seed: '1', link: 'link', scenario: 'name: a' };
   const violation = { property: 'I-LOSS', event: 7, at: 2 };
-  const error: declared.Violation & Undeclared<Violation, declared.Violation> = new Violation({ ...violation, sentence: 'lost' }, evidence);
+  const error: declared.Violation & Undeclared<Violation, declared.Violation> = new Violation(
+    { ...violation, sentence: 'lost' },
+    evidence,
+  );
   expect(error).toMatchObject({ ...violation, ...evidence });
 });

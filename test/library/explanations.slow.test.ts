@@ -57,11 +57,15 @@ test.each<[Fault, string]>([
   [{ kill: 'alice' }, 'alice is connected'],
 ])('after %j, a wait for "%s" gives the state and the cause that a script gets', async (fault, until) => {
   const causeIn = (text: string): string | undefined => /Still .*\n\nWhy\? .*/.exec(text)?.[0];
-  const { explanation } = await runExperiment({ clients: ['alice'], script: [{ until: 'alice is connected' }, fault, { until }] });
+  const { explanation } = await runExperiment({
+    clients: ['alice'],
+    script: [{ until: 'alice is connected' }, fault, { until }],
+  });
 
   const sim = simulate({ clients: ['alice'] });
   sim.fault(fault);
   const error = await rejection(sim.until(until));
+
   // The explanation is about the timeout, whenever it's read.
   sim.fault({ calm: 'all' });
   await sim.advance(5000);
@@ -90,7 +94,9 @@ test("a timeout's message is one plain line, and only reading its cause replays 
 test('a wait that was too short says so, and a stuck program gets the faults', async () => {
   const sim = simulate();
   sim.kill('leader');
-  expect(explanationOf(await rejection(sim.until('new leader', 0)))).toMatch(/more, and no further calls or faults, it would have held/);
+  expect(explanationOf(await rejection(sim.until('new leader', 0)))).toMatch(
+    /more, and no further calls or faults, it would have held/,
+  );
 
   const stuck = await rejection(sim.run(() => sim.sleep(100), 10));
   expect(stuck.message).toBe("the program still hasn't finished after 10 ms of virtual time");
@@ -111,7 +117,12 @@ test('a timeout explains itself after takeOver', async () => {
 });
 
 test("an object's explanation names the release's bug, and its lines by their paths", async () => {
-  const { mutations: _, expect: __, ...scenario } = readPlainOrNull(await loadScenario('scenarios/bugs/zookeeper-4643.yaml')) as Scenario;
+  const {
+    mutations: _,
+    expect: __,
+    ...scenario
+  } = readPlainOrNull(await loadScenario('scenarios/bugs/zookeeper-4643.yaml')) as Scenario;
+
   const violated = await runExperiment({ ...scenario, preset: '3.8.0' });
   expect(violated.explanation).toMatch(/comes from a known bug of 3.8.0:\s+ZOOKEEPER-4643[^]*\(script\[\d+\]/);
 
@@ -119,6 +130,7 @@ test("an object's explanation names the release's bug, and its lines by their pa
     script: [{ until: 'all serving' }, { kill: 's1' }, { check: 's1 serving' }],
     expect: ['no leader'],
   });
+
   expect(failed.explanation).toMatch(/\(script\[2\]\)[^]*script\[1\] \(kill\)[^]*\(expect\[0\]\)/);
   expect(violated.explanation + failed.explanation).not.toMatch(/\blines? \d/i);
 });

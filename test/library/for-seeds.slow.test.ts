@@ -1,8 +1,9 @@
-// forSeeds: the bugs that many seeds reveal, the faults that remain after minimization, and the report about a test that is not repeatable.
+// forSeeds: the bugs that many seeds reveal, the faults that remain after minimization, and the report about a test
+// that is not repeatable.
 
 import { expect, test } from 'vitest';
-import type { Client, forSeeds as promised, Simulation } from '../../src/library/simulate-types.d.ts';
 import { forSeeds } from '../../src/library/for-seeds.ts';
+import type { Client, forSeeds as promised, Simulation } from '../../src/library/simulate-types.d.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { runToEnd } from '../../src/simulation/result.ts';
 import { openRun } from '../../src/simulation/run-scenario.ts';
@@ -36,9 +37,11 @@ async function cacheTest(sim: Simulation<'reader' | 'writer'>): Promise<void> {
         cached = (await client.get('/config')).text;
         await client.exists('/config', changed);
       });
+
       await change;
     }
   });
+
   await sim.run(async () => {
     await patient(writer, async () => (await writer.exists('/config')) ?? writer.create('/config'));
     for (let n = 0; n < 100; n++) {
@@ -46,6 +49,7 @@ async function cacheTest(sim: Simulation<'reader' | 'writer'>): Promise<void> {
       await writer.sleep(n % 10 === 0 ? 1000 : 3);
     }
   });
+
   sim.fault('calm: all');
   await sim
     .until(() => cached === '99', 60_000)
@@ -72,8 +76,10 @@ test("shrinking keeps the same failure, and keeps each fault's recovery", async 
     sim.on('node-down', ({ at }) => down.add(at));
     await sim.advance(119_000);
     if (down.size === 0) throw new Error('without any crash it fails in another way');
+
     const states = ['s1', 's2', 's3'].map((name) => sim.server(name).state);
     if (states.includes('down')) throw new Error('a server stays down');
+
     throw new Error('a server was down');
   });
   await expect(found).rejects.toThrow(/^a server was down\nFaults: .* (is killed|begins a clean shutdown), .* started/);
@@ -90,12 +96,17 @@ test('forSeeds injects only the selected kinds of faults, none after a calm, and
       if (isCalm) late.push(type);
       else seen.add(type);
     });
+
     await sim.advance(2000);
     sim.fault('calm: all');
     isCalm = true;
     await sim.advance(130_000);
   });
-  expect([...seen].filter((type) => ['kill', 'stop', 'power-loss', 'pause', 'disk', 'message-rule', 'break'].includes(type))).toEqual([]);
+
+  expect(
+    [...seen].filter((type) => ['kill', 'stop', 'power-loss', 'pause', 'disk', 'message-rule', 'break'].includes(type)),
+  ).toEqual([]);
+
   expect(seen).toContain('partition');
   expect(late).toEqual([]);
   const ends: number[] = [];
@@ -103,6 +114,7 @@ test('forSeeds injects only the selected kinds of faults, none after a calm, and
     sim.on('calm', () => ends.push(sim.now));
     await sim.advance(130_000);
   });
+
   expect(ends.at(-1)).toBeLessThan(121_000);
 });
 
@@ -113,7 +125,9 @@ test('forSeeds reports state that leaks between runs when the third run matches 
     hasOne = true;
     await alice.exists('/shared');
   };
-  await expect(run(1, { clients: ['alice'], faults: [] }, (sim) => sim.run(() => shared(sim)))).rejects.toThrow(/survived/);
+  await expect(run(1, { clients: ['alice'], faults: [] }, (sim) => sim.run(() => shared(sim)))).rejects.toThrow(
+    /survived/,
+  );
 });
 
 test('forSeeds works without clients, and with sites', async () => {
@@ -132,25 +146,32 @@ test('a test without clients keeps the trace that it had in 0.11.0, and can be r
 test.for([
   { seed: 1, events: 32 },
   { seed: 6, events: 52 },
-])("a fault on a missing client's link stays in the trace, and doesn't hide the test's failure: $seed", async ({ seed, events }) => {
-  const counts: number[] = [];
-  const failed = run([seed], { servers: 1, faults: ['partition', 'slow'] }, async (sim) => {
-    await sim.advance(1000);
-    counts.push(sim.events);
-    expect(sim.warnings()).toEqual([]);
-    await sim.until('s1 is down', 100);
-  });
+])(
+  "a fault on a missing client's link stays in the trace, and doesn't hide the test's failure: $seed",
+  async ({ seed, events }) => {
+    const counts: number[] = [];
+    const failed = run([seed], { servers: 1, faults: ['partition', 'slow'] }, async (sim) => {
+      await sim.advance(1000);
+      counts.push(sim.events);
+      expect(sim.warnings()).toEqual([]);
+      await sim.until('s1 is down', 100);
+    });
 
-  await expect(failed).rejects.toThrow(/^timed out[^]*Open it in the web UI/);
-  expect(counts[0]).toBe(events);
-});
+    await expect(failed).rejects.toThrow(/^timed out[^]*Open it in the web UI/);
+    expect(counts[0]).toBe(events);
+  },
+);
 
 test.for([
   ['3', ['1', '2', '3']],
   ['10x', ['10x']],
 ] as const)('the string %s is a count or one seed', async ([seeds, expected]) => {
   const seen = new Set<string>();
-  await run(seeds, { servers: 1, faults: [] }, async (sim) => void seen.add(String(parseScenario(sim.toScenario(), 't').document.seed)));
+  await run(
+    seeds,
+    { servers: 1, faults: [] },
+    async (sim) => void seen.add(String(parseScenario(sim.toScenario(), 't').document.seed)),
+  );
   expect([...seen]).toEqual(expected);
 });
 

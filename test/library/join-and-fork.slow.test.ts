@@ -26,6 +26,7 @@ test('a client can join while programs run, and the exported run includes it', a
     await carol.create('/b');
     await rings;
   });
+
   expect(received).toEqual(['connected']);
   expect(sim.clients['carol']?.state).toBe('CONNECTED');
   const again = simulate({ scenario: sim.toScenario() });

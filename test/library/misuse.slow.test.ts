@@ -22,7 +22,9 @@ test('invalid arguments are rejected with the reason', async () => {
     'simulate: a key for experiments': await simulated({ seeds: '1..3' }),
     'simulate: servers twice': await simulated({ servers: 3, ensemble: { servers: 5 } }),
     'on: sesion-expired': await refusalOf(() => sim.on('sesion-expired', () => undefined)),
-    'create: { ephemral: true }': await refusalOf(() => sim.run(() => alice.create('/b', '', { ephemral: true } as object))),
+    'create: { ephemral: true }': await refusalOf(() =>
+      sim.run(() => alice.create('/b', '', { ephemral: true } as object)),
+    ),
     'multi: { creat: /done }': await refusalOf(() => sim.run(() => alice.multi([{ creat: '/done' } as never]))),
     'get: a call that nobody lets time go on for': await refusalOf(() => alice.get('/')),
     'crash: s9': await refusalOf(() => sim.crash('s9')),
@@ -31,7 +33,9 @@ test('invalid arguments are rejected with the reason', async () => {
     'simulate: { clients: [{ name: a, timout: 4s }] }': await simulated({ clients: [{ name: 'a', timout: '4s' }] }),
     'simulate: { preset: 3.8.00 }': await simulated({ preset: '3.8.00' }),
     'simulate: { config: { tickTme: 500 } }': await simulated({ config: { tickTme: 500 } }),
-    'forSeeds: { faults: [crashes] }': await refusalOf(() => forSeeds(1, { faults: ['crashes'] as never }, () => Promise.resolve())),
+    'forSeeds: { faults: [crashes] }': await refusalOf(() =>
+      forSeeds(1, { faults: ['crashes'] as never }, () => Promise.resolve()),
+    ),
     'get: no path': await refusalOf(() => alice.get(nothing)),
     'multi: { delete: undefined }': await refusalOf(() => alice.multi([{ delete: nothing }])),
     'create: a number as data': await refusalOf(() => alice.create('/n', 5 as never)),
@@ -40,6 +44,7 @@ test('invalid arguments are rejected with the reason', async () => {
     'always: no condition': await refusalOf(() => sim.always('one holder', nothing)),
     'forSeeds: no test': await refusalOf(() => forSeeds(1, {}, nothing)),
   });
+
   expect(await sim.run(() => alice.create('/n'))).toBe('/n');
 });
 
@@ -48,13 +53,22 @@ test('a transaction rejects with the error of the step that failed, and resolves
   const alice = sim.clients['alice']!;
   await sim.run(async () => {
     await alice.create('/n', '0');
-    await expect(alice.command('multi { set -v 7 /n 1; create /done }')).rejects.toMatchObject({ code: 'BADVERSION', path: '/n' });
-    await expect(alice.multi([{ create: '/done' }, { delete: '/nope' }])).rejects.toMatchObject({ code: 'NONODE', path: '/nope' });
+    await expect(alice.command('multi { set -v 7 /n 1; create /done }')).rejects.toMatchObject({
+      code: 'BADVERSION',
+      path: '/n',
+    });
+
+    await expect(alice.multi([{ create: '/done' }, { delete: '/nope' }])).rejects.toMatchObject({
+      code: 'NONODE',
+      path: '/nope',
+    });
+
     const made = await alice.multi([
       { check: '/n', version: 0 },
       { create: '/q-', sequential: true },
       { set: '/n', data: '1' },
     ]);
+
     expect(made).toEqual([null, '/q-0000000001', expect.objectContaining({ version: 1 })]);
   });
   expect(sim.tree()).toEqual({ '/n': '1', '/q-0000000001': '' });

@@ -3,10 +3,10 @@
 import { describe, expect, test, vi } from 'vitest';
 import { hashText } from '../../src/base/hash.ts';
 import { forSeeds, simulate, Violation, ZooKeeperError } from '../../src/index.ts';
+import type { Client, Simulation } from '../../src/library/simulate-types.d.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { runToEnd } from '../../src/simulation/result.ts';
 import { openRun } from '../../src/simulation/run-scenario.ts';
-import type { Client, Simulation } from '../../src/library/simulate-types.d.ts';
 import { expectTexts, withoutFigures } from '../support/messages.ts';
 
 /** Repeats a read-only call until it gets a reply. */
@@ -46,6 +46,7 @@ async function lockTest(sim: Simulation, pauses: boolean): Promise<void> {
       await client.sleep(1000);
       holders.delete(client.name);
     });
+
   await sim.run(async () => {
     await alice!.create('/lock');
     const turns = [turn(alice!), turn(bob!)];
@@ -69,13 +70,19 @@ describe('a lock', () => {
       () => null,
       (error: unknown) => error as Violation,
     );
+
     expect(violation).toBeInstanceOf(Violation);
     expect(violation).toMatchObject({ property: 'one holder at a time', event: sim.events, seed: '7' });
     const [narration = ''] = violation!.message.split('\n\nLook at it');
+
     // The link's bytes depend on Node's zlib.
-    await expectTexts('library/violation.txt', { 'the message of a violation': withoutFigures(narration.replace(/#k=\S+/, '#LINK')) });
+    await expectTexts('library/violation.txt', {
+      'the message of a violation': withoutFigures(narration.replace(/#k=\S+/, '#LINK')),
+    });
+
     for (const line of [...violation!.ledTo, ...violation!.answers]) expect(narration).toContain(`\n  ${line}`);
     expect(violation?.link).toContain(`&e=${sim.events}&h=`);
+
     // Repeats the run without the programs.
     const run = openRun(parseScenario(violation!.scenario, 'given-away.yaml'));
     let hash = '';
@@ -98,12 +105,15 @@ test("the violation says that a resumed client's session expired, and who took o
     await client.sleep(1000);
     isStale = sim.tree()['/lock'] !== 'alice';
   });
+
   sim.pause('alice');
   await sim.until('/lock missing on all');
   await sim.run(() => bob!.create('/lock', 'bob', { ephemeral: true }));
   sim.resume('alice');
   const violation = await sim.advance(2000).catch((error: unknown) => error as Violation);
-  await expectTexts('library/expired.txt', { 'what led to a write of an old holder': violation!.ledTo.map(withoutFigures) });
+  await expectTexts('library/expired.txt', {
+    'what led to a write of an old holder': violation!.ledTo.map(withoutFigures),
+  });
 });
 
 describe('an exported run', () => {
@@ -134,10 +144,12 @@ describe('many seeds', () => {
         if (error instanceof Violation) throw error;
       });
     };
+
     const violation = await forSeeds(200, options, test).then(
       () => null,
       (error: unknown) => error as Violation,
     );
+
     expect(String(violation?.message).slice(0, 900)).toContain('one holder at a time');
     const [, faultText = ''] = /Faults: (.*)/.exec(violation?.message ?? '') ?? [];
     expect(faultText.split(', ').length).toBeLessThanOrEqual(3);
@@ -146,7 +158,9 @@ describe('many seeds', () => {
 
   test('faults that the failure does not need are left out', async () => {
     const found = forSeeds(20, options, async (sim) => {
-      sim.always('every server runs', () => ['s1', 's2', 's3'].every((name) => !['down', 'off'].includes(sim.server(name).state)));
+      sim.always('every server runs', () =>
+        ['s1', 's2', 's3'].every((name) => !['down', 'off'].includes(sim.server(name).state)),
+      );
       await sim.advance(10_000);
     });
     await expect(found).rejects.toThrow(/^every server runs\nFaults: [^,\n]*\nFailed at /);
@@ -204,7 +218,9 @@ describe('many seeds', () => {
     const test = async (sim: Simulation): Promise<void> => {
       await sim.clients['alice']?.create(`/n${random()}`);
     };
-    await expect(forSeeds(1, options, (sim) => sim.run(() => test(sim)))).rejects.toThrow(/differ at call \d+\n.*create \/n0/);
+    await expect(forSeeds(1, options, (sim) => sim.run(() => test(sim)))).rejects.toThrow(
+      /differ at call \d+\n.*create \/n0/,
+    );
   });
 
   test('the message truncates a long scenario, but the error object keeps all of it', () => {
@@ -213,6 +229,7 @@ describe('many seeds', () => {
       { property: 'mine', sentence: 'mine', event: 1, at: 1 },
       { ledTo: [], answers: [], seed: '1', link: 'link', scenario },
     );
+
     expect(violation.scenario).toBe(scenario);
     expect(violation.message).toContain('260');
     expect(violation.message).not.toContain('# line 40');
@@ -220,7 +237,11 @@ describe('many seeds', () => {
 });
 
 test('servers can start on different releases, and an upgrade preserves their data', async () => {
-  const sim = simulate({ servers: [{ name: 's1', preset: '3.8.0' }, { name: 's2' }, { name: 's3' }], clients: ['alice'] });
+  const sim = simulate({
+    servers: [{ name: 's1', preset: '3.8.0' }, { name: 's2' }, { name: 's3' }],
+    clients: ['alice'],
+  });
+
   await sim.run(() => sim.clients.alice!.create('/a', '1'));
   expect(sim.upgrade('s1', '3.9.5')).toBe('s1');
   await sim.until('all serving');

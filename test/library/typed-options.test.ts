@@ -18,6 +18,7 @@ test('objects give the same run as YAML', async () => {
     clients: [{ name: 'alice', curator: true, 'jute.maxbuffer': 2048 }],
     script: [{ until: 'all serving' }, { alice: 'create /a', expect: 'ok' }],
   });
+
   const written = simulate({
     scenario: `
       name: simulate
@@ -46,15 +47,21 @@ test('inherited options apply, at every level, and other members of a class are 
     }
     until() {}
   }
+
   const plain = { ensemble: { servers: 5, tickTime: '1s' }, clients: [{ name: 'alice', timeout: '4s' }] };
-  const written = (sim: Pick<declared.Simulation, 'toScenario'>) => ({ ...(readPlainOrNull(sim.toScenario()) as object) });
+  const written = (sim: Pick<declared.Simulation, 'toScenario'>) => ({
+    ...(readPlainOrNull(sim.toScenario()) as object),
+  });
   const expected = written(simulate(plain));
 
   for (const options of [new Large(), Object.create(plain)]) {
     expect(written(simulate(options))).toEqual(expected);
-    await library.forSeeds(1, Object.create(options, { faults: { value: [] } }), async (sim) => expect(written(sim)).toEqual(expected));
+    await library.forSeeds(1, Object.create(options, { faults: { value: [] } }), async (sim) =>
+      expect(written(sim)).toEqual(expected),
+    );
     expect((await runExperiment(options)).runs[0]!.traceHash).toBe((await runExperiment(plain)).runs[0]!.traceHash);
   }
+
   expect(simulate().addClient(Object.create({ name: 'bob' })).name).toBe('bob');
 });
 
@@ -77,14 +84,17 @@ test('a misspelled key neither compiles nor runs', async () => {
   const sim = simulate();
   // @ts-expect-error -- a verb
   expect(() => sim.fault({ kil: 'leader' })).toThrow('kil');
+
   // @ts-expect-error -- a modifier
   expect(() => sim.fault({ kill: 'leader', fro: '5s' })).toThrow('fro');
   // @ts-expect-error -- a verb's field
   expect(() => sim.fault({ disk: { server: 's1', slwo: 2 } })).toThrow('slwo');
+
   // @ts-expect-error -- a setting
   expect(() => simulate({ ensemble: { tickTme: '1s' } })).toThrow('tickTme');
   // @ts-expect-error -- a client's option
   expect(() => simulate({ clients: [{ name: 'a', curater: true }] })).toThrow('curater');
+
   // @ts-expect-error -- a client's name
   expect(() => simulate({ clients: ['alice'], script: [{ alcie: 'get /' }] })).toThrow('alcie');
   // @ts-expect-error -- a verb that could be a client

@@ -31,7 +31,8 @@ beforeEach(() => {
 });
 afterEach(() => void vi.restoreAllMocks());
 
-const failedLines = (sim: Simulation): number[] => sim.warnings().flatMap(({ kind, line }) => (kind === 'failed' ? line : []));
+const failedLines = (sim: Simulation): number[] =>
+  sim.warnings().flatMap(({ kind, line }) => (kind === 'failed' ? line : []));
 const distinct = (lines: readonly number[]): number[] => [...new Set(lines)].sort((a, b) => a - b);
 
 // These depend on the moment at which the run ends.
@@ -44,11 +45,13 @@ test('generated scenarios fail the same lines as in `zablab run`', async () => {
   for (let seed = 1; command!.length < count; seed++) {
     const text = generateFailure(seed);
     const file = savedAs('a.yaml', text + (/^expect:/m.test(text) ? '' : ENDINGS[seed % ENDINGS.length]));
+
     // A folder's JSON takes no replays.
     const { runs } = JSON.parse((await zablab(['run', dirname(file), '--json'])).out) as RunsJson;
     const json = runs[0]!;
     // A violation fails the test itself, which then doesn't reach the later lines.
     if (json.violation !== null) continue;
+
     command!.push(distinct(json.expectations.flatMap(({ ok, line }) => (ok ? [] : line))));
 
     printed = [];
@@ -59,6 +62,7 @@ test('generated scenarios fail the same lines as in `zablab run`', async () => {
       // The script goes on after the scenario's `until`.
       if (!(error instanceof Violation) || error.at <= json.virtualMs) throw error;
     }
+
     library!.push(distinct(failedLines(sim)));
     shown!.push(distinct(printed.flatMap((each) => /" failed.*a\.yaml:(\d+)/.exec(each)?.[1] ?? []).map(Number)));
   }
@@ -80,6 +84,7 @@ test('`expect` is judged when the scenario ends, also in a fork and after addCli
     await each.run(() => each.clients['alice']!.set('/x', '2'));
     expect(failedLines(each)).toEqual([4, 5, 7]);
   }
+
   expect(printed).toHaveLength(3);
 });
 
@@ -134,6 +139,7 @@ test('a fault that did nothing says why and where, but heal and calm are quiet',
     expect.stringMatching(/^"isolate: leader" changed nothing, because .*no leader/),
     expect.stringContaining('ignores the "expect"'),
   ]);
+
   expect(printed).toEqual(Array(4).fill(expect.stringMatching(/seed 1, at .*warnings\.slow\.test\.ts.*:\d+$/)));
 });
 
@@ -149,18 +155,24 @@ test('takeOver takes the same lines, and gives the same warnings', () => {
 
 test('faults that forSeeds drew or preempted are quiet', async () => {
   let preempted = 0;
-  await forSeeds(8, { script: [{ wait: '2s' }, { pause: 'leader', for: '1s' }], faults: ['crash', 'slow'] }, async (sim) => {
-    await sim.advance(4000);
-    for (const kill of ['s1', 's2', 's3']) if (!sim.fault({ kill }).applied) preempted += 1;
-    expect(sim.warnings()).toEqual([]);
-  });
+  await forSeeds(
+    8,
+    { script: [{ wait: '2s' }, { pause: 'leader', for: '1s' }], faults: ['crash', 'slow'] },
+    async (sim) => {
+      await sim.advance(4000);
+      for (const kill of ['s1', 's2', 's3']) if (!sim.fault({ kill }).applied) preempted += 1;
+      expect(sim.warnings()).toEqual([]);
+    },
+  );
 
   expect(preempted).toBeGreaterThan(0);
   expect(printed).toEqual([]);
 });
 
 test('crash-client warns if no client has a program', async () => {
-  await forSeeds(2, { clients: ['alice'], faults: ['crash-client'] }, (sim) => sim.run(() => sim.clients['alice']!.sleep(20_000)));
+  await forSeeds(2, { clients: ['alice'], faults: ['crash-client'] }, (sim) =>
+    sim.run(() => sim.clients['alice']!.sleep(20_000)),
+  );
   expect(printed).toEqual([expect.stringContaining('no client to crash')]);
 });
 
@@ -178,6 +190,7 @@ test("a test that stops before its scenario's checks is told so once, and one th
     `its scenario's "expect"`,
     '"check: no leader"',
   ]);
+
   expect(printed).toEqual([expect.stringContaining('(expect[0])')]);
 });
 
@@ -193,7 +206,8 @@ test('a test that awaits a file between two steps gets no warning', async () => 
   expect([emitted.mock.calls, printed]).toEqual([[], []]);
 });
 
-const writeOnce = (sim: Simulation): Promise<void> => sim.run(async () => void (await sim.clients['alice']!.set('/', 'x')));
+const writeOnce = (sim: Simulation): Promise<void> =>
+  sim.run(async () => void (await sim.clients['alice']!.set('/', 'x')));
 
 test('forSeeds warns once if no run met a fault, and its advice helps', async () => {
   const options: SeedsSetup = { clients: ['alice'], faults: ['partition'] };
@@ -223,6 +237,7 @@ test("a disk's fault counts only once an operation has met it", async () => {
         await sim.advance(1500);
         scenario = sim.toScenario();
       });
+
       const kind = /full: true|slow: \d\d/.exec(scenario)?.[0].slice(0, 4);
       if (kind !== undefined) outcomes.add(`${kind}, ${isWriting ? 'writing' : 'idle'}: ${printed.length} warnings`);
     }
@@ -240,11 +255,23 @@ test.for<[string, () => Promise<void>, string]>([
   ['has the default faults', () => forSeeds(1, {}, async () => {}), 'passed 1 seed without meeting a random fault. '],
   ['has no seeds', () => forSeeds([], {}, async () => {}), 'no seeds'],
   ['has no seeds and no faults', () => forSeeds('0', { faults: [] }, async () => {}), 'no seeds'],
-  ['gets a range as text', () => forSeeds('1..20', { faults: [] }, async () => {}), '"1..20" for a single seed. For seeds 1 to 20, pass'],
-  ['gets a number and a space', () => forSeeds('20 ', { faults: [] }, async () => {}), '"20 " for a single seed. For seeds 1 to 20, pass'],
+  [
+    'gets a range as text',
+    () => forSeeds('1..20', { faults: [] }, async () => {}),
+    '"1..20" for a single seed. For seeds 1 to 20, pass',
+  ],
+  [
+    'gets a number and a space',
+    () => forSeeds('20 ', { faults: [] }, async () => {}),
+    '"20 " for a single seed. For seeds 1 to 20, pass',
+  ],
   ['gets a later range as text', () => forSeeds('5-9', { faults: [] }, async () => {}), 'pass an array of seeds'],
   ['has no client', () => forSeeds(1, { faults: ['expire'] }, (sim) => sim.advance(20_000)), "there's no client"],
-  ['takes over Node', () => forAppSeeds(1, { faults: ['partition'] }, async () => {}), 'without meeting a random fault'],
+  [
+    'takes over Node',
+    () => forAppSeeds(1, { faults: ['partition'] }, async () => {}),
+    'without meeting a random fault',
+  ],
   [
     'sends no request for a fault to hit',
     () => forSeeds(2, { clients: ['alice'], faults: ['lose-reply'] }, (sim) => sim.until(() => sim.now >= 30_000)),
@@ -264,26 +291,37 @@ test.for<[string, () => Promise<void>, string]>([
   expect(printed).toEqual([expect.stringContaining(text)]);
 });
 
-test.for(['', 'seeds: 1..3\nvary: { limit: [5min, 6min] }\n'])('runExperiment prints what the command prints, with %j', async (head) => {
-  const limit = head === '' ? '5min' : '$limit';
-  const text = `${head}clients: [{ name: alice, timeout: ${limit} }]
+test.for(['', 'seeds: 1..3\nvary: { limit: [5min, 6min] }\n'])(
+  'runExperiment prints what the command prints, with %j',
+  async (head) => {
+    const limit = head === '' ? '5min' : '$limit';
+    const text = `${head}clients: [{ name: alice, timeout: ${limit} }]
 script:
   - until: alice is connected
   - alice: create /lock
   - alice: set /nope 1
 expect: [/lokc missing on all]
 `;
-  // An experiment's threads need the bundle.
-  const out = execFileSync(process.execPath, ['src/cli/zablab.mjs', 'run', savedAs('a.yaml', text), '--jobs', '1'], { encoding: 'utf8' });
-  await runExperiment(text);
 
-  const sentencesIn = (output: string): string[] => output.match(/Warning: .*?(?= \((?:line |\S*:)\d)/g)!.toSorted();
-  expect(sentencesIn(printed.join('\n'))).toEqual(sentencesIn(out));
-  expect(printed.length).toBeGreaterThanOrEqual(3);
-});
+    // An experiment's threads need the bundle.
+    const out = execFileSync(process.execPath, ['src/cli/zablab.mjs', 'run', savedAs('a.yaml', text), '--jobs', '1'], {
+      encoding: 'utf8',
+    });
+    await runExperiment(text);
+
+    const sentencesIn = (output: string): string[] => output.match(/Warning: .*?(?= \((?:line |\S*:)\d)/g)!.toSorted();
+    expect(sentencesIn(printed.join('\n'))).toEqual(sentencesIn(out));
+    expect(printed.length).toBeGreaterThanOrEqual(3);
+  },
+);
 
 test("simulate and forSeeds also print a changed timeout and a release's difference, but not what holds only at the end", async () => {
-  const options: SeedsSetup<'alice'> = { clients: [{ name: 'alice', timeout: '5min' }], script: [{ alice: 'set /nope 1' }], faults: [] };
+  const options: SeedsSetup<'alice'> = {
+    clients: [{ name: 'alice', timeout: '5min' }],
+    script: [{ alice: 'set /nope 1' }],
+    faults: [],
+  };
+
   await forSeeds(2, options, (sim) => sim.advance(5000));
   expect(printed).toEqual([expect.stringContaining('timeout')]);
 

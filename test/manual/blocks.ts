@@ -2,7 +2,8 @@
 
 import { readdirSync, readFileSync } from 'node:fs';
 
-const listPages = (folder: string): string[] => readdirSync(folder).flatMap((name) => (name.endsWith('.md') ? [`${folder}/${name}`] : []));
+const listPages = (folder: string): string[] =>
+  readdirSync(folder).flatMap((name) => (name.endsWith('.md') ? [`${folder}/${name}`] : []));
 
 export const PAGES = ['README.md', ...listPages('docs'), ...listPages('docs/reference')];
 
@@ -25,7 +26,9 @@ export function blocksOf(page: string): Block[] {
 export function listInstalledPackages(page: string): string[] {
   return blocksOf(page)
     .filter(({ language }) => language === 'sh')
-    .flatMap(({ code }) => [...code.matchAll(/^npm install (?:--save-dev )?([\w-]+)(?:@[\d.]+)?$/gm)].map(([, name = '']) => name));
+    .flatMap(({ code }) =>
+      [...code.matchAll(/^npm install (?:--save-dev )?([\w-]+)(?:@[\d.]+)?$/gm)].map(([, name = '']) => name),
+    );
 }
 
 /** Splits a `console` block into its commands and the output that it shows for each. */
@@ -39,9 +42,13 @@ export function commandsOf(code: string): { command: string; shown: string }[] {
     });
 }
 
-/** Whether the output is what the manual shows. A line with only `…` stands for any lines, and `…` within a line for any text. */
+/**
+ * Whether the output is what the manual shows. A line with only `…` stands for any lines, and `…` within a line for any
+ * text.
+ */
 export function isAsShown(shown: string, output: string): boolean {
   const escape = (text: string): string => text.replaceAll(/[$()*+.?[\\\]^{|}]/g, String.raw`\$&`);
-  const lineOf = (line: string): string => (line.trim() === '…' ? '(?:.*\n)*?' : `${line.trimEnd().split('…').map(escape).join('.*')} *\n`);
+  const lineOf = (line: string): string =>
+    line.trim() === '…' ? '(?:.*\n)*?' : `${line.trimEnd().split('…').map(escape).join('.*')} *\n`;
   return new RegExp(`^\n*${shown.split('\n').map(lineOf).join('')}\n*$`).test(`${output.trimEnd()}\n`);
 }

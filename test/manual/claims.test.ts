@@ -9,7 +9,8 @@ test('the case study shows all of its output, including the server that keeps th
 });
 
 test("Architecture's sources of words and pictures exist", () => {
-  const [, section = ''] = /## A run's words and pictures([^#]*)/.exec(readFileSync('docs/architecture.md', 'utf8')) ?? [];
+  const [, section = ''] =
+    /## A run's words and pictures([^#]*)/.exec(readFileSync('docs/architecture.md', 'utf8')) ?? [];
   const paths = section.match(/(?<=`)(?:src|web)\/[^`]+/g) ?? [];
   expect(paths).toEqual(expect.arrayContaining(['src/view/facts', 'src/view/live', 'src/view/stage']));
   expect(paths.filter((path) => !existsSync(path))).toEqual([]);

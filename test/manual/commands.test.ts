@@ -20,8 +20,13 @@ test('every command and option in the manual exists', async () => {
     const { out } = await zablab([...name.split(' '), '--help']);
     if (!out.includes(`Usage: zablab ${name}`)) unknown.push(name);
     const known: readonly string[] = out.match(/--[\w-]+/g) ?? [];
-    for (const { page, words } of COMMANDS.filter((each) => each.name === name))
-      unknown.push(...words.filter((word) => word.startsWith('--') && !known.includes(word)).map((word) => `${page}: ${name} ${word}`));
+    for (const { page, words } of COMMANDS.filter((each) => each.name === name)) {
+      unknown.push(
+        ...words
+          .filter((word) => word.startsWith('--') && !known.includes(word))
+          .map((word) => `${page}: ${name} ${word}`),
+      );
+    }
   }
   expect(unknown).toEqual([]);
 });
@@ -43,9 +48,15 @@ test('every link to a run is intact', async () => {
 });
 
 test('shown output has to match line by line, except where it has an ellipsis', () => {
-  const [{ command, shown } = { command: '', shown: '' }] = commandsOf('$ run \\\n  it\nfirst (1)\n…\ntook … s\n$ next\n');
+  const [{ command, shown } = { command: '', shown: '' }] = commandsOf(
+    '$ run \\\n  it\nfirst (1)\n…\ntook … s\n$ next\n',
+  );
   expect(command).toBe('run \\\n  it');
-  expect(['first (1)\ntook 2 s', 'first (1)\na\nb\ntook 0.5 s\n'].map((output) => isAsShown(shown, output))).toEqual([true, true]);
+  expect(['first (1)\ntook 2 s', 'first (1)\na\nb\ntook 0.5 s\n'].map((output) => isAsShown(shown, output))).toEqual([
+    true,
+    true,
+  ]);
+
   const wrong = ['first 1\ntook 2 s', 'zero\nfirst (1)\ntook 2 s', 'first (1)\ntook 2 s\nmore', 'first (1)'];
   expect(wrong.filter((output) => isAsShown(shown, output))).toEqual([]);
 });

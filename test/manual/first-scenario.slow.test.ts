@@ -11,14 +11,17 @@ const SCENARIOS = new Set(
   PAGES.flatMap((page) => blocksOf(page).flatMap(({ file, code }) => (file?.endsWith('.yaml') === true ? code : []))),
 );
 
-test.for(['', 'ensemble: { tickTime: 3s }', 'preset: 3.9.5\ntiming: realistic'])('the first scenario passes 20 seeds with "%s"', (keys) => {
-  expect(SCENARIOS.size).toBeGreaterThan(0);
-  const problems = [...SCENARIOS].flatMap((code) => {
-    const scenario = parseScenario(`${code}${keys}\n`, 'quorum.yaml');
-    return Array.from({ length: 20 }, (_, i) => String(i + 1)).flatMap((seed) => {
-      const { ok, warnings } = runToEnd(openRun(scenario, { seed }));
-      return ok && warnings.length === 0 ? [] : { seed, ok, warnings };
+test.for(['', 'ensemble: { tickTime: 3s }', 'preset: 3.9.5\ntiming: realistic'])(
+  'the first scenario passes 20 seeds with "%s"',
+  (keys) => {
+    expect(SCENARIOS.size).toBeGreaterThan(0);
+    const problems = [...SCENARIOS].flatMap((code) => {
+      const scenario = parseScenario(`${code}${keys}\n`, 'quorum.yaml');
+      return Array.from({ length: 20 }, (_, i) => String(i + 1)).flatMap((seed) => {
+        const { ok, warnings } = runToEnd(openRun(scenario, { seed }));
+        return ok && warnings.length === 0 ? [] : { seed, ok, warnings };
+      });
     });
-  });
-  expect(problems).toEqual([]);
-});
+    expect(problems).toEqual([]);
+  },
+);

@@ -21,7 +21,9 @@ const FRAGMENTS = PAGES.flatMap((page) =>
 );
 
 test.for(FRAGMENTS)('fragment $number of $page gets only the warnings that the manual announces', ({ page, code }) => {
-  const missing = ['name: fragment', 'clients: [alice]'].filter((line) => !new RegExp(`^${line.split(' ')[0]}`, 'm').test(code));
+  const missing = ['name: fragment', 'clients: [alice]'].filter(
+    (line) => !new RegExp(`^${line.split(' ')[0]}`, 'm').test(code),
+  );
   const announced = code.includes('set-counter') ? [{ kind: 'releases-differ' }] : [];
   expect(problemsOf(runToEnd(openRun(parseScenario([...missing, code].join('\n'), page))))).toMatchObject(announced);
 });
@@ -31,7 +33,10 @@ test("each row of the guide's table of faults runs without a warning", () => {
   expect(rows.length).toBeGreaterThan(5);
   for (const row of rows) {
     const lines = [...row.matchAll(/`(.*?)`/g)].flatMap(([, line = '']) => [line, 'wait: 1s']);
-    expect(problemsOf(runText('clients: [alice]', ['until: all serving', 'alice: create -e /active', ...lines]).result), row).toEqual([]);
+    expect(
+      problemsOf(runText('clients: [alice]', ['until: all serving', 'alice: create -e /active', ...lines]).result),
+      row,
+    ).toEqual([]);
   }
 });
 
@@ -39,5 +44,7 @@ test('the script for a real application works on a simulated client', () => {
   const lines = blocksOf('docs/reference/clients.md')
     .find(({ file }) => file === 'split-brain.yaml')!
     .code.match(/(?<=^- ).*/gm)!;
-  expect(problemsOf(runText('clients: [{ name: w, servers: s1 }]', ['until: w is connected', ...lines]).result)).toEqual([]);
+  expect(
+    problemsOf(runText('clients: [{ name: w, servers: s1 }]', ['until: w is connected', ...lines]).result),
+  ).toEqual([]);
 });

@@ -21,7 +21,8 @@ test("the table for run has all of the command's fields", () => {
 });
 
 test('the table for an experiment has all of its fields', () => {
-  const cells = page.slice(page.indexOf('## An experiment'), page.indexOf('## Other commands')).match(/^\|[^|]*/gm) ?? [];
+  const cells =
+    page.slice(page.indexOf('## An experiment'), page.indexOf('## Other commands')).match(/^\|[^|]*/gm) ?? [];
   expect(['formatVersion', ...cells.flatMap(namesIn)].toSorted()).toEqual(Object.keys(experimentJson.shape).toSorted());
 });
 
@@ -34,7 +35,9 @@ test.for([
   ['explain', explainJson],
   ['lab grade', gradingReportJson],
 ] as const)('%s has the fields that the page names', ([command, schema]) => {
-  const named = namesIn(page.slice(page.indexOf('## Other commands')).split(`| \`${command}\` |`)[1]?.split('\n')[0] ?? '');
+  const named = namesIn(
+    page.slice(page.indexOf('## Other commands')).split(`| \`${command}\` |`)[1]?.split('\n')[0] ?? '',
+  );
   expect(named.length).toBeGreaterThan(1);
   const nested = command === 'hunt' ? Object.keys(huntJson.shape.found.element.shape) : [];
   expect([...Object.keys(schema.shape), ...nested]).toEqual(expect.arrayContaining(named));

@@ -1,4 +1,5 @@
-// Follows the manual from its first page to its last, as a reader would: in one project from `npm init -y` that has the packed package.
+// Follows the manual from its first page to its last, as a reader would: in one project from `npm init -y` that has the
+// packed package.
 
 import { execFileSync, spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
@@ -7,10 +8,10 @@ import { beforeAll, expect, test } from 'vitest';
 import { EXIT_CODE } from '../../src/cli/io/exit-code.ts';
 import { skipPacking } from '../lab/skip-packing.ts';
 import { newFolder } from '../support/folder.ts';
-import { deadLinks } from '../tidy/pages.ts';
-import { blocksOf, commandsOf, isAsShown, listInstalledPackages, PAGES, type Block } from './blocks.ts';
 import { unpackPackage } from '../support/package.ts';
 import { IS_FULL_RUN } from '../support/sample.ts';
+import { deadLinks } from '../tidy/pages.ts';
+import { blocksOf, commandsOf, isAsShown, listInstalledPackages, PAGES, type Block } from './blocks.ts';
 
 let root = '';
 let project = '';
@@ -27,9 +28,11 @@ function installZablab(): void {
   mkdirSync(join(modules, '.bin'), { recursive: true });
   symlinkSync(root, join(modules, 'zablab'));
   symlinkSync(join(root, 'src/cli/zablab.mjs'), join(modules, '.bin/zablab'));
+
   // Beside the other test files, an example can exceed Vitest's default limit of 5 s.
   const vitest = `#!/bin/sh\nexec '${join(modules, 'vitest/vitest.mjs')}' "$@" --testTimeout=120000\n`;
   writeFileSync(join(modules, '.bin/vitest'), vitest, { mode: 0o755 });
+
   // The real npx would look for a missing command in the registry.
   const npx = '#!/bin/sh\nexport npm_lifecycle_event=npx npm_lifecycle_script="$1"\nexec "$(dirname "$0")/$@"\n';
   writeFileSync(join(modules, '.bin/npx'), npx, { mode: 0o755 });
@@ -50,7 +53,9 @@ test('every link in the package leads to a file and a heading in the package', (
 test("a site that an instructor publishes has Zablab's license and notice", () => {
   const site = join(newFolder(), 'site');
   execFileSync(process.execPath, [join(root, 'src/cli/zablab.mjs'), 'page', '--out', site]);
-  for (const name of ['LICENSE', 'NOTICE']) expect(readFileSync(join(site, name), 'utf8')).toBe(readFileSync(name, 'utf8'));
+  for (const name of ['LICENSE', 'NOTICE']) {
+    expect(readFileSync(join(site, name), 'utf8')).toBe(readFileSync(name, 'utf8'));
+  }
 });
 
 test('a suggested command starts with npx exactly if the real npx ran Zablab', () => {
@@ -82,6 +87,7 @@ test.for(IN_READING_ORDER.filter(hasCommands))('the commands in %s print what th
     .slice(earlier.findLastIndex(hasCommands) + 1)
     .flatMap(blocksOf)
     .forEach(saveFile);
+
   [...earlier, page].flatMap(listInstalledPackages).forEach(install);
 
   const cwd = project;
@@ -90,12 +96,21 @@ test.for(IN_READING_ORDER.filter(hasCommands))('the commands in %s print what th
     const { language, code } = block;
     saveFile(block);
     for (const { command, shown } of language === 'console' ? commandsOf(code) : []) {
-      const { stdout, status } = spawnSync('bash', ['-c', `exec 2>&1\n${command}`], { cwd, env, encoding: 'utf8', timeout: 240_000 });
+      const { stdout, status } = spawnSync('bash', ['-c', `exec 2>&1\n${command}`], {
+        cwd,
+        env,
+        encoding: 'utf8',
+        timeout: 240_000,
+      });
+
       expect.soft(status, `${command} had an internal error:\n${stdout}`).not.toBe(EXIT_CODE.bug);
       if (!shown.includes('Warning')) expect.soft(stdout, command).not.toMatch(/^Warning: /m);
+
       // A command that's shown without output has to succeed.
       const isRight = shown === '' ? status === 0 : isAsShown(shown, stdout);
-      expect.soft(isRight, `$ ${command}\nThe page shows:\n${shown}\nBut it exited with ${status} and printed:\n${stdout}`).toBe(true);
+      expect
+        .soft(isRight, `$ ${command}\nThe page shows:\n${shown}\nBut it exited with ${status} and printed:\n${stdout}`)
+        .toBe(true);
     }
   }
 });

@@ -27,53 +27,71 @@ function simulate(text: string, untilUs?: number) {
   return { result, app, end: run.monitor.endsAt(false), samples: requestSamples(run.monitor.measurements) };
 }
 
-test.for(SEEDS)('a run, the library, and the workbench give the same counts, times, and errors (seed %i)', async (seed) => {
-  const text = formatScenario(generateScenario(seed));
-  const { result, app, end } = simulate(text);
-  expect((await runExperiment(text)).runs[0]!.measurements, text).toEqual(exportMeasurements(result.measurements));
+test.for(SEEDS)(
+  'a run, the library, and the workbench give the same counts, times, and errors (seed %i)',
+  async (seed) => {
+    const text = formatScenario(generateScenario(seed));
+    const { result, app, end } = simulate(text);
+    expect((await runExperiment(text)).runs[0]!.measurements, text).toEqual(exportMeasurements(result.measurements));
 
-  const { simulation, eventLog } = activeBranch(openSession({ text, file: 'generated', event: result.events }));
-  const history = eventLog.live.requests;
-  const requests = history.requests.filter(({ workload }) => workload === 'app');
-  const { whole } = reportRequests(
-    requests,
-    listWaits(requests, history, simulation.monitor.measurements, simulation.ensemble, end),
-    [],
-    end,
-  );
-  const outage = app('outage');
-  expect(whole, text).toMatchObject({
-    ...Object.fromEntries([...OUTCOMES, 'p50', 'p99'].map((name) => [name, app(name).value])),
-    outageUs: outage.value,
-    errors: outage.requests!.errors,
-  });
-  // Any open wait can still raise a measurement, but the workbench says "at least" only of the wait that it shows.
-  const { atLeast, ...exact } = outage;
-  expect(whole.isUnfinished, text).toBe(atLeast !== undefined);
-  expect(!hasAmount(outage) || formatOutage(whole) === formatMeasurement(whole.isOutageOpen ? outage : exact), text).toBe(true);
-  const writes = history.requests.filter(({ isWrite }) => isWrite).map(statusOf);
-  const score = Object.fromEntries(OUTCOMES.map((outcome) => [outcome, writes.filter((each) => each === outcome).length]));
-  expect(tallyAt(history, result.events), text).toMatchObject(score);
-});
+    const { simulation, eventLog } = activeBranch(openSession({ text, file: 'generated', event: result.events }));
+    const history = eventLog.live.requests;
+    const requests = history.requests.filter(({ workload }) => workload === 'app');
+    const { whole } = reportRequests(
+      requests,
+      listWaits(requests, history, simulation.monitor.measurements, simulation.ensemble, end),
+      [],
+      end,
+    );
 
-test.for(SEEDS)('a longer final wait contradicts no bound, and no outage or count that was called finished (seed %i)', (seed) => {
-  const text = formatScenario(generateScenario(seed), seed % 2 === 0 ? [] : ['wait: 4s']);
-  const short = simulate(text);
-  const long = simulate(text, short.end + 25e6);
-  const later = new Map(long.result.measurements.map(({ name, value, atLeast }) => [name, value ?? atLeast ?? 0]));
-  expect(
-    short.result.measurements.filter(({ name, atLeast = 0 }) => later.get(name)! < atLeast),
-    text,
-  ).toEqual([]);
-  const final = short.result.measurements.filter(({ name, isPending }) => /elections|expired|lost/.test(name) && isPending !== true);
-  expect(
-    final.filter(({ name, value }) => later.get(name) !== value),
-    text,
-  ).toEqual([]);
-  // Ordinary latency can still set a new record.
-  const { value, atLeast } = short.app('outage');
-  expect(later.get('app outage'), text).toBeLessThanOrEqual(atLeast === undefined ? Math.max(value!, 1e6) : Infinity);
-});
+    const outage = app('outage');
+    expect(whole, text).toMatchObject({
+      ...Object.fromEntries([...OUTCOMES, 'p50', 'p99'].map((name) => [name, app(name).value])),
+      outageUs: outage.value,
+      errors: outage.requests!.errors,
+    });
+
+    // Any open wait can still raise a measurement, but the workbench says "at least" only of the wait that it shows.
+    const { atLeast, ...exact } = outage;
+    expect(whole.isUnfinished, text).toBe(atLeast !== undefined);
+    expect(
+      !hasAmount(outage) || formatOutage(whole) === formatMeasurement(whole.isOutageOpen ? outage : exact),
+      text,
+    ).toBe(true);
+
+    const writes = history.requests.filter(({ isWrite }) => isWrite).map(statusOf);
+    const score = Object.fromEntries(
+      OUTCOMES.map((outcome) => [outcome, writes.filter((each) => each === outcome).length]),
+    );
+    expect(tallyAt(history, result.events), text).toMatchObject(score);
+  },
+);
+
+test.for(SEEDS)(
+  'a longer final wait contradicts no bound, and no outage or count that was called finished (seed %i)',
+  (seed) => {
+    const text = formatScenario(generateScenario(seed), seed % 2 === 0 ? [] : ['wait: 4s']);
+    const short = simulate(text);
+    const long = simulate(text, short.end + 25e6);
+    const later = new Map(long.result.measurements.map(({ name, value, atLeast }) => [name, value ?? atLeast ?? 0]));
+    expect(
+      short.result.measurements.filter(({ name, atLeast = 0 }) => later.get(name)! < atLeast),
+      text,
+    ).toEqual([]);
+
+    const final = short.result.measurements.filter(
+      ({ name, isPending }) => /elections|expired|lost/.test(name) && isPending !== true,
+    );
+    expect(
+      final.filter(({ name, value }) => later.get(name) !== value),
+      text,
+    ).toEqual([]);
+
+    // Ordinary latency can still set a new record.
+    const { value, atLeast } = short.app('outage');
+    expect(later.get('app outage'), text).toBeLessThanOrEqual(atLeast === undefined ? Math.max(value!, 1e6) : Infinity);
+  },
+);
 
 test.for(SEEDS.slice(0, 20))("a healthy run has no outage beyond a request's latency (seed %i)", (seed) => {
   const text = formatScenario({ ...generateScenario(seed), faults: [] });
@@ -84,7 +102,9 @@ test.for(SEEDS.slice(0, 20))("a healthy run has no outage beyond a request's lat
 });
 
 test.for(SEEDS.slice(0, 20))('a dead ensemble meets no limit (seed %i)', (seed) => {
-  const limits = ['outage below 1h', 'p50 below 1h', 'p99 below 1h', 'throughput above 0/s'].map((limit) => `app has ${limit}`);
+  const limits = ['outage below 1h', 'p50 below 1h', 'p99 below 1h', 'throughput above 0/s'].map(
+    (limit) => `app has ${limit}`,
+  );
   const faults = [`wait: ${seed % 3}s`, `${['kill', 'pause', 'power-loss', 'stop'][seed % 4]}: all`];
   const text = `${formatScenario({ ...generateScenario(seed), faults }, [`wait: ${seed % 7}s`])}expect: [${limits.join(', ')}]`;
   expect(

@@ -1,11 +1,10 @@
 // Workloads, and what a run measures about them.
 
 import { expect, test } from 'vitest';
-import { requestCounts } from '../support/request-counts.ts';
-import { requestSamples } from '../../src/measurements/state.ts';
 import { assert } from '../../src/base/assert.ts';
 import { makeNameLookup } from '../../src/ensemble/names.ts';
 import { addSample, listSamples, sampleListOf } from '../../src/measurements/samples.ts';
+import { requestSamples } from '../../src/measurements/state.ts';
 import { parseLiveLine, readClicks } from '../../src/simulation/parse-line.ts';
 import { runToEnd, buildRunResult } from '../../src/simulation/result.ts';
 import { openRun } from '../../src/simulation/run-scenario.ts';
@@ -18,6 +17,7 @@ import {
   openWithCheckpoints,
 } from '../../src/simulation/simulation.ts';
 import { makeTranscriber, type TranscriptLine } from '../../src/simulation/transcript.ts';
+import { requestCounts } from '../support/request-counts.ts';
 import { loadScenario, measure, THREE_APPS } from '../support/workloads.ts';
 
 const STEADY = 'workload: { clients: app, do: set /k x, rate: 10/s }';
@@ -28,6 +28,7 @@ test('each client of a group sends at the rate, and the clients take turns', () 
     THREE_APPS,
     { guard: true },
   );
+
   expect(result.ok).toBe(true);
   expect(values).toMatchObject({ 'app confirmed': 60, 'app throughput': 30, 'app errors': 0, elections: 0 });
   const due = requestSamples(simulation.monitor.measurements).map(({ dueAt }) => dueAt);
@@ -35,10 +36,17 @@ test('each client of a group sends at the rate, and the clients take turns', () 
 });
 
 test('a frozen leader causes a longer outage than a killed one', () => {
-  const [killed, frozen] = ['kill', 'pause'].map((fault) => measure([STEADY, 'wait: 1s', `${fault}: leader`, 'wait: 20s']));
+  const [killed, frozen] = ['kill', 'pause'].map((fault) =>
+    measure([STEADY, 'wait: 1s', `${fault}: leader`, 'wait: 20s']),
+  );
   expect(killed?.values['app outage']).toBeLessThan(3e6);
   expect(frozen?.values['app outage']).toBeGreaterThan(10e6);
-  expect([killed?.values['elections'], frozen?.values['elections'], killed?.result.ok, frozen?.result.ok]).toEqual([1, 1, true, true]);
+  expect([killed?.values['elections'], frozen?.values['elections'], killed?.result.ok, frozen?.result.ok]).toEqual([
+    1,
+    1,
+    true,
+    true,
+  ]);
 });
 
 test('without a rate, each client keeps its requests in flight, and counts its passes in $n', () => {
@@ -49,14 +57,23 @@ test('without a rate, each client keeps its requests in flight, and counts its p
     'check: /app2-2 missing on leader',
     'check: app has errors below 1',
   ]);
+
   expect(result.expectations.filter(({ ok }) => !ok)).toEqual([]);
   const samples = requestSamples(simulation.monitor.measurements);
   const inFlight = samples.map(
     ({ client, dueAt }) =>
-      samples.filter((each) => each.client === client && each.dueAt <= dueAt && (each.endedAt ?? Infinity) > dueAt).length,
+      samples.filter((each) => each.client === client && each.dueAt <= dueAt && (each.endedAt ?? Infinity) > dueAt)
+        .length,
   );
+
   expect(Math.max(...inFlight)).toBe(4);
-  expect(requestCounts(simulation.monitor.measurements)).toEqual({ confirmed: samples.length, failed: 0, unknown: 0, lost: 0, waiting: 0 });
+  expect(requestCounts(simulation.monitor.measurements)).toEqual({
+    confirmed: samples.length,
+    failed: 0,
+    unknown: 0,
+    lost: 0,
+    waiting: 0,
+  });
 });
 
 test('a later line changes the pace of some clients, and $n continues', () => {
@@ -76,7 +93,9 @@ test('a later line changes the pace of some clients, and $n continues', () => {
 });
 
 test("changing a workload that doesn't exist fails the line", () => {
-  expect(measure(['workload: { clients: app, rate: 1/s }']).result.expectations.at(-1)?.found).toContain('have no workload named app');
+  expect(measure(['workload: { clients: app, rate: 1/s }']).result.expectations.at(-1)?.found).toContain(
+    'have no workload named app',
+  );
 });
 
 test('size pads the data, and the warmup counts toward neither throughput nor latency', () => {
@@ -94,13 +113,29 @@ test('size pads the data, and the warmup counts toward neither throughput nor la
 });
 
 test('a rejected write failed, an unanswered one is unknown, and a wait that never ends is an outage', () => {
-  const rejected = measure(['workload: { clients: admin, do: [set /none x, "multi { delete /none }"], rate: 10/s, for: 1s }']).values;
-  expect(rejected).toMatchObject({ 'admin failed': 10, 'admin unknown': 0, 'admin errors': 10, 'admin p50': null, 'admin outage': 3890 });
-  const { values } = measure(['pause: all', 'workload: { clients: app1, do: set /k x, rate: 10/s, for: 1s }', 'wait: 10s']);
+  const rejected = measure([
+    'workload: { clients: admin, do: [set /none x, "multi { delete /none }"], rate: 10/s, for: 1s }',
+  ]).values;
+  expect(rejected).toMatchObject({
+    'admin failed': 10,
+    'admin unknown': 0,
+    'admin errors': 10,
+    'admin p50': null,
+    'admin outage': 3890,
+  });
+
+  const { values } = measure([
+    'pause: all',
+    'workload: { clients: app1, do: set /k x, rate: 10/s, for: 1s }',
+    'wait: 10s',
+  ]);
+
   expect(values).toMatchObject({ 'app1 unknown': 10, 'app1 failed': 0 });
   const stuck = measure(['pause: all', 'workload: { clients: app1, do: set /k x }']);
   expect(stuck.values['app1 outage']).toBeGreaterThan(1.99e6);
-  expect(requestSamples(stuck.simulation.monitor.measurements)).toMatchObject([{ outcome: 'waiting', endedAt: null, isWrite: true }]);
+  expect(requestSamples(stuck.simulation.monitor.measurements)).toMatchObject([
+    { outcome: 'waiting', endedAt: null, isWrite: true },
+  ]);
 });
 
 test('latency counts from the time that a request was due', () => {
@@ -118,7 +153,9 @@ test('latency counts from the time that a request was due', () => {
 test("a workload outlasts its client's session and process", () => {
   const after = (...faults: string[]): number => {
     const { values, result, simulation } = measure([STEADY, 'wait: 1s', ...faults, 'wait: 4s']);
-    const last = requestSamples(simulation.monitor.measurements).findLast(({ client, outcome }) => client === 4 && outcome === 'confirmed');
+    const last = requestSamples(simulation.monitor.measurements).findLast(
+      ({ client, outcome }) => client === 4 && outcome === 'confirmed',
+    );
     expect([result.ok, result.virtualUs - (last?.dueAt ?? 0) < 200_000]).toEqual([true, true]);
     return values['app expired'] ?? -1;
   };
@@ -134,17 +171,27 @@ test('confirmed writes that the next leader lacks are lost', () => {
     'start: all',
     'until: all serving',
   ];
+
   const { values, simulation } = measure(lines);
   expect(values).toMatchObject({ 'app lost': 30, 'app confirmed': 0 });
-  expect(new Set(requestSamples(simulation.monitor.measurements).map(({ outcome }) => outcome))).toEqual(new Set(['lost']));
+  expect(new Set(requestSamples(simulation.monitor.measurements).map(({ outcome }) => outcome))).toEqual(
+    new Set(['lost']),
+  );
+
   expect(measure(lines.slice(1)).values).toMatchObject({ 'app lost': 0, 'app confirmed': 30 });
 });
 
-test.for(['addauth digest a:b', 'close', 'get /none', 'unlock /k', 'lock /k'])("%s without a rate doesn't stop the clock", (command) => {
-  const { result } = measure([`workload: { clients: admin, do: ${command}, for: 50ms }`], `${THREE_APPS}\nmode: coarse`);
-  expect(result.expectations.filter(({ ok }) => !ok)).toEqual([]);
-  expect(result.events).toBeLessThan(20_000);
-});
+test.for(['addauth digest a:b', 'close', 'get /none', 'unlock /k', 'lock /k'])(
+  "%s without a rate doesn't stop the clock",
+  (command) => {
+    const { result } = measure(
+      [`workload: { clients: admin, do: ${command}, for: 50ms }`],
+      `${THREE_APPS}\nmode: coarse`,
+    );
+    expect(result.expectations.filter(({ ok }) => !ok)).toEqual([]);
+    expect(result.events).toBeLessThan(20_000);
+  },
+);
 
 test('measure records the longest wait, and a timeout is a lower bound instead of a failure', () => {
   const { values, result } = measure(
@@ -172,27 +219,43 @@ test('a fork, a rewind, and a replay of the clicks all continue as the run did',
     advanceSimulation(simulation, { until });
     applyInput(simulation, parseLiveLine(simulation.ensemble, line, 'test'), { at: until, written: line });
   };
+
   click(3e6, '{ workload: { clients: app, do: set /k $n, rate: 20/s } }');
   click(4e6, '{ chaos: { every: 1s, faults: [crash] } }');
   const [fork, event] = [forkSimulation(simulation), simulation.ensemble.world.events];
   advanceSimulation(simulation);
   const clicks = simulation.log.map(({ at, after, written = '' }) => ({ at, after, line: written }));
-  const copies = [fork, branchSimulation(simulation, event + 700), openSimulation(openRun(scenario, { entries: readClicks(clicks) }))];
+  const copies = [
+    fork,
+    branchSimulation(simulation, event + 700),
+    openSimulation(openRun(scenario, { entries: readClicks(clicks) })),
+  ];
+
   for (const copy of copies) advanceSimulation(copy);
-  const outcomeOf = (each: typeof fork): unknown => [buildRunResult(run, each), requestSamples(each.monitor.measurements)];
+  const outcomeOf = (each: typeof fork): unknown => [
+    buildRunResult(run, each),
+    requestSamples(each.monitor.measurements),
+  ];
+
   expect(requestCounts(simulation.monitor.measurements).confirmed).toBeGreaterThan(50);
   expect(copies.map(outcomeOf)).toEqual(copies.map(() => outcomeOf(simulation)));
 });
 
 test("the narration folds a workload's requests, but not the same client's own", () => {
   const run = openRun(
-    loadScenario(['workload: { clients: admin, do: set /k x, rate: 10/s, for: 2s }', 'wait: 1.05s', 'admin: set /k mine']),
+    loadScenario([
+      'workload: { clients: admin, do: set /k x, rate: 10/s, for: 2s }',
+      'wait: 1.05s',
+      'admin: set /k mine',
+    ]),
   );
+
   const transcriber = makeTranscriber(run.monitor.measurements, 'story', makeNameLookup(run.ensemble));
   const lines: TranscriptLine[] = [];
   runToEnd(run, (ensemble) => {
     lines.push(...transcriber.next(ensemble));
   });
+
   expect([...lines, ...transcriber.finish()].slice(-5).map(({ text }) => text)).toEqual([
     'admin starts workload admin (set /k x) at 10/s, for 2s',
     'workload admin: 11 requests confirmed',
@@ -217,6 +280,7 @@ test('old samples are thinned out, but the slowest and the newest stay', () => {
     });
     most = Math.max(most, samples.length);
   }
+
   const calls = listSamples(samples).map(({ call }) => call);
   expect(most).toBeLessThanOrEqual(20_000);
   expect([calls.includes(77), calls.includes(99), calls.at(-10_000)]).toEqual([true, true, 50_000]);

@@ -2,9 +2,11 @@
 
 /** Mutations that no scenario in scenarios/bugs demonstrates. */
 export const WITHOUT_SCENARIO: Readonly<Record<string, string>> = {
-  'ZOOKEEPER-4508': 'a client that never gives up fails all its calls all the same: no property asks what it tells its application',
+  'ZOOKEEPER-4508':
+    'a client that never gives up fails all its calls all the same: no property asks what it tells its application',
   'ZOOKEEPER-4921': 'no property says how long a client without a session must keep trying',
-  'ZOOKEEPER-4471': 'what a watcher type removes is what the client was promised by the release: only I-REF compares it with master',
+  'ZOOKEEPER-4471':
+    'what a watcher type removes is what the client was promised by the release: only I-REF compares it with master',
   'ZOOKEEPER-4475': 'no property asks which of the watchers of one client is told',
   'ZOOKEEPER-4655': 'no property reads the zxid of an event: clients do not count it as seen (CLI-08)',
   'ZOOKEEPER-4799': 'only I-REF asks who must not be told, and test/properties/boundaries has that scenario',

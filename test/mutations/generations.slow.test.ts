@@ -64,8 +64,21 @@ const GENERATIONS = [
 ] as const;
 
 describe.each(GENERATIONS)('$generation', (row) => {
-  const { presets, newLeaderPlan, keepsPendingAfterNewLeader, appliesSyncedBeforeAck, clearsDatabaseAfterSnap, checksCommittedLog } = row;
-  const expected = { newLeaderPlan, keepsPendingAfterNewLeader, appliesSyncedBeforeAck, clearsDatabaseAfterSnap, checksCommittedLog };
+  const {
+    presets,
+    newLeaderPlan,
+    keepsPendingAfterNewLeader,
+    appliesSyncedBeforeAck,
+    clearsDatabaseAfterSnap,
+    checksCommittedLog,
+  } = row;
+  const expected = {
+    newLeaderPlan,
+    keepsPendingAfterNewLeader,
+    appliesSyncedBeforeAck,
+    clearsDatabaseAfterSnap,
+    checksCommittedLog,
+  };
   test.each(presets)("%s makes this generation's sync decisions", (preset) => {
     const zab = decisionsOf(preset);
     expect(zab).toMatchObject(expected);
@@ -75,8 +88,8 @@ describe.each(GENERATIONS)('$generation', (row) => {
 });
 
 /**
- * Gen0 (3.3) is not modeled as a whole. There NEWLEADER belonged to a discovery phase without LEADERINFO and ACKEPOCH, which no decision
- * point can remove. Its bugs are separate mutations (ZOOKEEPER-335, 1282, 962, 1154).
+ * Gen0 (3.3) is not modeled as a whole. There NEWLEADER belonged to a discovery phase without LEADERINFO and ACKEPOCH,
+ * which no decision point can remove. Its bugs are separate mutations (ZOOKEEPER-335, 1282, 962, 1154).
  */
 describe('Gen1 (Zab 1.0) takes a snapshot after every sync and reloads the database for every role', () => {
   test.each(['3.4.9', '3.5.2'])('%s makes the Gen1 sync decisions', (release) => {
@@ -84,6 +97,7 @@ describe('Gen1 (Zab 1.0) takes a snapshot after every sync and reloads the datab
     const { zab } = applyMutations(BUG_FREE_DECISIONS, mutations);
     expect(zab).toMatchObject({ keepsDatabase: false, syncsSnapshotAfterSnap: false, syncsSnapshotAfterTrunc: false });
     expect((['DIFF', 'TRUNC', 'SNAP'] as const).map(zab.needsSnapshotAfter)).toEqual([true, true, true]);
+
     // Nothing is left to append, because the snapshot contains every received transaction.
     expect(zab.newLeaderPlan).toEqual(['snapshot', 'append-synced', 'fsync', 'write-current-epoch', 'ack']);
   });
@@ -116,7 +130,9 @@ describe('a create pipelined behind a setACL [VAL-16]', () => {
   const file = 'scenarios/releases/pending-acl-ignored.yaml';
   const scenario = parseScenario(readFileSync(file, 'utf8'), file);
   const foundOf = (preset: string): string[] =>
-    runToEnd(openRun(scenario, { preset, mutations: [] })).expectations.flatMap(({ ok, found }) => (ok ? [] : [found ?? '']));
+    runToEnd(openRun(scenario, { preset, mutations: [] })).expectations.flatMap(({ ok, found }) =>
+      ok ? [] : [found ?? ''],
+    );
 
   test.each(['3.4.9', '3.8.0', 'master'])('%s checks it against the old ACL', (preset) => {
     expect(foundOf(preset)).toEqual([]);
@@ -145,7 +161,9 @@ describe('a leader that stops before UPTODATE (ZOOKEEPER-4785) [SYNC-53]', () =>
   const file = 'scenarios/releases/zookeeper-4785.yaml';
   const scenario = parseScenario(readFileSync(file, 'utf8'), file);
   const loses = (preset: string): boolean[] =>
-    ['1', '2', '3'].map((seed) => runToEnd(openRun(scenario, { preset, mutations: [], seed })).violation?.id === 'I-LOSS');
+    ['1', '2', '3'].map(
+      (seed) => runToEnd(openRun(scenario, { preset, mutations: [], seed })).violation?.id === 'I-LOSS',
+    );
 
   test.each(['3.4.14', '3.5.9', '3.5.10', '3.6.2', '3.6.3', '3.7.0', '3.8.0', '3.8.4', '3.9.1', '3.9.2'])(
     '%s: what the follower acknowledged is lost, since its memory lacks it',

@@ -1,4 +1,5 @@
-// A later patch release of a known line works wherever a release is named, as that line's last known one, and Zablab says so.
+// A later patch release of a known line works wherever a release is named, as that line's last known one, and Zablab
+// says so.
 
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -26,11 +27,12 @@ function fileWith(name: string, text: string): string {
 }
 
 test('only a later patch of a known line counts as another release', () => {
-  for (const last of LAST_OF_LINES)
+  for (const last of LAST_OF_LINES) {
     for (const ahead of [1, 2, 40]) {
       const later = last.replace(/\d+$/, (patch) => String(Number(patch) + ahead));
       expect([modeledRelease(later), presetMutations(later)]).toEqual([last, presetMutations(last)]);
     }
+  }
   expect(describeAssumedReleases(RELEASE_PRESETS)).toEqual([]);
   expect(['3.10.0', '4.9.7', '3.9.07', '3.9', '3.9.7.1', '3.3.7', '3.4.8', 'v3.9.7'].filter(isPreset)).toEqual([]);
 });
@@ -59,7 +61,11 @@ const COMMANDS: Readonly<Record<string, () => string[]>> = {
   'a search': () => ['list', '--search', '3.9.7'],
   logs: () => ['logs', fileWith('s1.log', LOG)],
   'a zoo.cfg': () => ['serve', '--check', fileWith('zoo.cfg', ZOO_CFG), '--preset', '3.9.7'],
-  'a Compose file': () => ['serve', '--check', fileWith('compose.yml', 'services:\n  zoo1:\n    image: zookeeper:3.9.7\n')],
+  'a Compose file': () => [
+    'serve',
+    '--check',
+    fileWith('compose.yml', 'services:\n  zoo1:\n    image: zookeeper:3.9.7\n'),
+  ],
 };
 
 test.for(Object.keys(COMMANDS))('%s takes 3.9.7, and says once what it assumes', async (name) => {
@@ -69,22 +75,39 @@ test.for(Object.keys(COMMANDS))('%s takes 3.9.7, and says once what it assumes',
 });
 
 test('releases and logs claim nothing about the later patch itself', async () => {
-  const [later, known] = await Promise.all(['3.9.7', '3.9.5'].map((release) => zablab(['releases', release, '--json'])));
-  expect(JSON.parse(later!.out)).toEqual({ ...JSON.parse(known!.out), assumed: [{ release: '3.9.7', modeledAs: '3.9.5' }] });
+  const [later, known] = await Promise.all(
+    ['3.9.7', '3.9.5'].map((release) => zablab(['releases', release, '--json'])),
+  );
+  expect(JSON.parse(later!.out)).toEqual({
+    ...JSON.parse(known!.out),
+    assumed: [{ release: '3.9.7', modeledAs: '3.9.5' }],
+  });
+
   const log = fileWith('s1.log', LOG);
-  expect((await zablab(['logs', log])).out.replaceAll(/\s+/g, ' ')).toMatch(/3\.9\.5 has ZOOKEEPER-1653, .* 3\.9\.7 may have it too/);
-  expect(JSON.parse((await zablab(['logs', log, '--json'])).out).servers).toMatchObject([{ release: '3.9.7', modeledAs: '3.9.5' }]);
+  expect((await zablab(['logs', log])).out.replaceAll(/\s+/g, ' ')).toMatch(
+    /3\.9\.5 has ZOOKEEPER-1653, .* 3\.9\.7 may have it too/,
+  );
+
+  expect(JSON.parse((await zablab(['logs', log, '--json'])).out).servers).toMatchObject([
+    { release: '3.9.7', modeledAs: '3.9.5' },
+  ]);
 });
 
 test('the library and a served ensemble take it too', async () => {
   const simulation = simulate({ preset: '3.8.8' });
   simulation.upgrade('s1', '3.9.7');
-  expect(simulation.warnings().map(({ text }) => text)).toEqual([expect.stringContaining('3.8.8, so it assumes the bugs of 3.8.6'), NOTE]);
+  expect(simulation.warnings().map(({ text }) => text)).toEqual([
+    expect.stringContaining('3.8.8, so it assumes the bugs of 3.8.6'),
+    NOTE,
+  ]);
+
   const logged: string[] = [];
   const served = await startEnsemble({ preset: '3.9.7', log: (line) => logged.push(line) });
   try {
     expect(logged).toContain(NOTE);
-    expect(served.fault('upgrade: { server: s1, to: 3.9.6 }').did).toEqual([expect.stringContaining('3.9.6 (modeled as 3.9.5)')]);
+    expect(served.fault('upgrade: { server: s1, to: 3.9.6 }').did).toEqual([
+      expect.stringContaining('3.9.6 (modeled as 3.9.5)'),
+    ]);
   } finally {
     await served.stop();
   }

@@ -1,13 +1,13 @@
-// Every bug scenario violates the properties that it names with its mutation, and none without. A golden file lists the properties that each mutation
-// violates.
+// Every bug scenario violates the properties that it names with its mutation, and none without. A golden file lists the
+// properties that each mutation violates.
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { PROPERTY_IDS } from '../../src/properties/catalog.ts';
 import { findMutation, MUTATIONS } from '../../src/mutations/catalog.ts';
 import { presetMutations } from '../../src/mutations/presets.ts';
-import { expectedViolations } from '../../src/simulation/outcome.ts';
+import { PROPERTY_IDS } from '../../src/properties/catalog.ts';
 import { parseScenario, type Scenario } from '../../src/scenario/parse-scenario.ts';
+import { expectedViolations } from '../../src/simulation/outcome.ts';
 import { runToEnd, type RunResult } from '../../src/simulation/result.ts';
 import { openRun, type RunOptions } from '../../src/simulation/run-scenario.ts';
 import { everyNth, sampleOf } from '../support/sample.ts';
@@ -18,7 +18,10 @@ const files = readdirSync(folder)
   .filter((name) => name.endsWith('.yaml'))
   .sort((a, b) => (a < b ? -1 : 1));
 
-/** Further seeds. A scenario must show its bug with each of them, not only with the first seed, whose violations are pinned. */
+/**
+ * Further seeds. A scenario must show its bug with each of them, not only with the first seed, whose violations are
+ * pinned.
+ */
 const OTHER_SEEDS = sampleOf(['2', '3', '4'], 1);
 
 function scenarioOf(name: string): Scenario {
@@ -90,7 +93,8 @@ describe('bug scenarios', () => {
       if (id in WITHOUT_SCENARIO) continue;
       const scenario = scenarioOf(`${id.toLowerCase()}.yaml`);
       const hiders = HIDDEN_IN_MASTER[id] ?? [];
-      const isSeen = (mutations: readonly string[]): boolean => violatedIn(play(scenario, { preset: 'fixed', mutations })).length > 0;
+      const isSeen = (mutations: readonly string[]): boolean =>
+        violatedIn(play(scenario, { preset: 'fixed', mutations })).length > 0;
       expect([id, isSeen(master.filter((each) => !hiders.includes(each)))]).toEqual([id, true]);
       if (hiders.length > 0) expect([id, isSeen(master)]).toEqual([id, false]);
     }
@@ -102,9 +106,12 @@ describe('bug scenarios', () => {
     const lines = rows
       .toSorted(([a], [b]) => (a < b ? -1 : 1))
       .map(([mutations, violated]) => {
-        const cells = PROPERTY_IDS.map((id) => (id === violated[0] ? '1' : violated.includes(id) ? 'x' : '.').padEnd(id.length));
+        const cells = PROPERTY_IDS.map((id) =>
+          (id === violated[0] ? '1' : violated.includes(id) ? 'x' : '.').padEnd(id.length),
+        );
         return `${mutations.padEnd(wide)}  ${cells.join(' ')}`.trimEnd();
       });
+
     const footer = `\nwithout a scenario: ${Object.keys(WITHOUT_SCENARIO).join(', ')}`;
     await expect(`${[header, ...lines, footer].join('\n')}\n`).toMatchFileSnapshot('golden/matrix.txt');
   });
@@ -122,6 +129,8 @@ describe('bug scenarios', () => {
   test('every invariant is violated by a scenario or has a listed exception', () => {
     const broken = new Set(files.flatMap((name) => expectedViolations(scenarioOf(name))));
     const unbroken = PROPERTY_IDS.filter((id) => !broken.has(id));
-    expect(unbroken, 'add a bug in src/mutations/bugs, or the reason in test/mutations/exceptions.ts').toEqual(Object.keys(UNBROKEN));
+    expect(unbroken, 'add a bug in src/mutations/bugs, or the reason in test/mutations/exceptions.ts').toEqual(
+      Object.keys(UNBROKEN),
+    );
   });
 });

@@ -1,4 +1,5 @@
-// Mutations are lists of edits that can be combined. The resulting decisions of each preset are pinned, and contradictory mutations are rejected.
+// Mutations are lists of edits that can be combined. The resulting decisions of each preset are pinned, and
+// contradictory mutations are rejected.
 
 import { expect, test } from 'vitest';
 import { BUG_FREE_DECISIONS } from '../../src/ensemble/spec.ts';
@@ -44,7 +45,9 @@ test("each mutation's decision changes match the golden file", async () => {
 });
 
 test('exactly the rules in which fixed departs from master say why that is safe', () => {
-  const departures = differences(applyMutations(BUG_FREE_DECISIONS, presetMutations('master') ?? [])).map((line) => line.split(':')[0]);
+  const departures = differences(applyMutations(BUG_FREE_DECISIONS, presetMutations('master') ?? [])).map(
+    (line) => line.split(':')[0],
+  );
   const argued = LAYERS.flatMap((layer) =>
     Object.keys(BUG_FREE_DECISIONS[layer])
       .filter((name) => safetyOf(layer, name) !== null)
@@ -63,7 +66,9 @@ test('the fixed preset changes no decisions', () => {
 });
 
 test('each ID, slug, and letter identifies one mutation', () => {
-  const names = MUTATIONS.flatMap(({ id, slug, letter }) => [...new Set([id, slug, letter].map((name) => name.toLowerCase()))]);
+  const names = MUTATIONS.flatMap(({ id, slug, letter }) => [
+    ...new Set([id, slug, letter].map((name) => name.toLowerCase())),
+  ]);
   expect(names.filter((name, i) => names.indexOf(name) !== i)).toEqual([]);
 });
 
@@ -81,7 +86,9 @@ test('a mutation can be found by any of its issue numbers, and no two share a nu
 
 test('every decision point is edited by a mutation or has a listed exception', () => {
   const edited = new Set(
-    MUTATIONS.flatMap(({ edits }) => edits.map((edit) => ('set' in edit ? `${edit.layer}.${edit.set}` : `zab.${edit.plan}`))),
+    MUTATIONS.flatMap(({ edits }) =>
+      edits.map((edit) => ('set' in edit ? `${edit.layer}.${edit.set}` : `zab.${edit.plan}`)),
+    ),
   );
   const points = Object.entries(BUG_FREE_DECISIONS).flatMap(([layer, decisions]) =>
     Object.keys(decisions).map((name) => `${layer}.${name}`),
@@ -111,7 +118,11 @@ test.each([
 });
 
 test('two mutations that contradict one another are refused', () => {
-  const other: Mutation = { ...taken('ack-before-fsync'), id: 'other', edits: [{ plan: 'flushPlan', remove: 'fsync' }] };
+  const other: Mutation = {
+    ...taken('ack-before-fsync'),
+    id: 'other',
+    edits: [{ plan: 'flushPlan', remove: 'fsync' }],
+  };
   const moves: Mutation = { ...other, id: 'moves', edits: [{ plan: 'flushPlan', move: 'fsync', before: 'pass-on' }] };
   expect(() => applyMutations(BUG_FREE_DECISIONS, [other, moves])).toThrow(MutationConflict);
 });

@@ -3,8 +3,8 @@
 import { expect, test } from 'vitest';
 import { MUTATIONS } from '../../src/mutations/catalog.ts';
 import { presetMutations, RELEASE_PRESETS } from '../../src/mutations/presets.ts';
-import { unknownNameMessage } from '../../src/scenario/input-error.ts';
 import { isInReleases, isRelease, fixingReleasesAfter } from '../../src/mutations/releases.ts';
+import { unknownNameMessage } from '../../src/scenario/input-error.ts';
 
 const RELEASES = [
   '3.4.9',
@@ -63,7 +63,17 @@ test('every mutation has a valid release range', () => {
 });
 
 test('the presets are fixed, master, and every release since 3.4.9, newest first', () => {
-  expect(RELEASE_PRESETS.slice(0, 9)).toEqual(['fixed', 'master', '3.9.5', '3.9.4', '3.9.3', '3.9.2', '3.9.1', '3.9.0', '3.8.6']);
+  expect(RELEASE_PRESETS.slice(0, 9)).toEqual([
+    'fixed',
+    'master',
+    '3.9.5',
+    '3.9.4',
+    '3.9.3',
+    '3.9.2',
+    '3.9.1',
+    '3.9.0',
+    '3.8.6',
+  ]);
   expect(RELEASE_PRESETS).toEqual(expect.arrayContaining([...RELEASES, '3.5.6', '3.6.1', '3.7.1', '3.8.1', '3.8.3']));
   expect([RELEASE_PRESETS.length, RELEASE_PRESETS.at(-1)]).toEqual([40, '3.4.9']);
   expect(presetMutations('3.3.6')).toBeNull();

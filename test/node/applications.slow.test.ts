@@ -2,14 +2,14 @@
 
 import { CreateMode } from 'node-zookeeper-client';
 import { afterEach, assert, describe, expect, test } from 'vitest';
-import { actionsForLine } from '../../src/actions/line.ts';
 import { performAction } from '../../src/actions/action.ts';
+import { actionsForLine } from '../../src/actions/line.ts';
 import { describeLinkQuality } from '../../src/actions/link-quality.ts';
 import { resolveNodes } from '../../src/actions/server-ref.ts';
 import { drawBelow, makeKey } from '../../src/base/random.ts';
 import { isBlocked, qualityOf } from '../../src/kernel/link-path.ts';
-import { takeOver } from '../../src/node/take-over.ts';
 import type { TakenOver, TakeOverOptions } from '../../src/node/take-over-types.d.ts';
+import { takeOver } from '../../src/node/take-over.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { parseLiveLine } from '../../src/simulation/parse-line.ts';
 import { findReplayDivergence, parseScenarioOrRecording } from '../../src/simulation/recording-run.ts';
@@ -37,6 +37,7 @@ async function start(options: TakeOverOptions = {}): Promise<readonly [TakenOver
       client.raw.connect();
       return client;
     });
+
   const clients = [program('w'), program('other')] as const;
   await own.until('w is connected');
   await own.until('other is connected');
@@ -53,7 +54,10 @@ const outcome = (own: TakenOver, call: () => Promise<unknown>): Promise<string> 
 
 test('network faults treat applications like simulated clients, and `outside` like their group', () => {
   const open = (clients: string, apps: readonly string[]) =>
-    openRun(parseScenario(`name: x\nclients: ${clients}\n`, 'x'), { serving: { startUs: 0, zoo: {}, server: {}, apps } }).ensemble;
+    openRun(parseScenario(`name: x\nclients: ${clients}\n`, 'x'), {
+      serving: { startUs: 0, zoo: {}, server: {}, apps },
+    }).ensemble;
+
   const NAMES = ['s1', 's2', 's3', 'w1', 'w2', 'w3'];
   const differences: string[] = [];
   for (let seed = 0; seed < 30; seed++) {
@@ -67,11 +71,20 @@ test('network faults treat applications like simulated clients, and `outside` li
         [server, other],
         [other, server],
       ]);
+
       const link = `link: { from: ${from}, to: ${to}${pick(['', ', latency: 1s', ', loss: 5%'])} }`;
       const partition = pick([`[[${server}, ${other}]]`, `[[${app}], [s3]]`, `[[${server}, ${app}], rest]`]);
       lines.push(
-        pick([`cut: ${from} > ${to}`, `mend: ${from} <> ${to}`, link, link, `partition: ${partition}`, pick(['heal: all', 'calm: all'])]),
+        pick([
+          `cut: ${from} > ${to}`,
+          `mend: ${from} <> ${to}`,
+          link,
+          link,
+          `partition: ${partition}`,
+          pick(['heal: all', 'calm: all']),
+        ]),
       );
+
       const [real, simulated] = worlds.map((ensemble, j) => {
         const line = parseLiveLine(ensemble, j === 0 ? lines[i]! : lines[i]!.replace('outside', 'w'), 'x');
         for (const action of actionsForLine(ensemble, line, [], 0)) performAction(ensemble, action);
@@ -80,11 +93,14 @@ test('network faults treat applications like simulated clients, and `outside` li
           isBlocked(ensemble.world, a, b),
           describeLinkQuality(qualityOf(ensemble.world, a, b)),
         ];
+
         return JSON.stringify(ends.flatMap((a) => ends.map((b) => pathOf(a, b))));
       });
+
       if (real !== simulated) differences.push(lines.join('; '));
     }
   }
+
   expect(differences.slice(0, 3)).toEqual([]);
 });
 
@@ -98,6 +114,7 @@ test('an application stranded with the old leader reads stale data while the res
   expect(own.fault('partition: [[old, w]]').did).toEqual([
     'the network is partitioned into {s3, w} and the rest; w is with s3; other real clients are with s1 and s2',
   ]);
+
   expect(await outcome(own, () => w.exists('/'))).toBe('ok');
   await own.until('leader is not old');
   await own.until('other is connected to leader, followers');
@@ -133,6 +150,7 @@ test('pause, kill, and start act on the program', async () => {
     await own.advance(1000);
     seen.push([ticks.starts, Math.sign(ticks.count)]);
   }
+
   expect(seen).toEqual([
     [1, 0],
     [1, 1],
@@ -155,6 +173,7 @@ describe.for([
       () => w.create('/else'),
       () => w.create('/job-', CreateMode.PERSISTENT_SEQUENTIAL),
     ];
+
     const outcomes: string[] = [];
     for (const call of calls) outcomes.push(await outcome(own, call));
     expect(outcomes).toEqual(['ok', 'ok', 'ok', 'CONNECTION_LOSS']);
@@ -195,6 +214,11 @@ test('`received` counts the watch events of one application', async () => {
     await own.run(() => other.create(path));
   }
   await own.until('w received NodeCreated /* 2 times', 100);
-  for (const condition of ['w received NodeCreated /a 2 times', 'w received NodeDeleted /a', 'other received NodeCreated /a'])
+  for (const condition of [
+    'w received NodeCreated /a 2 times',
+    'w received NodeDeleted /a',
+    'other received NodeCreated /a',
+  ]) {
     await expect(own.until(condition, 100)).rejects.toThrow('timed out');
+  }
 });

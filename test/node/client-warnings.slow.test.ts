@@ -5,8 +5,8 @@ import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import zookeeper from 'node-zookeeper-client';
 import { describe, expect, test } from 'vitest';
-import { takeOver } from '../../src/node/take-over.ts';
 import type { TakenOver } from '../../src/node/take-over-types.d.ts';
+import { takeOver } from '../../src/node/take-over.ts';
 import { connected, type NodeClient } from '../real/clients/node-client.ts';
 import { zablab } from '../support/command-line.ts';
 import { newFolder } from '../support/folder.ts';
@@ -38,7 +38,8 @@ const fails = (call: Promise<unknown>): Promise<boolean> =>
     () => true,
   );
 
-const warningIn = (out: string): string[] => (/s {2}Warning: .*\n( {14}.*\n)*/.exec(out)?.[0] ?? '').slice(3).trimEnd().split(/\n */);
+const warningIn = (out: string): string[] =>
+  (/s {2}Warning: .*\n( {14}.*\n)*/.exec(out)?.[0] ?? '').slice(3).trimEnd().split(/\n */);
 
 describe('a retried create', () => {
   const [FIRST, SECOND] = ['/lock/_c_0123456789ab-n-', '/lock/_c_ba9876543210-n-'];
@@ -56,11 +57,13 @@ describe('a retried create', () => {
       sim.fault('calm: all');
       await sim.advance(8000);
     };
+
   const retrying =
     (mode: number, [first, second] = ['/lock/n-', '/lock/n-']): Client =>
     async (zk) => {
       if (await fails(zk.create(first, mode))) while (await fails(zk.create(second, mode))) await pause(100);
     };
+
   const withTokens = retrying(EPHEMERAL_SEQUENTIAL, [FIRST, SECOND]);
 
   test('is named with its evidence, and the whole narration points to it', async () => {
@@ -76,16 +79,28 @@ describe('a retried create', () => {
 
   test.each<[string, Client, string[]?]>([
     ['with a new token, as in go-zookeeper', (zk) => withTokens(zk).then(() => zk.getChildren('/lock'))],
-    ['that only the next leader commits', retrying(EPHEMERAL_SEQUENTIAL), ['hold: { type: ACK, times: 2 }', 'kill: leader']],
+    [
+      'that only the next leader commits',
+      retrying(EPHEMERAL_SEQUENTIAL),
+      ['hold: { type: ACK, times: 2 }', 'kill: leader'],
+    ],
   ])('%s gets a warning', async (_, client, faults) => {
-    expect(await narrate(outline(client, faults), '--client', 'shop')).toMatch(/Warning: .* \/lock\/\S*n-0000000000 orphaned/);
+    expect(await narrate(outline(client, faults), '--client', 'shop')).toMatch(
+      /Warning: .* \/lock\/\S*n-0000000000 orphaned/,
+    );
   });
 
   test.each<[string, Client, string[]?]>([
     ['whose first request never arrived', retrying(EPHEMERAL_SEQUENTIAL), ['hold: { type: OP }', 'close: shop']],
     ['of a persistent znode', retrying(PERSISTENT_SEQUENTIAL)],
-    ['whose first znode is deleted', (zk) => retrying(EPHEMERAL_SEQUENTIAL)(zk).then(() => zk.remove('/lock/n-0000000000'))],
-    ['that is really another thread', (zk) => withTokens(zk).then(() => Promise.all([zk.getChildren('/lock'), zk.getChildren('/lock')]))],
+    [
+      'whose first znode is deleted',
+      (zk) => retrying(EPHEMERAL_SEQUENTIAL)(zk).then(() => zk.remove('/lock/n-0000000000')),
+    ],
+    [
+      'that is really another thread',
+      (zk) => withTokens(zk).then(() => Promise.all([zk.getChildren('/lock'), zk.getChildren('/lock')])),
+    ],
     ['with a new token and no time to clean up', (zk) => withTokens(zk).then(() => zk.close())],
     ['that is really another kind of znode', retrying(EPHEMERAL_SEQUENTIAL, ['/lock/read-', '/lock/write-'])],
     [
@@ -97,7 +112,9 @@ describe('a retried create', () => {
       },
     ],
   ])('%s gets none', async (_, client, faults) => {
-    expect(await narrate(outline(client, faults), '--client', 'shop')).toMatch(/no warnings[^]*→ no reply[^]*→ created \/lock\//);
+    expect(await narrate(outline(client, faults), '--client', 'shop')).toMatch(
+      /no warnings[^]*→ no reply[^]*→ created \/lock\//,
+    );
   });
 });
 
@@ -115,6 +132,7 @@ describe("a znode of the client's earlier session", () => {
       else launch(sim, next, second);
       await sim.advance(ms);
     };
+
   const register = (zk: NodeClient): Promise<boolean> => fails(zk.create('/provider', EPHEMERAL));
   const check: Client = (zk) => zk.exists('/provider');
   const checkFirst: Client = async (zk) => (await check(zk)) ?? register(zk);
@@ -124,6 +142,7 @@ describe("a znode of the client's earlier session", () => {
     (onEvent: (zk: NodeClient) => unknown): Client =>
     (zk) =>
       register(zk).then(() => zk.exists('/provider', () => void onEvent(zk)));
+
   const polling =
     (ms: number): Client =>
     async (zk) => {
@@ -141,7 +160,9 @@ describe("a znode of the client's earlier session", () => {
     ['ignores the watch event', register, watching(() => null)],
     ['only looks for it afterward', register, (zk) => register(zk).then(() => pause(10_000).then(() => check(zk)))],
   ])('gets a warning if the client %s', async (_, first, second) => {
-    expect(await narrate(outline(first, second), '--client', 'shop')).toMatch(/1 warning\nWarning for shop .* earlier session/);
+    expect(await narrate(outline(first, second), '--client', 'shop')).toMatch(
+      /1 warning\nWarning for shop .* earlier session/,
+    );
   });
 
   test.each<[string, Client, Client, string?, number?]>([
@@ -176,7 +197,9 @@ test('a request to restore too many watches is named once, and its repeats are c
     '--client',
     'shop',
   );
-  expect(out.match(/because its request to restore 60 watches has 1,200,438 bytes, which exceeds jute.maxbuffer/g)).toHaveLength(1);
+  expect(
+    out.match(/because its request to restore 60 watches has 1,200,438 bytes, which exceeds jute.maxbuffer/g),
+  ).toHaveLength(1);
   expect(out).toMatch(/reconnects \d+ more times/);
   expect(out.length).toBeLessThan(3000);
 });
@@ -210,6 +233,7 @@ describe('what a fault leaves behind', () => {
       '--client',
       'shop',
     );
+
   const remove: Client = (zk) => fails(zk.remove('/a'));
   const watch: Client = (zk) => zk.exists('/a', () => undefined);
 

@@ -3,8 +3,8 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import type { Violation } from '../../src/index.ts';
-import { forSeeds } from '../../src/node/take-over.ts';
 import type { TakenOver } from '../../src/node/take-over-types.d.ts';
+import { forSeeds } from '../../src/node/take-over.ts';
 import { Candidate } from '../real/clients/candidate.ts';
 
 /** A candidate that never reconnects after its session expires. The first version of the example had this bug. */
@@ -28,6 +28,7 @@ function electionTest(Kind: typeof Candidate): (sim: TakenOver) => Promise<void>
         new Kind(sim.connectString, '/election', onChange).start();
       });
     }
+
     await sim.advance(30_000);
     sim.fault('calm: all');
     const inLine = (): number => Object.keys(sim.tree('s1')).filter((path) => path.startsWith('/election/')).length;
@@ -42,7 +43,9 @@ test("a correct election passes, and one that does not survive session expiry fa
     () => null,
     (error: unknown) => error as Violation,
   );
-  const [, shown = 'nothing'] = /```\n(timed out after [\s\S]*?)```/.exec(readFileSync('docs/reference/clients.md', 'utf8')) ?? [];
+
+  const [, shown = 'nothing'] =
+    /```\n(timed out after [\s\S]*?)```/.exec(readFileSync('docs/reference/clients.md', 'utf8')) ?? [];
   expect(violation?.message ?? 'none').toContain(shown);
 });
 

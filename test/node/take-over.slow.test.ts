@@ -1,5 +1,5 @@
-// Runs an unmodified application and its client in virtual time. Checks which functions of the process are replaced, by what, and that all of them
-// are restored.
+// Runs an unmodified application and its client in virtual time. Checks which functions of the process are replaced, by
+// what, and that all of them are restored.
 
 import { generateKeyPair, randomBytes, randomFill, randomInt, randomUUID, scrypt } from 'node:crypto';
 import { readFileSync, writeFileSync } from 'node:fs';
@@ -13,8 +13,8 @@ import { gunzip, gzip } from 'node:zlib';
 import { afterEach, describe, expect, test } from 'vitest';
 import { Violation } from '../../src/index.ts';
 import type { Simulation } from '../../src/library/simulate-types.d.ts';
-import { takeOver } from '../../src/node/take-over.ts';
 import type { TakenOver, TakeOverOptions } from '../../src/node/take-over-types.d.ts';
+import { takeOver } from '../../src/node/take-over.ts';
 import { parseScenarioOrRecording, findReplayDivergence } from '../../src/simulation/recording-run.ts';
 import { openRun } from '../../src/simulation/run-scenario.ts';
 import { advanceSimulation, openSimulation } from '../../src/simulation/simulation.ts';
@@ -62,6 +62,7 @@ describe('time and randomness', () => {
       log.push('half');
       await promisify(setTimeout)(30_001);
     });
+
     expect(log).toEqual(['first', 'half', 'a minute', 60_000]);
     expect(date.toISOString()).toMatch(/^2026-01-01T00:00:00/);
     sim.release();
@@ -77,8 +78,12 @@ describe('time and randomness', () => {
       { conectString: 'a' } as object,
       { connectString: 'zk1:2181,' },
     ];
+
     const refused = [];
-    for (const each of options) refused.push({ what: JSON.stringify(each), answer: await refusalOf(() => takeOver(each)) });
+    for (const each of options) {
+      refused.push({ what: JSON.stringify(each), answer: await refusalOf(() => takeOver(each)) });
+    }
+
     expect(requested()).toEqual(before);
     start();
     const whole = sim as unknown as Simulation;
@@ -89,6 +94,7 @@ describe('time and randomness', () => {
       { what: 'program: s1', answer: await refusalOf(() => sim.program('s1', () => undefined)) },
       { what: 'pause: alicia', answer: await refusalOf(() => sim.pause('alicia')) },
     );
+
     sim.release();
     expect(requested()).toEqual(before);
     await expectAnswers('node/refused.txt', refused);
@@ -107,6 +113,7 @@ describe('time and randomness', () => {
       sim.release();
       return numbers;
     });
+
     expect(drawn[0]).toEqual(drawn[1]);
     for (const [i, value] of (drawn[0] ?? []).entries()) expect(value).not.toEqual(drawn[2]?.[i]);
     expect(drawn[0]?.[1]).toMatch(/^[0-9a-f]{8}-[0-9a-f]{4}-4[0-9a-f]{3}-[89ab][0-9a-f]{3}-[0-9a-f]{12}$/);
@@ -116,7 +123,9 @@ describe('time and randomness', () => {
   test('no time passes while a program reads a file', async () => {
     start();
     const at = sim.now;
-    await sim.run(async () => expect(await readFile('package.json', 'utf8')).toBe(readFileSync('package.json', 'utf8')));
+    await sim.run(async () =>
+      expect(await readFile('package.json', 'utf8')).toBe(readFileSync('package.json', 'utf8')),
+    );
     expect(sim.now).toBe(at);
   });
 });
@@ -130,7 +139,8 @@ describe("Node's built-in async operations", () => {
 
   test('AbortSignal.timeout uses virtual time, and thread pool work takes none', async () => {
     start();
-    const aborted = (): Promise<unknown> => new Promise((resolve) => AbortSignal.timeout(5000).addEventListener('abort', resolve));
+    const aborted = (): Promise<unknown> =>
+      new Promise((resolve) => AbortSignal.timeout(5000).addEventListener('abort', resolve));
     expect(await lengthOf(aborted)).toBe(5000);
     const bytes = Buffer.alloc(500_000);
     const works: (() => Promise<unknown>)[] = [
@@ -140,10 +150,11 @@ describe("Node's built-in async operations", () => {
       () => promisify(generateKeyPair)('ed25519'),
       () => promisify(randomFill)(Buffer.alloc(8)),
     ];
+
     for (const work of works) expect(await lengthOf(work)).toBe(0);
-    await expect(sim.run(() => promisify(gzip)(Buffer.from('a')).then((packed) => promisify(gunzip)(packed)))).resolves.toEqual(
-      Buffer.from('a'),
-    );
+    await expect(
+      sim.run(() => promisify(gzip)(Buffer.from('a')).then((packed) => promisify(gunzip)(packed))),
+    ).resolves.toEqual(Buffer.from('a'));
   });
 
   test('Atomics.waitAsync is rejected by name', async () => {
@@ -199,11 +210,13 @@ describe('a program', () => {
         client.raw.connect();
         return client;
       });
+
     const [alice, bob] = [open('alice'), open('bob')];
     await sim.run(async () => {
       await alice.create('/alive', 1);
       await bob.exists('/alive');
     });
+
     return { alice, bob };
   }
 
@@ -273,6 +286,7 @@ describe('a program', () => {
       client.raw.connect();
       setInterval(() => log.push('works'), 1000);
     });
+
     await sim.advance(1500);
     sim.crash('service');
     await sim.advance(3000);
@@ -322,6 +336,7 @@ describe('the run', () => {
         await pause(1000);
       })
       .catch((error: unknown) => error as Violation);
+
     expect(violation).toBeInstanceOf(Violation);
     const { message, link } = violation as Violation;
     expect(message).toContain('nobody creates /a\nFailed at ');

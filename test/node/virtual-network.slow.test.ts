@@ -3,8 +3,8 @@
 import { createServer, get } from 'node:http';
 import { connect, createServer as listenTcp, type AddressInfo } from 'node:net';
 import { afterEach, expect, test } from 'vitest';
-import { takeOver } from '../../src/node/take-over.ts';
 import type { TakenOver } from '../../src/node/take-over-types.d.ts';
+import { takeOver } from '../../src/node/take-over.ts';
 import { clientOf } from '../real/clients/node-client.ts';
 
 let sim: TakenOver;
@@ -22,7 +22,10 @@ function ask(url: string): Promise<string> {
 }
 
 function serveHttp(name: string, port = 80): void {
-  sim.program(name, () => void createServer((request, response) => response.end(`${name} has ${request.url}`)).listen(port));
+  sim.program(
+    name,
+    () => void createServer((request, response) => response.end(`${name} has ${request.url}`)).listen(port),
+  );
 }
 
 test('HTTP between programs has network latency, and two programs can use the same port', async () => {
@@ -63,6 +66,7 @@ test('a program that is cut off is unreachable until let-back', async () => {
     clientOf(sim.connectString).raw.connect();
     createServer((_, response) => response.end('here')).listen(80);
   });
+
   await sim.advance(1000);
   sim.fault('cut-off: web');
   const answer = ask('http://web/');
@@ -86,14 +90,17 @@ test('a partition separates programs from each other and from servers', async ()
       return client;
     }),
   );
+
   await sim.advance(1000);
   sim.partition([
     ['shop', 'near', 's1', 's2', 's3'],
     ['bank', 'far'],
   ]);
+
   const answered: string[] = [];
   const note = (name: string) => () => void answered.push(name);
   for (const [i, { raw }] of clients.entries()) raw.exists('/', note(`servers to ${i === 0 ? 'near' : 'far'}`));
+
   // A program that belongs to no group of the partition is isolated.
   sim.program('third', () => void ask('http://shop/').then(note('shop to third')));
   await sim.advance(3000);
@@ -109,7 +116,9 @@ test('listening on port 0 assigns a free port, and closing releases it', async (
   await sim.run(() => new Promise<void>((resolve) => server.listen(0, resolve)));
   const { port } = server.address() as AddressInfo;
   expect(port).toBeGreaterThan(1024);
-  const waitForEvent = await sim.run(() => new Promise((resolve) => connect(port).on('data', (bytes) => resolve(String(bytes)))));
+  const waitForEvent = await sim.run(
+    () => new Promise((resolve) => connect(port).on('data', (bytes) => resolve(String(bytes)))),
+  );
   expect(waitForEvent).toBe('bye');
   await sim.run(() => new Promise((resolve) => server.close(resolve)));
   await expect(sim.run(() => new Promise((_, reject) => connect(port).on('error', reject)))).rejects.toMatchObject({

@@ -12,10 +12,16 @@ test.for([
   ['Array.prototype.indexOf.call({ length: 2 ** 50 }, 1);', 'spent too long in built-in functions'],
   ['const a = new Uint8Array(1e7); for (;;) a.fill(1);', 'app.ts:3 because it spent too long'],
   ['for (;;) zk.get("/");', 'app.ts:3 because it made more than 2,000 calls'],
-  ['for (;;) { zk.sleep(1e6); zk.sleep(1e6); zk.sleep(1e6); await zk.sleep(1); }', 'app.ts:3 because it has more than 5,000 unfinished'],
+  [
+    'for (;;) { zk.sleep(1e6); zk.sleep(1e6); zk.sleep(1e6); await zk.sleep(1); }',
+    'app.ts:3 because it has more than 5,000 unfinished',
+  ],
   ['for (;;) await zk.sleep(0);', 'in one second. Add a sleep'],
   ['await zk.close(); for (;;) await zk.get("/").catch(() => {});', 'until it calls open()'],
-  ['const all = []; for (;;) { try { all.push(new Uint8Array(4e6)); } catch {} await zk.sleep(1); }', 'ran out of memory'],
+  [
+    'const all = []; for (;;) { try { all.push(new Uint8Array(4e6)); } catch {} await zk.sleep(1); }',
+    'ran out of memory',
+  ],
   ['const f = () => f() + 1; f();', 'app.ts:3 because it overflowed the stack'],
   ['JSON.parse("[".repeat(1e6));', 'stack'],
   ['await zk.craete("/a");', 'app.ts:3: TypeError: the client has no method "craete". Did you mean create?'],
@@ -31,7 +37,8 @@ test.for([
   ['await import("node:fs");', `can't import "node:fs"`],
   ['throw null;', "didn't catch an error: null"],
 ])('%s is reported, and the other programs continue', ([body = '', expected]) => {
-  const bob = 'export async function bob(zk) { let n = 0; while (zk.now < 3500) { await zk.sleep(500); n++; } console.log(n > 3); }';
+  const bob =
+    'export async function bob(zk) { let n = 0; while (zk.now < 3500) { await zk.sleep(500); n++; } console.log(n > 3); }';
   const { violation, printed } = runProgram(`${withBody(body)}\n${bob}`);
   expect(violation).toContain(expected);
   expect(violation).toMatch(/^alice /);
@@ -76,6 +83,11 @@ test('many processes can run at once', () => {
   expect([violation, new Set(printed).size]).toEqual([null, count]);
 });
 
-test.for(["zk.measure('reads', zk.get('/'))", "zk.assert(zk.exists('/'))", "zk.get('/', true)"])('a try hides no misuse: %s', (call) => {
-  expect(runProgram(`export async function app(zk) { try { await ${call}; } catch {} }`).violation).toMatch(/app.ts:1: TypeError/);
-});
+test.for(["zk.measure('reads', zk.get('/'))", "zk.assert(zk.exists('/'))", "zk.get('/', true)"])(
+  'a try hides no misuse: %s',
+  (call) => {
+    expect(runProgram(`export async function app(zk) { try { await ${call}; } catch {} }`).violation).toMatch(
+      /app.ts:1: TypeError/,
+    );
+  },
+);

@@ -1,12 +1,12 @@
 // The same functions run in the sandbox and under the library's `program`, and must see the same things.
 
+import { readFileSync } from 'node:fs';
+import { runInThisContext } from 'node:vm';
 import { describe, expect, test } from 'vitest';
 import { simulate } from '../../src/index.ts';
 import type { Client } from '../../src/library/simulate-types.d.ts';
-import { runProgram } from './run-program.ts';
-import { readFileSync } from 'node:fs';
-import { runInThisContext } from 'node:vm';
 import { CONTRACT } from './contract.ts';
+import { runProgram } from './run-program.ts';
 
 type Programs = Record<string, (zk: Client, log: (value: unknown) => void) => unknown>;
 /** Script lines, and waits in milliseconds. They begin at 2 s, when every program is running. */
@@ -14,8 +14,10 @@ type Steps = readonly (object | number)[];
 
 async function inSandbox(programs: Programs, steps: Steps) {
   const lines = Object.entries(programs).map(
-    ([name, main]) => `export function ${name}(zk) { return (${String(main)})(zk, (value) => console.log(JSON.stringify(value))); }`,
+    ([name, main]) =>
+      `export function ${name}(zk) { return (${String(main)})(zk, (value) => console.log(JSON.stringify(value))); }`,
   );
+
   const script = [2000, ...steps].map((step) => (typeof step === 'number' ? { wait: `${step}ms` } : step));
   const { printed, violation } = runProgram(lines.join('\n'), { script });
   if (violation !== null) throw new Error(violation);
@@ -25,11 +27,15 @@ async function inSandbox(programs: Programs, steps: Steps) {
 async function inLibrary(programs: Programs, steps: Steps) {
   const sim = simulate({ clients: Object.keys(programs).map((name) => ({ name, timeout: '4s' })) });
   const printed: unknown[] = [];
-  for (const [name, main] of Object.entries(programs)) sim.clients[name]!.program((zk) => main(zk, (value) => printed.push(value)));
+  for (const [name, main] of Object.entries(programs)) {
+    sim.clients[name]!.program((zk) => main(zk, (value) => printed.push(value)));
+  }
+
   for (const step of [2000 - sim.now, ...steps, 2000]) {
     if (typeof step === 'number') await sim.advance(step);
     else sim.fault(JSON.stringify(step));
   }
+
   return printed;
 }
 
@@ -45,7 +51,9 @@ describe.for([
       await (${String(program)})(zk, { log, attempt, watcher: ({ type }) => log(type) });
     }`);
     const seen = await run({ alice }, [fault, 3000]);
-    expect(readFileSync('test/programs/contract-java.txt', 'utf8').split('\n')).toContain(`${name}: ${seen.map(String).join(' ')}`);
+    expect(readFileSync('test/programs/contract-java.txt', 'utf8').split('\n')).toContain(
+      `${name}: ${seen.map(String).join(' ')}`,
+    );
   });
 
   test('open does nothing while a session is being opened, unless that was closed', async () => {
@@ -66,8 +74,14 @@ describe.for([
   });
 
   test.for<[RegExp, Programs[string]]>([
-    [/version must be a whole number/, async (zk) => zk.delete(await zk.create('/a'), (await zk.exists('/a')) as never)],
-    [/watcher.*expected a function, but got true/, (zk) => Promise.all([zk.exists('/a', true as never), zk.create('/a')])],
+    [
+      /version must be a whole number/,
+      async (zk) => zk.delete(await zk.create('/a'), (await zk.exists('/a')) as never),
+    ],
+    [
+      /watcher.*expected a function, but got true/,
+      (zk) => Promise.all([zk.exists('/a', true as never), zk.create('/a')]),
+    ],
   ])('a wrong argument is named: %s', async ([message, alice]) => {
     await expect(run({ alice }, [])).rejects.toThrow(message);
   });
@@ -84,6 +98,7 @@ describe.for([
       await zk.command('deleteall /a');
       log(await zk.children('/'));
     };
+
     const event = (type: string) => ({ type, path: '/a' });
     const error = ['ZooKeeperError', 'NOTEMPTY', '/a'];
     const expected = [
@@ -98,6 +113,7 @@ describe.for([
       error,
       ['zookeeper'],
     ];
+
     expect(await run({ alice }, [])).toEqual(expected);
   });
 
@@ -125,8 +141,16 @@ describe.for([
     ['times out across a partition', [{ partition: [['bob']] }], ['TIMEOUT']],
     ['takes effect although its answer is cut off', [{ cut: 'bob > alice' }], ['alice', 'TIMEOUT']],
     ['is slowed by the network', [{ network: { latency: '600ms' } }], ['alice', 'TIMEOUT']],
-    ['waits for a paused peer, even after its timeout', [{ pause: 'bob' }, 9000, { resume: 'bob' }], ['TIMEOUT', 'alice']],
-    ['never settles once its caller is dead', [{ pause: 'bob' }, 1200, { kill: 'alice' }, { resume: 'bob' }], ['alice']],
+    [
+      'waits for a paused peer, even after its timeout',
+      [{ pause: 'bob' }, 9000, { resume: 'bob' }],
+      ['TIMEOUT', 'alice'],
+    ],
+    [
+      'never settles once its caller is dead',
+      [{ pause: 'bob' }, 1200, { kill: 'alice' }, { resume: 'bob' }],
+      ['alice'],
+    ],
   ])('a call %s', async ([, steps, expected]) => {
     expect(await run(CALLERS, [...steps, 1000])).toEqual(expected);
   });
@@ -155,7 +179,11 @@ describe.for([
       await zk.exists('/a', () => log('new watcher'));
       await zk.create('/a');
     };
-    expect(await run({ alice }, [{ expire: 'alice' }, 5000, { expire: 'alice' }, 5000])).toEqual(['CLOSED', 'new watcher', 'ended again']);
+    expect(await run({ alice }, [{ expire: 'alice' }, 5000, { expire: 'alice' }, 5000])).toEqual([
+      'CLOSED',
+      'new watcher',
+      'ended again',
+    ]);
   });
 
   test('a restarted process starts over, with new random numbers', async () => {

@@ -1,4 +1,5 @@
-// Small programs whose results were recorded from the same programs in test/real/clients/java/Contract.java. Each starts with the znode /a.
+// Small programs whose results were recorded from the same programs in test/real/clients/java/Contract.java. Each
+// starts with the znode /a.
 
 import type { Client, Watcher } from '../../src/library/simulate-types.d.ts';
 
@@ -15,16 +16,27 @@ export const CONTRACT: [name: string, program: (zk: Client, probes: Probes) => P
   [
     'one watcher registered three times',
     (zk, { watcher }) =>
-      Promise.all([zk.get('/a', watcher), zk.get('/a', watcher), zk.exists('/a', watcher), zk.set('/a', ''), zk.set('/a', '')]),
+      Promise.all([
+        zk.get('/a', watcher),
+        zk.get('/a', watcher),
+        zk.exists('/a', watcher),
+        zk.set('/a', ''),
+        zk.set('/a', ''),
+      ]),
   ],
-  ['two watchers', (zk, { watcher }) => Promise.all([zk.get('/a', watcher), zk.get('/a', (event) => watcher(event)), zk.set('/a', '')])],
+  [
+    'two watchers',
+    (zk, { watcher }) =>
+      Promise.all([zk.get('/a', watcher), zk.get('/a', (event) => watcher(event)), zk.set('/a', '')]),
+  ],
   [
     'data and child watch on a deleted znode',
     (zk, { watcher }) => Promise.all([zk.get('/a', watcher), zk.children('/a', watcher), zk.delete('/a')]),
   ],
   [
     'data and child watch on separate changes',
-    (zk, { watcher }) => Promise.all([zk.get('/a', watcher), zk.children('/a', watcher), zk.set('/a', ''), zk.create('/a/b')]),
+    (zk, { watcher }) =>
+      Promise.all([zk.get('/a', watcher), zk.children('/a', watcher), zk.set('/a', ''), zk.create('/a/b')]),
   ],
   [
     'watches on missing znodes',
@@ -37,7 +49,11 @@ export const CONTRACT: [name: string, program: (zk: Client, probes: Probes) => P
   [
     'failed writes',
     (zk, { attempt }) =>
-      Promise.all([zk.create('/a'), zk.delete('/a', 5), zk.multi([{ delete: '/a' }, { check: '/b' }]), zk.delete('/a', 0)].map(attempt)),
+      Promise.all(
+        [zk.create('/a'), zk.delete('/a', 5), zk.multi([{ delete: '/a' }, { check: '/b' }]), zk.delete('/a', 0)].map(
+          attempt,
+        ),
+      ),
   ],
   [
     'close twice',
@@ -65,5 +81,9 @@ export const CONTRACT: [name: string, program: (zk: Client, probes: Probes) => P
     },
     { 'cut-off': 'alice' },
   ],
-  ['lost request', (zk, { attempt, log }) => (zk.onState(log), attempt(zk.get('/a'))), { 'lose-request': { client: 'alice', op: 'get' } }],
+  [
+    'lost request',
+    (zk, { attempt, log }) => (zk.onState(log), attempt(zk.get('/a'))),
+    { 'lose-request': { client: 'alice', op: 'get' } },
+  ],
 ];

@@ -5,11 +5,12 @@ import { runInThisContext } from 'node:vm';
 import fc from 'fast-check';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { withoutExpectedViolation } from '../../src/cli/io/corrected-program.ts';
+import { readFragment, writeFragment } from '../../src/scenario/share/fragment.ts';
 import { withCurrentClient } from '../../src/scenario/trace-version.ts';
 import { runProgram, runText, scenarioWith } from './run-program.ts';
-import { readFragment, writeFragment } from '../../src/scenario/share/fragment.ts';
 
-const withBody = (body: string): string => `import { retry, untilChange } from 'zablab'; export async function alice(zk) {\n${body}\n}`;
+const withBody = (body: string): string =>
+  `import { retry, untilChange } from 'zablab'; export async function alice(zk) {\n${body}\n}`;
 const EXPIRY = { script: [{ wait: '2s' }, { expire: 'alice' }, { wait: '4s' }] };
 
 function printedBy(body: string, rest: object = {}): string[] {
@@ -51,15 +52,21 @@ test('console counts, groups, and measures virtual time', () => {
 });
 
 test('random values follow the seed', () => {
-  const [first, again, other] = [1, 1, 2].map((seed) => printedBy('console.log(Math.random(), crypto.randomUUID());', { seed }));
+  const [first, again, other] = [1, 1, 2].map((seed) =>
+    printedBy('console.log(Math.random(), crypto.randomUUID());', { seed }),
+  );
   expect(again).toEqual(first);
   expect(other).not.toEqual(first);
 });
 
 test("encoding and cloning give Node's results", () => {
-  const bytes = fc.array(fc.constantFrom(0, 65, 0x80, 0xa0, 0xbb, 0xbf, 0xc0, 0xc3, 0xe2, 0xed, 0xef, 0xf0, 0x9f, 0xff));
+  const bytes = fc.array(
+    fc.constantFrom(0, 65, 0x80, 0xa0, 0xbb, 0xbf, 0xc0, 0xc3, 0xe2, 0xed, 0xef, 0xf0, 0x9f, 0xff),
+  );
   const expressions = [
-    ...fc.sample(fc.string({ unit: 'binary' }), 30).map((text) => `[...new TextEncoder().encode(${JSON.stringify(`${text}\ud800`)})]`),
+    ...fc
+      .sample(fc.string({ unit: 'binary' }), 30)
+      .map((text) => `[...new TextEncoder().encode(${JSON.stringify(`${text}\ud800`)})]`),
     ...fc
       .sample(bytes, 80)
       .map(
@@ -95,11 +102,16 @@ test.for([
   [`await zk.measure('reads', () => typo).catch(() => {});`, 'measured request at app.ts:2: ReferenceError'],
   [`await zk.exists('/a/');`, 'app.ts:2: Java\'s client would reject the path "/a/", because it ends with a slash'],
   [`await zk.multi([{ create: '/a', container: true, ephemeral: true }]);`, 'no ephemeral container'],
-  [`await new Promise((resolve) => zk.exists('/a', resolve));`, 'kept waiting at app.ts:2 after its watch on /a had ended'],
+  [
+    `await new Promise((resolve) => zk.exists('/a', resolve));`,
+    'kept waiting at app.ts:2 after its watch on /a had ended',
+  ],
 ])('a mistake gets one warning: %s', ([body = '', text = '']) => {
   const { violation, result } = runProgram(withBody(body), EXPIRY);
   expect(violation).toBeNull();
-  expect(result.warnings.filter(({ kind }) => kind === 'program')).toMatchObject([{ text: expect.stringContaining(text) }]);
+  expect(result.warnings.filter(({ kind }) => kind === 'program')).toMatchObject([
+    { text: expect.stringContaining(text) },
+  ]);
 });
 
 test('a word for false gets a warning, unless the program compares with it', () => {
@@ -110,24 +122,42 @@ test('a word for false gets a warning, unless the program compares with it', () 
 });
 
 test('a namespace is refused only if it has values', () => {
-  expect(() => runProgram(`\nnamespace P { export const a = 1; }\n${withBody('P.a;')}`)).toThrow(/app.ts:2:1: .*namespaces/);
+  expect(() => runProgram(`\nnamespace P { export const a = 1; }\n${withBody('P.a;')}`)).toThrow(
+    /app.ts:2:1: .*namespaces/,
+  );
   expect(runProgram(`namespace P { export type A = 1; }\n${withBody('const a: P.A = 1;')}`).violation).toBeNull();
 });
 
 test("testing a fix keeps the user's own expectations", () => {
-  const text = scenarioWith(withBody(''), { traceHash: 'a'.repeat(16), expect: [{ violates: 'I-APP' }, '/done exists on all'] });
-  expect(runText(withoutExpectedViolation(text)).result.expectations).toMatchObject([{ ok: false, text: '/done exists on all' }]);
+  const text = scenarioWith(withBody(''), {
+    traceHash: 'a'.repeat(16),
+    expect: [{ violates: 'I-APP' }, '/done exists on all'],
+  });
+  expect(runText(withoutExpectedViolation(text)).result.expectations).toMatchObject([
+    { ok: false, text: '/done exists on all' },
+  ]);
 });
 
 test('a run from 0.5 keeps the client that it ran with, until its code changes', async () => {
   const text = readFileSync('test/kept/application-client-0.5.0.yaml', 'utf8');
   const scenario = { text: text.replace(/^traceVersion.*/m, '') };
   const read = await readFragment(
-    await writeFragment({ scenario, engine: '0.5.0', choices: {}, clicks: [], event: null, hash: null, marks: [], lesson: null }),
+    await writeFragment({
+      scenario,
+      engine: '0.5.0',
+      choices: {},
+      clicks: [],
+      event: null,
+      hash: null,
+      marks: [],
+      lesson: null,
+    }),
   );
+
   for (const saved of [text, (read!.link.scenario as typeof scenario).text]) {
     const { run, result } = runText(saved);
     expect(result).toMatchObject({ ok: true, traceHash: run.scenario.document.traceHash });
   }
+
   expect(runText(withCurrentClient(text)).violation).toBeNull();
 });

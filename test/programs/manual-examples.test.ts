@@ -16,5 +16,7 @@ test.for(EXAMPLES)('the application in $page runs as Open in workbench opens it'
 });
 
 test('the guide shows what New application opens', () => {
-  expect(EXAMPLES.map(({ text }) => text.replaceAll(/^ *(?:#|\/\/) app\.\w+\n/gm, ''))).toContain(NEW_APPLICATION_SOURCE);
+  expect(EXAMPLES.map(({ text }) => text.replaceAll(/^ *(?:#|\/\/) app\.\w+\n/gm, ''))).toContain(
+    NEW_APPLICATION_SOURCE,
+  );
 });

@@ -12,7 +12,11 @@ await loadPrograms('program: app.ts');
 
 /** Each exported function is run by a client of the same name, unless `rest` has its own clients. */
 export function scenarioWith(source: string, rest: object = {}): string {
-  const clients = [...source.matchAll(/export (?:async )?function (\w+)/g)].map(([, name]) => ({ name, run: name, timeout: '4s' }));
+  const clients = [...source.matchAll(/export (?:async )?function (\w+)/g)].map(([, name]) => ({
+    name,
+    run: name,
+    timeout: '4s',
+  }));
   return JSON.stringify({ name: 'test', program: { 'app.ts': source }, clients, script: [{ wait: '2s' }], ...rest });
 }
 
@@ -22,7 +26,13 @@ export function runText(text: string, options: RunOptions = {}) {
   const result = runToEnd(run, ({ world }) => notes.push(...notesOf(world.record)));
   const found = result.violation?.violation ?? null;
   const violation = found === null ? null : describeViolation(found, makeNameLookup(run.ensemble));
-  return { run, result, notes, violation, printed: notes.flatMap((note) => (note.type === 'program-logged' ? [note.text] : [])) };
+  return {
+    run,
+    result,
+    notes,
+    violation,
+    printed: notes.flatMap((note) => (note.type === 'program-logged' ? [note.text] : [])),
+  };
 }
 
 export const runProgram = (source: string, rest: object = {}) => runText(scenarioWith(source, rest));

@@ -17,13 +17,21 @@ test('conditions count the reports of live and paused processes', () => {
     '1 of worker report role busy',
     'exactly 2 of worker report role busy',
   ];
+
   const failing = [
     'worker reports role busy',
     'worker reports load below 3',
     'at most 1 of worker report role busy',
     'worker reports role above 0',
   ];
-  const faults = [{ kill: 'worker1' }, { pause: 'worker2' }, { start: 'worker1' }, { check: 'exactly 1 of worker report role busy' }];
+
+  const faults = [
+    { kill: 'worker1' },
+    { pause: 'worker2' },
+    { start: 'worker1' },
+    { check: 'exactly 1 of worker report role busy' },
+  ];
+
   const script = [{ wait: '2s' }, ...[...holding, ...failing].map((check) => ({ check })), ...faults];
   const { expectations } = runProgram(WORKER, { clients: WORKERS, script }).result;
   expect(expectations.map(({ ok }) => ok)).toEqual([...holding.map(() => true), ...failing.map(() => false), true]);
@@ -89,7 +97,9 @@ test('a scenario that came as text reads no file', () => {
 test.for(['always: [holds: I-LOSS]', 'always: { a: b }', 'eventually: [holds: I-LOSS]', 'eventually: { a: b }'])(
   'the error for "%s" suggests a condition',
   (line) => {
-    expect(() => parseScenario(`name: x\n${line}\n`, 'x.yaml')).toThrow(/For example: .*(all serving|same tree on all)/);
+    expect(() => parseScenario(`name: x\n${line}\n`, 'x.yaml')).toThrow(
+      /For example: .*(all serving|same tree on all)/,
+    );
   },
 );
 
@@ -102,7 +112,9 @@ test.for([
   ['all serving', 'restart: follower', true],
 ] as const)('"always" checks data only where it is served: %s after %s', ([rule, lines, breaks]) => {
   const script = `[until: all serving, alice: create /a 1, wait: 1s, ${lines}]`;
-  const { violation } = runText(`name: x\nclients: [{ name: alice, servers: s2 }]\nscript: ${script}\nalways: [${rule}]`);
+  const { violation } = runText(
+    `name: x\nclients: [{ name: alice, servers: s2 }]\nscript: ${script}\nalways: [${rule}]`,
+  );
   expect(violation).toEqual(breaks ? expect.stringContaining('stopped holding') : null);
 });
 
@@ -119,5 +131,7 @@ test.for([
   ['{ until: no leader, within: 1s, measure: loss }', 'loss below 10min'],
 ])('after %s, a wait that never ends violates "eventually"', ([line, rule]) => {
   const script = `[workload: { clients: app, do: get /, rate: 2/s }, wait: 2s, ${line}, wait: 3s]`;
-  expect(runText(`name: x\nclients: [app]\nscript: ${script}\neventually: [${rule}]`).violation).toMatch(/at least|not within/);
+  expect(runText(`name: x\nclients: [app]\nscript: ${script}\neventually: [${rule}]`).violation).toMatch(
+    /at least|not within/,
+  );
 });

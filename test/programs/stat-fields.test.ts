@@ -1,8 +1,8 @@
 // A program that misnames a Stat's field gets a warning, and runs as it would without one.
 
 import { expect, test } from 'vitest';
-import { statRows } from '../../src/zookeeper/client/zkcli-result.ts';
 import { describeUnknownStatField } from '../../src/library/client/stat-fields.ts';
+import { statRows } from '../../src/zookeeper/client/zkcli-result.ts';
 import { runProgram } from './run-program.ts';
 
 const run = (body: string) => runProgram(`export async function app(zk) {\nawait zk.create('/a');\n${body}\n}`);
@@ -15,7 +15,9 @@ test.for([
   "(await zk.multi([{ set: '/a', data: '' }]))[0]",
 ])('dataVersion of %s is named with its line', (stat) => {
   expect(warningsOf(`const stat = ${stat};\nconst { dataVersion } = stat;`)).toEqual([
-    expect.stringContaining('app read undefined at app.ts:4, because a Stat has no field "dataVersion". Did you mean version?'),
+    expect.stringContaining(
+      'app read undefined at app.ts:4, because a Stat has no field "dataVersion". Did you mean version?',
+    ),
   ]);
 });
 
@@ -32,7 +34,9 @@ test('every name that zkCli prints is a field, or leads to the one that it shows
 
 test('the warning changes no run, however often the field is read', () => {
   const writeWith = (version: string) =>
-    run(`const stat = await zk.exists('/a'); let v; for (let i = 0; i < 3000; i++) v = ${version}; await zk.set('/a', 'x', v);`).result;
+    run(
+      `const stat = await zk.exists('/a'); let v; for (let i = 0; i < 3000; i++) v = ${version}; await zk.set('/a', 'x', v);`,
+    ).result;
   expect(writeWith('stat.dataVersion')).toMatchObject({ ok: true, traceHash: writeWith('undefined').traceHash });
 });
 

@@ -14,7 +14,10 @@ test('a syntax error names its own line, however deep in functions it is', () =>
   const mistakes = fc.constantFrom('a = ) b;', 'const = 1;', 'call(a b);', 'call(a) => {\n};');
   fc.assert(
     fc.property(fc.array(fc.constantFrom(...FUNCTIONS), { maxLength: 4 }), mistakes, (around, mistake) => {
-      const source = around.reduce<string>((inner, [start, end]) => `${start}\nif (a) return;\n${inner}\n${end}`, mistake);
+      const source = around.reduce<string>(
+        (inner, [start, end]) => `${start}\nif (a) return;\n${inner}\n${end}`,
+        mistake,
+      );
       expect(() => stripTypes(source, 'log.ts')).toThrow(`log.ts:${2 * around.length + 1}:`);
     }),
   );

@@ -1,9 +1,9 @@
-// Tests each property of sessions, watches and clients on hand-written runs: runs that satisfy it, each kind of violation, and runs that do not
-// exercise it.
+// Tests each property of sessions, watches and clients on hand-written runs: runs that satisfy it, each kind of
+// violation, and runs that do not exercise it.
 
 import { describe, expect, test } from 'vitest';
-import type { WorldReader } from '../../src/properties/fact.ts';
 import type { EventNote } from '../../src/actions/note.ts';
+import type { WorldReader } from '../../src/properties/fact.ts';
 import { OPEN_ACL_UNSAFE, type ClientPacket } from '../../src/zookeeper/server/protocol.ts';
 import {
   boot,
@@ -42,7 +42,12 @@ function running(options: NotedRunOptions = {}): NotedRun {
 
 /** Makes the note of a packet sent on connection 7 of a real client. */
 function sent(packet: ClientPacket): EventNote {
-  return { type: 'acted', action: { type: 'tcp-packet', node: OUTSIDE_NODE, connection: 7, packet }, applied: true, upshot: 'done' };
+  return {
+    type: 'acted',
+    action: { type: 'tcp-packet', node: OUTSIDE_NODE, connection: 7, packet },
+    applied: true,
+    upshot: 'done',
+  };
 }
 
 describe('I-FIFO', () => {
@@ -64,9 +69,17 @@ describe('I-FIFO', () => {
       connection: 7,
       packet: { type: 'REPLY', xid, zxid: 0, error: 'OK', result: null },
     });
-    say(run, OUTSIDE_NODE, sent({ type: 'CONNECT', session: 'S', password: '', timeoutMs: 0, lastZxidSeen: 0, readOnly: null }));
-    for (const xid of [2, 1, 3, 4, 5])
+
+    say(
+      run,
+      OUTSIDE_NODE,
+      sent({ type: 'CONNECT', session: 'S', password: '', timeoutMs: 0, lastZxidSeen: 0, readOnly: null }),
+    );
+
+    for (const xid of [2, 1, 3, 4, 5]) {
       say(run, OUTSIDE_NODE, sent({ type: 'OP', xid, operation: { op: 'exists', path: '/', watch: false } }));
+    }
+
     say(run, 1, replied(0, { xid: 2 }), replied(0, { xid: 1 }));
     say(run, OUTSIDE_NODE, received(2), received(1), received(4), received(5));
     expect(verdictOf(run, 'I-FIFO')).toBe('held'); // The reply to xid 3 may be missing.
@@ -77,7 +90,14 @@ describe('I-FIFO', () => {
   test('allows xids to restart on a new connection and tracks each server separately', () => {
     const run = running();
     connect(run, C1, 1);
-    say(run, 1, replied(0, { xid: 8 }), { type: 'session-attached', session: 'S', link: 9, how: 'reattached' }, replied(0, { xid: 1 }));
+    say(
+      run,
+      1,
+      replied(0, { xid: 8 }),
+      { type: 'session-attached', session: 'S', link: 9, how: 'reattached' },
+      replied(0, { xid: 1 }),
+    );
+
     say(run, 2, replied(0, { xid: 1 }));
     expect(verdictOf(run, 'I-FIFO')).not.toBe('replies');
   });
@@ -129,7 +149,10 @@ describe('I-MONO', () => {
 });
 
 /** Makes a world whose servers have these sessions and ephemeral nodes. */
-function worldOf(sessions: readonly string[], ephemerals: Readonly<Record<string, readonly string[]>> = {}): WorldReader {
+function worldOf(
+  sessions: readonly string[],
+  ephemerals: Readonly<Record<string, readonly string[]>> = {},
+): WorldReader {
   return readerOf({
     sessions: () => sessions,
     ephemeralOwners: () => Object.keys(ephemerals),
@@ -154,7 +177,8 @@ describe('I-EPH', () => {
 
   test("is violated when a committed session close deletes another session's znode [SESS-20]", () => {
     const run = running();
-    const closed = (zxid: number, path: string): void => say(run, 1, { type: 'session-closed', session: 'S', zxid, deleted: [path] });
+    const closed = (zxid: number, path: string): void =>
+      say(run, 1, { type: 'session-closed', session: 'S', zxid, deleted: [path] });
     say(run, 0, broadcast(close(1)));
     write(run, 0, makeTxn(z(1, 2), { body: createTxnBody('/mine', true) }), [1, 2]);
     write(run, 0, makeTxn(z(1, 3), { session: 'T', body: createTxnBody('/other', true) }), [1, 2]);
@@ -193,6 +217,7 @@ describe('I-EPH', () => {
       }),
       [1, 2],
     );
+
     expect(violatedOperands(run, 'I-EPH')).toEqual({ session: 'S', path: '/f', zxid: z(1, 4), closed: z(1, 3) });
   });
 });
@@ -240,7 +265,10 @@ describe('I-SESS', () => {
   test("is violated when a new leader's history commits a close and a later write", () => {
     const run = running();
     write(run, 0, open(1), [1, 2]);
-    for (const txn of [close(2), makeTxn(z(1, 3))]) say(run, 1, { type: 'delivered', zxid: txn.zxid, txn, via: 'sync' });
+    for (const txn of [close(2), makeTxn(z(1, 3))]) {
+      say(run, 1, { type: 'delivered', zxid: txn.zxid, txn, via: 'sync' });
+    }
+
     establish(run, 1, 2, z(1, 3));
     expect(verdictOf(run, 'I-SESS')).toBe('write-after-close');
   });
@@ -273,6 +301,7 @@ describe('I-SESS', () => {
     say(run, 0, broadcast(makeTxn(z(1, 1))));
     connect(run, C1, 2, 'reattached');
     say(run, 0, broadcast({ ...makeTxn(z(1, 2)), timeMs: run.at }));
+
     // This one was prepared before the move, and proposed after it.
     say(run, 0, broadcast(makeTxn(z(1, 3))));
     say(run, 1, replied(z(1, 1), { txnZxid: z(1, 1) }));
@@ -301,7 +330,11 @@ describe('I-BOOT', () => {
     boot(run, 1);
     expect(verdictOf(run, 'I-BOOT')).toBe('held');
     say(run, 2, { type: 'refused-to-start', why: 'history-newer-than-current-epoch', operands: [1, z(2, 1)] });
-    expect(violatedOperands(run, 'I-BOOT')).toEqual({ sid: 3, why: 'history-newer-than-current-epoch', numbers: [1, z(2, 1)] });
+    expect(violatedOperands(run, 'I-BOOT')).toEqual({
+      sid: 3,
+      why: 'history-newer-than-current-epoch',
+      numbers: [1, z(2, 1)],
+    });
   });
 
   test('allows a server to refuse to start if its log was damaged while it was down, until its disk is wiped', () => {
@@ -312,6 +345,7 @@ describe('I-BOOT', () => {
       { type: 'node-down', how: 'kill', why: '' },
       { type: 'acted', action: { type: 'tear-tail', node: 1, file: 'log.1' }, applied: true, upshot: 'done' },
     );
+
     say(run, 1, { type: 'refused-to-start', why: 'corrupt-log', operands: [] });
     expect(verdictOf(run, 'I-BOOT')).toBe('held');
     say(run, 1, { type: 'disk-wiped' }, { type: 'refused-to-start', why: 'corrupt-log', operands: [] });

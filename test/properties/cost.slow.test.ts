@@ -1,8 +1,8 @@
 // Prints the cost of checking all properties, with 5 servers under a write load.
 
 import { expect, test } from 'vitest';
-import { firstViolation, checkNote } from '../../src/properties/checker.ts';
 import type { EventNote } from '../../src/actions/note.ts';
+import { firstViolation, checkNote } from '../../src/properties/checker.ts';
 import {
   broadcast,
   committed,
@@ -34,6 +34,7 @@ test('benchmark: time to check one note under a write load', () => {
     where.node = node;
     checkNote(run.checker, note, where);
   }
+
   const nanoseconds = ((performance.now() - started) * 1e6) / notes.length;
   console.log(`${notes.length} notes of ${WRITES} writes, ${nanoseconds.toFixed(0)} ns each`);
   expect(firstViolation(run.checker)).toBe(null);
@@ -43,7 +44,8 @@ function notesOfWrite(counter: number): { readonly node: number; readonly note: 
   const zxid = z(1, counter);
   const txn = makeTxn(zxid, { cxid: counter });
   const followers = [1, 2, 3, 4];
-  const all = (...notes: readonly EventNote[]) => [0, ...followers].flatMap((node) => notes.map((note) => ({ node, note })));
+  const all = (...notes: readonly EventNote[]) =>
+    [0, ...followers].flatMap((node) => notes.map((note) => ({ node, note })));
   return [
     { node: 0, note: broadcast(txn) },
     ...all(logged(txn), { type: 'log-synced', zxid }),

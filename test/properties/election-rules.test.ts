@@ -5,8 +5,8 @@ import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { runToEnd } from '../../src/simulation/result.ts';
 import { openRun } from '../../src/simulation/run-scenario.ts';
 import type { ServerState } from '../../src/zookeeper/zab/packet.ts';
-import { electionOf } from '../support/scripted-notes.ts';
 import { receivedVote } from '../../src/zookeeper/zab/vote-set.ts';
+import { electionOf } from '../support/scripted-notes.ts';
 
 function brokenRule(text: string) {
   const { properties } = runToEnd(openRun(parseScenario(text, 'bug'), { check: ['I-RULE'] }));
@@ -24,9 +24,23 @@ test.for([
 
 test("a server may join a leader only with a quorum and that leader's word", () => {
   const joins = (...states: ServerState[]) => {
-    const outofelection = states.map((state, i) => ({ sid: i + 1, state, leader: 3, zxid: 0, electionEpoch: 1, peerEpoch: 1, version: 2 }));
-    return findElectionMistake(electionOf({ outofelection }), 4, { type: 'elected', leader: 3, round: 1, how: 'joined-running-ensemble' });
+    const outofelection = states.map((state, i) => ({
+      sid: i + 1,
+      state,
+      leader: 3,
+      zxid: 0,
+      electionEpoch: 1,
+      peerEpoch: 1,
+      version: 2,
+    }));
+    return findElectionMistake(electionOf({ outofelection }), 4, {
+      type: 'elected',
+      leader: 3,
+      round: 1,
+      how: 'joined-running-ensemble',
+    });
   };
+
   expect(joins('FOLLOWING')).toBe('elected-by-minority');
   expect(joins('FOLLOWING', 'FOLLOWING')).toBe('leader-unconfirmed');
   expect(joins('FOLLOWING', 'FOLLOWING', 'FOLLOWING')).toBe('leader-unconfirmed');
@@ -39,7 +53,17 @@ test('a quorum may not elect a candidate if another has a later epoch or zxid', 
     const recvset = [{ ...proposal, leader: 1, peerEpoch, zxid }, proposal, proposal].map((vote, i) =>
       receivedVote(vote, i + 1, 'LOOKING', 0),
     );
-    return findElectionMistake(electionOf({ recvset, proposal }), 3, { type: 'elected', leader: 3, round: 1, how: 'quorum' });
+    return findElectionMistake(electionOf({ recvset, proposal }), 3, {
+      type: 'elected',
+      leader: 3,
+      round: 1,
+      how: 'quorum',
+    });
   };
-  expect([against(3, 4), against(2, 6), against(2, 5), against(1, 9)]).toEqual(['elected-outdated', 'elected-outdated', null, null]);
+  expect([against(3, 4), against(2, 6), against(2, 5), against(1, 9)]).toEqual([
+    'elected-outdated',
+    'elected-outdated',
+    null,
+    null,
+  ]);
 });

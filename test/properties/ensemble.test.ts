@@ -1,13 +1,25 @@
-// Tests the properties on simulated runs. A correct ensemble satisfies and exercises all of them. A broken decision violates the property
-// that the catalog names.
+// Tests the properties on simulated runs. A correct ensemble satisfies and exercises all of them. A broken decision
+// violates the property that the catalog names.
 
 import { expect, test } from 'vitest';
-import { copyChecker, makeChecker, observeEvent, finalPropertyReports, type Checker } from '../../src/properties/checker.ts';
-import { DEFAULT_PROPERTIES } from '../../src/properties/catalog.ts';
 import { performAction, type Action } from '../../src/actions/action.ts';
 import { forkEnsemble, makeEnsemble, type Ensemble } from '../../src/ensemble/ensemble.ts';
-import { BUG_FREE_DECISIONS, makeClientOptions, makeEnsembleSpec, ZOO_DEFAULTS, type Decisions } from '../../src/ensemble/spec.ts';
+import {
+  BUG_FREE_DECISIONS,
+  makeClientOptions,
+  makeEnsembleSpec,
+  ZOO_DEFAULTS,
+  type Decisions,
+} from '../../src/ensemble/spec.ts';
 import { runUntil } from '../../src/kernel/run.ts';
+import { DEFAULT_PROPERTIES } from '../../src/properties/catalog.ts';
+import {
+  copyChecker,
+  makeChecker,
+  observeEvent,
+  finalPropertyReports,
+  type Checker,
+} from '../../src/properties/checker.ts';
 import { parseOperation } from '../support/parse-operation.ts';
 import { startAll } from '../support/start-all.ts';
 
@@ -33,6 +45,7 @@ function start({ zab, server, client }: Broken = {}): Checked {
     client: { ...BUG_FREE_DECISIONS.client, ...client },
     kernel: BUG_FREE_DECISIONS.kernel,
   };
+
   const clients = ['c1', 'c2'].map((name) =>
     makeClientOptions(name, { shufflesServers: false, connectDelayMs: 0, sessionTimeoutMs: 1500 }),
   );
@@ -66,7 +79,10 @@ function verdicts({ checker, ensemble }: Checked): string[] {
   return reports.map(({ id, status, violation }) => `${id} ${violation?.kind ?? status}`);
 }
 
-/** Exercises every property: writes, a watch, an ephemeral node, a closed session, the loss of the leader, and a recovery. */
+/**
+ * Exercises every property: writes, a watch, an ephemeral node, a closed session, the loss of the leader, and a
+ * recovery.
+ */
 function playAll(checked: Checked): void {
   call(checked, C1, 'create /a v', 50);
   call(checked, C2, 'get -w /a');
@@ -93,11 +109,18 @@ test('a correct ensemble violates no invariant, and one short run exercises all 
 test('a forked checker follows its own fork to the same verdict', () => {
   const checked = start();
   call(checked, C1, 'create /a v', 50);
-  const fork: Checked = { ensemble: forkEnsemble(checked.ensemble), checker: copyChecker(checked.checker), calls: checked.calls };
+  const fork: Checked = {
+    ensemble: forkEnsemble(checked.ensemble),
+    checker: copyChecker(checked.checker),
+    calls: checked.calls,
+  };
+
   fork.ensemble.world.observe = () => observeEvent(fork.checker, fork.ensemble);
   playAll(fork);
   playAll(checked);
-  expect(finalPropertyReports(fork.checker, fork.ensemble)).toEqual(finalPropertyReports(checked.checker, checked.ensemble));
+  expect(finalPropertyReports(fork.checker, fork.ensemble)).toEqual(
+    finalPropertyReports(checked.checker, checked.ensemble),
+  );
 });
 
 test('ephemerals that outlive their session violate I-EPH', () => {
@@ -150,6 +173,7 @@ test('watch events queued separately from replies arrive late and violate I-WORD
     call(checked, C2, 'get -w /a');
     call(checked, C1, `set /a ${i}`, 1 + (i % 3));
   }
+
   wait(checked, 2000);
   expect(verdicts(checked)).toContain('I-WORD watch');
 });

@@ -12,7 +12,11 @@ function violation(id: PropertyId, text: string, { note: alter = (note) => note,
   const run = openRun(parseScenario(text, id));
   const { ensemble } = run;
   const { liveWithin: withinUs } = run.scenario.document;
-  const checker = makeChecker(ensemble, { properties: [id], ...(withinUs === undefined ? {} : { live: { withinUs } }) });
+  const checker = makeChecker(ensemble, {
+    properties: [id],
+    ...(withinUs === undefined ? {} : { live: { withinUs } }),
+  });
+
   const assumed = { ...ensemble.spec, ...spec?.(ensemble.spec) };
   checker.state.ghost.reader = {
     ...makeWorldReader(ensemble, checker.state.ghost),
@@ -21,6 +25,7 @@ function violation(id: PropertyId, text: string, { note: alter = (note) => note,
     specsServing: () => [assumed],
     ...reader,
   };
+
   let foundInEvent: unknown = null;
   runToEnd(run, ({ world: { record } }) => {
     const where = { event: record.id, at: record.at, node: record.node };
@@ -28,9 +33,14 @@ function violation(id: PropertyId, text: string, { note: alter = (note) => note,
     checkDeadlines(checker, where);
     for (const note of [...notesOf(record), ...exit].flatMap(alter)) checkNote(checker, note, where);
     for (const { property, slot } of checker.watchers) {
-      foundInEvent ??= property.onEvent!(checker.state, ensemble, slot === null ? undefined : checker.state.memories[slot]?.value);
+      foundInEvent ??= property.onEvent!(
+        checker.state,
+        ensemble,
+        slot === null ? undefined : checker.state.memories[slot]?.value,
+      );
     }
   });
+
   checkEndOfRun(checker, { event: ensemble.world.events, at: ensemble.world.now, node: -1 });
   return firstViolation(checker) ?? foundInEvent;
 }
@@ -41,15 +51,21 @@ test.for(EXCEPTIONS)('%s: "%s" is excused only if "%s"', ([id, , , scenario, ...
 });
 
 /** Alice writes once the ensemble has settled, while s2's restart still counts as recent. */
-const afterFault = (head = '') => script(['kill: s2', 'start: s2', 'wait: 20s', 'alice: set /a 1', 'alice: set /a 2'], head);
-const isLastWrite = (note: { operation: { op: string }; result: unknown }) => JSON.stringify(note.result).includes('"version":2');
+const afterFault = (head = '') =>
+  script(['kill: s2', 'start: s2', 'wait: 20s', 'alice: set /a 1', 'alice: set /a 2'], head);
+const isLastWrite = (note: { operation: { op: string }; result: unknown }) =>
+  JSON.stringify(note.result).includes('"version":2');
 const failsWith = (error: string) => change('client-returned', (note) => (isLastWrite(note) ? { error } : {}));
-const thenSees = (fields: object) => change('client-returned', (note) => (isLastWrite(note) ? [{}, { server: 0, ...fields }] : {}));
+const thenSees = (fields: object) =>
+  change('client-returned', (note) => (isLastWrite(note) ? [{}, { server: 0, ...fields }] : {}));
 
 test.for([
   ['SESSIONMOVED', failsWith('SESSIONMOVED')],
   ['SESSIONEXPIRED', failsWith('SESSIONEXPIRED')],
-  ['the end of a connection that has worked since', thenSees({ type: 'client-state', state: 'CONNECTING', why: 'eof' })],
+  [
+    'the end of a connection that has worked since',
+    thenSees({ type: 'client-state', state: 'CONNECTING', why: 'eof' }),
+  ],
 ] as const)('neither a recent fault nor a limit on requests excuses %s', ([, alteration]) => {
   for (const head of ['', 'ensemble: { request_throttle_max_requests: 5 }']) {
     expect(violation('I-CAUSE', afterFault(head), {})).toBeNull();

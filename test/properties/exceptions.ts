@@ -1,5 +1,5 @@
-// What the invariants excuse, as the reference lists it. Each exception has a scenario inside it. The other side is the same run as the checker sees it
-// without the fact that justifies the exception, so no bug has to exist for it.
+// What the invariants excuse, as the reference lists it. Each exception has a scenario inside it. The other side is the
+// same run as the checker sees it without the fact that justifies the exception, so no bug has to exist for it.
 
 import { readFileSync } from 'node:fs';
 import type { EventNote } from '../../src/actions/note.ts';
@@ -18,7 +18,8 @@ export interface Alteration {
 type Exception = readonly [id: PropertyId, excused: string, onlyIf: string, scenario: string, ...outside: Alteration[]];
 
 export const change = <T extends NoteType>(type: T, to: (note: NoteOf<T>) => object | object[]): Alteration => ({
-  note: (note) => (note.type === type ? [to(note as NoteOf<T>)].flat().map((fields) => ({ ...note, ...fields })) : note),
+  note: (note) =>
+    note.type === type ? [to(note as NoteOf<T>)].flat().map((fields) => ({ ...note, ...fields })) : note,
 });
 const hide = (type: NoteType) => change(type, () => []);
 const changeAction = (type: string, fields: object) =>
@@ -43,15 +44,27 @@ script: [until: all serving, alice: create /a, pause: followers, { alice: ${writ
 const asFollower = change('state', () => ({ state: 'FOLLOWING' }));
 
 const WRITES = ['workload: { clients: [alice, bob], as: app, do: set /a $n, outstanding: 30, for: 300ms }', 'wait: 1s'];
-const STANDALONE = 'name: alone\nensemble: { servers: 1 }\nscript: [until: all serving, kill: s1, start: s1, until: all serving]';
+const STANDALONE =
+  'name: alone\nensemble: { servers: 1 }\nscript: [until: all serving, kill: s1, start: s1, until: all serving]';
 
 /** s1 times out between two of its leader's pings. */
 const IMPATIENT = ['kill: alice', 'restart: { server: s1, tickTime: 100ms }', 'calm: all', 'wait: 40s'];
 /** s1 can't take a transaction that the others have accepted. */
-const OUTGROWN = ['kill: alice', 'restart: { server: s1, jute.maxbuffer: 2000 }', 'wait: 3s', `bob: set /a ${'x'.repeat(5000)}`];
+const OUTGROWN = [
+  'kill: alice',
+  'restart: { server: s1, jute.maxbuffer: 2000 }',
+  'wait: 3s',
+  `bob: set /a ${'x'.repeat(5000)}`,
+];
 
 export const EXCEPTIONS: readonly Exception[] = [
-  ['I-LEAD', 'Leading epoch 0 again', 'The server is standalone', STANDALONE, { reader: { isStandalone: () => false } }],
+  [
+    'I-LEAD',
+    'Leading epoch 0 again',
+    'The server is standalone',
+    STANDALONE,
+    { reader: { isStandalone: () => false } },
+  ],
   [
     'I-CFG',
     'A configuration that was never committed',
@@ -75,7 +88,13 @@ export const EXCEPTIONS: readonly Exception[] = [
     readOnly('set /a 1', 'wait: 10s'),
     change('replied', () => ({ operation: { op: 'whoAmI' } })),
   ],
-  ['I-UNC', 'A reply to a close from such a tree', 'The server is in read-only mode', readOnly('set /a 1', 'bob: close'), asFollower],
+  [
+    'I-UNC',
+    'A reply to a close from such a tree',
+    'The server is in read-only mode',
+    readOnly('set /a 1', 'bob: close'),
+    asFollower,
+  ],
   [
     'I-UNC',
     'A read from such a tree',
@@ -88,7 +107,9 @@ export const EXCEPTIONS: readonly Exception[] = [
     'A late commit of a request from an earlier connection',
     "It's an empty multi, or the container manager's kind of request",
     falseAlarm('empty-multi-after-a-move'),
-    change('broadcast', ({ txn }) => ('txns' in txn.body ? { txn: { ...txn, body: { type: 'delete', path: '/a' } } } : {})),
+    change('broadcast', ({ txn }) =>
+      'txns' in txn.body ? { txn: { ...txn, body: { type: 'delete', path: '/a' } } } : {},
+    ),
   ],
   [
     'I-MONO',
@@ -124,14 +145,27 @@ export const EXCEPTIONS: readonly Exception[] = [
     "Serving before the leader's history is applied",
     'The server is an observer',
     script(
-      ['kill: s4', 'bob: set /a 1', 'kill: s3', 'until: new leader', 'stall: { server: s4, thread: CommitProcessor }', 'start: s4'],
+      [
+        'kill: s4',
+        'bob: set /a 1',
+        'kill: s3',
+        'until: new leader',
+        'stall: { server: s4, thread: CommitProcessor }',
+        'start: s4',
+      ],
       'ensemble: { servers: 3, observers: 1 }\nmutations: ZOOKEEPER-3023',
     ),
     change('state', ({ state }) =>
       state === 'OBSERVING'
         ? [
             { state: 'FOLLOWING' },
-            { type: 'config-activated', version: 2 ** 32, voters: [1, 2, 3, 4], members: [1, 2, 3, 4], verifier: { voters: [1, 2, 3, 4] } },
+            {
+              type: 'config-activated',
+              version: 2 ** 32,
+              voters: [1, 2, 3, 4],
+              members: [1, 2, 3, 4],
+              verifier: { voters: [1, 2, 3, 4] },
+            },
           ]
         : {},
     ),
@@ -208,7 +242,9 @@ export const EXCEPTIONS: readonly Exception[] = [
     script(['alice: stat -w /b', 'kill: s1', 'bob: create /b', 'bob: delete /b', 'start: s1', 'wait: 15s']),
     {
       note: (note) =>
-        note.type === 'client-resets-watches' || (note.type === 'client-state' && note.state === 'CONNECTING') || note.type === 'replied'
+        note.type === 'client-resets-watches' ||
+        (note.type === 'client-state' && note.state === 'CONNECTING') ||
+        note.type === 'replied'
           ? []
           : note,
     },
@@ -218,7 +254,10 @@ export const EXCEPTIONS: readonly Exception[] = [
     'No event for a persistent watch',
     'The change came while the client was away',
     script(['alice: addWatch /a', 'kill: s1', 'bob: set /a 1', 'start: s1', 'wait: 15s', 'alice: get /a']),
-    { note: (note) => (note.type === 'client-watches-on' || note.type === 'replied' || note.type === 'client-state' ? [] : note) },
+    {
+      note: (note) =>
+        note.type === 'client-watches-on' || note.type === 'replied' || note.type === 'client-state' ? [] : note,
+    },
   ],
   [
     'I-BOOT',
@@ -280,7 +319,9 @@ export const EXCEPTIONS: readonly Exception[] = [
     'A write that takes effect without a success reply',
     'Its reply was lost',
     script(['lose-reply: alice', 'alice: create /b', 'bob: get /b']),
-    change('client-returned', ({ error }) => (error === 'CONNECTIONLOSS' ? { error: 'NOAUTH', zxid: 2 ** 32 + 3 } : {})),
+    change('client-returned', ({ error }) =>
+      error === 'CONNECTIONLOSS' ? { error: 'NOAUTH', zxid: 2 ** 32 + 3 } : {},
+    ),
   ],
   [
     'I-LIN',
@@ -380,7 +421,9 @@ export const EXCEPTIONS: readonly Exception[] = [
     'A multi creates an ephemeral znode, and upgrading is off',
     script(['alice: multi { create -e /e }'], 'ensemble: { localSessionsEnabled: true }'),
     { spec: ({ server }) => ({ server: { ...server, localSessionsUpgradingEnabled: true } }) },
-    change('client-returned', ({ operation }) => (operation.op === 'multi' ? { operation: { op: 'multi', ops: [] } } : {})),
+    change('client-returned', ({ operation }) =>
+      operation.op === 'multi' ? { operation: { op: 'multi', ops: [] } } : {},
+    ),
   ],
   [
     'I-CAUSE',
@@ -431,14 +474,18 @@ export const EXCEPTIONS: readonly Exception[] = [
     'A lost connection',
     'It carried a `check` outside a multi',
     falseAlarm('check-queued-before-connecting'),
-    change('client-invoked', ({ operation }) => (operation.op === 'check' ? { operation: { op: 'sync', path: '/' } } : {})),
+    change('client-invoked', ({ operation }) =>
+      operation.op === 'check' ? { operation: { op: 'sync', path: '/' } } : {},
+    ),
   ],
   [
     'I-CAUSE',
     'A connection reset',
     'The client sent invalid credentials, so a write may fail before it reads AUTHFAILED',
     falseAlarm('reset-before-auth-failed-is-read'),
-    change('client-invoked', ({ operation }) => (operation.op === 'auth' ? { operation: { ...operation, scheme: 'digest' } } : {})),
+    change('client-invoked', ({ operation }) =>
+      operation.op === 'auth' ? { operation: { ...operation, scheme: 'digest' } } : {},
+    ),
     change('client-state', ({ why }) => (why === 'reset' ? { why: 'eof' } : {})),
   ],
   [

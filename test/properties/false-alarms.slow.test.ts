@@ -1,4 +1,5 @@
-// Regression tests for false alarms: runs that are correct in ZooKeeper, but that a property once reported as violations.
+// Regression tests for false alarms: runs that are correct in ZooKeeper, but that a property once reported as
+// violations.
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';

@@ -26,10 +26,15 @@ test.for([
   ['uninformed-voter', 'uninformed-quorum'],
   ['trunc-during-activation', 'cut-committed'],
 ])('as 0.12.0 ran %s, a premise is false: %s', ([name, kind]) => {
-  expect(findBrokenPremise(`${read(`test/zookeeper/zab/broken-premises/${name}.yaml`)}traceVersion: 0.12.0`)).toBe(kind);
+  expect(findBrokenPremise(`${read(`test/zookeeper/zab/broken-premises/${name}.yaml`)}traceVersion: 0.12.0`)).toBe(
+    kind,
+  );
 });
 
-const UNSAVED = read('scenarios/bugs/unsaved-config.yaml').replace('  - partition:', '  - alice: create /a\n  - partition:');
+const UNSAVED = read('scenarios/bugs/unsaved-config.yaml').replace(
+  '  - partition:',
+  '  - alice: create /a\n  - partition:',
+);
 
 test.for([
   ['skipped-config', 'skipsPendingConfig', read('scenarios/bugs/pending-config-skipped.yaml')],
@@ -48,7 +53,9 @@ test.for([
 test('a disk that loses fsynced data excuses a false premise', () => {
   const text = read('test/zookeeper/zab/broken-premises/write-during-activation.yaml');
   expect(
-    findBrokenPremise(`${text.replace('  - add: s4', '  - disk: { server: s1, lying: true }\n$&')}traceVersion: 0.12.0`),
+    findBrokenPremise(
+      `${text.replace('  - add: s4', '  - disk: { server: s1, lying: true }\n$&')}traceVersion: 0.12.0`,
+    ),
   ).toBeUndefined();
 });
 
@@ -60,9 +67,12 @@ function readUntilCrashes(name: keyof typeof LAST_CRASHES): string {
   return `${text.slice(0, text.lastIndexOf(LAST_CRASHES[name]))}traceVersion: 0.13.0\n`;
 }
 
-test.for(['trunc-forgets-fsync', 'purge-meets-snap'] as const)('as 0.13.0 ran %s, a learner acks an unsaved history', (name) => {
-  expect(findBrokenPremise(readUntilCrashes(name))).toBe('unsaved-history');
-});
+test.for(['trunc-forgets-fsync', 'purge-meets-snap'] as const)(
+  'as 0.13.0 ran %s, a learner acks an unsaved history',
+  (name) => {
+    expect(findBrokenPremise(readUntilCrashes(name))).toBe('unsaved-history');
+  },
+);
 
 test.for([
   ['mutations: reconfig-unasked', 'unsaved-history'],
@@ -75,6 +85,7 @@ test.for([
 });
 
 test('an ack of NEWLEADER promises nothing if fsync lies', () => {
-  const script = "[{ until: all serving }, { kill: s1 }, { alice: 'create /a' }, { start: s1 }, { until: all serving }]";
+  const script =
+    "[{ until: all serving }, { kill: s1 }, { alice: 'create /a' }, { start: s1 }, { until: all serving }]";
   expect(findBrokenPremise(`name: lying\nmutations: fsync-lies\nclients: [alice]\nscript: ${script}`)).toBeUndefined();
 });

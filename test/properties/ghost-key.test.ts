@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
+import type { EventNote } from '../../src/actions/note.ts';
 import { hashText, makeHash } from '../../src/base/hash.ts';
 import { copyChecker, makeDetachedChecker, checkNote, type Checker } from '../../src/properties/checker.ts';
 import { hashCheckState } from '../../src/properties/ghost/ghost-key.ts';
-import type { EventNote } from '../../src/actions/note.ts';
 import { makeMajority } from '../../src/zookeeper/zab/quorum-verifier.ts';
 
 const members = {
@@ -44,12 +44,21 @@ test("the checker's state key includes the state of I-CFG and the recipe invaria
     0,
     { type: 'config-activated', version: 5, voters: members, members, verifier: makeMajority(members) },
   ];
+
   // Both runs end with the newer configuration active.
   const newer: NodeNote = [
     0,
     { type: 'config-activated', version: 6, voters: [1, 2, 3], members: [1, 2, 3], verifier: makeMajority([1, 2, 3]) },
   ];
+
   const waits = (before: string): NodeNote => [0, { type: 'client-waits', call: 1, path: '/r', before }];
-  const notes = [[newer], [config([1, 2]), newer], [config([1, 2, 3]), newer], [newer, waits('/r/a')], [newer, waits('/r/b')]];
+  const notes = [
+    [newer],
+    [config([1, 2]), newer],
+    [config([1, 2, 3]), newer],
+    [newer, waits('/r/a')],
+    [newer, waits('/r/b')],
+  ];
+
   expect(new Set(notes.map((each) => keyOf(after(each)))).size).toBe(notes.length);
 });

@@ -1,12 +1,18 @@
 // Client histories: compares the checker with a slow exhaustive search, and shows each kind of violation.
 
 import { expect, test } from 'vitest';
+import type { EventNote } from '../../src/actions/note.ts';
+import { bytesOfUtf8 } from '../../src/base/bytes.ts';
 import { makeZxid } from '../../src/base/zxid.ts';
 import { checkEndOfRun, makeDetachedChecker, currentPropertyReports, checkNote } from '../../src/properties/checker.ts';
 import type { HistoryEntry, CallReturn } from '../../src/properties/history/history.ts';
-import type { EventNote } from '../../src/actions/note.ts';
-import { bytesOfUtf8 } from '../../src/base/bytes.ts';
-import { OPEN_ACL_UNSAFE, NO_SESSION, type Operation, type Result, type Stat } from '../../src/zookeeper/server/protocol.ts';
+import {
+  OPEN_ACL_UNSAFE,
+  NO_SESSION,
+  type Operation,
+  type Result,
+  type Stat,
+} from '../../src/zookeeper/server/protocol.ts';
 import { isExplainable } from '../support/linearizability-oracle.ts';
 import { belowOf, corrupted, randomHistory } from '../support/random-history.ts';
 
@@ -18,7 +24,17 @@ function noteOf(entry: HistoryEntry): EventNote {
       return { type: 'client-invoked', call: entry.call, operation: entry.operation };
     case 'returned': {
       const { call, operation, error, result, zxid, session, outcome } = entry;
-      return { type: 'client-returned', call, operation, error, result, zxid, session, xid: outcome === 'unsent' ? 0 : call, server: null };
+      return {
+        type: 'client-returned',
+        call,
+        operation,
+        error,
+        result,
+        zxid,
+        session,
+        xid: outcome === 'unsent' ? 0 : call,
+        server: null,
+      };
     }
     default:
       return { type: 'node-down', how: 'kill', why: '' };
@@ -26,8 +42,15 @@ function noteOf(entry: HistoryEntry): EventNote {
 }
 
 function checked(entries: readonly HistoryEntry[], ids: readonly ('I-LIN' | 'I-SYNC')[] = ['I-LIN']): string {
-  const checker = makeDetachedChecker({ servers: [], clients: CLIENTS.map((name, node) => ({ name, node })) }, { properties: ids });
-  entries.forEach((entry, i) => checkNote(checker, noteOf(entry), { event: i + 1, at: i, node: CLIENTS.indexOf(entry.client) }));
+  const checker = makeDetachedChecker(
+    { servers: [], clients: CLIENTS.map((name, node) => ({ name, node })) },
+    { properties: ids },
+  );
+
+  entries.forEach((entry, i) =>
+    checkNote(checker, noteOf(entry), { event: i + 1, at: i, node: CLIENTS.indexOf(entry.client) }),
+  );
+
   checkEndOfRun(checker, { event: entries.length, at: entries.length, node: -1 });
   const [first] = currentPropertyReports(checker);
   return first?.violation?.kind ?? first?.status ?? 'absent';
@@ -49,6 +72,7 @@ test('the history checker accepts exactly the histories that the reference imple
     const below = belowOf(`twin ${seed}`);
     const entries = corrupted(randomHistory(below, 22, seed % 4), below);
     if (entries === null) continue;
+
     const newest = Math.max(...entries.map((entry) => (entry.type === 'returned' ? entry.zxid : 0)), makeZxid(1, 0));
     const oracle = isExplainable(entries, newest);
     const own = checked(entries);
@@ -56,16 +80,28 @@ test('the history checker accepts exactly the histories that the reference imple
     const row = `${oracle ? 'explainable' : 'impossible'}, ${isHeld ? 'held' : 'refused'}${seed % 4 === 0 ? ', nothing lost' : ''}`;
     tally[row] = (tally[row] ?? 0) + 1;
   }
+
   expect(tally['explainable, refused'] ?? 0).toBe(0);
   expect(tally['impossible, held, nothing lost'] ?? 0).toBe(0);
   expect(tally['impossible, held'] ?? 0).toBe(0);
 });
 
 const z = (counter: number): number => makeZxid(1, counter);
-const set = (data: string, version = -1): Operation => ({ op: 'setData', path: '/a', data: bytesOfUtf8(data), version });
+const set = (data: string, version = -1): Operation => ({
+  op: 'setData',
+  path: '/a',
+  data: bytesOfUtf8(data),
+  version,
+});
 const setTwice: Operation = { op: 'multi', ops: [set('8'), set('9')] };
 const get: Operation = { op: 'getData', path: '/a', watch: false };
-const create: Operation = { op: 'create', path: '/a', data: bytesOfUtf8('0'), acl: OPEN_ACL_UNSAFE, mode: 'PERSISTENT' };
+const create: Operation = {
+  op: 'create',
+  path: '/a',
+  data: bytesOfUtf8('0'),
+  acl: OPEN_ACL_UNSAFE,
+  mode: 'PERSISTENT',
+};
 const sync: Operation = { op: 'sync', path: '/a' };
 
 function invoked(client: string, call: number, operation: Operation): HistoryEntry {
@@ -80,7 +116,17 @@ function returned(
   result: Result | null,
   error: CallReturn['error'] = 'OK',
 ): CallReturn {
-  return { type: 'returned', client, call, session: client, operation, outcome: zxid === -1 ? 'unknown' : 'answered', error, result, zxid };
+  return {
+    type: 'returned',
+    client,
+    call,
+    session: client,
+    operation,
+    outcome: zxid === -1 ? 'unknown' : 'answered',
+    error,
+    result,
+    zxid,
+  };
 }
 
 /** A call with an immediate reply. */
@@ -90,7 +136,16 @@ function did(...args: Parameters<typeof returned>): HistoryEntry[] {
 
 /** Result with the Stat of /a, created at zxid 1.1 and changed at `mzxid`. */
 function stat(mzxid: number, version: number): { readonly op: 'setData'; readonly stat: Stat } {
-  const rest = { ctime: 0, mtime: 0, cversion: 0, aversion: 0, ephemeralOwner: NO_SESSION, dataLength: 1, numChildren: 0, pzxid: z(1) };
+  const rest = {
+    ctime: 0,
+    mtime: 0,
+    cversion: 0,
+    aversion: 0,
+    ephemeralOwner: NO_SESSION,
+    dataLength: 1,
+    numChildren: 0,
+    pzxid: z(1),
+  };
   return { op: 'setData', stat: { czxid: z(1), mzxid: z(mzxid), version, ...rest } };
 }
 
@@ -133,7 +188,12 @@ test.for<readonly [string, string, readonly HistoryEntry[]]>([
   [
     'the same, the write returning later',
     'contradiction',
-    [...MADE, invoked('c1', 2, set('1')), ...did('c2', 3, get, z(3), shown('0', 1, 0)), returned('c1', 2, set('1'), z(2), stat(2, 1))],
+    [
+      ...MADE,
+      invoked('c1', 2, set('1')),
+      ...did('c2', 3, get, z(3), shown('0', 1, 0)),
+      returned('c1', 2, set('1'), z(2), stat(2, 1)),
+    ],
   ],
   ['a change after the zxid of the answer', 'ahead', [...MADE, ...did('c2', 3, get, z(1), shown('0', 2, 1))]],
   ['data that nobody wrote', 'unexplained', [...MADE, ...did('c2', 3, get, z(2), shown('9', 2, 1))]],
@@ -145,7 +205,12 @@ test.for<readonly [string, string, readonly HistoryEntry[]]>([
   [
     'data of a write that was under way and did something else',
     'unexplained',
-    [...MADE, invoked('c1', 2, set('9')), ...did('c2', 3, get, z(2), shown('9', 2, 1)), returned('c1', 2, set('9'), z(4), stat(4, 2))],
+    [
+      ...MADE,
+      invoked('c1', 2, set('9')),
+      ...did('c2', 3, get, z(2), shown('9', 2, 1)),
+      returned('c1', 2, set('9'), z(4), stat(4, 2)),
+    ],
   ],
   [
     'one lost write cannot be two',
@@ -180,7 +245,12 @@ test.for<readonly [string, string, readonly HistoryEntry[]]>([
   [
     'a write of a killed client may appear',
     'held',
-    [...MADE, invoked('c1', 2, set('9')), { type: 'ended', client: 'c1' }, ...did('c2', 3, get, z(2), shown('9', 2, 1))],
+    [
+      ...MADE,
+      invoked('c1', 2, set('9')),
+      { type: 'ended', client: 'c1' },
+      ...did('c2', 3, get, z(2), shown('9', 2, 1)),
+    ],
   ],
   ['a node is gone and nobody deleted it', 'unexplained', [...MADE, ...did('c2', 3, get, z(2), null, 'NONODE')]],
   [
@@ -192,7 +262,11 @@ test.for<readonly [string, string, readonly HistoryEntry[]]>([
       ...did('c2', 3, get, z(4), null, 'NONODE'),
     ],
   ],
-  ['a write whose Stat names an earlier change as the last one', 'behind', [...MADE, ...did('c1', 2, set('1'), z(3), stat(2, 1))]],
+  [
+    'a write whose Stat names an earlier change as the last one',
+    'behind',
+    [...MADE, ...did('c1', 2, set('1'), z(3), stat(2, 1))],
+  ],
   [
     'data of a lost write that has no zxid left to be',
     'unexplained',
@@ -236,17 +310,29 @@ test.for<readonly [string, string, readonly HistoryEntry[]]>([
   [
     'a conditional delete that met a version which nobody can have made by then',
     'unexplained',
-    [...MADE, ...did('c1', 2, set('9'), -1, null, 'CONNECTIONLOSS'), ...did('c2', 3, { ...remove, version: 1 }, z(2), gone)],
+    [
+      ...MADE,
+      ...did('c1', 2, set('9'), -1, null, 'CONNECTIONLOSS'),
+      ...did('c2', 3, { ...remove, version: 1 }, z(2), gone),
+    ],
   ],
   [
     'the same, with a zxid left for the lost write',
     'held',
-    [...MADE, ...did('c1', 2, set('9'), -1, null, 'CONNECTIONLOSS'), ...did('c2', 3, { ...remove, version: 1 }, z(3), gone)],
+    [
+      ...MADE,
+      ...did('c1', 2, set('9'), -1, null, 'CONNECTIONLOSS'),
+      ...did('c2', 3, { ...remove, version: 1 }, z(3), gone),
+    ],
   ],
   [
     'a conditional write refused for a change that has no zxid left to be',
     'refused',
-    [...MADE, ...did('c1', 2, set('9'), -1, null, 'CONNECTIONLOSS'), ...did('c2', 3, set('1', 0), z(2), null, 'BADVERSION')],
+    [
+      ...MADE,
+      ...did('c1', 2, set('9'), -1, null, 'CONNECTIONLOSS'),
+      ...did('c2', 3, set('1', 0), z(2), null, 'BADVERSION'),
+    ],
   ],
   [
     'a lost write that a later look at the node leaves no zxid for',
@@ -259,20 +345,36 @@ test.for<readonly [string, string, readonly HistoryEntry[]]>([
       returned('c3', 3, get, z(3), shown('0', 1, 0)),
     ],
   ],
-  ['a conditional write that skipped a version', 'wrong-version', [...MADE, ...did('c1', 2, set('1', 0), z(2), stat(2, 2))]],
-  ['a conditional write that was refused in vain', 'refused', [...MADE, ...did('c1', 2, set('1', 0), z(2), null, 'BADVERSION')]],
+  [
+    'a conditional write that skipped a version',
+    'wrong-version',
+    [...MADE, ...did('c1', 2, set('1', 0), z(2), stat(2, 2))],
+  ],
+  [
+    'a conditional write that was refused in vain',
+    'refused',
+    [...MADE, ...did('c1', 2, set('1', 0), z(2), null, 'BADVERSION')],
+  ],
   [
     'a sequential create that is refused for a missing parent, which is there',
     'refused',
     [...MADE, ...did('c2', 2, { ...create, path: '/a/n-', mode: 'PERSISTENT_SEQUENTIAL' }, z(2), null, 'NONODE')],
   ],
-  ['a node that is refused as missing and is there', 'refused', [...MADE, ...did('c2', 2, remove, z(2), null, 'NONODE')]],
+  [
+    'a node that is refused as missing and is there',
+    'refused',
+    [...MADE, ...did('c2', 2, remove, z(2), null, 'NONODE')],
+  ],
   [
     'a listing that leaves a node out',
     'not-listed',
     [
       ...MADE,
-      ...did('c2', 2, { op: 'getChildren', path: '/', watch: false }, z(2), { op: 'getChildren', children: [], stat: stat(1, 0).stat }),
+      ...did('c2', 2, { op: 'getChildren', path: '/', watch: false }, z(2), {
+        op: 'getChildren',
+        children: [],
+        stat: stat(1, 0).stat,
+      }),
     ],
   ],
   [
@@ -294,7 +396,10 @@ test.for<readonly [string, string, readonly HistoryEntry[]]>([
 test('SYNCOP-06: a read that misses a completed write violates I-SYNC only if it follows a sync', () => {
   const write = did('c1', 2, set('1'), z(2), stat(2, 1));
   const read = did('c2', 4, get, z(1), shown('0', 1, 0));
-  expect(checked([...MADE, ...write, ...did('c2', 3, sync, z(1), { op: 'sync', path: '/a' }), ...read], ['I-SYNC'])).toBe('stale');
+  expect(
+    checked([...MADE, ...write, ...did('c2', 3, sync, z(1), { op: 'sync', path: '/a' }), ...read], ['I-SYNC']),
+  ).toBe('stale');
+
   expect(checked([...MADE, ...write, ...read], ['I-SYNC'])).toBe('not-exercised');
   // The write returned after the sync was called, so the sync need not cover it.
   const late = [invoked('c2', 3, sync), ...write, returned('c2', 3, sync, z(1), { op: 'sync', path: '/a' })];
@@ -303,13 +408,15 @@ test('SYNCOP-06: a read that misses a completed write violates I-SYNC only if it
 
 const times = (count: number, entries: (i: number) => readonly HistoryEntry[]): HistoryEntry[] =>
   Array.from({ length: count }, (_, i) => entries(i)).flat();
-const unanswered = (count: number): HistoryEntry[] => times(count, (i) => did('c1', 10 + i, set('1'), -1, null, 'CONNECTIONLOSS'));
+const unanswered = (count: number): HistoryEntry[] =>
+  times(count, (i) => did('c1', 10 + i, set('1'), -1, null, 'CONNECTIONLOSS'));
 /** Answered writes that make the versions from `first` on. Version n has zxid 1.(n + 1). */
 const writes = (first: number, count: number): HistoryEntry[] =>
   times(count, (i) => did('c2', 1e6 + first + i, set('1'), z(first + i + 1), stat(first + i + 1, first + i)));
 
 test.for([80, 150, 700])('%i unanswered writes explain as many unseen changes, but not one more', (count) => {
-  const reads = (changes: number): HistoryEntry[] => times(changes, (i) => did('c2', 1e5 + i, get, z(2 + i), shown('1', 2 + i, 1 + i)));
+  const reads = (changes: number): HistoryEntry[] =>
+    times(changes, (i) => did('c2', 1e5 + i, get, z(2 + i), shown('1', 2 + i, 1 + i)));
   expect(checked([...MADE, ...unanswered(count), ...reads(count)])).toBe('held');
   expect(checked([...MADE, ...unanswered(count), ...reads(count + 1)])).toBe('unexplained');
   expect(checked([...MADE, ...unanswered(count), ...writes(count + 1, 1)])).toBe('held');

@@ -1,12 +1,12 @@
 // Tests I-TIME with servers whose limits differ from the ones that the checker assumes.
 
 import { expect, test } from 'vitest';
+import { withServerSettings } from '../../src/ensemble/server-settings.ts';
+import { setClock } from '../../src/kernel/node.ts';
 import { makeChecker, observeEvent } from '../../src/properties/checker.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { runToEnd } from '../../src/simulation/result.ts';
 import { openRun } from '../../src/simulation/run-scenario.ts';
-import { withServerSettings } from '../../src/ensemble/server-settings.ts';
-import { setClock } from '../../src/kernel/node.ts';
 import { runText } from '../support/run-text.ts';
 
 function check(script: string, assumed: object): string | undefined {
@@ -14,8 +14,10 @@ function check(script: string, assumed: object): string | undefined {
 ensemble: { tickTime: 200ms, syncLimit: 5, initLimit: 10, reconfigEnabled: true }
 clients: [{ name: alice, servers: s3 }]
 script: [until: all serving, until: alice is connected, wait: 1s, ${script}, wait: 3s]`;
+
   const run = openRun(parseScenario(text, 'test.yaml'));
   const { ensemble } = run;
+
   // Only the leader's own limits count.
   Object.assign(ensemble.world.nodes[2]!.program, { specs: [withServerSettings(ensemble.spec, assumed)] });
   const checker = makeChecker(ensemble, { properties: ['I-TIME'] });

@@ -1,9 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { forkEnsemble, makeEnsemble, type Ensemble } from '../../src/ensemble/ensemble.ts';
+import { makeNameLookup } from '../../src/ensemble/names.ts';
 import { BUG_FREE_DECISIONS, type Decisions } from '../../src/ensemble/spec.ts';
-import { ensembleSpecForPlan } from '../../src/search/hunt/hunt-run.ts';
 import { runNext, runUntil } from '../../src/kernel/run.ts';
-import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import {
   copyLivelockDetector,
   makeLivelockDetector,
@@ -11,15 +10,16 @@ import {
   type Livelock,
   type LivelockDetector,
 } from '../../src/properties/ghost/livelock.ts';
-import { openRun, type RunOptions } from '../../src/simulation/run-scenario.ts';
+import { describeLivelock } from '../../src/properties/ghost/livelock.ts';
+import { parseScenario } from '../../src/scenario/parse-scenario.ts';
+import { ensembleSpecForPlan } from '../../src/search/hunt/hunt-run.ts';
 import { makeHuntPlan } from '../../src/search/strategies/strategy.ts';
 import { DEFAULT_WRITE_LOAD, writeLoadSpec } from '../../src/search/strategies/write-load.ts';
-import { describeLivelock } from '../../src/properties/ghost/livelock.ts';
-import { makeNameLookup } from '../../src/ensemble/names.ts';
+import { openRun, type RunOptions } from '../../src/simulation/run-scenario.ts';
 import type { Vote } from '../../src/zookeeper/zab/vote.ts';
+import { expectTexts } from '../support/messages.ts';
 import { everyNth, repeats } from '../support/sample.ts';
 import { SHIPPED } from '../support/shipped-scenarios.ts';
-import { expectTexts } from '../support/messages.ts';
 
 type Order = (candidate: Vote, mine: Vote) => boolean;
 
@@ -38,7 +38,10 @@ function openLines(head: string, lines: readonly string[], options: RunOptions =
   return openRun(parseScenario(text, 'circles.yaml'), options).ensemble;
 }
 
-/** The server with the largest id misses an epoch, then all servers look for a leader. One vote has the later epoch, the other the larger id. */
+/**
+ * The server with the largest id misses an epoch, then all servers look for a leader. One vote has the later epoch, the
+ * other the larger id.
+ */
 function openRivals(mode: 'fine' | 'coarse', order: Order, servers = 3): Ensemble {
   const lines = ['until: all serving', `kill: s${servers}`, 'wait: 3s', 'kill: all', 'start: all', 'wait: 1h'];
   return openLines(`ensemble: { servers: ${servers} }`, lines, { mode, wrapDecisions: withOrder(order) });
@@ -62,6 +65,7 @@ describe('election livelock detection', () => {
     expect(circle?.packets).toBeGreaterThan(3);
     expect(circle?.events).toBeGreaterThan(circle?.packets ?? Infinity);
     expect(circle?.us).toBeGreaterThan(10);
+
     // Two elections precede the circle.
     expect(circle?.since).toBeGreaterThan(500);
     expect(circle?.since).toBeLessThan(2000);
@@ -91,7 +95,15 @@ describe('election livelock detection', () => {
     ['voters that cannot agree change it for ever', 's1,s3,s4', [4]],
   ] as const)('an observer receives two competing votes: %s', ([, started, servers]) => {
     const head = 'ensemble: { servers: 3, observers: 1 }\nnetwork: { latency: 100us }\nclients: [alice]';
-    const missed = ['until: all serving', 'until: alice is connected', 'alice: create /a 0', 'kill: s3', 'wait: 2s', 'kill: s1,s2,s4'];
+    const missed = [
+      'until: all serving',
+      'until: alice is connected',
+      'alice: create /a 0',
+      'kill: s3',
+      'wait: 2s',
+      'kill: s1,s2,s4',
+    ];
+
     const lines = [...missed, 'cut: [s1 <> s3, s2 <> s3]', `start: ${started}`, 'wait: 1h'];
     const ensemble = openLines(head, lines, { mode: 'coarse', mutations: ['ZOOKEEPER-1419', 'ZOOKEEPER-3534'] });
     const circle = play(ensemble, makeLivelockDetector(ensemble), 150_000);
@@ -120,7 +132,14 @@ describe('election livelock detection', () => {
 
   test('the message describes a cycle of three servers or of one', async () => {
     const names = makeNameLookup(openRivals('fine', anyBetter));
-    const circle: Livelock = { servers: [1, 2, 3], packet: 'NOTIFICATION', packets: 14, events: 120, us: 2000, since: 812 };
+    const circle: Livelock = {
+      servers: [1, 2, 3],
+      packet: 'NOTIFICATION',
+      packets: 14,
+      events: 120,
+      us: 2000,
+      since: 812,
+    };
     await expectTexts('properties/circling.txt', {
       'three servers': describeLivelock(circle, names),
       'one server, in no time': describeLivelock({ ...circle, servers: [3], packets: 1, us: 0 }, names),
@@ -142,16 +161,23 @@ describe('votes never cycle in a correct run', () => {
   });
 
   test('under random faults', () => {
-    for (let seed = 1; seed <= repeats(40, 8); seed++)
+    for (let seed = 1; seed <= repeats(40, 8); seed++) {
       expectNoReturn(makeEnsemble(ensembleSpecForPlan(makeHuntPlan('mixed', String(seed)), BUG_FREE_DECISIONS)), 4000);
+    }
   });
 
   test.for([
-    ['without a quorum, with clients that go on trying', ['partition: [[s1, s2, s3, s4], [s5, s6, s7, s8], [s9, alice]]', 'wait: 1h']],
+    [
+      'without a quorum, with clients that go on trying',
+      ['partition: [[s1, s2, s3, s4], [s5, s6, s7, s8], [s9, alice]]', 'wait: 1h'],
+    ],
     ['with all servers down', ['kill: all', 'wait: 1h']],
     ['with nothing but heartbeats', ['wait: 1h']],
   ] as const)('%s', ([, lines]) => {
-    expectNoReturn(openLines('ensemble: { servers: 9 }\nclients: [alice, bob]', ['until: all serving', ...lines]), repeats(30_000, 10_000));
+    expectNoReturn(
+      openLines('ensemble: { servers: 9 }\nclients: [alice, bob]', ['until: all serving', ...lines]),
+      repeats(30_000, 10_000),
+    );
   });
 
   test('under a load of writes', () => {

@@ -1,4 +1,5 @@
-// Tests bounded liveness on hand-written runs: runs that satisfy it, each kind of violation, and runs that do not exercise it.
+// Tests bounded liveness on hand-written runs: runs that satisfy it, each kind of violation, and runs that do not
+// exercise it.
 
 import { describe, expect, test } from 'vitest';
 import type { EventNote } from '../../src/actions/note.ts';
@@ -55,6 +56,7 @@ describe('I-LIVE', () => {
       wait(run, 2_000_000);
       expect(verdictOf(run, 'I-LIVE')).toBe(kind);
     }
+
     const two = running({ live });
     establish(two, 1, 2);
     say(two, -1, calm);
@@ -70,9 +72,11 @@ describe('I-LIVE', () => {
   test('uses a shorter election deadline, in time and events, when all servers are LOOKING but not while one leads', () => {
     const soon = { withinUs: 10_000_000, electionUs: 1_000_000, electionEvents: 50 };
     const looking = (run: NotedRun): void => {
-      for (const node of [0, 1, 2])
+      for (const node of [0, 1, 2]) {
         say(run, node, { type: 'state', state: 'LOOKING', epoch: 1 }, { type: 'zab-state', zabState: 'ELECTION' });
+      }
     };
+
     const slow = running({ live: soon });
     looking(slow);
     say(slow, -1, calm);
@@ -102,6 +106,7 @@ describe('I-LIVE', () => {
       wait(run, 2_000_000);
       return verdictOf(run, 'I-LIVE');
     };
+
     expect(late(down)).toBe('not-joined');
     expect(late(down, { type: 'established', epoch: 7, history: 0 })).not.toBe('not-joined');
     expect(late({ type: 'zab-state', zabState: 'ELECTION' })).not.toBe('not-joined');
@@ -113,6 +118,7 @@ describe('I-LIVE', () => {
       say(run, node, { type: 'state', state: 'LOOKING', epoch: 1 }, { type: 'zab-state', zabState: 'ELECTION' });
       say(run, node, { type: 'accepted-epoch', epoch: node === 0 ? 3 : 2 });
     }
+
     say(run, -1, calm);
     wait(run, 2_000_000);
     expect(verdictOf(run, 'I-LIVE')).not.toBe('no-leader');
@@ -137,8 +143,10 @@ describe('I-LIVE', () => {
 
   test('waives the shorter deadline if a server exits after faults stop, because others may wait for it', () => {
     const run = running({ live: { withinUs: 10_000_000, electionUs: 1_000_000 } });
-    for (const node of [0, 1, 2])
+    for (const node of [0, 1, 2]) {
       say(run, node, { type: 'state', state: 'LOOKING', epoch: 1 }, { type: 'zab-state', zabState: 'ELECTION' });
+    }
+
     say(run, -1, calm);
     say(run, 2, { type: 'node-down', how: 'exit', why: 'stopped' });
     wait(run, 2_000_000);
@@ -156,18 +164,24 @@ describe('I-LIVE', () => {
             proposal: { leader: candidates[node] ?? 0, zxid: 0, electionEpoch: 0, peerEpoch: 0 },
           }),
       });
+
       const run = makeNotedRun({ servers: 4, reader, live: { withinUs: 10_000_000, electionUs: 1_000_000 } });
-      for (const node of [0, 1, 2, 3]) say(run, node, { type: 'node-up' }, { type: 'state', state: 'LOOKING', epoch: 1 });
+      for (const node of [0, 1, 2, 3]) {
+        say(run, node, { type: 'node-up' }, { type: 'state', state: 'LOOKING', epoch: 1 });
+      }
+
       say(run, -1, calm);
       say(run, 3, { type: 'state', state: 'LEADING', epoch: 1 });
       say(run, 1, { type: 'state', state: 'FOLLOWING', epoch: 1 });
       wait(run, 2_000_000);
       return run;
     };
+
     const outrun = late([2, 1, 2, 1]);
     expect(verdictOf(outrun, 'I-LIVE')).not.toBe('no-leader');
     wait(outrun, 10_000_000);
     expect(verdictOf(outrun, 'I-LIVE')).toBe('no-leader');
+
     // Three voters are still in the leader's round, and they are a quorum.
     expect(verdictOf(late([2, 1, 1, 1]), 'I-LIVE')).toBe('no-leader');
     expect(verdictOf(late([1, 1, 1, 1], [3, 4, 3, 4]), 'I-LIVE')).not.toBe('no-leader');
@@ -180,17 +194,21 @@ describe('I-LIVE', () => {
       const run = running({ live: { withinUs: 10_000_000, electionUs: 1_000_000 } });
       establish(run, 0, 2);
       say(run, snapshotOf, { type: 'snapshot-done', zxid: z(1, 0) });
-      for (const node of [0, 1, 2])
+      for (const node of [0, 1, 2]) {
         say(run, node, { type: 'state', state: 'LOOKING', epoch: 2 }, { type: 'zab-state', zabState: 'ELECTION' });
+      }
+
       say(run, 0, last);
       say(run, -1, calm);
       wait(run, 2_000_000);
       return run;
     };
+
     const forgetful = late(1, down);
     expect(verdictOf(forgetful, 'I-LIVE')).not.toBe('no-leader');
     wait(forgetful, 10_000_000);
     expect(verdictOf(forgetful, 'I-LIVE')).toBe('no-leader');
+
     // No excuse applies: one server has the same history as the others, and the other was only paused, not restarted.
     expect(verdictOf(late(0, down), 'I-LIVE')).toBe('no-leader');
     expect(verdictOf(late(1, { type: 'node-paused' }), 'I-LIVE')).toBe('no-leader');
@@ -205,6 +223,7 @@ describe('I-LIVE', () => {
       { type: 'acted', action: { type: 'kill', node: 0 }, applied: true, upshot: 'done' },
       { type: 'node-down', how: 'kill', why: '' },
     );
+
     wait(run, 5_000_000);
     expect(verdictOf(run, 'I-LIVE')).toBe('not-exercised');
   });
@@ -243,7 +262,14 @@ describe('I-LIVE', () => {
   });
 
   test('is violated when a client gets a read timeout after the ensemble is stable', () => {
-    const silence: EventNote = { type: 'client-state', state: 'CONNECTING', session: '', server: 0, why: 'read-timeout' };
+    const silence: EventNote = {
+      type: 'client-state',
+      state: 'CONNECTING',
+      session: '',
+      server: 0,
+      why: 'read-timeout',
+    };
+
     const run = running({ live });
     say(run, -1, calm);
     say(run, C1, silence);
@@ -264,6 +290,7 @@ describe('I-LIVE', () => {
       { type: 'client-invoked', call: 5, operation: { op: 'sync', path: '/' } },
       { type: 'client-invoked', call: 6, operation: { op: 'sync', path: '/' } },
     );
+
     say(run, C1, returned(-1, { call: 5, error: 'CONNECTIONLOSS' }));
     wait(run, 1_500_000);
     expect(verdictOf(run, 'I-LIVE')).toBe('held');

@@ -1,8 +1,9 @@
-// Compares each property with its slow reference implementation on random runs. Both must find the same violation at the same event.
+// Compares each property with its slow reference implementation on random runs. Both must find the same violation at
+// the same event.
 
 import { expect, test } from 'vitest';
-import { copyChecker, currentPropertyReports, checkNote, checkDeadlines } from '../../src/properties/checker.ts';
 import { PROPERTY_IDS, type PropertyId } from '../../src/properties/catalog.ts';
+import { copyChecker, currentPropertyReports, checkNote, checkDeadlines } from '../../src/properties/checker.ts';
 import { firstEvents } from '../support/property-oracles.ts';
 import { sayRandomNotes } from '../support/random-notes.ts';
 import { makeNotedRun } from '../support/scripted-notes.ts';
@@ -40,6 +41,7 @@ test('on random runs, every invariant finds the same violation at the same event
       if (count > 0 && violation === null) exercised.set(id, (exercised.get(id) ?? 0) + 1);
     }
   }
+
   // Each property must be violated in some runs and hold in others. Otherwise the comparison would prove nothing.
   expect(OWN_IDS.filter((id) => (violated.get(id) ?? 0) < 1)).toEqual([]);
   expect(OWN_IDS.filter((id) => (exercised.get(id) ?? 0) < 2 && id !== 'I-BOOT')).toEqual([]);
@@ -55,18 +57,21 @@ test("a forked checker behaves like the original, and neither sees the other's n
       checkDeadlines(first, where);
       checkNote(first, note, where);
     }
+
     const before = currentPropertyReports(copyChecker(first));
     const fork = copyChecker(first);
     for (const { note, where } of run.notes.slice(half)) {
       checkDeadlines(fork, where);
       checkNote(fork, note, where);
     }
+
     expect(currentPropertyReports(first)).toEqual(before);
     expect(currentPropertyReports(fork)).toEqual(currentPropertyReports(run.checker));
     for (const { note, where } of run.notes.slice(half)) {
       checkDeadlines(first, where);
       checkNote(first, note, where);
     }
+
     expect(currentPropertyReports(first)).toEqual(currentPropertyReports(run.checker));
   }
 });

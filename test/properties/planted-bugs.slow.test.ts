@@ -10,13 +10,18 @@ const entry = new URL('../support/hunted-scenario.ts', import.meta.url);
 const { withPlantedBug, runWithHuntedInvariants, huntSeed } = await importWithPlantedBugs<typeof HuntedScenario>(entry);
 
 function violationsWith(id: string, scenario: string) {
-  return withPlantedBug(id, () => runWithHuntedInvariants(scenario)).unexpected.flatMap(({ violation }) => violation ?? []);
+  return withPlantedBug(id, () => runWithHuntedInvariants(scenario)).unexpected.flatMap(
+    ({ violation }) => violation ?? [],
+  );
 }
 
-test.for(readPlantedBugs())("$id: its scenario violates one of a hunt's invariants, or its file says why none can see it", (bug) => {
-  expect(runWithHuntedInvariants(bug.scenario)).toMatchObject({ ok: true, unexpected: [] });
-  expect(violationsWith(bug.id, bug.scenario).length > 0).toBe(bug.undetectable === undefined);
-});
+test.for(readPlantedBugs())(
+  "$id: its scenario violates one of a hunt's invariants, or its file says why none can see it",
+  (bug) => {
+    expect(runWithHuntedInvariants(bug.scenario)).toMatchObject({ ok: true, unexpected: [] });
+    expect(violationsWith(bug.id, bug.scenario).length > 0).toBe(bug.undetectable === undefined);
+  },
+);
 
 test.for([
   ['u04', 'I-RULE', 'step-down', 'rule'],
@@ -35,21 +40,31 @@ test.for([
   expect(violations.map(harmLevelOf)).toEqual([harm]);
 });
 
-test.for(['cut: s2 > s3', 'pause: s2', 'dns: { server: s3, resolves: false }', 'hold: { type: NOTIFICATION, to: s2, times: 1000 }'])(
-  'a server that is locked out is excused only while "%s" lasts',
-  (fault) => {
-    const kindsWith = (line: string) =>
-      readPlantedBugs(['u05'])
-        .flatMap(({ scenario }) => violationsWith('u05', scenario.replace(/( *- )start: s2\n/, `$&$1${line}\n$1wait: 2min\n`)))
-        .map(({ kind }) => kind);
-    expect([kindsWith(fault), kindsWith(`{ ${fault}, for: 1s }`)]).toEqual([[], ['locked-out']]);
-  },
-);
+test.for([
+  'cut: s2 > s3',
+  'pause: s2',
+  'dns: { server: s3, resolves: false }',
+  'hold: { type: NOTIFICATION, to: s2, times: 1000 }',
+])('a server that is locked out is excused only while "%s" lasts', (fault) => {
+  const kindsWith = (line: string) =>
+    readPlantedBugs(['u05'])
+      .flatMap(({ scenario }) =>
+        violationsWith('u05', scenario.replace(/( *- )start: s2\n/, `$&$1${line}\n$1wait: 2min\n`)),
+      )
+      .map(({ kind }) => kind);
+  expect([kindsWith(fault), kindsWith(`{ ${fault}, for: 1s }`)]).toEqual([[], ['locked-out']]);
+});
 
 test('the default hunt finds a mistake in error handling, by failing a step', () => {
   const find = withPlantedBug('epoch-lock-kept', () => huntSeed(33));
-  expect(find).toMatchObject({ property: 'I-STUCK', strategy: 'walks', repro: expect.stringMatching(/disk: .*fail: /) });
-  expect(violationsWith('epoch-lock-kept', find!.repro!.replace(/^expect:[^]*/m, ''))).toMatchObject([{ property: 'I-STUCK' }]);
+  expect(find).toMatchObject({
+    property: 'I-STUCK',
+    strategy: 'walks',
+    repro: expect.stringMatching(/disk: .*fail: /),
+  });
+  expect(violationsWith('epoch-lock-kept', find!.repro!.replace(/^expect:[^]*/m, ''))).toMatchObject([
+    { property: 'I-STUCK' },
+  ]);
 });
 
 /** s1 is down until the leader has purged the log file with its last transaction. */
@@ -60,7 +75,9 @@ script: [until: all serving, alice: create /old, wait: 100ms, kill: s1, { repeat
 
 test('a server with an intact disk must not exit over a TRUNC that has nothing to discard', () => {
   expect(runWithHuntedInvariants(LAGGING_FOLLOWER)).toMatchObject({ ok: true, unexpected: [] });
-  expect(violationsWith('u25', LAGGING_FOLLOWER)).toMatchObject([{ kind: 'needless-truncation', operands: { sid: 1, leader: 3 } }]);
+  expect(violationsWith('u25', LAGGING_FOLLOWER)).toMatchObject([
+    { kind: 'needless-truncation', operands: { sid: 1, leader: 3 } },
+  ]);
 });
 
 test('a leader must not drop a follower that acks in time', () => {

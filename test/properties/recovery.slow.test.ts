@@ -20,7 +20,9 @@ function run(work: string, { sleepMs = 500, script = RECOVER } = {}) {
 
 test('requests may fail until the timeouts have expired, but not in the final window', () => {
   expect(run("if (zk.now < 15000) await zk.get('/none');").violation).toBeNull();
-  expect(run("if (zk.now < 20000) await zk.get('/none');").violation).toMatch(/"work" still failed with NONODE at app.ts:3/);
+  expect(run("if (zk.now < 20000) await zk.get('/none');").violation).toMatch(
+    /"work" still failed with NONODE at app.ts:3/,
+  );
 });
 
 test('a live process must complete a request, but a spare that stays down need not', () => {
@@ -41,6 +43,7 @@ test('a standby is excused only while it has no request pending and another proc
       export async function holder(zk) { for (;;) await zk.measure('${workload}', () => zk.sleep(500)); }`,
       { script },
     ).violation;
+
   expect(violationOf('', 'work')).toBeNull();
   expect(violationOf('', 'other')).toMatch(/^standby was completing no/);
   expect(violationOf('await zk.sessionEnd();', 'work')).toMatch(/^standby was completing no/);
@@ -52,9 +55,10 @@ test('a later fault ends the recovery phase', () => {
 });
 
 test('a client may still be named recover', () => {
-  expect(runText('{ name: old, clients: [recover], script: [until: all serving, { recover: create /a, expect: ok }] }').result.ok).toBe(
-    true,
-  );
+  expect(
+    runText('{ name: old, clients: [recover], script: [until: all serving, { recover: create /a, expect: ok }] }')
+      .result.ok,
+  ).toBe(true);
 });
 
 test.for([

@@ -1,12 +1,11 @@
-// Tests the properties that compare a run with the disks and with a reference model: each bug that they describe, without a simulated
-// server.
+// Tests the properties that compare a run with the disks and with a reference model: each bug that they describe,
+// without a simulated server.
 
 import { expect, test } from 'vitest';
 import type { EventNote } from '../../src/actions/note.ts';
 import { bytesOfUtf8 } from '../../src/base/bytes.ts';
-import type { PropertyId } from '../../src/properties/catalog.ts';
-import { digestId } from '../../src/zookeeper/server/tree/auth-provider.ts';
 import { makeClientOptions, makeEnsembleSpec, ZOO_DEFAULTS, type EnsembleSpec } from '../../src/ensemble/spec.ts';
+import type { PropertyId } from '../../src/properties/catalog.ts';
 import {
   NO_SESSION,
   OPEN_ACL_UNSAFE,
@@ -16,6 +15,7 @@ import {
   type Operation,
   type Result,
 } from '../../src/zookeeper/server/protocol.ts';
+import { digestId } from '../../src/zookeeper/server/tree/auth-provider.ts';
 import type { CreateTxn, SubTxn, TxnBody } from '../../src/zookeeper/server/tree/txn-body.ts';
 import {
   broadcast,
@@ -42,7 +42,10 @@ import {
 const CLIENT = 3;
 
 function startRun(property: PropertyId, durable: readonly number[] = [], spec = makeEnsembleSpec()): NotedRun {
-  const run = makeNotedRun({ properties: [property], reader: readerOf({ spec, lastDurable: (node) => durable[node] ?? 0 }) });
+  const run = makeNotedRun({
+    properties: [property],
+    reader: readerOf({ spec, lastDurable: (node) => durable[node] ?? 0 }),
+  });
   startEnsemble(run);
   connect(run, CLIENT, 1);
   return run;
@@ -55,7 +58,12 @@ function commitAll(run: NotedRun, ...bodies: readonly TxnBody[]): void {
   }
 }
 
-const setData = (path: string, version: number): TxnBody => ({ type: 'setData', path, data: bytesOfUtf8('x'), version });
+const setData = (path: string, version: number): TxnBody => ({
+  type: 'setData',
+  path,
+  data: bytesOfUtf8('x'),
+  version,
+});
 
 /** Reply to `setData('/a', 1)` as the second transaction. */
 const WRITTEN: Result = {
@@ -98,7 +106,12 @@ test('I-DUR: a wiped disk excuses only what was proposed before the wipe', () =>
 test('I-DUR: a disk that may lose fsynced data excuses only its own server', () => {
   const commitOn = (durable: readonly number[]) => {
     const run = startRun('I-DUR', durable);
-    say(run, 1, { type: 'acted', action: { type: 'disk', node: 1, faults: { lying: true } }, applied: true, upshot: 'done' });
+    say(run, 1, {
+      type: 'acted',
+      action: { type: 'disk', node: 1, faults: { lying: true } },
+      applied: true,
+      upshot: 'done',
+    });
     commitAll(run, createTxnBody('/a'));
     return verdictOf(run, 'I-DUR');
   };
@@ -122,10 +135,25 @@ test('I-REF: a reply must match the tree at its zxid', () => {
   const read = (zxid: number, data: string) => {
     const run = startRun('I-REF');
     commitAll(run, { ...createTxnBody('/a'), data: bytesOfUtf8('before') }, setData('/a', 1));
-    const stat = { czxid: z(1, 1), mzxid: zxid, pzxid: z(1, 1), ctime: 0, mtime: 0, version: zxid - z(1, 1), cversion: 0, aversion: 0 };
+    const stat = {
+      czxid: z(1, 1),
+      mzxid: zxid,
+      pzxid: z(1, 1),
+      ctime: 0,
+      mtime: 0,
+      version: zxid - z(1, 1),
+      cversion: 0,
+      aversion: 0,
+    };
+
     const whole = { ...stat, ephemeralOwner: '0000000000000000', dataLength: data.length, numChildren: 0 };
     const operation = { op: 'getData', path: '/a', watch: false } as const;
-    say(run, CLIENT, returned(zxid, { xid: 9, operation, result: { op: 'getData', data: bytesOfUtf8(data), stat: whole } }));
+    say(
+      run,
+      CLIENT,
+      returned(zxid, { xid: 9, operation, result: { op: 'getData', data: bytesOfUtf8(data), stat: whole } }),
+    );
+
     return verdictOf(run, 'I-REF');
   };
   expect(read(z(1, 1), 'before')).toBe('held');
@@ -156,10 +184,22 @@ test('I-REF: an error reply must be justified', () => {
   expect([create('/b', 'NODEEXISTS'), create('/a/c', 'NONODE')]).toEqual(['request', 'request']);
 });
 
-/** Commits `earlier` and then `body`, and returns the verdict on a client whose request caused `body` but who never got the reply. */
-function verdictOn(earlier: readonly TxnBody[], operation: Operation, body: TxnBody, server: EnsembleSpec['server'] = {}): unknown {
+/**
+ * Commits `earlier` and then `body`, and returns the verdict on a client whose request caused `body` but who never got
+ * the reply.
+ */
+function verdictOn(
+  earlier: readonly TxnBody[],
+  operation: Operation,
+  body: TxnBody,
+  server: EnsembleSpec['server'] = {},
+): unknown {
   const run = startRun('I-REF', [], makeEnsembleSpec({ server, zoo: { ...ZOO_DEFAULTS, reconfigEnabled: true } }));
-  const txns = [...earlier, body].map((each, i) => ({ ...makeTxn(z(1, i + 1), { cxid: i + 1, body: each }), timeMs: 1000 * (i + 1) }));
+  const txns = [...earlier, body].map((each, i) => ({
+    ...makeTxn(z(1, i + 1), { cxid: i + 1, body: each }),
+    timeMs: 1000 * (i + 1),
+  }));
+
   say(run, CLIENT, returned(-1, { xid: txns.length, operation, error: 'CONNECTIONLOSS' }));
   for (const txn of txns) write(run, 0, txn, []);
   return (violatedOperands(run, 'I-REF') as { what: string } | null)?.what ?? null;
@@ -184,7 +224,13 @@ const QUOTA = [
 const LEAVE = { op: 'reconfig', joiningServers: null, leavingServers: '3', newMembers: null, curConfigId: -1 } as const;
 
 test.for<[what: string, earlier: readonly TxnBody[], operation: Operation, right: TxnBody, wrong: TxnBody]>([
-  ['it failed with BADARGUMENTS but should have succeeded', [], create('/a'), createTxnBody('/a'), refusal('BADARGUMENTS')],
+  [
+    'it failed with BADARGUMENTS but should have succeeded',
+    [],
+    create('/a'),
+    createTxnBody('/a'),
+    refusal('BADARGUMENTS'),
+  ],
   [
     'its transaction has ephemeral false instead of true',
     [],
@@ -192,7 +238,13 @@ test.for<[what: string, earlier: readonly TxnBody[], operation: Operation, right
     createTxnBody('/a', true),
     createTxnBody('/a'),
   ],
-  ['it stored a different ACL', [], create('/a'), createTxnBody('/a'), { ...createTxnBody('/a'), acl: READ_ACL_UNSAFE }],
+  [
+    'it stored a different ACL',
+    [],
+    create('/a'),
+    createTxnBody('/a'),
+    { ...createTxnBody('/a'), acl: READ_ACL_UNSAFE },
+  ],
   ['it should have failed with INVALIDACL', [], create('/a', { acl: [] }), refusal('INVALIDACL'), createTxnBody('/a')],
   [
     'it should have failed with NOAUTH',
@@ -216,12 +268,22 @@ test.for<[what: string, earlier: readonly TxnBody[], operation: Operation, right
     refusal('NOAUTH'),
     { type: 'setData', path: '/zookeeper/config', data: null, version: -1 },
   ],
-])('I-REF: the request decides the outcome of a write, even without a reply: %s', ([what, earlier, operation, right, wrong]) => {
-  expect([right, wrong].map((body) => verdictOn(earlier, operation, body, { enforceQuota: true }))).toEqual([null, what]);
-});
+])(
+  'I-REF: the request decides the outcome of a write, even without a reply: %s',
+  ([what, earlier, operation, right, wrong]) => {
+    expect([right, wrong].map((body) => verdictOn(earlier, operation, body, { enforceQuota: true }))).toEqual([
+      null,
+      what,
+    ]);
+  },
+);
 
 test('I-REF: a list of members with too few voters may fail to parse', () => {
-  const operation = { ...LEAVE, leavingServers: null, newMembers: 'server.1=s1:2888:3888;2181,server.2=s2:2888:3888:observer;2181' };
+  const operation = {
+    ...LEAVE,
+    leavingServers: null,
+    newMembers: 'server.1=s1:2888:3888;2181,server.2=s2:2888:3888:observer;2181',
+  };
   const verdicts = [refusal('MARSHALLINGERROR'), refusal('NOAUTH')].map((body) => verdictOn([], operation, body));
   expect(verdicts).toEqual([null, 'it should have failed with BADARGUMENTS']);
 });
@@ -250,6 +312,7 @@ test('I-REF: a command that succeeds must have its effect', () => {
       { type: 'client-sequence', call: 1, command },
       { type: 'client-sequence-done', call: 1, command, error: 'OK', output },
     );
+
     return verdictOf(run, 'I-REF');
   };
   expect([list('/a', '/a/b'), list('/a')]).toEqual(['not-exercised', 'command']);
@@ -257,7 +320,10 @@ test('I-REF: a command that succeeds must have its effect', () => {
 
 test("I-REF: a session gets the requested timeout, within the servers' limits", () => {
   const request = (sessionTimeoutMs: number) => {
-    const spec = makeEnsembleSpec({ server: { minSessionTimeoutMs: 1000 }, clients: [makeClientOptions('c1', { sessionTimeoutMs })] });
+    const spec = makeEnsembleSpec({
+      server: { minSessionTimeoutMs: 1000 },
+      clients: [makeClientOptions('c1', { sessionTimeoutMs })],
+    });
     return verdictOf(startRun('I-REF', [], spec), 'I-REF');
   };
   expect([request(500), request(1500)]).toEqual(['not-exercised', 'timeout']);
@@ -267,7 +333,12 @@ test('I-REF: a container that never had a child stays for its whole interval', (
   const deleteAt = (timeMs: number) => {
     const run = startRun('I-REF', [], makeEnsembleSpec({ server: { containerMaxNeverUsedIntervalMs: 1000 } }));
     commitAll(run, { type: 'createContainer', path: '/a', data: null, acl: OPEN_ACL_UNSAFE, parentCVersion: 1 });
-    write(run, 0, { ...makeTxn(z(1, 2), { session: NO_SESSION, body: { type: 'deleteContainer', path: '/a' } }), timeMs }, []);
+    write(
+      run,
+      0,
+      { ...makeTxn(z(1, 2), { session: NO_SESSION, body: { type: 'deleteContainer', path: '/a' } }), timeMs },
+      [],
+    );
     return verdictOf(run, 'I-REF');
   };
   expect([deleteAt(900), deleteAt(1100)]).toEqual(['deleted', 'not-exercised']);
@@ -346,7 +417,13 @@ test('I-REF: a read after a sync shows each write that had returned before', () 
     const write = { op: 'setData', path: '/a', data: bytesOfUtf8('x'), version: -1 } as const;
     say(run, CLIENT + 1, returned(z(1, 2), { call: 1, xid: 2, operation: write, result: WRITTEN }));
     const operation = { op: 'sync', path: '/' } as const;
-    say(run, CLIENT, { type: 'client-invoked', call: 2, operation }, returned(z(1, 2), { call: 2, xid: 3, operation, result: operation }));
+    say(
+      run,
+      CLIENT,
+      { type: 'client-invoked', call: 2, operation },
+      returned(z(1, 2), { call: 2, xid: 3, operation, result: operation }),
+    );
+
     const read = { op: 'exists', path: '/a', watch: false } as const;
     say(run, 1, replied(zxid, { session: SESSION, xid: 4, operation: read }));
     return verdictOf(run, 'I-REF');
@@ -361,7 +438,13 @@ test('I-REF: an ACL decides who may read', () => {
     commitAll(run, { ...createTxnBody('/a'), acl });
     const auth = { op: 'auth', scheme: 'digest', auth: bytesOfUtf8(userPassword) } as const;
     const operation = { op: 'getData', path: '/a', watch: false } as const;
-    say(run, CLIENT, { type: 'client-invoked', call: 1, operation: auth }, { type: 'client-invoked', call: 2, operation });
+    say(
+      run,
+      CLIENT,
+      { type: 'client-invoked', call: 1, operation: auth },
+      { type: 'client-invoked', call: 2, operation },
+    );
+
     say(run, CLIENT, returned(z(1, 1), { call: 2, xid: 9, operation, error: 'NOAUTH', result: null }));
     return verdictOf(run, 'I-REF');
   };
@@ -388,6 +471,7 @@ test("I-REF: a multi's watch events are those of its operations, and a failed on
         return verdictOf(run, 'I-REF') === 'event' ? [] : `${event} ${path}`;
       }),
     );
+
   const set = { type: 'setData', path: '/a', data: null, version: 1 } as const;
   expect(listAccepted(set)).toEqual(['NodeDataChanged /a']);
   expect(listAccepted(set, { type: 'error', error: 'NONODE' })).toEqual([]);
@@ -407,10 +491,14 @@ test("I-REF: a multi's watch events follow the ACL, unless the multi replaces it
     say(run, 1, { type, session: SESSION, event: 'NodeCreated', path: '/a', zxid: z(1, 1) });
     return verdictOf(run, 'I-REF');
   };
+
   const replaced = [secret, { type: 'delete', path: '/a' }, { ...createTxnBody('/a'), parentCVersion: 2 }] as const;
   expect([tell('watch-fired', secret), tell('watch-withheld', secret)]).toEqual(['event-exposed', 'not-exercised']);
   expect(tell('watch-withheld', createTxnBody('/a'))).toBe('event-withheld');
-  expect([tell('watch-fired', ...replaced), tell('watch-withheld', ...replaced)]).toEqual(['not-exercised', 'not-exercised']);
+  expect([tell('watch-fired', ...replaced), tell('watch-withheld', ...replaced)]).toEqual([
+    'not-exercised',
+    'not-exercised',
+  ]);
 });
 
 test('I-REF: an event without a zxid needs a matching change since its watch was set', () => {
@@ -425,12 +513,18 @@ test('I-REF: an event without a zxid needs a matching change since its watch was
       const run = startRun('I-REF');
       commitAll(run, createTxnBody('/a'), setData('/a', 1), ...later);
       const result = op === 'getData' ? { ...WRITTEN, op, data: bytesOfUtf8('x') } : { op, children: [] };
-      say(run, CLIENT, returned(z(1, 2), { xid: 9, operation: { op, path: '/a', watch: true }, result: result as Result }));
+      say(
+        run,
+        CLIENT,
+        returned(z(1, 2), { xid: 9, operation: { op, path: '/a', watch: true }, result: result as Result }),
+      );
+
       const consumed = [op === 'getData' ? 'data' : 'child'] as const;
       say(run, CLIENT, { type: 'client-event', event, path: '/a', zxid: -1, session: SESSION, consumed });
       expect(['held', 'event-unexplained']).toContain(verdictOf(run, 'I-REF'));
       return verdictOf(run, 'I-REF') === 'held' ? event : [];
     });
+
   expect(listAccepted()).toEqual([]);
   expect(listAccepted(setData('/a', 2))).toEqual(['NodeDataChanged']);
   expect(listAccepted(createTxnBody('/a/b'))).toEqual(['NodeChildrenChanged']);
@@ -453,21 +547,27 @@ test.for([
   ['SESSIONEXPIRED', true, 'not-exercised'],
   ['SESSIONEXPIRED', false, 'untold'],
   ['THROTTLEDOP', true, 'untold'],
-] as const)('I-REF: setWatches fails with %s, the session has expired: %s, and the verdict is %s', ([error, hasExpired, verdict]) => {
-  const run = startRun('I-REF');
-  commitAll(run, createTxnBody('/a'), setData('/a', 1));
-  if (hasExpired) say(run, 0, expires);
-  const operation = { op: 'setWatches', relativeZxid: z(1, 1), data: ['/a'], exist: [], child: [] } as const;
-  say(run, 0, replied(z(1, 2), { session: SESSION, operation, error }));
-  expect(verdictOf(run, 'I-REF')).toBe(verdict);
-});
+] as const)(
+  'I-REF: setWatches fails with %s, the session has expired: %s, and the verdict is %s',
+  ([error, hasExpired, verdict]) => {
+    const run = startRun('I-REF');
+    commitAll(run, createTxnBody('/a'), setData('/a', 1));
+    if (hasExpired) say(run, 0, expires);
+    const operation = { op: 'setWatches', relativeZxid: z(1, 1), data: ['/a'], exist: [], child: [] } as const;
+    say(run, 0, replied(z(1, 2), { session: SESSION, operation, error }));
+    expect(verdictOf(run, 'I-REF')).toBe(verdict);
+  },
+);
 
 test('I-REF: a reconnecting client must get the watch events it missed', () => {
   const restore = (isReported: boolean) => {
     const run = startRun('I-REF');
     commitAll(run, createTxnBody('/a'), setData('/a', 1));
     say(run, 1, { type: 'session-attached', session: SESSION, link: 1, how: 'reattached' });
-    if (isReported) say(run, 1, { type: 'watch-fired', session: SESSION, event: 'NodeDataChanged', path: '/a', zxid: -1 });
+    if (isReported) {
+      say(run, 1, { type: 'watch-fired', session: SESSION, event: 'NodeDataChanged', path: '/a', zxid: -1 });
+    }
+
     const operation = { op: 'setWatches', relativeZxid: z(1, 1), data: ['/a'], exist: ['/b'], child: ['/a'] } as const;
     say(run, 1, replied(z(1, 2), { session: SESSION, operation, result: { op: 'setWatches' } }));
     return verdictOf(run, 'I-REF');

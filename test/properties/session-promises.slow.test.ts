@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { importWithPlantedBugs } from '../../scripts/planted-bugs/switchable-build.ts';
-import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { readBuiltInScenario } from '../../src/cli/io/scenario-input.ts';
+import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { scriptHuntProperties } from '../../src/search/from-script/starting-point.ts';
 import { checkedProperties, type HuntSettings } from '../../src/search/hunt/campaign.ts';
 import { HUNT_STRATEGIES } from '../../src/search/strategies/strategy.ts';
@@ -11,7 +11,14 @@ import { script, SESSION_PROMISES } from './session-promises.ts';
 import type * as SessionRuns from './session-runs.ts';
 
 const BREAKS = SESSION_PROMISES.flatMap(([, , ...breaks]) => breaks);
-const FIXED: HuntSettings = { preset: 'fixed', mutations: [], without: [], strategy: 'thorough', properties: [], ensemble: null };
+const FIXED: HuntSettings = {
+  preset: 'fixed',
+  mutations: [],
+  without: [],
+  strategy: 'thorough',
+  properties: [],
+  ensemble: null,
+};
 const built = await importWithPlantedBugs<typeof SessionRuns>(new URL('session-runs.ts', import.meta.url), BREAKS);
 const { withPlantedBug } = built;
 const { runWithHuntedInvariants, runWithTimes, tellMinimized, makeSeedRunner } = built.RUNNERS;
@@ -19,7 +26,9 @@ const { runWithHuntedInvariants, runWithTimes, tellMinimized, makeSeedRunner } =
 test.for(BREAKS)('the break $id violates $property ($kind)', ({ id, property, kind, scenario }) => {
   expect(runWithHuntedInvariants(scenario)).toMatchObject({ ok: true, unexpected: [] });
   const { unexpected } = withPlantedBug(id, () => runWithHuntedInvariants(scenario));
-  expect(unexpected.map(({ violation }) => `${violation?.property} ${violation?.kind}`)).toContain(`${property} ${kind}`);
+  expect(unexpected.map(({ violation }) => `${violation?.property} ${violation?.kind}`)).toContain(
+    `${property} ${kind}`,
+  );
 });
 
 test('each violation of I-LEASE is explained', async () => {
@@ -90,6 +99,7 @@ test('no pause, stall, clock, or slow disk makes a correct ensemble violate I-LE
     'LearnerHandler',
     'QuorumPeer',
   ];
+
   const onServer = (server: string) => [
     ...threads.map((thread) => `stall: { server: ${server}, thread: ${thread}, for: 7s }`),
     ...['pause', 'isolate'].map((verb) => `{ ${verb}: ${server}, for: 12s }`),
@@ -97,23 +107,34 @@ test('no pause, stall, clock, or slow disk makes a correct ensemble violate I-LE
     `disk: { server: ${server}, slow: 1000 }`,
     `move: { client: alice, to: ${server} }`,
   ];
-  const onClient = ['{ pause: alice, for: 5s }', 'expire: alice', 'open: alice', 'close: alice', '{ alice: create -e /e, async: true }'];
+
+  const onClient = [
+    '{ pause: alice, for: 5s }',
+    'expire: alice',
+    'open: alice',
+    'close: alice',
+    '{ alice: create -e /e, async: true }',
+  ];
+
   const fault = fc.oneof(fc.constantFrom(...['s1', 's3', 's4'].flatMap(onServer)), fc.constantFrom(...onClient));
   const settings = [
     '',
     'localSessionsEnabled: true, localSessionsUpgradingEnabled: true',
     'localSessionsEnabled: true, readOnlyModeEnabled: true',
   ];
+
   const cases = fc.record({
     steps: fc.array(fc.tuple(fault, fc.constantFrom('1ms', '500ms', '4s')), { minLength: 10, maxLength: 10 }),
     setting: fc.constantFrom(...settings),
   });
+
   for (const { steps, setting } of fc.sample(cases, repeats(400, 8))) {
     const lines = steps.map(([line, wait]) => `${line}, wait: ${wait}`).join(', ');
     const text = script('s1, s3, s4', `${lines}, wait: 15s, calm: all`, `observers: 1, ${setting}`, '4s').replace(
       'shuffle',
       'canBeReadOnly: true, shuffle',
     );
+
     const { violated, times } = runWithTimes(`${text}\ncheck: I-LEASE`);
     expect(violated, text).not.toContain('I-LEASE');
     expect(times.has('calm'), text).toBe(true);

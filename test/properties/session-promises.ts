@@ -1,4 +1,5 @@
-// What ZooKeeper promises about sessions, from its Programmer's Guide and its source, and ways to break each promise. The reference prints this list.
+// What ZooKeeper promises about sessions, from its Programmer's Guide and its source, and ways to break each promise.
+// The reference prints this list.
 
 import type { Edit } from '../../scripts/planted-bugs/planted-bug.ts';
 import type { PropertyId } from '../../src/properties/catalog.ts';
@@ -92,8 +93,14 @@ export const SESSION_PROMISES: readonly SessionPromise[] = [
       'I-LEASE',
       'early-expiry',
       script('s3', lateReconnect('s1')),
-      handler('ctx.app.revalidate(ctx, packet.session, packet.timeoutMs,', 'setOwner(ctx, leader.incarnation, packet.session,'),
-      handler('function onLearnerPacket(', "import { setOwner } from '../server/session-tracker.ts';\nfunction onLearnerPacket("),
+      handler(
+        'ctx.app.revalidate(ctx, packet.session, packet.timeoutMs,',
+        'setOwner(ctx, leader.incarnation, packet.session,',
+      ),
+      handler(
+        'function onLearnerPacket(',
+        "import { setOwner } from '../server/session-tracker.ts';\nfunction onLearnerPacket(",
+      ),
     ),
     broken('reconnect-to-leader', 'I-LEASE', 'early-expiry', script('s1', lateReconnect('s3')), UNTOUCHED_RECONNECT),
     broken('local-reconnect', 'I-LEASE', 'early-expiry', script('s1', lateReconnect('s1'), LOCAL), UNTOUCHED_RECONNECT),
@@ -192,12 +199,24 @@ export const SESSION_PROMISES: readonly SessionPromise[] = [
   [
     'Server',
     "An ended session can't be resumed",
-    broken('revived', 'I-SESS', 'revived', script('s1', EXPIRY), handler('{ ...packet, valid }', '{ ...packet, valid: true }')),
+    broken(
+      'revived',
+      'I-SESS',
+      'revived',
+      script('s1', EXPIRY),
+      handler('{ ...packet, valid }', '{ ...packet, valid: true }'),
+    ),
   ],
   [
     'Client',
     'It pings within a third of the timeout',
-    broken('rare-pings', 'I-LEASE', 'late-ping', script('s1', 'wait: 15s'), cnxn('readTimeoutMs(client) / 2', 'client.timeoutMs / 2')),
+    broken(
+      'rare-pings',
+      'I-LEASE',
+      'late-ping',
+      script('s1', 'wait: 15s'),
+      cnxn('readTimeoutMs(client) / 2', 'client.timeoutMs / 2'),
+    ),
   ],
   [
     'Client',

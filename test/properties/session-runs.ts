@@ -2,9 +2,9 @@
 
 import { notesOf } from '../../src/actions/note.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
+import { makeSeedRunner } from '../../src/search/hunt/campaign.ts';
 import { runToEnd } from '../../src/simulation/result.ts';
 import { openRun } from '../../src/simulation/run-scenario.ts';
-import { makeSeedRunner } from '../../src/search/hunt/campaign.ts';
 import { tellMinimized } from '../explain/minimized-story.ts';
 import { runWithHuntedInvariants } from '../support/hunted-scenario.ts';
 

@@ -22,7 +22,9 @@ ${head}
 ensemble: { tickTime: 200ms, syncLimit: 15, maxNotificationInterval: 1s, ${settings} }
 clients: [{ name: alice, servers: s1, timeout: 4s }]
 script: [until: all serving, alice: create /a, ${lines}]`;
-  return runToEnd(openRun(parseScenario(text, 'test.yaml'), { mutations })).properties.find(({ id }) => id === 'I-STUCK');
+  return runToEnd(openRun(parseScenario(text, 'test.yaml'), { mutations })).properties.find(
+    ({ id }) => id === 'I-STUCK',
+  );
 }
 
 const WRITE = '{ alice: set /a 1, async: true }, wait: 1500ms';
@@ -41,13 +43,16 @@ test.for([
   expect(report(`${fault}, ${WRITE}`)?.violation).toBeNull();
 });
 
-test.for(['pause: s1', 'cut: s1 > s3', 'cut-off: alice', 'disk: { server: s1, slow: 10 }', 'hold: { type: ACK, from: s1 }'])(
-  'a request must be answered once "%s" has ended',
-  (fault) => {
-    const lines = `pause: s2, { alice: set /a 1, async: true }, { ${fault}, for: 200ms }, wait: 1800ms`;
-    expect(report(lines, [UNANIMOUS])?.violation).toMatchObject({ kind: 'unanswered' });
-  },
-);
+test.for([
+  'pause: s1',
+  'cut: s1 > s3',
+  'cut-off: alice',
+  'disk: { server: s1, slow: 10 }',
+  'hold: { type: ACK, from: s1 }',
+])('a request must be answered once "%s" has ended', (fault) => {
+  const lines = `pause: s2, { alice: set /a 1, async: true }, { ${fault}, for: 200ms }, wait: 1800ms`;
+  expect(report(lines, [UNANIMOUS])?.violation).toMatchObject({ kind: 'unanswered' });
+});
 
 test.for([
   ['network: { loss: 0.1% }', 'network: { loss: 0% }'],
@@ -80,7 +85,10 @@ test('a limit on requests excuses no wait while nothing else is answered', () =>
 });
 
 test('a quorum must elect a leader while the other server stays down', () => {
-  expect(report('kill: s3, wait: 20s', [UNANIMOUS])?.violation).toMatchObject({ kind: 'no-leader', operands: { sids: [1, 2] } });
+  expect(report('kill: s3, wait: 20s', [UNANIMOUS])?.violation).toMatchObject({
+    kind: 'no-leader',
+    operands: { sids: [1, 2] },
+  });
   expect(report('kill: s3, wait: 20s')?.violation).toBeNull();
 });
 

@@ -2,15 +2,15 @@
 
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import type { TreeInconsistency } from '../../src/properties/fact.ts';
+import { peek } from '../../src/base/parts.ts';
 import type { Ensemble } from '../../src/ensemble/ensemble.ts';
 import { serverAt } from '../../src/ensemble/views.ts';
-import { peek } from '../../src/base/parts.ts';
+import type { TreeInconsistency } from '../../src/properties/fact.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
-import { childrenOf, dumpTree } from '../../src/zookeeper/server/tree/data-tree.ts';
-import { OPEN_ACL_UNSAFE, type Operation } from '../../src/zookeeper/server/protocol.ts';
 import { runToEnd } from '../../src/simulation/result.ts';
 import { openRun } from '../../src/simulation/run-scenario.ts';
+import { OPEN_ACL_UNSAFE, type Operation } from '../../src/zookeeper/server/protocol.ts';
+import { childrenOf, dumpTree } from '../../src/zookeeper/server/tree/data-tree.ts';
 import {
   createTxnBody,
   delivered,
@@ -58,7 +58,13 @@ describe('I-TREE', () => {
   });
 
   test('is violated when a sequential create hits an existing znode, unless that number was taken in advance [TREE-28]', () => {
-    const operation: Operation = { op: 'create', path: '/q/n-', data: null, acl: OPEN_ACL_UNSAFE, mode: 'PERSISTENT_SEQUENTIAL' };
+    const operation: Operation = {
+      op: 'create',
+      path: '/q/n-',
+      data: null,
+      acl: OPEN_ACL_UNSAFE,
+      mode: 'PERSISTENT_SEQUENTIAL',
+    };
     const refused = (taken: string): NotedRun => {
       const run = running();
       write(run, 0, create(1, '/q'), [1, 2]);
@@ -85,7 +91,12 @@ describe('I-TREE', () => {
     run.checker.state.ghost.reader = readerOf({ firstMisplaced: () => '/a', misplaced: () => 'no-parent' });
     say(run, 1, recovered(-1, 0));
     expect(verdictOf(run, 'I-TREE')).toBe('not-exercised');
-    run.checker.state.ghost.reader = readerOf({ treeDigest: () => 'whole', firstMisplaced: () => '/a', misplaced: () => 'no-parent' });
+    run.checker.state.ghost.reader = readerOf({
+      treeDigest: () => 'whole',
+      firstMisplaced: () => '/a',
+      misplaced: () => 'no-parent',
+    });
+
     say(run, 1, delivered(makeTxn(z(1, 1))));
     expect(verdictOf(run, 'I-TREE')).toBe('no-parent');
   });
@@ -98,7 +109,9 @@ function isBroken(ensemble: Ensemble): boolean {
     const { refs } = serverAt(ensemble, node);
     const { fuzzyUntilZxid, applyingZxid } = peek(parts, refs.tree);
     const paths = dumpTree(parts, refs).map(({ path }) => path);
-    const listed = paths.flatMap((path) => (childrenOf(parts, refs, path) ?? []).map((name) => `${path === '/' ? '' : path}/${name}`));
+    const listed = paths.flatMap((path) =>
+      (childrenOf(parts, refs, path) ?? []).map((name) => `${path === '/' ? '' : path}/${name}`),
+    );
     const isWhole = fuzzyUntilZxid === 0 && applyingZxid === 0;
     return isWhole && listed.toSorted().join() !== paths.filter((path) => path !== '/').join();
   });
@@ -108,13 +121,16 @@ test.for([
   ['bugs/child-lost-on-replay', true],
   ['bugs/zookeeper-3125', false],
   ['sync/sync-60-fresh-learner', false],
-] as const)('on %s, finds the same violation at the same event as its reference implementation', ([name, isViolated]) => {
-  const file = `scenarios/${name}.yaml`;
-  const run = openRun(parseScenario(readFileSync(file, 'utf8'), file));
-  let first: number | null = null;
-  const { properties } = runToEnd(run, (ensemble) => {
-    if (first === null && isBroken(ensemble)) first = ensemble.world.events;
-  });
-  expect(first !== null).toBe(isViolated);
-  expect(properties.find(({ id }) => id === 'I-TREE')?.violation?.event ?? null).toBe(first);
-});
+] as const)(
+  'on %s, finds the same violation at the same event as its reference implementation',
+  ([name, isViolated]) => {
+    const file = `scenarios/${name}.yaml`;
+    const run = openRun(parseScenario(readFileSync(file, 'utf8'), file));
+    let first: number | null = null;
+    const { properties } = runToEnd(run, (ensemble) => {
+      if (first === null && isBroken(ensemble)) first = ensemble.world.events;
+    });
+    expect(first !== null).toBe(isViolated);
+    expect(properties.find(({ id }) => id === 'I-TREE')?.violation?.event ?? null).toBe(first);
+  },
+);

@@ -1,8 +1,8 @@
 // Tests the watch properties on hand-written runs: correct, late and lost events, and events that no watch guarantees.
 
 import { describe, expect, test } from 'vitest';
-import type { NoteOf } from '../../src/properties/fact.ts';
 import type { EventNote } from '../../src/actions/note.ts';
+import type { NoteOf } from '../../src/properties/fact.ts';
 import type { Operation } from '../../src/zookeeper/server/protocol.ts';
 import {
   connect,
@@ -41,12 +41,22 @@ function change(run: NotedRun, counter: number, type: 'create' | 'setData' | 'de
   write(run, 0, makeTxn(z(1, counter), { session: 'other', body }), [1, 2]);
 }
 
-function watchRead(op: 'getData' | 'exists' | 'getChildren', path: string, zxid: number, error: 'OK' | 'NONODE' = 'OK'): EventNote {
+function watchRead(
+  op: 'getData' | 'exists' | 'getChildren',
+  path: string,
+  zxid: number,
+  error: 'OK' | 'NONODE' = 'OK',
+): EventNote {
   const operation: Operation = { op, path, watch: true };
   return returned(zxid, { operation, error });
 }
 
-function event(type: NoteOf<'client-event'>['event'], path: string, zxid: number, consumed: NoteOf<'client-event'>['consumed']): EventNote {
+function event(
+  type: NoteOf<'client-event'>['event'],
+  path: string,
+  zxid: number,
+  consumed: NoteOf<'client-event'>['consumed'],
+): EventNote {
   return { type: 'client-event', event: type, path, zxid, session: 'S', consumed };
 }
 
@@ -88,7 +98,14 @@ describe('I-WORD and I-WLOST', () => {
     change(run, 2, 'setData', '/a');
     say(run, 1, fired('NodeDataChanged', '/a', z(1, 2)));
     say(run, C1, returned(z(1, 2), { xid: 2 }));
-    expect(violatedOperands(run, 'I-WORD')).toEqual({ client: 'c1', path: '/a', table: 'data', changed: z(1, 2), seen: z(1, 2) });
+    expect(violatedOperands(run, 'I-WORD')).toEqual({
+      client: 'c1',
+      path: '/a',
+      table: 'data',
+      changed: z(1, 2),
+      seen: z(1, 2),
+    });
+
     expect(verdictOf(run, 'I-WLOST')).toBe('not-exercised');
   });
 
@@ -116,7 +133,14 @@ describe('I-WORD and I-WLOST', () => {
     change(run, 2, 'setData', '/a');
     say(run, C1, returned(z(1, 2), { xid: 2 }));
     endRun(run);
-    expect(violatedOperands(run, 'I-WLOST')).toEqual({ client: 'c1', path: '/a', table: 'data', changed: z(1, 2), seen: z(1, 2) });
+    expect(violatedOperands(run, 'I-WLOST')).toEqual({
+      client: 'c1',
+      path: '/a',
+      table: 'data',
+      changed: z(1, 2),
+      seen: z(1, 2),
+    });
+
     const later = watching();
     change(later, 2, 'setData', '/a');
     say(later, C1, returned(z(1, 2), { xid: 2 }));
@@ -151,11 +175,23 @@ describe('I-WORD and I-WLOST', () => {
   test('a multi triggers watches on each of its znodes, and a failed multi triggers none [WATCH-06, WATCH-09]', () => {
     const run = watching();
     const sub = { type: 'setData', path: '/a', data: null, version: 2 } as const;
-    write(run, 0, makeTxn(z(1, 2), { body: { type: 'multi', txns: [sub, { type: 'error', error: 'NONODE' }] } }), [1, 2]);
+    write(
+      run,
+      0,
+      makeTxn(z(1, 2), { body: { type: 'multi', txns: [sub, { type: 'error', error: 'NONODE' }] } }),
+      [1, 2],
+    );
+
     say(run, C1, returned(z(1, 2), { xid: 2 }));
     write(run, 0, makeTxn(z(1, 3), { body: { type: 'multi', txns: [sub] } }), [1, 2]);
     say(run, C1, returned(z(1, 3), { xid: 3 }), event('NodeDataChanged', '/a', z(1, 3), ['data']));
-    expect(violatedOperands(run, 'I-WORD')).toEqual({ client: 'c1', path: '/a', table: 'data', changed: z(1, 3), seen: z(1, 3) });
+    expect(violatedOperands(run, 'I-WORD')).toEqual({
+      client: 'c1',
+      path: '/a',
+      table: 'data',
+      changed: z(1, 3),
+      seen: z(1, 3),
+    });
   });
 
   test('a watch that is not set again on the new connection is lost [CLI-09]', () => {
@@ -201,11 +237,16 @@ describe('I-WORD and I-WLOST', () => {
   });
 
   describe('persistent and recursive watches', () => {
-    const add = (path: string, mode: 0 | 1, zxid: number): EventNote => returned(zxid, { operation: { op: 'addWatch', path, mode } });
+    const add = (path: string, mode: 0 | 1, zxid: number): EventNote =>
+      returned(zxid, { operation: { op: 'addWatch', path, mode } });
 
-    const lateOrLost = (run: NotedRun) => run.checker.violations.filter(({ property }) => property === 'I-WORD' || property === 'I-WLOST');
+    const lateOrLost = (run: NotedRun) =>
+      run.checker.violations.filter(({ property }) => property === 'I-WORD' || property === 'I-WLOST');
 
-    /** Starts a run with a client that has a persistent watch on /a and a recursive one on /r. Both were set at zxid 1.1. */
+    /**
+     * Starts a run with a client that has a persistent watch on /a and a recursive one on /r. Both were set at zxid
+     * 1.1.
+     */
     function persistent(): NotedRun {
       const run = running();
       change(run, 1, 'create', '/a');
@@ -227,21 +268,30 @@ describe('I-WORD and I-WLOST', () => {
       expect([verdictOf(run, 'I-WORD'), verdictOf(run, 'I-WLOST')]).toEqual(['held', 'held']);
     });
 
-    test.for<[change: 'create' | 'setData' | 'delete', path: string, table: 'persistent' | 'recursive', about: string]>([
-      ['setData', '/a', 'persistent', '/a'],
-      ['delete', '/a', 'persistent', '/a'],
-      ['create', '/a/b', 'persistent', '/a'],
-      ['delete', '/a/b', 'persistent', '/a'],
-      ['create', '/r', 'recursive', '/r'],
-      ['setData', '/r/x', 'recursive', '/r/x'],
-      ['delete', '/r/x/y', 'recursive', '/r/x/y'],
-    ])('a %s of %s that does not trigger a %s watch counts as a lost watch', ([type, path, table, about]) => {
+    test.for<[change: 'create' | 'setData' | 'delete', path: string, table: 'persistent' | 'recursive', about: string]>(
+      [
+        ['setData', '/a', 'persistent', '/a'],
+        ['delete', '/a', 'persistent', '/a'],
+        ['create', '/a/b', 'persistent', '/a'],
+        ['delete', '/a/b', 'persistent', '/a'],
+        ['create', '/r', 'recursive', '/r'],
+        ['setData', '/r/x', 'recursive', '/r/x'],
+        ['delete', '/r/x/y', 'recursive', '/r/x/y'],
+      ],
+    )('a %s of %s that does not trigger a %s watch counts as a lost watch', ([type, path, table, about]) => {
       const run = persistent();
       change(run, 2, type, path);
       say(run, C1, returned(z(1, 2), { xid: 2 }));
       endRun(run);
       const watched = about.startsWith('/r/') ? '/r' : undefined;
-      expect(violatedOperands(run, 'I-WLOST')).toEqual({ client: 'c1', path: about, watched, table, changed: z(1, 2), seen: z(1, 2) });
+      expect(violatedOperands(run, 'I-WLOST')).toEqual({
+        client: 'c1',
+        path: about,
+        watched,
+        table,
+        changed: z(1, 2),
+        seen: z(1, 2),
+      });
     });
 
     test('a second change needs its own event, even when events carry no zxid [WATCH-16] [WATCH-22]', () => {
@@ -346,25 +396,32 @@ describe('I-WORD and I-WLOST', () => {
       say(run, C1, answer);
       return run;
     }
+
     const answers: [string, EventNote][] = [
       ['one-shot', watchRead('getData', '/a', z(1, 1))],
       ['persistent', returned(z(1, 1), { operation: { op: 'addWatch', path: '/a', mode: 0 } })],
       ['recursive', returned(z(1, 1), { operation: { op: 'addWatch', path: '/', mode: 1 } })],
     ];
 
-    test.for(answers)('an event withheld from a %s watch before the reply does not count as lost [WATCH-23]', ([, answer]) => {
-      const run = beforeAnswer('watch-withheld', answer);
-      say(run, C1, returned(z(1, 2), { xid: 2 }));
-      endRun(run);
-      expect(run.checker.violations).toEqual([]);
-    });
+    test.for(answers)(
+      'an event withheld from a %s watch before the reply does not count as lost [WATCH-23]',
+      ([, answer]) => {
+        const run = beforeAnswer('watch-withheld', answer);
+        say(run, C1, returned(z(1, 2), { xid: 2 }));
+        endRun(run);
+        expect(run.checker.violations).toEqual([]);
+      },
+    );
 
-    test.for(answers)('an event queued for a %s watch before the reply is late, not lost, if a reply overtakes it', ([, answer]) => {
-      const run = beforeAnswer('watch-fired', answer);
-      say(run, C1, returned(z(1, 2), { xid: 2 }));
-      endRun(run);
-      expect([verdictOf(run, 'I-WORD'), verdictOf(run, 'I-WLOST')]).toEqual(['watch', 'not-exercised']);
-    });
+    test.for(answers)(
+      'an event queued for a %s watch before the reply is late, not lost, if a reply overtakes it',
+      ([, answer]) => {
+        const run = beforeAnswer('watch-fired', answer);
+        say(run, C1, returned(z(1, 2), { xid: 2 }));
+        endRun(run);
+        expect([verdictOf(run, 'I-WORD'), verdictOf(run, 'I-WLOST')]).toEqual(['watch', 'not-exercised']);
+      },
+    );
 
     test('an event withheld before the watch was set, or on an old connection, does not excuse a lost watch', () => {
       const earlier = beforeAnswer('watch-withheld', watchRead('getData', '/a', z(1, 2)));
@@ -372,7 +429,14 @@ describe('I-WORD and I-WLOST', () => {
       say(earlier, C1, returned(z(1, 3), { xid: 2 }));
       endRun(earlier);
       expect(verdictOf(earlier, 'I-WLOST')).toBe('watch');
-      const elsewhere = beforeAnswer('watch-withheld', { type: 'client-state', state: 'CONNECTING', session: 'S', server: 1, why: 'eof' });
+      const elsewhere = beforeAnswer('watch-withheld', {
+        type: 'client-state',
+        state: 'CONNECTING',
+        session: 'S',
+        server: 1,
+        why: 'eof',
+      });
+
       connect(elsewhere, C1, 2, 'reattached');
       say(elsewhere, C1, watchRead('getData', '/a', z(1, 1)), returned(z(1, 2), { xid: 2 }));
       endRun(elsewhere);

@@ -1,4 +1,5 @@
-// Tests I-WORK on short scenarios: each broken client or server is a violation, and the same script with a correct one isn't.
+// Tests I-WORK on short scenarios: each broken client or server is a violation, and the same script with a correct one
+// isn't.
 
 import { expect, test } from 'vitest';
 import { own, peek, type Parts } from '../../src/base/parts.ts';
@@ -24,8 +25,15 @@ const LOCKING = `
   - wait: 3s`;
 
 /** The leader crashes, and `pause` after its restart both clients open new sessions and run the script. */
-function run(script: string, edit: DecisionEdit | null, pause: string, onEvent?: (ensemble: Ensemble) => void, timeout = '1s') {
-  const mutations = edit === null ? [] : [addCustomMutation({ id: 'broken', edits: [edit] }, '', BUG_FREE_DECISIONS).id];
+function run(
+  script: string,
+  edit: DecisionEdit | null,
+  pause: string,
+  onEvent?: (ensemble: Ensemble) => void,
+  timeout = '1s',
+) {
+  const mutations =
+    edit === null ? [] : [addCustomMutation({ id: 'broken', edits: [edit] }, '', BUG_FREE_DECISIONS).id];
   const text = `name: test
 check: I-WORK
 ensemble: { tickTime: 200ms, syncLimit: 3, initLimit: 25 }
@@ -62,7 +70,11 @@ test('an unlock may not fail, return early, or hang', () => {
     yield { op: 'await', path: '/never', before: '/never' };
     return { error: 'OK', output: [] };
   });
-  expect([fails, missesZnode, hangs].map((edit) => check(LOCKING, edit))).toEqual(['recipe-failed', 'recipe-succeeded', 'recipe-hangs']);
+  expect([fails, missesZnode, hangs].map((edit) => check(LOCKING, edit))).toEqual([
+    'recipe-failed',
+    'recipe-succeeded',
+    'recipe-hangs',
+  ]);
 });
 
 test('a thread that spins while time stands still ends the run', () => {
@@ -93,6 +105,7 @@ function checkDamaged(damage: Damage) {
     const { now, record, parts } = world;
     if (record.notes.some(({ type }) => type === 'client-returned')) dueAt = now + 10_000;
     if (now < dueAt) return;
+
     dueAt = Infinity;
     for (const { refs } of servers) if (peek(parts, refs.peer).state === 'LEADING') damage(parts, refs);
   });
@@ -103,7 +116,10 @@ function checkDamaged(damage: Damage) {
 test.for<[string, Damage]>([
   ['held', () => null],
   ['requests', (parts, refs) => own(parts, refs.processors).chains.forEach((chain) => (chain.requestsInProcess += 3))],
-  ['transactions', (parts, refs) => own(parts, refs.outstanding).forPath.set('/a', { zxid: 1, key: '/a', node: null, treeDigest: 0 })],
+  [
+    'transactions',
+    (parts, refs) => own(parts, refs.outstanding).forPath.set('/a', { zxid: 1, key: '/a', node: null, treeDigest: 0 }),
+  ],
   ['old-role', (parts, refs) => own(parts, refs.sync).instances.unshift(...oldInstances(parts, refs))],
   ['learner-handlers', (parts, refs) => (own(parts, refs.leader).diffSyncs += 1)],
   ['connection-threads', (parts, refs) => own(parts, refs.cnx).senders.push({ sid: 9, generation: 0 })],

@@ -1,4 +1,5 @@
-// Tests each replication property on hand-written runs: one that satisfies it, one for each kind of violation, and one that does not exercise it.
+// Tests each replication property on hand-written runs: one that satisfies it, one for each kind of violation, and one
+// that does not exercise it.
 
 import { expect, test } from 'vitest';
 import { violatedOperands } from '../support/scripted-notes.ts';
@@ -73,7 +74,9 @@ test('delivering different content than was broadcast violates I-INT, but an equ
 test('without a delivery neither I-INT, I-AGR nor I-PO is exercised', () => {
   const run = makeNotedRun();
   startEnsemble(run);
-  for (const id of ['I-INT', 'I-AGR', 'I-PO', 'I-UNC', 'I-DIG', 'I-LOG'] as const) expect(verdictOf(run, id)).toBe('not-exercised');
+  for (const id of ['I-INT', 'I-AGR', 'I-PO', 'I-UNC', 'I-DIG', 'I-LOG'] as const) {
+    expect(verdictOf(run, id)).toBe('not-exercised');
+  }
 });
 
 test('a server that skips a committed transaction violates I-AGR and I-PO', () => {
@@ -97,7 +100,9 @@ function runWithDeposedLeader(): ReturnType<typeof makeNotedRun> {
 
 test('an uncommitted log tail violates nothing while its server is not serving', () => {
   const run = runWithDeposedLeader();
-  for (const id of ['I-AGR', 'I-LOSS', 'I-UNC', 'I-PO', 'I-LOG'] as const) expect(verdictOf(run, id)).not.toMatch(/diverged|lost|extra/);
+  for (const id of ['I-AGR', 'I-LOSS', 'I-UNC', 'I-PO', 'I-LOG'] as const) {
+    expect(verdictOf(run, id)).not.toMatch(/diverged|lost|extra/);
+  }
   expect(run.checker.violations).toEqual([]);
 });
 
@@ -179,6 +184,7 @@ function runWithEarlyReply() {
     session: 'S',
     server: 0,
   });
+
   return run;
 }
 
@@ -298,7 +304,16 @@ test('I-REC holds for a recovery with or without the uncommitted tail, and an em
     delivered(t2, 'recovery'),
     recovered(-1, t2.zxid, 2),
   );
-  say(run, 0, { type: 'node-down', how: 'power-loss', why: '' }, { type: 'node-up' }, delivered(t1, 'recovery'), recovered(-1, t1.zxid, 1));
+
+  say(
+    run,
+    0,
+    { type: 'node-down', how: 'power-loss', why: '' },
+    { type: 'node-up' },
+    delivered(t1, 'recovery'),
+    recovered(-1, t1.zxid, 1),
+  );
+
   expect(verdictOf(run, 'I-REC')).toBe('held');
 });
 
@@ -312,7 +327,14 @@ test('a discarded transaction that comes back at a restart violates I-REC', () =
 test('an extra transaction between two epochs of a recovered history violates I-REC', () => {
   const run = runWithDeposedLeader();
   say(run, 0, { type: 'node-down', how: 'kill', why: '' }, { type: 'node-up' });
-  say(run, 0, delivered(t1, 'recovery'), delivered(t2, 'recovery'), delivered(u1, 'recovery'), recovered(-1, u1.zxid, 3));
+  say(
+    run,
+    0,
+    delivered(t1, 'recovery'),
+    delivered(t2, 'recovery'),
+    delivered(u1, 'recovery'),
+    recovered(-1, u1.zxid, 3),
+  );
   expect(verdictOf(run, 'I-REC')).toBe('extra');
 });
 
@@ -328,6 +350,7 @@ test("a recovered tree whose reported or actual digest differs from the leader's
     delivered(t1, 'recovery'),
     recovered(-1, t1.zxid, 1),
   );
+
   expect(verdictOf(run, 'I-REC')).toBe('digest');
   const seen = makeNotedRun({ reader: readerOf({ treeDigest: () => 'bb' }) });
   startEnsemble(seen);
@@ -365,7 +388,10 @@ test('a follower that starts serving before it has the initial history violates 
 
 test("a snapshot from the leader counts as the leader's history through the snapshot's zxid [SYNC-26, SYNC-33]", () => {
   const run = runWithWrites(2);
-  say(run, 2, { type: 'node-down', how: 'kill', why: '' }, { type: 'node-up' }, recovered(-1, 0), { type: 'database-cleared' });
+  say(run, 2, { type: 'node-down', how: 'kill', why: '' }, { type: 'node-up' }, recovered(-1, 0), {
+    type: 'database-cleared',
+  });
+
   const plan = {
     row: 'SYNC-01',
     zxid: t1.zxid,
@@ -376,6 +402,7 @@ test("a snapshot from the leader counts as the leader's history through the snap
     proposals: 0,
     withData: false,
   };
+
   say(run, 0, { type: 'sync-plan', sid: 3, mode: 'SNAP', ...plan });
   say(run, 2, { type: 'snapshot-installed', zxid: t2.zxid }, delivered(t2, 'sync'));
   join(run, 2, 1);

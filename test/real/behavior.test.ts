@@ -1,8 +1,8 @@
 // How `confirm` compares behavior, with simulated runs standing in for the real server's.
 
 import { expect, test } from 'vitest';
-import type { Behavior, Observation } from '../../src/real-server/behavior.ts';
 import { compareBehavior, simulateBehavior } from '../../src/real-server/behavior-comparison.ts';
+import type { Behavior, Observation } from '../../src/real-server/behavior.ts';
 import { makePacketCodec } from '../../src/real-server/packet-codec.ts';
 import { isSettled, reviseVerdict, VERDICT_BY_REASON } from '../../src/real-server/verdict.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
@@ -23,13 +23,26 @@ function alter(kind: Observation['kind'], value: string | null): [Behavior, stri
   const observations = new Map(MODEL.observations);
   const last = [...observations.values()].findLast((each) => each.kind === kind)!;
   if (value === null) observations.delete(last.subject);
-  else observations.set(last.subject, { ...last, value, ...(value.endsWith('CONNECTIONLOSS') && { error: 'CONNECTIONLOSS' }) });
+  else {
+    observations.set(last.subject, {
+      ...last,
+      value,
+      ...(value.endsWith('CONNECTIONLOSS') && { error: 'CONNECTIONLOSS' }),
+    });
+  }
   return [{ ...MODEL, observations }, last.subject];
 }
 
 test('runs that differ only in times, zxids, and session IDs agree', () => {
   expect(compareBehavior(WATCHED, simulateBehavior({ ...WATCHED.run, seed: '7' }, 's1', []), Infinity)).toEqual({
-    compared: { replies: 3, repliesFromReal: 2, watchEvents: 1, expectations: 2, trees: ['s1', 's2', 's3'], wholeRun: true },
+    compared: {
+      replies: 3,
+      repliesFromReal: 2,
+      watchEvents: 1,
+      expectations: 2,
+      trees: ['s1', 's2', 's3'],
+      wholeRun: true,
+    },
     difference: null,
   });
 });
@@ -41,16 +54,26 @@ test.for([
   ['expectation', 'not met', Infinity, 'not-forced'],
   ['reply', 'other', 0, 'not-forced'],
   ['reply', 'set /a y → CONNECTIONLOSS', Infinity, 'not-forced'],
-] as const)('a %s that becomes %s, in a run that is exact through event %s, gives %s', ([kind, value, exactThrough, verdict]) => {
-  const [found, subject] = alter(kind, value);
-  const { difference } = compareBehavior(WATCHED, found, exactThrough);
-  expect(difference).toMatchObject({ kind, subject, real: value });
-  expect(VERDICT_BY_REASON[reviseVerdict('like-model', difference?.cause, false)]).toBe(verdict);
-});
+] as const)(
+  'a %s that becomes %s, in a run that is exact through event %s, gives %s',
+  ([kind, value, exactThrough, verdict]) => {
+    const [found, subject] = alter(kind, value);
+    const { difference } = compareBehavior(WATCHED, found, exactThrough);
+    expect(difference).toMatchObject({ kind, subject, real: value });
+    expect(VERDICT_BY_REASON[reviseVerdict('like-model', difference?.cause, false)]).toBe(verdict);
+  },
+);
 
 test("the release's bug is named if it explains the difference", () => {
-  const reference = referenceFor('alice: "create /a x world:anyone:w", alice: stat /a', ['ZOOKEEPER-4643', 'ZOOKEEPER-2590']);
-  const { difference } = compareBehavior(reference, simulateBehavior(reference.run, 's1', reference.releaseBugs), Infinity);
+  const reference = referenceFor('alice: "create /a x world:anyone:w", alice: stat /a', [
+    'ZOOKEEPER-4643',
+    'ZOOKEEPER-2590',
+  ]);
+  const { difference } = compareBehavior(
+    reference,
+    simulateBehavior(reference.run, 's1', reference.releaseBugs),
+    Infinity,
+  );
   expect(difference).toMatchObject({ model: 'stat /a → NOAUTH', cause: 'release', bugs: ['ZOOKEEPER-2590'] });
 });
 
@@ -71,7 +94,9 @@ test('a run that left the schedule is SAME only if everything agrees and no bug 
 
 test("the call numbers in a recipe's znodes aren't a difference", () => {
   const locked = referenceFor('alice: create /l, alice: lock /l, alice: ls /l');
-  expect(compareBehavior(locked, simulateBehavior({ ...locked.run, seed: '7' }, 's1', []), Infinity).difference).toBeNull();
+  expect(
+    compareBehavior(locked, simulateBehavior({ ...locked.run, seed: '7' }, 's1', []), Infinity).difference,
+  ).toBeNull();
 });
 
 test("a release's bug isn't hidden by a second attempt, unless it hid the scenario's own", () => {

@@ -63,6 +63,7 @@ async function confirm(files: string[], reasons: Record<string, VerdictReason>, 
     },
     isInterrupted: async () => started.length > runsMax,
   };
+
   const results = await confirmFiles(files, runner);
   const all = { named: '.', release: '3.8.0', results, fileCount: files.length, wallMs: 0 };
   return {
@@ -101,14 +102,22 @@ test.for([
 
 test("a refusal is a row and starts no server, and a bug's scenario runs once", async () => {
   const files = ['invalid.yaml', 'leftover.yaml', 'leftover.yaml', 'healthy.yaml'];
-  const { started, outcomes, rest } = await confirm(files, { 'bugs/zookeeper-4712': 'like-model', 'healthy.yaml': 'like-model' });
+  const { started, outcomes, rest } = await confirm(files, {
+    'bugs/zookeeper-4712': 'like-model',
+    'healthy.yaml': 'like-model',
+  });
+
   expect(started).toEqual(['bugs/zookeeper-4712 s1', 'healthy.yaml s1']);
   expect(outcomes).toEqual(['refused', 'bug-confirmed', 'bug-confirmed', 'same']);
   expect(rest).toMatch(/REFUSED +invalid\.yaml\n +line 1: .*jump[^]*SAME +healthy\.yaml +real s1\n/);
 });
 
 test('Ctrl-C keeps the finished rows, and makes none of the run that it ended', async () => {
-  const { outcomes, answer } = await confirm(['healthy.yaml', 'lost.yaml'], { 'healthy.yaml': 'like-model', 'lost.yaml': 'unfinished' }, 1);
+  const { outcomes, answer } = await confirm(
+    ['healthy.yaml', 'lost.yaml'],
+    { 'healthy.yaml': 'like-model', 'lost.yaml': 'unfinished' },
+    1,
+  );
   expect(outcomes).toEqual(['same']);
   expect(answer).toContain('Interrupted, with 1 file left.');
 });
@@ -122,7 +131,8 @@ test('the real server saves an epoch whose file was in place when the simulated 
 
 test('a run that loses a port starts again, and the last try carries on', async () => {
   let tries = 0;
-  const losing = (taken: Error | null) => (++tries > 0 && taken !== null ? Promise.reject(taken) : Promise.resolve(tries));
+  const losing = (taken: Error | null) =>
+    ++tries > 0 && taken !== null ? Promise.reject(taken) : Promise.resolve(tries);
   expect(await retryIfPortTaken(losing)).toBe(3);
   await expect(retryIfPortTaken(() => Promise.reject(new Error(`try ${++tries}`)))).rejects.toThrow('try 4');
 });

@@ -39,6 +39,7 @@ suite('real server among simulated ones', findReference(), ({ jar }) => {
       ['confirm', 'bugs/zookeeper-4643', '--real', 's1', '--no-baseline', '--record', recording],
       UNINTERRUPTED,
     );
+
     expect(out).toMatch(/^SAME [^]*with a real s1 \(ZooKeeper 3\.8\.0\): I-LOSS \(.*\) is violated/);
     expect({ code, err }).toEqual({ code: 0, err: '' });
     expect((await zablab(['replay', recording])).out).toContain('The replay matches the recording.');
@@ -48,8 +49,18 @@ suite('real server among simulated ones', findReference(), ({ jar }) => {
   test("a hunt's timed counterexample is confirmed in lockstep", { tags: ['full'] }, async () => {
     const [file, recording] = ['found.yaml', 'real.ndjson'].map((name) => join(newFolder(), name)) as [string, string];
     writeFileSync(file, TIMED);
-    const { out } = await zablab(['confirm', file, '--real', 's1', '--no-baseline', '--json', '--record', recording], UNINTERRUPTED);
-    expect(JSON.parse(out)).toMatchObject({ release: '3.8.0', verdict: 'same', model: ['I-CODE'], withReal: ['I-CODE'] });
+    const { out } = await zablab(
+      ['confirm', file, '--real', 's1', '--no-baseline', '--json', '--record', recording],
+      UNINTERRUPTED,
+    );
+
+    expect(JSON.parse(out)).toMatchObject({
+      release: '3.8.0',
+      verdict: 'same',
+      model: ['I-CODE'],
+      withReal: ['I-CODE'],
+    });
+
     expect(readFileSync(recording, 'utf8')).toContain('"hasSimulatedTiming":true');
   });
 
@@ -62,17 +73,25 @@ suite('real server among simulated ones', findReference(), ({ jar }) => {
     expect(JSON.parse(out)).toMatchObject({
       complete: true,
       files: [
-        { outcome: 'confirmed', bugs: ['ZOOKEEPER-4394'], run: { real: 's3', withReal: expect.arrayContaining(['I-CODE']) }, bugRun: null },
+        {
+          outcome: 'confirmed',
+          bugs: ['ZOOKEEPER-4394'],
+          run: { real: 's3', withReal: expect.arrayContaining(['I-CODE']) },
+          bugRun: null,
+        },
         { outcome: 'refused', reason: expect.stringContaining('standalone'), run: null },
       ],
     });
+
     expect({ code, err }).toEqual({ code: 1, err: '1 of 2: pending.yaml\n2 of 2: standalone.yaml\n' });
   });
 
   test('--real takes a directory with a single file', async () => {
     const folder = newFolder();
     writeFileSync(join(folder, 'standalone.yaml'), 'ensemble: { servers: 1 }\n');
-    expect((await zablab(['confirm', folder, '--real', 's1'], UNINTERRUPTED)).out).toMatch(/^REFUSED +standalone\.yaml$/m);
+    expect((await zablab(['confirm', folder, '--real', 's1'], UNINTERRUPTED)).out).toMatch(
+      /^REFUSED +standalone\.yaml$/m,
+    );
   });
 
   test('a control says so if the bug needs no exact timing', { timeout: 300_000 }, async () => {
@@ -93,7 +112,9 @@ suite('real server among simulated ones', findReference(), ({ jar }) => {
 clients: [{ name: alice, servers: s1 }]
 script: [until: all serving, alice: "create -e /a x world:anyone:w", alice: stat /a]`;
     const { out } = await zablab(['confirm', '-', '--real', 's1'], { ...UNINTERRUPTED, stdin });
-    expect(out).toMatch(/^SAME .*like its preset.*ZOOKEEPER-2590[^]*3 final trees \(including s1's\)[^]*model: stat \/a → NOAUTH/);
+    expect(out).toMatch(
+      /^SAME .*like its preset.*ZOOKEEPER-2590[^]*3 final trees \(including s1's\)[^]*model: stat \/a → NOAUTH/,
+    );
   });
 
   test('a class path without a logger is refused as invalid input', async () => {

@@ -1,4 +1,5 @@
-// The files of a real server, watched while it writes them, and damaged between two processes. Its folder was written by ZooKeeper 3.8.0.
+// The files of a real server, watched while it writes them, and damaged between two processes. Its folder was written
+// by ZooKeeper 3.8.0.
 
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

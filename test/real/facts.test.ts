@@ -16,8 +16,11 @@ import { makeTxn } from '../support/scripted-notes.ts';
 
 function makeReal() {
   const ensemble = makeEnsemble(
-    makeEnsembleSpec({ servers: makeServerOptions(3).map((server, i) => (i === 0 ? { ...server, isReal: true } : server)) }),
+    makeEnsembleSpec({
+      servers: makeServerOptions(3).map((server, i) => (i === 0 ? { ...server, isReal: true } : server)),
+    }),
   );
+
   const { world } = ensemble;
   const notes: string[] = [];
   world.observe = () => notes.push(...world.record.notes.map(({ type }) => type));
@@ -28,6 +31,7 @@ function makeReal() {
     performAction(ensemble, { type: 'real', node: 0, input: { type: 'fact', fact } });
     run();
   };
+
   return { ensemble, notes, learn };
 }
 
@@ -59,7 +63,8 @@ test("a write that a CommitProcessor applies counts as a commit, even when the s
   const { ensemble, learn } = makeReal();
   const { world } = ensemble;
   const ways: string[] = [];
-  world.observe = () => ways.push(...notesOf(world.record).flatMap((note) => (note.type === 'delivered' ? [note.via] : [])));
+  world.observe = () =>
+    ways.push(...notesOf(world.record).flatMap((note) => (note.type === 'delivered' ? [note.via] : [])));
   const txn = makeTxn(makeZxid(1, 1));
   learn({ type: 'logged', file: 'log.100000001', txn });
   learn({ type: 'applied', zxid: txn.zxid });

@@ -1,7 +1,7 @@
 // Sends invalid data through the sockets of a real server, without starting one. Only that server may be affected.
 
-import { connect, type Socket } from 'node:net';
 import { once } from 'node:events';
+import { connect, type Socket } from 'node:net';
 import { expect, onTestFinished, test } from 'vitest';
 import { performAction } from '../../src/actions/action.ts';
 import { makeEnsemble } from '../../src/ensemble/ensemble.ts';
@@ -34,6 +34,7 @@ async function openClientPort() {
     log: (line) => said.push(line),
     onPortTaken: () => undefined,
   });
+
   world.observe = () => sockets.observe(world);
   onTestFinished(() => sockets.close());
   sockets.showPorts(world, false);
@@ -43,7 +44,9 @@ async function openClientPort() {
 async function connectTo(port: number): Promise<Socket> {
   for (;;) {
     const socket = connect(port, '127.0.0.1');
-    const isOpen = await new Promise((resolve) => socket.once('connect', () => resolve(true)).once('error', () => resolve(false)));
+    const isOpen = await new Promise((resolve) =>
+      socket.once('connect', () => resolve(true)).once('error', () => resolve(false)),
+    );
     if (isOpen === true) return socket;
   }
 }
@@ -67,6 +70,7 @@ test.for([
   await isOver;
   expect(said).toEqual([expect.stringMatching(/ election port .*expected/)]);
   expect(inputs.filter((type) => type !== 'INITIAL')).toEqual(['dial', 'hang-up']);
+
   // The other two servers continue, because two of three are a quorum.
   runUntil(ensemble.world, ensemble.world.now + 5_000_000);
   expect([0, 1].map((node) => serverView(ensemble, node).serving)).toEqual([true, true]);

@@ -1,4 +1,5 @@
-// The process of a real server ends with the command that started it. A program that only sleeps takes the place of Java.
+// The process of a real server ends with the command that started it. A program that only sleeps takes the place of
+// Java.
 
 import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
@@ -24,9 +25,26 @@ test.for([
     `#!/bin/sh\nfor last; do :; done\n[ "$last" = --short ] && echo 3.8.0 && exit 0\necho "$last" > "${folder}/cfg"\necho $$ > "${pidFile}"\n${atStart}\nexec sleep 60\n`,
     { mode: 0o755 },
   );
+
   writeFileSync(join(folder, 'zookeeper.jar'), '');
-  const argv = [join('src', 'cli', 'zablab.mjs'), 'serve', '--real', 's1', '--jar', folder, '--port', '0', '--control', '0'];
-  const command = startNode(argv, { env: { ...process.env, PATH: `${folder}:${process.env['PATH']}` }, stdio: 'ignore' });
+  const argv = [
+    join('src', 'cli', 'zablab.mjs'),
+    'serve',
+    '--real',
+    's1',
+    '--jar',
+    folder,
+    '--port',
+    '0',
+    '--control',
+    '0',
+  ];
+
+  const command = startNode(argv, {
+    env: { ...process.env, PATH: `${folder}:${process.env['PATH']}` },
+    stdio: 'ignore',
+  });
+
   await vi.waitFor(() => expect(existsSync(pidFile) && readFileSync(pidFile, 'utf8')).toMatch(/^\d+\n$/), 50_000);
   const server = Number(readFileSync(pidFile, 'utf8'));
   if (atStart === '') expect(isAlive(server)).toBe(true);

@@ -8,7 +8,8 @@ import { JavaDebugger } from '../../src/real-server/jdwp.ts';
 test("stray connections before and after the JVM's don't take its place", async () => {
   const java = await JavaDebugger.open([], () => undefined);
   onTestFinished(() => java.close());
-  const connectTo = (): Socket => connect(Number(java.javaOption.split(':').at(-1)), '127.0.0.1').on('error', () => undefined);
+  const connectTo = (): Socket =>
+    connect(Number(java.javaOption.split(':').at(-1)), '127.0.0.1').on('error', () => undefined);
   const [silent, talker, jvm] = [connectTo(), connectTo(), connectTo()];
   await once(silent, 'data');
   await once(talker.resume().end('GET / HTTP/1.1\r\n\r\n'), 'close');

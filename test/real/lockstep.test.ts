@@ -2,9 +2,9 @@
 
 import { expect, test, vi } from 'vitest';
 import type { RealServerInput } from '../../src/ensemble/real-action.ts';
+import { LOCKSTEP_BREAKPOINTS } from '../../src/real-server/breakpoints.ts';
 import { LockstepController } from '../../src/real-server/lockstep.ts';
 import type { LockstepStep } from '../../src/real-server/steps.ts';
-import { LOCKSTEP_BREAKPOINTS } from '../../src/real-server/breakpoints.ts';
 
 const CONNECT: LockstepStep = { at: 10, type: 'connect', server: 2, port: 'quorum', link: 7 };
 const CONNECT_ATTEMPT: RealServerInput = { type: 'dial', socket: 1, server: 2, port: 'quorum' };
@@ -30,6 +30,7 @@ function begin(steps: readonly LockstepStep[]) {
       timeoutMs: 0,
     },
   );
+
   wake();
   const until = (holds: () => boolean): Promise<boolean> => vi.waitUntil(holds, { timeout: 60_000, interval: 1 });
   return { lockstep, state, until };
@@ -48,7 +49,10 @@ test("virtual time waits for a slow server, and an early packet waits for the mo
 test('the server receives a packet only when the simulated one reads it', async () => {
   const { lockstep, state, until } = begin([{ at: 300, type: 'receive', link: 7, label: 'COMMIT' }]);
   const times: number[] = [];
-  lockstep.toServer(1, 'quorum', { type: 'packet', link: 7, packet: { type: 'COMMIT' }, zxid: 5 }, () => times.push(state.now));
+  lockstep.toServer(1, 'quorum', { type: 'packet', link: 7, packet: { type: 'COMMIT' }, zxid: 5 }, () =>
+    times.push(state.now),
+  );
+
   await until(() => state.isOver);
   expect(times).toEqual([300]);
 });
@@ -57,6 +61,7 @@ test("a thread doesn't write its epoch before the simulated one has", async () =
   const { lockstep, state, until } = begin([{ at: 800, type: 'pass', gate: 'current-epoch', value: 2 }]);
   const stop = LOCKSTEP_BREAKPOINTS.find(({ gate }) => gate === 'current-epoch');
   if (stop === undefined) throw new Error('there is no stop before setCurrentEpoch');
+
   expect(lockstep.admits({ stop, thread: 1n, value: 2 })).toBe(false);
   await until(() => lockstep.admits({ stop, thread: 1n, value: 2 }));
   expect(state.now).toBe(800);
@@ -81,6 +86,7 @@ test("a process that restarts in the instant of its predecessor's end keeps its 
     { at: 10, type: 'start', disk: '' },
     CONNECT,
   ]);
+
   lockstep.restart(10);
   lockstep.fromServer(CONNECT_ATTEMPT);
   await until(() => state.isOver);
@@ -98,15 +104,24 @@ test("a reset stands in for a leader's or follower's timeout", async () => {
 });
 
 test('the log rolls where the simulated one does, by a value that ZooKeeper could have drawn', async () => {
-  const logged = (value: number, rollsLog: boolean): LockstepStep => ({ at: value, type: 'pass', gate: 'logged', value, rollsLog });
+  const logged = (value: number, rollsLog: boolean): LockstepStep => ({
+    at: value,
+    type: 'pass',
+    gate: 'logged',
+    value,
+    rollsLog,
+  });
+
   const { lockstep, until } = begin([logged(1, false), logged(2, true)]);
   const stop = LOCKSTEP_BREAKPOINTS.find(({ gate }) => gate === 'logged');
   if (stop === undefined) throw new Error('there is no stop before append');
+
   const rolls = [];
   for (const value of [1, 2]) {
     await until(() => lockstep.admits({ stop, thread: 1n, value }));
     rolls.push(lockstep.breakpoints().at(-1)?.sets?.value());
   }
+
   expect(rolls).toEqual([3, 0]);
 });
 

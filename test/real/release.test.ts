@@ -39,7 +39,9 @@ test('unsupported releases and incomplete class paths are refused with the cause
     '3.5.10': await refused('3.5.10\n'),
     '4.0.0': await refused('4.0.0\n'),
     'no ZooKeeper': await refused('Caused by: java.lang.ClassNotFoundException: org.apache.zookeeper.Version\n'),
-    'a missing dependency': logged('Exception in thread "main" java.lang.NoClassDefFoundError: com/codahale/metrics/Reservoir\n'),
+    'a missing dependency': logged(
+      'Exception in thread "main" java.lang.NoClassDefFoundError: com/codahale/metrics/Reservoir\n',
+    ),
     'jars of two releases': logged("java.lang.NoSuchMethodError: 'void org.apache.jute.Record.write()'\n"),
     'no logger': logged('SLF4J: Defaulting to no-operation (NOP) logger implementation\n'),
     'a server that refuses its disk': logged('java.io.IOException: No snapshot found, but there are log entries.\n'),
@@ -47,9 +49,17 @@ test('unsupported releases and incomplete class paths are refused with the cause
 });
 
 test('log4j 1, log4j 2, and Logback each get a configuration', () => {
-  const files = configureLogging(newFolder()).flatMap((option) => /^-D(log[\w.]+)=(file:.+)/.exec(option)?.slice(1) ?? []);
-  expect(files.filter((_, i) => i % 2 === 0)).toEqual(['log4j.configuration', 'log4j2.configurationFile', 'logback.configurationFile']);
-  for (const url of files.filter((_, i) => i % 2 === 1)) expect(readFileSync(fileURLToPath(url), 'utf8')).toContain('%m%n');
+  const files = configureLogging(newFolder()).flatMap(
+    (option) => /^-D(log[\w.]+)=(file:.+)/.exec(option)?.slice(1) ?? [],
+  );
+  expect(files.filter((_, i) => i % 2 === 0)).toEqual([
+    'log4j.configuration',
+    'log4j2.configurationFile',
+    'logback.configurationFile',
+  ]);
+  for (const url of files.filter((_, i) => i % 2 === 1)) {
+    expect(readFileSync(fileURLToPath(url), 'utf8')).toContain('%m%n');
+  }
 });
 
 test("a method's returns are found, although it ends with a throw and has operands that look like returns", () => {

@@ -1,4 +1,5 @@
-// A run with a real server ends on time even if no simulated event is left. A script that refuses its data takes the place of Java.
+// A run with a real server ends on time even if no simulated event is left. A script that refuses its data takes the
+// place of Java.
 
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -32,5 +33,6 @@ test.for([
     log: () => undefined,
     signal: new AbortController().signal,
   });
+
   expect([firstViolationOf(result)?.property, isComplete]).toEqual(['I-BOOT', true]);
 });

@@ -18,10 +18,17 @@ test('only a failure to load its data is held against a server', () => {
   const refused =
     'ERROR Invalid config, exiting abnormally\nCaused by: java.lang.IllegalArgumentException: Observers w/o quorum is invalid\n';
   expect(findSetupError(refused)?.message).toMatch(/refused its configuration.*Observers w\/o quorum/);
-  for (const log of ['java.net.BindException: Address already in use', 'Error occurred during initialization of VM', ''])
+  for (const log of [
+    'java.net.BindException: Address already in use',
+    'Error occurred during initialization of VM',
+    '',
+  ]) {
     expect(findSetupError(log)?.message).toContain('nothing was tested');
+  }
   expect(
-    findSetupError('java.lang.IllegalStateException: x\n\tat org.apache.zookeeper.server.ZKDatabase.loadDataBase(ZKDatabase.java:1)'),
+    findSetupError(
+      'java.lang.IllegalStateException: x\n\tat org.apache.zookeeper.server.ZKDatabase.loadDataBase(ZKDatabase.java:1)',
+    ),
   ).toBeNull();
 });
 

@@ -5,8 +5,8 @@ import { expect, test } from 'vitest';
 import { readBuiltInScenario } from '../../src/cli/io/scenario-input.ts';
 import { MUTATIONS } from '../../src/mutations/catalog.ts';
 import { confirmOnRealServer } from '../../src/real-server/confirm.ts';
-import { simulateBaseline } from '../../src/real-server/simulated-run.ts';
 import { withRelaxedTiming } from '../../src/real-server/scenario-variants.ts';
+import { simulateBaseline } from '../../src/real-server/simulated-run.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { expectTexts, refusalOf } from '../support/messages.ts';
 
@@ -59,7 +59,8 @@ test("confirm refuses what it can't force, with the reason", async () => {
 
 test('every released bug that violates an invariant has the scenario that a refusal suggests', () => {
   const missing = MUTATIONS.filter(
-    ({ id, properties, versions }) => versions !== '' && properties.length > 0 && !existsSync(`scenarios/bugs/${id.toLowerCase()}.yaml`),
+    ({ id, properties, versions }) =>
+      versions !== '' && properties.length > 0 && !existsSync(`scenarios/bugs/${id.toLowerCase()}.yaml`),
   );
   expect(missing.map(({ id }) => id)).toEqual([]);
 });
@@ -69,6 +70,7 @@ test("a line that can't be forced is left out, with a message, if the violation 
     '  - kill: s1\n',
     '  - stall: { server: s1, thread: SnapshotThread }\n$&',
   );
+
   const said: string[] = [];
   const { run } = simulateBaseline(parseScenario(text, 'x.yaml'), {}, 's1', (line) => said.push(line));
   expect(said).toEqual([expect.stringMatching(/SnapshotThread.*left out/)]);
@@ -76,9 +78,21 @@ test("a line that can't be forced is left out, with a message, if the violation 
 });
 
 test("the control run has no stalls of the real server, and doesn't hurry from one timed line to the next", () => {
-  const lines = ['{ stall: { server: s1, thread: SyncThread }, at: 1s }', '{ kill: s2, at: 1002ms }', '{ kill: s3, at: 1002ms }'];
+  const lines = [
+    '{ stall: { server: s1, thread: SyncThread }, at: 1s }',
+    '{ kill: s2, at: 1002ms }',
+    '{ kill: s3, at: 1002ms }',
+  ];
+
   const scenario = parseScenario(`name: x\nuntil: 2s\nscript: [${lines.join(', ')}]\n`, 'x.yaml');
   const control = parseScenario(withRelaxedTiming(scenario, 's1'), 'x.yaml');
-  expect(control.lines.map(({ text }) => text)).toEqual(['wait: 5s', 'wait: 2s', 'wait: 1.002s', 'kill: s2', 'kill: s3']);
+  expect(control.lines.map(({ text }) => text)).toEqual([
+    'wait: 5s',
+    'wait: 2s',
+    'wait: 1.002s',
+    'kill: s2',
+    'kill: s3',
+  ]);
+
   expect(control.document.until).toBeUndefined();
 });

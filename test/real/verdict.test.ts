@@ -2,7 +2,11 @@
 
 import { describe, expect, test } from 'vitest';
 import { readBuiltInScenario } from '../../src/cli/io/scenario-input.ts';
-import { selectLockstepBugs, predictReleaseBehavior, findOtherExplainingBugs } from '../../src/real-server/expected-behavior.ts';
+import {
+  selectLockstepBugs,
+  predictReleaseBehavior,
+  findOtherExplainingBugs,
+} from '../../src/real-server/expected-behavior.ts';
 import { simulateBaseline, runWithBugs, type SimulatedRun } from '../../src/real-server/simulated-run.ts';
 import {
   chooseAttempt,
@@ -65,7 +69,9 @@ describe('the verdict', () => {
   test("isn't SAME for a later violation of the model's, another kind, or another server", () => {
     const model = runWith('I-LOG hole 1', 'I-PO skipped 5');
     expect(reason(runWith('I-PO skipped 5'), { model })).toBe('other-violation');
-    for (const found of ['I-LOG extra 1', 'I-LOG hole 2']) expect(reason(runWith(found), { model })).toBe('extra-violation');
+    for (const found of ['I-LOG extra 1', 'I-LOG hole 2']) {
+      expect(reason(runWith(found), { model })).toBe('extra-violation');
+    }
   });
 
   test("tells a server's reasons for refusing to start apart, as far as its log does", () => {
@@ -111,15 +117,23 @@ describe('the verdict', () => {
 
   test('is never DIFFERENT for a slow or inexact run, nor FIXED for a slow run in real time', () => {
     const results = [CLEAN, HOLE, TIMED_OUT, runWith('I-LIVE no-leader 1'), runWith('I-PO skipped 5', 'I-LOG hole 1')];
-    const cases = results.flatMap((result) => results.flatMap((model) => results.map((ofRelease) => ({ result, model, ofRelease }))));
+    const cases = results.flatMap((result) =>
+      results.flatMap((model) => results.map((ofRelease) => ({ result, model, ofRelease }))),
+    );
     const verdictsWith = (real: Partial<RunComparison['real']>): Set<string> =>
       new Set(
         cases.flatMap(({ result, ...models }) =>
-          (['present', 'fixed', 'absent'] as const).map((has) => VERDICT_BY_REASON[reason(result, { ...models, bug: has, ...real })]),
+          (['present', 'fixed', 'absent'] as const).map(
+            (has) => VERDICT_BY_REASON[reason(result, { ...models, bug: has, ...real })],
+          ),
         ),
       );
+
     expect(verdictsWith({})).toContain('parted');
-    for (const real of [{ wasSlow: true }, FREE, { exactThrough: 0 }]) expect(verdictsWith(real)).not.toContain('parted');
+    for (const real of [{ wasSlow: true }, FREE, { exactThrough: 0 }]) {
+      expect(verdictsWith(real)).not.toContain('parted');
+    }
+
     expect(verdictsWith({ ...FREE, wasSlow: true })).toEqual(new Set(['same', 'not-forced']));
   });
 
@@ -138,8 +152,9 @@ describe('the verdict', () => {
 test("a second attempt that passes doesn't hide the first one's violation", () => {
   const attempt = (why: VerdictReason, result: Result) => ({ reason: why, real: { result } });
   const violated = attempt('other-violation', runWith('I-BOOT refused 3'));
-  for (const why of ['fixed', 'like-model', 'chance'] as const)
+  for (const why of ['fixed', 'like-model', 'chance'] as const) {
     expect(chooseAttempt([violated, attempt(why, CLEAN)], CLEAN)).toBe(violated);
+  }
   expect(chooseAttempt([violated, attempt('like-model', HOLE)], HOLE)?.reason).toBe('like-model');
 });
 
@@ -157,7 +172,11 @@ describe('the forecast for a release', () => {
   test("names the bugs that hide the scenario's, and keeps them from hiding it in the model to follow", () => {
     const model = bug('zookeeper-4685', 's1');
     const forecast = predictReleaseBehavior(model, 's1', '3.8.0');
-    expect(findOtherExplainingBugs(model, 's1', forecast, firstViolationOf(forecast.result))).toEqual(['ZOOKEEPER-4643', 'ZOOKEEPER-3023']);
+    expect(findOtherExplainingBugs(model, 's1', forecast, firstViolationOf(forecast.result))).toEqual([
+      'ZOOKEEPER-4643',
+      'ZOOKEEPER-3023',
+    ]);
+
     const followed = selectLockstepBugs(model, 's1', forecast);
     expect(followed).toContain('ZOOKEEPER-4466');
     expect(firstViolationOf(runWithBugs(model.run, 's1', followed))?.kind).toBe('bad-ack');

@@ -9,5 +9,7 @@ test("a class path is split at the platform's separator, not at a drive letter",
 });
 
 test('backslashes and accents in dataDir are escaped for Java', () => {
-  expect(formatZooCfg(makeEnsembleSpec({}), String.raw`C:\Users\René\tmp`, 1, [])).toContain('dataDir=C:\\\\Users\\\\Ren\\u00e9\\\\tmp');
+  expect(formatZooCfg(makeEnsembleSpec({}), String.raw`C:\Users\René\tmp`, 1, [])).toContain(
+    'dataDir=C:\\\\Users\\\\Ren\\u00e9\\\\tmp',
+  );
 });

@@ -4,7 +4,9 @@ import { findBreaks, readKeptResults } from './breaks.ts';
 
 test('every command has a kept result', () => {
   const kept = readKeptResults();
-  expect(allCommands().flatMap(({ name }) => (kept.some(({ line }) => line.startsWith(`${name} `)) ? [] : name))).toEqual([]);
+  expect(
+    allCommands().flatMap(({ name }) => (kept.some(({ line }) => line.startsWith(`${name} `)) ? [] : name)),
+  ).toEqual([]);
 });
 
 test.for([
@@ -23,5 +25,7 @@ test.for([
 });
 
 test('another exit code and a missing file are breaks', () => {
-  expect(findBreaks({ line: '', code: 0, outputs: { 'a.svg': '' } }, { line: '', code: 1, outputs: {} })).toHaveLength(2);
+  expect(findBreaks({ line: '', code: 0, outputs: { 'a.svg': '' } }, { line: '', code: 1, outputs: {} })).toHaveLength(
+    2,
+  );
 });

@@ -1,4 +1,5 @@
-// Finds what would break a program that reads a command's output. New fields and columns are fine, and so are corrected figures and prose.
+// Finds what would break a program that reads a command's output. New fields and columns are fine, and so are corrected
+// figures and prose.
 
 import { readdirSync, readFileSync } from 'node:fs';
 import type { CommandResult } from './command-lines.ts';
@@ -13,7 +14,8 @@ const REPAIRED_CODES: Readonly<Record<string, number>> = {
 };
 
 /** Programs branch on these fields, so their values count too. */
-const EXACT_FIELD = /\.(formatVersion|format|ok|complete|id|property|student|lab|verdict|preset)$|^\.(traceHash|units\..*)$/;
+const EXACT_FIELD =
+  /\.(formatVersion|format|ok|complete|id|property|student|lab|verdict|preset)$|^\.(traceHash|units\..*)$/;
 
 export function readKeptResults(): CommandResult[] {
   return readdirSync('test/kept')
@@ -34,7 +36,9 @@ export function findBreaks(kept: CommandResult, now: CommandResult): string[] {
     if (current === undefined) return `${name} is missing`;
     const facts = new Set(listFacts(name, current));
     // The byte order mark was another of 0.4.0's breaks.
-    return [...new Set(listFacts(name, text.replace(/^\ufeff/, '')))].flatMap((fact) => (facts.has(fact) ? [] : `${name} lost ${fact}`));
+    return [...new Set(listFacts(name, text.replace(/^\ufeff/, '')))].flatMap((fact) =>
+      facts.has(fact) ? [] : `${name} lost ${fact}`,
+    );
   });
   return now.code === code ? lost : [`exit code ${now.code} instead of ${code}`, ...lost];
 }
@@ -44,6 +48,7 @@ function listFacts(name: string, text: string): string[] {
   if (text === '') return [];
   if (name.endsWith('.csv')) return listCsvFacts(text);
   if (name.endsWith('.xml')) return [...text.matchAll(/<(\w+)([^>]*)>/g)].flatMap(listElementFacts);
+
   const documents = name.endsWith('.ndjson') ? text.trimEnd().split('\n') : [text];
   return documents.flatMap((each) => listJsonFacts(JSON.parse(each), ''));
 }
@@ -60,9 +65,15 @@ function listElementFacts([, tag, attributes = '']: RegExpExecArray): string[] {
 
 function listJsonFacts(value: unknown, path: string): string[] {
   if (value === null) return [path];
-  if (Array.isArray(value)) return [path, `${path}: array`, ...value.flatMap((each) => listJsonFacts(each, `${path}[]`))];
+  if (Array.isArray(value)) {
+    return [path, `${path}: array`, ...value.flatMap((each) => listJsonFacts(each, `${path}[]`))];
+  }
+
   const own = [path, `${path}: ${typeof value}`];
-  if (typeof value === 'object') return [...own, ...Object.entries(value).flatMap(([key, each]) => listJsonFacts(each, `${path}.${key}`))];
+  if (typeof value === 'object') {
+    return [...own, ...Object.entries(value).flatMap(([key, each]) => listJsonFacts(each, `${path}.${key}`))];
+  }
+
   const written = JSON.stringify(value);
   return EXACT_FIELD.test(path) && !written.includes(' ') ? [...own, `${path} = ${written}`] : own;
 }

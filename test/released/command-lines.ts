@@ -1,4 +1,5 @@
-// Ordinary uses of every command, and a way to run them with any build. `npm run kept:record` stores what a release answers.
+// Ordinary uses of every command, and a way to run them with any build. `npm run kept:record` stores what a release
+// answers.
 
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
@@ -13,7 +14,14 @@ export interface CommandResult {
   readonly outputs: Readonly<Record<string, string>>;
 }
 
-const CONFIGS = ['zoo.cfg', 'refused.cfg', 'missing-dynamic.cfg', 'remote-dynamic.cfg', 'mirror.yml', 'own-command.yml'];
+const CONFIGS = [
+  'zoo.cfg',
+  'refused.cfg',
+  'missing-dynamic.cfg',
+  'remote-dynamic.cfg',
+  'mirror.yml',
+  'own-command.yml',
+];
 
 /** Each runs in a copy of the files and folders of test/kept that it names. */
 export const COMMAND_LINES: readonly string[] = [
@@ -60,7 +68,10 @@ export const COMMAND_LINES: readonly string[] = [
 ];
 
 /** Runs Zablab with these arguments in that directory. */
-export type CommandRunner = (argv: readonly string[], cwd: string) => Promise<{ status: number | null; stdout: string }>;
+export type CommandRunner = (
+  argv: readonly string[],
+  cwd: string,
+) => Promise<{ status: number | null; stdout: string }>;
 
 /** Runs a line with the checkout's launcher, unless it's given another way to run it. */
 export async function runCommandLine(checkout: string, line: string, runner?: CommandRunner): Promise<CommandResult> {
@@ -68,7 +79,8 @@ export async function runCommandLine(checkout: string, line: string, runner?: Co
   const cwd = mkdtempSync(join(tmpdir(), 'zablab-released-'));
   const run = async (...more: string[]): Promise<CommandResult> => {
     const argv = [...line.split(' '), ...more];
-    const { status, stdout } = (await runner?.(argv, cwd)) ?? spawnSync(process.execPath, [launcher, ...argv], { cwd, encoding: 'utf8' });
+    const { status, stdout } =
+      (await runner?.(argv, cwd)) ?? spawnSync(process.execPath, [launcher, ...argv], { cwd, encoding: 'utf8' });
     const printed = line.includes('--json') ? { 'stdout.json': stdout.replaceAll(cwd, '.') } : {};
     return { line, code: status, outputs: { ...printed, ...readOutputs(join(cwd, 'out')) } };
   };
@@ -83,7 +95,10 @@ export async function runCommandLine(checkout: string, line: string, runner?: Co
   }
 }
 
-async function whileServing(launcher: string, run: (address: string) => Promise<CommandResult>): Promise<CommandResult> {
+async function whileServing(
+  launcher: string,
+  run: (address: string) => Promise<CommandResult>,
+): Promise<CommandResult> {
   const server = spawn(process.execPath, [launcher, 'serve', '--port', '0', '--control-port', '0', '--quiet']);
   const exited = once(server, 'exit');
   try {
@@ -105,5 +120,7 @@ function readOutputs(folder: string): Record<string, string> {
     const text = /\.(json|ndjson|csv|xml)$/.test(name) ? readFileSync(join(folder, name), 'utf8') : '';
     return name.endsWith('.ndjson') ? text.split('\n', TRACE_LINES).join('\n') : text;
   };
-  return Object.fromEntries(readdirSync(folder).flatMap((name) => (statSync(join(folder, name)).isFile() ? [[name, read(name)]] : [])));
+  return Object.fromEntries(
+    readdirSync(folder).flatMap((name) => (statSync(join(folder, name)).isFile() ? [[name, read(name)]] : [])),
+  );
 }

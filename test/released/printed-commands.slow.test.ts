@@ -16,7 +16,8 @@ const PINNED: ReturnType<typeof summarizeSeed>[] = ['0.8.0', '0.10.0', '0.11.0']
 /** A correction changed these seeds' runs, so they're checked with the model of the version that pinned them. */
 const CORRECTED: Readonly<Record<string, string>> = { 'lasting 7': '0.10.0', 'members 1001': '0.8.0' };
 
-const hunt = (line: string, ...more: string[]) => zablab(['hunt', '--no-shrink', '--jobs', '1', ...line.split(' '), ...more]);
+const hunt = (line: string, ...more: string[]) =>
+  zablab(['hunt', '--no-shrink', '--jobs', '1', ...line.split(' '), ...more]);
 const savedIn = (folder: string) => JSON.parse(readFileSync(join(folder, 'hunt.json'), 'utf8'));
 
 test.for(HUNT_STRATEGIES)('%s gives its pinned seeds the same runs', (name) => {
@@ -31,6 +32,7 @@ test("a command from 0.7.0 still finds and saves its bug, unless it's given anot
     code: 1,
     err: expect.stringContaining('--strategy full'),
   });
+
   expect(savedIn(out)).toMatchObject({ strategy: 'full', found: [{ seed: 46 }] });
   expect(readdirSync(out)).toContain(savedIn(out).found[0].repro);
 
@@ -59,7 +61,9 @@ test("a default hunt that can't be merged with one of 0.7.0 gets both versions, 
   const [usual, full] = [newFolder(), newFolder()];
   await hunt('--bug ack-before-fsync --runs 2 --out', usual);
   const { err } = await zablab(['hunt', '--merge', 'test/kept/hunt-0.7.0', usual]);
-  for (const part of ['version 0.7.0', `version ${VERSION}`, `${usual} with --strategy full`]) expect(err).toContain(part);
+  for (const part of ['version 0.7.0', `version ${VERSION}`, `${usual} with --strategy full`]) {
+    expect(err).toContain(part);
+  }
 
   await hunt('--bug ack-before-fsync --runs 2 --strategy full --out', full);
   expect(await zablab(['hunt', '--merge', 'test/kept/hunt-0.7.0', full])).toMatchObject({ code: 1, err: '' });

@@ -14,13 +14,16 @@ test('a znode named * is missing before the script creates it and after it delet
   expect(listUnmet(['alice: create -s /', ...missing])).toHaveLength(1);
 });
 
-test.for(['1', '2', '3'])("a client's first connection misses no limit, unless a fault is in its way (seed %s)", (seed) => {
-  const script = [
-    'until: alice is connected',
-    'workload: { clients: [alice, app], as: app, do: get /, rate: 50/s }',
-    'wait: 50ms',
-    'check: [app has outage below 5s, app has errors below 1]',
-  ];
-  expect(listUnmet(script, seed)).toEqual([]);
-  expect(listUnmet(['cut-off: app2', ...script], seed)).toHaveLength(1);
-});
+test.for(['1', '2', '3'])(
+  "a client's first connection misses no limit, unless a fault is in its way (seed %s)",
+  (seed) => {
+    const script = [
+      'until: alice is connected',
+      'workload: { clients: [alice, app], as: app, do: get /, rate: 50/s }',
+      'wait: 50ms',
+      'check: [app has outage below 5s, app has errors below 1]',
+    ];
+    expect(listUnmet(script, seed)).toEqual([]);
+    expect(listUnmet(['cut-off: app2', ...script], seed)).toHaveLength(1);
+  },
+);

@@ -5,13 +5,13 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { readFragment, writeFragment } from '../../src/scenario/share/fragment.ts';
+import { readRunKeys } from '../../src/search/shrink/document.ts';
 import { parseScenarioOrRecording } from '../../src/simulation/recording-run.ts';
 import { runToEnd } from '../../src/simulation/result.ts';
 import { openRun } from '../../src/simulation/run-scenario.ts';
 import { zablab } from '../support/command-line.ts';
 import { runText } from '../support/run-text.ts';
 import { repeats } from '../support/sample.ts';
-import { readRunKeys } from '../../src/search/shrink/document.ts';
 
 const CLIENT = 'clients: [{ name: app, servers: s3, timeout: 20s }]';
 const READY = ['until: all serving', 'app: create /k', 'wait: 100ms'];
@@ -22,7 +22,11 @@ test.each([
   ['realistic', '4s', 6.4],
   ['simple', '4s', 4.2],
 ])('with %s timing, a cut of %s holds up a write for %s s', (timing, cut, seconds) => {
-  const { notes, narration } = runText(`timing: ${timing}\n${CLIENT}`, [...READY, `{ isolate: [s3, app], for: ${cut} }`, 'app: set /k x']);
+  const { notes, narration } = runText(`timing: ${timing}\n${CLIENT}`, [
+    ...READY,
+    `{ isolate: [s3, app], for: ${cut} }`,
+    'app: set /k x',
+  ]);
   const secondsAt = (type: string): number => notes.findLast((note) => note.type === type)!.atUs / 1e6;
   expect(secondsAt('client-returned') - secondsAt('client-invoked')).toBeCloseTo(seconds, 1);
   expect(narration.some((line) => line.includes('for its next retransmission'))).toBe(timing === 'realistic');
@@ -46,24 +50,44 @@ test('generated partitions raise no false alarm', () => {
     'cut-off: app',
     'power-loss: s3',
   );
+
   const seconds = fc.constantFrom(1, 4, 7, 14, 27, 110);
   const faults = fc.array(fc.tuple(fault, seconds, seconds), { minLength: 1, maxLength: 3 });
 
   const property = fc.property(faults, fc.nat(99), (drawn, seed) => {
     const lines = drawn.flatMap(([line, lasts, wait]) => [`{ ${line}, for: ${lasts}s }`, `wait: ${wait}s`]);
-    const script = [...READY, 'workload: { clients: app, do: set /k $n, rate: 1/s, for: 60s }', ...lines, 'calm: all', 'wait: 320s'];
-    expect(runText('timing: realistic\nclients: [app]', script, { seed: String(seed), traced: false }).result.violation).toBeNull();
+    const script = [
+      ...READY,
+      'workload: { clients: app, do: set /k $n, rate: 1/s, for: 60s }',
+      ...lines,
+      'calm: all',
+      'wait: 320s',
+    ];
+    expect(
+      runText('timing: realistic\nclients: [app]', script, { seed: String(seed), traced: false }).result.violation,
+    ).toBeNull();
   });
+
   fc.assert(property, { numRuns: repeats(80, 2), endOnFailure: true });
 });
 
 /** I-LIVE and I-STUCK allow these servers 8 s. */
 const QUICK = 'timing: realistic\nensemble: { tickTime: 200ms, maxNotificationInterval: 1s }\ncheck: [I-LIVE, I-STUCK]';
 
-test.each(['partition: [[s1], [s2], [s3]]', 'cut: s3 > s2', 'isolate: s1'])('after a long "%s", an election may wait for TCP', (fault) => {
-  const { result } = runText(QUICK, ['until: all serving', fault, 'wait: 60s', 'calm: all', 'wait: 70s', 'check: all serving']);
-  expect(result).toMatchObject({ ok: true, violation: null });
-});
+test.each(['partition: [[s1], [s2], [s3]]', 'cut: s3 > s2', 'isolate: s1'])(
+  'after a long "%s", an election may wait for TCP',
+  (fault) => {
+    const { result } = runText(QUICK, [
+      'until: all serving',
+      fault,
+      'wait: 60s',
+      'calm: all',
+      'wait: 70s',
+      'check: all serving',
+    ]);
+    expect(result).toMatchObject({ ok: true, violation: null });
+  },
+);
 
 test("a scenario's own liveWithin includes the wait for TCP", () => {
   const script = ['until: all serving', 'partition: [[s1], [s2], [s3]]', 'wait: 60s', 'calm: all', 'wait: 55s'];
@@ -78,9 +102,14 @@ test.each([
   ['I-STUCK', 2],
 ])('%s reports a stuck election after a cut of %s s, later by no more than that', (id, seconds) => {
   const cut = seconds === 0 ? '' : `- isolate: s3\n  - wait: ${seconds}s\n  `;
-  const text = readFileSync('scenarios/bugs/best-vote-never-repeated.yaml', 'utf8').replace('- calm: all', `${cut}- calm: all`);
+  const text = readFileSync('scenarios/bugs/best-vote-never-repeated.yaml', 'utf8').replace(
+    '- calm: all',
+    `${cut}- calm: all`,
+  );
   const reportedAt = (timing: string): number => {
-    const { properties } = runToEnd(openRun(parseScenario(`${text}timing: ${timing}\ncheck: [I-LIVE, I-STUCK]`, 'stuck.yaml')));
+    const { properties } = runToEnd(
+      openRun(parseScenario(`${text}timing: ${timing}\ncheck: [I-LIVE, I-STUCK]`, 'stuck.yaml')),
+    );
     return (properties.find(({ violation }) => violation?.property === id)?.violation?.at ?? NaN) / 1e6;
   };
   expect(reportedAt('realistic')).toBeLessThan(reportedAt('simple') + seconds + 1);
@@ -105,7 +134,9 @@ test('a counterexample from 0.8 keeps its version when it is minimized', () => {
 
 test('a link from 0.8 replays as it ran, and says how to get the corrected result', async () => {
   const { link } = (await readFragment(kept('-0.8.0.fragment').trim()))!;
-  const { traceHash, warnings } = runToEnd(openRun(parseScenario('text' in link.scenario ? link.scenario.text : '', 'link')));
+  const { traceHash, warnings } = runToEnd(
+    openRun(parseScenario('text' in link.scenario ? link.scenario.text : '', 'link')),
+  );
   expect(traceHash).toBe(link.hash);
   expect(warnings.map(({ text }) => text)).toEqual([expect.stringContaining('Remove "traceVersion"')]);
 

@@ -1,14 +1,14 @@
-// Invalid scenarios. test/golden/bad-input has the place and full message for each kind of error. Some inputs are text that no person would
-// write.
+// Invalid scenarios. test/golden/bad-input has the place and full message for each kind of error. Some inputs are text
+// that no person would write.
 
 import { describe, expect, test } from 'vitest';
 import { VERB_NAMES } from '../../src/actions/catalog.ts';
+import { loadPrograms } from '../../src/library/sandbox/load-programs.ts';
 import { scenarioDocumentSchema } from '../../src/scenario/document.ts';
 import { InputError } from '../../src/scenario/input-error.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { openRun } from '../../src/simulation/run-scenario.ts';
 import { expectAnswers } from '../support/messages.ts';
-import { loadPrograms } from '../../src/library/sandbox/load-programs.ts';
 
 type Row = readonly [what: string, text: string];
 
@@ -157,7 +157,10 @@ const beats: Row[] = [
   ['a name of its own for a beat', beat('as: { s1: leader }')],
   ['a name that a later beat gives', beat('show: old\n- say: y\n  as: { old: leader }')],
   ['an answer without its state', beat('ask: y\n  answers: { a: { why: z }, b: otherwise }')],
-  ['an answer that nobody can click', beat('ask: y\n  answers: { a: { when: leader is s1, click: s9 }, b: otherwise }')],
+  [
+    'an answer that nobody can click',
+    beat('ask: y\n  answers: { a: { when: leader is s1, click: s9 }, b: otherwise }'),
+  ],
   ['a goal that is an event', beat('goal: s1 noted committed')],
   ['a goal with an unknown property', beat('goal: I-LOS violated')],
   ['a goal and an end', beat('until: 3s\n  goal: no leader')],
@@ -243,6 +246,7 @@ test("an error's example shows the key that was wrong, or there's none", () => {
     ['timeout', 'clients: [{ name: a, timeout: [] }]'],
     ['curator', 'clients: [{ name: a, curator: [] }]'],
   ] as const;
+
   const isAboutKey = (key: string, text: string): boolean => errorOf(text)?.message.includes(`"${key}" must`) === true;
   const examples = [...top, ...nested].flatMap(([key, text]) =>
     isAboutKey(key, text) ? { key, example: errorOf(text)?.example?.text } : [],

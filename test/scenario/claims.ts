@@ -16,18 +16,27 @@ const acted = ({ notes }: Shown, ...types: readonly Action['type'][]): boolean =
 const NUMBERS = ['one', 'two', 'three', 'four', 'five'];
 
 const CLAIMS: readonly (readonly [words: RegExp, isShown: (shown: Shown, found: string) => boolean])[] = [
-  [/\b(?:DIFF|TRUNC|SNAP)\b/g, ({ notes }, mode) => notes.some((note) => note.type === 'sync-plan' && note.mode === mode)],
+  [
+    /\b(?:DIFF|TRUNC|SNAP)\b/g,
+    ({ notes }, mode) => notes.some((note) => note.type === 'sync-plan' && note.mode === mode),
+  ],
   [
     /\b(?:CONNECTIONLOSS|NONODE|NODEEXISTS|BADVERSION|NOAUTH|UNIMPLEMENTED)\b/g,
     ({ notes }, error) => notes.some((note) => note.type === 'client-returned' && note.error === error),
   ],
-  [/\bepoch (?=\d)\d+/g, ({ notes }, epoch) => notes.some((note) => note.type === 'established' && `epoch ${note.epoch}` === epoch)],
+  [
+    /\bepoch (?=\d)\d+/g,
+    ({ notes }, epoch) => notes.some((note) => note.type === 'established' && `epoch ${note.epoch}` === epoch),
+  ],
   [/^(?:Three|Five) servers/g, ({ voters }, found) => NUMBERS[voters - 1] === found.split(' ')[0]?.toLowerCase()],
   [/\b(?:Alice|Bob|Carol|s[1-5])\b/g, ({ names }, name) => names.includes(name.toLowerCase())],
   [/\b(?:loses? power|power fails|power is lost)\b/g, (shown) => acted(shown, 'power-loss')],
   [/\bis killed\b/g, (shown) => acted(shown, 'kill')],
   [/\b(?:cut off (?:from|with)|partition)\b/g, (shown) => acted(shown, 'partition', 'cut', 'cut-off')],
-  [/\bsession expires\b/g, ({ notes }) => notes.some((note) => note.type === 'session-expired' || note.type === 'client-expired')],
+  [
+    /\bsession expires\b/g,
+    ({ notes }) => notes.some((note) => note.type === 'session-expired' || note.type === 'client-expired'),
+  ],
 ];
 
 /** Returns the terms in the scenario's description that the run's notes do not contain. */

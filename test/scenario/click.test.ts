@@ -2,17 +2,17 @@
 
 import { describe, expect, test } from 'vitest';
 import { formatClick, replaceClicksSection, type ManualAction } from '../../src/scenario/click.ts';
-import { readClicks } from '../../src/simulation/parse-line.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
+import { readClicks } from '../../src/simulation/parse-line.ts';
 import { runToEnd, type RunResult } from '../../src/simulation/result.ts';
 import { openRun } from '../../src/simulation/run-scenario.ts';
-import { performClick, openSession } from '../../web/worker/perform-action.ts';
 import { clicksOf } from '../../web/worker/branches.ts';
+import { frameAt } from '../../web/worker/frame.ts';
+import { performClick, openSession } from '../../web/worker/perform-action.ts';
 import { moveTo } from '../../web/worker/seek.ts';
 import { activeBranch } from '../../web/worker/session.ts';
-import { frameAt } from '../../web/worker/frame.ts';
-import { NOTHING, scenarioText, sessionAt } from '../web/moment.ts';
 import { expectAnswers, refusalOf } from '../support/messages.ts';
+import { NOTHING, scenarioText, sessionAt } from '../web/moment.ts';
 
 const head = 'name: x\nclients: [alice]\n';
 const run = (text: string, clicks: readonly ManualAction[] = []): RunResult =>
@@ -55,6 +55,7 @@ test('clicks are preserved when an edit changes the run, so the original run can
     file: 'without',
     event: cursor.event,
   });
+
   expect(frameAt(without, NOTHING).cursor.hash).not.toBe(cursor.hash);
   const [cut, ...others] = clicksOf(activeBranch(without));
   expect(JSON.parse(cut!.line)).toEqual({ cut: 's1 <> s3', off: 'true' });
@@ -87,9 +88,13 @@ test('clicks and script lines marked off are skipped', () => {
 });
 
 test('using a name defined by a line that is off fails an expectation', () => {
-  const { ok, expectations } = run(`${head}script:\n- until: all serving\n- { kill: leader, as: old, off: true }\n- start: old\n`);
+  const { ok, expectations } = run(
+    `${head}script:\n- until: all serving\n- { kill: leader, as: old, off: true }\n- start: old\n`,
+  );
   expect(ok).toBe(false);
-  expect(expectations.filter((each) => !each.ok)).toMatchObject([{ text: 'start: old', found: expect.stringContaining('old') }]);
+  expect(expectations.filter((each) => !each.ok)).toMatchObject([
+    { text: 'start: old', found: expect.stringContaining('old') },
+  ]);
 });
 
 test('a click that has no target or comes after the run ends fails an expectation', () => {
@@ -118,7 +123,9 @@ test('an invalid click is reported with its location', async () => {
 });
 
 test('a scenario with clicks cannot be explored, because exploration has no clock', () => {
-  expect(() => openRun(parseScenario(`${head}clicks:\n- { at: 1s, kill: s1 }\n`, 'x'), { open: true })).toThrow('"clicks"');
+  expect(() => openRun(parseScenario(`${head}clicks:\n- { at: 1s, kill: s1 }\n`, 'x'), { open: true })).toThrow(
+    '"clicks"',
+  );
 });
 
 describe('writing clicks into a scenario file', () => {
@@ -126,13 +133,21 @@ describe('writing clicks into a scenario file', () => {
 
   test.for([
     ['at its end', 'name: x\n', 'name: x\nclicks:\n  - { at: 2345.678ms, after: 650, kill: s3 }\n'],
-    ['behind a last line without an end', 'name: x', 'name: x\nclicks:\n  - { at: 2345.678ms, after: 650, kill: s3 }\n'],
+    [
+      'behind a last line without an end',
+      'name: x',
+      'name: x\nclicks:\n  - { at: 2345.678ms, after: 650, kill: s3 }\n',
+    ],
     [
       'in place of those before',
       'clicks: # old\n  - { at: 1s, kill: s1 }\n\n  - at: 2s\n    kill: s2\n\n# what must come of it\nexpect: [no leader]\n',
       'clicks:\n  - { at: 2345.678ms, after: 650, kill: s3 }\n\n# what must come of it\nexpect: [no leader]\n',
     ],
-    ['in place of an empty list', 'clicks: []\nname: x\n', 'clicks:\n  - { at: 2345.678ms, after: 650, kill: s3 }\nname: x\n'],
+    [
+      'in place of an empty list',
+      'clicks: []\nname: x\n',
+      'clicks:\n  - { at: 2345.678ms, after: 650, kill: s3 }\nname: x\n',
+    ],
     ['also where the text is no YAML', '{{{', '{{{\nclicks:\n  - { at: 2345.678ms, after: 650, kill: s3 }\n'],
   ])('%s', ([, text, expected]) => {
     expect(replaceClicksSection(text!, [click])).toBe(expected);

@@ -1,8 +1,8 @@
 // Editor assistance: completions at the cursor, and descriptions of existing text.
 
 import { describe, expect, test } from 'vitest';
-import { hintAt, suggestionsAt } from '../../src/scenario/completion.ts';
 import { VERB_NAMES } from '../../src/actions/catalog.ts';
+import { hintAt, suggestionsAt } from '../../src/scenario/completion.ts';
 
 /** Returns the completions at the cursor, which `|` marks in the text. */
 function suggested(marked: string): string[] {
@@ -40,6 +40,7 @@ describe('suggestions', () => {
     expect(suggested('name: x\nclients: [alice]\nscript:\n  - alice: ls /\n    |\n')).toEqual(
       expect.arrayContaining(['at', 'expect', 'async']),
     );
+
     expect(suggested('name: x\nclicks:\n  - kill: s1\n    |\n')).toEqual(['at', 'after', 'off', 'for']);
   });
 
@@ -60,9 +61,19 @@ describe('suggestions', () => {
     expect(suggested('name: x\nscript:\n  - upgrade: { server: s1, to: 3| }\n')).toContain('3.8.0');
     expect(suggested('name: x\nmutations: [ack|]\n')).toContain('ack-before-fsync');
     expect(suggested('name: x\nexpect:\n  - violates: I|\n')).toContain('I-LOSS');
-    expect(suggested('name: x\nensemble: { servers: 5 }\nscript:\n  - kill: |\n')).toEqual(expect.arrayContaining(['s5', 'leader']));
-    expect(suggested('name: x\nensemble: { servers: [{ name: left }] }\nscript:\n  - stall: { server: l| }\n')).toContain('left');
-    expect(suggested('name: x\nclients: [alice, { name: bob }]\nscript:\n  - disconnect: |\n')).toEqual(['alice', 'bob']);
+    expect(suggested('name: x\nensemble: { servers: 5 }\nscript:\n  - kill: |\n')).toEqual(
+      expect.arrayContaining(['s5', 'leader']),
+    );
+
+    expect(
+      suggested('name: x\nensemble: { servers: [{ name: left }] }\nscript:\n  - stall: { server: l| }\n'),
+    ).toContain('left');
+
+    expect(suggested('name: x\nclients: [alice, { name: bob }]\nscript:\n  - disconnect: |\n')).toEqual([
+      'alice',
+      'bob',
+    ]);
+
     expect(suggested('name: x\nscript:\n  - partition: [[s1, |]]\n')).toContain('leader');
     expect(suggested('name: x\nscript:\n  - stall: { server: s1, thread: S| }\n')).toContain('SyncThread');
     expect(suggested('name: x\nscript:\n  - drop: { type: P| }\n')).toContain('PROPOSAL');
@@ -86,29 +97,45 @@ describe('suggestions', () => {
     expect(suggested(`${beats}    do:\n      |\n`)).toEqual(expect.arrayContaining(['kill', 'partition']));
     expect(suggested(`${beats}    do: { kill: | }\n`)).toContain('s1');
     expect(suggested(`${beats}    do: [{ kill: | }]\n`)).toContain('s1');
-    expect(suggested(`${beats}    answers: { a: { when: leader is s1, click: | } }\n`)).toEqual(expect.arrayContaining(['s1', 'alice']));
+    expect(suggested(`${beats}    answers: { a: { when: leader is s1, click: | } }\n`)).toEqual(
+      expect.arrayContaining(['s1', 'alice']),
+    );
+
     expect(suggested(`${beats}    as: { old: | }\n`)).toContain('leader');
     expect(suggested('name: x\ntry:\n  Break it: { kill: | }\n')).toContain('s1');
     expect(suggested('name: x\ntry:\n  Break it:\n    |\n')).toContain('kill');
-    expect(suggested('name: x\ntry:\n  Break it: [{ power-loss: { server: s1, torn: t| } }]\n')).toEqual(['true', 'false']);
+    expect(suggested('name: x\ntry:\n  Break it: [{ power-loss: { server: s1, torn: t| } }]\n')).toEqual([
+      'true',
+      'false',
+    ]);
   });
 
   test('offer nothing in comments or free text, and tolerate invalid YAML', () => {
     expect(suggested('# na|')).toEqual([]);
     expect(suggested('name: |')).toEqual([]);
-    for (const text of ['{{{|', ']|', '- - - |', '&a *a |', '"|', '? |', '|', '\t|', ': |'])
+    for (const text of ['{{{|', ']|', '- - - |', '&a *a |', '"|', '? |', '|', '\t|', ': |']) {
       expect(Array.isArray(suggested(text))).toBe(true);
+    }
   });
 });
 
 describe('hints', () => {
-  const text = 'name: x\nensemble:\n  tickTime: 2s\nscript:\n  - kill: leader\n    at: 3s\n  - drop: { type: ACK, skip: 2 }\n';
+  const text =
+    'name: x\nensemble:\n  tickTime: 2s\nscript:\n  - kill: leader\n    at: 3s\n  - drop: { type: ACK, skip: 2 }\n';
   const hint = (word: string) => hintAt(text, text.indexOf(word) + 1);
 
   test('explain a key when the cursor is on its name or value', () => {
     expect(hint('kill')).toMatchObject({ title: 'kill', text: expect.any(String) });
-    expect(hint('leader')).toMatchObject({ title: 'kill', from: text.indexOf('leader'), to: text.indexOf('leader') + 6 });
-    expect(hint('at: 3s')).toMatchObject({ title: 'at', text: expect.any(String), form: expect.stringContaining('1.5s') });
+    expect(hint('leader')).toMatchObject({
+      title: 'kill',
+      from: text.indexOf('leader'),
+      to: text.indexOf('leader') + 6,
+    });
+    expect(hint('at: 3s')).toMatchObject({
+      title: 'at',
+      text: expect.any(String),
+      form: expect.stringContaining('1.5s'),
+    });
     expect(hint('skip')).toMatchObject({ title: 'skip', form: '0 to 1000000' });
   });
 

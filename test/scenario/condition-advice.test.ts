@@ -116,7 +116,9 @@ test.for([
 ])('"%s" gets no fix, because any would be a guess', (text) => expect(errorOf(PLACES[2]! + text)?.example).toBeNull());
 
 test('an error lists only the forms that start as the condition does', () => {
-  expect(errorOf(`${PLACES[0]}/k`)?.choices.slice(1)).toEqual(CONDITION_FORMS.filter((form) => form.startsWith('PATH')));
+  expect(errorOf(`${PLACES[0]}/k`)?.choices.slice(1)).toEqual(
+    CONDITION_FORMS.filter((form) => form.startsWith('PATH')),
+  );
 });
 
 test.for([
@@ -129,10 +131,16 @@ test.for([
   ['{ stall: { server: s1, thread: SyncThread }, for: 1s }', 'stall: { server: s1, thread: SyncThread, for: 1s }'],
   ['kill: 2 followers', 'kill: followers'],
   ['{ alice: stat /k, expect: not NONODE }', '{ alice: stat /k, expect: ok }'],
-  ['{ alice: create -s /n, as: mine }\n- alice: delete mine', '{ alice: create -s /n, as: mine }\n- alice: delete $mine'],
+  [
+    '{ alice: create -s /n, as: mine }\n- alice: delete mine',
+    '{ alice: create -s /n, as: mine }\n- alice: delete $mine',
+  ],
   ['{ alice: stat /k, expect: NoNodeException }', '{ alice: stat /k, expect: NONODE }'],
   ['wait: 1s\nversion: 3.8.4', 'wait: 1s\npreset: 3.8.4'],
-  ['wait: 1s\nexpect:\n- not s1 noted committed', 'wait: 1s\nexpect:\n- { trace: { note: committed, at: s1 }, times: 0 }'],
+  [
+    'wait: 1s\nexpect:\n- not s1 noted committed',
+    'wait: 1s\nexpect:\n- { trace: { note: committed, at: s1 }, times: 0 }',
+  ],
 ])('the line "%s" becomes "%s"', ([line, meant]) => {
   expect(applyFix(`${HEAD}- ${line}`)).toBe(`${HEAD}- ${meant}`);
   expect(errorOf(`${HEAD}- ${meant}`)).toBeNull();
@@ -163,7 +171,9 @@ test('completion offers each word of a condition after those before it', () => {
     condition.split(' ').flatMap((word, i, words) => {
       if (/^(?:[\d.]+|v|except)$/.test(word)) return [];
       const text = PLACES[n % PLACES.length] + [...words.slice(0, i), ''].join(' ');
-      return suggestionsAt(text, text.length)?.options.some(({ label }) => label === word) === true ? [] : { condition, word };
+      return suggestionsAt(text, text.length)?.options.some(({ label }) => label === word) === true
+        ? []
+        : { condition, word };
     }),
   );
   expect(missed).toEqual([]);

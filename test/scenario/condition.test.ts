@@ -1,14 +1,14 @@
 // Conditions as sentences. Each form is parsed, formatted again, and evaluated on a run.
 
 import { describe, expect, test } from 'vitest';
+import { formatServerRefs, parseServerRefs } from '../../src/actions/server-ref.ts';
 import { unreachable } from '../../src/base/assert.ts';
 import { zxidText } from '../../src/base/zxid.ts';
-import { parseCondition, type Condition } from '../../src/scenario/condition.ts';
 import { listWordForms } from '../../src/scenario/condition-words.ts';
+import { parseCondition, type Condition } from '../../src/scenario/condition.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { runToEnd } from '../../src/simulation/result.ts';
 import { openRun } from '../../src/simulation/run-scenario.ts';
-import { formatServerRefs, parseServerRefs } from '../../src/actions/server-ref.ts';
 import { CONDITION_SAMPLES, listFormsWithoutExample } from '../support/condition-samples.ts';
 
 const SENTENCES = [
@@ -60,9 +60,14 @@ const SENTENCES = [
 /** The inverse of `parseCondition`. It proves that parsing loses nothing. */
 function formatCondition(condition: Condition): string {
   if (condition.is === 'not') return `not ${formatCondition(condition.what)}`;
-  if (condition.is === 'expired') return `session of ${condition.clients} ${condition.count === null ? '' : 'not '}expired`;
-  if (condition.is === 'fact')
+  if (condition.is === 'expired') {
+    return `session of ${condition.clients} ${condition.count === null ? '' : 'not '}expired`;
+  }
+
+  if (condition.is === 'fact') {
     return `${condition.path} != ${'data' in condition.fact ? condition.fact.data : ''} on ${formatServerRefs(condition.servers)}`;
+  }
+
   const not = 'not' in condition && condition.not ? 'not ' : '';
   const servers = 'servers' in condition ? formatServerRefs(condition.servers) : '';
   switch (condition.is) {
@@ -99,7 +104,8 @@ function formatCondition(condition: Condition): string {
       return `${condition.client} received ${condition.event} ${condition.path}${condition.times === 1 ? '' : ` ${condition.times} times`}`;
     case 'reports': {
       const { nodes, count, name, than, value } = condition;
-      const subject = count === null ? `${formatServerRefs(nodes)} reports` : `${count.min} of ${formatServerRefs(nodes)} report`;
+      const subject =
+        count === null ? `${formatServerRefs(nodes)} reports` : `${count.min} of ${formatServerRefs(nodes)} report`;
       return [subject, name, than ?? [], value].flat().join(' ');
     }
     case 'session':
@@ -132,9 +138,19 @@ describe.for(SENTENCES)('%s', (sentence) => {
 });
 
 test('the suggested forms are exactly those that parse', () => {
-  const free: Record<string, string> = { ZXID: '1.2', N: '2', DATA: 'x', NAME: 'x', NAMES: 'x', VALUE: '2', EFFECT: 'append' };
+  const free: Record<string, string> = {
+    ZXID: '1.2',
+    N: '2',
+    DATA: 'x',
+    NAME: 'x',
+    NAMES: 'x',
+    VALUE: '2',
+    EFFECT: 'append',
+  };
   const sentences = listWordForms({ servers: ['s1'], clients: ['alice'], paths: ['/a'] }).flatMap(({ slots }) =>
-    [0, -1].map((end) => slots.map(({ label, options }) => free[label] ?? options.at(/^[A-Z]+$/.test(label) ? 0 : end)).join(' ')),
+    [0, -1].map((end) =>
+      slots.map(({ label, options }) => free[label] ?? options.at(/^[A-Z]+$/.test(label) ? 0 : end)).join(' '),
+    ),
   );
 
   expect(sentences.filter((sentence) => parseCondition(sentence) === null)).toEqual([]);
@@ -200,7 +216,8 @@ function untrue(script: string, conditions: readonly string[]): string[] {
   return conditions.filter((_, i) => !checked[i]!.ok);
 }
 
-const SERVING = '- until: all serving\n- alice: create /a 1\n- until: all has synced 1.2\n- until: all has applied 1.2\n';
+const SERVING =
+  '- until: all serving\n- alice: create /a 1\n- until: all has synced 1.2\n- until: all has applied 1.2\n';
 
 test('conditions on servers and clients are false before the run starts', () => {
   const conditions = [
@@ -216,7 +233,14 @@ test('conditions on servers and clients are false before the run starts', () => 
 });
 
 test('conditions evaluate correctly on an idle ensemble', () => {
-  const ofServers = ['leader elected', 'leader is s3', 'followers is s2, s1', 'rest except s1 is s2', 's3 is BROADCAST'];
+  const ofServers = [
+    'leader elected',
+    'leader is s3',
+    'followers is s2, s1',
+    'rest except s1 is s2',
+    's3 is BROADCAST',
+  ];
+
   const ofDisks = ['all has logged 1.2', 'all has acceptedEpoch 1', '1.2 in log of all', '1.3 not in log of all'];
   const ofTrees = ['/a exists on all', '/a = 1 on s2', '/b missing on all', 'same tree on all'];
   const ofMany = ['2 of all are FOLLOWING', '1 of all are FOLLOWING', '0 of all are LOOKING'];
@@ -236,6 +260,7 @@ test('conditions evaluate correctly on an idle ensemble', () => {
     'alice is connected to s2',
     'session of alice unknown on s1',
   ];
+
   expect(untrue(SERVING, wrong)).toEqual(wrong);
 });
 
@@ -250,6 +275,7 @@ test("conditions can inspect a down server's disk but not its memory", () => {
     's1 not serving',
     's1 is not FOLLOWING',
   ];
+
   expect(untrue(down, right)).toEqual([]);
   const wrong = [
     '/a = 1 on s1',
@@ -262,6 +288,7 @@ test("conditions can inspect a down server's disk but not its memory", () => {
     'session of alice known on s1',
     'session of alice unknown on s1',
   ];
+
   expect(untrue(down, wrong)).toEqual(wrong);
 });
 
@@ -272,14 +299,19 @@ test('tree comparisons detect servers whose data briefly differs', () => {
 
 test('a killed client is closed, not idle or connected', () => {
   expect(untrue(`${SERVING}- kill: alice\n`, ['alice is closed'])).toEqual([]);
-  expect(untrue(`${SERVING}- kill: alice\n`, ['alice is idle', 'alice is connected'])).toEqual(['alice is idle', 'alice is connected']);
+  expect(untrue(`${SERVING}- kill: alice\n`, ['alice is idle', 'alice is connected'])).toEqual([
+    'alice is idle',
+    'alice is connected',
+  ]);
 });
 
 test('a packet counts as in flight until it is read', () => {
   const held = `${SERVING}- hold: { type: PROPOSAL, from: s3, to: s1 }\n- alice: set /a 2\n  async: true\n- until: s2 has logged 1.3\n`;
   expect(untrue(held, ['PROPOSAL from s3 to s1 in flight'])).toEqual([]);
   expect(
-    untrue(`${held}- release: { type: PROPOSAL, from: s3, to: s1 }\n- until: s1 has logged 1.3\n`, ['PROPOSAL from s3 to s1 in flight']),
+    untrue(`${held}- release: { type: PROPOSAL, from: s3, to: s1 }\n- until: s1 has logged 1.3\n`, [
+      'PROPOSAL from s3 to s1 in flight',
+    ]),
   ).toHaveLength(1);
 });
 
@@ -301,6 +333,7 @@ expect: [leader has cnt_fsynctime above 2]
         ),
       ),
     );
+
   expect(run('leader has proposal_count above 2').ok).toBe(true);
   expect(run('leader has zk_outstanding_requests below 1').ok).toBe(true);
   const late = run('leader has proposal_count above 3');

@@ -1,4 +1,5 @@
-// An edit of a user's text must parse to the same data as that edit on the parsed document, however the text is laid out.
+// An edit of a user's text must parse to the same data as that edit on the parsed document, however the text is laid
+// out.
 
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
@@ -58,28 +59,53 @@ function write({ keys, flows, style, lineWidth, indent, lineEnd, hasBom }: Layou
     indented: yaml.replaceAll(/^(?=.)/gm, '  '),
     markers: `# header\n---\n${yaml}...\n`,
   };
+
   return (hasBom ? '\ufeff' : '') + (texts[style] ?? yaml).replaceAll('\n', lineEnd);
 }
 
 const CLICK = { at: 1_000_000, after: 5, line: '{"kill":"s1"}' };
 
-const EDITS: readonly (readonly [name: string, onText: (text: string) => string | null, onData: (data: Data) => unknown])[] = [
+const EDITS: readonly (readonly [
+  name: string,
+  onText: (text: string) => string | null,
+  onData: (data: Data) => unknown,
+])[] = [
   ['replacing a short entry', (text) => replaceEntry(text, ['name'], 'name: b'), (data) => (data.name = 'b')],
   ['replacing a long entry', (text) => replaceEntry(text, ['clients'], 'clients: []'), (data) => (data.clients = [])],
-  ['removing an entry', (text) => removeEntry(text, ['studentFile']), (data) => Reflect.deleteProperty(data, 'studentFile')],
-  ['removing a nested entry', (text) => removeEntry(text, ['options', 'size']), (data) => Reflect.deleteProperty(data.options, 'size')],
+  [
+    'removing an entry',
+    (text) => removeEntry(text, ['studentFile']),
+    (data) => Reflect.deleteProperty(data, 'studentFile'),
+  ],
+  [
+    'removing a nested entry',
+    (text) => removeEntry(text, ['options', 'size']),
+    (data) => Reflect.deleteProperty(data.options, 'size'),
+  ],
   ['adding an entry', (text) => setEntry(text, 'mode', 'fine'), (data) => (data['mode'] = 'fine')],
   ['adding a seed', (text) => withSeed(text, 'a b'), (data) => (data['seed'] = 'a b')],
   ['setting an option', (text) => withOption(text, 'label', 'y, z'), (data) => (data.options.label = 'y, z')],
   ['setting a value', (text) => withValue(text, ['options', 'size'], '4'), (data) => (data.options.size = '4')],
-  ['varying', (text) => withValues(text, [{ name: 'n', values: ['7'] }]), (data) => Object.assign(data, { vary: { n: ['7'] } })],
-  ['setting the program', (text) => withProgram(text, ['program'], NEW_FILES), (data) => Object.assign(data, { program: NEW_FILES })],
+  [
+    'varying',
+    (text) => withValues(text, [{ name: 'n', values: ['7'] }]),
+    (data) => Object.assign(data, { vary: { n: ['7'] } }),
+  ],
+  [
+    'setting the program',
+    (text) => withProgram(text, ['program'], NEW_FILES),
+    (data) => Object.assign(data, { program: NEW_FILES }),
+  ],
   [
     "setting a client's program",
     (text) => withProgram(text, ['clients', 0, 'program'], NEW_FILES),
     (data) => Object.assign(data.clients[0]!, { program: NEW_FILES }),
   ],
-  ['replacing the clicks', (text) => replaceClicksSection(text, [CLICK]), (data) => (data.clicks = [{ at: '1s', after: '5', kill: 's1' }])],
+  [
+    'replacing the clicks',
+    (text) => replaceClicksSection(text, [CLICK]),
+    (data) => (data.clicks = [{ at: '1s', after: '5', kill: 's1' }]),
+  ],
 ];
 
 test.for(EDITS)('%s changes only that data', ([, onText, onData]) => {
@@ -99,7 +125,10 @@ test('an edit inside braces keeps the numbers of later lines', () => {
 });
 
 test.for([
-  ['a byte order mark before an indented key', '\ufeff  a:\n    size: 3\n    script:\n      - wait: 1s # mine\n  b: x\n'],
+  [
+    'a byte order mark before an indented key',
+    '\ufeff  a:\n    size: 3\n    script:\n      - wait: 1s # mine\n  b: x\n',
+  ],
   ['line ends of a single CR', 'a:\r  size: 3\r  script:\r    - wait: 1s # mine\rb: x\r'],
   ['no-break spaces', 'a:\n\u00a0\u00a0size: 3\n\u00a0\u00a0script:\n\u00a0\u00a0- wait: 1s # mine\nb: x\n'],
 ])('a value and a list can be edited in a text with %s', ([, text]) => {
@@ -107,7 +136,11 @@ test.for([
   expect(readYaml(resized, 'after').plain).toEqual({ a: { size: '4', script: [{ wait: '1s' }] }, b: 'x' });
 
   const longer = withEditedList(text!, ['a', 'script'], '- wait: 1s\n', '- wait: 1s\n- kill: s1\n')!;
-  expect(readYaml(longer, 'after').plain).toEqual({ a: { size: '3', script: [{ wait: '1s' }, { kill: 's1' }] }, b: 'x' });
+  expect(readYaml(longer, 'after').plain).toEqual({
+    a: { size: '3', script: [{ wait: '1s' }, { kill: 's1' }] },
+    b: 'x',
+  });
+
   expect(longer).toContain('# mine');
   expect(readListText(text!, ['a', 'script']).trim()).toBe('- wait: 1s # mine');
 });

@@ -2,11 +2,11 @@
 
 import { describe, expect, test } from 'vitest';
 import { explainLine } from '../../src/explain/line/explain-line.ts';
+import { runToCompletion } from '../../src/explain/run-in-slices.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { runToEnd } from '../../src/simulation/result.ts';
 import { openRun } from '../../src/simulation/run-scenario.ts';
 import { runText } from '../support/run-text.ts';
-import { runToCompletion } from '../../src/explain/run-in-slices.ts';
 
 const HEAD = 'clients: [alice, bob, carol]';
 const SETUP = [
@@ -46,8 +46,14 @@ describe('a condition', () => {
   const under = (key: string, texts: readonly string[]): string => `${key}: ${JSON.stringify(texts)}`;
 
   test('that holds passes wherever conditions go', () => {
-    const lines = holding.flatMap((text) => [JSON.stringify({ check: text }), JSON.stringify({ until: text, within: '1ms' })]);
-    const { result } = runText([HEAD, under('expect', holding), under('eventually', holding)].join('\n'), [...SETUP, ...lines]);
+    const lines = holding.flatMap((text) => [
+      JSON.stringify({ check: text }),
+      JSON.stringify({ until: text, within: '1ms' }),
+    ]);
+    const { result } = runText([HEAD, under('expect', holding), under('eventually', holding)].join('\n'), [
+      ...SETUP,
+      ...lines,
+    ]);
     expect(result.expectations.filter(({ ok }) => !ok)).toEqual([]);
     expect(result.properties.find(({ id }) => id === 'I-APP')?.status).toBe('held');
   });
@@ -91,17 +97,30 @@ test('a fact without "on" ignores servers that lag or are down, and "always" exc
     'start: all',
   ];
   const { result } = runText('clients: [{ name: alice, servers: s3 }]\nalways: [/a is persistent]', script);
-  expect([result.expectations.filter(({ ok }) => !ok), result.properties.find(({ id }) => id === 'I-APP')?.status]).toEqual([[], 'held']);
+  expect([
+    result.expectations.filter(({ ok }) => !ok),
+    result.properties.find(({ id }) => id === 'I-APP')?.status,
+  ]).toEqual([[], 'held']);
 });
 
 test('a client holds a lock only once its call has returned', () => {
-  const handover = ['{ alice: unlock /lock, async: true }', 'until: bob holds /lock', '{ bob: unlock /lock, expect: ok }'];
+  const handover = [
+    '{ alice: unlock /lock, async: true }',
+    'until: bob holds /lock',
+    '{ bob: unlock /lock, expect: ok }',
+  ];
   expect(failures(HEAD, [...SETUP, ...handover, 'check: nobody holds /lock'])).toEqual([]);
 });
 
 test.for(['1', '2', '3', '4'])('expired sessions are counted as the measurement counts them, with seed %s', (seed) => {
   const head = `seed: ${seed}\nclients: [{ name: app, count: 2, timeout: 4s, curator: true }]\nshow: [app expired]`;
-  const script = ['until: all serving', 'chaos: { every: 8s, faults: [cut-off, expire, partition, crash] }', 'wait: 30s', 'calm: all'];
+  const script = [
+    'until: all serving',
+    'chaos: { every: 8s, faults: [cut-off, expire, partition, crash] }',
+    'wait: 30s',
+    'calm: all',
+  ];
+
   const count = runText(head, script).result.measurements.find(({ name }) => name === 'app expired')?.value ?? NaN;
   const limits = [`app has expired below ${count + 1}`, `not app has expired below ${count}`];
   expect(failures(`${head}\nexpect: ${JSON.stringify(limits)}`, script)).toEqual([]);
@@ -133,7 +152,11 @@ test('a name whose create failed makes its lines fail, even negated ones', () =>
 });
 
 test('size pads the data', () => {
-  const script = ['until: all serving', '{ alice: create /a x, size: 1KB }', '{ alice: stat /a, expect: dataLength = 1000 }'];
+  const script = [
+    'until: all serving',
+    '{ alice: create /a x, size: 1KB }',
+    '{ alice: stat /a, expect: dataLength = 1000 }',
+  ];
   expect(failures(HEAD, [...script, '{ alice: set /a, size: 5B }', '{ alice: get /a, expect: ..... }'])).toEqual([]);
 });
 
@@ -164,7 +187,9 @@ test('an expected result that starts with "not" stays data', () => {
 });
 
 test('a failed comparison of servers says who has the role', () => {
-  expect(failures(HEAD, ['until: all serving', 'check: s1 is leader'])).toEqual(['check: s1 is leader -> s3 is the leader']);
+  expect(failures(HEAD, ['until: all serving', 'check: s1 is leader'])).toEqual([
+    'check: s1 is leader -> s3 is the leader',
+  ]);
 });
 
 test.for([
@@ -176,17 +201,23 @@ test.for([
   ]);
 });
 
-test.for(['kill: leader', 'isolate: leader', 'kill: all, for: 1s'])('a measurement counts an expiry that outlasts "%s"', (fault) => {
-  const { result } = runText('clients: [alice]\nuntil: 30s\nexpect: [session of alice expired, alice has expired above 0]', [
-    'until: alice is connected',
-    'workload: { clients: alice, do: [ls /], rate: 1/s }',
-    'pause: alice',
-    'until: leader noted session-expired',
-    'wait: 300us',
-    `{ ${fault} }`,
-  ]);
-  expect(result.expectations.filter(({ ok }) => !ok)).toEqual([]);
-});
+test.for(['kill: leader', 'isolate: leader', 'kill: all, for: 1s'])(
+  'a measurement counts an expiry that outlasts "%s"',
+  (fault) => {
+    const { result } = runText(
+      'clients: [alice]\nuntil: 30s\nexpect: [session of alice expired, alice has expired above 0]',
+      [
+        'until: alice is connected',
+        'workload: { clients: alice, do: [ls /], rate: 1/s }',
+        'pause: alice',
+        'until: leader noted session-expired',
+        'wait: 300us',
+        `{ ${fault} }`,
+      ],
+    );
+    expect(result.expectations.filter(({ ok }) => !ok)).toEqual([]);
+  },
+);
 
 test('a valid line that probably means something else gets a warning', () => {
   const lines = ['until: all serving', '{ alice: get /a, expect: NoNode }', 'check: 0 of all are LEADING'];
@@ -197,9 +228,15 @@ test('a valid line that probably means something else gets a warning', () => {
 });
 
 test("a limit that was met isn't blamed for its line's failure", () => {
-  const lines = ['workload: { clients: alice, do: [ls /], rate: 5/s }', 'wait: 2s', 'check: [alice has errors below 9, s1 is down]'];
+  const lines = [
+    'workload: { clients: alice, do: [ls /], rate: 5/s }',
+    'wait: 2s',
+    'check: [alice has errors below 9, s1 is down]',
+  ];
   const scenario = parseScenario(`clients: [alice]\nscript:\n${lines.map((line) => `- ${line}\n`).join('')}`, 'x.yaml');
-  expect(runToCompletion(explainLine(scenario, {}, runToEnd(openRun(scenario)).expectations))?.mismatch).toMatch(/s1.*FOLLOWING/);
+  expect(runToCompletion(explainLine(scenario, {}, runToEnd(openRun(scenario)).expectations))?.mismatch).toMatch(
+    /s1.*FOLLOWING/,
+  );
 });
 
 test("a znode that isn't missing is reported with its data, or as existing if it has none", () => {

@@ -1,14 +1,15 @@
 import { expect, test } from 'vitest';
-import { parseScenario } from '../../src/scenario/parse-scenario.ts';
-import { formatScenarioYaml } from '../../src/scenario/format.ts';
-import { readYaml } from '../../src/scenario/yaml-text.ts';
 import { listBuiltInScenarios, readBuiltInScenario } from '../../src/cli/io/scenario-input.ts';
+import { formatScenarioYaml } from '../../src/scenario/format.ts';
+import { parseScenario } from '../../src/scenario/parse-scenario.ts';
+import { readYaml } from '../../src/scenario/yaml-text.ts';
 import { everyNth } from '../support/sample.ts';
 
 test.for(everyNth(listBuiltInScenarios(), 6))('%s: serializing and reparsing gives the same values', (name) => {
   const text = readBuiltInScenario(name);
   const plain = readYaml(text, name).plain;
   if (typeof plain !== 'object' || plain === null) throw new Error(`${name} is no map`);
+
   const written = formatScenarioYaml(Object.fromEntries(Object.entries(plain)));
   expect(readYaml(written, name).plain).toEqual(plain);
   parseScenario(written, name);

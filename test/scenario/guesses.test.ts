@@ -1,4 +1,5 @@
-// A line that a newcomer guesses either runs, or gets an error that shows a working line. The guesses are model-written.
+// A line that a newcomer guesses either runs, or gets an error that shows a working line. The guesses are
+// model-written.
 
 import { expect, test } from 'vitest';
 import { VERB_NAMES, VERBS_BY_NAME } from '../../src/actions/catalog.ts';
@@ -21,11 +22,18 @@ function errorOf(line: string): InputError | null {
   }
 }
 
-/** Returns each line that the error offers in this one's place: its example pasted in, then the other verbs or conditions. */
+/**
+ * Returns each line that the error offers in this one's place: its example pasted in, then the other verbs or
+ * conditions.
+ */
 function listSuggestions(line: string): string[] {
   const { example = null, choices = [] } = errorOf(line) ?? {};
   const text = HEAD + line;
-  const pasted = example === null ? [] : [(text.slice(0, example.from) + example.insert + text.slice(example.to)).slice(HEAD.length)];
+  const pasted =
+    example === null
+      ? []
+      : [(text.slice(0, example.from) + example.insert + text.slice(example.to)).slice(HEAD.length)];
+
   const verbs = choices.flatMap((choice) => /^Or: (.*)/.exec(choice)?.[1] ?? []);
   const conditions = choices.flatMap((choice) => /^(.*) {2}# /.exec(choice)?.[1] ?? []);
 
@@ -102,7 +110,22 @@ test.for(GUESSES)('%j leads to %j', ([guess, meant]) => {
 test("every line that's suggested for a word of the verbs' definitions is valid, whatever its value", () => {
   const definitions = VERB_NAMES.flatMap((verb) => [verb, ...listVerbKeys(verb), VERBS_BY_NAME[verb].description]);
   const words = [...new Set(definitions.join(' ').match(/[a-z]{4,}/gi))];
-  const values = ['s2', 'bob', 'leader', '2s', '10%', 'true', '3', 'COMMIT', 's1 > s2', '[s1, s2]', '{ server: s3 }', 'nobody', '/k', ''];
+  const values = [
+    's2',
+    'bob',
+    'leader',
+    '2s',
+    '10%',
+    'true',
+    '3',
+    'COMMIT',
+    's1 > s2',
+    '[s1, s2]',
+    '{ server: s3 }',
+    'nobody',
+    '/k',
+    '',
+  ];
 
   const guesses = words.map((word, i) => `${word}-somehow: ${values[i % values.length]}`);
   const suggestions = new Set(everyNth(guesses, 5).flatMap(listSuggestions));
@@ -133,7 +156,8 @@ test('a measurement is suggested only where it works', () => {
 });
 
 test('serving can be counted like any other state', async () => {
-  const run = (check: string) => zablab(['run', '-'], { stdin: `script: [until: all serving, kill: follower, check: [${check}]]` });
+  const run = (check: string) =>
+    zablab(['run', '-'], { stdin: `script: [until: all serving, kill: follower, check: [${check}]]` });
 
   expect((await run('2 of all serving, exactly 2 of all are serving, not 3 of all serving')).code).toBe(0);
   expect(await run('3 of all serving')).toMatchObject({ code: 1, out: expect.stringContaining('3 of all serving') });

@@ -3,18 +3,21 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { stringify } from 'yaml';
-import { parseScenario } from '../../src/scenario/parse-scenario.ts';
-import { readHeaderField, scenarioKind } from '../../src/scenario/header.ts';
-import { SHIPPED } from '../support/shipped-scenarios.ts';
-import { withSeed } from '../../src/scenario/edit-entry.ts';
-import { readYaml } from '../../src/scenario/yaml-text.ts';
 import { withSeeds } from '../../src/experiment/edit.ts';
 import { replaceClicksSection } from '../../src/scenario/click.ts';
+import { withSeed } from '../../src/scenario/edit-entry.ts';
+import { readHeaderField, scenarioKind } from '../../src/scenario/header.ts';
+import { parseScenario } from '../../src/scenario/parse-scenario.ts';
+import { readYaml } from '../../src/scenario/yaml-text.ts';
+import { SHIPPED } from '../support/shipped-scenarios.ts';
 
 test('headText reads the same name and description as the parser for every shipped scenario', () => {
   for (const [file, text] of SHIPPED) {
     const { name, about = '' } = parseScenario(text, file).document;
-    expect([readHeaderField(text, 'name'), readHeaderField(text, 'about')], file).toEqual([name, about.trim().replaceAll(/\s+/g, ' ')]);
+    expect([readHeaderField(text, 'name'), readHeaderField(text, 'about')], file).toEqual([
+      name,
+      about.trim().replaceAll(/\s+/g, ' '),
+    ]);
   }
 });
 
@@ -27,8 +30,9 @@ test('any seed written by withSeed parses back unchanged', () => {
   const isGiven = fc.property(fc.string({ minLength: 1, maxLength: 6, unit: 'grapheme' }), (drawn) => {
     const seed = drawn.trim();
     fc.pre(seed !== '');
-    for (const text of ['name: x\n', 'name: x\nseed: 7\n', 'clients: [alice]\nname: "x: y"'])
+    for (const text of ['name: x\n', 'name: x\nseed: 7\n', 'clients: [alice]\nname: "x: y"']) {
       expect(parseScenario(withSeed(text, seed), 'x').document.seed, text).toBe(seed);
+    }
   });
   fc.assert(isGiven, { numRuns: 200, examples: [['-'], ['.'], ['- a'], ['"'], ['#']] });
 });

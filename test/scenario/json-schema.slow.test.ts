@@ -1,13 +1,13 @@
 // The published JSON Schema makes a third-party validator accept and reject the right scenarios.
 
 import { Validator } from '@cfworker/json-schema';
-import { parse } from 'yaml';
 import { expect, test } from 'vitest';
-import { buildScenarioJsonSchema } from '../../src/scenario/json-schema.ts';
+import { parse } from 'yaml';
 import { VERB_NAMES } from '../../src/actions/catalog.ts';
+import { buildScenarioJsonSchema } from '../../src/scenario/json-schema.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
-import { SHIPPED } from '../support/shipped-scenarios.ts';
 import { everyNth } from '../support/sample.ts';
+import { SHIPPED } from '../support/shipped-scenarios.ts';
 
 const validator = new Validator(JSON.parse(JSON.stringify(buildScenarioJsonSchema())), '7', false);
 

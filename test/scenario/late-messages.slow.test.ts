@@ -10,12 +10,12 @@ import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { runToEnd } from '../../src/simulation/result.ts';
 import { openRun } from '../../src/simulation/run-scenario.ts';
 import type { Txn } from '../../src/zookeeper/zab/txn.ts';
-import { openSession } from '../../web/worker/perform-action.ts';
-import { allCauses } from '../../web/worker/causes.ts';
-import { activeBranch } from '../../web/worker/session.ts';
 import { upcomingFaultText } from '../../web/text/story.ts';
-import { playTo } from '../web/menu-faults.ts';
+import { allCauses } from '../../web/worker/causes.ts';
+import { openSession } from '../../web/worker/perform-action.ts';
+import { activeBranch } from '../../web/worker/session.ts';
 import { zablab } from '../support/command-line.ts';
+import { playTo } from '../web/menu-faults.ts';
 
 const CLIENTS = 'clients: [{ name: alice, servers: s3 }, { name: bob, servers: s1 }]';
 const SERVING = 'until: all serving';
@@ -30,12 +30,15 @@ const told = async (lines: readonly string[]): Promise<string> =>
 function play(lines: readonly string[], head = '', seed = 1) {
   const caught: CaughtNote[] = [];
   const proposed: Txn[] = [];
-  const result = runToEnd(openRun(parseScenario(textOf(lines, head), 't.yaml'), { seed: String(seed) }), ({ world }) => {
-    for (const note of notesOf(world.record)) {
-      if (note.type === 'packet-caught') caught.push(note);
-      if (note.type === 'broadcast') proposed.push(note.txn);
-    }
-  });
+  const result = runToEnd(
+    openRun(parseScenario(textOf(lines, head), 't.yaml'), { seed: String(seed) }),
+    ({ world }) => {
+      for (const note of notesOf(world.record)) {
+        if (note.type === 'packet-caught') caught.push(note);
+        if (note.type === 'broadcast') proposed.push(note.txn);
+      }
+    },
+  );
   return { ...result, caught, proposed, texts: result.warnings.map(({ text }) => text) };
 }
 
@@ -76,9 +79,15 @@ test('"write" catches what the zxid of that write would, and the note has its tr
 
 test.for([
   ['a sequential znode', ['hold: { type: COMMIT, to: s1, write: /n-* }', 'alice: create -s /n-'], 'create'],
-  ['the end of a session', ['bob: create -e /x', 'wait: 1s', 'hold: { type: COMMIT, to: s2, write: /x }', 'expire: bob'], 'closeSession'],
+  [
+    'the end of a session',
+    ['bob: create -e /x', 'wait: 1s', 'hold: { type: COMMIT, to: s2, write: /x }', 'expire: bob'],
+    'closeSession',
+  ],
 ] as const)('"write" matches %s', ([, lines, type]) => {
-  expect(play([...READY, ...lines]).caught.map((note) => cargoOf(note).txn?.body.type)).toEqual([expect.stringContaining(type)]);
+  expect(play([...READY, ...lines]).caught.map((note) => cargoOf(note).txn?.body.type)).toEqual([
+    expect.stringContaining(type),
+  ]);
 });
 
 test('"write" still finds a packet in flight when only a log has its transaction', () => {
@@ -101,13 +110,24 @@ test.for([
   ['type: COMMIT, to: observer', 'Write "type: INFORM"', 'type: INFORM, to: observer'],
   ['type: PING, from: bob', 'write "type: OP, op: ping"', 'type: OP, op: ping, from: bob'],
   ['type: ACK, port: client', 'Remove "port"', 'type: ACK'],
-  ['type: SYNC, from: s1, to: leader', 'only ACK (an acknowledgment from a follower) and PING', 'type: ACK, from: s1, to: leader'],
-  ['type: COMMIT, to: s1, write: /y', 'was about "create /x". To catch it, change or remove "write"', 'type: COMMIT, to: s1'],
+  [
+    'type: SYNC, from: s1, to: leader',
+    'only ACK (an acknowledgment from a follower) and PING',
+    'type: ACK, from: s1, to: leader',
+  ],
+  [
+    'type: COMMIT, to: s1, write: /y',
+    'was about "create /x". To catch it, change or remove "write"',
+    'type: COMMIT, to: s1',
+  ],
   ['type: ACK, from: leader, to: s1', 'Swap "from" and "to"', 'type: ACK, from: s1, to: leader'],
   ['type: TRUNC, to: all', 'because nothing matched it', 'type: COMMIT, to: all'],
 ] as const)('a fault that never fires says why, and what works: %s', ([wrong, advice, right]) => {
   const textsWith = (selector: string): string[] =>
-    play([...READY, `delay: { ${selector}, by: 1ms }`, 'alice: create /x', 'wait: 2s'], 'ensemble: { servers: 3, observers: 1 }').texts;
+    play(
+      [...READY, `delay: { ${selector}, by: 1ms }`, 'alice: create /x', 'wait: 2s'],
+      'ensemble: { servers: 3, observers: 1 }',
+    ).texts;
 
   expect(textsWith(wrong)).toEqual([expect.stringContaining(advice)]);
   expect(textsWith(right)).toEqual([]);
@@ -131,7 +151,13 @@ test.for<[string, string[], string, number]>([
   ['held up a new session', [SERVING, 'hold: { type: COMMIT, to: s1, write: /x }', ...STALE_READ], '', 1],
   [
     'used up by an earlier write',
-    [...READY, 'disk: { server: s1, slow: 20 }', 'alice: create /x', 'hold: { type: ACK, from: s1, write: /x }', 'alice: set /x 1'],
+    [
+      ...READY,
+      'disk: { server: s1, slow: 20 }',
+      'alice: create /x',
+      'hold: { type: ACK, from: s1, write: /x }',
+      'alice: set /x 1',
+    ],
     '',
     1,
   ],
@@ -154,7 +180,12 @@ test.for<[string, string[], string, string | null]>([
   ['an optional fault', ['hold: { type: COMMIT, to: s2, optional: true }', 'start: bob'], LATE_BOB, null],
   [
     "a session that doesn't need the blocked connection",
-    ['hold: { type: COMMIT, to: s2, write: /x }', 'alice: create /x', 'link: { from: s1, to: s3, latency: 200ms }', 'start: bob'],
+    [
+      'hold: { type: COMMIT, to: s2, write: /x }',
+      'alice: create /x',
+      'link: { from: s1, to: s3, latency: 200ms }',
+      'start: bob',
+    ],
     LATE_BOB,
     null,
   ],
@@ -187,7 +218,10 @@ test('the terminal and Story tell the caught packet, and Why? blames it', async 
 
   expect(story).toContain(sentence);
   expect(why).toContain(`s1 had lost its leader in a timeout, because the network had held ${packet}`);
-  expect(activeBranch(session).eventLog.live.steps.map(({ facts }) => facts)).toContainEqual({ kind: 'event', sentence });
+  expect(activeBranch(session).eventLog.live.steps.map(({ facts }) => facts)).toContainEqual({
+    kind: 'event',
+    sentence,
+  });
 });
 
 test.for([
@@ -204,23 +238,33 @@ test.for<[string, string[], string, string]>([
   ['type: EVENT, to: bob', ['alice: set / 1'], 'bob: get /', 'EVENT (NodeDataChanged /) from s1 to bob'],
   ['type: COMMIT, to: followers', [], 'bob: create /x', 'COMMIT 1.3 (create /x) from s3 to s1'],
   ['type: ACK, from: followers', [], 'alice: create /x', 'ACK 1.3 (create /x)'],
-])('a request that waits behind a hold on %s blames it, and the advice works', async ([selector, between, request, packet]) => {
-  const before = [...READY, 'bob: get -w /', `hold: { ${selector} }`, ...between];
-  const blame = `because the network had held ${packet}`;
-  const [, why = ''] = (await told([...before, `{ ${request}, expect: ok }`])).split('Why?');
+])(
+  'a request that waits behind a hold on %s blames it, and the advice works',
+  async ([selector, between, request, packet]) => {
+    const before = [...READY, 'bob: get -w /', `hold: { ${selector} }`, ...between];
+    const blame = `because the network had held ${packet}`;
+    const [, why = ''] = (await told([...before, `{ ${request}, expect: ok }`])).split('Why?');
 
-  expect(why).toContain(blame);
-  expect(why).toContain('add "async: true"');
-  expect(why).not.toContain('will hold');
-  expect(play([...before, request]).texts).toEqual([expect.stringContaining(blame)]);
-  expect(play([...before, `{ ${request}, expect: ok, async: true }`, 'wait: 1s', `release: { ${selector} }`]).ok).toBe(true);
-});
+    expect(why).toContain(blame);
+    expect(why).toContain('add "async: true"');
+    expect(why).not.toContain('will hold');
+    expect(play([...before, request]).texts).toEqual([expect.stringContaining(blame)]);
+    expect(
+      play([...before, `{ ${request}, expect: ok, async: true }`, 'wait: 1s', `release: { ${selector} }`]).ok,
+    ).toBe(true);
+  },
+);
 
 test.for([
-  ['was released', ['hold: { type: REPLY, to: bob }', '{ bob: get /, async: true }', 'wait: 1s', 'release: { to: bob }', 'pause: s1']],
+  [
+    'was released',
+    ['hold: { type: REPLY, to: bob }', '{ bob: get /, async: true }', 'wait: 1s', 'release: { to: bob }', 'pause: s1'],
+  ],
   ["is another follower's", ['hold: { type: COMMIT, to: s2 }', 'link: { from: s3, to: s1, latency: 9s }']],
 ] as const)("a client's timeout isn't blamed on a packet that %s", ([, lines]) => {
-  expect(play([...READY, ...lines, 'bob: create /x']).texts).toContainEqual(expect.stringContaining('with CONNECTIONLOSS. If'));
+  expect(play([...READY, ...lines, 'bob: create /x']).texts).toContainEqual(
+    expect.stringContaining('with CONNECTIONLOSS. If'),
+  );
 });
 
 test('Why? says what to write in a release that can never match', async () => {
@@ -229,8 +273,16 @@ test('Why? says what to write in a release that can never match', async () => {
 });
 
 test('many catches share a line, but Why? names the one that mattered', async () => {
-  const writes = ['{ repeat: 8, do: { alice: create /n$it } }', 'wait: 500ms', 'alice: create /x 1', '{ bob: get /x, expect: ok }'];
-  const [story = '', why] = (await told([...READY, '{ delay: { type: COMMIT, to: s1, by: 100ms }, for: 1s }', ...writes])).split('Why?');
+  const writes = [
+    '{ repeat: 8, do: { alice: create /n$it } }',
+    'wait: 500ms',
+    'alice: create /x 1',
+    '{ bob: get /x, expect: ok }',
+  ];
+
+  const [story = '', why] = (
+    await told([...READY, '{ delay: { type: COMMIT, to: s1, by: 100ms }, for: 1s }', ...writes])
+  ).split('Why?');
 
   expect(story.split('the network delays')).toHaveLength(2);
   expect(story).toContain('it catches 8 more packets');
@@ -243,7 +295,13 @@ test.for([
   ['type: PROPOSAL, times: 2', false],
 ] as const)('Why? says if a fault reached only one follower: %s', async ([selector, isPartial]) => {
   const [, why = ''] = (
-    await told([...READY, `hold: { ${selector} }`, '{ alice: create /x, async: true }', 'wait: 1s', 'check: /x = 2 on s3'])
+    await told([
+      ...READY,
+      `hold: { ${selector} }`,
+      '{ alice: create /x, async: true }',
+      'wait: 1s',
+      'check: /x = 2 on s3',
+    ])
   ).split('Why?');
 
   expect(why).toContain('the network holds PROPOSAL 1.3 (create /x)');
@@ -251,7 +309,10 @@ test.for([
 });
 
 test('Story announces a fault for each follower', () => {
-  const session = openSession({ text: textOf([...READY, 'delay: { type: ACK, from: followers, by: 3s }']), file: 't.yaml' });
+  const session = openSession({
+    text: textOf([...READY, 'delay: { type: ACK, from: followers, by: 3s }']),
+    file: 't.yaml',
+  });
   playTo(session, 2e6);
   const [facts] = activeBranch(session)
     .eventLog.live.steps.flatMap((step) => (step.facts.kind === 'fault' ? step.facts : []))
@@ -261,7 +322,11 @@ test('Story announces a fault for each follower', () => {
 });
 
 test('a fault on packets in flight tells them too', () => {
-  const lines = ['{ alice: create /x, async: true }', 'until: PROPOSAL from s3 to s1 in flight', 'hold: { to: s1, inFlight: true }'];
+  const lines = [
+    '{ alice: create /x, async: true }',
+    'until: PROPOSAL from s3 to s1 in flight',
+    'hold: { to: s1, inFlight: true }',
+  ];
   expect(play([...READY, ...lines]).caught).toMatchObject([{ packet: 'PROPOSAL', rule: null }]);
 });
 
@@ -269,12 +334,20 @@ test.for([
   ['left-role', ['wait: 11s']],
   ['client-returned', ['bob: get /x']],
 ] as const)("the workbench's Why? for a %s names the held packet", ([type, lines]) => {
-  const session = openSession({ text: textOf([...READY, 'hold: { type: COMMIT, to: s1 }', 'alice: create /x', ...lines]), file: 't.yaml' });
+  const session = openSession({
+    text: textOf([...READY, 'hold: { type: COMMIT, to: s1 }', 'alice: create /x', ...lines]),
+    file: 't.yaml',
+  });
+
   playTo(session, 12e6);
-  const entries = activeBranch(session).eventLog.entries.filter(({ notes }) => notes.some((note) => note.type === type));
+  const entries = activeBranch(session).eventLog.entries.filter(({ notes }) =>
+    notes.some((note) => note.type === type),
+  );
   const { event } = entries.at(type === 'left-role' ? 0 : -1)!;
 
-  expect(allCauses(session, event).map(({ text }) => text)).toContainEqual(expect.stringContaining('the network holds COMMIT 1.3'));
+  expect(allCauses(session, event).map(({ text }) => text)).toContainEqual(
+    expect.stringContaining('the network holds COMMIT 1.3'),
+  );
 });
 
 test("Why? says how to catch all of a server's votes, and that works", async () => {
@@ -287,6 +360,12 @@ test("Why? says how to catch all of a server's votes, and that works", async () 
 
 test('a fault that never fired names a later line that changed nothing', async () => {
   const move = 'move: { client: alice, to: s2 }';
-  const story = await told([...READY, move, 'until: alice is connected to s2', 'delay: { type: REVALIDATE, by: 3s }', move]);
+  const story = await told([
+    ...READY,
+    move,
+    'until: alice is connected to s2',
+    'delay: { type: REVALIDATE, by: 3s }',
+    move,
+  ]);
   expect(story.replaceAll(/\s+/g, ' ')).toContain(`Meanwhile, "${move}" changed nothing`);
 });

@@ -1,4 +1,5 @@
-// Local sessions, which only their own server knows: their permitted operations, and what upgrades them to global sessions.
+// Local sessions, which only their own server knows: their permitted operations, and what upgrades them to global
+// sessions.
 
 import { expect, test } from 'vitest';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
@@ -12,7 +13,10 @@ interface Options {
 }
 
 /** Runs a script with alice's session on the server `home`. With seed 1, s3 leads. */
-function run(script: readonly string[], { home, upgrades = false, expect: ends = ['same tree on all'] }: Options): RunResult {
+function run(
+  script: readonly string[],
+  { home, upgrades = false, expect: ends = ['same tree on all'] }: Options,
+): RunResult {
   const listed = (lines: readonly string[]): string => lines.map((line) => `  - ${line}\n`).join('');
   const text = [
     'name: local sessions',

@@ -2,18 +2,21 @@
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { listLessonAnswers } from '../../src/scenario/lesson/beats.ts';
 import { parseCondition } from '../../src/scenario/condition.ts';
+import { listLessonAnswers } from '../../src/scenario/lesson/beats.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
-import { openRun } from '../../src/simulation/run-scenario.ts';
 import { outlineOfRun } from '../../src/simulation/outline.ts';
+import { openRun } from '../../src/simulation/run-scenario.ts';
 import { blocksOf } from '../manual/blocks.ts';
 import { listFormsWithoutExample } from '../support/condition-samples.ts';
 
 const codeOf = (page: string): string[] => blocksOf(`docs/${page}.md`).map(({ code }) => code);
 const format = readFileSync('docs/scenario-format.md', 'utf8');
-const firstCodeUnder = (heading: string): string => /```\w*\n([^]*?)```/.exec(format.split(`\n## ${heading}\n`)[1] ?? '')?.[1] ?? '';
-const [conditions = '', expectations = '', clicks = ''] = ['Conditions', 'Expectations', 'Timed actions'].map(firstCodeUnder);
+const firstCodeUnder = (heading: string): string =>
+  /```\w*\n([^]*?)```/.exec(format.split(`\n## ${heading}\n`)[1] ?? '')?.[1] ?? '';
+const [conditions = '', expectations = '', clicks = ''] = ['Conditions', 'Expectations', 'Timed actions'].map(
+  firstCodeUnder,
+);
 const [lesson = ''] = codeOf('lessons');
 const guide = codeOf('reference/course').find((code) => code.includes('watch:'));
 

@@ -1,8 +1,8 @@
 // Changes of membership: the requests of a reconfiguration, the reasons for a refusal, and the next leader.
 
 import { describe, expect, test } from 'vitest';
-import { peek } from '../../src/base/parts.ts';
 import { notesOf } from '../../src/actions/note.ts';
+import { peek } from '../../src/base/parts.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { runToEnd, type RunResult } from '../../src/simulation/result.ts';
 import { openRun } from '../../src/simulation/run-scenario.ts';
@@ -53,8 +53,12 @@ describe('reconfig is rejected', () => {
   });
 
   test('without write permission on the config znode [RCFG-30] or without reconfigEnabled [RCFG-04]', () => {
-    expect(faultsOf(run([gives(`alice: reconfig -remove 1`, 'NOAUTH')], { settings: 'reconfigEnabled: true' }))).toEqual([]);
-    expect(faultsOf(run([gives(`alice: reconfig -remove 1`, 'RECONFIGDISABLED')], { settings: 'skipACL: true' }))).toEqual([]);
+    expect(
+      faultsOf(run([gives(`alice: reconfig -remove 1`, 'NOAUTH')], { settings: 'reconfigEnabled: true' })),
+    ).toEqual([]);
+    expect(
+      faultsOf(run([gives(`alice: reconfig -remove 1`, 'RECONFIGDISABLED')], { settings: 'skipACL: true' })),
+    ).toEqual([]);
   });
 
   test('while another reconfig is in progress [RCFG-16]', () => {
@@ -71,9 +75,14 @@ describe('reconfig is rejected', () => {
 
 test('a new server follows without a vote [RCFG-13]; removing an unknown ID changes only the version [RCFG-36] and triggers a watch [RCFG-29] [WATCH-05]', () => {
   const script = ['add: s4', 'until: s4 serving', 'alice: config -w', gives('alice: reconfig -remove 9', 'ok')];
-  const old = (server: string): string => `trace: { note: config-activated, at: ${server}, members: "s1, s2, s3" }\n    times: 2`;
+  const old = (server: string): string =>
+    `trace: { note: config-activated, at: ${server}, members: "s1, s2, s3" }\n    times: 2`;
   expect(
-    faultsOf(run(script, { expect: [old('s1'), old('s4'), 's4 is FOLLOWING', 'trace: { note: client-event, path: /zookeeper/config }'] })),
+    faultsOf(
+      run(script, {
+        expect: [old('s1'), old('s4'), 's4 is FOLLOWING', 'trace: { note: client-event, path: /zookeeper/config }'],
+      }),
+    ),
   ).toEqual([]);
 });
 
@@ -113,9 +122,15 @@ describe.for(['1', '2', '3'])('seed %s', (seed) => {
   test('a leader steps down when its quorum address changes, but not when only its client port does [RCFG-18]', () => {
     const settled = ['until: s3 is LEADING', 'alice: create /a 1'];
     expect(
-      faultsOf(run([...settled, 'alice: reconfig -add server.3=s3:2999:3888;2181', 'until: s3 is FOLLOWING\n    within: 10s'])),
+      faultsOf(
+        run([...settled, 'alice: reconfig -add server.3=s3:2999:3888;2181', 'until: s3 is FOLLOWING\n    within: 10s']),
+      ),
     ).toEqual([]);
-    expect(faultsOf(run([...settled, 'alice: reconfig -add server.3=s3:2888:3888;2199', 'wait: 5s', 'check: s3 is LEADING']))).toEqual([]);
+    expect(
+      faultsOf(
+        run([...settled, 'alice: reconfig -add server.3=s3:2888:3888;2199', 'wait: 5s', 'check: s3 is LEADING']),
+      ),
+    ).toEqual([]);
   });
 
   test('the next leader completes a reconfig that the previous leader started [RCFG-25]', () => {
@@ -134,7 +149,12 @@ describe.for(['1', '2', '3'])('seed %s', (seed) => {
   });
 
   test('a non-voting server reconnects to the others regardless of its ID [CNX-02] [RCFG-23]', () => {
-    const script = [gives('alice: reconfig -remove 1', 'ok'), 'kill: s1', 'start: s1', 'until: s1 serving\n    within: 20s'];
+    const script = [
+      gives('alice: reconfig -remove 1', 'ok'),
+      'kill: s1',
+      'start: s1',
+      'until: s1 serving\n    within: 20s',
+    ];
     expect(faultsOf(run(script, { seed }))).toEqual([]);
   });
 
@@ -199,6 +219,7 @@ script:
   - until: s2, s3 serving
     within: 60s
 `;
+
   const opened = openRun(parseScenario(text, 'x.yaml'));
   const { ensemble } = opened;
   const joined = (): string[] =>
@@ -208,9 +229,12 @@ script:
           .workers.map(({ sid }) => sid)
           .join()}`,
     );
+
   const simulation = openSimulation(opened);
   advanceSimulation(simulation, { stops: ({ world }) => notesOf(world.record).some(({ type }) => type === 'said') });
   expect(joined()).toEqual(['s1: ', 's2: ', 's3: ']);
   advanceSimulation(simulation);
-  expect(joined().slice(1)).toEqual(expect.arrayContaining([expect.stringContaining('3'), expect.stringContaining('2')]));
+  expect(joined().slice(1)).toEqual(
+    expect.arrayContaining([expect.stringContaining('3'), expect.stringContaining('2')]),
+  );
 });

@@ -6,13 +6,18 @@ import { runText } from '../support/run-text.ts';
 
 const CREATE = '{ alice: create -s -e /job-, as: mine }';
 const run = (...lines: string[]) => runText('clients: [alice]', ['until: all serving', ...lines]);
-const failures = (...lines: string[]) => run(...lines).result.expectations.flatMap(({ ok, found }) => (ok ? [] : found));
+const failures = (...lines: string[]) =>
+  run(...lines).result.expectations.flatMap(({ ok, found }) => (ok ? [] : found));
 
 test("a fault's path can be a name", () => {
   const fault = 'lose-reply: { client: alice, path: $mine }';
 
-  expect(failures(CREATE, fault, '{ alice: set / x, expect: ok }', '{ alice: set $mine x, expect: CONNECTIONLOSS }')).toEqual([]);
-  expect(failures('{ alice: create /no/parent, as: mine }', fault)).toEqual([expect.stringContaining('$mine has no path')]);
+  expect(
+    failures(CREATE, fault, '{ alice: set / x, expect: ok }', '{ alice: set $mine x, expect: CONNECTIONLOSS }'),
+  ).toEqual([]);
+  expect(failures('{ alice: create /no/parent, as: mine }', fault)).toEqual([
+    expect.stringContaining('$mine has no path'),
+  ]);
   expect(() => run(fault)).toThrow('no earlier create has "as: mine"');
 });
 
@@ -29,7 +34,10 @@ test('clicks use the names of the script and of earlier clicks, in a link and in
   const entries = readClicks(lines.map((line, i) => ({ at: (i + 2) * 1_000_000, after: 0, line: `{ ${line} }` })));
   const clicks = lines.map((line, i) => `{ ${line}, at: ${i + 2}s }`).join();
 
-  for (const { result } of [runText('clients: [alice]', script, { entries }), runText(`clients: [alice]\nclicks: [${clicks}]`, script)]) {
+  for (const { result } of [
+    runText('clients: [alice]', script, { entries }),
+    runText(`clients: [alice]\nclicks: [${clicks}]`, script),
+  ]) {
     expect(result.expectations.filter(({ ok }) => !ok)).toEqual([]);
   }
 });
@@ -50,11 +58,18 @@ test('the suggested pattern finds the owner', () => {
 });
 
 test('a misspelled path that makes a condition pass gets a warning', () => {
-  const warnings = (...lines: string[]) => run('alice: create /config', ...lines).result.warnings.map(({ text }) => text);
+  const warnings = (...lines: string[]) =>
+    run('alice: create /config', ...lines).result.warnings.map(({ text }) => text);
 
-  for (const condition of ['alice received no events for /confg', 'not alice received NodeDeleted /confg', '/confg missing on all']) {
+  for (const condition of [
+    'alice received no events for /confg',
+    'not alice received NodeDeleted /confg',
+    '/confg missing on all',
+  ]) {
     expect(warnings(`check: ${condition}`)).toEqual([expect.stringContaining('Did you mean /config?')]);
   }
-  expect(warnings('check: [alice received no events for /config, /config2 missing on all, /config/a missing on all]')).toEqual([]);
+  expect(
+    warnings('check: [alice received no events for /config, /config2 missing on all, /config/a missing on all]'),
+  ).toEqual([]);
   expect(warnings('alice: stat -w /confg', 'check: alice received no events for /confg')).toEqual([]);
 });

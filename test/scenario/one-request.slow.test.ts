@@ -14,7 +14,10 @@ const textOf = (lines: readonly string[], head = ''): string =>
 /** Returns the expectations that failed, and the violated invariants. */
 function failuresOf(text: string, options: RunOptions = {}): unknown[] {
   const { expectations, properties } = runToEnd(openRun(parseScenario(text, 'x'), options));
-  return [...expectations.filter(({ ok }) => !ok), ...properties.flatMap(({ id, status }) => (status === 'violated' ? [id] : []))];
+  return [
+    ...expectations.filter(({ ok }) => !ok),
+    ...properties.flatMap(({ id, status }) => (status === 'violated' ? [id] : [])),
+  ];
 }
 
 const SEEDS = ['1', '2', '3', '4'];
@@ -27,9 +30,11 @@ test.for(SEEDS)('a lost reply leaves its znode, and a lost request leaves none (
     `{ alice: create /${verb}, expect: CONNECTIONLOSS }`,
     'until: alice is connected',
   ]);
-  expect(failuresOf(textOf([...lines, 'wait: 1s', 'check: [/lose-reply exists on all, /lose-request missing on all]']), { seed })).toEqual(
-    [],
-  );
+  expect(
+    failuresOf(textOf([...lines, 'wait: 1s', 'check: [/lose-reply exists on all, /lose-request missing on all]']), {
+      seed,
+    }),
+  ).toEqual([]);
 });
 
 test('a path pattern matches like a regular expression', () => {
@@ -54,9 +59,9 @@ test("`received` remembers watch events across a client's restarts", () => {
     'start: alice',
   ];
   expect(failuresOf(`${textOf(lines)}expect: [alice received NodeDataChanged /a]`)).toEqual([]);
-  expect(failuresOf(`${textOf(lines)}expect: [bob received NodeDataChanged /a, alice received NodeDataChanged /a 2 times]`)).toHaveLength(
-    2,
-  );
+  expect(
+    failuresOf(`${textOf(lines)}expect: [bob received NodeDataChanged /a, alice received NodeDataChanged /a 2 times]`),
+  ).toHaveLength(2);
 });
 
 const OVERFLOW = [
@@ -122,5 +127,9 @@ test.for([
 });
 
 test.for(['lose-reply', 'lose-request', 'set-counter'])('a client may be named %s', (name) => {
-  expect(failuresOf(`name: x\nclients: [${name}]\nscript: [until: ${name} is connected, { ${name}: create /a, expect: ok }]`)).toEqual([]);
+  expect(
+    failuresOf(
+      `name: x\nclients: [${name}]\nscript: [until: ${name} is connected, { ${name}: create /a, expect: ok }]`,
+    ),
+  ).toEqual([]);
 });

@@ -1,4 +1,5 @@
-// With realistic timing, TCP repairs losses as Linux does. With either timing, a transmission is lost at the rate in force when it's sent.
+// With realistic timing, TCP repairs losses as Linux does. With either timing, a transmission is lost at the rate in
+// force when it's sent.
 
 import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
@@ -24,8 +25,11 @@ const READY = ['until: all serving', 'a: create /k', 'b: get /k', 'c: get /k'];
 function latenciesMs(timing: string, rate: number, loss: string, seconds: number): number[] {
   const workload = `workload: { clients: [a, b, c], as: app, do: set /k x, rate: ${rate}/s, for: ${seconds}s }`;
   const script = [...READY, `network: { loss: ${loss} }`, workload, `wait: ${seconds + 3}s`];
-  const runs = ['1', '2', '3'].map((seed) => runText(`timing: ${timing}\n${SETUP}`, script, { seed, traced: false }).result.measurements);
-  const valuesOf = (wanted: string) => runs.map((measurements) => measurements.find(({ name }) => name === wanted)!.value! / 1000);
+  const runs = ['1', '2', '3'].map(
+    (seed) => runText(`timing: ${timing}\n${SETUP}`, script, { seed, traced: false }).result.measurements,
+  );
+  const valuesOf = (wanted: string) =>
+    runs.map((measurements) => measurements.find(({ name }) => name === wanted)!.value! / 1000);
   return ['app p50', 'app p99'].map((name) => valuesOf(name).sort((a, b) => a - b)[1]!);
 }
 
@@ -54,13 +58,21 @@ test('simple timing still makes every lost packet hold up the rest', () => {
 });
 
 test("the narration's count of a packet's losses is the count that it arrives with", () => {
-  const script = [...READY, 'network: { loss: 10% }', 'workload: { clients: a, do: set /k x, rate: 50/s, for: 4s }', 'wait: 8s'];
+  const script = [
+    ...READY,
+    'network: { loss: 10% }',
+    'workload: { clients: a, do: set /k x, rate: 50/s, for: 4s }',
+    'wait: 8s',
+  ];
+
   const { notes } = runText(`timing: realistic\n${SETUP}`, script);
   const isProposal = (note: { packet: string; receiver: number }) => note.packet === 'PROPOSAL' && note.receiver === 0;
   const announced = notes.flatMap((note) =>
     note.type === 'packet-dropped' && isProposal(note) ? [[note.zxid, note.retriesAt.length]] : [],
   );
-  const arrived = notes.flatMap((note) => (note.type === 'packet-retransmitted' && isProposal(note) ? [[note.zxid, note.drops]] : []));
+  const arrived = notes.flatMap((note) =>
+    note.type === 'packet-retransmitted' && isProposal(note) ? [[note.zxid, note.drops]] : [],
+  );
   expect(announced.length).toBeGreaterThan(5);
   expect(arrived).toEqual(announced);
 });
@@ -69,7 +81,12 @@ test.each([
   ['alone', 200, []],
   ['before another write', 20, ['wait: 20ms', '{ a: set /k later, async: true }']],
 ])('a request that is lost %s is repeated after about %i ms', (_, expectedMs, more) => {
-  const lose = ['{ a: set /k x, async: true }', 'until: OP from a to s1 in flight', 'drop: { type: OP, inFlight: true, resend: true }'];
+  const lose = [
+    '{ a: set /k x, async: true }',
+    'until: OP from a to s1 in flight',
+    'drop: { type: OP, inFlight: true, resend: true }',
+  ];
+
   const { notes } = runText(`timing: realistic\n${SETUP}`, [...READY, ...lose, ...more, 'wait: 1s']);
   const late = notes.find((note) => note.type === 'packet-retransmitted');
   expect(late).toMatchObject({ drops: 1 });
@@ -107,7 +124,12 @@ test('loss together with other faults raises no false alarm', () => {
 
   const property = fc.property(faults, fc.constantFrom(1, 10, 30, 60), fc.nat(99), (drawn, loss, seed) => {
     const lines = drawn.flatMap(([line, lasts]) => [`{ ${line}, for: ${lasts} }`, 'wait: 2s']);
-    const traffic = ['workload: { clients: [a, b], do: set /k $n, rate: 5/s, for: 30s }', `network: { loss: ${loss}% }`, 'wait: 1s'];
+    const traffic = [
+      'workload: { clients: [a, b], do: set /k $n, rate: 5/s, for: 30s }',
+      `network: { loss: ${loss}% }`,
+      'wait: 1s',
+    ];
+
     const script = [...READY, ...traffic, ...lines, 'calm: all', 'wait: 400s', 'check: all serving'];
     const { result } = runText(`timing: realistic\n${SETUP}`, script, { seed: String(seed), traced: false });
     expect(result).toMatchObject({ ok: true, violation: null });
@@ -124,17 +146,37 @@ test.for([
   const setup = 'timing: realistic\nensemble: { servers: 1 }\nclients: [{ name: a, timeout: 40s }]';
   const writes = [1, 2, 3].map((n) => `{ a: create /k${n}, async: true }`);
   // A timeout doubles, so the one that's pending after a second of losses ends within another 1.2 s.
-  const script = ['until: a is connected', 'a: create /k', loss, ...writes, ...rest, 'wait: 1500ms', 'check: /k3 exists on all'];
-  for (let seed = 1; seed <= repeats(200, 10); seed++)
+  const script = [
+    'until: a is connected',
+    'a: create /k',
+    loss,
+    ...writes,
+    ...rest,
+    'wait: 1500ms',
+    'check: /k3 exists on all',
+  ];
+  for (let seed = 1; seed <= repeats(200, 10); seed++) {
     expect(runText(setup, script, { seed: String(seed), traced: false }).result.ok, `seed ${seed}`).toBe(true);
+  }
 });
 
-/** Returns how long after the last of these rates, each of which lasts for a second, three writes have reached the server. */
+/**
+ * Returns how long after the last of these rates, each of which lasts for a second, three writes have reached the
+ * server.
+ */
 function arrivalAfterBurstMs(timing: string, rates: readonly string[], seed: number): number {
   const setup = `timing: ${timing}\nensemble: { servers: 1 }\nclients: [{ name: a, timeout: 40s }]`;
   const [first, ...later] = rates.map((rate) => `link: { from: a, to: s1, loss: ${rate} }`);
   const writes = [1, 2, 3].map((n) => `{ a: create /k${n}, async: true }`);
-  const script = ['until: a is connected', 'a: create /k', first!, ...writes, ...later.flatMap((line) => ['wait: 1s', line]), 'wait: 20s'];
+  const script = [
+    'until: a is connected',
+    'a: create /k',
+    first!,
+    ...writes,
+    ...later.flatMap((line) => ['wait: 1s', line]),
+    'wait: 20s',
+  ];
+
   const { notes } = runText(setup, script, { seed: String(seed), traced: false });
 
   const changedAt = notes.findLast(({ type }) => type === 'acted')!.atUs;
@@ -145,7 +187,9 @@ function arrivalAfterBurstMs(timing: string, rates: readonly string[], seed: num
 const SEEDS = Array.from({ length: repeats(100, 12) }, (_, i) => i + 1);
 
 const TIMINGS = ['realistic', 'simple'];
-const BURSTS = TIMINGS.flatMap((timing) => ['90%', '99%', '99% 80%', '95% 90% 85%'].map((burst) => [timing, burst] as const));
+const BURSTS = TIMINGS.flatMap((timing) =>
+  ['90%', '99%', '99% 80%', '95% 90% 85%'].map((burst) => [timing, burst] as const),
+);
 
 test.for(sampleWhere(BURSTS, ([timing, burst]) => timing === 'realistic' || burst === '99% 80%'))(
   'with %s timing, after bursts of %s, writes wait longer only as the loss rises',
@@ -165,11 +209,15 @@ test.for(sampleWhere(BURSTS, ([timing, burst]) => timing === 'realistic' || burs
   },
 );
 
-test.for(TIMINGS)('with %s timing, a packet that waits for its retransmission meets a loss that has risen since', (timing) => {
-  const countLate = (rate: string): number =>
-    SEEDS.map((seed) => arrivalAfterBurstMs(timing, ['80%', rate], seed)).filter((ms) => ms > 1 && ms < Infinity).length;
-  expect(countLate('99%')).toBeLessThan(countLate('80.1%') / 3);
-});
+test.for(TIMINGS)(
+  'with %s timing, a packet that waits for its retransmission meets a loss that has risen since',
+  (timing) => {
+    const countLate = (rate: string): number =>
+      SEEDS.map((seed) => arrivalAfterBurstMs(timing, ['80%', rate], seed)).filter((ms) => ms > 1 && ms < Infinity)
+        .length;
+    expect(countLate('99%')).toBeLessThan(countLate('80.1%') / 3);
+  },
+);
 
 /** Returns how long it takes until the last thing that's on its way over a working connection has arrived. */
 function longestWaitMs(world: World): number {
@@ -195,7 +243,16 @@ test.for([
   'network: { loss: 70% }',
 ])('with simple timing, everything that a burst with "%s" has held up arrives 200 ms after its repair', (line) => {
   const writes = ['{ a: set /k 1, async: true }', '{ b: set /k 2, async: true }'];
-  const script = [...READY, 'network: { loss: 85% }', ...writes, 'wait: 1s', line, 'wait: 3s', 'calm: all', 'wait: 10ms'];
+  const script = [
+    ...READY,
+    'network: { loss: 85% }',
+    ...writes,
+    'wait: 1s',
+    line,
+    'wait: 3s',
+    'calm: all',
+    'wait: 10ms',
+  ];
 
   const waitsMs = sampleOf(SEEDS, 3).map((seed) => {
     let waitMs = NaN;
@@ -216,7 +273,10 @@ test('with simple timing, a repair leaves alone the delays of other faults', () 
   ];
   const timesOf = (...burst: string[]): unknown[] => {
     const { notes } = runText(SETUP, [...READY, ...faults, ...burst, 'wait: 4s']);
-    return [notes.find(({ type }) => type === 'left-role')!.atUs, notes.findLast(({ type }) => type === 'client-returned')!.atUs];
+    return [
+      notes.find(({ type }) => type === 'left-role')!.atUs,
+      notes.findLast(({ type }) => type === 'client-returned')!.atUs,
+    ];
   };
   expect(timesOf('network: { loss: 90% }', 'network: { loss: 0% }')).toEqual(timesOf());
 });
@@ -236,11 +296,14 @@ test('a recording from 0.9 replays as it ran, because of its version', async () 
   expect([await replay(text), await replay(text.replace('0.9.0', '0.10.0'))]).toEqual([0, 1]);
 });
 
-test.each(['packet-loss', 'many-watches', 'live-ensemble'])('the link to %s from 0.9 replays as it ran', async (name) => {
-  const fragment = kept(`${name}-0.9.0.fragment`);
-  const { link } = (await readFragment(fragment))!;
-  expect(JSON.parse((await zablab(['run', fragment, '--json'])).out).traceHash).toBe(link.hash);
-});
+test.each(['packet-loss', 'many-watches', 'live-ensemble'])(
+  'the link to %s from 0.9 replays as it ran',
+  async (name) => {
+    const fragment = kept(`${name}-0.9.0.fragment`);
+    const { link } = (await readFragment(fragment))!;
+    expect(JSON.parse((await zablab(['run', fragment, '--json'])).out).traceHash).toBe(link.hash);
+  },
+);
 
 test('an old run under loss says how to get the corrected result', async () => {
   expect((await zablab(['run', kept('packet-loss-0.9.0.fragment')])).out).toContain('Remove "traceVersion"');

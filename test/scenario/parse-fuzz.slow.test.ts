@@ -5,10 +5,32 @@ import { describe, expect, test } from 'vitest';
 import { InputError } from '../../src/scenario/input-error.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { openRun } from '../../src/simulation/run-scenario.ts';
-import { SHIPPED } from '../support/shipped-scenarios.ts';
 import { repeats } from '../support/sample.ts';
+import { SHIPPED } from '../support/shipped-scenarios.ts';
 
-const MARKS = ['&a ', '*a', '!!x ', '!t ', '<<: ', '? ', '- ', ': ', '# ', '{', '}', '[', ']', ',', '"', "'", '|\n', '>\n', '%', '@', '`'];
+const MARKS = [
+  '&a ',
+  '*a',
+  '!!x ',
+  '!t ',
+  '<<: ',
+  '? ',
+  '- ',
+  ': ',
+  '# ',
+  '{',
+  '}',
+  '[',
+  ']',
+  ',',
+  '"',
+  "'",
+  '|\n',
+  '>\n',
+  '%',
+  '@',
+  '`',
+];
 const CHARACTERS = ['\t', '\r', '\r\n', '\n', '\n\n', '\u0000', '\u0007', '\u2028', '\ufeff', '\ud800', '\u{1f600}'];
 const WORDS = [
   'null',
@@ -38,7 +60,11 @@ const edit = fc.record({
 });
 
 /** A change of whole lines: one is deleted or duplicated, or two are swapped. */
-const lineEdit = fc.record({ line: fc.nat(80), other: fc.nat(80), how: fc.constantFrom('delete', 'double', 'swap', 'indent') });
+const lineEdit = fc.record({
+  line: fc.nat(80),
+  other: fc.nat(80),
+  how: fc.constantFrom('delete', 'double', 'swap', 'indent'),
+});
 
 type LineEdit = typeof lineEdit extends fc.Arbitrary<infer T> ? T : never;
 
@@ -62,6 +88,7 @@ function check(text: string): 'run' | 'refused' {
     const { file, line, column } = error.place;
     // An error in an embedded program points into that program's file.
     if (file.endsWith('.ts') && text.includes(file)) return 'refused';
+
     const lines = text.split(/\r\n?|\n/);
     expect(line).toBeLessThanOrEqual(lines.length + 1);
     expect(column).toBeLessThanOrEqual((lines[line - 1]?.length ?? 0) + 2);
@@ -102,9 +129,15 @@ describe('a shipped scenario with', () => {
 test('arbitrary text either runs or is rejected cleanly', () => {
   fc.assert(
     fc.property(
-      fc.array(fc.oneof(fc.constantFrom(...SNIPPETS, 'name', 'script', 'expect', 'kill', ' ', 's1'), fc.string({ unit: 'binary' })), {
-        maxLength: 30,
-      }),
+      fc.array(
+        fc.oneof(
+          fc.constantFrom(...SNIPPETS, 'name', 'script', 'expect', 'kill', ' ', 's1'),
+          fc.string({ unit: 'binary' }),
+        ),
+        {
+          maxLength: 30,
+        },
+      ),
       (parts) => {
         check(parts.join(''));
       },
@@ -122,12 +155,17 @@ describe('a scenario parses the same', () => {
     ['with a byte order mark', `\ufeff${small}`],
     ['with the line ends of other systems', small.replaceAll('\n', '\r\n')],
     ['with tabs between a key and its value', small.replaceAll(': ', ':\t')],
-    ['as JSON', JSON.stringify({ name: 'x', clients: ['alice'], script: [{ alice: 'create /a "b c"', expect: '/a' }] })],
+    [
+      'as JSON',
+      JSON.stringify({ name: 'x', clients: ['alice'], script: [{ alice: 'create /a "b c"', expect: '/a' }] }),
+    ],
     ['with an anchor and an alias', small.replace('[alice]', '[&client alice]').replace('- alice: ', '- *client : ')],
   ])('%s', ([, text]) => {
     const again = parseScenario(text, 'x.yaml');
     expect(again.document).toEqual(document);
-    expect(again.lines.map((line) => ({ ...line, place: null }))).toEqual(lines.map((line) => ({ ...line, place: null })));
+    expect(again.lines.map((line) => ({ ...line, place: null }))).toEqual(
+      lines.map((line) => ({ ...line, place: null })),
+    );
   });
 });
 

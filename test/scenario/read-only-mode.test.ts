@@ -13,8 +13,15 @@ interface Options {
 
 const gives = (line: string, expected: string): string => `${line}\n    expect: ${expected}`;
 
-/** Runs a script in which s1 is cut off from the other servers. rita and walt can reach only s1, unless `servers` lists more. */
-function run(script: readonly string[], servers: string, { settings = '', preset = 'fixed', expect: ends = [] }: Options = {}): RunResult {
+/**
+ * Runs a script in which s1 is cut off from the other servers. rita and walt can reach only s1, unless `servers` lists
+ * more.
+ */
+function run(
+  script: readonly string[],
+  servers: string,
+  { settings = '', preset = 'fixed', expect: ends = [] }: Options = {},
+): RunResult {
   const listed = (lines: readonly string[]): string => lines.map((line) => `  - ${line}\n`).join('');
   const text = [
     'name: read-only mode',
@@ -40,7 +47,10 @@ function run(script: readonly string[], servers: string, { settings = '', preset
     listed(ends),
   ].join('\n');
   return runToEnd(
-    openRun(parseScenario(ends.length === 0 ? text.replace('expect:\n', '') : text, 'read-only.yaml'), { seed: '1', guard: true }),
+    openRun(parseScenario(ends.length === 0 ? text.replace('expect:\n', '') : text, 'read-only.yaml'), {
+      seed: '1',
+      guard: true,
+    }),
   );
 }
 

@@ -14,7 +14,10 @@ const SEEDS = Array.from({ length: 12 }, (_, i) => String(i + 1));
 
 const run = (header: string, script: string, seed = '1') =>
   runToEnd(
-    openRun(parseScenario(`{ name: x, ${header}, script: [until: all serving, until: app is connected, ${script}] }`, 'x'), { seed }),
+    openRun(
+      parseScenario(`{ name: x, ${header}, script: [until: all serving, until: app is connected, ${script}] }`, 'x'),
+      { seed },
+    ),
   );
 
 describe.for(['simple', 'realistic'])('with %s timing', (timing) => {
@@ -59,8 +62,10 @@ describe.for(['simple', 'realistic'])('with %s timing', (timing) => {
 
 test('the built-in experiments describe the latest release, and others say what they lack', () => {
   const realismOf = (text: string): string => describeRealism(parseExperiment(text, 'x'));
-  for (const [file, text] of SHIPPED_EXPERIMENTS)
+  for (const [file, text] of SHIPPED_EXPERIMENTS) {
     if (!file.includes('/earlier/')) expect(text, file).toContain(`preset: ${NEWEST_RELEASE}\ntiming: realistic\n`);
+  }
+
   expect(realismOf(EXPERIMENT_TEMPLATE)).toBe(`Preset ${NEWEST_RELEASE} with realistic timing.`);
   expect(realismOf(EXPERIMENT_TEMPLATE.replace(/preset: .*/, ''))).toMatch(/^Preset fixed .* use "preset: [\d.]+"\.$/);
   expect(realismOf(EXPERIMENT_TEMPLATE.replace(/timing: .*/, ''))).toMatch(/ use "timing: realistic"\.$/);
@@ -77,7 +82,9 @@ test.for([
 
 test('only a release before ZOOKEEPER-4728 can lead after its name stops resolving', () => {
   const script = 'wait: 1s, dns: { server: s2, resolves: false }, kill: s3, { until: new leader, within: 10s }';
-  const leading = ['3.8.0', '3.8.4', '3.9.1', '3.9.2'].filter((preset) => run(`preset: ${preset}, clients: [app]`, script).ok);
+  const leading = ['3.8.0', '3.8.4', '3.9.1', '3.9.2'].filter(
+    (preset) => run(`preset: ${preset}, clients: [app]`, script).ok,
+  );
   expect(leading).toEqual(['3.8.0', '3.9.1']);
 });
 
@@ -90,8 +97,14 @@ test('a cut-off server in read-only mode reveals uncommitted writes only with th
         `app: create /k old, partition: [[s3, app, reader]], ${write}, ${fault}, wait: 6s, start: reader, until: reader is read-only, reader: get -w /k, heal: all, wait: 20s, reader: get /k`,
     ),
   );
+
   const violations = (bugs: string) =>
-    scripts.flatMap((script, i) => run(`${header}, ${bugs}`, script, String(i)).unexpected.map(({ id }) => `${id}: ${script}`));
+    scripts.flatMap((script, i) =>
+      run(`${header}, ${bugs}`, script, String(i)).unexpected.map(({ id }) => `${id}: ${script}`),
+    );
+
   expect(violations('preset: fixed')).toEqual([]);
-  expect(violations('mutations: read-only-serves-uncommitted').filter((text) => text.startsWith('I-UNC'))).toHaveLength(6);
+  expect(violations('mutations: read-only-serves-uncommitted').filter((text) => text.startsWith('I-UNC'))).toHaveLength(
+    6,
+  );
 });

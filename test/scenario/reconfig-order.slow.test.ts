@@ -1,9 +1,9 @@
 // The order of files, packets and events when the members change.
 
 import { describe, expect, test } from 'vitest';
+import { notesOf } from '../../src/actions/note.ts';
 import { peek } from '../../src/base/parts.ts';
 import { kindOf, type Effect } from '../../src/base/step.ts';
-import { notesOf } from '../../src/actions/note.ts';
 import { nodeOf } from '../../src/kernel/node-index.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { runToEnd } from '../../src/simulation/result.ts';
@@ -29,19 +29,32 @@ function collect(run: Run, find: (world: Run['ensemble']['world']) => readonly s
   return found;
 }
 
-test.for(['1', '2', '3', '4'])('seed %s: a client is notified of the new membership before its server changes roles', (seed) => {
-  const script = [...CONNECTED, 'alice: config -w', 'bob: reconfig -add server.1=s1:2888:3888:observer;2181', 'wait: 1s'];
-  const received = collect(openScript(script, undefined, seed), ({ record }) =>
-    notesOf(record).flatMap((note) => {
-      if (note.type === 'client-event') return ['event'];
-      return note.type === 'client-state' && note.state === 'CONNECTING' ? ['closed'] : [];
-    }),
-  );
-  expect(received.slice(-2)).toEqual(['event', 'closed']);
-});
+test.for(['1', '2', '3', '4'])(
+  'seed %s: a client is notified of the new membership before its server changes roles',
+  (seed) => {
+    const script = [
+      ...CONNECTED,
+      'alice: config -w',
+      'bob: reconfig -add server.1=s1:2888:3888:observer;2181',
+      'wait: 1s',
+    ];
+    const received = collect(openScript(script, undefined, seed), ({ record }) =>
+      notesOf(record).flatMap((note) => {
+        if (note.type === 'client-event') return ['event'];
+        return note.type === 'client-state' && note.state === 'CONNECTING' ? ['closed'] : [];
+      }),
+    );
+    expect(received.slice(-2)).toEqual(['event', 'closed']);
+  },
+);
 
 test('a persistent watch fires twice for a new membership, once from the server and once from the transaction [RCFG-34]', () => {
-  const script = [...CONNECTED, 'alice: addWatch -m PERSISTENT /zookeeper/config', 'bob: reconfig -remove 2', 'wait: 1s'];
+  const script = [
+    ...CONNECTED,
+    'alice: addWatch -m PERSISTENT /zookeeper/config',
+    'bob: reconfig -remove 2',
+    'wait: 1s',
+  ];
   const received = collect(openScript(script), ({ record }) =>
     notesOf(record).flatMap(({ type }) => (type === 'client-event' ? [type] : [])),
   );
@@ -65,7 +78,14 @@ test('the leader writes the new configuration into its file before it tells the 
 
 test('no later write overtakes a reconfiguration while the leader writes its file [BCAST-10]', () => {
   const writes = [1, 2, 3, 4, 5, 6].map((n) => `bob: create /n${n} x\n    async: true`);
-  const script = [...CONNECTED, 'disk: { server: s3, slow: 20 }', 'alice: reconfig -remove 2\n    async: true', ...writes, 'wait: 5s'];
+  const script = [
+    ...CONNECTED,
+    'disk: { server: s3, slow: 20 }',
+    'alice: reconfig -remove 2\n    async: true',
+    ...writes,
+    'wait: 5s',
+  ];
+
   const { properties, servers } = runToEnd(openScript(script));
   expect(properties.filter(({ status }) => status === 'violated')).toEqual([]);
   expect(new Set(servers.map(({ zxid }) => zxid)).size).toBe(1);
@@ -73,7 +93,10 @@ test('no later write overtakes a reconfiguration while the leader writes its fil
 
 const SAME_MEMBERS = 'reconfig -add server.2=s2:2888:3888;2181';
 
-/** Bob's reconfig reaches the leader, s3, while a stalled thread has yet to write the configuration that Alice asked for. */
+/**
+ * Bob's reconfig reaches the leader, s3, while a stalled thread has yet to write the configuration that Alice asked
+ * for.
+ */
 const OVERLAPPING_RECONFIGS = [
   ...CONNECTED,
   'disk: { server: s1, slow: 20 }',
@@ -83,19 +106,22 @@ const OVERLAPPING_RECONFIGS = [
   'stall: { server: s3, thread: LearnerHandler, for: 200ms }',
 ];
 
-test.for(['fixed', 'master', '3.8.0'])("%s: a reconfig waits for the previous configuration's file, and then succeeds", (preset) => {
-  const script = [...OVERLAPPING_RECONFIGS, `bob: ${SAME_MEMBERS}\n    expect: ok`];
-  const head = `${HEAD}${BOTH}preset: ${preset}\n`;
-  const order = collect(openScript(script, head), ({ record: { node, effect } }) => {
-    if (node !== 2) return [];
-    if (effect?.type === 'delete') return [`delete ${effect.file}`];
-    return effect?.type === 'rename' ? [`write ${effect.to}`] : [];
-  });
+test.for(['fixed', 'master', '3.8.0'])(
+  "%s: a reconfig waits for the previous configuration's file, and then succeeds",
+  (preset) => {
+    const script = [...OVERLAPPING_RECONFIGS, `bob: ${SAME_MEMBERS}\n    expect: ok`];
+    const head = `${HEAD}${BOTH}preset: ${preset}\n`;
+    const order = collect(openScript(script, head), ({ record: { node, effect } }) => {
+      if (node !== 2) return [];
+      if (effect?.type === 'delete') return [`delete ${effect.file}`];
+      return effect?.type === 'rename' ? [`write ${effect.to}`] : [];
+    });
 
-  const reconfiguration = ['write zoo.cfg.dynamic.next', 'write zoo.cfg.dynamic', 'delete zoo.cfg.dynamic.next'];
-  expect(order.slice(-6)).toEqual([...reconfiguration, ...reconfiguration]);
-  expect(runToEnd(openScript(script, head)).expectations.filter(({ ok }) => !ok)).toEqual([]);
-});
+    const reconfiguration = ['write zoo.cfg.dynamic.next', 'write zoo.cfg.dynamic', 'delete zoo.cfg.dynamic.next'];
+    expect(order.slice(-6)).toEqual([...reconfiguration, ...reconfiguration]);
+    expect(runToEnd(openScript(script, head)).expectations.filter(({ ok }) => !ok)).toEqual([]);
+  },
+);
 
 test.for([
   ['a restarted leader remembers the second of two overlapping reconfigs', '', []],
@@ -113,21 +139,29 @@ test.for([
   expect(properties.filter(({ status }) => status === 'violated').map(({ id }) => id)).toEqual(violated);
 });
 
-test.for(['', 'traceVersion: 0.10.0\n'])('PrepRequestProcessor ends with its leader, even after a reconfig had to wait %s', (version) => {
-  const script = [
-    ...OVERLAPPING_RECONFIGS,
-    'stall: { server: s3, thread: LearnerHandler, for: 20s }',
-    `bob: ${SAME_MEMBERS}\n    async: true`,
-    'until: s3 is LOOKING',
-    'wait: 10ms',
-  ];
-  const run = openScript(script, HEAD + BOTH + version);
-  const kindsOf = ({ ensemble: { world } }: Run) => [...peek(world.parts, nodeOf(world, 2).part).threads.keys()].map(kindOf);
-  expect(runToEnd(run).expectations.filter(({ ok }) => !ok)).toEqual([]);
-  expect(kindsOf(run)).not.toContain(PREP);
-});
+test.for(['', 'traceVersion: 0.10.0\n'])(
+  'PrepRequestProcessor ends with its leader, even after a reconfig had to wait %s',
+  (version) => {
+    const script = [
+      ...OVERLAPPING_RECONFIGS,
+      'stall: { server: s3, thread: LearnerHandler, for: 20s }',
+      `bob: ${SAME_MEMBERS}\n    async: true`,
+      'until: s3 is LOOKING',
+      'wait: 10ms',
+    ];
 
-/** The leader, s3, is held up in the middle of a reconfiguration with a write behind it, and loses its followers meanwhile. */
+    const run = openScript(script, HEAD + BOTH + version);
+    const kindsOf = ({ ensemble: { world } }: Run) =>
+      [...peek(world.parts, nodeOf(world, 2).part).threads.keys()].map(kindOf);
+    expect(runToEnd(run).expectations.filter(({ ok }) => !ok)).toEqual([]);
+    expect(kindsOf(run)).not.toContain(PREP);
+  },
+);
+
+/**
+ * The leader, s3, is held up in the middle of a reconfiguration with a write behind it, and loses its followers
+ * meanwhile.
+ */
 function heldActivation(hold: string, loss: string): string[] {
   return [
     ...CONNECTED,
@@ -148,7 +182,9 @@ function orderOfStepDown(run: Run, file = 'zoo.cfg.dynamic'): string[] {
   const order = collect(run, ({ record }) => {
     if (record.node !== 2) return [];
     if (record.effect?.type === 'rename' && record.effect.to === file) return ['file'];
-    return notesOf(record).flatMap((note) => (note.type === 'left-role' && note.role === 'LEADING' ? ['step down'] : []));
+    return notesOf(record).flatMap((note) =>
+      note.type === 'left-role' && note.role === 'LEADING' ? ['step down'] : [],
+    );
   });
   // The first file contains the configuration with which the servers started.
   return order.slice(1, 3);
@@ -163,7 +199,12 @@ test.for(HOLDS.flatMap((hold) => LOSSES.map((loss) => ({ hold, loss }))))(
   ({ hold, loss }) => {
     for (const seed of ['1', '2', '3']) {
       const open = () =>
-        openScript(heldActivation(hold, loss), `${HEAD}${BOTH}check: [I-SPEC, I-TIME, I-RULE, I-CAUSE, I-STUCK, I-REF]\n`, seed);
+        openScript(
+          heldActivation(hold, loss),
+          `${HEAD}${BOTH}check: [I-SPEC, I-TIME, I-RULE, I-CAUSE, I-STUCK, I-REF]\n`,
+          seed,
+        );
+
       const { expectations, properties } = runToEnd(open());
 
       expect(orderOfStepDown(open())).toEqual(['file', 'step down']);
@@ -193,19 +234,22 @@ test('in a run that 0.10.0 saved, the leader steps down first', () => {
   expect(orderOfStepDown(run)).toEqual(['step down', 'file']);
 });
 
-describe.for(['create', 'append', 'fsync', 'rename'])('a failed %s of the configuration file does not block the ensemble', (fail) => {
-  test.for([
-    ['in fixed, once the leader has restarted', '', ['until: s3 is down', 'start: s3', 'until: alice is connected']],
-    ['in a release, whose leader goes on', 'mutations: [unsaved-config]\n', []],
-  ] as const)('%s', ([, bugs, recovery]) => {
-    const failing = `disk: { server: s3, fail: ${fail}, times: 1 }`;
-    const reconfig = `alice: reconfig -remove 2\n    expect: ${bugs === '' ? 'CONNECTIONLOSS' : 'ok'}`;
-    const script = [...CONNECTED, failing, reconfig, ...recovery, 'alice: create /a x\n    expect: /a'];
-    const { expectations, properties } = runToEnd(openScript(script, `${HEAD}${BOTH}${bugs}`));
-    expect(expectations.filter(({ ok }) => !ok)).toEqual([]);
-    expect(properties.filter(({ status }) => status === 'violated')).toEqual([]);
-  });
-});
+describe.for(['create', 'append', 'fsync', 'rename'])(
+  'a failed %s of the configuration file does not block the ensemble',
+  (fail) => {
+    test.for([
+      ['in fixed, once the leader has restarted', '', ['until: s3 is down', 'start: s3', 'until: alice is connected']],
+      ['in a release, whose leader goes on', 'mutations: [unsaved-config]\n', []],
+    ] as const)('%s', ([, bugs, recovery]) => {
+      const failing = `disk: { server: s3, fail: ${fail}, times: 1 }`;
+      const reconfig = `alice: reconfig -remove 2\n    expect: ${bugs === '' ? 'CONNECTIONLOSS' : 'ok'}`;
+      const script = [...CONNECTED, failing, reconfig, ...recovery, 'alice: create /a x\n    expect: /a'];
+      const { expectations, properties } = runToEnd(openScript(script, `${HEAD}${BOTH}${bugs}`));
+      expect(expectations.filter(({ ok }) => !ok)).toEqual([]);
+      expect(properties.filter(({ status }) => status === 'violated')).toEqual([]);
+    });
+  },
+);
 
 test('a server reads zoo.cfg.dynamic.next only if it also has an active dynamic configuration', () => {
   const run = openScript(
@@ -220,7 +264,10 @@ test('a server reads zoo.cfg.dynamic.next only if it also has an active dynamic 
     ],
     `${HEAD}start: none\n`,
   );
-  const files = collect(run, ({ record: { node, effect } }) => (node === 0 && effect?.type === 'rename' ? [effect.to] : []));
+
+  const files = collect(run, ({ record: { node, effect } }) =>
+    node === 0 && effect?.type === 'rename' ? [effect.to] : [],
+  );
   expect(files.filter((file) => file.startsWith('zoo.cfg'))).toEqual(['zoo.cfg.dynamic.next']);
   const { servers, world } = run.ensemble;
   const peer = peek(world.parts, servers[0]!.refs.peer);

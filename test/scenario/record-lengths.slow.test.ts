@@ -22,7 +22,9 @@ test.each([
   ['3.5.7', true],
   ['3.8.0', true],
 ])('in %s, the margin lets a znode of 1.5 MB through: %s', (preset, serves) => {
-  const { result } = runText(RAISED, [...joinBySnapshot('1500KB'), `check: ${serves ? '' : 'not '}s1 serving`], { preset });
+  const { result } = runText(RAISED, [...joinBySnapshot('1500KB'), `check: ${serves ? '' : 'not '}s1 serving`], {
+    preset,
+  });
   expect(result.expectations.map(({ ok }) => ok)).not.toContain(false);
 });
 
@@ -56,12 +58,16 @@ test.each([
 test('at the limit that hunts draw, restoring too many watches gets a warning instead', () => {
   const { result } = runText(withLimit('1024'), [...watchMany(50), '{ alice: ls /, expect: ok }']);
   expect(result.ok).toBe(true);
-  expect(result.warnings.map(({ text }) => text)).toEqual([expect.stringContaining('whose watches take more than jute.maxbuffer (1024)')]);
+  expect(result.warnings.map(({ text }) => text)).toEqual([
+    expect.stringContaining('whose watches take more than jute.maxbuffer (1024)'),
+  ]);
 });
 
 test('a run that 0.9.0 stored has neither limit', () => {
   expect(stateOfS1(runText(`${RAISED}\ntraceVersion: 0.9.0`, joinBySnapshot('3MB')))).toBe('FOLLOWING');
-  expect(runText(`${withLimit('4KB')}\ntraceVersion: 0.9.0`, [...watchMany(200), '{ alice: ls /, expect: ok }']).result.ok).toBe(true);
+  expect(
+    runText(`${withLimit('4KB')}\ntraceVersion: 0.9.0`, [...watchMany(200), '{ alice: ls /, expect: ok }']).result.ok,
+  ).toBe(true);
 });
 
 const RAISE_AND_READ = [
@@ -75,14 +81,17 @@ const RAISE_AND_READ = [
 test("a reply that's too long names the client's own limit, with both figures", () => {
   const { result, narration } = runText('clients: [a]', RAISE_AND_READ);
   expect(result.ok).toBe(false);
-  expect(narration.join('\n')).toMatch(/a reply of 2,\d{3},\d{3} bytes exceeded the client's own jute.maxbuffer \(1,048,575\)/);
+  expect(narration.join('\n')).toMatch(
+    /a reply of 2,\d{3},\d{3} bytes exceeded the client's own jute.maxbuffer \(1,048,575\)/,
+  );
 });
 
 test('a client with a higher limit of its own reads that reply', () => {
   expect(runText('clients: [{ name: a, jute.maxbuffer: 8MB }]', RAISE_AND_READ).result.ok).toBe(true);
 });
 
-const RECONFIGURABLE = 'ensemble: { servers: 4, reconfigEnabled: true, skipACL: true }\nclients: [{ name: admin, servers: s4 }]';
+const RECONFIGURABLE =
+  'ensemble: { servers: 4, reconfigEnabled: true, skipACL: true }\nclients: [{ name: admin, servers: s4 }]';
 
 test.each([
   ['s1', ['a real s1 exits with "My id 1 not in the peer list"']],

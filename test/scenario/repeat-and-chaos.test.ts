@@ -1,13 +1,13 @@
 // The script words `repeat` and `chaos`, the limits on load, and released scenarios that use these words as names.
 
 import { expect, test } from 'vitest';
+import { faultLines } from '../../src/actions/chaos-faults.ts';
 import { notesOf } from '../../src/actions/note.ts';
 import { ALL_CHAOS_KINDS } from '../../src/actions/verbs/chaos.ts';
 import { suggestionsAt } from '../../src/scenario/completion.ts';
 import { InputError } from '../../src/scenario/input-error.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { listScriptSteps } from '../../src/scenario/steps.ts';
-import { faultLines } from '../../src/actions/chaos-faults.ts';
 import { parseScriptLine } from '../../src/simulation/parse-line.ts';
 import { runToEnd } from '../../src/simulation/result.ts';
 import { openRun } from '../../src/simulation/run-scenario.ts';
@@ -25,13 +25,25 @@ test('repeat goes through numbers, names, the servers, and the clients of a grou
     'admin: set /k v2',
     'wait: 1s',
   ]);
+
   expect(unrolled('{ repeat: "s3, s1", do: { kill: $it } }', '{ repeat: [s2], do: { kill: $it } }')).toEqual([
     'kill: s3',
     'kill: s1',
     'kill: s2',
   ]);
-  expect(unrolled('{ repeat: all, do: { say: "${it}x $items" } }')).toEqual(['say: s1x $items', 'say: s2x $items', 'say: s3x $items']);
-  expect(unrolled('{ repeat: app, do: { $it: create /$it } }')).toEqual(['app1: create /app1', 'app2: create /app2', 'app3: create /app3']);
+
+  expect(unrolled('{ repeat: all, do: { say: "${it}x $items" } }')).toEqual([
+    'say: s1x $items',
+    'say: s2x $items',
+    'say: s3x $items',
+  ]);
+
+  expect(unrolled('{ repeat: app, do: { $it: create /$it } }')).toEqual([
+    'app1: create /app1',
+    'app2: create /app2',
+    'app3: create /app3',
+  ]);
+
   expect(unrolled('{ repeat: 0, do: { kill: s1 } }', '{ repeat: 2, do: { kill: s1 }, off: true }')).toEqual([]);
 });
 
@@ -48,9 +60,11 @@ test('an inner repeat has its own $it, and can take its count from the outer one
 function faultsOf(lines: readonly string[], seed = '1'): string[] {
   const faults: string[] = [];
   const result = runToEnd(openRun(loadScenario(lines), { seed }), ({ world: { record } }) => {
-    for (const note of notesOf(record))
-      if (note.type === 'acted' && record.at > 2e6)
+    for (const note of notesOf(record)) {
+      if (note.type === 'acted' && record.at > 2e6) {
         faults.push(`${record.at} ${note.action.type} ${'node' in note.action ? note.action.node : ''}`);
+      }
+    }
   });
   expect(result.ok).toBe(true);
   return faults;
@@ -86,15 +100,21 @@ test('chaos depends on the seed, uses every kind of fault, and lets the run end'
   expect(one?.map((each) => each.split(' ')[1])).toEqual(
     expect.arrayContaining(['kill', 'power-loss', 'pause', 'partition', 'link', 'disk']),
   );
+
   expect(one?.length).toBeLessThan(80);
 });
 
-test.for(['workload', 'repeat', 'chaos', 'measure', 'do'])('a client named %s takes precedence over the word', (name) => {
-  const lines = [`${name}: set /k $x-$n-$it`, `{ ${name}: get /k, expect: $x-$n-$it }`];
-  const { result } = measure(lines, `clients: [admin, ${name}]`);
-  expect([result.ok, result.expectations.length]).toEqual([true, 2]);
-  expect(listScriptSteps(loadScenario(lines, `clients: [admin, ${name}]`).source).at(-1)?.text).toBe(`${name}: get /k`);
-});
+test.for(['workload', 'repeat', 'chaos', 'measure', 'do'])(
+  'a client named %s takes precedence over the word',
+  (name) => {
+    const lines = [`${name}: set /k $x-$n-$it`, `{ ${name}: get /k, expect: $x-$n-$it }`];
+    const { result } = measure(lines, `clients: [admin, ${name}]`);
+    expect([result.ok, result.expectations.length]).toEqual([true, 2]);
+    expect(listScriptSteps(loadScenario(lines, `clients: [admin, ${name}]`).source).at(-1)?.text).toBe(
+      `${name}: get /k`,
+    );
+  },
+);
 
 const BAD: readonly (readonly [line: string, rest?: string])[] = [
   ['wait: 1s', 'clients: [admin, { name: app, count: 1021 }]'],
@@ -147,7 +167,9 @@ test('bad input is refused before the run, with its place and an example', async
 });
 
 test('the largest ensemble opens, and a workload that is stopped in time is within the limit', () => {
-  expect(openRun(parseScenario('name: x\nclients: [{ name: c, count: 1021 }]', 'x')).ensemble.world.nodes).toHaveLength(1024);
+  expect(openRun(parseScenario('name: x\nclients: [{ name: c, count: 1021 }]', 'x')).ensemble.world.nodes).toHaveLength(
+    1024,
+  );
   const lines = [
     'workload: { clients: app, do: get /k, rate: 1000/s }',
     'wait: 1s',
@@ -162,9 +184,19 @@ test('the editor completes workloads, groups, and the lines under repeat', () =>
     const text = `name: x\n${THREE_APPS}\nscript:\n  - ${line}`;
     return suggestionsAt(text.replace('|', ''), text.indexOf('|'))?.options.map(({ label }) => label) ?? [];
   };
+
   expect(offered('|')).toEqual(expect.arrayContaining(['workload', 'repeat', 'chaos', 'app1']));
   expect(offered('workload: { clients: | }')).toEqual(['app', 'admin', 'app1', 'app2', 'app3']);
-  expect(offered('workload: { clients: app, | }')).toEqual(['do', 'rate', 'outstanding', 'size', 'warmup', 'for', 'as']);
+  expect(offered('workload: { clients: app, | }')).toEqual([
+    'do',
+    'rate',
+    'outstanding',
+    'size',
+    'warmup',
+    'for',
+    'as',
+  ]);
+
   expect(offered('repeat: 3\n    |')).toEqual(['do', 'off']);
   expect(offered('repeat: 3\n    do:\n      - |')).toEqual(expect.arrayContaining(['kill', 'admin']));
   expect(offered('repeat: 3\n    do:\n      - kill: |')).toContain('leader');
@@ -172,7 +204,9 @@ test('the editor completes workloads, groups, and the lines under repeat', () =>
 
 test.for(ALL_CHAOS_KINDS)('the lines of a %s fault mean the same with and without the parser', (kind) => {
   const { ensemble } = openRun(parseScenario('name: Five\nensemble: { servers: 5 }\nclients: [alice]\n', 'five.yaml'));
-  const lines = Array.from({ length: 10 }, (_, nth) => faultLines(ensemble, { kinds: [kind], everyUs: 1_000_000 }, nth)).flat();
+  const lines = Array.from({ length: 10 }, (_, nth) =>
+    faultLines(ensemble, { kinds: [kind], everyUs: 1_000_000 }, nth),
+  ).flat();
   expect(lines).toHaveLength(['disconnect', 'expire', 'lose-reply', 'lose-request'].includes(kind) ? 10 : 20);
   for (const { written, parsed } of lines) {
     const { verb, value } = parseScriptLine(ensemble, JSON.stringify(written), 'chaos') as typeof parsed;

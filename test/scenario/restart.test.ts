@@ -1,4 +1,5 @@
-// Servers that restart after a change of their zoo.cfg: other members, another role, another release, or data without a snapshot.
+// Servers that restart after a change of their zoo.cfg: other members, another role, another release, or data without a
+// snapshot.
 
 import { expect, test } from 'vitest';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
@@ -11,7 +12,10 @@ interface Options {
 }
 
 /** Returns failed expectations and violated properties. */
-function faultsOf(script: readonly string[], { head = 'ensemble: { servers: 3 }', expect: ends = [] }: Options): string[] {
+function faultsOf(
+  script: readonly string[],
+  { head = 'ensemble: { servers: 3 }', expect: ends = [] }: Options,
+): string[] {
   const listed = (lines: readonly string[]): string => lines.map((line) => `  - ${line}\n`).join('');
   const lines = listed(['until: all serving', 'until: alice is connected', ...script]);
   const text = `name: restart\n${head}\nclients: [alice]\nscript:\n${lines}expect:\n${listed(ends)}`;
@@ -48,25 +52,32 @@ test('an ensemble grows manually from three servers to five, one at a time, with
   expect(faultsOf(script, { expect: ['/a = 3 on s3, s4, s5'] })).toEqual([]);
 });
 
-test.for(['false', 'true'])('observers become voters when the others are gone, with reconfigEnabled: %s', (reconfigEnabled) => {
-  const script = [
-    'alice: create /a 1',
-    settled('same tree on all'),
-    'power-loss: s1, s2, s3',
-    'restart: { server: "s4, s5, s6", voters: "s4, s5, s6" }',
-    settled('s4, s5, s6 serving'),
-    'wait: 10s',
-    settled('alice is connected'),
-    written(2),
-  ];
-  const head = `ensemble: { servers: 3, observers: 3, reconfigEnabled: ${reconfigEnabled} }`;
-  expect(faultsOf(script, { head, expect: ['/a = 2 on s4, s5, s6'] })).toEqual([]);
-});
+test.for(['false', 'true'])(
+  'observers become voters when the others are gone, with reconfigEnabled: %s',
+  (reconfigEnabled) => {
+    const script = [
+      'alice: create /a 1',
+      settled('same tree on all'),
+      'power-loss: s1, s2, s3',
+      'restart: { server: "s4, s5, s6", voters: "s4, s5, s6" }',
+      settled('s4, s5, s6 serving'),
+      'wait: 10s',
+      settled('alice is connected'),
+      written(2),
+    ];
+    const head = `ensemble: { servers: 3, observers: 3, reconfigEnabled: ${reconfigEnabled} }`;
+    expect(faultsOf(script, { head, expect: ['/a = 2 on s4, s5, s6'] })).toEqual([]);
+  },
+);
 
 test('a single server grows into an ensemble of three and shrinks back to one', () => {
   const script = [
     'alice: create /a 1',
-    ...['s2', 's3'].flatMap((joiner) => [`add: ${joiner}`, 'restart: { server: all, voters: all }', settled('all serving')]),
+    ...['s2', 's3'].flatMap((joiner) => [
+      `add: ${joiner}`,
+      'restart: { server: all, voters: all }',
+      settled('all serving'),
+    ]),
     settled('alice is connected'),
     written(2),
     settled('same tree on all'),
@@ -80,7 +91,11 @@ test('a single server grows into an ensemble of three and shrinks back to one', 
 });
 
 test('a voter becomes an observer', () => {
-  const script = ['restart: { server: all, voters: "s1, s2", observers: s3 }', settled('s3 is OBSERVING'), settled('all serving')];
+  const script = [
+    'restart: { server: all, voters: "s1, s2", observers: s3 }',
+    settled('s3 is OBSERVING'),
+    settled('all serving'),
+  ];
   expect(faultsOf(script, { expect: ['s3 is OBSERVING'] })).toEqual([]);
 });
 

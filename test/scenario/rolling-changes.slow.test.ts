@@ -1,20 +1,20 @@
 // Rolling restarts that take time and change settings.
 
+import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { readFileSync } from 'node:fs';
 import { actionToScriptLine } from '../../src/actions/line.ts';
+import { SETTING_SHAPES } from '../../src/actions/restart-settings.ts';
+import { makeNameLookup } from '../../src/ensemble/names.ts';
 import { serverContextOf } from '../../src/ensemble/views.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { parseRecordedAction } from '../../src/simulation/recording-actions.ts';
 import { runToEnd } from '../../src/simulation/result.ts';
 import { openRun } from '../../src/simulation/run-scenario.ts';
-import { repeats } from '../support/sample.ts';
-import { zablab } from '../support/command-line.ts';
-import { SETTING_SHAPES } from '../../src/actions/restart-settings.ts';
-import { runText } from '../support/run-text.ts';
 import { serverDetails } from '../../src/view/inspector/server-details.ts';
-import { makeNameLookup } from '../../src/ensemble/names.ts';
+import { zablab } from '../support/command-line.ts';
+import { runText } from '../support/run-text.ts';
+import { repeats } from '../support/sample.ts';
 
 function play(script: readonly string[], head = 'clients: [app]') {
   const lines = ['until: all serving', ...script].map((line) => `  - { ${line} }\n`).join('');
@@ -25,7 +25,8 @@ function play(script: readonly string[], head = 'clients: [app]') {
   return { ensemble: run.ensemble, alarms, problems, warnings: warnings.map(({ text }) => text) };
 }
 
-const roll = (settings: string): string => `repeat: all, do: [{ restart: { server: $it, ${settings} }, for: 20s }, until: all serving]`;
+const roll = (settings: string): string =>
+  `repeat: all, do: [{ restart: { server: $it, ${settings} }, for: 20s }, until: all serving]`;
 const CLEAN = { problems: [], warnings: [] };
 
 test('a restart with "for" takes one server down at a time, and starts it with its edits', () => {
@@ -38,7 +39,10 @@ test('a restart with "for" takes one server down at a time, and starts it with i
 test.each(['wait: 1s', 'kill: s1', 'pause: s1', 'kill: s1, for: 1s'])(
   'after "%s", a restart keeps the server down for its time',
   (line) => {
-    expect(play([line, 'restart: s1, for: 5s', 'wait: 4900ms', 'check: s1 is down', 'until: s1 serving, within: 2s']).problems).toEqual([]);
+    expect(
+      play([line, 'restart: s1, for: 5s', 'wait: 4900ms', 'check: s1 is down', 'until: s1 serving, within: 2s'])
+        .problems,
+    ).toEqual([]);
   },
 );
 
@@ -49,7 +53,9 @@ test.each(['$it', 's1', 'follower', 'leader'])('the warning about "stop: %s" sug
   ];
   const warning = play(script('', '')).warnings.join();
   const wait = /rite "(until: \S+ is down)"/.exec(warning)?.[1];
-  expect(play([...script(warning.includes('as: old') ? ', as: old' : '', `${wait}, `), 'check: no sessions expired'])).toMatchObject(CLEAN);
+  expect(
+    play([...script(warning.includes('as: old') ? ', as: old' : '', `${wait}, `), 'check: no sessions expired']),
+  ).toMatchObject(CLEAN);
 });
 
 test.each([
@@ -63,7 +69,9 @@ test.each([
   'autopurge.purgeInterval: -1, snapshot.trust.empty: TRUE',
 ])('%s means the same as under "ensemble", stays, and affects only its server', (settings) => {
   const { ensemble } = play([`restart: { server: s1, ${settings} }`, 'restart: s1']);
-  expect(serverContextOf(ensemble, 0).config).toEqual(serverContextOf(play([], `ensemble: { ${settings} }`).ensemble, 0).config);
+  expect(serverContextOf(ensemble, 0).config).toEqual(
+    serverContextOf(play([], `ensemble: { ${settings} }`).ensemble, 0).config,
+  );
   expect(serverContextOf(ensemble, 1).config).toEqual(serverContextOf(play([]).ensemble, 1).config);
 });
 
@@ -91,7 +99,9 @@ test.each([
 });
 
 test('servers that restart together on purpose get no warning', () => {
-  expect(play(['restart: all', 'restart: { server: s1, initLimit: 30 }', 'restart: { server: s2, initLimit: 40 }'])).toMatchObject(CLEAN);
+  expect(
+    play(['restart: all', 'restart: { server: s1, initLimit: 30 }', 'restart: { server: s2, initLimit: 40 }']),
+  ).toMatchObject(CLEAN);
 });
 
 test('a line that fails because a follower has a lower jute.maxbuffer names that setting', async () => {
@@ -121,15 +131,22 @@ test('a stored action keeps its trustsEmptySnapshot', () => {
 
 test('a large write keeps a follower out until it gets the higher jute.maxbuffer too', () => {
   const raise = (server: string) => [`restart: { server: ${server}, jute.maxbuffer: 8000000 }`, 'wait: 3s'];
-  const outage = ['until: app is connected', 'app: create /big, size: 3MB, expect: ok', 'wait: 1s', 'check: s1 not serving'];
+  const outage = [
+    'until: app is connected',
+    'app: create /big, size: 3MB, expect: ok',
+    'wait: 1s',
+    'check: s1 not serving',
+  ];
   const script = [...raise('s2'), ...raise('s3'), ...outage, ...raise('s1'), 'check: /big exists on all'];
   expect(play(script, 'clients: [{ name: app, servers: s2, timeout: 30s }]')).toMatchObject(CLEAN);
 });
 
 test('the warning about a session timeout goes away once the limit is high enough', () => {
   const warningsWith = (limit: string) =>
-    play(['app: create /k', roll(`maxSessionTimeout: ${limit}`), 'until: app is connected'], 'clients: [{ name: app, timeout: 2min }]')
-      .warnings;
+    play(
+      ['app: create /k', roll(`maxSessionTimeout: ${limit}`), 'until: app is connected'],
+      'clients: [{ name: app, timeout: 2min }]',
+    ).warnings;
   expect(warningsWith('2min')).toEqual([]);
   expect(warningsWith('1min')).toEqual([expect.stringMatching(/granted 1min.*on every server/)]);
 });
@@ -141,7 +158,9 @@ test('each server grants a session timeout within its own limits', () => {
 });
 
 test("a follower with a much shorter tick than its leader's times out between pings", () => {
-  const { result, notes } = runText('', ['until: all serving', 'restart: { server: s1, tickTime: 100ms }'], { untilUs: 20_200_000 });
+  const { result, notes } = runText('', ['until: all serving', 'restart: { server: s1, tickTime: 100ms }'], {
+    untilUs: 20_200_000,
+  });
   expect(result.violation).toBeNull();
   expect(notes.filter((note) => note.type === 'left-role' && note.why === 'leader-silent')).toHaveLength(20);
 });
@@ -173,7 +192,9 @@ test.each([
   ['servers: 3', 'restart: { server: s1, maxSessionTimeout: 3s }', 'above its maxSessionTimeout'],
   ['servers: 1, observers: 1, standaloneEnabled: false', 'wait: 1s', null],
 ])('with %s and %s, a configuration that ZooKeeper refuses gets a warning', (ensemble, line, advice) => {
-  expect(play([line], `ensemble: { ${ensemble} }`).warnings).toEqual(advice === null ? [] : [expect.stringContaining(advice)]);
+  expect(play([line], `ensemble: { ${ensemble} }`).warnings).toEqual(
+    advice === null ? [] : [expect.stringContaining(advice)],
+  );
 });
 
 const SETTINGS = fc.record(
@@ -213,7 +234,9 @@ clients: [{ name: big, address: 10.1.1.1, timeout: 1min }, { name: app, address:
       'wait: 20s',
     ]);
     const load = 'workload: { clients: app, do: set /k $n, rate: 1/s, for: 80s }';
-    expect(play(['app: create /k', load, ...restarts, 'wait: 25s', 'calm: all', 'wait: 200s'], head).alarms).toEqual([]);
+    expect(play(['app: create /k', load, ...restarts, 'wait: 25s', 'calm: all', 'wait: 200s'], head).alarms).toEqual(
+      [],
+    );
   });
   fc.assert(property, { numRuns: repeats(60, 8), endOnFailure: true });
 });

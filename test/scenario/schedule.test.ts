@@ -1,4 +1,5 @@
-// A schedule in a scenario: named events and script lines that run one after another without passing time, after the script.
+// A schedule in a scenario: named events and script lines that run one after another without passing time, after the
+// script.
 
 import { expect, test } from 'vitest';
 import { hashText } from '../../src/base/hash.ts';
@@ -14,7 +15,9 @@ import { expectAnswers, refusalOf } from '../support/messages.ts';
 function open(schedule: readonly string[], mode = 'coarse'): Run {
   const head = `name: x\nmode: ${mode}\nclients:\n  - name: alice\n    servers: s1\n`;
   const script = 'script:\n  - until: all serving\n  - until: alice is connected\n';
-  return openRun(parseScenario(`${head}${script}schedule:\n${schedule.map((entry) => `  - ${entry}\n`).join('')}`, 'x.yaml'));
+  return openRun(
+    parseScenario(`${head}${script}schedule:\n${schedule.map((entry) => `  - ${entry}\n`).join('')}`, 'x.yaml'),
+  );
 }
 
 const WRITE = ['alice: create /a x', 's1.ClientReader#1.read OP', 's3.LearnerHandler[1]#1.read REQUEST'];
@@ -37,16 +40,22 @@ test('scheduled events run in order with the clock stopped, and then the clock r
     if (world.choosing) times.add(world.now);
     else if (times.size > 0) ended += 1;
   });
+
   expect(ok).toBe(true);
   expect(times.size).toBe(1);
+
   // The schedule does not include the followers. Their remaining events run afterwards, at their normal times.
   expect(ended).toBeGreaterThan(20);
-  expect(run.ensemble.servers.map(({ node }) => serverView(run.ensemble, node).lastProcessedZxid % 0x1_0000_0000)).toEqual([2, 2, 2]);
+  expect(
+    run.ensemble.servers.map(({ node }) => serverView(run.ensemble, node).lastProcessedZxid % 0x1_0000_0000),
+  ).toEqual([2, 2, 2]);
 });
 
 test('a schedule entry that cannot happen is skipped [R21]', () => {
   const events = eventsOf(open(WRITE));
-  expect(eventsOf(open(['s1.SyncThread#1.synced', ...WRITE.flatMap((entry) => [entry, 's9.Nobody.read NOTHING'])]))).toEqual(events);
+  expect(
+    eventsOf(open(['s1.SyncThread#1.synced', ...WRITE.flatMap((entry) => [entry, 's9.Nobody.read NOTHING'])])),
+  ).toEqual(events);
 });
 
 test('a script line in a schedule runs between the events around it', () => {
@@ -63,7 +72,10 @@ test.for(['fine', 'coarse'])('a run with a schedule supports seeking backward an
   const simulation = openWithCheckpoints(run, 50);
   advanceSimulation(simulation);
   expect(hashText(simulation.ensemble.world.hash)).toBe(traceHash);
-  for (const id of [events - 1, Math.floor(events / 2), events]) expect(seek(checkpointsOf(simulation), id).ensemble.world.events).toBe(id);
+  for (const id of [events - 1, Math.floor(events / 2), events]) {
+    expect(seek(checkpointsOf(simulation), id).ensemble.world.events).toBe(id);
+  }
+
   expect(hashText(seek(checkpointsOf(simulation), events).ensemble.world.hash)).toBe(traceHash);
 });
 

@@ -1,8 +1,8 @@
 // Script lines: they act, wait, and report when they cannot be performed.
 
 import { describe, expect, test } from 'vitest';
-import type { Ensemble } from '../../src/ensemble/ensemble.ts';
 import { notesOf } from '../../src/actions/note.ts';
+import type { Ensemble } from '../../src/ensemble/ensemble.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { runToEnd, type RunResult } from '../../src/simulation/result.ts';
 import { openRun, type RunOptions } from '../../src/simulation/run-scenario.ts';
@@ -64,7 +64,11 @@ const MISSED: readonly (readonly [what: string, script: string, options?: RunOpt
     'the run ends before the answer',
     '- until: all serving\n- partition: [all, alice]\n- alice: create /a 1\n  async: true\n  expect: ok\n',
   ],
-  ['the run ends before the line', '- until: all serving\n- wait: 5s\n- check: leader elected\n', { untilUs: 2_000_000 }],
+  [
+    'the run ends before the line',
+    '- until: all serving\n- wait: 5s\n- check: leader elected\n',
+    { untilUs: 2_000_000 },
+  ],
   ['the run ends while the line waits', '- until: no leader\n- until: s1 is LEADING\n', { untilUs: 1_000_000 }],
   ['a name means others than expected', '- until: leader elected\n- check: [rest is s1, rest is not all]\n'],
 ];
@@ -87,8 +91,11 @@ describe('a script line that cannot take effect', () => {
       '- unstall: { server: s1, thread: SyncThread }\n- move: { client: alice, to: s3 }',
       '- partition: [[s1], [s2, s3]]\n- partition: [[s1], [s2, s3]]\n- pause: s1\n- pause: s1\n- power-loss: s2\n- power-loss: s2',
     ].join('\n');
+
     const lines: string[] = [];
-    const result = play(script, {}, (ensemble) => lines.push(...latestTranscriptLines(ensemble, 'story').map(formatTranscriptLine)));
+    const result = play(script, {}, (ensemble) =>
+      lines.push(...latestTranscriptLines(ensemble, 'story').map(formatTranscriptLine)),
+    );
     expect(missed(result)).toEqual([]);
     const already = lines.flatMap((line) => line.split('no change: ').slice(1));
     await expectAnswers('scenario/already-so.txt', [{ what: 'no change', input: script, answer: already }]);
@@ -99,7 +106,9 @@ describe('a script line that cannot take effect', () => {
     const script = '- kill: leader\n- until: s1 is LEADING\n  within: 1s\n';
     play(script, {}, (ensemble) => lines.push(...latestTranscriptLines(ensemble, 'story').map(formatTranscriptLine)));
     const ofScript = lines.filter((line) => line.includes(' -- '));
-    await expectAnswers('scenario/missed-lines-told.txt', [{ what: 'the transcript', input: script, answer: ofScript }]);
+    await expectAnswers('scenario/missed-lines-told.txt', [
+      { what: 'the transcript', input: script, answer: ofScript },
+    ]);
   });
 });
 
@@ -137,7 +146,11 @@ describe('an operation', () => {
 describe('a client command takes effect before the next line', () => {
   test('the client is no longer connected after disconnect', () => {
     expect(
-      missed(play('- until: alice is connected\n- disconnect: alice\n- check: alice is connecting\n- until: alice is connected\n')),
+      missed(
+        play(
+          '- until: alice is connected\n- disconnect: alice\n- check: alice is connecting\n- until: alice is connected\n',
+        ),
+      ),
     ).toEqual([]);
   });
 
@@ -176,7 +189,9 @@ describe('names', () => {
   });
 
   test('a server that just restarted no longer has its old role', () => {
-    expect(missed(play('- until: all serving\n- kill: s3\n- start: s3\n- check: [s3 not serving, s3 is not LEADING]\n'))).toEqual([]);
+    expect(
+      missed(play('- until: all serving\n- kill: s3\n- start: s3\n- check: [s3 not serving, s3 is not LEADING]\n')),
+    ).toEqual([]);
   });
 
   test('`rest` means every server but the leader, or all servers if there is no leader', () => {
@@ -215,6 +230,7 @@ describe('trace expectations', () => {
       ['too late', '- { state: leader elected, before: 1s }\n- { state: leader elected, before: 100ms }\n'],
       ['in another order', `- order: [${committed}, ${broadcast}]\n`],
     ] as const;
+
     await expectAnswers(
       'scenario/missed-trace.txt',
       rows.map(([what, input]) => ({ what, input, answer: missed(traced(input)) })),
@@ -226,8 +242,11 @@ test('a run records notes for script progress and `say` lines', async () => {
   const texts: string[] = [];
   const script = '- say: Now they choose.\n- until: leader elected\n';
   play(script, {}, ({ world }) => {
-    for (const note of notesOf(world.record))
-      if (note.type === 'script' || note.type === 'said') texts.push(note.type === 'said' ? note.text : `${note.what} ${note.text}`);
+    for (const note of notesOf(world.record)) {
+      if (note.type === 'script' || note.type === 'said') {
+        texts.push(note.type === 'said' ? note.text : `${note.what} ${note.text}`);
+      }
+    }
   });
   await expectAnswers('scenario/script-notes.txt', [{ what: 'the notes of the script', input: script, answer: texts }]);
 });

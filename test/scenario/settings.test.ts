@@ -9,7 +9,8 @@ import { settingName, ZOOKEEPER_SETTINGS } from '../../src/scenario/settings/set
 import { buildScenarioEnsemble } from '../../src/simulation/scenario-ensemble.ts';
 import { optionsToSettings, readSettings } from '../../src/zoocfg/zoo-cfg-settings.ts';
 
-const specWith = (setting: string) => buildScenarioEnsemble(parseScenario(`name: x\nensemble: { ${setting} }`, 'x')).ensemble.spec;
+const specWith = (setting: string) =>
+  buildScenarioEnsemble(parseScenario(`name: x\nensemble: { ${setting} }`, 'x')).ensemble.spec;
 
 /** Values for a zoo.cfg and for a scenario, where they aren't both 5000 or both true. */
 const VALUES: Readonly<Record<string, readonly [string, string]>> = {
@@ -29,10 +30,14 @@ test('a scenario applies each setting as serve does and passes it to a real serv
     const name = settingName(row).replace('*', '1');
     // These depend on the servers, so rehearsals.slow.test.ts covers them.
     if (/^(group|weight)\./.test(name)) continue;
+
     if (meaning.use !== 'works' || meaning.isServeOnly === true) {
-      expect(() => specWith(`${name}: 1`), name).toThrow(meaning.use === 'works' ? 'only zablab serve' : "isn't modeled");
+      expect(() => specWith(`${name}: 1`), name).toThrow(
+        meaning.use === 'works' ? 'only zablab serve' : "isn't modeled",
+      );
       continue;
     }
+
     const usual = meaning.words !== undefined || /Enabled$|Sync$/.test(name) ? 'true' : '5000';
     const unit = name in SETTING_SCHEMAS.ensemble.shape && /time/i.test(name) ? 'ms' : '';
     const [inFile, inScenario] = VALUES[name] ?? [usual, usual + unit];

@@ -47,15 +47,18 @@ function errorsOf(text: string): InputError[] {
   }
 }
 
-const withMistakes = (chosen: readonly number[]): string => LINES.map((forms, i) => forms[Number(chosen.includes(i))]).join('\n');
-const messagesOf = (chosen: readonly number[]): string[] => errorsOf(withMistakes(chosen)).map(({ message }) => message);
+const withMistakes = (chosen: readonly number[]): string =>
+  LINES.map((forms, i) => forms[Number(chosen.includes(i))]).join('\n');
+const messagesOf = (chosen: readonly number[]): string[] =>
+  errorsOf(withMistakes(chosen)).map(({ message }) => message);
 
 test('several mistakes get exactly the errors that each gets alone', () => {
   const alone = new Map(LINES.flatMap(([, wrong], i) => (wrong === undefined ? [] : [[i, messagesOf([i])] as const])));
   expect([...alone.values()].filter((messages) => messages.length !== 1)).toEqual([]);
 
-  for (const chosen of fc.sample(fc.subarray([...alone.keys()]), repeats(200, 15)))
+  for (const chosen of fc.sample(fc.subarray([...alone.keys()]), repeats(200, 15))) {
     expect(messagesOf(chosen).sort()).toEqual(chosen.flatMap((i) => alone.get(i) ?? []).sort());
+  }
 });
 
 test('one misspelled key in a built-in scenario is one error', () => {
@@ -65,6 +68,7 @@ test('one misspelled key in a built-in scenario is one error', () => {
     const { text, index } = slips[i]!;
     const wrong = text.slice(0, index + 1) + text.slice(index);
     const line = text.slice(0, index).split('\n').length;
+
     // A key that declares a name, such as a site's, is still valid, so each use of that name is wrong instead.
     const errors = errorsOf(wrong);
     return errors[0]?.place.line === line ? errors.map(({ message }) => message) : [];
@@ -72,9 +76,14 @@ test('one misspelled key in a built-in scenario is one error', () => {
   expect(lists.filter((messages) => messages.length > 1)).toEqual([]);
 });
 
-test.for(['registerss: /online/$client', 'registers: [/online/$client]'])("a wrong `%s` doesn't make its znode unknown", (entry) => {
-  expect(errorsOf(`clients:\n  - name: bob\n    ${entry}\nscript:\n  - until: /online/bob exists on all\n`)).toHaveLength(1);
-});
+test.for(['registerss: /online/$client', 'registers: [/online/$client]'])(
+  "a wrong `%s` doesn't make its znode unknown",
+  (entry) => {
+    expect(
+      errorsOf(`clients:\n  - name: bob\n    ${entry}\nscript:\n  - until: /online/bob exists on all\n`),
+    ).toHaveLength(1);
+  },
+);
 
 test("the commands and the library list them, and JSON's message stays the first", async () => {
   const scenario = 'script: [kil: s1, kill: s9, until: s1 is ded]';
@@ -82,19 +91,27 @@ test("the commands and the library list them, and JSON's message stays the first
   const folder = newFolder();
   writeFileSync(join(folder, 't.yaml'), scenario);
 
-  for (const command of ['run', 'explain', 'hunt', 'explore', 'replay', 'shrink'])
-    expect(await zablab([command, '-'], { stdin: scenario }), command).toMatchObject({ code: 2, err: expect.stringMatching(all) });
+  for (const command of ['run', 'explain', 'hunt', 'explore', 'replay', 'shrink']) {
+    expect(await zablab([command, '-'], { stdin: scenario }), command).toMatchObject({
+      code: 2,
+      err: expect.stringMatching(all),
+    });
+  }
+
   expect((await zablab(['hunt', folder, '--sweep'])).out).toMatch(all);
   expect((await zablab(['run', folder])).out).toMatch(all);
   expect(JSON.parse((await zablab(['run', folder, '--json'])).out)).toMatchObject({
     unread: [{ message: expect.not.stringContaining('s9'), others: { length: 2 } }],
   });
+
   await expect(async () => simulate({ scenario })).rejects.toThrow(all);
   await expect(runExperiment(scenario)).rejects.toThrow(all);
 });
 
 test("serve doesn't list a real application's name as a mistake", async () => {
-  const { err } = await zablab(['serve', '-', '--port', '0', '--app', 'shop'], { stdin: 'script: [kil: s1, cut-off: shop]' });
+  const { err } = await zablab(['serve', '-', '--port', '0', '--app', 'shop'], {
+    stdin: 'script: [kil: s1, cut-off: shop]',
+  });
   expect(err).toContain('"kil"');
   expect(err).not.toContain('shop');
 });
@@ -103,7 +120,10 @@ const scriptWith = (lines: string): string =>
   `clients: [{ name: app, servers: s2 }]\nscript: [until: all serving, app: create /a 1, app: create /b 2, wait: 1s, ${lines}]`;
 
 test.for([
-  ['hold: { type: COMMIT, to: s1 }, app: set /a 2, wait: 1s, release: all, wait: 10ms, check: /a = 2 on s1', 'release: { times: 1000000 }'],
+  [
+    'hold: { type: COMMIT, to: s1 }, app: set /a 2, wait: 1s, release: all, wait: 10ms, check: /a = 2 on s1',
+    'release: { times: 1000000 }',
+  ],
   ['{ app: ls /a, expect: [] }', 'expect: ""'],
   ['app: delete /a, until: not /a exists', 'until: /a missing on all'],
   ['check: /a = 1 and /b = 2', 'check: [/a = 1 on all, /b = 2 on all]'],
@@ -119,5 +139,8 @@ test.for([
 });
 
 test('joined conditions in a wait become one line each', () => {
-  expect(errorsOf(scriptWith('until: /a = 1 and /b = 2'))[0]?.choices).toEqual(['- until: /a = 1 on all', '- until: /b = 2 on all']);
+  expect(errorsOf(scriptWith('until: /a = 1 and /b = 2'))[0]?.choices).toEqual([
+    '- until: /a = 1 on all',
+    '- until: /b = 2 on all',
+  ]);
 });

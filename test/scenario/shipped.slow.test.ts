@@ -1,5 +1,6 @@
-// Runs every shipped scenario once and shares the run between all checks. They cover its transcript and its description. A sample is also
-// guarded and replayed: traced, after moving back and forth, and in another process. `npm run generate` writes the transcripts.
+// Runs every shipped scenario once and shares the run between all checks. They cover its transcript and its
+// description. A sample is also guarded and replayed: traced, after moving back and forth, and in another process. `npm
+// run generate` writes the transcripts.
 
 import { spawn } from 'node:child_process';
 import { dirname, join } from 'node:path';
@@ -12,8 +13,8 @@ import { openRun } from '../../src/simulation/run-scenario.ts';
 import { advanceSimulation, branchSimulation, openSimulation, checkpointsOf } from '../../src/simulation/simulation.ts';
 import { seek } from '../../src/simulation/timeline.ts';
 import { OPERATOR_STEPS } from '../real/evidence/trials.ts';
-import { SHIPPED } from '../support/shipped-scenarios.ts';
 import { everyNth, sampleWhere } from '../support/sample.ts';
+import { SHIPPED } from '../support/shipped-scenarios.ts';
 import { claimsNotShown } from './claims.ts';
 import { failures, transcribe, transcriptPath, WITH_TRANSCRIPT } from './transcribed.ts';
 
@@ -49,7 +50,8 @@ async function textOf(stream: AsyncIterable<unknown>): Promise<string> {
 
 const results = new Map<string, RunResult>();
 
-const resultOf = (file: string, text: string): RunResult => results.get(file) ?? runToEnd(openRun(parseScenario(text, file)));
+const resultOf = (file: string, text: string): RunResult =>
+  results.get(file) ?? runToEnd(openRun(parseScenario(text, file)));
 
 test.for(SHIPPED)('%s matches its golden transcript and its description', async ([file, text]) => {
   const isTranscribed = WITH_TRANSCRIPT.some(([each]) => each === file);
@@ -58,10 +60,14 @@ test.for(SHIPPED)('%s matches its golden transcript and its description', async 
   results.set(file, played.result);
 
   if (isTranscribed) {
-    await expect(played.transcript, 'run `npm run generate -- golden`').toMatchFileSnapshot(`../../${transcriptPath(file)}`);
+    await expect(played.transcript, 'run `npm run generate -- golden`').toMatchFileSnapshot(
+      `../../${transcriptPath(file)}`,
+    );
     expect(failures(played.result)).toEqual([]);
   }
-  // Excludes lessons, whose descriptions depend on the reader's actions, and models, whose descriptions are about an exploration.
+
+  // Excludes lessons, whose descriptions depend on the reader's actions, and models, whose descriptions are about an
+  // exploration.
   if (!/\/(?:lessons|earlier|models)\//.test(file)) expect(claimsNotShown(played.run, played.notes)).toEqual([]);
   if (isReplayed) checkReplays(file, played);
 });

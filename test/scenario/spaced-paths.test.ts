@@ -13,10 +13,15 @@ script:
   - until: ${condition}
 `;
 
-test.for(['/start time', '/run once', '/all times'])('a script whose paths are unknown can wait for an event on %s', (path) => {
-  expect(() => openRun(parseScenario(withWorkload(`bob received NodeCreated ${path}`), 'a.yaml'))).not.toThrow();
-});
+test.for(['/start time', '/run once', '/all times'])(
+  'a script whose paths are unknown can wait for an event on %s',
+  (path) => {
+    expect(() => openRun(parseScenario(withWorkload(`bob received NodeCreated ${path}`), 'a.yaml'))).not.toThrow();
+  },
+);
 
 test('a denial is refused if a misread path would make it hold', () => {
-  expect(() => openRun(parseScenario(withWorkload('not bob received NodeCreated /k once'), 'a.yaml'))).toThrow(/\/k once/);
+  expect(() => openRun(parseScenario(withWorkload('not bob received NodeCreated /k once'), 'a.yaml'))).toThrow(
+    /\/k once/,
+  );
 });

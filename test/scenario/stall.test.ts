@@ -5,7 +5,8 @@ import { runToEnd, type RunResult } from '../../src/simulation/result.ts';
 import { openRun } from '../../src/simulation/run-scenario.ts';
 
 function run(script: string, onEvent?: Parameters<typeof runToEnd>[1]): RunResult {
-  const head = 'name: stall\nclients: [{ name: alice, servers: s3 }]\nscript:\n  - until: all serving\n  - alice: create /a x\n';
+  const head =
+    'name: stall\nclients: [{ name: alice, servers: s3 }]\nscript:\n  - until: all serving\n  - alice: create /a x\n';
   return runToEnd(openRun(parseScenario(head + script, 'stall.yaml')), onEvent);
 }
 
@@ -23,12 +24,15 @@ test('a stalled thread does nothing until it is unstalled, while other threads k
     ].join('\n'),
     ({ world }) => {
       for (const note of world.record.notes) {
-        if (note.type === 'acted')
-          isStalled = JSON.stringify(note).includes('"stall"') || (isStalled && !JSON.stringify(note).includes('"unstall"'));
+        if (note.type === 'acted') {
+          isStalled =
+            JSON.stringify(note).includes('"stall"') || (isStalled && !JSON.stringify(note).includes('"unstall"'));
+        }
         if (note.type === 'logged' && note.zxid === 0x100000003) logged.push([world.record.node, isStalled]);
       }
     },
   );
+
   expect(result.ok).toBe(true);
   expect(logged.filter(([node]) => node === 0)).toEqual([[0, false]]);
   expect(logged.filter(([node]) => node !== 0).every(([, stalled]) => stalled)).toBe(true);
@@ -62,8 +66,9 @@ test('the line after `until: noted` sees the state exactly as that event left it
   const result = run(
     '  - alice: create /b x\n    async: true\n  - until: s1 noted logged zxid=1.3\n  - kill: s1\n',
     ({ servers, world, ...rest }) => {
-      if (world.record.notes.some((note) => note.type === 'node-down'))
+      if (world.record.notes.some((note) => note.type === 'node-down')) {
         lastLogged = serverView({ servers, world, ...rest }, 0).lastLoggedZxid;
+      }
     },
   );
   expect(result.ok).toBe(true);

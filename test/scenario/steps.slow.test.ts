@@ -4,8 +4,8 @@ import { describe, expect, test } from 'vitest';
 import { insertLineEdit, insertLines } from '../../src/scenario/insert-line.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { listScriptSteps, type TextEdit } from '../../src/scenario/steps.ts';
-import { SHIPPED } from '../support/shipped-scenarios.ts';
 import { everyNth } from '../support/sample.ts';
+import { SHIPPED } from '../support/shipped-scenarios.ts';
 
 const edited = (text: string, edit: TextEdit | null): string =>
   edit === null ? text : text.slice(0, edit.from) + edit.insert + text.slice(edit.to);
@@ -36,9 +36,17 @@ test.for([
   ['the last line of the file', '- kill: s1', '- kill: s1\n  off: true'],
   ['a line over several lines', '- kill: s1\n  at: 3s\n\n- heal:\n', '- kill: s1\n  at: 3s\n  off: true\n\n- heal:\n'],
   ['a line in braces', '- { kill: s1, at: 3s }\n', '- { kill: s1, at: 3s, off: true }\n'],
-  ['a map in a map', '- drop:\n    type: ACK\n    from: s1\n- heal:\n', '- drop:\n    type: ACK\n    from: s1\n  off: true\n- heal:\n'],
+  [
+    'a map in a map',
+    '- drop:\n    type: ACK\n    from: s1\n- heal:\n',
+    '- drop:\n    type: ACK\n    from: s1\n  off: true\n- heal:\n',
+  ],
   ['a map in braces', '- drop: { type: ACK }\n', '- drop: { type: ACK }\n  off: true\n'],
-  ['a text over several lines', '- say: |\n    one\n    two\n- heal:\n', '- say: |\n    one\n    two\n  off: true\n- heal:\n'],
+  [
+    'a text over several lines',
+    '- say: |\n    one\n    two\n- heal:\n',
+    '- say: |\n    one\n    two\n  off: true\n- heal:\n',
+  ],
   ['nothing behind the colon', '- heal:\n- kill: s1\n', '- heal:\n  off: true\n- kill: s1\n'],
 ])('toggling a step off and on restores the original text: %s', ([, line, off]) => {
   const head = 'name: x\nscript:\n';
@@ -85,7 +93,10 @@ test.for([
   ['name: x|\n', 'name: x\nscript:\n  - alice: ls /\n'],
   ['script:|\nseed: 1\n', 'script:\n  - alice: ls /\nseed: 1\n'],
   ['clients: [bob]|\nscript:\n- wait: 1s\nseed: 1', 'clients: [bob]\nscript:\n- wait: 1s\n- bob: ls /\nseed: 1'],
-  ['script:\n  - kill: s1|\n    at: 1s # x\n  - heal: all', 'script:\n  - kill: s1\n    at: 1s # x\n  - alice: ls /\n  - heal: all'],
+  [
+    'script:\n  - kill: s1|\n    at: 1s # x\n  - heal: all',
+    'script:\n  - kill: s1\n    at: 1s # x\n  - alice: ls /\n  - heal: all',
+  ],
   ['|script: [wait: 1s]', 'script: [wait: 1s, { alice: ls / }]'],
 ] as const)('a line inserted into %j joins the script', ([marked, wanted]) => {
   const text = marked.replace('|', '');
@@ -93,7 +104,11 @@ test.for([
 });
 
 test.for([
-  ['script:\n  # mine\n  - kill: s1 # too\n', ['script', 0], 'script:\n  # mine\n  - A: 1\n  - B: 2\n  - kill: s1 # too\n  - C: x, y\n'],
+  [
+    'script:\n  # mine\n  - kill: s1 # too\n',
+    ['script', 0],
+    'script:\n  # mine\n  - A: 1\n  - B: 2\n  - kill: s1 # too\n  - C: x, y\n',
+  ],
   ['script: [kill: s1]', ['script', 0], 'script: [{ A: 1 }, { B: 2 }, kill: s1, { C: "x, y" }]'],
   [
     'script:\n- repeat: 2\n  do:\n    - wait: 1s\n    - kill: s1\n      for: 1s\n- heal: all\n',

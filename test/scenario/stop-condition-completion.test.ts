@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { parseStopCondition } from '../../src/simulation/stop-condition.ts';
 import { completeStopCondition } from '../../src/simulation/stop-condition-completion.ts';
+import { parseStopCondition } from '../../src/simulation/stop-condition.ts';
 import { sessionAt } from '../web/moment.ts';
 
 const { ensemble } = sessionAt('basics/first-steps', 0).cursor;
@@ -28,14 +28,18 @@ test('completion starts a new condition after &&', () => {
   expect(completions('s1 is down && s2 is LEA')).toEqual(['s1 is down && s2 is LEADING', 's1 is down && s2 is leader']);
 });
 
-test.for(['s1 is LEADING', 'leader elected', 's3.acceptedEpoch changed', 'I-LOSS violated', 'all noted committed', 'leader changed'])(
-  'every word of "%s" is among the completions of what stands before it',
-  (text) => {
-    const words = text.split(' ');
-    words.forEach((word, i) => {
-      const before = words.slice(0, i).map((each) => `${each} `);
-      expect(completions(before.join('') + word.slice(0, 1))).toContain(words.slice(0, i + 1).join(' '));
-    });
-    expect(() => parseStopCondition(ensemble, text)).not.toThrow();
-  },
-);
+test.for([
+  's1 is LEADING',
+  'leader elected',
+  's3.acceptedEpoch changed',
+  'I-LOSS violated',
+  'all noted committed',
+  'leader changed',
+])('every word of "%s" is among the completions of what stands before it', (text) => {
+  const words = text.split(' ');
+  words.forEach((word, i) => {
+    const before = words.slice(0, i).map((each) => `${each} `);
+    expect(completions(before.join('') + word.slice(0, 1))).toContain(words.slice(0, i + 1).join(' '));
+  });
+  expect(() => parseStopCondition(ensemble, text)).not.toThrow();
+});

@@ -7,14 +7,14 @@ import { mayHaveRunDifferently } from '../../src/base/corrections.ts';
 import { peek } from '../../src/base/parts.ts';
 import { drawBelow, makeKey } from '../../src/base/random.ts';
 import type { Ensemble } from '../../src/ensemble/ensemble.ts';
-import { parseRecordedAction } from '../../src/simulation/recording-actions.ts';
-import { runText } from '../support/run-text.ts';
-import { runToCompletion } from '../../src/explain/run-in-slices.ts';
 import { explainLine } from '../../src/explain/line/explain-line.ts';
+import { runToCompletion } from '../../src/explain/run-in-slices.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { readFragment } from '../../src/scenario/share/fragment.ts';
+import { parseRecordedAction } from '../../src/simulation/recording-actions.ts';
 import { runToEnd } from '../../src/simulation/result.ts';
 import { openRun } from '../../src/simulation/run-scenario.ts';
+import { runText } from '../support/run-text.ts';
 import { repeats } from '../support/sample.ts';
 
 const HEAD = 'clients: [alice]';
@@ -56,7 +56,9 @@ const FAULTS = [
 test.for(FAULTS)('"%s" is in force for its time, and can be stored', (fault) => {
   const states: [number, string][] = [];
   const script = ['until: all serving', `{ at: 1s, ${fault}, for: 3s }`];
-  const { notes, result } = runText(HEAD, script, {}, (ensemble) => states.push([ensemble.world.now, describeFaults(ensemble)]));
+  const { notes, result } = runText(HEAD, script, {}, (ensemble) =>
+    states.push([ensemble.world.now, describeFaults(ensemble)]),
+  );
   const stateAt = (us: number): string | undefined => states.findLast(([at]) => at <= us)?.[1];
   expect(stateAt(3_999_999)).not.toBe(stateAt(999_999));
   expect(stateAt(4_000_000)).toBe(stateAt(999_999));
@@ -76,6 +78,7 @@ test('once the timed faults of any mix have ended, exactly the others are left',
       const lasts = draw(3) === 0 ? '' : `, for: ${50 + draw(500)}ms`;
       return `{ at: ${500 + 100 * i}ms, ${mixable[draw(mixable.length)]}${lasts} }`;
     });
+
     const endOf = (script: readonly string[]): string =>
       describeFaults(runText(`${HEAD}\nuntil: 1.6s`, ['wait: 1ms', ...script], { traced: false }).ensemble);
     return endOf(lines) === endOf(lines.filter((line) => !line.includes('for:'))) ? [] : [lines];
@@ -89,13 +92,21 @@ test('the end hits the server that the fault hit, while the script continues', (
 });
 
 test('of two faults on one server, the longer one decides', () => {
-  const lines = ['{ pause: s1, for: 1s }', '{ pause: s1, for: 3s }', '{ pause: s1, for: 2s }', 'wait: 2999ms', 'check: s1 is paused'];
+  const lines = [
+    '{ pause: s1, for: 1s }',
+    '{ pause: s1, for: 3s }',
+    '{ pause: s1, for: 2s }',
+    'wait: 2999ms',
+    'check: s1 is paused',
+  ];
   expect(failures(...lines, 'wait: 1ms', 'check: s1 is not paused')).toEqual([]);
 });
 
 test('of two timed faults that take a server down, the longer one lasts', () => {
   const verbs = ['kill', 'stop', 'restart', 'power-loss'];
-  const pairs = verbs.flatMap((first) => verbs.flatMap((second) => [100, 900].map((ms) => [first, second, ms] as const)));
+  const pairs = verbs.flatMap((first) =>
+    verbs.flatMap((second) => [100, 900].map((ms) => [first, second, ms] as const)),
+  );
 
   const wrong = pairs.filter(([first, second, ms]) => {
     const faults = [`{ at: 1s, ${first}: s1, for: 500ms }`, `{ at: 1.1s, ${second}: s1, for: ${ms}ms }`];
@@ -107,7 +118,13 @@ test('of two timed faults that take a server down, the longer one lasts', () => 
 });
 
 test('in a run of 0.9.0, a short restart still ends a longer fault', () => {
-  const lines = ['until: all serving', '{ restart: s1, for: 5s }', '{ restart: s1, for: 1s }', 'wait: 2s', 'check: s1 is down'];
+  const lines = [
+    'until: all serving',
+    '{ restart: s1, for: 5s }',
+    '{ restart: s1, for: 1s }',
+    'wait: 2s',
+    'check: s1 is down',
+  ];
 
   expect([runText('', lines).result.ok, runText('traceVersion: 0.9.0', lines).result.ok]).toEqual([true, false]);
   expect(mayHaveRunDifferently('0.9.0', lines.join('\n'))).toBe(true);
@@ -124,7 +141,14 @@ test('a link from 0.9.0 in which a short restart ends a longer fault replays as 
 });
 
 test("a fault that has been repaired doesn't end the next one", () => {
-  const lines = ['{ kill: s1, for: 2s }', 'start: s1', 'wait: 1s', '{ pause: s1, for: 2s }', 'wait: 1.5s', 'check: s1 is paused'];
+  const lines = [
+    '{ kill: s1, for: 2s }',
+    'start: s1',
+    'wait: 1s',
+    '{ pause: s1, for: 2s }',
+    'wait: 1.5s',
+    'check: s1 is paused',
+  ];
   expect(failures(...lines, 'wait: 1s', 'check: s1 is not paused')).toEqual([]);
 });
 
@@ -161,9 +185,10 @@ test.for([
 });
 
 test('a click can have "for"', () => {
-  const { result } = runText('clicks: [{ at: 1s, kill: s1, for: 5s }]\nexpect: [all serving, { trace: { note: node-up }, after: 6s }]', [
-    'until: all serving',
-  ]);
+  const { result } = runText(
+    'clicks: [{ at: 1s, kill: s1, for: 5s }]\nexpect: [all serving, { trace: { note: node-up }, after: 6s }]',
+    ['until: all serving'],
+  );
   expect(result.expectations.filter(({ ok }) => !ok)).toEqual([]);
 });
 
@@ -180,11 +205,16 @@ test("a failed line's replays leave out a fault together with its end", () => {
 const warnings = (...lines: string[]) => run(...lines).result.warnings.map(({ text }) => text);
 
 test('a packet stays held until the longest hold on it ends, in any order', () => {
-  const holds = ['{ hold: { type: PROPOSAL, to: s1 }, for: 3s }', '{ hold: { type: PROPOSAL, to: followers }, for: 100ms }'];
+  const holds = [
+    '{ hold: { type: PROPOSAL, to: s1 }, for: 3s }',
+    '{ hold: { type: PROPOSAL, to: followers }, for: 100ms }',
+  ];
   const write = ['{ alice: create /a, async: true }', 'wait: 1s', 'check: [/a missing on s1, /a exists on s2]'];
 
   for (const lines of [holds, holds.toReversed()]) {
-    expect(failures('alice: ls /', 'wait: 100ms', ...lines, ...write, 'wait: 2100ms', 'check: /a exists on s1')).toEqual([]);
+    expect(
+      failures('alice: ls /', 'wait: 100ms', ...lines, ...write, 'wait: 2100ms', 'check: /a exists on s1'),
+    ).toEqual([]);
   }
   expect(failures('alice: ls /', 'wait: 100ms', 'hold: { type: PROPOSAL, to: s1 }', holds[1]!, ...write)).toEqual([]);
 });
@@ -196,15 +226,20 @@ test('the end of a fault on packets names it', () => {
   expect(narration).toContain(' the `lose-reply` fault ends (reply to alice)');
 });
 
-test.each(['kill: s1', 'pause: s1', 'cut: s1 > s2'])('a second "%s" changes nothing only if it ends no later than the first', (fault) => {
-  const lineFor = (ms: number): string => (ms === Infinity ? fault : `{ ${fault}, for: ${ms}ms }`);
+test.each(['kill: s1', 'pause: s1', 'cut: s1 > s2'])(
+  'a second "%s" changes nothing only if it ends no later than the first',
+  (fault) => {
+    const lineFor = (ms: number): string => (ms === Infinity ? fault : `{ ${fault}, for: ${ms}ms }`);
 
-  for (const first of [300, Infinity]) {
-    for (const second of [100, 500, Infinity]) {
-      expect(warnings(lineFor(first), 'wait: 100ms', lineFor(second)).length, `${first}, ${second}`).toBe(second > first ? 0 : 1);
+    for (const first of [300, Infinity]) {
+      for (const second of [100, 500, Infinity]) {
+        expect(warnings(lineFor(first), 'wait: 100ms', lineFor(second)).length, `${first}, ${second}`).toBe(
+          second > first ? 0 : 1,
+        );
+      }
     }
-  }
-});
+  },
+);
 
 test('a link that keeps the delay of a timed network fault gets a warning, and the narration excepts it', () => {
   const slow = '{ network: { latency: 200ms }, for: 1s }';

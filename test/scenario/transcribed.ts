@@ -12,9 +12,13 @@ export const WITH_TRANSCRIPT = SHIPPED.filter(([file]) =>
   /^scenarios\/(basics|earlier|failures|lessons|pitfalls|services|sync)\//.test(file),
 );
 
-export const transcriptPath = (file: string): string => file.replace('scenarios/', 'test/scenario/golden/').replace('.yaml', '.txt');
+export const transcriptPath = (file: string): string =>
+  file.replace('scenarios/', 'test/scenario/golden/').replace('.yaml', '.txt');
 
-/** Plays a scenario. The transcript has the narration only if `isNarrated`. A guard and checkpoints are slow, so they need `isReplayed`. */
+/**
+ * Plays a scenario. The transcript has the narration only if `isNarrated`. A guard and checkpoints are slow, so they
+ * need `isReplayed`.
+ */
 export function transcribe(scenario: Scenario, { isNarrated = true, isReplayed = false } = {}) {
   const run = openRun(scenario, { guard: isReplayed });
   const lines: string[] = [];
@@ -23,14 +27,23 @@ export function transcribe(scenario: Scenario, { isNarrated = true, isReplayed =
     notes.push(...notesOf(ensemble.world.record));
     if (isNarrated) lines.push(...latestTranscriptLines(ensemble, 'story').map(formatTranscriptLine));
   });
+
   advanceSimulation(simulation);
   const result = buildRunResult(run, simulation);
   const end = `${result.ok ? 'OK' : 'FAILED'}, ${result.events} events, trace ${result.traceHash}`;
-  return { run, simulation, result, notes, transcript: [`${result.scenario}, seed ${result.seed}`, '', ...lines, '', end, ''].join('\n') };
+  return {
+    run,
+    simulation,
+    result,
+    notes,
+    transcript: [`${result.scenario}, seed ${result.seed}`, '', ...lines, '', end, ''].join('\n'),
+  };
 }
 
 /** Returns the failed expectations, and any unexpected violation. */
 export function failures({ ok: isOk, expectations, violation }: RunResult): string[] {
-  const missed = expectations.filter(({ ok }) => !ok).map(({ text, place, found }) => `${place.line}: ${text}: ${found}`);
+  const missed = expectations
+    .filter(({ ok }) => !ok)
+    .map(({ text, place, found }) => `${place.line}: ${text}: ${found}`);
   return isOk || violation === null ? missed : [...missed, `${violation.id} violated`];
 }

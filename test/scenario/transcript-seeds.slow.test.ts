@@ -6,8 +6,8 @@ import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { runToEnd } from '../../src/simulation/result.ts';
 import { openRun } from '../../src/simulation/run-scenario.ts';
 import { DEMONSTRATIONS, REPAIR_DEMONSTRATIONS } from '../../web/text/story.ts';
-import { failures, WITH_TRANSCRIPT } from './transcribed.ts';
 import { everyNth, repeats, sampleOf } from '../support/sample.ts';
+import { failures, WITH_TRANSCRIPT } from './transcribed.ts';
 
 /** The quick tier runs seed 2. */
 const SEEDS = sampleOf(['3', '4', '5', '6'], 1);
@@ -23,11 +23,14 @@ function loadBuiltIn(id: string) {
   return parseScenario(readFileSync(file, 'utf8'), file);
 }
 
-test.for([...DEMONSTRATIONS.keys(), ...REPAIR_DEMONSTRATIONS.keys()])('the demonstration %s works on many seeds', (id) => {
-  const scenario = loadBuiltIn(id);
-  const seeds = Array.from({ length: id === ELECTION ? 20 : repeats(20, 4) }, (_, i) => String(i + 1));
-  expect(seeds.filter((seed) => !runToEnd(openRun(scenario, { seed })).ok)).toEqual([]);
-});
+test.for([...DEMONSTRATIONS.keys(), ...REPAIR_DEMONSTRATIONS.keys()])(
+  'the demonstration %s works on many seeds',
+  (id) => {
+    const scenario = loadBuiltIn(id);
+    const seeds = Array.from({ length: id === ELECTION ? 20 : repeats(20, 4) }, (_, i) => String(i + 1));
+    expect(seeds.filter((seed) => !runToEnd(openRun(scenario, { seed })).ok)).toEqual([]);
+  },
+);
 
 const PITFALLS = WITH_TRANSCRIPT.filter(([file]) => file.startsWith('scenarios/pitfalls/'));
 
@@ -38,7 +41,11 @@ test.for(PITFALLS)('%s is a short demonstration that needs no special timeout, s
   expect(text).not.toMatch(/\b(?:timeout|tickTime|syncLimit|seed|preset):/);
 
   // With seed 7, counting-on-a-majority elects a leader unless its script forces the race.
-  const seeds = sampleOf([7, ...Array.from({ length: 20 }, (_, i) => i + 1).filter((seed) => seed !== 7)].map(String), 1);
+  const seeds = sampleOf(
+    [7, ...Array.from({ length: 20 }, (_, i) => i + 1).filter((seed) => seed !== 7)].map(String),
+    1,
+  );
+
   const runs = seeds.flatMap((seed) => ['fixed', '3.9.5'].map((preset) => ({ seed, preset })));
   expect(runs.filter((options) => !runToEnd(openRun(scenario, options)).ok)).toEqual([]);
 });
@@ -53,7 +60,9 @@ const SEED_INDEPENDENT = WITH_TRANSCRIPT.filter(([file]) => file !== SEED_DEPEND
 describe.for(everyNth(SEED_INDEPENDENT, 5))('%s', ([file, text]) => {
   test('meets its expectations regardless of the seed', () => {
     const scenario = parseScenario(text, file);
-    const found = SEEDS.flatMap((seed) => failures(runToEnd(openRun(scenario, { seed }))).map((failure) => `seed ${seed}, ${failure}`));
+    const found = SEEDS.flatMap((seed) =>
+      failures(runToEnd(openRun(scenario, { seed }))).map((failure) => `seed ${seed}, ${failure}`),
+    );
     expect(found).toEqual([]);
   });
 });

@@ -1,5 +1,5 @@
-// Further tests of scenarios with pinned transcripts: other seeds, rows of the synchronization table, and a script that forks with its
-// world.
+// Further tests of scenarios with pinned transcripts: other seeds, rows of the synchronization table, and a script that
+// forks with its world.
 
 import { describe, expect, test } from 'vitest';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
@@ -17,14 +17,28 @@ test.for(RESEEDED)('%s meets its expectations with another seed', ([file, text])
   expect(failures(play(file, text, { seed: '2' }))).toEqual([]);
 });
 
-const ROWS = ['SYNC-01', 'SYNC-02', 'SYNC-03', 'SYNC-04', 'SYNC-05', 'SYNC-06', 'SYNC-07', 'SYNC-08', 'SYNC-09', 'SYNC-10'];
+const ROWS = [
+  'SYNC-01',
+  'SYNC-02',
+  'SYNC-03',
+  'SYNC-04',
+  'SYNC-05',
+  'SYNC-06',
+  'SYNC-07',
+  'SYNC-08',
+  'SYNC-09',
+  'SYNC-10',
+];
 const NOTABLE = ['SYNC-17', 'SYNC-60', 'SYNC-61', 'SYNC-62'];
 
-test.for([...ROWS, ...NOTABLE])('row %s of the synchronization table has its own scenario, whose detailed narration names it', (row) => {
-  const own = WITH_TRANSCRIPT.filter(([file]) => file.includes(`sync/${row.toLowerCase()}-`));
-  expect(own).not.toEqual([]);
-  for (const [file, text] of own) expect(detailsOf(file, text)).toContain(row);
-});
+test.for([...ROWS, ...NOTABLE])(
+  'row %s of the synchronization table has its own scenario, whose detailed narration names it',
+  (row) => {
+    const own = WITH_TRANSCRIPT.filter(([file]) => file.includes(`sync/${row.toLowerCase()}-`));
+    expect(own).not.toEqual([]);
+    for (const [file, text] of own) expect(detailsOf(file, text)).toContain(row);
+  },
+);
 
 function detailsOf(file: string, text: string): string {
   const lines: string[] = [];

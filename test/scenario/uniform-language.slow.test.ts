@@ -48,10 +48,11 @@ type Fill = (ref: string | string[]) => unknown;
 /** Lists the places in a verb's value that can name a client. */
 function clientPlaces(shape: ValueShape, others: object = {}): Fill[] {
   if (shape.is === 'list') return clientPlaces(shape.of).map((fill) => (ref) => [fill(ref)]);
-  if (shape.is === 'map')
+  if (shape.is === 'map') {
     return Object.entries(shape.fields).flatMap(([key, field]) =>
       clientPlaces(shapeOfField(field)).map((fill): Fill => (ref) => ({ ...others, [key]: fill(ref) })),
     );
+  }
   if (!('names' in shape) || !['node', 'end', 'client', 'clients', 'any-client'].includes(shape.names)) return [];
   return [(ref) => (shape.is === 'pair' ? [String(ref), 's1'] : ref)];
 }
@@ -67,7 +68,12 @@ test('every verb that takes a client takes its znode, a name from "as", a list, 
   expect(places.length).toBeGreaterThan(35);
   for (const { verb, fill } of places) {
     const actionsOf: Fill = (ref) =>
-      actionsForLine(ensemble, parseScriptLine(ensemble, JSON.stringify({ [verb]: fill(ref) }), verb, bindings)!, bindings, 0);
+      actionsForLine(
+        ensemble,
+        parseScriptLine(ensemble, JSON.stringify({ [verb]: fill(ref) }), verb, bindings)!,
+        bindings,
+        0,
+      );
     expect(NAMES_OF_APP1.map(actionsOf), verb).toEqual(Array(NAMES_OF_APP1.length).fill(actionsOf('app1')));
     expect(actionsOf('app'), verb).toEqual(actionsOf(['app1', 'app2']));
     expect(actionsOf('app'), verb).not.toEqual(actionsOf('app1'));
@@ -155,11 +161,11 @@ describe('units', () => {
     fc.assert(
       fc.property(fc.nat(40), fc.constantFrom('', ' '), fc.constantFrom(...TIME_UNITS), (n, gap, [unit, us]) => {
         const text = `${n}${gap}${unit}`;
-        expect([parseDuration(text), parseThreshold(`app outage below ${text}`)?.limit, parseDuration(`${text}${gap}5us`)]).toEqual([
-          n * us,
-          n * us,
-          n * us + 5,
-        ]);
+        expect([
+          parseDuration(text),
+          parseThreshold(`app outage below ${text}`)?.limit,
+          parseDuration(`${text}${gap}5us`),
+        ]).toEqual([n * us, n * us, n * us + 5]);
       }),
     );
   });
@@ -168,7 +174,9 @@ describe('units', () => {
 describe('a line that needs a server to be down', () => {
   test.for(['start: $it', 'wipe: $it, start: $it', 'calm'])('"%s" waits for its shutdown', (lines) => {
     expect(
-      unmet(`script: [until: all serving, { repeat: all, do: [stop: $it, ${lines}, until: all serving] }]\nexpect: [all serving]`),
+      unmet(
+        `script: [until: all serving, { repeat: all, do: [stop: $it, ${lines}, until: all serving] }]\nexpect: [all serving]`,
+      ),
     ).toEqual([]);
   });
 
@@ -176,5 +184,7 @@ describe('a line that needs a server to be down', () => {
     'clicks: [{ at: 1s, stop: s1 }, { at: 1s, start: s1 }]',
     'script: [{ at: 1s, stop: s1 }, { at: 1s, start: s1 }]\nexpect: [violates: I-LOSS]',
     'script: [wait: 1s, stop: s1, start: s1]\ntraceHash: 0123456789abcdef\ntraceVersion: 0.4.0',
-  ])("a click or a counterexample doesn't wait (%#)", (text) => expect(runToEnd(open(text)).servers[0]?.state).toBe('down'));
+  ])("a click or a counterexample doesn't wait (%#)", (text) =>
+    expect(runToEnd(open(text)).servers[0]?.state).toBe('down'),
+  );
 });

@@ -31,7 +31,8 @@ expect:
     times: 3
 `;
 
-const runOf = (text: string, options: RunOptions = {}) => openRun(parseScenario(text, 'upgrade.yaml'), { guard: true, ...options });
+const runOf = (text: string, options: RunOptions = {}) =>
+  openRun(parseScenario(text, 'upgrade.yaml'), { guard: true, ...options });
 
 test('each server behaves like its own release at startup, after an upgrade, and after a downgrade', () => {
   const run = runOf(SCRIPT);

@@ -23,8 +23,14 @@ test('a scenario with vary opens with the first values and the first seed', () =
 });
 
 test.for([
-  ['vary: { a: [1] }\nscript:\n  - say: $a $other', '5:13: $other isn\'t defined under "vary". Add it there, or write $$other'],
-  ['vary: { size: [1] }\nscript:\n  - say: $sizeKB', '5:10: $sizeKB isn\'t defined under "vary". Did you mean "${size}KB"?'],
+  [
+    'vary: { a: [1] }\nscript:\n  - say: $a $other',
+    '5:13: $other isn\'t defined under "vary". Add it there, or write $$other',
+  ],
+  [
+    'vary: { size: [1] }\nscript:\n  - say: $sizeKB',
+    '5:10: $sizeKB isn\'t defined under "vary". Did you mean "${size}KB"?',
+  ],
   ['vary:\n  a: [1]\n  b: [2]\nabout: $b\nscript:\n  - say: $a # $b', '5:3: "b" is varied but never used'],
   ['vary: { it: [1] }', '3:9: $it is built in'],
   ['vary: { a: [] }', '3:9: "a" needs at least one value'],
@@ -35,7 +41,10 @@ test.for([
   ['vary: { a: [1] }\nseed: $a', '4:7: "seed" can\'t be a variable'],
   ['vary: { a: [kill] }\nscript:\n  - { kill: s1, $a: s2 }', '5:17: "kill" appears twice'],
   ['vary: { a: [kill] }\nscript:\n  - $a: { nope: 1 }', '5:'],
-  ['seeds: 20', '3:8: "seeds" must be a range, but got "20". Write `seeds: 1..20` for that many seeds, or `seed: 20` for just that one'],
+  [
+    'seeds: 20',
+    '3:8: "seeds" must be a range, but got "20". Write `seeds: 1..20` for that many seeds, or `seed: 20` for just that one',
+  ],
   ['seeds: 9..1', '3:8: "seeds" must be a range from low to high'],
 ])('%j is an error at its line', ([text, message]) => {
   expect(() => linesOf(text!)).toThrow(`x.yaml:${message}`);

@@ -1,4 +1,5 @@
-// The parser accepts whitespace that YAML doesn't. Whatever else reads or edits a scenario must then treat it as it treats ordinary whitespace.
+// The parser accepts whitespace that YAML doesn't. Whatever else reads or edits a scenario must then treat it as it
+// treats ordinary whitespace.
 
 import { expect, test } from 'vitest';
 import { editAroundClicks, replaceClicksSection } from '../../src/scenario/click.ts';
@@ -41,7 +42,8 @@ const LAYOUTS: Record<string, (text: string) => string> = {
 };
 
 const dataOf = (text: string): unknown => readYaml(text, 'edited').plain;
-const edit = (text: string, { from, to, insert }: TextEdit): unknown => dataOf(text.slice(0, from) + insert + text.slice(to));
+const edit = (text: string, { from, to, insert }: TextEdit): unknown =>
+  dataOf(text.slice(0, from) + insert + text.slice(to));
 
 function sweepEdits(own: string): unknown[] {
   const text = writeSweptText(parseScenario(own, 'own'), {}, []);
@@ -57,7 +59,8 @@ const USES: Record<string, (text: string) => unknown> = {
   'enabling reconfig': (text) => dataOf(enableReconfig(text)!),
   'replacing the clicks': (text) => dataOf(replaceClicksSection(text, [CLICK])),
   'editing around the clicks': (text) => dataOf(editAroundClicks(text, (rest) => rest.replaceAll(/\bs\d/g, 's3'))),
-  'turning steps off and on': (text) => listScriptSteps(text).map((step) => [step.text, step.isOn, edit(text, step.toggle!)]),
+  'turning steps off and on': (text) =>
+    listScriptSteps(text).map((step) => [step.text, step.isOn, edit(text, step.toggle!)]),
   'inserting a line': (text) => edit(text, insertLineEdit(text, text.indexOf('until'), 'alice: ls /')),
   hinting: (text) => hintAt(text, text.indexOf('servers') + 1)!.text,
   'completing a key': (text) => suggestionsAt(text.replace('expect: ok', 'exp'), text.indexOf('expect') + 3)!.options,
@@ -95,8 +98,9 @@ test.for([
   '{ name: x }\n',
   '{ "name": "x", "script": [] }\n',
 ])('the first script line can be added to %j', (own) => {
-  for (const text of [own, ...Object.values(LAYOUTS).map((layOut) => layOut(own))])
+  for (const text of [own, ...Object.values(LAYOUTS).map((layOut) => layOut(own))]) {
     expect(edit(text, insertLineEdit(text, 0, 'kill: s1')), text).toEqual({ name: 'x', script: [{ kill: 's1' }] });
+  }
 });
 
 test("a huge indent doesn't make a pattern too large", () => {

@@ -9,8 +9,11 @@ import { tiersOfMode } from '../support/tiers.ts';
 function runCi(tiers: string[] = [], failing = '') {
   const bin = newFolder();
   for (const tool of ['node', 'npm', 'npx', 'sudo', 'apt-get', 'micromamba']) {
-    writeFileSync(join(bin, tool), `#!/bin/sh\necho ${tool} "$@"\necho "in $PWD"\nexit ${tool === failing ? 7 : 0}\n`, { mode: 0o755 });
+    writeFileSync(join(bin, tool), `#!/bin/sh\necho ${tool} "$@"\necho "in $PWD"\nexit ${tool === failing ? 7 : 0}\n`, {
+      mode: 0o755,
+    });
   }
+
   const env = { ...process.env, PATH: `${bin}:${process.env['PATH']}` };
   const { status, stdout } = spawnSync('bash', ['.ci/run', ...tiers], { encoding: 'utf8', env });
   return { status, stdout, calls: stdout.split('\n').filter((line) => /^np[mx] /.test(line)) };

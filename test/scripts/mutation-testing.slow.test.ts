@@ -1,12 +1,12 @@
 // Tests the logic of the mutation testing tool on small programs. The tool itself is too slow for CI.
 
+import { runInNewContext } from 'node:vm';
 import { expect, test } from 'vitest';
 import { instrument, findMutants } from '../../scripts/mutation-testing/mutants.ts';
 import { openWorkerRunner } from '../../scripts/mutation-testing/runner.ts';
 import { selectMutants, sampleMutants } from '../../scripts/mutation-testing/selection.ts';
 import { mutantSwitch, isMutantOn } from '../../scripts/mutation-testing/switch.ts';
 import { testMutant, runBaseline, type MutantRunner, type MutantTask } from '../../scripts/mutation-testing/trial.ts';
-import { runInNewContext } from 'node:vm';
 
 const SOURCE = `const START = 1 + 1;
 function count(limit) {
@@ -18,9 +18,10 @@ function count(limit) {
   return n;
 }`;
 const MUTANTS = findMutants('zab/count.ts', SOURCE);
-const count = runInNewContext(`${instrument('zab/count.ts', SOURCE, MUTANTS)}; count`, { isMutantOn, assert: () => {} }) as (
-  limit: number,
-) => number;
+const count = runInNewContext(`${instrument('zab/count.ts', SOURCE, MUTANTS)}; count`, {
+  isMutantOn,
+  assert: () => {},
+}) as (limit: number) => number;
 
 function countWith(active: number | null, limit: number): number | string {
   Object.assign(mutantSwitch, { active, hits: 0, reached: new Set() });
@@ -48,7 +49,9 @@ test('one build holds every mutant, and each changes only its own place', () => 
 
 test('a run of the original code records which mutants it reached', () => {
   countWith(null, 5);
-  expect(MUTANTS.filter((_, number) => !mutantSwitch.reached.has(number)).map(({ id }) => id)).toEqual(['zab/count.ts:7:8:delete']);
+  expect(MUTANTS.filter((_, number) => !mutantSwitch.reached.has(number)).map(({ id }) => id)).toEqual([
+    'zab/count.ts:7:8:delete',
+  ]);
 });
 
 test('places select mutants, and a seed decides the sample', () => {
@@ -75,6 +78,7 @@ function early() {
 function both() {
   work();
 }`;
+
   const mutants = findMutants('zab/step.ts', source, new Map(Object.entries({ order: 'late', checks: true })));
   const bugOnly = mutants.filter(({ needsBug }) => needsBug).map(({ id }) => id.replace('zab/step.ts:', ''));
   expect(bugOnly).toEqual(['3:18:swap', '3:25:delete', '8:3:delete', '11:3:delete']);
@@ -89,9 +93,14 @@ test('a mutant runs only on passing seeds that reach it, and only until the firs
     run: ({ seed, mutant }) => {
       if (mutant !== null) tried.push({ seed, mutant });
       const failure = seed === 2 || (mutant === 0 && seed > 4) ? 'I-LOSS lost' : null;
-      return Promise.resolve({ failure, course: mutant === 1 && seed === 4 ? 'other' : 'usual', reached: seed % 2 === 0 ? [0, 1] : [] });
+      return Promise.resolve({
+        failure,
+        course: mutant === 1 && seed === 4 ? 'other' : 'usual',
+        reached: seed % 2 === 0 ? [0, 1] : [],
+      });
     },
   };
+
   expect([...(await runBaseline(runner, 2, 7)).keys()]).toEqual([7, 8]);
   const originals = await runBaseline(runner, 10);
   expect(await testMutant(runner, originals, 0, 9)).toEqual({ fate: 'killed', seed: 6, failure: 'I-LOSS lost' });

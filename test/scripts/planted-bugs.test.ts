@@ -9,7 +9,7 @@ import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { openRun } from '../../src/simulation/run-scenario.ts';
 
 describe('planted bugs', () => {
-  for (const { id, edits, scenario } of readPlantedBugs())
+  for (const { id, edits, scenario } of readPlantedBugs()) {
     test(`${id}: its edits apply to the simulated ZooKeeper, and its scenario is valid`, () => {
       for (const { file } of edits) {
         expect(file).toMatch(/^src\/zookeeper\/(zab|server|client)\//);
@@ -18,6 +18,7 @@ describe('planted bugs', () => {
       }
       openRun(parseScenario(scenario, id));
     });
+  }
 
   test('an edit is refused unless its text occurs once, and its new text is taken literally', () => {
     const edits = [{ file: 'a.ts', old: 'x', new: '$&y' }];
@@ -54,11 +55,14 @@ describe('the hunt for a planted bug', () => {
   test('stops at the CPU limit, and says how many runs the bug changed', async () => {
     const unnoticed = await huntPlantedBug(makeRunner({ fails: [6], differs: [2, 5] }), makeRunner(), seconds(5));
     expect(describeTrial(unnoticed)).toBe('missed  changed 2 of 5 runs unnoticed (first: seed 2), 5.0 CPU s');
-    expect(describeTrial(await huntPlantedBug(makeRunner(), makeRunner(), seconds(3)))).toBe('missed  changed none of 3 runs, 3.0 CPU s');
+    expect(describeTrial(await huntPlantedBug(makeRunner(), makeRunner(), seconds(3)))).toBe(
+      'missed  changed none of 3 runs, 3.0 CPU s',
+    );
   });
 
   test('stops after its last seed, however long the runs take', async () => {
-    const hunt = (runsMax: number) => huntPlantedBug(makeRunner({ fails: [100] }), makeRunner(), { runsMax, cpuLimitSeconds: Infinity });
+    const hunt = (runsMax: number) =>
+      huntPlantedBug(makeRunner({ fails: [100] }), makeRunner(), { runsMax, cpuLimitSeconds: Infinity });
     expect([await hunt(99), await hunt(100)]).toMatchObject([{ outcome: 'unchanged', runs: 99 }, { outcome: 'found' }]);
   });
 
@@ -70,6 +74,7 @@ describe('the hunt for a planted bug', () => {
       ran.push(seed);
       return makeRunner()(seed);
     };
+
     const file = join(folder, 'seeds.jsonl');
     const first = await Promise.all([1, 2, 1].map(cacheSeeds(runSeed, file)));
     expect(await Promise.all([1, 2, 1].map(cacheSeeds(runSeed, file)))).toEqual(first);

@@ -37,15 +37,26 @@ function makeRepository() {
   write('test/support/durations.json', '{}');
   write('test/quick.test.ts', testText('quick'));
   write('test/long.slow.test.ts', testText('long'));
-  spawnSync('sh', ['-c', 'git init -b main && git add . && git -c user.name=t -c user.email=t@example.org commit -m t'], { cwd, env });
+  spawnSync(
+    'sh',
+    ['-c', 'git init -b main && git add . && git -c user.name=t -c user.email=t@example.org commit -m t'],
+    { cwd, env },
+  );
 
   const run = (script: string, ...given: string[]) => {
     write('ran.log');
-    const args = ['--import', urlOf('test/support/use-typescript.mjs'), resolve(`scripts/test-runs/${script}.ts`), ...given];
+    const args = [
+      '--import',
+      urlOf('test/support/use-typescript.mjs'),
+      resolve(`scripts/test-runs/${script}.ts`),
+      ...given,
+    ];
+
     const { status, stdout } = spawnSync(process.execPath, args, { cwd, env, encoding: 'utf8' });
     const ran = readFileSync(join(cwd, 'ran.log'), 'utf8').match(/\S+/g) ?? [];
     return { status, ran: ran.toSorted(), last: stdout.trimEnd().split('\n').at(-1) };
   };
+
   return { cwd, write, run };
 }
 
@@ -53,14 +64,22 @@ test('test:all repeats only what has not passed, until something changes', () =>
   const { cwd, write, run } = makeRepository();
 
   write('long.log');
-  expect(run('all')).toEqual({ status: 1, ran: ['long+', 'quick+'], last: expect.stringContaining('1 of 2 files have passed') });
+  expect(run('all')).toEqual({
+    status: 1,
+    ran: ['long+', 'quick+'],
+    last: expect.stringContaining('1 of 2 files have passed'),
+  });
 
   rmSync(join(cwd, 'long.log'));
   expect(run('all')).toEqual({ status: 0, ran: ['long+'], last: expect.stringContaining('All 2 files have passed') });
   expect(run('all')).toMatchObject({ status: 0, ran: [] });
 
   write('new-source.ts');
-  expect(run('all')).toEqual({ status: 0, ran: ['long+', 'quick+'], last: expect.stringContaining('with your uncommitted changes') });
+  expect(run('all')).toEqual({
+    status: 0,
+    ran: ['long+', 'quick+'],
+    last: expect.stringContaining('with your uncommitted changes'),
+  });
 });
 
 test('test:all counts neither a file that lacked a tool, nor a part during which the project changed', () => {
@@ -72,17 +91,30 @@ test('test:all counts neither a file that lacked a tool, nor a part during which
   expect(run('all')).toMatchObject({ status: 1, last: expect.stringContaining("results don't count") });
 
   for (const file of ['edits.log', 'edited.ts']) rmSync(join(cwd, file));
-  expect(run('all')).toEqual({ status: 0, ran: ['long+', 'quick+'], last: expect.stringContaining('1 of 2 files have passed') });
+  expect(run('all')).toEqual({
+    status: 0,
+    ran: ['long+', 'quick+'],
+    last: expect.stringContaining('1 of 2 files have passed'),
+  });
+
   expect(run('all').ran).toEqual(['long+']);
 });
 
 test('test:related runs a long file only if a change concerns it, and says what it left out', () => {
   const { write, run } = makeRepository();
-  expect(run('related')).toEqual({ status: 0, ran: ['quick'], last: expect.stringContaining('Left out 1 of the 1 long files (100%') });
+  expect(run('related')).toEqual({
+    status: 0,
+    ran: ['quick'],
+    last: expect.stringContaining('Left out 1 of the 1 long files (100%'),
+  });
 
   write('test/long.slow.test.ts', `${testText('long')}\n`);
   write('long.log');
-  expect(run('related')).toEqual({ status: 1, ran: ['long', 'quick'], last: expect.stringContaining('Left out 0 of the 1') });
+  expect(run('related')).toEqual({
+    status: 1,
+    ran: ['long', 'quick'],
+    last: expect.stringContaining('Left out 0 of the 1'),
+  });
 });
 
 test.for([

@@ -28,8 +28,13 @@ test('the nightly workflow runs every file', () => {
   const numbers: number[] = jobs.parts.strategy.matrix.part;
 
   expect(on.schedule).toHaveLength(1);
-  expect(JSON.stringify(jobs.parts.steps)).toContain('.ci/run full --part=${{ matrix.part }}/${{ strategy.job-total }}');
-  expect(numbers.flatMap((n) => chooseParts(durations, files, `${n}/${numbers.length}`)[0]!.files).toSorted()).toEqual(files.toSorted());
+  expect(JSON.stringify(jobs.parts.steps)).toContain(
+    '.ci/run full --part=${{ matrix.part }}/${{ strategy.job-total }}',
+  );
+
+  expect(numbers.flatMap((n) => chooseParts(durations, files, `${n}/${numbers.length}`)[0]!.files).toSorted()).toEqual(
+    files.toSorted(),
+  );
 });
 
 test('a changed test always runs, and the others follow by history and by the distance of their imports', () => {
@@ -55,7 +60,11 @@ test('a changed test always runs, and the others follow by history and by the di
 });
 
 test('a test in the folder that mirrors a change goes before one that only imports it from afar', () => {
-  const imports: Record<string, string[]> = { 'test/lab/far': ['src/a'], 'src/a': ['src/b'], 'src/b': ['src/experiment/harm'] };
+  const imports: Record<string, string[]> = {
+    'test/lab/far': ['src/a'],
+    'src/a': ['src/b'],
+    'src/b': ['src/experiment/harm'],
+  };
   const evidence = {
     changed: new Set(['src/experiment/harm']),
     commits: [],

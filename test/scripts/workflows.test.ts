@@ -3,7 +3,11 @@ import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 
 const { scripts } = JSON.parse(readFileSync('package.json', 'utf8')) as { scripts: object };
-const callers = [...readdirSync('.github/workflows').map((name) => `.github/workflows/${name}`), '.ci/run', 'CONTRIBUTING.md'];
+const callers = [
+  ...readdirSync('.github/workflows').map((name) => `.github/workflows/${name}`),
+  '.ci/run',
+  'CONTRIBUTING.md',
+];
 
 test.for(callers)('%s calls only scripts that exist', (path) => {
   const text = readFileSync(path, 'utf8');
@@ -14,11 +18,15 @@ test.for(callers)('%s calls only scripts that exist', (path) => {
 
 test('the bug report form requires the version and a scenario', () => {
   const { body } = parse(readFileSync('.github/ISSUE_TEMPLATE/bug.yml', 'utf8')) as { body: unknown[] };
-  for (const id of ['version', 'scenario']) expect(body).toContainEqual(expect.objectContaining({ id, validations: { required: true } }));
+  for (const id of ['version', 'scenario']) {
+    expect(body).toContainEqual(expect.objectContaining({ id, validations: { required: true } }));
+  }
 });
 
 test("every job's container has a process that reaps orphans", () => {
-  const jobs = callers.filter((path) => path.endsWith('.yml')).flatMap((path) => Object.values(parse(readFileSync(path, 'utf8')).jobs));
+  const jobs = callers
+    .filter((path) => path.endsWith('.yml'))
+    .flatMap((path) => Object.values(parse(readFileSync(path, 'utf8')).jobs));
   const containers = (jobs as { container?: { options?: string } }[]).flatMap(({ container }) => container ?? []);
   expect(new Set(containers.map(({ options }) => options))).toEqual(new Set(['--init']));
 });

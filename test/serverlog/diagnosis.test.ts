@@ -2,14 +2,22 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { findMutation } from '../../src/mutations/catalog.ts';
 import { formatReportAsMarkdown } from '../../src/serverlog/markdown.ts';
-import { adviceForEvent, explainMissingRootCause, formatLogEvent, type IncidentReport } from '../../src/serverlog/report.ts';
+import {
+  adviceForEvent,
+  explainMissingRootCause,
+  formatLogEvent,
+  type IncidentReport,
+} from '../../src/serverlog/report.ts';
 import { LOG_RULES } from '../../src/serverlog/rules/match.ts';
-import { FROZEN, logLine, reportOn, sample, SAMPLES } from './read.ts';
 import { zablab } from '../support/command-line.ts';
+import { FROZEN, logLine, reportOn, sample, SAMPLES } from './read.ts';
 
 /** Everything that the report tells the user. */
 const textOf = (report: IncidentReport): string =>
-  [formatReportAsMarkdown(report), ...report.events.map((event) => `${formatLogEvent(event)} ${adviceForEvent(event)}`)].join('\n');
+  [
+    formatReportAsMarkdown(report),
+    ...report.events.map((event) => `${formatLogEvent(event)} ${adviceForEvent(event)}`),
+  ].join('\n');
 
 /** The root cause, what the report must say, and what it must not. */
 const FAULTS: Readonly<Record<string, readonly [cause: string | null, says: RegExp, never?: RegExp]>> = {
@@ -96,7 +104,8 @@ test.for<[string | null, string | null]>([
   ['4.0.0', null],
   [null, null],
 ])('an empty log in release %s suggests the bug %s', ([release, bug]) => {
-  const version = release === null ? '' : logLine(0, 1, 'INFO', `Server environment:zookeeper.version=${release}-abc, built on 2024`);
+  const version =
+    release === null ? '' : logLine(0, 1, 'INFO', `Server environment:zookeeper.version=${release}-abc, built on 2024`);
   const failure = `${logLine(1, 1, 'ERROR', 'Unable to load database on disk')}java.io.EOFException\n\tat o.a.z.FileTxnLog$FileTxnIterator.inStreamCreated(FileTxnLog.java:1)`;
   expect(reportOn([version + failure]).rootCause).toMatchObject({ id: 'empty-log', bug });
 });
@@ -115,7 +124,9 @@ test("another library's network error isn't blamed on ZooKeeper", () => {
 
 test('every rule has a unique ID, and names only scenarios and bugs that exist', () => {
   expect(new Set(LOG_RULES.map(({ id }) => id)).size).toBe(LOG_RULES.length);
-  expect(LOG_RULES.filter(({ scenario }) => scenario !== undefined && !existsSync(`scenarios/${scenario}.yaml`))).toEqual([]);
+  expect(
+    LOG_RULES.filter(({ scenario }) => scenario !== undefined && !existsSync(`scenarios/${scenario}.yaml`)),
+  ).toEqual([]);
   expect(LOG_RULES.filter(({ bug }) => bug !== undefined && findMutation(bug) === null)).toEqual([]);
 });
 
@@ -130,11 +141,17 @@ test("every value in a rule's texts comes from one of its expressions", () => {
 });
 
 test.for([
-  ['quorum-lost', `${logLine(0, 1, 'INFO', 'Shutdown called')}java.lang.Exception: shutdown Leader! reason: Only 0 followers, need 1`],
+  [
+    'quorum-lost',
+    `${logLine(0, 1, 'INFO', 'Shutdown called')}java.lang.Exception: shutdown Leader! reason: Only 0 followers, need 1`,
+  ],
   ['election-stuck', logLine(0, 1, 'INFO', 'Notification time out: 60000')],
   ['script-error', '/conf/java.env: line 3: syntax error near unexpected token'],
   ['not-serving', 'DEBUG NIOServerCnxn - Trace <java.io.IOException: ZooKeeperServer not running>\nat a.B.c(B.java:1)'],
-  ['server-refuses', '2025-02-11 09:00:00,000 WARNING kazoo.client Connection dropped: socket connection error: Connection refused'],
+  [
+    'server-refuses',
+    '2025-02-11 09:00:00,000 WARNING kazoo.client Connection dropped: socket connection error: Connection refused',
+  ],
   [
     'server-refuses',
     '2025-02-11 09:00:00,000:7(0x7f00):ZOO_ERROR@handle_socket_error_msg@1: Socket [192.0.2.1:2181] zk retcode=-4, errno=111(Connection refused)',
@@ -156,28 +173,37 @@ test('a recovery ends an episode, and the evidence comes from the one that never
   const refused = (at: number): string =>
     `${logLine(at, 1, 'WARN', 'Cannot open channel to 2 at election address /192.0.2.2:3888')}java.net.ConnectException: Connection refused\n`;
   const episode = (at: number, count: number): string =>
-    logLine(at, 1, 'INFO', 'LOOKING') + Array.from({ length: count }, (_, i) => refused(at + (at < 100 ? i / 100 : i * 30))).join('');
-  const recovery = (at: number): string => logLine(at, 1, 'INFO', 'LEADING') + logLine(at, 1, 'INFO', 'Follower sid: 2 : info : x');
+    logLine(at, 1, 'INFO', 'LOOKING') +
+    Array.from({ length: count }, (_, i) => refused(at + (at < 100 ? i / 100 : i * 30))).join('');
+  const recovery = (at: number): string =>
+    logLine(at, 1, 'INFO', 'LEADING') + logLine(at, 1, 'INFO', 'Follower sid: 2 : info : x');
   for (const [early, late, at] of [
     [1, 2, 9000],
     [90, 200, 9000],
     [40, 3, 10],
   ] as const) {
     const { rootCause } = reportOn([episode(0, early) + recovery(5) + episode(at, late)]);
-    expect(rootCause).toMatchObject({ id: 'peer-refuses', count: late, evidence: [{ quotes: [{ line: 2 * early + 5 }] }] });
+    expect(rootCause).toMatchObject({
+      id: 'peer-refuses',
+      count: late,
+      evidence: [{ quotes: [{ line: 2 * early + 5 }] }],
+    });
   }
+
   const follows = logLine(4, 1, 'INFO', 'FOLLOWING') + logLine(4, 1, 'INFO', 'Learner received UPTODATE message');
   expect(reportOn([episode(0, 5) + follows + episode(9000, 2)]).rootCause).toMatchObject({
     count: 2,
     evidence: [{ quotes: [{ line: 15 }] }],
   });
+
   expect(reportOn([episode(0, 1) + recovery(5) + episode(9000, 1) + recovery(9005)]).rootCause).toBeNull();
 });
 
 test('a count covers only the server and the file that its title names', () => {
   const { others } = reportOn(FROZEN.map((path) => readFileSync(path)));
   expect(others.find(({ id }) => id === 'no-epoch-file')?.count).toBe(1);
-  const refusal = (host: number): string => logLine(host, 1, 'WARN', `Too many connections from /192.0.2.${host} - max is 60`);
+  const refusal = (host: number): string =>
+    logLine(host, 1, 'WARN', `Too many connections from /192.0.2.${host} - max is 60`);
   expect(textOf(reportOn([refusal(1) + refusal(1) + refusal(2)]))).toContain('2 times, and 1 similar entry');
 });
 

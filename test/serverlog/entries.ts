@@ -6,22 +6,33 @@ export const warn = (seconds: number, sid: number, message: string): string => l
 export const info = (seconds: number, sid: number, message: string): string => logLine(seconds, sid, 'INFO', message);
 export const fsync = (seconds: number, sid: number, ms: number): string =>
   warn(seconds, sid, `fsync-ing the write ahead log in SyncThread:${sid} took ${ms}ms`);
-export const heapFull = (seconds: number, sid: number): string => warn(seconds, sid, 'Failed\njava.lang.OutOfMemoryError: Java heap space');
+export const heapFull = (seconds: number, sid: number): string =>
+  warn(seconds, sid, 'Failed\njava.lang.OutOfMemoryError: Java heap space');
 export const leads = (seconds: number, sid: number): string =>
   info(seconds, sid, 'LEADING') +
-  info(seconds, sid, 'Have quorum of supporters, sids: [[1, 2]]; starting up and setting last processed zxid: 0x100000000');
+  info(
+    seconds,
+    sid,
+    'Have quorum of supporters, sids: [[1, 2]]; starting up and setting last processed zxid: 0x100000000',
+  );
 export const follows = (seconds: number, sid: number): string =>
   info(seconds, sid, 'FOLLOWING') + info(seconds, sid, 'Learner received UPTODATE message');
 export const losesLeader = (seconds: number, sid: number, exception = 'java.io.EOFException'): string =>
   warn(seconds, sid, `Exception when following the leader\n${exception}`) + info(seconds, sid, 'LOOKING');
 export const refusedBy = (seconds: number, sid: number, peer: number): string =>
-  warn(seconds, sid, `Cannot open channel to ${peer} at election address /192.0.2.3:3888\njava.net.ConnectException: Connection refused`);
-export const opens = (seconds: number, sid: number): string => info(seconds, sid, `Committing global session 0x1${seconds}`);
+  warn(
+    seconds,
+    sid,
+    `Cannot open channel to ${peer} at election address /192.0.2.3:3888\njava.net.ConnectException: Connection refused`,
+  );
+export const opens = (seconds: number, sid: number): string =>
+  info(seconds, sid, `Committing global session 0x1${seconds}`);
 export const starts = (seconds: number, sid: number): string => info(seconds, sid, 'Starting quorum peer');
 export const restarts = (seconds: number, sid: number): string => starts(seconds, sid) + follows(seconds + 1, sid);
 export const followerTimesOut = (seconds: number): string =>
   warn(seconds, 3, 'Unexpected exception in LearnerHandler: \njava.net.SocketTimeoutException: Read timed out');
-export const expires = (seconds: number, sid = 3): string => info(seconds, sid, 'Expiring session 0x7a, timeout of 6000ms exceeded');
+export const expires = (seconds: number, sid = 3): string =>
+  info(seconds, sid, 'Expiring session 0x7a, timeout of 6000ms exceeded');
 export const closesSocket = (seconds: number): string =>
   info(seconds, 3, 'Unable to read additional data from client sessionid 0x7a, likely client has closed socket');
 export const timeAt = (seconds: number): string => info(seconds, 1, '').slice(0, 23);

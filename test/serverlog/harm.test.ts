@@ -13,11 +13,17 @@ import { reportOn, SAMPLES } from './read.ts';
 
 const startsAlone = (seconds: number): string =>
   warn(seconds, 3, 'Either no config or no quorum defined in config, running in standalone mode');
-const loads = (seconds: number): string => info(seconds, 3, 'Snapshot loaded in 18 ms, highest zxid is 0x5c2, digest is 1');
-const refuses = (seconds: number): string => warn(seconds, 3, 'Close of session 0x0\njava.io.IOException: ZooKeeperServer not running');
+const loads = (seconds: number): string =>
+  info(seconds, 3, 'Snapshot loaded in 18 ms, highest zxid is 0x5c2, digest is 1');
+const refuses = (seconds: number): string =>
+  warn(seconds, 3, 'Close of session 0x0\njava.io.IOException: ZooKeeperServer not running');
 const serves = (seconds: number): string =>
   info(seconds, 3, 'Established session 0x7a with negotiated timeout 6000 for client /192.0.2.9:40000');
-const lateRequest = info(9, 3, 'Got user-level KeeperException when processing sessionid:0x7a Error:KeeperErrorCode = Session expired');
+const lateRequest = info(
+  9,
+  3,
+  'Got user-level KeeperException when processing sessionid:0x7a Error:KeeperErrorCode = Session expired',
+);
 const running = startsAlone(0) + loads(1);
 const later = info(5000, 3, 'Creating new log file: log.5c3');
 
@@ -35,10 +41,22 @@ test.for([
   ['many clients exit together', manyExpiries(40), /whose client had left/],
   ['an fsync is slow', running + fsync(100, 3, 3700), /show no incident[^]*Worth a look[^]*fsync took 3700 ms/],
   ['a client exits during a slow fsync', running + closesSocket(99) + fsync(100, 3, 9000), /show no incident/],
-  ['a client reconnects too early in an fsync', running + closesSocket(92.5) + fsync(100, 3, 9000) + serves(101), /show no incident/],
+  [
+    'a client reconnects too early in an fsync',
+    running + closesSocket(92.5) + fsync(100, 3, 9000) + serves(101),
+    /show no incident/,
+  ],
   ['a request arrives after its session was closed', running + lateRequest, /session has already ended/],
-  ['a soft quota is exceeded', running + warn(9, 3, 'Quota exceeded: /a count=11 limit=10') + later, /Worth a look[^]*quota/],
-  ['a scanner probes the election port', leads(0, 3) + warn(9, 3, 'Invalid server id: 5135603447292250196'), /Worth a look/],
+  [
+    'a soft quota is exceeded',
+    running + warn(9, 3, 'Quota exceeded: /a count=11 limit=10') + later,
+    /Worth a look[^]*quota/,
+  ],
+  [
+    'a scanner probes the election port',
+    leads(0, 3) + warn(9, 3, 'Invalid server id: 5135603447292250196'),
+    /Worth a look/,
+  ],
   [
     'an unreadable snapshot is skipped',
     startsAlone(0) + warn(0.5, 3, 'problem reading snap file /d/snapshot.5') + loads(1) + later,
@@ -54,20 +72,41 @@ test.for([
   ['a standalone server never loads its data', startsAlone(0) + refuses(1) + refuses(200), 'not-started'],
   ['a session expires long after the restart', running + expires(30), 'session-timed-out'],
   ['a session that was served after the restart expires', running + serves(1.5) + expires(8), 'session-timed-out'],
-  ['a client comes back before its session expires', running + closesSocket(90) + serves(92) + expires(100), 'session-timed-out'],
+  [
+    'a client comes back before its session expires',
+    running + closesSocket(90) + serves(92) + expires(100),
+    'session-timed-out',
+  ],
   ['one of many expired sessions still had its client', manyExpiries(39), 'session-timed-out'],
   ['a client leaves during a stall', leads(0, 3) + closesSocket(98) + expires(100) + fsync(101, 3, 7000), 'fsync-slow'],
-  ['a client gives up during an fsync, and returns', running + closesSocket(99) + fsync(100, 3, 9000) + serves(101), 'fsync-slow'],
-  ['a hard quota rejects a write', running + warn(9, 3, 'Failed\nKeeperErrorCode = Quota has exceeded') + later, 'quota-exceeded'],
-  ['followers connect, but ack no epoch', warn(9, 3, 'Timeout while waiting for epoch to be acked by quorum'), 'epoch-not-acked'],
+  [
+    'a client gives up during an fsync, and returns',
+    running + closesSocket(99) + fsync(100, 3, 9000) + serves(101),
+    'fsync-slow',
+  ],
+  [
+    'a hard quota rejects a write',
+    running + warn(9, 3, 'Failed\nKeeperErrorCode = Quota has exceeded') + later,
+    'quota-exceeded',
+  ],
+  [
+    'followers connect, but ack no epoch',
+    warn(9, 3, 'Timeout while waiting for epoch to be acked by quorum'),
+    'epoch-not-acked',
+  ],
 ] as const)('if %s, the root cause is still found', ([, log, id]) => {
   expect(reportOn([log]).rootCause?.id).toBe(id);
 });
 
 const oneServer = warn(0, 3, 'Invalid configuration, only one server specified (ignoring)');
-const callsBack = (seconds: number): string => info(seconds, 1, 'Have smaller server identifier, so dropping the connection: (3, 1)');
+const callsBack = (seconds: number): string =>
+  info(seconds, 1, 'Have smaller server identifier, so dropping the connection: (3, 1)');
 const invalidConfig = 'Invalid config, exiting abnormally';
-const missingFile = warn(0, 1, `${invalidConfig}\njava.lang.IllegalArgumentException: /c/zoo.cfg file is missing\n\tat a.B.c(B.java:1)`);
+const missingFile = warn(
+  0,
+  1,
+  `${invalidConfig}\njava.lang.IllegalArgumentException: /c/zoo.cfg file is missing\n\tat a.B.c(B.java:1)`,
+);
 
 test.for([
   ['one start with a single server.N line', oneServer + startsAlone(0) + oneServer, { standalone: 1 }],
@@ -97,10 +136,15 @@ describe('the log of a 3.4 follower that loses two leaders just before it ends',
       1,
       `Notification: ${from} (n.leader), 0x1 (n.zxid), 0x1 (n.round), LOOKING (n.state), ${from} (n.sid), 0x1 (n.peerEpoch)`,
     );
+
   const joins = (seconds: number, leader: number): string =>
-    vote(seconds, leader) + info(seconds + 0.2, 1, 'FOLLOWING') + warn(seconds + 1, 1, 'Got zxid 0x200000001 expected 0x1');
+    vote(seconds, leader) +
+    info(seconds + 0.2, 1, 'FOLLOWING') +
+    warn(seconds + 1, 1, 'Got zxid 0x200000001 expected 0x1');
+
   const loses = (seconds: number, leader: number): string =>
-    warn(seconds, 1, `Connection broken for id ${leader}, my id = 1, error = \njava.io.EOFException`) + losesLeader(seconds, 1);
+    warn(seconds, 1, `Connection broken for id ${leader}, my id = 1, error = \njava.io.EOFException`) +
+    losesLeader(seconds, 1);
   const reportWith = (between: string) =>
     reportOn([
       joins(0, 2) +
@@ -115,7 +159,9 @@ describe('the log of a 3.4 follower that loses two leaders just before it ends',
   test('blames both, and counts both outages', () => {
     const { rootCause, incidents } = reportWith('');
     expect(rootCause?.title).toBe('s2 and s3 were down, so s1 lost its quorum');
-    expect(incidents[0]?.outages).toContainEqual(expect.objectContaining({ server: 's1', repeats: { times: 2, betweenMs: 3800 } }));
+    expect(incidents[0]?.outages).toContainEqual(
+      expect.objectContaining({ server: 's1', repeats: { times: 2, betweenMs: 3800 } }),
+    );
   });
 
   test("doesn't blame one that has voted again", () => {
@@ -129,17 +175,25 @@ describe('a leader that is lost again and again', () => {
     const logs = ['', '', ''];
     let now = from;
     for (const [out, back] of losses) {
-      for (const sid of [1, 2]) logs[sid - 1] += losesLeader(now, sid) + info(now, sid, 'LOOKING') + follows(now + out, sid);
+      for (const sid of [1, 2]) {
+        logs[sid - 1] += losesLeader(now, sid) + info(now, sid, 'LOOKING') + follows(now + out, sid);
+      }
       logs[2] +=
-        info(now, 3, 'Shutdown called. For the reason Not sufficient followers synced') + info(now, 3, 'LOOKING') + leads(now + out, 3);
+        info(now, 3, 'Shutdown called. For the reason Not sufficient followers synced') +
+        info(now, 3, 'LOOKING') +
+        leads(now + out, 3);
       now += out + back;
     }
     return logs;
   }
+
   const started = [follows(0, 1), follows(0, 2), leads(0, 3)];
   const reportOnParts = (...parts: string[][]) =>
     reportOn(
-      started.map((log, i) => log + parts.map((part) => part[i]).join('') + info(9000, i + 1, 'Snapshotting: 0x1 to /d/snapshot.1')),
+      started.map(
+        (log, i) =>
+          log + parts.map((part) => part[i]).join('') + info(9000, i + 1, 'Snapshotting: 0x1 to /d/snapshot.1'),
+      ),
     );
 
   test('counts every loss, and adds up their lengths', () => {
@@ -148,14 +202,18 @@ describe('a leader that is lost again and again', () => {
       const { incidents } = reportOnParts(flapping(losses));
       const outages = incidents.flatMap((each) => each.outages.filter(({ kind }) => kind === 'leader'));
       expect(outages.reduce((sum, { repeats }) => sum + (repeats?.times ?? 1), 0)).toBe(losses.length);
-      expect(outages.reduce((sum, outage) => sum + outageMs(outage), 0)).toBe(losses.reduce((sum, [out]) => sum + 1000 * out, 0));
+      expect(outages.reduce((sum, outage) => sum + outageMs(outage), 0)).toBe(
+        losses.reduce((sum, [out]) => sum + 1000 * out, 0),
+      );
     });
     fc.assert(property, { numRuns: 30 });
   });
 
   test('outranks one longer outage', () => {
     const report = reportOnParts(flapping(Array.from({ length: 6 }, () => [8, 2])), flapping([[12, 0]], 3000));
-    expect(describeWorstIncident(report)).toMatch(/worst of 2 incidents.* no leader 6 times within 58 s, for 48 s in all/);
+    expect(describeWorstIncident(report)).toMatch(
+      /worst of 2 incidents.* no leader 6 times within 58 s, for 48 s in all/,
+    );
   });
 });
 

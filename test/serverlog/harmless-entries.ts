@@ -1,4 +1,5 @@
-// An entry for each rule whose harm reaches only one caller, and for some faults that a server outlives. The keys are the rules' IDs.
+// An entry for each rule whose harm reaches only one caller, and for some faults that a server outlives. The keys are
+// the rules' IDs.
 
 const refusal = (seen: string, ours: string): string =>
   `Refusing session request for client /192.0.2.9:40000 as it has seen zxid ${seen} our last zxid is ${ours} client must try another server`;
@@ -22,8 +23,10 @@ export const SERVER_ENTRIES: Readonly<Record<string, string>> = {
   'client-closed': 'Unable to read additional data from client sessionid 0x7a, likely client has closed socket',
   'client-reset': 'Close of session 0x7a\njava.io.IOException: Connection reset by peer',
   'old-client': 'Connection request from old client /192.0.2.9:40000',
-  'request-after-session': 'Got user-level KeeperException when processing sessionid:0x7a Error:KeeperErrorCode = Session expired',
-  'request-failed': 'Got user-level KeeperException when processing sessionid:0x7a Error:KeeperErrorCode = NoNode for /a',
+  'request-after-session':
+    'Got user-level KeeperException when processing sessionid:0x7a Error:KeeperErrorCode = Session expired',
+  'request-failed':
+    'Got user-level KeeperException when processing sessionid:0x7a Error:KeeperErrorCode = NoNode for /a',
   'stranger-at-election-port': 'Invalid server id: 5135603447292250196',
   'reconfig-disabled': 'Reconfig operation requested but reconfig feature is disabled.',
   'admin-server-skipped': 'Problem starting AdminServer\njava.net.BindException: Address already in use',
@@ -43,7 +46,8 @@ export const SERVER_ENTRIES: Readonly<Record<string, string>> = {
   'auth-required': 'Session closed because client failed to authenticate',
   'auth-provider': 'No authentication provider for scheme: x509',
   'auth-failed': 'Authentication failed for scheme: digest',
-  'fsync-slow': 'fsync-ing the write ahead log in SyncThread:1 took 1100ms which will adversely effect operation latency',
+  'fsync-slow':
+    'fsync-ing the write ahead log in SyncThread:1 took 1100ms which will adversely effect operation latency',
   'jvm-pause': 'Detected pause in JVM or host machine (eg GC): pause of approximately 1100 ms',
   'snapshot-slow': 'Too busy to snap, skipping',
   'purge-failed': 'Error occurred while purging.',
@@ -52,7 +56,8 @@ export const SERVER_ENTRIES: Readonly<Record<string, string>> = {
 export const CLIENT_ENTRIES: Readonly<Record<string, string>> = {
   'not-zookeeper': closing('java.io.IOException: Packet len 1213486160 is out of range!'),
   'reply-too-large': closing('java.io.IOException: Packet len 5000000 is out of range!'),
-  'client-too-old-for-java': 'Session 0x0 for server localhost/<unresolved>:2181\njava.nio.channels.UnresolvedAddressException',
+  'client-too-old-for-java':
+    'Session 0x0 for server localhost/<unresolved>:2181\njava.nio.channels.UnresolvedAddressException',
   'server-unresolved': 'Unable to resolve address: k1:2181',
   'bad-connect-string': 'Path must start with / character',
   'server-refuses': closing('java.net.ConnectException: Connection refused'),
@@ -66,7 +71,8 @@ export const CLIENT_ENTRIES: Readonly<Record<string, string>> = {
   'xid-out-of-order': closing('java.io.IOException: Xid out of order'),
   'connection-loss': 'Background retry gave up',
   'znode-missing': 'Failed\norg.apache.zookeeper.KeeperException$NoNodeException: KeeperErrorCode = NoNode for /a',
-  'znode-exists': 'Failed\norg.apache.zookeeper.KeeperException$NodeExistsException: KeeperErrorCode = NodeExists for /a',
+  'znode-exists':
+    'Failed\norg.apache.zookeeper.KeeperException$NodeExistsException: KeeperErrorCode = NodeExists for /a',
   'callback-failed': 'Error while calling watcher',
   'broker-id-taken': 'A broker is already registered on the path /brokers/ids/3.',
   'application-disconnected': 'zk: could not connect to a server',

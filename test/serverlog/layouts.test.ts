@@ -3,17 +3,22 @@ import { gzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
 import { makeLogByteDecoder } from '../../src/serverlog/decode/bytes.ts';
 import { emptyLogs, openLog } from '../../src/serverlog/log-reader.ts';
+import { matchPattern } from '../../src/serverlog/match-patterns.ts';
 import { LINE_LENGTH_MAX, makeLineSplitter } from '../../src/serverlog/read/lines.ts';
 import { formatTimeOfDay } from '../../src/serverlog/read/timestamp.ts';
 import { formatLogEvent } from '../../src/serverlog/report.ts';
-import { matchPattern } from '../../src/serverlog/match-patterns.ts';
 import { reportOn, sample, SAMPLES } from './read.ts';
 
 const plain = sample('layouts/plain.txt');
 
 function summaryOf(content: string | Uint8Array) {
   const { events, caveats } = reportOn([content]);
-  return { caveats, events: events.map((event) => `${formatTimeOfDay(event.atMs).slice(0, 8)} ${event.server} ${formatLogEvent(event)}`) };
+  return {
+    caveats,
+    events: events.map(
+      (event) => `${formatTimeOfDay(event.atMs).slice(0, 8)} ${event.server} ${formatLogEvent(event)}`,
+    ),
+  };
 }
 
 test('the plain log has five events, with their exceptions', () => {
@@ -35,7 +40,10 @@ test.for<[string, (text: string) => string | Uint8Array]>([
   ['a Markdown fence and indentation', (text) => `\`\`\`\n${text.replaceAll(/^/gm, '    ')}\n\`\`\``],
   ['a blank line after each line', (text) => text.replaceAll('\n', '\n\n')],
   ['wrapping at 80 columns', (text) => text.replaceAll(/.{80}/g, '$&\n')],
-  ["Docker's JSON file", (text) => text.replaceAll(/.+/g, (log) => JSON.stringify({ log: `${log}\n`, stream: 'stdout' }))],
+  [
+    "Docker's JSON file",
+    (text) => text.replaceAll(/.+/g, (log) => JSON.stringify({ log: `${log}\n`, stream: 'stdout' })),
+  ],
   ['lost line breaks', (text) => text.replaceAll('\n', ' ')],
 ])('a log with %s gives the same events', ([, change]) => {
   expect(summaryOf(change(plain))).toEqual(summaryOf(plain));

@@ -11,8 +11,8 @@ export const SAMPLES = fileURLToPath(new URL('samples/', import.meta.url));
 export const sample = (name: string): string => readFileSync(SAMPLES + name, 'utf8');
 
 /**
- * Three real 3.8.0 servers, without stack frames. A minute apart, the leader is killed, both followers are killed, a client freezes, the
- * leader freezes, the leader is stopped while a follower is down, and a follower is killed.
+ * Three real 3.8.0 servers, without stack frames. A minute apart, the leader is killed, both followers are killed, a
+ * client freezes, the leader freezes, the leader is stopped while a follower is down, and a follower is killed.
  */
 export const sixIncidents = (): string => gunzipSync(readFileSync(`${SAMPLES}six-incidents.txt.gz`)).toString();
 
@@ -33,6 +33,10 @@ export function reportOn(files: readonly (string | Uint8Array)[], eventsMax?: nu
 
 /** A line in ZooKeeper's default layout, at this many seconds after 09:00. */
 export function logLine(seconds: number, sid: number, level: string, message: string): string {
-  const time = new Date(Date.UTC(2025, 1, 11, 9) + seconds * 1000).toISOString().replace('T', ' ').replace('.', ',').slice(0, -1);
+  const time = new Date(Date.UTC(2025, 1, 11, 9) + seconds * 1000)
+    .toISOString()
+    .replace('T', ' ')
+    .replace('.', ',')
+    .slice(0, -1);
   return `${time} [myid:${sid}] - ${level}  [main:QuorumPeer@1] - ${message}\n`;
 }

@@ -17,7 +17,9 @@ const only = (text: string, lines: RegExp): string =>
 
 describe('attributing lines', () => {
   test('a Docker Compose log is split into its servers, even when their stack traces interleave', () => {
-    const lines = wiped.flatMap((text, i) => text.split('\n').map((line, n) => ({ n, line: `zoo${i + 1}_1  | ${line}` })));
+    const lines = wiped.flatMap((text, i) =>
+      text.split('\n').map((line, n) => ({ n, line: `zoo${i + 1}_1  | ${line}` })),
+    );
     const { servers, events } = reportOn([
       lines
         .sort((a, b) => a.n - b.n)
@@ -29,7 +31,8 @@ describe('attributing lines', () => {
   });
 
   test('concatenated logs give the same events as separate files', () => {
-    const reported = (files: string[]): string[] => reportOn(files).events.map(({ server, text }) => `${server} ${text}`);
+    const reported = (files: string[]): string[] =>
+      reportOn(files).events.map(({ server, text }) => `${server} ${text}`);
     expect(reported([wiped.join('')])).toEqual(reported(wiped));
   });
 
@@ -42,12 +45,17 @@ describe('attributing lines', () => {
   });
 
   test("in one JVM, a line from a leader's thread belongs to the leader", () => {
-    const handler = '2025-02-11 09:00:00,500 [myid:] - INFO  [LearnerHandler-/127.0.0.1:1:LearnerHandler@1] - Follower sid: 1 : info : x';
-    expect(reportOn([logLine(0, 2, 'INFO', 'LEADING') + logLine(0, 1, 'INFO', 'FOLLOWING') + handler]).events.at(-1)?.server).toBe('s2');
+    const handler =
+      '2025-02-11 09:00:00,500 [myid:] - INFO  [LearnerHandler-/127.0.0.1:1:LearnerHandler@1] - Follower sid: 1 : info : x';
+    expect(
+      reportOn([logLine(0, 2, 'INFO', 'LEADING') + logLine(0, 1, 'INFO', 'FOLLOWING') + handler]).events.at(-1)?.server,
+    ).toBe('s2');
   });
 
   test('a container that replaces another one is the same server', () => {
-    const { servers, rootCause } = reportOn([`old-1 | ${logLine(0, 1, 'INFO', 'LOOKING')}new-1 | ${logLine(600, 1, 'INFO', 'LOOKING')}`]);
+    const { servers, rootCause } = reportOn([
+      `old-1 | ${logLine(0, 1, 'INFO', 'LOOKING')}new-1 | ${logLine(600, 1, 'INFO', 'LOOKING')}`,
+    ]);
     expect([servers.map(({ name }) => name), rootCause]).toEqual([['s1'], null]);
   });
 
@@ -58,8 +66,9 @@ describe('attributing lines', () => {
   });
 
   test("a client's log is recognized as one", () => {
-    for (const name of ['paused-client', 'answer-too-large'])
+    for (const name of ['paused-client', 'answer-too-large']) {
       expect(reportOn([sample(`faults/${name}.txt`)]).servers).toMatchObject([{ role: 'client' }]);
+    }
   });
 });
 
@@ -67,7 +76,11 @@ describe('states and clocks', () => {
   test("a killed server's last state ends at its last log line", () => {
     const [first] = reportOn(wiped).servers;
     expect(
-      first?.periods.map(({ fromMs, toMs, state }) => [state, formatTimeOfDay(fromMs).slice(6), formatTimeOfDay(toMs).slice(6)]),
+      first?.periods.map(({ fromMs, toMs, state }) => [
+        state,
+        formatTimeOfDay(fromMs).slice(6),
+        formatTimeOfDay(toMs).slice(6),
+      ]),
     ).toEqual([
       ['looking', '03.909', '04.720'],
       ['following', '04.720', '06.703'],
@@ -82,7 +95,9 @@ describe('states and clocks', () => {
   });
 
   test("a server's time zone offset is inferred from its votes", () => {
-    const { servers } = reportOn(wiped.map((text, i) => (i === 1 ? text.replaceAll('2026-12-22 02:', '2026-12-22 03:') : text)));
+    const { servers } = reportOn(
+      wiped.map((text, i) => (i === 1 ? text.replaceAll('2026-12-22 02:', '2026-12-22 03:') : text)),
+    );
     expect(servers.map(({ aheadMs }) => Math.round(aheadMs / 10_000))).toEqual([0, 360, 0]);
   });
 });
@@ -93,11 +108,15 @@ describe('two leaders', () => {
       { session: '0x300002b72b60000', address: '127.0.0.1:43188' },
       { session: '0x300002b72b60002', address: '127.0.0.1:43174' },
     ];
-    expect(reportOn(frozen).twoLeaders).toEqual([{ old: 's3', next: 's2', fromMs: at('18:49:32.565'), toMs: at('18:49:41.104'), clients }]);
+    expect(reportOn(frozen).twoLeaders).toEqual([
+      { old: 's3', next: 's2', fromMs: at('18:49:32.565'), toMs: at('18:49:41.104'), clients },
+    ]);
   });
 
   test('a log that ends early proves neither an overlap nor that its server stopped', () => {
-    const { twoLeaders, rootCause } = reportOn(frozen.map((text, i) => (i === 2 ? only(text, /^.{11}18:49:[012]/) : text)));
+    const { twoLeaders, rootCause } = reportOn(
+      frozen.map((text, i) => (i === 2 ? only(text, /^.{11}18:49:[012]/) : text)),
+    );
     expect([twoLeaders, rootCause?.id]).toEqual([[], 'leader-silent']);
   });
 
@@ -114,8 +133,15 @@ describe('two leaders', () => {
 describe('large logs', () => {
   test('events beyond the limit are counted, and a failure after them is still the verdict', () => {
     const sessions = Array.from({ length: 500 }, (_, i) => logLine(i, 1, 'INFO', `Committing global session 0x1${i}`));
-    const report = reportOn([`${sessions.join('')}${logLine(600, 1, 'ERROR', 'Oops')}java.io.IOException: No space left on device`], 100);
-    expect([report.events.length + report.omitted, report.rootCause?.id, report.events.at(-1)?.level]).toEqual([501, 'disk-full', 'ERROR']);
+    const report = reportOn(
+      [`${sessions.join('')}${logLine(600, 1, 'ERROR', 'Oops')}java.io.IOException: No space left on device`],
+      100,
+    );
+    expect([report.events.length + report.omitted, report.rootCause?.id, report.events.at(-1)?.level]).toEqual([
+      501,
+      'disk-full',
+      'ERROR',
+    ]);
     expect(report.events.length).toBeLessThanOrEqual(100);
   });
 

@@ -1,4 +1,5 @@
-// The course's advice to application authors, under faults and the latest release. Its challenges test receipts, fences, claims, and ready znodes.
+// The course's advice to application authors, under faults and the latest release. Its challenges test receipts,
+// fences, claims, and ready znodes.
 
 import { expect, test } from 'vitest';
 import { simulate } from '../../src/index.ts';
@@ -29,32 +30,56 @@ test.for(SERVERS.flatMap((from) => SERVERS.filter((to) => to !== from).map((to) 
   ([from, to]) => {
     const lose = `disk: { server: all, slow: 500 }, alice: create -e /a/mine, wait: 20ms, move: { client: alice, to: ${to} }, until: alice is connected to ${to}`;
     const finds = (first: string): string | null =>
-      holdsAfter(from, `${lose}, ${first}, alice: ls /a, until: alice got ok from ls && /a/mine exists on all`, 'alice got mine from ls');
+      holdsAfter(
+        from,
+        `${lose}, ${first}, alice: ls /a, until: alice got ok from ls && /a/mine exists on all`,
+        'alice got mine from ls',
+      );
     // The leader queues a session's read behind that session's write.
     expect([finds('alice: sync /a'), finds('wait: 1ms')]).toEqual(['yes', to === 's3' ? 'yes' : 'no']);
   },
 );
 
-test.for(SERVERS)('a holder on %s that is cut off from every server sees Disconnected while its znode still exists', (server) => {
-  const lines = 'alice: create -e /a/mine, wait: 1s, partition: [[alice]], until: alice is connecting';
-  expect(holdsAfter(server, lines, '/a/mine exists on all')).toBe('yes');
-});
+test.for(SERVERS)(
+  'a holder on %s that is cut off from every server sees Disconnected while its znode still exists',
+  (server) => {
+    const lines = 'alice: create -e /a/mine, wait: 1s, partition: [[alice]], until: alice is connecting';
+    expect(holdsAfter(server, lines, '/a/mine exists on all')).toBe('yes');
+  },
+);
 
-test.for(SERVERS)('reading again after an event gives the latest value, even if %s crashed during the changes', (server) => {
-  const miss = `alice: get -w /a, wait: 10ms, cut-off: alice, disconnect: alice, bob: set /a 1, bob: set /a 2, wait: 50ms, kill: ${server}, let-back: alice`;
-  expect(holdsAfter(server, `${miss}, until: alice got NodeDataChanged, alice: get -w /a, wait: 1s`, 'alice got 2 from get')).toBe('yes');
-});
+test.for(SERVERS)(
+  'reading again after an event gives the latest value, even if %s crashed during the changes',
+  (server) => {
+    const miss = `alice: get -w /a, wait: 10ms, cut-off: alice, disconnect: alice, bob: set /a 1, bob: set /a 2, wait: 50ms, kill: ${server}, let-back: alice`;
+    expect(
+      holdsAfter(
+        server,
+        `${miss}, until: alice got NodeDataChanged, alice: get -w /a, wait: 1s`,
+        'alice got 2 from get',
+      ),
+    ).toBe('yes');
+  },
+);
 
 test.for(SERVERS)('only the reply says that a watched znode was already gone, even after %s crashes', (server) => {
   const lines = `bob: delete /a, wait: 50ms, alice: stat -w /a, wait: 10ms, kill: ${server}, wait: 5s`;
-  expect(holdsAfter(server, lines, 'alice got NONODE && alice is connected && alice never got NodeDeleted')).toBe('yes');
+  expect(holdsAfter(server, lines, 'alice got NONODE && alice is connected && alice never got NodeDeleted')).toBe(
+    'yes',
+  );
 });
 
-test.for(SERVERS)('a client on %s that starts over after Expired has neither its ephemeral znode nor its watch', (server) => {
-  const expire = 'alice: create -e /a/mine, alice: get -w /a, wait: 50ms, pause: alice, wait: 11s, resume: alice, until: alice is closed';
-  const lines = `${expire}, open: alice, until: alice is connected, bob: set /a 1, wait: 1s`;
-  expect(holdsAfter(server, lines, '/a = 1 on all && /a/mine missing on all && alice never got NodeDataChanged')).toBe('yes');
-});
+test.for(SERVERS)(
+  'a client on %s that starts over after Expired has neither its ephemeral znode nor its watch',
+  (server) => {
+    const expire =
+      'alice: create -e /a/mine, alice: get -w /a, wait: 50ms, pause: alice, wait: 11s, resume: alice, until: alice is closed';
+    const lines = `${expire}, open: alice, until: alice is connected, bob: set /a 1, wait: 1s`;
+    expect(
+      holdsAfter(server, lines, '/a = 1 on all && /a/mine missing on all && alice never got NodeDataChanged'),
+    ).toBe('yes');
+  },
+);
 
 test('every recipe of the recap is written out as a program', () => {
   const { terms } = RECAP_SECTIONS.find(({ title }) => title === 'Recipes')!;
@@ -67,7 +92,9 @@ test.for(SETUPS.flatMap((setup) => Object.keys(RECIPES).map((name) => [name, set
   'the recipe "%s" survives a lost request and a lost reply at each line, on %s',
   async ([name, , setup]) => {
     const start: RecipeSimulation = simulate({ ...setup, clients: ['alice', 'bob'] });
-    await start.run(() => start.clients.alice.multi(Object.entries(RECIPE_TREE).map(([create, data]) => ({ create, data }))));
+    await start.run(() =>
+      start.clients.alice.multi(Object.entries(RECIPE_TREE).map(([create, data]) => ({ create, data }))),
+    );
     await start.until('/ready exists on all');
 
     for (const verb of ['lose-request', 'lose-reply']) {
@@ -95,5 +122,6 @@ async function runWithLoss(
     sim.run(() => RECIPES[name]!(sim), 60_000),
     fault,
   ).resolves.toBeUndefined();
+
   return states.includes('suspended');
 }

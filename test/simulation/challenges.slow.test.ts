@@ -2,12 +2,12 @@
 
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { parseScenario, type Scenario } from '../../src/scenario/parse-scenario.ts';
-import { isActionAllowed, toScriptLineList } from '../../src/scenario/lesson/beats.ts';
 import { NEWEST_RELEASE } from '../../src/mutations/releases.ts';
+import { isActionAllowed, toScriptLineList } from '../../src/scenario/lesson/beats.ts';
+import { parseScenario, type Scenario } from '../../src/scenario/parse-scenario.ts';
 import { checkAnswers } from '../support/challenge-answers.ts';
-import { SHIPPED } from '../support/shipped-scenarios.ts';
 import { repeats, sampleOf, sampleWhere } from '../support/sample.ts';
+import { SHIPPED } from '../support/shipped-scenarios.ts';
 
 const lessons = SHIPPED.filter(([file]) => file.startsWith('scenarios/lessons/'));
 
@@ -31,9 +31,13 @@ const falseStart = (server: string): Lines => [{ start: server }, { kill: server
 const wrongCut: Lines = [{ cut: 's1 > s2' }, { mend: 's1 > s2' }];
 
 /** After a long wait, a watch gets NONODE and no event follows, so a reader doesn't wait for one forever. */
-const asReader = (line: Lines[number]): Lines[number] => (JSON.stringify(line).includes('got NodeDeleted') ? { wait: '5s' } : line);
+const asReader = (line: Lines[number]): Lines[number] =>
+  JSON.stringify(line).includes('got NodeDeleted') ? { wait: '5s' } : line;
 
-/** For each lesson, a slip and its correction. One at the console can come at any point, and one with a server comes first. */
+/**
+ * For each lesson, a slip and its correction. One at the console can come at any point, and one with a server comes
+ * first.
+ */
 const SLIPS: [RegExp, Lines][] = [
   [/01-/, restart('s1')],
   [/04-/, restart('s3')],
@@ -64,20 +68,34 @@ test.for(sampled)(
       const reads = typists.flatMap((name) => READS.map((read) => [{ [name]: read }]));
       const waits = (RACES.test(file) ? ['10ms'] : ['10ms', '1s', '5s']).map((wait) => [{ wait }]);
       const extra = fc.noBias(
-        fc.oneof(...[reads, waits, [isTyped ? slip : []]].filter((each) => each.length > 0).map((each) => fc.constantFrom<Lines>(...each))),
+        fc.oneof(
+          ...[reads, waits, [isTyped ? slip : []]]
+            .filter((each) => each.length > 0)
+            .map((each) => fc.constantFrom<Lines>(...each)),
+        ),
       );
+
       const answers = [beat.do, ...Object.values(beat.right!)]
         .map(toScriptLineList)
         .flatMap((lines) =>
           fc
             .sample(fc.tuple(...lines.map(() => extra)), repeats(3, 1))
-            .map((extras, round) => [...(round === 0 ? slip : []), ...lines.flatMap((line, i) => [...extras[i]!, asReader(line)])]),
+            .map((extras, round) => [
+              ...(round === 0 ? slip : []),
+              ...lines.flatMap((line, i) => [...extras[i]!, asReader(line)]),
+            ]),
         );
+
       const actions = answers.flat().flatMap((line) => Object.entries(line));
-      expect(actions.filter(([verb, value]) => !isActionAllowed([...beat.allow!, 'wait', 'until'], clients, verb, value))).toEqual([]);
+      expect(
+        actions.filter(([verb, value]) => !isActionAllowed([...beat.allow!, 'wait', 'until'], clients, verb, value)),
+      ).toEqual([]);
+
       const results = checkAnswers(scenario, index, answers);
       expect(results.length).toBeGreaterThan(1);
-      expect(results.filter(({ outcome }) => outcome !== 'accepted').map(({ name, why }) => `${why} ${name}`)).toEqual([]);
+      expect(results.filter(({ outcome }) => outcome !== 'accepted').map(({ name, why }) => `${why} ${name}`)).toEqual(
+        [],
+      );
     }
   },
 );
@@ -89,9 +107,12 @@ test.for(sampled)('no wrong plan in %s wins because the reader waits first', ([f
   const scenario = parseScenario(text, file);
   const runs = sampleOf([{}, { preset: scenario.document.preset ?? NEWEST_RELEASE }], 1);
   const results = scenario.document.beats!.flatMap(({ wrong = {} }, index) => {
-    const plans = Object.values(wrong).flatMap((plan) => sampleOf(FIRST_WAITS, 1).map((wait) => [{ wait }, ...toScriptLineList(plan)]));
+    const plans = Object.values(wrong).flatMap((plan) =>
+      sampleOf(FIRST_WAITS, 1).map((wait) => [{ wait }, ...toScriptLineList(plan)]),
+    );
     return plans.length === 0 ? [] : runs.flatMap((options) => checkAnswers(scenario, index, plans, options));
   });
+
   expect(results.length).toBeGreaterThan(0);
   expect(results.filter(({ outcome }) => outcome === 'accepted').map(({ name }) => name)).toEqual([]);
 });
@@ -99,17 +120,24 @@ test.for(sampled)('no wrong plan in %s wins because the reader waits first', ([f
 test.for([
   ['down', 'do', { start: 's3' }],
   ['isolated', 'Isolate s3', { heal: 'all' }],
-] as const)('if s3 is %s in the last challenge, it only brings the note back once the leader is gone', ([, plan, bringBack]) => {
-  const [scenario, index] = openChallenge('13-');
-  const beats = scenario.document.beats!;
-  const before = beats[index - 1]!;
-  const document = { ...scenario.document, beats: beats.with(index - 1, { ...before, do: before.right![plan] ?? before.do! }) };
-  const plans = [[bringBack], [{ kill: 'leader' }, bringBack]].map((lines) => [{ wait: '5s' }, ...lines]);
-  expect(checkAnswers({ ...scenario, document }, index, plans)).toMatchObject([
-    { why: expect.stringContaining("can't join until there's another election") },
-    { outcome: 'accepted' },
-  ]);
-});
+] as const)(
+  'if s3 is %s in the last challenge, it only brings the note back once the leader is gone',
+  ([, plan, bringBack]) => {
+    const [scenario, index] = openChallenge('13-');
+    const beats = scenario.document.beats!;
+    const before = beats[index - 1]!;
+    const document = {
+      ...scenario.document,
+      beats: beats.with(index - 1, { ...before, do: before.right![plan] ?? before.do! }),
+    };
+
+    const plans = [[bringBack], [{ kill: 'leader' }, bringBack]].map((lines) => [{ wait: '5s' }, ...lines]);
+    expect(checkAnswers({ ...scenario, document }, index, plans)).toMatchObject([
+      { why: expect.stringContaining("can't join until there's another election") },
+      { outcome: 'accepted' },
+    ]);
+  },
+);
 
 test.for([
   ['counting', 'Use two requests', 'We crashed Alice'],
@@ -141,6 +169,7 @@ test("a claim is no fence, as its lesson says: a cook whose session has expired 
     { wait: '3s' },
     { alice: 'delete /claim' },
   ];
+
   const [scenario, index] = openChallenge('three-more');
   const beat = {
     ...scenario.document.beats![index]!,
@@ -148,13 +177,18 @@ test("a claim is no fence, as its lesson says: a cook whose session has expired 
     survive: {},
     allow: ['alice', 'carol', 'expire', 'open'],
   };
+
   const document = { ...scenario.document, beats: scenario.document.beats!.with(index, { ...beat, do: lines }) };
   expect(checkAnswers({ ...scenario, document }, index, [lines])[0]!.outcome).toBe('accepted');
 });
 
 test.for([
   ['03-', 'No time passes between your clicks', [{ start: 's2' }, { start: 's3' }, { start: 's1' }]],
-  ['05-', 'alice is cut off from s1 and s3', [{ partition: [['s1', 's3']] }, { wait: '15s' }, { alice: 'set /note "Meet at 9"' }]],
+  [
+    '05-',
+    'alice is cut off from s1 and s3',
+    [{ partition: [['s1', 's3']] }, { wait: '15s' }, { alice: 'set /note "Meet at 9"' }],
+  ],
   ['06-', 'quorum of the 4 voters without s2 and s3', [{ carol: 'reconfig -remove 1' }, { kill: 's3' }]],
   ['04-', '(there is no leader;', [{ kill: 's1, s2' }]],
   ['07-', 'carol only connects to s3, which is down', [{ kill: 's3' }, { carol: 'set /kitchen x' }]],
@@ -188,7 +222,10 @@ const ANSWERS: Record<string, [verdict: string, lines: Record<string, unknown>[]
     ["missing: Carol's write", [{ kill: 's2' }, { carol: 'setAcl /kitchen world:anyone:r' }, ...BLACKOUT]],
   ],
   '08-': [
-    ['accepted', [...STALE_LEADER, ...alice('multi { set /note x }'), SYNC, { bob: 'multiread { get /nope; get /note }' }]],
+    [
+      'accepted',
+      [...STALE_LEADER, ...alice('multi { set /note x }'), SYNC, { bob: 'multiread { get /nope; get /note }' }],
+    ],
     ['accepted', [{ clock: { server: 's3', speed: '10%' } }, ...STALE_LEADER, WRITE, SYNC, READ]],
     ['Bob has moved', [{ partition: [['s3']] }]],
     ['already said', [...STALE_LEADER, ...alice('set /note "Meet Bob at 9"'), SYNC, READ]],
@@ -205,15 +242,25 @@ const ANSWERS: Record<string, [verdict: string, lines: Record<string, unknown>[]
     ['without the bug', [{ disk: { server: 's2', lying: 'true' } }, WRITE, ...BLACKOUT]],
     ['page cache', [SLOW_DISK, WRITE, { kill: 's2, s3' }, { start: 's1, s2' }]],
     ['The new leader has her write', [...alice('create /a'), WRITE, ...BLACKOUT]],
-    ['lost another write', [...alice('create /a'), WRITE, { wait: '1s' }, SLOW_DISK, ...alice('create /b'), ...BLACKOUT]],
+    [
+      'lost another write',
+      [...alice('create /a'), WRITE, { wait: '1s' }, SLOW_DISK, ...alice('create /b'), ...BLACKOUT],
+    ],
   ],
-  counting: [['overwrote his count', alice('multi { set /guests 8 }', 'multi { create /receipts/gina; set -v 9 /guests 9 }')]],
+  counting: [
+    ['overwrote his count', alice('multi { set /guests 8 }', 'multi { create /receipts/gina; set -v 9 /guests 9 }')],
+  ],
 };
 
-test.for(Object.entries(ANSWERS))('%s checks what the commands do and their order, however they are spelled', ([name, answers]) => {
-  const results = checkAnswers(
-    ...openChallenge(name),
-    answers.map(([, lines]) => lines),
-  );
-  expect(results.map(({ outcome, why }) => `${outcome}: ${why}`)).toEqual(answers.map(([verdict]) => expect.stringContaining(verdict)));
-});
+test.for(Object.entries(ANSWERS))(
+  '%s checks what the commands do and their order, however they are spelled',
+  ([name, answers]) => {
+    const results = checkAnswers(
+      ...openChallenge(name),
+      answers.map(([, lines]) => lines),
+    );
+    expect(results.map(({ outcome, why }) => `${outcome}: ${why}`)).toEqual(
+      answers.map(([verdict]) => expect.stringContaining(verdict)),
+    );
+  },
+);

@@ -34,7 +34,10 @@ test('a counterexample, a link, and a recording from 0.6 replay as they ran', as
   const counterexample = parseScenario(kept('yaml'), 'old.yaml');
   expect(runToEnd(openRun(counterexample)).traceHash).toBe(counterexample.document.traceHash);
   const { link } = (await readFragment(kept('fragment').trim()))!;
-  expect(runToEnd(openRun(parseScenario('text' in link.scenario ? link.scenario.text : '', 'link'))).traceHash).toBe(link.hash);
+  expect(runToEnd(openRun(parseScenario('text' in link.scenario ? link.scenario.text : '', 'link'))).traceHash).toBe(
+    link.hash,
+  );
+
   const { scenario, options, session } = parseScenarioOrRecording(kept('ndjson'), 'old.ndjson');
   expect(runToEnd(openRun(scenario, options)).traceHash).toBe(session!.end!.traceHash);
 });

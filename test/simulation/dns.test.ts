@@ -7,11 +7,17 @@ const lose = (server: string): string => `dns: { server: ${server}, resolves: fa
 const restore = (server: string): string => `dns: { server: ${server}, resolves: true }`;
 
 function run(script: readonly string[], ensemble = '', seed = '1') {
-  const made = runText(`ensemble: { ${ensemble} }\nclients: [{ name: alice, servers: s2 }]`, ['until: all serving', ...script], {
-    seed,
-    check: ['I-CAUSE'],
-  });
-  expect([made.result.violation, ...made.result.expectations.filter(({ ok }) => !ok)], script.join('; ')).toEqual([null]);
+  const made = runText(
+    `ensemble: { ${ensemble} }\nclients: [{ name: alice, servers: s2 }]`,
+    ['until: all serving', ...script],
+    {
+      seed,
+      check: ['I-CAUSE'],
+    },
+  );
+  expect([made.result.violation, ...made.result.expectations.filter(({ ok }) => !ok)], script.join('; ')).toEqual([
+    null,
+  ]);
   return made;
 }
 
@@ -50,12 +56,22 @@ test("a server that can't resolve its own name exits after three attempts, one s
   expect(attempts.map(({ atUs }) => Math.round((atUs - attempts[0]!.atUs) / 1e6))).toEqual([0, 1, 2, 3]);
 });
 
-test.each(['electionPortBindRetry: 0', 'quorumListenOnAllIPs: true'])('with %s, it joins once its name is back', (setting) => {
-  run([...RESTART_WITHOUT_NAME, restore('s1'), '{ until: all serving, within: 1min }'], setting);
-});
+test.each(['electionPortBindRetry: 0', 'quorumListenOnAllIPs: true'])(
+  'with %s, it joins once its name is back',
+  (setting) => {
+    run([...RESTART_WITHOUT_NAME, restore('s1'), '{ until: all serving, within: 1min }'], setting);
+  },
+);
 
 test("a server that wins an election can't lead without its name", () => {
-  const { narration } = run([lose('s2'), 'kill: s3', 'wait: 3s', 'check: no leader', 'calm: all', '{ until: all serving, within: 1min }']);
+  const { narration } = run([
+    lose('s2'),
+    'kill: s3',
+    'wait: 3s',
+    'check: no leader',
+    'calm: all',
+    '{ until: all serving, within: 1min }',
+  ]);
   expect(narration).toContain("s2 steps down because it can't bind its quorum port");
 });
 
@@ -68,10 +84,16 @@ test('the ensemble recovers from any mix of lost names and restarts', () => {
     const key = makeKey(String(seed));
     const script = Array.from({ length: 8 }, (_, i) => {
       const server = `s${1 + drawBelow(key, 1, i, 3)}`;
-      const lines = [[lose(server)], [restore(server)], [`kill: ${server}`, `start: ${server}`]][drawBelow(key, 2, i, 3)]!;
+      const lines = [[lose(server)], [restore(server)], [`kill: ${server}`, `start: ${server}`]][
+        drawBelow(key, 2, i, 3)
+      ]!;
       return [...lines, `wait: ${drawBelow(key, 3, i, 1500)}ms`];
     });
     // A server may exit just after the first `calm`, if it had already made its last attempt to bind.
-    run([...script.flat(), 'calm: all', 'wait: 2s', 'calm: all', '{ until: all serving, within: 2min }'], 'tickTime: 500ms', String(seed));
+    run(
+      [...script.flat(), 'calm: all', 'wait: 2s', 'calm: all', '{ until: all serving, within: 2min }'],
+      'tickTime: 500ms',
+      String(seed),
+    );
   }
 });

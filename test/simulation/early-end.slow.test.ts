@@ -40,8 +40,18 @@ test.for<[string, string[], string, string]>([
   [EPHEMERAL, ['workload: { clients: bob, do: set /p $n, rate: 10/s }', 'kill: ann'], EXPIRY, '15s'],
   [`${EPHEMERAL}\nensemble: { servers: 3, tickTime: 5s }`, ['pause: ann'], EXPIRY, '35s'],
   [`${EPHEMERAL}\nclients: [{ name: ann, timeout: 30s }, bob]`, ['cut-off: ann'], EXPIRY, '35s'],
-  [`${EPHEMERAL}\nensemble: { maxSessionTimeout: 90s }\nclients: [{ name: ann, timeout: 90s }, bob]`, ['kill: ann'], EXPIRY, '95s'],
-  ['expect: [old is LEADING]\nensemble: { tickTime: 6s, syncLimit: 15 }', ['isolate: old'], 'after the leader steps down', '105s'],
+  [
+    `${EPHEMERAL}\nensemble: { maxSessionTimeout: 90s }\nclients: [{ name: ann, timeout: 90s }, bob]`,
+    ['kill: ann'],
+    EXPIRY,
+    '95s',
+  ],
+  [
+    'expect: [old is LEADING]\nensemble: { tickTime: 6s, syncLimit: 15 }',
+    ['isolate: old'],
+    'after the leader steps down',
+    '105s',
+  ],
   [
     'expect: [/t exists on all]\nensemble: { extendedTypesEnabled: true }',
     ['bob: create -t 100000 /t'],
@@ -57,7 +67,12 @@ test.for<[string, string[], string, string]>([
   ],
   ['expect: [ann holds /p]', ['ann: lock /p', '{ bob: lock /p, async: true }', 'pause: ann'], EXPIRY, '15s'],
   ['expect: [bob received no events]', ['bob: get -w /e', 'kill: ann'], EXPIRY, '15s'],
-  ['expect: [{ trace: { note: session-expired }, times: 0 }]', ['kill: ann'], "after the leader proposes to expire ann's session", '15s'],
+  [
+    'expect: [{ trace: { note: session-expired }, times: 0 }]',
+    ['kill: ann'],
+    "after the leader proposes to expire ann's session",
+    '15s',
+  ],
   ['eventually: [no sessions expired]', ['kill: ann'], EXPIRY, '15s'],
   ['always: [/e exists on s2]', ['kill: ann'], EXPIRY, '15s'],
   ['expect: [leader serving]', ['power-loss: followers'], 'after the leader steps down', '15s'],
@@ -69,7 +84,12 @@ test.for<[string, string[], string, string]>([
     'later',
     '15s',
   ],
-  ['expect: [/c exists on all]', ['bob: create -c /c', 'ann: create -e /c/x', 'kill: ann'], 'after an empty container', '1min'],
+  [
+    'expect: [/c exists on all]',
+    ['bob: create -c /c', 'ann: create -e /c/x', 'kill: ann'],
+    'after an empty container',
+    '1min',
+  ],
 ])('warns that a pass depends on the end, with a wait that shows it: %s %s', ([head, lines, event, wait]) => {
   const { ok, texts } = look(head, lines);
 
@@ -86,7 +106,11 @@ test.for<[string, string, string[]]>([
   ['an expectation that may miss', 'expect: [{ may-miss: /e exists on all }]', ['kill: ann']],
   ['a condition that holds again', 'expect: [s1 serving]', ['pause: leader']],
   ['a measurement', 'expect: [s2 has packets_received below 5]', ['kill: ann']],
-  ['a workload that continues', 'expect: [/p has version below 9]', ['workload: { clients: bob, do: set /p $n, rate: 1/s }', 'kill: ann']],
+  [
+    'a workload that continues',
+    'expect: [/p has version below 9]',
+    ['workload: { clients: bob, do: set /p $n, rate: 1/s }', 'kill: ann'],
+  ],
   ['a workload that repairs it', EPHEMERAL, ['workload: { clients: bob, do: create /e, rate: 1/s }', 'kill: ann']],
   ['chaos that continues', EPHEMERAL, ['kill: ann', 'chaos: { every: 9s, faults: [disk] }']],
 ])('says nothing about %s', ([, head, lines]) => {
@@ -188,10 +212,21 @@ describe('a warning appears if and only if a minute of waiting fails the run', (
     'stall: { server: s3, thread: QuorumPeer, for: 20s }',
     'wait: 6s',
   ];
-  const CONDITIONS = ['/e exists on s2', 'old is LEADING', 'ann is connected', 'no sessions expired', 's1 serving', 'leader elected'];
+
+  const CONDITIONS = [
+    '/e exists on s2',
+    'old is LEADING',
+    'ann is connected',
+    'no sessions expired',
+    's1 serving',
+    'leader elected',
+  ];
 
   const disagreements = (i: number): string[] => {
-    const lines = [FAULTS[i % FAULTS.length] ?? '', FAULTS[(i * 7 + Math.floor(i / FAULTS.length)) % FAULTS.length] ?? ''];
+    const lines = [
+      FAULTS[i % FAULTS.length] ?? '',
+      FAULTS[(i * 7 + Math.floor(i / FAULTS.length)) % FAULTS.length] ?? '',
+    ];
     const seed = String(i);
     return CONDITIONS.filter((condition) => {
       const head = `expect: [${condition}]`;
@@ -199,10 +234,15 @@ describe('a warning appears if and only if a minute of waiting fails the run', (
       if (!ok) return false;
 
       const isWarned = texts.length > 0;
-      return isWarned === passes(head, [...lines, 'wait: 1min'], seed) || (isWarned && passes(head, [...lines, waitIn(texts[0])], seed));
+      return (
+        isWarned === passes(head, [...lines, 'wait: 1min'], seed) ||
+        (isWarned && passes(head, [...lines, waitIn(texts[0])], seed))
+      );
     }).map((condition) => `seed ${seed}: ${lines.join(', ')}: ${condition}`);
   };
 
   test('for a few pairs of faults', () => expect([0, 4, 12, 16].flatMap(disagreements)).toEqual([]));
-  test('for many', { tags: ['full'] }, () => expect(Array.from({ length: 95 }, (_, i) => disagreements(i)).flat()).toEqual([]));
+  test('for many', { tags: ['full'] }, () =>
+    expect(Array.from({ length: 95 }, (_, i) => disagreements(i)).flat()).toEqual([]),
+  );
 });

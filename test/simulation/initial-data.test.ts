@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import type { DataDirectory } from '../../src/datadir/directory.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
-import { openRun } from '../../src/simulation/run-scenario.ts';
 import { runToEnd, type RunResult } from '../../src/simulation/result.ts';
+import { openRun } from '../../src/simulation/run-scenario.ts';
 import { filesOf, folderOf } from '../datadir/files.ts';
 
 const killed = (name: string): ReadonlyMap<string, Uint8Array> => filesOf(`3.8.0-leader-killed/${name}`);
@@ -20,7 +20,8 @@ function runFrom(folders: Readonly<Record<string, DataDirectory>>, script: reado
   return runToEnd(openRun(parseScenario(source, 'given.yaml'), { data: new Map(Object.entries(folders)) }));
 }
 
-const broken = ({ properties }: RunResult): readonly unknown[] => properties.filter(({ status }) => status === 'violated');
+const broken = ({ properties }: RunResult): readonly unknown[] =>
+  properties.filter(({ status }) => status === 'violated');
 
 const writes = [
   'until: all serving',
@@ -37,7 +38,10 @@ const writes = [
 
 describe("runs that start from real servers' data directories", () => {
   test('invariants accept the existing history and check what follows', () => {
-    const result = runFrom({ s1: folderOf(killed('s1')), s2: folderOf(killed('s2')), s3: folderOf(killed('s3')) }, writes);
+    const result = runFrom(
+      { s1: folderOf(killed('s1')), s2: folderOf(killed('s2')), s3: folderOf(killed('s3')) },
+      writes,
+    );
     expect(broken(result)).toEqual([]);
     expect(result.properties.filter(({ status }) => status === 'held').length).toBeGreaterThan(10);
   });
@@ -57,14 +61,24 @@ describe("runs that start from real servers' data directories", () => {
     const log = damaged.get('log.100000001') ?? new Uint8Array();
     damaged.set('log.100000001', log.with(400, 1 + (log[400] ?? 0)));
     const script = ['until: s2 serving', 'alice: create /new a'];
-    expect(broken(runFrom({ s1: folderOf(damaged), s2: folderOf(killed('s2')), s3: folderOf(killed('s3')) }, script))).toEqual([]);
+    expect(
+      broken(runFrom({ s1: folderOf(damaged), s2: folderOf(killed('s2')), s3: folderOf(killed('s3')) }, script)),
+    ).toEqual([]);
+
     const two = runFrom({ s1: folderOf(new Map()), s2: folderOf(killed('s2')), s3: folderOf(killed('s3')) }, writes);
     expect(broken(two)).toEqual([]);
   });
 
   test('a quorum that loses the initial history violates I-LOSS', () => {
     const source = { s1: folderOf(killed('s1')), s2: folderOf(killed('s2')), s3: folderOf(killed('s3')) };
-    const script = ['until: all serving', 'kill: all', 'wipe: s1', 'wipe: s2', 'start: [s1, s2]', 'until: leader elected'];
+    const script = [
+      'until: all serving',
+      'kill: all',
+      'wipe: s1',
+      'wipe: s2',
+      'start: [s1, s2]',
+      'until: leader elected',
+    ];
     expect(runFrom(source, script).properties.find(({ id }) => id === 'I-LOSS')?.status).toBe('violated');
   });
 

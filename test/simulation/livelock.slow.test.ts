@@ -1,14 +1,14 @@
 // A run in which servers outvote each other forever is stopped and reported, whichever interface runs it.
 
 import { expect, test } from 'vitest';
+import { makeNameLookup } from '../../src/ensemble/names.ts';
 import { BUG_FREE_DECISIONS } from '../../src/ensemble/spec.ts';
 import { simulate } from '../../src/index.ts';
 import { addCustomMutation, type CustomMutation } from '../../src/mutations/custom-mutations.ts';
+import { describeViolation } from '../../src/properties/catalog.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { runToEnd } from '../../src/simulation/result.ts';
 import { openRun } from '../../src/simulation/run-scenario.ts';
-import { describeViolation } from '../../src/properties/catalog.ts';
-import { makeNameLookup } from '../../src/ensemble/names.ts';
 import { openBranch, extendBranch, type Session } from '../../web/worker/session.ts';
 
 /** A faulty order: a vote wins if any single criterion is better, even if an earlier criterion is worse. */
@@ -18,7 +18,8 @@ const anyBetter = {
     {
       layer: 'zab',
       set: 'voteBeats',
-      to: (candidate, mine) => candidate.peerEpoch > mine.peerEpoch || candidate.zxid > mine.zxid || candidate.leader > mine.leader,
+      to: (candidate, mine) =>
+        candidate.peerEpoch > mine.peerEpoch || candidate.zxid > mine.zxid || candidate.leader > mine.leader,
     },
   ],
 } as const satisfies CustomMutation;
@@ -34,16 +35,19 @@ script:
   - until: all serving
 `;
 
-test.for(['fine', 'coarse'] as const)('%s: an election livelock ends the run and reports which servers outvote each other', (mode) => {
-  const run = openRun(parseScenario(text, 'x.yaml'), { mode, mutations: [mine] });
-  const { ok, events, violation } = runToEnd(run);
-  expect(events).toBeLessThan(30_000);
-  expect(ok).toBe(false);
-  expect(violation?.id).toBe('I-LIVE');
-  expect(describeViolation(violation!.violation!, makeNameLookup(run.ensemble))).toMatch(
-    /outvoting (each other|itself): \d+ NOTIFICATIONs have been circulating/,
-  );
-});
+test.for(['fine', 'coarse'] as const)(
+  '%s: an election livelock ends the run and reports which servers outvote each other',
+  (mode) => {
+    const run = openRun(parseScenario(text, 'x.yaml'), { mode, mutations: [mine] });
+    const { ok, events, violation } = runToEnd(run);
+    expect(events).toBeLessThan(30_000);
+    expect(ok).toBe(false);
+    expect(violation?.id).toBe('I-LIVE');
+    expect(describeViolation(violation!.violation!, makeNameLookup(run.ensemble))).toMatch(
+      /outvoting (each other|itself): \d+ NOTIFICATIONs have been circulating/,
+    );
+  },
+);
 
 test('the page stops the run when it detects an election livelock', () => {
   const run = openRun(parseScenario(text, 'x.yaml'), { mode: 'coarse', mutations: [mine] });
@@ -61,6 +65,7 @@ test('the page stops the run when it detects an election livelock', () => {
     arrival: null,
     switchedFrom: null,
   };
+
   while (extendBranch(session, Infinity, 20_000) > 0) expect(run.ensemble.world.events).toBeLessThan(60_000);
   expect(branch.simulation.monitor.checker.circle).not.toBeNull();
 });

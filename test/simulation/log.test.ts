@@ -1,4 +1,5 @@
-// The log of external inputs reproduces a run on its own. If the result differs from the original run, the log shows where the difference begins.
+// The log of external inputs reproduces a run on its own. If the result differs from the original run, the log shows
+// where the difference begins.
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
@@ -53,7 +54,12 @@ test('a branch keeps the inputs before its branch point and drops later ones', (
 });
 
 test('a recorded session that diverges on replay reports the first shifted input, or else its end', () => {
-  const { scenario: recorded, options, session } = parseScenarioOrRecording(readFileSync('test/kept/session.ndjson', 'utf8'), 'session');
+  const {
+    scenario: recorded,
+    options,
+    session,
+  } = parseScenarioOrRecording(readFileSync('test/kept/session.ndjson', 'utf8'), 'session');
+
   const run = openRun(recorded, options);
   const simulation = openSimulation(run);
   advanceSimulation(simulation);
@@ -62,6 +68,11 @@ test('a recorded session that diverges on replay reports the first shifted input
   const [first, ...others] = log;
   const end = { ...session!.end!, traceHash: hashText(ensemble.world.hash) };
   expect(findReplayDivergence({ ...session!, end }, { ensemble, log })).toBeNull();
-  expect(findReplayDivergence({ ...session!, end }, { ensemble, log: [{ ...first!, after: 70, behind: 71 }, ...others] })).toBe(71);
-  expect(findReplayDivergence({ ...session!, end: { ...end, traceHash: '0'.repeat(16) } }, { ensemble, log })).toBe(end.events);
+  expect(
+    findReplayDivergence({ ...session!, end }, { ensemble, log: [{ ...first!, after: 70, behind: 71 }, ...others] }),
+  ).toBe(71);
+
+  expect(findReplayDivergence({ ...session!, end: { ...end, traceHash: '0'.repeat(16) } }, { ensemble, log })).toBe(
+    end.events,
+  );
 });

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { notesOf, type EventNote } from '../../src/actions/note.ts';
+import { CHAOS_KINDS } from '../../src/actions/verbs/chaos.ts';
 import { hashText } from '../../src/base/hash.ts';
 import { qualityOf } from '../../src/kernel/link-path.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
-import { CHAOS_KINDS } from '../../src/actions/verbs/chaos.ts';
 import { advanceWithChaos } from '../../src/simulation/chaos.ts';
 import { readClicks } from '../../src/simulation/parse-line.ts';
 import { runToEnd } from '../../src/simulation/result.ts';
@@ -12,7 +12,10 @@ import { advanceSimulation, openSimulation } from '../../src/simulation/simulati
 
 function runOf(lines: readonly string[], options: RunOptions = {}) {
   const script = ['until: all serving', ...lines].map((line) => `- ${line}\n`).join('');
-  return openRun(parseScenario(`name: lossy\nensemble: { servers: 3 }\nclients: [alice]\nscript:\n${script}`, 'lossy'), options);
+  return openRun(
+    parseScenario(`name: lossy\nensemble: { servers: 3 }\nclients: [alice]\nscript:\n${script}`, 'lossy'),
+    options,
+  );
 }
 
 function traced(lines: readonly string[], isTraced = true) {
@@ -24,7 +27,13 @@ function traced(lines: readonly string[], isTraced = true) {
   return { notes, world, hash: hashText(world.hash) };
 }
 
-const LOSSY = ['link: { from: s3, to: s1, loss: 40% }', 'alice: create /a 1', 'wait: 20s', 'link: { from: s3, to: s1 }', 'wait: 20s'];
+const LOSSY = [
+  'link: { from: s3, to: s1, loss: 40% }',
+  'alice: create /a 1',
+  'wait: 20s',
+  'link: { from: s3, to: s1 }',
+  'wait: 20s',
+];
 
 test('each dropped packet arrives after the retransmissions that its note announced', () => {
   const { notes } = traced(LOSSY);
@@ -32,9 +41,14 @@ test('each dropped packet arrives after the retransmissions that its note announ
   const arrived = notes.filter((note) => note.type === 'packet-retransmitted');
   expect(dropped.length).toBeGreaterThan(3);
   expect(dropped.filter(({ sender, receiver, why }) => sender !== 2 || receiver !== 0 || why !== 'loss')).toEqual([]);
-  expect(arrived.map(({ when, afterUs, drops }) => [when - afterUs, drops])).toEqual(dropped.map((d) => [d.when, d.retriesAt.length]));
+  expect(arrived.map(({ when, afterUs, drops }) => [when - afterUs, drops])).toEqual(
+    dropped.map((d) => [d.when, d.retriesAt.length]),
+  );
+
   for (const [i, { when, retriesAt }] of dropped.entries()) {
-    expect(retriesAt.map((at) => at - when)).toEqual([200_000, 600_000, 1_400_000, 3_000_000, 6_200_000].slice(0, retriesAt.length));
+    expect(retriesAt.map((at) => at - when)).toEqual(
+      [200_000, 600_000, 1_400_000, 3_000_000, 6_200_000].slice(0, retriesAt.length),
+    );
     expect(arrived[i]?.when).toBeGreaterThan(retriesAt.at(-1) ?? Infinity);
   }
 });
@@ -52,16 +66,26 @@ test('a cut drops packets, which are retransmitted after it ends', () => {
 });
 
 test('both ends of a broken connection note the reset', () => {
-  const resets = traced(['break: { between: s1 - s3, port: quorum }']).notes.filter((note) => note.type === 'connection-reset');
+  const resets = traced(['break: { between: s1 - s3, port: quorum }']).notes.filter(
+    (note) => note.type === 'connection-reset',
+  );
   expect(resets.map(({ other, why }) => `${other} ${why}`).sort()).toEqual(['0 broken', '2 broken']);
 });
 
 test('`network` changes every link that has no settings of its own, until calm', () => {
-  const lines = ['link: { from: s1, to: s2, loss: 30% }', 'link: { from: s2, to: s1, loss: 9% }', 'link: { from: s2, to: s1 }'];
+  const lines = [
+    'link: { from: s1, to: s2, loss: 30% }',
+    'link: { from: s2, to: s1, loss: 9% }',
+    'link: { from: s2, to: s1 }',
+  ];
+
   const losses = (...more: string[]): number[] => {
     const { world } = traced([...lines, 'network: { loss: 2% }', ...more], false);
-    return [qualityOf(world, 0, 1), qualityOf(world, 1, 0), qualityOf(world, 3, 2)].map(({ lossPerMillion }) => lossPerMillion);
+    return [qualityOf(world, 0, 1), qualityOf(world, 1, 0), qualityOf(world, 3, 2)].map(
+      ({ lossPerMillion }) => lossPerMillion,
+    );
   };
+
   expect(losses()).toEqual([300_000, 20_000, 20_000]);
   expect(losses('link: { from: s1, to: s2 }', 'network: {}')).toEqual([0, 0, 0]);
   expect(losses('calm: all')).toEqual([0, 0, 0]);
@@ -73,7 +97,10 @@ function inChaos(seed: string, events: number) {
   const sim = openSimulation(runOf([], { seed }));
   const chaos = { kinds: CHAOS_KINDS, everyUs: 2_000_000, since: 2_000_000 };
   while (advanceWithChaos(sim, chaos, { until: UNTIL, events }) === 'events');
-  return { clicks: sim.log.map(({ at, after, written = '' }) => ({ at, after, line: written })), hash: hashText(sim.ensemble.world.hash) };
+  return {
+    clicks: sim.log.map(({ at, after, written = '' }) => ({ at, after, line: written })),
+    hash: hashText(sim.ensemble.world.hash),
+  };
 }
 
 test('chaos depends on the seed but not on the step size, and its lines replay the run', () => {

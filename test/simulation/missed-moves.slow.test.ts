@@ -13,7 +13,9 @@ const LAG = 'delay: { type: COMMIT, to: s1, by: 50ms }, alice: create /a';
 
 /** Also returns the server to which Alice last connected, according to the trace. */
 function play(lines: string, seed = 1, rest = '') {
-  const run = openRun(parseScenario(`seed: ${seed}\nclients: [alice]\nscript: [${ON_S2}, ${lines}]\n${rest}`, 't.yaml'));
+  const run = openRun(
+    parseScenario(`seed: ${seed}\nclients: [alice]\nscript: [${ON_S2}, ${lines}]\n${rest}`, 't.yaml'),
+  );
   let server = '';
   const { warnings, expectations } = runToEnd(run, ({ world }) => {
     for (const note of notesOf(world.record)) {
@@ -23,12 +25,16 @@ function play(lines: string, seed = 1, rest = '') {
   return { server, warnings: warnings.map(({ text }) => text), isMet: expectations.every(({ ok }) => ok) };
 }
 
-const advisedLines = (warning: string): string[] => warning.match(/"until: [^"]*"/g)!.map((line) => `{ until: "${line.slice(8)} }`);
+const advisedLines = (warning: string): string[] =>
+  warning.match(/"until: [^"]*"/g)!.map((line) => `{ until: "${line.slice(8)} }`);
 
 test('a move gets a warning exactly if its client ends on another server', () => {
   const servers = new Set<string>();
   for (let seed = 1; seed <= repeats(200, 12); seed++) {
-    const { server, warnings } = play(`delay: { type: COMMIT, to: s1, by: ${(seed % 4) * 700 + 1}us }, alice: create /a, ${MOVE}`, seed);
+    const { server, warnings } = play(
+      `delay: { type: COMMIT, to: s1, by: ${(seed % 4) * 700 + 1}us }, alice: create /a, ${MOVE}`,
+      seed,
+    );
 
     // Now and then, the delay catches the session's own COMMIT, which has a warning of its own.
     const aboutMove = warnings.filter((warning) => !warning.startsWith('"delay:'));
@@ -51,10 +57,13 @@ test.for([
   expect(play(`${setup}, ${before}, ${MOVE}, ${after}`)).toEqual({ server: 's1', warnings: [], isMet: true });
 });
 
-test.for(['kill: s1', 'partition: [[s1]]', LAG])('after "%s", the last advised line accepts the other server', (setup) => {
-  const intended = advisedLines(play(`${setup}, ${MOVE}, wait: 8s`).warnings[0]!).at(-1);
-  expect(play(`${setup}, ${MOVE}, ${intended}`)).toMatchObject({ warnings: [], isMet: true });
-});
+test.for(['kill: s1', 'partition: [[s1]]', LAG])(
+  'after "%s", the last advised line accepts the other server',
+  (setup) => {
+    const intended = advisedLines(play(`${setup}, ${MOVE}, wait: 8s`).warnings[0]!).at(-1);
+    expect(play(`${setup}, ${MOVE}, ${intended}`)).toMatchObject({ warnings: [], isMet: true });
+  },
+);
 
 test.for(['partition: [[s1, alice]]', 'kill: s1', 'pause: s1', 'kill: alice'])(
   '"%s" interrupts a move, unless the script waits',
@@ -77,6 +86,8 @@ test.for([
 });
 
 test("a check after the next fault doesn't show where the move ended", () => {
-  const { warnings } = play(`${LAG}, ${MOVE}, until: alice is connected, kill: s1, until: "alice is connected to s2, s3"`);
+  const { warnings } = play(
+    `${LAG}, ${MOVE}, until: alice is connected, kill: s1, until: "alice is connected to s2, s3"`,
+  );
   expect(warnings).toEqual([expect.stringContaining('ended on another server')]);
 });

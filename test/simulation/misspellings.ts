@@ -37,13 +37,17 @@ export function tryMisspelling({ plain }: Misspelling): 'refused' | 'failed' | '
 }
 
 function misspellChecks(value: unknown): Misspelling[] {
-  if (Array.isArray(value))
-    return value.flatMap((each, i) => misspellChecks(each).map(({ check, plain }) => ({ check, plain: value.with(i, plain) })));
+  if (Array.isArray(value)) {
+    return value.flatMap((each, i) =>
+      misspellChecks(each).map(({ check, plain }) => ({ check, plain: value.with(i, plain) })),
+    );
+  }
   if (!isRecord(value)) return [];
 
   return Object.entries(value).flatMap(([key, own]) => {
-    if (key === 'script' || key === 'do')
+    if (key === 'script' || key === 'do') {
       return misspellChecks(own).map(({ check, plain }) => ({ check, plain: { ...value, [key]: plain } }));
+    }
     if (!CHECK_KEYS.includes(key)) return [];
 
     return misspellWords(own).map((wrong) => {

@@ -11,7 +11,13 @@ test.for([
   ['', ['kill: ann', 'check: ann is connected to s3']],
   [
     '',
-    ['cut: s3 > s1, s2', '{ ann: unlock /lock, async: true }', 'wait: 100ms', 'restart: s3', '{ until: nobody holds /lock, within: 2s }'],
+    [
+      'cut: s3 > s1, s2',
+      '{ ann: unlock /lock, async: true }',
+      'wait: 100ms',
+      'restart: s3',
+      '{ until: nobody holds /lock, within: 2s }',
+    ],
   ],
 ] as const)('a wrong pass now fails, except in an older link: %s %s', ([head, lines]) => {
   expect(resultOf(head, lines).ok).toBe(false);

@@ -16,7 +16,12 @@ test.each([
   ['3.6.1', VANISH, 0],
   ['fixed', VANISH, 0],
 ])('on %s, %j gives %i warnings about a silent host', (preset, faults, count) => {
-  const { warnings } = runText(`preset: ${preset}\ntiming: realistic`, ['until: all serving', 'wait: 3s', ...faults, 'wait: 15s']).result;
+  const { warnings } = runText(`preset: ${preset}\ntiming: realistic`, [
+    'until: all serving',
+    'wait: 3s',
+    ...faults,
+    'wait: 15s',
+  ]).result;
   expect(warnings.filter(({ text }) => text.includes('ZOOKEEPER-3756'))).toHaveLength(count);
 });
 
@@ -25,7 +30,14 @@ test.each([
   ['a counterexample', 'traceHash: "0123456789abcdef"'],
 ])('%s keeps only the warning about a step that a real server refuses', (_, staging) => {
   const head = `ensemble: { servers: 4, reconfigEnabled: true, skipACL: true }\nclients: [{ name: admin, servers: s4 }]\n${staging}`;
-  const script = ['until: all serving', 'admin: get /missing', 'admin: reconfig -remove 1', 'wait: 2s', 'restart: s1', 'wait: 1s'];
+  const script = [
+    'until: all serving',
+    'admin: get /missing',
+    'admin: reconfig -remove 1',
+    'wait: 2s',
+    'restart: s1',
+    'wait: 1s',
+  ];
 
   const { warnings } = runText(head, script, { mutations: [] }).result;
   expect(warnings).toMatchObject([{ kind: 'not-modeled', text: expect.stringContaining('not in the peer list') }]);
@@ -42,13 +54,20 @@ script: [until: bob is connected, partition: [[s3], [bob], [s1, s2]], wait: 9s]`
 });
 
 test.each(['3.6.3', '3.9.5'])('the scenario about read-only mode serves its reader on %s', async (preset) => {
-  const { expectations } = JSON.parse((await zablab(['run', 'services/read-only-mode', '--preset', preset, '--json'])).out);
-  expect(expectations).toContainEqual(expect.objectContaining({ text: expect.stringContaining('rita: get /menu'), ok: true }));
+  const { expectations } = JSON.parse(
+    (await zablab(['run', 'services/read-only-mode', '--preset', preset, '--json'])).out,
+  );
+  expect(expectations).toContainEqual(
+    expect.objectContaining({ text: expect.stringContaining('rita: get /menu'), ok: true }),
+  );
 });
 
 test.each(['bugs/epoch-by-old-voters', 'bugs/trunc-snapshot-not-fsynced', 'services/read-only-mode'])(
   'an old link to %s opens its old text',
   (id) => {
-    expect(['0.10.0', '0.11.0'].map((version) => resolveLinkedName(id, version))).toEqual([`earlier/${id.split('/')[1]}`, id]);
+    expect(['0.10.0', '0.11.0'].map((version) => resolveLinkedName(id, version))).toEqual([
+      `earlier/${id.split('/')[1]}`,
+      id,
+    ]);
   },
 );

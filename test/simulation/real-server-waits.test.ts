@@ -15,7 +15,9 @@ test.for([
   const run = openRun(parseScenario(TEXT, 'x.yaml'), { serving: { startUs: 0, zoo: {}, server: {}, real } });
   const ends: number[] = [];
   runToEnd(run, (ensemble) => {
-    if (notesOf(ensemble.world.record).some((note) => note.type === 'script' && note.what === 'done')) ends.push(ensemble.world.now / 1e6);
+    if (notesOf(ensemble.world.record).some((note) => note.type === 'script' && note.what === 'done')) {
+      ends.push(ensemble.world.now / 1e6);
+    }
   });
   expect(ends.map(Math.floor)).toEqual([seconds]);
 });

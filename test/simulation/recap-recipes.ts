@@ -1,5 +1,6 @@
-// The recipes of the course's recap (web/text/recap.ts), as it words them. Alice and Bob use each one, and it throws if its promise breaks.
-// A fencing token takes no request beyond the lock's: see the test of apps/master-failover in test/programs/apps.slow.test.ts.
+// The recipes of the course's recap (web/text/recap.ts), as it words them. Alice and Bob use each one, and it throws if
+// its promise breaks. A fencing token takes no request beyond the lock's: see the test of apps/master-failover in
+// test/programs/apps.slow.test.ts.
 
 import { expect } from 'vitest';
 import { ignore, own, retry, untilChange } from '../../src/index.ts';
@@ -36,7 +37,8 @@ export const RECIPES: Record<string, (sim: RecipeSimulation) => Promise<void>> =
 
 const both = ({ clients }: RecipeSimulation, work: (zk: Client) => Promise<unknown>) =>
   Promise.all([work(clients.alice), work(clients.bob)]);
-const ensure = (zk: Client, path: string, data = '') => retry(zk, () => zk.create(path, data).catch(ignore('NODEEXISTS')));
+const ensure = (zk: Client, path: string, data = '') =>
+  retry(zk, () => zk.create(path, data).catch(ignore('NODEEXISTS')));
 const remove = (zk: Client, path: string) => retry(zk, () => zk.delete(path).catch(ignore('NONODE')));
 const list = async (zk: Client, path: string) => (await retry(zk, () => zk.children(path))).toSorted(bySequence);
 const bySequence = (a: string, b: string) => Number(a.slice(-10)) - Number(b.slice(-10));
@@ -97,7 +99,10 @@ async function countGuests(sim: RecipeSimulation): Promise<void> {
   const tryToCount = async (zk: Client): Promise<boolean> => {
     const { text, stat } = await zk.get('/count');
     try {
-      await zk.multi([{ create: `/receipt-${zk.name}` }, { set: '/count', data: `${Number(text) + 1}`, version: stat.version }]);
+      await zk.multi([
+        { create: `/receipt-${zk.name}` },
+        { set: '/count', data: `${Number(text) + 1}`, version: stat.version },
+      ]);
       return true;
     } catch (error) {
       ignore('NODEEXISTS', 'BADVERSION')(error);
@@ -112,7 +117,8 @@ async function countGuests(sim: RecipeSimulation): Promise<void> {
 }
 
 async function joinGroup({ clients: { alice, bob } }: RecipeSimulation): Promise<void> {
-  const sees = (members: string) => watchUntil(bob, async (watch) => (await bob.children('/members', watch)).join() === members);
+  const sees = (members: string) =>
+    watchUntil(bob, async (watch) => (await bob.children('/members', watch)).join() === members);
 
   await Promise.all([sees('alice'), retry(alice, () => own(alice, '/members/alice'))]);
   await Promise.all([sees(''), alice.close()]);
@@ -148,13 +154,16 @@ async function acquireLock(zk: Client, kind: 'read' | 'write'): Promise<string> 
 
     const ahead = line.slice(0, line.indexOf(mine)).findLast((name) => kind === 'write' || name.startsWith('write'));
     if (ahead === undefined) return `/lock/${mine}`;
+
     await untilChange(zk, (watch) => zk.exists(`/lock/${ahead}`, watch)).catch(ignore('CONNECTIONLOSS'));
   }
 }
 
 async function takeNumber(zk: Client, prefix: string): Promise<string> {
   for (;;) {
-    const path = await zk.create(`/lock/${prefix}`, '', { ephemeral: true, sequential: true }).catch(ignore('CONNECTIONLOSS'));
+    const path = await zk
+      .create(`/lock/${prefix}`, '', { ephemeral: true, sequential: true })
+      .catch(ignore('CONNECTIONLOSS'));
     if (path !== undefined) return path.slice('/lock/'.length);
 
     await retry(zk, () => zk.sync('/lock'));
@@ -197,6 +206,7 @@ async function cookOrders(sim: RecipeSimulation): Promise<void> {
   await both(sim, async (zk) => {
     for (const order of await list(zk, '/queue')) await cook(zk, order);
   });
+
   expect([...cooked].toSorted()).toEqual(['alice', 'bob']);
   await sim.until('/queue has no children');
 }

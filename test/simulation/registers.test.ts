@@ -14,7 +14,9 @@ function run(script: readonly string[], head = HEAD, seed = '1') {
   const { result, notes } = runText(head, script, { seed });
   expect([result.violation, ...result.expectations.filter(({ ok }) => !ok)]).toEqual([null]);
 
-  const replies = notes.filter((note) => note.type === 'client-returned').filter(({ call }) => isRegistrationCall(call));
+  const replies = notes
+    .filter((note) => note.type === 'client-returned')
+    .filter(({ call }) => isRegistrationCall(call));
   expect(new Set(replies.map(({ call }) => call)).size).toBe(replies.length);
   return {
     requests: replies.map(({ operation, error }) => `${operation.op} ${error}`),
@@ -23,7 +25,14 @@ function run(script: readonly string[], head = HEAD, seed = '1') {
 }
 
 test('it creates the znode and its parents, and sends nothing more, even after a failover', () => {
-  const { requests, outcomes } = run([...REGISTERED, 'check: /app/online is persistent', 'kill: leader', 'wait: 6s', 'b: ls /', IS_OWNED]);
+  const { requests, outcomes } = run([
+    ...REGISTERED,
+    'check: /app/online is persistent',
+    'kill: leader',
+    'wait: 6s',
+    'b: ls /',
+    IS_OWNED,
+  ]);
   expect(requests).toEqual(['exists NONODE', 'create OK', 'exists NONODE', 'create OK', 'create OK']);
   expect(outcomes).toEqual(['registered']);
 });
@@ -31,19 +40,46 @@ test('it creates the znode and its parents, and sends nothing more, even after a
 test('after a lost reply, it recognizes its own znode', () => {
   const lose = 'lose-reply: { client: a, op: create }';
   const { requests, outcomes } = run([...REGISTERED, 'a: close', lose, 'open: a', 'wait: 6s', IS_OWNED]);
-  expect(requests.slice(-5)).toEqual(['create CONNECTIONLOSS', 'exists OK', 'exists OK', 'create NODEEXISTS', 'exists OK']);
+  expect(requests.slice(-5)).toEqual([
+    'create CONNECTIONLOSS',
+    'exists OK',
+    'exists OK',
+    'create NODEEXISTS',
+    'exists OK',
+  ]);
   expect(outcomes).toEqual(['registered', 'registered']);
 });
 
 test('after a quick restart, it waits for the old session’s znode without polling', () => {
-  const { requests, outcomes } = run([...REGISTERED, 'kill: a', 'start: a', 'wait: 1s', 'disconnect: a', 'wait: 7s', IS_OWNED]);
-  expect(requests.slice(7)).toEqual(['create NODEEXISTS', 'exists OK', 'getData OK', 'exists OK', 'exists OK', 'create OK']);
+  const { requests, outcomes } = run([
+    ...REGISTERED,
+    'kill: a',
+    'start: a',
+    'wait: 1s',
+    'disconnect: a',
+    'wait: 7s',
+    IS_OWNED,
+  ]);
+  expect(requests.slice(7)).toEqual([
+    'create NODEEXISTS',
+    'exists OK',
+    'getData OK',
+    'exists OK',
+    'exists OK',
+    'create OK',
+  ]);
   expect(outcomes).toEqual(['registered', 'held', 'registered']);
 });
 
 test('it reports a refusal once, and tries again on its next connection', () => {
   const refuse = [...REGISTERED, 'b: setAcl /app/online world:anyone:ra', 'a: close', 'open: a', 'wait: 3s'];
-  const { outcomes } = run([...refuse, 'b: setAcl /app/online world:anyone:cdrwa', 'disconnect: a', 'wait: 3s', IS_OWNED]);
+  const { outcomes } = run([
+    ...refuse,
+    'b: setAcl /app/online world:anyone:cdrwa',
+    'disconnect: a',
+    'wait: 3s',
+    IS_OWNED,
+  ]);
   expect(outcomes).toEqual(['registered', 'failed', 'registered']);
 });
 

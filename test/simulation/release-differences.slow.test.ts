@@ -27,8 +27,19 @@ const LARGE_CLOSE = script(
   '{ alice: close, async: true }',
   'wait: 3s',
 );
-const CONTAINER = script('ensemble: { servers: 1 }\nclients: [alice]', 'alice: create -c /locks', 'wait: 7min', 'alice: ls /');
-const VERSION = script('clients: [alice]', 'alice: create /a', 'wait: 1s', 'set-counter: { path: /a, version: -2 }', 'alice: set /a x');
+const CONTAINER = script(
+  'ensemble: { servers: 1 }\nclients: [alice]',
+  'alice: create -c /locks',
+  'wait: 7min',
+  'alice: ls /',
+);
+const VERSION = script(
+  'clients: [alice]',
+  'alice: create /a',
+  'wait: 1s',
+  'set-counter: { path: /a, version: -2 }',
+  'alice: set /a x',
+);
 const SEQUENCE = script(
   'clients: [alice]',
   'alice: create /a',
@@ -39,7 +50,9 @@ const SEQUENCE = script(
 );
 
 function remarksOf(scenario: Scenario, options: RunOptions = {}): string[] {
-  return runToEnd(openRun(scenario, options)).warnings.flatMap(({ kind, text }) => (kind === 'releases-differ' ? text : []));
+  return runToEnd(openRun(scenario, options)).warnings.flatMap(({ kind, text }) =>
+    kind === 'releases-differ' ? text : [],
+  );
 }
 
 const seenByClients = (scenario: Scenario, mutations: string[]): string[] =>
@@ -66,8 +79,14 @@ test.for([
   ['a refused write', LONE_LEADER.replace('get /menu', 'set /menu x')],
   ['a refused sync', LONE_LEADER.replace('get /menu', 'sync /menu')],
   ['a short close', LARGE_CLOSE.replace('600ms', '50ms')],
-  ['a used container', CONTAINER.replace('wait: 7min', 'alice: create /locks/a\n  - alice: delete /locks/a\n  - wait: 2min')],
-  ['a configured lifetime', CONTAINER.replace('servers: 1', 'servers: 1, znode.container.maxNeverUsedIntervalMs: 1000')],
+  [
+    'a used container',
+    CONTAINER.replace('wait: 7min', 'alice: create /locks/a\n  - alice: delete /locks/a\n  - wait: 2min'),
+  ],
+  [
+    'a configured lifetime',
+    CONTAINER.replace('servers: 1', 'servers: 1, znode.container.maxNeverUsedIntervalMs: 1000'),
+  ],
   ['the version -1', VERSION.replace('-2', '-1')],
   ['the last sequence number', SEQUENCE.replace('647', '646')],
 ] as const)('releases treat %s alike, so nothing is said', ([, text]) => {
@@ -79,6 +98,9 @@ test("a result that comes from another bug isn't attributed to fixed", () => {
 });
 
 test('only the first difference is mentioned', () => {
-  const scenario = parseScenario(`${SEQUENCE}\n  - wait: 1s\n  - set-counter: { path: /a, version: -2 }\n  - alice: set /a x`, 'test.yaml');
+  const scenario = parseScenario(
+    `${SEQUENCE}\n  - wait: 1s\n  - set-counter: { path: /a, version: -2 }\n  - alice: set /a x`,
+    'test.yaml',
+  );
   expect(remarksOf(scenario)).toEqual([expect.stringContaining('sequence-number-sticks')]);
 });

@@ -19,23 +19,32 @@ function worldAfter(...lines: string[]) {
   return runText(`${head()}\nuntil: 1ms`, lines).ensemble.world;
 }
 
-test.each([10, 20, 45])('with %i ms between sites, a write takes one round trip at a lone leader and two at a follower', (ms) => {
-  const script = ['until: all serving', 'wait: 3s', 'check: s3 is leader', 'bob: create /b', 'alice: create /a'];
-  const { notes, result } = runText(head(`${ms}ms`), script, { check: ['I-CAUSE'] });
-  const roundTrips = ['bob', 'alice'].map((name) => {
-    const at = (type: string): number => notes.findLast((note) => note.who === name && note.type === type)!.atUs;
-    return Math.floor((at('client-returned') - at('client-invoked')) / (2000 * ms));
-  });
-  expect(roundTrips).toEqual([1, 2]);
-  expect(result.violation).toBeNull();
-});
+test.each([10, 20, 45])(
+  'with %i ms between sites, a write takes one round trip at a lone leader and two at a follower',
+  (ms) => {
+    const script = ['until: all serving', 'wait: 3s', 'check: s3 is leader', 'bob: create /b', 'alice: create /a'];
+    const { notes, result } = runText(head(`${ms}ms`), script, { check: ['I-CAUSE'] });
+    const roundTrips = ['bob', 'alice'].map((name) => {
+      const at = (type: string): number => notes.findLast((note) => note.who === name && note.type === type)!.atUs;
+      return Math.floor((at('client-returned') - at('client-invoked')) / (2000 * ms));
+    });
+
+    expect(roundTrips).toEqual([1, 2]);
+    expect(result.violation).toBeNull();
+  },
+);
 
 test('a site means its servers, and in network faults its clients too', () => {
   const killed = worldAfter('kill: us-east');
   expect([S1, S2, S3, ALICE].map((node) => isUp(killed, node))).toEqual([false, false, true, true]);
   for (const line of ['partition: [west]', 'partition: [us-east, rest]', 'cut: us-east <> west']) {
     const world = worldAfter(line);
-    const blocked = [isBlocked(world, ALICE, S3), isBlocked(world, S2, BOB), isBlocked(world, ALICE, S1), isBlocked(world, BOB, S3)];
+    const blocked = [
+      isBlocked(world, ALICE, S3),
+      isBlocked(world, S2, BOB),
+      isBlocked(world, ALICE, S1),
+      isBlocked(world, BOB, S3),
+    ];
     expect(blocked, line).toEqual([true, true, false, false]);
   }
 });
@@ -45,6 +54,7 @@ test('faults change the delay between sites only when they ask for it, and `calm
     const { latencies, lossPerMillion } = qualityOf(worldAfter(...lines), S1, S3);
     return { latencies: [...new Set(latencies)], lossPerMillion };
   };
+
   const slow = 'link: { from: us-east, to: west, latency: 90ms }';
   expect(after('network: { loss: 2% }')).toEqual({ latencies: [30_000], lossPerMillion: 20_000 });
   expect(after('link: { from: s1, to: s3, loss: 2% }')).toEqual({ latencies: [30_000], lossPerMillion: 20_000 });
@@ -83,6 +93,7 @@ test('errors in sites say what to change', async () => {
     'sites: { a: s1, b: s2, c: s3 }\nnetwork: { between: { a - b: 1ms, c - a: 1ms } }',
     'sites: { a: s1, b: s2 }\nnetwork: { between: { a - b: 1ms } }',
   ];
+
   const texts: Record<string, string> = {};
   for (const each of heads) texts[each.replaceAll('\n', '; ')] = await refusalOf(() => runText(each, ['wait: 1s']));
   texts['a hunt'] = await refusalOf(() => extractHuntBase(parseScenario(`name: x\n${head()}`, 'test.yaml')));

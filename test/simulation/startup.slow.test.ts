@@ -22,7 +22,9 @@ test('"all serving" is enough before the first write', () => {
   ];
   const failed = heads.flatMap((head) =>
     Array.from({ length: 12 }, (_, seed) => String(seed)).flatMap((seed) =>
-      runText(`${head}\nclients: [alice, bob]`, script, { seed, traced: false }).result.ok ? [] : [`${head}, seed ${seed}`],
+      runText(`${head}\nclients: [alice, bob]`, script, { seed, traced: false }).result.ok
+        ? []
+        : [`${head}, seed ${seed}`],
     ),
   );
   expect(failed).toEqual([]);
@@ -37,9 +39,18 @@ test('it is enough in a program too', async () => {
 });
 
 test('only a 3.9.3 client gives up before it has a session [CLI-03]', () => {
-  const script = ['start: alice', 'wait: 30s', 'start: s1, s2, s3', 'until: all serving', 'wait: 5s', 'check: alice is connected'];
+  const script = [
+    'start: alice',
+    'wait: 30s',
+    'start: s1, s2, s3',
+    'until: all serving',
+    'wait: 5s',
+    'check: alice is connected',
+  ];
   const presets = RELEASE_PRESETS.filter((preset) => !/^3\.[4-8]\.[1-9]/.test(preset));
   const givesUp = (preset: string): boolean =>
-    runText('start: none\nclients: [{ name: alice, timeout: 6s }]', script, { preset }).notes.some(({ type }) => type === 'client-expired');
+    runText('start: none\nclients: [{ name: alice, timeout: 6s }]', script, { preset }).notes.some(
+      ({ type }) => type === 'client-expired',
+    );
   expect(presets.filter(givesUp)).toEqual(['3.9.3']);
 });

@@ -1,13 +1,18 @@
 import { describe, expect, test } from 'vitest';
-import { drawBelow, makeKey, streamOf } from '../../src/base/random.ts';
-import { copyChecker, makeChecker, observeEvent, finalPropertyReports, type Checker } from '../../src/properties/checker.ts';
 import { performAction, type Action } from '../../src/actions/action.ts';
-import { forkEnsemble, type Ensemble } from '../../src/ensemble/ensemble.ts';
 import { traceEventOf, type TraceEvent } from '../../src/actions/trace-event.ts';
+import { drawBelow, makeKey, streamOf } from '../../src/base/random.ts';
+import { forkEnsemble, type Ensemble } from '../../src/ensemble/ensemble.ts';
 import { appendTraceRow, copyTrace, makeTrace, traceRowAt, type TraceRow } from '../../src/ensemble/trace.ts';
 import { nextTime, runUntil } from '../../src/kernel/run.ts';
-import { stateKey } from '../support/state-key.ts';
 import type { EventRecord } from '../../src/kernel/world.ts';
+import {
+  copyChecker,
+  makeChecker,
+  observeEvent,
+  finalPropertyReports,
+  type Checker,
+} from '../../src/properties/checker.ts';
 import {
   advanceSimulation,
   branchSimulation,
@@ -18,8 +23,9 @@ import {
   type Simulation,
 } from '../../src/simulation/simulation.ts';
 import { eventsBetween, seek, type Copyable } from '../../src/simulation/timeline.ts';
-import { contentOf, hashOf, openSwarm, playSwarm } from '../support/swarm-world.ts';
 import { repeats } from '../support/sample.ts';
+import { stateKey } from '../support/state-key.ts';
+import { contentOf, hashOf, openSwarm, playSwarm } from '../support/swarm-world.ts';
 
 /** A monitor that checks the invariants and exposes its verdict. */
 interface Check extends RunMonitor, Copyable<Check> {
@@ -68,7 +74,10 @@ function playWithClicks(seed: number, events: number, spacing: number): Run {
 }
 
 /** Makes the same run up to event `id` without a timeline, and returns what it reported. */
-function playStraight(seed: number, id: number): { readonly ensemble: Ensemble; readonly checker: Checker; readonly events: TraceEvent[] } {
+function playStraight(
+  seed: number,
+  id: number,
+): { readonly ensemble: Ensemble; readonly checker: Checker; readonly events: TraceEvent[] } {
   const ensemble = openSwarm(seed);
   const { world } = ensemble;
   const checker = makeChecker(ensemble);
@@ -77,10 +86,12 @@ function playStraight(seed: number, id: number): { readonly ensemble: Ensemble; 
     observeEvent(checker, ensemble);
     events.push(traceEventOf(world.record));
   };
+
   for (let n = 0; world.events < id; n++) {
     runUntil(world, Infinity, Math.min(STRETCH, id - world.events));
     if (world.events < id) performAction(ensemble, clickOf(seed, n, ensemble));
   }
+
   return { ensemble, checker, events };
 }
 
@@ -116,13 +127,16 @@ describe('seeking to an event', () => {
         runUntil(ensemble.world, Infinity, 1000);
         performAction(ensemble, { type: 'calm' });
       }
+
       const { events } = timeline.ensemble.world;
       const straight = playStraight(seed, events);
       expect(contentOf(timeline.ensemble.world)).toEqual(contentOf(straight.ensemble.world));
       advanceSimulation(timeline, { events: 1000 });
       runUntil(straight.ensemble.world, Infinity, 1000);
       expect(contentOf(timeline.ensemble.world)).toEqual(contentOf(straight.ensemble.world));
-      expect(verdictOf(timeline.monitor, timeline.ensemble)).toEqual(finalPropertyReports(straight.checker, straight.ensemble));
+      expect(verdictOf(timeline.monitor, timeline.ensemble)).toEqual(
+        finalPropertyReports(straight.checker, straight.ensemble),
+      );
     }
   });
 
@@ -137,10 +151,11 @@ describe('seeking to an event', () => {
     const [first] = timelines;
     for (const timeline of timelines) {
       expect(hashOf(timeline.ensemble.world)).toBe(hashOf(first!.ensemble.world));
-      for (const id of draws(15, repeats(10, 3), 3000))
+      for (const id of draws(15, repeats(10, 3), 3000)) {
         expect(contentOf(seek(checkpointsOf(timeline), id).ensemble.world)).toEqual(
           contentOf(seek(checkpointsOf(first!), id).ensemble.world),
         );
+      }
     }
   });
 });
@@ -155,8 +170,13 @@ describe('long runs', () => {
       applyInput(timeline, { type: clicks.size % 2 === 0 ? 'start' : 'kill', node: (clicks.size + 2) % 3 });
       expect(checkpointsOf(timeline).checkpoints.length).toBeLessThanOrEqual(400);
     }
+
     expect(checkpointsOf(timeline).spacing).toBe(8);
-    const starts = [...checkpointsOf(timeline).checkpoints.map(({ ensemble }) => ensemble.world.events), timeline.ensemble.world.events];
+    const starts = [
+      ...checkpointsOf(timeline).checkpoints.map(({ ensemble }) => ensemble.world.events),
+      timeline.ensemble.world.events,
+    ];
+
     const gaps = starts.slice(1).map((start, i) => start - (starts[i] ?? 0));
     expect(Math.max(...gaps)).toBeLessThanOrEqual(2 * checkpointsOf(timeline).spacing);
     expect(starts[0]).toBe(0);
@@ -165,6 +185,7 @@ describe('long runs', () => {
       advanceSimulation(sparse, { events: after - sparse.ensemble.world.events });
       applyInput(sparse, action, { at });
     }
+
     for (const id of [1, 2, 100, 101, ...draws(37, repeats(30, 6), 3000)]) {
       expect(contentOf(seek(checkpointsOf(timeline), id).ensemble.world), `event ${id}`).toEqual(
         contentOf(seek(checkpointsOf(sparse), id).ensemble.world),
@@ -181,10 +202,14 @@ describe('long runs', () => {
       record.at = 3 * id;
       appendTraceRow(trace, record);
     }
+
     expect(trace.blocks.filter((block) => block !== null)).toHaveLength(64);
     const first = 7 * 65_536 + 1;
     expect(traceRowAt(trace, first - 1)).toBeNull();
-    for (const id of [first, first + 1, rows - 11, rows]) expect(traceRowAt(trace, id)).toMatchObject({ id, at: 3 * id });
+    for (const id of [first, first + 1, rows - 11, rows]) {
+      expect(traceRowAt(trace, id)).toMatchObject({ id, at: 3 * id });
+    }
+
     // A branch that starts in the discarded part of the trace has rows only from its own start.
     const early = copyTrace(trace, 1000);
     appendTraceRow(early, { ...record, id: 1001, at: 5 });
@@ -229,9 +254,14 @@ describe('branches', () => {
       advanceSimulation(other, { events: 2000 });
       for (const id of draws(seed, 5, events)) {
         const { ensemble } = seek(checkpointsOf(timeline), id);
-        expect(contentOf(ensemble.world), `seed ${seed}, event ${id}`).toEqual(contentOf(playStraight(seed, id).ensemble.world));
-        if (id <= fork) expect(contentOf(seek(checkpointsOf(other), id).ensemble.world)).toEqual(contentOf(ensemble.world));
+        expect(contentOf(ensemble.world), `seed ${seed}, event ${id}`).toEqual(
+          contentOf(playStraight(seed, id).ensemble.world),
+        );
+        if (id <= fork) {
+          expect(contentOf(seek(checkpointsOf(other), id).ensemble.world)).toEqual(contentOf(ensemble.world));
+        }
       }
+
       expect(contentOf(timeline.ensemble.world)).toEqual(before);
       expect(rowsOf(other, 1, fork)).toEqual(rowsOf(timeline, 1, fork));
     }
@@ -244,10 +274,13 @@ describe('branches', () => {
       advanceSimulation(other, { events: after - other.ensemble.world.events });
       applyInput(other, action, { at });
     }
+
     advanceSimulation(other, { events: timeline.ensemble.world.events - other.ensemble.world.events });
     expect(contentOf(other.ensemble.world)).toEqual(contentOf(timeline.ensemble.world));
     expect(verdictOf(other.monitor, other.ensemble)).toEqual(verdictOf(timeline.monitor, timeline.ensemble));
-    expect(rowsOf(other, 1, checkpointsOf(other).trace.length)).toEqual(rowsOf(timeline, 1, checkpointsOf(timeline).trace.length));
+    expect(rowsOf(other, 1, checkpointsOf(other).trace.length)).toEqual(
+      rowsOf(timeline, 1, checkpointsOf(timeline).trace.length),
+    );
   });
 
   test('a branch can start from another branch or from the beginning of the run', () => {
@@ -270,6 +303,7 @@ describe('the input log', () => {
         runUntil(again.world, Infinity, after - again.world.events);
         performAction(again, action, at);
       }
+
       runUntil(again.world, Infinity, timeline.ensemble.world.events - again.world.events);
       expect(contentOf(again.world), `seed ${seed}`).toEqual(contentOf(timeline.ensemble.world));
     }
@@ -304,7 +338,10 @@ describe('the input log', () => {
     const timeline = openChecked(openSwarm(28), 100);
     advanceSimulation(timeline, { events: 250 });
     for (const node of [0, 1, 2]) applyInput(timeline, { type: 'kill', node });
-    for (const node of [2, 1, 0]) applyInput(timeline, { type: 'start', node }, { at: timeline.ensemble.world.now + 1000 });
+    for (const node of [2, 1, 0]) {
+      applyInput(timeline, { type: 'start', node }, { at: timeline.ensemble.world.now + 1000 });
+    }
+
     advanceSimulation(timeline, { events: 200 });
     const rows = rowsOf(timeline, 1, checkpointsOf(timeline).trace.length);
     expect(rows.slice(250, 256).map((row) => row?.kind)).toEqual(['kill', 'kill', 'kill', 'start', 'start', 'start']);
@@ -314,7 +351,10 @@ describe('the input log', () => {
       expect(ensemble.world.events).toBe(id);
       expect(traceRowAt(checkpointsOf(timeline).trace, id)?.at).toBe(ensemble.world.now);
     }
-    expect(contentOf(seek(checkpointsOf(timeline), 450).ensemble.world)).toEqual(contentOf(branchSimulation(timeline, 450).ensemble.world));
+
+    expect(contentOf(seek(checkpointsOf(timeline), 450).ensemble.world)).toEqual(
+      contentOf(branchSimulation(timeline, 450).ensemble.world),
+    );
   });
 });
 

@@ -8,7 +8,12 @@ import { IS_FULL_RUN, sampleOf } from '../support/sample.ts';
 
 const CLIENT = 'clients: [{ name: app, servers: s1 }]';
 const isolateLeader = (lasts: string) => ['until: app is connected', `{ isolate: leader, for: ${lasts} }`, 'wait: 30s'];
-const TRAFFIC = ['until: app is connected', 'app: create /k', 'workload: { clients: app, do: set /k x, rate: 5/s, for: 2s }', 'wait: 5s'];
+const TRAFFIC = [
+  'until: app is connected',
+  'app: create /k',
+  'workload: { clients: app, do: set /k x, rate: 5/s, for: 2s }',
+  'wait: 5s',
+];
 const LOSS = 'network: { loss: 5% }';
 
 test.each([
@@ -16,7 +21,14 @@ test.each([
   [
     "a client's cut a little shorter than its read timeout",
     CLIENT,
-    ['until: app is connected', 'app: create /k', 'cut-off: app', '{ app: get /k, async: true }', 'wait: 5s', 'let-back: app'],
+    [
+      'until: app is connected',
+      'app: create /k',
+      'cut-off: app',
+      '{ app: get /k, async: true }',
+      'wait: 5s',
+      'let-back: app',
+    ],
     /backoff/,
   ],
   ['a latency under loss', CLIENT, ['until: all serving', LOSS, ...TRAFFIC], /latencies under loss/],
@@ -51,9 +63,13 @@ test.each([
 test('every partition that changes the leader only under realistic timing gets the line', () => {
   const outcomes = ['5s', '6s', '7s', '8s', '9s'].flatMap((lasts) =>
     sampleOf(['1', '2', '3'], 1).map((seed) => {
-      const run = (timing: string) => runText(`${CLIENT}\ntiming: ${timing}`, isolateLeader(lasts), { seed, traced: false }).result;
+      const run = (timing: string) =>
+        runText(`${CLIENT}\ntiming: ${timing}`, isolateLeader(lasts), { seed, traced: false }).result;
       const [simple, realistic] = [run('simple'), run('realistic')];
-      return { differs: simple.servers[0]?.epoch !== realistic.servers[0]?.epoch, isTold: simple.timingCaveat !== null };
+      return {
+        differs: simple.servers[0]?.epoch !== realistic.servers[0]?.epoch,
+        isTold: simple.timingCaveat !== null,
+      };
     }),
   );
   expect(outcomes.filter(({ differs }) => differs).length).toBeGreaterThan(0);
@@ -67,7 +83,14 @@ test.each([
   ['ensemble: { forceSync: false }', 'all', '1s', /^$/],
   ['preset: fixed', 'all', '40s', /^$/],
 ])('with %s, a power loss of %s after %s says what writeback would change', (head, servers, wait, expected) => {
-  const script = ['until: all serving', 'app: create /k', `wait: ${wait}`, `power-loss: ${servers}`, `start: ${servers}`, 'wait: 2s'];
+  const script = [
+    'until: all serving',
+    'app: create /k',
+    `wait: ${wait}`,
+    `power-loss: ${servers}`,
+    `start: ${servers}`,
+    'wait: 2s',
+  ];
   const run = (timing: string) => runText(`${CLIENT}\n${head}\ntiming: ${timing}`, script).result;
 
   expect(run('simple').timingCaveat ?? '').toMatch(expected);
@@ -76,14 +99,17 @@ test.each([
 
 test('the terminal prints the line under the verdict, and JSON has it', async () => {
   const stdin = `name: Short\n${CLIENT}\nscript: [${isolateLeader('8s').join(', ')}]`;
-  expect((await zablab(['run', '-', '--quiet'], { stdin })).out).toMatch(/^OK.*\n {2}Simple timing leaves out TCP's backoff.*\n$/);
+  expect((await zablab(['run', '-', '--quiet'], { stdin })).out).toMatch(
+    /^OK.*\n {2}Simple timing leaves out TCP's backoff.*\n$/,
+  );
   expect(JSON.parse((await zablab(['run', '-', '--json'], { stdin })).out).timingCaveat).toContain('timing: realistic');
 });
 
 test('an experiment prints the line once under its answer, unless it compares the timings', () => {
   const text = `name: Lossy\nseeds: 1..2\n${CLIENT}\nscript: [${[LOSS, ...TRAFFIC].join(', ')}]`;
   // Its workers need the built command.
-  const print = (input: string, flag: string): string => runNode(['src/cli/zablab.mjs', 'run', '-', flag], { input }).stdout;
+  const print = (input: string, flag: string): string =>
+    runNode(['src/cli/zablab.mjs', 'run', '-', flag], { input }).stdout;
 
   expect(print(text, '--quiet').match(/^Simple timing leaves out/gm)).toHaveLength(1);
   if (IS_FULL_RUN) expect(JSON.parse(print(text, '--json')).runs[1].timingCaveat).toContain('latencies under loss');

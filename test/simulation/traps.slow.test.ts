@@ -27,26 +27,49 @@ test.for([
   ['cut-off: app', 'wait: 12s', 'let-back: app'],
 ])('%s before the first session gets a wait, and then the sessions expire', (lines) => {
   for (const seed of SEEDS) {
-    const fixed = followAdvice(`show: [app expired]\n${APP}`, [SERVING, ...lines, 'wait: 5s'], seed, /Add "until: app is connected"/);
+    const fixed = followAdvice(
+      `show: [app expired]\n${APP}`,
+      [SERVING, ...lines, 'wait: 5s'],
+      seed,
+      /Add "until: app is connected"/,
+    );
     expect(fixed.measurements.find(({ name }) => name === 'app expired')?.value).toBe(3);
   }
 });
 
 test('the wait for a session goes before the outage that keeps the client from connecting', () => {
-  followAdvice(ALICE, [SERVING, 'kill: all', 'wait: 1s', 'pause: alice'], '1', /"until: alice is connected" before "kill: all"/);
+  followAdvice(
+    ALICE,
+    [SERVING, 'kill: all', 'wait: 1s', 'pause: alice'],
+    '1',
+    /"until: alice is connected" before "kill: all"/,
+  );
 });
 
 const STRAND = [SERVING, '{ pick: leader, as: old }', 'wait: 1s', 'isolate: old', 'until: leader is not old'];
 
 test.for([
   [[...STRAND, 'heal: all'], /"until: old is FOLLOWING"/],
-  [[SERVING, 'wait: 1s', 'pause: leader', 'until: new leader', 'wait: 1s', 'resume: all'], /"until: voters except leader is FOLLOWING"/],
   [
-    [SERVING, 'pause: follower', '{ kill: leader, as: old }', 'start: old', 'until: new leader', 'wait: 1s', 'resume: all'],
+    [SERVING, 'wait: 1s', 'pause: leader', 'until: new leader', 'wait: 1s', 'resume: all'],
+    /"until: voters except leader is FOLLOWING"/,
+  ],
+  [
+    [
+      SERVING,
+      'pause: follower',
+      '{ kill: leader, as: old }',
+      'start: old',
+      'until: new leader',
+      'wait: 1s',
+      'resume: all',
+    ],
     /"until: all has currentEpoch 2"/,
   ],
 ] as const)('a wait that a server in an old epoch meets gets the wait that was meant (%#)', ([lines, advice]) => {
-  const met = SEEDS.filter((seed) => runText('ensemble: { tickTime: 3s }', [...lines, SERVING], { seed }).result.warnings.length > 0);
+  const met = SEEDS.filter(
+    (seed) => runText('ensemble: { tickTime: 3s }', [...lines, SERVING], { seed }).result.warnings.length > 0,
+  );
   expect(met).not.toEqual([]);
   for (const seed of met) followAdvice('ensemble: { tickTime: 3s }', [...lines, SERVING], seed, advice);
 });
@@ -59,23 +82,38 @@ test.for([
     `show: [app expired]\n${APP}`,
     [SERVING, 'link: { from: app1, to: s1, latency: 5ms }', 'until: app is connected', 'kill: follower', 'wait: 3s'],
   ],
-  ['clients: [{ name: alice, start: none }]\nshow: [alice expired]', [SERVING, 'kill: follower', 'start: alice', 'wait: 3s']],
+  [
+    'clients: [{ name: alice, start: none }]\nshow: [alice expired]',
+    [SERVING, 'kill: follower', 'start: alice', 'wait: 3s'],
+  ],
   ['', [...STRAND, 'until: old serving']],
   ['', [SERVING, '{ kill: leader, as: old }', 'until: new leader', 'start: old', SERVING]],
 ] as const)('a script that means what it says gets no such warning (%#)', ([head, script]) => {
-  for (const seed of SEEDS) expect(runText(head, script, { seed }).result.warnings.filter(({ kind }) => kind === 'too-early')).toEqual([]);
+  for (const seed of SEEDS) {
+    expect(runText(head, script, { seed }).result.warnings.filter(({ kind }) => kind === 'too-early')).toEqual([]);
+  }
 });
 
-const COMMANDS = ['lock P', 'elect P', 'offer P x', 'take P', 'enter P 1', 'create P/k', 'create -e -s P/k', 'create -c P/k'];
+const COMMANDS = [
+  'lock P',
+  'elect P',
+  'offer P x',
+  'take P',
+  'enter P 1',
+  'create P/k',
+  'create -e -s P/k',
+  'create -c P/k',
+];
 
 test.for(COMMANDS)('%s names its missing parent, and the lines that create it', (command) => {
-  for (const path of ['/orders', '/orders/eu/new'])
+  for (const path of ['/orders', '/orders/eu/new']) {
     followAdvice(
       ALICE,
       [SERVING, `alice: ${command.replace('P', path)}`],
       '1',
       /because \/orders doesn't exist\. Add "alice: create \/orders"/,
     );
+  }
 });
 
 test.for([

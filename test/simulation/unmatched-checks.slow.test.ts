@@ -94,7 +94,12 @@ const CASES = [
   [
     withDeadObserver,
     ['observers serving', '/ exists on observers', 'at most 0 of observers are down'],
-    ['observers except s4 serving', '1 of observers serving', 'followers serving', 'all except voters except s4 serving'],
+    [
+      'observers except s4 serving',
+      '1 of observers serving',
+      'followers serving',
+      'all except voters except s4 serving',
+    ],
   ],
 ] as const;
 
@@ -107,7 +112,9 @@ function warningsOf(text: string): string[] {
 test('a passing check says which part matched nothing', async () => {
   const found = CASES.flatMap(([write, slips]) => slips.map((slip) => [slip, ...warningsOf(write(slip))]));
 
-  await expect(found.map((lines) => `${lines.join('\n  ')}\n`).join('')).toMatchFileSnapshot('../golden/unmatched-checks.txt');
+  await expect(found.map((lines) => `${lines.join('\n  ')}\n`).join('')).toMatchFileSnapshot(
+    '../golden/unmatched-checks.txt',
+  );
   expect(found.filter((lines) => lines.length !== 2)).toEqual([]);
 });
 
@@ -122,13 +129,18 @@ test("a misspelled word in a built-in scenario's check fails, is refused, or war
   const sample = fc.sample(fc.shuffledSubarray(all, { minLength: count, maxLength: count }), 1).flat();
 
   expect(all.length).toBeGreaterThan(2000);
-  expect(sample.filter((each) => tryMisspelling(each) === 'unnoticed').map(({ file, check }) => `${file}: ${check}`)).toEqual([]);
+  expect(
+    sample.filter((each) => tryMisspelling(each) === 'unnoticed').map(({ file, check }) => `${file}: ${check}`),
+  ).toEqual([]);
 });
 
 test('a hunt warns about a value that no run reported', async () => {
   const stdin = withRule('at most 1 of m report role active');
   const { code, out } = await zablab(['hunt', '-', '--seeds', '1..2', '--jobs', '1'], { stdin });
-  expect([code, out]).toEqual([0, expect.stringContaining('no program ever reported role "active". Did you mean ACTIVE?')]);
+  expect([code, out]).toEqual([
+    0,
+    expect.stringContaining('no program ever reported role "active". Did you mean ACTIVE?'),
+  ]);
 
   const matched = { unreached: [], warnings: [] };
   const unmatched = (text: string | null) => ({ ...matched, unmatched: [{ key: 'role', text }] });
@@ -140,5 +152,7 @@ test('a limit says that no program had measured its work', () => {
   const text = withRule('leader elected')
     .replace('wait: 1s', 'check: work has p99 below 20ms')
     .replace('60_000);', "60_000); await zk.measure('work', () => zk.get('/'));");
-  expect(runToEnd(openRun(parseScenario(text, 't.yaml'))).expectations[1]?.found).toBe('no program had measured "work" yet');
+  expect(runToEnd(openRun(parseScenario(text, 't.yaml'))).expectations[1]?.found).toBe(
+    'no program had measured "work" yet',
+  );
 });

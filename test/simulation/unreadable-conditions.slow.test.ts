@@ -70,7 +70,9 @@ test('conditions agree with an independent evaluator throughout runs with faults
     });
   }
 
-  expect([...seen]).toEqual(expect.arrayContaining(['unreadable true false', 'unreadable false false', 'unreadable unreadable true']));
+  expect([...seen]).toEqual(
+    expect.arrayContaining(['unreadable true false', 'unreadable false false', 'unreadable unreadable true']),
+  );
 });
 
 test.for([
@@ -96,12 +98,16 @@ test.for([
 const LOCKED = ['until: all serving', 'alice: create /lock', 'alice: lock /lock', 'wait: 1s'];
 const afterLock = (...lines: string[]) => runText('clients: [alice]', [...LOCKED, ...lines]).result;
 
-test.for(['nobody holds /lock', 'not /lock/* exists on leader', 'not alice holds /lock on all', 'not session of alice known on s1'])(
-  'a restart doesn\'t end a wait for "%s"',
-  (text) => {
-    expect(afterLock('kill: all', 'start: all', `{ until: ${text}, within: 3s }`).expectations.at(-1)?.found).toMatch(/^timed out/);
-  },
-);
+test.for([
+  'nobody holds /lock',
+  'not /lock/* exists on leader',
+  'not alice holds /lock on all',
+  'not session of alice known on s1',
+])('a restart doesn\'t end a wait for "%s"', (text) => {
+  expect(afterLock('kill: all', 'start: all', `{ until: ${text}, within: 3s }`).expectations.at(-1)?.found).toMatch(
+    /^timed out/,
+  );
+});
 
 test.for([
   ['not /lock exists on all', 's3 is down'],
@@ -110,11 +116,18 @@ test.for([
   ['not s3 has currentEpoch 1', 's3 is down'],
   ['not /lock exists on leader', 'there is no leader'],
 ])('"%s" fails, and says that it\'s unreadable', ([text, why]) => {
-  expect(afterLock('kill: s3', `check: ${text}`).expectations.at(-1)?.found).toBe(`${why}, so the condition can't be read`);
+  expect(afterLock('kill: s3', `check: ${text}`).expectations.at(-1)?.found).toBe(
+    `${why}, so the condition can't be read`,
+  );
 });
 
 test('"missing" holds without a tree, but gets a warning', () => {
-  const { ok, warnings } = afterLock('kill: all', 'start: all', 'until: /lock/* missing on all', 'check: /lock missing on s1');
+  const { ok, warnings } = afterLock(
+    'kill: all',
+    'start: all',
+    'until: /lock/* missing on all',
+    'check: /lock missing on s1',
+  );
   const warning = { kind: 'too-early', text: expect.stringContaining('no tree loaded') };
 
   expect([ok, warnings]).toMatchObject([true, [warning, warning]]);
@@ -126,12 +139,24 @@ test('a failed stat gives the field that the line asked about', () => {
 });
 
 test('data is padded after its names are replaced', () => {
-  const lines = ['{ alice: create -s /n-, as: p }', '{ alice: create /a $p, size: 100B }', '{ alice: stat /a, expect: dataLength = 100 }'];
+  const lines = [
+    '{ alice: create -s /n-, as: p }',
+    '{ alice: create /a $p, size: 100B }',
+    '{ alice: stat /a, expect: dataLength = 100 }',
+  ];
   expect(afterLock(...lines).ok).toBe(true);
 });
 
-const BEHIND = ['until: all serving', 'alice: create /lock', 'wait: 100ms', 'isolate: s1', 'alice: lock /lock', 'kill: s2, s3'];
-const foundAfter = (...lines: string[]) => runText('clients: [{ name: alice, servers: s3 }]', lines).result.expectations.at(-1);
+const BEHIND = [
+  'until: all serving',
+  'alice: create /lock',
+  'wait: 100ms',
+  'isolate: s1',
+  'alice: lock /lock',
+  'kill: s2, s3',
+];
+const foundAfter = (...lines: string[]) =>
+  runText('clients: [{ name: alice, servers: s3 }]', lines).result.expectations.at(-1);
 
 test.for(['nobody holds /lock', '/lock has no children', 'not alice holds /lock'])(
   'a server that is behind answers "%s" only if asked',
@@ -148,7 +173,9 @@ test('a server without a quorum answers if it lacks only a proposal, or the star
   const proposal = ['kill: s2', '{ alice: create /q/a, async: true }', 'kill: s3'];
   const epochs = ['restart: s2, s3', 'until: new leader', 'restart: s2', 'until: new leader', 'kill: s2, s3'];
 
-  for (const lines of [proposal, epochs]) expect(foundAfter(...start, ...lines, 'check: /q has no children')?.ok).toBe(true);
+  for (const lines of [proposal, epochs]) {
+    expect(foundAfter(...start, ...lines, 'check: /q has no children')?.ok).toBe(true);
+  }
 });
 
 test('a serving quorum answers, even after losing a write', () => {
@@ -166,7 +193,14 @@ test('a fact without "on" never goes back in time while servers fail', () => {
     const lines = [0, 1, 2].flatMap((i) => {
       const [lagging, ...others] = [0, 1, 2].map((n) => `s${1 + (((seed >> i) + n) % 3)}`);
       const write = ['{ alice: set /k x, async: true }', 'wait: 1s'];
-      return [`isolate: ${lagging}`, ...write, `{ restart: [${others.join()}], for: 50ms }`, 'wait: 1s', 'heal: all', 'wait: 2s'];
+      return [
+        `isolate: ${lagging}`,
+        ...write,
+        `{ restart: [${others.join()}], for: 50ms }`,
+        'wait: 1s',
+        'heal: all',
+        'wait: 2s',
+      ];
     });
     const held = new Set<number>();
     runText(`clients: [alice]\nseed: ${seed}`, ['until: all serving', 'alice: create /k', ...lines], {}, (ensemble) => {
@@ -189,7 +223,10 @@ test("a starting server's epochs are unreadable", () => {
 });
 
 test('a rule about a role that nobody has says so', () => {
-  const { violation } = runText('clients: [alice]\nalways: [/a exists on observers]', ['until: all serving', 'alice: create /a']).result;
+  const { violation } = runText('clients: [alice]\nalways: [/a exists on observers]', [
+    'until: all serving',
+    'alice: create /a',
+  ]).result;
 
   expect(JSON.stringify(violation)).toContain('there are no observers');
 });

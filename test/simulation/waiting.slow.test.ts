@@ -2,8 +2,8 @@
 
 import { expect, test } from 'vitest';
 import { notesOf } from '../../src/actions/note.ts';
-import { simulate } from '../../src/library/simulate.ts';
 import type { Simulation } from '../../src/library/simulate-types.d.ts';
+import { simulate } from '../../src/library/simulate.ts';
 import { takeOver } from '../../src/node/take-over.ts';
 import { parseCondition } from '../../src/scenario/condition.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
@@ -49,7 +49,9 @@ function stopOfScript(text: string): number | null {
   let stop: number | null = null;
   runToEnd(run, ({ world }) => {
     const last = run.scenario.lines.length - 1;
-    if (notesOf(world.record).some((note) => note.type === 'script' && note.line === last && note.what === 'reached')) stop = world.now;
+    if (notesOf(world.record).some((note) => note.type === 'script' && note.line === last && note.what === 'reached')) {
+      stop = world.now;
+    }
   });
   return stop;
 }
@@ -62,7 +64,10 @@ function stopOfWatcher(text: string, makeTest: (simulation: ScenarioSimulation) 
   return isMet ? simulation.ensemble.world.now : null;
 }
 
-async function stopOfLibrary(sim: Pick<Simulation, 'advance' | 'until' | 'now'>, condition: string): Promise<number | null> {
+async function stopOfLibrary(
+  sim: Pick<Simulation, 'advance' | 'until' | 'now'>,
+  condition: string,
+): Promise<number | null> {
   await sim.advance(START_US / 1000);
   return sim.until(condition, WITHIN_US / 1000).then(
     () => Math.round(sim.now * 1000),
@@ -73,7 +78,11 @@ async function stopOfLibrary(sim: Pick<Simulation, 'advance' | 'until' | 'now'>,
 test.for(everyNth(CONDITIONS, 3, 1))('every wait for "%s" ends at the same time', async (condition) => {
   const scenario = scenarioWith(JSON.stringify({ until: condition, within: `${WITHIN_US}us` }));
   const script = stopOfScript(scenario);
-  const lesson = stopOfWatcher(scenario, (sim) => () => allConditionsHold(runContextOf(sim), parseConditions(condition)));
+  const lesson = stopOfWatcher(
+    scenario,
+    (sim) => () => allConditionsHold(runContextOf(sim), parseConditions(condition)),
+  );
+
   const control = stopOfWatcher(scenario, (sim) =>
     new LiveScript({ ensemble: () => sim.ensemble, act: () => [] }).testOf(parseCondition(condition)!),
   );
@@ -82,32 +91,42 @@ test.for(everyNth(CONDITIONS, 3, 1))('every wait for "%s" ends at the same time'
     // A search looks for a change, so it skips a condition that already holds.
     return () => script === START_US || sees(runContextOf(sim));
   });
+
   const library = await stopOfLibrary(simulate({ scenario }), condition);
   const taken = takeOver({ scenario });
   const node = await stopOfLibrary(taken, condition).finally(() => taken.release());
   expect(script === null).toBe(['no leader', 'bob reports role active'].includes(condition));
-  expect({ lesson, control, search, library }).toEqual({ lesson: script, control: script, search: script, library: script });
+  expect({ lesson, control, search, library }).toEqual({
+    lesson: script,
+    control: script,
+    search: script,
+    library: script,
+  });
+
   // takeOver schedules coarsely, so its run differs a little.
   expect(Math.abs((node ?? 0) - (script ?? 0))).toBeLessThan(500_000);
 });
 
-test.for([simulate, takeOver])('a library waits for each failover, and remembers names from "as" (%#)', async (begin) => {
-  const sim = begin({ seed: 1 });
-  try {
-    for (let round = 0; round < 3; round++) {
-      const before = sim.leader();
-      sim.fault('{ pause: leader, as: old }');
-      await sim.until('new leader');
-      expect(sim.leader()).not.toBe(before);
-      sim.fault('resume: old');
-      await sim.until('old is FOLLOWING');
-      await sim.advance(1000);
+test.for([simulate, takeOver])(
+  'a library waits for each failover, and remembers names from "as" (%#)',
+  async (begin) => {
+    const sim = begin({ seed: 1 });
+    try {
+      for (let round = 0; round < 3; round++) {
+        const before = sim.leader();
+        sim.fault('{ pause: leader, as: old }');
+        await sim.until('new leader');
+        expect(sim.leader()).not.toBe(before);
+        sim.fault('resume: old');
+        await sim.until('old is FOLLOWING');
+        await sim.advance(1000);
+      }
+      if (begin === simulate) expect(runToEnd(open(sim.toScenario()))).toMatchObject({ ok: true, events: sim.events });
+    } finally {
+      if ('release' in sim) sim.release();
     }
-    if (begin === simulate) expect(runToEnd(open(sim.toScenario()))).toMatchObject({ ok: true, events: sim.events });
-  } finally {
-    if ('release' in sim) sim.release();
-  }
-});
+  },
+);
 
 test('a lesson waits for its second failover', () => {
   const lesson = `
@@ -117,7 +136,11 @@ beats:
   - { say: One., as: { first: leader }, do: { kill: first }, until: new leader }
   - { say: Two., do: { start: first }, until: all serving }
   - { say: Three., as: { second: leader }, do: { pause: second }, until: new leader, ask: Who?, answers: { other: leader is not second, same: otherwise } }`;
-  expect([...checkLesson(parseScenario(lesson, 'lesson.yaml'), {})].at(-1)).toEqual({ answer: 'other', problem: null, samples: [] });
+  expect([...checkLesson(parseScenario(lesson, 'lesson.yaml'), {})].at(-1)).toEqual({
+    answer: 'other',
+    problem: null,
+    samples: [],
+  });
 });
 
 test('a search stops when the last of several conditions becomes true', () => {
@@ -141,5 +164,7 @@ test("a lesson's start waits for its stop", () => {
 name: restart
 begin: all serving
 beats: [{ say: One., do: [stop: s1, start: s1], until: 5s, ask: Up?, answers: { up: s1 serving, down: otherwise } }]`;
-  expect([...checkLesson(parseScenario(lesson, 'lesson.yaml'), {})]).toEqual([{ answer: 'up', problem: null, samples: [] }]);
+  expect([...checkLesson(parseScenario(lesson, 'lesson.yaml'), {})]).toEqual([
+    { answer: 'up', problem: null, samples: [] },
+  ]);
 });

@@ -6,6 +6,7 @@ import fc from 'fast-check';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { buildRunJson } from '../../src/cli/run/run-json.ts';
 import { runExperiment, simulate } from '../../src/index.ts';
+import { loadPrograms } from '../../src/library/sandbox/load-programs.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { startLineTrial } from '../../src/simulation/line-results.ts';
 import { runToEnd } from '../../src/simulation/result.ts';
@@ -13,7 +14,6 @@ import { openRun } from '../../src/simulation/run-scenario.ts';
 import { openSimulation } from '../../src/simulation/simulation.ts';
 import { withEarlyEndWarnings } from '../../src/simulation/warnings/early-end.ts';
 import { exportWarning, formatWarning, type WarningKind } from '../../src/simulation/warnings/warning.ts';
-import { loadPrograms } from '../../src/library/sandbox/load-programs.ts';
 import { openSession } from '../../web/worker/perform-action.ts';
 import { currentWarnings } from '../../web/worker/warnings.ts';
 import { runProgram } from '../programs/run-program.ts';
@@ -28,17 +28,37 @@ const FIRST_LINE = 5;
 
 /** Each slip, and the lines that were meant. */
 const SLIPS: readonly (readonly [WarningKind, slip: string, meant: string])[] = [
-  ['never-fired', 'lose-reply: { path: /y }, a: get /k', 'lose-reply: { path: /k }, { a: get /k, expect: CONNECTIONLOSS }, wait: 3s'],
-  ['never-fired', 'delay: { type: SNAP, by: 1ms }, calm', 'delay: { type: PROPOSAL, from: all, by: 1ms, times: 9 }, a: set /k 1, calm'],
+  [
+    'never-fired',
+    'lose-reply: { path: /y }, a: get /k',
+    'lose-reply: { path: /k }, { a: get /k, expect: CONNECTIONLOSS }, wait: 3s',
+  ],
+  [
+    'never-fired',
+    'delay: { type: SNAP, by: 1ms }, calm',
+    'delay: { type: PROPOSAL, from: all, by: 1ms, times: 9 }, a: set /k 1, calm',
+  ],
   ['never-fired', 'hold: { type: TRUNC }', 'hold: { type: TRUNC, optional: true }'],
   ['unchecked-failure', 'app: set /x 1', '{ app: set /x 1, expect: NONODE }, a: stat -w /x'],
   ['unchecked-failure', '{ a: "multi { delete /x }", async: true }', 'a: "multi { set /k 1 }"'],
   ['unchecked-failure', 'a: deleteall /x', 'a: ls -R /k'],
   ['no-effect', 'resume: s1', 'pause: s1, wait: 1ms, resume: all'],
   ['no-effect', 'isolate: s1, heal', 'isolate: s1, wait: 1ms, heal'],
-  ['no-effect', 'pause: leader, until: leader elected, wait: 1ms, calm', 'pause: follower, until: leader elected, wait: 1ms, calm'],
-  ['no-samples', 'workload: { clients: app1, do: get /x, rate: 2/s }', 'workload: { clients: app1, do: ls /, rate: 2/s }'],
-  ['no-samples', 'workload: { clients: a, do: ls /, rate: 2/s, warmup: 1h }', 'workload: { clients: a, do: ls /, rate: 2/s, warmup: 1s }'],
+  [
+    'no-effect',
+    'pause: leader, until: leader elected, wait: 1ms, calm',
+    'pause: follower, until: leader elected, wait: 1ms, calm',
+  ],
+  [
+    'no-samples',
+    'workload: { clients: app1, do: get /x, rate: 2/s }',
+    'workload: { clients: app1, do: ls /, rate: 2/s }',
+  ],
+  [
+    'no-samples',
+    'workload: { clients: a, do: ls /, rate: 2/s, warmup: 1h }',
+    'workload: { clients: a, do: ls /, rate: 2/s, warmup: 1s }',
+  ],
   [
     'misread',
     'workload: { clients: app2, do: create /$client_$n, rate: 1/s }',
@@ -59,16 +79,27 @@ test('exactly the lines with a slip get a warning, in every interface', async ()
       slips.map(([, slip, meant], i) => `${isSlip(i) ? slip : meant}, wait: 10ms`),
       seed,
     );
+
     const run = open(text);
     const result = runToEnd(run);
-    const { warnings, ok } = buildRunJson(run, 't', { result, simulation: openSimulation(run), isComplete: true, wallMs: 0 });
+    const { warnings, ok } = buildRunJson(run, 't', {
+      result,
+      simulation: openSimulation(run),
+      isComplete: true,
+      wallMs: 0,
+    });
+
     expect(ok, text).toBe(true);
     expect(
       warnings.map(({ kind, line }) => [kind, line]),
       text,
     ).toEqual(slips.flatMap(([kind], i) => (isSlip(i) ? [[kind, FIRST_LINE + i]] : [])));
+
     expect(currentWarnings(openSession({ text, file: 't.yaml', event: 0 })).map(exportWarning)).toEqual(warnings);
-    expect(startLineTrial(open(text))(Infinity).results.flatMap(({ warning }) => warning ?? [])).toEqual(warnings.map((each) => each.text));
+    expect(startLineTrial(open(text))(Infinity).results.flatMap(({ warning }) => warning ?? [])).toEqual(
+      warnings.map((each) => each.text),
+    );
+
     const sim = simulate({ scenario: text });
     await sim.advance(result.virtualUs / 1000);
     expect(sim.warnings()).toEqual(warnings);
@@ -97,6 +128,7 @@ test('each warning says what happened and where', async () => {
       PROGRAM,
     ].map((text) => `name: t\n${text}`),
   ];
+
   await loadPrograms(texts.at(-1)!);
   const answers = texts.map((text) => warningsOf(text).map(formatWarning).join('\n'));
   expect(answers).not.toContain('');
@@ -123,7 +155,9 @@ test.for([
   [`${READS}, for: 9s }, wait: 1s, workload: { clients: a, rate: 0/s }`, null],
   ['a: create -t 5000 /t x', 'extendedTypesEnabled'],
 ] as const)('a warning names what the script lacks: %s', ([lines, expected]) => {
-  expect(warningsOf(scenarioWith([lines])).map(({ text }) => text)).toEqual(expected === null ? [] : [expect.stringContaining(expected)]);
+  expect(warningsOf(scenarioWith([lines])).map(({ text }) => text)).toEqual(
+    expected === null ? [] : [expect.stringContaining(expected)],
+  );
 });
 
 test.for([
@@ -140,9 +174,12 @@ test.for([
     const opened = open(`clients: [a]\n${ending}\nscript:\n${script.map((line) => `  - ${line}\n`).join('')}`);
     return withEarlyEndWarnings(opened, runToEnd(opened)).warnings;
   };
+
   const advised = run(lines).flatMap(({ advisedLines = [] }) => advisedLines);
   const at = (position: string, index?: number): string[] =>
-    advised.filter((each) => each.position === position && (each.position === 'end' || each.path[1] === index)).map(({ text }) => text);
+    advised
+      .filter((each) => each.position === position && (each.position === 'end' || each.path[1] === index))
+      .map(({ text }) => text);
 
   expect(advised).not.toEqual([]);
   expect(run([...lines.flatMap((line, i) => [...at('before', i), line, ...at('after', i)]), ...at('end')])).toEqual([]);
@@ -160,13 +197,22 @@ test.for([
 });
 
 test("a server's own exit is a warning in every form of a run", async () => {
-  const file = savedAs('exit.yaml', 'script: [until: all serving, kill: s1, disk: { server: s1, full: true }, start: s1, wait: 10s]');
+  const file = savedAs(
+    'exit.yaml',
+    'script: [until: all serving, kill: s1, disk: { server: s1, full: true }, start: s1, wait: 10s]',
+  );
+
   const junit = join(dirname(file), 'junit.xml');
   const forms = [[file], [file, '--json'], [dirname(file), '--junit', junit]];
 
-  for (const args of forms)
+  for (const args of forms) {
     expect(await zablab(['run', ...args])).toMatchObject({ code: 0, out: expect.stringContaining('s1 is still down') });
-  expect((await runExperiment(readFileSync(file, 'utf8'), { seeds: '1..2' })).warnings).toMatchObject([{ kind: 'exit' }]);
+  }
+
+  expect((await runExperiment(readFileSync(file, 'utf8'), { seeds: '1..2' })).warnings).toMatchObject([
+    { kind: 'exit' },
+  ]);
+
   expect(readFileSync(junit, 'utf8')).toMatch(/<system-out>.*exit.yaml: Warning: s1 is still down/);
 });
 
@@ -189,7 +235,8 @@ test.for([
   ['jobs outage', 1],
   ['jobs p50', 0],
 ] as const)('a period without requests matters only if the outage is shown: %s', ([show, count]) => {
-  const source = "export async function app(zk) { for (;;) { await zk.measure('jobs', () => 1); await zk.sleep(500); } }";
+  const source =
+    "export async function app(zk) { for (;;) { await zk.measure('jobs', () => 1); await zk.sleep(500); } }";
   const { warnings } = runProgram(source, { show, script: [{ wait: '8s' }, { kill: 'app' }, { wait: '5s' }] }).result;
   expect(warnings).toHaveLength(count);
 });
@@ -201,7 +248,11 @@ test.for([
   ['localSessionsEnabled is set', 'localSessionsEnabled: true', 'a: lock /k'],
   ['a reconfig needs reconfigEnabled', '', 'a: reconfig -remove 1'],
   ['a request was longer than jute.maxbuffer', 'jute.maxbuffer: 2000', `a: set /k ${LONG_NAME}`],
-  ["a reply was longer than the client's own jute.maxbuffer", '', `{ repeat: 53, do: [a: create -s /k/${LONG_NAME}] }, a: ls /k`],
+  [
+    "a reply was longer than the client's own jute.maxbuffer",
+    '',
+    `{ repeat: 53, do: [a: create -s /k/${LONG_NAME}] }, a: ls /k`,
+  ],
 ] as const)('a warning says that %s, but only for the request that failed for it (%#)', ([cause, settings, lines]) => {
   const text = scenarioWith([lines, 'wait: 3s, lose-reply: { path: /k }, a: get /k']);
   const [first, later] = warningsOf(`${text}ensemble: { ${settings} }`);
@@ -211,7 +262,9 @@ test.for([
 });
 
 test("a warning names each setting that fails a workload's requests, once", () => {
-  const text = scenarioWith([`workload: { clients: app, do: [create -e /e, set /k ${LONG_NAME}], rate: 1/s }, wait: 9s`]);
+  const text = scenarioWith([
+    `workload: { clients: app, do: [create -e /e, set /k ${LONG_NAME}], rate: 1/s }, wait: 9s`,
+  ]);
   const warnings = warningsOf(`${text}ensemble: { localSessionsEnabled: true, jute.maxbuffer: 2000 }`);
   expect(warnings.filter(({ kind }) => kind === 'unchecked-failure')).toMatchObject([
     { text: expect.stringContaining('localSessionsEnabled') },

@@ -17,7 +17,11 @@ test('I-SPEC is checked only on request, and names the condition that ZOOKEEPER-
   expect(violation?.operands).toMatchObject({
     firing: {
       call: 's1 adoptEpoch(epoch 2)',
-      conditions: [{ holds: true }, { holds: false, values: "the leader's history ends at 1.3, and its own ends at 1.2" }, { holds: true }],
+      conditions: [
+        { holds: true },
+        { holds: false, values: "the leader's history ends at 1.3, and its own ends at 1.2" },
+        { holds: true },
+      ],
     },
   });
 });
@@ -27,11 +31,18 @@ test('a correct run with a leader change holds', () => {
 });
 
 test.for([
-  ['a wiped disk', 'script:\n  - wait: 1s\n  - kill: s1\n  - wipe: s1\n  - start: s1\n', /at event \d+, because a disk loses/],
+  [
+    'a wiped disk',
+    'script:\n  - wait: 1s\n  - kill: s1\n  - wipe: s1\n  - start: s1\n',
+    /at event \d+, because a disk loses/,
+  ],
   ['a standalone server', 'ensemble: { servers: 1 }\nscript:\n  - wait: 1s\n', /because a standalone server/],
 ] as const)('a run with %s is inconclusive, says why, and does not meet `holds`', ([, text, reason]) => {
   const { properties, expectations } = runToEnd(openRun(scenarioOf(`${text}expect:\n  - holds: I-SPEC\n`)));
-  expect(properties.find(({ id }) => id === 'I-SPEC')).toMatchObject({ status: 'unknown', reason: expect.stringMatching(reason) });
+  expect(properties.find(({ id }) => id === 'I-SPEC')).toMatchObject({
+    status: 'unknown',
+    reason: expect.stringMatching(reason),
+  });
   expect(expectations.at(-1)).toMatchObject({ ok: false, found: expect.stringMatching(reason) });
 });
 
@@ -41,13 +52,23 @@ test('a branch from any earlier event reaches the same verdict after the same st
     advanceSimulation(each);
     return currentPropertyReports(each.monitor.checker).find(({ id }) => id === 'I-SPEC');
   };
+
   const expected = reportOf(simulation);
   expect(expected?.status).toBe('violated');
-  for (const event of [0, 280, 455, 700, 712, 713, 800, 280]) expect(reportOf(branchSimulation(simulation, event))).toEqual(expected);
+  for (const event of [0, 280, 455, 700, 712, 713, 800, 280]) {
+    expect(reportOf(branchSimulation(simulation, event))).toEqual(expected);
+  }
 });
 
 test('a hunt checks I-SPEC, unless it began without it', () => {
-  const settings: HuntSettings = { preset: 'fixed', mutations: [], without: [], strategy: 'episodes', properties: [], ensemble: null };
+  const settings: HuntSettings = {
+    preset: 'fixed',
+    mutations: [],
+    without: [],
+    strategy: 'episodes',
+    properties: [],
+    ensemble: null,
+  };
   const checks = (more: Partial<HuntSettings>) =>
     makeSeedRunner({ ...settings, ...more })(1).result.properties.some(({ id }) => id === 'I-SPEC');
   expect([checks({}), checks({ skipsSpecification: true })]).toEqual([true, false]);

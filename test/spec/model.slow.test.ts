@@ -1,12 +1,13 @@
-// The rules themselves, checked exhaustively within small bounds. A changed count means that the rules allow something else: say why in the commit.
+// The rules themselves, checked exhaustively within small bounds. A changed count means that the rules allow something
+// else: say why in the commit.
 
 import { expect, test } from 'vitest';
 import type { Bounds } from '../../scripts/specification/model.ts';
 import { search } from '../../scripts/specification/search.ts';
+import { makeZxid } from '../../src/base/zxid.ts';
 import { brokenGuarantees, PAPER_PROPERTIES } from '../../src/spec/guarantees.ts';
 import { makeEmptyEnsemble, replaySteps } from '../../src/spec/replay.ts';
 import { parseStep } from '../../src/spec/step-text.ts';
-import { makeZxid } from '../../src/base/zxid.ts';
 import { CORRECT_RUN } from '../../web/pages/zab/conditions.ts';
 
 test.for<[Bounds, number]>([
@@ -24,7 +25,9 @@ test('the reduction reaches the same disks and commits as the full search', () =
       { servers: 2, epochs: 2, transactions: 1, rules: 'core', isReduced },
       {
         onState: ({ servers, epochs }) => {
-          const disks = servers.map(({ acceptedEpoch, currentEpoch, history }) => `${acceptedEpoch} ${currentEpoch} ${history}`);
+          const disks = servers.map(
+            ({ acceptedEpoch, currentEpoch, history }) => `${acceptedEpoch} ${currentEpoch} ${history}`,
+          );
           found.add(JSON.stringify([disks.sort(), epochs.map((e) => [e?.initial, e?.proposed, e?.committed])]));
         },
       },
@@ -49,10 +52,12 @@ test("each of the paper's properties rejects deliveries that violate it, and acc
     ],
     'Primary integrity': [[a, b]],
   };
+
   const verdicts = Object.entries(violating).map(([name, delivered]) => {
     const { holds } = PAPER_PROPERTIES[name as keyof typeof violating];
     return [name, holds(delivered, zab), holds([[a, c], [a], []], zab)];
   });
+
   expect(verdicts).toEqual(Object.keys(violating).map((name) => [name, false, true]));
   const empty = makeEmptyEnsemble(3);
   expect(brokenGuarantees({ before: empty, step: { rule: 'stop', server: 0 }, zab: empty })).toEqual([]);

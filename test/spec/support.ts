@@ -11,7 +11,9 @@ export function readScenario(name: string): Scenario {
 }
 
 export function scenariosIn(folder: string): [name: string, scenario: Scenario][] {
-  const names = readdirSync(new URL(folder, FOLDER)).flatMap((file) => (file.endsWith('.yaml') ? [file.slice(0, -5)] : []));
+  const names = readdirSync(new URL(folder, FOLDER)).flatMap((file) =>
+    file.endsWith('.yaml') ? [file.slice(0, -5)] : [],
+  );
   return names.sort().map((name) => [name, readScenario(`${folder}/${name}`)]);
 }
 

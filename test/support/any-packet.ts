@@ -13,7 +13,10 @@ import {
 import { OP_CODES, type OperationName } from '../../src/zookeeper/wire/numbers.ts';
 
 const int = fc.oneof(fc.integer(), fc.constantFrom(0, 1, -1, 0x7fffffff, -0x80000000));
-const long = fc.oneof(fc.maxSafeInteger(), fc.constantFrom(0, -1, Number.MAX_SAFE_INTEGER, Number.MIN_SAFE_INTEGER, 0x1_0000_0000));
+const long = fc.oneof(
+  fc.maxSafeInteger(),
+  fc.constantFrom(0, -1, Number.MAX_SAFE_INTEGER, Number.MIN_SAFE_INTEGER, 0x1_0000_0000),
+);
 const id64 = fc.bigInt({ min: 0n, max: 0xffff_ffff_ffff_ffffn }).map((n) => n.toString(16).padStart(16, '0'));
 export const bytes: Arbitrary<Bytes> = fc.uint8Array({ maxLength: 40 }).map((array) => bytesOfArray(array));
 const buffer = fc.option(bytes);
@@ -69,8 +72,12 @@ function operationOf(op: OperationName, fields: Record<string, Arbitrary<unknown
 }
 
 const WRITES_OF_MULTI = ['create', 'create2', 'createContainer', 'createTTL', 'delete', 'setData', 'check'] as const;
-const writesOfMulti = fc.array(fc.oneof(...WRITES_OF_MULTI.map((op) => operationOf(op, fieldsOf[op]))), { maxLength: 4 });
-const readsOfMulti = fc.array(fc.oneof(operationOf('getData', unwatched), operationOf('getChildren', unwatched)), { maxLength: 4 });
+const writesOfMulti = fc.array(fc.oneof(...WRITES_OF_MULTI.map((op) => operationOf(op, fieldsOf[op]))), {
+  maxLength: 4,
+});
+const readsOfMulti = fc.array(fc.oneof(operationOf('getData', unwatched), operationOf('getChildren', unwatched)), {
+  maxLength: 4,
+});
 
 /** Generators of every operation that has a record, by operation name. */
 export const operations: { readonly [Op in OperationName]: Arbitrary<Operation> } = {
@@ -165,11 +172,21 @@ function resultOf(op: Result['op'], fields: Record<string, Arbitrary<unknown>>):
   return fc.record({ op: fc.constant(op), ...fields }) as Arbitrary<unknown> as Arbitrary<Result>;
 }
 
-const errors = fc.constantFrom('SYSTEMERROR', 'RUNTIMEINCONSISTENCY', 'NONODE', 'BADVERSION', 'MARSHALLINGERROR', 'THROTTLEDOP');
+const errors = fc.constantFrom(
+  'SYSTEMERROR',
+  'RUNTIMEINCONSISTENCY',
+  'NONODE',
+  'BADVERSION',
+  'MARSHALLINGERROR',
+  'THROTTLEDOP',
+);
 const RESULTS_OF_MULTI = ['create', 'create2', 'delete', 'setData', 'check', 'getData', 'getChildren'] as const;
 const partOfMulti = fc.oneof(
   fc.record({ error: fc.oneof(errors, fc.constant('OK')), result: fc.constant(null) }),
-  fc.record({ error: fc.constant('OK'), result: fc.oneof(...RESULTS_OF_MULTI.map((op) => resultOf(op, resultFields[op]))) }),
+  fc.record({
+    error: fc.constant('OK'),
+    result: fc.oneof(...RESULTS_OF_MULTI.map((op) => resultOf(op, resultFields[op]))),
+  }),
 );
 const parts = fc.array(partOfMulti, { maxLength: 4 });
 
@@ -182,7 +199,13 @@ export const results: readonly Arbitrary<Result>[] = [
 
 const xid = int.filter((xid) => xid !== -1); // -1 is the xid of notifications.
 export const replies: Arbitrary<Extract<ServerPacket, { type: 'REPLY' }>> = fc.oneof(
-  fc.record({ type: fc.constant('REPLY' as const), xid, zxid: long, error: fc.constant('OK' as const), result: fc.oneof(...results) }),
+  fc.record({
+    type: fc.constant('REPLY' as const),
+    xid,
+    zxid: long,
+    error: fc.constant('OK' as const),
+    result: fc.oneof(...results),
+  }),
   fc.record({ type: fc.constant('REPLY' as const), xid, zxid: long, error: errors, result: fc.constant(null) }),
 );
 

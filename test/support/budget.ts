@@ -9,7 +9,10 @@ export interface Budget {
   readonly quick: number;
 }
 
-/** 120 CPU seconds make a minute on the reference machine's two cores. Lower these when there's room, but don't raise them. */
+/**
+ * 120 CPU seconds make a minute on the reference machine's two cores. Lower these when there's room, but don't raise
+ * them.
+ */
 export const BUDGET: Budget = { ci: 6100, quick: 170 };
 
 const LONGEST_NAMED = 5;

@@ -1,5 +1,5 @@
-// Collects the behavior IDs that tests and sources cite. A test cites them in brackets in its name or table row: `[ELEC-17]`,
-// `[SYNC-44..47, ID-12]`. A source cites them in a comment or a string.
+// Collects the behavior IDs that tests and sources cite. A test cites them in brackets in its name or table row:
+// `[ELEC-17]`, `[SYNC-44..47, ID-12]`. A source cites them in a comment or a string.
 
 import { readFileSync } from 'node:fs';
 import { repositoryFiles } from '../tidy/repository.ts';
@@ -29,7 +29,9 @@ function textsOf(path: string): string[] {
   for (const { node } of nodesOf(parseSource(path, readFileSync(path, 'utf8')).program)) {
     const value = node['value'];
     if (node.type === 'Literal' && typeof value === 'string') texts.push(value);
-    if (node.type === 'TemplateElement' && typeof value === 'object' && value !== null && 'raw' in value) texts.push(String(value.raw));
+    if (node.type === 'TemplateElement' && typeof value === 'object' && value !== null && 'raw' in value) {
+      texts.push(String(value.raw));
+    }
   }
   return texts;
 }

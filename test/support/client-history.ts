@@ -1,10 +1,10 @@
-// Checks the observations of clients after a run against the committed history. The evidence is the clients' notes, the servers' replies to
-// setWatches and the committed transactions. The internal state of the code under test is not used.
+// Checks the observations of clients after a run against the committed history. The evidence is the clients' notes, the
+// servers' replies to setWatches and the committed transactions. The internal state of the code under test is not used.
 
-import { peek } from '../../src/base/parts.ts';
-import type { ClientNote, WatchTable } from '../../src/zookeeper/client/note.ts';
-import type { Ensemble } from '../../src/ensemble/ensemble.ts';
 import type { EventNote } from '../../src/actions/note.ts';
+import { peek } from '../../src/base/parts.ts';
+import type { Ensemble } from '../../src/ensemble/ensemble.ts';
+import type { ClientNote, WatchTable } from '../../src/zookeeper/client/note.ts';
 import { bodyOf, type TxnBody } from '../../src/zookeeper/server/tree/txn-body.ts';
 
 type Returned = Extract<ClientNote, { type: 'client-returned' }>;
@@ -83,24 +83,32 @@ export function checkHistory(ensemble: Ensemble, history: History): string[] {
       case 'client-session': {
         const isOld = [...views.values()].some((other) => other !== view && other.session === note.session);
         if (isOld) complain('I-SESS: a session of two clients');
-        if ((note.how === 'created') === (view.session === note.session)) complain('I-SESS: created and reattached confused');
+        if ((note.how === 'created') === (view.session === note.session)) {
+          complain('I-SESS: created and reattached confused');
+        }
+
         view.session = note.session;
         break;
       }
       case 'client-expired':
-        if (note.by === 'server' && !hasEnded(history, note.session)) complain('I-SESS: expired, but nobody expired it');
+        if (note.by === 'server' && !hasEnded(history, note.session)) {
+          complain('I-SESS: expired, but nobody expired it');
+        }
         break;
       case 'replied':
         // WATCH-43: an exist watch never fires for changes that it missed before setWatches.
         for (const other of views.values()) {
           if (other.session !== note.session) continue;
-          for (const watch of other.watches.values()) if (watch.table === 'exist') watch.since = Math.max(watch.since, note.zxid);
+          for (const watch of other.watches.values()) {
+            if (watch.table === 'exist') watch.since = Math.max(watch.since, note.zxid);
+          }
         }
         break;
       default:
         break;
     }
   }
+
   return bad;
 }
 
@@ -114,21 +122,32 @@ function hasEnded(history: History, session: string): boolean {
   );
 }
 
-function checkReturn(view: ClientView, note: Returned, changes: readonly Change[], complain: (what: string) => void): void {
+function checkReturn(
+  view: ClientView,
+  note: Returned,
+  changes: readonly Change[],
+  complain: (what: string) => void,
+): void {
   const order = view.invoked.get(note.call);
   if (order === undefined) return complain('returned, not invoked');
+
   if (view.returned.has(note.call)) complain('returned twice');
   view.returned.add(note.call);
   if (note.zxid === -1) return undefined;
+
   if (order < view.lastReply) complain('I-FIFO: replies out of order');
   view.lastReply = order;
   if (note.zxid < (view.seen.get(note.session) ?? 0)) complain('I-MONO');
   view.seen.set(note.session, note.zxid);
   for (const watch of view.watches.values()) {
     const change = changes.find((each) => each.zxid > watch.since && each.zxid <= note.zxid && fires(each, watch));
-    if (change !== undefined)
-      complain(`I-WORD or I-WLOST: ${watch.table} watch since ${watch.since} was not told of ${JSON.stringify(change)}`);
+    if (change !== undefined) {
+      complain(
+        `I-WORD or I-WLOST: ${watch.table} watch since ${watch.since} was not told of ${JSON.stringify(change)}`,
+      );
+    }
   }
+
   addWatch(view, note);
   return undefined;
 }
@@ -137,6 +156,7 @@ function addWatch(view: ClientView, { operation, error, zxid }: Returned): void 
   if (!('watch' in operation) || !operation.watch) return;
   const isMissing = operation.op === 'exists' && error === 'NONODE';
   if (error !== 'OK' && !isMissing) return;
+
   const table: WatchTable = isMissing ? 'exist' : operation.op.startsWith('getChildren') ? 'child' : 'data';
   const key = `${table} ${operation.path}`;
   if (!view.watches.has(key)) view.watches.set(key, { table, path: operation.path, setAt: zxid, since: zxid });
@@ -151,10 +171,14 @@ function checkEvent(
   for (const table of consumed) {
     const watch = view.watches.get(`${table} ${path}`);
     if (watch === undefined) complain('an event used up a watch that is not there');
-    else if (!changes.some((each) => each.zxid > watch.setAt && fires(each, watch))) complain('an event without a change');
+    else if (!changes.some((each) => each.zxid > watch.setAt && fires(each, watch))) {
+      complain('an event without a change');
+    }
     view.watches.delete(`${table} ${path}`);
   }
-  const known = [...view.watches.values()].filter((watch) => watch.path === path && tablesOf(event).includes(watch.table));
+  const known = [...view.watches.values()].filter(
+    (watch) => watch.path === path && tablesOf(event).includes(watch.table),
+  );
   if (known.length > 0) complain('an event left its watch');
 }
 
@@ -164,7 +188,9 @@ function tablesOf(event: Evented['event']): readonly WatchTable[] {
 }
 
 function fires({ kind, path }: Change, watch: Watch): boolean {
-  if (watch.table === 'child') return (kind === 'delete' && path === watch.path) || (kind !== 'setData' && parentOf(path) === watch.path);
+  if (watch.table === 'child') {
+    return (kind === 'delete' && path === watch.path) || (kind !== 'setData' && parentOf(path) === watch.path);
+  }
   return path === watch.path && (watch.table === 'data' ? kind !== 'create' : kind === 'create');
 }
 
@@ -172,27 +198,38 @@ function parentOf(path: string): string {
   return path.slice(0, path.lastIndexOf('/')) || '/';
 }
 
-/** Returns the changes in the union of the servers' committed logs, in zxid order. Reports writes of a session that are not in xid order. */
+/**
+ * Returns the changes in the union of the servers' committed logs, in zxid order. Reports writes of a session that are
+ * not in xid order.
+ */
 function committedChanges(ensemble: Ensemble, bad: string[]): Change[] {
   const txns = new Map(
-    ensemble.servers.flatMap(({ refs }) => peek(ensemble.world.parts, refs.database).committedLog).map((txn) => [txn.zxid, txn]),
+    ensemble.servers
+      .flatMap(({ refs }) => peek(ensemble.world.parts, refs.database).committedLog)
+      .map((txn) => [txn.zxid, txn]),
   );
+
   const lastXid = new Map<string, number>();
   const changes: Change[] = [];
   for (const txn of [...txns.values()].sort((a, b) => a.zxid - b.zxid)) {
     const before = changes.length;
     addChanges(changes, txn.zxid, bodyOf(txn));
+
     // Servers close sessions with xid 0. A late write through the session's old server gets a zxid but changes nothing.
     if (txn.cxid === 0 || changes.length === before) continue;
     if (txn.cxid <= (lastXid.get(txn.session) ?? 0)) bad.push(`I-FIFO: writes out of order ${JSON.stringify(txn)}`);
     lastXid.set(txn.session, txn.cxid);
   }
+
   return changes;
 }
 
 function addChanges(changes: Change[], zxid: number, body: TxnBody): void {
-  if (body.type === 'create' || body.type === 'delete' || body.type === 'setData') changes.push({ zxid, kind: body.type, path: body.path });
-  else if (body.type === 'multi' && !body.txns.some((each) => each.type === 'error'))
+  if (body.type === 'create' || body.type === 'delete' || body.type === 'setData') {
+    changes.push({ zxid, kind: body.type, path: body.path });
+  } else if (body.type === 'multi' && !body.txns.some((each) => each.type === 'error')) {
     for (const each of body.txns) addChanges(changes, zxid, each);
-  else if (body.type === 'closeSession') for (const path of body.paths2Delete) changes.push({ zxid, kind: 'delete', path });
+  } else if (body.type === 'closeSession') {
+    for (const path of body.paths2Delete) changes.push({ zxid, kind: 'delete', path });
+  }
 }

@@ -2,18 +2,23 @@
 
 import { allocate, own, peek, type Ref } from '../../src/base/parts.ts';
 import { threadId, type Context, type Item } from '../../src/base/step.ts';
-import { bootClient, stepClient } from '../../src/zookeeper/client/client.ts';
-import { SEND_THREAD_ID } from '../../src/zookeeper/client/client-cnxn.ts';
-import { CLIENT, makeClientState, type ClientState } from '../../src/zookeeper/client/client-state.ts';
-import { makeClientConfig, type ClientApplication, type ClientConfig, type ClientContext } from '../../src/zookeeper/client/context.ts';
-import { FIXED_CLIENT, type ClientDecisions } from '../../src/zookeeper/client/decisions.ts';
-import type { ClientInput, ClientItem, ClientOperation } from '../../src/zookeeper/client/items.ts';
-import type { ClientNote } from '../../src/zookeeper/client/note.ts';
-import { CLIENT_THREAD_NAMES, SEND_THREAD } from '../../src/zookeeper/client/thread-kinds.ts';
 import { boot } from '../../src/kernel/node.ts';
 import { runInput, runUntil } from '../../src/kernel/run.ts';
 import { postItem } from '../../src/kernel/thread.ts';
 import { makeWorld, type Mode, type NodeSpec, type Program, type World } from '../../src/kernel/world.ts';
+import { SEND_THREAD_ID } from '../../src/zookeeper/client/client-cnxn.ts';
+import { CLIENT, makeClientState, type ClientState } from '../../src/zookeeper/client/client-state.ts';
+import { bootClient, stepClient } from '../../src/zookeeper/client/client.ts';
+import {
+  makeClientConfig,
+  type ClientApplication,
+  type ClientConfig,
+  type ClientContext,
+} from '../../src/zookeeper/client/context.ts';
+import { FIXED_CLIENT, type ClientDecisions } from '../../src/zookeeper/client/decisions.ts';
+import type { ClientInput, ClientItem, ClientOperation } from '../../src/zookeeper/client/items.ts';
+import type { ClientNote } from '../../src/zookeeper/client/note.ts';
+import { CLIENT_THREAD_NAMES, SEND_THREAD } from '../../src/zookeeper/client/thread-kinds.ts';
 import { CLIENT_PORT, type ClientPacket, type ServerPacket } from '../../src/zookeeper/server/protocol.ts';
 
 const NETWORK = { latencies: [100], lossPerMillion: 0, retransmitUs: 200_000, retransmissionsMax: 8, keepaliveUs: 0 };
@@ -55,7 +60,10 @@ export function connected(timeoutMs = 6000, session = SESSION): ServerPacket {
   return { type: 'CONNECTED', session, password: 'secret', timeoutMs, readOnly: false };
 }
 
-export function replyTo(packet: ClientPacket, overrides: Partial<Extract<ServerPacket, { type: 'REPLY' }>> = {}): ServerPacket {
+export function replyTo(
+  packet: ClientPacket,
+  overrides: Partial<Extract<ServerPacket, { type: 'REPLY' }>> = {},
+): ServerPacket {
   const xid = packet.type === 'OP' ? packet.xid : 0;
   return { type: 'REPLY', xid, zxid: ZXID, error: 'OK', result: null, ...overrides };
 }
@@ -64,23 +72,47 @@ export function replyTo(packet: ClientPacket, overrides: Partial<Extract<ServerP
 export const obliging: Respond = (packet) => [packet.type === 'CONNECT' ? connected() : replyTo(packet)];
 
 /**
- * Makes a world whose servers are nodes 0 and up, and whose client is the last node. Every server is started. The client connects to node 0 first.
+ * Makes a world whose servers are nodes 0 and up, and whose client is the last node. Every server is started. The
+ * client connects to node 0 first.
  */
 export function makeClientWorld(options: ClientWorldOptions = {}): ClientWorld {
   const servers = options.servers ?? 1;
   const nodes = Array.from({ length: servers }, (_, i) => i);
-  const config = makeClientConfig('c', nodes, { sessionTimeoutMs: 6000, shufflesServers: false, connectDelayMs: 0, ...options.config });
+  const config = makeClientConfig('c', nodes, {
+    sessionTimeoutMs: 6000,
+    shufflesServers: false,
+    connectDelayMs: 0,
+    ...options.config,
+  });
+
   const self: { it: ClientWorld | null } = { it: null };
   const specs: NodeSpec[] = nodes.map((i) => ({ name: `s${i}`, program: makeServer(self), fsyncTimes: [1] }));
   specs.push({ name: 'c', program: makeClient(self, config, options), fsyncTimes: [1] });
-  const world = makeWorld({ seed: options.seed ?? '1', mode: options.mode ?? 'fine', network: NETWORK, driver: null }, specs, true);
-  const it: ClientWorld = { world, client: servers, notes: [], got: [], pings: [], received: [], links: [], respond: obliging, calls: 0 };
+  const world = makeWorld(
+    { seed: options.seed ?? '1', mode: options.mode ?? 'fine', network: NETWORK, driver: null },
+    specs,
+    true,
+  );
+
+  const it: ClientWorld = {
+    world,
+    client: servers,
+    notes: [],
+    got: [],
+    pings: [],
+    received: [],
+    links: [],
+    respond: obliging,
+    calls: 0,
+  };
+
   self.it = it;
   world.traced = true;
   world.observe = ({ record }) => {
     if (record.node !== servers) return;
     for (const note of record.notes) it.notes.push({ at: record.at, note: note as ClientNote });
   };
+
   for (const node of nodes) start(it, node);
   return it;
 }
@@ -141,9 +173,11 @@ function stepServer(it: ClientWorld, ctx: Context, input: AnyInput): void {
     it.links[ctx.node] = link;
     ctx.effects.push({ type: 'start', thread: threadId(2, link % 0x1000), item: { type: 'read', link } as Item });
   }
+
   if (input.type === 'push') ctx.effects.push(...(input as unknown as { effects: [] }).effects);
   if (input.type === 'closed') ctx.thread.ending = true;
   if (input.type !== 'read' && input.type !== 'packet') return;
+
   ctx.thread.blockedOn = { on: 'read', link, deadline: null };
   if (input.type === 'packet') answer(it, ctx, link, input.packet as ClientPacket & Item);
 }
@@ -198,7 +232,10 @@ export function stateOf(it: ClientWorld): Readonly<ClientState> {
   return peek(it.world.parts, refOf(it));
 }
 
-/** Returns the client's state for writing. Tests use it to set up states that take too long to reach, such as the last xid. */
+/**
+ * Returns the client's state for writing. Tests use it to set up states that take too long to reach, such as the last
+ * xid.
+ */
 export function ownState(it: ClientWorld): ClientState {
   return own(it.world.parts, refOf(it));
 }

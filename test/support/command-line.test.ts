@@ -15,7 +15,9 @@ test("an internal error in the test's process is thrown with the command's outpu
       throw new TypeError('planted');
     },
   });
-  await expect(zablab(['run', '-'], { stdin: unreadable })).rejects.toThrow(/zablab run - had an internal error[^]*planted/);
+  await expect(zablab(['run', '-'], { stdin: unreadable })).rejects.toThrow(
+    /zablab run - had an internal error[^]*planted/,
+  );
 });
 
 test('bad input is no internal error', async () => {
@@ -34,7 +36,9 @@ test("a hunt's report of an exception in a run counts as a crash, unless the use
     return abortedGroupTitle({ ...aborted, seeds: [1] });
   };
   expect(hasCrashed(1, reportOf(new TypeError('planted')))).toBe(true);
-  expect(hasCrashed(1, reportOf(new InputError({ file: 'mine.mjs', line: 1, column: 1 }, 'voteBeats threw: TypeError: x')))).toBe(false);
+  expect(
+    hasCrashed(1, reportOf(new InputError({ file: 'mine.mjs', line: 1, column: 1 }, 'voteBeats threw: TypeError: x'))),
+  ).toBe(false);
 });
 
 test('a process that crashes in the background fails its test', { fails: true }, async () => {

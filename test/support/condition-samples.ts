@@ -1,4 +1,5 @@
-// An example of every form of condition. Each holds at some point of the scenario in test/simulation/waiting.slow.test.ts, unless that says otherwise.
+// An example of every form of condition. Each holds at some point of the scenario in
+// test/simulation/waiting.slow.test.ts, unless that says otherwise.
 
 import { FORMS, type Condition } from '../../src/scenario/condition.ts';
 

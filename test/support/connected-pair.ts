@@ -18,8 +18,8 @@ import {
 export const PORT = 'p';
 
 /**
- * Threads of a peer. Acceptor accepts every connection; Connector connects on request. Each link has a Reader, which reads it to its end.
- * Writer sends, closes and exits on request.
+ * Threads of a peer. Acceptor accepts every connection; Connector connects on request. Each link has a Reader, which
+ * reads it to its end. Writer sends, closes and exits on request.
  */
 const PEER: Threads = {
   Acceptor: (ctx, input) => {
@@ -73,10 +73,15 @@ export function linkIdOf(world: World, node: number): number {
   return Number(peek<Memory>(world.parts, world.nodes[node]?.memory as number)['link'] ?? -1);
 }
 
-/** Returns everything that a node's readers received, in order: packets by name, ends of links as `eof`, `reset` or `local`. */
+/**
+ * Returns everything that a node's readers received, in order: packets by name, ends of links as `eof`, `reset` or
+ * `local`.
+ */
 export function readBy(lab: Lab, name: string): string[] {
   return lab.log.flatMap((line) =>
-    line.startsWith(`${name}.Reader packet `) || line.startsWith(`${name}.Reader closed `) ? [line.split(' ')[2] ?? ''] : [],
+    line.startsWith(`${name}.Reader packet `) || line.startsWith(`${name}.Reader closed `)
+      ? [line.split(' ')[2] ?? '']
+      : [],
   );
 }
 

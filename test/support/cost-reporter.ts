@@ -1,4 +1,5 @@
-// Reports what the tests cost, or saves it. It never fails a run, because a slow or busy machine mustn't block a change.
+// Reports what the tests cost, or saves it. It never fails a run, because a slow or busy machine mustn't block a
+// change.
 
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import type { Reporter, TestModule } from 'vitest/node';
@@ -18,10 +19,16 @@ export class CostReporter implements Reporter {
   }
 }
 
-/** Whether every test of the file passed, apart from those that even CI skips. A missing tool or a filter such as `-t` leaves out others. */
+/**
+ * Whether every test of the file passed, apart from those that even CI skips. A missing tool or a filter such as `-t`
+ * leaves out others.
+ */
 export function ranWhole(module: TestModule): boolean {
   const tests = [...module.children.allTests()];
-  return module.ok() && tests.every((test) => test.result().state === 'passed' || isLeftToFullRun(test) || isSkippedExtra(test.fullName));
+  return (
+    module.ok() &&
+    tests.every((test) => test.result().state === 'passed' || isLeftToFullRun(test) || isSkippedExtra(test.fullName))
+  );
 }
 
 function measurementOf(module: TestModule): MeasuredFile {
@@ -34,7 +41,9 @@ function measurementOf(module: TestModule): MeasuredFile {
 }
 
 function save(modules: readonly TestModule[], files: readonly MeasuredFile[]): string[] {
-  if (!MEASURES_CHILDREN) return ["No durations were saved, because only Linux reports the CPU time of a test's child processes."];
+  if (!MEASURES_CHILDREN) {
+    return ["No durations were saved, because only Linux reports the CPU time of a test's child processes."];
+  }
 
   const calibrations = modules.flatMap((module) => module.meta().calibrationSeconds ?? []);
   if (calibrations.length === 0) return ['No durations were saved, because no file ran and passed all of its tests.'];

@@ -28,6 +28,14 @@ test.for([0.2, 1, 5])('a machine that takes %d times as long saves the same reco
   const earlier = { a: { cpu: 1, full: 50 }, b: { cpu: 2 } };
   const files = [measured('a', 7 * factor), measured('waits', 2 * factor, { wallSeconds: 60 })];
 
-  expect(recordCosts(earlier, files, calibrations, false)).toEqual({ a: { cpu: 7, full: 50 }, b: { cpu: 2 }, waits: { cpu: 2, wall: 60 } });
-  expect(recordCosts(earlier, files.slice(0, 1), calibrations, true)).toEqual({ a: { cpu: 1, full: 7 }, b: { cpu: 2 } });
+  expect(recordCosts(earlier, files, calibrations, false)).toEqual({
+    a: { cpu: 7, full: 50 },
+    b: { cpu: 2 },
+    waits: { cpu: 2, wall: 60 },
+  });
+
+  expect(recordCosts(earlier, files.slice(0, 1), calibrations, true)).toEqual({
+    a: { cpu: 1, full: 7 },
+    b: { cpu: 2 },
+  });
 });

@@ -53,7 +53,11 @@ export function recordCosts(
     const mostlyWaits = wallSeconds > 10 && wallSeconds > 4 * cpuSeconds;
     return [
       path,
-      { cpu, ...(mostlyWaits && { wall: Math.round(wallSeconds) }), ...(earlier?.full !== undefined && { full: earlier.full }) },
+      {
+        cpu,
+        ...(mostlyWaits && { wall: Math.round(wallSeconds) }),
+        ...(earlier?.full !== undefined && { full: earlier.full }),
+      },
     ];
   });
   return { ...durations, ...Object.fromEntries(entries) };
@@ -64,10 +68,15 @@ export function calibratedScale(calibrations: readonly number[]): number {
   return REFERENCE_CALIBRATION_SECONDS / median(calibrations);
 }
 
-/** Returns the factor from this machine's seconds to the record's. Most files haven't changed, so their median ratio gives it. */
+/**
+ * Returns the factor from this machine's seconds to the record's. Most files haven't changed, so their median ratio
+ * gives it.
+ */
 function findScale(durations: Durations, files: readonly MeasuredFile[]): number | null {
   const measurable = files.filter(({ path, cpuSeconds }) => cpuSeconds > 0 && costOf(durations, path) >= 1);
-  return measurable.length === 0 ? null : median(measurable.map(({ path, cpuSeconds }) => costOf(durations, path) / cpuSeconds));
+  return measurable.length === 0
+    ? null
+    : median(measurable.map(({ path, cpuSeconds }) => costOf(durations, path) / cpuSeconds));
 }
 
 function listOutgrown(durations: Durations, files: readonly MeasuredFile[], scale: number): string[] {
@@ -79,7 +88,9 @@ function listOutgrown(durations: Durations, files: readonly MeasuredFile[], scal
 
 export function listLongestTests(files: readonly MeasuredFile[], scale: number): string[] {
   return files
-    .flatMap(({ path, tests }) => tests.map(({ name, cpuSeconds }) => ({ path, name, seconds: Math.round(cpuSeconds * scale) })))
+    .flatMap(({ path, tests }) =>
+      tests.map(({ name, cpuSeconds }) => ({ path, name, seconds: Math.round(cpuSeconds * scale) })),
+    )
     .filter(({ seconds }) => seconds > 0)
     .toSorted((a, b) => b.seconds - a.seconds)
     .slice(0, LONGEST_TESTS_NAMED)

@@ -14,7 +14,10 @@ export const MEASURES_CHILDREN = process.platform === 'linux';
 
 const TICKS_PER_SECOND = 100;
 
-/** Returns the CPU seconds that this process and its descendants have used, including those still running, such as a browser. */
+/**
+ * Returns the CPU seconds that this process and its descendants have used, including those still running, such as a
+ * browser.
+ */
 export function cpuSeconds(): number {
   if (!MEASURES_CHILDREN) return ownSeconds();
 
@@ -28,8 +31,9 @@ export function cpuSeconds(): number {
 }
 
 /**
- * Returns the CPU seconds of a fixed piece of work, which tell how fast this machine is. It copies small objects and looks up strings, as the
- * simulator does, but uses none of Zablab's code, or a slower simulator would make its tests look cheaper.
+ * Returns the CPU seconds of a fixed piece of work, which tell how fast this machine is. It copies small objects and
+ * looks up strings, as the simulator does, but uses none of Zablab's code, or a slower simulator would make its tests
+ * look cheaper.
  */
 export function calibrationSeconds(): number {
   const start = ownSeconds();
@@ -38,7 +42,11 @@ export function calibrationSeconds(): number {
   for (let step = 0; step < 20_000; step++) {
     const path = `/node-${(step * 7919) % 503}`;
     const node = nodes.get(path) ?? { version: 0, children: [] };
-    nodes.set(path, { ...node, version: node.version + 1, children: [...node.children.slice(-7), step].filter((child) => child % 5 > 0) });
+    nodes.set(path, {
+      ...node,
+      version: node.version + 1,
+      children: [...node.children.slice(-7), step].filter((child) => child % 5 > 0),
+    });
   }
 
   return ownSeconds() - start;

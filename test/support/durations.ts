@@ -51,7 +51,10 @@ export function sumCosts(durations: Durations, paths: readonly string[], isFullR
   return paths.reduce((sum, path) => sum + costOf(durations, path, isFullRun), 0);
 }
 
-/** Returns `count` groups of about the same cost. They depend only on which files there are, so machines that each take one agree. */
+/**
+ * Returns `count` groups of about the same cost. They depend only on which files there are, so machines that each take
+ * one agree.
+ */
 export function splitByCost(paths: readonly string[], count: number, costOfPath: (path: string) => number): string[][] {
   const groups = Array.from({ length: count }, () => ({ paths: [] as string[], cost: 0 }));
 

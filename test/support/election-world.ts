@@ -1,5 +1,5 @@
-// An ensemble that only runs elections. The connection manager and the election are the real threads on the simulated network. A scripted QuorumPeer
-// thread looks for a leader, then keeps its role until a test restarts the election.
+// An ensemble that only runs elections. The connection manager and the election are the real threads on the simulated
+// network. A scripted QuorumPeer thread looks for a leader, then keeps its role until a test restarts the election.
 
 import { own, peek, replace } from '../../src/base/parts.ts';
 import { kindOf, threadId, type Item } from '../../src/base/step.ts';
@@ -9,7 +9,13 @@ import { runInput, runUntil } from '../../src/kernel/run.ts';
 import { postItem } from '../../src/kernel/thread.ts';
 import { makeWorld, type Mode, type Program, type World } from '../../src/kernel/world.ts';
 import { stepConnector } from '../../src/zookeeper/zab/connector.ts';
-import type { Application, PeerConfig, PeerRefs, QuorumPeerState, ZabContext } from '../../src/zookeeper/zab/context.ts';
+import type {
+  Application,
+  PeerConfig,
+  PeerRefs,
+  QuorumPeerState,
+  ZabContext,
+} from '../../src/zookeeper/zab/context.ts';
 import { makeDatabase } from '../../src/zookeeper/zab/database.ts';
 import { FIXED_ZAB, type ZabDecisions } from '../../src/zookeeper/zab/decisions.ts';
 import type { ElectionState } from '../../src/zookeeper/zab/election-state.ts';
@@ -48,16 +54,27 @@ export interface ElectionOptions {
 export function makeElectionWorld(voters: readonly number[], options: ElectionOptions = {}): ElectionWorld {
   const config = makePeerConfig(0, voters, options.observers);
   const specs = config.servers.map(({ sid }) => {
-    const program = makeProgram({ ...config, sid }, options.histories?.[sid] ?? { zxid: 0, epoch: 0 }, options.decisions ?? {});
+    const program = makeProgram(
+      { ...config, sid },
+      options.histories?.[sid] ?? { zxid: 0, epoch: 0 },
+      options.decisions ?? {},
+    );
     return { name: `s${sid}`, program, fsyncTimes: [1000] };
   });
-  const world = makeWorld({ seed: options.seed ?? '1', mode: options.mode ?? 'fine', network: LAN_NETWORK, driver: null }, specs, true);
+
+  const world = makeWorld(
+    { seed: options.seed ?? '1', mode: options.mode ?? 'fine', network: LAN_NETWORK, driver: null },
+    specs,
+    true,
+  );
+
   world.traced = options.traced ?? true;
   const notes: ElectionWorld['notes'] = [];
   world.observe = ({ record }) => {
     const sid = config.servers[record.node]?.sid ?? -1;
     for (const note of record.notes) notes.push({ at: record.at, sid, note: note as ZabNote });
   };
+
   return { world, config, notes };
 }
 
@@ -65,7 +82,8 @@ function makeProgram(config: PeerConfig, history: History, decisions: Partial<Za
   const decide = { zab: { ...FIXED_ZAB, ...decisions } };
   return {
     allot: (parts) => allotPeer(parts),
-    context: (base, memory) => Object.assign(base, { refs: memory as PeerRefs, config, decide, app: {} as Application }),
+    context: (base, memory) =>
+      Object.assign(base, { refs: memory as PeerRefs, config, decide, app: {} as Application }),
     boot: (ctx) => bootPeer(ctx as ZabContext, history),
     step: (ctx, input) => step(ctx as ZabContext, input),
     threadName: (kind) => kinds.ZAB_THREAD_NAMES[kind] ?? 'Main',
@@ -121,12 +139,23 @@ function refsOf(world: World, node: number): PeerRefs {
 }
 
 export function startServers(ensemble: ElectionWorld, ...sids: readonly number[]): void {
-  for (const sid of sids)
-    runInput(ensemble.world, ensemble.world.now, { type: 'start' }, () => void boot(ensemble.world, nodeOfSid(ensemble, sid)));
+  for (const sid of sids) {
+    runInput(
+      ensemble.world,
+      ensemble.world.now,
+      { type: 'start' },
+      () => void boot(ensemble.world, nodeOfSid(ensemble, sid)),
+    );
+  }
 }
 
 export function killServer(ensemble: ElectionWorld, sid: number): void {
-  runInput(ensemble.world, ensemble.world.now, { type: 'kill' }, () => void kill(ensemble.world, nodeOfSid(ensemble, sid)));
+  runInput(
+    ensemble.world,
+    ensemble.world.now,
+    { type: 'kill' },
+    () => void kill(ensemble.world, nodeOfSid(ensemble, sid)),
+  );
 }
 
 /** Makes these servers look for a leader again, as they do when their role ends. */
@@ -134,7 +163,9 @@ export function lookAgain(ensemble: ElectionWorld, ...sids: readonly number[]): 
   const { world } = ensemble;
   for (const sid of sids) {
     const item = { type: 'look-for-leader' };
-    runInput(world, world.now, item, () => postItem(world, nodeOfSid(ensemble, sid), threadId(kinds.QUORUM_PEER, 0), item));
+    runInput(world, world.now, item, () =>
+      postItem(world, nodeOfSid(ensemble, sid), threadId(kinds.QUORUM_PEER, 0), item),
+    );
   }
 }
 
@@ -154,5 +185,7 @@ export function electionOf(ensemble: ElectionWorld, sid: number): Readonly<Elect
 
 /** Returns 'sid:STATE>leader' for each of these servers. */
 export function rolesOf(ensemble: ElectionWorld, ...sids: readonly number[]): string {
-  return sids.map((sid) => `${sid}:${peerOf(ensemble, sid).state}>${peerOf(ensemble, sid).currentVote?.leader}`).join(' ');
+  return sids
+    .map((sid) => `${sid}:${peerOf(ensemble, sid).state}>${peerOf(ensemble, sid).currentVote?.leader}`)
+    .join(' ');
 }

@@ -16,7 +16,9 @@ export function doesEndedSessionAct(history: NaiveHistory, { note, where: { node
 
 function hasLateWrite({ committed }: NaiveHistory, txns: readonly Txn[]): boolean {
   const added = txns.filter(({ zxid }) => zxid > lastZxid(committed));
-  return added.some((txn, i) => isSessionWrite(txn) && findClose([...committed, ...added.slice(0, i)], txn.session) !== undefined);
+  return added.some(
+    (txn, i) => isSessionWrite(txn) && findClose([...committed, ...added.slice(0, i)], txn.session) !== undefined,
+  );
 }
 
 function hasDialedLate({ before, committed, committedAfter }: NaiveHistory, client: number, session: string): boolean {
@@ -26,7 +28,9 @@ function hasDialedLate({ before, committed, committedAfter }: NaiveHistory, clie
 
   const earlier = before.slice(0, index);
   const hadSession = earlier.some(({ note }) => note.type === 'client-session' && note.session === session);
-  const epochs = earlier.flatMap(({ note, where }) => (note.type === 'current-epoch' && where.node === dial.server ? [note.epoch] : []));
+  const epochs = earlier.flatMap(({ note, where }) =>
+    note.type === 'current-epoch' && where.node === dial.server ? [note.epoch] : [],
+  );
   const close = findClose(committed.slice(0, committedAfter[index]), session);
   return hadSession && close !== undefined && (epochs.at(-1) ?? -1) >= epochOf(close.zxid);
 }

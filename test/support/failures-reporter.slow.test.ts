@@ -22,6 +22,7 @@ function outputOf(mode: string, files: Record<string, string>, variables = {}): 
     `import config from ${JSON.stringify(resolve('vitest.config.ts'))};
 export default (env) => ({ test: { globals: true, tags: config(env).test.projects[0].test.tags, reporters: config(env).test.reporters } });`,
   );
+
   for (const [name, code] of Object.entries(files)) writeFileSync(join(root, 'test', name), code);
 
   const words = [resolve('node_modules/vitest/vitest.mjs'), 'run', '--mode', mode];
@@ -33,14 +34,22 @@ export default (env) => ({ test: { globals: true, tags: config(env).test.project
 
 test('the quick tier shows a failure with its logs, what was skipped, and nothing of a passing test', () => {
   const output = outputOf('quick', { 'good.test.js': PASSING, 'bad.test.js': FAILING });
-  for (const shown of ['bad.test.js > subtracts', 'a clue', 'expected 1 to be 3', 'not run: java', 'Left out of this run']) {
+  for (const shown of [
+    'bad.test.js > subtracts',
+    'a clue',
+    'expected 1 to be 3',
+    'not run: java',
+    'Left out of this run',
+  ]) {
     expect(output).toContain(shown);
   }
   expect(output).not.toMatch(/good\.test|chatter|✓/);
 });
 
 test('a test with the tag "full" is skipped and counted, except in the full run', () => {
-  const files = { 'good.test.js': "test('adds', () => {}); test.for([1, 2])('multiplies by %i', { tags: ['full'] }, () => {});" };
+  const files = {
+    'good.test.js': "test('adds', () => {}); test.for([1, 2])('multiplies by %i', { tags: ['full'] }, () => {});",
+  };
 
   const inCi = outputOf('slow', files);
   expect(inCi).toContain('Skipped for their tag "full": 2 ');

@@ -1,4 +1,5 @@
-// Vitest's default reporter without the lines and logs of passing tests. Unlike its `minimal` one, it keeps the live counts in a terminal.
+// Vitest's default reporter without the lines and logs of passing tests. Unlike its `minimal` one, it keeps the live
+// counts in a terminal.
 
 import { DefaultReporter, type TestCase, type TestModule, type TestModuleState } from 'vitest/node';
 

@@ -16,7 +16,8 @@ const FAULTS = [
   'hold: { type: COMMIT, to: s1 }',
   '<lose-reply|lose-request>: { client: bob }',
 ];
-const WRITE = '{ bob: <set /k x|set /k y|set /k x|delete /w/bob|create /w/new|delete /w/ann>, async: true }; wait: <1ms|50ms|1s|7s>';
+const WRITE =
+  '{ bob: <set /k x|set /k y|set /k x|delete /w/bob|create /w/new|delete /w/ann>, async: true }; wait: <1ms|50ms|1s|7s>';
 
 export function generateFaultyScript(seed: number): string[] {
   const [key, stream] = [makeKey(String(seed)), streamOf('faulty-scripts')];

@@ -1,4 +1,5 @@
-// Setup file of every test process. Gives fast-check a fixed seed, so that a commit has the same result in every run. ZABLAB_SEED tries another one.
+// Setup file of every test process. Gives fast-check a fixed seed, so that a commit has the same result in every run.
+// ZABLAB_SEED tries another one.
 
 import fc from 'fast-check';
 

@@ -14,6 +14,7 @@ export async function serveFile(flags: PageFlags, built: string) {
     interrupt();
     await ended;
   };
+
   const hasPrinted = async (): Promise<void> => {
     await expect.poll(() => printed.out).toMatch(/^http:/);
   };

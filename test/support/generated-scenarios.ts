@@ -1,4 +1,5 @@
-// Seeded scenarios that combine the scenario language: topologies, settings, workloads, and every verb. Tests check rules on them.
+// Seeded scenarios that combine the scenario language: topologies, settings, workloads, and every verb. Tests check
+// rules on them.
 
 import fc from 'fast-check';
 import type { VerbName } from '../../src/actions/catalog.ts';
@@ -12,7 +13,10 @@ export interface GeneratedScenario {
   readonly faults: readonly string[];
 }
 
-/** The lines that use each verb, so that a new verb must be added here. `{a|b}` is a choice, and S and T are two different servers. */
+/**
+ * The lines that use each verb, so that a new verb must be added here. `{a|b}` is a choice, and S and T are two
+ * different servers.
+ */
 const EPISODES: Readonly<Record<VerbName, readonly string[]>> = {
   kill: ['kill: {S|S, T|app1}'],
   start: ['{ kill: {S|app1|all}, as: NAME }', 'WAIT', 'start: NAME'],
@@ -22,7 +26,11 @@ const EPISODES: Readonly<Record<VerbName, readonly string[]>> = {
   pause: ['pause: {leader|S|app}'],
   resume: ['{ pause: {leader|followers|app1}, as: NAME }', 'WAIT', 'resume: NAME'],
   stall: ['stall: { server: {S|all}, thread: SyncThread, for: {200ms|6s} }'],
-  unstall: ['stall: { server: S, thread: SyncThread, for: 1min }', 'WAIT', 'unstall: { server: S, thread: SyncThread }'],
+  unstall: [
+    'stall: { server: S, thread: SyncThread, for: 1min }',
+    'WAIT',
+    'unstall: { server: S, thread: SyncThread }',
+  ],
   partition: ['partition: [[S, {T|app1}]]'],
   isolate: ['isolate: {leader|S}'],
   heal: ['isolate: {leader|S}', 'WAIT', 'heal: all'],
@@ -73,7 +81,13 @@ const HEADER = [
   '{preset: fixed|preset: fixed|preset: 3.8.4|mutations: [commit-with-minority]}',
   'clients: [admin, { name: app, count: {2|3}, timeout: {4s|10s|30s}, {canBeReadOnly: true|shuffle: true|servers: [s1, s2]} }]',
 ];
-const TOPOLOGIES = ['', '', 'hardware: { data: 1MB }', 'network: { latency: 1ms..5ms }', 'sites: { east: [s1, app], west: [s2, s3] }'];
+const TOPOLOGIES = [
+  '',
+  '',
+  'hardware: { data: 1MB }',
+  'network: { latency: 1ms..5ms }',
+  'sites: { east: [s1, app], west: [s2, s3] }',
+];
 const COMMANDS = [
   'set /k $n',
   'set /k $n, size: 1KB',
@@ -88,15 +102,23 @@ const COMMANDS = [
 export function generateScenario(seed: number): GeneratedScenario {
   const draws = fc.sample(fc.noBias(fc.nat()), { seed, numRuns: 200 });
   const pick = <T>(choices: readonly T[]): T => choices[draws.pop()! % choices.length]!;
-  const choose = (text: string): string => text.replaceAll(/\{(\S[^{}]*)\}/g, (_, choices: string) => pick(choices.split('|')));
+  const choose = (text: string): string =>
+    text.replaceAll(/\{(\S[^{}]*)\}/g, (_, choices: string) => pick(choices.split('|')));
   const episodes = Object.values(EPISODES);
+
   // Consecutive seeds go through all the verbs.
   const chosen = [episodes[seed % episodes.length]!, pick(episodes), pick(episodes)].slice(0, pick([1, 2, 3]));
   const faults = chosen.flatMap((lines, i) => {
     const first = pick([1, 2, 3]);
-    const words: Record<string, string> = { S: `s${first}`, T: `s${(first % 3) + 1}`, NAME: `picked${i}`, WAIT: 'wait: {300ms|2s|6s}' };
+    const words: Record<string, string> = {
+      S: `s${first}`,
+      T: `s${(first % 3) + 1}`,
+      NAME: `picked${i}`,
+      WAIT: 'wait: {300ms|2s|6s}',
+    };
     return ['WAIT', ...lines].map((line) => choose(line.replaceAll(/\b(?:S|T|NAME|WAIT)\b/g, (word) => words[word]!)));
   });
+
   const workload = `workload: { clients: app, do: ${pick(COMMANDS)}, rate: ${choose('{1|2|5}/s{, warmup: 1s|, for: 6s||}')} }`;
   return {
     header: [`name: Generated scenario ${seed}`, `seed: ${seed}`, ...HEADER.map(choose), pick(TOPOLOGIES)],
@@ -106,6 +128,9 @@ export function generateScenario(seed: number): GeneratedScenario {
 }
 
 /** `ending` has the script's last lines. */
-export function formatScenario({ header, setup, faults }: GeneratedScenario, ending: readonly string[] = ['wait: 3s']): string {
+export function formatScenario(
+  { header, setup, faults }: GeneratedScenario,
+  ending: readonly string[] = ['wait: 3s'],
+): string {
   return [...header, 'script:', ...[...setup, ...faults, ...ending].map((line) => `  - ${line}`), ''].join('\n');
 }

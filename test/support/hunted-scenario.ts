@@ -11,5 +11,12 @@ export function runWithHuntedInvariants(text: string): RunResult {
 
 /** Returns what one seed of the default hunt finds in `fixed`. */
 export function huntSeed(seed: number): Counterexample | null {
-  return makeSeedRunner({ preset: 'fixed', mutations: [], without: [], strategy: 'thorough', properties: [], ensemble: null })(seed).find;
+  return makeSeedRunner({
+    preset: 'fixed',
+    mutations: [],
+    without: [],
+    strategy: 'thorough',
+    properties: [],
+    ensemble: null,
+  })(seed).find;
 }

@@ -1,13 +1,22 @@
-/** Worlds for tests of the kernel. Each thread of a node is a function that the test provides; the network is configurable. */
-import { kindOf, threadId, type Context, type Effect, type HostInput, type Item } from '../../src/base/step.ts';
 import { allocate, makePartKind, type Ref } from '../../src/base/parts.ts';
+/**
+ * Worlds for tests of the kernel. Each thread of a node is a function that the test provides; the network is
+ * configurable.
+ */
+import { kindOf, threadId, type Context, type Effect, type HostInput, type Item } from '../../src/base/step.ts';
 import type { Driver } from '../../src/kernel/driver.ts';
 import type { NetworkConfig } from '../../src/kernel/network-state.ts';
 import { boot } from '../../src/kernel/node.ts';
 import { runInput, runUntil } from '../../src/kernel/run.ts';
 import { makeWorld, type EventRecord, type Mode, type Program, type World } from '../../src/kernel/world.ts';
 
-export const LAN: NetworkConfig = { latencies: [100], lossPerMillion: 0, retransmitUs: 200_000, retransmissionsMax: 4, keepaliveUs: 0 };
+export const LAN: NetworkConfig = {
+  latencies: [100],
+  lossPerMillion: 0,
+  retransmitUs: 200_000,
+  retransmissionsMax: 4,
+  keepaliveUs: 0,
+};
 
 /** Memory of a process: numbers and strings by name. */
 export type Memory = Record<string, number | string>;
@@ -31,7 +40,10 @@ export type LabInput = Item & {
 /** A thread's reaction to an input. */
 export type Script = (ctx: LabContext, input: LabInput) => void;
 
-/** Threads by name. At boot each one is started in this order with an item of type 'go', except those whose name ends in '?'. */
+/**
+ * Threads by name. At boot each one is started in this order with an item of type 'go', except those whose name ends in
+ * '?'.
+ */
 export type Threads = Readonly<Record<string, Script>>;
 
 export interface LabOptions {
@@ -57,10 +69,27 @@ export function idOf(threads: Threads, name: string): number {
   return threadId(1 + Object.keys(threads).indexOf(name), 0);
 }
 
-/** Makes a world of these nodes and boots them at time 0 unless `asleep` is set. With `guard`, parts are frozen between events. */
+/**
+ * Makes a world of these nodes and boots them at time 0 unless `asleep` is set. With `guard`, parts are frozen between
+ * events.
+ */
 export function makeLab(nodes: Readonly<Record<string, Threads>>, options: LabOptions = {}): Lab {
-  const { seed = '1', mode = 'fine', network = {}, serviceTimes = [], fsyncTimes = [1000], driver = null, guard = true } = options;
-  const specs = Object.entries(nodes).map(([name, threads]) => ({ name, fsyncTimes, program: programOf(threads, serviceTimes) }));
+  const {
+    seed = '1',
+    mode = 'fine',
+    network = {},
+    serviceTimes = [],
+    fsyncTimes = [1000],
+    driver = null,
+    guard = true,
+  } = options;
+
+  const specs = Object.entries(nodes).map(([name, threads]) => ({
+    name,
+    fsyncTimes,
+    program: programOf(threads, serviceTimes),
+  }));
+
   const world = makeWorld({ seed, mode, network: { ...LAN, ...network }, driver }, specs, guard);
   const log: string[] = [];
   world.observe = () => log.push(lineOf(world));
@@ -90,8 +119,9 @@ function programOf(threads: Threads, times: readonly number[]): Program {
     allot: (parts) => allocate(parts, MEMORY, {}),
     context: (base, memory) => Object.assign(base, { memory: memory as Ref<Memory> }),
     boot: (ctx) => {
-      for (const name of names)
+      for (const name of names) {
         if (!name.endsWith('?')) ctx.effects.push({ type: 'start', thread: idOf(threads, name), item: { type: 'go' } });
+      }
     },
     step: (ctx, input) => scripts[kindOf(ctx.thread.id) - 1]?.(ctx as LabContext, input as LabInput),
     threadName: (kind) => (names[kind - 1] ?? `thread${kind}`).replace('?', ''),
@@ -106,7 +136,9 @@ function lineOf(world: World): string {
 }
 
 function actorOf(world: World, record: EventRecord): string {
-  if (record.actor !== 'thread') return record.node === -1 ? record.actor : `${world.nodes[record.node]?.name}.${record.actor}`;
+  if (record.actor !== 'thread') {
+    return record.node === -1 ? record.actor : `${world.nodes[record.node]?.name}.${record.actor}`;
+  }
   const handle = world.nodes[record.node];
   const kind = kindOf(record.thread);
   return `${handle?.name}.${kind === 127 ? 'Main' : handle?.program.threadName(kind)}`;
@@ -138,8 +170,8 @@ export function connectScript(to: number, port: string, onInput: Script): Script
 }
 
 /**
- * Returns a script that listens, accepts one connection and reads from it. Every input after 'go' reaches `onInput`, which may block on something
- * else.
+ * Returns a script that listens, accepts one connection and reads from it. Every input after 'go' reaches `onInput`,
+ * which may block on something else.
  */
 export function acceptScript(port: string, onInput: Script): Script {
   return (ctx, input) => {
@@ -148,7 +180,9 @@ export function acceptScript(port: string, onInput: Script): Script {
       ctx.thread.blockedOn = { on: 'accept', port };
       return;
     }
-    if (input.type === 'accepted' || input.type === 'packet') ctx.thread.blockedOn = { on: 'read', link: input.link ?? -1, deadline: null };
+    if (input.type === 'accepted' || input.type === 'packet') {
+      ctx.thread.blockedOn = { on: 'read', link: input.link ?? -1, deadline: null };
+    }
     onInput(ctx, input);
   };
 }

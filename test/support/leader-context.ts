@@ -33,7 +33,12 @@ export function makeLeaderContext(options: LeaderOptions = {}): PeerContext {
   const ctx = makePeerContext({ ...makePeerConfig(1, voters, observers), maxCounter }, decisions);
   Object.assign(own(ctx.parts, ctx.refs.peer), { state: 'LEADING', stage: 'role', incarnation: 1 });
   const zxid = makeZxid(epoch, 0);
-  Object.assign(own(ctx.parts, ctx.refs.leader), makeLeaderState(1), { epoch, lastProposed: zxid, lastCommitted: zxid });
+  Object.assign(own(ctx.parts, ctx.refs.leader), makeLeaderState(1), {
+    epoch,
+    lastProposed: zxid,
+    lastCommitted: zxid,
+  });
+
   const app: Partial<Application> = {
     snapshotBytes: () => 0,
     commitEffect: (_ctx, txn) => ({ type: 'enqueue', to: COMMIT_QUEUE, item: txn }),
@@ -41,6 +46,7 @@ export function makeLeaderContext(options: LeaderOptions = {}): PeerContext {
     touchSessions: () => undefined,
     revalidate: () => true,
   };
+
   Object.assign(ctx.app, app);
   return ctx;
 }

@@ -5,8 +5,8 @@ import { threadId, type Item } from '../../src/base/step.ts';
 import { makeZxid } from '../../src/base/zxid.ts';
 import type { QuorumPeerState } from '../../src/zookeeper/zab/context.ts';
 import type { ZabDecisions } from '../../src/zookeeper/zab/decisions.ts';
-import { beginFollowing, beginObserving } from '../../src/zookeeper/zab/learner.ts';
 import type { LearnerState } from '../../src/zookeeper/zab/learner-state.ts';
+import { beginFollowing, beginObserving } from '../../src/zookeeper/zab/learner.ts';
 import { loadDatabase } from '../../src/zookeeper/zab/recovery.ts';
 import { QUORUM_PEER } from '../../src/zookeeper/zab/thread-kinds.ts';
 import { makePeerConfig } from './peer-context.ts';
@@ -41,8 +41,8 @@ interface Options {
 }
 
 /**
- * Makes server 3, which has accepted epoch 2 and waits for the first packet of its synchronization. By default its log and tree hold zxid
- * (1,1).
+ * Makes server 3, which has accepted epoch 2 and waits for the first packet of its synchronization. By default its log
+ * and tree hold zxid (1,1).
  */
 export function makeLearner({
   role = 'follower',
@@ -86,10 +86,13 @@ export function snap(server: SingleServer, zxid: number, tree: readonly number[]
 }
 
 function snapData(tree: readonly number[]): Item[] {
-  return [{ type: 'root' }, ...tree.map((zxid) => ({ type: 'node', zxid }))].map((record) => ({ type: 'SNAPDATA', record }) as Item);
+  return [{ type: 'root' }, ...tree.map((zxid) => ({ type: 'node', zxid }))].map(
+    (record) => ({ type: 'SNAPDATA', record }) as Item,
+  );
 }
 
-export const learnerOf = (server: SingleServer): Readonly<LearnerState> => peek(server.ctx.parts, server.ctx.refs.learner);
+export const learnerOf = (server: SingleServer): Readonly<LearnerState> =>
+  peek(server.ctx.parts, server.ctx.refs.learner);
 export const peerOf = (server: SingleServer): Readonly<QuorumPeerState> => peek(server.ctx.parts, server.ctx.refs.peer);
 export const qp = (server: SingleServer): string[] => effectsOf(server, QUORUM_PEER);
 
@@ -113,4 +116,9 @@ export function finishShutdown(server: SingleServer): void {
 
 export const roleEnded = (server: SingleServer): boolean => server.outside.some((item) => item.type === 'role-ended');
 
-export const EPOCH_WRITE = ['create currentEpoch.tmp', 'append currentEpoch.tmp', 'fsync currentEpoch.tmp', 'rename currentEpoch'] as const;
+export const EPOCH_WRITE = [
+  'create currentEpoch.tmp',
+  'append currentEpoch.tmp',
+  'fsync currentEpoch.tmp',
+  'rename currentEpoch',
+] as const;

@@ -1,5 +1,6 @@
-// Slow reference implementation of I-LIN: an exhaustive search in the manner of Wing and Gong. A call with an unknown outcome may have taken any
-// zxid, or never have happened. The history is linearizable if replaying some such choice gives every recorded answer.
+// Slow reference implementation of I-LIN: an exhaustive search in the manner of Wing and Gong. A call with an unknown
+// outcome may have taken any zxid, or never have happened. The history is linearizable if replaying some such choice
+// gives every recorded answer.
 
 import { makeZxid } from '../../src/base/zxid.ts';
 import type { HistoryEntry, CallInvocation, CallReturn } from '../../src/properties/history/history.ts';
@@ -11,15 +12,22 @@ interface Write {
 }
 
 export function isExplainable(entries: readonly HistoryEntry[], limit: number): boolean {
-  const answers = entries.filter((entry): entry is CallReturn => entry.type === 'returned' && entry.outcome === 'answered');
+  const answers = entries.filter(
+    (entry): entry is CallReturn => entry.type === 'returned' && entry.outcome === 'answered',
+  );
   const writes = answers.filter(({ operation }) => operation.op !== 'getData');
   if (new Set(writes.map(({ zxid }) => zxid)).size < writes.length) return false;
-  if (writes.some((each) => each.zxid <= reportedBefore(entries, each) || each.zxid <= seenBefore(entries, each))) return false;
+
+  if (writes.some((each) => each.zxid <= reportedBefore(entries, each) || each.zxid <= seenBefore(entries, each))) {
+    return false;
+  }
+
   const unknown = entries.flatMap((entry): Write[] => {
     if (entry.type !== 'invoked' || entry.operation.op === 'getData') return [];
     const isAnswered = answers.some((each) => each.call === entry.call);
     return isAnswered ? [] : [{ operation: entry.operation, after: reportedBefore(entries, entry) }];
   });
+
   const played = new Map(writes.map(({ zxid, operation }) => [zxid, { operation, after: -1 }]));
   const first = makeZxid(1, 1);
   return search(unknown, played, { first, limit }, (all) => givesAnswers(all, answers, limit));
@@ -33,7 +41,10 @@ function reportedBefore(entries: readonly HistoryEntry[], { call }: { readonly c
 
 function seenBefore(entries: readonly HistoryEntry[], { call, session }: CallReturn): number {
   const at = entries.findIndex((entry) => entry.type === 'returned' && entry.call === call);
-  return Math.max(-1, ...entries.slice(0, at).map((entry) => (entry.type === 'returned' && entry.session === session ? entry.zxid : -1)));
+  return Math.max(
+    -1,
+    ...entries.slice(0, at).map((entry) => (entry.type === 'returned' && entry.session === session ? entry.zxid : -1)),
+  );
 }
 
 type Played = ReadonlyMap<number, Write>;
@@ -47,9 +58,11 @@ function search(
   const [next, ...rest] = unknown;
   if (next === undefined) return check(played);
   if (search(rest, played, range, check)) return true;
+
   for (let zxid = Math.max(range.first, next.after + 1); zxid <= range.limit; zxid++) {
     if (!played.has(zxid) && search(rest, new Map(played).set(zxid, next), range, check)) return true;
   }
+
   return false;
 }
 
@@ -62,9 +75,11 @@ function givesAnswers(played: Played, answers: readonly CallReturn[], limit: num
     const applied = applyTo(tree, write.operation, zxid);
     const answer = answers.find((each) => each.zxid === zxid && each.operation === write.operation);
     if (answer !== undefined && !isSame(answer, applied)) return false;
+
     tree = applied.tree;
     trees.set(zxid, tree);
   }
+
   return answers.every((answer) => {
     if (answer.operation.op !== 'getData') return true;
     const at = zxids.filter((zxid) => zxid <= answer.zxid).at(-1);

@@ -40,6 +40,7 @@ export function livenessOf(notes: readonly NotedAt[], nodes: number, withinUs: n
         }
       }
     }
+
     stable.push(stableAt);
     if (stableAt !== -1 && note.type === 'client-state' && note.why === 'read-timeout') event ??= where.event;
     if (note.type === 'calm') {
@@ -50,6 +51,7 @@ export function livenessOf(notes: readonly NotedAt[], nodes: number, withinUs: n
       stableAt = -1;
     }
   }
+
   return { event, stableAt: stable };
 }
 
@@ -59,7 +61,10 @@ interface Proposed {
 }
 
 /** Returns the zxids that the leader has proposed in its epoch, and how far it has committed. */
-function proposalsOf(before: readonly NotedAt[], nodes: number): { readonly proposed: number[]; readonly committed: number } {
+function proposalsOf(
+  before: readonly NotedAt[],
+  nodes: number,
+): { readonly proposed: number[]; readonly committed: number } {
   const leader = Array.from({ length: nodes }, (_, node) => node).find((node) => {
     const role = roleOf(before, node);
     return role?.state === 'LEADING' && role.phase === 'BROADCAST';
@@ -67,7 +72,9 @@ function proposalsOf(before: readonly NotedAt[], nodes: number): { readonly prop
   const own = before.filter(({ where }) => where.node === leader).map(({ note }) => note);
   const epoch = last(own.flatMap((note) => (note.type === 'current-epoch' ? [note.epoch] : []))) ?? -1;
   return {
-    proposed: own.flatMap((note) => (note.type === 'broadcast' ? [note.zxid] : [])).filter((zxid) => epochOf(zxid) === epoch),
+    proposed: own
+      .flatMap((note) => (note.type === 'broadcast' ? [note.zxid] : []))
+      .filter((zxid) => epochOf(zxid) === epoch),
     committed: Math.max(-1, ...own.flatMap((note) => (note.type === 'committed' ? [note.zxid] : []))),
   };
 }
@@ -83,19 +90,27 @@ function isOutstanding(before: readonly NotedAt[], nodes: number, zxid: number):
   return proposed.includes(zxid) && committed < zxid;
 }
 
-/** Whether the last note expires the session of a client that stayed connected for longer than its timeout without a fault. */
+/**
+ * Whether the last note expires the session of a client that stayed connected for longer than its timeout without a
+ * fault.
+ */
 export function isExpiredAlive(notes: readonly NotedAt[], nodes: number, stableAt: number): boolean {
   const { note, where } = notes[notes.length - 1]!;
   if (note.type !== 'session-expired') return false;
+
   const own = notes.findLast((each) => each.note.type === 'client-session' && each.note.session === note.session);
   if (own?.note.type !== 'client-session') return false;
+
   const client = notes.filter((each) => each.where.node === own.where.node);
   const session = client.findLast((each) => each.note.type === 'client-session');
   const state = client.findLast((each) => each.note.type === 'client-state' || each.note.type === 'node-down');
   if (session !== own || state?.note.type !== 'client-state' || state.note.state !== 'CONNECTED') return false;
+
   const isDisturbed = notes.some((each) => each.note.type === 'acted' && each.note.action.type === 'kill');
   const quietSince = !isDisturbed ? 0 : stableAt !== -1 ? stableAt : Infinity;
-  return where.at - Math.max(quietSince, state.where.at) > 1000 * own.note.timeoutMs && (state.note.server ?? nodes) < nodes;
+  return (
+    where.at - Math.max(quietSince, state.where.at) > 1000 * own.note.timeoutMs && (state.note.server ?? nodes) < nodes
+  );
 }
 
 function stabilityAfter(before: readonly NotedAt[], nodes: number): 'stable' | 'unstable' | 'excused' {
@@ -109,6 +124,7 @@ function stabilityAfter(before: readonly NotedAt[], nodes: number): 'stable' | '
     if (role.phase !== 'BROADCAST') isJoined = false;
     else if (role.state === 'LEADING') leaders += 1;
   }
+
   if (live * 2 <= nodes) return 'excused';
   return leaders === 1 && isJoined ? 'stable' : 'unstable';
 }
@@ -139,7 +155,13 @@ function roleOf(
   const ended = own.findLastIndex(({ type }) => type === 'node-down');
   if (ended > started || refused > started) return null;
   return {
-    state: last(own.flatMap((note) => (note.type === 'state' ? [note.state] : note.type === 'node-down' ? ['LOOKING'] : []))),
-    phase: last(own.flatMap((note) => (note.type === 'zab-state' ? [note.zabState] : note.type === 'node-down' ? ['ELECTION'] : []))),
+    state: last(
+      own.flatMap((note) => (note.type === 'state' ? [note.state] : note.type === 'node-down' ? ['LOOKING'] : [])),
+    ),
+    phase: last(
+      own.flatMap((note) =>
+        note.type === 'zab-state' ? [note.zabState] : note.type === 'node-down' ? ['ELECTION'] : [],
+      ),
+    ),
   };
 }

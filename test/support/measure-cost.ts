@@ -1,4 +1,5 @@
-// Runs before each test file, and attaches the CPU time of the file and its tests to their results, for cost-reporter.ts.
+// Runs before each test file, and attaches the CPU time of the file and its tests to their results, for
+// cost-reporter.ts.
 
 import { afterAll, afterEach, beforeAll, TestRunner } from 'vitest';
 import { calibrationSeconds, cpuSeconds } from './cpu-time.ts';

@@ -17,15 +17,21 @@ const NAMES_SHOWN = 3;
 export async function expectAnswers(file: string, rows: readonly Answered[]): Promise<void> {
   const blocks = rows.map(({ what, input, answer }) => {
     const answers = typeof answer === 'string' ? [answer] : answer;
-    return [`# ${what}`, ...(input === undefined ? [] : [visible(input)]), ...answers.map((each) => `=> ${shortened(each)}`), ''].join(
-      '\n',
-    );
+    return [
+      `# ${what}`,
+      ...(input === undefined ? [] : [visible(input)]),
+      ...answers.map((each) => `=> ${shortened(each)}`),
+      '',
+    ].join('\n');
   });
   await expect(blocks.join('\n')).toMatchFileSnapshot(resolve('test/golden', file));
 }
 
 /** Compares answers with `file`. `texts` holds them by question. */
-export async function expectTexts(file: string, texts: Readonly<Record<string, string | readonly string[]>>): Promise<void> {
+export async function expectTexts(
+  file: string,
+  texts: Readonly<Record<string, string | readonly string[]>>,
+): Promise<void> {
   const rows = Object.entries(texts).map(([what, answer]) => ({ what, answer }));
   await expectAnswers(file, rows);
 }
@@ -59,8 +65,11 @@ function escaped(text: string): string {
 }
 
 function shortened(answer: string): string {
-  return escaped(answer.trimEnd()).replaceAll(/([Ee]xpected one of |The notes are )([^;\n]+)/g, (_, before: string, list: string) => {
-    const names = list.split(', ');
-    return `${before}${names.length > 2 * NAMES_SHOWN ? `${names.slice(0, NAMES_SHOWN).join(', ')}, ...` : list}`;
-  });
+  return escaped(answer.trimEnd()).replaceAll(
+    /([Ee]xpected one of |The notes are )([^;\n]+)/g,
+    (_, before: string, list: string) => {
+      const names = list.split(', ');
+      return `${before}${names.length > 2 * NAMES_SHOWN ? `${names.slice(0, NAMES_SHOWN).join(', ')}, ...` : list}`;
+    },
+  );
 }

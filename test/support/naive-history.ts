@@ -1,8 +1,9 @@
-// Rebuilds the history of a run from all of its notes, as plain lists. The properties keep the same data in chunks, cursors and counters.
+// Rebuilds the history of a run from all of its notes, as plain lists. The properties keep the same data in chunks,
+// cursors and counters.
 
-import { isSameTxn, type Txn, type NoteOrigin } from '../../src/properties/fact.ts';
 import type { EventNote } from '../../src/actions/note.ts';
 import { classifyTxn, forEachZnodeChange, type ZnodeChange } from '../../src/ensemble/txn-view.ts';
+import { isSameTxn, type Txn, type NoteOrigin } from '../../src/properties/fact.ts';
 
 export interface NotedAt {
   readonly note: EventNote;
@@ -62,7 +63,10 @@ export interface Change {
   readonly zxid: number;
 }
 
-/** Returns the znode changes of one committed transaction. Earlier transactions determine which ephemeral nodes a closed session deletes. */
+/**
+ * Returns the znode changes of one committed transaction. Earlier transactions determine which ephemeral nodes a closed
+ * session deletes.
+ */
 export function changesIn(committed: readonly Txn[], txn: Txn): readonly Change[] {
   let changes = known.get(txn);
   if (changes === undefined) known.set(txn, (changes = changesAfter(committed.slice(0, committed.indexOf(txn)), txn)));
@@ -78,6 +82,7 @@ function changesAfter(before: readonly Txn[], txn: Txn): Change[] {
     const own = [...ownersAfter(before)].filter(([, session]) => session === txn.session);
     return own.map(([path]) => ({ change: 'delete', path, zxid }));
   }
+
   const changes: Change[] = [];
   forEachZnodeChange(txn, null, (_, change, path) => changes.push({ change, path, zxid }));
   return changes;
@@ -87,7 +92,9 @@ function changesAfter(before: readonly Txn[], txn: Txn): Change[] {
 function ownersAfter(txns: readonly Txn[]): Map<string, string> {
   const owners = new Map<string, string>();
   for (const txn of txns) {
-    if (classifyTxn(txn) === 'closes-session') for (const [path, session] of owners) if (session === txn.session) owners.delete(path);
+    if (classifyTxn(txn) === 'closes-session') {
+      for (const [path, session] of owners) if (session === txn.session) owners.delete(path);
+    }
     forEachZnodeChange(txn, null, (_, change, path) => {
       if (change !== 'setData') owners.delete(path);
       if (change === 'create-ephemeral') owners.set(path, txn.session);
@@ -99,11 +106,16 @@ function ownersAfter(txns: readonly Txn[]): Map<string, string> {
 /** Returns the last transaction that this node broadcast with this zxid, or null. */
 export function broadcastBy(before: readonly NotedAt[], zxid: number, node: number): Txn | null {
   let found: Txn | null = null;
-  for (const { note, where } of before) if (note.type === 'broadcast' && note.zxid === zxid && where.node === node) found = note.txn;
+  for (const { note, where } of before) {
+    if (note.type === 'broadcast' && note.zxid === zxid && where.node === node) found = note.txn;
+  }
   return found;
 }
 
-/** Yields each note with the history before it. A history is valid until the next one is taken, because they share their lists. */
+/**
+ * Yields each note with the history before it. A history is valid until the next one is taken, because they share their
+ * lists.
+ */
 export function* historiesOf(notes: readonly NotedAt[], nodes: number): Generator<readonly [NaiveHistory, NotedAt]> {
   const before: NotedAt[] = [];
   const lists = <T>(): T[][] => Array.from({ length: nodes }, () => []);
@@ -133,7 +145,13 @@ export function* historiesOf(notes: readonly NotedAt[], nodes: number): Generato
 }
 
 export function sessionOfClient(before: readonly NotedAt[], node: number): string {
-  return last(before.flatMap(({ note, where }) => (note.type === 'client-session' && where.node === node ? [note.session] : []))) ?? '';
+  return (
+    last(
+      before.flatMap(({ note, where }) =>
+        note.type === 'client-session' && where.node === node ? [note.session] : [],
+      ),
+    ) ?? ''
+  );
 }
 
 function learnServer(history: NaiveHistory, before: readonly NotedAt[], note: EventNote, node: number): void {
@@ -154,13 +172,18 @@ function learnServer(history: NaiveHistory, before: readonly NotedAt[], note: Ev
       if (isNewest && agreed === history.committed.length) {
         for (const txn of tree.slice(agreed)) if (txn.zxid > lastZxid(history.committed)) history.committed.push(txn);
       }
+
       history.established.push({ epoch: note.epoch, node, history: tree.slice() });
       history.seen = history.seen.filter((txn) => !includes(history.committed, txn));
       return;
     }
     case 'replied':
       if (common(tree, history.committed) < tree.length) {
-        history.uncommittedReplies.push({ session: note.session, xid: note.xid, txns: tree.slice(common(tree, history.committed)) });
+        history.uncommittedReplies.push({
+          session: note.session,
+          xid: note.xid,
+          txns: tree.slice(common(tree, history.committed)),
+        });
       }
       return;
     case 'node-down':
@@ -226,7 +249,9 @@ function learnFiles(history: NaiveHistory, note: EventNote, node: number): void 
 
 /** Appends the committed transactions up to `zxid`, provided that `txns` is a prefix of the committed history. */
 function upTo({ committed }: NaiveHistory, txns: Txn[], zxid: number): Txn[] {
-  if (common(txns, committed) === txns.length) for (const txn of committed.slice(txns.length)) if (txn.zxid <= zxid) txns.push(txn);
+  if (common(txns, committed) === txns.length) {
+    for (const txn of committed.slice(txns.length)) if (txn.zxid <= zxid) txns.push(txn);
+  }
   return txns;
 }
 
@@ -244,8 +269,11 @@ export function snapshotContent(history: NaiveHistory, node: number, zxid: numbe
 function learnClient(history: NaiveHistory, note: EventNote, session: string): void {
   if (note.type !== 'client-returned' || note.zxid === -1 || note.session !== session) return;
   for (const reply of history.uncommittedReplies) {
-    if (reply.session === session && reply.xid === note.xid)
+    if (reply.session === session && reply.xid === note.xid) {
       history.seen.push(...reply.txns.filter((txn) => !includes(history.committed, txn)));
+    }
   }
-  history.uncommittedReplies = history.uncommittedReplies.filter((reply) => reply.session !== session || reply.xid > note.xid);
+  history.uncommittedReplies = history.uncommittedReplies.filter(
+    (reply) => reply.session !== session || reply.xid > note.xid,
+  );
 }

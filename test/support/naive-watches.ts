@@ -18,14 +18,17 @@ export interface NaiveWatches {
 
 export function addNaive(watches: NaiveWatches, entry: Entry): void {
   const { oneMode, entries } = watches;
-  watches.entries = entries.filter((each) => !isAt(each, entry) || (!oneMode && each.mode !== entry.mode)).concat(entry);
+  watches.entries = entries
+    .filter((each) => !isAt(each, entry) || (!oneMode && each.mode !== entry.mode))
+    .concat(entry);
 }
 
 function isAt(a: Omit<Entry, 'mode'>, b: Omit<Entry, 'mode'>): boolean {
   return a.table === b.table && a.path === b.path && a.connection === b.connection;
 }
 
-const isBelow = (path: string, ancestor: string): boolean => path !== ancestor && path.startsWith(ancestor === '/' ? '/' : `${ancestor}/`);
+const isBelow = (path: string, ancestor: string): boolean =>
+  path !== ancestor && path.startsWith(ancestor === '/' ? '/' : `${ancestor}/`);
 
 /** Returns the connections that receive the event, each once. */
 function fire(watches: NaiveWatches, table: Entry['table'], path: string, event: WatchEventType): number[] {

@@ -1,6 +1,12 @@
 // Runs the built command in a process of its own. As with `zablab()`, an internal error fails the test.
 
-import { spawn, spawnSync, type ChildProcessWithoutNullStreams, type SpawnOptions, type SpawnSyncOptions } from 'node:child_process';
+import {
+  spawn,
+  spawnSync,
+  type ChildProcessWithoutNullStreams,
+  type SpawnOptions,
+  type SpawnSyncOptions,
+} from 'node:child_process';
 import { expect, onTestFinished } from 'vitest';
 import { EXIT_CODE } from '../../src/cli/io/exit-code.ts';
 import { hasCrashed } from './command-line.ts';

@@ -1,17 +1,23 @@
-// Makes counterexamples like those of a hunt from the scenarios of known bugs. Every line has a time, and extra lines that the bug does not need lie
-// between them.
+// Makes counterexamples like those of a hunt from the scenarios of known bugs. Every line has a time, and extra lines
+// that the bug does not need lie between them.
 
-import { draw, makeKey, streamOf } from '../../src/base/random.ts';
-import { notesOf } from '../../src/actions/note.ts';
-import { isActionLine, isPlainMapping, scriptLinesOf, lineVerb, type PlainMapping } from '../../src/search/shrink/document.ts';
-import { formatDuration } from '../../src/base/duration.ts';
 import { isVerb } from '../../src/actions/catalog.ts';
-import { expectedViolations } from '../../src/simulation/outcome.ts';
+import { notesOf } from '../../src/actions/note.ts';
+import { formatDuration } from '../../src/base/duration.ts';
+import { draw, makeKey, streamOf } from '../../src/base/random.ts';
+import { formatScenarioYaml } from '../../src/scenario/format.ts';
 import { scenarioFromPlainData } from '../../src/scenario/parse-scenario.ts';
+import { readYaml } from '../../src/scenario/yaml-text.ts';
+import {
+  isActionLine,
+  isPlainMapping,
+  scriptLinesOf,
+  lineVerb,
+  type PlainMapping,
+} from '../../src/search/shrink/document.ts';
+import { expectedViolations } from '../../src/simulation/outcome.ts';
 import { runToEnd } from '../../src/simulation/result.ts';
 import { openRun } from '../../src/simulation/run-scenario.ts';
-import { formatScenarioYaml } from '../../src/scenario/format.ts';
-import { readYaml } from '../../src/scenario/yaml-text.ts';
 
 /** A script line with its virtual time in microseconds. */
 type Timed = readonly [at: number, line: PlainMapping];
@@ -22,11 +28,16 @@ function timedScript(document: PlainMapping): { readonly lines: readonly Timed[]
   const { world } = run.ensemble;
   const entered: number[] = [];
   const { properties } = runToEnd(run, () => {
-    for (const note of notesOf(world.record)) if (note.type === 'script' && note.what === 'entered') entered[note.line] = world.now;
+    for (const note of notesOf(world.record)) {
+      if (note.type === 'script' && note.what === 'entered') entered[note.line] = world.now;
+    }
   });
+
   const expected = expectedViolations(run.scenario);
   const violation = properties.find(({ id }) => expected.includes(id))?.violation;
-  const lines = scriptLinesOf(document).flatMap((line, i): Timed[] => (isActionLine(line) ? [[entered[i] ?? 0, asHunted(line)]] : []));
+  const lines = scriptLinesOf(document).flatMap((line, i): Timed[] =>
+    isActionLine(line) ? [[entered[i] ?? 0, asHunted(line)]] : [],
+  );
   return { lines, violatedAt: violation?.at ?? 0 };
 }
 
@@ -40,6 +51,7 @@ function asHunted(line: PlainMapping): PlainMapping {
 export function noisyCounterexample(text: string, file: string, seed: string, extra: number): string | null {
   const document = readYaml(text, file).plain;
   if (!isPlainMapping(document)) return null;
+
   const { lines, violatedAt } = timedScript(document);
   const key = makeKey(seed);
   const stream = streamOf('noise');
@@ -49,15 +61,27 @@ export function noisyCounterexample(text: string, file: string, seed: string, ex
     const at = 200_000 + below(Math.max(1, violatedAt - 200_000));
     return noiseAt(at, below);
   }).flat();
+
   const script = [...lines, ...noise]
     .filter(([at]) => at <= violatedAt)
     .toSorted(([a], [b]) => a - b)
     .map(([at, line]) => ({ ...line, at: formatDuration(at) }));
+
   const clients = [...(Array.isArray(document['clients']) ? document['clients'] : []), ...NOISY];
-  const noisy = { ...document, seed: '1', mode: 'fine', clients, script, until: formatDuration(violatedAt + 1_000_000) };
+  const noisy = {
+    ...document,
+    seed: '1',
+    mode: 'fine',
+    clients,
+    script,
+    until: formatDuration(violatedAt + 1_000_000),
+  };
+
   const expected = expectedViolations(scenarioFromPlainData(noisy, file));
   const { properties } = runToEnd(openRun(scenarioFromPlainData(noisy, file)));
-  return properties.some(({ id, status }) => expected.includes(id) && status === 'violated') ? formatScenarioYaml(noisy) : null;
+  return properties.some(({ id, status }) => expected.includes(id) && status === 'violated')
+    ? formatScenarioYaml(noisy)
+    : null;
 }
 
 const NOISY = ['nina', 'nils'];
@@ -81,6 +105,14 @@ function noiseAt(at: number, below: (limit: number) => number): Timed[] {
     case 4:
       return [[at, { disk: { server, slow: String(2 + below(5)) } }]];
     default:
-      return [[at, { [client]: below(2) === 0 ? `create -e /noise${below(3)} x` : `set /noise${below(3)} y${below(100)}`, async: 'true' }]];
+      return [
+        [
+          at,
+          {
+            [client]: below(2) === 0 ? `create -e /noise${below(3)} x` : `set /noise${below(3)} y${below(100)}`,
+            async: 'true',
+          },
+        ],
+      ];
   }
 }

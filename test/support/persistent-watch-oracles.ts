@@ -1,5 +1,5 @@
-// Slow reference implementation of persistent-watches.ts. It scans all notes for the events that persistent and recursive watches must
-// receive.
+// Slow reference implementation of persistent-watches.ts. It scans all notes for the events that persistent and
+// recursive watches must receive.
 
 import type { NoteOf, Txn } from '../../src/properties/fact.ts';
 import { changesIn, type NotedAt } from './naive-history.ts';
@@ -54,6 +54,7 @@ function learn(book: Book, step: Step, node: number): void {
     book.dues = [];
     return;
   }
+
   if ((note.type === 'watch-fired' || note.type === 'watch-withheld') && isOwn) handle(book, note);
   if (where.node === node) learnOwn(book, note, where.at, step);
 }
@@ -78,7 +79,11 @@ function learnOwn(book: Book, note: NotedAt['note'], at: number, step: Step): vo
     case 'client-invoked': {
       const { operation } = note;
       if (operation.op !== 'removeWatches') return;
-      book.watches = book.watches.map((watch) => (watch.path === operation.path ? { ...watch, armed: false, isAway: false } : watch));
+
+      book.watches = book.watches.map((watch) =>
+        watch.path === operation.path ? { ...watch, armed: false, isAway: false } : watch,
+      );
+
       book.dues = book.dues.filter(({ path }) => !isAtOrBelow(path, operation.path));
       return;
     }
@@ -89,7 +94,9 @@ function learnOwn(book: Book, note: NotedAt['note'], at: number, step: Step): vo
       return;
     }
     case 'client-returned':
-      book.dues = book.dues.map((due) => (due.zxid <= note.zxid && due.overdueAt === null ? { ...due, overdueAt: at } : due));
+      book.dues = book.dues.map((due) =>
+        due.zxid <= note.zxid && due.overdueAt === null ? { ...due, overdueAt: at } : due,
+      );
       if (note.zxid > 0) restore(book, step, note.zxid, ({ isAway }) => isAway === true);
       register(book, note, step);
       break;
@@ -112,6 +119,7 @@ function register(book: Book, { operation, error, zxid }: NoteOf<'client-returne
   const { path } = operation;
   const known = book.watches.find((watch) => watch.table === table && watch.path === path);
   if (known?.armed === true) return;
+
   const watch = { table, path, since: zxid, armed: true } as const;
   book.watches = [...book.watches.filter((each) => each !== known), watch];
   catchUp(book, watch, step);
@@ -139,7 +147,9 @@ function owe(book: Book, watch: Watch, txns: readonly Txn[], committed: readonly
       const concerned = watch.table === 'recursive' ? isAtOrBelow(path, watch.path) : path === watch.path;
       if (concerned) add(book, event, path, txn.zxid);
       const parent = path.slice(0, path.lastIndexOf('/')) || '/';
-      if (watch.table === 'persistent' && change !== 'setData' && parent === watch.path) add(book, 'NodeChildrenChanged', parent, txn.zxid);
+      if (watch.table === 'persistent' && change !== 'setData' && parent === watch.path) {
+        add(book, 'NodeChildrenChanged', parent, txn.zxid);
+      }
     }
   }
 }

@@ -8,10 +8,10 @@ import { openConnection, setSessionId } from '../../src/zookeeper/server/connect
 import type { ServerContext } from '../../src/zookeeper/server/context.ts';
 import { FIXED_SERVER, type ServerDecisions } from '../../src/zookeeper/server/decisions.ts';
 import type { ServerNote } from '../../src/zookeeper/server/note.ts';
-import type { Operation } from '../../src/zookeeper/server/protocol.ts';
 import { LEADER_ITSELF, type ServerRequest } from '../../src/zookeeper/server/processors/request.ts';
-import { stepServer } from '../../src/zookeeper/server/server.ts';
+import type { Operation } from '../../src/zookeeper/server/protocol.ts';
 import { allotServer } from '../../src/zookeeper/server/server-state.ts';
+import { stepServer } from '../../src/zookeeper/server/server.ts';
 import { setOwner, trackSession } from '../../src/zookeeper/server/session-tracker.ts';
 import {
   chainOf,
@@ -71,6 +71,7 @@ export function makeProcessors(role: Role, options: ProcessorsOptions = {}): Pro
     note: (note: ServerNote | ZabNote) => void notes.push(note),
     started: [] as readonly Effect[],
   } as unknown as Processors;
+
   const started = asPeer(ctx, () => application.startProcessors(ctx, role));
   application.publish(ctx);
   return Object.assign(ctx, { started });
@@ -87,13 +88,25 @@ export function asPeer(ctx: Processors, act: () => unknown): readonly Effect[] {
 }
 
 /** Runs one step of a server thread and returns its effects. */
-export function step(ctx: Processors, kind: number, input: unknown, key = 0, incarnation = INCARNATION): readonly Effect[] {
+export function step(
+  ctx: Processors,
+  kind: number,
+  input: unknown,
+  key = 0,
+  incarnation = INCARNATION,
+): readonly Effect[] {
   ctx.thread = threadControl(kind, incarnation, key);
   return effectsOf(ctx, () => stepServer(ctx, input as Item));
 }
 
 /** Runs a step and every `continue` that follows from it, in the host's order. Returns all other effects. */
-export function run(ctx: Processors, kind: number, input: unknown, key = 0, incarnation = INCARNATION): readonly Effect[] {
+export function run(
+  ctx: Processors,
+  kind: number,
+  input: unknown,
+  key = 0,
+  incarnation = INCARNATION,
+): readonly Effect[] {
   const todo = [...step(ctx, kind, input, key, incarnation)];
   const done: Effect[] = [];
   for (let effect = todo.shift(); effect !== undefined; effect = todo.shift()) {
@@ -143,12 +156,28 @@ export function attach(ctx: Processors, session: string, link = 50): number {
     trackSession(ctx, INCARNATION, session, 4000);
     setOwner(ctx, INCARNATION, session, LEADER_ITSELF, id);
   }
+
   return id;
 }
 
-export function request(session: string, cxid: number, operation: ServerRequest['operation'], connection = -1): ServerRequest {
+export function request(
+  session: string,
+  cxid: number,
+  operation: ServerRequest['operation'],
+  connection = -1,
+): ServerRequest {
   const owner = connection === -1 ? null : LEADER_ITSELF;
-  return { type: 'request', session, cxid, operation, connection, origin: connection, owner, authInfo: [], exception: 'OK' };
+  return {
+    type: 'request',
+    session,
+    cxid,
+    operation,
+    connection,
+    origin: connection,
+    owner,
+    authInfo: [],
+    exception: 'OK',
+  };
 }
 
 export const ping: Operation = { op: 'ping' };

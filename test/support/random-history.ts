@@ -1,8 +1,8 @@
-// Random histories of a few clients on two znodes, as a correct ensemble could produce them: stale reads, overlapping calls, lost replies and client
-// crashes. `corrupted` changes one reply of such a history.
+// Random histories of a few clients on two znodes, as a correct ensemble could produce them: stale reads, overlapping
+// calls, lost replies and client crashes. `corrupted` changes one reply of such a history.
 
-import { drawBelow, makeKey, streamOf } from '../../src/base/random.ts';
 import { bytesOfUtf8, noBytes } from '../../src/base/bytes.ts';
+import { drawBelow, makeKey, streamOf } from '../../src/base/random.ts';
 import { makeZxid } from '../../src/base/zxid.ts';
 import type { HistoryEntry, CallReturn } from '../../src/properties/history/history.ts';
 import {
@@ -38,12 +38,17 @@ export function applyTo(tree: Tree, operation: Operation, zxid: number): Applied
     case 'create': {
       if (tree[operation.path] !== undefined) return refuse('NODEEXISTS');
       const node = { czxid: zxid, mzxid: zxid, version: 0, data: operation.data ?? noBytes };
-      return { tree: { ...tree, [operation.path]: node }, error: 'OK', result: { op: 'create', path: operation.path, stat: null } };
+      return {
+        tree: { ...tree, [operation.path]: node },
+        error: 'OK',
+        result: { op: 'create', path: operation.path, stat: null },
+      };
     }
     case 'setData': {
       const old = tree[operation.path];
       if (old === undefined) return refuse('NONODE');
       if (operation.version !== -1 && operation.version !== old.version) return refuse('BADVERSION');
+
       const node = { ...old, mzxid: zxid, version: old.version + 1, data: operation.data ?? noBytes };
       return { tree: { ...tree, [operation.path]: node }, error: 'OK', result: { op: 'setData', stat: statOf(node) } };
     }
@@ -75,7 +80,15 @@ export function applyTo(tree: Tree, operation: Operation, zxid: number): Applied
 }
 
 function statOf({ czxid, mzxid, version, data }: TreeNode): Stat {
-  const rest = { ctime: 0, mtime: 0, cversion: 0, aversion: 0, ephemeralOwner: NO_SESSION, numChildren: 0, pzxid: czxid };
+  const rest = {
+    ctime: 0,
+    mtime: 0,
+    cversion: 0,
+    aversion: 0,
+    ephemeralOwner: NO_SESSION,
+    numChildren: 0,
+    pzxid: czxid,
+  };
   return { czxid, mzxid, version, dataLength: data.length, ...rest };
 }
 
@@ -107,8 +120,10 @@ export function randomHistory(below: Below, length: number, losses: number): His
       entries.push({ type: 'invoked', client, call, operation });
       pending.push({ client, call, operation, answer: null });
     }
+
     const each = pending[below(Math.max(1, pending.length))];
     if (each === undefined) continue;
+
     if (each.answer === null) each.answer = happen(each, trees, seen, below);
     else if (below(10) >= losses) {
       pending.splice(pending.indexOf(each), 1);
@@ -119,11 +134,20 @@ export function randomHistory(below: Below, length: number, losses: number): His
       entries.push({ ...each.answer, outcome: 'unknown', error: 'CONNECTIONLOSS', result: null, zxid: -1 });
     }
   }
+
   return entries;
 }
 
-/** Executes a pending call. `trees` holds one tree for each zxid counter. A read may see an old tree, but none older than its session has seen. */
-function happen({ client, call, operation }: Pending, trees: Tree[], seen: Record<string, number>, below: Below): CallReturn {
+/**
+ * Executes a pending call. `trees` holds one tree for each zxid counter. A read may see an old tree, but none older
+ * than its session has seen.
+ */
+function happen(
+  { client, call, operation }: Pending,
+  trees: Tree[],
+  seen: Record<string, number>,
+  below: Below,
+): CallReturn {
   const isRead = operation.op === 'getData';
   const oldest = Math.max(0, (seen[client] ?? makeZxid(1, 0)) - makeZxid(1, 0));
   const at = isRead ? oldest + below(trees.length - oldest) : trees.length;
@@ -157,6 +181,7 @@ export function corrupted(entries: readonly HistoryEntry[], below: Below): Histo
   const i = answers[below(Math.max(1, answers.length))];
   const entry = i === undefined ? undefined : entries[i];
   if (i === undefined || entry?.type !== 'returned') return null;
+
   const changed = changedAnswer(entry, below);
   return changed === null ? null : entries.with(i, changed);
 }
@@ -165,7 +190,11 @@ function changedAnswer(entry: CallReturn, below: Below): CallReturn | null {
   const { result, zxid } = entry;
   if (below(3) === 0) return { ...entry, zxid: Math.max(makeZxid(1, 0), zxid + (below(2) === 0 ? -1 : 1)) };
   if (result === null || !('stat' in result) || result.stat === null) return null;
-  if (result.op === 'getData' && below(2) === 0) return { ...entry, result: { ...result, data: bytesOfUtf8('never written') } };
+
+  if (result.op === 'getData' && below(2) === 0) {
+    return { ...entry, result: { ...result, data: bytesOfUtf8('never written') } };
+  }
+
   if (result.op !== 'getData' && result.op !== 'setData') return null;
   const stat = { ...result.stat, version: result.stat.version + 1 };
   return { ...entry, result: { ...result, stat } };

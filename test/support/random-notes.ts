@@ -1,11 +1,11 @@
 // Random notes of a small ensemble. Most are those of a correct ensemble; a few contain an error.
 
-import { drawBelow, makeKey, streamOf } from '../../src/base/random.ts';
+import type { EventNote } from '../../src/actions/note.ts';
 import { noBytes } from '../../src/base/bytes.ts';
+import { drawBelow, makeKey, streamOf } from '../../src/base/random.ts';
+import { forEachZnodeChange } from '../../src/ensemble/txn-view.ts';
 import type { NoteOf, Txn } from '../../src/properties/fact.ts';
 import type { RecipeOperation } from '../../src/zookeeper/client/items.ts';
-import type { EventNote } from '../../src/actions/note.ts';
-import { forEachZnodeChange } from '../../src/ensemble/txn-view.ts';
 import { OPEN_ACL_UNSAFE, type Operation } from '../../src/zookeeper/server/protocol.ts';
 import type { TxnBody } from '../../src/zookeeper/server/tree/txn-body.ts';
 import { lastZxid } from './naive-history.ts';
@@ -67,6 +67,7 @@ export function sayRandomNotes(run: NotedRun, seed: number, steps: number): void
     lost: [],
     nodes: [],
   };
+
   for (let node = 0; node < SERVERS; node++) say(run, node, { type: 'node-up' }, recovered(-1, 0));
   lead(scene);
   for (let client = 0; client < 2; client++) attach(scene, SERVERS + client);
@@ -97,7 +98,12 @@ function act(scene: Scene): void {
 function reconfigure(scene: Scene, version: number): void {
   const voters = [1, 2, 3];
   const verifier = { voters };
-  say(scene.run, scene.leader, { type: 'reconfig-committed', zxid: version, acks: slips(scene, 10) ? [2] : [1, 2], verifier });
+  say(scene.run, scene.leader, {
+    type: 'reconfig-committed',
+    zxid: version,
+    acks: slips(scene, 10) ? [2] : [1, 2],
+    verifier,
+  });
   for (let node = 0; node < SERVERS; node++) {
     const members = slips(scene, 10) ? [1, 2, 3, 4] : voters;
     if (!slips(scene, 10)) say(scene.run, node, { type: 'config-activated', version, voters, members, verifier });
@@ -118,6 +124,7 @@ function propose(scene: Scene, body = randomBody(scene)): void {
     cxid: slips(scene) ? 1 : run.notes.length,
     body,
   });
+
   const txn = { ...unstamped, timeMs: Math.ceil(scene.run.at / 1000) };
   scene.pending.push(txn);
   say(run, leader, broadcast(txn));
@@ -163,6 +170,7 @@ function decide(scene: Scene): void {
   if (slips(scene)) scene.pending.shift();
   const txn = scene.pending.shift();
   if (txn === undefined) return;
+
   say(scene.run, slips(scene) ? scene.below(3) : scene.leader, committed(txn));
   scene.history.push(txn);
 }
@@ -173,10 +181,12 @@ function deliver(scene: Scene): void {
   const tree = scene.trees[node]!;
   const txn = slips(scene) ? scene.pending[0] : scene.history[tree.length + (slips(scene) ? 1 : 0)];
   if (txn === undefined) return;
+
   tree.push(txn);
   if (below(3) > 0) say(run, node, digest(txn.zxid, slips(scene, 60) ? 'wrong' : foretold(txn.zxid)));
   say(run, node, delivered(slips(scene, 80) ? { ...txn, cxid: -5 } : txn, below(4) === 0 ? 'sync' : 'commit'));
   if (txn.body.type !== 'closeSession') return;
+
   const deleted = slips(scene, 10) ? [PATHS[below(3)]!] : [];
   say(run, node, { type: 'session-closed', session: txn.session, zxid: txn.zxid, deleted });
 }
@@ -190,19 +200,31 @@ function lead(scene: Scene): void {
   scene.counter = 0;
   scene.lost.push(...scene.pending);
   scene.pending = [];
-  say(run, node, { type: 'state', state: 'LEADING', epoch: scene.epoch - 1 }, { type: 'current-epoch', epoch: scene.epoch });
+  say(
+    run,
+    node,
+    { type: 'state', state: 'LEADING', epoch: scene.epoch - 1 },
+    { type: 'current-epoch', epoch: scene.epoch },
+  );
+
   say(
     run,
     node,
     { type: 'established', epoch: slips(scene, 30) ? Math.max(1, scene.epoch - 1) : scene.epoch, history: 0 },
     { type: 'serving', serving: true },
   );
+
   scene.history = scene.trees[node]!.slice();
   for (let other = 0; other < SERVERS; other++) {
     if (other === node || below(3) === 0) continue;
     if (!slips(scene, 6)) catchUp(scene, other);
     say(run, other, { type: 'state', state: 'FOLLOWING', epoch: 0 }, { type: 'current-epoch', epoch: scene.epoch });
-    say(run, other, { type: 'learner-acked-newleader', epoch: scene.epoch, mode: 'DIFF' }, { type: 'serving', serving: true });
+    say(
+      run,
+      other,
+      { type: 'learner-acked-newleader', epoch: scene.epoch, mode: 'DIFF' },
+      { type: 'serving', serving: true },
+    );
   }
 }
 
@@ -220,7 +242,9 @@ function playRecipe(scene: Scene): void {
   const client = SERVERS + below(2);
   const call = run.notes.length;
   const path = '/r';
-  const op = (['lock', 'elect', 'enter', 'take', 'leave', 'guarded-set'] as const)[scene.nodes.length === 0 ? 0 : below(6)]!;
+  const op = (['lock', 'elect', 'enter', 'take', 'leave', 'guarded-set'] as const)[
+    scene.nodes.length === 0 ? 0 : below(6)
+  ]!;
   const command = makeRecipe(op, path);
   const name = `${path}/c${client - SERVERS + 1}-${call}`;
   const own = op === 'enter' ? name : `${name}-000000000${below(10)}`;
@@ -232,12 +256,18 @@ function playRecipe(scene: Scene): void {
     if (slips(scene, 10)) settle(scene, { type: 'delete', path: own });
     scene.nodes.push(own);
   }
+
   const last = scene.nodes.at(-1) ?? own;
   if (op === 'leave' && below(2) === 0) settle(scene, { type: 'delete', path: last });
-  for (let waits = below(3); waits > 0; waits--)
+  for (let waits = below(3); waits > 0; waits--) {
     say(run, client, { type: 'client-waits', call, path, before: slips(scene) ? last : `${last}${waits}` });
+  }
+
   const output =
-    op === 'guarded-set' ? writtenOutput(scene, last) : [{ key: 'path', path: op === 'take' ? `/q/${below(40)}` : own } as const];
+    op === 'guarded-set'
+      ? writtenOutput(scene, last)
+      : [{ key: 'path', path: op === 'take' ? `/q/${below(40)}` : own } as const];
+
   say(run, client, { type: 'client-sequence-done', call, command, error: slips(scene, 8) ? 'NONODE' : 'OK', output });
 }
 
@@ -248,7 +278,9 @@ function makeRecipe(op: RecipeOperation['op'], path: string): RecipeOperation {
 
 function writtenOutput(scene: Scene, lock: string): NoteOf<'client-sequence-done'>['output'] {
   if (scene.below(2) === 0) settle(scene, { type: 'delete', path: lock });
-  return [{ key: 'written', path: '/t', zxid: z(scene.epoch, Math.max(0, scene.counter + (slips(scene, 3) ? 1 : -1))), lock }];
+  return [
+    { key: 'written', path: '/t', zxid: z(scene.epoch, Math.max(0, scene.counter + (slips(scene, 3) ? 1 : -1))), lock },
+  ];
 }
 
 /** Proposes a transaction, then commits it with all pending ones. */
@@ -265,7 +297,10 @@ function restart(scene: Scene): void {
   const survived = scene.history.slice(0, scene.history.length - below(2));
   if (slips(scene, 6)) survived.splice(below(survived.length + 1), 1);
   if (slips(scene, 4)) survived.push(...scene.lost.slice(-1));
-  for (const txn of survived) say(run, node, ...(below(2) === 0 ? [digest(txn.zxid, foretold(txn.zxid))] : []), delivered(txn, 'recovery'));
+  for (const txn of survived) {
+    say(run, node, ...(below(2) === 0 ? [digest(txn.zxid, foretold(txn.zxid))] : []), delivered(txn, 'recovery'));
+  }
+
   trees[node] = survived;
   logs[node] = survived.slice();
   say(run, node, recovered(-1, survived[survived.length - 1]?.zxid ?? 0, survived.length));
@@ -285,6 +320,7 @@ function touchFiles(scene: Scene): void {
     proposals: 0,
     withData: false,
   };
+
   const own = scene.trees[node]!;
   const reach = own[own.length - 1]?.zxid ?? 0;
   switch (below(4)) {
@@ -299,7 +335,13 @@ function touchFiles(scene: Scene): void {
       for (const txn of scene.pending.slice(-1)) say(run, node, logged(txn), { type: 'append-failed', zxid: txn.zxid });
       return;
     default:
-      say(run, node, { type: 'snapshot-begun', zxid: reach }, { type: 'snapshot-done', zxid: reach }, recovered(reach, reach));
+      say(
+        run,
+        node,
+        { type: 'snapshot-begun', zxid: reach },
+        { type: 'snapshot-done', zxid: reach },
+        recovered(reach, reach),
+      );
   }
 }
 
@@ -307,7 +349,7 @@ function attach(scene: Scene, client: number): void {
   const { run, below } = scene;
   const session = SESSIONS[client - SERVERS]!;
   const server = below(SERVERS);
-  if (below(3) === 0)
+  if (below(3) === 0) {
     say(run, client, {
       type: 'client-state',
       state: 'CONNECTING',
@@ -315,6 +357,8 @@ function attach(scene: Scene, client: number): void {
       server,
       why: below(6) === 0 ? 'opened' : below(30) === 0 ? 'read-timeout' : 'eof',
     });
+  }
+
   say(run, client, { type: 'client-dials', server, attempt: 1 });
   say(run, server, { type: 'session-attached', session, link: 1, how: 'reattached' });
   say(run, client, { type: 'client-session', session, timeoutMs: 1000, how: 'reattached' });
@@ -322,7 +366,13 @@ function attach(scene: Scene, client: number): void {
   if (below(2) === 0) say(run, client, { type: 'client-resets-watches', session, relativeZxid: 0, count: 1 });
   if (below(2) === 0) {
     const zxid = scene.history[below(scene.history.length + 1)]?.zxid ?? 0;
-    say(run, client, { type: 'client-watches-on', session, zxid, persistent: PATHS.slice(0, 2), recursive: ['/', PATHS[below(3)]!] });
+    say(run, client, {
+      type: 'client-watches-on',
+      session,
+      zxid,
+      persistent: PATHS.slice(0, 2),
+      recursive: ['/', PATHS[below(3)]!],
+    });
   }
 }
 
@@ -345,14 +395,25 @@ function tellClient(scene: Scene): void {
       return say(run, server, { type: 'watch-fired', session, event, path, zxid: below(2) === 0 ? -1 : zxid });
     case 1: {
       const consumed = below(2) === 0 ? [] : CONSUMED[event];
-      return say(run, client, { type: 'client-event', event, path, zxid: below(4) === 0 ? -1 : zxid, session, consumed });
+      return say(run, client, {
+        type: 'client-event',
+        event,
+        path,
+        zxid: below(4) === 0 ? -1 : zxid,
+        session,
+        consumed,
+      });
     }
     case 2:
       say(run, client, { type: 'client-invoked', call: xid, operation });
       return say(run, client, returned(-1, { call: xid, xid, session, operation, error: 'CONNECTIONLOSS' }));
     case 3:
       if (below(2) === 0) return say(run, server, { type: 'watch-withheld', session, event, path, zxid });
-      return say(run, client, { type: 'client-invoked', call: xid, operation: { op: 'removeWatches', path, watcherType: 3 } });
+      return say(run, client, {
+        type: 'client-invoked',
+        call: xid,
+        operation: { op: 'removeWatches', path, watcherType: 3 },
+      });
     case 4:
       return tellNewest(scene, client, server, session);
     default: {
@@ -371,8 +432,11 @@ function tellNewest({ run, below, history }: Scene, client: number, server: numb
   forEachZnodeChange(txn, null, (_, change, path) => {
     const event = change === 'setData' ? 'NodeDataChanged' : change === 'delete' ? 'NodeDeleted' : 'NodeCreated';
     say(run, server, { type: 'watch-fired', session, event, path, zxid: txn.zxid });
-    if (below(4) === 0) say(run, client, returned(txn.zxid, { session, xid: run.notes.length, operation: { op: 'sync', path } }));
-    else if (below(3) > 0) say(run, client, { type: 'client-event', event, path, zxid: txn.zxid, session, consumed: CONSUMED[event] });
+    if (below(4) === 0) {
+      say(run, client, returned(txn.zxid, { session, xid: run.notes.length, operation: { op: 'sync', path } }));
+    } else if (below(3) > 0) {
+      say(run, client, { type: 'client-event', event, path, zxid: txn.zxid, session, consumed: CONSUMED[event] });
+    }
   });
 }
 
@@ -403,13 +467,19 @@ function randomOperation(below: Scene['below'], path: string): Operation {
     case 3:
       return { op: 'addWatch', path: below(3) === 0 ? '/' : path, mode: below(2) };
     default:
-      return { op: (['getData', 'exists', 'getChildren', 'getChildren2'] as const)[below(4)]!, path, watch: below(3) > 0 };
+      return {
+        op: (['getData', 'exists', 'getChildren', 'getChildren2'] as const)[below(4)]!,
+        path,
+        watch: below(3) > 0,
+      };
   }
 }
 
 function letTimePass({ run, below }: Scene): void {
   if (below(3) === 0) say(run, 0, { type: 'calm' });
-  if (below(3) > 0) for (let node = 0; node < SERVERS; node++) say(run, node, { type: 'zab-state', zabState: 'BROADCAST' });
+  if (below(3) > 0) {
+    for (let node = 0; node < SERVERS; node++) say(run, node, { type: 'zab-state', zabState: 'BROADCAST' });
+  }
   run.at += below(6) * 400_000;
 }
 
@@ -435,6 +505,7 @@ function disturb(scene: Scene): void {
     replied(0, { xid: 0, operation: numbered, error: 'NODEEXISTS' }),
     { type: 'client-invoked', call: run.notes.length, operation: { op: 'sync', path: '/' } },
   ];
+
   const note = notes[below(notes.length)];
   if (note !== undefined) say(run, note.type === 'client-invoked' ? SERVERS + below(2) : node, note);
 }

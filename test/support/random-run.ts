@@ -1,11 +1,12 @@
-// Random sessions of the workbench: any shipped scenario and seed, actions at random moments, and a cursor that may go back.
+// Random sessions of the workbench: any shipped scenario and seed, actions at random moments, and a cursor that may go
+// back.
 
 import type fc from 'fast-check';
 import { InputError } from '../../src/scenario/input-error.ts';
+import { runInfo } from '../../web/worker/frame.ts';
 import { performClick, openSession } from '../../web/worker/perform-action.ts';
 import { moveTo } from '../../web/worker/seek.ts';
 import type { Session } from '../../web/worker/session.ts';
-import { runInfo } from '../../web/worker/frame.ts';
 import { SHIPPED } from './shipped-scenarios.ts';
 
 export interface RandomRun {
@@ -24,10 +25,18 @@ export interface RandomRun {
 const EVENTS_MAX = 4000;
 
 export function randomRun({ record, nat, string, array, boolean, integer }: typeof fc): fc.Arbitrary<RandomRun> {
-  const move = record({ by: integer({ min: 1, max: 700 }), isTime: boolean(), act: nat(), who: nat(), late: nat(2000) });
+  const move = record({
+    by: integer({ min: 1, max: 700 }),
+    isTime: boolean(),
+    act: nat(),
+    who: nat(),
+    late: nat(2000),
+  });
   return record({
     scenario: nat(SHIPPED.length - 1),
-    seed: string({ minLength: 1, maxLength: 12, unit: 'grapheme' }).map((text) => (/\S/.test(text) ? text.trim() : '7')),
+    seed: string({ minLength: 1, maxLength: 12, unit: 'grapheme' }).map((text) =>
+      /\S/.test(text) ? text.trim() : '7',
+    ),
     moves: array(move, { maxLength: 6 }),
     back: nat(400),
   });
@@ -47,6 +56,7 @@ export function playRandom({ scenario, seed, moves, back }: RandomRun): {
     moveTo(session, isTime ? { time: now + by * 1000 } : { event: events + by });
     tryTo(session, lineOf(session, what, who), session.time + late);
   }
+
   const { events } = session.cursor.ensemble.world;
   moveTo(session, { event: events + 50 });
   if (back % 3 === 0) moveTo(session, { event: Math.max(0, session.cursor.ensemble.world.events - back) });
@@ -88,5 +98,6 @@ function lineOf(session: Session, what: number, who: number): Readonly<Record<st
     { [client]: `set /r${who % 5} 'ünï'` },
     { disconnect: client },
   ];
+
   return lines[what % lines.length]!;
 }

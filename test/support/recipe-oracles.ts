@@ -16,7 +16,8 @@ const lastOf = (history: NaiveHistory, path: string, isSo: (change: ZnodeChange)
     .at(-1)?.zxid ?? Infinity;
 
 const goneAt = (history: NaiveHistory, path: string): number => lastOf(history, path, (change) => change === 'delete');
-const madeAt = (history: NaiveHistory, path: string): number => lastOf(history, path, (change) => change.startsWith('create'));
+const madeAt = (history: NaiveHistory, path: string): number =>
+  lastOf(history, path, (change) => change.startsWith('create'));
 
 function pathOf({ output: [first] }: Done): string {
   return first?.key === 'path' ? first.path : '';
@@ -35,7 +36,10 @@ function isHeld(history: NaiveHistory, note: Done): boolean {
   const own = pathOf(note);
   if (goneAt(history, own) !== Infinity) return false;
   return doneBefore(history, note.command.op).some(
-    (each) => each.note.command.path === note.command.path && pathOf(each.note) !== own && goneAt(history, pathOf(each.note)) === Infinity,
+    (each) =>
+      each.note.command.path === note.command.path &&
+      pathOf(each.note) !== own &&
+      goneAt(history, pathOf(each.note)) === Infinity,
   );
 }
 
@@ -44,7 +48,13 @@ function hasOracles(history: NaiveHistory, call: number): boolean {
   const paths = new Set(changes(history).map(({ path }) => path));
   const there = [...paths].filter((path) => lastChange(history, path).startsWith('create'));
   return history.before.some(({ note, where }) => {
-    if (note.type !== 'client-sequence' || note.call !== call || !['lock', 'elect', 'enter'].includes(note.command.op)) return false;
+    if (
+      note.type !== 'client-sequence' ||
+      note.call !== call ||
+      !['lock', 'elect', 'enter'].includes(note.command.op)
+    ) {
+      return false;
+    }
     const name = `${note.command.path}/${clientAt(history, where.node)}-${call}`;
     return there.filter((path) => path.startsWith(name) && !/^\d/.test(path.slice(name.length))).length > 1;
   });
@@ -57,7 +67,9 @@ const lastChange = (history: NaiveHistory, path: string): ZnodeChange | '' =>
 
 /** Whether the client has left the barrier after zxid `since`. If it is inside again, it belongs to the next round. */
 function hasLeftSince(history: NaiveHistory, barrier: string, client: string, since: number): boolean {
-  return changes(history).some(({ change, path, zxid }) => change === 'delete' && zxid > since && path.startsWith(`${barrier}/${client}-`));
+  return changes(history).some(
+    ({ change, path, zxid }) => change === 'delete' && zxid > since && path.startsWith(`${barrier}/${client}-`),
+  );
 }
 
 /** Zxid of the client's last listing of the barrier since it began to leave. */
@@ -66,7 +78,10 @@ function listedAt({ before }: NaiveHistory, barrier: string, node: number): numb
   const since = own.findLastIndex((note) => note.type === 'client-sequence' && note.command.op === 'leave');
   const listings = own.slice(since).flatMap((note) => {
     const isListing =
-      note.type === 'client-returned' && note.error === 'OK' && note.operation.op === 'getChildren' && note.operation.path === barrier;
+      note.type === 'client-returned' &&
+      note.error === 'OK' &&
+      note.operation.op === 'getChildren' &&
+      note.operation.path === barrier;
     return isListing ? [note.zxid] : [];
   });
   return listings.at(-1) ?? Infinity;
@@ -75,11 +90,16 @@ function listedAt({ before }: NaiveHistory, barrier: string, node: number): numb
 function leftEarly(history: NaiveHistory, { command: { path } }: Done, node: number): boolean {
   const entered = doneBefore(history, 'enter').filter((each) => each.note.command.path === path);
   const own = entered.filter((each) => each.node === node).at(-1);
-  const gone = Math.min(own === undefined ? Infinity : goneAt(history, pathOf(own.note)), listedAt(history, path, node));
+  const gone = Math.min(
+    own === undefined ? Infinity : goneAt(history, pathOf(own.note)),
+    listedAt(history, path, node),
+  );
+
   const since = own === undefined ? Infinity : madeAt(history, pathOf(own.note));
   return entered.some((each) => {
     const other = pathOf(each.note);
-    const isOfThisRound = madeAt(history, other) <= gone && !hasLeftSince(history, path, clientAt(history, each.node), since);
+    const isOfThisRound =
+      madeAt(history, other) <= gone && !hasLeftSince(history, path, clientAt(history, each.node), since);
     return each.node !== node && goneAt(history, other) === Infinity && isOfThisRound;
   });
 }
@@ -99,10 +119,15 @@ export const recipeOracles: Readonly<Record<'I-MUTEX' | 'I-RECIPE', Oracle>> = {
       );
       return earlier.at(-1)?.before === note.before || hasOracles(history, note.call);
     }
+
     if (note.type !== 'client-sequence-done') return false;
     if (hasOracles(history, note.call)) return true;
     if (note.error !== 'OK') return false;
-    if (note.command.op === 'take') return doneBefore(history, 'take').some((each) => pathOf(each.note) === pathOf(note));
+
+    if (note.command.op === 'take') {
+      return doneBefore(history, 'take').some((each) => pathOf(each.note) === pathOf(note));
+    }
+
     if (note.command.op === 'leave') return leftEarly(history, note, node);
     return note.command.op === 'elect' && isHeld(history, note);
   },

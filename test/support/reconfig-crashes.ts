@@ -1,5 +1,5 @@
-// Enumerates crashes during a reconfiguration. At each step, each subset of the servers crashes, and the others go on for a while. Then each subset
-// that could form a quorum runs alone, and at last every server returns.
+// Enumerates crashes during a reconfiguration. At each step, each subset of the servers crashes, and the others go on
+// for a while. Then each subset that could form a quorum runs alone, and at last every server returns.
 
 import { notesOf } from '../../src/actions/note.ts';
 import type { Ensemble } from '../../src/ensemble/ensemble.ts';
@@ -39,7 +39,8 @@ const LATENCIES_MS = [1, 4, 10, 25];
 /** An election may first have to wait out the timeouts of a few earlier ones. */
 const RECOVERY_US = 6 * INIT_LIMIT * TICK_US;
 
-export const serversOf = ({ from, to }: MemberChange): number[] => [...new Set([...from, ...to])].toSorted((a, b) => a - b);
+export const serversOf = ({ from, to }: MemberChange): number[] =>
+  [...new Set([...from, ...to])].toSorted((a, b) => a - b);
 const namesOf = (sids: readonly number[]): string[] => sids.map((sid) => `s${sid}`);
 
 function subsetsOf(sids: readonly number[]): number[][] {
@@ -51,7 +52,12 @@ function hasMajority(sids: readonly number[], voters: readonly number[]): boolea
 }
 
 /** Returns the run just before its writes: one ahead of the reconfiguration, one during it, and one after it. */
-function openChange(change: MemberChange, fastestFirst: readonly number[], waitUs: number, adapt: Adapt): ScenarioSimulation {
+function openChange(
+  change: MemberChange,
+  fastestFirst: readonly number[],
+  waitUs: number,
+  adapt: Adapt,
+): ScenarioSimulation {
   const leader = `s${change.from.at(-1)}`;
   const joiners = namesOf(change.to.filter((sid) => !change.from.includes(sid)));
   const members = change.to.map((sid) => `server.${sid}=s${sid}:2888:3888;2181`).join();
@@ -76,7 +82,10 @@ function openChange(change: MemberChange, fastestFirst: readonly number[], waitU
       { bob: 'get /a' },
       { carol: 'get /a' },
       { wait: `${waitUs}us` },
-      ...fastestFirst.map((sid, i) => ({ link: { from: leader, to: `s${sid}`, latency: `${LATENCIES_MS[i]}ms` }, for: `${CHANGE_US}us` })),
+      ...fastestFirst.map((sid, i) => ({
+        link: { from: leader, to: `s${sid}`, latency: `${LATENCIES_MS[i]}ms` },
+        for: `${CHANGE_US}us`,
+      })),
       { bob: 'create /before', async: 'true' },
       { wait: '1ms' },
       { alice: `reconfig -members ${members}`, async: 'true' },
@@ -91,8 +100,14 @@ function openChange(change: MemberChange, fastestFirst: readonly number[], waitU
   const simulation = openSimulation(openRun(scenarioFromPlainData(file, 'change'), { adaptDecisions: adapt }));
   simulation.ensemble.world.hashed = false;
   const isProposed = ({ world }: Ensemble): boolean =>
-    notesOf(world.record).some((note) => note.type === 'broadcast' && JSON.stringify(note.txn.body).includes('/before'));
-  if (advanceSimulation(simulation, { stops: isProposed }) !== 'asked') throw new Error('The first write was never proposed');
+    notesOf(world.record).some(
+      (note) => note.type === 'broadcast' && JSON.stringify(note.txn.body).includes('/before'),
+    );
+
+  if (advanceSimulation(simulation, { stops: isProposed }) !== 'asked') {
+    throw new Error('The first write was never proposed');
+  }
+
   return simulation;
 }
 
@@ -101,7 +116,10 @@ type Adapt = (table: DecisionTable) => DecisionTable;
 /** Decides whether to try a crash of these servers. */
 type CrashFilter = (sids: readonly number[]) => boolean;
 
-/** Whether the last event changed what a crash of its server leaves behind: on its disk, or on the way to another server. */
+/**
+ * Whether the last event changed what a crash of its server leaves behind: on its disk, or on the way to another
+ * server.
+ */
 function isStep({ world: { record }, servers }: Ensemble): boolean {
   const { effect, node } = record;
   if (effect === null || !servers.some((server) => server.node === node)) return false;
@@ -109,7 +127,10 @@ function isStep({ world: { record }, servers }: Ensemble): boolean {
   return effect.type === 'append' ? effect.file.startsWith('log.') : effect.type === 'rename';
 }
 
-/** Yields each subset's crash at each step. If a subset doesn't include the step's server, its crash is the same as one step earlier. */
+/**
+ * Yields each subset's crash at each step. If a subset doesn't include the step's server, its crash is the same as one
+ * step earlier.
+ */
 function* listCrashes(change: MemberChange, adapt: Adapt, isTried: CrashFilter): Generator<Crash> {
   const sids = serversOf(change);
   const followers = sids.filter((sid) => sid !== change.from.at(-1));
@@ -126,14 +147,20 @@ function* listCrashes(change: MemberChange, adapt: Adapt, isTried: CrashFilter):
           const simulation = forkSimulation(run);
           for (const sid of crashed) act(simulation, 'kill', sid);
           advanceSimulation(simulation, { until: until + TICK_US / 2 });
-          yield { name: `fastest ${order.join()}, after ${waitUs} us: ${crashed.join()} crash at event ${id}`, simulation };
+          yield {
+            name: `fastest ${order.join()}, after ${waitUs} us: ${crashed.join()} crash at event ${id}`,
+            simulation,
+          };
         }
       }
     }
   }
 }
 
-/** Yields each restart of each crash, except those that start from the same disks, commits, and running servers as an earlier one. */
+/**
+ * Yields each restart of each crash, except those that start from the same disks, commits, and running servers as an
+ * earlier one.
+ */
 export function* listRestarts(change: MemberChange, adapt: Adapt, isTried: CrashFilter): Generator<Restart> {
   const all = serversOf(change);
   const quorums = subsetsOf(all).filter((sids) => hasMajority(sids, change.from) || hasMajority(sids, change.to));
@@ -150,11 +177,16 @@ export function* listRestarts(change: MemberChange, adapt: Adapt, isTried: Crash
   }
 }
 
-/** Whether some of the servers that run alone lack the last commit, and are a quorum before or after the change. Only those can lose it. */
+/**
+ * Whether some of the servers that run alone lack the last commit, and are a quorum before or after the change. Only
+ * those can lose it.
+ */
 export function risksLoss({ from, to }: MemberChange, { simulation, sids }: Restart): boolean {
   const servers = simulation.ensemble.servers.map(({ node }) => simulation.monitor.checker.state.ghost.servers[node]!);
   const lastCommit = Math.max(...servers.map((server) => server.lastCommit));
-  const behind = servers.filter(({ sid, lastLogged }) => sids.includes(sid) && lastLogged < lastCommit).map(({ sid }) => sid);
+  const behind = servers
+    .filter(({ sid, lastLogged }) => sids.includes(sid) && lastLogged < lastCommit)
+    .map(({ sid }) => sid);
   return hasMajority(behind, from) || hasMajority(behind, to);
 }
 
@@ -163,19 +195,29 @@ function describeState({ ensemble, monitor }: ScenarioSimulation): { disks: stri
   const servers = ensemble.servers.map(({ node }) => ghost.servers[node]!);
   const disks = servers.map(({ node, lastLogged, acceptedEpoch, currentEpoch }) => {
     const records = CONFIG_FILES.map((file) => serverContextOf(ensemble, node).disk.record(file, 0));
-    const versions = records.map((record) => (record !== null && isConfigRecord(record) ? record.config.version : null));
+    const versions = records.map((record) =>
+      record !== null && isConfigRecord(record) ? record.config.version : null,
+    );
     return [lastLogged, acceptedEpoch, currentEpoch, ...versions].join();
   });
+
   const lastCommit = Math.max(...servers.map((server) => server.lastCommit));
-  return { disks: `${disks.join(';')} ${lastCommit}`, processes: new Map(servers.map(({ sid, up, state }) => [sid, up ? state : 'down'])) };
+  return {
+    disks: `${disks.join(';')} ${lastCommit}`,
+    processes: new Map(servers.map(({ sid, up, state }) => [sid, up ? state : 'down'])),
+  };
 }
 
-/** Runs the subset alone and then all servers. Returns what went wrong: the violated invariants, `no leader`, or `no recovery`. */
+/**
+ * Runs the subset alone and then all servers. Returns what went wrong: the violated invariants, `no leader`, or `no
+ * recovery`.
+ */
 export function tryRestart({ simulation: crashed, sids }: Restart): string[] {
   const simulation = forkSimulation(crashed);
   const { ensemble, monitor } = simulation;
   const { ghost } = monitor.checker.state;
-  const runFor = (us: number, stops: () => boolean): void => void advanceSimulation(simulation, { until: ensemble.world.now + us, stops });
+  const runFor = (us: number, stops: () => boolean): void =>
+    void advanceSimulation(simulation, { until: ensemble.world.now + us, stops });
   const failures: string[] = [];
 
   for (const { sid } of ensemble.servers) if (!sids.includes(sid)) act(simulation, 'kill', sid);
@@ -184,7 +226,8 @@ export function tryRestart({ simulation: crashed, sids }: Restart): string[] {
   // Even a subset that can't establish a leader gets the time to try, because that may change its epochs.
   const epoch = ghost.maxEstablished;
   const hasNewLeader = (): boolean => ghost.maxEstablished > epoch;
-  const hasLeader = (): boolean => runningServers(ghost).some(({ state, zabState }) => state === 'LEADING' && zabState === 'BROADCAST');
+  const hasLeader = (): boolean =>
+    runningServers(ghost).some(({ state, zabState }) => state === 'LEADING' && zabState === 'BROADCAST');
   runFor(3 * TICK_US, hasNewLeader);
   if (!hasNewLeader() && !hasLeader() && findUnhinderedServers(ghost, ensemble) !== null) {
     runFor(RECOVERY_US, hasNewLeader);
@@ -193,8 +236,10 @@ export function tryRestart({ simulation: crashed, sids }: Restart): string[] {
 
   for (const { sid } of ensemble.servers) act(simulation, 'start', sid);
   const isSettled = (): boolean => ensemble.world.record.notes.length > 0 && isEnsembleHealthy(monitor.checker.state);
-  if (advanceSimulation(simulation, { until: ensemble.world.now + RECOVERY_US, stops: isSettled }) !== 'asked')
+  if (advanceSimulation(simulation, { until: ensemble.world.now + RECOVERY_US, stops: isSettled }) !== 'asked') {
     failures.push('no recovery');
+  }
+
   return [...monitor.checker.violations.map(({ property }) => property), ...failures];
 }
 

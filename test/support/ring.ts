@@ -1,4 +1,5 @@
-// A program that only loads the kernel. Nodes in a ring pass tokens on, each through a reader, two workers and a writer.
+// A program that only loads the kernel. Nodes in a ring pass tokens on, each through a reader, two workers and a
+// writer.
 
 import { allocate, makePartKind, own, type Ref } from '../../src/base/parts.ts';
 import { threadId, type Context, type Item } from '../../src/base/step.ts';
@@ -48,7 +49,13 @@ export function makeRing({ seed = 'ring', mode, nodes, tokens, guard = false }: 
     retransmissionsMax: 8,
     keepaliveUs: 0,
   };
-  const specs = Array.from({ length: nodes }, (_, i) => ({ name: `N${i}`, program: ringProgram(nodes, tokens), fsyncTimes: [100] }));
+
+  const specs = Array.from({ length: nodes }, (_, i) => ({
+    name: `N${i}`,
+    program: ringProgram(nodes, tokens),
+    fsyncTimes: [100],
+  }));
+
   const world = makeWorld({ seed, mode, network, driver: null }, specs, guard);
   for (let i = 0; i < nodes; i++) runInput(world, 0, { type: 'start' }, () => boot(world, i));
   return world;
@@ -62,7 +69,9 @@ function ringProgram(nodes: number, tokens: number): Program {
     threadName: (kind) => NAMES[kind] ?? `thread${kind}`,
     serviceTimes: () => times,
     boot: (ctx) => {
-      for (const thread of [ACCEPTOR, FIRST, SECOND, WRITER]) ctx.effects.push({ type: 'start', thread, item: { type: 'run' } });
+      for (const thread of [ACCEPTOR, FIRST, SECOND, WRITER]) {
+        ctx.effects.push({ type: 'start', thread, item: { type: 'run' } });
+      }
     },
     step: (ctx, input) => stepRing(ctx as RingContext, input, nodes, tokens),
   };
@@ -90,8 +99,9 @@ function stepRing(ctx: RingContext, input: RingItem, nodes: number, tokens: numb
 }
 
 function stepAcceptor(ctx: RingContext, input: RingItem): void {
-  if (input.type === 'accepted') ctx.effects.push({ type: 'start', thread: READER, item: { type: 'run', link: input.link } as Item });
-  else ctx.effects.push({ type: 'listen', port: PORT });
+  if (input.type === 'accepted') {
+    ctx.effects.push({ type: 'start', thread: READER, item: { type: 'run', link: input.link } as Item });
+  } else ctx.effects.push({ type: 'listen', port: PORT });
   ctx.thread.blockedOn = { on: 'accept', port: PORT };
 }
 
@@ -102,7 +112,9 @@ function stepWriter(ctx: RingContext, input: RingItem, nodes: number, tokens: nu
     ctx.thread.blockedOn = { on: 'connect', deadline: null };
   } else if (input.type === 'connected') {
     memory.out = input.link ?? -1;
-    for (let i = ctx.node; i < tokens; i += nodes) ctx.effects.push({ type: 'send', link: memory.out, packet: { type: 'token', zxid: i } });
+    for (let i = ctx.node; i < tokens; i += nodes) {
+      ctx.effects.push({ type: 'send', link: memory.out, packet: { type: 'token', zxid: i } });
+    }
   } else if (input.type === 'token') {
     ctx.effects.push({ type: 'send', link: memory.out, packet: input });
   }

@@ -8,8 +8,16 @@ import { runToEnd } from '../../src/simulation/result.ts';
 import { openRun, type RunOptions } from '../../src/simulation/run-scenario.ts';
 import { narrateLatestEvent } from '../../src/text/narration/event-lines.ts';
 
-/** `head` is YAML for the keys other than `name` and `script`. `narration` has the default level, with the actor before each line. */
-export function runText(head: string, script: readonly string[], options: RunOptions = {}, onEvent?: (ensemble: Ensemble) => void) {
+/**
+ * `head` is YAML for the keys other than `name` and `script`. `narration` has the default level, with the actor before
+ * each line.
+ */
+export function runText(
+  head: string,
+  script: readonly string[],
+  options: RunOptions = {},
+  onEvent?: (ensemble: Ensemble) => void,
+) {
   const text = `name: test\n${head}\nscript:\n${script.map((line) => `- ${line}\n`).join('')}`;
   const run = openRun(parseScenario(text, 'test.yaml'), { traced: true, ...options });
   const notes: (EventNote & { readonly atUs: number; readonly who: string })[] = [];
@@ -19,8 +27,12 @@ export function runText(head: string, script: readonly string[], options: RunOpt
     const who = nodes[record.node]?.name ?? '';
     onEvent?.(ensemble);
     if (record.notes.length === 0) return;
+
     notes.push(...notesOf(record).map((note) => ({ ...note, atUs: now, who })));
-    narration.push(...narrateLatestEvent(ensemble, 'story', makeNameLookup(ensemble)).map((line) => `${who} ${line.text}`));
+    narration.push(
+      ...narrateLatestEvent(ensemble, 'story', makeNameLookup(ensemble)).map((line) => `${who} ${line.text}`),
+    );
   });
+
   return { ensemble: run.ensemble, result, notes, narration };
 }

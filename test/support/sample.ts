@@ -1,5 +1,5 @@
-// Decides what CI runs, and what it leaves to the full run (`npm run test:all`). Samples are fixed, because one that rotated would fail a change
-// for somebody else's bug.
+// Decides what CI runs, and what it leaves to the full run (`npm run test:all`). Samples are fixed, because one that
+// rotated would fail a change for somebody else's bug.
 
 export const IS_FULL_RUN = process.env['ZABLAB_ALL_SEEDS'] === '1';
 
@@ -10,13 +10,18 @@ export const repeats = (all: number, sample: number): number => (IS_FULL_RUN ? a
 export const sampleOf = <T>(seeds: readonly T[], count: number): T[] => seeds.slice(0, repeats(seeds.length, count));
 
 /** Returns every nth case, or all of them. Tests that differ only in their offset cover every case between them. */
-export const everyNth = <T>(cases: readonly T[], n: number, offset = 0): T[] => cases.filter((_, i) => IS_FULL_RUN || i % n === offset % n);
+export const everyNth = <T>(cases: readonly T[], n: number, offset = 0): T[] =>
+  cases.filter((_, i) => IS_FULL_RUN || i % n === offset % n);
 
 /** Returns the cases that CI keeps, such as those that have ever failed, or all of them. */
 export const sampleWhere = <T>(cases: readonly T[], isKept: (each: T, index: number) => boolean): T[] =>
   cases.filter((each, i) => IS_FULL_RUN || isKept(each, i));
 
-/** Only the full run executes a test that has `{ tags: ['full'] }`. Every other run skips it, and counts it in its summary. */
+/**
+ * Only the full run executes a test that has `{ tags: ['full'] }`. Every other run skips it, and counts it in its
+ * summary.
+ */
 export const FULL_TAG = { name: 'full', description: 'left to `npm run test:all`', skip: !IS_FULL_RUN };
 
-export const isLeftToFullRun = (test: { readonly tags: readonly string[] }): boolean => FULL_TAG.skip && test.tags.includes(FULL_TAG.name);
+export const isLeftToFullRun = (test: { readonly tags: readonly string[] }): boolean =>
+  FULL_TAG.skip && test.tags.includes(FULL_TAG.name);

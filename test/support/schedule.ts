@@ -21,8 +21,8 @@ export function recordTurns({ world }: Ensemble, events: number): Turn[] {
 }
 
 /**
- * Runs the turns in the given order, whatever the scheduler would choose. With `byName` each event happens as early as possible, otherwise at its
- * recorded time.
+ * Runs the turns in the given order, whatever the scheduler would choose. With `byName` each event happens as early as
+ * possible, otherwise at its recorded time.
  */
 export function playTurns({ world }: Ensemble, turns: readonly Turn[], byName: boolean): void {
   for (const [i, turn] of turns.entries()) {

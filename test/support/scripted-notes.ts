@@ -1,8 +1,10 @@
-// Feeds the properties a run that a test writes note by note. Servers are nodes 0 and up; clients come after them. Helpers write common sequences of
-// notes.
+// Feeds the properties a run that a test writes note by note. Servers are nodes 0 and up; clients come after them.
+// Helpers write common sequences of notes.
 
-import { makeEnsembleSpec } from '../../src/ensemble/spec.ts';
+import type { EventNote } from '../../src/actions/note.ts';
 import { makeZxid } from '../../src/base/zxid.ts';
+import { makeEnsembleSpec } from '../../src/ensemble/spec.ts';
+import type { PropertyId, Violation } from '../../src/properties/catalog.ts';
 import {
   checkEndOfRun,
   makeDetachedChecker,
@@ -13,8 +15,6 @@ import {
   type Checker,
 } from '../../src/properties/checker.ts';
 import type { NoteOf, Txn, NoteOrigin, WorldReader } from '../../src/properties/fact.ts';
-import type { PropertyId, Violation } from '../../src/properties/catalog.ts';
-import type { EventNote } from '../../src/actions/note.ts';
 import { OPEN_ACL_UNSAFE, type Operation } from '../../src/zookeeper/server/protocol.ts';
 import type { CreateTxn, TxnBody } from '../../src/zookeeper/server/tree/txn-body.ts';
 import { makeElectionState, type ElectionState } from '../../src/zookeeper/zab/election-state.ts';
@@ -80,6 +80,7 @@ export function makeNotedRun(options: NotedRunOptions = {}): NotedRun {
     servers: Array.from({ length: servers }, (_, node) => ({ sid: node + 1, node, isVoter: true })),
     clients: Array.from({ length: options.clients ?? 2 }, (_, i) => ({ name: `c${i + 1}`, node: servers + i })),
   };
+
   const checker = makeDetachedChecker(members, options);
   checker.state.ghost.reader = options.reader ?? null;
   return { checker, servers, notes: [], at: 0 };
@@ -116,7 +117,10 @@ export const z = makeZxid;
 /** Returns the digest that a transaction carries for the tree after it. */
 export const foretold = (zxid: number): string => `after ${zxid}`;
 
-export function makeTxn(zxid: number, options: { readonly session?: string; readonly cxid?: number; readonly body?: TxnBody } = {}): Txn {
+export function makeTxn(
+  zxid: number,
+  options: { readonly session?: string; readonly cxid?: number; readonly body?: TxnBody } = {},
+): Txn {
   const body: TxnBody = options.body ?? { type: 'setData', path: '/a', data: null, version: 1 };
   return {
     type: 'txn',
@@ -183,7 +187,12 @@ export function startEnsemble(run: NotedRun): void {
 export const broadcast = (txn: Txn): EventNote => ({ type: 'broadcast', zxid: txn.zxid, txn });
 export const logged = (txn: Txn): EventNote => ({ type: 'logged', zxid: txn.zxid, txn });
 export const committed = (txn: Txn): EventNote => ({ type: 'committed', zxid: txn.zxid, acks: [] });
-export const digest = (zxid: number, text: string): EventNote => ({ type: 'digest', zxid, digest: text, expected: text });
+export const digest = (zxid: number, text: string): EventNote => ({
+  type: 'digest',
+  zxid,
+  digest: text,
+  expected: text,
+});
 
 export function delivered(txn: Txn, via: NoteOf<'delivered'>['via'] = 'commit'): EventNote {
   return { type: 'delivered', zxid: txn.zxid, txn, via };
@@ -200,7 +209,17 @@ export function write(run: NotedRun, leader: number, txn: Txn, others: readonly 
 const getData: Operation = { op: 'getData', path: '/a', watch: false };
 
 export function replied(zxid: number, options: Partial<NoteOf<'replied'>> = {}): EventNote {
-  return { type: 'replied', session: 'S', xid: 1, zxid, txnZxid: -1, operation: getData, error: 'OK', result: null, ...options };
+  return {
+    type: 'replied',
+    session: 'S',
+    xid: 1,
+    zxid,
+    txnZxid: -1,
+    operation: getData,
+    error: 'OK',
+    result: null,
+    ...options,
+  };
 }
 
 export function returned(zxid: number, options: Partial<NoteOf<'client-returned'>> = {}): EventNote {
@@ -219,7 +238,13 @@ export function returned(zxid: number, options: Partial<NoteOf<'client-returned'
 }
 
 /** Reports that the client is connected to a server and holds `session`. */
-export function connect(run: NotedRun, client: number, server: number, how: 'created' | 'reattached' = 'created', session = 'S'): void {
+export function connect(
+  run: NotedRun,
+  client: number,
+  server: number,
+  how: 'created' | 'reattached' = 'created',
+  session = 'S',
+): void {
   say(
     run,
     client,

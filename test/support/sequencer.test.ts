@@ -23,7 +23,8 @@ test('files start in the order of their saved durations', async () => {
 test('shards cover every file once, and cost about the same', async () => {
   const durations = readDurations();
   const files = Object.keys(durations).map((path) => fileAt(path));
-  const shardAt = (index: number) => new LongestFirst({ config: { shard: { index, count: 4 } } } as Vitest).shard(files);
+  const shardAt = (index: number) =>
+    new LongestFirst({ config: { shard: { index, count: 4 } } } as Vitest).shard(files);
   const shards = (await Promise.all([1, 2, 3, 4].map(shardAt))).map((shard) => shard.map(pathOf));
 
   const costs = shards.map((paths) => sumCosts(durations, paths, IS_FULL_RUN));

@@ -7,8 +7,8 @@ const pathOf = ({ moduleId, project }: TestSpecification): string => posix.relat
 
 export class LongestFirst extends BaseSequencer {
   /**
-   * Starts long files first; otherwise the last of them would run alone while other cores are idle. Files with a process of their own come
-   * before all others, because only adjacent files share a process.
+   * Starts long files first; otherwise the last of them would run alone while other cores are idle. Files with a
+   * process of their own come before all others, because only adjacent files share a process.
    */
   override sort(files: TestSpecification[]): Promise<TestSpecification[]> {
     const durations = readDurations();

@@ -3,15 +3,18 @@
 import { bytesOfUtf8 } from '../../src/base/bytes.ts';
 import { int64OfNumber } from '../../src/base/int64.ts';
 import { own, peek } from '../../src/base/parts.ts';
-import { makeServerConfig, type ServerConfig } from '../../src/zookeeper/server/config/config.ts';
 import { sortedKeys } from '../../src/base/table.ts';
+import { makeServerConfig, type ServerConfig } from '../../src/zookeeper/server/config/config.ts';
 import type { ServerContext } from '../../src/zookeeper/server/context.ts';
-import { dumpTree } from '../../src/zookeeper/server/tree/data-tree.ts';
 import { FIXED_SERVER, type ServerDecisions } from '../../src/zookeeper/server/decisions.ts';
-import { sortedListOf } from '../../src/zookeeper/server/tree/name-set.ts';
 import type { ServerNote } from '../../src/zookeeper/server/note.ts';
-import { forgetOutstanding, makeTxn, prepareCreateSession, prepareRequest } from '../../src/zookeeper/server/processors/prep-request.ts';
-import { applyTxn, type ApplyOutcome } from '../../src/zookeeper/server/tree/process-txn.ts';
+import {
+  forgetOutstanding,
+  makeTxn,
+  prepareCreateSession,
+  prepareRequest,
+} from '../../src/zookeeper/server/processors/prep-request.ts';
+import { readOperation, type ReadOutcome } from '../../src/zookeeper/server/processors/read-operations.ts';
 import {
   OPEN_ACL_UNSAFE,
   type CreateMode,
@@ -20,9 +23,11 @@ import {
   type Operation,
   type Stat,
 } from '../../src/zookeeper/server/protocol.ts';
-import { readOperation, type ReadOutcome } from '../../src/zookeeper/server/processors/read-operations.ts';
 import { allotData, type ServerRefs } from '../../src/zookeeper/server/server-state.ts';
 import { sessionEntries } from '../../src/zookeeper/server/session-table.ts';
+import { dumpTree } from '../../src/zookeeper/server/tree/data-tree.ts';
+import { sortedListOf } from '../../src/zookeeper/server/tree/name-set.ts';
+import { applyTxn, type ApplyOutcome } from '../../src/zookeeper/server/tree/process-txn.ts';
 import type { TxnBody } from '../../src/zookeeper/server/tree/txn-body.ts';
 import { statOf } from '../../src/zookeeper/server/tree/znode.ts';
 import type { ZabNote } from '../../src/zookeeper/zab/note.ts';
@@ -48,9 +53,22 @@ export function makeDatabase(decisions: Partial<ServerDecisions> = {}, options: 
 export const session = (n: number): string => int64OfNumber(0x1_0000_0000_0000 + n);
 
 /** Prepares a write with the next zxid. The caller applies it. */
-export function prepare(db: Database, operation: Operation, by = session(1), check: ErrorCode = 'OK', authInfo: readonly Id[] = []): Txn {
+export function prepare(
+  db: Database,
+  operation: Operation,
+  by = session(1),
+  check: ErrorCode = 'OK',
+  authInfo: readonly Id[] = [],
+): Txn {
   const { zxid, timeMs } = advance(db);
-  return makeTxn(db, by, 1, zxid, timeMs, prepareRequest({ ctx: db, session: by, authInfo, zxid, timeMs, sessionCheck: check }, operation));
+  return makeTxn(
+    db,
+    by,
+    1,
+    zxid,
+    timeMs,
+    prepareRequest({ ctx: db, session: by, authInfo, zxid, timeMs, sessionCheck: check }, operation),
+  );
 }
 
 export function prepareSession(db: Database, by = session(1), timeoutMs = 4000): Txn {
@@ -83,7 +101,13 @@ export function write(db: Database, operation: Operation, by = session(1)): Appl
 }
 
 /** Answers a read of the client on this connection. */
-export function read(db: Database, operation: Operation, connection = 1, by = session(1), authInfo: readonly Id[] = []): ReadOutcome {
+export function read(
+  db: Database,
+  operation: Operation,
+  connection = 1,
+  by = session(1),
+  authInfo: readonly Id[] = [],
+): ReadOutcome {
   return readOperation(db, { operation, connection, session: by, authInfo });
 }
 
@@ -131,6 +155,7 @@ export function stateOf(db: Database): unknown {
     children: sortedListOf(node.children),
     stat: statOf(node),
   }));
+
   const containers = [...peek(db.parts, db.refs.containers)].sort(([a], [b]) => (a < b ? -1 : 1));
   const quotas = sortedKeys(peek(db.parts, db.refs.quotas));
   const owned = peek(db.parts, db.refs.ephemerals);

@@ -1,13 +1,14 @@
-// One server without a network: its disk, a database that only lists applied zxids, and threads that tests run step by step. Effects are performed
-// one at a time. A test can therefore stop between any two, kill the process and boot it from its files.
+// One server without a network: its disk, a database that only lists applied zxids, and threads that tests run step by
+// step. Effects are performed one at a time. A test can therefore stop between any two, kill the process and boot it
+// from its files.
 
 import { own, peek, replace } from '../../src/base/parts.ts';
 import { kindOf, threadId, type Effect, type Item } from '../../src/base/step.ts';
 import type { Application, PeerConfig, ZabContext } from '../../src/zookeeper/zab/context.ts';
 import { makeDatabase } from '../../src/zookeeper/zab/database.ts';
 import type { ZabDecisions } from '../../src/zookeeper/zab/decisions.ts';
-import { stepLearner } from '../../src/zookeeper/zab/learner.ts';
 import { makeLearnerState, makeSyncThreadState } from '../../src/zookeeper/zab/learner-state.ts';
+import { stepLearner } from '../../src/zookeeper/zab/learner.ts';
 import type { ZabNote } from '../../src/zookeeper/zab/note.ts';
 import { makeQuorumPeer } from '../../src/zookeeper/zab/peer-state.ts';
 import { stepSnapshotThread } from '../../src/zookeeper/zab/snapshot-thread.ts';
@@ -69,6 +70,7 @@ export function makeServer(config: PeerConfig, decisions: Partial<ZabDecisions> 
     failing: null,
     exited: null,
   };
+
   Object.assign(ctx, { app: makeApplication(server), disk: makeDisk(server.files) });
   forgetMemory(server);
   startThread(server, threadId(QUORUM_PEER, 0));
@@ -77,18 +79,24 @@ export function makeServer(config: PeerConfig, decisions: Partial<ZabDecisions> 
 
 function makeDisk(files: SingleServer['files']): ZabContext['disk'] {
   return {
-    names: (prefix = '') => [...files.keys()].filter((name) => name.startsWith(prefix)).sort((a, b) => (a < b ? -1 : 1)),
+    names: (prefix = '') =>
+      [...files.keys()].filter((name) => name.startsWith(prefix)).sort((a, b) => (a < b ? -1 : 1)),
     exists: (file) => files.has(file),
     records: (file) => files.get(file)?.records.length ?? 0,
     record: (file, index) => {
       const stored = files.get(file);
-      return stored === undefined || (stored.torn && index === stored.records.length - 1) ? null : (stored.records[index] ?? null);
+      return stored === undefined || (stored.torn && index === stored.records.length - 1)
+        ? null
+        : (stored.records[index] ?? null);
     },
     bytes: (file) => files.get(file)?.bytes ?? 0,
   };
 }
 
-/** Makes an application whose tree is the list of applied zxids. A snapshot has a root record and one record for each zxid. */
+/**
+ * Makes an application whose tree is the list of applied zxids. A snapshot has a root record and one record for each
+ * zxid.
+ */
 function makeApplication(server: SingleServer): Application {
   const call = (name: string) => (): void => void server.calls.push(name);
   return {
@@ -188,10 +196,14 @@ export function goOn(server: SingleServer, limit = Infinity): void {
   runTodo(server, server.threads.get(threadId(QUORUM_PEER, 0))!, limit);
 }
 
-/** Runs another thread until its mailbox is empty, performing at most `limit` effects. If the thread then polls its queue, the poll times out. */
+/**
+ * Runs another thread until its mailbox is empty, performing at most `limit` effects. If the thread then polls its
+ * queue, the poll times out.
+ */
 export function runThread(server: SingleServer, id: number, limit = Infinity): void {
   const thread = server.threads.get(id);
   if (thread === undefined) return;
+
   let left = runTodo(server, thread, limit);
   while (left > 0 && !thread.ending) {
     const item = thread.mailbox.shift() ?? (thread.blockedOn?.on === 'queue' ? { type: 'timeout' } : null);
@@ -199,6 +211,7 @@ export function runThread(server: SingleServer, id: number, limit = Infinity): v
     runStep(server, thread, () => stepThread(server.ctx, item));
     left = runTodo(server, thread, left);
   }
+
   if (thread.ending && thread.todo.length === 0) server.threads.delete(id);
 }
 
@@ -225,11 +238,13 @@ function runTodo(server: SingleServer, thread: Thread, limit: number): number {
   while (left > 0 && server.exited === null) {
     const effect = thread.todo.pop();
     if (effect === undefined) break;
+
     if (effect.type === 'continue') {
       if (effect.item.type === 'role-ended') server.outside.push(effect.item);
       else runStep(server, thread, () => stepThread(server.ctx, effect.item));
       continue;
     }
+
     left -= 1;
     server.performed.push({ kind: kindOf(thread.id), effect });
     if (server.failing === effect.type) {
@@ -288,14 +303,29 @@ function perform(server: SingleServer, effect: Effect): void {
 // Builders of transactions and files for the disk.
 
 export function makeTxn(zxid: number): Txn {
-  return { type: 'txn', zxid, session: '0000000000000001', cxid: 1, timeMs: 0, body: { type: 'set' }, digest: '', bytes: 100 };
+  return {
+    type: 'txn',
+    zxid,
+    session: '0000000000000001',
+    cxid: 1,
+    timeMs: 0,
+    body: { type: 'set' },
+    digest: '',
+    bytes: 100,
+  };
 }
 
 export function storeLog(server: SingleServer, name: string, zxids: readonly number[], torn = false): void {
   server.files.set(name, { records: zxids.map(makeTxn), bytes: zxids.length * 113, synced: zxids.length, torn });
 }
 
-export function storeSnapshot(server: SingleServer, name: string, zxids: readonly number[], sealed = true, fillsHole = false): void {
+export function storeSnapshot(
+  server: SingleServer,
+  name: string,
+  zxids: readonly number[],
+  sealed = true,
+  fillsHole = false,
+): void {
   const nodes: Item[] = [{ type: 'root' }, ...zxids.map((zxid) => ({ type: 'node', zxid }))];
   const seal = { type: 'snapshot-seal', records: nodes.length, fillsHole };
   const records = sealed ? [...nodes, seal] : nodes;

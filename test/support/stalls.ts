@@ -1,4 +1,5 @@
-// On a busy machine, the gateway logs that its process was blocked. Tests that compare a whole log leave those lines out.
+// On a busy machine, the gateway logs that its process was blocked. Tests that compare a whole log leave those lines
+// out.
 
 export const isStall = (line: string): boolean => line.includes('this process was blocked for');
 

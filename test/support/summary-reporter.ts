@@ -1,4 +1,5 @@
-// Prints the end of a test run: the slowest files, the skipped suites, the retried tests, the tests and tiers left out, and one plain line of counts for log readers.
+// Prints the end of a test run: the slowest files, the skipped suites, the retried tests, the tests and tiers left out,
+// and one plain line of counts for log readers.
 
 import type { Reporter, SerializedError, TestModule } from 'vitest/node';
 import { isLeftToFullRun } from './sample.ts';
@@ -52,7 +53,9 @@ function suitesNotRun(modules: readonly TestModule[]): string[] {
 
 function testsLeftToFullRun(modules: readonly TestModule[]): string[] {
   const count = modules.flatMap((module) => [...module.children.allTests()]).filter(isLeftToFullRun).length;
-  return count === 0 ? [] : [`Skipped for their tag "full": ${count} (\`npm run test:all\` runs them, and more cases of the others)`];
+  return count === 0
+    ? []
+    : [`Skipped for their tag "full": ${count} (\`npm run test:all\` runs them, and more cases of the others)`];
 }
 
 function secondTries(modules: readonly TestModule[]): string[] {
@@ -60,14 +63,16 @@ function secondTries(modules: readonly TestModule[]): string[] {
     const tests = [...module.children.allTests('passed')].filter((test) => test.diagnostic()?.flaky);
     return tests.flatMap((test) => [
       `passed at the second try: ${module.relativeModuleId} > ${test.fullName}`,
-      ...(test.result().errors ?? []).map(({ stack, message, diff }) => [stack ?? message, diff ?? ''].join('\n').trimEnd()),
+      ...(test.result().errors ?? []).map(({ stack, message, diff }) =>
+        [stack ?? message, diff ?? ''].join('\n').trimEnd(),
+      ),
     ]);
   });
 }
 
 /**
- * Counts the results. A file that fails outside its tests, and an error outside any test, each count as one failure. Otherwise the line could look
- * green in a red run.
+ * Counts the results. A file that fails outside its tests, and an error outside any test, each count as one failure.
+ * Otherwise the line could look green in a red run.
  */
 function countsOf(modules: readonly TestModule[], errors: readonly SerializedError[]): Counts {
   const counts: Counts = { passed: 0, failed: errors.length, skipped: 0 };

@@ -5,10 +5,10 @@ import type { Parts } from '../../src/base/parts.ts';
 import { compareText } from '../../src/base/text.ts';
 import { makeEnsemble, type Ensemble } from '../../src/ensemble/ensemble.ts';
 import { BUG_FREE_DECISIONS } from '../../src/ensemble/spec.ts';
-import { ensembleSpecForPlan } from '../../src/search/hunt/hunt-run.ts';
-import { drawSwarmConfig, makeSwarmPlan, type SwarmConfig } from '../../src/search/strategies/swarm.ts';
 import { nextTime, runNext } from '../../src/kernel/run.ts';
 import type { World } from '../../src/kernel/world.ts';
+import { ensembleSpecForPlan } from '../../src/search/hunt/hunt-run.ts';
+import { drawSwarmConfig, makeSwarmPlan, type SwarmConfig } from '../../src/search/strategies/swarm.ts';
 
 export interface SwarmOptions {
   readonly guard?: boolean;
@@ -17,12 +17,14 @@ export interface SwarmOptions {
 
 export function openSwarm(seed: number | string, { guard = false, mode }: SwarmOptions = {}): Ensemble {
   const drawn = drawSwarmConfig(String(seed));
-  return makeEnsemble(ensembleSpecForPlan(makeSwarmPlan({ ...drawn, mode: mode ?? drawn.mode }), BUG_FREE_DECISIONS, guard));
+  return makeEnsemble(
+    ensembleSpecForPlan(makeSwarmPlan({ ...drawn, mode: mode ?? drawn.mode }), BUG_FREE_DECISIONS, guard),
+  );
 }
 
 /**
- * Virtual time in microseconds that a run continues after its last fault. It suffices for elections with back-off, reconnects and
- * synchronization.
+ * Virtual time in microseconds that a run continues after its last fault. It suffices for elections with back-off,
+ * reconnects and synchronization.
  */
 const RECOVERY_US = 30_000_000;
 
@@ -54,10 +56,11 @@ export function contentOf(world: World): string[] {
   for (let slot = 0; slot < parts.values.length; slot++) {
     const kind = parts.kinds[slot];
     const due = heap.times[slot] ?? Infinity;
-    if (kind !== null && kind !== undefined)
+    if (kind !== null && kind !== undefined) {
       lines.push(`${slot} ${kind.name} due ${due} tie ${heap.ties[slot] ?? 0}: ${textOf(parts.values[slot])}`);
-    else if (due !== Infinity) lines.push(`${slot} is due and not there`);
+    } else if (due !== Infinity) lines.push(`${slot} is due and not there`);
   }
+
   lines.push(
     `free ${parts.free.join(' ')}`,
     `hot ${world.hot
@@ -65,6 +68,7 @@ export function contentOf(world: World): string[] {
       .filter((slot) => world.isHot[slot] === 1)
       .join(' ')}`,
   );
+
   return lines;
 }
 
@@ -74,11 +78,14 @@ export function textOf(value: unknown, skip: ReadonlySet<string> = new Set()): s
   if (typeof value === 'number') return String(value);
   if (typeof value !== 'object' || value === null) return JSON.stringify(value);
   if (Array.isArray(value)) return `[${value.map((item) => textOf(item, skip)).join(',')}]`;
-  if (value instanceof Map)
+
+  if (value instanceof Map) {
     return `Map{${pairs(
       [...value].map(([key, item]) => [String(key), item]),
       skip,
     ).join(',')}}`;
+  }
+
   const fields = Object.entries(value).filter(([key]) => !skip.has(key));
   return `{${pairs(fields, skip).join(',')}}`;
 }
@@ -104,9 +111,11 @@ export function essenceOf({ parts, hot, hotHead, isHot }: World, memo: Memo = ne
 function essenceOfPart({ kinds, values }: Parts, slot: number, memo: Memo): string | null {
   const kind = kinds[slot];
   if (kind === null || kind === undefined) return null;
+
   const value = values[slot] as object;
   const known = memo.get(value);
   if (known !== undefined) return known;
+
   const text = `${kind.named ? kind.name : slot} ${textOf(kind.essence === null ? value : kind.essence(value as never), kind.skip)}`;
   memo.set(value, text);
   return text;

@@ -17,7 +17,10 @@ export interface TcpClient {
   readonly socket: Socket;
   /** Packets received that are not replies to calls. */
   readonly events: ServerPacket[];
-  readonly handshake: (session?: { readonly session: string; readonly password: string }, timeoutMs?: number) => Promise<Connected>;
+  readonly handshake: (
+    session?: { readonly session: string; readonly password: string },
+    timeoutMs?: number,
+  ) => Promise<Connected>;
   readonly call: (operation: Call) => Promise<Reply>;
   readonly send: (packet: ClientPacket) => void;
   /** Resolves when the connection ends, and says how. */
@@ -50,6 +53,7 @@ export function clientOf(socket: Socket): TcpClient {
         greet = null;
         continue;
       }
+
       const requested = waiting.get(Buffer.from(piece.body).readInt32BE());
       const packet = decodeServerPacket(piece.body, requested?.op ?? 'ping');
       if (packet.type === 'REPLY' && requested !== undefined) {
@@ -58,6 +62,7 @@ export function clientOf(socket: Socket): TcpClient {
       } else events.push(packet);
     }
   });
+
   const send = (packet: ClientPacket): void => void socket.write(encodeClientPacket(packet));
   return {
     socket,

@@ -28,7 +28,10 @@ export function tierOf(path: string): Tier {
   return path.endsWith('.slow.test.ts') ? 'slow' : 'quick';
 }
 
-/** Returns the tiers that a Vitest mode selects: a list such as `slow,real`, `rest` for all but the quick one, or otherwise all of them. */
+/**
+ * Returns the tiers that a Vitest mode selects: a list such as `slow,real`, `rest` for all but the quick one, or
+ * otherwise all of them.
+ */
 export function tiersOfMode(mode: string): Tier[] {
   const all: Tier[] = ['quick', 'downloads', 'slow', 'browser', 'real'];
   if (mode === 'rest') return all.filter((tier) => tier !== 'quick');
@@ -40,5 +43,8 @@ export function tiersOfMode(mode: string): Tier[] {
 export function leftOutLines(ran: readonly Tier[]): string[] {
   const left = tiersOfMode('all').filter((tier) => !ran.includes(tier));
   if (left.length === 0) return [];
-  return ['Left out of this run (`npm run test:all` runs everything):', ...left.map((tier) => `  ${tier}: ${TIERS[tier]}`)];
+  return [
+    'Left out of this run (`npm run test:all` runs everything):',
+    ...left.map((tier) => `  ${tier}: ${TIERS[tier]}`),
+  ];
 }

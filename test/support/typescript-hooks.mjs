@@ -9,19 +9,33 @@ import { fileURLToPath } from 'node:url';
 
 const ROOT = fileURLToPath(new URL('../../', import.meta.url));
 const PACKAGES = join(ROOT, 'node_modules');
-/** Folder of converted files, named by the hash of their input. `npm ci` empties it, so a new Sucrase converts them again. */
+/**
+ * Folder of converted files, named by the hash of their input. `npm ci` empties it, so a new Sucrase converts them
+ * again.
+ */
 const CACHE = join(PACKAGES, '.cache', 'stripped');
 
 const STRIP = { transforms: ['typescript'], disableESTransforms: true, keepUnusedImports: true };
-const OPTIONS = { '.ts': STRIP, '.tsx': { ...STRIP, transforms: ['typescript', 'jsx'], jsxRuntime: 'automatic', production: true } };
+const OPTIONS = {
+  '.ts': STRIP,
+  '.tsx': { ...STRIP, transforms: ['typescript', 'jsx'], jsxRuntime: 'automatic', production: true },
+};
 
 export function load(url, context, next) {
   const path = url.startsWith('file:') ? fileURLToPath(url) : '';
   if (!path.startsWith(ROOT) || path.startsWith(PACKAGES)) return next(url, context);
-  if (url.endsWith('?raw'))
-    return { format: 'module', source: `export default ${JSON.stringify(readFileSync(path, 'utf8'))};`, shortCircuit: true };
+
+  if (url.endsWith('?raw')) {
+    return {
+      format: 'module',
+      source: `export default ${JSON.stringify(readFileSync(path, 'utf8'))};`,
+      shortCircuit: true,
+    };
+  }
+
   const extension = extname(path);
   if (extension !== '.json' && !(extension in OPTIONS)) return next(url, context);
+
   const text = readFileSync(path, 'utf8');
   const source = extension === '.json' ? moduleOfJson(text) : stripped(text, OPTIONS[extension], path);
   return { format: 'module', source, shortCircuit: true };
@@ -40,8 +54,10 @@ function moduleOfJson(text) {
 function stripped(text, options, filePath) {
   const cached = join(CACHE, createHash('sha1').update(JSON.stringify(options)).update(text).digest('hex'));
   if (existsSync(cached)) return readFileSync(cached, 'utf8');
+
   const { transform } = createRequire(import.meta.url)('sucrase');
   const { code } = transform(text, { ...options, filePath });
+
   // The rename keeps other test processes from reading half a file.
   mkdirSync(CACHE, { recursive: true });
   writeFileSync(`${cached}.${process.pid}`, code);

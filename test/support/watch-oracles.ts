@@ -1,9 +1,9 @@
-// Slow reference implementations of the two watch properties. Each watch starts with the reply that set it, and all later notes are scanned for its
-// events.
+// Slow reference implementations of the two watch properties. Each watch starts with the reply that set it, and all
+// later notes are scanned for its events.
 
 import { type NoteOf, type Txn } from '../../src/properties/fact.ts';
-import { duesOf, isReceived, type Due, type Step } from './persistent-watch-oracles.ts';
 import { changesIn, type Change, type NaiveHistory, type NotedAt } from './naive-history.ts';
+import { duesOf, isReceived, type Due, type Step } from './persistent-watch-oracles.ts';
 
 const GRACE_US = 1_000_000;
 
@@ -26,7 +26,9 @@ function tableOf({ note }: NotedAt): NaiveWatch['table'] | null {
 function concerns(table: NaiveWatch['table'], path: string, changes: readonly Change[]): boolean {
   return changes.some(({ change, path: changed }) => {
     const parent = changed.slice(0, changed.lastIndexOf('/')) || '/';
-    return table === 'child' ? (changed === path && change === 'delete') || (parent === path && change !== 'setData') : changed === path;
+    return table === 'child'
+      ? (changed === path && change === 'delete') || (parent === path && change !== 'setData')
+      : changed === path;
   });
 }
 
@@ -34,7 +36,11 @@ function concerns(table: NaiveWatch['table'], path: string, changes: readonly Ch
 function endsAll({ note, where }: NotedAt, node: number): boolean {
   if (where.node !== node) return false;
   if (note.type === 'client-state') return note.state === 'CLOSED' || note.why === 'opened';
-  return note.type === 'client-expired' || note.type === 'node-down' || (note.type === 'client-session' && note.how === 'created');
+  return (
+    note.type === 'client-expired' ||
+    note.type === 'node-down' ||
+    (note.type === 'client-session' && note.how === 'created')
+  );
 }
 
 type Handled = NoteOf<'watch-fired' | 'watch-withheld'>;
@@ -45,9 +51,15 @@ function handledFor(before: readonly NotedAt[], node: number): Handled[] {
   for (let i = 0; i < before.length; i++) {
     const { note, where } = before[i]!;
     if (endsAll(before[i]!, node) || (where.node === node && note.type === 'client-state')) handled = [];
-    if ((note.type === 'watch-fired' || note.type === 'watch-withheld') && ownerOf(before.slice(0, i), note.session) === node)
+    if (
+      (note.type === 'watch-fired' || note.type === 'watch-withheld') &&
+      ownerOf(before.slice(0, i), note.session) === node
+    ) {
       handled.push(note);
-    const reachesClient = note.type === 'client-returned' || note.type === 'client-event' || note.type === 'client-watches-on';
+    }
+
+    const reachesClient =
+      note.type === 'client-returned' || note.type === 'client-event' || note.type === 'client-watches-on';
     if (where.node === node && reachesClient) handled = handled.filter(({ zxid }) => zxid > note.zxid);
   }
   return handled;
@@ -62,25 +74,36 @@ function watchesOf({ before, committed, committedAfter }: NaiveHistory, node: nu
     const after = committed.slice(0, committedAfter[i]);
     const fresh = after.slice(committedAfter[i - 1] ?? 0);
     for (const [key, watch] of open) {
-      const change = fresh.find((txn) => txn.zxid > watch.since && concerns(watch.table, watch.path, changesIn(after, txn)));
+      const change = fresh.find(
+        (txn) => txn.zxid > watch.since && concerns(watch.table, watch.path, changesIn(after, txn)),
+      );
       if (change !== undefined && watch.due === -1 && watch.armed) open.set(key, { ...watch, due: change.zxid });
     }
+
     if (endsAll(noted, node)) open.clear();
     const isRearmed =
       note.type === 'replied' &&
       (note.operation.op === 'setWatches' || note.operation.op === 'setWatches2') &&
       ownerOf(before.slice(0, i), note.session) === node;
+
     for (const [key, watch] of open) {
       if (where.node === node && note.type === 'client-state') open.set(key, { ...watch, fired: false });
       if (where.node === node && note.type === 'client-resets-watches' && watch.table === 'exist') {
         open.set(key, { ...watch, armed: false, due: -1, overdueAt: null });
       }
+
       if (where.node === node && note.type === 'client-invoked' && isRemoval(note, watch.path)) {
         open.set(key, { ...watch, armed: false, due: -1, overdueAt: null });
       }
-      if (note.type === 'watch-withheld' && isAbout(note, watch) && ownerOf(before.slice(0, i), note.session) === node) {
+
+      if (
+        note.type === 'watch-withheld' &&
+        isAbout(note, watch) &&
+        ownerOf(before.slice(0, i), note.session) === node
+      ) {
         open.set(key, { ...watch, armed: false, due: -1, overdueAt: null });
       }
+
       if (isRearmed && !watch.armed && note.type === 'replied') {
         const { table, path } = watch;
         const due = firstDue(after, table, path, note.zxid);
@@ -89,6 +112,7 @@ function watchesOf({ before, committed, committedAfter }: NaiveHistory, node: nu
           ...caughtUp({ table, path, since: note.zxid, due, fired: watch.fired }, handledFor(before.slice(0, i), node)),
         });
       }
+
       if (
         where.node === node &&
         note.type === 'client-returned' &&
@@ -98,17 +122,28 @@ function watchesOf({ before, committed, committedAfter }: NaiveHistory, node: nu
       ) {
         open.set(key, { ...watch, overdueAt: where.at });
       }
-      if (where.node === node && note.type === 'client-event' && note.path === watch.path && note.consumed.includes(watch.table))
+
+      if (
+        where.node === node &&
+        note.type === 'client-event' &&
+        note.path === watch.path &&
+        note.consumed.includes(watch.table)
+      ) {
         open.delete(key);
+      }
+
       if (note.type === 'watch-fired' && isAbout(note, watch) && ownerOf(before.slice(0, i), note.session) === node) {
         open.set(key, { ...watch, fired: true });
       }
     }
+
     const table = where.node === node ? tableOf(noted) : null;
     if (table === null || note.type !== 'client-returned' || !('path' in note.operation)) continue;
+
     const { path } = note.operation;
     if (path === null) continue;
     if ((open.get(`${table} ${path}`)?.due ?? -1) !== -1) continue;
+
     const due = firstDue(after, table, path, note.zxid);
     const watch = caughtUp({ table, path, since: note.zxid, due, fired: false }, handledFor(before.slice(0, i), node));
     open.set(`${table} ${path}`, { ...watch, overdueAt: null });
@@ -126,7 +161,10 @@ function caughtUp(watch: Fresh, handled: readonly Handled[]): Fresh & { readonly
 }
 
 /** Whether the event triggers the watch. */
-function isAbout({ event, path }: { readonly event: string; readonly path: string }, watch: Pick<NaiveWatch, 'table' | 'path'>): boolean {
+function isAbout(
+  { event, path }: { readonly event: string; readonly path: string },
+  watch: Pick<NaiveWatch, 'table' | 'path'>,
+): boolean {
   if (path !== watch.path) return false;
   return event === 'NodeDeleted' || (event === 'NodeChildrenChanged') === (watch.table === 'child');
 }
@@ -135,7 +173,10 @@ function isRemoval({ operation }: NoteOf<'client-invoked'>, path: string): boole
   return operation.op === 'removeWatches' && operation.path === path;
 }
 
-/** Returns the events due to persistent and recursive watches. The result is cached for the three checks that follow each note. */
+/**
+ * Returns the events due to persistent and recursive watches. The result is cached for the three checks that follow
+ * each note.
+ */
 function persistentDues(history: NaiveHistory, node: number): readonly Due[] {
   let byNode = known.get(history);
   if (byNode === undefined) known.set(history, (byNode = new Map()));
@@ -163,7 +204,9 @@ function firstDue(committed: readonly Txn[], table: NaiveWatch['table'], path: s
 
 /** Returns the node of the client that owns the session. */
 function ownerOf(before: readonly NotedAt[], session: string): number {
-  return before.findLast((each) => each.note.type === 'client-session' && each.note.session === session)?.where.node ?? -1;
+  return (
+    before.findLast((each) => each.note.type === 'client-session' && each.note.session === session)?.where.node ?? -1
+  );
 }
 
 export const watchOracles = {
@@ -182,7 +225,8 @@ export const watchOracles = {
   },
   'I-WLOST': (history: NaiveHistory, { note, where: { node, at } }: NotedAt): boolean => {
     if (note.type !== 'client-returned' || note.zxid === -1) return false;
-    const isLost = ({ overdueAt }: { readonly overdueAt: number | null }): boolean => overdueAt !== null && at - overdueAt > GRACE_US;
+    const isLost = ({ overdueAt }: { readonly overdueAt: number | null }): boolean =>
+      overdueAt !== null && at - overdueAt > GRACE_US;
     return watchesOf(history, node).some(isLost) || persistentDues(history, node).some(isLost);
   },
 };

@@ -10,7 +10,9 @@ export const THREE_APPS = 'clients: [admin, { name: app, count: 3, timeout: 10s 
 
 /** The lines run once the ensemble serves and /k exists. `rest` holds the scenario's other keys. */
 export function loadScenario(lines: readonly string[], rest = THREE_APPS): Scenario {
-  const script = ['until: all serving', 'admin: create /k', 'wait: 2s', ...lines].map((line) => `  - ${line}\n`).join('');
+  const script = ['until: all serving', 'admin: create /k', 'wait: 2s', ...lines]
+    .map((line) => `  - ${line}\n`)
+    .join('');
   return parseScenario(`name: load\n${rest}\nscript:\n${script}`, 'load.yaml');
 }
 
@@ -25,5 +27,9 @@ export function measure(lines: readonly string[], rest = THREE_APPS, options: Ru
   const simulation = openSimulation(run);
   advanceSimulation(simulation);
   const result = buildRunResult(run, simulation);
-  return { result, simulation, values: Object.fromEntries(result.measurements.map(({ name, value }) => [name, value])) };
+  return {
+    result,
+    simulation,
+    values: Object.fromEntries(result.measurements.map(({ name, value }) => [name, value])),
+  };
 }

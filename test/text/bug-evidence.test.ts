@@ -11,7 +11,13 @@ import { OBSTACLES, scriptPath, TRIALS } from '../real/evidence/trials.ts';
 import { addVerdict, readVerdicts, type Verdict } from '../real/evidence/verdicts.ts';
 
 const records = readVerdicts();
-const verdict = (release: string, outcome: Verdict['outcome']): Verdict => ({ release, outcome, output: [], date: '', seconds: 0 });
+const verdict = (release: string, outcome: Verdict['outcome']): Verdict => ({
+  release,
+  outcome,
+  output: [],
+  date: '',
+  seconds: 0,
+});
 
 test('the verdicts name only bugs that exist, and agree with the catalog', () => {
   expect(Object.keys({ ...records, ...TRIALS, ...OBSTACLES }).filter((id) => findMutation(id)?.id !== id)).toEqual([]);
@@ -28,7 +34,9 @@ test('the verdicts name only bugs that exist, and agree with the catalog', () =>
 test('every bug of a release from 3.6 on has either a verdict or an obstacle', () => {
   const releases = ['master', ...releasesSince('3.6.0')];
   const recent = RELEASE_BUGS.filter(({ versions }) => releases.some((release) => isInReleases(versions, release)));
-  const untried = recent.filter(({ id }) => records[id]?.runs === undefined && records[id]?.earlier?.shownOn === undefined);
+  const untried = recent.filter(
+    ({ id }) => records[id]?.runs === undefined && records[id]?.earlier?.shownOn === undefined,
+  );
   expect(untried.map(({ id }) => id).toSorted()).toEqual(Object.keys(OBSTACLES).toSorted());
 });
 
@@ -47,23 +55,47 @@ test("a release from before the bug isn't a control", () => {
 });
 
 test("confirm shows a bug only with the model's own violation, and a slow run contradicts nothing", () => {
-  const judge = (reason: VerdictReason, withReal = ['I-LOSS']) => judgeConfirm({ reason, verdict: VERDICT_BY_REASON[reason], withReal });
-  expect([judge('like-model'), judge('fixed', []), judge('missing-violation', [])]).toEqual(['shown', 'passed', 'different']);
+  const judge = (reason: VerdictReason, withReal = ['I-LOSS']) =>
+    judgeConfirm({ reason, verdict: VERDICT_BY_REASON[reason], withReal });
+  expect([judge('like-model'), judge('fixed', []), judge('missing-violation', [])]).toEqual([
+    'shown',
+    'passed',
+    'different',
+  ]);
 
-  const open = [judge('like-model', []), judge('like-preset'), judge('slow-machine'), judge('unfinished'), judge('off-schedule')];
+  const open = [
+    judge('like-model', []),
+    judge('like-preset'),
+    judge('slow-machine'),
+    judge('unfinished'),
+    judge('off-schedule'),
+  ];
   expect(new Set(open)).toEqual(new Set(['inconclusive']));
 });
 
 test('a script shows a bug only if its control ends without harm, and never contradicts one', () => {
   const [harm, none, cutShort] = [['The harm shows.'], ['No harm.'], ['Acknowledged: /b']];
-  expect([judgeScript(true, harm), judgeScript(true, harm, none), judgeScript(false, none)]).toEqual(['shown', 'shown', 'passed']);
+  expect([judgeScript(true, harm), judgeScript(true, harm, none), judgeScript(false, none)]).toEqual([
+    'shown',
+    'shown',
+    'passed',
+  ]);
 
-  const open = [judgeScript(true, none), judgeScript(true, harm, harm), judgeScript(true, harm, cutShort), judgeScript(false, cutShort)];
+  const open = [
+    judgeScript(true, none),
+    judgeScript(true, harm, harm),
+    judgeScript(true, harm, cutShort),
+    judgeScript(false, cutShort),
+  ];
   expect(new Set(open)).toEqual(new Set(['inconclusive']));
 });
 
 test('an inconclusive run never replaces a result', () => {
-  const [shown, open, other] = [verdict('3.8.0', 'shown'), verdict('3.8.0', 'inconclusive'), verdict('3.9.4', 'inconclusive')];
+  const [shown, open, other] = [
+    verdict('3.8.0', 'shown'),
+    verdict('3.8.0', 'inconclusive'),
+    verdict('3.9.4', 'inconclusive'),
+  ];
   expect([open, other, shown, open].reduce<Verdict[]>(addVerdict, [])).toEqual([shown, other]);
 });
 
@@ -76,7 +108,9 @@ test('only a run that showed the bug counts as a reproduction', () => {
 });
 
 test('the evidence lists releases in order, whichever way they were confirmed', () => {
-  expect(evidenceText(bugEvidenceOf({ id: 'ZOOKEEPER-5094', issues: [] }))).toMatch(/^Reproduced on 3\.6\.3, 3\.8\.0, .*3\.9\.4/);
+  expect(evidenceText(bugEvidenceOf({ id: 'ZOOKEEPER-5094', issues: [] }))).toMatch(
+    /^Reproduced on 3\.6\.3, 3\.8\.0, .*3\.9\.4/,
+  );
 });
 
 test("a ticket whose fix introduced a bug doesn't count as a report of it", () => {

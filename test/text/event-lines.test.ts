@@ -6,9 +6,9 @@ import { runToEnd } from '../../src/simulation/result.ts';
 import { openRun } from '../../src/simulation/run-scenario.ts';
 import { makeTranscriber } from '../../src/simulation/transcript.ts';
 import { makeClientActivityLog, recordClientActivity } from '../../src/view/client/activity-log.ts';
-import { zablab } from '../support/command-line.ts';
 import { openSession } from '../../web/worker/perform-action.ts';
 import { activeBranch } from '../../web/worker/session.ts';
+import { zablab } from '../support/command-line.ts';
 import { playTo } from '../web/menu-faults.ts';
 
 test('the default narration has one line per event, without bookkeeping or rule IDs', async () => {
@@ -21,8 +21,9 @@ test('the default narration has one line per event, without bookkeeping or rule 
     's3     commits 1.3 (set /motd), acked by s2 and s3',
     's3     restarts and replays its log through 1.3',
     's2     synchronizes s3 with a DIFF (1 transaction)',
-  ])
+  ]) {
     expect(out).toContain(`  ${line}\n`);
+  }
   expect(out).not.toMatch(/is now LOOKING|SYNC-\d|alice +calls|starts\n/);
 });
 
@@ -55,11 +56,14 @@ test("a reply that isn't shown isn't described", () => {
   runToEnd(run, (ensemble) => {
     for (const note of notesOf(ensemble.world.record)) {
       if (note.type !== 'client-returned' || note.result === null) continue;
-      Object.assign(note, { result: Object.defineProperty({ ...note.result }, 'data', { get: () => ((described += 1), null) }) });
+      Object.assign(note, {
+        result: Object.defineProperty({ ...note.result }, 'data', { get: () => ((described += 1), null) }),
+      });
     }
     recordClientActivity(activity, ensemble);
     transcriber.next(ensemble);
   });
+
   expect([activity.calls.length > 3, described]).toEqual([true, 1]);
 });
 
@@ -103,8 +107,9 @@ script: [until: a is connected, a: create /a, until: /a exists on all, drop: { t
 
 test('a fault on packets is told with its port, delay, and counts, for each receiver', async () => {
   const out = await runText('script: [delay: { type: PING, to: "s1, s2", port: quorum, by: 5ms, skip: 1, times: 3 }]');
-  for (const to of ['s1', 's2'])
+  for (const to of ['s1', 's2']) {
     expect(out).toContain(`delay the next PING to ${to} on the quorum port by 5 ms (after letting 1 through, 3 times)`);
+  }
 });
 
 test.for([

@@ -17,7 +17,8 @@ test('the terms are in alphabetical order', () => {
 });
 
 test('each term is marked once, in any inflection, and the text is preserved', () => {
-  const text = 'Quorums decide: a quorum, then quorums. It commits /sync and applied it; they watch for a watch, in a sync-point.';
+  const text =
+    'Quorums decide: a quorum, then quorums. It commits /sync and applied it; they watch for a watch, in a sync-point.';
   const pieces = splitAtGlossaryTerms(text);
   expect(pieces.map((piece) => piece.text + piece.end).join('')).toBe(text);
   expect(pieces.flatMap((piece) => (piece.term === null ? [] : [[piece.text, piece.term.word, piece.end]]))).toEqual([
@@ -26,16 +27,20 @@ test('each term is marked once, in any inflection, and the text is preserved', (
     ['applied', 'apply', ''],
     ['watch', 'watch', ','],
   ]);
+
   const before = pieces.slice(
     0,
     pieces.findIndex(({ term }) => term?.word === 'watch'),
   );
+
   expect(text.indexOf('a watch')).toBe(before.map((piece) => piece.text + piece.end).join('').length - 2);
 });
 
 test('every glossary term appears in a built-in scenario', () => {
   const used = new Set(
-    SHIPPED.flatMap(([, text]) => splitAtGlossaryTerms(text.replaceAll(/\s+/g, ' ')).flatMap(({ term }) => term?.word ?? [])),
+    SHIPPED.flatMap(([, text]) =>
+      splitAtGlossaryTerms(text.replaceAll(/\s+/g, ' ')).flatMap(({ term }) => term?.word ?? []),
+    ),
   );
   expect(GLOSSARY.map(({ word }) => word).filter((word) => !used.has(word))).toEqual([]);
 });

@@ -27,7 +27,8 @@ export function deadLinks(path: string, text: string): string[] {
   const prose = text.replace(/^```[^]*?^```/gm, '').replace(/`[^`\n]*`/g, '');
   return [...prose.matchAll(/\]\((?!\w+:)([^)#\s]*)#?([^)\s]*)\)/g)]
     .filter(([, target = '', anchor = '']) => {
-      const file = target === '' ? path : target.startsWith('/') ? target.slice(1) : posix.join(posix.dirname(path), target);
+      const file =
+        target === '' ? path : target.startsWith('/') ? target.slice(1) : posix.join(posix.dirname(path), target);
       return !existsSync(file) || (anchor !== '' && file.endsWith('.md') && !hasAnchor(file, anchor));
     })
     .map(([link]) => `${path}: ${link.slice(1)}`);
@@ -41,5 +42,7 @@ export function missingPaths(path: string, text: string): string[] {
 
 /** Returns pages that neither the README nor docs/reference.md links to. */
 export function unnamedPages(readme: string, reference: string, pages: readonly string[]): string[] {
-  return pages.filter((page) => !readme.includes(`](${page})`) && !reference.includes(`](${posix.relative('docs', page)})`));
+  return pages.filter(
+    (page) => !readme.includes(`](${page})`) && !reference.includes(`](${posix.relative('docs', page)})`),
+  );
 }

@@ -13,7 +13,9 @@ export const noPathnames: Rule = {
       .flatMap((source) =>
         nodesOf(source.program)
           .filter(({ node, parent }) => readsPathname(node, parent))
-          .map(({ node }) => finding(source, node.start, 'use fileURLToPath, because pathname has %20 for a space, and /C: on Windows')),
+          .map(({ node }) =>
+            finding(source, node.start, 'use fileURLToPath, because pathname has %20 for a space, and /C: on Windows'),
+          ),
       ),
   bad: [
     { 'test/a.ts': "const folder = new URL('samples/', import.meta.url).pathname;" },

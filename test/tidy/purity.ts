@@ -1,15 +1,46 @@
 // Pure layers use no clocks, randomness, waiting, locales, or arithmetic that engines round differently.
 
 import { isPure } from './layers.ts';
-import { type Finding, finding, isNode, memberNameOf, nameOf, type Node, nodesOf, type Rule, type Source } from './source.ts';
+import {
+  type Finding,
+  finding,
+  isNode,
+  memberNameOf,
+  nameOf,
+  type Node,
+  nodesOf,
+  type Rule,
+  type Source,
+} from './source.ts';
 
 const clocks = ['Date', 'Temporal', 'performance', 'crypto'];
-const waiting = ['Promise', 'setTimeout', 'setInterval', 'setImmediate', 'clearTimeout', 'clearInterval', 'queueMicrotask'];
+const waiting = [
+  'Promise',
+  'setTimeout',
+  'setInterval',
+  'setImmediate',
+  'clearTimeout',
+  'clearInterval',
+  'queueMicrotask',
+];
 const engine = ['Intl', 'WeakRef', 'FinalizationRegistry', 'SharedArrayBuffer', 'Atomics', 'eval'];
-const host = ['console', 'process', 'globalThis', 'window', 'self', 'document', 'navigator', 'fetch', 'requestAnimationFrame'];
+const host = [
+  'console',
+  'process',
+  'globalThis',
+  'window',
+  'self',
+  'document',
+  'navigator',
+  'fetch',
+  'requestAnimationFrame',
+];
 const bannedNames = new Set([...clocks, ...waiting, ...engine, ...host]);
 
-/** Math functions that are exact on every engine. Others, such as log, exp, pow, sin and sqrt, may differ in the last bit. */
+/**
+ * Math functions that are exact on every engine. Others, such as log, exp, pow, sin and sqrt, may differ in the last
+ * bit.
+ */
 const exactMath = new Set(['abs', 'ceil', 'clz32', 'floor', 'fround', 'imul', 'max', 'min', 'round', 'sign', 'trunc']);
 
 type Check = (node: Node, parent: Node | null) => string | null;
@@ -20,7 +51,10 @@ function pureRule(name: string, check: Check, bad: readonly string[], good: read
     name,
     check: (sources) => sources.filter(isPure).flatMap((source) => findingsOf(source, check)),
     bad: bad.map((text) => ({ 'src/zookeeper/zab/a.ts': text })),
-    good: [...good.map((text) => ({ 'src/zookeeper/zab/a.ts': text })), ...bad.map((text) => ({ 'src/cli/a.ts': text }))],
+    good: [
+      ...good.map((text) => ({ 'src/zookeeper/zab/a.ts': text })),
+      ...bad.map((text) => ({ 'src/cli/a.ts': text })),
+    ],
   };
 }
 
@@ -72,7 +106,10 @@ function isOnlyALabel(node: Node, parent: Node | null): boolean {
   );
 }
 
-/** Returns the names that the file declares anywhere. This ignores scopes, which suffices: a file with its own `process` cannot refer to Node's. */
+/**
+ * Returns the names that the file declares anywhere. This ignores scopes, which suffices: a file with its own `process`
+ * cannot refer to Node's.
+ */
 function declaredNames(program: Node): Set<string> {
   const names = new Set<string>();
   const bind = (pattern: unknown): void => {
@@ -86,7 +123,9 @@ function declaredNames(program: Node): Set<string> {
     }
   };
   for (const { node } of nodesOf(program)) {
-    if (node.type === 'VariableDeclarator' || /(Function|Class|Interface|TypeAlias)Declaration$/.test(node.type)) bind(node['id']);
+    if (node.type === 'VariableDeclarator' || /(Function|Class|Interface|TypeAlias)Declaration$/.test(node.type)) {
+      bind(node['id']);
+    }
     if (/^Import\w*Specifier$/.test(node.type)) bind(node['local']);
     if (Array.isArray(node['params'])) node['params'].forEach(bind);
   }
@@ -97,7 +136,10 @@ export const noAsync = pureRule(
   'pure layers do not wait',
   (node) => {
     const isWaiting =
-      node['async'] === true || node['await'] === true || node.type === 'AwaitExpression' || node.type === 'ImportExpression';
+      node['async'] === true ||
+      node['await'] === true ||
+      node.type === 'AwaitExpression' ||
+      node.type === 'ImportExpression';
     return isWaiting ? 'async, await or import() in a pure layer' : null;
   },
   [
@@ -113,7 +155,9 @@ export const noAsync = pureRule(
 export const exactMathOnly = pureRule(
   'pure layers compute only what every engine rounds alike',
   (node, parent) => {
-    if ((node.type === 'BinaryExpression' && node['operator'] === '**') || node['operator'] === '**=') return '** in a pure layer';
+    if ((node.type === 'BinaryExpression' && node['operator'] === '**') || node['operator'] === '**=') {
+      return '** in a pure layer';
+    }
     if (nameOf(node) !== 'Math' || isOnlyALabel(node, parent)) return null;
     const member = parent !== null && parent['object'] === node ? memberNameOf(parent) : null;
     return member !== null && exactMath.has(member) ? null : `Math.${member ?? '?'} in a pure layer`;
@@ -133,7 +177,9 @@ export const noLocale = pureRule(
   'pure layers order and write text without a locale',
   (node) => {
     const member = memberNameOf(node);
-    return member !== null && (member === 'localeCompare' || member.startsWith('toLocale')) ? `${member} in a pure layer` : null;
+    return member !== null && (member === 'localeCompare' || member.startsWith('toLocale'))
+      ? `${member} in a pure layer`
+      : null;
   },
   ['export const a = b.localeCompare(c);', 'export const a = (1.5).toLocaleString();'],
   ['export const a = b.toLowerCase();'],
@@ -144,7 +190,10 @@ export const sortWithComparator = pureRule(
   (node) => {
     const callee = node['callee'];
     const member = node.type === 'CallExpression' && isNode(callee) ? memberNameOf(callee) : null;
-    const isBare = (member === 'sort' || member === 'toSorted') && Array.isArray(node['arguments']) && node['arguments'].length === 0;
+    const isBare =
+      (member === 'sort' || member === 'toSorted') &&
+      Array.isArray(node['arguments']) &&
+      node['arguments'].length === 0;
     return isBare ? `${member}() without a comparator` : null;
   },
   ['export const a = [2, 1].sort();', 'export const a = b?.toSorted();'],

@@ -8,7 +8,10 @@ const forbidden = /npm[j]s\.(org|com)|yarn[p]kg\.com|deb\.[d]ebian\.org|[p]ypi\.
 
 const FOLDERS = ['.ci', '.github', 'docs', 'fixtures', 'public', 'scenarios', 'scripts', 'src', 'test', 'web'];
 
-/** Lists the project's files without Git, which a ZIP download lacks. Each line of .gitignore is a name, or `*` and an ending. */
+/**
+ * Lists the project's files without Git, which a ZIP download lacks. Each line of .gitignore is a name, or `*` and an
+ * ending.
+ */
 export function repositoryFiles(): string[] {
   const ignored = ['.git', ...readFileSync('.gitignore', 'utf8').split(/\/?\r?\n/)];
   const isIgnored = (name: string): boolean =>
@@ -38,8 +41,8 @@ interface Lock {
 }
 
 /**
- * Returns packages for other platforms that are missing from the lock file. npm omits those that the registry lacked when the lock was made, and `npm
- * ci` then rejects the lock.
+ * Returns packages for other platforms that are missing from the lock file. npm omits those that the registry lacked
+ * when the lock was made, and `npm ci` then rejects the lock.
  */
 export function missingFromLock(text: string): Finding[] {
   const { packages } = JSON.parse(text) as Lock;

@@ -22,7 +22,9 @@ const INTERNAL_CALLS = new Set(['assert', 'makeKey', 'streamOf']);
 export function findBritishSpellings(text: string, patterns = BRITISH_IN_TEXT): string[] {
   if (!patterns.some((pattern) => pattern.test(text))) return [];
   const prose = text.replaceAll(/`[^`]*`|\S*\w[-/]\w\S*/g, '_');
-  return patterns.flatMap((pattern) => pattern.exec(prose)?.[0] ?? []).map((word) => `"${word}" needs American spelling`);
+  return patterns
+    .flatMap((pattern) => pattern.exec(prose)?.[0] ?? [])
+    .map((word) => `"${word}" needs American spelling`);
 }
 
 export const americanSpelling: Rule = {
@@ -58,7 +60,9 @@ const checkedNames = new Map<string, string[]>();
 function checkName(name: string): string[] {
   let messages = checkedNames.get(name);
   if (messages === undefined) {
-    messages = RELEASED.has(name) ? [] : findBritishSpellings(name.replaceAll(/(?<=[a-z\d])(?=[A-Z])|_/g, ' '), BRITISH);
+    messages = RELEASED.has(name)
+      ? []
+      : findBritishSpellings(name.replaceAll(/(?<=[a-z\d])(?=[A-Z])|_/g, ' '), BRITISH);
     checkedNames.set(name, messages);
   }
   return messages;
@@ -67,10 +71,13 @@ function checkName(name: string): string[] {
 function checkNode({ path }: Source, node: Node, parent: Node | null): string[] {
   const name = node.type === 'Identifier' ? nameOf(node) : null;
   if (name !== null) return checkName(name);
+
   const text = textOf(node);
   // A single lowercase word is a key or an ID rather than prose.
   if (!/\S\s+\S|^\s*[A-Z][a-z]/.test(text) || QUOTES_OTHERS.test(path)) return [];
-  return parent?.type === 'CallExpression' && INTERNAL_CALLS.has(nameOf(parent['callee']) ?? '') ? [] : findBritishSpellings(text);
+  return parent?.type === 'CallExpression' && INTERNAL_CALLS.has(nameOf(parent['callee']) ?? '')
+    ? []
+    : findBritishSpellings(text);
 }
 
 /** Returns the text of a literal, with … for each expression in a template, or '' for any other node. */

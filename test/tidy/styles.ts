@@ -1,4 +1,5 @@
-// A stylesheet that loads with one part of the page may style only that part. Otherwise opening the part would change the rest of the page.
+// A stylesheet that loads with one part of the page may style only that part. Otherwise opening the part would change
+// the rest of the page.
 
 import type { Finding } from './source.ts';
 
@@ -6,14 +7,17 @@ import type { Finding } from './source.ts';
 const NAME = /[.#][a-z][\w-]*|\[data-[\w-]+/gi;
 
 /**
- * Returns selectors that could match outside their own part, because they contain no name that is unique to their stylesheet. `always` lists the
- * stylesheets of the whole page.
+ * Returns selectors that could match outside their own part, because they contain no name that is unique to their
+ * stylesheet. `always` lists the stylesheets of the whole page.
  */
 export function strayStyles(stylesheets: Readonly<Record<string, string>>, always: readonly string[]): Finding[] {
   const selectors = Object.entries(stylesheets).map(([path, text]) => [path, selectorsOf(text)] as const);
   const stylesheetsByName = new Map<string, Set<string>>();
-  for (const [path, found] of selectors)
-    for (const name of found.flatMap(namesOf)) stylesheetsByName.set(name, (stylesheetsByName.get(name) ?? new Set()).add(path));
+  for (const [path, found] of selectors) {
+    for (const name of found.flatMap(namesOf)) {
+      stylesheetsByName.set(name, (stylesheetsByName.get(name) ?? new Set()).add(path));
+    }
+  }
   return selectors
     .filter(([path]) => !always.includes(path))
     .flatMap(([path, found]) =>

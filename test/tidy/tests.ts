@@ -1,7 +1,18 @@
 // Rules for tests: names are unique, and only test/support/suites.ts may skip tests.
 
-import { type Finding, finding, isNode, lineOf, memberNameOf, nameOf, type Node, nodesOf, type Rule, type Source } from './source.ts';
 import { tierOf } from '../support/tiers.ts';
+import {
+  type Finding,
+  finding,
+  isNode,
+  lineOf,
+  memberNameOf,
+  nameOf,
+  type Node,
+  nodesOf,
+  type Rule,
+  type Source,
+} from './source.ts';
 
 const grouping = new Set(['describe', 'suite']);
 const testing = new Set(['test', 'it']);
@@ -38,7 +49,9 @@ export const uniqueNames: Rule = {
 function listTestNames(source: Source): { name: string; start: number }[] {
   const calls = nodesOf(source.program).filter(({ node }) => node.type === 'CallExpression');
   const callsOf = (names: ReadonlySet<string>): Node[] =>
-    calls.map(({ node }) => node).filter((node) => names.has(rootOf(node['callee']) ?? '') && titleOf(source, node) !== '');
+    calls
+      .map(({ node }) => node)
+      .filter((node) => names.has(rootOf(node['callee']) ?? '') && titleOf(source, node) !== '');
   const groups = callsOf(grouping);
 
   return callsOf(testing).map((test) => {
@@ -54,11 +67,15 @@ function rootOf(callee: unknown): string | null {
   return callee.type === 'MemberExpression' ? rootOf(callee['object']) : nameOf(callee);
 }
 
-/** Returns the first argument if it is a string or template, as written in the source. Otherwise returns an empty string. */
+/**
+ * Returns the first argument if it is a string or template, as written in the source. Otherwise returns an empty
+ * string.
+ */
 function titleOf(source: Source, call: Node): string {
   const first: unknown = Array.isArray(call['arguments']) ? call['arguments'][0] : null;
   if (!isNode(first)) return '';
   if (typeof first['value'] === 'string') return first['value'];
+
   const isText = first.type === 'TemplateLiteral';
   return isText ? source.text.slice(first.start, first.end) : '';
 }
@@ -74,10 +91,17 @@ export const noneLeftOut: Rule = {
           const member = memberNameOf(node);
           const root = rootOf(node);
           const isMember =
-            member !== null && leavingOut.has(member) && root !== null && /^(test|it|describe|suite|bench|context|ctx)$/.test(root);
+            member !== null &&
+            leavingOut.has(member) &&
+            root !== null &&
+            /^(test|it|describe|suite|bench|context|ctx)$/.test(root);
+
           const isName = node.type === 'CallExpression' && leftOut.has(nameOf(node['callee']) ?? '');
-          if (isMember || isName)
-            found.push(finding(source, node.start, `${member ?? root}: every test runs, or its suite says what to install`));
+          if (isMember || isName) {
+            found.push(
+              finding(source, node.start, `${member ?? root}: every test runs, or its suite says what to install`),
+            );
+          }
         }
         return found;
       }),
@@ -92,7 +116,8 @@ export const noneLeftOut: Rule = {
   good: [{ 'test/a.test.ts': "test.for(rows)('x', f); kind.skip.has('x');" }],
 };
 
-const NEEDS_MORE = /\b(?:exec|execFile|spawn)Sync\((?!\s*process\.execPath)|\b(?:symlinkSync|findChromium|skipPacking)\(/g;
+const NEEDS_MORE =
+  /\b(?:exec|execFile|spawn)Sync\((?!\s*process\.execPath)|\b(?:symlinkSync|findChromium|skipPacking)\(/g;
 
 export const onlyNode: Rule = {
   name: 'the quick tier needs only Node',
@@ -100,7 +125,9 @@ export const onlyNode: Rule = {
     sources
       .filter(({ path }) => path.endsWith('.test.ts') && tierOf(path) === 'quick')
       .flatMap((source) =>
-        [...source.text.matchAll(NEEDS_MORE)].map(({ index }) => finding(source, index, 'move this test to another tier')),
+        [...source.text.matchAll(NEEDS_MORE)].map(({ index }) =>
+          finding(source, index, 'move this test to another tier'),
+        ),
       ),
   bad: [{ 'test/a.test.ts': "execFileSync('git');" }, { 'test/a.test.ts': 'symlinkSync(a, b);' }],
   good: [{ 'test/a.slow.test.ts': "execFileSync('git');" }, { 'test/a.test.ts': 'spawnSync(process.execPath);' }],

@@ -41,7 +41,10 @@ test.each([
   expect(play(name, { preset: '3.8.0' }).unmet).not.toEqual([]);
 });
 
-/** The tests that came with the fix of a cataloged bug, by issue. testOnlyUpgradeSessionOnce is about another part of its fix. */
+/**
+ * The tests that came with the fix of a cataloged bug, by issue. testOnlyUpgradeSessionOnce is about another part of
+ * its fix.
+ */
 const REGRESSION_TESTS = Object.entries({
   'DIFFSyncConsistencyTest.testInconsistentDueToUncommittedLog': 3911,
   'DIFFSyncTest.testLeaderShutdown_AckProposalBeforeAckNewLeader': 4685,
@@ -96,6 +99,12 @@ test("the manual gives the list's figures", () => {
 });
 
 test('fixed misses a repeated check of testGlobalSessionInRO, which is reported once', async () => {
-  const { out } = await zablab(['run', `${FOLDER}/ReadOnlyModeTest.testGlobalSessionInRO.yaml`, '--preset', 'fixed', '--quiet']);
+  const { out } = await zablab([
+    'run',
+    `${FOLDER}/ReadOnlyModeTest.testGlobalSessionInRO.yaml`,
+    '--preset',
+    'fixed',
+    '--quiet',
+  ]);
   expect(out.match(/^✗ .*/gm)).toEqual([expect.stringMatching(/, \d+ times\)$/)]);
 });

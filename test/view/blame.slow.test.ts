@@ -26,13 +26,18 @@ test.for([
   ['s3', 'stop: [s1, s2], wait: 10ms, clock: { server: s3, speed: 101% }', 's2 was stopped'],
 ] as const)('%s leaves the quorum in "%s" after %s', async ([server, lines, cause]) => {
   const { out, err } = await zablab(['run', '-', '--client', 'alice'], { stdin: scenario(server, lines) });
-  expect([...new Set(out.match(/left the quorum.*?(?= \(|$)/gm))], out + err).toEqual([`left the quorum after ${cause}`]);
+  expect([...new Set(out.match(/left the quorum.*?(?= \(|$)/gm))], out + err).toEqual([
+    `left the quorum after ${cause}`,
+  ]);
 });
 
 test.for(['kill', 'stop'])('servers are shown as down from `%s` until they start', (verb) => {
   const session = openSession({ text: scenario('s3', `${verb}: [s1, s2], wait: 3s, start: [s1, s2]`), file: 'a.yaml' });
   extendBranch(session, 6e6, Infinity);
   const { faultSnapshots, processes } = activeBranch(session).eventLog;
-  expect(listFaultSpans(faultSnapshots, 6e6).map(({ text, from, to }) => [text, to - from])).toEqual([['Down: s1, s2', 3e6]]);
+  expect(listFaultSpans(faultSnapshots, 6e6).map(({ text, from, to }) => [text, to - from])).toEqual([
+    ['Down: s1, s2', 3e6],
+  ]);
+
   expect(processes.servers.filter(({ role }) => role === 'down')).toHaveLength(2);
 });

@@ -1,15 +1,19 @@
-// The history of one client over all its connections: its calls with their replies, the events that it missed, and the client that replaced
-// it.
+// The history of one client over all its connections: its calls with their replies, the events that it missed, and the
+// client that replaced it.
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
-import { openRun, type Run } from '../../src/simulation/run-scenario.ts';
 import { parseScenarioOrRecording } from '../../src/simulation/recording-run.ts';
+import { openRun, type Run } from '../../src/simulation/run-scenario.ts';
 import { advanceSimulation, openSimulation } from '../../src/simulation/simulation.ts';
-import { makeClientActivityLog, recordClientActivity, type ClientActivityLog } from '../../src/view/client/activity-log.ts';
-import { clientHistory, type NarrationLine } from '../../src/view/client/history.ts';
+import {
+  makeClientActivityLog,
+  recordClientActivity,
+  type ClientActivityLog,
+} from '../../src/view/client/activity-log.ts';
 import { condenseHistory } from '../../src/view/client/condense-history.ts';
+import { clientHistory, type NarrationLine } from '../../src/view/client/history.ts';
 import { expectTexts, withoutFigures } from '../support/messages.ts';
 
 function bookOf(run: Run): ClientActivityLog {
@@ -38,8 +42,12 @@ script:
   - resume: alice
   - wait: 5s
 `;
+
   const book = bookOf(openRun(parseScenario(text, 'leader.yaml')));
-  await expectTexts('view/client-history.txt', { alice: narrationTexts(book, 'alice', 'call', 'missed', 'successor').map(withoutFigures) });
+  await expectTexts('view/client-history.txt', {
+    alice: narrationTexts(book, 'alice', 'call', 'missed', 'successor').map(withoutFigures),
+  });
+
   expect(clientHistory(book, '/leader')).toEqual(clientHistory(book, 'alice'));
   const [expiry] = clientHistory(book, 'alice')?.filter(({ kind }) => kind === 'expiry') ?? [];
   expect(expiry?.reasons).toContain('alice is paused');
@@ -47,13 +55,18 @@ script:
 });
 
 test("a real client's history spans its connections and shows the next in line taking over", () => {
-  const { scenario, options } = parseScenarioOrRecording(readFileSync('test/kept/lock-expired.ndjson', 'utf8'), 'session');
+  const { scenario, options } = parseScenarioOrRecording(
+    readFileSync('test/kept/lock-expired.ndjson', 'utf8'),
+    'session',
+  );
+
   const book = bookOf(openRun(scenario, options));
   const history = clientHistory(book, '0x1a29812e1fc0000') ?? [];
   expect(history.filter(({ text }) => text.startsWith('connects to')).length).toBeGreaterThan(1);
   expect(narrationTexts(book, '0x1a29812e1fc0000', 'successor')).toEqual([
     expect.stringMatching(/^127\.0\.0\.1:\d+ .* \/lock\/a347\w+0000000001$/),
   ]);
+
   expect(clientHistory(book, '127.0.0.1:51806')).toEqual(history);
 });
 
@@ -63,7 +76,11 @@ test('a polling application has a short history that includes each new error', (
     call(i, i === 40 ? 'get /a → CONNECTIONLOSS (3 ms)' : 'get /a → "1" (version 0) (20 µs)'),
   );
   const lost: NarrationLine = { event: 60, at: 60, kind: 'news', text: 'loses its connection', reasons: [] };
-  expect(condenseHistory([...polls, lost, call(61, 'get /a → "1" (version 0) (20 µs)')]).map(({ at, text }) => `${at} ${text}`)).toEqual([
+  expect(
+    condenseHistory([...polls, lost, call(61, 'get /a → "1" (version 0) (20 µs)')]).map(
+      ({ at, text }) => `${at} ${text}`,
+    ),
+  ).toEqual([
     '0 get /a → "1" (version 0) (20 µs)',
     '1 get /a → "1" (version 0) (20 µs)',
     '2 get /a → "1" (version 0) (20 µs)',
@@ -76,7 +93,9 @@ test('a polling application has a short history that includes each new error', (
 
 function condensedHistory(settings: string, script: string): string[] {
   const book = bookOf(
-    openRun(parseScenario(`name: reasons\n${settings}\nscript: [until: all serving, wait: 3s, ${script}]`, 'reasons.yaml')),
+    openRun(
+      parseScenario(`name: reasons\n${settings}\nscript: [until: all serving, wait: 3s, ${script}]`, 'reasons.yaml'),
+    ),
   );
   return condenseHistory(clientHistory(book, 'alice') ?? []).map(({ text }) => text);
 }
@@ -117,8 +136,12 @@ test.each([
 });
 
 test("a write's outcome is unknown only if it was sent", () => {
-  const script = 'alice: create /a, kill: s1, until: alice is connecting, alice: create /b, start: s1, until: alice is connected';
-  const history = condensedHistory('ensemble: { servers: 1 }\nclients: [alice]', `${script}, pause: s1, alice: create /c`);
+  const script =
+    'alice: create /a, kill: s1, until: alice is connecting, alice: create /b, start: s1, until: alice is connected';
+  const history = condensedHistory(
+    'ensemble: { servers: 1 }\nclients: [alice]',
+    `${script}, pause: s1, alice: create /c`,
+  );
   expect(history.flatMap((text) => /^create (\S+) → CONNECTIONLOSS \((.*?)\)/.exec(text)?.slice(1) ?? [])).toEqual([
     '/b',
     'never sent',

@@ -1,12 +1,13 @@
-// One disconnection has three accounts: the plain narration, Story, and the client's history. None may blame what didn't happen.
+// One disconnection has three accounts: the plain narration, Story, and the client's history. None may blame what
+// didn't happen.
 
 import { expect, test } from 'vitest';
+import { makeNameLookup } from '../../src/ensemble/names.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { openRun } from '../../src/simulation/run-scenario.ts';
 import { advanceSimulation, openSimulation } from '../../src/simulation/simulation.ts';
-import { causalStep } from '../../src/view/causes/evidence.ts';
-import { makeNameLookup } from '../../src/ensemble/names.ts';
 import { connectionHistoryUpTo } from '../../src/view/causes/connection-history.ts';
+import { causalStep } from '../../src/view/causes/evidence.ts';
 import { makeClientActivityLog, recordClientActivity } from '../../src/view/client/activity-log.ts';
 import { logEvent, makeEventLog } from '../../src/view/record/event-log.ts';
 
@@ -17,12 +18,14 @@ ensemble: { servers: ${servers} }
 clients: [{ name: alice, servers: s1, timeout: 10s }]
 script: [until: all serving, until: alice is connected, ${faults}, wait: 8s]
 `;
+
   const run = openRun(parseScenario(text, 'disconnection.yaml'), { traced: true });
   const [activity, eventLog] = [makeClientActivityLog(), makeEventLog()];
   const simulation = openSimulation(run, (ensemble) => {
     recordClientActivity(activity, ensemble);
     logEvent(eventLog, ensemble, run.monitor);
   });
+
   advanceSimulation(simulation);
 
   const loss = activity.said.find(({ kind }) => kind === 'loss')!;
@@ -48,19 +51,28 @@ test.for([
   ['cut: alice <> s1', SILENCE, 'a partition separates it from s1'],
   ['expire: alice', CLOSE, 'its session expired'],
   ['kill: s1', CLOSE, 's1 was killed'],
-] as const)("after %s, the narration says what the client saw, and Story agrees with the client's history", ([faults, seen, cause]) => {
-  expect(play(faults).accounts).toEqual([seen, cause, cause]);
-});
+] as const)(
+  "after %s, the narration says what the client saw, and Story agrees with the client's history",
+  ([faults, seen, cause]) => {
+    expect(play(faults).accounts).toEqual([seen, cause, cause]);
+  },
+);
 
 test('a follower that has lost its leader drops its clients, also among five servers', () => {
   const { accounts } = play('kill: leader', 5);
-  expect(accounts).toEqual([CLOSE, 's1 drops its clients while it has no leader', 's1 left the quorum after s5 was killed']);
+  expect(accounts).toEqual([
+    CLOSE,
+    's1 drops its clients while it has no leader',
+    's1 left the quorum after s5 was killed',
+  ]);
 });
 
 test("a branch remembers the evidence from before its start, and none of its parent's future", () => {
   const { connections } = play('pause: alice, wait: 8s, resume: alice').eventLog;
   const [alice] = connections.clients.keys();
-  const pause = connections.changes.find((change) => change.kind === 'client' && change.connection.pause !== null)!.event;
+  const pause = connections.changes.find(
+    (change) => change.kind === 'client' && change.connection.pause !== null,
+  )!.event;
 
   expect(connectionHistoryUpTo(connections, pause).clients.get(alice!)!.pause).toBe(pause);
   expect(connectionHistoryUpTo(connections, pause - 1).clients.get(alice!)!.pause).toBeNull();

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { ROW_TEXT_MAX } from '../../src/view/timeline/event-row.ts';
+import { frameAt } from '../../web/worker/frame.ts';
 import { performClick } from '../../web/worker/perform-action.ts';
 import { moveTo } from '../../web/worker/seek.ts';
-import { frameAt } from '../../web/worker/frame.ts';
 import { NOTHING, sessionAt, stepUntil } from '../web/moment.ts';
 
 test('a large multi is cut short in the event lists and in its message', () => {

@@ -7,9 +7,9 @@ import { applyMutations } from '../../src/mutations/mutation.ts';
 import { decisionDifferences } from '../../src/mutations/observe-decisions.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { openRun } from '../../src/simulation/run-scenario.ts';
-import { describeDivergence } from '../../src/view/compare/headline.ts';
-import type { DecisionTextContext } from '../../src/text/decisions/types.ts';
 import { decisionQuestion } from '../../src/text/decisions/questions.ts';
+import type { DecisionTextContext } from '../../src/text/decisions/types.ts';
+import { describeDivergence } from '../../src/view/compare/headline.ts';
 
 const NAMES = {
   server: String,
@@ -27,18 +27,23 @@ const MOMENT: DecisionTextContext = { who: 's1', peer: 's2', write: '1.4', names
 /** Whether the decision is a function. Its result depends on arguments that only a run provides. */
 const isRule = ({ left }: { readonly left: unknown }): boolean => typeof left === 'function';
 
-test.for(MUTATIONS.map((mutation) => [mutation.id, mutation] as const))('a question distinguishes %s from its fix', ([, mutation]) => {
-  const differing = decisionDifferences(applyMutations(BUG_FREE_DECISIONS, [mutation]), BUG_FREE_DECISIONS);
-  const questions = differing
-    .filter((each) => !isRule(each))
-    .map(({ layer, name, left, right }) => decisionQuestion({ layer, name, args: [], mine: left, theirs: right }, MOMENT));
-  expect(differing.length).toBeGreaterThan(0);
-  for (const requested of questions) {
-    expect(requested).not.toBeNull();
-    expect(requested!.question).toMatch(/^[A-Zs].{10,110}\?$/);
-    expect(requested!.mine).not.toBe(requested!.theirs);
-  }
-});
+test.for(MUTATIONS.map((mutation) => [mutation.id, mutation] as const))(
+  'a question distinguishes %s from its fix',
+  ([, mutation]) => {
+    const differing = decisionDifferences(applyMutations(BUG_FREE_DECISIONS, [mutation]), BUG_FREE_DECISIONS);
+    const questions = differing
+      .filter((each) => !isRule(each))
+      .map(({ layer, name, left, right }) =>
+        decisionQuestion({ layer, name, args: [], mine: left, theirs: right }, MOMENT),
+      );
+    expect(differing.length).toBeGreaterThan(0);
+    for (const requested of questions) {
+      expect(requested).not.toBeNull();
+      expect(requested!.question).toMatch(/^[A-Zs].{10,110}\?$/);
+      expect(requested!.mine).not.toBe(requested!.theirs);
+    }
+  },
+);
 
 test("the headline of two diverging runs is the decision's question, not the next event", () => {
   const { ensemble } = openRun(parseScenario('name: x\n', 'x.yaml'));

@@ -1,4 +1,7 @@
-/** A scenario with `thousands` thousand znodes, in folders of up to 10,000. Once /ready exists, s1 is stale, and a client keeps writing. */
+/**
+ * A scenario with `thousands` thousand znodes, in folders of up to 10,000. Once /ready exists, s1 is stale, and a
+ * client keeps writing.
+ */
 export function largeTree(thousands: number): string {
   const folders = Array.from({ length: Math.ceil(thousands / 10) }, (_, folder) => {
     const creates = Array.from({ length: 500 }, (__, i) => `create /d${folder}/n$it-${i} x`).join('; ');

@@ -10,9 +10,9 @@ import type { LogsRequest, LogViewModel } from '../../src/view/logs/view-model.t
 import { lagText } from '../../web/text/logs.ts';
 import { frameAt } from '../../web/worker/frame.ts';
 import { activeBranch, type Session } from '../../web/worker/session.ts';
+import { sampleOf } from '../support/sample.ts';
 import { liveMoments, openLive, playTo } from '../web/live-run.ts';
 import { NOTHING } from '../web/moment.ts';
-import { sampleOf } from '../support/sample.ts';
 import { PARTITIONED, sessionOf } from './partitioned.ts';
 
 const LAPTOP: LogsRequest = { width: 296, limit: 60, cuts: [], pinned: [] };
@@ -36,11 +36,17 @@ function* findErrors(session: Session): Generator<string> {
   for (const zxid of new Set(held.flatMap((each) => [...each]))) {
     const i = columns.findIndex(({ from, to }) => from <= zxid && zxid <= to);
     if ((columns[i]!.fate === 'committed') !== committed.has(zxid)) yield `${zxidText(zxid)} isn't ${columns[i]!.fate}`;
-    if (rows.some(({ cells }, row) => isStored(cells[i]!) !== held[row]!.has(zxid))) yield `${zxidText(zxid)} has a wrong cell`;
+    if (rows.some(({ cells }, row) => isStored(cells[i]!) !== held[row]!.has(zxid))) {
+      yield `${zxidText(zxid)} has a wrong cell`;
+    }
   }
+
   for (const [row, { name, behind }] of rows.entries()) {
-    if (behind !== [...committed].filter((zxid) => !held[row]!.has(zxid)).length) yield `${name} isn't ${behind} behind`;
+    if (behind !== [...committed].filter((zxid) => !held[row]!.has(zxid)).length) {
+      yield `${name} isn't ${behind} behind`;
+    }
   }
+
   if (columns.at(-1)?.from !== columns.at(-1)?.to) yield 'the newest record is folded';
   if (columns.reduce((sum, { width }) => sum + width, 0) > LAPTOP.width) yield `too wide: ${labelsOf({ columns })}`;
 }
@@ -61,7 +67,10 @@ test('a fork keeps its place, and folds away once it has been repaired', () => {
   expect(labelsOf(logsOf(session, { cuts: healed.columns[0]!.cuts }))).toMatchInlineSnapshot(
     `"1–14 15–21 1–18 19–89 90 91 92 93 94 95 96 97 98 99 100"`,
   );
-  expect(labelsOf(logsOf(session, { selected: makeZxid(1, 5) }))).toMatchInlineSnapshot(`"1–4 5 … 92 93 94 95 96 97 98 99 100"`);
+
+  expect(labelsOf(logsOf(session, { selected: makeZxid(1, 5) }))).toMatchInlineSnapshot(
+    `"1–4 5 … 92 93 94 95 96 97 98 99 100"`,
+  );
 });
 
 test('a server that is down falls behind, and its last records stay in view', () => {

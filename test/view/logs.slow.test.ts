@@ -4,10 +4,10 @@ import { rangeSplitPoints, splitRanges } from '../../src/view/logs/collapse.ts';
 import type { LogViewModel, LogsRequest } from '../../src/view/logs/view-model.ts';
 import { buildLogGridRows } from '../../web/panes/logs/rows.ts';
 import { cellText, zxidRangeText, describeLogStatus } from '../../web/text/logs.ts';
+import { frameAt } from '../../web/worker/frame.ts';
 import { performClick } from '../../web/worker/perform-action.ts';
 import { moveTo } from '../../web/worker/seek.ts';
 import type { Session } from '../../web/worker/session.ts';
-import { frameAt } from '../../web/worker/frame.ts';
 import { expectTexts } from '../support/messages.ts';
 import { NOTHING, sessionAt, stepUntil } from '../web/moment.ts';
 import { PARTITIONED, sessionOf, TWO_LEADERS } from './partitioned.ts';
@@ -16,7 +16,11 @@ function logsOf(session: Session, request: Partial<LogsRequest> = {}): LogViewMo
   return frameAt(session, { ...NOTHING, logs: { width: 3400, limit: 60, cuts: [], pinned: [], ...request } }).logs!;
 }
 
-function zxidsWhere({ columns, rows }: LogViewModel, row: number, isIt: (cell: LogViewModel['rows'][0]['cells'][0]) => boolean): string[] {
+function zxidsWhere(
+  { columns, rows }: LogViewModel,
+  row: number,
+  isIt: (cell: LogViewModel['rows'][0]['cells'][0]) => boolean,
+): string[] {
   return columns.filter((_, i) => isIt(rows[row]!.cells[i]!)).map(zxidRangeText);
 }
 
@@ -34,18 +38,39 @@ test('a record is logged, fsynced, committed, and applied', async () => {
 test("the minority's uncommitted records are marked as diverged, and as obsolete once a snapshot replaces them", async () => {
   const session = sessionOf(PARTITIONED, TWO_LEADERS);
   const logs = logsOf(session, { width: 220 });
-  expect(logs.columns.map(zxidRangeText)).toEqual(['1.1–1.3', '1.4', '1.5', '1.6', '1.7', '1.8', '1.9', '2.1', '2.2', '2.3']);
+  expect(logs.columns.map(zxidRangeText)).toEqual([
+    '1.1–1.3',
+    '1.4',
+    '1.5',
+    '1.6',
+    '1.7',
+    '1.8',
+    '1.9',
+    '2.1',
+    '2.2',
+    '2.3',
+  ]);
+
   expect(logs.epochs).toEqual([
     { epoch: 1, lastEpoch: 1, start: 0, leader: 's5', columns: 7 },
     { epoch: 2, lastEpoch: 2, start: 7, leader: 's3', columns: 3 },
   ]);
+
   const diverged = (viewModel: LogViewModel): string[] =>
     viewModel.rows.map((_, i) => zxidsWhere(viewModel, i, (cell) => cell.isDiverged).join());
   expect(diverged(logs)).toEqual(['', '', '', '1.8,1.9', '1.8,1.9']);
-  expect(logs.rows.map(({ remark }) => remark?.kind)).toEqual(['unsynced', 'ack-in-flight', 'acks', 'diverged', 'diverged']);
+  expect(logs.rows.map(({ remark }) => remark?.kind)).toEqual([
+    'unsynced',
+    'ack-in-flight',
+    'acks',
+    'diverged',
+    'diverged',
+  ]);
+
   await expectTexts('view/log-remarks.txt', {
     'two leaders': logs.rows.map(({ remark }) => describeLogStatus(remark!, 3).join(' ').trim()),
   });
+
   moveTo(session, { end: true });
   const healed = logsOf(session);
   expect(diverged(healed).join('')).toBe('');
@@ -55,12 +80,19 @@ test("the minority's uncommitted records are marked as diverged, and as obsolete
 test('truncated records stay visible on both servers that had them (SYNC-03)', () => {
   const session = sessionAt('sync/sync-03-one-too-many', 0);
   moveTo(session, { end: true });
-  expect(logsOf(session).rows.flatMap(({ cells }) => cells.filter(({ storage }) => storage === 'truncated'))).toHaveLength(2);
+  expect(
+    logsOf(session).rows.flatMap(({ cells }) => cells.filter(({ storage }) => storage === 'truncated')),
+  ).toHaveLength(2);
 });
 
 test('a committed write that the new leader lacks is a divergence on the disk that still has it', () => {
   const session = sessionAt('bugs/zookeeper-4643', 872);
-  expect(logsOf(session).rows[1]!.remark).toMatchObject({ kind: 'diverged', how: 'lost', from: makeZxid(1, 3), newest: 's1' });
+  expect(logsOf(session).rows[1]!.remark).toMatchObject({
+    kind: 'diverged',
+    how: 'lost',
+    from: makeZxid(1, 3),
+    newest: 's1',
+  });
 });
 
 test.for(['failures/leader-crash', 'sync/sync-07-log-too-long'])('%s never shows a divergence', (scenario) => {
@@ -71,6 +103,7 @@ test.for(['failures/leader-crash', 'sync/sync-07-log-too-long'])('%s never shows
     moveTo(session, { event });
     return logsOf(session).rows.some(({ remark }) => remark?.kind === 'diverged');
   });
+
   expect(wrong).toEqual([]);
 });
 
@@ -111,7 +144,11 @@ test.for([
 });
 
 test('above six servers, identical rows merge unless their server is selected', () => {
-  const session = sessionOf('name: Nine\nensemble: { servers: 9 }\nclients: [alice]\nscript:\n  - alice: create /a\n  - kill: s2\n', 0);
+  const session = sessionOf(
+    'name: Nine\nensemble: { servers: 9 }\nclients: [alice]\nscript:\n  - alice: create /a\n  - kill: s2\n',
+    0,
+  );
+
   moveTo(session, { time: 2_000_000 });
   const sizes = (selected: number): number[] =>
     buildLogGridRows(logsOf(session), [], [], (node) => node === selected).map(({ names }) => names.length);

@@ -21,7 +21,12 @@ function listExpiries(head: string, lines: readonly string[]) {
     recordCauseEvidence(evidence, ensemble);
     const { id: event, at, node } = ensemble.world.record;
     for (const { session } of notesOf(ensemble.world.record).filter((note) => note.type === 'session-expired')) {
-      const { facts, steps } = explainExpiry(ensemble, { event, at, node, session }, evidence, makeNameLookup(ensemble));
+      const { facts, steps } = explainExpiry(
+        ensemble,
+        { event, at, node, session },
+        evidence,
+        makeNameLookup(ensemble),
+      );
       const text = [...facts, ...steps.map((step) => step.text)].join('\n');
       expiries.push({ at, timeout: findSessionTimeout(ensemble, evidence, session, event, node), text });
     }
@@ -45,7 +50,10 @@ test('a session expires within a tick of the end of the timeout in force', () =>
 
   for (let seed = 0; seed < repeats(200, 30); seed++) {
     const draw = (i: number, below: number): number => drawBelow(makeKey(String(seed)), 0, i, below);
-    const lines = [0, 2, 4].flatMap((i) => [LINES[draw(i, LINES.length)]!, `wait: ${[900, 3000, 7000][draw(i + 1, 3)]}ms`]);
+    const lines = [0, 2, 4].flatMap((i) => [
+      LINES[draw(i, LINES.length)]!,
+      `wait: ${[900, 3000, 7000][draw(i + 1, 3)]}ms`,
+    ]);
 
     for (const { at, timeout } of listExpiries(`clients: [a]\nseed: ${seed}`, [...lines, 'kill: a', 'wait: 30s'])) {
       const start = timeout.contact ?? timeout.takeover;
@@ -53,7 +61,11 @@ test('a session expires within a tick of the end of the timeout in force', () =>
       if (start === null) continue;
 
       const lateUs = at - start.at - timeout.timeoutMs! * 1000;
-      expect(lateUs >= 0 && lateUs <= TICK_US + 1000, `seed ${seed}: ${lines.join()} ${JSON.stringify(timeout)} ${at}`).toBe(true);
+      expect(
+        lateUs >= 0 && lateUs <= TICK_US + 1000,
+        `seed ${seed}: ${lines.join()} ${JSON.stringify(timeout)} ${at}`,
+      ).toBe(true);
+
       starts.add(`${timeout.contact === null ? 'takeover' : 'contact'} ${timeout.timeoutMs}`);
     }
   }
@@ -61,7 +73,12 @@ test('a session expires within a tick of the end of the timeout in force', () =>
 });
 
 test('a leader that wins again has restarted the timeout', () => {
-  const [expiry] = listExpiries('clients: [{ name: a, servers: s1 }]', ['kill: a', 'wait: 8s', 'restart: leader', 'wait: 15s']);
+  const [expiry] = listExpiries('clients: [{ name: a, servers: s1 }]', [
+    'kill: a',
+    'wait: 8s',
+    'restart: leader',
+    'wait: 15s',
+  ]);
 
   expect(expiry?.text).toMatch(/Its timeout started again at 10\.\d+ s, 12 s earlier, when s3 began epoch 2/);
 });
@@ -76,7 +93,9 @@ test('a session that moves gets the timeout of its new connection', () => {
   ];
   const head = 'clients: [{ name: a, servers: s1, timeout: 30s }]';
 
-  expect(listExpiries(head, lines)[0]?.text).toMatch(/s3 last heard from it .* timeout is 8 s[^]*a has reconnected to s1/);
+  expect(listExpiries(head, lines)[0]?.text).toMatch(
+    /s3 last heard from it .* timeout is 8 s[^]*a has reconnected to s1/,
+  );
   expect(explainScript(head, ['a: create -e /e', ...lines, 'check: /e exists on s3']).cause).toContain('timeout 8 s');
 });
 
@@ -92,7 +111,12 @@ test('the narration and Why? say that the client gave up, and Why? lists each re
 
 test('a session that outlasts a pause gives the timeout that it was granted', () => {
   const head = 'ensemble: { minSessionTimeout: 20s }\nclients: [{ name: a, timeout: 4s }]';
-  const { cause } = explainScript(head, ['a: ls /', '{ pause: a, for: 7s }', 'wait: 8s', 'check: session of a expired']);
+  const { cause } = explainScript(head, [
+    'a: ls /',
+    '{ pause: a, for: 7s }',
+    'wait: 8s',
+    'check: session of a expired',
+  ]);
 
   expect(cause).toContain('timeout 20 s, which the servers granted instead of 4 s');
 });

@@ -3,10 +3,10 @@ import { makeZxid } from '../../src/base/zxid.ts';
 import { makeEventLog } from '../../src/view/record/event-log.ts';
 import { timelineViewModel, type TimelineViewModel, type TimelineRequest } from '../../src/view/timeline/view-model.ts';
 import { findPointerTarget, latencyY, layOutLanes } from '../../web/panes/timeline/lane-layout.ts';
+import { frameAt } from '../../web/worker/frame.ts';
 import { performClick } from '../../web/worker/perform-action.ts';
 import { moveTo } from '../../web/worker/seek.ts';
 import { eventCount, type Session } from '../../web/worker/session.ts';
-import { frameAt } from '../../web/worker/frame.ts';
 import { NOTHING, sessionAt } from '../web/moment.ts';
 import { PARTITIONED, sessionOf, TWO_LEADERS } from './partitioned.ts';
 
@@ -30,7 +30,14 @@ test('lanes show roles, epochs, and faults', () => {
 });
 
 test("drops, retransmissions, and resets appear on the affected server's lane", () => {
-  const script = ['until: all serving', 'link: { from: s3, to: s2, loss: 50% }', 'wait: 8s', 'break: s3 - s1', 'wait: 1s'];
+  const script = [
+    'until: all serving',
+    'link: { from: s3, to: s2, loss: 50% }',
+    'wait: 8s',
+    'break: s3 - s1',
+    'wait: 1s',
+  ];
+
   const { lanes } = timelineOf(sessionOf(`name: Lossy\nscript:\n${script.map((line) => `  - ${line}\n`).join('')}`, 0));
   const kinds = lanes.map(({ marks }) => marks.map(({ kind }) => kind));
   expect(kinds[1]).toEqual(expect.arrayContaining(['drop', 'retransmit']));
@@ -93,7 +100,9 @@ test('the selected write keeps its mark beside slower ones', () => {
 
 test('a million events produce no more marks than there are cells', () => {
   const eventLog = makeEventLog();
-  for (let event = 10; event < 1_000_000; event += 10) eventLog.lanes.marks.push({ event, at: event, node: 0, kind: 'drop' });
+  for (let event = 10; event < 1_000_000; event += 10) {
+    eventLog.lanes.marks.push({ event, at: event, node: 0, kind: 'drop' });
+  }
   const source = {
     ensemble: partitioned.cursor.ensemble,
     eventLog,
@@ -110,6 +119,7 @@ test('with ten servers or more, similar lanes merge', () => {
     'name: Ten\nensemble: { servers: 10 }\nscript:\n  - until: all serving\n  - wait: 1s\n  - kill: s2\n  - wait: 1s\n',
     0,
   );
+
   const { lanes } = layOutLanes(timelineOf(session), { width: 1400, height: 130 }, []);
   expect(lanes.length).toBeLessThan(6);
   expect(lanes.flatMap(({ names }) => names)).toHaveLength(10);
@@ -119,7 +129,11 @@ test('with ten servers or more, similar lanes merge', () => {
 test('fifteen servers with different histories fit a low timeline, and their names never overlap', () => {
   const viewModel = timelineOf(partitioned);
   const truncated = { ...viewModel.lanes[0]!, marks: [{ kind: 'truncate' as const, node: 0, event: 1, at: 1 }] };
-  const fifteen = { ...viewModel, lanes: Array.from({ length: 15 }, (_, node) => ({ ...truncated, node, name: `s${node + 1}` })) };
+  const fifteen = {
+    ...viewModel,
+    lanes: Array.from({ length: 15 }, (_, node) => ({ ...truncated, node, name: `s${node + 1}` })),
+  };
+
   const { lanes, height } = layOutLanes(fifteen, { width: 390, height: 90 }, [7]);
   expect(lanes).toHaveLength(15);
   expect(height).toBeLessThanOrEqual(90);

@@ -15,8 +15,8 @@ import { openSession, performClick } from '../../web/worker/perform-action.ts';
 import { moveTo } from '../../web/worker/seek.ts';
 import { activeBranch, type Session } from '../../web/worker/session.ts';
 import { describeZnode, findWriteEvent, searchZnodes, writeEditCommand } from '../../web/worker/znode.ts';
-import { scenarioText, sessionAt, treeOf } from '../web/moment.ts';
 import { repeats } from '../support/sample.ts';
+import { scenarioText, sessionAt, treeOf } from '../web/moment.ts';
 import { largeTree } from './large-tree.ts';
 import { sessionOf } from './partitioned.ts';
 
@@ -34,20 +34,25 @@ function send(session: Session, line: object): void {
   moveTo(session, { time: session.time + 100_000 });
 }
 
-const onLeader = ({ cursor: { ensemble } }: Session, path: string) => nodeAt(ensemble.world.parts, ensemble.servers[2]!.refs, path)!;
-const keysOf = (session: Session, request: Partial<TreeRequest> = {}): string[] => treeOf(session, -1, request).rows.map(({ key }) => key);
+const onLeader = ({ cursor: { ensemble } }: Session, path: string) =>
+  nodeAt(ensemble.world.parts, ensemble.servers[2]!.refs, path)!;
+const keysOf = (session: Session, request: Partial<TreeRequest> = {}): string[] =>
+  treeOf(session, -1, request).rows.map(({ key }) => key);
 const kafka = openAt(KAFKA, 5);
 
-test.for([false, true])('the rows fill the room, with the differences first and names on every fold (wide: %s)', (isWide) => {
-  for (let room = 8; room < 50; room++) {
-    const { rows } = treeOf(kafka, -1, { room, isWide });
-    const lines = rows.reduce((sum, row) => sum + (isWide && row.isOpen ? 0 : row.lines), 0);
-    expect(lines).toBeLessThanOrEqual(room);
-    expect(lines).toBeGreaterThan(0.8 * room);
-    expect(rows.filter(({ isDiffering }) => isDiffering).map(({ key }) => key)).toEqual(['/brokers/ids/3', STATE]);
-    expect(rows.filter(({ folded, hiddenNames }) => folded > 0 && hiddenNames.length === 0)).toEqual([]);
-  }
-});
+test.for([false, true])(
+  'the rows fill the room, with the differences first and names on every fold (wide: %s)',
+  (isWide) => {
+    for (let room = 8; room < 50; room++) {
+      const { rows } = treeOf(kafka, -1, { room, isWide });
+      const lines = rows.reduce((sum, row) => sum + (isWide && row.isOpen ? 0 : row.lines), 0);
+      expect(lines).toBeLessThanOrEqual(room);
+      expect(lines).toBeGreaterThan(0.8 * room);
+      expect(rows.filter(({ isDiffering }) => isDiffering).map(({ key }) => key)).toEqual(['/brokers/ids/3', STATE]);
+      expect(rows.filter(({ folded, hiddenNames }) => folded > 0 && hiddenNames.length === 0)).toEqual([]);
+    }
+  },
+);
 
 test('any selection gets a row, and neither selecting nor opening a row removes another', () => {
   for (const selected of searchZnodes(kafka, { node: -1, text: 's', selected: null }).paths) {
@@ -60,11 +65,17 @@ test('any selection gets a row, and neither selecting nor opening a row removes 
     expect(keysOf(kafka, { selected: path })).toEqual(before);
     expect(keysOf(kafka, { opened: [{ path, count: 25 }] })).toEqual(expect.arrayContaining(paths));
   }
-  expect(keysOf(kafka, { room: 3, opened: [{ path: '/brokers/topics', count: 25 }] })).toContain('/brokers/topics/tickets');
+
+  expect(keysOf(kafka, { room: 3, opened: [{ path: '/brokers/topics', count: 25 }] })).toContain(
+    '/brokers/topics/tickets',
+  );
 });
 
 test('a row that skips its ancestors says which one has other children', () => {
-  expect(treeOf(kafka, -1, { room: 6 }).rows.flatMap(({ skipped }) => skipped ?? [])).toEqual(['/brokers/ids', '/brokers/topics']);
+  expect(treeOf(kafka, -1, { room: 6 }).rows.flatMap(({ skipped }) => skipped ?? [])).toEqual([
+    '/brokers/ids',
+    '/brokers/topics',
+  ]);
 });
 
 test('a write on its way counts as a difference, but moves no row', () => {
@@ -73,34 +84,46 @@ test('a write on its way counts as a difference, but moves no row', () => {
     treeOf(session, -1)
       .rows.map(({ key, lines }) => key + lines)
       .join();
+
   const shapes = new Set([shape()]);
   const counts = new Set<number>();
-  performClick(session, JSON.stringify({ kafka1: `multi { set ${STATE} x; set /controller y; create ${STATE}/z }` }), session.time);
+  performClick(
+    session,
+    JSON.stringify({ kafka1: `multi { set ${STATE} x; set /controller y; create ${STATE}/z }` }),
+    session.time,
+  );
+
   for (let i = 0; i < 100; i++) {
     moveTo(session, { step: 1, node: -1 });
     shapes.add(shape());
     counts.add(treeOf(session, -1).differences.count);
   }
+
   expect(counts).toContain(3);
   expect(shapes.size).toBe(1);
 });
 
-test.for(['bugs/zookeeper-4643', 'failures/leader-in-minority', 'basics/quotas', 'basics/access-control', 'basics/multi'])(
-  'the differences in %s are those that a comparison of every znode finds',
-  (id) => {
-    const session = sessionAt(id, 0);
-    const wrong: number[] = [];
-    for (let event = 0; event < 2500; event += repeats(3, 17)) {
-      moveTo(session, { event });
-      const { eventLog } = activeBranch(session);
-      const { ensemble, copies } = overlayTrees(session.cursor.ensemble, eventLog, -1);
-      const paths = new Set(copies.flatMap(([{ refs }]) => dumpTree(ensemble.world.parts, refs).map(({ path }) => path)));
-      const expected = [...paths].filter((path) => znodeVariants(ensemble, copies, path).length > 1);
-      if (expected.sort().join() !== [...findDifferences(ensemble, eventLog.commits, copies).all].sort().join()) wrong.push(event);
+test.for([
+  'bugs/zookeeper-4643',
+  'failures/leader-in-minority',
+  'basics/quotas',
+  'basics/access-control',
+  'basics/multi',
+])('the differences in %s are those that a comparison of every znode finds', (id) => {
+  const session = sessionAt(id, 0);
+  const wrong: number[] = [];
+  for (let event = 0; event < 2500; event += repeats(3, 17)) {
+    moveTo(session, { event });
+    const { eventLog } = activeBranch(session);
+    const { ensemble, copies } = overlayTrees(session.cursor.ensemble, eventLog, -1);
+    const paths = new Set(copies.flatMap(([{ refs }]) => dumpTree(ensemble.world.parts, refs).map(({ path }) => path)));
+    const expected = [...paths].filter((path) => znodeVariants(ensemble, copies, path).length > 1);
+    if (expected.sort().join() !== [...findDifferences(ensemble, eventLog.commits, copies).all].sort().join()) {
+      wrong.push(event);
     }
-    expect(wrong).toEqual([]);
-  },
-);
+  }
+  expect(wrong).toEqual([]);
+});
 
 test('Find matches part of a path on any server, leaves out descendants, and wraps around', () => {
   const find = (text: string, selected: string | null = null) => searchZnodes(kafka, { node: -1, text, selected });
@@ -108,7 +131,10 @@ test('Find matches part of a path on any server, leaves out descendants, and wra
   expect(find('PAY')).toMatchObject({ paths, position: 0, next: paths[0] });
   expect(find('topics/pay', paths[1])).toMatchObject({ position: 2, next: paths[0] });
   expect(find('ids/').paths).toEqual(['/brokers/ids/1', '/brokers/ids/2', '/brokers/ids/3']);
-  for (const text of ['paym 2 state', 'state  2 paym']) expect(find(text).paths).toEqual([`${paths[0]}/partitions/2/state`]);
+  for (const text of ['paym 2 state', 'state  2 paym']) {
+    expect(find(text).paths).toEqual([`${paths[0]}/partitions/2/state`]);
+  }
+
   expect(find('.*').count).toBe(0);
   expect(keysOf(kafka, { room: 6, matches: paths })).toEqual(expect.arrayContaining(paths));
   expect(treeOf(kafka, -1, { selected: '/brokers/ids/3' }).differences).toMatchObject({ position: 1, next: STATE });
@@ -123,13 +149,17 @@ test("the details begin with the leader's version, show the stale fields, and le
   expect(rows.map(detailRowText)).toEqual(['persistent', 'world:anyone:cdrwa', 'kafka1 on s3']);
   expect(stats.map(({ names }) => names)).toEqual([['s2', 's3'], ['s1']]);
 
-  expect(describeZnode(session, '/brokers/ids/3', false).facts.versions).toMatchObject([{ state: null }, { state: { status: 'stale' } }]);
+  expect(describeZnode(session, '/brokers/ids/3', false).facts.versions).toMatchObject([
+    { state: null },
+    { state: { status: 'stale' } },
+  ]);
 
   const written = findWriteEvent(session, STATE, facts.versions[0]!.state!.mzxid)!;
   const counts = [written - 1, written].map((event) => {
     moveTo(session, { event });
     return describeZnode(session, STATE, false).values.length;
   });
+
   expect(counts).toEqual([1, 2]);
 });
 
@@ -156,13 +186,26 @@ test.for([
 
 test('an unchanged Set keeps every byte', () => {
   const path = "/名前 <b>'";
-  const session = openAt('name: Edits\nclients: [alice]\nscript:\n  - until: all serving\n  - { alice: create /a, as: mine }\n', 3);
+  const session = openAt(
+    'name: Edits\nclients: [alice]\nscript:\n  - until: all serving\n  - { alice: create /a, as: mine }\n',
+    3,
+  );
+
   send(session, { alice: `create "${path}"` });
-  const unit = fc.constantFrom(...'"\' \n\r\t\\$#;{}-é\u00a0\ufeff'.split(''), '😀', '$mine', '$it', ', for: 5s', '12345678901234567890');
+  const unit = fc.constantFrom(
+    ...'"\' \n\r\t\\$#;{}-é\u00a0\ufeff'.split(''),
+    '😀',
+    '$mine',
+    '$it',
+    ', for: 5s',
+    '12345678901234567890',
+  );
+
   const values = fc.oneof(
     { weight: 4, arbitrary: fc.string({ unit, minLength: 1, maxLength: 5 }).map(bytesOfUtf8) },
     fc.uint8Array().map(bytesOfArray),
   );
+
   fc.assert(
     fc.property(values, (data) => {
       send(session, { alice: `set -b "${path}" "${base64OfBytes(data)}"` });
@@ -183,7 +226,13 @@ test('an edit keeps its bytes when saved clicks are replayed', () => {
   const session = openAt(KAFKA, 5);
   const line = JSON.stringify({ kafka1: `set /admin '{"a":"$5",\n"b":"東京"}'` });
   const clicks = [{ line, at: session.time, after: session.cursor.ensemble.world.events }];
-  const shared = openSession({ text: replaceClicksSection(KAFKA, clicks), file: 'shared.yaml', seed: '1', event: clicks[0]!.after + 100 });
+  const shared = openSession({
+    text: replaceClicksSection(KAFKA, clicks),
+    file: 'shared.yaml',
+    seed: '1',
+    event: clicks[0]!.after + 100,
+  });
+
   expect(JSON.stringify({ kafka1: writeEditCommand(shared, '/admin', 'set').text })).toBe(line);
 });
 
@@ -196,7 +245,10 @@ test('a value of 1 MB is cut until all of it is asked for, and binary data is in
   expect(writeEditCommand(session, '/admin', 'set')).toEqual({ text: 'set /admin ', remark: 'tooLong' });
   expect(() => send(session, { kafka1: 'set /admin' })).toThrow(/data/);
   expect(textOfPieces(describeZnode(session, '/admin', false).values[0]!.pieces).length).toBeLessThan(300);
-  expect(describeZnode(session, '/config', false).values[0]).toMatchObject({ isBinary: true, pieces: [{ text: 'ff 00 10' }] });
+  expect(describeZnode(session, '/config', false).values[0]).toMatchObject({
+    isBinary: true,
+    pieces: [{ text: 'ff 00 10' }],
+  });
 });
 
 test('among 10,000 children, a frame finds the stale one without going through the tree', () => {
@@ -204,8 +256,13 @@ test('among 10,000 children, a frame finds the stale one without going through t
   expect(searchZnodes(session, { node: -1, text: 'd0/', selected: null }).count).toBe(10_000);
 
   const { world, servers } = session.cursor.ensemble;
-  for (const chunk of servers.flatMap(({ refs }) => refs.chunks)) Object.assign(world.parts.values[chunk]!, { forEach: null, keys: null });
+  for (const chunk of servers.flatMap(({ refs }) => refs.chunks)) {
+    Object.assign(world.parts.values[chunk]!, { forEach: null, keys: null });
+  }
+
   const { rows } = treeOf(session, -1);
   expect(rows.map(({ key }) => key)).toContain('/d0/n2-77');
-  expect(rows.filter(({ parent }) => parent === '/d0').reduce((sum, { folded }) => sum + (folded || 1), 0)).toBe(10_000);
+  expect(rows.filter(({ parent }) => parent === '/d0').reduce((sum, { folded }) => sum + (folded || 1), 0)).toBe(
+    10_000,
+  );
 });

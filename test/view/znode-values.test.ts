@@ -6,7 +6,8 @@ import { markValue, textOfPieces, type ValuePiece } from '../../src/view/znodes/
 import { compareValue } from '../../src/view/znodes/values.ts';
 import { noNames, withName } from '../../src/zookeeper/server/tree/name-set.ts';
 
-const marked = (pieces: readonly ValuePiece[]): string[] => pieces.filter(({ isMarked }) => isMarked).map(({ text }) => text);
+const marked = (pieces: readonly ValuePiece[]): string[] =>
+  pieces.filter(({ isMarked }) => isMarked).map(({ text }) => text);
 
 test('formatting JSON keeps large numbers, escapes, and repeated keys', () => {
   const text = '{"id":12345678901234567890,"a":"\\u00e9 \\"[,]","a":[1.0,2e3],"b":{}}';
@@ -48,8 +49,11 @@ test.for([
 });
 
 test('a differing field is shown below the keys that lead to it', () => {
-  const state = (value: string): string => JSON.stringify({ shards: { shard3: { replicas: [{ state: 'up' }, { state: value }] } } });
-  expect(textOfPieces(markValue(state('down'), state('active')).fields!)).toBe('shards › shard3 › replicas › 1\n  "state": "down"');
+  const state = (value: string): string =>
+    JSON.stringify({ shards: { shard3: { replicas: [{ state: 'up' }, { state: value }] } } });
+  expect(textOfPieces(markValue(state('down'), state('active')).fields!)).toBe(
+    'shards › shard3 › replicas › 1\n  "state": "down"',
+  );
 });
 
 test('values with too many differences to search get one mark', () => {
@@ -72,5 +76,6 @@ test('numbers sort by value, and sequential znodes by their place in the queue',
     names = withName(names, `n${i}`);
     expect(firstNames(names, 1)).toEqual([`n${i}`]);
   }
+
   expect(firstNames(names, 3)).toEqual(['n1', 'n2', 'n3']);
 });

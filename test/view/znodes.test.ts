@@ -6,7 +6,9 @@ import { sessionAt, treeOf } from '../web/moment.ts';
 import { PARTITIONED, sessionOf, TWO_LEADERS } from './partitioned.ts';
 
 const outline = ({ rows }: TreeViewModel): string[] =>
-  rows.map((row) => `${row.folded > 0 ? `${row.folded} znodes` : row.key} ${znodeCaption(row, (node) => `s${node + 1}`)}`.trim());
+  rows.map((row) =>
+    `${row.folded > 0 ? `${row.folded} znodes` : row.key} ${znodeCaption(row, (node) => `s${node + 1}`)}`.trim(),
+  );
 
 const partitioned = sessionOf(PARTITIONED, TWO_LEADERS);
 
@@ -49,5 +51,7 @@ test('a closed znode counts the differences below it, and a pinned path appears 
 test('a server that is down has no tree and causes no differences', () => {
   const session = sessionAt('failures/leader-crash', 520);
   expect(treeOf(session, 2).rows).toEqual([]);
-  expect(treeOf(session, -1).rows.flatMap(({ facts }) => facts.versions.flatMap(({ nodes }) => nodes))).not.toContain(2);
+  expect(treeOf(session, -1).rows.flatMap(({ facts }) => facts.versions.flatMap(({ nodes }) => nodes))).not.toContain(
+    2,
+  );
 });

@@ -1,36 +1,39 @@
-// Any fault in the menus leads to a card with a reason, and the run can be carried into the terminal with the same figures.
+// Any fault in the menus leads to a card with a reason, and the run can be carried into the terminal with the same
+// figures.
 
 import { expect, test } from 'vitest';
 import { drawBelow, makeKey, streamOf } from '../../src/base/random.ts';
 import { VERSION } from '../../src/base/version.ts';
 import { parseExperiment } from '../../src/experiment/experiment.ts';
+import { resizeEnsemble } from '../../src/scenario/resize.ts';
 import { writeFragment } from '../../src/scenario/share/fragment.ts';
 import { hasSeveralRuns, readScenarioYaml } from '../../src/scenario/variables.ts';
 import type { FaultResult } from '../../src/view/live/fault-results.ts';
 import { isShown } from '../../src/view/live/shown-steps.ts';
+import { TRAFFIC_COMMANDS } from '../../src/view/live/traffic.ts';
 import { statusCaptions } from '../../web/text/captions.ts';
 import { headlineText, listRemarks } from '../../web/text/fault-result.ts';
 import { branchInfo, clicksOf, describeLastAction } from '../../web/worker/branches.ts';
 import { frameAt } from '../../web/worker/frame.ts';
-import { resultCauses } from './why.ts';
 import { openSession } from '../../web/worker/perform-action.ts';
 import { writeTest } from '../../web/worker/saved-run/saved-test.ts';
 import { writeSharedScenario } from '../../web/worker/saved-run/shared-scenario.ts';
 import { writeExperiment } from '../../web/worker/saved-run/varied-run.ts';
 import { activeBranch, goTo, type Session } from '../../web/worker/session.ts';
 import { zablab } from '../support/command-line.ts';
+import { everyNth, repeats } from '../support/sample.ts';
 import { click, FAULT_AT, listMenuFaults, listSiteFaults, openAtFault, playTo, playToMessage } from './menu-faults.ts';
 import { NOTHING } from './moment.ts';
-import { resizeEnsemble } from '../../src/scenario/resize.ts';
-import { TRAFFIC_COMMANDS } from '../../src/view/live/traffic.ts';
-import { everyNth, repeats } from '../support/sample.ts';
+import { resultCauses } from './why.ts';
 
 const PAIRS = repeats(8, 1);
 const HOLDS_MAX = 12;
 
 const cardOf = (session: Session): FaultResult => activeBranch(session).eventLog.live.faults.results.at(-1)!;
 const whyOf = (session: Session): string[] =>
-  resultCauses(session, cardOf(session).event).map(({ subject, text, reason }) => `${subject} ${text}. ${reason}`.trim());
+  resultCauses(session, cardOf(session).event).map(({ subject, text, reason }) =>
+    `${subject} ${text}. ${reason}`.trim(),
+  );
 
 const violationOf = (session: Session): string | null => session.cursor.monitor.checker.violations[0]?.property ?? null;
 const describeCard = (label: string, session: Session): string =>
@@ -51,6 +54,7 @@ function playToCard(plan: readonly (number | object)[], session = openAtFault())
 async function checkCard(label: string, session: Session): Promise<void> {
   const branch = activeBranch(session);
   const { event, writes, expired, abandoned, elected, longestWait } = cardOf(session);
+
   // The card also counts a reconfig, which isn't part of the traffic. Its answer is lost when it replaces the leader.
   const unanswered = Number(cardOf(session).faults[0].verb === 'reconfig' && elected !== null);
   const holds = branch.eventLog.live.steps.filter((step) => step.at > FAULT_AT && isShown(step, false));
@@ -61,9 +65,16 @@ async function checkCard(label: string, session: Session): Promise<void> {
       label,
     )
     .toBe(true);
+
   expect.soft(writeTest(session, event).failure, label).toBeNull();
   const view = { event, hash: null, marks: [], lesson: null, engine: VERSION };
-  const link = await writeFragment({ scenario: { text: branch.run.scenario.source }, choices: {}, clicks: clicksOf(branch), ...view });
+  const link = await writeFragment({
+    scenario: { text: branch.run.scenario.source },
+    choices: {},
+    clicks: clicksOf(branch),
+    ...view,
+  });
+
   for (const source of [`http://127.0.0.1/${link}`, '-']) {
     const { out } = await zablab(['run', source, '--json'], { stdin: writeSharedScenario(session) });
     const { ok, measurements } = JSON.parse(out) as { ok: boolean; measurements: Record<string, number> };
@@ -78,8 +89,11 @@ async function checkCard(label: string, session: Session): Promise<void> {
         expired.length + abandoned.length,
         elected !== null,
       ]);
+
     // The run's figure also covers the ordinary waits before the fault.
-    if ((longestWait?.durationUs ?? 0) > 50_000) expect.soft(measurements['traffic outage'], label).toBe(longestWait!.durationUs / 1000);
+    if ((longestWait?.durationUs ?? 0) > 50_000) {
+      expect.soft(measurements['traffic outage'], label).toBe(longestWait!.durationUs / 1000);
+    }
   }
 }
 
@@ -92,6 +106,7 @@ test('each fault in the menus has a card that the link, the download, and the sa
     if (replayed.includes(label)) await checkCard(label, session);
     cards.push(describeCard(label, session));
   }
+
   await expect(`${cards.join('\n')}\n`).toMatchFileSnapshot('menu-fault-cards.txt');
 });
 
@@ -102,22 +117,35 @@ test('so does each fault of a message, a site, the membership, and a lone server
     if (cards.length % repeats(1, 6) === 0) await checkCard(label, session);
     cards.push(describeCard(label, session));
   };
+
   for (const { label, lines } of playToMessage(openAtFault(), 'PROPOSAL')) {
     const session = openAtFault();
     playToMessage(session, 'PROPOSAL');
     await check(label, lines, session);
   }
-  const sites = 'servers: 5\nsites: { east: [s4, s5], west: [s3, bob], north: [s1, s2, alice, carol, dave, erin, frank] }';
-  for (const { label, lines } of listSiteFaults(openWithEnsemble(sites)))
+
+  const sites =
+    'servers: 5\nsites: { east: [s4, s5], west: [s3, bob], north: [s1, s2, alice, carol, dave, erin, frank] }';
+  for (const { label, lines } of listSiteFaults(openWithEnsemble(sites))) {
     if (/^east: (?!Restore)/.test(label)) await check(label, lines, openWithEnsemble(sites));
-  for (const change of ['-remove 2', '-remove 3'])
-    await check(change, [{ alice: `reconfig ${change}` }], openWithEnsemble('servers: 3\n  reconfigEnabled: true\n  skipACL: true'));
-  for (const line of [{ partition: [['s1']] }, { restart: 's1' }, { disk: { server: 's1', full: 'true' } }])
+  }
+
+  for (const change of ['-remove 2', '-remove 3']) {
+    await check(
+      change,
+      [{ alice: `reconfig ${change}` }],
+      openWithEnsemble('servers: 3\n  reconfigEnabled: true\n  skipACL: true'),
+    );
+  }
+
+  for (const line of [{ partition: [['s1']] }, { restart: 's1' }, { disk: { server: 's1', full: 'true' } }]) {
     await check(
       'one server',
       [line],
       openAtFault(undefined, (text) => resizeEnsemble(text, ['s1', 's2', 's3'], 1, 0).text),
     );
+  }
+
   await expect(`${cards.join('\n')}\n`).toMatchFileSnapshot('other-fault-cards.txt');
 });
 
@@ -129,6 +157,7 @@ test('each fault in the menus gives its branch a name of its own', () => {
     goTo(session, from);
     click(session, lines);
   }
+
   const names = branchInfo(session)
     .branches.slice(1)
     .map(({ firstClick }) => firstClick);
@@ -157,7 +186,9 @@ test.for([
   expect(whyOf(playToCard(plan)).join('\n')).toMatch(pattern);
 });
 
-const traffic = (keys: object): object => ({ workload: { clients: ['alice', 'bob'], as: 'traffic', rate: '1/s', ...keys } });
+const traffic = (keys: object): object => ({
+  workload: { clients: ['alice', 'bob'], as: 'traffic', rate: '1/s', ...keys },
+});
 const ISOLATE = { partition: [['s3']] };
 const BREAK_DNS = { dns: { server: 's1', resolves: 'false' } };
 
@@ -187,7 +218,10 @@ test("without a quorum, the card names the running servers that can't vote", () 
 });
 
 test('a card stops counting once the clients have stopped trying', () => {
-  expect(cardOf(playToCard([ISOLATE, 1, traffic({ rate: '0/s' }), 40]))).toMatchObject({ isRunning: false, impact: { hasResumed: false } });
+  expect(cardOf(playToCard([ISOLATE, 1, traffic({ rate: '0/s' }), 40]))).toMatchObject({
+    isRunning: false,
+    impact: { hasResumed: false },
+  });
 });
 
 test.for([[ISOLATE], [{ kill: 's3' }], [{ pause: 's2' }], [{ kill: ['s1', 's2'] }, 20, { calm: 'all' }, 10]])(
@@ -220,7 +254,9 @@ test('overlapping pairs of faults have cards that agree with the terminal', asyn
 
 test('Why? names the earlier fault, the lost quorum, and the repair', () => {
   const why = whyOf(playToCard([{ kill: 's1' }, 8, { kill: 's2' }, 5, { start: 's1' }])).join('\n');
-  expect(why).toMatch(/^s1 is killed.*earlier fault.*\ns2 is killed.*too few servers[^]*s1 starts. Enough servers[^]*first answer/);
+  expect(why).toMatch(
+    /^s1 is killed.*earlier fault.*\ns2 is killed.*too few servers[^]*s1 starts. Enough servers[^]*first answer/,
+  );
 });
 
 test.for([
@@ -245,7 +281,10 @@ test('a restart of the leader that takes time has a card with its election', asy
 test('a session that ends without a quorum is on the card, before and after the servers expire it', () => {
   const session = playToCard([{ kill: ['s1', 's2'] }, 30]);
   expect(cardOf(session)).toMatchObject({ abandoned: expect.arrayContaining(['alice']), expired: [] });
-  expect(cardOf(playToCard([{ calm: 'all' }, 20], session))).toMatchObject({ abandoned: [], expired: expect.arrayContaining(['alice']) });
+  expect(cardOf(playToCard([{ calm: 'all' }, 20], session))).toMatchObject({
+    abandoned: [],
+    expired: expect.arrayContaining(['alice']),
+  });
 });
 
 test('an ongoing fault has a card that keeps counting until it ends', async () => {
@@ -264,6 +303,7 @@ test('a loop is one state, which ends with its fault', () => {
     playTo(session, session.time + 500_000);
     return statusCaptions(frameAt(session, NOTHING))[0].text;
   };
+
   expect(captionAfter({ disk: { server: 's2', full: 'true' } })).toMatch(/^s2 is in a loop: .* its disk failed/);
   expect(activeBranch(session).eventLog.keyEvents.filter(({ at }) => at > FAULT_AT).length).toBeLessThan(20);
   expect(captionAfter({ calm: 'all' })).toMatch(/^s3 leads/);
@@ -274,7 +314,12 @@ test('a saved test is a plain script, and fails without its fault', async () => 
   const { text } = writeTest(session, cardOf(session).event);
   expect(text).not.toMatch(/clicks|carol/);
   expect((await zablab(['run', '-'], { stdin: text.replace(/isolate: .*/, 'say: Nothing') })).out).toContain('FAILED');
-  const reopened = openSession({ text: writeSharedScenario(session), file: 'shared.yaml', event: cardOf(session).event });
+  const reopened = openSession({
+    text: writeSharedScenario(session),
+    file: 'shared.yaml',
+    event: cardOf(session).event,
+  });
+
   expect(headlineText(cardOf(reopened), null)).toMatch(/^s3 was isolated/);
 });
 
@@ -287,7 +332,9 @@ test.for([
 });
 
 test("the download of an experiment's run is a single run", () => {
-  expect(hasSeveralRuns(readScenarioYaml(writeSharedScenario(openAtFault('experiments/failover')), 'shared.yaml'))).toBe(false);
+  expect(
+    hasSeveralRuns(readScenarioYaml(writeSharedScenario(openAtFault('experiments/failover')), 'shared.yaml')),
+  ).toBe(false);
 });
 
 test('a script that a fault has thrown off course still becomes a passing test', () => {

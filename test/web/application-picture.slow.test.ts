@@ -18,7 +18,9 @@ const rowsOf = (session: Session) => pictureOf(session).znodes.flatMap((row) => 
 
 /** The picture at each step after this second. */
 function stepPictures(session: Session, since: number) {
-  const steps = activeBranch(session).eventLog.live.steps.filter(({ at, isFolded }) => at > since * 1e6 && isFolded !== true);
+  const steps = activeBranch(session).eventLog.live.steps.filter(
+    ({ at, isFolded }) => at > since * 1e6 && isFolded !== true,
+  );
   return steps.map(({ event }) => {
     goTo(session, event);
     return pictureOf(session);
@@ -26,13 +28,17 @@ function stepPictures(session: Session, since: number) {
 }
 
 function arrowsSince(session: Session, since: number): string {
-  const arrows = stepPictures(session, since).flatMap(({ ties }) => ties.filter(({ kind }) => kind === 'step' || kind === 'earlier'));
+  const arrows = stepPictures(session, since).flatMap(({ ties }) =>
+    ties.filter(({ kind }) => kind === 'step' || kind === 'earlier'),
+  );
   return arrows.map((tie) => `${tieLabels(tie)[0]} ${tie.rows.join()}`).join('\n');
 }
 
 test('a program that neither writes nor watches stands behind the others', () => {
   const { cards } = pictureOf(play(appText('shard-assignment'), 2));
-  expect(cards.filter(({ isNear }) => !isNear)).toMatchObject([{ names: ['user'], lastRead: expect.stringMatching(/^\/shards\//) }]);
+  expect(cards.filter(({ isNear }) => !isNear)).toMatchObject([
+    { names: ['user'], lastRead: expect.stringMatching(/^\/shards\//) },
+  ]);
 });
 
 test('a deleted znode and old values are struck out for a while, and no row moves', () => {
@@ -44,7 +50,10 @@ test('a deleted znode and old values are struck out for a while, and no row move
   const struck = pictureOf(session);
   expect(keysOf()).toEqual(before);
   expect(rowsOf(session)).toContain('/workers/worker1, deleted');
-  expect(struck.znodes).toContainEqual(expect.objectContaining({ path: '/shards/a', oldValue: 'worker1', value: 'worker2' }));
+  expect(struck.znodes).toContainEqual(
+    expect.objectContaining({ path: '/shards/a', oldValue: 'worker1', value: 'worker2' }),
+  );
+
   expect(struck.pulses.map(({ row, isWatchEvent }) => `${row} ${isWatchEvent}`)).toEqual(
     expect.arrayContaining(['/workers true', '/shards/a false']),
   );
@@ -68,25 +77,34 @@ test('a lost reply is an arrow', () => {
 });
 
 test('a delayed read waits on its line, and then stands beside the read before it', () => {
-  const session = play(appText('configuration'), 2, { delay: { from: 'worker1', op: 'get', path: '/password', by: '3200ms' } }, 5);
+  const session = play(
+    appText('configuration'),
+    2,
+    { delay: { from: 'worker1', op: 'get', path: '/password', by: '3200ms' } },
+    5,
+  );
   expect(labelsOf(session, 'worker1')).toContain('read: no reply yet');
   expect(arrowsSince(playOn(session, 8), 5)).toMatch(/reads \S*3\S* \/password\nread \S*2\S* before \/host/);
 });
 
 test('a frozen process looks it, and counts down until it thaws', () => {
   const session = play(appText('master-failover'), 2, ...FREEZE, 3);
-  expect([cardState(cardOf(session, 'master1')), labelsOf(session, 'master1')]).toEqual([['frozen'], ['session ends in']]);
+  expect([cardState(cardOf(session, 'master1')), labelsOf(session, 'master1')]).toEqual([
+    ['frozen'],
+    ['session ends in'],
+  ]);
   expect(cardState(cardOf(playOn(session, 18), 'master1'))).toEqual([]);
 });
 
-test.for([[{ kill: 'master1' }], [{ pause: 'master1' }], [{ isolate: 'master1' }], FREEZE, FREEZE.slice(1)].map((faults) => ({ faults })))(
-  'the caption calls a process what its card does (case %#)',
-  ({ faults }) => {
-    const session = play(appText('master-failover'), 2, ...faults, 2.1);
-    const caption = applicationStateText(frameAt(session, NOTHING).live.application!);
-    expect(caption).toBe(`master1 is ${cardState(cardOf(session, 'master1'))[0]}.`);
-  },
-);
+test.for(
+  [[{ kill: 'master1' }], [{ pause: 'master1' }], [{ isolate: 'master1' }], FREEZE, FREEZE.slice(1)].map((faults) => ({
+    faults,
+  })),
+)('the caption calls a process what its card does (case %#)', ({ faults }) => {
+  const session = play(appText('master-failover'), 2, ...faults, 2.1);
+  const caption = applicationStateText(frameAt(session, NOTHING).live.application!);
+  expect(caption).toBe(`master1 is ${cardState(cardOf(session, 'master1'))[0]}.`);
+});
 
 test('an application’s outage names who got stuck, and has no table of latencies', () => {
   const session = play(appText('master-failover'), 5, ...FREEZE, 18);

@@ -1,4 +1,5 @@
-// Under generated faults, every sign in an application's picture is compared with the world, and every countdown with what happens later.
+// Under generated faults, every sign in an application's picture is compared with the world, and every countdown with
+// what happens later.
 
 import { expect, test } from 'vitest';
 import { peek } from '../../src/base/parts.ts';
@@ -26,7 +27,13 @@ const silencers = (name: string): object[][] => [
   [{ kill: name }, { start: name }],
   ['SendThread', 'EventThread'].map((thread) => ({ stall: { server: name, thread } })),
 ];
-const SERVER_FAULTS = [{ kill: 's3' }, { kill: ['s1', 's2'] }, { pause: 's3' }, { isolate: 's2' }, { kill: ['s1', 's2', 's3'] }];
+const SERVER_FAULTS = [
+  { kill: 's3' },
+  { kill: ['s1', 's2'] },
+  { pause: 's3' },
+  { isolate: 's2' },
+  { kill: ['s1', 's2', 's3'] },
+];
 
 function makeDraws(seed: string) {
   let count = 0;
@@ -48,7 +55,9 @@ const countdownsOf = ({ cards, ties }: ApplicationStage) =>
 function rowFor({ znodes }: ApplicationStage, path: string): string | undefined {
   const rows = znodes.filter((row) => row !== null);
   const folds = rows.filter((row) => row.kind === 'more' || (row.kind === 'znode' && row.folded > 0));
-  const above = folds.filter((row) => path.startsWith(row.path.replace(/\/?$/, '/'))).sort((a, b) => b.path.length - a.path.length);
+  const above = folds
+    .filter((row) => path.startsWith(row.path.replace(/\/?$/, '/')))
+    .sort((a, b) => b.path.length - a.path.length);
   return (rows.find(({ key }) => key === path) ?? above[0])?.key;
 }
 
@@ -78,21 +87,26 @@ function checkSigns(session: Session, sessions: Map<string, number>): void {
   }
 
   for (const card of picture.cards) {
-    const drawn = (kind: string) => new Set(picture.ties.flatMap((tie) => (tie.card === card.key && tie.kind === kind ? tie.rows : [])));
+    const drawn = (kind: string) =>
+      new Set(picture.ties.flatMap((tie) => (tie.card === card.key && tie.kind === kind ? tie.rows : [])));
     const owned = all.filter(({ ephemeralOwner }) => card.nodes.includes(sessions.get(ephemeralOwner)!));
     expect(drawn('owns')).toEqual(new Set(owned.map(({ path }) => rowFor(picture, path))));
 
-    const running = ensemble.clients.filter(({ node }) => card.nodes.includes(node) && peek(parts, nodes[node]!.part).power === 'up');
+    const running = ensemble.clients.filter(
+      ({ node }) => card.nodes.includes(node) && peek(parts, nodes[node]!.part).power === 'up',
+    );
     const open = running.map(({ client }) => peek(parts, client)).filter(({ state }) => state !== 'CLOSED');
     const watched = open.flatMap(({ watches }) => Object.values(watches).flatMap((table) => [...table.keys()]));
     const rowOfWatch = (path: string) =>
       [...all, ...rows].some((each) => each.path === path)
         ? rowFor(picture, path)
         : picture.znodes.find((row) => row?.kind === 'others')?.key;
+
     expect(drawn('watches')).toEqual(new Set(watched.map(rowOfWatch)));
 
-    for (const { mzxid } of all.filter(({ path }) => drawn('wrote').has(path)))
+    for (const { mzxid } of all.filter(({ path }) => drawn('wrote').has(path))) {
       expect(card.nodes).toContain(sessions.get(txns.find(({ txn }) => txn.zxid === mzxid)!.txn.session));
+    }
   }
 }
 
@@ -144,11 +158,14 @@ test.for(listRuns('master-failover', 'churn'))(
       const [repair] = listRepairs(frameAt(session, NOTHING).stage);
       playOn(session, ...(repair?.ends ?? []).map(([verb, value]) => ({ [verb]: value })));
     }
+
     expect(frameAt(session, NOTHING).stage.faults).toEqual([]);
     watch(20);
 
     const after = pictureOf(playOn(session, session.time / 1e6 + 15));
-    const troubled = after.ties.filter((tie) => ('session' in tie && tie.session !== 'live') || ('state' in tie && tie.state !== 'live'));
+    const troubled = after.ties.filter(
+      (tie) => ('session' in tie && tie.session !== 'live') || ('state' in tie && tie.state !== 'live'),
+    );
     expect([after.service, countdownsOf(after), troubled]).toEqual(['working', [], []]);
     expect(after.znodes.filter((row) => row?.kind === 'deleted' && !['lock', 'churn'].includes(name))).toEqual([]);
   },
@@ -160,7 +177,9 @@ test.for(listRuns('service-registry', 'lock'))(
     const { below, pick } = makeDraws(`countdown ${name} ${seed}`);
     const session = play(textOf(name), 3 + below(4000) / 1000);
     const victim = pick(nearNames(pictureOf(session)));
-    const faults = silencers(victim).filter((lines) => ownershipsOf(session, victim).length > 0 || !lines.some((line) => 'start' in line));
+    const faults = silencers(victim).filter(
+      (lines) => ownershipsOf(session, victim).length > 0 || !lines.some((line) => 'start' in line),
+    );
     playOn(session, ...pick(faults));
 
     const deadlines = new Set<number | undefined>();
@@ -170,6 +189,7 @@ test.for(listRuns('service-registry', 'lock'))(
       for (const { kind, endsAt } of frame.live.countdowns) if (kind === 'session') deadlines.add(endsAt);
       playOn(session, session.time / 1e6 + 0.08);
     }
+
     const expiries = notesOfRun(playOn(session, 19)).filter(({ note }) => note.type === 'session-expired');
     expect([...deadlines].map((at) => Math.round(at! / 1000))).toEqual(expiries.map(({ at }) => Math.round(at / 1000)));
   },
@@ -186,5 +206,6 @@ test('a deadline holds at every event while the last heartbeat travels to the le
     deadlines.add(ownershipsOf(session, 'master1')[0]?.countdown?.endsAt);
     for (const { endsAt } of frameAt(session, NOTHING).live.countdowns) deadlines.add(endsAt);
   }
+
   expect([...deadlines]).toEqual([10e6]);
 });

@@ -17,9 +17,9 @@ import { moveTo } from '../../web/worker/seek.ts';
 import { activeBranch, eventCount, forkBranchAt, type Session } from '../../web/worker/session.ts';
 import { scenarioWith } from '../programs/run-program.ts';
 import { everyNth, sampleWhere } from '../support/sample.ts';
-import { APPS, appText, play } from './play-application.ts';
 import { readStory } from './application-story.ts';
 import { NOTHING } from './moment.ts';
+import { APPS, appText, play } from './play-application.ts';
 import { listFalseClaims } from './process-claims.ts';
 
 const WORK_QUEUE = readScenarioWithPrograms('docs/labs/05-fix-a-work-queue/public-1-a-worker-dies.yaml');
@@ -33,30 +33,39 @@ describe.for(sampleWhere(APPS, (name) => name === 'service-registry' || name ===
       expect(listFalseClaims(session)).toEqual([]);
       return ['', text, ...readStory(session, 5)];
     });
-    await expect(`${[...readStory(calm), ...stories.flat()].join('\n')}\n`).toMatchFileSnapshot(`application-stories/${name}.txt`);
+    await expect(`${[...readStory(calm), ...stories.flat()].join('\n')}\n`).toMatchFileSnapshot(
+      `application-stories/${name}.txt`,
+    );
   });
 });
 
 test('Story tells lab 5’s work queue', async () => {
-  await expect(`${readStory(play(WORK_QUEUE, 12)).join('\n')}\n`).toMatchFileSnapshot('application-stories/work-queue.txt');
+  await expect(`${readStory(play(WORK_QUEUE, 12)).join('\n')}\n`).toMatchFileSnapshot(
+    'application-stories/work-queue.txt',
+  );
 });
 
 test.for(everyNth([...APPS, 'work-queue'], 3, 2))(
   'every sentence about %s is true under random faults, and a branch tells the same',
   (name) => {
     const text = name === 'work-queue' ? WORK_QUEUE : appText(name);
-    const clients = runInfo(play(text)).nodes.flatMap((node) => (node.kind === 'client' && node.name !== 'setup' ? node.name : []));
+    const clients = runInfo(play(text)).nodes.flatMap((node) =>
+      node.kind === 'client' && node.name !== 'setup' ? node.name : [],
+    );
     const plan = [2, 4, 6, 12, 14].flatMap((second) => {
       const pick = <T>(options: readonly T[]): T =>
         options[drawBelow(makeKey(name), streamOf(`${options.length}`), second, options.length)]!;
       const client = pick(clients);
       const faults = [
-        ...['kill', 'pause', 'cut-off', 'expire', 'disconnect', 'lose-reply', 'lose-request'].map((verb) => ({ [verb]: client })),
+        ...['kill', 'pause', 'cut-off', 'expire', 'disconnect', 'lose-reply', 'lose-request'].map((verb) => ({
+          [verb]: client,
+        })),
         { restart: 's3' },
         { delay: { from: client, op: 'write', by: '1s' } },
       ];
       return [second, ...(second === 12 ? [{ calm: 'all' }] : [pick(faults)])];
     });
+
     const session = play(text, ...plan, 22);
     expect(listFalseClaims(session)).toEqual([]);
 
@@ -101,6 +110,7 @@ test('a takeover takes five presses of Next, and each step knows its line', () =
     .eventLog.live.steps.filter(isProcessStep)
     .slice(-3)
     .map(({ facts }) => facts.place!);
+
   const lines = places.map(({ file, line }) => (readProgramFiles(text)[file] ?? HELPERS_SOURCE).split('\n')[line - 1]);
   expect(lines.join('\n')).toMatch(/exists\(path, watch.*\n.*zk\.create.*\n.*role: 'active'/);
 });
@@ -113,12 +123,16 @@ test('20 processes that do the same share a row and a press, and 500 creates are
       await zk.sleep(1000);
       await Promise.all(Array.from({ length: 500 }, (_, i) => zk.create('/go/n' + i)));
     }`;
+
   const clients = [
     { name: 'w', count: 20, run: 'w' },
     { name: 'boss', run: 'boss' },
   ];
+
   const session = play(scenarioWith(source, { clients }), 3);
-  expect(pressNext(session, 3).join(' ')).toMatch(/^boss creates \/go\. w\d+’s watch on \/go fires[^.]*\. boss creates \/go\/n0\.$/);
+  expect(pressNext(session, 3).join(' ')).toMatch(
+    /^boss creates \/go\. w\d+’s watch on \/go fires[^.]*\. boss creates \/go\/n0\.$/,
+  );
 
   while (session.time < 8e6) moveTo(session, { time: 8e6 });
   const rows = readStory(session, 3);
@@ -127,20 +141,26 @@ test('20 processes that do the same share a row and a press, and 500 creates are
   expect(rows[4]).toContain('497 more like this');
 });
 
-test.for<object>([{ disconnect: 'w' }, { 'cut-off': 'w' }, { expire: 'w' }, { pause: 'w' }, { kill: 's1' }, { 'lose-reply': 'w' }])(
-  'a script’s %o has a row',
-  (fault) => {
-    const session = play(scenarioWith('export function w() {}', { script: [{ wait: '3s' }, fault, { wait: '1s' }] }), 4);
-    const { rows } = frameAt(session, NOTHING).live.progress;
-    expect(rows.filter(({ steps }) => steps[0].facts.kind === 'fault')).toHaveLength(1);
-  },
-);
+test.for<object>([
+  { disconnect: 'w' },
+  { 'cut-off': 'w' },
+  { expire: 'w' },
+  { pause: 'w' },
+  { kill: 's1' },
+  { 'lose-reply': 'w' },
+])('a script’s %o has a row', (fault) => {
+  const session = play(scenarioWith('export function w() {}', { script: [{ wait: '3s' }, fault, { wait: '1s' }] }), 4);
+  const { rows } = frameAt(session, NOTHING).live.progress;
+  expect(rows.filter(({ steps }) => steps[0].facts.kind === 'fault')).toHaveLength(1);
+});
 
 test('each of a script’s writes is told, with the reaction to it', () => {
   const source =
     "import { untilChange } from 'zablab'; export async function w(zk) { for (;;) await untilChange(zk, (watch) => zk.children('/', watch)); }";
   const script = [1, 2, 3].flatMap((n) => [{ wait: '2s' }, { admin: `create /job${n}` }]);
-  const story = readStory(play(scenarioWith(source, { clients: [{ name: 'w', run: 'w' }, 'admin'], script }), 8)).join(' ');
+  const story = readStory(play(scenarioWith(source, { clients: [{ name: 'w', run: 'w' }, 'admin'], script }), 8)).join(
+    ' ',
+  );
   expect(story).toMatch(/admin creates \/job2.*fires.*admin creates \/job3.*fires.*\[job1, job2, job3, zookeeper\]/);
 });
 
@@ -151,7 +171,8 @@ test('a delayed write is told when it arrives, although it looks routine', () =>
 });
 
 test('a print is a row, and the latest ones are listed although they repeat', () => {
-  const source = 'export async function w(zk) { for (let n = 1; n <= 9; n++) { console.log("job", n); await zk.sleep(300); } }';
+  const source =
+    'export async function w(zk) { for (let n = 1; n <= 9; n++) { console.log("job", n); await zk.sleep(300); } }';
   const session = play(scenarioWith(source), 6);
   expect(readStory(session).at(-1)).toContain('w prints “job 1”. 8 more like this');
   expect(
@@ -182,7 +203,9 @@ test('a rule that a dead provider excuses is on neither the card nor the caption
 
 /** Returns the line of the first act of each kind. */
 function linesOfActs(session: Session): Record<string, number | undefined> {
-  const acts = activeBranch(session).eventLog.live.steps.flatMap((step) => (isProcessStep(step) ? step.facts.acts : []));
+  const acts = activeBranch(session).eventLog.live.steps.flatMap((step) =>
+    isProcessStep(step) ? step.facts.acts : [],
+  );
   return Object.fromEntries(acts.toReversed().map(({ kind, place }) => [kind, place?.line]));
 }
 

@@ -1,12 +1,12 @@
 // How the page's worker checks a challenge.
 
 import { expect, test } from 'vitest';
-import { openSession, performClick } from '../../web/worker/perform-action.ts';
+import type { BeatStatus } from '../../web/protocol/protocol.ts';
+import { applyFaultSearchResult } from '../../web/worker/apply-fault-search.ts';
 import { moveInBeat } from '../../web/worker/lesson.ts';
+import { openSession, performClick } from '../../web/worker/perform-action.ts';
 import { moveTo } from '../../web/worker/seek.ts';
 import { cursorEvent } from '../../web/worker/session.ts';
-import { applyFaultSearchResult } from '../../web/worker/apply-fault-search.ts';
-import type { BeatStatus } from '../../web/protocol/protocol.ts';
 import { finishStep } from './lesson-player.ts';
 import { sessionAt } from './moment.ts';
 
@@ -26,10 +26,19 @@ clients: [alice]
 script: [{ until: all serving }, { until: alice is connected }]
 begin: alice is connected
 beats: [{ say: x, goal: alice got NONODE, lost: s1 is down }]`;
+
   const session = openSession({ text, file: 'x.yaml' });
   const from = cursorEvent(session);
-  for (const line of ['{"kill":"s1"}', '{"start":"s1"}', '{"alice":"get /x"}']) performClick(session, line, session.time);
-  expect(finishStep(session, [from], 0)).toMatchObject({ verdict: { loss: { why: expect.any(String) } }, isOver: false, isOverdue: true });
+  for (const line of ['{"kill":"s1"}', '{"start":"s1"}', '{"alice":"get /x"}']) {
+    performClick(session, line, session.time);
+  }
+
+  expect(finishStep(session, [from], 0)).toMatchObject({
+    verdict: { loss: { why: expect.any(String) } },
+    isOver: false,
+    isOverdue: true,
+  });
+
   moveTo(session, { event: from });
   expect(finishStep(session, [from], 0)).toMatchObject({ verdict: { loss: null }, isOver: false });
   performClick(session, '{"alice":"get /x"}', session.time);
@@ -37,7 +46,8 @@ beats: [{ say: x, goal: alice got NONODE, lost: s1 is down }]`;
 });
 
 test('a reader who has no moves left is told to wait or reset', () => {
-  const text = '{ name: x, script: [until: all serving], begin: all serving, beats: [{ say: x, goal: s1 is down, moves: 1 }] }';
+  const text =
+    '{ name: x, script: [until: all serving], begin: all serving, beats: [{ say: x, goal: s1 is down, moves: 1 }] }';
   const session = openSession({ text, file: 'x.yaml' });
   const from = cursorEvent(session);
   performClick(session, '{"kill":"s2"}', session.time);
@@ -55,6 +65,7 @@ beats:
     for: 1s
     do: { alice: create /a b }
     survive: { It lasts: { after: alice create, do: { expire: alice }, lost: /a missing on leader, why: Gone. } }`;
+
   const session = openSession({ text, file: 'x.yaml' });
   const [from, since] = [cursorEvent(session), session.time];
   const look = (isTurn: boolean): BeatStatus =>
@@ -63,8 +74,13 @@ beats:
     performClick(session, JSON.stringify({ alice }), session.time);
     return look(true);
   };
+
   const first = type('create -e /a B');
-  expect([first.needsOnlyTime, first.verdict!.checklist[0]!.found]).toEqual([false, 's3 has "B", but capital letters matter']);
+  expect([first.needsOnlyTime, first.verdict!.checklist[0]!.found]).toEqual([
+    false,
+    's3 has "B", but capital letters matter',
+  ]);
+
   expect(type('set /a b').needsOnlyTime).toBe(true);
   expect(session.time - since).toBeLessThan(20_000);
   const { checklist, loss, undoTo } = finishStep(session, [from], 0).verdict!;

@@ -1,17 +1,17 @@
 // Texts that the page shows at every level: one sentence, the quorum, the end of each log, and the meaning of messages.
 
 import { expect, test } from 'vitest';
-import { performClick } from '../../web/worker/perform-action.ts';
-import { activeBranch } from '../../web/worker/session.ts';
-import { frameAt } from '../../web/worker/frame.ts';
-import { moveTo } from '../../web/worker/seek.ts';
 import type { EventNote } from '../../src/actions/note.ts';
 import type { NameLookup } from '../../src/ensemble/names.ts';
+import { beginnerSentence } from '../../src/text/narration/beginner.ts';
 import { quorumViewModels } from '../../src/view/stage/quorum.ts';
 import { makeVerifier } from '../../src/zookeeper/zab/quorum-verifier.ts';
-import { beginnerSentence } from '../../src/text/narration/beginner.ts';
-import { NOTHING, sessionAt } from './moment.ts';
+import { frameAt } from '../../web/worker/frame.ts';
+import { performClick } from '../../web/worker/perform-action.ts';
+import { moveTo } from '../../web/worker/seek.ts';
+import { activeBranch } from '../../web/worker/session.ts';
 import { expectTexts } from '../support/messages.ts';
+import { NOTHING, sessionAt } from './moment.ts';
 
 test('each moment gets one plain sentence, within 80 characters where plain wording exists', async () => {
   const session = sessionAt('failures/leader-crash', 900);
@@ -38,9 +38,15 @@ test('plain narration covers a non-voter looking for the leader and a server bei
 test("plain narration counts servers when their names don't fit, and describes taking a lock", async () => {
   const names = { node: (node: number) => `s${node + 1}`, server: (sid: number) => `s${sid}` } as NameLookup;
   const reported = (note: unknown) =>
-    beginnerSentence([note as EventNote], 0, { names, majority: null, written: { path: '/note', text: 'Meet bob at 7' } });
+    beginnerSentence([note as EventNote], 0, {
+      names,
+      majority: null,
+      written: { path: '/note', text: 'Meet bob at 7' },
+    });
+
   const from = (first: number, length: number): number[] => Array.from({ length }, (_, i) => first + i);
-  const split = (...groups: number[][]) => reported({ type: 'acted', applied: true, action: { type: 'partition', groups } });
+  const split = (...groups: number[][]) =>
+    reported({ type: 'acted', applied: true, action: { type: 'partition', groups } });
   await expectTexts('view/sentences-of-many.txt', {
     'a commit by 2': reported({ type: 'committed', acks: [1, 2] }) ?? '',
     'a commit by 8': reported({ type: 'committed', acks: from(1, 8) }) ?? '',
@@ -71,6 +77,7 @@ test('the quorum counts groups when there are several, and weighted votes when t
     const current = { version: 0, lines, servers: [], verifier: makeVerifier([1, 2, 3, 4, 5, 6], lines) };
     return quorumViewModels(servers, [[0, 1, 2, 3, 4, 5]], { current, next: null }).quorum;
   };
+
   const groups = 'group.1=1:2\ngroup.2=3:4\ngroup.3=5:6\nweight.6=3';
   // Three of six servers run, but they are no quorum: no group has more than half of its weight.
   expect(quorum(groups, [1, 3, 5])).toEqual({ of: 'groups', voters: 3, together: 0, needed: 2 });

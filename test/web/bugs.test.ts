@@ -10,19 +10,30 @@ beforeAll(() => fillLibrary(Object.fromEntries(SHIPPED)));
 
 test('every harmful bug has a title without its ID, and a symptom that leaves the fix to its own section', () => {
   expect(allBugs()).toHaveLength(MUTATIONS.filter(({ harm }) => harm !== 'none').length);
-  const wrong = allBugs().filter(({ id, title, symptom }) => title.includes(id) || symptom === '' || symptom.includes('. The fix '));
+  const wrong = allBugs().filter(
+    ({ id, title, symptom }) => title.includes(id) || symptom === '' || symptom.includes('. The fix '),
+  );
   expect(wrong.map(({ id }) => id)).toEqual([]);
   expect(findBug('ZOOKEEPER-4643')?.fix).toMatch(/^The fix /);
 });
 
 test('a bug is found by its ID in any case, its ticket number, or a line of a log', () => {
-  expect(['zookeeper-4643', '4643', 'nope'].map((name) => findBug(name)?.id)).toEqual(['ZOOKEEPER-4643', 'ZOOKEEPER-4643', undefined]);
-  expect(searchBugs('No snapshot found, but there are log entries').map(({ id }) => id)).toContain('first-snapshot-not-fsynced');
+  expect(['zookeeper-4643', '4643', 'nope'].map((name) => findBug(name)?.id)).toEqual([
+    'ZOOKEEPER-4643',
+    'ZOOKEEPER-4643',
+    undefined,
+  ]);
+  expect(searchBugs('No snapshot found, but there are log entries').map(({ id }) => id)).toContain(
+    'first-snapshot-not-fsynced',
+  );
 });
 
 test("an application's own bug isn't described as a teaching example, or as a bug of a release", () => {
   const [mistake, teaching] = [findBug('lock-without-fencing')!, findBug('commit-with-minority')!];
-  expect([BUGS_PAGE_TEXT.origin(mistake), BUGS_PAGE_TEXT.origin(teaching)]).toEqual(['Client mistake', 'Teaching example']);
+  expect([BUGS_PAGE_TEXT.origin(mistake), BUGS_PAGE_TEXT.origin(teaching)]).toEqual([
+    'Client mistake',
+    'Teaching example',
+  ]);
   expect(BUG_PAGE_TEXT.releasesText(mistake)).toContain('any release');
 });
 
@@ -33,5 +44,7 @@ test("a story ends with a bug's description only in the scenario that it describ
 
   const edited = text.replace('script:', 'script:\n  - kill: s1');
   expect(listBugEndings([id], edited, [])).toMatchObject([{ id, symptom: null, fix }]);
-  expect(listBugEndings([id], text, [{ after: 1, at: 0, line: 'kill: s1' }])).toMatchObject([{ id, symptom: null, fix }]);
+  expect(listBugEndings([id], text, [{ after: 1, at: 0, line: 'kill: s1' }])).toMatchObject([
+    { id, symptom: null, fix },
+  ]);
 });

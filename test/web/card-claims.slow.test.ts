@@ -1,4 +1,5 @@
-// With bugs switched on, checks the cards, "repaired", "in sync", and "on my disk" against the servers' trees, and against a real power loss.
+// With bugs switched on, checks the cards, "repaired", "in sync", and "on my disk" against the servers' trees, and
+// against a real power loss.
 
 import { expect, test } from 'vitest';
 import { drawBelow, makeKey, streamOf } from '../../src/base/random.ts';
@@ -9,9 +10,9 @@ import { dumpTree, nodeAt } from '../../src/zookeeper/server/tree/data-tree.ts';
 import { conditionText } from '../../web/text/captions.ts';
 import { syncLabel } from '../../web/text/rejoin.ts';
 import { frameAt } from '../../web/worker/frame.ts';
-import { forkBranchAt, activeBranch, cursorEvent, extendBranch, type Session } from '../../web/worker/session.ts';
 import { openSession, performClick } from '../../web/worker/perform-action.ts';
 import { moveTo } from '../../web/worker/seek.ts';
+import { forkBranchAt, activeBranch, cursorEvent, extendBranch, type Session } from '../../web/worker/session.ts';
 import { repeats, sampleWhere } from '../support/sample.ts';
 import { NOTHING, scenarioText } from './moment.ts';
 
@@ -33,7 +34,8 @@ const BUGS = [
 /** A leader is lost with or without a write of its own, and comes back after the others have written more or nothing. */
 function generateRun(seed: number, mutations: readonly string[]): Session {
   let draws = 0;
-  const pick = <T>(...items: readonly T[]): T => items[drawBelow(makeKey(String(seed)), streamOf('faults'), draws++, items.length)]!;
+  const pick = <T>(...items: readonly T[]): T =>
+    items[drawBelow(makeKey(String(seed)), streamOf('faults'), draws++, items.length)]!;
   const stray = [{ alice: pick('set /a stray', 'set /a stray', 'delete /a'), async: true }];
   const script = [
     { until: 'all serving' },
@@ -55,6 +57,7 @@ function generateRun(seed: number, mutations: readonly string[]): Session {
     { wait: '2s' },
     { bob: 'get /a' },
   ];
+
   const clients = ['alice', 'bob'].map((name) => ({ name, timeout: '40s' }));
   const text = JSON.stringify({ ensemble: { servers: pick(3, 3, 5) }, clients, script });
   return openSession({ text, file: 'cards.yaml', seed: String(seed), overrides: { mutations } });
@@ -73,15 +76,19 @@ function startAlone(session: Session, node: number, faults: readonly string[] = 
   const { name } = serverView(copy.cursor.ensemble, node);
   for (const verb of [...faults, 'isolate', 'start']) performClick(copy, JSON.stringify({ [verb]: name }), copy.time);
   moveTo(copy, { time: copy.time + 50_000 });
+
   // The script's `heal` may have let it rejoin since.
   const loaded = activeBranch(copy).eventLog.entries.find(
-    (entry) => entry.event > cursorEvent(session) && entry.node === node && entry.notes.some(({ type }) => type === 'recovered'),
+    (entry) =>
+      entry.event > cursorEvent(session) && entry.node === node && entry.notes.some(({ type }) => type === 'recovered'),
   );
+
   if (loaded !== undefined) moveTo(copy, { event: loaded.event });
   return copy;
 }
 
-const treeAfterPowerLoss = (session: Session, node: number): string => treeOn(startAlone(session, node, ['power-loss']), node);
+const treeAfterPowerLoss = (session: Session, node: number): string =>
+  treeOn(startAlone(session, node, ['power-loss']), node);
 
 function stoppedCardClaims(session: Session, { stage, live }: Frame): Claim[] {
   const stopped = stage.servers.find(({ role }) => role === 'down' || role === 'off');
@@ -99,8 +106,13 @@ function cardClaims(session: Session, { stage, cursor }: Frame): Claim[] {
   const { txns } = activeBranch(session).eventLog.commits;
   return (stage.subject?.servers ?? []).flatMap(({ node, znode: card }) => {
     if (card === null || !stage.servers.some((server) => server.node === node && server.serving)) return [];
-    const znode = nodeAt(ensemble.world.parts, ensemble.servers.find((server) => server.node === node)!.refs, card.path);
+    const znode = nodeAt(
+      ensemble.world.parts,
+      ensemble.servers.find((server) => server.node === node)!.refs,
+      card.path,
+    );
     if (znode === null) return { says: 'no znode', isTrue: card.value === null };
+
     const isCommitted = txns.some(({ event, txn }) => event <= cursor.event && txn.zxid === znode.mzxid);
     const isTrue = card.value === znodeDataText(znode.data) && card.isUncommitted !== isCommitted;
     return { says: card.isUncommitted ? 'uncommitted' : 'committed', isTrue };
@@ -111,6 +123,7 @@ function cardClaims(session: Session, { stage, cursor }: Frame): Claim[] {
 function rejoinClaims(session: Session, { stage, live }: Frame): Claim[] {
   const facts = live.progress.current?.facts;
   if (facts?.kind !== 'synced') return [];
+
   const { node, leaderNode } = facts.sync;
   const wanted = treeOn(session, leaderNode);
   const { text } = syncLabel(stage.messages.find(({ sync, from }) => sync?.kind === 'ack' && from === node)!.sync!);
@@ -135,19 +148,23 @@ function listClaims(session: Session, atStep: readonly (typeof cardClaims)[]): (
     const frame = frameAt(session, NOTHING);
     return checks.flatMap((each) => each(session, frame)).map((claim) => ({ ...claim, event: frame.cursor.event }));
   };
+
   extendBranch(session, null, Infinity);
   const end = activeBranch(session).simulation.ensemble.world.now;
   const claims = activeBranch(session).eventLog.live.steps.flatMap(({ event }) => {
     moveTo(session, { event });
     return check(atStep);
   });
+
   moveTo(session, { time: end + 1_500_000 });
   return [...claims, ...check([cardClaims, captionClaims])];
 }
 
 const SEEDS = Array.from({ length: repeats(30, 3) }, (_, i) => i);
 const claimsOfRuns = (bugs: readonly string[], seeds = SEEDS): Claim[] =>
-  seeds.flatMap((seed) => listClaims(generateRun(seed, bugs), [cardClaims, rejoinClaims]).map((claim) => ({ ...claim, seed, bugs })));
+  seeds.flatMap((seed) =>
+    listClaims(generateRun(seed, bugs), [cardClaims, rejoinClaims]).map((claim) => ({ ...claim, seed, bugs })),
+  );
 const wordsOf = (claims: readonly Claim[]): string[] => [...new Set(claims.map(({ says }) => says))].toSorted();
 
 test('without bugs, every rejoining ends repaired, on disk, and in sync', () => {
@@ -176,11 +193,15 @@ test('with bugs, the picture claims only what’s true', () => {
   );
 });
 
-test.for(['zookeeper-1549', 'zookeeper-2355', 'zookeeper-2845', 'zookeeper-3104', 'zookeeper-3701', 'read-only-serves-uncommitted'])(
-  'the cards and the last caption of bugs/%s are true',
-  (bug) => {
-    const claims = listClaims(openSession({ text: scenarioText(`bugs/${bug}`), file: 'bug.yaml' }), [cardClaims]);
-    expect(claims.filter(({ isTrue }) => !isTrue)).toEqual([]);
-    expect(claims.length).toBeGreaterThan(0);
-  },
-);
+test.for([
+  'zookeeper-1549',
+  'zookeeper-2355',
+  'zookeeper-2845',
+  'zookeeper-3104',
+  'zookeeper-3701',
+  'read-only-serves-uncommitted',
+])('the cards and the last caption of bugs/%s are true', (bug) => {
+  const claims = listClaims(openSession({ text: scenarioText(`bugs/${bug}`), file: 'bug.yaml' }), [cardClaims]);
+  expect(claims.filter(({ isTrue }) => !isTrue)).toEqual([]);
+  expect(claims.length).toBeGreaterThan(0);
+});

@@ -48,7 +48,10 @@ test.for([
     [{ partition: [['s3']] }, 20, { heal: 'all' }, 20],
     /20 s after s3 was isolated, you healed the network\. s3 rejoined and discarded 1\.15 and 1\.16/,
   ],
-  [[NO_DNS, 4, { dns: { server: 's3', resolves: 'true' } }, 4], /^You broke s3’s DNS name\..*you restored s3’s DNS name\.$/],
+  [
+    [NO_DNS, 4, { dns: { server: 's3', resolves: 'true' } }, 4],
+    /^You broke s3’s DNS name\..*you restored s3’s DNS name\.$/,
+  ],
   [[{ disk: { server: 's2', slow: '100' } }, 10, { kill: 's1' }, 45], /Writes took up to/],
 ] as const)('the card after %j matches %s', ([plan, pattern]) => {
   const card = cardOf(play(plan));
@@ -68,7 +71,13 @@ test("each direction's repair ends its own fault", () => {
     { from: 's1', to: 's2' },
     { from: 's2', to: 's1' },
   ];
-  const session = play([{ link: { ...there, loss: '5%' } }, { link: { ...back, loss: '5%' } }, 1, { link: back }, { link: there }]);
+  const session = play([
+    { link: { ...there, loss: '5%' } },
+    { link: { ...back, loss: '5%' } },
+    1,
+    { link: back },
+    { link: there },
+  ]);
   const [first, second, ...repairs] = activeBranch(session).eventLog.live.faults.actions.slice(-4);
   expect(repairs).toMatchObject([second, first].map((fault) => ({ isRepair: true, ends: [fault!.event] })));
 });
@@ -82,7 +91,9 @@ test("the state that's left has the quorum and the broken rules", () => {
     [DOWN, 20],
     openAtFault(undefined, (text) => `${text}\neventually: [alice is connected]`),
   );
-  expect(describeEndState(cardOf(session).end).join(' ')).toMatch(/^There’s no quorum.* “alice is connected” doesn’t hold/);
+  expect(describeEndState(cardOf(session).end).join(' ')).toMatch(
+    /^There’s no quorum.* “alice is connected” doesn’t hold/,
+  );
 });
 
 test.for([
@@ -98,10 +109,14 @@ test.for([
     plan,
     openAtFault(undefined, (text) => text + network),
   );
+
   const { results } = activeBranch(session).eventLog.live.faults;
   const texts = results.map((card) => [headlineText(card, null), ...listRemarks(card)].join(' '));
   expect(texts.length).toBeGreaterThan(0);
-  expect(texts.filter((text) => /\b(?:is|are|has|have|will|can|leads|yet|doesn’t|hasn’t|isn’t)\b/.test(text))).toEqual([]);
+  expect(texts.filter((text) => /\b(?:is|are|has|have|will|can|leads|yet|doesn’t|hasn’t|isn’t)\b/.test(text))).toEqual(
+    [],
+  );
+
   const divided = results.filter(({ parts }) => parts.length > 0);
   expect(divided.filter(({ impact }) => impact.kind === 'stopped' && impact.count > 1)).toEqual([]);
   const timeouts = divided.flatMap(({ parts }) => parts.filter(({ phase }) => phase.endsWith('timeout')));

@@ -13,7 +13,8 @@ import { activeBranch, extendBranch, type Session } from '../../web/worker/sessi
 import { everyNth } from '../support/sample.ts';
 import { NOTHING, scenarioText } from './moment.ts';
 
-const stepsOf = (session: Session): Step[] => activeBranch(session).eventLog.live.steps.filter((step) => isShown(step, true));
+const stepsOf = (session: Session): Step[] =>
+  activeBranch(session).eventLog.live.steps.filter((step) => isShown(step, true));
 const syncCaptions = (session: Session): string[] =>
   stepsOf(session).flatMap(({ facts }) => ('sync' in facts ? stepText(facts, false) : []));
 
@@ -40,8 +41,14 @@ function isPictured(session: Session, step: Step): boolean {
   const { stage, logs } = frameAt(session, { ...NOTHING, logs: { width: 340, limit: 1000, cuts: [], pinned: [] } });
   const { facts } = step;
   const messages = stage.messages.filter(({ isFollowed }) => isFollowed);
-  if (facts.kind === 'trigger') return stage.servers.some(({ name, role }) => name === facts.server && role === 'looking');
-  if (facts.kind === 'winner') return stage.servers.some(({ name, role }) => name === facts.server && role === 'leading');
+  if (facts.kind === 'trigger') {
+    return stage.servers.some(({ name, role }) => name === facts.server && role === 'looking');
+  }
+
+  if (facts.kind === 'winner') {
+    return stage.servers.some(({ name, role }) => name === facts.server && role === 'leading');
+  }
+
   if (facts.kind === 'epoch') return messages.some(({ newEpoch }) => newEpoch === facts.epoch);
   if (facts.kind === 'sync') return messages.some(({ type, to }) => type === facts.sync.mode && to === facts.sync.node);
   if (facts.kind !== 'synced') return true;
@@ -49,7 +56,8 @@ function isPictured(session: Session, step: Step): boolean {
     const { cells } = logs!.rows.find(({ name }) => name === learner)!;
     const struck = logs!.columns.filter((_, i) => ['truncated', 'obsolete'].includes(cells[i]!.storage));
     return (
-      struck.flatMap(({ from, to }) => Array.from({ length: to - from + 1 }, (_, i) => from + i)).join() === facts.end.discarded.join()
+      struck.flatMap(({ from, to }) => Array.from({ length: to - from + 1 }, (_, i) => from + i)).join() ===
+      facts.end.discarded.join()
     );
   });
 }
@@ -72,19 +80,26 @@ test('the minority gets a snapshot and discards its writes, and the saved test k
 
 test('a caption says what the discarded transactions were', () => {
   expect(syncCaptions(splitAndHeal(3, ['s3'])).join()).toMatch(/would have ended \d client session/);
-  expect(syncCaptions(splitAndHeal(7, ['s1', 's2', 's7', 'alice', 'bob'])).join()).toMatch(/what (alice and bob|bob and alice) wrote/);
+  expect(syncCaptions(splitAndHeal(7, ['s1', 's2', 's7', 'alice', 'bob'])).join()).toMatch(
+    /what (alice and bob|bob and alice) wrote/,
+  );
 });
 
-test.for(everyNth([1, 2, 3, 4, 5, 6], 5))('the picture agrees with every caption of a partition, with seed %i', (seed) => {
-  const servers = [3, 5, 7][seed % 3]!;
-  const session = splitAndHeal(
-    servers,
-    [seed > 4 ? 's1' : `s${servers}`, ...(servers > 3 ? ['s2'] : []), ...(seed % 2 === 0 ? ['bob'] : [])],
-    seed,
-  );
-  expect(stepsOf(session).map(({ facts }) => facts.kind)).toEqual(expect.arrayContaining(['epoch', 'sync', 'synced']));
-  expect(stepsOf(session).filter((step) => !isPictured(session, step))).toEqual([]);
-});
+test.for(everyNth([1, 2, 3, 4, 5, 6], 5))(
+  'the picture agrees with every caption of a partition, with seed %i',
+  (seed) => {
+    const servers = [3, 5, 7][seed % 3]!;
+    const session = splitAndHeal(
+      servers,
+      [seed > 4 ? 's1' : `s${servers}`, ...(servers > 3 ? ['s2'] : []), ...(seed % 2 === 0 ? ['bob'] : [])],
+      seed,
+    );
+    expect(stepsOf(session).map(({ facts }) => facts.kind)).toEqual(
+      expect.arrayContaining(['epoch', 'sync', 'synced']),
+    );
+    expect(stepsOf(session).filter((step) => !isPictured(session, step))).toEqual([]);
+  },
+);
 
 test('a TRUNC is explained, and strikes out what it removes', () => {
   const session = openSession({ text: scenarioText('sync/sync-03-one-too-many'), file: 'trunc.yaml' });

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { EventNote } from '../../src/actions/note.ts';
-import type { EventLogEntry } from '../../src/view/record/event-log.ts';
 import { makeNameLookup } from '../../src/ensemble/names.ts';
+import type { EventLogEntry } from '../../src/view/record/event-log.ts';
 import { buildActivityLanes } from '../../src/view/record/lanes.ts';
 import { findCurrentLeader } from '../../src/view/stage/leader.ts';
 import { hasSession } from '../../src/zookeeper/server/session-table.ts';
@@ -29,17 +29,25 @@ test('in random runs, every timeout names faults without which it does not happe
     for (const { event, at, node, notes } of entriesOf(session)) {
       const kind = notes.map(timeoutKind).find((each) => each !== '');
       if (kind === undefined) continue;
+
       const causes = allCauses(session, event).filter(({ isDecisive }) => isDecisive);
-      const blamed = plan.faults.filter((fault) => causes.some((cause) => cause.at === fault.at)).map(({ line }) => line);
+      const blamed = plan.faults
+        .filter((fault) => causes.some((cause) => cause.at === fault.at))
+        .map(({ line }) => line);
       const rest = plan.faults.filter(({ line }) => !blamed.includes(line));
-      const isSame = (each: EventLogEntry): boolean => each.node === node && each.at === at && each.notes.map(timeoutKind).includes(kind);
+      const isSame = (each: EventLogEntry): boolean =>
+        each.node === node && each.at === at && each.notes.map(timeoutKind).includes(kind);
       const about = `seed ${seed}, ${kind} at node ${node}, ${at}: ${causes.map(({ at: t, text }) => `${t} ${text}`).join()} in ${JSON.stringify(plan)}`;
       if (causes.length === 0) problems.push(`no cause: ${about}`);
       else if (causes.some((cause) => cause.at === plan.harmless.at)) problems.push(`harmless cause: ${about}`);
-      else if (entriesOf(playFaults({ ...plan, faults: rest }, at)).some(isSame)) problems.push(`happens anyway: ${about}`);
+      else if (entriesOf(playFaults({ ...plan, faults: rest }, at)).some(isSame)) {
+        problems.push(`happens anyway: ${about}`);
+      }
+
       checked += 1;
     }
   }
+
   expect(problems).toEqual([]);
   expect(checked).toBeGreaterThan(repeats(20, 3));
 });
@@ -58,6 +66,7 @@ test('everything that follows from isolating the leader is traced to the partiti
     const first = allCauses(isolated, event).find(({ isDecisive }) => isDecisive);
     return first?.text.includes('partitioned') === true ? [] : [`${event} ${notes.map(({ type }) => type).join()}`];
   });
+
   expect(later.length).toBeGreaterThan(15);
   expect(roots).toEqual([]);
   const stepDown = later.find(({ notes }) => notes.some((note) => timeoutKind(note) === 'no-quorum'))!;
@@ -69,10 +78,15 @@ test('in random runs, a session is shown as lost exactly if the last leader no l
   let uncommitted = 0;
   for (let seed = 1; seed <= repeats(6, 2); seed++) {
     const plan = seed === 1 ? ISOLATION : randomFaults(seed);
-    const session = playFaults({ ...plan, faults: [...plan.faults, { at: 25_000_000, line: '{"calm":"all"}' }] }, 29_000_000);
+    const session = playFaults(
+      { ...plan, faults: [...plan.faults, { at: 25_000_000, line: '{"calm":"all"}' }] },
+      29_000_000,
+    );
+
     const { simulation, eventLog } = activeBranch(session);
     const leader = findCurrentLeader(simulation.ensemble);
     if (leader === null) continue;
+
     const lost = new Set(eventLog.expiries.map((each) => each.session));
     for (const note of entriesOf(session).flatMap(({ notes }) => notes)) {
       if (note.type !== 'session-expired') continue;
@@ -81,9 +95,12 @@ test('in random runs, a session is shown as lost exactly if the last leader no l
       if (isAlive === lost.has(note.session)) problems.push(`seed ${seed}, session ${note.session}`);
     }
   }
+
   expect(problems).toEqual([]);
   expect(uncommitted).toBeGreaterThan(0);
   expect(entriesOf(isolated).some(({ notes }) => notes.some(({ type }) => type === 'session-expired'))).toBe(true);
   const { eventLog, simulation } = activeBranch(isolated);
-  expect(buildActivityLanes(eventLog, makeNameLookup(simulation.ensemble), 0).clients.flatMap(({ expired }) => expired)).toEqual([]);
+  expect(
+    buildActivityLanes(eventLog, makeNameLookup(simulation.ensemble), 0).clients.flatMap(({ expired }) => expired),
+  ).toEqual([]);
 });

@@ -2,19 +2,26 @@
 
 import { expect, test } from 'vitest';
 import { findDecisiveEvent } from '../../src/explain/divergence/decisive-difference.ts';
-import { runAgain } from '../../web/worker/counterpart.ts';
-import { openSession, performClick } from '../../web/worker/perform-action.ts';
-import { branchInfo, clicksOf, describeLine, chooseBranch, deleteBranch, renameBranch } from '../../web/worker/branches.ts';
+import { impactText } from '../../web/text/fault-result.ts';
+import {
+  branchInfo,
+  clicksOf,
+  describeLine,
+  chooseBranch,
+  deleteBranch,
+  renameBranch,
+} from '../../web/worker/branches.ts';
 import { compareWith } from '../../web/worker/compare.ts';
+import { runAgain } from '../../web/worker/counterpart.ts';
+import { frameAt } from '../../web/worker/frame.ts';
+import { openSession, performClick } from '../../web/worker/perform-action.ts';
+import { restoreSession } from '../../web/worker/restore-branches.ts';
 import { moveTo } from '../../web/worker/seek.ts';
 import { activeBranch, type Session } from '../../web/worker/session.ts';
-import { frameAt } from '../../web/worker/frame.ts';
-import { restoreSession } from '../../web/worker/restore-branches.ts';
-import { impactText } from '../../web/text/fault-result.ts';
 import { sampleOf } from '../support/sample.ts';
+import { openLive, playTo } from './live-run.ts';
 import { NOTHING, scenarioText, sessionAt } from './moment.ts';
 import { playFaults, randomFaults } from './random-faults.ts';
-import { openLive, playTo } from './live-run.ts';
 
 test("two branches are identical until the user's action, which is their first difference", () => {
   const session = sessionAt('failures/leader-crash', 900);
@@ -29,10 +36,20 @@ test("two branches are identical until the user's action, which is their first d
   expect(viewModel.fields).toContainEqual(expect.objectContaining({ server: 's1', field: 'state', mine: 'down' }));
   expect(viewModel.stage.servers.map(({ role }) => role)).toContain('leading');
   expect(viewModel.broken).toEqual({ mine: null, theirs: null });
-  expect(viewModel.headline).toMatchObject({ event: 451, question: expect.stringMatching(/s1 .* 0\.446 s\?$/), mine: 'With it' });
+  expect(viewModel.headline).toMatchObject({
+    event: 451,
+    question: expect.stringMatching(/s1 .* 0\.446 s\?$/),
+    mine: 'With it',
+  });
+
   expect(viewModel.followed).toContainEqual(
-    expect.objectContaining({ subject: 's1', mine: expect.stringContaining('killed'), theirs: expect.stringContaining('leader') }),
+    expect.objectContaining({
+      subject: 's1',
+      mine: expect.stringContaining('killed'),
+      theirs: expect.stringContaining('leader'),
+    }),
   );
+
   chooseBranch(session, 0);
   expect(compareWith(session, { branch: 1, since: null })!.first!.event).toBe(451);
 });
@@ -86,6 +103,7 @@ test('a run with another seed diverges early, but a rerun with the same seed and
     ['1', -1],
     ['77', -1],
   ]);
+
   expect(compareWith(session, { branch: 1, since: null })).toMatchObject({ first: null, narration: [], fields: [] });
   expect(compareWith(session, { branch: 2, since: null })!.first!.event).toBeLessThan(100);
 });
@@ -102,7 +120,12 @@ test('runs with and without a mutation are identical until the bug takes effect'
 
 test.for([
   ['commit-with-minority', 'Can s3 commit 1.1 with one ack?', 'Yes', 'No'],
-  ['zookeeper-1419', 's1 is voting for itself (epoch 2, 1.2). Does a vote for s3 (epoch 1, 1.2) beat that?', 'Yes', 'No'],
+  [
+    'zookeeper-1419',
+    's1 is voting for itself (epoch 2, 1.2). Does a vote for s3 (epoch 1, 1.2) beat that?',
+    'Yes',
+    'No',
+  ],
   ['zookeeper-1156', 's3 should keep 3 records when it truncates its log. How many does it keep?', '2', '3'],
   ['zookeeper-2845', 's3 stops leading. Does it first replay the rest of its log?', 'No', 'Yes'],
   ['herd-lock', 'alice is waiting for its turn. What does it watch?', "The parent's children", 'Only its predecessor'],
@@ -143,15 +166,23 @@ test('a run can switch to the fix at the decisive event and shares the buggy his
   expect(decisive.headline!.event).toBeGreaterThanOrEqual(since);
   expect([decisive.broken.mine?.property, decisive.broken.theirs]).toEqual(['I-LOSS', null]);
   moveTo(session, { event: since - 1 });
-  expect(compareWith(session, { branch: 1, since })!).toMatchObject({ fields: [], events: { mine: since - 1, theirs: since - 1 } });
+  expect(compareWith(session, { branch: 1, since })!).toMatchObject({
+    fields: [],
+    events: { mine: since - 1, theirs: since - 1 },
+  });
+
   moveTo(session, { event: since + 30 });
   expect(compareWith(session, { branch: 1, since })!.fields).toContainEqual(
     expect.objectContaining({ server: 's1', field: 'currentEpoch', mine: '2', theirs: '1' }),
   );
+
   // An action in the shown run also applies to the other run.
   moveTo(session, { end: true });
   performClick(session, '{"kill":"s3"}', 0);
-  expect(compareWith(session, { branch: 1, since })!.stage.servers.find(({ name }) => name === 's3')!.role).toBe('down');
+  expect(compareWith(session, { branch: 1, since })!.stage.servers.find(({ name }) => name === 's3')!.role).toBe(
+    'down',
+  );
+
   expect(branchInfo(session).branches).toHaveLength(2);
 });
 
@@ -181,43 +212,61 @@ test("deleting a branch moves its children to its parent and keeps names, and th
   renameBranch(session, 2, ' both dead ');
   deleteBranch(session, 1);
   deleteBranch(session, 0);
-  expect(branchInfo(session)).toMatchObject({ active: 1, branches: [{ id: 0 }, { id: 2, name: 'both dead', parent: 0, from: 450 }] });
+  expect(branchInfo(session)).toMatchObject({
+    active: 1,
+    branches: [{ id: 0 }, { id: 2, name: 'both dead', parent: 0, from: 450 }],
+  });
+
   expect(frameAt(session, NOTHING).cursor.hash).toBe(hash);
   deleteBranch(session, 1);
   expect(branchInfo(session)).toMatchObject({ active: 0 });
   expect(frameAt(session, NOTHING).cursor.event).toBe(450);
 });
 
-test.each(sampleOf([1, 2, 3], 1))('two branches are compared at the same time and with the same later actions (seed %i)', (seed) => {
-  const plan = randomFaults(seed);
-  const session = playFaults(plan);
-  const kill = { at: 1_700_000, line: '{"kill":"s1"}' };
-  moveTo(session, { event: 1 });
-  moveTo(session, { time: kill.at });
-  performClick(session, kill.line, kill.at);
-  const before = branchInfo(session);
-  const target = { branch: 0, since: null, keepsActions: false };
-  let viewModel = compareWith(session, target)!;
-  while (viewModel.behind !== null) viewModel = compareWith(session, target)!;
-  expect(branchInfo(session)).toEqual(before);
-  const main = session.branches[0]!;
-  const planned = clicksOf(main).slice(-plan.faults.length);
-  expect(viewModel.borrowed).toEqual({ mine: planned.map((click) => describeLine(main, click)), theirs: [] });
-  expect(planned.map(({ line }) => line)).toEqual(plan.faults.map(({ line }) => line));
-  // Each side must match a run that was played by hand with these actions.
-  const sides = { mine: playFaults({ ...plan, faults: [kill, ...plan.faults] }), theirs: playFaults(plan) };
-  for (const side of ['mine', 'theirs'] as const) {
-    const later = activeBranch(sides[side]).eventLog.entries.filter(({ at }) => at >= kill.at && at <= viewModel.until);
-    const listed = viewModel.narration.flatMap((pair) => pair[side]?.at ?? []);
-    expect(listed).toEqual(later.slice(0, listed.length).map(({ at }) => at));
-    const names = activeBranch(sides[side]).simulation.ensemble.world.nodes.map(({ name }) => name);
-    const silent = viewModel.followed.filter((row) => row[side] === '' && row.subject !== 's1').map(({ subject }) => subject);
-    const lastAt = (name: string): number => later.findLast(({ node }) => names[node] === name)?.at ?? 0;
-    expect(silent.filter((name) => lastAt(name) > viewModel.followed.find(({ subject }) => subject === name)!.at)).toEqual([]);
-  }
-  expect(viewModel.narration.filter(({ mine }) => mine !== null).length).toBeGreaterThan(2);
-  expect(compareWith(session, { branch: 0, since: null, keepsActions: true })!.borrowed).toEqual({ mine: [], theirs: [] });
-});
+test.each(sampleOf([1, 2, 3], 1))(
+  'two branches are compared at the same time and with the same later actions (seed %i)',
+  (seed) => {
+    const plan = randomFaults(seed);
+    const session = playFaults(plan);
+    const kill = { at: 1_700_000, line: '{"kill":"s1"}' };
+    moveTo(session, { event: 1 });
+    moveTo(session, { time: kill.at });
+    performClick(session, kill.line, kill.at);
+    const before = branchInfo(session);
+    const target = { branch: 0, since: null, keepsActions: false };
+    let viewModel = compareWith(session, target)!;
+    while (viewModel.behind !== null) viewModel = compareWith(session, target)!;
+    expect(branchInfo(session)).toEqual(before);
+    const main = session.branches[0]!;
+    const planned = clicksOf(main).slice(-plan.faults.length);
+    expect(viewModel.borrowed).toEqual({ mine: planned.map((click) => describeLine(main, click)), theirs: [] });
+    expect(planned.map(({ line }) => line)).toEqual(plan.faults.map(({ line }) => line));
+
+    // Each side must match a run that was played by hand with these actions.
+    const sides = { mine: playFaults({ ...plan, faults: [kill, ...plan.faults] }), theirs: playFaults(plan) };
+    for (const side of ['mine', 'theirs'] as const) {
+      const later = activeBranch(sides[side]).eventLog.entries.filter(
+        ({ at }) => at >= kill.at && at <= viewModel.until,
+      );
+      const listed = viewModel.narration.flatMap((pair) => pair[side]?.at ?? []);
+      expect(listed).toEqual(later.slice(0, listed.length).map(({ at }) => at));
+      const names = activeBranch(sides[side]).simulation.ensemble.world.nodes.map(({ name }) => name);
+      const silent = viewModel.followed
+        .filter((row) => row[side] === '' && row.subject !== 's1')
+        .map(({ subject }) => subject);
+      const lastAt = (name: string): number => later.findLast(({ node }) => names[node] === name)?.at ?? 0;
+      expect(
+        silent.filter((name) => lastAt(name) > viewModel.followed.find(({ subject }) => subject === name)!.at),
+      ).toEqual([]);
+    }
+
+    expect(viewModel.narration.filter(({ mine }) => mine !== null).length).toBeGreaterThan(2);
+    expect(compareWith(session, { branch: 0, since: null, keepsActions: true })!.borrowed).toEqual({
+      mine: [],
+      theirs: [],
+    });
+  },
+);
 
 test('saved branches are restored with their names, parents, seeds, and events', () => {
   const session = sessionAt('failures/leader-crash', 900);
@@ -226,6 +275,7 @@ test('saved branches are restored with their names, parents, seeds, and events',
     performClick(session, line, 0);
     moveTo(session, { time: session.time + 2_000_000 });
   };
+
   actAt(900, '{"pause":"s2"}');
   actAt(450, '{"kill":"s1"}');
   actAt(600, '{"cut":"s2 <> s3"}');
@@ -235,7 +285,12 @@ test('saved branches are restored with their names, parents, seeds, and events',
   actAt(500, '{"start":"s1"}');
   chooseBranch(session, 2, 650);
   const saved = branchInfo(session);
-  const restored = restoreSession({ text: scenarioText('failures/leader-crash'), file: 'saved.yaml', event: 650 }, saved, () => {});
+  const restored = restoreSession(
+    { text: scenarioText('failures/leader-crash'), file: 'saved.yaml', event: 650 },
+    saved,
+    () => {},
+  );
+
   expect(branchInfo(restored)).toEqual(saved);
   expect(frameAt(restored, NOTHING).cursor.hash).toBe(frameAt(session, NOTHING).cursor.hash);
   const hashes = ({ branches }: Session): unknown[] => branches.map(({ simulation }) => simulation.ensemble.world.hash);
@@ -267,5 +322,8 @@ test("with a fault in only one branch, the other's later actions are copied, and
 
   const { laterActions, costs } = compareWith(session, { branch: 0, since: null })!;
   expect(laterActions).toBe('copied');
-  expect(costs).toMatchObject({ mine: { cards: [{ faults: [{ verb: 'kill' }] }] }, theirs: { cards: [], writes: null, leader: 's3' } });
+  expect(costs).toMatchObject({
+    mine: { cards: [{ faults: [{ verb: 'kill' }] }] },
+    theirs: { cards: [], writes: null, leader: 's3' },
+  });
 });

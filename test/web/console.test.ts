@@ -4,15 +4,15 @@ import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { runToEnd } from '../../src/simulation/result.ts';
 import { openRun } from '../../src/simulation/run-scenario.ts';
 import { answerShellCommand } from '../../src/text/zkcli-help.ts';
-import { COMMAND_NAMES } from '../../src/zookeeper/client/zkcli.ts';
 import { completeCommand } from '../../src/view/console/completion.ts';
+import { answerFourLetterWord } from '../../src/view/console/four-letter-words.ts';
 import { consoleViewModel } from '../../src/view/console/view-model.ts';
+import { COMMAND_NAMES } from '../../src/zookeeper/client/zkcli.ts';
 import { rewriteErrorForConsole, splitCommands } from '../../web/panes/console/console-syntax.ts';
 import { performClick } from '../../web/worker/perform-action.ts';
 import { moveTo } from '../../web/worker/seek.ts';
 import { activeBranch, type Session } from '../../web/worker/session.ts';
 import { sessionAt } from './moment.ts';
-import { answerFourLetterWord } from '../../src/view/console/four-letter-words.ts';
 
 const ALICE = 3;
 
@@ -43,6 +43,7 @@ test('the console prints replies as zkCli does', () => {
     'delete -v 7 /zoo',
     'getAcl /zoo',
   );
+
   expect(linesOf(session, ALICE).slice(before)).toEqual([
     'create /zoo lions',
     'Created /zoo',
@@ -61,6 +62,7 @@ test('the console prints replies as zkCli does', () => {
     "'world,'anyone",
     ': cdrwa',
   ]);
+
   const { prompt, entries } = consoleViewModel(session.cursor.ensemble, activeBranch(session).eventLog, ALICE)!;
   expect(prompt).toMatch(/^\[zk: s\d\(CONNECTED\) \d+\]$/);
   expect(entries.find(({ lines }) => lines[0] === 'lions')!.stat).toContainEqual(['dataVersion', '0']);
@@ -69,9 +71,17 @@ test('the console prints replies as zkCli does', () => {
 test('each reply appears under its own command, even if the next command was sent first', () => {
   const session = sessionAt('basics/first-steps', 740);
   const before = linesOf(session, ALICE).length;
-  for (const command of ['delete /nope', 'get /greeting']) performClick(session, JSON.stringify({ alice: command }), session.time);
+  for (const command of ['delete /nope', 'get /greeting']) {
+    performClick(session, JSON.stringify({ alice: command }), session.time);
+  }
+
   moveTo(session, { time: session.time + 50_000 });
-  expect(linesOf(session, ALICE).slice(before)).toEqual(['delete /nope', 'Node does not exist: /nope', 'get /greeting', 'welcome']);
+  expect(linesOf(session, ALICE).slice(before)).toEqual([
+    'delete /nope',
+    'Node does not exist: /nope',
+    'get /greeting',
+    'welcome',
+  ]);
 });
 
 test('-s prints the Stat, as zkCli does, and is remembered in a run that branches', () => {
@@ -93,6 +103,7 @@ test('-s prints the Stat, as zkCli does, and is remembered in a run that branche
     'get /greeting',
     'hi',
   ]);
+
   expect(lines.filter((line) => line.startsWith('dataVersion = '))).toHaveLength(4);
   expect(lines.slice(2, 4)).toEqual([
     expect.stringMatching(/^cZxid = 0x1/),
@@ -114,10 +125,22 @@ test('a command that sends several requests has one entry and one reply', () => 
 });
 
 test.for([
-  ['replaces the session', '{ alice: connect s3:2181 }, { alice: stat /mine, expect: NONODE }, check: alice is connected to s3'],
-  ['continues after quit', '{ alice: quit }, { alice: connect localhost:2181, expect: ok }, { alice: stat /mine, expect: NONODE }'],
-  ['may follow a close at once', '{ alice: close, async: true }, { alice: connect s2 }, until: alice is connected to s2'],
-  ['works without a quorum', 'kill: [s2, s3], wait: 1s, { alice: connect, expect: CONNECTIONLOSS }, start: s2, until: alice is connected'],
+  [
+    'replaces the session',
+    '{ alice: connect s3:2181 }, { alice: stat /mine, expect: NONODE }, check: alice is connected to s3',
+  ],
+  [
+    'continues after quit',
+    '{ alice: quit }, { alice: connect localhost:2181, expect: ok }, { alice: stat /mine, expect: NONODE }',
+  ],
+  [
+    'may follow a close at once',
+    '{ alice: close, async: true }, { alice: connect s2 }, until: alice is connected to s2',
+  ],
+  [
+    'works without a quorum',
+    'kill: [s2, s3], wait: 1s, { alice: connect, expect: CONNECTIONLOSS }, start: s2, until: alice is connected',
+  ],
 ] as const)("a script's connect %s", ([, lines]) => {
   const text = `clients: [{ name: alice, servers: [s1] }]\nscript: [until: all serving, alice: create -e /mine, ${lines}]`;
   expect(runToEnd(openRun(parseScenario(text, 'run'))).ok).toBe(true);
@@ -129,7 +152,9 @@ test('a connect survives a checkpoint while its session is closing', () => {
   moveTo(session, { step: 1, node: ALICE });
   forkEnsemble(session.cursor.ensemble, null);
   moveTo(session, { time: session.time + 50_000 });
-  expect(consoleViewModel(session.cursor.ensemble, activeBranch(session).eventLog, ALICE)!.prompt).toContain('s2(CONNECTED)');
+  expect(consoleViewModel(session.cursor.ensemble, activeBranch(session).eventLog, ALICE)!.prompt).toContain(
+    's2(CONNECTED)',
+  );
 });
 
 test('config says why it lists no servers', () => {
@@ -183,7 +208,10 @@ test("a four-letter word goes to the named server, the selected one, or the clie
   expect(answer('mntr')).toMatch(/^mntr on s1 .*zk_server_state\tfollower/s);
   expect(answer('stat', 2)).toContain('Mode: leader');
   expect(answer('ruok s2', 2)).toMatch(/on s2 .*\nimok$/);
-  for (const word of 'conf cons dirs dump envi gtmk srvr wchc wchp wchs isro hash'.split(' ')) expect(answer(word, 2)).toContain(' on s3 ');
+  for (const word of 'conf cons dirs dump envi gtmk srvr wchc wchp wchs isro hash'.split(' ')) {
+    expect(answer(word, 2)).toContain(' on s3 ');
+  }
+
   expect([answer('stat /alice'), answer('sync')]).toEqual([null, null]);
   performClick(session, 'kill: s2', session.time);
   expect(answer('ruok s2')).toContain("isn't running");

@@ -22,17 +22,22 @@ test('the full course has every lab, each offered by its last lesson, and a summ
   expect(Object.keys(LESSON_SUMMARIES)).toEqual(COURSE_LESSONS);
 });
 
-test.for(labsOf(FULL_COURSE))("lab $number's handout links to its lessons by title, and names no other stop by its number", (lab) => {
-  const last = lessonsOf(FULL_COURSE).find(({ id }) => id === lab.offeredBy)!;
-  const handout = adaptHandout(requireLab(lab.id, 'test'), 'a.ts', 'site/');
-  expect(handout).toContain(`[${last.title}](site/#s=${last.id})`);
-  expect(handout).not.toContain('../scenarios');
-  expect(handout.match(/\b(lesson|lab)s? \[?\d+/gi)).toEqual([`Lab ${lab.number}`]);
-});
+test.for(labsOf(FULL_COURSE))(
+  "lab $number's handout links to its lessons by title, and names no other stop by its number",
+  (lab) => {
+    const last = lessonsOf(FULL_COURSE).find(({ id }) => id === lab.offeredBy)!;
+    const handout = adaptHandout(requireLab(lab.id, 'test'), 'a.ts', 'site/');
+    expect(handout).toContain(`[${last.title}](site/#s=${last.id})`);
+    expect(handout).not.toContain('../scenarios');
+    expect(handout.match(/\b(lesson|lab)s? \[?\d+/gi)).toEqual([`Lab ${lab.number}`]);
+  },
+);
 
 test.for(COURSE_LESSONS)("%s says nothing about the course's order", (id) => {
   const text = readFileSync(`scenarios/${id}.yaml`, 'utf8').replaceAll(/\s+/g, ' ');
-  expect(text).not.toMatch(/\b(lesson|lab) \d|(last|next|previous|earlier) (lesson|lab)\b|as (you|we) saw|Next, we'll look/i);
+  expect(text).not.toMatch(
+    /\b(lesson|lab) \d|(last|next|previous|earlier) (lesson|lab)\b|as (you|we) saw|Next, we'll look/i,
+  );
 });
 
 test.for(listCourses())('a new tab suggests each stop of %s in turn, whichever labs are skipped', ([name, course]) => {
@@ -89,7 +94,9 @@ test("rereading a lesson doesn't bring back the labs that the reader walked past
 });
 
 test('two tabs keep the best score with the latest code that earned it', () => {
-  const grades = fc.array(fc.record({ at: fc.constantFrom(0, 1), points: fc.integer({ min: 1, max: 5 }) }), { minLength: 1 });
+  const grades = fc.array(fc.record({ at: fc.constantFrom(0, 1), points: fc.integer({ min: 1, max: 5 }) }), {
+    minLength: 1,
+  });
   const property = fc.property(grades, (all) => {
     const browser = simulateBrowser();
     const tabs = [browser.openTab(), browser.openTab()];
@@ -102,16 +109,23 @@ test('two tabs keep the best score with the latest code that earned it', () => {
   fc.assert(property, { numRuns: 30 });
 });
 
-test.for(['', 'null', '{"points":7}', '{"points":9,"of":5,"source":""}'])('the damaged score %j counts as none', (stored) => {
-  expect(simulateBrowser({ 'zablab-best-score-vote': stored }).openTab().readBestScore('vote')).toBeNull();
-});
+test.for(['', 'null', '{"points":7}', '{"points":9,"of":5,"source":""}'])(
+  'the damaged score %j counts as none',
+  (stored) => {
+    expect(simulateBrowser({ 'zablab-best-score-vote': stored }).openTab().readBestScore('vote')).toBeNull();
+  },
+);
 
 test('a lab is finished even if storage is full, and its score counts as unstored', () => {
   const browser = simulateBrowser();
   const tab = browser.openTab();
   browser.isFull = true;
   tab.saveScore('vote', FULL);
-  expect([tab.isLabFinished('vote'), tab.isBestScoreUnstored('vote'), tab.isBestScoreUnstored('sync')]).toEqual([true, true, false]);
+  expect([tab.isLabFinished('vote'), tab.isBestScoreUnstored('vote'), tab.isBestScoreUnstored('sync')]).toEqual([
+    true,
+    true,
+    false,
+  ]);
 });
 
 test('the scores and the place that 0.9.0 stored still open', () => {

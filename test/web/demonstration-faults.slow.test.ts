@@ -2,11 +2,11 @@
 
 import { readdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { parse } from 'yaml';
 import { drawBelow, makeKey, streamOf } from '../../src/base/random.ts';
 import { isDemonstration } from '../../src/scenario/demonstration.ts';
 import { isSuperseded } from '../../src/scenario/legacy-names.ts';
 import { resizeEnsemble } from '../../src/scenario/resize.ts';
-import { parse } from 'yaml';
 import { clientMenu, messageMenu, serverMenu } from '../../web/panes/ensemble/menus.ts';
 import { currentCaption } from '../../web/run/playback/caption.ts';
 import { INITIAL_STATE, type State } from '../../web/store/state.ts';
@@ -31,11 +31,18 @@ const PRESSES_MAX = 40;
 const END_US = 100e6;
 const SCRIPT_WORDS = /script|until:|\bexpect|That's the end|no effect:/;
 
-const stateOf = (session: Session): State => ({ ...INITIAL_STATE, ...frameAt(session, NOTHING), run: runInfo(session) });
+const stateOf = (session: Session): State => ({
+  ...INITIAL_STATE,
+  ...frameAt(session, NOTHING),
+  run: runInfo(session),
+});
 
 function open(id: string, servers = 3): Session {
   const text = scenarioText(id);
-  return openSession({ text: servers === 3 ? text : resizeEnsemble(text, ['s1', 's2', 's3'], servers, 0).text, file: `${id}.yaml` });
+  return openSession({
+    text: servers === 3 ? text : resizeEnsemble(text, ['s1', 's2', 's3'], servers, 0).text,
+    file: `${id}.yaml`,
+  });
 }
 
 function next(session: Session): string {
@@ -70,10 +77,13 @@ function findBlemishes(session: Session): string[] {
     captions.push(next(session));
     if (isAtEnd(stateOf(session))) break;
   }
+
   const { entries } = activeBranch(session).eventLog;
   const notes = entries.flatMap((entry) => (entry.event > since ? entry.notes : []));
   return [
-    ...captions.filter((caption, i) => SCRIPT_WORDS.test(caption) || (caption === captions[i - 1] && caption === captions[i - 2])),
+    ...captions.filter(
+      (caption, i) => SCRIPT_WORDS.test(caption) || (caption === captions[i - 1] && caption === captions[i - 2]),
+    ),
     ...notes.flatMap(({ type }) => (type === 'script' || type === 'said' ? `Events has a “${type}” note` : [])),
     ...[...listBranchFailures(session), ...currentWarnings(session)].map(({ text }) => `reported: ${text}`),
     ...(session.bug === null ? [] : [session.bug.message]),
@@ -81,9 +91,13 @@ function findBlemishes(session: Session): string[] {
 }
 
 test('the built-in scenarios with the form of a demonstration are the pitfalls and those that Story offers', () => {
-  const ids = readdirSync('scenarios', { recursive: true, encoding: 'utf8' }).flatMap((file) => /^(.*)\.yaml$/.exec(file)?.[1] ?? []);
+  const ids = readdirSync('scenarios', { recursive: true, encoding: 'utf8' }).flatMap(
+    (file) => /^(.*)\.yaml$/.exec(file)?.[1] ?? [],
+  );
   const found = ids.filter((id) => scenarioText(id).includes('say:') && isDemonstration(parse(scenarioText(id))));
-  const current = found.map((id) => id.replace('\\', '/')).filter((id) => !isSuperseded(id) && !id.startsWith('pitfalls/'));
+  const current = found
+    .map((id) => id.replace('\\', '/'))
+    .filter((id) => !isSuperseded(id) && !id.startsWith('pitfalls/'));
   expect(current.toSorted()).toEqual(OFFERED.toSorted());
 });
 
@@ -92,6 +106,7 @@ test.for(OFFERED)('no action at any step spoils %s', (id) => {
     let draws = 0;
     const below = (n: number): number => drawBelow(makeKey(`${id} ${seed}`), streamOf('faults'), draws++, n);
     const pick = <T>(items: readonly T[]): T => items[below(items.length)]!;
+
     // A fifth server would take the name of the one that's added.
     const session = open(id, seed % 4 === 0 && id !== 'basics/add-a-server' ? 5 : 3);
     const presses = below(9);
@@ -141,6 +156,7 @@ test('a lost packet is retransmitted, so the write that needs it commits late, a
       expect(stateOf(session).stage.incidents).toMatchObject([{ kind: 'loss', label: 'ACK 1.3' }]);
       expect(currentCaption(stateOf(session))).toContain('You lost the ACK message from s1 to s3 (TCP resends it).');
     }
+
     pressUntil(session, /s3 commits it/);
     return stateOf(session).live.progress.current!.at;
   };

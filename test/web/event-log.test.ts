@@ -13,8 +13,8 @@ import { committedUpTo, isCommitted } from '../../src/view/record/commits.ts';
 import { countEntriesUpTo, makeEventLog, eventLogUpTo, logEvent } from '../../src/view/record/event-log.ts';
 import { mainCauses } from '../../web/worker/causes.ts';
 import { frameAt } from '../../web/worker/frame.ts';
-import { ALL, sessionAt } from './moment.ts';
 import { startAll } from '../support/start-all.ts';
+import { ALL, sessionAt } from './moment.ts';
 
 const session = sessionAt('failures/leader-crash', 880);
 const eventLog = session.branches[0]!.eventLog;
@@ -31,6 +31,7 @@ test('a stalled thread is marked as a fault on the timeline', () => {
     performAction(ensemble, action);
     logEvent(stalled, ensemble, { measurements: makeMeasurementState([]), checker: makeChecker(ensemble) });
   }
+
   expect(stalled.lanes.faultEvents).toMatchObject([{ label: 'Stall', node: 0 }]);
 });
 
@@ -68,9 +69,13 @@ script:
   - until: leader is s1
   - until: s1, s2 serving
 `;
+
   const run = openRun(parseScenario(text, 'hole.yaml'));
   const log = makeEventLog();
-  runToEnd(run, (ensemble) => logEvent(log, ensemble, { measurements: makeMeasurementState([]), checker: makeChecker(ensemble) }));
+  runToEnd(run, (ensemble) =>
+    logEvent(log, ensemble, { measurements: makeMeasurementState([]), checker: makeChecker(ensemble) }),
+  );
+
   const committed = committedUpTo(log, log.upTo);
   expect([2, 3, 4].map((counter) => isCommitted(committed, makeZxid(1, counter)))).toEqual([true, false, true]);
 });
@@ -94,6 +99,7 @@ test('a commit has three main causes, newest first', () => {
       .toSorted((a, b) => b - a)
       .slice(1),
   );
+
   expect(causes).toHaveLength(3);
   expect(mainCauses(session, 5000)).toEqual([]);
 });

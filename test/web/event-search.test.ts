@@ -1,12 +1,13 @@
 // The search in the list of events, as the page's worker answers it.
 
 import { expect, test } from 'vitest';
-import { searchEvents } from '../../web/worker/search-events.ts';
 import { listZxidsInHex } from '../../src/text/zxid.ts';
+import { searchEvents } from '../../web/worker/search-events.ts';
 import { sessionAt } from './moment.ts';
 
 const session = sessionAt('bugs/zookeeper-2845', 1000);
-const search = (text: string, within: [number, number] | null = null) => searchEvents(session, { text, within }, Infinity);
+const search = (text: string, within: [number, number] | null = null) =>
+  searchEvents(session, { text, within }, Infinity);
 const textsOf = (text: string): string[] => search(text).rows.map((row) => `${row.subject} ${row.text}`);
 
 test("searching for a zxid finds that write's history, from its proposal to the server that discards it", () => {
@@ -45,6 +46,7 @@ test('a long search continues with each reply, from the first event to the last'
   const last = ask('s3');
   expect(last.searched).toBe(1000);
   expect(last.total).toBeGreaterThan(first.total);
+
   // The next search uses what the first one has read.
   expect(ask('starts')).toEqual(search('starts'));
   expect(ask('starts').rows[0]!.event).toBeLessThan(10);

@@ -1,4 +1,5 @@
-// Explanation of an expired session. The inspector and the command show its owner, its last heartbeat, and what delayed the later ones.
+// Explanation of an expired session. The inspector and the command show its owner, its last heartbeat, and what delayed
+// the later ones.
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
@@ -6,14 +7,19 @@ import { performClick, openSession } from '../../web/worker/perform-action.ts';
 import { moveTo } from '../../web/worker/seek.ts';
 import { activeBranch, type Session } from '../../web/worker/session.ts';
 import { zablab } from '../support/command-line.ts';
-import { eventOf, sessionAt } from './moment.ts';
 import { expectAnswers, expectTexts, withoutFigures } from '../support/messages.ts';
+import { eventOf, sessionAt } from './moment.ts';
 
 const KEPT = 'test/kept/lock-expired.ndjson';
 
 /** Explains the first event after the cursor that has a note of this type. */
-function explained(session: Session, type: string): { readonly facts: readonly string[]; readonly steps: readonly string[] } {
-  const { event } = activeBranch(session).eventLog.entries.find(({ notes }) => notes.some((note) => note.type === type))!;
+function explained(
+  session: Session,
+  type: string,
+): { readonly facts: readonly string[]; readonly steps: readonly string[] } {
+  const { event } = activeBranch(session).eventLog.entries.find(({ notes }) =>
+    notes.some((note) => note.type === type),
+  )!;
   moveTo(session, { event });
   const { details, why } = eventOf(session);
   return { facts: details, steps: why.map(({ subject, text }) => `${subject} ${text}`.trim()) };
@@ -23,10 +29,14 @@ test('the session expiry of a partitioned real client is explained', async () =>
   const session = openSession({ text: readFileSync(KEPT, 'utf8'), file: 'session' });
   const { facts, steps } = explained(session, 'session-expired');
   await expectTexts('view/expiry.txt', { facts, steps });
+
   // The client learns of the expiry when it reconnects.
   const { event } = activeBranch(session).eventLog.entries.find(({ notes }) =>
-    notes.some((note) => note.type === 'outside-heard' && note.packet.type === 'CONNECTED' && /^0+$/.test(note.packet.session)),
+    notes.some(
+      (note) => note.type === 'outside-heard' && note.packet.type === 'CONNECTED' && /^0+$/.test(note.packet.session),
+    ),
   )!;
+
   moveTo(session, { event });
   const { why } = eventOf(session);
   expect(why.slice(0, 3).map(({ text }) => text)).toEqual(steps.slice(0, 3).map((step) => step.replace(/^s\d /, '')));
@@ -35,7 +45,13 @@ test('the session expiry of a partitioned real client is explained', async () =>
 
 test("a simulated client's session expiry names the last heartbeat and what blocked the next one", async () => {
   const answers = [];
-  for (const line of ['{"pause":"alice"}', '{"kill":"alice"}', '{"cut-off":"alice"}', '{"cut":"s1 > s3"}', '{"expire":"alice"}']) {
+  for (const line of [
+    '{"pause":"alice"}',
+    '{"kill":"alice"}',
+    '{"cut-off":"alice"}',
+    '{"cut":"s1 > s3"}',
+    '{"expire":"alice"}',
+  ]) {
     const session = sessionAt('basics/first-steps', 900);
     performClick(session, line, session.time);
     moveTo(session, { time: session.time + 15_000_000 });

@@ -1,17 +1,18 @@
-// The files that the page exports about a run are identical to those of `npx zablab report` for the same link, byte for byte.
+// The files that the page exports about a run are identical to those of `npx zablab report` for the same link, byte for
+// byte.
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { EXPORT_FILES } from '../../web/protocol/export-files.ts';
 import { writeFragment } from '../../src/scenario/share/fragment.ts';
-import { performClick } from '../../web/worker/perform-action.ts';
+import { EXPORT_FILES } from '../../web/protocol/export-files.ts';
 import { clicksOf } from '../../web/worker/branches.ts';
 import { exportFile } from '../../web/worker/export.ts';
+import { performClick } from '../../web/worker/perform-action.ts';
 import { activeBranch } from '../../web/worker/session.ts';
 import { zablab } from '../support/command-line.ts';
-import { sessionAt } from './moment.ts';
 import { newFolder } from '../support/folder.ts';
+import { sessionAt } from './moment.ts';
 
 test.for(['basics/first-steps', 'bugs/zookeeper-4643'])(
   '%s: the page exports the same files as zablab report after a manual pause',
@@ -29,9 +30,19 @@ test.for(['basics/first-steps', 'bugs/zookeeper-4643'])(
       lesson: null,
       engine: null,
     };
+
     const out = newFolder();
-    const { err } = await zablab(['report', `http://127.0.0.1/${await writeFragment(link)}`, '--out', out, '--no-onset']);
+    const { err } = await zablab([
+      'report',
+      `http://127.0.0.1/${await writeFragment(link)}`,
+      '--out',
+      out,
+      '--no-onset',
+    ]);
+
     expect(err).toBe('');
-    for (const file of EXPORT_FILES) expect(exportFile(session, file), file).toBe(readFileSync(join(out, file), 'utf8'));
+    for (const file of EXPORT_FILES) {
+      expect(exportFile(session, file), file).toBe(readFileSync(join(out, file), 'utf8'));
+    }
   },
 );

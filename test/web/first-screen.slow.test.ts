@@ -16,7 +16,8 @@ import { NOTHING, scenarioText, treeOf } from './moment.ts';
 
 const GROUP = scenarioText('basics/live-group');
 const ownedBy = (...names: string[]): string[] => names.map((name) => `/online/${name}: ephemeral, owned by ${name}`);
-const registers = (name: string): string => `${name} registers as /online/${name}, an ephemeral znode that lasts as long as its session.`;
+const registers = (name: string): string =>
+  `${name} registers as /online/${name}, an ephemeral znode that lasts as long as its session.`;
 
 const open = (text = GROUP): Session => openSession({ text, file: 'group.yaml' });
 
@@ -31,7 +32,9 @@ function membersOf(session: Session): string[] {
 }
 
 function addClient(session: Session, second: number): Session {
-  for (const [verb, value] of addClientLines(frameAt(session, NOTHING).live)) playTo(session, second, { [verb]: value });
+  for (const [verb, value] of addClientLines(frameAt(session, NOTHING).live)) {
+    playTo(session, second, { [verb]: value });
+  }
   return playTo(session, second + 2);
 }
 
@@ -47,7 +50,9 @@ test.for([3, 1, 5, 9])('with %i servers, it opens on two members, and the setup 
 
 test('the znodes survive a failover, and never look as if they might not', () => {
   const session = playTo(open(), 3, { kill: 'leader' });
-  for (let second = 3.25; second < 16; second += 0.25) expect(membersOf(playTo(session, second))).toEqual(ownedBy('alice', 'bob'));
+  for (let second = 3.25; second < 16; second += 0.25) {
+    expect(membersOf(playTo(session, second))).toEqual(ownedBy('alice', 'bob'));
+  }
   expect(storyOf(session).filter((text) => text.includes('/online'))).toHaveLength(1);
 });
 

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import type { EventRow } from '../../src/view/timeline/event-row.ts';
-import { QUERIES } from '../../web/worker/queries.ts';
 import { frameAt } from '../../web/worker/frame.ts';
 import { openSession, performClick } from '../../web/worker/perform-action.ts';
+import { QUERIES } from '../../web/worker/queries.ts';
 import { searchEvents } from '../../web/worker/search-events.ts';
 import { moveTo } from '../../web/worker/seek.ts';
 import { activeBranch, extendBranch, type Session } from '../../web/worker/session.ts';
@@ -14,11 +14,15 @@ function rowsOf(session: Session): readonly EventRow[] {
   return frameAt(session, { ...NOTHING, list: { mode: 'key', first: 0, count: 10_000 } }).list!.rows;
 }
 
-const sentences = (session: Session): string[] => rowsOf(session).map(({ subject, text }) => `${subject} ${text}`.trim());
+const sentences = (session: Session): string[] =>
+  rowsOf(session).map(({ subject, text }) => `${subject} ${text}`.trim());
 
 function play(ensemble: string, lines: readonly string[], untilUs: number): Session {
   const script = ['until: all serving', 'alice: create /alice', ...lines].map((line) => `  - ${line}\n`).join('');
-  const session = openSession({ text: `name: Folding\nensemble: ${ensemble}\nclients: [alice]\nscript:\n${script}`, file: 'folding.yaml' });
+  const session = openSession({
+    text: `name: Folding\nensemble: ${ensemble}\nclients: [alice]\nscript:\n${script}`,
+    file: 'folding.yaml',
+  });
   extendBranch(session, untilUs, Infinity);
   return session;
 }
@@ -26,8 +30,13 @@ function play(ensemble: string, lines: readonly string[], untilUs: number): Sess
 const traffic = (rate: string): string => `workload: { clients: alice, do: set /alice $n, rate: ${rate} }`;
 
 test('servers that do the same thing share a row', () => {
-  expect(sentences(play('{ servers: 15 }', [], 100_000))[0]).toBe('Each of 15 servers starts with an empty data directory');
-  expect(rowsOf(play('{ servers: 3 }', [], 100_000))[0]).toMatchObject({ subject: 's1', folded: { detail: 'also s2 and s3' } });
+  expect(sentences(play('{ servers: 15 }', [], 100_000))[0]).toBe(
+    'Each of 15 servers starts with an empty data directory',
+  );
+  expect(rowsOf(play('{ servers: 3 }', [], 100_000))[0]).toMatchObject({
+    subject: 's1',
+    folded: { detail: 'also s2 and s3' },
+  });
 });
 
 test('lost pings never appear in the key events', () => {
@@ -46,27 +55,35 @@ test("background writes count up in one row, and the user's own write starts a n
     expect.stringContaining('created /mine'),
     expect.stringMatching(/^\d writes confirmed \(2\d in all\)$/),
   ]);
+
   const row = rowsOf(session).at(-4)!;
   moveTo(session, { event: row.folded!.firstEvent });
   expect(sentences(session).at(-4)).toBe('1 write confirmed (2 in all)');
 });
 
-test.each(sampleOf([1, 2, 3], 1))('the rows account for every key event and every background write (seed %i)', (seed) => {
-  const plan = randomFaults(seed);
-  const line = '{"workload":{"clients":["alice","bob"],"do":"create -s /n","rate":"2/s"}}';
-  const faults = [...plan.faults, { at: 19_000_000, line: '{"kill":"bob"}' }];
-  const session = playFaults({ ...plan, faults, harmless: { at: 1_500_000, line } }, 20_000_000);
-  const { score } = frameAt(session, NOTHING).live;
-  const { eventLog } = activeBranch(session);
-  const rows = rowsOf(session);
-  for (const outcome of ['confirmed', 'failed', 'unknown'] as const) {
-    const shown = rows.reduce((sum, { subject }) => sum + Number(new RegExp(`(\\d+) writes? ${outcome}`).exec(subject)?.[1] ?? 0), 0);
-    expect(shown).toBe(score[outcome]);
-  }
-  const covers = ({ event, folded }: EventRow, id: number): boolean =>
-    folded?.isTraffic !== true && (folded?.firstEvent ?? event) <= id && id <= event;
-  expect(eventLog.keyEvents.filter(({ event }) => rows.filter((row) => covers(row, event)).length !== 1)).toEqual([]);
-});
+test.each(sampleOf([1, 2, 3], 1))(
+  'the rows account for every key event and every background write (seed %i)',
+  (seed) => {
+    const plan = randomFaults(seed);
+    const line = '{"workload":{"clients":["alice","bob"],"do":"create -s /n","rate":"2/s"}}';
+    const faults = [...plan.faults, { at: 19_000_000, line: '{"kill":"bob"}' }];
+    const session = playFaults({ ...plan, faults, harmless: { at: 1_500_000, line } }, 20_000_000);
+    const { score } = frameAt(session, NOTHING).live;
+    const { eventLog } = activeBranch(session);
+    const rows = rowsOf(session);
+    for (const outcome of ['confirmed', 'failed', 'unknown'] as const) {
+      const shown = rows.reduce(
+        (sum, { subject }) => sum + Number(new RegExp(`(\\d+) writes? ${outcome}`).exec(subject)?.[1] ?? 0),
+        0,
+      );
+      expect(shown).toBe(score[outcome]);
+    }
+
+    const covers = ({ event, folded }: EventRow, id: number): boolean =>
+      folded?.isTraffic !== true && (folded?.firstEvent ?? event) <= id && id <= event;
+    expect(eventLog.keyEvents.filter(({ event }) => rows.filter((row) => covers(row, event)).length !== 1)).toEqual([]);
+  },
+);
 
 test('a folded row unfolds to its latest events', async () => {
   const session = play('{ servers: 3 }', [traffic('5/s')], 6_000_000);
@@ -87,7 +104,10 @@ test('a leader only proposes to expire a session, which is named after its clien
 
 test("a script line that the user's fault left waiting isn't reported as a failure", () => {
   const session = sessionAt('basics/alices-note', 1);
-  extendBranch(session, Infinity, Infinity, () => activeBranch(session).eventLog.entries.some(({ txn }) => txn?.body.type === 'create'));
+  extendBranch(session, Infinity, Infinity, () =>
+    activeBranch(session).eventLog.entries.some(({ txn }) => txn?.body.type === 'create'),
+  );
+
   performClick(session, '{"kill":"s3"}', 0);
   extendBranch(session, 70_000_000, 20_000, () => activeBranch(session).simulation.monitor.outcome.scriptDone);
   expect(activeBranch(session).simulation.monitor.outcome.decided.some(({ ok }) => !ok)).toBe(true);
@@ -106,22 +126,32 @@ test.each([
   expect(columns).toHaveLength(singles + 1);
 });
 
-test.each(sampleOf([1, 2, 3], 1))('searching for an outcome lists as many writes as the scoreboard counts (seed %i)', (seed) => {
-  const plan = randomFaults(seed);
-  const line = '{"workload":{"clients":["alice","bob"],"do":"create -s /n","rate":"2/s"}}';
-  const faults = [{ at: 1_800_000, line: '{"isolate":"leader"}' }, ...plan.faults, { at: 19_000_000, line: '{"kill":"bob"}' }];
-  const session = playFaults({ ...plan, faults, harmless: { at: 1_500_000, line } }, 20_000_000);
-  const { score } = frameAt(session, NOTHING).live;
-  const expected = {
-    confirmed: /→ created/,
-    failed: /→ [A-Z]+$|never sent|no reply/,
-    unknown: /outcome unknown|EXPIRED|no reply/,
-    lost: /later leader/,
-  };
-  for (const outcome of ['confirmed', 'failed', 'unknown', 'lost'] as const) {
-    const { rows } = searchEvents(session, { text: outcome, within: null });
-    expect(rows).toHaveLength(score[outcome]);
-    expect(rows.filter(({ text }) => !text.startsWith('create -s /n') || !expected[outcome].test(text))).toEqual([]);
-  }
-  expect(score.unknown).toBeGreaterThan(0);
-});
+test.each(sampleOf([1, 2, 3], 1))(
+  'searching for an outcome lists as many writes as the scoreboard counts (seed %i)',
+  (seed) => {
+    const plan = randomFaults(seed);
+    const line = '{"workload":{"clients":["alice","bob"],"do":"create -s /n","rate":"2/s"}}';
+    const faults = [
+      { at: 1_800_000, line: '{"isolate":"leader"}' },
+      ...plan.faults,
+      { at: 19_000_000, line: '{"kill":"bob"}' },
+    ];
+
+    const session = playFaults({ ...plan, faults, harmless: { at: 1_500_000, line } }, 20_000_000);
+    const { score } = frameAt(session, NOTHING).live;
+    const expected = {
+      confirmed: /→ created/,
+      failed: /→ [A-Z]+$|never sent|no reply/,
+      unknown: /outcome unknown|EXPIRED|no reply/,
+      lost: /later leader/,
+    };
+
+    for (const outcome of ['confirmed', 'failed', 'unknown', 'lost'] as const) {
+      const { rows } = searchEvents(session, { text: outcome, within: null });
+      expect(rows).toHaveLength(score[outcome]);
+      expect(rows.filter(({ text }) => !text.startsWith('create -s /n') || !expected[outcome].test(text))).toEqual([]);
+    }
+
+    expect(score.unknown).toBeGreaterThan(0);
+  },
+);

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
+import { frameAt } from '../../web/worker/frame.ts';
 import { QUERIES } from '../../web/worker/queries.ts';
 import { moveTo } from '../../web/worker/seek.ts';
-import { frameAt } from '../../web/worker/frame.ts';
 import { ALL, NOTHING, sessionAt, stepUntil } from './moment.ts';
 
 test('before the first event, every server is down and no message is in flight', () => {
@@ -19,7 +19,16 @@ test('a view model is plain data, which can be posted to another thread', () => 
 
 test("a frame omits what wasn't requested", () => {
   const frame = frameAt(sessionAt('basics/first-steps', 500), NOTHING);
-  expect(Object.keys(frame).toSorted()).toEqual(['cursor', 'invariants', 'lesson', 'live', 'narration', 'outlook', 'refusal', 'stage']);
+  expect(Object.keys(frame).toSorted()).toEqual([
+    'cursor',
+    'invariants',
+    'lesson',
+    'live',
+    'narration',
+    'outlook',
+    'refusal',
+    'stage',
+  ]);
 });
 
 test('the same event gives the same view model whether the run came there, went back, or jumped', () => {
@@ -44,14 +53,23 @@ test('a looking server shows its vote and how many agree, a leader its role and 
   const voting = stepUntil(session, ({ stage }) => stage.servers.some(({ vote }) => vote !== null && vote.agree === 2));
   const voter = voting.stage.servers.find(({ vote }) => vote?.agree === 2);
   expect(voter).toMatchObject({ role: 'looking', label: 'LOOKING', phase: 'ELECTION', vote: { voters: 3 } });
-  const leading = stepUntil(session, ({ stage }) => stage.servers.some(({ role, serving }) => role === 'leading' && serving));
-  expect(leading.stage.servers.find(({ role }) => role === 'leading')).toMatchObject({ name: 's3', epoch: 1, phase: 'BROADCAST' });
+  const leading = stepUntil(session, ({ stage }) =>
+    stage.servers.some(({ role, serving }) => role === 'leading' && serving),
+  );
+  expect(leading.stage.servers.find(({ role }) => role === 'leading')).toMatchObject({
+    name: 's3',
+    epoch: 1,
+    phase: 'BROADCAST',
+  });
+
   expect(leading.narration?.text).not.toBe('');
 });
 
 test('a message in flight is shown with its family, type, and travel time', () => {
   const session = sessionAt('basics/first-steps', 0);
-  const { stage, cursor } = stepUntil(session, ({ stage }) => stage.messages.some(({ family }) => family === 'broadcast'));
+  const { stage, cursor } = stepUntil(session, ({ stage }) =>
+    stage.messages.some(({ family }) => family === 'broadcast'),
+  );
   const message = stage.messages.find(({ family }) => family === 'broadcast');
   expect(message).toMatchObject({ type: 'ACK', held: null });
   expect(message!.sentAt).toBeLessThanOrEqual(cursor.time);

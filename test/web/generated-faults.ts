@@ -1,4 +1,5 @@
-// Generates runs of the live ensemble. Each has one fault from the menus, and most add a client's fault and a leader's, all at random times.
+// Generates runs of the live ensemble. Each has one fault from the menus, and most add a client's fault and a leader's,
+// all at random times.
 
 import { drawBelow, makeKey, streamOf } from '../../src/base/random.ts';
 import { InputError } from '../../src/scenario/input-error.ts';
@@ -9,7 +10,11 @@ import { scenarioText } from './moment.ts';
 
 export const MENU_FAULTS = listMenuFaults();
 
-const ENSEMBLES = ['servers: 3', 'servers: 3', 'servers: 3\n  localSessionsEnabled: true\n  localSessionsUpgradingEnabled: true'];
+const ENSEMBLES = [
+  'servers: 3',
+  'servers: 3',
+  'servers: 3\n  localSessionsEnabled: true\n  localSessionsUpgradingEnabled: true',
+];
 const CLEAR_ALL: MenuFault = { label: 'Clear all', lines: [{ calm: 'all' }] };
 const AFTERMATH_US = 22e6;
 /** A server in a loop would take too long. */
@@ -30,7 +35,11 @@ export function planFaults(seed: number): FaultPlan {
     return own[below(own.length)]!;
   };
 
-  const faults = [MENU_FAULTS[seed % MENU_FAULTS.length]!, ...[faultOf('alice'), faultOf('s3')].filter(() => below(3) > 0)];
+  const faults = [
+    MENU_FAULTS[seed % MENU_FAULTS.length]!,
+    ...[faultOf('alice'), faultOf('s3')].filter(() => below(3) > 0),
+  ];
+
   const clicks = faults.map((fault) => ({ ...fault, at: 2e6 + below(4000) * 1000 }));
   if (below(3) === 0) clicks.push({ ...CLEAR_ALL, at: 6e6 + below(12_000) * 1000 });
   return { seed, ensemble: ENSEMBLES[below(ENSEMBLES.length)]!, clicks: clicks.toSorted((a, b) => a.at - b.at) };

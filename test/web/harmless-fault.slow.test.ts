@@ -2,14 +2,14 @@
 
 import { expect, test } from 'vitest';
 import type { CausalStep } from '../../src/view/causes/evidence.ts';
+import { latestResults } from '../../src/view/live/fault-results.ts';
 import { allCauses, mainCauses } from '../../web/worker/causes.ts';
-import { resultCauses } from './why.ts';
 import { openSession } from '../../web/worker/perform-action.ts';
 import { activeBranch, extendBranch } from '../../web/worker/session.ts';
 import { zablab } from '../support/command-line.ts';
 import { formatScenario, generateScenario } from '../support/generated-scenarios.ts';
-import { latestResults } from '../../src/view/live/fault-results.ts';
 import { repeats } from '../support/sample.ts';
+import { resultCauses } from './why.ts';
 
 const SEEDS = repeats(20, 1);
 const HARMLESS = ['clock: { server: S, speed: 101% }', 'link: { from: S, to: admin, latency: 7ms }'];
@@ -17,7 +17,8 @@ const NAMES_HARMLESS = /101%|\b7 ms|`(clock|link)` fault/;
 const EXPLAINED = ['left-role', 'session-expired', 'established'];
 const EXPLAINED_MAX = 6;
 
-const wording = (steps: readonly CausalStep[]): string => steps.map(({ subject, text }) => `${subject} ${text}`).join('; ');
+const wording = (steps: readonly CausalStep[]): string =>
+  steps.map(({ subject, text }) => `${subject} ${text}`).join('; ');
 /** A clock or a link that's slightly off does move times and counts. */
 const withoutFigures = (text: string): string => text.replaceAll(/\b\d[\w.]*( m?s\b)?/g, 'N');
 
@@ -36,8 +37,11 @@ async function explain(seed: number, extra: string) {
   const explanations = [
     ...new Set(out.match(/s\d left the quorum.*|disconnected because .*/g)),
     ...turns.slice(-EXPLAINED_MAX).map(({ event }) => wording(mainCauses(session, event))),
-    ...cards.map(({ event, parts }) => `${parts.map(({ phase }) => phase).join()}: ${wording(resultCauses(session, event))}`),
+    ...cards.map(
+      ({ event, parts }) => `${parts.map(({ phase }) => phase).join()}: ${wording(resultCauses(session, event))}`,
+    ),
   ];
+
   const course = entries.flatMap(({ node, notes }) =>
     notes.flatMap(({ type }) => (/role|elected|state|expired|attempt/.test(type) ? `${node} ${type}` : [])),
   );
@@ -52,6 +56,7 @@ test('in generated scenarios, a harmless fault is never blamed, and changes no e
     const extra = await explain(seed, harmless);
     const added = extra.explanations.filter((text) => !plain.explanations.includes(text));
     expect.soft(added.join('\n'), `seed ${seed}`).not.toMatch(NAMES_HARMLESS);
+
     // The fault may tip a race, such as which follower times out first.
     if (plain.course !== extra.course) continue;
     expect.soft(extra.explanations.map(withoutFigures), `seed ${seed}`).toEqual(plain.explanations.map(withoutFigures));
@@ -76,15 +81,18 @@ test.for([
     bystander,
     'wait: 20s',
   ];
+
   const clients = '[{ name: a, servers: s1, timeout: 4s }, { name: b, servers: s3 }]';
   const session = openSession({
     text: `name: t\nensemble: { servers: 5 }\nclients: ${clients}\nscript: [${lines.join(', ')}]`,
     file: 'a.yaml',
   });
+
   extendBranch(session, 40e6, Infinity);
   const { entries, live } = activeBranch(session).eventLog;
   const expiry = entries.find(({ notes }) => notes.some(({ type }) => type === 'session-expired'));
-  const causes = fault === 'pause: a' ? allCauses(session, expiry!.event) : resultCauses(session, live.faults.results.at(-1)!.event);
+  const causes =
+    fault === 'pause: a' ? allCauses(session, expiry!.event) : resultCauses(session, live.faults.results.at(-1)!.event);
   const blamed = live.faults.actions.filter(({ event }) => causes.some((cause) => cause.event === event));
   expect(blamed.map(({ verb }) => verb)).toEqual(['pause']);
 });

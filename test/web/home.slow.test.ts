@@ -12,11 +12,11 @@ import type { HomeState } from '../../src/view/home/state.ts';
 import { chooseVerdict, type DataLossAttempt, type VerdictKind } from '../../src/view/home/verdict.ts';
 import { parseChallengeLink } from '../../web/pages/home/challenge-link.ts';
 import { nextAction } from '../../web/pages/home/next-action.ts';
-import { performHomeAction, openHomeRun, type HomeRun } from '../../web/worker/home/run.ts';
+import { VERDICT_TEXTS } from '../../web/text/home.ts';
 import { simulateHomeActions } from '../../web/worker/home/handle-actions.ts';
+import { performHomeAction, openHomeRun, type HomeRun } from '../../web/worker/home/run.ts';
 import { openSession } from '../../web/worker/perform-action.ts';
 import { activeBranch, extendBranch } from '../../web/worker/session.ts';
-import { VERDICT_TEXTS } from '../../web/text/home.ts';
 import { scenarioText } from './moment.ts';
 
 const ALL = ['s1', 's2', 's3'];
@@ -33,7 +33,10 @@ function is(run: HomeRun, condition: string): boolean {
 
 /** Returns the run after further actions, without changing the original. */
 function after(run: HomeRun, ...acts: readonly HomeAction[]): HomeRun {
-  const future = { ...run, simulation: openSimulation({ ensemble: forkEnsemble(run.simulation.ensemble), monitor: NO_MONITOR }) };
+  const future = {
+    ...run,
+    simulation: openSimulation({ ensemble: forkEnsemble(run.simulation.ensemble), monitor: NO_MONITOR }),
+  };
   for (const act of acts) performHomeAction(future, act);
   return future;
 }
@@ -45,13 +48,16 @@ const isSilent = (run: HomeRun): boolean => is(run, 'no leader');
 const isGone = (run: HomeRun): boolean => is(run, 'leader elected') && is(run, '/note missing on leader');
 /** Whether the note could be recovered if all disks were available. */
 const isOnSomeDisk = (run: HomeRun): boolean =>
-  run.moment.servers.some(({ note }) => note !== 'none') && after(run, { act: 'mend', of: ALL }, { act: 'restart', of: ALL }) !== null;
+  run.moment.servers.some(({ note }) => note !== 'none') &&
+  after(run, { act: 'mend', of: ALL }, { act: 'restart', of: ALL }) !== null;
 const wipedIn = (attempts: readonly DataLossAttempt[]): string[] => [
   ...new Set(attempts.flatMap(({ choice }) => (choice.act === 'wipe' ? choice.of : []))),
 ];
 
 /** For each sentence, a check of everything that it claims about the run. */
-const CLAIMS: Readonly<Record<VerdictKind, (run: HomeRun, it: string, attempts: readonly DataLossAttempt[]) => boolean>> = {
+const CLAIMS: Readonly<
+  Record<VerdictKind, (run: HomeRun, it: string, attempts: readonly DataLossAttempt[]) => boolean>
+> = {
   'one-killed': (run, it) => knows(run) && !isOn(run, it) && ALL.filter((name) => isOn(run, name)).length === 2,
   'two-killed': (run) => {
     const sleep = ALL.filter((name) => !isOn(run, name));
@@ -61,11 +67,17 @@ const CLAIMS: Readonly<Record<VerdictKind, (run: HomeRun, it: string, attempts: 
   'cable-cut': (run) => knows(run) && run.moment.cuts.length === 1 && ALL.every((name) => isOn(run, name)),
   'leader-cut-off': (run, _, attempts) => {
     const old = attempts.at(-1)!.before.servers.find(({ role }) => role === 'leads')!.name;
-    return knows(run) && is(run, `leader is not ${old}`) && is(run, `${old} is LOOKING`) && ALL.every((name) => isOn(run, name));
+    return (
+      knows(run) &&
+      is(run, `leader is not ${old}`) &&
+      is(run, `${old} is LOOKING`) &&
+      ALL.every((name) => isOn(run, name))
+    );
   },
   'one-wiped': (run, it, attempts) => knows(run) && is(run, `/note exists on ${it}`) && wipedIn(attempts).join() === it,
   'two-wiped': (run, _, attempts) => knows(run) && is(run, '/note exists on all') && wipedIn(attempts).length === 2,
-  gone: (run, _, attempts) => isGone(run) && wipedIn(attempts).length >= 2 && ALL.filter((name) => isOn(run, name)).length === 2,
+  gone: (run, _, attempts) =>
+    isGone(run) && wipedIn(attempts).length >= 2 && ALL.filter((name) => isOn(run, name)).length === 2,
   'third-woken': (run, it, attempts) =>
     isGone(run) &&
     is(run, `leader is not ${it}`) &&
@@ -110,6 +122,7 @@ function lastSaying(order: readonly HomeAction[], isEarly = false): VerdictKind 
     expect(CLAIMS[says](run, it, attempts), `${says} of ${it}`).toBe(true);
     last = says;
   }
+
   return last;
 }
 
@@ -148,18 +161,25 @@ test.for(['kill.s3', 'unplug.s1', 'cut.s1.s2', 'cut-off.s3'])(
   },
 );
 
-test.for([false, true])("no script line fails once the visitor's run is open in the workbench (early: %s)", (isEarly) => {
-  for (const acts of ['kill.s3', 'unplug.s2', 'cut-off.s3'].map(read)) {
-    const { scenario, clicks, event } = simulateHomeActions({ note: 'Meet Bob at 7', isEarly, acts }).run;
-    const text = 'text' in scenario ? scenario.text : scenarioText(scenario.name);
-    const session = openSession({ text, file: 'home.yaml', seed: '1', clicks, event });
-    extendBranch(session, 70_000_000, 5000);
-    const { outcome } = activeBranch(session).simulation.monitor;
-    expect({ isDone: outcome.scriptDone, failed: outcome.decided.filter(({ ok }) => !ok) }).toEqual({ isDone: true, failed: [] });
-  }
-});
+test.for([false, true])(
+  "no script line fails once the visitor's run is open in the workbench (early: %s)",
+  (isEarly) => {
+    for (const acts of ['kill.s3', 'unplug.s2', 'cut-off.s3'].map(read)) {
+      const { scenario, clicks, event } = simulateHomeActions({ note: 'Meet Bob at 7', isEarly, acts }).run;
+      const text = 'text' in scenario ? scenario.text : scenarioText(scenario.name);
+      const session = openSession({ text, file: 'home.yaml', seed: '1', clicks, event });
+      extendBranch(session, 70_000_000, 5000);
+      const { outcome } = activeBranch(session).simulation.monitor;
+      expect({ isDone: outcome.scriptDone, failed: outcome.decided.filter(({ ok }) => !ok) }).toEqual({
+        isDone: true,
+        failed: [],
+      });
+    }
+  },
+);
 
-test("an action before alice's write is confirmed doesn't count", () => expect(lastSaying(read('kill.s3'), true)).toBe('too-early'));
+test("an action before alice's write is confirmed doesn't count", () =>
+  expect(lastSaying(read('kill.s3'), true)).toBe('too-early'));
 
 test("the home page's message is true after any attempts in any order", () => {
   fc.assert(

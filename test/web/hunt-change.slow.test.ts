@@ -2,8 +2,9 @@
 
 import { readFileSync } from 'node:fs';
 import { expect, test, vi } from 'vitest';
-import { withoutCustomMutations } from '../../src/mutations/custom-mutations.ts';
+import { readBuiltInScenario } from '../../src/cli/io/scenario-input.ts';
 import { prepareEmbeddedCode } from '../../src/lab/sandbox/embedded-code.ts';
+import { withoutCustomMutations } from '../../src/mutations/custom-mutations.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { runSeedRange, type HuntSettings } from '../../src/search/hunt/campaign.ts';
 import { runChunk } from '../../src/search/hunt/chunk.ts';
@@ -19,7 +20,6 @@ import { compareFile } from '../../web/worker/jobs/compare-file.ts';
 import { explainFile } from '../../web/worker/jobs/explain-file.ts';
 import { findMisspelledFields } from '../../web/worker/jobs/misspelled-fields.ts';
 import { loadSandboxIfNeeded } from '../../web/worker/load-sandbox.ts';
-import { readBuiltInScenario } from '../../src/cli/io/scenario-input.ts';
 import { zablab } from '../support/command-line.ts';
 import { everyNth, IS_FULL_RUN, repeats } from '../support/sample.ts';
 
@@ -27,7 +27,14 @@ async function settingsFor(source: string, servers: number | null = null): Promi
   const { notes, change } = await checkChange({ source, servers });
   expect(notes).toEqual([]);
   await loadSandboxIfNeeded(change!.text);
-  return { preset: 'fixed', mutations: [change!.mutation], without: [], strategy: 'full', properties: [], ensemble: change!.ensemble };
+  return {
+    preset: 'fixed',
+    mutations: [change!.mutation],
+    without: [],
+    strategy: 'full',
+    properties: [],
+    ensemble: change!.ensemble,
+  };
 }
 
 /** What the last idea's counterexample is minimized to. */
@@ -39,12 +46,17 @@ const HOST = { now: () => 0, supervise: <T>(run: () => T): T => run() };
 function firstFind(settings: HuntSettings, knownSeed = 1): HuntCounterexample {
   const first = repeats(1, knownSeed);
   const hunt = makeHunt({ settings, first, last: 100, shard: { index: 1, of: 1 }, goesOn: false, inSeedOrder: true });
-  for (let task = nextChunkTask(hunt); task !== null; task = nextChunkTask(hunt)) addChunkReport(hunt, runChunk(task, HOST), task, 0);
+  for (let task = nextChunkTask(hunt); task !== null; task = nextChunkTask(hunt)) {
+    addChunkReport(hunt, runChunk(task, HOST), task, 0);
+  }
   return hunt.found[0]!;
 }
 
 /** Stops after `most` runs, as Stop does. */
-function refine(settings: HuntSettings, { most = Infinity, minimizes = false, knownSeed = 1 } = {}): HuntCounterexample {
+function refine(
+  settings: HuntSettings,
+  { most = Infinity, minimizes = false, knownSeed = 1 } = {},
+): HuntCounterexample {
   const { refinement, steps } = startRefinement(firstFind(settings, knownSeed), settings, { minimizes });
   for (let runs = 0; runs <= most && steps.next().done !== true;) runs++;
   return refinement.result();
@@ -63,11 +75,16 @@ test("a harmless change's card gets the decision, both answers, and the first co
 
   expect(headline?.rule).toBe('zab.voteBeats');
   expect(headline?.mine).not.toBe(headline?.theirs);
-  expect(followed[0]).toMatchObject({ mine: expect.stringMatching(/wins|s1/), theirs: expect.stringMatching(/wins|s3/) });
+  expect(followed[0]).toMatchObject({
+    mine: expect.stringMatching(/wins|s1/),
+    theirs: expect.stringMatching(/wins|s3/),
+  });
 });
 
 test("apart from planSync's simpler form, those versions keep the trace", async () => {
-  const { mutations } = await settingsFor(EDITABLE_RULES.flatMap(({ name, code }) => (name === 'planSync' ? [] : code)).join('\n'));
+  const { mutations } = await settingsFor(
+    EDITABLE_RULES.flatMap(({ name, code }) => (name === 'planSync' ? [] : code)).join('\n'),
+  );
   const scenario = parseScenario(readBuiltInScenario('bugs/zookeeper-1156'), 'bug');
   const hashOf = (options: RunOptions): string => runToEnd(openRun(scenario, options)).traceHash;
   expect(hashOf({ mutations })).toBe(hashOf({ mutations: [] }));
@@ -106,7 +123,10 @@ test('the explanation of that lost write leaves out a vote from before its candi
 const THREE_ACKS = 'export const commits = (isQuorum, acks) => isQuorum && acks.length >= 3;';
 
 test('a leftover request is no harm, so the search continues', async () => {
-  expect(refine(await settingsFor(THREE_ACKS), { knownSeed: 8, most: 2 })).toMatchObject({ property: 'I-WORK', harmlessRuns: 2 });
+  expect(refine(await settingsFor(THREE_ACKS), { knownSeed: 8, most: 2 })).toMatchObject({
+    property: 'I-WORK',
+    harmlessRuns: 2,
+  });
 });
 
 test(
@@ -138,16 +158,24 @@ test('the page and the terminal explain the harm, and not the wrong state that c
   const register = await prepareEmbeddedCode(repro, 'found');
   const { violated, explained } = withoutCustomMutations(() => {
     register();
-    const violations = runToEnd(openRun(parseScenario(repro, 'found'))).properties.flatMap(({ violation }) => violation ?? []);
-    return { violated: violations.toSorted((a, b) => a.event - b.event).map((each) => each.property), explained: explainFile(repro) };
+    const violations = runToEnd(openRun(parseScenario(repro, 'found'))).properties.flatMap(
+      ({ violation }) => violation ?? [],
+    );
+    return {
+      violated: violations.toSorted((a, b) => a.event - b.event).map((each) => each.property),
+      explained: explainFile(repro),
+    };
   });
+
   expect([brokenRule, property, explained?.explanation.invariant.id]).toEqual(['I-CFG', 'I-LOSS', 'I-LOSS']);
   expect(violated.indexOf('I-LOSS')).toBeGreaterThan(0);
 
   // The terminal also replays the run without each fault, so CI gives it one that's minimized.
   const [stdin, rule] = IS_FULL_RUN ? [repro, 'containsQuorum'] : [TWO_ACKS_RUN, 'commits'];
   const { out } = await zablab(['explain', '-'], { stdin });
-  expect(out).toMatch(new RegExp(`^Broken rule I-LOSS: [^]*^The change \\(my-change@\\w+\\) is:\\n {2}export const ${rule}`, 'm'));
+  expect(out).toMatch(
+    new RegExp(`^Broken rule I-LOSS: [^]*^The change \\(my-change@\\w+\\) is:\\n {2}export const ${rule}`, 'm'),
+  );
 });
 
 test('a follower that misses a proposal is headlined as that, and not as an internal error', async () => {
@@ -179,20 +207,34 @@ test("a write that only a leader's start commits has a step for that", async () 
 });
 
 test('every swap of two letters in a field of a rule gets a warning at its line', async () => {
-  const undestructured = '/* q.peerLastZxdi\n */ (q) =>\n  q.peerLastZxid + q.lastProcessedZxid + q.committedLog.at(0).electionEpoch';
+  const undestructured =
+    '/* q.peerLastZxdi\n */ (q) =>\n  q.peerLastZxid + q.lastProcessedZxid + q.committedLog.at(0).electionEpoch';
   const typos = [...EDITABLE_RULES.map(({ code }) => code), undestructured].flatMap((code) =>
     [...code.matchAll(/(?<=^  .*[\w)]\.)[a-z]\w{3,}/gm)].flatMap(({ 0: field, index }) =>
       Array.from({ length: field.length - 1 }, (_, i) => {
         const typo = field.slice(0, i) + field[i + 1] + field[i] + field.slice(i + 2);
         const before = code.slice(0, index);
-        return { source: before + typo + code.slice(index + field.length), line: before.split('\n').length, field: typo, meant: field };
+        return {
+          source: before + typo + code.slice(index + field.length),
+          line: before.split('\n').length,
+          field: typo,
+          meant: field,
+        };
       }).filter((each) => each.field !== field),
     ),
   );
+
   expect(typos.length).toBeGreaterThan(50);
   for (const { source, ...typo } of typos) expect(findMisspelledFields(source)).toEqual([typo]);
-  const { notes, change } = await checkChange({ source: '\nexport const commits = (_, acks) => acks.lenght > 1;', servers: null });
-  expect([notes, change?.rules]).toEqual([[{ line: 2, message: expect.stringContaining('length?'), isError: false }], ['commits']]);
+  const { notes, change } = await checkChange({
+    source: '\nexport const commits = (_, acks) => acks.lenght > 1;',
+    servers: null,
+  });
+
+  expect([notes, change?.rules]).toEqual([
+    [{ line: 2, message: expect.stringContaining('length?'), isError: false }],
+    ['commits'],
+  ]);
 });
 
 test("the user's own fields, comments, and built-in ones get no warning", () => {
@@ -201,7 +243,9 @@ test("the user's own fields, comments, and built-in ones get no warning", () => 
       'const own = { zxids: [] }; // acks.lenght\nown.zxids.toSorted().at(-1), Math.max(...own.zxids, 0.5), f.bind(own.id);',
     ),
   ).toEqual([]);
-  for (const assign of ['=', '??=', '||=']) expect(findMisspelledFields(`own.zxids ${assign} []; own.zxids.at(0);`)).toEqual([]);
+  for (const assign of ['=', '??=', '||=']) {
+    expect(findMisspelledFields(`own.zxids ${assign} []; own.zxids.at(0);`)).toEqual([]);
+  }
   for (const compare of ['===', '>=', '!=']) expect(findMisspelledFields(`vote.zxids ${compare} 1`)).toHaveLength(1);
 });
 
@@ -240,6 +284,7 @@ test("a trial of a scenario logs Zablab's own errors, but not the user's", () =>
     each(),
     log.mock.calls.length,
   ]);
+
   log.mockRestore();
 
   expect(counts).toEqual([

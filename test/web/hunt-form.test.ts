@@ -43,8 +43,18 @@ test("adding a rule keeps the user's code, replaces the starter, and never repea
 
 const MINE = 'my-change@00000000';
 
-function cardOf(property: string, more: object = {}, progress: CounterexampleCard['progress'] = null): CounterexampleCard {
-  const found = { property, kind: '', mutations: [MINE], harmlessRuns: 0, ...more } as unknown as CounterexampleCard['found'];
+function cardOf(
+  property: string,
+  more: object = {},
+  progress: CounterexampleCard['progress'] = null,
+): CounterexampleCard {
+  const found = {
+    property,
+    kind: '',
+    mutations: [MINE],
+    harmlessRuns: 0,
+    ...more,
+  } as unknown as CounterexampleCard['found'];
   return { found, refined: found, progress, explained: null };
 }
 
@@ -80,21 +90,41 @@ test.for<[Partial<HuntViewState>, RegExp, boolean]>([
     /but 1,101 more runs showed no harm .* doesn't show that it's safe.* majorities/,
     true,
   ],
-  [{ cards: [cardOf('I-DUR', {}, { stage: 'extending', runs: 3, deviations: 1 })] }, /Looking for harm… Testing/, false],
-  [{ cards: [cardOf('I-DUR', { crashes: { runs: 3, message: 'oh' } })] }, /but no run of the search for harm finished/, true],
+  [
+    { cards: [cardOf('I-DUR', {}, { stage: 'extending', runs: 3, deviations: 1 })] },
+    /Looking for harm… Testing/,
+    false,
+  ],
+  [
+    { cards: [cardOf('I-DUR', { crashes: { runs: 3, message: 'oh' } })] },
+    /but no run of the search for harm finished/,
+    true,
+  ],
   [{}, /^7 runs found nothing Tested your change\. That doesn't show that it's safe/, true],
   [{ codeNotes: { source: '', notes: [{ line: 1, message: '', isError: true }] } }, /^Your code has an error/, false],
   [{ aborted: [{ kind: 'hang', message: '', seeds: [1] }] }, /^Some runs didn't finish/, false],
   [{ cards: [cardOf('I-SYNC', { mutations: [] })] }, /^Found 1 counterexample/, false],
-  [{ cards: [cardOf('I-REF', { harmlessRuns: 5 })] }, /^Your change can make .* wrong Tested your change. Other seeds/, true],
-  [{ effects: effectsOf(0) }, /^Inconclusive: .* in 6 of 7 runs, .* answer in none\. To test it, write a scenario/, true],
+  [
+    { cards: [cardOf('I-REF', { harmlessRuns: 5 })] },
+    /^Your change can make .* wrong Tested your change. Other seeds/,
+    true,
+  ],
+  [
+    { effects: effectsOf(0) },
+    /^Inconclusive: .* in 6 of 7 runs, .* answer in none\. To test it, write a scenario/,
+    true,
+  ],
   [{ effects: effectsOf(0), alteredScenarios: 'sought' }, /answer in none\. Looking for a built-in scenario/, true],
   [
     { effects: effectsOf(0), alteredScenarios: [{ bug: MINE, scenario: 'bugs/commit-with-minority' }] },
     /answer in none\. .* Try bugs\/commit-with-minority/,
     true,
   ],
-  [{ effects: effectsOf(2) }, /^7 runs found nothing Tested .* in 6 of 7 runs, .* answer in 2\. To find narrower races/, true],
+  [
+    { effects: effectsOf(2) },
+    /^7 runs found nothing Tested .* in 6 of 7 runs, .* answer in 2\. To find narrower races/,
+    true,
+  ],
   [
     { effects: effectsOf(2, 'sequenceWraps') },
     /^Inconclusive: .* your change to sequenceWraps affected .* Try bugs\/sequence-number-sticks/,
@@ -106,7 +136,10 @@ test.for<[Partial<HuntViewState>, RegExp, boolean]>([
   const order = { first: 1, settings: { preset: 'fixed', mutations: [MINE] } } as unknown as HuntViewState['order'];
   const subject = { name: 'your change', codeText: '', rules: ['commits'] };
   const verdict = verdictOf({ ...IDLE_HUNT, phase: 'over', target: 'change', runs: 7, order, subject, ...state });
-  expect([[verdict.title, ...verdict.sentences].join(' '), verdict.isOpen]).toEqual([expect.stringMatching(text), isOpen]);
+  expect([[verdict.title, ...verdict.sentences].join(' '), verdict.isOpen]).toEqual([
+    expect.stringMatching(text),
+    isOpen,
+  ]);
 });
 
 test.for<[object, Partial<HuntViewState>, boolean]>([

@@ -5,11 +5,11 @@ import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest'
 import { makeHuntTotals } from '../../src/search/hunt/campaign.ts';
 import type { ChunkTask } from '../../src/search/hunt/chunk.ts';
 import { CANARY_MUTATION } from '../../src/search/hunt/hunt-state.ts';
-import { RUN_GRID_CELLS_MAX, EMPTY_RUN_GRID, addRunOutcome } from '../../web/protocol/run-grid.ts';
 import { chooseTarget, huntFormStore } from '../../web/pages/hunt/form-values.ts';
 import { huntStore } from '../../web/pages/hunt/hunt-store.ts';
 import { addCards, discardRefining } from '../../web/pages/hunt/refine-cards.ts';
 import { searchLonger, stopSearching, submitHuntForm } from '../../web/pages/hunt/submit-hunt.ts';
+import { RUN_GRID_CELLS_MAX, EMPTY_RUN_GRID, addRunOutcome } from '../../web/protocol/run-grid.ts';
 import { getState, update } from '../../web/store/store.ts';
 import { refinementText } from '../../web/text/hunt.ts';
 import type { Jobs } from '../../web/worker/jobs/jobs.ts';
@@ -32,7 +32,10 @@ class FakeWorker extends EventTarget {
     const data = isBroken
       ? { type: 'failed', message: 'nobody is there' }
       : { type: 'done', result: { ...requested, wallMs: 0, totals: makeHuntTotals(), find: null, aborted: [] } };
-    setTimeout(() => this.dispatchEvent(new MessageEvent('message', { data })), !isBroken && isCanary(requested) ? 60 : 1);
+    setTimeout(
+      () => this.dispatchEvent(new MessageEvent('message', { data })),
+      !isBroken && isCanary(requested) ? 60 : 1,
+    );
   }
 
   loop(requested: Jobs['chunk']['requested']): void {
@@ -95,7 +98,14 @@ test.for([
       if (kind !== 'chunk' || workers.finder !== undefined) return this.findNothing(kind, requested);
 
       workers.finder = this;
-      const find = { seed: 1, property: 'I-LOSS', kind: 'lost', mutations: requested.settings.mutations, repro: 'name: found' };
+      const find = {
+        seed: 1,
+        property: 'I-LOSS',
+        kind: 'lost',
+        mutations: requested.settings.mutations,
+        repro: 'name: found',
+      };
+
       const data = { type: 'done', result: { ...requested, wallMs: 0, totals: makeHuntTotals(), find, aborted: [] } };
       queueMicrotask(() => this.dispatchEvent(new MessageEvent('message', { data })));
     }
@@ -105,6 +115,7 @@ test.for([
       super.terminate();
     }
   }
+
   Object.defineProperty(globalThis, 'Worker', { value: FindingWorker });
 
   chooseTarget(target, { release: '3.8.0', last: '40' });
@@ -153,6 +164,7 @@ test("a release's hunt has nothing on from the known bug's, and a longer search 
     first: 1,
     settings: { preset: '3.9.5', mutations: [], strategy: 'thorough', properties: [] },
   });
+
   searchLonger();
   await isOver();
   expect(huntStore.get().order).toMatchObject({ first: 41, last: 80 });
@@ -167,7 +179,11 @@ test('Stop works while a worker hangs in the check of a change, or in the search
   expect(huntStore.get().phase).toBe('over');
   const settings = { preset: 'fixed', mutations: ['mine@00000000'], properties: [] };
   huntStore.set({ order: { settings } as never });
-  addCards([{ property: 'I-DUR', kind: '', brokenRule: null, deviations: 2, mutations: settings.mutations } as never], settings as never);
+  addCards(
+    [{ property: 'I-DUR', kind: '', brokenRule: null, deviations: 2, mutations: settings.mutations } as never],
+    settings as never,
+  );
+
   stopSearching();
   await vi.advanceTimersByTimeAsync(2000);
   expect(huntStore.get().cards).toMatchObject([{ progress: null }]);
@@ -193,7 +209,10 @@ test.for([
 
 test('a long hunt groups its runs into a few boxes, each showing its best result', () => {
   let boxes = EMPTY_RUN_GRID;
-  for (let run = 0; run < 4 * RUN_GRID_CELLS_MAX; run++) boxes = addRunOutcome(boxes, run === 7 ? 'found' : run < 100 ? 'new' : 'old');
+  for (let run = 0; run < 4 * RUN_GRID_CELLS_MAX; run++) {
+    boxes = addRunOutcome(boxes, run === 7 ? 'found' : run < 100 ? 'new' : 'old');
+  }
+
   expect(boxes.marks.length).toBeLessThanOrEqual(RUN_GRID_CELLS_MAX + 1);
   expect(boxes.each * boxes.marks.length).toBeGreaterThanOrEqual(4 * RUN_GRID_CELLS_MAX);
   expect(boxes.marks.filter((mark) => mark === 'found')).toHaveLength(1);

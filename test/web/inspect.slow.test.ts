@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest';
-import type { Selection } from '../../src/view/inspector/selection.ts';
 import { detailRowText, type DetailRow, type InspectorDetails } from '../../src/view/inspector/details.ts';
+import type { Selection } from '../../src/view/inspector/selection.ts';
+import { inspectSelection } from '../../web/worker/inspect.ts';
 import { performClick } from '../../web/worker/perform-action.ts';
 import { QUERIES } from '../../web/worker/queries.ts';
-import { inspectSelection } from '../../web/worker/inspect.ts';
 import { moveTo } from '../../web/worker/seek.ts';
 import type { Session } from '../../web/worker/session.ts';
 import { describeZnode } from '../../web/worker/znode.ts';
-import { eventOf, NOTHING, sessionAt, stepUntil, treeOf } from './moment.ts';
 import { expectTexts } from '../support/messages.ts';
+import { eventOf, NOTHING, sessionAt, stepUntil, treeOf } from './moment.ts';
 
 function detailsOf(session: Session, selection: Selection): InspectorDetails | null {
   if (selection.kind === 'znode' || selection.kind === 'invariants') throw new Error('that has its own query');
@@ -37,11 +37,13 @@ test("an event describes what it changed and traces back to the client's request
   expect(changed.map(({ name }) => name)).toEqual([event.subject]);
   const said = why.map(({ subject, text }) => `${subject} ${text}`);
   expect(said[0]).toMatch(/^\w+ calls create /);
-  for (const words of ['proposes', 'fsyncs its log through', 'commits', 'applies'])
+  for (const words of ['proposes', 'fsyncs its log through', 'commits', 'applies']) {
     expect(
       said.some((text) => text.includes(words)),
       words,
     ).toBe(true);
+  }
+
   expect(why.map((step) => step.event)).toEqual(why.map((step) => step.event).toSorted((a, b) => a - b));
   expect(why.at(-1)!.event).toBeLessThan(event.event);
 });
@@ -54,7 +56,11 @@ test('an applied transaction lists only the zxid and its own znode as changed', 
     {
       rows: [
         { name: 'Applied', before: '1.2', after: '1.3' },
-        { name: 'alice', before: expect.stringContaining('1 pending request'), after: expect.not.stringContaining('1 pending request') },
+        {
+          name: 'alice',
+          before: expect.stringContaining('1 pending request'),
+          after: expect.not.stringContaining('1 pending request'),
+        },
         { name: '/motd', before: '“hello”', after: '“welcome”' },
       ],
     },
@@ -69,11 +75,17 @@ test('events that follow a crash name the crash as their cause', () => {
 
 test('a violation caused by a manually dropped message names the drop, and so does the verdict', async () => {
   const session = sessionAt('basics/first-steps', 700);
-  performClick(session, '{"drop":{"type":"PROPOSAL","from":"s3","to":"s1","zxid":"1.6","inFlight":"true"}}', session.time);
+  performClick(
+    session,
+    '{"drop":{"type":"PROPOSAL","from":"s3","to":"s1","zxid":"1.6","inFlight":"true"}}',
+    session.time,
+  );
+
   const byHand = {
     event: 701,
     text: expect.stringMatching(/^the in-flight PROPOSAL 1\.6 from s3 to s1 is dropped \(an injected fault/),
   };
+
   expect(eventOf(session).why).toEqual([]);
   stepUntil(session, ({ invariants }) => invariants.light === 'violated');
   expect(eventOf(session).headline).toMatch(/unexpected commit/);
@@ -99,9 +111,13 @@ test("a server's details show its role, disk, learners, and what each thread is 
       .map(({ name }) => name)
       .toSorted(),
   ).toEqual(['s1', 's2']);
+
   expect(rowsOf(leader, 'connections').map(({ name }) => name)).toEqual(['alice']);
   const threads = [...rowsOf(leader, 'threads'), ...rowsOf(leader, 'idle')];
-  expect(threads.map((row) => `${row.name}: ${detailRowText(row)}`)).toContainEqual(expect.stringMatching(/^LearnerCnxAcceptor#1: \w+/));
+  expect(threads.map((row) => `${row.name}: ${detailRowText(row)}`)).toContainEqual(
+    expect.stringMatching(/^LearnerCnxAcceptor#1: \w+/),
+  );
+
   moveTo(session, { event: 200 });
   const voter = detailsOf(session, { kind: 'server', node: 0 });
   expect(textIn(voter, 'role', 'vote')).toMatch(/^s\d \(epoch 0, zxid 0\.0\)$/);
@@ -134,7 +150,9 @@ test('a session, a znode, and a message link to each other', () => {
   const held = detailsOf(session, owner.to as Selection);
   expect(rowsOf(held, 'ephemerals').map(detailRowText)).toEqual(['/members/bob']);
   expect(textIn(held, 'session', 'expires')).toMatch(/^in \d/);
-  const { stage } = stepUntil(session, (frame) => frame.stage.messages.some(({ title }) => title.startsWith('PROPOSAL')));
+  const { stage } = stepUntil(session, (frame) =>
+    frame.stage.messages.some(({ title }) => title.startsWith('PROPOSAL')),
+  );
   const { key, from } = stage.messages.find(({ title }) => title.startsWith('PROPOSAL'))!;
   const [link, direction, n] = key.split('.').map(Number);
   const message = { kind: 'message', link: link!, direction: direction!, n: n! } as const;
@@ -142,6 +160,7 @@ test('a session, a znode, and a message link to each other', () => {
     kind: 'server',
     node: from,
   });
+
   moveTo(session, { event: 1 });
   expect(detailsOf(session, message)).toBeNull();
 });
@@ -149,7 +168,10 @@ test('a session, a znode, and a message link to each other', () => {
 test('a stale read is explained by the partition, the newer leader, and the missed write', async () => {
   const session = sessionAt('failures/stale-sync', 784);
   const decisive = eventOf(session).why.filter(({ isDecisive }) => isDecisive);
-  await expectTexts('view/old-value.txt', { 'failures/stale-sync': decisive.map(({ subject, text }) => `${subject} ${text}`.trim()) });
+  await expectTexts('view/old-value.txt', {
+    'failures/stale-sync': decisive.map(({ subject, text }) => `${subject} ${text}`.trim()),
+  });
+
   // Later in the run, the same read returns the newest value.
   moveTo(session, { event: 450 });
   goToSaid(session, /^get \/a → "new"/);
@@ -159,7 +181,10 @@ test('a stale read is explained by the partition, the newer leader, and the miss
 test('a deposed leader only believes that its followers are up to date', async () => {
   const session = sessionAt('failures/stale-sync', 784);
   const learners = rowsOf(detailsOf(session, { kind: 'server', node: 2 }), 'learners');
-  await expectTexts('view/deposed-leader.txt', { learners: learners.map((row) => `${row.name}: ${detailRowText(row)}`).toSorted() });
+  await expectTexts('view/deposed-leader.txt', {
+    learners: learners.map((row) => `${row.name}: ${detailRowText(row)}`).toSorted(),
+  });
+
   const follower = rowsOf(detailsOf(session, { kind: 'server', node: 1 }), 'learners');
   expect(follower.map(detailRowText)).toEqual(['up to date']);
 });
@@ -180,10 +205,13 @@ test('a transaction shows how far it got on each server', () => {
     expect.stringMatching(/^fsynced/),
     'not in its log',
   ]);
+
   expect(textIn(detailsOf(session, { kind: 'zxid', zxid: '1.2' }), 'everywhere', 'on s4')).toBe('fsynced, applied');
   expect(detailsOf(session, { kind: 'zxid', zxid: '9.9' })).toBeNull();
   moveTo(session, { end: true });
-  expect(textIn(detailsOf(session, { kind: 'zxid', zxid: '1.4' }), 'everywhere', 'on s5')).toBe('on disk, but superseded by a snapshot');
+  expect(textIn(detailsOf(session, { kind: 'zxid', zxid: '1.4' }), 'everywhere', 'on s5')).toBe(
+    'on disk, but superseded by a snapshot',
+  );
 });
 
 test('a link shows each direction separately', () => {

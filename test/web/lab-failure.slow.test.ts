@@ -3,12 +3,12 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { builtInLabs, requireLab } from '../../src/cli/lab/lab-directory.ts';
+import { LAB_BUGS } from '../../src/lab/bugs.ts';
 import { taskForLab } from '../../src/lab/directory/load.ts';
 import { runAndLocateFailure } from '../../src/lab/failure-event.ts';
 import { scenarioForBugAnswer } from '../../src/lab/find-lab.ts';
 import { indexOfFirstMistake } from '../../src/lab/first-mistake.ts';
 import type { GradedItem } from '../../src/lab/grade.ts';
-import { LAB_BUGS } from '../../src/lab/bugs.ts';
 import { starterFileName, submissionFileName } from '../../src/lab/lab.ts';
 import { gradeInSandbox, previewGrade, type LabTask } from '../../src/lab/sandbox/grade-task.ts';
 import { sealBug } from '../../src/lab/sealed-bug.ts';
@@ -18,14 +18,20 @@ import { listShownFailures } from '../../web/pages/labs/shown-failures.ts';
 import { nameMistake, nameRetry } from '../../web/pages/labs/test-names.ts';
 import { pictureMoment } from '../../web/worker/jobs/picture-moment.ts';
 import { loadSandboxIfNeeded } from '../../web/worker/load-sandbox.ts';
-import { solutionOf } from '../lab/solutions.ts';
 import { edited } from '../lab/log/edits.ts';
 import { FIXES, STARTER } from '../lab/repair/fixes.ts';
+import { solutionOf } from '../lab/solutions.ts';
 import { sampleWhere } from '../support/sample.ts';
 
 function starterTask(id: string): LabTask {
   const lab = requireLab(id, 'test');
-  return { ...taskForLab(lab), source: lab.files[starterFileName(lab)]!, file: submissionFileName(lab), seed: 0, seeds: 1 };
+  return {
+    ...taskForLab(lab),
+    source: lab.files[starterFileName(lab)]!,
+    file: submissionFileName(lab),
+    seed: 0,
+    seeds: 1,
+  };
 }
 
 test.for(sampleWhere(['vote', 'order', 'sync', 'lock', 'repair'], (id) => id === 'order' || id === 'lock'))(
@@ -44,14 +50,20 @@ test.for(sampleWhere(['vote', 'order', 'sync', 'lock', 'repair'], (id) => id ===
 );
 
 test("lab 5's picture shows the order that was booked twice, and no other one first", async () => {
-  const source = edited(STARTER, [FIXES[0], FIXES[1], [FIXES[2][0], "zk.create('/queue/' + order, order).catch(ignore('NODEEXISTS'))"]]);
+  const source = edited(STARTER, [
+    FIXES[0],
+    FIXES[1],
+    [FIXES[2][0], "zk.create('/queue/' + order, order).catch(ignore('NODEEXISTS'))"],
+  ]);
   const { scenario, event } = (await previewGrade({ ...starterTask('repair'), source }))!;
   const { stage } = pictureMoment(scenario!, event!, () => expect.unreachable());
   expect(JSON.stringify(stage.application?.znodes)).toContain('/queue/order-3');
 });
 
 test("correct code and a file that doesn't load have no early failure", async () => {
-  for (const source of [solutionOf('order'), 'const']) expect(await previewGrade({ ...starterTask('order'), source })).toBeNull();
+  for (const source of [solutionOf('order'), 'const']) {
+    expect(await previewGrade({ ...starterTask('order'), source })).toBeNull();
+  }
 });
 
 test('a failure that still happens opens the report, even beside full marks, and no run is shown twice', () => {
@@ -71,7 +83,10 @@ test('a failure that still happens opens the report, even beside full marks, and
 
 test("lab 4 leaves a practice run's name to its reasons", () => {
   const mark = { title: '1 of 2 practice runs passed', points: 0, of: 1, why: [], scenario: 'name: A long pause' };
-  expect(['lock', 'vote'].map((id) => nameRetry(requireLab(id, 'test'), mark).name)).toEqual(['A practice run fails', 'A long pause']);
+  expect(['lock', 'vote'].map((id) => nameRetry(requireLab(id, 'test'), mark).name)).toEqual([
+    'A practice run fails',
+    'A long pause',
+  ]);
 });
 
 test("lab 6 says that a bug isn't triggered, and keeps the exported title", async () => {
@@ -86,6 +101,7 @@ test("a sealed bug's picture marks the harm, but has no steps", async () => {
     LAB_BUGS.find(({ id }) => id === 'never-forced')!,
     'ann',
   );
+
   const answer = readFileSync('test/lab/find/never-forced.yaml', 'utf8').replaceAll(/^/gm, '  ');
   const text = scenarioForBugAnswer('bug-1', `bug-1:\n${answer}\nbugs: [${`${sealed}, `.repeat(4)}]`, 'find.yaml');
   await loadSandboxIfNeeded(text);

@@ -33,11 +33,18 @@ function watchStep(session: Session, begun: readonly number[]): number {
     const lesson = lessonViewModel(session.cursor.ensemble, eventLog, []);
     while (shouldHoldPlayback(lesson, figure, now)) now += FRAME_MS;
     do {
-      ({ time } = advancePlayback({ cursor, messages: stage.messages, figure, actedAt: status.since }, time, LESSON_SPEED, FRAME_MS));
+      ({ time } = advancePlayback(
+        { cursor, messages: stage.messages, figure, actedAt: status.since },
+        time,
+        LESSON_SPEED,
+        FRAME_MS,
+      ));
       now += FRAME_MS;
     } while (time < cursor.nextAt!);
+
     status = moveInBeat(session, { ...step, time, todo: status.todo, since: status.since });
   }
+
   return now / 1000;
 }
 
@@ -49,6 +56,7 @@ test("a step that draws only clients doesn't wait for the servers' messages", ()
     // The step's lines are played while it's watched.
     playStep(session, { ...beat, do: [] }, begun, () => void seconds.push(watchStep(session, begun)));
   }
+
   expect(Math.max(...seconds)).toBeLessThan(12);
 });
 
@@ -63,6 +71,7 @@ test.for([
     const server = stage.servers.find((each) => each.name === name)!;
     return flatten(name, serverMenu(stage, server).flat()).find(({ label }) => /isolat/i.test(label))!;
   };
+
   for (const name of isolated) click(session, itemOf(name).lines);
   expect(itemOf('s3').label).toBe('s3: Stop isolating');
   click(session, itemOf('s3').lines);
@@ -73,17 +82,23 @@ test('a refusal says what each client may do', () => {
   expect(describeStepLimits(['alice', 'carol delete', 'open'], ['alice', 'bob', 'carol'])).toBe(
     'This step only lets you read, run any command as Alice, run “delete” as Carol, and use “open”.',
   );
-  expect(describeStepLimits(['kill', 'start'], ['alice'])).toBe('This step only lets you read and use “kill” and “start”.');
+  expect(describeStepLimits(['kill', 'start'], ['alice'])).toBe(
+    'This step only lets you read and use “kill” and “start”.',
+  );
 });
 
 test('a list of children marks the names that it shortens', () => {
   expect(
-    shortenNames(describeReply({ event: 1, kind: 'listed', request: 'ls /', text: 'x-0000000000, x-0000000120, x-007' }, [])).answer,
+    shortenNames(
+      describeReply({ event: 1, kind: 'listed', request: 'ls /', text: 'x-0000000000, x-0000000120, x-007' }, []),
+    ).answer,
   ).toBe('[x-…0, x-…120, x-007]');
 });
 
 test("a request's path is shortened, but not its value", () => {
-  expect(shortenNames({ kind: 'ok', heading: 'set /q/x-0000000002 1700000000', answer: '' }).heading).toBe('set /q/x-…2 1700000000');
+  expect(shortenNames({ kind: 'ok', heading: 'set /q/x-0000000002 1700000000', answer: '' }).heading).toBe(
+    'set /q/x-…2 1700000000',
+  );
 });
 
 const TALL = { width: 210, height: 1000 };
@@ -96,7 +111,9 @@ test('a client shows its last four replies, or as many as fit, but at least one'
 });
 
 test('notifications share a bubble only if they would push out their watch', () => {
-  const events = ['/a', '/b', '/c', '/d'].map((request) => describeReply({ event: 2, kind: 'notified', request, text: 'NodeCreated' }, []));
+  const events = ['/a', '/b', '/c', '/d'].map((request) =>
+    describeReply({ event: 2, kind: 'notified', request, text: 'NodeCreated' }, []),
+  );
   expect(fitReplies(events, TALL, false).shown).toEqual(events);
   expect(fitReplies([replyTo('addWatch /'), ...events], TALL, false).shown).toMatchObject([
     { heading: 'addWatch /' },

@@ -38,13 +38,17 @@ function print(blocks: readonly HandshakeBlock[]): string[] {
 function* compareWithRun(session: Session, blocks: readonly HandshakeBlock[], since: number): Generator<string> {
   const rows = rowsOf(blocks);
   const events = replayRun(session).events.slice(since, cursorEvent(session));
-  if (rows.some(({ event }, i) => event < (rows[i - 1]?.event ?? 0) || event > cursorEvent(session))) yield 'a row is out of order';
+  if (rows.some(({ event }, i) => event < (rows[i - 1]?.event ?? 0) || event > cursorEvent(session))) {
+    yield 'a row is out of order';
+  }
 
   const steps = /INFO$|^(?:ACKEPOCH|DIFF|TRUNC|SNAP|NEWLEADER|UPTODATE)$/;
   const sent = events.flatMap(({ id, node, effect }) =>
     effect?.type === 'send' && steps.test(effect.packet.type) ? `${id} ${node} ${effect.packet.type}` : [],
   );
-  const drawn = rows.flatMap((row) => (row.kind === 'message' && steps.test(row.name) ? `${row.event} ${row.from} ${row.name}` : []));
+  const drawn = rows.flatMap((row) =>
+    row.kind === 'message' && steps.test(row.name) ? `${row.event} ${row.from} ${row.name}` : [],
+  );
   if (drawn.join() !== sent.join()) yield `draws ${drawn.join()} for ${sent.join()}`;
 
   for (const { node, name, acceptedEpoch, epoch, zxid } of frameAt(session, NOTHING).lesson!.servers) {
@@ -82,14 +86,20 @@ function playLesson(text: string, steps = Infinity) {
     });
 }
 
-const shipped = (name: string, steps?: number) => playLesson(readFileSync(`scenarios/lessons/${name}.yaml`, 'utf8'), steps);
-const LESSONS = { 17: shipped('an-epoch-nobody-led'), 18: shipped('on-two-disks'), 19: shipped('12-the-day-they-forgot', 5) };
+const shipped = (name: string, steps?: number) =>
+  playLesson(readFileSync(`scenarios/lessons/${name}.yaml`, 'utf8'), steps);
+const LESSONS = {
+  17: shipped('an-epoch-nobody-led'),
+  18: shipped('on-two-disks'),
+  19: shipped('12-the-day-they-forgot', 5),
+};
 const STEPS = Object.values(LESSONS).flat();
 const step = (lesson: keyof typeof LESSONS, number: number) => LESSONS[lesson][number - 1]!;
 
 function afterOwnStep(lines: string, until: string, begin = 'all serving && alice is connected'): HandshakeBlock[] {
   const head = `name: Own\nclients: [alice]\nscript: [until: all serving, until: alice is connected]\nbegin: ${begin}`;
-  return playLesson(`${head}\nbeats: [{ say: Watch., figure: handshake, do: [${lines}], until: "${until}" }]`)[0]!.after;
+  return playLesson(`${head}\nbeats: [{ say: Watch., figure: handshake, do: [${lines}], until: "${until}" }]`)[0]!
+    .after;
 }
 
 test('the steps come to rest with these rows', async () => {
@@ -127,11 +137,11 @@ test('a rewind starts over', () => {
 });
 
 test('the last phase never folds, and the others fold oldest first, to what they came to', () => {
-  expect(listFoldable(step(17, 6).after).forRoom.map(({ label, gist }) => `${label}: ${gist.map(({ kind }) => kind).join()}`)).toEqual([
-    'Election: elected',
-    'Discovery: refused,promised',
-    'Synchronization: established',
-  ]);
+  expect(
+    listFoldable(step(17, 6).after).forRoom.map(
+      ({ label, gist }) => `${label}: ${gist.map(({ kind }) => kind).join()}`,
+    ),
+  ).toEqual(['Election: elected', 'Discovery: refused,promised', 'Synchronization: established']);
   expect(listFoldable(step(18, 7).after).forRoom.map(({ label }) => label)).toEqual(['Election', 'Discovery']);
 });
 
@@ -152,28 +162,37 @@ test('an outcome belongs to the server that it begins with, or else to the one t
 });
 
 test("only a leader's save says that it doesn't wait for acks, also when none has come", () => {
-  const saves = (lesson: 17 | 18, number: number) => print(step(lesson, number).after).filter((row) => row.includes('saves currentEpoch'));
+  const saves = (lesson: 17 | 18, number: number) =>
+    print(step(lesson, number).after).filter((row) => row.includes('saves currentEpoch'));
   expect(saves(17, 4)).toEqual(['s1: saves currentEpoch 3', 's3: saves currentEpoch 3 without waiting for acks']);
   expect(saves(18, 6)).toEqual(['s2: saves currentEpoch 2 without waiting for acks']);
 });
 
 test('a learner whose leader has died says how long it may wait', () => {
-  const lines = '{ hold: { type: LEADERINFO, to: s1 } }, { kill: s3 }, { until: LEADERINFO from s2 to s1 in flight }, { kill: s2 }';
+  const lines =
+    '{ hold: { type: LEADERINFO, to: s1 } }, { kill: s3 }, { until: LEADERINFO from s2 to s1 in flight }, { kill: s2 }';
   expect(print(afterOwnStep(lines, '1s')).at(-1)).toBe('s1 is still waiting for s2, and will time out within 19 s');
   expect(print(afterOwnStep(lines, '21s')).join()).not.toContain('still waiting');
 });
 
 test('a handshake that began before the lesson is drawn whole', () => {
-  expect(print(afterOwnStep('{ wait: 1ms }', 'all serving', 's3 has acceptedEpoch 1')).join()).toMatch(/wins.*FOLLOWERINFO.*NEWLEADER/);
+  expect(print(afterOwnStep('{ wait: 1ms }', 'all serving', 's3 has acceptedEpoch 1')).join()).toMatch(
+    /wins.*FOLLOWERINFO.*NEWLEADER/,
+  );
 });
 
 test('a snapshot is one save', () => {
-  const rows = print(afterOwnStep('{ kill: s1 }, { alice: create /a }, { wait: 9ms }, { wipe: s1 }, { start: s1 }', 's1 serving'));
-  expect(rows.slice(rows.indexOf('[s1 joins]')).join()).toMatch(/SNAP.*NEWLEADER,s1: saves history[^,]*,s1: saves currentEpoch/);
+  const rows = print(
+    afterOwnStep('{ kill: s1 }, { alice: create /a }, { wait: 9ms }, { wipe: s1 }, { start: s1 }', 's1 serving'),
+  );
+  expect(rows.slice(rows.indexOf('[s1 joins]')).join()).toMatch(
+    /SNAP.*NEWLEADER,s1: saves history[^,]*,s1: saves currentEpoch/,
+  );
 });
 
 test('only the latest writes are listed, and no sessions', () => {
-  const proposals = (lines: string): string[] => print(afterOwnStep(lines, '300ms')).filter((row) => row.includes('PROPOSAL'));
+  const proposals = (lines: string): string[] =>
+    print(afterOwnStep(lines, '300ms')).filter((row) => row.includes('PROPOSAL'));
   expect(proposals('{ alice: close }')).toEqual([]);
   expect(proposals('{ workload: { clients: alice, do: create -s /a, rate: 100/s } }')).toHaveLength(12);
 });

@@ -96,7 +96,9 @@ test('no question opens with an old copy of the reply that answers it', () => {
   const repeated = STEPS.filter(({ before }) => before.beat.ask !== null).flatMap(({ before, after }) => {
     const last = after.replies.at(-1);
     const outcome = (answer: string): string => answer.replace(/ in .* ms/, '');
-    return before.replies.filter(({ heading, answer }) => heading === last?.heading && outcome(answer) === outcome(last.answer));
+    return before.replies.filter(
+      ({ heading, answer }) => heading === last?.heading && outcome(answer) === outcome(last.answer),
+    );
   });
   expect(repeated).toEqual([]);
 });
@@ -112,11 +114,17 @@ test('servers with the same fault share a label', () => {
 
 test('only a silent session counts down, and not during a question', () => {
   const scenes = [step(SESSIONS, 1).after, step(SESSIONS, 3).after, step(SESSIONS, 4).before];
-  expect(scenes.map(({ ties }) => ties.some((tie) => tie.kind === 'owns' && tie.countdown !== null))).toEqual([false, true, false]);
+  expect(scenes.map(({ ties }) => ties.some((tie) => tie.kind === 'owns' && tie.countdown !== null))).toEqual([
+    false,
+    true,
+    false,
+  ]);
 });
 
 test('no question comes with a console', () => {
-  expect(STEPS.map(({ before }) => before.beat).filter(({ ask, panes }) => ask !== null && panes.includes('console'))).toEqual([]);
+  expect(
+    STEPS.map(({ before }) => before.beat).filter(({ ask, panes }) => ask !== null && panes.includes('console')),
+  ).toEqual([]);
 });
 
 test('a process that has never sent a request has no countdown', () => {

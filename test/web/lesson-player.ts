@@ -1,24 +1,24 @@
 // Plays a lesson in a worker's session, the way the page does.
 
-import { bugsOfStep, listLessonAnswers, toScriptLineList } from '../../src/scenario/lesson/beats.ts';
-import type { LessonBeat } from '../../src/scenario/document.ts';
 import { currentPropertyReports } from '../../src/properties/checker.ts';
+import type { LessonBeat } from '../../src/scenario/document.ts';
+import { bugsOfStep, listLessonAnswers, toScriptLineList } from '../../src/scenario/lesson/beats.ts';
 import { lessonViewModel, type LessonViewModel } from '../../src/view/lesson/view-model.ts';
+import { stepScope } from '../../web/pages/learn/step-scope.ts';
+import type { BeatStatus } from '../../web/protocol/protocol.ts';
 import { computeStepFocus, type StepFocus, type QuorumGroups } from '../../web/robots/visible-details.ts';
 import { withholdFromRobots } from '../../web/robots/withhold.ts';
-import { stepScope } from '../../web/pages/learn/step-scope.ts';
-import { runAgain } from '../../web/worker/counterpart.ts';
-import { openSession } from '../../web/worker/perform-action.ts';
-import { bindingsAt, moveInBeat, setUpBeat } from '../../web/worker/lesson.ts';
-import type { BeatStatus } from '../../web/protocol/protocol.ts';
 import { beginBranch, chooseBranch } from '../../web/worker/branches.ts';
+import { runAgain } from '../../web/worker/counterpart.ts';
+import { runInfo } from '../../web/worker/frame.ts';
+import { bindingsAt, moveInBeat, setUpBeat } from '../../web/worker/lesson.ts';
+import { openSession } from '../../web/worker/perform-action.ts';
 import { moveTo } from '../../web/worker/seek.ts';
 import { activeBranch, cursorEvent, type Session } from '../../web/worker/session.ts';
-import { runInfo } from '../../web/worker/frame.ts';
 
 /**
- * Plays a step and returns the right answer, or null if it asks nothing. It appends the step's first event to `begun`, and calls `onBegin` before the
- * step's actions.
+ * Plays a step and returns the right answer, or null if it asks nothing. It appends the step's first event to `begun`,
+ * and calls `onBegin` before the step's actions.
  */
 export function playStep(session: Session, beat: LessonBeat, begun: number[], onBegin = (): void => {}): string | null {
   if (beat.rewind !== undefined) moveTo(session, { event: begun[beat.rewind - 1]! });
@@ -37,7 +37,9 @@ export function playStep(session: Session, beat: LessonBeat, begun: number[], on
 export function finishStep(session: Session, begun: readonly number[], todo: number): BeatStatus {
   const to = { time: Infinity, beat: begun.length - 1, from: begun.at(-1)!, bound: bindingsAt(session, begun) };
   let status = moveInBeat(session, { ...to, todo, since: session.time });
-  while (!status.isOver && !status.isOverdue) status = moveInBeat(session, { ...to, todo: status.todo, since: status.since });
+  while (!status.isOver && !status.isOverdue) {
+    status = moveInBeat(session, { ...to, todo: status.todo, since: status.since });
+  }
   return status;
 }
 
@@ -58,13 +60,21 @@ export interface Scene {
 }
 
 /** Returns the stage at the beginning and at the end of each step. */
-export function scenesOf(file: string, text: string, steps = Infinity): { readonly before: Scene; readonly after: Scene }[] {
+export function scenesOf(
+  file: string,
+  text: string,
+  steps = Infinity,
+): { readonly before: Scene; readonly after: Scene }[] {
   const session = openSession({ text, file });
   const begun: number[] = [];
   const sceneNow = (isAnswered: boolean): Scene => {
     const { ensemble, monitor } = session.cursor;
     const { beats } = runInfo(session);
-    const viewModel = lessonViewModel(ensemble, activeBranch(session).eventLog, currentPropertyReports(monitor.checker));
+    const viewModel = lessonViewModel(
+      ensemble,
+      activeBranch(session).eventLog,
+      currentPropertyReports(monitor.checker),
+    );
     return {
       viewModel,
       shown: withholdFromRobots(viewModel, stepScope(beats[begun.length - 1]!, begun, viewModel.event, isAnswered)),

@@ -3,13 +3,18 @@
 import { readFileSync } from 'node:fs';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { hashString } from '../../src/base/hash.ts';
-import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { readPackedLink } from '../../src/scenario/link.ts';
+import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { writeFragment } from '../../src/scenario/share/fragment.ts';
-import { formatLessonProgress, hasBeatStart, parseLessonProgress, parseStepAddress } from '../../web/run/lesson-progress.ts';
+import {
+  formatLessonProgress,
+  hasBeatStart,
+  parseLessonProgress,
+  parseStepAddress,
+} from '../../web/run/lesson-progress.ts';
 import { readProgress, saveStep, solvedChallenges } from '../../web/store/course.ts';
-import { releasedSteps } from '../../web/store/released-steps.ts';
 import { findLessonObjection } from '../../web/store/current-step.ts';
+import { releasedSteps } from '../../web/store/released-steps.ts';
 import { INITIAL_STATE, type State } from '../../web/store/state.ts';
 import { SHIPPED } from '../support/shipped-scenarios.ts';
 
@@ -19,10 +24,16 @@ test('every released step has a place in its lesson', () => {
   const counts = SHIPPED.flatMap(([file, text]) => {
     const released = releasedSteps(file.replace(/^scenarios\/|\.yaml$/g, ''));
     if (released === undefined) return [];
+
     const { beats = [] } = parseScenario(text, file).document;
     expect(released.steps, file).toBe(beats.length);
-    for (const { step, at } of released.places)
-      expect(beats[step - 1]?.[({ start: 'say', end: 'after', before: 'goal' } as const)[at]], `${file} ${step}`).toBeDefined();
+    for (const { step, at } of released.places) {
+      expect(
+        beats[step - 1]?.[({ start: 'say', end: 'after', before: 'goal' } as const)[at]],
+        `${file} ${step}`,
+      ).toBeDefined();
+    }
+
     return [released.places.length];
   });
   expect(counts).toEqual([9, 9, 8, 8, 8, 10, 9, 8, 8, 8, 9, 9, 9, 8, 7, 8]);
@@ -48,15 +59,22 @@ test.for([
   [`${THIRD} 11 10`, null],
   [`${THIRD} x 10`, null],
   ['lessons/half-a-menu 5 9', { step: 5, steps: 9 }],
-] as const)('the stored bookmark "%s" opens at its step, and stays there once it has been saved again', ([stored, place]) => {
-  const storage = new Map([['zablab-bookmark', stored as string]]);
-  vi.stubGlobal('localStorage', { getItem: (key: string) => storage.get(key) ?? null, setItem: storage.set.bind(storage) });
-  onTestFinished(() => void vi.unstubAllGlobals());
-  const bookmark = readProgress().bookmarks[0] ?? null;
-  expect(bookmark).toEqual(place && { id: stored.split(' ')[0], ...place });
-  if (bookmark !== null) saveStep(bookmark, [bookmark.steps]);
-  expect(readProgress().bookmarks[0] ?? null).toEqual(bookmark);
-});
+] as const)(
+  'the stored bookmark "%s" opens at its step, and stays there once it has been saved again',
+  ([stored, place]) => {
+    const storage = new Map([['zablab-bookmark', stored as string]]);
+    vi.stubGlobal('localStorage', {
+      getItem: (key: string) => storage.get(key) ?? null,
+      setItem: storage.set.bind(storage),
+    });
+
+    onTestFinished(() => void vi.unstubAllGlobals());
+    const bookmark = readProgress().bookmarks[0] ?? null;
+    expect(bookmark).toEqual(place && { id: stored.split(' ')[0], ...place });
+    if (bookmark !== null) saveStep(bookmark, [bookmark.steps]);
+    expect(readProgress().bookmarks[0] ?? null).toEqual(bookmark);
+  },
+);
 
 test('the progress that version 0.4.0 stored in the browser still counts', () => {
   const stored: Record<string, string> = JSON.parse(readFileSync('test/kept/lesson-progress-0.4.0.json', 'utf8'));
@@ -67,6 +85,7 @@ test('the progress that version 0.4.0 stored in the browser still counts', () =>
     bookmarks: [{ id: THIRD, step: 4, steps: 8 }],
     next: { id: THIRD },
   });
+
   expect(solvedChallenges('lessons/07-lightning')).toEqual([6]);
 });
 
@@ -77,6 +96,7 @@ test('after a reload, the run lacks the steps that a rewind or a change of bugs 
     const begun = branches.map((branch) => ({ branch, event: 0 }));
     return begun.map((_, place) => hasBeatStart(beats, begun, place));
   };
+
   expect(kept(0, 0, 0, 1, 1, 2)).toEqual([true, true, true, true, true, true]);
   expect(kept(0, 0, 0, 0, 0)).toEqual([true, true, false, true, true]);
   expect(kept(0, 0, 0, 0, 0, 1)).toEqual([true, true, false, true, true, true]);
@@ -84,9 +104,21 @@ test('after a reload, the run lacks the steps that a rewind or a change of bugs 
 });
 
 test("a link's checksum ignores the step, but nothing else", async () => {
-  const link = { scenario: { name: THIRD }, choices: { seed: '1' }, clicks: [], event: null, hash: null, marks: [], engine: null };
+  const link = {
+    scenario: { name: THIRD },
+    choices: { seed: '1' },
+    clicks: [],
+    event: null,
+    hash: null,
+    marks: [],
+    engine: null,
+  };
   const fragment = await writeFragment({ ...link, lesson: '3' });
-  const edits = [fragment.replace('&lesson=3', ''), fragment.replace('lesson=3', 'lesson=4'), fragment.replace('seed=1', 'seed=2')];
+  const edits = [
+    fragment.replace('&lesson=3', ''),
+    fragment.replace('lesson=3', 'lesson=4'),
+    fragment.replace('seed=1', 'seed=2'),
+  ];
   expect(edits.map((each) => readPackedLink(each)?.isChanged)).toEqual([false, false, true]);
 });
 
@@ -105,7 +137,9 @@ test('links still count the steps that were cut from a lesson', () => {
 });
 
 test("a lesson's earlier text has the same steps cut", () => {
-  expect(['lessons', 'earlier'].map((folder) => parseStepAddress('8', `${folder}/an-epoch-nobody-led`)!.beat)).toEqual([6, 6]);
+  expect(['lessons', 'earlier'].map((folder) => parseStepAddress('8', `${folder}/an-epoch-nobody-led`)!.beat)).toEqual([
+    6, 6,
+  ]);
 });
 
 test("the reader can't act while a challenge's solution is playing", () => {

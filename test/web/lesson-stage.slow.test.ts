@@ -4,6 +4,8 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import type { LessonClient } from '../../src/view/lesson/client-activity.ts';
 import type { LessonServer } from '../../src/view/lesson/view-model.ts';
+import { boxContains, curveAround, pointOnCurve, type Point } from '../../web/robots/geometry.ts';
+import { computeLessonLayout } from '../../web/robots/seats.ts';
 import {
   visibleAcks,
   visibleElection,
@@ -13,10 +15,8 @@ import {
   visibleSync,
   partitionSides,
 } from '../../web/robots/visible-details.ts';
-import { boxContains, curveAround, pointOnCurve, type Point } from '../../web/robots/geometry.ts';
-import { computeLessonLayout } from '../../web/robots/seats.ts';
-import { COURSE_LESSONS } from '../support/course.ts';
 import { messageLabel } from '../../web/text/lesson-stage.ts';
+import { COURSE_LESSONS } from '../support/course.ts';
 import { scenesOf, type Scene } from './lesson-player.ts';
 
 const textOf = (id: string): string => readFileSync(`scenarios/${id}.yaml`, 'utf8');
@@ -25,13 +25,17 @@ const played = new Map<string, ReturnType<typeof scenesOf>>();
 /** `lesson` is a name, or the number that the file's name begins with. */
 function step(lesson: number | string, number: number): { readonly before: Scene; readonly after: Scene } {
   const id =
-    typeof lesson === 'string' ? lesson : COURSE_LESSONS.find((each) => each.startsWith(`lessons/${String(lesson).padStart(2, '0')}`))!;
+    typeof lesson === 'string'
+      ? lesson
+      : COURSE_LESSONS.find((each) => each.startsWith(`lessons/${String(lesson).padStart(2, '0')}`))!;
   if (!played.has(id)) played.set(id, scenesOf('lesson.yaml', textOf(id)));
   return played.get(id)![number - 1]!;
 }
 
-const server = ({ viewModel }: Scene, name: string): LessonServer => viewModel.servers.find((each) => each.name === name)!;
-const client = ({ viewModel }: Scene, name: string): LessonClient => viewModel.clients.find((each) => each.name === name)!;
+const server = ({ viewModel }: Scene, name: string): LessonServer =>
+  viewModel.servers.find((each) => each.name === name)!;
+const client = ({ viewModel }: Scene, name: string): LessonClient =>
+  viewModel.clients.find((each) => each.name === name)!;
 const values = (scene: Scene, name: string): (string | null)[] => server(scene, name).znodes.map(({ value }) => value);
 const entries = (scene: Scene, name: string): string[] =>
   visibleLogEntries(server(scene, name), scene.focus).map(({ zxid, value, state }) => `${zxid} ${value}: ${state}`);
@@ -53,9 +57,18 @@ test('every server shows both znodes, and a down server shows what its disk has'
 
 test("a logged write doesn't look committed until a quorum has acked it", () => {
   const [logged, committed] = [step(2, 2).after, step(2, 4).after];
-  expect([values(logged, 's3'), entries(logged, 's3').at(-1)]).toEqual([['Meet Bob at 7'], '1.4 Meet Bob at 8: fsynced']);
+  expect([values(logged, 's3'), entries(logged, 's3').at(-1)]).toEqual([
+    ['Meet Bob at 7'],
+    '1.4 Meet Bob at 8: fsynced',
+  ]);
+
   expect(news(logged, 'bob')).toEqual(['read Meet Bob at 7']);
-  expect(visibleAcks(server(step(2, 4).before, 's3'), committed.focus)).toMatchObject({ from: ['s3'], needed: 2, committedAt: null });
+  expect(visibleAcks(server(step(2, 4).before, 's3'), committed.focus)).toMatchObject({
+    from: ['s3'],
+    needed: 2,
+    committedAt: null,
+  });
+
   expect(visibleAcks(server(committed, 's3'), committed.focus)).toMatchObject({ zxid: '1.4', from: ['s2', 's3'] });
   expect(committed.viewModel.servers.map(({ znodes }) => znodes[0]!.isStale)).toEqual([true, false, false]);
 });
@@ -69,7 +82,8 @@ test("an uncommitted write stays on a down server's disk until synchronization r
 });
 
 test('a follower shows how it was synchronized, and no longer what an earlier leader removed', () => {
-  const modeOf = (scene: Scene, name: string): string | undefined => visibleSync(server(scene, name), scene.focus)?.mode;
+  const modeOf = (scene: Scene, name: string): string | undefined =>
+    visibleSync(server(scene, name), scene.focus)?.mode;
   expect([modeOf(step(3, 3).after, 's3'), modeOf(step(3, 6).after, 's3'), modeOf(step(6, 4).after, 's5')]).toEqual([
     'TRUNC',
     'DIFF',
@@ -86,7 +100,13 @@ test('clients show the errors that they got', () => {
 
 test("the deciding field stays visible after an election, but an earlier one doesn't give the answer away", () => {
   const scenes = [step(4, 1).after, step(4, 3).after, step(4, 6).before, step(4, 6).after, step(12, 3).after];
-  expect(scenes.map(decision)).toEqual(['zxid: 1.3 beats 1.2', 'id: 3 beats 2', null, 'epoch: 4 beats 3', 'epoch: 2 beats 1']);
+  expect(scenes.map(decision)).toEqual([
+    'zxid: 1.3 beats 1.2',
+    'id: 3 beats 2',
+    null,
+    'epoch: 4 beats 3',
+    'epoch: 2 beats 1',
+  ]);
 });
 
 test('a partition shows two leaders with their epochs, each on its own side', () => {
@@ -107,7 +127,11 @@ test('a lost write appears beside the value that survived', () => {
 test('a step stops at the refusal that it asks about', () => {
   const scene = step(8, 5).after;
   expect(server(scene, 's1').zxid).toBe('1.4');
-  expect(visibleRefusal(server(scene, 's1'), scene.focus)).toMatchObject({ client: 'alice', clientZxid: '1.5', serverZxid: '1.4' });
+  expect(visibleRefusal(server(scene, 's1'), scene.focus)).toMatchObject({
+    client: 'alice',
+    clientZxid: '1.5',
+    serverZxid: '1.4',
+  });
 });
 
 test('a watch is on its znode until it fires, and is restored with the last zxid', () => {
@@ -123,7 +147,10 @@ test('an ephemeral znode stays tied to the session that created it', () => {
     [false, false],
     [true, false],
   ]);
-  expect([client(step(10, 3).after, 'bob').state, client(step(11, 4).after, 'bob').state]).toEqual(['disconnected', 'expired']);
+  expect([client(step(10, 3).after, 'bob').state, client(step(11, 4).after, 'bob').state]).toEqual([
+    'disconnected',
+    'expired',
+  ]);
 });
 
 test('the fixed run goes back to the crash before it asks how it ends', () => {
@@ -142,7 +169,9 @@ test('two leaders have different epochs, and an epoch that is being established 
 test('a promise shows beside the current epoch, and survives a crash', () => {
   const { before, after } = step('lessons/an-epoch-nobody-led', 4);
   expect(server(before, 's1')).toMatchObject({ acceptedEpoch: 2, epoch: 1 });
-  expect(before.viewModel.convoys).toMatchObject([{ from: 's1', to: 's2', isHeld: true, messages: [{ type: 'ACKEPOCH' }] }]);
+  expect(before.viewModel.convoys).toMatchObject([
+    { from: 's1', to: 's2', isHeld: true, messages: [{ type: 'ACKEPOCH' }] },
+  ]);
   expect(server(after, 's2')).toMatchObject({ role: 'down', acceptedEpoch: 2, epoch: 1 });
 });
 
@@ -159,18 +188,24 @@ test('an unfinished snapshot shows what it has copied, while the tree moves on',
 });
 
 test('a restart replays the writes made during a snapshot, unless the bug skips them', () => {
-  const [buggy, fixed] = [4, 6].map((number) => server(step('lessons/a-moment-that-never-was', number).after, 's1').snapshot!);
+  const [buggy, fixed] = [4, 6].map(
+    (number) => server(step('lessons/a-moment-that-never-was', number).after, 's1').snapshot!,
+  );
   expect(fixed!.copied.map(({ value }) => value)).toEqual(['7', '8']);
   expect(fixed!.log.flatMap(({ marks }) => marks)).toEqual(['began', 'ended']);
   expect(fixed!.log.slice(-2)).toMatchObject([
     { write: '/alice = 8', isReplayed: true },
     { isReplayed: true, marks: ['ended'] },
   ]);
+
   expect(buggy!.log.filter(({ isReplayed }) => isReplayed)).toEqual([]);
 });
 
 test('the stage has the refused follower, all three pending writes, and the latency of all eight', () => {
-  expect(server(step('lessons/an-epoch-nobody-led', 6).after, 's2')).toMatchObject({ role: 'leader', refusedFollower: { name: 's3' } });
+  expect(server(step('lessons/an-epoch-nobody-led', 6).after, 's2')).toMatchObject({
+    role: 'leader',
+    refusedFollower: { name: 's3' },
+  });
   expect(client(step('lessons/why-not-paxos', 1).after, 'alice').waiting).toHaveLength(3);
   const replies = client(step('lessons/a-cafe-in-every-city', 3).after, 'alice').news;
   expect(replies.filter(({ latencyUs = 0 }) => latencyUs > 10_000 && latencyUs < 40_000)).toHaveLength(8);
@@ -198,6 +233,7 @@ test("a client's link bends around a server that's in its way", () => {
     { x: 100, y: 500 },
     { x: 520, y: 220, width: 200, height: 200 },
   ];
+
   const control = curveAround(from, to, [obstacle]);
   const points = Array.from({ length: 20 }, (_, i) => pointOnCurve(from, control, to, i / 20));
   expect(points.filter((point) => boxContains(obstacle, point))).toEqual([]);
@@ -212,18 +248,23 @@ test.for([1, 2, 3, 4, 5, 7, 9, 15])('%i servers and their clients have separate 
   ] as const) {
     const seating = computeLessonLayout({ width, height }, servers, 3, false);
     const { robotWidth, em } = seating;
-    const overlaps = (a: Point, b: Point): boolean => a !== b && Math.abs(a.x - b.x) < robotWidth && Math.abs(a.y - b.y) < 13 * em;
+    const overlaps = (a: Point, b: Point): boolean =>
+      a !== b && Math.abs(a.x - b.x) < robotWidth && Math.abs(a.y - b.y) < 13 * em;
     expect(seating.servers.filter((a) => seating.servers.some((b) => overlaps(a, b)))).toEqual([]);
     expect(
-      seating.servers.filter(({ x, y }) => x < robotWidth / 2 || x > seating.width - robotWidth / 2 || y + 13 * em > seating.height),
+      seating.servers.filter(
+        ({ x, y }) => x < robotWidth / 2 || x > seating.width - robotWidth / 2 || y + 13 * em > seating.height,
+      ),
     ).toEqual([]);
+
     expect(seating.clients).toHaveLength(3);
     expect(em).toBeGreaterThanOrEqual(11);
   }
 });
 
 test('no copy is called stale while its value is one of the answers', () => {
-  const hasStale = ({ shown }: Scene): boolean => shown.servers.some(({ znodes }) => znodes.some(({ isStale }) => isStale));
+  const hasStale = ({ shown }: Scene): boolean =>
+    shown.servers.some(({ znodes }) => znodes.some(({ isStale }) => isStale));
   expect([step(2, 5).before, step(5, 6).before, step(8, 1).after, step(8, 2).before].map(hasStale)).not.toContain(true);
   expect(hasStale(step(8, 2).after)).toBe(true);
 });
@@ -232,7 +273,9 @@ test('the size of a quorum is withheld until the reader answers a question about
   const tellsSize = ({ shown }: Scene): boolean =>
     shown.quorum !== null || shown.servers.some(({ acks }) => acks?.needed ?? acks?.committedAt);
   const questions = [step(1, 6), step(2, 4), step(5, 4), step(6, 1), step(6, 5)];
-  expect([step(2, 3).after, step(6, 4).after, ...questions.map(({ before }) => before)].map(tellsSize)).not.toContain(true);
+  expect([step(2, 3).after, step(6, 4).after, ...questions.map(({ before }) => before)].map(tellsSize)).not.toContain(
+    true,
+  );
   expect(questions.map(({ after }) => tellsSize(after))).not.toContain(false);
 });
 

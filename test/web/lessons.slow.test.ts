@@ -1,8 +1,10 @@
-// Plays every lesson as the page does. Each beat must end, and each question must have exactly one right answer, which the run determines.
+// Plays every lesson as the page does. Each beat must end, and each question must have exactly one right answer, which
+// the run determines.
 
-import { describe, expect, test } from 'vitest';
 import { readFileSync } from 'node:fs';
 import { basename } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { findExperimentProblem } from '../../src/cli/run/step-experiment.ts';
 import { NEWEST_RELEASE } from '../../src/mutations/releases.ts';
 import { resolveLinkedName } from '../../src/scenario/legacy-names.ts';
 import {
@@ -13,21 +15,20 @@ import {
   toScriptLineList,
   FALLBACK_ANSWER_CONDITION,
 } from '../../src/scenario/lesson/beats.ts';
-import { findExperimentProblem } from '../../src/cli/run/step-experiment.ts';
-import { zablab } from '../support/command-line.ts';
-import { runText } from '../support/run-text.ts';
-import { SHIPPED, SHIPPED_EXPERIMENTS } from '../support/shipped-scenarios.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { checkLesson } from '../../src/simulation/lesson/check-lesson.ts';
-import { COURSE_LESSONS } from '../support/course.ts';
 import { fillLibrary, findScenario } from '../../web/run/scenarios.ts';
 import { RECAP_SECTIONS } from '../../web/text/recap.ts';
-import { performClick, openSession } from '../../web/worker/perform-action.ts';
 import { clicksOf } from '../../web/worker/branches.ts';
-import { activeBranch, cursorEvent } from '../../web/worker/session.ts';
+import { performClick, openSession } from '../../web/worker/perform-action.ts';
 import { moveTo } from '../../web/worker/seek.ts';
-import { answersPath, finishStep, formatAnswers, playStep } from './lesson-player.ts';
+import { activeBranch, cursorEvent } from '../../web/worker/session.ts';
+import { zablab } from '../support/command-line.ts';
+import { COURSE_LESSONS } from '../support/course.ts';
+import { runText } from '../support/run-text.ts';
 import { everyNth, sampleOf } from '../support/sample.ts';
+import { SHIPPED, SHIPPED_EXPERIMENTS } from '../support/shipped-scenarios.ts';
+import { answersPath, finishStep, formatAnswers, playStep } from './lesson-player.ts';
 
 const HEADING_MAX = 48;
 const WORDS_MAX = 40;
@@ -84,12 +85,20 @@ describe.for(lessons)('%s', ([file, text]) => {
       const session = openSession({ text, file, seed });
       const begun: number[] = [];
       const answers = beats.map((beat) => playStep(session, beat, begun));
+
       // The golden files hold the answers that the texts of the lessons explain.
       await expect(formatAnswers(beats, answers)).toMatchFileSnapshot(`../../${answersPath(file)}`);
       expect(session.bug).toBeNull();
+
       // Each suggested fault must work at the end of the lesson.
       for (const lines of sampleOf(Object.values(tries), 1)) {
-        const end = openSession({ text, file, seed, clicks: clicksOf(activeBranch(session)), event: cursorEvent(session) });
+        const end = openSession({
+          text,
+          file,
+          seed,
+          clicks: clicksOf(activeBranch(session)),
+          event: cursorEvent(session),
+        });
         for (const line of toScriptLineList(lines)) performClick(end, JSON.stringify(line), end.time);
         expect(end.bug).toBeNull();
       }
@@ -104,8 +113,11 @@ describe.for(lessons)('%s', ([file, text]) => {
       expect(rest.join(' ').split(/\s+/).length, say).toBeLessThanOrEqual(WORDS_MAX);
     }
     expect(beats.length).toBeLessThanOrEqual(BEATS_MAX);
-    for (const beat of beats)
-      expect(listLessonAnswers(beat).filter(({ when }) => when === FALLBACK_ANSWER_CONDITION).length).toBeLessThanOrEqual(1);
+    for (const beat of beats) {
+      expect(
+        listLessonAnswers(beat).filter(({ when }) => when === FALLBACK_ANSWER_CONDITION).length,
+      ).toBeLessThanOrEqual(1);
+    }
   });
 
   test('each answer says why it is right or wrong', () => {
@@ -137,13 +149,18 @@ describe.for(lessons)('%s', ([file, text]) => {
 
   test('a button says what it does', () => {
     expect(
-      beats.filter((beat) => beat.do !== undefined && beat.ask === undefined && beat.goal === undefined && beat.button === undefined),
+      beats.filter(
+        (beat) =>
+          beat.do !== undefined && beat.ask === undefined && beat.goal === undefined && beat.button === undefined,
+      ),
     ).toEqual([]);
   });
 
   test('the lesson ends with something to break and a scenario to try next', () => {
     expect(Object.keys(tries).length).toBeGreaterThan(0);
-    expect(next.filter((id) => ![...SHIPPED, ...SHIPPED_EXPERIMENTS].some(([path]) => path === `scenarios/${id}.yaml`))).toEqual([]);
+    expect(
+      next.filter((id) => ![...SHIPPED, ...SHIPPED_EXPERIMENTS].some(([path]) => path === `scenarios/${id}.yaml`)),
+    ).toEqual([]);
     expect(next.length).toBeGreaterThan(0);
   });
 });
@@ -170,9 +187,13 @@ test("an answer's position and length don't give it away", () => {
       .document.beats!.filter(({ ask }) => ask !== undefined)
       .map(({ ask, answers }, i) => {
         const texts = Object.keys(answers!);
-        return { shown: answerOrder(ask!, texts.length).map((place) => texts[place]!), right: golden[2 * i + 1]!.trim() };
+        return {
+          shown: answerOrder(ask!, texts.length).map((place) => texts[place]!),
+          right: golden[2 * i + 1]!.trim(),
+        };
       });
   });
+
   const byLength = questions.map((each) => ({ ...each, shown: each.shown.toSorted((a, b) => a.length - b.length) }));
   const chance = questions.reduce((sum, { shown }) => sum + 1 / shown.length, 0);
   const scores = [questions, byLength].flatMap((list) =>
@@ -182,7 +203,9 @@ test("an answer's position and length don't give it away", () => {
 });
 
 test('always saying yes, or always saying no, is wrong at least twice in five times', () => {
-  const verdicts = lessons.flatMap(([file]) => readFileSync(answersPath(file), 'utf8').match(/(?<=^ {2})(?:Yes|No)\b/gm) ?? []);
+  const verdicts = lessons.flatMap(
+    ([file]) => readFileSync(answersPath(file), 'utf8').match(/(?<=^ {2})(?:Yes|No)\b/gm) ?? [],
+  );
   const share = verdicts.filter((verdict) => verdict === 'No').length / verdicts.length;
   expect(Math.abs(share - 0.5)).toBeLessThanOrEqual(0.1);
 });
@@ -193,6 +216,7 @@ test.for(everyNth(lessons, 8))('%s has no answer that is only right because the 
   const changed = parseScenario(text, file).document.beats!.flatMap((beat) => {
     const answer = playStep(session, beat, begun);
     if (answer === null) return [];
+
     const [event, time] = [cursorEvent(session), session.time];
     moveTo(session, { time: time + RUN_ON_US });
     const later = listLessonAnswers(beat)[finishStep(session, begun, 0).right]?.text;
@@ -213,7 +237,9 @@ test('the leader refuses a write that arrives after its session has expired, as 
     'expire: bob',
     'wait: 3s',
   ]);
-  expect(notes.findLast(({ type }) => type === 'logged')).toMatchObject({ txn: { body: { type: 'error', error: 'SESSIONEXPIRED' } } });
+  expect(notes.findLast(({ type }) => type === 'logged')).toMatchObject({
+    txn: { body: { type: 'error', error: 'SESSIONEXPIRED' } },
+  });
   expect(result).toMatchObject({ ok: true });
 });
 
@@ -223,7 +249,8 @@ test("ZOOKEEPER-1549 revives the 9 from s3's snapshot, as the lesson on synchron
   const swapped = text
     .replaceAll('once /note', '/note')
     .replace(/Begin with s3: .*/, "Swap: [{ start: 's1, s2' }, { wait: 5s }, { kill: s2 }, { start: s3 }]");
-  const problemWith = (header: string): unknown => [...checkLesson(parseScenario(header + swapped, file), {})].at(-1)!.problem;
+  const problemWith = (header: string): unknown =>
+    [...checkLesson(parseScenario(header + swapped, file), {})].at(-1)!.problem;
   expect(problemWith('')).toBeNull();
   expect(problemWith('mutations: ZOOKEEPER-1549\n')).toContain('s3 has "Meet Bob at 9"');
 });
@@ -236,14 +263,19 @@ test('a link from before lesson 4 changed its preset opens the old text', () => 
 });
 
 test("a link from before lesson 9 slowed s3's clock opens the old text", () => {
-  const names = ['0.4.0', '0.6.0', '0.7.0', null].map((version) => resolveLinkedName('lessons/08-bob-in-the-rain', version));
+  const names = ['0.4.0', '0.6.0', '0.7.0', null].map((version) =>
+    resolveLinkedName('lessons/08-bob-in-the-rain', version),
+  );
   expect(names).toEqual(['earlier', 'earlier', 'lessons', 'lessons'].map((folder) => `${folder}/08-bob-in-the-rain`));
 });
 
-test.for(['11-the-table-by-the-window', 'an-epoch-nobody-led'])('a link from before a step of %s ran on opens the old text', (name) => {
-  const names = ['0.12.0', '0.13.0'].map((version) => resolveLinkedName(`lessons/${name}`, version));
-  expect(names).toEqual(['earlier', 'lessons'].map((folder) => `${folder}/${name}`));
-});
+test.for(['11-the-table-by-the-window', 'an-epoch-nobody-led'])(
+  'a link from before a step of %s ran on opens the old text',
+  (name) => {
+    const names = ['0.12.0', '0.13.0'].map((version) => resolveLinkedName(`lessons/${name}`, version));
+    expect(names).toEqual(['earlier', 'lessons'].map((folder) => `${folder}/${name}`));
+  },
+);
 
 describe('lessons of an earlier course', () => {
   const earlier = all.filter(([file]) => file.startsWith('scenarios/earlier/'));

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { eventThatLogged } from '../../src/view/record/log-history.ts';
+import { logView } from '../../src/ensemble/views.ts';
 import { checkpointsOf } from '../../src/simulation/simulation.ts';
 import { eventsBetween } from '../../src/simulation/timeline.ts';
-import { logView } from '../../src/ensemble/views.ts';
+import { eventThatLogged } from '../../src/view/record/log-history.ts';
 import { type Session } from '../../web/worker/session.ts';
 import { sessionAt } from './moment.ts';
 

@@ -1,18 +1,18 @@
-// Servers that join, leave or change their role. Tests their view model for the stage, the request behind a click, and the message when it
-// is refused.
+// Servers that join, leave or change their role. Tests their view model for the stage, the request behind a click, and
+// the message when it is refused.
 
 import { expect, test } from 'vitest';
-import { neededAcks } from '../../web/panes/logs/needed-acks.ts';
 import { enableReconfig } from '../../src/scenario/enable-reconfig.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import type { StageViewModel } from '../../src/view/stage/stage.ts';
 import { buildReconfigRequest } from '../../web/panes/ensemble/members.ts';
 import { serverMenu } from '../../web/panes/ensemble/menus.ts';
-import { performClick, openSession } from '../../web/worker/perform-action.ts';
+import { neededAcks } from '../../web/panes/logs/needed-acks.ts';
 import { compareWith } from '../../web/worker/compare.ts';
+import { frameAt, runInfo } from '../../web/worker/frame.ts';
+import { performClick, openSession } from '../../web/worker/perform-action.ts';
 import { moveTo } from '../../web/worker/seek.ts';
 import type { Session } from '../../web/worker/session.ts';
-import { frameAt, runInfo } from '../../web/worker/frame.ts';
 import { SHIPPED } from '../support/shipped-scenarios.ts';
 import { ALL, NOTHING, stepUntil } from './moment.ts';
 
@@ -43,8 +43,10 @@ function choose(session: Session, name: string, label: string): void {
     .flatMap((each) => each.items ?? [each]);
   const item = items.find((each) => each.label === label);
   if (item === undefined) throw new Error(`${name} has no "${label}"`);
+
   for (const wanted of item.actions!) {
-    const [verb, value] = 'command' in wanted ? [wanted.client!, wanted.command] : 'by' in wanted ? [wanted.by, wanted.request] : wanted;
+    const [verb, value] =
+      'command' in wanted ? [wanted.client!, wanted.command] : 'by' in wanted ? [wanted.by, wanted.request] : wanted;
     performClick(session, JSON.stringify({ [verb]: value }), session.time);
   }
 }
@@ -58,6 +60,7 @@ test('without reconfigEnabled, editing zoo.cfg on each server makes a new server
     wait(session, 5_000_000);
     choose(session, name, 'Edit zoo.cfg');
   }
+
   wait(session, 5_000_000);
   expect(stageOf(session)).toMatchObject({ quorum: { voters: 4, together: 4 } });
   choose(session, 's1', 'Kill');
@@ -72,7 +75,12 @@ test('clicks add a server as a non-member, make it a voter, demote it, and remov
   performClick(session, '{"add":"s6"}', session.time);
   wait(session);
   expect(server(session, 's6')).toMatchObject({ membership: 'none', role: 'following', config: '1.0' });
-  expect(stageOf(session)).toMatchObject({ quorum: { of: 'servers', voters: 5, together: 5 }, nextQuorum: null, freeName: 's7' });
+  expect(stageOf(session)).toMatchObject({
+    quorum: { of: 'servers', voters: 5, together: 5 },
+    nextQuorum: null,
+    freeName: 's7',
+  });
+
   choose(session, 's6', 'Make it a voter');
   wait(session);
   expect(server(session, 's6').membership).toBe('voter');
@@ -101,8 +109,19 @@ test('during a reconfig, the stage shows both quorums and which servers join and
   expect(neededAcks(stageOf(session))).toBe(3);
   const { stage } = stepUntil(session, (frame) => frame.stage.nextQuorum !== null);
   expect(neededAcks(stage)).toBeNull();
-  expect([stage.quorum, stage.nextQuorum]).toEqual(Array.from({ length: 2 }, () => ({ of: 'servers', voters: 5, together: 5, needed: 3 })));
-  expect(stage.servers.map(({ nextMembership }) => nextMembership)).toEqual(['voter', 'voter', 'none', 'voter', 'voter', 'voter']);
+  expect([stage.quorum, stage.nextQuorum]).toEqual(
+    Array.from({ length: 2 }, () => ({ of: 'servers', voters: 5, together: 5, needed: 3 })),
+  );
+
+  expect(stage.servers.map(({ nextMembership }) => nextMembership)).toEqual([
+    'voter',
+    'voter',
+    'none',
+    'voter',
+    'voter',
+    'voter',
+  ]);
+
   for (const name of ['s1', 's2', 's6']) performClick(session, `{"kill":"${name}"}`, session.time);
   expect(stageOf(session)).toMatchObject({ quorum: { together: 3 }, nextQuorum: { together: 2 } });
 });
@@ -127,12 +146,20 @@ test('a refusal explains what to do', () => {
   const closed = started(TEXT.replace('reconfigEnabled: true', 'reconfigEnabled: false'));
   choose(closed, 's1', 'Remove from the ensemble');
   wait(closed);
-  expect(frameAt(closed, NOTHING).refusal).toMatchObject({ isBySettings: true, text: expect.stringContaining('reconfigEnabled: true') });
+  expect(frameAt(closed, NOTHING).refusal).toMatchObject({
+    isBySettings: true,
+    text: expect.stringContaining('reconfigEnabled: true'),
+  });
+
   const open = started();
   expect(frameAt(open, NOTHING).refusal).toBeNull();
   performClick(open, '{"alice":"reconfig -members server.1=s1:1:2;3,server.8=s8:1:2;3,server.9=s9:1:2;3"}', open.time);
   wait(open);
-  expect(frameAt(open, NOTHING).refusal).toMatchObject({ isBySettings: false, text: expect.stringContaining('try again') });
+  expect(frameAt(open, NOTHING).refusal).toMatchObject({
+    isBySettings: false,
+    text: expect.stringContaining('try again'),
+  });
+
   moveTo(open, { event: 10 });
   expect(frameAt(open, NOTHING).refusal).toBeNull();
 });

@@ -1,12 +1,12 @@
 // Lists the faults that the workbench's menus offer, and clicks them as the page does.
 
+import { findPackets } from '../../src/kernel/network-faults.ts';
 import { clientMenu, messageMenu, serverMenu, type ActionMenuItem } from '../../web/panes/ensemble/menus.ts';
+import { siteMenu } from '../../web/panes/ensemble/site-menu.ts';
 import { frameAt } from '../../web/worker/frame.ts';
 import { openSession, performClick } from '../../web/worker/perform-action.ts';
 import { extendBranch, type Session } from '../../web/worker/session.ts';
 import { NOTHING, scenarioText } from './moment.ts';
-import { siteMenu } from '../../web/panes/ensemble/site-menu.ts';
-import { findPackets } from '../../src/kernel/network-faults.ts';
 
 export interface MenuFault {
   readonly label: string;
@@ -40,7 +40,10 @@ export function flatten(subject: string, items: readonly ActionMenuItem[]): Menu
 /** The menus of a follower, the leader, and a client, and some settings of the links. */
 export function listMenuFaults(): MenuFault[] {
   const { stage } = frameAt(openAtFault(), NOTHING);
-  const bothWays = (keys: object): object[] => [{ link: { from: 's2', to: 's3', ...keys } }, { link: { from: 's3', to: 's2', ...keys } }];
+  const bothWays = (keys: object): object[] => [
+    { link: { from: 's2', to: 's3', ...keys } },
+    { link: { from: 's3', to: 's2', ...keys } },
+  ];
   return [
     ...stage.servers.slice(1).flatMap((server) => flatten(server.name, serverMenu(stage, server).flat())),
     ...flatten('alice', clientMenu(stage, stage.clients[0]!).flat()),
@@ -59,7 +62,9 @@ export function listSiteFaults(session: Session): MenuFault[] {
 
 /** Plays until a message of that type is in flight, and lists its menu. */
 export function playToMessage(session: Session, type: string): MenuFault[] {
-  playTo(session, session.time + 5e6, () => findPackets(session.cursor.ensemble.world, {}).some(({ packet }) => packet.type === type));
+  playTo(session, session.time + 5e6, () =>
+    findPackets(session.cursor.ensemble.world, {}).some(({ packet }) => packet.type === type),
+  );
   const { stage } = frameAt(session, NOTHING);
   return flatten(
     type,

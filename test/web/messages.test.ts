@@ -1,8 +1,8 @@
 // Messages in flight, and the script line that selects one of them.
 
 import { expect, test } from 'vitest';
-import { findPackets } from '../../src/kernel/network-faults.ts';
 import { actionsForLine } from '../../src/actions/line.ts';
+import { findPackets } from '../../src/kernel/network-faults.ts';
 import { parseLiveLine } from '../../src/simulation/parse-line.ts';
 import { messageSelector } from '../../src/view/stage/message-identity.ts';
 import type { MessageViewModel } from '../../src/view/stage/messages.ts';
@@ -25,14 +25,23 @@ function crowd(): Session {
 
 test('a held message is a fault that can be ended, and later messages on its connection wait behind it', () => {
   const session = sessionAt('basics/first-steps', 700);
-  performClick(session, '{"hold":{"type":"PROPOSAL","from":"s3","to":"s1","zxid":"1.6","inFlight":"true"}}', session.time);
+  performClick(
+    session,
+    '{"hold":{"type":"PROPOSAL","from":"s3","to":"s1","zxid":"1.6","inFlight":"true"}}',
+    session.time,
+  );
+
   moveTo(session, { event: 723 });
   const heldNow = (): readonly (readonly [string, string])[] =>
-    stageViewModel(session.cursor.ensemble).messages.flatMap(({ title, held }) => (held === null ? [] : [[title, held] as const]));
+    stageViewModel(session.cursor.ensemble).messages.flatMap(({ title, held }) =>
+      held === null ? [] : [[title, held] as const],
+    );
+
   expect(heldNow().slice(0, 2)).toEqual([
     ['PROPOSAL 1.6', 'rule'],
     ['COMMIT 1.6', 'behind'],
   ]);
+
   const [fault, ...others] = stageViewModel(session.cursor.ensemble).faults;
   expect([fault!.title, fault!.detail, others]).toEqual(['Held', 'PROPOSAL s3 → s1', []]);
   performClick(session, JSON.stringify(Object.fromEntries(fault!.ends)), session.time);
@@ -43,7 +52,12 @@ test('a held message is a fault that can be ended, and later messages on its con
 test('each message in flight has a unique selector, including manual duplicates', () => {
   const session = crowd();
   const [first] = stageViewModel(session.cursor.ensemble).messages.filter(({ nth }) => nth > 0);
-  performClick(session, JSON.stringify({ duplicate: { ...selectOf(session, first!), inFlight: 'true' } }), session.time);
+  performClick(
+    session,
+    JSON.stringify({ duplicate: { ...selectOf(session, first!), inFlight: 'true' } }),
+    session.time,
+  );
+
   const { ensemble } = session.cursor;
   const { messages } = stageViewModel(ensemble);
   expect(new Set(messages.map(({ key }) => key)).size).toBe(messages.length);

@@ -1,22 +1,23 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { leadingViolationOf } from '../../web/worker/facts/findings.ts';
-import { performClick, openSession } from '../../web/worker/perform-action.ts';
-import { QUERIES } from '../../web/worker/queries.ts';
+import { currentMeasurements } from '../../src/measurements/measure.ts';
 import { advanceSimulation } from '../../src/simulation/simulation.ts';
 import { impactText } from '../../web/text/fault-result.ts';
-import { currentMeasurements } from '../../src/measurements/measure.ts';
-import { activeBranch, type Session } from '../../web/worker/session.ts';
 import { multipleLeadersText, summarizeRequests } from '../../web/text/metrics.ts';
-import { moveTo } from '../../web/worker/seek.ts';
+import { leadingViolationOf } from '../../web/worker/facts/findings.ts';
 import { frameAt } from '../../web/worker/frame.ts';
-import { NOTHING, sessionAt } from './moment.ts';
+import { performClick, openSession } from '../../web/worker/perform-action.ts';
+import { QUERIES } from '../../web/worker/queries.ts';
+import { moveTo } from '../../web/worker/seek.ts';
+import { activeBranch, type Session } from '../../web/worker/session.ts';
 import { expectTexts } from '../support/messages.ts';
+import { NOTHING, sessionAt } from './moment.ts';
 
 test('clients, expired sessions and leaders have lanes on the axis of the charts', async () => {
   const { lanes, to } = await QUERIES.metrics(sessionAt('basics/session-expiry', 3000));
   const [alice, bob] = lanes.clients;
   const [expiry] = alice!.expired;
+
   // A paused client learns that its session has expired only when it continues. It then opens a new one.
   expect(expiry!.news).toEqual({ kind: 'heard', afterUs: expect.toSatisfy((us: number) => us > 0) });
   expect(alice!.spans.length).toBeGreaterThan(1);
@@ -37,11 +38,14 @@ test('real clients have one lane per session, and a lost lock names its next hol
     '127.0.0.1:55300: s3',
     '127.0.0.1:51426: s1',
   ]);
+
   expect(holder!.expired).toMatchObject([{ lock: '/lock' }]);
   // The client was cut off. It learned of the loss when it reached a server again.
   expect(holder!.expired[0]!.news).toEqual({ kind: 'heard', afterUs: expect.toSatisfy((us: number) => us > 0) });
   expect(waiter!.expired).toEqual([]);
-  expect(lanes.locks.map((lock) => `${lock.path}: ${spansOf(lock).join(' ')}`)).toEqual(['/lock: 127.0.0.1:51806 127.0.0.1:55300']);
+  expect(lanes.locks.map((lock) => `${lock.path}: ${spansOf(lock).join(' ')}`)).toEqual([
+    '/lock: 127.0.0.1:51806 127.0.0.1:55300',
+  ]);
 });
 
 test('an ephemeral znode counts as a lock once a live session takes it over', async () => {
@@ -51,7 +55,8 @@ test('an ephemeral znode counts as a lock once a live session takes it over', as
 
 test('a slow disk shows in the fsync chart', async () => {
   const session = sessionAt('failures/leader-crash', 450);
-  const slowest = async (): Promise<number> => (await QUERIES.metrics(session)).figures.find(({ name }) => name === 'fsync')!.max;
+  const slowest = async (): Promise<number> =>
+    (await QUERIES.metrics(session)).figures.find(({ name }) => name === 'fsync')!.max;
   const before = await slowest();
   performClick(session, '{"disk":{"server":"s3","slow":1000}}', session.time);
   performClick(session, '{"alice":"set /motd slow"}', session.time);
@@ -64,6 +69,7 @@ test('the monitor shows the loss of a leader, and what clients do', async () => 
   const viewModel = await QUERIES.metrics(session);
   const of = (name: string) => viewModel.figures.find((figure) => figure.name === name)!;
   const serving = of('serving').values;
+
   // The leader dies. The other servers leave their roles, and serve again after an election.
   expect(serving.filter((value, i) => value !== serving[i - 1])).toEqual([0, 1, 3, 2, 0, 2]);
   expect(of('connections').max).toBe(1);
@@ -80,7 +86,9 @@ test('the monitor shows the loss of a leader, and what clients do', async () => 
 
 test('the monitor names a deposed leader and what its clients read', async () => {
   const session = sessionAt('failures/stale-sync', 784);
-  await expectTexts('view/two-leaders.txt', { 'failures/stale-sync': multipleLeadersText(frameAt(session, NOTHING).stage.servers) });
+  await expectTexts('view/two-leaders.txt', {
+    'failures/stale-sync': multipleLeadersText(frameAt(session, NOTHING).stage.servers),
+  });
   moveTo(session, { event: 480 });
   expect(multipleLeadersText(frameAt(session, NOTHING).stage.servers)).toBe('');
 });
@@ -88,7 +96,9 @@ test('the monitor names a deposed leader and what its clients read', async () =>
 const EVERYTHING = { client: null, kind: null, width: 900, height: 400 };
 
 function playUntil(session: Session, seconds: number): void {
-  while (session.time < seconds * 1_000_000) moveTo(session, { time: Math.min(seconds * 1_000_000, session.time + 1_000_000) });
+  while (session.time < seconds * 1_000_000) {
+    moveTo(session, { time: Math.min(seconds * 1_000_000, session.time + 1_000_000) });
+  }
 }
 
 test('the rate of requests covers at least a second, so an idle ensemble has a low one', async () => {
@@ -103,8 +113,10 @@ test.for([
   ['kill: leader', '1', /while s3 was down\./],
   ['pause: leader', '2', /while s3 was paused\./],
   ['partition: [[leader]]', '3', /during the partition\./],
-] as const)('after `%s`, the table, the sentence, and the files agree with the measurements', async ([fault, seed, when]) => {
-  const text = `name: Mine
+] as const)(
+  'after `%s`, the table, the sentence, and the files agree with the measurements',
+  async ([fault, seed, when]) => {
+    const text = `name: Mine
 clients: [{ name: app, count: 3 }]
 script:
   - until: all serving
@@ -114,35 +126,45 @@ script:
   - ${fault}
   - wait: 1min
 `;
-  const session = openSession({ text, file: 'mine', seed });
-  playUntil(session, 25);
-  const { report, plot, kind } = await QUERIES.requestMetrics(session, EVERYTHING);
-  const measured = currentMeasurements(
-    activeBranch(session).simulation.monitor.measurements,
-    activeBranch(session).simulation.ensemble,
-    session.time,
-  );
-  const valueOf = (name: string): number => measured.find((each) => each.name === `app ${name}`)!.value!;
-  const { whole, faultless, faults } = report;
-  for (const outcome of ['confirmed', 'failed', 'unknown', 'lost'] as const) {
-    expect(whole[outcome]).toBe(valueOf(outcome));
-    expect(faultless[outcome] + faults[0]!.totals[outcome]).toBe(whole[outcome]);
-  }
-  expect(whole.outageUs! / valueOf('outage')).toBeCloseTo(1, 1);
-  expect(whole.p99! / valueOf('p99')).toBeCloseTo(1, 1);
-  expect(faults[0]!.totals.outageUs).toBe(whole.outageUs);
-  expect(summarizeRequests(report, kind).join('')).toMatch(when);
-  expect(plot.shapes.flatMap((shape) => ('role' in shape && ['shade', 'area'].includes(shape.role) ? [shape.role] : []))).toEqual([
-    'shade',
-    'area',
-  ]);
 
-  const rows = (await QUERIES.requestsFile(session, { ...EVERYTHING, format: 'csv' })).trim().split('\n').slice(1);
-  expect(rows.filter((row) => /^app\d,set \/ x,[\d.]+,[\d.]+,confirmed,,\d+$/.test(row))).toHaveLength(whole.confirmed);
-  expect(rows.filter((row) => /,(failed|unknown),[A-Z]+,/.test(row))).toHaveLength(whole.failed + whole.unknown);
-  expect(await QUERIES.requestDetails(session, plot.points[0]!.request)).toEqual({ operation: 'set / x', error: null });
-  expect((await QUERIES.requestMetrics(session, { ...EVERYTHING, kind: 'read' })).report.whole.confirmed).toBe(1);
-});
+    const session = openSession({ text, file: 'mine', seed });
+    playUntil(session, 25);
+    const { report, plot, kind } = await QUERIES.requestMetrics(session, EVERYTHING);
+    const measured = currentMeasurements(
+      activeBranch(session).simulation.monitor.measurements,
+      activeBranch(session).simulation.ensemble,
+      session.time,
+    );
+
+    const valueOf = (name: string): number => measured.find((each) => each.name === `app ${name}`)!.value!;
+    const { whole, faultless, faults } = report;
+    for (const outcome of ['confirmed', 'failed', 'unknown', 'lost'] as const) {
+      expect(whole[outcome]).toBe(valueOf(outcome));
+      expect(faultless[outcome] + faults[0]!.totals[outcome]).toBe(whole[outcome]);
+    }
+
+    expect(whole.outageUs! / valueOf('outage')).toBeCloseTo(1, 1);
+    expect(whole.p99! / valueOf('p99')).toBeCloseTo(1, 1);
+    expect(faults[0]!.totals.outageUs).toBe(whole.outageUs);
+    expect(summarizeRequests(report, kind).join('')).toMatch(when);
+    expect(
+      plot.shapes.flatMap((shape) => ('role' in shape && ['shade', 'area'].includes(shape.role) ? [shape.role] : [])),
+    ).toEqual(['shade', 'area']);
+
+    const rows = (await QUERIES.requestsFile(session, { ...EVERYTHING, format: 'csv' })).trim().split('\n').slice(1);
+    expect(rows.filter((row) => /^app\d,set \/ x,[\d.]+,[\d.]+,confirmed,,\d+$/.test(row))).toHaveLength(
+      whole.confirmed,
+    );
+
+    expect(rows.filter((row) => /,(failed|unknown),[A-Z]+,/.test(row))).toHaveLength(whole.failed + whole.unknown);
+    expect(await QUERIES.requestDetails(session, plot.points[0]!.request)).toEqual({
+      operation: 'set / x',
+      error: null,
+    });
+
+    expect((await QUERIES.requestMetrics(session, { ...EVERYTHING, kind: 'read' })).report.whole.confirmed).toBe(1);
+  },
+);
 
 test('a session that only an isolated leader expired is not shown as lost', async () => {
   const session = sessionAt('basics/first-steps', 1);
@@ -161,11 +183,15 @@ test('after every disk is wiped, the loss leads the sentence, the card, and the 
     'wipe: all',
     'start: all',
   ];
+
   const text = `name: Wiped\nclients: [app]\nscript:\n${[...lines, 'wait: 1min'].map((line) => `  - ${line}\n`).join('')}`;
   const session = openSession({ text, file: 'mine' });
   advanceSimulation(activeBranch(session).simulation);
   const { report, kind } = await QUERIES.requestMetrics(session, EVERYTHING);
-  expect(summarizeRequests(report, kind).join('')).toMatch(/^5 confirmed writes were lost\. The longest outage for a client was at least/);
+  expect(summarizeRequests(report, kind).join('')).toMatch(
+    /^5 confirmed writes were lost\. The longest outage for a client was at least/,
+  );
+
   const { eventLog } = activeBranch(session);
   expect(impactText(eventLog.live.faults.results[0]!).join('')).toMatch(/^5 confirmed writes were lost/);
   expect(leadingViolationOf(activeBranch(session))?.property).toBe('I-LOSS');

@@ -1,4 +1,5 @@
-// Loads fresh copies of modules with globals of their own, as a page load does, so that tests change nothing in their process.
+// Loads fresh copies of modules with globals of their own, as a page load does, so that tests change nothing in their
+// process.
 
 import { readFileSync } from 'node:fs';
 import { posix } from 'node:path';
@@ -9,14 +10,21 @@ import { transform } from 'sucrase';
 const compiled = new Map<string, Function>();
 
 /** Returns a function that loads a module by its path. Those in `shared` aren't copied. */
-export function moduleLoader(shared: Readonly<Record<string, object>>, globals: Record<string, unknown>): (path: string) => object {
+export function moduleLoader(
+  shared: Readonly<Record<string, object>>,
+  globals: Record<string, unknown>,
+): (path: string) => object {
   const loaded = new Map<string, object>();
   const load = (path: string): object => {
     if (path in shared) return shared[path]!;
 
     if (!loaded.has(path)) {
       loaded.set(path, {});
-      compile(path, Object.keys(globals))(loaded.get(path), (name: string) => load(resolve(path, name)), ...Object.values(globals));
+      compile(path, Object.keys(globals))(
+        loaded.get(path),
+        (name: string) => load(resolve(path, name)),
+        ...Object.values(globals),
+      );
     }
     return loaded.get(path)!;
   };
@@ -44,7 +52,8 @@ export async function importShared(
   return shared;
 }
 
-const resolve = (from: string, name: string): string => (name.startsWith('.') ? posix.join(posix.dirname(from), name) : name);
+const resolve = (from: string, name: string): string =>
+  name.startsWith('.') ? posix.join(posix.dirname(from), name) : name;
 
 function toCommonJs(path: string): string {
   const source = readFileSync(path, 'utf8').replaceAll('import.meta.url', JSON.stringify(pathToFileURL(path)));
@@ -53,6 +62,8 @@ function toCommonJs(path: string): string {
 
 function compile(path: string, globals: readonly string[]): Function {
   const key = [path, ...globals].join();
-  if (!compiled.has(key)) compiled.set(key, compileFunction(toCommonJs(path), ['exports', 'require', ...globals], { filename: path }));
+  if (!compiled.has(key)) {
+    compiled.set(key, compileFunction(toCommonJs(path), ['exports', 'require', ...globals], { filename: path }));
+  }
   return compiled.get(key)!;
 }

@@ -5,11 +5,11 @@ import type { Frame, FrameRequest } from '../../src/view/frame.ts';
 import type { Inspection } from '../../src/view/inspector/inspect.ts';
 import { treeViewModel, type TreeViewModel, type TreeRequest } from '../../src/view/znodes/view-model.ts';
 import type { CursorDestination } from '../../web/protocol/protocol.ts';
-import { openSession } from '../../web/worker/perform-action.ts';
+import { frameAt } from '../../web/worker/frame.ts';
 import { inspectSelection } from '../../web/worker/inspect.ts';
+import { openSession } from '../../web/worker/perform-action.ts';
 import { moveTo } from '../../web/worker/seek.ts';
 import { activeBranch, type Session } from '../../web/worker/session.ts';
-import { frameAt } from '../../web/worker/frame.ts';
 
 export const NOTHING: FrameRequest = { logs: null, list: null, timeline: null };
 

@@ -4,8 +4,8 @@ import { expect, test } from 'vitest';
 import type { EventNote } from '../../src/actions/note.ts';
 import { parseZxid } from '../../src/base/zxid.ts';
 import { listStoryRows } from '../../src/view/live/story-rows.ts';
-import { currentCaption } from '../../web/run/playback/caption.ts';
 import { stepFocus } from '../../web/run/highlight.ts';
+import { currentCaption } from '../../web/run/playback/caption.ts';
 import { makePacer, offerCaption } from '../../web/run/playback/pacer.ts';
 import { INITIAL_STATE, type State } from '../../web/store/state.ts';
 import { isAtEnd } from '../../web/store/story.ts';
@@ -20,8 +20,13 @@ import { activeBranch, cursorEvent, type Session } from '../../web/worker/sessio
 import { everyNth } from '../support/sample.ts';
 import { NOTHING, scenarioText } from './moment.ts';
 
-const open = (id: string, seed: string | null = null): Session => openSession({ text: scenarioText(id), file: `${id}.yaml`, seed });
-const stateOf = (session: Session): State => ({ ...INITIAL_STATE, ...frameAt(session, NOTHING), run: runInfo(session) });
+const open = (id: string, seed: string | null = null): Session =>
+  openSession({ text: scenarioText(id), file: `${id}.yaml`, seed });
+const stateOf = (session: Session): State => ({
+  ...INITIAL_STATE,
+  ...frameAt(session, NOTHING),
+  run: runInfo(session),
+});
 
 /** Opens the live ensemble, and performs each line at its second. */
 function live(...lines: (readonly [seconds: number, line: object])[]): Session {
@@ -41,6 +46,7 @@ function pressNext(session: Session, times = 50): string[] {
     const state = stateOf(session);
     const { current, rows } = state.live.progress;
     if (current === null || (isAtEnd(state) && current.event !== state.cursor.event)) break;
+
     expect(rows.map(({ steps }) => steps.at(-1))).toContain(current);
     expect(currentCaption(state)).toBe(stepText(current.facts, false, state.run));
     captions.push(currentCaption(state));
@@ -78,6 +84,7 @@ test('Next stops after 15 quiet seconds, whether or not the run is already recor
     moveTo(session, { nextStep: 1 });
     expect(session.time).toBe(time + presses * 15e6);
   }
+
   moveTo(session, { jumpTo: 3e6 });
   moveTo(session, { nextStep: 1 });
   expect(session.time).toBe(18e6);
@@ -112,14 +119,21 @@ test.for(everyNth(EVENTFUL, 2, 1))('Next skips no reply, notification, reconnect
   moveTo(session, { end: true });
   const { eventLog } = activeBranch(session);
   const stops = new Set<number>();
-  for (let event = findStep(eventLog, 0, 1); event !== undefined; event = findStep(eventLog, event, 1)) stops.add(event);
+  for (let event = findStep(eventLog, 0, 1); event !== undefined; event = findStep(eventLog, event, 1)) {
+    stops.add(event);
+  }
+
   const sequences = new Set(
-    eventLog.entries.flatMap(({ notes }) => notes.flatMap((note) => (note.type === 'client-sequence' ? note.call : []))),
+    eventLog.entries.flatMap(({ notes }) =>
+      notes.flatMap((note) => (note.type === 'client-sequence' ? note.call : [])),
+    ),
   );
+
   const matters = (note: EventNote): boolean =>
     (note.type === 'client-returned' && !sequences.has(note.call)) ||
     (note.type === 'client-session' && note.how === 'reattached') ||
     /^client-(event|expired|sequence-done)$|refused|^established$|^session-expired$|^node-paused$/.test(note.type);
+
   const important = eventLog.keyEvents.filter(({ notes }) => notes.some(matters));
   expect(important.filter(({ event }) => !stops.has(event))).toEqual([]);
   expect(important.length).toBeGreaterThan(3);
@@ -152,16 +166,23 @@ test('a stale read marks its server, the write that it missed, and its znode', (
   expect(stepFocus(stateOf(session))).toEqual({ node: 0, zxid: parseZxid('1.4'), path: '/flag' });
 });
 
-test.for(['create /alice x', 'multi { set /bob x; create /alice x; set /bob y }'])('the leader proposes the error of %s', (command) => {
-  expect(pressNext(live([3, { bob: command }]), 1)).toEqual([
-    expect.stringMatching(/^The leader, s3, rejects bob’s write, and proposes the error \(NODEEXISTS\) as transaction 1\.\d+\.$/),
-  ]);
-});
+test.for(['create /alice x', 'multi { set /bob x; create /alice x; set /bob y }'])(
+  'the leader proposes the error of %s',
+  (command) => {
+    expect(pressNext(live([3, { bob: command }]), 1)).toEqual([
+      expect.stringMatching(
+        /^The leader, s3, rejects bob’s write, and proposes the error \(NODEEXISTS\) as transaction 1\.\d+\.$/,
+      ),
+    ]);
+  },
+);
 
 test('a read that waits behind a background write says so, also when it fails', () => {
   const session = live([3, { bob: 'create /flag red' }], [4, { cut: 's3 <> s1' }], [5, { alice: 'get /flag' }]);
   expect(pressNext(session, 2)).toEqual([
-    expect.stringMatching(/^s1 keeps a session’s requests in order, so “get \/flag” waits behind alice’s background “set \/alice \d”\.$/),
+    expect.stringMatching(
+      /^s1 keeps a session’s requests in order, so “get \/flag” waits behind alice’s background “set \/alice \d”\.$/,
+    ),
     expect.stringMatching(/^alice’s “get \/flag” fails with CONNECTIONLOSS\. It had to wait behind alice’s background/),
   ]);
 });
@@ -179,11 +200,15 @@ test('an expiry among traffic is one story, with the name of its client', () => 
 test('a persistent watch counts its notifications in one row, and a workload’s watches have none', () => {
   const session = live([3, { bob: 'addWatch /alice' }]);
   moveTo(session, { time: 8e6 });
-  expect(foldedRows(session).slice(1)).toEqual(['bob’s persistent watch has fired 5 times, last with NodeDataChanged for /alice.']);
+  expect(foldedRows(session).slice(1)).toEqual([
+    'bob’s persistent watch has fired 5 times, last with NodeDataChanged for /alice.',
+  ]);
+
   const locking = live(
     [2, { bob: 'create /lock' }],
     [3, { workload: { clients: ['alice', 'bob'], do: ['lock /lock', 'unlock /lock'], for: '100ms' } }],
   );
+
   moveTo(locking, { time: 4e6 });
   expect(activeBranch(locking).eventLog.highlights.some(({ note }) => note.type === 'client-event')).toBe(true);
   expect(foldedRows(locking)).toHaveLength(1);
@@ -204,10 +229,15 @@ test('a request folds the card, and a branch keeps the requests that were open',
 test('a write’s drops are among its steps, in order, starting with that of its request', () => {
   const session = open('basics/live-ensemble', '8');
   moveTo(session, { time: 3e6 });
-  for (const line of [{ network: { loss: '30%' } }, { alice: 'create /x 1' }]) performClick(session, JSON.stringify(line), session.time);
+  for (const line of [{ network: { loss: '30%' } }, { alice: 'create /x 1' }]) {
+    performClick(session, JSON.stringify(line), session.time);
+  }
+
   moveTo(session, { time: 6e6 });
   const { rows } = stateOf(session).live.progress;
-  const told = rows.flatMap(({ steps }) => steps.map(({ facts, sequence }) => `${sequence.topic}: ${stepText(facts, false)}`));
+  const told = rows.flatMap(({ steps }) =>
+    steps.map(({ facts, sequence }) => `${sequence.topic}: ${stepText(facts, false)}`),
+  );
   expect(told.slice(told.findIndex((line) => line.includes('create /x')))).toMatchInlineSnapshot(`
     [
       "request: alice sends “create /x 1” to s1.",
@@ -220,13 +250,18 @@ test('a write’s drops are among its steps, in order, starting with that of its
       "request: s1 has applied 1.11, so it confirms alice’s “create /x 1”: created /x.",
     ]
   `);
+
   expect(foldedRows(session).at(-1)).toBe('alice create /x 1 → created /x');
 });
 
 test.for([
   [1, { kill: 'leader' }, 'It had no effect, because it was lost before a leader proposed it.'],
   [2, { kill: 'leader' }, 'It survived, because s2 had 1.3 when it became the leader.'],
-  [2, { partition: [['leader']] }, 'It is gone, because s2 didn’t have 1.3 when it became the leader. Only s3 had logged it.'],
+  [
+    2,
+    { partition: [['leader']] },
+    'It is gone, because s2 didn’t have 1.3 when it became the leader. Only s3 had logged it.',
+  ],
   [4, { 'cut-off': 'alice' }, 'It took effect, because s3 committed it as 1.3.'],
 ] as const)('a write gets its ending if, after %i presses, there is a %j', ([presses, fault, ending]) => {
   const session = open('basics/one-write');
@@ -249,24 +284,34 @@ test('a write to a leader that’s already deposed gets its ending', () => {
 });
 
 test("a lost write gets its ending while another client's request with the same xid is in flight", () => {
-  const held = '{ until: bob is connected }, { hold: { type: OP, client: bob, op: create } }, { bob: create /b, async: true }';
+  const held =
+    '{ until: bob is connected }, { hold: { type: OP, client: bob, op: create } }, { bob: create /b, async: true }';
   const lost = '{ lose-request: { client: alice } }, { alice: create /a }, { wait: 4s }';
   const clients = '[{ name: alice, servers: s1 }, { name: bob, servers: s1, timeout: 40s }]';
   expect(fatesOf(clients, `${held}, ${lost}`, '1s')).toEqual(['unproposed']);
 });
 
 test('a reply belongs to its request although the client has left that session', () => {
-  const asked = '{ until: alice is connected }, { hold: { type: REQUEST } }, { alice: create /old, async: true }, { wait: 100ms }';
-  const left = '{ cut-off: alice }, { kill: alice }, { start: alice }, { wait: 100ms }, { release: { type: REQUEST } }, { wait: 100ms }';
-  const session = openSession({ text: `clients: [{ name: alice, servers: s1 }]\nscript: [${asked}, ${left}]`, file: 'left.yaml' });
+  const asked =
+    '{ until: alice is connected }, { hold: { type: REQUEST } }, { alice: create /old, async: true }, { wait: 100ms }';
+  const left =
+    '{ cut-off: alice }, { kill: alice }, { start: alice }, { wait: 100ms }, { release: { type: REQUEST } }, { wait: 100ms }';
+  const session = openSession({
+    text: `clients: [{ name: alice, servers: s1 }]\nscript: [${asked}, ${left}]`,
+    file: 'left.yaml',
+  });
+
   const { simulation, eventLog } = activeBranch(session);
   const record = simulation.onEvent!;
   const areFollowed: boolean[] = [];
   simulation.onEvent = (ensemble) => {
     record(ensemble);
     const { id, effect } = ensemble.world.record;
-    if (effect?.type === 'send' && effect.packet.type === 'REPLY') areFollowed.push(eventLog.live.followed.sends.at(-1)?.event === id);
+    if (effect?.type === 'send' && effect.packet.type === 'REPLY') {
+      areFollowed.push(eventLog.live.followed.sends.at(-1)?.event === id);
+    }
   };
+
   moveTo(session, { end: true });
 
   expect(areFollowed).toEqual([true]);
@@ -277,6 +322,7 @@ test("a sync's steps take one SYNC, although a workload syncs through the same s
 network: { latency: 20ms }
 clients: [{ name: alice, servers: s1 }, { name: bob, servers: s1 }]
 script: [{ until: 'alice, bob are connected' }, { workload: { clients: bob, do: sync /, rate: 100/s } }, wait: 200ms, alice: sync /, wait: 200ms]`;
+
   const session = openSession({ text, file: 'syncs.yaml' });
   const { simulation, eventLog } = activeBranch(session);
   const record = simulation.onEvent!;
@@ -284,15 +330,19 @@ script: [{ until: 'alice, bob are connected' }, { workload: { clients: bob, do: 
   simulation.onEvent = (ensemble) => {
     record(ensemble);
     const { id, effect } = ensemble.world.record;
-    if (effect?.type === 'send' && effect.packet.type === 'SYNC' && eventLog.live.followed.sends.at(-1)?.event === id) syncs++;
+    if (effect?.type === 'send' && effect.packet.type === 'SYNC' && eventLog.live.followed.sends.at(-1)?.event === id) {
+      syncs++;
+    }
   };
+
   moveTo(session, { time: 3e6 });
 
   expect(syncs).toBe(1);
 });
 
 test('each of many writes without a reply gets the right ending', () => {
-  const lines = '{ hold: { from: s1, to: alice, times: 500 } }, { repeat: 70, do: { alice: create /n$it, async: true } }';
+  const lines =
+    '{ hold: { from: s1, to: alice, times: 500 } }, { repeat: 70, do: { alice: create /n$it, async: true } }';
   expect(fatesOf('[{ name: alice, servers: s1 }]', lines)).toEqual(Array.from({ length: 70 }, () => 'committed'));
 });
 
@@ -303,7 +353,10 @@ test('a new leader finishes an expiry, and the znode’s deletion is uncommitted
   const copies = (): unknown =>
     stateOf(session).stage.subject!.servers.map(({ znode }) => (znode!.isUncommitted ? 'uncommitted' : znode!.value));
   while (!pressNext(session, 1)[0]!.includes('now leads')) expect(copies()).not.toContain(null);
-  expect(pressNext(session, 1)).toEqual(['s2 commits 1.4, which ends alice’s session and deletes its ephemeral znode /owner.']);
+  expect(pressNext(session, 1)).toEqual([
+    's2 commits 1.4, which ends alice’s session and deletes its ephemeral znode /owner.',
+  ]);
+
   expect(copies()).toEqual([null, null, null]);
   expect(stateOf(session).stage.subject!.clients[0]).toMatchObject({ kind: 'expired' });
 
@@ -322,7 +375,11 @@ test('a lost ACK commits 200 ms late if the quorum needs it, and not otherwise',
     const { stage, cursor } = stateOf(session);
     expect(stage.messages.filter(({ isFollowed }) => isFollowed).map(({ title }) => title)).toEqual(['ACK 1.3']);
     performClick(session, JSON.stringify({ drop: { type: 'ACK', inFlight: 'true', resend: 'true' } }), session.time);
-    const sentence = faults.length === 0 ? /^s2 and s3 .* commits it/ : /^s1’s resent ACK arrives after 20\d ms\. s1 and s3 .* commits it/;
+    const sentence =
+      faults.length === 0
+        ? /^s2 and s3 .* commits it/
+        : /^s1’s resent ACK arrives after 20\d ms\. s1 and s3 .* commits it/;
+
     expect(pressNext(session, 1)).toEqual([expect.stringMatching(sentence)]);
     return Math.round((session.time - cursor.time) / 100_000) * 100;
   });
@@ -338,5 +395,6 @@ test('under packet loss, the caption keeps one subject', () => {
     offerCaption(pacer, stateOf(session), null);
     texts.add(pacer.caption!.text);
   }
+
   expect([...texts]).toEqual([CAPTION_TEXT.lossy]);
 });

@@ -50,8 +50,12 @@ function storyAt(session: Session, second: number): string {
 }
 
 test('an election says why a running server with a higher ID lost', () => {
-  expect(storyAt(openSession({ text: BEHIND, file: 'behind.yaml' }), 4)).toMatch(/^s3 wins.* s4 has a higher ID, but its log is older\.$/m);
-  expect(storyAt(playTo(openLive(), 4, { isolate: 's3' }), 18)).toMatch(/^s2 wins.* s3 has a higher ID, but it’s cut off\.$/m);
+  expect(storyAt(openSession({ text: BEHIND, file: 'behind.yaml' }), 4)).toMatch(
+    /^s3 wins.* s4 has a higher ID, but its log is older\.$/m,
+  );
+  expect(storyAt(playTo(openLive(), 4, { isolate: 's3' }), 18)).toMatch(
+    /^s2 wins.* s3 has a higher ID, but it’s cut off\.$/m,
+  );
   expect(storyAt(playTo(openLive(), 4, { kill: 's3' }), 6)).not.toContain('has a higher ID');
 });
 
@@ -66,7 +70,9 @@ test.for([
 test("late requests through a session's old server are rejected in one row", () => {
   const session = openSession({ text: MOVED, file: 'moved.yaml' });
   expect(storyAt(session, 5).match(/^.*rejects a request.*$/gm)).toEqual([
-    expect.stringMatching(/^s3 rejects a request from alice.s session because it came through a server that no longer owns the session/),
+    expect.stringMatching(
+      /^s3 rejects a request from alice.s session because it came through a server that no longer owns the session/,
+    ),
   ]);
 
   const notes = activeBranch(session).eventLog.entries.flatMap((entry) => entry.notes);
@@ -94,7 +100,9 @@ test('the prompt says where a fault can be injected', () => {
 
 test('a server that refuses a write says that it is read-only', () => {
   const session = sessionAt('services/read-only-mode', 0);
-  const { stage } = stepUntil(session, ({ live }) => JSON.stringify(live.step).includes('NOTREADONLY'), NOTHING, { nextStep: 1 });
+  const { stage } = stepUntil(session, ({ live }) => JSON.stringify(live.step).includes('NOTREADONLY'), NOTHING, {
+    nextStep: 1,
+  });
   expect(roleName(stage.servers[0]!)).toBe('Read-only');
 });
 

@@ -2,20 +2,20 @@
 
 import { readdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { parseZxid } from '../../src/base/zxid.ts';
 import { findWorkingQuorum } from '../../src/ensemble/health.ts';
 import type { Frame } from '../../src/view/frame.ts';
+import { recordFill } from '../../src/view/logs/record-fill.ts';
 import { overlayTrees } from '../../src/view/znodes/overlay.ts';
 import { collectZnodeFacts } from '../../src/view/znodes/znode-facts.ts';
+import { listZxidsOnAll, selectCardRecords } from '../../web/panes/ensemble/scene/records.ts';
 import { frameAt } from '../../web/worker/frame.ts';
 import { activeBranch, extendBranch, type Session } from '../../web/worker/session.ts';
 import { everyNth, repeats, sampleOf } from '../support/sample.ts';
-import { ALL, NOTHING, sessionAt } from './moment.ts';
-import { liveMoments, openLive, playTo } from './live-run.ts';
-import { parseZxid } from '../../src/base/zxid.ts';
-import { recordFill } from '../../src/view/logs/record-fill.ts';
-import { listZxidsOnAll, selectCardRecords } from '../../web/panes/ensemble/scene/records.ts';
 import { compareCharts, compareHeadings, compareStepCharts } from './chart-oracles.ts';
 import { describePlan, MENU_FAULTS, planFaults, playPlan } from './generated-faults.ts';
+import { liveMoments, openLive, playTo } from './live-run.ts';
+import { ALL, NOTHING, sessionAt } from './moment.ts';
 import { compareOutages, compareProcesses, compareSessionEnds, makeDeadlineCheck } from './world-oracles.ts';
 
 const FOLDERS = ['basics', 'bugs', 'failures', 'services', 'sync'];
@@ -24,7 +24,9 @@ const HARD_CASES = ['bugs/zookeeper-1549', 'bugs/zookeeper-1367', 'bugs/zookeepe
 const EVENTS_MAX = 2500;
 
 const scenarios = FOLDERS.flatMap((folder) =>
-  readdirSync(`scenarios/${folder}`).flatMap((file) => (file.endsWith('.yaml') ? `${folder}/${file.slice(0, -'.yaml'.length)}` : [])),
+  readdirSync(`scenarios/${folder}`).flatMap((file) =>
+    file.endsWith('.yaml') ? `${folder}/${file.slice(0, -'.yaml'.length)}` : [],
+  ),
 );
 
 function* framesOf(id: string, stride: number): Generator<[Session, Frame]> {
@@ -38,10 +40,14 @@ function* framesOf(id: string, stride: number): Generator<[Session, Frame]> {
 function* compareCopies(session: Session, { stage }: Frame): Generator<string> {
   const overlay = overlayTrees(session.cursor.ensemble, activeBranch(session).eventLog, -1);
   for (const { node, znode: card } of stage.subject?.servers ?? []) {
-    const version = card === null ? undefined : collectZnodeFacts(overlay, card.path).versions.find(({ nodes }) => nodes.includes(node));
+    const version =
+      card === null
+        ? undefined
+        : collectZnodeFacts(overlay, card.path).versions.find(({ nodes }) => nodes.includes(node));
     if (card === null || version === undefined) continue;
 
-    const onCard = card.value === null ? 'missing' : card.isUncommitted ? 'uncommitted' : card.isStale ? 'stale' : 'current';
+    const onCard =
+      card.value === null ? 'missing' : card.isUncommitted ? 'uncommitted' : card.isStale ? 'stale' : 'current';
     const inTree = version.state?.status ?? 'missing';
     if (onCard !== inTree) yield `${card.path} is ${onCard} on a card, but ${inTree} in Znodes`;
   }
@@ -50,21 +56,31 @@ function* compareCopies(session: Session, { stage }: Frame): Generator<string> {
 function* compareLeaders(session: Session, { stage, live, logs, timeline, cursor }: Frame): Generator<string> {
   for (const { node, name, role } of logs!.rows) {
     const card = stage.servers.find((server) => server.node === node)!;
-    if (!card.paused && (role === 'leader') !== (card.role === 'leading')) yield `${name} is ${role} in Logs, but ${card.role} on its card`;
+    if (!card.paused && (role === 'leader') !== (card.role === 'leading')) {
+      yield `${name} is ${role} in Logs, but ${card.role} on its card`;
+    }
   }
 
   const { condition } = live;
   const hasQuorum = stage.quorum.together >= stage.quorum.needed;
-  if (condition.kind === 'no-quorum' && findWorkingQuorum(session.cursor.ensemble) !== null) yield 'the caption denies a working quorum';
+  if (condition.kind === 'no-quorum' && findWorkingQuorum(session.cursor.ensemble) !== null) {
+    yield 'the caption denies a working quorum';
+  }
+
   if (condition.kind !== 'working' || stage.servers.length === 1) return;
 
   const leader = stage.servers.find(({ name }) => name === condition.leader)!;
   const term = timeline!.strip[1]!.spans.findLast(({ from, to }) => from <= cursor.time && cursor.time <= to);
   if (leader.role !== 'leading') yield `the caption says that ${leader.name} leads, but its card says ${leader.role}`;
+
   // With a bug, two servers can each lead a quorum, and the strip has the later one.
   const named = stage.servers.find(({ name }) => name === term?.name);
-  const isRival = activeBranch(session).run.mutations.length > 0 && named?.role === 'leading' && named.epoch >= leader.epoch;
-  if (named !== leader && !isRival) yield `the caption says that ${leader.name} leads, but the strip says ${term?.name}`;
+  const isRival =
+    activeBranch(session).run.mutations.length > 0 && named?.role === 'leading' && named.epoch >= leader.epoch;
+  if (named !== leader && !isRival) {
+    yield `the caption says that ${leader.name} leads, but the strip says ${term?.name}`;
+  }
+
   if (!hasQuorum) yield 'the caption has a working leader, but the picture has no quorum';
 }
 
@@ -86,9 +102,15 @@ function* compareRecords({ stage, logs }: Frame): Generator<string> {
 
 function listContradictions(id: string, stride: number): string[] {
   const found = new Map<string, number>();
-  for (const [session, frame] of framesOf(id, stride))
-    for (const what of [...compareCopies(session, frame), ...compareLeaders(session, frame), ...compareRecords(frame)])
+  for (const [session, frame] of framesOf(id, stride)) {
+    for (const what of [
+      ...compareCopies(session, frame),
+      ...compareLeaders(session, frame),
+      ...compareRecords(frame),
+    ]) {
       found.set(what, found.get(what) ?? frame.cursor.event);
+    }
+  }
   return [...found].map(([what, event]) => `${id}, event ${event}: ${what}`);
 }
 
@@ -107,8 +129,11 @@ test('the card, Whole run, Metrics, lessons, and countdowns agree with the world
 
     for (const session of playPlan(plan, 97)) {
       const frame = frameAt(session, NOTHING);
-      for (const what of checks.flatMap((check) => [...check(session, frame)])) firstSeen.set(what, firstSeen.get(what) ?? session.time);
+      for (const what of checks.flatMap((check) => [...check(session, frame)])) {
+        firstSeen.set(what, firstSeen.get(what) ?? session.time);
+      }
     }
+
     found.push(...[...firstSeen].map(([what, time]) => `${describePlan(plan)}, ${time / 1e6} s: ${what}`));
   }
   expect(found).toEqual([]);
@@ -138,11 +163,14 @@ test("a chart has the message that each of a script's steps sends", () => {
   expect(found).toEqual([]);
 });
 
-test.for(sampleOf([1, 2, 3, 4], 1))('a record looks the same on a card and in its log during a live run with faults (seed %i)', (seed) => {
-  const found: string[] = [];
-  for (const session of liveMoments(seed)) found.push(...compareRecords(frameAt(session, { ...ALL, list: null })));
-  expect([...new Set(found)]).toEqual([]);
-});
+test.for(sampleOf([1, 2, 3, 4], 1))(
+  'a record looks the same on a card and in its log during a live run with faults (seed %i)',
+  (seed) => {
+    const found: string[] = [];
+    for (const session of liveMoments(seed)) found.push(...compareRecords(frameAt(session, { ...ALL, list: null })));
+    expect([...new Set(found)]).toEqual([]);
+  },
+);
 
 test.for([
   ['bugs/zookeeper-1549', 'an uncommitted value makes no other copy stale', false],

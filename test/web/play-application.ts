@@ -44,6 +44,9 @@ export function playOn(session: Session, ...plan: Plan): Session {
 }
 
 export const pictureOf = (session: Session) => frameAt(session, NOTHING).stage.application!;
-export const cardOf = (session: Session, name: string) => pictureOf(session).cards.find(({ names }) => names.includes(name))!;
-export const tiesOf = (session: Session, name: string) => pictureOf(session).ties.filter(({ card }) => card === cardOf(session, name).key);
-export const ownershipsOf = (session: Session, name: string) => tiesOf(session, name).filter((tie) => tie.kind === 'owns');
+export const cardOf = (session: Session, name: string) =>
+  pictureOf(session).cards.find(({ names }) => names.includes(name))!;
+export const tiesOf = (session: Session, name: string) =>
+  pictureOf(session).ties.filter(({ card }) => card === cardOf(session, name).key);
+export const ownershipsOf = (session: Session, name: string) =>
+  tiesOf(session, name).filter((tie) => tie.kind === 'owns');

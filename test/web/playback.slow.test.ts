@@ -1,21 +1,28 @@
 // Plays runs as the page does, with its pacer and a simulated screen, and checks what a reader gets to see.
 
 import { expect, test } from 'vitest';
+import { resizeEnsemble } from '../../src/scenario/resize.ts';
+import { addClientLines, trafficLines } from '../../web/panes/ensemble/traffic.ts';
 import { currentCaption } from '../../web/run/playback/caption.ts';
-import { CAPTION_MIN_MS, isSlowReplay, makePacer, nextClockMove, offerCaption, passUserAction } from '../../web/run/playback/pacer.ts';
+import {
+  CAPTION_MIN_MS,
+  isSlowReplay,
+  makePacer,
+  nextClockMove,
+  offerCaption,
+  passUserAction,
+} from '../../web/run/playback/pacer.ts';
 import { INITIAL_STATE, type State } from '../../web/store/state.ts';
 import { statusCaptions } from '../../web/text/captions.ts';
 import { headlineText, listRemarks, lossesText, partLabel } from '../../web/text/fault-result.ts';
-import { addClientLines, trafficLines } from '../../web/panes/ensemble/traffic.ts';
-import { resizeEnsemble } from '../../src/scenario/resize.ts';
 import { clicksOf } from '../../web/worker/branches.ts';
 import { frameAt, runInfo } from '../../web/worker/frame.ts';
 import { openSession, performClick } from '../../web/worker/perform-action.ts';
-import { repeats } from '../support/sample.ts';
-import { resultCauses } from './why.ts';
 import { moveTo, planCourse } from '../../web/worker/seek.ts';
 import { activeBranch, type Session } from '../../web/worker/session.ts';
+import { repeats } from '../support/sample.ts';
 import { NOTHING, scenarioText } from './moment.ts';
+import { resultCauses } from './why.ts';
 
 const TICK_MS = 100;
 const LIVE = scenarioText('basics/live-ensemble');
@@ -39,13 +46,18 @@ function watch(session: Session, isDone: (state: State) => boolean, slowUntil = 
   if (slowUntil === 0) passUserAction(pacer, stateOf(session));
   const captions: { key: string; text: string; ms: number }[] = [];
   const factors = new Set<number>();
-  for (let state = stateOf(session, slowUntil); !isDone(state) && pacer.now < 120_000; state = stateOf(session, slowUntil)) {
+  for (
+    let state = stateOf(session, slowUntil);
+    !isDone(state) && pacer.now < 120_000;
+    state = stateOf(session, slowUntil)
+  ) {
     const move = nextClockMove(pacer, state, false);
     const steps = isSlowReplay(state) ? 'all' : 'shown';
     if (move.kind === 'plan') {
       move.take(planCourse(session, move.target));
       continue;
     }
+
     if (move.kind === 'run') moveTo(session, { time: session.time + move.factor * TICK_MS * 1000, steps });
     else if (move.kind !== 'hold') moveTo(session, move.kind === 'glide' ? { time: move.time } : { rest: move.end });
     const { key, text } = pacer.caption ?? { key: 'none', text: currentCaption(state) };
@@ -54,6 +66,7 @@ function watch(session: Session, isDone: (state: State) => boolean, slowUntil = 
     factors.add(move.pace.factor);
     pacer.now += TICK_MS;
   }
+
   return { seconds: pacer.now / 1000, captions, texts: captions.map(({ text }) => text), factors };
 }
 
@@ -78,17 +91,21 @@ test('isolating the leader tells the whole sequence, and ends with a card', () =
     s2 leads, and alice and bob have yet to reconnect.
     s2 is the new leader, and writes are flowing. One more failure would stop them."
   `);
+
   expect(cardOf(session)).toMatch(
     /^You isolated s3\. No write was possible for 1\d(\.\d)? s\. s2 took over\. No confirmed write was lost\.$/,
   );
+
   const result = stateOf(session).live.results[0]!;
   expect(result.parts.map((part) => partLabel(part, result))).toEqual([
     'The followers waited out syncLimit',
     'The servers elected s2 and synchronized',
     'The first client reconnected',
   ]);
+
   expect(lossesText(result)).toMatch(/^\d+ writes failed, and \d+ got no answer.*\. bob lost its session\.$/);
-  expect(resultCauses(session, result.event).map(({ subject, text }) => `${subject} ${text}`.trim())).toMatchInlineSnapshot(`
+  expect(resultCauses(session, result.event).map(({ subject, text }) => `${subject} ${text}`.trim()))
+    .toMatchInlineSnapshot(`
     [
       "s3 is isolated from the rest",
       "s2 stops following because it timed out waiting for the leader (syncLimit is 10 s)",
@@ -112,7 +129,11 @@ test('after a late heal, the caption and the card name the wait for TCP, and Aut
   const session = isolateAndHeal(39);
   const { endsAt } = stateOf(session).live.backoff!;
   const { seconds, texts, captions } = watch(session, ({ live }) => live.backoff === null);
-  expect(texts).toEqual(['You healed the network.', expect.stringMatching(/^s3 is waiting for TCP.* It resends within 1\d s\.$/)]);
+  expect(texts).toEqual([
+    'You healed the network.',
+    expect.stringMatching(/^s3 is waiting for TCP.* It resends within 1\d s\.$/),
+  ]);
+
   expect(captions[1]!.ms).toBeGreaterThan(CAPTION_MIN_MS);
   expect(endsAt).toBeGreaterThan(62e6);
   expect(seconds).toBeLessThan(5);
@@ -178,7 +199,9 @@ test("on a flaky network, the card's first client reconnects when Story says so"
   wait(session, 8);
 
   const { downtime, parts } = stateOf(session).live.results.at(-1)!;
-  const back = activeBranch(session).eventLog.live.steps.find(({ sequence, index }) => sequence.topic === 'connection' && index === 2)!;
+  const back = activeBranch(session).eventLog.live.steps.find(
+    ({ sequence, index }) => sequence.topic === 'connection' && index === 2,
+  )!;
   expect(parts.slice(-2).map(({ phase }) => phase)).toEqual(['reconnect', 'answer']);
   expect(parts.slice(0, -1).reduce((at, { durationUs }) => at + durationUs, downtime!.from)).toBe(back.at);
 });
@@ -202,6 +225,7 @@ test('a client leaves the caption as soon as it has reconnected', () => {
     offerCaption(pacer, stateOf(session), null);
     texts.add(pacer.caption!.text);
   }
+
   expect([...texts].filter((text) => text.includes('reconnect'))).toEqual([
     's2 leads, and alice and bob have yet to reconnect.',
     's2 leads, and bob has yet to reconnect.',
@@ -215,6 +239,7 @@ test('the card and the timeline give the same length of the outage', () => {
     act(session, line);
     wait(session, 20);
   }
+
   const { live, timeline } = frameAt(session, { ...NOTHING, timeline: { view: 'whole', cells: 300 } });
   expect(live.results).toMatchObject(timeline!.stalls.map(({ from, to }) => ({ downtime: { from, to } })));
   expect(live.results).toHaveLength(1);
@@ -253,7 +278,8 @@ test("the user's own write plays in four steps among the traffic, and a read in 
 
 test('a second election gets one step, and a slow replay shows all six', () => {
   const session = open();
-  const stepsIn = ({ captions }: ReturnType<typeof watch>): number => captions.filter(({ key }) => key.startsWith('step')).length;
+  const stepsIn = ({ captions }: ReturnType<typeof watch>): number =>
+    captions.filter(({ key }) => key.startsWith('step')).length;
   act(session, { kill: 'leader' });
   expect(stepsIn(watch(session, hasResult))).toBe(6);
   act(session, { start: 's3' });
@@ -266,7 +292,10 @@ test('a second election gets one step, and a slow replay shows all six', () => {
 });
 
 test.for([
-  [[{ kill: 's1' }], /^You killed s1\. alice was interrupted, but other writes continued\. No confirmed write was lost\.$/],
+  [
+    [{ kill: 's1' }],
+    /^You killed s1\. alice was interrupted, but other writes continued\. No confirmed write was lost\.$/,
+  ],
   [[{ 'cut-off': 'bob' }], /^You isolated bob\. bob was interrupted, but other writes continued\./],
   [
     [{ link: { from: 's1', to: 's2', loss: '50%' } }],
@@ -354,6 +383,7 @@ test('a paused run says so after a fault, shows a queued request at once, and ca
     moveTo(session, { event });
     expect(currentCaption(stateOf(session))).toMatch(/^s\d switches its vote (from s\d )?to s\d\. Their logs match/);
   }
+
   expect(votes.length).toBeGreaterThan(1);
 });
 
@@ -362,7 +392,10 @@ test('traffic and added clients are actions, so the clicks reproduce the run', (
   const perform = (lines: readonly (readonly [string, unknown])[]): void =>
     lines.forEach(([verb, value]) => act(session, { [verb]: value }));
   const onStage = () =>
-    stateOf(session).live.clients.filter(({ node }) => stateOf(session).stage.clients.some((each) => each.node === node));
+    stateOf(session).live.clients.filter(({ node }) =>
+      stateOf(session).stage.clients.some((each) => each.node === node),
+    );
+
   expect(onStage().map(({ name }) => name)).toEqual(['alice', 'bob']);
   perform(addClientLines(stateOf(session).live));
   wait(session, 3);
@@ -375,9 +408,16 @@ test('traffic and added clients are actions, so the clicks reproduce the run', (
       Array.from({ length: 3 }, () => ({ name: 'traffic', rate: 10, totalRate: 10, kind })),
     );
   }
+
   const { cursor, live } = stateOf(session);
   expect(live.score).toMatchObject({ unknown: 0, lost: 0 });
-  const again = openSession({ text: LIVE, file: 'live.yaml', clicks: clicksOf(activeBranch(session)), event: cursor.event });
+  const again = openSession({
+    text: LIVE,
+    file: 'live.yaml',
+    clicks: clicksOf(activeBranch(session)),
+    event: cursor.event,
+  });
+
   expect(stateOf(again)).toMatchObject({ cursor: { hash: cursor.hash }, live: { score: live.score } });
 });
 

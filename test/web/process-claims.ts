@@ -1,4 +1,5 @@
-// Checks the sentences of an application's Story against the run's own notes. It reads the words, and not the facts behind them.
+// Checks the sentences of an application's Story against the run's own notes. It reads the words, and not the facts
+// behind them.
 
 import type { EventNote } from '../../src/actions/note.ts';
 import { listTreeChanges } from '../../src/ensemble/txn-view.ts';
@@ -18,22 +19,35 @@ interface Evidence {
   readonly here: readonly EventNote[];
   readonly later: readonly { readonly afterUs: number; readonly note: EventNote }[];
   /** Every change that a server has applied so far, with its writer's name. */
-  readonly changes: readonly { kind: string; path: string; data: unknown; session: string; by: string | undefined; isHere: boolean }[];
+  readonly changes: readonly {
+    kind: string;
+    path: string;
+    data: unknown;
+    session: string;
+    by: string | undefined;
+    isHere: boolean;
+  }[];
   /** The watch events that anyone got for the transaction in the step's event. */
   readonly fired: number;
   readonly client: string;
 }
 
 const answerTo = ({ own }: Evidence, op: RegExp, path: string) =>
-  own('client-returned').findLast(({ operation }) => op.test(operation.op) && 'path' in operation && shortPath(operation.path!) === path);
-const watched = (answer: Note<'client-returned'> | undefined): boolean => JSON.stringify(answer?.operation).includes('"watch":true');
+  own('client-returned').findLast(
+    ({ operation }) => op.test(operation.op) && 'path' in operation && shortPath(operation.path!) === path,
+  );
+const watched = (answer: Note<'client-returned'> | undefined): boolean =>
+  JSON.stringify(answer?.operation).includes('"watch":true');
 const lastCall = ({ here }: Evidence, peer: string): string =>
   JSON.stringify(here.find((note) => note.type === 'call-ended' && note.peer === peer));
 
 function isOwner({ changes, own, client }: Evidence, path: string, owner: string): boolean {
   const created = changes.findLast((change) => change.kind === 'create' && change.path === path);
   if (!owner.startsWith('its')) return created?.by === owner;
-  return created?.by === client && owner.startsWith('its own') === (created.session === own('client-session').at(-1)?.session);
+  return (
+    created?.by === client &&
+    owner.startsWith('its own') === (created.session === own('client-session').at(-1)?.session)
+  );
 }
 
 const EVENTS: Readonly<Record<string, string>> = {
@@ -49,7 +63,10 @@ const CLAIMS: readonly (readonly [RegExp, (evidence: Evidence, ...parts: string[
     /^P (create|set|delete)s (?:the ephemeral znode )?([^\s,]+)/g,
     (e, kind, path) => e.changes.some((c) => c.isHere && c.by === e.client && c.kind === kind && c.path === path),
   ],
-  [/(\/\S+) (?:to|with) “([^”]*)”/g, (e, path, data) => e.changes.some((c) => c.isHere && c.path === path && c.data === data)],
+  [
+    /(\/\S+) (?:to|with) “([^”]*)”/g,
+    (e, path, data) => e.changes.some((c) => c.isHere && c.path === path && c.data === data),
+  ],
   [
     /^P reads( and watches|) (\S+) → “([^”]*)”/g,
     (e, watch, path, data) => {
@@ -72,7 +89,11 @@ const CLAIMS: readonly (readonly [RegExp, (evidence: Evidence, ...parts: string[
       const isTrue = ([name, mark]: string[]) =>
         children.includes(name!) && (mark === undefined || isOwner(e, `${path}/${name}`, 'its own'));
       const count = names.length + Number(/(\d+) more/.exec(list)?.[1] ?? 0);
-      return count === children.length && names.every((name) => isTrue(name.split(' '))) && watched(answer) === (watch !== '');
+      return (
+        count === children.length &&
+        names.every((name) => isTrue(name.split(' '))) &&
+        watched(answer) === (watch !== '')
+      );
     },
   ],
   [
@@ -82,7 +103,10 @@ const CLAIMS: readonly (readonly [RegExp, (evidence: Evidence, ...parts: string[
   [/^P (?:finds no|watches for) (\S+)/g, (e, path) => answerTo(e, /get|exists/, path)?.error === 'NONODE'],
   [/^P finds (\S+) already/g, (e, path) => answerTo(e, /create/, path)?.error === 'NODEEXISTS'],
   [/(\S+) already taken by (.+)/g, isOwner],
-  [/^P(?: can’t tell .* \(|’s .* fails with )([A-Z]+)/g, (e, error) => JSON.stringify(e.own('client-returned').slice(-5)).includes(error)],
+  [
+    /^P(?: can’t tell .* \(|’s .* fails with )([A-Z]+)/g,
+    (e, error) => JSON.stringify(e.own('client-returned').slice(-5)).includes(error),
+  ],
   [
     /^P’s watch on (\S+) fires, because (?:the znode was|its) (\w+)/g,
     (e, path, word) => e.own('client-event').findLast((note) => shortPath(note.path) === path)?.event === EVENTS[word],
@@ -98,7 +122,10 @@ const CLAIMS: readonly (readonly [RegExp, (evidence: Evidence, ...parts: string[
   [
     /network delays .* by ([\d.]+) s/g,
     (e, seconds) =>
-      !e.later.some(({ afterUs, note }) => note.type === 'client-returned' && note.error === 'OK' && afterUs < Number(seconds) * 0.95e6),
+      !e.later.some(
+        ({ afterUs, note }) =>
+          note.type === 'client-returned' && note.error === 'OK' && afterUs < Number(seconds) * 0.95e6,
+      ),
   ],
   [
     /^P loses its connection/g,
@@ -111,12 +138,17 @@ const CLAIMS: readonly (readonly [RegExp, (evidence: Evidence, ...parts: string[
   ],
   [
     /^P (?:re)?connects with (the same|a new) session/g,
-    (e, which) => (e.own('client-session').at(-1)!.session === e.own('client-session').at(-2)!.session) === (which === 'the same'),
+    (e, which) =>
+      (e.own('client-session').at(-1)!.session === e.own('client-session').at(-2)!.session) === (which === 'the same'),
   ],
-  [/which still owns (\S+)/g, (e, path) => isOwner(e, path, 'its own') && e.changes.findLast((c) => c.path === path)?.kind !== 'delete'],
+  [
+    /which still owns (\S+)/g,
+    (e, path) => isOwner(e, path, 'its own') && e.changes.findLast((c) => c.path === path)?.kind !== 'delete',
+  ],
   [
     /^P (learns that|concludes)/g,
-    (e, how) => e.here.some((note) => note.type === 'client-expired' && (note.by === 'server') === (how === 'learns that')),
+    (e, how) =>
+      e.here.some((note) => note.type === 'client-expired' && (note.by === 'server') === (how === 'learns that')),
   ],
   [
     /^P’s (old |)session expires(?:, so ZooKeeper deletes ([^\s.]+))?/g,
@@ -131,7 +163,10 @@ const CLAIMS: readonly (readonly [RegExp, (evidence: Evidence, ...parts: string[
   ],
   [/Nobody is watching/g, (e) => e.fired === 0],
   [/^(\S+) refuses .* call: “(.*)”/g, (e, peer, error) => lastCall(e, peer).includes(error.replace('…', ''))],
-  [/call to (\S+) gets no answer/g, (e, peer) => /TIMEOUT|REFUSED|UNKNOWNPEER/.test(lastCall(e, peer.replace('“”', '')))],
+  [
+    /call to (\S+) gets no answer/g,
+    (e, peer) => /TIMEOUT|REFUSED|UNKNOWNPEER/.test(lastCall(e, peer.replace('“”', ''))),
+  ],
   [
     /call to (\S+) now succeeds/g,
     (e, peer) =>
@@ -146,7 +181,9 @@ const CLAIMS: readonly (readonly [RegExp, (evidence: Evidence, ...parts: string[
     /^P reports “([^”]*)”/g,
     (e, said) =>
       e.here.some(
-        (note) => note.type === 'program-reported' && note.values.some((pair) => [said, `role ${said}`].includes(pair.join(' '))),
+        (note) =>
+          note.type === 'program-reported' &&
+          note.values.some((pair) => [said, `role ${said}`].includes(pair.join(' '))),
       ),
   ],
   [/^P (?:failed an assertion|didn't catch)/g, (e) => e.here.some(({ type }) => type === 'program-failed')],
@@ -156,10 +193,14 @@ const CLAIMS: readonly (readonly [RegExp, (evidence: Evidence, ...parts: string[
 /** Returns the sentences that are false, or that no pattern covers. */
 export function listFalseClaims(session: Session): string[] {
   const { simulation, eventLog } = activeBranch(session);
-  const notes = eventsBetween(checkpointsOf(simulation), 1, eventCount(session)).flatMap(({ id, at, node, notes: own }) =>
-    own.map((note) => ({ id, at, name: simulation.ensemble.world.nodes[node]?.name, note })),
+  const notes = eventsBetween(checkpointsOf(simulation), 1, eventCount(session)).flatMap(
+    ({ id, at, node, notes: own }) =>
+      own.map((note) => ({ id, at, name: simulation.ensemble.world.nodes[node]?.name, note })),
   );
-  const owners = new Map(notes.flatMap(({ name, note }) => (note.type === 'client-session' ? [[note.session, name] as const] : [])));
+
+  const owners = new Map(
+    notes.flatMap(({ name, note }) => (note.type === 'client-session' ? [[note.session, name] as const] : [])),
+  );
   const applied = notes.flatMap(({ id, note }) => (note.type === 'delivered' ? { id, txn: note.txn } : []));
   const changes = applied
     .filter((each) => each === applied.find(({ txn }) => txn.zxid === each.txn.zxid))
@@ -179,7 +220,8 @@ export function listFalseClaims(session: Session): string[] {
     const evidence: Evidence = {
       client,
       here,
-      own: (type) => own.flatMap(({ id, note }) => (id <= event && note.type === type ? [note as Note<typeof type>] : [])),
+      own: (type) =>
+        own.flatMap(({ id, note }) => (id <= event && note.type === type ? [note as Note<typeof type>] : [])),
       later: own.flatMap((each) => (each.id > event ? { afterUs: each.at - at, note: each.note } : [])),
       changes: changes.flatMap((change) => (change.id <= event ? { ...change, isHere: change.id === event } : [])),
       fired: notes.filter(({ note }) => note.type === 'client-event' && note.zxid === zxid).length,

@@ -1,12 +1,12 @@
 // The Protocol pane's queries.
 
 import { expect, test } from 'vitest';
-import { describeStep, type Firing } from '../../src/spec/firing.ts';
-import { openRefinement, refineEvent } from '../../src/spec/refinement.ts';
-import { describeLoggedStep, logSteps, makeStepLog } from '../../src/spec/step-log.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { runToEnd } from '../../src/simulation/result.ts';
 import { openRun } from '../../src/simulation/run-scenario.ts';
+import { describeStep, type Firing } from '../../src/spec/firing.ts';
+import { openRefinement, refineEvent } from '../../src/spec/refinement.ts';
+import { describeLoggedStep, logSteps, makeStepLog } from '../../src/spec/step-log.ts';
 import { findNextFiring, protocolAt } from '../../web/worker/protocol/steps.ts';
 import { goTo } from '../../web/worker/session.ts';
 import { sessionAt } from './moment.ts';
@@ -19,9 +19,14 @@ test('the pane shows the broken condition from its event on, and the earlier ste
     firings: [{ call: 's1 adoptEpoch(epoch 2)' }],
     end: { type: 'broken' },
   });
+
   goTo(session, 700);
   const { event, firings, end } = protocolAt(session);
-  expect([event, firings.map(({ rule }) => rule), end]).toEqual([693, ['promise', 'chooseHistory', 'sendHistory'], null]);
+  expect([event, firings.map(({ rule }) => rule), end]).toEqual([
+    693,
+    ['promise', 'chooseHistory', 'sendHistory'],
+    null,
+  ]);
 });
 
 test("a rule's next firing is found in the past and in the preview, and is null after the last one", () => {
@@ -40,14 +45,26 @@ test("a rule's next firing is found in the past and in the preview, and is null 
 test('a logged step is described with the values that it saw, across checkpoints and an added server', () => {
   const writes = Array.from({ length: 25 }, (_, i) => `  - alice: create /n${i} x\n`).join('');
   const script = `script:\n${writes}  - add: s4\n  - wait: 2s\n  - alice: create /last x\n`;
-  const run = openRun(parseScenario(`name: log\nensemble: { servers: 3, reconfigEnabled: true }\nclients: [alice]\n${script}`, 'log.yaml'));
+  const run = openRun(
+    parseScenario(
+      `name: log\nensemble: { servers: 3, reconfigEnabled: true }\nclients: [alice]\n${script}`,
+      'log.yaml',
+    ),
+  );
+
   const [log, refinement] = [makeStepLog(openRefinement(run.ensemble)), openRefinement(run.ensemble)];
   const seen: Firing[] = [];
   runToEnd(run, ({ world }) => {
     logSteps(log, world);
     refineEvent(refinement, world, (zab, step) => void seen.push(describeStep(zab, step)));
   });
-  expect([refinement.end, log.checkpoints.length > 2, seen.some(({ server }) => server === 's4')]).toEqual([null, true, true]);
+
+  expect([refinement.end, log.checkpoints.length > 2, seen.some(({ server }) => server === 's4')]).toEqual([
+    null,
+    true,
+    true,
+  ]);
+
   expect(log.steps.map((_, index) => describeLoggedStep(log, index))).toEqual(seen);
 });
 

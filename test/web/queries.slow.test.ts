@@ -56,14 +56,18 @@ const EXAMPLES: { readonly [Name in QueryName]: QueryArgs<Name> } = {
   compare: { branch: 0, since: null },
 };
 
-test.for(Object.entries(EXAMPLES))('the %s query returns plain data and leaves the cursor alone', async ([name, args]) => {
-  const session = sessionAt('basics/first-steps', 300);
-  const { ensemble } = session.cursor;
-  // The page reads undefined as "no result".
-  expect(structuredClone(await runQuery(session, name, args))).toBeDefined();
-  expect(session.cursor.ensemble).toBe(ensemble);
-  expect(ensemble.world.events).toBe(300);
-});
+test.for(Object.entries(EXAMPLES))(
+  'the %s query returns plain data and leaves the cursor alone',
+  async ([name, args]) => {
+    const session = sessionAt('basics/first-steps', 300);
+    const { ensemble } = session.cursor;
+
+    // The page reads undefined as "no result".
+    expect(structuredClone(await runQuery(session, name, args))).toBeDefined();
+    expect(session.cursor.ensemble).toBe(ensemble);
+    expect(ensemble.world.events).toBe(300);
+  },
+);
 
 test('a scenario without clients has no console', async () => {
   expect(await QUERIES.console(sessionAt('basics/first-steps', 3), { node: -1 })).toBeNull();
@@ -83,7 +87,11 @@ test.for<WorkerRequest>([
   { type: 'frame', to: { time: Infinity }, frameRequest: NOTHING },
   { type: 'frame', to: { stay: true }, frameRequest: { ...NOTHING, timeline: { view: null, cells: 4001 } } },
   { type: 'frame', to: { stay: true }, frameRequest: { ...NOTHING, list: { mode: 'all', first: 0, count: 201 } } },
-  { type: 'frame', to: { stay: true }, frameRequest: { ...NOTHING, logs: { width: 680, limit: 1001, cuts: [], pinned: [] } } },
+  {
+    type: 'frame',
+    to: { stay: true },
+    frameRequest: { ...NOTHING, logs: { width: 680, limit: 1001, cuts: [], pinned: [] } },
+  },
   { type: 'hashes', events: Array.from({ length: 101 }, (_, event) => event) },
   { type: 'find', watch: 'x'.repeat(SEARCH_LENGTH_MAX + 1), direction: 1, frameRequest: NOTHING },
   { type: 'rename-branch', index: 0, name: 'x'.repeat(BRANCH_NAME_MAX + 1), frameRequest: NOTHING },

@@ -40,6 +40,7 @@ export function randomFaults(seed: number): FaultPlan {
       { 'cut-off': 'bob' },
     ]);
   };
+
   const times = [2, 5, 9].slice(0, pick([1, 2, 3])).map((second) => second * 1_000_000 + below(2_000_000));
   const faults = times.map((at) => ({ at, line: JSON.stringify(fault()) }));
   if (below(3) === 0) faults.push({ at: 18_000_000, line: '{"heal":"all"}' });
@@ -54,6 +55,7 @@ export function playFaults({ seed, servers, harmless, faults }: FaultPlan, until
     extendBranch(session, at, Infinity);
     performClick(session, line, at);
   }
+
   extendBranch(session, until, Infinity);
   return session;
 }

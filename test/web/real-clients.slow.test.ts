@@ -3,25 +3,25 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { hashText } from '../../src/base/hash.ts';
-import { parseScenarioOrRecording } from '../../src/simulation/recording-run.ts';
+import { writeFragment } from '../../src/scenario/share/fragment.ts';
 import { parseLiveLine } from '../../src/simulation/parse-line.ts';
+import { parseScenarioOrRecording } from '../../src/simulation/recording-run.ts';
 import { runToEnd } from '../../src/simulation/result.ts';
 import { openRun } from '../../src/simulation/run-scenario.ts';
-import { writeFragment } from '../../src/scenario/share/fragment.ts';
-import type { StageViewModel } from '../../src/view/stage/stage.ts';
 import { detailRowText } from '../../src/view/inspector/details.ts';
+import type { StageViewModel } from '../../src/view/stage/stage.ts';
 import { clientMenu } from '../../web/panes/ensemble/menus.ts';
 import { SESSION_FILE } from '../../web/protocol/export-files.ts';
 import { runAgain } from '../../web/worker/counterpart.ts';
-import { performClick, openSession } from '../../web/worker/perform-action.ts';
 import { exportFile } from '../../web/worker/export.ts';
+import { frameAt, runInfo } from '../../web/worker/frame.ts';
 import { inspectSelection } from '../../web/worker/inspect.ts';
+import { performClick, openSession } from '../../web/worker/perform-action.ts';
 import { moveTo } from '../../web/worker/seek.ts';
 import { headEnsemble, type Session } from '../../web/worker/session.ts';
-import { frameAt, runInfo } from '../../web/worker/frame.ts';
 import { zablab } from '../support/command-line.ts';
-import { NOTHING } from './moment.ts';
 import { expectTexts } from '../support/messages.ts';
+import { NOTHING } from './moment.ts';
 
 const TEXT = readFileSync('test/kept/lock-expired.ndjson', 'utf8');
 const SECOND = 1_000_000;
@@ -44,9 +44,18 @@ test('real clients appear on the stage with a line to their server', () => {
   const session = sessionAt(2);
   const { clients, links } = stageOf(session);
   expect(clients).toMatchObject([
-    { name: FIRST, state: 'CONNECTED', server: 0, session: '1a29812e1fc0000', timeoutMs: 6000, isReal: true, isCutOff: false },
+    {
+      name: FIRST,
+      state: 'CONNECTED',
+      server: 0,
+      session: '1a29812e1fc0000',
+      timeoutMs: 6000,
+      isReal: true,
+      isCutOff: false,
+    },
     { name: OTHER, state: 'CONNECTED', server: 2 },
   ]);
+
   expect(links.filter(({ kind }) => kind === 'client').map(({ a, b }) => [a, b])).toEqual(
     clients.map(({ server, node }) => [server, node]),
   );
@@ -58,10 +67,17 @@ test("real clients' requests and replies are shown in flight", () => {
   for (let step = 0; step < 60; step++) {
     const { messages, clients } = stageOf(session);
     const nameOf = (node: number): string => clients.find((client) => client.node === node)?.name ?? `s${node + 1}`;
-    for (const { from, to, type } of messages) if (type === 'OP' || type === 'REPLY') seen.push(`${type} ${nameOf(from)} > ${nameOf(to)}`);
+    for (const { from, to, type } of messages) {
+      if (type === 'OP' || type === 'REPLY') seen.push(`${type} ${nameOf(from)} > ${nameOf(to)}`);
+    }
     moveTo(session, { step: 1, node: -1 });
   }
-  expect([...new Set(seen)]).toEqual([`OP ${FIRST} > s1`, `REPLY s1 > ${FIRST}`, `OP ${OTHER} > s3`, `REPLY s3 > ${OTHER}`]);
+  expect([...new Set(seen)]).toEqual([
+    `OP ${FIRST} > s1`,
+    `REPLY s1 > ${FIRST}`,
+    `OP ${OTHER} > s3`,
+    `REPLY s3 > ${OTHER}`,
+  ]);
 });
 
 test('a real client leaves the stage when its session ends and keeps its identity when it reconnects', () => {
@@ -79,6 +95,7 @@ test("a real client's details show its session, server, ephemerals, watches, and
     found?.kind === 'details'
       ? found.details.sections.flatMap(({ rows: some }) => some.map((row) => `${row.name}: ${detailRowText(row)}`))
       : [];
+
   await expectTexts('view/client-details.txt', { [FIRST]: rows });
 });
 
@@ -91,6 +108,7 @@ test("a real client's menu offers faults for that client alone, which stay liste
     ['close', who],
     ['expire', who],
   ]);
+
   performClick(session, JSON.stringify({ 'cut-off': who }), session.time);
   expect(stageOf(session).clients.map(({ isCutOff }) => isCutOff)).toEqual([false, true]);
   expect(stageOf(session).faults).toMatchObject([{ ends: [['let-back', who]] }]);
@@ -115,10 +133,18 @@ test("a recorded session is saved with the user's actions and replays them", () 
 
 test('a recorded session can be rerun with other bugs and has a readable description', () => {
   const session = sessionAt(2);
-  expect(runInfo(session).recorded).toMatchObject({ version: '0.1.0', connections: 5, inputs: 34, scenario: 'name: three servers\n' });
+  expect(runInfo(session).recorded).toMatchObject({
+    version: '0.1.0',
+    connections: 5,
+    inputs: 34,
+    scenario: 'name: three servers\n',
+  });
+
   runAgain(session, { seed: '2', overrides: { preset: '3.8.0' } }, () => undefined);
   expect(session.branches[1]?.run).toMatchObject({ seed: '2', preset: '3.8.0' });
-  for (const name of ['shiviz.log', 'trace.ndjson', 'space-time.svg'] as const) expect(exportFile(session, name)).toContain('s1');
+  for (const name of ['shiviz.log', 'trace.ndjson', 'space-time.svg'] as const) {
+    expect(exportFile(session, name)).toContain('s1');
+  }
 });
 
 test("a recorded session's link of any length replays in the CLI, including manual actions", async () => {
@@ -133,6 +159,7 @@ test("a recorded session's link of any length replays in the CLI, including manu
     lesson: null,
     engine: null,
   });
+
   const { code, out } = await zablab(['run', fragment]);
   expect(code).toBe(0);
   expect(out).toContain(` ${FIRST} is cut off from all servers`);
@@ -148,12 +175,17 @@ test('an application appears on its own side of a partition, and its faults can 
     const nameOf = (node: number): string => clients.find((client) => client.node === node)?.name ?? `s${node + 1}`;
     seen.add(islands.map((side) => [...new Set(side.map(nameOf))].sort().join(' ')).join(' | '));
     for (const { title, detail, ends } of faults) {
-      if (!seen.has(`${title} ${detail}`))
-        for (const [verb, value] of ends) parseLiveLine(headEnsemble(session), JSON.stringify({ [verb]: value }), 'chip');
+      if (!seen.has(`${title} ${detail}`)) {
+        for (const [verb, value] of ends) {
+          parseLiveLine(headEnsemble(session), JSON.stringify({ [verb]: value }), 'chip');
+        }
+      }
       seen.add(`${title} ${detail}`);
     }
   }
-  expect([...seen]).toEqual(expect.arrayContaining(['alice other s1 s2 | s3 w', 'Cut w | s1 s2', 'Paused w', 'Link s1 → other, 20 ms']));
+  expect([...seen]).toEqual(
+    expect.arrayContaining(['alice other s1 s2 | s3 w', 'Cut w | s1 s2', 'Paused w', 'Link s1 → other, 20 ms']),
+  );
 });
 
 test("an application's expiry is explained by the partition that stranded it", async () => {

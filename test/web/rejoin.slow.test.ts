@@ -8,9 +8,9 @@ import { parcelPackets } from '../../src/view/stage/message-identity.ts';
 import { linkedEvent, opensAtSubject } from '../../web/run/opening-moment.ts';
 import { conditionText } from '../../web/text/captions.ts';
 import { describeLogStatus, zxidRangeText } from '../../web/text/logs.ts';
-import { REPAIR_DEMONSTRATIONS } from '../../web/text/story.ts';
 import { gapText, rejoinStages, syncLabel } from '../../web/text/rejoin.ts';
 import { stepText } from '../../web/text/steps.ts';
+import { REPAIR_DEMONSTRATIONS } from '../../web/text/story.ts';
 import { frameAt } from '../../web/worker/frame.ts';
 import { openSession, performClick } from '../../web/worker/perform-action.ts';
 import { moveTo } from '../../web/worker/seek.ts';
@@ -25,7 +25,8 @@ const FOUR_STEPS = ['report', 'sync', 'synced', 'up-to-date'];
 const open = (id: string, text = scenarioText(id)): Session => openSession({ text, file: `${id}.yaml` });
 const act = (session: Session, line: object): boolean => performClick(session, JSON.stringify(line), session.time);
 const kindOf = ({ live }: Frame): string | undefined => live.progress.current?.facts.kind;
-const columnsOf = ({ logs }: Frame): string => logs!.columns.slice(0, logs!.repair!.columns).map(zxidRangeText).join(' ');
+const columnsOf = ({ logs }: Frame): string =>
+  logs!.columns.slice(0, logs!.repair!.columns).map(zxidRangeText).join(' ');
 
 function press(session: Session, times: number): Frame[] {
   return Array.from({ length: times }, () => {
@@ -37,7 +38,9 @@ function press(session: Session, times: number): Frame[] {
 function describePicture({ stage: { messages, rejoins, subject }, logs }: Frame): string {
   const rejoin = rejoins.at(-1)!;
   const labels = messages
-    .filter((message) => message.isFollowed && message.sync !== undefined && parcelPackets(messages, message)[0] === message)
+    .filter(
+      (message) => message.isFollowed && message.sync !== undefined && parcelPackets(messages, message)[0] === message,
+    )
     .map(({ sync }) => syncLabel(sync!))
     .flatMap(({ title, text, chips, footer }) => [
       title,
@@ -45,6 +48,7 @@ function describePicture({ stage: { messages, rejoins, subject }, logs }: Frame)
       ...chips.map(({ zxid, value }) => `[${`${zxid} ${value}`.trim()}]`),
       footer,
     ]);
+
   const znode = subject?.servers.find(({ node }) => node === rejoin.node)?.znode;
   const stages = rejoinStages(rejoin).flatMap(({ label, isDone }) => (isDone ? label : []));
   const { cells, remark } = logs!.rows.find(({ node }) => node === rejoin.node)!;
@@ -136,7 +140,9 @@ test('followers that are up to date add no presses to an election', () => {
 });
 
 test('a line that cuts three links takes one press', () => {
-  const frame = stepUntil(sessionAt('sync/sync-03-one-too-many', 1000), (each) => kindOf(each) === 'fault', NOTHING, { nextStep: 1 });
+  const frame = stepUntil(sessionAt('sync/sync-03-one-too-many', 1000), (each) => kindOf(each) === 'fault', NOTHING, {
+    nextStep: 1,
+  });
   expect(stepText(frame.live.progress.current!.facts, false)).toBe('The links from s5 to s2, s3, and s4 are cut.');
 });
 
@@ -156,22 +162,33 @@ test('during an election, the caption says what the favorite waits for', () => {
   `);
 });
 
-test.for(['services/naming', 'failures/long-absence'])('the timeline of %s shades no outage while clients first connect', (id) => {
-  const session = open(id);
-  moveTo(session, { end: true });
-  expect(activeBranch(session).eventLog.live.requests.stalls).not.toEqual([]);
-  expect(frameAt(session, { ...NOTHING, timeline: { view: 'whole', cells: 100 } }).timeline!.stalls).toEqual([]);
-});
+test.for(['services/naming', 'failures/long-absence'])(
+  'the timeline of %s shades no outage while clients first connect',
+  (id) => {
+    const session = open(id);
+    moveTo(session, { end: true });
+    expect(activeBranch(session).eventLog.live.requests.stalls).not.toEqual([]);
+    expect(frameAt(session, { ...NOTHING, timeline: { view: 'whole', cells: 100 } }).timeline!.stalls).toEqual([]);
+  },
+);
 
-const idsIn = (folder: string): string[] => readdirSync(`scenarios/${folder}`).map((file) => `${folder}/${file.replace('.yaml', '')}`);
+const idsIn = (folder: string): string[] =>
+  readdirSync(`scenarios/${folder}`).map((file) => `${folder}/${file.replace('.yaml', '')}`);
 
-test.for([...everyNth(idsIn('sync'), 4), 'failures/long-absence'])('%s opens within a dozen presses of its synchronization', (id) => {
-  const session = open(id);
-  const opening = cursorEvent(session);
-  moveTo(session, { end: true });
-  const steps = activeBranch(session).eventLog.live.steps.filter(({ event, isFolded }) => event > opening && isFolded !== true);
-  expect(steps.slice(0, 12).some(({ sequence, facts }) => sequence.topic === 'sync' && facts.kind === 'sync')).toBe(true);
-});
+test.for([...everyNth(idsIn('sync'), 4), 'failures/long-absence'])(
+  '%s opens within a dozen presses of its synchronization',
+  (id) => {
+    const session = open(id);
+    const opening = cursorEvent(session);
+    moveTo(session, { end: true });
+    const steps = activeBranch(session).eventLog.live.steps.filter(
+      ({ event, isFolded }) => event > opening && isFolded !== true,
+    );
+    expect(steps.slice(0, 12).some(({ sequence, facts }) => sequence.topic === 'sync' && facts.kind === 'sync')).toBe(
+      true,
+    );
+  },
+);
 
 test('the total power loss is a few presses away, but an old link opens where it used to', () => {
   const name = 'failures/power-loss-of-all';

@@ -14,9 +14,9 @@ import { applyFaultSearchResult } from '../../web/worker/apply-fault-search.ts';
 import { clicksOf } from '../../web/worker/branches.ts';
 import { activeBranch, type Session } from '../../web/worker/session.ts';
 import { zablab } from '../support/command-line.ts';
+import { repeats } from '../support/sample.ts';
 import { click, listMenuFaults, openAtFault, playTo } from './menu-faults.ts';
 import { askWhy } from './why.ts';
-import { repeats } from '../support/sample.ts';
 
 const RUNS = repeats(12, 2);
 const END = 30e6;
@@ -38,20 +38,28 @@ test('the named faults reproduce the harm, and fail to without any one of them',
   const menu = listMenuFaults().filter(({ label }) => !/Full disk|Destroy/.test(label));
   let decided = 0;
   for (let seed = 1; seed <= RUNS; seed++) {
-    const session = play([0, 1, 2].map((n) => menu[drawBelow(makeKey(String(seed)), streamOf('triple'), n, menu.length)]!.lines));
+    const session = play(
+      [0, 1, 2].map((n) => menu[drawBelow(makeKey(String(seed)), streamOf('triple'), n, menu.length)]!.lines),
+    );
     const { replays, causes } = whyOf(session);
     if (replays === null) continue;
+
     const branch = activeBranch(session);
     const { faults, at } = cardOf(session);
     const costWithout = (events: readonly number[]): Cost => {
-      const times = branch.eventLog.live.faults.actions.filter(({ event }) => events.includes(event)).map((each) => each.at);
+      const times = branch.eventLog.live.faults.actions
+        .filter(({ event }) => events.includes(event))
+        .map((each) => each.at);
       const effective = new Set(branch.eventLog.live.faults.actions.map((each) => each.at));
       const clicks: ManualAction[] = clicksOf(branch).filter(
         (each) => effective.has(each.at) && (!times.includes(each.at) || each.line.includes('"start"')),
       );
       const simulation = openSimulation(openRun(branch.run.scenario, { entries: readClicks(clicks) }));
-      return runToCompletion(measureCost(simulation, { from: faults[0].at, to: at, last: Infinity, kept: [], lines: [] })) as Cost;
+      return runToCompletion(
+        measureCost(simulation, { from: faults[0].at, to: at, last: Infinity, kept: [], lines: [] }),
+      ) as Cost;
     };
+
     const actual = costWithout([]);
     const unneeded = replays.rows.find(({ isNeeded }) => !isNeeded)?.events ?? [];
     for (const { label, isNeeded, events } of replays.rows) {
@@ -63,6 +71,7 @@ test('the named faults reproduce the harm, and fail to without any one of them',
         )
         .toBe(isNeeded);
     }
+
     decided += Number(replays.rows.length > 0);
   }
   expect(decided).toBeGreaterThan(RUNS / 2);
@@ -83,7 +92,8 @@ test('if either of two faults is enough, one of them is still named', () => {
 });
 
 test("Why? decides although the script waits for the first fault's effect", () => {
-  const script = 'a: create /a, workload: { clients: a, do: set /a x, rate: 2/s }, wait: 5s, kill: leader, until: new leader, kill: leader';
+  const script =
+    'a: create /a, workload: { clients: a, do: set /a x, rate: 2/s }, wait: 5s, kill: leader, until: new leader, kill: leader';
   const { replays } = whyOf(
     play(
       [],

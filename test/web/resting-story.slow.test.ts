@@ -25,25 +25,46 @@ const SHORTEST =
 
 const CASES = [1, 2, 3, 4].flatMap((seed) =>
   [3, 5, 7, 9].flatMap((servers) =>
-    [0, 2].flatMap((observers) => ['kill', 'isolate'].map((fault) => ({ servers, observers, fault, seed, second: 2 + 0.37 * seed }))),
+    [0, 2].flatMap((observers) =>
+      ['kill', 'isolate'].map((fault) => ({ servers, observers, fault, seed, second: 2 + 0.37 * seed })),
+    ),
   ),
 );
 
 const logOf = (session: Session) => activeBranch(session).eventLog;
-const phasesOf = (rows: readonly ChartRow[]): string[] => rows.flatMap(({ phase }) => (phase === 'after' ? [] : (phase ?? [])));
+const phasesOf = (rows: readonly ChartRow[]): string[] =>
+  rows.flatMap(({ phase }) => (phase === 'after' ? [] : (phase ?? [])));
 
 function openGroup(servers: number, observers: number, seed: number): Session {
-  const text = scenarioText('basics/live-group').replace('servers: 3', `servers: ${servers}\n  observers: ${observers}`);
+  const text = scenarioText('basics/live-group').replace(
+    'servers: 3',
+    `servers: ${servers}\n  observers: ${observers}`,
+  );
   return openSession({ text, file: 'group.yaml', seed: String(seed) });
 }
 
 function takeoverOf(session: Session): SequenceChart {
-  return chartAtCursor(session, { step: logOf(session).live.steps.findLast(({ facts }) => facts.kind === 'established')!.event }).chart!;
+  return chartAtCursor(session, {
+    step: logOf(session).live.steps.findLast(({ facts }) => facts.kind === 'established')!.event,
+  }).chart!;
 }
 
 function leadOf(session: Session): string {
-  const past = { rows: listStoryRows(frameAt(session, NOTHING).live.progress.rows), failedLines: [], prints: [], reached: 0 };
-  const entries = listEntries({ ...past, open: findLastingExchange(past), results: [], causes: [], upcoming: [], points: [], end: null });
+  const past = {
+    rows: listStoryRows(frameAt(session, NOTHING).live.progress.rows),
+    failedLines: [],
+    prints: [],
+    reached: 0,
+  };
+  const entries = listEntries({
+    ...past,
+    open: findLastingExchange(past),
+    results: [],
+    causes: [],
+    upcoming: [],
+    points: [],
+    end: null,
+  });
   const { lead } = entries.find((entry) => entry.kind === 'open')!;
   return `${rowText(lead!.action!, null)} ${reasonsText(lead!, null, takeoverOf(session).leavers)}`;
 }
@@ -56,7 +77,11 @@ function countPrompt({ lines }: SequenceChart, { arrows }: ChartRow): number {
 test.for(everyNth(CASES, 7))(
   '$servers servers and $observers observers after $fault, seed $seed',
   ({ servers, observers, fault, seed, second }) => {
-    const session = playTo(playTo(openGroup(servers, observers, seed), second, { [fault]: 'leader' }), fault === 'kill' ? 8 : 30);
+    const session = playTo(
+      playTo(openGroup(servers, observers, seed), second, { [fault]: 'leader' }),
+      fault === 'kill' ? 8 : 30,
+    );
+
     const chart = takeoverOf(session);
     const forms = listForms(chart);
     const shortest = forms.at(-1)!;
@@ -71,9 +96,13 @@ test.for(everyNth(CASES, 7))(
 
     // The candidates' votes for themselves say whose logs differed.
     const ballots = logOf(session).transcript.flatMap((each) => {
-      const vote = 'packet' in each && each.at > second * 1e6 && each.packet.type === 'NOTIFICATION' ? each.packet : null;
-      return vote?.state === 'LOOKING' && 'from' in each && vote.leader === each.from + 1 && vote.leader < servers ? vote.zxid : [];
+      const vote =
+        'packet' in each && each.at > second * 1e6 && each.packet.type === 'NOTIFICATION' ? each.packet : null;
+      return vote?.state === 'LOOKING' && 'from' in each && vote.leader === each.from + 1 && vote.leader < servers
+        ? vote.zxid
+        : [];
     });
+
     if (new Set(ballots).size === 1) expect(shortest[1]!.detail).toMatch(/same zxid, highest ID$/);
 
     expect(layOutSequence(chart.lines, 360).width).toBeLessThanOrEqual(180);
@@ -95,17 +124,23 @@ test.for(everyNth(CASES, 7))(
 
     // After a kill, every follower notices at once.
     const followers = { 3: 's1 and s2' }[servers] ?? `${servers - 1} followers`;
-    expect(leadOf(session)).toMatch(fault === 'kill' ? `You killed s${servers}. ${followers} lose` : `You isolated s${servers}.`);
+    expect(leadOf(session)).toMatch(
+      fault === 'kill' ? `You killed s${servers}. ${followers} lose` : `You isolated s${servers}.`,
+    );
 
     const losers = sessionRecordOf(session.cursor.ensemble.world).expiries.map(({ client }) => client);
-    const expected = session.cursor.ensemble.clients.filter(({ node }) => losers.includes(node)).map(({ name }) => name);
+    const expected = session.cursor.ensemble.clients
+      .filter(({ node }) => losers.includes(node))
+      .map(({ name }) => name);
     expect(
       lostSessionsText(result)
         .match(/alice|bob/g)
         ?.toSorted() ?? [],
     ).toEqual(expected);
 
-    const reasons = steps.filter(({ event }) => event === result.sessionLoss).map(({ facts }) => stepText(facts, false, null));
+    const reasons = steps
+      .filter(({ event }) => event === result.sessionLoss)
+      .map(({ facts }) => stepText(facts, false, null));
     expect(reasons).toEqual(expected.length === 0 ? [] : [expect.stringMatching(/gives up|expire/)]);
   },
 );
@@ -118,7 +153,9 @@ test('the wait for syncLimit is the last thing that a chart drops', () => {
 
 test('a killed client’s result leads to the leader’s decision', () => {
   const { live } = logOf(playTo(playTo(openGroup(3, 0, 1), 3, { kill: 'bob' }), 20));
-  expect(live.steps.find(({ event }) => event === live.faults.results.at(-1)!.sessionLoss)?.facts).toMatchObject({ kind: 'expiry' });
+  expect(live.steps.find(({ event }) => event === live.faults.results.at(-1)!.sessionLoss)?.facts).toMatchObject({
+    kind: 'expiry',
+  });
 });
 
 test('a client that gives up is told with its timeout, and with the attempt that used it up', () => {

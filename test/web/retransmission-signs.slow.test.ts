@@ -30,7 +30,8 @@ test('the live ensemble counts down to the moment at which the traffic really re
   expect(countdownsIn(session)).toEqual([`TCP resends in ${Math.ceil((at - session.time) / 1e6)} s`]);
   expect(messagesToDraw(stage).filter((message) => message.from === from && message.to === to)).toEqual([]);
 
-  const waiting = () => frameAt(session, NOTHING).stage.messages.filter((each) => each.from === from && each.to === to && each.sentAt < at);
+  const waiting = () =>
+    frameAt(session, NOTHING).stage.messages.filter((each) => each.from === from && each.to === to && each.sentAt < at);
   playTo(session, at - 1000);
   expect(countdownsIn(session)).toEqual(['TCP resends in 1 s']);
   expect(waiting()).not.toEqual([]);

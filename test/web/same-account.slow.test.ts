@@ -36,6 +36,8 @@ test("a client's rate covers all its workloads", () => {
 
 test('the narration says why a read-only server refuses a client', async () => {
   const keys = 'name: t\nensemble: { readOnlyModeEnabled: true }\nclients: [{ name: a, canBeReadOnly: true }]';
-  const { out } = await zablab(['run', '-', '--level', 'detail'], { stdin: `${keys}\nscript: [wait: 3s, kill: [s2, s3], wait: 9s]` });
+  const { out } = await zablab(['run', '-', '--level', 'detail'], {
+    stdin: `${keys}\nscript: [wait: 3s, kill: [s2, s3], wait: 9s]`,
+  });
   expect(out).toMatch(/enters read-only mode.*can't resume a global session/s);
 });

@@ -16,6 +16,7 @@ test('a saved test expects the answer to each typed command', () => {
     [{ alice: 'ls /config' }],
     [{ partition: [['leader']] }],
   ];
+
   for (const [i, lines] of clicks.entries()) {
     click(session, lines);
     playTo(session, FAULT_AT + (i + 1) * 1_000_000);
@@ -32,6 +33,7 @@ test('a saved test expects the answer to each typed command', () => {
     { at, alice: 'ls /config', expect: '' },
     { at, isolate: 'leader' },
   ]);
+
   expect(runToEnd(openRun(parseScenario(text.replace('set /config v2', 'delete /config'), 'test'))).ok).toBe(false);
   expect(writeExperiment(session, eventCount(session))).not.toContain('expect:');
 });

@@ -25,7 +25,20 @@ function openEditors(browser: SimulatedBrowser, session = {}): SimulatedTab {
   return tab;
 }
 
-const VERBS = ['type', 'type', 'type', 'reload', 'reopen', 'duplicate', 'revisit', 'hear', 'reset', 'link', 'undo', 'choose'] as const;
+const VERBS = [
+  'type',
+  'type',
+  'type',
+  'reload',
+  'reopen',
+  'duplicate',
+  'revisit',
+  'hear',
+  'reset',
+  'link',
+  'undo',
+  'choose',
+] as const;
 const ACTION = fc.record({
   verb: fc.constantFrom(...VERBS),
   at: fc.constantFrom(0, 1),
@@ -44,7 +57,10 @@ test('every line that was typed in either tab can be opened in a new one, and no
       const switchTo = (text: string | null | undefined): void =>
         void (typeof text === 'string' && tab.switchProgram(program, text, false));
       const perform: Record<typeof verb, () => unknown> = {
-        type: () => (typed.push({ program, line: `line ${i}\n` }), tab.saveProgram(program.name, `${tab.loadProgram(program)}line ${i}\n`)),
+        type: () => (
+          typed.push({ program, line: `line ${i}\n` }),
+          tab.saveProgram(program.name, `${tab.loadProgram(program)}line ${i}\n`)
+        ),
         reload: () => (tabs[at] = openEditors(browser, tab.session)),
         reopen: () => (tabs[at] = openEditors(browser)),
         duplicate: () => (tabs[at] = openEditors(browser, other.session)),
@@ -55,9 +71,11 @@ test('every line that was typed in either tab can be opened in a new one, and no
         undo: () => switchTo(tab.findReplacedText(program)),
         choose: () => switchTo(tab.listOtherVersions(program)[pick]?.text),
       };
+
       perform[verb]();
       if (other.loadProgram(program) !== before) throw new Error(`action ${i} changed the other tab's text`);
     }
+
     const fresh = openEditors(browser);
     const all = new Map([VOTE, CHANGE].map((program) => [program, reachable(fresh, program).join('')]));
     expect(typed.filter(({ program, line }) => !all.get(program)!.includes(line))).toEqual([]);
@@ -78,6 +96,7 @@ test('a tab keeps its text when another rewrites it, and is told of the newer on
     ['mine', 'theirs'],
     ['theirs', 'mine'],
   ]);
+
   expect([reloaded.hasNewerVersion(VOTE), two.hasNewerVersion(VOTE)]).toEqual([true, false]);
 });
 
@@ -89,19 +108,29 @@ test("undoing Start over brings back this tab's code, although another's is newe
   one.switchProgram(VOTE, VOTE.starter, true);
   two.saveProgram('vote', 'theirs');
   expect(openEditors(browser, one.session).findReplacedText(VOTE)).toBe('mine');
+
   // A link may bring back an earlier version of the user's own.
   two.switchProgram(VOTE, 'mine', true);
   expect(two.findReplacedText(VOTE)).toBe('theirs');
 });
 
 test('each lesson resumes at the furthest step that any tab has reached', () => {
-  const visit = fc.record({ at: fc.constantFrom(0, 1), id: fc.constantFrom(...LESSONS), step: fc.integer({ min: 1, max: 7 }) });
+  const visit = fc.record({
+    at: fc.constantFrom(0, 1),
+    id: fc.constantFrom(...LESSONS),
+    step: fc.integer({ min: 1, max: 7 }),
+  });
   const property = fc.property(fc.array(visit, { minLength: 1 }), (visits) => {
     const browser = simulateBrowser(kept('lesson-progress-0.4.0.json'));
     const tabs = [browser.openTab(), browser.openTab()];
     for (const { at, id, step } of visits) tabs[at]!.saveStep({ id, step, steps: 8 }, []);
     const all = [{ id: THIRD, step: 4 }, ...visits];
-    const furthest = LESSONS.map((id) => ({ id, step: Math.max(...all.map((each) => (each.id === id ? each.step : 0))), steps: 8 }));
+    const furthest = LESSONS.map((id) => ({
+      id,
+      step: Math.max(...all.map((each) => (each.id === id ? each.step : 0))),
+      steps: 8,
+    }));
+
     expect(tabs[0]!.readProgress()).toMatchObject({
       finished: ['lessons/07-lightning'],
       bookmarks: furthest.filter(({ step }) => step > 0),
@@ -125,6 +154,7 @@ test.for([
     expect(tab.loadProgram(CHANGE)).toBe(old['zablab-lab-hunt/change']);
     expect(tab.findReplacedText(CHANGE)).toBe(old['zablab-discarded-lab-hunt/change']);
   }
+
   expect('zablab-lab-vote' in browser.stored).toBe(isFull);
 });
 

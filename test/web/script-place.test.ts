@@ -2,17 +2,27 @@
 
 import { expect, test } from 'vitest';
 import { startLineTrial } from '../../src/simulation/line-results.ts';
-import { activeBranch, reopenRun } from '../../web/worker/session.ts';
 import { openSession } from '../../web/worker/perform-action.ts';
 import { currentScriptPlace, findScriptPlace, type ScriptPlace } from '../../web/worker/script-place.ts';
 import { moveTo } from '../../web/worker/seek.ts';
+import { activeBranch, reopenRun } from '../../web/worker/session.ts';
 
 const LINES = ['wait: 2s', 'kill: s1', 'wait: 2s', 'start: s1', 'wait: 3s'];
 /** Early in the second wait. */
-const PLACE = { lines: ['until: all serving', ...LINES], index: 3, time: 2_700_000, elapsedUs: 500_000, isFinished: false };
+const PLACE = {
+  lines: ['until: all serving', ...LINES],
+  index: 3,
+  time: 2_700_000,
+  elapsedUs: 500_000,
+  isFinished: false,
+};
 
 function carryOver(place: ScriptPlace | null, lines: readonly string[], head = '') {
-  const session = openSession({ text: `${head}script: [until: all serving, ${lines.join(', ')}]`, file: 'mine.yaml', event: 0 });
+  const session = openSession({
+    text: `${head}script: [until: all serving, ${lines.join(', ')}]`,
+    file: 'mine.yaml',
+    event: 0,
+  });
   const { to, isNew } = findScriptPlace(session, place);
   if (to !== null) moveTo(session, to);
   return { ...currentScriptPlace(session), isNew };
@@ -38,7 +48,11 @@ test("a line's end stays its end when the line takes longer", () => {
 });
 
 test('a large ensemble keeps the time instead', () => {
-  const session = openSession({ text: `ensemble: { servers: 16 }\nscript: [${PLACE.lines.join(', ')}]`, file: 'mine.yaml', event: 0 });
+  const session = openSession({
+    text: `ensemble: { servers: 16 }\nscript: [${PLACE.lines.join(', ')}]`,
+    file: 'mine.yaml',
+    event: 0,
+  });
   expect(findScriptPlace(session, PLACE).to).toEqual({ jumpTo: PLACE.time });
 });
 
@@ -59,6 +73,7 @@ script:
   - partition: [[s4, s5, bob]]
   - { bob: set /k two, async: true }
   - until: new leader`;
+
   const session = openSession({ text, file: 'mine.yaml', event: 0 });
   const { moment } = startLineTrial(reopenRun(session, activeBranch(session)))(20_000).results.at(-1)!;
   moveTo(session, { jumpTo: moment!.time + 1e6 });

@@ -2,9 +2,9 @@
 
 import { expect, test } from 'vitest';
 import { notesOf } from '../../src/actions/note.ts';
+import type { StepFacts } from '../../src/view/live/steps.ts';
 import { findChartedStep } from '../../src/view/live/story-rows.ts';
 import { listFinishedPhases } from '../../src/view/sequence/folded-phases.ts';
-import type { StepFacts } from '../../src/view/live/steps.ts';
 import type { SequenceChart } from '../../src/view/sequence/view-model.ts';
 import { cursorPlace } from '../../src/view/timeline/step-axis.ts';
 import { findPointerTarget, layOutStepStrip, placeSteps } from '../../web/panes/timeline/lane-layout.ts';
@@ -35,7 +35,9 @@ function lastWrite(session: Session): SequenceChart {
 
 function print({ title, summary, lines, rows }: SequenceChart): string[] {
   const printed = rows.map(({ name, detail, trouble, took, fold, arrows, saves }) => {
-    const routes = arrows.map(({ from, to, state }) => `${lines[from]!.name}→${lines[to]!.name}${state === 'received' ? '' : ` ${state}`}`);
+    const routes = arrows.map(
+      ({ from, to, state }) => `${lines[from]!.name}→${lines[to]!.name}${state === 'received' ? '' : ` ${state}`}`,
+    );
     const saved = saves.map(({ line, kind, value }) => `${lines[line]!.name} saves ${kind} ${value}`);
     return [`${name}: ${detail}`.trim(), trouble, took, fold === 'folded' ? 'folded' : routes.join(', '), ...saved]
       .filter((part) => part !== '')
@@ -50,7 +52,10 @@ test('each kind of exchange has its rows', async () => {
   );
   const charts = {
     takeover: atLast(playTo(killLeader(openLive()), 7), 'winner'),
-    'five servers, whose first winner dies': atLast(playTo(playTo(killLeader(openLive(5)), 5.1, { kill: 's4' }), 8), 'winner'),
+    'five servers, whose first winner dies': atLast(
+      playTo(playTo(killLeader(openLive(5)), 5.1, { kill: 's4' }), 8),
+      'winner',
+    ),
     'a takeover with a slow disk': atLast(script('{ disk: { server: s1, slow: 100 } }, { kill: s3 }'), 'winner'),
     'a takeover that fails': chartAtCursor(script('{ kill: s3 }, { wait: 100ms }, { kill: s2 }'), {}).chart!,
     DIFF: atLast(played('sync/old-leader-diff'), 'up-to-date'),
@@ -70,11 +75,16 @@ test('each kind of exchange has its rows', async () => {
       zxid: logOf(unacked).commits.proposals.findLast(({ txn }) => txn.body.type === 'setData')!.txn.zxid,
     }).chart!,
     'all servers down': chartAtCursor(
-      script('{ kill: s3 }, { until: s2 noted sync-plan }, { kill: [s1, s2] }, { wait: 1s }, { start: s1 }, { wait: 50ms }, { kill: s1 }'),
+      script(
+        '{ kill: s3 }, { until: s2 noted sync-plan }, { kill: [s1, s2] }, { wait: 1s }, { start: s1 }, { wait: 50ms }, { kill: s1 }',
+      ),
       {},
     ).chart!,
   };
-  await expectTexts('view/sequence-charts.txt', Object.fromEntries(Object.entries(charts).map(([name, chart]) => [name, print(chart)])));
+  await expectTexts(
+    'view/sequence-charts.txt',
+    Object.fromEntries(Object.entries(charts).map(([name, chart]) => [name, print(chart)])),
+  );
 });
 
 test.for([
@@ -82,7 +92,9 @@ test.for([
   ['failures/half-done-write-survives', 'survives'],
 ])('in %s, a write %s', ([id, fate]) => {
   const session = played(id!);
-  const titles = logOf(session).commits.proposals.map(({ txn }) => chartAtCursor(session, { zxid: txn.zxid }).chart!.title);
+  const titles = logOf(session).commits.proposals.map(
+    ({ txn }) => chartAtCursor(session, { zxid: txn.zxid }).chart!.title,
+  );
   expect(titles).toContainEqual(expect.stringContaining(fate!));
 });
 
@@ -100,12 +112,16 @@ test.for([
   expect(blocked!.detail).toBe(words);
   expect(blocked!.event).toBeLessThanOrEqual(repaired.event);
   expect(blocked!.durationUs / 1e6).toBeCloseTo(1, 1);
-  for (const { event, durationUs } of later) expect(events[event - 1]!.at - durationUs).toBeGreaterThanOrEqual(repaired.at);
+  for (const { event, durationUs } of later) {
+    expect(events[event - 1]!.at - durationUs).toBeGreaterThanOrEqual(repaired.at);
+  }
 });
 
 test('on a slow network, a write has the same rows as on a fast one, and a takeover is still true', () => {
   const lines = '{ alice: set /a 1 }, { wait: 200ms }';
-  const [fast, slow] = ['200us', '40ms'].map((latency) => lastWrite(script(lines, `network: { latency: ${latency} }`)).rows);
+  const [fast, slow] = ['200us', '40ms'].map(
+    (latency) => lastWrite(script(lines, `network: { latency: ${latency} }`)).rows,
+  );
   expect(slow!.map(({ name }) => name).toSorted()).toEqual(fast!.map(({ name }) => name).toSorted());
   expect(new Set(slow!.flatMap(({ arrows }) => arrows.map(({ state }) => state)))).toEqual(new Set(['received']));
   expect([...compareCharts(script(`${lines}, { kill: s3 }`, 'network: { latency: 40ms }'))]).toEqual([]);
@@ -128,7 +144,8 @@ test("Story keeps a takeover's chart open through its repairs and its clients' s
 
 test('only finished phases can fold, and a takeover’s votes fold last', () => {
   const session = playTo(killLeader(openLive()), 7);
-  const gists = (kind: StepFacts['kind']): string[] => listFinishedPhases(atLast(session, kind).rows, 'takeover').map(({ gist }) => gist);
+  const gists = (kind: StepFacts['kind']): string[] =>
+    listFinishedPhases(atLast(session, kind).rows, 'takeover').map(({ gist }) => gist);
   expect(gists('vote')).toEqual([]);
   expect(gists('established')).toEqual(['s1 and s2 promised', 's1 and s2 vote for s2']);
 
@@ -138,7 +155,9 @@ test('only finished phases can fold, and a takeover’s votes fold last', () => 
 
 test('an ack on a connection that has closed is drawn as lost', () => {
   const { rows } = atLast(playTo(sessionAt('bugs/write-waits-for-old-voters', 0), 2), 'ack');
-  expect(rows.filter(({ name }) => name === 'ACK').map(({ trouble }) => trouble)).toEqual(Array(2).fill('lost on its way to s3'));
+  expect(rows.filter(({ name }) => name === 'ACK').map(({ trouble }) => trouble)).toEqual(
+    Array(2).fill('lost on its way to s3'),
+  );
 });
 
 test('a paused server is marked', () => {
@@ -164,11 +183,20 @@ test('a DIFF unfolds into its packets', () => {
   const session = played('sync/old-leader-diff');
   const { key } = atLast(session, 'up-to-date').rows.find(({ name }) => name === 'DIFF')!;
   const parts = chartAtCursor(session, { unfolded: [key] }).chart!.rows.filter(({ fold }) => fold === 'part');
-  expect(parts.map(({ name, detail }) => `${name} ${detail}`)).toEqual(['PROPOSAL 2.1', 'COMMIT 2.1', 'PROPOSAL 2.2', 'COMMIT 2.2']);
+  expect(parts.map(({ name, detail }) => `${name} ${detail}`)).toEqual([
+    'PROPOSAL 2.1',
+    'COMMIT 2.1',
+    'PROPOSAL 2.2',
+    'COMMIT 2.2',
+  ]);
 });
 
 test('each concurrent write has its own messages, from request to reply', () => {
-  const lines = Array.from({ length: 40 }, (_, i) => `{ ${i % 2 === 0 ? 'alice' : 'bob'}: create /n${i} x, async: true }`);
+  const lines = Array.from(
+    { length: 40 },
+    (_, i) => `{ ${i % 2 === 0 ? 'alice' : 'bob'}: create /n${i} x, async: true }`,
+  );
+
   const session = script(lines.join(), 'ensemble: { servers: 5 }');
   const { events } = replayRun(session);
   const replies = events.flatMap(notesOf).flatMap((note) => (note.type === 'replied' && note.txnZxid > 0 ? note : []));
@@ -177,7 +205,9 @@ test('each concurrent write has its own messages, from request to reply', () => 
   for (const { txnZxid: zxid, xid, operation } of replies) {
     const { rows } = chartAtCursor(session, { zxid }).chart!;
     const sent = (name: string) =>
-      rows.filter((row) => row.name === name).flatMap(({ arrows }) => arrows.map((arrow) => events[arrow.sent - 1]!.effect));
+      rows
+        .filter((row) => row.name === name)
+        .flatMap(({ arrows }) => arrows.map((arrow) => events[arrow.sent - 1]!.effect));
     expect([...sent('create'), ...sent('REPLY')]).toMatchObject([{ packet: { xid, operation } }, { packet: { xid } }]);
     expect([...sent('PROPOSAL'), ...sent('ACK'), ...sent('COMMIT')]).toMatchObject(
       Array.from({ length: 12 }, () => ({ packet: { zxid } })),
@@ -221,14 +251,18 @@ test('under traffic it shows the latest write, which stays for a while during pl
   const session = playTo(openLive(), 8);
   const shown = (holdUs: number): Set<string> => {
     const playing = openLive();
-    return new Set([4.1, 4.6, 5.1, 5.6].map((second) => chartAtCursor(playTo(playing, second), { holdUs }).chart!.title));
+    return new Set(
+      [4.1, 4.6, 5.1, 5.6].map((second) => chartAtCursor(playTo(playing, second), { holdUs }).chart!.title),
+    );
   };
+
   expect(chartAtCursor(session, {}).chart).toEqual(lastWrite(session));
   expect(
     lastWrite(session)
       .rows.at(-1)!
       .lines.filter((state) => state === 'applied'),
   ).toHaveLength(3);
+
   expect(shown(0).size).toBeGreaterThan(2);
   expect(shown(2e6).size).toBe(1);
 });

@@ -12,8 +12,8 @@ import { moveTo } from '../../web/worker/seek.ts';
 import { runText } from '../programs/run-program.ts';
 import { zablab } from '../support/command-line.ts';
 import { readStory } from './application-story.ts';
-import { appText, play, playOn } from './play-application.ts';
 import { NOTHING } from './moment.ts';
+import { appText, play, playOn } from './play-application.ts';
 
 const AFTER_FAULT: Readonly<Record<string, RegExp>> = {
   'appointing-a-master': /deletes \/active.*watch on \/active fires.*master2 creates the ephemeral znode \/active/s,
@@ -30,20 +30,28 @@ const AFTER_NEXT: Readonly<Record<string, readonly RegExp[]>> = {
   configuration: [/^database sets.*db2/, /watch on \/host fires/, /db2/, /secret2/],
 };
 
-test.for(SERVICES)('$title has a fault that shows it, from the moment that it opens', ({ id, scenario, fault, event }) => {
-  const text = appText(scenario.replace('apps/', ''));
-  const { lines } = runInfo(play(text)).tries.find((each) => each.text === fault)!;
-  const opened = event === undefined ? play(text, 1) : openSession({ text, file: 'app.yaml', seed: null, event });
-  const since = opened.time / 1e6;
-  const session = playOn(opened, ...lines.map(({ verb, value }) => ({ [verb]: value })), 13);
-  expect(readStory(session, since).join('\n')).toMatch(AFTER_FAULT[id]!);
-  expect(listCourses().map(([name]) => name)).not.toContain(id);
-});
+test.for(SERVICES)(
+  '$title has a fault that shows it, from the moment that it opens',
+  ({ id, scenario, fault, event }) => {
+    const text = appText(scenario.replace('apps/', ''));
+    const { lines } = runInfo(play(text)).tries.find((each) => each.text === fault)!;
+    const opened = event === undefined ? play(text, 1) : openSession({ text, file: 'app.yaml', seed: null, event });
+    const since = opened.time / 1e6;
+    const session = playOn(opened, ...lines.map(({ verb, value }) => ({ [verb]: value })), 13);
+    expect(readStory(session, since).join('\n')).toMatch(AFTER_FAULT[id]!);
+    expect(listCourses().map(([name]) => name)).not.toContain(id);
+  },
+);
 
 test.for(SERVICES.filter(({ event }) => event !== undefined))(
   '$title waits where a few presses of Next show it',
   ({ id, scenario, event }) => {
-    const session = openSession({ text: appText(scenario.replace('apps/', '')), file: 'app.yaml', seed: null, event: event! });
+    const session = openSession({
+      text: appText(scenario.replace('apps/', '')),
+      file: 'app.yaml',
+      seed: null,
+      event: event!,
+    });
     for (const sentence of AFTER_NEXT[id]!) {
       moveTo(session, { nextStep: 1 });
       expect(stepText(frameAt(session, NOTHING).live.progress.current!.facts, false)).toMatch(sentence);
@@ -59,6 +67,9 @@ test.for(['configuration', 'service-registry'])(
 
     const source = readFileSync(`scenarios/earlier/${name}.ts`, 'utf8');
     const { violation, notes } = runText(withEditedFiles(appText(name), { [`${name}.ts`]: source }));
-    expect([violation, notes.filter((note) => note.type === 'script' && note.what === 'timed-out')]).toEqual([null, []]);
+    expect([violation, notes.filter((note) => note.type === 'script' && note.what === 'timed-out')]).toEqual([
+      null,
+      [],
+    ]);
   },
 );

@@ -23,8 +23,9 @@ test("the strip has the bar's faults, and no mark's label lies on a bar", () => 
       const bars = layout.viewModel.network;
       const drawn = bars.findLast(({ from, to }) => from <= cursor.time && cursor.time <= to)?.faults ?? [];
       const active = stage.faults.filter(({ kind }) => kind !== 'held');
-      if (active.length > 0 && drawn.length !== active.length)
+      if (active.length > 0 && drawn.length !== active.length) {
         failures.add(`${describePlan(plan)}: ${drawn.length} of ${active.length} faults`);
+      }
 
       for (const { at, text } of placeFaultLabels(layout, () => 's1').ofMarks.filter((label) => label !== null)) {
         const isOnBar = bars.some(({ from, to }) => at < layout.x(to) && at + textWidth(text) > layout.x(from));
@@ -38,7 +39,9 @@ test("the strip has the bar's faults, and no mark's label lies on a bar", () => 
 test('the caption gives each absent server its own reason, and the folded card counts the faults', () => {
   const session = playTo(openLive(9), 3, { link: { from: 's9', to: 's2', latency: '2s' } });
   playTo(playTo(session, 3, { kill: 's4' }), 9);
-  expect(conditionText(frameAt(session, NOTHING).live.condition, session.time)).toBe('s9 leads, but s4 is down, and s2 is behind.');
+  expect(conditionText(frameAt(session, NOTHING).live.condition, session.time)).toBe(
+    's9 leads, but s4 is down, and s2 is behind.',
+  );
   expect(frameAt(playTo(session, 19), NOTHING).live.results.map(foldedFaultsText)).toEqual(['2 faults.']);
 });
 

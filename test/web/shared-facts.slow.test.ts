@@ -1,4 +1,5 @@
-// Runs in which a pane could easily state its own version of a session's deadline, its end, who is running, or an outage.
+// Runs in which a pane could easily state its own version of a session's deadline, its end, who is running, or an
+// outage.
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
@@ -15,9 +16,9 @@ import { buildActivityLanes } from '../../src/view/record/lanes.ts';
 import { headlineText, impactText, listRemarks, lossesText, measuredText } from '../../web/text/fault-result.ts';
 import { lostSessionText } from '../../web/text/metrics.ts';
 import { formatOutage } from '../../web/text/metrics.ts';
-import { requestMetrics } from '../../web/worker/live/request-metrics.ts';
 import { stallLabels } from '../../web/text/timeline.ts';
 import { frameAt } from '../../web/worker/frame.ts';
+import { requestMetrics } from '../../web/worker/live/request-metrics.ts';
 import { openSession } from '../../web/worker/perform-action.ts';
 import { activeBranch, type Session } from '../../web/worker/session.ts';
 import { everyNth } from '../support/sample.ts';
@@ -29,7 +30,8 @@ const scenario = (lines: string, ensemble = 'servers: 3'): string =>
   `name: Facts\nensemble: { ${ensemble} }\nclients: [{ name: alice, servers: [s1] }]\nscript: [{ until: all serving }, ${lines}, { wait: 40s }]`;
 const open = (text: string): Session => openSession({ text, file: 'facts.yaml', event: 0 });
 const logOf = (session: Session) => activeBranch(session).eventLog;
-const lanesOf = (session: Session) => buildActivityLanes(logOf(session), makeNameLookup(session.cursor.ensemble), session.time);
+const lanesOf = (session: Session) =>
+  buildActivityLanes(logOf(session), makeNameLookup(session.cursor.ensemble), session.time);
 const cardOf = (session: Session) => logOf(session).live.faults.results.at(-1)!;
 const deadlineAt = (session: Session, second: number) =>
   frameAt(playTo(session, second), NOTHING).stage.clients.find(({ isUp }) => !isUp)?.expiresAt;
@@ -64,16 +66,21 @@ test('an outage lasts from the first kill if the next leader is killed before an
 });
 
 test('an outage lasts from the partition, on the card and the strip, at whichever moment of the takeover it is healed', () => {
-  // After a partition at this time, TCP's backoff outlasts the followers' timeout, so even a heal before the election is too late.
+  // After a partition at this time, TCP's backoff outlasts the followers' timeout, so even a heal before the election
+  // is too late.
   const isolated = () => playTo(openLive(), 3.4, { isolate: 'leader' });
   const { steps } = logOf(playTo(isolated(), 16)).live;
-  const moments = steps.filter(({ at, sequence }) => at > 3.4e6 && sequence.topic === 'election').map(({ at }) => at / 1e6);
+  const moments = steps
+    .filter(({ at, sequence }) => at > 3.4e6 && sequence.topic === 'election')
+    .map(({ at }) => at / 1e6);
   expect(moments.length).toBeGreaterThan(2);
 
   for (const second of [moments[0]! - 0.01, ...everyNth(moments, 3), moments.at(-1)!]) {
     const session = playTo(isolated(), second, { heal: 'all' });
     for (const later of [0.005, 0.05, 0.3, 1]) {
-      expect(frameAt(playTo(session, second + later), ALL).timeline!.stalls).toMatchObject([{ from: 3.4e6, isDowntime: true }]);
+      expect(frameAt(playTo(session, second + later), ALL).timeline!.stalls).toMatchObject([
+        { from: 3.4e6, isDowntime: true },
+      ]);
     }
     expect(cardOf(playTo(session, 22)).downtime?.from).toBe(3.4e6);
   }
@@ -110,6 +117,7 @@ script:
   - heal: all
   - until: old is FOLLOWING
 `);
+
   const { stalls } = frameAt(playTo(session, 14), ALL).timeline!;
   const { actions, results } = logOf(session).live.faults;
 
@@ -134,34 +142,43 @@ test('an outage has one length on the card and the strip, and what the clients m
     width: 400,
     height: 200,
   }).report;
+
   expect([whole.isUnfinished, formatOutage(whole)]).toEqual([true, '13.0 s']);
 });
 
 test.for([
   [3, 5],
   [5, 6.3],
-] as const)('with %d servers and the leader isolated at %d s, the strip has no other length before the card', ([servers, second]) => {
-  const session = playTo(openLive(servers), second, { isolate: 'leader' });
-  const labels = new Set<string>();
-  for (let now = second + 2; logOf(session).live.faults.results.length === 0; now += 0.5) {
-    for (const stall of frameAt(playTo(session, now), ALL).timeline!.stalls) labels.add(stallLabels(stall)[0]!);
-  }
+] as const)(
+  'with %d servers and the leader isolated at %d s, the strip has no other length before the card',
+  ([servers, second]) => {
+    const session = playTo(openLive(servers), second, { isolate: 'leader' });
+    const labels = new Set<string>();
+    for (let now = second + 2; logOf(session).live.faults.results.length === 0; now += 0.5) {
+      for (const stall of frameAt(playTo(session, now), ALL).timeline!.stalls) labels.add(stallLabels(stall)[0]!);
+    }
 
-  const [, total] = impactText(cardOf(playTo(session, second + 20)));
-  const bounds = [...labels].flatMap((label) => /^No writes for at least ([\d.]+) s$/.exec(label)?.[1] ?? []);
-  expect([...labels].slice(bounds.length)).toEqual([`No writes for ${total}`]);
-  expect(Number(bounds.at(-1))).toBeLessThanOrEqual(parseFloat(total));
-});
+    const [, total] = impactText(cardOf(playTo(session, second + 20)));
+    const bounds = [...labels].flatMap((label) => /^No writes for at least ([\d.]+) s$/.exec(label)?.[1] ?? []);
+    expect([...labels].slice(bounds.length)).toEqual([`No writes for ${total}`]);
+    expect(Number(bounds.at(-1))).toBeLessThanOrEqual(parseFloat(total));
+  },
+);
 
-test.for(['services/group-membership', 'services/lock'])("in %s, a dead client's countdown ends when its session does", (id) => {
-  const session = sessionAt(id, 0);
-  const deadlines = new Set([2.1, 2.2, 2.3, 2.5, 3, 5].flatMap((second) => deadlineAt(session, second) ?? []));
-  expect(deadlines.size).toBe(1);
-  expect(logOf(playTo(session, 12)).expiries[0]!.at / 1e6).toBeCloseTo([...deadlines][0]! / 1e6, 1);
-});
+test.for(['services/group-membership', 'services/lock'])(
+  "in %s, a dead client's countdown ends when its session does",
+  (id) => {
+    const session = sessionAt(id, 0);
+    const deadlines = new Set([2.1, 2.2, 2.3, 2.5, 3, 5].flatMap((second) => deadlineAt(session, second) ?? []));
+    expect(deadlines.size).toBe(1);
+    expect(logOf(playTo(session, 12)).expiries[0]!.at / 1e6).toBeCloseTo([...deadlines][0]! / 1e6, 1);
+  },
+);
 
 test("in Metrics, a dead client isn't connected or waiting for news, and a plain ephemeral znode isn't a lock", () => {
-  const alice = lanesOf(playTo(sessionAt('basics/ephemeral-znode', 0), 20)).clients.find(({ name }) => name === 'alice')!;
+  const alice = lanesOf(playTo(sessionAt('basics/ephemeral-znode', 0), 20)).clients.find(
+    ({ name }) => name === 'alice',
+  )!;
   expect(alice.spans.at(-1)!.to).toBeLessThan(3e6);
   expect(lostSessionText('alice', alice.expired[0]!)).toMatch(/^alice lost its session at [\d.]+ s\.$/);
 });
@@ -193,7 +210,9 @@ test('a paused leader gives no countdown', () => {
 });
 
 test('a local session has a countdown, and its expiry has a step, a mark in Metrics, and a row on the card', () => {
-  const session = playTo(open(scenario('{ alice: ls / }', 'servers: 3, localSessionsEnabled: true')), 5, { kill: 'alice' });
+  const session = playTo(open(scenario('{ alice: ls / }', 'servers: 3, localSessionsEnabled: true')), 5, {
+    kill: 'alice',
+  });
   const deadline = deadlineAt(session, 9)!;
   const { ensemble } = session.cursor;
   const id = clientView(ensemble, ensemble.clients[0]!.node).session;

@@ -1,18 +1,19 @@
-// Tabs of one browser, without the browser. Each page load gets its own copy of the modules that store work, and all share localStorage.
+// Tabs of one browser, without the browser. Each page load gets its own copy of the modules that store work, and all
+// share localStorage.
 
 import * as hash from '../../src/base/hash.ts';
 import * as version from '../../src/base/version.ts';
+import * as courseOrder from '../../src/lab/course.ts';
 import * as files from '../../src/programs/files.ts';
 import * as click from '../../src/scenario/click.ts';
 import * as createStore from '../../web/browser/create-store.ts';
 import type * as Course from '../../web/store/course.ts';
+import courses from '../../web/store/courses.generated.json' with { type: 'json' };
 import type * as Scores from '../../web/store/lab-scores.ts';
 import type * as Failures from '../../web/store/last-failures.ts';
 import type * as Programs from '../../web/store/saved-program.ts';
 import type * as Works from '../../web/store/saved-work.ts';
 import type * as SiteCourse from '../../web/store/site-course.ts';
-import * as courseOrder from '../../src/lab/course.ts';
-import courses from '../../web/store/courses.generated.json' with { type: 'json' };
 import { moduleLoader } from './module-copies.ts';
 
 type Values = Record<string, string>;
@@ -70,6 +71,7 @@ export function simulateBrowser(stored: Values = {}): SimulatedBrowser {
       removeEventListener: () => {},
       Date: clock,
     });
+
     const names = [
       'saved-work',
       'saved-draft',
@@ -80,11 +82,13 @@ export function simulateBrowser(stored: Values = {}): SimulatedBrowser {
       'lab-scores',
       'last-failures',
     ];
+
     const page = Object.assign({}, ...names.map((name) => load(`web/store/${name}.ts`)));
     page.followStorage(page.keepReplacedDraft);
     page.migrateReleasedPrograms();
     return { ...page, session, receiveEvents: () => inbox.splice(0).forEach(listener) };
   };
+
   const browser = { stored, isFull: false, openTab };
   return browser;
 }
@@ -93,7 +97,10 @@ export function storageOf(values: Values, beforeChange: (event: StorageEvent) =>
   const getItem = (key: string): string | null => values[key] ?? null;
   const methods: Record<string | symbol, unknown> = {
     getItem,
-    setItem: (key: string, newValue: string) => (beforeChange({ key, oldValue: getItem(key), newValue }), (values[key] = newValue)),
+    setItem: (key: string, newValue: string) => (
+      beforeChange({ key, oldValue: getItem(key), newValue }),
+      (values[key] = newValue)
+    ),
     removeItem: (key: string) => (beforeChange({ key, oldValue: getItem(key), newValue: null }), delete values[key]),
   };
   return new Proxy(values, { get: (_, name) => methods[name] });

@@ -2,8 +2,9 @@
 
 import { expect, test } from 'vitest';
 import { checkpointsOf } from '../../src/simulation/simulation.ts';
-import { spaceTimeWindow, type SpaceTimeViewModel } from '../../src/view/space-time/window.ts';
 import { causalCone } from '../../src/view/space-time/causal-cone.ts';
+import { spaceTimeWindow, type SpaceTimeViewModel } from '../../src/view/space-time/window.ts';
+import { describeEvent } from '../../web/panes/messages/describe.ts';
 import { drawSpaceTime } from '../../web/panes/messages/draw.ts';
 import {
   arrowLine,
@@ -14,9 +15,13 @@ import {
   axisToSceneX,
   type DiagramScene,
 } from '../../web/panes/messages/geometry.ts';
+import {
+  eventAtOtherEnd,
+  adjacentEventOnLine,
+  nearestEventOnLine,
+  navigationTargets,
+} from '../../web/panes/messages/navigation.ts';
 import { svgRenderer } from '../../web/panes/messages/svg-renderer.ts';
-import { describeEvent } from '../../web/panes/messages/describe.ts';
-import { eventAtOtherEnd, adjacentEventOnLine, nearestEventOnLine, navigationTargets } from '../../web/panes/messages/navigation.ts';
 import { headOfDiagram } from '../../web/worker/space-time.ts';
 import { sessionAt } from './moment.ts';
 
@@ -24,13 +29,19 @@ const NAMES = ['s1', 's2', 's3', 'alice'];
 
 function sceneAt(event: number, coneOf = 0): DiagramScene {
   const { simulation, eventLog } = sessionAt('failures/leader-crash', event).branches[0]!;
-  const viewModel = spaceTimeWindow(eventLog.diagram, { axis: 'order', from: 0, to: event, step: 0 }, headOfDiagram(simulation));
+  const viewModel = spaceTimeWindow(
+    eventLog.diagram,
+    { axis: 'order', from: 0, to: event, step: 0 },
+    headOfDiagram(simulation),
+  );
   const cone = coneOf === 0 ? null : causalCone(checkpointsOf(simulation).trace, coneOf, NAMES.length);
   return { viewModel, ...placeNodeLines(4, [], 300), scale: 4, width: 4 * event, showsPings: false, cone };
 }
 
 const rowOf = ({ arrows, count, kinds }: SpaceTimeViewModel, name: string, received = true): number =>
-  Array.from({ length: count }, (_, i) => i).find((i) => kinds[arrows.kind[i]!]!.name === name && arrows.received[i]! > 0 === received)!;
+  Array.from({ length: count }, (_, i) => i).find(
+    (i) => kinds[arrows.kind[i]!]!.name === name && arrows.received[i]! > 0 === received,
+  )!;
 
 test('clicking a message jumps to the event at its nearer end', () => {
   const scene = sceneAt(700);
@@ -62,11 +73,14 @@ test("keys move along a line, to the next line, and to a message's other end", (
     viewModel.arrows.from[i]!,
     viewModel.arrows.to[i]!,
   ];
+
   expect([eventAtOtherEnd(viewModel, sent), eventAtOtherEnd(viewModel, received)]).toEqual([received, sent]);
   const next = adjacentEventOnLine(viewModel, from, sent, 1);
   expect(next).toBeGreaterThan(sent);
   expect(adjacentEventOnLine(viewModel, from, next, -1)).toBe(sent);
-  expect(navigationTargets(viewModel, nearestEventOnLine(viewModel, to, sent)).every(({ node }) => node === to)).toBe(true);
+  expect(navigationTargets(viewModel, nearestEventOnLine(viewModel, to, sent)).every(({ node }) => node === to)).toBe(
+    true,
+  );
 });
 
 test('the diagram describes events in words, including lost messages', () => {
@@ -75,6 +89,7 @@ test('the diagram describes events in words, including lost messages', () => {
   expect(describeEvent(viewModel, viewModel.arrows.sent[i]!, 0, NAMES).text).toMatch(
     /^sends PROPOSAL 1\.1 to s[12] \(arrives after [\d.]+ [µm]s\)/,
   );
+
   const lost = Array.from(viewModel.lost).indexOf(1);
   expect(describeEvent(viewModel, viewModel.arrows.sent[lost]!, 0, NAMES).text).toContain('lost');
 });
@@ -85,6 +100,7 @@ test('the exported diagram has names and message chips, and fades events outside
     drawSpaceTime(pen, scene);
     return pen.file(scene.height, 'A & B', [{ text: 's1', y: 20 }]);
   };
+
   const scene = sceneAt(520);
   const file = fileOf(scene);
   expect(file).toContain('<title>A &amp; B</title>');

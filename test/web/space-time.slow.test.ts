@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { causalCone } from '../../src/view/space-time/causal-cone.ts';
-import { spaceTimeWindow, type SpaceTimeViewModel, type SpaceTimeRequest } from '../../src/view/space-time/window.ts';
 import { checkpointsOf } from '../../src/simulation/simulation.ts';
 import { eventsBetween } from '../../src/simulation/timeline.ts';
+import { causalCone } from '../../src/view/space-time/causal-cone.ts';
+import { spaceTimeWindow, type SpaceTimeViewModel, type SpaceTimeRequest } from '../../src/view/space-time/window.ts';
 import { performClick } from '../../web/worker/perform-action.ts';
 import { moveTo } from '../../web/worker/seek.ts';
 import type { Session } from '../../web/worker/session.ts';
@@ -13,7 +13,11 @@ const WHOLE: SpaceTimeRequest = { axis: 'order', from: 0, to: Infinity, step: 0 
 
 const branchOf = (session: Session) => session.branches[session.active]!;
 const viewModelOf = (session: Session, request: Partial<SpaceTimeRequest> = {}): SpaceTimeViewModel =>
-  spaceTimeWindow(branchOf(session).eventLog.diagram, { ...WHOLE, ...request }, headOfDiagram(branchOf(session).simulation));
+  spaceTimeWindow(
+    branchOf(session).eventLog.diagram,
+    { ...WHOLE, ...request },
+    headOfDiagram(branchOf(session).simulation),
+  );
 
 interface Arrow {
   readonly sent: number;
@@ -43,6 +47,7 @@ test('an arrow goes from the event that sent a packet to the one that read it, f
   expect(arrows.filter(({ received }) => received > 0).map(({ sent, received, to }) => [sent, received, to])).toEqual(
     read.toSorted((a, b) => a[0]! - b[0]!),
   );
+
   expect(read.length).toBeGreaterThan(80);
   for (const { sent, from } of arrows) expect(events[sent - 1]!.node).toBe(from);
 });
@@ -132,16 +137,22 @@ test("an event's causal cone is everything reachable along messages and lines, b
   const before = new Map<number, Set<number>>();
   const lastOf: number[] = [];
   for (const { id, node, cause } of events) {
-    const direct = [cause, node === -1 ? 0 : (lastOf[node] ?? 0)].filter((each) => each > 0 && events[each - 1]!.node !== -1);
+    const direct = [cause, node === -1 ? 0 : (lastOf[node] ?? 0)].filter(
+      (each) => each > 0 && events[each - 1]!.node !== -1,
+    );
     before.set(id, new Set(direct.flatMap((each) => [each, ...before.get(each)!])));
     if (node !== -1) lastOf[node] = id;
   }
+
   for (const event of [200, 431, 555]) {
     const cone = causalCone(checkpointsOf(branchOf(session).simulation).trace, event, nodes)!;
     for (const { id, node } of events) {
       if (node === -1) continue;
       expect([id, id <= cone.past[node]!]).toEqual([id, id === event || before.get(event)!.has(id)]);
-      expect([id, cone.future[node]! > 0 && id >= cone.future[node]!]).toEqual([id, id === event || before.get(id)!.has(event)]);
+      expect([id, cone.future[node]! > 0 && id >= cone.future[node]!]).toEqual([
+        id,
+        id === event || before.get(id)!.has(event),
+      ]);
     }
   }
 });
@@ -152,7 +163,9 @@ test('the chain of an event is its cause, that one’s cause, and so on', () => 
   const events = eventsBetween(past, 1, 700);
   const cone = causalCone(past.trace, 650, 4)!;
   expect(cone.chain[0]!.event).toBe(650);
-  for (const [i, { event }] of cone.chain.entries()) expect(events[event - 1]!.cause).toBe(cone.chain[i + 1]?.event ?? 0);
+  for (const [i, { event }] of cone.chain.entries()) {
+    expect(events[event - 1]!.cause).toBe(cone.chain[i + 1]?.event ?? 0);
+  }
 });
 
 test('packets that a dead process never read are lost, but those still in flight are not', () => {

@@ -1,10 +1,10 @@
 // The view model of servers, clients and the network on the stage. Messages have their own test.
 
 import { expect, test } from 'vitest';
+import { frameAt } from '../../web/worker/frame.ts';
 import { inspectSelection } from '../../web/worker/inspect.ts';
 import { performClick } from '../../web/worker/perform-action.ts';
 import { ALL, NOTHING, sessionAt, stepUntil, treeOf } from './moment.ts';
-import { frameAt } from '../../web/worker/frame.ts';
 
 test("a session's timeout counts down on the leader, and not at all while there is no leader", () => {
   const session = sessionAt('basics/first-steps', 650);
@@ -17,7 +17,11 @@ test("a session's timeout counts down on the leader, and not at all while there 
 
 test('a disk shows what its files hold, and what only the page cache has', () => {
   const session = sessionAt('basics/first-steps', 0);
-  const { stage } = stepUntil(session, ({ stage: { servers } }) => servers[0]!.disk.unsynced > 0 && servers[0]!.disk.tail.length > 1);
+  const { stage } = stepUntil(
+    session,
+    ({ stage: { servers } }) => servers[0]!.disk.unsynced > 0 && servers[0]!.disk.tail.length > 1,
+  );
+
   const { disk } = stage.servers[0]!;
   expect(disk).toMatchObject({ acceptedEpoch: 1, currentEpoch: 1, snapshot: '0.0', faults: [] });
   expect(disk.tail.filter(({ synced }) => !synced)).toHaveLength(disk.unsynced);
@@ -40,14 +44,24 @@ test('nodes are in the same partition as long as a path connects them, even in o
     [0, 3],
     [1, 2, 4],
   ]);
+
   performClick(session, '{"mend":"s1 > s2"}', session.time);
   expect(islands()).toEqual([[0, 1, 2, 3, 4]]);
 });
 
 test('a node restarted after a kill or power loss shows none of its earlier state', () => {
   const session = sessionAt('basics/first-steps', 740);
-  for (const line of ['{"kill":"s3"}', '{"power-loss":"s1"}', '{"kill":"alice"}', '{"start":"s3"}', '{"start":"s1"}', '{"start":"alice"}'])
+  for (const line of [
+    '{"kill":"s3"}',
+    '{"power-loss":"s1"}',
+    '{"kill":"alice"}',
+    '{"start":"s3"}',
+    '{"start":"s1"}',
+    '{"start":"alice"}',
+  ]) {
     performClick(session, line, session.time);
+  }
+
   const { stage, logs } = frameAt(session, ALL);
   expect(stage.servers.map(({ label }) => label)).toEqual(['STARTING', 'FOLLOWING', 'STARTING']);
   expect(stage.clients[0]).toMatchObject({ state: 'STARTING', server: -1, pending: 0 });

@@ -24,13 +24,15 @@ const VARIANTS = ['', '', '', 'forceSync: false', 'mutations: [ack-before-fsync]
 
 function play(seed: number) {
   let draws = 0;
-  const pick = <T>(items: readonly T[]): T => items[drawBelow(makeKey(String(seed)), streamOf('steps'), draws++, items.length)]!;
+  const pick = <T>(items: readonly T[]): T =>
+    items[drawBelow(makeKey(String(seed)), streamOf('steps'), draws++, items.length)]!;
   const variant = VARIANTS[seed % VARIANTS.length]!;
   const text = `name: Requests
 ensemble: { servers: 3, tickTime: 200ms, ${variant.startsWith('force') ? variant : ''} }
 ${variant.startsWith('mutations') ? variant : ''}
 clients: [{ name: alice, servers: [s1, s2] }, { name: bob, servers: [s2, s3] }, { name: carol }]
 script: [{ until: all serving }, { alice: create /a 0 }, { alice: create /d }]`;
+
   const session = openSession({ text, file: 'requests.yaml', seed: String(seed) });
   const { simulation, eventLog } = activeBranch(session);
   const trace: Entry[] = [];
@@ -51,7 +53,9 @@ script: [{ until: all serving }, { alice: create /a 0 }, { alice: create /d }]`;
       for (const txn of txns) if (!commits.has(txn.zxid)) commits.set(txn.zxid, { event, txn });
     }
   };
-  const find = <Type extends EventNote['type']>(type: Type) => trace.filter(({ note }) => note.type === type) as unknown as Entry<Type>[];
+
+  const find = <Type extends EventNote['type']>(type: Type) =>
+    trace.filter(({ note }) => note.type === type) as unknown as Entry<Type>[];
   let at = 2_500_000;
   for (let n = 1; n <= 70; n++) {
     const server = pick(['s1', 's2', 's3']);
@@ -64,7 +68,15 @@ script: [{ until: all serving }, { alice: create /a 0 }, { alice: create /d }]`;
       { disk: { server, slow: 20 } },
       { calm: 'all' },
     ]);
-    const writes = [`set /a ${n}`, `create ${child} ${n}`, `delete ${child}`, `set ${child} ${n}`, `multi { set /a ${n}; set /d ${n} }`];
+
+    const writes = [
+      `set /a ${n}`,
+      `create ${child} ${n}`,
+      `delete ${child}`,
+      `set ${child} ${n}`,
+      `multi { set /a ${n}; set /d ${n} }`,
+    ];
+
     const command = pick([...writes, 'get -w /a', 'get /a', 'ls /d', `get ${child}`, `stat -w ${child}`, 'sync /a']);
     at += pick([300, 8000, 10_000, 15_000, 20_000, 100_000]);
     extendBranch(session, at, Infinity);
@@ -74,6 +86,7 @@ script: [{ until: all serving }, { alice: create /a 0 }, { alice: create /d }]`;
       // There may be no leader to name, or the link's ends may be the same.
     }
   }
+
   extendBranch(session, at + 1_000_000, Infinity);
   return { seed, session, find, commits, steps: eventLog.live.steps, bug: session.bug };
 }
@@ -107,9 +120,14 @@ test('a commit names the servers that acked, and says that they fsynced only if 
     return steps.flatMap(({ event, facts, focus }) => {
       if (facts.kind !== 'commit') return [];
       const zxid = focus!.zxid!;
-      const acked = acks.filter((each) => each.event <= event && each.note.zxid === zxid).map(({ note }) => `s${note.sid}`);
+      const acked = acks
+        .filter((each) => each.event <= event && each.note.zxid === zxid)
+        .map(({ note }) => `s${note.sid}`);
       const hasSynced = (name: string): boolean =>
-        syncs.some(({ who, note, event: at }) => who === name && at <= event && note.zxid >= zxid && note.isSkipped !== true);
+        syncs.some(
+          ({ who, note, event: at }) => who === name && at <= event && note.zxid >= zxid && note.isSkipped !== true,
+        );
+
       const truth = { acks: [...new Set(acked)].toSorted(), isFsynced: acked.every(hasSynced), zxid: zxidText(zxid) };
       return {
         claim: { seed, event, acks: facts.acks.toSorted(), isFsynced: facts.isFsynced, zxid: facts.zxid },
@@ -118,17 +136,20 @@ test('a commit names the servers that acked, and says that they fsynced only if 
     });
   });
   expect(claims.map(({ claim }) => claim)).toEqual(claims.map(({ truth }) => truth));
-  for (const isFsynced of [true, false]) expect(claims.filter(({ claim }) => claim.isFsynced === isFsynced).length).toBeGreaterThan(20);
+  for (const isFsynced of [true, false]) {
+    expect(claims.filter(({ claim }) => claim.isFsynced === isFsynced).length).toBeGreaterThan(20);
+  }
 });
 
 test('a read is stale exactly if it lacks a write that was committed before it was sent, and the step names that write', () => {
   const wrong: object[] = [];
   const staleOps: string[] = [];
   let fresh = 0;
-  for (const run of runs())
+  for (const run of runs()) {
     for (const step of run.steps.filter(isRequestStep)) {
       const { facts, sequence, event } = step;
       if (facts.kind !== 'reply' || facts.answer?.to !== 'read') continue;
+
       const { operation, zxid: seen } = replyOf(run, step);
       const answerAt = (txns: Txn[]): string =>
         answerAfter(txns, (operation as { path: string }).path, operation.op.startsWith('getChildren'));
@@ -145,10 +166,13 @@ test('a read is stale exactly if it lacks a write that was committed before it w
         named.zxid <= newest &&
         answerAt(upTo(named.zxid - 1)) !== answerAt(upTo(named.zxid)) &&
         writer === missed?.writer;
+
       if (isStale ? !isNamedRightly : missed !== null) wrong.push({ seed: run.seed, event, isStale, facts });
       if (isStale) staleOps.push(operation.op);
       else fresh++;
     }
+  }
+
   expect(wrong).toEqual([]);
   expect(fresh).toBeGreaterThan(100);
   expect([...new Set(staleOps)].toSorted()).toEqual(['exists', 'getChildren2', 'getData']);
@@ -157,12 +181,19 @@ test('a read is stale exactly if it lacks a write that was committed before it w
 test('the inspector gives a cause for exactly the reads that the steps call stale', () => {
   const reads = runs().flatMap(({ seed, session, steps }) =>
     steps.flatMap(({ event, facts }) =>
-      facts.kind === 'reply' && facts.answer?.to === 'read' ? { seed, session, event, isStale: facts.answer.missed !== null } : [],
+      facts.kind === 'reply' && facts.answer?.to === 'read'
+        ? { seed, session, event, isStale: facts.answer.missed !== null }
+        : [],
     ),
   );
   const sample = [...reads.filter(({ isStale }) => isStale), ...reads.filter(({ isStale }) => !isStale).slice(0, 10)];
-  for (const { seed, session, event, isStale } of sample)
-    expect([seed, event, allCauses(session, event).some(({ isDecisive }) => isDecisive)]).toEqual([seed, event, isStale]);
+  for (const { seed, session, event, isStale } of sample) {
+    expect([seed, event, allCauses(session, event).some(({ isDecisive }) => isDecisive)]).toEqual([
+      seed,
+      event,
+      isStale,
+    ]);
+  }
 });
 
 test('a server that confirms a write or a sync has applied what the step says', () => {
@@ -174,7 +205,9 @@ test('a server that confirms a write or a sync has applied what the step says', 
       // A new epoch starts at a zxid that has no transaction.
       const isApplied =
         answer.zxid.endsWith('.0') ||
-        applied.some(({ who, event, note }) => who === answer.server && event < step.event && zxidText(note.zxid) === answer.zxid);
+        applied.some(
+          ({ who, event, note }) => who === answer.server && event < step.event && zxidText(note.zxid) === answer.zxid,
+        );
       return { seed: run.seed, event: step.event, isApplied };
     });
   });
@@ -184,7 +217,8 @@ test('a server that confirms a write or a sync has applied what the step says', 
 
 test('every reply and every notification has its step', () => {
   for (const { steps, find, bug } of runs()) {
-    const eventsOf = (kind: string): number[] => steps.flatMap(({ event, facts }) => (facts.kind === kind ? event : []));
+    const eventsOf = (kind: string): number[] =>
+      steps.flatMap(({ event, facts }) => (facts.kind === kind ? event : []));
     expect(bug).toBeNull();
     expect(eventsOf('reply')).toEqual(find('client-returned').map(({ event }) => event));
     expect(eventsOf('watch')).toEqual(find('client-event').map(({ event }) => event));

@@ -29,10 +29,13 @@ const SAMPLE = SCENARIOS.filter((_, i) => i % Math.ceil(SCENARIOS.length / repea
 
 const open = (id: string): Session => openSession({ text: scenarioText(id), file: `${id}.yaml` });
 const outlookOf = (session: Session) => frameAt(session, NOTHING).outlook;
-const kindsOf = (session: Session): string[] => activeBranch(session).eventLog.live.steps.map(({ facts }) => facts.kind);
+const kindsOf = (session: Session): string[] =>
+  activeBranch(session).eventLog.live.steps.map(({ facts }) => facts.kind);
 
 function pressToEnd(session: Session): void {
-  for (let i = 0; i < PRESSES_MAX && outlookOf(session).end?.event !== cursorEvent(session); i++) moveTo(session, { nextStep: 1 });
+  for (let i = 0; i < PRESSES_MAX && outlookOf(session).end?.event !== cursorEvent(session); i++) {
+    moveTo(session, { nextStep: 1 });
+  }
   expect(outlookOf(session).end?.event).toBe(cursorEvent(session));
 }
 
@@ -48,7 +51,11 @@ test.for(SAMPLE)('Next ends %s with the verdict of `run`, after every step', (id
   expect(cursorEvent(session)).toBe(event);
 
   const { expectations } = runToEnd(openRun(parseScenario(scenarioText(id), id)));
-  expect(verdictOf(session).scripted).toMatchObject({ total: expectations.length, missed: expectations.filter(({ ok }) => !ok) });
+  expect(verdictOf(session).scripted).toMatchObject({
+    total: expectations.length,
+    missed: expectations.filter(({ ok }) => !ok),
+  });
+
   moveTo(session, { end: true });
   expect(kindsOf(session)).toEqual(told);
 });
@@ -62,6 +69,7 @@ test('the future has only requests and faults, and each press is one step closer
     moveTo(session, { nextStep: 1 });
     expect(outlookOf(session).place).toEqual({ step, of: place!.of });
   }
+
   moveTo(session, { nextStep: -1 });
   expect(outlookOf(session).place?.step).toBe(place!.of - 1);
 });
@@ -79,7 +87,15 @@ test('playback stops at the end, and can go on from there', () => {
 function storyAt(session: Session, second: number): string {
   const { progress, results } = frameAt(live.playTo(session, second), NOTHING).live;
   const past = { ...progress, rows: listStoryRows(progress.rows), reached: 0 };
-  const entries = listEntries({ ...past, open: findLastingExchange(past), results, causes: [], upcoming: [], points: [], end: null });
+  const entries = listEntries({
+    ...past,
+    open: findLastingExchange(past),
+    results,
+    causes: [],
+    upcoming: [],
+    points: [],
+    end: null,
+  });
   return entries.map(describeEntry).join('\n');
 }
 
@@ -89,12 +105,22 @@ function describeEntry(entry: Entry): string {
 
   const { lead, open: exchange, result } = entry;
   const words = lead === null ? [] : [lead.action === null ? '' : rowText(lead.action, null), reasonsText(lead, null)];
-  return [...words, `[${exchange.step!.sequence.topic}]`, result === null ? '' : '[result]'].filter((part) => part !== '').join(' ');
+  return [...words, `[${exchange.step!.sequence.topic}]`, result === null ? '' : '[result]']
+    .filter((part) => part !== '')
+    .join(' ');
 }
 
 test.for([
-  [{ kill: 'leader' }, { start: 's3' }, /s1 and s2 lose their connections to it, drop alice and bob, and start an election\./],
-  [{ isolate: 'leader' }, { heal: 'all' }, /alice and bob are disconnected because they heard nothing from s1 and s2\. s2 gives up on s3/],
+  [
+    { kill: 'leader' },
+    { start: 's3' },
+    /s1 and s2 lose their connections to it, drop alice and bob, and start an election\./,
+  ],
+  [
+    { isolate: 'leader' },
+    { heal: 'all' },
+    /alice and bob are disconnected because they heard nothing from s1 and s2\. s2 gives up on s3/,
+  ],
 ] as const)(
   'after %o, the takeover stays open with its causes and its result, and after %o, the catch-up does',
   ([fault, repair, causes]) => {
@@ -119,24 +145,38 @@ test('a takeover comes after the repair that brought the quorum back', () => {
   expect(storyAt(session, 26)).toMatch(/You killed s2.*\nYou started s2\. \[election\] \[result\]/s);
 });
 
-test.for(everyNth([1, 2, 3, 4, 5, 6], 3))('with seed %i, a takeover’s causes name each client that it cut off once', (seed) => {
-  const session = live.playTo(live.openLive(seed % 2 === 0 ? 5 : 3, seed), 2, seed < 4 ? { isolate: 'leader' } : { kill: 'leader' });
-  const takeover = storyAt(session, 25)
-    .split('\n')
-    .find((line) => line.includes('[election]'))!;
-  const { steps } = activeBranch(session).eventLog.live;
-  const end = steps.findLast(({ facts }) => facts.kind === 'established')!.event;
-  const losses = steps.flatMap(({ event, facts }) => (event < end && facts.kind === 'event' ? (facts.loss ?? []) : []));
+test.for(everyNth([1, 2, 3, 4, 5, 6], 3))(
+  'with seed %i, a takeover’s causes name each client that it cut off once',
+  (seed) => {
+    const session = live.playTo(
+      live.openLive(seed % 2 === 0 ? 5 : 3, seed),
+      2,
+      seed < 4 ? { isolate: 'leader' } : { kill: 'leader' },
+    );
 
-  expect(losses).not.toEqual([]);
-  for (const { client, server } of losses) {
-    expect(takeover.split(client)).toHaveLength(2);
-    expect(takeover.split('. ').find((sentence) => sentence.includes(client))).toContain(server);
-  }
-});
+    const takeover = storyAt(session, 25)
+      .split('\n')
+      .find((line) => line.includes('[election]'))!;
+    const { steps } = activeBranch(session).eventLog.live;
+    const end = steps.findLast(({ facts }) => facts.kind === 'established')!.event;
+    const losses = steps.flatMap(({ event, facts }) =>
+      event < end && facts.kind === 'event' ? (facts.loss ?? []) : [],
+    );
+
+    expect(losses).not.toEqual([]);
+    for (const { client, server } of losses) {
+      expect(takeover.split(client)).toHaveLength(2);
+      expect(takeover.split('. ').find((sentence) => sentence.includes(client))).toContain(server);
+    }
+  },
+);
 
 test('a fault in the last line, and a failed line, are part of the story', () => {
-  const session = openSession({ text: 'script: [{ until: all serving }, { check: s1 is LEADING }, { kill: leader }]', file: 'last.yaml' });
+  const session = openSession({
+    text: 'script: [{ until: all serving }, { check: s1 is LEADING }, { kill: leader }]',
+    file: 'last.yaml',
+  });
+
   pressToEnd(session);
   expect(kindsOf(session).filter((kind) => kind === 'established')).toHaveLength(2);
   expect(verdictOf(session).scripted?.missed.map(({ text }) => text)).toEqual(['check: s1 is LEADING']);
@@ -146,6 +186,7 @@ test('a fault in the last line, and a failed line, are part of the story', () =>
     { line: 1, text: 'check: s1 is LEADING', mismatch: expect.stringContaining('FOLLOWING') },
     undefined,
   ]);
+
   moveTo(session, { event: failure!.event - 1 });
   expect(frameAt(session, NOTHING).live.progress.failedLines).toEqual([]);
 });
@@ -155,8 +196,12 @@ test.each([false, true])('a client that gives up names its releases, unless it u
   const session = openSession({ text, file: 'outage.yaml' });
   pressToEnd(session);
 
-  const sentences = activeBranch(session).eventLog.live.steps.flatMap(({ facts }) => (facts.kind === 'event' ? facts.sentence : []));
-  expect(sentences.find((sentence) => sentence.includes('gives up'))).toMatch(curator ? /a full timeout/ : /3\.9\.3, the limit is 4\/3/);
+  const sentences = activeBranch(session).eventLog.live.steps.flatMap(({ facts }) =>
+    facts.kind === 'event' ? facts.sentence : [],
+  );
+  expect(sentences.find((sentence) => sentence.includes('gives up'))).toMatch(
+    curator ? /a full timeout/ : /3\.9\.3, the limit is 4\/3/,
+  );
 });
 
 test('the end says when simple timing hides a timeout', () => {
@@ -183,17 +228,20 @@ const LATE_ACTIONS = [
   [{ alice: 'create /late' }, 'reply'],
 ] as const;
 
-test.for(everyNth(LATE_ACTIONS, 2))('after %j at the end, Next goes on to the step “%s” and a new end', ([line, kind]) => {
-  const session = open('basics/first-steps');
-  pressToEnd(session);
-  const before = kindsOf(session).length;
-  click(session, [line]);
-  expect(outlookOf(session)).toMatchObject({ hasEnd: true, end: null });
+test.for(everyNth(LATE_ACTIONS, 2))(
+  'after %j at the end, Next goes on to the step “%s” and a new end',
+  ([line, kind]) => {
+    const session = open('basics/first-steps');
+    pressToEnd(session);
+    const before = kindsOf(session).length;
+    click(session, [line]);
+    expect(outlookOf(session)).toMatchObject({ hasEnd: true, end: null });
 
-  pressToEnd(session);
-  expect(kindsOf(session).slice(before)).toContain(kind);
-  expect(verdictOf(session).scripted).toBeNull();
-});
+    pressToEnd(session);
+    expect(kindsOf(session).slice(before)).toContain(kind);
+    expect(verdictOf(session).scripted).toBeNull();
+  },
+);
 
 test('a folded row has the time of the step that it quotes', () => {
   const session = open('basics/one-write');

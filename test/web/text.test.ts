@@ -1,8 +1,7 @@
 import { expect, test } from 'vitest';
-import { formatFieldsInline, formatFieldValue } from '../../src/view/inspector/field-text.ts';
 import { shortTimeText, timeSpanText, speedText, timeText } from '../../src/text/time.ts';
+import { formatFieldsInline, formatFieldValue } from '../../src/view/inspector/field-text.ts';
 import { LESSON_SPEED, SPEEDS } from '../../web/store/speeds.ts';
-
 import { scriptLineText } from '../../web/text/branches.ts';
 
 test('virtual time is written to the microsecond, in groups', () => {
@@ -13,7 +12,13 @@ test('virtual time is written to the microsecond, in groups', () => {
 });
 
 test('durations and speeds use a suitable unit', () => {
-  expect([20, 1500, 2000, 200_000, 10_000_000].map(timeSpanText)).toEqual(['20 µs', '1.5 ms', '2 ms', '200 ms', '10 s']);
+  expect([20, 1500, 2000, 200_000, 10_000_000].map(timeSpanText)).toEqual([
+    '20 µs',
+    '1.5 ms',
+    '2 ms',
+    '200 ms',
+    '10 s',
+  ]);
   expect(speedText(2000)).toBe('2 ms/s');
 });
 
@@ -36,5 +41,7 @@ test('plain data becomes short text, zxids as epoch and counter', () => {
 test('a click is described as a line without syntax characters, and its text stays intact', () => {
   expect(scriptLineText('{"partition":[["s1"],["s2","s3"]]}')).toBe('partition s1 s2 s3');
   expect(scriptLineText('{"disk":{"server":"s1","slow":100}}')).toBe('disk server s1 slow 100');
-  expect(scriptLineText('{"alice":"reconfig -add server.4=s4:2888:3888;2181"}')).toBe('alice reconfig -add server.4=s4:2888:3888;2181');
+  expect(scriptLineText('{"alice":"reconfig -add server.4=s4:2888:3888;2181"}')).toBe(
+    'alice reconfig -add server.4=s4:2888:3888;2181',
+  );
 });

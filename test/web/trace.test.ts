@@ -1,16 +1,16 @@
 // What the trace page derives from a saved run of lab 7.
 
 import { expect, test } from 'vitest';
+import { messageName, formatJsonValue } from '../../src/lab/trace/payloads.ts';
 import { readTrace } from '../../src/lab/trace/read.ts';
 import type { TraceEventInput } from '../../src/lab/trace/schema.ts';
+import { serverStatesAfter } from '../../src/lab/trace/server-state.ts';
 import { spaceTimeWindow } from '../../src/view/space-time/window.ts';
+import { buildDiagramData } from '../../web/pages/lab-trace/diagram-data.ts';
 import { drawSpaceTime } from '../../web/panes/messages/draw.ts';
 import { placeNodeLines } from '../../web/panes/messages/geometry.ts';
-import { buildDiagramData } from '../../web/pages/lab-trace/diagram-data.ts';
 import { filterEvents } from '../../web/run/lab-trace/filter.ts';
 import { indexTrace } from '../../web/run/lab-trace/indexed-trace.ts';
-import { serverStatesAfter } from '../../src/lab/trace/server-state.ts';
-import { messageName, formatJsonValue } from '../../src/lab/trace/payloads.ts';
 
 const VOTE = { term: 3, type: 'vote' };
 const EVENTS: TraceEventInput[] = [
@@ -34,7 +34,15 @@ const EVENTS: TraceEventInput[] = [
   { at: 5000, type: 'crash', node: 's1' },
   { at: 19_000, type: 'start', node: 's1', disk: [], actions: [{ do: 'send', to: 's2', message: 'late' }] },
 ];
-const HEAD = { format: 'zablab trace', formatVersion: 1, title: '', summary: '', servers: ['s1', 's2'], clients: [], latency: 2000 };
+const HEAD = {
+  format: 'zablab trace',
+  formatVersion: 1,
+  title: '',
+  summary: '',
+  servers: ['s1', 's2'],
+  clients: [],
+  latency: 2000,
+};
 const text = JSON.stringify({ ...HEAD, violation: { rule: 'liveness', text: '', steps: [3, 8] }, events: EVENTS });
 const run = indexTrace(readTrace(text, 'run'), 'run');
 
@@ -45,13 +53,24 @@ test('the diagram has duplicated, lost, and in-flight messages, marks, partition
     [4, 5, 0, 0],
     [0, 0, 1, 0],
   ]);
+
   expect(viewModel.marks.flatMap(({ kind, event }) => (kind === 'role' ? [] : [`${event} ${kind}`])).join()).toBe(
     '1 start,2 start,3 timeout,3 persist,4 output,5 committed,7 crash,8 start',
   );
+
   expect(annotations.partitions).toMatchObject([{ node: 0, from: { event: 6 }, to: { event: 8 } }]);
   const bold: string[] = [];
   const pen = { lines() {}, box() {}, shape() {} };
-  const scene = { viewModel, ...placeNodeLines(2, [], 200), scale: 30, width: 300, showsPings: true, cone: null, annotations };
+  const scene = {
+    viewModel,
+    ...placeNodeLines(2, [], 200),
+    scale: 30,
+    width: 300,
+    showsPings: true,
+    cone: null,
+    annotations,
+  };
+
   drawSpaceTime({ ...pen, words: (word, _x, _y, { isBold }) => void (isBold === true && bold.push(word)) }, scene);
   expect(bold).toEqual(['liveness', ...run.story.steps.map((_, i) => String(i + 1))]);
 });

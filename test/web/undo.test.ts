@@ -4,8 +4,8 @@ import { expect, test } from 'vitest';
 import { branchInfo, clicksOf, undoAction } from '../../web/worker/branches.ts';
 import { performClick } from '../../web/worker/perform-action.ts';
 import { restoreSession } from '../../web/worker/restore-branches.ts';
-import { activeBranch, goTo } from '../../web/worker/session.ts';
 import { moveTo } from '../../web/worker/seek.ts';
+import { activeBranch, goTo } from '../../web/worker/session.ts';
 import { scenarioText, sessionAt } from './moment.ts';
 
 const FAULT_US = 3_300_000;

@@ -33,6 +33,7 @@ test('a worker lives for as long as it sends heartbeats, and for two minutes aft
     vi.advanceTimersByTime(60_000);
     receive({ type: 'busy' });
   }
+
   vi.advanceTimersByTime(119_000);
   expect(deaths).toEqual([]);
   vi.advanceTimersByTime(1_000);
@@ -44,7 +45,12 @@ test("a computer that wakes up after an hour doesn't give up on its worker", () 
   const due: (() => void)[] = [];
   for (const timer of ['setTimeout', 'setInterval']) vi.stubGlobal(timer, (fire: () => void) => due.push(fire));
   const onDeath = vi.fn<() => void>();
-  void startWorkerClient({ onProgress: () => {}, onDeath }).request({ type: 'acts', note: '', isEarly: false, acts: [] });
+  void startWorkerClient({ onProgress: () => {}, onDeath }).request({
+    type: 'acts',
+    note: '',
+    isEarly: false,
+    acts: [],
+  });
 
   // Each overdue timer fires once.
   vi.setSystemTime(Date.now() + 3_600_000);

@@ -1,8 +1,8 @@
 // The worker's message queue. The result of a message must not depend on when it is processed.
 
 import { afterAll, expect, test, vi } from 'vitest';
-import type { FromWorker, WorkerRequest } from '../../web/protocol/protocol.ts';
 import { onHeartbeat } from '../../src/base/heartbeat.ts';
+import type { FromWorker, WorkerRequest } from '../../web/protocol/protocol.ts';
 import { NOTHING, scenarioText } from './moment.ts';
 
 /** Starts the worker as the page does. Returns a function that sends a request and resolves to the reply. */
@@ -29,7 +29,17 @@ afterAll(() => {
 test('a search canceled while queued ends as soon as it starts', async () => {
   const send = await startWorker();
   const text = scenarioText('basics/first-steps');
-  void send({ type: 'open', text, file: 'first-steps.yaml', seed: null, overrides: {}, clicks: [], event: null, frameRequest: NOTHING });
+  void send({
+    type: 'open',
+    text,
+    file: 'first-steps.yaml',
+    seed: null,
+    overrides: {},
+    clicks: [],
+    event: null,
+    frameRequest: NOTHING,
+  });
+
   const searched = send({ type: 'find', watch: 's1 is down', direction: 1, frameRequest: NOTHING });
   void send({ type: 'cancel' });
   expect(await searched).toMatchObject({ type: 'frame', search: { found: false, isQuiet: false } });

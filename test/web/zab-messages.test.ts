@@ -4,7 +4,9 @@ import { expect, test } from 'vitest';
 import { CORRECT_RUN, playRun } from '../../web/pages/zab/conditions.ts';
 
 test('the first epoch of the correct run is a conversation between s1 and s2', () => {
-  const arrows = playRun(CORRECT_RUN).messages.map(({ from, to, rule, about }) => `${from}>${to.join()} ${rule} ${about}`);
+  const arrows = playRun(CORRECT_RUN).messages.map(
+    ({ from, to, rule, about }) => `${from}>${to.join()} ${rule} ${about}`,
+  );
   expect(arrows.slice(0, 9)).toEqual([
     '1>0 reportEpoch 0',
     '0>1 proposeEpoch 1',

@@ -12,8 +12,24 @@ function treeOf(leaves: readonly string[]): TreeViewModel {
   const rows = keys.map((key) => {
     const children = keys.filter((other) => other.slice(0, -1) === key).length;
     const facts = { path: key, versions: [], watchers: [], pending: [] };
-    const place = { key, parent: key.slice(0, -1), depth: key.length - 1, name: key === '/' ? key : 'workers', skipped: null };
-    return { ...place, facts, folded: 0, children, hiddenNames: [], isOpen: children > 0, lines: 1, isDiffering: false, differBelow: 0 };
+    const place = {
+      key,
+      parent: key.slice(0, -1),
+      depth: key.length - 1,
+      name: key === '/' ? key : 'workers',
+      skipped: null,
+    };
+    return {
+      ...place,
+      facts,
+      folded: 0,
+      children,
+      hiddenNames: [],
+      isOpen: children > 0,
+      lines: 1,
+      isDiffering: false,
+      differBelow: 0,
+    };
   });
   return { rows, isSmall: true } as Partial<TreeViewModel> as TreeViewModel;
 }

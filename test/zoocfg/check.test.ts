@@ -7,11 +7,16 @@ type Variables = Readonly<Record<string, string>>;
 
 const check = (name: string, text: string, beside: Variables = {}): ConfigCheck[] =>
   checkConfigFile({ name, text, readFile: (file) => beside[file] ?? null }, null);
-const said = (checks: readonly ConfigCheck[]): string => checks.flatMap(({ verdict, warnings }) => [verdict, ...warnings]).join('\n');
+const said = (checks: readonly ConfigCheck[]): string =>
+  checks.flatMap(({ verdict, warnings }) => [verdict, ...warnings]).join('\n');
 const composeOf = (image: string, environment: Variables | string[], more = ''): string =>
   `services:\n  keeper:\n    image: ${image}\n    environment: ${JSON.stringify(environment)}\n${more}`;
 
-const [OFFICIAL, BITNAMI, CONFLUENT] = ['zookeeper:3.8', 'docker.io/bitnami/zookeeper:3.8', 'confluentinc/cp-zookeeper:7.4.1'];
+const [OFFICIAL, BITNAMI, CONFLUENT] = [
+  'zookeeper:3.8',
+  'docker.io/bitnami/zookeeper:3.8',
+  'confluentinc/cp-zookeeper:7.4.1',
+];
 const WORKING: Readonly<Record<string, Variables>> = {
   [OFFICIAL]: {},
   [BITNAMI]: { ALLOW_ANONYMOUS_LOGIN: 'yes' },
@@ -43,13 +48,19 @@ test('a variable that no image knows is named, in either syntax and in any encod
   const name = fc.tuple(fc.constantFrom('ZOO_X', 'ZOOKEEPER_X', 'KAFKA_', 'JAVA_'), fc.stringMatching(/^[A-Z]{3,8}$/));
   const encoding = fc.constantFrom<BufferEncoding>('utf8', 'utf16le');
   fc.assert(
-    fc.property(fc.constantFrom(OFFICIAL, BITNAMI, CONFLUENT), name, fc.boolean(), encoding, (image, parts, isList, as) => {
-      const variables = { ...WORKING[image], [parts.join('')]: '1' };
-      const text = composeOf(image, isList ? Object.entries(variables).map((pair) => pair.join('=')) : variables);
-      const checks = check('compose.yml', Buffer.from(`\ufeff${text}`, as).toString('latin1'));
-      expect(said(checks)).toContain(parts.join(''));
-      expect(checks.map(({ outcome }) => outcome)).toEqual([parts[0].startsWith('ZOO') ? 'starts' : 'partial']);
-    }),
+    fc.property(
+      fc.constantFrom(OFFICIAL, BITNAMI, CONFLUENT),
+      name,
+      fc.boolean(),
+      encoding,
+      (image, parts, isList, as) => {
+        const variables = { ...WORKING[image], [parts.join('')]: '1' };
+        const text = composeOf(image, isList ? Object.entries(variables).map((pair) => pair.join('=')) : variables);
+        const checks = check('compose.yml', Buffer.from(`\ufeff${text}`, as).toString('latin1'));
+        expect(said(checks)).toContain(parts.join(''));
+        expect(checks.map(({ outcome }) => outcome)).toEqual([parts[0].startsWith('ZOO') ? 'starts' : 'partial']);
+      },
+    ),
     { seed: 1, numRuns: 40 },
   );
 });
@@ -57,11 +68,14 @@ test('a variable that no image knows is named, in either syntax and in any encod
 test("a service's key that isn't known to be harmless is named", () => {
   fc.assert(
     fc.property(
-      fc.oneof(fc.constantFrom('enviroment', 'user', 'read_only', 'mem_limit'), fc.stringMatching(/^[a-z]{3}_[a-z]{3}$/)),
+      fc.oneof(
+        fc.constantFrom('enviroment', 'user', 'read_only', 'mem_limit'),
+        fc.stringMatching(/^[a-z]{3}_[a-z]{3}$/),
+      ),
       (key) => {
-        expect(said(check('compose.yml', composeOf(OFFICIAL, {}, `    ${key}: 1\n    restart: always\n    x-note: 1\n`)))).toBe(
-          `no errors found, but Zablab didn't check its "${key}"`,
-        );
+        expect(
+          said(check('compose.yml', composeOf(OFFICIAL, {}, `    ${key}: 1\n    restart: always\n    x-note: 1\n`))),
+        ).toBe(`no errors found, but Zablab didn't check its "${key}"`);
       },
     ),
     { seed: 1, numRuns: 20 },
@@ -92,9 +106,12 @@ test('an application that names its ZooKeeper servers is skipped', () => {
   expect(said(check('compose.yml', composeOf(OFFICIAL, {}, more)))).toMatch(/^starts\nskipped shop,/);
 });
 
-test.for(['env_file: a.env', 'volumes: [{ source: ./c, target: /conf }]'])('a service with %s gets no verdict', (line) => {
-  expect(check('compose.yml', composeOf(OFFICIAL, {}, `    ${line}\n`))).toMatchObject([{ outcome: 'unchecked' }]);
-});
+test.for(['env_file: a.env', 'volumes: [{ source: ./c, target: /conf }]'])(
+  'a service with %s gets no verdict',
+  (line) => {
+    expect(check('compose.yml', composeOf(OFFICIAL, {}, `    ${line}\n`))).toMatchObject([{ outcome: 'unchecked' }]);
+  },
+);
 
 test('without its dynamic file, the rest of a zoo.cfg is checked', () => {
   const text = 'dataDir=/d\ninitLimit=5\nsyncLimit=2\nstandaloneEnabled=false\ndynamicConfigFile=/etc/zk/members\n';
@@ -108,7 +125,9 @@ test.for([
   ['prod.yaml', 'dataDir: /data\nclientPort: 2181\n'],
   ['values.yaml', 'zookeeper:\n  image: zookeeper:3.9\n'],
 ])('Helm values in %s get no verdict', ([name = '', text = '']) => {
-  expect(check(name, text)).toMatchObject([{ outcome: 'unchecked', verdict: expect.stringMatching(/Helm values.*kubectl exec/) }]);
+  expect(check(name, text)).toMatchObject([
+    { outcome: 'unchecked', verdict: expect.stringMatching(/Helm values.*kubectl exec/) },
+  ]);
 });
 
 test.for([
@@ -119,7 +138,8 @@ test.for([
   [OFFICIAL, 'volumes: ["./id:/data/myid"]', "the server's ID"],
   ['registry.example.com:5000/mirror/zookeeper:3.9', '', 'starts like "zookeeper"'],
 ] as const)('the variables of the image %s with "%s" are still checked', ([image, line, doubt]) => {
-  const withTick = (tick: string) => check('compose.yml', composeOf(image, { ZOO_MY_ID: '1', ZOO_TICK_TIME: tick }, `    ${line}\n`));
+  const withTick = (tick: string) =>
+    check('compose.yml', composeOf(image, { ZOO_MY_ID: '1', ZOO_TICK_TIME: tick }, `    ${line}\n`));
   expect(withTick('2000')).toMatchObject([{ outcome: 'partial', verdict: expect.stringContaining(doubt) }]);
   expect(withTick('soon')).toMatchObject([{ outcome: 'refused' }]);
 });

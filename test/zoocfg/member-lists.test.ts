@@ -8,7 +8,8 @@ import { zablab } from '../support/command-line.ts';
 import { newFolder } from '../support/folder.ts';
 
 const STATIC = 'dataDir=/data\nclientPort=2181\ninitLimit=10\nsyncLimit=5\n';
-const members = (ids: readonly number[]): string => ids.map((id) => `server.${id}=zk${id}.example:2888:3888\n`).join('');
+const members = (ids: readonly number[]): string =>
+  ids.map((id) => `server.${id}=zk${id}.example:2888:3888\n`).join('');
 const THREE = members([1, 2, 3]);
 
 function compare(...texts: string[]): string {
@@ -59,7 +60,10 @@ test('serve --check compares its files, and keeps its exit code', async () => {
   const [small, large] = [join(folder, 'zoo.cfg'), join(folder, 'zoo.cfg.dynamic')];
   writeFileSync(small, STATIC + THREE);
   writeFileSync(large, members([1, 2, 3, 4, 5]));
-  expect(await zablab(['serve', '--check', small, large])).toMatchObject({ code: 0, err: expect.stringContaining("needn't overlap") });
+  expect(await zablab(['serve', '--check', small, large])).toMatchObject({
+    code: 0,
+    err: expect.stringContaining("needn't overlap"),
+  });
 });
 
 test.each([
@@ -71,5 +75,7 @@ test.each([
   const texts = { [first]: THREE, [second]: members([1, 2, 3, 4, 5]) };
   const files = Object.entries(texts).map(([name, text]) => ({ name, text, readFile: () => null }));
   const checks = files.flatMap((file) => checkConfigFile(file, null));
-  expect(withMemberWarnings(checks, files).some(({ warnings }) => warnings.join().includes('different list'))).toBe(warns);
+  expect(withMemberWarnings(checks, files).some(({ warnings }) => warnings.join().includes('different list'))).toBe(
+    warns,
+  );
 });

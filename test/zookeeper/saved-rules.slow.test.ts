@@ -82,11 +82,14 @@ test.for(['trunc-forgets-fsync', 'purge-meets-snap'])('the link %s from 0.13.0 s
   expect(play(text)).toEqual({ traceHash: link.hash, violated: 'I-LOSS' });
 });
 
-test.for(['trunc-forgets-fsync', 'purge-meets-snap'])('%s passes on `fixed`, and runs on a release as it did in 0.13.0', (name) => {
-  const text = readFileSync(`test/zookeeper/zab/unsaved-history/${name}.yaml`, 'utf8');
-  expect(runToEnd(openRun(parseScenario(text, name), {}))).toMatchObject({ ok: true, violation: null });
-  expect(play(`${text}preset: 3.9.5`)).toEqual(play(`${text}preset: 3.9.5\ntraceVersion: 0.13.0`));
-});
+test.for(['trunc-forgets-fsync', 'purge-meets-snap'])(
+  '%s passes on `fixed`, and runs on a release as it did in 0.13.0',
+  (name) => {
+    const text = readFileSync(`test/zookeeper/zab/unsaved-history/${name}.yaml`, 'utf8');
+    expect(runToEnd(openRun(parseScenario(text, name), {}))).toMatchObject({ ok: true, violation: null });
+    expect(play(`${text}preset: 3.9.5`)).toEqual(play(`${text}preset: 3.9.5\ntraceVersion: 0.13.0`));
+  },
+);
 
 test("a link to ZOOKEEPER-3231's scenario from 0.13.0 keeps its trace, in which a sync overlaps the purge", () => {
   const text = readFileSync(`scenarios/${resolveLinkedName('bugs/zookeeper-3231', '0.13.0')}.yaml`, 'utf8');
@@ -96,7 +99,11 @@ test("a link to ZOOKEEPER-3231's scenario from 0.13.0 keeps its trace, in which 
 const BROKEN_PREMISES = 'test/zookeeper/zab/broken-premises';
 
 /** These scripts wait for the mistake itself, which never comes. */
-const AWAIT_THE_MISTAKE = ['activation-during-shutdown.yaml', 'reload-fsync-fails.yaml', 'trunc-during-activation.yaml'];
+const AWAIT_THE_MISTAKE = [
+  'activation-during-shutdown.yaml',
+  'reload-fsync-fails.yaml',
+  'trunc-during-activation.yaml',
+];
 
 test.for(readdirSync(BROKEN_PREMISES))('%s fails only as 0.12.0 ran it', (file) => {
   const text = readFileSync(`${BROKEN_PREMISES}/${file}`, 'utf8');
@@ -106,7 +113,10 @@ test.for(readdirSync(BROKEN_PREMISES))('%s fails only as 0.12.0 ran it', (file) 
 
   const before = run(`${text}traceVersion: 0.12.0`, []);
   expect(awaitsMistake ? before.violation !== null : !before.ok).toBe(true);
-  expect(run(text, ['I-PREM', 'I-DUR', 'I-CAUSE', 'I-SPEC', 'I-STUCK'])).toMatchObject({ ok: !awaitsMistake, violation: null });
+  expect(run(text, ['I-PREM', 'I-DUR', 'I-CAUSE', 'I-SPEC', 'I-STUCK'])).toMatchObject({
+    ok: !awaitsMistake,
+    violation: null,
+  });
 });
 
 test("a recording of an ended session's write replays without an objection", () => {
@@ -131,7 +141,8 @@ test("a release's leader that can't write its snapshot exits, except in a link f
   const text = 'text' in link.scenario ? link.scenario.text : '';
   expect(play(text)).toEqual({ traceHash: link.hash, violated: null });
 
-  const isDown = (source: string): boolean => runToEnd(openRun(parseScenario(`${source}\nexpect: [s3 is down]`, 'run'))).ok;
+  const isDown = (source: string): boolean =>
+    runToEnd(openRun(parseScenario(`${source}\nexpect: [s3 is down]`, 'run'))).ok;
   expect([isDown(text), isDown(text.replace('traceVersion: 0.14.0', ''))]).toEqual([false, true]);
 });
 

@@ -17,6 +17,7 @@ export function createStore<T extends object>(initial: T): Store<T> {
     listeners.add(listener);
     return () => listeners.delete(listener);
   };
+
   const get = (): T => value;
   return {
     get,

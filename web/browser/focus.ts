@@ -1,6 +1,6 @@
 /**
- * Decides whether a key press belongs to the focused control or to the page. A control gets its keys only if the user reached it by keyboard. After
- * a click, or when the page has restored the focus, Space plays the run.
+ * Decides whether a key press belongs to the focused control or to the page. A control gets its keys only if the user
+ * reached it by keyboard. After a click, or when the page has restored the focus, Space plays the run.
  */
 
 let lastInput: 'key' | 'pointer' = 'key';
@@ -14,13 +14,23 @@ export function hasLeftoverFocus(control: EventTarget): boolean {
 const CAPTURES_ALL_KEYS =
   'input:not([type=range], [type=checkbox], [type=radio]), textarea, [contenteditable=true], [role=menu], [role=dialog]';
 
-/** Whether the focused element needs the key. A slider needs the arrow keys and a button needs Space, but only if they were reached by keyboard. */
+/**
+ * Whether the focused element needs the key. A slider needs the arrow keys and a button needs Space, but only if they
+ * were reached by keyboard.
+ */
 export function isKeyHandledByFocus({ target, key }: KeyboardEvent): boolean {
   if (!(target instanceof HTMLElement)) return false;
   if (target.closest(CAPTURES_ALL_KEYS) !== null) return true;
   if (hasLeftoverFocus(target)) return false;
-  if (target.matches('[type=range], [role=radio], [role=tab], [role=separator]') && key.startsWith('Arrow')) return true;
-  return target instanceof HTMLSelectElement || (key === ' ' && target.closest('button, summary, a, input, [role=treeitem]') !== null);
+
+  if (target.matches('[type=range], [role=radio], [role=tab], [role=separator]') && key.startsWith('Arrow')) {
+    return true;
+  }
+
+  return (
+    target instanceof HTMLSelectElement ||
+    (key === ' ' && target.closest('button, summary, a, input, [role=treeitem]') !== null)
+  );
 }
 
 /** Restores the focus to the control with this id. */
@@ -47,11 +57,15 @@ export function watchFocus(): () => void {
     lastInput = 'pointer';
     leftoverFocus = null;
   };
+
   const onKey = (): void => {
     // A select element keeps the keyboard after a click, so that keys can still choose from its list.
-    if (lastInput === 'pointer' && !(document.activeElement instanceof HTMLSelectElement)) leftoverFocus = document.activeElement;
+    if (lastInput === 'pointer' && !(document.activeElement instanceof HTMLSelectElement)) {
+      leftoverFocus = document.activeElement;
+    }
     lastInput = 'key';
   };
+
   const onChange = ({ target }: Event): void => {
     if (lastInput === 'pointer' && target instanceof Element) leftoverFocus = target;
   };

@@ -1,4 +1,7 @@
-/** Keeps the keyboard focus from falling to the body, where a screen reader loses its place, and starts each new page at its heading. */
+/**
+ * Keeps the keyboard focus from falling to the body, where a screen reader loses its place, and starts each new page at
+ * its heading.
+ */
 import { takeFocus } from './focus.ts';
 
 /** An ancestor of the focused element, and the index of the child that leads there. */
@@ -19,8 +22,14 @@ export function keepFocus(): void {
   document.addEventListener('focusin', ({ target }) => {
     if (target instanceof Element) last = { element: target, places: listPlaces(target) };
   });
-  for (const type of ['keydown', 'pointerdown']) document.addEventListener(type, () => void (wantsHeading = false), true);
-  new MutationObserver(schedule).observe(document.body, { subtree: true, childList: true, attributeFilter: ['disabled'] });
+  for (const type of ['keydown', 'pointerdown']) {
+    document.addEventListener(type, () => void (wantsHeading = false), true);
+  }
+  new MutationObserver(schedule).observe(document.body, {
+    subtree: true,
+    childList: true,
+    attributeFilter: ['disabled'],
+  });
 }
 
 /** Focuses the page's heading as soon as it's there. The first page of a visit starts at the top, like any other site's. */
@@ -61,7 +70,10 @@ function moveFocus(): void {
   takeFocus(target, { preventScroll: true });
 }
 
-/** Returns what has taken the lost element's place. That's a control only if it asks for it, because one more Enter would press it. */
+/**
+ * Returns what has taken the lost element's place. That's a control only if it asks for it, because one more Enter
+ * would press it.
+ */
 function findSuccessor(): HTMLElement | null {
   const place = last?.places.find(({ parent }) => parent.checkVisibility());
   if (place === undefined) return null;
@@ -71,7 +83,8 @@ function findSuccessor(): HTMLElement | null {
   if (start !== null || parent.querySelector('main') !== null || parent.matches('main, #root')) return start;
 
   const neighbor = parent.children[index] ?? parent.lastElementChild;
-  const isSafe = neighbor instanceof HTMLElement && !neighbor.matches(`${CONTROLS}, ${UNREADABLE}`) && neighbor.checkVisibility();
+  const isSafe =
+    neighbor instanceof HTMLElement && !neighbor.matches(`${CONTROLS}, ${UNREADABLE}`) && neighbor.checkVisibility();
   return isSafe ? neighbor : parent;
 }
 

@@ -12,6 +12,7 @@ export function lazyWithPreload(get: () => Promise<ComponentType>): PreloadableC
   let loaded: ComponentType | undefined;
   const start = (): Promise<ComponentType> => (loading ??= get().then((component) => (loaded = component)));
   const Loaded = (): ReactElement => createElement(loaded ?? use(start()));
+
   // A failure is reported when the component renders.
   return Object.assign(Loaded, { preload: () => void start().catch(() => undefined) });
 }

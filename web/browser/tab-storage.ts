@@ -2,8 +2,8 @@
 import { VERSION } from '../../src/base/version.ts';
 
 /**
- * Returns the saved value, or `otherwise` if there is none. Values saved by another Zablab version are ignored, because their types may
- * differ.
+ * Returns the saved value, or `otherwise` if there is none. Values saved by another Zablab version are ignored, because
+ * their types may differ.
  */
 export function readTabStorage<T>(name: string, otherwise: T): T {
   return (readTabValue(storageKey(name)) ?? otherwise) as T;
@@ -26,7 +26,10 @@ export function listTabKeys(): string[] {
   }
 }
 
-/** Returns the saved value if it's valid, and if the page was reloaded or returned to. A link that's opened anew starts afresh. */
+/**
+ * Returns the saved value if it's valid, and if the page was reloaded or returned to. A link that's opened anew starts
+ * afresh.
+ */
 export function readAfterReload<T extends object>(name: string, isValid: (value: Partial<T>) => value is T): T | null {
   if (navigationType() === 'navigate') return null;
   const value = readTabStorage<Partial<T> | null>(name, null);

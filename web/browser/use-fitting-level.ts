@@ -4,8 +4,16 @@ import { useLayoutEffect, useState, useSyncExternalStore, type RefObject } from 
 /** Allows for rounding, in pixels. */
 const TOLERANCE = 0.5;
 
-/** Returns the lowest level at which the element's children fit inside it. `content` must change whenever they or their room do. */
-export function useFittingLevel(ref: RefObject<Element | null>, content: string, levelMax: number, overflows = isOverflowing): number {
+/**
+ * Returns the lowest level at which the element's children fit inside it. `content` must change whenever they or their
+ * room do.
+ */
+export function useFittingLevel(
+  ref: RefObject<Element | null>,
+  content: string,
+  levelMax: number,
+  overflows = isOverflowing,
+): number {
   const fontStatus = useSyncExternalStore(subscribeToFonts, () => document.fonts.status);
   const key = `${fontStatus} ${content}`;
   const [tried, setTried] = useState({ key, level: 0 });
@@ -14,6 +22,7 @@ export function useFittingLevel(ref: RefObject<Element | null>, content: string,
   useLayoutEffect(() => {
     if (level < levelMax && ref.current !== null && overflows(ref.current)) setTried({ key, level: level + 1 });
   }, [ref, key, level, levelMax, overflows]);
+
   return level;
 }
 

@@ -11,10 +11,12 @@ export function useSize(ref: RefObject<Element | null>): Size {
   useLayoutEffect(() => {
     const element = ref.current;
     if (element === null) return undefined;
+
     const measure = (): void => {
       const { clientWidth: width, clientHeight: height } = element;
       setSize((old) => (old.width === width && old.height === height ? old : { width, height }));
     };
+
     // Measure now, because the observer first reports after a frame has already been drawn without the size.
     measure();
     const observer = new ResizeObserver(measure);

@@ -7,7 +7,10 @@ import { readSetting, saveSetting } from '../store/saved-settings.ts';
 import { WORKBENCH_TEXT } from '../text/page.ts';
 
 /** An embedded page neither uses nor changes the sizes that were saved for the full page. */
-const SIZE_STORAGE = EMBEDDED === null ? { getItem: readSetting, setItem: saveSetting } : { getItem: () => null, setItem: () => undefined };
+const SIZE_STORAGE =
+  EMBEDDED === null
+    ? { getItem: readSetting, setItem: saveSetting }
+    : { getItem: () => null, setItem: () => undefined };
 
 interface Props<Name extends string> {
   readonly layout: PaneLayout<Name>;
@@ -18,10 +21,21 @@ interface Props<Name extends string> {
 
 export function SplitLayout<Name extends string>({ layout, Tabbed, regionOf }: Props<Name>): ReactElement {
   if ('panes' in layout) return <Tabbed group={layout} />;
-  return <SplitGroup key={[layout.id, ...layout.parts.map(({ id }) => id)].join()} layout={layout} Tabbed={Tabbed} regionOf={regionOf} />;
+  return (
+    <SplitGroup
+      key={[layout.id, ...layout.parts.map(({ id }) => id)].join()}
+      layout={layout}
+      Tabbed={Tabbed}
+      regionOf={regionOf}
+    />
+  );
 }
 
-function SplitGroup<Name extends string>({ layout, Tabbed, regionOf }: Props<Name> & { readonly layout: PaneSplit<Name> }): ReactElement {
+function SplitGroup<Name extends string>({
+  layout,
+  Tabbed,
+  regionOf,
+}: Props<Name> & { readonly layout: PaneSplit<Name> }): ReactElement {
   const { id, orientation, parts } = layout;
   const saved = useDefaultLayout({
     id,
@@ -29,9 +43,11 @@ function SplitGroup<Name extends string>({ layout, Tabbed, regionOf }: Props<Nam
     storage: SIZE_STORAGE,
     onlySaveAfterUserInteractions: true,
   });
+
   // If the part that usually takes the remaining space is hidden, the first one takes it.
   const flexible = parts.find(({ size }) => size === undefined) ?? parts[0];
-  const labelOf = (part: PaneLayout<Name>): string => WORKBENCH_TEXT.resize(groupsIn(part)[0]?.panes.slice(-1).map(regionOf)[0] ?? '');
+  const labelOf = (part: PaneLayout<Name>): string =>
+    WORKBENCH_TEXT.resize(groupsIn(part)[0]?.panes.slice(-1).map(regionOf)[0] ?? '');
   return (
     <Group
       className="split"
@@ -60,7 +76,10 @@ interface SizedPanelProps {
   readonly children: ReactNode;
 }
 
-/** When `size` changes, the panel is resized in place, so that it keeps the focus. Going back restores what the user had made of that size. */
+/**
+ * When `size` changes, the panel is resized in place, so that it keeps the focus. Going back restores what the user had
+ * made of that size.
+ */
 function SizedPanel({ id, min, max, size, children }: SizedPanelProps): ReactElement {
   const panel = usePanelRef();
   const [firstSize] = useState(size);

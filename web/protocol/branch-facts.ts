@@ -16,6 +16,7 @@ export interface BranchFacts {
 export interface BranchVerdict {
   /**
    * How much of the run the verdict covers.
+   *
    * - pending: the script's end isn't known yet.
    * - whole: all of it, wherever the cursor is.
    * - past: what has run so far, because the run has no end.

@@ -1,4 +1,7 @@
-/** A grid of a hunt's outcomes, one cell per run. In a long hunt, each cell covers several runs and shows their most important outcome. */
+/**
+ * A grid of a hunt's outcomes, one cell per run. In a long hunt, each cell covers several runs and shows their most
+ * important outcome.
+ */
 
 /**
  * old: the run reached no new state.

@@ -34,7 +34,14 @@ function describeSession(session: ClientSession, time: number): string {
   return left === null ? CLIENT_TEXT.untracked : CLIENT_TEXT.timeLeft(left);
 }
 
-export function ClientFigure({ client, focus, time, hasSessions, rowsMax = CLIENT_ROWS, ...place }: Props): ReactElement {
+export function ClientFigure({
+  client,
+  focus,
+  time,
+  hasSessions,
+  rowsMax = CLIENT_ROWS,
+  ...place
+}: Props): ReactElement {
   const sessions = hasSessions ? client.sessions : [];
   const current = sessions.at(-1);
   const timeLeft = current === undefined ? null : ((secondsLeft(current, time) ?? Infinity) * 1e3) / current.timeoutMs;

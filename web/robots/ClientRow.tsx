@@ -21,7 +21,10 @@ export function ClientRow({ clients, focus, time, buttonOf }: Props): ReactEleme
           key={client.name}
           at={{ x: 0, y: 0 }}
           width={0}
-          button={{ 'aria-label': DIAGRAM_TEXT.actOn(personName(client.name), clientCaption(client)), ...buttonOf(client.name) }}
+          button={{
+            'aria-label': DIAGRAM_TEXT.actOn(personName(client.name), clientCaption(client)),
+            ...buttonOf(client.name),
+          }}
           client={client}
           focus={focus}
           time={time}

@@ -29,7 +29,17 @@ interface Props {
   readonly linkButtonOf: ((a: string, b: string) => ComponentProps<'button'>) | undefined;
 }
 
-export function LessonDiagram({ viewModel, focus, time, seats, hasLogs, groups, answers, buttonOf, linkButtonOf }: Props): ReactElement {
+export function LessonDiagram({
+  viewModel,
+  focus,
+  time,
+  seats,
+  hasLogs,
+  groups,
+  answers,
+  buttonOf,
+  linkButtonOf,
+}: Props): ReactElement {
   const { servers, clients } = viewModel;
   const frame = useRef<HTMLElement>(null);
   const size = useSize(frame);
@@ -43,9 +53,15 @@ export function LessonDiagram({ viewModel, focus, time, seats, hasLogs, groups, 
     className: `${focus.pointed.includes(name) ? 'is-pointed' : ''} ${answers.includes(name) ? 'is-answer' : ''} ${seatOf(name).x < width / 2 - 1 ? 'on-left' : ''}`,
     button: { 'aria-label': label, ...buttonOf(name) },
   });
+
   const network = { viewModel, endOf, boxOf, em };
   return (
-    <section className="diagram-frame" aria-label={DIAGRAM_TEXT.title} ref={frame} style={{ minHeight: seating.minHeight }}>
+    <section
+      className="diagram-frame"
+      aria-label={DIAGRAM_TEXT.title}
+      ref={frame}
+      style={{ minHeight: seating.minHeight }}
+    >
       {size.width > 0 && (
         <div
           className={`lesson-diagram${isNarrow ? ' is-tight' : ''}${groups === null ? '' : ' has-groups'}`}
@@ -105,7 +121,11 @@ function placeFigures(
   const names = [...servers, ...clients].map(({ name }) => name);
   const isServer = (name: string): boolean => seats.includes(name);
   const seatOf = (name: string): Point =>
-    (isServer(name) ? seating.servers[seats.indexOf(name)] : seating.clients[names.indexOf(name) - servers.length]) ?? { x: 0, y: 0 };
+    (isServer(name) ? seating.servers[seats.indexOf(name)] : seating.clients[names.indexOf(name) - servers.length]) ?? {
+      x: 0,
+      y: 0,
+    };
+
   return {
     seatOf,
     endOf: (name) => {
@@ -131,7 +151,9 @@ function useHeights(frame: RefObject<HTMLElement | null>): readonly number[] {
   const [heights, setHeights] = useState<readonly number[]>([]);
   // oxlint-disable-next-line react-hooks/exhaustive-deps
   useLayoutEffect(() => {
-    const measured = [...(frame.current?.querySelectorAll('[data-name]') ?? [])].map(({ clientHeight }) => clientHeight);
+    const measured = [...(frame.current?.querySelectorAll('[data-name]') ?? [])].map(
+      ({ clientHeight }) => clientHeight,
+    );
     setHeights((old) => (old.join() === measured.join() ? old : measured));
   });
   return heights;

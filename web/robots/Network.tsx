@@ -6,7 +6,15 @@ import { Icon } from '../browser/icons.tsx';
 import { onTick, shownTime } from '../run/clock.ts';
 import { DIAGRAM_TEXT, messageLabel } from '../text/lesson-stage.ts';
 import { partitionSides, visibleMessages, type QuorumGroups } from './visible-details.ts';
-import { curveAround, interpolatePoint, pointOnCurve, segmentBetweenBoxes, outlineAround, type Box, type Point } from './geometry.ts';
+import {
+  curveAround,
+  interpolatePoint,
+  pointOnCurve,
+  segmentBetweenBoxes,
+  outlineAround,
+  type Box,
+  type Point,
+} from './geometry.ts';
 import { QuorumOverlapShapes } from './Overlap.tsx';
 import { LinkLine, type LinkLineStyle } from './Wire.tsx';
 
@@ -19,7 +27,8 @@ export interface NetworkProps {
   readonly em: number;
 }
 
-const hasPair = (pairs: readonly NamePair[], a: string, b: string): boolean => pairs.some(([from, to]) => from === a && to === b);
+const hasPair = (pairs: readonly NamePair[], a: string, b: string): boolean =>
+  pairs.some(([from, to]) => from === a && to === b);
 
 /** Returns the visible part of a link. A figure reaches farther down than up from where its links end. */
 function visibleSegment({ endOf, boxOf }: NetworkProps, a: string, b: string): readonly [Point, Point] {
@@ -68,7 +77,9 @@ export function LessonLinks({ viewModel, groups, endOf, boxOf, em, isNarrow }: L
       {serverPairs(viewModel).map(([a, b]) => {
         const look = wireStyle(viewModel, a, b);
         return (
-          (look !== 'idle' || viewModel.servers.length <= 3) && <LinkLine key={`${a} ${b}`} from={endOf(a)} to={endOf(b)} look={look} />
+          (look !== 'idle' || viewModel.servers.length <= 3) && (
+            <LinkLine key={`${a} ${b}`} from={endOf(a)} to={endOf(b)} look={look} />
+          )
         );
       })}
       {viewModel.clients.map(
@@ -102,10 +113,12 @@ export function LinkMarks({
     const back = hasPair(viewModel.blocked, b, a);
     const isCut = (forth || back) && sides.some((side) => side.includes(a) && side.includes(b));
     if (!isCut && buttonOf === undefined) return null;
+
     const { x: left, y: top } = interpolatePoint(...visibleSegment(network, a, b), 0.5);
     const [from, to] = forth ? [a, b] : [b, a];
     const label = forth && back ? DIAGRAM_TEXT.cut : DIAGRAM_TEXT.cutOneWay(from, to);
     const [start, end] = [network.endOf(from), network.endOf(to)];
+
     // Between two robots in one row, the label would cover their values.
     const isCramped = isNarrow && start.y === end.y;
     const content = (
@@ -115,6 +128,7 @@ export function LinkMarks({
         {isCut && isCramped && forth !== back && <span aria-hidden="true">{start.x < end.x ? '→' : '←'}</span>}
       </>
     );
+
     return buttonOf === undefined ? (
       <span key={`${a} ${b}`} className="diagram-link" style={{ left, top }}>
         {content}
@@ -172,6 +186,7 @@ function Flight({ convoy, network, hasOncoming }: FlightProps): ReactElement {
     const { x, y } = interpolatePoint(start, end, 0.33 + 0.34 * part);
     return `translate(${x + bent.x - straight.x - aside * Math.sin(angle)}px, ${y + bent.y - straight.y + aside * Math.cos(angle)}px)`;
   };
+
   // The animation clock moves the message between view model updates, without a React render.
   useEffect(() => onTick((time) => element.current?.style.setProperty('transform', placeAt(time))));
   return (

@@ -1,4 +1,7 @@
-/** Yellow area around the servers that stored a write, and dashed line around the servers that remain. A server in both still has the write. */
+/**
+ * Yellow area around the servers that stored a write, and dashed line around the servers that remain. A server in both
+ * still has the write.
+ */
 import { useId, type ReactElement } from 'react';
 
 interface Props {

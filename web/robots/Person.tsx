@@ -15,13 +15,24 @@ interface Props {
   readonly children?: ReactNode;
 }
 
-export function PersonFigure({ name, at, width, caption = '', className = '', timeLeft = null, button, children }: Props): ReactElement {
+export function PersonFigure({
+  name,
+  at,
+  width,
+  caption = '',
+  className = '',
+  timeLeft = null,
+  button,
+  children,
+}: Props): ReactElement {
   return (
     <div className={`client-figure ${className}`} data-name={name} style={{ left: at.x - width / 2, top: at.y, width }}>
       <div className="client-portrait">
         <svg viewBox="0 0 64 64" aria-hidden="true">
           <circle className={timeLeft === null ? 'no-ring' : 'ring-track'} cx="32" cy="32" r="29" />
-          {timeLeft !== null && <circle className="ring-left" cx="32" cy="32" r="29" pathLength={1} strokeDasharray={`${timeLeft} 1`} />}
+          {timeLeft !== null && (
+            <circle className="ring-left" cx="32" cy="32" r="29" pathLength={1} strokeDasharray={`${timeLeft} 1`} />
+          )}
           <Bust />
         </svg>
         {button !== undefined && <button type="button" {...button} className="figure-button" />}

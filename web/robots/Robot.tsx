@@ -1,4 +1,7 @@
-/** A server drawn as a robot. Its head shows whether it's running and leading, and `children` go on its body. It's sized in em. */
+/**
+ * A server drawn as a robot. Its head shows whether it's running and leading, and `children` go on its body. It's sized
+ * in em.
+ */
 import type { ComponentProps, ReactElement, ReactNode } from 'react';
 import type { Point } from './geometry.ts';
 
@@ -25,14 +28,37 @@ interface Props {
 }
 
 export function RobotFigure(props: Props): ReactElement {
-  const { name, caption, power, isLeader, at, width, looksAt = at, className = '', sign = null, remarks = [], button, children } = props;
+  const {
+    name,
+    caption,
+    power,
+    isLeader,
+    at,
+    width,
+    looksAt = at,
+    className = '',
+    sign = null,
+    remarks = [],
+    button,
+    children,
+  } = props;
+
   const dx = looksAt.x - at.x;
   const dy = looksAt.y - at.y;
   const far = Math.hypot(dx, dy) || 1;
   const gaze = power === 'on' ? `${(dx / far) * 0.4}em ${(dy / far) * 0.3}em` : '0';
   return (
-    <div className={`robot ${className}`} data-name={name} data-power={power} style={{ left: at.x - (width ?? 0) / 2, top: at.y, width }}>
-      <div className={isLeader ? 'robot-head crowned' : props.isProspective === true ? 'robot-head prospective' : 'robot-head'}>
+    <div
+      className={`robot ${className}`}
+      data-name={name}
+      data-power={power}
+      style={{ left: at.x - (width ?? 0) / 2, top: at.y, width }}
+    >
+      <div
+        className={
+          isLeader ? 'robot-head crowned' : props.isProspective === true ? 'robot-head prospective' : 'robot-head'
+        }
+      >
         <svg viewBox="0 0 36 22" aria-hidden="true">
           <path d="M3 21L0 4l10 7L18 0l8 11 10-7-3 17z" />
         </svg>

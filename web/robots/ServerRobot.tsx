@@ -35,7 +35,11 @@ export function ServerRobot({ server, focus, election, hiddenZnodes, rowsMax, ..
   const hasLog = focus.draw.includes('log');
   const room = rowsMax - server.znodes.length - Math.min(1, server.queue.length);
   const entries = room > 0 ? visibleLogEntries(server, focus).slice(-room) : [];
-  const ballot = election === null || candidate === undefined ? null : <Ballot candidate={candidate} election={election} focus={focus} />;
+  const ballot =
+    election === null || candidate === undefined ? null : (
+      <Ballot candidate={candidate} election={election} focus={focus} />
+    );
+
   return (
     <RobotFigure
       {...place}
@@ -66,7 +70,11 @@ export function ServerRobot({ server, focus, election, hiddenZnodes, rowsMax, ..
 }
 
 /** A server with only what's on its disk: the end of its log, and both epochs. */
-export function DiskRobot({ server, focus, ...place }: Pick<Props, 'server' | 'focus' | 'className' | 'button'>): ReactElement {
+export function DiskRobot({
+  server,
+  focus,
+  ...place
+}: Pick<Props, 'server' | 'focus' | 'className' | 'button'>): ReactElement {
   const onDisk: StepFocus = { ...focus, draw: ['log', 'zxid'] };
   return (
     <div className="disk-robot">
@@ -103,14 +111,22 @@ function statusLabels(server: LessonServer, focus: StepFocus, candidate: Electio
     candidate !== undefined && candidate.votesFor !== name && SERVER_TEXT.switched(candidate.votesFor),
     sync !== null && SERVER_TEXT.synced(sync),
     snapshot?.isDone === false && focus.draw.includes('snapshot') && SERVER_TEXT.snapshot(snapshot.copied),
-    refusedFollower !== null && refusedFollower.event > focus.since && SERVER_TEXT.refusedFollower(refusedFollower.name),
+    refusedFollower !== null &&
+      refusedFollower.event > focus.since &&
+      SERVER_TEXT.refusedFollower(refusedFollower.name),
     refusal !== null && SERVER_TEXT.refused(refusal),
     !isVoter && role !== 'observer' && SERVER_TEXT.notVoter,
     diskFault !== null && SERVER_TEXT.disk[diskFault],
   ].filter((remark) => remark !== false);
 }
 
-function Znodes({ server: { znodes, queue }, isRunning }: { readonly server: LessonServer; readonly isRunning: boolean }): ReactElement {
+function Znodes({
+  server: { znodes, queue },
+  isRunning,
+}: {
+  readonly server: LessonServer;
+  readonly isRunning: boolean;
+}): ReactElement {
   if (znodes.length + queue.length === 0) return <ValueCard look="missing" text={SERVER_TEXT.noZnodes} />;
   return (
     <>
@@ -195,7 +211,9 @@ interface BallotProps {
 function Ballot({ candidate, election: { decision }, focus }: BallotProps): ReactElement {
   return (
     <p className={decision?.winner.name === candidate.name ? 'robot-ballot is-winner' : 'robot-ballot'}>
-      {VOTE_FIELDS.filter((field) => field !== 'epoch' || focus.draw.includes('epoch') || decision?.field === field).map((field) => (
+      {VOTE_FIELDS.filter(
+        (field) => field !== 'epoch' || focus.draw.includes('epoch') || decision?.field === field,
+      ).map((field) => (
         <span key={field} className={decision?.field === field ? 'is-deciding' : ''}>
           <small>{VOTE_FIELD_LABELS[field]}</small> <b>{candidate[field]}</b>
         </span>

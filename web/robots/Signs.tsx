@@ -18,7 +18,10 @@ export function ZnodeCard({ znode, isRunning, nameOf }: ZnodeProps): ReactElemen
   const look = value === null ? 'missing' : isStale ? 'stale' : 'committed';
   const remark = describeCopy(znode, isRunning, nameOf);
   return (
-    <ValueCard look={isUncommitted ? 'uncommitted' : look} text={value === null ? SERVER_TEXT.missing : value || SERVER_TEXT.noData}>
+    <ValueCard
+      look={isUncommitted ? 'uncommitted' : look}
+      text={value === null ? SERVER_TEXT.missing : value || SERVER_TEXT.noData}
+    >
       <b>{path}</b>
       {remark !== null && <span>{remark}</span>}
       <WatchSign watchers={watchers.map(nameOf)} />
@@ -26,7 +29,11 @@ export function ZnodeCard({ znode, isRunning, nameOf }: ZnodeProps): ReactElemen
   );
 }
 
-function describeCopy({ value, isStale, isUncommitted, owner }: ZnodeCopy, isRunning: boolean, nameOf: NameStyle): string | null {
+function describeCopy(
+  { value, isStale, isUncommitted, owner }: ZnodeCopy,
+  isRunning: boolean,
+  nameOf: NameStyle,
+): string | null {
   if (isUncommitted) return SERVER_TEXT.uncommitted;
   if (isStale && isRunning) return SERVER_TEXT.stale;
   if (owner !== null) return SERVER_TEXT.owner(owner, nameOf);

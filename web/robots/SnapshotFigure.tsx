@@ -5,7 +5,11 @@ import { SNAPSHOT_TEXT } from '../text/lesson-stage.ts';
 import { SERVER_TEXT } from '../text/robots.ts';
 import { ValueCard } from './ValueCard.tsx';
 
-export function SnapshotFigure({ server: { name, znodes, snapshot } }: { readonly server: LessonServer }): ReactElement {
+export function SnapshotFigure({
+  server: { name, znodes, snapshot },
+}: {
+  readonly server: LessonServer;
+}): ReactElement {
   return (
     <div className="snapshot-figure">
       <Values title={SNAPSHOT_TEXT.tree(name)} znodes={znodes} />

@@ -6,7 +6,11 @@ import './thumbnail.css';
 const PITCH = 66;
 const HEIGHT = 104;
 
-export function Thumbnail({ sketch: { robots, people, outlines, caption } }: { readonly sketch: ThumbnailData }): ReactElement {
+export function Thumbnail({
+  sketch: { robots, people, outlines, caption },
+}: {
+  readonly sketch: ThumbnailData;
+}): ReactElement {
   const width = Math.max(3, robots.length + people.length) * PITCH + 16;
   const xOf = (i: number): number => width / 2 + (i - (robots.length + people.length - 1) / 2) * PITCH;
   return (
@@ -28,7 +32,9 @@ export function Thumbnail({ sketch: { robots, people, outlines, caption } }: { r
       ))}
       {people.map(({ says, timeLeft }, i) => (
         <g key={i} transform={`translate(${xOf(robots.length + i)} 0)`}>
-          {timeLeft !== null && <circle className="thumbnail-ring" cy={64} r={21} pathLength={1} strokeDasharray={`${timeLeft} 1`} />}
+          {timeLeft !== null && (
+            <circle className="thumbnail-ring" cy={64} r={21} pathLength={1} strokeDasharray={`${timeLeft} 1`} />
+          )}
           <path d="M-11 76c0-7 5-10 11-10s11 3 11 10z" />
           <circle cy={57} r={6.5} />
           <Bubble text={says} />
@@ -53,7 +59,9 @@ function SmallRobot({
       <g className={isLeader ? 'thumbnail-leader' : ''} transform={power === 'on' ? '' : 'rotate(-7 0 52)'}>
         {isLeader && <path d="M-6 32l-1.5-8 4.5 3.5 3-5.5 3 5.5 4.5-3.5-1.5 8z" />}
         <path d="M-13 53V42q0-7 7-7h12q7 0 7 7v11z" />
-        {power !== 'off' && <path className="thumbnail-eyes" d={power === 'on' ? 'M-4.5 44h.1M4.5 44h.1' : 'M-6 44h3M3 44h3'} />}
+        {power !== 'off' && (
+          <path className="thumbnail-eyes" d={power === 'on' ? 'M-4.5 44h.1M4.5 44h.1' : 'M-6 44h3M3 44h3'} />
+        )}
       </g>
       {power === 'off' && <path className="thumbnail-bolt" d="M2 12l-8 10h5l-2 8 9-11H1z" />}
       <rect x={-26} y={52} width={52} height={29} rx={7} />

@@ -14,5 +14,11 @@ interface Props {
 }
 
 export function LinkLine({ from, to, control = from, look }: Props): ReactElement {
-  return <path className="robot-wire" data-look={look} d={`M${from.x} ${from.y}Q${control.x} ${control.y} ${to.x} ${to.y}`} />;
+  return (
+    <path
+      className="robot-wire"
+      data-look={look}
+      d={`M${from.x} ${from.y}Q${control.x} ${control.y} ${to.x} ${to.y}`}
+    />
+  );
 }

@@ -31,13 +31,16 @@ export function expandBox(box: Box, by: number): Box {
 /** The area of the box that's covered by others or lies outside the stage. */
 export function hiddenArea(box: Box, taken: readonly Box[], stage: Size): number {
   const outside =
-    box.width * box.height - overlapArea(box, { x: stage.width / 2, y: stage.height / 2, width: stage.width, height: stage.height });
+    box.width * box.height -
+    overlapArea(box, { x: stage.width / 2, y: stage.height / 2, width: stage.width, height: stage.height });
   return Math.round(taken.reduce((sum, other) => sum + overlapArea(box, other), outside));
 }
 
 /** Returns the least hidden candidate. Ties go to the first. */
 export function leastOverlapping(candidates: readonly Box[], taken: readonly Box[], stage: Size): Box {
-  return candidates.reduce((best, box) => (hiddenArea(box, taken, stage) < hiddenArea(best, taken, stage) ? box : best));
+  return candidates.reduce((best, box) =>
+    hiddenArea(box, taken, stage) < hiddenArea(best, taken, stage) ? box : best,
+  );
 }
 
 /** The CSS that puts an absolutely positioned element in the box. */
@@ -77,6 +80,7 @@ export function outlineAround(boxes: readonly Box[], gap: number, round: number)
     const outY = ((nextX - x) / length) * far;
     return [`${x + outX} ${y + outY}`, `${nextX + outX} ${nextY + outY}`] as const;
   });
+
   const start = sides[0]?.[0];
   if (start === undefined) return '';
   return `M${start}${sides.map(([, end], i) => `L${end}A${far} ${far} 0 0 0 ${sides[(i + 1) % sides.length]?.[0] ?? start}`).join('')}Z`;
@@ -99,7 +103,9 @@ export function curveAround(from: Point, to: Point, obstacles: readonly Box[]): 
     const points = CURVE_SAMPLES.map((part) => pointOnCurve(from, control, to, part));
     return {
       control,
-      hidden: points.filter((point) => Math.min(point.x, point.y) < 0 || obstacles.some((box) => boxContains(box, point))).length,
+      hidden: points.filter(
+        (point) => Math.min(point.x, point.y) < 0 || obstacles.some((box) => boxContains(box, point)),
+      ).length,
     };
   });
   return curves.reduce((best, each) => (each.hidden < best.hidden ? each : best)).control;

@@ -1,6 +1,6 @@
 /**
- * Fixed positions for a lesson's servers and clients. They depend only on the diagram's size and the number of each, so no figure ever
- * moves.
+ * Fixed positions for a lesson's servers and clients. They depend only on the diagram's size and the number of each, so
+ * no figure ever moves.
  */
 import type { Size } from '../browser/use-size.ts';
 import type { Point } from './geometry.ts';
@@ -58,6 +58,7 @@ function layOutInRing(size: Size, servers: number, clients: number, hasLogs: boo
     x: (width * ((i % 4) + 0.5)) / 4,
     y: ringHeight + (Math.floor(i / 4) * CLIENT_ROW - CAPTIONS_HEIGHT) * em,
   }));
+
   return {
     isNarrow: false,
     em,
@@ -89,6 +90,7 @@ function layOutInRows({ width, height }: Size, servers: number, clients: number,
     const side = i === 0 || i * 2 === servers ? 0 : i * 2 < servers ? 1 : -1;
     return { x: width * (0.5 + side * 0.265), y: top + Math.min(i, servers - i) * pitch };
   };
+
   const client = (i: number): Point => {
     if (i < 2) return { x: i === 0 ? clientWidth / 2 + 4 : width - clientWidth / 2 - 4, y: top + 1.5 * em };
     return {
@@ -96,6 +98,7 @@ function layOutInRows({ width, height }: Size, servers: number, clients: number,
       y: serverRows * pitch + (Math.floor(i / 2 - 1) * SPARE_ROW - 1) * em,
     };
   };
+
   return {
     isNarrow: true,
     em,

@@ -1,4 +1,7 @@
-/** Reduces a lesson's view model to what fits in a thumbnail. The fields are plain strings, because thumbnails are stored as JSON. */
+/**
+ * Reduces a lesson's view model to what fits in a thumbnail. The fields are plain strings, because thumbnails are
+ * stored as JSON.
+ */
 import type { LessonClient } from '../../src/view/lesson/client-activity.ts';
 import type { LessonViewModel, LessonServer } from '../../src/view/lesson/view-model.ts';
 import { DIAGRAM_TEXT, THUMBNAIL_TEXT } from '../text/lesson-stage.ts';
@@ -38,20 +41,30 @@ export function shortValue(value: string): string {
 }
 
 /** @internal A test runs this to generate the thumbnails, so that the Learn page doesn't have to run every lesson. */
-export function buildThumbnailData(viewModel: LessonViewModel, focus: StepFocus, groups: QuorumGroups | null, time: number): ThumbnailData {
+export function buildThumbnailData(
+  viewModel: LessonViewModel,
+  focus: StepFocus,
+  groups: QuorumGroups | null,
+  time: number,
+): ThumbnailData {
   const { servers, clients, quorum } = viewModel;
   const rangeOf = (names: readonly string[], look: string): ThumbnailData['outlines'] => {
     const seats = servers.flatMap(({ name }, i) => (names.includes(name) ? [i] : []));
-    return seats.length === 0 || seats.length === servers.length ? [] : [{ first: Math.min(...seats), last: Math.max(...seats), look }];
+    return seats.length === 0 || seats.length === servers.length
+      ? []
+      : [{ first: Math.min(...seats), last: Math.max(...seats), look }];
   };
+
   const queue = servers[0]?.queue ?? [];
-  if (queue.length > 0)
+  if (queue.length > 0) {
     return {
       robots: [],
       people: queue.map(({ path }) => ({ says: THUMBNAIL_TEXT.ticket(Number(path.slice(-10))), timeLeft: null })),
       outlines: [],
       caption: THUMBNAIL_TEXT.queue,
     };
+  }
+
   const people = clients
     .map((client) => toThumbnailPerson(client, focus, time))
     .filter(({ says, timeLeft }) => says !== '' || timeLeft !== null);
@@ -90,8 +103,12 @@ function toThumbnailRobot(viewModel: LessonViewModel, server: LessonServer, focu
 
 function toThumbnailPerson(client: LessonClient, focus: StepFocus, time: number): ThumbnailData['people'][number] {
   const news = visibleClientUpdates(client, focus).at(-1);
-  const { expiresAt = null, timeoutMs = 1 } = (focus.draw.includes('sessions') ? client.sessions.at(-1) : undefined) ?? {};
+  const { expiresAt = null, timeoutMs = 1 } =
+    (focus.draw.includes('sessions') ? client.sessions.at(-1) : undefined) ?? {};
   const timeLeft = expiresAt === null ? null : Math.min(1, Math.round((expiresAt - time) / timeoutMs / 10) / 100);
   if (client.waiting.length > 0 || news?.kind === 'error') return { says: '?', timeLeft };
-  return { says: news?.kind === 'read' ? shortValue(news.text) : news?.kind === 'notified' ? THUMBNAIL_TEXT.notified : '', timeLeft };
+  return {
+    says: news?.kind === 'read' ? shortValue(news.text) : news?.kind === 'notified' ? THUMBNAIL_TEXT.notified : '',
+    timeLeft,
+  };
 }

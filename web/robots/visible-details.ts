@@ -15,8 +15,8 @@ export interface StepFocus {
   /** Anything that happened after this event stays visible. */
   readonly since: number;
   /**
-   * Whether the step leaves the run where it is. If not, old success replies are hidden, because they could be taken for the answer to its
-   * question.
+   * Whether the step leaves the run where it is. If not, old success replies are hidden, because they could be taken
+   * for the answer to its question.
    */
   readonly isStill: boolean;
   /** Whether the run is at the end of the step's setup, which the reader hasn't seen. */
@@ -35,14 +35,14 @@ const ENTRIES_MAX = 2;
 const PAST_EVENT_DETAILS: ReadonlySet<StageDetail> = new Set(['votes', 'acks', 'sync']);
 
 /**
- * Works out what the current step shows. Until it advances the run, it shows votes, acks, and syncs only if the last step that advanced the
- * run did.
- * `begun` holds the first event of each step up to the current one.
+ * Works out what the current step shows. Until it advances the run, it shows votes, acks, and syncs only if the last
+ * step that advanced the run did. `begun` holds the first event of each step up to the current one.
  */
 export function computeStepFocus(beats: readonly BeatInfo[], begun: readonly number[], event: number): StepFocus {
   const { draw = [], stress = [], show = [], isStill = false, hasSetup = false } = beats[begun.length - 1] ?? {};
   const moved = begun.findLastIndex((each) => each < event);
-  const isDrawn = (detail: StageDetail): boolean => !PAST_EVENT_DETAILS.has(detail) || beats[moved]?.draw.includes(detail) !== false;
+  const isDrawn = (detail: StageDetail): boolean =>
+    !PAST_EVENT_DETAILS.has(detail) || beats[moved]?.draw.includes(detail) !== false;
   return {
     draw: draw.filter(isDrawn),
     stress,
@@ -72,7 +72,9 @@ export function visibleSync({ sync }: LessonServer, focus: StepFocus): LessonSyn
 
 /** Refusals are routine after a crash, so one appears only if the step is about that client and server. */
 export function visibleRefusal({ name, refusal }: LessonServer, { since, pointed }: StepFocus): RefusedClient | null {
-  return refusal !== null && refusal.event > since && pointed.includes(name) && pointed.includes(refusal.client) ? refusal : null;
+  return refusal !== null && refusal.event > since && pointed.includes(name) && pointed.includes(refusal.client)
+    ? refusal
+    : null;
 }
 
 /** Unless the step draws `log`, this returns only the entries that the znodes' values don't already explain. */
@@ -80,7 +82,12 @@ export function visibleLogEntries(server: LessonServer, focus: StepFocus): LogEn
   const since = Math.min(focus.since + 1, visibleSync(server, focus)?.event ?? Infinity);
   const isShown = ({ state, event, isCommitted }: LogEntry): boolean => {
     if (['truncated', 'erased', 'replaced'].includes(state)) return event >= since;
-    return focus.draw.includes('log') || !isCommitted || state === 'lost' || (state === 'logged' && server.diskFault !== null);
+    return (
+      focus.draw.includes('log') ||
+      !isCommitted ||
+      state === 'lost' ||
+      (state === 'logged' && server.diskFault !== null)
+    );
   };
   return server.entries.filter(isShown).slice(-ENTRIES_MAX);
 }
@@ -94,9 +101,14 @@ export function visibleClientUpdates(
   if (isAfterSetup && !pointed.includes(name)) return [];
   const recent = news.filter(({ event }) => event > since);
   if (waiting.length > 0) return recent.filter(({ kind }) => kind === 'error' || kind === 'notified').slice(-1);
-  if (recent.length > 0 || !pointed.includes(name))
+
+  if (recent.length > 0 || !pointed.includes(name)) {
     return recent.filter((each) => recent.length <= rowsMax || !isSyncReply(each)).slice(-rowsMax);
-  return news.slice(-1).filter((each) => (each.kind === 'ok' ? isStill && !isSyncReply(each) : each.kind !== 'rewatch'));
+  }
+
+  return news
+    .slice(-1)
+    .filter((each) => (each.kind === 'ok' ? isStill && !isSyncReply(each) : each.kind !== 'rewatch'));
 }
 
 /** How many requests or replies fit under a client that sits between robots. */
@@ -104,9 +116,13 @@ export const CLIENT_ROWS = 2;
 
 const isSyncReply = ({ kind, request }: ClientUpdate): boolean => kind === 'ok' && request.startsWith('sync ');
 
-/** Messages behind a cut aren't drawn, because the mark on their link says it all. Held ones wait on the link, while it's open. */
+/**
+ * Messages behind a cut aren't drawn, because the mark on their link says it all. Held ones wait on the link, while
+ * it's open.
+ */
 export function visibleMessages({ convoys, connections }: LessonViewModel): MessageGroup[] {
-  const isOpen = ({ from, to }: MessageGroup): boolean => connections.some((ends) => ends.includes(from) && ends.includes(to));
+  const isOpen = ({ from, to }: MessageGroup): boolean =>
+    connections.some((ends) => ends.includes(from) && ends.includes(to));
   return convoys.filter((convoy) => convoy.arriveAt !== null || (convoy.isHeld && isOpen(convoy)));
 }
 
@@ -118,10 +134,14 @@ export function partitionSides({ servers, clients, blocked }: LessonViewModel): 
   for (const { name } of servers) {
     if (sides.some((side) => side.includes(name))) continue;
     const side = [name];
-    for (const member of side)
-      for (const other of servers) if (!side.includes(other.name) && canReach(member, other.name)) side.push(other.name);
+    for (const member of side) {
+      for (const other of servers) {
+        if (!side.includes(other.name) && canReach(member, other.name)) side.push(other.name);
+      }
+    }
     sides.push(side);
   }
+
   // A client doesn't forward messages, so it can't join two sides. It's drawn on one only if that's all it can reach.
   const ofServers = sides.map((side) => [...side]);
   for (const { name } of clients) {
@@ -129,5 +149,6 @@ export function partitionSides({ servers, clients, blocked }: LessonViewModel): 
     if (first === undefined) sides.push([name]);
     else if (second === undefined) sides[first]?.push(name);
   }
+
   return sides;
 }

@@ -11,6 +11,7 @@ export function withholdFromRobots(viewModel: LessonViewModel, { withheld, start
     watchers: withheld.includes('watches') ? [] : znode.watchers,
     owner: withheld.includes('sessions') ? null : znode.owner,
   });
+
   const hidesQuorum = withheld.includes('quorum');
 
   const servers = viewModel.servers.map((server) => ({
@@ -19,12 +20,14 @@ export function withholdFromRobots(viewModel: LessonViewModel, { withheld, start
     queue: server.queue.map(narrowCopy),
     acks: hidesQuorum ? withoutQuorum(server.acks) : server.acks,
   }));
+
   const clients = viewModel.clients.map((client) => ({
     ...client,
     news: client.news
       .filter(({ event }) => event > start || !withheld.includes('replies'))
       .filter(({ watched }) => watched === undefined || !withheld.includes('watches')),
   }));
+
   return { ...viewModel, servers, clients, quorum: hidesQuorum ? null : viewModel.quorum };
 }
 

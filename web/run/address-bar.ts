@@ -22,8 +22,8 @@ export function readFragment(): string {
 }
 
 /**
- * Writes the fragment, unless the user has just entered another link, which is about to open. A page that doesn't show a run keeps its
- * address until the next history entry.
+ * Writes the fragment, unless the user has just entered another link, which is about to open. A page that doesn't show
+ * a run keeps its address until the next history entry.
  */
 export function replaceFragment(fragment: string): void {
   if (location.hash !== lastFragment || (routeOf(lastFragment) !== null && !isNewHistoryEntry)) return;
@@ -40,7 +40,9 @@ export function pushHistoryEntry(): void {
 
 /** Adds a history entry for a page, unless the address already names it. */
 export function enterPage(fragment: string): void {
-  if (JSON.stringify(routeOf(location.hash)) !== JSON.stringify(routeOf(fragment))) history.pushState(null, '', fragment);
+  if (JSON.stringify(routeOf(location.hash)) !== JSON.stringify(routeOf(fragment))) {
+    history.pushState(null, '', fragment);
+  }
   readFragment();
 }
 
@@ -60,11 +62,17 @@ export function writeAddress(): void {
   timer = window.setTimeout(() => void writeAddressNow(), DELAY_MS);
 }
 
-/** Writes the address now, unless another run is being opened. Pass false for `isOnTheWay` to include the event even while the run plays. */
+/**
+ * Writes the address now, unless another run is being opened. Pass false for `isOnTheWay` to include the event even
+ * while the run plays.
+ */
 export async function writeAddressNow(isOnTheWay?: boolean): Promise<void> {
   const { run, phase } = getState();
   if (phase !== 'ready') return;
+
   const { writeFragment } = await import('../../src/scenario/share/fragment.ts');
   const fragment = await writeFragment(currentLink(isOnTheWay));
-  if (getState().phase === 'ready' && getState().run === run) replaceFragment(fragment.length > CHARACTERS_MAX ? '#' : fragment);
+  if (getState().phase === 'ready' && getState().run === run) {
+    replaceFragment(fragment.length > CHARACTERS_MAX ? '#' : fragment);
+  }
 }

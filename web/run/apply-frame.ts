@@ -1,7 +1,13 @@
 /** Puts the worker's replies into the store, and stops playback where they call for it. */
 import { castDraft, type Draft } from 'immer';
 import type { BranchFacts } from '../protocol/branch-facts.ts';
-import { EVENTS_MAX, type BeatStatus, type CursorDestination, type RunSnapshot, type WorkerReply } from '../protocol/protocol.ts';
+import {
+  EVENTS_MAX,
+  type BeatStatus,
+  type CursorDestination,
+  type RunSnapshot,
+  type WorkerReply,
+} from '../protocol/protocol.ts';
 import { isChallengeLost } from '../store/current-step.ts';
 import { stoppingPoint } from '../store/outline.ts';
 import { PAUSED, STOPPED, isRunPlaying } from '../store/playback.ts';
@@ -16,7 +22,10 @@ import * as words from '../text/notices.ts';
 
 type FrameReply = Extract<WorkerReply, RunSnapshot>;
 
-/** Returns the move that must follow if playback has stopped at this frame, and otherwise null. With `glides`, a short step is animated. */
+/**
+ * Returns the move that must follow if playback has stopped at this frame, and otherwise null. With `glides`, a short
+ * step is animated.
+ */
 export function applyFrame(reply: FrameReply, glides: boolean): CursorDestination | null {
   const before = getState();
   storeSnapshot(reply, before);
@@ -32,7 +41,15 @@ export function applyFrame(reply: FrameReply, glides: boolean): CursorDestinatio
 }
 
 function storeSnapshot({ frame, facts, run, branches, clicks, lastActionText, bug }: RunSnapshot, before: State): void {
-  const parts = shareUnchanged(before, { ...frame, run, branches, clicks, lastActionText, internalError: bug, progress: null });
+  const parts = shareUnchanged(before, {
+    ...frame,
+    run,
+    branches,
+    clicks,
+    lastActionText,
+    internalError: bug,
+    progress: null,
+  });
   const branch = branches.branches[branches.active];
   const isSameBranch = before.branches.branches.length === 0 || branch?.id === currentPosition(before).branch;
 
@@ -54,14 +71,27 @@ export function storeFacts(draft: Draft<State>, facts: BranchFacts): void {
   Object.assign(draft, shareUnchanged(before, isLesson ? { ...facts, explanation: null, missingFacts: null } : facts));
 }
 
-/** Whether the run has reached a violation for the first time. Someone who is editing shouldn't lose their tab at every keystroke. */
+/**
+ * Whether the run has reached a violation for the first time. Someone who is editing shouldn't lose their tab at every
+ * keystroke.
+ */
 function callsForStory({ invariants: { first } }: RunSnapshot['frame'], before: State): boolean {
   const isNew = first !== null && first.event > before.cursor.head;
   return isNew && before.lessonProgress === null && !before.isEditing;
 }
 
 /** Ends the beat at its last event, or when it has waited too long for that. */
-function applyBeat({ isOver, right, verdict, needsOnlyTime, todo, since, problems, isOverdue, startedAt }: BeatStatus): void {
+function applyBeat({
+  isOver,
+  right,
+  verdict,
+  needsOnlyTime,
+  todo,
+  since,
+  problems,
+  isOverdue,
+  startedAt,
+}: BeatStatus): void {
   for (const text of problems) notifyActionFailed(text);
 
   update((draft) => {
@@ -80,8 +110,15 @@ function notifyAboutFrame(before: State): void {
   const { internalError, refusal, cursor, run, notices } = getState();
   if (internalError !== null && internalError.functionError === undefined && !notices.some(({ id }) => id === 'bug')) {
     const { event, seed, message } = internalError;
-    notify({ id: 'bug', of: 'branch', kind: 'bug', ...words.internalErrorNotice(event, seed, message), offers: ['copy-link', 'restart'] });
+    notify({
+      id: 'bug',
+      of: 'branch',
+      kind: 'bug',
+      ...words.internalErrorNotice(event, seed, message),
+      offers: ['copy-link', 'restart'],
+    });
   }
+
   if (cursor.head >= EVENTS_MAX && before.cursor.head < EVENTS_MAX) {
     notify({ id: 'full', of: 'branch', kind: 'info', ...words.runFullNotice(EVENTS_MAX), offers: ['restart'] });
   }
@@ -113,12 +150,15 @@ function stopPlayback(before: State): CursorDestination | null {
     // A guide sums up the run and suggests faults to try.
     if (violatedAt !== null || (isAtEnd && run?.hasGuide === true && clicks.length === 0)) bringStoryForward(draft);
   });
+
   // Playback may have passed several events at once, and its frames leave out what only a resting run shows.
   return violatedAt === null ? { stay: true } : { event: violatedAt };
 }
 
 /** A counterexample plays on past the mistakes that lead to its harm, and a lesson's step to its own end. */
 function findReachedViolation(before: State, { invariants: { first }, verdict }: State): number | null {
-  if (first === null || first.id === before.invariants.first?.id || before.lessonProgress?.phase === 'running') return null;
+  if (first === null || first.id === before.invariants.first?.id || before.lessonProgress?.phase === 'running') {
+    return null;
+  }
   return first.event >= (verdict.violation?.event ?? 0) ? first.event : null;
 }

@@ -43,7 +43,10 @@ export async function describeBeat(turn: Turn): Promise<void> {
 
   changeProgress({ bound: hasNames ? ((await ask(turn, 'bindings', { begun })) ?? []) : [] });
   if (currentStep(getState())?.isGoal !== true) return;
-  changeProgress({ verdict: (await ask(turn, 'verdict', { begun, isOver: lessonProgress?.phase === 'over' })) ?? null });
+
+  changeProgress({
+    verdict: (await ask(turn, 'verdict', { begun, isOver: lessonProgress?.phase === 'over' })) ?? null,
+  });
 }
 
 /** Records the selected answer (-1 for none), and plays the beat's lines and the run until the beat ends. */
@@ -52,7 +55,14 @@ export async function beginBeat(turn: Turn, answer: number): Promise<void> {
 
   await endReplay(turn);
   const { time } = getState().cursor;
-  changeProgress({ phase: 'running', answer, isHeld: false, since: time, todo: currentStep(getState())?.lines.length ?? 0 });
+  changeProgress({
+    phase: 'running',
+    answer,
+    isHeld: false,
+    since: time,
+    todo: currentStep(getState())?.lines.length ?? 0,
+  });
+
   // The lines before the first wait are performed at once.
   await runInBeat(turn, { time });
   await playBeat(turn);
@@ -79,16 +89,25 @@ export async function endBeat(turn: Turn): Promise<void> {
 }
 
 /** Runs toward the end of the beat, within these limits. Resolves to false if no beat is running. */
-export async function runInBeat(turn: Turn, limits: Partial<Pick<BeatDestination, 'time' | 'isStepwise' | 'isTurn'>>): Promise<boolean> {
+export async function runInBeat(
+  turn: Turn,
+  limits: Partial<Pick<BeatDestination, 'time' | 'isStepwise' | 'isTurn'>>,
+): Promise<boolean> {
   const progress = runningBeat();
   if (progress === null) return false;
 
   setPlayback(PAUSED);
-  const reply = await send(turn, { type: 'frame', to: { ...beatDestination(progress, Number.MAX_SAFE_INTEGER), ...limits } });
+  const reply = await send(turn, {
+    type: 'frame',
+    to: { ...beatDestination(progress, Number.MAX_SAFE_INTEGER), ...limits },
+  });
+
   return reply.type === 'frame';
 }
 
 function runningBeat(): LessonProgress | null {
   const { lessonProgress, internalError } = getState();
-  return lessonProgress?.phase === 'running' && internalError === null && !isChallengeLost(getState()) ? lessonProgress : null;
+  return lessonProgress?.phase === 'running' && internalError === null && !isChallengeLost(getState())
+    ? lessonProgress
+    : null;
 }

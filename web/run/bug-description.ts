@@ -14,7 +14,10 @@ interface BugDescription {
 
 export function describeBug(mutation: Mutation): BugDescription {
   const scenario = findScenario(bugScenarioId(mutation));
-  const entry = makeBugCatalogEntry(mutation, scenario && { name: scenario.title, about: readHeaderField(scenario.text, 'about') });
+  const entry = makeBugCatalogEntry(
+    mutation,
+    scenario && { name: scenario.title, about: readHeaderField(scenario.text, 'about') },
+  );
   const [symptom = '', ...fix] = entry.symptom.split(/ (?=The fix )/);
   return { entry, scenario, symptom, fix: fix.join(' ') };
 }

@@ -26,7 +26,10 @@ export async function switchBugs(turn: Turn, isWanted: boolean): Promise<void> {
   if (run === null || hasBugsEnabled(getState()) === isWanted) return;
 
   const { bugs, release } = run;
-  await showCounterpart(turn, release === '' ? { mutations: isWanted ? bugs : [] } : { preset: isWanted ? release : 'fixed' });
+  await showCounterpart(
+    turn,
+    release === '' ? { mutations: isWanted ? bugs : [] } : { preset: isWanted ? release : 'fixed' },
+  );
 }
 
 export function changeRelease(preset: string): void {

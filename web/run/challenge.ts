@@ -1,4 +1,7 @@
-/** What the reader does by hand in a lesson. A challenge's clock is stopped between actions, so reading and thinking cost no time. */
+/**
+ * What the reader does by hand in a lesson. A challenge's clock is stopped between actions, so reading and thinking
+ * cost no time.
+ */
 import type { BeatInfo, FaultContinuation } from '../protocol/protocol.ts';
 import { currentStep, isChallengeLost, isInChallenge } from '../store/current-step.ts';
 import type { State } from '../store/state.ts';

@@ -5,7 +5,10 @@ type Listener = (time: number) => void;
 /** Listeners, each with the virtual time it received last. */
 const listeners = new Map<Listener, number>();
 
-/** Calls the listener with the shown virtual time at the next animation frame, and at every later frame where that time has changed. */
+/**
+ * Calls the listener with the shown virtual time at the next animation frame, and at every later frame where that time
+ * has changed.
+ */
 export function onTick(listener: Listener): () => void {
   listeners.set(listener, NaN);
   wake();
@@ -71,10 +74,12 @@ function tick(now: number): void {
     shown = tween.from + (tween.to - tween.from) * eased;
     if (part === 1) tween = null;
   }
+
   for (const [listener, lastSeen] of listeners) {
     if (lastSeen === shown) continue;
     listeners.set(listener, shown);
     listener(shown);
   }
+
   if (player !== null || tween !== null) wake();
 }

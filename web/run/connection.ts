@@ -1,4 +1,7 @@
-/** The workbench's worker, and the requests that only read from it. Those need no turn, because the worker answers in order. */
+/**
+ * The workbench's worker, and the requests that only read from it. Those need no turn, because the worker answers in
+ * order.
+ */
 import { update } from '../store/store.ts';
 import type { QueryArgs, QueryName, QueryResult } from '../worker/queries.ts';
 import { subscribeToFrames } from './playback/frame-queries.ts';
@@ -28,14 +31,21 @@ export function getWorkerClient(): WorkerClient {
 }
 
 /** Resolves to undefined if the query fails, or if another run has opened in the meantime. */
-export async function sendQuery<Name extends QueryName>(name: Name, args: QueryArgs<Name>): Promise<QueryResult<Name> | undefined> {
+export async function sendQuery<Name extends QueryName>(
+  name: Name,
+  args: QueryArgs<Name>,
+): Promise<QueryResult<Name> | undefined> {
   const signal = runSignal();
   const reply = await getWorkerClient().request({ type: 'query', name, args });
   return !signal.aborted && reply.type === 'result' ? (reply.result as QueryResult<Name>) : undefined;
 }
 
 /** Sends a query as part of an operation, which ends here if it has been aborted. */
-export async function ask<Name extends QueryName>(turn: Turn, name: Name, args: QueryArgs<Name>): Promise<QueryResult<Name> | undefined> {
+export async function ask<Name extends QueryName>(
+  turn: Turn,
+  name: Name,
+  args: QueryArgs<Name>,
+): Promise<QueryResult<Name> | undefined> {
   const result = await sendQuery(name, args);
   turn.signal.throwIfAborted();
   return result;

@@ -7,14 +7,21 @@ import { getState } from '../store/store.ts';
 import { VERSION } from '../../src/base/version.ts';
 import { formatLessonProgress } from './lesson-progress.ts';
 
-/** Returns the link to the shown moment. While a run plays outside a lesson, the link names no event, unless `isOnTheWay` is false. */
+/**
+ * Returns the link to the shown moment. While a run plays outside a lesson, the link names no event, unless
+ * `isOnTheWay` is false.
+ */
 export function currentLink(isOnTheWay = isRunPlaying(getState()) && getState().lessonProgress === null): RunLink {
   const { scenario, run, cursor, clicks, internalError, lessonProgress } = getState();
   const { id, text, overrides, isOwn } = scenario;
   return {
     scenario: id === null ? { text } : { name: id },
-    // The page starts with bugs off if a lesson introduces them later. The link records that, because the CLI would run the file with them.
-    choices: choicesOf(run?.beats.some(({ bugs }) => bugs === true) === true ? { mutations: [], ...overrides } : overrides, run?.seed),
+    // The page starts with bugs off if a lesson introduces them later. The link records that, because the CLI would run
+    // the file with them.
+    choices: choicesOf(
+      run?.beats.some(({ bugs }) => bugs === true) === true ? { mutations: [], ...overrides } : overrides,
+      run?.seed,
+    ),
     clicks,
     origins: clickOrigins(getState()),
     isOwn,
@@ -27,7 +34,10 @@ export function currentLink(isOnTheWay = isRunPlaying(getState()) && getState().
   };
 }
 
-/** What the event alone doesn't say: that the clock has moved on, or that the run has been to a failure or an end further ahead. */
+/**
+ * What the event alone doesn't say: that the clock has moved on, or that the run has been to a failure or an end
+ * further ahead.
+ */
 function refineMoment({ cursor, verdict, outlook, clicks }: State): Pick<RunLink, 'time' | 'head'> {
   const time = Math.floor(cursor.time);
   const failures = verdict.scope === 'whole' ? [] : [verdict.violation, verdict.failedLines];

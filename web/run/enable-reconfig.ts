@@ -1,4 +1,7 @@
-/** Runs the open scenario again with `reconfigEnabled`, and repeats the user's actions. A reconfiguration that was rejected can now succeed. */
+/**
+ * Runs the open scenario again with `reconfigEnabled`, and repeats the user's actions. A reconfiguration that was
+ * rejected can now succeed.
+ */
 import { enableReconfig } from '../../src/scenario/enable-reconfig.ts';
 import { clickOrigins } from '../store/state.ts';
 import { getState } from '../store/store.ts';
@@ -24,6 +27,7 @@ export async function rerunWithReconfig(turn: Turn): Promise<void> {
     plays: false,
   };
   if (!(await loadOtherRun(turn, again))) return;
+
   await move(turn, { jumpTo: cursor.time });
   resume(turn);
 }
@@ -31,7 +35,13 @@ export async function rerunWithReconfig(turn: Turn): Promise<void> {
 /** Reruns a scenario whose settings would reject a reconfig. A lesson or a recording stays as it is. */
 export async function ensureReconfigEnabled(turn: Turn): Promise<void> {
   const { scenario, run, lessonProgress } = getState();
-  if (run?.recorded !== null || lessonProgress !== null || (enableReconfig(scenario.text) ?? scenario.text) === scenario.text) return;
+  if (
+    run?.recorded !== null ||
+    lessonProgress !== null ||
+    (enableReconfig(scenario.text) ?? scenario.text) === scenario.text
+  ) {
+    return;
+  }
   await rerunWithReconfig(turn);
   notify({ id: 'reconfig-enabled', of: 'run', kind: 'confirmation', ...RECONFIG_ENABLED_NOTICE, offers: [] });
 }

@@ -27,6 +27,7 @@ export function searchInWorkers(
     stop();
     onEnd({ found, problem });
   };
+
   for (const [i, worker] of workers.entries()) {
     const onWorkerProgress = (sign: Progress): void => {
       progress[i] = sign;
@@ -41,5 +42,6 @@ export function searchInWorkers(
       (error: unknown) => end(null, jobFailureMessage(error)),
     );
   }
+
   return stop;
 }

@@ -9,7 +9,11 @@ export const NOTICE = { id: 'followed-file', of: 'page', isAbove: true } as cons
 let isUnreachable = false;
 
 /** Resolves to null if the file still has the known revision, or if the command has stopped. */
-export async function fetchFollowed<File>(kind: FollowedKind, known: string | null, name = 'the file'): Promise<File | null> {
+export async function fetchFollowed<File>(
+  kind: FollowedKind,
+  known: string | null,
+  name = 'the file',
+): Promise<File | null> {
   try {
     const response = await fetch(`/${FOLLOWED_FILE}${known === null ? '' : `?known=${known}`}`);
     if (response.status === 403) return reportUnreachable(TEXT.refused, TEXT.howToReach);

@@ -1,4 +1,7 @@
-/** Shows the file that `zablab page FILE` serves, and reruns it after each save. A save never replaces what was edited or opened here. */
+/**
+ * Shows the file that `zablab page FILE` serves, and reruns it after each save. A save never replaces what was edited
+ * or opened here.
+ */
 import { replaceClicksSection } from '../../src/scenario/click.ts';
 import type { FollowedContent, FollowedFile } from '../../src/scenario/followed-file.ts';
 import type { RunLink } from '../../src/scenario/link.ts';
@@ -51,6 +54,7 @@ export async function openFollowedFile(): Promise<void> {
     else await enqueueOpening((turn) => open(turn, content));
     rememberForReload();
   }
+
   if (getState().run === null && getState().phase === 'opening') update((draft) => void (draft.phase = 'empty'));
   void poll();
 }
@@ -91,21 +95,32 @@ async function poll(): Promise<void> {
       await onSave(turn, file);
       latest = file;
     });
+
     rememberForReload();
   }
 }
 
 /** Without a revision, the command also finds the failure. */
-const fetchFile = (known: string | null): Promise<FollowedFile | null> => fetchFollowed('scenario', known, latest?.name);
+const fetchFile = (known: string | null): Promise<FollowedFile | null> =>
+  fetchFollowed('scenario', known, latest?.name);
 
 async function onSave(turn: Turn, { name, content }: FollowedFile): Promise<void> {
   if (content.kind === 'mistake') return showMistake(name, content);
 
   const before = shown;
   const isBlank = getState().run === null && showsRun(getState().route.page);
+
   // The user may have copied their edits into the file.
   const mayReplace = isBlank || (before !== null && (await showsUntouched(before))) || (await showsUntouched(content));
-  if (!mayReplace) return notify({ ...NOTICE, kind: 'info', title: TEXT.saved(name), text: TEXT.keptEdits, offers: ['open-followed'] });
+  if (!mayReplace) {
+    return notify({
+      ...NOTICE,
+      kind: 'info',
+      title: TEXT.saved(name),
+      text: TEXT.keptEdits,
+      offers: ['open-followed'],
+    });
+  }
 
   if (before?.kind === 'run' && content.kind === 'run') await rerun(turn, name, before.link, content);
   else await open(turn, content);
@@ -139,7 +154,12 @@ async function open(turn: Turn, content: GoodContent): Promise<void> {
 }
 
 /** Keeps the place in the script, and a seed, a release, or bugs that were chosen here. */
-async function rerun(turn: Turn, name: string, before: RunLink, content: Extract<GoodContent, { readonly kind: 'run' }>): Promise<void> {
+async function rerun(
+  turn: Turn,
+  name: string,
+  before: RunLink,
+  content: Extract<GoodContent, { readonly kind: 'run' }>,
+): Promise<void> {
   const { link } = content;
   const wasPlaying = await halt(turn);
   const { scenario, run, lessonProgress } = getState();
@@ -164,7 +184,9 @@ async function rerun(turn: Turn, name: string, before: RunLink, content: Extract
 
   shown = content;
   if (!hasOwnSeed) shownSeed = getState().run?.seed ?? null;
-  if (hasOwnClicks) notify({ ...NOTICE, kind: 'confirmation', title: TEXT.saved(name), text: TEXT.leftClicks, offers: [] });
+  if (hasOwnClicks) {
+    notify({ ...NOTICE, kind: 'confirmation', title: TEXT.saved(name), text: TEXT.leftClicks, offers: [] });
+  }
 
   await returnToPlace(turn, place);
   if (wasPlaying) resume(turn);

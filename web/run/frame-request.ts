@@ -10,7 +10,12 @@ const ROWS = 80;
 
 export function buildFrameRequest(state: State): FrameRequest {
   const zxid = selectedZxid(state.selection);
-  const logs = { ...state.logView, width: state.logWidth, pinned: pinnedZxids(state), ...(zxid !== null && { selected: zxid }) };
+  const logs = {
+    ...state.logView,
+    width: state.logWidth,
+    pinned: pinnedZxids(state),
+    ...(zxid !== null && { selected: zxid }),
+  };
   return {
     logs: isPaneVisible(state, 'logs') ? logs : null,
     list: showsEventList(state) ? { mode: state.listMode, first: state.listFirst ?? 'cursor', count: ROWS } : null,

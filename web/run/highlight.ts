@@ -37,7 +37,10 @@ export function selectedZxid(selection: State['selection']): Zxid | null {
   return selection.kind === 'zxid' ? parseZxid(selection.zxid) : null;
 }
 
-/** What the current step is about. Playback marks only the steps that it pauses for, and the user's own selection comes first. */
+/**
+ * What the current step is about. Playback marks only the steps that it pauses for, and the user's own selection comes
+ * first.
+ */
 export function stepFocus({ playback, pace, live, selection, lessonProgress }: State): StepFocus | undefined {
   if ((selection.kind !== 'event' && selection.kind !== 'invariants') || lessonProgress !== null) return undefined;
   return (playback.kind === 'playing' ? pace.step : live.progress.current)?.focus;

@@ -15,7 +15,8 @@ export function runJobInput({ scenario, run, clicks }: OpenRunState, until = Inf
 }
 
 /**
- * Returns the run with its bugs, even while the page shows it without them. Drops the mutation override and restores the preset that has the bugs.
+ * Returns the run with its bugs, even while the page shows it without them. Drops the mutation override and restores
+ * the preset that has the bugs.
  */
 export function runJobInputWithBugs(state: Pick<State, 'scenario' | 'run' | 'clicks'>): RunJobInput {
   const { overrides, ...requested } = runJobInput(state);

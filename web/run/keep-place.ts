@@ -1,4 +1,7 @@
-/** Keeps the reader's place when an edited script replaces the open one: after Run, a skipped line, or the save of a followed file. */
+/**
+ * Keeps the reader's place when an edited script replaces the open one: after Run, a skipped line, or the save of a
+ * followed file.
+ */
 import type { Cursor } from '../../src/view/frame.ts';
 import { getState } from '../store/store.ts';
 import type { ScriptPlace } from '../worker/script-place.ts';
@@ -34,20 +37,23 @@ export async function findPlace(turn: Turn): Promise<Place | null> {
 }
 
 /**
- * Pauses the run that has just opened at the old run's place, and resolves to whether it had such a place. A new script goes to its first
- * request or fault instead. A lesson finds its own place.
+ * Pauses the run that has just opened at the old run's place, and resolves to whether it had such a place. A new script
+ * goes to its first request or fault instead. A lesson finds its own place.
  */
 export async function returnToPlace(turn: Turn, place: Place | null): Promise<boolean> {
   if (getState().lessonProgress !== null) return false;
 
   await halt(turn);
   const found = await ask(turn, 'findScriptPlace', place?.script ?? null);
-  if (found === undefined || found.to === null || !(await move(turn, found.to)) || found.isNew || place === null) return false;
+  if (found === undefined || found.to === null || !(await move(turn, found.to)) || found.isNew || place === null) {
+    return false;
+  }
 
   const { cursor, outlook } = getState();
   const [hash] = await fetchHashes([place.cursor.event]);
   if (place.isEnd && found.isLast && outlook.end !== null) await move(turn, { event: outlook.end.event });
   // Several events can share one time.
   else if (hash === place.cursor.hash && cursor.event !== place.cursor.event) await move(turn, { rest: place.cursor });
+
   return true;
 }

@@ -1,4 +1,7 @@
-/** The run that a lab opened last, through edits and reloads. Only a scenario that replaces a server's code names its lab itself. */
+/**
+ * The run that a lab opened last, through edits and reloads. Only a scenario that replaces a server's code names its
+ * lab itself.
+ */
 import { hashString } from '../../src/base/hash.ts';
 import type { RunOrigin } from '../../src/lab/run-edits.ts';
 import { replaceClicksSection } from '../../src/scenario/click.ts';
@@ -23,7 +26,13 @@ export function saveLabRun(run: LabRun): void {
 }
 
 export function beginLabRun(lab: string, file: string, origin: RunOrigin): void {
-  saveLabRun({ ...origin, lab, file, edited: origin.source, hashes: [hashString(replaceClicksSection(origin.scenario, []))] });
+  saveLabRun({
+    ...origin,
+    lab,
+    file,
+    edited: origin.source,
+    hashes: [hashString(replaceClicksSection(origin.scenario, []))],
+  });
 }
 
 /** Returns null if this scenario didn't come from a lab. */

@@ -16,7 +16,10 @@ import { dismiss } from './notify.ts';
 import { enqueue, type Operation, type Turn } from './queue.ts';
 import { endReplay } from './replay.ts';
 
-/** Queues what a button of the shown beat does. A double click arrives before that button is gone, so it counts only for this beat. */
+/**
+ * Queues what a button of the shown beat does. A double click arrives before that button is gone, so it counts only for
+ * this beat.
+ */
 export function pressInBeat(operation: Operation): void {
   const beat = getState().lessonProgress?.beat;
   void enqueue((turn) => getState().lessonProgress?.beat === beat && operation(turn));
@@ -65,12 +68,14 @@ export async function leaveLesson(turn: Turn): Promise<void> {
 export async function nextBeat(turn: Turn): Promise<void> {
   const { lessonProgress: progress, run, isProjecting } = getState();
   if (progress === null) return;
+
   const beat = run?.beats[progress.beat + 1];
   if (beat === undefined) return EMBEDDED === null && !isProjecting ? showPage('learn') : leaveLesson(turn);
 
   await halt(turn);
   await endReplay(turn);
   const event = beat.rewind === null ? undefined : progress.begun[beat.rewind - 1]?.event;
+
   // A step that switches the file's bugs repeats the actions that followed. Any other rewind leaves them behind.
   if (typeof beat.bugs === 'boolean') {
     if (event !== undefined) await move(turn, { event });
@@ -80,7 +85,13 @@ export async function nextBeat(turn: Turn): Promise<void> {
     if (beat.bugs !== null) await showCounterpart(turn, { mutations: beat.bugs });
   }
 
-  changeProgress({ beat: progress.beat + 1, phase: 'setup', ...UNPLAYED, begun: [...progress.begun, beatStart(getState())] });
+  changeProgress({
+    beat: progress.beat + 1,
+    phase: 'setup',
+    ...UNPLAYED,
+    begun: [...progress.begun, beatStart(getState())],
+  });
+
   await setUpBeat(turn);
 }
 
@@ -95,7 +106,15 @@ export async function returnToBeat(turn: Turn, back = 0): Promise<void> {
   if (!hasBeatStart(run.beats, progress.begun, place)) {
     // The overrides hold the bugs of the current beat, and playing the lesson again switches them at the right steps.
     const overrides = run.beats.some(({ bugs }) => bugs !== null) ? {} : scenario.overrides;
-    await loadRun(turn, { ...scenario, overrides, seed: run.seed, event: null, clicks: [], lesson: String(place + 1), plays: false });
+    await loadRun(turn, {
+      ...scenario,
+      overrides,
+      seed: run.seed,
+      event: null,
+      clicks: [],
+      lesson: String(place + 1),
+      plays: false,
+    });
     return;
   }
 

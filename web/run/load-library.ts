@@ -1,4 +1,7 @@
-/** Loads the built-in scenarios. The default one comes with the page, so that the first frame doesn't wait for the others. */
+/**
+ * Loads the built-in scenarios. The default one comes with the page, so that the first frame doesn't wait for the
+ * others.
+ */
 import liveGroup from '../../scenarios/basics/live-group.yaml?raw';
 import { createStore } from '../browser/create-store.ts';
 import { readIncludedScenarios } from '../store/included.ts';

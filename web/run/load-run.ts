@@ -46,8 +46,8 @@ export interface OpenRunOptions {
   readonly branches?: BranchInfo;
   readonly undone?: readonly RunPosition[];
   /**
-   * Progress of the run's lesson (lesson-progress.ts). null starts the lesson from its beginning, or omits it if the run opens at a later
-   * event.
+   * Progress of the run's lesson (lesson-progress.ts). null starts the lesson from its beginning, or omits it if the
+   * run opens at a later event.
    */
   readonly lesson?: string | null;
   readonly plays: boolean;
@@ -68,11 +68,24 @@ type OpenedReply = Extract<WorkerReply, { readonly type: 'opened' }>;
 const EARLIER_RUNS_MAX = 20;
 
 /**
- * Resolves to whether the scenario can run, once it's at its opening moment or the user has stopped it on the way. The previous run stays until
- * the new one is open. `requested` is the state in which the user asked for it.
+ * Resolves to whether the scenario can run, once it's at its opening moment or the user has stopped it on the way. The
+ * previous run stays until the new one is open. `requested` is the state in which the user asked for it.
  */
 export async function loadRun(turn: Turn, options: OpenRunOptions, requested = getState()): Promise<boolean> {
-  const { id, text, seed, overrides = {}, clicks, origins, branches, head, lesson, servers = null, isOwn = false } = options;
+  const {
+    id,
+    text,
+    seed,
+    overrides = {},
+    clicks,
+    origins,
+    branches,
+    head,
+    lesson,
+    servers = null,
+    isOwn = false,
+  } = options;
+
   const event = options.event ?? parseLessonProgress(lesson ?? '', id)?.begun.at(-1)?.event ?? null;
   const file = id === null ? 'scenario' : `${id}.yaml`;
 
@@ -93,6 +106,7 @@ export async function loadRun(turn: Turn, options: OpenRunOptions, requested = g
     isOwn,
     frameRequest,
   });
+
   turn.signal.throwIfAborted();
   update((draft) => void (draft.startingServers = null));
 
@@ -105,7 +119,9 @@ export async function loadRun(turn: Turn, options: OpenRunOptions, requested = g
 export async function loadOtherRun(turn: Turn, options: OpenRunOptions, requested = getState()): Promise<boolean> {
   await writeAddressNow(false);
   const onShown = (): void => {
-    const earlierRuns = [...requested.earlierRuns, saveRun(requested)].filter((saved) => saved !== null).slice(-EARLIER_RUNS_MAX);
+    const earlierRuns = [...requested.earlierRuns, saveRun(requested)]
+      .filter((saved) => saved !== null)
+      .slice(-EARLIER_RUNS_MAX);
     update((draft) => void Object.assign(draft, { earlierRuns, laterRuns: [] }));
     if (hasStayed(requested)) pushHistoryEntry();
   };
@@ -128,6 +144,7 @@ export async function reloadShownRun(turn: Turn): Promise<void> {
     clicks,
     origins: clickOrigins(state),
   };
+
   const onShown = (): void => update((draft) => void (draft.route = route));
   await loadRun(turn, { ...saved, lesson, plays: false, onShown });
 }
@@ -135,6 +152,7 @@ export async function reloadShownRun(turn: Turn): Promise<void> {
 async function enterRun(turn: Turn, reply: OpenedReply, options: OpenRunOptions, requested: State): Promise<void> {
   const { id, text, event, undone = [] } = options;
   const { run, catchingUpTo } = reply;
+
   // Its subject would play past before the user has looked.
   const isAtSubject = event === null && opensAtSubject(id) && EMBEDDED === null;
   const atRest = event !== null || isAtSubject || showsDemonstration(reply) ? PAUSED : STOPPED;
@@ -146,11 +164,14 @@ async function enterRun(turn: Turn, reply: OpenedReply, options: OpenRunOptions,
     draft.notices = draft.notices.filter((notice) => notice.of === 'page');
     if (hasStayed(requested) && (EMBEDDED === null || draft.route.page !== 'compare')) draft.route = WORKBENCH;
 
-    const hasOwnCode = run.hasPrograms && (options.isSavedWork === true || readDraft(scenarioKey(draft.scenario))?.isEdited === true);
+    const hasOwnCode =
+      run.hasPrograms && (options.isSavedWork === true || readDraft(scenarioKey(draft.scenario))?.isEdited === true);
     if (hasOwnCode && !draft.isNarrow) draft.recentPanes = withPaneFirst(draft.recentPanes, 'code');
   });
+
   applyFrame(reply, true);
   options.onShown?.();
+
   // Which panes are visible depends on the run.
   refreshFrame();
 
@@ -180,7 +201,12 @@ export async function beginRun(
   const progress = isInMidst(options) ? parseLessonProgress(lesson ?? '', scenario.id) : firstBeat(getState());
   const isLesson = progress !== null && run?.beats[progress.beat] !== undefined;
 
-  if (isLesson) update((draft) => void (draft.lessonProgress = castDraft({ ...progress, isSkipping: step !== null && step.beat > 0 })));
+  if (isLesson) {
+    update(
+      (draft) => void (draft.lessonProgress = castDraft({ ...progress, isSkipping: step !== null && step.beat > 0 })),
+    );
+  }
+
   if (time > cursor.time) await move(turn, { rest: { event: cursor.event, time } });
 
   if (isLesson) {
@@ -207,7 +233,13 @@ function scenarioOf({ id, text, overrides = {}, isOwn = false }: OpenRunOptions)
 
 function notifyAboutRun({ mark }: RunInfo, text: string): void {
   if (mark !== null) {
-    notify({ id: 'mark', of: 'run', kind: 'warning', ...words.reportedViolationNotice(mark.says, mark.event), offers: [] });
+    notify({
+      id: 'mark',
+      of: 'run',
+      kind: 'warning',
+      ...words.reportedViolationNotice(mark.says, mark.event),
+      offers: [],
+    });
   }
   if (!isRecordingFile(text) && scenarioKind(text) === 'experiment' && EMBEDDED === null) {
     notify({ id: 'experiment', of: 'run', kind: 'info', ...words.ONE_RUN_NOTICE, offers: ['run-experiment'] });
@@ -217,7 +249,9 @@ function notifyAboutRun({ mark }: RunInfo, text: string): void {
 /** A phone shows one pane at a time, and a demonstration's is the picture. */
 function bringOpeningForward(draft: Draft<State>): void {
   bringStoryForward(draft);
-  if (draft.isNarrow && showsDemonstration(getState())) draft.recentPanes = withPaneFirst(draft.recentPanes, 'ensemble');
+  if (draft.isNarrow && showsDemonstration(getState())) {
+    draft.recentPanes = withPaneFirst(draft.recentPanes, 'ensemble');
+  }
 }
 
 /** Whether the user is still where they asked for the run. A page or pane that they opened while it loaded stays open. */
@@ -233,7 +267,9 @@ async function reportRefusal(turn: Turn, reply: WorkerReply, options: OpenRunOpt
 
   if (isForEditor) {
     const { id, text } = defaultScenario();
-    if (getState().run === null) await loadRun(turn, { id, text, seed: null, event: null, clicks: [], plays: false }, requested);
+    if (getState().run === null) {
+      await loadRun(turn, { id, text, seed: null, event: null, clicks: [], plays: false }, requested);
+    }
     update((draft) => void Object.assign(draft, { rejectedText: options.text, lessonProgress: null }));
     return showPane('editor');
   }
@@ -251,6 +287,7 @@ function belongsInEditor({ id, text }: OpenRunOptions, error: string): boolean {
 export async function keepOpenRun(turn: Turn, requested: State): Promise<void> {
   turn.signal.throwIfAborted();
   update((draft) => void (draft.phase = draft.run === null ? 'empty' : 'ready'));
+
   // The failed run overtook one that was opening, which the worker may have now.
   if (requested.phase === 'opening') await reloadShownRun(turn);
   refreshFrame();

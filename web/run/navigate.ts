@@ -3,7 +3,14 @@ import { takeFocus } from '../browser/focus.ts';
 import { TOUCH_QUERY } from '../browser/use-media.ts';
 import { EMBEDDED } from '../store/embed.ts';
 import type { PaneName } from '../store/panes.ts';
-import { isPaneVisible, paneExists, showsApplicationAlone, showsTreeFirst, tabGroups, withPaneFirst } from '../store/visible-panes.ts';
+import {
+  isPaneVisible,
+  paneExists,
+  showsApplicationAlone,
+  showsTreeFirst,
+  tabGroups,
+  withPaneFirst,
+} from '../store/visible-panes.ts';
 import { STOPPED } from '../store/playback.ts';
 import { addressOf, showsRun, type PageName } from '../store/route.ts';
 import type { Popup, State } from '../store/state.ts';
@@ -20,23 +27,38 @@ export function showPage(page: PageName, id = ''): void {
     pause();
     enterPage(addressOf(page, id));
   }
+
   update((draft) => {
-    if (page !== route.page) draft.notices = draft.notices.filter(({ kind, of }) => kind !== 'confirmation' && of !== 'opening');
+    if (page !== route.page) {
+      draft.notices = draft.notices.filter(({ kind, of }) => kind !== 'confirmation' && of !== 'opening');
+    }
+
     draft.route = { page, id };
     if (!showsRun(page) && (playback.kind === 'playing' || playback.kind === 'stopped')) draft.playback = STOPPED;
     draft.navigations += 1;
     if (page !== 'workbench') draft.isProjecting = false;
   });
+
   refreshFrame();
   // A run with background traffic stops while another page hides it, so resume it on return to the workbench.
   const hasTraffic = lessonProgress === null && live.clients.some(({ traffic }) => traffic !== null);
-  if (page === 'workbench' && !showsRun(route.page) && hasTraffic && playback.kind === 'stopped' && !prefersReducedMotion()) play();
+  if (
+    page === 'workbench' &&
+    !showsRun(route.page) &&
+    hasTraffic &&
+    playback.kind === 'stopped' &&
+    !prefersReducedMotion()
+  ) {
+    play();
+  }
 }
 
 /** Brings a pane to the front, leaving any page, lesson, presentation, or maximized pane that hides it. */
 export function showPane(pane: PaneName): void {
   update((draft) => {
-    const isWithMaximized = tabGroups(getState()).some((tabs) => tabs.includes(pane) && tabs.some((tab) => tab === draft.maximized));
+    const isWithMaximized = tabGroups(getState()).some(
+      (tabs) => tabs.includes(pane) && tabs.some((tab) => tab === draft.maximized),
+    );
     const isBesideTree = showsTreeFirst(getState()) && tabGroups(getState()).flat().includes(pane);
     if (!isBesideTree) draft.maximized = isWithMaximized ? pane : null;
     draft.recentPanes = withPaneFirst(draft.recentPanes, pane);
@@ -44,7 +66,9 @@ export function showPane(pane: PaneName): void {
     if (comesWithServers && showsApplicationAlone(getState())) draft.showsServers = true;
     draft.isProjecting = false;
     draft.lessonProgress = null;
-    if (pane === 'editor' || (draft.isNarrow && EMBEDDED === null && pane !== 'ensemble')) draft.isEditing = pane === 'editor';
+    if (pane === 'editor' || (draft.isNarrow && EMBEDDED === null && pane !== 'ensemble')) {
+      draft.isEditing = pane === 'editor';
+    }
   });
   showPage('workbench');
 }

@@ -6,7 +6,10 @@ import { ACTION_FAILED_TITLE } from '../text/notices.ts';
 
 export function notify(notice: Notice): void {
   update((draft) => {
-    draft.notices = [...draft.notices.filter(({ id, kind }) => id !== notice.id && kind !== 'confirmation'), castDraft(notice)].slice(-4);
+    draft.notices = [
+      ...draft.notices.filter(({ id, kind }) => id !== notice.id && kind !== 'confirmation'),
+      castDraft(notice),
+    ].slice(-4);
   });
 }
 

@@ -1,4 +1,7 @@
-/** An experiment's page is named after a built-in experiment, or has the whole text in its address, packed as in a link to a run. */
+/**
+ * An experiment's page is named after a built-in experiment, or has the whole text in its address, packed as in a link
+ * to a run.
+ */
 import { VERSION } from '../../src/base/version.ts';
 import { scenarioKind } from '../../src/scenario/header.ts';
 import { showPage } from './navigate.ts';
@@ -8,14 +11,27 @@ const FOLDER = 'experiments';
 
 /** The built-in experiments, with the ids of their pages. */
 export function builtInExperiments(): LibraryScenario[] {
-  return libraryScenarios().flatMap((each) => (each.folder === FOLDER ? [{ ...each, id: each.id.slice(FOLDER.length + 1) }] : []));
+  return libraryScenarios().flatMap((each) =>
+    each.folder === FOLDER ? [{ ...each, id: each.id.slice(FOLDER.length + 1) }] : [],
+  );
 }
 
 export async function experimentIdOf(text: string): Promise<string> {
   const builtIn = builtInExperiments().find((each) => each.text === text);
   if (builtIn !== undefined) return builtIn.id;
+
   const { writeFragment } = await import('../../src/scenario/share/fragment.ts');
-  const link = { scenario: { text }, choices: {}, clicks: [], event: null, hash: null, marks: [], lesson: null, engine: VERSION };
+  const link = {
+    scenario: { text },
+    choices: {},
+    clicks: [],
+    event: null,
+    hash: null,
+    marks: [],
+    lesson: null,
+    engine: VERSION,
+  };
+
   return (await writeFragment(link)).slice(1);
 }
 

@@ -54,8 +54,15 @@ const FORMER_BEGINS: ReadonlyMap<string, number> = new Map([['failures/power-los
 
 export const opensAtSubject = (id: string | null): boolean => id !== null && MOVED_OPENINGS.has(id);
 
-/** The event at which a link opens; null for the scenario's `begin`. A link that was copied during playback has a version, but no event. */
-export function linkedEvent({ event, engine, scenario }: Pick<RunLink, 'event' | 'engine' | 'scenario'>): number | null {
+/**
+ * The event at which a link opens; null for the scenario's `begin`. A link that was copied during playback has a
+ * version, but no event.
+ */
+export function linkedEvent({
+  event,
+  engine,
+  scenario,
+}: Pick<RunLink, 'event' | 'engine' | 'scenario'>): number | null {
   const isOld = predates(engine, '0.9.0');
   if (event !== null || !isOld || !('name' in scenario)) return event;
   return opensAtSubject(scenario.name) ? 0 : (FORMER_BEGINS.get(scenario.name) ?? null);

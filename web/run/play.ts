@@ -67,6 +67,7 @@ export function resume(turn: Turn): void {
     draft.listFirst = null;
     draft.caption = pacer.caption;
   });
+
   startPlaybackLoop(onAnimationFrame);
   writeAddress();
 }
@@ -76,7 +77,10 @@ export function replayStory(): void {
   void enqueuePaused(async (turn) => (await move(turn, { event: getState().outlook.begin })) && resume(turn));
 }
 
-/** Resumes playback after the user's action, unless they paused. It doesn't stop for a caption about a fault that they injected. */
+/**
+ * Resumes playback after the user's action, unless they paused. It doesn't stop for a caption about a fault that they
+ * injected.
+ */
 export function playOutAction(turn: Turn): void {
   const { playback, lessonProgress } = getState();
   if (lessonProgress === null && playback.kind === 'stopped') resume(turn);
@@ -103,37 +107,51 @@ export function changeSpeed(by: number): void {
 function onAnimationFrame(now: number): boolean {
   const state = getState();
   if (!isRunPlaying(state)) return false;
+
   const ms = Math.min(TICK_MAX_MS, Math.max(0, now - lastTick));
   lastTick = now;
   pacer.now += ms;
-  if (state.lessonProgress !== null && state.lesson !== null && shouldHoldPlayback(state.lesson, currentStep(state)?.figure, now))
+  if (
+    state.lessonProgress !== null &&
+    state.lesson !== null &&
+    shouldHoldPlayback(state.lesson, currentStep(state)?.figure, now)
+  ) {
     return true;
+  }
+
   owedMs = Math.min(state.lessonProgress === null ? OWED_MAX_MS : TICK_MAX_MS, owedMs + ms);
   if (isBusy()) return true;
+
   frameCostMs ??= now - lastRequest;
   if (state.lessonProgress !== null) playAtSpeed(state, state.speed ?? LESSON_SPEED, now);
   else if (state.speed === null) playPaced(state, now);
   else {
     leaveCourse(pacer);
-    const isRecent = state.speed < REAL_TIME && state.cursor.time - (state.narration?.at ?? -Infinity) < 2 * state.speed;
+    const isRecent =
+      state.speed < REAL_TIME && state.cursor.time - (state.narration?.at ?? -Infinity) < 2 * state.speed;
     offerCaption(pacer, state, isRecent ? eventCaption(state) : null);
     publish({ factor: state.speed / REAL_TIME, step: null });
     playAtSpeed(state, state.speed, now);
   }
+
   return true;
 }
 
 function publish(wanted: Pace): void {
   const state = getState();
   const pace = shareUnchanged(state.pace, wanted);
-  if (pace !== state.pace || pacer.caption !== state.caption)
+  if (pace !== state.pace || pacer.caption !== state.caption) {
     update((draft) => void Object.assign(draft, { pace, caption: pacer.caption }));
+  }
 }
 
 function playPaced(state: State, now: number): void {
   const next = nextClockMove(pacer, state, prefersReducedMotion());
   publish(next.pace);
-  if (next.kind === 'run') return playSteadily(state, next.factor * REAL_TIME, now, isSlowReplay(state) ? 'all' : 'shown');
+  if (next.kind === 'run') {
+    return playSteadily(state, next.factor * REAL_TIME, now, isSlowReplay(state) ? 'all' : 'shown');
+  }
+
   owedMs = 0;
   if (next.kind === 'plan') void sendQuery('course', next.target).then((course) => next.take(course ?? null));
   else if (next.kind === 'arrive') void enqueue((turn) => requestFrame(turn, { rest: next.end }, now), 'frame');
@@ -151,7 +169,10 @@ function isFrameDue(now: number, everyMs: number): boolean {
   return now - lastRequest >= Math.max(everyMs, Math.min(OWED_MAX_MS / 2, (frameCostMs ?? 0) / FRAME_SHARE));
 }
 
-/** Advances the clock at a constant speed, but never past the next event until a new frame arrives, because playback may pause there. */
+/**
+ * Advances the clock at a constant speed, but never past the next event until a new frame arrives, because playback may
+ * pause there.
+ */
 function playSteadily({ cursor, live }: State, speed: number, now: number, steps?: 'shown' | 'all'): void {
   const time = shownTime() + (speed * owedMs) / 1000;
   const isLeavingStep = live.step !== null && isAtStep(cursor, live.step);
@@ -166,7 +187,14 @@ function playAtSpeed(state: State, speed: number, now: number): void {
   const { cursor, stage, lessonProgress } = state;
   if (cursor.nextAt === null) return;
   if (speed >= REAL_TIME) return playSteadily(state, speed, now);
-  const view = { cursor, messages: stage.messages, figure: currentStep(state)?.figure ?? 'ensemble', actedAt: lessonProgress?.since ?? 0 };
+
+  const view = {
+    cursor,
+    messages: stage.messages,
+    figure: currentStep(state)?.figure ?? 'ensemble',
+    actedAt: lessonProgress?.since ?? 0,
+  };
+
   const { time, isFast } = advancePlayback(view, shownTime(), speed, owedMs);
   owedMs = 0;
   if (time >= cursor.nextAt && (lessonProgress !== null || isFast || isFrameDue(now, 0))) playTo(time, now);
@@ -183,16 +211,26 @@ export async function requestFrame(turn: Turn, to: CursorDestination, now: numbe
   frameCostMs = null;
   const queries = subscribers.map(({ query }) => query());
   const reply = await send(turn, { type: 'frame', to, queries });
-  if (reply.type === 'frame') for (const [i, result] of (reply.results ?? []).entries()) subscribers[i]?.onResult(result);
+  if (reply.type === 'frame') {
+    for (const [i, result] of (reply.results ?? []).entries()) subscribers[i]?.onResult(result);
+  }
 }
 
 function destinationOf(state: State, wanted: number, steps?: 'shown' | 'all'): CursorDestination {
   const { lessonProgress, run, lessonReplay } = state;
-  if (lessonProgress === null)
-    return { time: clampToStoppingPoint(wanted, state), stopsAtEnd: state.outlook.hasEnd, ...(steps !== undefined && { steps }) };
+  if (lessonProgress === null) {
+    return {
+      time: clampToStoppingPoint(wanted, state),
+      stopsAtEnd: state.outlook.hasEnd,
+      ...(steps !== undefined && { steps }),
+    };
+  }
+
   const time = Math.min(wanted, lessonReplay?.at ?? Infinity);
   const isWatched =
     lessonReplay === null &&
-    (lessonProgress.phase === 'running' || (lessonProgress.phase !== 'over' && run?.beats[lessonProgress.beat]?.isGoal === true));
+    (lessonProgress.phase === 'running' ||
+      (lessonProgress.phase !== 'over' && run?.beats[lessonProgress.beat]?.isGoal === true));
+
   return isWatched ? beatDestination(lessonProgress, time) : { time };
 }

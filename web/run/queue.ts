@@ -1,6 +1,6 @@
 /**
- * The open run's queue of operations. They run one at a time, and each reads the state when its turn comes, so the result doesn't depend on
- * how fast the user clicks or the worker answers.
+ * The open run's queue of operations. They run one at a time, and each reads the state when its turn comes, so the
+ * result doesn't depend on how fast the user clicks or the worker answers.
  */
 
 /**
@@ -11,7 +11,10 @@
  */
 export type OperationKind = 'command' | 'press' | 'drag' | 'frame';
 
-/** The right to change the run. A function that takes one is part of an operation, so it must never wait for another operation. */
+/**
+ * The right to change the run. A function that takes one is part of an operation, so it must never wait for another
+ * operation.
+ */
 export interface Turn {
   /** Aborts when another run replaces this one. */
   readonly signal: AbortSignal;
@@ -41,11 +44,16 @@ const PRESSES_MAX = 30;
 
 let queue: Queue = { entries: [], lifetime: new AbortController() };
 
-/** Resolves to the operation's result, or to undefined if it was dropped or aborted. On an idle queue, it starts at once. */
+/**
+ * Resolves to the operation's result, or to undefined if it was dropped or aborted. On an idle queue, it starts at
+ * once.
+ */
 export function enqueue<T>(operation: Operation<T>, kind: OperationKind = 'command'): Promise<T | undefined> {
   const { entries, lifetime } = queue;
   if (kind === 'press' && countWaiting('press') >= PRESSES_MAX) return Promise.resolve(undefined);
-  if (kind === 'drag' && entries.slice(1).findLast((entry) => entry.kind !== 'frame')?.kind === 'drag') dropLast('drag');
+  if (kind === 'drag' && entries.slice(1).findLast((entry) => entry.kind !== 'frame')?.kind === 'drag') {
+    dropLast('drag');
+  }
 
   return new Promise((resolve, reject) => {
     const turn = { signal: lifetime.signal, isPaused: false };
@@ -85,7 +93,8 @@ export function markPaused(): void {
   queue.entries[0]?.turn.onInterrupt?.();
 }
 
-export const countWaiting = (...kinds: OperationKind[]): number => queue.entries.slice(1).filter(({ kind }) => kinds.includes(kind)).length;
+export const countWaiting = (...kinds: OperationKind[]): number =>
+  queue.entries.slice(1).filter(({ kind }) => kinds.includes(kind)).length;
 export const isUserWaiting = (): boolean => countWaiting('command', 'press', 'drag') > 0;
 export const isBusy = (): boolean => queue.entries.length > 0;
 

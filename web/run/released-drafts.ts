@@ -6,7 +6,14 @@ import { hasPrograms } from '../../src/scenario/programs/embed.ts';
 import { isRecord } from '../../src/scenario/yaml-text.ts';
 import { readTabValue, writeTabValue } from '../browser/tab-storage.ts';
 import { applyFileDrafts, type FileDrafts } from '../store/file-drafts.ts';
-import { detachDraft, experimentKey, readDraft, saveDraft, scenarioKey, setReopensEditor } from '../store/saved-draft.ts';
+import {
+  detachDraft,
+  experimentKey,
+  readDraft,
+  saveDraft,
+  scenarioKey,
+  setReopensEditor,
+} from '../store/saved-draft.ts';
 import { loadLibrary } from './load-library.ts';
 import { findScenario, libraryScenarios } from './scenarios.ts';
 
@@ -37,11 +44,21 @@ function readReleasedDrafts(storageKey: string): ReleasedDraft[] {
   const hash = /application-draft-(.+)$/.exec(storageKey)?.[1];
   if (hash !== undefined) return typeof value === 'string' ? [{ key: findKey(hash, value), text: value }] : [];
   if (!isRecord(value)) return [];
-  if (storageKey.endsWith('program-drafts')) return readFileDrafts(value, readTabValue(storageKey.replace('program-drafts', 'run')));
+
+  if (storageKey.endsWith('program-drafts')) {
+    return readFileDrafts(value, readTabValue(storageKey.replace('program-drafts', 'run')));
+  }
+
   const { id, scenario, text } = value;
   if (typeof text !== 'string') return [];
   if (typeof id === 'string') return [{ key: experimentKey(id), text }];
-  return [{ key: typeof scenario === 'string' ? findKey(String(hashString(scenario)), scenario) : '', text, isInEditor: true }];
+  return [
+    {
+      key: typeof scenario === 'string' ? findKey(String(hashString(scenario)), scenario) : '',
+      text,
+      isInEditor: true,
+    },
+  ];
 }
 
 /** A built-in scenario may have changed since, so the open one is also recognized by its title. */
@@ -51,20 +68,32 @@ function findKey(hash: string, text: string): string {
   return same?.id ?? (open?.title === readHeaderField(text, 'name') ? open.id : hash);
 }
 
-/** The open run goes first, because the applications shared one file of helpers. A file that fits none gets a scenario of its own. */
+/**
+ * The open run goes first, because the applications shared one file of helpers. A file that fits none gets a scenario
+ * of its own.
+ */
 function readFileDrafts(all: FileDrafts, run: unknown): ReleasedDraft[] {
   const { id, text: runText } = isRecord(run) ? run : {};
-  const open = typeof id === 'string' ? findScenario(id) : typeof runText === 'string' ? { id: null, text: runText } : null;
+  const open =
+    typeof id === 'string' ? findScenario(id) : typeof runText === 'string' ? { id: null, text: runText } : null;
   const drafts: ReleasedDraft[] = [];
   let rest = all;
-  for (const scenario of [...(open === null ? [] : [open]), ...libraryScenarios()].filter(({ text }) => hasPrograms(text))) {
+  for (const scenario of [...(open === null ? [] : [open]), ...libraryScenarios()].filter(({ text }) =>
+    hasPrograms(text),
+  )) {
     const applied = applyFileDrafts(scenario.text, rest);
-    if (Object.keys(applied.rest).length < Object.keys(rest).length) drafts.push({ key: scenarioKey(scenario), text: applied.text });
+    if (Object.keys(applied.rest).length < Object.keys(rest).length) {
+      drafts.push({ key: scenarioKey(scenario), text: applied.text });
+    }
     ({ rest } = applied);
   }
+
   const strays = Object.entries(rest).flatMap(([key, source]) => {
     const file = JSON.stringify(key.replace(/ \S+$/, ''));
-    return typeof source === 'string' ? { key, text: `name: ${file}\nprogram:\n  ${file}: |2\n${source.replace(/^(?=.)/gm, '    ')}` } : [];
+    return typeof source === 'string'
+      ? { key, text: `name: ${file}\nprogram:\n  ${file}: |2\n${source.replace(/^(?=.)/gm, '    ')}` }
+      : [];
   });
+
   return [...drafts, ...strays];
 }

@@ -12,8 +12,15 @@ const STILL_MS = 1300;
 
 let stillTimer = 0;
 
-/** The events to replay: the current beat's if it has run, and otherwise the previous beat's. Null if there are none on this branch. */
-export function replayableRange({ lessonProgress, cursor, branches }: State): { readonly from: number; readonly to: number } | null {
+/**
+ * The events to replay: the current beat's if it has run, and otherwise the previous beat's. Null if there are none on
+ * this branch.
+ */
+export function replayableRange({
+  lessonProgress,
+  cursor,
+  branches,
+}: State): { readonly from: number; readonly to: number } | null {
   if (lessonProgress === null || lessonProgress.phase === 'running') return null;
   const branch = branches.branches[branches.active]?.id;
   const own = lessonProgress.begun.filter((place) => place.branch === branch).map(({ event }) => event);

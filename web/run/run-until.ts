@@ -13,7 +13,10 @@ export async function runUntilCondition(text: string, direction: 1 | -1): Promis
   return (await enqueuePaused((turn) => search(turn, text, direction))) ?? false;
 }
 
-/** Moves past the election to its result, where a run that was playing goes on. A lesson keeps its own pace, so it stops at the new leader. */
+/**
+ * Moves past the election to its result, where a run that was playing goes on. A lesson keeps its own pace, so it stops
+ * at the new leader.
+ */
 export async function skipToResult(): Promise<void> {
   await enqueue(async (turn) => {
     const wasPlaying = await halt(turn);
@@ -37,8 +40,11 @@ async function search(turn: Turn, text: string, direction: 1 | -1): Promise<bool
     if (reply.type === 'refused') draft.runUntil.problem = reply.message;
     if (result === undefined || result.found) return;
 
-    draft.runUntil.problem = result.isQuiet ? words.RUN_UNTIL_TEXT.nothingComes : words.notFoundText(result.looked, direction);
+    draft.runUntil.problem = result.isQuiet
+      ? words.RUN_UNTIL_TEXT.nothingComes
+      : words.notFoundText(result.looked, direction);
   });
+
   if (result?.found === true) announce(words.foundAtText(text, getState().cursor.event));
   return result?.found === true;
 }

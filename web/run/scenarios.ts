@@ -39,7 +39,9 @@ let scenarios: readonly LibraryScenario[] = [BUILT_IN];
 
 /** Fills the library. `texts` maps file paths to their contents. */
 export function fillLibrary(texts: Readonly<Record<string, string>>): void {
-  const found = Object.entries(texts).map(([path, text]) => scenarioOf(path.replace(/^.*scenarios\//, '').replace(/\.yaml$/, ''), text));
+  const found = Object.entries(texts).map(([path, text]) =>
+    scenarioOf(path.replace(/^.*scenarios\//, '').replace(/\.yaml$/, ''), text),
+  );
   if (found.length > 0) scenarios = found.toSorted((a, b) => (a.id < b.id ? -1 : 1));
 }
 
@@ -60,5 +62,9 @@ export function liveScenarios(): LibraryScenario[] {
 }
 
 export function findScenario(id: string): LibraryScenario | null {
-  return scenarios.find((scenario) => scenario.id === id) ?? scenarios.find((scenario) => scenario.id === resolveLegacyName(id)) ?? null;
+  return (
+    scenarios.find((scenario) => scenario.id === id) ??
+    scenarios.find((scenario) => scenario.id === resolveLegacyName(id)) ??
+    null
+  );
 }

@@ -4,12 +4,15 @@ import { hasInspectBesideZnodes, isPaneVisible, withPaneFirst } from '../store/v
 import { setSelection } from './select.ts';
 
 export function selectZnode(path: string): void {
-  if (hasInspectBesideZnodes(getState())) update((draft) => void (draft.recentPanes = withPaneFirst(draft.recentPanes, 'inspect')));
+  if (hasInspectBesideZnodes(getState())) {
+    update((draft) => void (draft.recentPanes = withPaneFirst(draft.recentPanes, 'inspect')));
+  }
   setSelection({ kind: 'znode', path });
 }
 
 export function deselectZnode(): void {
-  if (isPaneVisible(getState(), 'inspect'))
+  if (isPaneVisible(getState(), 'inspect')) {
     update((draft) => void (draft.recentPanes = draft.recentPanes.filter((pane) => pane !== 'inspect')));
+  }
   setSelection({ kind: 'event' });
 }

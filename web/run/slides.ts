@@ -12,6 +12,7 @@ export function currentSlide(state: State): Slide {
   if (state.lessonProgress !== null) return 'lesson';
   const phase = scriptPhase(state);
   if (phase === 'before') return 'question';
+
   const { first } = state.invariants;
   const isViolated = first !== null && first.event <= state.cursor.event;
   const hasAnswers = state.run !== null && (state.run.answer !== null || state.run.points.length > 0);
@@ -19,7 +20,10 @@ export function currentSlide(state: State): Slide {
   return isViolated ? 'violation' : 'run';
 }
 
-/** Handles the presenter's keys. At the end of a run, the violation comes first and the answers follow with the next key. */
+/**
+ * Handles the presenter's keys. At the end of a run, the violation comes first and the answers follow with the next
+ * key.
+ */
 export function stepSlide(direction: 1 | -1): void {
   void enqueue(async (turn) => {
     if (getState().lessonProgress !== null) return (await import('./lesson.ts')).stepLesson(turn, direction);
@@ -28,8 +32,10 @@ export function stepSlide(direction: 1 | -1): void {
     await awaitSteps(turn);
     const state = getState();
     const slide = currentSlide(state);
-    if (direction === 1 && scriptPhase(state) === 'after' && slide === 'violation') update((draft) => void (draft.isAnswered = true));
-    else if (direction === -1 && state.isAnswered && slide === 'answers') update((draft) => void (draft.isAnswered = false));
-    else if (direction === -1 || slide !== 'answers') await moveByStep(turn, direction);
+    if (direction === 1 && scriptPhase(state) === 'after' && slide === 'violation') {
+      update((draft) => void (draft.isAnswered = true));
+    } else if (direction === -1 && state.isAnswered && slide === 'answers') {
+      update((draft) => void (draft.isAnswered = false));
+    } else if (direction === -1 || slide !== 'answers') await moveByStep(turn, direction);
   }, 'press');
 }

@@ -33,8 +33,8 @@ interface QueryState<Name extends QueryName> {
 }
 
 /**
- * Returns the latest result, or undefined before the first one. Repeats the query when its arguments, the cursor, or the run change, with at most one
- * request in flight. During playback, the result arrives with each frame instead.
+ * Returns the latest result, or undefined before the first one. Repeats the query when its arguments, the cursor, or
+ * the run change, with at most one request in flight. During playback, the result arrives with each frame instead.
  */
 export function useQuery<Name extends QueryName>(
   name: Name,
@@ -43,7 +43,9 @@ export function useQuery<Name extends QueryName>(
 ): QueryResult<Name> | undefined {
   const run = useStore((state) => state.run);
   const branch = useStore((state) => state.branches.active);
-  // A store instead of `useState`, so that React renders the result in the same pass as the page's store instead of deferring it.
+
+  // A store instead of `useState`, so that React renders the result in the same pass as the page's store instead of
+  // deferring it.
   const [store] = useState(() => createStore<{ readonly result?: QueryResult<Name> }>({}));
   const ref = useRef<QueryState<Name>>({
     store,
@@ -54,6 +56,7 @@ export function useQuery<Name extends QueryName>(
     isBusy: false,
     isUnmounted: false,
   });
+
   const key = JSON.stringify([name, args, branch, options.dependsOn]);
 
   useEffect(() => {
@@ -61,19 +64,24 @@ export function useQuery<Name extends QueryName>(
     query.isUnmounted = false;
     return () => void (query.isUnmounted = true);
   }, []);
+
   useEffect(() => void (ref.current.latest = { name, args, options }));
   useEffect(() => {
     ref.current.requested = { key, run };
     return follow(ref.current);
   }, [key, run]);
+
   return store.use().result;
 }
 
 /** Fetches the result, and keeps it up to date until the returned function is called. */
 function follow<Name extends QueryName>(query: QueryState<Name>): () => void {
   void refetch(query);
-  // Following the cursor with `useStore` would render the caller on every frame. The timer lets the caller update its arguments first.
-  const unsubscribe = subscribe(() => void (!query.isBusy && hasCursorMoved(query) && setTimeout(() => void refetch(query))));
+  // Following the cursor with `useStore` would render the caller on every frame. The timer lets the caller update its
+  // arguments first.
+  const unsubscribe = subscribe(
+    () => void (!query.isBusy && hasCursorMoved(query) && setTimeout(() => void refetch(query))),
+  );
   const onResult = (result: QueryResult<Name>): void => setResult(query, result);
   const leaveFrames = isInFrames(query) ? subscribeQuery(() => query.latest, onResult) : null;
   return () => {
@@ -110,5 +118,6 @@ async function refetch<Name extends QueryName>(query: QueryState<Name>): Promise
     isPartial = fresh !== undefined && latest.options.isPartial?.(fresh) === true;
     if (hasMoved || isRunPlaying(getState())) await new Promise((resolve) => setTimeout(resolve, THROTTLE_MS));
   }
+
   query.isBusy = false;
 }

@@ -4,8 +4,8 @@ import { WORKER_FAILURES } from '../text/jobs.ts';
 import { watchSilence } from '../worker/silence.ts';
 
 /**
- * Seconds without a message after which a worker with open requests counts as dead. It sends a heartbeat while it simulates, but not
- * while it loads code, which can take long on a slow computer.
+ * Seconds without a message after which a worker with open requests counts as dead. It sends a heartbeat while it
+ * simulates, but not while it loads code, which can take long on a slow computer.
  */
 const SILENCE_SECONDS = 120;
 
@@ -20,8 +20,8 @@ export interface WorkerClient {
 export interface WorkerClientEvents {
   readonly onProgress: (events: number, goal: number) => void;
   /**
-   * Called once when the worker dies, before all open requests are answered with `failed`. `hasReplied` is false for a worker that never replied:
-   * starting it again would not help.
+   * Called once when the worker dies, before all open requests are answered with `failed`. `hasReplied` is false for a
+   * worker that never replied: starting it again would not help.
    */
   readonly onDeath: (why: string, hasReplied: boolean) => void;
 }
@@ -43,6 +43,7 @@ export function startWorkerClient({ onProgress, onDeath }: WorkerClientEvents): 
     for (const resolve of waiting.values()) resolve({ type: 'failed', message: why });
     waiting.clear();
   };
+
   const watch = (): void => {
     stopWatching?.();
     if (waiting.size > 0) stopWatching = watchSilence(SILENCE_SECONDS, () => die(WORKER_FAILURES.silent));
@@ -53,6 +54,7 @@ export function startWorkerClient({ onProgress, onDeath }: WorkerClientEvents): 
     if (message) console.error(message);
     die(message || WORKER_FAILURES.notLoaded);
   });
+
   worker.addEventListener('messageerror', () => die(WORKER_FAILURES.unreadable));
   worker.addEventListener('message', ({ data }: MessageEvent<FromWorker>) => {
     hasReplied = true;
@@ -65,6 +67,7 @@ export function startWorkerClient({ onProgress, onDeath }: WorkerClientEvents): 
     }
     watch();
   });
+
   return {
     end: () => {
       isOver = true;

@@ -10,7 +10,13 @@ import { enqueue } from '../run/queue.ts';
 import { showsRun } from '../store/route.ts';
 import type { Notice, NoticeAction } from '../store/state.ts';
 import { getState, useStore } from '../store/store.ts';
-import { FILE_NOTICES_LABEL, NOTICES_LABEL, NOTICE_ACTION_LABELS, dismissLabel, SHOW_ALL_LABEL } from '../text/notices.ts';
+import {
+  FILE_NOTICES_LABEL,
+  NOTICES_LABEL,
+  NOTICE_ACTION_LABELS,
+  dismissLabel,
+  SHOW_ALL_LABEL,
+} from '../text/notices.ts';
 
 const AUTO_DISMISS_MS = 10_000;
 

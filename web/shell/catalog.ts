@@ -39,7 +39,9 @@ export const PANE_COMPONENTS: Readonly<Record<PaneName, PreloadableComponent>> =
 };
 
 /** `lesson` and `present` take the workbench's place while a lesson or a presentation is running. */
-export const PAGE_COMPONENTS: Readonly<Record<Exclude<PageName, 'workbench'> | 'lesson' | 'present', PreloadableComponent>> = {
+export const PAGE_COMPONENTS: Readonly<
+  Record<Exclude<PageName, 'workbench'> | 'lesson' | 'present', PreloadableComponent>
+> = {
   learn: lazyWithPreload(async () => (await withLibrary(import('../pages/learn/LearnPage.tsx'))).LearnPage),
 
   recap: lazyWithPreload(async () => (await withLibrary(import('../pages/learn/RecapPage.tsx'))).RecapPage),
@@ -50,7 +52,9 @@ export const PAGE_COMPONENTS: Readonly<Record<Exclude<PageName, 'workbench'> | '
 
   experiments: lazyWithPreload(async () => (await withLibrary(import('../pages/what-if/GalleryPage.tsx'))).GalleryPage),
 
-  experiment: lazyWithPreload(async () => (await withLibrary(import('../pages/what-if/ExperimentPage.tsx'))).ExperimentPage),
+  experiment: lazyWithPreload(
+    async () => (await withLibrary(import('../pages/what-if/ExperimentPage.tsx'))).ExperimentPage,
+  ),
 
   bugs: lazyWithPreload(async () => (await withLibrary(import('../pages/bugs/BugsPage.tsx'))).BugsPage),
 

@@ -34,12 +34,23 @@ export function listenToKeys(): () => void {
 /** Handles the keys that a control would otherwise swallow: Ctrl+K anywhere, and Space after a click on a button. */
 function onKeyDownCapture(event: KeyboardEvent): void {
   const { target, key } = event;
-  if ((event.ctrlKey || event.metaKey) && !event.altKey && !event.shiftKey && key.toLowerCase() === 'k' && EMBEDDED === null) {
+  if (
+    (event.ctrlKey || event.metaKey) &&
+    !event.altKey &&
+    !event.shiftKey &&
+    key.toLowerCase() === 'k' &&
+    EMBEDDED === null
+  ) {
     event.preventDefault();
     showPopup(getState().popup === 'palette' ? null : 'palette');
-  } else if (key !== 'Escape' && target instanceof HTMLElement && hasLeftoverFocus(target) && target.matches(CLICK_FOCUSED_CONTROLS))
+  } else if (
+    key !== 'Escape' &&
+    target instanceof HTMLElement &&
+    hasLeftoverFocus(target) &&
+    target.matches(CLICK_FOCUSED_CONTROLS)
+  ) {
     onKeyDown(event);
-  else return;
+  } else return;
   if (event.defaultPrevented) event.stopPropagation();
 }
 
@@ -49,6 +60,7 @@ function onKeyDown(event: KeyboardEvent): void {
     closeTopmost();
     return;
   }
+
   if (isKeyHandledByFocus(event)) return;
   const state = getState();
   if (event.key === '?') showPopup('help');
@@ -59,6 +71,7 @@ function onKeyDown(event: KeyboardEvent): void {
     if (event.shiftKey) redo();
     else undo();
   } else if (!handleRunKey(event.key, event.shiftKey) && !(hasRunBar(state) && open(event.key))) return;
+
   event.preventDefault();
 }
 
@@ -116,6 +129,7 @@ function handleRunKey(key: string, isShifted: boolean): boolean {
     default: {
       const server = /^[1-9]$/.test(key) ? stage.servers[Number(key) - 1] : undefined;
       if (server === undefined) return false;
+
       setSelection({ kind: 'server', node: server.node });
       returnFocus(`node-${server.node}`);
       return true;
@@ -159,8 +173,8 @@ function toggleCauses(): void {
 }
 
 /**
- * Handles the two keys of a presenter's remote control. They move through a lesson, or through a presentation. Elsewhere they
- * scroll the page.
+ * Handles the two keys of a presenter's remote control. They move through a lesson, or through a presentation.
+ * Elsewhere they scroll the page.
  */
 function handlePresenterKey(direction: 1 | -1): boolean {
   const { lessonProgress, isProjecting } = getState();

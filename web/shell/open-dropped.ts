@@ -1,4 +1,7 @@
-/** Opens dropped files: a scenario, recorded session, or lab trace in the workbench, and anything from real servers in the incident report. */
+/**
+ * Opens dropped files: a scenario, recorded session, or lab trace in the workbench, and anything from real servers in
+ * the incident report.
+ */
 import { isTraceFile } from '../../src/lab/trace/format.ts';
 import { configFileKind } from '../../src/zoocfg/file-kind.ts';
 import type { DroppedItems } from '../site/drop.ts';
@@ -10,7 +13,8 @@ const TIME_OF_DAY = /\d\d:\d\d:\d\d/;
 const SCENARIO_KEY = /^(name|ensemble|script):/m;
 
 export async function openDroppedFiles({ files, entries }: DroppedItems): Promise<void> {
-  const isScenario = !entries.some(({ isDirectory }) => isDirectory) && !(await Promise.all(files.map(isFromServer))).includes(true);
+  const isScenario =
+    !entries.some(({ isDirectory }) => isDirectory) && !(await Promise.all(files.map(isFromServer))).includes(true);
   if (isScenario) return (await import('../panes/editor/open-file.ts')).openFiles(files);
   const { readDroppedEntries, addFiles } = await import('../pages/incident/opened-files.ts');
   return entries.length > 0 ? readDroppedEntries(entries) : addFiles(files.map((file) => ({ path: file.name, file })));
@@ -20,7 +24,9 @@ export async function openDroppedFiles({ files, entries }: DroppedItems): Promis
 async function isFromServer(file: File): Promise<boolean> {
   if (isTraceFile(file.name, '') || SCRIPT_FILE.test(file.name)) return false;
   if (SERVER_NAME.test(file.name) && !SCENARIO_NAME.test(file.name)) return true;
-  // Read errors are ignored here and reported when the file is opened. Removing NUL bytes lets the patterns match UTF-16 too.
+
+  // Read errors are ignored here and reported when the file is opened. Removing NUL bytes lets the patterns match
+  // UTF-16 too.
   const start = (
     await file
       .slice(0, 16_384)
@@ -28,5 +34,10 @@ async function isFromServer(file: File): Promise<boolean> {
       .catch(() => '')
   ).replaceAll('\0', '');
   if ((configFileKind(file.name, start) ?? 'yaml') !== 'yaml') return true;
-  return !SCENARIO_NAME.test(file.name) && TIME_OF_DAY.test(start) && !SCENARIO_KEY.test(start) && !isTraceFile('', start.slice(0, 64));
+  return (
+    !SCENARIO_NAME.test(file.name) &&
+    TIME_OF_DAY.test(start) &&
+    !SCENARIO_KEY.test(start) &&
+    !isTraceFile('', start.slice(0, 64))
+  );
 }

@@ -13,6 +13,7 @@ export function listenToDrops(onDrop: (dropped: DroppedItems) => void): void {
   const catchDrop = (event: DragEvent): void => {
     const files = [...(event.dataTransfer?.files ?? [])];
     if (files.length === 0) return;
+
     event.preventDefault();
     event.stopPropagation();
     onDrop({ files, entries: [...(event.dataTransfer?.items ?? [])].flatMap((item) => item.webkitGetAsEntry() ?? []) });

@@ -1,5 +1,16 @@
-/** The reader's progress, which the browser stores. It belongs to a lesson or lab, so every course that has one shows it. */
-import { isLesson, lessonNumber, lessonsOf, tasksFrom, tasksOf, type Course, type CourseTask } from '../../src/lab/course.ts';
+/**
+ * The reader's progress, which the browser stores. It belongs to a lesson or lab, so every course that has one shows
+ * it.
+ */
+import {
+  isLesson,
+  lessonNumber,
+  lessonsOf,
+  tasksFrom,
+  tasksOf,
+  type Course,
+  type CourseTask,
+} from '../../src/lab/course.ts';
 import { isLabFinished } from './lab-scores.ts';
 import { fromStoredStep, releasedSteps, toStoredStep } from './released-steps.ts';
 import { readSetting, saveSetting } from './saved-settings.ts';
@@ -50,19 +61,26 @@ export function readProgress(course = currentCourse()): CourseProgress {
   const finished = lessons.map(({ id }) => id).filter((id) => saved.includes(id));
   const open = lessons.filter(({ id }) => !saved.includes(id));
   const last = readBookmark();
-  const reached = [last, ...readList('steps').map(parseReachedStep)].filter(isValidStep).sort((a, b) => b.step - a.step);
+  const reached = [last, ...readList('steps').map(parseReachedStep)]
+    .filter(isValidStep)
+    .sort((a, b) => b.step - a.step);
   const bookmarks = open.flatMap(({ id }) => reached.find((each) => each.id === id) ?? []);
   return { finished, bookmarks, next: findNextTask(course, finished, last.id) ?? open[0] ?? null };
 }
 
-/** Returns the task that follows from where the reader was last, if any does. A lab that they've walked past isn't suggested again. */
+/**
+ * Returns the task that follows from where the reader was last, if any does. A lab that they've walked past isn't
+ * suggested again.
+ */
 function findNextTask(course: Course, finished: readonly string[], lastLesson: string): CourseTask | undefined {
-  const isOpen = (task: CourseTask): boolean => (isLesson(task) ? !finished.includes(task.id) : !isLabFinished(task.id));
+  const isOpen = (task: CourseTask): boolean =>
+    isLesson(task) ? !finished.includes(task.id) : !isLabFinished(task.id);
   const [labId = null, mark] = readList('course-lab');
   const [lab, ...afterLab] = tasksFrom(course, labId);
   if (lab !== undefined && mark !== SKIPPED_MARK && isOpen(lab)) return lab;
 
-  // A reader who went back for a lab returns to their lesson. One who has no place in this course starts at its beginning.
+  // A reader who went back for a lab returns to their lesson. One who has no place in this course starts at its
+  // beginning.
   const isLessonFurther = lab === undefined || afterLab.some(({ id }) => id === lastLesson);
   const fromLesson = lessonNumber(course, lastLesson) === 0 ? tasksOf(course) : tasksFrom(course, lastLesson);
   const ahead = isLessonFurther ? fromLesson : afterLab;
@@ -70,6 +88,7 @@ function findNextTask(course: Course, finished: readonly string[], lastLesson: s
     const following = ahead[index + 1];
     return following !== undefined && isLesson(following) && !isOpen(following);
   };
+
   return ahead.find((task, index) => isOpen(task) && (isLesson(task) || !isBeforeFinishedLesson(index)));
 }
 
@@ -99,7 +118,9 @@ const BOOKMARK_MARK = 'merged';
 function readBookmark(): LessonBookmark {
   const [id = '', step = '', steps = '', mark] = readList('bookmark');
   const released = mark === BOOKMARK_MARK ? undefined : releasedSteps(id);
-  if (released === undefined) return { id, step: fromStoredStep(id, Number(step)), steps: fromStoredStep(id, Number(steps)) };
+  if (released === undefined) {
+    return { id, step: fromStoredStep(id, Number(step)), steps: fromStoredStep(id, Number(steps)) };
+  }
   return { id, step: released.places[Number(step) - 1]?.step ?? 0, steps: released.steps };
 }
 
@@ -125,6 +146,7 @@ export function saveStep(place: LessonBookmark, challenges: readonly number[]): 
     saveSetting('bookmark', [...storedFields(place), BOOKMARK_MARK].join(' '));
     saveSetting('course-lab', '');
   }
+
   const solved = solvedChallenges(id);
   if (step === steps && challenges.every((each) => solved.includes(each))) addTo('lessons', id);
 }

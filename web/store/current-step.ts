@@ -14,7 +14,9 @@ export function currentStep({ lessonProgress, run }: LessonState): BeatInfo | un
 /** Whether the reader may perform a script line. A step's limits end with the step. */
 export function mayPerform(state: LessonState, verb: string, value: unknown): boolean {
   const allow = currentStep(state)?.allow ?? null;
-  return allow === null || state.lessonProgress?.phase === 'over' || isActionAllowed(allow, clientNames(state), verb, value);
+  return (
+    allow === null || state.lessonProgress?.phase === 'over' || isActionAllowed(allow, clientNames(state), verb, value)
+  );
 }
 
 function clientNames({ run }: LessonState): string[] {
@@ -34,8 +36,12 @@ export function findLessonObjection(state: State, verb: string, value: unknown):
   if (!mayPerform(state, verb, value)) return describeStepLimits(currentStep(state)?.allow ?? [], clientNames(state));
   if (!isInChallenge(state)) return null;
   if (isChallengeLost(state)) return OBJECTION_TEXT.undoFirst;
+
   // Spoiling the solution and undoing that would pass it off as the reader's own.
-  if (state.lessonProgress?.phase === 'running' && state.lessonProgress.answer === -1) return OBJECTION_TEXT.solutionIsPlaying;
+  if (state.lessonProgress?.phase === 'running' && state.lessonProgress.answer === -1) {
+    return OBJECTION_TEXT.solutionIsPlaying;
+  }
+
   return state.cursor.event < (state.lessonProgress?.begun.at(-1)?.event ?? 0) ? OBJECTION_TEXT.beforeChallenge : null;
 }
 
@@ -60,7 +66,10 @@ export function sidePanesOf(step: BeatInfo): BeatInfo['panes'] {
   return step.panes.filter((pane) => pane !== drawn);
 }
 
-/** The event after which the console lists commands. In a lesson that shows it only later, the script's commands would pass for a step's. */
+/**
+ * The event after which the console lists commands. In a lesson that shows it only later, the script's commands would
+ * pass for a step's.
+ */
 export function consoleStart({ lessonProgress, run }: LessonState): number {
   if (currentStep({ lessonProgress, run })?.figure === 'clients') return lessonProgress?.begun.at(-1)?.event ?? 0;
 
@@ -68,7 +77,10 @@ export function consoleStart({ lessonProgress, run }: LessonState): number {
   return start === undefined || run?.beats[0]?.panes.includes('console') === true ? 0 : start.event;
 }
 
-/** Whether Next goes by steps. Lessons have their own narration, and real clients have few steps, so those go by key events. */
+/**
+ * Whether Next goes by steps. Lessons have their own narration, and real clients have few steps, so those go by key
+ * events.
+ */
 export function followsSteps({ lessonProgress, run }: State): boolean {
   return lessonProgress === null && run?.recorded === null;
 }

@@ -2,7 +2,10 @@
 import { PANE_NAMES, type PaneName } from './panes.ts';
 import { escapeXml } from '../../src/base/xml.ts';
 
-/** Released names of views that are now panes, or parts of panes. `branches`, `compare`, `caption`, and `next` are outside the panes. */
+/**
+ * Released names of views that are now panes, or parts of panes. `branches`, `compare`, `caption`, and `next` are
+ * outside the panes.
+ */
 const ALIASES: Readonly<Record<string, readonly PaneName[]>> = {
   stage: ['ensemble'],
   faults: ['ensemble'],
@@ -36,10 +39,12 @@ export interface Embedding {
 export function parseEmbedParameter(search: string): Embedding | null {
   const requested = new URLSearchParams(search).get('embed');
   if (requested === null) return null;
+
   const written = requested
     .split(',')
     .map((name) => name.trim())
     .filter((name) => name !== '');
+
   const names = written.filter((name) => EMBEDDABLE.includes(name));
   const panes = names.flatMap((name) => ALIASES[name] ?? PANE_NAMES.filter((pane) => pane === name));
   return { names, panes: [...new Set(panes)], unknown: written.filter((name) => !names.includes(name)) };

@@ -19,13 +19,17 @@ function readEntries(id: string): [string, unknown][] {
 
 /** Returns their texts by path, like those that come with the page. */
 export function readIncludedScenarios(): Readonly<Record<string, string>> {
-  const texts = readEntries('zablab-scenarios').filter((entry): entry is [string, string] => typeof entry[1] === 'string');
+  const texts = readEntries('zablab-scenarios').filter(
+    (entry): entry is [string, string] => typeof entry[1] === 'string',
+  );
   return Object.fromEntries(texts.map(([name, text]) => [`scenarios/${INCLUDED_FOLDER}/${name}.yaml`, text]));
 }
 
 export function readIncludedLabs(): LabSummary[] {
   return readEntries('zablab-lab-summaries').flatMap(([name, summary]) => {
     const { number, title, about }: Partial<Record<string, unknown>> = { ...(typeof summary === 'object' && summary) };
-    return typeof number === 'number' && typeof title === 'string' && typeof about === 'string' ? [{ name, number, title, about }] : [];
+    return typeof number === 'number' && typeof title === 'string' && typeof about === 'string'
+      ? [{ name, number, title, about }]
+      : [];
   });
 }

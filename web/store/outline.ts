@@ -19,11 +19,15 @@ export function lastKnownEvent({ cursor, outline, timeline }: State): number {
   return Math.max(cursor.head, timeline?.end ?? 0, outline?.end ?? 0);
 }
 
-/** Where playback stops: at the end of the story, or else at the end of a guided script that the user hasn't changed. Null if it plays on. */
+/**
+ * Where playback stops: at the end of the story, or else at the end of a guided script that the user hasn't changed.
+ * Null if it plays on.
+ */
 export function stoppingPoint({ outlook, outline, clicks, lessonProgress, live }: State): Position | null {
   if (outlook.hasEnd) return outlook.end;
 
-  const isAsGuided = outline !== null && clicks.length === 0 && lessonProgress === null && live.application?.hasPrograms !== true;
+  const isAsGuided =
+    outline !== null && clicks.length === 0 && lessonProgress === null && live.application?.hasPrograms !== true;
   return isAsGuided ? { event: outline.end, time: outline.endsAt } : null;
 }
 

@@ -2,8 +2,8 @@
 import { WORKBENCH_TEXT, PANE_TITLES } from '../text/page.ts';
 
 /**
- * Where a pane is in a wide window: `main` is the place of Znodes, `bottom` that of Logs, and `side` is the right column. Narrower layouts merge these
- * places. A `fixed` pane is never a tab, so each layout positions it by name.
+ * Where a pane is in a wide window: `main` is the place of Znodes, `bottom` that of Logs, and `side` is the right
+ * column. Narrower layouts merge these places. A `fixed` pane is never a tab, so each layout positions it by name.
  */
 export type PanePlace = 'main' | 'bottom' | 'side' | 'fixed';
 
@@ -38,7 +38,10 @@ export type PaneName = keyof typeof PANES;
 
 export const PANE_NAMES: readonly PaneName[] = Object.keys(PANES).filter((name): name is PaneName => name in PANES);
 
-/** The accessible name of a pane's region. It follows the pane's place in a wide window, so that it's the same in every layout. */
+/**
+ * The accessible name of a pane's region. It follows the pane's place in a wide window, so that it's the same in every
+ * layout.
+ */
 export function regionOf(pane: PaneName): string {
   const { title, place } = PANES[pane];
   if (place === 'side') return WORKBENCH_TEXT.side;

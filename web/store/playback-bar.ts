@@ -29,11 +29,18 @@ export function playbackView(state: State): PlaybackView {
   return EMBEDDED?.panes.includes('timeline') === true ? 'lanes' : 'strip';
 }
 
-/** Gives the bar its size in a layout. Each view has an ID of its own, so that the user's size for one doesn't apply to another. */
+/**
+ * Gives the bar its size in a layout. Each view has an ID of its own, so that the user's size for one doesn't apply to
+ * another.
+ */
 export function placePlaybackBar(layout: PaneLayout, state: State, hasCaption: boolean): PaneLayout {
-  if (!('panes' in layout)) return { ...layout, parts: layout.parts.map((part) => placePlaybackBar(part, state, hasCaption)) };
+  if (!('panes' in layout)) {
+    return { ...layout, parts: layout.parts.map((part) => placePlaybackBar(part, state, hasCaption)) };
+  }
   if (layout.panes.includes('timeline')) return playbackGroup(layout, state, hasCaption);
-  return hasTabsBesideLanes(state) ? { ...layout, panes: layout.panes.filter((pane) => !isTimelinePane(pane)) } : layout;
+  return hasTabsBesideLanes(state)
+    ? { ...layout, panes: layout.panes.filter((pane) => !isTimelinePane(pane)) }
+    : layout;
 }
 
 function playbackGroup(lanes: TabGroup, state: State, hasCaption: boolean): TabGroup {

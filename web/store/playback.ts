@@ -8,7 +8,10 @@ export type Playback =
   | { readonly kind: 'playing' }
   /** Next is moving the messages that lead to its step. */
   | { readonly kind: 'stepping' }
-  /** It's on its way to a distant time or event. A run that has just opened is `catching-up`. `to` is 0 if that's unknown. */
+  /**
+   * It's on its way to a distant time or event. A run that has just opened is `catching-up`. `to` is 0 if that's
+   * unknown.
+   */
   | { readonly kind: 'jumping' | 'catching-up'; readonly unit: 'time' | 'event'; readonly to: number }
   /** An operation needs the steps to a violation, which the worker is still looking for. */
   | { readonly kind: 'waiting' };

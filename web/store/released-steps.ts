@@ -1,12 +1,18 @@
 /** Maps the step numbers in links and bookmarks to the steps that the lessons have today. */
 
-/** Where an old lesson step is now. start: part of `step`. end: the conclusion of `step`. before: replaced by the challenge at `step`. */
+/**
+ * Where an old lesson step is now. start: part of `step`. end: the conclusion of `step`. before: replaced by the
+ * challenge at `step`.
+ */
 export interface StepPlace {
   readonly step: number;
   readonly at: 'start' | 'end' | 'before';
 }
 
-/** For each old step, its new number, with `+` for `end` and `!` for `before`. The number of steps today follows the slash. */
+/**
+ * For each old step, its new number, with `+` for `end` and `!` for `before`. The number of steps today follows the
+ * slash.
+ */
 const PLACES: Readonly<Record<string, string>> = {
   'lessons/01-the-machine-in-both-pairs': '1 2 3 4 5 5+ 6 7 / 8',
   'lessons/02-one-two-done': '1 1 2 3 4 4+ 5 6! / 6',
@@ -24,7 +30,9 @@ const PLACES: Readonly<Record<string, string>> = {
 };
 
 /** Returns undefined for a lesson whose steps haven't moved. */
-export function releasedSteps(name: string | null): { readonly places: readonly StepPlace[]; readonly steps: number } | undefined {
+export function releasedSteps(
+  name: string | null,
+): { readonly places: readonly StepPlace[]; readonly steps: number } | undefined {
   const id = name?.replace(/^earlier\//, 'lessons/') ?? '';
   if (!Object.hasOwn(PLACES, id)) return undefined;
   const [places = '', steps] = PLACES[id]?.split(' / ') ?? [];

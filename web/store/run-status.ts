@@ -2,7 +2,13 @@
 import type { BranchVerdict } from '../protocol/branch-facts.ts';
 import type { State } from './state.ts';
 
-export type RunStatusKind = 'violated' | 'violation-ahead' | 'failed-lines' | 'violation-missing' | 'passed' | BranchVerdict['scope'];
+export type RunStatusKind =
+  | 'violated'
+  | 'violation-ahead'
+  | 'failed-lines'
+  | 'violation-missing'
+  | 'passed'
+  | BranchVerdict['scope'];
 
 export function runStatus({ invariants, verdict, run, phase }: State): RunStatusKind {
   const { scope, violation, failedLines, scripted } = verdict;
@@ -12,6 +18,7 @@ export function runStatus({ invariants, verdict, run, phase }: State): RunStatus
   if (violation !== null) return 'violation-ahead';
   if (failedLines !== null) return 'failed-lines';
   if (scripted === null || scope === 'partial') return scope;
+
   // Without a failed line, what fails is an expected violation, or a rule that an endless application may still meet.
   if (!scripted.isOk) return run?.breaks.length === 0 ? 'partial' : 'violation-missing';
 

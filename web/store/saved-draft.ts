@@ -1,6 +1,6 @@
 /**
- * Remembers which entry of the user's work holds this tab's edits of each scenario or program. A tab writes only to an entry that it made
- * or opened, and only while that's as the tab left it. Any other edit starts a new entry.
+ * Remembers which entry of the user's work holds this tab's edits of each scenario or program. A tab writes only to an
+ * entry that it made or opened, and only while that's as the tab left it. Any other edit starts a new entry.
  */
 import { hashString } from '../../src/base/hash.ts';
 import { replaceClicksSection } from '../../src/scenario/click.ts';
@@ -79,6 +79,7 @@ export function saveDraft(key: string, original: string, text: string, state: Dr
     if (ownId !== null) deleteWork(ownId);
     return setLink(key, null);
   }
+
   const id = ownId ?? makeWorkId();
   saveWork({ id, text });
   setLink(key, { ...state, id, hash: hashString(text), origin });
@@ -90,10 +91,19 @@ export function moveDraft(from: string, to: string, state: DraftState): void {
   const { isEdited, isRejected = false } = state;
   shownKey = to;
   if (link === undefined) return from === to ? undefined : setLink(to, null);
+
   const { id, hash, origin, hasOwnClicks } = link;
   setLink(from, null);
+
   // Once clicks have been run, nothing else shows that the user wrote them.
-  setLink(to, { isEdited, hasOwnClicks: state.hasOwnClicks === true, isRejected, id, hash, origin: hasOwnClicks === true ? null : origin });
+  setLink(to, {
+    isEdited,
+    hasOwnClicks: state.hasOwnClicks === true,
+    isRejected,
+    id,
+    hash,
+    origin: hasOwnClicks === true ? null : origin,
+  });
 }
 
 /** The entry stays, but the next edit starts a new one. */
@@ -120,10 +130,12 @@ export function markDraftAsShown(key: string): void {
 export function keepReplacedDraft(former: Work): void {
   const { id, text, editedAt, program } = former;
   if (editedAt === null) return;
+
   const shown = links.get(program === undefined ? shownKey : programKey(program));
   const own = readWork(id);
   const isUnstored = own !== null && own.problem !== null;
   if (!isUnstored && (shown?.id !== id || hashString(text) !== shown.hash || own?.text === text)) return;
+
   const copy = makeWorkId();
   if (isUnstored) forgetUnstored(id);
   saveWork({ ...(isUnstored ? own : former), id: copy }, editedAt);

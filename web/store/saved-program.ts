@@ -1,6 +1,6 @@
 /**
- * The user's code for a lab, or their change to Zab. Each version of it is an entry of their work. A tab continues with the version that it
- * had, or else with the latest one, and only typing ever changes a version's text.
+ * The user's code for a lab, or their change to Zab. Each version of it is an entry of their work. A tab continues with
+ * the version that it had, or else with the latest one, and only typing ever changes a version's text.
  */
 import { hashString } from '../../src/base/hash.ts';
 import { normalizeSource } from '../../src/programs/files.ts';
@@ -22,7 +22,10 @@ interface OpenLab extends StoredProgram {
 /** The text in this tab's editors, by program. What other tabs store mustn't change what's graded here. */
 const shown = new Map<string, string>();
 /** By program, the hashes of the user's text that this tab replaced last, and of the given text that took its place. */
-const replacements = readTabStorage<Record<string, { readonly own: number; readonly given: number } | undefined>>('replacements', {});
+const replacements = readTabStorage<Record<string, { readonly own: number; readonly given: number } | undefined>>(
+  'replacements',
+  {},
+);
 let switches = 0;
 let openLab = readTabStorage<OpenLab | null>('open-lab', null);
 
@@ -43,7 +46,10 @@ export function openProgram({ name, starter }: StoredProgram): string {
   return text;
 }
 
-/** Stores an edit. A text that's stored already continues as that version, so Undo never overwrites one version with another. */
+/**
+ * Stores an edit. A text that's stored already continues as that version, so Undo never overwrites one version with
+ * another.
+ */
 export function saveProgram(name: string, text: string, isGiven = false): void {
   const key = programKey(name);
   const same = listWork(name).find((each) => each.text === text);
@@ -53,11 +59,15 @@ export function saveProgram(name: string, text: string, isGiven = false): void {
   saveWork(entry);
 }
 
-/** Continues with another text, and keeps the current one as a version. `isGiven` says that the user didn't write the new one. */
+/**
+ * Continues with another text, and keeps the current one as a version. `isGiven` says that the user didn't write the
+ * new one.
+ */
 export function switchProgram(program: StoredProgram, text: string, isGiven: boolean): void {
   const { name } = program;
   const current = loadProgram(program);
   const isOwn = !givenTextTest(program)(current);
+
   // Another tab may have deleted or edited it.
   if (isOwn && !listWork(name).some((each) => each.text === current)) saveProgram(name, current);
   const own = isOwn ? hashString(current) : replacements[programKey(name)]?.own;
@@ -93,6 +103,7 @@ export function findReplacedText(program: StoredProgram): string | null {
   const current = loadProgram(program);
   const { own, given } = replacements[key] ?? {};
   if (given !== hashString(current) && (readLinkedWork(key) === null || !givenTextTest(program)(current))) return null;
+
   const others = listOtherVersions(program);
   return (others.find(({ text }) => hashString(text) === own) ?? others[0])?.text ?? null;
 }
@@ -107,7 +118,10 @@ export function rememberOpenLab(lab: OpenLab): void {
   writeTabStorage('open-lab', lab);
 }
 
-/** Applies an edit in the workbench to the lab's program, if that's the very text that was edited. An older run mustn't replace newer work. */
+/**
+ * Applies an edit in the workbench to the lab's program, if that's the very text that was edited. An older run mustn't
+ * replace newer work.
+ */
 export function carryEditToLab(file: string, before: string, after: string): void {
   if (openLab !== null && isLabText(file, before)) saveProgram(openLab.name, after);
 }

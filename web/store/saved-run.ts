@@ -1,4 +1,7 @@
-/** Saves the open run with all of its branches, so that a reload or an undo can bring it back. A link holds only one branch. */
+/**
+ * Saves the open run with all of its branches, so that a reload or an undo can bring it back. A link holds only one
+ * branch.
+ */
 import { navigationType, readAfterReload, writeTabStorage } from '../browser/tab-storage.ts';
 import { EMBEDDED } from './embed.ts';
 import type { SavedRun, State } from './state.ts';
@@ -23,13 +26,19 @@ let beforeReload = EMBEDDED === null ? readStoredRun() : null;
 
 function readStoredRun(): StoredRun | null {
   const stored = readAfterReload(STORAGE_NAME, isStoredRun);
-  // A reload opens the address that the page had when the reload began, and the page may have written a newer one before it was left.
+  // A reload opens the address that the page had when the reload began, and the page may have written a newer one
+  // before it was left.
   return stored !== null && navigationType() === 'reload' ? { ...stored, fragment: location.hash } : stored;
 }
 
 function isStoredRun(value: Partial<StoredRun>): value is StoredRun {
   const { text, fragment, event, branches } = value;
-  return typeof text === 'string' && typeof fragment === 'string' && Number.isInteger(event) && Array.isArray(branches?.branches);
+  return (
+    typeof text === 'string' &&
+    typeof fragment === 'string' &&
+    Number.isInteger(event) &&
+    Array.isArray(branches?.branches)
+  );
 }
 
 /** Returns the run that was open before a reload, only once. With a `fragment`, the page must have had that address. */
@@ -47,7 +56,11 @@ export function saveRunWhenLeaving(): void {
     if (state.run === null && state.phase === 'opening') return;
     // While another run opens or catches up, the address is already that run's.
     const saved =
-      state.run === null ? beforeReload : state.phase === 'ready' && state.playback.kind !== 'catching-up' ? saveRun(state) : null;
+      state.run === null
+        ? beforeReload
+        : state.phase === 'ready' && state.playback.kind !== 'catching-up'
+          ? saveRun(state)
+          : null;
     writeTabStorage(STORAGE_NAME, saved === null ? null : { ...saved, fragment: location.hash });
   };
   addEventListener('pagehide', store);

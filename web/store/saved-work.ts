@@ -1,6 +1,7 @@
 /**
- * The scenarios, applications, and code that the user has edited, each under a key of its own, so that two tabs never write the same list.
- * Nothing is ever evicted. An entry that the browser can't store stays with its tab, and the page asks before it closes.
+ * The scenarios, applications, and code that the user has edited, each under a key of its own, so that two tabs never
+ * write the same list. Nothing is ever evicted. An entry that the browser can't store stays with its tab, and the page
+ * asks before it closes.
  */
 import { createStore } from '../browser/create-store.ts';
 import { readTabValue, writeTabValue } from '../browser/tab-storage.ts';
@@ -41,10 +42,13 @@ export const workStore = createStore<{ readonly unstored: readonly Work[] }>({ u
 export function followStorage(onReplaced: (former: Work) => void): void {
   const kept = readTabValue(UNSTORED_KEY);
   setUnstored(Array.isArray(kept) ? kept.filter(isUnstoredWork) : []);
-  for (const each of workStore.get().unstored) if (readStored(each.id) === null) saveWork(each, each.editedAt ?? undefined);
+  for (const each of workStore.get().unstored) {
+    if (readStored(each.id) === null) saveWork(each, each.editedAt ?? undefined);
+  }
   addEventListener('storage', ({ key, oldValue, newValue }) => {
-    if (key?.startsWith(KEY_PREFIX) === true && oldValue !== null && newValue !== null)
+    if (key?.startsWith(KEY_PREFIX) === true && oldValue !== null && newValue !== null) {
       onReplaced(parseWork(key.slice(KEY_PREFIX.length), oldValue));
+    }
     workStore.set({});
   });
 }
@@ -91,6 +95,7 @@ function writeStored({ id, text, program, isGiven }: Entry, editedAt: number): S
   const value = JSON.stringify({ text, editedAt, program, isGiven });
   const used = storedIds().reduce((sum, each) => sum + (each === id ? 0 : (readStored(each)?.length ?? 0)), 0);
   if (program === undefined && used + value.length > ALL_CHARACTERS_MAX) return 'full';
+
   try {
     localStorage.setItem(KEY_PREFIX + id, value);
     return null;
@@ -120,8 +125,10 @@ function parseWork(id: string, stored: string): Work {
   try {
     const value: unknown = JSON.parse(stored);
     if (typeof value !== 'object' || value === null || !('text' in value && 'editedAt' in value)) return damaged;
+
     const { text, editedAt } = value;
     if (typeof text !== 'string' || !isTime(editedAt)) return damaged;
+
     const work = { id, text, editedAt, problem: null };
     if (!('program' in value) || typeof value.program !== 'string') return work;
     return { ...work, program: value.program, ...('isGiven' in value && value.isGiven === true && { isGiven: true }) };
@@ -130,7 +137,8 @@ function parseWork(id: string, stored: string): Work {
   }
 }
 
-const isTime = (value: unknown): value is number => typeof value === 'number' && !Number.isNaN(new Date(value).getTime());
+const isTime = (value: unknown): value is number =>
+  typeof value === 'number' && !Number.isNaN(new Date(value).getTime());
 
 function isUnstoredWork(value: Partial<Work> | null): value is Work {
   const isProblem = value?.problem === 'blocked' || value?.problem === 'full' || value?.problem === 'too-large';

@@ -1,4 +1,7 @@
-/** Whether a character on its own is a shortcut. Dictation and stray presses set those off, so users can turn them off (WCAG 2.1.4). */
+/**
+ * Whether a character on its own is a shortcut. Dictation and stray presses set those off, so users can turn them off
+ * (WCAG 2.1.4).
+ */
 import { createStore } from '../browser/create-store.ts';
 import { readSetting, saveSetting } from './saved-settings.ts';
 

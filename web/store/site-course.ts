@@ -1,9 +1,15 @@
-/** The course that the site shows: the one that `zablab page --include` has put into its HTML, or else the reader's choice of ours. */
+/**
+ * The course that the site shows: the one that `zablab page --include` has put into its HTML, or else the reader's
+ * choice of ours.
+ */
 import { stopsOf, type Course } from '../../src/lab/course.ts';
 import courses from './courses.generated.json' with { type: 'json' };
 import { readSetting, saveSetting } from './saved-settings.ts';
 
-/** By the names of their files in docs/courses. `npm run generate` reads those, so that the page needs no YAML parser for them. */
+/**
+ * By the names of their files in docs/courses. `npm run generate` reads those, so that the page needs no YAML parser
+ * for them.
+ */
 const BUILT_IN_COURSES = courses as Readonly<Record<keyof typeof courses, Course>>;
 
 const OWN_COURSE = readOwnCourse();

@@ -12,7 +12,10 @@ export function toldViolation({ explanation, storyDetail, isProjecting, route }:
   return storyDetail === 'steps' || isProjecting || route.page !== 'workbench' ? null : explanation;
 }
 
-/** A demonstration that expects a violation tells it in its own lines, which go on past it. The user's actions need the explanation. */
+/**
+ * A demonstration that expects a violation tells it in its own lines, which go on past it. The user's actions need the
+ * explanation.
+ */
 export function tellsOwnViolation(state: Pick<State, 'run' | 'clicks'>): boolean {
   const { run, clicks } = state;
   return run !== null && showsDemonstration(state) && run.breaks.length > 0 && clicks.length === 0;
@@ -28,7 +31,10 @@ export function isAtEnd({ outlook: { end }, cursor, playback }: State): boolean 
   return playback.kind !== 'playing' && end?.event === cursor.event;
 }
 
-/** Whether the cursor is at a step or among its messages, where Next rests. The picture then leaves out background traffic. */
+/**
+ * Whether the cursor is at a step or among its messages, where Next rests. The picture then leaves out background
+ * traffic.
+ */
 export function isFollowingStep(state: State): boolean {
   const { playback, live, cursor } = state;
   const step = live.progress.current;
@@ -40,13 +46,18 @@ export function isFollowingStep(state: State): boolean {
   return !isAtOtherEvent && cursor.time - step.at <= REST_MAX_US;
 }
 
-/** How many steps the cursor has reached, and how many there are; null if the story has no end, or the cursor is past it. */
+/**
+ * How many steps the cursor has reached, and how many there are; null if the story has no end, or the cursor is past
+ * it.
+ */
 export function storyPlace(state: State): State['outlook']['place'] {
   const steps = toldViolation(state)?.steps;
   if (steps === undefined) return state.outlook.place;
 
   const here = state.cursor.event;
-  return steps.some(({ event }) => event >= here) ? { step: steps.filter(({ event }) => event <= here).length, of: steps.length } : null;
+  return steps.some(({ event }) => event >= here)
+    ? { step: steps.filter(({ event }) => event <= here).length, of: steps.length }
+    : null;
 }
 
 /** The steps among which the strip divides its room; null if it keeps linear time, as a live or a zoomed run does. */
@@ -67,7 +78,10 @@ export function showsEventList(state: State): boolean {
   return isPaneVisible(state, 'events') || (isPaneVisible(state, 'story') && state.storyDetail === 'events');
 }
 
-/** Beside the picture, Code stays in front at a violation, because it marks the failed line and the next edit goes there. */
+/**
+ * Beside the picture, Code stays in front at a violation, because it marks the failed line and the next edit goes
+ * there.
+ */
 export function keepsCodeInFront(state: State): boolean {
   return isPaneVisible(state, 'code') && !state.isNarrow;
 }

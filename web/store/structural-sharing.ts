@@ -1,14 +1,22 @@
 /**
- * Every view model from the worker is a fresh copy. Keeping its unchanged parts lets components skip them with a comparison by reference.
+ * Every view model from the worker is a fresh copy. Keeping its unchanged parts lets components skip them with a
+ * comparison by reference.
  */
 
 type Fields = Record<string, unknown>;
 
 function isPlain(value: unknown): value is Fields {
-  return typeof value === 'object' && value !== null && (Array.isArray(value) || Object.getPrototypeOf(value) === Object.prototype);
+  return (
+    typeof value === 'object' &&
+    value !== null &&
+    (Array.isArray(value) || Object.getPrototypeOf(value) === Object.prototype)
+  );
 }
 
-/** Returns `old` if it equals `fresh`. Otherwise returns `fresh`, after replacing each of its parts that's unchanged with the old one. */
+/**
+ * Returns `old` if it equals `fresh`. Otherwise returns `fresh`, after replacing each of its parts that's unchanged
+ * with the old one.
+ */
 export function shareUnchanged<T>(old: unknown, fresh: T): T {
   if (old === fresh || !isPlain(old) || !isPlain(fresh) || Array.isArray(old) !== Array.isArray(fresh)) return fresh;
   const parts: Fields = fresh;
@@ -19,5 +27,6 @@ export function shareUnchanged<T>(old: unknown, fresh: T): T {
     if (typeof parts[key] === 'object') parts[key] = shareUnchanged(before, parts[key]);
     isEqual &&= parts[key] === before;
   }
+
   return isEqual ? (old as T) : fresh;
 }

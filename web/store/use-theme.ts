@@ -1,4 +1,7 @@
-/** Hook that returns the effective theme, 'light' or 'dark'. Canvas drawings need it, because stylesheets don't apply to them. */
+/**
+ * Hook that returns the effective theme, 'light' or 'dark'. Canvas drawings need it, because stylesheets don't apply to
+ * them.
+ */
 import { useEffect, useState } from 'react';
 import { useStore } from './store.ts';
 

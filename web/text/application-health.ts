@@ -6,7 +6,10 @@ import { tenthsText } from '../../src/text/time.ts';
 
 type Health = ApplicationStatus['health'];
 
-export const HEALTH_TEXT = { title: 'The application’s rules and progress', invariants: 'Show the invariants' } as const;
+export const HEALTH_TEXT = {
+  title: 'The application’s rules and progress',
+  invariants: 'Show the invariants',
+} as const;
 
 export function healthItemText({ subject, state, since, isBroken }: HealthItem): string {
   const time = tenthsText(since);
@@ -15,7 +18,9 @@ export function healthItemText({ subject, state, since, isBroken }: HealthItem):
     unmet: `“${subject}” hasn’t held yet.`,
     lapsed: `“${subject}” hasn’t held since ${time}.`,
     succeeding: `No failures in ${subject} ${since === 0 ? 'so far' : `since ${time}`}.`,
-    failing: isBroken ? `Failures in ${subject} began at ${time}, and haven’t stopped.` : `Failures in ${subject} began at ${time}.`,
+    failing: isBroken
+      ? `Failures in ${subject} began at ${time}, and haven’t stopped.`
+      : `Failures in ${subject} began at ${time}.`,
     stalled: `No process has completed any ${subject} since ${time}.`,
     idle: `No process has attempted any ${subject} since ${time}.`,
   }[state];
@@ -37,7 +42,11 @@ export function healthLabel({ items, excuse }: Health): string | null {
 }
 
 export function healthAdvice({ items, excuse }: Health): string {
-  if (items.some(({ isBroken }) => isBroken)) return 'ZooKeeper is working, and the application has had time to recover.';
+  if (items.some(({ isBroken }) => isBroken)) {
+    return 'ZooKeeper is working, and the application has had time to recover.';
+  }
   if (!items.some(hasProblem)) return '';
-  return excuse === 'fault' ? 'A fault is still in effect, which may explain this.' : 'It’s too early to tell whether this will last.';
+  return excuse === 'fault'
+    ? 'A fault is still in effect, which may explain this.'
+    : 'It’s too early to tell whether this will last.';
 }

@@ -1,4 +1,7 @@
-/** Text about an application. Roles, workloads, and errors are the program's own words, so no sentence relies on their meaning or number. */
+/**
+ * Text about an application. Roles, workloads, and errors are the program's own words, so no sentence relies on their
+ * meaning or number.
+ */
 import { formatCount, joinFirstFew, pluralize } from '../../src/base/english.ts';
 import { shortenMiddle, truncateText } from '../../src/base/text.ts';
 import { timeSpanText } from '../../src/text/time.ts';
@@ -62,7 +65,8 @@ export function roleStepText(facts: RoleFacts): string {
   return `${facts.client} ${facts.after === 'watch' ? 'got a watch event' : 'lost its session'}, and now ${roleClause(facts)}.`;
 }
 
-export const sessionText = (client: string, old: OldSession): string => `${client}’s ${old === null ? '' : 'old '}session`;
+export const sessionText = (client: string, old: OldSession): string =>
+  `${client}’s ${old === null ? '' : 'old '}session`;
 
 export function expiryText(client: string, deleted: readonly string[], old: OldSession = null): string {
   return `${sessionText(client, old)} expires${deleted.length === 0 ? '' : `, so ZooKeeper deletes ${joinFirstFew(deleted.map(shortPath))}`}`;
@@ -80,8 +84,10 @@ export function staleText({ stale, absent }: ApplicationStatus): string | null {
   const [one, both] = role.recipe === null ? ['reports', 'report'] : ['acts as', 'act as'];
   const what = role.recipe === null ? quote(role.name) : `the ${role.name} of ${role.recipe}`;
   const absence = absent.find(({ names }) => names.includes(name));
-  if (rival !== null && role.recipe === null && (absence?.status === 'paused' || absence?.status === 'frozen'))
+  if (rival !== null && role.recipe === null && (absence?.status === 'paused' || absence?.status === 'frozen')) {
     return `${rival} is ${what} now. ${name} only believes that it is, because it’s ${STATUS_TEXT[absence.status]}.`;
+  }
+
   return rival === null
     ? `${name} still ${one} ${what}, but its session has expired.`
     : `${name} and ${rival} both ${both} ${what}, but ${name}’s session has expired.`;
@@ -95,12 +101,15 @@ export function applicationStateText({ workloads, holder, overdue, absent, healt
   const isExplained = health.excuse === 'fault' || absent.length > 0;
   const failing = workloads.find(({ hasJustFailed }) => hasJustFailed);
   const sentences = [
-    ...absent.map(({ names, status }) => `${joinFirstFew(names)} ${names.length === 1 ? 'is' : 'are'} ${STATUS_TEXT[status]}.`),
+    ...absent.map(
+      ({ names, status }) => `${joinFirstFew(names)} ${names.length === 1 ? 'is' : 'are'} ${STATUS_TEXT[status]}.`,
+    ),
     ...(overdue === null ? [] : [`${overdue.client} is still waiting for ${overdue.workload}.`]),
     ...(failing === undefined ? [] : [`${workloadTitle(failing.name)} failed a moment ago.`]),
     ...(holder === null ? [] : [`${holder.name} ${roleClause(holder)}.`]),
     ...health.items.filter(({ state }) => state === 'lapsed' && !isExplained).map(healthItemText),
   ];
+
   return sentences.length === 0 ? 'Click a process to break something.' : sentences.slice(0, 2).join(' ');
 }
 
@@ -108,14 +117,25 @@ const waitText = ({ durationUs, isUnfinished }: Omit<ClientWait, 'client'>): str
   `${isUnfinished ? 'at least ' : ''}${timeSpanText(durationUs)}`;
 
 /** The result card's headline; null if the one about ZooKeeper's writes says more. */
-export function costText({ hasPrograms, workloads: [worst], handover, expiries, broken }: ApplicationCost): Emphasized | null {
+export function costText({
+  hasPrograms,
+  workloads: [worst],
+  handover,
+  expiries,
+  broken,
+}: ApplicationCost): Emphasized | null {
   if (broken !== null) return [breakageText(broken), '', ''];
   const isHarmed = worst !== undefined && worst.effect !== 'continued' && worst.effect !== 'idle';
   if (isHarmed && hasPrograms) return workloadText(worst);
-  if (isHarmed && handover?.role?.recipe !== undefined && worst.wait?.client === handover.to)
+
+  if (isHarmed && handover?.role?.recipe !== undefined && worst.wait?.client === handover.to) {
     return [`${handover.to} waited `, waitText(worst.wait), ` for ${handover.path}.`];
-  if (handover !== null && handover.vacantUs !== null)
+  }
+
+  if (handover !== null && handover.vacantUs !== null) {
     return [`${withoutZeros(handover.path)} had no running holder for `, timeSpanText(handover.vacantUs), '.'];
+  }
+
   if (!hasPrograms) return null;
   if (worst !== undefined) return workloadText(worst);
   return [`${expiries.length === 0 ? 'No session' : pluralize(expiries.length, 'session')} expired.`, '', ''];
@@ -152,27 +172,44 @@ export function costRows(
     expiries.length > EXPIRIES_NAMED
       ? expiries.slice(-1).map(({ at }) => ({ at, label: `${expiries.length} sessions had expired` }))
       : expiries.map(({ at, client }) => ({ at, label: `${client}’s session expired` }));
+
   if (handover !== null && handover.role !== null) {
     const { to, at, role } = handover;
-    moments.push({ at, label: role.recipe === null ? `${to} reported ${quote(role.name)}` : `${to} became the ${role.name}` });
+    moments.push({
+      at,
+      label: role.recipe === null ? `${to} reported ${quote(role.name)}` : `${to} became the ${role.name}`,
+    });
   }
+
   const history = moments
     .sort((a, b) => a.at - b.at)
     .map(({ at, label }, i) => {
       const before = moments[i - 1];
-      return [label, before === undefined ? `after ${timeSpanText(at - faultAt)}` : `${timeSpanText(at - before.at)} later`] as const;
+      return [
+        label,
+        before === undefined ? `after ${timeSpanText(at - faultAt)}` : `${timeSpanText(at - before.at)} later`,
+      ] as const;
     });
+
   const figures = workloads.flatMap(({ name, effect, failed, wait, outage, gap }, i) => {
     const isFirst = i === 0 && broken === null;
     if (effect === 'continued' || effect === 'idle') return [];
-    const gaps = gap === null || gap.durationUs <= (outage?.durationUs ?? 0) ? [] : [[`Longest gap in ${name}`, waitText(gap)] as const];
+
+    const gaps =
+      gap === null || gap.durationUs <= (outage?.durationUs ?? 0)
+        ? []
+        : [[`Longest gap in ${name}`, waitText(gap)] as const];
     if (effect === 'unstarted') return isFirst ? [] : gaps;
+
     const isInHeadline = isFirst && effect !== 'failed' && wait?.durationUs === outage?.durationUs;
     return [
-      ...(outage === null || isInHeadline ? [] : [[`Longest wait for ${name} (${outage.client})`, waitText(outage)] as const]),
+      ...(outage === null || isInHeadline
+        ? []
+        : [[`Longest wait for ${name} (${outage.client})`, waitText(outage)] as const]),
       ...gaps,
       ...(failed === 0 || (isFirst && effect === 'failed') ? [] : [[`Failed ${name}`, formatCount(failed)] as const]),
     ];
   });
+
   return hasPrograms ? [...history, ...figures] : history;
 }

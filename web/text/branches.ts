@@ -23,16 +23,25 @@ export function branchName(index: number, branch: BranchViewModel | undefined): 
   if (branch !== undefined && branch.name !== '') return branch.name;
   if (branch === undefined || index === 0) return 'main';
   if (branch.parent !== -1) return branch.firstClick === '' ? `from event ${branch.from}` : branch.firstClick;
+
   const { preset, mutations } = branch.overrides;
-  const bugs = mutations === undefined ? [] : [mutations.length === 0 ? 'with the fix' : `with ${mutations.join(', ')}`];
-  return [`seed ${branch.seed}`, ...(preset === undefined ? [] : [preset === 'fixed' ? 'all fixes' : preset]), ...bugs].join(', ');
+  const bugs =
+    mutations === undefined ? [] : [mutations.length === 0 ? 'with the fix' : `with ${mutations.join(', ')}`];
+  return [
+    `seed ${branch.seed}`,
+    ...(preset === undefined ? [] : [preset === 'fixed' ? 'all fixes' : preset]),
+    ...bugs,
+  ].join(', ');
 }
 
 /** For example, `2: kill s3`. */
-export const branchTitle = (index: number, branch: BranchViewModel): string => `${index + 1}: ${branchName(index, branch)}`;
+export const branchTitle = (index: number, branch: BranchViewModel): string =>
+  `${index + 1}: ${branchName(index, branch)}`;
 
 export function branchSpanText({ parent, from, events }: BranchViewModel): string {
-  return parent === -1 ? `${events.toLocaleString('en')} events` : `splits off after event ${from.toLocaleString('en')}`;
+  return parent === -1
+    ? `${events.toLocaleString('en')} events`
+    : `splits off after event ${from.toLocaleString('en')}`;
 }
 
 /** Turns a script line such as `{"kill":"s3"}` into `kill s3`. */

@@ -17,13 +17,20 @@ const isPullRequest = ({ id }: BugSummary): boolean => id.startsWith('pr-');
 
 export const FEATURED_BUGS: Readonly<Record<string, { readonly title: string; readonly text: string }>> = {
   'ZOOKEEPER-4643': { title: 'A committed write disappears', text: 'No disk fails. Badly timed crashes are enough.' },
-  'lock-without-fencing': { title: 'A client writes without its lock', text: 'Alice resumes after a long pause and finishes her write.' },
-  'ZOOKEEPER-3231': { title: 'Cleanup deletes the only backup', text: "No complete snapshot is left, so s1 can't start." },
+  'lock-without-fencing': {
+    title: 'A client writes without its lock',
+    text: 'Alice resumes after a long pause and finishes her write.',
+  },
+  'ZOOKEEPER-3231': {
+    title: 'Cleanup deletes the only backup',
+    text: "No complete snapshot is left, so s1 can't start.",
+  },
 };
 
 export const BUGS_PAGE_TEXT = {
   title: 'Bugs',
-  lede: (all: number, reported: number): string => `${all} ways to break ZooKeeper, ${reported} of them from its own issue tracker.`,
+  lede: (all: number, reported: number): string =>
+    `${all} ways to break ZooKeeper, ${reported} of them from its own issue tracker.`,
   outage: 'Have an outage? Analyze your server logs',
   featured: 'Good bugs to start with',
   all: 'All',
@@ -38,7 +45,13 @@ export const BUGS_PAGE_TEXT = {
   count: (bugs: number): string => (bugs === 1 ? '1 bug' : `${bugs} bugs`),
   none: 'No bug matches.',
   clear: 'Clear the filters',
-  columns: { ticket: 'Ticket', what: 'What goes wrong', evidence: 'Evidence', releases: 'Affected releases', fixed: 'Fixed in' },
+  columns: {
+    ticket: 'Ticket',
+    what: 'What goes wrong',
+    evidence: 'Evidence',
+    releases: 'Affected releases',
+    fixed: 'Fixed in',
+  },
   evidence: { reproduced: 'Reproduced', upstream: 'Known upstream', model: 'Model only' },
   affected: (versions: string): string => `Affects ${versions.replaceAll('-', ' to ')}.`,
   /** Shown in place of an issue ID, for a bug that has none. */
@@ -85,8 +98,12 @@ export const BUG_PAGE_TEXT = {
         ? 'No release is known to have this bug.'
         : 'None. We injected this bug to show why ZooKeeper needs the rule that it breaks.';
     }
+
     if (isInMaster) return "ZooKeeper's master branch still has this bug. The highlighted releases are affected.";
-    if (fixes.join() === 'master') return 'The fix is on master, but no release has it yet. The highlighted releases are affected.';
+    if (fixes.join() === 'master') {
+      return 'The fix is on master, but no release has it yet. The highlighted releases are affected.';
+    }
+
     return `Upgrade to ${fixes.join(' or ')}, or to a later release on ${fixes.length === 1 ? 'that line' : 'those lines'}. The highlighted releases are affected.`;
   },
 } as const;

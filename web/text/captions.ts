@@ -45,7 +45,10 @@ export const CAPTION_TEXT = {
 
 const LED_CONDITIONS: readonly Condition['kind'][] = ['working', 'countdown', 'reconnecting'];
 
-/** The sentences that are true of the state, the most informative first. A caption that's already showing may stay while it's among them. */
+/**
+ * The sentences that are true of the state, the most informative first. A caption that's already showing may stay while
+ * it's among them.
+ */
 export function statusCaptions({
   cursor,
   live,
@@ -61,19 +64,38 @@ export function statusCaptions({
     // The start is an event, although it has no step.
     isAboutState: condition.kind !== 'not-started',
   });
-  const aboutClients = (sentence: string): Caption => ({ ...captionOf(sentence), key: `${prefix}reconnecting`, isCounting: true });
-  if (live.loop !== null) return [captionOf(`${live.flow === 'stuck' ? 'Writes are stuck. ' : ''}${loopText(live.loop)}`)];
+
+  const aboutClients = (sentence: string): Caption => ({
+    ...captionOf(sentence),
+    key: `${prefix}reconnecting`,
+    isCounting: true,
+  });
+
+  if (live.loop !== null) {
+    return [captionOf(`${live.flow === 'stuck' ? 'Writes are stuck. ' : ''}${loopText(live.loop)}`)];
+  }
+
   const plain = conditionText(condition, cursor.time);
-  if (live.backoff !== null) return [{ ...captionOf(backoffText(live.backoff, condition, cursor.time)), isCounting: true }];
+  if (live.backoff !== null) {
+    return [{ ...captionOf(backoffText(live.backoff, condition, cursor.time)), isCounting: true }];
+  }
+
   // Under loss, timeouts keep starting and ending, and none of them is the story.
-  if (live.isLossy && live.application === null && LED_CONDITIONS.includes(condition.kind)) return [captionOf(CAPTION_TEXT.lossy)];
+  if (live.isLossy && live.application === null && LED_CONDITIONS.includes(condition.kind)) {
+    return [captionOf(CAPTION_TEXT.lossy)];
+  }
+
   const stale = live.application === null ? null : staleText(live.application);
-  if (stale !== null && (condition.kind === 'working' || condition.kind === 'reconnecting')) return [captionOf(stale), captionOf(plain)];
+  if (stale !== null && (condition.kind === 'working' || condition.kind === 'reconnecting')) {
+    return [captionOf(stale), captionOf(plain)];
+  }
+
   if (condition.kind === 'reconnecting') return [aboutClients(plain)];
   if (live.rejected !== null && condition.kind === 'working') {
     const { clients, error } = live.rejected;
     return [captionOf(`${plain} Writes by ${listText(clients, 'client')} are failing with ${error}.`)];
   }
+
   const isRecovered = condition.kind === 'working' && condition.areClientsConnected;
   return [
     captionOf(stateText(live, plain)),
@@ -85,8 +107,9 @@ export function statusCaptions({
 /** A timeout that may run out first is the other half of the race. */
 function backoffText({ names, endsAt }: Backoff, condition: Condition, time: number): string {
   const left = resendWaitText(Math.max(0, endsAt - time));
-  if (condition.kind === 'countdown' && condition.timer === 'follower')
+  if (condition.kind === 'countdown' && condition.timer === 'follower') {
     return `TCP backed off during the cut, and resends within ${left}. ${conditionText(condition, time)}`;
+  }
 
   return `${listText(names, 'server')} ${isOrAre(names)} waiting for TCP, which backed off during the cut. It resends within ${left}.`;
 }
@@ -98,16 +121,25 @@ export function loopText({ name, note }: Departure): string {
 /** Adds what the writes are doing to `plain`, which describes the condition. */
 function stateText(live: LiveViewModel, plain: string): string {
   const { condition, flow, latencyUs, isLeaderNew, application } = live;
-  if (application?.hasPrograms === true) return condition.kind === 'working' ? applicationStateText(application) : plain;
-  if (flow === 'stuck' && condition.kind === 'working' && !condition.isAnyClientConnected)
+  if (application?.hasPrograms === true) {
+    return condition.kind === 'working' ? applicationStateText(application) : plain;
+  }
+
+  if (flow === 'stuck' && condition.kind === 'working' && !condition.isAnyClientConnected) {
     return `Writes are stuck. ${condition.leader} leads, but no client has reconnected yet.`;
+  }
+
   if (flow === 'stuck') return `Writes are stuck. ${plain}`;
-  if (condition.kind !== 'working')
+  if (condition.kind !== 'working') {
     return condition.kind === 'countdown' && flow === 'flowing' ? `The ensemble still has a quorum. ${plain}` : plain;
+  }
+
   const hasTakenOver = isLeaderNew && flow === 'flowing';
   const state = hasTakenOver ? `${condition.leader} is the new leader, and writes are flowing.` : plain;
   if (condition.isFragile) return `${state} One more failure would stop ${hasTakenOver ? 'them' : 'all writes'}.`;
-  return latencyUs === null ? state : `${state} ${hasTakenOver ? 'They' : 'Writes'} take about ${latencyText(live, latencyUs)}.`;
+  return latencyUs === null
+    ? state
+    : `${state} ${hasTakenOver ? 'They' : 'Writes'} take about ${latencyText(live, latencyUs)}.`;
 }
 
 function latencyText({ latencyExtremes, clients }: LiveViewModel, medianUs: number): string {
@@ -177,7 +209,10 @@ function workingText({ leader, servers, absent }: Extract<Condition, { readonly 
   return `${leader} leads, but ${clauses.length === 2 ? clauses.join(', and ') : joinWithAnd(clauses)}.`;
 }
 
-function countdownText({ timer, names, peer }: Extract<Condition, { readonly kind: 'countdown' }>, left: string): string {
+function countdownText(
+  { timer, names, peer }: Extract<Condition, { readonly kind: 'countdown' }>,
+  left: string,
+): string {
   const isOne = names.length === 1;
   switch (timer) {
     case 'follower':
@@ -196,13 +231,20 @@ function countdownText({ timer, names, peer }: Extract<Condition, { readonly kin
 /** The latest narrated event as a sentence; null before the first. */
 export function eventCaption({ narration, run }: CaptionSource): Caption | null {
   if (narration === null) return null;
-  return { key: `event ${narration.event}`, text: asSentence(narration.sentence, run), isCounting: false, isAboutState: false };
+  return {
+    key: `event ${narration.event}`,
+    text: asSentence(narration.sentence, run),
+    isCounting: false,
+    isAboutState: false,
+  };
 }
 
 /** Adds a period, and a capital unless the narration starts with a node's name. */
 export function asSentence(narration: string, run: RunInfo | null): string {
-  const startsWithName = run?.nodes.some(({ name }) => narration.startsWith(name) && !/\w/.test(narration.charAt(name.length))) === true;
-  const text = startsWithName || !/^[a-z]+ /.test(narration) ? narration : narration.charAt(0).toUpperCase() + narration.slice(1);
+  const startsWithName =
+    run?.nodes.some(({ name }) => narration.startsWith(name) && !/\w/.test(narration.charAt(name.length))) === true;
+  const text =
+    startsWithName || !/^[a-z]+ /.test(narration) ? narration : narration.charAt(0).toUpperCase() + narration.slice(1);
   return /[.!?…]$/.test(text) ? text : `${text}.`;
 }
 

@@ -21,7 +21,8 @@ export const CHANGE_TEXT = {
 } as const;
 
 export const CHANGE_ERRORS = {
-  misspelled: (field: string, meant: string): string => `"${field}" may be a typo, which would make it undefined. Did you mean ${meant}?`,
+  misspelled: (field: string, meant: string): string =>
+    `"${field}" may be a typo, which would make it undefined. Did you mean ${meant}?`,
   noExport: 'This code exports no rule. Add one from the menu, or put "export" before yours.',
   tooLarge: `This code is too large for a counterexample. Save it, and run "npx zablab hunt --bug ./${CHANGE_FILE}".`,
 } as const;

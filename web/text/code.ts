@@ -1,7 +1,11 @@
 /** Text of the Code pane. */
 import { formatCount, pluralize } from '../../src/base/english.ts';
 
-const VERDICTS = { violated: 'there’s a violation.', broken: 'the application is broken.', fine: 'no violation so far.' } as const;
+const VERDICTS = {
+  violated: 'there’s a violation.',
+  broken: 'the application is broken.',
+  fine: 'no violation so far.',
+} as const;
 
 export const CODE_TEXT = {
   editor: "The application's code",
@@ -27,7 +31,8 @@ export const CODE_TEXT = {
   replayed: (hasActions: boolean, verdict: keyof typeof VERDICTS) =>
     `Replayed${hasActions ? ' with the same faults' : ''}: ${VERDICTS[verdict]}`,
   error: (file: string, line: number, message: string) => `${file}${line === 0 ? '' : `, line ${line}`}: ${message}`,
-  names: (names: readonly string[]) => (names.length > 3 ? `${names[0]} +${formatCount(names.length - 1)}` : names.join(', ')),
+  names: (names: readonly string[]) =>
+    names.length > 3 ? `${names[0]} +${formatCount(names.length - 1)}` : names.join(', '),
   waiting: (isAny: boolean) => (isAny ? 'Waiting:' : 'No process is waiting in this file.'),
   waitsAt: (names: string, line: number) => `${names} at ${line === 0 ? 'an edited line' : `line ${line}`}`,
   warning: 'warning',

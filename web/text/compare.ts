@@ -44,7 +44,8 @@ export const COMPARE_TEXT = {
   toFirst: 'Show the first difference',
   held: 'No violations so far',
   fails: 'Fails its script',
-  violated: ({ property, at }: FirstViolation): string => `Violates ${invariantLabel(property)} at ${shortTimeText(at)}`,
+  violated: ({ property, at }: FirstViolation): string =>
+    `Violates ${invariantLabel(property)} at ${shortTimeText(at)}`,
   view: 'Differences to list',
   views: [
     { id: 'first', label: 'Consequences' },
@@ -66,7 +67,8 @@ export const COMPARE_TEXT = {
 
 export const COST_TEXT = {
   script: 'Script',
-  verdict: (isOk: boolean, failed: string | null): string => (isOk ? 'Passes' : `Fails${failed === null ? '' : `: ${failed}`}`),
+  verdict: (isOk: boolean, failed: string | null): string =>
+    isOk ? 'Passes' : `Fails${failed === null ? '' : `: ${failed}`}`,
   result: 'Result',
   failed: 'Failed writes',
   unknown: 'Unknown writes',
@@ -94,7 +96,11 @@ export function describeAlternatives(
   };
 }
 
-export const LOG_STORAGE_LABELS: Readonly<Record<LogStorage, string>> = { absent: 'not in this log', cached: 'logged', synced: 'fsynced' };
+export const LOG_STORAGE_LABELS: Readonly<Record<LogStorage, string>> = {
+  absent: 'not in this log',
+  cached: 'logged',
+  synced: 'fsynced',
+};
 
 export const LINK_DIVERGENCE_TEXT = {
   question: 'Where does this run diverge from the linked run?',
@@ -112,8 +118,12 @@ export function comparedRunTitles(
   const one = branches[mine];
   const other = branches[theirs];
   if (one === undefined || other === undefined) return ['', ''];
+
   const isBuggy = hasBugs(one, run);
-  if (isBuggy === hasBugs(other, run) || one.seed !== other.seed) return [branchTitle(mine, one), branchTitle(theirs, other)];
+  if (isBuggy === hasBugs(other, run) || one.seed !== other.seed) {
+    return [branchTitle(mine, one), branchTitle(theirs, other)];
+  }
+
   const [buggy, fixed] = bugAndFixTitles(run);
   return isBuggy ? [buggy, fixed] : [fixed, buggy];
 }

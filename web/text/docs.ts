@@ -23,5 +23,6 @@ export const DOCS_TEXT = {
   nothing: (query: string): string => `No results for “${query.trim()}”`,
   noPicture: 'This picture didn’t load. If you started Zablab in a lab’s directory, that copy has no pictures.',
   missing: 'Page not found',
-  missingText: (id: string): string => `The docs have no page named “${id}”. Choose one from the contents, or search for it.`,
+  missingText: (id: string): string =>
+    `The docs have no page named “${id}”. Choose one from the contents, or search for it.`,
 } as const;

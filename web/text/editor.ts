@@ -23,7 +23,8 @@ export const EDITOR_TEXT = {
   run: 'Run',
   runKeys: `${MOD} Enter`,
   edited: 'Edited',
-  errorAt: (line: number, count = 1): string => (count > 1 ? `${count} errors` : line === 0 ? 'Error' : `Error on line ${line}`),
+  errorAt: (line: number, count = 1): string =>
+    count > 1 ? `${count} errors` : line === 0 ? 'Error' : `Error on line ${line}`,
   invalid: 'The panes show the last valid run.',
   notRun: "These changes haven't been run yet.",
   revert: 'Revert',
@@ -51,8 +52,18 @@ const LINE_STATUS_TEXT: Readonly<Record<LineStatus, readonly [mark: string, word
 
 const REPLY_LENGTH_MAX = 22;
 
-/** The note in a line's margin, such as `△ CONNECTIONLOSS` and `· 7.113 s`. The second part is left out if there's no room for it. */
-export function lineResultText({ status, reply, problem, moment, isInScript, warning }: LineResult): readonly [main: string, time: string] {
+/**
+ * The note in a line's margin, such as `△ CONNECTIONLOSS` and `· 7.113 s`. The second part is left out if there's no
+ * room for it.
+ */
+export function lineResultText({
+  status,
+  reply,
+  problem,
+  moment,
+  isInScript,
+  warning,
+}: LineResult): readonly [main: string, time: string] {
   const [mark, words] = problem === '' ? LINE_STATUS_TEXT[status] : ['✕', ''];
   const shownMark = mark === '✓' && warning !== undefined ? '△' : mark;
   const said = [words, truncateText(reply, REPLY_LENGTH_MAX)].filter((part) => part !== '').join(' · ');
@@ -175,7 +186,9 @@ export function describeChange({ changed, added, removed }: TextChanges): string
 
 export const SAME_RUN_TEXT = 'The run is identical so far.';
 export const describeDivergence = (after: number, upTo: number): string =>
-  upTo === after + 1 ? `The runs diverge at event ${upTo}.` : `The runs diverge between events ${after + 1} and ${upTo}.`;
+  upTo === after + 1
+    ? `The runs diverge at event ${upTo}.`
+    : `The runs diverge between events ${after + 1} and ${upTo}.`;
 
 export const FILE_ERROR_TEXT = {
   title: "Zablab couldn't open this file",

@@ -25,7 +25,12 @@ const TIES = { epoch: '', zxid: 'The epochs are equal. ', sid: 'The epochs and z
 const SHORT_REASONS = { epoch: 'higher epoch', zxid: 'newer zxid', sid: 'higher ID' } as const;
 
 /** A server's vote on its card, with the reason if it has compared two. The longest wording comes first. */
-export function voteWordings(server: string, candidate: string, shownName: string, comparison: VoteComparison | undefined): string[] {
+export function voteWordings(
+  server: string,
+  candidate: string,
+  shownName: string,
+  comparison: VoteComparison | undefined,
+): string[] {
   const choice = `for ${candidate === server ? 'itself' : shownName}`;
   const plain = [`votes ${choice}`, choice, shownName];
   if (comparison?.isByOrder !== true || winnerOf(comparison).candidate !== candidate) return plain;
@@ -53,7 +58,8 @@ export const roundText = (round: number): string => `round ${round}`;
 export const loneVoterCaption = (server: string): string => `${server} is looking for a leader`;
 export const electionCaption = (round: number): string => `Election, round ${round}`;
 export const votesToWinText = (needed: number): string => `${needed} to win`;
-export const tallyLabel = (candidate: string, votes: number, voters: number): string => `${candidate} has ${votes} of ${voters} votes`;
+export const tallyLabel = (candidate: string, votes: number, voters: number): string =>
+  `${candidate} has ${votes} of ${voters} votes`;
 
 const winnerOf = ({ isAdopted, mine, theirs }: VoteComparison): VoteViewModel => (isAdopted ? theirs : mine);
 
@@ -66,7 +72,9 @@ export function voteComparisonReason(comparison: VoteComparison): string {
   const { field, theirs, overriddenBy } = comparison;
   const { candidate } = winnerOf(comparison);
   if (overriddenBy !== undefined) {
-    const cause = { weight: `${theirs.candidate}’s zero weight`, 'own-code': 'your code', bug: 'a bug in this run' }[overriddenBy];
+    const cause = { weight: `${theirs.candidate}’s zero weight`, 'own-code': 'your code', bug: 'a bug in this run' }[
+      overriddenBy
+    ];
     return `By these rules, ${candidate} would lose, but ${cause} overrides them.`;
   }
   return `${TIES[field]}${candidate} wins because it has ${REASONS[field]}.`;
@@ -75,7 +83,10 @@ export function voteComparisonReason(comparison: VoteComparison): string {
 export function voteComparisonLine(comparison: VoteComparison): readonly [string, string] {
   const { server, isAdopted, mine, theirs, field, isByOrder } = comparison;
   const loser = isAdopted ? mine : theirs;
-  return [`${server} picks ${winnerOf(comparison).candidate} over ${loser.candidate}`, isByOrder ? VOTE_FIELD_LABELS[field] : 'Overridden'];
+  return [
+    `${server} picks ${winnerOf(comparison).candidate} over ${loser.candidate}`,
+    isByOrder ? VOTE_FIELD_LABELS[field] : 'Overridden',
+  ];
 }
 
 export const votesForText = (server: string, candidate: string): string =>
@@ -84,8 +95,15 @@ export const leadsEpochText = (server: string, epoch: number): string => `${serv
 export const wonElectionText = (server: string): string => `${server} won the election`;
 export const NO_VOTES_TEXT = 'No server is voting';
 
-export function electionProgressText(candidate: string, votes: number, needed: number, knowing: readonly string[]): string {
-  if (knowing.length > 0) return `${knowing.join(', ')} ${knowing.length === 1 ? 'has' : 'have'} seen a quorum for ${candidate}.`;
+export function electionProgressText(
+  candidate: string,
+  votes: number,
+  needed: number,
+  knowing: readonly string[],
+): string {
+  if (knowing.length > 0) {
+    return `${knowing.join(', ')} ${knowing.length === 1 ? 'has' : 'have'} seen a quorum for ${candidate}.`;
+  }
   if (votes >= needed) return `${candidate} has ${votes} votes, but no one knows it yet.`;
   return `${candidate} has ${pluralize(votes, 'vote')}, and needs ${needed}.`;
 }

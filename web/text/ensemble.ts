@@ -62,7 +62,11 @@ export const COUNTDOWN_LABELS: Readonly<Record<CountdownKind | 'check' | 'old', 
 export const WRITE_STAGE_LABELS = { fsynced: 'fsynced', sent: 'ACK sent', acked: 'acked', applied: 'applied' } as const;
 
 /** What a server shows of the current step, for its accessible name. */
-export function subjectRemarks(subject: ServerSubject | undefined, comparison?: VoteComparison, rejoin?: RejoinProgress): string[] {
+export function subjectRemarks(
+  subject: ServerSubject | undefined,
+  comparison?: VoteComparison,
+  rejoin?: RejoinProgress,
+): string[] {
   const { znode = null, write = null, acks = null } = subject ?? {};
   const stages = write && [
     ...(write.isFsynced ? [WRITE_STAGE_LABELS.fsynced] : []),
@@ -70,7 +74,9 @@ export function subjectRemarks(subject: ServerSubject | undefined, comparison?: 
     ...(write.isApplied ? [WRITE_STAGE_LABELS.applied] : []),
   ];
   return [
-    znode === null ? '' : `${znode.path} ${znode.value === null ? SERVER_TEXT.missing : `is ${truncateText(znode.value, 40) || 'empty'}`}`,
+    znode === null
+      ? ''
+      : `${znode.path} ${znode.value === null ? SERVER_TEXT.missing : `is ${truncateText(znode.value, 40) || 'empty'}`}`,
     znode?.isUncommitted === true ? SERVER_TEXT.uncommitted : '',
     znode?.isStale === true ? SERVER_TEXT.stale : '',
     znode !== null && znode.watchers.length > 0 ? `${SERVER_TEXT.watch} ${znode.watchers.join(', ')}` : '',
@@ -82,11 +88,17 @@ export function subjectRemarks(subject: ServerSubject | undefined, comparison?: 
 }
 
 function rejoinRemarks(rejoin: RejoinProgress): string[] {
-  return rejoin.hasLostCommit ? [LOST_COMMIT_WORDINGS[0]] : rejoinStages(rejoin).flatMap(({ label, isDone }) => (isDone ? label : []));
+  return rejoin.hasLostCommit
+    ? [LOST_COMMIT_WORDINGS[0]]
+    : rejoinStages(rejoin).flatMap(({ label, isDone }) => (isDone ? label : []));
 }
 
 /** What's unusual about a server's copy of a znode, longest wording first. */
-export function copyRemarks({ value, isStale, isUncommitted, owner }: ZnodeCopy, isRunning: boolean, gap: string): string[] {
+export function copyRemarks(
+  { value, isStale, isUncommitted, owner }: ZnodeCopy,
+  isRunning: boolean,
+  gap: string,
+): string[] {
   if (isUncommitted) return [...(gap === '' ? [] : [`${SERVER_TEXT.uncommitted}, ${gap}`]), SERVER_TEXT.uncommitted];
   if (gap !== '') return [gap, 'log differs'].filter(({ length }) => length <= gap.length);
   if (isStale && isRunning) return [SERVER_TEXT.stale];
@@ -109,13 +121,22 @@ export function clientSubjectText(subject: ClientSubject): readonly [heading: st
   return [subject.command, subject.kind === 'stale' ? `stale: ${subject.result}` : subject.result];
 }
 
-const PHASES: Readonly<Record<string, string>> = { ELECTION: 'just elected', DISCOVERY: 'discovery', SYNCHRONIZATION: 'syncing' };
+const PHASES: Readonly<Record<string, string>> = {
+  ELECTION: 'just elected',
+  DISCOVERY: 'discovery',
+  SYNCHRONIZATION: 'syncing',
+};
 
 /** What's unusual about a server apart from its role. Releases are named only if the ensemble mixes them. */
-export function serverTags({ phase, role, serving, membership, nextMembership, preset }: ServerViewModel, isMixed: boolean): string[] {
+export function serverTags(
+  { phase, role, serving, membership, nextMembership, preset }: ServerViewModel,
+  isMixed: boolean,
+): string[] {
   const isChanging = nextMembership !== null && nextMembership !== membership;
   return [
-    ...(role === 'looking' || serving ? [] : [phase === 'ELECTION' && role !== 'leading' ? 'joining' : (PHASES[phase] ?? '')]),
+    ...(role === 'looking' || serving
+      ? []
+      : [phase === 'ELECTION' && role !== 'leading' ? 'joining' : (PHASES[phase] ?? '')]),
     isChanging ? { voter: 'becoming a voter', observer: 'becoming an observer', none: 'leaving' }[nextMembership] : '',
     !isChanging && membership === 'none' ? 'not a member' : '',
     !isChanging && membership === 'observer' && role !== 'observing' ? 'observer' : '',
@@ -141,6 +162,7 @@ export function faultWords(server: ServerViewModel, faults: StageViewModel['faul
     if (kind === 'clock') return isCompact ? title : `${server.clock < 100 ? 'Slow' : 'Fast'} clock`;
     return kind === 'off' || kind === 'paused' ? [] : title;
   });
+
   const isHalted = server.paused || server.role === 'down' || server.role === 'off';
   const words = [...new Set(isCompact && isHalted ? [roleName(server), ...all] : all)];
   if (isCompact) return words.length > 1 ? [pluralize(words.length, 'fault')] : words;
@@ -176,7 +198,9 @@ export function clientStatus({ isUp, paused, isCutOff, pending, state }: ClientV
   if (!isUp) return 'down';
   if (paused) return 'paused';
   if (isCutOff) return 'isolated';
-  return pending > 0 && state === 'CONNECTED' ? `${pending} pending` : (CLIENT_STATES[state] ?? state.toLowerCase().replaceAll('_', ' '));
+  return pending > 0 && state === 'CONNECTED'
+    ? `${pending} pending`
+    : (CLIENT_STATES[state] ?? state.toLowerCase().replaceAll('_', ' '));
 }
 
 export const clientLabel = (client: ClientViewModel, remarks: readonly string[]): string =>
@@ -187,7 +211,12 @@ export const BARRIER_TEXT = { heal: 'Heal', label: 'Heal the partition', noServe
 export const partitionSideText = ({ hasQuorum }: StageViewModel['sides'][number]): string =>
   `on ${hasQuorum ? 'the side with' : 'a side without'} a quorum`;
 
-export function partitionSideCaption({ hasQuorum, together, voters, of }: StageViewModel['sides'][number]): readonly [string, string] {
+export function partitionSideCaption({
+  hasQuorum,
+  together,
+  voters,
+  of,
+}: StageViewModel['sides'][number]): readonly [string, string] {
   return [hasQuorum ? 'Quorum' : 'No quorum', `${together} of ${voters}${of === 'servers' ? '' : ` ${of}`}`];
 }
 
@@ -202,7 +231,9 @@ export function quorumNote({ quorum, nextQuorum, servers }: StageViewModel): str
 export function ensembleSizeLabel({ servers, sites }: StageViewModel, isShort: boolean): string {
   const observers = servers.filter(({ membership }) => membership === 'observer').length;
   const size =
-    observers === 0 ? pluralize(servers.length, 'server') : `${servers.length - observers} + ${pluralize(observers, 'observer')}`;
+    observers === 0
+      ? pluralize(servers.length, 'server')
+      : `${servers.length - observers} + ${pluralize(observers, 'observer')}`;
   const inUse = sites.filter((site) => site.servers.length > 0).length;
   return inUse < 2 || isShort ? size : `${size} in ${inUse} sites`;
 }
@@ -210,7 +241,8 @@ export function ensembleSizeLabel({ servers, sites }: StageViewModel, isShort: b
 export const sceneLabel = ({ servers }: StageViewModel): string =>
   servers.map((server) => `${server.name}: ${roleName(server)}`).join(', ');
 
-export const linkHint = (one: string, other: string): string => `Link ${one} ↔ ${other}: click to cut it or set its loss and delay`;
+export const linkHint = (one: string, other: string): string =>
+  `Link ${one} ↔ ${other}: click to cut it or set its loss and delay`;
 
 export function messageName({ vote, family, title }: MessageViewModel): string {
   if (vote !== null) return `${vote.candidate} (${vote.epoch}, ${vote.zxid})`;
@@ -221,7 +253,11 @@ export function messageTitle(message: MessageViewModel, from: string, to: string
   return `${message.vote === null ? '' : 'NOTIFICATION for '}${messageName(message)}, ${from} → ${to}`;
 }
 
-const HELD = { rule: 'Held until you release it', partition: 'Waiting for the link to come back', behind: 'Waiting behind a held message' };
+const HELD = {
+  rule: 'Held until you release it',
+  partition: 'Waiting for the link to come back',
+  behind: 'Waiting behind a held message',
+};
 
 export function arrivalText({ held, arriveAt }: MessageViewModel, time: number): string {
   if (held !== null) return HELD[held];
@@ -234,7 +270,8 @@ export const FAULT_BAR_TEXT = {
   none: (hasLinks: boolean): string => `Click a server${hasLinks ? ' or a link' : ''} to break it.`,
   tryOne: 'None. Try one:',
   more: 'More faults',
-  overflow: (count: number, followsChips: boolean): string => (followsChips ? `+${count} more` : pluralize(count, 'fault')),
+  overflow: (count: number, followsChips: boolean): string =>
+    followsChips ? `+${count} more` : pluralize(count, 'fault'),
   clear: 'Clear all',
 } as const;
 

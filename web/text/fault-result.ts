@@ -55,6 +55,7 @@ export function impactText(result: FaultResult): Emphasized {
   const { lost } = result.writes;
   const service = (result.application && costText(result.application)) ?? quorumText(result) ?? serviceText(result);
   if (lost === 0) return service;
+
   const rest = result.impact.kind === 'unnoticed' ? '' : ` ${service.join('')}`;
   return ['', pluralize(lost, 'confirmed write'), ` ${lost === 1 ? 'was' : 'were'} lost.${rest}`];
 }
@@ -63,7 +64,9 @@ export function impactText(result: FaultResult): Emphasized {
 function stopReasons(condition: Condition, { hasOneServer }: FaultResult): string[] {
   if (condition.kind === 'working') return [`${condition.leader} was serving, but no answer reached the clients.`];
   if (condition.kind !== 'no-quorum') return [];
-  return [hasOneServer ? 'The only server wasn’t running.' : 'Too few servers could reach each other to form a quorum.'];
+  return [
+    hasOneServer ? 'The only server wasn’t running.' : 'Too few servers could reach each other to form a quorum.',
+  ];
 }
 
 function leaderText({ elected, impact, hasOneServer }: FaultResult): string[] {
@@ -74,7 +77,9 @@ function leaderText({ elected, impact, hasOneServer }: FaultResult): string[] {
 
 /** An application's headline is about its own work, so its repairs are all remarks. */
 function headlineRepair({ repairs, application }: FaultResult): Repair | undefined {
-  return application !== null && costText(application) !== null ? undefined : repairs.findLast(({ role }) => role === 'decisive');
+  return application !== null && costText(application) !== null
+    ? undefined
+    : repairs.findLast(({ role }) => role === 'decisive');
 }
 
 /** Whether the ensemble lacked a quorum while no client's request was there to show it. */
@@ -102,25 +107,36 @@ function serviceText(result: FaultResult): Emphasized {
   const { impact, traffic } = result;
   const requests = traffic === 'reads' ? 'Reads' : 'Writes';
   const repair = headlineRepair(result);
-  const backoff = result.parts.some(({ phase }) => phase === 'backoff') && result.elected === null ? ' and TCP retransmitted' : '';
+  const backoff =
+    result.parts.some(({ phase }) => phase === 'backoff') && result.elected === null ? ' and TCP retransmitted' : '';
   const until = repair === undefined ? '' : `, until ${repairText(repair)}${backoff}`;
-  if (result.downtime !== null) return ['No write was possible for ', downtimeText(result.downtime), `${until}.${slowReturnText(result)}`];
+  if (result.downtime !== null) {
+    return ['No write was possible for ', downtimeText(result.downtime), `${until}.${slowReturnText(result)}`];
+  }
 
   switch (impact.kind) {
     case 'still-stopped':
       return [
-        [`${requests} were still stopped at ${shortTimeText(result.at)}.`, ...stopReasons(impact.condition, result)].join(' '),
+        [
+          `${requests} were still stopped at ${shortTimeText(result.at)}.`,
+          ...stopReasons(impact.condition, result),
+        ].join(' '),
         '',
         '',
       ];
     case 'stopped':
-      if (impact.count > 1)
+      if (impact.count > 1) {
         return [
           `${requests} stopped ${impact.count} times, for ${impact.hasResumed ? '' : 'at least '}`,
           timeSpanText(impact.durationUs),
           ` in all${until}.`,
         ];
-      return [`${requests} stopped for ${impact.hasResumed ? '' : 'at least '}`, timeSpanText(impact.durationUs), `${until}.`];
+      }
+      return [
+        `${requests} stopped for ${impact.hasResumed ? '' : 'at least '}`,
+        timeSpanText(impact.durationUs),
+        `${until}.`,
+      ];
     case 'interrupted': {
       const who = `${listText(impact.clients, 'client')} ${impact.clients.length === 1 ? 'was' : 'were'} interrupted`;
       return [impact.didOthersWrite ? `${who}, but other ${traffic} continued.` : `${who}.`, '', ''];
@@ -150,7 +166,10 @@ export function outcomeText(result: FaultResult, violated: string | null): strin
 }
 
 /** Whether anything was lost or violated; '' if that's unknown, or if the impact says so already. */
-export function safetyText({ writes, impact, canDetectLoss, application }: FaultResult, violated: string | null): string {
+export function safetyText(
+  { writes, impact, canDetectLoss, application }: FaultResult,
+  violated: string | null,
+): string {
   if (writes.lost > 0) return '';
   if (violated !== null) return `${invariantLabel(violated)} was violated.`;
   return canDetectLoss && application === null && impact.kind !== 'still-stopped' ? 'No confirmed write was lost.' : '';
@@ -160,16 +179,20 @@ export function safetyText({ writes, impact, canDetectLoss, application }: Fault
 export function listRemarks(result: FaultResult): string[] {
   const { loop, exits, nonVoters, unaware, faults, expired, isRunning, end, repairs, discards } = result;
   const exited = [...new Set(exits.map(({ subject }) => subject))];
+
   // Only a simulated client has the same name in both lists.
   const spared = faults
     .flatMap(({ action, targets }) => (action.type === 'expire' && 'node' in action.client ? targets : []))
     .filter((name) => !expired.includes(name));
+
   // While a fault excuses an application, a rule that only has to hold eventually isn't news.
   const isExcused = result.application?.hasPrograms === true && result.application.broken === null;
   const rules = end.brokenRules.filter(({ kind }) => kind !== 'eventually' || !isExcused);
   const remarks = [
     ...rules.map((rule) =>
-      rule.text === result.application?.broken?.subject ? `The last check found that ${rule.found}.` : describeBrokenRule(rule, 'past'),
+      rule.text === result.application?.broken?.subject
+        ? `The last check found that ${rule.found}.`
+        : describeBrokenRule(rule, 'past'),
     ),
     loop !== null && `${loop.name} kept dropping out and trying again.`,
     ...describeOutsiders(
@@ -188,6 +211,7 @@ export function listRemarks(result: FaultResult): string[] {
     lacksWrites(result) &&
       `No client kept writing, so ${result.impact.kind === 'stopped' ? 'the outage’s end' : 'the outage'} couldn’t be measured.`,
   ];
+
   return remarks.filter((remark) => remark !== false);
 }
 
@@ -198,7 +222,9 @@ function repairRemark(repair: Repair): string {
     faults.filter(({ verb, at }) => verb === first.verb && at === first.at),
     'past',
   );
-  const when = fault === null ? `At ${shortTimeText(actions[0].at)}` : `${timeSpanText(actions[0].at - first.at)} after ${fault}`;
+
+  const when =
+    fault === null ? `At ${shortTimeText(actions[0].at)}` : `${timeSpanText(actions[0].at - first.at)} after ${fault}`;
   return `${when}, ${repairText(repair)}${role === 'decisive' ? ', which brought the quorum back' : ''}.`;
 }
 
@@ -210,7 +236,9 @@ function discardText(alike: readonly [Discard, ...Discard[]]): string {
 
 function lacksWrites(result: FaultResult): boolean {
   const { traffic, impact, writes, elected, application, longestWait } = result;
-  if (application !== null || result.downtime !== null || traffic === 'reads' || isOutageUnmeasured(result)) return false;
+  if (application !== null || result.downtime !== null || traffic === 'reads' || isOutageUnmeasured(result)) {
+    return false;
+  }
   if (impact.kind === 'stopped') return impact.longest.isOver && !impact.longest.hasResumed;
   return impact.kind === 'interrupted' && elected !== null && writes.confirmed === 0 && longestWait === null;
 }
@@ -224,7 +252,8 @@ export function partLabel({ phase, outlastsRepair }: OutagePart, { elected }: Fa
     backoff: "TCP hadn't retransmitted yet",
     unnoticed: 'No server had reacted yet',
     'no-quorum': 'Too few servers were left for a quorum',
-    election: elected === null ? 'The servers looked for a leader' : `The servers elected ${elected.name} and synchronized`,
+    election:
+      elected === null ? 'The servers looked for a leader' : `The servers elected ${elected.name} and synchronized`,
     reconnect: 'The first client reconnected',
     answer: 'The first answer arrived',
   }[phase];
@@ -235,9 +264,11 @@ export function lossesText(result: FaultResult): string {
   const { writes, longestWait, impact } = result;
   const outcomes = [
     writes.failed > 0 && `${pluralize(writes.failed, 'write')} failed`,
-    writes.unknown > 0 && `${writes.failed > 0 ? formatCount(writes.unknown) : pluralize(writes.unknown, 'write')} got no answer`,
+    writes.unknown > 0 &&
+      `${writes.failed > 0 ? formatCount(writes.unknown) : pluralize(writes.unknown, 'write')} got no answer`,
   ].filter((clause) => clause !== false);
-  const isOnlyFigure = impact.kind === 'interrupted' && impactText(result)[1] === '' && impact.clients.includes(longestWait?.client ?? '');
+  const isOnlyFigure =
+    impact.kind === 'interrupted' && impactText(result)[1] === '' && impact.clients.includes(longestWait?.client ?? '');
 
   return [
     isOnlyFigure &&
@@ -254,7 +285,9 @@ export function lossesText(result: FaultResult): string {
 /** Returns '' if no session was lost. An application's rows have the expired sessions already. */
 export function lostSessionsText({ expired, abandoned, application }: FaultResult): string {
   const owners = [...new Set([...(application === null ? expired : []), ...abandoned])];
-  return owners.length === 0 ? '' : `${listText(owners, 'client')} lost ${owners.length === 1 ? 'its session' : 'their sessions'}.`;
+  return owners.length === 0
+    ? ''
+    : `${listText(owners, 'client')} lost ${owners.length === 1 ? 'its session' : 'their sessions'}.`;
 }
 
 /** The card's three sentences. */

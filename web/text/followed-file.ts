@@ -2,14 +2,17 @@
 import { joinWithAnd } from '../../src/base/english.ts';
 
 export const FOLLOWED_FILE_TEXT = {
-  mistake: (name: string, hasRun: boolean): string => `${name} has a mistake${hasRun ? ', so this is the last good run' : ''}`,
+  mistake: (name: string, hasRun: boolean): string =>
+    `${name} has a mistake${hasRun ? ', so this is the last good run' : ''}`,
   saved: (name: string): string => `${name} was saved`,
-  keptEdits: "The page still shows what you opened or edited here. If you open the file, your edits stay under the scenario's menu.",
+  keptEdits:
+    "The page still shows what you opened or edited here. If you open the file, your edits stay under the scenario's menu.",
   leftClicks: 'It was rerun without the faults and requests that you added here. Undo brings that run back.',
   stopped: (name: string): string => `No longer following ${name}`,
   howToResume: 'The zablab page command has stopped. Start it again, and the page will continue.',
   refused: "This address can't read the file",
-  howToReach: 'The zablab page command answers only to localhost and 127.0.0.1. Forward its port to your computer, and open it there.',
+  howToReach:
+    'The zablab page command answers only to localhost and 127.0.0.1. Forward its port to your computer, and open it there.',
 } as const;
 
 export const FOLLOWED_TRACE_TEXT = {

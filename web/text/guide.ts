@@ -38,7 +38,8 @@ export const GUIDE_TEXT = {
   own: 'More lessons',
   ownLabs: 'More labs',
   openExperiment: 'Change the settings and run it yourself',
-  noExperiment: (name: string): string => `This step shows the experiment “${name}”, but this site has none with that name.`,
+  noExperiment: (name: string): string =>
+    `This step shows the experiment “${name}”, but this site has none with that name.`,
   solved: (actions: number): string => `You solved it in ${actions} ${actions === 1 ? 'action' : 'actions'}.`,
   par: (actions: number): string => `It can be done in ${actions}.`,
   shown: 'That’s one solution.',

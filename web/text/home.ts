@@ -214,7 +214,10 @@ export const HOME_TEXT = {
     '**This is a simulation of ZooKeeper,** down to its elections, logs, and real bugs. Open it in the workbench to see inside, or drop a server log here to analyze it.',
   toCourse: 'Continue the course',
   toServices: 'See what ZooKeeper is for',
-  write: { headline: 'What should they remember?', why: 'Type it on the yellow note, then try to make them forget it.' },
+  write: {
+    headline: 'What should they remember?',
+    why: 'Type it on the yellow note, then try to make them forget it.',
+  },
   way: {
     headline: 'Two of the three have to store it.',
     why: 'The leader (the one with the crown) sends the note to the others. Once two servers have it on disk, Alice gets her confirmation. **Can you break something before then? Pick a server.**',
@@ -267,7 +270,8 @@ export const SERVER_STATUS_TEXT = {
 export const BUG_FILMSTRIP_TEXT = {
   hint: 'In ZooKeeper 3.8 there was a way.',
   hintLost: 'Without wiping a disk? In ZooKeeper 3.8 there was a way.',
-  hintWhy: 'These servers simulate ZooKeeper, a widely used coordination service. One of its bugs could lose confirmed writes.',
+  hintWhy:
+    'These servers simulate ZooKeeper, a widely used coordination service. One of its bugs could lose confirmed writes.',
   watch: 'Watch it',
   watchAgain: 'Watch again',
   watchNext: 'Watch it go wrong',

@@ -30,7 +30,12 @@ export const STRATEGY_TEXT: Readonly<Record<StrategyName, string>> = {
   messages: 'Messages: faults between two messages to a client',
 };
 
-export const TARGET_TEXT = { bug: 'A known bug', release: 'A release', scenario: 'Your scenario', change: 'Your change to Zab' } as const;
+export const TARGET_TEXT = {
+  bug: 'A known bug',
+  release: 'A release',
+  scenario: 'Your scenario',
+  change: 'Your change to Zab',
+} as const;
 
 const SEARCH_STEP = [
   'Search',
@@ -42,14 +47,27 @@ const READ_STEP = [
 ] as const;
 
 export const HOW_TEXT = {
-  bug: [['Pick a bug', 'The hunt adds it to servers that have every other fix, and is never told where it is.'], SEARCH_STEP, READ_STEP],
-  release: [
-    ['Pick a release', "The servers get that release's known bugs. The hunt turns off each one that it finds, and continues."],
+  bug: [
+    ['Pick a bug', 'The hunt adds it to servers that have every other fix, and is never told where it is.'],
     SEARCH_STEP,
-    ['Read the counterexamples', 'The worst harm comes first. Each failing run is minimized and explained step by step.'],
+    READ_STEP,
+  ],
+  release: [
+    [
+      'Pick a release',
+      "The servers get that release's known bugs. The hunt turns off each one that it finds, and continues.",
+    ],
+    SEARCH_STEP,
+    [
+      'Read the counterexamples',
+      'The worst harm comes first. Each failing run is minimized and explained step by step.',
+    ],
   ],
   scenario: [
-    ['Open a scenario', "The hunt tests the one that's open in the workbench, with its release, its bugs, and your actions so far."],
+    [
+      'Open a scenario',
+      "The hunt tests the one that's open in the workbench, with its release, its bugs, and your actions so far.",
+    ],
     [
       'Add faults',
       "A sweep finds the mildest fault that breaks one of your expectations. Random runs check ZooKeeper's invariants instead.",
@@ -61,7 +79,10 @@ export const HOW_TEXT = {
       'Change a rule',
       "Click an idea, or add a rule and edit ZooKeeper's version of it. Your code runs in a sandbox, and stays in this browser.",
     ],
-    ['See what breaks', 'The hunt crashes and partitions servers that follow your rule, and looks for a run that harms a client.'],
+    [
+      'See what breaks',
+      'The hunt crashes and partitions servers that follow your rule, and looks for a run that harms a client.',
+    ],
     ['Share it', 'The failing run is explained step by step, and its link includes your code.'],
   ],
 } as const;
@@ -80,7 +101,8 @@ export const VERDICT_TEXT = {
   minimizing: 'Minimizing the failing run…',
   sweeping: 'Sweeping…',
   swept: (runs: number, size: number): string => `${formatCount(runs)} of ${pluralize(size, 'run')}`,
-  found: (count: number, isRunning: boolean): string => `Found ${pluralize(count, 'counterexample')}${isRunning ? ' so far' : ''}`,
+  found: (count: number, isRunning: boolean): string =>
+    `Found ${pluralize(count, 'counterexample')}${isRunning ? ' so far' : ''}`,
   harms: {
     loss: 'Your change can lose a write',
     client: 'Your change can break a guarantee to clients',
@@ -218,9 +240,14 @@ export function refinementText(
   progress: RefinementProgress | 'waits' | null,
 ): string {
   if (progress === 'waits') return `It violates ${invariantLabel(found.property)}, and will be minimized next.`;
-  if (progress?.stage === 'extending')
+  if (progress?.stage === 'extending') {
     return `It violates ${invariantLabel(found.property)}. Looking for harm to a client: ${pluralize(progress.runs, 'run')}…`;
-  if (progress !== null) return `Minimizing: ${pluralize(progress.deviations, 'action')} left after ${pluralize(progress.runs, 'run')}…`;
+  }
+
+  if (progress !== null) {
+    return `Minimizing: ${pluralize(progress.deviations, 'action')} left after ${pluralize(progress.runs, 'run')}…`;
+  }
+
   const { brokenRule, deviations } = refined;
   const actions = pluralize(deviations, 'action');
   const size = found.deviations === deviations || !refined.shrunk ? `It has ${actions}.` : `Minimized to ${actions}.`;
@@ -245,5 +272,6 @@ export const ONSET_TEXT = {
   fails: 'Failing runs',
   share: (fails: number, runs: number): string => `${fails} of ${runs}`,
   progress: (runs: number, most: number): string => `${formatCount(runs)} of at most ${formatCount(most)} runs`,
-  viewModel: (property: string): string => `Share of runs that violate ${property}, by the event where random timing starts`,
+  viewModel: (property: string): string =>
+    `Share of runs that violate ${property}, by the event where random timing starts`,
 } as const;

@@ -39,7 +39,8 @@ export const INCIDENT_TEXT = {
   nextStart: 'Next start',
   transactions: 'Transactions',
   start: 'Simulate from here',
-  tooLarge: 'These directories are too large to simulate in the browser. Reference them in a scenario and use `zablab run`.',
+  tooLarge:
+    'These directories are too large to simulate in the browser. Reference them in a scenario and use `zablab run`.',
 } as const;
 
 export const TOO_MANY_EVENTS_ERROR =
@@ -51,18 +52,25 @@ const STATES = { leading: 'Leader', following: 'Follower', looking: 'Election', 
 
 export const roleBarText = ({ state, epoch }: IncidentLane['bars'][number]): string =>
   epoch === '' ? STATES[state] : `${STATES[state]}, epoch ${epoch}`;
-export const laneText = ({ name, bars }: IncidentLane): string => `${name}: ${bars.slice(0, 20).map(roleBarText).join('; ')}`;
-export const silentLeaderText = ({ fromMs, toMs }: TimeSpan): string => `Still leader, but silent for ${roughDurationText(toMs - fromMs)}`;
-export const twoLeadersText = ({ fromMs, toMs }: TimeSpan): string => `Two leaders for ${roughDurationText(toMs - fromMs)}`;
+export const laneText = ({ name, bars }: IncidentLane): string =>
+  `${name}: ${bars.slice(0, 20).map(roleBarText).join('; ')}`;
+export const silentLeaderText = ({ fromMs, toMs }: TimeSpan): string =>
+  `Still leader, but silent for ${roughDurationText(toMs - fromMs)}`;
+export const twoLeadersText = ({ fromMs, toMs }: TimeSpan): string =>
+  `Two leaders for ${roughDurationText(toMs - fromMs)}`;
 export const removeFileLabel = (name: string): string => `Remove ${name}`;
 export const moreFilesText = (count: number): string => `${count} more`;
 export const simulatedReleaseText = (preset: string): string => `Simulated as ZooKeeper ${preset}`;
 export const outcomeText = (outcome: string): string => outcome.replace(/^no /, 'No ');
 export const stepThroughText = (shown: number, all: number): string =>
-  shown === all ? `Step through all ${pluralize(all, 'event')}` : `Step through the nearest ${pluralize(shown, 'event')}`;
+  shown === all
+    ? `Step through all ${pluralize(all, 'event')}`
+    : `Step through the nearest ${pluralize(shown, 'event')}`;
 
 export function coverageText(unrecognized: number, total: number): string {
-  if (unrecognized > 0) return `${unrecognized} of ${total} warnings and errors ${unrecognized === 1 ? "wasn't" : "weren't"} recognized`;
+  if (unrecognized > 0) {
+    return `${unrecognized} of ${total} warnings and errors ${unrecognized === 1 ? "wasn't" : "weren't"} recognized`;
+  }
   return total === 0
     ? 'These logs have no warnings or errors'
     : total === 1

@@ -48,15 +48,22 @@ export const LAB_EDIT_TEXT = {
   title: 'This edit won’t return to the lab',
   noPlace: (file: string): string => `It doesn’t fit your answer in ${file}. Undo it, or make the change in the lab.`,
   outdated: (file: string): string => `This run has another version of ${file}. Open a new run from the lab.`,
-  unknownKey: (file: string, key: string): string => `An answer in ${file} can’t set “${key}”. Your script still returns.`,
+  unknownKey: (file: string, key: string): string =>
+    `An answer in ${file} can’t set “${key}”. Your script still returns.`,
 } as const;
 
 export const nextHintText = (next: number, of: number): string => `Show hint ${next} of ${of}`;
 export const stepText = (step: number): string => (step === 0 ? 'All steps' : `Step ${step}`);
 
-/** The grader's reasons are clauses. One may also start with the name of a server, a client, or a file, which keeps its case. */
+/**
+ * The grader's reasons are clauses. One may also start with the name of a server, a client, or a file, which keeps its
+ * case.
+ */
 export function reasonSentence(reason: string): string {
-  const capitalized = reason.replace(/^(your|the|it|a|with|expected|neither) /, (word) => word.charAt(0).toUpperCase() + word.slice(1));
+  const capitalized = reason.replace(
+    /^(your|the|it|a|with|expected|neither) /,
+    (word) => word.charAt(0).toUpperCase() + word.slice(1),
+  );
   return /[.?!:…]$/.test(reason) ? capitalized : `${capitalized}.`;
 }
 

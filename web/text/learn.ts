@@ -59,14 +59,30 @@ export const LESSON_SUMMARIES: Readonly<Record<string, string>> = {
 export const APPLICATION_LINKS = {
   heading: 'Applications to break and edit',
   cards: [
-    { address: '#s=apps/master-failover', title: 'Master failover', about: 'Pause the master, and watch the standby take over.' },
+    {
+      address: '#s=apps/master-failover',
+      title: 'Master failover',
+      about: 'Pause the master, and watch the standby take over.',
+    },
     {
       address: '#s=apps/service-registry',
       title: 'Service registry',
       about: 'Kill a provider, and see how long its callers take to notice.',
     },
-    { address: '#s=apps/configuration', title: 'Live configuration', about: 'Workers follow a database that keeps moving.' },
-    { address: '#s=apps/shard-assignment', title: 'Shard assignment', about: "A master hands a dead worker's shards to the others." },
-    { address: '#s=apps/lock', title: 'Distributed lock', about: 'Three workers take turns, even when the holder dies.' },
+    {
+      address: '#s=apps/configuration',
+      title: 'Live configuration',
+      about: 'Workers follow a database that keeps moving.',
+    },
+    {
+      address: '#s=apps/shard-assignment',
+      title: 'Shard assignment',
+      about: "A master hands a dead worker's shards to the others.",
+    },
+    {
+      address: '#s=apps/lock',
+      title: 'Distributed lock',
+      about: 'Three workers take turns, even when the holder dies.',
+    },
   ],
 } as const;

@@ -22,7 +22,8 @@ export const LINK_TEXT = {
   oneWay: 'One-way cut',
   reset: 'Connection reset',
   inFlight: 'Messages in flight',
-  packets: (listed: number, count: number): string => (listed < count ? `First ${listed} of ${count} packets` : `All ${count} packets`),
+  packets: (listed: number, count: number): string =>
+    listed < count ? `First ${listed} of ${count} packets` : `All ${count} packets`,
 } as const;
 
 const timesText = (n: number): string => (n === 1 ? '' : n === 2 ? ' twice' : ` ${n} times`);
@@ -30,7 +31,9 @@ const timesText = (n: number): string => (n === 1 ? '' : n === 2 ? ' twice' : ` 
 /** The network loses a packet, which TCP resends. Only a rule drops one. */
 export function lossText({ kind, times, resentAt }: RecentDrop, time: number): string {
   if (kind === 'drop') return 'dropped';
-  return resentAt <= time ? 'lost, then resent' : `lost${timesText(Math.max(1, times.filter((at) => at <= time).length))}`;
+  return resentAt <= time
+    ? 'lost, then resent'
+    : `lost${timesText(Math.max(1, times.filter((at) => at <= time).length))}`;
 }
 
 /** Rounded up, because a link's sign changes only once a second, and the caption beside it has to agree. */
@@ -73,9 +76,14 @@ function syncWordings({ title, text, chips, footer, short }: SyncLabel): Wording
 function plainWordings(message: MessageViewModel): Wording[] {
   const { vote, sync } = message;
   if (sync !== undefined) return syncWordings(syncLabel(sync));
+
   if (vote !== null) {
     const title = `vote ${shortenMiddle(vote.candidate, SHORT_LENGTH)}`;
-    return [{ title, detail: `epoch ${vote.epoch}, zxid ${vote.zxid}` }, { title: `${title} (${vote.epoch}, ${vote.zxid})` }, { title }];
+    return [
+      { title, detail: `epoch ${vote.epoch}, zxid ${vote.zxid}` },
+      { title: `${title} (${vote.epoch}, ${vote.zxid})` },
+      { title },
+    ];
   }
 
   const line = messageLine(message);
@@ -83,10 +91,18 @@ function plainWordings(message: MessageViewModel): Wording[] {
   const [first = line, ...rest] = line.split(' ');
   const title = truncateText(first, LENGTH_MAX);
   if (rest.length === 0) return [whole, { title: shortenMiddle(line, SHORT_LENGTH) }];
-  const twoLines = [LENGTH_MAX, SHORT_LENGTH].map((length) => ({ title, detail: shortenMiddle(rest.join(' '), length) }));
+
+  const twoLines = [LENGTH_MAX, SHORT_LENGTH].map((length) => ({
+    title,
+    detail: shortenMiddle(rest.join(' '), length),
+  }));
+
   // An operation and its path or flag say more than the operation alone.
   const opening =
-    message.type === 'OP' && rest.length > 1 && message.content === '' ? [{ title: shortenMiddle(`${first} ${rest[0]}`, LENGTH_MAX) }] : [];
+    message.type === 'OP' && rest.length > 1 && message.content === ''
+      ? [{ title: shortenMiddle(`${first} ${rest[0]}`, LENGTH_MAX) }]
+      : [];
+
   // A watch event's type is one long word.
   const kind = message.type === 'EVENT' ? [{ title: 'event' }] : [];
   return [whole, ...twoLines, ...opening, { title }, ...kind];

@@ -63,7 +63,8 @@ export function epochTitles({ epoch, lastEpoch, leader, start }: EpochSpan): [st
   return leader === '' ? [name, `E${epoch}`] : [`${name} · led by ${leader}`, `${name} · ${leader}`, name, `E${epoch}`];
 }
 
-export const zxidRangeText = ({ from, to }: ZxidRange): string => (from === to ? zxidText(from) : `${zxidText(from)}–${zxidText(to)}`);
+export const zxidRangeText = ({ from, to }: ZxidRange): string =>
+  from === to ? zxidText(from) : `${zxidText(from)}–${zxidText(to)}`;
 export const votesForText = (name: string): string => `Votes for ${name}`;
 
 const VERBS: Partial<Record<TxnSummary['type'], string>> = {
@@ -87,6 +88,7 @@ export function describeColumn(
   const [path] = type === 'closeSession' ? [] : paths;
   const verb = VERBS[type] ?? type;
   if (path === undefined) return { verb, object: client };
+
   // A sequence number's leading zeros would crowd out the digits that matter.
   const name = (path.slice(path.lastIndexOf('/') + 1) || path).replace(/0{4,}(?=\d{2,6}$)/, '…');
   return { verb, object: `${isWide ? path : name} ${hasData ? data : ''}`.trim() };
@@ -135,7 +137,11 @@ export function cellShortLabel({ storage }: LogCell, fill: RecordFill): string {
 }
 
 /** How far a record has come. `needed` is the number of acks in a quorum; null if no single number decides. */
-export function progressText({ fate, acks, isConflict, isOnAll }: LogColumn, cells: readonly LogCell[], needed: number | null): string {
+export function progressText(
+  { fate, acks, isConflict, isOnAll }: LogColumn,
+  cells: readonly LogCell[],
+  needed: number | null,
+): string {
   if (isConflict) return 'differs between servers';
   if (fate === 'committed') {
     const count = cells.filter(({ applied }) => applied).length;
@@ -153,7 +159,10 @@ export function isPlainFork(remark: LogStatus | null): remark is LogDivergence {
   return remark?.kind === 'diverged' && remark.how === 'abandoned' && remark.acks === null && remark.after >= 0;
 }
 
-/** What follows the names of `count` servers, such as `is down and 15 behind.` Returns '' for one that's running, connected, and up to date. */
+/**
+ * What follows the names of `count` servers, such as `is down and 15 behind.` Returns '' for one that's running,
+ * connected, and up to date.
+ */
 export function lagText({ role, behind, cutOffFrom, remark }: LogRow, count: number): string {
   const isHalted = role === 'down' || role === 'paused';
   const parts = [
@@ -167,7 +176,10 @@ export function lagText({ role, behind, cutOffFrom, remark }: LogRow, count: num
   return clauses.length === 0 ? '' : `${clauses.join(', and ')}.`;
 }
 
-/** While a server rejoins, cells show their values, so that the logs can be compared. Returns null to keep the usual word. */
+/**
+ * While a server rejoins, cells show their values, so that the logs can be compared. Returns null to keep the usual
+ * word.
+ */
 export function cellRepairLabel({ storage, repair }: LogRowCell, { txn, isConflict }: LogColumn): string | null {
   if (repair === 'missing') return 'missing';
   if (repair === 'replaced') return 'snapshot';
@@ -176,7 +188,8 @@ export function cellRepairLabel({ storage, repair }: LogRowCell, { txn, isConfli
   return repair === undefined ? null : { extra: 'extra', arrived: 'received' }[repair];
 }
 
-export const cellTitle = (server: string, column: ZxidRange, state: string): string => `${server}, ${zxidRangeText(column)}: ${state}`;
+export const cellTitle = (server: string, column: ZxidRange, state: string): string =>
+  `${server}, ${zxidRangeText(column)}: ${state}`;
 
 /** A status has a bold opening and a plain remainder. Either can be empty. */
 export type LogStatusText = readonly [lead: string, rest: string];
@@ -185,7 +198,10 @@ export type LogStatusText = readonly [lead: string, rest: string];
 export function describeLogStatus(remark: LogStatus, needed: number | null): LogStatusText {
   switch (remark.kind) {
     case 'diverged':
-      return [remark.after < 0 ? 'Diverged from the start:' : `Diverged after ${zxidText(remark.after)}:`, divergence(remark, needed)];
+      return [
+        remark.after < 0 ? 'Diverged from the start:' : `Diverged after ${zxidText(remark.after)}:`,
+        divergence(remark, needed),
+      ];
     case 'acks': {
       const quorum = needed === null ? '' : `, ${needed} needed`;
       return [
@@ -204,7 +220,10 @@ export function describeLogStatus(remark: LogStatus, needed: number | null): Log
     case 'best-candidate':
       return ['Best candidate', 'by epoch, zxid, and ID'];
     default:
-      return ['', { down: 'On disk only', unsynced: 'Waiting for fsync', 'ack-in-flight': 'Ack in flight' }[remark.kind]];
+      return [
+        '',
+        { down: 'On disk only', unsynced: 'Waiting for fsync', 'ack-in-flight': 'Ack in flight' }[remark.kind],
+      ];
   }
 }
 
@@ -215,7 +234,11 @@ function gapReason({ extra, behind, leader, reason }: Extract<RepairStatus, { re
   return behind > 0 ? 'the logs have forked' : `not in ${leader}’s history`;
 }
 
-function repairedText({ discarded, received, isReplaced }: Extract<RepairStatus, { readonly kind: 'repaired' }>): string {
+function repairedText({
+  discarded,
+  received,
+  isReplaced,
+}: Extract<RepairStatus, { readonly kind: 'repaired' }>): string {
   const parts = [
     isReplaced && 'Tree replaced',
     discarded > 0 && `${formatCount(discarded)} discarded`,
@@ -229,7 +252,10 @@ function divergence(remark: LogDivergence, needed: number | null): string {
   const isOne = remark.records === 1;
   const which = remark.records === 2 ? `${zxidText(from)} and ${zxidText(to)}` : zxidRangeText(remark);
   const [was, it] = isOne ? ['was', 'it'] : ['were', 'them'];
-  if (how === 'conflict') return `${newest} has ${isOne ? 'a different transaction' : 'different transactions'} at ${which}.`;
+  if (how === 'conflict') {
+    return `${newest} has ${isOne ? 'a different transaction' : 'different transactions'} at ${which}.`;
+  }
+
   if (how === 'lost') return `${which} ${was} committed, but ${newest} doesn’t have ${it}.`;
   if (acks !== null && needed !== null) return `${zxidText(from)} has ${pluralize(acks, 'ack')} and needs ${needed}.`;
   return `${which} ${was} never committed.`;

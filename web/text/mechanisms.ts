@@ -10,10 +10,13 @@ export const REASONS = {
   resumedAfterLongest: 'This is the first answer after the longest stop.',
   lost: 'Its history lacks writes that were confirmed, so they’re lost.',
   refused: 'A server refuses any client that has seen a later zxid than its own.',
-  nonVoters: (names: readonly string[]): string => `${joinWithAnd(names)} ${names.length === 1 ? 'is' : 'are'} running, but can’t vote.`,
-  tooSlow: 'Writes still commit, but they outlast the client’s read timeout, which is two thirds of its session timeout.',
+  nonVoters: (names: readonly string[]): string =>
+    `${joinWithAnd(names)} ${names.length === 1 ? 'is' : 'are'} running, but can’t vote.`,
+  tooSlow:
+    'Writes still commit, but they outlast the client’s read timeout, which is two thirds of its session timeout.',
   noTimeout: 'No follower timed out: each proposal restarts its timeout as a heartbeat would, and writes kept coming.',
-  loop: (turns: number): string => `It tries again each time, and has dropped out ${formatCount(turns)} times in a row.`,
+  loop: (turns: number): string =>
+    `It tries again each time, and has dropped out ${formatCount(turns)} times in a row.`,
 } as const;
 
 export const FATAL_EXIT_TEXT = 'exits because of an error that it can’t recover from';

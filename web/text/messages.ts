@@ -85,8 +85,10 @@ export function routeText({ arrows, saves }: ChartRow, lines: SequenceChart['lin
     joinWithAnd(lines.filter((_, i) => arrows.some((arrow) => arrow[end] === i)).map(({ name }) => name));
   const route = `From ${ends('from')} to ${ends('to')}${arrows.some(({ state }) => state === 'flying') ? ', in flight' : ''}`;
   const saved = saves.map(
-    ({ line, kind, value }) => `Then ${lines[line]?.name} saves ${kind === 'history' ? 'its history up to' : kind} ${value}`,
+    ({ line, kind, value }) =>
+      `Then ${lines[line]?.name} saves ${kind === 'history' ? 'its history up to' : kind} ${value}`,
   );
+
   const stragglers = lines.filter((_, i) => arrows.some(({ straggler }) => straggler === i)).map(({ name }) => name);
   const late = stragglers.length === 0 ? [] : [`The quorum didn’t wait for ${joinWithAnd(stragglers)}`];
   return [...(arrows.length === 0 ? [] : [route]), ...late, ...saved].join('. ');

@@ -27,7 +27,9 @@ export const METRICS_PANE_TEXT = {
 } as const;
 
 /** Says that several servers claim to lead, and which of them the others have deposed; '' for one leader or none. */
-export function multipleLeadersText(servers: readonly Pick<ServerViewModel, 'name' | 'role' | 'serving' | 'epoch'>[]): string {
+export function multipleLeadersText(
+  servers: readonly Pick<ServerViewModel, 'name' | 'role' | 'serving' | 'epoch'>[],
+): string {
   const leaders = servers.filter(({ role, serving }) => role === 'leading' && serving);
   const newest = Math.max(...leaders.map(({ epoch }) => epoch));
   const deposed = leaders.flatMap(({ name, epoch }) => (epoch < newest ? [name] : []));
@@ -55,7 +57,13 @@ export function formatMetricValue(name: MetricName, value: number | null): strin
 
 export type RequestKind = 'write' | 'read';
 
-const OUTCOME_NAMES = { confirmed: 'Confirmed', failed: 'Failed', unknown: 'Unknown', lost: 'Lost', waiting: 'Waiting' } as const;
+const OUTCOME_NAMES = {
+  confirmed: 'Confirmed',
+  failed: 'Failed',
+  unknown: 'Unknown',
+  lost: 'Lost',
+  waiting: 'Waiting',
+} as const;
 const KIND_NAMES = { write: 'Writes', read: 'Reads' } as const;
 
 export const REQUEST_METRICS_TEXT = {
@@ -76,7 +84,8 @@ export const REQUEST_METRICS_TEXT = {
   during: (kind: RequestKind): string => `${KIND_NAMES[kind]} made during`,
   noFault: 'No fault',
   wholeRun: 'Whole run',
-  period: (from: number, to: number): string => `${[from, to].map((us) => Number((us / 1e6).toFixed(to < 10e6 ? 2 : 1))).join('–')} s`,
+  period: (from: number, to: number): string =>
+    `${[from, to].map((us) => Number((us / 1e6).toFixed(to < 10e6 ? 2 : 1))).join('–')} s`,
   method: (kind: RequestKind): string =>
     `An outage is the longest that one client waited for an answer, even if others were served meanwhile. Percentiles count successful ${kind}s only, after a client first connects.`,
   earlier: (faults: number): string => `The table leaves out ${pluralize(faults, 'earlier fault')}.`,
@@ -95,23 +104,35 @@ export function formatOutage({ outageUs: value, isOutageOpen }: RequestTotals): 
 }
 
 /** Sums up the run, with lost writes first. The middle part is its main figure. */
-export function summarizeRequests({ whole, outageFault, canDetectLoss }: RequestReport, kind: RequestKind): [string, string, string] {
+export function summarizeRequests(
+  { whole, outageFault, canDetectLoss }: RequestReport,
+  kind: RequestKind,
+): [string, string, string] {
   const { confirmed, failed, unknown, lost, waiting, outageUs } = whole;
   if (outageUs === null) return [`There were no ${kind}s.`, '', ''];
+
   const total = pluralize(confirmed + failed + unknown + lost + waiting, kind);
   const errors = failed + unknown;
   const names = listErrors([whole]);
-  if (confirmed + lost === 0 && errors > 0 && !whole.isUnfinished) return [`${withNotes(`None of ${total} succeeded`, names)}.`, '', ''];
+  if (confirmed + lost === 0 && errors > 0 && !whole.isUnfinished) {
+    return [`${withNotes(`None of ${total} succeeded`, names)}.`, '', ''];
+  }
+
   const loss = lost > 0 ? `${pluralize(lost, 'confirmed write was', 'confirmed writes were')} lost. ` : '';
   const sentences = [
     `${outageFault === null ? '' : `, ${describeWhen(outageFault)}`}.`,
     `${withNotes(`${errors === 0 ? 'None' : formatCount(errors)} of ${total} ended in an error`, names)}.`,
     ...(lost === 0 && kind === 'write' && canDetectLoss && !whole.isUnfinished ? ['No confirmed write was lost.'] : []),
   ];
+
   // A short wait is only latency, unless a server was missing.
   const lackedServer = outageFault !== null && (outageFault.kind === 'partition' || outageFault.kind in FAULT_STATES);
   const isOutage = errors > 0 || lackedServer || whole.isUnfinished || outageUs >= STUCK_US;
-  return [`${loss}The longest ${isOutage ? 'outage' : 'wait'} for a client was `, formatOutage(whole), sentences.join(' ')];
+  return [
+    `${loss}The longest ${isOutage ? 'outage' : 'wait'} for a client was `,
+    formatOutage(whole),
+    sentences.join(' '),
+  ];
 }
 
 const FAULT_STATES: Partial<Record<FaultSpan['kind'], string>> = { down: 'down', off: 'powered off', paused: 'paused' };
@@ -125,5 +146,7 @@ function describeWhen({ kind, details, text }: FaultSpan): string {
 export function lostSessionText(client: string, { at, lock, news }: SessionExpiryMark): string {
   const loss = `${client} lost ${lock === null ? 'its session' : `the lock ${lock}`} at ${shortTimeText(at)}`;
   if (news.kind !== 'heard') return news.kind === 'dead' ? `${loss}.` : `${loss} and doesn't know yet.`;
-  return news.afterUs === 0 ? `${loss}, after giving the session up.` : `${loss} and found out ${timeSpanText(news.afterUs)} later.`;
+  return news.afterUs === 0
+    ? `${loss}, after giving the session up.`
+    : `${loss} and found out ${timeSpanText(news.afterUs)} later.`;
 }

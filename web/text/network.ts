@@ -24,12 +24,18 @@ export const settingLabel = (setting: string, subject: string): string => `${set
 
 export function tcpRetransmissionText({ retransmitUs, retries, repairsEarly }: NetworkViewModel): string {
   if (retries === 0) return "This scenario doesn't retransmit, so a dropped packet is lost.";
-  if (repairsEarly)
+  if (repairsEarly) {
     return `TCP resends a lost packet as soon as a later one gets through, or else after ${retransmitUs / 1000} ms. Repeated timeouts double that wait.`;
+  }
   return `TCP resends a dropped packet after ${retransmitUs / 1000} ms and doubles the wait each time. After ${retries} retries, the connection resets.`;
 }
 
-export const LINK_SETTINGS_TEXT = { same: 'Same both ways', cut: 'Cut', reset: 'Reset connection', restore: 'Restore defaults' } as const;
+export const LINK_SETTINGS_TEXT = {
+  same: 'Same both ways',
+  cut: 'Cut',
+  reset: 'Reset connection',
+  restore: 'Restore defaults',
+} as const;
 export const linkTitle = (one: string, other: string): string => `Link ${one} ↔ ${other}`;
 
 export const ENSEMBLE_SIZE_TEXT = {
@@ -47,7 +53,8 @@ export function quorumSizeText(needed: number, voters: number): string {
   return `The quorum is ${needed}, so ${spare === 0 ? 'no server' : pluralize(spare, 'server')} can fail.`;
 }
 
-export const RESIZE_RESTARTS_TEXT = 'Changing the size restarts the run. With dozens of voters, each election takes a while to compute.';
+export const RESIZE_RESTARTS_TEXT =
+  'Changing the size restarts the run. With dozens of voters, each election takes a while to compute.';
 export const CANNOT_RESIZE_TEXT = "A recorded session can't change its size.";
 
 export const CHAOS_TEXT = {

@@ -87,7 +87,8 @@ export const newBranchNotice = (branch: number, from: number): NoticeText => ({
 });
 
 export const MEMBERSHIP_UNCHANGED_TITLE = 'The membership didn’t change';
-export const RECONFIG_NEEDS_CLIENT = 'Only a client can change the membership, and no client is running. Start one first.';
+export const RECONFIG_NEEDS_CLIENT =
+  'Only a client can change the membership, and no client is running. Start one first.';
 export const NO_CLIENT_ERROR = 'Only a client can change the membership, and this scenario has none.';
 
 export const NO_RUN_ERROR = 'no run is open';

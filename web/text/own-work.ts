@@ -13,17 +13,30 @@ interface ListedWork {
 const NAME_LENGTH_MAX = 40;
 const LINE_LENGTH_MAX = 32;
 
-const PROBLEMS = { blocked: 'This browser blocks storage', full: 'This browser’s storage is full', 'too-large': 'It’s larger than 1 MB' };
+const PROBLEMS = {
+  blocked: 'This browser blocks storage',
+  full: 'This browser’s storage is full',
+  'too-large': 'It’s larger than 1 MB',
+};
 
 export const WORK_TEXT = {
   title: 'Your work',
   older: 'Older',
   delete: 'Delete',
   label: ({ text, editedAt }: ListedWork): string =>
-    editedAt === null ? 'Damaged entry' : truncateText(readHeaderField(text, 'name') || LIBRARY_TEXT.untitled, NAME_LENGTH_MAX),
+    editedAt === null
+      ? 'Damaged entry'
+      : truncateText(readHeaderField(text, 'name') || LIBRARY_TEXT.untitled, NAME_LENGTH_MAX),
   hint: ({ editedAt, problem }: ListedWork): string => {
     if (editedAt === null) return 'can’t be opened';
-    const format = { month: 'short', day: 'numeric', hour: '2-digit', minute: '2-digit', second: '2-digit', hourCycle: 'h23' } as const;
+    const format = {
+      month: 'short',
+      day: 'numeric',
+      hour: '2-digit',
+      minute: '2-digit',
+      second: '2-digit',
+      hourCycle: 'h23',
+    } as const;
     if (problem !== null) return 'only in this tab';
     return editedAt > 0 ? new Date(editedAt).toLocaleString('en', format) : 'before an upgrade';
   },
@@ -43,7 +56,8 @@ export const WORK_TEXT = {
 
 export const VERSIONS_TEXT = {
   title: 'Other versions',
-  kept: (count: number): string => `This browser also has ${count === 1 ? 'another version' : `${count} other versions`} of your code.`,
+  kept: (count: number): string =>
+    `This browser also has ${count === 1 ? 'another version' : `${count} other versions`} of your code.`,
   newer: 'Another tab has saved a newer version of your code.',
   /** A version goes by its first line that the editor's text lacks. */
   label: (text: string, current: string): string => {

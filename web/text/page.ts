@@ -61,7 +61,8 @@ export const NO_RUN_TEXT = {
 
 export const LOADING_TEXT = 'Loading…';
 export const STARTING_TEXT = 'Starting the simulation…';
-export const startingServersText = (count: number): string => `Starting ${count} ${count === 1 ? 'server' : 'servers'}…`;
+export const startingServersText = (count: number): string =>
+  `Starting ${count} ${count === 1 ? 'server' : 'servers'}…`;
 export const progressText = (goal: number, events: number): string =>
   `Simulating event ${events.toLocaleString('en')}${goal > 0 ? ` of ${goal.toLocaleString('en')}` : ''}…`;
 

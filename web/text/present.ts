@@ -24,12 +24,18 @@ export interface SlideWords {
 export function guideSlideWords(slide: 'question' | 'answers', run: RunInfo, outline: Outline | null): SlideWords {
   const fill = (text: string): string => substituteNamesInText(text, outline?.names ?? {});
   if (slide === 'question') {
-    return { heading: fill(run.ask ?? run.name), points: run.points.map(({ title, say }) => ({ subject: fill(title), text: fill(say) })) };
+    return {
+      heading: fill(run.ask ?? run.name),
+      points: run.points.map(({ title, say }) => ({ subject: fill(title), text: fill(say) })),
+    };
   }
 
   const points = run.points.map(({ title }, i) => {
     const seen = outline?.points[i];
-    return { subject: fill(title), text: seen === undefined || seen.event === null ? PRESENTATION_TEXT.notSeen : seen.saw };
+    return {
+      subject: fill(title),
+      text: seen === undefined || seen.event === null ? PRESENTATION_TEXT.notSeen : seen.saw,
+    };
   });
   return { heading: fill(run.answer ?? PRESENTATION_TEXT.answers), points };
 }

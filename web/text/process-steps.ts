@@ -1,9 +1,20 @@
-/** The sentences for what an application's processes do. Values, roles, and errors are the program's own words, so they're only quoted. */
+/**
+ * The sentences for what an application's processes do. Values, roles, and errors are the program's own words, so
+ * they're only quoted.
+ */
 import { formatCount, joinFirstFew, joinWithAnd, pluralize } from '../../src/base/english.ts';
 import { truncateText } from '../../src/base/text.ts';
 import { describeProgramFailure } from '../../src/text/narration/programs.ts';
 import { tenthsText, timeSpanText } from '../../src/text/time.ts';
-import type { Act, Owner, PlacedAct, ProcessFacts, ReadAct, RequestName, WrittenChange } from '../../src/view/application/story/acts.ts';
+import type {
+  Act,
+  Owner,
+  PlacedAct,
+  ProcessFacts,
+  ReadAct,
+  RequestName,
+  WrittenChange,
+} from '../../src/view/application/story/acts.ts';
 import type { StepRow } from '../../src/view/live/progress.ts';
 import { expiryText, quote, shortPath } from './application.ts';
 
@@ -30,7 +41,9 @@ export function processStepText({ client, acts }: ProcessFacts): string {
   const endSentence = (): void => {
     const [first = '', second] = predicates;
     const needsComma = predicates.length === 2 && / and |, /.test(first);
-    if (predicates.length > 0) sentences.push(`${client} ${needsComma ? `${first}, and ${second}` : joinWithAnd(predicates)}`);
+    if (predicates.length > 0) {
+      sentences.push(`${client} ${needsComma ? `${first}, and ${second}` : joinWithAnd(predicates)}`);
+    }
     predicates = [];
   };
 
@@ -40,9 +53,11 @@ export function processStepText({ client, acts }: ProcessFacts): string {
 
     const sentence = 'sentence' in wording ? wording.sentence : wording.after;
     if (sentence === undefined) continue;
+
     endSentence();
     sentences.push(sentence);
   }
+
   endSentence();
   return `${sentences.join('. ')}.`;
 }
@@ -58,7 +73,10 @@ export function foldedText({ steps: [{ facts }], others, repeats }: StepRow): st
   const ownValues = others.length === 1 ? ', with its own value' : ', with their own values';
 
   const remarks = others.length === 0 ? [] : [`Likewise for ${joinFirstFew(others)}${quotesValue ? ownValues : ''}.`];
-  if (repeats !== null) remarks.push(`${formatCount(repeats.count)} more like this, the last at ${tenthsText(repeats.lastAt)}.`);
+  if (repeats !== null) {
+    remarks.push(`${formatCount(repeats.count)} more like this, the last at ${tenthsText(repeats.lastAt)}.`);
+  }
+
   return remarks.join(' ');
 }
 
@@ -73,7 +91,10 @@ function wordAct(client: string, act: PlacedAct, previous: Act | undefined): Wor
     case 'read': {
       const predicate = readText(act, previous);
       if (act.outdated === null) return { predicate };
-      return { predicate, after: `But ${shortPath(act.outdated.path)} has changed since it read ${quote(act.outdated.value)} there` };
+      return {
+        predicate,
+        after: `But ${shortPath(act.outdated.path)} has changed since it read ${quote(act.outdated.value)} there`,
+      };
     }
     case 'rejected':
       return wordRejection(client, act);
@@ -88,12 +109,16 @@ function wordAct(client: string, act: PlacedAct, previous: Act | undefined): Wor
     case 'disconnected':
       return { predicate: 'loses its connection to ZooKeeper' };
     case 'reconnected':
-      return { predicate: `reconnects with the same session${act.owned.length === 0 ? '' : `, which still owns ${pathsText(act.owned)}`}` };
+      return {
+        predicate: `reconnects with the same session${act.owned.length === 0 ? '' : `, which still owns ${pathsText(act.owned)}`}`,
+      };
     case 'new-session':
       return { predicate: 'connects with a new session' };
     case 'session-lost':
       return {
-        predicate: act.isAssumed ? 'concludes from the silence that its session has expired' : 'learns that its session has expired',
+        predicate: act.isAssumed
+          ? 'concludes from the silence that its session has expired'
+          : 'learns that its session has expired',
       };
     case 'expiry': {
       const unnoticed = act.deleted.length === 0 || act.isWatched ? '' : '. Nobody is watching';
@@ -103,15 +128,21 @@ function wordAct(client: string, act: PlacedAct, previous: Act | undefined): Wor
       return { sentence: `${client} closes its session, so ZooKeeper deletes ${pathsText(act.deleted)}` };
     case 'call':
       if (act.outcome === 'refused') return { sentence: `${act.peer} refuses ${client}’s call: ${quote(act.error)}` };
-      return { sentence: `${client}’s call to ${act.peer || quote('')} ${act.outcome === 'answered' ? 'now succeeds' : 'gets no answer'}` };
+      return {
+        sentence: `${client}’s call to ${act.peer || quote('')} ${act.outcome === 'answered' ? 'now succeeds' : 'gets no answer'}`,
+      };
     case 'report':
       return {
         predicate: `reports ${joinFirstFew(act.values.map(([name, value]) => quote(name === 'role' ? value : `${name} ${value}`)))}`,
       };
     case 'print':
-      return { predicate: `prints ${act.count === 1 ? '' : `${formatCount(act.count)} lines, ending with `}“${act.text}”` };
+      return {
+        predicate: `prints ${act.count === 1 ? '' : `${formatCount(act.count)} lines, ending with `}“${act.text}”`,
+      };
     default:
-      return { sentence: `${client} ${describeProgramFailure(act.failure, truncateText(act.message, 100), act.place)}` };
+      return {
+        sentence: `${client} ${describeProgramFailure(act.failure, truncateText(act.message, 100), act.place)}`,
+      };
   }
 }
 
@@ -121,10 +152,13 @@ function writeText(client: string, changes: ActOf<'write'>['changes']): string {
     return change.kind === changes[i - 1]?.kind ? object : `${VERBS[change.kind]} ${object}`;
   });
   const rest = changes.length - parts.length;
-  if (rest > 0)
+  if (rest > 0) {
     parts.push(
-      changes.every(({ kind }) => kind === changes[0].kind) ? `${formatCount(rest)} more` : `makes ${pluralize(rest, 'more change')}`,
+      changes.every(({ kind }) => kind === changes[0].kind)
+        ? `${formatCount(rest)} more`
+        : `makes ${pluralize(rest, 'more change')}`,
     );
+  }
   return `${joinWithAnd(parts)}${changes.length > 1 ? ' in one transaction' : ''}`;
 }
 
@@ -135,12 +169,16 @@ function changeText(client: string, { kind, path, value, isEphemeral }: WrittenC
   return `${isEphemeral ? 'the ephemeral znode ' : ''}${shortPath(path)}${data}`;
 }
 
-function readText({ op, path, isMissing, value, children, childCount, owner, setsWatch }: ReadAct, previous: Act | undefined): string {
+function readText(
+  { op, path, isMissing, value, children, childCount, owner, setsWatch }: ReadAct,
+  previous: Act | undefined,
+): string {
   const znode = shortPath(path);
   if (isMissing) return setsWatch ? `watches for ${znode} to be created` : `finds no ${znode}`;
 
   const watches = setsWatch ? ' and watches' : '';
   if (op === 'get') return `reads${watches} ${znode} → ${quote(value)}`;
+
   if (op === 'list') {
     const names = children.map(({ name, isOwn }) => `${shortPath(name)}${isOwn ? ' (its own)' : ''}`);
     if (childCount > names.length) names.push(`${formatCount(childCount - names.length)} more`);
@@ -157,7 +195,9 @@ function possessive(owner: Owner | null): string {
 }
 
 function ownerText(owner: Owner): string {
-  return typeof owner === 'string' ? { itself: 'its own session', 'old-session': 'its old session' }[owner] : owner.name;
+  return typeof owner === 'string'
+    ? { itself: 'its own session', 'old-session': 'its old session' }[owner]
+    : owner.name;
 }
 
 function requestText({ op, path }: RequestName): string {
@@ -168,7 +208,9 @@ function requestText({ op, path }: RequestName): string {
 function wordRejection(client: string, act: ActOf<'rejected'>): Wording {
   const { path, error, owner, isUnknown } = act;
   if (error === 'NODEEXISTS' && path !== '') {
-    return { predicate: `finds ${shortPath(path)} already ${owner === null ? 'there' : `taken by ${ownerText(owner)}`}` };
+    return {
+      predicate: `finds ${shortPath(path)} already ${owner === null ? 'there' : `taken by ${ownerText(owner)}`}`,
+    };
   }
 
   if (isUnknown) return { sentence: `${client} can’t tell whether its ${requestText(act)} succeeded (${error})` };

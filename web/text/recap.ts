@@ -40,12 +40,21 @@ export const RECAP_SECTIONS: readonly Section[] = [
     ],
     terms: [
       ['Ensemble', 'The servers. With 2f + 1 voters, it tolerates f crashes. A reconfig changes its members.'],
-      ['Consensus', 'Getting servers to agree despite failures. Zab, Paxos, and Raft all solve it with overlapping quorums.'],
+      [
+        'Consensus',
+        'Getting servers to agree despite failures. Zab, Paxos, and Raft all solve it with overlapping quorums.',
+      ],
       ['Quorum', 'A majority of the voters. Observers serve clients too, but they don’t vote.'],
       ['Leader', 'Puts all writes in order. Followers forward their clients’ writes to it.'],
       ['zxid', 'A transaction’s ID: the epoch and a counter. Real logs print 1.4 as 0x100000004.'],
-      ['Proposal, ack, commit', 'The leader proposes a write. Each server logs, fsyncs, and acks it, and a quorum of acks commits it.'],
-      ['Log and snapshot', 'A restarting server loads its latest snapshot and replays the log from where that snapshot began.'],
+      [
+        'Proposal, ack, commit',
+        'The leader proposes a write. Each server logs, fsyncs, and acks it, and a quorum of acks commits it.',
+      ],
+      [
+        'Log and snapshot',
+        'A restarting server loads its latest snapshot and replays the log from where that snapshot began.',
+      ],
     ],
   },
   {
@@ -66,9 +75,15 @@ export const RECAP_SECTIONS: readonly Section[] = [
         'Synchronization',
         'Followers make their logs match the leader’s. DIFF adds writes, TRUNC removes them, and SNAP replaces everything.',
       ],
-      ['NEWLEADER', 'A follower saves the history, then currentEpoch, and then acks. A quorum of acks commits the whole history.'],
+      [
+        'NEWLEADER',
+        'A follower saves the history, then currentEpoch, and then acks. A quorum of acks commits the whole history.',
+      ],
       ['Broadcast', 'The leader proposes new writes until it crashes or loses its quorum.'],
-      ['CAP', 'During a partition, ZooKeeper keeps writes consistent, so the side without a quorum becomes unavailable.'],
+      [
+        'CAP',
+        'During a partition, ZooKeeper keeps writes consistent, so the side without a quorum becomes unavailable.',
+      ],
       [
         'Split brain',
         'Two leaders committing conflicting writes. Quorums prevent it, as long as servers agree on the voters and keep their data.',
@@ -83,23 +98,47 @@ export const RECAP_SECTIONS: readonly Section[] = [
         'Primary, process',
         'The leader, and a server. A leader is prospective until a quorum has synchronized with it, and established after that.',
       ],
-      ['Transaction, history', 'A transaction is a write expressed as an idempotent state change. The history is the log.'],
+      [
+        'Transaction, history',
+        'A transaction is a write expressed as an idempotent state change. The history is the log.',
+      ],
       [
         'abcast, abdeliver',
         'To propose a transaction, and to apply a committed one. A transaction is written ⟨v, z⟩: a value and its zxid.',
       ],
-      ['Failure model', 'Servers may crash and recover with their disks, but never lie. Timing affects liveness, but not safety.'],
+      [
+        'Failure model',
+        'Servers may crash and recover with their disks, but never lie. Timing affects liveness, but not safety.',
+      ],
       ['Leader oracle', 'The election. Zab needs it to make progress, but stays safe if it’s wrong.'],
-      ['Initial history', 'What a new epoch starts with: the quorum’s history with the highest f.a, and then the highest zxid.'],
-      ['f.p, f.a', 'The last epoch that a follower promised (acceptedEpoch), and the last one that it joined (currentEpoch).'],
-      ['CEPOCH, NEWEPOCH, ACK-E', 'The messages of discovery. ZooKeeper calls them FOLLOWERINFO, LEADERINFO, and ACKEPOCH.'],
-      ['NEWLEADER, ACK-LD, COMMIT-LD', 'The messages of synchronization. ZooKeeper calls the last two ACK and UPTODATE.'],
-      ['Integrity, agreement, total order', 'Servers deliver only what was broadcast, never diverge, and all use the same order.'],
+      [
+        'Initial history',
+        'What a new epoch starts with: the quorum’s history with the highest f.a, and then the highest zxid.',
+      ],
+      [
+        'f.p, f.a',
+        'The last epoch that a follower promised (acceptedEpoch), and the last one that it joined (currentEpoch).',
+      ],
+      [
+        'CEPOCH, NEWEPOCH, ACK-E',
+        'The messages of discovery. ZooKeeper calls them FOLLOWERINFO, LEADERINFO, and ACKEPOCH.',
+      ],
+      [
+        'NEWLEADER, ACK-LD, COMMIT-LD',
+        'The messages of synchronization. ZooKeeper calls the last two ACK and UPTODATE.',
+      ],
+      [
+        'Integrity, agreement, total order',
+        'Servers deliver only what was broadcast, never diverge, and all use the same order.',
+      ],
       [
         'Primary order',
         'One leader’s transactions are delivered in the order it sent them (local), and after those of earlier epochs (global).',
       ],
-      ['Primary integrity', 'A leader broadcasts only after it has delivered everything from earlier epochs that anyone will deliver.'],
+      [
+        'Primary integrity',
+        'A leader broadcasts only after it has delivered everything from earlier epochs that anyone will deliver.',
+      ],
       [
         'Causal order',
         'Not what Zab provides. A server that leads twice counts as two primaries, so its earlier proposals may be dropped.',
@@ -113,7 +152,12 @@ export const RECAP_SECTIONS: readonly Section[] = [
   },
   {
     title: 'Reading the ZooKeeper paper',
-    lessons: ['lessons/who-brings-the-soup', 'lessons/half-a-menu', 'lessons/a-moment-that-never-was', 'lessons/a-cafe-in-every-city'],
+    lessons: [
+      'lessons/who-brings-the-soup',
+      'lessons/half-a-menu',
+      'lessons/a-moment-that-never-was',
+      'lessons/a-cafe-in-every-city',
+    ],
     terms: [
       ['Coordination kernel', 'A small API from which clients build their own locks, elections, and barriers.'],
       ['Wait-free', 'No request waits for another client. Clients that have to wait use watches.'],
@@ -125,9 +169,18 @@ export const RECAP_SECTIONS: readonly Section[] = [
         'Request processor',
         'The part of the leader that turns a request into an idempotent transaction, counting the writes still pending.',
       ],
-      ['Fuzzy snapshot', 'Taken without locking the tree, so it may match no single moment. Replaying the log in order corrects it.'],
-      ['Chubby', 'Google’s lock service. Its clients use only the leader, and a write waits until their caches are invalidated.'],
-      ['Throughput', 'More servers handle more reads and fewer writes. Pipelining and batched fsyncs keep writes fast.'],
+      [
+        'Fuzzy snapshot',
+        'Taken without locking the tree, so it may match no single moment. Replaying the log in order corrects it.',
+      ],
+      [
+        'Chubby',
+        'Google’s lock service. Its clients use only the leader, and a write waits until their caches are invalidated.',
+      ],
+      [
+        'Throughput',
+        'More servers handle more reads and fewer writes. Pipelining and batched fsyncs keep writes fast.',
+      ],
       [
         'Liveness, durability',
         'The paper promises service while a majority can communicate, and durability if a quorum recovers. But a partial partition can block elections, and one wiped server that votes can lose a write.',
@@ -153,7 +206,10 @@ export const RECAP_SECTIONS: readonly Section[] = [
         'Stat, version',
         'A znode’s metadata, including czxid, mzxid, and ephemeralOwner. Pass the version to make a write conditional. A znode that’s created again starts at version 0.',
       ],
-      ['ACL', 'Says who may read, write, or administer a znode, and create or delete its children. They don’t inherit it.'],
+      [
+        'ACL',
+        'Says who may read, write, or administer a znode, and create or delete its children. They don’t inherit it.',
+      ],
       [
         'Quota',
         'Warns when a subtree stores too much, or refuses if it’s a hard, enforced one, which a multi or a burst can still overshoot. It doesn’t limit writes per second, and all tenants share one log.',
@@ -165,14 +221,20 @@ export const RECAP_SECTIONS: readonly Section[] = [
     title: 'Sessions and watches',
     lessons: ['lessons/09-a-flag-that-flies-once', 'lessons/10-bobs-chair', 'lessons/half-a-menu'],
     terms: [
-      ['Session', 'Belongs to the ensemble, so it survives reconnecting in time. Heartbeats keep it alive, if the leader hears of them.'],
+      [
+        'Session',
+        'Belongs to the ensemble, so it survives reconnecting in time. Heartbeats keep it alive, if the leader hears of them.',
+      ],
       ['Session timeout', 'Negotiated on connecting, by default between 2 and 20 ticks (tickTime).'],
       [
         'Disconnected, Expired',
         'After Disconnected, the session may still be alive. After Expired, you can’t use it again, but the servers may not have deleted its ephemeral znodes yet.',
         'pitfalls/expired-means-gone',
       ],
-      ['CONNECTIONLOSS', 'The outcome of a request is unknown, and a write can still commit later. Only retry what’s safe to repeat.'],
+      [
+        'CONNECTIONLOSS',
+        'The outcome of a request is unknown, and a write can still commit later. Only retry what’s safe to repeat.',
+      ],
       ['Watch', 'A one-time trigger on a znode’s data or children. The event doesn’t include the new value.'],
       [
         'Persistent watch',
@@ -192,7 +254,10 @@ export const RECAP_SECTIONS: readonly Section[] = [
         'A session’s successful updates apply in the order sent (FIFO client order). One that ended in CONNECTIONLOSS may be missing, or in real releases, land after later ones until the session ends.',
       ],
       ['Atomicity', 'An update succeeds or fails as a whole.'],
-      ['Single system image', 'A session’s replies never have older data than its earlier replies, even after it changes servers.'],
+      [
+        'Single system image',
+        'A session’s replies never have older data than its earlier replies, even after it changes servers.',
+      ],
       ['Reliability', 'An applied update stays until another one overwrites it, unless a disk or a bug loses it.'],
       [
         'Timeliness',
@@ -251,7 +316,10 @@ export const RECAP_SECTIONS: readonly Section[] = [
     title: 'Checking your own recipe',
     lessons: ['lessons/10-bobs-chair', 'lessons/11-the-table-by-the-window', 'lessons/your-own-recipe'],
     terms: [
-      ['After an event', 'Read again. The event doesn’t say what’s true now, and a standard watch has to be set again.'],
+      [
+        'After an event',
+        'Read again. The event doesn’t say what’s true now, and a standard watch has to be set again.',
+      ],
       [
         'When you set a watch',
         'Check the reply. If the znode is already gone, no event will tell you, and a get or a list that fails sets no watch.',

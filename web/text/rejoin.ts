@@ -17,7 +17,13 @@ export interface SyncLabel {
 }
 
 export function syncLabel(part: SyncPart): SyncLabel {
-  const plain = (title: string, text: string, short = title): SyncLabel => ({ title, text, chips: [], footer: '', short });
+  const plain = (title: string, text: string, short = title): SyncLabel => ({
+    title,
+    text,
+    chips: [],
+    footer: '',
+    short,
+  });
   switch (part.kind) {
     case 'report':
       if (part.lastZxid <= 0) return plain('ACKEPOCH', 'my log is empty');
@@ -47,7 +53,10 @@ function parcelLabel({ mode, epoch, header, count, ends }: Extract<SyncPart, { r
   }
 
   const common = { title: mode, footer: count === 0 ? footer : `then ${range} and NEWLEADER` };
-  if (mode === 'SNAP') return { ...common, text: 'all my data as of', chips: [{ zxid: target, value: '' }], short: `SNAP at ${target}` };
+  if (mode === 'SNAP') {
+    return { ...common, text: 'all my data as of', chips: [{ zxid: target, value: '' }], short: `SNAP at ${target}` };
+  }
+
   return { ...common, text: 'go back to', chips: [{ zxid: target, value: header.value }], short: `TRUNC to ${target}` };
 }
 
@@ -67,5 +76,8 @@ export function rejoinStages({
 
 /** Such as "1 extra, 2 behind"; '' if the logs agree. */
 export function gapText({ extra, behind }: Pick<RejoinProgress, 'extra' | 'behind'>): string {
-  return [...(extra > 0 ? [`${formatCount(extra)} extra`] : []), ...(behind > 0 ? [`${formatCount(behind)} behind`] : [])].join(', ');
+  return [
+    ...(extra > 0 ? [`${formatCount(extra)} extra`] : []),
+    ...(behind > 0 ? [`${formatCount(behind)} behind`] : []),
+  ].join(', ');
 }

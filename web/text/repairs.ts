@@ -20,7 +20,8 @@ export const REPAIR_VERBS: Readonly<Record<FaultKind | 'chaos', string>> = {
   chaos: 'Stop',
 };
 
-export const chipRepairLabel = (verb: string, title: string, detail: string): string => `${verb}: ${title} ${detail}`.trim();
+export const chipRepairLabel = (verb: string, title: string, detail: string): string =>
+  `${verb}: ${title} ${detail}`.trim();
 
 const REPAIRS: Readonly<Record<FaultKind, (subject: string) => string>> = {
   partition: (subject) => (subject === '' ? 'Heal the partition' : `Reconnect ${subject}`),

@@ -12,20 +12,29 @@ import { invariantLabel } from '../../src/properties/names.ts';
 import { listText } from './lists.ts';
 
 /** `chosen` has the faults under the names that the menus gave them. */
-export function reportCosts(found: NeededFaults<Cost> | Doubt, chosen: readonly FaultAction[], until: number): ReplayReport {
+export function reportCosts(
+  found: NeededFaults<Cost> | Doubt,
+  chosen: readonly FaultAction[],
+  until: number,
+): ReplayReport {
   const suspects = typeof found === 'string' ? [] : found.suspects;
   const nameOf = (suspect: Suspect): string => nameFault(suspect, suspects, chosen);
   const describeOutcome = (cost: Cost, actual: Cost): string =>
     costText(cost, actual) === costText(actual, actual) ? 'the same' : costText(cost, actual);
   const report = reportReplays(found, { nameOf, describeOutcome });
   if (typeof found === 'string') return report;
-  return { ...report, summary: `By ${shortTimeText(until)}, ${costText(found.actual, found.actual)}. ${report.summary}` };
+  return {
+    ...report,
+    summary: `By ${shortTimeText(until)}, ${costText(found.actual, found.actual)}. ${report.summary}`,
+  };
 }
 
 /** Names a fault as Story does, with its time if another has the same name. */
 export function nameFault(suspect: Suspect, all: readonly Suspect[], chosen?: readonly FaultAction[]): string {
   const plainName = ({ actions, isChaos }: Suspect): string =>
-    isChaos ? 'chaos' : `“${clickText(chosen?.filter(({ event }) => actions.some((each) => each.event === event)) ?? actions)}”`;
+    isChaos
+      ? 'chaos'
+      : `“${clickText(chosen?.filter(({ event }) => actions.some((each) => each.event === event)) ?? actions)}”`;
 
   const name = plainName(suspect);
   const isAmbiguous = all.some((other) => other !== suspect && plainName(other) === name);
@@ -39,17 +48,23 @@ function costText(cost: Cost, actual: Cost): string {
   const clauses = [
     lost > 0 && `${pluralize(lost, 'confirmed write')} ${were(lost)} lost`,
     lost === 0 && actual.lost > 0 && 'no write was lost',
-    lost === 0 && violated.length > 0 && `${joinWithAnd(violated.map(invariantLabel))} ${were(violated.length)} violated`,
+    lost === 0 &&
+      violated.length > 0 &&
+      `${joinWithAnd(violated.map(invariantLabel))} ${were(violated.length)} violated`,
     violated.length === 0 && actual.lost === 0 && actual.violated.length > 0 && 'nothing was violated',
     end.leader !== null && actual.end.leader === null && 'there was a quorum',
     end.leader === null && 'there was no quorum',
     ...end.brokenRules.map(({ text }) => `“${text}” didn’t hold`),
     outside.length > 0 && `${listText(outside, 'server')} ${were(outside.length)} outside the quorum`,
-    outside.length === 0 && end.leader !== null && actual.end.outsiders.length > 0 && 'no running server was outside the quorum',
+    outside.length === 0 &&
+      end.leader !== null &&
+      actual.end.outsiders.length > 0 &&
+      'no running server was outside the quorum',
     expired > 0 && `${pluralize(expired, 'session')} ended`,
     expired === 0 && actual.expired > 0 && 'no session ended',
     ...waitClauses(cost, actual),
   ];
+
   return joinWithAnd(clauses.filter((clause) => clause !== false));
 }
 

@@ -38,12 +38,14 @@ export function describeReply(update: ClientUpdate, details: readonly string[]):
     listed: `[${text}]`,
     error: watched === undefined ? CLIENT_TEXT.error(text) : text,
   }[kind];
+
   const parts = [
     outcome,
     details.includes('versions') && version !== undefined ? ` ${CLIENTS_TEXT.version(version)}` : '',
     details.includes('latency') && latencyUs !== undefined ? CLIENT_TEXT.took(latencyUs) : '',
     watched === undefined ? '' : ', and the watch is set',
   ];
+
   return { kind: watched === undefined ? kind : 'watching', heading: request, answer: parts.join('') };
 }
 
@@ -56,16 +58,25 @@ export function joinNotifications(notifications: readonly Reply[]): Reply {
 export function describePending({ waiting, state }: LessonClient): Reply[] {
   const requests = waiting.map((heading): Reply => ({ kind: 'waiting', heading, answer: CLIENT_TEXT.waiting }));
   if (state !== 'disconnected' && state !== 'expired') return requests;
-  return [...requests, { kind: 'state', heading: 'The client library reports', answer: state === 'expired' ? 'Expired' : 'Disconnected' }];
+  return [
+    ...requests,
+    { kind: 'state', heading: 'The client library reports', answer: state === 'expired' ? 'Expired' : 'Disconnected' },
+  ];
 }
 
 /** Writes sequential znodes as the picture's rows do. */
 export function shortenNames(reply: Reply): Reply {
   const { kind, heading, answer } = reply;
   const shorten = (text: string): string =>
-    text.replaceAll(/([\w-]*?)(\d{10})\b/g, (_, prefix: string, digits: string) => sequentialName(prefix, Number(digits)));
+    text.replaceAll(/([\w-]*?)(\d{10})\b/g, (_, prefix: string, digits: string) =>
+      sequentialName(prefix, Number(digits)),
+    );
   // A request's value may have ten digits too.
-  return { ...reply, heading: heading.replaceAll(/\/\S+/g, shorten), answer: kind === 'read' ? answer : shorten(answer) };
+  return {
+    ...reply,
+    heading: heading.replaceAll(/\/\S+/g, shorten),
+    answer: kind === 'read' ? answer : shorten(answer),
+  };
 }
 
 /** Names a step's faults on one line. Servers that have the same fault share an entry. */
@@ -82,5 +93,7 @@ export function describeFaults(faults: readonly OngoingFault[], ongoing: readonl
     entry.subjects.add(subject);
     entries.set(key, entry);
   }
-  return [...entries.values()].map(({ title, subjects, ending }) => `${title}: ${[...subjects].join(', ')}${ending}`).join(' · ');
+  return [...entries.values()]
+    .map(({ title, subjects, ending }) => `${title}: ${[...subjects].join(', ')}${ending}`)
+    .join(' · ');
 }

@@ -34,7 +34,8 @@ export const SERVER_TEXT = {
   zxid: 'zxid',
   notVoter: 'Not a voting member',
   disk: { slow: 'Slow disk', lying: 'Its disk lies about fsync', full: 'Its disk is full' },
-  synced: ({ mode, leader }: LessonSync) => (mode === 'SNAP' ? `Snapshot (SNAP) from ${leader}` : `${mode} from ${leader}`),
+  synced: ({ mode, leader }: LessonSync) =>
+    mode === 'SNAP' ? `Snapshot (SNAP) from ${leader}` : `${mode} from ${leader}`,
   refused: ({ client, clientZxid, serverZxid }: RefusedClient) =>
     `Refused ${personName(client)}, who had seen ${clientZxid} when this server was only at ${serverZxid}`,
   refusedFollower: (name: string) => `Refused ${name}, whose history is more recent`,

@@ -36,7 +36,8 @@ export const RUN_STATUS_TEXT = {
   passed: 'Script passes',
 } as const;
 export const releaseName = (preset: string): string => (preset === 'fixed' ? 'All fixes' : preset);
-export const bugCountText = (bugs: number): string => `${bugs === 0 ? 'no' : bugs} simulated ${bugs === 1 ? 'bug' : 'bugs'}`;
+export const bugCountText = (bugs: number): string =>
+  `${bugs === 0 ? 'no' : bugs} simulated ${bugs === 1 ? 'bug' : 'bugs'}`;
 
 export const LIBRARY_TEXT = {
   title: 'Scenarios',

@@ -34,7 +34,8 @@ export const SHARE_TEXT = {
   frameTitle: 'A ZooKeeper ensemble in Zablab',
 } as const;
 
-export const linkCommand = (command: string, address: string): string => `npx zablab ${command} '${address.replaceAll("'", '%27')}'`;
+export const linkCommand = (command: string, address: string): string =>
+  `npx zablab ${command} '${address.replaceAll("'", '%27')}'`;
 
 export const EXPORT_TEXT = {
   title: 'Download',
@@ -50,15 +51,19 @@ export const EXPORT_TEXT = {
 } as const;
 
 export const SAVED_RUN_TEXT = {
-  about: (card: string): string => (card === '' ? 'Saved from the workbench.' : `Saved from the workbench, whose card said: ${card}`),
+  about: (card: string): string =>
+    card === '' ? 'Saved from the workbench.' : `Saved from the workbench, whose card said: ${card}`,
   uncheckedAnswers: 'It doesn’t check the answers to your commands, because script lines couldn’t repeat them.',
   plotted: (first: Measurement | undefined): string => {
     if (first === undefined) return 'Saved from the workbench.';
     const meaning =
-      first.kind === 'outage' ? ' That’s the longest wait of any one client, while the card’s headline is about all of them.' : '';
+      first.kind === 'outage'
+        ? ' That’s the longest wait of any one client, while the card’s headline is about all of them.'
+        : '';
     return `Saved from the workbench, where “${first.name}” was ${formatMeasurement(first)}.${meaning}`;
   },
   question: (name: string, variable: string): string => `${name}: what if “${variable}” were different?`,
-  missed: (expectation: string, found: string): string => `It fails at “${expectation}” (${found}). Share can still download the scenario.`,
+  missed: (expectation: string, found: string): string =>
+    `It fails at “${expectation}” (${found}). Share can still download the scenario.`,
   violated: (id: string): string => `${invariantLabel(id)} is violated if the run ends here. Play on, and try again.`,
 } as const;

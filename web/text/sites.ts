@@ -4,7 +4,12 @@ import { shortenMiddle } from '../../src/base/text.ts';
 import { byteSizeText } from '../../src/text/byte-size.ts';
 import type { TransferViewModel } from '../../src/view/stage/transfers.ts';
 
-export const SITE_TEXT = { lost: 'lost', lostChip: 'Site lost', none: 'No site', roundTrip: 'Round trip between the two sites' } as const;
+export const SITE_TEXT = {
+  lost: 'lost',
+  lostChip: 'Site lost',
+  none: 'No site',
+  roundTrip: 'Round trip between the two sites',
+} as const;
 
 export const siteLabel = (name: string, note: string): string => `Site ${name}${note === '' ? '' : `, ${note}`}`;
 export const siteHeading = (name: string, servers: readonly string[]): string =>
@@ -49,6 +54,7 @@ export const transferAmountText = ({ phase, doneBytes, totalBytes }: TransferVie
 export function transferOutlookText(leftUs: number, waitsUs: number | null, leader: string): string {
   const needs = leftUs < 1e6 ? 'It’s nearly done' : `It needs at least ${Math.floor(leftUs / 1e6)} s more`;
   if (waitsUs === null) return `${needs}.`;
+
   const wait = `${Math.ceil(waitsUs / 1e6)} s for a quorum`;
   const name = shortenMiddle(leader, 8);
   return Math.floor(leftUs / 1e6) > Math.ceil(waitsUs / 1e6)

@@ -12,8 +12,17 @@ import { pathsText, processStepText } from './process-steps.ts';
 import { logReportText, syncChoiceText, syncEndText, upToDateText } from './sync.ts';
 
 /** `isSlow` is set when the earlier steps of a brief sequence have been shown. */
-export function stepCaption({ event, facts, sequence }: Step, { run }: { readonly run: RunInfo | null }, isSlow: boolean): Caption {
-  return { key: `step ${event}`, text: stepText(facts, sequence.isBrief && !isSlow, run), isCounting: false, isAboutState: false };
+export function stepCaption(
+  { event, facts, sequence }: Step,
+  { run }: { readonly run: RunInfo | null },
+  isSlow: boolean,
+): Caption {
+  return {
+    key: `step ${event}`,
+    text: stepText(facts, sequence.isBrief && !isSlow, run),
+    isCounting: false,
+    isAboutState: false,
+  };
 }
 
 /** `isAlone` is set if the earlier steps of its sequence weren't shown. */
@@ -81,8 +90,9 @@ function ownedText({ actions, owned }: Extract<StepFacts, { readonly kind: 'faul
 function registrationText({ client, path, outcome }: Extract<StepFacts, { readonly kind: 'registration' }>): string {
   const znode = shortPath(path);
   if (outcome.is === 'failed') return `${client} can’t create ${znode} (${outcome.error}).`;
-  if (outcome.is === 'held')
+  if (outcome.is === 'held') {
     return `${znode} already exists, and doesn’t belong to ${client}’s session, so ${client} waits for its deletion.`;
+  }
   return `${client} registers as ${znode}, an ephemeral znode that lasts as long as its session.`;
 }
 

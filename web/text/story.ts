@@ -29,7 +29,8 @@ export const STORY_TEXT = {
   notSeen: 'This didn’t happen in this run.',
   tries: 'Try it yourself',
   next: 'Up next',
-  place: (step: number, of: number): string => (step === 0 ? `${pluralize(of, 'step')} ahead` : `step ${step} of ${of}`),
+  place: (step: number, of: number): string =>
+    step === 0 ? `${pluralize(of, 'step')} ahead` : `step ${step} of ${of}`,
   demonstrations: 'Demonstrations',
   repairs: 'Log repair',
   offer: 'Follow a demonstration, one step at a time',
@@ -40,7 +41,8 @@ export const STORY_TEXT = {
 
 export const END_TEXT = {
   title: 'The end',
-  pending: (expectations: number): string => (expectations === 0 ? '' : `: ${pluralize(expectations, 'expectation')} to check`),
+  pending: (expectations: number): string =>
+    expectations === 0 ? '' : `: ${pluralize(expectations, 'expectation')} to check`,
   changed: 'Your actions have played out. They changed the run, so its expectations aren’t checked.',
   replay: 'Replay',
   keepRunning: 'Keep running',
@@ -48,15 +50,22 @@ export const END_TEXT = {
 
 /** `met` and `total` count the expectations, and `violated` the invariants. */
 export function verdictText(met: number, total: number, violated: number): string {
-  const invariants = violated === 0 ? 'No invariant was' : `${pluralize(violated, 'invariant')} ${violated === 1 ? 'was' : 'were'}`;
+  const invariants =
+    violated === 0 ? 'No invariant was' : `${pluralize(violated, 'invariant')} ${violated === 1 ? 'was' : 'were'}`;
   if (total === 0) return `${invariants} violated.`;
   return `${met} of ${pluralize(total, 'expectation')} ${total === 1 ? 'was' : 'were'} met. ${invariants} violated.`;
 }
 
 /** A fault that's still to come, without what the run makes of it. */
-export function upcomingFaultText({ actions }: Extract<Step['facts'], { readonly kind: 'fault' }>, run: RunInfo | null): string {
+export function upcomingFaultText(
+  { actions }: Extract<Step['facts'], { readonly kind: 'fault' }>,
+  run: RunInfo | null,
+): string {
   const rules = joinRules(actions);
-  return asSentence(clauseText(actions, 'present') ?? (rules === null ? actions[0].text : `the network will ${rules}`), run);
+  return asSentence(
+    clauseText(actions, 'present') ?? (rules === null ? actions[0].text : `the network will ${rules}`),
+    run,
+  );
 }
 
 /** The built-in scenarios that Story offers, with their labels. */
@@ -90,27 +99,43 @@ export interface RequestSummary {
 export function summarizeRequest({ steps }: StepRow): RequestSummary | null {
   const { facts } = steps.findLast((step) => step.facts.kind !== 'drop' && step.facts.kind !== 'fate') ?? steps[0];
   if (!('command' in facts)) return null;
+
   const fate = steps.map((step) => step.facts).find((each) => each.kind === 'fate');
   const ending = fate === undefined ? null : `It ${fateText(fate)}.`;
   const summary = { client: facts.client, command: facts.command, result: null, isStale: false, remark: '' };
   if (facts.kind === 'abandoned') return { ...summary, result: 'no answer', remark: ending ?? '' };
   if (facts.kind !== 'reply') return summary;
+
   const { answer, result, outcome, isRead, blocker, watch } = facts;
-  if (answer?.to === 'read' && answer.missed !== null)
+  if (answer?.to === 'read' && answer.missed !== null) {
     return { ...summary, result, isStale: true, remark: `It missed ${missedWriteText(answer.missed)}.` };
-  if (answer?.to === 'reconfig' && answer.needed !== null)
+  }
+
+  if (answer?.to === 'reconfig' && answer.needed !== null) {
     return { ...summary, result, remark: `A quorum is now ${answer.needed} of ${answer.voters.length}.` };
-  if (answer?.to === 'close') return { ...summary, result, remark: `That ends the session${deletionText(answer.deleted)}.` };
+  }
+
+  if (answer?.to === 'close') {
+    return { ...summary, result, remark: `That ends the session${deletionText(answer.deleted)}.` };
+  }
+
   if (answer?.to === 'read' && watch !== null) return { ...summary, result, remark: 'It set a watch.' };
   if (outcome === 'unknown' && !isRead) return { ...summary, result, remark: ending ?? 'Its outcome is unknown.' };
-  return { ...summary, result, remark: answer === null && blocker !== null ? `It waited behind “${blocker.command}”.` : '' };
+  return {
+    ...summary,
+    result,
+    remark: answer === null && blocker !== null ? `It waited behind “${blocker.command}”.` : '',
+  };
 }
 
 /** A folded row's sentence. */
 export function rowText({ quoted: { facts } }: StoryRow, run: RunInfo | null): string {
   if (facts.kind === 'session-end') return `${expiryText(facts.client, facts.deleted, facts.old)}.`;
   if (facts.kind !== 'winner') return stepText(facts, false, run);
-  if (facts.vote === null || facts.vote.by === null) return stepText(facts, false, run) + passedOverText(facts.passedOver);
+
+  if (facts.vote === null || facts.vote.by === null) {
+    return stepText(facts, false, run) + passedOverText(facts.passedOver);
+  }
 
   const { rival, by } = facts.vote;
   const reasons = {
@@ -118,6 +143,7 @@ export function rowText({ quoted: { facts } }: StoryRow, run: RunInfo | null): s
     zxid: `Its log is more recent than ${rival}’s.`,
     id: `Its log matches ${rival}’s, and its ID is higher.`,
   };
+
   const others = facts.passedOver.filter(({ name }) => name !== rival);
   return `${facts.server} wins the election. ${reasons[by]}${passedOverText(others)}`;
 }

@@ -13,7 +13,8 @@ export function logReportText({ leader, learner, lastZxid }: LogReport): string 
   return `${tells} ${counterOf(lastZxid) === 0 ? 'it’s at zxid' : 'its log ends at'} ${zxidText(lastZxid)}.`;
 }
 
-export const upToDateText = ({ leader, learner }: Sync): string => `${leader} tells ${learner} that it may serve clients (UPTODATE).`;
+export const upToDateText = ({ leader, learner }: Sync): string =>
+  `${leader} tells ${learner} that it may serve clients (UPTODATE).`;
 
 export function syncChoiceText({ leader, learner, mode, releaseMode, reason, lastZxid, proposals }: Sync): string {
   const snap = `so ${leader} sends a full snapshot (SNAP).`;
@@ -42,6 +43,7 @@ export function zxidsText(zxids: readonly Zxid[]): string {
 export function syncEndText(who: string, count: number, { leader }: Sync, end: SyncEnd): string {
   const { discarded, hasLostCommit } = end;
   if (discarded.length === 0) return ackText(who, leader, end);
+
   const what = `${who} ${count === 1 ? 'discards' : 'discard'} ${zxidsText(discarded)}${contentsText(end)}`;
   if (hasLostCommit) return `${what}, so committed data is lost.`;
   if (end.outcome === 'differs') return `${what}, but the data still differs from ${leader}’s.`;

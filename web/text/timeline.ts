@@ -11,7 +11,8 @@ import { invariantLabel } from '../../src/properties/names.ts';
 export const TIMELINE_TEXT = {
   waiting: 'Finding the steps',
   jumping: (us: number): string => `Running to ${Math.round(us / 1000) / 1000} s`,
-  catchingUp: (event: number): string => (event === 0 ? 'Starting the ensemble' : `Running to event ${event.toLocaleString('en')}`),
+  catchingUp: (event: number): string =>
+    event === 0 ? 'Starting the ensemble' : `Running to event ${event.toLocaleString('en')}`,
   computing: 'Computing…',
   stopJump: 'Stop',
   controls: 'Playback',
@@ -51,7 +52,8 @@ export const SPEED_HINTS: ReadonlyMap<number, string> = new Map([
 ]);
 
 export const speedLabel = (speed: string): string => `Speed: ${speed}`;
-export const serverStepLabel = (server: string, direction: 1 | -1): string => `${direction === 1 ? 'Next' : 'Previous'} event on ${server}`;
+export const serverStepLabel = (server: string, direction: 1 | -1): string =>
+  `${direction === 1 ? 'Next' : 'Previous'} event on ${server}`;
 /** In a long run, there's no room for both numbers. */
 export const eventPositionText = (event: number, end: number): string =>
   `event ${formatCount(event)}${end < 1_000_000 ? ` of ${formatCount(end)}` : ''}`;
@@ -65,7 +67,9 @@ export const mergedLaneText = ([first, ...others]: readonly string[]): string =>
 
 export function paceText({ factor, step }: Pace): string {
   if (factor >= 1) return factor === 1 ? 'Real time' : `${factor}×`;
-  return step === null || step.sequence.count === 1 ? 'Slow motion' : `Slow motion, step ${step.index} of ${step.sequence.count}`;
+  return step === null || step.sequence.count === 1
+    ? 'Slow motion'
+    : `Slow motion, step ${step.index} of ${step.sequence.count}`;
 }
 
 export const LATENCY_LABELS = { low: '2 ms', high: '10 s' } as const;
@@ -75,7 +79,10 @@ export function stallLabels({ from, to, isLowerBound, isDowntime }: StallSpan): 
   const length = isLowerBound ? `at least ${tenthsText(to - from)}` : timeSpanText(to - from);
   return isDowntime ? [`No writes for ${length}`, length] : [`Clients waited ${length}`, `Waited ${length}`, length];
 }
-export const AHEAD_LABELS: Partial<Record<CountdownKind, string>> = { follower: 'starts an election', leader: 'steps down' };
+export const AHEAD_LABELS: Partial<Record<CountdownKind, string>> = {
+  follower: 'starts an election',
+  leader: 'steps down',
+};
 
 export function requestText({ outcome, isWrite, latencyUs }: RequestMark, client: string): string {
   const ending = {
@@ -116,7 +123,9 @@ export function faultLabels(faults: readonly OngoingFault[]): readonly string[] 
 export function faultEventsText(group: readonly FaultEvent[], nameOf: (node: number) => string): string {
   return [...new Set(group.map(({ label }) => label))]
     .map((label) => {
-      const names = [...new Set(group.flatMap((fault) => (fault.label === label && fault.node !== -1 ? [nameOf(fault.node)] : [])))];
+      const names = [
+        ...new Set(group.flatMap((fault) => (fault.label === label && fault.node !== -1 ? [nameOf(fault.node)] : []))),
+      ];
       const who = names.length > 3 ? `${names.length} machines` : names.join(names.length === 2 ? ' and ' : ', ');
       return `${label} ${who}`.trim();
     })
@@ -150,10 +159,14 @@ export const RUN_UNTIL_TEXT = {
   presets: 'Common conditions',
   cancel: 'Cancel',
   hint: 'Enter a script condition, a value that changes (s3.acceptedEpoch changed), or an invariant (I-LOSS violated). Join conditions with &&.',
-  nothingComes: 'Not found. The script has ended, and only heartbeats follow for the next ten minutes. Write something or inject a fault.',
+  nothingComes:
+    'Not found. The script has ended, and only heartbeats follow for the next ten minutes. Write something or inject a fault.',
 } as const;
 
-/** The buttons under the field. Each one puts its `text` there, and one that ends in a space is for the user to complete. */
+/**
+ * The buttons under the field. Each one puts its `text` there, and one that ends in a space is for the user to
+ * complete.
+ */
 export const runUntilPresets = (server: string): readonly { readonly label: string; readonly text: string }[] => [
   ...[
     'Next leader',

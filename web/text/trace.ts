@@ -155,7 +155,10 @@ const quoted = (text: string): string => `“${escapeControlChars(text)}”`;
 const resultOf = (command: string, value: string | null): string =>
   `${command} → ${command.startsWith('get') ? formatJsonValue(value) : 'ok'}`;
 
-/** Says what happens in an event, without its subject. `sent` is the action that a receive event delivers, and `from` is its sender. */
+/**
+ * Says what happens in an event, without its subject. `sent` is the action that a receive event delivers, and `from` is
+ * its sender.
+ */
 export function eventText(event: TraceEvent, sent: TraceAction | undefined, from: string): string {
   switch (event.type) {
     case 'start':
@@ -167,7 +170,9 @@ export function eventText(event: TraceEvent, sent: TraceAction | undefined, from
     case 'network':
       return escapeControlChars(event.text);
     case 'call':
-      return event.actions.map((action) => actionText(action).replace(/^sends/, event.retry ? 'retries' : 'sends')).join();
+      return event.actions
+        .map((action) => actionText(action).replace(/^sends/, event.retry ? 'retries' : 'sends'))
+        .join();
     default:
       return sent === undefined ? '' : receivedText(sent, from);
   }
@@ -214,7 +219,9 @@ export function actionText(action: TraceAction): string {
         ? `cancels timer ${quoted(action.name)}`
         : `sets timer ${quoted(action.name)} to ${[...new Set(action.after)].join('–')} ms`;
     case 'lead':
-      return action.epoch === null ? 'reports that the protocol has no leader' : `becomes the leader of epoch ${action.epoch}`;
+      return action.epoch === null
+        ? 'reports that the protocol has no leader'
+        : `becomes the leader of epoch ${action.epoch}`;
     case 'apply':
       return `applies entry ${action.index}`;
     case 'snapshot':
@@ -224,7 +231,10 @@ export function actionText(action: TraceAction): string {
   }
 }
 
-/** Sums up a response in a few words. Equal messages and consecutive applies are merged, and new timers and debug output are left out. */
+/**
+ * Sums up a response in a few words. Equal messages and consecutive applies are merged, and new timers and debug output
+ * are left out.
+ */
 export function responseText({ type, actions }: TraceEvent, isInterrupted: boolean): string {
   const parts = new Map<string, string[]>();
   for (const action of type === 'call' ? [] : actions) {
@@ -237,10 +247,12 @@ export function responseText({ type, actions }: TraceEvent, isInterrupted: boole
           : [actionText(action), ''];
     if (parts.get(text)?.push(item) === undefined) parts.set(text, [item]);
   }
+
   const texts = [...parts].map(([text, items]) => {
     if (text !== 'applies') return `${text} ${[...new Set(items)].join(', ')}`.trim();
     return items.length === 1 ? `applies entry ${items[0]}` : `applies entries ${items[0]} to ${items.at(-1)}`;
   });
+
   const cut = isInterrupted ? ['crashes before it finishes'] : [];
   return texts.length + cut.length === 0 ? '' : `It ${[...texts, ...cut].join('; ')}.`;
 }

@@ -30,8 +30,10 @@ export function activityText({ traffic, latencyUs, waitingWrites, waitingReads }
   if (waitingWrites > 0) return `${pluralize(waitingWrites, 'write')} waiting`;
   if (waitingReads > 0) return `${pluralize(waitingReads, 'read')} waiting`;
   if (traffic === null || traffic.rate === 0) return null;
+
   const { totalRate } = traffic;
-  const rate = totalRate === null ? 'busy' : `${totalRate < 1000 ? Number(totalRate.toFixed(3)) : formatCount(totalRate)}/s`;
+  const rate =
+    totalRate === null ? 'busy' : `${totalRate < 1000 ? Number(totalRate.toFixed(3)) : formatCount(totalRate)}/s`;
   return latencyUs === null ? rate : `${rate} · ${timeSpanText(latencyUs)}`;
 }
 

@@ -13,7 +13,10 @@ export interface Wording {
   readonly part?: string;
   /** For a verb without targets. */
   readonly subject?: Subject;
-  /** How the fault works, for Why?. It's a rule of ZooKeeper or TCP, so it holds whatever the run did next. Null for a repair. */
+  /**
+   * How the fault works, for Why?. It's a rule of ZooKeeper or TCP, so it holds whatever the run did next. Null for a
+   * repair.
+   */
   readonly mechanism: string | ((fault: FaultAction) => string) | null;
 }
 
@@ -49,7 +52,12 @@ export const WORDINGS: Readonly<Record<FaultAction['verb'], Wording | null>> = {
     passive: 'powered off',
     mechanism: ({ action }) => (action.type === 'power-loss' && action.torn ? `${TORN} ${SILENT}` : SILENT),
   },
-  'tear-tail': { command: 'damage', active: 'damaged', part: 'log', mechanism: 'A server can’t recover a record that’s incomplete.' },
+  'tear-tail': {
+    command: 'damage',
+    active: 'damaged',
+    part: 'log',
+    mechanism: 'A server can’t recover a record that’s incomplete.',
+  },
   'disconnect-client': { command: 'disconnect', active: 'disconnected', mechanism: SESSION },
   'move-client': { command: 'move', active: 'moved', mechanism: SESSION },
   'move-session': { command: 'move', active: 'moved', part: 'session', mechanism: SESSION },
@@ -75,7 +83,11 @@ export const WORDINGS: Readonly<Record<FaultAction['verb'], Wording | null>> = {
     part: 'DNS name',
     mechanism: 'Only new connections look up the name, so those fail while the open ones keep working.',
   },
-  stall: { command: 'stall', active: 'stalled', mechanism: 'Work queues up behind that thread while the others keep running.' },
+  stall: {
+    command: 'stall',
+    active: 'stalled',
+    mechanism: 'Work queues up behind that thread while the others keep running.',
+  },
   expire: {
     command: 'expire',
     active: 'expired',
@@ -148,16 +160,22 @@ export function mechanismText(fault: FaultAction): string {
 function linkMechanism({ settings }: FaultAction): string {
   const names = settings.map(({ name }) => name);
   if (names.includes('loss')) return 'TCP resends a lost packet, and later messages wait behind it.';
-  if (names.includes('bandwidth') && !names.includes('delay'))
+  if (names.includes('bandwidth') && !names.includes('delay')) {
     return 'Limited bandwidth delays a message by its size, so it matters most for snapshots and large znodes.';
+  }
   return 'A write waits for each link on its way: to the leader, to a quorum, and back.';
 }
 
 function diskMechanism({ action }: FaultAction): string {
   assert(action.type === 'disk', 'a disk fault');
   const { full, failing = null, slow = 1, lying, lateNames } = action.faults;
-  if (full === true || failing !== null) return 'A server must log each write before it acks, so it drops out when that fails.';
-  if (slow <= 1 && (lying === true || lateNames === true))
+  if (full === true || failing !== null) {
+    return 'A server must log each write before it acks, so it drops out when that fails.';
+  }
+
+  if (slow <= 1 && (lying === true || lateNames === true)) {
     return 'The data stays in the page cache, so this does no harm until the power fails.';
+  }
+
   return 'A write commits once a quorum has fsynced it, so a slow disk delays it only if the quorum needs that server.';
 }

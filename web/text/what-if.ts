@@ -8,7 +8,8 @@ export const GALLERY_TEXT = {
   own: 'Ask your own question',
   run: 'Run it',
   cost: (runs: number, seconds: number): string => `${pluralize(runs, 'run')}, ${roughTime(seconds)}`,
-  caveat: 'These results are simulated. Use them to compare settings, and measure your own hardware before you rely on a number.',
+  caveat:
+    'These results are simulated. Use them to compare settings, and measure your own hardware before you rely on a number.',
   model: 'How close is the model to real ZooKeeper?',
 } as const;
 
@@ -30,14 +31,17 @@ const CAPTIONS: Readonly<Record<string, string>> = {
 
 /** `id` is that of the experiment's page. An experiment that isn't built in gets its script's names, in quotes. */
 export function plotCaption(id: string, measurement: string, variables: readonly string[]): string {
-  return CAPTIONS[`${id}: ${measurement}`] ?? `“${measurement}”, by ${joinWithAnd(variables.map((name) => `“${name}”`))}`;
+  return (
+    CAPTIONS[`${id}: ${measurement}`] ?? `“${measurement}”, by ${joinWithAnd(variables.map((name) => `“${name}”`))}`
+  );
 }
 
 export const EXPERIMENT_TEXT = {
   back: 'All questions',
   untitled: 'Your own question',
   loading: 'Checking the settings…',
-  unknown: 'This link names no built-in experiment, or it was cut off or changed. Ask for it again, or start from this example.',
+  unknown:
+    'This link names no built-in experiment, or it was cut off or changed. Ask for it again, or start from this example.',
   edit: 'Edit scenario',
   editor: 'The experiment’s scenario',
   editorHelp: `List values under vary, and write $name where they belong. ${MOD}+Enter runs it.`,
@@ -71,7 +75,8 @@ export const EXPERIMENT_TEXT = {
   marks: 'Runs. Use the arrow keys to move among them',
   seed: (seed: string): string => `Seed ${seed}`,
   open: 'Click to open this run.',
-  lines: (isAbridged: boolean, seeds: string): string => `${isAbridged ? 'Lines that fail or differ' : 'Line'} (${seeds})`,
+  lines: (isAbridged: boolean, seeds: string): string =>
+    `${isAbridged ? 'Lines that fail or differ' : 'Line'} (${seeds})`,
   result: 'Result',
   openSeed: (seed: string): string => `Open the run with seed ${seed}`,
   inRuns: (runs: number): string => `(${pluralize(runs, 'run')})`,

@@ -38,7 +38,8 @@ export const ZAB_TEXT = {
 
   run: 'A run of the rules',
   correctRun: 'A correct run',
-  correctEnd: 'The committed write survived a change of leader, and the uncommitted one was dropped. Now switch off a condition.',
+  correctEnd:
+    'The committed write survived a change of leader, and the uncommitted one was dropped. Now switch off a condition.',
   without: (condition: string): string => `Without “${condition}”`,
   reset: 'Switch it back on',
   predict: 'What will go wrong first?',
@@ -58,7 +59,8 @@ export const ZAB_TEXT = {
   server: 'Server',
   leads: (epoch: number, hasMovedOn: boolean): string => `${hasMovedOn ? 'led' : 'leads'} epoch ${epoch}`,
   serves: (zxid: string): string => `serves ${zxid}`,
-  committed: (zxids: readonly string[]): string => (zxids.length === 0 ? 'Nothing is committed.' : `Committed: ${zxids.join(', ')}`),
+  committed: (zxids: readonly string[]): string =>
+    zxids.length === 0 ? 'Nothing is committed.' : `Committed: ${zxids.join(', ')}`,
 
   noRun: 'No failing run is known.',
   searched: (searches: readonly string[]): string =>

@@ -22,7 +22,8 @@ export const ZNODES_TEXT = {
   noData: 'no data',
 } as const;
 
-export const serverDownText = (name: string): string => `${name} is down. It will rebuild its tree from disk when it starts.`;
+export const serverDownText = (name: string): string =>
+  `${name} is down. It will rebuild its tree from disk when it starts.`;
 export const notLoadedText = (name: string): string => `${name} hasn’t finished loading its tree.`;
 export const znodeCountText = (n: number): string => (n === 1 ? '1 znode' : `${formatCount(n)} znodes`);
 export const onServersText = (names: string): string => `on ${names}`;
@@ -67,7 +68,10 @@ export function pendingWriteText({ zxid, data }: ProposedValue, exists: boolean)
 
 const quoted = (data: string): string => `“${truncateText(data, 32)}”`;
 
-/** The line under a znode's name. A difference between servers matters most, then a pending write, then the znode's kind. */
+/**
+ * The line under a znode's name. A difference between servers matters most, then a pending write, then the znode's
+ * kind.
+ */
 export function znodeCaption(
   { facts, folded, isOpen, lines, differBelow }: TreeRow,
   nameOf: (node: number) => string,
@@ -76,6 +80,7 @@ export function znodeCaption(
   const [first, second] = facts.versions;
   const [write] = facts.pending;
   if (folded > 0) return differBelow === 0 ? '' : `${formatCount(differBelow)} ${differVerb(differBelow)}`;
+
   if (first !== undefined && second !== undefined && lines === 1) {
     const names = second.nodes.map(nameOf);
     const naming = (who: string): string => difference(first, second, who);
@@ -85,6 +90,7 @@ export function znodeCaption(
     // The value matters more than the list of servers, which the badges repeat.
     return [whole, naming(pluralize(names.length, 'server'))].find(fits) ?? naming('others');
   }
+
   if (write !== undefined) return pendingWriteText(write, first?.state !== null);
   if (differBelow > 0 && !isOpen) return `${formatCount(differBelow)} below ${differVerb(differBelow)}`;
   if (lines > 1) return '';
@@ -95,6 +101,7 @@ export function znodeCaption(
 function difference({ state: mine }: ZnodeVersion, { state, nodes }: ZnodeVersion, who: string): string {
   if (state === null) return `missing on ${who}`;
   if (mine === null) return `only on ${who}`;
+
   const has = `${state.status === 'stale' ? 'still ' : ''}${nodes.length === 1 ? 'has' : 'have'}`;
   const data = excerptText(state);
   if (data !== excerptText(mine)) return `${who} ${has} ${data === '' ? ZNODES_TEXT.noData : quoted(data)}`;

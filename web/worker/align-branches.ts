@@ -1,6 +1,6 @@
 /**
- * Prepares two branches for a fair comparison: both are played equally far, and may take over each other's later actions. That happens on
- * copies, so comparing never changes a branch.
+ * Prepares two branches for a fair comparison: both are played equally far, and may take over each other's later
+ * actions. That happens on copies, so comparing never changes a branch.
  */
 import { actionToScriptLine } from '../../src/actions/line.ts';
 import { lastEventAtOrBefore } from '../../src/ensemble/trace.ts';
@@ -36,11 +36,18 @@ interface Alignment extends Omit<AlignedBranches, 'until'> {
 
 const cache = new WeakMap<Branch, Alignment>();
 
-/** With `keepsActions`, each copy has exactly the actions of its branch. If it's null, that's so when each has a fault of its own. */
+/**
+ * With `keepsActions`, each copy has exactly the actions of its branch. If it's null, that's so when each has a fault
+ * of its own.
+ */
 export function alignBranches(mine: Branch, theirs: Branch, keepsActions: boolean | null): AlignedBranches {
   const key = [keepsActions, mine.simulation.log.length, theirs.simulation.log.length].join();
   const known = cache.get(mine);
-  const aligned = known?.other === theirs && known.key === key ? known : { ...copyBoth(mine, theirs, keepsActions), other: theirs, key };
+  const aligned =
+    known?.other === theirs && known.key === key
+      ? known
+      : { ...copyBoth(mine, theirs, keepsActions), other: theirs, key };
+
   cache.set(mine, aligned);
   const heads = [mine, theirs].map(({ simulation }) => simulation.ensemble.world.now);
   return { ...aligned, until: Math.max(...heads, aligned.differsAt + CONSEQUENCES_US) };
@@ -50,6 +57,7 @@ function copyBoth(mine: Branch, theirs: Branch, keepsActions: boolean | null): O
   const onlyMine = clicksMissingFrom(theirs, mine);
   const onlyTheirs = clicksMissingFrom(mine, theirs);
   const [first] = [...onlyMine, ...onlyTheirs].sort((a, b) => a.at - b.at);
+
   // The first differing action stays unshared, unless the runs already differ in their seeds or bugs.
   const differing = hasSameSetup(mine, theirs) ? first : undefined;
   const isLater = ({ at, after }: RunInput): boolean => at !== differing?.at && after !== differing?.after;
@@ -61,7 +69,8 @@ function copyBoth(mine: Branch, theirs: Branch, keepsActions: boolean | null): O
   const areAlternatives = hasFaultEach && !sharesActions && differing !== undefined;
 
   const later = (clicks: readonly RunInput[]): RunInput[] => (sharesActions ? clicks.filter(isLater) : []);
-  const describe = (branch: Branch, clicks: readonly RunInput[]): string[] => describeClicks(branch, later(clicks)).map(({ name }) => name);
+  const describe = (branch: Branch, clicks: readonly RunInput[]): string[] =>
+    describeClicks(branch, later(clicks)).map(({ name }) => name);
   const treatment = sharesActions ? 'copied' : 'kept';
   const differences = onlyMine.length + onlyTheirs.length;
   const isMine = onlyMine.length > 0;
@@ -87,12 +96,17 @@ function describeClicks(branch: Branch, clicks: readonly RunInput[]): OwnAction[
 }
 
 function hasSameSetup({ run: one }: Branch, { run: other }: Branch): boolean {
-  return one.seed === other.seed && one.mutations.map(({ id }) => id).join() === other.mutations.map(({ id }) => id).join();
+  return (
+    one.seed === other.seed && one.mutations.map(({ id }) => id).join() === other.mutations.map(({ id }) => id).join()
+  );
 }
 
 const keyOf = (at: number, line: string | undefined): string => `${at} ${line}`;
 
-/** Returns the clicks of `source` that `branch` lacks. A replay names the server that a role such as `leader` stood for, and that's the same click. */
+/**
+ * Returns the clicks of `source` that `branch` lacks. A replay names the server that a role such as `leader` stood for,
+ * and that's the same click.
+ */
 function clicksMissingFrom(branch: Branch, source: Branch): RunInput[] {
   const known = new Set([
     ...inputsOf(branch).map(({ at, written }) => keyOf(at, written)),
@@ -107,7 +121,9 @@ function clicksMissingFrom(branch: Branch, source: Branch): RunInput[] {
 
 function resolvedKeys({ simulation }: Branch, faults: readonly FaultAction[]): string[] {
   const names = simulation.ensemble.world.nodes.map(({ name }) => name);
-  return faults.flatMap(({ isClick, at, action }) => (isClick ? keyOf(at, JSON.stringify(actionToScriptLine(action, names))) : []));
+  return faults.flatMap(({ isClick, at, action }) =>
+    isClick ? keyOf(at, JSON.stringify(actionToScriptLine(action, names))) : [],
+  );
 }
 
 /** The faults and repairs of one click. Empty until the branch has performed it. */
@@ -119,7 +135,11 @@ function faultsOf({ simulation: { log }, eventLog }: Branch, input: RunInput): F
 
 function copyWith(branch: Branch, added: readonly RunInput[]): Branch {
   const { trace } = checkpointsOf(branch.simulation);
-  const copy = { ...branch, ...forkBranchAt(branch, lastEventAtOrBefore(trace, (added[0]?.at ?? Infinity) - 1)), chaos: null };
+  const copy = {
+    ...branch,
+    ...forkBranchAt(branch, lastEventAtOrBefore(trace, (added[0]?.at ?? Infinity) - 1)),
+    chaos: null,
+  };
   scheduleInputs(copy.simulation, [...inputsOf(branch).slice(copy.simulation.log.length), ...added]);
   return copy;
 }

@@ -14,6 +14,7 @@ export function applyFaultSearchResult(
 ): void {
   goTo(session, event);
   if (!isAtHead(session)) beginBranch(session);
+
   // Chaos would inject extra faults, and would repeat a fault that was just undone.
   activeBranch(session).chaos = null;
   scheduleInputs(activeBranch(session).simulation, readClicks(clicks)(headEnsemble(session)));

@@ -37,7 +37,10 @@ interface Trial {
 /** The trial of the last valid text. */
 let latest: Trial | null = null;
 
-/** `openCode` registers the text's own bugs. They're forgotten afterward, because the open run may have others with the same names. */
+/**
+ * `openCode` registers the text's own bugs. They're forgotten afterward, because the open run may have others with the
+ * same names.
+ */
 export function handleEditorRequest(requested: EditorRequest, openCode?: () => unknown): EditorResult {
   if (openCode === undefined) return answer(requested);
   return withoutCustomMutations(() => {
@@ -45,7 +48,12 @@ export function handleEditorRequest(requested: EditorRequest, openCode?: () => u
       openCode();
     } catch (error) {
       if (!(error instanceof InputError) || requested.kind !== 'check') throw error;
-      return { kind: 'check', steps: listScriptSteps(requested.text), errors: [locateError(error, requested.text)], ...NO_TRIAL };
+      return {
+        kind: 'check',
+        steps: listScriptSteps(requested.text),
+        errors: [locateError(error, requested.text)],
+        ...NO_TRIAL,
+      };
     }
     return answer(requested);
   });
@@ -92,7 +100,9 @@ function check(edited: EditedRun, continues: boolean): TrialResult {
     return latest.result;
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
-    const errors = [error, ...(error.place.file === 'scenario' ? listOtherErrors(error, text) : [])].map((each) => locateError(each, text));
+    const errors = [error, ...(error.place.file === 'scenario' ? listOtherErrors(error, text) : [])].map((each) =>
+      locateError(each, text),
+    );
     return { errors: errors.sort((a, b) => a.line - b.line), ...NO_TRIAL };
   }
 }

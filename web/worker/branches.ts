@@ -1,7 +1,17 @@
 /** Branches of a run. An action in the past starts a new branch, and the original run is kept. */
 import type { ManualAction } from '../../src/scenario/click.ts';
 import type { BranchInfo } from '../protocol/protocol.ts';
-import { activeBranch, goTo, cursorEvent, eventCount, forkBranchAt, inputsOf, restAt, type Branch, type Session } from './session.ts';
+import {
+  activeBranch,
+  goTo,
+  cursorEvent,
+  eventCount,
+  forkBranchAt,
+  inputsOf,
+  restAt,
+  type Branch,
+  type Session,
+} from './session.ts';
 import { actionsOfClick } from '../../src/view/live/fault-actions.ts';
 import { scriptLineText } from '../text/branches.ts';
 import { clickText } from '../text/injected-faults.ts';
@@ -19,14 +29,20 @@ export function beginBranch(session: Session): void {
     from,
     isFromUndo: false,
   });
+
   session.nextId += 1;
   session.active = session.branches.length - 1;
   session.cursor = activeBranch(session).simulation;
 }
 
-/** Returns the clicks of a branch in the form that links and files store, including those that haven't been replayed yet. */
+/**
+ * Returns the clicks of a branch in the form that links and files store, including those that haven't been replayed
+ * yet.
+ */
 export function clicksOf(branch: Branch): ManualAction[] {
-  return inputsOf(branch).flatMap(({ after, at, written }) => (written === undefined ? [] : [{ after, at, line: written }]));
+  return inputsOf(branch).flatMap(({ after, at, written }) =>
+    written === undefined ? [] : [{ after, at, line: written }],
+  );
 }
 
 /** Shows another branch at the given event, by default the cursor's. A shorter branch is shown at its end. */
@@ -43,19 +59,25 @@ export function renameBranch({ branches }: Session, index: number, name: string)
   if (found !== undefined) found.name = name.trim();
 }
 
-/** Deletes a branch. Its child branches move to its parent, whose past they share. The first branch is the scenario's and cannot be deleted. */
+/**
+ * Deletes a branch. Its child branches move to its parent, whose past they share. The first branch is the scenario's
+ * and cannot be deleted.
+ */
 export function deleteBranch(session: Session, index: number): void {
   const { branches } = session;
   const gone = branches[index];
   if (gone === undefined || index === 0) return;
+
   if (session.active === index) {
     chooseBranch(session, Math.max(0, gone.parent), gone.from);
   }
+
   branches.splice(index, 1);
   for (const each of branches) {
     if (each.parent === index) Object.assign(each, { parent: gone.parent, from: Math.min(each.from, gone.from) });
     if (each.parent > index) each.parent -= 1;
   }
+
   if (session.active > index) session.active -= 1;
 }
 
@@ -84,9 +106,11 @@ export function branchInfo({ branches, active }: Session): BranchInfo {
 
 /** Names one of the branch's script lines. A menu item can have several. */
 export function describeLine(branch: Branch, { after, at, line }: ManualAction): string {
-  const next = branch.simulation.log.find((input) => input.written !== undefined && input.behind > after)?.behind ?? Infinity;
+  const next =
+    branch.simulation.log.find((input) => input.written !== undefined && input.behind > after)?.behind ?? Infinity;
   return (
-    clickText(actionsOfClick(branch.eventLog.live.faults.actions, after, at).filter(({ event }) => event <= next)) ?? scriptLineText(line)
+    clickText(actionsOfClick(branch.eventLog.live.faults.actions, after, at).filter(({ event }) => event <= next)) ??
+    scriptLineText(line)
   );
 }
 
@@ -97,7 +121,10 @@ export function describeLastAction(session: Session): string | null {
   return last === undefined ? null : describeLine(branch, last);
 }
 
-/** Returns to just before the last action that precedes an event, in the parent branch or a new one. The undone branch is kept. */
+/**
+ * Returns to just before the last action that precedes an event, in the parent branch or a new one. The undone branch
+ * is kept.
+ */
 export function undoAction(session: Session, before: number): void {
   const branch = activeBranch(session);
   const last = findLastAction(branch, before);
@@ -113,15 +140,21 @@ export function undoAction(session: Session, before: number): void {
     // Chaos would repeat a fault that was just undone.
     activeBranch(session).chaos = null;
   }
+
   restAt(session, last.at);
 }
 
 /** Such an action was undone or replaced earlier, and a return to its branch would bring it back. */
 function hasActionAt({ simulation }: Branch, moment: ManualAction): boolean {
-  return simulation.log.some(({ written, behind, at }) => written !== undefined && behind === moment.after && at <= moment.at);
+  return simulation.log.some(
+    ({ written, behind, at }) => written !== undefined && behind === moment.after && at <= moment.at,
+  );
 }
 
-/** An action that comes from another version of the run has that version's `after`, so this returns where it really happened. */
+/**
+ * An action that comes from another version of the run has that version's `after`, so this returns where it really
+ * happened.
+ */
 function findLastAction({ simulation }: Branch, before: number): ManualAction | undefined {
   const last = simulation.log.findLast(({ written, behind }) => written !== undefined && behind < before);
   return last?.written === undefined ? undefined : { after: last.behind, at: last.at, line: last.written };

@@ -1,7 +1,18 @@
-/** Brings a fresh run to the moment at which it opens. That takes several requests if it's far away, and the page draws each of them. */
+/**
+ * Brings a fresh run to the moment at which it opens. That takes several requests if it's far away, and the page draws
+ * each of them.
+ */
 import { hasPendingWork } from '../../src/simulation/simulation.ts';
 import { isGrouped } from '../../src/view/stage/sizes.ts';
-import { activeBranch, eventCount, EVENTS_PER_REQUEST, extendBranch, goTo, type Arrival, type Session } from './session.ts';
+import {
+  activeBranch,
+  eventCount,
+  EVENTS_PER_REQUEST,
+  extendBranch,
+  goTo,
+  type Arrival,
+  type Session,
+} from './session.ts';
 
 /** In an election, every server tells every other about each of its votes. */
 const STARTUP_EVENTS_PER_PAIR = 120;
@@ -10,7 +21,10 @@ export const EVENTS_PER_SLICE = 5000;
 
 export type Progress = (events: number, goal: number) => void;
 
-/** Runs what comes before the first frame. A small ensemble has usually arrived by then, and a large one is drawn at once. */
+/**
+ * Runs what comes before the first frame. A small ensemble has usually arrived by then, and a large one is drawn at
+ * once.
+ */
 export function startCatchingUp(session: Session, progress: Progress): void {
   const { run, simulation } = activeBranch(session);
   // A lesson's step makes sense only at its own moment.
@@ -35,6 +49,7 @@ export function goToOpening(session: Session, progress: Progress): void {
 export function catchUp(session: Session, eventsMax = EVENTS_PER_SLICE): void {
   const { arrival } = session;
   if (arrival === null) return;
+
   const isThere = (): boolean => hasArrived(session, arrival);
   const isOver = !isThere() && extendBranch(session, Infinity, eventsMax, isThere) < eventsMax;
   session.cursor = activeBranch(session).simulation;
@@ -54,7 +69,9 @@ function hasArrived(session: Session, { event, head }: Arrival): boolean {
   const { servers, world } = simulation.ensemble;
   if (hasPendingWork(simulation) || world.events < head) return false;
   if (event !== null) return world.events >= event;
-  return eventLog.live.begin < Infinity || world.events >= EVENTS_PER_REQUEST + STARTUP_EVENTS_PER_PAIR * servers.length ** 2;
+  return (
+    eventLog.live.begin < Infinity || world.events >= EVENTS_PER_REQUEST + STARTUP_EVENTS_PER_PAIR * servers.length ** 2
+  );
 }
 
 /** A scenario whose `begin` condition doesn't hold soon opens at its start. */

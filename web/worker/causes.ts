@@ -20,6 +20,7 @@ export function branchHistory({ simulation, eventLog }: Branch): PastEvent['hist
     if (find(id) === undefined) replayed = eventsBetween(past, Math.max(1, id - EVENTS_PER_REPLAY), id);
     return find(id);
   };
+
   return { trace: past.trace, evidence: eventLog, eventAt: restore };
 }
 
@@ -27,7 +28,11 @@ export function branchHistory({ simulation, eventLog }: Branch): PastEvent['hist
 export function allCauses(session: Session, event: number): readonly CausalStep[] {
   if (event < 1 || event > eventCount(session)) return [];
   const branch = activeBranch(session);
-  const found = inspectEvent({ ...eventAt(checkpointsOf(branch.simulation), event), anomalies: [], history: branchHistory(branch) });
+  const found = inspectEvent({
+    ...eventAt(checkpointsOf(branch.simulation), event),
+    anomalies: [],
+    history: branchHistory(branch),
+  });
   return found.kind === 'event' ? found.why.map(truncateRowText) : [];
 }
 

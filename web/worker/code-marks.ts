@@ -18,16 +18,25 @@ export function listCodeMarks({ cursor: { ensemble, monitor } }: Session): CodeM
       ? [{ ...operands.place, client: operands.client, isViolation: true }]
       : [],
   );
+
   const waiting = ensemble.clients.flatMap(({ name, node }) => {
     const lines = programStateAt(ensemble.world, node)?.waitsAt ?? [];
     const latest = lines.filter((each) => each === lines.find(({ file }) => file === each.file));
     return latest.map((place) => ({ ...place, client: name, isViolation: false }));
   });
-  const isViolated = (place: SourceLine): boolean => violated.some(({ file, line }) => file === place.file && line === place.line);
+
+  const isViolated = (place: SourceLine): boolean =>
+    violated.some(({ file, line }) => file === place.file && line === place.line);
   const warned = monitor.outcome.account.programWarnings.flatMap((each) =>
     each.place === null || isViolated(each.place)
       ? []
-      : { ...each.place, client: each.who, isViolation: false, warning: formatWarning(programWarning(describeOpenWarning(each))) },
+      : {
+          ...each.place,
+          client: each.who,
+          isViolation: false,
+          warning: formatWarning(programWarning(describeOpenWarning(each))),
+        },
   );
+
   return [...violated, ...warned, ...waiting];
 }

@@ -16,7 +16,8 @@ export type ScriptVerdicts = Readonly<Record<'mine' | 'theirs', ScriptVerdict>> 
 export function judgeScripts(session: Session, mine: Branch, theirs: Branch): ScriptVerdicts {
   const both = [mine, theirs];
   const hasChecks =
-    (mine.run.scenario.document.expect ?? []).length > 0 || both.some(({ eventLog }) => eventLog.live.failedLines.length > 0);
+    (mine.run.scenario.document.expect ?? []).length > 0 ||
+    both.some(({ eventLog }) => eventLog.live.failedLines.length > 0);
   // A bug's script passes by failing, and a demonstration's wasn't written for the user's faults.
   if (!hasChecks || expectsViolation(mine) || mine.eventLog.live.isDemonstration) return null;
 

@@ -9,7 +9,10 @@ import { activeBranch, openBranch, reopenRun, runHiddenBranch, restAt, type Bran
 
 type Progress = (events: number) => void;
 
-/** Runs the scenario again as a new branch, up to the same virtual time as the shown branch. Throws InputError for unknown names. */
+/**
+ * Runs the scenario again as a new branch, up to the same virtual time as the shown branch. Throws InputError for
+ * unknown names.
+ */
 export function runAgain(session: Session, { seed, overrides: changed }: RerunOptions, progress: Progress): Branch {
   const shown = activeBranch(session);
   const overrides = { ...shown.overrides, ...changed };
@@ -22,7 +25,10 @@ export function runAgain(session: Session, { seed, overrides: changed }: RerunOp
   return branch;
 }
 
-/** Shows the counterpart at the cursor's time. Several events can share a time, so switching back returns to the one that was left. */
+/**
+ * Shows the counterpart at the cursor's time. Several events can share a time, so switching back returns to the one
+ * that was left.
+ */
 export function showCounterpart(session: Session, overrides: Overrides, progress: Progress): void {
   const left = { branch: activeBranch(session), ...positionOf(session) };
   const { time } = left;

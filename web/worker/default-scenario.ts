@@ -5,7 +5,10 @@ import read from './live-group.generated.json';
 
 type StoredScenario = Omit<Scenario, 'placeOf' | 'keyPlaceOf' | 'errorAt'>;
 
-/** Source locations always point to line 0. A test ensures that this scenario has no errors, so no message needs a real one. */
+/**
+ * Source locations always point to line 0. A test ensures that this scenario has no errors, so no message needs a real
+ * one.
+ */
 const placeOf = (): SourceLocation => ({ file: read.file, line: 0, column: 0 });
 
 export const DEFAULT_SCENARIO: Scenario = {

@@ -18,7 +18,9 @@ export function exportFile(session: Session, name: ExportFileName | typeof SESSI
   const shown = activeBranch(session);
   const again = openRun(scenarioWithoutClicks(shown), { ...branchRunOptions(session, shown), traced: true });
   const trace = name === 'trace.ndjson' ? [formatTraceHeader(again)] : null;
-  const { slices, report } = startReportCollector(again, ({ world }) => trace?.push(formatTraceLine(again, world.record)));
+  const { slices, report } = startReportCollector(again, ({ world }) =>
+    trace?.push(formatTraceLine(again, world.record)),
+  );
   for (const _ of slices);
   if (trace !== null) return trace.join('');
   return name === 'shiviz.log' ? formatShiVizLog(report()) : spaceTimeSvg(report());
@@ -40,7 +42,11 @@ function formatSession(session: Session): string {
       preset: run.preset,
       mutations: overrides.mutations === undefined ? head.mutations : [...overrides.mutations],
     },
-    inputs: checkpointsOf(simulation).actions.map(({ after, at, action }) => ({ after, at: head.startUs + at, action })),
+    inputs: checkpointsOf(simulation).actions.map(({ after, at, action }) => ({
+      after,
+      at: head.startUs + at,
+      action,
+    })),
     end: { events: world.events, traceHash: hashText(world.hash) },
   });
 }

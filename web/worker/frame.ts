@@ -27,7 +27,14 @@ import { findMutation } from '../../src/mutations/catalog.ts';
 import type { Mutation } from '../../src/mutations/mutation.ts';
 import { presetMutations } from '../../src/mutations/presets.ts';
 import { buildFrame, type Frame, type KnownRun, type FrameInput, type FrameRequest } from '../../src/view/frame.ts';
-import { EVENTS_MAX, type BeatInfo, type ScriptLineInfo, type NodeInfo, type RecordingInfo, type RunInfo } from '../protocol/protocol.ts';
+import {
+  EVENTS_MAX,
+  type BeatInfo,
+  type ScriptLineInfo,
+  type NodeInfo,
+  type RecordingInfo,
+  type RunInfo,
+} from '../protocol/protocol.ts';
 import { hasGuide, knownExplanation } from './facts/branch-facts.ts';
 import { findEnding } from './live/ending.ts';
 import { previewBranch } from './preview.ts';
@@ -73,7 +80,10 @@ function isOwnVoteOrder({ harm, isSealed, edits }: Mutation): boolean {
   return harm === null && isSealed !== true && edits.some((edit) => 'set' in edit && edit.set === 'voteBeats');
 }
 
-/** Returns the length of the script's current `wait`, or 0. During a wait, the script already points to the following line. */
+/**
+ * Returns the length of the script's current `wait`, or 0. During a wait, the script already points to the following
+ * line.
+ */
 function scriptWait({ lines }: Scenario, { world }: Ensemble): number {
   const { line, phase } = scriptStateOf(world);
   const previous = phase === 'enter' ? lines[line - 1] : undefined;
@@ -96,10 +106,15 @@ function knownRun(session: Session): KnownRun {
 }
 
 function nextAtHead(session: Session): number {
-  return isStuck(session) || eventCount(session) >= EVENTS_MAX ? Infinity : nextEventTime(activeBranch(session).simulation);
+  return isStuck(session) || eventCount(session) >= EVENTS_MAX
+    ? Infinity
+    : nextEventTime(activeBranch(session).simulation);
 }
 
-export function eventAt<C extends RunObserver>(past: Timeline<C>, id: number): { event: TraceEvent; before: Ensemble; after: Ensemble } {
+export function eventAt<C extends RunObserver>(
+  past: Timeline<C>,
+  id: number,
+): { event: TraceEvent; before: Ensemble; after: Ensemble } {
   const { ensemble: before, monitor } = seek(past, id - 1);
   const after = forkEnsemble(before);
   const events: TraceEvent[] = [];
@@ -131,8 +146,14 @@ export function runInfo(session: Session): RunInfo {
     breaks: expectedViolations(scenario),
     nodes: nodesOf(ensemble),
     recorded: session.recorded === null ? null : recordedInfo(session.recorded),
-    beats: (scenario.document.beats ?? []).map((beat, i, beats) => beatInfo(beat, visibleDetails(beats, i), figureAt(beats, i), clients)),
-    points: (scenario.document.watch ?? []).map(({ for: title, say = '', show = '' }) => ({ title, say: say.trim(), show })),
+    beats: (scenario.document.beats ?? []).map((beat, i, beats) =>
+      beatInfo(beat, visibleDetails(beats, i), figureAt(beats, i), clients),
+    ),
+    points: (scenario.document.watch ?? []).map(({ for: title, say = '', show = '' }) => ({
+      title,
+      say: say.trim(),
+      show,
+    })),
     tries: Object.entries(scenario.document.try ?? {}).map(([text, lines]) => ({ text, lines: linesOf(lines) })),
     next: scenario.document.next ?? [],
     mark: scenario.document.mark ?? null,
@@ -143,7 +164,8 @@ export function runInfo(session: Session): RunInfo {
 const knownSwitches = new WeakMap<Scenario, RunInfo['switches']>();
 
 function switchesOf(scenario: Scenario): RunInfo['switches'] {
-  const switches = knownSwitches.get(scenario) ?? (runsPrograms(scenario.document) ? listSwitches(scenario.source) : []);
+  const switches =
+    knownSwitches.get(scenario) ?? (runsPrograms(scenario.document) ? listSwitches(scenario.source) : []);
   knownSwitches.set(scenario, switches);
   return switches;
 }
@@ -180,7 +202,12 @@ function bugsOf(session: Session): Pick<RunInfo, 'bugs' | 'release' | 'change' |
   return { bugs, release, change: own[0]?.change ?? null, ...(studentCode !== null && { studentCode }) };
 }
 
-function beatInfo(beat: LessonBeat, draw: readonly StageDetail[], figure: StepFigure, clients: readonly string[]): BeatInfo {
+function beatInfo(
+  beat: LessonBeat,
+  draw: readonly StageDetail[],
+  figure: StepFigure,
+  clients: readonly string[],
+): BeatInfo {
   const { say, show = [], stage, time, as, bugs, ask, do: lines, button, hint, goal } = beat;
   const after = conclusionOf(beat);
   return {

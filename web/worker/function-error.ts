@@ -14,7 +14,8 @@ export function listFunctionErrorSteps(session: Session): readonly ExplanationSt
   const branch = activeBranch(session);
   const symptom = { event: bug.event, title: bug.functionError.replaceAll('`', '') };
   const steps =
-    known.get(bug) ?? runToCompletion(explainProgramFailure(scenarioWithoutClicks(branch), branchRunOptions(session, branch), symptom));
+    known.get(bug) ??
+    runToCompletion(explainProgramFailure(scenarioWithoutClicks(branch), branchRunOptions(session, branch), symptom));
   known.set(bug, steps);
   return steps;
 }

@@ -1,4 +1,7 @@
-/** Tells the page that a worker is still simulating. A timer can't do that, because it doesn't fire while a request runs. */
+/**
+ * Tells the page that a worker is still simulating. A timer can't do that, because it doesn't fire while a request
+ * runs.
+ */
 import { onHeartbeat } from '../../src/base/heartbeat.ts';
 
 const INTERVAL_MS = 1000;

@@ -13,7 +13,10 @@ import { findRestingStep } from './live/course.ts';
 
 export interface InspectRequest {
   readonly selection: Exclude<Selection, { readonly kind: 'znode' | 'invariants' }>;
-  /** Whether to show the latest narrated event instead of the one at the cursor, so that the inspector stays readable during playback. */
+  /**
+   * Whether to show the latest narrated event instead of the one at the cursor, so that the inspector stays readable
+   * during playback.
+   */
   readonly isFromNarration: boolean;
 }
 
@@ -23,6 +26,7 @@ export function inspectSelection(session: Session, { selection, isFromNarration 
     if (details === null) return null;
     return { kind: 'details', details: selection.kind === 'client' ? withClientHistory(session, details) : details };
   }
+
   const { simulation, eventLog } = activeBranch(session);
   const past = checkpointsOf(simulation);
   const here = cursorEvent(session);
@@ -30,6 +34,7 @@ export function inspectSelection(session: Session, { selection, isFromNarration 
     ? (eventLog.entries[countEntriesUpTo(eventLog, here) - 1]?.event ?? 0)
     : (findRestingStep(session)?.event ?? here);
   if (id === 0) return null;
+
   const { ensemble, monitor } = session.cursor;
   const isViolation = monitor.checker.violations.some(({ event }) => event === id);
   return inspectEvent({

@@ -4,7 +4,12 @@ import { toScriptLineList } from '../../src/scenario/lesson/beats.ts';
 import type { LessonBeat } from '../../src/scenario/document.ts';
 import { bindBeatNames } from '../../src/simulation/lesson/evaluate-beat.ts';
 import { correctAnswerIndex, playStep, setupStep, type StepHost } from '../../src/simulation/lesson/play-step.ts';
-import { challengeVerdict, needsOnlyTime, playCheckedStep, type ChallengeVerdict } from '../../src/simulation/lesson/verdict.ts';
+import {
+  challengeVerdict,
+  needsOnlyTime,
+  playCheckedStep,
+  type ChallengeVerdict,
+} from '../../src/simulation/lesson/verdict.ts';
 import { awaitReplies, listReaderActions } from '../../src/simulation/lesson/reader-actions.ts';
 import { beginStepHistory, observeStepEvent, type StepHistory } from '../../src/simulation/lesson/step-history.ts';
 import type { ScenarioSimulation } from '../../src/simulation/scenario-checker.ts';
@@ -87,7 +92,11 @@ function leaveLaterActions(session: Session): void {
 
 function hostOf(session: Session, beat: LessonBeat, from: number, bound: NameBindings): StepHost {
   const known = historyAtCursor(session, beat, from, bound);
-  const context: StepHost['context'] = () => ({ ensemble: session.cursor.ensemble, monitor: session.cursor.monitor, bound });
+  const context: StepHost['context'] = () => ({
+    ensemble: session.cursor.ensemble,
+    monitor: session.cursor.monitor,
+    bound,
+  });
   return {
     history: known.history,
     context,
@@ -100,6 +109,7 @@ function hostOf(session: Session, beat: LessonBeat, from: number, bound: NameBin
         session.time = Math.max(session.time, until);
         return false;
       }
+
       observeStepEvent(known.history, context());
       known.upTo = cursorEvent(session);
       return true;
@@ -118,6 +128,7 @@ function historyAtCursor(session: Session, beat: LessonBeat, from: number, bound
     known = { history: beginStepHistory(beat, { ...seek(checkpointsOf(simulation), from), bound }), upTo: from };
     histories.set(simulation, known);
   }
+
   catchUp(session, known, bound);
   return known;
 }
@@ -126,6 +137,7 @@ function historyAtCursor(session: Session, beat: LessonBeat, from: number, bound
 function catchUp(session: Session, known: KnownHistory, bound: NameBindings): void {
   const here = cursorEvent(session);
   if (known.upTo === here) return;
+
   const past = checkpointsOf(activeBranch(session).simulation);
   const state = seek(past, known.upTo);
   state.ensemble.world.traced = true;

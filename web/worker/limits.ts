@@ -1,6 +1,6 @@
 /**
- * Limits on how much work one request may cause. The shape of a message isn't checked, because the same build sent it. Values from links, files, and
- * browser storage are validated where they're read.
+ * Limits on how much work one request may cause. The shape of a message isn't checked, because the same build sent it.
+ * Values from links, files, and browser storage are validated where they're read.
  */
 import type { FrameRequest } from '../../src/view/frame.ts';
 import type { SpaceTimeRequest } from '../../src/view/space-time/window.ts';
@@ -21,8 +21,13 @@ export function checkLimits(request: WorkerRequest): void {
   if (request.type === 'frame' && 'jumpTo' in request.to) checkTime(request.to.jumpTo);
   if (request.type === 'hashes') checkRange('the number of hashes', request.events.length, 0, HASHES_MAX);
   if (request.type === 'find') checkSearchText(request.watch);
-  if (request.type === 'rename-branch') checkRange("the length of a branch's name", request.name.length, 0, BRANCH_NAME_MAX);
-  if (request.type === 'chaos' && request.chaos !== null) checkRange('the chaos interval', request.chaos.everyUs, CHAOS_INTERVAL_MIN_US);
+  if (request.type === 'rename-branch') {
+    checkRange("the length of a branch's name", request.name.length, 0, BRANCH_NAME_MAX);
+  }
+
+  if (request.type === 'chaos' && request.chaos !== null) {
+    checkRange('the chaos interval', request.chaos.everyUs, CHAOS_INTERVAL_MIN_US);
+  }
 }
 
 export function checkSearchText(text: string): void {

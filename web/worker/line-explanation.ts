@@ -31,6 +31,7 @@ export function continueLineExplanation(session: Session): LineAnswer {
           work: explainLine(scenarioWithoutClicks(branch), branchRunOptions(session, branch), failed),
           answer: { why: null, isDone: false },
         };
+
   inProgress.set(branch.simulation, progress);
   const step = progress.answer.isDone ? null : progress.work.next();
   if (step?.done === true) progress.answer = { why: step.value, isDone: true };

@@ -6,7 +6,11 @@ import type { LiveHistory } from '../../src/view/live/history.ts';
 export type OriginRecord = { -readonly [Key in keyof ActionOrigins]: ActionOrigins[Key] };
 
 /** Tells the history who is behind the event that has just happened. */
-export function markOrigin(live: LiveHistory, { own, chaos }: ActionOrigins, { ensemble, log }: ScenarioSimulation): void {
+export function markOrigin(
+  live: LiveHistory,
+  { own, chaos }: ActionOrigins,
+  { ensemble, log }: ScenarioSimulation,
+): void {
   const { actor, at } = ensemble.world.record;
   live.isUserActing = actor === 'input' && own.includes(log.length - 1);
   live.isChaosOn = !live.isUserActing && chaos.some(([from, to]) => from < at && at <= to);

@@ -36,7 +36,10 @@ export interface OpenSessionOptions {
   readonly head?: number;
 }
 
-/** Opens a run and replays all of its clicks, whatever event is shown afterwards. Throws InputError if the scenario has an error. */
+/**
+ * Opens a run and replays all of its clicks, whatever event is shown afterwards. Throws InputError if the scenario has
+ * an error.
+ */
 export function openSession(opening: OpenSessionOptions, progress: Progress = () => undefined): Session {
   const session = readSession(opening);
   finishCatchingUp(session, progress);
@@ -55,8 +58,8 @@ export function readSession(opening: OpenSessionOptions): Session {
 }
 
 /**
- * Performs a click: a script line, run at the cursor. A click in the past begins a branch and keeps the old run. Returns whether a branch began.
- * Throws InputError if the line is invalid or names an unknown node.
+ * Performs a click: a script line, run at the cursor. A click in the past begins a branch and keeps the old run.
+ * Returns whether a branch began. Throws InputError if the line is invalid or names an unknown node.
  */
 export function performClick(session: Session, line: string, time: number): boolean {
   if (session.bug !== null) return false;
@@ -73,8 +76,8 @@ export function performClick(session: Session, line: string, time: number): bool
 }
 
 /**
- * A replay sorts the inputs of one instant by `after`. One that comes from another version of the run has that version's number, so it could
- * overtake the next click.
+ * A replay sorts the inputs of one instant by `after`. One that comes from another version of the run has that
+ * version's number, so it could overtake the next click.
  */
 function keepInputOrder({ log, ensemble: { world } }: ScenarioSimulation): void {
   for (const [i, input] of log.entries()) {
@@ -94,9 +97,14 @@ const CHAOS_DELAY = 500_000;
 export function setChaos(session: Session, settings: ChaosSettings | null): boolean {
   const isBranching = session.bug === null && hasFuture(session);
   if (isBranching) beginBranch(session);
+
   // Rounding makes the same clicks give the same faults even if their timing is a little off.
   const since = Math.ceil(session.time / CHAOS_DELAY + 1) * CHAOS_DELAY;
-  activeBranch(session).chaos = settings && { settings, advance: (sim, bounds) => advanceWithChaos(sim, { ...settings, since }, bounds) };
+  activeBranch(session).chaos = settings && {
+    settings,
+    advance: (sim, bounds) => advanceWithChaos(sim, { ...settings, since }, bounds),
+  };
+
   return isBranching;
 }
 
@@ -104,6 +112,8 @@ export function setChaos(session: Session, settings: ChaosSettings | null): bool
 export function runScheduledEntries(session: Session, progress: (events: number) => void): void {
   const { simulation } = activeBranch(session);
   const isThrough = (): boolean => !hasPendingWork(simulation);
-  while (!isThrough() && extendBranch(session, Infinity, EVENTS_PER_REQUEST, isThrough) > 0) progress(simulation.ensemble.world.events);
+  while (!isThrough() && extendBranch(session, Infinity, EVENTS_PER_REQUEST, isThrough) > 0) {
+    progress(simulation.ensemble.world.events);
+  }
   session.cursor = activeBranch(session).simulation;
 }

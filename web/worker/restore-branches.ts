@@ -14,18 +14,27 @@ interface SavedSource {
   readonly event: number | null;
 }
 
-/** A run with a single branch is left to catch up, as a link is. Throws InputError if the scenario or a click has an error. */
-export function restoreSession({ text, file, event }: SavedSource, { branches, active }: BranchInfo, progress: Progress): Session {
+/**
+ * A run with a single branch is left to catch up, as a link is. Throws InputError if the scenario or a click has an
+ * error.
+ */
+export function restoreSession(
+  { text, file, event }: SavedSource,
+  { branches, active }: BranchInfo,
+  progress: Progress,
+): Session {
   const openRoot = ({ seed, overrides, clicks, origins, events }: BranchViewModel): Session =>
     openSession({ text, file, seed, overrides, clicks, origins, event: events }, progress);
   const [first] = branches;
   if (first === undefined) throw new RangeError('a saved run has no branch');
+
   if (branches.length === 1 && first.chaos === null) {
     const { seed, overrides, clicks, origins, events, name } = first;
     const single = readSession({ text, file, seed, overrides, clicks, origins, event: event ?? 0, head: events });
     activeBranch(single).name = name;
     return single;
   }
+
   const session = openRoot(first);
   for (const [i, saved] of branches.entries()) {
     session.nextId = Math.max(session.nextId, saved.id);
@@ -34,16 +43,22 @@ export function restoreSession({ text, file, event }: SavedSource, { branches, a
     chooseBranch(session, i, Infinity);
     Object.assign(activeBranch(session), { name: saved.name, isFromUndo: saved.isFromUndo === true });
   }
+
   // Chaos is switched on last, because its earlier faults are among the clicks.
   for (const [i, { chaos }] of branches.entries()) {
     chooseBranch(session, i, Infinity);
     if (chaos !== null) setChaos(session, chaos);
   }
+
   chooseBranch(session, active, event ?? 0);
   return session;
 }
 
-function growFromParent(session: Session, { parent, from, clicks, origins, events }: BranchViewModel, progress: Progress): void {
+function growFromParent(
+  session: Session,
+  { parent, from, clicks, origins, events }: BranchViewModel,
+  progress: Progress,
+): void {
   chooseBranch(session, parent, from);
   beginBranch(session);
   const branch = activeBranch(session);

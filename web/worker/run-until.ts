@@ -1,5 +1,6 @@
 /**
- * Searches the run for an event that meets a stop condition. It works in chunks, so that the worker can receive a cancellation in between.
+ * Searches the run for an event that meets a stop condition. It works in chunks, so that the worker can receive a
+ * cancellation in between.
  */
 import type { Ensemble } from '../../src/ensemble/ensemble.ts';
 import { hasPendingWork, checkpointsOf } from '../../src/simulation/simulation.ts';
@@ -13,7 +14,16 @@ import {
 } from '../../src/simulation/stop-condition.ts';
 import { completeStopCondition } from '../../src/simulation/stop-condition-completion.ts';
 import { stripPosition } from './strip-position.ts';
-import { activeBranch, goTo, cursorEvent, eventCount, extendBranch, forkBranchAt, type Cursor, type Session } from './session.ts';
+import {
+  activeBranch,
+  goTo,
+  cursorEvent,
+  eventCount,
+  extendBranch,
+  forkBranchAt,
+  type Cursor,
+  type Session,
+} from './session.ts';
 import { runContextOf } from '../../src/simulation/conditions/run-conditions.ts';
 
 /** One chunk of a search takes a few milliseconds. */
@@ -44,6 +54,7 @@ function* searchForward(session: Session, watch: StopCondition): ConditionSearch
     if (found !== null) return found;
     yield Math.min(head, from + CHUNK_EVENTS) - here;
   }
+
   return yield* searchAhead(session, watcher, head - here);
 }
 
@@ -64,6 +75,7 @@ function* searchAhead(session: Session, watcher: StopConditionChecker, looked: n
   } finally {
     if (typeof found !== 'number' && session.bug === null) truncateRun(session, end);
   }
+
   return found;
 }
 
@@ -79,6 +91,7 @@ function isQuiet(session: Session): boolean {
 function truncateRun(session: Session, end: number): void {
   const active = activeBranch(session);
   if (eventCount(session) === end) return;
+
   const here = cursorEvent(session);
   Object.assign(active, forkBranchAt(active, end));
   session.cursor = active.simulation;
@@ -95,9 +108,11 @@ function* searchBackward(session: Session, watch: StopCondition): ConditionSearc
     const state = seek(past, from);
     const found = searchChunk(session, state, watcherAt(watch, state), to, 'last');
     if (found !== null) return found;
+
     to = from;
     yield here - to;
   }
+
   return null;
 }
 
@@ -106,7 +121,13 @@ function watcherAt(watch: StopCondition, state: Cursor): StopConditionChecker {
 }
 
 /** Replays `state` up to event `to`. Returns the first or last event that meets the condition, or null. */
-function searchChunk(session: Session, state: Cursor, watcher: StopConditionChecker, to: number, which: 'first' | 'last'): number | null {
+function searchChunk(
+  session: Session,
+  state: Cursor,
+  watcher: StopConditionChecker,
+  to: number,
+  which: 'first' | 'last',
+): number | null {
   let found: number | null = null;
   state.ensemble.world.traced = true;
   replayTo(checkpointsOf(activeBranch(session).simulation), state, to, (ensemble) => {
@@ -151,12 +172,15 @@ export async function runSearch(
   for (;;) {
     const piece = running.next();
     if (piece.done === true) return { found: piece.value, looked };
+
     looked = piece.value;
     if (performance.now() - rested < SLICE_MS) continue;
+
     onLooked(looked);
     await new Promise((resolve) => setTimeout(resolve));
     rested = performance.now();
     if (!isCalledOff()) continue;
+
     running.return(null);
     return { found: null, looked };
   }

@@ -50,11 +50,16 @@ export function currentScriptPlace(session: Session): ScriptPlace {
     time,
     elapsedUs: time - cursor.monitor.outcome.enteredAt,
     isFinished:
-      isAtScriptStep && hasFinished(cursor, scenario.lines, index) && world.events <= activeBranch(session).eventLog.live.scriptEnd,
+      isAtScriptStep &&
+      hasFinished(cursor, scenario.lines, index) &&
+      world.events <= activeBranch(session).eventLog.live.scriptEnd,
   };
 }
 
-/** Finds that place in the open run. A new script, or one without a place, begins at its first request or fault, unless it says where. */
+/**
+ * Finds that place in the open run. A new script, or one without a place, begins at its first request or fault, unless
+ * it says where.
+ */
 export function findScriptPlace(session: Session, place: ScriptPlace | null): FoundPlace {
   const { scenario, ensemble } = activeBranch(session).run;
   const { lines, document } = scenario;
@@ -68,6 +73,7 @@ export function findScriptPlace(session: Session, place: ScriptPlace | null): Fo
     const stays = (document.begin ?? document.mark) !== undefined || firstAction === -1 || isLarge;
     return { to: stays ? null : playToPlace(session, firstAction), isNew: true, isLast: false };
   }
+
   if (isLarge) return { to: { jumpTo: place.time }, isNew: false, isLast: false };
 
   const wanted = matchLine(place, texts);
@@ -90,7 +96,8 @@ function matchLine(place: ScriptPlace, texts: readonly string[]): LinePlace {
   if (firstChanged === -1 || index < firstChanged) return place;
 
   const shift = texts.length - old.length;
-  const isInSameTail = index + shift >= firstChanged && old.slice(index).every((text, i) => text === texts[index + shift + i]);
+  const isInSameTail =
+    index + shift >= firstChanged && old.slice(index).every((text, i) => text === texts[index + shift + i]);
   if (isInSameTail) return { ...place, index: index + shift };
 
   const repeats = old.slice(firstChanged, index).filter((text) => text === old[index]).length;
@@ -102,7 +109,10 @@ function matchLine(place: ScriptPlace, texts: readonly string[]): LinePlace {
   return isEditedInPlace ? place : { index: Math.min(firstChanged, texts.length - 1), elapsedUs: 0, isFinished: false };
 }
 
-/** Uses a separate run, so that the run on the page doesn't get ahead of the place. A number is the line whose beginning is wanted. */
+/**
+ * Uses a separate run, so that the run on the page doesn't get ahead of the place. A number is the line whose beginning
+ * is wanted.
+ */
 function playToPlace(session: Session, place: LinePlace | number): FixedDestination {
   const run = reopenRun(session, activeBranch(session));
   const simulation = openSimulation(run);
@@ -115,19 +125,27 @@ function playToPlace(session: Session, place: LinePlace | number): FixedDestinat
   if (typeof place === 'number' || running() < index) return { event: world.events };
 
   const time = outcome.enteredAt + place.elapsedUs;
-  const isOver = (): boolean => (place.isFinished ? hasFinished(simulation, run.scenario.lines, index) : outcome.scriptDone);
+  const isOver = (): boolean =>
+    place.isFinished ? hasFinished(simulation, run.scenario.lines, index) : outcome.scriptDone;
   let last = { event: world.events, time };
   const stops = (): boolean => {
     if (running() === index) last = { event: world.events, time };
     return running() > index || isOver();
   };
-  if (!isOver()) advanceSimulation(simulation, { events: EVENTS_MAX, stops, ...(!place.isFinished && { until: time }) });
+
+  if (!isOver()) {
+    advanceSimulation(simulation, { events: EVENTS_MAX, stops, ...(!place.isFinished && { until: time }) });
+  }
 
   if (place.isFinished) return { event: last.event };
   return outcome.scriptDone && running() === index ? { jumpTo: time } : { rest: last };
 }
 
 /** A `wait` hands over to the next line as soon as it begins. */
-function hasFinished({ ensemble }: Pick<ScenarioSimulation, 'ensemble'>, lines: readonly ScriptLine[], index: number): boolean {
+function hasFinished(
+  { ensemble }: Pick<ScenarioSimulation, 'ensemble'>,
+  lines: readonly ScriptLine[],
+  index: number,
+): boolean {
   return scriptStateOf(ensemble.world).line > index && index >= 0 && lines[index]?.verb !== 'wait';
 }

@@ -1,6 +1,6 @@
 /**
- * Searches the active branch's narrated events, one slice per query, so that other requests never wait long. The narration comes from a
- * replay, and its first rows are cached for the next search.
+ * Searches the active branch's narrated events, one slice per query, so that other requests never wait long. The
+ * narration comes from a replay, and its first rows are cached for the next search.
  */
 import { makeNameLookup } from '../../src/ensemble/names.ts';
 import { checkpointsOf } from '../../src/simulation/simulation.ts';
@@ -23,7 +23,10 @@ const KEPT_MAX = 300_000;
 const ROWS_MAX = 500;
 
 export interface EventSearchRequest {
-  /** An event matches if its narration contains every word of this text. An outcome, such as `unknown`, lists those writes instead. */
+  /**
+   * An event matches if its narration contains every word of this text. An outcome, such as `unknown`, lists those
+   * writes instead.
+   */
   readonly text: string;
   readonly within: readonly [after: number, upTo: number] | null;
 }
@@ -62,11 +65,16 @@ interface Search {
 
 const caches = new WeakMap<EventLog, SearchCache>();
 
-export function searchEvents(session: Session, { text, within }: EventSearchRequest, sliceMs = SLICE_MS): EventSearchResult {
+export function searchEvents(
+  session: Session,
+  { text, within }: EventSearchRequest,
+  sliceMs = SLICE_MS,
+): EventSearchResult {
   // The scoreboard counts only what has happened, so this leaves out the preview.
   const { eventLog, simulation } = activeBranch(session);
   const writes = writesWithOutcome(eventLog, text, makeNameLookup(simulation.ensemble), ROWS_MAX);
   if (writes !== null) return { ...writes, searched: 0, of: 0, isOfWrites: true };
+
   const branch = previewBranch(session);
   const end = Math.min(branch.simulation.ensemble.world.events, within?.[1] ?? Infinity);
   const reading = cacheFor(branch.eventLog, within?.[0] ?? 0);
@@ -77,12 +85,19 @@ export function searchEvents(session: Session, { text, within }: EventSearchRequ
     take(search, search.upTo < reading.keptUpTo ? keptRows(reading, end) : replayedRows(reading, branch, end));
     if (performance.now() - began >= sliceMs) break;
   }
-  return { rows: search.rows.slice(), total: search.total, searched: search.upTo - reading.since, of: end - reading.since };
+
+  return {
+    rows: search.rows.slice(),
+    total: search.total,
+    searched: search.upTo - reading.since,
+    of: end - reading.since,
+  };
 }
 
 function cacheFor(eventLog: EventLog, since: number): SearchCache {
   const known = caches.get(eventLog);
   if (known?.since === since) return known;
+
   const reading: SearchCache = { since, kept: [], keptUpTo: since, search: begin('', since) };
   caches.set(eventLog, reading);
   return reading;
@@ -118,6 +133,7 @@ function replayedRows(reading: SearchCache, { simulation }: Preview, end: number
     reading.keptUpTo = last;
     search.next = kept.length;
   }
+
   search.upTo = last;
   return rows;
 }

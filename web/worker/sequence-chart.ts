@@ -1,4 +1,7 @@
-/** The sequence chart of Story's open row, of a selected write, or of the exchange at the cursor, and a lesson's handshake. */
+/**
+ * The sequence chart of Story's open row, of a selected write, or of the exchange at the cursor, and a lesson's
+ * handshake.
+ */
 import { makeNameLookup } from '../../src/ensemble/names.ts';
 import { traceRowAt } from '../../src/ensemble/trace.ts';
 import { packetsInFlight } from '../../src/kernel/network-faults.ts';
@@ -7,7 +10,12 @@ import { checkpointsOf } from '../../src/simulation/simulation.ts';
 import { handshakeBlocks, type HandshakeBlock } from '../../src/view/lesson/handshake/blocks.ts';
 import type { EventLog } from '../../src/view/record/event-log.ts';
 import { messageSentBy } from '../../src/view/record/transcript.ts';
-import { adjacentExchange, currentExchange, exchangeBegunAt, exchangeOfStep } from '../../src/view/sequence/current-exchange.ts';
+import {
+  adjacentExchange,
+  currentExchange,
+  exchangeBegunAt,
+  exchangeOfStep,
+} from '../../src/view/sequence/current-exchange.ts';
 import { extendIndex, makeExchangeIndex, type ExchangeIndex } from '../../src/view/sequence/exchange-index.ts';
 import type { ChartSource, Exchange } from '../../src/view/sequence/exchange.ts';
 import { sequenceChart, type SequenceChart } from '../../src/view/sequence/view-model.ts';
@@ -54,10 +62,14 @@ export function chartAtCursor(session: Session, request: ChartRequest): ChartRes
   const chosen = [index.requests.byZxid.get(zxid), exchangeBegunAt(index, begun)].find(
     (each) => each && each.event <= source.horizon.event,
   );
-  const exchange = chosen ?? (told === undefined ? currentExchange(index, source, holdUs) : exchangeOfStep(index, source, told));
-  const chart = exchange === undefined || exchange.event > source.horizon.event ? null : sequenceChart(exchange, source, unfolded);
+  const exchange =
+    chosen ?? (told === undefined ? currentExchange(index, source, holdUs) : exchangeOfStep(index, source, told));
+  const chart =
+    exchange === undefined || exchange.event > source.horizon.event ? null : sequenceChart(exchange, source, unfolded);
 
-  const neighbor = (direction: 1 | -1): ExchangeSpan | null => spanOf(adjacentExchange(index, source, (chart ?? cursor).event, direction));
+  const neighbor = (direction: 1 | -1): ExchangeSpan | null =>
+    spanOf(adjacentExchange(index, source, (chart ?? cursor).event, direction));
+
   // Playback would otherwise get a new result, and draw again, with every frame.
   return { chart, seen: holdUs === 0 ? source.horizon.event : 0, before: neighbor(-1), after: neighbor(1) };
 }
@@ -94,6 +106,7 @@ function chartSource(session: Session, seen: number): ChartSource {
     packets ??= new Map(packetsInFlight(ensemble.world).map(({ entry }) => [entry.cause, entry]));
     return packets.get(event);
   };
+
   // Between the cursor and the head, there's no world to ask.
   const fromTranscript: ChartSource['inFlight'] = (event) => {
     const mishap = messageSentBy(eventLog.transcript, event)?.mishap;

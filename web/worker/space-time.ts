@@ -5,7 +5,12 @@ import { packetsInFlight } from '../../src/kernel/network-faults.ts';
 import type { ScenarioSimulation } from '../../src/simulation/scenario-checker.ts';
 import { checkpointsOf } from '../../src/simulation/simulation.ts';
 import { eventThatLogged } from '../../src/view/record/log-history.ts';
-import { spaceTimeWindow, type LatestRunState, type SpaceTimeRequest, type SpaceTimeViewModel } from '../../src/view/space-time/window.ts';
+import {
+  spaceTimeWindow,
+  type LatestRunState,
+  type SpaceTimeRequest,
+  type SpaceTimeViewModel,
+} from '../../src/view/space-time/window.ts';
 import { activeBranch, cursorEvent, type Branch, type Session } from './session.ts';
 
 export function diagramWindow({ simulation, eventLog }: Branch, request: SpaceTimeRequest): SpaceTimeViewModel {

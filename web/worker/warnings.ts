@@ -20,12 +20,14 @@ const atEnd = new WeakMap<Run, readonly RunWarning[] | null>();
 export function currentWarnings(session: Session): readonly RunWarning[] {
   const { run, simulation, eventLog } = activeBranch(session);
   if (eventLog.live.takenOver < Infinity) return [];
+
   const isUntouched = simulation.log.length + simulation.coming.length === 0;
   if (isUntouched && !atEnd.has(run)) {
     const ahead = forkSimulation(simulation);
     advanceSimulation(ahead, { events: EVENTS_MAX });
     atEnd.set(run, hasEnded(ahead) ? listFinalWarnings(run, ahead) : null);
   }
+
   return (isUntouched ? atEnd.get(run) : null) ?? listWarnings(run, simulation, hasEnded(simulation));
 }
 
@@ -38,6 +40,8 @@ export function currentTimingCaveat(session: Session): string | null {
   const { ensemble, monitor } = session.cursor;
   const gaps = monitor.outcome.account.timingGaps;
   // Measuring reads every request, and only this gap depends on it.
-  const measurements = gaps.hasWaitUnderLoss ? currentMeasurements(monitor.measurements, ensemble, ensemble.world.now) : [];
+  const measurements = gaps.hasWaitUnderLoss
+    ? currentMeasurements(monitor.measurements, ensemble, ensemble.world.now)
+    : [];
   return describeTimingCaveat(activeBranch(session).run.scenario, gaps, measurements, monitor.checker.violations);
 }

@@ -36,7 +36,8 @@ const COMMAND_LENGTH_MAX = 20_000;
 /** A text field would change these characters, or hide them. */
 const UNTYPABLE = /(?![\n\t])[\p{Cc}\u2028\u2029]/u;
 
-const overlayAt = (session: Session, node = -1): Overlay => overlayTrees(session.cursor.ensemble, activeBranch(session).eventLog, node);
+const overlayAt = (session: Session, node = -1): Overlay =>
+  overlayTrees(session.cursor.ensemble, activeBranch(session).eventLog, node);
 
 export function describeZnode(session: Session, path: string, isWhole: boolean): ZnodeDetails {
   return znodeDetails(overlayAt(session), path, isWhole);
@@ -50,7 +51,9 @@ export function searchZnodes(session: Session, { node, text, selected }: FindReq
 export function findWriteEvent(session: Session, path: string, zxid: Zxid): number | null {
   const { simulation, eventLog } = activeBranch(session);
   const now = cursorEvent(session);
-  const write = [...eventLog.commits.proposals, ...eventLog.commits.txns].findLast(({ event, txn }) => event <= now && txn.zxid === zxid);
+  const write = [...eventLog.commits.proposals, ...eventLog.commits.txns].findLast(
+    ({ event, txn }) => event <= now && txn.zxid === zxid,
+  );
   if (write === undefined) return null;
 
   const isAppliedAfter = (events: number): boolean => {
@@ -58,6 +61,7 @@ export function findWriteEvent(session: Session, path: string, zxid: Zxid): numb
     const { world, servers } = eventAt(checkpointsOf(simulation), write.event + events).after;
     return servers.some(({ refs }) => nodeAt(world.parts, refs, path)?.mzxid === zxid);
   };
+
   // A later restart empties a tree, so the search stays as close to the commit as it can.
   let span = 1;
   while (!isAppliedAfter(span)) span *= 2;
@@ -90,6 +94,7 @@ export function writeEditCommand(session: Session, path: string, edit: ZnodeEdit
 function setsExactly(ensemble: Ensemble, command: string, path: string, data: Znode['data']): boolean {
   const [client] = ensemble.clients;
   if (client === undefined) return false;
+
   const written = JSON.stringify({ [client.name]: command.trim() });
   if (written.length > COMMAND_LENGTH_MAX || UNTYPABLE.test(command)) return false;
 

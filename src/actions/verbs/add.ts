@@ -1,4 +1,7 @@
-/** Verb `add`: adds servers and starts them. The others count their votes only after a `reconfig`, or a `restart` that lists them. */
+/**
+ * Verb `add`: adds servers and starts them. The others count their votes only after a `reconfig`, or a `restart` that
+ * lists them.
+ */
 import * as z from 'zod/mini';
 import type { ActionResult } from '../../base/action-result.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
@@ -22,7 +25,10 @@ const addMachines = defineActionVerb({
     short: 'server',
     fields: {
       server: { is: 'refs', names: 'new-server' },
-      id: optionalField(integerShape(1, SCRIPT_SID_MAX), 'The server ID. Defaults to the number in its name, or else the next free ID.'),
+      id: optionalField(
+        integerShape(1, SCRIPT_SID_MAX),
+        'The server ID. Defaults to the number in its name, or else the next free ID.',
+      ),
       observer: optionalField(
         BOOLEAN_SHAPE,
         'Adds it as an observer. With reconfigEnabled, the new server is a non-voting follower until a reconfig adds it.',
@@ -51,13 +57,14 @@ const addMachines = defineActionVerb({
   },
   actions: ({ server, id, observer = false, voters, start = true }, { ensemble }) => {
     const machines: Machine[] = [];
-    for (const name of server)
+    for (const name of server) {
       machines.push({
         name,
         sid: id ?? freeSid(ensemble, machines, name),
         observer,
         ...(start && voters === undefined ? {} : { staysDown: true }),
       });
+    }
     return machines;
   },
   toScriptValue: ({ name, sid, observer, staysDown }) => ({
@@ -70,31 +77,50 @@ const addMachines = defineActionVerb({
   notes: (machine, world) => {
     const added = { type: 'node-added', name: machine.name, sid: machine.sid } as const;
     if (machine.staysDown === true) return [added];
-    return [{ ...added, voters: voterIdsOf(initialMembers(world, serverOptions(world, machine))) }, { type: 'node-up' }];
+    return [
+      { ...added, voters: voterIdsOf(initialMembers(world, serverOptions(world, machine))) },
+      { type: 'node-up' },
+    ];
   },
-  missing: ({ name, sid }, missing) => (missing === 'taken' ? `the name ${name} or the ID ${sid} is already taken` : null),
+  missing: ({ name, sid }, missing) =>
+    missing === 'taken' ? `the name ${name} or the ID ${sid} is already taken` : null,
   sentence: ({ name, sid, observer }) => `${name} joins as ${observer ? 'an observer' : 'a server'} with ID ${sid}`,
 });
 
-/** Servers that list each other must all exist before the first one starts, so `restart` actions start them with their list. */
+/**
+ * Servers that list each other must all exist before the first one starts, so `restart` actions start them with their
+ * list.
+ */
 export const addVerb = {
   ...addMachines,
   actions: (value: ParsedValue<typeof addMachines.valueShape>, scene: VerbContext) => {
     const { ensemble } = scene;
     const { world } = ensemble;
     const adds = addMachines.actions(value, scene);
-    if (value.voters === undefined || adds.some((each, i) => isTaken(world, each) || isOutOfTurn(world, each.name, i))) return adds;
+    if (
+      value.voters === undefined ||
+      adds.some((each, i) => isTaken(world, each) || isOutOfTurn(world, each.name, i))
+    ) {
+      return adds;
+    }
+
     const added = adds.map((_, i) => world.nodes.length + i);
     const names: NameBindings = [['all', added], ...adds.map(({ name }, i) => [name, added.slice(i, i + 1)] as const)];
     const resolve = (refs: readonly string[]): number[] => [
       ...scene.nodes(refs),
       ...resolveAllRefs(ensemble, refs, names).filter((node) => added.includes(node)),
     ];
+
     const observers = [...new Set([...resolve(value.observers ?? []), ...(value.observer === true ? added : [])])];
     const voters = resolve(value.voters).filter((node) => !observers.includes(node));
     return [
       ...adds,
-      ...added.map((node) => ({ type: 'restart' as const, node, voters, ...(observers.length === 0 ? {} : { observers }) })),
+      ...added.map((node) => ({
+        type: 'restart' as const,
+        node,
+        voters,
+        ...(observers.length === 0 ? {} : { observers }),
+      })),
     ];
   },
 };
@@ -114,13 +140,19 @@ interface Machine {
 
 /** A new server has the same fsync times as the first one. */
 function serverOptions(world: World, { name, sid, observer }: Machine) {
-  return { name, sid, learnerType: observer ? 'OBSERVER' : 'PARTICIPANT', fsyncTimes: world.nodes[0]?.fsyncTimes ?? [0] } as const;
+  return {
+    name,
+    sid,
+    learnerType: observer ? 'OBSERVER' : 'PARTICIPANT',
+    fsyncTimes: world.nodes[0]?.fsyncTimes ?? [0],
+  } as const;
 }
 
 function addMachine(world: World, machine: Machine): ActionResult {
   if (isOutOfTurn(world, machine.name)) return 'out-of-turn';
   const node = addServer(world, serverOptions(world, machine));
   if (node === null) return 'taken';
+
   world.record.node = node;
   return machine.staysDown === true ? 'done' : boot(world, node);
 }

@@ -20,20 +20,27 @@ export const breakVerb = defineActionVerb({
         { is: 'list', of: integerShape(0, 1_000_000), length: 2 },
         'How many in-flight packets still arrive in each direction. Defaults to a random number.',
       ),
-      notice: optionalField({ is: 'list', of: DURATION_SHAPE, length: 2 }, 'With keep, how long each side takes to notice.'),
+      notice: optionalField(
+        { is: 'list', of: DURATION_SHAPE, length: 2 },
+        'With keep, how long each side takes to notice.',
+      ),
     },
   },
   fields: {
     a: NODE_INDEX_SCHEMA,
     b: NODE_INDEX_SCHEMA,
     port: z.nullable(z.string()),
-    how: z.nullable(z.strictObject({ keep: z.tuple([COUNT_SCHEMA, COUNT_SCHEMA]), noticeUs: z.tuple([COUNT_SCHEMA, COUNT_SCHEMA]) })),
+    how: z.nullable(
+      z.strictObject({ keep: z.tuple([COUNT_SCHEMA, COUNT_SCHEMA]), noticeUs: z.tuple([COUNT_SCHEMA, COUNT_SCHEMA]) }),
+    ),
   },
   effect: { delaysTimeouts: false, stopsGracefully: false, affectsDisk: false, timelineLabel: 'Connection reset' },
   damagesDisk: false,
   affectsSessions: true,
   validate: ({ between }) =>
-    between.length === 2 ? null : `"break" needs exactly two names, but got ${between.length}. For example: break: s1 - s2`,
+    between.length === 2
+      ? null
+      : `"break" needs exactly two names, but got ${between.length}. For example: break: s1 - s2`,
   actions: ({ between: [one = '', other = ''], port = null, keep, notice }, { pairs }) => {
     const how = keep === undefined ? null : { keep: toPair(keep), noticeUs: toPair(notice ?? []) };
     return pairs(one, other).map(([a, b]) => ({ a, b, port, how }));
@@ -48,7 +55,8 @@ export const breakVerb = defineActionVerb({
     };
   },
   act: (world, { a, b, port, how }) => breakBetween(world, a, b, port, how),
-  missing: ({ a, b }, missing, w) => (missing === 'no-connection' ? `${w.node(a)} and ${w.node(b)} aren't connected` : null),
+  missing: ({ a, b }, missing, w) =>
+    missing === 'no-connection' ? `${w.node(a)} and ${w.node(b)} aren't connected` : null,
   sentence: ({ a, b }, w) => `the connections between ${w.node(a)} and ${w.node(b)} break`,
 });
 

@@ -1,4 +1,7 @@
-/** Verb `chaos`: injects one random fault after another, until `calm`. The script's driver chooses them when its timer rings. */
+/**
+ * Verb `chaos`: injects one random fault after another, until `calm`. The script's driver chooses them when its timer
+ * rings.
+ */
 import * as z from 'zod/mini';
 import { formatDuration } from '../../base/duration.ts';
 import { own } from '../../base/parts.ts';
@@ -60,7 +63,10 @@ export const chaosVerb = defineActionVerb({
         { is: 'list', of: choiceShape(...ALL_CHAOS_KINDS) },
         'The kinds of faults to choose from. Default: the first six, the first ten with real clients, and all with programs, which crash and pause also hit.',
       ),
-      seed: optionalField(integerShape(0, SEED_MAX), 'Picks another series of faults, which is the same whenever the line runs.'),
+      seed: optionalField(
+        integerShape(0, SEED_MAX),
+        'Picks another series of faults, which is the same whenever the line runs.',
+      ),
     },
   },
   fields: {
@@ -80,7 +86,8 @@ export const chaosVerb = defineActionVerb({
     outside === null
       ? [
           {
-            kinds: faults ?? (spec.clients.some(({ program }) => program !== undefined) ? ALL_CHAOS_KINDS : CHAOS_KINDS),
+            kinds:
+              faults ?? (spec.clients.some(({ program }) => program !== undefined) ? ALL_CHAOS_KINDS : CHAOS_KINDS),
             everyUs,
             ...(seed === undefined ? {} : { seed }),
           },
@@ -95,9 +102,20 @@ export const chaosVerb = defineActionVerb({
     const driver = own(world.parts, world.driver);
     const repair = chaosStateOf(driver.timer)?.repair ?? null;
     const nth = seed === undefined ? null : seed * FAULTS_PER_SEED;
-    const state: ChaosState = { type: 'chaos', kinds, everyUs, nextFaultAt: world.now, repair, nth, warmUpUs, performed: null };
+    const state: ChaosState = {
+      type: 'chaos',
+      kinds,
+      everyUs,
+      nextFaultAt: world.now,
+      repair,
+      nth,
+      warmUpUs,
+      performed: null,
+    };
+
     driver.timer = { at: world.now, state };
     return 'done';
   },
-  sentence: ({ kinds, everyUs }) => `chaos begins, with a random fault every ${formatDuration(everyUs)} (${kinds.join(', ')})`,
+  sentence: ({ kinds, everyUs }) =>
+    `chaos begins, with a random fault every ${formatDuration(everyUs)} (${kinds.join(', ')})`,
 });

@@ -1,7 +1,7 @@
+import { sendClientCommand } from '../client-commands.ts';
 /** Verbs that control a client's connection and session. */
 import { NODE_INDEX_SCHEMA } from '../fields.ts';
 import { CLIENT_SHAPE, SERVER_SHAPE } from '../value-shape.ts';
-import { sendClientCommand } from '../client-commands.ts';
 import { defineActionVerb } from '../verb.ts';
 
 /** Clients reconnect in normal operation, so invariants don't treat these actions as faults. */

@@ -1,9 +1,9 @@
 /** Verb `cut`: blocks one direction of the network between two nodes, or both. */
 import { setBlocked } from '../../kernel/network-faults.ts';
+import { directionEndpoints, validateDirections, parseDirections } from '../directions.ts';
 import { NODE_INDEX_SCHEMA } from '../fields.ts';
 import { TEXT_LIST_SHAPE } from '../value-shape.ts';
 import { defineActionVerb } from '../verb.ts';
-import { directionEndpoints, validateDirections, parseDirections } from '../directions.ts';
 
 export const cutVerb = defineActionVerb({
   type: 'cut',

@@ -1,11 +1,11 @@
 /** Verb `heal`: ends all network partitions and cuts, including those that isolate a single client. */
 import * as z from 'zod/mini';
-import type { NameLookup } from '../../ensemble/names.ts';
-import { NODE_INDEX_SCHEMA } from '../fields.ts';
 import type { ActionResult } from '../../base/action-result.ts';
+import type { NameLookup } from '../../ensemble/names.ts';
 import { healAll, setBlocked } from '../../kernel/network-faults.ts';
 import type { World } from '../../kernel/world.ts';
 import { endAllCutOffs } from '../act-on-client.ts';
+import { NODE_INDEX_SCHEMA } from '../fields.ts';
 import { NO_VALUE_SHAPE } from '../value-shape.ts';
 import { defineActionVerb } from '../verb.ts';
 
@@ -25,7 +25,8 @@ export const healVerb = defineActionVerb({
     if (links === undefined) return healNetwork(world);
     return links.map(([from, to]) => setBlocked(world, from, to, false)).includes('done') ? 'done' : 'already';
   },
-  sentence: ({ links }, w) => (links === undefined ? 'the network heals' : `the network heals between ${describeSides(links, w)}`),
+  sentence: ({ links }, w) =>
+    links === undefined ? 'the network heals' : `the network heals between ${describeSides(links, w)}`,
 });
 
 /** Groups the endpoints that have the same peers, as in `{s3, alice} and {s1, s2}`. */
@@ -37,7 +38,9 @@ function describeSides(links: readonly (readonly [number, number])[], w: NameLoo
     const peers = ends.filter((each) => linked.has(each));
     sides.set(peers.join(), { own: [...(sides.get(peers.join())?.own ?? []), end], peers });
   }
-  const list = (nodes: readonly number[]): string => (nodes.length === 1 ? nodes.map(w.node).join() : `{${nodes.map(w.node).join(', ')}}`);
+
+  const list = (nodes: readonly number[]): string =>
+    nodes.length === 1 ? nodes.map(w.node).join() : `{${nodes.map(w.node).join(', ')}}`;
   const named: number[] = [];
   const pairs = [...sides.values()]
     .toSorted((a, b) => b.peers.length - a.peers.length)
@@ -46,6 +49,7 @@ function describeSides(links: readonly (readonly [number, number])[], w: NameLoo
       named.push(...own);
       return others.length === 0 ? [] : `${list(own)} and ${list(others)}`;
     });
+
   return pairs.join(', and between ');
 }
 

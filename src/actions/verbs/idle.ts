@@ -16,10 +16,12 @@ export const checkVerb = defineControlVerb({
 });
 
 export const pickVerb = defineControlVerb({
-  description: 'Gives servers or clients the name in `as`, so that later lines can refer to them even after their roles change.',
+  description:
+    'Gives servers or clients the name in `as`, so that later lines can refer to them even after their roles change.',
   valueShape: NODE_LIST_SHAPE,
   modifiers: ['as'],
-  validate: (_, { as }) => (as === undefined ? '"pick" needs "as" to name the result. For example: { pick: leader, as: old }' : null),
+  validate: (_, { as }) =>
+    as === undefined ? '"pick" needs "as" to name the result. For example: { pick: leader, as: old }' : null,
 });
 
 export const sayVerb = defineControlVerb({ description: 'Prints a line in the narration.', valueShape: TEXT_SHAPE });

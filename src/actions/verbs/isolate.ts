@@ -4,7 +4,8 @@ import type { VerbContext } from '../verb.ts';
 import { partitionVerb } from './partition.ts';
 
 export const isolateVerb = {
-  description: 'Cuts servers or clients off from all the others, until heal. Those that you list can still reach each other.',
+  description:
+    'Cuts servers or clients off from all the others, until heal. Those that you list can still reach each other.',
   valueShape: ENDPOINT_LIST_SHAPE,
   modifiers: ['as', 'for'],
   isListedAsFault: true,

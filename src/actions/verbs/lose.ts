@@ -1,10 +1,17 @@
-/** Verbs `lose-reply` and `lose-request`: break a client's connection at one request, so that the client can't know whether it took effect. */
-import { PACKET_COUNT_FIELDS, PACKET_LINES, REQUEST_FIELDS, RESULT_FIELD, requestMatches } from './packets.ts';
+import { EVERY_PACKET } from '../fault-settings.ts';
 import type { ParsedValue } from '../value-shape.ts';
 import { defineMultiActionVerb, type ActionOfType, type VerbContext } from '../verb.ts';
-import { EVERY_PACKET } from '../fault-settings.ts';
+/**
+ * Verbs `lose-reply` and `lose-request`: break a client's connection at one request, so that the client can't know
+ * whether it took effect.
+ */
+import { PACKET_COUNT_FIELDS, PACKET_LINES, REQUEST_FIELDS, RESULT_FIELD, requestMatches } from './packets.ts';
 
-const REPLY_SELECTOR = { is: 'map', short: 'client', fields: { ...REQUEST_FIELDS, ...RESULT_FIELD, ...PACKET_COUNT_FIELDS } } as const;
+const REPLY_SELECTOR = {
+  is: 'map',
+  short: 'client',
+  fields: { ...REQUEST_FIELDS, ...RESULT_FIELD, ...PACKET_COUNT_FIELDS },
+} as const;
 
 export const loseReplyVerb = defineMultiActionVerb({
   description: 'Lets the server handle the next matching request, and then breaks the connection instead of replying.',

@@ -22,7 +22,8 @@ export const nameClientVerb = defineActionVerb({
     CLIENT_NAME_PATTERN.test(to)
       ? null
       : `"${to}" isn't a valid client name. Start with a letter and use only letters, digits, "_", and "-". For example: pg1`,
-  actions: ({ client: who, to }, { ensemble }) => resolveClientOrApp(ensemble, who).map((client) => ({ client, name: to })),
+  actions: ({ client: who, to }, { ensemble }) =>
+    resolveClientOrApp(ensemble, who).map((client) => ({ client, name: to })),
   toScriptValue: ({ client, name }, nameOf) => ({ client: stableClientRef(client, nameOf), to: name }),
   act: (world, { client, name }) => give(world, client, name),
   // Uses the session ID, because looking up the client's name would already return the new one.

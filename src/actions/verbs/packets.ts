@@ -3,6 +3,7 @@ import { formatDuration } from '../../base/duration.ts';
 import { parseZxid, zxidText } from '../../base/zxid.ts';
 import type { MessageMatch } from '../../kernel/network-state.ts';
 import { resolveClientOrApp, stableClientRef } from '../client-ref.ts';
+import { EVERY_PACKET } from '../fault-settings.ts';
 import { withNamedPaths } from '../named-paths.ts';
 import {
   ANY_CLIENT_SHAPE,
@@ -22,10 +23,12 @@ import {
   type VerbContext,
   type RawScriptLine,
 } from '../verb.ts';
-import { EVERY_PACKET } from '../fault-settings.ts';
 
 export const REQUEST_FIELDS = {
-  client: optionalField(ANY_CLIENT_SHAPE, "Matches only this client's requests, replies, and watch events, but not its pings."),
+  client: optionalField(
+    ANY_CLIENT_SHAPE,
+    "Matches only this client's requests, replies, and watch events, but not its pings.",
+  ),
   op: optionalField(
     { is: 'text', names: 'operation' },
     'Matches only this operation, such as create or getData. A multi matches if one of its parts does.',
@@ -37,7 +40,10 @@ export const REQUEST_FIELDS = {
 } as const;
 
 export const RESULT_FIELD = {
-  result: optionalField({ is: 'text', names: 'result' }, 'Matches only replies with this result: ok, or an error code such as NONODE.'),
+  result: optionalField(
+    { is: 'text', names: 'result' },
+    'Matches only replies with this result: ok, or an error code such as NONODE.',
+  ),
 } as const;
 
 export const PACKET_COUNT_FIELDS = {
@@ -46,13 +52,19 @@ export const PACKET_COUNT_FIELDS = {
     integerShape(1, 1_000_000),
     'How many matching packets to affect, counted separately for each sender, receiver, and client that you list. Defaults to 1, or with `for`, to all.',
   ),
-  optional: optionalField(BOOLEAN_SHAPE, "In a scenario's script, leaves out the warnings if no packet matches, or a new session's does."),
+  optional: optionalField(
+    BOOLEAN_SHAPE,
+    "In a scenario's script, leaves out the warnings if no packet matches, or a new session's does.",
+  ),
 } as const;
 
 const SELECTOR = {
   is: 'map',
   fields: {
-    type: optionalField({ is: 'text', names: 'packet' }, 'The packet type, such as PROPOSAL or NOTIFICATION. Defaults to any type.'),
+    type: optionalField(
+      { is: 'text', names: 'packet' },
+      'The packet type, such as PROPOSAL or NOTIFICATION. Defaults to any type.',
+    ),
     from: optionalField(ENDPOINT_SHAPE, 'The sender. Defaults to any.'),
     to: optionalField(ENDPOINT_SHAPE, 'The receiver. Defaults to any one, so write followers to affect each of them.'),
     port: optionalField(PORT_SHAPE, 'Matches only packets on connections to this port.'),
@@ -81,7 +93,9 @@ export const PACKET_LINES: LineFormatters<PacketAction> = {
       const { type, ...selector } = actionToSelector(rule, nameOf);
       return { [type === 'OP' ? 'lose-request' : 'lose-reply']: selector };
     }
-    return { [verb]: { ...actionToSelector(rule, nameOf), ...(verb === 'delay' ? { by: formatDuration(delayUs) } : {}) } };
+    return {
+      [verb]: { ...actionToSelector(rule, nameOf), ...(verb === 'delay' ? { by: formatDuration(delayUs) } : {}) },
+    };
   },
   packets: (packets, nameOf) => {
     const { action: how } = packets;
@@ -97,14 +111,23 @@ export const dropVerb = packetVerb(
   'drop',
   "Drops packets for good, which can't happen on a real TCP connection, so even a correct server may violate an invariant. For realistic loss, use `resend`, `link`, or `network`.",
 );
-export const holdVerb = packetVerb('hold', 'Holds packets, and everything behind them on the connection, until they are released.');
+export const holdVerb = packetVerb(
+  'hold',
+  'Holds packets, and everything behind them on the connection, until they are released.',
+);
 export const releaseVerb = packetVerb('release', 'Releases held packets.');
 export const deliverVerb = packetVerb(
   'deliver',
   'Delivers in-flight packets immediately, along with everything ahead of them on the connection.',
 );
-export const duplicateVerb = packetVerb('duplicate', "Delivers packets twice, which can't happen on a real TCP connection.");
-export const delayVerb = packetVerb('delay', 'Delays packets. For packets already in flight, the delay counts from now.');
+export const duplicateVerb = packetVerb(
+  'duplicate',
+  "Delivers packets twice, which can't happen on a real TCP connection.",
+);
+export const delayVerb = packetVerb(
+  'delay',
+  'Delays packets. For packets already in flight, the delay counts from now.',
+);
 
 function packetVerb(verb: PacketVerb, description: string) {
   return defineMultiActionVerb({
@@ -113,10 +136,12 @@ function packetVerb(verb: PacketVerb, description: string) {
     isListedAsFault: verb !== 'release',
     modifiers: verb === 'release' || verb === 'deliver' ? [] : ['for'],
     validate: ({ by, resend, inFlight }, modifiers) => {
-      if (resend === true && (verb !== 'drop' || inFlight !== true))
+      if (resend === true && (verb !== 'drop' || inFlight !== true)) {
         return '"resend" only works with "drop", on a packet in flight. For example: drop: { type: ACK, inFlight: true, resend: true }';
-      if (inFlight === true && modifiers.for !== undefined)
+      }
+      if (inFlight === true && modifiers.for !== undefined) {
         return '"for" applies to the packets that are sent in that time, so it can\'t go with "inFlight"';
+      }
       if ((verb === 'delay') === (by !== undefined)) return null;
       return verb === 'delay'
         ? '"delay" needs a duration in "by". For example: delay: { type: ACK, by: 100ms }'
@@ -129,7 +154,16 @@ function packetVerb(verb: PacketVerb, description: string) {
 
 /** Returns one action for each pair of servers that the selector matches. */
 function packetActions(verb: PacketVerb, selector: Selector, scene: VerbContext): ActionOfType<PacketAction>[] {
-  const { type, port, zxid, skip = 0, times = scene.isTimed ? EVERY_PACKET : 1, inFlight = false, resend = false, by = 0 } = selector;
+  const {
+    type,
+    port,
+    zxid,
+    skip = 0,
+    times = scene.isTimed ? EVERY_PACKET : 1,
+    inFlight = false,
+    resend = false,
+    by = 0,
+  } = selector;
   const parsed = zxid === undefined ? null : parseZxid(zxid);
   const ways = requestMatches(selector, scene).flatMap((request) =>
     matchingDirections(selector, scene).map((way) => ({ ...way, ...request })),
@@ -154,7 +188,8 @@ export function requestMatches(
   { ensemble, clients }: VerbContext,
 ): Pick<MessageMatch, 'content'>[] {
   const nameOf: NodeNameLookup = (node) => ensemble.world.nodes[node]?.name ?? '';
-  const resolve = (pattern: string | undefined): string | undefined => pattern && withNamedPaths(ensemble.world, pattern);
+  const resolve = (pattern: string | undefined): string | undefined =>
+    pattern && withNamedPaths(ensemble.world, pattern);
   const names =
     client === undefined
       ? [undefined]
@@ -169,7 +204,10 @@ export function requestMatches(
   });
 }
 
-function matchingDirections({ from, to }: Selector, { endpoints, pairs }: VerbContext): Pick<MessageMatch, 'from' | 'to'>[] {
+function matchingDirections(
+  { from, to }: Selector,
+  { endpoints, pairs }: VerbContext,
+): Pick<MessageMatch, 'from' | 'to'>[] {
   if (from !== undefined && to !== undefined) return pairs(from, to).map(([a, b]) => ({ from: a, to: b }));
   if (from !== undefined) return endpoints(from).map((a) => ({ from: a }));
   return to === undefined ? [{}] : endpoints(to).map((b) => ({ to: b }));

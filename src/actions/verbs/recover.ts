@@ -1,4 +1,7 @@
-/** Verb `recover`: ends every fault, as `calm` does, and begins the recovery phase that I-APP checks (properties/causes/recovery.ts). */
+/**
+ * Verb `recover`: ends every fault, as `calm` does, and begins the recovery phase that I-APP checks
+ * (properties/causes/recovery.ts).
+ */
 import * as z from 'zod/mini';
 import { joinWithAnd } from '../../base/english.ts';
 import { NODE_INDEX_SCHEMA } from '../fields.ts';
@@ -17,7 +20,9 @@ export const recoverVerb = defineActionVerb({
   valueShape: { is: 'text' },
   endpointRefs: exceptionsIn,
   validate: (value) =>
-    value.split(EXCEPT)[0] === 'all' ? null : '"recover" must be "all", or name the clients that stay down, as in "all except worker1"',
+    value.split(EXCEPT)[0] === 'all'
+      ? null
+      : '"recover" must be "all", or name the clients that stay down, as in "all except worker1"',
   fields: { except: z.array(NODE_INDEX_SCHEMA) },
   effect: 'heal',
   damagesDisk: false,

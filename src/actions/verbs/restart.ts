@@ -3,9 +3,15 @@ import * as z from 'zod/mini';
 import { restartServer, stopAndEdit } from '../../ensemble/restart-server.ts';
 import { isUp } from '../../kernel/node.ts';
 import { NODE_INDEX_SCHEMA } from '../fields.ts';
+import {
+  listWrittenSettings,
+  parseServerSettings,
+  pickServerSettings,
+  SETTING_FIELDS,
+  SETTING_SHAPES,
+} from '../restart-settings.ts';
 import { optionalField, PRESET_SHAPE, SERVER_LIST_SHAPE } from '../value-shape.ts';
 import { defineActionVerb } from '../verb.ts';
-import { listWrittenSettings, parseServerSettings, pickServerSettings, SETTING_FIELDS, SETTING_SHAPES } from '../restart-settings.ts';
 
 const NODES = z.exactOptional(z.array(NODE_INDEX_SCHEMA));
 
@@ -19,7 +25,10 @@ export const restartVerb = defineActionVerb({
     short: 'server',
     fields: {
       server: SERVER_LIST_SHAPE,
-      voters: optionalField(SERVER_LIST_SHAPE, "The voters in the new zoo.cfg's `server.N=` lines. Defaults to the current ones."),
+      voters: optionalField(
+        SERVER_LIST_SHAPE,
+        "The voters in the new zoo.cfg's `server.N=` lines. Defaults to the current ones.",
+      ),
       observers: optionalField(SERVER_LIST_SHAPE, 'The observers in the new zoo.cfg.'),
       to: optionalField(PRESET_SHAPE, 'The release to restart with.'),
       ...SETTING_SHAPES,
@@ -58,20 +67,31 @@ export const restartVerb = defineActionVerb({
   }),
   act: (world, action) => {
     const { node, voters, observers = [], to } = action;
-    const edit = { preset: to, members: voters === undefined ? null : { voters, observers }, settings: pickServerSettings(action) };
+    const edit = {
+      preset: to,
+      members: voters === undefined ? null : { voters, observers },
+      settings: pickServerSettings(action),
+    };
     // With `for`, the end of the timed fault starts the server.
     return 'lastsUs' in action ? stopAndEdit(world, node, edit) : restartServer(world, node, edit);
   },
   notes: ({ node, voters, ...rest }, world) => [
     ...(isUp(world, node) ? [{ type: 'node-down', how: 'exit', why: 'stopped' } as const] : []),
-    ...(voters === undefined ? [] : [{ type: 'members-given', voters: voters.map((each) => world.nodes[each]?.id ?? -1) } as const]),
+    ...(voters === undefined
+      ? []
+      : [{ type: 'members-given', voters: voters.map((each) => world.nodes[each]?.id ?? -1) } as const]),
     ...('lastsUs' in rest ? [] : [{ type: 'node-up' } as const]),
   ],
-  missing: ({ to }, missing) => (missing === 'no-release' ? `release ${to} conflicts with the bugs enabled in this run` : null),
+  missing: ({ to }, missing) =>
+    missing === 'no-release' ? `release ${to} conflicts with the bugs enabled in this run` : null,
   sentence: ({ node, voters, observers = [], to, ...rest }, w) => {
     const edits = [
-      ...(voters === undefined ? [] : [`${voters.map(w.node).join(', ')} as ${voters.length === 1 ? 'the only voter' : 'voters'}`]),
-      ...(observers.length === 0 ? [] : [`${observers.map(w.node).join(', ')} as ${observers.length === 1 ? 'an observer' : 'observers'}`]),
+      ...(voters === undefined
+        ? []
+        : [`${voters.map(w.node).join(', ')} as ${voters.length === 1 ? 'the only voter' : 'voters'}`]),
+      ...(observers.length === 0
+        ? []
+        : [`${observers.map(w.node).join(', ')} as ${observers.length === 1 ? 'an observer' : 'observers'}`]),
       ...(to === undefined ? [] : [`release ${to}`]),
       ...listWrittenSettings(rest).map(([name, value]) => `${name}=${value}`),
     ];

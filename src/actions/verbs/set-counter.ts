@@ -5,8 +5,8 @@ import { peek } from '../../base/parts.ts';
 import { threadId } from '../../base/step.ts';
 import { serverRefsAt } from '../../ensemble/memory.ts';
 import { serverProgramOf } from '../../ensemble/server-program.ts';
-import { isUp } from '../../kernel/node.ts';
 import { nodeOf } from '../../kernel/node-index.ts';
+import { isUp } from '../../kernel/node.ts';
 import { postItem } from '../../kernel/thread.ts';
 import type { World } from '../../kernel/world.ts';
 import { makeCountersRequest } from '../../zookeeper/server/processors/prep-counters.ts';
@@ -32,7 +32,10 @@ export const setCounterVerb = defineActionVerb({
     is: 'map',
     fields: {
       path: TEXT_SHAPE,
-      sequence: optionalField(integerShape(0, INT_MAX), "The number that the znode's next sequential child gets. It can only go up."),
+      sequence: optionalField(
+        integerShape(0, INT_MAX),
+        "The number that the znode's next sequential child gets. It can only go up.",
+      ),
       version: optionalField(integerShape(-INT_MAX - 1, INT_MAX), "The version of the znode's data."),
     },
   },
@@ -49,7 +52,9 @@ export const setCounterVerb = defineActionVerb({
   affectsSessions: false,
   validate: ({ path, sequence, version }) => {
     if (!isUsersPath(path)) return `"set-counter" needs the path of a znode outside /zookeeper, but got "${path}"`;
-    return sequence === undefined && version === undefined ? '"set-counter" needs "sequence", "version", or both' : null;
+    return sequence === undefined && version === undefined
+      ? '"set-counter" needs "sequence", "version", or both'
+      : null;
   },
   actions: ({ path, sequence, version }, { ensemble }) => [
     {
@@ -68,7 +73,9 @@ export const setCounterVerb = defineActionVerb({
   missing: ({ path, sequence }, missing) => {
     if (missing === 'no-leader') return 'there is no leader to set the counter';
     if (missing === 'no-znode') return `${path} doesn't exist`;
-    return missing === 'no-counter' ? `${path} can't count up to ${sequence}, because it's ephemeral or already past that number` : null;
+    return missing === 'no-counter'
+      ? `${path} can't count up to ${sequence}, because it's ephemeral or already past that number`
+      : null;
   },
   sentence: ({ path, sequence, version }) =>
     [
@@ -80,16 +87,20 @@ export const setCounterVerb = defineActionVerb({
 function submitCounters(world: World, node: number, counters: Counters): ActionResult {
   const program = serverProgramOf(nodeOf(world, node));
   if (program === null || program.isReal === true || !isUp(world, node)) return 'no-leader';
+
   const refs = serverRefsAt(world, node);
   const chain = peek(world.parts, refs.processors).chains.findLast(
     ({ role, stopped }) => !stopped && (role === 'leader' || role === 'standalone'),
   );
   if (chain === undefined || !peek(world.parts, refs.peer).serving) return 'no-leader';
+
   const znode = nodeAt(world.parts, refs, counters.path);
   if (znode === null) return 'no-znode';
+
   const { sequence = null, version = znode.version } = counters;
   if (sequence !== null && (isEphemeral(znode) || znode.cversion < 0 || sequence < znode.cversion)) return 'no-counter';
   if ((sequence ?? znode.cversion) === znode.cversion && version === znode.version) return 'already';
+
   postItem(world, node, threadId(PREP, chain.incarnation), makeCountersRequest(counters));
   return 'done';
 }

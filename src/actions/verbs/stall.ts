@@ -4,7 +4,14 @@ import { formatDuration } from '../../base/duration.ts';
 import { threadKindOf, threadNameOf } from '../../ensemble/thread-names.ts';
 import { stallThreads } from '../../kernel/stall.ts';
 import { COUNT_SCHEMA, NODE_INDEX_SCHEMA } from '../fields.ts';
-import { DURATION_SHAPE, BOOLEAN_SHAPE, NODE_SHAPE, optionalField, THREAD_SHAPE, integerShape } from '../value-shape.ts';
+import {
+  DURATION_SHAPE,
+  BOOLEAN_SHAPE,
+  NODE_SHAPE,
+  optionalField,
+  THREAD_SHAPE,
+  integerShape,
+} from '../value-shape.ts';
 import { defineActionVerb } from '../verb.ts';
 
 export const stallVerb = defineActionVerb({
@@ -25,8 +32,8 @@ export const stallVerb = defineActionVerb({
     },
   },
   /**
-   * `key` selects one thread of the kind; without it all are stalled. `forUs` is the duration in microseconds; null means until `unstall`.
-   * `onlyLiving` excludes threads that start later.
+   * `key` selects one thread of the kind; without it all are stalled. `forUs` is the duration in microseconds; null
+   * means until `unstall`. `onlyLiving` excludes threads that start later.
    */
   fields: {
     node: NODE_INDEX_SCHEMA,

@@ -1,7 +1,7 @@
+import type { ActionResult } from '../../base/action-result.ts';
 /** Verb `stop`: shuts a server down cleanly, through the shutdown of its QuorumPeer thread. */
 import { peek } from '../../base/parts.ts';
 import { threadId } from '../../base/step.ts';
-import type { ActionResult } from '../../base/action-result.ts';
 import { serverRefsAt } from '../../ensemble/memory.ts';
 import { nodeOf, threadRef } from '../../kernel/node-index.ts';
 import { interruptThread } from '../../kernel/thread.ts';
@@ -32,6 +32,7 @@ function stopGracefully(world: World, node: number): ActionResult {
   const { power, paused } = peek(world.parts, nodeOf(world, node).part);
   if (power !== 'up' || isShuttingDown(world, node)) return 'already';
   if (paused || threadRef(world, node, threadId(QUORUM_PEER, 0)) === null) return 'not-running';
+
   interruptThread(world, node, threadId(QUORUM_PEER, 0));
   return 'done';
 }
@@ -41,6 +42,9 @@ export function isShuttingDown(world: World, node: number): boolean {
   const { power, paused } = peek(world.parts, nodeOf(world, node).part);
   const thread = threadRef(world, node, threadId(QUORUM_PEER, 0));
   if (power !== 'up' || paused || thread === null) return false;
+
   const { interrupted, answer } = peek(world.parts, thread);
-  return interrupted || answer?.input.type === 'interrupted' || peek(world.parts, serverRefsAt(world, node).peer).stopping;
+  return (
+    interrupted || answer?.input.type === 'interrupted' || peek(world.parts, serverRefsAt(world, node).peer).stopping
+  );
 }

@@ -18,10 +18,12 @@ export const tearTailVerb = defineActionVerb({
   effect: { delaysTimeouts: true, stopsGracefully: false, affectsDisk: true, timelineLabel: 'Torn log on' },
   damagesDisk: true,
   affectsSessions: false,
-  actions: ({ server, file }, { ensemble, nodes }) => nodes(server).map((node) => ({ node, file: fileOf(ensemble, node, file) })),
+  actions: ({ server, file }, { ensemble, nodes }) =>
+    nodes(server).map((node) => ({ node, file: fileOf(ensemble, node, file) })),
   toScriptValue: ({ node, file }, nameOf) => ({ server: nameOf(node), file }),
   act: (world, { node, file }) => tear(world, nodeOf(world, node), file),
-  missing: ({ node, file }, missing, w) => (missing === 'no-record' ? `${file} on ${w.node(node)} has no records` : null),
+  missing: ({ node, file }, missing, w) =>
+    missing === 'no-record' ? `${file} on ${w.node(node)} has no records` : null,
   sentence: ({ node, file }, w) => `the last record of ${file} on ${w.node(node)} is torn`,
 });
 

@@ -22,6 +22,7 @@ export const upgradeVerb = defineActionVerb({
     ...(isUp(world, node) ? [{ type: 'node-down', how: 'exit', why: 'stopped' } as const] : []),
     { type: 'node-up' },
   ],
-  missing: ({ to }, missing) => (missing === 'no-release' ? `release ${to} conflicts with the bugs enabled in this run` : null),
+  missing: ({ to }, missing) =>
+    missing === 'no-release' ? `release ${to} conflicts with the bugs enabled in this run` : null,
   sentence: ({ node, to }, w) => `${w.node(node)} is restarted with release ${to}`,
 });

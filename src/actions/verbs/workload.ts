@@ -48,15 +48,24 @@ export const workloadVerb = defineActionVerb({
         { is: 'texts', names: 'command' },
         "One zkCli command, or a list to take in turn. $client is the client's name, and $n counts its passes through the list. Leave it out to change only the pace.",
       ),
-      rate: optionalField({ is: 'rate' }, 'Requests per second from each client, whether or not replies come. 0/s stops the workload.'),
+      rate: optionalField(
+        { is: 'rate' },
+        'Requests per second from each client, whether or not replies come. 0/s stops the workload.',
+      ),
       outstanding: optionalField(
         integerShape(1, OUTSTANDING_MAX),
         'Without a rate, the requests that each client keeps in flight. Default: 1.',
       ),
       size: optionalField({ is: 'size' }, "Pads each command's data to this size."),
       warmup: optionalField(DURATION_SHAPE, "Time at the start that doesn't count toward throughput and latency."),
-      for: optionalField(DURATION_SHAPE, 'How long to send requests, including the warmup. Default: until the run ends.'),
-      as: optionalField({ is: 'text', names: 'workload' }, 'Name of the workload in measurements. Default: the client or group.'),
+      for: optionalField(
+        DURATION_SHAPE,
+        'How long to send requests, including the warmup. Default: until the run ends.',
+      ),
+      as: optionalField(
+        { is: 'text', names: 'workload' },
+        'Name of the workload in measurements. Default: the client or group.',
+      ),
     },
   },
   fields: FIELDS,
@@ -66,16 +75,36 @@ export const workloadVerb = defineActionVerb({
   validate: ({ clients, as, do: commands, rate, outstanding, size, warmup, for: lasts }) => {
     const unnamed = as === undefined ? clients.find((ref) => /[\s/]/.test(ref)) : undefined;
     if (unnamed !== undefined) return `a workload for "${unnamed}" needs a name in "as"`;
-    if (rate !== undefined && outstanding !== undefined) return 'a workload can have "rate" or "outstanding", but not both';
+
+    if (rate !== undefined && outstanding !== undefined) {
+      return 'a workload can have "rate" or "outstanding", but not both';
+    }
+
     if (commands === undefined && size !== undefined) return '"size" needs "do" in the same workload';
-    if (commands === undefined && rate === undefined && outstanding === undefined)
+    if (commands === undefined && rate === undefined && outstanding === undefined) {
       return 'a workload needs "do", with the commands to repeat';
-    return lasts !== undefined && (warmup ?? 0) >= lasts ? '"for" must be longer than "warmup", which it includes' : null;
+    }
+
+    return lasts !== undefined && (warmup ?? 0) >= lasts
+      ? '"for" must be longer than "warmup", which it includes'
+      : null;
   },
   actions: (value, scene) => {
     const nodes = (refs: readonly string[]): number[] => scene.nodes(refs.flatMap(scene.clients));
-    const { clients, as, do: commands = [], size = 0, rate = null, outstanding = 1, warmup: warmupUs = 0, for: forUs = null } = value;
-    const named = as === undefined ? clients.map((name) => ({ name, nodes: nodes([name]) })) : [{ name: as, nodes: nodes(clients) }];
+    const {
+      clients,
+      as,
+      do: commands = [],
+      size = 0,
+      rate = null,
+      outstanding = 1,
+      warmup: warmupUs = 0,
+      for: forUs = null,
+    } = value;
+    const named =
+      as === undefined
+        ? clients.map((name) => ({ name, nodes: nodes([name]) }))
+        : [{ name: as, nodes: nodes(clients) }];
     return named.map((each) => ({ ...each, commands, size, rate, outstanding, warmupUs, forUs }));
   },
   toScriptValue: ({ name, nodes, commands, size, rate, outstanding, warmupUs, forUs }, nameOf) => ({
@@ -88,7 +117,8 @@ export const workloadVerb = defineActionVerb({
     ...(forUs === null ? {} : { for: formatDuration(forUs) }),
   }),
   act: setWorkload,
-  missing: ({ name, nodes }, _, w) => `${clientList(nodes, w)} ${nodes.length === 1 ? 'has' : 'have'} no workload named ${name}`,
+  missing: ({ name, nodes }, _, w) =>
+    `${clientList(nodes, w)} ${nodes.length === 1 ? 'has' : 'have'} no workload named ${name}`,
   sentence,
 });
 
@@ -96,6 +126,7 @@ function setWorkload(world: World, settings: Settings): ActionResult {
   const { nodes, name, commands } = settings;
   const clients = nodes.filter((node) => isClient(world, node));
   const targets = clients.filter((node) => commands.length > 0 || workloadAt(world, node, name) !== undefined);
+
   // The clients take turns, so that their requests are spread evenly over each interval.
   targets.forEach((node, i) => setWorkloadAt(world, node, settings, i / targets.length));
   return targets.length === 0 ? 'no-workload' : 'done';
@@ -107,7 +138,9 @@ function isClient(world: World, node: number): boolean {
 }
 
 export function workloadAt(world: World, node: number, name: string): Workload | undefined {
-  return isClient(world, node) ? peek(world.parts, clientRefAt(world, node)).workloads.find((each) => each.name === name) : undefined;
+  return isClient(world, node)
+    ? peek(world.parts, clientRefAt(world, node)).workloads.find((each) => each.name === name)
+    : undefined;
 }
 
 function setWorkloadAt(world: World, node: number, settings: Settings, phase: number): void {
@@ -128,13 +161,19 @@ function setWorkloadAt(world: World, node: number, settings: Settings, phase: nu
     nextAt: rate === null || rate === 0 ? now : now + (phase * 1_000_000) / rate,
     awaited: rate === null || old?.rate !== null ? (old?.awaited ?? []) : [],
   };
+
   const client = own(world.parts, clientRefAt(world, node));
-  client.workloads = old === undefined ? [...client.workloads, workload] : client.workloads.map((each) => (each === old ? workload : each));
+  client.workloads =
+    old === undefined
+      ? [...client.workloads, workload]
+      : client.workloads.map((each) => (each === old ? workload : each));
+
   postItem(world, node, SEND_THREAD_ID, { type: 'wake' });
 }
 
 /**
- * Rounds the request count up so that new commands start at the first one and `$n` never repeats. Call IDs need a count that never falls.
+ * Rounds the request count up so that new commands start at the first one and `$n` never repeats. Call IDs need a count
+ * that never falls.
  */
 function submittedAfterChange({ submitted, commands: before }: Workload, commands: readonly string[]): number {
   if (commands === before) return submitted;
@@ -144,17 +183,22 @@ function submittedAfterChange({ submitted, commands: before }: Workload, command
 const NAMED_CLIENTS_MAX = 3;
 
 function clientList(nodes: readonly number[], w: NameLookup): string {
-  return nodes.length > NAMED_CLIENTS_MAX ? pluralize(nodes.length, 'client') : joinWithAnd(nodes.map((node) => w.node(node)));
+  return nodes.length > NAMED_CLIENTS_MAX
+    ? pluralize(nodes.length, 'client')
+    : joinWithAnd(nodes.map((node) => w.node(node)));
 }
 
 function sentence({ name, nodes, commands, rate, outstanding, forUs }: Settings, w: NameLookup): string {
   const who = clientList(nodes, w);
   const [s, each] = nodes.length === 1 ? ['s', ''] : ['', ' each'];
   if (rate === 0) return `${who} stop${s} workload ${name}`;
+
   const pace =
     rate === null
       ? `with ${pluralize(outstanding, 'request')} in flight`
       : `at ${rate < 1000 ? Math.round(rate * 10_000) / 10_000 : formatCount(Math.round(rate))}/s`;
-  const what = commands.length === 0 ? `continue${s} workload ${name}` : `start${s} workload ${name} (${commands.join('; ')})`;
+
+  const what =
+    commands.length === 0 ? `continue${s} workload ${name}` : `start${s} workload ${name} (${commands.join('; ')})`;
   return `${who} ${what} ${pace}${each}${forUs === null ? '' : `, for ${formatDuration(forUs)}`}`;
 }

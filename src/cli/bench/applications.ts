@@ -1,9 +1,9 @@
+import { runToCompletion } from '../../explain/run-in-slices.ts';
 /** Measures how well hunts find the mistakes of applications, and how a run's cost grows with its length. */
 import { loadPrograms } from '../../library/sandbox/load-programs.ts';
 import { parseScenario } from '../../scenario/parse-scenario.ts';
 import { runSeedRange, type Counterexample, type FinishedRun } from '../../search/hunt/campaign.ts';
 import { currentShrinkResult, prepareShrinkJob } from '../../search/shrink/shrink.ts';
-import { runToCompletion } from '../../explain/run-in-slices.ts';
 import { runToEnd } from '../../simulation/result.ts';
 import { openRun } from '../../simulation/run-scenario.ts';
 import { classicMistakes, correctApplications, plantedMistakes } from './application-mistakes.ts';
@@ -32,8 +32,9 @@ export async function measurePlantedMistakes(runsMax: number): Promise<Benchmark
 
 export async function measureFalseAlarms(seeds: number): Promise<BenchmarkResult[]> {
   let value = 0;
-  for (const script of await withInterpreter(correctApplications()))
+  for (const script of await withInterpreter(correctApplications())) {
     for (const { find } of hunt(script, seeds)) if (find !== null) value += 1;
+  }
   return [makeBenchmarkResult('app-alarms', { value, runs: [] })];
 }
 

@@ -1,4 +1,7 @@
-/** Schema of `zablab bench --json`: one object. New figures may be added. The meaning of an existing figure never changes. */
+/**
+ * Schema of `zablab bench --json`: one object. New figures may be added. The meaning of an existing figure never
+ * changes.
+ */
 import { z } from 'zod';
 
 const huntBench = z.strictObject({
@@ -12,7 +15,10 @@ const huntBench = z.strictObject({
   runsMax: z.int().optional(),
   /** Present if a limit on CPU time could end a hunt before `runsMax`. */
   cpuLimitMs: z.number().optional(),
-  /** One entry per hunt; the seed ranges do not overlap. `property` is the violated property, or null at a limit. `ms` is CPU time. */
+  /**
+   * One entry per hunt; the seed ranges do not overlap. `property` is the violated property, or null at a limit. `ms`
+   * is CPU time.
+   */
   hunts: z.array(
     z.strictObject({
       property: z.string().nullable(),

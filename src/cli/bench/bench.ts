@@ -1,33 +1,45 @@
 /** `zablab bench`: measures this machine and prints each figure beside its target and the figures of other tools. */
 import { formatCount } from '../../base/english.ts';
+import { VERSION } from '../../base/version.ts';
+import type { Mutation } from '../../mutations/mutation.ts';
+import { InputError } from '../../scenario/input-error.ts';
+import { parseBudget } from '../hunt/options.ts';
 import { EXIT_CODE, type ExitCode } from '../io/exit-code.ts';
 import { parseIntegerFlag } from '../io/integer-flag.ts';
 import { isDetailed, printResult, type CommandResult, type OutputFlags } from '../io/printer.ts';
 import { parseChoice } from '../io/run-options.ts';
 import { formatTable, type Terminal } from '../io/terminal.ts';
 import { runInterruptibly } from '../workers/watchdog.ts';
-import { InputError } from '../../scenario/input-error.ts';
-import { VERSION } from '../../base/version.ts';
-import type { Mutation } from '../../mutations/mutation.ts';
-import { measureClassicMistakes, measureFalseAlarms, measurePlantedMistakes, measureTimeGrowth } from './applications.ts';
+import {
+  measureClassicMistakes,
+  measureFalseAlarms,
+  measurePlantedMistakes,
+  measureTimeGrowth,
+} from './applications.ts';
 import type { BenchJson, FindRateJson, HuntBenchJson } from './bench-json.ts';
+import type { BenchmarkResult } from './benchmarks.ts';
+import { measureCheckedRuns } from './checked-runs.ts';
 import { DEFAULT_BENCH_DURATION } from './duration.ts';
 import { measureFailoverCost, measureOutages, measurePaperDeviation } from './experiments.ts';
 import { measureStates } from './explore.ts';
-import type { BenchmarkResult } from './benchmarks.ts';
 import { measureFindRate, detectableReleaseBugs, formatFindRateTable } from './find-rate.ts';
 import { measureFork } from './fork.ts';
 import { measureGatewayLoads, measureInProcessStartup, measureProcessStartup } from './gateway.ts';
 import { measureHistory } from './history.ts';
 import { formatHuntMarkdown, formatHuntSummary, formatHuntTable } from './hunt-table.ts';
-import { parseBudget } from '../hunt/options.ts';
-import { bugsToBenchmark, hasSameLimits, measureHunts, measureSecondsPerBug, SEED_RANGE_SPACING, type HuntBenchLimits } from './hunts.ts';
+import {
+  bugsToBenchmark,
+  hasSameLimits,
+  measureHunts,
+  measureSecondsPerBug,
+  SEED_RANGE_SPACING,
+  type HuntBenchLimits,
+} from './hunts.ts';
+import { measureLock, measureSeeds, measureWrites } from './library.ts';
 import { currentMachine, describeMachine } from './machine.ts';
 import { assertSameConditions, mergeBenchResults, readBenchResults, writeBenchResults } from './results-file.ts';
-import { measureLock, measureSeeds, measureWrites } from './library.ts';
 import { measureLargeEnsemble, measureManyWrites, measureServers, measureZnodes } from './scale.ts';
 import { findZooKeeper, JVM_FLAGS, type ZooKeeperInstallation } from './server-process.ts';
-import { measureCheckedRuns } from './checked-runs.ts';
 import { measureUncheckedThroughput, measureThroughput, measureTracedThroughput } from './throughput.ts';
 import { measureCliRun, measureDefaultHunt } from './whole-process.ts';
 
@@ -40,7 +52,17 @@ export interface BenchFlags extends OutputFlags {
 }
 
 /** Parts of the benchmark that can be measured separately. */
-const BENCH_PARTS = ['simulator', 'scale', 'library', 'experiments', 'gateway', 'applications', 'hunt', 'all-bugs', 'releases'] as const;
+const BENCH_PARTS = [
+  'simulator',
+  'scale',
+  'library',
+  'experiments',
+  'gateway',
+  'applications',
+  'hunt',
+  'all-bugs',
+  'releases',
+] as const;
 /** Older names that still work. */
 const RENAMED_PARTS: ReadonlyMap<string, BenchPart> = new Map([['museum', 'all-bugs']]);
 type BenchPart = (typeof BENCH_PARTS)[number];
@@ -52,12 +74,17 @@ interface BenchStep {
 }
 
 function simulatorSteps(isQuick: boolean): Omit<BenchStep, 'part'>[] {
-  const size = isQuick ? { events: 10_000, repetitions: 1, warmUpMs: 0 } : { events: 300_000, repetitions: 7, warmUpMs: 3000 };
+  const size = isQuick
+    ? { events: 10_000, repetitions: 1, warmUpMs: 0 }
+    : { events: 300_000, repetitions: 7, warmUpMs: 3000 };
   return [
     { what: 'events, coarse', measure: () => measureThroughput('coarse', size) },
     { what: 'events, fine', measure: () => measureThroughput('fine', size) },
     { what: 'events, bare', measure: () => [measureUncheckedThroughput(size)] },
-    { what: 'random runs', measure: () => [isQuick ? measureCheckedRuns(2, 1, 0) : measureCheckedRuns(200, 7, 10_000)] },
+    {
+      what: 'random runs',
+      measure: () => [isQuick ? measureCheckedRuns(2, 1, 0) : measureCheckedRuns(200, 7, 10_000)],
+    },
     { what: 'a default hunt', measure: () => measureDefaultHunt(isQuick) },
     { what: 'seconds per bug', measure: () => [measureSecondsPerBug(isQuick)] },
     { what: 'events with history', measure: () => [measureTracedThroughput(size)] },
@@ -81,7 +108,10 @@ function librarySteps(isQuick: boolean, { signal }: Terminal): Omit<BenchStep, '
   const repetitions = isQuick ? 1 : 5;
   return [
     { what: 'lock test', measure: async () => [await measureLock(isQuick ? 1 : 100, signal)] },
-    { what: 'writes from a program', measure: async () => [await measureWrites(repetitions, isQuick ? 50 : 3000, signal)] },
+    {
+      what: 'writes from a program',
+      measure: async () => [await measureWrites(repetitions, isQuick ? 50 : 3000, signal)],
+    },
     { what: 'many seeds', measure: async () => [await measureSeeds(repetitions, isQuick ? 2 : 100, signal)] },
   ];
 }
@@ -99,7 +129,10 @@ function applicationSteps(isQuick: boolean, { atOnce }: Terminal): Omit<BenchSte
   return [
     { what: 'classic mistakes', measure: () => atOnce(() => measureClassicMistakes(runs)) },
     { what: 'planted mistakes', measure: () => atOnce(() => measurePlantedMistakes(runs)) },
-    { what: 'long runs', measure: () => atOnce(() => (isQuick ? measureTimeGrowth(1_000_000, 1) : measureTimeGrowth(60_000_000, 3))) },
+    {
+      what: 'long runs',
+      measure: () => atOnce(() => (isQuick ? measureTimeGrowth(1_000_000, 1) : measureTimeGrowth(60_000_000, 3))),
+    },
     { what: 'correct applications', measure: () => atOnce(() => measureFalseAlarms(isQuick ? 1 : 2000)) },
   ];
 }
@@ -117,8 +150,13 @@ function gatewaySteps(isQuick: boolean, real: ZooKeeperInstallation | null): Omi
   ];
 }
 
-export async function benchCommand(named: string | undefined, flags: BenchFlags, terminal: Terminal): Promise<ExitCode> {
-  const part = named === undefined ? undefined : parseChoice(RENAMED_PARTS.get(named) ?? named, BENCH_PARTS, 'bench', 'part');
+export async function benchCommand(
+  named: string | undefined,
+  flags: BenchFlags,
+  terminal: Terminal,
+): Promise<ExitCode> {
+  const part =
+    named === undefined ? undefined : parseChoice(RENAMED_PARTS.get(named) ?? named, BENCH_PARTS, 'bench', 'part');
   checkFlags(part, flags);
   const isQuick = flags.quick === true;
   const real = isQuick ? null : findZooKeeper();
@@ -126,21 +164,25 @@ export async function benchCommand(named: string | undefined, flags: BenchFlags,
   const figures: BenchmarkResult[] = [];
   const hunts: HuntBenchJson[] = [];
   const rates: FindRateJson[] = [];
-  const benchOf = (complete: boolean): BenchJson => buildBenchJson({ figures, hunts, rates }, { quick: isQuick, complete }, real);
+  const benchOf = (complete: boolean): BenchJson =>
+    buildBenchJson({ figures, hunts, rates }, { quick: isQuick, complete }, real);
 
   const { results } = flags;
   const earlier = results === undefined ? null : readBenchResults(results);
+
   // Hunts alone may continue on another machine, because a seed finds the same bug everywhere.
   if (results !== undefined && earlier !== null && steps.length + earlier.figures.length > 0) {
     assertSameConditions(results, earlier, benchOf(false));
   }
+
   const save = (complete: boolean): void => {
     if (results !== undefined) writeBenchResults(results, mergeBenchResults(benchOf(complete), earlier));
   };
   const saveProgress = (): void => save(false);
 
-  if (part === undefined && !isQuick && flags.quiet !== true)
+  if (part === undefined && !isQuick && flags.quiet !== true) {
     terminal.err(`This takes ${DEFAULT_BENCH_DURATION}. For rough figures sooner, add --quick.\n`);
+  }
 
   let isComplete: boolean;
   if (part === 'releases') {
@@ -150,12 +192,15 @@ export async function benchCommand(named: string | undefined, flags: BenchFlags,
   } else {
     isComplete = await measureEachStep(figures, steps, saveProgress, terminal);
   }
+
   if (isComplete) save(true);
 
   if (terminal.errIsTerminal) terminal.err('\r\u001B[2K');
   const bench = benchOf(isComplete);
-  if (flags.markdown === true && flags.json !== true) terminal.data(formatHuntMarkdown(bench, markdownCommand(part, flags)));
-  else printResult(terminal, flags, formatBenchReport(bench, isDetailed(flags)));
+  if (flags.markdown === true && flags.json !== true) {
+    terminal.data(formatHuntMarkdown(bench, markdownCommand(part, flags)));
+  } else printResult(terminal, flags, formatBenchReport(bench, isDetailed(flags)));
+
   return isComplete ? EXIT_CODE.ok : EXIT_CODE.interrupted;
 }
 
@@ -174,6 +219,7 @@ function checkFlags(part: BenchPart | undefined, { markdown, cpuLimit, runs }: B
     const message = `only works with the ${parts} benchmark${part === undefined ? '' : `, not with ${part}`}.`;
     throw new InputError({ file: flag, line: 0, column: 0 }, message);
   };
+
   const isHunted = part === 'hunt' || part === 'all-bugs';
   if (markdown === true && !isHunted) refuse('--markdown', 'hunt or all-bugs');
   if (runs !== undefined && !isHunted) refuse('--runs', 'hunt or all-bugs');
@@ -181,7 +227,12 @@ function checkFlags(part: BenchPart | undefined, { markdown, cpuLimit, runs }: B
 }
 
 /** Returns the steps of a part. Without a part, it leaves out the applications, which take much longer than the rest. */
-function listSteps(part: BenchPart | undefined, isQuick: boolean, real: ZooKeeperInstallation | null, terminal: Terminal): BenchStep[] {
+function listSteps(
+  part: BenchPart | undefined,
+  isQuick: boolean,
+  real: ZooKeeperInstallation | null,
+  terminal: Terminal,
+): BenchStep[] {
   const all: BenchStep[] = [
     ...simulatorSteps(isQuick).map((step) => ({ part: 'simulator', ...step }) as const),
     ...scaleSteps(isQuick).map((step) => ({ part: 'scale', ...step }) as const),
@@ -205,7 +256,8 @@ async function measureEachStep(
     // breakOnSigint would lose a signal that's still queued, and it takes two turns of the event loop to deliver one.
     if ((await terminal.breathe()) || (await terminal.breathe())) return false;
 
-    // breakOnSigint stops a step before its first await, and the signal stops it later. The gateway's steps have servers to stop first.
+    // breakOnSigint stops a step before its first await, and the signal stops it later. The gateway's steps have
+    // servers to stop first.
     const figures = await runInterruptibly(measure, { breakOnSigint: part !== 'gateway' });
     if (figures === null || terminal.signal.aborted) return false;
 
@@ -227,11 +279,20 @@ function cpuLimitMs({ cpuLimit }: BenchFlags, usualMs: number): number {
   return cpuLimit === undefined ? usualMs : parseBudget(cpuLimit, '--cpu-limit');
 }
 
-function huntMeasurement(part: 'hunt' | 'all-bugs', flags: BenchFlags, earlier: BenchJson | null): PerBugMeasurement<HuntBenchJson> {
+function huntMeasurement(
+  part: 'hunt' | 'all-bugs',
+  flags: BenchFlags,
+  earlier: BenchJson | null,
+): PerBugMeasurement<HuntBenchJson> {
   const usual = { ranges: part === 'hunt' ? 20 : 1, budgetMs: 180_000 };
   const { ranges, budgetMs } = flags.quick === true ? { ranges: 1, budgetMs: 500 } : usual;
   const runsMax = flags.runs === undefined ? Infinity : parseIntegerFlag(flags.runs, '--runs', SEED_RANGE_SPACING);
-  const size: HuntBenchLimits = { ranges, runsMax, budgetMs: cpuLimitMs(flags, runsMax < Infinity ? Infinity : budgetMs) };
+  const size: HuntBenchLimits = {
+    ranges,
+    runsMax,
+    budgetMs: cpuLimitMs(flags, runsMax < Infinity ? Infinity : budgetMs),
+  };
+
   return {
     mutations: bugsToBenchmark(part === 'all-bugs'),
     measure: (mutation) => measureHunts(mutation, size),
@@ -240,8 +301,8 @@ function huntMeasurement(part: 'hunt' | 'all-bugs', flags: BenchFlags, earlier: 
 }
 
 /**
- * Prepares to measure how often a hunt finds each bug. If the results file is incomplete, the measurement resumes; otherwise it starts
- * over.
+ * Prepares to measure how often a hunt finds each bug. If the results file is incomplete, the measurement resumes;
+ * otherwise it starts over.
  */
 function findRateMeasurement(flags: BenchFlags, earlier: BenchJson | null): PerBugMeasurement<FindRateJson> {
   const { budgetMs, finds } = flags.quick === true ? { budgetMs: 100, finds: 1 } : { budgetMs: 120_000, finds: 20 };
@@ -266,6 +327,7 @@ async function measureEachBug<T extends { readonly mutation: string }>(
       done.push(known);
       continue;
     }
+
     if (terminal.errIsTerminal) terminal.err(`\r\u001B[2K${i + 1} of ${mutations.length}: ${mutation.id}`);
     const measuring = measure(mutation);
     for (let next = measuring.next(); ; next = measuring.next()) {
@@ -338,21 +400,39 @@ function formatBenchReport(json: BenchJson, isFull: boolean): CommandResult {
     ...(zooKeeper === null ? [] : [`ZooKeeper ${zooKeeper}`]),
     ...(quick ? ['These were short runs, so the figures are rough.'] : []),
   ];
+
   const partial = complete ? '' : 'The benchmark was interrupted, so these results are partial.\n';
   const rest = `\n${notes.join('\n')}\n`;
   if (findRates !== undefined) return { json, answer: partial + formatFindRateTable(findRates), rest };
-  if (!complete && hunts.length + figures.length === 0)
+
+  if (!complete && hunts.length + figures.length === 0) {
     return { json, answer: 'The benchmark was interrupted before its first result.\n', rest };
-  if (hunts.length > 0 || figures.length === 0)
+  }
+
+  if (hunts.length > 0 || figures.length === 0) {
     return { json, answer: partial + formatHuntSummary(hunts).trimStart(), rest: `\n${formatHuntTable(hunts)}${rest}` };
+  }
+
   const rows = figures.map(({ what, mode, value, unit, runs, target, peers }) => [
     `${formatAmount(value)} ${unit}`.trim(),
     ...(isFull ? [formatRange(runs)] : []),
     mode === null ? what : `${what} (${mode})`,
     ...(isFull ? [target, peers] : []),
   ]);
-  if (isFull) return { json, answer: partial + formatTable([['median', 'runs', 'figure', 'target', 'peers'], ...rows], ''), rest };
-  return { json, answer: partial + formatTable(rows, ''), rest: `${rest}For each figure's range, target, and peers, add --level detail\n` };
+
+  if (isFull) {
+    return {
+      json,
+      answer: partial + formatTable([['median', 'runs', 'figure', 'target', 'peers'], ...rows], ''),
+      rest,
+    };
+  }
+
+  return {
+    json,
+    answer: partial + formatTable(rows, ''),
+    rest: `${rest}For each figure's range, target, and peers, add --level detail\n`,
+  };
 }
 
 /** Returns the range of the repetitions as text. A busy machine shows a wide one. */

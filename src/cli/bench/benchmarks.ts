@@ -22,7 +22,13 @@ export const BENCHMARKS = {
     peers: PEERS_EVENTS,
   },
   'writes-coarse': { what: 'committed writes per second', mode: 'coarse', unit: '/s', target: '', peers: '' },
-  'messages-coarse': { what: 'messages delivered per second', mode: 'coarse', unit: '/s', target: '', peers: 'raftscope core 61-90 k' },
+  'messages-coarse': {
+    what: 'messages delivered per second',
+    mode: 'coarse',
+    unit: '/s',
+    target: '',
+    peers: 'raftscope core 61-90 k',
+  },
   'pace-coarse': { what: 'virtual seconds per second', mode: 'coarse', unit: '', target: '', peers: 'runway 0.8' },
   'events-fine': {
     what: 'events per second, 5 servers under write load, invariants on',
@@ -32,12 +38,36 @@ export const BENCHMARKS = {
     peers: PEERS_EVENTS,
   },
   'writes-fine': { what: 'committed writes per second', mode: 'fine', unit: '/s', target: '', peers: '' },
-  'messages-fine': { what: 'messages delivered per second', mode: 'fine', unit: '/s', target: '', peers: 'raftscope core 61-90 k' },
+  'messages-fine': {
+    what: 'messages delivered per second',
+    mode: 'fine',
+    unit: '/s',
+    target: '',
+    peers: 'raftscope core 61-90 k',
+  },
   'pace-fine': { what: 'virtual seconds per second', mode: 'fine', unit: '', target: '', peers: 'runway 0.8' },
-  'events-bare': { what: 'events per second, invariants off', mode: 'coarse', unit: '/s', target: '', peers: PEERS_EVENTS },
+  'events-bare': {
+    what: 'events per second, invariants off',
+    mode: 'coarse',
+    unit: '/s',
+    target: '',
+    peers: PEERS_EVENTS,
+  },
   'judged-runs': { what: 'random runs checked per second', mode: null, unit: '/s', target: '', peers: '' },
-  'first-minute': { what: 'seeds that a default hunt tries, from a cold start on every core', mode: null, unit: '', target: '', peers: '' },
-  'seconds-per-bug': { what: 'CPU seconds for a hunt to find a bug', mode: null, unit: 's', target: '<= 60 for each bug', peers: '' },
+  'first-minute': {
+    what: 'seeds that a default hunt tries, from a cold start on every core',
+    mode: null,
+    unit: '',
+    target: '',
+    peers: '',
+  },
+  'seconds-per-bug': {
+    what: 'CPU seconds for a hunt to find a bug',
+    mode: null,
+    unit: 's',
+    target: '<= 60 for each bug',
+    peers: '',
+  },
   'events-traced': {
     what: 'events per second, with trace and checkpoints',
     mode: 'coarse',
@@ -67,7 +97,13 @@ export const BENCHMARKS = {
     target: '<= 150',
     peers: '8,500-61,000 per checkpoint',
   },
-  fork: { what: 'time to fork 5 servers with 1,000 znodes', mode: null, unit: 'us', target: '<= 20', peers: 'structuredClone 16,800' },
+  fork: {
+    what: 'time to fork 5 servers with 1,000 znodes',
+    mode: null,
+    unit: 'us',
+    target: '<= 20',
+    peers: 'structuredClone 16,800',
+  },
   'states-fine': {
     what: 'states explored per CPU second, 3 servers, 2 writers, invariants on',
     mode: 'fine',
@@ -75,7 +111,13 @@ export const BENCHMARKS = {
     target: '>= 100 000',
     peers: 'TLC 5,800-9,600',
   },
-  'process-60s': { what: 'zablab run of a 60 s scenario, including startup', mode: 'fine', unit: 'ms', target: '<= 300', peers: '' },
+  'process-60s': {
+    what: 'zablab run of a 60 s scenario, including startup',
+    mode: 'fine',
+    unit: 'ms',
+    target: '<= 300',
+    peers: '',
+  },
   'znode-bytes': {
     what: 'memory per znode at 100,000 znodes, 3 servers',
     mode: 'coarse',
@@ -83,8 +125,20 @@ export const BENCHMARKS = {
     target: '<= 2 000',
     peers: '',
   },
-  'znode-growth': { what: 'time per znode, 100,000 versus 10,000', mode: 'coarse', unit: '', target: '<= 1.5', peers: '' },
-  'write-bytes': { what: 'memory retained per write, 3 servers', mode: 'coarse', unit: 'bytes', target: '<= 500', peers: '' },
+  'znode-growth': {
+    what: 'time per znode, 100,000 versus 10,000',
+    mode: 'coarse',
+    unit: '',
+    target: '<= 1.5',
+    peers: '',
+  },
+  'write-bytes': {
+    what: 'memory retained per write, 3 servers',
+    mode: 'coarse',
+    unit: 'bytes',
+    target: '<= 500',
+    peers: '',
+  },
   'server-growth': {
     what: 'time per election event, 99 servers relative to 31',
     mode: 'coarse',
@@ -102,10 +156,34 @@ export const BENCHMARKS = {
     target: '<= 15',
     peers: '',
   },
-  'program-writes': { what: 'sequential setData calls from a program, per CPU second', mode: 'fine', unit: '/s', target: '', peers: '' },
-  'program-seeds': { what: 'seeds of the lock test with faults, per CPU second', mode: 'fine', unit: '/s', target: '', peers: '' },
-  'failover-cpu': { what: 'CPU time for the 120 runs of experiments/failover', mode: 'fine', unit: 's', target: '<= 15', peers: '' },
-  'run-bytes': { what: 'memory that an experiment keeps per run', mode: 'fine', unit: 'bytes', target: '<= 10 000', peers: '' },
+  'program-writes': {
+    what: 'sequential setData calls from a program, per CPU second',
+    mode: 'fine',
+    unit: '/s',
+    target: '',
+    peers: '',
+  },
+  'program-seeds': {
+    what: 'seeds of the lock test with faults, per CPU second',
+    mode: 'fine',
+    unit: '/s',
+    target: '',
+    peers: '',
+  },
+  'failover-cpu': {
+    what: 'CPU time for the 120 runs of experiments/failover',
+    mode: 'fine',
+    unit: 's',
+    target: '<= 15',
+    peers: '',
+  },
+  'run-bytes': {
+    what: 'memory that an experiment keeps per run',
+    mode: 'fine',
+    unit: 'bytes',
+    target: '<= 10 000',
+    peers: '',
+  },
   'outage-kill': {
     what: 'median outage after killing the leader, preset 3.8.0',
     mode: 'fine',
@@ -127,9 +205,27 @@ export const BENCHMARKS = {
     target: '<= 15',
     peers: '',
   },
-  'app-runs': { what: "most runs to find one of the five applications' mistakes", mode: null, unit: '', target: '<= 300', peers: '' },
-  'app-faults': { what: 'most faults in their minimized counterexamples', mode: null, unit: '', target: '<= 4', peers: '' },
-  'app-planted': { what: 'mistakes found, out of ten more that were planted', mode: null, unit: '', target: '', peers: '' },
+  'app-runs': {
+    what: "most runs to find one of the five applications' mistakes",
+    mode: null,
+    unit: '',
+    target: '<= 300',
+    peers: '',
+  },
+  'app-faults': {
+    what: 'most faults in their minimized counterexamples',
+    mode: null,
+    unit: '',
+    target: '<= 4',
+    peers: '',
+  },
+  'app-planted': {
+    what: 'mistakes found, out of ten more that were planted',
+    mode: null,
+    unit: '',
+    target: '',
+    peers: '',
+  },
   'app-alarms': { what: 'alarms in the correct applications', mode: null, unit: '', target: '0', peers: '' },
   'app-growth': {
     what: "an application's CPU time for ten times the virtual time, relative",
@@ -145,20 +241,68 @@ export const BENCHMARKS = {
     target: '<= 50',
     peers: '',
   },
-  'ready-process': { what: 'time from process start until 3 servers are serving', mode: 'coarse', unit: 'ms', target: '<= 300', peers: '' },
-  reads: { what: 'getData of 100 bytes, 10 clients with 100 requests in flight', mode: 'coarse', unit: '/s', target: '', peers: '' },
-  writes: { what: 'setData of 100 bytes, 10 clients with 100 requests in flight', mode: 'coarse', unit: '/s', target: '', peers: '' },
+  'ready-process': {
+    what: 'time from process start until 3 servers are serving',
+    mode: 'coarse',
+    unit: 'ms',
+    target: '<= 300',
+    peers: '',
+  },
+  reads: {
+    what: 'getData of 100 bytes, 10 clients with 100 requests in flight',
+    mode: 'coarse',
+    unit: '/s',
+    target: '',
+    peers: '',
+  },
+  writes: {
+    what: 'setData of 100 bytes, 10 clients with 100 requests in flight',
+    mode: 'coarse',
+    unit: '/s',
+    target: '',
+    peers: '',
+  },
   'read-p50': { what: 'sequential getData latency, median', mode: 'coarse', unit: 'ms', target: '', peers: '' },
   'read-p99': { what: 'sequential getData latency, p99', mode: 'coarse', unit: 'ms', target: '', peers: '' },
   'write-p50': { what: 'sequential setData latency, median', mode: 'coarse', unit: 'ms', target: '', peers: '' },
   'write-p99': { what: 'sequential setData latency, p99', mode: 'coarse', unit: 'ms', target: '', peers: '' },
   memory: { what: 'memory for 3 servers after those workloads', mode: 'coarse', unit: 'MB', target: '', peers: '' },
   'opened-1000': { what: 'sessions opened per second, up to 1,000', mode: 'coarse', unit: '/s', target: '', peers: '' },
-  'read-p99-1000': { what: 'getData latency with 1,000 sessions, p99', mode: 'coarse', unit: 'ms', target: '', peers: '' },
-  'opened-10000': { what: 'sessions opened per second, up to 10,000', mode: 'coarse', unit: '/s', target: '', peers: '' },
-  'alive-10000': { what: 'sessions kept alive by heartbeats, out of 10,000', mode: 'coarse', unit: '', target: '10 000', peers: '' },
-  'read-p99-10000': { what: 'getData latency with 10,000 sessions, p99', mode: 'coarse', unit: 'ms', target: '', peers: '' },
-  'memory-10000': { what: 'memory for 3 servers with 10,000 sessions', mode: 'coarse', unit: 'MB', target: '', peers: '' },
+  'read-p99-1000': {
+    what: 'getData latency with 1,000 sessions, p99',
+    mode: 'coarse',
+    unit: 'ms',
+    target: '',
+    peers: '',
+  },
+  'opened-10000': {
+    what: 'sessions opened per second, up to 10,000',
+    mode: 'coarse',
+    unit: '/s',
+    target: '',
+    peers: '',
+  },
+  'alive-10000': {
+    what: 'sessions kept alive by heartbeats, out of 10,000',
+    mode: 'coarse',
+    unit: '',
+    target: '10 000',
+    peers: '',
+  },
+  'read-p99-10000': {
+    what: 'getData latency with 10,000 sessions, p99',
+    mode: 'coarse',
+    unit: 'ms',
+    target: '',
+    peers: '',
+  },
+  'memory-10000': {
+    what: 'memory for 3 servers with 10,000 sessions',
+    mode: 'coarse',
+    unit: 'MB',
+    target: '',
+    peers: '',
+  },
 } as const satisfies Readonly<Record<string, BenchmarkDescription>>;
 
 export type BenchmarkId = keyof typeof BENCHMARKS;
@@ -169,7 +313,14 @@ export interface BenchmarkResult extends Measurement, BenchmarkDescription {
   readonly realValue?: number;
 }
 
-/** Builds a benchmark's result. `peers` replaces the default text in BENCHMARKS when other tools were measured in the same run. */
-export function makeBenchmarkResult(id: BenchmarkId, sample: Measurement, peers: string = BENCHMARKS[id].peers): BenchmarkResult {
+/**
+ * Builds a benchmark's result. `peers` replaces the default text in BENCHMARKS when other tools were measured in the
+ * same run.
+ */
+export function makeBenchmarkResult(
+  id: BenchmarkId,
+  sample: Measurement,
+  peers: string = BENCHMARKS[id].peers,
+): BenchmarkResult {
   return { id, ...BENCHMARKS[id], ...sample, peers };
 }

@@ -14,7 +14,10 @@ const PAPER_THROUGHPUT: Readonly<Record<string, Readonly<Record<string, number>>
   13: { reads: 460_000, writes: 8000 },
 };
 
-/** `runs` has each cell's deviation in percent: reads, then writes, for each size. A quick run has too few clients to come close. */
+/**
+ * `runs` has each cell's deviation in percent: reads, then writes, for each size. A quick run has too few clients to
+ * come close.
+ */
 export async function measurePaperDeviation(isQuick: boolean, signal: AbortSignal): Promise<BenchmarkResult> {
   const text = readBuiltInScenario('experiments/ensemble-size');
   const result = await (isQuick
@@ -30,7 +33,11 @@ export async function measurePaperDeviation(isQuick: boolean, signal: AbortSigna
 
 export async function measureOutages(seeds: number, signal: AbortSignal): Promise<BenchmarkResult[]> {
   const text = readBuiltInScenario('experiments/failover').replace(/^preset: .*/m, 'preset: 3.8.0');
-  const result = await runExperiment(text, { set: { fault: ['kill', 'pause'], tick: '2s' }, seeds: `1..${seeds}`, signal });
+  const result = await runExperiment(text, {
+    set: { fault: ['kill', 'pause'], tick: '2s' },
+    seeds: `1..${seeds}`,
+    signal,
+  });
   return (['outage-kill', 'outage-pause'] as const).map((id, setting) =>
     makeBenchmarkResult(id, { value: medianOf(result, setting, 'app outage') / 1000, runs: [] }),
   );
@@ -47,6 +54,7 @@ export async function measureFailoverCost(seeds: number, signal: AbortSignal): P
       if (done === total / 2 || done === total) heaps.push(heapBytes());
     },
   });
+
   const [middle = 0, end = 0] = heaps;
   return [
     makeBenchmarkResult('failover-cpu', { value: (cpuMs() - start) / 1000, runs: [] }),

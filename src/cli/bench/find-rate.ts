@@ -1,16 +1,16 @@
 /**
- * Measures how often the default hunt finds a bug. Each run has only this bug switched on. Runs continue until enough of them have found it
- * or the time budget is spent. A violation counts only if the same run without the bug has none.
+ * Measures how often the default hunt finds a bug. Each run has only this bug switched on. Runs continue until enough
+ * of them have found it or the time budget is spent. A violation counts only if the same run without the bug has none.
  */
 import { formatCount } from '../../base/english.ts';
-import { runSeedRange } from '../../search/hunt/campaign.ts';
 import { MUTATIONS } from '../../mutations/catalog.ts';
 import type { Mutation } from '../../mutations/mutation.ts';
+import { runSeedRange } from '../../search/hunt/campaign.ts';
+import { tenthsText } from '../../text/time.ts';
 import { formatTable } from '../io/terminal.ts';
 import type { FindRateJson } from './bench-json.ts';
-import { cpuMs } from './measure.ts';
 import { singleBugSettings } from './hunts.ts';
-import { tenthsText } from '../../text/time.ts';
+import { cpuMs } from './measure.ts';
 
 /** Returns the bugs of real ZooKeeper releases that at least one invariant can detect. */
 export function detectableReleaseBugs(): Mutation[] {
@@ -40,13 +40,20 @@ export function* measureFindRate(mutation: Mutation, size: FindRateLimits): Gene
       drawn.finds += 1;
       finds += 1;
     }
+
     if (finds >= size.finds || cpuMs() - start > size.budgetMs) break;
     yield;
   }
+
   return { mutation: id, runs, finds, ms: Math.round(cpuMs() - start), strategies };
 }
 
 export function formatFindRateTable(rates: readonly FindRateJson[]): string {
-  const rows = rates.map(({ mutation, runs, finds, ms }) => [mutation, formatCount(runs), String(finds), tenthsText(ms * 1000)]);
+  const rows = rates.map(({ mutation, runs, finds, ms }) => [
+    mutation,
+    formatCount(runs),
+    String(finds),
+    tenthsText(ms * 1000),
+  ]);
   return formatTable([['bug', 'runs', 'found', 'CPU time'], ...rows]);
 }

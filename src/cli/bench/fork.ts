@@ -16,5 +16,6 @@ export function measureFork(forks: number): BenchmarkResult {
     runNext(ensemble.world);
     times.push(measureWallMs(() => void forkEnsemble(ensemble)) * 1000);
   }
+
   return makeBenchmarkResult('fork', { value: quantile(times.slice(Math.floor(forks / 2)), 0.5), runs: [] });
 }

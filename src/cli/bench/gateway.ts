@@ -1,12 +1,18 @@
 /**
- * Measures the gateway and, where it is installed, Debian's ZooKeeper. Both run three servers on this machine, driven by the same client from another
- * process.
+ * Measures the gateway and, where it is installed, Debian's ZooKeeper. Both run three servers on this machine, driven
+ * by the same client from another process.
  */
 import { formatCount } from '../../base/english.ts';
 import { startEnsemble } from '../../gateway/library.ts';
 import { makeBenchmarkResult, type BenchmarkResult, type BenchmarkId } from './benchmarks.ts';
 import { quantile, type Measurement } from './measure.ts';
-import { JVM_FLAGS, startGateway, startZooKeeper, type ZooKeeperInstallation, type ServerProcesses } from './server-process.ts';
+import {
+  JVM_FLAGS,
+  startGateway,
+  startZooKeeper,
+  type ZooKeeperInstallation,
+  type ServerProcesses,
+} from './server-process.ts';
 import { measureUnderLoad, type LoadBenchOptions, type LoadMeasurements } from './under-load.ts';
 import { launcherPath } from './whole-process.ts';
 import { timeToFirstReply } from './wire-load.ts';
@@ -33,19 +39,31 @@ export async function measureInProcessStartup({ starts }: GatewayBenchOptions): 
 }
 
 /** Measures the start-up time that a user sees: from the start of the server processes to the first answered request. */
-export async function measureProcessStartup({ starts }: GatewayBenchOptions, real: OptionalZooKeeper): Promise<BenchmarkResult[]> {
+export async function measureProcessStartup(
+  { starts }: GatewayBenchOptions,
+  real: OptionalZooKeeper,
+): Promise<BenchmarkResult[]> {
   const launcher = launcherPath();
   if (launcher === null) return [];
+
   const ready = async (start: () => Promise<ServerProcesses>): Promise<Measurement> =>
-    medianOf(starts, async () => withProcesses(start, async (processes) => timeToFirstReply(processes.addresses, processes.start)));
+    medianOf(starts, async () =>
+      withProcesses(start, async (processes) => timeToFirstReply(processes.addresses, processes.start)),
+    );
+
   const gateway = await ready(async () => startGateway(launcher));
-  const zooKeeper = real === null ? null : await ready(async () => startZooKeeper(real, [...JVM_FLAGS.load, ...JVM_FLAGS.quickStart]));
+  const zooKeeper =
+    real === null ? null : await ready(async () => startZooKeeper(real, [...JVM_FLAGS.load, ...JVM_FLAGS.quickStart]));
   return [resultWithComparison('ready-process', gateway, zooKeeper?.value ?? null, real)];
 }
 
-export async function measureGatewayLoads(size: GatewayBenchOptions, real: OptionalZooKeeper): Promise<BenchmarkResult[]> {
+export async function measureGatewayLoads(
+  size: GatewayBenchOptions,
+  real: OptionalZooKeeper,
+): Promise<BenchmarkResult[]> {
   const launcher = launcherPath();
   if (launcher === null) return [];
+
   const gateway = await startAndMeasureLoad(() => startGateway(launcher), size);
   const zooKeeper = real === null ? null : await startAndMeasureLoad(() => startZooKeeper(real, JVM_FLAGS.load), size);
   const values = valuesByBenchmark(gateway);
@@ -56,11 +74,17 @@ export async function measureGatewayLoads(size: GatewayBenchOptions, real: Optio
   });
 }
 
-async function startAndMeasureLoad(start: () => Promise<ServerProcesses>, size: LoadBenchOptions): Promise<LoadMeasurements> {
+async function startAndMeasureLoad(
+  start: () => Promise<ServerProcesses>,
+  size: LoadBenchOptions,
+): Promise<LoadMeasurements> {
   return withProcesses(start, async (processes) => measureUnderLoad(processes, size));
 }
 
-async function withProcesses<T>(start: () => Promise<ServerProcesses>, act: (processes: ServerProcesses) => Promise<T>): Promise<T> {
+async function withProcesses<T>(
+  start: () => Promise<ServerProcesses>,
+  act: (processes: ServerProcesses) => Promise<T>,
+): Promise<T> {
   const processes = await start();
   try {
     return await act(processes);
@@ -96,7 +120,12 @@ function valuesByBenchmark({
 }
 
 /** Builds a figure with the real ZooKeeper's value in the `peers` column. */
-function resultWithComparison(id: BenchmarkId, sample: Measurement, other: number | null, real: OptionalZooKeeper): BenchmarkResult {
+function resultWithComparison(
+  id: BenchmarkId,
+  sample: Measurement,
+  other: number | null,
+  real: OptionalZooKeeper,
+): BenchmarkResult {
   if (real === null || other === null) return makeBenchmarkResult(id, sample, 'ZooKeeper not measured');
   return { ...makeBenchmarkResult(id, sample, `ZooKeeper ${real.release} ${formatAmount(other)}`), realValue: other };
 }

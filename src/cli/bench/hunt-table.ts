@@ -1,10 +1,10 @@
 /** Tables of hunt figures, one bug per line: for the terminal, and as a Markdown page. */
 import { formatCount, pluralize } from '../../base/english.ts';
+import { tenthsText } from '../../text/time.ts';
 import { listBuiltInScenarios } from '../io/scenario-input.ts';
 import { formatTable } from '../io/terminal.ts';
 import type { BenchJson, HuntBenchJson } from './bench-json.ts';
 import { quantile } from './measure.ts';
-import { tenthsText } from '../../text/time.ts';
 
 export function formatHuntTable(bugs: readonly HuntBenchJson[]): string {
   return formatTable([headerRow(bugs), ...bugs.map((bug) => rowOf(bug, hasOneHuntPerBug(bugs)))]);
@@ -13,16 +13,21 @@ export function formatHuntTable(bugs: readonly HuntBenchJson[]): string {
 export function formatHuntSummary(bugs: readonly HuntBenchJson[]): string {
   const times = bugs.flatMap(({ hunts }) => hunts.map(({ property, ms }) => (property === null ? Infinity : ms)));
   if (times.length === 0) return '';
+
   const found = times.filter((ms) => ms < Infinity).length;
   const rules = bugs.flatMap(({ hunts }) => hunts.filter(({ harm }) => harm !== undefined));
-  const missed = bugs.filter(({ hunts }) => hunts.every(({ property }) => property === null)).map(({ mutation }) => mutation);
+  const missed = bugs
+    .filter(({ hunts }) => hunts.every(({ property }) => property === null))
+    .map(({ mutation }) => mutation);
   const lines = [
     `${found} of ${times.length} hunts found their bug${limitText(bugs)}. Median CPU time per bug: ${timeCell(quantile(times, 0.5))}`,
   ];
-  if (rules.length > 0)
+  if (rules.length > 0) {
     lines.push(
       `Found as a broken rule: ${rules.length}. Of those, extended into harm: ${rules.filter(({ harm }) => harm !== null).length}`,
     );
+  }
+
   if (missed.length > 0) lines.push(`Missed: ${missed.join(', ')}`);
   return `\n${lines.join('\n')}\n`;
 }
@@ -41,6 +46,7 @@ export function formatHuntMarkdown({ version, machine, hunts, complete }: BenchJ
     const scenario = `bugs/${bug.mutation.toLowerCase()}`;
     return [shipped.includes(scenario) ? `[${name}](/scenarios/${scenario}.yaml)` : name, ...rest];
   });
+
   const head = headerRow(hunts);
   const lines = [head, head.map(() => '---'), ...linked].map((row) => `| ${row.join(' | ')} |\n`);
   return `# How quickly random runs find each bug
@@ -60,12 +66,17 @@ function hasOneHuntPerBug(bugs: readonly HuntBenchJson[]): boolean {
 }
 
 function headerRow(bugs: readonly HuntBenchJson[]): string[] {
-  const found = hasOneHuntPerBug(bugs) ? ['found after', 'runs'] : ['found', 'median', 'worst', 'median runs', 'worst runs'];
+  const found = hasOneHuntPerBug(bugs)
+    ? ['found after', 'runs']
+    : ['found', 'median', 'worst', 'median runs', 'worst runs'];
   return ['bug', 'invariant', 'difficulty', ...found, 'minimized steps'];
 }
 
 function rowOf({ mutation, beside, difficulty, hunts, deviations }: HuntBenchJson, single: boolean): string[] {
-  const found = hunts.flatMap(({ property, harm }) => (harm === undefined ? (property ?? []) : `${property} → ${harm ?? 'no harm found'}`));
+  const found = hunts.flatMap(({ property, harm }) =>
+    harm === undefined ? (property ?? []) : `${property} → ${harm ?? 'no harm found'}`,
+  );
+
   // A hunt that didn't find its bug sorts after all others.
   const sortedBy = (what: 'ms' | 'runs'): number[] =>
     hunts.map((hunt) => (hunt.property === null ? Infinity : hunt[what])).sort((a, b) => (a === b ? 0 : a - b));
@@ -74,7 +85,14 @@ function rowOf({ mutation, beside, difficulty, hunts, deviations }: HuntBenchJso
   const middle = Math.floor((hunts.length - 1) / 2);
   const figures = single
     ? [timeCell(ms[0]), runsText(runs[0])]
-    : [`${found.length} of ${hunts.length}`, timeCell(ms[middle]), timeCell(ms.at(-1)), runsText(runs[middle]), runsText(runs.at(-1))];
+    : [
+        `${found.length} of ${hunts.length}`,
+        timeCell(ms[middle]),
+        timeCell(ms.at(-1)),
+        runsText(runs[middle]),
+        runsText(runs.at(-1)),
+      ];
+
   return [
     [mutation, ...beside].join(' + '),
     formatViolatedProperties(found),

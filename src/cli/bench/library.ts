@@ -1,8 +1,11 @@
-/** Measures user programs: a test of a lock, single writes compared with the same writes in a script, and one test under many seeds. */
+/**
+ * Measures user programs: a test of a lock, single writes compared with the same writes in a script, and one test under
+ * many seeds.
+ */
 import { setImmediate } from 'node:timers/promises';
 import { forSeeds } from '../../library/for-seeds.ts';
-import { simulate } from '../../library/simulate.ts';
 import type { Client, Simulation } from '../../library/simulate-types.d.ts';
+import { simulate } from '../../library/simulate.ts';
 import { parseScenario } from '../../scenario/parse-scenario.ts';
 import { runToEnd } from '../../simulation/result.ts';
 import { openRun } from '../../simulation/run-scenario.ts';
@@ -13,15 +16,23 @@ const CLIENT_NAMES = ['alice', 'bob', 'carol'];
 const TURNS = 5;
 
 export async function measureLock(repetitions: number, signal: AbortSignal): Promise<BenchmarkResult> {
-  return makeBenchmarkResult('lock-test', await measureCpuTime(repetitions, signal, () => lockTest(simulate({ clients: CLIENT_NAMES }))));
+  return makeBenchmarkResult(
+    'lock-test',
+    await measureCpuTime(repetitions, signal, () => lockTest(simulate({ clients: CLIENT_NAMES }))),
+  );
 }
 
 /** Measures sequential writes, each awaited before the next, by a program and by a script. */
-export async function measureWrites(repetitions: number, writes: number, signal: AbortSignal): Promise<BenchmarkResult> {
+export async function measureWrites(
+  repetitions: number,
+  writes: number,
+  signal: AbortSignal,
+): Promise<BenchmarkResult> {
   const rateOf = ({ value, runs }: Measurement): Measurement => ({
     value: (writes / value) * 1000,
     runs: runs.map((ms) => (writes / ms) * 1000),
   });
+
   const byProgram = await measureCpuTime(repetitions, signal, async () => {
     const sim = simulate({ clients: ['alice'] });
     await sim.run(async () => {
@@ -29,24 +40,37 @@ export async function measureWrites(repetitions: number, writes: number, signal:
       for (let i = 0; i < writes; i++) await sim.clients['alice']?.set('/a', 'x');
     });
   });
+
   const lines = ['  - alice: create /a ""', ...Array.from({ length: writes }, () => '  - alice: set /a x')];
   const scenario = parseScenario(
     `name: writes\nclients: [{ name: alice }]\nscript:\n  - until: all serving\n${lines.join('\n')}\n`,
     'writes',
   );
+
   const byScript = await measureCpuTime(repetitions, signal, () => Promise.resolve(void runToEnd(openRun(scenario))));
-  return makeBenchmarkResult('program-writes', rateOf(byProgram), `same writes from a script: ${Math.round(rateOf(byScript).value)}`);
+  return makeBenchmarkResult(
+    'program-writes',
+    rateOf(byProgram),
+    `same writes from a script: ${Math.round(rateOf(byScript).value)}`,
+  );
 }
 
 export async function measureSeeds(repetitions: number, seeds: number, signal: AbortSignal): Promise<BenchmarkResult> {
   const { value, runs } = await measureCpuTime(repetitions, signal, () =>
     forSeeds(seeds, { clients: CLIENT_NAMES }, (sim) => lockTest(sim).catch(() => undefined)),
   );
-  return makeBenchmarkResult('program-seeds', { value: (seeds / value) * 1000, runs: runs.map((ms) => (seeds / ms) * 1000) });
+  return makeBenchmarkResult('program-seeds', {
+    value: (seeds / value) * 1000,
+    runs: runs.map((ms) => (seeds / ms) * 1000),
+  });
 }
 
 /** Returns the CPU time of `work` in milliseconds. The first half of the runs only warms up the JIT compiler. */
-async function measureCpuTime(repetitions: number, signal: AbortSignal, work: () => Promise<void>): Promise<Measurement> {
+async function measureCpuTime(
+  repetitions: number,
+  signal: AbortSignal,
+  work: () => Promise<void>,
+): Promise<Measurement> {
   const runs: number[] = [];
   for (let i = 0; i < 2 * repetitions && !signal.aborted; i++) {
     const before = process.cpuUsage();

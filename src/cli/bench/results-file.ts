@@ -1,7 +1,10 @@
-/** The results file of `zablab bench`, in the format of `--json`. It allows a measurement of several hours to be done in parts. */
+/**
+ * The results file of `zablab bench`, in the format of `--json`. It allows a measurement of several hours to be done in
+ * parts.
+ */
 import { existsSync, readFileSync } from 'node:fs';
-import { InputError } from '../../scenario/input-error.ts';
 import { VERSION } from '../../base/version.ts';
+import { InputError } from '../../scenario/input-error.ts';
 import { assertWritableFile, writeOutputFile } from '../io/output.ts';
 import { benchJson, type BenchJson } from './bench-json.ts';
 import { describeMachine } from './machine.ts';
@@ -10,6 +13,7 @@ import { describeMachine } from './machine.ts';
 export function readBenchResults(file: string): BenchJson | null {
   assertWritableFile('--results', file);
   if (!existsSync(file)) return null;
+
   const expected = `a file written by \`zablab bench --results\` in version ${VERSION}`;
   let bench: BenchJson;
   try {
@@ -17,14 +21,21 @@ export function readBenchResults(file: string): BenchJson | null {
   } catch {
     throw new InputError({ file, line: 0, column: 0 }, `this isn't ${expected}. Choose another file.`);
   }
-  if (bench.version !== VERSION)
-    throw new InputError({ file, line: 0, column: 0 }, `these results are from version ${bench.version}. Use ${expected}, or a new file.`);
+
+  if (bench.version !== VERSION) {
+    throw new InputError(
+      { file, line: 0, column: 0 },
+      `these results are from version ${bench.version}. Use ${expected}, or a new file.`,
+    );
+  }
+
   return bench;
 }
 
 /** Throws InputError if adding `bench` to the file would mix two machines, or rough figures with full ones. */
 export function assertSameConditions(file: string, earlier: BenchJson, bench: BenchJson): void {
-  const describe = ({ machine, quick }: BenchJson): string => `${describeMachine(machine)}${quick ? ', with --quick' : ''}`;
+  const describe = ({ machine, quick }: BenchJson): string =>
+    `${describeMachine(machine)}${quick ? ', with --quick' : ''}`;
   if (describe(earlier) === describe(bench)) return;
 
   const message = `these results are from "${describe(earlier)}", but this run is on "${describe(bench)}". Use a new file.`;

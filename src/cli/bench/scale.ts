@@ -1,12 +1,15 @@
-/** Measures scalability: memory and time per additional znode, write, or server, in a typical ensemble and in a large one. */
+/**
+ * Measures scalability: memory and time per additional znode, write, or server, in a typical ensemble and in a large
+ * one.
+ */
 import { makeEnsemble, type Ensemble } from '../../ensemble/ensemble.ts';
 import { parseScenario } from '../../scenario/parse-scenario.ts';
+import { DEFAULT_WRITE_LOAD, writeLoadSpec } from '../../search/strategies/write-load.ts';
 import { scriptStateOf } from '../../simulation/driver.ts';
 import { openRun } from '../../simulation/run-scenario.ts';
 import { advanceSimulation, openSimulation } from '../../simulation/simulation.ts';
-import { DEFAULT_WRITE_LOAD, writeLoadSpec } from '../../search/strategies/write-load.ts';
-import { warmUp } from './load.ts';
 import { makeBenchmarkResult, type BenchmarkResult } from './benchmarks.ts';
+import { warmUp } from './load.ts';
 import { heapBytes, type Measurement } from './measure.ts';
 
 /** Measures the cost of a new znode with `usual` znodes and with ten times as many. All are children of the root. */
@@ -29,7 +32,10 @@ export function measureManyWrites(usual: number): BenchmarkResult {
   return makeBenchmarkResult('write-bytes', singleMeasurement(measureWriteCost(ensemble, 8 * usual).bytes));
 }
 
-/** Compares the time per event of `many` servers with that of `usual` ones, from the start to the first write. The ratio should be near 1. */
+/**
+ * Compares the time per event of `many` servers with that of `usual` ones, from the start to the first write. The ratio
+ * should be near 1.
+ */
 export function measureServers(usual: number, many: number): BenchmarkResult {
   const msOfEvent = (servers: number): number => {
     const ensemble = makeWriteLoadEnsemble(servers, 1);
@@ -46,7 +52,9 @@ export function measureLargeEnsemble(servers: number): BenchmarkResult[] {
     const text = `name: Large\nensemble: { servers: ${servers} }\nstagger: ${stagger}\nscript: ${script}`;
     const simulation = openSimulation(openRun(parseScenario(text, 'bench')));
     return (line) =>
-      singleMeasurement(cpuMs(() => advanceSimulation(simulation, { stops: ({ world }) => scriptStateOf(world).line >= line })) / 1000);
+      singleMeasurement(
+        cpuMs(() => advanceSimulation(simulation, { stops: ({ world }) => scriptStateOf(world).line >= line })) / 1000,
+      );
   };
   const runStaggeredTo = open('3ms');
   return [

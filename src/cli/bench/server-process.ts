@@ -24,7 +24,11 @@ const ZOO_CFG_SETTINGS = 'tickTime=2000\ninitLimit=10\nsyncLimit=5\nmaxClientCnx
 export async function startGateway(launcher: string): Promise<ServerProcesses> {
   const folder = mkdtempSync(join(tmpdir(), 'zablab-bench-'));
   const file = join(folder, 'zoo.cfg');
-  writeFileSync(file, `${ZOO_CFG_SETTINGS}${SERVER_IDS.map((sid) => `server.${sid}=127.0.0.1:2888:3888;0\n`).join('')}`);
+  writeFileSync(
+    file,
+    `${ZOO_CFG_SETTINGS}${SERVER_IDS.map((sid) => `server.${sid}=127.0.0.1:2888:3888;0\n`).join('')}`,
+  );
+
   const start = performance.now();
   const child = spawn(process.execPath, [launcher, 'serve', file, '--port', '0', '--control-port', '0'], {
     stdio: ['ignore', 'pipe', 'pipe'],
@@ -34,6 +38,7 @@ export async function startGateway(launcher: string): Promise<ServerProcesses> {
     await stopProcess(child);
     rmSync(folder, { recursive: true, force: true });
   };
+
   try {
     return { start, addresses: await readyAddresses(child), memory: () => memoryOf([child]), stop };
   } catch (error) {
@@ -74,13 +79,22 @@ export function findZooKeeper(): ZooKeeperInstallation | null {
 
 /** JVM flags of the real servers. They skip fsync, because simulated servers do not wait for a disk either. */
 export const JVM_FLAGS = {
-  load: ['-Xmx512m', '-XX:+UseSerialGC', '-XX:-UsePerfData', '-Dzookeeper.forceSync=no', '-Dzookeeper.admin.enableServer=false'],
+  load: [
+    '-Xmx512m',
+    '-XX:+UseSerialGC',
+    '-XX:-UsePerfData',
+    '-Dzookeeper.forceSync=no',
+    '-Dzookeeper.admin.enableServer=false',
+  ],
   /** Flags that shorten the start and slow down the running server. Only the start-up benchmark uses them. */
   quickStart: ['-XX:TieredStopAtLevel=1', '-Xshare:auto'],
 } as const;
 
 /** Starts three real servers, one process each, with their data in a temporary folder. */
-export async function startZooKeeper({ jar }: ZooKeeperInstallation, flags: readonly string[]): Promise<ServerProcesses> {
+export async function startZooKeeper(
+  { jar }: ZooKeeperInstallation,
+  flags: readonly string[],
+): Promise<ServerProcesses> {
   const folder = mkdtempSync(join(tmpdir(), 'zablab-bench-'));
   const ports = await freePorts(3 * SERVER_IDS.length);
   const portsOf = (sid: number): number[] => ports.slice(3 * (sid - 1), 3 * sid);
@@ -94,15 +108,18 @@ export async function startZooKeeper({ jar }: ZooKeeperInstallation, flags: read
       join(own, 'zoo.cfg'),
       `${ZOO_CFG_SETTINGS}dataDir=${own}\nclientPort=${portsOf(sid)[0]}\nclientPortAddress=127.0.0.1\n${lines}`,
     );
+
     const main = 'org.apache.zookeeper.server.quorum.QuorumPeerMain';
     const child = spawn('java', [...flags, '-cp', jar, main, join(own, 'zoo.cfg')], { stdio: 'ignore', cwd: own });
     killOnExit(child);
     return child;
   });
+
   const stop = async (): Promise<void> => {
     await Promise.all(children.map(stopProcess));
     rmSync(folder, { recursive: true, force: true });
   };
+
   const addresses = SERVER_IDS.map((sid) => ({ host: '127.0.0.1', port: portsOf(sid)[0] ?? 0 }));
   return { start, addresses, memory: () => memoryOf(children), stop };
 }

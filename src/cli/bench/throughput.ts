@@ -1,10 +1,15 @@
-/** Measures events per second under write load: alone, with the properties checked, and with trace and checkpoints. */
-import { copyChecker, makeChecker, observeEvent, type Checker } from '../../properties/checker.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
-import { advanceSimulation, openWithCheckpoints, type RunMonitor, type Simulation } from '../../simulation/simulation.ts';
-import type { Copyable } from '../../simulation/timeline.ts';
 import { runUntil } from '../../kernel/run.ts';
 import type { Mode } from '../../kernel/world.ts';
+/** Measures events per second under write load: alone, with the properties checked, and with trace and checkpoints. */
+import { copyChecker, makeChecker, observeEvent, type Checker } from '../../properties/checker.ts';
+import {
+  advanceSimulation,
+  openWithCheckpoints,
+  type RunMonitor,
+  type Simulation,
+} from '../../simulation/simulation.ts';
+import type { Copyable } from '../../simulation/timeline.ts';
 import { makeBenchmarkResult, type BenchmarkResult } from './benchmarks.ts';
 import { countCompletedWrites, makeLoadedEnsemble, warmUp } from './load.ts';
 import { measureMedian, measureWallMs, type Measurement } from './measure.ts';
@@ -63,7 +68,11 @@ export function openCheckedRun(ensemble: Ensemble): CheckedRun {
 }
 
 function checkerOf(checker: Checker): RunChecker {
-  return { onEvent: (ensemble) => observeEvent(checker, ensemble), endsAt: () => Infinity, copy: () => checkerOf(copyChecker(checker)) };
+  return {
+    onEvent: (ensemble) => observeEvent(checker, ensemble),
+    endsAt: () => Infinity,
+    copy: () => checkerOf(copyChecker(checker)),
+  };
 }
 
 function attachChecker(ensemble: Ensemble): Ensemble {
@@ -81,7 +90,10 @@ function perSecond(amount: number, wall: Measurement): Measurement {
 }
 
 /** Counts the writes, messages and virtual time of the measured events. They are the same in every repetition. */
-function countWorkload(mode: Mode, events: number): { readonly writes: number; readonly messages: number; readonly virtualUs: number } {
+function countWorkload(
+  mode: Mode,
+  events: number,
+): { readonly writes: number; readonly messages: number; readonly virtualUs: number } {
   const ensemble = makeLoadedEnsemble(mode);
   const { world } = ensemble;
   warmUp(ensemble, WARM_UP_WRITES);
@@ -92,6 +104,7 @@ function countWorkload(mode: Mode, events: number): { readonly writes: number; r
     writes += countCompletedWrites(world);
     if (world.record.input?.type === 'packet') messages += 1;
   };
+
   runUntil(world, Infinity, events);
   return { writes, messages, virtualUs: world.now - start };
 }

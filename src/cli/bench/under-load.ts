@@ -47,10 +47,14 @@ export async function measureUnderLoad(processes: ServerProcesses, size: LoadBen
   const idle = await openIdleClients(addresses, CLIENTS);
   const [one] = idle.clients;
   if (one === undefined) throw new Error('there is no server to measure');
+
   await sendRequest(one, { op: 'create', path: PATH, data: DATA, acl: OPEN_ACL_UNSAFE, mode: 'PERSISTENT' });
   for (const client of idle.clients) await sendRequest(client, { op: 'sync', path: PATH }); // otherwise a read could miss the new znode
   const { warmUpMs, durationMs } = size;
-  for (const call of [READ, WRITE]) await driveLoad(idle.clients, { window: PIPELINE_DEPTH, durationMs: warmUpMs / 2, call });
+  for (const call of [READ, WRITE]) {
+    await driveLoad(idle.clients, { window: PIPELINE_DEPTH, durationMs: warmUpMs / 2, call });
+  }
+
   const reads = await driveLoad(idle.clients, { window: PIPELINE_DEPTH, durationMs, call: READ });
   const writes = await driveLoad(idle.clients, { window: PIPELINE_DEPTH, durationMs, call: WRITE });
   const readAlone = await driveLoad([one], { window: 1, durationMs, call: READ });
@@ -73,6 +77,7 @@ async function measureIdleSessions(
   await pause(idleMs);
   const [one] = idle.clients;
   if (one === undefined) throw new Error('there is no server to measure');
+
   const reads = await driveLoad([one], { window: 1, durationMs, call: READ });
   const result = { count, openedPerSecond, alive: idle.alive(), memory: memory(), reads };
   idle.leave();

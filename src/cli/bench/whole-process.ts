@@ -31,14 +31,19 @@ script:
 export function measureCliRun(repetitions: number): BenchmarkResult[] {
   const launcher = launcherPath();
   if (launcher === null) return [];
-  const run = (): number => measureWallMs(() => void spawnSync(process.execPath, [launcher, 'run', '-'], { input: SCENARIO }));
+  const run = (): number =>
+    measureWallMs(() => void spawnSync(process.execPath, [launcher, 'run', '-'], { input: SCENARIO }));
   return [makeBenchmarkResult('process-60s', measureMedian(repetitions, 0, run))];
 }
 
-/** Counts the seeds of a plain `zablab hunt`, which spends much of its minute compiling. Returns no figure where the launcher is missing. */
+/**
+ * Counts the seeds of a plain `zablab hunt`, which spends much of its minute compiling. Returns no figure where the
+ * launcher is missing.
+ */
 export function measureDefaultHunt(isQuick: boolean): BenchmarkResult[] {
   const launcher = launcherPath();
   if (launcher === null) return [];
+
   const words = ['hunt', '--json', '--no-shrink', ...(isQuick ? ['--runs', '2'] : [])];
   const { stdout } = spawnSync(process.execPath, [launcher, ...words], { encoding: 'utf8', maxBuffer: Infinity });
   const { runs: seeds } = SEED_COUNT_SCHEMA.parse(JSON.parse(stdout));

@@ -1,5 +1,6 @@
 /**
- * A minimal ZooKeeper client over TCP with the project's own codec. The gateway and a real ensemble are measured with the same client.
+ * A minimal ZooKeeper client over TCP with the project's own codec. The gateway and a real ensemble are measured with
+ * the same client.
  *
  * To add little overhead, it sends the requests of one event-loop turn in one write and matches answers by their order.
  */
@@ -58,15 +59,27 @@ export function openWireClient({ host, port }: ServerAddress, timeoutMs: number)
       client.timeoutMs = connected.type === 'CONNECTED' ? connected.timeoutMs : 0;
       resolve(client);
     };
+
     socket.on('data', (chunk) => {
       for (const piece of piecesOf(framer, chunk)) if (piece.type === 'frame') onFrame(piece.body);
     });
+
     socket.on('error', reject);
     socket.on('close', () => {
       state.isLost = true;
       reject(new Error(`port ${port} closed the connection before a session was established`));
     });
-    socket.write(encodeClientPacket({ type: 'CONNECT', session: NO_SESSION, password: '', timeoutMs, lastZxidSeen: 0, readOnly: false }));
+
+    socket.write(
+      encodeClientPacket({
+        type: 'CONNECT',
+        session: NO_SESSION,
+        password: '',
+        timeoutMs,
+        lastZxidSeen: 0,
+        readOnly: false,
+      }),
+    );
   });
 }
 

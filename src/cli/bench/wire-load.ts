@@ -18,7 +18,10 @@ export interface LoadResult {
 }
 
 /** Drives the load for `durationMs`. Each answer triggers the next request. Resolves when all requests are answered. */
-export async function driveLoad(clients: readonly WireClient[], { window, durationMs, call }: LoadSpec): Promise<LoadResult> {
+export async function driveLoad(
+  clients: readonly WireClient[],
+  { window, durationMs, call }: LoadSpec,
+): Promise<LoadResult> {
   const latencies: number[] = [];
   const start = performance.now();
   const end = start + durationMs;
@@ -35,6 +38,7 @@ export async function driveLoad(clients: readonly WireClient[], { window, durati
       };
       next();
     });
+
   await Promise.all(clients.flatMap((client) => Array.from({ length: window }, () => loop(client))));
   const seconds = (performance.now() - start) / 1000;
   return { perSecond: latencies.length / seconds, p50: quantile(latencies, 0.5), p99: quantile(latencies, 0.99) };
@@ -81,11 +85,13 @@ export async function openIdleClients(addresses: readonly ServerAddress[], count
     for (let i = opened++; i < count; i = opened++) {
       const address = addresses[i % addresses.length];
       if (address === undefined) return;
+
       const client = await openWireClient(address, SESSION_MS);
       clients.push(client);
       pings.push(setInterval(() => client.call({ op: 'ping' }, () => undefined), client.timeoutMs / 3));
     }
   };
+
   await Promise.all(Array.from({ length: Math.min(HANDSHAKES_MAX, count) }, open));
   return {
     clients,

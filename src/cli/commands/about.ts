@@ -39,7 +39,10 @@ export function addList(program: ZablabCommand, terminal: Terminal, finish: Exit
   program
     .command('list')
     .description('list scenarios, verbs, presets, bugs, invariants, rules, or settings')
-    .argument('[kind]', 'scenarios, verbs, presets, bugs, invariants, rules, or settings (default: how many there are of each)')
+    .argument(
+      '[kind]',
+      'scenarios, verbs, presets, bugs, invariants, rules, or settings (default: how many there are of each)',
+    )
     .option('--search <words>', 'search by keywords, a log line, an issue number, or a release')
     .addOption(sharedOption('--level', "detail, or a pipe, gives every match and each preset's bugs"))
     .addOption(sharedOption('--json'))

@@ -13,7 +13,10 @@ export function addReplay(program: ZablabCommand, terminal: Terminal, finish: Ex
   program
     .command('replay')
     .description('replay a counterexample or a recorded session and check that it reproduces')
-    .argument('<scenario>', `a scenario with an expected violation (${SCENARIO_HELP}), or a recording from \`zablab serve --record\``)
+    .argument(
+      '<scenario>',
+      `a scenario with an expected violation (${SCENARIO_HELP}), or a recording from \`zablab serve --record\``,
+    )
     .addOption(sharedOption('--bug-file'))
     .addOption(sharedOption('--level', 'detail adds the narration'))
     .addOption(sharedOption('--json'))
@@ -55,7 +58,12 @@ export function addExplain(program: ZablabCommand, terminal: Terminal, finish: E
     .addOption(sharedOption('--bug'))
     .addOption(sharedOption('--against', 'names the first field that differs, and the line that wrote it'))
     .addOption(sharedOption('--json'))
-    .addOption(sharedOption('--level', "detail adds every replay, the rules that differ, and each server's state at the deciding event"))
+    .addOption(
+      sharedOption(
+        '--level',
+        "detail adds every replay, the rules that differ, and each server's state at the deciding event",
+      ),
+    )
     .addOption(sharedOption('--quiet'))
     .examples(HELP_EXAMPLES.explain)
     .action(async (scenario: string, flags: ExplainFlags) => {
@@ -71,7 +79,10 @@ export function addReport(program: ZablabCommand, terminal: Terminal, finish: Ex
     .argument('<scenario>', `a scenario that violates an invariant: ${SCENARIO_HELP}`)
     .addOption(outOption('<dir>', 'the files to this directory').makeOptionMandatory())
     .addOption(sharedOption('--bug-file'))
-    .option('--onset <runs>', 'number of random runs per point in the chart that shows when the failure became inevitable (default: 12)')
+    .option(
+      '--onset <runs>',
+      'number of random runs per point in the chart that shows when the failure became inevitable (default: 12)',
+    )
     .option('--no-onset', 'skip that chart')
     .addOption(sharedOption('--client', 'on an extra page'))
     .addOption(sharedOption('--json'))

@@ -9,7 +9,9 @@ import { outOption, sharedOption } from './shared-options.ts';
 import { helpCommand, type ZablabCommand } from './zablab-command.ts';
 
 export function addLab(program: ZablabCommand, terminal: Terminal, finish: ExitCallback): void {
-  const lab = program.command('lab').description('set up and grade course labs, in which students implement parts of ZooKeeper');
+  const lab = program
+    .command('lab')
+    .description('set up and grade course labs, in which students implement parts of ZooKeeper');
   lab.addHelpCommand(helpCommand());
   lab
     .command('list')
@@ -20,6 +22,7 @@ export function addLab(program: ZablabCommand, terminal: Terminal, finish: ExitC
       const { labListCommand } = await import('../lab/lab.ts');
       finish(labListCommand(flags, terminal));
     });
+
   lab
     .command('start')
     .description('create a directory with the handout, starter code, and tests')
@@ -35,6 +38,7 @@ export function addLab(program: ZablabCommand, terminal: Terminal, finish: ExitC
       const { labStartCommand } = await import('../lab/lab.ts');
       finish(await labStartCommand(id, folder, flags, terminal));
     });
+
   lab
     .command('grade')
     .description('grade submissions and show their failing runs')

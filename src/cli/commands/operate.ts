@@ -1,9 +1,9 @@
 /** Defines the commands for operators of real servers, and their options. */
 import type { ExitCallback } from '../io/exit-code.ts';
+import type { OutputFlags } from '../io/printer.ts';
 import type { Terminal } from '../io/terminal.ts';
 import type { InspectFlags } from '../operate/inspect.ts';
 import type { LogsFlags } from '../operate/logs.ts';
-import type { OutputFlags } from '../io/printer.ts';
 import { HELP_EXAMPLES } from './examples.ts';
 import { detailAlias } from './option-aliases.ts';
 import { outOption, sharedOption } from './shared-options.ts';

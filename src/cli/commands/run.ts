@@ -18,7 +18,12 @@ export function addRun(program: ZablabCommand, terminal: Terminal, finish: ExitC
     .addOption(sharedOption('--preset', "commas separate several; default: the scenario's, or fixed"))
     .addOption(sharedOption('--max-size', 'for files embedded in the scenario; default: 128', ['--max-data']))
     .addOption(sharedOption('--bug'))
-    .addOption(sharedOption('--invariant', "an optional one, instead of the scenario's; repeatable, or none", ['--check', '--property']))
+    .addOption(
+      sharedOption('--invariant', "an optional one, instead of the scenario's; repeatable, or none", [
+        '--check',
+        '--property',
+      ]),
+    )
     .option('--until <time>', 'stop at this virtual time, such as 1.5s or 2min')
     .addOption(sharedOption('--mode'))
     .addOption(sharedOption('--level', 'story prints the whole narration, and detail every decision'))

@@ -13,9 +13,15 @@ export function addHunt(program: ZablabCommand, terminal: Terminal, finish: Exit
   program
     .command('hunt')
     .description('search for bugs with random faults, and minimize each counterexample')
-    .argument('[scenario]', 'take the ensemble, network, clients, preset, and bugs from this scenario (default: random ensembles)')
+    .argument(
+      '[scenario]',
+      'take the ensemble, network, clients, preset, and bugs from this scenario (default: random ensembles)',
+    )
     .optionsGroup('What to test:')
-    .option('--sweep', "test a scenario's or a folder's expectations with other seeds, and with one fault before each script line")
+    .option(
+      '--sweep',
+      "test a scenario's or a folder's expectations with other seeds, and with one fault before each script line",
+    )
     .option('--from-script', 'play the scenario or link first, and continue it at random')
     .addOption(sharedOption('--set'))
     .addOption(sharedOption('--preset'))
@@ -31,7 +37,11 @@ export function addHunt(program: ZablabCommand, terminal: Terminal, finish: Exit
     .addOption(sharedOption('--seed', 'a number'))
     .addOption(sharedOption('--seeds', 'default: as many as fit in the budget'))
     .addOption(sharedOption('--budget', 'not counting minimization; default: 60s, or none if you choose the seeds'))
-    .addOption(new OptionWithAliases('--keep-going', 'after each counterexample, disable that bug and keep searching', ['--all']))
+    .addOption(
+      new OptionWithAliases('--keep-going', 'after each counterexample, disable that bug and keep searching', [
+        '--all',
+      ]),
+    )
     .option('--no-shrink', "don't minimize counterexamples")
     .option('--resume', 'resume the hunt saved in the --out directory')
     .optionsGroup('Several cores or machines:')
@@ -42,7 +52,10 @@ export function addHunt(program: ZablabCommand, terminal: Terminal, finish: Exit
     .optionsGroup('Output:')
     .addOption(outOption('<dir>', 'hunt.json and each counterexample to this directory as the hunt runs'))
     .addOption(sharedOption('--junit'))
-    .option('--coverage', 'list the settings, requests, messages, and faults that no run tested (takes about twice as long)')
+    .option(
+      '--coverage',
+      'list the settings, requests, messages, and faults that no run tested (takes about twice as long)',
+    )
     .addOption(sharedOption('--level', 'detail adds statistics, such as the faults injected'))
     .addOption(detailAlias('--verbose'))
     .addOption(sharedOption('--json'))

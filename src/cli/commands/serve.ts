@@ -3,8 +3,8 @@ import type { ExitCallback } from '../io/exit-code.ts';
 import type { Terminal } from '../io/terminal.ts';
 import type { ConfirmFlags } from '../serve/confirm.ts';
 import type { FaultFlags } from '../serve/fault.ts';
-import type { ServeFlags } from '../serve/serve.ts';
 import type { ConfigCheckFlags } from '../serve/serve-check.ts';
+import type { ServeFlags } from '../serve/serve.ts';
 import { HELP_EXAMPLES } from './examples.ts';
 import { OptionWithAliases } from './option-aliases.ts';
 import { outOption, SCENARIO_HELP, sharedOption } from './shared-options.ts';
@@ -21,11 +21,15 @@ export function addConfirm(program: ZablabCommand, terminal: Terminal, finish: E
     .addOption(sharedOption('--bug'))
     .addOption(sharedOption('--seed'))
     .addOption(sharedOption('--record'))
-    .addOption(outOption('<dir>', 'the configuration, data, and log of the real server in this new directory', ['--keep']))
     .addOption(
-      new OptionWithAliases('--no-baseline', 'skip the second real run, which shows that the failure depends on the schedule', [
-        '--no-control',
-      ]),
+      outOption('<dir>', 'the configuration, data, and log of the real server in this new directory', ['--keep']),
+    )
+    .addOption(
+      new OptionWithAliases(
+        '--no-baseline',
+        'skip the second real run, which shows that the failure depends on the schedule',
+        ['--no-control'],
+      ),
     )
     .addOption(sharedOption('--json'))
     .addOption(sharedOption('--quiet'))
@@ -47,7 +51,11 @@ export function addServe(program: ZablabCommand, terminal: Terminal, finish: Exi
     .option('-D <name=value>', 'set a Java system property on the servers (repeatable)', collect)
     .option('--host <address>', 'address to listen on; use 0.0.0.0 to accept remote clients (default: 127.0.0.1)')
     .addOption(sharedOption('--port', "the first server's client port; the others count up from it"))
-    .option('--app <name[=port]>', 'give an application its own client ports, so faults and conditions can name it (repeatable)', collect)
+    .option(
+      '--app <name[=port]>',
+      'give an application its own client ports, so faults and conditions can name it (repeatable)',
+      collect,
+    )
     .addOption(
       new OptionWithAliases(
         '--control-port <port>',
@@ -56,7 +64,11 @@ export function addServe(program: ZablabCommand, terminal: Terminal, finish: Exi
       ),
     )
     .option('--admin <port>', "the first server's AdminServer port (the others count up from it), or 0 for free ports")
-    .option('--allow-host <name>', 'let the AdminServers and metrics answer under this host name too (repeatable)', collect)
+    .option(
+      '--allow-host <name>',
+      'let the AdminServers and metrics answer under this host name too (repeatable)',
+      collect,
+    )
     .option('--data <dir>', "persist the servers' data in this directory, in ZooKeeper's own file format")
     .addOption(sharedOption('--record'))
     .addOption(sharedOption('--real'))
@@ -64,14 +76,21 @@ export function addServe(program: ZablabCommand, terminal: Terminal, finish: Exi
     .option('--script <file>', 'run this fault script while clients are connected')
     .option('--save-script <file>', 'save the faults that `chaos` injects, as a script for --script')
     .option('--fast-start', "bring restarted servers back immediately, skipping a real server's startup time")
-    .option('--until-eof', 'stop when standard input closes, so that the ensemble ends with the program that started it')
-    .option('--check <file...>', 'check whether a real server would start with each zoo.cfg, then exit (code 1 if any is refused)')
+    .option(
+      '--until-eof',
+      'stop when standard input closes, so that the ensemble ends with the program that started it',
+    )
+    .option(
+      '--check <file...>',
+      'check whether a real server would start with each zoo.cfg, then exit (code 1 if any is refused)',
+    )
     .addOption(sharedOption('--quiet', 'the addresses, or with --check, the verdicts'))
     .examples(HELP_EXAMPLES.serve)
     .action(async (scenario: string | undefined, flags: ServeFlags & ConfigCheckFlags, command: ZablabCommand) => {
       if (flags.check !== undefined) {
-        for (const idle of command.givenExcept(['--check', '--preset', '--quiet']))
+        for (const idle of command.givenExcept(['--check', '--preset', '--quiet'])) {
           terminal.err(`zablab: ${idle}: has no effect with --check.\n`);
+        }
         const { checkConfigFiles } = await import('../serve/serve-check.ts');
         finish(checkConfigFiles(flags, terminal));
         return;
@@ -86,7 +105,10 @@ export function addFault(program: ZablabCommand, terminal: Terminal, finish: Exi
     .command('fault')
     .description('inject a fault into a running `zablab serve`, or show its status')
     .argument('[line...]', 'a script step, such as "kill: leader" or "pause: s1, for: 5s" (default: status)')
-    .option('--control <url>', 'the control API address or port that `zablab serve` printed (default: http://127.0.0.1:8180)')
+    .option(
+      '--control <url>',
+      'the control API address or port that `zablab serve` printed (default: http://127.0.0.1:8180)',
+    )
     .addOption(sharedOption('--json'))
     .addOption(sharedOption('--quiet'))
     .examples(HELP_EXAMPLES.fault)

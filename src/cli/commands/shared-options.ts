@@ -15,7 +15,12 @@ interface SharedFlag {
 const SHARED_FLAGS = {
   '--seed': { value: '<seed>', meaning: 'run this one seed', note: "default: the scenario's, or 1" },
   '--seeds': { value: '<range>', meaning: 'run each seed in this range, such as 1..1000' },
-  '--set': { value: '<name=value>', meaning: 'set a value under `vary` or `options`', note: 'repeatable', parse: collectEach },
+  '--set': {
+    value: '<name=value>',
+    meaning: 'set a value under `vary` or `options`',
+    note: 'repeatable',
+    parse: collectEach,
+  },
   '--program': {
     value: '<file>',
     meaning: "run this file instead of the scenario's program, to test a fix",
@@ -50,11 +55,20 @@ const SHARED_FLAGS = {
     aliases: ['--property'],
     parse: collectList,
   },
-  '--mode': { value: '<mode>', meaning: "fine interleaves all events; coarse finishes each event's follow-up work first" },
+  '--mode': {
+    value: '<mode>',
+    meaning: "fine interleaves all events; coarse finishes each event's follow-up work first",
+  },
   '--budget': { value: '<time>', meaning: 'limit on real time, such as 60s' },
   '--jobs': { value: '<n>', meaning: 'number of worker threads', note: 'default: one per core' },
-  '--queue': { value: '<url>', meaning: 'distribute the work to `zablab work` processes through Redis, such as redis://localhost' },
-  '--with': { value: '<command>', meaning: 'for the "log" lab: run each program inside this command, such as a container' },
+  '--queue': {
+    value: '<url>',
+    meaning: 'distribute the work to `zablab work` processes through Redis, such as redis://localhost',
+  },
+  '--with': {
+    value: '<command>',
+    meaning: 'for the "log" lab: run each program inside this command, such as a container',
+  },
   '--secret': { value: '<text>', meaning: "derive what students can't see from this secret" },
   '--max-size': { value: '<MB>', meaning: "maximum size of the servers' data files" },
   '--port': { value: '<number>', meaning: 'port to listen on, or 0 for any free port' },
@@ -65,7 +79,10 @@ const SHARED_FLAGS = {
     note: 'default: the Debian package',
   },
   '--record': { value: '<file>', meaning: 'record the run to this file, for `zablab replay`' },
-  '--client': { value: '<name>', meaning: 'narrate one client, given its name, address, session ID, or ephemeral znode' },
+  '--client': {
+    value: '<name>',
+    meaning: 'narrate one client, given its name, address, session ID, or ephemeral znode',
+  },
   '--trace': { value: '<file>', meaning: 'write every event to this file as newline-delimited JSON' },
   '--junit': { value: '<file>', meaning: 'write the results as JUnit XML' },
   '--csv': { value: '<file>', meaning: 'write the results as CSV' },
@@ -77,7 +94,11 @@ const SHARED_FLAGS = {
 export const SCENARIO_HELP = "a file, a name from `zablab list scenarios`, a bug's ID, a web UI link, or - for stdin";
 
 /** `note` says what is particular to one command, such as its default. `aliases` replaces the flag's older spellings. */
-export function sharedOption(flag: keyof typeof SHARED_FLAGS, note?: string, aliases?: readonly string[]): OptionWithAliases {
+export function sharedOption(
+  flag: keyof typeof SHARED_FLAGS,
+  note?: string,
+  aliases?: readonly string[],
+): OptionWithAliases {
   const shared: SharedFlag = SHARED_FLAGS[flag];
   const added = note ?? shared.note;
   const option = new OptionWithAliases(

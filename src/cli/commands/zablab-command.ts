@@ -20,18 +20,24 @@ export class ZablabCommand extends Command {
     const aliases = option instanceof OptionWithAliases ? option.aliasOptions() : [];
     for (const alias of aliases) super.addOption(alias);
     if (!option.required || option.variadic) return this;
+
     const values = new Set<string>();
     this.#values.set(option.long ?? option.short ?? '', values);
-    for (const spelling of [option, ...aliases])
+    for (const spelling of [option, ...aliases]) {
       this.on(`option:${spelling.name()}`, (value: string) => {
         if (Array.isArray(this.getOptionValue(option.attributeName()))) return;
         values.delete(value);
         values.add(value);
       });
+    }
+
     return this;
   }
 
-  /** Describes each value that a later one for the same option has replaced. A script may rely on that, so it's no error. */
+  /**
+   * Describes each value that a later one for the same option has replaced. A script may rely on that, so it's no
+   * error.
+   */
   describeReplacedValues(): string[] {
     return [...this.#values].flatMap(([flag, values]) =>
       values.size > 1 ? `${flag}: only the last of its ${values.size} values is used.` : [],
@@ -40,8 +46,13 @@ export class ZablabCommand extends Command {
 
   /** Returns the arguments and flags on the command line, other than these flags. */
   givenExcept(flags: readonly string[]): string[] {
-    const given = this.options.filter((option) => !option.hidden && this.getOptionValueSource(option.attributeName()) === 'cli');
-    return [...this.args, ...given.map(({ long, short }) => long ?? short ?? '').filter((flag) => !flags.includes(flag))];
+    const given = this.options.filter(
+      (option) => !option.hidden && this.getOptionValueSource(option.attributeName()) === 'cli',
+    );
+    return [
+      ...this.args,
+      ...given.map(({ long, short }) => long ?? short ?? '').filter((flag) => !flags.includes(flag)),
+    ];
   }
 
   /** Ends the help with examples. An error about a missing argument or value quotes one of them. */
@@ -55,20 +66,36 @@ export class ZablabCommand extends Command {
     const [flag = '', value = ''] = quoted.split(' ');
     if (code === 'commander.unknownCommand') {
       const names = this.commands.map((command) => command.name());
-      if (this.parent === null && STARTER_COMMANDS.has(quoted))
-        throw usageError('', `unknown command "${quoted}". A scenario is a YAML file, and \`zablab run --help\` shows one to start from.`);
-      if (this.parent === null && /\.ya?ml$|\//.test(quoted))
+      if (this.parent === null && STARTER_COMMANDS.has(quoted)) {
+        throw usageError(
+          '',
+          `unknown command "${quoted}". A scenario is a YAML file, and \`zablab run --help\` shows one to start from.`,
+        );
+      }
+      if (this.parent === null && /\.ya?ml$|\//.test(quoted)) {
         throw usageError('', `unknown command "${quoted}". To run a scenario, write \`zablab run ${quoted}\`.`);
+      }
       throw usageError(this.#path(), unknownNameMessage('command', quoted, names));
     }
-    if (code === 'commander.unknownOption') throw usageError(this.#path(), this.#unknownOptionMessage(quoted.replace(/=[^]*/, '')));
+
+    if (code === 'commander.unknownOption') {
+      throw usageError(this.#path(), this.#unknownOptionMessage(quoted.replace(/=[^]*/, '')));
+    }
+
     if (code === 'commander.missingArgument') throw usageError(this.#path(), `needs <${quoted}>.`, this.#example(''));
-    if (code === 'commander.optionMissingArgument') throw usageError(flag, `needs a value, ${value}.`, this.#example(flag));
-    if (code === 'commander.missingMandatoryOptionValue') throw usageError(this.#path(), `needs ${quoted}.`, this.#example(flag));
+    if (code === 'commander.optionMissingArgument') {
+      throw usageError(flag, `needs a value, ${value}.`, this.#example(flag));
+    }
+
+    if (code === 'commander.missingMandatoryOptionValue') {
+      throw usageError(this.#path(), `needs ${quoted}.`, this.#example(flag));
+    }
+
     if (code === 'commander.excessArguments') {
       const extra = this.args[this.registeredArguments.length] ?? '';
       throw usageError(this.#path(), `unexpected argument "${extra}". Usage: zablab ${this.#path()} ${this.usage()}`);
     }
+
     throw usageError(this.#path(), message.replace(/^error: /, ''));
   }
 
@@ -82,21 +109,25 @@ export class ZablabCommand extends Command {
     const completions = known.filter((name) => name.startsWith(flag));
     const meant = nearestName(flag, known) ?? (completions.length === 1 ? completions[0] : null);
     const near = this.#findSiblingAlias(flag) ?? this.options[known.indexOf(meant ?? '')];
-    const guess = near === undefined ? '.' : `: did you mean ${near instanceof AliasOption ? near.preferred : near.long}?`;
+    const guess =
+      near === undefined ? '.' : `: did you mean ${near instanceof AliasOption ? near.preferred : near.long}?`;
     return `unknown option "${flag}"${guess} Run \`${`zablab ${this.#path()}`.trim()} --help\` to see the options.`;
   }
 
   /** Finds another command's older spelling of an option that this command has too, such as `--verbose`. */
   #findSiblingAlias(flag: string): Option | undefined {
     const options = (this.parent?.commands ?? []).flatMap((command) => command.options);
-    const isOwn = ({ preferred }: AliasOption): boolean => this.options.some(({ long }) => long === preferred.split(' ')[0]);
+    const isOwn = ({ preferred }: AliasOption): boolean =>
+      this.options.some(({ long }) => long === preferred.split(' ')[0]);
     return options.find((option) => option.long === flag && option instanceof AliasOption && isOwn(option));
   }
 
   /** Returns the first example of this command that has the flag. */
   #example(flag: string): string[] {
     const commands = this.#examples.split('\n').map((line) => line.trim().split('  ')[0] ?? '');
-    const example = commands.find((each) => each.startsWith(`zablab ${this.#path()} `) && `${each} `.includes(`${flag} `));
+    const example = commands.find(
+      (each) => each.startsWith(`zablab ${this.#path()} `) && `${each} `.includes(`${flag} `),
+    );
     return example === undefined ? [] : [`For example: ${example}`];
   }
 }

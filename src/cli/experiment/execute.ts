@@ -34,9 +34,16 @@ export async function executeExperiment(
   const start = performance.now();
   const runner = await openRunner(plan, flags, terminal, shared);
   try {
-    const summary = await withBlame(plan, summarize(plan.experiment, await runAll(plan, runner, terminal)), runner, terminal);
+    const summary = await withBlame(
+      plan,
+      summarize(plan.experiment, await runAll(plan, runner, terminal)),
+      runner,
+      terminal,
+    );
     if (flags.csv !== undefined) writeOutputFile('--csv', flags.csv, formatCsv(summary));
-    if (flags.plot !== undefined) writeOutputFile('--plot', flags.plot, await drawPlot(plan, summary, runner, terminal));
+    if (flags.plot !== undefined) {
+      writeOutputFile('--plot', flags.plot, await drawPlot(plan, summary, runner, terminal));
+    }
     return { summary, wallMs: performance.now() - start };
   } finally {
     runner.forget();
@@ -61,9 +68,21 @@ async function openRunner(
   return openExperimentQueue(queue, terminal);
 }
 
-function makeTask({ experiment, options }: ExperimentPlan, { setting, seed }: RunKey, wanted: ExperimentTask['wanted']): ExperimentTask {
+function makeTask(
+  { experiment, options }: ExperimentPlan,
+  { setting, seed }: RunKey,
+  wanted: ExperimentTask['wanted'],
+): ExperimentTask {
   const { text, overrides } = settingAt(experiment, setting);
-  return { setting, seed, text, file: experiment.file, options: { ...options, ...overrides }, wanted, looksAhead: isOneScript(experiment) };
+  return {
+    setting,
+    seed,
+    text,
+    file: experiment.file,
+    options: { ...options, ...overrides },
+    wanted,
+    looksAhead: isOneScript(experiment),
+  };
 }
 
 async function runAll(plan: ExperimentPlan, runner: Runner, terminal: Terminal): Promise<RunOutcome[]> {
@@ -79,18 +98,21 @@ async function runAll(plan: ExperimentPlan, runner: Runner, terminal: Terminal):
       const running: Promise<unknown> = runner
         .run(makeTask(plan, key, 'outcome'))
         .then(
-          (report) => (report !== null && 'outcome' in report ? report.outcome : crashedOutcome(key, 'no worker ran it')),
+          (report) =>
+            report !== null && 'outcome' in report ? report.outcome : crashedOutcome(key, 'no worker ran it'),
           (error: unknown) => crashedOutcome(key, error),
         )
         .then((outcome) => outcomes.push(outcome))
         .finally(() => busy.delete(running));
       busy.add(running);
     }
+
     await Promise.race([...busy, pause(INTERRUPT_POLL_MS, undefined, { ref: false })]);
     runner.forget();
     progress.show(() => describeProgress(outcomes.length, total, performance.now() - start));
     if (await terminal.breathe()) break;
   }
+
   progress.clear();
   return outcomes.slice();
 }
@@ -106,8 +128,13 @@ async function drawPlot(plan: ExperimentPlan, summary: Summary, runner: Runner, 
   const name = mainMeasurement(summary);
   const run = pickExampleRun(summary, name);
   if (run === null || !summary.isComplete) return formatExperimentSvg(summary, name, null);
+
   const report = await runUnlessInterrupted(makeTask(plan, run, 'latencies'), runner, terminal);
-  return formatExperimentSvg(summary, name, report !== null && 'latencies' in report ? { run, data: report.latencies } : null);
+  return formatExperimentSvg(
+    summary,
+    name,
+    report !== null && 'latencies' in report ? { run, data: report.latencies } : null,
+  );
 }
 
 async function withBlame(plan: ExperimentPlan, summary: Summary, runner: Runner, terminal: Terminal): Promise<Summary> {
@@ -117,7 +144,11 @@ async function withBlame(plan: ExperimentPlan, summary: Summary, runner: Runner,
   return report !== null && 'bugs' in report ? { ...summary, blamedBugs: report.bugs } : summary;
 }
 
-async function runUnlessInterrupted(task: ExperimentTask, runner: Runner, terminal: Terminal): Promise<ExperimentReport | null> {
+async function runUnlessInterrupted(
+  task: ExperimentTask,
+  runner: Runner,
+  terminal: Terminal,
+): Promise<ExperimentReport | null> {
   const running = runner.run(task).catch(() => null);
   while (!(await terminal.breathe())) {
     const report = await Promise.race([running, pause(INTERRUPT_POLL_MS, undefined, { ref: false })]);

@@ -1,4 +1,7 @@
-/** Schema of `zablab run --json` for an experiment. Fields may be added without a new formatVersion. Fields are never removed or changed. */
+/**
+ * Schema of `zablab run --json` for an experiment. Fields may be added without a new formatVersion. Fields are never
+ * removed or changed.
+ */
 import { z } from 'zod';
 
 /** In the measurement's unit; null for a wait that didn't end, or a figure without samples. */
@@ -16,7 +19,12 @@ export const basisFields = {
   /** By workload. `stopped` means that its requests hadn't resumed by the end. */
   requests: z.record(
     z.string(),
-    z.strictObject({ succeeded: z.int(), rejected: z.int(), errors: z.record(z.string(), z.int()), stopped: z.boolean() }),
+    z.strictObject({
+      succeeded: z.int(),
+      rejected: z.int(),
+      errors: z.record(z.string(), z.int()),
+      stopped: z.boolean(),
+    }),
   ),
 };
 

@@ -29,7 +29,9 @@ export async function repeatRun(
   const played = await executeRun({ run, named }, terminal);
   if (!played.isComplete) return null;
 
-  const programOptions = (flags.set ?? []).filter((each) => !experiment.variables.some(({ name }) => each.startsWith(`${name}=`)));
+  const programOptions = (flags.set ?? []).filter(
+    (each) => !experiment.variables.some(({ name }) => each.startsWith(`${name}=`)),
+  );
   const set = [...listSetAssignments(experiment, setting), ...programOptions];
   return { run, named, options, played, flags: { ...flags, ...overrides, seed, set } };
 }

@@ -1,7 +1,14 @@
 /** Prints an experiment's lines: with the settings side by side if they fit, and otherwise below each line. */
 import { truncateText } from '../../base/text.ts';
 import { describeSeeds, describeSetting } from '../../experiment/describe-runs.ts';
-import { groupCells, isAlike, SETTING_COLUMNS_MAX, type LineMark, type LineRow, type LineTable } from '../../experiment/line-table.ts';
+import {
+  groupCells,
+  isAlike,
+  SETTING_COLUMNS_MAX,
+  type LineMark,
+  type LineRow,
+  type LineTable,
+} from '../../experiment/line-table.ts';
 import type { Summary } from '../../experiment/summary.ts';
 import { describeSize } from '../../experiment/table.ts';
 import { formatTable, type Terminal } from '../io/terminal.ts';
@@ -10,7 +17,11 @@ import { fitsWidth } from './table-layout.ts';
 const SYMBOLS: Readonly<Record<LineMark, string>> = { none: ' ', passed: '✓', warning: '!', failed: '✗' };
 const LINE_LENGTH_MAX = 56;
 
-export function formatLineTable(summary: Summary, { rows, isAbridged }: LineTable, { colors, outWidth }: Terminal): string {
+export function formatLineTable(
+  summary: Summary,
+  { rows, isAbridged }: LineTable,
+  { colors, outWidth }: Terminal,
+): string {
   const { experiment, isComplete } = summary;
   const paints = { none: String, passed: String, warning: colors.yellow, failed: colors.red };
   const format = (marked: readonly (readonly [LineMark, ...string[]])[]): string[] =>
@@ -20,6 +31,7 @@ export function formatLineTable(summary: Summary, { rows, isAbridged }: LineTabl
     )
       .split('\n')
       .map((line, i) => paints[marked[i]?.[0] ?? 'none'](line.trimEnd()));
+
   const labelOf = ({ mark, depth, text }: LineRow): string =>
     `${SYMBOLS[mark]} ${'  '.repeat(depth)}${truncateText(text, LINE_LENGTH_MAX)}`;
   const scope = isAbridged ? 'lines that fail or differ, ' : '';
@@ -28,12 +40,16 @@ export function formatLineTable(summary: Summary, { rows, isAbridged }: LineTabl
     ['none', corner, ...experiment.settings.map((_, i) => describeSetting(experiment, i))] as const,
     ...rows.map((row) => [row.mark, labelOf(row), ...row.cells.map(({ text }) => text)] as const),
   ];
+
   const isNarrow = fitsWidth(
     columns.map(([, ...cells]) => cells),
     outWidth,
   );
-  if (experiment.settings.length === 1 || (experiment.settings.length <= SETTING_COLUMNS_MAX && isNarrow))
+
+  if (experiment.settings.length === 1 || (experiment.settings.length <= SETTING_COLUMNS_MAX && isNarrow)) {
     return format(columns).join('\n');
+  }
+
   const stacked = rows.flatMap((row) => {
     if (isAlike(row)) return [[row.mark, labelOf(row), row.cells[0]?.text ?? ''] as const];
     return [
@@ -41,5 +57,6 @@ export function formatLineTable(summary: Summary, { rows, isAbridged }: LineTabl
       ...groupCells(experiment, row).map(({ mark, settings, text }) => [mark, `    ${settings}`, text] as const),
     ];
   });
+
   return format([['none', corner, ''], ...stacked]).join('\n');
 }

@@ -7,6 +7,7 @@ import { listRemarks, type Finding } from '../../experiment/findings.ts';
 import { buildResultsJson } from '../../experiment/json.ts';
 import { tabulateLines } from '../../experiment/line-table.ts';
 import { hasPassed } from '../../experiment/outcome.ts';
+import { describeRealism, listTimingCaveats } from '../../experiment/realism.ts';
 import { mainMeasurement, pickExampleRun, type Summary } from '../../experiment/summary.ts';
 import { describeSize, tabulateAsked } from '../../experiment/table.ts';
 import { findMutation } from '../../mutations/catalog.ts';
@@ -19,7 +20,6 @@ import type { ExperimentJson } from './experiment-json.ts';
 import { formatLineTable } from './line-report.ts';
 import type { ExperimentFlags } from './options.ts';
 import { orientTable } from './table-layout.ts';
-import { describeRealism, listTimingCaveats } from '../../experiment/realism.ts';
 
 /** Returns the command that narrates one run. */
 export type ReplayCommand = (run: RunKey) => string;
@@ -61,7 +61,12 @@ export function buildExperimentJson({ summary, wallMs }: ExecutedExperiment, rep
   return { formatVersion: 1, file: summary.experiment.file, wallMs: Math.round(wallMs), ...results };
 }
 
-export function printExperiment(executed: ExecutedExperiment, replay: ReplayCommand, flags: ExperimentFlags, terminal: Terminal): ExitCode {
+export function printExperiment(
+  executed: ExecutedExperiment,
+  replay: ReplayCommand,
+  flags: ExperimentFlags,
+  terminal: Terminal,
+): ExitCode {
   const { summary } = executed;
   const { experiment, isComplete } = summary;
   const { colors } = terminal;
@@ -71,15 +76,27 @@ export function printExperiment(executed: ExecutedExperiment, replay: ReplayComm
   const table = tabulateLines(summary);
   const troubled = table.rows.flatMap(({ cells }) => cells.flatMap((cell) => cell.example ?? []));
   const hasCommand = findings.some((each) => each.occurrences.length > 0 || each.example !== undefined);
-  const example = hasCommand ? null : (troubled[0] ?? (measured === null ? summary.runs[0] : pickExampleRun(summary, name)) ?? null);
+  const example = hasCommand
+    ? null
+    : (troubled[0] ?? (measured === null ? summary.runs[0] : pickExampleRun(summary, name)) ?? null);
   const size = `${escapeControlChars(describeSize(summary))}${experiment.seeds.length > 1 ? ': median (lowest to highest)' : ''}`;
-  const paints = { passed: String, failed: colors.red, excused: colors.yellow, inconclusive: colors.yellow, warning: colors.yellow };
+  const paints = {
+    passed: String,
+    failed: colors.red,
+    excused: colors.yellow,
+    inconclusive: colors.yellow,
+    warning: colors.yellow,
+  };
+
   const lines = [
     '',
     ...(measured === null ? [] : [size, formatTable(orientTable(measured, terminal.outWidth), '')]),
     ...(table.rows.length === 0 ? [] : [formatLineTable(summary, table, terminal)]),
     describeRealism(experiment),
-    ...findings.flatMap((finding) => [paints[finding.status](escapeControlChars(finding.text)), ...formatOccurrences(finding, replay)]),
+    ...findings.flatMap((finding) => [
+      paints[finding.status](escapeControlChars(finding.text)),
+      ...formatOccurrences(finding, replay),
+    ]),
     ...(isComplete ? [] : [colors.yellow('The experiment was interrupted, so these results are partial.')]),
     ...(isComplete && needsMoreSeeds(summary, name)
       ? [`For more seeds, run the same command with --seeds 1..${Math.max(10, 4 * experiment.seeds.length)}`]
@@ -87,15 +104,19 @@ export function printExperiment(executed: ExecutedExperiment, replay: ReplayComm
     ...(example === null ? [] : [colors.dim(`To narrate one run: ${replay(example)}`)]),
     ...[flags.csv, flags.plot].flatMap((path) => (path === undefined ? [] : [`Saved ${escapeControlChars(path)}`])),
   ];
+
   const answer = escapeControlChars(formatAnswer(summary, name) || 'No run has a result.');
   // Without --quiet, the warnings are among the findings.
-  const warnings = findings.flatMap(({ status, text }) => (status === 'warning' && flags.quiet === true ? `${colors.yellow(text)}\n` : []));
+  const warnings = findings.flatMap(({ status, text }) =>
+    status === 'warning' && flags.quiet === true ? `${colors.yellow(text)}\n` : [],
+  );
   const caveats = listTimingCaveats(summary).map((text) => `${text}\n`);
   printResult(terminal, flags, {
     json: flags.json === true ? buildExperimentJson(executed, replay) : null,
     answer: `${colors.bold(escapeControlChars(experiment.name))}\n${answer}\n${[...caveats, ...warnings].join('')}`,
     rest: `${lines.join('\n')}\n`,
   });
+
   return exitCodeForExperiment(summary);
 }
 

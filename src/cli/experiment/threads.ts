@@ -6,7 +6,10 @@ import { openThreadPool, type WorkerPool } from '../workers/pool.ts';
 
 type ExperimentPool = WorkerPool<ExperimentTask, ExperimentReport>;
 
-/** Threads for one experiment after another. A new thread has to compile the simulator, which takes longer than most runs. */
+/**
+ * Threads for one experiment after another. A new thread has to compile the simulator, which takes longer than most
+ * runs.
+ */
 export interface SharedThreads {
   /** Returns a pool of at least that many threads. Closing it leaves them open. */
   readonly borrow: (jobs: number) => Promise<ExperimentPool>;

@@ -1,4 +1,7 @@
-/** Schema of `zablab explain --json`: one object. Fields may be added without a new formatVersion. Fields are never removed or changed. */
+/**
+ * Schema of `zablab explain --json`: one object. Fields may be added without a new formatVersion. Fields are never
+ * removed or changed.
+ */
 import { z } from 'zod';
 import { DIFFERENCE_KINDS } from '../../explain/changed-run/difference.ts';
 import { failedLineJson } from './failed-line.ts';
@@ -33,7 +36,14 @@ const difference = z.strictObject({
   what: z.enum(['event', 'state']),
   /** Decision points at which the two runs follow different rules, the most recently consulted first. */
   decisions: z
-    .array(z.strictObject({ point: z.string(), mutated: z.string(), fixed: z.string(), askedAt: z.int().nonnegative().nullable() }))
+    .array(
+      z.strictObject({
+        point: z.string(),
+        mutated: z.string(),
+        fixed: z.string(),
+        askedAt: z.int().nonnegative().nullable(),
+      }),
+    )
     .readonly(),
   mutated: side,
   fixed: side,
@@ -41,7 +51,10 @@ const difference = z.strictObject({
 
 const moment = z.strictObject({ atUs: z.number().nonnegative(), text: z.string() }).nullable();
 
-/** What happens with a change and without it (explain/changed-run/difference.ts). A side is null if nothing more happens there. */
+/**
+ * What happens with a change and without it (explain/changed-run/difference.ts). A side is null if nothing more happens
+ * there.
+ */
 export const runDifferenceJson = z.strictObject({
   kind: z.enum(DIFFERENCE_KINDS),
   client: z.string().nullable(),
@@ -51,7 +64,9 @@ export const runDifferenceJson = z.strictObject({
 });
 
 /** A source line followed by its callers. `text` is null if the build has no sources. Empty if no write was seen. */
-const stack = z.array(z.strictObject({ file: z.string(), line: z.int(), function: z.string(), text: z.string().nullable() })).readonly();
+const stack = z
+  .array(z.strictObject({ file: z.string(), line: z.int(), function: z.string(), text: z.string().nullable() }))
+  .readonly();
 
 /** A field that differs between two builds, its values as JSON (null if absent), and where each build wrote it. */
 const field = z.strictObject({
@@ -82,10 +97,15 @@ const against = z.strictObject({
   /** False if the other build is too old to expose its state and source lines. */
   comparesState: z.boolean(),
   /** First difference in the state of the servers, clients, or threads, if it comes before `event`. */
-  state: z.strictObject({ event: z.int().positive(), atUs: z.number(), happens: z.string(), part: z.string(), field }).nullable(),
+  state: z
+    .strictObject({ event: z.int().positive(), atUs: z.number(), happens: z.string(), part: z.string(), field })
+    .nullable(),
   /** Edits between the two builds, in the functions that these events ran. */
   changedCode: z.array(z.strictObject({ file: z.string(), here: numberedLines, there: numberedLines })).readonly(),
-  /** The first thing that a client sees differently, where `changed` is this build. Null if there's none, or if the other build is too old. */
+  /**
+   * The first thing that a client sees differently, where `changed` is this build. Null if there's none, or if the
+   * other build is too old.
+   */
   client: runDifferenceJson.nullable(),
   violatedHere: z.array(z.string()).readonly(),
   violatedThere: z.array(z.string()).readonly(),
@@ -102,21 +122,35 @@ export const explainJson = z.strictObject({
   explanation: violationStepsJson.nullable(),
   /** Why the first failed line failed. Null if none did, if an unexpected violation came first, and with `--against`. */
   failedLine: failedLineJson.nullable(),
-  /** Which faults were needed. Null without faults or a violation, and with `--against`. There are no rows if the replays can't tell. */
+  /**
+   * Which faults were needed. Null without faults or a violation, and with `--against`. There are no rows if the
+   * replays can't tell.
+   */
   replays: z
     .strictObject({
       summary: z.string(),
-      rows: z.array(z.strictObject({ label: z.string(), outcome: z.string(), isNeeded: z.boolean(), events: z.array(z.int()).readonly() })),
+      rows: z.array(
+        z.strictObject({
+          label: z.string(),
+          outcome: z.string(),
+          isNeeded: z.boolean(),
+          events: z.array(z.int()).readonly(),
+        }),
+      ),
     })
     .nullable(),
   /** First difference between the run with the mutations and the run without them; null when the runs are identical. */
   difference: difference.nullable(),
   /**
-   * Difference that decides the violation. Here the `fixed` run has the mutations before this event and runs without them from this event
-   * on.  Null when nothing is violated, and for I-LIVE: switching to the correct rule restores liveness at any time.
+   * Difference that decides the violation. Here the `fixed` run has the mutations before this event and runs without
+   * them from this event on. Null when nothing is violated, and for I-LIVE: switching to the correct rule restores
+   * liveness at any time.
    */
   decisive: difference.nullable(),
-  /** The first thing that a client sees differently with the mutations. Only if there's one, in a run without a violation or a failed line. */
+  /**
+   * The first thing that a client sees differently with the mutations. Only if there's one, in a run without a
+   * violation or a failed line.
+   */
   client: runDifferenceJson.optional(),
   /** Explanation of a violation without mutations: changes to the run that prevent it. `difference` is then null. */
   saving: z

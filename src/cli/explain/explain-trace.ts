@@ -23,7 +23,10 @@ type TraceFlags = OutputFlags & Partial<Record<(typeof SCENARIO_FLAGS)[number], 
 export function explainTrace(file: string, flags: TraceFlags, terminal: Terminal): ExitCode {
   const unusable = SCENARIO_FLAGS.find((flag) => [flags[flag] ?? []].flat().length > 0);
   if (unusable !== undefined) {
-    throw new InputError(wholeFileLocation(file), `a trace is a finished run, so ${flagName(unusable)} can't change it. Remove that flag.`);
+    throw new InputError(
+      wholeFileLocation(file),
+      `a trace is a finished run, so ${flagName(unusable)} can't change it. Remove that flag.`,
+    );
   }
 
   const trace = readTrace(readTraceText(file), file);
@@ -41,12 +44,14 @@ export function explainTrace(file: string, flags: TraceFlags, terminal: Terminal
     '',
     `To watch: ${watchTraceCommand(file)}`,
   ];
+
   const format = (lines: readonly string[]): string => wrapLines(joinLines(lines), terminal.columns);
   printResult(terminal, flags, { json: storyJson(story, rows), answer: format(answer), rest: format(rest) });
   return EXIT_CODE.ok;
 }
 
-const joinLines = (lines: readonly string[]): string => lines.map((line) => `${escapeControlChars(line, '\t')}\n`).join('');
+const joinLines = (lines: readonly string[]): string =>
+  lines.map((line) => `${escapeControlChars(line, '\t')}\n`).join('');
 
 function storyJson({ verdict, opening }: TraceStory, rows: readonly StoryRow[]): ExplainJson {
   const trace = {
@@ -60,5 +65,13 @@ function storyJson({ verdict, opening }: TraceStory, rows: readonly StoryRow[]):
       place: citation && placeText(citation.line),
     })),
   };
-  return { formatVersion: 1, explanation: null, failedLine: null, replays: null, difference: null, decisive: null, trace };
+  return {
+    formatVersion: 1,
+    explanation: null,
+    failedLine: null,
+    replays: null,
+    difference: null,
+    decisive: null,
+    trace,
+  };
 }

@@ -1,45 +1,60 @@
-/** `zablab explain`: shows why a line failed or the steps that lead to a violation, and where the run diverges from the same run with the fix. */
+/**
+ * `zablab explain`: shows why a line failed or the steps that lead to a violation, and where the run diverges from the
+ * same run with the fix.
+ */
 import { existsSync, statSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { formatDuration } from '../../base/duration.ts';
 import { escapeControlChars } from '../../base/text.ts';
 import { findClientDifference } from '../../explain/changed-run/difference.ts';
 import { observeScenario } from '../../explain/changed-run/observation.ts';
-import type { Explanation } from '../../explain/steps/explanation.ts';
-import { runToEnd, type RunResult } from '../../simulation/result.ts';
 import { differenceAtDecisiveEvent } from '../../explain/divergence/decisive-difference.ts';
-import { differenceReport, differenceText, type DifferenceLevel, type DifferenceReport } from '../../explain/divergence/report.ts';
 import { findFirstDifference, type FirstDifference } from '../../explain/divergence/first-difference.ts';
 import { fixBugs, type Fix } from '../../explain/divergence/fix.ts';
+import {
+  differenceReport,
+  differenceText,
+  type DifferenceLevel,
+  type DifferenceReport,
+} from '../../explain/divergence/report.ts';
+import { explainWithReplays } from '../../explain/explain-violation.ts';
 import { brokenRuleText, replaysText, stepLines } from '../../explain/explanation-text.ts';
 import { findPreventingChanges, type PreventingChanges } from '../../explain/prevention.ts';
+import { explainProgramFailure } from '../../explain/program-failure.ts';
+import { runToCompletion, violationToExplain } from '../../explain/run-in-slices.ts';
+import type { Explanation } from '../../explain/steps/explanation.ts';
 import { staysSealed, findFunctionTracer } from '../../mutations/mutation.ts';
 import { InputError } from '../../scenario/input-error.ts';
 import type { Scenario } from '../../scenario/parse-scenario.ts';
-import { runToCompletion, violationToExplain } from '../../explain/run-in-slices.ts';
+import { runToEnd, type RunResult } from '../../simulation/result.ts';
 import { openRun, type Run, type RunOptions } from '../../simulation/run-scenario.ts';
-import { BUG_AND_FIX, DIFFERENCE_TEXT, PREVENTION_TEXT, studentSides, WITH_AND_WITHOUT, type SideNames } from '../../text/explain.ts';
+import {
+  BUG_AND_FIX,
+  DIFFERENCE_TEXT,
+  PREVENTION_TEXT,
+  studentSides,
+  WITH_AND_WITHOUT,
+  type SideNames,
+} from '../../text/explain.ts';
+import { nameStudentCode } from '../../text/student-code.ts';
 import { shortTimeText } from '../../text/time.ts';
+import { warnOfAssumedReleases } from '../io/assumed-releases.ts';
 import { EXIT_CODE, type ExitCode } from '../io/exit-code.ts';
-import { formatBuildComparison } from './against/output.ts';
+import { isDetailed, printResult, type OutputFlags } from '../io/printer.ts';
+import { readRunInput, type RunInput } from '../io/run-input.ts';
+import type { RunFlags } from '../io/run-options.ts';
+import type { Terminal } from '../io/terminal.ts';
+import { namesTrace } from '../io/trace-input.ts';
+import { watchCommand } from '../io/watch-command.ts';
 import { loadBuilds, compareBuilds } from './against/compare-builds.ts';
 import { nullOnInternalError } from './against/crash.ts';
 import { runInOtherBuild, type OtherBuildInput } from './against/other-build.ts';
+import { formatBuildComparison } from './against/output.ts';
 import { differenceLines } from './difference-lines.ts';
-import { explainFailedLine, type FailedLineReport } from './failed-line.ts';
-import { explainTrace } from './explain-trace.ts';
-import { namesTrace } from '../io/trace-input.ts';
-import { explainViolationSteps } from './steps.ts';
 import type { BuildComparisonJson, ExplainJson } from './explain-json.ts';
-import { readRunInput, type RunInput } from '../io/run-input.ts';
-import { isDetailed, printResult, type OutputFlags } from '../io/printer.ts';
-import type { RunFlags } from '../io/run-options.ts';
-import type { Terminal } from '../io/terminal.ts';
-import { explainWithReplays } from '../../explain/explain-violation.ts';
-import { watchCommand } from '../io/watch-command.ts';
-import { warnOfAssumedReleases } from '../io/assumed-releases.ts';
-import { explainProgramFailure } from '../../explain/program-failure.ts';
-import { nameStudentCode } from '../../text/student-code.ts';
+import { explainTrace } from './explain-trace.ts';
+import { explainFailedLine, type FailedLineReport } from './failed-line.ts';
+import { explainViolationSteps } from './steps.ts';
 
 export interface ExplainFlags extends Pick<RunFlags, 'seed' | 'set' | 'program' | 'preset' | 'mutate'>, OutputFlags {
   readonly against?: string;
@@ -58,18 +73,28 @@ export async function explainCommand(named: string, flags: ExplainFlags, termina
     against === undefined ? runOrTellError(run, options, isSilent, terminal) : nullOnInternalError(() => runToEnd(run)),
   );
   const violation = result && violationToExplain(scenario, result);
-  const line = result === null || against !== undefined ? null : await explainLine(run, options, result, isSilent, terminal);
+  const line =
+    result === null || against !== undefined ? null : await explainLine(run, options, result, isSilent, terminal);
   if (line === 'interrupted') return EXIT_CODE.interrupted;
+
   // Without a bug, or with --against, the input may still be refused, and a refusal prints nothing on stdout.
   const isHeldBack = against !== undefined || run.mutations.length === 0;
-  const steps = await explainViolationSteps(run, options, violation, terminal, against === undefined ? explainWithReplays : undefined);
+  const steps = await explainViolationSteps(
+    run,
+    options,
+    violation,
+    terminal,
+    against === undefined ? explainWithReplays : undefined,
+  );
   if (violation !== null && steps === null) return EXIT_CODE.interrupted;
+
   const rule = steps === null ? '' : brokenRuleText(steps.explanation, terminal.colors.bold, terminal.columns);
   const outline = steps === null ? '' : `${line === null ? '' : '\n'}${rule}${steps.text}\n`;
   if (outline !== '' && !isHeldBack && !isSilent) terminal.out(outline);
   const input = sharedInput(named, read, choices);
   const other = against === undefined ? null : await runInOtherBuild(against, input, terminal);
   if (against !== undefined && other === null) return EXIT_CODE.interrupted;
+
   const {
     found,
     text,
@@ -80,15 +105,21 @@ export async function explainCommand(named: string, flags: ExplainFlags, termina
       ? analyze(run, options, steps?.explanation ?? null, line !== null, flags)
       : analyzeAgainstBuild(compareBuilds(other, await loadBuilds(other.folder, input, terminal), scenario, options)),
   );
+
   const report = steps?.explanation.replays ?? null;
   const replays = report && { summary: report.summary, rows: report.rows.map(({ branch: _branch, ...row }) => row) };
   const explained = { explanation: steps?.json ?? null, replays, failedLine: line?.json ?? null };
   const whole: ExplainJson = { formatVersion: 1, difference: null, decisive: null, ...found, ...explained };
   const brief = `${line?.summary ?? ''}${steps?.summary ?? ''}` || `${text.split('\n')[0]}\n`;
   const rows = steps === null ? '' : replaysText(steps.explanation, isDetailed(flags), terminal.columns);
-  const watch = against === undefined && (violation !== null || line !== null) ? watchCommand(named, scenario, choices) : null;
+  const watch =
+    against === undefined && (violation !== null || line !== null) ? watchCommand(named, scenario, choices) : null;
   const lastLine = watch === null ? advice : `To watch: ${watch}\n`;
-  printResult(terminal, flags, { json: whole, answer: quiet === true ? brief : (isHeldBack ? outline : '') + rows + text + lastLine });
+  printResult(terminal, flags, {
+    json: whole,
+    answer: quiet === true ? brief : (isHeldBack ? outline : '') + rows + text + lastLine,
+  });
+
   return isUseful || (line !== null && violation === null) ? EXIT_CODE.ok : EXIT_CODE.failed;
 }
 
@@ -102,7 +133,9 @@ function runOrTellError(run: Run, options: RunOptions, isSilent: boolean, termin
       const steps = runToCompletion(
         explainProgramFailure(run.scenario, options, { event: run.ensemble.world.events, title: error.message }),
       );
-      for (const line of stepLines(steps.slice(0, -1), terminal.colors.bold, terminal.columns)) terminal.out(`${line}\n`);
+      for (const line of stepLines(steps.slice(0, -1), terminal.colors.bold, terminal.columns)) {
+        terminal.out(`${line}\n`);
+      }
     }
     throw error;
   }
@@ -129,19 +162,26 @@ function analyze(
 ): Analysis {
   const nothing = { found: {}, text: '', isUseful: true };
   if (explanation?.invariant.id === 'I-APP') return nothing;
+
   const isLineOnly = hasLine && explanation === null;
-  if (mutations.length === 0)
+  if (mutations.length === 0) {
     return isLineOnly
       ? nothing
       : analyzeWithoutBug(scenario, options, explanation?.replays?.rows.some(({ isNeeded }) => isNeeded) === true);
+  }
+
   const causes = explanation?.causes.flat() ?? [];
-  if (staysSealed(mutations, causes)) return { found: {}, text: `${hasLine ? '\n' : ''}${DIFFERENCE_TEXT.sealed}\n`, isUseful: true };
+  if (staysSealed(mutations, causes)) {
+    return { found: {}, text: `${hasLine ? '\n' : ''}${DIFFERENCE_TEXT.sealed}\n`, isUseful: true };
+  }
+
   // A built-in bug's steps already contrast it with its fix. A user's own change has only its rule to go by.
   const hasOwnChange = mutations.some(({ file }) => file !== undefined);
   const hasContrast = isLineOnly || (explanation?.steps.some(({ contrast }) => contrast !== null) ?? false);
   const level = isDetailed(flags) ? 'detail' : hasOwnChange || !hasContrast ? 'rule' : 'outcome';
   // Where the runs first differ seldom has to do with a failed line.
   if (isLineOnly && level === 'outcome' && flags.json !== true) return nothing;
+
   const fix = fixBugs(scenario, options, causes);
   const studentCode = nameStudentCode(mutations.map(({ id }) => id));
   const otherSides = hasOwnChange && explanation === null ? WITH_AND_WITHOUT : BUG_AND_FIX;
@@ -152,7 +192,13 @@ function analyze(
 }
 
 /** A run without a violation has no steps that would show the bug's effect on clients. */
-function withClientDifference(analysis: Analysis, scenario: Scenario, options: RunOptions, fix: Fix, sides: SideNames): Analysis {
+function withClientDifference(
+  analysis: Analysis,
+  scenario: Scenario,
+  options: RunOptions,
+  fix: Fix,
+  sides: SideNames,
+): Analysis {
   const client = findClientDifference(observeScenario(scenario, options), observeScenario(scenario, fix.options));
   if (client === null) return analysis;
 
@@ -162,7 +208,10 @@ function withClientDifference(analysis: Analysis, scenario: Scenario, options: R
   return { ...analysis, found: { ...analysis.found, client }, text: `${lines}\n\n${analysis.text}` };
 }
 
-/** A file is passed by name, because its data directories are relative to it. Built-in scenarios are piped, because the other build's may differ. */
+/**
+ * A file is passed by name, because its data directories are relative to it. Built-in scenarios are piped, because the
+ * other build's may differ.
+ */
 function sharedInput(named: string, { link, text }: RunInput, choices: OtherBuildInput['choices']): OtherBuildInput {
   if (link !== null) return { named, stdin: '', choices };
   const isFile = named !== '-' && existsSync(named) && statSync(named).isFile();
@@ -191,6 +240,7 @@ function analyzeAgainstBuild(against: BuildComparisonJson): Analysis {
 function analyzeWithoutBug(scenario: Scenario, options: RunOptions, hasNamedFaults: boolean): Analysis {
   const saving = findPreventingChanges(scenario, options);
   if (saving === null) throw new InputError(scenario.placeOf([]), PREVENTION_TEXT.nothingToExplain);
+
   const { property, event, at } = saving.violation;
   const isUseful = saving.faults.length > 0 || saving.message !== null;
   const found = { saving: { ...saving, violation: { property, event, at } } };
@@ -220,15 +270,24 @@ function formatPrevention({ faults, message }: PreventingChanges, hasNamedFaults
     .join('\n');
 }
 
-function analyzeAgainstFix(scenario: Scenario, options: RunOptions, fix: Fix, level: DifferenceLevel, sides: SideNames): Analysis {
+function analyzeAgainstFix(
+  scenario: Scenario,
+  options: RunOptions,
+  fix: Fix,
+  level: DifferenceLevel,
+  sides: SideNames,
+): Analysis {
   const difference = reportOf(findFirstDifference(scenario, options, fix.options));
   if (difference === null) return { found: {}, text: `${sides.identical}\n`, isUseful: false };
+
   const decisive = reportOf(differenceAtDecisiveEvent(scenario, options, fix));
   const advice = level === 'detail' ? '' : `${DIFFERENCE_TEXT.more}\n`;
 
   const stillFails = fix.hasOtherBugs && difference.fixed.violated.length > 0;
-  const needsAllFixes = stillFails && runToEnd(openRun(scenario, { ...options, preset: 'fixed', mutations: [] })).violation === null;
-  const text = differenceText(difference, decisive, level, sides) + (needsAllFixes ? `${DIFFERENCE_TEXT.needsAllFixes}\n` : '');
+  const needsAllFixes =
+    stillFails && runToEnd(openRun(scenario, { ...options, preset: 'fixed', mutations: [] })).violation === null;
+  const text =
+    differenceText(difference, decisive, level, sides) + (needsAllFixes ? `${DIFFERENCE_TEXT.needsAllFixes}\n` : '');
   return { found: { difference, decisive }, text, advice, isUseful: true };
 }
 

@@ -1,4 +1,7 @@
-/** Schema of `zablab explore --json`: one object. Fields may be added without a new formatVersion. Fields are never removed or changed. */
+/**
+ * Schema of `zablab explore --json`: one object. Fields may be added without a new formatVersion. Fields are never
+ * removed or changed.
+ */
 import { z } from 'zod';
 
 const bound = z.int().nonnegative().nullable();
@@ -33,8 +36,13 @@ export const exploreJson = z.strictObject({
     .strictObject({
       /** False if a search stopped early, left a call unanswered, or crossed a recovery, so there may be more. */
       complete: z.boolean(),
-      /** Present if the list crosses a fault. `finished` says whether it tried everything that its one timing of the recovery allows. */
-      recovery: z.strictObject({ timings: z.literal(1), states: z.int().nonnegative(), finished: z.boolean() }).optional(),
+      /**
+       * Present if the list crosses a fault. `finished` says whether it tried everything that its one timing of the
+       * recovery allows.
+       */
+      recovery: z
+        .strictObject({ timings: z.literal(1), states: z.int().nonnegative(), finished: z.boolean() })
+        .optional(),
       assumptions: z.array(z.string()),
       rows: z.array(
         z.strictObject({

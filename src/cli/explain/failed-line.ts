@@ -8,9 +8,9 @@ import { earliestViolation } from '../../explain/run-in-slices.ts';
 import { failsRun } from '../../simulation/outcome.ts';
 import type { RunResult } from '../../simulation/result.ts';
 import type { Run, RunOptions } from '../../simulation/run-scenario.ts';
+import { groupFailures } from '../../text/failures.ts';
 import type { Terminal } from '../io/terminal.ts';
 import { finishInterruptibly } from './steps.ts';
-import { groupFailures } from '../../text/failures.ts';
 
 const texts = z.array(z.string()).readonly();
 
@@ -25,7 +25,14 @@ export const failedLineJson = z.strictObject({
   /** One sentence; null unless the history proves it. */
   cause: z.string().nullable(),
   /** The history of what the line is about. `subject` is empty if `text` has its own. */
-  history: z.array(z.strictObject({ event: z.int().nonnegative(), atUs: z.number().nonnegative(), subject: z.string(), text: z.string() })),
+  history: z.array(
+    z.strictObject({
+      event: z.int().nonnegative(),
+      atUs: z.number().nonnegative(),
+      subject: z.string(),
+      text: z.string(),
+    }),
+  ),
   /** The sentences that follow the history. */
   remarks: texts,
   faults: z.array(z.strictObject({ label: z.string(), event: z.int(), isNeeded: z.boolean() })).readonly(),
@@ -66,6 +73,7 @@ export async function printFailedLine(
     if (!isSilent) terminal.out(gap + text);
     gap = '';
   };
+
   const report = await explainFailedLine(run, options, result, { print, isQuick: true }, terminal);
 
   const isPrinted = gap === '';
@@ -74,11 +82,18 @@ export async function printFailedLine(
 }
 
 /** Returns the failed lines without a Why?; empty if there are none. */
-export function formatFailedLines({ expectations }: RunResult, { colors, columns }: Terminal, countMax = Infinity): string {
+export function formatFailedLines(
+  { expectations }: RunResult,
+  { colors, columns }: Terminal,
+  countMax = Infinity,
+): string {
   return failuresText(groupFailures(expectations.filter(failsRun)).slice(0, countMax), colors.bold, columns);
 }
 
-/** Returns null on Ctrl-C, if no line failed, or if an unexpected violation came first, because that has its own explanation. */
+/**
+ * Returns null on Ctrl-C, if no line failed, or if an unexpected violation came first, because that has its own
+ * explanation.
+ */
 export async function explainFailedLine(
   { scenario }: Run,
   options: RunOptions,
@@ -86,13 +101,20 @@ export async function explainFailedLine(
   { print, isQuick }: FailedLineRequest,
   terminal: Terminal,
 ): Promise<FailedLineReport | null> {
-  const findings = await finishInterruptibly(examineLine(scenario, options, result.expectations), 'a failed line', terminal);
+  const findings = await finishInterruptibly(
+    examineLine(scenario, options, result.expectations),
+    'a failed line',
+    terminal,
+  );
+
   const violation = earliestViolation({ properties: result.unexpected });
   if (findings === null || (violation !== null && violation.event <= findings.event)) return null;
+
   print(lineVerdictText(findings, terminal.colors.bold, terminal.columns));
   const work = replayFailedLine(scenario, options, findings, isQuick ? QUICK_EVENTS_MAX : undefined);
   const replays = await finishInterruptibly(work, 'a failed line', terminal);
   if (replays === null) return null;
+
   const history = concludeLine(findings, replays);
   const hint = replays.isComplete || !isQuick ? [] : [SKIPPED_REPLAYS];
   print(lineHistoryText(history, hint, terminal.columns));
@@ -103,7 +125,10 @@ export async function explainFailedLine(
   };
 }
 
-function jsonOf({ line, place, event, at, mismatch, cause, steps, remarks }: LineHistory, replays: LineReplays): FailedLineReport['json'] {
+function jsonOf(
+  { line, place, event, at, mismatch, cause, steps, remarks }: LineHistory,
+  replays: LineReplays,
+): FailedLineReport['json'] {
   return {
     text: line,
     line: place.line,

@@ -3,35 +3,36 @@ import { join } from 'node:path';
 import { formatCount } from '../../base/english.ts';
 import { VERSION } from '../../base/version.ts';
 import { RUNS_PER_ONSET_POINT, startOnsetSearch, type OnsetAnalysisProgress } from '../../explain/onset.ts';
-import { formatJUnitXml } from '../../explain/report/junit.ts';
-import { onsetSvg } from '../../explain/report/onset-chart.ts';
 import { clientReportMarkdown } from '../../explain/report/client.ts';
 import { startReportCollector, type RunReportData } from '../../explain/report/collect.ts';
+import { formatJUnitXml } from '../../explain/report/junit.ts';
+import { mainReportMarkdown } from '../../explain/report/main.ts';
+import { maintainerReportMarkdown } from '../../explain/report/maintainers.ts';
+import { onsetSvg } from '../../explain/report/onset-chart.ts';
 import { formatShiVizLog } from '../../explain/report/shiviz.ts';
 import { spaceTimeSvg } from '../../explain/report/space-time.ts';
-import { maintainerReportMarkdown } from '../../explain/report/maintainers.ts';
-import { mainReportMarkdown } from '../../explain/report/main.ts';
 import { findMutation } from '../../mutations/catalog.ts';
+import { invariantLabel } from '../../properties/names.ts';
 import { InputError } from '../../scenario/input-error.ts';
 import { openRun } from '../../simulation/run-scenario.ts';
 import { makeClientActivityLog, recordClientActivity } from '../../view/client/activity-log.ts';
-import { historyOfClient } from '../run/client-narrator.ts';
+import { warnOfAssumedReleases } from '../io/assumed-releases.ts';
 import { EXIT_CODE, type ExitCode } from '../io/exit-code.ts';
+import { ensureWritableDirectory, writeOutputFile } from '../io/output.ts';
+import { assertNotInput, keepOriginal } from '../io/overwrite.ts';
 import { printResult, type OutputFlags } from '../io/printer.ts';
 import { readRunInput, type RunInput } from '../io/run-input.ts';
-import { ensureWritableDirectory, writeOutputFile } from '../io/output.ts';
 import { readReproductionFiles } from '../io/scenario-input.ts';
 import { makeProgressLine, type ProgressLine, type Terminal } from '../io/terminal.ts';
-import { explainViolationSteps, type ViolationSteps } from './steps.ts';
+import { historyOfClient } from '../run/client-narrator.ts';
 import { openTraceFile } from '../run/trace-file.ts';
-import { assertNotInput, keepOriginal } from '../io/overwrite.ts';
-import { invariantLabel } from '../../properties/names.ts';
-import { warnOfAssumedReleases } from '../io/assumed-releases.ts';
+import { explainViolationSteps, type ViolationSteps } from './steps.ts';
 
 export interface ReportFlags extends OutputFlags {
   readonly out: string;
   /**
-   * Number of random continuations to run from each point in time, to find when the violation became likely; false to omit that diagram.
+   * Number of random continuations to run from each point in time, to find when the violation became likely; false to
+   * omit that diagram.
    */
   readonly onset?: string | boolean;
   /** Name of a client that gets a page of its own. */
@@ -65,20 +66,24 @@ export async function reportCommand(named: string, flags: ReportFlags, terminal:
   } finally {
     progress.clear();
   }
+
   const { report, isComplete } = worked;
   const names = writeFiles(worked, flags.out, named, terminal);
   const { violation, explanation } = report;
-  const summary = violation === null ? 'No invariant is violated.' : `${invariantLabel(violation.property)} violated: ${explanation}`;
+  const summary =
+    violation === null ? 'No invariant is violated.' : `${invariantLabel(violation.property)} violated: ${explanation}`;
   const files = names.map((name) => join(flags.out, name));
   printResult(terminal, flags, {
     json: { formatVersion: 1, complete: isComplete, files, explanation: worked.steps?.json ?? null },
     answer: (flags.quiet === true ? worked.steps?.summary : worked.steps?.text) ?? `${summary}\n`,
     rest: `\nWrote:\n${files.map((file) => `  ${file}\n`).join('')}`,
   });
+
   if (!isComplete) {
     terminal.err('zablab: interrupted, so the report is incomplete\n');
     return EXIT_CODE.interrupted;
   }
+
   // A client's page is a useful result even without a violation.
   return violation === null && flags.client === undefined ? EXIT_CODE.failed : EXIT_CODE.ok;
 }
@@ -88,9 +93,14 @@ const RUNS_MAX = 1000;
 function parseOnsetRuns(flag: string | boolean | undefined): number {
   if (flag === false) return 0;
   if (typeof flag !== 'string') return RUNS_PER_ONSET_POINT;
+
   const runs = /^\d{1,4}$/.test(flag) ? Number(flag) : 0;
   if (runs >= 1 && runs <= RUNS_MAX) return runs;
-  throw new InputError({ file: '--onset', line: 0, column: 0 }, `must be a whole number from 1 to ${RUNS_MAX}, but got "${flag}".`);
+
+  throw new InputError(
+    { file: '--onset', line: 0, column: 0 },
+    `must be a whole number from 1 to ${RUNS_MAX}, but got "${flag}".`,
+  );
 }
 
 interface ReportRequest {
@@ -114,15 +124,27 @@ async function buildReport(
     trace.add(ensemble.world.record);
     if (client !== null) recordClientActivity(ledger, ensemble);
   });
-  const isRun = await runInterruptibly(open.slices, terminal, progress, () => `${formatCount(run.ensemble.world.events)} events`);
+
+  const isRun = await runInterruptibly(
+    open.slices,
+    terminal,
+    progress,
+    () => `${formatCount(run.ensemble.world.events)} events`,
+  );
+
   trace.close();
   const report = open.report();
   const page = client === null ? null : clientReportMarkdown(report, client, historyOfClient(ledger, client));
   const steps = isRun ? await explainViolationSteps(run, options, report.violation, terminal) : null;
   const isExplained = isRun && (report.violation === null || steps !== null);
+
   // Continuations with other seeds cannot repeat actions recorded in the web UI, which refer to events of this run.
   const hasOnset = isExplained && runs > 0 && run.entries.length === 0;
-  const found = hasOnset && report.violation !== null ? startOnsetSearch(scenario, report.violation.property, { runs }, options) : null;
+  const found =
+    hasOnset && report.violation !== null
+      ? startOnsetSearch(scenario, report.violation.property, { runs }, options)
+      : null;
+
   const isDone =
     found === null ||
     (await runInterruptibly(
@@ -131,6 +153,7 @@ async function buildReport(
       progress,
       () => `${formatCount(found.onset.runs)} runs from ${found.onset.points.length} moments`,
     ));
+
   const onset = found === null || found.onset.points.length === 0 ? null : found.onset;
   return {
     text: scenario.source,
@@ -144,7 +167,12 @@ async function buildReport(
 }
 
 /** Runs all steps. Returns false when Ctrl-C ended them early. */
-async function runInterruptibly(steps: Generator<void>, terminal: Terminal, progress: ProgressLine, shown: () => string): Promise<boolean> {
+async function runInterruptibly(
+  steps: Generator<void>,
+  terminal: Terminal,
+  progress: ProgressLine,
+  shown: () => string,
+): Promise<boolean> {
   while (steps.next().done !== true) {
     progress.show(shown);
     if (await terminal.breathe()) return false;
@@ -167,6 +195,7 @@ function writeFiles(
     seconds,
     repro: text,
   };
+
   const json = {
     formatVersion: 1,
     version: VERSION,
@@ -175,6 +204,7 @@ function writeFiles(
     onset: onset?.points ?? null,
     explanation: steps?.json ?? null,
   };
+
   const files = {
     'story.md': mainReportMarkdown(report, text, {
       steps: steps?.explanation ?? null,
@@ -189,19 +219,31 @@ function writeFiles(
     'junit.xml': formatJUnitXml([result]),
     'result.json': `${JSON.stringify(json, null, 2)}\n`,
   };
+
   const all = { ...files, ...maintainersFiles(report, text, steps) };
   for (const [name, content] of Object.entries(all)) {
     if (content !== text) keepOriginal(join(out, name), input, terminal);
     writeOutputFile('--out', join(out, name), content);
   }
+
   return [...Object.keys(all), 'trace.ndjson'];
 }
 
-/** Returns the files for a bug report to ZooKeeper's maintainers; none unless the violation shows a bug in a real release. */
-function maintainersFiles(report: RunReportData, text: string, steps: ViolationSteps | null): Readonly<Record<string, string>> {
+/**
+ * Returns the files for a bug report to ZooKeeper's maintainers; none unless the violation shows a bug in a real
+ * release.
+ */
+function maintainersFiles(
+  report: RunReportData,
+  text: string,
+  steps: ViolationSteps | null,
+): Readonly<Record<string, string>> {
   const named = report.run.scenario.document.mutations ?? [];
-  const mutation = report.run.mutations.find(({ id, versions }) => versions !== '' && named.some((name) => findMutation(name)?.id === id));
+  const mutation = report.run.mutations.find(
+    ({ id, versions }) => versions !== '' && named.some((name) => findMutation(name)?.id === id),
+  );
   if (report.violation === null || mutation === undefined) return {};
+
   const scripts = readReproductionFiles(mutation.id);
   return {
     'maintainers.md': maintainerReportMarkdown(report, steps?.explanation ?? null, mutation, scripts !== null),

@@ -1,27 +1,32 @@
 /** `zablab shrink`: reduces a counterexample to a smaller one that violates the same property. */
 import { formatCount } from '../../base/english.ts';
-import { prepareShrinkJob, currentShrinkResult, type ShrinkJob, type ShrinkResult } from '../../search/shrink/shrink.ts';
+import { invariantLabel } from '../../properties/names.ts';
 import { replaceClicksSection, type ManualAction } from '../../scenario/click.ts';
+import { withSeed } from '../../scenario/edit-entry.ts';
 import { InputError } from '../../scenario/input-error.ts';
 import type { RunLink } from '../../scenario/link.ts';
 import { parseScenario, type ScenarioClick } from '../../scenario/parse-scenario.ts';
-import { openRun } from '../../simulation/run-scenario.ts';
 import { countSteps } from '../../search/shrink/document.ts';
 import { countedStepsText } from '../../search/shrink/document.ts';
+import {
+  prepareShrinkJob,
+  currentShrinkResult,
+  type ShrinkJob,
+  type ShrinkResult,
+} from '../../search/shrink/shrink.ts';
+import { violationSentence } from '../../simulation/failure-text.ts';
+import { openRun } from '../../simulation/run-scenario.ts';
+import { tenthsText } from '../../text/time.ts';
+import { warnOfAssumedReleases } from '../io/assumed-releases.ts';
 import { carriedCodeLines, carryCode, replayLines, type CarriedCode } from '../io/carry-code.ts';
 import { readCounterexample } from '../io/counterexample-input.ts';
 import { EXIT_CODE, type ExitCode } from '../io/exit-code.ts';
 import { assertWritableFile, writeOutputFile } from '../io/output.ts';
+import { keepOriginal } from '../io/overwrite.ts';
 import { printResult, type CommandResult, type OutputFlags } from '../io/printer.ts';
-import { violationSentence } from '../../simulation/failure-text.ts';
+import { makeProgressLine, type Terminal } from '../io/terminal.ts';
 import { formatRunSettings } from '../run/run-report.ts';
 import type { ShrinkJson } from './shrink-json.ts';
-import { makeProgressLine, type Terminal } from '../io/terminal.ts';
-import { keepOriginal } from '../io/overwrite.ts';
-import { withSeed } from '../../scenario/edit-entry.ts';
-import { tenthsText } from '../../text/time.ts';
-import { invariantLabel } from '../../properties/names.ts';
-import { warnOfAssumedReleases } from '../io/assumed-releases.ts';
 
 export interface ShrinkFlags extends OutputFlags {
   readonly out?: string;
@@ -46,6 +51,7 @@ export async function shrinkCommand(named: string, flags: ShrinkFlags, terminal:
     terminal.err(`zablab: ${file}: the expected violation doesn't occur, so there is nothing to minimize\n`);
     return EXIT_CODE.failed;
   }
+
   const isComplete = await runShrinkPasses(open, terminal);
   const smallest = currentShrinkResult(open);
   warnOfAssumedReleases(terminal, undefined, smallest.scenario);
@@ -56,6 +62,7 @@ export async function shrinkCommand(named: string, flags: ShrinkFlags, terminal:
     keepOriginal(flags.out, named, terminal);
     writeOutputFile('--out', flags.out, shrunk.text);
   }
+
   const json = buildShrinkJson(worked);
   const result = formatShrinkResult(worked, json, flags.out ?? null);
   if (flags.json === true || flags.out !== undefined) printResult(terminal, flags, result);
@@ -64,21 +71,33 @@ export async function shrinkCommand(named: string, flags: ShrinkFlags, terminal:
     terminal.data(shrunk.text);
     if (flags.quiet !== true || !isComplete) terminal.err(`${result.answer}${result.rest ?? ''}`);
   }
-  if (json.broke !== null)
+
+  if (json.broke !== null) {
     terminal.err(`zablab: skipped a candidate that hit an internal error (this is a bug in Zablab): ${json.broke}\n`);
+  }
+
   return isComplete ? EXIT_CODE.ok : EXIT_CODE.interrupted;
 }
 
-/** Converts a link into the text of a scenario file. Throws InputError if the link overrides a setting other than the seed. */
+/**
+ * Converts a link into the text of a scenario file. Throws InputError if the link overrides a setting other than the
+ * seed.
+ */
 function linkToScenarioText(text: string, { choices, clicks }: RunLink): string {
   const { seed, ...others } = choices;
   const [other] = Object.keys(others);
-  if (other !== undefined)
+  if (other !== undefined) {
     throw new InputError(
       { file: `link, ${other}`, line: 0, column: 0 },
       "a link that overrides this setting can't be minimized. Put the setting in the scenario instead.",
     );
-  const whole = clicks.length === 0 ? text : replaceClicksSection(text, [...parseScenario(text, 'link').clicks.map(asClick), ...clicks]);
+  }
+
+  const whole =
+    clicks.length === 0
+      ? text
+      : replaceClicksSection(text, [...parseScenario(text, 'link').clicks.map(asClick), ...clicks]);
+
   return seed === undefined ? whole : withSeed(whole, seed);
 }
 
@@ -92,7 +111,9 @@ async function runShrinkPasses({ passes, shrinking, from }: ShrinkJob, terminal:
   let isInterrupted = false;
   try {
     while (!isInterrupted && passes.next().done !== true) {
-      progress.show(() => `minimizing: ${from} → ${countSteps(shrinking.best)} steps, ${formatCount(shrinking.runs)} runs`);
+      progress.show(
+        () => `minimizing: ${from} → ${countSteps(shrinking.best)} steps, ${formatCount(shrinking.runs)} runs`,
+      );
       isInterrupted = await terminal.breathe();
     }
   } finally {
@@ -129,7 +150,11 @@ function buildShrinkJson({ open, shrunk, code, isComplete, wallMs }: ShrinkOutco
   };
 }
 
-function formatShrinkResult({ shrunk, code, isComplete }: ShrinkOutcome, json: ShrinkJson, out: string | null): CommandResult {
+function formatShrinkResult(
+  { shrunk, code, isComplete }: ShrinkOutcome,
+  json: ShrinkJson,
+  out: string | null,
+): CommandResult {
   const steps = countedStepsText(json.deviations, shrunk.scenario.document.schedule !== undefined);
   const answer =
     `${isComplete ? 'Minimized' : 'Interrupted after minimizing'} from ${json.deviationsBefore} to ${steps} in ${formatCount(json.runs)} runs, ` +

@@ -1,11 +1,11 @@
 /** The steps that explain a violation, as `run`, `explain`, and `report` print them. */
 import { z } from 'zod';
 import { makeNameLookup } from '../../ensemble/names.ts';
-import type { Violation } from '../../properties/catalog.ts';
 import { explainViolation } from '../../explain/explain-violation.ts';
 import { explanationText } from '../../explain/explanation-text.ts';
-import type { Run, RunOptions } from '../../simulation/run-scenario.ts';
 import type { Explanation } from '../../explain/steps/explanation.ts';
+import type { Violation } from '../../properties/catalog.ts';
+import type { Run, RunOptions } from '../../simulation/run-scenario.ts';
 import { makeProgressLine, type Terminal } from '../io/terminal.ts';
 
 const texts = z.array(z.string()).readonly();
@@ -64,17 +64,30 @@ export async function explainViolationSteps(
   options: RunOptions,
   violation: Violation | null,
   terminal: Terminal,
-  explain: (scenario: Run['scenario'], options: RunOptions, violation: Violation) => Generator<void, Explanation> = explainViolation,
+  explain: (
+    scenario: Run['scenario'],
+    options: RunOptions,
+    violation: Violation,
+  ) => Generator<void, Explanation> = explainViolation,
 ): Promise<ViolationSteps | null> {
   if (violation === null) return null;
-  const explanation = await finishInterruptibly(explain(run.scenario, options, violation), violation.property, terminal);
+  const explanation = await finishInterruptibly(
+    explain(run.scenario, options, violation),
+    violation.property,
+    terminal,
+  );
   if (explanation === null) return null;
+
   const text = explanationText(explanation, terminal.colors.bold, terminal.columns);
   return { explanation, summary: summaryOf(explanation), text, json: jsonOf(explanation, run) };
 }
 
 /** Shows that `subject` is being explained meanwhile. Returns null on Ctrl-C. */
-export async function finishInterruptibly<T>(work: Generator<void, T>, subject: string, terminal: Terminal): Promise<T | null> {
+export async function finishInterruptibly<T>(
+  work: Generator<void, T>,
+  subject: string,
+  terminal: Terminal,
+): Promise<T | null> {
   const progress = makeProgressLine(terminal);
   try {
     for (let step = work.next(); ; step = work.next()) {
@@ -91,7 +104,10 @@ function summaryOf({ headline, invariant, steps }: Explanation): string {
   return `${headline} (${invariant.id}): ${steps.at(-1)?.title}\n`;
 }
 
-function jsonOf({ headline, invariant, causes: [bugs = []], brokenRule, steps }: Explanation, { ensemble }: Run): ViolationSteps['json'] {
+function jsonOf(
+  { headline, invariant, causes: [bugs = []], brokenRule, steps }: Explanation,
+  { ensemble }: Run,
+): ViolationSteps['json'] {
   const names = makeNameLookup(ensemble);
   return {
     property: invariant.id,

@@ -1,7 +1,15 @@
-/** The one route that `zablab page FILE` adds. The page polls it, and gets the file again after each save. Nothing is ever written. */
+/**
+ * The one route that `zablab page FILE` adds. The page polls it, and gets the file again after each save. Nothing is
+ * ever written.
+ */
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { setTimeout as pause } from 'node:timers/promises';
-import { FOLLOWED_FILE, type FollowedFile, type FollowedKind, type FollowedTrace } from '../../scenario/followed-file.ts';
+import {
+  FOLLOWED_FILE,
+  type FollowedFile,
+  type FollowedKind,
+  type FollowedTrace,
+} from '../../scenario/followed-file.ts';
 
 type Answer = FollowedFile | FollowedTrace;
 
@@ -61,10 +69,16 @@ function isFromOwnPage({ headers }: IncomingMessage): boolean {
   const { host = '', origin, 'sec-fetch-site': site = 'none' } = headers;
   // A forwarded port has another number. A page on another local port still has another origin.
   const isOwnHost = /^(?:127\.0\.0\.1|localhost|\[::1\])(?::\d+)?$/.test(host);
-  return isOwnHost && (origin === undefined || origin === `http://${host}`) && (site === 'none' || site === 'same-origin');
+  return (
+    isOwnHost && (origin === undefined || origin === `http://${host}`) && (site === 'none' || site === 'same-origin')
+  );
 }
 
 function sendFile(response: ServerResponse, file: Answer | null): void {
-  const headers = { 'cache-control': 'no-store', 'content-type': 'application/json', 'x-content-type-options': 'nosniff' };
+  const headers = {
+    'cache-control': 'no-store',
+    'content-type': 'application/json',
+    'x-content-type-options': 'nosniff',
+  };
   response.writeHead(file === null ? 204 : 200, headers).end(file === null ? undefined : JSON.stringify(file));
 }

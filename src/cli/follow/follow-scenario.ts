@@ -1,6 +1,6 @@
+import { createHash } from 'node:crypto';
 /** Follows a scenario, its programs, and its bugs' files through their saves. */
 import { basename } from 'node:path';
-import { createHash } from 'node:crypto';
 import { FILE_ADDRESS, type FollowedContent, type FollowedFile } from '../../scenario/followed-file.ts';
 import { InputError } from '../../scenario/input-error.ts';
 import { decodeTextFile } from '../../scenario/share/decode-text.ts';
@@ -17,11 +17,19 @@ import { reportSaves } from './save-report.ts';
 
 const EXCERPT_LENGTH_MAX = 200;
 
-/** Throws InputError if there's nothing to follow, or a flag is wrong. A mistake in the file itself is for the page to show. */
+/**
+ * Throws InputError if there's nothing to follow, or a flag is wrong. A mistake in the file itself is for the page to
+ * show.
+ */
 export async function followScenario(request: FollowRequest, terminal: Terminal): Promise<FollowRoute> {
   const { named, flags } = request;
   const hasFile = statOf(named)?.isFile() === true;
-  const paths = [...(statOf(named) === undefined ? [] : [named]), ...(flags.program ?? []), ...listBugFiles(flags).map(({ file }) => file)];
+  const paths = [
+    ...(statOf(named) === undefined ? [] : [named]),
+    ...(flags.program ?? []),
+    ...listBugFiles(flags).map(({ file }) => file),
+  ];
+
   const name = named === '-' || isLink(named) ? 'scenario' : basename(named);
 
   // Stdin can be read only once.
@@ -53,8 +61,9 @@ export async function followScenario(request: FollowRequest, terminal: Terminal)
 }
 
 function describeMistake(error: unknown, paths: readonly string[], terminal: Terminal): FollowedContent {
-  if (!(error instanceof InputError))
+  if (!(error instanceof InputError)) {
     return { kind: 'mistake', message: `internal error (this is a bug in Zablab): ${String(error)}`, excerpt: '' };
+  }
 
   const { file, line } = error.place;
   const isFollowed = line > 0 && paths.includes(file) && statOf(file)?.isFile() === true;

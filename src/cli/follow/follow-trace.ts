@@ -20,8 +20,12 @@ interface Outcome {
 export function followTrace(named: string, flags: RunFlags): FollowRoute {
   const [flag] = Object.keys(flags).map(flagName);
   if (flag !== undefined) {
-    throw new InputError({ file: flag, line: 0, column: 0 }, "a trace is a finished run, so this option can't change it. Leave it out.");
+    throw new InputError(
+      { file: flag, line: 0, column: 0 },
+      "a trace is a finished run, so this option can't change it. Leave it out.",
+    );
   }
+
   readTrace(readTraceText(named), named);
 
   const name = parseTraceName(basename(named));
@@ -33,8 +37,10 @@ export function followTrace(named: string, flags: RunFlags): FollowRoute {
     if (test === null || name === null) return { path: named, passed: [] };
 
     const step = chooseStep(test, name.step);
-    const path = step === undefined ? null : join(dirname(named), formatTraceName({ ...name, step, isRerun: test.isRerun }));
+    const path =
+      step === undefined ? null : join(dirname(named), formatTraceName({ ...name, step, isRerun: test.isRerun }));
     const passed = test.steps.filter(({ hasPassed }) => hasPassed).map((each) => each.step);
+
     // While the same step fails, those before it are no news.
     return { path, passed: step === name.step ? [] : passed };
   };

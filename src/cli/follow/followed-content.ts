@@ -1,4 +1,7 @@
-/** Reads what `zablab page FILE` names, with its flags, as a run or an experiment that the page can open without any other file. */
+/**
+ * Reads what `zablab page FILE` names, with its flags, as a run or an experiment that the page can open without any
+ * other file.
+ */
 import { VERSION } from '../../base/version.ts';
 import { runToCompletion } from '../../explain/run-in-slices.ts';
 import { prepareEmbeddedCode } from '../../lab/sandbox/embedded-code.ts';
@@ -52,9 +55,15 @@ export function listBugFiles({ mutate = [] }: RunFlags): BugFile[] {
 }
 
 /** With `seeksFailure`, a run that fails opens at that event. Throws InputError. */
-export function readFollowedContent(request: FollowRequest, seeksFailure: boolean, terminal: Terminal): Promise<FollowedContent> {
+export function readFollowedContent(
+  request: FollowRequest,
+  seeksFailure: boolean,
+  terminal: Terminal,
+): Promise<FollowedContent> {
   return withLatestInput(request, terminal, (input, flags) =>
-    planExperiment(input, flags, terminal) === null ? readRun(input, flags, seeksFailure, terminal) : readExperiment(input, flags),
+    planExperiment(input, flags, terminal) === null
+      ? readRun(input, flags, seeksFailure, terminal)
+      : readExperiment(input, flags),
   );
 }
 
@@ -65,7 +74,9 @@ export async function withLatestInput<T>(
   read: (input: ScenarioInput, flags: RunFlags) => T,
 ): Promise<T> {
   const bugFiles = listBugFiles(request.flags);
-  const mutate = request.flags.mutate?.map((id) => (typeof findMutation(id)?.file === 'string' ? id.replace(/@.*/, '') : id));
+  const mutate = request.flags.mutate?.map((id) =>
+    typeof findMutation(id)?.file === 'string' ? id.replace(/@.*/, '') : id,
+  );
   const flags = { ...request.flags, ...(mutate !== undefined && { mutate }) };
 
   const written = await readScenarioOrExperiment(request.named, terminal);
@@ -83,16 +94,23 @@ export async function withLatestInput<T>(
 function readRun(input: ScenarioInput, flags: RunFlags, seeksFailure: boolean, terminal: Terminal): FollowedContent {
   const { scenario, options, link, text, session } = parseRunInput(input, flags, terminal);
   if (hasDataDirectory(scenario)) {
-    const what = "a browser can't read this scenario's data directories. Embed them with `zablab inspect DIR --out FILE`.";
+    const what =
+      "a browser can't read this scenario's data directories. Embed them with `zablab inspect DIR --out FILE`.";
     throw new InputError(scenario.keyPlaceOf(['ensemble', 'servers']), what);
   }
+
   const run = openRun(scenario, options);
 
-  const keys = { ...(options.check !== undefined && { check: options.check }), ...(flags.until !== undefined && { until: flags.until }) };
+  const keys = {
+    ...(options.check !== undefined && { check: options.check }),
+    ...(flags.until !== undefined && { until: flags.until }),
+  };
+
   const whole = session === null ? withEntries(text, keys) : text;
   // By its name, a built-in lesson keeps the reader's progress.
   const builtIn = /^scenarios\/(.*)\.yaml$/.exec(input.file)?.[1];
-  const isBuiltIn = builtIn !== undefined && listBuiltInScenarios().includes(builtIn) && readBuiltInScenario(builtIn) === whole;
+  const isBuiltIn =
+    builtIn !== undefined && listBuiltInScenarios().includes(builtIn) && readBuiltInScenario(builtIn) === whole;
   const isLesson = scenario.document.beats !== undefined;
 
   return {
@@ -106,7 +124,14 @@ function readRun(input: ScenarioInput, flags: RunFlags, seeksFailure: boolean, t
   };
 }
 
-const NO_MOMENT: Omit<RunLink, 'scenario' | 'choices'> = { clicks: [], event: null, hash: null, marks: [], lesson: null, engine: VERSION };
+const NO_MOMENT: Omit<RunLink, 'scenario' | 'choices'> = {
+  clicks: [],
+  event: null,
+  hash: null,
+  marks: [],
+  lesson: null,
+  engine: VERSION,
+};
 
 function listChoices({ seed, preset, mutate, mode }: RunFlags): LinkOverrides {
   return {
@@ -118,19 +143,34 @@ function listChoices({ seed, preset, mutate, mode }: RunFlags): LinkOverrides {
 }
 
 /** An experiment's page has only a text, so the flags go into that. */
-function readExperiment(written: ScenarioInput, { set = [], seed, preset, mutate, mode, check, until }: RunFlags): FollowedContent {
+function readExperiment(
+  written: ScenarioInput,
+  { set = [], seed, preset, mutate, mode, check, until }: RunFlags,
+): FollowedContent {
   const { input, rest } = setOptions(written, set);
   const { variables } = readExperimentKeys(input);
   const given = parseSetFlags(rest, variables);
-  const narrowed = given.length === 0 ? input.text : withValues(input.text, overrideVariables(variables, given, input.file));
+  const narrowed =
+    given.length === 0 ? input.text : withValues(input.text, overrideVariables(variables, given, input.file));
 
-  if (seed !== undefined && !/^\d+$/.test(seed))
+  if (seed !== undefined && !/^\d+$/.test(seed)) {
     throw new InputError(
       wholeFileLocation(flagName('seed')),
       `an experiment's page needs a number, but got "${seed}". For example: --seed 7`,
     );
-  const without = (names: readonly string[] | undefined): string[] | undefined => names?.filter((name) => name !== 'none');
-  const keys = { seeds: seed && `${seed}..${seed}`, preset, mutations: without(mutate), mode, check: without(check), until };
+  }
+
+  const without = (names: readonly string[] | undefined): string[] | undefined =>
+    names?.filter((name) => name !== 'none');
+  const keys = {
+    seeds: seed && `${seed}..${seed}`,
+    preset,
+    mutations: without(mutate),
+    mode,
+    check: without(check),
+    until,
+  };
+
   return { kind: 'experiment', text: withEntries(narrowed, keys) };
 }
 
@@ -145,7 +185,9 @@ function withBugCode(text: string, bugFiles: readonly BugFile[]): string {
   if (bugFiles.length === 0) return text;
 
   const own = valueAt(readPlainOrNull(text), ['code']);
-  const kept = Object.entries(isRecord(own) ? own : {}).filter(([key]) => !bugFiles.some(({ name }) => name === key.replace(/@.*/, '')));
+  const kept = Object.entries(isRecord(own) ? own : {}).filter(
+    ([key]) => !bugFiles.some(({ name }) => name === key.replace(/@.*/, '')),
+  );
   const added = bugFiles.map(({ name, file }) => [name, readBugSource(file)]);
   return withEntries(text, { code: Object.fromEntries([...kept, ...added]) });
 }
@@ -161,15 +203,20 @@ function placeInBugFile(work: () => unknown, bugFiles: readonly BugFile[]): void
   try {
     work();
   } catch (error) {
-    const bug = error instanceof InputError ? bugFiles.find(({ name }) => error.place.file === `${name}.ts`) : undefined;
-    throw bug !== undefined && error instanceof InputError ? new InputError({ ...error.place, file: bug.file }, error.what) : error;
+    const bug =
+      error instanceof InputError ? bugFiles.find(({ name }) => error.place.file === `${name}.ts`) : undefined;
+    throw bug !== undefined && error instanceof InputError
+      ? new InputError({ ...error.place, file: bug.file }, error.what)
+      : error;
   }
 }
 
 /** Returns the event of the run's violation, or else of its first failed line; null if it passes. */
 function findFailure(run: Run): number | null {
   const simulation = openSimulation(run);
-  const { result, failedAt } = runToCompletion(playToResult(run, simulation, { events: FAILURE_EVENTS_MAX, slice: Infinity }));
+  const { result, failedAt } = runToCompletion(
+    playToResult(run, simulation, { events: FAILURE_EVENTS_MAX, slice: Infinity }),
+  );
   const { violation, ok, events } = result;
   return violation?.violation?.event ?? failedAt ?? (!ok && hasEnded(simulation) ? events : null);
 }

@@ -3,16 +3,16 @@ import { setImmediate as nextTick, setTimeout as pause } from 'node:timers/promi
 import { escapeControlChars } from '../../base/text.ts';
 import { runToCompletion } from '../../explain/run-in-slices.ts';
 import { InputError } from '../../scenario/input-error.ts';
+import { describeFailures } from '../../simulation/failure-text.ts';
+import { playToResult, type RunResult } from '../../simulation/result.ts';
 import { openRun, type Run } from '../../simulation/run-scenario.ts';
 import { openSimulation } from '../../simulation/simulation.ts';
-import { playToResult, type RunResult } from '../../simulation/result.ts';
 import { planExperiment } from '../experiment/options.ts';
 import { parseRunInput } from '../io/run-input.ts';
 import type { RunFlags } from '../io/run-options.ts';
 import type { ScenarioInput } from '../io/scenario-input.ts';
 import type { Terminal } from '../io/terminal.ts';
 import { withLatestInput, listBugFiles, type FollowRequest } from './followed-content.ts';
-import { describeFailures } from '../../simulation/failure-text.ts';
 
 interface WatchedFile {
   readonly name: string;
@@ -35,12 +35,14 @@ export function reportSaves({ name, request, revisionNow, reported }: WatchedFil
     while (!signal.aborted) {
       const revision = revisionNow();
       const isOutdated = (): boolean => signal.aborted || revisionNow() !== revision;
+
       // An editor that saves in several steps has finished if nothing changes during this wait.
       await pause(POLL_MS);
       if (revision === reported || isOutdated()) continue;
 
       const verdict = await checkFile(request, terminal, isOutdated).catch(describeError);
       if (verdict === null) continue;
+
       reported = revision;
       terminal.err(`${escapeControlChars(`${name} ${verdict}`)}\n`);
     }
@@ -51,7 +53,11 @@ export function reportSaves({ name, request, revisionNow, reported }: WatchedFil
 }
 
 /** Resolves to null if the file is saved again before its run ends. */
-async function checkFile(request: FollowRequest, terminal: Terminal, isOutdated: () => boolean): Promise<string | null> {
+async function checkFile(
+  request: FollowRequest,
+  terminal: Terminal,
+  isOutdated: () => boolean,
+): Promise<string | null> {
   const work = await withLatestInput(request, terminal, (input, flags) => {
     const slices = checkInput(input, flags, terminal);
     // The latest code of a bug's file is loaded only during this call.

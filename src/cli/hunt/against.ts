@@ -33,7 +33,10 @@ export class MissingStrategyError extends InputError {}
 
 type SkippedWalks = Pick<HuntSettings, 'skipsWalks' | 'skipsFailingSteps'>;
 
-/** The other checkout has the strategy, but from before it took some of its walks. Those would pass for the edit's effect. */
+/**
+ * The other checkout has the strategy, but from before it took some of its walks. Those would pass for the edit's
+ * effect.
+ */
 export class MissingWalksError extends Error {
   readonly skips: SkippedWalks;
 
@@ -46,22 +49,35 @@ export class MissingWalksError extends Error {
 const hashedReport = z.looseObject({ hashes: z.array(z.string()).min(1) });
 
 /** Throws InputError if that checkout can't run this hunt. */
-export async function openOtherCheckout(folder: string, { settings, jobs }: HuntOptions, code: string | null): Promise<OtherCheckout> {
-  const refusal = (why: string): InputError => againstError(`The build in "${folder}" can't repeat this hunt's runs. ${why}`);
+export async function openOtherCheckout(
+  folder: string,
+  { settings, jobs }: HuntOptions,
+  code: string | null,
+): Promise<OtherCheckout> {
+  const refusal = (why: string): InputError =>
+    againstError(`The build in "${folder}" can't repeat this hunt's runs. ${why}`);
   const refuse = (error: unknown): never => {
-    throw refusal(escapeControlChars((error instanceof Error ? error.message : String(error)).trim().replace(/\s*\n\s*/g, ' ')));
+    throw refusal(
+      escapeControlChars((error instanceof Error ? error.message : String(error)).trim().replace(/\s*\n\s*/g, ' ')),
+    );
   };
 
   // Any command brings a checkout's bundle up to date.
   await promisify(execFile)(process.execPath, [findLauncher(folder), '--version']).catch(refuse);
-  const pool = openThreadPool<HuntTask, object>(jobs, () => startHuntWorker(resolve(folder, 'dist', 'cli', 'hunt-worker.js')));
+  const pool = openThreadPool<HuntTask, object>(jobs, () =>
+    startHuntWorker(resolve(folder, 'dist', 'cli', 'hunt-worker.js')),
+  );
 
   const hashRuns = async (task: HuntTask): Promise<string[]> => {
     const hashes: string[] = [];
     // A chunk ends early at a counterexample.
     while (task.first + hashes.length <= task.last) {
-      const { data } = hashedReport.safeParse(await pool.run({ ...task, first: task.first + hashes.length }).catch(refuse));
-      if (data === undefined) throw refusal('Its version is too old. Use the commit that you edited: git worktree add ../before HEAD');
+      const { data } = hashedReport.safeParse(
+        await pool.run({ ...task, first: task.first + hashes.length }).catch(refuse),
+      );
+      if (data === undefined) {
+        throw refusal('Its version is too old. Use the commit that you edited: git worktree add ../before HEAD');
+      }
       hashes.push(...data.hashes);
     }
     return hashes;
@@ -74,7 +90,11 @@ export async function openOtherCheckout(folder: string, { settings, jobs }: Hunt
   };
 
   try {
-    if ((await crashes(settings.strategy)) && NEWER_STRATEGIES.includes(settings.strategy) && !(await crashes(OLDER_DEFAULT))) {
+    if (
+      (await crashes(settings.strategy)) &&
+      NEWER_STRATEGIES.includes(settings.strategy) &&
+      !(await crashes(OLDER_DEFAULT))
+    ) {
       const { place, what } = refusal(
         `It doesn't have the strategy ${settings.strategy}. Use --strategy ${OLDER_DEFAULT}, or the commit that you edited.`,
       );
@@ -82,10 +102,12 @@ export async function openOtherCheckout(folder: string, { settings, jobs }: Hunt
     }
 
     const addsWalks = settings.strategy === 'thorough' && settings.skipsWalks !== true;
-    if (addsWalks && (await crashes('walks')) && !(await crashes(settings.strategy)))
+    if (addsWalks && (await crashes('walks')) && !(await crashes(settings.strategy))) {
       throw new MissingWalksError('walks', { skipsWalks: true });
-    if (hasFailingWalks(settings) && !(await failsSteps(hashRuns)))
+    }
+    if (hasFailingWalks(settings) && !(await failsSteps(hashRuns))) {
       throw new MissingWalksError('walks that make a step fail', { skipsFailingSteps: true });
+    }
   } catch (error) {
     await pool.close();
     throw error;
@@ -97,6 +119,7 @@ export async function openOtherCheckout(folder: string, { settings, jobs }: Hunt
     const against = sumEditEffects(hashes.map((hash, i) => compareTrace(report.first + i, hash !== theirs[i])));
     return { ...report, totals: { ...report.totals, against } };
   };
+
   return { compare, close: pool.close };
 }
 
@@ -111,7 +134,13 @@ async function failsSteps(hashRuns: (task: HuntTask) => Promise<string[]>): Prom
       properties: ['I-LEAD'],
       ensemble: null,
     };
-    const hashes = await hashRuns({ settings: { ...settings, skipsFailingSteps }, code: null, first: 1, last: 1, wantsHashes: true });
+    const hashes = await hashRuns({
+      settings: { ...settings, skipsFailingSteps },
+      code: null,
+      first: 1,
+      last: 1,
+      wantsHashes: true,
+    });
     return hashes.join();
   };
   return (await hashWalks(true)) !== (await hashWalks(false));

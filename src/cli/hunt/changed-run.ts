@@ -25,16 +25,20 @@ export function changedRunLines(json: HuntJson, request: HuntRequest, { columns 
   const { changedRun, changedRunFailure, found, aborted } = json;
   if (found.length + aborted.length > 0) return [];
   if (changedRunFailure !== undefined) return [wrapText(FAILURE_TEXT[changedRunFailure], columns, '')];
+
   if (changedRun === undefined) {
     const seed = request.merge === undefined ? findOwnChange(json)?.seeds[0] : undefined;
-    return seed === undefined || request.quiet === true ? [] : commandLines('To see a changed run:', savingCommand(json, seed, request));
+    return seed === undefined || request.quiet === true
+      ? []
+      : commandLines('To see a changed run:', savingCommand(json, seed, request));
   }
 
   const { firstEvent, change } = changedRun;
   const difference = differenceLines(changedRun.difference, CHANGE_LABELS[change]);
   if (request.quiet === true) return difference;
 
-  const origin = firstEvent === undefined ? [] : differenceLines(firstEvent, CHANGE_LABELS[change], FIRST_EVENT_HEADLINE);
+  const origin =
+    firstEvent === undefined ? [] : differenceLines(firstEvent, CHANGE_LABELS[change], FIRST_EVENT_HEADLINE);
   const nextStep =
     request.out === undefined
       ? commandLines('To save it for `zablab explain`:', savingCommand(json, changedRun.seed, request))
@@ -42,6 +46,7 @@ export function changedRunLines(json: HuntJson, request: HuntRequest, { columns 
           'To see why the runs diverge:',
           explainCommand(json, changedRun, join(request.out, changedRunFileName(changedRun)), request),
         );
+
   return ['', ...difference, ...origin, wrapText(describeChangedRun(changedRun), columns, ''), ...nextStep, ''];
 }
 
@@ -57,8 +62,18 @@ function savingCommand(json: HuntJson, seed: number, request: HuntRequest): stri
   return [...hunt, unusedOutFlag()].join(' ');
 }
 
-function explainCommand({ mutations }: HuntJson, run: NonNullable<HuntJson['changedRun']>, file: string, request: HuntRequest): string {
+function explainCommand(
+  { mutations }: HuntJson,
+  run: NonNullable<HuntJson['changedRun']>,
+  file: string,
+  request: HuntRequest,
+): string {
   const needsFiles = run.includesCode !== true && customMutationFlags(mutations) !== '';
   const bugs = needsFiles ? bugArguments(mutations).map(shellQuote) : [];
-  return ['zablab explain', shellQuote(file), ...bugs, run.change === 'edit' ? againstFlag(request) : '--level detail'].join(' ');
+  return [
+    'zablab explain',
+    shellQuote(file),
+    ...bugs,
+    run.change === 'edit' ? againstFlag(request) : '--level detail',
+  ].join(' ');
 }

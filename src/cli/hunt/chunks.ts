@@ -1,6 +1,7 @@
 /** Distributes a hunt's chunks (ranges of seeds) to worker threads or a queue, and collects their reports. */
 import { setTimeout as pause } from 'node:timers/promises';
 import { formatCount } from '../../base/english.ts';
+import { InputError } from '../../scenario/input-error.ts';
 import type { ChunkReport, ChunkTask } from '../../search/hunt/chunk.ts';
 import {
   addChunkFailure,
@@ -13,15 +14,14 @@ import {
   type CanaryResult,
   type Hunt,
 } from '../../search/hunt/hunt-state.ts';
-import type { HuntOptions } from './options.ts';
-import { InputError } from '../../scenario/input-error.ts';
 import { isHeapFullError } from '../../simulation/run-guard.ts';
 import { makeProgressLine, type Terminal } from '../io/terminal.ts';
-import { makeLocalTaskRunner, type TaskRunner } from '../workers/task-runner.ts';
 import { runHuntChunk, type HuntTask } from '../workers/hunt-chunk.ts';
 import { openWorkerPool } from '../workers/pool.ts';
 import { HAS_WORKER_SCRIPT, openHuntThreads, startHuntWorker, type HuntThreads } from '../workers/start-hunt-worker.ts';
+import { makeLocalTaskRunner, type TaskRunner } from '../workers/task-runner.ts';
 import type { OtherCheckout } from './against.ts';
+import type { HuntOptions } from './options.ts';
 
 export interface HuntRunner extends TaskRunner<HuntTask, ChunkReport> {
   /** The threads that run the chunks, if they're in this process. */
@@ -34,7 +34,9 @@ export async function openHuntRunner({ queue, jobs }: HuntOptions, terminal: Ter
     const { openHuntQueue } = await import('../queue/work-queue.ts');
     return openHuntQueue(queue, terminal);
   }
-  if (!HAS_WORKER_SCRIPT) return makeLocalTaskRunner(jobs, openWorkerPool<HuntTask, ChunkReport>(jobs, startHuntWorker, runHuntChunk));
+  if (!HAS_WORKER_SCRIPT) {
+    return makeLocalTaskRunner(jobs, openWorkerPool<HuntTask, ChunkReport>(jobs, startHuntWorker, runHuntChunk));
+  }
 
   // Even one job gets a thread, because a run that hangs in this one would block Ctrl-C.
   const threads = openHuntThreads(jobs);
@@ -71,10 +73,13 @@ export interface HuntContext {
 }
 
 /**
- * Runs chunks on all workers until the seeds or the time budget are used up, the hunt has found its counterexample, or Ctrl-C is pressed.
- * Returns true for Ctrl-C.
+ * Runs chunks on all workers until the seeds or the time budget are used up, the hunt has found its counterexample, or
+ * Ctrl-C is pressed. Returns true for Ctrl-C.
  */
-export async function runChunks({ hunt, options, code, runner, otherCheckout, save }: HuntContext, terminal: Terminal): Promise<boolean> {
+export async function runChunks(
+  { hunt, options, code, runner, otherCheckout, save }: HuntContext,
+  terminal: Terminal,
+): Promise<boolean> {
   const start = performance.now();
   const before = hunt.wallMs;
   const wallMs = (): number => before + performance.now() - start;
@@ -98,15 +103,18 @@ export async function runChunks({ hunt, options, code, runner, otherCheckout, sa
       addChunkFailure(hunt, task, error instanceof Error ? error.message : String(error), wallMs());
       return;
     }
+
     if (report === null) return;
     // Other chunks may have added counterexamples while this one ran.
     const [found, results] = [hunt.found.length, countResults(hunt)];
     addChunkReport(hunt, report, task, wallMs());
     const hasNews = hunt.found.length !== found || countResults(hunt) !== results;
     if (!hasNews && performance.now() - savedAt < SAVE_INTERVAL_MS) return;
+
     savedAt = performance.now();
     save();
   };
+
   while (!hunt.isOver && !isLate && !isInterrupted) {
     while (busy.size < runner.places()) {
       const task = nextChunkTask(hunt);
@@ -114,13 +122,19 @@ export async function runChunks({ hunt, options, code, runner, otherCheckout, sa
       const sent = { ...task, code, wantsHashes: otherCheckout !== null };
       busy.set(task, { sent, running: runOne(task, sent).finally(() => busy.delete(task)) });
     }
+
     if (busy.size === 0) break;
-    await Promise.race([...[...busy.values()].map(({ running }) => running), pause(INTERRUPT_POLL_MS, undefined, { ref: false })]);
+    await Promise.race([
+      ...[...busy.values()].map(({ running }) => running),
+      pause(INTERRUPT_POLL_MS, undefined, { ref: false }),
+    ]);
+
     for (const [task, { sent }] of busy) if (!isWanted(hunt, task)) runner.drop(sent);
     progress.show(() => progressText(hunt));
     isInterrupted = await terminal.breathe();
     isLate = performance.now() - start > options.budgetMs;
   }
+
   progress.clear();
   // Waits for running chunks, because no other process runs their seeds.
   const unfinished = [...busy].flatMap(([task, { running }]) => (isWanted(hunt, task) ? running : []));

@@ -1,19 +1,19 @@
 /** Reports what a hunt left out: the known bugs that it missed and, with --coverage, what it never tested. */
 import { formatCount } from '../../base/english.ts';
+import { escapeControlChars } from '../../base/text.ts';
 import { findMutation } from '../../mutations/catalog.ts';
 import { presetMutations } from '../../mutations/presets.ts';
 import { invariantLabel } from '../../properties/names.ts';
 import { findCoverageGaps } from '../../search/hunt/coverage-gaps.ts';
 import { RARE_STATE_NAMES } from '../../search/hunt/rare-states.ts';
 import { findUnreachedSituations } from '../../search/hunt/unreached.ts';
-import type { HuntJson } from './json.ts';
-import { listIdleInvariants } from './request.ts';
-import { escapeControlChars } from '../../base/text.ts';
 import { bugScenarioId } from '../../text/bugs/entry.ts';
 import { isDetailed } from '../io/printer.ts';
 import { shellQuote } from '../io/run-options.ts';
 import { listBuiltInScenarios } from '../io/scenario-input.ts';
 import { evidenceMark } from './findings.ts';
+import type { HuntJson } from './json.ts';
+import { listIdleInvariants } from './request.ts';
 import type { HuntRequest } from './request.ts';
 
 /** Replaces a hunt's raw coverage data with a summary of what it missed. */
@@ -47,8 +47,13 @@ function rareStateLines({ rareStates }: HuntJson): string[] {
 /** Says where to see the bugs that the hunt didn't find. */
 export function missedBugLines({ preset, mutations, found, missed = [] }: HuntJson, request: HuntRequest): string[] {
   const bug = found.length === 0 && mutations[0] !== undefined ? findMutation(mutations[0]) : null;
-  if (bug !== null && listBuiltInScenarios().includes(bugScenarioId(bug)))
-    return ["Random faults don't reach every bug. To see this one in a scenario written for it:", `  zablab explain ${bug.id}`];
+  if (bug !== null && listBuiltInScenarios().includes(bugScenarioId(bug))) {
+    return [
+      "Random faults don't reach every bug. To see this one in a scenario written for it:",
+      `  zablab explain ${bug.id}`,
+    ];
+  }
+
   if (missed.length === 0 || isDetailed(request)) return [];
   const subject = `the known bugs in ${escapeControlChars(preset)}`;
   return request.out === undefined
@@ -60,18 +65,23 @@ function missedLines({ missed, chunks }: HuntJson): string[] {
   if (missed === undefined) return [];
   const marked = (id: string): string => id + evidenceMark(id);
   const isDetectable = (id: string): boolean => findMutation(id)?.properties.length !== 0;
+
   // A hunt that an earlier version saved may have turned off a bug that no counterexample needs.
   const wasOff = (id: string): boolean => chunks.some(({ without }) => without.includes(id));
   return [
     ...formatLabeledList('Missed by this hunt', missed.filter((id) => isDetectable(id) && !wasOff(id)).map(marked)),
     ...formatLabeledList('Not found, but turned off for some seeds', missed.filter(wasOff).map(marked)),
-    ...formatLabeledList("Can't be found, because they violate no invariant", missed.filter((id) => !isDetectable(id)).map(marked)),
+    ...formatLabeledList(
+      "Can't be found, because they violate no invariant",
+      missed.filter((id) => !isDetectable(id)).map(marked),
+    ),
   ];
 }
 
 function coverageLines(json: HuntJson, isVerbose: boolean): string[] {
   const { unreached, gaps } = json;
   if (unreached === undefined) return [];
+
   const never = (kind: string): string[] =>
     unreached.never.flatMap((fact) => (fact.startsWith(`${kind} `) ? fact.slice(kind.length + 1) : []));
   const boundaries = (side: string): string[] =>

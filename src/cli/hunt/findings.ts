@@ -6,6 +6,9 @@ import { escapeControlChars } from '../../base/text.ts';
 import { findMutation } from '../../mutations/catalog.ts';
 import { customMutationRules } from '../../mutations/custom-mutations.ts';
 import { presetMutations } from '../../mutations/presets.ts';
+import { invariantLabel } from '../../properties/names.ts';
+import { compareHarm, HARM_LEVELS, harmLevelOf, isBrokenRule } from '../../search/hunt/harm-level.ts';
+import { majorityNotes } from '../../search/hunt/own-change.ts';
 import {
   describeBrokenRule,
   describeHarmSearch,
@@ -13,12 +16,11 @@ import {
   harmHeading,
   showedNoHarm,
 } from '../../search/hunt/refinement-text.ts';
-import { compareHarm, HARM_LEVELS, harmLevelOf, isBrokenRule } from '../../search/hunt/harm-level.ts';
-import { majorityNotes } from '../../search/hunt/own-change.ts';
 import { countedStepsText } from '../../search/shrink/document.ts';
 import { APPLICATION_STRATEGY } from '../../search/strategies/strategy.ts';
 import { modelOnlyMark } from '../../text/bugs/model-only.ts';
 import { RELEASE_TEXT } from '../../text/bugs/releases.ts';
+import { tenthsText } from '../../text/time.ts';
 import { isCheckout } from '../checkout.ts';
 import { carriedCodeLines } from '../io/carry-code.ts';
 import { listMainFiles } from '../io/corrected-program.ts';
@@ -29,9 +31,15 @@ import { mutationTitle } from '../list/list.ts';
 import type { CounterexampleJson, HuntJson } from './json.ts';
 import { isFromThisBuild } from './other-builds.ts';
 import { counterexampleFileName, unusedOutFlag } from './output-directory.ts';
-import { againstFlag, bugArguments, huntCommandText, sameRunsFlags, strategyFlags, unrequestedSeeds, type HuntRequest } from './request.ts';
-import { tenthsText } from '../../text/time.ts';
-import { invariantLabel } from '../../properties/names.ts';
+import {
+  againstFlag,
+  bugArguments,
+  huntCommandText,
+  sameRunsFlags,
+  strategyFlags,
+  unrequestedSeeds,
+  type HuntRequest,
+} from './request.ts';
 
 const FALSE_ALARM_NOTE =
   "may be a false alarm, caused by Zablab's model or invariants: check it with `zablab explain`, and on a real server with `zablab confirm`.";
@@ -43,14 +51,18 @@ export function formatFindings(json: HuntJson, request: HuntRequest, terminal: T
   const sorted = worstFirst(json.found);
   const [worst] = sorted;
   if (worst === undefined) return [];
+
   const inFull = (found: CounterexampleJson): string[] => [
     ...describeFinding(json, found, request, terminal),
     ...(request.quiet === true ? [] : ['', ...nextStepLines(json, found, request, `${sizeText(found)} To`, 'it')]),
   ];
+
   const isOneBug = (isDetailed(request) ? sorted : distinctBugs(json)).length === 1;
   if (isOneBug && !isReleaseHunt(json)) return inFull(worst);
+
   const list = listFindings(json, terminal);
   if (request.quiet === true) return list;
+
   const shown = sorted.filter(({ mutations }) => isDetailed(request) || mutations.length === 0);
   return [
     ...list,
@@ -62,10 +74,14 @@ export function formatFindings(json: HuntJson, request: HuntRequest, terminal: T
 function linesAfterList(json: HuntJson, worst: CounterexampleJson, request: HuntRequest): string[] {
   const example = request.out === undefined ? exampleLines(json) : [];
   if (example.length === 0) return nextStepLines(json, worst, request, 'To', 'the worst one');
+
   // A hunt that its budget ended could get through fewer seeds next time.
   const range = request.merge === undefined ? unrequestedSeeds(json) : null;
   const seeds = range === null ? [] : [`--seeds ${range.first}..${range.last}`, ...strategyFlags(json)];
-  return [...example, `To repeat this and save each bug's run as a scenario, add \`${[...seeds, unusedOutFlag()].join(' ')}\`.`];
+  return [
+    ...example,
+    `To repeat this and save each bug's run as a scenario, add \`${[...seeds, unusedOutFlag()].join(' ')}\`.`,
+  ];
 }
 
 /** Returns the count, and then each bug under the worst harm that a run has shown. */
@@ -102,11 +118,17 @@ function isReleaseHunt({ preset, strategy }: HuntJson): boolean {
   return preset !== 'fixed' && strategy !== APPLICATION_STRATEGY;
 }
 
-/** Counts a release's bugs as `zablab releases` does, which leaves out those that a production server isn't known to have. */
+/**
+ * Counts a release's bugs as `zablab releases` does, which leaves out those that a production server isn't known to
+ * have.
+ */
 function countText(json: HuntJson, count: number): string {
   const { preset, found } = json;
   if (!isReleaseHunt(json)) return `Found ${pluralize(count, 'violation')}.`;
-  const known = (presetMutations(preset) ?? []).filter(({ shownOnlyBy }) => shownOnlyBy === undefined).map(({ id }) => id);
+
+  const known = (presetMutations(preset) ?? [])
+    .filter(({ shownOnlyBy }) => shownOnlyBy === undefined)
+    .map(({ id }) => id);
   const ids = [...new Set(found.flatMap(({ mutations }) => mutations))];
   const others = ids.filter((id) => !known.includes(id));
   const bySetting = found.filter(({ settingCause }) => settingCause !== undefined).length;
@@ -119,13 +141,16 @@ function countText(json: HuntJson, count: number): string {
     ...(bySetting === 0 ? [] : [`${pluralize(bySetting, 'violation')} that a setting causes`]),
     ...(unknown === 0 ? [] : [`${pluralize(unknown, 'violation')} that no known bug explains`]),
   ];
+
   const counted = `Found ${ids.length - others.length} of the ${pluralize(known.length, 'known bug')} in ${escapeControlChars(preset)}`;
   return more.length === 0 ? `${counted}.` : `${counted}. The hunt also found ${joinWithAnd(more)}.`;
 }
 
 export function evidenceMark(id: string): string {
   const shownOnlyBy = findMutation(id)?.shownOnlyBy;
-  return shownOnlyBy === undefined ? modelOnlyMark(id) : ` (not expected in production: ${RELEASE_TEXT.onlyBy[shownOnlyBy]})`;
+  return shownOnlyBy === undefined
+    ? modelOnlyMark(id)
+    : ` (not expected in production: ${RELEASE_TEXT.onlyBy[shownOnlyBy]})`;
 }
 
 function bugText(found: CounterexampleJson): string {
@@ -138,7 +163,12 @@ function headlineText({ headline, property }: CounterexampleJson): string {
   return escapeControlChars(headline === '' ? `${invariantLabel(property)} violated` : `${headline} (${property})`);
 }
 
-function describeFinding(json: HuntJson, found: CounterexampleJson, request: HuntRequest, { colors, columns }: Terminal): string[] {
+function describeFinding(
+  json: HuntJson,
+  found: CounterexampleJson,
+  request: HuntRequest,
+  { colors, columns }: Terminal,
+): string[] {
   const { mutations, sentence, account } = found;
   const indented = (text: string): string => wrapText(escapeControlChars(text), columns, '  ');
   const summary = [
@@ -151,7 +181,9 @@ function describeFinding(json: HuntJson, found: CounterexampleJson, request: Hun
     ...summary,
     ...[...evidenceLines(json, found, request), ...carriedCodeLines(found)].map(indented),
     ...(account === undefined || account.blame === '' ? [] : [indented(account.blame)]),
-    ...(account?.steps ?? []).map((step, i) => `  ${i + 1}. ${wrapText(escapeControlChars(step), columns, '     ').trimStart()}`),
+    ...(account?.steps ?? []).map(
+      (step, i) => `  ${i + 1}. ${wrapText(escapeControlChars(step), columns, '     ').trimStart()}`,
+    ),
     ...(isDetailed(request) ? searchLines(found).map(indented) : []),
   ];
 }
@@ -165,7 +197,9 @@ function evidenceLines(json: HuntJson, found: CounterexampleJson, request: HuntR
     ...(isBrokenRule(property) ? majorityNotes(mutations.flatMap(customMutationRules)) : []),
     ...describeRefinementFailures(found),
     ...(mutations.length === 0 ? unexplainedLines(found) : []),
-    ...(isFromThisBuild(found) ? otherCheckoutLines(found, request) : ['Another build found it, so it may not happen in this one.']),
+    ...(isFromThisBuild(found)
+      ? otherCheckoutLines(found, request)
+      : ['Another build found it, so it may not happen in this one.']),
     ...(moreSeeds.length === 0
       ? []
       : [
@@ -176,18 +210,23 @@ function evidenceLines(json: HuntJson, found: CounterexampleJson, request: HuntR
 
 function harmSearchLines(found: CounterexampleJson): string[] {
   const isHarmless = showedNoHarm(found);
-  if (isBrokenRule(found.property)) return [`${describeBrokenRule(found)}${isHarmless ? ' to a client. Other runs might' : ''}.`];
+  if (isBrokenRule(found.property)) {
+    return [`${describeBrokenRule(found)}${isHarmless ? ' to a client. Other runs might' : ''}.`];
+  }
   return describeHarmSearch(found).map((sentence) => (isHarmless ? `${sentence} Other runs might.` : sentence));
 }
 
 function unexplainedLines(found: CounterexampleJson): string[] {
   const { property, brokenRule, settingCause, account } = found;
   if (property === 'I-APP') return [];
+
   // An account's blame says the same.
   if (settingCause !== undefined) return account === undefined ? [settingCause.text] : [];
   if (property === 'I-SYNC') return [STALE_SYNC_NOTE];
   return [
-    ...(brokenRule === null ? [] : [`The hunt first found a broken rule (${brokenRule}). This harm may have another cause.`]),
+    ...(brokenRule === null
+      ? []
+      : [`The hunt first found a broken rule (${brokenRule}). This harm may have another cause.`]),
     ['No known bug explains it.', ...suspicionsAbout(found)].join(' '),
   ];
 }
@@ -221,6 +260,7 @@ function searchLines({ seed, strategy, runsToFind, wallMsToFind, brokenRule }: C
 function sizeText({ shrunk, strategy, deviations, deviationsBefore = deviations }: CounterexampleJson): string {
   const isApplication = strategy === APPLICATION_STRATEGY;
   if (deviations === 0) return 'It needs no added fault.';
+
   const steps = (count: number): string => (isApplication ? pluralize(count, 'fault') : countedStepsText(count, false));
   if (!shrunk) return `It has ${steps(deviations)}, and isn't minimized.`;
   return deviationsBefore > deviations
@@ -228,19 +268,42 @@ function sizeText({ shrunk, strategy, deviations, deviationsBefore = deviations 
     : `Minimized to ${steps(deviations)}.`;
 }
 
-function nextStepLines(json: HuntJson, found: CounterexampleJson, request: HuntRequest, opening: string, subject: string): string[] {
-  if (request.out === undefined)
-    return [`${opening} save ${subject} for \`zablab explain\`:`, `  ${repeatCommand(json, found, request)} ${unusedOutFlag()}`];
+function nextStepLines(
+  json: HuntJson,
+  found: CounterexampleJson,
+  request: HuntRequest,
+  opening: string,
+  subject: string,
+): string[] {
+  if (request.out === undefined) {
+    return [
+      `${opening} save ${subject} for \`zablab explain\`:`,
+      `  ${repeatCommand(json, found, request)} ${unusedOutFlag()}`,
+    ];
+  }
+
   const file = shellQuote(join(request.out, counterexampleFileName(json, found, json.found.indexOf(found))));
   // --bug replaces the scenario's bugs, so one from a file needs the others beside it.
   const bugs =
-    found.includesCode === true || customMutationFlags(found.mutations) === '' ? [] : bugArguments(found.mutations).map(shellQuote);
+    found.includesCode === true || customMutationFlags(found.mutations) === ''
+      ? []
+      : bugArguments(found.mutations).map(shellQuote);
+
   const programs = found.property === 'I-APP' ? programFlags(found, request) : [];
   const watch = ['zablab page', file, ...bugs].join(' ');
-  const comparing = ['To see where your edit changes it:', `  ${['zablab explain', file, ...bugs, againstFlag(request)].join(' ')}`];
+  const comparing = [
+    'To see where your edit changes it:',
+    `  ${['zablab explain', file, ...bugs, againstFlag(request)].join(' ')}`,
+  ];
+
   const isFromEdit = found.violatedThere === false && isFromThisBuild(found);
   if (programs.length === 0) return [`${opening} watch ${subject}:`, `  ${watch}`, ...(isFromEdit ? comparing : [])];
-  return [`${opening} test a fix:`, `  ${['zablab run', file, ...programs, ...bugs].join(' ')}`, `To watch ${subject}:`, `  ${watch}`];
+  return [
+    `${opening} test a fix:`,
+    `  ${['zablab run', file, ...programs, ...bugs].join(' ')}`,
+    `To watch ${subject}:`,
+    `  ${watch}`,
+  ];
 }
 
 /** A scenario names its programs relative to itself. One that's built in or written inline has no file to pass. */
@@ -255,6 +318,7 @@ const REPEAT_SEEDS = 1000;
 function repeatCommand(json: HuntJson, found: CounterexampleJson, request: HuntRequest): string {
   const { merge, preset: _, ...rest } = request;
   if (merge !== undefined) return `zablab hunt --merge ${merge.map(shellQuote).join(' ')}`;
+
   const { seed, mutations } = found;
   const isFirst = found === json.found[0];
   const alone = {
@@ -262,6 +326,7 @@ function repeatCommand(json: HuntJson, found: CounterexampleJson, request: HuntR
     ...(rest.named === undefined ? {} : { preset: 'fixed' }),
     mutate: mutations.length === 0 ? ['none'] : mutations,
   };
+
   return [
     huntCommandText(isFirst ? request : alone),
     ...sameRunsFlags(json, request),

@@ -1,47 +1,59 @@
+import { InputError } from '../../scenario/input-error.ts';
 /**
  * `zablab hunt`: searches for invariant violations by running ranges of seeds on worker threads or a queue.
  *
- * Each counterexample is shrunk and written as a scenario. If a preset has several bugs, those already found are switched off, so that the
- * hunt can find the next one.
+ * Each counterexample is shrunk and written as a scenario. If a preset has several bugs, those already found are
+ * switched off, so that the hunt can find the next one.
  */
 import { hangsTooOften } from '../../search/hunt/aborted-runs.ts';
 import { SEEDS_PER_CHUNK, areAllSeedsScheduled, makeHunt, type Hunt } from '../../search/hunt/hunt-state.ts';
 import { findStrategy, strategyForSeed } from '../../search/strategies/strategy.ts';
-import { InputError } from '../../scenario/input-error.ts';
-import { EXIT_CODE, type ExitCode } from '../io/exit-code.ts';
 import { carryCode } from '../io/carry-code.ts';
+import { EXIT_CODE, type ExitCode } from '../io/exit-code.ts';
+import { assertWritableFile } from '../io/output.ts';
+import type { Terminal } from '../io/terminal.ts';
+import {
+  MissingStrategyError,
+  MissingWalksError,
+  OLDER_DEFAULT,
+  openOtherCheckout,
+  type OtherCheckout,
+} from './against.ts';
 import { openHuntRunner, runCanary, runChunks } from './chunks.ts';
-import { parseHuntOptions, type HuntFlags, type HuntOptions } from './options.ts';
-import { isFromThisBuild, runningBuildId } from './other-builds.ts';
-import { assertNoSavedHunt, openHuntFolder, readSavedHuntIfValid, type HuntFolder } from './output-directory.ts';
 import type { HuntJson } from './json.ts';
 import { haveSameSettings, mergeHunts } from './merge.ts';
 import { describeCounterexamples, describeRefinements, planRefinements, refineCounterexamples } from './minimize.ts';
+import { parseHuntOptions, type HuntFlags, type HuntOptions } from './options.ts';
+import { isFromThisBuild, runningBuildId } from './other-builds.ts';
+import { assertNoSavedHunt, openHuntFolder, readSavedHuntIfValid, type HuntFolder } from './output-directory.ts';
 import { bestChangedRun, findChangedRun, replayCounterexamples, type ChangedRunJson } from './replays.ts';
-import { resumeHunt } from './resume.ts';
 import { buildHuntJson, reportHunt } from './report.ts';
-import { assertWritableFile } from '../io/output.ts';
-import { readHuntTarget } from './target.ts';
-import type { Terminal } from '../io/terminal.ts';
 import type { HuntRequest } from './request.ts';
+import { resumeHunt } from './resume.ts';
 import { sweepCommand } from './sweep.ts';
-import { MissingStrategyError, MissingWalksError, OLDER_DEFAULT, openOtherCheckout, type OtherCheckout } from './against.ts';
+import { readHuntTarget } from './target.ts';
 
 /** Through 0.7.0, a printed command named no strategy, and meant this one. */
 const FORMER_DEFAULT_STRATEGY = 'full';
 
 export async function huntCommand(named: string | undefined, flags: HuntFlags, terminal: Terminal): Promise<ExitCode> {
-  if (flags.merge !== undefined && named !== undefined)
+  if (flags.merge !== undefined && named !== undefined) {
     throw new InputError(
       { file: '--merge', line: 0, column: 0 },
       `can't be combined with a scenario (${named}). Pass only the directories of earlier hunts.`,
     );
+  }
+
   if (flags.merge !== undefined) return mergeHunts(flags.merge, flags, terminal);
   if (flags.sweep === true) return sweepCommand({ ...flags, named }, terminal);
 
   // This comes first, because `--resume found` would otherwise read that directory as a scenario.
-  if (flags.resume === true && flags.out === undefined)
-    throw new InputError({ file: '--resume', line: 0, column: 0 }, 'needs --out with the directory of the hunt to resume.');
+  if (flags.resume === true && flags.out === undefined) {
+    throw new InputError(
+      { file: '--resume', line: 0, column: 0 },
+      'needs --out with the directory of the hunt to resume.',
+    );
+  }
 
   // This caches the ID now, because the user may rebuild while the hunt runs.
   runningBuildId();
@@ -49,43 +61,63 @@ export async function huntCommand(named: string | undefined, flags: HuntFlags, t
   const saved = flags.resume === true && flags.out !== undefined ? readSavedHuntIfValid(flags.out) : null;
   const target = await readHuntTarget(named, flags, saved, terminal);
   const options = parseHuntOptions(flags, target.base);
-  if (flags.out !== undefined && flags.resume !== true) assertNoSavedHunt(flags.out, (earlier) => shouldResume(options, flags, earlier));
+  if (flags.out !== undefined && flags.resume !== true) {
+    assertNoSavedHunt(flags.out, (earlier) => shouldResume(options, flags, earlier));
+  }
+
   const folder = flags.out === undefined ? null : openHuntFolder(flags.out);
   const earlier = folder?.earlier ?? null;
   if (flags.junit !== undefined) assertWritableFile('--junit', flags.junit);
   if (target.warning !== undefined) terminal.err(`zablab: warning: ${target.warning}\n`);
 
   const settings = inheritSettings(options, flags, earlier);
-  const outcome = await runWholeHunt({ ...options, settings }, target.code, folder, terminal).catch((error: unknown) => {
-    if (error instanceof MissingWalksError) {
-      terminal.err(`${error.message}, so this hunt leaves them out.\n`);
-      return runWholeHunt({ ...options, settings: { ...settings, ...error.skips } }, target.code, folder, terminal);
-    }
+  const outcome = await runWholeHunt({ ...options, settings }, target.code, folder, terminal).catch(
+    (error: unknown) => {
+      if (error instanceof MissingWalksError) {
+        terminal.err(`${error.message}, so this hunt leaves them out.\n`);
+        return runWholeHunt({ ...options, settings: { ...settings, ...error.skips } }, target.code, folder, terminal);
+      }
 
-    const isStrategyChosen = flags.strategy !== undefined || earlier !== null;
-    if (!(error instanceof MissingStrategyError) || isStrategyChosen) throw error;
+      const isStrategyChosen = flags.strategy !== undefined || earlier !== null;
+      if (!(error instanceof MissingStrategyError) || isStrategyChosen) throw error;
 
-    terminal.err(`The other checkout doesn't have the default strategy, so this hunt uses --strategy ${OLDER_DEFAULT}.\n`);
-    return runWholeHunt({ ...options, settings: { ...settings, strategy: OLDER_DEFAULT } }, target.code, folder, terminal);
-  });
+      terminal.err(
+        `The other checkout doesn't have the default strategy, so this hunt uses --strategy ${OLDER_DEFAULT}.\n`,
+      );
+
+      return runWholeHunt(
+        { ...options, settings: { ...settings, strategy: OLDER_DEFAULT } },
+        target.code,
+        folder,
+        terminal,
+      );
+    },
+  );
+
   const isSeedAmbiguous =
     flags.seed !== undefined &&
     flags.strategy === undefined &&
     earlier === null &&
     settings.strategy !== 'walks' &&
     strategyForSeed(settings.strategy, options.first) !== FORMER_DEFAULT_STRATEGY;
+
   const triesFormerDefault = isSeedAmbiguous && !hasFailures(outcome.json) && !outcome.isInterrupted;
   const former = triesFormerDefault ? await tryFormerDefault(options, target.code, folder, terminal) : null;
 
   const { json, isInterrupted, unwritten } = former ?? outcome;
   const request = { ...flags, named: target.named, suggestsSweep: target.suggestsSweep };
   if (unwritten !== null) return reportAfterWriteError(json, request, unwritten, terminal);
+
   const code = reportHunt(json, request, terminal);
   return isInterrupted && !hasFailures(json) ? EXIT_CODE.interrupted : code;
 }
 
 /** A resumed hunt keeps its strategy and its checks, which may have been the defaults of an earlier version. */
-function inheritSettings({ settings }: HuntOptions, flags: HuntFlags, earlier: HuntJson | null): HuntOptions['settings'] {
+function inheritSettings(
+  { settings }: HuntOptions,
+  flags: HuntFlags,
+  earlier: HuntJson | null,
+): HuntOptions['settings'] {
   const saved = flags.strategy === undefined && earlier !== null ? findStrategy(earlier.strategy) : null;
   return {
     ...settings,
@@ -128,11 +160,20 @@ async function tryFormerDefault(
   terminal.err(
     `Seed ${options.first} found nothing with the default strategy. It fails with --strategy ${FORMER_DEFAULT_STRATEGY}, which was the default in 0.7.0.\n`,
   );
+
   return outcome;
 }
 
-/** Prints the results, including the counterexamples that could not be written to the output directory. Then throws the error. */
-function reportAfterWriteError(json: HuntJson, { out: _out, ...flags }: HuntRequest, error: InputError, terminal: Terminal): never {
+/**
+ * Prints the results, including the counterexamples that could not be written to the output directory. Then throws the
+ * error.
+ */
+function reportAfterWriteError(
+  json: HuntJson,
+  { out: _out, ...flags }: HuntRequest,
+  error: InputError,
+  terminal: Terminal,
+): never {
   reportHunt(json, flags, terminal);
   if (flags.json !== true) for (const { repro } of json.found) terminal.data(`---\n${repro}`);
   throw error;
@@ -145,7 +186,10 @@ interface HuntOutcome {
   readonly unwritten: InputError | null;
 }
 
-/** Runs the whole hunt. `code` is the text of the scenario that contains the code of its mutations; null if there is none. */
+/**
+ * Runs the whole hunt. `code` is the text of the scenario that contains the code of its mutations; null if there is
+ * none.
+ */
 async function runWholeHunt(
   options: HuntOptions,
   code: string | null,
@@ -154,11 +198,13 @@ async function runWholeHunt(
   showsChange = true,
 ): Promise<HuntOutcome> {
   const hunt = makeHunt(options);
-  if (hunt.nextSeed > options.last)
+  if (hunt.nextSeed > options.last) {
     throw new InputError(
       { file: '--shard', line: 0, column: 0 },
       `this shard gets no seeds, because they are handed out in batches of ${SEEDS_PER_CHUNK}. Widen --seeds or use fewer shards.`,
     );
+  }
+
   const openedAt = performance.now();
   const earlierMs = folder?.earlier?.wallMsTotal ?? folder?.earlier?.wallMs ?? 0;
   const runner = await openHuntRunner(options, terminal);
@@ -167,6 +213,7 @@ async function runWholeHunt(
     if (unwritten === null) runner.forget();
     return unwritten;
   };
+
   let changed: ChangedRunJson = bestChangedRun([folder?.earlier ?? {}]);
   let otherCheckout: OtherCheckout | null = null;
   try {
@@ -178,19 +225,24 @@ async function runWholeHunt(
       ...(hunt.found.length === 0 && changed),
       wallMsTotal: Math.round(earlierMs + performance.now() - openedAt),
     });
+
     if (folder !== null && folder.earlier !== null) resumeHunt(hunt, jsonOf(false), folder.earlier);
     const startMs = Date.now();
     let isInterrupted = await runChunks(work, terminal);
     if (!isInterrupted && hunt.totals.runs === folder?.earlier?.runs) announceNothingNew(hunt, terminal);
     const orders = planRefinements(work, startMs);
-    if (options.announces && orders.length > 0 && !isInterrupted)
+    if (options.announces && orders.length > 0 && !isInterrupted) {
       terminal.err(`${describeRefinements(orders)}. Ctrl-C skips this and keeps the results.\n\n`);
+    }
+
     isInterrupted = (await refineCounterexamples(orders, work, terminal)) || isInterrupted;
     describeCounterexamples(hunt);
     await replayCounterexamples(work);
     await carryCodeOf(hunt);
     if (showsChange) changed = (await findChangedRun(work, terminal)) ?? changed;
-    const json = jsonOf(!isInterrupted && ((options.seeds === null && !hangsTooOften(hunt.aborted)) || areAllSeedsScheduled(hunt)));
+    const json = jsonOf(
+      !isInterrupted && ((options.seeds === null && !hangsTooOften(hunt.aborted)) || areAllSeedsScheduled(hunt)),
+    );
     return { json, isInterrupted, unwritten: save(json) };
   } finally {
     await Promise.all([runner.close(), otherCheckout?.close()]);
@@ -207,11 +259,17 @@ async function carryCodeOf({ found }: Hunt): Promise<void> {
 /** Otherwise the saved report would pass for a new one. */
 function announceNothingNew(hunt: Hunt, terminal: Terminal): void {
   if (hunt.isOver) terminal.err('No new seeds ran, because the saved hunt ended with the results below.\n');
-  else if (areAllSeedsScheduled(hunt))
-    terminal.err('No new seeds ran, because the saved hunt has tried all of these. To continue, raise --runs or widen --seeds.\n');
+  else if (areAllSeedsScheduled(hunt)) {
+    terminal.err(
+      'No new seeds ran, because the saved hunt has tried all of these. To continue, raise --runs or widen --seeds.\n',
+    );
+  }
 }
 
-/** Writes the folder. Returns the error instead of throwing it: a full disk may be temporary, and a later write can succeed. */
+/**
+ * Writes the folder. Returns the error instead of throwing it: a full disk may be temporary, and a later write can
+ * succeed.
+ */
 function writeHunt(folder: HuntFolder | null, json: HuntJson): InputError | null {
   try {
     folder?.write(json);

@@ -1,6 +1,6 @@
 /**
- * Schema of `zablab hunt --json`, and of hunt.json in a hunt's folder. Fields may be added without a new formatVersion. Fields are never removed or
- * changed.
+ * Schema of `zablab hunt --json`, and of hunt.json in a hunt's folder. Fields may be added without a new formatVersion.
+ * Fields are never removed or changed.
  */
 import { z } from 'zod';
 import { runDifferenceJson } from '../explain/explain-json.ts';
@@ -9,7 +9,10 @@ const count = z.int().nonnegative();
 const names = z.array(z.string()).readonly();
 const tally = z.record(z.string(), count);
 
-/** The build of Zablab that got a result, such as `0.11.0-3f9a1c0e`. For versions up to 0.10.0, it's missing or only the version. */
+/**
+ * The build of Zablab that got a result, such as `0.11.0-3f9a1c0e`. For versions up to 0.10.0, it's missing or only the
+ * version.
+ */
 const build = z.string().optional();
 
 const found = z.strictObject({
@@ -36,8 +39,8 @@ const found = z.strictObject({
   /** Seed of the counterexample. It differs from `seed` when shrinking found a shorter run of the same bug. */
   reproSeed: count,
   /**
-   * Up to 20 more seeds that violate this property in the same way, if no known bug explains the violation. They may have a different
-   * cause.
+   * Up to 20 more seeds that violate this property in the same way, if no known bug explains the violation. They may
+   * have a different cause.
    */
   moreSeeds: z.array(count).default([]),
   /** What happens in the counterexample, in one sentence. Empty until the hunt ends. */
@@ -46,7 +49,10 @@ const found = z.strictObject({
   headline: z.string().default(''),
   /** In a hunt from a script, who is at fault and the steps that lead to the violation. */
   account: z.strictObject({ blame: z.string(), steps: names }).optional(),
-  /** A setting that causes the violation and would stop real servers too, with its value, and the sentences that say how. */
+  /**
+   * A setting that causes the violation and would stop real servers too, with its value, and the sentences that say
+   * how.
+   */
   settingCause: z.strictObject({ setting: z.string(), text: z.string() }).optional(),
   /** Invariant that `seed` violated, if the hunt extended that broken rule into the harm that `property` names. */
   brokenRule: z.string().nullable().default(null),
@@ -96,7 +102,10 @@ const bugEffect = z.strictObject({
 });
 
 /** How many runs the user's bugs or edit affected (search/effect/effect.ts). */
-const effectCounts = { effects: z.array(bugEffect).readonly().optional(), against: traceComparison.extend(changedSeeds).optional() };
+const effectCounts = {
+  effects: z.array(bugEffect).readonly().optional(),
+  against: traceComparison.extend(changedSeeds).optional(),
+};
 
 /** A finished range of seeds, with the mutations that were switched off. Reports are merged chunk by chunk. */
 const chunk = z.strictObject({
@@ -136,7 +145,10 @@ export const huntJson = z.strictObject({
   mutations: z.array(z.string()),
   strategy: z.string(),
   properties: z.array(z.string()),
-  /** Whether the runs were checked against the specification (I-SPEC). A hunt that began without it is resumed without it. */
+  /**
+   * Whether the runs were checked against the specification (I-SPEC). A hunt that began without it is resumed without
+   * it.
+   */
   checksSpecification: z.boolean().default(false),
   /** The same for I-TIME. */
   checksTimeouts: z.boolean().default(false),
@@ -146,7 +158,10 @@ export const huntJson = z.strictObject({
   checksPremises: z.boolean().default(false),
   /** Whether some walks made a step fail. A hunt that began without those is resumed without them. */
   failsSteps: z.boolean().default(false),
-  /** Whether extra runs injected faults during an application's first start. A hunt that began without them is resumed without them. */
+  /**
+   * Whether extra runs injected faults during an application's first start. A hunt that began without them is resumed
+   * without them.
+   */
   disturbsFirstStart: z.boolean().default(false),
   /** Ensemble, network and clients of the scenario under test; null when they were random. */
   given: z.record(z.string(), z.unknown()).nullable(),
@@ -164,7 +179,10 @@ export const huntJson = z.strictObject({
   ...effectCounts,
   /** Only if nothing was found. */
   changedRun: changedRun.optional(),
-  /** Why there's no `changedRun`, although runs were affected: the other checkout can't replay them, or their replays were the same. */
+  /**
+   * Why there's no `changedRun`, although runs were affected: the other checkout can't replay them, or their replays
+   * were the same.
+   */
   changedRunFailure: z.enum(['old checkout', 'no difference']).optional(),
   /** Number of runs that were stopped because they grew too long. */
   undecided: count,
@@ -180,7 +198,10 @@ export const huntJson = z.strictObject({
   exercised: tally,
   /** For each property, the number of runs in which its verdict is undecidable. */
   unknown: tally,
-  /** For each rare state, such as `log truncated`, the number of runs that reached it. Versions up to 0.3.0 didn't count them. */
+  /**
+   * For each rare state, such as `log truncated`, the number of runs that reached it. Versions up to 0.3.0 didn't count
+   * them.
+   */
   rareStates: tally.default({}),
   /** Runs, events, and time until the first synchronization of a learner that already had data; null if there was none. */
   firstSync: z.strictObject({ runs: count, events: count, wallMs: z.number().nonnegative() }).nullable(),
@@ -190,17 +211,23 @@ export const huntJson = z.strictObject({
   /** Seeds whose runs failed, with the reason: a bug in Zablab, or too little memory. */
   notRun: z.array(z.strictObject({ first: count, last: count, why: z.string() })),
   /**
-   * Runs in which the simulated code threw an exception (`crash`) or never returned from a step (`hang`), grouped by message, with up to 20 seeds
-   * each. They count as runs.
+   * Runs in which the simulated code threw an exception (`crash`) or never returned from a step (`hang`), grouped by
+   * message, with up to 20 seeds each. They count as runs.
    */
-  aborted: z.array(z.strictObject({ kind: z.enum(['crash', 'hang']), message: z.string(), seeds: z.array(count).readonly() })).default([]),
+  aborted: z
+    .array(z.strictObject({ kind: z.enum(['crash', 'hang']), message: z.string(), seeds: z.array(count).readonly() }))
+    .default([]),
   chunks: z.array(chunk),
   /** Hashes of the abstract states, needed to merge reports. Only hunt.json has them. */
   states: z.array(z.int()).optional(),
-  /** Pairs of conditions that held at the same event, such as `fault kill + role LEADING BROADCAST`. Only in hunt.json, with --coverage. */
+  /**
+   * Pairs of conditions that held at the same event, such as `fault kill + role LEADING BROADCAST`. Only in hunt.json,
+   * with --coverage.
+   */
   situations: z.array(z.string()).optional(),
   /**
-   * Coverage summary for --coverage: the number of pairs reached, conditions that never occurred, and the likeliest pairs among those not reached.
+   * Coverage summary for --coverage: the number of pairs reached, conditions that never occurred, and the likeliest
+   * pairs among those not reached.
    */
   unreached: z.strictObject({ reached: count, never: names, pairs: names }).optional(),
   /** What no run tested, for --coverage. It's missing if the version that saved the hunt didn't record it. */
@@ -217,9 +244,17 @@ export const huntJson = z.strictObject({
     .optional(),
   /** Known bugs of the preset that no counterexample needs. Only in the output of --json, and not for `fixed`. */
   missed: names.optional(),
-  /** Bugs that showed no effect, each with a built-in scenario to hunt from, if one is known. Only in the output of --json. */
+  /**
+   * Bugs that showed no effect, each with a built-in scenario to hunt from, if one is known. Only in the output of
+   * --json.
+   */
   untested: z
-    .array(z.strictObject({ bug: z.string(), suggestion: z.strictObject({ scenario: z.string(), rule: z.string() }).nullable() }))
+    .array(
+      z.strictObject({
+        bug: z.string(),
+        suggestion: z.strictObject({ scenario: z.string(), rule: z.string() }).nullable(),
+      }),
+    )
     .optional(),
 });
 

@@ -1,29 +1,35 @@
+import { hashString } from '../../base/hash.ts';
 /** `zablab hunt --merge`: merges the folders of several hunts, such as shards of one hunt, into one report. */
 import { makeTable, type Table } from '../../base/table.ts';
 import { VERSION } from '../../base/version.ts';
+import { InputError } from '../../scenario/input-error.ts';
+import { sumEffectCounts } from '../../search/effect/effect.ts';
 import { mergeAbortedRunGroups } from '../../search/hunt/aborted-runs.ts';
 import { bugKey, withDuplicateSeeds } from '../../search/hunt/hunt-state.ts';
 import { DEFAULT_STRATEGY, findStrategy } from '../../search/strategies/strategy.ts';
-import { InputError } from '../../scenario/input-error.ts';
 import type { ExitCode } from '../io/exit-code.ts';
-import { assertNoSavedHunt, openHuntFolder, readSavedHunt } from './output-directory.ts';
+import { flagName } from '../io/run-options.ts';
+import type { Terminal } from '../io/terminal.ts';
 import type { SeedChunkJson, HuntJson } from './json.ts';
 import type { HuntFlags } from './options.ts';
 import { thisBuildFirst } from './other-builds.ts';
+import { assertNoSavedHunt, openHuntFolder, readSavedHunt } from './output-directory.ts';
+import { bestChangedRun } from './replays.ts';
 import { sortChunksBySeed, reportHunt, type HuntTalliesJson } from './report.ts';
 import { scriptKey } from './script-key.ts';
-import { flagName } from '../io/run-options.ts';
-import type { Terminal } from '../io/terminal.ts';
-import { hashString } from '../../base/hash.ts';
-import { bestChangedRun } from './replays.ts';
-import { sumEffectCounts } from '../../search/effect/effect.ts';
 
-/** Merges hunts of the same version and settings. A seed that occurs in several folders counts once. Throws InputError if the hunts do not match. */
+/**
+ * Merges hunts of the same version and settings. A seed that occurs in several folders counts once. Throws InputError
+ * if the hunts do not match.
+ */
 export function mergeHunts(folders: readonly string[], flags: HuntFlags, terminal: Terminal): ExitCode {
   rejectHuntOptions(flags);
   const read = folders.map((folder) => ({ folder, json: readSavedHunt(folder) }));
   const [first] = read;
-  if (first === undefined) throw new InputError({ file: '--merge', line: 0, column: 0 }, 'needs the directories of earlier hunts.');
+  if (first === undefined) {
+    throw new InputError({ file: '--merge', line: 0, column: 0 }, 'needs the directories of earlier hunts.');
+  }
+
   for (const { folder, json } of read) {
     if (haveSameSettings(json, first.json)) continue;
     const [earlier, later] = first.json.strategy === DEFAULT_STRATEGY ? [json, first] : [first.json, { folder, json }];
@@ -35,12 +41,14 @@ export function mergeHunts(folders: readonly string[], flags: HuntFlags, termina
       `can't merge hunts with different settings. This one used ${describeHuntSettings(json)}, but ${first.folder} used ${describeHuntSettings(first.json)}.${advice}`,
     );
   }
+
   if (flags.out !== undefined) assertNoSavedHunt(flags.out, () => false);
   const out = flags.out === undefined ? null : openHuntFolder(flags.out);
   const merged = mergeReports(
     first.json,
     read.map(({ json }) => json),
   );
+
   out?.write(merged);
   return reportHunt(merged, flags, terminal);
 }
@@ -57,14 +65,18 @@ function rejectHuntOptions({
   ...others
 }: HuntFlags): void {
   const [other] = [...Object.keys(others), ...(shrink === false ? ['no-shrink'] : [])];
-  if (other !== undefined)
+  if (other !== undefined) {
     throw new InputError(
       { file: '--merge', line: 0, column: 0 },
       `can't be combined with ${flagName(other)}. It only works with --out, --junit, --json, --quiet, and --level.`,
     );
+  }
 }
 
-/** Earlier versions in which every strategy gave a seed only runs that it still has, so their hunts can be merged and resumed. */
+/**
+ * Earlier versions in which every strategy gave a seed only runs that it still has, so their hunts can be merged and
+ * resumed.
+ */
 export const COMPATIBLE_VERSIONS: readonly string[] = [
   '0.2.0',
   '0.3.0',
@@ -92,8 +104,17 @@ function differsOnlyInStrategy(one: HuntJson, other: HuntJson): boolean {
   return haveSameSettings(one, { ...other, strategy: one.strategy });
 }
 
-export function describeHuntSettings({ version, preset, mutations, strategy, properties, given, script }: HuntJson): string {
-  const start = script === undefined ? 'random ensembles' : `a script with the checksum ${hashString(scriptKey(script)) >>> 0}`;
+export function describeHuntSettings({
+  version,
+  preset,
+  mutations,
+  strategy,
+  properties,
+  given,
+  script,
+}: HuntJson): string {
+  const start =
+    script === undefined ? 'random ensembles' : `a script with the checksum ${hashString(scriptKey(script)) >>> 0}`;
   const ensemble = given === null ? start : `the ensemble ${JSON.stringify(given)}`;
   return `version ${version}, ${[`preset ${preset}`, ...mutations, ...properties].join(' + ')}, strategy ${findStrategy(strategy) ?? strategy}, ${ensemble}`;
 }
@@ -102,13 +123,20 @@ function mergeReports(first: HuntJson, hunts: readonly HuntJson[]): HuntJson {
   const { effects: _effects, against: _against, changedRun: _run, changedRunFailure: _failure, ...head } = first;
   const chunks = sortChunksBySeed(selectDisjointChunks(thisBuildFirst(hunts.flatMap((hunt) => hunt.chunks))));
   const found = new Map<string, HuntJson['found'][number]>();
-  for (const each of thisBuildFirst(hunts.flatMap((hunt) => hunt.found)))
+  for (const each of thisBuildFirst(hunts.flatMap((hunt) => hunt.found))) {
     found.set(bugKey(each), withDuplicateSeeds(found.get(bugKey(each)) ?? each, [each.seed, ...each.moreSeeds]));
+  }
+
   const states = new Set(hunts.flatMap((hunt) => hunt.states ?? []));
   const situations = new Set(hunts.flatMap((hunt) => hunt.situations ?? []));
-  const sum = (what: 'runs' | 'events' | 'wallMs' | 'undecided'): number => chunks.reduce((total, chunk) => total + chunk[what], 0);
+  const sum = (what: 'runs' | 'events' | 'wallMs' | 'undecided'): number =>
+    chunks.reduce((total, chunk) => total + chunk[what], 0);
   const seeds = combinedSeedRange(hunts);
-  const besidesSearchMs = hunts.reduce((total, { wallMs, wallMsTotal = wallMs }) => total + Math.max(0, wallMsTotal - wallMs), 0);
+  const besidesSearchMs = hunts.reduce(
+    (total, { wallMs, wallMsTotal = wallMs }) => total + Math.max(0, wallMsTotal - wallMs),
+    0,
+  );
+
   return {
     ...head,
     checksSpecification: hunts.every(({ checksSpecification }) => checksSpecification),
@@ -129,7 +157,9 @@ function mergeReports(first: HuntJson, hunts: readonly HuntJson[]): HuntJson {
     ...sumEffectCounts(chunks),
     ...(found.size === 0 && bestChangedRun(hunts)),
     canary: hunts.find(({ canary }) => !canary.found)?.canary ?? head.canary,
-    complete: hunts.every(({ complete }) => complete) && (seeds === null || found.size > 0 || sum('runs') === seeds.last - seeds.first + 1),
+    complete:
+      hunts.every(({ complete }) => complete) &&
+      (seeds === null || found.size > 0 || sum('runs') === seeds.last - seeds.first + 1),
     notRun: hunts.flatMap(({ notRun }) => notRun),
     aborted: mergeAbortedRunGroups(hunts.flatMap(({ aborted }) => aborted)),
     chunks,
@@ -153,8 +183,8 @@ interface ChunkSelection {
 const EMPTY_SELECTION: ChunkSelection = { seeds: 0, end: null };
 
 /**
- * Selects chunks without a common seed that cover as many seeds as possible. Dynamic programming: for each chunk, the best selection with or without
- * it.
+ * Selects chunks without a common seed that cover as many seeds as possible. Dynamic programming: for each chunk, the
+ * best selection with or without it.
  */
 function selectDisjointChunks(all: readonly SeedChunkJson[]): SeedChunkJson[] {
   const chunks = all.toSorted((a, b) => a.last - b.last || a.first - b.first);
@@ -167,6 +197,7 @@ function selectDisjointChunks(all: readonly SeedChunkJson[]): SeedChunkJson[] {
     const seeds = before.seeds + chunk.last - chunk.first + 1;
     best.push(seeds > without.seeds ? { seeds, end: { chunk, before } } : without);
   }
+
   const chosen: SeedChunkJson[] = [];
   for (let end = best.at(-1)?.end ?? null; end !== null; end = end.before.end) chosen.push(end.chunk);
   return chosen;
@@ -176,7 +207,9 @@ function selectDisjointChunks(all: readonly SeedChunkJson[]): SeedChunkJson[] {
 function sumOfTallies(chunks: readonly SeedChunkJson[]): HuntTalliesJson {
   const sum = (what: keyof HuntTalliesJson): Record<string, number> => {
     const total: Table<number> = makeTable();
-    for (const chunk of chunks) for (const [name, n] of Object.entries(chunk[what])) total.set(name, (total.get(name) ?? 0) + n);
+    for (const chunk of chunks) {
+      for (const [name, n] of Object.entries(chunk[what])) total.set(name, (total.get(name) ?? 0) + n);
+    }
     return Object.fromEntries(total);
   };
   return {

@@ -1,30 +1,42 @@
-/** The last stage of a hunt: extends each broken rule into harm, minimizes each counterexample, and describes its violation. */
+/**
+ * The last stage of a hunt: extends each broken rule into harm, minimizes each counterexample, and describes its
+ * violation.
+ */
 import { setTimeout as pause } from 'node:timers/promises';
 import { formatCount, pluralize } from '../../base/english.ts';
 import { makeNameLookup } from '../../ensemble/names.ts';
+import { explainViolation } from '../../explain/explain-violation.ts';
+import { breaksScriptRule, SCRIPT_RULE_HEADLINES } from '../../explain/line/broken-rule.ts';
+import { runToCompletion } from '../../explain/run-in-slices.ts';
+import { violationLabels } from '../../explain/steps/headlines.ts';
 import { describeViolation } from '../../properties/catalog.ts';
 import { parseScenario } from '../../scenario/parse-scenario.ts';
 import { needsHarmSearch } from '../../search/hunt/harm-level.ts';
 import { isKnownBug, type Hunt, type HuntCounterexample } from '../../search/hunt/hunt-state.ts';
 import { getsLongSearch, OWN_CHANGE_SEEDS } from '../../search/hunt/own-change.ts';
 import { withRefinementFailure, type RefinementProgress } from '../../search/hunt/refine.ts';
+import { findSettingCause } from '../../search/hunt/setting-cause.ts';
 import { countedStepsText, readAllKeys } from '../../search/shrink/document.ts';
+import { isApplication } from '../../simulation/application-rules.ts';
 import { runToEnd } from '../../simulation/result.ts';
 import { openRun } from '../../simulation/run-scenario.ts';
+import { shortTimeText } from '../../text/time.ts';
 import { makeProgressLine, type ProgressLine, type Terminal } from '../io/terminal.ts';
 import { customMutationFiles } from '../workers/custom-mutations.ts';
-import { attempt, makeSharedRefinement, readSharedProgress, refineUntil, type RefineOrder } from '../workers/refine-task.ts';
-import { INTERRUPT_POLL_MS, type HuntContext } from './chunks.ts';
-import { breaksScriptRule, SCRIPT_RULE_HEADLINES } from '../../explain/line/broken-rule.ts';
-import { violationLabels } from '../../explain/steps/headlines.ts';
-import { explainViolation } from '../../explain/explain-violation.ts';
-import { findSettingCause } from '../../search/hunt/setting-cause.ts';
-import { runToCompletion } from '../../explain/run-in-slices.ts';
-import { isApplication } from '../../simulation/application-rules.ts';
-import { shortTimeText } from '../../text/time.ts';
+import {
+  attempt,
+  makeSharedRefinement,
+  readSharedProgress,
+  refineUntil,
+  type RefineOrder,
+} from '../workers/refine-task.ts';
 import { HAS_WORKER_SCRIPT, openHuntThreads } from '../workers/start-hunt-worker.ts';
+import { INTERRUPT_POLL_MS, type HuntContext } from './chunks.ts';
 
-/** Returns the work that's left after the search. A run that's only listed needs no minimizing, unless that could change which bugs it needs. */
+/**
+ * Returns the work that's left after the search. A run that's only listed needs no minimizing, unless that could change
+ * which bugs it needs.
+ */
 export function planRefinements({ hunt, options }: HuntContext, startMs: number): RefineOrder[] {
   const { settings } = hunt.order;
   const deadlineMs = options.isBudgetExplicit ? startMs + options.budgetMs : Infinity;
@@ -37,19 +49,28 @@ export function planRefinements({ hunt, options }: HuntContext, startMs: number)
 export function describeRefinements(orders: readonly RefineOrder[]): string {
   const runs = orders.filter(({ minimizes }) => minimizes).length;
   const rules = orders.filter(({ found, settings }) => needsHarmSearch(found, settings)).length;
-  if (orders.some(({ found, settings }) => needsHarmSearch(found, settings) && getsLongSearch(found, settings)))
+  if (orders.some(({ found, settings }) => needsHarmSearch(found, settings) && getsLongSearch(found, settings))) {
     return `A server broke a rule. Looking for harm to clients in up to ${formatCount(OWN_CHANGE_SEEDS)} more seeds`;
+  }
+
   if (runs === 0) return `Checking whether ${pluralize(rules, 'broken rule')} can harm a client`;
   return `Minimizing ${pluralize(runs, 'failing run')}${rules === 0 ? '' : ' and looking for harm to clients'}`;
 }
 
 /** A counterexample that ends up as a duplicate of another is dropped. Returns true after Ctrl-C. */
-export async function refineCounterexamples(orders: readonly RefineOrder[], context: HuntContext, terminal: Terminal): Promise<boolean> {
+export async function refineCounterexamples(
+  orders: readonly RefineOrder[],
+  context: HuntContext,
+  terminal: Terminal,
+): Promise<boolean> {
   if (orders.length === 0) return false;
   const progress = makeProgressLine(terminal);
   const isParallel = context.options.jobs > 1 && orders.length > 1;
-  // The search's threads have compiled the simulator already, which takes seconds. But only in this one can Ctrl-C interrupt a user's endless rule.
-  const refine = HAS_WORKER_SCRIPT && (isParallel || customMutationFiles().length === 0) ? refineOnThreads : refineInTurn;
+
+  // The search's threads have compiled the simulator already, which takes seconds. But only in this one can Ctrl-C
+  // interrupt a user's endless rule.
+  const refine =
+    HAS_WORKER_SCRIPT && (isParallel || customMutationFiles().length === 0) ? refineOnThreads : refineInTurn;
   await refine(orders, context, progress, terminal);
   progress.clear();
   return terminal.breathe();
@@ -89,16 +110,20 @@ async function refineOnThreads(
     found: order.found,
     running: threads
       .refine({ ...order, code, shared })
-      .catch((error: unknown) => withRefinementFailure(order.found, 'minimizing', `its thread failed. ${String(error)}`)),
+      .catch((error: unknown) =>
+        withRefinementFailure(order.found, 'minimizing', `its thread failed. ${String(error)}`),
+      ),
   }));
+
   try {
     for (const [done, { found, running }] of tasks.entries()) {
       do {
         if (await terminal.breathe()) Atomics.store(shared.isStopped, 0, 1);
 
         const runs = Atomics.load(shared.allRuns, 0);
-        if (tasks.length > 1) progress.show(() => `finished ${done} of ${tasks.length} after ${formatCount(runs)} runs`);
-        else if (runs > 0) progress.show(() => progressText(found, readSharedProgress(shared)));
+        if (tasks.length > 1) {
+          progress.show(() => `finished ${done} of ${tasks.length} after ${formatCount(runs)} runs`);
+        } else if (runs > 0) progress.show(() => progressText(found, readSharedProgress(shared)));
       } while ((await Promise.race([running, pause(INTERRUPT_POLL_MS, null, { ref: false })])) === null);
       replaceCounterexample(context, found, await running);
     }
@@ -107,7 +132,11 @@ async function refineOnThreads(
   }
 }
 
-function replaceCounterexample({ hunt, save }: HuntContext, found: HuntCounterexample, shrunk: HuntCounterexample): void {
+function replaceCounterexample(
+  { hunt, save }: HuntContext,
+  found: HuntCounterexample,
+  shrunk: HuntCounterexample,
+): void {
   const at = hunt.found.indexOf(found);
   hunt.found.splice(at, 1, ...(isKnownBug(hunt.found.slice(0, at), shrunk) ? [] : [shrunk]));
   save();
@@ -127,18 +156,22 @@ function describe(
   const run = openRun(scenario);
   const violation = runToEnd(run).properties.find(({ id }) => id === property)?.violation ?? null;
   if (violation === null) return null;
+
   const sentence = describeViolation(violation, makeNameLookup(run.ensemble));
   const headline = breaksScriptRule(scenario, violation)
     ? SCRIPT_RULE_HEADLINES[violation.kind]
     : violationLabels(violation.property, violation).headline;
-  const settingCause = mutations.length === 0 ? runToCompletion(findSettingCause(readAllKeys(scenario), {}, violation)) : null;
+  const settingCause =
+    mutations.length === 0 ? runToCompletion(findSettingCause(readAllKeys(scenario), {}, violation)) : null;
   const summary = { sentence, headline, ...(settingCause !== null && { settingCause }) };
   if (!isApplication(scenario.document) && !(isFromScript && shrunk)) return summary;
 
   const { blame, steps } = runToCompletion(explainViolation(scenario, {}, violation));
   const lines = steps.map(
-    ({ at, title, text, sequel }) => `${shortTimeText(at)}: ${[`${title}.`, text, sequel].filter((each) => each !== '').join(' ')}`,
+    ({ at, title, text, sequel }) =>
+      `${shortTimeText(at)}: ${[`${title}.`, text, sequel].filter((each) => each !== '').join(' ')}`,
   );
+
   return { ...summary, account: { blame, steps: lines } };
 }
 

@@ -1,4 +1,7 @@
-/** A resumed or merged hunt may hold results of other builds, such as the one before an edit. Those say nothing about this build. */
+/**
+ * A resumed or merged hunt may hold results of other builds, such as the one before an edit. Those say nothing about
+ * this build.
+ */
 import { joinFirstFew } from '../../base/english.ts';
 import { VERSION } from '../../base/version.ts';
 import { currentBuildId } from '../queue/build-id.ts';
@@ -30,6 +33,7 @@ export function describeOtherBuilds({ chunks }: HuntJson): string | null {
     if (previous?.last === first - 1) previous.last = last;
     else ranges.push({ first, last });
   }
+
   if (ranges.length === 0) return null;
 
   const seeds = joinFirstFew(ranges.map(({ first, last }) => (first === last ? String(first) : `${first}..${last}`)));

@@ -2,18 +2,24 @@
 import { existsSync, readFileSync, rmSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { InputError } from '../../scenario/input-error.ts';
-import { huntJson, type CounterexampleJson, type HuntJson } from './json.ts';
 import { ensureWritableDirectory, replaceOutputFile } from '../io/output.ts';
 import { HUNT_FILE } from '../io/scenario-files.ts';
+import { huntJson, type CounterexampleJson, type HuntJson } from './json.ts';
 
 export interface HuntFolder {
-  /** Writes the current state. Called after every change, so that a crash loses nothing. Throws InputError if writing fails. */
+  /**
+   * Writes the current state. Called after every change, so that a crash loses nothing. Throws InputError if writing
+   * fails.
+   */
   readonly write: (json: HuntJson) => void;
   /** State of an earlier hunt in this folder; null if there is none. */
   readonly earlier: HuntJson | null;
 }
 
-/** Returns the `--out` for a command that a report suggests. A folder holds only one hunt, so it names one that doesn't exist yet. */
+/**
+ * Returns the `--out` for a command that a report suggests. A folder holds only one hunt, so it names one that doesn't
+ * exist yet.
+ */
 export function unusedOutFlag(): string {
   let folder = 'found';
   for (let n = 2; existsSync(folder); n++) folder = `found-${n}`;
@@ -21,8 +27,8 @@ export function unusedOutFlag(): string {
 }
 
 /**
- * Throws InputError if the folder holds an earlier hunt, because the two would be mixed. `shouldResume` says whether the same command should
- * continue that hunt with `--resume`.
+ * Throws InputError if the folder holds an earlier hunt, because the two would be mixed. `shouldResume` says whether
+ * the same command should continue that hunt with `--resume`.
  */
 export function assertNoSavedHunt(folder: string, shouldResume: (earlier: HuntJson) => boolean): void {
   if (!existsSync(join(folder, HUNT_FILE))) return;
@@ -32,7 +38,10 @@ export function assertNoSavedHunt(folder: string, shouldResume: (earlier: HuntJs
     earlier !== null && shouldResume(earlier)
       ? `Add --resume to continue it, or start a new hunt with ${unusedOutFlag()}.`
       : `Choose another directory, such as ${unusedOutFlag()}.`;
-  throw new InputError({ file: '--out', line: 0, column: 0 }, `"${folder}" already contains a hunt (${HUNT_FILE}). ${advice}`);
+  throw new InputError(
+    { file: '--out', line: 0, column: 0 },
+    `"${folder}" already contains a hunt (${HUNT_FILE}). ${advice}`,
+  );
 }
 
 export function openHuntFolder(folder: string): HuntFolder {
@@ -58,6 +67,7 @@ function splitOffFiles(json: HuntJson): { readonly files: ReadonlyMap<string, st
     files.set(name, run.repro);
     return { ...run, repro: name };
   };
+
   const found = json.found.map((each, i) => toFile(each, counterexampleFileName(json, each, i)));
   const changedRun = json.changedRun && toFile(json.changedRun, changedRunFileName(json.changedRun));
   return { files, record: { ...json, found, changedRun } };
@@ -68,10 +78,14 @@ export function changedRunFileName({ seed }: { readonly seed: number }): string 
 }
 
 /**
- * Returns the file name of a counterexample. Its parts may come from an untrusted hunt.json, so characters that could name another folder
- * are replaced.
+ * Returns the file name of a counterexample. Its parts may come from an untrusted hunt.json, so characters that could
+ * name another folder are replaced.
  */
-export function counterexampleFileName({ preset }: HuntJson, { property, mutation, seed }: CounterexampleJson, i: number): string {
+export function counterexampleFileName(
+  { preset }: HuntJson,
+  { property, mutation, seed }: CounterexampleJson,
+  i: number,
+): string {
   return `${String(i + 1).padStart(2, '0')}-${property}-${mutation ?? preset}-${seed}.yaml`.replace(/[^\w.-]+/g, '_');
 }
 
@@ -79,8 +93,15 @@ export function counterexampleFileName({ preset }: HuntJson, { property, mutatio
 export function readSavedHunt(folder: string): HuntJson {
   const file = join(folder, HUNT_FILE);
   const json = parseHuntJson(file, readText(file));
-  const withText = <T extends { readonly repro: string }>(run: T): T => ({ ...run, repro: readText(join(folder, basename(run.repro))) });
-  return { ...json, found: json.found.map(withText), ...(json.changedRun && { changedRun: withText(json.changedRun) }) };
+  const withText = <T extends { readonly repro: string }>(run: T): T => ({
+    ...run,
+    repro: readText(join(folder, basename(run.repro))),
+  });
+  return {
+    ...json,
+    found: json.found.map(withText),
+    ...(json.changedRun && { changedRun: withText(json.changedRun) }),
+  };
 }
 
 export function readSavedHuntIfValid(folder: string): HuntJson | null {
@@ -97,10 +118,15 @@ function parseHuntJson(file: string, text: string): HuntJson {
   try {
     value = JSON.parse(text);
   } catch {
-    throw new InputError({ file, line: 0, column: 0 }, "this isn't valid JSON. Use a directory written by `zablab hunt --out`.");
+    throw new InputError(
+      { file, line: 0, column: 0 },
+      "this isn't valid JSON. Use a directory written by `zablab hunt --out`.",
+    );
   }
+
   const result = huntJson.safeParse(value);
   if (result.success) return result.data;
+
   const [issue] = result.error.issues;
   throw new InputError(
     { file, line: 0, column: 0 },
@@ -113,6 +139,9 @@ function readText(file: string): string {
     return readFileSync(file, 'utf8');
   } catch (error) {
     const why = error instanceof Error ? error.message : String(error);
-    throw new InputError({ file, line: 0, column: 0 }, `can't read this file (${why}). Use a directory written by \`zablab hunt --out\`.`);
+    throw new InputError(
+      { file, line: 0, column: 0 },
+      `can't read this file (${why}). Use a directory written by \`zablab hunt --out\`.`,
+    );
   }
 }

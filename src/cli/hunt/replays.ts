@@ -1,5 +1,12 @@
-/** After the search, replays runs without the user's change: a counterexample in the other checkout, or else a run that the change affected. */
-import { observerWithoutRules, startChangedRunSearch, type ChangedRunOrder } from '../../explain/changed-run/changed-run.ts';
+/**
+ * After the search, replays runs without the user's change: a counterexample in the other checkout, or else a run that
+ * the change affected.
+ */
+import {
+  observerWithoutRules,
+  startChangedRunSearch,
+  type ChangedRunOrder,
+} from '../../explain/changed-run/changed-run.ts';
 import { rankOf } from '../../explain/changed-run/difference.ts';
 import { parseScenario } from '../../scenario/parse-scenario.ts';
 import { findOwnChange } from '../../search/effect/effect.ts';
@@ -32,24 +39,35 @@ export async function replayCounterexamples(context: HuntContext): Promise<void>
 export async function findChangedRun(context: HuntContext, terminal: Terminal): Promise<ChangedRunJson | null> {
   const { hunt, options } = context;
   const { settings } = hunt.order;
+
   // A resumed hunt may have counts from a checkout that it wasn't given this time.
   const change = findOwnChange(options.against === null ? { effects: hunt.totals.effects } : hunt.totals);
   if (change === null || hunt.found.length + hunt.aborted.length > 0 || (await terminal.breathe())) return null;
 
-  const observeUnchanged = change.kind === 'edit' ? await openOtherObserver(context) : observerWithoutRules(settings, change);
+  const observeUnchanged =
+    change.kind === 'edit' ? await openOtherObserver(context) : observerWithoutRules(settings, change);
   if (observeUnchanged === null) return { changedRunFailure: 'old checkout' };
 
-  const { steps, result } = startChangedRunSearch({ settings, change, minimizes: options.shrinks, observeUnchanged, attempt });
+  const { steps, result } = startChangedRunSearch({
+    settings,
+    change,
+    minimizes: options.shrinks,
+    observeUnchanged,
+    attempt,
+  });
+
   const progress = makeProgressLine(terminal);
   let replays = 0;
   while (steps.next().done !== true && !(await terminal.breathe())) {
     replays += 1;
     progress.show(() => `looking for a short run that shows your change: ${replays} tried`);
   }
+
   progress.clear();
 
   const changed = result();
   if (changed === null) return (await terminal.breathe()) ? null : { changedRunFailure: 'no difference' };
+
   const { text, ...code } = await carryCode(changed.repro, settings.mutations);
   return { changedRun: { ...changed, repro: text, ...code } };
 }

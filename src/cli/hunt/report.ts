@@ -1,10 +1,20 @@
 /** Reports the result of a hunt as text, JSON and JUnit XML. */
 import { formatCount, pluralize } from '../../base/english.ts';
 import { escapeControlChars } from '../../base/text.ts';
-import { checkedProperties, hasFailingWalks } from '../../search/hunt/campaign.ts';
+import { VERSION } from '../../base/version.ts';
+import { formatJUnitXml, type JUnitTestCase } from '../../explain/report/junit.ts';
 import { PROPERTY_IDS, PROPERTIES_BY_ID } from '../../properties/catalog.ts';
 import { invariantLabel } from '../../properties/names.ts';
-import { VERSION } from '../../base/version.ts';
+import { parseScenario } from '../../scenario/parse-scenario.ts';
+import { describeEffects, describeMissingEffect } from '../../search/effect/effect-text.ts';
+import { sumEffectCounts } from '../../search/effect/effect.ts';
+import {
+  ABORTED_SEEDS_MAX,
+  abortedGroupTitle,
+  hangsTooOften,
+  type AbortedRunGroup,
+} from '../../search/hunt/aborted-runs.ts';
+import { checkedProperties, hasFailingWalks } from '../../search/hunt/campaign.ts';
 import {
   listAheadOfTurn,
   type CanaryResult,
@@ -12,41 +22,37 @@ import {
   type HuntCounterexample,
   type Hunt,
 } from '../../search/hunt/hunt-state.ts';
-import { ABORTED_SEEDS_MAX, abortedGroupTitle, hangsTooOften, type AbortedRunGroup } from '../../search/hunt/aborted-runs.ts';
-import { formatJUnitXml, type JUnitTestCase } from '../../explain/report/junit.ts';
-import { EXIT_CODE, type ExitCode } from '../io/exit-code.ts';
-import { isCheckout } from '../checkout.ts';
-import { changedRunLines } from './changed-run.ts';
-import { formatCoverageGaps, missedBugLines, withCoverageSummary } from './coverage-gaps.ts';
-import type { SeedChunkJson, CounterexampleJson, HuntJson } from './json.ts';
-import type { HuntFlags } from './options.ts';
-import { writeOutputFile } from '../io/output.ts';
-import { isDetailed, printResult } from '../io/printer.ts';
-import { hangingIndent, wrapText, type Terminal } from '../io/terminal.ts';
-import { parseScenario } from '../../scenario/parse-scenario.ts';
+import { describeFindings, mergeFindings } from '../../search/hunt/program-findings.ts';
+import { ADDED_WALKS, DISTURBED_START, LASTING_RUN } from '../../search/hunt/rare-states.ts';
 import { APPLICATION_STRATEGY } from '../../search/strategies/strategy.ts';
 import { isApplication } from '../../simulation/application-rules.ts';
 import { markBugId } from '../../text/bugs/model-only.ts';
-import { ADDED_WALKS, DISTURBED_START, LASTING_RUN } from '../../search/hunt/rare-states.ts';
+import { tenthsText } from '../../text/time.ts';
+import { isCheckout } from '../checkout.ts';
+import { EXIT_CODE, type ExitCode } from '../io/exit-code.ts';
+import { writeOutputFile } from '../io/output.ts';
+import { isDetailed, printResult } from '../io/printer.ts';
+import { hangingIndent, wrapText, type Terminal } from '../io/terminal.ts';
+import { changedRunLines } from './changed-run.ts';
+import { formatCoverageGaps, missedBugLines, withCoverageSummary } from './coverage-gaps.ts';
 import { formatFindings } from './findings.ts';
+import type { SeedChunkJson, CounterexampleJson, HuntJson } from './json.ts';
+import type { HuntFlags } from './options.ts';
 import { describeOtherBuilds, runningBuildId } from './other-builds.ts';
 import { unusedOutFlag } from './output-directory.ts';
 import { huntCommandText, listIdleInvariants, strategyFlags, type HuntRequest } from './request.ts';
 import { confirmLines, nextSeedLines, testedLines, missAdviceLines } from './scope.ts';
-import { describeFindings, mergeFindings } from '../../search/hunt/program-findings.ts';
-import { tenthsText } from '../../text/time.ts';
-import { sumEffectCounts } from '../../search/effect/effect.ts';
-import { describeEffects, describeMissingEffect } from '../../search/effect/effect-text.ts';
 import { untestedChangeLines, withUntestedBugs } from './untested.ts';
 
 /**
- * Returns the report. `isOver` is false if Ctrl-C or the time budget ended the hunt before its last requested seed. `seeds` is null if none were
- * requested.
+ * Returns the report. `isOver` is false if Ctrl-C or the time budget ended the hunt before its last requested seed.
+ * `seeds` is null if none were requested.
  */
 export function buildHuntJson(hunt: Hunt, canary: CanaryResult, seeds: HuntJson['seeds'], isOver: boolean): HuntJson {
   const { settings } = hunt.order;
   const { runs, events, undecided, coverage, firstSync } = hunt.totals;
-  const isApplicationHunt = settings.script !== undefined && isApplication(parseScenario(settings.script, 'scenario').document);
+  const isApplicationHunt =
+    settings.script !== undefined && isApplication(parseScenario(settings.script, 'scenario').document);
   return {
     formatVersion: 1,
     version: VERSION,
@@ -82,11 +88,23 @@ export function buildHuntJson(hunt: Hunt, canary: CanaryResult, seeds: HuntJson[
   };
 }
 
-function counterexampleToJson({ mutations, moreSeeds, build = runningBuildId(), ...rest }: HuntCounterexample): CounterexampleJson {
+function counterexampleToJson({
+  mutations,
+  moreSeeds,
+  build = runningBuildId(),
+  ...rest
+}: HuntCounterexample): CounterexampleJson {
   return { ...rest, mutations: [...mutations], moreSeeds: [...moreSeeds], build };
 }
 
-function chunkJsonOf({ settings, first, last, build = runningBuildId(), wallMs, totals }: FinishedChunk): SeedChunkJson {
+function chunkJsonOf({
+  settings,
+  first,
+  last,
+  build = runningBuildId(),
+  wallMs,
+  totals,
+}: FinishedChunk): SeedChunkJson {
   const { runs, events, undecided } = totals;
   return {
     first,
@@ -108,7 +126,10 @@ export function sortChunksBySeed(chunks: readonly SeedChunkJson[]): SeedChunkJso
   return chunks.toSorted((a, b) => a.first - b.first || a.last - b.last);
 }
 
-export type HuntTalliesJson = Pick<SeedChunkJson, 'faults' | 'syncs' | 'excuses' | 'exercised' | 'unknown' | 'rareStates'>;
+export type HuntTalliesJson = Pick<
+  SeedChunkJson,
+  'faults' | 'syncs' | 'excuses' | 'exercised' | 'unknown' | 'rareStates'
+>;
 
 function talliesJsonOf(totals: Record<keyof HuntTalliesJson, ReadonlyMap<string, number>>): HuntTalliesJson {
   const { faults, syncs, excuses, exercised, unknown, rareStates } = totals;
@@ -133,6 +154,7 @@ export function reportHunt(json: HuntJson, flags: HuntRequest, terminal: Termina
     answer: formatAnswer(shown, flags, terminal),
     rest: formatHuntTotals(shown, flags, terminal),
   });
+
   for (const doubt of doubts) terminal.err(`zablab: ${escapeControlChars(doubt)}\n`);
   // Written last, so that a full disk cannot suppress the report on the terminal.
   if (flags.junit !== undefined) writeOutputFile('--junit', flags.junit, formatJUnitXml(junitResults(json, doubts)));
@@ -142,13 +164,17 @@ export function reportHunt(json: HuntJson, flags: HuntRequest, terminal: Termina
 /** A bare number in `--seeds` is one seed, but it's easily meant as a count. */
 function singleSeedNotice({ seeds = '' }: HuntFlags): string | null {
   const seed = /^\d+$/.test(seeds) ? Number(seeds) : 0;
-  return seed > 1 ? `Ran only seed ${seed}. For ${formatCount(seed)} runs, use \`--seeds 1..${seed}\` or \`--runs ${seed}\`.` : null;
+  return seed > 1
+    ? `Ran only seed ${seed}. For ${formatCount(seed)} runs, use \`--seeds 1..${seed}\` or \`--runs ${seed}\`.`
+    : null;
 }
 
 function reliabilityWarnings({ canary, properties, exercised, runs, notRun, script, undecided }: HuntJson): string[] {
   return [
     ...(script !== undefined && 2 * undecided > runs
-      ? [`${formatCount(undecided)} of ${runsText(runs)} grew too long to check their recovery. Make the clients send fewer requests`]
+      ? [
+          `${formatCount(undecided)} of ${runsText(runs)} grew too long to check their recovery. Make the clients send fewer requests`,
+        ]
       : []),
     ...(canary.found
       ? []
@@ -159,12 +185,17 @@ function reliabilityWarnings({ canary, properties, exercised, runs, notRun, scri
         ]),
     ...properties
       .filter((id) => exercised[id] === undefined)
-      .map((id) => `${invariantLabel(id)} was never exercised in ${runsText(runs)}, so this hunt says nothing about it`),
+      .map(
+        (id) => `${invariantLabel(id)} was never exercised in ${runsText(runs)}, so this hunt says nothing about it`,
+      ),
     ...notRun.map(({ first, last, why }) => `seeds ${first} to ${last} couldn't be run: ${why}`),
   ];
 }
 
-/** Returns a failed test case for each counterexample and each reliability warning, or else a passed one, and a skipped one for what's untested. */
+/**
+ * Returns a failed test case for each counterexample and each reliability warning, or else a passed one, and a skipped
+ * one for what's untested.
+ */
 function junitResults(json: HuntJson, doubts: readonly string[]): JUnitTestCase[] {
   const { found, aborted, preset, mutations, strategy, seeds, runs } = json;
   const name = `${[`preset ${preset}`, ...mutations].join(' + ')}, strategy ${strategy}`;
@@ -175,6 +206,7 @@ function junitResults(json: HuntJson, doubts: readonly string[]): JUnitTestCase[
     seconds: json.wallMs / 1000,
     repro: '',
   };
+
   if (found.length + aborted.length + doubts.length === 0) {
     const skippedCases = (subject: string, skipped: string | null): JUnitTestCase[] =>
       skipped === null ? [] : [{ ...whole, name: `${name}: ${subject}`, seconds: 0, skipped }];
@@ -184,6 +216,7 @@ function junitResults(json: HuntJson, doubts: readonly string[]): JUnitTestCase[
       ...skippedCases('this build', describeOtherBuilds(json)),
     ];
   }
+
   return [
     ...found.map(({ property, mutations: needed, seed, wallMsToFind, repro, sentence, settingCause }) => ({
       name: `${name}, seed ${seed}`,
@@ -192,7 +225,12 @@ function junitResults(json: HuntJson, doubts: readonly string[]): JUnitTestCase[
       seconds: wallMsToFind / 1000,
       repro,
     })),
-    ...aborted.map((each) => ({ ...whole, name: `${name}, seed ${each.seeds[0]}`, property: each.kind, message: abortedGroupTitle(each) })),
+    ...aborted.map((each) => ({
+      ...whole,
+      name: `${name}, seed ${each.seeds[0]}`,
+      property: each.kind,
+      message: abortedGroupTitle(each),
+    })),
     ...doubts.map((message) => ({ ...whole, message })),
   ];
 }
@@ -201,7 +239,8 @@ function junitResults(json: HuntJson, doubts: readonly string[]): JUnitTestCase[
 function statisticsLines(json: HuntJson): string[] {
   const { undecided, canary, firstSync } = json;
   const idle = listIdleInvariants(json);
-  const synced = firstSync === null ? '' : `; the first with data from an earlier epoch came after ${runsText(firstSync.runs)}`;
+  const synced =
+    firstSync === null ? '' : `; the first with data from an earlier epoch came after ${runsText(firstSync.runs)}`;
   return [
     `Runs stopped for being too long: ${formatCount(undecided)}`,
     `Coverage: ${formatCount(json.coverage)} distinct ensemble states (combinations of role, epoch, and log position)`,
@@ -223,8 +262,12 @@ function hasServed({ runs, properties, exercised }: HuntJson): boolean {
 /** Sums up a hunt without counterexamples. That is good news only if the runs put the invariants to the test. */
 function emptyResultText(json: HuntJson, { colors }: Terminal): string {
   if (json.runs === 0) return colors.yellow('Inconclusive: no run finished.');
-  if (!hasServed(json))
-    return colors.yellow('Inconclusive: the ensemble never served clients in any run. Check that its servers can start and form a quorum.');
+  if (!hasServed(json)) {
+    return colors.yellow(
+      'Inconclusive: the ensemble never served clients in any run. Check that its servers can start and form a quorum.',
+    );
+  }
+
   const missingEffect = describeMissingEffect(json);
   if (missingEffect !== null) return colors.yellow(`${escapeControlChars(missingEffect)}.`);
   return reliabilityWarnings(json).length > 0
@@ -284,20 +327,26 @@ function formatHuntTotals(json: HuntJson, request: HuntRequest, terminal: Termin
     `Hunt: ${[`preset ${preset}`, ...mutations].join(' + ')}, strategy ${strategy}${json.script === undefined ? '' : ', from the script'}`,
     ...statisticsLines(json),
   ];
+
   // Only the events after a script count, and there are none if the script itself violates an invariant.
   const events = json.events === 0 ? '' : `, ${formatCount(json.events)} events`;
   const lines = [
     ...(found.length === 0 ? [] : ['', ...effectLines(json, terminal)]),
-    colors.dim(`${runsText(json.runs)}${extraRunsText(json)}${events} in ${tenthsText((json.wallMsTotal ?? json.wallMs) * 1000)}`),
-    ...[...nextSeedLines(json, request), ...(isDetailed(request) ? details : []), ...formatCoverageGaps(json, isDetailed(request))].map(
-      (text) => hangingIndent(escapeControlChars(text), columns),
+    colors.dim(
+      `${runsText(json.runs)}${extraRunsText(json)}${events} in ${tenthsText((json.wallMsTotal ?? json.wallMs) * 1000)}`,
     ),
+    ...[
+      ...nextSeedLines(json, request),
+      ...(isDetailed(request) ? details : []),
+      ...formatCoverageGaps(json, isDetailed(request)),
+    ].map((text) => hangingIndent(escapeControlChars(text), columns)),
     ...(request.out === undefined ? [] : [`Saved to ${request.out}`]),
     ...(hasServed(json) ? [...untestedChangeLines(json, request), ...missAdviceLines(json, request)] : []),
     ...confirmLines(json, request),
     ...missedBugLines(json, request),
     ...nextHuntLines(json, request),
   ];
+
   return `${lines.join('\n')}\n`;
 }
 
@@ -312,13 +361,24 @@ function scriptGapLines({ strategy, script }: HuntJson, { suggestsSweep }: HuntR
 }
 
 /** Names a hunt that can find what this one can't. */
-function nextHuntLines({ preset, mutations, strategy, found, aborted, against }: HuntJson, request: HuntRequest): string[] {
+function nextHuntLines(
+  { preset, mutations, strategy, found, aborted, against }: HuntJson,
+  request: HuntRequest,
+): string[] {
   if (request.merge !== undefined || (strategy === APPLICATION_STRATEGY && found.length > 0)) return [];
-  if (request.suggestsSweep === true) return ['To test the script and its expectations:', `  ${huntCommandText(request)} --sweep`];
-  if (request.named !== undefined || preset !== 'fixed' || mutations.length + found.length + aborted.length > 0) return [];
+  if (request.suggestsSweep === true) {
+    return ['To test the script and its expectations:', `  ${huntCommandText(request)} --sweep`];
+  }
+
+  if (request.named !== undefined || preset !== 'fixed' || mutations.length + found.length + aborted.length > 0) {
+    return [];
+  }
+
   if (against !== undefined) return [];
   return [
-    ...(isCheckout() ? ['If you edited the source, add `--against` with an unedited checkout to see what your edit changed.'] : []),
+    ...(isCheckout()
+      ? ['If you edited the source, add `--against` with an unedited checkout to see what your edit changed.']
+      : []),
     'The simulated servers have no known bugs by default. To find a real one:',
     `  zablab hunt --bug ZOOKEEPER-4643 ${unusedOutFlag()}`,
   ];
@@ -339,7 +399,9 @@ function abortedLines(aborted: AbortedRunGroup, flags: readonly string[], { colo
 
 function partialResultsText({ seeds, aborted, runs }: HuntJson): string {
   if (hangsTooOften(aborted)) return `The hunt gave up after ${ABORTED_SEEDS_MAX} hangs, so these results are partial.`;
-  if (seeds === null || runs > seeds.last - seeds.first) return 'The hunt was interrupted, so these results are partial.';
+  if (seeds === null || runs > seeds.last - seeds.first) {
+    return 'The hunt was interrupted, so these results are partial.';
+  }
   return `The hunt stopped before it had run every seed from ${formatCount(seeds.first)} to ${formatCount(seeds.last)}, so these results are partial.`;
 }
 

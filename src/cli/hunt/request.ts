@@ -1,8 +1,8 @@
 /** What the user typed, so that a report can print commands that run where the hunt ran. */
 import { findMutation } from '../../mutations/catalog.ts';
-import { shellQuote } from '../io/run-options.ts';
 import { FAULT_SEARCH_PROPERTIES } from '../../properties/catalog.ts';
 import { APPLICATION_STRATEGY, findStrategy, recoveryCheckOf } from '../../search/strategies/strategy.ts';
+import { shellQuote } from '../io/run-options.ts';
 import type { HuntJson } from './json.ts';
 import type { HuntFlags } from './options.ts';
 
@@ -54,10 +54,21 @@ export function againstFlag({ against = 'CHECKOUT' }: HuntRequest): string {
 }
 
 /** Returns the invariants that had nothing to check. The newer ones count only for the hunts that check them. */
-export function listIdleInvariants({ properties, strategy, exercised, checksLeases, checksPremises }: HuntJson): string[] {
+export function listIdleInvariants({
+  properties,
+  strategy,
+  exercised,
+  checksLeases,
+  checksPremises,
+}: HuntJson): string[] {
   const known = findStrategy(strategy);
   const checksStuck = known !== null && recoveryCheckOf(known) === 'all sessions';
-  const isChecked: Readonly<Record<string, boolean>> = { 'I-STUCK': checksStuck, 'I-LEASE': checksLeases, 'I-PREM': checksPremises };
+  const isChecked: Readonly<Record<string, boolean>> = {
+    'I-STUCK': checksStuck,
+    'I-LEASE': checksLeases,
+    'I-PREM': checksPremises,
+  };
+
   const hunted = FAULT_SEARCH_PROPERTIES.filter((id) => isChecked[id] !== false);
   return (properties.length > 0 ? properties : hunted).filter((id) => exercised[id] === undefined);
 }

@@ -1,18 +1,28 @@
 /** `zablab hunt --resume`: restores a hunt from its hunt.json. */
 import { PROPERTY_IDS } from '../../properties/catalog.ts';
-import { addTotals, makeHuntTotals, type HuntTotals } from '../../search/hunt/campaign.ts';
-import { SEEDS_PER_CHUNK, excludeFoundBug, isSeedCounted, type HuntCounterexample, type Hunt } from '../../search/hunt/hunt-state.ts';
 import { InputError } from '../../scenario/input-error.ts';
+import { sumEffectCounts } from '../../search/effect/effect.ts';
+import { addTotals, makeHuntTotals, type HuntTotals } from '../../search/hunt/campaign.ts';
+import {
+  SEEDS_PER_CHUNK,
+  excludeFoundBug,
+  isSeedCounted,
+  type HuntCounterexample,
+  type Hunt,
+} from '../../search/hunt/hunt-state.ts';
 import type { SeedChunkJson, CounterexampleJson, HuntJson } from './json.ts';
 import { describeHuntSettings, haveSameSettings } from './merge.ts';
-import { sumEffectCounts } from '../../search/effect/effect.ts';
 
-/** Restores `earlier` into `hunt`. `requested` is the report of the new hunt before its first run. Throws InputError if the settings differ. */
+/**
+ * Restores `earlier` into `hunt`. `requested` is the report of the new hunt before its first run. Throws InputError if
+ * the settings differ.
+ */
 export function resumeHunt(hunt: Hunt, requested: HuntJson, earlier: HuntJson): void {
   if (!haveSameSettings(earlier, requested)) {
     const message = `can't resume with different settings. The saved hunt used ${describeHuntSettings(earlier)}, but this one uses ${describeHuntSettings(requested)}.`;
     throw new InputError({ file: '--resume', line: 0, column: 0 }, message);
   }
+
   for (const chunk of earlier.chunks) restoreChunk(hunt, { build: earlier.version, ...chunk });
   for (const state of earlier.states ?? []) hunt.totals.coverage.add(state);
   for (const situation of earlier.situations ?? []) hunt.totals.situations.add(situation);
@@ -21,6 +31,7 @@ export function resumeHunt(hunt: Hunt, requested: HuntJson, earlier: HuntJson): 
     hunt.totals.firstSync = { runs, events };
     hunt.firstSyncMs = wallMs;
   }
+
   hunt.wallMs = earlier.wallMs;
   hunt.aborted = earlier.aborted;
   for (const each of earlier.found.flatMap((saved) => restoreCounterexample({ build: earlier.version, ...saved }))) {
@@ -29,11 +40,15 @@ export function resumeHunt(hunt: Hunt, requested: HuntJson, earlier: HuntJson): 
     if (isWaiting) hunt.ahead.push(each);
     else hunt.found.push({ ...each, isAheadOfTurn: undefined });
   }
+
   for (const { mutations } of hunt.found) excludeFoundBug(hunt, mutations);
   scheduleRemainingSeeds(hunt, earlier.chunks);
 }
 
-function restoreChunk(hunt: Hunt, { first, last, without, build, wallMs, runs, events, undecided, ...tallies }: SeedChunkJson): void {
+function restoreChunk(
+  hunt: Hunt,
+  { first, last, without, build, wallMs, runs, events, undecided, ...tallies }: SeedChunkJson,
+): void {
   const totals: HuntTotals = {
     ...makeHuntTotals(),
     runs,
@@ -53,8 +68,8 @@ function restoreChunk(hunt: Hunt, { first, last, without, build, wallMs, runs, e
 }
 
 /**
- * Converts a saved counterexample, or drops it if its property is unknown. That happens only if the file was edited, because the versions
- * match.
+ * Converts a saved counterexample, or drops it if its property is unknown. That happens only if the file was edited,
+ * because the versions match.
  */
 function restoreCounterexample({ property, ...rest }: CounterexampleJson): HuntCounterexample[] {
   const id = PROPERTY_IDS.find((known) => known === property);
@@ -76,5 +91,6 @@ function scheduleRemainingSeeds(hunt: Hunt, chunks: readonly SeedChunkJson[]): v
       seed = first > seed ? Math.min(past + 1, first) : last + 1;
     }
   }
+
   hunt.left.push(...left.toReversed());
 }

@@ -1,4 +1,7 @@
-/** Finds the text of a built-in scenario that a saved hunt ran, because a later version may have rewritten or retitled it. */
+/**
+ * Finds the text of a built-in scenario that a saved hunt ran, because a later version may have rewritten or retitled
+ * it.
+ */
 import { isDeepStrictEqual } from 'node:util';
 import { InputError } from '../../scenario/input-error.ts';
 import { resolveLinkedName } from '../../scenario/legacy-names.ts';
@@ -24,8 +27,8 @@ export interface ResumedScenario {
 }
 
 /**
- * Returns the version of a built-in scenario that the saved hunt ran. Returns null for a user's own file, and if that hunt had another scenario or
- * other values. `baseOf` says what this command would take from a text.
+ * Returns the version of a built-in scenario that the saved hunt ran. Returns null for a user's own file, and if that
+ * hunt had another scenario or other values. `baseOf` says what this command would take from a text.
  */
 export async function findResumedScenario(
   current: ScenarioInput,
@@ -38,7 +41,10 @@ export async function findResumedScenario(
   const candidates: Candidate[] = [];
   // A link's version has already chosen its text.
   const earlierNames = current.link === null ? listEarlierNames(current.builtIn) : [];
-  for (const input of [current, ...(await Promise.all(earlierNames.map((name) => readScenarioOrExperiment(name, terminal))))]) {
+  for (const input of [
+    current,
+    ...(await Promise.all(earlierNames.map((name) => readScenarioOrExperiment(name, terminal)))),
+  ]) {
     try {
       candidates.push({ input, base: baseOf(input) });
     } catch (error) {
@@ -67,7 +73,10 @@ function hasSameRuns({ script, ensemble }: HuntBaseScenario, saved: HuntJson): b
 /** The title, and the keys that `--set` or a link can change. */
 const IDENTIFYING_KEYS = ['name', 'options', 'seed', 'preset', 'mutations', 'mode', 'check', 'clicks'];
 
-/** Whether the text is the saved script after an edit that left no copy, such as a new comment in its program. A hunt doesn't record its scenario's ID. */
+/**
+ * Whether the text is the saved script after an edit that left no copy, such as a new comment in its program. A hunt
+ * doesn't record its scenario's ID.
+ */
 function isLaterEdit({ input, base }: Candidate, saved: HuntJson): boolean {
   if (base.script === undefined || saved.chunks.every(isFromThisBuild)) return false;
 

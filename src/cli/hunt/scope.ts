@@ -2,17 +2,17 @@
 import { formatCount, joinWithAnd, pluralize } from '../../base/english.ts';
 import { escapeControlChars } from '../../base/text.ts';
 import { customMutationRules, isCustomMutation } from '../../mutations/custom-mutations.ts';
+import { canRunAsRealServer } from '../../real-server/release.ts';
+import { describeMissingEffect } from '../../search/effect/effect-text.ts';
+import { couldWalksHelp, suggestOtherSizes } from '../../search/hunt/miss-advice.ts';
 import { getsLongSearch, OWN_CHANGE_SEEDS } from '../../search/hunt/own-change.ts';
 import { showedNoHarm } from '../../search/hunt/refinement-text.ts';
-import { canRunAsRealServer } from '../../real-server/release.ts';
 import { APPLICATION_STRATEGY } from '../../search/strategies/strategy.ts';
 import { shellQuote } from '../io/run-options.ts';
-import { couldWalksHelp, suggestOtherSizes } from '../../search/hunt/miss-advice.ts';
 import type { HuntJson } from './json.ts';
 import { countRunsOfThisBuild } from './other-builds.ts';
 import { unusedOutFlag } from './output-directory.ts';
 import { huntCommandText, strategyFlags, unrequestedSeeds, type HuntRequest } from './request.ts';
-import { describeMissingEffect } from '../../search/effect/effect-text.ts';
 
 const NEXT_SEEDS_MIN = 1000;
 
@@ -26,13 +26,17 @@ export function testedLines(json: HuntJson): string[] {
   const unnamed = mutations
     .filter((id) => !untested.some(({ bug }) => bug === id))
     .filter((id) => (isClean || isCustomMutation(id)) && !found.some((each) => each.mutations.includes(id)));
+
   // Without a bug or a scenario, a hunt tests the source, which the user may have edited.
   const isBare = mutations.length === 0 && given === null && script === undefined;
   const servers = preset === 'fixed' ? (isBare ? ["this build's servers"] : []) : [`ZooKeeper ${preset}`];
   const tested = [...(isClean ? servers : []), ...unnamed.map(changeText)];
   if (tested.length === 0) return [];
+
   const names = escapeControlChars(joinWithAnd(tested));
-  return [isClean ? `Tested ${names}. ${pluralize(runs, 'run')} found nothing, but other seeds might.` : `Tested ${names}.`];
+  return [
+    isClean ? `Tested ${names}. ${pluralize(runs, 'run')} found nothing, but other seeds might.` : `Tested ${names}.`,
+  ];
 }
 
 function changeText(id: string): string {
@@ -47,13 +51,19 @@ export function nextSeedLines(json: HuntJson, { out, merge, resume }: HuntReques
   const flagsAfter = (last: number): string =>
     `\`${[`--seeds ${last + 1}..${last + Math.max(runs, NEXT_SEEDS_MIN)}`, ...others].join(' ')}\``;
   const isOwn = getsLongSearch(json, json);
-  if (isOwn && found.length > 0 && found.every(showedNoHarm))
-    return [`To search longer, hunt with ${flagsAfter(Math.max(...found.map(({ seed }) => seed)) + OWN_CHANGE_SEEDS)}.`];
+  if (isOwn && found.length > 0 && found.every(showedNoHarm)) {
+    return [
+      `To search longer, hunt with ${flagsAfter(Math.max(...found.map(({ seed }) => seed)) + OWN_CHANGE_SEEDS)}.`,
+    ];
+  }
+
   const unrequested = unrequestedSeeds(json);
   if (unrequested === null) {
-    const isOpen = isOwn && seeds !== null && merge === undefined && json.complete && found.length + json.aborted.length === 0;
+    const isOpen =
+      isOwn && seeds !== null && merge === undefined && json.complete && found.length + json.aborted.length === 0;
     return isOpen ? [`To search longer, hunt with ${flagsAfter(seeds.last)}.`] : [];
   }
+
   const { first, last } = unrequested;
   const range = first === last ? `seed ${first}` : `seeds ${first}..${last}`;
   const ran = runs === last - first + 1 ? range : `${formatCount(runs)} of the ${range}`;
@@ -76,6 +86,11 @@ export function missAdviceLines(json: HuntJson, request: HuntRequest): string[] 
 
 /** Suggests `confirm` if the hunt saved counterexamples of a release that can be run. */
 export function confirmLines({ preset, found, strategy }: HuntJson, { out }: HuntRequest): string[] {
-  if (out === undefined || found.length === 0 || strategy === APPLICATION_STRATEGY || !canRunAsRealServer(preset)) return [];
-  return [`To try them on a real ZooKeeper ${preset} (add --jar unless that's Debian's package):`, `  zablab confirm ${shellQuote(out)}`];
+  if (out === undefined || found.length === 0 || strategy === APPLICATION_STRATEGY || !canRunAsRealServer(preset)) {
+    return [];
+  }
+  return [
+    `To try them on a real ZooKeeper ${preset} (add --jar unless that's Debian's package):`,
+    `  zablab confirm ${shellQuote(out)}`,
+  ];
 }

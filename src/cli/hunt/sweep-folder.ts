@@ -67,7 +67,10 @@ export async function sweepFolder(
   const sweeps = swept.map(({ file, json }) => ({ file, ...json }));
   const json = { formatVersion: 1, ok: code === EXIT_CODE.ok, sweeps, unread, skipped };
   printResult(terminal, request, { json, answer: summarize(result), rest: formatFiles(result, request, terminal) });
-  if (request.junit !== undefined) writeOutputFile('--junit', request.junit, formatJUnitXml(listTestCases(result, files)));
+  if (request.junit !== undefined) {
+    writeOutputFile('--junit', request.junit, formatJUnitXml(listTestCases(result, files)));
+  }
+
   return code;
 }
 
@@ -117,7 +120,9 @@ function formatFiles({ swept, unread, skipped }: FolderSweep, request: HuntReque
 
   return [
     '\n',
-    ...unread.map(({ file, message, others = [] }) => section(red('ERROR '), file, `${[message, ...others].join('\n')}\n`)),
+    ...unread.map(({ file, message, others = [] }) =>
+      section(red('ERROR '), file, `${[message, ...others].join('\n')}\n`),
+    ),
     ...reports,
     ...skipped.map(({ file, message }) => section('skipped', file, `${message}\n`)),
     untried,

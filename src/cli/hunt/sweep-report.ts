@@ -62,12 +62,20 @@ export function saveFindings({ findings }: SweepJson): void {
 }
 
 /** A folder's report says only once what no sweep tries. */
-export function formatSweep(json: SweepJson, request: HuntRequest, { colors }: Terminal, isInFolder = false): Omit<CommandResult, 'json'> {
+export function formatSweep(
+  json: SweepJson,
+  request: HuntRequest,
+  { colors }: Terminal,
+  isInFolder = false,
+): Omit<CommandResult, 'json'> {
   const shown = json.findings.filter((finding) => failsSweep(finding) || isDetailed(request));
   const others = json.findings.filter((finding) => !shown.includes(finding));
   const safe = (lines: readonly string[]): string[] => lines.map((line) => escapeControlChars(line));
   const paragraphs = [
-    ...groupByFault(shown).map((fault) => [colors.red(escapeControlChars(titleText(fault.first))), ...safe(faultLines(fault, request))]),
+    ...groupByFault(shown).map((fault) => [
+      colors.red(escapeControlChars(titleText(fault.first))),
+      ...safe(faultLines(fault, request)),
+    ]),
     safe(connectionErrorLines(others)),
     scopeLines(json, { whyStopped: 'A sweep ends at its --budget, or with Ctrl-C.' }).filter(
       (line) => !isInFolder || line !== describeUntried(json.strategy),
@@ -75,6 +83,7 @@ export function formatSweep(json: SweepJson, request: HuntRequest, { colors }: T
     finishLines(json, request),
     isInFolder && !json.findings.some(failsSweep) ? [] : nextStepLines(json, request),
   ];
+
   return {
     answer: `${verdictText(json)}\n`,
     rest: paragraphs.map((lines) => (lines.length === 0 ? '' : `\n${lines.join('\n')}\n`)).join(''),
@@ -90,6 +99,7 @@ export function listSweepTestCases(
     const why = whys.get(each)?.trimEnd().split('\n') ?? [];
     return why.length === 0 ? each.repro : `${each.repro}\n${why.map((line) => `# ${line}`.trimEnd()).join('\n')}\n`;
   };
+
   const passed = { name: scenario, property: 'sweep', message: null, seconds: 0, repro: '' };
   const failed = findings.filter(failsSweep).map((each) => ({
     ...passed,
@@ -97,8 +107,10 @@ export function listSweepTestCases(
     message: `If ${each.cause}: ${each.found}`,
     repro: textOf(each),
   }));
+
   const reason = `Stopped before: ${countsText(untried)}. To finish the sweep, use --budget ${budgetToFinish}.`;
-  const skipped = budgetToFinish === undefined ? [] : [{ ...passed, name: `${scenario}: the rest of the sweep`, skipped: reason }];
+  const skipped =
+    budgetToFinish === undefined ? [] : [{ ...passed, name: `${scenario}: the rest of the sweep`, skipped: reason }];
   return [...(failed.length === 0 ? [passed] : failed), ...skipped];
 }
 
@@ -106,7 +118,8 @@ function faultLines(fault: FaultFindings<FindingJson>, { mutate = [] }: HuntRequ
   const { added, file, includesCode } = fault.first;
   const { before, after } = describeFault(fault);
   const bugs = includesCode === true || customMutationFlags(mutate) === '' ? [] : bugArguments(mutate);
-  const command = file === null ? [] : [...carriedCodeLines(fault.first), `zablab page ${[file, ...bugs].map(shellQuote).join(' ')}`];
+  const command =
+    file === null ? [] : [...carriedCodeLines(fault.first), `zablab page ${[file, ...bugs].map(shellQuote).join(' ')}`];
   return [...before, ...added.map((line) => `  - ${line}`), ...after, ...command].map((line) => `  ${line}`);
 }
 
@@ -118,15 +131,20 @@ function connectionErrorLines(findings: readonly FindingJson[]): string[] {
 }
 
 function finishLines({ budgetToFinish }: SweepJson, request: HuntRequest): string[] {
-  return budgetToFinish === undefined ? [] : ['To finish the sweep:', `  ${sweepCommandText({ ...request, budget: budgetToFinish })}`];
+  return budgetToFinish === undefined
+    ? []
+    : ['To finish the sweep:', `  ${sweepCommandText({ ...request, budget: budgetToFinish })}`];
 }
 
 function nextStepLines({ findings, budgetToFinish }: SweepJson, request: HuntRequest): string[] {
-  if (findings.some(failsSweep))
+  if (findings.some(failsSweep)) {
     return request.out === undefined
       ? ['To save each one as your scenario with that change:', `  ${sweepCommandText(request)} ${unusedOutFlag()}`]
       : [];
-  return budgetToFinish === undefined ? ['To try random faults after the script:', `  ${huntCommandText(request)} --from-script`] : [];
+  }
+  return budgetToFinish === undefined
+    ? ['To try random faults after the script:', `  ${huntCommandText(request)} --from-script`]
+    : [];
 }
 
 function sweepCommandText(request: HuntRequest): string {

@@ -13,32 +13,46 @@ import { assertPasses, listSweepSeeds, SWEEP_SEEDS, writeSweptText } from '../..
 import { runToEnd } from '../../simulation/result.ts';
 import { openRun, type RunOptions } from '../../simulation/run-scenario.ts';
 import { explainFailedLine } from '../explain/failed-line.ts';
+import { warnOfAssumedReleases } from '../io/assumed-releases.ts';
 import { carryCode, type CarriedCode } from '../io/carry-code.ts';
 import { EXIT_CODE, type ExitCode } from '../io/exit-code.ts';
+import { parseIntegerFlag } from '../io/integer-flag.ts';
 import { assertWritableFile, ensureWritableDirectory, writeOutputFile } from '../io/output.ts';
 import { printResult } from '../io/printer.ts';
 import { loadInitialData } from '../io/run-input.ts';
 import { flagName, parseRunOptions } from '../io/run-options.ts';
+import { isFolder } from '../io/scenario-files.ts';
 import { readScenarioOrExperiment, wholeFileLocation } from '../io/scenario-input.ts';
 import { makeProgressLine, type Terminal } from '../io/terminal.ts';
 import { selectSetting } from '../io/variables.ts';
-import { parseIntegerFlag } from '../io/integer-flag.ts';
 import { requestedBudgetMs, requestedSeeds } from './options.ts';
 import type { HuntRequest } from './request.ts';
-import { buildSweepJson, formatSweep, listSweepTestCases, saveFindings, type SweptScenario, type SweepJson } from './sweep-report.ts';
-import { warnOfAssumedReleases } from '../io/assumed-releases.ts';
 import { sweepFolder } from './sweep-folder.ts';
-import { isFolder } from '../io/scenario-files.ts';
+import {
+  buildSweepJson,
+  formatSweep,
+  listSweepTestCases,
+  saveFindings,
+  type SweptScenario,
+  type SweepJson,
+} from './sweep-report.ts';
 
 const RANDOM_HUNT_FLAGS = ['fromScript', 'property', 'shard', 'queue', 'resume', 'coverage', 'against'] as const;
 const SEEDS_MAX = 100_000;
 
 export async function sweepCommand(request: HuntRequest, terminal: Terminal): Promise<ExitCode> {
   const { named, strategy = 'lasting', junit } = request;
-  if (named === undefined) throw usageError('needs a scenario or a link. For example: zablab hunt failures/leader-crash --sweep');
+  if (named === undefined) {
+    throw usageError('needs a scenario or a link. For example: zablab hunt failures/leader-crash --sweep');
+  }
+
   const other = RANDOM_HUNT_FLAGS.find((flag) => request[flag] !== undefined);
   if (other !== undefined) throw usageError(`can't be combined with ${flagName(other)}, which is for random hunts.`);
-  if (strategy !== 'lasting') throw usageError(`takes only --strategy lasting, but got "${strategy}". The others are for random hunts.`);
+
+  if (strategy !== 'lasting') {
+    throw usageError(`takes only --strategy lasting, but got "${strategy}". The others are for random hunts.`);
+  }
+
   if (request.jobs !== undefined) parseIntegerFlag(request.jobs, '--jobs', 256);
   const limits = { budgetMs: requestedBudgetMs(request), seeds: listSeeds(request) };
   const sweepFile = (file: string): Promise<SweptScenario> => sweepScenario(file, request, limits, terminal);
@@ -68,6 +82,7 @@ async function sweepScenario(
     assertPasses(scenario, options, 'start with `zablab run`');
     return planSweep(scenario, options, seeds, request.strategy === 'lasting');
   });
+
   const start = performance.now();
   const isInterrupted = await runCases(sweep, budgetMs, terminal);
   const json = await withCarriedCode(
@@ -83,6 +98,7 @@ async function sweepScenario(
 async function withCarriedCode(json: SweepJson, { scenario, options }: Sweep): Promise<SweepJson> {
   const mutations = (scenario.document.mutations ?? []).flatMap((name) => findMutation(name)?.id ?? []);
   const findings = [];
+
   // One run can have several findings.
   const carriedByRepro = new Map<string, CarriedCode>();
   for (const finding of json.findings) {
@@ -91,6 +107,7 @@ async function withCarriedCode(json: SweepJson, { scenario, options }: Sweep): P
     const { text, ...code } = carried;
     findings.push({ ...finding, repro: text, ...code });
   }
+
   return { ...json, findings };
 }
 
@@ -104,7 +121,13 @@ async function explainFindings(
   for (const finding of findings) {
     if (await terminal.breathe()) break;
     const run = openRun(parseScenario(finding.repro, finding.file ?? 'scenario'), options);
-    const why = await explainFailedLine(run, options, runToEnd(run), { print: () => undefined, isQuick: true }, terminal);
+    const why = await explainFailedLine(
+      run,
+      options,
+      runToEnd(run),
+      { print: () => undefined, isQuick: true },
+      terminal,
+    );
     if (why !== null) whys.set(finding, why.plain);
   }
   return whys;
@@ -116,25 +139,46 @@ function usageError(message: string): InputError {
 
 function listSeeds(request: HuntRequest): string[] {
   const [first, last] = requestedSeeds(request) ?? SWEEP_SEEDS;
-  if (last - first >= SEEDS_MAX) throw usageError(`tries at most ${formatCount(SEEDS_MAX)} seeds. For example: --seeds 1..1000`);
+  if (last - first >= SEEDS_MAX) {
+    throw usageError(`tries at most ${formatCount(SEEDS_MAX)} seeds. For example: --seeds 1..1000`);
+  }
   return listSweepSeeds([first, last]);
 }
 
-async function readSweptScenario(named: string, { set = [], preset, mutate }: HuntRequest, terminal: Terminal): Promise<Scenario> {
+async function readSweptScenario(
+  named: string,
+  { set = [], preset, mutate }: HuntRequest,
+  terminal: Terminal,
+): Promise<Scenario> {
   const { text, file, link } = selectSetting(await readScenarioOrExperiment(named, terminal), set);
   const own = parseScenario(text, file);
-  if (own.lines.length === 0) throw usageError('needs a scenario with a script. To hunt with random faults, leave it out.');
-  const chosen = parseRunOptions({ ...(preset === undefined ? {} : { preset }), ...(mutate === undefined ? {} : { mutate }) }, link);
+  if (own.lines.length === 0) {
+    throw usageError('needs a scenario with a script. To hunt with random faults, leave it out.');
+  }
+
+  const chosen = parseRunOptions(
+    { ...(preset === undefined ? {} : { preset }), ...(mutate === undefined ? {} : { mutate }) },
+    link,
+  );
+
   warnOfAssumedReleases(terminal, chosen.preset, own);
   let changed = writeSweptText(own, chosen, link?.clicks ?? []);
+
   // Findings are saved in another folder.
   const servers = own.document.ensemble?.servers;
-  for (const [i, server] of (typeof servers === 'object' ? servers : []).entries())
+  for (const [i, server] of (typeof servers === 'object' ? servers : []).entries()) {
     for (const key of ['data', 'dataLog'] as const) {
       const path = server[key];
-      if (typeof path === 'string')
-        changed = replaceEntry(changed, ['ensemble', 'servers', i, key], `${key}: ${JSON.stringify(resolve(dirname(file), path))}`);
+      if (typeof path === 'string') {
+        changed = replaceEntry(
+          changed,
+          ['ensemble', 'servers', i, key],
+          `${key}: ${JSON.stringify(resolve(dirname(file), path))}`,
+        );
+      }
     }
+  }
+
   return parseScenario(changed, file);
 }
 
@@ -145,9 +189,12 @@ async function runCases(sweep: Sweep, budgetMs: number, terminal: Terminal): Pro
   let isInterrupted = false;
   while (sweep.done < sweep.size && (sweep.done === 0 || performance.now() < deadline) && !isInterrupted) {
     runNextCase(sweep);
-    progress.show(() => `${formatCount(sweep.done)} of ${formatCount(sweep.size)} runs, ${sweep.findings.length} found`);
+    progress.show(
+      () => `${formatCount(sweep.done)} of ${formatCount(sweep.size)} runs, ${sweep.findings.length} found`,
+    );
     isInterrupted = await terminal.breathe();
   }
+
   progress.clear();
   return isInterrupted;
 }

@@ -5,7 +5,10 @@ import { parseScenario, type Scenario } from '../../scenario/parse-scenario.ts';
 import { writeHuntedScript } from '../../search/from-script/hunted-script.ts';
 import { playScript } from '../../search/from-script/starting-point.ts';
 import { extractHuntBase, type HuntBaseScenario } from '../../search/strategies/base-scenario.ts';
+import { isApplication } from '../../simulation/application-rules.ts';
+import { expectedViolations } from '../../simulation/outcome.ts';
 import type { RunOptions } from '../../simulation/run-scenario.ts';
+import { warnOfAssumedReleases } from '../io/assumed-releases.ts';
 import { parseRunOptions } from '../io/run-options.ts';
 import { readScenarioOrExperiment, wholeFileLocation, type ScenarioInput } from '../io/scenario-input.ts';
 import type { Terminal } from '../io/terminal.ts';
@@ -14,9 +17,6 @@ import type { HuntJson } from './json.ts';
 import type { HuntFlags } from './options.ts';
 import { huntCommandText } from './request.ts';
 import { findResumedScenario } from './resumed-scenario.ts';
-import { expectedViolations } from '../../simulation/outcome.ts';
-import { isApplication } from '../../simulation/application-rules.ts';
-import { warnOfAssumedReleases } from '../io/assumed-releases.ts';
 
 export interface HuntTarget {
   /** The scenario's name in the commands that the report suggests. */
@@ -41,7 +41,10 @@ export async function readHuntTarget(
     warnOfAssumedReleases(terminal, flags.preset);
     if (!fromScript && set.length === 0) return { base: null, code: null, suggestsSweep: false };
     const example = 'For example: zablab hunt failures/leader-crash --from-script';
-    throw new InputError(wholeFileLocation(fromScript ? '--from-script' : '--set'), `needs a scenario or a link. ${example}`);
+    throw new InputError(
+      wholeFileLocation(fromScript ? '--from-script' : '--set'),
+      `needs a scenario or a link. ${example}`,
+    );
   }
 
   const current = await readScenarioOrExperiment(named, terminal);
@@ -50,8 +53,11 @@ export async function readHuntTarget(
   if (saved === null || resumed === null) return checkTarget(named, selectSetting(current, set), flags, terminal);
 
   const { input, hasChanged } = resumed;
-  if (hasChanged)
-    terminal.err(`${current.builtIn} has changed since this hunt began, so the hunt continues with the version that it ran.\n`);
+  if (hasChanged) {
+    terminal.err(
+      `${current.builtIn} has changed since this hunt began, so the hunt continues with the version that it ran.\n`,
+    );
+  }
 
   const name = input === current ? named : (input.builtIn ?? named);
   const target = await checkTarget(name, selectSetting(input, set), flags, terminal);
@@ -86,18 +92,30 @@ async function checkTarget(
 
   const base = readBase(input, flags.fromScript === true);
   const code = scenario.document.code === undefined ? null : text;
+
   // A script that expects a violation already shows its bug, so a sweep has nothing to add.
   const suggestsSweep = scenario.lines.length > 0 && expectedViolations(scenario).length === 0;
   const target = { named, base, code, suggestsSweep };
   if (base.script === undefined) {
     const advice = suggestsSweep ? ` To test them:\n  ${huntCommandText({ ...flags, named })} --sweep` : '';
-    return scenario.lines.length > 0 ? { ...target, warning: `this hunt ignores "script" and "expect".${advice}` } : target;
+    return scenario.lines.length > 0
+      ? { ...target, warning: `this hunt ignores "script" and "expect".${advice}` }
+      : target;
   }
 
-  if (isApplication(scenario.document) && flags.strategy !== undefined)
-    throw new InputError(wholeFileLocation('--strategy'), "doesn't apply to an application, because strategies send random requests.");
-  if (flags.coverage === true)
-    throw new InputError(wholeFileLocation('--coverage'), "lists what random ensembles left untested, so it doesn't work from a script.");
+  if (isApplication(scenario.document) && flags.strategy !== undefined) {
+    throw new InputError(
+      wholeFileLocation('--strategy'),
+      "doesn't apply to an application, because strategies send random requests.",
+    );
+  }
+
+  if (flags.coverage === true) {
+    throw new InputError(
+      wholeFileLocation('--coverage'),
+      "lists what random ensembles left untested, so it doesn't work from a script.",
+    );
+  }
 
   await terminal.atOnce(() => checkScript(scenario, parseRunOptions({}, link), terminal));
   return target;
@@ -107,10 +125,14 @@ async function checkTarget(
 function checkScript(scenario: Scenario, overrides: RunOptions, terminal: Terminal): void {
   const warn = (text: string): void => terminal.err(`zablab: warning: ${escapeControlChars(text)}\n`);
   const failed = playScript(scenario, overrides).simulation.monitor.outcome.decided.find(({ ok }) => !ok);
-  if (failed !== undefined) warn(`the script fails before the hunt begins, at line ${failed.place.line}: ${failed.text} (${failed.found})`);
+  if (failed !== undefined) {
+    warn(`the script fails before the hunt begins, at line ${failed.place.line}: ${failed.text} (${failed.found})`);
+  }
 
   // A counterexample's expectations only describe its bug, and a sweep needs a scenario that passes.
-  const hasExpectations = scenario.document.expect !== undefined || scenario.lines.some(({ expect }) => expect !== undefined);
-  if (hasExpectations && expectedViolations(scenario).length === 0)
+  const hasExpectations =
+    scenario.document.expect !== undefined || scenario.lines.some(({ expect }) => expect !== undefined);
+  if (hasExpectations && expectedViolations(scenario).length === 0) {
     warn('this hunt ignores "expect". To find a fault that breaks an expectation, use --sweep.');
+  }
 }

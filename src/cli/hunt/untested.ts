@@ -3,7 +3,12 @@ import { escapeControlChars } from '../../base/text.ts';
 import { altersScenario } from '../../explain/changed-run/changed-run.ts';
 import { findMutation } from '../../mutations/catalog.ts';
 import { isCustomMutation } from '../../mutations/custom-mutations.ts';
-import { listUntestedBugs, withEnablingBugs, type ScenarioTrial, type UntestedBug } from '../../search/effect/suggest-scenario.ts';
+import {
+  listUntestedBugs,
+  withEnablingBugs,
+  type ScenarioTrial,
+  type UntestedBug,
+} from '../../search/effect/suggest-scenario.ts';
 import { readBuiltInScenario } from '../io/scenario-input.ts';
 import { packageFolder } from '../package-root.ts';
 import { hashOfBundle } from '../queue/build-id.ts';
@@ -15,6 +20,7 @@ export function withUntestedBugs(json: HuntJson): HuntJson {
   const { effects, found, aborted, script } = json;
   // A run that crashed isn't counted, although the bug may have caused that.
   if (effects === undefined || aborted.length > 0) return json;
+
   const unblamed = effects.filter(({ bug }) => !found.some(({ mutations }) => mutations.includes(bug)));
   // A merged hunt doesn't have the user's code, so its trials fail.
   const isAltered = ({ bug, scenario }: ScenarioTrial): boolean =>
@@ -33,8 +39,11 @@ export function untestedChangeLines(json: HuntJson, request: HuntRequest): strin
 
 function adviceForEdit({ preset, mutations }: HuntJson, request: HuntRequest): string[] {
   const { against } = request;
-  if (against !== undefined && hashOfBundle(against) === hashOfBundle(packageFolder))
-    return [`The checkout in ${against} has the same code as this one. If you've committed your edit, check out an earlier commit there.`];
+  if (against !== undefined && hashOfBundle(against) === hashOfBundle(packageFolder)) {
+    return [
+      `The checkout in ${against} has the same code as this one. If you've committed your edit, check out an earlier commit there.`,
+    ];
+  }
   return [
     'Write a scenario that reaches your edit, or pick one from `zablab list scenarios`, and hunt from it:',
     `${commandLine('SCENARIO', preset, mutations)} ${againstFlag(request)}`,
@@ -45,7 +54,10 @@ function adviceForBug({ bug, suggestion }: UntestedBug, { preset, mutations }: H
   const bugs = withEnablingBugs(mutations);
   if (suggestion === null) {
     const name = isCustomMutation(bug) && mutations.length === 1 ? 'your change' : bug;
-    return [`Write a scenario in which ${name} makes a difference, and hunt from it:`, commandLine('SCENARIO', preset, bugs)];
+    return [
+      `Write a scenario in which ${name} makes a difference, and hunt from it:`,
+      commandLine('SCENARIO', preset, bugs),
+    ];
   }
   return [
     `A script can reach cases that random runs miss. Try one that consults ${suggestion.rule}:`,
@@ -55,6 +67,8 @@ function adviceForBug({ bug, suggestion }: UntestedBug, { preset, mutations }: H
 
 function commandLine(named: string, preset: string, bugs: readonly string[]): string {
   // Neither a merged hunt nor a scenario's own code says which file a bug came from.
-  const mutate = bugs.map((id) => (isCustomMutation(id) && typeof findMutation(id)?.file !== 'string' ? 'YOUR_FILE' : id));
+  const mutate = bugs.map((id) =>
+    isCustomMutation(id) && typeof findMutation(id)?.file !== 'string' ? 'YOUR_FILE' : id,
+  );
   return `  ${huntCommandText({ named, mutate, ...(preset !== 'fixed' && { preset }) })} --from-script`;
 }

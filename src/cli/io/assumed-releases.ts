@@ -5,7 +5,11 @@ import { listNamedReleases } from '../../simulation/releases.ts';
 import type { Terminal } from './terminal.ts';
 
 /** `preset` overrides the scenario's. */
-export function warnOfAssumedReleases(terminal: Pick<Terminal, 'err'>, preset: string | undefined, scenario?: Scenario): void {
+export function warnOfAssumedReleases(
+  terminal: Pick<Terminal, 'err'>,
+  preset: string | undefined,
+  scenario?: Scenario,
+): void {
   const releases = scenario === undefined ? [preset ?? ''] : listNamedReleases(scenario, preset);
   for (const note of describeAssumedReleases(releases)) terminal.err(`zablab: warning: ${note}\n`);
 }

@@ -17,7 +17,11 @@ export interface CarriedCode {
 }
 
 /** Returns the scenario with the code of its `mutations`, or unchanged if that doesn't replay the same. */
-export async function carryCode(text: string, mutations: readonly string[], options: RunOptions = {}): Promise<CarriedCode> {
+export async function carryCode(
+  text: string,
+  mutations: readonly string[],
+  options: RunOptions = {},
+): Promise<CarriedCode> {
   if (!mutations.some(isCustomMutation)) return { text };
   const carrying = await withCode(text, mutations, options);
   return { text: carrying ?? text, includesCode: carrying !== null };
@@ -33,30 +37,47 @@ export function carriedCodeLines({ includesCode }: Pick<CarriedCode, 'includesCo
 }
 
 /** Says how to replay a saved file. */
-export function replayLines(file: string, mutations: readonly string[], code: Pick<CarriedCode, 'includesCode'>): string[] {
+export function replayLines(
+  file: string,
+  mutations: readonly string[],
+  code: Pick<CarriedCode, 'includesCode'>,
+): string[] {
   const flags = code.includesCode === true ? '' : customMutationFlags(mutations);
   return [...carriedCodeLines(code), `To replay: zablab replay ${shellQuote(file)}${flags}`];
 }
 
-/** Returns null unless the code runs in the sandbox as it does outside. It may import other files, for example, or keep state. */
+/**
+ * Returns null unless the code runs in the sandbox as it does outside. It may import other files, for example, or keep
+ * state.
+ */
 async function withCode(repro: string, mutations: readonly string[], options: RunOptions): Promise<string | null> {
-  const traceHashOf = (text: string): string => runToEnd(openRun(parseScenario(text, 'counterexample'), options)).traceHash;
-  const { code: own = {}, traceHash = attempt(() => traceHashOf(repro)) } = parseScenario(repro, 'counterexample').document;
+  const traceHashOf = (text: string): string =>
+    runToEnd(openRun(parseScenario(text, 'counterexample'), options)).traceHash;
+  const { code: own = {}, traceHash = attempt(() => traceHashOf(repro)) } = parseScenario(
+    repro,
+    'counterexample',
+  ).document;
+
   const added = mutations.flatMap((name) => {
     const source = customMutationSource(name);
     return source === undefined ? [] : [[name, source] as const];
   });
+
   const isReplaced = (key: string): boolean => added.some(([name]) => idOf(name) === idOf(key));
   const code = Object.fromEntries([...Object.entries(own).filter(([key]) => !isReplaced(key)), ...added]);
   const text = added.length === 0 ? repro : writeCode(repro, code);
   if (text === null || Buffer.byteLength(text) > SCENARIO_BYTES_MAX) return null;
-  const register = await (await import('../../lab/sandbox/embedded-code.ts')).prepareEmbeddedCode(text, 'counterexample');
+
+  const register = await (
+    await import('../../lab/sandbox/embedded-code.ts')
+  ).prepareEmbeddedCode(text, 'counterexample');
   const replayed = withoutCustomMutations(() =>
     attempt(() => {
       register();
       return traceHashOf(text);
     }),
   );
+
   return replayed !== null && replayed === traceHash ? text : null;
 }
 
@@ -69,9 +90,13 @@ function writeCode(repro: string, code: Readonly<Record<string, string>>): strin
   const block = formatScenarioYaml({ code })
     .replace(/^code: ?/, '')
     .trimEnd();
-  const texts = [block, JSON.stringify(code)].map((value) => setEntry(repro, 'code', value).replace(/^code: $/m, 'code:'));
+  const texts = [block, JSON.stringify(code)].map((value) =>
+    setEntry(repro, 'code', value).replace(/^code: $/m, 'code:'),
+  );
   return (
-    texts.find((text) => attempt(() => JSON.stringify(parseScenario(text, 'counterexample').document.code)) === JSON.stringify(code)) ??
-    null
+    texts.find(
+      (text) =>
+        attempt(() => JSON.stringify(parseScenario(text, 'counterexample').document.code)) === JSON.stringify(code),
+    ) ?? null
   );
 }

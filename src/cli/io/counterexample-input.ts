@@ -1,6 +1,6 @@
 /**
- * Reads the scenario for `replay` and `shrink`. A practice grade saves its failing run as a test of the student's file, which expects no
- * violation. These commands make it a counterexample again.
+ * Reads the scenario for `replay` and `shrink`. A practice grade saves its failing run as a test of the student's file,
+ * which expects no violation. These commands make it a counterexample again.
  */
 import { hasCode } from '../../scenario/carried-code.ts';
 import { removeEntry, setEntry } from '../../scenario/edit-entry.ts';
@@ -17,7 +17,9 @@ import { selectSetting } from './variables.ts';
 
 /** A practice run keeps its saved code, and expects the violations that this code causes. Throws InputError. */
 export async function readCounterexample(named: string, terminal: Terminal): Promise<ScenarioInput> {
-  const read = await readScenarioOrExperiment(named, terminal, async (each) => (isPracticeRun(each.text) ? each : applyStudentFile(each)));
+  const read = await readScenarioOrExperiment(named, terminal, async (each) =>
+    isPracticeRun(each.text) ? each : applyStudentFile(each),
+  );
   const input = selectSetting(read, null);
   if (!isPracticeRun(input.text)) return input;
 
@@ -36,6 +38,8 @@ function isPracticeRun(text: string): boolean {
   const namesFile = valueAt(plain, ['studentFile']) !== undefined;
   const hasSavedCode = hasCode(text) || (namesFile && hasPrograms(text));
 
-  const expectsViolation = [valueAt(plain, ['expect'])].flat().some((each) => valueAt(each, ['violates']) !== undefined);
+  const expectsViolation = [valueAt(plain, ['expect'])]
+    .flat()
+    .some((each) => valueAt(each, ['violates']) !== undefined);
   return hasSavedCode && !expectsViolation && valueAt(plain, ['traceHash']) === undefined;
 }

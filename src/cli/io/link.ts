@@ -10,7 +10,11 @@ export function isLink(text: string): boolean {
 export async function readLink(text: string): Promise<DecodedLink> {
   const at = text.indexOf('#');
   const read = await readFragment(at === -1 ? '' : text.slice(at));
-  if (read === null)
-    throw invalidLinkError("this link doesn't name a scenario. It should end in something like #s=failures/leader-crash", false);
+  if (read === null) {
+    throw invalidLinkError(
+      "this link doesn't name a scenario. It should end in something like #s=failures/leader-crash",
+      false,
+    );
+  }
   return read;
 }

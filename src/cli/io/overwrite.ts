@@ -4,7 +4,10 @@ import { escapeControlChars } from '../../base/text.ts';
 import { InputError } from '../../scenario/input-error.ts';
 import type { Terminal } from './terminal.ts';
 
-/** The flags that name a file to write, by the key of their value. `--out` is left to its commands, because it's often a directory. */
+/**
+ * The flags that name a file to write, by the key of their value. `--out` is left to its commands, because it's often a
+ * directory.
+ */
 const OUTPUT_FLAGS: Readonly<Record<string, string>> = {
   csv: '--csv',
   plot: '--plot',

@@ -46,7 +46,10 @@ export function isDetailed({ level }: OutputFlags): boolean {
   return level === 'detail';
 }
 
-/** Whether a long list should be shortened, so that the answer stays on the screen. A pipe, a file, and either `--level` get all of it. */
+/**
+ * Whether a long list should be shortened, so that the answer stays on the screen. A pipe, a file, and either `--level`
+ * get all of it.
+ */
 export function isAbridged({ level }: OutputFlags, { outWidth }: Terminal): boolean {
   return level === undefined && outWidth !== Infinity;
 }
@@ -60,8 +63,8 @@ function fitToWidth(text: string, width: number): string {
 /**
  * Escapes control characters from untrusted text. Zablab's own colors and progress lines pass unchanged.
  *
- * Text from files and clients is already escaped with `escapeControlChars` where a line is composed, because only that code knows where a
- * line break came from. This function is a second line of defense.
+ * Text from files and clients is already escaped with `escapeControlChars` where a line is composed, because only that
+ * code knows where a line break came from. This function is a second line of defense.
  */
 function sanitize(text: string): string {
   return text

@@ -1,11 +1,11 @@
 /** Prints the message for a failed command and returns its exit code. */
 import { InputError } from '../../scenario/input-error.ts';
-import { EXIT_CODE, type ExitCode } from './exit-code.ts';
 import { RunCrashedError } from '../run/execute.ts';
-import { reproduceCommand } from './run-options.ts';
 import { formatRunSettings } from '../run/run-report.ts';
-import type { Terminal } from './terminal.ts';
+import { EXIT_CODE, type ExitCode } from './exit-code.ts';
 import { listMistakes } from './mistakes.ts';
+import { reproduceCommand } from './run-options.ts';
+import type { Terminal } from './terminal.ts';
 
 const STACK_LINES = 4;
 

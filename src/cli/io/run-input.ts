@@ -1,22 +1,22 @@
 /** Opens the run that a command line names: a scenario, a link or a recorded session, with the options that override it. */
 import { dirname, resolve } from 'node:path';
 import type { DataDirectory } from '../../datadir/directory.ts';
-import type { RunLink } from '../../scenario/link.ts';
 import { findMutation } from '../../mutations/catalog.ts';
 import { isCustomMutation } from '../../mutations/custom-mutations.ts';
+import type { RunLink } from '../../scenario/link.ts';
 import type { Scenario } from '../../scenario/parse-scenario.ts';
+import type { InitialData } from '../../simulation/initial-data.ts';
 import type { RecordedRun } from '../../simulation/recording-file.ts';
 import { parseScenarioOrRecording } from '../../simulation/recording-run.ts';
-import type { InitialData } from '../../simulation/initial-data.ts';
 import type { RunOptions } from '../../simulation/run-scenario.ts';
 import { describeMissingFiles } from '../../text/data-directories.ts';
 import { openDataDirectory } from '../operate/data-directory.ts';
+import { PROGRAM_FLAGS, withoutExpectedViolation, withProgramFile } from './corrected-program.ts';
 import { formatOptionFlags, parseRunOptions, type RunFlags } from './run-options.ts';
 import { readScenarioOrExperiment, type ScenarioInput } from './scenario-input.ts';
-import { selectSetting } from './variables.ts';
-import type { Terminal } from './terminal.ts';
-import { PROGRAM_FLAGS, withoutExpectedViolation, withProgramFile } from './corrected-program.ts';
 import { tellWhichCodeRuns } from './student-file.ts';
+import type { Terminal } from './terminal.ts';
+import { selectSetting } from './variables.ts';
 
 export interface RunInput {
   readonly scenario: Scenario;
@@ -37,19 +37,28 @@ export function parseRunInput(input: ScenarioInput, flags: RunFlags, terminal: T
   const { program = [] } = flags;
   const { text: selected, file, link } = selectSetting(input, flags.set ?? null);
   const isChanged =
-    program.length > 0 || (selected !== input.text && formatOptionFlags(selected).join() !== formatOptionFlags(input.text).join());
+    program.length > 0 ||
+    (selected !== input.text && formatOptionFlags(selected).join() !== formatOptionFlags(input.text).join());
   const text = isChanged ? program.reduce(withProgramFile, withoutExpectedViolation(selected)) : selected;
   const { scenario, options, session } = parseScenarioOrRecording(text, file);
   PROGRAM_FLAGS.set(scenario, program);
   const overrides = parseRunOptions(flags, link);
   tellWhichCodeRuns(input, flags, terminal);
   if (overrides.mutations === undefined) warnIfBugCodeChanged(scenario, terminal);
+
   // Actions from the options are added to the recorded ones.
-  const entries: RunOptions['entries'] = (ensemble) => [options, overrides].flatMap((each) => each.entries?.(ensemble) ?? []);
+  const entries: RunOptions['entries'] = (ensemble) =>
+    [options, overrides].flatMap((each) => each.entries?.(ensemble) ?? []);
   const throughEvent = overrides.untilUs === undefined ? (link?.event ?? 0) : 0;
   return {
     scenario,
-    options: { ...options, ...overrides, entries, throughEvent, data: loadInitialData(scenario, dirname(file), terminal) },
+    options: {
+      ...options,
+      ...overrides,
+      entries,
+      throughEvent,
+      data: loadInitialData(scenario, dirname(file), terminal),
+    },
     link,
     text,
     session,
@@ -62,7 +71,11 @@ export function loadInitialData({ document }: Scenario, home: string, terminal: 
   const opened = new Map<string, DataDirectory>();
   for (const { name, data, dataLog } of servers) {
     if (typeof data !== 'string') continue;
-    const { directory } = openDataDirectory(resolve(home, data), dataLog === undefined ? undefined : resolve(home, dataLog));
+    const { directory } = openDataDirectory(
+      resolve(home, data),
+      dataLog === undefined ? undefined : resolve(home, dataLog),
+    );
+
     const warning = describeMissingFiles(name, directory);
     if (warning !== null) terminal.err(`zablab: warning: ${warning}\n`);
     opened.set(name, directory);
@@ -73,6 +86,10 @@ export function loadInitialData({ document }: Scenario, home: string, terminal: 
 function warnIfBugCodeChanged({ document }: Scenario, terminal: Terminal): void {
   for (const name of document.mutations ?? []) {
     const found = isCustomMutation(name) ? (findMutation(name)?.id ?? name) : name;
-    if (found !== name) terminal.err(`zablab: your bug's code has changed since this run was saved (it was ${name} and is now ${found})\n`);
+    if (found !== name) {
+      terminal.err(
+        `zablab: your bug's code has changed since this run was saved (it was ${name} and is now ${found})\n`,
+      );
+    }
   }
 }

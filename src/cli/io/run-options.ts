@@ -1,20 +1,23 @@
-/** Checks the options that override a scenario's settings. An error names the expected values and the most similar valid name. */
+import { DURATION_FORM, formatDuration, parseDuration } from '../../base/duration.ts';
+/**
+ * Checks the options that override a scenario's settings. An error names the expected values and the most similar valid
+ * name.
+ */
 import { escapeControlChars } from '../../base/text.ts';
-import { PROPERTY_IDS, type PropertyId } from '../../properties/catalog.ts';
-import { findInvariant, INVARIANT_NAMES } from '../../properties/names.ts';
 import { BUG_FREE_DECISIONS } from '../../ensemble/spec.ts';
 import { findMutation, sortMutations, MUTATIONS } from '../../mutations/catalog.ts';
 import { applyMutations, MutationConflict, type Mutation } from '../../mutations/mutation.ts';
 import { isPreset, presetMutations, RELEASE_PRESETS } from '../../mutations/presets.ts';
-import { DURATION_FORM, formatDuration, parseDuration } from '../../base/duration.ts';
+import { PROPERTY_IDS, type PropertyId } from '../../properties/catalog.ts';
+import { findInvariant, INVARIANT_NAMES } from '../../properties/names.ts';
 import { InputError, unknownNameMessage } from '../../scenario/input-error.ts';
 import type { RunLink } from '../../scenario/link.ts';
+import { listOptions } from '../../scenario/programs/options.ts';
 import { readScenarioYaml, type Variable } from '../../scenario/variables.ts';
 import { readClicks } from '../../simulation/parse-line.ts';
 import type { Run, RunOptions } from '../../simulation/run-scenario.ts';
-import { listOptions } from '../../scenario/programs/options.ts';
-import { PROGRAM_FLAGS } from './corrected-program.ts';
 import { explainUnknownTicket } from '../../text/bugs/tickets.ts';
+import { PROGRAM_FLAGS } from './corrected-program.ts';
 
 /** Options as typed, before validation. */
 export interface RunFlags {
@@ -68,14 +71,15 @@ export function parsePreset(name: string, blamed: string): string {
 }
 
 function parseMegabytes(text: string): number {
-  if (!/^[1-9]\d{0,5}$/.test(text))
+  if (!/^[1-9]\d{0,5}$/.test(text)) {
     throw inputError('--max-size', `must be a number of megabytes, but got "${text}". For example: --max-size 512`);
+  }
   return Number(text);
 }
 
 /**
- * Returns the mutations that replace those of the file; `none` stands for no mutations. Throws InputError, naming the option, if two of them
- * conflict.
+ * Returns the mutations that replace those of the file; `none` stands for no mutations. Throws InputError, naming the
+ * option, if two of them conflict.
  */
 export function parseMutations(names: readonly string[], preset: string, blamed: string): string[] {
   const mutations = names.filter((name) => name !== 'none').map((name) => mutationNamed(name, blamed));
@@ -97,7 +101,10 @@ export function parseInvariant(text: string, blamed: string): PropertyId {
   const id = findInvariant(text);
   if (id !== null) return id;
   const known = /^I-/i.test(text) ? PROPERTY_IDS : PROPERTY_IDS.map((each) => INVARIANT_NAMES[each].name);
-  throw inputError(blamed, `${unknownNameMessage('invariant', text, known)}. Run \`zablab list invariants\` to see them all`);
+  throw inputError(
+    blamed,
+    `${unknownNameMessage('invariant', text, known)}. Run \`zablab list invariants\` to see them all`,
+  );
 }
 
 function mutationNamed(name: string, blamed: string): Mutation {
@@ -139,7 +146,11 @@ export function reproduceCommand(run: Run, named: string): string {
     `--preset ${shellQuote(preset)}`,
     ...formatBugFlags(own, scenario),
     ...(mode === 'fine' && scenario.document.mode === undefined ? [] : [`--mode ${mode}`]),
-    ...(check.join() === ofFile.join() ? [] : check.length === 0 ? ['--invariant none'] : check.map((id) => `--invariant ${id}`)),
+    ...(check.join() === ofFile.join()
+      ? []
+      : check.length === 0
+        ? ['--invariant none']
+        : check.map((id) => `--invariant ${id}`)),
     ...(untilUs === null || untilUs === scenario.document.until ? [] : [`--until ${formatDuration(untilUs)}`]),
   ].join(' ');
 }
@@ -148,13 +159,17 @@ function formatBugFlags(own: Run['mutations'], { document }: Run['scenario']): s
   if (own.length === 0) return document.mutations === undefined ? [] : ['--bug none'];
 
   // The scenario brings a student's code itself, under a name that changes with every edit.
-  const isStudentCode = own.every(({ id, studentExports }) => studentExports !== undefined && id === document.mutations?.join());
+  const isStudentCode = own.every(
+    ({ id, studentExports }) => studentExports !== undefined && id === document.mutations?.join(),
+  );
   return isStudentCode ? [] : own.map(({ id, file }) => `--bug ${shellQuote(file ?? id)}`);
 }
 
 /** Returns the flags that repeat the values of a scenario's `options`, except for those that come from a variable. */
 export function formatOptionFlags(text: string): string[] {
-  const fixed = listOptions(readScenarioYaml(text, 'scenario').written.plain).filter(([, value]) => !value.includes('$'));
+  const fixed = listOptions(readScenarioYaml(text, 'scenario').written.plain).filter(
+    ([, value]) => !value.includes('$'),
+  );
   return formatSetFlags(fixed.map(([name, value]) => ({ name, values: [value] })));
 }
 
@@ -171,7 +186,10 @@ export function customMutationFlags(mutations: readonly string[]): string {
     .join('');
 }
 
-/** Quotes the text as one shell word. Control characters are escaped in a form that bash decodes and a terminal does not execute. */
+/**
+ * Quotes the text as one shell word. Control characters are escaped in a form that bash decodes and a terminal does not
+ * execute.
+ */
 export function shellQuote(text: string): string {
   if (process.platform === 'win32') return quoteForWindows(text);
   if (/^[\w./:=@%+,-]+$/.test(text)) return text;
@@ -179,7 +197,10 @@ export function shellQuote(text: string): string {
   return `'${text.replaceAll("'", String.raw`'\''`)}'`;
 }
 
-/** Only double quotes work in cmd, PowerShell, and Git Bash alike, and only forward slashes need none. PowerShell splits a word at its commas. */
+/**
+ * Only double quotes work in cmd, PowerShell, and Git Bash alike, and only forward slashes need none. PowerShell splits
+ * a word at its commas.
+ */
 export function quoteForWindows(text: string): string {
   const word = escapeControlChars(text.replaceAll('\\', '/'));
   return /^[\w./:=+-]+$/.test(word) ? word : `"${word.replaceAll('"', '""')}"`;

@@ -16,7 +16,9 @@ export async function loadScenarioCode({ text, file, studentFile }: ScenarioInpu
   else latest.delete(terminal);
 
   const { loadEmbeddedCode } = await import('../../lab/sandbox/embedded-code.ts');
-  for (const warning of await loadEmbeddedCode(text, file)) terminal.err(`zablab: warning: ${describeInputError(warning, terminal)}\n`);
+  for (const warning of await loadEmbeddedCode(text, file)) {
+    terminal.err(`zablab: warning: ${describeInputError(warning, terminal)}\n`);
+  }
 }
 
 export function describeInputError(error: InputError, terminal: Terminal): string {
@@ -24,7 +26,10 @@ export function describeInputError(error: InputError, terminal: Terminal): strin
   return (scenario === undefined ? error : placeInScenario(error, scenario.text, scenario.file)).message;
 }
 
-/** Leaves an error as it is, unless it comes from the scenario's code. A worker calls this before it reduces the error to a message. */
+/**
+ * Leaves an error as it is, unless it comes from the scenario's code. A worker calls this before it reduces the error
+ * to a message.
+ */
 export function placeInScenario<T>(error: T, text: string, file: string): T | InputError {
   // A link has no lines to look up.
   if (!(error instanceof InputError) || file === 'link' || !hasCode(text)) return error;

@@ -15,7 +15,8 @@ export function isFolder(path: string): boolean {
 }
 
 /**
- * Returns undefined if the argument is not a readable file, such as a share link. The code that reads the input reports any error.
+ * Returns undefined if the argument is not a readable file, such as a share link. The code that reads the input reports
+ * any error.
  */
 export function statOf(path: string): Stats | undefined {
   try {
@@ -29,8 +30,12 @@ export function statOf(path: string): Stats | undefined {
 export function scenariosIn(named: string): string[] {
   if (!isFolder(named)) return [named];
   const found = filesIn(named).filter((path) => isScenarioFile(path) && !isCourseFile(path));
-  if (found.length === 0)
-    throw new InputError({ file: named, line: 0, column: 0 }, 'this directory has no scenarios (files ending in .yaml or .yml).');
+  if (found.length === 0) {
+    throw new InputError(
+      { file: named, line: 0, column: 0 },
+      'this directory has no scenarios (files ending in .yaml or .yml).',
+    );
+  }
   return found;
 }
 
@@ -53,7 +58,10 @@ export function isCourseFile(path: string): boolean {
 export function otherFilesIn(folder: string): string[] {
   return filesIn(folder).filter(
     (path) =>
-      !isScenarioFile(path) && !SCRIPT_FILE.test(path) && basename(path) !== HUNT_FILE && !/(?:^|[/\\])\./.test(relative(folder, path)),
+      !isScenarioFile(path) &&
+      !SCRIPT_FILE.test(path) &&
+      basename(path) !== HUNT_FILE &&
+      !/(?:^|[/\\])\./.test(relative(folder, path)),
   );
 }
 

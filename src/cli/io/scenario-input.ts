@@ -1,31 +1,31 @@
 /** Reads the scenario that a command line names: a file, `-` for stdin, a built-in scenario, or a web UI link. */
 import { closeSync, existsSync, openSync, readdirSync, readSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import { packageFolder } from '../package-root.ts';
+import { joinFirstFew } from '../../base/english.ts';
 import { closestMatch, escapeControlChars } from '../../base/text.ts';
+import { makeProgramReader } from '../../library/program-files.ts';
+import { loadPrograms } from '../../library/sandbox/load-programs.ts';
 import { findMutation, MUTATIONS } from '../../mutations/catalog.ts';
-import { bugScenarioId } from '../../text/bugs/entry.ts';
-import { resolveLegacyName } from '../../scenario/legacy-names.ts';
 import { isRelease } from '../../mutations/releases.ts';
+import { SCRIPT_FILE } from '../../programs/files.ts';
 import { findInvariant, propertyTitle } from '../../properties/names.ts';
 import { topLevelKeys } from '../../scenario/header.ts';
 import { InputError } from '../../scenario/input-error.ts';
+import { resolveLegacyName } from '../../scenario/legacy-names.ts';
 import { describeUnknownFields, type RunLink } from '../../scenario/link.ts';
-import { RECORDING_BYTES_MAX, isRecordingFile } from '../../simulation/recording-format.ts';
+import { embedPrograms } from '../../scenario/programs/embed.ts';
 import { decodeTextFile } from '../../scenario/share/decode-text.ts';
+import { withLinkedVersion } from '../../scenario/share/linked-version.ts';
+import { RECORDING_BYTES_MAX, isRecordingFile } from '../../simulation/recording-format.ts';
+import { bugScenarioId } from '../../text/bugs/entry.ts';
+import { explainUnknownTicket } from '../../text/bugs/tickets.ts';
+import { packageFolder } from '../package-root.ts';
 import { isLink, readLink } from './link.ts';
+import { loadScenarioCode } from './scenario-code.ts';
+import { HUNT_FILE, isScenarioFile, scenariosIn } from './scenario-files.ts';
+import { applyStudentFile } from './student-file.ts';
 import type { Terminal } from './terminal.ts';
 import { selectSetting } from './variables.ts';
-import { loadPrograms } from '../../library/sandbox/load-programs.ts';
-import { makeProgramReader } from '../../library/program-files.ts';
-import { embedPrograms } from '../../scenario/programs/embed.ts';
-import { joinFirstFew } from '../../base/english.ts';
-import { SCRIPT_FILE } from '../../programs/files.ts';
-import { HUNT_FILE, isScenarioFile, scenariosIn } from './scenario-files.ts';
-import { loadScenarioCode } from './scenario-code.ts';
-import { withLinkedVersion } from '../../scenario/share/linked-version.ts';
-import { explainUnknownTicket } from '../../text/bugs/tickets.ts';
-import { applyStudentFile } from './student-file.ts';
 
 export interface ScenarioInput {
   /** File name for error messages. */
@@ -59,10 +59,14 @@ export async function readScenarioInput(named: string, terminal: Terminal): Prom
 }
 
 /**
- * Reads the scenario and loads the code embedded in it. Throws InputError if it does not exist or is not text. `chooseCode` decides what a
- * file's `studentFile` does.
+ * Reads the scenario and loads the code embedded in it. Throws InputError if it does not exist or is not text.
+ * `chooseCode` decides what a file's `studentFile` does.
  */
-export async function readScenarioOrExperiment(named: string, terminal: Terminal, chooseCode = applyStudentFile): Promise<ScenarioInput> {
+export async function readScenarioOrExperiment(
+  named: string,
+  terminal: Terminal,
+  chooseCode = applyStudentFile,
+): Promise<ScenarioInput> {
   const read = await readInput(named, terminal);
   const input = named === '-' || read.link !== null ? read : await chooseCode(read);
   latestInputs.set(terminal, input);
@@ -72,7 +76,10 @@ export async function readScenarioOrExperiment(named: string, terminal: Terminal
 }
 
 async function readInput(named: string, terminal: Terminal): Promise<ScenarioInput> {
-  if (named === '-') return { file: '<stdin>', text: decode(await terminal.readStdin(inputSizeLimit), '<stdin>'), link: null };
+  if (named === '-') {
+    return { file: '<stdin>', text: decode(await terminal.readStdin(inputSizeLimit), '<stdin>'), link: null };
+  }
+
   if (!isLink(named)) return { ...readFileOrBuiltIn(resolveHuntFolder(named)), link: null };
   const { link, isChanged, unknownFields } = await readLink(named);
   const { scenario } = link;
@@ -107,7 +114,10 @@ function readScenarioFile(path: string, file: string): string {
   return embedPrograms(decode(readFileWithLimit(path), file), file, makeProgramReader(dirname(path)));
 }
 
-/** Returns the files that reproduce a bug on real servers without Zablab, by their names in a report; null if it has no script. */
+/**
+ * Returns the files that reproduce a bug on real servers without Zablab, by their names in a report; null if it has no
+ * script.
+ */
 export function readReproductionFiles(mutation: string): Record<string, string> | null {
   const pathOf = (name: string): string => join(scenarioFolder, 'real', name);
   const read = (name: string): string => decode(readFileWithLimit(pathOf(name)), pathOf(name));
@@ -124,8 +134,12 @@ export function readReproductionFiles(mutation: string): Record<string, string> 
 function resolveHuntFolder(path: string): string {
   if (!existsSync(join(path, HUNT_FILE))) return path;
   const files = scenariosIn(path);
-  if (files.length > 1)
-    throw new InputError(wholeFileLocation(path), `this directory has several scenarios. Name one of ${joinFirstFew(files)}.`);
+  if (files.length > 1) {
+    throw new InputError(
+      wholeFileLocation(path),
+      `this directory has several scenarios. Name one of ${joinFirstFew(files)}.`,
+    );
+  }
   return files[0] ?? path;
 }
 
@@ -143,8 +157,12 @@ function readFileOrBuiltIn(path: string): Omit<ScenarioInput, 'link'> {
     );
   } catch (error) {
     if (!isSystemError(error)) throw error;
-    if (error.code !== 'ENOENT' && error.code !== 'ENOTDIR')
-      throw new InputError(wholeFileLocation(path), `${READ_ERROR_MESSAGES[error.code] ?? `can't read this file (${error.code})`}.`);
+    if (error.code !== 'ENOENT' && error.code !== 'ENOTDIR') {
+      throw new InputError(
+        wholeFileLocation(path),
+        `${READ_ERROR_MESSAGES[error.code] ?? `can't read this file (${error.code})`}.`,
+      );
+    }
     return readBuiltInOrThrow(path, path);
   }
 }
@@ -158,23 +176,43 @@ const READ_ERROR_MESSAGES: Readonly<Record<string, string>> = {
 function readBuiltInOrThrow(named: string, blamed: string): Omit<ScenarioInput, 'link'> {
   const names = listBuiltInScenarios();
   const wanted = named.replace(/^(\.\/)?scenarios\//, '').replace(/\.yaml$/, '');
-  const name = [wanted, resolveLegacyName(wanted), scenarioOfBug(wanted)].find((each) => names.includes(each)) ?? wanted;
+  const name =
+    [wanted, resolveLegacyName(wanted), scenarioOfBug(wanted)].find((each) => names.includes(each)) ?? wanted;
   if (names.includes(name)) return { file: `scenarios/${name}.yaml`, text: readBuiltInScenario(name), builtIn: name };
-  if (blamed !== 'link' && isRelease(named))
-    throw new InputError(wholeFileLocation(blamed), `this is a release, not a scenario. To simulate it, write --preset ${named}`);
-  if (blamed !== 'link' && findMutation(named) !== null)
-    throw new InputError(wholeFileLocation(blamed), `this bug has no built-in scenario. To add it to another, write --bug ${named}`);
+
+  if (blamed !== 'link' && isRelease(named)) {
+    throw new InputError(
+      wholeFileLocation(blamed),
+      `this is a release, not a scenario. To simulate it, write --preset ${named}`,
+    );
+  }
+
+  if (blamed !== 'link' && findMutation(named) !== null) {
+    throw new InputError(
+      wholeFileLocation(blamed),
+      `this bug has no built-in scenario. To add it to another, write --bug ${named}`,
+    );
+  }
+
   const invariant = blamed === 'link' || !/^I-/i.test(named) ? null : findInvariant(named);
-  if (invariant !== null)
+  if (invariant !== null) {
     throw new InputError(
       wholeFileLocation(blamed),
       `this is an invariant (${propertyTitle(invariant)}), not a scenario. Run \`zablab list invariants\` to see what it demands.`,
     );
+  }
+
   const file = blamed === 'link' ? undefined : [`${named}.yaml`, `${named}.yml`].find((each) => existsSync(each));
-  if (file !== undefined) throw new InputError(wholeFileLocation(blamed), `no such scenario or file. Did you mean ${file}?`);
+  if (file !== undefined) {
+    throw new InputError(wholeFileLocation(blamed), `no such scenario or file. Did you mean ${file}?`);
+  }
+
   const ticketError = blamed === 'link' ? null : explainUnknownTicket('scenario', named);
   if (ticketError !== null) throw new InputError(wholeFileLocation(blamed), ticketError);
-  const near = names.find((one) => one.endsWith(`/${wanted}`)) ?? closestMatch(wanted, [...names, ...MUTATIONS.map(({ id }) => id)]);
+
+  const near =
+    names.find((one) => one.endsWith(`/${wanted}`)) ??
+    closestMatch(wanted, [...names, ...MUTATIONS.map(({ id }) => id)]);
   const what = blamed === 'link' ? `scenario "${named}"` : 'scenario or file';
   throw new InputError(
     wholeFileLocation(blamed),
@@ -182,7 +220,10 @@ function readBuiltInOrThrow(named: string, blamed: string): Omit<ScenarioInput, 
   );
 }
 
-/** Returns the scenario that shows the bug with this ID, with or without `bugs/` in front; empty if there is no such bug. */
+/**
+ * Returns the scenario that shows the bug with this ID, with or without `bugs/` in front; empty if there is no such
+ * bug.
+ */
 function scenarioOfBug(named: string): string {
   const bug = findMutation(named.replace(/^bugs\//, ''));
   return bug === null ? '' : bugScenarioId(bug);
@@ -197,6 +238,7 @@ export function readFileWithLimit(path: string): Uint8Array {
       const chunk = Buffer.allocUnsafe(65_536);
       const read = readSync(handle, chunk, 0, chunk.length, null);
       if (read === 0) break;
+
       chunks.push(chunk.subarray(0, read));
       size += read;
     }
@@ -208,17 +250,30 @@ export function readFileWithLimit(path: string): Uint8Array {
 
 /** Returns the size limit in bytes. Recorded sessions get a higher one, because they have a line for each request. */
 export function inputSizeLimit(start: Uint8Array | undefined): number {
-  return start !== undefined && isRecordingFile(Buffer.from(start.subarray(0, 64)).toString()) ? RECORDING_BYTES_MAX : SCENARIO_BYTES_MAX;
+  return start !== undefined && isRecordingFile(Buffer.from(start.subarray(0, 64)).toString())
+    ? RECORDING_BYTES_MAX
+    : SCENARIO_BYTES_MAX;
 }
 
 function decode(bytes: Uint8Array, file: string): string {
   const limit = inputSizeLimit(bytes);
-  if (bytes.length > limit && limit === RECORDING_BYTES_MAX)
-    throw new InputError(wholeFileLocation(file), `this recording is too large to open (the limit is ${limit / 1e6} MB).`);
-  if (bytes.length > limit)
-    throw new InputError(wholeFileLocation(file), `this file is too large to be a scenario (the limit is ${limit} bytes).`);
+  if (bytes.length > limit && limit === RECORDING_BYTES_MAX) {
+    throw new InputError(
+      wholeFileLocation(file),
+      `this recording is too large to open (the limit is ${limit / 1e6} MB).`,
+    );
+  }
+
+  if (bytes.length > limit) {
+    throw new InputError(
+      wholeFileLocation(file),
+      `this file is too large to be a scenario (the limit is ${limit} bytes).`,
+    );
+  }
+
   const text = decodeTextFile(bytes);
   if (text !== null) return text;
+
   const zero = bytes.indexOf(0);
   const found = zero === -1 ? "isn't valid UTF-8" : `has a NUL byte at offset ${zero}`;
   throw new InputError(wholeFileLocation(file), `a scenario must be UTF-8 text, but this file ${found}.`);

@@ -14,8 +14,14 @@ import type { Terminal } from './terminal.ts';
 /** A command can read several scenarios, or one scenario again after each save. */
 const latestNotices = new WeakMap<Terminal, string>();
 
-/** Returns null if the scenario names no file, or if that file doesn't exist. Throws InputError if it can't be read as text. */
-export function readStudentFile(text: string, scenarioFile: string): (StudentSource & { readonly path: string }) | null {
+/**
+ * Returns null if the scenario names no file, or if that file doesn't exist. Throws InputError if it can't be read as
+ * text.
+ */
+export function readStudentFile(
+  text: string,
+  scenarioFile: string,
+): (StudentSource & { readonly path: string }) | null {
   const named = findStudentFile(text);
   if (named === null) return null;
 
@@ -39,7 +45,11 @@ export async function applyStudentFile(input: ScenarioInput): Promise<ScenarioIn
 }
 
 /** Prints nothing for a scenario that names no student's file, or if a flag chooses the code. */
-export function tellWhichCodeRuns(input: ScenarioInput, flags: Pick<RunFlags, 'mutate' | 'program'>, terminal: Terminal): void {
+export function tellWhichCodeRuns(
+  input: ScenarioInput,
+  flags: Pick<RunFlags, 'mutate' | 'program'>,
+  terminal: Terminal,
+): void {
   const isOverridden = hasPrograms(input.text) ? flags.program !== undefined : flags.mutate !== undefined;
   const notice = isOverridden ? null : describeCode(input);
   if (notice === null || notice === latestNotices.get(terminal)) return;
@@ -49,11 +59,13 @@ export function tellWhichCodeRuns(input: ScenarioInput, flags: Pick<RunFlags, 'm
 }
 
 function describeCode({ text, studentFile, droppedBugs = [] }: ScenarioInput): string | null {
-  const dropped = droppedBugs.length === 0 ? '' : ` As in a grade, the scenario's own bugs are off: ${droppedBugs.join(', ')}.`;
+  const dropped =
+    droppedBugs.length === 0 ? '' : ` As in a grade, the scenario's own bugs are off: ${droppedBugs.join(', ')}.`;
   if (studentFile !== undefined) return `Running your ${studentFile} as it is now.${dropped}`;
 
   const missing = findStudentFile(text);
   if (missing === null) return null;
+
   const code = hasCode(text) || hasPrograms(text) ? 'the code that is saved in the scenario' : "ZooKeeper's own code";
   return `Running ${code}, because the file that it names (${missing}) isn't there.`;
 }

@@ -1,6 +1,6 @@
 /**
- * Terminal interface of the commands: output streams, colors, progress, and Ctrl-C. Commands receive it as an argument, so that tests can
- * capture the output.
+ * Terminal interface of the commands: output streams, colors, progress, and Ctrl-C. Commands receive it as an argument,
+ * so that tests can capture the output.
  */
 import { setImmediate } from 'node:timers/promises';
 import pc from 'picocolors';
@@ -31,7 +31,10 @@ export interface Terminal {
   readonly breathe: () => Promise<boolean>;
   /** Aborts at the first Ctrl-C or SIGTERM, for work that yields to the event loop by itself. */
   readonly signal: AbortSignal;
-  /** Runs or awaits work that can't check for Ctrl-C, so Ctrl-C ends the process at once. Use it only while nothing needs cleaning up. */
+  /**
+   * Runs or awaits work that can't check for Ctrl-C, so Ctrl-C ends the process at once. Use it only while nothing
+   * needs cleaning up.
+   */
   readonly atOnce: <T>(work: () => T | Promise<T>) => Promise<T>;
   /** Resolves at the first Ctrl-C or SIGTERM. */
   readonly untilInterrupted: () => Promise<void>;
@@ -46,7 +49,8 @@ const STOP_SIGNALS = ['SIGINT', 'SIGTERM'] as const;
 /** Returns the terminal of this process. A second Ctrl-C ends the process at once. */
 export function processTerminal(): Terminal {
   const { stdout, stderr } = process;
-  // isTTY is undefined for a stream that is no terminal, despite its type. picocolors would then decide by the CI environment.
+  // isTTY is undefined for a stream that is no terminal, despite its type. picocolors would then decide by the CI
+  // environment.
   const outIsTerminal = Boolean(stdout.isTTY);
   const errIsTerminal = Boolean(stderr.isTTY);
   let interrupts = 0;
@@ -56,11 +60,13 @@ export function processTerminal(): Terminal {
     if (interrupts > 1) process.exit(130);
     stopping.abort();
   };
+
   const listen = (how: 'on' | 'off'): void => {
     for (const signal of STOP_SIGNALS) process[how](signal, onInterrupt);
   };
   const atOnce: Terminal['atOnce'] = async (work) => {
-    // A signal that's still queued would be lost with its listener. Two turns of the event loop always include the phase that delivers it.
+    // A signal that's still queued would be lost with its listener. Two turns of the event loop always include the
+    // phase that delivers it.
     await setImmediate();
     await setImmediate();
     if (interrupts > 0) process.exit(130);
@@ -71,6 +77,7 @@ export function processTerminal(): Terminal {
       listen('on');
     }
   };
+
   listen('on');
   const out = writerTo(stdout);
   return {
@@ -82,7 +89,8 @@ export function processTerminal(): Terminal {
     colors: pc.createColors(outIsTerminal && pc.isColorSupported),
     outIsTerminal,
     errIsTerminal,
-    isUnderNpx: process.env['npm_lifecycle_event'] === 'npx' && /^['"]?zablab\b/.test(process.env['npm_lifecycle_script'] ?? ''),
+    isUnderNpx:
+      process.env['npm_lifecycle_event'] === 'npx' && /^['"]?zablab\b/.test(process.env['npm_lifecycle_script'] ?? ''),
     columns: Math.min(COLUMNS_MAX, widthOf(stdout)),
     readStdin: (limitOf) => atOnce(() => readUpTo(limitOf)),
     stdin: () => process.stdin,
@@ -107,7 +115,8 @@ function widthOf(stream: NodeJS.WriteStream): number {
 }
 
 /**
- * Returns a writer that ignores output after the reader has closed the pipe, as in `zablab run ... | head`. The exit code still reflects the verdict.
+ * Returns a writer that ignores output after the reader has closed the pipe, as in `zablab run ... | head`. The exit
+ * code still reflects the verdict.
  */
 function writerTo(stream: NodeJS.WriteStream): (text: string) => void {
   let isOpen = true;
@@ -133,6 +142,7 @@ async function readUpTo(limitOf: (start: Uint8Array) => number): Promise<Uint8Ar
     if (limit === Infinity && size >= START_BYTES) limit = limitOf(Buffer.concat(chunks));
     if (size > limit) break;
   }
+
   return Buffer.concat(chunks);
 }
 
@@ -172,6 +182,7 @@ export function wrapText(text: string, columns: number, indent: string): string 
       line = word;
     } else line = line === '' ? word : `${line} ${word}`;
   }
+
   if (line !== '') lines.push(indent + line);
   return lines.join('\n');
 }
@@ -184,7 +195,10 @@ export function hangingIndent(text: string, columns: number): string {
 
 const LAST_COLUMN_MIN = 40;
 
-/** Formats rows with aligned columns. The last column wraps within `room`, the line length, or moves below the others if it would be too narrow. */
+/**
+ * Formats rows with aligned columns. The last column wraps within `room`, the line length, or moves below the others if
+ * it would be too narrow.
+ */
 export function formatTable(cells: readonly (readonly string[])[], indent = '  ', room = Infinity): string {
   const rows = cells.map((row) => row.map((cell) => escapeControlChars(cell)));
   const widths: number[] = [];
@@ -195,7 +209,11 @@ export function formatTable(cells: readonly (readonly string[])[], indent = '  '
       const start = indent + before.join('');
       const last = row.at(-1) ?? '';
       if (last === '' || start.length + last.length <= room) return `${start}${last}\n`;
-      if (room - start.length >= LAST_COLUMN_MIN) return `${start}${wrapText(last, room, ' '.repeat(start.length)).trimStart()}\n`;
+
+      if (room - start.length >= LAST_COLUMN_MIN) {
+        return `${start}${wrapText(last, room, ' '.repeat(start.length)).trimStart()}\n`;
+      }
+
       return `${indent}${row.slice(0, -1).join('  ').trimEnd()}\n${wrapText(last, room, `${indent}    `)}\n`;
     })
     .join('');

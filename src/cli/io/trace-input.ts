@@ -8,7 +8,10 @@ import { readFileWithLimit } from './scenario-input.ts';
 
 export function namesTrace(named: string): boolean {
   try {
-    return isTraceFile(named, statOf(named)?.isFile() === true ? Buffer.from(readFileWithLimit(named)).toString('latin1', 0, 100) : '');
+    return isTraceFile(
+      named,
+      statOf(named)?.isFile() === true ? Buffer.from(readFileWithLimit(named)).toString('latin1', 0, 100) : '',
+    );
   } catch {
     // The next reader of the file says why it can't be read.
     return isTraceFile(named, '');
@@ -19,9 +22,13 @@ export function namesTrace(named: string): boolean {
 export function readTraceText(file: string): string {
   const refuse = (why: string): InputError => new InputError({ file, line: 0, column: 0 }, why);
   const stat = statOf(file);
-  if (stat?.isFile() !== true)
+  if (stat?.isFile() !== true) {
     throw refuse("there's no such trace. A step has one only while it fails, so run `npm test` to see which do.");
-  if (stat.size > TRACE_BYTES_MAX) throw refuse(`this file is too large for a trace, which has at most ${TRACE_BYTES_MAX / 1_000_000} MB.`);
+  }
+
+  if (stat.size > TRACE_BYTES_MAX) {
+    throw refuse(`this file is too large for a trace, which has at most ${TRACE_BYTES_MAX / 1_000_000} MB.`);
+  }
 
   try {
     return decodeTextFile(readFileSync(file)) ?? '';

@@ -6,15 +6,29 @@ import { isLink } from './link.ts';
 import { flagName, shellQuote, type RunFlags } from './run-options.ts';
 
 /** The flags that choose a run, all of which `page` takes. */
-const RUN_FLAGS = ['set', 'program', 'seed', 'preset', 'mutate', 'mode', 'check', 'until'] as const satisfies (keyof RunFlags)[];
+const RUN_FLAGS = [
+  'set',
+  'program',
+  'seed',
+  'preset',
+  'mutate',
+  'mode',
+  'check',
+  'until',
+] as const satisfies (keyof RunFlags)[];
 
-/** Returns a command that opens the same run in the browser, with the flags as they were typed; null if there's no file to open. */
+/**
+ * Returns a command that opens the same run in the browser, with the flags as they were typed; null if there's no file
+ * to open.
+ */
 export function watchCommand(named: string, scenario: Scenario, flags: RunFlags): string | null {
   if (named === '-' || isLink(named) || hasDataDirectory(scenario)) return null;
 
   const mutate = flags.mutate?.map((id) => findMutation(id)?.file ?? id);
   const given = { ...flags, mutate: [...new Set(mutate)] };
-  const words = RUN_FLAGS.flatMap((key) => [given[key] ?? []].flat().map((value) => `${flagName(key)} ${shellQuote(value)}`));
+  const words = RUN_FLAGS.flatMap((key) =>
+    [given[key] ?? []].flat().map((value) => `${flagName(key)} ${shellQuote(value)}`),
+  );
   return ['zablab page', shellQuote(named), ...words].join(' ');
 }
 

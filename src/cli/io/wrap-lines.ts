@@ -3,7 +3,8 @@ import { isCommandLine } from './pasted-commands.ts';
 
 const ESCAPE = '\u001B';
 const COLOR = new RegExp(String.raw`${ESCAPE}\[\d+m`, 'g');
-const WIDE = /[\u1100-\u115F\u2E80-\uA4CF\uAC00-\uD7A3\uF900-\uFAFF\uFF01-\uFF60\u{20000}-\u{3FFFD}\p{Emoji_Presentation}]/gu;
+const WIDE =
+  /[\u1100-\u115F\u2E80-\uA4CF\uAC00-\uD7A3\uF900-\uFAFF\uFF01-\uFF60\u{20000}-\u{3FFFD}\p{Emoji_Presentation}]/gu;
 /** Least room for text beside a hanging indent. */
 const TEXT_COLUMNS_MIN = 24;
 
@@ -25,6 +26,7 @@ function wrapLine(line: string, width: number): string {
   const plain = line.replace(COLOR, '');
   // No way of continuing a line works in every shell.
   if (isCommandLine(plain)) return line;
+
   const indent = ' '.repeat(hangingColumn(plain, width));
   const [first = '', ...words] = line.match(/\s*\S+/g) ?? [];
   const lines: string[] = [];
@@ -36,11 +38,13 @@ function wrapLine(line: string, width: number): string {
       used += size;
       continue;
     }
+
     lines.push(current);
     const bare = word.trimStart();
     current = indent.slice(0, Math.max(2, width - displayWidth(bare))) + bare;
     used = displayWidth(current);
   }
+
   return [...lines, current].join('\n');
 }
 

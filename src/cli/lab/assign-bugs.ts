@@ -1,6 +1,6 @@
 /**
- * Picks one student's bugs pseudorandomly, seeded by the student's name and the teacher's secret. The teacher's own bugs are used before
- * those that come with the lab.
+ * Picks one student's bugs pseudorandomly, seeded by the student's name and the teacher's secret. The teacher's own
+ * bugs are used before those that come with the lab.
  */
 import { createHmac } from 'node:crypto';
 import { readdirSync } from 'node:fs';
@@ -24,12 +24,16 @@ export interface AssignedBug {
 
 export function assignBugs(student: string, secret: string, own: readonly KnownBug[]): AssignedBug[] {
   const orderOf = (text: string): string => createHmac('sha256', secret).update(`${student} ${text}`).digest('hex');
-  const shuffled = (bugs: readonly KnownBug[]): KnownBug[] => [...bugs].sort((a, b) => compareText(orderOf(a.id), orderOf(b.id)));
+  const shuffled = (bugs: readonly KnownBug[]): KnownBug[] =>
+    [...bugs].sort((a, b) => compareText(orderOf(a.id), orderOf(b.id)));
   const drawn = [...shuffled(own), ...shuffled(LAB_BUGS)].slice(0, BUG_FINDING_LAB.hiddenBugs.length);
   return shuffled(drawn).map((bug) => ({ sealed: sealBug(bug, orderOf('')), about: `${bug.id}: ${bug.about}` }));
 }
 
-/** Reads a teacher's bugs: NAME.ts exports the changed rules, and NAME.yaml has a script that shows the bug. Throws InputError if one is missing. */
+/**
+ * Reads a teacher's bugs: NAME.ts exports the changed rules, and NAME.yaml has a script that shows the bug. Throws
+ * InputError if one is missing.
+ */
 export function readTeacherBugs(folder: string, terminal: Terminal): KnownBug[] {
   let files: string[];
   try {
@@ -37,15 +41,22 @@ export function readTeacherBugs(folder: string, terminal: Terminal): KnownBug[] 
   } catch {
     throw new InputError(wholeFileLocation('--bugs'), `can't read the directory "${folder}".`);
   }
+
   const names = files.filter((name) => /^[^.]+\.ts$/.test(name));
-  if (names.length === 0)
+  if (names.length === 0) {
     throw new InputError(
       wholeFileLocation('--bugs'),
       `"${folder}" contains no bugs. Each bug needs NAME.ts, plus NAME.yaml with a script that triggers it.`,
     );
+  }
+
   const skipped = files.filter((name) => !names.includes(name.replace(/\.yaml$/, '.ts'))).sort(compareText);
-  if (skipped.length > 0)
-    terminal.err(`--bugs: skipped ${joinFirstFew(skipped)}, because a bug is NAME.ts and NAME.yaml, with no dot in NAME\n`);
+  if (skipped.length > 0) {
+    terminal.err(
+      `--bugs: skipped ${joinFirstFew(skipped)}, because a bug is NAME.ts and NAME.yaml, with no dot in NAME\n`,
+    );
+  }
+
   return names.sort(compareText).map((file) => {
     const id = file.slice(0, -'.ts'.length);
     const code = textOf(join(folder, file));

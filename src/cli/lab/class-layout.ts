@@ -1,6 +1,7 @@
 /**
- * Tells a class from one student's project. Both can hold several copies of a lab's file in the same shape, so a shape proves nothing. An entry
- * is a class only if a name says so, or if nobody could be graded otherwise. Any other entry that may be one is reported as unclear.
+ * Tells a class from one student's project. Both can hold several copies of a lab's file in the same shape, so a shape
+ * proves nothing. An entry is a class only if a name says so, or if nobody could be graded otherwise. Any other entry
+ * that may be one is reported as unclear.
  */
 import { LABS } from '../../lab/labs.ts';
 import { parseMoodleName } from './student-names.ts';
@@ -33,7 +34,10 @@ export type Layout =
   /** `directories` lead from the entry to what may be the class, and `names` may be its students or sections. */
   | { readonly kind: 'unclear'; readonly directories: readonly string[]; readonly names: readonly string[] };
 
-/** Words in the names of a project's directories and versions. A missing one causes a needless warning, but changes no score. */
+/**
+ * Words in the names of a project's directories and versions. A missing one causes a needless warning, but changes no
+ * score.
+ */
 const PROJECT_WORDS = new Set([
   ...`src source sources lib code app main java python ts js go dist build out bin target test tests doc docs lab labs runs hints project work
   hw homework assignment utils scripts report notes images screenshots old older new final draft drafts wip first second broken saved backup
@@ -49,38 +53,61 @@ export const isFromCourseSystem = (name: string): boolean => parseMoodleName(nam
 
 export const mayBeClass = (entry: LayoutEntry): boolean => countAuthors(sharedFiles(entry)) > 1;
 
-export function classifyEntry(entry: LayoutEntry, { isAlone, mayAllBeClasses, isAnyoneGradable }: Neighborhood): Layout {
+export function classifyEntry(
+  entry: LayoutEntry,
+  { isAlone, mayAllBeClasses, isAnyoneGradable }: Neighborhood,
+): Layout {
   const files = sharedFiles(entry);
   const copies = files.filter(({ lab }) => lab !== null);
   const authors = countAuthors(copies);
   if (authors === 0) {
     // The names contradict each other in `class/test1` and `class/test2`.
     const names = [...new Set(copies.flatMap((file) => namesAbove(file).slice(0, 1)))];
-    return CLASS_NAME.test(entry.name) && names.length > 1 ? { kind: 'unclear', directories: [], names } : { kind: 'student' };
+    return CLASS_NAME.test(entry.name) && names.length > 1
+      ? { kind: 'unclear', directories: [], names }
+      : { kind: 'student' };
   }
+
   const isInClass = copies.every(({ directories }) => directories.some((name) => CLASS_NAME.test(name)));
   const isNamed = CLASS_NAME.test(entry.name) || countEnrolled(entry) > 1 || (mayAllBeClasses && isInClass);
   if (isNamed || (authors > 1 && !isAnyoneGradable)) return { kind: 'class' };
+
   // In a small class, the others may have misnamed their files or done another lab.
   const others = isAlone ? files.filter((file) => !copies.some((copy) => isBelow(file, copy.directories))) : [];
   return authors > 1 || isAlone ? findFork([...copies, ...others]) : { kind: 'student' };
 }
 
-/** Leaves out the subdirectories of what's known to be one student's: a course system's entry, or a directory from `lab start`. */
+/**
+ * Leaves out the subdirectories of what's known to be one student's: a course system's entry, or a directory from `lab
+ * start`.
+ */
 function sharedFiles({ name: top, files }: LayoutEntry): LayoutFile[] {
   if (isFromCourseSystem(top)) return [];
-  const packages = new Set(files.filter(({ name }) => name === 'package.json').map(({ directories }) => directories.join('/')));
+  const packages = new Set(
+    files.filter(({ name }) => name === 'package.json').map(({ directories }) => directories.join('/')),
+  );
   const isHandout = ({ directories, lab, prefix }: LayoutFile): boolean =>
-    lab !== null && prefix === null && packages.has(directories.join('/')) && !CLASS_NAME.test(directories.at(-1) ?? top);
+    lab !== null &&
+    prefix === null &&
+    packages.has(directories.join('/')) &&
+    !CLASS_NAME.test(directories.at(-1) ?? top);
+
   const handouts = files.filter(isHandout);
   return files.filter((file) => isHandout(file) || !handouts.some(({ directories }) => isBelow(file, directories)));
 }
 
-const isBelow = (file: LayoutFile, directories: readonly string[]): boolean => directories.every((name, i) => file.directories[i] === name);
+const isBelow = (file: LayoutFile, directories: readonly string[]): boolean =>
+  directories.every((name, i) => file.directories[i] === name);
 
-const namesAbove = ({ directories, prefix }: LayoutFile): string[] => [...directories, ...(prefix === null ? [] : [prefix])];
+const namesAbove = ({ directories, prefix }: LayoutFile): string[] => [
+  ...directories,
+  ...(prefix === null ? [] : [prefix]),
+];
 
-/** Counts the students that a course system has named. Canvas's IDs don't count, because a backup's date and time look like them. */
+/**
+ * Counts the students that a course system has named. Canvas's IDs don't count, because a backup's date and time look
+ * like them.
+ */
 function countEnrolled({ files }: LayoutEntry): number {
   const names = files.flatMap(({ directories, name }) => [...directories, name]).filter(isFromCourseSystem);
   return new Set(names.map((name) => parseMoodleName(name)?.number ?? name.replace(/\d.*/s, ''))).size;
@@ -109,7 +136,10 @@ function countStudents(paths: readonly (readonly string[])[]): number {
     const key = name?.replace(/\.zip$/i, '').replace(/( - Copy| copy| ?\(\d+\))$/, '');
     if (key !== undefined && branches.get(key)?.push(rest) === undefined) branches.set(key, [rest]);
   }
-  return [...branches].reduce((sum, [name, below]) => sum + Math.max(Number(mayNameStudent(name)), countStudents(below)), 0);
+  return [...branches].reduce(
+    (sum, [name, below]) => sum + Math.max(Number(mayNameStudent(name)), countStudents(below)),
+    0,
+  );
 }
 
 /** A number alone, or a long one, may be a student's ID. */

@@ -1,4 +1,7 @@
-/** Shows directories and zip archives as one tree. Whatever can't be read stays in the tree with the reason, so that it can be reported. */
+/**
+ * Shows directories and zip archives as one tree. Whatever can't be read stays in the tree with the reason, so that it
+ * can be reported.
+ */
 import { isUtf8 } from 'node:buffer';
 import { closeSync, existsSync, lstatSync, openSync, readdirSync, readSync, statSync } from 'node:fs';
 import { basename, dirname, join, resolve, sep } from 'node:path';
@@ -19,7 +22,10 @@ export interface TreeEntry {
 const FILE_MB_MAX = 2;
 /** An archive on disk can have any size, but one inside another has to be unpacked in memory. */
 const INNER_ARCHIVE_MB_MAX = 1000;
-/** A course system's download is an archive that holds the students' archives, and it may be zipped again with other sections. */
+/**
+ * A course system's download is an archive that holds the students' archives, and it may be zipped again with other
+ * sections.
+ */
 const NESTED_ARCHIVES_MAX = 4;
 
 /** The last unpacked file at each level of nesting. Keeping every student's archive would fill the memory. */
@@ -46,10 +52,17 @@ function diskEntry(bytes: Buffer, path: string, name: string, depth: number): Tr
   if (typeof stats === 'string') return unreadable(name, path, stats);
   if (stats.isFile()) return fileEntry(name, path, diskSource(bytes, stats.size), 0);
   if (!stats.isDirectory()) return unreadable(name, path, 'not a regular file');
+
   // An instructor may link to the students' directories, but a student's own link could lead anywhere.
   if (depth > 1 && lstatSync(bytes).isSymbolicLink()) return unreadable(name, path, 'a link to a directory');
   const child = (each: Buffer): TreeEntry =>
-    diskEntry(Buffer.concat([bytes, Buffer.from(sep), each]), join(path, decodeName(each)), decodeName(each), depth + 1);
+    diskEntry(
+      Buffer.concat([bytes, Buffer.from(sep), each]),
+      join(path, decodeName(each)),
+      decodeName(each),
+      depth + 1,
+    );
+
   return directoryEntry(name, path, () => attempt(() => readdirSync(bytes, 'buffer').map(child).sort(byName)));
 }
 
@@ -77,12 +90,24 @@ function zippedSource(file: ZippedFile, level: number): ByteSource {
 }
 
 function fileEntry(name: string, path: string, source: ByteSource, archives: number): TreeEntry {
-  const upTo = <T>(mb: number, work: () => T): T | string => (source.size > mb * 2 ** 20 ? `larger than ${mb} MB` : attempt(work));
-  if (!isArchiveName(name))
-    return { name, path, isArchive: false, list: null, read: () => upTo(FILE_MB_MAX, () => source.read(0, source.size)) };
+  const upTo = <T>(mb: number, work: () => T): T | string =>
+    source.size > mb * 2 ** 20 ? `larger than ${mb} MB` : attempt(work);
+  if (!isArchiveName(name)) {
+    return {
+      name,
+      path,
+      isArchive: false,
+      list: null,
+      read: () => upTo(FILE_MB_MAX, () => source.read(0, source.size)),
+    };
+  }
+
   if (archives === NESTED_ARCHIVES_MAX) return unreadable(name, path, `inside ${archives} other archives`);
   const list = (): TreeEntry[] | string =>
-    upTo(archives === 0 ? Infinity : INNER_ARCHIVE_MB_MAX, () => zippedEntries(listZip(source).map(locate), path, archives + 1));
+    upTo(archives === 0 ? Infinity : INNER_ARCHIVE_MB_MAX, () =>
+      zippedEntries(listZip(source).map(locate), path, archives + 1),
+    );
+
   return { ...directoryEntry(name, path, list), isArchive: true };
 }
 
@@ -95,7 +120,9 @@ interface LocatedFile {
 function locate(file: ZippedFile): LocatedFile {
   const name = decodeName(file.name);
   const parts = name.split(/[/\\]/).filter((part, i, all) => part !== '.' && (part !== '' || i === all.length - 1));
-  if (parts.includes('..') || /^([/\\]|[a-z]:[/\\])/i.test(name)) throw new ZipError('an archive with a path that leads out of it');
+  if (parts.includes('..') || /^([/\\]|[a-z]:[/\\])/i.test(name)) {
+    throw new ZipError('an archive with a path that leads out of it');
+  }
   return { file, parts };
 }
 
@@ -106,14 +133,21 @@ function zippedEntries(files: readonly LocatedFile[], parent: string, archives: 
     const [name = '', ...rest] = parts;
     const path = join(parent, name);
     if (name === '') continue;
-    if (rest.length === 0)
+    if (rest.length === 0) {
       entries.push(
-        file.isLink ? unreadable(name, path, 'a link in an archive') : fileEntry(name, path, zippedSource(file, archives), archives),
+        file.isLink
+          ? unreadable(name, path, 'a link in an archive')
+          : fileEntry(name, path, zippedSource(file, archives), archives),
       );
-    else if (directories.get(name)?.push({ file, parts: rest }) === undefined) directories.set(name, [{ file, parts: rest }]);
+    } else if (directories.get(name)?.push({ file, parts: rest }) === undefined) {
+      directories.set(name, [{ file, parts: rest }]);
+    }
   }
-  for (const [name, inner] of directories)
+
+  for (const [name, inner] of directories) {
     entries.push(directoryEntry(name, join(parent, name), () => zippedEntries(inner, join(parent, name), archives)));
+  }
+
   return entries.sort(byName);
 }
 
@@ -126,7 +160,11 @@ function unreadable(name: string, path: string, why: string): TreeEntry {
   return { name, path, isArchive: false, list: () => why, read: () => why };
 }
 
-const REASONS: Readonly<Record<string, string>> = { ENOENT: 'a broken link', ELOOP: 'a broken link', EACCES: 'no permission to read it' };
+const REASONS: Readonly<Record<string, string>> = {
+  ENOENT: 'a broken link',
+  ELOOP: 'a broken link',
+  EACCES: 'no permission to read it',
+};
 
 function attempt<T>(work: () => T): T | string {
   try {

@@ -1,28 +1,56 @@
-/** `zablab lab grade`: grades submissions on several threads. Grading is repeatable: the same submission always gets the same points. */
+/**
+ * `zablab lab grade`: grades submissions on several threads. Grading is repeatable: the same submission always gets the
+ * same points.
+ */
 import { createHmac, randomUUID } from 'node:crypto';
 import { rmSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { basename, join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { DURATION_FORM, parseDuration } from '../../base/duration.ts';
-import { VERSION } from '../../base/version.ts';
 import { escapeControlChars } from '../../base/text.ts';
+import { VERSION } from '../../base/version.ts';
+import { stepLines } from '../../explain/explanation-text.ts';
 import { taskForLab } from '../../lab/directory/load.ts';
+import { isPassed } from '../../lab/first-mistake.ts';
 import { maxGradingRuns, type Grade } from '../../lab/grade.ts';
-import { submissionFileName, isBugFindingLab, isProgramLab, isSandboxedLab, starterFileName, type Lab } from '../../lab/lab.ts';
-import type { RerunFilter } from '../../lab/replicated-log/check-program.ts';
-import { LOG_LAB_STEPS } from '../../lab/replicated-log/steps.ts';
+import {
+  submissionFileName,
+  isBugFindingLab,
+  isProgramLab,
+  isSandboxedLab,
+  starterFileName,
+  type Lab,
+} from '../../lab/lab.ts';
 import { readRetry } from '../../lab/last-failure.ts';
 import { findPartialGrade } from '../../lab/partial-grade.ts';
+import type { RerunFilter } from '../../lab/replicated-log/check-program.ts';
+import { LOG_LAB } from '../../lab/replicated-log/log-lab.ts';
+import { LOG_LAB_STEPS } from '../../lab/replicated-log/steps.ts';
+import { labOfTask, type LabTask } from '../../lab/sandbox/grade-task.ts';
 import { findSimilarPairs } from '../../lab/similarity.ts';
 import { linkToScenario } from '../../library/export-run.ts';
-import { labOfTask, type LabTask } from '../../lab/sandbox/grade-task.ts';
 import { InputError } from '../../scenario/input-error.ts';
 import { EXIT_CODE, type ExitCode } from '../io/exit-code.ts';
+import { ensureWritableDirectory, assertWritableFile, writeOutputFile } from '../io/output.ts';
+import { isDetailed, printResult, type OutputFlags } from '../io/printer.ts';
+import { wholeFileLocation } from '../io/scenario-input.ts';
+import { makeProgressLine, type Terminal } from '../io/terminal.ts';
+import { openGraderPool, type GraderPool } from '../workers/graders.ts';
+import { wrapperSyntaxError } from '../workers/student-wrapper.ts';
 import { assignBugs, readTeacherBugs, type AssignedBug } from './assign-bugs.ts';
 import { githubNotices, formatGradescopeResults, missingFileText, formatMoodleWorksheet } from './grade-exports.ts';
+import { listGuessedEntries } from './guessed-entries.ts';
 import type { GradeJson, GradingReportJson, RetryJson } from './json.ts';
-import { describeRegrade, gradeKey, isReusable, readSavedGrade, type Regrade } from './saved-grades.ts';
+import { recordFailedSeed } from './last-failure-record.ts';
+import {
+  openPracticeRuns,
+  planRetry,
+  savePracticeRuns,
+  warnOfSkippedRetry,
+  type PracticeRuns,
+} from './practice-runs.ts';
+import { findPublishedCopies } from './published.ts';
 import {
   formatGradesCsv,
   describeUnclearEntry,
@@ -32,24 +60,18 @@ import {
   formatRegrades,
   formatWrittenAnswers,
 } from './report.ts';
-import { formatGrade, formatPoints, formatRetry, formatRetryReminder, formatUngradedSubmission } from './student-report.ts';
+import { describeRegrade, gradeKey, isReusable, readSavedGrade, type Regrade } from './saved-grades.ts';
 import { EXPORT_FLAGS, selectSubmissions } from './select-submissions.ts';
-import { listGuessedEntries } from './guessed-entries.ts';
 import { fileStem, originalFileName } from './student-names.ts';
+import {
+  formatGrade,
+  formatPoints,
+  formatRetry,
+  formatRetryReminder,
+  formatUngradedSubmission,
+} from './student-report.ts';
 import type { StudentFile } from './submissions.ts';
 import { itemNumber, saveTraces, formatTraceInstructions, type TraceFolder } from './traces.ts';
-import { wholeFileLocation } from '../io/scenario-input.ts';
-import { wrapperSyntaxError } from '../workers/student-wrapper.ts';
-import { openGraderPool, type GraderPool } from '../workers/graders.ts';
-import { ensureWritableDirectory, assertWritableFile, writeOutputFile } from '../io/output.ts';
-import { isDetailed, printResult, type OutputFlags } from '../io/printer.ts';
-import { makeProgressLine, type Terminal } from '../io/terminal.ts';
-import { findPublishedCopies } from './published.ts';
-import { stepLines } from '../../explain/explanation-text.ts';
-import { isPassed } from '../../lab/first-mistake.ts';
-import { openPracticeRuns, planRetry, savePracticeRuns, warnOfSkippedRetry, type PracticeRuns } from './practice-runs.ts';
-import { LOG_LAB } from '../../lab/replicated-log/log-lab.ts';
-import { recordFailedSeed } from './last-failure-record.ts';
 
 export interface LabGradeFlags extends OutputFlags {
   readonly lab?: string;
@@ -102,12 +124,16 @@ function parseGradeSettings(flags: LabGradeFlags, terminal: Terminal): Settings 
   const { secret } = flags;
   const syntaxError = flags.with === undefined ? null : wrapperSyntaxError(flags.with);
   if (syntaxError !== null) throw new InputError(wholeFileLocation('--with'), syntaxError);
-  for (const flag of ['jobs', 'with'] as const)
-    if (flags.queue !== undefined && flags[flag] !== undefined)
+
+  for (const flag of ['jobs', 'with'] as const) {
+    if (flags.queue !== undefined && flags[flag] !== undefined) {
       throw new InputError(
         { file: `--${flag}`, line: 0, column: 0 },
         "this option can't be combined with --queue. Pass it to `zablab work` instead.",
       );
+    }
+  }
+
   const own = flags.bugs === undefined ? [] : readTeacherBugs(flags.bugs, terminal);
   return {
     secret: secret ?? '',
@@ -123,7 +149,10 @@ function parseGradeSettings(flags: LabGradeFlags, terminal: Terminal): Settings 
   };
 }
 
-function parseRerunSettings(flags: LabGradeFlags, needsEveryEvent: boolean): Pick<Settings, 'out' | 'isRerun' | 'steps' | 'rerun'> {
+function parseRerunSettings(
+  flags: LabGradeFlags,
+  needsEveryEvent: boolean,
+): Pick<Settings, 'out' | 'isRerun' | 'steps' | 'rerun'> {
   const rerun = parseRerun(flags, needsEveryEvent);
   const steps = flags.step === undefined ? null : parseSteps(flags.step);
   const isRerun = flags.seed !== undefined || steps?.length === 1 || needsEveryEvent;
@@ -134,17 +163,20 @@ function parseRerunSettings(flags: LabGradeFlags, needsEveryEvent: boolean): Pic
 function parseRerun(flags: LabGradeFlags, needsEveryEvent: boolean): RerunFilter {
   const isFull = needsEveryEvent ? { isFull: true } : {};
   if (flags.seed === undefined) return isFull;
-  for (const flag of ['junit', 'csv', 'gradescope', 'moodle', 'github'] as const)
-    if (flags[flag] !== undefined)
+  for (const flag of ['junit', 'csv', 'gradescope', 'moodle', 'github'] as const) {
+    if (flags[flag] !== undefined) {
       throw new InputError(wholeFileLocation(`--${flag}`), "can't export the grade of a single run. Remove --seed.");
+    }
+  }
   return { ...isFull, seed: parseWholeNumber(flags.seed, '--seed', Number.MAX_SAFE_INTEGER) };
 }
 
 function parseSteps(text: string): number[] {
   const steps = text.split(',').flatMap((part) => {
     const [, from = '', to = from] = /^ *(\d)(?:(?:\.\.|-)(\d))? *$/.exec(part) ?? [];
-    if (Number(from) >= 1 && from <= to && Number(to) <= LOG_LAB_STEPS.length)
+    if (Number(from) >= 1 && from <= to && Number(to) <= LOG_LAB_STEPS.length) {
       return Array.from({ length: Number(to) - Number(from) + 1 }, (_, i) => Number(from) + i);
+    }
     throw new InputError(
       wholeFileLocation('--step'),
       `must list steps from 1 to ${LOG_LAB_STEPS.length}, such as 4 or 1,2,3 or 1..3, but got "${text}".`,
@@ -157,17 +189,22 @@ function assertStepsExist(labs: readonly Lab[], steps: readonly number[]): void 
   for (const lab of labs.filter(isProgramLab)) {
     const known = lab.steps.map(({ step }) => step);
     const other = steps.find((step) => !known.includes(step));
-    if (other !== undefined)
+    if (other !== undefined) {
       throw new InputError(wholeFileLocation('--step'), `this lab has no step ${other}. It has ${known.join(', ')}.`);
+    }
   }
 }
 
 export async function labGradeCommand(folder: string, flags: LabGradeFlags, terminal: Terminal): Promise<ExitCode> {
-  if (flags.excel === true && flags.csv === undefined)
+  if (flags.excel === true && flags.csv === undefined) {
     throw new InputError(wholeFileLocation('--excel'), 'this option only applies to a CSV file. Add --csv grades.csv');
+  }
+
   const given = parseGradeSettings(flags, terminal);
-  const studentDepth = flags.studentDepth === undefined ? undefined : parseWholeNumber(flags.studentDepth, '--student-depth', 9);
+  const studentDepth =
+    flags.studentDepth === undefined ? undefined : parseWholeNumber(flags.studentDepth, '--student-depth', 9);
   const { labs, submitted, missing, skipped, unclear } = selectSubmissions(folder, flags, studentDepth);
+
   // Only lab 7 has to run again for its details.
   const needsEveryEvent = isDetailed(flags) && submitted.some(({ lab }) => isProgramLab(lab));
   const rerunSettings = parseRerunSettings(flags, needsEveryEvent);
@@ -177,14 +214,26 @@ export async function labGradeCommand(folder: string, flags: LabGradeFlags, term
   assertStepsExist(labs, settings.steps ?? []);
   if (flags.out !== undefined) ensureWritableDirectory('--out', flags.out);
   for (const flag of EXPORT_FLAGS) if (flags[flag] !== undefined) assertWritableFile(`--${flag}`, flags[flag]);
-  // GitHub Actions would run workflow commands in a student's text, so they're switched off until this token is printed.
+
+  // GitHub Actions would run workflow commands in a student's text, so they're switched off until this token is
+  // printed.
   const token = flags.github === true && flags.json !== true ? randomUUID() : null;
   if (token !== null) terminal.out(`::stop-commands::${token}\n`);
-  if (submitted.length === 0 && flags.json !== true) for (const { found } of missing) terminal.out(`${missingFileText(found, labs)}\n`);
+  if (submitted.length === 0 && flags.json !== true) {
+    for (const { found } of missing) terminal.out(`${missingFileText(found, labs)}\n`);
+  }
+
   const tellRetry: RetryListener = (lab, retry) => {
     if (flags.json !== true && flags.quiet !== true) terminal.out(formatRetry(lab, retry, terminal));
   };
-  const { submissions, notJudged: notGraded, regraded, retry, isComplete } = await gradeAll(submitted, settings, tellRetry, terminal);
+  const {
+    submissions,
+    notJudged: notGraded,
+    regraded,
+    retry,
+    isComplete,
+  } = await gradeAll(submitted, settings, tellRetry, terminal);
+
   const runs = submissions.map((grade) => keepRuns(settings, grade, retry));
   const json: GradingReportJson = {
     formatVersion: 1,
@@ -200,22 +249,43 @@ export async function labGradeCommand(folder: string, flags: LabGradeFlags, term
     ...(retry !== null && { retry }),
     complete: isComplete,
   };
+
   const isFull = isComplete && submissions.every(hasFullPoints);
-  const guessed = await listGuessedEntries(json, submitted, async (files) => isFull && (await earnFullPoints(files, settings, terminal)));
+  const guessed = await listGuessedEntries(
+    json,
+    submitted,
+    async (files) => isFull && (await earnFullPoints(files, settings, terminal)),
+  );
+
   if (flags.junit !== undefined) writeOutputFile('--junit', flags.junit, formatGradesJunit(json, guessed));
   if (flags.csv !== undefined) writeOutputFile('--csv', flags.csv, formatGradesCsv(json, flags.excel === true));
-  if (flags.gradescope !== undefined) writeOutputFile('--gradescope', flags.gradescope, formatGradescopeResults(json, labs));
-  if (flags.moodle !== undefined) writeOutputFile('--moodle', flags.moodle, formatMoodleWorksheet(json, labs, new Date()));
+  if (flags.gradescope !== undefined) {
+    writeOutputFile('--gradescope', flags.gradescope, formatGradescopeResults(json, labs));
+  }
+
+  if (flags.moodle !== undefined) {
+    writeOutputFile('--moodle', flags.moodle, formatMoodleWorksheet(json, labs, new Date()));
+  }
+
   if (flags.words !== undefined) writeOutputFile('--words', flags.words, formatWrittenAnswers(json, settings.bugsOf));
   for (const { file, why } of skipped) terminal.err(`${escapeControlChars(`Skipping ${file}, because ${why}.`)}\n`);
-  printResult(terminal, flags, { json, answer: formatGrades(json, runs, settings, flags, terminal) + formatRegrades(json) });
+  printResult(terminal, flags, {
+    json,
+    answer: formatGrades(json, runs, settings, flags, terminal) + formatRegrades(json),
+  });
+
   for (const entry of unclear) terminal.err(`Warning: ${describeUnclearEntry(entry)}\n`);
   if (token !== null) terminal.data(`::${token}::\n${githubNotices(json, labs)}`);
   if (!isComplete) return EXIT_CODE.interrupted;
   return missing.length + notGraded.length + guessed.length === 0 && isFull ? EXIT_CODE.ok : EXIT_CODE.failed;
 }
 
-function openPractice(own: StudentFile, { out, seed }: LabGradeFlags, isRerun: boolean, terminal: Terminal): PracticeRuns | null {
+function openPractice(
+  own: StudentFile,
+  { out, seed }: LabGradeFlags,
+  isRerun: boolean,
+  terminal: Terminal,
+): PracticeRuns | null {
   // A single step of lab 7 is still a test, but a single seed is a retry already.
   const isTest = isProgramLab(own.lab) ? seed === undefined : isSandboxedLab(own.lab) && !isRerun;
   return isTest && out !== undefined ? openPracticeRuns(out, own, terminal) : null;
@@ -225,7 +295,10 @@ function openPractice(own: StudentFile, { out, seed }: LabGradeFlags, isRerun: b
 function keepRuns(settings: Settings, grade: GradeJson, retry: RetryJson | null): (string | null)[] {
   const { practice } = settings;
   if (practice === null) return runFiles(settings, grade);
-  if (grade.lab !== LOG_LAB.id) return savePracticeRuns(practice, grade, (mark) => runFile(settings, grade, mark), retry);
+
+  if (grade.lab !== LOG_LAB.id) {
+    return savePracticeRuns(practice, grade, (mark) => runFile(settings, grade, mark), retry);
+  }
 
   recordFailedSeed(practice.record, grade, retry);
   return runFiles(settings, grade);
@@ -234,11 +307,19 @@ function keepRuns(settings: Settings, grade: GradeJson, retry: RetryJson | null)
 const hasFullPoints = ({ points, of }: GradeJson): boolean => points === of;
 
 async function earnFullPoints(files: readonly StudentFile[], settings: Settings, terminal: Terminal): Promise<boolean> {
-  const { submissions } = await gradeAll(files, { ...settings, out: null, traces: null, practice: null }, () => {}, terminal);
+  const { submissions } = await gradeAll(
+    files,
+    { ...settings, out: null, traces: null, practice: null },
+    () => {},
+    terminal,
+  );
   return submissions.filter(hasFullPoints).length === files.length;
 }
 
-/** Opens with the summary of a class. One student's report opens with its points, which are all that `--quiet` keeps of it. */
+/**
+ * Opens with the summary of a class. One student's report opens with its points, which are all that `--quiet` keeps of
+ * it.
+ */
 function formatGrades(
   report: GradingReportJson,
   runs: readonly (readonly (string | null)[])[],
@@ -248,7 +329,8 @@ function formatGrades(
 ): string {
   const isQuiet = flags.quiet === true;
   const { submissions, notJudged, missing, retry = null } = report;
-  const isClass = new Set([...submissions, ...notJudged, ...missing].map(({ student }) => student)).size > 1 || !report.complete;
+  const isClass =
+    new Set([...submissions, ...notJudged, ...missing].map(({ student }) => student)).size > 1 || !report.complete;
   const summary = formatGradingSummary(report);
   const grades = submissions.map((grade, i) =>
     isQuiet
@@ -256,13 +338,16 @@ function formatGrades(
       : formatGrade(grade, runs[i] ?? [], { isClass, isDetailed: isDetailed(flags), retry }, terminal) +
         formatTraceInstructions(settings, grade),
   );
+
   // The summary already lists the submissions that weren't graded.
-  if (summary === '')
+  if (summary === '') {
     return [
       ...grades,
       ...notJudged.map((each) => formatUngradedSubmission(each, terminal)),
       isQuiet ? '' : formatPublishedCopies(report),
     ].join('');
+  }
+
   return `${summary}${isQuiet ? '' : '\n'}${grades.join('')}`;
 }
 
@@ -323,6 +408,7 @@ async function gradeAll(
       isInterrupted ||= await terminal.breathe();
     }
   };
+
   try {
     const all = Promise.all(Array.from({ length: jobs }, work));
     while (grades.size < submitted.length && !isInterrupted) {
@@ -333,6 +419,7 @@ async function gradeAll(
     progress.clear();
     await graders.close();
   }
+
   const done = submitted.flatMap((each) => grades.get(each) ?? []);
   return {
     submissions: done.flatMap((each) => ('why' in each ? [] : [each.grade])),
@@ -343,7 +430,11 @@ async function gradeAll(
   };
 }
 
-async function gradersFor(submitted: readonly StudentFile[], { queue, limitMs }: Settings, terminal: Terminal): Promise<GraderPool> {
+async function gradersFor(
+  submitted: readonly StudentFile[],
+  { queue, limitMs }: Settings,
+  terminal: Terminal,
+): Promise<GraderPool> {
   if (queue === null) return openGraderPool(limitMs);
   const { openGradeQueue } = await import('../queue/grade-queue.ts');
   const labs = submitted.map(({ lab }) => lab.id);
@@ -392,6 +483,7 @@ async function retryLastFailure(
     warnOfSkippedRetry(mark, terminal);
     return null;
   }
+
   return { file: practice.lastFailure?.file ?? null, passed: isPassed(mark), mark: await markJson(mark) };
 }
 
@@ -407,9 +499,11 @@ async function gradeOne(
   const record = out === null ? null : join(out, `${fileStem({ student, lab: lab.id })}.json`);
   const earlier = record === null ? null : readSavedGrade(record);
   if (earlier !== null && isReusable(earlier, task)) return { grade: { ...earlier, student, file }, regrade: null };
+
   const most = maxGradingRuns(labOfTask(task), seeds);
   const gradeResult = await graders.grade(task, (runs) => onRuns(Math.min(runs, most), most));
   if ('notJudged' in gradeResult) return { lab: lab.id, student, file, why: gradeResult.notJudged };
+
   const { points, of, marks, hidden, words } = gradeResult.grade;
   const grade: GradeJson = {
     lab: lab.id,
@@ -424,11 +518,13 @@ async function gradeOne(
     key: gradeKey(task),
     version: VERSION,
   };
+
   if (isProgramLab(lab)) saveTraces(settings, grade, marks);
   if (record !== null) {
     if (settings.practice === null || isProgramLab(lab)) saveRuns(settings, grade, marks);
     writeOutputFile('--out', record, `${JSON.stringify(grade, null, 1)}\n`);
   }
+
   return { grade, regrade: earlier && describeRegrade(earlier, grade, task) };
 }
 
@@ -482,8 +578,8 @@ function hiddenJson(hidden: Grade['hidden']): GradeJson['hidden'] {
 }
 
 /**
- * Returns the first seed of the hidden runs. A whole class shares it, so that equal submissions get equal points. Without the secret it cannot be
- * predicted.
+ * Returns the first seed of the hidden runs. A whole class shares it, so that equal submissions get equal points.
+ * Without the secret it cannot be predicted.
  */
 function firstSeed(lab: string, secret: string): number {
   return createHmac('sha256', secret).update(lab).digest().readUIntBE(0, 5);
@@ -491,7 +587,10 @@ function firstSeed(lab: string, secret: string): number {
 
 /** Returns the file name for a failed run: a scenario, or a diagram for labs whose runs are not scenarios. */
 function runFile({ out }: Settings, grade: GradeJson, mark: number): string {
-  return join(out ?? '', `${fileStem(grade)}-${itemNumber(grade, mark)}.${grade.marks[mark]?.story === undefined ? 'yaml' : 'svg'}`);
+  return join(
+    out ?? '',
+    `${fileStem(grade)}-${itemNumber(grade, mark)}.${grade.marks[mark]?.story === undefined ? 'yaml' : 'svg'}`,
+  );
 }
 
 /** Returns the file of the failed run for each graded item; null for items without one. */

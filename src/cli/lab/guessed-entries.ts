@@ -6,8 +6,8 @@ import { collectSubmissions, type StudentFile } from './submissions.ts';
 type UnclearEntries = GradingReportJson['unclear'];
 
 /**
- * Lists the unclear entries that got the grade of one possible student, although another might have lost points. A file beside the possible
- * students, or in `src`, is the entry's own.
+ * Lists the unclear entries that got the grade of one possible student, although another might have lost points. A file
+ * beside the possible students, or in `src`, is the entry's own.
  */
 export async function listGuessedEntries(
   { unclear, skipped }: GradingReportJson,
@@ -20,7 +20,10 @@ export async function listGuessedEntries(
     const isCandidate = ({ file }: { readonly file: string }): boolean => places.some((place) => isAt(place, file));
     const graded = submitted.filter(isCandidate);
     if (graded.length === 0) continue;
-    const others = skipped.filter(isCandidate).flatMap(({ file }) => graded.flatMap((each) => readAlternative(each, file)));
+
+    const others = skipped
+      .filter(isCandidate)
+      .flatMap(({ file }) => graded.flatMap((each) => readAlternative(each, file)));
     const hasEveryone = places.every((place) => [...graded, ...others].some(({ file }) => isAt(place, file)));
     const different = others.filter((other) => !graded.some((each) => contentOf(each) === contentOf(other)));
     const isHarmless = hasEveryone && (different.length === 0 || (await haveFullPoints(different)));
@@ -33,8 +36,16 @@ const isAt = (place: string, file: string): boolean => [sep, '_', '-'].some((end
 
 const contentOf = ({ source, helpers }: StudentFile): string => JSON.stringify([source, helpers]);
 
-/** Reads the file as if the student had submitted only its directory. Returns nothing if it isn't that directory's submission. */
+/**
+ * Reads the file as if the student had submitted only its directory. Returns nothing if it isn't that directory's
+ * submission.
+ */
 function readAlternative({ lab, student }: StudentFile, path: string): StudentFile[] {
-  const { submitted } = collectSubmissions(dirname(path), { labs: [lab], except: [], isOneStudent: false, studentDepth: 1 });
+  const { submitted } = collectSubmissions(dirname(path), {
+    labs: [lab],
+    except: [],
+    isOneStudent: false,
+    studentDepth: 1,
+  });
   return submitted.filter(({ file }) => file === path).map((each) => ({ ...each, student }));
 }

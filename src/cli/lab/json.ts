@@ -1,4 +1,7 @@
-/** Schema of `zablab lab grade --json`: one object. Fields may be added without a new formatVersion. Fields are never removed or changed. */
+/**
+ * Schema of `zablab lab grade --json`: one object. Fields may be added without a new formatVersion. Fields are never
+ * removed or changed.
+ */
 import { z } from 'zod';
 
 const mark = z.strictObject({
@@ -68,20 +71,35 @@ export const gradingReportJson = z.strictObject({
   formatVersion: z.literal(1),
   submissions: z.array(gradeJson),
   /** Submissions without points because they exceeded a limit of the grader. Running the command again retries them. */
-  notJudged: z.array(z.strictObject({ lab: z.string(), student: z.string(), file: z.string(), why: z.string() })).default([]),
+  notJudged: z
+    .array(z.strictObject({ lab: z.string(), student: z.string(), file: z.string(), why: z.string() }))
+    .default([]),
   /** Students without a lab's file, and the files found instead. */
   missing: z.array(z.strictObject({ student: z.string(), found: z.array(z.string()) })),
   /** Files that weren't graded, usually because another file is that student's submission. */
   skipped: z.array(z.strictObject({ student: z.string(), file: z.string(), why: z.string() })).default([]),
   /** Directories that counted as one student's, although the names found in them may be several students. */
-  unclear: z.array(z.strictObject({ student: z.string(), directory: z.string(), found: z.array(z.string()) })).default([]),
+  unclear: z
+    .array(z.strictObject({ student: z.string(), directory: z.string(), found: z.array(z.string()) }))
+    .default([]),
   /** Pairs of students with similar code. */
   alike: z.array(z.strictObject({ lab: z.string(), students: z.tuple([z.string(), z.string()]), percent: z.int() })),
   /** Submissions that contain this percentage of a solution in Zablab's repository. */
   published: z.array(z.strictObject({ lab: z.string(), student: z.string(), percent: z.int() })).default([]),
-  /** Grades in `--out` that another grader had given, and their points then and now. `isSameInput` is true if nothing else has changed. */
+  /**
+   * Grades in `--out` that another grader had given, and their points then and now. `isSameInput` is true if nothing
+   * else has changed.
+   */
   regraded: z
-    .array(z.strictObject({ lab: z.string(), student: z.string(), before: z.int(), after: z.int(), isSameInput: z.boolean() }))
+    .array(
+      z.strictObject({
+        lab: z.string(),
+        student: z.string(),
+        before: z.int(),
+        after: z.int(),
+        isSameInput: z.boolean(),
+      }),
+    )
     .default([]),
   /** The result of the last failure's run with the latest code. Only a student's own test has one. */
   retry: retry.optional(),

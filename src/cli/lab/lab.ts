@@ -1,9 +1,9 @@
 /** `zablab lab`: course labs in which students implement a part of ZooKeeper. */
 import { basename, dirname } from 'node:path';
-import { formatTable, type Terminal } from '../io/terminal.ts';
 import { LABS } from '../../lab/labs.ts';
 import { EXIT_CODE, type ExitCode } from '../io/exit-code.ts';
 import { printResult, type OutputFlags } from '../io/printer.ts';
+import { formatTable, type Terminal } from '../io/terminal.ts';
 import { requireLab } from './lab-directory.ts';
 import { startLab } from './start.ts';
 
@@ -23,7 +23,12 @@ export interface LabStartFlags extends OutputFlags {
   readonly language?: string;
 }
 
-export async function labStartCommand(id: string, folder: string | undefined, flags: LabStartFlags, terminal: Terminal): Promise<ExitCode> {
+export async function labStartCommand(
+  id: string,
+  folder: string | undefined,
+  flags: LabStartFlags,
+  terminal: Terminal,
+): Promise<ExitCode> {
   const lab = requireLab(id, 'lab start');
   const made = await startLab(lab, folder ?? lab.id, flags, terminal);
   printResult(terminal, flags, {

@@ -7,11 +7,17 @@ import { isFolder } from '../io/scenario-files.ts';
 import type { GradeJson, RetryJson } from './json.ts';
 
 /** A scenario's file name with the title of the item that it failed, or a run of lab 7. */
-const recordSchema = z.union([z.object({ title: z.string(), name: z.string() }), z.object({ step: z.int(), seed: z.int() })]);
+const recordSchema = z.union([
+  z.object({ title: z.string(), name: z.string() }),
+  z.object({ step: z.int(), seed: z.int() }),
+]);
 
 type FailureRecord = z.infer<typeof recordSchema>;
 
-/** A student goes by the name of their directory. If `folder` is inside it, the record there is theirs, even after they've renamed it. */
+/**
+ * A student goes by the name of their directory. If `folder` is inside it, the record there is theirs, even after
+ * they've renamed it.
+ */
 export function failureRecordFile(folder: string, stem: string, lab: string): string {
   const isOwn = !relative('.', folder).startsWith('..') && isFolder(folder);
   const earlier = isOwn ? readdirSync(folder).find((name) => name.endsWith(`-${lab}.last-failure`)) : undefined;
@@ -32,7 +38,10 @@ export function saveFailureRecord(file: string, record: FailureRecord | null): v
   else writeOutputFile('--out', file, JSON.stringify(record));
 }
 
-/** Lab 7's last failure stays until it passes. If it wasn't tried, because other steps were tested, only a new failure replaces it. */
+/**
+ * Lab 7's last failure stays until it passes. If it wasn't tried, because other steps were tested, only a new failure
+ * replaces it.
+ */
 export function recordFailedSeed(file: string, { marks }: GradeJson, retry: RetryJson | null): void {
   if (retry?.passed === false) return;
 

@@ -1,24 +1,35 @@
 /**
- * Makes a student's working directory an npm package. The directory contains Zablab itself as a tarball, so that it works on any
- * computer.
+ * Makes a student's working directory an npm package. The directory contains Zablab itself as a tarball, so that it
+ * works on any computer.
  */
 import { spawnSync } from 'node:child_process';
 import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
-import { buildInCheckout } from '../checkout.ts';
 import { VERSION } from '../../base/version.ts';
-import { isApplicationLab, isCodeLab, isBugFindingLab, isProgramLab, PRACTICE_HUNT_RUNS, PRACTICE_RUNS, type Lab } from '../../lab/lab.ts';
 import { ROUND_RUNS } from '../../lab/hidden-settings.ts';
+import {
+  isApplicationLab,
+  isCodeLab,
+  isBugFindingLab,
+  isProgramLab,
+  PRACTICE_HUNT_RUNS,
+  PRACTICE_RUNS,
+  type Lab,
+} from '../../lab/lab.ts';
 import { PRACTICE_SEEDS } from '../../lab/replicated-log/plan.ts';
 import { InputError } from '../../scenario/input-error.ts';
+import { buildInCheckout } from '../checkout.ts';
 import { wholeFileLocation } from '../io/scenario-input.ts';
-import { writeReducedCopy } from './reduced-copy.ts';
 import { LAB_COPY } from './lab-directory.ts';
+import { writeReducedCopy } from './reduced-copy.ts';
 
 const TARBALL_NAME = `zablab-${VERSION}.tgz`;
 
-/** The tarball belongs in a student's repository, even if a broader rule ignores tarballs, because `npm install` needs it. */
+/**
+ * The tarball belongs in a student's repository, even if a broader rule ignores tarballs, because `npm install` needs
+ * it.
+ */
 export const STUDENT_GITIGNORE = `node_modules/\nruns/\n!${TARBALL_NAME}\n`;
 
 /** `usesNode` is set for a TypeScript program that runs in Node.js rather than in the sandbox. */
@@ -30,7 +41,11 @@ export function studentPackageJson(lab: Lab, usesNode: boolean, isBuiltIn: boole
     scripts: {
       test: `${isCodeLab(lab) ? 'tsc -p . && ' : ''}zablab lab grade . ${isBuiltIn ? '' : `--lab ./${LAB_COPY} `}${optionsOf(lab)}`,
     },
-    devDependencies: { ...(usesNode ? { '@types/node': '^20.0.0' } : {}), typescript: '^5.9.0 || ^7.0.0', zablab: `file:${TARBALL_NAME}` },
+    devDependencies: {
+      ...(usesNode ? { '@types/node': '^20.0.0' } : {}),
+      typescript: '^5.9.0 || ^7.0.0',
+      zablab: `file:${TARBALL_NAME}`,
+    },
   };
 }
 
@@ -61,7 +76,8 @@ export function packZablabInto(folder: string): void {
 }
 
 function runNpmPack(source: string, destination: string): void {
-  // On Windows, npm is a script that needs a shell, and a shell would split paths at spaces. So no path goes on the command line.
+  // On Windows, npm is a script that needs a shell, and a shell would split paths at spaces. So no path goes on the
+  // command line.
   const { status, stderr, error } = spawnSync('npm', ['pack', '--ignore-scripts', '--silent'], {
     cwd: source,
     env: { ...process.env, npm_config_pack_destination: resolve(destination) },

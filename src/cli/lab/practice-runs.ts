@@ -1,4 +1,7 @@
-/** The failing runs of a student's own `npm test`. They name the student's file, and the last failure keeps its file until it passes. */
+/**
+ * The failing runs of a student's own `npm test`. They name the student's file, and the last failure keeps its file
+ * until it passes.
+ */
 import { existsSync, rmSync } from 'node:fs';
 import { basename, join, relative, sep } from 'node:path';
 import { escapeControlChars } from '../../base/text.ts';
@@ -41,12 +44,17 @@ export function openPracticeRuns(out: string, { lab, student, file }: StudentFil
     record,
     studentFile: isReachable ? path : null,
     lastFailure:
-      recorded !== null && 'name' in recorded ? readLastFailure(join(out, basename(recorded.name)), recorded.title, terminal) : null,
+      recorded !== null && 'name' in recorded
+        ? readLastFailure(join(out, basename(recorded.name)), recorded.title, terminal)
+        : null,
     lastSeed: recorded !== null && 'seed' in recorded ? recorded : null,
   };
 }
 
-/** Returns what to add to a task so that it makes only the last failure's run. Null if there's none among the steps of lab 7 that are graded. */
+/**
+ * Returns what to add to a task so that it makes only the last failure's run. Null if there's none among the steps of
+ * lab 7 that are graded.
+ */
 export function planRetry({ lastFailure, lastSeed }: PracticeRuns, lab: Lab): Partial<LabTask> | null {
   if (lastFailure !== null) return { retry: lastFailure };
   if (lastSeed === null || !isProgramLab(lab)) return null;
@@ -83,7 +91,11 @@ export function savePracticeRuns(
   return files;
 }
 
-function recordLastFailure({ record }: PracticeRuns, marks: GradeJson['marks'], files: readonly (string | null)[]): void {
+function recordLastFailure(
+  { record }: PracticeRuns,
+  marks: GradeJson['marks'],
+  files: readonly (string | null)[],
+): void {
   const title = findLastFailure(marks)?.title;
   const file = files[marks.findIndex((mark) => mark.title === title)] ?? null;
   saveFailureRecord(record, title === undefined || file === null ? null : { title, name: basename(file) });

@@ -1,6 +1,6 @@
 /**
- * Recognizes the solutions in Zablab's repository. The package has only a fingerprint of each: the hash of the file or of a few token
- * sequences, which can't be put back together. test/lab/published.slow.test.ts writes them.
+ * Recognizes the solutions in Zablab's repository. The package has only a fingerprint of each: the hash of the file or
+ * of a few token sequences, which can't be put back together. test/lab/published.slow.test.ts writes them.
  */
 import { createHash } from 'node:crypto';
 import { hashString } from '../../base/hash.ts';
@@ -18,7 +18,10 @@ export const RESEMBLANCE_MIN_PERCENT = 60;
 const KEYWORD = /^(if|else|elif|for|while|in|of|return|await|try|catch|throw|new|def|class|and|or|not|this|self)$/;
 /** Formatters add and remove these. */
 const OPTIONAL_TOKEN = /^[;,'"`{}]$/;
-/** Honest answers to the other labs are so short that they can match token for token, so only a verbatim copy counts there. */
+/**
+ * Honest answers to the other labs are so short that they can match token for token, so only a verbatim copy counts
+ * there.
+ */
 export const LONG_LABS: readonly string[] = ['lock', 'log'];
 
 export function findPublishedCopies(submitted: readonly StudentFile[]): GradingReportJson['published'] {
@@ -26,9 +29,12 @@ export function findPublishedCopies(submitted: readonly StudentFile[]): GradingR
     const published = FINGERPRINTS.get(lab);
     if (published === undefined) return [];
     if (!LONG_LABS.includes(lab)) return published.includes(hashFile(source)) ? [{ lab, student, percent: 100 }] : [];
+
     const own = new Set([source, ...Object.values(helpers)].flatMap(hashSequences));
     // A variant may hand out a part of the solution.
-    const given = new Set(Object.entries(files).flatMap(([name, text]) => (name.startsWith('starter.') ? hashSequences(text) : [])));
+    const given = new Set(
+      Object.entries(files).flatMap(([name, text]) => (name.startsWith('starter.') ? hashSequences(text) : [])),
+    );
     const shares = published
       .map((each) => each.split(' '))
       .map((hashes) => hashes.filter((hash) => own.has(hash) && !given.has(hash)).length / hashes.length);
@@ -44,7 +50,9 @@ export function hashFile(source: string): string {
 
 /** The sorted hashes of a text's token sequences. They ignore layout, comments, types, and names. */
 export function hashSequences(source: string): string[] {
-  const tokens = tokenize(withoutTypes(source).replace(/(^|\s)#( .*)?$/gm, '')).filter((token) => !OPTIONAL_TOKEN.test(token));
+  const tokens = tokenize(withoutTypes(source).replace(/(^|\s)#( .*)?$/gm, '')).filter(
+    (token) => !OPTIONAL_TOKEN.test(token),
+  );
   const shape = tokens.map((token) => (/^[\p{L}\d_$]/u.test(token) && !KEYWORD.test(token) ? '_' : token));
   const sequences = shape.slice(SEQUENCE_LENGTH - 1).map((_, i) => shape.slice(i, i + SEQUENCE_LENGTH).join(' '));
   return [...new Set(sequences.map((sequence) => (hashString(sequence) >>> 0).toString(36)))].sort(compareText);

@@ -1,14 +1,14 @@
+import { formatCsvRows } from '../../base/csv.ts';
 /** Formats a class's grades as text, as CSV, and as JUnit test results. */
 import { pluralize } from '../../base/english.ts';
 import { compareText, escapeControlChars } from '../../base/text.ts';
 import { formatJUnitXml, type JUnitTestCase } from '../../explain/report/junit.ts';
 import { BUG_FINDING_LAB } from '../../lab/find-lab.ts';
+import { LAB_TEXT } from '../../text/labs.ts';
+import { shellQuote } from '../io/run-options.ts';
 import type { AssignedBug } from './assign-bugs.ts';
 import type { GradeJson, GradingReportJson } from './json.ts';
 import { displayName } from './student-names.ts';
-import { shellQuote } from '../io/run-options.ts';
-import { formatCsvRows } from '../../base/csv.ts';
-import { LAB_TEXT } from '../../text/labs.ts';
 
 const NO_PROOF = "This doesn't prove copying.";
 
@@ -25,7 +25,9 @@ export function describePartial({ partial = null }: GradeJson): string[] {
 
 export function formatPublishedCopies({ published }: GradingReportJson): string {
   const lines = [...new Set(published.map(({ lab }) => lab))].map((id) => {
-    const students = published.filter(({ lab }) => lab === id).map(({ student, percent }) => `${student} (${percent}%)`);
+    const students = published
+      .filter(({ lab }) => lab === id)
+      .map(({ student, percent }) => `${student} (${percent}%)`);
     return `Resembles a published solution of ${id}: ${escapeControlChars(students.join(', '))}. ${NO_PROOF}\n`;
   });
   return lines.join('');
@@ -46,12 +48,16 @@ export function formatRegrades({ regraded }: GradingReportJson): string {
 export function formatGradingSummary(report: GradingReportJson): string {
   const { submissions, notJudged: notGraded, missing, alike, complete } = report;
   if (complete && submissions.length + notGraded.length + missing.length < 2) return '';
+
   const whole = submissions.filter(({ points, of }) => points === of).length;
-  const absent = missing.map(({ student, found }) => `Not graded: ${escapeControlChars(student)}, ${describeFoundFiles(found)}\n`);
+  const absent = missing.map(
+    ({ student, found }) => `Not graded: ${escapeControlChars(student)}, ${describeFoundFiles(found)}\n`,
+  );
   const groups = groupSimilarSubmissions(alike).map(
     ({ lab, students, percent }) =>
       `Similar code in ${lab} (${percent < 100 ? 'at least ' : ''}${percent}%): ${escapeControlChars(students.join(', '))}. ${NO_PROOF}\n`,
   );
+
   const others = notGraded.map(
     ({ student, lab, why }) => `Not graded: ${escapeControlChars(student)}, ${lab}, ${escapeControlChars(why)}\n`,
   );
@@ -89,30 +95,49 @@ interface SimilarityGroup {
 function groupSimilarSubmissions(alike: GradingReportJson['alike']): SimilarityGroup[] {
   const groups: SimilarityGroup[] = [];
   for (const { lab, students, percent } of alike) {
-    const [group, other] = groups.filter((each) => each.lab === lab && students.some((student) => each.students.includes(student)));
+    const [group, other] = groups.filter(
+      (each) => each.lab === lab && students.some((student) => each.students.includes(student)),
+    );
     const joined = group ?? { lab, students: [], percent };
     if (group === undefined) groups.push(joined);
     if (other !== undefined) groups.splice(groups.indexOf(other), 1);
-    joined.students.push(...new Set([...students, ...(other?.students ?? [])].filter((student) => !joined.students.includes(student))));
+    joined.students.push(
+      ...new Set([...students, ...(other?.students ?? [])].filter((student) => !joined.students.includes(student))),
+    );
+
     joined.percent = Math.min(joined.percent, other?.percent ?? percent, percent);
   }
   return groups.map((group) => ({ ...group, students: group.students.sort(compareText) }));
 }
 
-export function formatGradesCsv({ submissions, notJudged: notGraded, missing }: GradingReportJson, isForExcel: boolean): string {
+export function formatGradesCsv(
+  { submissions, notJudged: notGraded, missing }: GradingReportJson,
+  isForExcel: boolean,
+): string {
   const absent = [
     ...notGraded.map(({ student, lab, why }) => [student, lab, '', '', `not graded: ${why}`, '']),
     ...missing.map(({ student, found }) => [student, '', '', '', describeFoundFiles(found), '']),
   ];
+
   const rows = submissions.map((grade) => {
     const { student, lab, points, of, marks } = grade;
     const firstMistake = marks.flatMap(({ why }) => why).slice(0, 1);
-    return [student, lab, String(points), String(of), [...describePartial(grade), ...firstMistake].join('; '), linkOf(marks)];
+    return [
+      student,
+      lab,
+      String(points),
+      String(of),
+      [...describePartial(grade), ...firstMistake].join('; '),
+      linkOf(marks),
+    ];
   });
+
   const students = [...rows, ...absent].map(([student = '']) => student);
   const named = [...rows, ...absent].map(([student = '', ...rest]) => [displayName(student, students), ...rest]);
   const table = formatGradeRows([['student', 'lab', 'points', 'of', 'first mistake', 'run in the page'], ...named]);
-  // Excel needs the byte order mark to recognize UTF-8, but other programs take it for a part of the first column's name.
+
+  // Excel needs the byte order mark to recognize UTF-8, but other programs take it for a part of the first column's
+  // name.
   return isForExcel ? `\ufeff${table}` : table;
 }
 
@@ -124,12 +149,20 @@ export function formatGradeRows(rows: readonly (readonly string[])[]): string {
 
 export function formatGradesJunit(report: GradingReportJson, guessed: GradingReportJson['unclear']): string {
   const { submissions, notJudged: notGraded, missing } = report;
-  const failed = (name: string, property: string, message: string): JUnitTestCase => ({ name, property, message, seconds: 0, repro: '' });
+  const failed = (name: string, property: string, message: string): JUnitTestCase => ({
+    name,
+    property,
+    message,
+    seconds: 0,
+    repro: '',
+  });
+
   const absent = [
     ...missing.map(({ student, found }) => failed('file submitted', student, describeFoundFiles(found))),
     ...guessed.map((entry) => failed('one student', entry.student, describeUnclearEntry(entry))),
     ...notGraded.map(({ student, lab, why }) => failed('grading finished', `${lab}.${student}`, why)),
   ];
+
   const partial = submissions.flatMap((grade) =>
     describePartial(grade).map((text) => ({ subject: `${grade.lab}.${grade.student}`, text })),
   );
@@ -146,13 +179,15 @@ export function formatGradesJunit(report: GradingReportJson, guessed: GradingRep
       })),
     ),
   ];
+
   return formatJUnitXml(cases, partial);
 }
 
 const escapeMarkdown = (text: string): string => escapeControlChars(text).replace(/[\\`*_[\]<>#|&~]/g, String.raw`\$&`);
 
 /**
- * Formats the students' explanations as Markdown, grouped by topic. `bugsOf` returns the bugs assigned to a student, or null if unknown.
+ * Formats the students' explanations as Markdown, grouped by topic. `bugsOf` returns the bugs assigned to a student, or
+ * null if unknown.
  */
 export function formatWrittenAnswers(
   { submissions }: GradingReportJson,
@@ -166,7 +201,10 @@ export function formatWrittenAnswers(
       const link = marks.find((mark) => mark.title.startsWith(title))?.link ?? null;
       const said = escapeMarkdown(text);
       const entry = `### ${escapeMarkdown(student)}, ${title}: ___ points\n\n> ${said === '' ? '(no answer)' : said}\n`;
-      subjects.set(subject, [...(subjects.get(subject) ?? []), link === null ? entry : `${entry}\n[Open the run](${link})\n`]);
+      subjects.set(subject, [
+        ...(subjects.get(subject) ?? []),
+        link === null ? entry : `${entry}\n[Open the run](${link})\n`,
+      ]);
     }
   }
   const sorted = [...subjects].sort(([a], [b]) => compareText(a, b));

@@ -30,7 +30,9 @@ export function readSavedGrade(file: string): GradeJson | null {
 
 export function isReusable(saved: GradeJson, task: LabTask): boolean {
   // A grade from before `partial` was recorded could pass for a whole one.
-  return saved.version === VERSION && saved.partial !== undefined && saved.key === gradeKey(task) && !mayBeToolFailure(saved);
+  return (
+    saved.version === VERSION && saved.partial !== undefined && saved.key === gradeKey(task) && !mayBeToolFailure(saved)
+  );
 }
 
 /** Returns null if this grader gave the saved grade too. */
@@ -41,7 +43,10 @@ export function describeRegrade(saved: GradeJson, { lab, student, points }: Grad
   return { lab, student, before: saved.points, after: points, isSameInput };
 }
 
-/** A program of lab 7 that didn't compile or that exited may only need a newer compiler or interpreter, which the key doesn't cover. */
+/**
+ * A program of lab 7 that didn't compile or that exited may only need a newer compiler or interpreter, which the key
+ * doesn't cover.
+ */
 function mayBeToolFailure({ lab, marks }: GradeJson): boolean {
   return lab === LOG_LAB.id && marks.some(({ why }) => why.some((line) => /doesn't compile| and exited\b/.test(line)));
 }

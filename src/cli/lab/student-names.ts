@@ -15,8 +15,8 @@ export function parseMoodleName(text: string): MoodleParticipant | null {
 }
 
 /**
- * Canvas names an upload NAME_[LATE_]USERID_FILEID_FILENAME. Anonymous grading replaces the name and the user ID by `anon_` and five characters. A
- * typed entry or a link has no file ID.
+ * Canvas names an upload NAME_[LATE_]USERID_FILEID_FILENAME. Anonymous grading replaces the name and the user ID by
+ * `anon_` and five characters. A typed entry or a link has no file ID.
  */
 const CANVAS_USER = String.raw`(?:(?:LATE_|late_)?(anon)_(?:LATE_|late_)?([A-Za-z\d]{5})|(.+?)_(?:LATE_|late_)?(\d{3,}))`;
 const CANVAS_UPLOAD = new RegExp(String.raw`^${CANVAS_USER}_(?:(\d{3,})_(.+)|(?:text|link)\.html)$`, 's');
@@ -35,7 +35,8 @@ export interface CanvasUpload {
 }
 
 export function parseCanvasName(text: string): CanvasUpload | null {
-  const [, anonymous, anonymousId, name = anonymous, id = anonymousId, fileId = '0', fileName = text] = CANVAS_UPLOAD.exec(text) ?? [];
+  const [, anonymous, anonymousId, name = anonymous, id = anonymousId, fileId = '0', fileName = text] =
+    CANVAS_UPLOAD.exec(text) ?? [];
   return name === undefined ? null : { user: `${name}_${id}`, fileId: Number(fileId), fileName };
 }
 

@@ -25,15 +25,22 @@ interface ReportStyle {
 const INDENT = ' '.repeat(11);
 
 /** `files` has the file of the failed run for each graded item, or null. */
-export function formatGrade(grade: GradeJson, files: readonly (string | null)[], style: ReportStyle, terminal: Terminal): string {
+export function formatGrade(
+  grade: GradeJson,
+  files: readonly (string | null)[],
+  style: ReportStyle,
+  terminal: Terminal,
+): string {
   const { lab, marks } = grade;
   const first = indexOfFirstMistake(marks);
   const items = withoutRepeatedErrors(marks);
   const views = files.map((file, i) => (file === null ? [] : [howToViewRun(lab, file, marks[i]?.scenario ?? null)]));
+
   // Lab 7's details are whole runs, so its few reasons are never folded.
   const isFolded = !style.isDetailed && lab !== LOG_LAB.id;
   // Its story quotes whole messages, so it's wrapped even in a pipe.
-  const fit = (text: string): string => (lab === LOG_LAB.id && !style.isDetailed ? wrapLines(text, terminal.columns) : text);
+  const fit = (text: string): string =>
+    lab === LOG_LAB.id && !style.isDetailed ? wrapLines(text, terminal.columns) : text;
 
   const list = items.map((item, i) => {
     const score = formatScore(item, terminal);
@@ -45,7 +52,8 @@ export function formatGrade(grade: GradeJson, files: readonly (string | null)[],
 
   const mistake = items[first];
   const isRetried = mistake !== undefined && style.retry !== null && isSameRun(style.retry.mark, mistake);
-  const points = formatPoints(grade, style.isClass, terminal) + (isRetried ? '' : formatRetryReminder(style.retry, terminal));
+  const points =
+    formatPoints(grade, style.isClass, terminal) + (isRetried ? '' : formatRetryReminder(style.retry, terminal));
   if (mistake === undefined) return `${points}${list.join('')}\n`;
 
   const where = isFileRejected(marks) ? '' : ` (${escapeControlChars(mistake.title)})`;
@@ -55,8 +63,14 @@ export function formatGrade(grade: GradeJson, files: readonly (string | null)[],
     isRetried && isFolded
       ? indentLines([...reasons, "That's the run above."], '    ')
       : formatFeedback(mistake, reasons, views[first], '    ');
+
   const isMore = isFolded && marks.flatMap(({ why }) => why).length > mainReasons(mistake).length;
-  const sections = [points + heading + fit(feedback), list.join(''), indentLines(listAdvice(marks, files, isMore), '  ')];
+  const sections = [
+    points + heading + fit(feedback),
+    list.join(''),
+    indentLines(listAdvice(marks, files, isMore), '  '),
+  ];
+
   return sections.flatMap((section) => (section === '' ? [] : `${section.trimEnd()}\n\n`)).join('');
 }
 
@@ -66,7 +80,12 @@ export function formatRetry(lab: string, { file, passed, mark }: RetryJson, { co
 
   // A single run of lab 7 isn't minimized, so its story is left to the grade.
   const { story: _, ...brief } = mark;
-  const feedback = formatFeedback(brief, mainReasons(mark), file === null ? [] : [howToViewRun(lab, file, mark.scenario)], '    ');
+  const feedback = formatFeedback(
+    brief,
+    mainReasons(mark),
+    file === null ? [] : [howToViewRun(lab, file, mark.scenario)],
+    '    ',
+  );
   return `${colors.bold(LAB_TEXT.stillFails)}:\n${feedback}\nGrading the rest. Press Ctrl-C to stop.\n\n`;
 }
 
@@ -85,14 +104,23 @@ function formatScore(item: Item, { colors }: Terminal): string {
   return `  ${isPassed(item) ? score : colors.red(score)}  ${escapeControlChars(item.title)}${note}\n`;
 }
 
-function formatFeedback(item: Item, reasons: readonly string[], view: readonly string[] | undefined, indent: string): string {
+function formatFeedback(
+  item: Item,
+  reasons: readonly string[],
+  view: readonly string[] | undefined,
+  indent: string,
+): string {
   const { call, output = [], steps = [], story = '', rerun } = item;
   const lines = [
     ...reasons,
     ...(call?.split('\n') ?? []),
-    ...(output.length === 0 ? [] : ['Your code printed:', ...output.flatMap((each) => each.split('\n')).map((each) => `  ${each}`)]),
+    ...(output.length === 0
+      ? []
+      : ['Your code printed:', ...output.flatMap((each) => each.split('\n')).map((each) => `  ${each}`)]),
     ...(steps.length === 0 ? [] : ['What happened:', ...steps]),
-    ...(rerun === undefined ? [] : [`For every event, ${howToAddFlags()} --step ${rerun.step} --seed ${rerun.seed} --level detail`]),
+    ...(rerun === undefined
+      ? []
+      : [`For every event, ${howToAddFlags()} --step ${rerun.step} --seed ${rerun.seed} --level detail`]),
     ...(view ?? []),
   ];
   return indentLines(lines, indent) + (story === '' ? '' : `\n${indentLines(story.split('\n'), '  ')}\n`);
@@ -129,11 +157,16 @@ export function formatPoints(grade: GradeJson, isClass: boolean, { colors }: Ter
 function howToViewRun(lab: string, file: string, scenario: string | null): string {
   if (file.endsWith('.svg')) return `Space-time diagram: ${file}`;
 
-  // Lab 6's bugs stay sealed in a run without a violation, such as a near miss, so there `explain` would have nothing to say.
-  const revealsBug = lab === BUG_FINDING_LAB.id && scenario !== null && expectedViolations(parseScenario(scenario, file)).length > 0;
+  // Lab 6's bugs stay sealed in a run without a violation, such as a near miss, so there `explain` would have nothing
+  // to say.
+  const revealsBug =
+    lab === BUG_FINDING_LAB.id && scenario !== null && expectedViolations(parseScenario(scenario, file)).length > 0;
   return `npx zablab ${revealsBug ? 'explain' : 'run'} ${quotePath(file)}`;
 }
 
-export function formatUngradedSubmission(ungraded: GradingReportJson['notJudged'][number], { colors }: Terminal): string {
+export function formatUngradedSubmission(
+  ungraded: GradingReportJson['notJudged'][number],
+  { colors }: Terminal,
+): string {
   return `${colors.bold(`${ungraded.lab}: not graded`)}\n${INDENT}${escapeControlChars(ungraded.why)}\n\n`;
 }

@@ -1,13 +1,16 @@
-/** Finds the submissions in a directory. Each of its entries ends up graded, missing, or skipped, unless it's one of `SYSTEM_ENTRY` or `HANDED_OUT`. */
+/**
+ * Finds the submissions in a directory. Each of its entries ends up graded, missing, or skipped, unless it's one of
+ * `SYSTEM_ENTRY` or `HANDED_OUT`.
+ */
 import { basename, dirname, extname, join, relative, resolve, sep } from 'node:path';
+import { isLabSource } from '../../lab/application/files.ts';
 import type { LoadedLab } from '../../lab/directory/load.ts';
 import { acceptedFileNames, isApplicationLab, isProgramLab, submissionFileName, type Lab } from '../../lab/lab.ts';
 import { decodeTextFile } from '../../scenario/share/decode-text.ts';
+import { classifyEntry, isFromCourseSystem, mayBeClass, type LayoutEntry, type LayoutFile } from './class-layout.ts';
 import { openEntry, type TreeEntry } from './entries.ts';
 import type { GradingReportJson } from './json.ts';
 import { parseCanvasName, parseMoodleName, withoutCopySuffix, type CanvasUpload } from './student-names.ts';
-import { classifyEntry, isFromCourseSystem, mayBeClass, type LayoutEntry, type LayoutFile } from './class-layout.ts';
-import { isLabSource } from '../../lab/application/files.ts';
 
 export interface StudentFile {
   readonly lab: LoadedLab;
@@ -43,7 +46,8 @@ interface Search extends CollectOptions {
 const SYSTEM_ENTRY =
   /^(\._.*|\.DS_Store|\.git(hub|ignore|attributes|keep)?|\.vscode|\.idea|\.venv|\.history|__MACOSX|__pycache__|node_modules|Thumbs\.db|desktop\.ini)$/s;
 /** Entries that `lab start` and `npm test` create. */
-const HANDED_OUT = /^(README\.md|protocol\.md|package(-lock)?\.json|tsconfig\.json|sandbox\.d\.ts|public-.*\.yaml|zablab-.*\.tgz)$/;
+const HANDED_OUT =
+  /^(README\.md|protocol\.md|package(-lock)?\.json|tsconfig\.json|sandbox\.d\.ts|public-.*\.yaml|zablab-.*\.tgz)$/;
 const HANDED_OUT_DIRECTORY = /^(hints|lab|runs)$/;
 const DEPTH_MAX = 12;
 const ENTRIES_MAX = 20_000;
@@ -77,7 +81,10 @@ function collectBelow(root: TreeEntry, options: Search): CollectedSubmissions {
   const { path } = root;
   const listed = root.list?.() ?? 'a file';
   const own = root.list === null ? basename(dirname(resolve(path))) : withoutArchiveSuffix(root, options.labs);
-  if (typeof listed === 'string') return { ...chooseFiles(own, filesBelow(root, own, options), options.labs), unclear: [] };
+  if (typeof listed === 'string') {
+    return { ...chooseFiles(own, filesBelow(root, own, options), options.labs), unclear: [] };
+  }
+
   const entries = relevantEntries(listed, options);
   const isDirect = (entry: TreeEntry): boolean => entry.list === null && identifyLab(entry, options) !== undefined;
   const direct = entries.filter(isDirect).map((entry) => foundFile(entry, own, path, options));
@@ -90,17 +97,32 @@ function collectBelow(root: TreeEntry, options: Search): CollectedSubmissions {
     options.studentDepth !== undefined ||
     direct.length === 0 ||
     owners.some((owner) => isSubmitted(owner) || parseMoodleName(owner.entry.name) !== null);
+
   if (options.isOneStudent || !isClass) {
-    const files = owners.flatMap((owner) => owner.files.map((file) => ({ ...file, student: own, base: path, depth: file.depth + 1 })));
+    const files = owners.flatMap((owner) =>
+      owner.files.map((file) => ({ ...file, student: own, base: path, depth: file.depth + 1 })),
+    );
     const chosen = chooseFiles(own, [...direct, ...files], options.labs);
     if (options.isOneStudent) return { ...chosen, unclear: [] };
+
     const isHandout = entries.some(({ name }) => name === 'package.json');
-    return { ...withUnusedEntries(chosen, owners, own), unclear: isHandout ? [] : unclear.map((each) => ({ ...each, student: own })) };
+    return {
+      ...withUnusedEntries(chosen, owners, own),
+      unclear: isHandout ? [] : unclear.map((each) => ({ ...each, student: own })),
+    };
   }
+
   const beside = owners.filter(({ entry }) => entry.list === null).map(({ entry }) => entry);
-  const unowned = owners.filter((owner) => !isSubmitted(owner) && (isHidden(owner.entry) || !mayBeStudent(owner, options.labs)));
+  const unowned = owners.filter(
+    (owner) => !isSubmitted(owner) && (isHidden(owner.entry) || !mayBeStudent(owner, options.labs)),
+  );
   const students = groupByStudent(owners.filter((owner) => !unowned.includes(owner) && !sections.includes(owner)));
-  const nested = collectSections(sections, [...students.map(({ student }) => student), ...(direct.length > 0 ? [own] : [])], options);
+  const nested = collectSections(
+    sections,
+    [...students.map(({ student }) => student), ...(direct.length > 0 ? [own] : [])],
+    options,
+  );
+
   const parts = [...students.map(({ student, files }) => chooseFiles(student, files, options.labs)), ...nested];
   if (direct.length > 0) parts.unshift(chooseFiles(uniqueName(own, owners), direct, options.labs, beside));
   return {
@@ -108,7 +130,11 @@ function collectBelow(root: TreeEntry, options: Search): CollectedSubmissions {
     missing: parts.flatMap(({ missing }) => missing),
     skipped: [
       ...parts.flatMap(({ skipped }) => skipped),
-      ...unowned.map(({ entry }) => ({ student: own, file: entry.path, why: isHidden(entry) ? "it's hidden" : "it isn't a lab's file" })),
+      ...unowned.map(({ entry }) => ({
+        student: own,
+        file: entry.path,
+        why: isHidden(entry) ? "it's hidden" : "it isn't a lab's file",
+      })),
     ],
     unclear: [...unclear, ...nested.flatMap((each) => each.unclear)],
   };
@@ -131,7 +157,10 @@ function describeLayout({ entry: top, files }: Owner, options: Search): LayoutEn
     const directories = entry === top || parent === top.path ? [] : relative(top.path, parent).split(sep);
     const beside = (): FoundFile[] => exact.filter((each) => dirname(each.entry.path) === parent);
     const prefix = studentPrefix(name, options.labs);
-    if (prefix === undefined || isHelperOf(beside(), entry, options.labs)) return { directories, name, lab: lab?.id ?? null, prefix: null };
+    if (prefix === undefined || isHelperOf(beside(), entry, options.labs)) {
+      return { directories, name, lab: lab?.id ?? null, prefix: null };
+    }
+
     return { directories, name, lab: identifyLab(entry, options, name.slice(prefix.length + 1))?.id ?? null, prefix };
   };
   return { name: top.name, files: files.map(describe) };
@@ -144,34 +173,49 @@ function findSections(
   options: Search,
 ): { sections: Owner[] } & Pick<CollectedSubmissions, 'unclear'> {
   if (options.studentDepth === 1) return { sections: [], unclear: [] };
-  if (options.studentDepth !== undefined)
+  if (options.studentDepth !== undefined) {
     return { sections: owners.filter(({ entry }) => entry.list !== null && !isHidden(entry)), unclear: [] };
+  }
+
   const candidates = owners
     .filter((owner) => hasLabFile(owner) || !isHidden(owner.entry))
     .map((owner) => ({ owner, ...describeLayout(owner, options) }))
     .filter(({ files }) => files.some(({ lab }) => lab !== null));
+
   const neighborhood = {
     isAlone: !hasOwnFile && candidates.length === 1,
     mayAllBeClasses: candidates.every(mayBeClass),
     isAnyoneGradable:
-      hasOwnFile || groupByStudent(owners).some(({ student, files }) => chooseFiles(student, files, options.labs).submitted.length > 0),
+      hasOwnFile ||
+      groupByStudent(owners).some(
+        ({ student, files }) => chooseFiles(student, files, options.labs).submitted.length > 0,
+      ),
   };
+
   const layouts = candidates.map((each) => ({ owner: each.owner, layout: classifyEntry(each, neighborhood) }));
   return {
     sections: layouts.filter(({ layout }) => layout.kind === 'class').map(({ owner }) => owner),
     unclear: layouts.flatMap(({ owner: { student, entry }, layout }) =>
-      layout.kind === 'unclear' ? { student, directory: join(entry.path, ...layout.directories), found: [...layout.names] } : [],
+      layout.kind === 'unclear'
+        ? { student, directory: join(entry.path, ...layout.directories), found: [...layout.names] }
+        : [],
     ),
   };
 }
 
 /** A name that occurs twice gets its section's name too. `taken` are the students outside the sections. */
-function collectSections(sections: readonly Owner[], taken: readonly string[], options: Search): CollectedSubmissions[] {
+function collectSections(
+  sections: readonly Owner[],
+  taken: readonly string[],
+  options: Search,
+): CollectedSubmissions[] {
   const studentDepth = options.studentDepth === undefined ? undefined : options.studentDepth - 1;
   const parts = sections.map(({ entry }) => collectBelow(entry, { ...options, studentDepth }));
   const names = [
     ...taken,
-    ...parts.flatMap(({ submitted, missing }) => [...new Set([...submitted, ...missing].map(({ student }) => student))]),
+    ...parts.flatMap(({ submitted, missing }) => [
+      ...new Set([...submitted, ...missing].map(({ student }) => student)),
+    ]),
   ];
   return parts.map(({ submitted, missing, skipped, unclear }, i) => {
     const qualify = <T extends { readonly student: string }>(each: T): T =>
@@ -187,14 +231,19 @@ function collectSections(sections: readonly Owner[], taken: readonly string[], o
   });
 }
 
-const isHandedOut = ({ name, list }: TreeEntry): boolean => (list === null ? HANDED_OUT : HANDED_OUT_DIRECTORY).test(name);
+const isHandedOut = ({ name, list }: TreeEntry): boolean =>
+  (list === null ? HANDED_OUT : HANDED_OUT_DIRECTORY).test(name);
 
 const isHidden = ({ name }: TreeEntry): boolean => name.startsWith('.');
 
-/** A loose file such as a README or a roster is nobody's, unless it resembles a lab's file or a course system named it after a student. */
+/**
+ * A loose file such as a README or a roster is nobody's, unless it resembles a lab's file or a course system named it
+ * after a student.
+ */
 function mayBeStudent({ entry, files }: Owner, labs: readonly Lab[]): boolean {
   if (entry.list !== null || isFromCourseSystem(entry.name) || parseCanvasName(entry.name) !== null) return true;
   if (isHandedOut(entry)) return false;
+
   const name = entry.name.toLowerCase();
   const endsWithLab = labs.some(({ id }) => name.includes(`_${id}.`) || name.includes(`-${id}.`));
   return endsWithLab || name.endsWith('.tgz') || files.some((file) => mayBeWork(file, labs));
@@ -210,7 +259,8 @@ function relevantEntries(entries: readonly TreeEntry[], options: Search): TreeEn
     labFor(name, labs) === undefined &&
     present.some(({ files }) => Object.hasOwn(files, name));
   return entries.filter(
-    ({ name, path }) => !SYSTEM_ENTRY.test(name) && !isLabsOwn(name) && !except.some((each) => resolve(each) === resolve(path)),
+    ({ name, path }) =>
+      !SYSTEM_ENTRY.test(name) && !isLabsOwn(name) && !except.some((each) => resolve(each) === resolve(path)),
   );
 }
 
@@ -222,7 +272,9 @@ function identifyLab(entry: TreeEntry, { labs, needsExports }: Search, name = en
   const lab = labFor(name, labs);
   if (lab === undefined || !needsExports || !isApplicationLab(lab)) return lab;
   const bytes = entry.read();
-  return typeof bytes === 'string' || lab.requiredExports.every((each) => decodeSource(bytes).includes(each)) ? lab : undefined;
+  return typeof bytes === 'string' || lab.requiredExports.every((each) => decodeSource(bytes).includes(each))
+    ? lab
+    : undefined;
 }
 
 /** Course systems export either a directory per student, or files with names such as `alice_vote.ts`. */
@@ -231,17 +283,21 @@ function ownedFiles(entry: TreeEntry, direct: readonly FoundFile[], options: Sea
     const student = withoutArchiveSuffix(entry, options.labs);
     return { entry, student, files: filesBelow(entry, student, options) };
   }
+
   const student = studentPrefix(entry.name, options.labs);
   const base = dirname(entry.path);
   if (student !== undefined && !isHelperOf(direct, entry, options.labs)) {
     const file = foundFile(entry, student, base, options, entry.name.slice(student.length + 1));
     if (file.lab !== undefined) return { entry, student, files: [file] };
   }
+
   return { entry, student: entry.name, files: [foundFile(entry, entry.name, base, options)] };
 }
 
 function studentPrefix(name: string, labs: readonly Lab[]): string | undefined {
-  const split = [...name.matchAll(/(?<=.)[_-]/gs)].findLast(({ index }) => labFor(name.slice(index + 1), labs) !== undefined);
+  const split = [...name.matchAll(/(?<=.)[_-]/gs)].findLast(
+    ({ index }) => labFor(name.slice(index + 1), labs) !== undefined,
+  );
   return split === undefined ? undefined : name.slice(0, split.index);
 }
 
@@ -265,7 +321,10 @@ function uniqueName(name: string, owners: readonly Owner[]): string {
   return owners.some(({ student }) => student === name) ? uniqueName(`${name} (top level)`, owners) : name;
 }
 
-/** Moodle gives a participant one entry for each kind of submission, and Canvas one for each file. Files come before directories. */
+/**
+ * Moodle gives a participant one entry for each kind of submission, and Canvas one for each file. Files come before
+ * directories.
+ */
 function groupByStudent(owners: readonly Owner[]): Pick<Owner, 'student' | 'files'>[] {
   const groups = new Map<string, Pick<Owner, 'student' | 'files'>>();
   const uploads = findCanvasUploads(owners);
@@ -281,17 +340,25 @@ function groupByStudent(owners: readonly Owner[]): Pick<Owner, 'student' | 'file
   return [...groups.values()];
 }
 
-/** Canvas never gives two files of one user the same name, so `lab_2026_1001_vote.ts` and `lab_2026_1002_vote.ts` are two students'. */
+/**
+ * Canvas never gives two files of one user the same name, so `lab_2026_1001_vote.ts` and `lab_2026_1002_vote.ts` are
+ * two students'.
+ */
 function findCanvasUploads(owners: readonly Owner[]): Map<Owner, CanvasUpload> {
   const uploads = owners.flatMap((owner) => {
     const upload = owner.entry.list === null || owner.entry.isArchive ? parseCanvasName(owner.entry.name) : null;
     return upload === null ? [] : [[owner, upload] as const];
   });
+
   const names = uploads.map(([, { user, fileName }]) => `${user}/${fileName}`);
   const shared = new Set(
-    uploads.filter(([, { user, fileName }], i) => names.indexOf(`${user}/${fileName}`) !== i).map(([, { user }]) => user),
+    uploads
+      .filter(([, { user, fileName }], i) => names.indexOf(`${user}/${fileName}`) !== i)
+      .map(([, { user }]) => user),
   );
-  // So are `hw_2026_1001_alice.zip` and `hw_2026_1002_bob.zip`, because a resubmission keeps its name apart from a number.
+
+  // So are `hw_2026_1001_alice.zip` and `hw_2026_1002_bob.zip`, because a resubmission keeps its name apart from a
+  // number.
   const titles = new Map<string, string>();
   for (const [{ files }, { user, fileName }] of uploads) {
     if (!files.some(({ lab }) => lab !== undefined && labFor(fileName, [lab]) === undefined)) continue;
@@ -299,11 +366,16 @@ function findCanvasUploads(owners: readonly Owner[]): Map<Owner, CanvasUpload> {
     if ((titles.get(user) ?? title) !== title) shared.add(user);
     titles.set(user, title);
   }
+
   return new Map(uploads.filter(([, { user }]) => !shared.has(user)));
 }
 
 function uploadedFiles({ entry, files }: Owner, { fileId, fileName }: CanvasUpload): FoundFile[] {
-  return files.map((file) => ({ ...file, upload: fileId, entry: file.entry === entry ? { ...entry, name: fileName } : file.entry }));
+  return files.map((file) => ({
+    ...file,
+    upload: fileId,
+    entry: file.entry === entry ? { ...entry, name: fileName } : file.entry,
+  }));
 }
 
 function filesBelow(top: TreeEntry, student: string, options: Search): FoundFile[] {
@@ -312,17 +384,24 @@ function filesBelow(top: TreeEntry, student: string, options: Search): FoundFile
   const visit = (entry: TreeEntry, depth: number): void => {
     const base = entry === top || top.isArchive ? dirname(top.path) : top.path;
     const isTooLarge = depth > DEPTH_MAX || ++entries > ENTRIES_MAX;
-    const listed = entry.list === null ? null : isTooLarge ? 'nested too deeply, or among too many files' : entry.list();
-    if (listed === null || typeof listed === 'string')
+    const listed =
+      entry.list === null ? null : isTooLarge ? 'nested too deeply, or among too many files' : entry.list();
+    if (listed === null || typeof listed === 'string') {
       return void files.push({ ...foundFile(entry, student, base, options), depth, problem: listed });
+    }
+
     // A file that's already unpacked comes before its copy in an archive.
     for (const each of relevantEntries(listed, options)) visit(each, depth + (entry.isArchive ? 1.5 : 1));
   };
+
   visit(top, 0);
   return files;
 }
 
-/** Accepts the changes that browsers, editors, and course systems make: `Vote.ts`, `vote (1).ts`, `vote-1.ts`, and `vote.ts.txt`. */
+/**
+ * Accepts the changes that browsers, editors, and course systems make: `Vote.ts`, `vote (1).ts`, `vote-1.ts`, and
+ * `vote.ts.txt`.
+ */
 function labFor<T extends Lab>(name: string, labs: readonly T[]): T | undefined {
   const lowercase = name.toLowerCase().replace(/\.txt$/, '');
   const withName = (plain: string): T | undefined => labs.find((lab) => acceptedFileNames(lab).includes(plain));
@@ -342,17 +421,20 @@ function chooseFiles(
   for (const lab of labs) {
     const rank = ({ entry, depth, name }: FoundFile): number =>
       nestingPenalty(entry) + depth + (name === submissionFileName(lab) ? 0 : 0.1);
+
     // A later `raft_log.py` is a helper, and doesn't replace `log.py`.
     const upload = (file: FoundFile): number => (file.entry.name === file.name ? (file.upload ?? 0) : 0);
     const compare = (a: FoundFile, b: FoundFile): number => upload(b) - upload(a) || rank(a) - rank(b);
     const [best, second] = files.filter((file) => file.lab === lab).sort(compare);
     if (best === undefined || (second !== undefined && compare(best, second) === 0)) continue;
+
     const { entry } = best;
     const bytes = entry.read();
     if (typeof bytes === 'string') {
       files[files.indexOf(best)] = { ...best, problem: bytes };
       continue;
     }
+
     const helpers = isProgramLab(lab) ? readHelpers(entry, [...files.map((file) => file.entry), ...beside], lab) : [];
     for (const each of [entry, ...helpers.map(([helper]) => helper)]) used.add(each);
     const sources =
@@ -368,6 +450,7 @@ function chooseFiles(
               ),
             ),
           };
+
     submitted.push({
       lab,
       student: best.student === all[0]?.student ? student : best.student,
@@ -376,12 +459,20 @@ function chooseFiles(
       ...sources,
     });
   }
+
   const [first] = submitted;
   if (first === undefined) return { submitted, missing: [{ student, found: describeFiles(files, labs) }], skipped: [] };
-  const unused = files.filter((file) => !used.has(file.entry) && (file.problem !== null || file.depth === 0 || mayBeWork(file, labs)));
+
+  const unused = files.filter(
+    (file) => !used.has(file.entry) && (file.problem !== null || file.depth === 0 || mayBeWork(file, labs)),
+  );
   const whyNot = ({ problem }: FoundFile): string =>
     problem === null ? `${first.file} is the submission` : `it can't be read (${problem})`;
-  return { submitted, missing: [], skipped: unused.map((file) => ({ student: first.student, file: file.entry.path, why: whyNot(file) })) };
+  return {
+    submitted,
+    missing: [],
+    skipped: unused.map((file) => ({ student: first.student, file: file.entry.path, why: whyNot(file) })),
+  };
 }
 
 /** Version 0.4.0 opened archives only two deep, so a copy in a deeper one must not replace the file that it graded. */
@@ -431,8 +522,9 @@ function readHelpers(main: TreeEntry, entries: readonly TreeEntry[], lab: Lab): 
 }
 
 /**
- * Canvas turns a second upload of `Store.java` into `Store-1.java`, so a helper gets its original name back, unless another one needs it too. A
- * script may really be named `step-1.py`, and keeps that name as well. A compiler would refuse two copies.
+ * Canvas turns a second upload of `Store.java` into `Store-1.java`, so a helper gets its original name back, unless
+ * another one needs it too. A script may really be named `step-1.py`, and keeps that name as well. A compiler would
+ * refuse two copies.
  */
 function helperNames({ name, path }: TreeEntry, all: readonly TreeEntry[]): string[] {
   const original = withoutCopySuffix(name);

@@ -40,14 +40,21 @@ export function saveTraces({ traces, isRerun }: TraceFolder, grade: GradeJson, m
     hasPassed: points === of,
     hasTrace: trace !== undefined,
   }));
-  writeOutputFile('--out', lastTestFile(traces, fileStem(grade)), JSON.stringify({ isRerun, steps } satisfies LastTest));
+  writeOutputFile(
+    '--out',
+    lastTestFile(traces, fileStem(grade)),
+    JSON.stringify({ isRerun, steps } satisfies LastTest),
+  );
 }
 
 /** Returns the lines that follow a grade; empty if it has no run to show. */
 export function formatTraceInstructions({ traces, isRerun }: TraceFolder, grade: GradeJson): string {
   if (!grade.marks.some(({ story }) => story !== undefined)) return '';
   if (traces === null) return '  To step through a run in the web UI, save its trace by adding --out runs\n\n';
-  const files = new Set(grade.marks.map((_, i) => fileOf(traces, isRerun, grade, i)).filter((file) => existsSync(file)));
+
+  const files = new Set(
+    grade.marks.map((_, i) => fileOf(traces, isRerun, grade, i)).filter((file) => existsSync(file)),
+  );
   const commands = [...files].map((file) => `    ${watchTraceCommand(file)}\n`).join('');
   if (commands === '') return '';
   return `  To step through a run in your browser, and follow it through your next tests:\n${commands}\n`;

@@ -1,4 +1,7 @@
-/** Reads only the needed parts of a zip archive. Nothing is written to disk, so no entry's name can reach another directory. */
+/**
+ * Reads only the needed parts of a zip archive. Nothing is written to disk, so no entry's name can reach another
+ * directory.
+ */
 import { gzipSync, inflateRawSync } from 'node:zlib';
 
 /** An archive or one of its files can't be read. The message completes "it's …" or stands alone in parentheses. */
@@ -33,11 +36,13 @@ export function listZip(archive: ByteSource): ZippedFile[] {
   return orDamaged(() => {
     const { count, size, offset } = locateDirectory(archive);
     if (count > FILES_MAX) throw new ZipError(`an archive with more than ${FILES_MAX} files`);
+
     const directory = archive.read(offset, Math.min(size, DIRECTORY_BYTES_MAX));
     const files: ZippedFile[] = [];
     for (let at = 0; files.length < count;) {
       const header = directory.subarray(at);
       if (header.readUInt32LE(0) !== HEADER_SIGNATURE) throw new RangeError('not a header');
+
       const nameEnd = 46 + header.readUInt16LE(28);
       files.push({
         name: header.subarray(46, nameEnd),
@@ -45,8 +50,10 @@ export function listZip(archive: ByteSource): ZippedFile[] {
         isLink: header.readUInt32LE(38) >>> 28 === UNIX_LINK,
         read: () => orDamaged(() => unpack(archive, header)),
       });
+
       at += nameEnd + header.readUInt16LE(30) + header.readUInt16LE(32);
     }
+
     return files;
   });
 }
@@ -57,8 +64,15 @@ function locateDirectory(archive: ByteSource): Record<'count' | 'size' | 'offset
   const tail = archive.read(Math.max(0, archive.size - TAIL_BYTES), TAIL_BYTES);
   const end = tail.lastIndexOf(END_SIGNATURE);
   if (end < 0) throw new RangeError('no end record');
-  if (end < 20 || tail.readUInt32LE(end - 20) !== ZIP64_LOCATOR_SIGNATURE)
-    return { count: tail.readUInt16LE(end + 10), size: tail.readUInt32LE(end + 12), offset: tail.readUInt32LE(end + 16) };
+
+  if (end < 20 || tail.readUInt32LE(end - 20) !== ZIP64_LOCATOR_SIGNATURE) {
+    return {
+      count: tail.readUInt16LE(end + 10),
+      size: tail.readUInt32LE(end + 12),
+      offset: tail.readUInt32LE(end + 16),
+    };
+  }
+
   const record = archive.read(readLong(tail, end - 12), 56);
   return { count: readLong(record, 32), size: readLong(record, 40), offset: readLong(record, 48) };
 }
@@ -68,7 +82,8 @@ function locateFile(header: Buffer): Record<'bytes' | 'packedBytes' | 'offset', 
   let extra = header.subarray(46 + header.readUInt16LE(28)).subarray(0, header.readUInt16LE(30));
   while (extra.length >= 4 && extra.readUInt16LE(0) !== ZIP64_FIELD) extra = extra.subarray(4 + extra.readUInt16LE(2));
   let used = 0;
-  const field = (at: number): number => (header.readInt32LE(at) === -1 ? readLong(extra, 4 + 8 * used++) : header.readUInt32LE(at));
+  const field = (at: number): number =>
+    header.readInt32LE(at) === -1 ? readLong(extra, 4 + 8 * used++) : header.readUInt32LE(at);
   return { bytes: field(24), packedBytes: field(20), offset: field(42) };
 }
 
@@ -76,10 +91,16 @@ function unpack(archive: ByteSource, header: Buffer): Buffer {
   if ((header.readUInt16LE(8) & 1) === 1) throw new ZipError('encrypted');
   const method = header.readUInt16LE(10);
   if (method !== 0 && method !== DEFLATE) throw new ZipError('compressed with an unsupported method');
+
   const { bytes, packedBytes, offset } = locateFile(header);
   const local = archive.read(offset, 30);
+
   // Compression never doubles a file, so a header that says so mustn't decide how much is read.
-  const packed = archive.read(offset + 30 + local.readUInt16LE(26) + local.readUInt16LE(28), Math.min(packedBytes, 2 * bytes + 1024));
+  const packed = archive.read(
+    offset + 30 + local.readUInt16LE(26) + local.readUInt16LE(28),
+    Math.min(packedBytes, 2 * bytes + 1024),
+  );
+
   const data = method === DEFLATE ? inflateRawSync(packed, { maxOutputLength: bytes + 1 }) : packed;
   if (data.length !== bytes || crc32(data) !== header.readUInt32LE(16)) throw new RangeError('wrong checksum');
   return data;
@@ -95,6 +116,8 @@ function orDamaged<T>(read: () => T): T {
   try {
     return read();
   } catch (error) {
-    throw error instanceof ZipError || (error instanceof Error && 'syscall' in error) ? error : new ZipError('a damaged archive');
+    throw error instanceof ZipError || (error instanceof Error && 'syscall' in error)
+      ? error
+      : new ZipError('a damaged archive');
   }
 }

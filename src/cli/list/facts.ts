@@ -2,9 +2,9 @@
 import { z } from 'zod';
 import { InputError, unknownNameMessage } from '../../scenario/input-error.ts';
 import { EXIT_CODE, type ExitCode } from '../io/exit-code.ts';
-import { factAreaOf, factStatus, expandFactIds, readFacts, type FactsFile, type FactStatus } from './facts-file.ts';
 import { isAbridged, printResult, type OutputFlags } from '../io/printer.ts';
 import { formatTable, wrapText, type Terminal } from '../io/terminal.ts';
+import { factAreaOf, factStatus, expandFactIds, readFacts, type FactsFile, type FactStatus } from './facts-file.ts';
 
 /** Schema of `zablab facts --json`: one object. */
 export const factsJson = z.strictObject({
@@ -33,7 +33,12 @@ export function factsCommand(prefix: string | undefined, flags: OutputFlags, ter
   const file = readFacts();
   const facts = buildFactsJson(file, prefix?.toUpperCase());
   const rest = prefix === undefined && isAbridged(flags, terminal) ? formatAreas(file) : formatFacts(facts, terminal);
-  printResult(terminal, flags, { json: facts, answer: formatCounts(facts), rest: rest + formatStatement(facts, terminal) });
+  printResult(terminal, flags, {
+    json: facts,
+    answer: formatCounts(facts),
+    rest: rest + formatStatement(facts, terminal),
+  });
+
   return EXIT_CODE.ok;
 }
 
@@ -41,8 +46,12 @@ function buildFactsJson(file: FactsFile, prefix: string | undefined): FactsJson 
   const listed = prefix === undefined ? file.facts : findFacts(file, prefix);
   if (prefix !== undefined && listed.length === 0) {
     const known = prefix.includes('-') ? file.facts.map(({ id }) => id) : file.areas.map(({ area }) => area);
-    throw new InputError({ file: 'facts', line: 0, column: 0 }, unknownNameMessage(prefix.includes('-') ? 'id' : 'area', prefix, known));
+    throw new InputError(
+      { file: 'facts', line: 0, column: 0 },
+      unknownNameMessage(prefix.includes('-') ? 'id' : 'area', prefix, known),
+    );
   }
+
   const areas = new Map(file.areas.map(({ area, title }) => [area, title]));
   const why = omissionReasonsById(file);
   const count = (wanted: FactStatus): number => listed.filter(({ status }) => status === wanted).length;
@@ -66,7 +75,9 @@ function findFacts({ facts }: FactsFile, wanted: string): FactsFile['facts'] {
   const named = facts.filter(({ id }) => id === wanted || factAreaOf(id) === wanted);
   if (named.length > 0) return named;
   const spaced = (text: string): string => ` ${text.toUpperCase().replace(/\W+/g, ' ').trim()} `;
-  return facts.filter(({ title, statement, source }) => spaced([title, statement, source].join(' ')).includes(spaced(wanted)));
+  return facts.filter(({ title, statement, source }) =>
+    spaced([title, statement, source].join(' ')).includes(spaced(wanted)),
+  );
 }
 
 function omissionReasonsById({ leftOut }: FactsFile): Map<string, string> {
@@ -76,7 +87,11 @@ function omissionReasonsById({ leftOut }: FactsFile): Map<string, string> {
 }
 
 function formatAreas({ areas, facts }: FactsFile): string {
-  const rows = areas.map(({ area, title }) => [area, String(facts.filter(({ id }) => factAreaOf(id) === area).length).padStart(2), title]);
+  const rows = areas.map(({ area, title }) => [
+    area,
+    String(facts.filter(({ id }) => factAreaOf(id) === area).length).padStart(2),
+    title,
+  ]);
   return `${formatTable(rows)}To list an area, name it: \`zablab facts ELEC\`. To list them all, add --level detail\n`;
 }
 
@@ -90,7 +105,11 @@ function formatFacts({ facts }: FactsJson, { colors }: Terminal): string {
   const sections = areas.map((area) => {
     const own = facts.filter((fact) => fact.area === area);
     const lines = formatTable(
-      own.map(({ id, status, title, why }) => [id, status === 'modelled' ? 'modeled' : status, why === null ? title : `${title} (${why})`]),
+      own.map(({ id, status, title, why }) => [
+        id,
+        status === 'modelled' ? 'modeled' : status,
+        why === null ? title : `${title} (${why})`,
+      ]),
     ).split('\n');
     return `${colors.bold(area)}\n${own.map(({ status }, i) => `${paint[status](lines[i] ?? '')}\n`).join('')}`;
   });

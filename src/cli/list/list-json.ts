@@ -6,14 +6,23 @@ export const listJson = z.strictObject({
   formatVersion: z.literal(1),
   /** Search results for --search, the best first. `why` maps words of the search to the matching words of the entry. */
   hits: z
-    .array(z.strictObject({ id: z.string(), title: z.string(), why: z.array(z.strictObject({ said: z.string(), here: z.string() })) }))
+    .array(
+      z.strictObject({
+        id: z.string(),
+        title: z.string(),
+        why: z.array(z.strictObject({ said: z.string(), here: z.string() })),
+      }),
+    )
     .optional(),
   /** What the search text means, if it's a known log message. */
   meaning: z.strictObject({ title: z.string(), advice: z.string() }).optional(),
   /** Present if no entry matches the whole search, so `hits` has only the closest ones. */
   partial: z.literal(true).optional(),
   scenarios: z.array(z.strictObject({ id: z.string(), name: z.string(), about: z.string() })).optional(),
-  /** The verbs of a script. `keys` go inside a verb's braces, and `modifiers` beside it. Each of the `examples` is a whole line. */
+  /**
+   * The verbs of a script. `keys` go inside a verb's braces, and `modifiers` beside it. Each of the `examples` is a
+   * whole line.
+   */
   verbs: z
     .array(
       z.strictObject({
@@ -54,18 +63,29 @@ export const listJson = z.strictObject({
   notModelled: z
     .array(z.strictObject({ letter: z.string(), slug: z.string(), issues: z.array(z.number()), reason: z.string() }))
     .optional(),
-  properties: z.array(z.strictObject({ id: z.string(), name: z.string(), title: z.string(), demands: z.string() })).optional(),
+  properties: z
+    .array(z.strictObject({ id: z.string(), name: z.string(), title: z.string(), demands: z.string() }))
+    .optional(),
   /** The decisions that a custom bug can replace. */
   rules: z.array(ruleJson).optional(),
   /**
-   * Settings that `zablab serve` supports: zoo.cfg keys, and system properties (-D). `default` is empty if there is none, or if it depends on other
-   * settings.
+   * Settings that `zablab serve` supports: zoo.cfg keys, and system properties (-D). `default` is empty if there is
+   * none, or if it depends on other settings.
    */
   settings: z
-    .array(z.strictObject({ name: z.string(), kind: z.enum(['zoo.cfg', 'property']), does: z.string(), default: z.string() }))
+    .array(
+      z.strictObject({
+        name: z.string(),
+        kind: z.enum(['zoo.cfg', 'property']),
+        does: z.string(),
+        default: z.string(),
+      }),
+    )
     .optional(),
   /** Settings that `zablab serve` refuses or ignores, with the reason. Listed together with the settings. */
-  idleSettings: z.array(z.strictObject({ name: z.string(), use: z.enum(['refused', 'ignored']), reason: z.string() })).optional(),
+  idleSettings: z
+    .array(z.strictObject({ name: z.string(), use: z.enum(['refused', 'ignored']), reason: z.string() }))
+    .optional(),
 });
 
 export type ListJson = z.output<typeof listJson>;

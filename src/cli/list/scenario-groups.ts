@@ -23,14 +23,25 @@ const GROUPS = Object.entries({
 
 /** Returns each section's title and rows. */
 export function groupScenarios(scenarios: Scenarios, isShort: boolean): [string, string[][]][] {
-  const groups = GROUPS.map(([folder, about]) => ({ folder, about, members: scenarios.filter(({ id }) => id.startsWith(`${folder}/`)) }));
+  const groups = GROUPS.map(([folder, about]) => ({
+    folder,
+    about,
+    members: scenarios.filter(({ id }) => id.startsWith(`${folder}/`)),
+  }));
+
   const sections = groups.map(({ folder, about, members }): [string, string[][]] => [
     `${about} (${members.length})`,
     folder === 'lessons' ? lessonRows(members) : members.map(({ id, name }) => [id, name]),
   ]);
   if (!isShort) return sections;
-  const counts = groups.slice(NAMED_GROUPS).map(({ folder, about, members }) => [`${folder}/`, String(members.length).padStart(3), about]);
-  return [...sections.slice(0, NAMED_GROUPS), ['More scenarios (to list them, add --level detail or --search WORDS)', counts]];
+
+  const counts = groups
+    .slice(NAMED_GROUPS)
+    .map(({ folder, about, members }) => [`${folder}/`, String(members.length).padStart(3), about]);
+  return [
+    ...sections.slice(0, NAMED_GROUPS),
+    ['More scenarios (to list them, add --level detail or --search WORDS)', counts],
+  ];
 }
 
 /** The number in a lesson's ID isn't its place in the course. A lesson that the course doesn't have yet comes last. */

@@ -21,13 +21,21 @@ function verbEntry(name: VerbName): VerbEntry {
     name,
     description,
     isFault: isFaultVerb(name),
-    examples: listVerbExamples(name, EXAMPLE_NAMES).map((value) => (name === 'pick' ? `{ pick: ${value}, as: old }` : `${name}: ${value}`)),
-    keys: fields.map(([key, field]) => ({ name: key, description: 'optional' in field ? (field.about ?? '') : 'Required.' })),
+    examples: listVerbExamples(name, EXAMPLE_NAMES).map((value) =>
+      name === 'pick' ? `{ pick: ${value}, as: old }` : `${name}: ${value}`,
+    ),
+    keys: fields.map(([key, field]) => ({
+      name: key,
+      description: 'optional' in field ? (field.about ?? '') : 'Required.',
+    })),
     modifiers: [...modifiersOf(name)],
   };
 }
 
-/** Returns a section of faults and one of the other verbs. Each verb has the first sentence of its description, and an example below it. */
+/**
+ * Returns a section of faults and one of the other verbs. Each verb has the first sentence of its description, and an
+ * example below it.
+ */
 export function groupVerbs(verbs: readonly VerbEntry[]): [title: string, rows: string[][]][] {
   const toRows = ({ name, description, examples }: VerbEntry): string[][] => [
     [name, description.replace(/\. .*/, '.')],
@@ -36,7 +44,10 @@ export function groupVerbs(verbs: readonly VerbEntry[]): [title: string, rows: s
 
   return [
     ['Faults', verbs.filter(({ isFault }) => isFault).flatMap(toRows)],
-    ["Other verbs (to see any verb's keys, run `zablab help VERB`)", verbs.filter(({ isFault }) => !isFault).flatMap(toRows)],
+    [
+      "Other verbs (to see any verb's keys, run `zablab help VERB`)",
+      verbs.filter(({ isFault }) => !isFault).flatMap(toRows),
+    ],
   ];
 }
 

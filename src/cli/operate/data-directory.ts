@@ -5,13 +5,18 @@ import { getHeapStatistics } from 'node:v8';
 import { joinFirstFew } from '../../base/english.ts';
 import { readDataDirectory, type DirectoryFile } from '../../datadir/directory.ts';
 import { withReadProgress } from '../../datadir/read-progress.ts';
-import { isDataFile, pairDataAndLogDirectories, parseMyid, type ScannedDirectory } from '../../datadir/server-directories.ts';
+import {
+  isDataFile,
+  pairDataAndLogDirectories,
+  parseMyid,
+  type ScannedDirectory,
+} from '../../datadir/server-directories.ts';
+import { describeHeapLimit, heapLimitBytes, isHeapFull, withoutReserve } from '../../gateway/heap-usage.ts';
 import { InputError } from '../../scenario/input-error.ts';
 import type { OpenedDirectory } from '../../simulation/data-directory-report.ts';
 import { wholeFileLocation } from '../io/scenario-input.ts';
 import { readFilePart, readChunks } from './read-chunks.ts';
 import { withoutRepeats } from './repeated-paths.ts';
-import { describeHeapLimit, heapLimitBytes, isHeapFull, withoutReserve } from '../../gateway/heap-usage.ts';
 
 const VERSION_DIRECTORY = 'version-2';
 /** Deep enough to find zk1/zookeeper/data from zk1. */
@@ -44,21 +49,28 @@ export function openDataDirectories(
   const servers = pairDataAndLogDirectories(withoutRepeats(found, ({ path }) => path, onSkipped));
   const used = found.map(({ path }) => resolve(path));
   const unused = [...new Set(paths.flatMap((path) => withReadErrors(path, () => unusedDirectoriesIn(path, used))))];
-  if (unused.length > 0) onSkipped(`skipped ${joinFirstFew(unused)}. To inspect a directory that holds a server's data, name it`);
+  if (unused.length > 0) {
+    onSkipped(`skipped ${joinFirstFew(unused)}. To inspect a directory that holds a server's data, name it`);
+  }
+
   const hasData = servers.some(({ files }) => files.some(({ name }) => /^(?:log|snapshot)\./.test(name)));
   const metered = meterReads(
     servers.flatMap(({ files }) => files),
     limit ?? { bytes: Infinity },
   );
+
   return servers.map((server) => {
-    const directory = withReadErrors(server.path, () => readDataDirectory(server.files.map((file) => metered(file, server.path))));
+    const directory = withReadErrors(server.path, () =>
+      readDataDirectory(server.files.map((file) => metered(file, server.path))),
+    );
     // A wiped server still takes part in the others' election.
     const isWiped = hasData && server.sid !== null && !server.files.some(({ name }) => isDataFile(name));
-    if (directory.logs.length + directory.snapshots.length === 0 && !isWiped)
+    if (directory.logs.length + directory.snapshots.length === 0 && !isWiped) {
       throw new InputError(
         wholeFileLocation(server.path),
         'this directory has no log.* or snapshot.* files. If the server has a separate dataLogDir, name that too.',
       );
+    }
     return { ...server, directory };
   });
 }
@@ -79,7 +91,9 @@ function withReadErrors<T>(path: string, read: () => T): T {
 
 function directoriesAt(path: string): ScannedDirectory[] {
   if (!statSync(path).isDirectory()) {
-    if (/^(?:log|snapshot)\./.test(basename(path)) && isDataFile(basename(path))) return [{ path, sid: null, files: [fileAt(path)] }];
+    if (/^(?:log|snapshot)\./.test(basename(path)) && isDataFile(basename(path))) {
+      return [{ path, sid: null, files: [fileAt(path)] }];
+    }
     const hint = /\.(?:tgz|tar|tar\.\w+|zip)$/.test(path)
       ? 'Extract the archive first.'
       : "To read a server's text log, use `zablab logs`.";
@@ -88,12 +102,20 @@ function directoriesAt(path: string): ScannedDirectory[] {
       `this isn't a data directory, a transaction log (log.*), or a snapshot (snapshot.*). ${hint}`,
     );
   }
+
   const found = directoriesIn(path, DEPTH_MAX);
   const paired = pairDataAndLogDirectories(found);
   const servers = paired.map((server) => server.path);
-  // Servers under one path count as one ensemble only if each has its own myid. Otherwise they may be copies, or unrelated.
-  if (servers.length > 1 && new Set(paired.flatMap(({ sid }) => sid ?? [])).size < servers.length)
-    throw new InputError(wholeFileLocation(path), `this holds several data directories. Name the ones to inspect: ${servers.join(' ')}`);
+
+  // Servers under one path count as one ensemble only if each has its own myid. Otherwise they may be copies, or
+  // unrelated.
+  if (servers.length > 1 && new Set(paired.flatMap(({ sid }) => sid ?? [])).size < servers.length) {
+    throw new InputError(
+      wholeFileLocation(path),
+      `this holds several data directories. Name the ones to inspect: ${servers.join(' ')}`,
+    );
+  }
+
   if (found.length > 0) return found;
   throw new InputError(
     wholeFileLocation(path),
@@ -107,23 +129,34 @@ function directoriesIn(path: string, depth: number): ScannedDirectory[] {
     readdirSync(directory)
       .sort()
       .map((name) => join(directory, name));
-  const versioned = kindOf(join(path, VERSION_DIRECTORY))?.isDirectory() === true ? join(path, VERSION_DIRECTORY) : path;
+
+  const versioned =
+    kindOf(join(path, VERSION_DIRECTORY))?.isDirectory() === true ? join(path, VERSION_DIRECTORY) : path;
   const files = inside(versioned)
     .filter((file) => kindOf(file)?.isFile() === true && basename(file) !== 'myid')
     .map(fileAt);
   const home = basename(path) === VERSION_DIRECTORY ? dirname(path) : path;
   const myid = join(home, 'myid');
-  const sid = kindOf(myid)?.isFile() === true && statSync(myid).size <= 20 ? parseMyid(readFileSync(myid, 'utf8')) : null;
-  const own = files.some(({ name }) => isDataFile(name)) || (sid !== null && versioned !== path) ? [{ path: home, sid, files }] : [];
+  const sid =
+    kindOf(myid)?.isFile() === true && statSync(myid).size <= 20 ? parseMyid(readFileSync(myid, 'utf8')) : null;
+  const own =
+    files.some(({ name }) => isDataFile(name)) || (sid !== null && versioned !== path)
+      ? [{ path: home, sid, files }]
+      : [];
+
   const wiped = sid === null ? [] : [{ path: home, sid, files: [] }];
   if (depth === 0 || files.some(({ name }) => name.startsWith('log.'))) return own.length > 0 ? own : wiped;
+
   const children = inside(path).filter(
     (child) => child !== versioned && basename(child) !== 'lost+found' && kindOf(child)?.isDirectory() === true,
   );
   const below = children.flatMap((child) => directoriesIn(child, depth - 1));
   if (own.length + below.length === 0) return wiped;
+
   // Below a dataDir, only its dataLogDir is of interest. Anything else there is a backup.
-  return own.length === 0 ? below : [...own, ...below.filter((each) => pairDataAndLogDirectories([...own, each]).length === 1).slice(0, 1)];
+  return own.length === 0
+    ? below
+    : [...own, ...below.filter((each) => pairDataAndLogDirectories([...own, each]).length === 1).slice(0, 1)];
 }
 
 function unusedDirectoriesIn(path: string, used: readonly string[]): string[] {
@@ -133,7 +166,9 @@ function unusedDirectoriesIn(path: string, used: readonly string[]): string[] {
     .map(({ name }) => join(path, name))
     .toSorted()
     .flatMap((child) =>
-      used.some((each) => `${each}${sep}`.startsWith(`${resolve(child)}${sep}`)) ? unusedDirectoriesIn(child, used) : child,
+      used.some((each) => `${each}${sep}`.startsWith(`${resolve(child)}${sep}`))
+        ? unusedDirectoriesIn(child, used)
+        : child,
     );
 }
 
@@ -152,7 +187,10 @@ function assertHeapHasRoom(path: string): void {
   const limitBytes = heapLimitBytes();
   if (!isHeapFull(withoutReserve(limitBytes))) return;
   const { mb, remedy } = describeHeapLimit(limitBytes);
-  throw new InputError(wholeFileLocation(path), `this snapshot doesn't fit in ${mb} MB of memory once it's unpacked. ${remedy}`);
+  throw new InputError(
+    wholeFileLocation(path),
+    `this snapshot doesn't fit in ${mb} MB of memory once it's unpacked. ${remedy}`,
+  );
 }
 
 /** Wraps files so that reading them reports progress and stops at the limit. */
@@ -172,8 +210,12 @@ function meterReads(
 }
 
 function tooLargeError(path: string, bytes: number): InputError {
-  return new InputError(wholeFileLocation(path), `there's more than ${Math.round(bytes / 1e6)} MB of data, which may not fit in memory.`, [
-    'Inspect a copy with only the newest snapshot, the last log that starts before it, and all later logs.',
-    'Or raise the limit with --max-size, and the heap with NODE_OPTIONS=--max-old-space-size=16000.',
-  ]);
+  return new InputError(
+    wholeFileLocation(path),
+    `there's more than ${Math.round(bytes / 1e6)} MB of data, which may not fit in memory.`,
+    [
+      'Inspect a copy with only the newest snapshot, the last log that starts before it, and all later logs.',
+      'Or raise the limit with --max-size, and the heap with NODE_OPTIONS=--max-old-space-size=16000.',
+    ],
+  );
 }

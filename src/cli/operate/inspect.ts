@@ -6,6 +6,7 @@ import { zxidHex } from '../../base/zxid.ts';
 import { compareDirectories, type ZxidRangeWithHolders } from '../../datadir/compare.ts';
 import type { LogFile, SnapshotFile } from '../../datadir/directory.ts';
 import type { ZxidRange } from '../../datadir/log-file.ts';
+import { isDataFile } from '../../datadir/server-directories.ts';
 import { InputError } from '../../scenario/input-error.ts';
 import {
   buildDirectoryReport,
@@ -14,21 +15,20 @@ import {
   type DirectoryReport,
   type InspectedDirectory,
 } from '../../simulation/data-directory-report.ts';
-import { scenarioFromDirectories } from '../../simulation/scenario-from-directories.ts';
 import { predictStart, type StartPrediction, type ServerStartPrediction } from '../../simulation/predict-start.ts';
+import { scenarioFromDirectories } from '../../simulation/scenario-from-directories.ts';
 import type { DataFileDescription } from '../../text/data-directories.ts';
-import { progressBar } from './progress-bar.ts';
-import { defaultReadLimitBytes, openDataDirectories } from './data-directory.ts';
+import { warnOfAssumedReleases } from '../io/assumed-releases.ts';
 import { EXIT_CODE, type ExitCode } from '../io/exit-code.ts';
-import type { InspectJson } from './inspect-json.ts';
 import { assertWritableFile, writeOutputFile } from '../io/output.ts';
+import { overwriteError } from '../io/overwrite.ts';
 import { isAbridged, printResult, type OutputFlags } from '../io/printer.ts';
 import { parsePreset } from '../io/run-options.ts';
 import { SCENARIO_BYTES_MAX } from '../io/scenario-input.ts';
 import { makeProgressLine, formatTable, wrapText, type Terminal } from '../io/terminal.ts';
-import { isDataFile } from '../../datadir/server-directories.ts';
-import { overwriteError } from '../io/overwrite.ts';
-import { warnOfAssumedReleases } from '../io/assumed-releases.ts';
+import { defaultReadLimitBytes, openDataDirectories } from './data-directory.ts';
+import type { InspectJson } from './inspect-json.ts';
+import { progressBar } from './progress-bar.ts';
 
 export interface InspectFlags extends OutputFlags {
   readonly preset?: string;
@@ -39,13 +39,18 @@ export interface InspectFlags extends OutputFlags {
 
 export function inspectCommand(paths: readonly string[], flags: InspectFlags, terminal: Terminal): ExitCode {
   const hasValues = flags.withoutData !== true;
-  if (flags.save === undefined && !hasValues)
+  if (flags.save === undefined && !hasValues) {
     throw inputError(
       '--without-data',
       'this option only applies to a saved scenario. Add --out, for example: --out incident.yaml --without-data',
     );
+  }
+
   if (flags.save !== undefined) assertWritableFile('--out', flags.save);
-  if (flags.save !== undefined && existsSync(flags.save) && isServerFile(basename(flags.save))) throw overwriteError('--out', flags.save);
+  if (flags.save !== undefined && existsSync(flags.save) && isServerFile(basename(flags.save))) {
+    throw overwriteError('--out', flags.save);
+  }
+
   const preset = flags.preset === undefined ? undefined : parsePreset(flags.preset, '--preset');
   const servers = readDataDirectories(paths, flags, terminal);
   warnOfAssumedReleases(terminal, preset);
@@ -55,19 +60,27 @@ export function inspectCommand(paths: readonly string[], flags: InspectFlags, te
     json: buildInspectJson(servers, next, history),
     ...formatInspection(buildDirectoryReport(servers, next, history), isAbridged(flags, terminal), terminal),
   });
+
   if (flags.save !== undefined) save(flags.save, scenarioFromDirectories(servers, next.preset, hasValues));
   return EXIT_CODE.ok;
 }
 
-function readDataDirectories(paths: readonly string[], { maxSize }: InspectFlags, terminal: Terminal): InspectedDirectory[] {
-  if (maxSize !== undefined && !(Number(maxSize) > 0))
+function readDataDirectories(
+  paths: readonly string[],
+  { maxSize }: InspectFlags,
+  terminal: Terminal,
+): InspectedDirectory[] {
+  if (maxSize !== undefined && !(Number(maxSize) > 0)) {
     throw inputError('--max-size', `must be a number of megabytes, but got "${maxSize}". For example: --max-size 1000`);
+  }
   const progress = makeProgressLine(terminal);
   const bytes = maxSize === undefined ? defaultReadLimitBytes() : Number(maxSize) * 1e6;
   try {
     return assignServerIds(
-      openDataDirectories(paths, { bytes, onProgress: (done, total) => progress.show(() => progressBar(done, total)) }, (note) =>
-        terminal.err(`zablab: ${note}\n`),
+      openDataDirectories(
+        paths,
+        { bytes, onProgress: (done, total) => progress.show(() => progressBar(done, total)) },
+        (note) => terminal.err(`zablab: ${note}\n`),
       ),
     );
   } finally {
@@ -76,11 +89,12 @@ function readDataDirectories(paths: readonly string[], { maxSize }: InspectFlags
 }
 
 function save(path: string, scenario: string): void {
-  if (scenario.length > SCENARIO_BYTES_MAX)
+  if (scenario.length > SCENARIO_BYTES_MAX) {
     throw inputError(
       '--out',
       `the scenario would have ${scenario.length} bytes, but the limit is ${SCENARIO_BYTES_MAX}. Write a scenario that names the directories with \`data\` instead.`,
     );
+  }
   writeOutputFile('--out', path, scenario);
 }
 
@@ -101,9 +115,16 @@ function formatInspection(
     ]);
     return `\n${bold(name)}  ${path}\n${formatTable(rows, '  ', terminal.columns)}`;
   });
-  const compared = report.history.length === 0 ? '' : `\n${bold('Transactions')}\n${report.history.map((each) => `  ${each}\n`).join('')}`;
+
+  const compared =
+    report.history.length === 0
+      ? ''
+      : `\n${bold('Transactions')}\n${report.history.map((each) => `  ${each}\n`).join('')}`;
+
   const starts = report.servers.map(({ name, start }) => [name, start]);
-  const warnings = report.warnings.map((warning) => `\n${terminal.colors.yellow(wrapText(`Warning: ${warning}`, terminal.columns, ''))}\n`);
+  const warnings = report.warnings.map(
+    (warning) => `\n${terminal.colors.yellow(wrapText(`Warning: ${warning}`, terminal.columns, ''))}\n`,
+  );
   const answer = `${bold('Next start')} (as ${report.preset}): ${report.outcome}\n${formatTable(starts, '  ', terminal.columns)}${warnings.join('')}`;
   return { answer, rest: directories.join('') + compared };
 }
@@ -114,7 +135,11 @@ function withoutOldFiles(files: readonly DataFileDescription[]): readonly DataFi
     files.filter(({ name, notes }) => name.startsWith(kind) && notes.length === 0).slice(0, -1),
   );
   if (old.length < 3) return files;
-  const summary = { name: '…', says: `${pluralize(old.length, 'older file')} without damage, which --level detail lists`, notes: [] };
+  const summary = {
+    name: '…',
+    says: `${pluralize(old.length, 'older file')} without damage, which --level detail lists`,
+    notes: [],
+  };
   return [summary, ...files.filter((file) => !old.includes(file))];
 }
 
@@ -183,7 +208,10 @@ function logJson({ name, size, txns, stop, stopsAt, isFatal, behind }: LogFile):
   return {
     name,
     bytes: size,
-    transactions: first === undefined || last === undefined ? null : spanJson({ count: txns.length, first: first.zxid, last: last.zxid }),
+    transactions:
+      first === undefined || last === undefined
+        ? null
+        : spanJson({ count: txns.length, first: first.zxid, last: last.zxid }),
     stop,
     stopsAt,
     fatal: isFatal,

@@ -5,8 +5,14 @@ import { Readable } from 'node:stream';
 import { setTimeout as pause } from 'node:timers/promises';
 import { getHeapStatistics } from 'node:v8';
 import { InputError } from '../../scenario/input-error.ts';
-import { emptyLogs, TIMELINE_EVENTS_MAX, openLog, TooManyEventsError, type ParsedLogs } from '../../serverlog/log-reader.ts';
 import { makeLogByteDecoder } from '../../serverlog/decode/bytes.ts';
+import {
+  emptyLogs,
+  TIMELINE_EVENTS_MAX,
+  openLog,
+  TooManyEventsError,
+  type ParsedLogs,
+} from '../../serverlog/log-reader.ts';
 import { wholeFileLocation } from '../io/scenario-input.ts';
 import { makeProgressLine, type Terminal } from '../io/terminal.ts';
 import { progressBar } from './progress-bar.ts';
@@ -33,6 +39,7 @@ export async function readLogs(
     (path) => path,
     (note) => terminal.err(`zablab: ${note}\n`),
   );
+
   const logs = emptyLogs(eventsMax);
   const progress = makeProgressLine(terminal);
   const total = paths.reduce((sum, path) => sum + sizeOf(path), 0);
@@ -48,6 +55,7 @@ export async function readLogs(
   } finally {
     progress.clear();
   }
+
   return { logs, isInterrupted: false };
 }
 
@@ -56,18 +64,24 @@ function sizeOf(path: string): number {
   if (path === '-') return NaN;
   try {
     const stats = statSync(path);
-    if (stats.isDirectory())
+    if (stats.isDirectory()) {
       throw new InputError(
         wholeFileLocation(path),
         'this is a directory. Name the log files in it, or use `zablab inspect` for a data directory.',
       );
+    }
     return stats.isFile() ? stats.size : NaN;
   } catch (error) {
     throw toInputError(error, path);
   }
 }
 
-async function readLog(logs: ParsedLogs, path: string, terminal: Terminal, onBytes: (count: number) => void): Promise<boolean> {
+async function readLog(
+  logs: ParsedLogs,
+  path: string,
+  terminal: Terminal,
+  onBytes: (count: number) => void,
+): Promise<boolean> {
   const name = path === '-' ? '<stdin>' : path;
   const log = openLog(logs, name);
   const reader = makeLogByteDecoder(log);
@@ -81,6 +95,7 @@ async function readLog(logs: ParsedLogs, path: string, terminal: Terminal, onByt
       onBytes(next.value.length);
       next = await unlessInterrupted(pieces.next(), terminal);
     }
+
     reader.end();
     if (next === null) {
       log.file.isTruncated = false; // The rest of a gzip file is unread, not missing.
@@ -95,6 +110,7 @@ async function readLog(logs: ParsedLogs, path: string, terminal: Terminal, onByt
   } finally {
     if (stream instanceof Readable) stream.destroy();
   }
+
   const refusal = reader.refusal();
   if (refusal !== null) throw new InputError(wholeFileLocation(name), refusal);
   return true;
@@ -120,5 +136,8 @@ async function unlessInterrupted<T>(reading: Promise<T>, terminal: Terminal): Pr
 
 function toInputError(error: unknown, path: string): unknown {
   if (!(error instanceof Error) || !('syscall' in error) || !('code' in error)) return error;
-  return new InputError(wholeFileLocation(path), error.code === 'ENOENT' ? 'No such file.' : `Couldn't read this file (${error.message}).`);
+  return new InputError(
+    wholeFileLocation(path),
+    error.code === 'ENOENT' ? 'No such file.' : `Couldn't read this file (${error.message}).`,
+  );
 }

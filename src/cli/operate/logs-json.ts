@@ -1,14 +1,27 @@
 /** The output of `zablab logs --json`, and its schema. */
 import { z } from 'zod';
+import { modeledRelease } from '../../mutations/releases.ts';
 import { knownBugInRelease, type Finding } from '../../serverlog/diagnosis/finding.ts';
-import { LENGTH_BOUNDS, lengthBound, outageMs, OUTAGE_ENDS, OUTAGE_KINDS, type Outage } from '../../serverlog/diagnosis/outages.ts';
+import {
+  LENGTH_BOUNDS,
+  lengthBound,
+  outageMs,
+  OUTAGE_ENDS,
+  OUTAGE_KINDS,
+  type Outage,
+} from '../../serverlog/diagnosis/outages.ts';
 import { adviceForEvent, shortExceptionText, type IncidentReport } from '../../serverlog/report.ts';
 import { RULE_WEIGHTS } from '../../serverlog/rules/rule.ts';
 import type { LogEvent, LogQuote } from '../../serverlog/source.ts';
 import { bugScenarioId } from '../../text/bugs/entry.ts';
-import { modeledRelease } from '../../mutations/releases.ts';
 
-const quote = z.strictObject({ file: z.string(), line: z.number(), at: z.string(), message: z.string(), exception: z.string().nullable() });
+const quote = z.strictObject({
+  file: z.string(),
+  line: z.number(),
+  at: z.string(),
+  message: z.string(),
+  exception: z.string().nullable(),
+});
 
 const finding = z.strictObject({
   /** Names the kind of problem, such as `disk-full`. */
@@ -51,7 +64,9 @@ export const logsJson = z.strictObject({
   /** Warnings and errors that no rule knows, grouped by wording. */
   unrecognized: z.array(z.strictObject({ ...quote.shape, server: z.string(), level: z.string(), count: z.number() })),
   warnings: z.strictObject({ total: z.number(), unrecognized: z.number() }),
-  files: z.array(z.strictObject({ name: z.string(), lines: z.number(), unreadLines: z.number(), truncated: z.boolean() })),
+  files: z.array(
+    z.strictObject({ name: z.string(), lines: z.number(), unreadLines: z.number(), truncated: z.boolean() }),
+  ),
   /** Number of events beyond `--max-events`. */
   omittedEvents: z.number(),
   servers: z.array(
@@ -136,9 +151,19 @@ function reportJsonWithoutEvents({
       cause: cause === null ? null : findingJson(cause),
     })),
     findings: [...worstOfEachKind, ...others].map(findingJson),
-    unrecognized: unrecognized.map((each) => ({ ...quoteJson(each), server: each.server, level: each.level, count: each.count })),
+    unrecognized: unrecognized.map((each) => ({
+      ...quoteJson(each),
+      server: each.server,
+      level: each.level,
+      count: each.count,
+    })),
     warnings,
-    files: files.map(({ name, lines, unread, isTruncated }) => ({ name, lines, unreadLines: unread, truncated: isTruncated })),
+    files: files.map(({ name, lines, unread, isTruncated }) => ({
+      name,
+      lines,
+      unreadLines: unread,
+      truncated: isTruncated,
+    })),
     omittedEvents: omitted,
     servers: servers.map(({ name, files: own, lines, aheadMs, role, release }) => ({
       name,
@@ -163,10 +188,28 @@ function outageJson(measured: Outage): z.infer<typeof outage> {
   const { kind, server, fromMs, end, repeats } = measured;
   const lostMs = outageMs(measured);
   const durationMs = end === 'unknown' && lostMs === 0 ? null : lostMs;
-  return { kind, server, from: isoOf(fromMs), end, times: repeats?.times ?? 1, durationMs, durationIs: lengthBound(measured) };
+  return {
+    kind,
+    server,
+    from: isoOf(fromMs),
+    end,
+    times: repeats?.times ?? 1,
+    durationMs,
+    durationIs: lengthBound(measured),
+  };
 }
 
-function findingJson({ id, weight, title, summary, count, evidence, steps, scenario, bug }: Finding): z.infer<typeof finding> {
+function findingJson({
+  id,
+  weight,
+  title,
+  summary,
+  count,
+  evidence,
+  steps,
+  scenario,
+  bug,
+}: Finding): z.infer<typeof finding> {
   const shown = evidence.map(({ server, text, quotes }) => ({ server, text, lines: quotes.map(quoteJson) }));
   return { id, weight, title, summary, count, evidence: shown, steps: [...steps], scenario, bug };
 }

@@ -29,7 +29,8 @@ export function* streamLogReportText(
   terminal: Terminal,
 ): Generator<string> {
   const { colors, columns } = terminal;
-  const paragraph = (text: string | null): string => (text === null || text === '' ? '' : `${wrapText(text, columns, '')}\n`);
+  const paragraph = (text: string | null): string =>
+    text === null || text === '' ? '' : `${wrapText(text, columns, '')}\n`;
   const section = (title: string, body: string): string => (body === '' ? '' : `\n${colors.bold(title)}\n${body}`);
   const { rootCause, others, unrecognized, warnings, servers, caveats } = report;
   yield `${colors.bold(wrapText(rootCause === null ? NO_ROOT_CAUSE : `Likely root cause: ${rootCause.title}`, columns, ''))}\n`;
@@ -44,8 +45,13 @@ export function* streamLogReportText(
         .join(''),
     );
   }
+
   const otherIncidents = listIncidents(report).slice(1);
-  yield section('Other incidents', otherIncidents.map((line) => formatListItem('  - ', formatIncidentLine(line), columns)).join(''));
+  yield section(
+    'Other incidents',
+    otherIncidents.map((line) => formatListItem('  - ', formatIncidentLine(line), columns)).join(''),
+  );
+
   const isCut = isShort && events.length > SHORT_EVENTS_MAX;
   const findings = (isHarmless: boolean): string => {
     const all = others.filter(({ weight }) => (weight === 'harmless') === isHarmless);
@@ -53,28 +59,46 @@ export function* streamLogReportText(
     const titles = all.slice(0, SHORT_LISTED_MAX).map(({ title }) => formatListItem('  - ', title, columns));
     return titles.join('') + (all.length > SHORT_LISTED_MAX ? `  … and ${all.length - SHORT_LISTED_MAX} more\n` : '');
   };
+
   yield section(otherFindingsHeading(report), findings(false)) + section('Probably harmless', findings(true));
   const listedMax = isCut ? SHORT_LISTED_MAX : LISTED_MAX;
   const rows = unrecognized.slice(0, listedMax).map((each) => quoteText(each, `  ${each.count}× `, report, columns));
-  const more = unrecognized.length > listedMax ? `  … and ${unrecognized.length - listedMax} more kinds, which --json lists\n` : '';
-  yield section(`Unrecognized warnings and errors (${warnings.unrecognized} of ${warnings.total})`, rows.join('') + more);
+  const more =
+    unrecognized.length > listedMax
+      ? `  … and ${unrecognized.length - listedMax} more kinds, which --json lists\n`
+      : '';
+
+  yield section(
+    `Unrecognized warnings and errors (${warnings.unrecognized} of ${warnings.total})`,
+    rows.join('') + more,
+  );
+
   const sources = servers.map(({ name, files, lines, role, release }) => [
     name,
     files.filter((file) => file !== name).join(', '),
-    [`${role ?? 'other'} log`, pluralize(lines, 'message'), ...(release === null ? [] : [`ZooKeeper ${release}`])].join(', '),
+    [`${role ?? 'other'} log`, pluralize(lines, 'message'), ...(release === null ? [] : [`ZooKeeper ${release}`])].join(
+      ', ',
+    ),
   ]);
+
   yield section(
     'Input',
-    formatTable(sources, '  ', columns) + caveats.map((caveat) => colors.yellow(formatListItem('  ', caveat, columns))).join(''),
+    formatTable(sources, '  ', columns) +
+      caveats.map((caveat) => colors.yellow(formatListItem('  ', caveat, columns))).join(''),
   );
+
   if (isCut) {
     yield `\nFor the details and a timeline of ${pluralize(events.length, 'event')}, add --level story\n`;
     return;
   }
+
   yield section(
     'Timeline',
-    events.length === 0 ? '  No events. These lines mention no election, synchronization, session, or problem.\n' : '\n',
+    events.length === 0
+      ? '  No events. These lines mention no election, synchronization, session, or problem.\n'
+      : '\n',
   ).trimEnd();
+
   yield '\n';
   yield* timelinePieces(report, events, terminal);
 }
@@ -96,31 +120,47 @@ function evidenceText({ evidence }: Finding, report: IncidentReport, columns: nu
   return evidence
     .map(({ text, quotes }, i) => {
       const head = text === '' ? '' : formatListItem(evidence.length === 1 ? '  ' : `  ${i + 1}. `, text, columns);
-      return head + quotes.map((quote) => quoteText(quote, evidence.length === 1 ? '  ' : '     ', report, columns)).join('');
+      return (
+        head + quotes.map((quote) => quoteText(quote, evidence.length === 1 ? '  ' : '     ', report, columns)).join('')
+      );
     })
     .join('');
 }
 
-function quoteText({ file, line, atMs, message, exception }: LogQuote, marker: string, report: IncidentReport, columns: number): string {
+function quoteText(
+  { file, line, atMs, message, exception }: LogQuote,
+  marker: string,
+  report: IncidentReport,
+  columns: number,
+): string {
   const indent = ' '.repeat(marker.length + 2);
-  const lines = [message, exception ?? ''].filter((text) => text !== '').map((text) => `${wrapText(text, columns, indent)}\n`);
+  const lines = [message, exception ?? '']
+    .filter((text) => text !== '')
+    .map((text) => `${wrapText(text, columns, indent)}\n`);
   return `${marker}${escapeControlChars(file)}:${line}${atMs === 0 ? '' : ` at ${formatLogTime(atMs, report)}`}\n${lines.join('')}`;
 }
 
 function findingText(finding: Finding, columns: number): string {
   const { title, count, evidence, summary, weight } = finding;
   const [quote] = evidence[0]?.quotes ?? [];
-  const where = [...(count > 1 ? [occurrencesText(finding)] : []), ...(quote === undefined ? [] : [`${quote.file}:${quote.line}`])].join(
-    ', ',
-  );
+  const where = [
+    ...(count > 1 ? [occurrencesText(finding)] : []),
+    ...(quote === undefined ? [] : [`${quote.file}:${quote.line}`]),
+  ].join(', ');
   return formatListItem(
     '  - ',
-    [`${title} (${where}).`, summary, ...(weight === 'harmless' ? [] : stepsOf({ ...finding, scenario: null }))].join(' '),
+    [`${title} (${where}).`, summary, ...(weight === 'harmless' ? [] : stepsOf({ ...finding, scenario: null }))].join(
+      ' ',
+    ),
     columns,
   );
 }
 
-function* timelinePieces({ servers }: IncidentReport, events: readonly LogEvent[], { colors, columns }: Terminal): Generator<string> {
+function* timelinePieces(
+  { servers }: IncidentReport,
+  events: readonly LogEvent[],
+  { colors, columns }: Terminal,
+): Generator<string> {
   const width = Math.max(0, ...servers.map(({ name }) => name.length));
   let day = '';
   for (const event of events) {
@@ -132,6 +172,7 @@ function* timelinePieces({ servers }: IncidentReport, events: readonly LogEvent[
       formatLogEvent(event),
       columns,
     );
+
     yield event.level === 'ERROR' || event.level === 'FATAL' ? `${colors.red(line.trimEnd())}\n` : line;
   }
 }

@@ -20,21 +20,28 @@ export async function logsCommand(paths: readonly string[], flags: LogsFlags, te
   if (isInterrupted) {
     if (!logs.files.some(({ isLog }) => isLog)) return EXIT_CODE.interrupted;
     const lines = logs.files.reduce((sum, file) => sum + file.lines, 0);
-    terminal.err(`zablab: interrupted, so this report covers only the first ${pluralize(lines, 'line')} of the input\n`);
+    terminal.err(
+      `zablab: interrupted, so this report covers only the first ${pluralize(lines, 'line')} of the input\n`,
+    );
   }
+
   const report = isInterrupted ? buildIncidentReport(logs) : await terminal.atOnce(() => buildIncidentReport(logs));
   const events = report.events.filter(({ pattern }) => isDetailed(flags) || pattern?.isDetail !== true);
   let batch = '';
   const isShort = isAbridged(flags, terminal);
-  for (const piece of flags.json === true ? streamLogReportJson(report, events) : streamLogReportText(report, events, isShort, terminal)) {
+  for (const piece of flags.json === true
+    ? streamLogReportJson(report, events)
+    : streamLogReportText(report, events, isShort, terminal)) {
     batch += piece;
     // The first piece of the text is the answer.
     if (flags.quiet === true && flags.json !== true) break;
     if (batch.length < OUTPUT_BATCH_CHARS) continue;
+
     terminal.out(batch);
     batch = '';
     if ((await terminal.breathe()) && !isInterrupted) return EXIT_CODE.interrupted;
   }
+
   terminal.out(batch);
   return isInterrupted ? EXIT_CODE.interrupted : EXIT_CODE.ok;
 }

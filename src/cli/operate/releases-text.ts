@@ -11,8 +11,8 @@ import {
   RELEASE_TEXT,
   type BugCategory,
 } from '../../text/bugs/releases.ts';
-import type { BugJson, ReleasesJson } from './releases-json.ts';
 import { hangingIndent, formatTable, wrapText, type Terminal } from '../io/terminal.ts';
+import type { BugJson, ReleasesJson } from './releases-json.ts';
 
 interface ReleasesText {
   readonly answer: string;
@@ -29,6 +29,7 @@ export function formatReleasesOverview(json: ReleasesJson, isWhole: boolean, { c
     ...(isWhole ? [] : [RELEASE_TEXT.everyRelease]),
     RELEASE_TEXT.more,
   ];
+
   return {
     answer: `${wrapText(describeDataLoss(json, NEWEST_RELEASE), columns, '')}\n`,
     rest: ['', countsTable(json, shown), ...closing.map((text) => hangingIndent(text, columns)), ''].join('\n'),
@@ -45,7 +46,10 @@ function bugsOf({ defects }: ReleasesJson, category: BugCategory, release?: stri
 }
 
 function countsTable(json: ReleasesJson, releases: readonly string[]): string {
-  const rows = releases.map((release) => [release, ...BUG_CATEGORIES.map((category) => String(bugsOf(json, category, release).length))]);
+  const rows = releases.map((release) => [
+    release,
+    ...BUG_CATEGORIES.map((category) => String(bugsOf(json, category, release).length)),
+  ]);
   return formatTable([['Release', ...BUG_CATEGORIES.map((category) => BUG_CATEGORY_TEXT[category].name)], ...rows]);
 }
 
@@ -54,6 +58,7 @@ function describeDataLoss(json: ReleasesJson, release: string): string {
   const evidence = bugsOf(json, 'lost-data', release).map((bug) => bug.evidence);
   const claim = RELEASE_TEXT.dataLoss(release, evidence.length);
   if (evidence.length === 0) return claim;
+
   const count = (wanted: BugJson['evidence']['kind']): number => evidence.filter(({ kind }) => kind === wanted).length;
   const here = evidence.filter(({ reproducedOn }) => reproducedOn.includes(release)).length;
   const basis = RELEASE_TEXT.evidence(release, here, count('reproduced') - here, count('upstream'), count('model'));
@@ -74,12 +79,18 @@ export function formatReleaseDetails(json: ReleasesJson, isWhole: boolean, termi
   };
 }
 
-/** Lists a release's bugs that lose data or affect security. For an upgrade, it lists those that it fixes, and every bug that it adds. */
+/**
+ * Lists a release's bugs that lose data or affect security. For an upgrade, it lists those that it fixes, and every bug
+ * that it adds.
+ */
 function describeWorstBugs(json: ReleasesJson, terminal: Terminal): string[] {
   const sections = listSections(json).map(({ heading, bugs, change }) => ({
     heading,
-    bugs: bugs.filter(({ harm, security }) => change === 'brings' || (change !== 'keeps' && (harm === 'lost-data' || security))),
+    bugs: bugs.filter(
+      ({ harm, security }) => change === 'brings' || (change !== 'keeps' && (harm === 'lost-data' || security)),
+    ),
   }));
+
   const shown = new Set(sections.flatMap(({ bugs }) => bugs));
   const others = json.defects.filter((bug) => bug.shownOnlyBy === null && !shown.has(bug));
   const unmodeled = json.unmodeled.map((bug) => `${bug.id} (${bug.title}; ${describeFixes(bug)})`);
@@ -91,7 +102,9 @@ function describeWorstBugs(json: ReleasesJson, terminal: Terminal): string[] {
         terminal,
       ),
     ),
-    ...(unmodeled.length === 0 ? [] : [hangingIndent(`${RELEASE_TEXT.unmodeled}: ${unmodeled.join(', ')}`, terminal.columns)]),
+    ...(unmodeled.length === 0
+      ? []
+      : [hangingIndent(`${RELEASE_TEXT.unmodeled}: ${unmodeled.join(', ')}`, terminal.columns)]),
     terminal.colors.dim(hangingIndent(RELEASE_TEXT.shortLegend(others.length), terminal.columns)),
   ];
 }
@@ -132,7 +145,10 @@ function describeEveryBug(json: ReleasesJson, terminal: Terminal): string[] {
     ),
     ...formatSection(
       RELEASE_TEXT.unmodeled,
-      json.unmodeled.map((bug) => [`${bug.id}: ${bug.title}`, RELEASE_TEXT.whyUnmodeled(describeFixes(bug), bug.reason)]),
+      json.unmodeled.map((bug) => [
+        `${bug.id}: ${bug.title}`,
+        RELEASE_TEXT.whyUnmodeled(describeFixes(bug), bug.reason),
+      ]),
       terminal,
     ),
     ...(unreal.length === 0 ? [] : [hangingIndent(`${RELEASE_TEXT.notInProduction}: ${unreal.join(', ')}`, columns)]),
@@ -149,14 +165,19 @@ interface BugSection {
 
 /** Groups one release's bugs by their harm, and the bugs of several releases by what each upgrade does to them. */
 function listSections(json: ReleasesJson): BugSection[] {
-  if (json.releases.length === 1)
+  if (json.releases.length === 1) {
     return BUG_CATEGORIES.map((category) => ({
       heading: BUG_CATEGORY_TEXT[category].heading,
       bugs: bugsOf(json, category),
       change: null,
     }));
+  }
   const listed = BUG_CATEGORIES.flatMap((category) => bugsOf(json, category));
-  return listChanges(json).map(({ heading, ids, change }) => ({ heading, bugs: listed.filter(({ id }) => ids.includes(id)), change }));
+  return listChanges(json).map(({ heading, ids, change }) => ({
+    heading,
+    bugs: listed.filter(({ id }) => ids.includes(id)),
+    change,
+  }));
 }
 
 /** Lists the bugs that each upgrade fixes, keeps, and adds. */
@@ -171,7 +192,10 @@ function listChanges({ upgrades }: ReleasesJson) {
 }
 
 function describeFixes({ in: having, inMaster }: Pick<BugJson, 'in' | 'inMaster'>): string {
-  return describeFixReleases(having.map(({ fixedIn }) => fixedIn).toSorted((a, b) => b.length - a.length)[0] ?? [], inMaster);
+  return describeFixReleases(
+    having.map(({ fixedIn }) => fixedIn).toSorted((a, b) => b.length - a.length)[0] ?? [],
+    inMaster,
+  );
 }
 
 function describeEvidence({ id, evidence }: BugJson): string {

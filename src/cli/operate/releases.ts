@@ -1,21 +1,30 @@
-/** `zablab releases`: lists the known bugs of ZooKeeper releases, the most harmful first, and the effect of an upgrade on them. */
+/**
+ * `zablab releases`: lists the known bugs of ZooKeeper releases, the most harmful first, and the effect of an upgrade
+ * on them.
+ */
 import { MUTATIONS } from '../../mutations/catalog.ts';
 import { BUG_IMPACTS, type Mutation } from '../../mutations/mutation.ts';
 import { isPreset, RELEASE_PRESETS } from '../../mutations/presets.ts';
-import { describeAssumedReleases, modeledRelease, isInReleases, NEWEST_RELEASE, fixingReleasesAfter } from '../../mutations/releases.ts';
+import {
+  describeAssumedReleases,
+  modeledRelease,
+  isInReleases,
+  NEWEST_RELEASE,
+  fixingReleasesAfter,
+} from '../../mutations/releases.ts';
 import { UNMODELED_BUGS } from '../../text/bugs/descriptions.ts';
-import { bugEvidenceOf } from '../../text/bugs/evidence.ts';
 import { bugScenarioId } from '../../text/bugs/entry.ts';
+import { bugEvidenceOf } from '../../text/bugs/evidence.ts';
 import type { HuntBenchJson } from '../bench/bench-json.ts';
 import { EXIT_CODE, type ExitCode } from '../io/exit-code.ts';
-import { readHuntResults } from './hunt-results.ts';
-import { mutationTitle, stripIssueId } from '../list/list.ts';
-import { releasesJson, type BugJson, type ReleasesJson } from './releases-json.ts';
-import { formatReleasesOverview, formatReleaseDetails } from './releases-text.ts';
 import { isDetailed, printResult, type OutputFlags } from '../io/printer.ts';
 import { parseChoice } from '../io/run-options.ts';
 import { listBuiltInScenarios } from '../io/scenario-input.ts';
 import { wrapText, type Terminal } from '../io/terminal.ts';
+import { mutationTitle, stripIssueId } from '../list/list.ts';
+import { readHuntResults } from './hunt-results.ts';
+import { releasesJson, type BugJson, type ReleasesJson } from './releases-json.ts';
+import { formatReleasesOverview, formatReleaseDetails } from './releases-text.ts';
 
 /** All presets except `fixed`, which is not a release. */
 const RELEASES = RELEASE_PRESETS.filter((preset) => preset !== 'fixed');
@@ -27,8 +36,14 @@ export function releasesCommand(named: readonly string[], flags: OutputFlags, te
     ...buildReleasesJson(requested.length === 0 ? RELEASES : requested, upgradePairs(requested)),
     assumed: assumed.filter(({ release, modeledAs }) => release !== modeledAs),
   };
+
   const notes = describeAssumedReleases(named).map((note) => `${wrapText(`${note}.`, terminal.columns, '')}\n`);
-  const text = (requested.length === 0 ? formatReleasesOverview : formatReleaseDetails)(found, isDetailed(flags), terminal);
+  const text = (requested.length === 0 ? formatReleasesOverview : formatReleaseDetails)(
+    found,
+    isDetailed(flags),
+    terminal,
+  );
+
   printResult(terminal, flags, { json: found, ...text, answer: notes.join('') + text.answer });
   return EXIT_CODE.ok;
 }
@@ -43,7 +58,9 @@ type UpgradePair = readonly [from: string, to: string];
 /** Returns the upgrades between consecutive releases. A single release is paired with the newest one. */
 function upgradePairs(requested: readonly string[]): UpgradePair[] {
   const way =
-    requested.length === 1 && requested[0] !== NEWEST_RELEASE && requested[0] !== 'master' ? [...requested, NEWEST_RELEASE] : requested;
+    requested.length === 1 && requested[0] !== NEWEST_RELEASE && requested[0] !== 'master'
+      ? [...requested, NEWEST_RELEASE]
+      : requested;
   return way.slice(1).map((to, i) => [way[i] ?? to, to]);
 }
 
@@ -71,6 +88,7 @@ function bugJsonOf(
   const { id, harm, versions, shownOnlyBy = null } = mutation;
   const having = listAffectedReleases(versions, releases);
   if (harm === null || harm === 'none' || having.length === 0) return null;
+
   const hunt = results.find((each) => each.mutation === id)?.hunts[0];
   const finds = hunt?.property === null ? 0 : 1;
   const scenarios = [bugScenarioId(mutation), `releases/${id.toLowerCase()}`];
@@ -111,7 +129,10 @@ function listUnmodeledBugs(releases: readonly string[]): ReleasesJson['unmodeled
 }
 
 function byWeight(a: BugJson, b: BugJson): number {
-  return BUG_IMPACTS.indexOf(a.harm) - BUG_IMPACTS.indexOf(b.harm) || (b.measured?.inMillion ?? -1) - (a.measured?.inMillion ?? -1);
+  return (
+    BUG_IMPACTS.indexOf(a.harm) - BUG_IMPACTS.indexOf(b.harm) ||
+    (b.measured?.inMillion ?? -1) - (a.measured?.inMillion ?? -1)
+  );
 }
 
 function summaryOf(release: string, defects: readonly BugJson[]): ReleasesJson['releases'][number] {

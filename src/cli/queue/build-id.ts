@@ -1,6 +1,6 @@
 /**
- * Identifies the exact build of Zablab. Two builds may run the same seed differently, so each build has its own queues. A worker never takes work of
- * another build.
+ * Identifies the exact build of Zablab. Two builds may run the same seed differently, so each build has its own queues.
+ * A worker never takes work of another build.
  */
 import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync } from 'node:fs';
@@ -21,7 +21,8 @@ export function currentBuildId(): string {
 export function hashOfBundle(root: string): string {
   const folder = join(root, 'dist', 'cli');
   const hash = createHash('sha256');
-  for (const name of readdirSync(folder).sort(compareText))
+  for (const name of readdirSync(folder).sort(compareText)) {
     if (name.endsWith('.js')) hash.update(name).update(readFileSync(join(folder, name)));
+  }
   return hash.digest('hex').slice(0, 8);
 }

@@ -9,8 +9,8 @@ import { openWorkQueue } from './work-queue.ts';
 type Queue = TaskRunner<LabTask, GradeResult>;
 
 /**
- * Opens the queues for `labs`, the ids of the labs to grade. Programs of lab 7 go only to workers that accept them. Throws InputError if no Redis
- * answers.
+ * Opens the queues for `labs`, the ids of the labs to grade. Programs of lab 7 go only to workers that accept them.
+ * Throws InputError if no Redis answers.
  */
 export async function openGradeQueue(
   url: string,
@@ -18,7 +18,8 @@ export async function openGradeQueue(
   labs: readonly string[],
   terminal: Terminal,
 ): Promise<GraderPool> {
-  const open = (needs: string): Promise<Queue> => openWorkQueue(url, needs, (lab: LabTask) => ({ lab, limitMs }), terminal);
+  const open = (needs: string): Promise<Queue> =>
+    openWorkQueue(url, needs, (lab: LabTask) => ({ lab, limitMs }), terminal);
   const queues = new Map<string, Queue>();
   for (const needs of new Set(labs.map(labRequirement))) queues.set(needs, await open(needs));
   return {

@@ -21,7 +21,10 @@ export function labRequirement(id: string): string {
   return lab !== null && isProgramLab(lab) ? STUDENT_PROGRAMS_REQUIREMENT : '';
 }
 
-/** Returns the ids of the user's own mutations in this hunt, as a requirement. Workers load the code from their own files, never from the queue. */
+/**
+ * Returns the ids of the user's own mutations in this hunt, as a requirement. Workers load the code from their own
+ * files, never from the queue.
+ */
 export function customMutationRequirement(): string {
   return customMutations()
     .flatMap(({ id, file }) => (file === null || file === undefined ? [] : id))
@@ -32,7 +35,9 @@ export function customMutationRequirement(): string {
 /** Returns the option with which a worker meets the requirement, with a leading space; empty if there is none. */
 export function flagForRequirement(needs: string): string {
   if (needs === '') return '';
-  return needs === STUDENT_PROGRAMS_REQUIREMENT ? " --with 'docker run ...'" : ` --bug-file FILE (the code of ${needs})`;
+  return needs === STUDENT_PROGRAMS_REQUIREMENT
+    ? " --with 'docker run ...'"
+    : ` --bug-file FILE (the code of ${needs})`;
 }
 
 /** Returns the queue for a build and its requirements. Workers that differ in either use another queue. */

@@ -24,11 +24,20 @@ export interface RedisConnection {
   readonly close: () => void;
 }
 
-/** Connects to Redis. Throws InputError if no server answers. After a lost connection it reconnects, and commands wait meanwhile. */
+/**
+ * Connects to Redis. Throws InputError if no server answers. After a lost connection it reconnects, and commands wait
+ * meanwhile.
+ */
 export async function connectToRedis(url: string, blamed: string, terminal: Terminal): Promise<RedisConnection> {
   const parsed = parseRedisUrl(url, blamed);
   const address = `${parsed.protocol}//${parsed.host}${parsed.pathname === '/' ? '' : parsed.pathname}`;
-  const options = { lazyConnect: true, connectTimeout: CONNECT_MS, maxRetriesPerRequest: null, retryStrategy: () => null };
+  const options = {
+    lazyConnect: true,
+    connectTimeout: CONNECT_MS,
+    maxRetriesPerRequest: null,
+    retryStrategy: () => null,
+  };
+
   const redis = new Redis(parsed.href, { ...options, ...tlsOptionsOf(parsed) });
   let why = 'no answer';
   redis.on('error', (error: Error) => (why = error.message || why));
@@ -36,20 +45,27 @@ export async function connectToRedis(url: string, blamed: string, terminal: Term
     .connect()
     .then(() => redis.set(`${REDIS_KEY_PREFIX}:check`, '', 'EX', 1)) // fails if Redis is full or read-only
     .catch((error: unknown) => void (why = why === 'no answer' ? reasonOf(error) : why));
+
   if ((await Promise.race([answer, pause(CONNECT_MS, undefined, { ref: false })])) !== 'OK') {
     redis.disconnect();
-    throw inputError(blamed, `can't use Redis at ${address} (${escapeControlChars(why)}). Check that it's running and accepts writes.`);
+    throw inputError(
+      blamed,
+      `can't use Redis at ${address} (${escapeControlChars(why)}). Check that it's running and accepts writes.`,
+    );
   }
+
   redis.options.retryStrategy = (times) => Math.min(RETRY_MS, times * 100);
   let isLost = false;
   redis.on('close', () => {
     if (!isLost) terminal.err(`zablab: lost the connection to ${address}. Retrying; no work is lost.\n`);
     isLost = true;
   });
+
   redis.on('ready', () => {
     if (isLost) terminal.err(`zablab: reconnected to ${address}\n`);
     isLost = false;
   });
+
   const reported = new Set<string>();
   return {
     redis,
@@ -70,13 +86,18 @@ export async function connectToRedis(url: string, blamed: string, terminal: Term
 
 const reasonOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));
 
-const inputError = (blamed: string, message: string): InputError => new InputError({ file: blamed, line: 0, column: 0 }, message);
+const inputError = (blamed: string, message: string): InputError =>
+  new InputError({ file: blamed, line: 0, column: 0 }, message);
 
-/** Parses the URL. Its `href` has the scheme in lowercase, which is the only form that ioredis takes for TLS. Errors never quote the password. */
+/**
+ * Parses the URL. Its `href` has the scheme in lowercase, which is the only form that ioredis takes for TLS. Errors
+ * never quote the password.
+ */
 function parseRedisUrl(text: string, blamed: string): URL {
   const url = URL.canParse(text) ? new URL(text) : null;
-  if (url === null || !/^rediss?:$/.test(url.protocol) || url.hostname === '')
+  if (url === null || !/^rediss?:$/.test(url.protocol) || url.hostname === '') {
     throw inputError(blamed, "this isn't a Redis URL. For example: redis://localhost:6379");
+  }
   try {
     decodeURIComponent(`${url.username}:${url.password}`);
   } catch {
@@ -85,7 +106,10 @@ function parseRedisUrl(text: string, blamed: string): URL {
   return url;
 }
 
-/** Hosted Redis services pick the certificate by the server name, which ioredis doesn't send by itself. An IP address isn't a valid one. */
+/**
+ * Hosted Redis services pick the certificate by the server name, which ioredis doesn't send by itself. An IP address
+ * isn't a valid one.
+ */
 function tlsOptionsOf({ protocol, hostname }: URL): Pick<RedisOptions, 'tls'> {
   if (protocol !== 'rediss:') return {};
   return { tls: isIP(hostname.replace(/^\[|\]$/g, '')) === 0 ? { servername: hostname } : {} };
@@ -120,6 +144,7 @@ export async function registerProcess(redis: Redis, own: QueueParticipant): Prom
   await redis.zadd(PARTICIPANTS_KEY, Number(now), JSON.stringify(own));
   await redis.zremrangebyscore(PARTICIPANTS_KEY, '-inf', Number(now) - PARTICIPANT_TIMEOUT_S);
   const members = await redis.zrange(PARTICIPANTS_KEY, 0, -1);
+
   // Entries that a later version wrote in another form are skipped.
   return members.flatMap((text) => participantSchema.safeParse(JSON.parse(text)).data ?? []);
 }

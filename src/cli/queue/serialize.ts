@@ -13,7 +13,10 @@ export function serializeForQueue(value: unknown): string {
   });
 }
 
-/** Restores a serialized value. It needs no validation, because the sender has the same build. Throws SyntaxError for truncated text. */
+/**
+ * Restores a serialized value. It needs no validation, because the sender has the same build. Throws SyntaxError for
+ * truncated text.
+ */
 export function deserializeFromQueue(text: string): unknown {
   return JSON.parse(text, (_, each: unknown) => {
     if (typeof each !== 'object' || each === null) return each;

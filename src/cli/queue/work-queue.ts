@@ -1,20 +1,19 @@
 /**
  * Submits tasks to a queue. Each task is a BullMQ job whose id is a hash of its content.
  *
- * This makes submission idempotent: a job that Redis lost is submitted again, and an existing job is not duplicated. A resumed hunt finds the reports
- * that were completed in its absence.
+ * This makes submission idempotent: a job that Redis lost is submitted again, and an existing job is not duplicated. A
+ * resumed hunt finds the reports that were completed in its absence.
  */
 import { createHash } from 'node:crypto';
 import { hostname } from 'node:os';
 import { Queue, QueueEvents } from 'bullmq';
 import type { ChunkReport } from '../../search/hunt/chunk.ts';
 import type { Terminal } from '../io/terminal.ts';
-import type { TaskRunner } from '../workers/task-runner.ts';
 import type { ExperimentReport, ExperimentTask } from '../workers/experiment-worker.ts';
 import type { HuntTask } from '../workers/hunt-chunk.ts';
+import type { TaskRunner } from '../workers/task-runner.ts';
 import { currentBuildId } from './build-id.ts';
 import { flagForRequirement, customMutationRequirement, queueName, type QueueJob } from './job.ts';
-import { serializeForQueue, deserializeFromQueue } from './serialize.ts';
 import {
   withRedisTimeout,
   connectToRedis,
@@ -24,6 +23,7 @@ import {
   type RedisConnection,
   type QueueParticipant,
 } from './redis.ts';
+import { serializeForQueue, deserializeFromQueue } from './serialize.ts';
 
 type JobResult = string | Error | null;
 
@@ -58,11 +58,17 @@ export function openHuntQueue(url: string, terminal: Terminal): Promise<TaskRunn
   return openWorkQueue(url, customMutationRequirement(), (hunt) => ({ hunt }), terminal);
 }
 
-export function openExperimentQueue(url: string, terminal: Terminal): Promise<TaskRunner<ExperimentTask, ExperimentReport>> {
+export function openExperimentQueue(
+  url: string,
+  terminal: Terminal,
+): Promise<TaskRunner<ExperimentTask, ExperimentReport>> {
   return openWorkQueue(url, customMutationRequirement(), (experiment) => ({ experiment }), terminal);
 }
 
-/** Opens the queue. `needs` are the requirements that a worker must meet beyond the build. Throws InputError if no Redis answers. */
+/**
+ * Opens the queue. `needs` are the requirements that a worker must meet beyond the build. Throws InputError if no Redis
+ * answers.
+ */
 export async function openWorkQueue<Task extends object, Report extends object>(
   url: string,
   needs: string,
@@ -104,7 +110,14 @@ export async function openWorkQueue<Task extends object, Report extends object>(
 
 async function openSubmitter(url: string, needs: string, terminal: Terminal): Promise<Submitter> {
   const link = await connectToRedis(url, '--queue', terminal);
-  const own: QueueParticipant = { role: 'asker', build: currentBuildId(), needs, places: 0, id: `${hostname()}:${process.pid}` };
+  const own: QueueParticipant = {
+    role: 'asker',
+    build: currentBuildId(),
+    needs,
+    places: 0,
+    id: `${hostname()}:${process.pid}`,
+  };
+
   const options = { connection: link.redis, prefix: REDIS_KEY_PREFIX };
   const queue = new Queue<string, string>(queueName(own), { ...options, streams: { events: { maxLen: EVENTS_KEPT } } });
   const events = new QueueEvents(queueName(own), options);
@@ -125,8 +138,10 @@ function submitAndAwait(submitter: Submitter, id: string, text: string): Promise
       there.ends.push(resolve);
       return;
     }
+
     const entry = { text, ends: [resolve] };
     open.set(id, entry);
+
     // The report may already exist from an earlier hunt. No event would announce it.
     addJob(submitter, id, entry)
       .then(() => pollJob(submitter, id, entry))
@@ -142,6 +157,7 @@ async function addJob({ queue }: Submitter, id: string, { text }: PendingJob): P
 function settle({ open, taken }: Submitter, id: string, answer: string | Error): void {
   const entry = open.get(id);
   if (entry === undefined) return;
+
   open.delete(id);
   taken.push(id);
   for (const end of entry.ends) end(answer);
@@ -182,9 +198,16 @@ async function countWorkers(submitter: Submitter): Promise<void> {
 }
 
 /** Returns the message that no suitable worker is available, with the command that starts one. */
-function noWorkerText(workers: readonly QueueParticipant[], { build, needs }: QueueParticipant, address: string): string {
+function noWorkerText(
+  workers: readonly QueueParticipant[],
+  { build, needs }: QueueParticipant,
+  address: string,
+): string {
   const others = [...new Set(workers.flatMap((each) => (each.build === build ? [] : each.build)))].join(', ');
-  const why = others === '' ? '' : ` The workers there run another build (${others}), so install the same Zablab on every machine.`;
+  const why =
+    others === ''
+      ? ''
+      : ` The workers there run another build (${others}), so install the same Zablab on every machine.`;
   return `no worker for this build (${build}) is connected to ${address}.${why} Start one on any machine: zablab work ${address}${flagForRequirement(needs)}`;
 }
 
@@ -196,6 +219,7 @@ async function closeSubmitter({ link, own, queue, events, open }: Submitter): Pr
     const job = await queue.getJob(id);
     if (job?.finishedOn === undefined) await queue.remove(id);
   };
+
   await withRedisTimeout(link, Promise.all([unregisterProcess(link.redis, own), ...begun.map(withdraw)]));
   await withRedisTimeout(link, Promise.all([queue.close(), events.close()]));
   link.close();

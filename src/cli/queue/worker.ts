@@ -2,19 +2,19 @@
 import { availableParallelism, hostname } from 'node:os';
 import { Worker as Thread } from 'node:worker_threads';
 import { Worker } from 'bullmq';
-import { formatCount } from '../../base/english.ts';
 import { DURATION_FORM, parseDuration } from '../../base/duration.ts';
+import { formatCount } from '../../base/english.ts';
 import { escapeControlChars } from '../../base/text.ts';
-import type { ChunkReport } from '../../search/hunt/chunk.ts';
 import { InputError } from '../../scenario/input-error.ts';
+import type { ChunkReport } from '../../search/hunt/chunk.ts';
+import { openExperimentThreads } from '../experiment/threads.ts';
 import { EXIT_CODE, type ExitCode } from '../io/exit-code.ts';
 import { parseIntegerFlag } from '../io/integer-flag.ts';
 import { makeProgressLine, type Terminal } from '../io/terminal.ts';
-import { openGraderPool, type GraderPool } from '../workers/graders.ts';
-import type { ExperimentReport, ExperimentTask } from '../workers/experiment-worker.ts';
-import { openExperimentThreads } from '../experiment/threads.ts';
-import type { HuntTask } from '../workers/hunt-chunk.ts';
 import { customMutationFiles } from '../workers/custom-mutations.ts';
+import type { ExperimentReport, ExperimentTask } from '../workers/experiment-worker.ts';
+import { openGraderPool, type GraderPool } from '../workers/graders.ts';
+import type { HuntTask } from '../workers/hunt-chunk.ts';
 import { openThreadPool, type WorkerPool } from '../workers/pool.ts';
 import { currentBuildId } from './build-id.ts';
 import {
@@ -25,7 +25,6 @@ import {
   queueName,
   type QueueJob,
 } from './job.ts';
-import { serializeForQueue, deserializeFromQueue } from './serialize.ts';
 import {
   withRedisTimeout,
   connectToRedis,
@@ -35,6 +34,7 @@ import {
   type RedisConnection,
   type QueueParticipant,
 } from './redis.ts';
+import { serializeForQueue, deserializeFromQueue } from './serialize.ts';
 
 export interface WorkFlags {
   readonly jobs?: string;
@@ -56,15 +56,24 @@ const RETRY_MS = 500;
 const PROGRAM_REFUSED = `this worker doesn't run students' programs. To allow them, start it with${flagForRequirement(STUDENT_PROGRAMS_REQUIREMENT)}`;
 
 export async function workCommand(url: string, flags: WorkFlags, terminal: Terminal): Promise<ExitCode> {
-  if (flags.mutate !== undefined && flags.with !== undefined)
+  if (flags.mutate !== undefined && flags.with !== undefined) {
     throw new InputError(
       { file: '--with', line: 0, column: 0 },
       "can't be combined with --bug-file. It's only for grading lab 7, so start a separate worker for hunts.",
     );
+  }
+
   const places = flags.jobs === undefined ? availableParallelism() : parseIntegerFlag(flags.jobs, '--jobs', 256);
   const idleMs = flags.idle === undefined ? Infinity : parseIdleTimeout(flags.idle);
   const needs = flags.with === undefined ? customMutationRequirement() : STUDENT_PROGRAMS_REQUIREMENT;
-  const own: QueueParticipant = { role: 'worker', build: currentBuildId(), needs, places, id: `${hostname()}:${process.pid}` };
+  const own: QueueParticipant = {
+    role: 'worker',
+    build: currentBuildId(),
+    needs,
+    places,
+    id: `${hostname()}:${process.pid}`,
+  };
+
   const link = await connectToRedis(url, 'work', terminal);
   const { redis, address, complain } = link;
   const pools = openPools(places, flags.with ?? null);
@@ -93,11 +102,13 @@ export async function workCommand(url: string, flags: WorkFlags, terminal: Termi
       runRetryDelay: RETRY_MS,
     },
   );
+
   worker.on('failed', (_, error) => terminal.err(`zablab: a task failed: ${escapeControlChars(error.message)}\n`));
   worker.on('error', (error) => {
     complain(error);
     pauseFetching(worker);
   });
+
   const look = makeRegistrar(link, own, terminal);
   const details = `, ${places} at a time, as build ${own.build}. Press Ctrl-C to stop after the current ones`;
   terminal.out(`Taking tasks from ${address}${flags.quiet === true ? '' : details}.\n`);
@@ -107,10 +118,20 @@ export async function workCommand(url: string, flags: WorkFlags, terminal: Termi
     setInterval(() => void look().catch(complain), REGISTER_INTERVAL_MS),
     setInterval(() => progress.show(() => `${formatCount(done)} done, ${busy} running`), 1000),
   ];
-  await Promise.race([terminal.untilInterrupted(), untilIdle(() => busy === 0 && performance.now() - quietSince > idleMs)]);
+
+  await Promise.race([
+    terminal.untilInterrupted(),
+    untilIdle(() => busy === 0 && performance.now() - quietSince > idleMs),
+  ]);
+
   progress.clear();
   for (const timer of timers) clearInterval(timer);
-  if (busy > 0) terminal.err(`zablab: finishing the tasks in progress (${busy}). Press Ctrl-C again to leave them to other workers.\n`);
+  if (busy > 0) {
+    terminal.err(
+      `zablab: finishing the tasks in progress (${busy}). Press Ctrl-C again to leave them to other workers.\n`,
+    );
+  }
+
   const closed = worker.close().catch(complain);
   await untilIdle(() => busy === 0);
   await withRedisTimeout(link, closed);
@@ -122,7 +143,11 @@ export async function workCommand(url: string, flags: WorkFlags, terminal: Termi
 }
 
 /** Returns a function that registers this worker, and says once for each reason why it ignores someone's tasks. */
-function makeRegistrar({ redis, address }: RedisConnection, own: QueueParticipant, terminal: Terminal): () => Promise<void> {
+function makeRegistrar(
+  { redis, address }: RedisConnection,
+  own: QueueParticipant,
+  terminal: Terminal,
+): () => Promise<void> {
   const said = new Set<string>();
   return async () => {
     for (const each of await registerProcess(redis, own)) {
@@ -143,7 +168,9 @@ function pauseFetching(worker: Worker): void {
 
 function parseIdleTimeout(text: string): number {
   const us = parseDuration(text);
-  if (us === null) throw new InputError({ file: '--idle', line: 0, column: 0 }, `must be ${DURATION_FORM}, but got "${text}".`);
+  if (us === null) {
+    throw new InputError({ file: '--idle', line: 0, column: 0 }, `must be ${DURATION_FORM}, but got "${text}".`);
+  }
   return us / 1000;
 }
 
@@ -160,8 +187,9 @@ function untilIdle(isIdle: () => boolean): Promise<void> {
 
 /** Returns the reason why this worker ignores the submitter's tasks; null if it accepts them. */
 function refusalReason(submitter: QueueParticipant, own: QueueParticipant, address: string): string | null {
-  if (submitter.build !== own.build)
+  if (submitter.build !== own.build) {
     return `ignoring tasks from build ${submitter.build}, because this worker runs ${own.build}. Install the same Zablab on every machine.`;
+  }
   if (submitter.needs === own.needs) return null;
   return `ignoring tasks that need a worker started with: zablab work ${address}${flagForRequirement(submitter.needs)}`;
 }
@@ -171,9 +199,13 @@ interface WorkerPools {
   readonly close: () => Promise<void>;
 }
 
-/** Opens the threads for hunts, experiments, and grading. `around` is the command line that wraps students' programs; null if they may not run. */
+/**
+ * Opens the threads for hunts, experiments, and grading. `around` is the command line that wraps students' programs;
+ * null if they may not run.
+ */
 function openPools(places: number, around: string | null): WorkerPools {
-  const start = (): Thread => new Thread(new URL('./hunt-worker.js', import.meta.url), { workerData: customMutationFiles() });
+  const start = (): Thread =>
+    new Thread(new URL('./hunt-worker.js', import.meta.url), { workerData: customMutationFiles() });
   let hunters: WorkerPool<HuntTask, ChunkReport> | null = null;
   let experiments: WorkerPool<ExperimentTask, ExperimentReport> | null = null;
   const graders = new Map<number | null, GraderPool>();
@@ -182,19 +214,27 @@ function openPools(places: number, around: string | null): WorkerPools {
     graders.set(limitMs, there);
     return there;
   };
+
   return {
     run: (job) => {
       if ('lab' in job) {
         // Anyone who can write to Redis can put a job in any queue, so the queue's name proves nothing.
-        if (around === null && labRequirement(job.lab.lab) === STUDENT_PROGRAMS_REQUIREMENT)
+        if (around === null && labRequirement(job.lab.lab) === STUDENT_PROGRAMS_REQUIREMENT) {
           return Promise.reject(new Error(PROGRAM_REFUSED));
+        }
         return gradersWith(job.limitMs).grade({ ...job.lab, around: around ?? '' }, () => {});
       }
-      if ('experiment' in job) return (experiments ??= openExperimentThreads(places, { readsFiles: false })).run(job.experiment);
+      if ('experiment' in job) {
+        return (experiments ??= openExperimentThreads(places, { readsFiles: false })).run(job.experiment);
+      }
       hunters ??= openThreadPool(places, start);
       return hunters.run(job.hunt);
     },
     close: async () =>
-      void (await Promise.all([hunters?.close(), experiments?.close(), ...[...graders.values()].map((each) => each.close())])),
+      void (await Promise.all([
+        hunters?.close(),
+        experiments?.close(),
+        ...[...graders.values()].map((each) => each.close()),
+      ])),
   };
 }

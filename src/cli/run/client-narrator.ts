@@ -1,4 +1,7 @@
-/** Prints what happened to clients: one client's history for `--client NAME`, and otherwise the warnings about real clients. */
+/**
+ * Prints what happened to clients: one client's history for `--client NAME`, and otherwise the warnings about real
+ * clients.
+ */
 import { closestMatch, escapeControlChars } from '../../base/text.ts';
 import { InputError } from '../../scenario/input-error.ts';
 import type { Run } from '../../simulation/run-scenario.ts';
@@ -7,7 +10,13 @@ import { CLIENT_WARNING_TEXT as WORDS } from '../../text/client-warnings.ts';
 import { shortTimeText } from '../../text/time.ts';
 import { makeClientActivityLog, recordClientActivity, type ClientActivityLog } from '../../view/client/activity-log.ts';
 import { condenseHistory } from '../../view/client/condense-history.ts';
-import { clientHistory, clientNameOf, clientNames, clientSessions, type NarrationLine } from '../../view/client/history.ts';
+import {
+  clientHistory,
+  clientNameOf,
+  clientNames,
+  clientSessions,
+  type NarrationLine,
+} from '../../view/client/history.ts';
 import { findMistakes, type ClientWarning } from '../../view/client/mistakes.ts';
 import { shellQuote } from '../io/run-options.ts';
 import type { Colors, Terminal } from '../io/terminal.ts';
@@ -29,7 +38,11 @@ export function makeClientNarrator(run: Run, name: string, terminal: Terminal): 
       const warnings = findMistakes(ledger, sessions);
       const count = (kind: NarrationLine['kind']): number => lines.filter((line) => line.kind === kind).length;
       const summary = CLIENT_HISTORY_TEXT.summary(name, sessions.size, count('call'), count('loss'), warnings.length);
-      out(withNews(opening, [escapeControlChars(summary), ...headlines(ledger, warnings, colors)]) + formatRunHeader(run, terminal));
+      out(
+        withNews(opening, [escapeControlChars(summary), ...headlines(ledger, warnings, colors)]) +
+          formatRunHeader(run, terminal),
+      );
+
       for (const line of condenseHistory(lines)) {
         out(`${colors.dim(shortTimeText(line.at).padStart(10))}  ${paint(line, colors)}\n`);
         for (const reason of line.reasons) out(colors.dim(`${' '.repeat(14)}${escapeControlChars(reason)}\n`));
@@ -50,14 +63,20 @@ export function withClientWarnings(narrator: Narrator, named: string, { colors }
       const warnings = findMistakes(ledger, ledger.sessions.keys());
       const [first] = warnings;
       if (first === undefined) return narrator.finish(opening, ending);
+
       const command = `zablab run ${shellQuote(named)} --client ${shellQuote(clientNameOf(ledger, first.session))}`;
-      narrator.finish(withNews(opening, [...headlines(ledger, warnings, colors), escapeControlChars(WORDS.evidence(command))]), ending);
+      narrator.finish(
+        withNews(opening, [...headlines(ledger, warnings, colors), escapeControlChars(WORDS.evidence(command))]),
+        ending,
+      );
     },
   };
 }
 
 function headlines(ledger: ClientActivityLog, warnings: readonly ClientWarning[], { yellow }: Colors): string[] {
-  const shown = warnings.slice(0, WARNINGS_MAX).map(({ session, at, text }) => WORDS.headline(clientNameOf(ledger, session), at, text));
+  const shown = warnings
+    .slice(0, WARNINGS_MAX)
+    .map(({ session, at, text }) => WORDS.headline(clientNameOf(ledger, session), at, text));
   const more = warnings.length > WARNINGS_MAX ? [WORDS.more(warnings.length - WARNINGS_MAX)] : [];
   return [...shown, ...more].map((line) => yellow(escapeControlChars(line)));
 }

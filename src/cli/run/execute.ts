@@ -1,4 +1,7 @@
-/** Runs a scenario in slices, so that Ctrl-C takes effect. An internal error is reported together with the data needed to reproduce it. */
+/**
+ * Runs a scenario in slices, so that Ctrl-C takes effect. An internal error is reported together with the data needed
+ * to reproduce it.
+ */
 import { formatCount } from '../../base/english.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { describe, threadName } from '../../kernel/enabled-events.ts';
@@ -10,8 +13,8 @@ import type { Run } from '../../simulation/run-scenario.ts';
 import type { ScenarioSimulation } from '../../simulation/scenario-checker.ts';
 import { advanceSimulation, openSimulation } from '../../simulation/simulation.ts';
 import { withEarlyEndWarnings } from '../../simulation/warnings/early-end.ts';
-import { makeProgressLine, type Terminal } from '../io/terminal.ts';
 import { shortTimeText } from '../../text/time.ts';
+import { makeProgressLine, type Terminal } from '../io/terminal.ts';
 
 /** Internal error that ended a run, with the event at which it occurred. */
 export class RunCrashedError extends Error {
@@ -78,7 +81,8 @@ export async function executeRun(
 
 function describeFailedEvent(world: World, record: EventRecord): string {
   const node = world.nodes[record.node]?.name;
-  const actor = record.thread === -1 || node === undefined ? record.actor : threadName(world, record.node, record.thread);
+  const actor =
+    record.thread === -1 || node === undefined ? record.actor : threadName(world, record.node, record.thread);
   const input = record.input === null ? '' : ` received ${describe(record.input)}`;
   const effect = record.effect === null ? '' : `, performing ${record.effect.type}`;
   return `${node === undefined ? '' : `${node} `}${actor}${input}${effect}`;

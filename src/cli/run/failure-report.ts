@@ -1,5 +1,7 @@
 /** Reports one failing run of a folder or an experiment in a single run's words, without its narration. */
 import { violationToExplain } from '../../explain/run-in-slices.ts';
+import { describeFailures, describeUnexpected } from '../../simulation/failure-text.ts';
+import { releaseBugsText } from '../../simulation/release-bugs-text.ts';
 import type { RunOptions } from '../../simulation/run-scenario.ts';
 import { explainFailedLine, formatFailedLines } from '../explain/failed-line.ts';
 import { explainViolationSteps } from '../explain/steps.ts';
@@ -8,8 +10,6 @@ import type { Terminal } from '../io/terminal.ts';
 import { watchCommand } from '../io/watch-command.ts';
 import type { ExecutedRun, RunWithName } from './execute.ts';
 import { findReleaseBugs } from './release-bugs.ts';
-import { describeFailures, describeUnexpected } from '../../simulation/failure-text.ts';
-import { releaseBugsText } from '../../simulation/release-bugs-text.ts';
 
 export interface FailedRun extends RunWithName {
   readonly options: RunOptions;
@@ -27,7 +27,11 @@ export interface FailureReport {
   readonly command: string;
 }
 
-export async function reportFailure(failed: FailedRun, isExplained: boolean, terminal: Terminal): Promise<FailureReport> {
+export async function reportFailure(
+  failed: FailedRun,
+  isExplained: boolean,
+  terminal: Terminal,
+): Promise<FailureReport> {
   const { run, named, played, flags } = failed;
   const summaries = describeFailures(run, played.result);
   const watch = watchCommand(named, run.scenario, flags);

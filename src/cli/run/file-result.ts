@@ -1,20 +1,5 @@
 /** Runs one file of a test suite, as a single run or an experiment, and reports its failure. */
 import { settingAt } from '../../experiment/experiment.ts';
-import { InputError } from '../../scenario/input-error.ts';
-import type { SharedThreads } from '../experiment/threads.ts';
-import { openRun } from '../../simulation/run-scenario.ts';
-import { parseRunInput } from '../io/run-input.ts';
-import { withLessonSteps } from './lesson-report.ts';
-import { buildRunJson, type RunJson } from './run-json.ts';
-import { runAndNarrate, parseNarrationFlags } from './run.ts';
-import type { ExperimentJson } from '../experiment/experiment-json.ts';
-import { executeExperiment } from '../experiment/execute.ts';
-import { planExperiment, type ExperimentFlags, type ExperimentPlan } from '../experiment/options.ts';
-import { buildExperimentJson, makeReplayCommand } from '../experiment/report.ts';
-import { hasPassed, type RunOutcome } from '../../experiment/outcome.ts';
-import { readScenarioOrExperiment } from '../io/scenario-input.ts';
-import type { Terminal } from '../io/terminal.ts';
-import { listMistakes } from '../io/mistakes.ts';
 import {
   countFailingRuns,
   introduceOtherFailure,
@@ -23,8 +8,23 @@ import {
   pickFailingRun,
   nameFailures,
 } from '../../experiment/failing-runs.ts';
+import { hasPassed, type RunOutcome } from '../../experiment/outcome.ts';
+import { InputError } from '../../scenario/input-error.ts';
+import { openRun } from '../../simulation/run-scenario.ts';
+import { executeExperiment } from '../experiment/execute.ts';
+import type { ExperimentJson } from '../experiment/experiment-json.ts';
 import { repeatRun } from '../experiment/failing-runs.ts';
+import { planExperiment, type ExperimentFlags, type ExperimentPlan } from '../experiment/options.ts';
+import { buildExperimentJson, makeReplayCommand } from '../experiment/report.ts';
+import type { SharedThreads } from '../experiment/threads.ts';
+import { listMistakes } from '../io/mistakes.ts';
+import { parseRunInput } from '../io/run-input.ts';
+import { readScenarioOrExperiment } from '../io/scenario-input.ts';
+import type { Terminal } from '../io/terminal.ts';
 import { listSummaries, reportFailure, summarizeNamedFailure, type FailureReport } from './failure-report.ts';
+import { withLessonSteps } from './lesson-report.ts';
+import { buildRunJson, type RunJson } from './run-json.ts';
+import { runAndNarrate, parseNarrationFlags } from './run.ts';
 
 export interface FileResult {
   readonly file: string;
@@ -77,12 +77,23 @@ export async function runFile(file: string, suite: Suite, isExplained: boolean):
 
     const { scenario, options, link } = parseRunInput(input, flags, terminal);
     const { level, ...how } = parseNarrationFlags(flags);
-    const run = openRun(scenario, { ...options, traced: level === 'detail' || how.trace !== null || how.client !== null });
-    const script = await runAndNarrate({ run, named: file }, { ...how, level: flags.level === undefined ? null : level, link }, terminal);
+    const run = openRun(scenario, {
+      ...options,
+      traced: level === 'detail' || how.trace !== null || how.client !== null,
+    });
+
+    const script = await runAndNarrate(
+      { run, named: file },
+      { ...how, level: flags.level === undefined ? null : level, link },
+      terminal,
+    );
+
     const played = await withLessonSteps(run, options, script, terminal);
     if (!played.isComplete) return null;
 
-    const failure = played.result.ok ? null : await reportFailure({ run, named: file, options, played, flags }, isExplained, terminal);
+    const failure = played.result.ok
+      ? null
+      : await reportFailure({ run, named: file, options, played, flags }, isExplained, terminal);
     return { file, json: buildRunJson(run, file, played), failure };
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
@@ -121,7 +132,10 @@ async function runExperimentFile(source: ExperimentFile, isExplained: boolean): 
   return { ...result, failure: { ...report, counts, others, omitted: distinct.length - others.length } };
 }
 
-/** A run that crashed, or that Ctrl-C keeps from being repeated, only has its failures named. With `name`, it summarizes only that failure. */
+/**
+ * A run that crashed, or that Ctrl-C keeps from being repeated, only has its failures named. With `name`, it summarizes
+ * only that failure.
+ */
 async function reportRun(
   { file, plan, flags, terminal }: ExperimentFile,
   run: RunOutcome,

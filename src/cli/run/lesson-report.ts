@@ -9,13 +9,19 @@ import type { ExecutedRun } from './execute.ts';
 import { findExperimentProblem } from './step-experiment.ts';
 
 /**
- * Adds the results of a lesson's steps to its run. A step that fails counts as an expectation that wasn't met. The steps are written for
- * the file's own run, so they aren't played after a reader's actions or with other bugs.
+ * Adds the results of a lesson's steps to its run. A step that fails counts as an expectation that wasn't met. The
+ * steps are written for the file's own run, so they aren't played after a reader's actions or with other bugs.
  */
-export async function withLessonSteps(run: Run, options: RunOptions, played: ExecutedRun, terminal: Terminal): Promise<ExecutedRun> {
+export async function withLessonSteps(
+  run: Run,
+  options: RunOptions,
+  played: ExecutedRun,
+  terminal: Terminal,
+): Promise<ExecutedRun> {
   const { scenario } = run;
   const isAltered = run.entries.length > 0 || options.mutations !== undefined || options.preset !== undefined;
   if (scenario.document.beats === undefined || isAltered || !played.isComplete) return played;
+
   const steps: StepResult[] = [];
   for (const step of checkLesson(scenario, options)) {
     const problem = step.problem ?? findExperimentProblem(scenario.document.beats[steps.length] ?? {}, null);
@@ -23,21 +29,42 @@ export async function withLessonSteps(run: Run, options: RunOptions, played: Exe
     if (problem !== null) break;
     if (await terminal.breathe()) return { ...played, steps, isComplete: false };
   }
+
   const found = steps.at(-1)?.problem ?? null;
   if (found === null) return { ...played, steps };
-  const failure = { text: `step ${steps.length}`, place: scenario.placeOf(['beats', steps.length - 1]), ok: false, found };
-  return { ...played, steps, result: { ...played.result, ok: false, expectations: [...played.result.expectations, failure] } };
+
+  const failure = {
+    text: `step ${steps.length}`,
+    place: scenario.placeOf(['beats', steps.length - 1]),
+    ok: false,
+    found,
+  };
+
+  return {
+    ...played,
+    steps,
+    result: { ...played.result, ok: false, expectations: [...played.result.expectations, failure] },
+  };
 }
 
 export function formatLessonSteps({ scenario }: Run, { steps }: ExecutedRun): string {
   const { beats } = scenario.document;
   if (beats === undefined) return '';
   if (steps === undefined) return '\nSteps: not played, because this run has its own actions, bugs, or preset\n';
+
   const lines = steps.flatMap(({ answer, problem, samples = [] }, i) => {
     const { say = '', goal } = beats[i] ?? {};
-    const outcome = problem === null ? (answer ?? (goal === undefined ? null : 'the solution reaches the goal')) : 'FAILED';
+    const outcome =
+      problem === null ? (answer ?? (goal === undefined ? null : 'the solution reaches the goal')) : 'FAILED';
     const heading = `  ${i + 1}. ${splitHeading(say.trim())[0].replace(/\s+/g, ' ')}${outcome === null ? '' : ` → ${outcome}`}`;
-    return [heading, ...samples.map((sample) => `     ${describeSample(sample)}`)].map((line) => escapeControlChars(line));
+    return [heading, ...samples.map((sample) => `     ${describeSample(sample)}`)].map((line) =>
+      escapeControlChars(line),
+    );
   });
-  return [`\nSteps: ${steps.filter(({ problem }) => problem === null).length} of ${beats.length} played`, ...lines, ''].join('\n');
+
+  return [
+    `\nSteps: ${steps.filter(({ problem }) => problem === null).length} of ${beats.length} played`,
+    ...lines,
+    '',
+  ].join('\n');
 }

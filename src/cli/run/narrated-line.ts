@@ -44,7 +44,11 @@ const SUCCESS_NOTES: ReadonlySet<EventNote['type']> = new Set<EventNote['type']>
 
 /** Returns the line and its reasons, each with a line break. */
 export function formatNarratedLine(line: NarratedLine, colors: Colors): string {
-  return [paint(line, colors), ...line.reasons.map((why) => colors.dim(`${REASON_INDENT}${escapeControlChars(why)}`)), ''].join('\n');
+  return [
+    paint(line, colors),
+    ...line.reasons.map((why) => colors.dim(`${REASON_INDENT}${escapeControlChars(why)}`)),
+    '',
+  ].join('\n');
 }
 
 /** The time is dim and the name bold. Failures are red, successes green. */
@@ -54,9 +58,13 @@ function paint(line: NarratedLine, colors: Colors): string {
   const [, time = '', name = ''] = /^(\s*\S+ {2})(.*)$/.exec(start) ?? [];
   if (mark !== undefined) {
     const color = { '✓': colors.green, '✗': colors.red, '!': colors.yellow }[mark];
-    return colors.dim(time) + (subject === '' ? `${color(mark)} ${text}` : `${colors.bold(name)}${text} ${color(mark)}`);
+    return (
+      colors.dim(time) + (subject === '' ? `${color(mark)} ${text}` : `${colors.bold(name)}${text} ${color(mark)}`)
+    );
   }
+
   if (note === null && line.isStrike !== true) return colors.dim(start + text);
-  const color = note === null || FAILURE_NOTES.has(note.type) ? colors.red : SUCCESS_NOTES.has(note.type) ? colors.green : String;
+  const color =
+    note === null || FAILURE_NOTES.has(note.type) ? colors.red : SUCCESS_NOTES.has(note.type) ? colors.green : String;
   return colors.dim(time) + (subject === '' ? colors.yellow(name + text) : colors.bold(name) + color(text));
 }

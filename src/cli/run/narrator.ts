@@ -4,20 +4,20 @@ import { deflateRawSync, inflateRawSync } from 'node:zlib';
 import { joinWithAnd } from '../../base/english.ts';
 import { compareText } from '../../base/text.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
+import { makeNameLookup, type NameLookup } from '../../ensemble/names.ts';
+import type { ExplanationStep } from '../../explain/steps/explanation.ts';
 import type { RunResult } from '../../simulation/result.ts';
 import type { Run } from '../../simulation/run-scenario.ts';
 import { makeTranscriber, type TranscriptLine } from '../../simulation/transcript.ts';
+import { contrastLines, describeDeed } from '../../text/decisive-step.ts';
 import type { NarrationLevel } from '../../text/narration/narrate.ts';
+import { shortTimeText } from '../../text/time.ts';
 import { makeCauseEvidence, recordCauseEvidence, type CauseEvidence } from '../../view/causes/evidence.ts';
 import { explainExpiry } from '../../view/causes/session-expiry.ts';
-import { makeNameLookup, type NameLookup } from '../../ensemble/names.ts';
-import { shortTimeText } from '../../text/time.ts';
-import type { ExplanationStep } from '../../explain/steps/explanation.ts';
+import type { Terminal } from '../io/terminal.ts';
 import { makeBriefNarration } from './brief/brief-narration.ts';
 import { formatNarratedLine, type NarratedLine } from './narrated-line.ts';
 import { formatRunHeader } from './run-report.ts';
-import type { Terminal } from '../io/terminal.ts';
-import { contrastLines, describeDeed } from '../../text/decisive-step.ts';
 
 /** `brief` is what `zablab run` prints without `--level`. */
 export type NarratorLevel = NarrationLevel | 'brief';
@@ -58,6 +58,7 @@ export function makeNarrator(run: Run, level: NarratorLevel, terminal: Terminal)
     const { facts, history } = expiryReasons(line, ensemble, memory, narration.names);
     return level === 'brief' ? facts : [...facts, ...history];
   };
+
   const narration = level === 'brief' ? makeBriefNarration(run, reasonsOf) : makeFullNarration(run, level, reasonsOf);
   const chunks: Buffer[] = [];
   const held: NarratedLine[] = [];
@@ -66,17 +67,24 @@ export function makeNarrator(run: Run, level: NarratorLevel, terminal: Terminal)
     for (const line of narration.next(ensemble)) held.push(line);
     if (held.length >= CHUNK_LINES) chunks.push(deflateRawSync(serialize(held.splice(0)), { level: 1 }));
   };
+
   const finish: Narrator['finish'] = (opening, ending) => {
     const header = opening + formatRunHeader(run, terminal);
     if (ending?.isReplaced === true) return terminal.out(header.slice(0, -1));
+
     const { last, fold } = narration.finish(ending?.result ?? null);
     terminal.out(header);
     let pending = ending?.strike ?? null;
     for (const [i, chunk] of [...chunks, null].entries()) {
-      let lines: readonly NarratedLine[] = chunk === null ? [...held, ...last] : (deserialize(inflateRawSync(chunk)) as NarratedLine[]);
+      let lines: readonly NarratedLine[] =
+        chunk === null ? [...held, ...last] : (deserialize(inflateRawSync(chunk)) as NarratedLine[]);
       if (pending !== null && (chunk === null || (lines.at(-1)?.event ?? 0) >= pending.event)) {
         // The violation's steps follow, with the same question and answers.
-        lines = withStrike(lines, level === 'brief' ? { ...pending, text: '', contrast: null } : pending, narration.names);
+        lines = withStrike(
+          lines,
+          level === 'brief' ? { ...pending, text: '', contrast: null } : pending,
+          narration.names,
+        );
         pending = null;
       }
       if (i === 0 && level !== 'detail') lines = foldUneventfulStart(lines, level, narration.names);
@@ -87,6 +95,7 @@ export function makeNarrator(run: Run, level: NarratorLevel, terminal: Terminal)
       );
     }
   };
+
   return { onEvent, finish };
 }
 
@@ -115,7 +124,10 @@ function withStrike(lines: readonly NarratedLine[], step: ExplanationStep, names
   return [...lines.filter((line) => line.event < event), strike, ...lines.filter((line) => line.event >= event)];
 }
 
-/** Replaces a first election in which nothing else happens with its last line, unless the election is all there is to tell. */
+/**
+ * Replaces a first election in which nothing else happens with its last line, unless the election is all there is to
+ * tell.
+ */
 function foldUneventfulStart(
   lines: readonly NarratedLine[],
   level: NarratorLevel,
@@ -127,11 +139,16 @@ function foldUneventfulStart(
   const rest = lines.slice(to + 1);
   const isAll = rest.every(({ note }) => note === null) && (level === 'brief' || rest.length === 0);
   if (from === -1 || established === undefined || isAll || !start.every(isRoutineAtStart)) return lines;
-  const servers = start.flatMap(({ note, subject }) => (note?.type === 'recovered' ? [subject] : [])).toSorted(compareNames);
+
+  const servers = start
+    .flatMap(({ note, subject }) => (note?.type === 'recovered' ? [subject] : []))
+    .toSorted(compareNames);
   if (servers.length < 2) return lines;
+
   const text = `${established.text}, after ${list(servers)} start with no data`;
   // Servers that weren't needed for the quorum join a moment later.
-  const late = level === 'brief' ? rest.findIndex((line) => line.note?.type === 'recovered' || !isRoutineAtStart(line)) : 0;
+  const late =
+    level === 'brief' ? rest.findIndex((line) => line.note?.type === 'recovered' || !isRoutineAtStart(line)) : 0;
   return [...lines.slice(0, from), { ...established, text }, ...rest.slice(Math.max(0, late))];
 }
 
@@ -156,6 +173,8 @@ function expiryReasons(
   const { facts, steps } = explainExpiry(ensemble, { event, at, node, session: note.session }, memory, names);
   return {
     facts,
-    history: steps.map((step) => `  ${shortTimeText(step.at)}  ${step.subject}${step.subject === '' ? '' : ' '}${step.text}`),
+    history: steps.map(
+      (step) => `  ${shortTimeText(step.at)}  ${step.subject}${step.subject === '' ? '' : ' '}${step.text}`,
+    ),
   };
 }

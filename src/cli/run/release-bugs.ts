@@ -1,9 +1,9 @@
+import { blameRelease } from '../../explain/release-bugs.ts';
 /** Finds the bugs of a run's release that made it fail, unless the user interrupts. */
 import type { ReleaseBugs } from '../../simulation/release-bugs-text.ts';
-import { blameRelease } from '../../explain/release-bugs.ts';
 import type { Run, RunOptions } from '../../simulation/run-scenario.ts';
-import { mutationTitle } from '../list/list.ts';
 import type { Terminal } from '../io/terminal.ts';
+import { mutationTitle } from '../list/list.ts';
 import type { ExecutedRun } from './execute.ts';
 
 /** Returns null unless the preset's own bugs account for the violation. */

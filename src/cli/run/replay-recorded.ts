@@ -4,9 +4,9 @@ import { escapeControlChars } from '../../base/text.ts';
 import { VERSION } from '../../base/version.ts';
 import type { RecordedRun } from '../../simulation/recording-file.ts';
 import { findReplayDivergence } from '../../simulation/recording-run.ts';
-import type { ExecutedRun } from './execute.ts';
-import type { Terminal } from '../io/terminal.ts';
 import { shortTimeText } from '../../text/time.ts';
+import type { Terminal } from '../io/terminal.ts';
+import type { ExecutedRun } from './execute.ts';
 
 /** Output of `zablab replay --json` for a recorded session. */
 export interface SessionReplayJson {
@@ -25,7 +25,11 @@ export interface SessionReplayJson {
   readonly partsBy: number | null;
 }
 
-export function buildSessionReplayJson(named: string, session: RecordedRun, { result, simulation }: ExecutedRun): SessionReplayJson {
+export function buildSessionReplayJson(
+  named: string,
+  session: RecordedRun,
+  { result, simulation }: ExecutedRun,
+): SessionReplayJson {
   const { head, inputs, end } = session;
   const { events, virtualUs, traceHash } = result;
   const partsBy = findReplayDivergence(session, simulation);
@@ -43,7 +47,10 @@ export function buildSessionReplayJson(named: string, session: RecordedRun, { re
   };
 }
 
-export function formatSessionReplay(json: SessionReplayJson, { colors }: Terminal): { readonly answer: string; readonly rest: string } {
+export function formatSessionReplay(
+  json: SessionReplayJson,
+  { colors }: Terminal,
+): { readonly answer: string; readonly rest: string } {
   const { events, inputs, virtualMs, traceHash, same } = json;
   const verdict =
     same === null
@@ -59,6 +66,7 @@ export function formatSessionReplay(json: SessionReplayJson, { colors }: Termina
 
 function formatDivergence({ expectedTraceHash, version, partsBy }: SessionReplayJson): string {
   const trace = expectedTraceHash === null ? '' : ` The recorded trace is ${escapeControlChars(expectedTraceHash)}.`;
-  const made = version === VERSION ? '' : ` It was recorded with version ${escapeControlChars(version)}, and this is ${VERSION}.`;
+  const made =
+    version === VERSION ? '' : ` It was recorded with version ${escapeControlChars(version)}, and this is ${VERSION}.`;
   return `The replay had diverged from the recording by event ${partsBy}.${trace}${made}`;
 }

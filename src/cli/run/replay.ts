@@ -1,30 +1,30 @@
 /**
  * `zablab replay`: runs a counterexample again and reports whether it still violates the expected properties.
  *
- * A different trace hash is reported but does not count as a failure: other versions may produce another trace. If the file expects no violation,
- * only the trace hash is compared.
+ * A different trace hash is reported but does not count as a failure: other versions may produce another trace. If the
+ * file expects no violation, only the trace hash is compared.
  */
 import { escapeControlChars } from '../../base/text.ts';
 import { VERSION } from '../../base/version.ts';
+import { invariantLabel } from '../../properties/names.ts';
 import { InputError } from '../../scenario/input-error.ts';
-import { expectedViolations } from '../../simulation/outcome.ts';
 import type { Scenario } from '../../scenario/parse-scenario.ts';
+import { violatedText, violationsInEventOrder } from '../../simulation/failure-text.ts';
+import { expectedViolations } from '../../simulation/outcome.ts';
 import type { RunResult } from '../../simulation/result.ts';
 import { openRun } from '../../simulation/run-scenario.ts';
-import { EXIT_CODE, type ExitCode } from '../io/exit-code.ts';
 import { readCounterexample } from '../io/counterexample-input.ts';
+import { EXIT_CODE, type ExitCode } from '../io/exit-code.ts';
+import { printResult, type OutputFlags } from '../io/printer.ts';
 import { parseRunInput } from '../io/run-input.ts';
+import { parseChoice } from '../io/run-options.ts';
+import type { Terminal } from '../io/terminal.ts';
 import type { ExecutedRun } from './execute.ts';
 import type { ReplayJson } from './replay-json.ts';
 import { buildSessionReplayJson, formatSessionReplay } from './replay-recorded.ts';
-import { parseClientFlag, runHoldingNarration } from './run.ts';
 import { buildRunJson } from './run-json.ts';
-import { parseChoice } from '../io/run-options.ts';
-import { violatedText, violationsInEventOrder } from '../../simulation/failure-text.ts';
 import { formatReproducedMessage, formatRunSettings } from './run-report.ts';
-import { printResult, type OutputFlags } from '../io/printer.ts';
-import type { Terminal } from '../io/terminal.ts';
-import { invariantLabel } from '../../properties/names.ts';
+import { parseClientFlag, runHoldingNarration } from './run.ts';
 
 export interface ReplayFlags extends OutputFlags {
   readonly trace?: string;
@@ -37,36 +37,46 @@ export async function replayCommand(named: string, flags: ReplayFlags, terminal:
   const level = flags.level === undefined ? null : parseChoice(flags.level, LEVELS, '--level', 'level');
   const { scenario, options, link, session } = parseRunInput(await readCounterexample(named, terminal), {}, terminal);
   if (session === null) checkIsCounterexample(scenario);
-  const run = openRun(scenario, { ...options, traced: level === 'detail' || flags.trace !== undefined || flags.client !== undefined });
+  const run = openRun(scenario, {
+    ...options,
+    traced: level === 'detail' || flags.trace !== undefined || flags.client !== undefined,
+  });
+
   const how = {
     level: flags.json === true || flags.quiet === true ? null : level,
     trace: flags.trace ?? null,
     client: parseClientFlag(flags),
     link,
   };
+
   const { played, narrator } = await runHoldingNarration({ run, named }, how, terminal);
   if (session !== null) {
     if (!played.isComplete) {
       narrator?.finish('', null);
       return EXIT_CODE.interrupted;
     }
+
     const json = buildSessionReplayJson(named, session, played);
     const text = formatSessionReplay(json, terminal);
     narrator?.finish(`${text.answer}\n`, null);
     printResult(terminal, flags, { json, ...text });
     return json.same === false ? EXIT_CODE.failed : EXIT_CODE.ok;
   }
+
   const verdict = verdictOf(scenario, played);
   const json: ReplayJson = { formatVersion: 1, ...verdict, run: buildRunJson(run, named, played) };
   const answer = verdict.reproduces
     ? terminal.colors.green(formatReproducedMessage(expectedViolations(scenario).map(invariantLabel)))
     : terminal.colors.red(`Not reproduced: ${verdict.why}.`);
   const lines = [
-    ...(verdict.reproduces && verdict.sameTrace === false ? [`The trace differs, though: ${describeTraceMismatch(scenario)}.`] : []),
+    ...(verdict.reproduces && verdict.sameTrace === false
+      ? [`The trace differs, though: ${describeTraceMismatch(scenario)}.`]
+      : []),
     ...violationsInEventOrder(played.result).map((violation) => violatedText(run, violation)),
     `${escapeControlChars(scenario.document.name)}: ${formatRunSettings(run)}`,
     `trace ${played.result.traceHash}`,
   ];
+
   narrator?.finish(`${answer}\n\n`, null);
   printResult(terminal, flags, { json, answer: `${answer}\n`, rest: `${lines.join('\n')}\n` });
   if (!played.isComplete) return EXIT_CODE.interrupted;
@@ -95,7 +105,9 @@ function verdictOf(scenario: Scenario, { isComplete, result }: ExecutedRun): Ver
 function describeReplayMismatch(scenario: Scenario, { properties }: RunResult, sameTrace: boolean | null): string {
   const expected = expectedViolations(scenario);
   const missing = expected.filter((id) => !properties.some((each) => each.id === id && each.status === 'violated'));
-  if (missing.length > 0) return `${missing.map(invariantLabel).join(', ')} ${missing.length === 1 ? "wasn't" : "weren't"} violated`;
+  if (missing.length > 0) {
+    return `${missing.map(invariantLabel).join(', ')} ${missing.length === 1 ? "wasn't" : "weren't"} violated`;
+  }
   return expected.length === 0 && sameTrace === false ? `the trace differs: ${describeTraceMismatch(scenario)}` : '';
 }
 

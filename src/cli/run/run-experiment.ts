@@ -1,11 +1,11 @@
+import { introduceRun, pickFailingRun } from '../../experiment/failing-runs.ts';
 /** `zablab run` on a single experiment. */
 import { executeExperiment } from '../experiment/execute.ts';
+import { repeatRun } from '../experiment/failing-runs.ts';
 import type { ExperimentFlags, ExperimentPlan } from '../experiment/options.ts';
 import { makeReplayCommand, printExperiment } from '../experiment/report.ts';
 import type { ExitCode } from '../io/exit-code.ts';
 import type { Terminal } from '../io/terminal.ts';
-import { introduceRun, pickFailingRun } from '../../experiment/failing-runs.ts';
-import { repeatRun } from '../experiment/failing-runs.ts';
 
 export async function runExperimentCommand(
   named: string,

@@ -4,18 +4,18 @@ import { joinFirstFew, pluralize } from '../../base/english.ts';
 import { escapeControlChars } from '../../base/text.ts';
 import { formatJUnitXml, interruptedTestCase, type JUnitTestCase } from '../../explain/report/junit.ts';
 import { InputError } from '../../scenario/input-error.ts';
+import { formatWarning } from '../../simulation/warnings/warning.ts';
 import { makeSharedThreads } from '../experiment/threads.ts';
 import { EXIT_CODE, type ExitCode } from '../io/exit-code.ts';
 import { writeOutputFile } from '../io/output.ts';
-import type { RunJson, RunsJson } from './run-json.ts';
-import { wholeFileLocation } from '../io/scenario-input.ts';
-import { printResult, type CommandResult } from '../io/printer.ts';
-import { makeProgressLine, type Terminal } from '../io/terminal.ts';
 import { assertInputsSurvive } from '../io/overwrite.ts';
-import { formatWarning } from '../../simulation/warnings/warning.ts';
+import { printResult, type CommandResult } from '../io/printer.ts';
 import { isFolder, otherFilesIn, scenariosIn } from '../io/scenario-files.ts';
-import { runFile, type FileFailure, type FileResult, type SuiteFlags } from './file-result.ts';
+import { wholeFileLocation } from '../io/scenario-input.ts';
+import { makeProgressLine, type Terminal } from '../io/terminal.ts';
 import { listSummaries } from './failure-report.ts';
+import { runFile, type FileFailure, type FileResult, type SuiteFlags } from './file-result.ts';
+import type { RunJson, RunsJson } from './run-json.ts';
 
 export interface RunSeveralFlags extends SuiteFlags {
   readonly watch?: boolean;
@@ -26,12 +26,18 @@ const SCREEN_LINES = 20;
 const EXPLAINED_MAX = 3;
 const INDENT = '  ';
 
-export async function runFiles(named: readonly string[], flags: RunSeveralFlags, terminal: Terminal): Promise<ExitCode> {
+export async function runFiles(
+  named: readonly string[],
+  flags: RunSeveralFlags,
+  terminal: Terminal,
+): Promise<ExitCode> {
   const files = named.flatMap(scenariosIn);
   assertInputsSurvive(flags, files);
-  for (const flag of ['level', 'trace', 'client', 'csv', 'plot'] as const)
-    if (flags[flag] !== undefined && files.length > 1)
+  for (const flag of ['level', 'trace', 'client', 'csv', 'plot'] as const) {
+    if (flags[flag] !== undefined && files.length > 1) {
       throw new InputError(wholeFileLocation(`--${flag}`), 'only works with a single scenario.');
+    }
+  }
 
   const explainedMax = flags.json === true || flags.quiet === true ? 0 : EXPLAINED_MAX;
   const { results, isInterrupted } = await runEach(files, flags, explainedMax, terminal);
@@ -47,6 +53,7 @@ export async function runFiles(named: readonly string[], flags: RunSeveralFlags,
     if (flags.json !== true && results.length > 0) printResult(terminal, flags, text);
     return EXIT_CODE.interrupted;
   }
+
   printResult(terminal, flags, text);
   if (results.some(({ json }) => json === null)) return EXIT_CODE.badInput;
   return results.every(({ failure }) => failure === null) ? EXIT_CODE.ok : EXIT_CODE.failed;
@@ -60,19 +67,27 @@ async function runEach(
 ): Promise<{ readonly results: readonly FileResult[]; readonly isInterrupted: boolean }> {
   const results: FileResult[] = [];
   const progress = makeProgressLine(terminal);
+
   // A single scenario's narration and progress line would collide with this one.
   const quiet = files.length > 1 ? { ...terminal, errIsTerminal: false } : terminal;
-  const suite = { flags, threads: makeSharedThreads(), terminal: { ...quiet, columns: terminal.columns - INDENT.length } };
+  const suite = {
+    flags,
+    threads: makeSharedThreads(),
+    terminal: { ...quiet, columns: terminal.columns - INDENT.length },
+  };
 
   try {
     for (const file of files) {
       const isExplained = flags.junit !== undefined || results.filter(hasFailed).length < explainedMax;
       const one = await runFile(file, suite, isExplained);
       if (one !== null) results.push(one);
+
       // A short run ends without looking for Ctrl-C.
       if (one === null || (await terminal.breathe())) return { results, isInterrupted: true };
 
-      if (files.length > 1) progress.show(() => `${results.length} of ${files.length} scenarios: ${summaryOf(results)}`);
+      if (files.length > 1) {
+        progress.show(() => `${results.length} of ${files.length} scenarios: ${summaryOf(results)}`);
+      }
     }
     return { results, isInterrupted: false };
   } finally {
@@ -93,7 +108,10 @@ function findSharedFlagError(results: readonly FileResult[]): InputError | undef
   return errors.length > 1 && errors.every(({ message }) => message === errors[0]?.message) ? errors[0] : undefined;
 }
 
-/** Opens with the summary and the failures. After a long list, the summary is repeated, because the first one has scrolled away. */
+/**
+ * Opens with the summary and the failures. After a long list, the summary is repeated, because the first one has
+ * scrolled away.
+ */
 function formatResults(
   results: readonly FileResult[],
   skipped: readonly string[],
@@ -103,13 +121,17 @@ function formatResults(
 ): CommandResult {
   const explained = results.filter(hasFailed).slice(0, explainedMax);
   const linesOf = (isPassed: boolean): string =>
-    results.flatMap((one) => ((one.failure === null) === isPassed ? formatFile(one, explained.includes(one), terminal) : [])).join('');
+    results
+      .flatMap((one) => ((one.failure === null) === isPassed ? formatFile(one, explained.includes(one), terminal) : []))
+      .join('');
+
   const summary = `${summaryOf(results)}\n${summarizePresets(results, presets)}`;
   const [failed, passed] = [linesOf(false), linesOf(true)];
   const note =
     skipped.length === 0
       ? ''
       : `Skipped ${escapeControlChars(joinFirstFew(skipped))}, because a scenario's file name ends in .yaml or .yml.\n`;
+
   const isLong = (failed + passed).split('\n').length > SCREEN_LINES;
   return { json: jsonOf(results), answer: summary + failed, rest: `${passed}${note}${isLong ? `\n${summary}` : ''}` };
 }
@@ -137,7 +159,8 @@ function formatFailure(failure: FileFailure, explainedMax: number): string {
 }
 
 function formatFile({ file, json, failure }: FileResult, isExplained: boolean, { colors }: Terminal): string {
-  const verdict = json === null ? colors.red('ERROR ') : failure === null ? colors.green('ok    ') : colors.red('FAILED');
+  const verdict =
+    json === null ? colors.red('ERROR ') : failure === null ? colors.green('ok    ') : colors.red('FAILED');
   const time = json === null ? '' : colors.dim(`  ${(json.wallMs / 1000).toFixed(2)} s`);
   const indent = failure === null ? '          ' : INDENT;
   const lines = [
@@ -145,6 +168,7 @@ function formatFile({ file, json, failure }: FileResult, isExplained: boolean, {
     ...(failure === null ? [] : formatFailure(failure, isExplained || json === null ? 1 : 0).split('\n')),
     ...(isExplained ? [''] : []),
   ];
+
   return `${verdict}  ${escapeControlChars(file)}${time}\n${lines.map((line) => `${(indent + line).trimEnd()}\n`).join('')}`;
 }
 
@@ -185,7 +209,9 @@ function writeJUnit(results: readonly FileResult[], unfinished: readonly string[
   if (junit === undefined) return;
 
   const skipped = unfinished.map((file) => interruptedTestCase(file, 'scenario'));
-  const warnings = results.flatMap(({ file, json }) => formatWarnings(file, json).map((text) => ({ subject: file, text })));
+  const warnings = results.flatMap(({ file, json }) =>
+    formatWarnings(file, json).map((text) => ({ subject: file, text })),
+  );
   writeOutputFile('--junit', junit, formatJUnitXml([...results.map(toJunitResult), ...skipped], warnings));
 }
 

@@ -1,15 +1,18 @@
-/** Schema of `zablab run --json`: one object. Fields may be added without a new formatVersion. Fields are never removed or changed. */
+/**
+ * Schema of `zablab run --json`: one object. Fields may be added without a new formatVersion. Fields are never removed
+ * or changed.
+ */
 import { z } from 'zod';
+import { exportBasis, exportMeasurements } from '../../experiment/json.ts';
 import type { Violation } from '../../properties/catalog.ts';
+import { violationSentence } from '../../simulation/failure-text.ts';
 import type { Run } from '../../simulation/run-scenario.ts';
+import { exportWarning } from '../../simulation/warnings/warning.ts';
+import { basisFields, experimentJson, warningsJson } from '../experiment/experiment-json.ts';
 import { failedLineJson } from '../explain/failed-line.ts';
 import { violationStepsJson } from '../explain/steps.ts';
-import { exportBasis, exportMeasurements } from '../../experiment/json.ts';
-import { basisFields, experimentJson, warningsJson } from '../experiment/experiment-json.ts';
-import type { ExecutedRun } from './execute.ts';
 import { reproduceCommand } from '../io/run-options.ts';
-import { violationSentence } from '../../simulation/failure-text.ts';
-import { exportWarning } from '../../simulation/warnings/warning.ts';
+import type { ExecutedRun } from './execute.ts';
 
 export const runJson = z.strictObject({
   formatVersion: z.literal(1),
@@ -29,7 +32,10 @@ export const runJson = z.strictObject({
   events: z.int().nonnegative(),
   virtualMs: z.number().nonnegative(),
   wallMs: z.number().nonnegative(),
-  /** Hash of the trace, 16 hexadecimal digits. The same scenario, seed, preset, mutations, mode and version give the same hash on every machine. */
+  /**
+   * Hash of the trace, 16 hexadecimal digits. The same scenario, seed, preset, mutations, mode and version give the
+   * same hash on every machine.
+   */
   traceHash: z.string().regex(/^[0-9a-f]{16}$/),
   properties: z.record(z.string(), z.enum(['held', 'violated', 'not-exercised', 'unknown'])),
   /** Why a property is `unknown`, for those that give a reason. Absent if none does. */
@@ -56,11 +62,20 @@ export const runJson = z.strictObject({
       explanation: z.string(),
     })
     .nullable(),
-  /** Steps that lead to the earliest violation; null if there is none. Absent if several scenarios are run, and in `replay`. */
+  /**
+   * Steps that lead to the earliest violation; null if there is none. Absent if several scenarios are run, and in
+   * `replay`.
+   */
   explanation: violationStepsJson.nullable().optional(),
-  /** Why the first failed line failed; null if none did, or if an unexpected violation came first. Absent where `explanation` is. */
+  /**
+   * Why the first failed line failed; null if none did, or if an unexpected violation came first. Absent where
+   * `explanation` is.
+   */
   failedLine: failedLineJson.nullable().optional(),
-  /** The preset's bugs that cause the first unexpected violation, if that could be established. Absent where `explanation` is. */
+  /**
+   * The preset's bugs that cause the first unexpected violation, if that could be established. Absent where
+   * `explanation` is.
+   */
   knownBugs: z.array(z.string()).optional(),
   /** A lesson's steps, up to the first that failed, each with its right answer. Absent if they weren't played. */
   steps: z.array(z.strictObject({ answer: z.string().nullable(), problem: z.string().nullable() })).optional(),
@@ -102,7 +117,20 @@ export const runsJson = z.strictObject({
 export type RunsJson = z.output<typeof runsJson>;
 
 export function buildRunJson(run: Run, named: string, { result, isComplete, wallMs, steps }: ExecutedRun): RunJson {
-  const { scenario, seed, preset, mutations, mode, ok, events, virtualUs, traceHash, properties, expectations, violation } = result;
+  const {
+    scenario,
+    seed,
+    preset,
+    mutations,
+    mode,
+    ok,
+    events,
+    virtualUs,
+    traceHash,
+    properties,
+    expectations,
+    violation,
+  } = result;
   const found = violation?.violation ?? null;
   const reasons = properties.flatMap(({ id, reason }) => (reason === undefined ? [] : [[id, reason] as const]));
   return {
@@ -121,7 +149,13 @@ export function buildRunJson(run: Run, named: string, { result, isComplete, wall
     traceHash,
     properties: Object.fromEntries(properties.map(({ id, status }) => [id, status])),
     ...(reasons.length === 0 ? {} : { reasons: Object.fromEntries(reasons) }),
-    expectations: expectations.map(({ text, place, ok, found }) => ({ text, line: place.line, column: place.column, ok, found })),
+    expectations: expectations.map(({ text, place, ok, found }) => ({
+      text,
+      line: place.line,
+      column: place.column,
+      ok,
+      found,
+    })),
     measurements: exportMeasurements(result.measurements),
     ...exportBasis(result.measurements),
     violation: found === null ? null : violationJson(run, found),

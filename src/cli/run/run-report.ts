@@ -1,25 +1,25 @@
-/** Text output of `zablab run`: the settings before the narration, and the result after it. */
-import { findEndState } from '../../view/end-state.ts';
-import { describeEndState } from '../../view/end-state-text.ts';
 import { joinWithAnd, pluralize, joinFirstFew } from '../../base/english.ts';
 import { escapeControlChars } from '../../base/text.ts';
 import { zxidText } from '../../base/zxid.ts';
-import { invariantLabel } from '../../properties/names.ts';
 import { presetMutations } from '../../mutations/presets.ts';
+import { invariantLabel } from '../../properties/names.ts';
+import { describeUnexpected, violatedText, violationsInEventOrder } from '../../simulation/failure-text.ts';
+import { failsRun } from '../../simulation/outcome.ts';
+import { bugNoun, releaseBugsText, type ReleaseBugs } from '../../simulation/release-bugs-text.ts';
 import type { RunResult } from '../../simulation/result.ts';
 import type { Run } from '../../simulation/run-scenario.ts';
-import { describeUnexpected, violatedText, violationsInEventOrder } from '../../simulation/failure-text.ts';
-import { describeMeasurement } from '../../text/measurements.ts';
-import type { ExecutedRun } from './execute.ts';
-import { bugNoun, releaseBugsText, type ReleaseBugs } from '../../simulation/release-bugs-text.ts';
-import { reproduceCommand } from '../io/run-options.ts';
-import { formatTable, wrapText, type Terminal } from '../io/terminal.ts';
-import { failsRun } from '../../simulation/outcome.ts';
 import { formatWarning } from '../../simulation/warnings/warning.ts';
-import { shortTimeText } from '../../text/time.ts';
 import { groupFailures, summarizeFailure } from '../../text/failures.ts';
-import { latestInputOf } from '../io/scenario-input.ts';
+import { describeMeasurement } from '../../text/measurements.ts';
 import { nameStudentCode } from '../../text/student-code.ts';
+import { shortTimeText } from '../../text/time.ts';
+import { describeEndState } from '../../view/end-state-text.ts';
+/** Text output of `zablab run`: the settings before the narration, and the result after it. */
+import { findEndState } from '../../view/end-state.ts';
+import { reproduceCommand } from '../io/run-options.ts';
+import { latestInputOf } from '../io/scenario-input.ts';
+import { formatTable, wrapText, type Terminal } from '../io/terminal.ts';
+import type { ExecutedRun } from './execute.ts';
 
 export function formatRunHeader(run: Run, { colors, columns }: Terminal): string {
   const { name, about } = run.scenario.document;
@@ -29,15 +29,20 @@ export function formatRunHeader(run: Run, { colors, columns }: Terminal): string
 }
 
 /**
- * Describes the settings: `seed 1, preset fixed, no bugs, fine mode`. The preset's bugs are only counted; `zablab list presets --level detail` names
- * them.
+ * Describes the settings: `seed 1, preset fixed, no bugs, fine mode`. The preset's bugs are only counted; `zablab list
+ * presets --level detail` names them.
  */
 export function formatRunSettings({ seed, preset, mutations, mode }: Run): string {
   const ofPreset = presetMutations(preset) ?? [];
   const own = mutations.filter((mutation) => !ofPreset.includes(mutation)).map(({ id }) => id);
   const counted = ofPreset.length === 0 ? preset : `${preset} (${pluralize(ofPreset.length, 'bug')})`;
   const mutated =
-    own.length > 0 ? `${own.length === 1 ? 'bug' : 'bugs'} ${own.join(', ')}` : ofPreset.length > 0 ? 'no other bugs' : 'no bugs';
+    own.length > 0
+      ? `${own.length === 1 ? 'bug' : 'bugs'} ${own.join(', ')}`
+      : ofPreset.length > 0
+        ? 'no other bugs'
+        : 'no bugs';
+
   return `seed ${escapeControlChars(seed)}, preset ${counted}, ${nameStudentCode(own) ?? mutated}, ${mode} mode`;
 }
 
@@ -66,7 +71,10 @@ export function formatRemainder(run: Run, result: RunResult, { colors }: Termina
   return measurementsText(result) + programFailureText(run, colors.yellow) + lines.map((line) => `${line}\n`).join('');
 }
 
-/** `watch` is the command that opens the run in the browser, if there is one. A failure ends with that instead of the command to rerun it. */
+/**
+ * `watch` is the command that opens the run in the browser, if there is one. A failure ends with that instead of the
+ * command to rerun it.
+ */
 export function formatClosingLines(
   run: Run,
   named: string,
@@ -75,7 +83,12 @@ export function formatClosingLines(
   watch: string | null = null,
 ): string {
   const { ok, events, virtualUs, traceHash } = result;
-  const verdict = !isComplete ? colors.yellow('INTERRUPTED') : ok ? colors.green(passedText(result)) : colors.red('FAILED');
+  const verdict = !isComplete
+    ? colors.yellow('INTERRUPTED')
+    : ok
+      ? colors.green(passedText(result))
+      : colors.red('FAILED');
+
   const figures = `${pluralize(events, 'event')}, ${shortTimeText(virtualUs)} simulated in ${(wallMs / 1000).toFixed(2)} s, trace ${traceHash}`;
   const next = isComplete && !ok && watch !== null ? `To watch: ${watch}` : `To rerun: ${reproduceCommand(run, named)}`;
   return `${colors.bold(verdict)}  ${figures}\n${colors.dim(next)}\n`;
@@ -83,26 +96,40 @@ export function formatClosingLines(
 
 const FAILURES_SHOWN = 3;
 const WARNINGS_SHOWN = 5;
-const SAVED_CODE_NOTICE = 'This run uses the code that is saved in the scenario. To test your later edits, grade or hunt again.';
+const SAVED_CODE_NOTICE =
+  'This run uses the code that is saved in the scenario. To test your later edits, grade or hunt again.';
 
 /** Returns the verdict, and what went wrong. It opens the output, and it's all that `--quiet` prints. */
 export function formatRunAnswer(run: Run, played: ExecutedRun, known: ReleaseBugs | null, terminal: Terminal): string {
   const { warnings, timingCaveat } = played.result;
-  const more = warnings.length > WARNINGS_SHOWN ? [`and ${pluralize(warnings.length - WARNINGS_SHOWN, 'more warning')}`] : [];
+  const more =
+    warnings.length > WARNINGS_SHOWN ? [`and ${pluralize(warnings.length - WARNINGS_SHOWN, 'more warning')}`] : [];
+
   // A violation ends its run early, or says itself what's wrong.
   const state =
-    played.isComplete && played.result.violation === null ? describeEndState(findEndState(run.ensemble, run.monitor.checker)) : [];
+    played.isComplete && played.result.violation === null
+      ? describeEndState(findEndState(run.ensemble, run.monitor.checker))
+      : [];
+
   const lines = [
     ...state.map((text) => `At the end: ${escapeControlChars(text)}`),
     ...(!played.result.ok && runsSavedCode(run, terminal) ? [SAVED_CODE_NOTICE] : []),
     ...warnings.slice(0, WARNINGS_SHOWN).map(formatWarning),
     ...more,
   ];
+
   const caveat = timingCaveat === null ? '' : `  ${timingCaveat}\n`;
-  return answerText(run, played, known, terminal) + lines.map((line) => `  ${terminal.colors.yellow(line)}\n`).join('') + caveat;
+  return (
+    answerText(run, played, known, terminal) +
+    lines.map((line) => `  ${terminal.colors.yellow(line)}\n`).join('') +
+    caveat
+  );
 }
 
-/** A grade or a hunt saves a copy of the user's code with a run, and names it with its hash. With a `studentFile`, that was said at the start. */
+/**
+ * A grade or a hunt saves a copy of the user's code with a run, and names it with its hash. With a `studentFile`, that
+ * was said at the start.
+ */
 function runsSavedCode({ scenario, mutations }: Run, terminal: Terminal): boolean {
   if (scenario.document.studentFile !== undefined || latestInputOf(terminal)?.studentFile !== undefined) return false;
 
@@ -110,15 +137,24 @@ function runsSavedCode({ scenario, mutations }: Run, terminal: Terminal): boolea
   return mutations.some(({ id, code, isSealed }) => named.includes(id) && code !== undefined && isSealed !== true);
 }
 
-function answerText(run: Run, { result, isComplete }: ExecutedRun, known: ReleaseBugs | null, { colors }: Terminal): string {
+function answerText(
+  run: Run,
+  { result, isComplete }: ExecutedRun,
+  known: ReleaseBugs | null,
+  { colors }: Terminal,
+): string {
   if (!isComplete) return `${colors.yellow('INTERRUPTED')}: the run didn't finish, so it has no verdict.\n`;
   const details = listDetails(run, result);
   const allowed = groupFailures(result.expectations.filter((each) => !each.ok && !failsRun(each)));
   const missed = allowed.map((each) => `  Missed, which the scenario allows: ${summarizeFailure(each)}\n`);
   const met = result.expectations.length === 0 || missed.length > 0 ? '' : 'every expectation was met, and ';
   const unknown = result.properties.flatMap(({ id, status }) => (status === 'unknown' ? [invariantLabel(id)] : []));
-  const doubt = unknown.length === 0 ? '' : `, but ${joinWithAnd(unknown)} ${unknown.length === 1 ? 'is' : 'are'} inconclusive`;
-  if (result.ok && details.length === 0) return `${colors.green('OK')}: ${met}no invariant was violated${doubt}.\n${missed.join('')}`;
+  const doubt =
+    unknown.length === 0 ? '' : `, but ${joinWithAnd(unknown)} ${unknown.length === 1 ? 'is' : 'are'} inconclusive`;
+  if (result.ok && details.length === 0) {
+    return `${colors.green('OK')}: ${met}no invariant was violated${doubt}.\n${missed.join('')}`;
+  }
+
   const more = details.length > FAILURES_SHOWN ? [`and ${details.length - FAILURES_SHOWN} more`] : [];
   const lines = [...details.slice(0, FAILURES_SHOWN), ...more].map((line) => `  ${line}\n`);
   const heading = result.ok
@@ -139,7 +175,9 @@ function countFailedLines({ expectations }: RunResult): string {
 
 /** The unexpected violations, or else those that the scenario expects. */
 function listDetails(run: Run, result: RunResult): string[] {
-  return result.ok ? violationsInEventOrder(result).map((violation) => violatedText(run, violation)) : describeUnexpected(run, result);
+  return result.ok
+    ? violationsInEventOrder(result).map((violation) => violatedText(run, violation))
+    : describeUnexpected(run, result);
 }
 
 function describeInconclusive({ properties }: Pick<RunResult, 'properties'>): string[] {
@@ -173,15 +211,21 @@ type Paint = (text: string) => string;
 
 /** Returns the failure that the user's program recorded in this run; empty if there is none. */
 function programFailureText({ scenario: { document } }: Run, paint: Paint): string {
-  return document.mark === undefined ? '' : paint(`The test program failed at event ${document.mark.event}: ${document.mark.says}\n`);
+  return document.mark === undefined
+    ? ''
+    : paint(`The test program failed at event ${document.mark.event}: ${document.mark.says}\n`);
 }
 
-/** One line for each workload, and one for each other measurement. Every run counts its elections, so they aren't printed alone. */
+/**
+ * One line for each workload, and one for each other measurement. Every run counts its elections, so they aren't
+ * printed alone.
+ */
 function measurementsText({ measurements }: RunResult): string {
   if (measurements.length < 2) return '';
   const rows = new Map<string, string[]>();
   for (const measurement of measurements) {
-    const [group = '', ...rest] = measurement.requests === undefined ? [escapeControlChars(measurement.name)] : measurement.name.split(' ');
+    const [group = '', ...rest] =
+      measurement.requests === undefined ? [escapeControlChars(measurement.name)] : measurement.name.split(' ');
     rows.set(group, [...(rows.get(group) ?? []), [...rest, describeMeasurement(measurement)].join(' ')]);
   }
   return `Measurements:\n${formatTable([...rows].map(([group, cells]) => [group, cells.join(', ')]))}`;
@@ -199,12 +243,18 @@ function propertiesText(run: Run, { properties }: RunResult, bad: Paint): string
   const unknown = properties.filter(({ status }) => status === 'unknown');
   const violations = violationsInEventOrder({ properties });
   const idleWords = idle.length === 0 ? '' : `, ${idle.length} not exercised`;
-  const unknownWords = unknown.length === 0 ? '' : `, ${unknown.length} inconclusive (${unknown.map(({ id }) => id).join(', ')})`;
+  const unknownWords =
+    unknown.length === 0 ? '' : `, ${unknown.length} inconclusive (${unknown.map(({ id }) => id).join(', ')})`;
   const lines = [
     ...violations.map((violation) => bad(`  ${violatedText(run, violation)}`)),
     ...describeInconclusive({ properties }).map((line) => `  ${line}`),
   ];
-  return [`Invariants: ${held.length} held, ${violations.length} violated${unknownWords}${idleWords}`, ...lines, ''].join('\n');
+
+  return [
+    `Invariants: ${held.length} held, ${violations.length} violated${unknownWords}${idleWords}`,
+    ...lines,
+    '',
+  ].join('\n');
 }
 
 function serversText({ servers, preset }: RunResult): string {

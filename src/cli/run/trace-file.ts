@@ -21,10 +21,12 @@ export function openTraceFile(path: string, run: Run): TraceFile {
     buffer = '';
     withOutputErrors('--trace', path, () => writeSync(handle, text));
   };
+
   const write = (text: string): void => {
     buffer += text;
     if (buffer.length > FLUSH_THRESHOLD) flush();
   };
+
   write(formatTraceHeader(run));
   return {
     add: (record) => write(formatTraceLine(run, record)),

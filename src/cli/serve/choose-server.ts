@@ -1,20 +1,25 @@
 /** Chooses which of a scenario's servers to replace with a real one, from the model's forecast for each. */
 import { joinWithAnd } from '../../base/english.ts';
 import { invariantLabel } from '../../properties/names.ts';
+import {
+  findOtherExplainingBugs,
+  predictReleaseBehavior,
+  type ExpectedBehavior,
+} from '../../real-server/expected-behavior.ts';
+import { simulateBaseline, WrongServerError, type SimulatedRun } from '../../real-server/simulated-run.ts';
+import { firstViolationOf, hasViolationLike, isSameViolation } from '../../real-server/verdict.ts';
 import { InputError } from '../../scenario/input-error.ts';
 import type { Scenario } from '../../scenario/parse-scenario.ts';
 import { scenarioServers } from '../../simulation/ensemble-spec.ts';
 import type { RunOptions } from '../../simulation/run-scenario.ts';
 import { markBugId } from '../../text/bugs/model-only.ts';
-import { findOtherExplainingBugs, predictReleaseBehavior, type ExpectedBehavior } from '../../real-server/expected-behavior.ts';
-import { simulateBaseline, WrongServerError, type SimulatedRun } from '../../real-server/simulated-run.ts';
-import { firstViolationOf, hasViolationLike, isSameViolation } from '../../real-server/verdict.ts';
 
 /** `refusal` says why no real server of this release could show anything. */
 export type ServerChoice = { readonly real: string } | { readonly refusal: string };
 
 /**
  * What to expect with a real server in one place, best first:
+ *
  * - `first`, `later`: the release has the model's violation, as its first one or after another.
  * - `lesser`: the same, but the scenario's own violation needs the bug in several servers.
  * - `hidden`: the release's other bugs prevent it.
@@ -49,11 +54,13 @@ function assessServer(scenario: Scenario, options: RunOptions, real: string, pre
 
   const expected = firstViolationOf(model.result);
   const forecast = predictReleaseBehavior(model, real, preset);
+
   // A release that lacks the bug rightly has no violation, and only a real run shows that it's fixed.
   const isTestable = expected === null || forecast.lacking.length > 0 || hasViolationLike(forecast.result, expected);
   if (!isTestable) return { prospect: 'hidden', choice: { refusal: describeHiddenBug(model, real, forecast, preset) } };
 
-  const isLater = hasViolationLike(forecast.result, expected) && !isSameViolation(firstViolationOf(forecast.result), expected);
+  const isLater =
+    hasViolationLike(forecast.result, expected) && !isSameViolation(firstViolationOf(forecast.result), expected);
   return { prospect: model.isLesserViolation === true ? 'lesser' : isLater ? 'later' : 'first', choice: { real } };
 }
 

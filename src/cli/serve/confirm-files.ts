@@ -1,7 +1,10 @@
-/** Decides what a real server says about each of several files: it chooses the server, and falls back to a bug's own scenario. */
+import { findMutation } from '../../mutations/catalog.ts';
+/**
+ * Decides what a real server says about each of several files: it chooses the server, and falls back to a bug's own
+ * scenario.
+ */
 import type { ConfirmationResult } from '../../real-server/confirm.ts';
 import { firstViolationOf, VERDICT_BY_REASON } from '../../real-server/verdict.ts';
-import { findMutation } from '../../mutations/catalog.ts';
 import { InputError } from '../../scenario/input-error.ts';
 import { bugScenarioId } from '../../text/bugs/entry.ts';
 import type { RunInput } from '../io/run-input.ts';
@@ -16,7 +19,15 @@ import { checkRealServerName } from './real-flags.ts';
  * - `untested`: the release's other bugs changed the outcome.
  * - `refused`: no real server was started for the file.
  */
-export type FileOutcome = 'confirmed' | 'bug-confirmed' | 'same' | 'fixed' | 'different' | 'inconclusive' | 'untested' | 'refused';
+export type FileOutcome =
+  | 'confirmed'
+  | 'bug-confirmed'
+  | 'same'
+  | 'fixed'
+  | 'different'
+  | 'inconclusive'
+  | 'untested'
+  | 'refused';
 
 /** One scenario's run with a real server, or the reason why there was none. */
 export type Trial = { readonly named: string } & (
@@ -54,7 +65,9 @@ export async function confirmFiles(files: readonly string[], runner: TrialRunner
     const { trial: own, bugs } = await tryScenario(named, runner, false);
     if (await runner.isInterrupted()) break;
 
-    const fallback = NEEDS_FALLBACK.includes(outcomeOfTrial(own)) ? await tryBugScenarios(named, bugs, runner, fallbacks) : null;
+    const fallback = NEEDS_FALLBACK.includes(outcomeOfTrial(own))
+      ? await tryBugScenarios(named, bugs, runner, fallbacks)
+      : null;
     if (await runner.isInterrupted()) break;
 
     results.push({ bugs, own, fallback });
@@ -96,10 +109,15 @@ async function tryBugScenarios(
     tried.set(id, trial);
     if (outcomeOfTrial(trial) === 'confirmed' || (await runner.isInterrupted())) break;
   }
+
   return trial;
 }
 
-async function tryScenario(named: string, runner: TrialRunner, isFallback: boolean): Promise<{ trial: Trial; bugs: readonly string[] }> {
+async function tryScenario(
+  named: string,
+  runner: TrialRunner,
+  isFallback: boolean,
+): Promise<{ trial: Trial; bugs: readonly string[] }> {
   const start = performance.now();
   let bugs: readonly string[] = [];
   try {
@@ -117,6 +135,9 @@ async function tryScenario(named: string, runner: TrialRunner, isFallback: boole
   } catch (error) {
     // Unusable jars would fail every other file too.
     if (!(error instanceof InputError) || error.place.file === '--jar') throw error;
-    return { trial: { named, refusal: error.place.line === 0 ? error.what : `line ${error.place.line}: ${error.what}` }, bugs };
+    return {
+      trial: { named, refusal: error.place.line === 0 ? error.what : `line ${error.place.line}: ${error.what}` },
+      bugs,
+    };
   }
 }

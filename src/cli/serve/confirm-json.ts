@@ -1,6 +1,11 @@
 /** Output of `zablab confirm --json`. */
 import type { ConfirmationResult } from '../../real-server/confirm.ts';
-import { VERDICT_BY_REASON, violatedInvariants, type RealServerVerdict, type VerdictReason } from '../../real-server/verdict.ts';
+import {
+  VERDICT_BY_REASON,
+  violatedInvariants,
+  type RealServerVerdict,
+  type VerdictReason,
+} from '../../real-server/verdict.ts';
 import type { RunResult } from '../../simulation/result.ts';
 
 export interface ConfirmJson {
@@ -20,12 +25,18 @@ export interface ConfirmJson {
   readonly model: readonly string[];
   /** Properties violated with the real server. */
   readonly withReal: readonly string[];
-  /** Properties violated in the controls: the model without the bug, and the real server with more time. null if they did not run. */
+  /**
+   * Properties violated in the controls: the model without the bug, and the real server with more time. null if they
+   * did not run.
+   */
   readonly controls: { readonly repaired: readonly string[]; readonly unhurried: readonly string[] } | null;
   readonly parting: ConfirmationResult['parting'];
   readonly compared: ConfirmationResult['compared'];
   readonly difference: ConfirmationResult['difference'];
-  /** Each run with the real server, apart from the control. `withReal` and `parting` belong to the one that decided the verdict. */
+  /**
+   * Each run with the real server, apart from the control. `withReal` and `parting` belong to the one that decided the
+   * verdict.
+   */
   readonly attempts: readonly {
     readonly lockstep: boolean;
     readonly verdict: RealServerVerdict;

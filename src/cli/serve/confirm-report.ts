@@ -1,3 +1,4 @@
+import { pluralize } from '../../base/english.ts';
 /** The text that `zablab confirm` prints. */
 import { escapeControlChars, shortenMiddle } from '../../base/text.ts';
 import { zxidText } from '../../base/zxid.ts';
@@ -16,10 +17,9 @@ import {
 import type { QuorumPortMessage, QuorumTrafficDifference } from '../../simulation/quorum-traffic.ts';
 import type { RunResult } from '../../simulation/result.ts';
 import type { Run } from '../../simulation/run-scenario.ts';
-import type { Terminal } from '../io/terminal.ts';
 import { markBugId } from '../../text/bugs/model-only.ts';
-import { pluralize } from '../../base/english.ts';
 import { tenthsText } from '../../text/time.ts';
+import type { Terminal } from '../io/terminal.ts';
 
 const LABELS: Readonly<Record<RealServerVerdict, readonly [label: string, color: 'green' | 'red' | 'yellow']>> = {
   same: ['SAME', 'green'],
@@ -50,6 +50,7 @@ export function formatConfirmReport(
       ...(parting === null || color === 'green' ? [] : [`    ${describeBoundaryDifference(model.run, real, parting)}`]),
     ];
   };
+
   const control = unhurried === null ? null : describeUnhurriedRun(unhurried, done);
   const lines = [
     colors.bold(escapeControlChars(model.run.scenario.document.name)),
@@ -63,6 +64,7 @@ export function formatConfirmReport(
     ...notesOf(done).map((note) => `  note: ${note}`),
     ...(record === undefined ? [] : [colors.dim(`Replay it without Java: zablab replay ${record}`)]),
   ];
+
   const answer = `${colors[color](label)}  ${describeVerdict(done)}, ${tenthsText(wallMs * 1000)}\n`;
   return { answer, rest: `\n${lines.join('\n')}\n` };
 }
@@ -90,22 +92,31 @@ export function describeVerdict(done: ConfirmationResult): string {
 /** Says how the release's other bugs changed the outcome. */
 function describeInterference({ model, real, otherBugs, difference }: ConfirmationResult): string {
   const [expected, found] = [firstViolationOf(model.result), firstViolationOf(real.result)];
-  if (expected === null && found === null && difference !== null)
+  if (expected === null && found === null && difference !== null) {
     return `but ${escapeControlChars(difference.subject)} differs from this scenario's because of ${nameBugs(difference.bugs)}`;
+  }
+
   const others = otherBugs.length === 0 ? 'another of its bugs' : LIST_FORMAT.format(otherBugs.map(markBugId));
   if (found === null) return "whose other bugs prevent the scenario's violation";
   if (expected === null) return `in which ${others} violates ${invariantLabel(found.property)}`;
   return `but ${others} ${isSameViolation(found, expected) ? 'caused the violation' : 'struck first'}, so the scenario's bug wasn't tested`;
 }
 
-function notesOf({ reason, release: { version, preset }, forecast: { lacking, isFixed }, otherBugs }: ConfirmationResult): string[] {
+function notesOf({
+  reason,
+  release: { version, preset },
+  forecast: { lacking, isFixed },
+  otherBugs,
+}: ConfirmationResult): string[] {
   const listed = isFixed ? `${version} is listed as having fixed` : `${version} isn't listed as having`;
   return [
     ...(version === preset ? [] : [`Zablab takes ${version} to have the bugs of ${preset}`]),
     ...(lacking.length === 0 || reason === 'fixed' ? [] : [`${listed} ${LIST_FORMAT.format(lacking)}`]),
     ...(otherBugs.length === 0 || reason === 'like-preset'
       ? []
-      : [`${version} also has ${LIST_FORMAT.format(otherBugs.map(markBugId))}, which can cause the real server's first violation`]),
+      : [
+          `${version} also has ${LIST_FORMAT.format(otherBugs.map(markBugId))}, which can cause the real server's first violation`,
+        ]),
   ];
 }
 
@@ -113,7 +124,8 @@ function notesOf({ reason, release: { version, preset }, forecast: { lacking, is
 function describeOutcome(run: Run, result: RunResult, expected: Violation | null = null): string {
   const shown = violationsInOrder(result).filter((violation, i) => i === 0 || isSameViolation(violation, expected));
   const texts = shown.map(
-    (violation) => `${invariantLabel(violation.property)} is violated: ${describeViolation(violation, makeNameLookup(run.ensemble))}`,
+    (violation) =>
+      `${invariantLabel(violation.property)} is violated: ${describeViolation(violation, makeNameLookup(run.ensemble))}`,
   );
   return texts.join('; then ') || 'no invariant is violated';
 }
@@ -124,7 +136,9 @@ function describeUnhurriedRun({ result, isComplete }: Attempt['real'], done: Con
     run !== null && violatedInvariants(run).some(({ violation }) => isSameViolation(violation, confirmed));
 
   const text = describeControlRun(result, done, isComplete);
-  return showsBug(result) && showsBug(done.unhurriedModel) ? `${text}, as in the model, because this bug needs no exact timing` : text;
+  return showsBug(result) && showsBug(done.unhurriedModel)
+    ? `${text}, as in the model, because this bug needs no exact timing`
+    : text;
 }
 
 /** Says whether the confirmed violation occurs in a control run too. */
@@ -147,7 +161,11 @@ function describeRealOutcome(model: ConfirmationResult['model'], { reason, real 
   );
 }
 
-function describeBoundaryDifference(run: Run, real: string, { model, real: said, after }: QuorumTrafficDifference): string {
+function describeBoundaryDifference(
+  run: Run,
+  real: string,
+  { model, real: said, after }: QuorumTrafficDifference,
+): string {
   const names = makeNameLookup(run.ensemble);
   const other = names.node((model ?? said)?.other ?? -1);
   const one = (message: QuorumPortMessage | null): string =>
@@ -157,8 +175,12 @@ function describeBoundaryDifference(run: Run, real: string, { model, real: said,
 
 function describeCompared({ compared }: Attempt, real: string): string {
   const { replies, repliesFromReal, watchEvents, expectations, trees, wholeRun } = compared;
-  const seen = [`${pluralize(replies, 'reply', 'replies')} (${repliesFromReal} from ${real})`, pluralize(watchEvents, 'watch event')];
+  const seen = [
+    `${pluralize(replies, 'reply', 'replies')} (${repliesFromReal} from ${real})`,
+    pluralize(watchEvents, 'watch event'),
+  ];
   if (!wholeRun) return `${LIST_FORMAT.format(seen)}, up to the first violation`;
+
   const finalTrees = `${pluralize(trees.length, 'final tree')} (${trees.includes(real) ? 'including' : 'but not'} ${real}'s)`;
   return LIST_FORMAT.format([...seen, pluralize(expectations, 'expectation'), finalTrees]);
 }
@@ -173,8 +195,14 @@ function describeDifference({ difference }: Attempt, { release, forecast }: Conf
     server: 'neither timing nor a modeled bug',
     unknown: "unknown, because no modeled bug explains it, and timing can't be ruled out",
   }[cause];
+
   const show = (value: string | null): string => shortenMiddle(value ?? 'none', VALUE_LENGTH_MAX);
-  return [`first difference: ${subject}`, `  model: ${show(model)}`, `  real:  ${show(real)}`, `  cause: ${explanation}`];
+  return [
+    `first difference: ${subject}`,
+    `  model: ${show(model)}`,
+    `  real:  ${show(real)}`,
+    `  cause: ${explanation}`,
+  ];
 }
 
 function nameBugs(ids: readonly string[]): string {

@@ -7,7 +7,14 @@ import { firstViolationOf } from '../../real-server/verdict.ts';
 import { markBugId } from '../../text/bugs/model-only.ts';
 import { tenthsText } from '../../text/time.ts';
 import { formatTable, wrapText, type Terminal } from '../io/terminal.ts';
-import { listRealRuns, outcomeOfFile, outcomeOfTrial, type FileOutcome, type FileResult, type Trial } from './confirm-files.ts';
+import {
+  listRealRuns,
+  outcomeOfFile,
+  outcomeOfTrial,
+  type FileOutcome,
+  type FileResult,
+  type Trial,
+} from './confirm-files.ts';
 import { buildConfirmJson, type ConfirmJson } from './confirm-json.ts';
 import { describeVerdict, formatConfirmReport } from './confirm-report.ts';
 
@@ -51,7 +58,15 @@ const LABELS: Readonly<Record<FileOutcome, string>> = {
   refused: 'REFUSED',
 };
 
-const OUTCOMES_BESIDES_CONFIRMED = ['bug-confirmed', 'fixed', 'same', 'different', 'inconclusive', 'untested', 'refused'] as const;
+const OUTCOMES_BESIDES_CONFIRMED = [
+  'bug-confirmed',
+  'fixed',
+  'same',
+  'different',
+  'inconclusive',
+  'untested',
+  'refused',
+] as const;
 
 export function buildConfirmFilesJson({ release, results, fileCount, wallMs }: ConfirmedFiles): ConfirmFilesJson {
   const runJson = (trial: Trial | null): ConfirmJson | null =>
@@ -69,28 +84,40 @@ export function buildConfirmFilesJson({ release, results, fileCount, wallMs }: C
 }
 
 /** Formats a directory's results: the counts, and then a row for each file. */
-export function formatConfirmTable(all: ConfirmedFiles, { colors, columns }: Terminal): { answer: string; rest: string } {
+export function formatConfirmTable(
+  all: ConfirmedFiles,
+  { colors, columns }: Terminal,
+): { answer: string; rest: string } {
   const { named, release, results, fileCount, wallMs } = all;
   const count = (outcome: FileOutcome): number => results.filter((result) => outcomeOfFile(result) === outcome).length;
-  const others = OUTCOMES_BESIDES_CONFIRMED.flatMap((each) => (count(each) === 0 ? [] : `${count(each)} ${LABELS[each]}`));
+  const others = OUTCOMES_BESIDES_CONFIRMED.flatMap((each) =>
+    count(each) === 0 ? [] : `${count(each)} ${LABELS[each]}`,
+  );
   const summary = `ZooKeeper ${release} confirmed ${count('confirmed')} of ${pluralize(results.length, 'file')}`;
-  const unfinished = results.length === fileCount ? '' : `Interrupted, with ${pluralize(fileCount - results.length, 'file')} left.\n`;
+  const unfinished =
+    results.length === fileCount ? '' : `Interrupted, with ${pluralize(fileCount - results.length, 'file')} left.\n`;
 
   const cells = results.map((result) => {
     const real = 'real' in result.own ? `real ${result.own.real}` : '';
     return [LABELS[outcomeOfFile(result)], relative(named, result.own.named), real];
   });
+
   const headings = formatTable(cells, '').split('\n');
   const rows = results.map(
-    (result, i) => `${headings[i]?.trimEnd()}\n${wrapText(escapeControlChars(describeResult(result)), columns, '    ')}\n`,
+    (result, i) =>
+      `${headings[i]?.trimEnd()}\n${wrapText(escapeControlChars(describeResult(result)), columns, '    ')}\n`,
   );
+
   return {
     answer: `${colors.bold(summary)}${others.length === 0 ? '' : ` (${others.join(', ')})`}, ${tenthsText(wallMs * 1000)}\n${unfinished}`,
     rest: rows.length === 0 ? '' : `\n${rows.join('')}`,
   };
 }
 
-/** Formats one file's result: its outcome, and then the report of each real run. `record` is where the first of those was saved. */
+/**
+ * Formats one file's result: its outcome, and then the report of each real run. `record` is where the first of those
+ * was saved.
+ */
 export function formatConfirmedFile(
   result: FileResult,
   record: string | undefined,
@@ -113,7 +140,9 @@ function describeResult({ own, fallback, bugs }: FileResult): string {
   }
 
   const [first, second] = [describeTrial(own, bugs), describeTrial(fallback, bugs)];
-  return first === second ? `${first} The same goes for ${fallback.named}.` : `${first} With ${fallback.named} instead: ${second}`;
+  return first === second
+    ? `${first} The same goes for ${fallback.named}.`
+    : `${first} With ${fallback.named} instead: ${second}`;
 }
 
 function describeTrial(trial: Trial, bugs: readonly string[]): string {
@@ -124,7 +153,8 @@ function describeTrial(trial: Trial, bugs: readonly string[]): string {
   if (outcomeOfTrial(trial) !== 'confirmed' || violation === null) return `${describeVerdict(done)}.`;
 
   const cause = bugs.length === 0 ? '' : ` with ${joinWithAnd(bugs)}`;
-  const lesser = done.model.isLesserViolation === true ? " The file's own violation needs the bug in several servers." : '';
+  const lesser =
+    done.model.isLesserViolation === true ? " The file's own violation needs the bug in several servers." : '';
   return `a real ${real} violates ${invariantLabel(violation.property)}, as the model does${cause}${otherBugsText(done.otherBugs)}.${lesser}`;
 }
 

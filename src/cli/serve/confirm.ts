@@ -1,23 +1,33 @@
-/** `zablab confirm`: runs scenarios with a real ZooKeeper in place of one simulated server, and reports whether both behave alike. */
+/**
+ * `zablab confirm`: runs scenarios with a real ZooKeeper in place of one simulated server, and reports whether both
+ * behave alike.
+ */
 import { existsSync, rmdirSync } from 'node:fs';
 import { basename, join, relative } from 'node:path';
 import { escapeControlChars } from '../../base/text.ts';
 import { detectRelease } from '../../real-server/release.ts';
 import { InputError } from '../../scenario/input-error.ts';
-import { confirmFiles, listRealRuns, outcomeOfFile, type FileOutcome, type FileResult, type TrialRunner } from './confirm-files.ts';
+import { warnOfAssumedReleases } from '../io/assumed-releases.ts';
+import { EXIT_CODE, type ExitCode } from '../io/exit-code.ts';
+import { ensureWritableDirectory, assertWritableFile, writeOutputFile } from '../io/output.ts';
+import { printResult } from '../io/printer.ts';
+import { readRunInput } from '../io/run-input.ts';
+import type { RunFlags } from '../io/run-options.ts';
+import { HUNT_FILE, isFolder, scenariosIn } from '../io/scenario-files.ts';
+import type { Terminal } from '../io/terminal.ts';
+import {
+  confirmFiles,
+  listRealRuns,
+  outcomeOfFile,
+  type FileOutcome,
+  type FileResult,
+  type TrialRunner,
+} from './confirm-files.ts';
 import { buildConfirmJson } from './confirm-json.ts';
 import { formatConfirmReport } from './confirm-report.ts';
 import { confirmWithProgress } from './confirm-run.ts';
 import { buildConfirmFilesJson, formatConfirmedFile, formatConfirmTable } from './confirm-table.ts';
-import { EXIT_CODE, type ExitCode } from '../io/exit-code.ts';
-import { ensureWritableDirectory, assertWritableFile, writeOutputFile } from '../io/output.ts';
-import { readRunInput } from '../io/run-input.ts';
-import { HUNT_FILE, isFolder, scenariosIn } from '../io/scenario-files.ts';
 import { checkRealServerName, resolveClassPath } from './real-flags.ts';
-import type { RunFlags } from '../io/run-options.ts';
-import { printResult } from '../io/printer.ts';
-import type { Terminal } from '../io/terminal.ts';
-import { warnOfAssumedReleases } from '../io/assumed-releases.ts';
 
 export interface ConfirmFlags extends Pick<RunFlags, 'seed' | 'preset' | 'mutate'> {
   readonly real?: string;
@@ -40,7 +50,12 @@ export async function confirmCommand(named: string, flags: ConfirmFlags, termina
   return isFolder(named) ? confirmDirectory(named, files, flags, terminal) : confirmFile(named, flags, terminal);
 }
 
-async function confirmWithServer(named: string, real: string, flags: ConfirmFlags, terminal: Terminal): Promise<ExitCode> {
+async function confirmWithServer(
+  named: string,
+  real: string,
+  flags: ConfirmFlags,
+  terminal: Terminal,
+): Promise<ExitCode> {
   const start = performance.now();
   const { scenario, options } = await readRunInput(named, flags, terminal);
   checkRealServerName(real, scenario);
@@ -50,7 +65,12 @@ async function confirmWithServer(named: string, real: string, flags: ConfirmFlag
 
   const log = (line: string): void => terminal.err(`zablab: ${escapeControlChars(line)}\n`);
   const run = { scenario: scenario.source, file: scenario.file, options, real, classPath, signal, log };
-  const done = await confirmWithProgress({ ...run, hasControls: flags.control, keepIn: flags.keep ?? null }, '', terminal);
+  const done = await confirmWithProgress(
+    { ...run, hasControls: flags.control, keepIn: flags.keep ?? null },
+    '',
+    terminal,
+  );
+
   if (flags.record !== undefined) writeOutputFile('--record', flags.record, done.real.recording);
 
   const wallMs = performance.now() - start;
@@ -76,31 +96,55 @@ async function confirmFile(named: string, flags: ConfirmFlags, terminal: Termina
     isInterrupted: () => terminal.breathe(),
     read: async (name, isFallback) => (isFallback ? readRunInput(name, {}, terminal) : input),
     run: (name, { scenario, options }, real, isFallback) => {
-      if (flags.quiet !== true) log(`running ${isFallback ? `the bug's own scenario, ${name},` : 'it'} with a real ${real}`);
+      if (flags.quiet !== true) {
+        log(`running ${isFallback ? `the bug's own scenario, ${name},` : 'it'} with a real ${real}`);
+      }
       const keepIn = flags.keep === undefined ? null : join(flags.keep, isFallback ? basename(name) : '');
       const run = { scenario: scenario.source, file: scenario.file, options, real, classPath, signal, log };
       return confirmWithProgress({ ...run, hasControls: flags.control, keepIn }, '', terminal);
     },
   };
+
   const results = await confirmFiles([named], runner);
   const [result] = results;
   if (result === undefined) return EXIT_CODE.interrupted;
 
   const [recorded] = listRealRuns(result);
-  if (recorded === undefined && 'refusal' in result.own) throw new InputError({ file: named, line: 0, column: 0 }, result.own.refusal);
-  if (recorded !== undefined && flags.record !== undefined) writeOutputFile('--record', flags.record, recorded.done.real.recording);
+  if (recorded === undefined && 'refusal' in result.own) {
+    throw new InputError({ file: named, line: 0, column: 0 }, result.own.refusal);
+  }
 
-  const json = buildConfirmFilesJson({ named, release: release.version, results, fileCount: 1, wallMs: performance.now() - start });
+  if (recorded !== undefined && flags.record !== undefined) {
+    writeOutputFile('--record', flags.record, recorded.done.real.recording);
+  }
+
+  const json = buildConfirmFilesJson({
+    named,
+    release: release.version,
+    results,
+    fileCount: 1,
+    wallMs: performance.now() - start,
+  });
+
   printResult(terminal, flags, { json, ...formatConfirmedFile(result, flags.record, terminal.colors) });
   return exitCodeOf(results);
 }
 
 /** It makes no control runs, because they would double the time, and change no outcome. */
-async function confirmDirectory(named: string, files: readonly string[], flags: ConfirmFlags, terminal: Terminal): Promise<ExitCode> {
+async function confirmDirectory(
+  named: string,
+  files: readonly string[],
+  flags: ConfirmFlags,
+  terminal: Terminal,
+): Promise<ExitCode> {
   const start = performance.now();
   if (flags.record !== undefined) {
-    throw new InputError({ file: '--record', line: 0, column: 0 }, `a recording has one run, so name one file, such as ${files[0]}.`);
+    throw new InputError(
+      { file: '--record', line: 0, column: 0 },
+      `a recording has one run, so name one file, such as ${files[0]}.`,
+    );
   }
+
   const classPath = checkFlags(flags);
   const { signal } = terminal;
   const release = detectRelease(classPath);
@@ -120,7 +164,10 @@ async function confirmDirectory(named: string, files: readonly string[], flags: 
       return readRunInput(name, isFallback ? {} : flags, terminal);
     },
     run: (name, { scenario, options }, real, isFallback) => {
-      const keepIn = flags.keep === undefined ? null : join(flags.keep, isFallback ? name : relative(named, name).replace(/\.ya?ml$/i, ''));
+      const keepIn =
+        flags.keep === undefined
+          ? null
+          : join(flags.keep, isFallback ? name : relative(named, name).replace(/\.ya?ml$/i, ''));
       const run = {
         scenario: scenario.source,
         file: scenario.file,
@@ -133,6 +180,7 @@ async function confirmDirectory(named: string, files: readonly string[], flags: 
       return confirmWithProgress({ ...run, hasControls: false, keepIn }, `  with a real ${real}: `, terminal);
     },
   };
+
   const results = await confirmFiles(files, runner);
 
   const all = { named, release: release.version, results, fileCount: files.length, wallMs: performance.now() - start };

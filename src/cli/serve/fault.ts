@@ -2,8 +2,8 @@
 import { z } from 'zod';
 import { formatCount, pluralize } from '../../base/english.ts';
 import { escapeControlChars } from '../../base/text.ts';
-import { noZxid, parseZxid, zxidText } from '../../base/zxid.ts';
 import { VERSION } from '../../base/version.ts';
+import { noZxid, parseZxid, zxidText } from '../../base/zxid.ts';
 import { InputError } from '../../scenario/input-error.ts';
 import { EXIT_CODE, type ExitCode } from '../io/exit-code.ts';
 import type { OutputFlags } from '../io/printer.ts';
@@ -41,7 +41,10 @@ const ensembleStatus = z.object({
   servers: z.array(serverStatus),
   clients: z.array(clientStatus).default([]),
 });
-/** Answer to a fault. `bit` means that the fault had an effect; the name stays for compatibility with servers of other versions. */
+/**
+ * Answer to a fault. `bit` means that the fault had an effect; the name stays for compatibility with servers of other
+ * versions.
+ */
 const faultResponse = z.object({
   did: z.array(z.string()),
   bit: z.boolean(),
@@ -63,19 +66,27 @@ export async function faultCommand(
     if (!json) terminal.out(statusText(answer, control, quiet));
     return EXIT_CODE.ok;
   }
+
   const { did, bit, already, missed } = parseResponse(faultResponse, answer, control);
-  if (!json) terminal.out([...did, ...missed.map((words) => `missed: ${words}`)].map((words) => `${escapeControlChars(words)}\n`).join(''));
+  if (!json) {
+    terminal.out(
+      [...did, ...missed.map((words) => `missed: ${words}`)].map((words) => `${escapeControlChars(words)}\n`).join(''),
+    );
+  }
+
   return missed.length === 0 && (bit || already) ? EXIT_CODE.ok : EXIT_CODE.failed;
 }
 
 async function callControlPort(control: string, path: string, body: string | null): Promise<unknown> {
   const place = { file: '--control', line: 0, column: 0 };
-  if (!URL.canParse(path, control))
+  if (!URL.canParse(path, control)) {
     throw new InputError(place, `must be a URL or a port, but got "${control}". For example: ${CONTROL_URL}`);
+  }
   try {
     const response = await fetch(new URL(path, control), body === null ? {} : { method: 'POST', body });
     const answer: unknown = await response.json();
     if (response.ok) return answer;
+
     const { error } = errorResponse.parse(answer);
     const [message = '', ...hints] = error.replace(/^control(:\d+:\d+)?: /, '').split('\n  ');
     throw new InputError(
@@ -85,7 +96,10 @@ async function callControlPort(control: string, path: string, body: string | nul
     );
   } catch (error) {
     if (error instanceof InputError) throw error;
-    throw new InputError(place, `\`zablab serve\` isn't answering at ${control}. Start it, or pass the control address that it printed.`);
+    throw new InputError(
+      place,
+      `\`zablab serve\` isn't answering at ${control}. Start it, or pass the control address that it printed.`,
+    );
   }
 }
 
@@ -107,9 +121,12 @@ function statusText(answer: unknown, control: string, isQuiet: boolean): string 
     `epoch ${epoch}`,
     `zxid ${zxidText(parseZxid(`0x${zxid}`) ?? noZxid)}`,
   ]);
+
   const more = clients.length > CLIENTS_MAX ? `and ${clients.length - CLIENTS_MAX} more\n` : '';
   const headline = `${leader === null ? 'no leader' : `${escapeControlChars(leader)} is the leader`}, ${pluralize(connections, 'connection')}\n`;
-  return isQuiet ? headline : `${headline}${formatTable(rows)}${formatTable(clients.slice(0, CLIENTS_MAX).map(clientRow))}${more}`;
+  return isQuiet
+    ? headline
+    : `${headline}${formatTable(rows)}${formatTable(clients.slice(0, CLIENTS_MAX).map(clientRow))}${more}`;
 }
 
 /** Returns the table row of a client, with the names that `zablab fault` accepts for it. */

@@ -2,6 +2,8 @@
 import { appendFileSync, writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
+import { escapeControlChars } from '../../base/text.ts';
+import { VERSION } from '../../base/version.ts';
 import { connectStringsByApp, type ClientApplication } from '../../gateway/app-ports.ts';
 import { parseAllowedHosts } from '../../gateway/browser-guard.ts';
 import { openControlPort, type ControlPort } from '../../gateway/control-port.ts';
@@ -10,20 +12,18 @@ import { makeResettable, type ResettableEnsemble } from '../../gateway/reset.ts'
 import { resolveServeConfig, type ServeConfig } from '../../gateway/resolve-config.ts';
 import { isServing, startServing, type ServedEnsemble, type ServingOptions } from '../../gateway/start-serving.ts';
 import { buildEnsembleStatus } from '../../gateway/status.ts';
-import type { RawSetting } from '../../scenario/settings/setting-handlers.ts';
 import { InputError } from '../../scenario/input-error.ts';
-import { runArgumentsFromHeader } from '../../simulation/recording-run.ts';
+import type { RawSetting } from '../../scenario/settings/setting-handlers.ts';
 import { scenarioServers } from '../../simulation/ensemble-spec.ts';
+import { runArgumentsFromHeader } from '../../simulation/recording-run.ts';
 import { EXIT_CODE, type ExitCode } from '../io/exit-code.ts';
 import { parsePort } from '../io/port.ts';
 import { readUserText } from '../io/read-text.ts';
-import { parseRunOptions, type RunFlags } from '../io/run-options.ts';
 import { reportError } from '../io/report-error.ts';
+import { parseRunOptions, type RunFlags } from '../io/run-options.ts';
 import type { Terminal } from '../io/terminal.ts';
 import type { prepareRealServer } from './serve-real.ts';
 import { relativeFileReader, readConfigOrScenario } from './zoo-cfg-file.ts';
-import { escapeControlChars } from '../../base/text.ts';
-import { VERSION } from '../../base/version.ts';
 
 export interface ServeFlags extends Pick<RunFlags, 'seed' | 'preset' | 'mutate'> {
   readonly D?: readonly string[];
@@ -51,7 +51,10 @@ const READY_POLL_MS = 10;
 export async function serveCommand(what: string | undefined, flags: ServeFlags, terminal: Terminal): Promise<ExitCode> {
   const requested = await readServeInput(what, flags, terminal);
   const realServer =
-    flags.real === undefined ? null : await (await import('./serve-real.ts')).prepareRealServer(requested.head, flags.real, flags.jar);
+    flags.real === undefined
+      ? null
+      : await (await import('./serve-real.ts')).prepareRealServer(requested.head, flags.real, flags.jar);
+
   const served = realServer === null ? requested : { ...requested, head: realServer.head };
   const store = flags.data === undefined ? null : openStore(flags.data, flags, served);
   try {
@@ -67,13 +70,19 @@ interface ServeSetup {
   readonly store: DataStore | null;
 }
 
-async function serve({ served, realServer, store }: ServeSetup, flags: ServeFlags, terminal: Terminal): Promise<ExitCode> {
+async function serve(
+  { served, realServer, store }: ServeSetup,
+  flags: ServeFlags,
+  terminal: Terminal,
+): Promise<ExitCode> {
   const log = (line: string): void => terminal.err(`zablab: ${escapeControlChars(line)}\n`);
   for (const warning of [...served.warnings, ...(store?.warnings ?? [])]) log(warning);
-  if (realServer !== null && (served.logins !== null || served.tls !== null))
+  if (realServer !== null && (served.logins !== null || served.tls !== null)) {
     log(
       `the real server (${flags.real}) doesn't get the JAAS file or clients' certificates, so its clients have no sasl: or x509: identity`,
     );
+  }
+
   let fail: (error: unknown) => void = () => undefined;
   const broken = new Promise<never>((_, reject) => (fail = reject));
   broken.catch(() => undefined); // avoids an unhandled rejection before the race below
@@ -87,6 +96,7 @@ async function serve({ served, realServer, store }: ServeSetup, flags: ServeFlag
     onBroken: fail,
     onChaos: makeChaosReporter(flags, log),
   };
+
   const started = await startServing(options);
   const serving = realServer?.guard(started) ?? started;
   let controlPort: ControlPort | null = null;
@@ -94,13 +104,20 @@ async function serve({ served, realServer, store }: ServeSetup, flags: ServeFlag
     await untilReady(next);
     if (controlPort !== null) terminal.out(readyText(next, controlPort));
   };
+
   const ensemble = makeResettable(serving, options, { refusal: resetRefusal(flags), onStarted });
   let leave: (() => Promise<void>) | undefined;
   try {
     leave = await realServer?.join(serving.gateway, log, fail);
     controlPort = await openPort(ensemble, flags.control);
-    const interrupted = Promise.race([terminal.untilInterrupted(), ...(flags.untilEof === true ? [untilStdinCloses()] : [])]);
-    const findDamage = (): string[] => store?.explainFailedStarts(serving.gateway.ensemble, served.head.preset ?? 'fixed') ?? [];
+    const interrupted = Promise.race([
+      terminal.untilInterrupted(),
+      ...(flags.untilEof === true ? [untilStdinCloses()] : []),
+    ]);
+
+    const findDamage = (): string[] =>
+      store?.explainFailedStarts(serving.gateway.ensemble, served.head.preset ?? 'fixed') ?? [];
+
     // Without a script, the servers have already tried to start, and waiting won't repair their files.
     let damage = serving.run.scenario.lines.length === 0 ? findDamage() : [];
     if (damage.length === 0) await Promise.race([untilReady(serving), interrupted, broken]);
@@ -124,14 +141,19 @@ function untilStdinCloses(): Promise<unknown> {
   return new Promise((done) => process.stdin.once('end', done).once('error', done).resume());
 }
 
-/** Prints each fault of `chaos`, and keeps the file from `--save-script` up to date. Throws InputError if the file can't be written. */
+/**
+ * Prints each fault of `chaos`, and keeps the file from `--save-script` up to date. Throws InputError if the file can't
+ * be written.
+ */
 function makeChaosReporter(
   { saveScript: file, script, quiet }: ServeFlags,
   log: (line: string) => void,
 ): NonNullable<ServingOptions['onChaos']> {
   const place = { file: '--save-script', line: 0, column: 0 };
-  if (file !== undefined && script !== undefined && resolve(file) === resolve(script))
+  if (file !== undefined && script !== undefined && resolve(file) === resolve(script)) {
     throw new InputError(place, 'this would overwrite the file from --script. Choose another name.');
+  }
+
   const write = (work: (path: string) => void): string | null => {
     try {
       if (file !== undefined) work(file);
@@ -140,6 +162,7 @@ function makeChaosReporter(
       return `can't write ${file}: ${error instanceof Error ? error.message : String(error)}`;
     }
   };
+
   // Appending nothing tests the path, and keeps an earlier script until there's a new one.
   const problem = write((path) => appendFileSync(path, ''));
   if (problem !== null) throw new InputError(place, problem);
@@ -153,34 +176,49 @@ function makeChaosReporter(
 /** Returns why these flags rule out a reset; null if they don't. */
 function resetRefusal(flags: ServeFlags): string | null {
   const flag = (['data', 'real', 'script'] as const).find((each) => flags[each] !== undefined);
-  return flag === undefined ? null : `An ensemble that was started with --${flag} can't be reset. Start \`zablab serve\` without it.`;
+  return flag === undefined
+    ? null
+    : `An ensemble that was started with --${flag} can't be reset. Start \`zablab serve\` without it.`;
 }
 
 /**
- * Executes the script and prints each action on stdout. Never resolves, so that serving continues. Rejects with an InputError for an invalid file.
+ * Executes the script and prints each action on stdout. Never resolves, so that serving continues. Rejects with an
+ * InputError for an invalid file.
  */
-async function runScriptFile(serving: ServedEnsemble, { script: file, quiet }: ServeFlags, terminal: Terminal): Promise<never> {
+async function runScriptFile(
+  serving: ServedEnsemble,
+  { script: file, quiet }: ServeFlags,
+  terminal: Terminal,
+): Promise<never> {
   if (file !== undefined) {
     const text = textOrNull(file);
-    if (text === null)
-      throw new InputError({ file: '--script', line: 0, column: 0 }, `can't read ${file}. Pass a YAML file with a list of script lines.`);
+    if (text === null) {
+      throw new InputError(
+        { file: '--script', line: 0, column: 0 },
+        `can't read ${file}. Pass a YAML file with a list of script lines.`,
+      );
+    }
+
     const startMs = performance.now();
     const print = (words: string): void =>
       terminal.out(`${((performance.now() - startMs) / 1000).toFixed(3)} s  ${escapeControlChars(words)}\n`);
     const { missed } = await serving.play(text, { file, onDid: quiet === true ? () => undefined : print });
-    terminal.out(`the script has finished${missed.length === 0 ? '' : `; not met: ${escapeControlChars(missed.join('; '))}`}\n`);
+    terminal.out(
+      `the script has finished${missed.length === 0 ? '' : `; not met: ${escapeControlChars(missed.join('; '))}`}\n`,
+    );
   }
   return new Promise(() => undefined);
 }
 
 /**
- * Waits until the ensemble serves clients, for at most READY_WITHIN_MS. A script may observe or prevent the first election, so a missing leader is no
- * error.
+ * Waits until the ensemble serves clients, for at most READY_WITHIN_MS. A script may observe or prevent the first
+ * election, so a missing leader is no error.
  */
 async function untilReady({ gateway, run }: ServedEnsemble): Promise<void> {
   if (run.scenario.document.start === 'none') return;
-  for (let waited = 0; waited < READY_WITHIN_MS && !isServing(gateway.ensemble); waited += READY_POLL_MS)
+  for (let waited = 0; waited < READY_WITHIN_MS && !isServing(gateway.ensemble); waited += READY_POLL_MS) {
     await pause(READY_POLL_MS, null, { ref: false });
+  }
 }
 
 async function readServeInput(what: string | undefined, flags: ServeFlags, terminal: Terminal): Promise<ServeConfig> {
@@ -202,11 +240,12 @@ async function readServeInput(what: string | undefined, flags: ServeFlags, termi
 }
 
 function openStore(dir: string, { record }: ServeFlags, { head }: ServeConfig): DataStore {
-  if (record !== undefined)
+  if (record !== undefined) {
     throw new InputError(
       { file: '--record', line: 0, column: 0 },
       "can't be combined with --data, because a recording doesn't include the data that the servers start with.",
     );
+  }
   return new DataStore(dir, scenarioServers(runArgumentsFromHeader(head).scenario.document));
 }
 
@@ -221,7 +260,9 @@ function textOrNull(path: string): string | null {
 /** Parses `NAME` or `NAME=PORT`. */
 function parseApp(text: string): ClientApplication {
   const at = text.indexOf('=');
-  return at === -1 ? { name: text, firstPort: 0 } : { name: text.slice(0, at), firstPort: parsePort(text.slice(at + 1), '--app') };
+  return at === -1
+    ? { name: text, firstPort: 0 }
+    : { name: text.slice(0, at), firstPort: parsePort(text.slice(at + 1), '--app') };
 }
 
 /** Parses a system property as Java does: `-Dname=value`, or `-Dname` for an empty value. */
@@ -258,7 +299,10 @@ function readyText({ gateway, adminPorts, metricsPorts }: ServedEnsemble, { url 
     ...(adminPorts.length === 0 ? [] : [`, admin ports ${adminPorts.join(' ')}`]),
     ...(metricsPorts.length === 0 ? [] : [`, metrics ports ${metricsPorts.join(' ')}`]),
   ];
-  const apps = Object.entries(connectStringsByApp(gateway.appPorts)).map(([name, addresses]) => `${name} connects to ${addresses}\n`);
+
+  const apps = Object.entries(connectStringsByApp(gateway.appPorts)).map(
+    ([name, addresses]) => `${name} connects to ${addresses}\n`,
+  );
   return `serving ${count} at ${places} (${who}, control ${url}${more.join('')})\n${apps.join('')}`;
 }
 

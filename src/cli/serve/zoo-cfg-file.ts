@@ -16,7 +16,9 @@ export async function readConfigOrScenario(named: string, terminal: Terminal): P
   const text = bytes === null ? '' : decodeLatin1(bytes);
   // The scenario reader refuses an input that was cut off at the limit.
   if (bytes !== null && bytes.length <= inputSizeLimit(bytes) && looksLikeZooCfg(text, file)) return { file, text };
-  // A copy of the terminal also keeps `listMistakes` from rereading the file, where it would take real clients' names for mistakes.
+
+  // A copy of the terminal also keeps `listMistakes` from rereading the file, where it would take real clients' names
+  // for mistakes.
   return readScenarioInput(named, bytes === null ? terminal : { ...terminal, readStdin: () => Promise.resolve(bytes) });
 }
 

@@ -1,4 +1,7 @@
-/** Clocks for limits that mustn't expire just because the machine is busy or suspended. Each returns the milliseconds since it was started. */
+/**
+ * Clocks for limits that mustn't expire just because the machine is busy or suspended. Each returns the milliseconds
+ * since it was started.
+ */
 export type Clock = () => number;
 
 /** Counts the time in which this process computes. Several threads at once count once. */
@@ -10,7 +13,10 @@ export function startCpuClock(): Clock {
   };
 }
 
-/** Counts the time in which this process isn't suspended. Read it at least every `tickMs`, because a longer gap counts as one tick. */
+/**
+ * Counts the time in which this process isn't suspended. Read it at least every `tickMs`, because a longer gap counts
+ * as one tick.
+ */
 export function startAwakeClock(tickMs: number): Clock {
   let readAt = performance.now();
   let totalMs = 0;

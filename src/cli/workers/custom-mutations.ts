@@ -1,14 +1,14 @@
 /**
- * Loads mutations from the user's own files, as in `--bug ./mine.ts`. Each thread loads the files itself, because functions cannot be sent between
- * threads.
+ * Loads mutations from the user's own files, as in `--bug ./mine.ts`. Each thread loads the files itself, because
+ * functions cannot be sent between threads.
  */
 import { readFileSync } from 'node:fs';
 import module from 'node:module';
 import { parse, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { BUG_FREE_DECISIONS } from '../../ensemble/spec.ts';
-import type { DecisionEdit } from '../../mutations/mutation.ts';
 import { addCustomMutation, customMutations, type CustomMutation } from '../../mutations/custom-mutations.ts';
+import type { DecisionEdit } from '../../mutations/mutation.ts';
 import { InputError } from '../../scenario/input-error.ts';
 import { callRule } from './endless-rule.ts';
 
@@ -16,7 +16,10 @@ import { callRule } from './endless-rule.ts';
 const sources = new Map<string, string>();
 
 /** Loads a file and returns the ids of the mutations that it exports. Throws InputError if there are none. */
-export async function loadCustomMutations(file: string, warn: (text: string) => void = () => undefined): Promise<string[]> {
+export async function loadCustomMutations(
+  file: string,
+  warn: (text: string) => void = () => undefined,
+): Promise<string[]> {
   const inputError = (message: string): InputError => new InputError({ file, line: 0, column: 0 }, message);
   const path = resolve(file);
   let exported: object;
@@ -28,15 +31,24 @@ export async function loadCustomMutations(file: string, warn: (text: string) => 
   } catch (error) {
     throw inputError(`can't load this module (${error instanceof Error ? error.message : String(error)}).`);
   }
+
   const declared = Object.values(exported).filter(isMutation);
   const declaring = Object.entries(exported).flatMap(([name, value]) => (isMutation(value) ? [name] : []));
   const found = declared.length > 0 ? declared : [await mutationFromDecisions(exported, file)];
   const { describeIgnoredExports } = await import('../../lab/own-rules.ts');
-  for (const warning of describeIgnoredExports({ file, exports: Object.keys(exported) }, declaring)) warn(warning.message);
+  for (const warning of describeIgnoredExports({ file, exports: Object.keys(exported) }, declaring)) {
+    warn(warning.message);
+  }
+
   try {
     const names = found.map(
       ({ id, edits }) =>
-        addCustomMutation({ id, edits: edits.map((edit) => withErrorLocation(edit, file)) }, code, BUG_FREE_DECISIONS, file).id,
+        addCustomMutation(
+          { id, edits: edits.map((edit) => withErrorLocation(edit, file)) },
+          code,
+          BUG_FREE_DECISIONS,
+          file,
+        ).id,
     );
     for (const name of names) sources.set(name, code);
     return names;
@@ -57,6 +69,7 @@ async function mutationFromDecisions(exported: object, file: string): Promise<Cu
     call: (name, args) => values[name]?.(...args),
   });
   if (edits.length > 0) return { id: parse(file).name.replaceAll(/[^\w.-]/g, '-'), edits };
+
   throw noRuleError({ file, exports: Object.keys(values) });
 }
 

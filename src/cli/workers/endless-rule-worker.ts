@@ -25,10 +25,13 @@ async function lasts(id: number, onTick: () => Promise<unknown>): Promise<boolea
 for (;;) {
   const id = Atomics.load(call, 0);
   if (!(await lasts(id, () => Promise.resolve()))) continue;
+
   const session = new Session();
   session.connectToMainThread();
   const evaluate = (expression: string): Promise<unknown> => session.post('Runtime.evaluate', { expression });
-  // The main thread answers only while it runs JavaScript, so garbage collection or a busy machine can't pass for a loop.
+
+  // The main thread answers only while it runs JavaScript, so garbage collection or a busy machine can't pass for a
+  // loop.
   if (await lasts(id, () => evaluate('0'))) await evaluate(stopExpression);
   session.disconnect();
 }

@@ -1,6 +1,6 @@
 /**
- * Ends the command when a rule from the user's bug file doesn't return. The main thread can't handle a signal while it's in such a loop, so
- * another thread watches the calls, and interrupts it through the inspector.
+ * Ends the command when a rule from the user's bug file doesn't return. The main thread can't handle a signal while
+ * it's in such a loop, so another thread watches the calls, and interrupts it through the inspector.
  */
 import { closeSync } from 'node:fs';
 import { url as debuggerUrl } from 'node:inspector';
@@ -37,17 +37,23 @@ export function watchRules(terminal: Terminal): void {
   Reflect.set(globalThis, Symbol.for(STOP_KEY), () => {
     const message = takeUnfinishedRule();
     if (message === null) return;
+
     terminal.err(`${terminal.errIsTerminal ? '\r\u001B[2K' : ''}zablab: ${message}\n`);
     // Node would add "Waiting for the debugger to disconnect".
     process.on('exit', () => closeSync(process.stderr.fd));
     process.exit(EXIT_CODE.badInput);
   });
+
   const workerData: RuleWatch = { call, stopExpression: `globalThis[Symbol.for('${STOP_KEY}')]()` };
   new Worker(new URL('./endless-rule-worker.js', import.meta.url), { workerData }).unref();
 }
 
 /** Calls a rule from the user's file. An error that it throws becomes an InputError with the file and line. */
-export function callRule(source: RuleSource, rule: (...args: readonly unknown[]) => unknown, args: readonly unknown[]): unknown {
+export function callRule(
+  source: RuleSource,
+  rule: (...args: readonly unknown[]) => unknown,
+  args: readonly unknown[],
+): unknown {
   running = source;
   if (isWatching) {
     lastCallId = (lastCallId % CALL_IDS) + 1;
@@ -59,22 +65,32 @@ export function callRule(source: RuleSource, rule: (...args: readonly unknown[])
     if (error instanceof InputError) throw error;
     const stack = error instanceof Error ? (error.stack ?? '') : '';
     const [, line = 0, column = 0] = /^ +at .*:(\d+):(\d+)\)?$/m.exec(stack) ?? [];
-    throw new InputError({ file: source.file, line: Number(line), column: Number(column) }, `${source.rule} threw: ${String(error)}`);
+    throw new InputError(
+      { file: source.file, line: Number(line), column: Number(column) },
+      `${source.rule} threw: ${String(error)}`,
+    );
   } finally {
     running = null;
     Atomics.store(call, 0, 0);
   }
 }
 
-/** Returns a message that names the rule that an interruption found running, or null. An interruption skips `finally`, so this forgets that rule. */
+/**
+ * Returns a message that names the rule that an interruption found running, or null. An interruption skips `finally`,
+ * so this forgets that rule.
+ */
 export function takeUnfinishedRule(): string | null {
   if (running === null) return null;
   const { file, rule } = running;
   running = null;
-  return new InputError({ file, line: 0, column: 0 }, `${rule} doesn't return. Look for an endless loop in it.`).message;
+  return new InputError({ file, line: 0, column: 0 }, `${rule} doesn't return. Look for an endless loop in it.`)
+    .message;
 }
 
-/** Runs work that has its own time limit, so an endless rule needn't end the command. `work` is told whether rules are normally watched. */
+/**
+ * Runs work that has its own time limit, so an endless rule needn't end the command. `work` is told whether rules are
+ * normally watched.
+ */
 export function withoutWatchingRules<T>(work: (wasWatching: boolean) => T): T {
   const wasWatching = isWatching;
   isWatching = false;

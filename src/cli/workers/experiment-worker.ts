@@ -4,15 +4,15 @@ import { parentPort, workerData } from 'node:worker_threads';
 import type { RunKey } from '../../experiment/experiment.ts';
 import { crashedOutcome, measureRun, type RunOutcome } from '../../experiment/outcome.ts';
 import { recordLatencies, type LatencyData } from '../../experiment/plot/latency-data.ts';
-import { runToCompletion } from '../../explain/run-in-slices.ts';
-import type { Violation } from '../../properties/catalog.ts';
 import { findBlamedBugs } from '../../explain/blamed-bugs.ts';
+import { runToCompletion } from '../../explain/run-in-slices.ts';
+import { loadPrograms } from '../../library/sandbox/load-programs.ts';
+import type { Violation } from '../../properties/catalog.ts';
 import { parseScenario, type Scenario } from '../../scenario/parse-scenario.ts';
 import { openRun, type RunOptions } from '../../simulation/run-scenario.ts';
 import { placeInScenario } from '../io/scenario-code.ts';
 import { guardHeap } from '../run/heap-guard.ts';
 import { loadCustomMutations } from './custom-mutations.ts';
-import { loadPrograms } from '../../library/sandbox/load-programs.ts';
 
 export interface ExperimentTask extends RunKey {
   /** The setting's scenario. */
@@ -48,6 +48,7 @@ async function readTask({ text, file, seed, options }: ExperimentTask): Promise<
     await (await import('../../lab/sandbox/embedded-code.ts')).loadEmbeddedCode(text, file);
     withLoadedCode.add(text);
   }
+
   if (!readsFiles || typeof ensemble?.servers !== 'object') return [scenario, { ...options, seed }];
   const { loadInitialData } = await import('../io/run-input.ts');
   return [scenario, { ...options, seed, data: loadInitialData(scenario, dirname(file), { err: () => {} }) }];
@@ -57,8 +58,10 @@ async function runTask(task: ExperimentTask): Promise<ExperimentReport> {
   try {
     guardHeap();
     const [scenario, options] = await readTask(task);
-    if (task.wanted === 'outcome')
+    if (task.wanted === 'outcome') {
       return { outcome: measureRun(task.setting, openRun(scenario, options), { looksAhead: task.looksAhead }) };
+    }
+
     if (task.wanted === 'latencies') return { latencies: recordLatencies(openRun(scenario, options)) };
     return { bugs: runToCompletion(findBlamedBugs(scenario, options, task.wanted)) };
   } catch (error) {
@@ -67,4 +70,7 @@ async function runTask(task: ExperimentTask): Promise<ExperimentReport> {
 }
 
 // oxlint-disable-next-line unicorn/require-post-message-target-origin -- between threads there are no origins
-parentPort?.on('message', (task: ExperimentTask) => void runTask(task).then((report) => parentPort?.postMessage(report)));
+parentPort?.on(
+  'message',
+  (task: ExperimentTask) => void runTask(task).then((report) => parentPort?.postMessage(report)),
+);

@@ -1,4 +1,7 @@
-/** Reaches a program through named pipes, where the system has them. That's faster than a relay, and lets it open /dev/stdin. */
+/**
+ * Reaches a program through named pipes, where the system has them. That's faster than a relay, and lets it open
+ * /dev/stdin.
+ */
 import { spawn, spawnSync } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
 import { closeSync, existsSync, openSync, readSync, rmSync, writeSync } from 'node:fs';
@@ -7,9 +10,15 @@ import { Worker } from 'node:worker_threads';
 import { TICK_MS, wrapperScript, type ProgramLaunch, type StudentChannel } from './student-channel.ts';
 import { addProcessGroup, killProcessGroup } from './student-workspace.ts';
 
-/** State shared with the watchdog: process id (0 while idle), ticks that are left, a cell to wait on, and 1 after a kill. */
+/**
+ * State shared with the watchdog: process id (0 while idle), ticks that are left, a cell to wait on, and 1 after a
+ * kill.
+ */
 const watchdogState = new Int32Array(new SharedArrayBuffer(16));
-/** Code of the watchdog thread, which kills a program that runs out of ticks. The main thread cannot do so while it blocks on the answer. */
+/**
+ * Code of the watchdog thread, which kills a program that runs out of ticks. The main thread cannot do so while it
+ * blocks on the answer.
+ */
 const WATCHDOG_SOURCE = `const { workerData: w } = require('node:worker_threads');
 for (;;) {
   Atomics.wait(w, 2, 0, ${TICK_MS});
@@ -40,6 +49,7 @@ export function openFifoChannel({ argv, around, env, workspace, errors }: Progra
   watchdog.unref();
   const [to, from] = [`${name}.in`, `${name}.out`];
   const errorFile = openSync(errors, 'w');
+
   // The first line opens the pipes, so the grader never waits for a shell that fails on the second.
   const script = `exec < "$1" > "$2"; shift 2\n${wrapperScript(around)}`;
   const child = spawn('/bin/sh', ['-c', script, 'sh', to, from, ...argv], {
@@ -48,6 +58,7 @@ export function openFifoChannel({ argv, around, env, workspace, errors }: Progra
     cwd: workspace.folder,
     detached: true, // its own process group, so that its children can be killed with it
   });
+
   addProcessGroup(workspace, child.pid ?? 0);
   child.on('error', () => {});
   child.unref();
@@ -68,6 +79,7 @@ export function openFifoChannel({ argv, around, env, workspace, errors }: Progra
       if (Atomics.exchange(watchdogState, 3, 0) === 1) isLate = true;
     }
   };
+
   return {
     write: (text, patienceMs) => {
       Atomics.store(watchdogState, 1, Math.ceil(patienceMs / TICK_MS));

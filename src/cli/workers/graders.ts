@@ -1,6 +1,7 @@
 /**
- * Threads that grade submissions, one submission per thread at a time. This file ends a thread that exceeds its time limit, regardless of what the
- * student's program does. The submission is then not graded, and a new thread takes the next one.
+ * Threads that grade submissions, one submission per thread at a time. This file ends a thread that exceeds its time
+ * limit, regardless of what the student's program does. The submission is then not graded, and a new thread takes the
+ * next one.
  */
 import { existsSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
@@ -27,7 +28,10 @@ export interface GraderPool {
 /** State that a grading thread shares with the main thread. */
 export interface GraderSharedState {
   readonly workspace: StudentWorkspace;
-  /** Shared counter, incremented at the start and at the end of each call into the student's program. An odd value means that a call is running. */
+  /**
+   * Shared counter, incremented at the start and at the end of each call into the student's program. An odd value means
+   * that a call is running.
+   */
   readonly calls: Int32Array;
 }
 
@@ -36,13 +40,16 @@ interface Thread extends GraderSharedState {
 }
 
 /**
- * CPU time for one call into a program, in milliseconds. The sandbox itself ends a call after a million steps, but cannot interrupt a built-in
- * function.
+ * CPU time for one call into a program, in milliseconds. The sandbox itself ends a call after a million steps, but
+ * cannot interrupt a built-in function.
  */
 const CALL_TIMEOUT_MS = 10_000;
 /** CPU time for one submission without `--budget`. The slowest take 90 seconds. */
 const DEFAULT_CPU_LIMIT_MS = 600_000;
-/** Lab 7's programs use CPU time of their own, so waiting has a limit too. It leaves room for a machine that's ten times slower. */
+/**
+ * Lab 7's programs use CPU time of their own, so waiting has a limit too. It leaves room for a machine that's ten times
+ * slower.
+ */
 const DEFAULT_AWAKE_LIMIT_MS = 10 * DEFAULT_CPU_LIMIT_MS;
 const WATCHDOG_POLL_MS = 200;
 
@@ -61,26 +68,34 @@ export function openGraderPool(limitMs: number | null): GraderPool {
     threads.add(thread);
     return thread;
   };
+
   const grade: GraderPool['grade'] = async (task, onRuns) => {
     const thread = idle.pop() ?? start();
     const gradeResult = await gradeInWorker(thread, task, onRuns, limitMs);
     if (isClosed) return new Promise(() => {});
+
     if ('grade' in gradeResult) {
       idle.push(thread);
     } else {
       await stop(thread);
       threads.delete(thread);
     }
+
     return gradeResult;
   };
+
   const close = async (): Promise<void> => {
     isClosed = true;
     await Promise.all([...threads].map(stop));
   };
+
   return { grade, close };
 }
 
-/** Ends a thread and cleans up after it. A thread that is waiting for a student's program can't end until that program does. */
+/**
+ * Ends a thread and cleans up after it. A thread that is waiting for a student's program can't end until that program
+ * does.
+ */
 async function stop({ worker, workspace }: Thread): Promise<void> {
   const timer = setInterval(() => killStudentPrograms(workspace), WATCHDOG_POLL_MS / 4);
   await worker.terminate();
@@ -138,6 +153,7 @@ function gradeInWorker(
       worker.off('message', onReport).off('error', onError).off('exit', onExit);
       resolve(gradeResult);
     };
+
     worker.on('message', onReport).on('error', onError).on('exit', onExit);
     // oxlint-disable-next-line unicorn/require-post-message-target-origin -- between threads there are no origins
     worker.postMessage(task);

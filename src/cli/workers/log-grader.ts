@@ -18,20 +18,36 @@ export type LogGradeResult = { readonly grade: Grade } | { readonly notJudged: s
 /** Limit for one answer of the program, in milliseconds. Most answers take 0.1 ms. */
 const RESPONSE_TIMEOUT_MS = 5000;
 
-export async function gradeLogLab(task: LabTask, onRuns: (runs: number) => void, workspace = makeWorkspace()): Promise<LogGradeResult> {
+export async function gradeLogLab(
+  task: LabTask,
+  onRuns: (runs: number) => void,
+  workspace = makeWorkspace(),
+): Promise<LogGradeResult> {
   const lab = labOfTask(task);
   assert(isProgramLab(lab), 'the task is for lab 7');
   const command = { around: task.around ?? '', workspace, patienceMs: RESPONSE_TIMEOUT_MS };
   openEmptyFolder(workspace);
   try {
-    const verdict = await runLabChecks({ ...command, argv: prepareStudentProgram(task, workspace.folder) }, lab, task, onRuns);
+    const verdict = await runLabChecks(
+      { ...command, argv: prepareStudentProgram(task, workspace.folder) },
+      lab,
+      task,
+      onRuns,
+    );
+
     // A broken wrapper looks like a program that exits or prints garbage.
     const isSuspect = command.around !== '' && verdict.failed.some((each) => each?.violation?.rule === 'I/O protocol');
     const failure = isSuspect ? testWrapperCommand(task.file, command) : null;
     if (failure !== null) return { notJudged: failure };
+
     const late = verdict.failed.find((each) => each?.violation?.rule === 'response time limit') ?? null;
-    if (late !== null) return { notJudged: `in step ${late.plan.step}, seed ${late.plan.seed}: ${late.violation?.text}` };
-    return { grade: totalLogLabGrade(gradeLogSteps(verdict, { [`log${extname(task.file)}`]: task.source, ...task.helpers })) };
+    if (late !== null) {
+      return { notJudged: `in step ${late.plan.step}, seed ${late.plan.seed}: ${late.violation?.text}` };
+    }
+
+    return {
+      grade: totalLogLabGrade(gradeLogSteps(verdict, { [`log${extname(task.file)}`]: task.source, ...task.helpers })),
+    };
   } catch (error) {
     if (error instanceof MissingToolError) return { notJudged: error.message };
     if (!(error instanceof InputError)) throw error;

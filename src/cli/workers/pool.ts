@@ -1,6 +1,6 @@
 /**
- * Pool of worker threads, each with one task at a time. If a thread dies, for example from lack of memory, a new thread repeats its task. The report
- * is the same, because runs are deterministic.
+ * Pool of worker threads, each with one task at a time. If a thread dies, for example from lack of memory, a new thread
+ * repeats its task. The report is the same, because runs are deterministic.
  */
 import type { Worker } from 'node:worker_threads';
 
@@ -20,7 +20,10 @@ interface Thread<Report> {
 const ATTEMPTS = 3;
 
 /** Opens the pool. `start` creates a thread that answers each message with a report. */
-export function openThreadPool<Task, Report extends object>(jobs: number, start: () => Worker): WorkerPool<Task, Report> {
+export function openThreadPool<Task, Report extends object>(
+  jobs: number,
+  start: () => Worker,
+): WorkerPool<Task, Report> {
   const threads = new Set<Thread<Report>>();
   const idle: Thread<Report>[] = [];
   const waiting: ((thread: Thread<Report>) => void)[] = [];
@@ -29,29 +32,35 @@ export function openThreadPool<Task, Report extends object>(jobs: number, start:
     if (next === undefined) idle.push(thread);
     else next(thread);
   };
+
   const add = (): void => {
     const thread = openThread(start());
     threads.add(thread);
     free(thread);
   };
+
   const attempt = async (task: Task, left: number): Promise<Report> => {
     const thread = idle.pop() ?? (await new Promise<Thread<Report>>((resolve) => void waiting.push(resolve)));
     const answer = await runOnThread(thread, task);
     if (!threads.has(thread)) return new Promise(() => {}); // the pool was closed
+
     if (!(answer instanceof Error)) {
       free(thread);
       return answer;
     }
+
     threads.delete(thread);
     add();
     if (left === 1) throw answer;
     return attempt(task, left - 1);
   };
+
   const close = async (): Promise<void> => {
     const running = [...threads];
     threads.clear();
     await Promise.all(running.map(({ worker }) => worker.terminate()));
   };
+
   for (let n = 0; n < jobs; n++) add();
   return { run: (task) => attempt(task, ATTEMPTS), close };
 }

@@ -3,7 +3,12 @@ import { InputError } from '../../scenario/input-error.ts';
 import type { HuntSettings } from '../../search/hunt/campaign.ts';
 import { HangError } from '../../search/hunt/chunk.ts';
 import type { HuntCounterexample } from '../../search/hunt/hunt-state.ts';
-import { startRefinement, withRefinementFailure, type Refinement, type RefinementProgress } from '../../search/hunt/refine.ts';
+import {
+  startRefinement,
+  withRefinementFailure,
+  type Refinement,
+  type RefinementProgress,
+} from '../../search/hunt/refine.ts';
 import { HeapFullError } from '../../simulation/run-guard.ts';
 import { makeWatchdog, runWithWatchdog } from './watchdog.ts';
 
@@ -58,7 +63,10 @@ export async function refineUntil(
       current = start();
       continue;
     }
-    if ('failure' in step) return withRefinementFailure(bestResult(refinement), refinement.progress.stage, step.failure);
+
+    if ('failure' in step) {
+      return withRefinementFailure(bestResult(refinement), refinement.progress.stage, step.failure);
+    }
 
     current.stepsDone += 1;
     if (current.stepsDone >= furthest.stepsDone) furthest = current;

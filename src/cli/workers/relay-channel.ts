@@ -1,9 +1,18 @@
-/** Reaches a program on any system. Another thread owns its ordinary pipes, and wakes the grader whenever there's output. */
+/**
+ * Reaches a program on any system. Another thread owns its ordinary pipes, and wakes the grader whenever there's
+ * output.
+ */
 import type * as ChildProcesses from 'node:child_process';
 import type * as Files from 'node:fs';
 import { MessageChannel, receiveMessageOnPort, Worker, type MessagePort } from 'node:worker_threads';
 import { startAwakeClock } from './clocks.ts';
-import { RESPONSE_BYTES_MAX, TICK_MS, wrapperScript, type ProgramLaunch, type StudentChannel } from './student-channel.ts';
+import {
+  RESPONSE_BYTES_MAX,
+  TICK_MS,
+  wrapperScript,
+  type ProgramLaunch,
+  type StudentChannel,
+} from './student-channel.ts';
 import { killProcessGroup } from './student-workspace.ts';
 
 interface RelayRequest extends ProgramLaunch {
@@ -36,9 +45,11 @@ export function openRelayChannel(launch: ProgramLaunch): StudentChannel {
       const received = receiveMessageOnPort(own);
       if (received !== undefined) return received.message;
       if (wait.awakeMs() > wait.limitMs) return undefined;
+
       Atomics.wait(posted, 0, count, TICK_MS);
     }
   };
+
   const pid = Number(receive());
   return {
     write: (text, limitMs) => {
@@ -71,6 +82,7 @@ function relayProgram(request: RelayRequest, processes: typeof ChildProcesses, f
     Atomics.add(posted, 0, 1);
     Atomics.notify(posted, 0);
   };
+
   const isWindows = process.platform === 'win32';
   const errorFile = files.openSync(errors, 'w');
   const child = processes.spawn(argv[0] ?? '', argv.slice(1), {
@@ -81,11 +93,13 @@ function relayProgram(request: RelayRequest, processes: typeof ChildProcesses, f
     windowsHide: true,
     windowsVerbatimArguments: around !== '',
   });
+
   files.closeSync(errorFile);
   const { pid = 0, stdin, stdout } = child;
   const slot = workspace.groups.indexOf(0);
   Atomics.store(workspace.groups, slot, pid);
   post(pid);
+
   // Windows soon gives the ID of an ended process to another one, which mustn't be killed.
   if (isWindows) child.on('exit', () => Atomics.compareExchange(workspace.groups, slot, pid, 0));
   child.on('error', ({ message }) => files.writeFileSync(errors, message));
@@ -97,9 +111,11 @@ function relayProgram(request: RelayRequest, processes: typeof ChildProcesses, f
     size += bytes.length;
     if (size > bytesMax) stdout.destroy();
   });
+
   port.on('message', (text: string) => {
     size = 0;
     stdin?.write(text);
   });
+
   port.on('close', () => stdin?.destroy());
 }

@@ -16,7 +16,11 @@ export const HAS_WORKER_SCRIPT = import.meta.url.endsWith('.js');
 
 export function openHuntThreads(jobs: number): HuntThreads {
   const { run, close } = openThreadPool<HuntTask | RefineTask, ChunkReport | HuntCounterexample>(jobs, startHuntWorker);
-  return { run: (task) => run(task) as Promise<ChunkReport>, refine: (task) => run(task) as Promise<HuntCounterexample>, close };
+  return {
+    run: (task) => run(task) as Promise<ChunkReport>,
+    refine: (task) => run(task) as Promise<HuntCounterexample>,
+    close,
+  };
 }
 
 export function startHuntWorker(script: string | URL = new URL('./hunt-worker.js', import.meta.url)): Worker {

@@ -1,4 +1,7 @@
-/** A blocking connection to a student's program. Node can't read a child's ordinary pipes synchronously, so there are two kinds. */
+/**
+ * A blocking connection to a student's program. Node can't read a child's ordinary pipes synchronously, so there are
+ * two kinds.
+ */
 import type { StudentWorkspace } from './student-workspace.ts';
 
 export interface ProgramLaunch {
@@ -12,7 +15,10 @@ export interface ProgramLaunch {
 }
 
 export interface StudentChannel {
-  /** Sends a request. Its whole answer must arrive within `patienceMs`, not counting time in which the grader is suspended. */
+  /**
+   * Sends a request. Its whole answer must arrive within `patienceMs`, not counting time in which the grader is
+   * suspended.
+   */
   readonly write: (text: string, patienceMs: number) => void;
   /** Waits for more of the answer. Each character of `bytes` is one byte. */
   readonly read: () => { readonly bytes: string } | 'exited' | 'late';

@@ -1,6 +1,6 @@
 /**
- * Builds the command that starts a student's program, depending on its language. Java and Go are compiled first. This happens outside any container,
- * because compilers do not execute the program.
+ * Builds the command that starts a student's program, depending on its language. Java and Go are compiled first. This
+ * happens outside any container, because compilers do not execute the program.
  */
 import { execFileSync, spawnSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
@@ -25,11 +25,16 @@ export function prepareStudentProgram(
     writeFileSync(join(folder, name), text);
     return join(folder, name);
   };
+
   // A task may come from a queue, so its names must not lead out of the folder.
-  const others = Object.entries(helpers).filter(([name]) => /^\w[\w.-]*$/.test(name) && extname(name) === extname(file));
+  const others = Object.entries(helpers).filter(
+    ([name]) => /^\w[\w.-]*$/.test(name) && extname(name) === extname(file),
+  );
   /** Compiles the main file alone if possible, so that an unrelated file next to it does no harm. */
   const build = (compiler: string, options: readonly string[], main: SourceFile): void => {
-    const parts = others.filter(([name, text]) => name !== main[0] && !name.endsWith('_test.go') && !HAS_MAIN.test(text));
+    const parts = others.filter(
+      ([name, text]) => name !== main[0] && !name.endsWith('_test.go') && !HAS_MAIN.test(text),
+    );
     try {
       compile(compiler, [...options, write(main)], file, folder);
     } catch (error) {
@@ -37,11 +42,16 @@ export function prepareStudentProgram(
       compile(compiler, [...options, ...[main, ...parts].map(write)], file, folder);
     }
   };
+
   switch (extname(file)) {
     case '.py':
       importedBy(source, others).forEach(write);
       // A container has its own Python, but Windows rarely has one named `python3`.
-      return [around === '' || process.platform === 'win32' ? findPython() : 'python3', '-S', write(['log.py', source])];
+      return [
+        around === '' || process.platform === 'win32' ? findPython() : 'python3',
+        '-S',
+        write(['log.py', source]),
+      ];
     case '.java': {
       const main = mainClassOf(source);
       build('javac', ['-proc:none', '-encoding', 'UTF-8', '-d', folder], [`${main}.java`, source]);
@@ -53,7 +63,9 @@ export function prepareStudentProgram(
       return [join(folder, 'log.exe')];
     case '.ts':
       write(['package.json', '{ "type": "module" }']);
-      for (const [name, text] of importedBy(source, others)) write([`${parse(name).name}.js`, transpileToJavaScript(text, name)]);
+      for (const [name, text] of importedBy(source, others)) {
+        write([`${parse(name).name}.js`, transpileToJavaScript(text, name)]);
+      }
       return [node, write(['log.js', transpileToJavaScript(source, 'log.ts')])];
     default: {
       const isModule = /^\s*(import|export)\b/m.test(source);
@@ -67,7 +79,10 @@ export function prepareStudentProgram(
 /** Marks a separate program, such as a spare copy of the submission. */
 const HAS_MAIN = /\bstatic\s+void\s+main\b|^func main\(/m;
 
-/** Returns the files that `source` imports, directly or not. Others are left out, because they could be broken or hide a standard module. */
+/**
+ * Returns the files that `source` imports, directly or not. Others are left out, because they could be broken or hide a
+ * standard module.
+ */
 function importedBy(source: string, files: readonly SourceFile[]): SourceFile[] {
   const imports = source.match(/^\s*(?:import|from)\s.*|\b(?:from|import|require)\s*\(?\s*['"].*/gm) ?? [];
   const words = new Set(imports.flatMap((line) => line.match(/[\w-]+/g) ?? []));
@@ -76,17 +91,30 @@ function importedBy(source: string, files: readonly SourceFile[]): SourceFile[] 
   return direct.length === 0 ? [] : [...direct, ...importedBy(direct.map(([, text]) => text).join('\n'), rest)];
 }
 
-/** Removes the types, and points imports of './name' and './name.ts' at './name.js'. Stack traces keep the file's own name. */
+/**
+ * Removes the types, and points imports of './name' and './name.ts' at './name.js'. Stack traces keep the file's own
+ * name.
+ */
 function transpileToJavaScript(source: string, file: string): string {
-  const script = stripTypes(source, file).replaceAll(/(\b(?:from|import)\s*\(?\s*['"]\.\/[\w.-]+?)(?:\.[jt]s)?(?=['"])/g, '$1.js');
+  const script = stripTypes(source, file).replaceAll(
+    /(\b(?:from|import)\s*\(?\s*['"]\.\/[\w.-]+?)(?:\.[jt]s)?(?=['"])/g,
+    '$1.js',
+  );
   return `${script}\n//# sourceURL=${file}\n`;
 }
 
-/** Returns the path of the Python interpreter. `python3` itself may be a wrapper script that takes ten times as long to start. */
+/**
+ * Returns the path of the Python interpreter. `python3` itself may be a wrapper script that takes ten times as long to
+ * start.
+ */
 function findPython(): string {
   const options = { encoding: 'utf8', env: { ...process.env, PYTHONUTF8: '1' } } as const;
   for (const name of ['python3', 'python', 'py']) {
-    const { status, stdout } = spawnSync(name, ['-c', 'import sys; assert sys.version_info[0] == 3; print(sys.executable)'], options);
+    const { status, stdout } = spawnSync(
+      name,
+      ['-c', 'import sys; assert sys.version_info[0] == 3; print(sys.executable)'],
+      options,
+    );
     if (status === 0) return stdout.trim();
   }
   throw new MissingToolError("couldn't run `python3`, `python`, or `py`. Install Python 3 and grade again");
@@ -106,9 +134,21 @@ const LINES_MAX = 100;
 /** Settings of the Go compiler. They disable C code and downloads of packages, which could run untrusted code. */
 const GO_ENV = { CGO_ENABLED: '0', GOPROXY: 'off', GO111MODULE: 'off', GOTOOLCHAIN: 'local' };
 
-function compile(compiler: string, argv: readonly string[], file: string, folder: string, limitMs = COMPILE_MS.first): void {
+function compile(
+  compiler: string,
+  argv: readonly string[],
+  file: string,
+  folder: string,
+  limitMs = COMPILE_MS.first,
+): void {
   try {
-    execFileSync(compiler, argv, { cwd: folder, encoding: 'utf8', stdio: 'pipe', timeout: limitMs, env: { ...process.env, ...GO_ENV } });
+    execFileSync(compiler, argv, {
+      cwd: folder,
+      encoding: 'utf8',
+      stdio: 'pipe',
+      timeout: limitMs,
+      env: { ...process.env, ...GO_ENV },
+    });
   } catch (error) {
     if (!(error instanceof Error)) throw error;
 
@@ -116,10 +156,12 @@ function compile(compiler: string, argv: readonly string[], file: string, folder
     if (isLate && limitMs === COMPILE_MS.first) return compile(compiler, argv, file, folder, COMPILE_MS.second);
     if (isLate) throw new MissingToolError(`\`${compiler}\` didn't finish within ${limitMs / 1000} s`);
 
-    if (!('status' in error) || error.status === null || error.status === undefined)
+    if (!('status' in error) || error.status === null || error.status === undefined) {
       throw new MissingToolError(
         `couldn't run \`${compiler}\` (${error.message.split('\n')[0]}). Install ${compiler === 'go' ? 'Go' : 'a JDK'} and grade again`,
       );
+    }
+
     const said = 'stderr' in error && typeof error.stderr === 'string' ? error.stderr : error.message;
     const lines = tidyToolOutput(said, folder).split('\n').slice(0, LINES_MAX);
     throw new InputError({ file, line: 0, column: 0 }, `doesn't compile: ${lines[0] ?? ''}`, lines.slice(1));

@@ -1,4 +1,7 @@
-/** Runs a student's program as a process that answers one line at a time. The caller blocks until the answer arrives, so no virtual time passes. */
+/**
+ * Runs a student's program as a process that answers one line at a time. The caller blocks until the answer arrives, so
+ * no virtual time passes.
+ */
 import { randomUUID } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -22,24 +25,36 @@ interface RunningProcess extends StudentProcess {
   readonly close: () => void;
 }
 
-/** Maximum number of lines quoted from each end of standard error. Python puts the exception last, and Java and Go put it first. */
+/**
+ * Maximum number of lines quoted from each end of standard error. Python puts the exception last, and Java and Go put
+ * it first.
+ */
 const QUOTED_LINES = 100;
 
 function exitText(errors: string, folder: string): string {
   const text = tidyToolOutput(readFileSync(errors, 'utf8'), folder);
   if (text === '') return 'exited without writing to standard error.';
+
   const lines = text.split('\n');
   const omitted = lines.length - 2 * QUOTED_LINES;
   if (omitted > 0) lines.splice(QUOTED_LINES, omitted, `... ${omitted} lines omitted`);
   return `exited. Its standard error:\n${lines.join('\n')}`;
 }
 
-function openProcess({ argv, around, workspace, patienceMs }: StudentCommand, fifo: string | undefined): RunningProcess {
+function openProcess(
+  { argv, around, workspace, patienceMs }: StudentCommand,
+  fifo: string | undefined,
+): RunningProcess {
   const errors = join(workspace.folder, `${randomUUID()}.err`);
-  const env = around === '' ? { PATH: process.env['PATH'], PYTHONHASHSEED: '0', PYTHONUTF8: '1' } : { PYTHONUTF8: '1', ...process.env };
+  const env =
+    around === ''
+      ? { PATH: process.env['PATH'], PYTHONHASHSEED: '0', PYTHONUTF8: '1' }
+      : { PYTHONUTF8: '1', ...process.env };
+
   const launch = { argv, around, env, workspace, errors };
   const channel = fifo === undefined ? openRelayChannel(launch) : openFifoChannel(launch, fifo);
   let isOpen = true;
+
   // The first answer includes the start of the interpreter, which is slow on a busy machine.
   let patience = FIRST_RESPONSE_TIMEOUT_FACTOR * patienceMs;
   const close = (mayBeStuck = false): void => {
@@ -47,17 +62,22 @@ function openProcess({ argv, around, workspace, patienceMs }: StudentCommand, fi
     isOpen = false;
     channel.close(mayBeStuck);
   };
+
   const exchange = (line: string): { text: string } | { protocolError: string; isLate: boolean } => {
     channel.write(`${line}\n`, patience);
     for (let bytes = ''; bytes.length <= RESPONSE_BYTES_MAX;) {
       const output = channel.read();
       if (output === 'exited') return { protocolError: exitText(errors, workspace.folder), isLate: false };
       if (output === 'late') return { protocolError: lateText(patience), isLate: true };
+
       bytes += output.bytes;
-      if (/\{"do": ?"done"\}\s*$/.test(bytes.slice(-30))) return { text: Buffer.from(bytes, 'latin1').toString('utf8') };
+      if (/\{"do": ?"done"\}\s*$/.test(bytes.slice(-30))) {
+        return { text: Buffer.from(bytes, 'latin1').toString('utf8') };
+      }
     }
     return { protocolError: `printed more than ${RESPONSE_BYTES_MAX} bytes in response.`, isLate: false };
   };
+
   const ask: StudentProcess['ask'] = (line) => {
     const said = exchange(line);
     const answer = 'text' in said ? parseActions(said.text) : said;
@@ -65,6 +85,7 @@ function openProcess({ argv, around, workspace, patienceMs }: StudentCommand, fi
     if ('protocolError' in answer) close(true);
     return answer;
   };
+
   return { ask, close, isOpen: () => isOpen };
 }
 

@@ -1,4 +1,7 @@
-/** Tracks the temporary directory and process groups of a student's program, so that another thread can clean up after a blocked grader. */
+/**
+ * Tracks the temporary directory and process groups of a student's program, so that another thread can clean up after a
+ * blocked grader.
+ */
 import { spawnSync } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
 import { closeSync, constants, mkdirSync, openSync, readdirSync, rmSync } from 'node:fs';
@@ -18,7 +21,10 @@ const GROUPS_MAX = 32;
 const REMOVAL_ATTEMPTS = 25;
 
 export function makeWorkspace(): StudentWorkspace {
-  return { folder: join(tmpdir(), `zablab-log-${randomUUID()}`), groups: new Int32Array(new SharedArrayBuffer(4 * GROUPS_MAX)) };
+  return {
+    folder: join(tmpdir(), `zablab-log-${randomUUID()}`),
+    groups: new Int32Array(new SharedArrayBuffer(4 * GROUPS_MAX)),
+  };
 }
 
 export function openEmptyFolder(workspace: StudentWorkspace): void {
@@ -34,14 +40,18 @@ export function addProcessGroup({ groups }: StudentWorkspace, pid: number): void
 export function killProcessGroup({ groups }: StudentWorkspace, pid: number, mayBeStuck = true): void {
   const slot = groups.indexOf(pid);
   if (pid <= 0 || slot === -1) return;
+
   // Windows has no groups. taskkill is slow, and a program that isn't stuck ends with its input.
-  if (process.platform === 'win32' && mayBeStuck)
+  if (process.platform === 'win32' && mayBeStuck) {
     spawnSync('taskkill', ['/f', '/t', '/pid', String(pid)], { stdio: 'ignore', windowsHide: true });
+  }
+
   try {
     process.kill(process.platform === 'win32' ? pid : -pid, 'SIGKILL');
   } catch {
     // The group has already exited.
   }
+
   Atomics.store(groups, slot, 0);
 }
 
@@ -59,7 +69,9 @@ export function killStudentPrograms(workspace: StudentWorkspace): void {
 
 function pipesIn(folder: string): string[] {
   try {
-    return readdirSync(folder, { withFileTypes: true }).flatMap((entry) => (entry.isFIFO() ? join(folder, entry.name) : []));
+    return readdirSync(folder, { withFileTypes: true }).flatMap((entry) =>
+      entry.isFIFO() ? join(folder, entry.name) : [],
+    );
   } catch {
     return [];
   }

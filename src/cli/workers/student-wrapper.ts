@@ -1,8 +1,8 @@
 /** Checks the `--with` command, so that a broken container never costs a student points. */
 import { spawnSync } from 'node:child_process';
 import { extname } from 'node:path';
-import { prepareStudentProgram } from './student-command.ts';
 import { wrapperScript } from './student-channel.ts';
+import { prepareStudentProgram } from './student-command.ts';
 import { openProcessPool, type StudentCommand } from './student-process.ts';
 import { openEmptyFolder } from './student-workspace.ts';
 
@@ -14,7 +14,10 @@ export function wrapperSyntaxError(around: string): string | null {
 }
 
 const DONE = JSON.stringify('{"do":"done"}');
-const JAVASCRIPT = { file: 'log.js', source: `if (require('node:fs').readSync(0, Buffer.alloc(9)) > 0) console.log(${DONE});` };
+const JAVASCRIPT = {
+  file: 'log.js',
+  source: `if (require('node:fs').readSync(0, Buffer.alloc(9)) > 0) console.log(${DONE});`,
+};
 
 /** For each language, a correct program that responds to one event. */
 const PROBES: Readonly<Record<string, { readonly file: string; readonly source: string }>> = {
@@ -29,7 +32,10 @@ const PROBES: Readonly<Record<string, { readonly file: string; readonly source: 
   },
 };
 
-/** Runs a correct program in the language of `file` inside the wrapper. Returns why that failed; null if it worked. Empties the workspace. */
+/**
+ * Runs a correct program in the language of `file` inside the wrapper. Returns why that failed; null if it worked.
+ * Empties the workspace.
+ */
 export function testWrapperCommand(file: string, command: Omit<StudentCommand, 'argv'>): string | null {
   const { around, workspace } = command;
   openEmptyFolder(workspace);

@@ -1,4 +1,7 @@
-/** Interface to the workers that run a command's tasks: threads of this process, or processes on any host that take tasks from a queue. */
+/**
+ * Interface to the workers that run a command's tasks: threads of this process, or processes on any host that take
+ * tasks from a queue.
+ */
 import type { WorkerPool } from './pool.ts';
 
 export interface TaskRunner<Task, Report> {
@@ -10,11 +13,17 @@ export interface TaskRunner<Task, Report> {
   readonly drop: (task: Task) => void;
   /** Discards the reports received so far. Called once they are saved, since a resumed command no longer needs them. */
   readonly forget: () => void;
-  /** Whether workers continue after the command ends and keep their reports. If true, the command need not wait for running tasks. */
+  /**
+   * Whether workers continue after the command ends and keep their reports. If true, the command need not wait for
+   * running tasks.
+   */
   readonly stay: boolean;
   readonly close: () => Promise<void>;
 }
 
-export function makeLocalTaskRunner<Task, Report>(places: number, { run, close }: WorkerPool<Task, Report>): TaskRunner<Task, Report> {
+export function makeLocalTaskRunner<Task, Report>(
+  places: number,
+  { run, close }: WorkerPool<Task, Report>,
+): TaskRunner<Task, Report> {
   return { run, places: () => places, drop: () => {}, forget: () => {}, stay: false, close };
 }

@@ -8,12 +8,18 @@ import { takeUnfinishedRule, withoutWatchingRules } from './endless-rule.ts';
 const CALL = new Script('work()');
 const context = createContext({});
 
-/** Calls `work`. Returns null if it had to be interrupted after `limitMs`, or by Ctrl-C while the user's own rules may be running. */
+/**
+ * Calls `work`. Returns null if it had to be interrupted after `limitMs`, or by Ctrl-C while the user's own rules may
+ * be running.
+ */
 export function runWithTimeout<T extends object>(limitMs: number, work: () => T): T | null {
   return withoutWatchingRules((breakOnSigint) => runInterruptibly(work, { timeout: limitMs, breakOnSigint }));
 }
 
-/** Calls `work`. Returns null if the timeout or Ctrl-C stopped it, whichever `options` allow. Nothing in it gets to clean up. */
+/**
+ * Calls `work`. Returns null if the timeout or Ctrl-C stopped it, whichever `options` allow. Nothing in it gets to
+ * clean up.
+ */
 export function runInterruptibly<T extends object>(work: () => T, options: RunningScriptOptions): T | null {
   context['work'] = work;
   try {
@@ -27,7 +33,10 @@ export function runInterruptibly<T extends object>(work: () => T, options: Runni
   }
 }
 
-/** Calls `work`, and returns null if it has to be done again. Throws a HangError if it hangs. `step` tells the parts of one job apart. */
+/**
+ * Calls `work`, and returns null if it has to be done again. Throws a HangError if it hangs. `step` tells the parts of
+ * one job apart.
+ */
 export type Watchdog = <T>(work: () => T, step?: number) => { readonly value: T } | null;
 
 const FIRST_LIMIT_MS = 3000;
@@ -35,8 +44,9 @@ const FIRST_LIMIT_MS = 3000;
 const SAMPLE_MS = 100;
 
 /**
- * Returns the watchdog for one job. The wall clock only decides when to look. Work is stalled if one event has used half of `firstLimitMs` in CPU
- * time, which a busy or suspended machine doesn't bring about. Runs are deterministic, so a real hang stalls at the same event twice.
+ * Returns the watchdog for one job. The wall clock only decides when to look. Work is stalled if one event has used
+ * half of `firstLimitMs` in CPU time, which a busy or suspended machine doesn't bring about. Runs are deterministic, so
+ * a real hang stalls at the same event twice.
  */
 export function makeWatchdog(firstLimitMs: number): Watchdog {
   let limitMs = firstLimitMs;
@@ -50,11 +60,15 @@ export function makeWatchdog(firstLimitMs: number): Watchdog {
     if (silentCpuMs() < firstLimitMs / 2) limitMs *= 2;
     else if (step === lastStall.step && events === lastStall.events) throw new HangError(rule ?? '');
     else lastStall = { step, events };
+
     return null;
   };
 }
 
-function runCountingEvents<T>(limitMs: number, work: () => T): { result: { value: T } | null; events: number; silentCpuMs: Clock } {
+function runCountingEvents<T>(
+  limitMs: number,
+  work: () => T,
+): { result: { value: T } | null; events: number; silentCpuMs: Clock } {
   let events = 0;
   let sampledAt = performance.now();
   let silentCpuMs = startCpuClock();
@@ -73,7 +87,10 @@ function runCountingEvents<T>(limitMs: number, work: () => T): { result: { value
   }
 }
 
-/** Calls `work`, and throws a HangError if it hangs. Interrupted work can't continue, so work that was only slow starts over with more time. */
+/**
+ * Calls `work`, and throws a HangError if it hangs. Interrupted work can't continue, so work that was only slow starts
+ * over with more time.
+ */
 export function runWithWatchdog<T>(work: () => T, firstLimitMs = FIRST_LIMIT_MS): T {
   const watch = makeWatchdog(firstLimitMs);
   for (;;) {

@@ -6,7 +6,12 @@ import { requestSamples, type MeasurementState } from '../../measurements/state.
 import type { Run } from '../../simulation/run-scenario.ts';
 import { advanceSimulation, openSimulation } from '../../simulation/simulation.ts';
 import type { Rates } from '../../view/live/request-totals.ts';
-import { listPlottedFaults, recordFaultSnapshot, type FaultSnapshot, type PlottedFault } from '../../view/record/fault-spans.ts';
+import {
+  listPlottedFaults,
+  recordFaultSnapshot,
+  type FaultSnapshot,
+  type PlottedFault,
+} from '../../view/record/fault-spans.ts';
 
 export interface PlottedRequest extends Pick<RequestSample, 'outcome' | 'dueAt' | 'event'> {
   readonly client: string;
@@ -36,11 +41,19 @@ export function recordLatencies(run: Run, onEvent?: () => void): LatencyData {
     onEvent?.();
   });
   advanceSimulation(simulation);
-  return buildLatencyData(run.ensemble, simulation.monitor.measurements, listPlottedFaults(snapshots, run.ensemble.world.now));
+  return buildLatencyData(
+    run.ensemble,
+    simulation.monitor.measurements,
+    listPlottedFaults(snapshots, run.ensemble.world.now),
+  );
 }
 
 /** Builds the latency plot's data from the run so far. */
-function buildLatencyData(ensemble: Ensemble, measurements: MeasurementState, faults: readonly PlottedFault[]): LatencyData {
+function buildLatencyData(
+  ensemble: Ensemble,
+  measurements: MeasurementState,
+  faults: readonly PlottedFault[],
+): LatencyData {
   const { now } = ensemble.world;
   const names = makeNameLookup(ensemble);
   return {

@@ -1,5 +1,6 @@
 /**
- * Lays out the requests of one run: a mark for each at the time it was due, with its latency on a log scale. Faults are shaded.
+ * Lays out the requests of one run: a mark for each at the time it was due, with its latency on a log scale. Faults are
+ * shaded.
  */
 import { formatAmount } from '../../text/measurements.ts';
 import type { Rates } from '../../view/live/request-totals.ts';
@@ -53,8 +54,13 @@ export function layOutLatencies(data: LatencyData, options: LatencyOptions): Plo
   const rates = data.rates !== null && data.rates.values.length > 1 ? data.rates : null;
   const [right, bottom] = [width - 16, height - 22];
   const floor = rates === null ? bottom : bottom - STRIP;
-  const xOf: Scale = (at) => LEFT + ((right - LEFT) * (Math.min(Math.max(at, from), to) - from)) / Math.max(1, to - from);
-  const fastest = requests.reduce((least, each) => (each.outcome === 'confirmed' ? Math.min(least, each.latencyUs) : least), Infinity);
+  const xOf: Scale = (at) =>
+    LEFT + ((right - LEFT) * (Math.min(Math.max(at, from), to) - from)) / Math.max(1, to - from);
+  const fastest = requests.reduce(
+    (least, each) => (each.outcome === 'confirmed' ? Math.min(least, each.latencyUs) : least),
+    Infinity,
+  );
+
   const slowest = requests.reduce((most, each) => Math.max(most, each.latencyUs), 0);
   const decades = decadeTicks(fastest === Infinity ? 1000 : Math.max(LATENCY_MIN_US, fastest), slowest);
   const [low, high] = [log10(decades[0]?.value ?? 1), log10(decades.at(-1)?.value ?? 10)];
@@ -74,6 +80,7 @@ export function layOutLatencies(data: LatencyData, options: LatencyOptions): Plo
     ...drawLeaders(data, xOf, right, floor),
     ...legend.shapes,
   ];
+
   const overlay = cursor === undefined ? [] : [lineShape('ring', xOf(cursor), TOP - 4, xOf(cursor), bottom)];
   return { width, height: hasLegend ? height + 4 + legend.height : height, shapes, points, overlay };
 }
@@ -98,7 +105,13 @@ function drawRates({ stepUs, values }: Rates, xOf: Scale, right: number, bottom:
   ];
 }
 
-function layOutMarks(requests: readonly PlottedRequest[], xOf: Scale, yOf: Scale, cell: number, radius: number): RequestMark[] {
+function layOutMarks(
+  requests: readonly PlottedRequest[],
+  xOf: Scale,
+  yOf: Scale,
+  cell: number,
+  radius: number,
+): RequestMark[] {
   const slowest = new Map<string, PlottedRequest>();
   for (const request of requests) {
     const key = `${request.outcome} ${Math.floor(xOf(request.dueAt) / cell)} ${Math.floor(yOf(request.latencyUs) / cell)}`;
@@ -132,8 +145,12 @@ function drawFaults({ faults }: LatencyData, xOf: Scale, right: number, bottom: 
   }
   return [
     ...faults.map(({ from, to }) => boxShape('shade', xOf(from), 0, xOf(to), bottom)),
-    ...faults.map(({ from }) => xOf(from)).map((x) => lineShape('axis', x, labels.some((label) => label.x === x) ? 0 : 18, x, bottom)),
-    ...labels.map(({ x, text }, i) => textShape('strong', x + 5, 13, fitText(text, (labels[i + 1]?.x ?? right) - x - 8))),
+    ...faults
+      .map(({ from }) => xOf(from))
+      .map((x) => lineShape('axis', x, labels.some((label) => label.x === x) ? 0 : 18, x, bottom)),
+    ...labels.map(({ x, text }, i) =>
+      textShape('strong', x + 5, 13, fitText(text, (labels[i + 1]?.x ?? right) - x - 8)),
+    ),
   ];
 }
 
@@ -141,7 +158,8 @@ function drawLeaders({ leaders }: LatencyData, xOf: Scale, right: number, bottom
   return leaders.flatMap(({ at, name }, i) => {
     const next = leaders[i + 1];
     const room = (next === undefined ? right + 16 : xOf(next.at)) - xOf(at) - 8;
-    const text = [`${name} becomes the leader`, `${name} leads`, name].find((each) => fitText(each, room) === each) ?? '';
+    const text =
+      [`${name} becomes the leader`, `${name} leads`, name].find((each) => fitText(each, room) === each) ?? '';
     return [lineShape('dashed', xOf(at), 18, xOf(at), bottom), textShape('text', xOf(at) + 5, 30, text)];
   });
 }

@@ -1,6 +1,6 @@
 /**
- * A plot as geometry, in pixels from its top left corner. Shapes have a role instead of a color, so a file and a page can draw the same plot
- * in their own styles.
+ * A plot as geometry, in pixels from its top left corner. Shapes have a role instead of a color, so a file and a page
+ * can draw the same plot in their own styles.
  */
 
 export type ShapeRole =
@@ -21,7 +21,10 @@ export type ShapeRole =
   | 'strong'
   | 'muted';
 
-/** `filled` and `hollow` are circles. The rest mark, in order, a failed, unknown, lost, or pending request, and a wait that never ended. */
+/**
+ * `filled` and `hollow` are circles. The rest mark, in order, a failed, unknown, lost, or pending request, and a wait
+ * that never ended.
+ */
 export type Marker = 'filled' | 'hollow' | 'cross' | 'triangle' | 'square' | 'dash' | 'arrow';
 
 export type Shape =
@@ -83,7 +86,13 @@ export function roundPx(px: number): number {
   return Math.round(px * 10) / 10;
 }
 
-export function textShape(role: ShapeRole, x: number, y: number, text: string, anchor: 'start' | 'middle' | 'end' = 'start'): Shape {
+export function textShape(
+  role: ShapeRole,
+  x: number,
+  y: number,
+  text: string,
+  anchor: 'start' | 'middle' | 'end' = 'start',
+): Shape {
   return { kind: 'text', role, x: roundPx(x), y: roundPx(y), anchor, text };
 }
 
@@ -92,7 +101,11 @@ export function lineShape(role: ShapeRole, x1: number, y1: number, x2: number, y
 }
 
 export function boxShape(role: ShapeRole, left: number, top: number, right: number, bottom: number): Shape {
-  return { kind: 'path', role, d: `M${roundPx(left)} ${roundPx(top)}H${roundPx(right)}V${roundPx(bottom)}H${roundPx(left)}z` };
+  return {
+    kind: 'path',
+    role,
+    d: `M${roundPx(left)} ${roundPx(top)}H${roundPx(right)}V${roundPx(bottom)}H${roundPx(left)}z`,
+  };
 }
 
 /** Returns the outline of a marker with this center and radius. */
@@ -127,7 +140,10 @@ export function layOutLegend(
   let [left, baseline] = [x, y + FONT_PX];
   for (const [marker, text] of entries) {
     if (left > x && left + 12 + textWidth(text) > right) [left, baseline] = [x, baseline + 18];
-    shapes.push({ kind: 'marker', marker, d: markerPath(marker, left + 4, baseline - 4, 3) }, textShape('text', left + 12, baseline, text));
+    shapes.push(
+      { kind: 'marker', marker, d: markerPath(marker, left + 4, baseline - 4, 3) },
+      textShape('text', left + 12, baseline, text),
+    );
     left += 24 + textWidth(text);
   }
   return { shapes, height: entries.length === 0 ? 0 : baseline + 6 - y };

@@ -1,5 +1,6 @@
 /** Lays out one measurement over the seeds: a row for each setting, with a dot for each run and a bar at the median. */
 import { isUnrepresentative } from '../../measurements/limits.ts';
+import { invariantLabel } from '../../properties/names.ts';
 import { describeMeasurement, formatAmount, formatMeasurement } from '../../text/measurements.ts';
 import { describeRun, settingAt, type ExpectedLimit } from '../experiment.ts';
 import type { RunOutcome } from '../outcome.ts';
@@ -16,7 +17,6 @@ import {
 import { linearTicks } from './axis.ts';
 import { boxShape, fitText, layOutLegend, lineShape, markerPath, roundPx, textShape, textWidth } from './shapes.ts';
 import type { Marker, Plot, Point, Shape } from './shapes.ts';
-import { invariantLabel } from '../../properties/names.ts';
 
 /** Dots are ordered by setting, and within a setting from left to right. */
 export interface SpreadDot extends Point {
@@ -76,9 +76,15 @@ export function layOutSpread(summary: Summary, name: string, options: SpreadOpti
   const [left, right, top] = [(columns.at(-1)?.[1] ?? 0) + GAP, width - medianWidth - rangeWidth, isCompact ? 0 : 22];
   const axisEnd = right - (lacksValues ? NO_VALUE_WIDTH : 0);
   const highest = spreads.map((spread) => spread?.figures.findLast(({ value }) => value < Infinity)?.value ?? 0);
-  const ticks = linearTicks(unit, Math.max(...highest, ...thresholds.map(({ limit }) => limit)), Math.floor((axisEnd - left) / 75));
+  const ticks = linearTicks(
+    unit,
+    Math.max(...highest, ...thresholds.map(({ limit }) => limit)),
+    Math.floor((axisEnd - left) / 75),
+  );
+
   const max = ticks.at(-1)?.value ?? 1;
-  const xOf = (value: number): number => (value === Infinity ? right - RADIUS : left + ((axisEnd - left) * value) / max);
+  const xOf = (value: number): number =>
+    value === Infinity ? right - RADIUS : left + ((axisEnd - left) * value) / max;
   const bottom = top + rowHeight * spreads.length;
   const frame: Frame = { summary, name, spreads, columns, left, right, top, bottom, rowHeight, captionHeight, xOf };
   const points = spreads.flatMap((spread, row) => (spread === null ? [] : layOutDots(frame, spread, row)));
@@ -92,8 +98,10 @@ export function layOutSpread(summary: Summary, name: string, options: SpreadOpti
       textShape('muted', width, y, ranges[row] ?? '', 'end'),
     ];
   });
+
   const axis = lineShape('axis', left, top, left, bottom);
   if (isCompact) return { width, height: bottom, shapes: [axis, ...rows], points, overlay: [] };
+
   const legend = layOutLegend(listMarkers(points), left, bottom + 26, width);
   const shapes: Shape[] = [
     ...ticks.flatMap(({ value, text }) => [
@@ -102,7 +110,9 @@ export function layOutSpread(summary: Summary, name: string, options: SpreadOpti
     ]),
     ...thresholds.flatMap((threshold, i) => drawThreshold(frame, threshold, i === 0)),
     ...(lacksValues ? [textShape('muted', right + 12, bottom + 16, 'no value', 'end')] : []),
-    ...columns.map(([from, to], i) => textShape('muted', from, top - 8, fitText(summary.experiment.variables[i]?.name ?? '', to - from))),
+    ...columns.map(([from, to], i) =>
+      textShape('muted', from, top - 8, fitText(summary.experiment.variables[i]?.name ?? '', to - from)),
+    ),
     textShape('muted', right + medianWidth, top - 8, summary.experiment.seeds.length > 1 ? 'Median' : 'Value', 'end'),
     textShape('muted', width, top - 8, rangeWidth === 0 ? '' : 'Range', 'end'),
     ...spreads.flatMap((_, row) =>
@@ -114,6 +124,7 @@ export function layOutSpread(summary: Summary, name: string, options: SpreadOpti
     ...spreads.flatMap((spread, row) => (spread === null ? [] : countPiles(frame, spread, row))),
     ...legend.shapes,
   ];
+
   return {
     width,
     height: bottom + 26 + legend.height,
@@ -150,7 +161,9 @@ function countPiles(frame: Frame, { figures }: Spread, row: number): Shape[] {
     .filter((xs) => xs.some((x, i) => (xs[i + lanes] ?? Infinity) - x < RADIUS))
     .map((xs) => {
       const [first = 0, last = 0, text] = [xs[0], xs.at(-1), `×${xs.length}`];
-      return last + COUNT_WIDTH <= frame.right ? textShape('muted', last + 10, y, text) : textShape('muted', first - 10, y, text, 'end');
+      return last + COUNT_WIDTH <= frame.right
+        ? textShape('muted', last + 10, y, text)
+        : textShape('muted', first - 10, y, text, 'end');
     });
 }
 
@@ -168,8 +181,14 @@ function findSharedThresholds({ experiment }: Summary, name: string): ExpectedLi
   );
 }
 
-function layOutColumns({ experiment: { variables } }: Summary, room: number, isCompact: boolean): (readonly [number, number])[] {
-  const widths = variables.map(({ name, values }) => Math.max(isCompact ? 0 : textWidth(name), ...values.map(textWidth)));
+function layOutColumns(
+  { experiment: { variables } }: Summary,
+  room: number,
+  isCompact: boolean,
+): (readonly [number, number])[] {
+  const widths = variables.map(({ name, values }) =>
+    Math.max(isCompact ? 0 : textWidth(name), ...values.map(textWidth)),
+  );
   const total = widths.reduce((sum, each) => sum + each, 0);
   const scale = Math.max(0, Math.min(1, (room - GAP * widths.length) / Math.max(1, total)));
   let from = 0;
@@ -196,17 +215,24 @@ function labelRow(frame: Frame, row: number, isCompact: boolean): Shape[] {
   const y = centerOf(frame, row);
   if (captionHeight > 0) {
     const caption = values.map((value, i) => `${variables[i]?.name} ${value}`).join(', ');
-    return [textShape('strong', left + 6, top + row * rowHeight + 14, fitText(caption, right + MEDIAN_WIDTH_MIN - left - 6))];
+    return [
+      textShape('strong', left + 6, top + row * rowHeight + 14, fitText(caption, right + MEDIAN_WIDTH_MIN - left - 6)),
+    ];
   }
+
   const labels = columns.flatMap(([from, to], i) =>
     i === 0 && !startsGroup(frame, row)
       ? []
       : [textShape(i === 0 && !isCompact ? 'strong' : 'text', from, y + 4, fitText(values[i] ?? '', to - from))],
   );
+
   return isCompact ? [...labels, lineShape('grid', left, y, right, y)] : labels;
 }
 
-/** Places each dot as near to the row's center line as it can without touching another. If no lane is free, it uses the emptiest. */
+/**
+ * Places each dot as near to the row's center line as it can without touching another. If no lane is free, it uses the
+ * emptiest.
+ */
 function layOutDots(frame: Frame, { figures }: Spread, row: number): SpreadDot[] {
   const { summary, name, xOf } = frame;
   const lastX = Array.from({ length: countLanes(frame) }, () => -Infinity);
@@ -218,13 +244,26 @@ function layOutDots(frame: Frame, { figures }: Spread, row: number): SpreadDot[]
     const lane = free === -1 ? lastX.indexOf(Math.min(...lastX)) : free;
     const isKeyFigure = i === figures.length - 1 || i === Math.floor(figures.length / 2);
     if (figures.length > ROW_DOTS_MAX && x - (lastX[lane] ?? 0) < 1 && !isKeyFigure) return [];
+
     lastX[lane] = x;
     const y = roundPx(centerOf(frame, row) + (lane % 2 === 0 ? lane / 2 : -(lane + 1) / 2) * PITCH);
     const unmet = limits.filter(({ text }) => run.unmet.includes(text)).map(({ text }) => `not met: ${text}`);
     const marker = markerOf(figure, unmet.length === 0);
-    const facts = [`${name} ${describeMeasurement(measured)}`, ...unmet, ...run.violated.map((id) => `${invariantLabel(id)} violated`)];
+    const facts = [
+      `${name} ${describeMeasurement(measured)}`,
+      ...unmet,
+      ...run.violated.map((id) => `${invariantLabel(id)} violated`),
+    ];
+
     return [
-      { x, y, marker, d: markerPath(marker, x, y, RADIUS), label: `${describeRun(summary.experiment, run)}: ${facts.join(', ')}`, run },
+      {
+        x,
+        y,
+        marker,
+        d: markerPath(marker, x, y, RADIUS),
+        label: `${describeRun(summary.experiment, run)}: ${facts.join(', ')}`,
+        run,
+      },
     ];
   });
 }
@@ -264,6 +303,8 @@ function drawThreshold(
   return [
     than === 'below' ? boxShape('shade', x, top, right, bottom) : boxShape('shade', left, top, x, bottom),
     lineShape('dashed', x, top - 18, x, bottom),
-    ...(isLabeled ? [isAfter ? textShape('text', x + 6, top - 8, text) : textShape('text', x - 6, top - 8, text, 'end')] : []),
+    ...(isLabeled
+      ? [isAfter ? textShape('text', x + 6, top - 8, text) : textShape('text', x - 6, top - 8, text, 'end')]
+      : []),
   ];
 }

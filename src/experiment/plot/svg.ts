@@ -1,6 +1,9 @@
-/** Writes plots as one SVG file that needs no fonts, scripts, or other files. It follows the viewer's light or dark scheme. */
-import { FONT_PX, textWidth, type Plot, type Point, type Shape } from './shapes.ts';
 import { escapeXml } from '../../base/xml.ts';
+/**
+ * Writes plots as one SVG file that needs no fonts, scripts, or other files. It follows the viewer's light or dark
+ * scheme.
+ */
+import { FONT_PX, textWidth, type Plot, type Point, type Shape } from './shapes.ts';
 
 export interface SvgPanel {
   readonly title: string;
@@ -57,6 +60,7 @@ export function formatSvg({ title, notes, panels }: SvgDocument): string {
       body.push(`<text class="${role}" x="${MARGIN}" y="${y - 4}">${escapeXml(line)}</text>`);
     }
   };
+
   write('title', title, 1.5);
   for (const note of notes) write('text', note);
   for (const { title: heading, note, plot } of panels) {
@@ -71,8 +75,10 @@ export function formatSvg({ title, notes, panels }: SvgDocument): string {
       ...plot.overlay.flatMap(formatShape),
       '</g>',
     );
+
     y += plot.height;
   }
+
   const [outerWidth, outerHeight] = [width + 2 * MARGIN, y + MARGIN - 8];
   return [
     `<svg xmlns="http://www.w3.org/2000/svg" width="${outerWidth}" height="${outerHeight}" viewBox="0 0 ${outerWidth} ${outerHeight}" role="img">`,
@@ -97,9 +103,13 @@ function formatColors({ page, ink, muted, grid, good, bad, lost }: Palette): str
 }
 
 function formatShape(shape: Shape): string[] {
-  if (shape.kind !== 'text') return [`<path class="${shape.kind === 'path' ? shape.role : shape.marker}" d="${shape.d}"/>`];
+  if (shape.kind !== 'text') {
+    return [`<path class="${shape.kind === 'path' ? shape.role : shape.marker}" d="${shape.d}"/>`];
+  }
   const { role, x, y, anchor, text } = shape;
-  return text === '' ? [] : [`<text class="${role}" x="${x}" y="${y}" text-anchor="${anchor}">${escapeXml(text)}</text>`];
+  return text === ''
+    ? []
+    : [`<text class="${role}" x="${x}" y="${y}" text-anchor="${anchor}">${escapeXml(text)}</text>`];
 }
 
 function formatPoint({ marker, d, label }: Point): string {

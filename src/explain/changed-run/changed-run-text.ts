@@ -40,11 +40,20 @@ export function differenceRows({ client, changed, unchanged }: RunDifference, la
     moment === null ? { label, time: '', text: nothing } : { label, time: timeText(moment.atUs), text: moment.text };
 
   const [first, second] = [toRow(changed, labels[0]), toRow(unchanged, labels[1])];
-  return [first, isSameTime && first.text === second.text ? { ...second, text: 'the same step, but with other details' } : second];
+  return [
+    first,
+    isSameTime && first.text === second.text ? { ...second, text: 'the same step, but with other details' } : second,
+  ];
 }
 
 /** Says where the run comes from, and what it doesn't prove. */
-export function describeChangedRun({ seed, difference, candidates, deviations, deviationsBefore }: Omit<ChangedRun, 'repro'>): string {
+export function describeChangedRun({
+  seed,
+  difference,
+  candidates,
+  deviations,
+  deviationsBefore,
+}: Omit<ChangedRun, 'repro'>): string {
   const size =
     deviations < deviationsBefore
       ? `was shortened from ${countedStepsText(deviationsBefore, false)} to ${deviations}`

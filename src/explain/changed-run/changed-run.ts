@@ -1,6 +1,7 @@
 /**
- * Picks one of the runs that a change affected, and shortens it. Each is replayed as a scenario with and without the change, so both runs get the
- * same faults and requests. A hunt's own runs wouldn't, because its strategy reacts to the servers.
+ * Picks one of the runs that a change affected, and shortens it. Each is replayed as a scenario with and without the
+ * change, so both runs get the same faults and requests. A hunt's own runs wouldn't, because its strategy reacts to the
+ * servers.
  */
 import { formatDuration } from '../../base/duration.ts';
 import { formatScenarioYaml } from '../../scenario/format.ts';
@@ -9,7 +10,14 @@ import type { OwnChange } from '../../search/effect/effect.ts';
 import { listSeedScenarios, type SeedScenarios } from '../../search/effect/seed-scenarios.ts';
 import type { HuntSettings } from '../../search/hunt/campaign.ts';
 import { deltaDebug } from '../../search/shrink/delta-debugging.ts';
-import { asList, countSteps, isPlainMapping, readRunKeys, withKey, type PlainMapping } from '../../search/shrink/document.ts';
+import {
+  asList,
+  countSteps,
+  isPlainMapping,
+  readRunKeys,
+  withKey,
+  type PlainMapping,
+} from '../../search/shrink/document.ts';
 import { timeOf } from '../../search/shrink/inline-clicks.ts';
 import { ABSENCE_US, endOf, findEventDifference, findRunDifference, rankOf, type RunDifference } from './difference.ts';
 import { observeScenario, type RunObservation } from './observation.ts';
@@ -71,12 +79,23 @@ export function startChangedRunSearch(order: ChangedRunOrder): ChangedRunSearch 
 }
 
 /** Returns a function that plays a scenario without the user's own bugs. */
-export function observerWithoutRules({ mutations }: HuntSettings, { bugs }: Pick<OwnChange, 'bugs'>): ChangedRunOrder['observeUnchanged'] {
-  return (document) => observeScenario(toScenario(document), { mutations: mutations.filter((id) => !bugs.includes(id)) });
+export function observerWithoutRules(
+  { mutations }: HuntSettings,
+  { bugs }: Pick<OwnChange, 'bugs'>,
+): ChangedRunOrder['observeUnchanged'] {
+  return (document) =>
+    observeScenario(toScenario(document), { mutations: mutations.filter((id) => !bugs.includes(id)) });
 }
 
-/** Whether a scenario runs differently without one of the hunt's bugs. Those replace the scenario's own, as in a hunt from its script. */
-export function altersScenario(text: string, { preset, mutations }: Pick<HuntSettings, 'preset' | 'mutations'>, bug: string): boolean {
+/**
+ * Whether a scenario runs differently without one of the hunt's bugs. Those replace the scenario's own, as in a hunt
+ * from its script.
+ */
+export function altersScenario(
+  text: string,
+  { preset, mutations }: Pick<HuntSettings, 'preset' | 'mutations'>,
+  bug: string,
+): boolean {
   const scenario = parseScenario(text, 'scenario');
   const unchanged = observeScenario(scenario, { preset, mutations: mutations.filter((id) => id !== bug) });
   return findRunDifference(observeScenario(scenario, { preset, mutations }), unchanged) !== null;
@@ -109,8 +128,9 @@ function tryRun(search: Search, seed: number, write: () => PlainMapping): void {
   if (compared === null) return;
 
   search.candidates += 1;
-  if (search.best === null || rankOf(compared.difference) < rankOf(search.best.difference))
+  if (search.best === null || rankOf(compared.difference) < rankOf(search.best.difference)) {
     search.best = { ...compared, seed, deviationsBefore: countSteps(compared.document) };
+  }
 }
 
 function* shortenRun(search: Search): Generator<void> {
@@ -120,7 +140,9 @@ function* shortenRun(search: Search): Generator<void> {
   for (let before = null; search.best !== before;) {
     before = search.best;
     yield* endAfterDifference(search, actions);
-    for (const key of isFromScript ? [actions] : [actions, 'clients', 'ensemble', 'network']) yield* removeItems(search, key);
+    for (const key of isFromScript ? [actions] : [actions, 'clients', 'ensemble', 'network']) {
+      yield* removeItems(search, key);
+    }
   }
 }
 
@@ -141,8 +163,9 @@ function* removeItems(search: Search, key: string): Generator<void> {
   const value = document[key];
   const tryWith = (kept: object, count: number): Generator<void, boolean> =>
     tryShorter(search, withKey(document, key, count === 0 ? null : kept));
-  if (isPlainMapping(value)) yield* deltaDebug(Object.entries(value), (kept) => tryWith(Object.fromEntries(kept), kept.length));
-  else yield* deltaDebug(asList(value), (kept) => tryWith(kept, kept.length));
+  if (isPlainMapping(value)) {
+    yield* deltaDebug(Object.entries(value), (kept) => tryWith(Object.fromEntries(kept), kept.length));
+  } else yield* deltaDebug(asList(value), (kept) => tryWith(kept, kept.length));
 }
 
 function* tryShorter(search: Search, document: PlainMapping): Generator<void, boolean> {
@@ -155,13 +178,18 @@ function* tryShorter(search: Search, document: PlainMapping): Generator<void, bo
     rankOf(compared.difference) <= rankOf(best.difference) &&
     !hasNewTrouble(compared.sides[0], best.sides[0]) &&
     !hasNewTrouble(compared.sides[1], best.sides[1]);
+
   if (isKept) search.best = { ...best, ...compared };
   yield;
   return isKept;
 }
 
 function hasNewTrouble(now: RunObservation, before: RunObservation): boolean {
-  return (now.isCrashed && !before.isCrashed) || now.failures > before.failures || now.violated.some((id) => !before.violated.includes(id));
+  return (
+    (now.isCrashed && !before.isCrashed) ||
+    now.failures > before.failures ||
+    now.violated.some((id) => !before.violated.includes(id))
+  );
 }
 
 /** Returns null if both runs are the same, or if one of them can't be played. */
@@ -189,6 +217,7 @@ function writeRun(search: Search): ChangedRun | null {
   const { seed, document, deviationsBefore } = best;
   const name = `A run that your ${change.kind === 'edit' ? 'edit' : 'change'} altered (seed ${seed})`;
   const repro = formatScenarioYaml({ name, ...withKey(document, 'name', null) });
+
   // What the hunt says has to be true of the file itself.
   const sides = observeBoth(search, readRunKeys(parseScenario(repro, 'changed run')));
   const difference = findRunDifference(...sides, true);

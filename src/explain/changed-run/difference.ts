@@ -25,27 +25,46 @@ export interface RunDifference {
   readonly isAfterShift: boolean;
 }
 
-/** Something that only one run has counts once the other has gone on for this long, or else the end of a run could pass for a difference. */
+/**
+ * Something that only one run has counts once the other has gone on for this long, or else the end of a run could pass
+ * for a difference.
+ */
 export const ABSENCE_US = 1_000_000;
 
 /** Returns null if the runs are the same. The texts of events are empty, unless `describesEvents` is set. */
-export function findRunDifference(changed: RunObservation, unchanged: RunObservation, describesEvents = false): RunDifference | null {
+export function findRunDifference(
+  changed: RunObservation,
+  unchanged: RunObservation,
+  describesEvents = false,
+): RunDifference | null {
   return findClientDifference(changed, unchanged) ?? findEventDifference(changed, unchanged, describesEvents);
 }
 
 /** Returns the first event that differs, or null. */
-export function findEventDifference(changed: RunObservation, unchanged: RunObservation, describesEvents: boolean): RunDifference | null {
+export function findEventDifference(
+  changed: RunObservation,
+  unchanged: RunObservation,
+  describesEvents: boolean,
+): RunDifference | null {
   const event = firstDifferingEvent(changed, unchanged);
   if (event === null) return null;
 
   const [mine = null, theirs = null] = [changed, unchanged].map(({ timesUs, describeEvent }) => {
     const atUs = timesUs[event - 1];
-    return atUs === undefined ? null : { atUs, ...(describesEvents ? describeEvent(event) : { text: '', details: {} }) };
+    return atUs === undefined
+      ? null
+      : { atUs, ...(describesEvents ? describeEvent(event) : { text: '', details: {} }) };
   });
+
   const readsTheSame = mine?.atUs === theirs?.atUs && mine?.text === theirs?.text;
   const field = readsTheSame ? findDifferingField(mine?.details, theirs?.details) : null;
   const sides = mine !== null && theirs !== null && field !== null ? withField(field, mine, theirs) : null;
-  return { kind: 'event', client: null, ...(sides ?? { changed: toMoment(mine), unchanged: toMoment(theirs) }), isAfterShift: false };
+  return {
+    kind: 'event',
+    client: null,
+    ...(sides ?? { changed: toMoment(mine), unchanged: toMoment(theirs) }),
+    isAfterShift: false,
+  };
 }
 
 /** Returns the first thing that any client sees differently, or null. */
@@ -53,7 +72,9 @@ export function findClientDifference(changed: RunObservation, unchanged: RunObse
   const clients = new Set([...changed.sightings, ...unchanged.sightings].map(({ client }) => client));
   const differences = [...clients].flatMap((client) => firstDifferingSighting(client, changed, unchanged) ?? []);
   const [first] = differences.toSorted((a, b) => startOf(a) - startOf(b));
-  if (first !== undefined) return { ...first, isAfterShift: timesBefore(first, changed) !== timesBefore(first, unchanged) };
+  if (first !== undefined) {
+    return { ...first, isAfterShift: timesBefore(first, changed) !== timesBefore(first, unchanged) };
+  }
 
   // Once the events differ, so do most timestamps and zxids.
   return firstDifferingEvent(changed, unchanged) === null ? firstDifferingDetail(changed, unchanged) : null;
@@ -81,13 +102,24 @@ function firstDifferingEvent({ hashes: mine }: RunObservation, { hashes: theirs 
   return null;
 }
 
-function firstDifferingSighting(client: string, changed: RunObservation, unchanged: RunObservation): RunDifference | null {
+function firstDifferingSighting(
+  client: string,
+  changed: RunObservation,
+  unchanged: RunObservation,
+): RunDifference | null {
   const mine = changed.sightings.filter((each) => each.client === client);
   const theirs = unchanged.sightings.filter((each) => each.client === client);
   let i = 0;
   while (i < mine.length && mine[i]?.gist === theirs[i]?.gist) i++;
 
-  const difference = { kind: 'client', client, changed: toMoment(mine[i]), unchanged: toMoment(theirs[i]), isAfterShift: false } as const;
+  const difference = {
+    kind: 'client',
+    client,
+    changed: toMoment(mine[i]),
+    unchanged: toMoment(theirs[i]),
+    isAfterShift: false,
+  } as const;
+
   const isSettled = (moment: RunMoment | null, { endUs }: RunObservation): boolean =>
     moment !== null || startOf(difference) + ABSENCE_US <= endUs;
   return isSettled(difference.changed, changed) && isSettled(difference.unchanged, unchanged) ? difference : null;
@@ -102,7 +134,9 @@ function firstDifferingDetail(changed: RunObservation, unchanged: RunObservation
     const theirs = unchanged.sightings[i];
     if (theirs === undefined) return null;
     const field = findDifferingField(mine.note, theirs.note);
-    if (field !== null) return { kind: 'detail', client: mine.client, ...withField(field, mine, theirs), isAfterShift: false };
+    if (field !== null) {
+      return { kind: 'detail', client: mine.client, ...withField(field, mine, theirs), isAfterShift: false };
+    }
   }
   return null;
 }

@@ -61,9 +61,17 @@ export function observeScenario(scenario: Scenario, options: RunOptions = {}): R
     rollEvent(hash, world.record);
     hashes.push(hash.lo);
     timesUs.push(world.now);
-    for (const note of notesOf(world.record)) if (CLIENT_RESULTS.has(note.type)) sightings.push(toSighting(note, ensemble));
+    for (const note of notesOf(world.record)) {
+      if (CLIENT_RESULTS.has(note.type)) sightings.push(toSighting(note, ensemble));
+    }
   });
-  const observed = { hashes, timesUs, sightings, describeEvent: (event: number) => describeEventAt(scenario, options, event) };
+
+  const observed = {
+    hashes,
+    timesUs,
+    sightings,
+    describeEvent: (event: number) => describeEventAt(scenario, options, event),
+  };
 
   try {
     const stop = advanceSimulation(simulation, { events: EVENTS_MAX });
@@ -91,7 +99,9 @@ function toSighting(note: EventNote, ensemble: Ensemble): Sighting {
 
 /** A recipe names its znodes after the client and the call, whose number shifts with every added event. */
 function withoutCallNumbers(text: string, { clients }: Ensemble): string {
-  return text.replaceAll(/-\d+/g, (number: string, at: number) => (clients.some(({ name }) => text.endsWith(name, at)) ? '' : number));
+  return text.replaceAll(/-\d+/g, (number: string, at: number) =>
+    clients.some(({ name }) => text.endsWith(name, at)) ? '' : number,
+  );
 }
 
 function describeEventAt(scenario: Scenario, options: RunOptions, event: number): EventDescription {

@@ -33,9 +33,13 @@ export function findDivergingDecisions(
 ): DifferingDecisions | null {
   const found = runUntilDifference(scenario, mine, theirs, shared, eventsMax);
   if (found === null) return null;
+
   const one = heardAt(scenario, mine, found.event);
   const other = heardAt(scenario, theirs, found.event);
-  return { event: found.event, answers: filterDifferingDecisions([...one.decided, ...other.decided], one.table, other.table) };
+  return {
+    event: found.event,
+    answers: filterDifferingDecisions([...one.decided, ...other.decided], one.table, other.table),
+  };
 }
 
 /** Returns the decisions among `decided` that the two tables answer differently. */
@@ -53,8 +57,12 @@ export function filterDifferingDecisions(
 }
 
 /** Evaluates both runs' versions of a rule with the recorded arguments, which are all that a rule depends on. */
-function evaluateBothRules({ layer, name, left, right }: DecisionDifference, { args }: EvaluatedDecision): DifferingDecision {
-  const answer = (value: unknown): unknown => (typeof value === 'function' ? Reflect.apply(value, undefined, args) : value);
+function evaluateBothRules(
+  { layer, name, left, right }: DecisionDifference,
+  { args }: EvaluatedDecision,
+): DifferingDecision {
+  const answer = (value: unknown): unknown =>
+    typeof value === 'function' ? Reflect.apply(value, undefined, args) : value;
   return { layer, name, args, mine: answer(left), theirs: answer(right) };
 }
 
@@ -75,6 +83,7 @@ function heardAt(scenario: Scenario, options: RunOptions, event: number): Record
       return observeDecisionResults(table, (each) => void (isThere && decided.push(each)));
     },
   });
+
   const simulation = openSimulation(run);
   advanceSimulation(simulation, { events: event - 1 });
   isThere = true;

@@ -1,12 +1,12 @@
+import { traceEventOf, type TraceEvent } from '../../actions/trace-event.ts';
 /**
- * Compares a run with mutations to the same run without them. Both use the same seed and are equal up to the first event that differs or leaves a
- * different state. That event shows why a fix works.
+ * Compares a run with mutations to the same run without them. Both use the same seed and are equal up to the first
+ * event that differs or leaves a different state. That event shows why a fix works.
  */
 import { assert } from '../../base/assert.ts';
 import type { Hash64 } from '../../base/hash.ts';
 import { hashParts } from '../../base/parts.ts';
 import { forkEnsemble, type Ensemble } from '../../ensemble/ensemble.ts';
-import { traceEventOf, type TraceEvent } from '../../actions/trace-event.ts';
 import {
   decisionDifferences,
   observeDecisionReads,
@@ -66,9 +66,15 @@ export function findFirstDifference(
 }
 
 /** Compares two runs of a scenario. `shared` is the number of initial events known to be equal. */
-export function compareRuns(scenario: Scenario, left: RunOptions, right: RunOptions, shared = 0): FirstDifference | null {
+export function compareRuns(
+  scenario: Scenario,
+  left: RunOptions,
+  right: RunOptions,
+  shared = 0,
+): FirstDifference | null {
   const found = runUntilDifference(scenario, left, right, shared);
   if (found === null) return null;
+
   const { event, what, lastUsed: requested } = found;
   const mutated = captureRunAt(scenario, left, event);
   const fixed = captureRunAt(scenario, right, event);
@@ -108,18 +114,26 @@ export function runUntilDifference(
     const isLeftOver = advanceSimulation(left, { events: 1 }) !== 'events';
     const isRightOver = advanceSimulation(right, { events: 1 }) !== 'events';
     if (event <= shared) continue;
+
     const one = mutated.ensemble.world;
     const other = fixed.ensemble.world;
     if (isLeftOver && isRightOver) return null;
-    if (isLeftOver !== isRightOver || one.hash.lo !== other.hash.lo || one.hash.hi !== other.hash.hi)
+
+    if (isLeftOver !== isRightOver || one.hash.lo !== other.hash.lo || one.hash.hi !== other.hash.hi) {
       return { event, what: 'event', lastUsed: requested };
+    }
+
     assert(one.events === event && other.events === event, 'both go on by one event');
     const state = hashRunState(mutated);
     const otherState = hashRunState(fixed);
+
     // What a recipe returns to its application is in neither hash, but the invariants see it.
     const isJudgedAlike = left.monitor.checker.violations.length === right.monitor.checker.violations.length;
-    if (!isJudgedAlike || state.lo !== otherState.lo || state.hi !== otherState.hi) return { event, what: 'state', lastUsed: requested };
+    if (!isJudgedAlike || state.lo !== otherState.lo || state.hi !== otherState.hi) {
+      return { event, what: 'state', lastUsed: requested };
+    }
   }
+
   return null;
 }
 
@@ -138,7 +152,9 @@ function captureRunAt(scenario: Scenario, options: RunOptions, event: number): R
   advanceSimulation(simulation, { events: event - 1 });
   const before = forkEnsemble(ensemble);
   const isThere = advanceSimulation(simulation, { events: 1 }) === 'events';
-  const found = isThere ? { event: traceEventOf(ensemble.world.record), after: forkEnsemble(ensemble) } : { event: null, after: before };
+  const found = isThere
+    ? { event: traceEventOf(ensemble.world.record), after: forkEnsemble(ensemble) }
+    : { event: null, after: before };
   advanceSimulation(simulation);
   return { run, before, ...found, result: buildRunResult(run, simulation) };
 }

@@ -19,14 +19,19 @@ export interface Fix {
 }
 
 /**
- * Returns the responsible bugs, followed by other sets of bugs that cause the same violation once the earlier ones are fixed. It lists them all,
- * because a fix that left one out would fail too.
+ * Returns the responsible bugs, followed by other sets of bugs that cause the same violation once the earlier ones are
+ * fixed. It lists them all, because a fix that left one out would fail too.
  */
-export function* findCauses(scenario: Scenario, options: RunOptions, violation: Violation): Generator<void, (readonly string[])[]> {
+export function* findCauses(
+  scenario: Scenario,
+  options: RunOptions,
+  violation: Violation,
+): Generator<void, (readonly string[])[]> {
   const causes: (readonly string[])[] = [];
   for (let remaining = options; ;) {
     const bugs = yield* findCausingBugs(scenario, remaining, violation);
     if (bugs.every((id) => causes.flat().includes(id))) break;
+
     causes.push(bugs);
     const fix = fixBugs(scenario, options, causes.flat());
     remaining = fix.options;
@@ -46,6 +51,7 @@ function optionsWithout(scenario: Scenario, options: RunOptions, bugs: readonly 
   const { preset, mutations } = openRun(scenario, options);
   const others = mutations.filter(({ id }) => !bugs.includes(id));
   if (bugs.length === 0 || combineBugs(others) === null) return null;
+
   const released = presetMutations(preset) ?? [];
   if (released.some(({ id }) => bugs.includes(id))) return { preset: 'fixed', mutations: others.map(({ id }) => id) };
   return { mutations: others.filter((bug) => !released.includes(bug)).map(({ id }) => id) };

@@ -1,16 +1,16 @@
+import type { TraceEvent } from '../../actions/trace-event.ts';
+import { escapeControlChars } from '../../base/text.ts';
+import { makeNameLookup } from '../../ensemble/names.ts';
+import { serverView } from '../../ensemble/views.ts';
 /** Reports the first difference of two runs as JSON data and as text. */
 import { findMutation } from '../../mutations/catalog.ts';
 import { withoutComments } from '../../programs/files.ts';
-import { escapeControlChars } from '../../base/text.ts';
-import { serverView } from '../../ensemble/views.ts';
-import { diffEnsembleState, type StatePartChange } from '../../view/inspector/state-diff.ts';
-import type { TraceEvent } from '../../actions/trace-event.ts';
-import { eventDetails, type EventDetails } from '../../view/inspector/event-details.ts';
-import { shortTimeText } from '../../text/time.ts';
-import { BUG_AND_FIX, DIFFERENCE_TEXT as WORDS, type SideNames } from '../../text/explain.ts';
-import { makeNameLookup } from '../../ensemble/names.ts';
-import type { RunAtDifference, FirstDifference } from './first-difference.ts';
 import { invariantLabel } from '../../properties/names.ts';
+import { BUG_AND_FIX, DIFFERENCE_TEXT as WORDS, type SideNames } from '../../text/explain.ts';
+import { shortTimeText } from '../../text/time.ts';
+import { eventDetails, type EventDetails } from '../../view/inspector/event-details.ts';
+import { diffEnsembleState, type StatePartChange } from '../../view/inspector/state-diff.ts';
+import type { RunAtDifference, FirstDifference } from './first-difference.ts';
 
 export interface DifferenceSideReport {
   readonly preset: string;
@@ -99,8 +99,17 @@ function sideReport(side: RunAtDifference, changes: readonly string[]): Differen
 }
 
 /** Says what a node received and did. A thread's own work items have internal names, so only the thread is named. */
-export function eventSentence(event: TraceEvent, { subject, actor, input, effect, text, isNoteworthy }: EventDetails): string {
-  const cause = event.input?.type === 'boot' ? WORDS.starts : event.input !== null && 'packet' in event.input ? input?.title : undefined;
+export function eventSentence(
+  event: TraceEvent,
+  { subject, actor, input, effect, text, isNoteworthy }: EventDetails,
+): string {
+  const cause =
+    event.input?.type === 'boot'
+      ? WORDS.starts
+      : event.input !== null && 'packet' in event.input
+        ? input?.title
+        : undefined;
+
   const title = event.effect?.type === 'fsync' ? `fsyncs ${event.effect.files.join(', ')}` : effect?.title;
   const action = event.effect?.type === 'atomic' ? undefined : title;
   const verbs = [cause, action].filter((verb) => verb !== undefined).join(' and ');
@@ -111,6 +120,7 @@ function serverText({ after }: RunAtDifference, node: number): string {
   const { zxid } = makeNameLookup(after);
   const view = serverView(after, node);
   if (view.power !== 'up') return view.power;
+
   const { state, zabState, acceptedEpoch, currentEpoch, lastProcessedZxid, lastLoggedZxid, lastSyncedZxid } = view;
   return WORDS.server(
     state,
@@ -126,17 +136,23 @@ function serverText({ after }: RunAtDifference, node: number): string {
 
 function describeStateChanges({ before, after }: RunAtDifference): string[] {
   const { node } = makeNameLookup(after);
-  return diffEnsembleState(before, after).flatMap((change) => changeTexts(change, change.node === -1 ? '' : `${node(change.node)} `));
+  return diffEnsembleState(before, after).flatMap((change) =>
+    changeTexts(change, change.node === -1 ? '' : `${node(change.node)} `),
+  );
 }
 
 function changeTexts({ part, how, changes }: StatePartChange, owner: string): string[] {
   if (changes.length === 0) return [`${owner}${part}: ${WORDS.change(how)}`];
   return changes.map(
-    ({ name, isList, before, after }) => `${owner}${part}: ${(isList ? WORDS.listBecame : WORDS.became)(name, before, after)}`,
+    ({ name, isList, before, after }) =>
+      `${owner}${part}: ${(isList ? WORDS.listBecame : WORDS.became)(name, before, after)}`,
   );
 }
 
-/** Each level adds to the one before: the rule that differs, and then where the runs diverge and what the event changed in each server. */
+/**
+ * Each level adds to the one before: the rule that differs, and then where the runs diverge and what the event changed
+ * in each server.
+ */
 export type DifferenceLevel = 'outcome' | 'rule' | 'detail';
 
 /** Formats the report without wrapping lines. `decisive` reports the decisive event, or is null if there is none. */
@@ -150,7 +166,9 @@ export function differenceText(
     ...(level === 'detail' ? detailLines(first, decisive, sides) : []),
     ...(level === 'rule' ? summaryLines(decisive ?? first, sides) : []),
     `${WORDS.outcome}:`,
-    ...[first.mutated, first.fixed].map((side, i) => `  ${paddedNames(sides)[i]}  ${outcomeText(side, first)} (${WORDS.setting(side)})`),
+    ...[first.mutated, first.fixed].map(
+      (side, i) => `  ${paddedNames(sides)[i]}  ${outcomeText(side, first)} (${WORDS.setting(side)})`,
+    ),
   ];
   return `${lines.map((line) => escapeControlChars(line)).join('\n')}\n`;
 }
@@ -158,7 +176,9 @@ export function differenceText(
 /** Expectations count only if they're how the buggy run fails, because a bug's own scenario expects what the bug does. */
 function outcomeText({ violated, failedExpectations }: DifferenceSideReport, { mutated }: DifferenceReport): string {
   const failsByExpectations = mutated.violated.length === 0 && mutated.failedExpectations > 0;
-  if (!failsByExpectations || violated.length > 0 || failedExpectations === 0) return WORDS.violated(violated.map(invariantLabel));
+  if (!failsByExpectations || violated.length > 0 || failedExpectations === 0) {
+    return WORDS.violated(violated.map(invariantLabel));
+  }
   return WORDS.failedExpectations(failedExpectations);
 }
 
@@ -170,8 +190,10 @@ function paddedNames({ mutated, fixed }: SideNames): [string, string] {
 function summaryLines({ decisions, mutated }: DifferenceReport, sides: SideNames): string[] {
   const changes = mutated.mutations.flatMap(changeLines);
   if (changes.length > 0 && mutated.mutations.length === 1) return changes;
+
   const latest = Math.max(...decisions.map(({ askedAt }) => askedAt ?? 0));
   const [mine, theirs] = paddedNames(sides);
+
   // That the bug has a function of its own tells a reader nothing.
   return decisions
     .filter((each) => (each.askedAt ?? 0) === latest && each.mutated !== WORDS.rule(''))
@@ -200,13 +222,20 @@ function detailLines(first: DifferenceReport, decisive: DifferenceReport | null,
     first.what === 'event' ? WORDS.event(first.event, time) : WORDS.state(first.event, time),
     ...(decisive === null
       ? []
-      : [decisive.event === first.event ? WORDS.decisiveToo(sides) : WORDS.decisive(decisive.event, shortTimeText(decisive.atUs), sides)]),
+      : [
+          decisive.event === first.event
+            ? WORDS.decisiveToo(sides)
+            : WORDS.decisive(decisive.event, shortTimeText(decisive.atUs), sides),
+        ]),
     ...decisionLines(decisive ?? first, sides),
     '',
   ];
 }
 
-/** Returns the lines about the differing event: first the cause, which is the rules, then their effects and the servers afterward. */
+/**
+ * Returns the lines about the differing event: first the cause, which is the rules, then their effects and the servers
+ * afterward.
+ */
 function decisionLines({ decisions, mutated, fixed }: DifferenceReport, sides: SideNames): string[] {
   return [
     '',
@@ -238,6 +267,9 @@ function serverLines(mutated: DifferenceSideReport, fixed: DifferenceSideReport,
   return mutated.servers.flatMap(({ name, is }, i) => {
     const other = fixed.servers[i]?.is ?? '';
     if (is === other) return [`  ${name.padEnd(6)} ${is} (${WORDS.sameServer})`];
-    return [`  ${name.padEnd(6)} ${sides.mutated.padEnd(8)} ${is}`, `  ${''.padEnd(6)} ${sides.fixed.padEnd(8)} ${other}`];
+    return [
+      `  ${name.padEnd(6)} ${sides.mutated.padEnd(8)} ${is}`,
+      `  ${''.padEnd(6)} ${sides.fixed.padEnd(8)} ${other}`,
+    ];
   });
 }

@@ -37,7 +37,10 @@ export function decisive(step: CausalStep): CausalStep {
 }
 
 /** The steps for the notes that `isWanted` picks. */
-export function stepsWhere(scene: Scene, isWanted: (note: EventNote, place: Omit<RecordedNote, 'note'>) => boolean): CausalStep[] {
+export function stepsWhere(
+  scene: Scene,
+  isWanted: (note: EventNote, place: Omit<RecordedNote, 'note'>) => boolean,
+): CausalStep[] {
   return scene.evidence.entries.flatMap(({ notes, ...place }) =>
     withoutEchoes(notes)
       .filter((note) => isWanted(note, place))
@@ -53,7 +56,9 @@ export function faultsOn({ evidence }: Scene, node: number, kinds: readonly Faul
 
 /** The latest action of one of these types up to an event, as a list of at most one event. */
 export function lastFault({ evidence }: Scene, types: readonly Action['type'][], upTo: number): number[] {
-  const snapshot = evidence.faultSnapshots.findLast(({ event, action }) => event <= upTo && action !== null && types.includes(action.type));
+  const snapshot = evidence.faultSnapshots.findLast(
+    ({ event, action }) => event <= upTo && action !== null && types.includes(action.type),
+  );
   return snapshot === undefined ? [] : [snapshot.event];
 }
 
@@ -65,7 +70,9 @@ export function isCut({ ensemble: { world } }: Scene, a: number, b: number): boo
 /** The events of the faults that block messages between any two of these nodes. */
 export function cutsAmong({ evidence }: Scene, among: readonly number[]): number[] {
   const obstacles = evidence.faultSnapshots.at(-1)?.obstacles ?? [];
-  return obstacles.flatMap(({ source, nodes, event }) => (source === 'cut' && nodes.every((node) => among.includes(node)) ? event : []));
+  return obstacles.flatMap(({ source, nodes, event }) =>
+    source === 'cut' && nodes.every((node) => among.includes(node)) ? event : [],
+  );
 }
 
 /** The faults and repairs on and between these nodes, except those that were over by event `since`. */
@@ -75,6 +82,7 @@ export function faultsAmong(scene: Scene, nodes: readonly number[], since = 0): 
     [...(snapshot?.active ?? []), ...(snapshot?.obstacles ?? [])]
       .filter((fault) => fault.nodes.every((node) => nodes.includes(node)))
       .map(({ event }) => event);
+
   const onsetsAfter = (event: number): number[] => onsetsIn(faultSnapshots[countUpToEvent(faultSnapshots, event) - 1]);
   const lasting = onsetsAfter(since);
   const steps = stepsWhere(scene, (note, { node, event, at }) => {
@@ -84,6 +92,7 @@ export function faultsAmong(scene: Scene, nodes: readonly number[], since = 0): 
     if (note.upshot === 'already' && note.isProlonging !== true && note.action.type !== 'recover') return false;
     return nodes.includes(node) || onsetsAfter(event).join() !== onsetsAfter(event - 1).join();
   });
+
   const active = onsetsAfter(Infinity);
   return steps.map((step) => (active.includes(step.event) ? decisive(step) : step));
 }

@@ -1,4 +1,7 @@
-/** Explains a broken `always` or `eventually` in a scenario without programs. There's no application to blame, so it's told like a failed line. */
+/**
+ * Explains a broken `always` or `eventually` in a scenario without programs. There's no application to blame, so it's
+ * told like a failed line.
+ */
 import { notesOf } from '../../actions/note.ts';
 import { escapeControlChars } from '../../base/text.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
@@ -71,16 +74,25 @@ export function* explainScriptRule(
 function accountForRule(scenario: Scenario, scene: Scene, { kind, operands }: BrokenRule): Account {
   const { world } = scene.ensemble;
 
-  // An `always` breaks in the very event that ends it. By then a client can already reconnect, so its state doesn't show why it had to.
-  const isDisconnect = notesOf(world.record).some((note) => note.type === 'client-state' && note.state === 'CONNECTING');
-  if (kind === 'always' && isDisconnect) return accountForDisconnect(scene, { node: world.record.node, event: world.record.id });
+  // An `always` breaks in the very event that ends it. By then a client can already reconnect, so its state doesn't
+  // show why it had to.
+  const isDisconnect = notesOf(world.record).some(
+    (note) => note.type === 'client-state' && note.state === 'CONNECTING',
+  );
+  if (kind === 'always' && isDisconnect) {
+    return accountForDisconnect(scene, { node: world.record.node, event: world.record.id });
+  }
 
   // A limit on a measurement could also parse as a condition on a server's metric.
   const condition = parseLimit(operands.condition, scenario) === null ? parseCondition(operands.condition) : null;
   return condition === null ? { cause: null, steps: [] } : accountForCondition(scene, condition, scriptStateOf(world));
 }
 
-function toExplanationStep(run: RunAtViolation, scene: Scene, { event, at, subject, text }: CausalStep): Omit<ExplanationStep, 'number'> {
+function toExplanationStep(
+  run: RunAtViolation,
+  scene: Scene,
+  { event, at, subject, text }: CausalStep,
+): Omit<ExplanationStep, 'number'> {
   const node = scene.evidence.entries.find((entry) => entry.event === event)?.node ?? -1;
   const isOnServer = isServer(run.ensemble, node);
   const isFault = faultActionAt(scene.evidence.faultSnapshots, event) !== null;

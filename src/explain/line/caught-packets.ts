@@ -34,13 +34,18 @@ export function recordCatches(catches: CatchRecord, ensemble: Ensemble): void {
   const culprit = catches.blocking.find(({ note }) => causesClientTimeout(world, note));
   if (culprit !== undefined) clientBlockers.set(event, culprit);
 
-  const caught = notesOf(world.record).flatMap((note) => (note.type === 'packet-caught' ? { event, at, node, note } : []));
+  const caught = notesOf(world.record).flatMap((note) =>
+    note.type === 'packet-caught' ? { event, at, node, note } : [],
+  );
   all.push(...caught);
+
   // One catch a connection is enough, since the others wait behind it.
   const blocking = catches.blocking.filter(({ note }) => isBlocking(world, note));
   catches.blocking = [
     ...blocking,
-    ...caught.filter(({ note }) => !blocking.some((each) => each.note.link === note.link && each.note.side === note.side)),
+    ...caught.filter(
+      ({ note }) => !blocking.some((each) => each.note.link === note.link && each.note.side === note.side),
+    ),
   ];
 
   for (const note of notesOf(world.record)) {
@@ -66,14 +71,25 @@ function findTimedOutLearner({ world, servers }: Ensemble, note: EventNote): num
 export function explainBlockedCommit(scene: Scene, server: number, zxid: Zxid): Cause | null {
   const blocksCommit = ({ note }: Catch): boolean =>
     note.receiver === server &&
-    listBlockedPackets(scene.ensemble.world, note).some(({ packet }) => packet.zxid === zxid && /^(COMMIT|INFORM)/.test(packet.type));
+    listBlockedPackets(scene.ensemble.world, note).some(
+      ({ packet }) => packet.zxid === zxid && /^(COMMIT|INFORM)/.test(packet.type),
+    );
   const blocker = listCatches(scene).find(blocksCommit);
   return blocker === undefined ? null : blame(scene, blocker, blocker.note.zxid !== zxid);
 }
 
-/** Why a learner left its leader in the second of these events; null unless a caught packet made one of them time out after the first. */
-export function explainStarvation(scene: Scene, learner: number, [after, until]: readonly [number, number]): Cause | null {
-  const timeout = scene.catches.timeouts.find((each) => each.learner === learner && each.event > after && each.event <= until);
+/**
+ * Why a learner left its leader in the second of these events; null unless a caught packet made one of them time out
+ * after the first.
+ */
+export function explainStarvation(
+  scene: Scene,
+  learner: number,
+  [after, until]: readonly [number, number],
+): Cause | null {
+  const timeout = scene.catches.timeouts.find(
+    (each) => each.learner === learner && each.event > after && each.event <= until,
+  );
   if (timeout === undefined) return null;
 
   return causeOf('starved', { server: scene.names.node(learner) }, { because: blame(scene, timeout.blocker, true) });
@@ -114,7 +130,9 @@ export function catchSteps(scene: Scene): CausalStep[] {
 
 function listToldCatches(scene: Scene): Catch[] {
   const counts = new Map(listCatches(scene).map(({ event, note }) => [note.rule ?? -event, note.nth]));
-  const told = listCatches(scene).filter(({ event, note }) => note.nth === 1 || (counts.get(note.rule ?? -event) ?? 0) <= CATCHES_TOLD);
+  const told = listCatches(scene).filter(
+    ({ event, note }) => note.nth === 1 || (counts.get(note.rule ?? -event) ?? 0) <= CATCHES_TOLD,
+  );
   return told.slice(-CATCHES_TOLD);
 }
 

@@ -1,4 +1,7 @@
-/** A cause as data: the facts that it states, and the faults behind them. It comes from the run's record alone, and no replay changes it. */
+/**
+ * A cause as data: the facts that it states, and the faults behind them. It comes from the run's record alone, and no
+ * replay changes it.
+ */
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { CLIENT_WORDINGS } from './wordings/clients.ts';
 import { LINE_WORDINGS } from './wordings/lines.ts';
@@ -51,7 +54,11 @@ export function chainOf(cause: Cause | null): Cause[] {
 export function describeCause(cause: Cause | null, outlook: Outlook): string | null {
   if (cause === null) return null;
   const leftUs = outlook.get(cause) ?? null;
-  return describeFacts(cause, { because: describeCause(cause.because, outlook), leftUs, yet: leftUs === null ? '' : ' yet' });
+  return describeFacts(cause, {
+    because: describeCause(cause.because, outlook),
+    leftUs,
+    yet: leftUs === null ? '' : ' yet',
+  });
 }
 
 function describeFacts<Kind extends CauseKind>({ kind, facts }: CauseOf<Kind>, context: Context): string | null {

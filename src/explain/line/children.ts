@@ -41,13 +41,18 @@ export function accountForChildNames(view: ServerViewpoint, parent: string, { na
 export function accountForDeniedChildNames(view: ServerViewpoint, parent: string, { names, isAll }: Listing): Account {
   if (isAll && !names.some(isPathPattern)) return accountForDeniedChildCount(view, parent);
 
-  const listed = listChildren(view, parent).filter((child) => names.some((name) => matchesPath(resolveChild(parent, name), child)));
+  const listed = listChildren(view, parent).filter((child) =>
+    names.some((name) => matchesPath(resolveChild(parent, name), child)),
+  );
   const excess = names.length === 1 ? listed.length : 1;
 
   return accountForSurplus(view, listed, excess) ?? accountForTally(view, parent);
 }
 
-/** Returns why there's neither a child less nor a child more. Either would do, so the run decides which one the line means. */
+/**
+ * Returns why there's neither a child less nor a child more. Either would do, so the run decides which one the line
+ * means.
+ */
 export function accountForDeniedChildCount(view: ServerViewpoint, parent: string): Account {
   const [leaving] = findLeaving(view, listChildren(view, parent));
   if (leaving !== undefined) return accountForUnwanted(view, leaving);
@@ -62,10 +67,15 @@ export function accountForChildCount(view: ServerViewpoint, parent: string, want
   if (children.length > wanted.max) {
     return accountForSurplus(view, children, children.length - wanted.max) ?? accountForTally(view, parent);
   }
+
   if (wanted.min === 1) return accountForNone(view, isChild) ?? accountForTally(view, parent);
 
   const unseen = listCommitted(view, isChild).filter(({ txn }) => txn.zxid > view.zxid);
-  const isRightOnceApplied = isInRange(children.length + unseen.filter(isCreation).length - unseen.filter(isDeletion).length, wanted);
+  const isRightOnceApplied = isInRange(
+    children.length + unseen.filter(isCreation).length - unseen.filter(isDeletion).length,
+    wanted,
+  );
+
   const helps = (change: Change): boolean => isRightOnceApplied && isCreation(change);
 
   return (

@@ -1,21 +1,32 @@
 /** Explains what happened to a client's connection. */
 import { isServing } from '../../actions/server-states.ts';
+import { truncateText } from '../../base/text.ts';
 import { clientView, currentServers, serverContextOf, serverView } from '../../ensemble/views.ts';
 import { operationText } from '../../text/narration/operations.ts';
-import { truncateText } from '../../base/text.ts';
 import type { CausalStep } from '../../view/causes/evidence.ts';
 import type { ExplainedLoss } from '../../view/causes/lost-connection.ts';
 import { needsLeaderToResume } from '../../zookeeper/server/connect-request.ts';
 import { isWrite, NO_SESSION } from '../../zookeeper/server/protocol.ts';
 import { cutsAmong, faultsAmong, isCut, lastFault, stepOf, stepsWhere, withSteps, type Account } from './account.ts';
-import { causeOf, type Cause } from './cause.ts';
 import { explainClientTimeout } from './caught-packets.ts';
+import { causeOf, type Cause } from './cause.ts';
 import type { Reply } from './changes.ts';
 import { findNotes, listKnownServers, rewindScene, type Scene } from './record.ts';
 import { explainNoQuorum, explainOutage, explainStopped, quorumHistory } from './servers.ts';
-import { accountForClientTimeout, accountForExpiry, accountForSessionEnd, sessionFacts, wasExpiredByServers } from './session.ts';
+import {
+  accountForClientTimeout,
+  accountForExpiry,
+  accountForSessionEnd,
+  sessionFacts,
+  wasExpiredByServers,
+} from './session.ts';
 
-const REFUSALS: readonly string[] = ['connect-refused-newer-zxid', 'too-many-connections', 'request-too-long', 'session-moved'];
+const REFUSALS: readonly string[] = [
+  'connect-refused-newer-zxid',
+  'too-many-connections',
+  'request-too-long',
+  'session-moved',
+];
 
 /** The client's connections, and the faults between it and the servers that it used, since event `since`. */
 export function connectionHistory(scene: Scene, node: number, since = 0): CausalStep[] {
@@ -57,12 +68,18 @@ function accountForUselessConnection(scene: Scene, node: number, server: number)
   if (isCut(scene, node, server)) {
     const isOver = (later: typeof ensemble): boolean => clientView(later, node).state !== 'CONNECTED';
     return {
-      cause: causeOf('unaware-client', ends, { blames: cutsAmong(scene, [node, server]), prospect: { from: ensemble, isOver } }),
+      cause: causeOf('unaware-client', ends, {
+        blames: cutsAmong(scene, [node, server]),
+        prospect: { from: ensemble, isOver },
+      }),
       steps: [],
     };
   }
+
   const because = explainOutage(scene, server);
-  return because === null ? { cause: null, steps: [] } : { cause: causeOf('unfit-server', ends, { because }), steps: quorumHistory(scene) };
+  return because === null
+    ? { cause: null, steps: [] }
+    : { cause: causeOf('unfit-server', ends, { because }), steps: quorumHistory(scene) };
 }
 
 function accountForConnecting(scene: Scene, node: number): Account {
@@ -72,22 +89,37 @@ function accountForConnecting(scene: Scene, node: number): Account {
   const steps = faultsAmong(scene, [node, ...known]);
   const reachable = known.filter((server) => !isCut(scene, node, server));
   const running = reachable.filter((server) => explainStopped(scene, [server]) === null);
-  if (ensemble.servers.some((each) => running.includes(each.node) && isServing(ensemble, each) && explainOutage(scene, each.node) === null))
+  if (
+    ensemble.servers.some(
+      (each) => running.includes(each.node) && isServing(ensemble, each) && explainOutage(scene, each.node) === null,
+    )
+  ) {
     return { cause: null, steps };
+  }
+
   // Such a client doesn't need a quorum.
   const mayRead =
-    ensemble.spec.clients.find(({ name }) => name === client)?.canBeReadOnly === true && ensemble.spec.zoo.readOnlyModeEnabled;
-  if (mayRead && running.length > 0) return { cause: explainUnresumed(scene, node, running), steps: [...steps, ...quorumHistory(scene)] };
+    ensemble.spec.clients.find(({ name }) => name === client)?.canBeReadOnly === true &&
+    ensemble.spec.zoo.readOnlyModeEnabled;
+  if (mayRead && running.length > 0) {
+    return { cause: explainUnresumed(scene, node, running), steps: [...steps, ...quorumHistory(scene)] };
+  }
+
   const isLimited = known.length < currentServers(ensemble).length;
   const cutOff = causeOf(
     'cut-off',
     { client, servers: isLimited ? known.map(names.node) : [] },
     { blames: known.flatMap((each) => cutsAmong(scene, [node, each])) },
   );
+
   const unusable = reachable.length === 0 ? cutOff : explainUnusable(scene, client, reachable, running);
-  const isConfined = reachable.length > 0 && reachable.length < known.length && unusable?.kind !== explainNoQuorum(scene)?.kind;
+  const isConfined =
+    reachable.length > 0 && reachable.length < known.length && unusable?.kind !== explainNoQuorum(scene)?.kind;
   const because =
-    unusable && isConfined ? causeOf('reaches-only', { client, servers: reachable.map(names.node) }, { because: unusable }) : unusable;
+    unusable && isConfined
+      ? causeOf('reaches-only', { client, servers: reachable.map(names.node) }, { because: unusable })
+      : unusable;
+
   // Without a quorum, knowing more servers wouldn't help.
   const isNarrow = isLimited && because?.kind !== explainNoQuorum(scene)?.kind;
   const cause = isNarrow
@@ -104,12 +136,21 @@ function explainUnresumed(scene: Scene, node: number, servers: readonly number[]
   return isRefused && isLeaderless ? causeOf('needs-leader', { client }) : null;
 }
 
-/** Why none of the servers that a client can reach takes it. Their own trouble comes first, since a leader wouldn't end it. */
-function explainUnusable(scene: Scene, client: string, reachable: readonly number[], running: readonly number[]): Cause | null {
+/**
+ * Why none of the servers that a client can reach takes it. Their own trouble comes first, since a leader wouldn't end
+ * it.
+ */
+function explainUnusable(
+  scene: Scene,
+  client: string,
+  reachable: readonly number[],
+  running: readonly number[],
+): Cause | null {
   const reasons = reachable.map((server) => explainOutage(scene, server));
   const noQuorum = explainNoQuorum(scene);
   if (reachable.length === 1) return reasons[0] ?? null;
   if (running.length > 0 && noQuorum !== null) return noQuorum;
+
   const stopped = explainStopped(scene, reachable);
   const isShared = stopped !== null && 'names' in stopped.facts && stopped.facts.names.length === reachable.length;
   if (isShared) return stopped;
@@ -126,7 +167,10 @@ export function accountForUnsent(scene: Scene, { node, event, note }: Reply, isN
   const why = hasConnected ? 'disconnected' : isServed ? 'unconnected' : 'no-server';
   const then = rewindScene(scene, event);
   const { cause: because, steps } =
-    then === null || why === 'no-server' ? { cause: null, steps: connectionHistory(scene, node) } : accountForConnection(then, node);
+    then === null || why === 'no-server'
+      ? { cause: null, steps: connectionHistory(scene, node) }
+      : accountForConnection(then, node);
+
   const request = isNamed ? truncateText(operationText(note.operation)) : null;
   return { cause: causeOf('unsent', { client: scene.names.node(node), request, event, why }, { because }), steps };
 }
@@ -139,14 +183,22 @@ export function accountForDisconnect(now: Scene, { node, event }: Pick<Reply, 'n
   const server = lost?.note.server ?? null;
   if (scene === null) return { cause: null, steps: [] };
   if (lost === undefined || server === null) return accountForConnection(scene, node);
+
   const since = states.findLast((each) => each.event < event && each.note.state === 'CONNECTED')?.event ?? 0;
   const steps = connectionHistory(scene, node, since);
   const ends = { client: scene.names.node(node), server: scene.names.node(server) };
   const { why, session, reply } = lost.note;
-  if (why === 'disconnected' || why === 'moved')
-    return { cause: causeOf('told-to-disconnect', ends, { blames: lastFault(scene, ['disconnect-client'], event) }), steps };
-  if (why !== 'eof' && why !== 'reset' && why !== 'read-timeout' && why !== 'reply-too-long')
+  if (why === 'disconnected' || why === 'moved') {
+    return {
+      cause: causeOf('told-to-disconnect', ends, { blames: lastFault(scene, ['disconnect-client'], event) }),
+      steps,
+    };
+  }
+
+  if (why !== 'eof' && why !== 'reset' && why !== 'read-timeout' && why !== 'reply-too-long') {
     return withSteps(accountForConnection(scene, node), steps);
+  }
+
   const loss = why === 'reply-too-long' ? undefined : scene.activity.losses.get(event);
   const lostBecause = (because: Cause | null): Cause =>
     causeOf('connection-lost', { ...ends, event, why, ...(reply !== undefined && { reply }) }, { because });
@@ -154,26 +206,48 @@ export function accountForDisconnect(now: Scene, { node, event }: Pick<Reply, 'n
     const end = accountForSessionEnd(scene, session);
     return { cause: lostBecause(end.cause), steps: [...end.steps, ...steps] };
   }
-  if (loss?.reason.why === 'cut-off')
-    return { cause: lostBecause(causeOf('cut-off', { client: ends.client, servers: [] }, { blames: loss.faults })), steps };
-  if (loss !== undefined && loss.reason.why !== 'left-quorum')
+
+  if (loss?.reason.why === 'cut-off') {
+    return {
+      cause: lostBecause(causeOf('cut-off', { client: ends.client, servers: [] }, { blames: loss.faults })),
+      steps,
+    };
+  }
+
+  if (loss !== undefined && loss.reason.why !== 'left-quorum') {
     return { cause: lostBecause(causeOf('loss', { ...ends, loss: loss.reason }, { blames: loss.faults })), steps };
+  }
+
   const blocked = loss === undefined ? explainClientTimeout(scene, event) : null;
   if (blocked !== null) return { cause: lostBecause(blocked), steps };
 
   const outage = explainOutage(scene, server);
   const context = [...steps, ...quorumHistory(scene, [server], since)];
   if (loss !== undefined) return { cause: lostBecause(explainLeaving(ends, loss, outage)), steps: context };
+
   // A read waits for the leader only behind a write of its session.
   const unanswered = findNotes(scene, 'client-returned', node).filter((each) => each.event === event);
-  const needsLeader = why === 'read-timeout' && unanswered.some(({ note: { operation } }) => isWrite(operation) || operation.op === 'sync');
-  return { cause: lostBecause(needsLeader && outage !== null ? causeOf('timed-out', ends, { because: outage }) : null), steps: context };
+  const needsLeader =
+    why === 'read-timeout' &&
+    unanswered.some(({ note: { operation } }) => isWrite(operation) || operation.op === 'sync');
+  return {
+    cause: lostBecause(needsLeader && outage !== null ? causeOf('timed-out', ends, { because: outage }) : null),
+    steps: context,
+  };
 }
 
-/** An election that follows a server's leaving didn't cause it, so only a lasting obstacle counts. Otherwise, the trace names the fault. */
-function explainLeaving(ends: { client: string; server: string }, { reason, faults }: ExplainedLoss, outage: Cause | null): Cause {
+/**
+ * An election that follows a server's leaving didn't cause it, so only a lasting obstacle counts. Otherwise, the trace
+ * names the fault.
+ */
+function explainLeaving(
+  ends: { client: string; server: string },
+  { reason, faults }: ExplainedLoss,
+  outage: Cause | null,
+): Cause {
   const left = { why: 'left-quorum', server: ends.server, fault: null } as const;
-  if (outage !== null && outage.blames.length > 0 && outage.kind !== 'silent-leader')
+  if (outage !== null && outage.blames.length > 0 && outage.kind !== 'silent-leader') {
     return causeOf('loss', { ...ends, loss: left }, { because: outage });
+  }
   return causeOf('loss', { ...ends, loss: reason }, { blames: faults });
 }

@@ -4,9 +4,9 @@ import { matchesPath } from '../../ensemble/request-pattern.ts';
 import { ANY_EVENT, WATCH_EVENT_NAMES } from '../../scenario/condition.ts';
 import { clientFacts, countReceived } from '../../simulation/conditions/client-state.ts';
 import { operationText } from '../../text/narration/operations.ts';
+import { parentPath } from '../../zookeeper/server/tree/path.ts';
 import { decisive, stepOf, type Account } from './account.ts';
 import { causeOf } from './cause.ts';
-import { parentPath } from '../../zookeeper/server/tree/path.ts';
 import {
   attemptStep,
   changeStep,
@@ -48,18 +48,27 @@ function accountForTooFew(scene: Scene, node: number, wanted: Received): Account
   const isWanted: PathTest = (path) => matchesPath(wanted.path, path);
   const all = listWatches(scene, node);
   const triggers = listTriggers(scene, all).filter(({ path }) => isWanted(path));
-  const watches = all.filter((watch) => isWanted(watch.path) || [wanted, ...triggers].some(({ path }) => covers(watch, path)));
+  const watches = all.filter(
+    (watch) => isWanted(watch.path) || [wanted, ...triggers].some(({ path }) => covers(watch, path)),
+  );
   if (watches.length === 0) {
     const steps = [...all.slice(-1).map((watch) => stepOf(scene, watch)), ...znodeHistory(scene, isWanted)];
     return { cause: explainNoWatch(scene, node, wanted.path), steps };
   }
 
   const accountForMore = (type: WatchEvent, more: number): Account =>
-    accountForWatch(scene, node, { ...wanted, event: type.event, path: type.path, times: countEvents(scene, node, type) + more });
+    accountForWatch(scene, node, {
+      ...wanted,
+      event: type.event,
+      path: type.path,
+      times: countEvents(scene, node, type) + more,
+    });
 
   // There were enough writes, so the client missed one.
   if (triggers.length >= wanted.times) {
-    const missed = triggers.findLast((type) => triggers.filter((each) => isSameEvent(each, type)).length > countEvents(scene, node, type));
+    const missed = triggers.findLast(
+      (type) => triggers.filter((each) => isSameEvent(each, type)).length > countEvents(scene, node, type),
+    );
     return missed === undefined ? { cause: null, steps: [] } : accountForMore(missed, 1);
   }
 
@@ -68,7 +77,9 @@ function accountForTooFew(scene: Scene, node: number, wanted: Received): Account
   const awaited = wouldSuffice ? deletions[0] : findOnlyEvent(scene, wanted.path, watches, triggers);
   if (awaited !== undefined) return accountForMore(awaited, wanted.times - countEvents(scene, node, wanted));
 
-  const attempts = listFailedAttempts(scene, (path) => watches.some((watch) => covers(watch, path) || watch.path === parentPath(path)));
+  const attempts = listFailedAttempts(scene, (path) =>
+    watches.some((watch) => covers(watch, path) || watch.path === parentPath(path)),
+  );
   return {
     cause: causeOf('too-few-changes', { client: scene.names.node(node), path: wanted.path, count: triggers.length }),
     steps: [
@@ -85,7 +96,9 @@ function listTriggers(scene: Scene, watches: readonly Watch[]): Trigger[] {
   return changes.flatMap((change) =>
     WATCH_EVENT_NAMES.flatMap((event) => {
       const path = eventPath(change, event);
-      const isWatched = path !== null && watches.some((watch) => watch.note.zxid < change.txn.zxid && wouldReport(watch, { event, path }));
+      const isWatched =
+        path !== null &&
+        watches.some((watch) => watch.note.zxid < change.txn.zxid && wouldReport(watch, { event, path }));
       return isWatched ? { change, event, path } : [];
     }),
   );
@@ -101,13 +114,25 @@ function listAwaitedDeletions(scene: Scene, watches: readonly Watch[], isWanted:
   return events.filter((each) => isWanted(each.path) && watches.some((watch) => wouldReport(watch, each)));
 }
 
-/** Returns the one type of event that the writes have caused, or else that the watches are for; undefined if there are several. */
-function findOnlyEvent(scene: Scene, pattern: string, watches: readonly Watch[], triggers: readonly Trigger[]): WatchEvent | undefined {
+/**
+ * Returns the one type of event that the writes have caused, or else that the watches are for; undefined if there are
+ * several.
+ */
+function findOnlyEvent(
+  scene: Scene,
+  pattern: string,
+  watches: readonly Watch[],
+  triggers: readonly Trigger[],
+): WatchEvent | undefined {
   const [path, other] = isPathPattern(pattern) ? new Set(watches.map((watch) => watch.path)) : [pattern];
   if (path === undefined || other !== undefined) return undefined;
 
   const isEphemeral = listLiving(committedView(scene), (each) => each === path).some(isEphemeralCreation);
-  const usual = watches.map((watch) => ({ event: isEphemeral ? 'NodeDeleted' : usualEventOf(scene, watch, path), path }));
+  const usual = watches.map((watch) => ({
+    event: isEphemeral ? 'NodeDeleted' : usualEventOf(scene, watch, path),
+    path,
+  }));
+
   const [first, ...others] = triggers.length > 0 ? triggers : usual;
 
   return first?.path === path && others.every((each) => isSameEvent(each, first)) ? first : undefined;
@@ -115,7 +140,9 @@ function findOnlyEvent(scene: Scene, pattern: string, watches: readonly Watch[],
 
 function usualEventOf(scene: Scene, { kind, note }: Watch, path: string): string {
   // A line may count on a change of children, although its kind of watch doesn't report that.
-  const later = listChanges(scene, childrenTest(path)).filter(({ isCommitted, txn }) => isCommitted && txn.zxid > note.zxid);
+  const later = listChanges(scene, childrenTest(path)).filter(
+    ({ isCommitted, txn }) => isCommitted && txn.zxid > note.zxid,
+  );
   const haveChildrenChanged = later.some((change) => eventPath(change, CHILDREN_CHANGED) !== null);
 
   if (kind === 'child' || haveChildrenChanged) return CHILDREN_CHANGED;
@@ -124,13 +151,16 @@ function usualEventOf(scene: Scene, { kind, note }: Watch, path: string): string
 
 /** Returns the events that the client did receive, with the watch and the writes behind the last one. */
 function accountForTooMany(scene: Scene, node: number, { event, path }: Received): Account {
-  const events = findNotes(scene, 'client-event', node).filter(({ note }) => matchesPath(`${event} ${path}`, `${note.event} ${note.path}`));
+  const events = findNotes(scene, 'client-event', node).filter(({ note }) =>
+    matchesPath(`${event} ${path}`, `${note.event} ${note.path}`),
+  );
   const last = events.at(-1);
   if (last === undefined) return { cause: null, steps: [] };
 
   const fired = last.note;
   const watches = listWatches(scene, node).filter((watch) => watch.event < last.event && wouldReport(watch, fired));
-  const isRelated: PathTest = (each) => each === fired.path || (fired.event === CHILDREN_CHANGED && childrenTest(fired.path)(each));
+  const isRelated: PathTest = (each) =>
+    each === fired.path || (fired.event === CHILDREN_CHANGED && childrenTest(fired.path)(each));
   const steps = [
     ...[...watches, ...events].map((each) => stepOf(scene, each)),
     decisive(stepOf(scene, last)),
@@ -140,7 +170,12 @@ function accountForTooMany(scene: Scene, node: number, { event, path }: Received
   const watch = watches.findLast(({ kind }) => kind === 'persistent' || kind === 'recursive') ?? watches.at(-1);
   if (watch === undefined) return { cause: null, steps };
 
-  const facts = { client: scene.names.node(node), request: operationText(watch.note.operation), watchEvent: fired.event };
+  const facts = {
+    client: scene.names.node(node),
+    request: operationText(watch.note.operation),
+    watchEvent: fired.event,
+  };
+
   return { cause: causeOf('fired-watch', facts), steps };
 }
 

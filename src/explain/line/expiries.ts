@@ -8,9 +8,20 @@ import { causeOf } from './cause.ts';
 import { connectionHistory } from './connection.ts';
 import { explainHindrance } from './heartbeats.ts';
 import type { Scene } from './record.ts';
-import { accountForExpiry, accountForLiveSession, accountForSessionEnd, hasSessionEnded, listThreats } from './session.ts';
+import {
+  accountForExpiry,
+  accountForLiveSession,
+  accountForSessionEnd,
+  hasSessionEnded,
+  listThreats,
+} from './session.ts';
 
-export function accountForExpiries(scene: Scene, condition: ExpiryCondition, bindings: NameBindings, isDenied: boolean): Account {
+export function accountForExpiries(
+  scene: Scene,
+  condition: ExpiryCondition,
+  bindings: NameBindings,
+  isDenied: boolean,
+): Account {
   const { ensemble } = scene;
   const names = condition.clients === null ? null : clientsInCondition(ensemble, condition.clients, bindings);
 
@@ -33,7 +44,9 @@ export function accountForExpiries(scene: Scene, condition: ExpiryCondition, bin
 
 /** The client's oldest session that can still expire. It may have opened others since. */
 function findLiveSession({ sessions }: Scene, node: number): string | undefined {
-  return sessions.known.find(({ session, client, end }) => client === node && end === null && !hasExpired(sessions, session))?.session;
+  return sessions.known.find(
+    ({ session, client, end }) => client === node && end === null && !hasExpired(sessions, session),
+  )?.session;
 }
 
 function accountForMissingExpiry(scene: Scene, node: number): Account {

@@ -1,4 +1,7 @@
-/** Puts the Why? of a failed line into words: the cause and the history from the run's record, and the verdicts of its replays. */
+/**
+ * Puts the Why? of a failed line into words: the cause and the history from the run's record, and the verdicts of its
+ * replays.
+ */
 import { nameLine } from '../../base/place.ts';
 import { escapeControlChars } from '../../base/text.ts';
 import type { Scenario } from '../../scenario/parse-scenario.ts';
@@ -6,22 +9,28 @@ import type { ExpectationResult } from '../../simulation/outcome.ts';
 import type { RunOptions } from '../../simulation/run-scenario.ts';
 import { timeSpanText } from '../../text/time.ts';
 import type { CausalStep } from '../../view/causes/evidence.ts';
+import type { ExplanationStep } from '../steps/explanation.ts';
 import { decisive } from './account.ts';
 import { causeOf, chainOf, describeCause } from './cause.ts';
 import { examineLine, type LineFindings } from './history.ts';
 import { replayFailedLine, type LineReplays } from './replays.ts';
 import { shortenHistory } from './shorten.ts';
 import { describeRunLimit } from './wordings/lines.ts';
-import type { ExplanationStep } from '../steps/explanation.ts';
 
 /** Plain data, so it can cross a thread. Control characters are escaped. */
-export interface LineHistory extends Pick<LineFindings, 'event' | 'at' | 'line' | 'place' | 'mismatch' | 'times' | 'others'> {
+export interface LineHistory extends Pick<
+  LineFindings,
+  'event' | 'at' | 'line' | 'place' | 'mismatch' | 'times' | 'others'
+> {
   /** Null unless the history proves it. */
   readonly cause: string | null;
   readonly steps: readonly Omit<CausalStep, 'isDecisive'>[];
   /** How many steps were left out. */
   readonly omitted: number;
-  /** Sentences that follow the steps: what more time would have changed, or else what was wrong with the ensemble, and what the replays found. */
+  /**
+   * Sentences that follow the steps: what more time would have changed, or else what was wrong with the ensemble, and
+   * what the replays found.
+   */
   readonly remarks: readonly string[];
 }
 
@@ -36,8 +45,27 @@ export function* explainLine(
   return findings && concludeLine(findings, yield* replayFailedLine(scenario, options, findings, eventsMax));
 }
 
-export function concludeLine(findings: LineFindings, { needed, sentences }: Pick<LineReplays, 'needed' | 'sentences'>): LineHistory {
-  const { event, at, line, place, mismatch, times, others, account, outlook, lateUs, runLimit, state, faultSteps, capitalize } = findings;
+export function concludeLine(
+  findings: LineFindings,
+  { needed, sentences }: Pick<LineReplays, 'needed' | 'sentences'>,
+): LineHistory {
+  const {
+    event,
+    at,
+    line,
+    place,
+    mismatch,
+    times,
+    others,
+    account,
+    outlook,
+    lateUs,
+    runLimit,
+    state,
+    faultSteps,
+    capitalize,
+  } = findings;
+
   const fallback = lateUs === null ? null : causeOf('too-early', {});
   const cause = describeCause(account.cause, outlook) ?? describeCause(fallback, outlook);
 
@@ -50,12 +78,15 @@ export function concludeLine(findings: LineFindings, { needed, sentences }: Pick
     ...findings.calls.slice(-1).flatMap(({ text }) => (text === '' ? [] : text)),
     ...(lateUs === null
       ? []
-      : [`With ${timeSpanText(Math.max(1, lateUs))} more, and no further lines, ${nameLine(place)} would have passed.`]),
+      : [
+          `With ${timeSpanText(Math.max(1, lateUs))} more, and no further lines, ${nameLine(place)} would have passed.`,
+        ]),
     ...(runLimit === null || lateUs === null ? [] : [`The run ended first, because ${describeRunLimit(runLimit)}.`]),
     ...(cause === null ? state : []),
     ...findings.packetAdvice,
     ...sentences,
   ];
+
   return {
     event,
     at,

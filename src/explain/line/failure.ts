@@ -30,16 +30,22 @@ export function conditionTexts(line: ScriptLine): readonly string[] {
   return line.verb === 'check' ? line.value : [];
 }
 
-/** The script's come first, since `expect` is about where it ends. A violation that didn't happen has no history, so it's left out. */
+/**
+ * The script's come first, since `expect` is about where it ends. A violation that didn't happen has no history, so
+ * it's left out.
+ */
 export function listFailedLines(scenario: Scenario, results: readonly ExpectationResult[]): ExpectationResult[] {
   const failed = results.filter(failsRun).map((result) => ({ result, entry: expectationAt(scenario, result.place) }));
   const inScript = failed.filter(({ entry }) => entry === undefined);
-  return [...inScript, ...failed.filter(({ entry }) => entry !== undefined && !('violates' in entry))].map(({ result }) => result);
+  return [...inScript, ...failed.filter(({ entry }) => entry !== undefined && !('violates' in entry))].map(
+    ({ result }) => result,
+  );
 }
 
 /**
- * Plays a run until the line at `place` has failed, or has passed in all its turns, and returns its failure or null. It returns undefined
- * if the run doesn't get that far by event `last`, or by its end. `run` may be any run of the same scenario.
+ * Plays a run until the line at `place` has failed, or has passed in all its turns, and returns its failure or null. It
+ * returns undefined if the run doesn't get that far by event `last`, or by its end. `run` may be any run of the same
+ * scenario.
  */
 export function* playToVerdict(
   run: Run,
@@ -53,7 +59,8 @@ export function* playToVerdict(
   const isHere = (index: number): boolean => lines[index] !== undefined && isSamePlace(lines[index].place, place);
   const isFailure = (result: ExpectationResult): boolean => failsRun(result) && isSamePlace(result.place, place);
   const lastTurn = lines.findLastIndex((_, i) => isHere(i));
-  const isPast = (): boolean => lastTurn !== -1 && scriptStateOf(ensemble.world).line > lastTurn && ![...calls.values()].some(isHere);
+  const isPast = (): boolean =>
+    lastTurn !== -1 && scriptStateOf(ensemble.world).line > lastTurn && ![...calls.values()].some(isHere);
   let seen = 0;
   let failure: ExpectationResult | undefined;
   const stops = (): boolean => {
@@ -61,9 +68,11 @@ export function* playToVerdict(
     seen = decided.length;
     return failure !== undefined || (notesOf(ensemble.world.record).length > 0 && isPast());
   };
+
   yield* runInSlices(simulation, last, { stops });
   if (failure !== undefined || isPast()) return failure ?? null;
   if (ensemble.world.events >= last) return undefined;
+
   const atEnd = buildRunResult({ ...run, ensemble, monitor }, simulation).expectations.find(isFailure);
   return atEnd ?? (lastTurn === -1 ? null : undefined);
 }

@@ -1,6 +1,9 @@
-/** Finds the faults that a failed line passes without. A replay shows only what the line finds, so its reasons are never read. */
-import { nameLine } from '../../base/place.ts';
 import { joinFirstFew, joinWithAnd } from '../../base/english.ts';
+/**
+ * Finds the faults that a failed line passes without. A replay shows only what the line finds, so its reasons are never
+ * read.
+ */
+import { nameLine } from '../../base/place.ts';
 import { truncateText } from '../../base/text.ts';
 import { shortTimeText } from '../../text/time.ts';
 import { findFaultlessSeed, openFaultReplayer } from '../replay/needed-faults.ts';
@@ -52,7 +55,8 @@ export function* findFaultVerdicts(
     if (passes(replay)) singles.set(candidate, replay);
   }
 
-  const verdict = singles.size > 0 ? describeSingles(singles) : yield* findJointVerdict(replayer, candidates, faultless, findings);
+  const verdict =
+    singles.size > 0 ? describeSingles(singles) : yield* findJointVerdict(replayer, candidates, faultless, findings);
   if (typeof verdict === 'string') return verdict;
 
   const origins = candidates.flatMap((each) => each.origins);
@@ -80,6 +84,7 @@ function* findJointVerdict(
 
   const { verdict, found } = faultless.outcome;
   if (verdict === 'unmeasured') return { needed: [], clause: null };
+
   if (verdict !== 'passes') {
     const without = faultless.hasFaults ? joinFirstFew(candidates.map(({ label }) => label)) : 'any fault';
     const subject = `without ${without}${describeTiming([faultless])}`;
@@ -99,6 +104,7 @@ function* findJointVerdict(
 
     const replay = yield* replayWithout(replayer, others);
     if (replay === 'budget') return replay;
+
     if (passes(replay)) [needed, proof] = [others, replay];
   }
 
@@ -116,13 +122,18 @@ function listCandidates({ log }: Replayer<LineOutcome>, { place }: LineFindings)
   const idle = listIdleFaults(log)
     .filter(isScriptLine)
     .filter((line) => !isSamePlace(line.place, place) && !faults.some(({ origins }) => origins.includes(line)));
-  return [...faults, ...idle.map((line) => ({ label: `${nameLine(line.place)} (${line.verb})`, origins: [line], events: [] }))];
+  return [
+    ...faults,
+    ...idle.map((line) => ({ label: `${nameLine(line.place)} (${line.verb})`, origins: [line], events: [] })),
+  ];
 }
 
 function labelOf(suspect: Suspect): string {
   const line = lineOfSuspect(suspect);
   const [{ isClick, text, at }] = suspect.actions;
-  return line === undefined || isClick ? `"${line?.text ?? text}" at ${shortTimeText(at)}` : `${nameLine(line.place)} (${line.verb})`;
+  return line === undefined || isClick
+    ? `"${line?.text ?? text}" at ${shortTimeText(at)}`
+    : `${nameLine(line.place)} (${line.verb})`;
 }
 
 function replayWithout({ replay }: Replayer<LineOutcome>, some: readonly Candidate[]): Generator<void, Replay | Doubt> {

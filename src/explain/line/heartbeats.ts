@@ -1,4 +1,7 @@
-/** Explains what keeps a session's heartbeats from the leader. They travel from the client to its server, which relays them in its pings. */
+/**
+ * Explains what keeps a session's heartbeats from the leader. They travel from the client to its server, which relays
+ * them in its pings.
+ */
 import { findWorkingQuorum, isClientCutOff } from '../../ensemble/health.ts';
 import { clientView, currentServers } from '../../ensemble/views.ts';
 import { findSessionTimeout } from '../../view/causes/session-timeout.ts';
@@ -17,11 +20,17 @@ export function explainHindrance(scene: Scene, session: string): Cause | null {
 
 /** Why `leader`, which has just timed a session out, hadn't heard from it. */
 export function explainSilence(scene: Scene, session: string, leader: number): Cause | null {
-  const cause = explainClientTrouble(scene, session) ?? explainUnrelayed(scene, session, leader) ?? explainBlockedRoute(scene, session);
+  const cause =
+    explainClientTrouble(scene, session) ??
+    explainUnrelayed(scene, session, leader) ??
+    explainBlockedRoute(scene, session);
   return cause === null || cause.kind === 'disconnected' ? (explainLongPause(scene, session, leader) ?? cause) : cause;
 }
 
-/** Null unless the leader has just resumed from a pause that outlasted the session's timeout. No client could have prevented that expiry. */
+/**
+ * Null unless the leader has just resumed from a pause that outlasted the session's timeout. No client could have
+ * prevented that expiry.
+ */
 function explainLongPause(scene: Scene, session: string, leader: number): Cause | null {
   const { now } = scene.ensemble.world;
   const owner = scene.owners.get(session);
@@ -72,7 +81,10 @@ function explainClientTrouble(scene: Scene, session: string): Cause | null {
   if (state !== 'CONNECTING') return null;
 
   const known = listKnownServers(ensemble, node);
-  return causeOf('disconnected', { client, known: known.length < currentServers(ensemble).length ? known.map(names.node) : [] });
+  return causeOf('disconnected', {
+    client,
+    known: known.length < currentServers(ensemble).length ? known.map(names.node) : [],
+  });
 }
 
 /** What blocks a connected client's heartbeats on their way to a working leader. */
@@ -83,6 +95,7 @@ function explainBlockedRoute(scene: Scene, session: string): Cause | null {
 
   const { name: client, state, server } = clientView(ensemble, node);
   if (state !== 'CONNECTED') return null;
+
   if (isCut(scene, node, server)) {
     return causeOf('cut-off', { client, servers: [names.node(server)] }, { blames: cutsAmong(scene, [node, server]) });
   }
@@ -94,7 +107,10 @@ function explainBlockedRoute(scene: Scene, session: string): Cause | null {
   return causeOf('stranded', facts, { blames: cutsAmong(scene, [server, leader]) });
 }
 
-/** Why the leader missed heartbeats that the client's server got. The fault may be over, since a paused leader expires sessions as it resumes. */
+/**
+ * Why the leader missed heartbeats that the client's server got. The fault may be over, since a paused leader expires
+ * sessions as it resumes.
+ */
 function explainUnrelayed(scene: Scene, session: string, leader: number): Cause | null {
   const { ensemble, evidence, names } = scene;
   const { events, now } = ensemble.world;
@@ -113,12 +129,21 @@ function explainUnrelayed(scene: Scene, session: string, leader: number): Cause 
 
   const opened = findNotes(scene, 'client-session', owner.node).at(-1)?.event ?? 0;
   const snapshots = snapshotsSince(scene, heard?.event ?? opened);
-  const pauses = snapshots.flatMap(({ active }) => active.filter(({ kind, nodes }) => kind === 'paused' && nodes.includes(leader)));
+  const pauses = snapshots.flatMap(({ active }) =>
+    active.filter(({ kind, nodes }) => kind === 'paused' && nodes.includes(leader)),
+  );
   const cuts = snapshots.flatMap(({ obstacles }) =>
     obstacles.filter(({ source, nodes }) => source === 'cut' && nodes.includes(server) && nodes.includes(leader)),
   );
 
-  const facts = { client, server: names.node(server), leader: names.node(leader), wasPaused: pauses.length > 0, wasCut: cuts.length > 0 };
+  const facts = {
+    client,
+    server: names.node(server),
+    leader: names.node(leader),
+    wasPaused: pauses.length > 0,
+    wasCut: cuts.length > 0,
+  };
+
   return causeOf('unrelayed', facts, { blames: [...new Set([...pauses, ...cuts].map(({ event }) => event))] });
 }
 

@@ -23,30 +23,30 @@ import type { ScenarioSimulation } from '../../simulation/scenario-checker.ts';
 import { openSimulation } from '../../simulation/simulation.ts';
 import { explainUnmatchable } from '../../simulation/warnings/unmatchable-faults.ts';
 import { capitalizeSentence } from '../../text/capitalization.ts';
+import { groupFailures, summarizeOtherFailures, type LineFailure } from '../../text/failures.ts';
 import type { CausalStep } from '../../view/causes/evidence.ts';
-import { findEndState } from '../../view/end-state.ts';
 import { describeEndState } from '../../view/end-state-text.ts';
+import { findEndState } from '../../view/end-state.ts';
 import { isSequence } from '../../zookeeper/client/sequence.ts';
 import { accountForMeasurement } from '../measurement/account.ts';
 import { makeMeasurementRecord, recordMeasurementEvent } from '../measurement/record.ts';
 import { splitTime } from '../measurement/time-split.ts';
 import { examineTimeout, type UnfinishedWait } from '../measurement/unfinished-wait.ts';
+import { explainProgramFailure } from '../program-failure.ts';
 import { injectsFault, isSamePlace } from '../replay/suspects.ts';
+import type { ExplanationStep } from '../steps/explanation.ts';
 import { faultsAmong, stepOf, stepsWhere, type Account } from './account.ts';
-import { causeOf, type Outlook } from './cause.ts';
 import { adviseOnBlockedLine, catchSteps, describePartialFaults, withoutAnnouncements } from './caught-packets.ts';
+import { causeOf, type Outlook } from './cause.ts';
 import { accountForCondition } from './condition.ts';
 import { accountForConnection } from './connection.ts';
 import { conditionTexts, expectationAt, listConditionTexts, listFailedLines, playToVerdict } from './failure.ts';
 import { findOutlook, measureTimeUntil } from './outlook.ts';
+import { findProgramSymptom, hasRelevantCall } from './program-symptom.ts';
 import { findNotes, makeLineRecord, makeScene, recordLineEvent, type Moment, type Scene } from './record.ts';
 import { accountForReply, accountForSequence, accountForSilence } from './reply.ts';
 import { accountForOutage, explainStopped, quorumHistory } from './servers.ts';
 import type { RunLimit } from './wordings/lines.ts';
-import { groupFailures, summarizeOtherFailures, type LineFailure } from '../../text/failures.ts';
-import { explainProgramFailure } from '../program-failure.ts';
-import type { ExplanationStep } from '../steps/explanation.ts';
-import { findProgramSymptom, hasRelevantCall } from './program-symptom.ts';
 
 /** What the run itself shows, before any replay. */
 export interface LineFindings extends Moment, LineFailure {
@@ -107,21 +107,31 @@ export function* examineLine(
   const explainable = listFailedLines(scenario, results);
   const [first, ...others] = groupFailures([...new Set([...explainable, ...results.filter(failsRun)])]);
   if (first === undefined || explainable.length === 0) return null;
+
   const { place } = first;
   const entry = expectationAt(scenario, place);
   const texts = listConditionTexts(scenario, place);
   const conditions = parseStateConditions(texts, scenario);
   const thresholds = texts.flatMap((text) => parseLimit(text, scenario) ?? []);
 
-  const { run, simulation, record, measured, timeouts, turn, hasFaults } = openRecordedRun(scenario, options, place, thresholds.length > 0);
+  const { run, simulation, record, measured, timeouts, turn, hasFaults } = openRecordedRun(
+    scenario,
+    options,
+    place,
+    thresholds.length > 0,
+  );
+
   const result = yield* playToVerdict(run, simulation, place, Infinity);
   // A lesson's steps are played outside the script.
   if (result === null || result === undefined) return null;
 
   const { ensemble } = simulation;
   const scene = makeScene(record, ensemble);
+
   // The result of a measurement begins with its name, which keeps its case.
-  const threshold = thresholds.find(({ name }) => [`${name}:`, `${name} wasn't`].some((start) => result.found.startsWith(start)));
+  const threshold = thresholds.find(({ name }) =>
+    [`${name}:`, `${name} wasn't`].some((start) => result.found.startsWith(start)),
+  );
   const now = entry === undefined ? ensemble.world.now : timeReached(simulation);
   const measuredScene = {
     scene,
@@ -132,10 +142,12 @@ export function* examineLine(
     now,
     splitTime: splitTime.bind(null, scenario, options),
   };
+
   const missed = threshold && { account: yield* accountForMeasurement(measuredScene, threshold), isMet: null };
 
   const { decided, scriptDone } = simulation.monitor.outcome;
   const isCutShort = entry === undefined && !scriptDone && !decided.includes(result);
+
   // The lines of a `repeat` share a place, but not their conditions.
   const failed = turn.line === undefined ? conditions : parseStateConditions(conditionTexts(turn.line), scenario);
   const { account, isMet } =
@@ -217,10 +229,13 @@ function makeTurnFollower(
     if (note.type === 'script' && note.what === 'entered') Object.assign(turn, { line, enteredAt: at });
     else if (note.type === 'acted' && note.action.type === 'invoke') turn.calls.set(note.action.call, note.action.node);
   });
+
   return (ensemble: Ensemble): void => {
     const { record } = ensemble.world;
     const mayHold = isFollowed && !(isTimed && turn.held !== null) && mayHoldAfter(record, condition);
-    if (mayHold && conditionHolds(ensemble, condition, scriptStateOf(ensemble.world))) turn.held = { event: record.id, at: record.at };
+    if (mayHold && conditionHolds(ensemble, condition, scriptStateOf(ensemble.world))) {
+      turn.held = { event: record.id, at: record.at };
+    }
     follow(record);
   };
 }
@@ -239,6 +254,7 @@ function diagnose(scene: Scene, failure: Failure): Diagnosis {
   const { ensemble } = scene;
   const { line, entry, conditions } = failure;
   if (line?.verb === 'operation') return diagnoseRequest(scene, failure, line);
+
   const scope = scriptStateOf(ensemble.world);
   const condition = conditions.find((each) => !conditionHolds(ensemble, each, scope));
   const isTimed = entry !== undefined && 'state' in entry && 'before' in entry;
@@ -246,6 +262,7 @@ function diagnose(scene: Scene, failure: Failure): Diagnosis {
     const steps = quorumHistory(scene).filter(({ event }) => event <= (failure.held?.event ?? 0));
     return { account: { cause: null, steps }, isMet: null };
   }
+
   if (condition === undefined) return { account: accountForOther(scene, failure), isMet: null };
 
   const account = accountForCondition(scene, condition, scope);
@@ -253,16 +270,29 @@ function diagnose(scene: Scene, failure: Failure): Diagnosis {
   const canWait = !isTimed && (line === undefined || conditions.length === conditionTexts(line).length);
   const isMet = canWait ? (later: Ensemble) => conditions.every((each) => conditionHolds(later, each, scope)) : null;
   if (failure.held === null || failure.held.at > failure.enteredAt || line?.verb !== 'until') return { account, isMet };
-  const cause = causeOf('too-late', { heldAt: failure.held.at, enteredAt: failure.enteredAt }, { because: account.cause });
+
+  const cause = causeOf(
+    'too-late',
+    { heldAt: failure.held.at, enteredAt: failure.enteredAt },
+    { because: account.cause },
+  );
+
   return { account: { cause, steps: account.steps }, isMet };
 }
 
-function diagnoseRequest(scene: Scene, { calls }: Failure, line: Extract<ScriptLine, { readonly verb: 'operation' }>): Diagnosis {
+function diagnoseRequest(
+  scene: Scene,
+  { calls }: Failure,
+  line: Extract<ScriptLine, { readonly verb: 'operation' }>,
+): Diagnosis {
   const { world, clients } = scene.ensemble;
   const { operation, expect = [] } = line;
   const wanted = expect.map((text) => withNamedPaths(world, text));
-  const endsCall = (note: EventNote): note is Extract<EventNote, { readonly type: 'client-returned' | 'client-sequence-done' }> =>
+  const endsCall = (
+    note: EventNote,
+  ): note is Extract<EventNote, { readonly type: 'client-returned' | 'client-sequence-done' }> =>
     note.type === (isSequence(operation) ? 'client-sequence-done' : 'client-returned') && calls.has(note.call);
+
   const ending = notesOf(world.record).find(endsCall);
   if (ending !== undefined) {
     const { id: event, at, node } = world.record;
@@ -272,16 +302,19 @@ function diagnoseRequest(scene: Scene, { calls }: Failure, line: Extract<ScriptL
         : accountForSequence(scene, node, ending.call, operation, ending.error);
     return { account, isMet: null };
   }
+
   const node = clients.find(({ name }) => name === line.client)?.node ?? -1;
   const call = [...calls].findLast(([, client]) => client === node)?.[0];
   const isDown = notesOf(world.record).some((note) => note.type === 'script' && note.what === 'down');
   if (node === -1) return { account: accountForOutage(scene), isMet: null };
   if (call === undefined || isDown) return { account: accountForConnection(scene, node), isMet: null };
+
   const isRight = (note: EventNote): boolean =>
     endsCall(note) &&
     (wanted.length === 0 ? ['ok'] : wanted).some((text) =>
       note.type === 'client-returned' ? matchesResult(text, note) : matchesSequenceResult(text, note),
     );
+
   return {
     account: accountForSilence(scene, node, call, operation),
     isMet: (later) => notesOf(later.world.record).some(isRight),
@@ -293,22 +326,36 @@ function accountForOther(scene: Scene, { entry, line }: Failure): Account {
   const { ensemble } = scene;
   const isUnmatched = notesOf(ensemble.world.record).some((note) => note.type === 'script' && note.what === 'nobody');
   if (line !== undefined && isUnmatched) return accountForOutage(scene);
-  const [idle] = notesOf(ensemble.world.record).flatMap((note) => (note.type === 'acted' && !note.applied ? note.action : []));
+
+  const [idle] = notesOf(ensemble.world.record).flatMap((note) =>
+    note.type === 'acted' && !note.applied ? note.action : [],
+  );
   if (line !== undefined && idle !== undefined) return accountForNoEffect(scene, idle);
+
   const types = entry === undefined ? [] : expectedNotePatterns(entry).map(({ note }) => note);
   const notes = stepsWhere(scene, ({ type }) => types.includes(type) || type === 'session-expired');
   const everyone = [...ensemble.servers, ...ensemble.clients].map(({ node }) => node);
   const servers = ensemble.servers.map(({ node }) => node);
+
   // One example of each error is enough, since a workload repeats its requests.
   const errors = findNotes(scene, 'client-returned').filter(({ note }) => note.error !== 'OK');
-  const examples = [...new Map(errors.toReversed().map((each) => [each.note.error, each])).values()].map((each) => stepOf(scene, each));
-  return { cause: null, steps: [...quorumHistory(scene, servers), ...faultsAmong(scene, everyone), ...notes, ...examples] };
+  const examples = [...new Map(errors.toReversed().map((each) => [each.note.error, each])).values()].map((each) =>
+    stepOf(scene, each),
+  );
+  return {
+    cause: null,
+    steps: [...quorumHistory(scene, servers), ...faultsAmong(scene, everyone), ...notes, ...examples],
+  };
 }
 
 function accountForNoEffect(scene: Scene, action: Action): Account {
   const reason = action.type === 'packets' ? explainUnmatchable(scene.ensemble.world, action.match) : null;
   if (reason !== null) return { cause: causeOf('unmatchable', { reason }), steps: [] };
-  if ('node' in action) return { cause: explainStopped(scene, [action.node]), steps: faultsAmong(scene, [action.node]) };
+
+  if ('node' in action) {
+    return { cause: explainStopped(scene, [action.node]), steps: faultsAmong(scene, [action.node]) };
+  }
+
   if (action.type === 'expire' && findWorkingQuorum(scene.ensemble) === null) return accountForOutage(scene);
   return 'client' in action && 'node' in action.client
     ? accountForConnection(scene, action.client.node)

@@ -14,7 +14,10 @@ import { expectationAt, listConditionTexts, playToVerdict } from './failure.ts';
 import type { LineFindings } from './history.ts';
 
 export interface LineOutcome {
-  /** It's `unmeasured` if the line limits a wait that never began or never ended, and `fails-otherwise` if it finds something else. */
+  /**
+   * It's `unmeasured` if the line limits a wait that never began or never ended, and `fails-otherwise` if it finds
+   * something else.
+   */
   readonly verdict: 'passes' | 'fails' | 'fails-otherwise' | 'unmeasured';
   /** What the line found; null if it passes. */
   readonly found: string | null;
@@ -24,8 +27,13 @@ export interface LineOutcome {
 
 const NOTICEABLE_US = 100_000;
 
-export function inquireIntoLine({ scenario, options: given }: RunSource, findings: LineFindings, budget: Budget): Inquiry<LineOutcome> {
-  // A fault can lengthen a run, through its `for` or a wait for its effect. Leaving it out must not take that time away too.
+export function inquireIntoLine(
+  { scenario, options: given }: RunSource,
+  findings: LineFindings,
+  budget: Budget,
+): Inquiry<LineOutcome> {
+  // A fault can lengthen a run, through its `for` or a wait for its effect. Leaving it out must not take that time away
+  // too.
   const options = { ...given, throughUs: findings.checkedAt };
   const run = openRun(scenario, options);
 
@@ -62,7 +70,9 @@ function makeLinePlayer(run: Run, { place, checkedAt, isMeasured }: LineFindings
     if (failure === null) return { verdict: 'passes', found: null, isExtended };
 
     const { found } = failure;
-    if (measured.some((line) => observer.progress.get(line)?.status !== 'done')) return { verdict: 'unmeasured', found, isExtended };
+    if (measured.some((line) => observer.progress.get(line)?.status !== 'done')) {
+      return { verdict: 'unmeasured', found, isExtended };
+    }
 
     // A figure is quoted, so it may differ.
     const finding = isMeasured ? '' : withoutServerLabels(found);
@@ -91,6 +101,7 @@ function groupByPlace({ lines }: Scenario, suspects: readonly Suspect[], failed:
     const turns = origin !== undefined && isScriptLine(origin) ? listTurns(lines, origin) : [];
     if (turns.some(({ place }) => isSamePlace(place, failed))) continue;
     if (grouped.some(({ origins }) => turns.some((line) => origins.includes(line)))) continue;
+
     grouped.push({ ...suspect, origins: [...new Set([...suspect.origins, ...turns])] });
   }
   return grouped;

@@ -2,14 +2,18 @@
 import { pluralize } from '../../base/english.ts';
 import { escapeControlChars } from '../../base/text.ts';
 import { formatTranscriptLine } from '../../simulation/transcript.ts';
+import { summarizeOtherFailures, timesClause, type LineFailure } from '../../text/failures.ts';
 import { wrapText } from '../explanation-text.ts';
 import type { LineHistory } from './explain-line.ts';
-import { summarizeOtherFailures, timesClause, type LineFailure } from '../../text/failures.ts';
 
 export type ToldHistory = Pick<LineHistory, 'cause' | 'steps' | 'omitted' | 'remarks' | 'others'>;
 
 /** Like the next function, this returns lines that each end with a line break. */
-export function lineVerdictText({ line, place, mismatch, times }: LineFailure, bold: (text: string) => string, width: number): string {
+export function lineVerdictText(
+  { line, place, mismatch, times }: LineFailure,
+  bold: (text: string) => string,
+  width: number,
+): string {
   const where = place.path ?? `${escapeControlChars(place.file)}:${place.line}`;
   return joinLines([
     `${bold(`✗ ${line}`)} (${where}${timesClause(times)})`,
@@ -19,7 +23,11 @@ export function lineVerdictText({ line, place, mismatch, times }: LineFailure, b
 }
 
 /** `hint` follows the remarks, and isn't wrapped. */
-export function lineHistoryText({ cause, steps, omitted, remarks, others }: ToldHistory, hint: readonly string[], width: number): string {
+export function lineHistoryText(
+  { cause, steps, omitted, remarks, others }: ToldHistory,
+  hint: readonly string[],
+  width: number,
+): string {
   const fallback = steps.length === 0 ? [] : ['This is what led up to it:'];
   const [lead] = cause === null ? fallback : [cause];
   return joinLines([
@@ -33,11 +41,17 @@ export function lineHistoryText({ cause, steps, omitted, remarks, others }: Told
 }
 
 /** Formats failures that get no Why?. */
-export function failuresText([first, ...others]: readonly LineFailure[], bold: (text: string) => string, width: number): string {
+export function failuresText(
+  [first, ...others]: readonly LineFailure[],
+  bold: (text: string) => string,
+  width: number,
+): string {
   if (first === undefined) return '';
 
   const verdict = lineVerdictText(first, bold, width);
-  return others.length === 0 ? `${verdict.trimEnd()}\n` : verdict + joinLines(otherFailureLines(summarizeOtherFailures(others)));
+  return others.length === 0
+    ? `${verdict.trimEnd()}\n`
+    : verdict + joinLines(otherFailureLines(summarizeOtherFailures(others)));
 }
 
 function otherFailureLines(others: readonly string[]): string[] {

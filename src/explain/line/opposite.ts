@@ -7,7 +7,9 @@ export function findOpposite(condition: Condition): Condition | null {
   switch (condition.is) {
     case 'node': {
       const { servers, path, data, exists } = condition;
-      return data === null ? { ...condition, exists: !exists } : { is: 'fact', servers, path, fact: { about: 'other-data', data } };
+      return data === null
+        ? { ...condition, exists: !exists }
+        : { is: 'fact', servers, path, fact: { about: 'other-data', data } };
     }
     case 'fact': {
       const { servers, path, fact } = condition;
@@ -52,7 +54,10 @@ function findOppositeFact(fact: ZnodeFact): ZnodeFact | null {
   return hasTwoSides ? null : { about, range: oppositeRange(range) };
 }
 
-/** Returns the opposite for a count that only grows. A line that rules out its current value is waiting for a higher one. */
+/**
+ * Returns the opposite for a count that only grows. A line that rules out its current value is waiting for a higher
+ * one.
+ */
 function oppositeOfGrowing(range: CountRange): CountRange {
   return oppositeRange(range.max < Infinity ? { ...range, min: 0 } : range);
 }

@@ -6,7 +6,10 @@ import { chainOf, type Cause, type Outlook, type Prospect } from './cause.ts';
 /** Longer than the longest session timeout, and than two of the leader's checks for containers. */
 const HORIZON_US = 130_000_000;
 
-/** Continues a copy of the run without its script, and returns how many microseconds pass until `isOver`. Null if that isn't soon. */
+/**
+ * Continues a copy of the run without its script, and returns how many microseconds pass until `isOver`. Null if that
+ * isn't soon.
+ */
 export function* measureTimeUntil({ from, isOver }: Prospect): Generator<void, number | null> {
   const later = openContinuation(from);
   const { world } = later.ensemble;
@@ -16,6 +19,7 @@ export function* measureTimeUntil({ from, isOver }: Prospect): Generator<void, n
     until: now + HORIZON_US,
     stops: (ensemble) => (hasEnded = isOver(ensemble)),
   });
+
   return hasEnded ? world.now - now : null;
 }
 
@@ -23,7 +27,8 @@ export function* measureTimeUntil({ from, isOver }: Prospect): Generator<void, n
 export function* findOutlook(cause: Cause | null, hopeless: Prospect['from'] | null): Generator<void, Outlook> {
   const outlook = new Map<Cause, number>();
   for (const each of chainOf(cause)) {
-    const leftUs = each.prospect === null || each.prospect.from === hopeless ? null : yield* measureTimeUntil(each.prospect);
+    const leftUs =
+      each.prospect === null || each.prospect.from === hopeless ? null : yield* measureTimeUntil(each.prospect);
     if (leftUs !== null) outlook.set(each, leftUs);
   }
   return outlook;

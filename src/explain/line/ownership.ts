@@ -52,10 +52,16 @@ export function accountForOwnership(view: ServerViewpoint, path: string, fact: O
 }
 
 /** Returns the deletion of the last claim, unless one still stands. A later owner only took its place. */
-function findLostClaim(view: ServerViewpoint, isWanted: PathTest, isClaim: (change: Change) => boolean): Change | undefined {
+function findLostClaim(
+  view: ServerViewpoint,
+  isWanted: PathTest,
+  isClaim: (change: Change) => boolean,
+): Change | undefined {
   const changes = visibleChanges(view, isWanted).filter(({ rollback }) => rollback === undefined);
   const deletions = changes.filter(isDeletion);
-  const ends = changes.filter(isClaim).map(({ path, txn }) => deletions.find((each) => each.path === path && each.txn.zxid > txn.zxid));
+  const ends = changes
+    .filter(isClaim)
+    .map(({ path, txn }) => deletions.find((each) => each.path === path && each.txn.zxid > txn.zxid));
 
   return ends.includes(undefined) ? undefined : ends.at(-1);
 }

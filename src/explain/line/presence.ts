@@ -1,4 +1,7 @@
-/** Explains why a server has too many or too few of some znodes. Conditions on paths, patterns, children, and locks all come down to that. */
+/**
+ * Explains why a server has too many or too few of some znodes. Conditions on paths, patterns, children, and locks all
+ * come down to that.
+ */
 import { epochOf } from '../../base/zxid.ts';
 import { findWorkingQuorum, isClientCutOff, isRunning } from '../../ensemble/health.ts';
 import { kindOfChange } from '../../ensemble/txn-view.ts';
@@ -34,17 +37,27 @@ export function isEphemeralCreation({ body }: Change): boolean {
   return body !== null && 'ephemeral' in body && body.ephemeral;
 }
 
-/** Returns why the server's tree isn't the committed one: it lacks a change that `helps`, or has an uncommitted one that `hurts`. Else null. */
+/**
+ * Returns why the server's tree isn't the committed one: it lacks a change that `helps`, or has an uncommitted one that
+ * `hurts`. Else null.
+ */
 export function accountForDeviation(
   view: ServerViewpoint,
   isWanted: PathTest,
   { helps, hurts }: Readonly<Record<'helps' | 'hurts', (change: Change) => boolean>>,
 ): Account | null {
-  return accountForLag(view, { server: view.server, isWanted, matters: helps }) ?? accountForUncommitted(view, isWanted, hurts);
+  return (
+    accountForLag(view, { server: view.server, isWanted, matters: helps }) ??
+    accountForUncommitted(view, isWanted, hurts)
+  );
 }
 
 /** A server that restarts or leaves its role replays its whole log, including what no quorum has acked. */
-function accountForUncommitted(view: ServerViewpoint, isWanted: PathTest, hurts: (change: Change) => boolean): Account | null {
+function accountForUncommitted(
+  view: ServerViewpoint,
+  isWanted: PathTest,
+  hurts: (change: Change) => boolean,
+): Account | null {
   const { ensemble, names, server } = view;
   const logged = new Set(logView(ensemble, server).map(({ zxid }) => zxid));
   const isApplied = ({ isCommitted, txn: { zxid } }: Change): boolean =>
@@ -56,7 +69,13 @@ function accountForUncommitted(view: ServerViewpoint, isWanted: PathTest, hurts:
   // A learner may have received it from a leader that isn't established yet.
   const { state } = serverView(ensemble, server);
   const isReplayed = logged.has(change.txn.zxid) && (state === 'LOOKING' || state === 'LEADING');
-  const facts = { ...changeFacts(view, change), server: names.node(server), zxid: names.zxid(change.txn.zxid), isReplayed };
+  const facts = {
+    ...changeFacts(view, change),
+    server: names.node(server),
+    zxid: names.zxid(change.txn.zxid),
+    isReplayed,
+  };
+
   const servers = ensemble.servers.map(({ node }) => node);
 
   return {
@@ -67,12 +86,19 @@ function accountForUncommitted(view: ServerViewpoint, isWanted: PathTest, hurts:
 
 /** Returns why the server has a znode that should be gone. */
 export function accountForUnwanted(view: ServerViewpoint, path: string): Account {
-  return accountForDeviation(view, (each) => each === path, { helps: isDeletion, hurts: isCreation }) ?? accountForExisting(view, path);
+  return (
+    accountForDeviation(view, (each) => each === path, { helps: isDeletion, hurts: isCreation }) ??
+    accountForExisting(view, path)
+  );
 }
 
 /** Returns why the server has none of these znodes; null if nobody has tried to create one. */
 export function accountForNone(view: ServerViewpoint, isWanted: PathTest): Account | null {
-  return accountForDeviation(view, isWanted, { helps: isCreation, hurts: isDeletion }) ?? listAbsences(view, isWanted).at(-1) ?? null;
+  return (
+    accountForDeviation(view, isWanted, { helps: isCreation, hurts: isDeletion }) ??
+    listAbsences(view, isWanted).at(-1) ??
+    null
+  );
 }
 
 /** Returns an account of each such znode that's gone, or that a client failed to create. The latest comes last. */
@@ -89,7 +115,10 @@ export function listAbsences(view: Viewpoint, isWanted: PathTest): Account[] {
   return paths.map((path) => accountForMissing(view, path)).filter(({ cause }) => !NO_EVIDENCE.includes(cause?.kind));
 }
 
-/** Returns the znodes that a script could expect to be gone, because a client tried to delete them or their owner is in trouble. */
+/**
+ * Returns the znodes that a script could expect to be gone, because a client tried to delete them or their owner is in
+ * trouble.
+ */
 export function listLingering(view: Viewpoint, isWanted: PathTest): string[] {
   const living = listLiving(view, isWanted);
   const deletes = listFailedAttempts(view, isWanted).filter(({ operation }) => kindOfChange(operation.op) === 'delete');
@@ -105,7 +134,10 @@ export function listLingering(view: Viewpoint, isWanted: PathTest): string[] {
   return [...new Set([...undeleted, ...orphans].map(({ path }) => path))];
 }
 
-/** Whether something has struck the session's own client. An election disconnects every client, so that singles out none. */
+/**
+ * Whether something has struck the session's own client. An election disconnects every client, so that singles out
+ * none.
+ */
 function isInTrouble(scene: Scene, session: string): boolean {
   const { ensemble, owners } = scene;
   const node = owners.get(session)?.node;

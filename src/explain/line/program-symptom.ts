@@ -1,3 +1,4 @@
+import { findFunctionTracer } from '../../mutations/mutation.ts';
 /** Decides whether a failed line is about a client's own code, whose calls then make up its history. */
 import { parseCondition } from '../../scenario/condition.ts';
 import type { ScriptLine } from '../../scenario/parse-scenario.ts';
@@ -7,12 +8,15 @@ import { describeUnmetExpectation } from '../../text/unmet-expectation.ts';
 import { isSequence } from '../../zookeeper/client/sequence.ts';
 import type { Symptom } from '../program-failure.ts';
 import { isSamePlace } from '../replay/suspects.ts';
-import { listConditionTexts } from './failure.ts';
-import { findFunctionTracer } from '../../mutations/mutation.ts';
 import type { ExplanationStep } from '../steps/explanation.ts';
+import { listConditionTexts } from './failure.ts';
 
 /** Returns null for a line about anything else, such as the servers. `event` is where it failed. */
-export function findProgramSymptom({ scenario, mutations, ensemble }: Run, failed: ExpectationResult, event: number): Symptom | null {
+export function findProgramSymptom(
+  { scenario, mutations, ensemble }: Run,
+  failed: ExpectationResult,
+  event: number,
+): Symptom | null {
   const line = scenario.lines.find((each) => isSamePlace(each.place, failed.place));
   const hasFunctions = findFunctionTracer(mutations) !== undefined;
   const hasPrograms = ensemble.spec.clients.some(({ program }) => Boolean(program));
@@ -28,16 +32,22 @@ export function findProgramSymptom({ scenario, mutations, ensemble }: Run, faile
 }
 
 /**
- * Whether the steps have a call that bears on the symptom. A line keeps its own history if only the script touches its znode, or if that
- * history proves a cause and the programs only read.
+ * Whether the steps have a call that bears on the symptom. A line keeps its own history if only the script touches its
+ * znode, or if that history proves a cause and the programs only read.
  */
-export function hasRelevantCall({ condition = '', client }: Symptom, steps: readonly ExplanationStep[], hasCause: boolean): boolean {
+export function hasRelevantCall(
+  { condition = '', client }: Symptom,
+  steps: readonly ExplanationStep[],
+  hasCause: boolean,
+): boolean {
   const hasWrite = steps.some(({ place, zxids }) => place !== null && zxids.length > 0);
   if (hasCause && client === undefined && !hasWrite) return false;
 
   const parsed = parseCondition(condition);
   const subject = parsed !== null && 'path' in parsed ? parsed.path?.split('*')[0] : undefined;
-  return steps.some(({ place, paths }) => place !== null && (subject === undefined || paths.some((path) => path.startsWith(subject))));
+  return steps.some(
+    ({ place, paths }) => place !== null && (subject === undefined || paths.some((path) => path.startsWith(subject))),
+  );
 }
 
 export function awaitedClient(line: ScriptLine | undefined): string | null {

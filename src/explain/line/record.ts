@@ -1,4 +1,7 @@
-/** What a run must remember to explain a failed line. The commits and the lost connections are those of a client's history. */
+/**
+ * What a run must remember to explain a failed line. The commits and the lost connections are those of a client's
+ * history.
+ */
 import type { Action } from '../../actions/action.ts';
 import { exitNoteOf, notesOf, type EventNote } from '../../actions/note.ts';
 import { sessionRecordOf } from '../../actions/script-memory.ts';
@@ -87,11 +90,22 @@ export function rewindScene(scene: Scene, event: number): Scene | null {
   if (event === scene.ensemble.world.events) return scene;
   const ensemble = scene.pasts.get(event);
   if (ensemble === undefined) return null;
-  const cut = <T extends { readonly event: number }>(list: readonly T[]): T[] => list.slice(0, countUpToEvent(list, event));
+
+  const cut = <T extends { readonly event: number }>(list: readonly T[]): T[] =>
+    list.slice(0, countUpToEvent(list, event));
   const { entries, hearings, faultSnapshots, disconnects } = scene.evidence;
-  const evidence = { entries: cut(entries), hearings: cut(hearings), faultSnapshots: cut(faultSnapshots), disconnects: cut(disconnects) };
+  const evidence = {
+    entries: cut(entries),
+    hearings: cut(hearings),
+    faultSnapshots: cut(faultSnapshots),
+    disconnects: cut(disconnects),
+  };
+
   const commits = commitRecordUpTo(scene.commits, event);
-  return makeScene({ ...scene, evidence, commits, failedConnects: cut(scene.failedConnects), watchNotes: cut(scene.watchNotes) }, ensemble);
+  return makeScene(
+    { ...scene, evidence, commits, failedConnects: cut(scene.failedConnects), watchNotes: cut(scene.watchNotes) },
+    ensemble,
+  );
 }
 
 /** The run must be traced. */
@@ -100,6 +114,7 @@ export function recordLineEvent(record: LineRecord, ensemble: Ensemble): void {
   recordRequests(record.requests, ensemble);
   recordCatches(record.catches, ensemble);
   const { id: event, at, node } = ensemble.world.record;
+
   // The evidence has the other exits already, from the narration.
   const exit = exitNoteOf(ensemble.world.record);
   if (exit !== null && isExitAnnounced(exit.why)) record.evidence.entries.push({ event, at, node, notes: [exit] });
@@ -107,8 +122,9 @@ export function recordLineEvent(record: LineRecord, ensemble: Ensemble): void {
   for (const note of notesOf(ensemble.world.record)) {
     if (note.type === 'client-session') record.owners.set(note.session, { node, timeoutMs: note.timeoutMs });
     else if (note.type === 'acted' && note.applied) recordSubmission(record, { event, at }, note.action);
-    else if (note.type === 'client-invoked' && record.submitted.get(note.call)?.node === node) record.submitted.delete(note.call);
-    else if (note.type === 'client-attempt-failed') record.failedConnects.push({ event, at, node, note });
+    else if (note.type === 'client-invoked' && record.submitted.get(note.call)?.node === node) {
+      record.submitted.delete(note.call);
+    } else if (note.type === 'client-attempt-failed') record.failedConnects.push({ event, at, node, note });
     else if (note.type === 'watch-fired' || (note.type === 'replied' && note.operation.op.startsWith('setWatches'))) {
       record.watchNotes.push({ event, at, node, note });
     }
@@ -118,7 +134,11 @@ export function recordLineEvent(record: LineRecord, ensemble: Ensemble): void {
 
 /** Whether a server decides to expire a session, or a client gives its own up. */
 export function isExpiryNote(note: EventNote): boolean {
-  return note.type === 'session-expired' || note.type === 'client-expired' || (note.type === 'local-session' && note.what === 'expired');
+  return (
+    note.type === 'session-expired' ||
+    note.type === 'client-expired' ||
+    (note.type === 'local-session' && note.what === 'expired')
+  );
 }
 
 function recordSubmission({ submitted }: LineRecord, moment: Moment, action: Action): void {
@@ -134,7 +154,8 @@ function keepPast({ pasts }: LineRecord, ensemble: Ensemble): void {
 
   // A workload's errors must not push out the expiries, or the first errors.
   const { known } = sessionRecordOf(ensemble.world);
-  const isExpiry = (event: number): boolean => known.some(({ decision, givenUp }) => decision?.event === event || givenUp?.event === event);
+  const isExpiry = (event: number): boolean =>
+    known.some(({ decision, givenUp }) => decision?.event === event || givenUp?.event === event);
   const kept = [...pasts.keys()].slice(FIRST_PASTS);
   pasts.delete(kept.find((event) => event !== events && !isExpiry(event)) ?? Math.min(...kept));
 }
@@ -143,11 +164,17 @@ function keepPast({ pasts }: LineRecord, ensemble: Ensemble): void {
 export function listKnownServers(ensemble: Ensemble, node: number): number[] {
   const { name } = clientView(ensemble, node);
   const listed = ensemble.spec.clients.find((each) => each.name === name)?.servers ?? [];
-  return currentServers(ensemble).flatMap((server) => (listed.length === 0 || listed.includes(server.name) ? server.node : []));
+  return currentServers(ensemble).flatMap((server) =>
+    listed.length === 0 || listed.includes(server.name) ? server.node : [],
+  );
 }
 
 /** The narrated notes of one type, oldest first. With `node`, only that node's. */
-export function findNotes<T extends NoteType>({ evidence }: LineRecord, type: T, node?: number): RecordedNote<NoteOf<T>>[] {
+export function findNotes<T extends NoteType>(
+  { evidence }: LineRecord,
+  type: T,
+  node?: number,
+): RecordedNote<NoteOf<T>>[] {
   const isWanted = (note: EventNote): note is NoteOf<T> => note.type === type;
   return evidence.entries.flatMap((entry) =>
     node === undefined || entry.node === node

@@ -1,6 +1,6 @@
+import { joinFirstFew } from '../../base/english.ts';
 /** Replays a run without its faults and its bugs, to find those that a failed line needed. */
 import { nameLine } from '../../base/place.ts';
-import { joinFirstFew } from '../../base/english.ts';
 import { customMutationRules } from '../../mutations/custom-mutations.ts';
 import { presetMutations } from '../../mutations/presets.ts';
 import type { Scenario } from '../../scenario/parse-scenario.ts';
@@ -10,6 +10,7 @@ import { openRun, type Run, type RunOptions } from '../../simulation/run-scenari
 import { openSimulation } from '../../simulation/simulation.ts';
 import { markBugId } from '../../text/bugs/model-only.ts';
 import { groupFailures, type LineFailure } from '../../text/failures.ts';
+import { nameStudentCode } from '../../text/student-code.ts';
 import { findOtherSeed } from '../replay/other-seeds.ts';
 import type { RunSource } from '../replay/replay.ts';
 import { DOUBTS, makeBudget, type Budget, type Doubt } from '../replay/replayer.ts';
@@ -18,7 +19,6 @@ import { listFailedLines, playToVerdict } from './failure.ts';
 import { findFaultVerdicts, type FaultVerdicts } from './fault-verdicts.ts';
 import type { LineFindings } from './history.ts';
 import { inquireIntoLine } from './line-inquiry.ts';
-import { nameStudentCode } from '../../text/student-code.ts';
 
 export interface LineReplays {
   readonly sentences: readonly string[];
@@ -59,16 +59,23 @@ export function* replayFailedLine(
   const bugs = blame?.bugs ?? [];
   const isComplete = faults !== 'budget' && blame !== null;
   const sentences = bugs.length === 0 ? [] : [describeBugs(run, bugs, nameLine(place))];
-  if (blame?.bugFreeSeed !== undefined) sentences.push(`${subject} also fails without any bug, with seed ${blame.bugFreeSeed}.`);
+  if (blame?.bugFreeSeed !== undefined) {
+    sentences.push(`${subject} also fails without any bug, with seed ${blame.bugFreeSeed}.`);
+  }
 
   if (faults === null || typeof faults === 'string') {
     const isCallersLimit = faults === 'budget' && eventsMax !== undefined;
-    if (faults !== null && !isCallersLimit) sentences.push(`Zablab can’t tell which faults were needed, because ${DOUBTS[faults]}.`);
+    if (faults !== null && !isCallersLimit) {
+      sentences.push(`Zablab can’t tell which faults were needed, because ${DOUBTS[faults]}.`);
+    }
     return { sentences, needed: [], faults: [], bugs, isComplete };
   }
 
   const { candidates, needed, clause, faultlessSeed } = faults;
-  if (faultlessSeed !== undefined) sentences.push(`${subject} also fails without any fault, with seed ${faultlessSeed}.`);
+  if (faultlessSeed !== undefined) {
+    sentences.push(`${subject} also fails without any fault, with seed ${faultlessSeed}.`);
+  }
+
   if (clause !== null) sentences.push(`With this seed, ${nameLine(place)} ${clause}.`);
 
   return {
@@ -82,13 +89,23 @@ export function* replayFailedLine(
   };
 }
 
-function* findLineFaults(source: RunSource, seed: string, findings: LineFindings, budget: Budget): Generator<void, FaultVerdicts | Doubt> {
+function* findLineFaults(
+  source: RunSource,
+  seed: string,
+  findings: LineFindings,
+  budget: Budget,
+): Generator<void, FaultVerdicts | Doubt> {
   if (2 * findings.event > budget.events) return 'budget';
   return yield* findFaultVerdicts(inquireIntoLine(source, findings, budget), findings, seed);
 }
 
 /** Null if the budget doesn't allow to find out. */
-function* findLineBugs(run: Run, options: RunOptions, findings: LineFindings, budget: Budget): Generator<void, LineBugs | null> {
+function* findLineBugs(
+  run: Run,
+  options: RunOptions,
+  findings: LineFindings,
+  budget: Budget,
+): Generator<void, LineBugs | null> {
   const replay = (changes: RunOptions) => replayLine(run.scenario, { ...options, ...changes }, findings, budget);
 
   const bugs = yield* findSufficientBugs(
@@ -98,7 +115,9 @@ function* findLineBugs(run: Run, options: RunOptions, findings: LineFindings, bu
       const verdict = yield* replay(only);
       if (verdict === 'budget') return null;
       // Unless the line passes with all fixes, no bug is to blame.
-      return verdict === 'unreached' || verdict === 'fails-otherwise' ? only.mutations?.length === 0 : verdict !== 'passes';
+      return verdict === 'unreached' || verdict === 'fails-otherwise'
+        ? only.mutations?.length === 0
+        : verdict !== 'passes';
     },
   );
   if (bugs === null) return null;
@@ -117,6 +136,7 @@ function* findLineBugs(run: Run, options: RunOptions, findings: LineFindings, bu
     const verdict = yield* replay(changes);
     return verdict === 'budget' ? null : verdict === 'passes';
   });
+
   return passingSeed === null ? null : { bugs: passingSeed === undefined ? bugs : [], bugFreeSeed };
 }
 
@@ -128,6 +148,7 @@ function* replayLine(
 ): Generator<void, 'passes' | 'fails-first' | 'fails-later' | 'fails-otherwise' | 'unreached' | 'budget'> {
   const { event, place } = findings;
   if (event > budget.events) return 'budget';
+
   const run = openRun(scenario, options);
   const failure = yield* playToVerdict(run, openSimulation(run), place, budget.events);
   budget.events -= run.ensemble.world.events;

@@ -2,9 +2,17 @@
 import type { EventNote } from '../../actions/note.ts';
 import { establishedLeader } from '../../actions/server-ref.ts';
 import { peek } from '../../base/parts.ts';
+import type { ExitReason } from '../../base/step.ts';
 import type { Ensemble, ServerHandle } from '../../ensemble/ensemble.ts';
 import { findWorkingQuorum, isQuorum, isQuorumPossible, isRunning, listVoters } from '../../ensemble/health.ts';
-import { currentServers, isRemoved, processStatus, serverAt, serverContextOf, serverView } from '../../ensemble/views.ts';
+import {
+  currentServers,
+  isRemoved,
+  processStatus,
+  serverAt,
+  serverContextOf,
+  serverView,
+} from '../../ensemble/views.ts';
 import { canRoundTrip } from '../../kernel/link-path.ts';
 import { nodeOf } from '../../kernel/node-index.ts';
 import { describeLeaveReason } from '../../text/narration/left-role.ts';
@@ -13,38 +21,58 @@ import type { CausalStep } from '../../view/causes/evidence.ts';
 import { findOutsiderReason } from '../../view/end-state.ts';
 import { membersOf } from '../../zookeeper/zab/quorum-config.ts';
 import { cutsAmong, decisive, faultsAmong, faultsOn, isCut, stepOf, stepsWhere, type Account } from './account.ts';
-import { causeOf, type Cause, type Prospect } from './cause.ts';
 import { explainStarvation } from './caught-packets.ts';
+import { causeOf, type Cause, type Prospect } from './cause.ts';
 import { findNotes, type Scene } from './record.ts';
 import type { Stop } from './wordings/servers.ts';
-import type { ExitReason } from '../../base/step.ts';
 
-const OBSTACLE_NOTES: readonly string[] = ['refused-to-start', 'name-unresolved', 'bind-failed', 'bind-abandoned', 'epoch-refused'];
+const OBSTACLE_NOTES: readonly string[] = [
+  'refused-to-start',
+  'name-unresolved',
+  'bind-failed',
+  'bind-abandoned',
+  'epoch-refused',
+];
 
-/** The faults and leaders of the ensemble since event `since`. Only `subjects` and leaders are shown leaving their roles. */
+/**
+ * The faults and leaders of the ensemble since event `since`. Only `subjects` and leaders are shown leaving their
+ * roles.
+ */
 export function quorumHistory(scene: Scene, subjects: readonly number[] = [], since = 0): CausalStep[] {
-  const leaders = findNotes(scene, 'established').filter(({ event }, i, all) => event >= since || (all[i + 1]?.event ?? Infinity) >= since);
+  const leaders = findNotes(scene, 'established').filter(
+    ({ event }, i, all) => event >= since || (all[i + 1]?.event ?? Infinity) >= since,
+  );
   const changes = stepsWhere(scene, (note, { node, event }) => {
     if (event < since) return false;
-    if (note.type === 'left-role') return note.why !== 'stopped' && (note.role === 'LEADING' || subjects.includes(node));
+    if (note.type === 'left-role') {
+      return note.why !== 'stopped' && (note.role === 'LEADING' || subjects.includes(node));
+    }
     if (note.type === 'client-returned') return note.operation.op === 'reconfig';
     return OBSTACLE_NOTES.includes(note.type);
   });
+
   const servers = scene.ensemble.servers.map(({ node }) => node);
   const elections = leaders.map((each) => stepOf(scene, each));
   return [...faultsAmong(scene, servers, since), ...elections, ...elections.slice(-1).map(decisive), ...changes];
 }
 
-/** Why no leader can commit. Null if one can, or if that's unknown. If several servers would do as an example, it names `subject`. */
+/**
+ * Why no leader can commit. Null if one can, or if that's unknown. If several servers would do as an example, it names
+ * `subject`.
+ */
 export function explainNoQuorum(scene: Scene, subject?: ServerHandle): Cause | null {
   const { ensemble } = scene;
   if (findWorkingQuorum(ensemble) !== null) return null;
+
   const servers = currentServers(ensemble);
   const running = servers.filter(({ node }) => isRunning(ensemble.world, node));
   const [first] = running;
   if (isQuorumPossible(ensemble)) return explainVacancy(scene, running, subject);
-  const stops = (some: readonly ServerHandle[]): number[] => some.flatMap(({ node }) => explainStopped(scene, [node])?.blames ?? []);
+
+  const stops = (some: readonly ServerHandle[]): number[] =>
+    some.flatMap(({ node }) => explainStopped(scene, [node])?.blames ?? []);
   if (first === undefined) return causeOf('none-running', {}, { blames: stops(servers) });
+
   const { voters, groups } = membersOf(serverContextOf(ensemble, first.node)).verifier;
   const voting = ensemble.servers.filter(({ sid }) => voters.includes(sid));
   const cuts = cutsAmong(
@@ -52,6 +80,7 @@ export function explainNoQuorum(scene: Scene, subject?: ServerHandle): Cause | n
     running.map(({ node }) => node),
   );
   if (groups !== undefined) return causeOf('too-few-groups', {}, { blames: [...stops(voting), ...cuts] });
+
   const up = voting.filter((each) => running.includes(each)).length;
   const size = { voters: voters.length, quorum: Math.floor(voters.length / 2) + 1 };
   // Without a cut, something else is in the way, such as a pending configuration.
@@ -66,15 +95,22 @@ export function explainNoQuorum(scene: Scene, subject?: ServerHandle): Cause | n
 /** Enough servers are in contact, so either something else is in their way, or it's a matter of time. */
 function explainVacancy(scene: Scene, running: readonly ServerHandle[], subject?: ServerHandle): Cause | null {
   const { ensemble } = scene;
-  const unnoticed = [subject, ...listVoters(ensemble, running)].map((each) => each && explainUnnoticedLoss(scene, each)).find(Boolean);
+  const unnoticed = [subject, ...listVoters(ensemble, running)]
+    .map((each) => each && explainUnnoticedLoss(scene, each))
+    .find(Boolean);
   const obstacle = explainFullDisks(scene, running) ?? unnoticed ?? explainFailedTerms(scene);
   if (obstacle !== null) return obstacle;
+
   const leader = establishedLeader(ensemble);
   if (ensemble.servers.length === 1 || (leader !== null && running.includes(leader))) return null;
+
   const prospect: Prospect = { from: ensemble, isOver: (later) => findWorkingQuorum(later) !== null };
   const winners = running.filter(({ node }) => serverView(ensemble, node).state === 'LEADING');
   const [winner] = winners;
-  if (winner === undefined) return causeOf('electing', { isFirst: findNotes(scene, 'established').length === 0 }, { prospect });
+  if (winner === undefined) {
+    return causeOf('electing', { isFirst: findNotes(scene, 'established').length === 0 }, { prospect });
+  }
+
   const hasLed = peek(ensemble.world.parts, winner.refs.leader).quorumFormed;
   return hasLed || winners.length > 1 ? null : causeOf('forming', { server: winner.name }, { prospect });
 }
@@ -82,17 +118,25 @@ function explainVacancy(scene: Scene, running: readonly ServerHandle[], subject?
 function explainFullDisks(scene: Scene, running: readonly ServerHandle[]): Cause | null {
   const { ensemble } = scene;
   const { world } = ensemble;
-  const full = listVoters(ensemble, running).filter(({ node }) => peek(world.parts, nodeOf(world, node).disk).faults.full);
+  const full = listVoters(ensemble, running).filter(
+    ({ node }) => peek(world.parts, nodeOf(world, node).disk).faults.full,
+  );
   const [first] = full;
   const others = currentServers(ensemble).filter(
     (each) => !full.includes(each) && (running.includes(each) || processStatus(world, each.node) === 'starting'),
   );
   if (first === undefined || isQuorum(ensemble, first, others)) return null;
+
   const blames = full.flatMap(({ node }) => faultsOn(scene, node, ['disk']));
   const writable = listVoters(ensemble, currentServers(ensemble)).filter((each) => !full.includes(each));
+
   // The stopped voters matter only if they would have made up for the full disks.
   const stopped = isQuorum(ensemble, first, writable) ? writable.filter((each) => !others.includes(each)) : [];
-  return causeOf('full-disks', { servers: full.map(({ name }) => name), stopped: stopped.map(({ name }) => name) }, { blames });
+  return causeOf(
+    'full-disks',
+    { servers: full.map(({ name }) => name), stopped: stopped.map(({ name }) => name) },
+    { blames },
+  );
 }
 
 /** A leader that falls silent, instead of closing its connections, is missed only after syncLimit. */
@@ -102,9 +146,11 @@ function explainUnnoticedLoss(scene: Scene, { name, node, refs }: ServerHandle):
   const { state, serving } = peek(world.parts, refs.peer);
   const leader = ensemble.servers.findLast(({ sid }) => sid === peek(world.parts, refs.learner).leader);
   if ((state !== 'FOLLOWING' && state !== 'OBSERVING') || !serving || leader === undefined) return null;
+
   const { power, paused } = serverView(ensemble, leader.node);
   // A killed leader's connections are closed at once, unless the network hides that.
   if (power !== 'off' && !paused && canRoundTrip(world, node, leader.node)) return null;
+
   const silence = power === 'off' || power === 'down' ? power : paused ? 'paused' : 'cut-off';
   const how = isRemoved(ensemble, leader.node) ? 'removed' : silence;
   const blames = [...faultsOn(scene, leader.node, ['down', 'off', 'paused']), ...cutsAmong(scene, [node, leader.node])];
@@ -121,8 +167,10 @@ function explainFailedTerms(scene: Scene): Cause | null {
     if (note.role !== 'LEADING' || event < changed) return false;
     return (wins.findLast((each) => each.node === node && each.event < event)?.event ?? 0) > established;
   });
+
   const last = terms.at(-1);
   if (last === undefined) return null;
+
   const { why } = last.note;
   const times = terms.length - 1 - terms.findLastIndex(({ node, note }) => node !== last.node || note.why !== why);
   return causeOf('failed-terms', { server: scene.names.node(last.node), times, reason: describeLeaving(last.note) });
@@ -146,12 +194,16 @@ function untilRoleEnds(from: Ensemble, node: number): Prospect {
   return { from, isOver: (later) => !serverView(later, node).serving };
 }
 
-/** Why the first of these processes that does nothing doesn't, together with those that share its state. Null if all are running. */
+/**
+ * Why the first of these processes that does nothing doesn't, together with those that share its state. Null if all are
+ * running.
+ */
 export function explainStopped(scene: Scene, nodes: readonly number[]): Cause | null {
   const stops = nodes.map((node) => findStop(scene, node));
   // One that's starting will soon be running.
   const how = stops.find((each) => each !== null && each !== 'starting') ?? stops.find((each) => each !== null);
   if (how === undefined) return null;
+
   const exits = nodes.map((node) => (how === 'exited' ? findFatalExit(scene, node) : null));
   const exit = exits[stops.indexOf(how)] ?? null;
   const alike = nodes.filter((_, i) => stops[i] === how && exits[i] === exit);
@@ -167,9 +219,13 @@ function findStop(scene: Scene, node: number): Stop | null {
 
   if (isRemoved(ensemble, node)) return 'removed';
   const power = processStatus(ensemble.world, node);
-  if (power === 'starting') return peek(ensemble.world.parts, nodeOf(ensemble.world, node).part).paused ? 'paused' : 'starting';
+  if (power === 'starting') {
+    return peek(ensemble.world.parts, nodeOf(ensemble.world, node).part).paused ? 'paused' : 'starting';
+  }
+
   if (power === 'up') return isRunning(ensemble.world, node) ? null : 'paused';
   if (peek(ensemble.world.parts, nodeOf(ensemble.world, node).part).process === 0) return 'unstarted';
+
   const refusal = findNotes(scene, 'refused-to-start', node).at(-1);
   if (refusal !== undefined && refusal.event > (findNotes(scene, 'node-up', node).at(-1)?.event ?? 0)) return 'refused';
   return findFatalExit(scene, node) === null ? 'down' : 'exited';
@@ -186,22 +242,38 @@ export function explainOutage(scene: Scene, node: number): Cause | null {
   const { ensemble } = scene;
   const stopped = explainStopped(scene, [node]);
   if (stopped !== null) return stopped;
+
   const quorum = findWorkingQuorum(ensemble);
   const server = serverAt(ensemble, node);
   if (quorum === null) return explainLoneliness(scene, server) ?? explainNoQuorum(scene, server);
   if (quorum.members.includes(server)) return null;
+
   const { state, serving, currentEpoch } = serverView(ensemble, node);
   const cuts = cutsAmong(scene, [node, quorum.leader.node]);
-  if (state === 'LEADING' && serving) return causeOf('deposed', { server: server.name, epoch: currentEpoch }, { blames: cuts });
+  if (state === 'LEADING' && serving) {
+    return causeOf('deposed', { server: server.name, epoch: currentEpoch }, { blames: cuts });
+  }
+
   const why = findOutsiderReason(ensemble, server, quorum.leader);
   const facts = { server: server.name, why };
   if (why === 'cut-off') return causeOf('outsider', facts, { blames: cuts });
   if (why === 'full-disk') return causeOf('outsider', facts, { blames: faultsOn(scene, node, ['disk']) });
-  if (why === 'own-name' || why === 'leader-name')
-    return causeOf('outsider', facts, { blames: faultsOn(scene, why === 'own-name' ? node : quorum.leader.node, ['dns']) });
+
+  if (why === 'own-name' || why === 'leader-name') {
+    return causeOf('outsider', facts, {
+      blames: faultsOn(scene, why === 'own-name' ? node : quorum.leader.node, ['dns']),
+    });
+  }
+
   // It's about to notice that its leader is gone.
-  if (serving && state !== 'LOOKING' && why === 'looking' && currentEpoch === serverView(ensemble, quorum.leader.node).currentEpoch)
+  if (
+    serving &&
+    state !== 'LOOKING' &&
+    why === 'looking' &&
+    currentEpoch === serverView(ensemble, quorum.leader.node).currentEpoch
+  ) {
     return null;
+  }
 
   const departures = findNotes(scene, 'left-role', node).map(({ event }) => event);
   const starved = explainStarvation(scene, node, [departures.at(-2) ?? 0, departures.at(-1) ?? 0]);
@@ -211,10 +283,15 @@ export function explainOutage(scene: Scene, node: number): Cause | null {
   return causeOf('outsider', { ...facts, ...findRepeatedFailure(scene, node) }, { prospect });
 }
 
-/** Returns why a learner's last two attempts with this leader ended, if they ended alike and no fault or repair has come since. */
+/**
+ * Returns why a learner's last two attempts with this leader ended, if they ended alike and no fault or repair has come
+ * since.
+ */
 function findRepeatedFailure(scene: Scene, node: number): { readonly failure: string } | null {
   const since = Math.max(lastFaultChange(scene), findNotes(scene, 'established').at(-1)?.event ?? 0);
-  const attempts = findNotes(scene, 'left-role', node).filter(({ event, note }) => event > since && note.role !== 'LEADING');
+  const attempts = findNotes(scene, 'left-role', node).filter(
+    ({ event, note }) => event > since && note.role !== 'LEADING',
+  );
   const [before, last] = attempts.slice(-2);
   return last !== undefined && before?.note.why === last.note.why ? { failure: describeLeaving(last.note) } : null;
 }
@@ -227,11 +304,17 @@ function explainLoneliness(scene: Scene, { name, node }: ServerHandle): Cause | 
   return causeOf('alone', { server: name }, { blames: others.flatMap((each) => cutsAmong(scene, [node, each.node])) });
 }
 
-/** For a line that needs a leader, or needs these servers to work with one. Their own trouble comes first, since a leader wouldn't end it. */
+/**
+ * For a line that needs a leader, or needs these servers to work with one. Their own trouble comes first, since a
+ * leader wouldn't end it.
+ */
 export function accountForOutage(scene: Scene, unmet: readonly number[] = []): Account {
   const reasons = unmet.flatMap((node) => explainOutage(scene, node) ?? []);
   const lasting = reasons.find(({ kind }) => kind === 'alone') ?? reasons.find(({ prospect }) => prospect === null);
-  return { cause: explainStopped(scene, unmet) ?? lasting ?? reasons[0] ?? explainNoQuorum(scene), steps: quorumHistory(scene, unmet) };
+  return {
+    cause: explainStopped(scene, unmet) ?? lasting ?? reasons[0] ?? explainNoQuorum(scene),
+    steps: quorumHistory(scene, unmet),
+  };
 }
 
 /** The voters that work with the leader, if `node` does too. */
@@ -246,10 +329,12 @@ export function accountForLastingLeader(scene: Scene, needsSuccessor = true): Ac
   const leader = establishedLeader(ensemble);
   const steps = quorumHistory(scene);
   if (leader === null) return accountForOutage(scene);
+
   const { name: server, node } = leader;
   const voters = findWorkingQuorum(ensemble)?.leader.node === node ? listFellowVoters(scene, node) : null;
   if (voters !== null) return { cause: causeOf('lasting-leader', { server, voters }), steps };
   if (needsSuccessor) return { cause: explainNoQuorum(scene), steps };
+
   const links = { prospect: untilRoleEnds(ensemble, node) };
   const unaware = causeOf('unaware-leader', { server, syncLimitUs: syncLimitOf(ensemble, node) }, links);
   return { cause: isRunning(ensemble.world, node) ? unaware : causeOf('paused-leader', { server }), steps };
@@ -262,21 +347,37 @@ export function accountForElection(scene: Scene, wanted: number): Account {
   const won = leader && findNotes(scene, 'elected', leader.node).at(-1);
   const steps = quorumHistory(scene, [wanted]);
   const server = names.node(wanted);
-  if (serverView(ensemble, wanted).state === 'OBSERVING') return { cause: causeOf('wrong-role', { server, isObserver: true }), steps };
+  if (serverView(ensemble, wanted).state === 'OBSERVING') {
+    return { cause: causeOf('wrong-role', { server, isObserver: true }), steps };
+  }
+
   const outage = explainOutage(scene, wanted);
   // Trouble that began after the election didn't decide it.
-  if (won !== undefined && outage?.kind === 'outsider' && (outage.blames[0] ?? 0) > won.event) return accountForLastingLeader(scene);
+  if (won !== undefined && outage?.kind === 'outsider' && (outage.blames[0] ?? 0) > won.event) {
+    return accountForLastingLeader(scene);
+  }
+
   if (leader === undefined || won === undefined || outage !== null) return accountForOutage(scene, [wanted]);
   const [own, winning] = [wanted, leader.node].map((node) => findNotes(scene, 'election-started', node).at(-1));
   if (own === undefined || winning === undefined || leader.node === wanted) return { cause: null, steps };
+
   const rivals = { server, leader: leader.name };
   if (own.event > won.event) return { cause: causeOf('joined-late', rivals), steps };
+
   const [mine, theirs] = [own.note.vote, winning.note.vote];
   const isComparable = theirs.peerEpoch === mine.peerEpoch;
-  if (isComparable && theirs.zxid > mine.zxid)
-    return { cause: causeOf('newer-zxid', { ...rivals, own: names.zxid(mine.zxid), winning: names.zxid(theirs.zxid) }), steps };
+  if (isComparable && theirs.zxid > mine.zxid) {
+    return {
+      cause: causeOf('newer-zxid', { ...rivals, own: names.zxid(mine.zxid), winning: names.zxid(theirs.zxid) }),
+      steps,
+    };
+  }
+
   return {
-    cause: causeOf('elected', { ...rivals, isById: isComparable && theirs.zxid === mine.zxid && theirs.leader > mine.leader }),
+    cause: causeOf('elected', {
+      ...rivals,
+      isById: isComparable && theirs.zxid === mine.zxid && theirs.leader > mine.leader,
+    }),
     steps,
   };
 }

@@ -13,7 +13,10 @@ import { findNotes, isExpiryNote, ownerName, rewindScene, type Scene } from './r
 import { explainNoQuorum, quorumHistory } from './servers.ts';
 import type { Session } from './wordings/clients.ts';
 
-/** The timeout in force may be another than the client asked for. A client that gives up goes by the one that it was last granted. */
+/**
+ * The timeout in force may be another than the client asked for. A client that gives up goes by the one that it was
+ * last granted.
+ */
 export function sessionFacts(scene: Scene, session: string, grantedMs = timeoutOf(scene, session).timeoutMs): Session {
   const client = ownerName(scene, session);
   if (grantedMs === null || !scene.owners.has(session)) return { client, session, timeout: null };
@@ -28,7 +31,9 @@ function timeoutOf({ ensemble, evidence }: Scene, session: string, decision?: Ex
 /** For a line that expects the session to have ended. */
 export function explainSurvival(scene: Scene, session: string): Cause {
   const node = scene.owners.get(session)?.node;
-  const isRenewed = findNotes(scene, 'client-session').some((each) => each.node === node && each.note.session !== session);
+  const isRenewed = findNotes(scene, 'client-session').some(
+    (each) => each.node === node && each.note.session !== session,
+  );
   return causeOf('session-survived', { ...sessionFacts(scene, session), isRenewed });
 }
 
@@ -60,8 +65,9 @@ function accountForGivingUp(scene: Scene, session: string): Account {
 
   const then = rewindScene(scene, givenUp.event);
   // A leader refuses a session from the moment when it proposes its expiry.
-  if (hasSessionEnded(then ?? scene, session) || wasExpiredByServers(scene, session, givenUp.event))
+  if (hasSessionEnded(then ?? scene, session) || wasExpiredByServers(scene, session, givenUp.event)) {
     return accountForSessionEnd(scene, session);
+  }
 
   const asked = scene.evidence.hearings.findLast((each) => each.learner === -1 && isAbout(each, session))?.node;
   if (asked === undefined) return { cause: null, steps: [] };
@@ -73,7 +79,11 @@ function accountForGivingUp(scene: Scene, session: string): Account {
 /** Why a client went a whole timeout without a server, and gave up at `event`. */
 export function accountForClientTimeout(scene: Scene, client: number, session: string, event: number): Account {
   const then = rewindScene(scene, event);
-  const facts = { ...sessionFacts(scene, session, scene.owners.get(session)?.timeoutMs), client: scene.names.node(client), event };
+  const facts = {
+    ...sessionFacts(scene, session, scene.owners.get(session)?.timeoutMs),
+    client: scene.names.node(client),
+    event,
+  };
 
   const cause = causeOf('session-given-up', facts, { because: then && explainNoServer(then, client) });
   return { cause, steps: [...faultsAround(then ?? scene, client), ...expirySteps(scene, event)] };
@@ -86,8 +96,12 @@ export function accountForSessionEnd(scene: Scene, session: string): Account {
 
   const isClosed = end === 'closed' || (decision === null && closeZxid !== null);
   if (isClosed) return { cause: causeOf('session-closed', facts), steps: [] };
+
   if (end === 'dropped' && home !== null) {
-    return { cause: causeOf('session-dropped', { ...facts, server: scene.names.node(home) }), steps: quorumHistory(scene, [home]) };
+    return {
+      cause: causeOf('session-dropped', { ...facts, server: scene.names.node(home) }),
+      steps: quorumHistory(scene, [home]),
+    };
   }
 
   if (decision === null) return { cause: null, steps: [] };
@@ -101,7 +115,8 @@ function accountForTimeout(scene: Scene, session: string, decision: ExpiryDecisi
   const { evidence, names, owners } = scene;
   const then = rewindScene(scene, decision.event);
   const { timeoutMs, givenUp } = timeoutOf(scene, session, decision);
-  const because = givenUp === null ? then && explainSilence(then, session, decision.node) : explainGivingUp(scene, session, givenUp);
+  const because =
+    givenUp === null ? then && explainSilence(then, session, decision.node) : explainGivingUp(scene, session, givenUp);
 
   const began = findNotes(scene, 'client-session').find(({ note }) => note.session === session)?.event ?? 0;
   const { steps } = explainExpiry((then ?? scene).ensemble, { ...decision, session }, evidence, names);
@@ -111,11 +126,18 @@ function accountForTimeout(scene: Scene, session: string, decision: ExpiryDecisi
 
   return {
     cause: causeOf('session-expired', facts, { because }),
-    steps: [...reasons, ...faults.filter(({ event }) => event < decision.event), ...expirySteps(scene, givenUp, decision.event)],
+    steps: [
+      ...reasons,
+      ...faults.filter(({ event }) => event < decision.event),
+      ...expirySteps(scene, givenUp, decision.event),
+    ],
   };
 }
 
-/** Why a session still exists. The cause continues a sentence that ends with the session, as in "it belonged to alice's session". */
+/**
+ * Why a session still exists. The cause continues a sentence that ends with the session, as in "it belonged to alice's
+ * session".
+ */
 export function accountForLiveSession(scene: Scene, session: string): Account {
   const { ensemble, owners } = scene;
   const facts = sessionFacts(scene, session);
@@ -138,7 +160,10 @@ export function accountForLiveSession(scene: Scene, session: string): Account {
   // Before its timeout, it wouldn't have expired with a quorum either.
   const noQuorum = isOverdue ? explainNoQuorum(scene) : null;
   if (noQuorum !== null) {
-    return { cause: causeOf('session-stuck', facts, { because: noQuorum }), steps: [...faults, ...quorumHistory(scene)] };
+    return {
+      cause: causeOf('session-stuck', facts, { because: noQuorum }),
+      steps: [...faults, ...quorumHistory(scene)],
+    };
   }
 
   const stated = {
@@ -146,6 +171,7 @@ export function accountForLiveSession(scene: Scene, session: string): Account {
     hinderedUs: hindrance.kind === 'session-abandoned' ? null : hinderedUs,
     reset: isOverdue && takeover !== null ? { at: takeover.at, isStandalone: takeover.epoch === 0 } : null,
   };
+
   const isOver = ({ world }: Ensemble): boolean => hasSessionEnded({ sessions: sessionRecordOf(world) }, session);
   const cause = causeOf('session-alive', stated, { because: hindrance, prospect: { from: ensemble, isOver } });
   return { cause, steps: [...faults, ...restarts] };
@@ -158,7 +184,9 @@ function isAdrift({ kind }: Cause): boolean {
 
 /** The time at which a hindrance began. */
 function findOnset(scene: Scene, session: string, client: number, hindrance: Cause): number | undefined {
-  if (!isAdrift(hindrance)) return scene.evidence.faultSnapshots.findLast(({ event }) => hindrance.blames.includes(event))?.at;
+  if (!isAdrift(hindrance)) {
+    return scene.evidence.faultSnapshots.findLast(({ event }) => hindrance.blames.includes(event))?.at;
+  }
 
   const states = findNotes(scene, 'client-state', client);
   const connected = states.findLastIndex(({ note }) => note.state === 'CONNECTED' && note.session === session);
@@ -167,7 +195,8 @@ function findOnset(scene: Scene, session: string, client: number, hindrance: Cau
 
 /** The faults on the way from a client to the leader, which could have ended its session. */
 export function listThreats(scene: Scene, client: number): CausalStep[] {
-  const server = findNotes(scene, 'client-state', client).findLast(({ note }) => note.state === 'CONNECTED')?.note.server;
+  const server = findNotes(scene, 'client-state', client).findLast(({ note }) => note.state === 'CONNECTED')?.note
+    .server;
   const leader = findNotes(scene, 'established').at(-1)?.node;
   return faultsAmong(scene, [client, server ?? client, leader ?? client]);
 }
@@ -183,5 +212,7 @@ function expirySteps(scene: Scene, ...events: readonly (number | null)[]): Causa
   const dependsOnRelease = ({ event, subject }: CausalStep): boolean =>
     scene.sessions.known.some(({ givenUp }) => givenUp?.event === event && givenUp.by === 'client') &&
     scene.ensemble.spec.clients.some(({ name, followsCurator }) => name === subject && followsCurator !== true);
-  return steps.map((step) => (dependsOnRelease(step) ? { ...step, text: `${step.text} (clients before 3.9.3 keep trying)` } : step));
+  return steps.map((step) =>
+    dependsOnRelease(step) ? { ...step, text: `${step.text} (clients before 3.9.3 keep trying)` } : step,
+  );
 }

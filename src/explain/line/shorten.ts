@@ -16,6 +16,7 @@ export function shortenHistory(all: readonly CausalStep[]): { readonly steps: Ca
     const key = `${step.event} ${step.subject} ${step.text}`;
     if (!distinct.has(key)) distinct.set(key, step);
   }
+
   const merged = foldRepeats(mergeSubjects([...distinct.values()].sort((a, b) => a.event - b.event)));
   const kept = new Set(merged.toSorted(compareWeight).slice(0, STEPS_MAX));
   const steps = merged.filter((step) => kept.has(step));
@@ -36,20 +37,30 @@ function compareWeight(a: CausalStep, b: CausalStep): number {
 
 /** A line such as `kill: all` gets one step. */
 function mergeSubjects(steps: readonly CausalStep[]): CausalStep[] {
-  return groupNeighbors(steps, (first, step) => first.at === step.at && first.text === step.text && step.subject !== '').map((group) => {
+  return groupNeighbors(
+    steps,
+    (first, step) => first.at === step.at && first.text === step.text && step.subject !== '',
+  ).map((group) => {
     const others = group.slice(1).map(({ subject }) => subject);
     return mergeGroup(group, others.length === 0 ? '' : `; likewise ${joinFirstFew(others)}`);
   });
 }
 
 function foldRepeats(steps: readonly CausalStep[]): CausalStep[] {
-  return groupNeighbors(steps, (first, step) => first.subject === step.subject && first.text === step.text).flatMap((group) => {
-    const last = group.at(-1) ?? group[0];
-    return group.length < REPEATS_MIN ? group : mergeGroup(group, `; ${group.length - 1} more times until ${shortTimeText(last.at)}`);
-  });
+  return groupNeighbors(steps, (first, step) => first.subject === step.subject && first.text === step.text).flatMap(
+    (group) => {
+      const last = group.at(-1) ?? group[0];
+      return group.length < REPEATS_MIN
+        ? group
+        : mergeGroup(group, `; ${group.length - 1} more times until ${shortTimeText(last.at)}`);
+    },
+  );
 }
 
-function groupNeighbors(steps: readonly CausalStep[], belongs: (first: CausalStep, step: CausalStep) => boolean): Group[] {
+function groupNeighbors(
+  steps: readonly CausalStep[],
+  belongs: (first: CausalStep, step: CausalStep) => boolean,
+): Group[] {
   const groups: Group[] = [];
   for (const step of steps) {
     const group = groups.at(-1);

@@ -5,10 +5,19 @@ import { matchesPath } from '../../ensemble/request-pattern.ts';
 import { serverAt } from '../../ensemble/views.ts';
 import type { Condition, CountRange } from '../../scenario/condition.ts';
 import { dataAt, existingPaths, factHolds, type FactCondition } from '../../simulation/conditions/znode-facts.ts';
+import { parentPath } from '../../zookeeper/server/tree/path.ts';
 import { decisive, withSteps, type Account } from './account.ts';
 import { causeOf } from './cause.ts';
-import { parentPath } from '../../zookeeper/server/tree/path.ts';
-import { changeFacts, changeStep, dataText, isInternal, znodeHistory, type Change, type FailedAttempt, type PathTest } from './changes.ts';
+import {
+  changeFacts,
+  changeStep,
+  dataText,
+  isInternal,
+  znodeHistory,
+  type Change,
+  type FailedAttempt,
+  type PathTest,
+} from './changes.ts';
 import {
   accountForChildCount,
   accountForChildNames,
@@ -19,7 +28,14 @@ import {
 } from './children.ts';
 import { accountForOwnership } from './ownership.ts';
 import { accountForDeviation, accountForNone, isCreation, isDeletion, type ServerViewpoint } from './presence.ts';
-import { accountForAttempt, accountForData, accountForLoss, accountForMissing, listLiving, visibleChanges } from './znode.ts';
+import {
+  accountForAttempt,
+  accountForData,
+  accountForLoss,
+  accountForMissing,
+  listLiving,
+  visibleChanges,
+} from './znode.ts';
 
 export type TreeCondition = Extract<Condition, { readonly is: 'node' | 'fact' }>;
 
@@ -61,7 +77,10 @@ function listMatches({ ensemble, server }: ServerViewpoint, pattern: string): st
   return [...existingPaths(ensemble, serverAt(ensemble, server), pattern)];
 }
 
-function accountForNode(view: ServerViewpoint, { path, data, exists }: Extract<Condition, { readonly is: 'node' }>): Account {
+function accountForNode(
+  view: ServerViewpoint,
+  { path, data, exists }: Extract<Condition, { readonly is: 'node' }>,
+): Account {
   const matches = listMatches(view, path);
   if (!exists) return accountForSurplus(view, matches, matches.length) ?? UNKNOWN;
   if (data === null) return accountForNoMatch(view, path);
@@ -69,7 +88,8 @@ function accountForNode(view: ServerViewpoint, { path, data, exists }: Extract<C
   const actualAt = (each: string): string => dataAt(view.ensemble, serverAt(view.ensemble, view.server), each);
   const wrong = matches.find((each) => actualAt(each) !== data);
   const deviation = accountForDeviation(view, (each) => matchesPath(wrong ?? path, each), {
-    helps: (change) => isCreation(change) || writtenData(change) === data || (isDeletion(change) && isPathPattern(path)),
+    helps: (change) =>
+      isCreation(change) || writtenData(change) === data || (isDeletion(change) && isPathPattern(path)),
     hurts: ({ kind }) => kind !== 'setAcl',
   });
   if (deviation !== null) return deviation;
@@ -94,9 +114,14 @@ function accountForFact(view: ServerViewpoint, condition: FactCondition): Accoun
   const isAboutChild = fact.about === 'children' && !fact.isAll && !isPathPattern(condition.path);
   const matches = isAboutChild ? [condition.path] : listMatches(view, condition.path);
   if (matches.length === 0) return accountForNoMatch(view, condition.path);
-  if ('clients' in fact) return accountForOwnership(view, condition.path, fact) ?? accountForCreator(view, condition.path);
 
-  const path = matches.find((each) => !factHolds(ensemble, { ...condition, path: each }, serverAt(ensemble, view.server), []));
+  if ('clients' in fact) {
+    return accountForOwnership(view, condition.path, fact) ?? accountForCreator(view, condition.path);
+  }
+
+  const path = matches.find(
+    (each) => !factHolds(ensemble, { ...condition, path: each }, serverAt(ensemble, view.server), []),
+  );
   if (path === undefined || isInternal(path)) return UNKNOWN;
 
   switch (fact.about) {
@@ -128,7 +153,12 @@ function accountForCreator(view: ServerViewpoint, path: string): Account {
 
 function accountForVersion(view: ServerViewpoint, path: string, { min }: CountRange): Account {
   const { ensemble, server } = view;
-  const below: FactCondition = { is: 'fact', servers: [], path, fact: { about: 'version', range: { min: -Infinity, max: min - 1 } } };
+  const below: FactCondition = {
+    is: 'fact',
+    servers: [],
+    path,
+    fact: { about: 'version', range: { min: -Infinity, max: min - 1 } },
+  };
   const isTooLow = factHolds(ensemble, below, serverAt(ensemble, server), []);
 
   return accountForWrites(view, path, () => isTooLow);
@@ -150,13 +180,17 @@ function accountForWrites(view: ServerViewpoint, path: string, wouldHelp: (data:
   const last = writes.at(-1);
   if (last?.rollback !== undefined) return accountForLoss(view, last);
 
-  const wouldHaveHelped = ({ operation }: FailedAttempt): boolean => 'data' in operation && wouldHelp(dataText(operation.data));
+  const wouldHaveHelped = ({ operation }: FailedAttempt): boolean =>
+    'data' in operation && wouldHelp(dataText(operation.data));
   const attempt = accountForAttempt(view, path, 'set', last, wouldHaveHelped);
   if (attempt !== null || last === undefined) return attempt ?? UNKNOWN;
 
   const standing = writes.filter(({ rollback }) => rollback === undefined);
   const sets = standing.length - 1 - standing.findLastIndex(isCreation);
-  return { cause: causeOf('set-count', { ...changeFacts(view, last), sets }), steps: [decisive(changeStep(view, last))] };
+  return {
+    cause: causeOf('set-count', { ...changeFacts(view, last), sets }),
+    steps: [decisive(changeStep(view, last))],
+  };
 }
 
 function writtenData({ body }: Change): string | null {

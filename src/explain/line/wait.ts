@@ -1,4 +1,7 @@
-/** The Why? of a wait that timed out outside the script. It leaves no fault out, because the waiting code would then have acted differently. */
+/**
+ * The Why? of a wait that timed out outside the script. It leaves no fault out, because the waiting code would then
+ * have acted differently.
+ */
 import { escapeControlChars } from '../../base/text.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import type { Condition } from '../../scenario/condition.ts';
@@ -31,9 +34,15 @@ export interface FailedWait extends Moment {
   readonly unmet: UnmetCondition | null;
 }
 
-export function* explainWait(scenario: Scenario, options: RunOptions, { event, at, unmet }: FailedWait): Generator<void, ToldHistory> {
+export function* explainWait(
+  scenario: Scenario,
+  options: RunOptions,
+  { event, at, unmet }: FailedWait,
+): Generator<void, ToldHistory> {
   const record = makeLineRecord();
-  const simulation = openSimulation(openRun(scenario, { ...options, traced: true }), (each) => recordLineEvent(record, each));
+  const simulation = openSimulation(openRun(scenario, { ...options, traced: true }), (each) =>
+    recordLineEvent(record, each),
+  );
   yield* replayToEvent(simulation, event);
   advanceTimeTo(simulation, at);
 
@@ -56,7 +65,9 @@ export function* explainWait(scenario: Scenario, options: RunOptions, { event, a
   const lateUs = canForesee ? yield* measureTimeUntil({ from: ensemble, isOver: isMet }) : null;
   const outlook = yield* findOutlook(canForesee ? account.cause : null, lateUs === null ? ensemble : null);
   const late =
-    lateUs === null ? [] : [`With ${timeSpanText(Math.max(1, lateUs))} more, and no further calls or faults, it would have held.`];
+    lateUs === null
+      ? []
+      : [`With ${timeSpanText(Math.max(1, lateUs))} more, and no further calls or faults, it would have held.`];
 
   const cause = describeCause(account.cause, outlook);
   const blamed = chainOf(account.cause).flatMap(({ blames }) => blames);

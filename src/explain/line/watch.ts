@@ -5,9 +5,9 @@ import { clientView } from '../../ensemble/views.ts';
 import { findPackets } from '../../kernel/network-faults.ts';
 import type { Condition } from '../../scenario/condition.ts';
 import { operationText } from '../../text/narration/operations.ts';
+import { parentPath } from '../../zookeeper/server/tree/path.ts';
 import { decisive, stepOf, withSteps, type Account } from './account.ts';
 import { causeOf, type Cause } from './cause.ts';
-import { parentPath } from '../../zookeeper/server/tree/path.ts';
 import {
   isInternal,
   changeStep,
@@ -23,7 +23,14 @@ import { accountForConnection, connectionHistory } from './connection.ts';
 import { isEphemeralCreation, listLingering, viewpointOf } from './presence.ts';
 import { findNotes, ownerName, type Scene } from './record.ts';
 import { accountForSessionEnd, wasExpiredByServers } from './session.ts';
-import { accountForAttempt, accountForExisting, accountForLag, accountForMissing, committedView, listLiving } from './znode.ts';
+import {
+  accountForAttempt,
+  accountForExisting,
+  accountForLag,
+  accountForMissing,
+  committedView,
+  listLiving,
+} from './znode.ts';
 
 export type Received = Extract<Condition, { readonly is: 'received' }>;
 
@@ -50,7 +57,8 @@ const WATCH_REMOVALS: readonly string[] = ['DataWatchRemoved', 'ChildWatchRemove
 export function accountForWatch(scene: Scene, node: number, wanted: Received): Account {
   const { event, path } = wanted;
   const isWatched: PathTest = (each) => matchesPath(path, each);
-  const isChanged: PathTest = event === CHILDREN_CHANGED ? (each) => isWatched(parentPath(each)) || isWatched(each) : isWatched;
+  const isChanged: PathTest =
+    event === CHILDREN_CHANGED ? (each) => isWatched(parentPath(each)) || isWatched(each) : isWatched;
   const isBelow: PathTest = (each) => each !== '/' && (isWatched(parentPath(each)) || isBelow(parentPath(each)));
 
   const reads = findNotes(scene, 'client-returned', node).filter(
@@ -59,11 +67,18 @@ export function accountForWatch(scene: Scene, node: number, wanted: Received): A
   const watches = reads.flatMap(watchOf);
   const received = findNotes(scene, 'client-event', node).filter(({ note }) => isWatched(note.path));
   const related = reads.filter(({ note: { operation } }) => 'path' in operation && isWatched(operation.path ?? ''));
-  const inherited = watches.filter((each, i) => each.kind === 'recursive' || (related.length === 0 && i === watches.length - 1));
-  const steps = [...[...related, ...inherited, ...received].map((each) => stepOf(scene, each)), ...znodeHistory(scene, isChanged)];
+  const inherited = watches.filter(
+    (each, i) => each.kind === 'recursive' || (related.length === 0 && i === watches.length - 1),
+  );
+  const steps = [
+    ...[...related, ...inherited, ...received].map((each) => stepOf(scene, each)),
+    ...znodeHistory(scene, isChanged),
+  ];
   if (isInternal(path)) return { cause: null, steps };
 
-  const triggers = listChanges(scene, isChanged).filter((change) => change.isCommitted && isWatched(eventPath(change, event) ?? ''));
+  const triggers = listChanges(scene, isChanged).filter(
+    (change) => change.isCommitted && isWatched(eventPath(change, event) ?? ''),
+  );
   const account = accountForTriggers(scene, { ...wanted, node, watches, triggers, isWatched, isBelow });
   return withSteps(account ?? accountForDelivery(scene, node, wanted, isChanged), steps);
 }
@@ -74,7 +89,8 @@ function accountForTriggers(scene: Scene, awaited: AwaitedEvent): Account | null
 
   // If the client wasn't watching the writes that did happen, more of them wouldn't help.
   const isUnwatched =
-    triggers.length > 0 && !triggers.some((change) => watches.some((each) => covers(each, eventPath(change, event) ?? '')));
+    triggers.length > 0 &&
+    !triggers.some((change) => watches.some((each) => covers(each, eventPath(change, event) ?? '')));
   if (triggers.length < times && !isUnwatched) {
     const others = znodeHistory(scene, (each) => triggers.length === 0 && isBelow(each));
     // The writes may have gone to a path with a similar name.
@@ -83,7 +99,9 @@ function accountForTriggers(scene: Scene, awaited: AwaitedEvent): Account | null
   }
 
   // A change that came before any watch doesn't matter if enough others were watched.
-  const recent = triggers.slice(-TRIGGERS_MAX).map((change) => accountForMissedChange(scene, node, event, change, watches));
+  const recent = triggers
+    .slice(-TRIGGERS_MAX)
+    .map((change) => accountForMissedChange(scene, node, event, change, watches));
   const unwatched = recent.filter((account) => account !== null);
   const missed = unwatched.at(-1);
   if (missed === undefined || recent.length - unwatched.length >= times) return null;
@@ -94,10 +112,13 @@ function accountForTriggers(scene: Scene, awaited: AwaitedEvent): Account | null
   if (missed.cause?.kind === 'late-watch' && accountForAwaitedWrite(scene, awaited) !== null) {
     return accountForTooFewTriggers(scene, awaited, suitable[0]);
   }
+
   if (idle === undefined || times > 1) return missed;
 
   // The line may be waiting for one of the later writes, which isn't of the right kind.
-  const later = znodeHistory(scene, (each) => isWatched(each) || isBelow(each)).filter((step) => step.event > idle.event);
+  const later = znodeHistory(scene, (each) => isWatched(each) || isBelow(each)).filter(
+    (step) => step.event > idle.event,
+  );
   return later.length === 0 ? missed : withSteps(accountForTooFewTriggers(scene, awaited, idle), later);
 }
 
@@ -109,7 +130,8 @@ function accountForTooFewTriggers(scene: Scene, awaited: AwaitedEvent, watch?: W
   const since = watch === undefined ? null : { request: operationText(watch.note.operation), event: watch.event };
 
   const last = listChanges(scene, isBelow).findLast(isCounted);
-  const ignored = event === CHILDREN_CHANGED && count === 0 && last !== undefined ? classifyIgnored(last, isWatched) : null;
+  const ignored =
+    event === CHILDREN_CHANGED && count === 0 && last !== undefined ? classifyIgnored(last, isWatched) : null;
   const facts = { client: scene.names.node(node), watchEvent: event, path, count, since, ignored };
 
   const { cause: because = null, steps = [] } = accountForAwaitedWrite(scene, awaited) ?? {};
@@ -126,6 +148,7 @@ function accountForAwaitedWrite(scene: Scene, { event, path, triggers, isWatched
     const undeleted = listLingering(view, isTarget)[0] ?? ephemeral?.path;
     if (undeleted !== undefined) return accountForExisting(view, undeleted);
   }
+
   if (event === 'NodeDeleted') return null;
 
   const kind = event === 'NodeDataChanged' ? 'set' : 'create';
@@ -147,6 +170,7 @@ export function accountForUnreadChange(scene: Scene, read: Reply): Account | nul
   );
   const watches = replies.flatMap(watchOf);
   if (path === null || replies.at(-1)?.event !== read.event || watches.length === 0) return null;
+
   const isListing = note.result !== null && 'children' in note.result;
   const eventOf = ({ kind }: Change): string | null => (isListing ? CHILDREN_CHANGED : EVENTS[kind]);
   const unread = listChanges(scene, () => true).find(
@@ -165,9 +189,19 @@ export function eventPath({ kind, path }: Change, event: string): string | null 
 export function watchOf(reply: Reply): Watch[] {
   const { operation, error } = reply.note;
   if (error !== 'OK' && !(error === 'NONODE' && operation.op === 'exists')) return [];
-  if (operation.op === 'addWatch') return [{ ...reply, path: operation.path, kind: operation.mode === 0 ? 'persistent' : 'recursive' }];
+
+  if (operation.op === 'addWatch') {
+    return [{ ...reply, path: operation.path, kind: operation.mode === 0 ? 'persistent' : 'recursive' }];
+  }
+
   if (!('watch' in operation) || !operation.watch) return [];
-  return [{ ...reply, path: operation.path, kind: operation.op === 'exists' || operation.op === 'getData' ? 'data' : 'child' }];
+  return [
+    {
+      ...reply,
+      path: operation.path,
+      kind: operation.op === 'exists' || operation.op === 'getData' ? 'data' : 'child',
+    },
+  ];
 }
 
 export function covers({ path, kind }: Watch, watched: string): boolean {
@@ -180,18 +214,33 @@ export function reports({ kind }: Watch, event: string): boolean {
 }
 
 /** Why the client had no watch for a change. Null if it had one. */
-function accountForMissedChange(scene: Scene, node: number, event: string, change: Change, all: readonly Watch[]): Account | null {
+function accountForMissedChange(
+  scene: Scene,
+  node: number,
+  event: string,
+  change: Change,
+  all: readonly Watch[],
+): Account | null {
   const client = scene.names.node(node);
   const path = eventPath(change, event) ?? change.path;
   const write =
-    change.body === null ? `the deletion of ${change.path}` : `${ownerName(scene, change.txn.session)}'s ${commandText(change)}`;
+    change.body === null
+      ? `the deletion of ${change.path}`
+      : `${ownerName(scene, change.txn.session)}'s ${commandText(change)}`;
+
   const steps = [decisive(changeStep(scene, change))];
   const onPath = all.filter((watch) => covers(watch, path));
   const suitable = onPath.filter((watch) => reports(watch, event));
   const [other] = onPath;
   if (other === undefined) return { cause: explainNoWatch(scene, node, path), steps };
-  if (suitable.length === 0)
-    return { cause: causeOf('wrong-watch', { client, request: operationText(other.note.operation), watchEvent: event }), steps };
+
+  if (suitable.length === 0) {
+    return {
+      cause: causeOf('wrong-watch', { client, request: operationText(other.note.operation), watchEvent: event }),
+      steps,
+    };
+  }
+
   const earlier = suitable.filter(({ note }) => note.zxid < change.txn.zxid);
   if (earlier.length === 0) {
     const last = listChanges(scene, () => true).findLast((each) => each.isCommitted && eventPath(each, event) === path);
@@ -220,23 +269,35 @@ function accountForEndOfWatch(scene: Scene, watch: Watch, change: Change, write:
   const fires = (each: Change): boolean =>
     (each.path === watch.path && (watch.kind === 'data' ? each.kind !== 'setAcl' : each.kind === 'delete')) ||
     (watch.kind === 'child' && eventPath(each, CHILDREN_CHANGED) === watch.path);
-  const isBetween = ({ isCommitted, txn }: Change): boolean => isCommitted && txn.zxid > zxid && txn.zxid < change.txn.zxid;
+  const isBetween = ({ isCommitted, txn }: Change): boolean =>
+    isCommitted && txn.zxid > zxid && txn.zxid < change.txn.zxid;
   const isOneTime = watch.kind === 'data' || watch.kind === 'child';
   const spender = isOneTime ? listChanges(scene, () => true).find((each) => isBetween(each) && fires(each)) : undefined;
-  const events = findNotes(scene, 'client-event', watch.node).filter(({ event, note }) => event > watch.event && note.path === watch.path);
+  const events = findNotes(scene, 'client-event', watch.node).filter(
+    ({ event, note }) => event > watch.event && note.path === watch.path,
+  );
   if (spender !== undefined && events.length > 0) {
     const cause = causeOf('spent-watch', { ...missed, spender: commandText(spender) });
     return { cause, steps: [...steps, decisive(changeStep(scene, spender))] };
   }
-  if (events.some(({ event, note }) => event < change.event && WATCH_REMOVALS.includes(note.event)))
+
+  if (events.some(({ event, note }) => event < change.event && WATCH_REMOVALS.includes(note.event))) {
     return { cause: causeOf('removed-watch', { client }), steps };
+  }
+
   if (wasExpiredByServers(scene, session, change.event)) {
     const end = accountForSessionEnd(scene, session);
     return { cause: causeOf('expired-watch', { client }, { because: end.cause }), steps: [...steps, ...end.steps] };
   }
+
   const sessions = findNotes(scene, 'client-session', watch.node);
-  const renewed = sessions.find(({ event, note }) => event > watch.event && event < change.event && note.how === 'created');
-  if (renewed !== undefined) return { cause: causeOf('earlier-watch', { client }), steps: [...steps, decisive(stepOf(scene, renewed))] };
+  const renewed = sessions.find(
+    ({ event, note }) => event > watch.event && event < change.event && note.how === 'created',
+  );
+  if (renewed !== undefined) {
+    return { cause: causeOf('earlier-watch', { client }), steps: [...steps, decisive(stepOf(scene, renewed))] };
+  }
+
   const states = findNotes(scene, 'client-state', watch.node);
   const away = states.findLast(({ event }) => event < change.event);
   const back = states.find(({ event, note }) => event > change.event && note.state === 'CONNECTED');
@@ -246,19 +307,29 @@ function accountForEndOfWatch(scene: Scene, watch: Watch, change: Change, write:
   const gap = [...steps, ...[away, back].map((each) => decisive(stepOf(scene, each)))];
   const since = scene.watchNotes.filter(({ event, note }) => note.session === session && event > back.event);
   const restoration = since.find(({ note }) => note.type === 'replied');
+
   // A server sends the events that a client has missed before it confirms the restored watches.
-  const hasFired = since.some(({ event, note }) => 'path' in note && note.path === watch.path && event <= (restoration?.event ?? Infinity));
+  const hasFired = since.some(
+    ({ event, note }) => 'path' in note && note.path === watch.path && event <= (restoration?.event ?? Infinity),
+  );
   const isInTime = restoration !== undefined && restoration.note.zxid < change.txn.zxid;
   if (isInTime || (isOneTime && hasFired)) return null;
 
-  if (restoration !== undefined || !isOneTime) return { cause: causeOf('interrupted-watch', { ...facts, isOneTime }), steps: gap };
-  return { cause: causeOf('unrestored-watch', facts), steps: [...gap, ...connectionHistory(scene, watch.node, back.event)] };
+  if (restoration !== undefined || !isOneTime) {
+    return { cause: causeOf('interrupted-watch', { ...facts, isOneTime }), steps: gap };
+  }
+
+  return {
+    cause: causeOf('unrestored-watch', facts),
+    steps: [...gap, ...connectionHistory(scene, watch.node, back.event)],
+  };
 }
 
 /** The watch was set, so the event is still on its way. */
 function accountForDelivery(scene: Scene, node: number, wanted: Received, isChanged: PathTest): Account {
   const connection = accountForConnection(scene, node);
   if (connection.cause !== null) return connection;
+
   const { name, state, server } = clientView(scene.ensemble, node);
   if (state !== 'CONNECTED') return connection;
 

@@ -1,7 +1,7 @@
+import { notesOf } from '../../actions/note.ts';
+import { closestMatch, truncateText } from '../../base/text.ts';
 /** Explains why a znode is missing, exists, or has its data. */
 import type { Zxid } from '../../base/zxid.ts';
-import { closestMatch, truncateText } from '../../base/text.ts';
-import { notesOf } from '../../actions/note.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { findWorkingQuorum } from '../../ensemble/health.ts';
 import { kindOfChange, type ChangeKind } from '../../ensemble/txn-view.ts';
@@ -12,11 +12,20 @@ import { rejectionIn } from '../../view/live/request-steps.ts';
 import { isMissed } from '../../view/record/missed-write.ts';
 import { requestOf } from '../../view/record/requests.ts';
 import { errorOf } from '../../zookeeper/client/sequence.ts';
-import { decisive, faultsAmong, stepOf, withSteps, type Account } from './account.ts';
-import { causeOf, type Cause, type Facts } from './cause.ts';
-import { explainBlockedCommit } from './caught-packets.ts';
 import { parentPath } from '../../zookeeper/server/tree/path.ts';
-import { attemptStep, changeFacts, changeStep, dataText, isInternal, isMadeBy, listChanges, listFailedAttempts } from './changes.ts';
+import { decisive, faultsAmong, stepOf, withSteps, type Account } from './account.ts';
+import { explainBlockedCommit } from './caught-packets.ts';
+import { causeOf, type Cause, type Facts } from './cause.ts';
+import {
+  attemptStep,
+  changeFacts,
+  changeStep,
+  dataText,
+  isInternal,
+  isMadeBy,
+  listChanges,
+  listFailedAttempts,
+} from './changes.ts';
 import { znodeHistory, type Change, type FailedAttempt, type PathTest, type Reply } from './changes.ts';
 import { accountForConnection, accountForDisconnect, accountForUnsent, connectionHistory } from './connection.ts';
 import { findNotes, ownerName, rewindScene, type Scene } from './record.ts';
@@ -66,7 +75,10 @@ export interface Lag {
 }
 
 /** Why a server lacks a committed change. Null if it lacks none. */
-export function accountForLag(view: Viewpoint, { server, isWanted, matters = () => true, client, asked = Infinity }: Lag): Account | null {
+export function accountForLag(
+  view: Viewpoint,
+  { server, isWanted, matters = () => true, client, asked = Infinity }: Lag,
+): Account | null {
   const { ensemble, names } = view;
   const unseen = listChanges(view, isWanted).filter(
     (each) => each.isCommitted && each.rollback === undefined && each.txn.zxid > view.zxid && matters(each),
@@ -74,6 +86,7 @@ export function accountForLag(view: Viewpoint, { server, isWanted, matters = () 
   const stale = unseen.findLast(({ event, txn }) => isMissed({ event, zxid: txn.zxid }, view.zxid, asked));
   const missed = stale ?? unseen[0];
   if (missed === undefined) return null;
+
   const leader = findWorkingQuorum(ensemble)?.leader.node ?? missed.node;
   const faults = faultsAmong(view, [server, leader], missed.event).filter(
     ({ event, isDecisive }) => isDecisive === true || event < missed.event,
@@ -81,8 +94,10 @@ export function accountForLag(view: Viewpoint, { server, isWanted, matters = () 
   const others = znodeHistory(view, isWanted).filter(({ event }) => event !== missed.event);
   const steps = [decisive(changeStep(view, missed, true)), ...others, ...faults];
   const zxid = names.zxid(missed.txn.zxid);
-  if (stale === undefined && client !== undefined)
+  if (stale === undefined && client !== undefined) {
     return { cause: causeOf('overtaken', { ...changeFacts(view, missed), reader: client.name, zxid }), steps };
+  }
+
   const isOver = (later: Ensemble): boolean => serverView(later, server).lastProcessedZxid >= missed.txn.zxid;
   const facts = { server: names.node(server), zxid, ...(client && { client }) };
   const because = explainLag(view, server, missed);
@@ -92,7 +107,8 @@ export function accountForLag(view: Viewpoint, { server, isWanted, matters = () 
 /** An outage explains nothing if the commit could still have reached the server. */
 function explainLag(scene: Scene, server: number, { node: committer, txn }: Change): Cause | null {
   const { ensemble } = scene;
-  const isListening = (node: number): boolean => serverView(ensemble, node).serving && !serverView(ensemble, node).paused;
+  const isListening = (node: number): boolean =>
+    serverView(ensemble, node).serving && !serverView(ensemble, node).paused;
   const isInContact = [server, committer].every(isListening) && canRoundTrip(ensemble.world, server, committer);
   return isInContact ? explainBlockedCommit(scene, server, txn.zxid) : explainOutage(scene, server);
 }
@@ -104,11 +120,16 @@ export function accountForMissing(view: Viewpoint, path: string): Account {
   const steps = znodeHistory(view, (each) => stem(each) === stem(path));
   const changes = visibleChanges(view, isIt);
   const last = changes.at(-1);
+
   // Losing a later write wouldn't have removed the znode.
-  if (last !== undefined && last.kind !== 'delete') return accountForLoss(view, changes.findLast(({ kind }) => kind === 'create') ?? last);
+  if (last !== undefined && last.kind !== 'delete') {
+    return accountForLoss(view, changes.findLast(({ kind }) => kind === 'create') ?? last);
+  }
+
   const attempt = accountForAttempt(view, path, 'create', last);
   if (attempt !== null) return withSteps(attempt, steps);
   if (last !== undefined) return withSteps(accountForDeletion(view, last), steps);
+
   const others = [...new Set(visibleChanges(view, () => true).map((each) => each.path))];
   const numbered = others.find((each) => each.startsWith(path) && SEQUENCE_SUFFIX.test(each.slice(path.length)));
   const similar = numbered ?? (path.length < TYPO_LENGTH_MIN ? null : closestMatch(path, others));
@@ -121,7 +142,9 @@ export function accountForLoss(view: Viewpoint, change: Change): Account {
   const steps = [decisive(changeStep(view, change)), ...quorumHistory(view, [], change.event)];
   const { rollback } = change;
   const cause =
-    rollback === undefined ? null : causeOf('rolled-back', { ...changeFacts(view, change), leader: view.names.node(rollback.node) });
+    rollback === undefined
+      ? null
+      : causeOf('rolled-back', { ...changeFacts(view, change), leader: view.names.node(rollback.node) });
   return { cause, steps: [...steps, ...znodeHistory(view, (each) => each === change.path)] };
 }
 
@@ -135,9 +158,14 @@ export function accountForDeletion(view: Viewpoint, deletion: Change): Account {
       steps: [...steps, ...end.steps],
     };
   }
-  if (body.type !== 'deleteContainer') return { cause: causeOf('deleted', { path, client: ownerName(view, txn.session) }), steps };
+
+  if (body.type !== 'deleteContainer') {
+    return { cause: causeOf('deleted', { path, client: ownerName(view, txn.session) }), steps };
+  }
+
   const created = visibleChanges(view, (each) => each === path).findLast(({ kind }) => kind === 'create')?.body;
   if (created?.type === 'createTTL') return { cause: causeOf('reaped', { path, isTtl: true }), steps };
+
   const children = znodeHistory(view, (each) => parentPath(each) === path);
   return { cause: causeOf('reaped', { path, isTtl: false }), steps: [...steps, ...children] };
 }
@@ -148,6 +176,7 @@ export function accountForExisting(view: Viewpoint, path: string): Account {
   const created = visibleChanges(view, isIt).findLast(({ kind }) => kind === 'create' || kind === 'delete');
   if (created === undefined) return { cause: causeOf('initial', { path }), steps };
   if (created.kind === 'delete' || created.rollback !== undefined) return accountForLoss(view, created);
+
   const attempt = accountForAttempt(view, path, 'delete', created);
   return withSteps(attempt ?? accountForCreation(view, created), [decisive(changeStep(view, created))], steps);
 }
@@ -173,20 +202,27 @@ export function accountForData(view: Viewpoint, path: string, actual: string, wa
   const last = writes.at(-1);
   if (isInternal(path)) return { cause: null, steps };
   if (last === undefined) return { cause: causeOf('unwritten', { path }), steps };
+
   if (dataOf(last) !== actual || last.rollback !== undefined) {
     const lost = writes.findLast((each) => each.rollback !== undefined && wanted.includes(dataOf(each) ?? ''));
     return accountForLoss(view, lost ?? last);
   }
 
-  const carriesWanted = ({ operation }: FailedAttempt): boolean => 'data' in operation && wanted.includes(dataText(operation.data));
-  const attempt = accountForAttempt(view, path, 'set', last, carriesWanted) ?? accountForAttempt(view, path, 'create', last, carriesWanted);
+  const carriesWanted = ({ operation }: FailedAttempt): boolean =>
+    'data' in operation && wanted.includes(dataText(operation.data));
+  const attempt =
+    accountForAttempt(view, path, 'set', last, carriesWanted) ??
+    accountForAttempt(view, path, 'create', last, carriesWanted);
   const all = [decisive(changeStep(view, last)), ...steps];
   if (attempt !== null) return withSteps(attempt, all);
+
   const latest = changeFacts(view, last);
   const earlier = writes.findLast((each) => wanted.includes(dataOf(each) ?? ''));
   const isLagging = listChanges(view, isIt).some(({ isCommitted, txn }) => isCommitted && txn.zxid > view.zxid);
-  if (earlier === undefined || earlier !== writes.at(-2) || last.kind === 'create')
+  if (earlier === undefined || earlier !== writes.at(-2) || last.kind === 'create') {
     return { cause: causeOf('last-write', { ...latest, isLagging }), steps: all };
+  }
+
   return {
     cause: causeOf('overwritten', { ...latest, replaced: truncateText(dataOf(earlier) ?? '', 40) }),
     steps: [decisive(changeStep(view, earlier)), ...all],
@@ -205,20 +241,34 @@ export function accountForAttempt(
     (each) => kindOfChange(each.operation.op) === kind && each.call.note.call !== view.call && isWanted(each),
   );
   if (attempt === undefined || (attempt.reply?.event ?? Infinity) < (after?.event ?? 0)) return null;
+
   const { call, reply, operation } = attempt;
-  const isOwnPath: PathTest = (each) => each === path || (each.startsWith(path) && SEQUENCE_SUFFIX.test(each.slice(path.length)));
+  const isOwnPath: PathTest = (each) =>
+    each === path || (each.startsWith(path) && SEQUENCE_SUFFIX.test(each.slice(path.length)));
+
   // A later call of the same client may have made up for this one.
   const own = listChanges(view, isOwnPath).filter((each) => {
     const invoked = requestOf(view.requests, each.txn)?.invoked;
-    return each.kind === kind && invoked?.node === call.node && (invoked.event > call.event || isMadeBy(view, each, call));
+    return (
+      each.kind === kind && invoked?.node === call.node && (invoked.event > call.event || isMadeBy(view, each, call))
+    );
   });
+
   const error = reply === undefined ? null : errorOf(reply.note);
   const isOpen = error === null || error === 'CONNECTIONLOSS' || (error === 'SESSIONEXPIRED' && reply?.note.xid !== 0);
   if (isOpen && own.some(({ isCommitted }) => isCommitted)) return null;
-  const facts = { path, client: view.names.node(call.node), request: truncateText(operationText(operation)), event: (reply ?? call).event };
+
+  const facts = {
+    path,
+    client: view.names.node(call.node),
+    request: truncateText(operationText(operation)),
+    event: (reply ?? call).event,
+  };
+
   const steps = [decisive(attemptStep(view, attempt))];
   const { proposal } = requestOf(view.requests, call.note) ?? {};
-  const refusal = proposal !== undefined && proposal.event <= view.ensemble.world.events ? rejectionIn(proposal.note.txn) : null;
+  const refusal =
+    proposal !== undefined && proposal.event <= view.ensemble.world.events ? rejectionIn(proposal.note.txn) : null;
   if (isOpen && refusal !== null) {
     const request = truncateText(operationText(call.note.operation));
     return { cause: causeOf('refused-unanswered', { ...facts, request, error: refusal }), steps };
@@ -226,33 +276,58 @@ export function accountForAttempt(
 
   const context = [...connectionHistory(view, call.node, call.event), ...quorumHistory(view, [], call.event)];
   if (reply === undefined) return withSteps(accountForPending(view, call, facts), steps, context);
-  if (error === 'CONNECTIONLOSS')
+
+  if (error === 'CONNECTIONLOSS') {
     return withSteps(
       reply.note.xid === 0 ? accountForUnsent(view, reply, true) : accountForDropped(view, reply, facts, own),
       steps,
       context,
     );
+  }
+
   return withSteps(accountForRefusal(view, reply, facts, kind), steps);
 }
 
-function accountForPending(view: Viewpoint, { node, note: { call } }: FailedAttempt['call'], facts: Facts['uncommitted']): Account {
+function accountForPending(
+  view: Viewpoint,
+  { node, note: { call } }: FailedAttempt['call'],
+  facts: Facts['uncommitted'],
+): Account {
   const isOver = ({ world }: Ensemble): boolean =>
     world.record.node === node &&
-    notesOf(world.record).some((note) => note.type === 'client-returned' && note.call === call && errorOf(note) === 'OK');
+    notesOf(world.record).some(
+      (note) => note.type === 'client-returned' && note.call === call && errorOf(note) === 'OK',
+    );
   const { cause: because } = accountForConnection(view, node);
   return { cause: causeOf('uncommitted', facts, { because, prospect: { from: view.ensemble, isOver } }), steps: [] };
 }
 
 /** `own` are the proposals of such a change from this call, and from the client's later ones. */
-function accountForDropped(view: Viewpoint, reply: Reply, facts: Facts['uncommitted'], own: readonly Change[]): Account {
+function accountForDropped(
+  view: Viewpoint,
+  reply: Reply,
+  facts: Facts['uncommitted'],
+  own: readonly Change[],
+): Account {
   const proposal = own.find((change) => isMadeBy(view, change, reply));
   const discards = findNotes(view, 'truncated').filter(
-    ({ event, node, note }) => proposal !== undefined && node === proposal.node && event > proposal.event && note.zxid < proposal.txn.zxid,
+    ({ event, node, note }) =>
+      proposal !== undefined && node === proposal.node && event > proposal.event && note.zxid < proposal.txn.zxid,
   );
+
   const discard = discards.slice(0, 1);
   const because = discard.length === 0 ? accountForDisconnect(view, reply).cause : null;
-  const cause = causeOf('dropped', { ...facts, discardedBy: discard.map(({ node }) => view.names.node(node)) }, { because });
-  const steps = [...(proposal === undefined ? [] : [changeStep(view, proposal)]), ...discard.map((each) => stepOf(view, each))];
+  const cause = causeOf(
+    'dropped',
+    { ...facts, discardedBy: discard.map(({ node }) => view.names.node(node)) },
+    { because },
+  );
+
+  const steps = [
+    ...(proposal === undefined ? [] : [changeStep(view, proposal)]),
+    ...discard.map((each) => stepOf(view, each)),
+  ];
+
   return { cause, steps: steps.map(decisive) };
 }
 
@@ -260,9 +335,11 @@ function accountForRefusal(view: Viewpoint, reply: Reply, attempt: Facts['uncomm
   const { operation, zxid, call } = reply.note;
   const facts = { ...attempt, error: errorOf(reply.note) };
   if (operation.op === 'multi') return { cause: causeOf('refused-multi', facts), steps: [] };
+
   const missingParent = facts.error === 'NONODE' && kind === 'create' ? parentPath(facts.path) : null;
   const then = rewindScene(view, reply.event);
-  const existing = then !== null && facts.error === 'NODEEXISTS' ? accountForExisting({ ...then, zxid, call }, facts.path) : null;
+  const existing =
+    then !== null && facts.error === 'NODEEXISTS' ? accountForExisting({ ...then, zxid, call }, facts.path) : null;
   const ended = then !== null && facts.error === 'SESSIONEXPIRED' ? accountForConnection(then, reply.node) : null;
   const { cause: because = null, steps = [] } = existing ?? ended ?? {};
   return { cause: causeOf('refused', { ...facts, missingParent }, { because }), steps };

@@ -13,7 +13,13 @@ import { causeOf } from '../line/cause.ts';
 import { explainObstacle, stepsDuring } from '../line/outage.ts';
 import type { Scene } from '../line/record.ts';
 import type { Waiter } from '../line/wordings/measurements.ts';
-import { accountForElections, accountForExpiries, accountForLosses, accountForRequests, type CountedRequests } from './counts.ts';
+import {
+  accountForElections,
+  accountForExpiries,
+  accountForLosses,
+  accountForRequests,
+  type CountedRequests,
+} from './counts.ts';
 import type { Span } from './critical-path.ts';
 import { lengthOf, sum, sumPieces } from './pieces.ts';
 import { finishMeasurementRecord, subjectOf, type MeasurementRecord } from './record.ts';
@@ -55,16 +61,23 @@ export function* accountForMeasurement(run: MeasuredScene, threshold: Threshold)
   finishMeasurementRecord(record, state, ensemble, now);
   const measured = currentMeasurements(state, ensemble, now).find(({ name }) => name === threshold.name);
   if (measured === undefined) return { cause: null, steps: [] };
+
   const wait = record.waits.get(measured.name);
   if (wait !== undefined) return yield* accountForMeasuredWait(run, measured.name, wait);
+
   const [name = '', measure] = measured.name.split(' ');
   if (measure === undefined) return accountForElections(scene, state);
+
   const workload = [...state.workloads.values()].find((each) => each.name === name || each.commands.has(name));
   assert(workload !== undefined, 'a measurement with a subject belongs to a workload');
   const subject = subjectOf(record, name);
   const miss = { ...run, threshold, measured, name, subject, workload, tally: workload.commands.get(name) ?? workload };
   if (measured.kind === 'latency') return yield* accountForLatency(miss, measure === 'p99' ? 99 : 50);
-  if (measured.kind === 'outage') return yield* accountForOutage(miss, threshold.than === 'below' ? threshold.limit : 0);
+
+  if (measured.kind === 'outage') {
+    return yield* accountForOutage(miss, threshold.than === 'below' ? threshold.limit : 0);
+  }
+
   if (measured.kind === 'throughput') return yield* accountForThroughput(miss);
   if (measure === 'expired') return accountForExpiries(scene, subject);
   return measure === 'lost' ? accountForLosses(scene, subject) : accountForRequests(miss, measure);
@@ -75,7 +88,9 @@ function* accountForMeasuredWait(run: MeasuredScene, name: string, span: Span): 
   const split = yield* accountForSpan(run, span, { is: 'script' });
 
   const isStillOpen = state.openWait?.name === name && span.to === now;
-  const wait = isStillOpen ? examineWait(scene, lines[scriptStateOf(scene.ensemble.world).line]) : (timeouts.get(name) ?? null);
+  const wait = isStillOpen
+    ? examineWait(scene, lines[scriptStateOf(scene.ensemble.world).line])
+    : (timeouts.get(name) ?? null);
   if (wait === null || split.cause === null) return split;
 
   const { cause: because, steps } = yield* accountForUnfinishedWait(wait);
@@ -83,17 +98,26 @@ function* accountForMeasuredWait(run: MeasuredScene, name: string, span: Span): 
   return { cause: { ...split.cause, because }, steps: [...steps, ...split.steps] };
 }
 
-function* accountForSpan({ scene, splitTime }: MeasuredScene, span: Span, waiter: Waiter): Generator<void, SpanAccount> {
+function* accountForSpan(
+  { scene, splitTime }: MeasuredScene,
+  span: Span,
+  waiter: Waiter,
+): Generator<void, SpanAccount> {
   const { pieces, busiest } = yield* splitTime(span);
   const saturated = busiest !== null && busiest.share >= SATURATED_SHARE ? busiest : null;
   const facts = { waiter, from: span.from, isFinished: span.endEvent !== null, parts: sumPieces(pieces), saturated };
-  return { cause: causeOf('time-split', facts, { because: explainObstacle(scene, span) }), steps: stepsDuring(scene, span), saturated };
+  return {
+    cause: causeOf('time-split', facts, { because: explainObstacle(scene, span) }),
+    steps: stepsDuring(scene, span),
+    saturated,
+  };
 }
 
 /** The request whose latency is the percentile's figure. */
 function findRequest({ subject, tally }: WorkloadMiss, percent: number): Span | undefined {
   return (
-    subject.timed.get(percentile(tally.latencies, percent) ?? NaN) ?? subject.untimed.get(percentile(tally.firstLatencies, percent) ?? NaN)
+    subject.timed.get(percentile(tally.latencies, percent) ?? NaN) ??
+    subject.untimed.get(percentile(tally.firstLatencies, percent) ?? NaN)
   );
 }
 
@@ -114,7 +138,10 @@ function* accountForLatency(miss: WorkloadMiss, percent: number): Generator<void
   const { measured, threshold } = miss;
   const request = findRequest(miss, percent);
   const excess = (measured.value ?? 0) - threshold.limit;
-  if (request !== undefined && (threshold.than === 'below' ? excess >= 0 : excess <= 0)) return yield* splitRequest(miss, request, percent);
+  if (request !== undefined && (threshold.than === 'below' ? excess >= 0 : excess <= 0)) {
+    return yield* splitRequest(miss, request, percent);
+  }
+
   // The figure itself is fine, or missing, so the requests that didn't succeed are what's wrong.
   return hasStopped(miss) ? yield* accountForOutage(miss, Infinity) : accountForRequests(miss, 'confirmed');
 }
@@ -123,8 +150,12 @@ function* accountForLatency(miss: WorkloadMiss, percent: number): Generator<void
 function* accountForOutage(miss: WorkloadMiss, tooLongUs: number): Generator<void, Account> {
   const { longestWait, unfinishedWait } = subjectOf(miss.record, miss.workload.name);
   if (longestWait === null) return accountForRequests(miss, 'confirmed');
-  const wait = lengthOf(longestWait) < tooLongUs && longestWait.endEvent !== null ? (unfinishedWait ?? longestWait) : longestWait;
-  return yield* accountForSpan(miss, wait, { is: wait === longestWait ? 'longest' : 'last', client: nameClient(miss, wait) });
+  const wait =
+    lengthOf(longestWait) < tooLongUs && longestWait.endEvent !== null ? (unfinishedWait ?? longestWait) : longestWait;
+  return yield* accountForSpan(miss, wait, {
+    is: wait === longestWait ? 'longest' : 'last',
+    client: nameClient(miss, wait),
+  });
 }
 
 function* accountForThroughput(miss: WorkloadMiss): Generator<void, Account> {
@@ -132,6 +163,7 @@ function* accountForThroughput(miss: WorkloadMiss): Generator<void, Account> {
   const { rates } = subjectOf(miss.record, workload.name);
   const rate = rates.size === 0 ? Infinity : sum(rates.values());
   if (threshold.than === 'below' || rate > threshold.limit) return yield* accountForShortfall(miss);
+
   const { failed = 0, succeeded = 0 } = miss.measured.requests ?? {};
   const isShort = hasStopped(miss) || failed > COSTLY_SHARE * (failed + succeeded);
   const { cause: because, steps } = isShort ? yield* accountForShortfall(miss) : { cause: null, steps: [] };
@@ -144,19 +176,32 @@ function* accountForShortfall(miss: WorkloadMiss): Generator<void, Account> {
   const { rates, outstanding, longestWait } = subjectOf(miss.record, workload.name);
   const isTooLow = threshold.than === 'above' && (measured.value ?? 0) <= threshold.limit;
   if (hasStopped(miss)) return yield* accountForOutage(miss, Infinity);
+
   const request = findRequest(miss, 50);
   const { succeeded = 0, failed = 0, rejected = 0 } = measured.requests ?? {};
-  if (!isTooLow || request === undefined || rejected >= COSTLY_SHARE * (succeeded + rejected)) return accountForRequests(miss, 'confirmed');
+  if (!isTooLow || request === undefined || rejected >= COSTLY_SHARE * (succeeded + rejected)) {
+    return accountForRequests(miss, 'confirmed');
+  }
+
   const costlyUs = COSTLY_SHARE * measuredTime(workload, now);
-  if (longestWait !== null && lengthOf(longestWait) >= Math.max(STUCK_US, 2 * lengthOf(request), costlyUs))
+  if (longestWait !== null && lengthOf(longestWait) >= Math.max(STUCK_US, 2 * lengthOf(request), costlyUs)) {
     return yield* accountForOutage(miss, 0);
+  }
+
   // Clients with a rate don't wait for replies, so latency limits them only if a backlog builds up.
   if (rates.size > 0 && outstanding.size === 0 && lengthOf(findRequest(miss, 99) ?? request) < costlyUs) {
     const counts = accountForRequests(miss, 'confirmed');
     return failed > 0 ? counts : { ...counts, cause: causeOf('kept-up', { workload: name }) };
   }
+
   const { cause: because, steps, saturated } = yield* splitRequest(miss, request, 50);
-  if (saturated !== null) return { cause: causeOf('busy-resource', { resource: saturated.resource }, { because }), steps };
+  if (saturated !== null) {
+    return { cause: causeOf('busy-resource', { resource: saturated.resource }, { because }), steps };
+  }
+
   const isClosedLoop = outstanding.size > 0 && outstanding.size === rates.size;
-  return { cause: isClosedLoop ? causeOf('few-in-flight', { count: sum(outstanding.values()) }, { because }) : because, steps };
+  return {
+    cause: isClosedLoop ? causeOf('few-in-flight', { count: sum(outstanding.values()) }, { because }) : because,
+    steps,
+  };
 }

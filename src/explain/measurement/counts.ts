@@ -21,8 +21,14 @@ export interface CountedRequests {
   readonly tally: RequestTally;
 }
 
-/** `measure` is `errors`, or the outcome that's counted. If it counts nothing, or counts successes, all requests are accounted for. */
-export function accountForRequests({ scene, state, name, subject, tally: { outcomes } }: CountedRequests, measure: string): Account {
+/**
+ * `measure` is `errors`, or the outcome that's counted. If it counts nothing, or counts successes, all requests are
+ * accounted for.
+ */
+export function accountForRequests(
+  { scene, state, name, subject, tally: { outcomes } }: CountedRequests,
+  measure: string,
+): Account {
   const all = [...subject.failures.values()];
   const counted = all.filter(({ outcome }) => measure === 'errors' || outcome === measure);
   const failures = counted.length === 0 ? all : counted;
@@ -39,12 +45,16 @@ export function accountForRequests({ scene, state, name, subject, tally: { outco
     waiting: oldest === undefined ? null : { count: waiting.length, since: oldest.dueAt },
     troubleAt: loss?.at ?? now,
   };
-  const because = loss === undefined ? oldest && accountForConnection(scene, oldest.client).cause : explainLoss(scene, loss);
+
+  const because =
+    loss === undefined ? oldest && accountForConnection(scene, oldest.client).cause : explainLoss(scene, loss);
   const steps = stepsAround(scene, [...failures.map(({ first }) => first), ...stuck]);
 
   // A halted client sends nothing, which may cost far more successes than the first error did.
   const halted = measure === 'confirmed' ? listHaltedSenders(scene, name) : [];
-  if (halted.length > 0) return { cause: causeOf('request-counts', facts), steps: [...steps, ...faultsAmong(scene, halted)] };
+  if (halted.length > 0) {
+    return { cause: causeOf('request-counts', facts), steps: [...steps, ...faultsAmong(scene, halted)] };
+  }
 
   return { cause: causeOf('request-counts', facts, { because: because ?? null }), steps };
 }
@@ -60,7 +70,9 @@ function listHaltedSenders(scene: Scene, workload: string): number[] {
 }
 
 function explainLoss(scene: Scene, { client, call }: Failures['first']): Cause | null {
-  const reply = findNotes(scene, 'client-returned', client).findLast(({ note }) => note.call === call && note.error === 'CONNECTIONLOSS');
+  const reply = findNotes(scene, 'client-returned', client).findLast(
+    ({ note }) => note.call === call && note.error === 'CONNECTIONLOSS',
+  );
   if (reply === undefined) return null;
   return (reply.note.xid === 0 ? accountForUnsent(scene, reply, true) : accountForDisconnect(scene, reply)).cause;
 }

@@ -1,4 +1,7 @@
-/** Follows the event that ended a wait back through its causes. Each moment of the wait lies between two of them, so the pieces add up. */
+/**
+ * Follows the event that ended a wait back through its causes. Each moment of the wait lies between two of them, so the
+ * pieces add up.
+ */
 import { notesOf } from '../../actions/note.ts';
 import { peek } from '../../base/parts.ts';
 import { kindOf } from '../../base/step.ts';
@@ -83,20 +86,34 @@ export function recordPathEvent(log: PathLog, ensemble: Ensemble): void {
   const { record } = ensemble.world;
   const { id, at, node, thread, input } = record;
   for (const { type } of notesOf(record)) {
-    if (type === 'node-paused') track(listAt(pauses, node), at, { use: 'paused', place: `on ${nameOf(ensemble, node)}` });
-    else if (type === 'node-resumed' || type === 'node-down') track(listAt(pauses, node), at, null);
+    if (type === 'node-paused') {
+      track(listAt(pauses, node), at, { use: 'paused', place: `on ${nameOf(ensemble, node)}` });
+    } else if (type === 'node-resumed' || type === 'node-down') track(listAt(pauses, node), at, null);
   }
+
   if (notesOf(record).some((note) => note.type === 'acted' && note.backoffUs !== undefined)) log.healedAt.push(at);
   if (notesOf(record).some(({ type }) => type === 'acted')) recordCuts(log, ensemble);
   recordDiskTime(log, ensemble);
   if (at < span.from || span.endEvent === null || id <= span.endEvent - EVENTS_MAX) return;
+
   const isSyncInput = input !== null && thread !== -1 && kindOf(thread) === SYNC;
-  if (isSyncInput && span.request !== null && span.request.zxid > 0 && input.zxid === span.request.zxid) takenAt.set(node, id);
+  if (isSyncInput && span.request !== null && span.request.zxid > 0 && input.zxid === span.request.zxid) {
+    takenAt.set(node, id);
+  }
+
   // One fsync serves a batch. Its cause is the batch's last transaction, which came by another path.
   const taken = isSyncInput ? (takenAt.get(node) ?? id) : id;
   const cause = taken < id ? taken : record.cause;
   const lateUs = notesOf(record).find((note) => note.type === 'workload-request')?.lateUs ?? 0;
-  events.set(id, { at, node, thread, cause, lateUs, awaited: isSyncInput ? 'queue' : findAwaited(ensemble), sent: findTransit(ensemble) });
+  events.set(id, {
+    at,
+    node,
+    thread,
+    cause,
+    lateUs,
+    awaited: isSyncInput ? 'queue' : findAwaited(ensemble),
+    sent: findTransit(ensemble),
+  });
 }
 
 export function followCriticalPath(log: PathLog, ensemble: Ensemble): CriticalPath {
@@ -105,38 +122,61 @@ export function followCriticalPath(log: PathLog, ensemble: Ensemble): CriticalPa
   const hops: CriticalPath['hops'][number][] = [];
   let [id, to] = [span.endEvent ?? 0, span.to];
   let isSilent = false;
-  for (let event = events.get(id); event !== undefined && event.cause > 0 && id !== span.request?.event; event = events.get(id)) {
+  for (
+    let event = events.get(id);
+    event !== undefined && event.cause > 0 && id !== span.request?.event;
+    event = events.get(id)
+  ) {
     const cause = events.get(event.cause);
     // A cause from before the span isn't kept.
     if (cause === undefined && event.cause <= (span.endEvent ?? 0) - EVENTS_MAX) break;
+
     const from = cause?.at ?? span.from;
     // Before a client gives up on its server, it only wakes to send pings and more requests.
     isSilent =
-      event.node === span.client && (event.awaited === 'silence' || (isSilent && ['timer', 'rate', 'queue'].includes(event.awaited)));
+      event.node === span.client &&
+      (event.awaited === 'silence' || (isSilent && ['timer', 'rate', 'queue'].includes(event.awaited)));
+
     const step = { from, to };
     pieces.push(
       ...(isSilent
         ? cover({ ...step, use: 'unanswered', place: '' }, log.pauses.get(event.node) ?? [])
         : splitStep(log, ensemble, step, event, cause)),
     );
+
     hops.push({ ...step, node: event.node });
     [id, to] = [event.cause, from];
   }
+
   const rest = { from: span.from, to };
   const submission = id === span.request?.event ? events.get(id) : undefined;
-  pieces.push(...(submission === undefined ? cover({ ...rest, use: 'other', place: '' }, []) : atThread(log, ensemble, rest, submission)));
+  pieces.push(
+    ...(submission === undefined
+      ? cover({ ...rest, use: 'other', place: '' }, [])
+      : atThread(log, ensemble, rest, submission)),
+  );
+
   return { pieces, hops };
 }
 
 /** Splits the time between an event and its cause. */
-function splitStep(log: PathLog, ensemble: Ensemble, step: Interval, event: PathEvent, cause: PathEvent | undefined): Piece[] {
+function splitStep(
+  log: PathLog,
+  ensemble: Ensemble,
+  step: Interval,
+  event: PathEvent,
+  cause: PathEvent | undefined,
+): Piece[] {
   const { awaited, node } = event;
   if (step.to <= step.from) return [];
   if (awaited === 'disk') return [{ ...step, use: 'disk', place: `on ${nameOf(ensemble, node)}` }];
+
   // A single request can wait behind another one, but not for the time at which that one is due.
   const isDueLater = awaited === 'rate' && log.span.request === null && event.at - event.lateUs > step.from;
-  if (awaited === 'timer' || awaited === 'silence' || isDueLater)
+  if (awaited === 'timer' || awaited === 'silence' || isDueLater) {
     return atThread(log, ensemble, step, event, classifyTimer(log, ensemble, event));
+  }
+
   if (awaited === 'queue' || awaited === 'rate') return atThread(log, ensemble, step, event);
   const place = describeLink(ensemble, cause?.node ?? -1, node);
   const cuts = log.cuts.get(directionKey(cause?.node ?? -1, node)) ?? [];
@@ -148,6 +188,7 @@ function splitStep(log: PathLog, ensemble: Ensemble, step: Interval, event: Path
       .flatMap((piece) => cover(piece, cuts))
       .flatMap((piece) => cover(piece, log.pauses.get(node) ?? []));
   }
+
   const wire = clip(sent, step);
   return [
     ...atThread(log, ensemble, { from: wire.to, to: step.to }, event),
@@ -158,7 +199,10 @@ function splitStep(log: PathLog, ensemble: Ensemble, step: Interval, event: Path
 
 /** A thread that's paused, or blocked on its disk, can't take its next input. */
 function atThread(log: PathLog, ensemble: Ensemble, step: Interval, event: PathEvent, use: TimeUse = 'queue'): Piece[] {
-  const pieces = cover({ ...step, use, place: describeThread(ensemble, event) }, log.diskTimes.get(threadKey(event)) ?? []);
+  const pieces = cover(
+    { ...step, use, place: describeThread(ensemble, event) },
+    log.diskTimes.get(threadKey(event)) ?? [],
+  );
   return pieces.flatMap((piece) => cover(piece, log.pauses.get(event.node) ?? []));
 }
 
@@ -171,7 +215,11 @@ function findAwaited({ world: { record } }: Ensemble): PathEvent['awaited'] {
   const { actor, input } = record;
   const has = (type: string): boolean => record.notes.some((note) => note.type === type);
   if (actor === 'disk') return 'disk';
-  if (actor === 'link' || FROM_NETWORK.includes(input?.type ?? '')) return has('packet-retransmitted') ? 'resent' : 'packet';
+
+  if (actor === 'link' || FROM_NETWORK.includes(input?.type ?? '')) {
+    return has('packet-retransmitted') ? 'resent' : 'packet';
+  }
+
   if (input?.type !== 'timeout') return 'queue';
   if (notesOf(record).some((note) => 'why' in note && note.why === 'read-timeout')) return 'silence';
   return has('workload-request') ? 'rate' : 'timer';
@@ -182,13 +230,16 @@ function findTransit(ensemble: Ensemble): Interval | null {
   const { effect, node, at } = world.record;
   const sent = effect?.type === 'send' ? findSentPacket(ensemble, [effect.packet.type]) : null;
   if (sent === null) return null;
+
   const { cpuFreeAt } = peek(world.parts, nodeOf(world, node).part);
   return { from: Math.min(sent.arrivesAt, Math.max(at, Math.floor(cpuFreeAt))), to: sent.arrivesAt };
 }
 
 function recordCuts({ cuts }: PathLog, ensemble: Ensemble): void {
   const { at } = ensemble.world.record;
-  const blocked = new Map(blockedDirections(ensemble).map(([from, to]) => [directionKey(from, to), describeLink(ensemble, from, to)]));
+  const blocked = new Map(
+    blockedDirections(ensemble).map(([from, to]) => [directionKey(from, to), describeLink(ensemble, from, to)]),
+  );
 
   for (const key of new Set([...cuts.keys(), ...blocked.keys()])) {
     const place = blocked.get(key);
@@ -201,7 +252,12 @@ function recordDiskTime({ span, syncing, diskTimes }: PathLog, ensemble: Ensembl
   const { id, at, node, thread, actor, effect, cause } = world.record;
   const add = (own: number, from: number, to: number): void => {
     if (to <= Math.max(from, span.from)) return;
-    listAt(diskTimes, threadKey({ node, thread: own })).push({ from, to, use: 'disk', place: `on ${nameOf(ensemble, node)}` });
+    listAt(diskTimes, threadKey({ node, thread: own })).push({
+      from,
+      to,
+      use: 'disk',
+      place: `on ${nameOf(ensemble, node)}`,
+    });
   };
   if (actor === 'disk') {
     const began = syncing.get(cause);

@@ -48,8 +48,9 @@ export interface TimePart extends Pick<Piece, 'use' | 'place'> {
 
 export function sumPieces(pieces: readonly Piece[]): TimePart[] {
   const parts = new Map<string, TimePart>();
-  for (const { use, place, from, to } of pieces)
+  for (const { use, place, from, to } of pieces) {
     parts.set(`${use} ${place}`, { use, place, us: (parts.get(`${use} ${place}`)?.us ?? 0) + to - from });
+  }
   return [...parts.values()];
 }
 
@@ -63,6 +64,7 @@ export function cover(piece: Piece, others: readonly Piece[]): Piece[] {
     pieces.push({ ...piece, from, to: shared.from }, shared);
     from = shared.to;
   }
+
   return [...pieces, { ...piece, from }].filter((each) => each.to > each.from);
 }
 

@@ -75,28 +75,46 @@ export function recordMeasurementEvent(record: MeasurementRecord, state: Measure
   const { id: event, at, node, actor, notes } = ensemble.world.record;
   if (actor !== 'driver' || notes.some(({ type }) => type === 'acted')) record.lastEvent = event;
   if (notes.length === 0) return;
+
   recordNotes(record, state, ensemble);
   for (const change of state.changes ?? []) {
     if (change.type === 'waited') keepLongestWait(record, change.wait, event);
     if (change.type !== 'ended' || change.request.workload === NO_WORKLOAD) continue;
+
     const { workload, command, client } = change.request;
     const tally = state.workloads.get(workload);
     const isMeasured = at >= (tally?.clients.get(client)?.from ?? 0);
-    for (const name of command === null ? [workload] : [workload, command])
-      recordRequest(subjectOf(record, name), change.request, { event, at }, { isMeasured, isScripted: tally?.isScripted === true });
+    for (const name of command === null ? [workload] : [workload, command]) {
+      recordRequest(
+        subjectOf(record, name),
+        change.request,
+        { event, at },
+        { isMeasured, isScripted: tally?.isScripted === true },
+      );
+    }
   }
+
   for (const { name, expired, outcomes, clients } of state.workloads.values()) {
     const { expiries, losses } = subjectOf(record, name);
-    if (expired > expiries.length) expiries.push(...listNewExpiries(ensemble, clients).slice(0, expired - expiries.length));
-    if (outcomes.lost > (losses.at(-1)?.count ?? 0))
+    if (expired > expiries.length) {
+      expiries.push(...listNewExpiries(ensemble, clients).slice(0, expired - expiries.length));
+    }
+    if (outcomes.lost > (losses.at(-1)?.count ?? 0)) {
       losses.push({ event, at, count: outcomes.lost, leader: state.newestLeader?.node ?? node });
+    }
   }
 }
 
 /** Adds the waits that are still going on. */
-export function finishMeasurementRecord(record: MeasurementRecord, state: MeasurementState, ensemble: Ensemble, now: number): void {
-  for (const tally of state.workloads.values())
+export function finishMeasurementRecord(
+  record: MeasurementRecord,
+  state: MeasurementState,
+  ensemble: Ensemble,
+  now: number,
+): void {
+  for (const tally of state.workloads.values()) {
     for (const wait of openWaits(state, tally, ensemble, now)) keepLongestWait(record, wait, null);
+  }
   if (state.openWait !== null) keepMeasuredWait(record, state.openWait.name, now, null);
 }
 
@@ -120,17 +138,28 @@ function recordNotes(record: MeasurementRecord, { measuredLines }: MeasurementSt
 /** The sessions of these clients that expired in the latest event. */
 function listNewExpiries({ world }: Ensemble, clients: ReadonlyMap<number, unknown>): SubjectRecord['expiries'] {
   const latest = sessionRecordOf(world).expiries.filter(({ event }) => event === world.record.id);
-  return latest.flatMap(({ client, ...expiry }) => (client !== null && clients.has(client) ? { ...expiry, client } : []));
+  return latest.flatMap(({ client, ...expiry }) =>
+    client !== null && clients.has(client) ? { ...expiry, client } : [],
+  );
 }
 
-function keepMeasuredWait({ waits, enteredAt }: MeasurementRecord, name: string, to: number, endEvent: number | null): void {
+function keepMeasuredWait(
+  { waits, enteredAt }: MeasurementRecord,
+  name: string,
+  to: number,
+  endEvent: number | null,
+): void {
   const span = { from: enteredAt, to, endEvent, client: null, request: null };
   const known = waits.get(name) ?? span;
   const isAlike = (known.endEvent === null) === (endEvent === null);
   waits.set(name, (isAlike ? lengthOf(span) > lengthOf(known) : endEvent === null) ? span : known);
 }
 
-function keepLongestWait(record: MeasurementRecord, { workload, node, from, to, isUnfinished }: Wait, event: number | null): void {
+function keepLongestWait(
+  record: MeasurementRecord,
+  { workload, node, from, to, isUnfinished }: Wait,
+  event: number | null,
+): void {
   const subject = subjectOf(record, workload);
   const span = { from, to, endEvent: isUnfinished ? null : event, client: node, request: null };
   if (isUnfinished) subject.unfinishedWait = span;
@@ -144,7 +173,13 @@ function recordRequest(
   { isMeasured, isScripted }: { readonly isMeasured: boolean; readonly isScripted: boolean },
 ): void {
   if (outcome === 'confirmed') {
-    const span = { from: dueAt, to: end.at, endEvent: end.event, client, request: isSequence || !isScripted ? null : { event, zxid } };
+    const span = {
+      from: dueAt,
+      to: end.at,
+      endEvent: end.event,
+      client,
+      request: isSequence || !isScripted ? null : { event, zxid },
+    };
     if (isMeasured) (isTimed ? timed : untimed).set(roundLatency(end.at - dueAt), span);
     return;
   }

@@ -24,7 +24,10 @@ const USE_TEXT: Readonly<Record<TimeUse, string>> = {
   other: "waiting for something that the run doesn't show",
 };
 
-/** `parts` follows the total, as in `84.1 ms: 80.9 ms on the network and 3.2 ms waiting for disks`. It's empty if nothing is known. */
+/**
+ * `parts` follows the total, as in `84.1 ms: 80.9 ms on the network and 3.2 ms waiting for disks`. It's empty if
+ * nothing is known.
+ */
 export function describeSplit(all: readonly TimePart[]): { readonly total: string; readonly parts: string } {
   const totalUs = sumUs(all);
   const { stepUs, format } = chooseScale(totalUs);
@@ -36,16 +39,20 @@ export function describeSplit(all: readonly TimePart[]): { readonly total: strin
     groups.map((group) => sumUs(group) / stepUs),
     total,
   );
+
   const parts = groups.flatMap((group, i) => {
     const [[main], own = 0] = [group, steps[i]];
     if (main === undefined || own === 0) return [];
+
     const text = `${own === total ? 'all of it' : format(own)} ${USE_TEXT[main.use]}`;
     if (main.use === 'no-server') return `${text} (${main.place})`;
+
     // Only a part that matters gets a place, and only if most of it was spent there.
     if (main.place === '' || main.us < sumUs(group) / 2 || sumUs(group) < totalUs / 4) return text;
     const there = Math.min(own, Math.round(main.us / stepUs));
     return `${text} (${there === own || group.length === 1 ? '' : `${format(there)} of it `}${main.place})`;
   });
+
   const isUnknown = all.every(({ use }) => use === 'other');
   return { total: format(total), parts: isUnknown ? '' : `${parts.length === 1 ? ',' : ':'} ${joinWithAnd(parts)}` };
 }

@@ -14,18 +14,21 @@ import { openSimulation } from '../../simulation/simulation.ts';
 import { electionStep } from '../../view/live/election-steps.ts';
 import { describeAction, isFaultOrRepair, type FaultAction } from '../../view/live/fault-actions.ts';
 import { outageSpans, recordSyncTimeout, type SyncTimeout } from '../../view/live/outage-parts.ts';
+import { recordQuorumChange, type QuorumChange } from '../../view/live/quorum-changes.ts';
 import type { Step } from '../../view/live/steps.ts';
 import { recordFaultSnapshot, type FaultSnapshot } from '../../view/record/fault-spans.ts';
 import { listKnownServers } from '../line/record.ts';
 import { runInSlices } from '../run-in-slices.ts';
 import { followCriticalPath, makePathLog, recordPathEvent, type CriticalPath, type Span } from './critical-path.ts';
 import { clip, cover, lengthOf, sum, track, type Interval, type Piece, type TimeUse } from './pieces.ts';
-import { recordQuorumChange, type QuorumChange } from '../../view/live/quorum-changes.ts';
 
 export interface TimeSplit {
   /** They cover the span exactly once, in no particular order. */
   readonly pieces: readonly Piece[];
-  /** The busiest CPU or outgoing network on the wait's path, and for which share of the time it was busy. Null without `hardware`. */
+  /**
+   * The busiest CPU or outgoing network on the wait's path, and for which share of the time it was busy. Null without
+   * `hardware`.
+   */
   readonly busiest: { readonly resource: string; readonly share: number } | null;
 }
 
@@ -44,7 +47,15 @@ type Loads = Map<string, { readonly node: number; readonly busyUs: number; reado
 /** Any resource is busy for most of a very short wait, so its load is taken over at least this long. */
 const LOAD_MIN_US = 50_000;
 /** The uses in which a client waits without progress. A cut in its way explains them better. */
-const IDLE_USES: readonly TimeUse[] = ['unanswered', 'reconnect', 'timeout', 'leader-timeout', 'unnoticed', 'election', 'other'];
+const IDLE_USES: readonly TimeUse[] = [
+  'unanswered',
+  'reconnect',
+  'timeout',
+  'leader-timeout',
+  'unnoticed',
+  'election',
+  'other',
+];
 
 export function* splitTime(scenario: Scenario, options: RunOptions, span: Span): Generator<void, TimeSplit> {
   const run = openRun(scenario, { ...options, traced: true });
@@ -59,7 +70,10 @@ export function* splitTime(scenario: Scenario, options: RunOptions, span: Span):
   const deposed = new Map<number, readonly number[]>();
   const trackStates = (at: number): void => {
     const quorum = findWorkingQuorum(ensemble);
-    if (quorum !== null && leaderless.at(-1)?.to === Infinity) deposed.set(at, listDeposedLeaders(ensemble, quorum.leader.node));
+    if (quorum !== null && leaderless.at(-1)?.to === Infinity) {
+      deposed.set(at, listDeposedLeaders(ensemble, quorum.leader.node));
+    }
+
     track(leaderless, at, quorum === null ? { use: 'unnoticed', place: '' } : null);
     if (span.client === null) return;
 
@@ -70,12 +84,14 @@ export function* splitTime(scenario: Scenario, options: RunOptions, span: Span):
     track(cuts.own, at, state === 'CONNECTED' && isBehindCut(server) ? cut : null);
     track(cuts.all, at, listKnownServers(ensemble, span.client).every(isBehindCut) ? cut : null);
   };
+
   const simulation = openSimulation(run, ({ world: { record } }) => {
     recordPathEvent(path, ensemble);
     recordOutageEvent(outages, ensemble);
     if (record.at >= loadPeriod.from) recordLoad(loads, ensemble, loadPeriod);
     if (record.at >= span.from) trackStates(record.at);
   });
+
   yield* runInSlices(simulation, Infinity, { until: span.from - 1 });
   trackStates(span.from);
   yield* runInSlices(simulation, span.endEvent ?? Infinity, { until: span.to });
@@ -83,19 +99,30 @@ export function* splitTime(scenario: Scenario, options: RunOptions, span: Span):
   const { pieces: steps, hops } = followCriticalPath(path, ensemble);
   const nodes = new Set(hops.map(({ node }) => node));
   const pieces = steps.flatMap((piece) => cover(piece, disconnected));
-  const awaited = leaderless.filter(({ to }) => waitedForLeader(span, hops, to, deposed.get(to) ?? [])).map((each) => clip(each, span));
-  const [resource, load] = [...loads].filter(([, { node }]) => nodes.has(node)).sort(([, a], [, b]) => b.busyUs - a.busyUs)[0] ?? [];
-  const busiest = resource === undefined || load === undefined ? null : { resource, share: load.busyUs / lengthOf(loadPeriod) };
+  const awaited = leaderless
+    .filter(({ to }) => waitedForLeader(span, hops, to, deposed.get(to) ?? []))
+    .map((each) => clip(each, span));
+  const [resource, load] =
+    [...loads].filter(([, { node }]) => nodes.has(node)).sort(([, a], [, b]) => b.busyUs - a.busyUs)[0] ?? [];
+  const busiest =
+    resource === undefined || load === undefined ? null : { resource, share: load.busyUs / lengthOf(loadPeriod) };
   const unexplained = span.client !== null && span.endEvent === null ? 'unanswered' : 'other';
   const covered = coverWithOutages(coverWithBackoff(pieces, span, outages), awaited, outages, unexplained);
   const waiter = span.client === null ? '' : nodeOf(ensemble.world, span.client).name;
+
   // A paused client makes no progress, whatever the servers and the network do.
   const pauses = path.pauses.get(span.client ?? -1) ?? [];
   const awake = covered.flatMap((piece) => (IDLE_USES.includes(piece.use) ? cover(piece, pauses) : piece));
-  return { pieces: awake.flatMap((piece) => coverWithCuts(markScheduled(piece, span, outages), cuts, waiter)), busiest };
+  return {
+    pieces: awake.flatMap((piece) => coverWithCuts(markScheduled(piece, span, outages), cuts, waiter)),
+    busiest,
+  };
 }
 
-/** Returns a test for whether the network keeps a client from a server, or that server from a quorum that the others can form. */
+/**
+ * Returns a test for whether the network keeps a client from a server, or that server from a quorum that the others can
+ * form.
+ */
 function makeCutTest(ensemble: Ensemble, client: number, leader: number | undefined): (server: number) => boolean {
   const isCut = (a: number, b: number): boolean => isBlocked(ensemble.world, a, b) || isBlocked(ensemble.world, b, a);
 
@@ -109,7 +136,11 @@ function makeCutTest(ensemble: Ensemble, client: number, leader: number | undefi
 }
 
 /** While the client could move to another server, an outage of the whole ensemble remains the better answer. */
-function coverWithCuts(piece: Piece, { own, all }: Readonly<Record<'own' | 'all', readonly Piece[]>>, client: string): Piece[] {
+function coverWithCuts(
+  piece: Piece,
+  { own, all }: Readonly<Record<'own' | 'all', readonly Piece[]>>,
+  client: string,
+): Piece[] {
   // A server's timer is a wait for its peers, but the client's own may be its program's sleep.
   const isIdle = IDLE_USES.includes(piece.use) || (piece.use === 'timer' && piece.place !== `on ${client}`);
   if (!isIdle) return [piece];
@@ -145,18 +176,29 @@ function coverWithBackoff(pieces: readonly Piece[], span: Span, outages: OutageL
   const waits = outageSpans(span, outages).flatMap(({ from, to, phase }): Piece[] =>
     phase === 'backoff' ? [{ from, to, use: phase, place: '' }] : [],
   );
-  return pieces.flatMap((piece) => (['timer', 'unanswered', 'other'].includes(piece.use) ? cover(piece, waits) : piece));
+  return pieces.flatMap((piece) =>
+    ['timer', 'unanswered', 'other'].includes(piece.use) ? cover(piece, waits) : piece,
+  );
 }
 
-function coverWithOutages(pieces: readonly Piece[], leaderless: readonly Piece[], outages: OutageLog, unexplained: TimeUse): Piece[] {
+function coverWithOutages(
+  pieces: readonly Piece[],
+  leaderless: readonly Piece[],
+  outages: OutageLog,
+  unexplained: TimeUse,
+): Piece[] {
   const phases = leaderless
     .flatMap((each) => outageSpans(each, outages))
     .flatMap(({ from, to, phase }): Piece[] =>
       phase === 'unnoticed' || phase === 'reconnect' ? [] : [{ from, to, use: phase, place: '' }],
     );
+
   const elections = phases.filter(({ use }) => use === 'election');
   const isTransfer = ({ use }: Piece): boolean => use === 'disk' || use === 'network';
-  const transfers = pieces.filter(isTransfer).flatMap((piece) => cover(piece, elections).filter(({ use }) => use === 'election'));
+  const transfers = pieces
+    .filter(isTransfer)
+    .flatMap((piece) => cover(piece, elections).filter(({ use }) => use === 'election'));
+
   // If an election mostly waits for a snapshot or a distant site, that's the better answer.
   const isMostlyTransfer = sum(transfers.map(lengthOf)) > sum(elections.map(lengthOf)) / 2;
 
@@ -175,14 +217,18 @@ function coverWithOutages(pieces: readonly Piece[], leaderless: readonly Piece[]
     .flatMap((piece) => cover(piece, phasesOver(piece)));
 }
 
-function recordOutageEvent({ faultSnapshots, actions, steps, timeouts, quorumChanges }: OutageLog, ensemble: Ensemble): void {
+function recordOutageEvent(
+  { faultSnapshots, actions, steps, timeouts, quorumChanges }: OutageLog,
+  ensemble: Ensemble,
+): void {
   const { record } = ensemble.world;
   const { id: event, at } = record;
   recordFaultSnapshot(faultSnapshots, ensemble);
   recordQuorumChange(quorumChanges, ensemble);
   for (const note of notesOf(record)) {
-    if (note.type === 'acted' && isFaultOrRepair(ensemble, note))
+    if (note.type === 'acted' && isFaultOrRepair(ensemble, note)) {
       actions.push(describeAction({ faultSnapshots, live: { isUserActing: false, isChaosOn: false } }, ensemble, note));
+    }
     recordSyncTimeout(timeouts, note, ensemble.world.record);
     const step = steps.at(-1)?.event === event ? null : electionStep(steps, ensemble, note, false);
     if (step !== null) steps.push({ event, at, ...step });
@@ -192,19 +238,27 @@ function recordOutageEvent({ faultSnapshots, actions, steps, timeouts, quorumCha
 function describeDisconnection(ensemble: Ensemble, client: number): Pick<Piece, 'use' | 'place'> | null {
   const { world } = ensemble;
   if (peek(world.parts, clientRefAt(world, client)).phase === 'ESTABLISHED') return null;
+
   const { name, part } = nodeOf(world, client);
   if (peek(world.parts, part).paused) return { use: 'paused', place: `on ${name}` };
+
   const known = listKnownServers(ensemble, client);
   const isDown = (node: number): boolean => ['down', 'off'].includes(processStatus(world, node));
-  if (known.length === 0 || known.length === currentServers(ensemble).length || !known.every(isDown))
+  if (known.length === 0 || known.length === currentServers(ensemble).length || !known.every(isDown)) {
     return { use: 'reconnect', place: '' };
+  }
+
   const servers = joinFirstFew(known.map((node) => nodeOf(world, node).name));
-  return { use: 'no-server', place: `${name} knows only ${servers}, and ${known.length === 1 ? `${servers} was` : 'they were'} down` };
+  return {
+    use: 'no-server',
+    place: `${name} knows only ${servers}, and ${known.length === 1 ? `${servers} was` : 'they were'} down`,
+  };
 }
 
 function recordLoad(loads: Loads, { world }: Ensemble, period: Interval): void {
   const { node, at, actor } = world.record;
   if (world.costs === null || actor !== 'thread') return;
+
   const { name, part } = nodeOf(world, node);
   const { cpuFreeAt, networkFreeAt } = peek(world.parts, part);
   const add = (resource: string, from: number, freeAt: number): void => {
@@ -212,6 +266,7 @@ function recordLoad(loads: Loads, { world }: Ensemble, period: Interval): void {
     const added = clip({ from: Math.max(until, from), to: freeAt }, period);
     if (added.to > added.from) loads.set(resource, { node, busyUs: busyUs + added.to - added.from, until: freeAt });
   };
+
   add(`${name}'s CPU`, at, cpuFreeAt);
   // A packet waits for the CPU first, and the network is idle in the meantime.
   add(`${name}'s outgoing network`, Math.max(at, cpuFreeAt), networkFreeAt);

@@ -18,7 +18,10 @@ export interface UnfinishedWait {
   readonly prospect: Prospect;
 }
 
-/** Returns the measurement whose longest wait has just timed out, if any. It's examined at once, because later lines change the state. */
+/**
+ * Returns the measurement whose longest wait has just timed out, if any. It's examined at once, because later lines
+ * change the state.
+ */
 export function examineTimeout(
   lines: readonly ScriptLine[],
   record: LineRecord,
@@ -56,5 +59,9 @@ export function* accountForUnfinishedWait({ account, prospect }: UnfinishedWait)
 
 function withoutProspects(cause: Cause | null, from: Ensemble): Cause | null {
   if (cause === null) return null;
-  return { ...cause, because: withoutProspects(cause.because, from), prospect: cause.prospect?.from === from ? null : cause.prospect };
+  return {
+    ...cause,
+    because: withoutProspects(cause.because, from),
+    prospect: cause.prospect?.from === from ? null : cause.prospect,
+  };
 }

@@ -1,10 +1,11 @@
 /** Measures what a result card reports in a replay, and decides whether two runs cost the same. */
 import { notesOf } from '../../actions/note.ts';
 import { nodeOf } from '../../kernel/node-index.ts';
+import { ongoingOutages } from '../../measurements/outages.ts';
 import { followEveryCall } from '../../measurements/state.ts';
-import type { ScenarioSimulation } from '../../simulation/scenario-checker.ts';
-import { scriptStateOf } from '../../simulation/driver.ts';
 import type { ScriptLine } from '../../scenario/parse-scenario.ts';
+import { scriptStateOf } from '../../simulation/driver.ts';
+import type { ScenarioSimulation } from '../../simulation/scenario-checker.ts';
 import { findEndState, type EndState } from '../../view/end-state.ts';
 import { SLOW_US } from '../../view/live/client-impact.ts';
 import { listWaits } from '../../view/live/request-totals.ts';
@@ -13,7 +14,6 @@ import { runInSlices } from '../run-in-slices.ts';
 import { addObserver } from './replay.ts';
 import type { Doubt } from './replayer.ts';
 import type { Suspect } from './suspects.ts';
-import { ongoingOutages } from '../../measurements/outages.ts';
 
 export interface Cost {
   readonly lost: number;
@@ -37,7 +37,10 @@ interface Measuring {
 const CHANCE_US = 2_500_000;
 
 /** Plays the run to the time `to`, and counts what happens from the time `from` on. */
-export function* measureCost(simulation: ScenarioSimulation, { from, to, last, kept, lines }: Measuring): Generator<void, Cost | Doubt> {
+export function* measureCost(
+  simulation: ScenarioSimulation,
+  { from, to, last, kept, lines }: Measuring,
+): Generator<void, Cost | Doubt> {
   const { ensemble, monitor } = simulation;
   const { measurements, checker } = monitor;
   const { world } = ensemble;
@@ -47,29 +50,53 @@ export function* measureCost(simulation: ScenarioSimulation, { from, to, last, k
     ...measurements,
     changes: [...measurements.waiting.values()].map((request) => ({ type: 'began', request })),
   });
+
   let lost = 0;
   let missedPackets = 0;
   addObserver(simulation, () => {
     if (world.record.notes.length === 0) return;
     recordRequests(history, ensemble, measurements);
-    for (const change of measurements.changes ?? []) if (change.type === 'lost' && world.now >= from) lost += change.zxids.size;
-    for (const note of notesOf(world.record))
-      if (note.type === 'acted' && !note.applied && (note.action.type === 'packet' || note.action.type === 'packets')) missedPackets += 1;
+    for (const change of measurements.changes ?? []) {
+      if (change.type === 'lost' && world.now >= from) lost += change.zxids.size;
+    }
+    for (const note of notesOf(world.record)) {
+      if (note.type === 'acted' && !note.applied && (note.action.type === 'packet' || note.action.type === 'packets')) {
+        missedPackets += 1;
+      }
+    }
   });
+
   const stops = (): boolean => checker.circle !== null;
   yield* runInSlices(simulation, last, { until: from - 1, stops });
   const expiredBefore = measurements.countedExpiries;
   yield* runInSlices(simulation, last, { until: to, stops });
   const unreached = lines.slice(scriptStateOf(world).line);
-  if (kept.some(({ origins }) => missedPackets > 0 || unreached.some((line) => origins.includes(line)))) return 'off-course';
+  if (kept.some(({ origins }) => missedPackets > 0 || unreached.some((line) => origins.includes(line)))) {
+    return 'off-course';
+  }
+
   // A client that was paused from the start has made no request here, but its workload is waiting.
-  const waits = [...listWaits(history.requests, history, measurements, ensemble, to), ...ongoingOutages(measurements, ensemble)]
+  const waits = [
+    ...listWaits(history.requests, history, measurements, ensemble, to),
+    ...ongoingOutages(measurements, ensemble),
+  ]
     .filter((wait) => wait.to > from && wait.to - wait.from >= SLOW_US)
-    .map((wait) => ({ client: nodeOf(world, wait.node).name, durationUs: wait.to - wait.from, isUnfinished: wait.isUnfinished }))
+    .map((wait) => ({
+      client: nodeOf(world, wait.node).name,
+      durationUs: wait.to - wait.from,
+      isUnfinished: wait.isUnfinished,
+    }))
     .sort((a, b) => b.durationUs - a.durationUs)
     .filter((wait, i, all) => all.findIndex(({ client }) => client === wait.client) === i);
+
   const violated = checker.violations.flatMap(({ property, at }) => (at >= from ? property : []));
-  return { lost, violated, expired: measurements.countedExpiries - expiredBefore, waits, end: findEndState(ensemble, checker) };
+  return {
+    lost,
+    violated,
+    expired: measurements.countedExpiries - expiredBefore,
+    waits,
+    end: findEndState(ensemble, checker),
+  };
 }
 
 export function isFree(cost: Cost): boolean {

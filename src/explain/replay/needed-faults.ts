@@ -1,9 +1,15 @@
-/** Finds the faults that a harm depends on, by replaying the run without them. Its callers differ only in what they measure. */
+/**
+ * Finds the faults that a harm depends on, by replaying the run without them. Its callers differ only in what they
+ * measure.
+ */
 import type { Origin } from './replay.ts';
 import { openReplayer, type ChangedRun, type Doubt, type Inquiry, type Replayer } from './replayer.ts';
 import type { Suspect } from './suspects.ts';
 
-export interface Replay<Outcome> extends Pick<ChangedRun<Outcome>, 'source' | 'inputs' | 'outcome' | 'hasSameHarm' | 'isRetimed'> {
+export interface Replay<Outcome> extends Pick<
+  ChangedRun<Outcome>,
+  'source' | 'inputs' | 'outcome' | 'hasSameHarm' | 'isRetimed'
+> {
   readonly omitted: readonly Suspect[];
 }
 
@@ -21,7 +27,9 @@ export interface NeededFaults<Outcome> {
 const OTHER_SEEDS = 10;
 const OTHER_SEEDS_EVENTS_MAX = 150_000;
 
-export function* findNeededFaults<Outcome extends object>(inquiry: Inquiry<Outcome>): Generator<void, NeededFaults<Outcome> | Doubt> {
+export function* findNeededFaults<Outcome extends object>(
+  inquiry: Inquiry<Outcome>,
+): Generator<void, NeededFaults<Outcome> | Doubt> {
   const replayer = yield* openFaultReplayer(inquiry);
   return typeof replayer === 'string' ? replayer : yield* reduceFaults(inquiry, replayer);
 }
@@ -33,6 +41,7 @@ export function* findNeededFaultsOverSeeds<Outcome extends object>(
 ): Generator<void, NeededFaults<Outcome> | Doubt> {
   const replayer = yield* openFaultReplayer(inquiry);
   if (typeof replayer === 'string') return replayer;
+
   const found = yield* reduceFaults(inquiry, replayer);
   if (typeof found === 'string' || found.needed.length === 0) return found;
 
@@ -61,18 +70,21 @@ export function* findFaultlessSeed<Outcome extends object>(
   return undefined;
 }
 
-export function* openFaultReplayer<Outcome extends object>(inquiry: Inquiry<Outcome>): Generator<void, Replayer<Outcome> | Doubt> {
+export function* openFaultReplayer<Outcome extends object>(
+  inquiry: Inquiry<Outcome>,
+): Generator<void, Replayer<Outcome> | Doubt> {
   if (inquiry.start.ensemble.outside !== null) return 'real-clients';
   const replayer = yield* openReplayer(inquiry);
   if (typeof replayer === 'string') return replayer;
+
   const { log, events, budget } = replayer;
   if (log.isScheduled) return 'schedule';
   return events * log.suspects.length > 2 * budget.events ? 'budget' : replayer;
 }
 
 /**
- * Leaves the faults out one after another, latest first, and keeps out each that makes no difference. Trying each by itself would clear both
- * of two faults if either is enough.
+ * Leaves the faults out one after another, latest first, and keeps out each that makes no difference. Trying each by
+ * itself would clear both of two faults if either is enough.
  */
 function* reduceFaults<Outcome extends object>(
   { scenario, options }: Inquiry<Outcome>,
@@ -84,6 +96,7 @@ function* reduceFaults<Outcome extends object>(
     const key = omitted.map((each) => suspects.indexOf(each)).join();
     const changed = replays.get(key) ?? (yield* replay({ without: omitted.flatMap(({ origins }) => origins) }));
     if (typeof changed === 'string') return changed;
+
     const result = { ...changed, omitted };
     replays.set(key, result);
     return result;

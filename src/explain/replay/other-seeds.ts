@@ -1,4 +1,7 @@
-/** Any bug shifts a run's timing, which can tip a race that has nothing to do with it. Other seeds tip such a race without the bug. */
+/**
+ * Any bug shifts a run's timing, which can tip a race that has nothing to do with it. Other seeds tip such a race
+ * without the bug.
+ */
 import type { Run, RunOptions } from '../../simulation/run-scenario.ts';
 
 const SEEDS_MIN = 3;
@@ -7,8 +10,8 @@ const SEEDS_MAX = 30;
 const EVENTS_MAX = 30_000;
 
 /**
- * Returns another seed whose run with only these bugs is a wanted one, or undefined if none was found. Each run takes about `events`.
- * `isWanted` repeats the run with these options, and returns null to give up, as this then does.
+ * Returns another seed whose run with only these bugs is a wanted one, or undefined if none was found. Each run takes
+ * about `events`. `isWanted` repeats the run with these options, and returns null to give up, as this then does.
  */
 export function* findOtherSeed(
   run: Run,
@@ -26,5 +29,6 @@ export function* findOtherSeed(
     if (result === null) return null;
     if (result) return seed;
   }
+
   return undefined;
 }

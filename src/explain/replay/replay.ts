@@ -1,13 +1,16 @@
-/** Repeats a run without some of its script lines and clicks. Repairs stay in, because one that finds nothing broken does nothing. */
+/**
+ * Repeats a run without some of its script lines and clicks. Repairs stay in, because one that finds nothing broken
+ * does nothing.
+ */
 import { isNodeRef, refsInLine } from '../../actions/line.ts';
 import { assert } from '../../base/assert.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
+import { InputError } from '../../scenario/input-error.ts';
 import type { Scenario, ScriptLine } from '../../scenario/parse-scenario.ts';
 import type { RunInput } from '../../simulation/entry.ts';
 import { openRun, type RunOptions } from '../../simulation/run-scenario.ts';
 import type { ScenarioSimulation } from '../../simulation/scenario-checker.ts';
 import { openSimulation } from '../../simulation/simulation.ts';
-import { InputError } from '../../scenario/input-error.ts';
 
 /** What made a run act: a line of its script, or an input such as a click. */
 export type Origin = ScriptLine | RunInput;
@@ -52,7 +55,9 @@ export function remainingInputs(
   let missingEvents = 0;
   return inputs.flatMap((input) => {
     const { events = 0, resolved = [input] } = records.get(input) ?? {};
-    if (!omitted.includes(input)) return resolved.map((each) => ({ ...each, after: Math.max(0, each.after - missingEvents) }));
+    if (!omitted.includes(input)) {
+      return resolved.map((each) => ({ ...each, after: Math.max(0, each.after - missingEvents) }));
+    }
     missingEvents += events;
     return [];
   });
@@ -65,10 +70,16 @@ export function replaySource(
   inputs: readonly RunInput[],
 ): RunSource {
   const lines = scenario.lines.map((line) => (omitted.includes(line) ? withoutEffect(line) : line));
-  return { scenario: { ...scenario, lines, clicks: [] }, options: { ...options, entries: () => [...start.log, ...inputs] } };
+  return {
+    scenario: { ...scenario, lines, clicks: [] },
+    options: { ...options, entries: () => [...start.log, ...inputs] },
+  };
 }
 
-/** A script is part of the world, so a replay with a different one has to start from the beginning. Null if that script is invalid. */
+/**
+ * A script is part of the world, so a replay with a different one has to start from the beginning. Null if that script
+ * is invalid.
+ */
 export function openReplay({ scenario, options }: RunSource): ScenarioSimulation | null {
   try {
     return openSimulation(openRun(scenario, options));
@@ -84,5 +95,7 @@ function withoutEffect(line: ScriptLine): ScriptLine {
   const value = refsInLine(line)
     .filter(isNodeRef)
     .map(({ text }) => text);
-  return line.as === undefined ? { ...line, client: null, verb: 'wait', value: 0 } : { ...line, client: null, verb: 'pick', value };
+  return line.as === undefined
+    ? { ...line, client: null, verb: 'wait', value: 0 }
+    : { ...line, client: null, verb: 'pick', value };
 }

@@ -1,4 +1,7 @@
-/** Plays a run once to learn what acted in it, and then repeats it with changes. Every "what if" of an explanation is answered here. */
+/**
+ * Plays a run once to learn what acted in it, and then repeats it with changes. Every "what if" of an explanation is
+ * answered here.
+ */
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import type { Scenario } from '../../scenario/parse-scenario.ts';
 import type { RunInput } from '../../simulation/entry.ts';
@@ -38,7 +41,11 @@ export interface Inquiry<Outcome extends object> extends ReplayableRun {
   /** Called for each event of the unchanged run. Returns its faults that are in question. */
   readonly faultsOf: (ensemble: Ensemble) => readonly FaultAction[];
   /** Plays a run, at most up to event `last`. `kept` are the faults that should happen in it. */
-  readonly play: (simulation: ScenarioSimulation, last: number, kept: readonly Suspect[]) => Generator<void, Outcome | Doubt>;
+  readonly play: (
+    simulation: ScenarioSimulation,
+    last: number,
+    kept: readonly Suspect[],
+  ) => Generator<void, Outcome | Doubt>;
   readonly reproduces: (replayed: Outcome, actual: Outcome) => boolean;
   /** Changes which of the run's actions count as one fault. */
   readonly regroup?: (suspects: readonly Suspect[]) => Suspect[];
@@ -79,7 +86,9 @@ export function makeBudget(events = EVENTS_MAX): Budget {
   return { events };
 }
 
-export function* openReplayer<Outcome extends object>(inquiry: Inquiry<Outcome>): Generator<void, Replayer<Outcome> | Doubt> {
+export function* openReplayer<Outcome extends object>(
+  inquiry: Inquiry<Outcome>,
+): Generator<void, Replayer<Outcome> | Doubt> {
   const { start, scenario, faultsOf, reproduces, budget = makeBudget() } = inquiry;
   function* play(simulation: ScenarioSimulation, kept: readonly Suspect[]): Generator<void, Outcome | Doubt> {
     const { world } = simulation.ensemble;
@@ -88,11 +97,13 @@ export function* openReplayer<Outcome extends object>(inquiry: Inquiry<Outcome>)
     budget.events -= world.events - first;
     return budget.events > 0 ? outcome : 'budget';
   }
+
   const original = forkSimulation(start);
   const logged = logSuspects(original, scenario.lines, faultsOf);
   const actualWaits = logWaits(original, scenario);
   const played = yield* play(original, []);
   if (typeof played === 'string') return played;
+
   const actual = played;
   const log = { ...logged, suspects: inquiry.regroup?.(logged.suspects) ?? logged.suspects };
   const records = recordInputs(log, original.ensemble);
@@ -103,6 +114,7 @@ export function* openReplayer<Outcome extends object>(inquiry: Inquiry<Outcome>)
       without.length === 0 || inquiry.keepsIdleFaults === true
         ? []
         : listIdleFaults(log).filter((origin) => isScripted || !isScriptLine(origin));
+
     const origins = [...without, ...idle];
     const isFromStart = isScripted || options !== undefined;
     const unchanged = isFromStart ? 0 : coming.findIndex((input) => without.includes(input));
@@ -113,7 +125,9 @@ export function* openReplayer<Outcome extends object>(inquiry: Inquiry<Outcome>)
     const sourceOf = (script: Scenario): RunSource =>
       replaySource({ start, scenario: script, options: { ...inquiry.options, ...options } }, origins, allInputs);
     const open = (script: Scenario): ScenarioSimulation | null =>
-      isFromStart ? openReplay(sourceOf(script)) : Object.assign(forkSimulation(start), { coming: [...allInputs], next: 0 });
+      isFromStart
+        ? openReplay(sourceOf(script))
+        : Object.assign(forkSimulation(start), { coming: [...allInputs], next: 0 });
 
     function* attempt(simulation: ScenarioSimulation, script: Scenario): Generator<void, ChangedRun<Outcome> | Doubt> {
       let hasFaults = false;
@@ -122,20 +136,33 @@ export function* openReplayer<Outcome extends object>(inquiry: Inquiry<Outcome>)
       if (typeof outcome === 'string') return outcome;
 
       const isRetimed = script !== scenario;
-      return { source: sourceOf(script), inputs, outcome, hasSameHarm: reproduces(outcome, actual), hasFaults, isRetimed };
+      return {
+        source: sourceOf(script),
+        inputs,
+        outcome,
+        hasSameHarm: reproduces(outcome, actual),
+        hasFaults,
+        isRetimed,
+      };
     }
 
     // Either timing is enough to show the harm: as the script is written, or as it actually ran.
     const asWritten = open(scenario);
     if (asWritten === null) return 'off-course';
+
     const waits = logWaits(asWritten, scenario);
     const first = yield* attempt(asWritten, scenario);
     const isSettled = typeof first === 'string' ? first === 'budget' : first.hasSameHarm;
-    const timed = isSettled || !isScripted || options !== undefined ? null : withActualWaits(scenario, actualWaits, waits);
+    const timed =
+      isSettled || !isScripted || options !== undefined ? null : withActualWaits(scenario, actualWaits, waits);
     const onTime = timed && open(timed);
     if (timed === null || onTime === null) return first;
+
     const second = yield* attempt(onTime, timed);
-    return second === 'budget' || typeof first === 'string' || (typeof second !== 'string' && second.hasSameHarm) ? second : first;
+    return second === 'budget' || typeof first === 'string' || (typeof second !== 'string' && second.hasSameHarm)
+      ? second
+      : first;
   }
+
   return { log, actual, events: original.ensemble.world.events - start.ensemble.world.events, budget, replay };
 }

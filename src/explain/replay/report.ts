@@ -2,8 +2,8 @@
 import { joinWithAnd } from '../../base/english.ts';
 import type { ManualAction } from '../../scenario/click.ts';
 import type { NeededFaults, Replay } from './needed-faults.ts';
-import { DOUBTS, type Doubt } from './replayer.ts';
 import { isScriptLine } from './replay.ts';
+import { DOUBTS, type Doubt } from './replayer.ts';
 import type { Suspect } from './suspects.ts';
 
 export interface ReplayRow {
@@ -29,8 +29,14 @@ interface Wording<Outcome> {
 
 const NAMES_MAX = 3;
 
-export function reportReplays<Outcome>(found: NeededFaults<Outcome> | Doubt, { nameOf, describeOutcome }: Wording<Outcome>): ReplayReport {
-  if (typeof found === 'string') return { summary: `Zablab can’t tell which faults were needed, because ${DOUBTS[found]}.`, rows: [] };
+export function reportReplays<Outcome>(
+  found: NeededFaults<Outcome> | Doubt,
+  { nameOf, describeOutcome }: Wording<Outcome>,
+): ReplayReport {
+  if (typeof found === 'string') {
+    return { summary: `Zablab can’t tell which faults were needed, because ${DOUBTS[found]}.`, rows: [] };
+  }
+
   const { suspects, actual, reduced, needed, faultlessSeed } = found;
   const { omitted } = reduced;
   const listNames = (some: readonly Suspect[]): string =>
@@ -42,6 +48,7 @@ export function reportReplays<Outcome>(found: NeededFaults<Outcome> | Doubt, { n
     events: own.flatMap(({ actions }) => actions.map(({ event }) => event)),
     branch: branchOf(replay, `Without ${listNames(replay.omitted)}`),
   });
+
   const lead = omitted.length === 0 ? 'Without' : 'Also without';
   const chance = faultlessSeed === undefined ? '' : `It also happens without any fault, with seed ${faultlessSeed}. `;
   return {
@@ -69,5 +76,9 @@ function branchOf({ omitted, inputs }: Replay<unknown>, name: string): ReplayRow
   const [first] = omitted;
   if (first === undefined || omitted.some(({ origins }) => origins.some(isScriptLine))) return null;
   const event = first.actions[0].event - 1;
-  return { name, event, clicks: inputs.flatMap(({ after, at, written }) => (written === undefined ? [] : { after, at, line: written })) };
+  return {
+    name,
+    event,
+    clicks: inputs.flatMap(({ after, at, written }) => (written === undefined ? [] : { after, at, line: written })),
+  };
 }

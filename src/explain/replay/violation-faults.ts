@@ -3,15 +3,15 @@ import { joinWithAnd } from '../../base/english.ts';
 import type { Violation } from '../../properties/catalog.ts';
 import { finalPropertyReports } from '../../properties/checker.ts';
 import { invariantLabel } from '../../properties/names.ts';
+import { DURATION_DEFAULTS } from '../../scenario/defaults.ts';
 import type { Scenario } from '../../scenario/parse-scenario.ts';
 import { isLostWrite } from '../../search/shrink/lost-write.ts';
 import { extendedEndUs } from '../../search/shrink/state.ts';
+import { scriptStateOf } from '../../simulation/driver.ts';
 import { openRun, type RunOptions } from '../../simulation/run-scenario.ts';
 import type { ScenarioSimulation } from '../../simulation/scenario-checker.ts';
 import { openSimulation } from '../../simulation/simulation.ts';
 import { shortTimeText } from '../../text/time.ts';
-import { scriptStateOf } from '../../simulation/driver.ts';
-import { DURATION_DEFAULTS } from '../../scenario/defaults.ts';
 import { runInSlices } from '../run-in-slices.ts';
 import { findNeededFaultsOverSeeds, type NeededFaults } from './needed-faults.ts';
 import type { Doubt, Inquiry } from './replayer.ts';
@@ -28,7 +28,11 @@ export type ViolationFaults = NeededFaults<Outcome> | Doubt;
 /** Names one of a run's faults, so that it differs from the others. */
 export type FaultNamer = (suspect: Suspect, all: readonly Suspect[]) => string;
 
-export function findViolationFaults(scenario: Scenario, options: RunOptions, violation: Violation): Generator<void, ViolationFaults> {
+export function findViolationFaults(
+  scenario: Scenario,
+  options: RunOptions,
+  violation: Violation,
+): Generator<void, ViolationFaults> {
   const general = inquireIntoViolation(scenario, options, violation);
   const inquiry: Inquiry<Outcome> = {
     ...general,
@@ -39,7 +43,8 @@ export function findViolationFaults(scenario: Scenario, options: RunOptions, vio
       const { ghost } = simulation.monitor.checker.state;
       return { violations, losesData: violations.some((each) => isAlike(each, violation) && isLostWrite(ghost, each)) };
     },
-    reproduces: (replayed, actual) => general.reproduces(replayed.violations, actual.violations) && !sparesData(replayed, actual),
+    reproduces: (replayed, actual) =>
+      general.reproduces(replayed.violations, actual.violations) && !sparesData(replayed, actual),
   };
   return findNeededFaultsOverSeeds(inquiry, openRun(scenario, options).seed);
 }
@@ -48,7 +53,10 @@ function sparesData(replayed: Outcome, actual: Outcome): boolean {
   return actual.losesData && !replayed.losesData;
 }
 
-/** A replay's outcome is its violations. It ends at the first that `isHarm`, which by default is one like the actual violation. */
+/**
+ * A replay's outcome is its violations. It ends at the first that `isHarm`, which by default is one like the actual
+ * violation.
+ */
 export function inquireIntoViolation(
   scenario: Scenario,
   options: RunOptions,
@@ -81,7 +89,11 @@ export function reportViolationFaults(
     const found = replayed.violations;
     const isSameHarm = found.some((each) => isAlike(each, violation)) && !sparesData(replayed, actual);
     if (isSameHarm) return `${violation.property} is still violated`;
-    if (found.some(({ property }) => property === violation.property)) return `${violation.property} is violated in another way`;
+
+    if (found.some(({ property }) => property === violation.property)) {
+      return `${violation.property} is violated in another way`;
+    }
+
     return found.length === 0
       ? 'no violation'
       : `a different violation, of ${joinWithAnd(found.map(({ property }) => invariantLabel(property)))}`;
@@ -98,7 +110,10 @@ function isAlike(a: Violation, b: Violation): boolean {
   return a.property === b.property && a.kind === b.kind && ruleOf(a) === ruleOf(b);
 }
 
-/** An application has many rules: its conditions, and the lines of its program. One line can also throw different errors. */
+/**
+ * An application has many rules: its conditions, and the lines of its program. One line can also throw different
+ * errors.
+ */
 function ruleOf(violation: Violation): string {
   if (violation.property !== 'I-APP' || violation.kind === 'stuck') return '';
   const { operands } = violation;
@@ -115,13 +130,18 @@ interface Goal {
   readonly isHarm: (violation: Violation) => boolean;
 }
 
-function* playToViolation(simulation: ScenarioSimulation, last: number, goal: Goal): Generator<void, readonly Violation[]> {
+function* playToViolation(
+  simulation: ScenarioSimulation,
+  last: number,
+  goal: Goal,
+): Generator<void, readonly Violation[]> {
   const { monitor, ensemble } = simulation;
   const { world } = ensemble;
   const stops = (): boolean => monitor.checker.circle !== null || monitor.checker.violations.some(goal.isHarm);
   for (const limit of [{}, { until: goal.at }]) if (!stops()) yield* runInSlices(simulation, last, { ...limit, stops });
   const atEnd = finalPropertyReports(monitor.copy().checker, ensemble).flatMap(({ violation }) => violation ?? []);
   if (stops() || atEnd.some(goal.isHarm)) return atEnd;
+
   // Without more time, a change that only postpones the violation would seem to prevent it.
   const hasCaughtUp = (): boolean => stops() || scriptStateOf(world).line >= goal.line;
   const isBehind = !hasCaughtUp();

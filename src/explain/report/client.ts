@@ -1,12 +1,12 @@
 /** Markdown page about one client: a summary and the client's history. */
 import { escapeControlChars } from '../../base/text.ts';
-import type { NarrationLine } from '../../view/client/history.ts';
-import { condenseHistory } from '../../view/client/condense-history.ts';
+import { invariantLabel } from '../../properties/names.ts';
 import { CLIENT_REPORT_TEXT as WORDS } from '../../text/client-history.ts';
 import { shortTimeText } from '../../text/time.ts';
-import { markdownCodeBlock, escapeMarkdown } from './markdown.ts';
+import { condenseHistory } from '../../view/client/condense-history.ts';
+import type { NarrationLine } from '../../view/client/history.ts';
 import type { RunReportData } from './collect.ts';
-import { invariantLabel } from '../../properties/names.ts';
+import { markdownCodeBlock, escapeMarkdown } from './markdown.ts';
 
 const KEY_KINDS: readonly NarrationLine['kind'][] = ['warning', 'expiry', 'missed', 'successor'];
 
@@ -19,11 +19,17 @@ export function clientReportMarkdown(
   return [
     `# ${escapeMarkdown(escapeControlChars(name))}`,
     '',
-    WORDS.about(escapeMarkdown(escapeControlChars(run.scenario.document.name)), lines.filter(({ kind }) => kind === 'call').length),
+    WORDS.about(
+      escapeMarkdown(escapeControlChars(run.scenario.document.name)),
+      lines.filter(({ kind }) => kind === 'call').length,
+    ),
     '',
     ...(violation === null
       ? []
-      : [WORDS.violated(invariantLabel(violation.property), shortTimeText(violation.at), escapeMarkdown(explanation)), '']),
+      : [
+          WORDS.violated(invariantLabel(violation.property), shortTimeText(violation.at), escapeMarkdown(explanation)),
+          '',
+        ]),
     `## ${WORDS.turns}`,
     '',
     ...(turns.length === 0 ? [WORDS.quiet] : turns.flatMap(bulletLines)),

@@ -1,17 +1,17 @@
+import { notesOf, type EventNote } from '../../actions/note.ts';
+import type { Ensemble } from '../../ensemble/ensemble.ts';
+import { makeNameLookup } from '../../ensemble/names.ts';
+import type { EventRecord } from '../../kernel/world.ts';
 /** Replays a counterexample and collects the data for its reports: narration, messages, events, and result. */
 import { describeViolation, type Violation } from '../../properties/catalog.ts';
-import type { Ensemble } from '../../ensemble/ensemble.ts';
-import { notesOf, type EventNote } from '../../actions/note.ts';
-import type { EventRecord } from '../../kernel/world.ts';
 import { buildRunResult, type RunResult } from '../../simulation/result.ts';
 import type { Run } from '../../simulation/run-scenario.ts';
 import { openSimulation, runInSlices } from '../../simulation/simulation.ts';
 import { makeTranscriber, type TranscriptLine } from '../../simulation/transcript.ts';
-import { messageCategory, packetTitle, type MessageCategory } from '../../view/stage/messages.ts';
-import { packetReadByEvent } from '../../view/space-time/arrows.ts';
-import { violationToExplain } from '../run-in-slices.ts';
-import { makeNameLookup } from '../../ensemble/names.ts';
 import { makeProcessHistory, recordProcesses, type RoleChange } from '../../view/facts/processes.ts';
+import { packetReadByEvent } from '../../view/space-time/arrows.ts';
+import { messageCategory, packetTitle, type MessageCategory } from '../../view/stage/messages.ts';
+import { violationToExplain } from '../run-in-slices.ts';
 
 /** A message that was delivered during the run. */
 export interface ReportMessage {
@@ -75,6 +75,7 @@ export function startReportCollector(run: Run, afterEvent?: (ensemble: Ensemble)
     const message = receivedMessage(record, events);
     if (message !== null) messages.push(message);
   };
+
   const simulation = openSimulation(run, onEvent);
   const report = (): RunReportData => {
     lines.push(...transcriber.finish());
@@ -95,6 +96,7 @@ export function startReportCollector(run: Run, afterEvent?: (ensemble: Ensemble)
       explanation,
     };
   };
+
   return { slices: runInSlices(simulation, SLICE_EVENTS), report };
 }
 
@@ -104,6 +106,7 @@ function receivedMessage(record: EventRecord, events: readonly ReportEvent[]): R
   const packet = packetReadByEvent(record);
   const sender = events[cause - 1];
   if (packet === null || sender === undefined || sender.node === node || sender.node === -1) return null;
+
   const family = messageCategory(packet);
   const title = packetTitle(packet);
   return { family, title, from: sender.node, to: node, sent: cause, sentAt: sender.at, received: id, receivedAt: at };

@@ -14,7 +14,14 @@ export interface JUnitTestCase {
 }
 
 export function interruptedTestCase(name: string, property: string): JUnitTestCase {
-  return { name, property, message: null, skipped: 'The command was interrupted before this file had a result.', seconds: 0, repro: '' };
+  return {
+    name,
+    property,
+    message: null,
+    skipped: 'The command was interrupted before this file had a result.',
+    seconds: 0,
+    repro: '',
+  };
 }
 
 /** A remark on the whole suite, which changes none of its counts. */
@@ -41,7 +48,9 @@ export function formatJUnitXml(results: readonly JUnitTestCase[], warnings: read
 }
 
 function propertyLines(warnings: readonly JUnitWarning[]): string[] {
-  const properties = warnings.map(({ subject, text }) => `      <property name="${escapeXml(subject)}" value="${escapeXml(text)}"/>`);
+  const properties = warnings.map(
+    ({ subject, text }) => `      <property name="${escapeXml(subject)}" value="${escapeXml(text)}"/>`,
+  );
   return warnings.length === 0 ? [] : ['    <properties>', ...properties, '    </properties>'];
 }
 

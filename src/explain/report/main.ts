@@ -1,13 +1,13 @@
 /** Main Markdown report: the violation, the narration of the run, and the scenario. */
 import { escapeControlChars } from '../../base/text.ts';
-import { formatTranscriptLine } from '../../simulation/transcript.ts';
-import { shortTimeText } from '../../text/time.ts';
-import { REPORT_TEXT as WORDS } from '../../text/report.ts';
-import type { Explanation } from '../steps/explanation.ts';
-import { explanationMarkdown } from '../explanation-text.ts';
-import { markdownInlineCode, markdownCodeBlock, escapeMarkdown } from './markdown.ts';
-import type { RunReportData } from './collect.ts';
 import { invariantLabel } from '../../properties/names.ts';
+import { formatTranscriptLine } from '../../simulation/transcript.ts';
+import { REPORT_TEXT as WORDS } from '../../text/report.ts';
+import { shortTimeText } from '../../text/time.ts';
+import { explanationMarkdown } from '../explanation-text.ts';
+import type { Explanation } from '../steps/explanation.ts';
+import type { RunReportData } from './collect.ts';
+import { markdownInlineCode, markdownCodeBlock, escapeMarkdown } from './markdown.ts';
 
 export interface MainReportOptions {
   readonly steps: Explanation | null;
@@ -32,7 +32,12 @@ export function mainReportMarkdown(
     ...(steps === null ? [] : explanationMarkdown(steps)),
     violation === null
       ? WORDS.nothing
-      : WORDS.violated(invariantLabel(violation.property), violation.event, shortTimeText(violation.at), escapeMarkdown(explanation)),
+      : WORDS.violated(
+          invariantLabel(violation.property),
+          violation.event,
+          shortTimeText(violation.at),
+          escapeMarkdown(explanation),
+        ),
     ...(isComplete ? [] : ['', WORDS.cutShort]),
     ...(document.about === undefined ? [] : ['', escapeMarkdown(document.about)]),
     '',

@@ -1,25 +1,28 @@
+import type { EventNote } from '../../actions/note.ts';
 /**
- * Markdown report for the maintainers of ZooKeeper: effect, affected releases, schedule in terms of the Java code, and how to reproduce the bug on a
- * real server.
+ * Markdown report for the maintainers of ZooKeeper: effect, affected releases, schedule in terms of the Java code, and
+ * how to reproduce the bug on a real server.
  */
 import { escapeControlChars } from '../../base/text.ts';
-import type { EventNote } from '../../actions/note.ts';
 import { makeNameLookup } from '../../ensemble/names.ts';
 import type { Mutation } from '../../mutations/mutation.ts';
 import { bugEvidenceOf, evidenceText } from '../../text/bugs/evidence.ts';
-import { MAINTAINER_TEXT as WORDS } from '../../text/maintainer-report.ts';
 import { JAVA_METHODS } from '../../text/java-methods.ts';
+import { MAINTAINER_TEXT as WORDS } from '../../text/maintainer-report.ts';
 import { describeNote } from '../../text/narration/narrate.ts';
 import { shortTimeText } from '../../text/time.ts';
-import type { Explanation } from '../steps/explanation.ts';
 import { explanationMarkdown } from '../explanation-text.ts';
-import { markdownInlineCode, markdownCodeBlock, escapeMarkdown } from './markdown.ts';
+import type { Explanation } from '../steps/explanation.ts';
 import type { RunReportData } from './collect.ts';
+import { markdownInlineCode, markdownCodeBlock, escapeMarkdown } from './markdown.ts';
 
 /** Maximum number of steps shown. The last ones are kept; the main report has all of them. */
 const STEPS_MAX = 120;
 
-/** Returns the text of the report. `hasScript` says that the report comes with a script that reproduces the bug on real servers. */
+/**
+ * Returns the text of the report. `hasScript` says that the report comes with a script that reproduces the bug on real
+ * servers.
+ */
 export function maintainerReportMarkdown(
   report: RunReportData,
   summary: Explanation | null,
@@ -67,7 +70,9 @@ function rowText(cells: readonly string[]): string {
 /** Returns the steps of the schedule, from the first action other than a server start. */
 function scheduleRows({ run, events, violation }: RunReportData): string[][] {
   const names = makeNameLookup(run.ensemble);
-  const first = events.findIndex(({ notes }) => notes.some((note) => note.type === 'acted' && note.action.type !== 'start'));
+  const first = events.findIndex(({ notes }) =>
+    notes.some((note) => note.type === 'acted' && note.action.type !== 'start'),
+  );
   const shown = events.filter(({ id }, i) => i >= first && (violation === null || id <= violation.event));
   const steps = shown.flatMap(({ at, node, notes }) =>
     notes
@@ -83,6 +88,7 @@ function scheduleRows({ run, events, violation }: RunReportData): string[][] {
         ];
       }),
   );
+
   return collapseRepeats(steps);
 }
 
@@ -104,8 +110,10 @@ function collapseRepeats(steps: readonly string[][]): string[][] {
       listed.push([(count > REPEATS_MAX ? row : steps[i - 1])?.[0] ?? '', '', WORDS.repeated(repeats), '']);
       repeats = 0;
     }
+
     if (count <= REPEATS_MAX) listed.push(row);
   }
+
   return listed;
 }
 
@@ -118,7 +126,9 @@ function stepText(sentence: string): string {
 function isStep(note: EventNote, notes: readonly EventNote[]): boolean {
   if (note.type === 'serving') return note.serving;
   if (note.type === 'acted' || note.type === 'client-returned') return true;
-  if (note.type === 'current-epoch' || note.type === 'accepted-epoch') return !notes.some(({ type }) => type === 'recovered');
+  if (note.type === 'current-epoch' || note.type === 'accepted-epoch') {
+    return !notes.some(({ type }) => type === 'recovered');
+  }
   return JAVA_METHODS[note.type] !== undefined;
 }
 

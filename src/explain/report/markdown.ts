@@ -11,7 +11,9 @@ export function escapeMarkdown(text: string): string {
   const words = text.split(/\s+/).filter((word) => word !== '');
   return words
     .map((word, i) =>
-      MARKUP_PATTERN.test(escapeControlChars(word)) || (i === 0 && BLOCK_START_PATTERN.test(word)) ? markdownInlineCode(word) : word,
+      MARKUP_PATTERN.test(escapeControlChars(word)) || (i === 0 && BLOCK_START_PATTERN.test(word))
+        ? markdownInlineCode(word)
+        : word,
     )
     .join(' ');
 }

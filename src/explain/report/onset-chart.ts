@@ -1,15 +1,15 @@
+import { escapeXml, svgText } from '../../base/xml.ts';
+import { makeNameLookup } from '../../ensemble/names.ts';
+import { invariantLabel } from '../../properties/names.ts';
+import { needsSubject, isNarrated, describeNote } from '../../text/narration/narrate.ts';
+import { REPORT_TEXT as WORDS } from '../../text/report.ts';
 /**
- * Draws an SVG chart of when a bug takes effect. The x axis shows the run's events. The y axis shows the share of runs that still fail when
- * they're reseeded after that event. The events at the steepest rise are listed below the chart.
+ * Draws an SVG chart of when a bug takes effect. The x axis shows the run's events. The y axis shows the share of runs
+ * that still fail when they're reseeded after that event. The events at the steepest rise are listed below the chart.
  */
 import { shortTimeText } from '../../text/time.ts';
-import { REPORT_TEXT as WORDS } from '../../text/report.ts';
-import { needsSubject, isNarrated, describeNote } from '../../text/narration/narrate.ts';
-import { makeNameLookup } from '../../ensemble/names.ts';
 import { steepestRise, type OnsetAnalysisProgress, type OnsetPoint, type FailureRateRise } from '../onset.ts';
 import type { RunReportData } from './collect.ts';
-import { escapeXml, svgText } from '../../base/xml.ts';
-import { invariantLabel } from '../../properties/names.ts';
 
 const WIDTH = 860;
 const LEFT = 76;
@@ -148,5 +148,8 @@ function linesBetween({ events, run }: RunReportData, { from, to }: FailureRateR
 
 function svgLine({ at, who, words }: OnsetLine, y: number): string[] {
   const subject = who === '' ? '' : `<tspan class="who">${escapeXml(who)}</tspan> `;
-  return [svgText(LEFT, y, 'time', shortTimeText(at)), `<text x="${LEFT + 14}" y="${y}">${subject}${escapeXml(words)}</text>`];
+  return [
+    svgText(LEFT, y, 'time', shortTimeText(at)),
+    `<text x="${LEFT + 14}" y="${y}">${subject}${escapeXml(words)}</text>`,
+  ];
 }

@@ -1,10 +1,11 @@
 /**
- * Exports a run for ShiViz (https://bestchai.bitbucket.io/shiviz/): the parser's regular expression, an empty line, then two lines per event. A
- * host's own clock entry counts its logged events. Entries of other hosts are propagated through causes, including events that are not logged.
+ * Exports a run for ShiViz (https://bestchai.bitbucket.io/shiviz/): the parser's regular expression, an empty line,
+ * then two lines per event. A host's own clock entry counts its logged events. Entries of other hosts are propagated
+ * through causes, including events that are not logged.
  */
 import { escapeControlChars } from '../../base/text.ts';
-import { isHeartbeat } from '../../view/space-time/arrows.ts';
 import { REPORT_TEXT as WORDS } from '../../text/report.ts';
+import { isHeartbeat } from '../../view/space-time/arrows.ts';
 import type { RunReportData } from './collect.ts';
 
 const PARSER_REGEX = '(?<host>\\S*) (?<clock>{.*})\\n(?<event>.*)';
@@ -24,12 +25,16 @@ export function formatShiVizLog(report: RunReportData): string {
       after.push(because);
       continue;
     }
+
     const text = texts.get(id);
-    const clock = (known[node] ?? zero).map((n, i) => Math.max(n, because[i] ?? 0) + (i === node && text !== undefined ? 1 : 0));
+    const clock = (known[node] ?? zero).map(
+      (n, i) => Math.max(n, because[i] ?? 0) + (i === node && text !== undefined ? 1 : 0),
+    );
     known[node] = clock;
     after.push(clock);
     if (text !== undefined) out.push(`${hostOf(nodes[node])} ${clockText(clock, nodes)}`, text);
   }
+
   return `${out.join('\n')}\n`;
 }
 
@@ -50,10 +55,12 @@ function eventTexts({ lines, messages, nodes }: RunReportData): Map<number, stri
     const before = texts.get(event);
     texts.set(event, escapeControlChars((before === undefined ? text : `${before}; ${text}`).replace(/\s+/g, ' ')));
   };
+
   for (const message of messages.filter((message) => !isHeartbeat(message))) {
     add(message.sent, WORDS.sends(message.title, nodes[message.to] ?? ''));
     add(message.received, WORDS.gets(message.title, nodes[message.from] ?? ''));
   }
+
   for (const { event, text } of lines) add(event, text);
   return texts;
 }

@@ -1,16 +1,16 @@
 /**
- * Draws a run as a space-time diagram in SVG. Time runs downward, nodes are vertical lines, and messages are arrows colored by family. The
- * width of a server's line shows its role, and a leader is labeled with its epoch. Long gaps are compressed. For a long run, only the last
- * messages before the violation are drawn.
+ * Draws a run as a space-time diagram in SVG. Time runs downward, nodes are vertical lines, and messages are arrows
+ * colored by family. The width of a server's line shows its role, and a leader is labeled with its epoch. Long gaps are
+ * compressed. For a long run, only the last messages before the violation are drawn.
  */
 import { unreachable } from '../../base/assert.ts';
-import { isHeartbeat } from '../../view/space-time/arrows.ts';
-import type { RoleChange } from '../../view/facts/processes.ts';
-import { shortTimeText } from '../../text/time.ts';
-import { REPORT_TEXT as WORDS } from '../../text/report.ts';
-import type { ReportMessage, RunReportData } from './collect.ts';
 import { escapeXml, svgText } from '../../base/xml.ts';
 import { invariantLabel } from '../../properties/names.ts';
+import { REPORT_TEXT as WORDS } from '../../text/report.ts';
+import { shortTimeText } from '../../text/time.ts';
+import type { RoleChange } from '../../view/facts/processes.ts';
+import { isHeartbeat } from '../../view/space-time/arrows.ts';
+import type { ReportMessage, RunReportData } from './collect.ts';
 
 const MESSAGES_MAX = 260;
 const COLUMN_WIDTH = 118;
@@ -58,7 +58,11 @@ export function drawSpaceTime(report: SpaceTimeDiagramInput): string {
   const width = LEFT + nodes.length * COLUMN_WIDTH + TEXT_WIDTH;
   const height = Math.ceil(y.end + 36);
   const cut = first <= 1 ? [] : [WORDS.windowed(shortTimeText(report.events[first - 1]?.at ?? 0))];
-  const subtitle = [...(violation === null ? [] : [`${invariantLabel(violation.property)} violated: ${explanation}`]), ...cut].join(' · ');
+  const subtitle = [
+    ...(violation === null ? [] : [`${invariantLabel(violation.property)} violated: ${explanation}`]),
+    ...cut,
+  ].join(' · ');
+
   return [
     `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${width} ${height}" width="${width}" height="${height}" role="img">`,
     `<title>${escapeXml(title)}</title><style>${STYLE}</style>`,
@@ -97,7 +101,10 @@ interface Scale {
   readonly end: number;
 }
 
-/** Assigns a vertical position to each drawn event. The distance grows with the elapsed time and leaves room for the text. */
+/**
+ * Assigns a vertical position to each drawn event. The distance grows with the elapsed time and leaves room for the
+ * text.
+ */
 function makeTimeScale(
   { lines, events, violation }: SpaceTimeDiagramInput,
   messages: SpaceTimeDiagramInput['messages'],
@@ -118,8 +125,10 @@ function makeTimeScale(
       y = Math.max(y, textEnd + ROW_HEIGHT);
       textEnd = y + (lines.filter((line) => line.event === event.id).length - 1) * ROW_HEIGHT;
     }
+
     places.set(event.id, y);
   }
+
   return { of: (event) => Math.round((places.get(event) ?? TOP) * 10) / 10, end: Math.max(y, textEnd) + ROW_HEIGHT };
 }
 
@@ -143,7 +152,10 @@ function legendEntrySvg(family: (typeof MESSAGE_FAMILIES)[number], text: string,
   return `<path d="M${x} 78h22" stroke="var(--${family})" stroke-width="2" marker-end="url(#to-${family})"/>${svgText(x + 30, 82, 'sub', text)}`;
 }
 
-function arrowSvg({ family, title, from, to, sent, received }: SpaceTimeDiagramInput['messages'][number], y: Scale): string {
+function arrowSvg(
+  { family, title, from, to, sent, received }: SpaceTimeDiagramInput['messages'][number],
+  y: Scale,
+): string {
   const d = `M${xOf(from)} ${y.of(sent)}L${xOf(to) + (from < to ? -6 : 6)} ${y.of(received)}`;
   return `<path class="arrow" d="${d}" stroke="var(--${family})" marker-end="url(#to-${family})"><title>${escapeXml(title)}</title></path>`;
 }
@@ -164,6 +176,7 @@ function lifeline(report: SpaceTimeDiagramInput, node: number, first: number, y:
     if (change.role === 'down' && change.event >= first) out.push(crossSvg(node, place));
     [life, from] = [change, place];
   }
+
   out.push(lifelineSegmentSvg(life, node, from, y.end));
   return out;
 }
@@ -185,7 +198,10 @@ function lifelineSegmentSvg({ role, epoch }: Life, node: number, from: number, t
       return bar(6, 'muted', 1);
     case 'elected':
     case 'leader':
-      return bar(11, 'ink', 1) + (epoch < 1 || to - from < ROW_HEIGHT ? '' : svgText(x + 11, from + 12, 'epoch', WORDS.epoch(epoch)));
+      return (
+        bar(11, 'ink', 1) +
+        (epoch < 1 || to - from < ROW_HEIGHT ? '' : svgText(x + 11, from + 12, 'epoch', WORDS.epoch(epoch)))
+      );
     case 'client':
       return `<path class="life" d="M${x} ${from}V${to}" style="stroke-width:2"/>`;
     default:
@@ -205,7 +221,12 @@ function violationBand({ violation }: SpaceTimeDiagramInput, y: Scale, width: nu
 }
 
 /** Writes times on the left and sentences on the right, at the height of their events. */
-function narrationMarks({ lines, violation, nodes, events }: SpaceTimeDiagramInput, first: number, y: Scale, width: number): string[] {
+function narrationMarks(
+  { lines, violation, nodes, events }: SpaceTimeDiagramInput,
+  first: number,
+  y: Scale,
+  width: number,
+): string[] {
   const last = violation?.event ?? events.length;
   const x = LEFT + nodes.length * COLUMN_WIDTH + 16;
   const out: string[] = [];
@@ -220,6 +241,7 @@ function narrationMarks({ lines, violation, nodes, events }: SpaceTimeDiagramInp
     out.push(`<text x="${x}" y="${place}">${who}${escapeXml(clipText(words, TEXT_MAX))}</text>`);
     before = event;
   }
+
   if (violation !== null) {
     const place = y.of(violation.event);
     out.push(
@@ -227,5 +249,6 @@ function narrationMarks({ lines, violation, nodes, events }: SpaceTimeDiagramInp
       svgText(24, y.end + 20, 'bad', WORDS.violationMark(violation.property)),
     );
   }
+
   return out;
 }

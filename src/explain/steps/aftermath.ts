@@ -1,4 +1,7 @@
-/** Some invariants concern only a server's insides. Their last step says what follows in this run, or that no client notices. */
+/**
+ * Some invariants concern only a server's insides. Their last step says what follows in this run, or that no client
+ * notices.
+ */
 import { escapeControlChars, truncateText } from '../../base/text.ts';
 import { makeNameLookup, type NameLookup } from '../../ensemble/names.ts';
 import { isRejection } from '../../measurements/requests.ts';
@@ -11,7 +14,12 @@ import type { ExplanationStep } from './explanation.ts';
 import { latestNote, notesOfType } from './history.ts';
 
 const INTERNAL_INVARIANTS: readonly PropertyId[] = ['I-CODE', 'I-LOG', 'I-PO'];
-const LEFT_ROLES = { LEADING: 'steps down', FOLLOWING: 'stops following', OBSERVING: 'stops observing', LOOKING: 'stops voting' } as const;
+const LEFT_ROLES = {
+  LEADING: 'steps down',
+  FOLLOWING: 'stops following',
+  OBSERVING: 'stops observing',
+  LOOKING: 'stops voting',
+} as const;
 
 export function needsAftermath({ property }: Violation): boolean {
   return INTERNAL_INVARIANTS.includes(property);
@@ -27,18 +35,26 @@ export function withAftermath(
   const names = makeNameLookup(ensemble);
   const others = violations.filter((each) => !needsAftermath(each));
   const next = others.find(({ event }) => event > violation.event);
-  const harm = next === undefined ? describeFailure(replayed, names) : `Later, ${describeViolation(next, names)} (${next.property}).`;
+  const harm =
+    next === undefined
+      ? describeFailure(replayed, names)
+      : `Later, ${describeViolation(next, names)} (${next.property}).`;
 
   return steps.map((step) => {
     if (step.kind !== 'violation') return step;
-    const sentences = [...serverSentences(replayed, step.node, names), harm ?? describeQuiet(replayed, step.node, others)];
+    const sentences = [
+      ...serverSentences(replayed, step.node, names),
+      harm ?? describeQuiet(replayed, step.node, others),
+    ];
     return { ...step, text: `${step.text} ${escapeControlChars(sentences.join(' '))}`.trim() };
   });
 }
 
 /** Says if the server gives up before the next fault, which would be a cause of its own, and when it's back. */
 function serverSentences({ history, violation }: ReplayedRun, server: number, names: NameLookup): string[] {
-  const fault = notesOfType(history, 'acted').find(({ event, note }) => event > violation.event && note.action.type !== 'invoke');
+  const fault = notesOfType(history, 'acted').find(
+    ({ event, note }) => event > violation.event && note.action.type !== 'invoke',
+  );
   const follows = ({ node, event }: { node: number; event: number }): boolean =>
     node === server && event >= violation.event && event < (fault?.event ?? Infinity);
   const exit = history.exits.find(follows);
@@ -46,20 +62,27 @@ function serverSentences({ history, violation }: ReplayedRun, server: number, na
   if (end === undefined) return [];
 
   const verb = end.note.type === 'left-role' ? LEFT_ROLES[end.note.role] : describeExit(end.note.why);
-  const back = notesOfType(history, 'serving').find(({ node, event, note }) => node === server && event > end.event && note.serving);
-  const comeback = back === undefined ? '' : `, and doesn't serve clients until ${timeSpanText(back.at - end.at)} later`;
+  const back = notesOfType(history, 'serving').find(
+    ({ node, event, note }) => node === server && event > end.event && note.serving,
+  );
+  const comeback =
+    back === undefined ? '' : `, and doesn't serve clients until ${timeSpanText(back.at - end.at)} later`;
   return [`Then ${names.node(server)} ${verb}${comeback}.`];
 }
 
 function describeFailure({ history, violation }: ReplayedRun, names: NameLookup): string | null {
   const replies = notesOfType(history, 'client-returned');
-  const failed = replies.find(({ event, note }) => event >= violation.event && note.error !== 'OK' && !isRejection(note.error));
+  const failed = replies.find(
+    ({ event, note }) => event >= violation.event && note.error !== 'OK' && !isRejection(note.error),
+  );
   if (failed !== undefined) {
     return `Later, ${names.node(failed.node)}'s ${truncateText(operationText(failed.note.operation), 40)} fails with ${failed.note.error}.`;
   }
 
   const dropped = notesOfType(history, 'client-state').find(({ node, event, note }) => {
-    if (event < violation.event || note.state === 'CONNECTED' || ['closed', 'abandoned', 'opened'].includes(note.why)) return false;
+    if (event < violation.event || note.state === 'CONNECTED' || ['closed', 'abandoned', 'opened'].includes(note.why)) {
+      return false;
+    }
     return note.state === 'CLOSED' || latestNote(history, 'client-state', node, event - 1)?.note.state === 'CONNECTED';
   });
   if (dropped === undefined) return null;

@@ -12,7 +12,11 @@ const CALLS_MAX = 3;
 const WRITES_MAX = 2;
 
 /** Returns the process whose answer the caller got just before it failed, at the moment when it answered. */
-export function findAnswerer({ history, clients: [node], violation }: ViolationEvidence): (Reader & { readonly call: number }) | undefined {
+export function findAnswerer({
+  history,
+  clients: [node],
+  violation,
+}: ViolationEvidence): (Reader & { readonly call: number }) | undefined {
   const ended = node === undefined ? undefined : latestNote(history, 'call-ended', node, violation.event);
   if (ended === undefined || violation.at - ended.at >= SLOW_US) return undefined;
 
@@ -28,12 +32,18 @@ export function answerSteps(evidence: ViolationEvidence): StepCandidate[] {
 
   const calls = callsUpTo(evidence, answerer.node, answerer.event);
   const fresh = calls.filter(({ sent }) => sent.event >= received.event);
-  if (fresh.length > 0) return fresh.slice(-CALLS_MAX).map((call) => programCallStep(evidence, call, STEP_WEIGHTS.cause + 2));
+  if (fresh.length > 0) {
+    return fresh.slice(-CALLS_MAX).map((call) => programCallStep(evidence, call, STEP_WEIGHTS.cause + 2));
+  }
 
   const requests = calls.filter((call) => call.kind === 'request');
-  const reads = requests.filter(({ operation, error }) => error === null && (operation.op === 'getData' || isListing(operation)));
+  const reads = requests.filter(
+    ({ operation, error }) => error === null && (operation.op === 'getData' || isListing(operation)),
+  );
   const latest = new Map(reads.map((read) => [`${read.operation.op} ${pathOf(read)}`, read]));
-  const [outdated, other] = [...latest.values()].filter((read) => listMissed(evidence, read, answerer.event).length > 0);
+  const [outdated, other] = [...latest.values()].filter(
+    (read) => listMissed(evidence, read, answerer.event).length > 0,
+  );
   if (outdated === undefined || other !== undefined) return [];
 
   const what = `${isListing(outdated.operation) ? 'children' : 'data'} of ${truncateText(pathOf(outdated))}`;

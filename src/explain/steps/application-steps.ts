@@ -1,4 +1,7 @@
-/** Explains a violation of I-APP in the application's terms: its faults, sessions, reports, and requests, with their source lines. */
+/**
+ * Explains a violation of I-APP in the application's terms: its faults, sessions, reports, and requests, with their
+ * source lines.
+ */
 import { joinWithAnd } from '../../base/english.ts';
 import { truncateText } from '../../base/text.ts';
 import type { SourceLine } from '../../programs/program.ts';
@@ -6,28 +9,28 @@ import { atLine } from '../../text/narration/programs.ts';
 import { shortTimeText } from '../../text/time.ts';
 import { groupByKey } from '../../view/logs/collapse.ts';
 import { answerSteps } from './answer-steps.ts';
+import { DOUBTFUL_ERRORS, PROGRAM_STEPS_MAX, programCallStep, SLOW_US } from './call-steps.ts';
 import { stepPosition, STEP_WEIGHTS, type StepCandidate } from './candidate.ts';
 import { isCleared, isCounted } from './cleared-faults.ts';
+import { affects, traceData, type LostUpdate, type Write } from './data-flow.ts';
+import { dataSteps, traceCheck } from './data-steps.ts';
 import { clientOfSession, unique, type ViolationEvidence } from './evidence.ts';
 import { findExpiredZnodes } from './expiries.ts';
-import { describeFaults, type FaultDescription } from './fault-steps.ts';
-import { latestNote, notesOfType, type RecordedNoteOf } from './history.ts';
-import { dataSteps, traceCheck } from './data-steps.ts';
-import { culpritSteps, noteStep } from './program-steps.ts';
-import { DOUBTFUL_ERRORS, PROGRAM_STEPS_MAX, programCallStep, SLOW_US } from './call-steps.ts';
 import type { ViolationMark } from './explanation.ts';
 import { describeFailedCheck, listLastRound, type FailedCheck } from './failed-check.ts';
 import { hitSteps, listFaultHits, type FaultHit } from './fault-hits.ts';
+import { describeFaults, type FaultDescription } from './fault-steps.ts';
 import { findHarmedItem, type HarmedItem } from './harmed-item.ts';
+import { latestNote, notesOfType, type RecordedNoteOf } from './history.ts';
 import { itemMarks, itemSteps, missingSentences } from './item-steps.ts';
 import { listItems } from './items.ts';
 import { conflictSteps, lastingErrorSteps, listLastingErrors } from './lasting-errors.ts';
 import { callsUpTo, isAction, listProgramCalls, siteOf, writeOf, type RequestCall } from './program-calls.ts';
+import { culpritSteps, noteStep } from './program-steps.ts';
 import { resetSteps } from './reset-steps.ts';
 import { skippedChangeSteps } from './skipped-changes.ts';
 import { abandonedWriteSteps, findUnawaitedWrite, isMadeUpFor, unawaitedWriteSteps } from './unseen-writes.ts';
 import { pollingSteps, waitingSteps } from './waiting-steps.ts';
-import { affects, traceData, type LostUpdate, type Write } from './data-flow.ts';
 
 interface Findings {
   readonly check: FailedCheck;
@@ -45,7 +48,10 @@ type Lead =
 const FAULTS_MAX = 4;
 
 /** Returns the steps in order, ending with `last`, and the marks on the harmed item's znodes. */
-export function explainApplication(replayed: ViolationEvidence, last: StepCandidate): { steps: StepCandidate[]; marks: ViolationMark[] } {
+export function explainApplication(
+  replayed: ViolationEvidence,
+  last: StepCandidate,
+): { steps: StepCandidate[]; marks: ViolationMark[] } {
   const unreplayed = { ...replayed, needed: [], unneeded: [] };
   const lead = findLead(unreplayed);
   const evidence = lead === null ? replayed : unreplayed;
@@ -61,10 +67,16 @@ export function explainApplication(replayed: ViolationEvidence, last: StepCandid
     ...counted.map((fault) => faultStep(evidence, fault)),
     ...(check.isLate ? [...waitingSteps(evidence), ...pollingSteps(evidence, check)] : inputSteps(evidence, check)),
   ];
+
   const steps = selectSteps(evidence, candidates, counted);
 
   const failed = withFailedLine(evidence, last);
-  const sentences = [...(item === null ? [] : missingSentences(item)), ...untoldFaultSentences(replayed, steps), ...failed.sentences];
+  const sentences = [
+    ...(item === null ? [] : missingSentences(item)),
+    ...untoldFaultSentences(replayed, steps),
+    ...failed.sentences,
+  ];
+
   return { steps: [...steps, { ...failed, sentences }], marks: item === null ? [] : itemMarks(evidence, item) };
 }
 
@@ -80,7 +92,10 @@ function untoldFaultSentences(evidence: ViolationEvidence, steps: readonly StepC
     .map(({ at, clause }) => `The replays also need the fault at ${shortTimeText(at)} (${clause}).`);
 }
 
-/** If the run itself shows what was harmed, its steps don't depend on which faults were needed, so a grade can skip those replays. */
+/**
+ * If the run itself shows what was harmed, its steps don't depend on which faults were needed, so a grade can skip
+ * those replays.
+ */
 export function needsReplays(evidence: ViolationEvidence): boolean {
   return findLead(evidence) === null;
 }
@@ -125,7 +140,11 @@ function followItem(evidence: ViolationEvidence, { check, faults, hits }: Findin
     ...expiries
       .filter(({ paths = [] }) => paths.some((path) => written.has(path)))
       .map((step) => ({ ...step, weight: STEP_WEIGHTS.direct + 5 })),
-    ...dataSteps(evidence, check, (write) => evidence.violation.kind === 'exception' || item.calls.some((call) => writeOf(call) === write)),
+    ...dataSteps(
+      evidence,
+      check,
+      (write) => evidence.violation.kind === 'exception' || item.calls.some((call) => writeOf(call) === write),
+    ),
     ...(check.isLate ? [] : culpritSteps(evidence, true)),
     ...(isUntouched ? hitSteps(evidence, causes) : []),
   ];
@@ -137,7 +156,9 @@ function followCheck(evidence: ViolationEvidence, findings: Findings): StepCandi
   const since = faults.filter(({ role }) => role === 'fault').slice(-FAULTS_MAX)[0]?.event ?? 0;
   const hasFaults = faults.some(({ role }) => role !== 'repair');
   const recent = hasFaults ? faults.filter((fault) => fault.event >= since || isCounted(evidence, fault)) : [];
-  const expiries = expirySteps(evidence).filter((expiry) => expiry.event >= since && !isUnseen(evidence, check, expiry));
+  const expiries = expirySteps(evidence).filter(
+    (expiry) => expiry.event >= since && !isUnseen(evidence, check, expiry),
+  );
   const data = dataSteps(evidence, check, (write) => !isRoutine(evidence, findings, write));
 
   return [
@@ -159,9 +180,15 @@ function followCheck(evidence: ViolationEvidence, findings: Findings): StepCandi
 }
 
 /** A lost update, the faults that held up its writer, and the expiry that may have let a second writer in. */
-function followRace(evidence: ViolationEvidence, { check, hits }: Findings, { read, overwrite }: LostUpdate): StepCandidate[] {
+function followRace(
+  evidence: ViolationEvidence,
+  { check, hits }: Findings,
+  { read, overwrite }: LostUpdate,
+): StepCandidate[] {
   const end = overwrite.proposal.event;
-  const delays = hits.filter(({ call }) => call.node === read.node && call.sent.event < end && (call.end?.event ?? end) >= read.event);
+  const delays = hits.filter(
+    ({ call }) => call.node === read.node && call.sent.event < end && (call.end?.event ?? end) >= read.event,
+  );
   const expiries = expirySteps(evidence).filter(({ event, paths = [] }) => event < end && paths.length > 0);
 
   return [
@@ -198,11 +225,13 @@ function isInert(evidence: ViolationEvidence, { reads }: FailedCheck, step: Step
     call.error !== null ||
     call.end.at - call.sent.at >= SLOW_US ||
     call.operation.op === 'sync'
-  )
+  ) {
     return false;
+  }
 
   const { write, operation } = call;
   if (write === undefined) return !traceData(evidence).writes.some((each) => affects(each, operation));
+
   const allReads = [...reads, ...requests.filter((each) => !isAction(each)).map((each) => each.operation)];
   return operation.op === 'setData' && !allReads.some((read) => affects(write, read));
 }
@@ -212,14 +241,20 @@ function isUnseen(evidence: ViolationEvidence, { isLate, reads }: FailedCheck, e
   const { node, event, paths = [] } = expiry;
   if (isLate || reads.length === 0) return false;
 
-  const changes = traceData(evidence).writes.flatMap((write) => write.changes.filter(({ path }) => paths.includes(path)));
+  const changes = traceData(evidence).writes.flatMap((write) =>
+    write.changes.filter(({ path }) => paths.includes(path)),
+  );
   const crash = latestNote(evidence.history, 'node-down', node, event)?.event ?? 0;
   const isLeftover = creationSteps(evidence, expiry).some((creation) => creation.event < crash);
-  const isActive = !isLeftover && listProgramCalls(evidence).some((call) => call.node === node && call.sent.event > event);
+  const isActive =
+    !isLeftover && listProgramCalls(evidence).some((call) => call.node === node && call.sent.event > event);
   return !isActive && !reads.some((read) => affects({ changes }, read));
 }
 
-/** Whether a write is one of many from its line, long after the fault. Then nothing singles it out, except that it came last. */
+/**
+ * Whether a write is one of many from its line, long after the fault. Then nothing singles it out, except that it came
+ * last.
+ */
 function isRoutine(evidence: ViolationEvidence, { hits }: Findings, write: Write): boolean {
   const writes = listProgramCalls(evidence).filter((each) => writeOf(each) !== undefined);
   const call = writes.find((each) => writeOf(each) === write);
@@ -230,14 +265,20 @@ function isRoutine(evidence: ViolationEvidence, { hits }: Findings, write: Write
     hit === call ||
     alike.find(({ node, sent }) => node === hit.node && sent.event > hit.sent.event) === call ||
     alike.findLast(({ node, sent }) => node === hit.node && sent.event < hit.sent.event) === call;
+
   return alike.length > 2 && !hits.some(isNextTo);
 }
 
 function inputSteps(evidence: ViolationEvidence, { inputs }: FailedCheck): StepCandidate[] {
-  return inputs.map((call) => programCallStep(evidence, call, call === inputs.at(-1) ? STEP_WEIGHTS.direct + 4 : STEP_WEIGHTS.cause + 1));
+  return inputs.map((call) =>
+    programCallStep(evidence, call, call === inputs.at(-1) ? STEP_WEIGHTS.direct + 4 : STEP_WEIGHTS.cause + 1),
+  );
 }
 
-/** Keeps the weightiest candidates and the latest faults that were needed. Candidates for the same step pool their sentences. */
+/**
+ * Keeps the weightiest candidates and the latest faults that were needed. Candidates for the same step pool their
+ * sentences.
+ */
 function selectSteps(
   { violation }: ViolationEvidence,
   candidates: readonly StepCandidate[],
@@ -253,17 +294,29 @@ function selectSteps(
 
   const isNeeded = (step: StepCandidate): boolean => needed.some(({ event }) => event === step.event);
   const faults = distinct.filter(isNeeded);
-  const kept = [...faults.slice(0, FAULTS_MAX), ...distinct.filter((step) => !isNeeded(step)), ...faults.slice(FAULTS_MAX)];
+  const kept = [
+    ...faults.slice(0, FAULTS_MAX),
+    ...distinct.filter((step) => !isNeeded(step)),
+    ...faults.slice(FAULTS_MAX),
+  ];
+
   return kept.slice(0, PROGRAM_STEPS_MAX).sort((a, b) => a.event - b.event);
 }
 
 /** Adds the line that failed to the violation's own step. */
 function withFailedLine({ violation, ensemble }: ViolationEvidence, step: StepCandidate): StepCandidate {
-  if (violation.property !== 'I-APP' || !('place' in violation.operands)) return { ...step, node: -1, servers: [], callouts: [] };
+  if (violation.property !== 'I-APP' || !('place' in violation.operands)) {
+    return { ...step, node: -1, servers: [], callouts: [] };
+  }
+
   const { place, client, node } = violation.operands;
   const files = ensemble.spec.clients.find(({ name }) => name === client)?.program?.files ?? {};
   const code = place === null ? undefined : files[place.file]?.split('\n')[place.line - 1];
-  const sentences = place === null || code === undefined ? [] : [`Line ${place.line} of ${place.file}: ${truncateText(code.trim(), 160)}`];
+  const sentences =
+    place === null || code === undefined
+      ? []
+      : [`Line ${place.line} of ${place.file}: ${truncateText(code.trim(), 160)}`];
+
   const callouts = (step.callouts ?? []).map((callout) => ({ ...callout, node }));
   return { ...step, node, servers: [], callouts, sentences, place };
 }
@@ -271,14 +324,19 @@ function withFailedLine({ violation, ensemble }: ViolationEvidence, step: StepCa
 function faultStep(evidence: ViolationEvidence, fault: FaultDescription): StepCandidate {
   const { ensemble, history, names } = evidence;
   const isClient = (node: number): boolean => ensemble.clients.some((client) => client.node === node);
-  const role = latestRole(notesOfType(history, 'program-reported').filter(({ node, event }) => node === fault.node && event < fault.event));
+  const role = latestRole(
+    notesOfType(history, 'program-reported').filter(({ node, event }) => node === fault.node && event < fault.event),
+  );
   const place = isClient(fault.node) && fault.role === 'fault' ? awaitedRequest(evidence, fault) : null;
   const action = notesOfType(history, 'acted').find(({ event }) => event === fault.event)?.note.action;
   const sentences = [
-    ...(fault.role === 'fault' && role !== undefined ? [`${names.node(fault.node)}'s last reported role is ${role}.`] : []),
+    ...(fault.role === 'fault' && role !== undefined
+      ? [`${names.node(fault.node)}'s last reported role is ${role}.`]
+      : []),
     ...(place === null ? [] : [`${names.node(fault.node)} is waiting for a reply${atLine(place)}.`]),
     ...(action?.type === 'recover' ? recoverySentences(evidence, fault.event, action.except) : []),
   ];
+
   return {
     ...stepPosition(fault),
     kind: fault.role === 'repair' ? 'recovery' : 'fault',
@@ -293,16 +351,22 @@ function faultStep(evidence: ViolationEvidence, fault: FaultDescription): StepCa
 
 /** Returns the line of the process's latest request that has no reply when the fault comes. */
 function awaitedRequest(evidence: ViolationEvidence, { node, event }: FaultDescription): SourceLine | null {
-  const awaited = callsUpTo(evidence, node, event).findLast(({ kind, end }) => kind === 'request' && (end?.event ?? Infinity) >= event);
+  const awaited = callsUpTo(evidence, node, event).findLast(
+    ({ kind, end }) => kind === 'request' && (end?.event ?? Infinity) >= event,
+  );
   return awaited?.place ?? null;
 }
 
-function recoverySentences({ ensemble, history, names }: ViolationEvidence, event: number, except: readonly number[]): string[] {
+function recoverySentences(
+  { ensemble, history, names }: ViolationEvidence,
+  event: number,
+  except: readonly number[],
+): string[] {
   const calmed = notesOfType(history, 'calm').findLast((each) => each.event < event)?.event ?? 0;
   return ensemble.world.nodes.flatMap(({ index: node }) => {
-    const [down = 0, up = 0, paused = 0, resumed = 0] = (['node-down', 'node-up', 'node-paused', 'node-resumed'] as const).map(
-      (type) => latestNote(history, type, node, event - 1)?.event,
-    );
+    const [down = 0, up = 0, paused = 0, resumed = 0] = (
+      ['node-down', 'node-up', 'node-paused', 'node-resumed'] as const
+    ).map((type) => latestNote(history, type, node, event - 1)?.event);
     if (down > Math.max(up, calmed)) return `${names.node(node)} ${except.includes(node) ? 'stays down' : 'restarts'}.`;
     return paused > Math.max(resumed, down, calmed) ? `${names.node(node)} resumes.` : [];
   });
@@ -318,6 +382,7 @@ function expirySteps(evidence: ViolationEvidence): StepCandidate[] {
     const { session } = expiry.note;
     const node = clientOfSession(history, session);
     if (node === null) return [];
+
     const deleted = findExpiredZnodes(history, expiry);
     const paths = deleted ?? [];
     const isOld = latestNote(history, 'client-session', node, expiry.event)?.note.session !== session;
@@ -330,19 +395,26 @@ function expirySteps(evidence: ViolationEvidence): StepCandidate[] {
             `ZooKeeper deletes ${truncateText(joinWithAnd(paths), 160)}.`,
             ...(isOld ? [] : awarenessSentences(evidence, node, expiry.event, paths)),
           ];
+
     const weight = paths.length > 0 ? STEP_WEIGHTS.direct : STEP_WEIGHTS.related;
     return [{ ...stepPosition(expiry), node, kind: 'fault', weight, title, sentences, clients: [node], paths }];
   });
 }
 
 /** What a running process could know of its session's end, and whether it did anything in the next one. */
-function awarenessSentences(evidence: ViolationEvidence, node: number, event: number, paths: readonly string[]): string[] {
+function awarenessSentences(
+  evidence: ViolationEvidence,
+  node: number,
+  event: number,
+  paths: readonly string[],
+): string[] {
   const { history, names } = evidence;
   const state = latestNote(history, 'client-state', node, event);
   if (state === undefined || (latestNote(history, 'node-down', node)?.event ?? 0) > state.event) return [];
 
   const who = names.node(node);
-  const sentences = state.note.state === 'CONNECTING' ? [`${who} has been disconnected since ${shortTimeText(state.at)}.`] : [];
+  const sentences =
+    state.note.state === 'CONNECTING' ? [`${who} has been disconnected since ${shortTimeText(state.at)}.`] : [];
   const renewal = notesOfType(history, 'client-session').find(
     (each) => each.node === node && each.event > event && each.note.how === 'created',
   );
@@ -352,28 +424,43 @@ function awarenessSentences(evidence: ViolationEvidence, node: number, event: nu
   const hasCreated = listProgramCalls(evidence).some(
     (call) =>
       call.sent.event > event &&
-      writeOf(call)?.changes.some(({ kind, path }) => kind === 'create' && (call.node === node || paths.includes(path))),
+      writeOf(call)?.changes.some(
+        ({ kind, path }) => kind === 'create' && (call.node === node || paths.includes(path)),
+      ),
   );
-  return [...sentences, `${who} gets a new session at ${shortTimeText(renewal.at)}${hasCreated ? '' : ', and creates no znode in it'}.`];
+
+  return [
+    ...sentences,
+    `${who} gets a new session at ${shortTimeText(renewal.at)}${hasCreated ? '' : ', and creates no znode in it'}.`,
+  ];
 }
 
 /** The call that had created a znode that an expiry deletes. */
 function creationSteps(evidence: ViolationEvidence, { event, paths = [] }: StepCandidate): StepCandidate[] {
   const creation = listProgramCalls(evidence).findLast(
-    (call) => call.sent.event < event && writeOf(call)?.changes.some(({ kind, path }) => kind === 'create' && paths.includes(path)),
+    (call) =>
+      call.sent.event < event &&
+      writeOf(call)?.changes.some(({ kind, path }) => kind === 'create' && paths.includes(path)),
   );
   return creation === undefined ? [] : [programCallStep(evidence, creation, STEP_WEIGHTS.cause - 1)];
 }
 
-/** Each process's latest change of a value that the broken condition names, and for the last two of them, the calls that led to it. */
+/**
+ * Each process's latest change of a value that the broken condition names, and for the last two of them, the calls that
+ * led to it.
+ */
 function reportSteps(evidence: ViolationEvidence, { isLate }: FailedCheck): StepCandidate[] {
   const { history, violation } = evidence;
   const named = 'condition' in violation.operands ? String(violation.operands.condition).split(/\s+/) : [];
-  const reports = notesOfType(history, 'program-reported').filter(({ note }) => note.values.some(([name]) => named.includes(name)));
+  const reports = notesOfType(history, 'program-reported').filter(({ note }) =>
+    note.values.some(([name]) => named.includes(name)),
+  );
   const latest = [...new Map(reports.map((each) => [each.node, each])).values()].sort((a, b) => a.event - b.event);
 
   // If too many processes report a value, the others have no part in it.
-  const claims = latest.filter(({ note }) => note.values.some(([name, value]) => named.includes(name) && named.includes(value)));
+  const claims = latest.filter(({ note }) =>
+    note.values.some(([name, value]) => named.includes(name) && named.includes(value)),
+  );
   const shown = !isLate && claims.length > 1 ? claims : latest;
   const reasons = shown.slice(-2).flatMap(({ node, event }) => listLastRound(evidence, node, event));
   return [

@@ -1,8 +1,13 @@
-/** Builds the explanation step at which an injected bug decides the outcome, including what the fixed code would have done. */
+/**
+ * Builds the explanation step at which an injected bug decides the outcome, including what the fixed code would have
+ * done.
+ */
 import type { TraceEvent } from '../../actions/trace-event.ts';
-import { decisionQuestion, type DifferingDecision } from '../../text/decisions/questions.ts';
 import type { Mutation } from '../../mutations/mutation.ts';
 import { describeMistake } from '../../text/bugs/mistakes.ts';
+import { decisionQuestion, type DifferingDecision } from '../../text/decisions/questions.ts';
+import { describeDeed } from '../../text/decisive-step.ts';
+import { nameStudentCode } from '../../text/student-code.ts';
 import { describeDecisionContext } from '../../view/compare/headline.ts';
 import { STEP_WEIGHTS, type StepCandidate } from './candidate.ts';
 import { callStep } from './client-steps.ts';
@@ -11,10 +16,11 @@ import type { ViolationEvidence } from './evidence.ts';
 import type { BugFixContrast } from './explanation.ts';
 import { endOfLeaving, latestNote } from './history.ts';
 import { txnText } from './write-steps.ts';
-import { nameStudentCode } from '../../text/student-code.ts';
-import { describeDeed } from '../../text/decisive-step.ts';
 
-/** The event that causes the violation, and the decisions in it that the fix answers differently. `mine` is the bug's answer. */
+/**
+ * The event that causes the violation, and the decisions in it that the fix answers differently. `mine` is the bug's
+ * answer.
+ */
 export interface DecisiveEvent {
   readonly event: TraceEvent;
   readonly decisions: readonly DifferingDecision[];
@@ -49,6 +55,7 @@ export function bugStep(evidence: ViolationEvidence, { event, decisions, bugs }:
     const question = decisionQuestion(decision, moment);
     return question === null ? [] : [{ decision, ...question }];
   });
+
   const [first] = requested;
   const decision = first?.decision ?? decisions[0];
   const answers = first === undefined ? null : { bug: [first.mine], fix: [first.theirs] };
@@ -60,6 +67,7 @@ export function bugStep(evidence: ViolationEvidence, { event, decisions, bugs }:
     bugs.map(({ id }) => id),
     decision?.name,
   );
+
   const deed = describeDeed({ node: event.node, mistake, studentCode });
 
   return {
@@ -85,20 +93,26 @@ function replySentences(evidence: ViolationEvidence, { id, node }: TraceEvent): 
   const reply = latestNote(history, 'client-returned', node, id);
   const began = latestNote(history, 'client-sequence', node, id)?.event ?? Infinity;
   if (reply === undefined || reply.event < began) return [];
+
   const { title, sentences } = callStep(evidence, reply, STEP_WEIGHTS.bug);
   const told = [`${title}.`, ...sentences];
   const missed = findStaleWrite(traceData(evidence), reply);
   if (missed === undefined || reply.note.server === null) return told;
+
   const write = `${names.zxid(missed.zxid)}, ${txnText(missed.proposal.note.txn, names)}`;
   return [...told, `That's a stale read, because ${names.node(reply.note.server)} hadn't applied ${write}.`];
 }
 
-/** Shows the part of two plans that differs. Returns null if the decision isn't a plan, or if both have the same steps in the same order. */
+/**
+ * Shows the part of two plans that differs. Returns null if the decision isn't a plan, or if both have the same steps
+ * in the same order.
+ */
 function planContrast({ mine, theirs }: DifferingDecision): BugFixContrast | null {
   if (!Array.isArray(mine) || !Array.isArray(theirs)) return null;
   const bug = labelsOf(mine);
   const fix = labelsOf(theirs);
   if (bug.join() === fix.join()) return null;
+
   while (bug.length > 1 && fix.length > 1 && bug[0] === fix[0]) for (const plan of [bug, fix]) plan.shift();
   while (bug.length > 1 && fix.length > 1 && bug.at(-1) === fix.at(-1)) for (const plan of [bug, fix]) plan.pop();
   return { bug, fix };

@@ -34,13 +34,30 @@ export function programCallStep(evidence: ViolationEvidence, call: ProgramCall, 
     ...(call.kind === 'request' && end === null ? [unansweredSentence(call.operation, write)] : []),
     ...reactionSentences(evidence, call),
   ];
+
   const title = callTitle(evidence.names.node(node), requestText(call), resultText(call), place);
   const paths = write?.changes.map(({ path }) => path) ?? (call.kind === 'request' ? pathsOf(call.operation) : []);
   const zxids = write === undefined ? [] : [write.zxid];
-  return { kind: 'request', event, at, node, weight, title, sentences, clients: [node], place, paths, zxids, call: call.id };
+  return {
+    kind: 'request',
+    event,
+    at,
+    node,
+    weight,
+    title,
+    sentences,
+    clients: [node],
+    place,
+    paths,
+    zxids,
+    call: call.id,
+  };
 }
 
-/** A lone request that changed nothing is told at its reply. Any other is told when ZooKeeper handles it, since later calls overtake a reply. */
+/**
+ * A lone request that changed nothing is told at its reply. Any other is told when ZooKeeper handles it, since later
+ * calls overtake a reply.
+ */
 function momentOf(evidence: ViolationEvidence, call: ProgramCall): ProgramCall['sent'] {
   if (call.kind === 'peer') return call.sent;
 
@@ -55,7 +72,9 @@ export function requestText(call: ProgramCall): string {
 }
 
 export function resultText(call: ProgramCall): string | null {
-  if (call.kind === 'request') return call.reply === undefined ? null : clientResultText(call.operation, call.reply.note);
+  if (call.kind === 'request') {
+    return call.reply === undefined ? null : clientResultText(call.operation, call.reply.note);
+  }
   if (call.outcome === undefined) return null;
   // ZooKeeper's errors repeat their code in their message.
   return 'code' in call.outcome && call.outcome.message.startsWith(call.outcome.code)
@@ -64,7 +83,10 @@ export function resultText(call: ProgramCall): string | null {
 }
 
 export function callTitle(actor: string, request: string, result: string | null, place: SourceLine | null): string {
-  return withPlace(`${actor}: ${truncateText(request, TEXT_MAX)}${result === null ? '' : ` → ${truncateText(result, TEXT_MAX)}`}`, place);
+  return withPlace(
+    `${actor}: ${truncateText(request, TEXT_MAX)}${result === null ? '' : ` → ${truncateText(result, TEXT_MAX)}`}`,
+    place,
+  );
 }
 
 export function withPlace(text: string, place: SourceLine | null): string {
@@ -82,11 +104,17 @@ export function fateSentences(operation: Operation, error: string | null, write:
   if (write === undefined) return ["The write hasn't taken effect."];
 
   const numbered = write.changes.map(({ path }) => path).filter((path) => !pathsOf(operation).includes(path));
-  return [`ZooKeeper commits the write anyway${numbered.length === 0 ? '' : `, which creates ${joinWithAnd(numbered)}`}.`];
+  return [
+    `ZooKeeper commits the write anyway${numbered.length === 0 ? '' : `, which creates ${joinWithAnd(numbered)}`}.`,
+  ];
 }
 
-export function printSentences(prints: readonly { readonly text: string; readonly place: SourceLine | null }[]): string[] {
-  return prints.slice(-PRINTS_MAX).map(({ text, place }) => `The code prints "${truncateText(text, TEXT_MAX)}"${atLine(place)}.`);
+export function printSentences(
+  prints: readonly { readonly text: string; readonly place: SourceLine | null }[],
+): string[] {
+  return prints
+    .slice(-PRINTS_MAX)
+    .map(({ text, place }) => `The code prints "${truncateText(text, TEXT_MAX)}"${atLine(place)}.`);
 }
 
 /** Of steps that read the same, the last stands for them all. */
@@ -102,11 +130,16 @@ export function foldRepeats(steps: readonly StepCandidate[]): StepCandidate[] {
 
 export function unansweredSentence(operation: Operation, write: Write | undefined): string {
   if (write !== undefined) return 'ZooKeeper commits the write, but no reply arrives before the failure.';
-  return isWrite(operation) ? "The write still hasn't taken effect when the run fails." : 'No reply arrives before the failure.';
+  return isWrite(operation)
+    ? "The write still hasn't taken effect when the run fails."
+    : 'No reply arrives before the failure.';
 }
 
 /** The receiver's crash may be too old to have a step of its own. */
-function deliverySentences({ ensemble, history }: ViolationEvidence, call: Extract<ProgramCall, { kind: 'peer' }>): string[] {
+function deliverySentences(
+  { ensemble, history }: ViolationEvidence,
+  call: Extract<ProgramCall, { kind: 'peer' }>,
+): string[] {
   const { peer, sent, error, isReceived } = call;
   if (isReceived) return error === 'TIMEOUT' ? [`${peer} does receive the call.`] : [];
 
@@ -116,7 +149,10 @@ function deliverySentences({ ensemble, history }: ViolationEvidence, call: Extra
   return [`${peer} has been down since ${shortTimeText(down.at)}.`];
 }
 
-/** What the process prints until its next call, and how it answers its own caller if the call fails or is still under way. */
+/**
+ * What the process prints until its next call, and how it answers its own caller if the call fails or is still under
+ * way.
+ */
 function reactionSentences(evidence: ViolationEvidence, call: ProgramCall): string[] {
   const { history, names } = evidence;
   const { node, sent, end, error } = call;
@@ -126,6 +162,7 @@ function reactionSentences(evidence: ViolationEvidence, call: ProgramCall): stri
     end === null || error === null || early.length > 0
       ? []
       : answers.filter(({ event, at }) => event >= end.event && at - end.at <= AT_ONCE_US);
+
   const tell = ({ note }: (typeof answers)[number]): string =>
     `${names.node(node)} answers ${note.peer} with ${'code' in note.outcome ? note.outcome.code : describeCallOutcome(note.outcome)}`;
 

@@ -1,7 +1,7 @@
+import { utf8OfBytes, type Bytes } from '../../base/bytes.ts';
 /** Candidates for the steps of an explanation, and the wording that all kinds of step share. */
 import { joinWithAnd } from '../../base/english.ts';
 import { truncateText } from '../../base/text.ts';
-import { utf8OfBytes, type Bytes } from '../../base/bytes.ts';
 import type { Zxid } from '../../base/zxid.ts';
 import type { NameLookup } from '../../ensemble/names.ts';
 import type { ExplanationStep } from './explanation.ts';
@@ -23,13 +23,28 @@ export const STEP_WEIGHTS = {
   background: 20,
 } as const;
 
-type OptionalField = 'servers' | 'clients' | 'zxids' | 'paths' | 'callouts' | 'contrast' | 'mistake' | 'studentCode' | 'place' | 'until';
+type OptionalField =
+  | 'servers'
+  | 'clients'
+  | 'zxids'
+  | 'paths'
+  | 'callouts'
+  | 'contrast'
+  | 'mistake'
+  | 'studentCode'
+  | 'place'
+  | 'until';
 
 export interface StepCandidate
-  extends Pick<ExplanationStep, 'kind' | 'event' | 'at' | 'node' | 'title'>, Partial<Pick<ExplanationStep, OptionalField>> {
+  extends
+    Pick<ExplanationStep, 'kind' | 'event' | 'at' | 'node' | 'title'>,
+    Partial<Pick<ExplanationStep, OptionalField>> {
   readonly weight: number;
   readonly sentences: readonly string[];
-  /** The event at which the leader proposed the request. Set only if the step's first sentence describes a client's request. */
+  /**
+   * The event at which the leader proposed the request. Set only if the step's first sentence describes a client's
+   * request.
+   */
   readonly requestEvent?: number;
   /** The number of the client's call that the step quotes. */
   readonly call?: number;
@@ -37,7 +52,11 @@ export interface StepCandidate
   readonly actionEvents?: readonly number[];
 }
 
-export function stepPosition({ event, at, node }: Omit<RecordedNote, 'note'>): Pick<ExplanationStep, 'event' | 'at' | 'node'> {
+export function stepPosition({
+  event,
+  at,
+  node,
+}: Omit<RecordedNote, 'note'>): Pick<ExplanationStep, 'event' | 'at' | 'node'> {
   return { event, at, node };
 }
 
@@ -47,7 +66,9 @@ export function subjectAndVerb(nodes: readonly number[], names: NameLookup, sing
 }
 
 export function zxidRangeText(zxids: readonly Zxid[], names: NameLookup): string {
-  return zxids.length < 3 ? joinWithAnd(zxids.map(names.zxid)) : `${names.zxid(zxids[0] ?? 0)} to ${names.zxid(zxids.at(-1) ?? 0)}`;
+  return zxids.length < 3
+    ? joinWithAnd(zxids.map(names.zxid))
+    : `${names.zxid(zxids[0] ?? 0)} to ${names.zxid(zxids.at(-1) ?? 0)}`;
 }
 
 export function quoteZnodeData(data: Bytes | null): string {

@@ -11,10 +11,15 @@ export function isCleared(
   { history: { faultSnapshots }, unneeded }: ViolationEvidence,
   { events }: Pick<FaultDescription, 'events'>,
 ): boolean {
-  const onsetsAfter = (event: number): number[] => [...(faultSnapshots[countUpToEvent(faultSnapshots, event) - 1]?.onsets.values() ?? [])];
+  const onsetsAfter = (event: number): number[] => [
+    ...(faultSnapshots[countUpToEvent(faultSnapshots, event) - 1]?.onsets.values() ?? []),
+  ];
   return events.every((event) => {
     const [before, after] = [onsetsAfter(event - 1), onsetsAfter(event)];
-    const changed = [...before.filter((onset) => !after.includes(onset)), ...after.filter((onset) => !before.includes(onset))];
+    const changed = [
+      ...before.filter((onset) => !after.includes(onset)),
+      ...after.filter((onset) => !before.includes(onset)),
+    ];
     return unneeded.includes(event) || (changed.length > 0 && changed.every((onset) => unneeded.includes(onset)));
   });
 }
@@ -26,25 +31,37 @@ const ACTIONS_MAX = 12;
 export function isCounted(evidence: ViolationEvidence, fault: FaultDescription): boolean {
   const { needed } = evidence;
   if (needed.length === 0 || isCleared(evidence, fault)) return false;
+
   const long = needed.filter(({ length }) => length > ACTIONS_MAX);
   const standing = needed.flatMap((events) => (long.includes(events) ? events.slice(-1) : events));
   if (fault.events.some((event) => standing.includes(event))) return true;
+
   // A repair isn't among the replays' events, but the next fault may make no sense without it.
   return !long.some((events) => fault.event >= (events[0] ?? 0) && fault.event < (events.at(-1) ?? 0));
 }
 
-/** An election or a recovery would come out of nowhere without the fault before it, so a cleared one returns, with a mark. */
+/**
+ * An election or a recovery would come out of nowhere without the fault before it, so a cleared one returns, with a
+ * mark.
+ */
 export function listMissedFaults(
   all: readonly FaultDescription[],
   needed: readonly FaultDescription[],
   steps: readonly StepCandidate[],
 ): FaultDescription[] {
   const causes = steps.flatMap(({ kind, event }) => {
-    const earlier = REACTIONS.includes(kind) ? all.filter((fault) => fault.role === 'fault' && fault.event < event) : [];
+    const earlier = REACTIONS.includes(kind)
+      ? all.filter((fault) => fault.role === 'fault' && fault.event < event)
+      : [];
     const since = steps.findLast((step) => step.event < event && step.kind === 'request')?.event ?? 0;
     return earlier.some((fault) => needed.includes(fault) && fault.event >= since)
       ? []
       : earlier.slice(-1).filter((fault) => !needed.includes(fault));
   });
-  return [...new Set(causes)].map((fault) => ({ ...fault, clause: `${fault.clause} (not needed)`, key: '', crashes: [] }));
+  return [...new Set(causes)].map((fault) => ({
+    ...fault,
+    clause: `${fault.clause} (not needed)`,
+    key: '',
+    crashes: [],
+  }));
 }

@@ -5,8 +5,8 @@ import { shortTimeText } from '../../text/time.ts';
 import { requestOf } from '../../view/record/requests.ts';
 import { stepPosition, STEP_WEIGHTS, type StepCandidate } from './candidate.ts';
 import { clientOfSession, type ViolationEvidence } from './evidence.ts';
-import { notesOfType, latestNote, type RecordedNoteOf } from './history.ts';
 import { findExpiredZnodes } from './expiries.ts';
+import { notesOfType, latestNote, type RecordedNoteOf } from './history.ts';
 import { delaySentences, isOvertaken, isPrompt } from './request-progress.ts';
 
 export function clientSteps(evidence: ViolationEvidence): StepCandidate[] {
@@ -25,8 +25,15 @@ export function clientSteps(evidence: ViolationEvidence): StepCandidate[] {
   ];
 }
 
-/** A call is told at its reply if that's prompt and keeps the order. Otherwise it's told when it's made, and its reply gets a time. */
-export function callStep(evidence: ViolationEvidence, returned: RecordedNoteOf<'client-returned'>, weight: number): StepCandidate {
+/**
+ * A call is told at its reply if that's prompt and keeps the order. Otherwise it's told when it's made, and its reply
+ * gets a time.
+ */
+export function callStep(
+  evidence: ViolationEvidence,
+  returned: RecordedNoteOf<'client-returned'>,
+  weight: number,
+): StepCandidate {
   const { history, names } = evidence;
   const { node, note } = returned;
   const { operation, server, zxid } = note;
@@ -40,6 +47,7 @@ export function callStep(evidence: ViolationEvidence, returned: RecordedNoteOf<'
     server === null || zxid === -1
       ? `${isOneMoment ? 'The' : `${when}the`} call fails with ${result}.`
       : `${when}${names.node(server)} replies at zxid ${names.zxid(zxid)}: ${result}.`;
+
   return {
     ...stepPosition(isOneMoment ? returned : call),
     kind: 'request',
@@ -53,11 +61,16 @@ export function callStep(evidence: ViolationEvidence, returned: RecordedNoteOf<'
   };
 }
 
-/** Returns steps for the calls that the violation compares, and for the newer reply that a client had seen before it got an older one. */
+/**
+ * Returns steps for the calls that the violation compares, and for the newer reply that a client had seen before it got
+ * an older one.
+ */
 function comparedCallSteps(evidence: ViolationEvidence): StepCandidate[] {
   const { history, calls, violation, names, clients } = evidence;
   const returns = notesOfType(history, 'client-returned');
-  const named = calls.map(({ client, call }) => returns.findLast(({ node, note }) => note.call === call && names.node(node) === client));
+  const named = calls.map(({ client, call }) =>
+    returns.findLast(({ node, note }) => note.call === call && names.node(node) === client),
+  );
   const seen = violation.property === 'I-MONO' ? violation.operands.last : null;
   const before = returns.findLast(({ node, note }) => note.zxid === seen && node === clients[0]);
   const hasWriteStep = ({ note }: RecordedNoteOf<'client-returned'>): boolean =>
@@ -75,16 +88,20 @@ function lastCallSteps(evidence: ViolationEvidence, client: number): StepCandida
 function watchSteps(evidence: ViolationEvidence, client: number): StepCandidate[] {
   const { history, violation, names, paths } = evidence;
   if (!['watch', 'untold', 'event-unexplained'].includes(violation.kind)) return [];
+
   const [path = ''] = paths;
   const changed = violation.kind === 'watch' ? violation.operands.changed : Infinity;
   const isPersistent = violation.kind === 'watch' && ['persistent', 'recursive'].includes(violation.operands.table);
   const set = notesOfType(history, 'client-returned').findLast(({ node, note: { operation, zxid, error } }) => {
     const isSet = error === 'OK' || (error === 'NONODE' && operation.op === 'exists');
     if (node !== client || !isSet || zxid >= changed) return false;
-    if (isPersistent) return operation.op === 'addWatch' && (operation.path === '/' || `${path}/`.startsWith(`${operation.path}/`));
+    if (isPersistent) {
+      return operation.op === 'addWatch' && (operation.path === '/' || `${path}/`.startsWith(`${operation.path}/`));
+    }
     return 'watch' in operation && operation.watch && operation.path === path;
   });
   if (set === undefined) return [];
+
   const step = callStep(evidence, set, STEP_WEIGHTS.subject);
   const watched = truncateText(step.paths?.[0] ?? path);
   return [
@@ -99,10 +116,13 @@ function watchSteps(evidence: ViolationEvidence, client: number): StepCandidate[
 }
 
 function reconnectSteps({ history, names }: ViolationEvidence, client: number): StepCandidate[] {
-  const connects = notesOfType(history, 'client-state').filter(({ node, note }) => node === client && note.state === 'CONNECTED');
+  const connects = notesOfType(history, 'client-state').filter(
+    ({ node, note }) => node === client && note.state === 'CONNECTED',
+  );
   const before = connects.at(-2);
   const now = connects.at(-1);
   if (before === undefined || now === undefined || before.note.session !== now.note.session) return [];
+
   const from = before.note.server;
   const to = now.note.server;
   return [
@@ -111,7 +131,11 @@ function reconnectSteps({ history, names }: ViolationEvidence, client: number): 
       kind: 'request',
       weight: STEP_WEIGHTS.cause,
       title: `${names.node(client)} reconnects to ${names.node(to)}`,
-      sentences: [from === to ? 'The session stays the same.' : `The session moves from ${names.node(from)} to ${names.node(to)}.`],
+      sentences: [
+        from === to
+          ? 'The session stays the same.'
+          : `The session moves from ${names.node(from)} to ${names.node(to)}.`,
+      ],
       clients: [client],
       servers: to === null ? [] : [to],
     },
@@ -125,13 +149,20 @@ const RECIPE_RESULTS: Readonly<Record<string, string>> = {
   enter: 'enters the barrier',
 };
 
-/** Returns steps for the client's latest finished recipe call (such as a lock), and for the last time that it had to wait. */
+/**
+ * Returns steps for the client's latest finished recipe call (such as a lock), and for the last time that it had to
+ * wait.
+ */
 function recipeSteps({ history, names, violation }: ViolationEvidence, client: number): StepCandidate[] {
   if (violation.property !== 'I-MUTEX' && violation.property !== 'I-RECIPE') return [];
   const done = notesOfType(history, 'client-sequence-done').findLast(
     ({ node, event, note }) =>
-      node === client && event < violation.event && Object.hasOwn(RECIPE_RESULTS, note.command.op) && note.error === 'OK',
+      node === client &&
+      event < violation.event &&
+      Object.hasOwn(RECIPE_RESULTS, note.command.op) &&
+      note.error === 'OK',
   );
+
   const waits = latestNote(history, 'client-waits', client, violation.event - 1);
   const event = latestNote(history, 'client-event', client);
   const [who, about] = [names.node(client), { kind: 'request', clients: [client] }] as const;
@@ -141,14 +172,28 @@ function recipeSteps({ history, names, violation }: ViolationEvidence, client: n
     const sentences = [`The call returns ${truncateText(describeOutput(done.note.error, done.note.output), 90)}.`];
     steps.push({ ...about, ...stepPosition(done), weight: STEP_WEIGHTS.subject, title, sentences });
   }
+
   if (waits !== undefined && waits.event > (done?.event ?? 0)) {
     const sentences = [`${who} watches ${truncateText(waits.note.path, 90)}.`];
-    steps.push({ ...about, ...stepPosition(waits), weight: STEP_WEIGHTS.cause, title: `${who} waits in line`, sentences });
+    steps.push({
+      ...about,
+      ...stepPosition(waits),
+      weight: STEP_WEIGHTS.cause,
+      title: `${who} waits in line`,
+      sentences,
+    });
     if (event !== undefined && event.event > waits.event) {
       const woken = [`The event is ${event.note.event} on ${truncateText(event.note.path, 90)}.`];
-      steps.push({ ...about, ...stepPosition(event), weight: STEP_WEIGHTS.cause, title: `${who} gets a watch event`, sentences: woken });
+      steps.push({
+        ...about,
+        ...stepPosition(event),
+        weight: STEP_WEIGHTS.cause,
+        title: `${who} gets a watch event`,
+        sentences: woken,
+      });
     }
   }
+
   return steps;
 }
 
@@ -184,7 +229,8 @@ function unansweredCallSteps(evidence: ViolationEvidence, client: number): StepC
   if (request === undefined) return [];
 
   const { invoked, reply } = request;
-  const ending = reply === undefined ? 'No reply arrives.' : `No reply arrives, and the call fails with ${reply.note.error}.`;
+  const ending =
+    reply === undefined ? 'No reply arrives.' : `No reply arrives, and the call fails with ${reply.note.error}.`;
   return [
     {
       ...stepPosition(invoked),
@@ -199,7 +245,12 @@ function unansweredCallSteps(evidence: ViolationEvidence, client: number): StepC
 }
 
 /** Returns the step that should have kept a session from expiring. */
-function lastContactSteps({ violation, names, servers: [server], clients: [client] }: ViolationEvidence): StepCandidate[] {
+function lastContactSteps({
+  violation,
+  names,
+  servers: [server],
+  clients: [client],
+}: ViolationEvidence): StepCandidate[] {
   if (violation.kind !== 'early-expiry' || server === undefined || client === undefined) return [];
 
   const { contact, timeoutMs } = violation.operands;
@@ -226,6 +277,7 @@ function expirySteps({ history, names, sessions, clients }: ViolationEvidence): 
     ({ note }) => sessions.includes(note.session) || clients.includes(clientOfSession(history, note.session) ?? -1),
   );
   if (expiry === undefined) return [];
+
   const client = clientOfSession(history, expiry.note.session);
   const verb = findExpiredZnodes(history, expiry) === null ? 'decides to expire' : 'expires';
   return [

@@ -1,4 +1,7 @@
-/** Many mistakes are harmless without the crash that follows, so a heading tells that crash: the mistake's, or one of its own. */
+/**
+ * Many mistakes are harmless without the crash that follows, so a heading tells that crash: the mistake's, or one of
+ * its own.
+ */
 import type { StepCandidate } from './candidate.ts';
 import type { ViolationEvidence } from './evidence.ts';
 import type { ExplanationStep } from './explanation.ts';
@@ -25,7 +28,10 @@ export function withCrashAfterBug(
   return crash === undefined ? steps : steps.toSpliced(index + 1, 0, ...faultSteps(evidence, [crash], concerned));
 }
 
-/** Returns a step's title, and the sentences about the faults `after` it and the `requests` among them. Each fault is in only one of the two. */
+/**
+ * Returns a step's title, and the sentences about the faults `after` it and the `requests` among them. Each fault is in
+ * only one of the two.
+ */
 export function tellFaultsAfter(
   evidence: ViolationEvidence,
   step: Omit<ExplanationStep, 'sequel'>,
@@ -43,7 +49,11 @@ export function tellFaultsAfter(
   if (!sharesHeading(step, first)) return { title: step.title, sentences: [...tell(after), ...remains] };
 
   const others = first.nodes.filter((node) => node !== step.node);
-  const alongside = others.length === 0 ? [] : [{ ...first, nodes: others, clause: `${crashClause(crash, others, evidence.names)} too` }];
+  const alongside =
+    others.length === 0
+      ? []
+      : [{ ...first, nodes: others, clause: `${crashClause(crash, others, evidence.names)} too` }];
+
   return {
     title: `${step.title}, and then ${crashVerb(crash)}`,
     until: crash.event,
@@ -52,7 +62,10 @@ export function tellFaultsAfter(
 }
 
 /** Whether the fault takes the node down right after its mistake. */
-function sharesHeading({ mistake, node, at }: Pick<StepCandidate, 'mistake' | 'node' | 'at'>, fault?: FaultDescription): boolean {
+function sharesHeading(
+  { mistake, node, at }: Pick<StepCandidate, 'mistake' | 'node' | 'at'>,
+  fault?: FaultDescription,
+): boolean {
   if (mistake === undefined || fault === undefined) return false;
   return fault.at - at < MUCH_LATER_US && fault.crashes.some((crash) => crash.node === node);
 }

@@ -21,23 +21,33 @@ export function findMismatchedZnode({ ensemble, ghost }: ReplayedRun, node: numb
   const { committed } = ghost;
   const zxid = serverView(ensemble, node).lastProcessedZxid;
   if (ghost.startsWithData || zxid > (itemAt(committed, committed.length - 1)?.zxid ?? 0)) return null;
+
   const model = makeReferenceTree();
   catchUpReferenceTree(model, ghost);
   if (model.flaw !== null) return null;
+
   const { parts } = ensemble.world;
   const { refs } = serverAt(ensemble, node);
-  const keys = new Set([...model.states.keys(), ...dumpTree(parts, refs).map(({ path }) => (path === '/' ? '' : path))]);
+  const keys = new Set([
+    ...model.states.keys(),
+    ...dumpTree(parts, refs).map(({ path }) => (path === '/' ? '' : path)),
+  ]);
+
   const wrong = [...keys].flatMap((key) => {
     const expected = znodeAtZxid(model, key, zxid);
     const actual = nodeAt(parts, refs, key);
     const field = /^\/zookeeper(\/|$)/.test(key) ? null : describeZnodeDifference(expected, actual);
     if (field === null) return [];
+
     const hasOtherData = expected !== null && actual !== null && expected.data !== actual.data;
     const what = hasOtherData
       ? `is ${quoteZnodeData(actual.data)} instead of ${quoteZnodeData(expected.data)}`
       : field.replaceAll(/\d+/g, (digits) => (field.includes('zxid') ? zxidText(Number(digits)) : digits));
-    return [{ path: key === '' ? '/' : key, what, zxid: (field.includes('pzxid') ? expected?.pzxid : expected?.mzxid) ?? 0 }];
+    return [
+      { path: key === '' ? '/' : key, what, zxid: (field.includes('pzxid') ? expected?.pzxid : expected?.mzxid) ?? 0 },
+    ];
   });
+
   // A wrong child makes its parent's Stat wrong too, so the longest path is closest to the cause.
   return wrong.toSorted((a, b) => b.path.length - a.path.length)[0] ?? null;
 }

@@ -1,4 +1,7 @@
-/** ZooKeeper relies on TCP, so a packet that a script drops can break an invariant without any bug. The explanation has to say so. */
+/**
+ * ZooKeeper relies on TCP, so a packet that a script drops can break an invariant without any bug. The explanation has
+ * to say so.
+ */
 import { markImpossibleOnTcp } from '../../text/narration/ensemble.ts';
 import { packetName } from '../../text/narration/network.ts';
 import { findRuleOnset } from '../../view/record/fault-spans.ts';
@@ -11,9 +14,11 @@ import { notesOfType } from './history.ts';
 export function dropSteps(evidence: ViolationEvidence, concerned: readonly number[]): StepCandidate[] {
   const { history, violation, names } = evidence;
   const drops = notesOfType(history, 'packet-dropped').filter(({ event, note }) => {
-    const onset = note.why === 'rule' && note.rule !== undefined ? findRuleOnset(history.faultSnapshots, note.rule) : undefined;
+    const onset =
+      note.why === 'rule' && note.rule !== undefined ? findRuleOnset(history.faultSnapshots, note.rule) : undefined;
     return onset !== undefined && event < violation.event && !isCleared(evidence, { events: [onset] });
   });
+
   const drop =
     drops.findLast(({ note }) => concerned.includes(note.receiver)) ??
     drops.findLast(({ note }) => concerned.includes(note.sender)) ??
@@ -29,7 +34,9 @@ export function dropSteps(evidence: ViolationEvidence, concerned: readonly numbe
       weight: STEP_WEIGHTS.subject + 1,
       title: `the network drops ${packetName(note, names)} from ${names.node(note.sender)} to ${receiver}`,
       sentences: [`${markImpossibleOnTcp(`${receiver} never gets it, but the connection stays open`)}.`],
-      servers: evidence.ensemble.servers.map(({ node }) => node).filter((node) => node === note.sender || node === note.receiver),
+      servers: evidence.ensemble.servers
+        .map(({ node }) => node)
+        .filter((node) => node === note.sender || node === note.receiver),
     },
   ];
 }

@@ -1,4 +1,7 @@
-/** Everything that's known about a violation: the run up to it, and the servers, clients, transactions, and znodes that it concerns. */
+/**
+ * Everything that's known about a violation: the run up to it, and the servers, clients, transactions, and znodes that
+ * it concerns.
+ */
 import { traceEventOf } from '../../actions/trace-event.ts';
 import { counterOf, epochOf, type Zxid } from '../../base/zxid.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
@@ -9,9 +12,9 @@ import type { Violation } from '../../properties/catalog.ts';
 import { listLostTxns } from '../../properties/checks/no-loss.ts';
 import type { GhostState } from '../../properties/ghost/ghost.ts';
 import type { CallIdentity } from '../../properties/history/history.ts';
+import { findMismatchedZnode, type MismatchedZnode } from './digest-mismatch.ts';
 import { FAILED_START_LABELS, violationLabels, type ViolationLabels } from './headlines.ts';
 import { notesOfType, latestNote, type RecordedNoteOf, type RunHistory } from './history.ts';
-import { findMismatchedZnode, type MismatchedZnode } from './digest-mismatch.ts';
 
 /** A run that was replayed up to its violation. */
 export interface ReplayedRun {
@@ -30,7 +33,10 @@ export interface ReplayedRun {
 export interface ViolationEvidence extends ReplayedRun {
   readonly harm: ViolationLabels;
   readonly names: NameLookup;
-  /** Nodes of the servers at fault, the main one first. If the violation names none, the server that its client last talked to. */
+  /**
+   * Nodes of the servers at fault, the main one first. If the violation names none, the server that its client last
+   * talked to.
+   */
   readonly servers: readonly number[];
   /** Nodes of the clients that the violation names, directly or by their sessions. */
   readonly clients: readonly number[];
@@ -46,7 +52,8 @@ export function gatherEvidence(replayed: ReplayedRun): ViolationEvidence {
   const { violation, history, ensemble } = replayed;
   const operands = new Map<string, unknown>(Object.entries(violation.operands));
   const valuesOf = (...keys: readonly string[]): unknown[] => keys.flatMap((key) => operands.get(key) ?? []);
-  const textsOf = (...keys: readonly string[]): string[] => valuesOf(...keys).filter((each) => typeof each === 'string');
+  const textsOf = (...keys: readonly string[]): string[] =>
+    valuesOf(...keys).filter((each) => typeof each === 'string');
   const calls = valuesOf('call', 'other', 'sync').filter((each): each is CallIdentity => typeof each === 'object');
   const sessions = textsOf('session');
   const named = [...textsOf('client', 'second', 'first'), ...calls.map(({ client }) => client)];
@@ -54,25 +61,53 @@ export function gatherEvidence(replayed: ReplayedRun): ViolationEvidence {
     ...named.flatMap((name) => ensemble.clients.find((each) => each.name === name)?.node ?? []),
     ...sessions.flatMap((session) => clientOfSession(history, session) ?? []),
   ]);
-  const sids = valuesOf('sid', 'leader', 'second', 'first', 'sids', 'servers').filter((each) => typeof each === 'number');
+
+  const sids = valuesOf('sid', 'leader', 'second', 'first', 'sids', 'servers').filter(
+    (each) => typeof each === 'number',
+  );
   const servers = sids.length > 0 ? sids.map((sid) => nodeOfSid(ensemble, sid)) : impliedServers(replayed, clients);
   const wrongZnode = violation.kind === 'digest' ? findMismatchedZnode(replayed, servers[0] ?? -1) : null;
-  const harm = { ...violationLabels(violation.property, violation), ...(findFatalGap(replayed) && FAILED_START_LABELS) };
-  const paths = [...textsOf('path', 'lock', 'first', 'before'), wrongZnode?.path ?? ''].filter((path) => path.startsWith('/'));
+  const harm = {
+    ...violationLabels(violation.property, violation),
+    ...(findFatalGap(replayed) && FAILED_START_LABELS),
+  };
+
+  const paths = [...textsOf('path', 'lock', 'first', 'before'), wrongZnode?.path ?? ''].filter((path) =>
+    path.startsWith('/'),
+  );
   const followed = findLostWrite(replayed) ?? listStuckProposals(replayed)[0]?.note.zxid;
-  const zxids = (followed === undefined ? (harm.zxids ?? []) : [followed]).filter((zxid) => zxid > 0 && counterOf(zxid) > 0);
+  const zxids = (followed === undefined ? (harm.zxids ?? []) : [followed]).filter(
+    (zxid) => zxid > 0 && counterOf(zxid) > 0,
+  );
   const names = withSessionOwners(makeNameLookup(ensemble), history);
-  return { ...replayed, harm, names, servers, clients, sessions, calls, zxids: unique(zxids), paths: unique(paths), wrongZnode };
+  return {
+    ...replayed,
+    harm,
+    names,
+    servers,
+    clients,
+    sessions,
+    calls,
+    zxids: unique(zxids),
+    paths: unique(paths),
+    wrongZnode,
+  };
 }
 
 /** Returns the gap in a server's log, if I-CODE reports one that keeps it from starting. */
-export function findFatalGap({ violation, ensemble }: ReplayedRun): { readonly zxid: Zxid; readonly expected: Zxid } | undefined {
+export function findFatalGap({
+  violation,
+  ensemble,
+}: ReplayedRun): { readonly zxid: Zxid; readonly expected: Zxid } | undefined {
   const { notes } = traceEventOf(ensemble.world.record);
   if (violation.property !== 'I-CODE' || !notes.some(({ type }) => type === 'refused-to-start')) return undefined;
   return notes.filter((note) => note.type === 'bad').find(({ why }) => why === 'hole-in-committed-log');
 }
 
-/** I-LOSS names the first missing transaction, which may only have opened a session. Returns the first missing one that changed a znode. */
+/**
+ * I-LOSS names the first missing transaction, which may only have opened a session. Returns the first missing one that
+ * changed a znode.
+ */
 function findLostWrite({ violation, history, ghost }: ReplayedRun): Zxid | null {
   if (violation.property !== 'I-LOSS' || violation.kind !== 'lost') return null;
   // The history may begin after it, as when a scenario starts with data.
@@ -86,7 +121,8 @@ export function listStuckProposals({ violation, history }: ReplayedRun): Recorde
   if (violation.property !== 'I-LIVE' || violation.kind !== 'unfinished') return [];
 
   const epoch = epochOf(violation.operands.zxid);
-  const committed = notesOfType(history, 'committed').findLast(({ note }) => epochOf(note.zxid) === epoch)?.note.zxid ?? 0;
+  const committed =
+    notesOfType(history, 'committed').findLast(({ note }) => epochOf(note.zxid) === epoch)?.note.zxid ?? 0;
   return notesOfType(history, 'broadcast').filter(({ note }) => epochOf(note.zxid) === epoch && note.zxid > committed);
 }
 
@@ -103,7 +139,8 @@ function withSessionOwners(names: NameLookup, history: RunHistory): NameLookup {
   };
   return {
     ...names,
-    session: (session) => (nameOf(session) === null ? names.session(session) : `${names.session(session)} (${nameOf(session)})`),
+    session: (session) =>
+      nameOf(session) === null ? names.session(session) : `${names.session(session)} (${nameOf(session)})`,
     holder: (session) => nameOf(session) ?? names.holder(session),
   };
 }

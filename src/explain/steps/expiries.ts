@@ -8,7 +8,11 @@ export function findExpiredZnodes(
   { event, node, note }: RecordedNoteOf<'session-expired'>,
 ): readonly string[] | null {
   const proposal = commits.proposals.find(
-    (each) => each.node === node && each.event >= event && each.txn.session === note.session && each.txn.body.type === 'closeSession',
+    (each) =>
+      each.node === node &&
+      each.event >= event &&
+      each.txn.session === note.session &&
+      each.txn.body.type === 'closeSession',
   );
   const body = proposal && commits.txns.some(({ txn }) => txn === proposal.txn) ? bodyOf(proposal.txn) : undefined;
   return body?.type === 'closeSession' ? body.paths2Delete : null;

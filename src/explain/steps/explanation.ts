@@ -1,8 +1,8 @@
 /** How a run came to violate an invariant, as plain data. The panes draw it, and the command line prints it. */
 import type { Zxid } from '../../base/zxid.ts';
+import type { SourceLine } from '../../programs/program.ts';
 import type { PropertyId } from '../../properties/catalog.ts';
 import type { Firing } from '../../spec/firing.ts';
-import type { SourceLine } from '../../programs/program.ts';
 import type { ReplayReport } from '../replay/report.ts';
 
 /** Short remark on a server or client, shown beside it with the step's number. */
@@ -32,7 +32,10 @@ export interface ExplanationStep {
   readonly title: string;
   /** Zero or more full sentences. */
   readonly text: string;
-  /** The faults and other requests between this step and the next one, in sentences that follow `text` and `contrast`. Empty if there are none. */
+  /**
+   * The faults and other requests between this step and the next one, in sentences that follow `text` and `contrast`.
+   * Empty if there are none.
+   */
   readonly sequel: string;
   /** Node on whose timeline lane the step belongs; -1 if it has no single actor. */
   readonly node: number;
@@ -54,10 +57,22 @@ export interface ExplanationStep {
   readonly scriptLines: readonly number[];
 }
 
-/** Something that is wrong at the moment of the violation. `label` has one to three words, such as "never logged" or `should be "new"`. */
+/**
+ * Something that is wrong at the moment of the violation. `label` has one to three words, such as "never logged" or
+ * `should be "new"`.
+ */
 export type ViolationMark =
-  /** `missing`: the server should have the transaction but doesn't. `wrong`: it has the transaction but shouldn't, or has a different one. */
-  | { readonly on: 'record'; readonly node: number; readonly zxid: Zxid; readonly how: 'missing' | 'wrong'; readonly label: string }
+  /**
+   * `missing`: the server should have the transaction but doesn't. `wrong`: it has the transaction but shouldn't, or
+   * has a different one.
+   */
+  | {
+      readonly on: 'record';
+      readonly node: number;
+      readonly zxid: Zxid;
+      readonly how: 'missing' | 'wrong';
+      readonly label: string;
+    }
   /** `nodes` are the servers whose copy is wrong. The znode may be missing from their trees. */
   | { readonly on: 'znode'; readonly path: string; readonly nodes: readonly number[]; readonly label: string }
   /** A server or client as a whole. */
@@ -73,11 +88,14 @@ export interface BrokenRule {
 
 export interface Explanation {
   /**
-   * The first rule of Zab's specification that the run breaks, up to the violation or soon after. Null if none, if an unrelated bug breaks it,
-   * or if the run first does something that the specification doesn't cover.
+   * The first rule of Zab's specification that the run breaks, up to the violation or soon after. Null if none, if an
+   * unrelated bug breaks it, or if the run first does something that the specification doesn't cover.
    */
   readonly brokenRule: BrokenRule | null;
-  /** Sets of bugs that each cause the violation, the responsible one first. Empty if it needs no bug, or if the run is too long to tell. */
+  /**
+   * Sets of bugs that each cause the violation, the responsible one first. Empty if it needs no bug, or if the run is
+   * too long to tell.
+   */
   readonly causes: readonly (readonly string[])[];
   /** The cataloged bugs that are to blame, which leaves out sealed bugs and users' own code. */
   readonly knownBugs: readonly string[];
@@ -90,7 +108,11 @@ export interface Explanation {
   readonly invariant: { readonly id: PropertyId; readonly statement: string };
   /** Event of the violation. The marks apply from this event on. */
   readonly event: number;
-  /** Three to six steps in the order in which they happened, plus any other fault that it needed, a reconfiguration, a recovery that lost acked writes, and other requests. A very short run may have fewer. A client's own code gets at most ten in all. */
+  /**
+   * Three to six steps in the order in which they happened, plus any other fault that it needed, a reconfiguration, a
+   * recovery that lost acked writes, and other requests. A very short run may have fewer. A client's own code gets at
+   * most ten in all.
+   */
   readonly steps: readonly ExplanationStep[];
   readonly marks: readonly ViolationMark[];
 }

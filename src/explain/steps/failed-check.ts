@@ -40,10 +40,16 @@ export function describeFailedCheck(evidence: ViolationEvidence): FailedCheck {
   const path = condition !== null && 'path' in condition ? condition.path : null;
   const reads: Operation[] = [
     ...asked.flatMap((call) => (call.kind === 'request' ? call.operation : [])),
-    ...(typeof path === 'string' ? (['getData', 'getChildren'] as const).map((op) => ({ op, path, watch: false })) : []),
+    ...(typeof path === 'string'
+      ? (['getData', 'getChildren'] as const).map((op) => ({ op, path, watch: false }))
+      : []),
   ];
+
   const peers =
-    node !== undefined && asked.length === 0 ? [names.node(node)] : asked.flatMap((call) => (call.kind === 'peer' ? call.peer : []));
+    node !== undefined && asked.length === 0
+      ? [names.node(node)]
+      : asked.flatMap((call) => (call.kind === 'peer' ? call.peer : []));
+
   return { isLate, message, node, inputs: asked, reads, peers };
 }
 

@@ -1,11 +1,14 @@
 /** Finds the calls that faults hit, and tells what their processes did around them. */
 import { truncateText } from '../../base/text.ts';
+import { shortTimeText } from '../../text/time.ts';
 import { faultActionAt, findRuleOnset } from '../../view/record/fault-spans.ts';
 import { DOUBTFUL_ERRORS, programCallStep, requestText, SLOW_US, withPlace, withSentences } from './call-steps.ts';
 import { STEP_WEIGHTS, type StepCandidate } from './candidate.ts';
 import { isCleared } from './cleared-faults.ts';
+import { AT_ONCE_US, isEphemeralCreation } from './data-flow.ts';
 import { clientOfSession, type ViolationEvidence } from './evidence.ts';
 import { describeFaults, type FaultDescription } from './fault-steps.ts';
+import { latestNote } from './history.ts';
 import {
   callsAfter,
   callsUpTo,
@@ -17,9 +20,6 @@ import {
   writeOf,
   type ProgramCall,
 } from './program-calls.ts';
-import { latestNote } from './history.ts';
-import { shortTimeText } from '../../text/time.ts';
-import { AT_ONCE_US, isEphemeralCreation } from './data-flow.ts';
 
 /** A call that failed or was held up after a fault, or a process's last call before a fault on that process. */
 export interface FaultHit {
@@ -38,6 +38,7 @@ export function listFaultHits(evidence: ViolationEvidence): FaultHit[] {
     .filter(({ role }) => role !== 'repair')
     .slice(-FAULTS_MAX)
     .map((fault) => withExpiredClient(evidence, fault));
+
   const isClient = (node: number): boolean => evidence.ensemble.clients.some((client) => client.node === node);
 
   const disturbed = listProgramCalls(evidence)
@@ -52,10 +53,14 @@ export function listFaultHits(evidence: ViolationEvidence): FaultHit[] {
       const fault = earlier.findLast(isSuspect);
       return fault === undefined ? [] : { call, fault };
     });
+
   const interrupted = faults
     .filter(({ role, nodes }) => role === 'fault' && nodes.every(isClient))
     .filter(({ event }) => !isMessageRule(evidence, event))
-    .flatMap((fault) => fault.nodes.flatMap((node) => callsUpTo(evidence, node, fault.event).slice(-1)).map((call) => ({ call, fault })));
+    .flatMap((fault) =>
+      fault.nodes.flatMap((node) => callsUpTo(evidence, node, fault.event).slice(-1)).map((call) => ({ call, fault })),
+    );
+
   return [...disturbed, ...interrupted]
     .filter(({ fault }) => !isCleared(evidence, fault))
     .sort((a, b) => a.call.sent.event - b.call.sent.event);
@@ -70,12 +75,16 @@ function withExpiredClient({ history }: ViolationEvidence, fault: FaultDescripti
   return client === null ? fault : { ...fault, nodes: [client] };
 }
 
-/** Returns the event of the rule that dropped the call's request or reply. The calls that fail with it lose the same connection. */
+/**
+ * Returns the event of the rule that dropped the call's request or reply. The calls that fail with it lose the same
+ * connection.
+ */
 function findDroppingRule({ history }: ViolationEvidence, call: ProgramCall): number | undefined {
   if (call.kind === 'peer') return undefined;
 
   const drop =
-    call.request.drop ?? history.requests.dropped.find(({ reply }) => reply !== undefined && reply.event === call.reply?.event)?.drop;
+    call.request.drop ??
+    history.requests.dropped.find(({ reply }) => reply !== undefined && reply.event === call.reply?.event)?.drop;
   return drop && findRuleOnset(history.faultSnapshots, drop.rule);
 }
 
@@ -85,12 +94,21 @@ function isMessageRule({ history }: ViolationEvidence, event: number): boolean {
 }
 
 function isDisturbed({ kind, error, sent, end }: ProgramCall, now: number): boolean {
-  return DOUBTFUL_ERRORS.includes(error) || error === 'REFUSED' || (kind === 'request' && (end?.at ?? now) - sent.at >= SLOW_US);
+  return (
+    DOUBTFUL_ERRORS.includes(error) ||
+    error === 'REFUSED' ||
+    (kind === 'request' && (end?.at ?? now) - sent.at >= SLOW_US)
+  );
 }
 
-/** The first hit of each of the latest faults, with what its process had just done, and did next. Hits on writes come first. */
+/**
+ * The first hit of each of the latest faults, with what its process had just done, and did next. Hits on writes come
+ * first.
+ */
 export function hitSteps(evidence: ViolationEvidence, hits: readonly FaultHit[]): StepCandidate[] {
-  const firsts = new Map(hits.toReversed().map(({ call, fault }) => [`${fault.event} ${call.node} ${call.error === null}`, call]));
+  const firsts = new Map(
+    hits.toReversed().map(({ call, fault }) => [`${fault.event} ${call.node} ${call.error === null}`, call]),
+  );
   const isLostWrite = (call: ProgramCall): boolean => call.error !== null && call.kind === 'request' && isAction(call);
   const attempts = new Set([...firsts.values()].map((call) => findAppliedAttempt(evidence, call) ?? call));
   const ranked = [...attempts].sort((a, b) => Number(isLostWrite(b)) - Number(isLostWrite(a)));
@@ -100,7 +118,9 @@ export function hitSteps(evidence: ViolationEvidence, hits: readonly FaultHit[])
     const step = withNextCall(evidence, call, programCallStep(evidence, call, weight));
     return [
       withSentences(step, ...skippedSentences(evidence, call)),
-      ...listNeighbors(evidence, call).map((each) => programCallStep(evidence, each, weight - (isAction(each) ? 2 : 8))),
+      ...listNeighbors(evidence, call).map((each) =>
+        programCallStep(evidence, each, weight - (isAction(each) ? 2 : 8)),
+      ),
     ];
   });
 }
@@ -108,22 +128,29 @@ export function hitSteps(evidence: ViolationEvidence, hits: readonly FaultHit[])
 /** Of this lost write and the lost attempts right before it, returns the latest that took effect. */
 function findAppliedAttempt(evidence: ViolationEvidence, call: ProgramCall): ProgramCall | undefined {
   const calls = [...callsUpTo(evidence, call.node, call.sent.event - 1), call];
-  const isLostAttempt = (each: ProgramCall): boolean => DOUBTFUL_ERRORS.includes(each.error) && requestText(each) === requestText(call);
-  return calls.slice(calls.findLastIndex((each) => !isLostAttempt(each)) + 1).findLast((each) => writeOf(each) !== undefined);
+  const isLostAttempt = (each: ProgramCall): boolean =>
+    DOUBTFUL_ERRORS.includes(each.error) && requestText(each) === requestText(call);
+  return calls
+    .slice(calls.findLastIndex((each) => !isLostAttempt(each)) + 1)
+    .findLast((each) => writeOf(each) !== undefined);
 }
 
 /** The earlier calls in the same turn of the process's loop, and the later ones up to its next write. */
 function listNeighbors(evidence: ViolationEvidence, call: ProgramCall): ProgramCall[] {
   const earlier = callsUpTo(evidence, call.node, call.sent.event - 1).slice(-NEIGHBORS_MAX);
   const turn = earlier.slice(earlier.findLastIndex((each) => siteOf(each) === siteOf(call)) + 1);
-  const before = turn.filter(({ end }, i) => (end !== null && (turn[i + 1] ?? call).sent.at - end.at < SLOW_US) || i === turn.length - 1);
+  const before = turn.filter(
+    ({ end }, i) => (end !== null && (turn[i + 1] ?? call).sent.at - end.at < SLOW_US) || i === turn.length - 1,
+  );
 
   const later = callsAfter(evidence, call)
     .filter(({ error }) => !DOUBTFUL_ERRORS.includes(error))
     .filter((each) => !isRepeatedSetup(evidence, call, each))
     .slice(0, NEIGHBORS_MAX);
+
   // What a process makes of a rejected retry shows only in its next action.
-  const isRejectedRetry = (each: ProgramCall): boolean => each.error !== null && requestText(each) === requestText(call);
+  const isRejectedRetry = (each: ProgramCall): boolean =>
+    each.error !== null && requestText(each) === requestText(call);
   const reaction = later.findIndex((each) => isAction(each) && !isRejectedRetry(each));
   const action = reaction === -1 ? later.findIndex(isAction) : reaction;
   const isLost = call.error !== null && writeOf(call) === undefined;
@@ -133,7 +160,9 @@ function listNeighbors(evidence: ViolationEvidence, call: ProgramCall): ProgramC
 /** Whether a process that starts over only finds a permanent znode that it had created before the call that was hit. */
 function isRepeatedSetup(evidence: ViolationEvidence, hit: ProgramCall, call: ProgramCall): boolean {
   if (call.error !== 'NODEEXISTS' || callsAfter(evidence, call).length === 0) return false;
-  const creation = callsUpTo(evidence, hit.node, hit.sent.event - 1).find((each) => requestText(each) === requestText(call));
+  const creation = callsUpTo(evidence, hit.node, hit.sent.event - 1).find(
+    (each) => requestText(each) === requestText(call),
+  );
   return creation !== undefined && writeOf(creation)?.changes.some(isEphemeralCreation) === false;
 }
 
@@ -141,21 +170,34 @@ function isRepeatedSetup(evidence: ViolationEvidence, hit: ProgramCall, call: Pr
 function skippedSentences(evidence: ViolationEvidence, call: ProgramCall): string[] {
   const shapeOf = (each: ProgramCall): string =>
     `${siteOf(each)} ${each.kind === 'peer' ? '' : pathsOf(each.operation).join().replaceAll(/\d/g, '')}`;
-  const nextActions = (each: ProgramCall): ProgramCall[] => callsAfter(evidence, each).slice(0, NEIGHBORS_MAX).filter(isAction);
+  const nextActions = (each: ProgramCall): ProgramCall[] =>
+    callsAfter(evidence, each).slice(0, NEIGHBORS_MAX).filter(isAction);
   const mayBeRetry = ({ node, sent }: ProgramCall): boolean => node === call.node && sent.event >= call.sent.event;
-  const other = listProgramCalls(evidence).find((each) => !mayBeRetry(each) && each.error === null && shapeOf(each) === shapeOf(call));
-  const [usual] = other === undefined || (writeOf(call) === undefined && call.end === null) || !isAction(call) ? [] : nextActions(other);
+  const other = listProgramCalls(evidence).find(
+    (each) => !mayBeRetry(each) && each.error === null && shapeOf(each) === shapeOf(call),
+  );
+  const [usual] =
+    other === undefined || (writeOf(call) === undefined && call.end === null) || !isAction(call)
+      ? []
+      : nextActions(other);
   if (other === undefined || usual === undefined || shapeOf(usual) === shapeOf(call)) return [];
 
   // If that action also came before the first such call, it belongs to the loop's next turn.
   if (callsUpTo(evidence, other.node, other.sent.event).some((each) => shapeOf(each) === shapeOf(usual))) return [];
 
   const [actual] = nextActions(call);
-  if (actual !== undefined && (shapeOf(actual) === shapeOf(usual) || [call, usual].map(requestText).includes(requestText(actual))))
+  if (
+    actual !== undefined &&
+    (shapeOf(actual) === shapeOf(usual) || [call, usual].map(requestText).includes(requestText(actual)))
+  ) {
     return [];
+  }
+
   const action = withPlace(truncateText(requestText(usual), 80), usual.place);
   const caller = evidence.names.node(other.node);
-  return [`At ${shortTimeText(other.sent.at)}, ${caller}'s call from this line is followed by ${action}, but this one isn't.`];
+  return [
+    `At ${shortTimeText(other.sent.at)}, ${caller}'s call from this line is followed by ${action}, but this one isn't.`,
+  ];
 }
 
 /** Adds how the process went on after an error, which shows whether it retried. */
@@ -166,9 +208,15 @@ export function withNextCall(evidence: ViolationEvidence, call: ProgramCall, ste
   const who = evidence.names.node(call.node);
   const [next] = callsAfter(evidence, call);
   if (next === undefined) return withSentences(step, `${who} makes no further call.`);
+
   if (siteOf(next) === siteOf(call) && requestText(next) === requestText(call)) {
-    const isPrompted = latestNote(evidence.history, 'call-received', call.node, next.sent.event)?.event === next.sent.event;
+    const isPrompted =
+      latestNote(evidence.history, 'call-received', call.node, next.sent.event)?.event === next.sent.event;
     return isPrompted ? step : withSentences(step, `${who} repeats the call.`);
   }
-  return withSentences(step, `${withPlace(`${who}'s next call is ${truncateText(requestText(next), 80)}`, next.place)}.`);
+
+  return withSentences(
+    step,
+    `${withPlace(`${who}'s next call is ${truncateText(requestText(next), 80)}`, next.place)}.`,
+  );
 }

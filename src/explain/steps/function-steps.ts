@@ -1,4 +1,7 @@
-/** Explains the failure of a user's function that replaces a recipe: its calls, and those of the functions that it depended on. */
+/**
+ * Explains the failure of a user's function that replaces a recipe: its calls, and those of the functions that it
+ * depended on.
+ */
 import { pluralize } from '../../base/english.ts';
 import type { SourceLine } from '../../programs/program.ts';
 import { clientCallText, clientResultText } from '../../text/narration/client-calls.ts';
@@ -37,6 +40,7 @@ export function functionSteps(evidence: ViolationEvidence): StepCandidate[] {
   const related = findRelatedCalls(evidence, failing);
   const own = callSteps(evidence, failing, 'cause');
   const others = related.map((call) => callSteps(evidence, call, 'related'));
+
   // Of a function that has done its job, only the writes and the last call matter.
   const background = others.flatMap((steps) => steps.filter(({ weight }) => weight > STEP_WEIGHTS.related));
   const calls = [...background, ...own];
@@ -52,17 +56,27 @@ export function functionSteps(evidence: ViolationEvidence): StepCandidate[] {
 }
 
 /** A reader would take a call that isn't shown for one that the code forgot. */
-function withOmissions(step: StepCandidate, all: readonly StepCandidate[], kept: readonly StepCandidate[]): StepCandidate {
+function withOmissions(
+  step: StepCandidate,
+  all: readonly StepCandidate[],
+  kept: readonly StepCandidate[],
+): StepCandidate {
   const before = all.slice(0, all.indexOf(step));
   const count = before.length - 1 - before.findLastIndex((each) => kept.includes(each));
   if (count === 0) return step;
   return {
     ...step,
-    sentences: [...step.sentences, `(${pluralize(count, 'step')} before this one ${count === 1 ? "isn't" : "aren't"} shown.)`],
+    sentences: [
+      ...step.sentences,
+      `(${pluralize(count, 'step')} before this one ${count === 1 ? "isn't" : "aren't"} shown.)`,
+    ],
   };
 }
 
-/** The last call of the client that the failure names. Without one, it's the longest wait, or else the call that ended last. */
+/**
+ * The last call of the client that the failure names. Without one, it's the longest wait, or else the call that ended
+ * last.
+ */
 function findFailingCall({ history, clients: [client] }: ViolationEvidence): RecordedSequence | undefined {
   const all = history.functions?.sequences ?? [];
   if (client !== undefined) return all.findLast(({ node }) => node === client);
@@ -84,10 +98,22 @@ function findRelatedCalls(evidence: ViolationEvidence, failing: RecordedSequence
     acquires.findLast(({ state }) => path?.startsWith(`${state.command.path}/${state.tag}`));
 
   const blockers =
-    failing.end === null && failing.state.command.op === 'lock' ? listAwaited(failing).flatMap((path) => creatorOf(path) ?? []) : [];
-  const releases = all.filter(({ state }) => state.command.op === 'unlock' && blockers.some((each) => each === creatorOf(state.held)));
+    failing.end === null && failing.state.command.op === 'lock'
+      ? listAwaited(failing).flatMap((path) => creatorOf(path) ?? [])
+      : [];
+
+  const releases = all.filter(
+    ({ state }) => state.command.op === 'unlock' && blockers.some((each) => each === creatorOf(state.held)),
+  );
   const rivals = clients.slice(1).map((rival) => acquires.findLast(({ node }) => node === rival));
-  const related = unique([creatorOf(failing.state.held), ...rivals, ...blockers, ...releases, findRootRemover(evidence, failing)]);
+  const related = unique([
+    creatorOf(failing.state.held),
+    ...rivals,
+    ...blockers,
+    ...releases,
+    findRootRemover(evidence, failing),
+  ]);
+
   return related.flatMap((call) => (call === undefined || call === failing ? [] : call));
 }
 
@@ -115,18 +141,27 @@ function listAwaited({ state: { waits, answers, command } }: RecordedSequence): 
 }
 
 /** Steps that change or reveal something weigh more than the others, and so does the last. */
-function callSteps(evidence: ViolationEvidence, sequence: RecordedSequence, role: 'cause' | 'related'): StepCandidate[] {
+function callSteps(
+  evidence: ViolationEvidence,
+  sequence: RecordedSequence,
+  role: 'cause' | 'related',
+): StepCandidate[] {
   const trace = evidence.history.functions?.trace(sequence.state) ?? null;
   if (trace === null) return [];
+
   const call = { ...sequence, ...trace };
   const weight = STEP_WEIGHTS[role];
 
   const steps: StepCandidate[] = [];
   let prints: { text: string; place: SourceLine | null }[] = [];
   const append = (sentences: readonly string[], bonus = 0): void => {
-    const last = steps.pop() ?? { ...blankStep(call, call.turns[0], null, weight), title: `${actorOf(evidence, call)} starts` };
+    const last = steps.pop() ?? {
+      ...blankStep(call, call.turns[0], null, weight),
+      title: `${actorOf(evidence, call)} starts`,
+    };
     steps.push({ ...last, weight: last.weight + bonus, sentences: [...last.sentences, ...sentences] });
   };
+
   for (const act of call.acts) {
     if (act.kind === 'print') {
       prints.push({ text: act.text, place: placeOf(call, act) });
@@ -134,17 +169,34 @@ function callSteps(evidence: ViolationEvidence, sequence: RecordedSequence, role
     }
     if (prints.length > 0) append(printSentences(prints));
     prints = [];
-    steps.push(act.kind === 'request' ? requestStep(evidence, call, act, weight) : waitStep(evidence, call, act, weight));
+    steps.push(
+      act.kind === 'request' ? requestStep(evidence, call, act, weight) : waitStep(evidence, call, act, weight),
+    );
   }
 
   // Another function's read can't have had a part in the failure before its reply.
   const last = call.acts.findLast(({ kind }) => kind !== 'print');
-  const isBystander = role === 'related' && call.end === null && last?.kind === 'request' && last.end === null && !isWrite(last.operation);
-  append([...printSentences(prints), ...endingSentences(call, steps.at(-1))], isBystander ? 0 : STEP_WEIGHTS.background);
+  const isBystander =
+    role === 'related' &&
+    call.end === null &&
+    last?.kind === 'request' &&
+    last.end === null &&
+    !isWrite(last.operation);
+
+  append(
+    [...printSentences(prints), ...endingSentences(call, steps.at(-1))],
+    isBystander ? 0 : STEP_WEIGHTS.background,
+  );
+
   return foldRepeats(steps);
 }
 
-function requestStep(evidence: ViolationEvidence, call: TracedCall, act: Act<'request'>, weight: number): StepCandidate {
+function requestStep(
+  evidence: ViolationEvidence,
+  call: TracedCall,
+  act: Act<'request'>,
+  weight: number,
+): StepCandidate {
   const { operation, end } = act;
   const sent = momentOf(call, act.turn);
   const ended = end === null ? sent : momentOf(call, end.turn);
@@ -176,7 +228,10 @@ function requestStep(evidence: ViolationEvidence, call: TracedCall, act: Act<'re
   };
 }
 
-/** A function's requests leave one at a time, so only the first without an answer can be on its way. Undefined if the act made none. */
+/**
+ * A function's requests leave one at a time, so only the first without an answer can be on its way. Undefined if the
+ * act made none.
+ */
 function findRequest({ history }: ViolationEvidence, call: TracedCall, act: Act<'request'>): RequestLife | undefined {
   const turn = act.end?.turn ?? call.turns.length;
   const first = call.acts.find((each) => each.kind === 'request' && (each.end?.turn ?? call.turns.length) === turn);
@@ -184,21 +239,33 @@ function findRequest({ history }: ViolationEvidence, call: TracedCall, act: Act<
 
   const answeredIn = call.turns[turn]?.event;
   return history.requests.all.find(
-    ({ invoked, reply }) => invoked.node === call.node && invoked.note.call === call.state.call && reply?.event === answeredIn,
+    ({ invoked, reply }) =>
+      invoked.node === call.node && invoked.note.call === call.state.call && reply?.event === answeredIn,
   );
 }
 
-function waitStep(evidence: ViolationEvidence, call: TracedCall, act: Act<'watch' | 'sleep'>, weight: number): StepCandidate {
+function waitStep(
+  evidence: ViolationEvidence,
+  call: TracedCall,
+  act: Act<'watch' | 'sleep'>,
+  weight: number,
+): StepCandidate {
   const place = placeOf(call, act);
   const text = act.kind === 'sleep' ? `sleep ${act.ms} ms` : `the watch on ${act.path} fires with ${act.event}`;
-  return { ...blankStep(call, momentOf(call, act.turn), place, weight), title: withPlace(`${actorOf(evidence, call)}: ${text}`, place) };
+  return {
+    ...blankStep(call, momentOf(call, act.turn), place, weight),
+    title: withPlace(`${actorOf(evidence, call)}: ${text}`, place),
+  };
 }
 
 function endingSentences({ name, end, state, acts }: TracedCall, last: StepCandidate | undefined): string[] {
-  if (end === null) return state.waits === null || state.waits === '' ? [] : [`Then ${name} waits, with a watch on ${state.waits}.`];
+  if (end === null) {
+    return state.waits === null || state.waits === '' ? [] : [`Then ${name} waits, with a watch on ${state.waits}.`];
+  }
 
   const when = last !== undefined && end.at - last.at >= SLOW_US ? `At ${shortTimeText(end.at)},` : 'Then';
   if (end.error === 'SYSTEMERROR') return [`${when} ${name} fails with an error of its own.`];
+
   if (end.error !== 'OK') {
     const isOwn = acts.every(
       (act) => act.kind !== 'request' || act.end === null || errorThrownBy(act.operation, act.end.answer) !== end.error,
@@ -225,12 +292,23 @@ function deletionSteps(evidence: ViolationEvidence, calls: readonly StepCandidat
     const isClose = bodyOf(txn).type === 'closeSession';
     const subject = isClose ? `${sessionEndText(evidence, node, write.proposal)}, which` : names.node(node);
     const about = { ...stepPosition(write.proposal), node, clients: [node], paths, sentences: [] };
-    return [{ ...about, kind: isClose ? 'fault' : 'request', weight: STEP_WEIGHTS.direct, title: `${subject} ${changesText(write)}` }];
+    return [
+      {
+        ...about,
+        kind: isClose ? 'fault' : 'request',
+        weight: STEP_WEIGHTS.direct,
+        title: `${subject} ${changesText(write)}`,
+      },
+    ];
   });
 }
 
 /** The crashes and pauses of these clients since the first call, and the ends of their sessions that delete nothing. */
-function sessionSteps(evidence: ViolationEvidence, nodes: readonly number[], calls: readonly StepCandidate[]): StepCandidate[] {
+function sessionSteps(
+  evidence: ViolationEvidence,
+  nodes: readonly number[],
+  calls: readonly StepCandidate[],
+): StepCandidate[] {
   const { history, names } = evidence;
   const since = Math.min(...calls.map(({ event }) => event));
   const ends = notesOfType(history, 'broadcast').flatMap((proposal) => {
@@ -241,8 +319,16 @@ function sessionSteps(evidence: ViolationEvidence, nodes: readonly number[], cal
 
     return { ...proposal, node, title: `${sessionEndText(evidence, node, proposal)}, which deletes no znode` };
   });
-  const pauses = notesOfType(history, 'node-paused').map((each) => ({ ...each, title: `${names.node(each.node)} is paused` }));
-  const crashes = notesOfType(history, 'node-down').map((each) => ({ ...each, title: `${names.node(each.node)} goes down` }));
+
+  const pauses = notesOfType(history, 'node-paused').map((each) => ({
+    ...each,
+    title: `${names.node(each.node)} is paused`,
+  }));
+
+  const crashes = notesOfType(history, 'node-down').map((each) => ({
+    ...each,
+    title: `${names.node(each.node)} goes down`,
+  }));
 
   return [...ends, ...pauses, ...crashes]
     .filter(({ node, event }) => nodes.includes(node) && event > since)
@@ -258,16 +344,26 @@ function sessionSteps(evidence: ViolationEvidence, nodes: readonly number[], cal
     }));
 }
 
-function sessionEndText({ history, names }: ViolationEvidence, node: number, { event, note: { txn } }: Write['proposal']): string {
+function sessionEndText(
+  { history, names }: ViolationEvidence,
+  node: number,
+  { event, note: { txn } }: Write['proposal'],
+): string {
   const isOld = latestNote(history, 'client-session', node, event)?.note.session !== txn.session;
   const hasExpired = notesOfType(history, 'session-expired').some(({ note }) => note.session === txn.session);
   return `${names.node(node)}'s ${isOld ? 'previous ' : ''}session ${hasExpired ? 'expires' : 'ends'}`;
 }
 
-function blankStep({ node }: TracedCall, moment: Moment, place: SourceLine | null, weight: number): Omit<StepCandidate, 'title'> {
+function blankStep(
+  { node }: TracedCall,
+  moment: Moment,
+  place: SourceLine | null,
+  weight: number,
+): Omit<StepCandidate, 'title'> {
   return { ...moment, node, kind: 'request', weight, sentences: [], clients: [node], place };
 }
 
 const actorOf = ({ names }: ViolationEvidence, { node, name }: TracedCall): string => `${names.node(node)}'s ${name}`;
 const momentOf = ({ turns }: TracedCall, turn: number): Moment => turns[turn] ?? turns[0];
-const placeOf = ({ file }: TracedCall, { line }: FunctionAct): SourceLine | null => (line === 0 ? null : { file, line });
+const placeOf = ({ file }: TracedCall, { line }: FunctionAct): SourceLine | null =>
+  line === 0 ? null : { file, line };

@@ -1,4 +1,7 @@
-/** Decides which item a failure is about: the one that the check names, or that changed what it read more or less often than the others. */
+/**
+ * Decides which item a failure is about: the one that the check names, or that changed what it read more or less often
+ * than the others.
+ */
 import { groupByKey } from '../../view/logs/collapse.ts';
 import { affects, traceData } from './data-flow.ts';
 import type { ViolationEvidence } from './evidence.ts';
@@ -30,8 +33,9 @@ export function findHarmedItem(
 
   // An error that escapes is about its own call, whatever else is unfinished.
   const last = check.inputs.at(-1);
-  if (evidence.violation.kind === 'exception')
+  if (evidence.violation.kind === 'exception') {
     return items.find(({ calls, implied }) => last !== undefined && calls.includes(last) && !implied.has(last)) ?? null;
+  }
 
   // A number in a message may be anything.
   const words = new Set(check.message.match(/[\w-]+/g)?.filter((word) => /\D/.test(word)));
@@ -63,7 +67,9 @@ function findDeviant(evidence: ViolationEvidence, check: FailedCheck, all: reado
   if (repeated !== null) return repeated;
 
   // An item that's still on its way lacks effects too, which is only wrong once time is up.
-  const short = items.filter((item) => countOf(item) < usual || (check.isLate && isPending(item) && (!hasUpdates || isHit(item))));
+  const short = items.filter(
+    (item) => countOf(item) < usual || (check.isLate && isPending(item) && (!hasUpdates || isHit(item))),
+  );
   const gone = short.filter((item) => !isPending(item));
   const dropped = gone.filter(({ effects, calls }) => effects.length > 0 || calls.some(isFailedWrite));
   const overdue = short.filter(isPending);
@@ -77,7 +83,9 @@ function findDeviant(evidence: ViolationEvidence, check: FailedCheck, all: reado
 }
 
 function isEffect(call: ProgramCall, { reads, peers, inputs }: FailedCheck): boolean {
-  if (call.kind === 'peer') return call.isReceived && peers.includes(call.peer) && !inputs.some((input) => siteOf(input) === siteOf(call));
+  if (call.kind === 'peer') {
+    return call.isReceived && peers.includes(call.peer) && !inputs.some((input) => siteOf(input) === siteOf(call));
+  }
   const { write } = call;
   return write !== undefined && reads.some((read) => affects(write, read));
 }
@@ -86,7 +94,12 @@ function isEffect(call: ProgramCall, { reads, peers, inputs }: FailedCheck): boo
 function readsUntouchedValue({ inputs }: FailedCheck): boolean {
   const last = inputs.at(-1);
   const result = last?.kind === 'request' ? last.reply?.note.result : null;
-  return result?.op === 'getData' && result.stat.version === 0 && last?.kind === 'request' && !/\d/.test(pathsOf(last.operation).join());
+  return (
+    result?.op === 'getData' &&
+    result.stat.version === 0 &&
+    last?.kind === 'request' &&
+    !/\d/.test(pathsOf(last.operation).join())
+  );
 }
 
 function isFailedWrite(call: ProgramCall): boolean {
@@ -97,9 +110,17 @@ export function isUpdate(call: ProgramCall): boolean {
   return call.kind === 'peer' || call.write?.changes.some(({ kind }) => kind === 'set') === true;
 }
 
-/** An item is pending while a znode that it created still shows in what the check read, or while a call is taking it to the checked process. */
-function makePendingTest(evidence: ViolationEvidence, { reads, peers, isLate }: FailedCheck): (item: HarmedItem) => boolean {
-  const latest = new Map(traceData(evidence).writes.flatMap(({ changes }) => changes.map(({ path, kind }) => [path, kind])));
+/**
+ * An item is pending while a znode that it created still shows in what the check read, or while a call is taking it to
+ * the checked process.
+ */
+function makePendingTest(
+  evidence: ViolationEvidence,
+  { reads, peers, isLate }: FailedCheck,
+): (item: HarmedItem) => boolean {
+  const latest = new Map(
+    traceData(evidence).writes.flatMap(({ changes }) => changes.map(({ path, kind }) => [path, kind])),
+  );
   const isInFlight = (call: ProgramCall): boolean =>
     call.kind === 'peer' && peers.includes(call.peer) && !call.isReceived && call.end === null;
 

@@ -53,17 +53,30 @@ const LABELS_BY_INVARIANT: { readonly [Id in PropertyId]: (violation: ViolationF
       'committed-too-late': 'An old leader committed a write that was already lost',
     }[kind],
     zxids: [operands.zxid],
-    record: kind === 'lost' || kind === 'seen-lost' ? MISSING_TXN_LABEL : kind === 'stray' ? 'stray' : 'not in later epoch',
+    record:
+      kind === 'lost' || kind === 'seen-lost' ? MISSING_TXN_LABEL : kind === 'stray' ? 'stray' : 'not in later epoch',
   }),
-  'I-UNC': ({ operands }) => ({ headline: 'A client saw an uncommitted write', zxids: [operands.uncommitted], record: 'not committed' }),
+  'I-UNC': ({ operands }) => ({
+    headline: 'A client saw an uncommitted write',
+    zxids: [operands.uncommitted],
+    record: 'not committed',
+  }),
   'I-PO': primaryOrderLabels,
   'I-LOG': ({ kind, operands: { zxid, last, expected } }) => {
     if (kind === 'hole') return { headline: 'A log has a gap', zxids: [expected], record: MISSING_TXN_LABEL };
-    if (kind === 'extra') return { headline: "A log has a transaction that doesn't belong there", zxids: [last], record: "doesn't belong" };
-    if (zxid === last) return { headline: 'A server logged a transaction twice', zxids: [zxid], record: 'logged twice' };
+    if (kind === 'extra') {
+      return { headline: "A log has a transaction that doesn't belong there", zxids: [last], record: "doesn't belong" };
+    }
+    if (zxid === last) {
+      return { headline: 'A server logged a transaction twice', zxids: [zxid], record: 'logged twice' };
+    }
     return { headline: 'A log is out of order', zxids: [zxid], record: 'out of order' };
   },
-  'I-DIG': ({ operands }) => ({ headline: "A server's tree differs from the leader's", zxids: [operands.zxid], record: 'wrong digest' }),
+  'I-DIG': ({ operands }) => ({
+    headline: "A server's tree differs from the leader's",
+    zxids: [operands.zxid],
+    record: 'wrong digest',
+  }),
   'I-REC': recoveryLabels,
   'I-TREE': (found) => ({
     headline: found.kind === 'number-taken' ? 'A sequence number was used twice' : "A server's tree is inconsistent",
@@ -78,7 +91,11 @@ const LABELS_BY_INVARIANT: { readonly [Id in PropertyId]: (violation: ViolationF
   }),
   'I-CODE': (found) =>
     found.kind === 'served-before-history'
-      ? { headline: 'A follower served clients before it caught up', zxids: [found.operands.missing], record: MISSING_TXN_LABEL }
+      ? {
+          headline: 'A follower served clients before it caught up',
+          zxids: [found.operands.missing],
+          record: MISSING_TXN_LABEL,
+        }
       : {
           headline: impossibleStateHeadline(found.kind, found.operands.why),
           zxids: [found.operands.zxid, found.operands.expected],
@@ -106,11 +123,17 @@ const LABELS_BY_INVARIANT: { readonly [Id in PropertyId]: (violation: ViolationF
   'I-SESS': sessionLabels,
   'I-EXP': () => ({ headline: "A connected client's session expired", node: 'expired' }),
   'I-CFG': (found) => ({
-    headline: found.kind === 'without-quorum' ? 'A reconfig was committed without both quorums' : 'A server uses the wrong configuration',
+    headline:
+      found.kind === 'without-quorum'
+        ? 'A reconfig was committed without both quorums'
+        : 'A server uses the wrong configuration',
     zxids: ['zxid' in found.operands ? found.operands.zxid : found.operands.version],
     ...(found.kind === 'without-quorum' ? { record: 'no quorum' } : { node: 'wrong configuration' }),
   }),
-  'I-BOOT': ({ operands }) => ({ ...FAILED_START_LABELS, ...(operands.why === 'log-without-snapshot' && { node: 'no snapshot' }) }),
+  'I-BOOT': ({ operands }) => ({
+    ...FAILED_START_LABELS,
+    ...(operands.why === 'log-without-snapshot' && { node: 'no snapshot' }),
+  }),
   'I-LIVE': livenessLabels,
   'I-MUTEX': (found) =>
     found.kind === 'two-holders'
@@ -219,7 +242,11 @@ const LABELS_BY_INVARIANT: { readonly [Id in PropertyId]: (violation: ViolationF
     node: 'unsafe state',
   }),
   'I-RULE': ruleLabels,
-  'I-SPEC': ({ operands: { firing } }) => ({ headline: 'A server broke a rule of Zab', zxids: [firing.zxid], node: 'broke a rule' }),
+  'I-SPEC': ({ operands: { firing } }) => ({
+    headline: 'A server broke a rule of Zab',
+    zxids: [firing.zxid],
+    node: 'broke a rule',
+  }),
 };
 
 function ruleLabels(found: ViolationFor<'I-RULE'>): ViolationLabels {
@@ -251,11 +278,16 @@ function ruleLabels(found: ViolationFor<'I-RULE'>): ViolationLabels {
   return { ...harm, zxids: 'zxid' in found.operands ? [found.operands.zxid] : [] };
 }
 
-function impossibleStateHeadline(kind: Exclude<ViolationFor<'I-CODE'>['kind'], 'served-before-history'>, why: string): string {
+function impossibleStateHeadline(
+  kind: Exclude<ViolationFor<'I-CODE'>['kind'], 'served-before-history'>,
+  why: string,
+): string {
   if (kind === 'bad-proposal') return 'A follower got a proposal out of order';
   if (kind === 'bad-ack') return "A leader got an ack that it didn't expect";
   if (kind === 'bad-state' || why === 'not-on-toBeApplied') return 'A server hit an internal error';
-  return why === 'not-the-next' ? 'A leader committed a write out of order' : "A server got a commit that it couldn't apply";
+  return why === 'not-the-next'
+    ? 'A leader committed a write out of order'
+    : "A server got a commit that it couldn't apply";
 }
 
 function primaryOrderLabels(found: ViolationFor<'I-PO'>): ViolationLabels {
@@ -270,7 +302,9 @@ function primaryOrderLabels(found: ViolationFor<'I-PO'>): ViolationLabels {
     }
     case 'went-back':
     case 'late':
-      if (zxid === found.operands.last) return { headline: 'A server applied a transaction twice', zxids: [zxid], record: 'applied twice' };
+      if (zxid === found.operands.last) {
+        return { headline: 'A server applied a transaction twice', zxids: [zxid], record: 'applied twice' };
+      }
       return { headline: 'A server applied transactions out of order', zxids: [zxid], record: 'out of order' };
     case 'commit-order':
       return { headline: 'A leader committed out of order', zxids: [zxid - 1, zxid], node: 'out of order' };
@@ -281,16 +315,28 @@ function primaryOrderLabels(found: ViolationFor<'I-PO'>): ViolationLabels {
 
 function recoveryLabels(found: ViolationFor<'I-REC'>): ViolationLabels {
   const { zxid } = found.operands;
-  if (found.kind === 'digest') return { headline: 'A server recovered the wrong tree', zxids: [zxid], record: 'wrong digest' };
-  if (found.kind === 'resurfaced') return { headline: 'A discarded transaction came back', zxids: [zxid], record: 'came back' };
+  if (found.kind === 'digest') {
+    return { headline: 'A server recovered the wrong tree', zxids: [zxid], record: 'wrong digest' };
+  }
+  if (found.kind === 'resurfaced') {
+    return { headline: 'A discarded transaction came back', zxids: [zxid], record: 'came back' };
+  }
   return found.kind === 'hole'
     ? { headline: 'Recovery skipped a transaction', zxids: [found.operands.expected], record: MISSING_TXN_LABEL }
-    : { headline: "Recovery replayed a transaction that doesn't belong", zxids: [found.operands.last], record: "doesn't belong" };
+    : {
+        headline: "Recovery replayed a transaction that doesn't belong",
+        zxids: [found.operands.last],
+        record: "doesn't belong",
+      };
 }
 
 function ephemeralLabels({ kind, operands }: ViolationFor<'I-EPH'>): ViolationLabels {
   if (kind === 'taken-along') {
-    return { headline: 'A znode was deleted when the wrong session ended', zxids: [operands.zxid], znode: 'wrongly deleted' };
+    return {
+      headline: 'A znode was deleted when the wrong session ended',
+      zxids: [operands.zxid],
+      znode: 'wrongly deleted',
+    };
   }
   if (kind === 'survives' && operands.isOnlyIndexed === true) {
     return { headline: "A server's index of ephemeral znodes is out of date", node: 'stale index' };
@@ -302,22 +348,43 @@ function ephemeralLabels({ kind, operands }: ViolationFor<'I-EPH'>): ViolationLa
 function sessionLabels(found: ViolationFor<'I-SESS'>): ViolationLabels {
   switch (found.kind) {
     case 'reused':
-      return { headline: 'A session ID was used twice', zxids: [found.operands.opened, found.operands.zxid], node: 'session reused' };
+      return {
+        headline: 'A session ID was used twice',
+        zxids: [found.operands.opened, found.operands.zxid],
+        node: 'session reused',
+      };
     case 'expired-elsewhere':
       return { headline: "A server that isn't the leader expired a session", node: 'not the leader' };
     case 'stale-owner':
-      return { headline: 'A write took effect after its session had moved', zxids: [found.operands.zxid], record: 'session had moved' };
+      return {
+        headline: 'A write took effect after its session had moved',
+        zxids: [found.operands.zxid],
+        record: 'session had moved',
+      };
     case 'write-after-close':
-      return { headline: 'A write took effect after its session had ended', zxids: [found.operands.zxid], record: 'session had ended' };
+      return {
+        headline: 'A write took effect after its session had ended',
+        zxids: [found.operands.zxid],
+        record: 'session had ended',
+      };
     case 'revived':
-      return { headline: 'A client resumed a session that had ended', zxids: [found.operands.closed], node: 'session revived' };
+      return {
+        headline: 'A client resumed a session that had ended',
+        zxids: [found.operands.closed],
+        node: 'session revived',
+      };
     default:
-      return { headline: "A server's session table is wrong", node: found.kind === 'missing' ? 'session missing' : 'extra session' };
+      return {
+        headline: "A server's session table is wrong",
+        node: found.kind === 'missing' ? 'session missing' : 'extra session',
+      };
   }
 }
 
 function livenessLabels(found: ViolationFor<'I-LIVE'>): ViolationLabels {
-  if (found.kind === 'unfinished') return { headline: 'A proposal never commits', zxids: [found.operands.zxid], record: 'never committed' };
+  if (found.kind === 'unfinished') {
+    return { headline: 'A proposal never commits', zxids: [found.operands.zxid], record: 'never committed' };
+  }
   return {
     circling: { headline: 'The election never ends', node: 'keeps voting' },
     'no-leader': { headline: 'The ensemble is stuck without a leader', node: 'no leader' },
@@ -338,7 +405,11 @@ function referenceLabels(found: ViolationFor<'I-REF'>): ViolationLabels {
     'stale-after-sync': { headline: 'A read after sync was stale', node: 'stale read' },
     untold: { headline: 'A watch event was lost', znode: 'event lost' },
     event: { headline: 'A client got the wrong watch event', znode: 'wrong event' },
-    'event-unexplained': { headline: 'A client got a watch event without a change', znode: 'wrong event', node: 'wrong event' },
+    'event-unexplained': {
+      headline: 'A client got a watch event without a change',
+      znode: 'wrong event',
+      node: 'wrong event',
+    },
     'event-exposed': { headline: 'A watch event ignored an ACL', znode: 'not readable' },
     'event-withheld': { headline: 'A watch event was withheld for no reason', znode: 'event lost' },
     'never-deleted': { headline: 'An expired znode was never deleted', znode: 'should be deleted' },

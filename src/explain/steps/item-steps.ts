@@ -7,6 +7,7 @@ import { groupByKey } from '../../view/logs/collapse.ts';
 import { programCallStep, requestText, resultText, withSentences } from './call-steps.ts';
 import { STEP_WEIGHTS, type StepCandidate } from './candidate.ts';
 import { affects, findStaleWrite, isEphemeralCreation, traceData } from './data-flow.ts';
+import { staleSentence } from './data-steps.ts';
 import { unique, type ViolationEvidence } from './evidence.ts';
 import type { ViolationMark } from './explanation.ts';
 import type { FailedCheck } from './failed-check.ts';
@@ -14,24 +15,32 @@ import { withNextCall } from './fault-hits.ts';
 import { isUpdate, type HarmedItem } from './harmed-item.ts';
 import { callsAfter, isAction, siteOf, writeOf, type ProgramCall } from './program-calls.ts';
 import { listRepeatCauses } from './repeat-causes.ts';
-import { staleSentence } from './data-steps.ts';
 
 const GROUPS_MAX = 60;
 const MARKS_MAX = 3;
 
 export function itemSteps(evidence: ViolationEvidence, check: FailedCheck, item: HarmedItem): StepCandidate[] {
   const causes = listRepeatCauses(evidence, item);
-  const own = item.calls.filter((call) => !item.implied.has(call) || call.node !== check.node || item.effects.includes(call));
+  const own = item.calls.filter(
+    (call) => !item.implied.has(call) || call.node !== check.node || item.effects.includes(call),
+  );
   const calls = unique([...own, ...causes]).sort((a, b) => a.sent.event - b.sent.event);
-  const groups = groupByKey(calls, (call) => `${call.node} ${siteOf(call)} ${requestText(call)} ${resultText(call)}`).slice(-GROUPS_MAX);
+  const groups = groupByKey(
+    calls,
+    (call) => `${call.node} ${siteOf(call)} ${requestText(call)} ${resultText(call)}`,
+  ).slice(-GROUPS_MAX);
 
-  const weightOf = (call: ProgramCall): number => Math.max(weigh(item, call), causes.includes(call) ? STEP_WEIGHTS.direct + 2 : 0);
+  const weightOf = (call: ProgramCall): number =>
+    Math.max(weigh(item, call), causes.includes(call) ? STEP_WEIGHTS.direct + 2 : 0);
 
   return groups.flatMap((group) => {
     const [first] = group;
     if (group.length < 3) {
       return group.map((call) =>
-        withSentences(itemStep(evidence, item, call, weightOf(call)), ...lastTouchSentences(evidence, check, item, call)),
+        withSentences(
+          itemStep(evidence, item, call, weightOf(call)),
+          ...lastTouchSentences(evidence, check, item, call),
+        ),
       );
     }
 
@@ -42,13 +51,17 @@ export function itemSteps(evidence: ViolationEvidence, check: FailedCheck, item:
       first,
       Math.max(weightOf(group.find((call) => causes.includes(call)) ?? first), check.isLate ? STEP_WEIGHTS.direct : 0),
     );
-    return withSentences(step, `The same happens ${group.length - 1} more times, until ${shortTimeText((group.at(-1) ?? first).sent.at)}.`);
+    return withSentences(
+      step,
+      `The same happens ${group.length - 1} more times, until ${shortTimeText((group.at(-1) ?? first).sent.at)}.`,
+    );
   });
 }
 
 function itemStep(evidence: ViolationEvidence, item: HarmedItem, call: ProgramCall, weight: number): StepCandidate {
   const step = withNextCall(evidence, call, programCallStep(evidence, call, weight));
-  const missed = call.kind === 'request' && call.reply !== undefined ? findStaleWrite(traceData(evidence), call.reply) : undefined;
+  const missed =
+    call.kind === 'request' && call.reply !== undefined ? findStaleWrite(traceData(evidence), call.reply) : undefined;
   if (missed !== undefined) return withSentences(step, staleSentence(missed));
 
   const name = truncateText(item.name);
@@ -83,11 +96,13 @@ function weigh({ hits, effects, calls, implied }: HarmedItem, call: ProgramCall)
   // Twice is enough to show a repeat, but every update counts toward a total.
   const isSurplus = !isUpdate(call) && effects.filter((each) => siteOf(each) === siteOf(call)).indexOf(call) > 1;
   if (effects.includes(call)) return STEP_WEIGHTS.direct + (isSurplus ? 1 : 6);
+
   if (hits.some((hit) => hit.call === call)) {
     const isRepeat = hits.find((hit) => siteOf(hit.call) === siteOf(call))?.call !== call;
     if (call.kind === 'request') return STEP_WEIGHTS.direct + (isRepeat ? 0 : 6);
     return isRepeat ? STEP_WEIGHTS.related : STEP_WEIGHTS.direct + 1;
   }
+
   if (call.end === null && isAction(call)) return STEP_WEIGHTS.direct + 1;
 
   // Losing a race for a znode is routine, unless the process has a part in the harm.
@@ -102,10 +117,19 @@ function weigh({ hits, effects, calls, implied }: HarmedItem, call: ProgramCall)
   const isRecovery = call.kind === 'request' && hits.some((hit) => hit.call === previous);
   if (isRecovery || isOutdated(calls, call)) return STEP_WEIGHTS.direct + 1;
   if (siteOf(call) === siteOf(calls[0])) return STEP_WEIGHTS.cause + 3;
-  if (write === undefined) return implied.has(call) ? STEP_WEIGHTS.background : STEP_WEIGHTS.related + (call.kind === 'peer' ? 1 : 2);
+
+  if (write === undefined) {
+    return implied.has(call) ? STEP_WEIGHTS.background : STEP_WEIGHTS.related + (call.kind === 'peer' ? 1 : 2);
+  }
+
   const isObstacle = calls.some(
-    (each) => each.kind === 'request' && each.error !== null && each.sent.event > call.sent.event && affects(write, each.operation),
+    (each) =>
+      each.kind === 'request' &&
+      each.error !== null &&
+      each.sent.event > call.sent.event &&
+      affects(write, each.operation),
   );
+
   const isLasting = write.changes.some((change) => change.kind !== 'delete' && !isEphemeralCreation(change));
   return STEP_WEIGHTS.cause + (isLasting ? 11 : 0) + (isObstacle ? 2 : 0);
 }
@@ -115,7 +139,9 @@ function isOutdated(calls: readonly ProgramCall[], read: ProgramCall): boolean {
   if (read.kind === 'peer' || read.reply === undefined || isAction(read)) return false;
 
   const { zxid: seen } = read.reply.note;
-  const [next] = calls.flatMap((each) => (each.node === read.node && each.sent.event > read.sent.event ? (writeOf(each) ?? []) : []));
+  const [next] = calls.flatMap((each) =>
+    each.node === read.node && each.sent.event > read.sent.event ? (writeOf(each) ?? []) : [],
+  );
   const writes = calls.flatMap((each) => writeOf(each) ?? []);
   if (next === undefined || next.changes.every(isEphemeralCreation)) return false;
   return writes.some((write) => write.zxid > seen && write.zxid < next.zxid && affects(write, read.operation));
@@ -135,11 +161,18 @@ export function itemMarks(evidence: ViolationEvidence, { name, aliases, effects,
       aliases.some((alias) => path.endsWith(`/${alias}`)),
     );
   const paths = ownPaths(effects).length > 0 ? ownPaths(effects) : ownPaths(calls);
-  const creations = traceData(evidence).writes.flatMap(({ changes }) => changes.filter(({ kind }) => kind === 'create'));
+  const creations = traceData(evidence).writes.flatMap(({ changes }) =>
+    changes.filter(({ kind }) => kind === 'create'),
+  );
 
   return paths.slice(0, MARKS_MAX).map((path) => {
     const count = creations.filter((each) => each.path === path).length;
     const once = path.endsWith(name) ? 'affected' : truncateText(name, 20);
-    return { on: 'znode', path, nodes: [], label: count > 1 ? `created ${count === 2 ? 'twice' : `${count} times`}` : once };
+    return {
+      on: 'znode',
+      path,
+      nodes: [],
+      label: count > 1 ? `created ${count === 2 ? 'twice' : `${count} times`}` : once,
+    };
   });
 }

@@ -1,6 +1,7 @@
 /**
- * Sorts the programs' calls by the item that they work on, such as a job or a payment. An item is a name that programs make up and pass
- * around: in a message, in a new znode's data, or as its name. Nothing here knows a particular application.
+ * Sorts the programs' calls by the item that they work on, such as a job or a payment. An item is a name that programs
+ * make up and pass around: in a message, in a new znode's data, or as its name. Nothing here knows a particular
+ * application.
  */
 import { utf8OfBytes } from '../../base/bytes.ts';
 import { groupByKey } from '../../view/logs/collapse.ts';
@@ -29,6 +30,7 @@ export function listItems(evidence: ViolationEvidence): Item[] {
   const names = findItemNames(evidence, calls);
   const current = new Map<string, { readonly name: string; readonly sites: Set<string> }>();
   const started = new Set<string>();
+
   // What a process does before its first item leads up to an item, so the next time, it doesn't belong to the last one.
   const preparations = new Set<string>();
 
@@ -51,11 +53,14 @@ export function listItems(evidence: ViolationEvidence): Item[] {
       current.delete(process);
       return [];
     }
+
     if (call.error === null && (call.kind === 'peer' || call.write !== undefined)) work.sites.add(siteOf(call));
     return { call, name: work.name, isImplied: true };
   });
 
-  const aliases = new Map(groupByKey([...names], ([, name]) => name).map((group) => [group[0][1], group.map(([alias]) => alias)]));
+  const aliases = new Map(
+    groupByKey([...names], ([, name]) => name).map((group) => [group[0][1], group.map(([alias]) => alias)]),
+  );
   return groupByKey(sorted, ({ name }) => name).map(([first, ...later]) => ({
     name: first.name,
     aliases: aliases.get(first.name) ?? [],
@@ -77,8 +82,11 @@ function findItemNames({ ensemble, history }: ViolationEvidence, calls: readonly
     const words = unique(group.map(({ word }) => word));
     return words.length > 1 && 2 * words.length > group.length ? words : words.filter((word) => /\d/.test(word));
   });
+
   const fixtures = listFixtures(calls);
-  const distinctive = new Set(varying.filter((word) => word.length <= NAME_LENGTH_MAX && !isProcess(word) && !fixtures.has(word)));
+  const distinctive = new Set(
+    varying.filter((word) => word.length <= NAME_LENGTH_MAX && !isProcess(word) && !fixtures.has(word)),
+  );
 
   const names = new Map<string, string>();
   for (const words of calls.flatMap(coinedBy)) {
@@ -92,6 +100,7 @@ function findItemNames({ ensemble, history }: ViolationEvidence, calls: readonly
       if (!names.has(word)) names.set(word, name);
     }
   }
+
   return names;
 }
 
@@ -103,14 +112,24 @@ function listFixtures(calls: readonly ProgramCall[]): Set<string> {
     changes.filter(({ kind }) => kind === 'set'),
     ({ path }) => path,
   );
-  const shared = updates.filter((group) => (group.length > UPDATES_MAX && !isRecord(calls, group[0].path)) || !/\d/.test(group[0].path));
+
+  const shared = updates.filter(
+    (group) => (group.length > UPDATES_MAX && !isRecord(calls, group[0].path)) || !/\d/.test(group[0].path),
+  );
   return new Set(['', ...folders, ...shared.flatMap(([{ path }]) => path.split('/').slice(-1))]);
 }
 
-/** Whether a znode was created for a name that a message had introduced. It's that item's own, however often its state changes. */
+/**
+ * Whether a znode was created for a name that a message had introduced. It's that item's own, however often its state
+ * changes.
+ */
 function isRecord(calls: readonly ProgramCall[], path: string): boolean {
-  const creation = calls.findIndex((call) => writeOf(call)?.changes.some((change) => change.kind === 'create' && change.path === path));
-  return calls.some((call, i) => i < creation && call.kind === 'peer' && valuesIn(call.message)[0] === path.split('/').at(-1));
+  const creation = calls.findIndex((call) =>
+    writeOf(call)?.changes.some((change) => change.kind === 'create' && change.path === path),
+  );
+  return calls.some(
+    (call, i) => i < creation && call.kind === 'peer' && valuesIn(call.message)[0] === path.split('/').at(-1),
+  );
 }
 
 /** The words with which a call may introduce items: a list for its message, or for each znode that it creates. */
@@ -130,7 +149,11 @@ function mentionsOf(call: ProgramCall): string[] {
 
   const paths = [...pathsOf(call.operation), ...(call.write?.changes.map(({ path }) => path) ?? [])];
   const result = call.reply?.note.result;
-  const read = result?.op === 'getData' && result.data !== null ? [utf8OfBytes(result.data)].filter((text) => /\D/.test(text)) : [];
+  const read =
+    result?.op === 'getData' && result.data !== null
+      ? [utf8OfBytes(result.data)].filter((text) => /\D/.test(text))
+      : [];
+
   const data = [...operationsOf(call.operation).flatMap(dataOf), ...read];
   // A list of names is about the one that was added last.
   const newest = data.flatMap((text) => text.match(/[^\s,;]+/g)?.slice(-1) ?? []);
@@ -152,7 +175,9 @@ function dataOf(operation: Operation): string[] {
 function valuesIn(json: string): string[] {
   const fields = jsonFields(json);
   const ids = fields.filter(({ key }) => /^id$|Id$|_id$/.test(key));
-  return unique([...ids, ...fields.filter(({ value }) => value.startsWith('"'))]).map(({ value }) => value.replaceAll(/^"|"$/g, ''));
+  return unique([...ids, ...fields.filter(({ value }) => value.startsWith('"'))]).map(({ value }) =>
+    value.replaceAll(/^"|"$/g, ''),
+  );
 }
 
 /** Returns what's left of a word without a prefix or a suffix, such as job-3 of done-job-3. */

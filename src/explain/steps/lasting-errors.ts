@@ -31,15 +31,22 @@ const PAUSES_MAX = 3;
 
 /** An error lasts only if its process is still running into it when the run fails, or has made no progress since. */
 export function listLastingErrors(evidence: ViolationEvidence): LastingError[] {
-  const answered = listProgramCalls(evidence).flatMap((call) => (call.kind === 'request' && call.end !== null ? call : []));
+  const answered = listProgramCalls(evidence).flatMap((call) =>
+    call.kind === 'request' && call.end !== null ? call : [],
+  );
   const errors = groupByKey(answered, (call) => `${call.node} ${siteOf(call)}`).flatMap((calls) => {
     const [first, ...repeats] = calls.slice(calls.findLastIndex(({ error }) => error === null) + 1);
     if (first === undefined) return [];
 
     const last = repeats.at(-1) ?? first;
-    const pauseUs = repeats.reduce((longest, { sent }, i) => Math.max(longest, sent.at - (repeats[i - 1] ?? first).sent.at), 0);
+    const pauseUs = repeats.reduce(
+      (longest, { sent }, i) => Math.max(longest, sent.at - (repeats[i - 1] ?? first).sent.at),
+      0,
+    );
+
     const isLooping = evidence.violation.at - last.sent.at < PAUSES_MAX * pauseUs;
     const later = callsAfter(evidence, last).filter(({ end }) => end !== null);
+
     // If a process keeps trying to write, its reads are no sign of progress.
     const attempts = isAction(last) && later.some(isAction) ? later.filter(isAction) : later;
     const hasMovedOn = attempts.some(({ error }) => error === null);
@@ -48,14 +55,19 @@ export function listLastingErrors(evidence: ViolationEvidence): LastingError[] {
   return errors.sort((a, b) => a.first.sent.event - b.first.sent.event);
 }
 
-/** The latest lasting errors since an event. Of the processes that fail at the same line on the same znodes, the first is told. */
+/**
+ * The latest lasting errors since an event. Of the processes that fail at the same line on the same znodes, the first
+ * is told.
+ */
 export function lastingErrorSteps(evidence: ViolationEvidence, since: number): StepCandidate[] {
   const recent = listLastingErrors(evidence).filter(({ first }) => (first.end ?? first.sent).event >= since);
   return groupByKey(recent, ({ first }) => `${siteOf(first)} ${pathsOf(first.operation).join()}`)
     .slice(-ERRORS_MAX)
     .flatMap(([{ first, repeats }]) => {
       const count = pluralize(repeats.length, 'more time');
-      const sentences = repeats.slice(-1).map(({ sent }) => `This line fails ${count}, until ${shortTimeText(sent.at)}.`);
+      const sentences = repeats
+        .slice(-1)
+        .map(({ sent }) => `This line fails ${count}, until ${shortTimeText(sent.at)}.`);
       return [
         ...conflictSteps(evidence, first, STEP_WEIGHTS.cause - 2),
         withSentences(programCallStep(evidence, first, STEP_WEIGHTS.cause - 1), ...sentences),
@@ -64,7 +76,10 @@ export function lastingErrorSteps(evidence: ViolationEvidence, since: number): S
     });
 }
 
-/** The next call on the same znode before the first retry. A program may expect the error, and go wrong only in what it makes of this result. */
+/**
+ * The next call on the same znode before the first retry. A program may expect the error, and go wrong only in what it
+ * makes of this result.
+ */
 function reactionSteps(evidence: ViolationEvidence, { first, repeats: [retry] }: LastingError): StepCandidate[] {
   const [next] = callsAfter(evidence, first);
   if (retry === undefined || next?.kind !== 'request' || next.sent.event >= retry.sent.event) return [];
@@ -73,7 +88,10 @@ function reactionSteps(evidence: ViolationEvidence, { first, repeats: [retry] }:
   return isSameZnode ? [programCallStep(evidence, next, STEP_WEIGHTS.cause - 2)] : [];
 }
 
-/** The write that left a znode in the state that an error reports and, for a wrong version, the caller's last read of that znode. */
+/**
+ * The write that left a znode in the state that an error reports and, for a wrong version, the caller's last read of
+ * that znode.
+ */
 export function conflictSteps(evidence: ViolationEvidence, failed: RequestCall, weight: number): StepCandidate[] {
   const { node, error, operation, reply, sent } = failed;
   const [path, ...others] = listSuspectPaths(operation, error);
@@ -82,20 +100,38 @@ export function conflictSteps(evidence: ViolationEvidence, failed: RequestCall, 
   const kind = error === 'BADVERSION' ? 'set' : error === 'NODEEXISTS' ? 'create' : 'delete';
   const writer = listProgramCalls(evidence).findLast((call) => {
     const write = writeOf(call);
-    return write !== undefined && write.zxid <= reply.note.zxid && write.changes.some((each) => each.path === path && each.kind === kind);
+    return (
+      write !== undefined &&
+      write.zxid <= reply.note.zxid &&
+      write.changes.some((each) => each.path === path && each.kind === kind)
+    );
   });
-  const steps = [...(writer === undefined ? [] : [programCallStep(evidence, writer, weight)]), ...versionSteps(evidence, failed, weight)];
+
+  const steps = [
+    ...(writer === undefined ? [] : [programCallStep(evidence, writer, weight)]),
+    ...versionSteps(evidence, failed, weight),
+  ];
   if (error !== 'BADVERSION') return steps;
 
   const read = callsUpTo(evidence, node, evidence.violation.event).findLast(
     (call) => call.kind === 'request' && !isAction(call) && pathsOf(call.operation).includes(path),
   );
   if (read === undefined || read.sent.event > sent.event) return steps;
-  return [withSentences(programCallStep(evidence, read, weight), `${evidence.names.node(node)} doesn't read ${path} again.`), ...steps];
+  return [
+    withSentences(programCallStep(evidence, read, weight), `${evidence.names.node(node)} doesn't read ${path} again.`),
+    ...steps,
+  ];
 }
 
-/** If a rejected version isn't the one that its process had just read, returns that read, and the latest read with the rejected version. */
-function versionSteps(evidence: ViolationEvidence, { error, operation, node, sent }: RequestCall, weight: number): StepCandidate[] {
+/**
+ * If a rejected version isn't the one that its process had just read, returns that read, and the latest read with the
+ * rejected version.
+ */
+function versionSteps(
+  evidence: ViolationEvidence,
+  { error, operation, node, sent }: RequestCall,
+  weight: number,
+): StepCandidate[] {
   const parts: readonly Operation[] = 'ops' in operation ? operation.ops : [operation];
   const guarded = parts.find((each) => 'version' in each && each.version !== -1);
   if (error !== 'BADVERSION' || guarded === undefined || !('version' in guarded)) return [];
@@ -107,7 +143,10 @@ function versionSteps(evidence: ViolationEvidence, { error, operation, node, sen
     const result = call.kind === 'request' ? call.reply?.note.result : null;
     return result && 'stat' in result ? result.stat?.version : undefined;
   };
-  const own = reads.findLast((call) => call.kind === 'request' && pathsOf(call.operation).join() === pathsOf(guarded).join());
+
+  const own = reads.findLast(
+    (call) => call.kind === 'request' && pathsOf(call.operation).join() === pathsOf(guarded).join(),
+  );
   if (own === undefined || versionOf(own) === guarded.version) return [];
 
   const source = reads.filter((call) => versionOf(call) === guarded.version).slice(-1);

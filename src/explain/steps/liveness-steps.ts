@@ -46,6 +46,7 @@ export function livenessTitle(evidence: ViolationEvidence): string | null {
 
   const [oldest, ...blocked] = listStuckProposals(evidence);
   if (oldest === undefined || blocked.length === 0) return null;
+
   const later = pluralize(blocked.length, 'later proposal');
   return `${names.node(oldest.node)} still hasn't committed ${names.zxid(oldest.note.zxid)}, which blocks ${later}`;
 }
@@ -55,7 +56,10 @@ export function livenessSentences(evidence: ViolationEvidence): string[] {
   const { violation } = evidence;
   if (violation.property !== 'I-LIVE') return [];
 
-  if (violation.kind === 'no-leader' || violation.kind === 'not-joined') return outageSentences(evidence, violation.operands.calmAt);
+  if (violation.kind === 'no-leader' || violation.kind === 'not-joined') {
+    return outageSentences(evidence, violation.operands.calmAt);
+  }
+
   if (violation.kind === 'several-leaders') return deposedLeaderSentences(evidence);
   return stuckProposalSentences(evidence);
 }
@@ -106,5 +110,8 @@ function stuckProposalSentences(evidence: ViolationEvidence): string[] {
   const observers = listRunning(evidence).flatMap(({ sid, state }) => (state === 'OBSERVING' ? sid : []));
   const quorum = `a quorum of the new voters (${names.servers(verifier.voters)})`;
   const reason = missing.every((sid) => observers.includes(sid)) ? ', because observers get no proposals' : '';
-  return [`${names.zxid(zxid)} needs ${quorum}, but ${joinWithAnd(missing.map(names.server))} never logged it${reason}.`, cost];
+  return [
+    `${names.zxid(zxid)} needs ${quorum}, but ${joinWithAnd(missing.map(names.server))} never logged it${reason}.`,
+    cost,
+  ];
 }

@@ -1,4 +1,7 @@
-/** Every call that the programs made, to ZooKeeper or to each other, with its line, its result, and the write that it committed. */
+/**
+ * Every call that the programs made, to ZooKeeper or to each other, with its line, its result, and the write that it
+ * committed.
+ */
 import type { CallOutcome, SourceLine } from '../../programs/program.ts';
 import type { RequestLife } from '../../view/record/requests.ts';
 import { errorOf, type OperationResult } from '../../zookeeper/client/sequence.ts';
@@ -51,7 +54,9 @@ export function listProgramCalls(evidence: ViolationEvidence): readonly ProgramC
 /** Returns the calls that a client's process had made by an event, since it last started. */
 export function callsUpTo(evidence: ViolationEvidence, node: number, event: number): ProgramCall[] {
   const started = latestNote(evidence.history, 'node-down', node, event - 1)?.event ?? 0;
-  return listProgramCalls(evidence).filter((call) => call.node === node && call.sent.event > started && call.sent.event <= event);
+  return listProgramCalls(evidence).filter(
+    (call) => call.node === node && call.sent.event > started && call.sent.event <= event,
+  );
 }
 
 /** Returns the client's calls after this one's result, including those after a restart. */
@@ -113,7 +118,19 @@ function listPeerCalls({ history }: ViolationEvidence): PeerCall[] {
     const end = ends.get(id) ?? null;
     const outcome = end?.note.outcome;
     const error = outcome !== undefined && 'code' in outcome ? outcome.code : null;
-    return { kind: 'peer', id, node, place, sent: { event, at }, end, error, peer, message, outcome, isReceived: received.has(id) };
+    return {
+      kind: 'peer',
+      id,
+      node,
+      place,
+      sent: { event, at },
+      end,
+      error,
+      peer,
+      message,
+      outcome,
+      isReceived: received.has(id),
+    };
   });
 }
 

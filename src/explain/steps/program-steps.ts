@@ -3,14 +3,14 @@ import { truncateText } from '../../base/text.ts';
 import type { SourceLine } from '../../programs/program.ts';
 import { describeNote } from '../../text/narration/narrate.ts';
 import { sourceLineText } from '../../text/narration/programs.ts';
+import { errorOf } from '../../zookeeper/client/sequence.ts';
+import { isWrite } from '../../zookeeper/server/protocol.ts';
 import { programCallStep, SLOW_US } from './call-steps.ts';
 import { stepPosition, STEP_WEIGHTS, type StepCandidate } from './candidate.ts';
 import { isNotified } from './data-flow.ts';
 import type { ViolationEvidence } from './evidence.ts';
 import { latestNote, notesOfType, type RecordedNote, type RecordedNoteOf } from './history.ts';
 import { callsUpTo, jsonFields, listProgramCalls } from './program-calls.ts';
-import { errorOf } from '../../zookeeper/client/sequence.ts';
-import { isWrite } from '../../zookeeper/server/protocol.ts';
 
 /** The last two things that the failing process learned, or only the last if the data has been traced. */
 export function culpritSteps(evidence: ViolationEvidence, isTraced: boolean): StepCandidate[] {
@@ -18,6 +18,7 @@ export function culpritSteps(evidence: ViolationEvidence, isTraced: boolean): St
   const failure = { node: clients[0] ?? -1, event: violation.event };
   const lastReplies = lastTwo(evidence, notesOfType(history, 'client-returned'), failure);
   const replies = lastReplies.filter((reply) => reply === lastReplies.at(-1) || !isNotified(evidence, reply, failure));
+
   // A call that came in long ago was merely the last.
   const isPrompted = violation.at - (latestNote(history, 'call-received', failure.node)?.at ?? -Infinity) < SLOW_US;
   const calls = lastTwo(
@@ -25,9 +26,11 @@ export function culpritSteps(evidence: ViolationEvidence, isTraced: boolean): St
     [...(isPrompted ? notesOfType(history, 'call-received') : []), ...notesOfType(history, 'call-ended')],
     failure,
   );
+
   const latest = lastTwo<RecordedNote>(evidence, [...replies, ...calls], failure);
   const clash = clashingCalls(evidence, latest.at(-1));
   if (clash.length > 0) return clash.flatMap((call) => callSteps(evidence, call));
+
   // An assertion on a reply usually compares it with the one before, whatever the process's other tasks did in between.
   const shown = (latest.at(-1) === replies.at(-1) ? replies : latest).slice(isTraced ? -1 : 0);
   const isShown = ({ event }: RecordedNote): boolean => shown.some((each) => each.event === event);
@@ -35,19 +38,29 @@ export function culpritSteps(evidence: ViolationEvidence, isTraced: boolean): St
     !isWrite(note.operation) || at === violation.at || errorOf(note) !== 'OK';
   return [
     ...earlierCallSteps(evidence, latest.at(-1)),
-    ...replies.filter((reply) => isShown(reply) && isInput(reply)).map((reply) => replyStep(evidence, reply, STEP_WEIGHTS.direct + 1)),
+    ...replies
+      .filter((reply) => isShown(reply) && isInput(reply))
+      .map((reply) => replyStep(evidence, reply, STEP_WEIGHTS.direct + 1)),
     ...calls.filter(isShown).flatMap((call) => callSteps(evidence, call).slice(0, isTraced ? 1 : undefined)),
   ];
 }
 
-/** If a call fails an assertion whose message quotes it, returns the latest earlier call with the same quoted values, and the call itself. Without a quote, it takes the call's only duplicate. */
-function clashingCalls(evidence: ViolationEvidence, cause: RecordedNote | undefined): RecordedNoteOf<'call-received'>[] {
+/**
+ * If a call fails an assertion whose message quotes it, returns the latest earlier call with the same quoted values,
+ * and the call itself. Without a quote, it takes the call's only duplicate.
+ */
+function clashingCalls(
+  evidence: ViolationEvidence,
+  cause: RecordedNote | undefined,
+): RecordedNoteOf<'call-received'>[] {
   if (cause?.note.type !== 'call-received') return [];
   const { history } = evidence;
   const quoted = quotedFields(evidence, cause.note.message);
   if (quoted.length === 0) {
     const { message } = cause.note;
-    const copies = notesOfType(history, 'call-received').filter(({ node, note }) => node === cause.node && note.message === message);
+    const copies = notesOfType(history, 'call-received').filter(
+      ({ node, note }) => node === cause.node && note.message === message,
+    );
     return copies.length === 2 ? copies : [];
   }
 
@@ -58,13 +71,17 @@ function clashingCalls(evidence: ViolationEvidence, cause: RecordedNote | undefi
   return pair.length === 2 ? pair : [];
 }
 
-/** If an assertion fails on a call's result, the last other call that gave that process the quoted value, and the reply that led to it. */
+/**
+ * If an assertion fails on a call's result, the last other call that gave that process the quoted value, and the reply
+ * that led to it.
+ */
 function earlierCallSteps(evidence: ViolationEvidence, cause: RecordedNote | undefined): StepCandidate[] {
   const { history } = evidence;
   const ended = cause?.note;
   const sent = notesOfType(history, 'call-sent');
   const call = ended?.type === 'call-ended' ? sent.findLast(({ note }) => note.call === ended.call) : undefined;
   if (call === undefined) return [];
+
   const quoted = quotedFields(evidence, call.note.message).map(({ value }) => value);
   const earlier = sent.findLast(
     ({ event, note: { peer, message } }) =>
@@ -74,6 +91,7 @@ function earlierCallSteps(evidence: ViolationEvidence, cause: RecordedNote | und
       jsonFields(message).some(({ value }) => quoted.includes(value)),
   );
   if (earlier === undefined) return [];
+
   const reason = lastTwo(evidence, notesOfType(history, 'client-returned'), earlier).slice(-1);
   return [
     ...listProgramCalls(evidence).flatMap((each) =>
@@ -102,9 +120,13 @@ function lastTwo<T extends RecordedNote>(
 }
 
 /** A call that was received comes with the replies on which its caller acted, if there's room. */
-function callSteps(evidence: ViolationEvidence, { note }: RecordedNoteOf<'call-received' | 'call-ended'>): StepCandidate[] {
+function callSteps(
+  evidence: ViolationEvidence,
+  { note }: RecordedNoteOf<'call-received' | 'call-ended'>,
+): StepCandidate[] {
   const call = listProgramCalls(evidence).findLast(({ id }) => id === note.call);
   if (call === undefined) return [];
+
   const step = programCallStep(evidence, call, STEP_WEIGHTS.direct + 1);
   if (note.type === 'call-ended') return [step];
 
@@ -114,12 +136,23 @@ function callSteps(evidence: ViolationEvidence, { note }: RecordedNoteOf<'call-r
 }
 
 /** A script's request has no program's call, and keeps its zkCli command. */
-export function replyStep(evidence: ViolationEvidence, reply: RecordedNoteOf<'client-returned'>, weight: number): StepCandidate {
-  const call = listProgramCalls(evidence).findLast((each) => each.kind === 'request' && each.reply?.note === reply.note);
+export function replyStep(
+  evidence: ViolationEvidence,
+  reply: RecordedNoteOf<'client-returned'>,
+  weight: number,
+): StepCandidate {
+  const call = listProgramCalls(evidence).findLast(
+    (each) => each.kind === 'request' && each.reply?.note === reply.note,
+  );
   return call === undefined ? noteStep(evidence, reply, null, weight) : programCallStep(evidence, call, weight);
 }
 
-export function noteStep({ names }: ViolationEvidence, recorded: RecordedNote, place: SourceLine | null, weight: number): StepCandidate {
+export function noteStep(
+  { names }: ViolationEvidence,
+  recorded: RecordedNote,
+  place: SourceLine | null,
+  weight: number,
+): StepCandidate {
   const { node, note } = recorded;
   const words = `${names.node(node)}${note.type === 'client-returned' ? ':' : ''} ${truncateText(describeNote(note, names), 160)}`;
   const title = place === null ? words : `${words} (${sourceLineText(place)})`;

@@ -9,8 +9,14 @@ interface MemberChange {
   readonly sids: readonly number[];
 }
 
-/** Compares a proposal with its leader's configuration. Empty for other transactions, or if the history lacks that configuration. */
-function listMemberChanges({ history }: ViolationEvidence, { node, event, note }: RecordedNoteOf<'broadcast'>): MemberChange[] {
+/**
+ * Compares a proposal with its leader's configuration. Empty for other transactions, or if the history lacks that
+ * configuration.
+ */
+function listMemberChanges(
+  { history }: ViolationEvidence,
+  { node, event, note }: RecordedNoteOf<'broadcast'>,
+): MemberChange[] {
   const next = configIn(note.txn);
   const old = latestNote(history, 'config-activated', node, event - 1)?.note;
   if (next === null || old === undefined) return [];
@@ -24,6 +30,7 @@ function listMemberChanges({ history }: ViolationEvidence, { node, event, note }
     { verb: 'demotes', sids: kept.filter((sid) => !voters.includes(sid) && old.voters.includes(sid)) },
     { verb: 'removes', sids: old.members.filter((sid) => !kept.includes(sid)) },
   ];
+
   return changes.filter(({ sids }) => sids.length > 0);
 }
 
@@ -38,12 +45,18 @@ export function memberChangeClause(evidence: ViolationEvidence, proposal: Record
 }
 
 /** Whether the reconfiguration changes the server's role, or the server enters an election before it has activated it. */
-export function affectsServer(evidence: ViolationEvidence, proposal: RecordedNoteOf<'broadcast'>, server: number): boolean {
+export function affectsServer(
+  evidence: ViolationEvidence,
+  proposal: RecordedNoteOf<'broadcast'>,
+  server: number,
+): boolean {
   const { history, ensemble } = evidence;
   const changed = listMemberChanges(evidence, proposal).flatMap(({ sids }) => sids);
   if (changed.some((sid) => nodeOfSid(ensemble, sid) === server)) return true;
 
-  const election = notesOfType(history, 'election-started').find(({ node, event }) => node === server && event > proposal.event);
+  const election = notesOfType(history, 'election-started').find(
+    ({ node, event }) => node === server && event > proposal.event,
+  );
   const active = election && latestNote(history, 'config-activated', server, election.event);
   return active !== undefined && active.note.version < proposal.note.zxid;
 }

@@ -1,9 +1,20 @@
-/** Finds the calls that let an item's work be done twice: a check that passed, or a write that erased the record of the first time. */
+/**
+ * Finds the calls that let an item's work be done twice: a check that passed, or a write that erased the record of the
+ * first time.
+ */
 import { groupByKey } from '../../view/logs/collapse.ts';
 import { affects, isEphemeralCreation } from './data-flow.ts';
 import { unique, type ViolationEvidence } from './evidence.ts';
 import { isUpdate, type HarmedItem } from './harmed-item.ts';
-import { callsUpTo, isAction, listProgramCalls, siteOf, writeOf, type ProgramCall, type RequestCall } from './program-calls.ts';
+import {
+  callsUpTo,
+  isAction,
+  listProgramCalls,
+  siteOf,
+  writeOf,
+  type ProgramCall,
+  type RequestCall,
+} from './program-calls.ts';
 
 /** Returns the causes of each repeat, since the mistake may be in any stage of the work. They needn't name the item. */
 export function listRepeatCauses(evidence: ViolationEvidence, item: HarmedItem): ProgramCall[] {
@@ -30,7 +41,8 @@ function findGuard(evidence: ViolationEvidence, item: HarmedItem, repeat: Reques
   const readsRecord = (call: RequestCall): boolean =>
     !isOwnWork(call) && item.calls.some((each) => affects({ changes: writeOf(each)?.changes ?? [] }, call.operation));
   const isAboutItem = (call: RequestCall): boolean =>
-    (item.calls.includes(call) && (isAction(call) || !item.implied.has(call))) || (!isAction(call) && readsRecord(call));
+    (item.calls.includes(call) && (isAction(call) || !item.implied.has(call))) ||
+    (!isAction(call) && readsRecord(call));
 
   const last = callsUpTo(evidence, node, sent.event)
     .filter((call) => call.kind === 'request')
@@ -50,7 +62,9 @@ function findErasure(evidence: ViolationEvidence, item: HarmedItem, call: Reques
     const write = writeOf(each);
     if (write === undefined || write.zxid > seen) return false;
 
-    const recorded = writes.filter(({ zxid }) => zxid < write.zxid).flatMap(({ changes }) => changes.map(({ path }) => path));
+    const recorded = writes
+      .filter(({ zxid }) => zxid < write.zxid)
+      .flatMap(({ changes }) => changes.map(({ path }) => path));
     const changes = write.changes.filter(({ kind, path }) => kind !== 'create' && recorded.includes(path));
     return isAction(call) ? changes.some(({ path }) => created.includes(path)) : affects({ changes }, call.operation);
   });

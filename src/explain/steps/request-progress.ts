@@ -24,10 +24,14 @@ export function findResult(evidence: ViolationEvidence, { proposal, reply }: Req
   return [commit, answer].find((each) => each !== undefined && each.event < evidence.violation.event);
 }
 
-/** Whether telling the request at its result would put it behind a later call of its client, because that one never gets a result. */
+/**
+ * Whether telling the request at its result would put it behind a later call of its client, because that one never gets
+ * a result.
+ */
 export function isOvertaken(evidence: ViolationEvidence, request: RequestLife): boolean {
   const { all } = evidence.history.requests;
-  const countBefore = (event: number): number => firstIndexBeyond(all.length, (i) => (all[i]?.invoked.event ?? Infinity) >= event);
+  const countBefore = (event: number): number =>
+    firstIndexBeyond(all.length, (i) => (all[i]?.invoked.event ?? Infinity) >= event);
 
   // Results come in order, so it's enough to follow the last call that's made while each one waits.
   for (let current = request; ;) {
@@ -37,17 +41,22 @@ export function isOvertaken(evidence: ViolationEvidence, request: RequestLife): 
     const meanwhile = all.slice(countBefore(current.invoked.event + 1), countBefore(result.event));
     const last = meanwhile.findLast(({ invoked }) => invoked.node === request.invoked.node);
     if (last === undefined) return false;
+
     current = last;
   }
 }
 
-/** Says where a request that hangs was last seen, or which commit a sync had to wait for. A proposal has steps of its own. */
+/**
+ * Says where a request that hangs was last seen, or which commit a sync had to wait for. A proposal has steps of its
+ * own.
+ */
 export function delaySentences({ names, violation }: ViolationEvidence, request: RequestLife | undefined): string[] {
   if (request === undefined || request.proposal !== undefined) return [];
 
   const { invoked, sent, lastSeen, pendingSync, reply } = request;
   const hangs = (reply?.note.zxid ?? -1) === -1 && (reply ?? violation).at - invoked.at >= SLOW_US;
   if (hangs && lastSeen?.isAnswered === true) return [`${names.node(lastSeen.node)} does send a reply.`];
+
   if (pendingSync !== undefined) {
     const wait = `on ${names.node(pendingSync.node)} until ${names.zxid(pendingSync.zxid)} commits`;
     return [`This sync has to wait ${wait}${hangs ? ", and isn't seen again" : ''}.`];

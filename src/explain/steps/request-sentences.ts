@@ -33,10 +33,12 @@ export function foldRepeats(evidence: ViolationEvidence, requests: readonly Trac
 function isRepeat(evidence: ViolationEvidence, first: TracedRequest, next: TracedRequest): boolean {
   if (first.sent.node !== next.sent.node || first.reply?.note.error !== next.reply?.note.error) return false;
   if ([first, next].some((request) => findHiddenEffect(evidence, request) !== undefined)) return false;
+
   if (operationText(first.operation) === operationText(next.operation)) {
     // A write's result only counts up, but a read that returns something else is news.
     return first.proposal !== undefined || resultText(evidence, first) === resultText(evidence, next);
   }
+
   if (first.isOnHarmed || next.isOnHarmed) return false;
 
   const [one, other] = [first.operation, next.operation];
@@ -46,7 +48,11 @@ function isRepeat(evidence: ViolationEvidence, first: TracedRequest, next: Trace
 }
 
 /** Returns a clause, such as "alice calls create -s /n- twice → created /n-0000000000, then created /n-0000000001". */
-export function describeRepeats(evidence: ViolationEvidence, [first, ...later]: Repeats, { isCallEarlier, isReplyLater }: Timing): string {
+export function describeRepeats(
+  evidence: ViolationEvidence,
+  [first, ...later]: Repeats,
+  { isCallEarlier, isReplyLater }: Timing,
+): string {
   const who = evidence.names.node(first.sent.node);
   const last = later.at(-1) ?? first;
   const arrival = isReplyLater ? ', which arrives later' : '';
@@ -58,13 +64,18 @@ export function describeRepeats(evidence: ViolationEvidence, [first, ...later]: 
   const count = later.length + 1;
   if (later.some((request) => commandText(request) !== commandText(first))) {
     if (count === 2) return `${who} calls ${quote(first)} and ${quote(last)}${ending}`;
-    if (count <= LISTED_MAX)
+    if (count <= LISTED_MAX) {
       return `${who} calls ${joinWithAnd([first, ...later].map(commandText))} → ${resultText(evidence, last)} (the others likewise)${ending}`;
+    }
     return `${who} makes ${count} calls from ${commandText(first)} to ${quote(last)}${ending}`;
   }
 
   const results = [first, ...later].map((request) => resultText(evidence, request));
-  const outcome = unique(results).length === 1 ? results[0] : `${results[0]}, ${count === 2 ? 'then' : 'and finally'} ${results.at(-1)}`;
+  const outcome =
+    unique(results).length === 1
+      ? results[0]
+      : `${results[0]}, ${count === 2 ? 'then' : 'and finally'} ${results.at(-1)}`;
+
   return `${who} calls ${commandText(first)} ${count === 2 ? 'twice' : `(${count} times)`} → ${outcome}${ending}`;
 }
 
@@ -76,7 +87,9 @@ export function findHiddenEffect(
   if (reply === undefined || reply.note.error === 'OK' || proposal === undefined) return undefined;
 
   const { txn } = proposal.note;
-  return classifyTxn(txn) === 'changes-nodes' && history.commits.txns.some((commit) => commit.txn === txn) ? proposal : undefined;
+  return classifyTxn(txn) === 'changes-nodes' && history.commits.txns.some((commit) => commit.txn === txn)
+    ? proposal
+    : undefined;
 }
 
 /** Returns a sentence such as "Earlier, alice created /a and /b, and bob read /a.", or none. */
@@ -84,11 +97,15 @@ export function setupSentences({ names }: ViolationEvidence, setup: readonly Tra
   const paths = new Map<string, string[]>();
   for (const { sent, operation } of setup) {
     const opening = `${names.node(sent.node)} ${pastVerb(operation.op)}`;
-    if ('path' in operation && operation.path !== null) paths.set(opening, [...(paths.get(opening) ?? []), truncateText(operation.path)]);
+    if ('path' in operation && operation.path !== null) {
+      paths.set(opening, [...(paths.get(opening) ?? []), truncateText(operation.path)]);
+    }
   }
 
   const clauses = [...paths].map(([opening, own]) => `${opening} ${joinFirstFew(unique(own))}`);
-  return clauses.length === 0 ? [] : [`Earlier, ${clauses.length === 2 ? clauses.join(', and ') : joinWithAnd(clauses)}.`];
+  return clauses.length === 0
+    ? []
+    : [`Earlier, ${clauses.length === 2 ? clauses.join(', and ') : joinWithAnd(clauses)}.`];
 }
 
 function pastVerb(op: TracedRequest['operation']['op']): string {
@@ -104,9 +121,12 @@ function resultText({ names }: ViolationEvidence, { reply, proposal }: TracedReq
   if (reply !== undefined) {
     const { note } = reply;
     return truncateText(
-      note.type === 'client-returned' ? describeResult(note.error, note.result) : describeOutput(note.error, note.output),
+      note.type === 'client-returned'
+        ? describeResult(note.error, note.result)
+        : describeOutput(note.error, note.output),
     );
   }
+
   if (proposal === undefined) return 'no reply yet';
 
   const body = bodyOf(proposal.note.txn);

@@ -26,7 +26,11 @@ export interface ToldRequests {
 const PLAIN_DATA_BYTES_MAX = 100;
 
 /** `steps` end with the violation, and `faults` are told between them. */
-export function tellRequests(evidence: ViolationEvidence, steps: readonly StepCandidate[], faults: Moments): ToldRequests {
+export function tellRequests(
+  evidence: ViolationEvidence,
+  steps: readonly StepCandidate[],
+  faults: Moments,
+): ToldRequests {
   const { requests, paths } = selectRequests(evidence);
   const eventOf = (request: TracedRequest): number => positionOf(evidence, request).event;
   const untold = requests.filter((request) => !isTold(steps, request)).sort((a, b) => eventOf(a) - eventOf(b));
@@ -34,7 +38,9 @@ export function tellRequests(evidence: ViolationEvidence, steps: readonly StepCa
   const told = [...cleanups, ...steps.map((step) => withHiddenEffect(evidence, step, requests))];
   const moments = [...told, ...faults];
 
-  const setupEnd = untold.findIndex((request) => !isPlain(request) || moments.some(({ event }) => event < eventOf(request)));
+  const setupEnd = untold.findIndex(
+    (request) => !isPlain(request) || moments.some(({ event }) => event < eventOf(request)),
+  );
   const setup = setupEnd === -1 ? untold : untold.slice(0, setupEnd);
 
   const added: StepCandidate[] = [];
@@ -43,23 +49,42 @@ export function tellRequests(evidence: ViolationEvidence, steps: readonly StepCa
     const [[first]] = group;
     const opensStory = [...added, ...moments].every(({ event }) => event >= eventOf(first));
     if (opensStory || deservesStep(first)) added.push(requestStep(evidence, group, moments));
-    else between.push(...group.map((each) => ({ ...positionOf(evidence, each[0]), clause: requestClause(evidence, each, moments) })));
+    else {
+      between.push(
+        ...group.map((each) => ({ ...positionOf(evidence, each[0]), clause: requestClause(evidence, each, moments) })),
+      );
+    }
   }
 
   const unimplied = setup.filter((request) => !isImplied(request, requests));
-  return { steps: [...added, ...told].sort((a, b) => a.event - b.event), between, setup: setupSentences(evidence, unimplied) };
+  return {
+    steps: [...added, ...told].sort((a, b) => a.event - b.event),
+    between,
+    setup: setupSentences(evidence, unimplied),
+  };
 }
 
 /** A step that quotes a call's error also says if the call took effect. */
-function withHiddenEffect(evidence: ViolationEvidence, step: StepCandidate, requests: readonly TracedRequest[]): StepCandidate {
+function withHiddenEffect(
+  evidence: ViolationEvidence,
+  step: StepCandidate,
+  requests: readonly TracedRequest[],
+): StepCandidate {
   const quoted = requests.find((request) => step.call !== undefined && isTold([step], request));
   const effect = quoted && findHiddenEffect(evidence, quoted);
   if (effect === undefined) return step;
-  return { ...step, sentences: [...step.sentences, `It takes effect anyway, as ${evidence.names.zxid(effect.note.zxid)}.`] };
+  return {
+    ...step,
+    sentences: [...step.sentences, `It takes effect anyway, as ${evidence.names.zxid(effect.note.zxid)}.`],
+  };
 }
 
 /** Requests share a group if nothing else is told between them, unless that would hide one that deserves a heading. */
-function groupRequests(evidence: ViolationEvidence, requests: readonly TracedRequest[], moments: Moments): [Repeats, ...Repeats[]][] {
+function groupRequests(
+  evidence: ViolationEvidence,
+  requests: readonly TracedRequest[],
+  moments: Moments,
+): [Repeats, ...Repeats[]][] {
   const slots = new Map<number, TracedRequest[]>();
   for (const request of requests) {
     const position = positionOf(evidence, request);
@@ -72,7 +97,10 @@ function groupRequests(evidence: ViolationEvidence, requests: readonly TracedReq
   const isLong = folded.flat().filter(([{ isOnHarmed }]) => !isOnHarmed).length > ACTIONS_MAX;
   return folded.flatMap((slot) => {
     const kept = isLong ? slot.filter(([{ isOnHarmed }]) => isOnHarmed) : slot;
-    const headings = [kept.find(([request]) => request.isOnHarmed), kept.find(([request]) => !request.isOnHarmed && deservesStep(request))];
+    const headings = [
+      kept.find(([request]) => request.isOnHarmed),
+      kept.find(([request]) => !request.isOnHarmed && deservesStep(request)),
+    ];
 
     const groups: [Repeats, ...Repeats[]][] = [];
     for (const repeats of kept) {
@@ -80,6 +108,7 @@ function groupRequests(evidence: ViolationEvidence, requests: readonly TracedReq
       if (last === undefined || headings.includes(repeats)) groups.push([repeats]);
       else last.push(repeats);
     }
+
     return groups;
   });
 }
@@ -95,17 +124,29 @@ function isPlain({ operation, reply, life, isOnHarmed }: TracedRequest): boolean
   if (operation.op === 'sync') return life?.pendingSync === undefined;
   if (operation.op === 'getData') return !operation.watch;
   if (operation.op !== 'create' || operation.mode !== 'PERSISTENT') return false;
-  return (operation.data?.length ?? 0) <= PLAIN_DATA_BYTES_MAX && JSON.stringify(operation.acl) === JSON.stringify(OPEN_ACL_UNSAFE);
+  return (
+    (operation.data?.length ?? 0) <= PLAIN_DATA_BYTES_MAX &&
+    JSON.stringify(operation.acl) === JSON.stringify(OPEN_ACL_UNSAFE)
+  );
 }
 
 /** That an ordinary znode was created goes without saying once the story uses it. */
 function isImplied({ operation: setup }: TracedRequest, requests: readonly TracedRequest[]): boolean {
   if (setup.op !== 'create') return false;
-  return requests.some(({ operation }) => operation !== setup && 'path' in operation && `${operation.path}/`.startsWith(`${setup.path}/`));
+  return requests.some(
+    ({ operation }) => operation !== setup && 'path' in operation && `${operation.path}/`.startsWith(`${setup.path}/`),
+  );
 }
 
-/** Returns the untold cleanups of containers and TTL znodes. Without them, the requests would create a znode that still seems to exist. */
-function cleanupSteps(evidence: ViolationEvidence, steps: readonly StepCandidate[], paths: readonly string[]): StepCandidate[] {
+/**
+ * Returns the untold cleanups of containers and TTL znodes. Without them, the requests would create a znode that still
+ * seems to exist.
+ */
+function cleanupSteps(
+  evidence: ViolationEvidence,
+  steps: readonly StepCandidate[],
+  paths: readonly string[],
+): StepCandidate[] {
   const cleanups = notesOfType(evidence.history, 'broadcast').filter(({ note: { txn, zxid } }) => {
     const body = bodyOf(txn);
     const isCleanup = body.type === 'deleteContainer' && clientOfSession(evidence.history, txn.session) === null;
@@ -115,8 +156,13 @@ function cleanupSteps(evidence: ViolationEvidence, steps: readonly StepCandidate
 }
 
 function isTold(steps: readonly StepCandidate[], { sent, reply, proposal }: TracedRequest): boolean {
-  if (steps.some(({ call, event }) => call === sent.note.call && (event === sent.event || event === reply?.event))) return true;
-  if (sent.note.type === 'client-sequence') return steps.some(({ kind, event }) => kind === 'request' && event === reply?.event);
+  if (steps.some(({ call, event }) => call === sent.note.call && (event === sent.event || event === reply?.event))) {
+    return true;
+  }
+
+  if (sent.note.type === 'client-sequence') {
+    return steps.some(({ kind, event }) => kind === 'request' && event === reply?.event);
+  }
 
   // The transaction of a failed request doesn't say what was asked.
   if (proposal === undefined) return false;
@@ -124,7 +170,10 @@ function isTold(steps: readonly StepCandidate[], { sent, reply, proposal }: Trac
   return steps.some(({ kind, zxids = [] }) => kind === 'request' && zxids.includes(proposal.note.zxid));
 }
 
-/** A write is told at its commit, as in the other steps, and a read at its reply if that's prompt. Other requests are told when they're made. */
+/**
+ * A write is told at its commit, as in the other steps, and a read at its reply if that's prompt. Other requests are
+ * told when they're made.
+ */
 function positionOf(evidence: ViolationEvidence, { sent, life }: TracedRequest): Position {
   const result = life && !isOvertaken(evidence, life) ? findResult(evidence, life) : undefined;
   const isAtResult = result !== undefined && (life?.proposal !== undefined || isPrompt(sent, result));
@@ -140,11 +189,18 @@ function isInterrupted(evidence: ViolationEvidence, request: TracedRequest, mome
 
 function requestClause(evidence: ViolationEvidence, repeats: Repeats, moments: Moments): string {
   const last = repeats.at(-1) ?? repeats[0];
-  const timing = { isCallEarlier: !isPrompt(last.sent, positionOf(evidence, last)), isReplyLater: isInterrupted(evidence, last, moments) };
+  const timing = {
+    isCallEarlier: !isPrompt(last.sent, positionOf(evidence, last)),
+    isReplyLater: isInterrupted(evidence, last, moments),
+  };
   return describeRepeats(evidence, repeats, timing);
 }
 
-function requestStep(evidence: ViolationEvidence, group: readonly [Repeats, ...Repeats[]], moments: Moments): StepCandidate {
+function requestStep(
+  evidence: ViolationEvidence,
+  group: readonly [Repeats, ...Repeats[]],
+  moments: Moments,
+): StepCandidate {
   const [heading, ...later] = group;
   const requests = group.flat();
 

@@ -30,7 +30,10 @@ const REQUESTS_ON_ZNODE_MAX = 12;
 const SUBMISSIONS_MAX = 500;
 
 /** Returns the requests to tell, and the znodes that the violation names. */
-export function selectRequests(evidence: ViolationEvidence): { readonly requests: TracedRequest[]; readonly paths: readonly string[] } {
+export function selectRequests(evidence: ViolationEvidence): {
+  readonly requests: TracedRequest[];
+  readonly paths: readonly string[];
+} {
   const { history, violation, scriptLines } = evidence;
   const { all, origins } = history.requests;
   const submissions = [...origins.values()].flatMap((origin) => submissionOf(origin) ?? []);
@@ -71,7 +74,9 @@ function listScriptCommands({ history }: ViolationEvidence): TracedRequest[] {
     const submitted = submissionOf(originOf(history.requests, sent.node, call));
     if (submitted === undefined) return [];
 
-    const reply = notesOfType(history, 'client-sequence-done').find(({ node, note }) => node === sent.node && note.call === call);
+    const reply = notesOfType(history, 'client-sequence-done').find(
+      ({ node, note }) => node === sent.node && note.call === call,
+    );
     return { operation, sent, reply, proposal: undefined, life: undefined, submitted, isOnHarmed: false };
   });
 }

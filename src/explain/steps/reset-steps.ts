@@ -8,7 +8,10 @@ import type { ViolationEvidence } from './evidence.ts';
 import { listLastRound } from './failed-check.ts';
 import { callsUpTo, listProgramCalls, pathsOf, siteOf, writeOf, type ProgramCall } from './program-calls.ts';
 
-/** Returns the latest reset of each value that was read just before the failure, after the attempt on that znode that led to it. */
+/**
+ * Returns the latest reset of each value that was read just before the failure, after the attempt on that znode that
+ * led to it.
+ */
 export function resetSteps(evidence: ViolationEvidence): StepCandidate[] {
   return listInvolved(evidence)
     .flatMap(({ node, event }) => listLastRound(evidence, node, event))

@@ -1,6 +1,7 @@
 /**
- * Builds the explanation of a violation from its run. Each kind of step proposes candidates that concern the violation, and the four with
- * the highest weights become steps. Nothing here is specific to one bug, so a new counterexample is explained as well as a known one.
+ * Builds the explanation of a violation from its run. Each kind of step proposes candidates that concern the violation,
+ * and the four with the highest weights become steps. Nothing here is specific to one bug, so a new counterexample is
+ * explained as well as a known one.
  */
 import { escapeControlChars } from '../../base/text.ts';
 import { PROPERTIES_BY_ID } from '../../properties/catalog.ts';
@@ -26,7 +27,10 @@ import { storageSteps } from './storage-steps.ts';
 import { violationStep } from './violation-step.ts';
 import { transactionSteps, withReconfig } from './write-steps.ts';
 
-/** Minimum and maximum number of steps before the violation itself. Earlier faults, requests, a reconfiguration, a crash, and a recovery can add more. */
+/**
+ * Minimum and maximum number of steps before the violation itself. Earlier faults, requests, a reconfiguration, a
+ * crash, and a recovery can add more.
+ */
 const STEP_COUNT = { min: 2, max: 4 } as const;
 
 /** `deciding` is null if the run has no injected bug, or if no single decision causes the violation. */
@@ -45,18 +49,32 @@ export function buildExplanation(
     id: violation.property,
     statement: capitalizeSentence(`${PROPERTIES_BY_ID[violation.property].statement}.`, evidence),
   };
-  return { headline: harm.headline, invariant, event: violation.event, steps, marks: [...marks, ...(ofCode?.marks ?? [])] };
+
+  return {
+    headline: harm.headline,
+    invariant,
+    event: violation.event,
+    steps,
+    marks: [...marks, ...(ofCode?.marks ?? [])],
+  };
 }
 
 /** Returns null unless the violation is that of a user's program or function. */
-function explainClientCode(evidence: ViolationEvidence, last: StepCandidate): ReturnType<typeof explainApplication> | null {
+function explainClientCode(
+  evidence: ViolationEvidence,
+  last: StepCandidate,
+): ReturnType<typeof explainApplication> | null {
   const { property } = evidence.violation;
   const calls = ['I-APP', 'I-MUTEX', 'I-RECIPE'].includes(property) ? functionSteps(evidence) : [];
   if (calls.length > 0) return { steps: [...calls, last], marks: [] };
   return property === 'I-APP' ? explainApplication(evidence, last) : null;
 }
 
-function explainServers(evidence: ViolationEvidence, deciding: DecisiveEvent | null, last: StepCandidate): ExplanationStep[] {
+function explainServers(
+  evidence: ViolationEvidence,
+  deciding: DecisiveEvent | null,
+  last: StepCandidate,
+): ExplanationStep[] {
   const buggy = deciding?.event.node ?? -1;
   const concerned = [...evidence.servers, ...evidence.clients, ...(buggy < 0 ? [] : [buggy])];
   const all = describeFaults(evidence);
@@ -71,18 +89,28 @@ function explainServers(evidence: ViolationEvidence, deciding: DecisiveEvent | n
     ...faultSteps(evidence, needed, concerned),
     ...(deciding === null ? dropSteps(evidence, concerned) : []),
   ].filter(({ event }) => event < last.event);
+
   const weightiest = selectCandidates([...(deciding === null ? [] : [bugStep(evidence, deciding)]), ...others]);
   const selected = [...withShortRecovery(evidence, withReconfig(evidence, weightiest, concerned)), last];
   const faults = [...needed, ...listMissedFaults(all, needed, selected)].sort((a, b) => a.event - b.event);
   const requests = tellRequests(evidence, selected, faults);
-  const chosen = withCrashAfterBug(evidence, withEarlierFaults(evidence, requests, faults, concerned), faults, concerned);
+  const chosen = withCrashAfterBug(
+    evidence,
+    withEarlierFaults(evidence, requests, faults, concerned),
+    faults,
+    concerned,
+  );
 
   const untold = faults.filter(({ event }) => !chosen.some((each) => each.kind === 'fault' && each.event === event));
   return chosen.map((candidate, i) => {
     // A fault can violate an invariant in its own event.
     const end = chosen[i + 1]?.kind === 'violation' ? last.event + 1 : (chosen[i + 1]?.event ?? 0);
-    const after = untold.filter(({ event }) => event >= candidate.event && event < end && candidate.kind !== 'violation');
-    const calls = requests.between.filter(({ event }) => event > candidate.event && event <= (chosen[i + 1]?.event ?? 0));
+    const after = untold.filter(
+      ({ event }) => event >= candidate.event && event < end && candidate.kind !== 'violation',
+    );
+    const calls = requests.between.filter(
+      ({ event }) => event > candidate.event && event <= (chosen[i + 1]?.event ?? 0),
+    );
 
     const opening = i === 0 ? requests.setup : [];
     const step = candidateToStep({ ...candidate, sentences: [...opening, ...candidate.sentences] }, i + 1, evidence);
@@ -96,13 +124,19 @@ function selectCandidates(candidates: readonly StepCandidate[]): StepCandidate[]
   const ranked = candidates.toSorted((a, b) => b.weight - a.weight || b.event - a.event);
   const distinct: StepCandidate[] = [];
   for (const candidate of ranked) {
-    const isWanted = distinct.length < (candidate.weight > STEP_WEIGHTS.background + 1 ? STEP_COUNT.max : STEP_COUNT.min);
-    if (isWanted && !distinct.some(({ event, kind }) => event === candidate.event && kind === candidate.kind)) distinct.push(candidate);
+    const isWanted =
+      distinct.length < (candidate.weight > STEP_WEIGHTS.background + 1 ? STEP_COUNT.max : STEP_COUNT.min);
+    if (isWanted && !distinct.some(({ event, kind }) => event === candidate.event && kind === candidate.kind)) {
+      distinct.push(candidate);
+    }
   }
   return distinct.sort((a, b) => a.event - b.event || Number(a.kind === 'recovery') - Number(b.kind === 'recovery'));
 }
 
-/** Adds the faults that precede the first step: as a prefix such as "While s1 is down" if that covers them, or else as their own step. */
+/**
+ * Adds the faults that precede the first step: as a prefix such as "While s1 is down" if that covers them, or else as
+ * their own step.
+ */
 function withEarlierFaults(
   evidence: ViolationEvidence,
   { steps, between }: ToldRequests,
@@ -113,6 +147,7 @@ function withEarlierFaults(
   const earlier = faults.filter(({ event }) => event < (first?.event ?? 0));
   const [opening] = earlier;
   if (first === undefined || opening === undefined) return steps;
+
   const [request = '', ...more] = first.sentences;
   // A client's request can outlive it, but it wasn't sent while the client was down.
   const hitsSender = earlier.some(({ nodes }) => nodes.some((node) => first.clients?.includes(node) === true));
@@ -122,13 +157,46 @@ function withEarlierFaults(
   return [...faultSteps(evidence, [{ ...opening, role: 'fault' }], concerned), ...steps];
 }
 
-function candidateToStep(candidate: StepCandidate, number: number, evidence: ViolationEvidence): Omit<ExplanationStep, 'sequel'> {
-  const { kind, event, at, node, servers = [], clients = [], zxids = [], paths = [], callouts = [], contrast = null } = candidate;
+function candidateToStep(
+  candidate: StepCandidate,
+  number: number,
+  evidence: ViolationEvidence,
+): Omit<ExplanationStep, 'sequel'> {
+  const {
+    kind,
+    event,
+    at,
+    node,
+    servers = [],
+    clients = [],
+    zxids = [],
+    paths = [],
+    callouts = [],
+    contrast = null,
+  } = candidate;
+
   const title = escapeControlChars(capitalizeSentence(candidate.title, evidence));
   const text = escapeControlChars(candidate.sentences.join(' '));
   const { place = null, actionEvents = [], mistake, studentCode, until = event } = candidate;
   const scriptLines = unique(actionEvents.flatMap((each) => evidence.scriptLines.get(each) ?? []));
-  const step = { number, kind, event, at, title, text, node, servers, clients, zxids, paths, callouts, contrast, place, scriptLines };
+  const step = {
+    number,
+    kind,
+    event,
+    at,
+    title,
+    text,
+    node,
+    servers,
+    clients,
+    zxids,
+    paths,
+    callouts,
+    contrast,
+    place,
+    scriptLines,
+  };
+
   return {
     ...step,
     ...(mistake !== undefined && { mistake }),

@@ -32,12 +32,19 @@ export function recordSequences({ sequences, held }: SequenceRecord, { world, cl
   const { id: event, at, node } = world.record;
   const name = clients.find((each) => each.node === node)?.name;
   if (name === undefined) return;
-  const find = (call: number): RecordedSequence | undefined => sequences.findLast((each) => each.node === node && each.state.call === call);
+
+  const find = (call: number): RecordedSequence | undefined =>
+    sequences.findLast((each) => each.node === node && each.state.call === call);
 
   for (const note of notesOf(world.record)) {
     if (note.type === 'client-sequence') {
       const own = held.get(node)?.find(({ path }) => path === note.command.path)?.node ?? null;
-      sequences.push({ node, state: beginSequence(note.command, note.call, name, own), turns: [{ event, at }], end: null });
+      sequences.push({
+        node,
+        state: beginSequence(note.command, note.call, name, own),
+        turns: [{ event, at }],
+        end: null,
+      });
     } else if (note.type === 'client-sequence-done') {
       const ended = find(note.call);
       if (ended !== undefined) ended.end = { event, at, error: note.error, output: note.output };

@@ -11,12 +11,16 @@ interface ShortRecovery {
 }
 
 /** Adds the step if the recovery lacks the violation's transaction, or else if it's by a server at fault. */
-export function withShortRecovery(evidence: ViolationEvidence, steps: readonly StepCandidate[]): readonly StepCandidate[] {
+export function withShortRecovery(
+  evidence: ViolationEvidence,
+  steps: readonly StepCandidate[],
+): readonly StepCandidate[] {
   const { history, names, servers, zxids, violation } = evidence;
   const recoveries = notesOfType(history, 'recovered')
     .filter(({ event }) => event < violation.event)
     .map((load): ShortRecovery => ({ load, missing: listMissingAcked(evidence, load) }))
     .filter(({ missing }) => missing.length > 0);
+
   const direct = recoveries.filter(({ missing }) => zxids.some((zxid) => missing.includes(zxid)));
   const isAtFault = ({ load }: ShortRecovery): boolean => servers.includes(load.node);
   const chosen = direct.findLast(isAtFault) ?? direct.at(-1) ?? recoveries.findLast(isAtFault);
@@ -25,9 +29,15 @@ export function withShortRecovery(evidence: ViolationEvidence, steps: readonly S
 
   const { node, event, note } = chosen.load;
   const extent = note.lastProcessedZxid <= 0 ? 'no transactions' : `only through ${names.zxid(note.lastProcessedZxid)}`;
-  const others = unique(recoveries.flatMap(({ load, missing }) => (load.node !== node && missing.includes(acked) ? load.node : [])));
+  const others = unique(
+    recoveries.flatMap(({ load, missing }) => (load.node !== node && missing.includes(acked) ? load.node : [])),
+  );
   const ordinary = steps.find((each) => each.kind === 'recovery' && each.event === event);
-  const alike = others.length === 0 ? [] : [`${subjectAndVerb(others, names, 'comes', 'come')} back without ${names.zxid(acked)} too.`];
+  const alike =
+    others.length === 0
+      ? []
+      : [`${subjectAndVerb(others, names, 'comes', 'come')} back without ${names.zxid(acked)} too.`];
+
   const step: StepCandidate = {
     ...stepPosition(chosen.load),
     kind: 'recovery',
@@ -37,10 +47,14 @@ export function withShortRecovery(evidence: ViolationEvidence, steps: readonly S
     servers: [node],
     zxids: [acked],
   };
+
   return [...steps.filter((each) => each !== ordinary), step].sort((a, b) => a.event - b.event);
 }
 
-function listMissingAcked({ history, ensemble }: ViolationEvidence, { node, event, note }: RecordedNoteOf<'recovered'>): Zxid[] {
+function listMissingAcked(
+  { history, ensemble }: ViolationEvidence,
+  { node, event, note }: RecordedNoteOf<'recovered'>,
+): Zxid[] {
   // A running server reloads its data too, as after a truncation, which has a step of its own.
   const previous = latestNote(history, 'recovered', node, event - 1)?.event ?? 0;
   const down = latestNote(history, 'node-down', node, event);

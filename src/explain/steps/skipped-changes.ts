@@ -20,18 +20,26 @@ export function skippedChangeSteps(evidence: ViolationEvidence, steps: readonly 
     .filter((call) => call.kind === 'request')
     .filter((call) => setsWatch(call) && siteOf(call) === siteOf(shown) && pathsOf(call.operation).join() === path)
     .slice(-READS_MAX);
-  const changes = calls.filter((call) => call.node !== shown.node && call.write !== undefined && affects(call.write, shown.operation));
-  const isSeenBy = (read: RequestCall, change: RequestCall): boolean => (writeOf(change)?.zxid ?? Infinity) <= (read.reply?.note.zxid ?? 0);
+
+  const changes = calls.filter(
+    (call) => call.node !== shown.node && call.write !== undefined && affects(call.write, shown.operation),
+  );
+  const isSeenBy = (read: RequestCall, change: RequestCall): boolean =>
+    (writeOf(change)?.zxid ?? Infinity) <= (read.reply?.note.zxid ?? 0);
 
   const gaps = reads.flatMap((read, i) => {
     const before = reads[i - 1];
-    const between = before === undefined ? [] : changes.filter((change) => isSeenBy(read, change) && !isSeenBy(before, change));
+    const between =
+      before === undefined ? [] : changes.filter((change) => isSeenBy(read, change) && !isSeenBy(before, change));
     return before === undefined || between.length < 2 ? [] : { before, between, read };
   });
+
   return gaps.slice(-1).flatMap(({ before, between, read }) => {
     const sentence = `Other processes have made ${between.length} changes to ${truncateText(path)} since this line's previous read.`;
     return [
-      ...[before, ...between.slice(-WRITES_MAX)].map((call) => programCallStep(evidence, call, STEP_WEIGHTS.related + 1)),
+      ...[before, ...between.slice(-WRITES_MAX)].map((call) =>
+        programCallStep(evidence, call, STEP_WEIGHTS.related + 1),
+      ),
       withSentences(programCallStep(evidence, read, STEP_WEIGHTS.related + 2), sentence),
     ];
   });

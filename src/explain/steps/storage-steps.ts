@@ -8,7 +8,18 @@ import { nodeOfSid, unique, type ViolationEvidence } from './evidence.ts';
 import { notesOfType, latestNote, type RecordedNoteOf } from './history.ts';
 
 /** Invariants about what a server has on disk or in memory, as opposed to what it tells clients. */
-const DATA_INVARIANTS: readonly string[] = ['I-AGR', 'I-CFG', 'I-CODE', 'I-DIG', 'I-INT', 'I-LOG', 'I-PO', 'I-REC', 'I-TREE', 'I-UNC'];
+const DATA_INVARIANTS: readonly string[] = [
+  'I-AGR',
+  'I-CFG',
+  'I-CODE',
+  'I-DIG',
+  'I-INT',
+  'I-LOG',
+  'I-PO',
+  'I-REC',
+  'I-TREE',
+  'I-UNC',
+];
 
 const DISK_FAILURES_MAX = 2;
 
@@ -17,10 +28,14 @@ export function storageSteps(evidence: ViolationEvidence, buggy: number): StepCa
   const [server = -1] = evidence.servers;
   const weight = DATA_INVARIANTS.includes(evidence.violation.property) ? STEP_WEIGHTS.cause : STEP_WEIGHTS.related;
   const truncated = truncationSteps(evidence);
-  const synced = unique([server, buggy]).flatMap((node) => syncSteps(evidence, node, node === server ? weight : STEP_WEIGHTS.related));
+  const synced = unique([server, buggy]).flatMap((node) =>
+    syncSteps(evidence, node, node === server ? weight : STEP_WEIGHTS.related),
+  );
   return [
     ...truncated,
-    ...synced.filter(({ servers = [], event }) => !truncated.some((each) => each.node === servers[1] && each.event > event)),
+    ...synced.filter(
+      ({ servers = [], event }) => !truncated.some((each) => each.node === servers[1] && each.event > event),
+    ),
     ...discardSteps(evidence, server),
     ...recoverySteps(evidence, server, weight),
     ...purgeSteps(evidence, server),
@@ -28,7 +43,10 @@ export function storageSteps(evidence: ViolationEvidence, buggy: number): StepCa
   ];
 }
 
-/** A disk fault does nothing until an operation fails, so this returns the first that failed after each of the latest such faults. */
+/**
+ * A disk fault does nothing until an operation fails, so this returns the first that failed after each of the latest
+ * such faults.
+ */
 function diskFailureSteps(evidence: ViolationEvidence, concerned: readonly number[]): StepCandidate[] {
   const { history, names } = evidence;
   const faults = notesOfType(history, 'acted').filter(({ note }) => note.action.type === 'disk');
@@ -51,8 +69,14 @@ function diskFailureSteps(evidence: ViolationEvidence, concerned: readonly numbe
   }));
 }
 
-function latestSync({ history, ensemble }: ViolationEvidence, node: number, upTo = Infinity): RecordedNoteOf<'sync-plan'> | undefined {
-  return notesOfType(history, 'sync-plan').findLast(({ event, note }) => event <= upTo && nodeOfSid(ensemble, note.sid) === node);
+function latestSync(
+  { history, ensemble }: ViolationEvidence,
+  node: number,
+  upTo = Infinity,
+): RecordedNoteOf<'sync-plan'> | undefined {
+  return notesOfType(history, 'sync-plan').findLast(
+    ({ event, note }) => event <= upTo && nodeOfSid(ensemble, note.sid) === node,
+  );
 }
 
 /** Returns a step for the synchronization at which a server gave up the transaction that later came back. */
@@ -76,6 +100,7 @@ function syncSteps(evidence: ViolationEvidence, node: number, weight: number, up
   const { names } = evidence;
   const sync = latestSync(evidence, node, upTo);
   if (sync === undefined) return [];
+
   const { mode, proposals, peerLastZxid, lastProcessedZxid, zxid } = sync.note;
   const leader = names.node(sync.node);
   const learner = names.node(node);
@@ -85,6 +110,7 @@ function syncSteps(evidence: ViolationEvidence, node: number, weight: number, up
     TRUNC: `a TRUNC to ${names.zxid(zxid)}`,
     SNAP: 'a snapshot',
   }[mode];
+
   const isAtStart = isEmpty && counterOf(lastProcessedZxid) === 0 && !sync.note.withData;
   const leaderAt = counterOf(lastProcessedZxid) === 0 ? '' : `, and ${leader} is at ${names.zxid(lastProcessedZxid)}`;
   return [
@@ -93,20 +119,28 @@ function syncSteps(evidence: ViolationEvidence, node: number, weight: number, up
       kind: 'sync',
       weight: isAtStart || (isEmpty && weight < STEP_WEIGHTS.cause) ? STEP_WEIGHTS.background - 1 : weight,
       title: `${leader} sends ${learner} ${how}`,
-      sentences: [`${learner} joins ${peerLastZxid <= 0 ? 'with no data' : `at ${names.zxid(peerLastZxid)}`}${leaderAt}.`],
+      sentences: [
+        `${learner} joins ${peerLastZxid <= 0 ? 'with no data' : `at ${names.zxid(peerLastZxid)}`}${leaderAt}.`,
+      ],
       servers: [sync.node, node],
       callouts: [{ node, text: `Was sent ${how}` }],
     },
   ];
 }
 
-/** The latest truncation that removed one of the violation's transactions, or else the latest one on the server at fault. */
+/**
+ * The latest truncation that removed one of the violation's transactions, or else the latest one on the server at
+ * fault.
+ */
 function truncationSteps(evidence: ViolationEvidence): StepCandidate[] {
   const { history, names, zxids, servers } = evidence;
-  const direct = notesOfType(history, 'truncated').findLast(({ log }) => log?.lost.some((zxid) => zxids.includes(zxid)));
+  const direct = notesOfType(history, 'truncated').findLast(({ log }) =>
+    log?.lost.some((zxid) => zxids.includes(zxid)),
+  );
   const cut = direct ?? latestNote(history, 'truncated', servers[0] ?? -1);
   const lost = cut?.log?.lost ?? [];
   if (cut === undefined || lost.length === 0) return [];
+
   const sync = latestSync(evidence, cut.node, cut.event);
   const who = names.node(cut.node);
   const what = zxidRangeText(lost, names);
@@ -118,7 +152,9 @@ function truncationSteps(evidence: ViolationEvidence): StepCandidate[] {
       weight: direct === undefined ? STEP_WEIGHTS.related : STEP_WEIGHTS.direct,
       title: `${who} truncates ${what}`,
       sentences:
-        sync?.note.mode === 'TRUNC' ? [`${names.node(sync.node)} tells it to discard everything after ${names.zxid(sync.note.zxid)}.`] : [],
+        sync?.note.mode === 'TRUNC'
+          ? [`${names.node(sync.node)} tells it to discard everything after ${names.zxid(sync.note.zxid)}.`]
+          : [],
       servers: [cut.node],
       zxids: lost.slice(0, 10),
       callouts: [{ node: cut.node, text: `Truncated ${what}${leader === null ? '' : `, as ${leader} told it to`}` }],
@@ -126,12 +162,16 @@ function truncationSteps(evidence: ViolationEvidence): StepCandidate[] {
   ];
 }
 
-/** The latest purge on any server that deleted something it meant to keep, or else the latest purge on a server that can't start. */
+/**
+ * The latest purge on any server that deleted something it meant to keep, or else the latest purge on a server that
+ * can't start.
+ */
 function purgeSteps(evidence: ViolationEvidence, server: number): StepCandidate[] {
   const { history, violation } = evidence;
   const steps = notesOfType(history, 'purged').map((purge) => purgeStep(evidence, purge));
   const harmful = steps.filter(({ weight }) => weight === STEP_WEIGHTS.direct);
-  const own = (among: readonly StepCandidate[]): StepCandidate | undefined => among.findLast(({ node }) => node === server);
+  const own = (among: readonly StepCandidate[]): StepCandidate | undefined =>
+    among.findLast(({ node }) => node === server);
   const chosen = own(harmful) ?? harmful.at(-1) ?? (violation.property === 'I-BOOT' ? own(steps) : undefined);
   return chosen === undefined ? [] : [chosen];
 }
@@ -139,8 +179,11 @@ function purgeSteps(evidence: ViolationEvidence, server: number): StepCandidate[
 function purgeStep({ history, names }: ViolationEvidence, purge: RecordedNoteOf<'purged'>): StepCandidate {
   const { node, event, note } = purge;
   // A crash can cut a purge short, so its count of files doesn't say where its deletions end.
-  const end = notesOfType(history, 'purged').find((each) => each.node === node && each.event > event)?.event ?? Infinity;
-  const deleted = history.purged.filter((each) => each.node === node && each.event >= event && each.event < end).slice(0, note.files);
+  const end =
+    notesOfType(history, 'purged').find((each) => each.node === node && each.event > event)?.event ?? Infinity;
+  const deleted = history.purged
+    .filter((each) => each.node === node && each.event >= event && each.event < end)
+    .slice(0, note.files);
   const kept = names.zxid(note.zxid);
   const needed = deleted.flatMap(({ file, zxids }) => {
     const newer = zxids.filter((zxid) => zxid > note.zxid);
@@ -148,10 +191,12 @@ function purgeStep({ history, names }: ViolationEvidence, purge: RecordedNoteOf<
     if (kind === 'snapshot') return Number.parseInt(start, 16) >= note.zxid ? [file] : [];
     return newer.length === 0 ? [] : [`${file} (with ${zxidRangeText(newer, names)})`];
   });
+
   const sentence =
     needed.length === 0
       ? `The oldest snapshot that it keeps is ${kept}.`
       : `Recovery needs snapshot ${kept} and everything after it, but the purge deletes ${joinWithAnd(needed)}.`;
+
   return {
     ...stepPosition(purge),
     kind: 'recovery',
@@ -170,6 +215,7 @@ function recoverySteps(evidence: ViolationEvidence, node: number, weight: number
   const about = { kind: 'recovery', servers: [node] } as const;
   const steps: StepCandidate[] = [];
   if (load === undefined || latestNote(history, 'node-down', node, load.event) === undefined) return steps;
+
   const { snapshot, replayed, lastProcessedZxid, skippedSnapshots } = load.note;
   const loads = snapshot <= 0 ? 'It replays' : `It loads snapshot ${names.zxid(snapshot)} and replays`;
   const skips = skippedSnapshots === 0 ? [] : [`It skips ${pluralize(skippedSnapshots, 'snapshot')}.`];
@@ -178,8 +224,10 @@ function recoverySteps(evidence: ViolationEvidence, node: number, weight: number
     ...stepPosition(load),
     weight: Math.min(weight, STEP_WEIGHTS.related) - 1,
     title: `${who} loads ${lastProcessedZxid <= 0 ? 'an empty database' : `its data through ${names.zxid(lastProcessedZxid)}`} from disk`,
-    sentences: lastProcessedZxid <= 0 ? skips : [...skips, `${loads} ${pluralize(replayed, 'transaction')} from its log.`],
+    sentences:
+      lastProcessedZxid <= 0 ? skips : [...skips, `${loads} ${pluralize(replayed, 'transaction')} from its log.`],
   });
+
   const saved = notesOfType(history, 'snapshot-done').findLast(
     (each) => each.node === node && each.note.zxid === snapshot && each.event < load.event,
   );
@@ -194,5 +242,6 @@ function recoverySteps(evidence: ViolationEvidence, node: number, weight: number
       sentences,
     });
   }
+
   return steps;
 }

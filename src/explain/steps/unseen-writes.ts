@@ -1,7 +1,7 @@
+import type { Operation } from '../../zookeeper/server/protocol.ts';
 /** The writes that a failed check would have seen, but that had failed for good or were still under way. */
 import { programCallStep, requestText, withSentences } from './call-steps.ts';
 import { STEP_WEIGHTS, type StepCandidate } from './candidate.ts';
-import type { Operation } from '../../zookeeper/server/protocol.ts';
 import { affects, traceData, type Write } from './data-flow.ts';
 import type { ViolationEvidence } from './evidence.ts';
 import type { FailedCheck } from './failed-check.ts';
@@ -14,16 +14,24 @@ const WRITES_MAX = 2;
 /** Only the latest failures are examined, because each takes a search of all calls. */
 const FAILURES_MAX = 20;
 
-/** Returns the first write whose process had answered a caller without waiting for it, and which the check's read then missed. */
-export function findUnawaitedWrite(evidence: ViolationEvidence, { inputs, isLate }: FailedCheck): RequestCall | undefined {
+/**
+ * Returns the first write whose process had answered a caller without waiting for it, and which the check's read then
+ * missed.
+ */
+export function findUnawaitedWrite(
+  evidence: ViolationEvidence,
+  { inputs, isLate }: FailedCheck,
+): RequestCall | undefined {
   if (isLate) return undefined;
 
   const answers = new Set(notesOfType(evidence.history, 'call-answered').map(({ event }) => event));
   const reads = inputs.flatMap((input) => (input.kind === 'request' ? (input.reply ?? []) : []));
   const isMissed = (call: RequestCall): boolean =>
     reads.some(
-      ({ event, note }) => call.sent.event < event && (call.write?.zxid ?? Infinity) > note.zxid && wouldAffect(call, note.operation),
+      ({ event, note }) =>
+        call.sent.event < event && (call.write?.zxid ?? Infinity) > note.zxid && wouldAffect(call, note.operation),
     );
+
   return listRequests(evidence)
     .filter((call) => answers.has(call.sent.event) && !isRedundant(call) && isMissed(call))
     .find((call) => call.error === null || !isMadeUpFor(evidence, call));
@@ -74,7 +82,9 @@ function listRequests(evidence: ViolationEvidence): RequestCall[] {
 
 /** Whether the write failed because its znode was already there, or already gone. */
 function isRedundant({ error, operation }: RequestCall): boolean {
-  return error === 'NODEEXISTS' || (error === 'NONODE' && intendedChanges(operation).some(({ kind }) => kind === 'delete'));
+  return (
+    error === 'NODEEXISTS' || (error === 'NONODE' && intendedChanges(operation).some(({ kind }) => kind === 'delete'))
+  );
 }
 
 function wouldAffect({ operation }: RequestCall, read: Operation): boolean {

@@ -16,7 +16,10 @@ import { callsUpTo, isAction, listProgramCalls, pathsOf, siteOf, writeOf, type P
 const SILENCE_US = 2_000_000;
 const PROCESSES_MAX = 2;
 
-/** The last calls of the processes that fell silent after a read or an error. Of those at the same line, the last one is told. */
+/**
+ * The last calls of the processes that fell silent after a read or an error. Of those at the same line, the last one is
+ * told.
+ */
 export function waitingSteps(evidence: ViolationEvidence): StepCandidate[] {
   const { ensemble, violation, names } = evidence;
   const lastCalls = ensemble.clients
@@ -34,6 +37,7 @@ export function waitingSteps(evidence: ViolationEvidence): StepCandidate[] {
       ...(place === null ? [] : [`It's still waiting${atLine(place)}.`]),
       ...watchSentences(evidence, last),
     ];
+
     const before = listLastRound(evidence, last.node, last.sent.event).slice(-2);
     return [
       withSentences(programCallStep(evidence, last, STEP_WEIGHTS.direct + 1), ...sentences),
@@ -54,31 +58,42 @@ export function pollingSteps(evidence: ViolationEvidence, check: FailedCheck): S
         .filter((call) => !isAction(call))
         .map(textOf),
     );
+
     const loop = calls.slice(calls.findLastIndex((call) => !round.has(textOf(call))) + 1);
     const [first, last] = [loop[0], loop.at(-1)];
     if (first === undefined || last === undefined || last.sent.at - first.sent.at < SILENCE_US) return [];
 
     const step = programCallStep(evidence, last, node === check.node ? STEP_WEIGHTS.related : STEP_WEIGHTS.direct);
-    return withSentences(step, `Since ${shortTimeText(first.sent.at)}, ${names.node(node)} has only read, with the same results.`);
+    return withSentences(
+      step,
+      `Since ${shortTimeText(first.sent.at)}, ${names.node(node)} has only read, with the same results.`,
+    );
   });
   return steps.slice(0, PROCESSES_MAX);
 }
 
 /** If a process waits for a znode that never exists, returns the creation of one with nearly that path. */
 function nearMissSteps(evidence: ViolationEvidence, wait: ProgramCall): StepCandidate[] {
-  const [awaited] = wait.kind === 'request' && wait.reply?.note.error === 'NONODE' && !isAction(wait) ? pathsOf(wait.operation) : [];
+  const [awaited] =
+    wait.kind === 'request' && wait.reply?.note.error === 'NONODE' && !isAction(wait) ? pathsOf(wait.operation) : [];
   const changes = traceData(evidence).writes.flatMap((write) => write.changes);
   if (awaited === undefined || changes.some(({ path }) => path === awaited)) return [];
 
   const simplify = (path: string): string => path.toLowerCase().replaceAll(/[-_./]/g, '');
   const withoutPrefix = (path: string): string => path.replace(/[^/]*(\d{10})$/, '$1');
   const isNear = (path: string): boolean =>
-    withoutPrefix(path) === withoutPrefix(awaited) || [path, path.replace(/\d{10}$/, '')].map(simplify).includes(simplify(awaited));
+    withoutPrefix(path) === withoutPrefix(awaited) ||
+    [path, path.replace(/\d{10}$/, '')].map(simplify).includes(simplify(awaited));
   const creation = listProgramCalls(evidence).findLast((call) =>
     writeOf(call)?.changes.some(({ kind, path }) => kind === 'create' && isNear(path)),
   );
   if (creation === undefined) return siblingSteps(evidence, awaited);
-  return [withSentences(programCallStep(evidence, creation, STEP_WEIGHTS.direct), `No process creates ${truncateText(awaited)} itself.`)];
+  return [
+    withSentences(
+      programCallStep(evidence, creation, STEP_WEIGHTS.direct),
+      `No process creates ${truncateText(awaited)} itself.`,
+    ),
+  ];
 }
 
 /** If ZooKeeper has passed over an awaited sequence number, returns the create that used it up. */
@@ -91,7 +106,12 @@ function siblingSteps(evidence: ViolationEvidence, awaited: string): StepCandida
     }),
   );
   if (creation === undefined) return [];
-  return [withSentences(programCallStep(evidence, creation, STEP_WEIGHTS.direct), `That uses up the sequence number ${number}.`)];
+  return [
+    withSentences(
+      programCallStep(evidence, creation, STEP_WEIGHTS.direct),
+      `That uses up the sequence number ${number}.`,
+    ),
+  ];
 }
 
 /** Whether a process rightly waits for a znode's first child, which another process keeps failing to write. */
@@ -104,7 +124,10 @@ function isStarved(evidence: ViolationEvidence, call: ProgramCall): boolean {
   if (traceData(evidence).writes.some((write) => write.zxid > zxid && affects(write, operation))) return false;
 
   return listLastingErrors(evidence).some(
-    ({ first }) => first.node !== node && isAction(first) && pathsOf(first.operation).some((path) => path.startsWith(`${operation.path}/`)),
+    ({ first }) =>
+      first.node !== node &&
+      isAction(first) &&
+      pathsOf(first.operation).some((path) => path.startsWith(`${operation.path}/`)),
   );
 }
 
@@ -117,6 +140,9 @@ function watchSentences(evidence: ViolationEvidence, call: ProgramCall): string[
   if (event !== undefined && event.event > reply.event && event.note.path === operation.path) {
     return [`The watch fires with ${event.note.event} at ${shortTimeText(event.at)}.`];
   }
-  const isChanged = traceData(evidence).writes.some((write) => write.zxid > reply.note.zxid && affects(write, operation));
+
+  const isChanged = traceData(evidence).writes.some(
+    (write) => write.zxid > reply.note.zxid && affects(write, operation),
+  );
   return isChanged ? [] : ["What it watches doesn't change after that."];
 }

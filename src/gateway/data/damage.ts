@@ -13,12 +13,18 @@ interface StoppedServer {
 }
 
 /** Returns nothing for a server whose files are fine, because a fault may have stopped it. */
-export function explainFailedStarts(dir: string, stopped: readonly StoppedServer[], preset: string, hasQuorum: boolean): string[] {
+export function explainFailedStarts(
+  dir: string,
+  stopped: readonly StoppedServer[],
+  preset: string,
+  hasQuorum: boolean,
+): string[] {
   const { wrapDecisions } = guardRecovery(dir);
   const predictions = stopped.length === 0 ? [] : predictStart(stopped, preset, { wrapDecisions }).servers;
   return stopped.flatMap(({ name, directory }, i) => {
     const refusal = predictions[i]?.refusal ?? null;
     if (refusal === null) return [];
+
     const home = join(dir, name, VERSION_2_DIRECTORY);
     const damage = describeDirectory(directory).flatMap((file) =>
       file.notes.length === 0 ? [] : [`${join(home, file.name)}:`, ...file.notes],

@@ -1,6 +1,7 @@
 /**
- * Keeps loading a data directory from taking more memory than writing it did. Running servers share each transaction and each znode's data,
- * and a server's snapshots share the znodes that haven't changed. But their files hold one copy per server, log, and snapshot.
+ * Keeps loading a data directory from taking more memory than writing it did. Running servers share each transaction
+ * and each znode's data, and a server's snapshots share the znodes that haven't changed. But their files hold one copy
+ * per server, log, and snapshot.
  */
 import { createHash } from 'node:crypto';
 import { isDeepStrictEqual } from 'node:util';
@@ -33,8 +34,10 @@ export function guardHeap(dir: string): (bytes?: number) => void {
   return (bytes = 0) => {
     unchecked += RECORD_BYTES + bytes;
     if (unchecked < CHECK_EVERY_BYTES) return;
+
     unchecked = 0;
     if (!isHeapFull(limitBytes)) return;
+
     const { mb, remedy } = describeHeapLimit(limitBytes);
     throw dataDirectoryError(`${dir} doesn't fit into this process's ${mb} MB of memory. ${remedy}`);
   };
@@ -67,17 +70,21 @@ export function createRecordPool(onLoaded: (bytes: number) => void): RecordPool 
     if (known === undefined) pool.set(key, text);
     return known ?? text;
   };
+
   // Changes the record in place, which is safe because it was just decoded.
   const shareStrings = (record: object): void => {
-    for (const [key, value] of Object.entries(record) as [string, unknown][])
+    for (const [key, value] of Object.entries(record) as [string, unknown][]) {
       if (typeof value === 'string') Reflect.set(record, key, shareString(value));
       else if (typeof value === 'object' && value !== null) shareStrings(value);
+    }
   };
+
   return {
     shareTxn: (txn) => {
       onLoaded(txn.bytes);
       const known = txns.get(txn.zxid);
       if (known !== undefined && isDeepStrictEqual(known, txn)) return known;
+
       shareStrings(txn);
       txns.set(txn.zxid, txn);
       return txn;
@@ -86,6 +93,7 @@ export function createRecordPool(onLoaded: (bytes: number) => void): RecordPool 
       onLoaded(znode.path.length + (znode.data?.length ?? 0));
       const known = znodes.get(znode.digest);
       if (known !== undefined && isDeepStrictEqual(known, znode)) return known;
+
       shareStrings(znode);
       znodes.set(znode.digest, znode);
       return znode;

@@ -1,11 +1,23 @@
 /**
- * Keeps a second process out of a data directory. Each process announces itself with a file and then looks for other announcements, so two
- * that start together can't both miss each other. A file left by a process that has died is removed.
+ * Keeps a second process out of a data directory. Each process announces itself with a file and then looks for other
+ * announcements, so two that start together can't both miss each other. A file left by a process that has died is
+ * removed.
  *
- * A process ID means nothing in another container, so each process also holds a kernel lock on its file, which ends when the process does.
+ * A process ID means nothing in another container, so each process also holds a kernel lock on its file, which ends
+ * when the process does.
  */
 import { spawnSync } from 'node:child_process';
-import { closeSync, constants, ftruncateSync, openSync, readdirSync, readFileSync, readlinkSync, rmSync, writeSync } from 'node:fs';
+import {
+  closeSync,
+  constants,
+  ftruncateSync,
+  openSync,
+  readdirSync,
+  readFileSync,
+  readlinkSync,
+  rmSync,
+  writeSync,
+} from 'node:fs';
 import { hostname } from 'node:os';
 import { join } from 'node:path';
 import { dataDirectoryError } from './errors.ts';
@@ -26,6 +38,7 @@ export function lockDirectory(dir: string): () => void {
   const name = `.lock.${process.pid}.${readProcessStartTime(process.pid) ?? 0}.${HOST}`;
   const path = join(dir, name);
   if (ownLockFiles.has(path)) throw dataDirectoryError(`${dir} is already being served by this process.`);
+
   // Windows can't truncate a file that was opened for appending.
   const handle = openSync(path, constants.O_RDWR | constants.O_CREAT);
   const lock = tryKernelLock(handle);
@@ -33,6 +46,7 @@ export function lockDirectory(dir: string): () => void {
     closeSync(handle);
     throw inUseError(dir, 'in another container');
   }
+
   ftruncateSync(handle);
   writeSync(handle, PID_NAMESPACE + (lock === 'taken' ? KERNEL_LOCK_MARK : ''));
   ownLockFiles.add(path);
@@ -45,6 +59,7 @@ export function lockDirectory(dir: string): () => void {
     rmSync(path, { force: true });
     closeSync(handle);
   };
+
   process.once('exit', release);
   try {
     for (const other of readdirSync(dir)) if (other !== name) removeIfStale(dir, other);
@@ -52,27 +67,39 @@ export function lockDirectory(dir: string): () => void {
     release();
     throw error;
   }
+
   return release;
 }
 
 function removeIfStale(dir: string, name: string): void {
   const [, pid, started, host] = LOCK_FILE_NAME.exec(name) ?? [];
   if (pid === undefined) return;
+
   const path = join(dir, name);
   const cannotTell = (where: string): Error =>
-    dataDirectoryError(`${dir} is locked by process ${pid} ${where}. If that \`zablab serve\` has stopped, delete ${path}.`);
+    dataDirectoryError(
+      `${dir} is locked by process ${pid} ${where}. If that \`zablab serve\` has stopped, delete ${path}.`,
+    );
   if (host !== HOST) throw cannotTell(`on ${host}`);
+
   const other = inspectLockFile(path);
   if (other === null) return;
+
   const isElsewhere = other.namespace !== '' && other.namespace !== PID_NAMESPACE;
   if (other.lock === 'busy') throw inUseError(dir, isElsewhere ? 'in another container' : `process ${pid}`);
   if (isElsewhere && other.lock === 'unsupported') throw cannotTell('in another container');
-  if (!isElsewhere && Number(pid) !== process.pid && isRunning(Number(pid), Number(started))) throw inUseError(dir, `process ${pid}`);
+
+  if (!isElsewhere && Number(pid) !== process.pid && isRunning(Number(pid), Number(started))) {
+    throw inUseError(dir, `process ${pid}`);
+  }
+
   rmSync(path, { force: true });
 }
 
 function inUseError(dir: string, where: string): Error {
-  return dataDirectoryError(`${dir} is in use by another \`zablab serve\` (${where}). Stop that one, or choose another directory.`);
+  return dataDirectoryError(
+    `${dir} is in use by another \`zablab serve\` (${where}). Stop that one, or choose another directory.`,
+  );
 }
 
 type KernelLock = 'taken' | 'busy' | 'unsupported';
@@ -90,13 +117,19 @@ function inspectLockFile(path: string): { readonly namespace: string; readonly l
     const lock = tryKernelLock(handle);
     const content = readFileSync(handle, 'utf8');
     const wasLocked = content.endsWith(KERNEL_LOCK_MARK);
-    return { namespace: content.replace(KERNEL_LOCK_MARK, ''), lock: lock === 'taken' && !wasLocked ? 'unsupported' : lock };
+    return {
+      namespace: content.replace(KERNEL_LOCK_MARK, ''),
+      lock: lock === 'taken' && !wasLocked ? 'unsupported' : lock,
+    };
   } finally {
     closeSync(handle);
   }
 }
 
-/** Node can't call flock(2), so this runs the flock command. The lock belongs to the open file, so it remains after the command exits. */
+/**
+ * Node can't call flock(2), so this runs the flock command. The lock belongs to the open file, so it remains after the
+ * command exits.
+ */
 function tryKernelLock(handle: number): KernelLock {
   const { status, stderr } = spawnSync('flock', ['-n', '3'], { stdio: ['ignore', 'ignore', 'pipe', handle] });
   return status === 0 ? 'taken' : status === 1 && stderr.length === 0 ? 'busy' : 'unsupported';
@@ -120,7 +153,10 @@ function isRunning(pid: number, started: number): boolean {
   }
 }
 
-/** Returns a process's start time in clock ticks: -1 if it has exited but wasn't reaped yet, and null if /proc doesn't say. */
+/**
+ * Returns a process's start time in clock ticks: -1 if it has exited but wasn't reaped yet, and null if /proc doesn't
+ * say.
+ */
 function readProcessStartTime(pid: number): number | null {
   try {
     const stat = readFileSync(`/proc/${pid}/stat`, 'utf8');

@@ -1,7 +1,6 @@
 /** Mirrors one simulated server's disk in a directory that a real server can open. */
 import { appendFileSync, existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { replaceFile } from '../replace-file.ts';
 import { peek } from '../../base/parts.ts';
 import type { Item } from '../../base/step.ts';
 import { zxidHex } from '../../base/zxid.ts';
@@ -13,13 +12,20 @@ import { recordAt } from '../../kernel/file.ts';
 import { nodeOf } from '../../kernel/node-index.ts';
 import type { World } from '../../kernel/world.ts';
 import { configText, isConfigFile, isConfigRecord } from '../../zookeeper/zab/quorum-config.ts';
+import { replaceFile } from '../replace-file.ts';
 import { VERSION_2_DIRECTORY, type ServerFiles } from './contents.ts';
 
-/** A file as it was last written. Records are immutable, so the same last record at the same position means that all earlier ones are the same too. */
+/**
+ * A file as it was last written. Records are immutable, so the same last record at the same position means that all
+ * earlier ones are the same too.
+ */
 interface WrittenFile {
   readonly length: number;
   readonly last: Item | null;
-  /** Whether this process wrote the file. Only then can it append, because an older log may end in zeros or half a record. */
+  /**
+   * Whether this process wrote the file. Only then can it append, because an older log may end in zeros or half a
+   * record.
+   */
   readonly isOurs: boolean;
   /** The file's names on the real disk. They can differ from its simulated name, as in snapshot.3.gz. */
   readonly names: readonly string[];
@@ -31,18 +37,30 @@ export interface DiskMirror {
   readonly written: Map<string, WrittenFile>;
 }
 
-/** Starts mirroring a simulated disk in `home`. Call it before the server writes. `found` holds the files that the disk was loaded from. */
-export function openDiskMirror(world: World, { node, sid }: ServerHandle, home: string, found?: ServerFiles): DiskMirror {
+/**
+ * Starts mirroring a simulated disk in `home`. Call it before the server writes. `found` holds the files that the disk
+ * was loaded from.
+ */
+export function openDiskMirror(
+  world: World,
+  { node, sid }: ServerHandle,
+  home: string,
+  found?: ServerFiles,
+): DiskMirror {
   mkdirSync(join(home, VERSION_2_DIRECTORY), { recursive: true });
   rmSync(temporaryFilePath(home), { force: true });
   const myid = join(home, 'myid');
-  if (!existsSync(myid) || readFileSync(myid, 'utf8').trim() === '') replaceFile(myid, `${sid}\n`, temporaryFilePath(home));
+  if (!existsSync(myid) || readFileSync(myid, 'utf8').trim() === '') {
+    replaceFile(myid, `${sid}\n`, temporaryFilePath(home));
+  }
+
   const written = new Map<string, WrittenFile>();
   for (const [name, ref] of found === undefined ? [] : peek(world.parts, nodeOf(world, node).disk).files) {
     // Configuration files are always rewritten, because their client ports may have been updated.
     const state = isConfigFile(name) ? { length: 0, last: null } : stateOf(peek(world.parts, ref));
     written.set(name, { ...state, isOurs: false, names: realNames(name, found) });
   }
+
   return { home, node, written };
 }
 
@@ -57,8 +75,9 @@ function stateOf(part: Readonly<FilePart>): Pick<WrittenFile, 'length' | 'last'>
 }
 
 /**
- * Order of the changes in one save. The process can be killed between any two, and each prefix must be a state that a server can safely start from.
- * Above all, currentEpoch must never be newer than the log, or the server could win an election without its epoch's history.
+ * Order of the changes in one save. The process can be killed between any two, and each prefix must be a state that a
+ * server can safely start from. Above all, currentEpoch must never be newer than the log, or the server could win an
+ * election without its epoch's history.
  */
 const SAVE_ORDER = [
   'delete currentEpoch',
@@ -87,8 +106,11 @@ export function saveServerDisk(world: World, directory: DiskMirror): void {
     const before = directory.written.get(name);
     if (before?.length !== part.length || !isAppendOnlyChange(part, before)) changes.push({ name, part });
   }
+
   for (const name of directory.written.keys()) if (!files.has(name)) changes.push({ name, part: null });
-  for (const { name, part } of changes.sort((a, b) => saveOrderRank(a) - saveOrderRank(b) || zxidSortKey(a) - zxidSortKey(b))) {
+  for (const { name, part } of changes.sort(
+    (a, b) => saveOrderRank(a) - saveOrderRank(b) || zxidSortKey(a) - zxidSortKey(b),
+  )) {
     if (part === null) deleteFile(directory, name);
     else writeFile(directory, name, part);
   }
@@ -119,9 +141,11 @@ function deleteFile({ home, written }: DiskMirror, name: string): void {
 
 function writeFile({ home, written }: DiskMirror, name: string, part: Readonly<FilePart>): void {
   const before = written.get(name);
-  const from = name.startsWith('log.') && before?.isOurs === true && isAppendOnlyChange(part, before) ? before.length : 0;
+  const from =
+    name.startsWith('log.') && before?.isOurs === true && isAppendOnlyChange(part, before) ? before.length : 0;
   const content = isConfigFile(name) ? configOf(name, part) : encodeSimulatedFile(name, part, from);
   if (content === null) return;
+
   if (from > 0) appendFileSync(pathOf(home, name), content);
   else replaceFile(pathOf(home, name), content, temporaryFilePath(home));
   for (const other of before?.names ?? []) if (other !== name) rmSync(pathOf(home, other), { force: true });

@@ -1,18 +1,18 @@
 /**
- * The directory of `zablab serve --data`: a subdirectory for each server, in ZooKeeper's own layout. Changes are written before clients get their
- * replies, so killing this process loses no acknowledged write.
+ * The directory of `zablab serve --data`: a subdirectory for each server, in ZooKeeper's own layout. Changes are
+ * written before clients get their replies, so killing this process loses no acknowledged write.
  */
 import { existsSync, mkdirSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { replaceFile } from '../replace-file.ts';
+import { establishedLeader } from '../../actions/server-ref.ts';
 import type { DataDirectory } from '../../datadir/directory.ts';
 import { copyDirectoryToDisk, putConfigFile } from '../../datadir/simulated-disk.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { serverProgramOf, type KnownMembers } from '../../ensemble/server-program.ts';
-import { establishedLeader } from '../../actions/server-ref.ts';
-import { isUp } from '../../kernel/node.ts';
 import { nodeOf } from '../../kernel/node-index.ts';
+import { isUp } from '../../kernel/node.ts';
 import { readConfigText } from '../../zookeeper/server/config/config-text.ts';
+import { replaceFile } from '../replace-file.ts';
 import { readStoredEnsemble, VERSION_2_DIRECTORY, type StoredEnsemble } from './contents.ts';
 import { explainFailedStarts } from './damage.ts';
 import { dataDirectoryError, wrapFsErrors } from './errors.ts';
@@ -62,7 +62,10 @@ export class DataStore {
     return new Map(filled.map(([name, { directory }]) => [name, directory]));
   }
 
-  /** Restores the membership of an ensemble that was opened with `initial` and hasn't started. `ports` has a client port for every server. */
+  /**
+   * Restores the membership of an ensemble that was opened with `initial` and hasn't started. `ports` has a client port
+   * for every server.
+   */
   restore(ensemble: Ensemble, ports: readonly number[]): void {
     const { saved, files } = this.#contents;
     const { world, spec } = ensemble;
@@ -76,13 +79,15 @@ export class DataStore {
       if (found === undefined) continue;
       if (i >= spec.servers.length) copyDirectoryToDisk(world, node, found.directory);
       for (const [file, text] of found.configs) {
-        if (!spec.zoo.reconfigEnabled)
+        if (!spec.zoo.reconfigEnabled) {
           throw dataDirectoryError(
             `${join(this.#dir, name, file)} holds a reconfiguration that would be undone. Set reconfigEnabled to true.`,
           );
+        }
         putConfigFile(world, node, file, readConfigText(withNewPorts(text)));
       }
     }
+
     this.save(ensemble, ports);
   }
 
@@ -101,7 +106,10 @@ export class DataStore {
     return explainFailedStarts(this.#dir, stopped, preset, establishedLeader(ensemble) !== null);
   }
 
-  /** Writes what has changed. `ports` are the servers' client ports now. Throws InputError if the disk fails, and then writes nothing more. */
+  /**
+   * Writes what has changed. `ports` are the servers' client ports now. Throws InputError if the disk fails, and then
+   * writes nothing more.
+   */
   save(ensemble: Ensemble, ports: readonly number[]): void {
     if (this.#isClosed) return;
     try {
@@ -140,10 +148,11 @@ export class DataStore {
       !this.#contents.files.has(name) &&
       existsSync(join(home, VERSION_2_DIRECTORY)) &&
       readdirSync(join(home, VERSION_2_DIRECTORY)).length > 0
-    )
+    ) {
       throw dataDirectoryError(
         `can't add ${name}, because ${home} holds another server's data. Move or rename that directory, or use another name.`,
       );
+    }
   }
 }
 

@@ -1,6 +1,6 @@
 /**
- * Keeps one connection's secrets out of the simulation. Passwords and SASL tokens are checked here and only the outcome is passed on, so no
- * recording, trace, or link can contain them. SASL tokens for the client are added on the way out.
+ * Keeps one connection's secrets out of the simulation. Passwords and SASL tokens are checked here and only the outcome
+ * is passed on, so no recording, trace, or link can contain them. SASL tokens for the client are added on the way out.
  */
 import { arrayOfBytes, bytesOfUtf8, noBytes, utf8OfBytes } from '../../base/bytes.ts';
 import { describeSaslRequest, describeSaslResult } from '../../text/narration/authentication.ts';
@@ -39,6 +39,7 @@ export class CredentialFilter {
     if (packet.type !== 'OP') return packet;
     const operation = this.#outcomeOf(packet.operation);
     if (operation === packet.operation) return packet;
+
     const concealed = { ...packet, operation };
     originals.set(concealed, packet);
     return concealed;
@@ -47,12 +48,20 @@ export class CredentialFilter {
   #outcomeOf(operation: Operation): Operation {
     if (operation.op === 'auth' && operation.auth !== null) {
       const { op, scheme, auth } = operation;
-      return { op, scheme, auth: null, ...(scheme === 'digest' ? { digestId: digestId(utf8OfBytes(auth), this.#digestHash) } : {}) };
+      return {
+        op,
+        scheme,
+        auth: null,
+        ...(scheme === 'digest' ? { digestId: digestId(utf8OfBytes(auth), this.#digestHash) } : {}),
+      };
     }
+
     if (operation.op !== 'sasl' || operation.token === null) return operation;
     const outcome = this.#exchange?.evaluate(Buffer.from(arrayOfBytes(operation.token)));
-    if (outcome === undefined || outcome.step === 'rejected')
+    if (outcome === undefined || outcome.step === 'rejected') {
       this.#log(`${describeSaslRequest(outcome)}, but is ${describeSaslResult('OK', outcome)}`);
+    }
+
     return { op: 'sasl', token: noBytes, ...(outcome === undefined ? {} : { outcome }) };
   }
 

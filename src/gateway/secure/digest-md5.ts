@@ -1,4 +1,7 @@
-/** The server's side of one SASL DIGEST-MD5 exchange (RFC 2831), with ZooKeeper's fixed realm and URI (SASL-05 to SASL-12). */
+/**
+ * The server's side of one SASL DIGEST-MD5 exchange (RFC 2831), with ZooKeeper's fixed realm and URI (SASL-05 to
+ * SASL-12).
+ */
 import { createHash, randomBytes } from 'node:crypto';
 import type { SaslFailure, SaslOutcome } from '../../zookeeper/server/protocol.ts';
 import type { SaslLogins } from './logins.ts';
@@ -23,18 +26,22 @@ export class DigestMd5Exchange {
   evaluate(token: Buffer): SaslOutcome {
     if (typeof this.#logins === 'string') return rejected(this.#logins);
     if (this.#isOver) return rejected('exchange-over');
+
     if (this.#nonce === null) {
       this.#nonce = randomBytes(30).toString('base64');
       this.replies.challenged = `realm="${REALM}",nonce="${this.#nonce}",charset=utf-8,algorithm=md5-sess`;
       return { step: 'challenged' };
     }
+
     this.#isOver = true;
     const response = token.length > RESPONSE_BYTES_MAX ? null : parseResponse(token, this.#nonce);
     if (response === null) return rejected('invalid-token');
+
     const { user } = response;
     const password = this.#logins.get(user);
     if (password === undefined) return rejected('unknown-user', user);
     if (response.proof !== computeDigest(response, password, 'AUTHENTICATE')) return rejected('wrong-password', user);
+
     this.replies.accepted = `rspauth=${computeDigest(response, password, '')}`;
     return { step: 'accepted', user };
   }
@@ -58,11 +65,16 @@ interface DigestResponse {
 function parseResponse(token: Buffer, nonce: string): DigestResponse | null {
   const fields = parseDirectives(token.toString('latin1'));
   if (fields === null) return null;
+
   const [name, cnonce, uri, proof] = ['username', 'cnonce', 'digest-uri', 'response'].map((key) => fields.get(key));
-  if (name === undefined || cnonce === undefined || proof === undefined || uri?.toLowerCase() !== DIGEST_URI) return null;
+  if (name === undefined || cnonce === undefined || proof === undefined || uri?.toLowerCase() !== DIGEST_URI) {
+    return null;
+  }
+
   const charset = fields.get('charset')?.toLowerCase();
   const isOurs = fields.get('realm') === REALM && fields.get('nonce') === nonce && fields.get('nc') === NONCE_COUNT;
   if (!isOurs || (fields.get('qop') ?? 'auth') !== 'auth' || (charset ?? 'utf-8') !== 'utf-8') return null;
+
   const user = charset === undefined ? name : Buffer.from(name, 'latin1').toString();
   return { user, nonce, cnonce, uri, proof, authzid: fields.get('authzid') };
 }
@@ -79,7 +91,11 @@ function parseDirectives(text: string): Map<string, string> | null {
   return fields;
 }
 
-function computeDigest({ user, nonce, cnonce, uri, authzid }: DigestResponse, password: string, method: string): string {
+function computeDigest(
+  { user, nonce, cnonce, uri, authzid }: DigestResponse,
+  password: string,
+  method: string,
+): string {
   const secret = md5(`${encodeForHash(user)}:${REALM}:${encodeForHash(password)}`, 'binary');
   const session = md5([secret, nonce, cnonce, ...(authzid === undefined ? [] : [authzid])].join(':'));
   return md5([session, nonce, NONCE_COUNT, cnonce, 'auth', md5(`${method}:${uri}`)].join(':'));

@@ -1,4 +1,7 @@
-/** Parses a JAAS login configuration with the grammar of Java's ConfigFile. Errors never quote the file, because any word in it may be a password. */
+/**
+ * Parses a JAAS login configuration with the grammar of Java's ConfigFile. Errors never quote the file, because any
+ * word in it may be a password.
+ */
 import { InputError } from '../../scenario/input-error.ts';
 
 export interface LoginModule {
@@ -43,13 +46,18 @@ export function parseJaas(text: string, file: string): Map<string, LoginModule[]
 
 function parseLoginModule(reader: TokenReader): LoginModule {
   const className = reader.text('the class of a login module, or "}"');
-  reader.text('required, requisite, sufficient, or optional after the class', /^(?:required|requisite|sufficient|optional)$/i);
+  reader.text(
+    'required, requisite, sufficient, or optional after the class',
+    /^(?:required|requisite|sufficient|optional)$/i,
+  );
+
   const options = new Map<string, string>();
   while (!reader.skip(';')) {
     const key = reader.text('another option, or ";" after the last one');
     reader.sign('=', '"=" after the name of an option. A name with unusual characters needs double quotes');
     options.set(key, reader.text('a value in double quotes, as in user_alice="secret"'));
   }
+
   return { className, options };
 }
 

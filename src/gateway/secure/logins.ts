@@ -7,7 +7,10 @@ import type { RawSetting } from '../../scenario/settings/setting-handlers.ts';
 import { parseJaas } from './jaas.ts';
 import { readFileNamedBySetting, decodeTextFile, type RelativeFileReader } from './read-file.ts';
 
-/** Password of each user, or the reason why nobody can log in: the file offers only Kerberos, or FIPS mode rules out DIGEST-MD5. */
+/**
+ * Password of each user, or the reason why nobody can log in: the file offers only Kerberos, or FIPS mode rules out
+ * DIGEST-MD5.
+ */
 export type SaslLogins = ReadonlyMap<string, string> | 'kerberos' | 'fips-mode';
 
 export interface SaslLoginSource {
@@ -30,23 +33,40 @@ export function readSaslLogins(source: SaslLoginSource, warn: (line: string) => 
   const file = pathOf(setting.value);
   const bytes = readFileNamedBySetting(setting, file, source.readBeside);
   const sections = parseJaas(decodeTextFile(bytes), file);
-  if (/^(?:efbbbf|fffe|feff)/.test(bytes.toString('hex', 0, 3)))
-    warn(`${file}: a real server misreads this file because it starts with a byte order mark. Save it as UTF-8 without one`);
+  if (/^(?:efbbbf|fffe|feff)/.test(bytes.toString('hex', 0, 3))) {
+    warn(
+      `${file}: a real server misreads this file because it starts with a byte order mark. Save it as UTF-8 without one`,
+    );
+  }
+
   const modules = sections.get(section);
   if (modules === undefined) {
     const others = sections.size === 0 ? '' : ` (only ${[...sections.keys()].join(', ')})`;
-    warn(`${file}: SASL is off because there's no section named ${section}${others}. Add one, or set zookeeper.sasl.serverconfig`);
+    warn(
+      `${file}: SASL is off because there's no section named ${section}${others}. Add one, or set zookeeper.sasl.serverconfig`,
+    );
     return null;
   }
+
   const users = new Map<string, string>();
-  for (const [key, value] of modules.flatMap(({ options }) => [...options]))
-    if (key.startsWith('user_')) users.set(key.slice('user_'.length), expandProperties(value, key, file, source.properties));
+  for (const [key, value] of modules.flatMap(({ options }) => [...options])) {
+    if (key.startsWith('user_')) {
+      users.set(key.slice('user_'.length), expandProperties(value, key, file, source.properties));
+    }
+  }
+
   if (superPassword !== undefined && users.has('super')) users.set('super', superPassword);
   if (modules.some(({ className }) => className.endsWith('Krb5LoginModule'))) {
-    warn(`${file}: Zablab doesn't support Kerberos (Krb5LoginModule), so it rejects clients that use it. ${USE_DIGEST}`);
+    warn(
+      `${file}: Zablab doesn't support Kerberos (Krb5LoginModule), so it rejects clients that use it. ${USE_DIGEST}`,
+    );
     if (users.size === 0) return 'kerberos';
   }
-  if (users.size === 0) warn(`${file}: nobody can log in because the section ${section} has no users. Add user_alice="secret" to it`);
+
+  if (users.size === 0) {
+    warn(`${file}: nobody can log in because the section ${section} has no users. Add user_alice="secret" to it`);
+  }
+
   return users;
 }
 
@@ -84,6 +104,9 @@ function expandProperties(value: string, key: string, file: string, properties: 
   return value.replace(/\$\{(?!\{)([^}]*)\}/g, (_, name: string) => {
     const property = properties.findLast((each) => each.key === name)?.value ?? BUILT_IN_PROPERTIES.get(name)?.();
     if (property !== undefined) return property;
-    throw new InputError({ file, line: 0, column: 0 }, `${key} refers to a system property (\${…}) that isn't set. Set it with -D.`);
+    throw new InputError(
+      { file, line: 0, column: 0 },
+      `${key} refers to a system property (\${…}) that isn't set. Set it with -D.`,
+    );
   });
 }

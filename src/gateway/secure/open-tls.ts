@@ -1,4 +1,7 @@
-/** Sets up TLS at startup. If a store is bad or a secure port is taken, the ensemble starts without it, unless it has no other client port. */
+/**
+ * Sets up TLS at startup. If a store is bad or a secure port is taken, the ensemble starts without it, unless it has no
+ * other client port.
+ */
 import { InputError } from '../../scenario/input-error.ts';
 import type { ClientPort } from '../client-port.ts';
 import type { TlsPlan } from './tls-plan.ts';
@@ -12,7 +15,10 @@ export interface TlsEndpoints {
 
 export const NO_TLS: TlsEndpoints = { terminator: null, ports: [] };
 
-/** Opens the TLS endpoints. `usual` are the client ports already bound. `bind` opens more, or rejects with an InputError. */
+/**
+ * Opens the TLS endpoints. `usual` are the client ports already bound. `bind` opens more, or rejects with an
+ * InputError.
+ */
 export async function openTls(
   plan: TlsPlan,
   usual: readonly ClientPort[],

@@ -8,8 +8,15 @@ export type RelativeFileReader = (name: string) => string | null;
 
 const BYTES_MAX = 10_000_000;
 
-/** A relative path is resolved against the working directory, as in Java, or else against the zoo.cfg's directory. Throws InputError. */
-export function readFileNamedBySetting({ key, place }: RawSetting, path: string, readBeside: RelativeFileReader): Buffer {
+/**
+ * A relative path is resolved against the working directory, as in Java, or else against the zoo.cfg's directory.
+ * Throws InputError.
+ */
+export function readFileNamedBySetting(
+  { key, place }: RawSetting,
+  path: string,
+  readBeside: RelativeFileReader,
+): Buffer {
   let why: string;
   try {
     const stats = statSync(path);

@@ -1,6 +1,6 @@
 /**
- * Turns the SASL and TLS settings into what the gateway and the servers need. A problem that keeps a real server from starting is only a warning
- * here, as long as the ensemble is still useful without the feature.
+ * Turns the SASL and TLS settings into what the gateway and the servers need. A problem that keeps a real server from
+ * starting is only a warning here, as long as the ensemble is still useful without the feature.
  */
 import { InputError } from '../../scenario/input-error.ts';
 import { authProviderLine, requiresSasl, type SecureSettings } from '../../scenario/settings/security-settings.ts';
@@ -20,15 +20,24 @@ export function checkRequiredAuthSchemes(
   { enforceAuthSchemes = '', authProviders = [] }: ResolvedSettings['server'],
   settings: SecureSettings,
 ): void {
-  const missing = enforceAuthSchemes.split(',').find((scheme) => ['sasl', 'x509'].includes(scheme) && !authProviders.includes(scheme));
+  const missing = enforceAuthSchemes
+    .split(',')
+    .find((scheme) => ['sasl', 'x509'].includes(scheme) && !authProviders.includes(scheme));
   const setting = settings.get(requiresSasl(settings) ? 'sessionRequireClientSASLAuth' : 'enforce.auth.schemes');
   if (missing === undefined || setting === undefined) return;
+
   const { key, value, place } = setting;
   const prefix = key.startsWith('zookeeper.') ? 'zookeeper.' : '';
-  throw new InputError(place, `${key}=${value} needs a provider for ${missing}. Set ${prefix}${authProviderLine(missing)}`);
+  throw new InputError(
+    place,
+    `${key}=${value} needs a provider for ${missing}. Set ${prefix}${authProviderLine(missing)}`,
+  );
 }
 
-/** Returns null if SASL is off. Throws InputError for an unusable JAAS file, if the SASL provider is configured and so depends on it. */
+/**
+ * Returns null if SASL is off. Throws InputError for an unusable JAAS file, if the SASL provider is configured and so
+ * depends on it.
+ */
 export function readSaslConfig(
   { secure: settings, server }: ResolvedSettings,
   { properties, readBeside, preset }: SaslContext,
@@ -37,20 +46,32 @@ export function readSaslConfig(
   const setting = settings.get('java.security.auth.login.config');
   const hasProvider = server.authProviders?.includes('sasl') === true;
   if (setting === undefined) {
-    if (hasProvider) warn('nobody can log in with SASL because there is no JAAS file. Name one with java.security.auth.login.config');
+    if (hasProvider) {
+      warn('nobody can log in with SASL because there is no JAAS file. Name one with java.security.auth.login.config');
+    }
     return null;
   }
+
   const section = settings.get('sasl.serverconfig')?.value ?? 'Server';
   const superPassword = settings.get('SASLAuthenticationProvider.superPassword')?.value;
   try {
     const logins = readSaslLogins({ setting, section, superPassword, properties, readBeside }, warn);
     if (logins === null || logins === 'kerberos') return logins;
+
     // ZOOKEEPER-5043, which no release has yet.
     if (preset === 'master' && isTrue(settings.get('fips-mode')?.value ?? 'true')) {
-      warn('nobody can log in with SASL, because master refuses DIGEST-MD5 in FIPS mode, which is its default. Add fips-mode=false');
+      warn(
+        'nobody can log in with SASL, because master refuses DIGEST-MD5 in FIPS mode, which is its default. Add fips-mode=false',
+      );
       return 'fips-mode';
     }
-    if (!hasProvider) warn(`clients can log in with SASL, but sasl: ACLs are invalid without a provider. Add ${authProviderLine('sasl')}`);
+
+    if (!hasProvider) {
+      warn(
+        `clients can log in with SASL, but sasl: ACLs are invalid without a provider. Add ${authProviderLine('sasl')}`,
+      );
+    }
+
     return logins;
   } catch (error) {
     if (!(error instanceof InputError) || hasProvider) throw error;

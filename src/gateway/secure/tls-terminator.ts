@@ -1,5 +1,6 @@
 /**
- * Terminates TLS for the client ports. The simulation gets the outcome of each handshake, and then the connection's plain packets (TLS-02).
+ * Terminates TLS for the client ports. The simulation gets the outcome of each handshake, and then the connection's
+ * plain packets (TLS-02).
  */
 import type { X509Certificate } from 'node:crypto';
 import type { Socket } from 'node:net';
@@ -19,7 +20,10 @@ export interface HandshakeCallbacks {
 
 /** Time that a client has for its handshake, in milliseconds. */
 const HANDSHAKE_TIMEOUT_MS = 30_000;
-/** First byte of a TLS connection. A plain ZooKeeper frame never starts with it, because its length would be far too large. */
+/**
+ * First byte of a TLS connection. A plain ZooKeeper frame never starts with it, because its length would be far too
+ * large.
+ */
 const HANDSHAKE_RECORD = 0x16;
 
 export class TlsTerminator {
@@ -55,11 +59,13 @@ export class TlsTerminator {
     this.#pending.add(socket);
     socket.on('error', () => undefined).once('close', () => this.#pending.delete(socket));
     if (isSecurePort) return this.#shakeHands(socket, true, admission);
+
     const drop = (): void => void socket.destroy();
     socket.setTimeout(HANDSHAKE_TIMEOUT_MS, drop).once('end', drop);
     socket.once('data', (chunk) => {
       socket.pause().setTimeout(0).off('end', drop).unshift(chunk);
       if (chunk[0] === HANDSHAKE_RECORD) return this.#shakeHands(socket, false, admission);
+
       this.#pending.delete(socket);
       admission.accept(socket);
       socket.resume();
@@ -71,19 +77,27 @@ export class TlsTerminator {
       secure.destroy();
       if (!this.#isClosed) admission.reject({ type: 'TLS', isSecurePort, subject: null, failure });
     };
-    // Each connection gets its own TLS server, because a shared one wouldn't say which connection a failed handshake belongs to.
+
+    // Each connection gets its own TLS server, because a shared one wouldn't say which connection a failed handshake
+    // belongs to.
     const server = createServer(this.#options);
-    server.once('tlsClientError', (error, secure) => reject(secure, certificateFailure(secure) ?? this.#protocolFailure(error)));
+    server.once('tlsClientError', (error, secure) =>
+      reject(secure, certificateFailure(secure) ?? this.#protocolFailure(error)),
+    );
+
     server.once('secureConnection', (secure) => {
       const certificate = secure.getPeerX509Certificate();
-      const failure = certificate === undefined ? null : (certificateFailure(secure) ?? this.#hostFailure(certificate, socket));
+      const failure =
+        certificate === undefined ? null : (certificateFailure(secure) ?? this.#hostFailure(certificate, socket));
       if (failure !== null) return reject(secure, failure);
+
       this.#pending.delete(socket);
       // Only the TCP socket underneath can send a reset.
       secure.resetAndDestroy = () => {
         socket.resetAndDestroy();
         return secure;
       };
+
       admission.accept(secure, {
         type: 'TLS',
         isSecurePort,
@@ -91,6 +105,7 @@ export class TlsTerminator {
         failure,
       });
     });
+
     server.emit('connection', socket);
   }
 
@@ -99,13 +114,19 @@ export class TlsTerminator {
     const address = remoteAddress.replace(/^::ffff:/, '');
     const isLocal = address === '127.0.0.1' || address === '::1';
     const name = certificate.checkIP(address) ?? (isLocal ? certificate.checkHost('localhost') : undefined);
-    return name === undefined ? `its certificate isn't for its address, ${address} (ssl.clientHostnameVerification)` : null;
+    return name === undefined
+      ? `its certificate isn't for its address, ${address} (ssl.clientHostnameVerification)`
+      : null;
   }
 
   #protocolFailure(error: NodeJS.ErrnoException): string {
     const code = error.code ?? '';
     if (code.includes('DID_NOT_RETURN_A_CERTIFICATE')) return 'it sent no certificate (ssl.clientAuth is need)';
-    if (code.includes('UNSUPPORTED_PROTOCOL')) return `it doesn't offer ${this.#plan.versions.join(' or ')} (ssl.enabledProtocols)`;
+
+    if (code.includes('UNSUPPORTED_PROTOCOL')) {
+      return `it doesn't offer ${this.#plan.versions.join(' or ')} (ssl.enabledProtocols)`;
+    }
+
     if (/WRONG_VERSION_NUMBER|HTTP_REQUEST|PACKET_LENGTH_TOO_LONG/.test(code)) return "it doesn't use TLS";
     if (/ALERT.*(?:CERTIFICATE|UNKNOWN_CA)/.test(code)) return "it doesn't accept the server's certificate";
     if (code.includes('HANDSHAKE_TIMEOUT')) return `it didn't finish within ${HANDSHAKE_TIMEOUT_MS / 1000} s`;

@@ -42,12 +42,23 @@ export function planSweep(requests: readonly ClientRequest[], settings: PlanSett
   const targets = listTargets(requests);
   const omissions = without.map((fault) => `${fault}, as requested`);
   const others = requests.length - targets.length;
-  if (others > 0) omissions.push(`${pluralize(others, 'request')} for session management or from clients without --app`);
-  const needsLongExpiry = requests.some(({ operation }) => operation.op === 'createContainer') && !isLeftOut('long-expire', without);
+  if (others > 0) {
+    omissions.push(`${pluralize(others, 'request')} for session management or from clients without --app`);
+  }
+
+  const needsLongExpiry =
+    requests.some(({ operation }) => operation.op === 'createContainer') && !isLeftOut('long-expire', without);
   const canWait = containerCheckMs <= CONTAINER_CHECK_MAX_MS;
-  if (needsLongExpiry && !canWait)
-    omissions.push('long-expire, because empty containers last too long. Add the option -Dznode.container.checkIntervalMs=500');
-  const faults = SWEEP_FAULTS.filter((fault) => (fault === 'long-expire' ? needsLongExpiry && canWait : !without.includes(fault)));
+  if (needsLongExpiry && !canWait) {
+    omissions.push(
+      'long-expire, because empty containers last too long. Add the option -Dznode.container.checkIntervalMs=500',
+    );
+  }
+
+  const faults = SWEEP_FAULTS.filter((fault) =>
+    fault === 'long-expire' ? needsLongExpiry && canWait : !without.includes(fault),
+  );
+
   // Each round gives each request another fault, so a small budget still samples both. Polling comes last.
   const ranked = targets.flatMap((target, i) =>
     faults.map((fault, j) => ({ target, fault, round: ((i + j) % faults.length) + target.repeats })),
@@ -70,16 +81,28 @@ function listTargets(requests: readonly ClientRequest[]): Target[] {
   for (const { app, operation } of requests) {
     const op = operationNameOf(operation);
     if (app === '' || op === null || SESSION_OPERATIONS.includes(op)) continue;
+
     const skip = count(`${app} ${op}`);
     const text = `${app}'s ${op}${'path' in operation ? ` ${operation.path}` : ''}`;
-    targets.push({ app, selector: `{ client: ${app}, op: ${op}${skip === 0 ? '' : `, skip: ${skip}`} }`, text, repeats: count(text) });
+    targets.push({
+      app,
+      selector: `{ client: ${app}, op: ${op}${skip === 0 ? '' : `, skip: ${skip}`} }`,
+      text,
+      repeats: count(text),
+    });
+
     const matching = OPERATION_NAMES.filter((name) => matchesOperation(operation, { op: name }));
     for (const key of [text, ...matching.map((name) => `${app} ${name}`)]) counts.set(key, count(key) + 1);
   }
+
   return targets;
 }
 
-function faultLine(fault: SweepFault, { app, selector }: Target, { containerCheckMs, isStandalone }: PlanSettings): string {
+function faultLine(
+  fault: SweepFault,
+  { app, selector }: Target,
+  { containerCheckMs, isStandalone }: PlanSettings,
+): string {
   if (fault === 'lose-reply' || fault === 'lose-request') return `${fault}: ${selector}`;
   const scripts = {
     expire: `expire: ${app}`,

@@ -28,7 +28,9 @@ const MESSAGE_LENGTH_MAX = 200;
 export function outcomeOf({ error, hasFired, obstacle }: Rerun): (typeof OUTCOMES)[number] {
   if (error === null) return hasFired && obstacle === null ? 'passed' : 'untested';
   const isAssertion = error.types[0]?.startsWith('Assertion') === true;
-  return !isAssertion && error.types.some((type) => CONNECTION_ERROR.test(type)) ? 'ended in a connection error' : 'failed';
+  return !isAssertion && error.types.some((type) => CONNECTION_ERROR.test(type))
+    ? 'ended in a connection error'
+    : 'failed';
 }
 
 /** Leaves out the message, which often has a path or an ID that differs between runs. */
@@ -43,8 +45,11 @@ export function formatSweepReport(
   budget: string,
   isStrict = false,
 ): string {
-  const having = (outcome: (typeof OUTCOMES)[number]): Rerun[] => reruns.filter((rerun) => outcomeOf(rerun) === outcome);
-  const counts = OUTCOMES.filter((outcome) => having(outcome).length > 0).map((outcome) => `${having(outcome).length} ${outcome}`);
+  const having = (outcome: (typeof OUTCOMES)[number]): Rerun[] =>
+    reruns.filter((rerun) => outcomeOf(rerun) === outcome);
+  const counts = OUTCOMES.filter((outcome) => having(outcome).length > 0).map(
+    (outcome) => `${having(outcome).length} ${outcome}`,
+  );
   const disconnected = having('ended in a connection error');
   const left = cases.slice(reruns.length);
   const lines = [
@@ -54,9 +59,12 @@ export function formatSweepReport(
     ...having('untested').map(
       ({ fault, request, obstacle }) => `Untested: ${fault} at ${request}, because ${obstacle ?? 'it never fired'}`,
     ),
-    ...(left.length === 0 ? [] : [`Skipped: ${pluralize(left.length, 'rerun')} beyond the budget of ${budget} (${countFaults(left)})`]),
+    ...(left.length === 0
+      ? []
+      : [`Skipped: ${pluralize(left.length, 'rerun')} beyond the budget of ${budget} (${countFaults(left)})`]),
     ...omissions.map((text) => `Skipped: ${text}`),
   ];
+
   return lines.map((line) => escapeControlChars(line)).join('\n');
 }
 
@@ -86,15 +94,21 @@ function describeGroups(title: string, reruns: readonly Rerun[]): string[] {
     const group = reruns.filter((rerun) => groupOf(rerun) === key);
     const [first] = group;
     if (first === undefined || first.error === null) return [];
+
     const { types, message, place, recording } = first.error;
     const summary = message.trim().split('\n', 1).join('').slice(0, MESSAGE_LENGTH_MAX);
     const heading = `${title} in ${pluralize(group.length, 'rerun')}: ${types[0]}${place && ` at ${place}`}${summary && `: ${summary}`}`;
-    const causes = first.hasFired ? group.flatMap(describeCause) : ["  The fault hadn't fired, so the test may be flaky."];
-    const isExpiry = first.hasFired && outcomeOf(first) === 'failed' && group.every(({ fault }) => fault.endsWith('expire'));
+    const causes = first.hasFired
+      ? group.flatMap(describeCause)
+      : ["  The fault hadn't fired, so the test may be flaky."];
+    const isExpiry =
+      first.hasFired && outcomeOf(first) === 'failed' && group.every(({ fault }) => fault.endsWith('expire'));
     return [
       heading,
       ...causes,
-      ...(isExpiry ? ['  Only expiries caused this. If the test assumes that its session lasts, add "expire" to `without`.'] : []),
+      ...(isExpiry
+        ? ['  Only expiries caused this. If the test assumes that its session lasts, add "expire" to `without`.']
+        : []),
       `  Recording: ${recording}`,
     ];
   });

@@ -1,6 +1,6 @@
 /**
- * Leads a test framework through a sweep: one run that lists a test's requests, and then a rerun for each request and fault. Each run calls `begin`
- * and `end` around the test's body, and `result` after its teardown.
+ * Leads a test framework through a sweep: one run that lists a test's requests, and then a rerun for each request and
+ * fault. Each run calls `begin` and `end` around the test's body, and `result` after its teardown.
  */
 import * as z from 'zod/mini';
 import { pluralize } from '../../base/english.ts';
@@ -28,7 +28,12 @@ const OPTIONS = z.strictObject({
   without: z._default(z.array(z.enum(SWEEP_FAULTS)), []),
   strict: z._default(z.boolean(), false),
   only: z.optional(
-    z.strictObject({ fault: z.enum(SWEEP_FAULTS), request: z.string(), line: z.string(), timeoutMs: z.int().check(z.positive()) }),
+    z.strictObject({
+      fault: z.enum(SWEEP_FAULTS),
+      request: z.string(),
+      line: z.string(),
+      timeoutMs: z.int().check(z.positive()),
+    }),
   ),
 });
 const OPTIONS_USAGE = `A sweep takes reruns, seconds, and timeout (positive numbers), strict (a boolean), and without (a list from ${SWEEP_FAULTS.join(', ')}).`;
@@ -68,9 +73,12 @@ export class Sweep {
     this.#options = parseControlInput(OPTIONS, options, OPTIONS_USAGE, "the sweep's options");
     const { only, without, timeout } = this.#options;
     if (only === undefined) return;
+
     const { fault, request, line, timeoutMs } = only;
-    if (isLeftOut(fault, without))
+    if (isLeftOut(fault, without)) {
       throw controlError(`this rerun's fault was ${fault}, which "without" now leaves out. Run the whole sweep.`);
+    }
+
     this.#timeoutMs = timeout === undefined ? timeoutMs : Math.ceil(timeout * 1000);
     const omissions = [`every fault but ${fault} at ${request}. Run the whole sweep to try the others`];
     this.#plan = { requests: [request], cases: [{ fault, request, line }], omissions };
@@ -88,10 +96,14 @@ export class Sweep {
       const own = [...armed.unfired().keys()].find((key) => !before.has(key));
       this.#hasFired = () => !armed.unfired().has(own);
     }
+
     return { timeoutMs: this.#timeoutMs };
   }
 
-  /** The sweep's fault may remove the target of the test's own. The fixture then throws, which says nothing about the application. */
+  /**
+   * The sweep's fault may remove the target of the test's own. The fixture then throws, which says nothing about the
+   * application.
+   */
   noteRefusals(texts: readonly string[]): void {
     this.#refusals.push(...texts);
   }
@@ -105,20 +117,40 @@ export class Sweep {
     const { error = null, skipped } = parseControlInput(RESULT, body, RESULT_USAGE);
     if (this.#plan === null) {
       if (error === null && !skipped) return this.#makePlan(serving);
-      return { verdict: 'failed', keep: error !== null, report: "Nothing was swept, because the test doesn't pass without faults." };
+      return {
+        verdict: 'failed',
+        keep: error !== null,
+        report: "Nothing was swept, because the test doesn't pass without faults.",
+      };
     }
+
     const current = this.#plan.cases[this.#reruns.length];
     if (current === undefined) throw controlError('the sweep is over. Start another with POST /sweep.');
+
     const refusal = this.#refusals.find((text) => error?.message.startsWith(text) === true);
     const rerun: Rerun =
       refusal === undefined
-        ? { ...current, error, hasFired: this.#hasFired(), obstacle: skipped ? 'the test or one of its subtests was skipped' : null }
-        : { ...current, error: null, hasFired: this.#hasFired(), obstacle: `the test's own fault was refused (${refusal})` };
+        ? {
+            ...current,
+            error,
+            hasFired: this.#hasFired(),
+            obstacle: skipped ? 'the test or one of its subtests was skipped' : null,
+          }
+        : {
+            ...current,
+            error: null,
+            hasFired: this.#hasFired(),
+            obstacle: `the test's own fault was refused (${refusal})`,
+          };
+
     const keep = this.#isFailure(rerun) && !this.#reruns.some((each) => groupOf(each) === groupOf(rerun));
     this.#reruns.push(rerun);
     this.#hasFired = () => false;
     const budget = this.#spentBudget();
-    if (budget === '' && this.#reruns.length < this.#plan.cases.length) return { verdict: 'continue', keep, report: '' };
+    if (budget === '' && this.#reruns.length < this.#plan.cases.length) {
+      return { verdict: 'continue', keep, report: '' };
+    }
+
     const report = formatSweepReport(this.#plan, this.#reruns, budget, this.#options.strict);
     if (this.#hasFailed()) return { verdict: 'failed', keep, report, repeats: this.#listRepeats() };
     if (this.#reruns.some((each) => outcomeOf(each) === 'passed')) return { verdict: 'passed', keep, report };
@@ -127,12 +159,16 @@ export class Sweep {
 
   #makePlan({ gateway: { ensemble } }: ServedEnsemble): SweepProgress {
     const { without, timeout } = this.#options;
-    this.#timeoutMs = Math.ceil(timeout === undefined ? RECOVERY_MS + 3 * (performance.now() - this.#startedMs) : timeout * 1000);
+    this.#timeoutMs = Math.ceil(
+      timeout === undefined ? RECOVERY_MS + 3 * (performance.now() - this.#startedMs) : timeout * 1000,
+    );
+
     this.#plan = planSweep(this.#requests, {
       without,
       containerCheckMs: ensemble.spec.server.containerCheckIntervalMs ?? Infinity,
       isStandalone: ensemble.servers.length === 1,
     });
+
     if (this.#plan.cases.length === 0) return { verdict: 'failed', keep: false, report: NOTHING_TO_SWEEP };
     return { verdict: 'continue', keep: false, report: '' };
   }
@@ -144,7 +180,9 @@ export class Sweep {
   }
 
   #hasFailed(): boolean {
-    return this.#reruns.some((each) => this.#isFailure(each)) || this.#reruns.every((each) => outcomeOf(each) === 'untested');
+    return (
+      this.#reruns.some((each) => this.#isFailure(each)) || this.#reruns.every((each) => outcomeOf(each) === 'untested')
+    );
   }
 
   #isFailure(rerun: Rerun): boolean {
@@ -155,6 +193,8 @@ export class Sweep {
   #listRepeats(): string[] {
     const failure = this.#reruns.find((each) => this.#isFailure(each));
     const repeated = failure === undefined ? this.#reruns : [...this.#reruns.slice(0, -1), failure];
-    return repeated.map(({ fault, request, line }) => JSON.stringify({ fault, request, line, timeoutMs: this.#timeoutMs }));
+    return repeated.map(({ fault, request, line }) =>
+      JSON.stringify({ fault, request, line, timeoutMs: this.#timeoutMs }),
+    );
   }
 }

@@ -1,4 +1,7 @@
-/** TCP's exponential backoff across a cut. A sender can't tell that a path works again, so its bytes wait for its next retransmission. */
+/**
+ * TCP's exponential backoff across a cut. A sender can't tell that a path works again, so its bytes wait for its next
+ * retransmission.
+ */
 import { peek } from '../../base/parts.ts';
 import { otherSide } from '../link-index.ts';
 import { firstTimeoutUs } from '../link-path.ts';
@@ -46,7 +49,10 @@ export function remainingBackoffUs(world: World, port?: string): number {
   return latest - world.now;
 }
 
-/** Returns how long an open socket on `port` still waits for a retransmission, or for the news that its peer is gone; 0 without backoff. */
+/**
+ * Returns how long an open socket on `port` still waits for a retransmission, or for the news that its peer is gone; 0
+ * without backoff.
+ */
 export function remainingSilenceUs(world: World, port: string): number {
   if (world.config.network.tcp === undefined) return 0;
 

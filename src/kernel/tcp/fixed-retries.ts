@@ -1,6 +1,6 @@
 /**
- * What a new loss rate does to the fixed schedules of simple timing. Each retransmission is lost at the rate in force when it's sent, and
- * once the rate has fallen, the traffic resumes as soon as it does after a cut.
+ * What a new loss rate does to the fixed schedules of simple timing. Each retransmission is lost at the rate in force
+ * when it's sent, and once the rate has fallen, the traffic resumes as soon as it does after a cut.
  */
 import { own, type Ref } from '../../base/parts.ts';
 import { lastArrival } from '../link-close.ts';
@@ -36,17 +36,25 @@ export function redrawRetries(world: World, link: LinkPart, side: Side, hasLossF
     const triedAt = planTransmissions(world, link, side, entry, hasLossFallen);
     const latency = latencyOf(world, link, side, entry.n);
     const arrival = triedAt === null ? Math.min(entry.at, world.now + latency) : Math.max(...triedAt) + latency;
+
     // A cut has already replaced the packet's other delays.
     const earliestAt = entry.isResent === true ? world.now : (entry.earliestAt ?? entry.at);
     last = Math.max(last, arrival, hasLossFallen ? earliestAt : entry.at);
     items[i] = { ...entry, at: last, ...(triedAt !== null && { triedAt, drops: triedAt.length - 1 }) };
   }
+
   flow.lastAt = hasLossFallen ? last : Math.max(last, flow.lastAt);
   wakeReader(world, link, otherSide(side));
 }
 
 /** Returns the times of all of a packet's transmissions at the current rate, or null if its last one has been sent. */
-function planTransmissions(world: World, link: LinkPart, side: Side, entry: InFlight, hasLossFallen: boolean): number[] | null {
+function planTransmissions(
+  world: World,
+  link: LinkPart,
+  side: Side,
+  entry: InFlight,
+  hasLossFallen: boolean,
+): number[] | null {
   const planned = entry.triedAt ?? [entry.sentAt, ...listRetries(world, link, entry)];
   const lost = planned.filter((at) => at <= world.now);
   const plannedAt = planned[lost.length];
@@ -56,13 +64,14 @@ function planTransmissions(world: World, link: LinkPart, side: Side, entry: InFl
   const drops = Math.min(dropsOf(world, link, side, draw, lost.length), retriesMax(world));
   const nextAt = hasLossFallen ? Math.min(plannedAt, world.now + fixedResumeUs(world.config.network)) : plannedAt;
   const doublings = hasLossFallen ? 0 : lost.length;
-  const retryAt = (nth: number): number => nextAt + retryDelay(world, link, doublings + nth) - retryDelay(world, link, doublings);
+  const retryAt = (nth: number): number =>
+    nextAt + retryDelay(world, link, doublings + nth) - retryDelay(world, link, doublings);
   return [...lost, ...Array.from({ length: drops - lost.length + 1 }, (_, nth) => retryAt(nth))];
 }
 
 /**
- * Lets a SYN, its answer, a FIN, or a reset arrive no later than if it were resent now that this side's loss has fallen. `heldUpUntil` is when
- * this side's last packet would have arrived.
+ * Lets a SYN, its answer, a FIN, or a reset arrive no later than if it were resent now that this side's loss has
+ * fallen. `heldUpUntil` is when this side's last packet would have arrived.
  */
 export function hastenControlPackets(world: World, slot: Ref<LinkPart>, side: Side, heldUpUntil: number): void {
   const link = own(world.parts, slot);
@@ -72,6 +81,7 @@ export function hastenControlPackets(world: World, slot: Ref<LinkPart>, side: Si
     link.dueAt = handshakeBy;
     scheduleLink(world, slot);
   }
+
   if (side === 1 && link.answer?.held === false && link.answer.at > handshakeBy) {
     link.answer = { ...link.answer, at: handshakeBy };
     wakeConnectingThread(world, link);

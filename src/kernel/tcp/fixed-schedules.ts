@@ -1,6 +1,7 @@
 /**
- * TCP under simple timing, and in runs that older releases stored. Each packet has its own fixed schedule, whatever else the connection
- * sends, which keeps stories short and stored runs unchanged. It overstates light loss, and understates a partition.
+ * TCP under simple timing, and in runs that older releases stored. Each packet has its own fixed schedule, whatever
+ * else the connection sends, which keeps stories short and stored runs unchanged. It overstates light loss, and
+ * understates a partition.
  */
 import type { NetworkConfig } from '../network-state.ts';
 

@@ -1,4 +1,7 @@
-/** Connects a direction of a connection to Linux's sender (sender.ts), which decides when its packets arrive while the path loses some. */
+/**
+ * Connects a direction of a connection to Linux's sender (sender.ts), which decides when its packets arrive while the
+ * path loses some.
+ */
 import { at, lengthOf, push } from '../../base/deque.ts';
 import { drawBelow, subStream } from '../../base/random.ts';
 import { otherSide } from '../link-index.ts';
@@ -28,12 +31,18 @@ export function recoversLosses({ config: { network }, choosing }: World): boolea
   return network.tcp === 'linux' && network.datagrams !== true && !choosing;
 }
 
-/** Whether this side's next packet goes through a sender. Without losses, none is needed, and the packet just takes the path's delay. */
+/**
+ * Whether this side's next packet goes through a sender. Without losses, none is needed, and the packet just takes the
+ * path's delay.
+ */
 export function needsSender(world: World, link: Readonly<LinkPart>, side: Side): boolean {
   return recoversLosses(world) && (link.flows[side].sender !== null || isLossy(world, link));
 }
 
-/** Queues a packet that would arrive at `entry.at` if nothing were lost. Returns it with its real arrival, which later packets may still change. */
+/**
+ * Queues a packet that would arrive at `entry.at` if nothing were lost. Returns it with its real arrival, which later
+ * packets may still change.
+ */
 export function sendWithRecovery(world: World, link: LinkPart, side: Side, entry: InFlight): InFlight {
   const { n } = entry;
   const flow = link.flows[side];
@@ -51,7 +60,10 @@ export function sendWithRecovery(world: World, link: LinkPart, side: Side, entry
   return at(flow.queue, lengthOf(flow.queue) - 1);
 }
 
-/** Resends packets that a cut has held back as one segment, at `retry.at`. If the path loses that too, the timeout keeps doubling. */
+/**
+ * Resends packets that a cut has held back as one segment, at `retry.at`. If the path loses that too, the timeout keeps
+ * doubling.
+ */
 export function resendAfterCut(
   world: World,
   link: LinkPart,
@@ -65,7 +77,10 @@ export function resendAfterCut(
   scheduleArrivals(world, link, side, sender, makePath(world, link, side));
 }
 
-/** Loses one more transmission of the packet at this index of the queue. A new sender repeats it and the packets behind it. */
+/**
+ * Loses one more transmission of the packet at this index of the queue. A new sender repeats it and the packets behind
+ * it.
+ */
 export function loseTransmission(world: World, link: LinkPart, side: Side, index: number): void {
   const flow = link.flows[side];
   const { items } = flow.queue;
@@ -82,6 +97,7 @@ export function loseTransmission(world: World, link: LinkPart, side: Side, index
     items[i] = { ...entry, at: earliestAt, earliestAt };
     enqueue(sender, path, leftAt, entry.n, entry.drops + (i === index ? 1 : 0));
   }
+
   scheduleArrivals(world, link, side, sender, path);
 }
 
@@ -96,7 +112,9 @@ export function predictAgain(world: World, link: LinkPart, side: Side, hasLossCh
   const { sender } = link.flows[side];
   if (sender === null) return;
 
-  if (hasLossChanged) redrawLosses(sender, (n, lost) => Math.max(lost, Math.min(dropsOf(world, link, side, n, lost), retriesMax(world))));
+  if (hasLossChanged) {
+    redrawLosses(sender, (n, lost) => Math.max(lost, Math.min(dropsOf(world, link, side, n, lost), retriesMax(world))));
+  }
   scheduleArrivals(world, link, side, sender, makePath(world, link, side));
 }
 
@@ -123,10 +141,12 @@ function scheduleArrivals(world: World, link: LinkPart, side: Side, sender: Send
     while ((segments[next]?.last ?? Infinity) < entry.n) next += 1;
     const segment = segments[next];
     const isOpen = entry.at > world.now || entry.triedAt === undefined;
-    const scheduled = segment === undefined || entry.n < segment.first || !isOpen ? entry : withArrival(entry, segment, latestAt);
+    const scheduled =
+      segment === undefined || entry.n < segment.first || !isOpen ? entry : withArrival(entry, segment, latestAt);
     items[i] = scheduled;
     latestAt = Math.max(latestAt, scheduled.at);
   }
+
   wakeReader(world, link, otherSide(side));
 }
 
@@ -138,7 +158,12 @@ function withArrival(entry: InFlight, segment: Readonly<Segment>, notBefore: num
 
   // Only a segment's first packet counts its losses.
   const isFirst = entry.n === segment.first;
-  if (!isFirst) return dueAt === entry.at && entry.drops === 0 ? entry : { ...entry, at: dueAt, drops: 0, triedAt: triedAt.slice(-1) };
+  if (!isFirst) {
+    return dueAt === entry.at && entry.drops === 0
+      ? entry
+      : { ...entry, at: dueAt, drops: 0, triedAt: triedAt.slice(-1) };
+  }
+
   return { ...entry, at: dueAt, drops: segment.drops, triedAt };
 }
 
@@ -159,7 +184,8 @@ function makePath(world: World, link: Readonly<LinkPart>, side: Side): Path {
     roundTripUs: roundTripUs(world, link),
     delayUs: (count) => delayUs(there, 'delay', count),
     losesRepeat: (count) => draw('repeatLoss', count, 1_000_000) < there.lossPerMillion,
-    ackDelayUs: (count) => (draw('ackLoss', count, 1_000_000) < back.lossPerMillion ? Infinity : delayUs(back, 'ackDelay', count)),
+    ackDelayUs: (count) =>
+      draw('ackLoss', count, 1_000_000) < back.lossPerMillion ? Infinity : delayUs(back, 'ackDelay', count),
     retriesMax: retriesMax(world),
   };
 }

@@ -1,11 +1,11 @@
 /**
- * Linux's TCP sender on a path that loses packets, together with its receiver's selective acks. It detects a loss when a later segment is
- * acked (RACK, RFC 8985), or by a timer (linux-timers.ts), and limits its segments in flight as Reno does (RFC 5681). Packets that wait for the
- * window leave as one segment, whatever their size. Each segment gets one immediate ack, where Linux would often send that ack with
- * its reply instead. No constant is fitted.
+ * Linux's TCP sender on a path that loses packets, together with its receiver's selective acks. It detects a loss when
+ * a later segment is acked (RACK, RFC 8985), or by a timer (linux-timers.ts), and limits its segments in flight as Reno
+ * does (RFC 5681). Packets that wait for the window leave as one segment, whatever their size. Each segment gets one
+ * immediate ack, where Linux would often send that ack with its reply instead. No constant is fitted.
  *
- * Retransmissions aren't events of the kernel. The sender catches up whenever it's given a packet, and a copy then runs ahead to say when
- * each packet will arrive if nothing more is sent.
+ * Retransmissions aren't events of the kernel. The sender catches up whenever it's given a packet, and a copy then runs
+ * ahead to say when each packet will arrive if nothing more is sent.
  */
 import { probeTimeoutUs, timeoutUs } from './linux-timers.ts';
 
@@ -85,7 +85,10 @@ export function makeSender(transmissions: number): Sender {
   };
 }
 
-/** Returns a sender whose only segment was lost in a cut. Its next timeout, after `timeouts` others, expires at `retryAt`. */
+/**
+ * Returns a sender whose only segment was lost in a cut. Its next timeout, after `timeouts` others, expires at
+ * `retryAt`.
+ */
 export function makeSenderAfterCut(
   transmissions: number,
   packets: Pick<Segment, 'first' | 'last' | 'drops'>,
@@ -100,7 +103,10 @@ export function copySender(sender: Readonly<Sender>): Sender {
   return { ...sender, segments: sender.segments.map((segment) => ({ ...segment })), acks: sender.acks.slice() };
 }
 
-/** Gives the sender packet `n` at time `now`. If it starts a segment, the path loses that segment's first `drops` transmissions. */
+/**
+ * Gives the sender packet `n` at time `now`. If it starts a segment, the path loses that segment's first `drops`
+ * transmissions.
+ */
 export function enqueue(sender: Sender, path: Path, now: number, n: number, drops: number): void {
   catchUp(sender, path, now);
 
@@ -114,9 +120,14 @@ export function catchUp(sender: Sender, path: Path, now: number): void {
   while (nextEventAt(sender) <= now) handleNextEvent(sender, path);
 }
 
-/** Decides again which of the transmissions to come are lost. `countDrops` gets a segment's first packet, and its losses so far. */
+/**
+ * Decides again which of the transmissions to come are lost. `countDrops` gets a segment's first packet, and its losses
+ * so far.
+ */
 export function redrawLosses({ segments }: Sender, countDrops: (n: number, lost: number) => number): void {
-  for (const segment of segments) if (!willArrive(segment)) segment.drops = countDrops(segment.first, segment.triedAt.length);
+  for (const segment of segments) {
+    if (!willArrive(segment)) segment.drops = countDrops(segment.first, segment.triedAt.length);
+  }
 }
 
 /** Returns the sender's segments, each with its transmissions and its arrival if nothing more is sent. */
@@ -185,10 +196,12 @@ function growWindow(sender: Sender, inFlight: number, acked: number): void {
     if (sender.window < 2 * inFlight) sender.window = Math.min(sender.window + acked, sender.slowStartThreshold);
     return;
   }
+
   if (inFlight < sender.window || sender.recoveryEnd !== 0) return;
 
   sender.growth += acked;
   if (sender.growth < sender.window) return;
+
   sender.growth = 0;
   sender.window += 1;
 }
@@ -235,6 +248,7 @@ function transmit(sender: Sender, path: Path, segment: Segment, now: number): vo
 
   const isRepeat = willArrive(segment);
   if (!isRepeat) segment.triedAt = [...segment.triedAt, now];
+
   // The kernel resets only a connection whose data never arrives, so acks can't be lost forever.
   const isLastTry = sender.timeouts >= path.retriesMax;
   const isLost = isRepeat ? !isLastTry && path.losesRepeat(count) : segment.triedAt.length <= segment.drops;
@@ -245,7 +259,9 @@ function transmit(sender: Sender, path: Path, segment: Segment, now: number): vo
   if (!isRepeat) segment.arrivesAt = arrivesAt;
 
   const ackAt = arrivesAt + (isLastTry ? path.delayUs(count) : path.ackDelayUs(count));
-  if (ackAt !== Infinity) sender.acks.push({ sentAt: arrivesAt, at: Math.max(ackAt, sender.acks.at(-1)?.at ?? 0), count });
+  if (ackAt !== Infinity) {
+    sender.acks.push({ sentAt: arrivesAt, at: Math.max(ackAt, sender.acks.at(-1)?.at ?? 0), count });
+  }
 }
 
 /** Linux probes only outside a recovery. */

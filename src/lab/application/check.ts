@@ -15,19 +15,29 @@ export function assertNeedsWork(lab: ApplicationLab, starter: string): void {
     const refuse = (why: string): InputError => new InputError({ file, line: 0, column: 0 }, why);
     const text = embedApplication(lab, scenario, starter);
     const { document } = parseScenario(text, file);
+
     // Some mistakes in a scenario are reported only when it runs.
     findFailure(lab, { file, text });
-    const programs = (document.clients ?? []).flatMap((client) => clientProgramOf(document, client) ?? []).map(({ files }) => files);
-    if (!programs.some((files) => Object.hasOwn(files, submissionFileName(lab))))
-      throw refuse('no client runs the student\'s code. Write "program: starter.ts", or import that file in your own program.');
-    if (programs.every((files) => mainFileOf(files) === submissionFileName(lab)))
+    const programs = (document.clients ?? [])
+      .flatMap((client) => clientProgramOf(document, client) ?? [])
+      .map(({ files }) => files);
+    if (!programs.some((files) => Object.hasOwn(files, submissionFileName(lab)))) {
+      throw refuse(
+        'no client runs the student\'s code. Write "program: starter.ts", or import that file in your own program.',
+      );
+    }
+
+    if (programs.every((files) => mainFileOf(files) === submissionFileName(lab))) {
       throw refuse(
         "every program here is the student's, so they could delete its checks. Add a client such as { name: checker, program: checker.ts, run: checker, faults: [] }.",
       );
-    if (passesWith(lab, scenario, idle.join('\n')))
+    }
+
+    if (passesWith(lab, scenario, idle.join('\n'))) {
       throw refuse(
         'empty functions pass this scenario. End its script with a line that needs progress, such as "until: checker reports done above 2".',
       );
+    }
   }
 }
 

@@ -32,7 +32,10 @@ export function collectClues(clues: Clues, record: EventRecord, names: NameLooku
 
     // A print has no place if `console.log` itself is the callback, as in `catch(console.log)`.
     if (note.type === 'program-logged' && (note.place === null || note.place.file === clues.studentFile)) {
-      clues.prints.push({ event: record.id, text: LAB_TEXT.print(record.at, names.node(record.node), note.place, note.text) });
+      clues.prints.push({
+        event: record.id,
+        text: LAB_TEXT.print(record.at, names.node(record.node), note.place, note.text),
+      });
     }
 
     if (note.type === 'program-warned' && note.cause === 'stat-field' && note.place?.file === clues.studentFile) {

@@ -1,4 +1,7 @@
-/** The source files of an application lab. Its scenarios and programs name `starter.ts`, and the student's file takes that one's place. */
+/**
+ * The source files of an application lab. Its scenarios and programs name `starter.ts`, and the student's file takes
+ * that one's place.
+ */
 import { normalizeSource, SCRIPT_FILE } from '../../programs/files.ts';
 import type { ProgramFiles } from '../../programs/program.ts';
 import { embedPrograms, readProgramFiles, type ProgramReader } from '../../scenario/programs/embed.ts';
@@ -28,5 +31,7 @@ export function makeSourceReader(lab: ApplicationLab, source: string): ProgramRe
 /** Returns the lab's own files that the starter and these scenarios use. No others may reach students. */
 export function usedSources(lab: ApplicationLab, scenarios: readonly PublicScenario[], starter: string): ProgramFiles {
   const used = scenarios.flatMap((scenario) => Object.keys(readProgramFiles(embedApplication(lab, scenario, starter))));
-  return Object.fromEntries(Object.entries(lab.sources).filter(([name]) => used.includes(name) && name !== submissionFileName(lab)));
+  return Object.fromEntries(
+    Object.entries(lab.sources).filter(([name]) => used.includes(name) && name !== submissionFileName(lab)),
+  );
 }

@@ -1,8 +1,15 @@
-/** Grades an application: each scenario as it's written, then some with a fault at each write, and then the others with random faults. */
+/**
+ * Grades an application: each scenario as it's written, then some with a fault at each write, and then the others with
+ * random faults.
+ */
 import { assert } from '../../base/assert.ts';
 import { makeNameLookup } from '../../ensemble/names.ts';
+import { listFailedLines } from '../../explain/line/failure.ts';
+import { findProgramSymptom } from '../../explain/line/program-symptom.ts';
+import { explainProgramFailure } from '../../explain/program-failure.ts';
 import { collectFiles } from '../../programs/files.ts';
 import { installedInterpreter } from '../../programs/interpreter.ts';
+import { invariantLabel } from '../../properties/names.ts';
 import { formatScenarioYaml } from '../../scenario/format.ts';
 import { InputError } from '../../scenario/input-error.ts';
 import { parseScenario } from '../../scenario/parse-scenario.ts';
@@ -10,21 +17,17 @@ import { makeScriptSeedRunner } from '../../search/from-script/script-seeds.ts';
 import type { SeedRunner } from '../../search/hunt/campaign.ts';
 import { readRunKeys } from '../../search/shrink/document.ts';
 import { currentShrinkResult, prepareShrinkJob } from '../../search/shrink/shrink.ts';
+import { failsRun } from '../../simulation/outcome.ts';
 import { runToEnd } from '../../simulation/result.ts';
 import { openRun } from '../../simulation/run-scenario.ts';
 import { LAB_TEXT } from '../../text/labs.ts';
+import type { UnexplainedItem } from '../failure-steps.ts';
 import { describeSymptoms } from '../failure.ts';
 import type { GradedItemTimer, GradeTask, PublicScenario } from '../grade.ts';
 import { publicPoints, submissionFileName, type ApplicationLab } from '../lab.ts';
 import { collectClues, lastError, lastPrints, makeClues } from './clues.ts';
 import { embedApplication, makeSourceReader } from './files.ts';
 import { sweepWrites } from './sweep.ts';
-import { invariantLabel } from '../../properties/names.ts';
-import { listFailedLines } from '../../explain/line/failure.ts';
-import { findProgramSymptom } from '../../explain/line/program-symptom.ts';
-import { explainProgramFailure } from '../../explain/program-failure.ts';
-import { failsRun } from '../../simulation/outcome.ts';
-import type { UnexplainedItem } from '../failure-steps.ts';
 
 type Failure = Pick<UnexplainedItem, 'why' | 'scenario' | 'event' | 'output' | 'explain'>;
 
@@ -34,12 +37,18 @@ const CANDIDATES_MAX = 40;
 /** A sweep's run is short, and takes less than half as long as a random one. */
 const SWEEP_RUNS_PER_RANDOM_RUN = 2;
 
-/** Returns the functions that the student's file exports. Throws an InputError if it doesn't load, or lacks a required one. */
+/**
+ * Returns the functions that the student's file exports. Throws an InputError if it doesn't load, or lacks a required
+ * one.
+ */
 export function checkExports(lab: ApplicationLab, source: string): readonly string[] {
   const file = submissionFileName(lab);
   const exports = listExports(lab, file, source);
   const missing = lab.requiredExports.filter((name) => !exports.includes(name));
-  if (missing.length > 0) throw new InputError({ file, line: 0, column: 0 }, `this file must export ${missing.join(' and ')}.`);
+  if (missing.length > 0) {
+    throw new InputError({ file, line: 0, column: 0 }, `this file must export ${missing.join(' and ')}.`);
+  }
+
   return exports;
 }
 
@@ -54,18 +63,28 @@ function listExports(lab: ApplicationLab, file: string, source: string): readonl
   }
 }
 
-export function* gradeApplication(lab: ApplicationLab, task: GradeTask, lap: GradedItemTimer): Generator<number, UnexplainedItem[]> {
+export function* gradeApplication(
+  lab: ApplicationLab,
+  task: GradeTask,
+  lap: GradedItemTimer,
+): Generator<number, UnexplainedItem[]> {
   const { seeds, isPractice = false } = task;
   const marks = Array.from(gradeApplicationScenarios(lab, task), lap);
   const failure = marks.some(({ why }) => why.length > 0)
     ? { why: [LAB_TEXT.scenariosFirst], scenario: null }
     : yield* findHiddenFailure(lab, task);
   const of = lab.points.hidden;
-  return [...marks, lap({ title: LAB_TEXT.hunt(seeds, isPractice), points: failure === null ? of : 0, of, ...(failure ?? PASSED) })];
+  return [
+    ...marks,
+    lap({ title: LAB_TEXT.hunt(seeds, isPractice), points: failure === null ? of : 0, of, ...(failure ?? PASSED) }),
+  ];
 }
 
 /** Grades the public scenarios, one at a time. */
-export function* gradeApplicationScenarios(lab: ApplicationLab, { source, scenarios }: GradeTask): Generator<UnexplainedItem> {
+export function* gradeApplicationScenarios(
+  lab: ApplicationLab,
+  { source, scenarios }: GradeTask,
+): Generator<UnexplainedItem> {
   for (const [i, { file }] of scenarios.entries()) {
     const scenario = lab.hunted[i];
     assert(scenario !== undefined, 'every public scenario is hunted');
@@ -77,7 +96,11 @@ export function* gradeApplicationScenarios(lab: ApplicationLab, { source, scenar
 }
 
 function* findHiddenFailure(lab: ApplicationLab, task: GradeTask): Generator<number, Failure | null> {
-  const embed = (scenario: PublicScenario): PublicScenario => ({ file: scenario.file, text: embedApplication(lab, scenario, task.source) });
+  const embed = (scenario: PublicScenario): PublicScenario => ({
+    file: scenario.file,
+    text: embedApplication(lab, scenario, task.source),
+  });
+
   const hunted = lab.hunted.map(embed);
   const swept = lab.swept.map(embed);
   const scripted = findFirstFailure(lab, [...hunted.slice(task.scenarios.length), ...swept]);
@@ -117,7 +140,8 @@ export function findFailure(lab: ApplicationLab, { file, text }: PublicScenario)
 
   const event = result.violation?.violation?.event ?? result.events;
   const [line] = listFailedLines(run.scenario, result.expectations);
-  const failure = result.violation?.violation ?? (line === undefined ? null : findProgramSymptom(run, line, lineFailedAt ?? event));
+  const failure =
+    result.violation?.violation ?? (line === undefined ? null : findProgramSymptom(run, line, lineFailedAt ?? event));
   return {
     why: [...describeSymptoms(run, result).slice(0, 1), ...lastError(clues), ...clues.unknownFields],
     scenario: text,

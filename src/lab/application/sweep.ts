@@ -1,6 +1,6 @@
 /**
- * Repeats a scenario with one more fault, at each of the application's writes in turn. Random runs rarely put two faults on one item, and a
- * script can't know which writes a student's design makes.
+ * Repeats a scenario with one more fault, at each of the application's writes in turn. Random runs rarely put two
+ * faults on one item, and a script can't know which writes a student's design makes.
  */
 import { allowsFault } from '../../actions/chaos-faults.ts';
 import { notesOf } from '../../actions/note.ts';
@@ -45,8 +45,16 @@ const WRITES_MAX = 12;
 const FAULTS: readonly WriteFault[] = [
   { kind: 'lose-request', needsEffect: false, clicks: (write) => [{ at: '0s', 'lose-request': selectorOf(write) }] },
   { kind: 'lose-reply', needsEffect: true, clicks: (write) => [{ at: '0s', 'lose-reply': selectorOf(write) }] },
-  { kind: 'pause', needsEffect: false, clicks: (write) => [{ at: '0s', delay: { type: 'OP', ...selectorOf(write), by: DELAY } }] },
-  { kind: 'expire', needsEffect: true, clicks: ({ process, repliedAt }) => [{ at: formatDuration(repliedAt - 1), expire: process.name }] },
+  {
+    kind: 'pause',
+    needsEffect: false,
+    clicks: (write) => [{ at: '0s', delay: { type: 'OP', ...selectorOf(write), by: DELAY } }],
+  },
+  {
+    kind: 'expire',
+    needsEffect: true,
+    clicks: ({ process, repliedAt }) => [{ at: formatDuration(repliedAt - 1), expire: process.name }],
+  },
   {
     kind: 'crash',
     needsEffect: true,
@@ -81,12 +89,15 @@ function selectorOf({ process, skip }: Write): PlainMapping {
 /** Returns the writes of the programs that allow faults. */
 function listWrites(scenario: Scenario): Write[] {
   const run = openRun(scenario);
-  const processes = listProcesses(run.ensemble).filter((process) => FAULTS.some(({ kind }) => allowsFault(process, kind)));
+  const processes = listProcesses(run.ensemble).filter((process) =>
+    FAULTS.some(({ kind }) => allowsFault(process, kind)),
+  );
   const writes: Write[] = [];
 
   runToEnd(run, ({ world: { record } }) => {
     for (const note of notesOf(record)) {
-      const isSentWrite = note.type === 'client-returned' && note.xid > 0 && matchesOperation(note.operation, { op: 'write' });
+      const isSentWrite =
+        note.type === 'client-returned' && note.xid > 0 && matchesOperation(note.operation, { op: 'write' });
       const process = isSentWrite ? processes.find(({ node }) => node === record.node) : undefined;
       if (!isSentWrite || process === undefined) continue;
 
@@ -94,11 +105,14 @@ function listWrites(scenario: Scenario): Write[] {
       writes.push({ process, operation: note.operation, error: errorOf(note), skip, repliedAt: record.at });
     }
   });
+
   return writes;
 }
 
 /** Keeps the first write of each kind. Writes are of one kind if they differ only in numbers, and have the same result. */
 function selectWrites(writes: readonly Write[]): Write[] {
-  const kinds = writes.map(({ process, operation, error }) => momentKey(process, `${JSON.stringify(operation)} ${error}`));
+  const kinds = writes.map(({ process, operation, error }) =>
+    momentKey(process, `${JSON.stringify(operation)} ${error}`),
+  );
   return writes.filter((_, i) => kinds.findIndex((kind) => kind === kinds[i]) === i).slice(0, WRITES_MAX);
 }

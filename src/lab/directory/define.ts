@@ -1,10 +1,15 @@
-/** Builds a lab from `lab.yaml` and the scenarios beside it. It extends a built-in lab, or students write decisions or an application. */
+/**
+ * Builds a lab from `lab.yaml` and the scenarios beside it. It extends a built-in lab, or students write decisions or
+ * an application.
+ */
 import { compareText } from '../../base/text.ts';
 import { PROPERTY_IDS, type PropertyId } from '../../properties/catalog.ts';
 import { formatScenarioYaml } from '../../scenario/format.ts';
 import { InputError, unknownNameMessage } from '../../scenario/input-error.ts';
 import { parseScenario } from '../../scenario/parse-scenario.ts';
+import { hasPrograms } from '../../scenario/programs/embed.ts';
 import { readYaml, type YamlPath } from '../../scenario/yaml-text.ts';
+import { isLabSource } from '../application/files.ts';
 import { compareDecisions, DECISION_NAMES, exportedDecisions } from '../exported-decisions.ts';
 import type { PublicScenario } from '../grade.ts';
 import { randomFaultSetting } from '../hidden-settings.ts';
@@ -21,8 +26,6 @@ import {
 import { findLab, LABS } from '../labs.ts';
 import { openFields, type FieldReader } from './fields.ts';
 import { readSchedule } from './schedule.ts';
-import { hasPrograms } from '../../scenario/programs/embed.ts';
-import { isLabSource } from '../application/files.ts';
 
 /** The texts in a lab's directory, by file name. */
 export type LabFiles = Readonly<Record<string, string>>;
@@ -34,7 +37,8 @@ const COMMON_KEYS = ['title', 'number', 'about', 'hints'];
 const CODE_KEYS = ['points', 'invariants', 'servers'];
 const DEFAULT_INVARIANTS: readonly PropertyId[] = ['I-LEAD', 'I-LOSS', 'I-AGR', 'I-LIVE'];
 const POINTS_MAX = 1000;
-const APPLICATION_HINT = 'For a recipe or an application, add a public-NAME.yaml whose "program" uses starter.ts (see docs/own-labs.md).';
+const APPLICATION_HINT =
+  'For a recipe or an application, add a public-NAME.yaml whose "program" uses starter.ts (see docs/own-labs.md).';
 
 export function scenarioFiles(files: LabFiles, kind: 'public' | 'hidden'): PublicScenario[] {
   const found = Object.entries(files).filter(([file]) => file.startsWith(`${kind}-`) && file.endsWith('.yaml'));
@@ -55,6 +59,7 @@ export function defineLab(files: LabFiles, where: string): Lab {
   const hidden = scenarioFiles(files, 'hidden').map(inDirectory);
   const shown = scenarioFiles(files, 'public').map(inDirectory);
   const scenarios = [...shown, ...hidden];
+
   // Invalid YAML would pass for a scenario without programs.
   if (base === null) for (const { file, text } of scenarios) readYaml(text, file);
   const isApplication = base === null ? scenarios.some(({ text }) => hasPrograms(text)) : isApplicationLab(base);
@@ -64,23 +69,39 @@ export function defineLab(files: LabFiles, where: string): Lab {
     ...ownKeys(base, isApplication),
     ...COMMON_KEYS,
   ]);
+
   const lab = base ?? (isApplication ? newApplicationLab(fields) : newCodeLab(fields));
   const names = {
     title: fields.has('title') || base === null ? fields.text(['title'], '"When to commit"') : lab.title,
     number: fields.has('number') ? fields.number(['number'], 0, 99) : lab.number,
   };
+
   if (isApplicationLab(lab)) {
     const sources = Object.fromEntries(Object.entries(files).filter(([name]) => isLabSource(name)));
     const swept = hidden.filter(({ file }) => file.startsWith(`${where}/${SWEPT_PREFIX}`));
-    return { ...lab, ...names, points: readPoints(fields, lab), hunted: scenarios.filter((each) => !swept.includes(each)), swept, sources };
+    return {
+      ...lab,
+      ...names,
+      points: readPoints(fields, lab),
+      hunted: scenarios.filter((each) => !swept.includes(each)),
+      swept,
+      sources,
+    };
   }
+
   if (isProgramLab(lab)) {
     const schedules = scenarios.map(({ file, text }) => readSchedule(text, file));
     return { ...lab, ...names, steps: readSteps(fields, lab), schedules };
   }
+
   if (isCodeLab(lab)) return { ...withOverrides(fields, lab, hidden, shown), ...names };
-  if (hidden[0] !== undefined)
-    throw new InputError({ file: hidden[0].file, line: 0, column: 0 }, `the "${lab.id}" lab has no hidden runs. Remove this file.`);
+  if (hidden[0] !== undefined) {
+    throw new InputError(
+      { file: hidden[0].file, line: 0, column: 0 },
+      `the "${lab.id}" lab has no hidden runs. Remove this file.`,
+    );
+  }
+
   return { ...lab, ...names };
 }
 
@@ -92,39 +113,72 @@ function ownKeys(base: Lab | null, isApplication: boolean): readonly string[] {
 
 function newLab(fields: FieldReader): Pick<CodeLab, 'id' | 'number' | 'title' | 'folder' | 'points'> {
   const id = fields.text(['id'], 'commit');
-  if (!/^[a-z][a-z\d-]{0,29}$/.test(id))
+  if (!/^[a-z][a-z\d-]{0,29}$/.test(id)) {
     throw fields.error(['id'], '"id" must be a short lowercase word, such as commit. It names the student\'s file.');
+  }
+
   const taken = findLab(id);
   // Lab 5 is defined like a new lab, and so is a copy of it.
-  if (taken !== null && !isApplicationLab(taken))
+  if (taken !== null && !isApplicationLab(taken)) {
     throw fields.error(['id'], `"${id}" is a built-in lab. Choose another ID, or write "extends: ${id}" instead.`);
-  return { id, number: Math.max(...LABS.map(({ number }) => number)) + 1, title: id, folder: '', points: { public: 30, hidden: 70 } };
+  }
+
+  return {
+    id,
+    number: Math.max(...LABS.map(({ number }) => number)) + 1,
+    title: id,
+    folder: '',
+    points: { public: 30, hidden: 70 },
+  };
 }
 
 function newApplicationLab(fields: FieldReader): ApplicationLab {
   const paths = fields.has('exports') ? fields.items(['exports'], '[offer, take]') : [];
-  return { ...newLab(fields), hunted: [], swept: [], sources: {}, requiredExports: paths.map((path) => fields.text(path, 'offer')) };
+  return {
+    ...newLab(fields),
+    hunted: [],
+    swept: [],
+    sources: {},
+    requiredExports: paths.map((path) => fields.text(path, 'offer')),
+  };
 }
 
 function readDecision(fields: FieldReader, path: YamlPath): string {
   const name = fields.text(path, 'commits');
   if (DECISION_NAMES.includes(name)) return name;
-  throw fields.error(path, `${unknownNameMessage('decision', name, DECISION_NAMES).replace(/\w$/, '$&.')} ${APPLICATION_HINT}`);
+  throw fields.error(
+    path,
+    `${unknownNameMessage('decision', name, DECISION_NAMES).replace(/\w$/, '$&.')} ${APPLICATION_HINT}`,
+  );
 }
 
 function newCodeLab(fields: FieldReader): CodeLab {
   const lab = newLab(fields);
-  if (!fields.has('exports'))
-    throw fields.error(['exports'], `"exports" is missing. List the servers' rules to write, such as [commits]. ${APPLICATION_HINT}`);
+  if (!fields.has('exports')) {
+    throw fields.error(
+      ['exports'],
+      `"exports" is missing. List the servers' rules to write, such as [commits]. ${APPLICATION_HINT}`,
+    );
+  }
+
   const exports = fields.items(['exports'], '[commits]').map((path) => readDecision(fields, path));
-  if (exports.length === 0) throw fields.error(['exports'], '"exports" must name at least one decision, such as [commits].');
+  if (exports.length === 0) {
+    throw fields.error(['exports'], '"exports" must name at least one decision, such as [commits].');
+  }
+
   const editsOf: CodeLab['editsOf'] = (code) => {
-    // A saved run applies every decision that its code exports, so one outside this lab would make it differ from the graded run.
+    // A saved run applies every decision that its code exports, so one outside this lab would make it differ from the
+    // graded run.
     const other = code.exports.find((name) => DECISION_NAMES.includes(name) && !exports.includes(name));
-    if (other !== undefined)
-      throw new InputError({ file: code.file, line: 0, column: 0 }, `\`${other}\` isn't part of this lab. Don't export it.`);
+    if (other !== undefined) {
+      throw new InputError(
+        { file: code.file, line: 0, column: 0 },
+        `\`${other}\` isn't part of this lab. Don't export it.`,
+      );
+    }
     return exportedDecisions(code);
   };
+
   return {
     ...lab,
     exports,
@@ -146,14 +200,31 @@ function readPoints(fields: FieldReader, lab: CodeLab | ApplicationLab): CodeLab
   return { public: pointsFor('public'), hidden: pointsFor('hidden') };
 }
 
-function withOverrides(fields: FieldReader, lab: CodeLab, hidden: readonly PublicScenario[], shown: readonly PublicScenario[]): CodeLab {
-  const sizes = fields.has('servers') ? fields.items(['servers'], '[3, 5]').map((path) => fields.number(path, 3, 7)) : null;
+function withOverrides(
+  fields: FieldReader,
+  lab: CodeLab,
+  hidden: readonly PublicScenario[],
+  shown: readonly PublicScenario[],
+): CodeLab {
+  const sizes = fields.has('servers')
+    ? fields.items(['servers'], '[3, 5]').map((path) => fields.number(path, 3, 7))
+    : null;
   const scripted = lab.grounds.filter((each) => typeof each === 'function');
-  const grounds = [...hidden.map(withEachSeed), ...(sizes === null ? lab.grounds : [...scripted, ...sizes.map(randomFaultSetting)])];
-  // A student's copy has no hidden scenarios. If the lab has no random runs either, practice runs use the public scenarios.
+  const grounds = [
+    ...hidden.map(withEachSeed),
+    ...(sizes === null ? lab.grounds : [...scripted, ...sizes.map(randomFaultSetting)]),
+  ];
+
+  // A student's copy has no hidden scenarios. If the lab has no random runs either, practice runs use the public
+  // scenarios.
   if (grounds.length === 0) grounds.push(...shown.map(withEachSeed));
-  if (grounds.length === 0)
-    throw fields.error(['servers'], 'the lab has no hidden runs. List an ensemble size, or add a hidden-NAME.yaml scenario.');
+  if (grounds.length === 0) {
+    throw fields.error(
+      ['servers'],
+      'the lab has no hidden runs. List an ensemble size, or add a hidden-NAME.yaml scenario.',
+    );
+  }
+
   const properties = fields.has('invariants')
     ? fields.items(['invariants'], '[I-LOSS]').map((path) => fields.oneOf(path, 'invariant', PROPERTY_IDS))
     : lab.properties;
@@ -177,5 +248,8 @@ function readSteps(fields: FieldReader, { steps }: ProgramLab): ProgramLab['step
   if (chosen.length === 0) throw fields.error(['steps'], '"steps" must name at least one step, such as [1, 2, 3].');
   return steps
     .filter(({ step }) => chosen.includes(String(step)))
-    .map(({ step, points }) => ({ step, points: isList ? points : fields.number(['steps', String(step)], 1, POINTS_MAX) }));
+    .map(({ step, points }) => ({
+      step,
+      points: isList ? points : fields.number(['steps', String(step)], 1, POINTS_MAX),
+    }));
 }

@@ -23,14 +23,17 @@ export function openFields(source: string, file: string): FieldReader {
   const mustBe = (path: YamlPath, kind: string): InputError => {
     const value = valueAt(plain, path);
     const key = path.findLast((part) => typeof part === 'string');
-    const subject = key === undefined ? 'the file' : typeof path.at(-1) === 'number' ? `each item of "${key}"` : `"${key}"`;
+    const subject =
+      key === undefined ? 'the file' : typeof path.at(-1) === 'number' ? `each item of "${key}"` : `"${key}"`;
     return error(path, `${subject} ${value === undefined ? 'is missing. It ' : ''}must be ${kind}.`);
   };
+
   const text: FieldReader['text'] = (path, example) => {
     const value = valueAt(plain, path);
     if (typeof value === 'string' && value.trim() !== '') return value.trim();
     throw mustBe(path, `text, such as ${example}`);
   };
+
   return {
     has: (...path) => valueAt(plain, path) !== undefined,
     isList: (...path) => Array.isArray(valueAt(plain, path)),
@@ -38,12 +41,16 @@ export function openFields(source: string, file: string): FieldReader {
     text,
     number: (path, least, most) => {
       const value = valueAt(plain, path);
-      if (typeof value === 'string' && /^\d+$/.test(value) && Number(value) >= least && Number(value) <= most) return Number(value);
+      if (typeof value === 'string' && /^\d+$/.test(value) && Number(value) >= least && Number(value) <= most) {
+        return Number(value);
+      }
       throw mustBe(path, `a whole number from ${least} to ${most}`);
     },
     boolean: (path) => {
       const value = text(path, 'true');
-      if (!/^(?:true|yes|false|no)$/i.test(value)) throw error(path, unknownNameMessage('value', value, ['true', 'false']));
+      if (!/^(?:true|yes|false|no)$/i.test(value)) {
+        throw error(path, unknownNameMessage('value', value, ['true', 'false']));
+      }
       return /^(?:true|yes)$/i.test(value);
     },
     oneOf: (path, what, known) => {
@@ -60,8 +67,12 @@ export function openFields(source: string, file: string): FieldReader {
     keys: (path, example, known) => {
       const value = valueAt(plain, path);
       if (!isRecord(value)) throw mustBe(path, `a mapping, such as ${example}`);
+
       const unknown = Object.keys(value).find((key) => !known.includes(key));
-      if (unknown !== undefined) throw new InputError(keyPlaceOf([...path, unknown]), unknownNameMessage('key', unknown, known));
+      if (unknown !== undefined) {
+        throw new InputError(keyPlaceOf([...path, unknown]), unknownNameMessage('key', unknown, known));
+      }
+
       return Object.keys(value);
     },
   };

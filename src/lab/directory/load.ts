@@ -1,11 +1,14 @@
-/** Loads a lab from the texts in its directory. Built-in labs and instructors' labs load alike, in the terminal and in the browser. */
+/**
+ * Loads a lab from the texts in its directory. Built-in labs and instructors' labs load alike, in the terminal and in
+ * the browser.
+ */
 import { InputError } from '../../scenario/input-error.ts';
 import { parseScenario } from '../../scenario/parse-scenario.ts';
+import { isLabSource, usedSources } from '../application/files.ts';
 import type { GradeTask, PublicScenario } from '../grade.ts';
 import { isApplicationLab, isCodeLab, isProgramLab, isSandboxedLab, starterFileName, type Lab } from '../lab.ts';
 import { defineLab, extendedLab, MANIFEST, scenarioFiles, type LabFiles } from './define.ts';
 import { openFields, type FieldReader } from './fields.ts';
-import { isLabSource, usedSources } from '../application/files.ts';
 
 export type LoadedLab = Lab & {
   /** Distinguishes labs that extend the same base lab: the lab's directory, or a built-in lab's ID. */
@@ -28,22 +31,32 @@ export function loadLab(name: string, own: LabFiles, readBuiltIn: (lab: Lab) => 
     new InputError({ file: `${name}/${file}`, line: 0, column: 0 }, `this file is missing. ${why}`);
   const manifest = own[MANIFEST];
   if (manifest === undefined) throw missing(MANIFEST, 'A lab needs one, even if it only says "extends: vote".');
+
   const fields = openFields(manifest, `${name}/${MANIFEST}`);
   const base = extendedLab(fields);
   const inherited = base === null ? {} : readBuiltIn(base);
   const files = { ...inherited, ...own };
   const lab = defineLab(files, name);
   if (files['handout.md'] === undefined) throw missing('handout.md', 'It describes the task to students.');
+
   if (!isProgramLab(lab)) {
     if (files[starterFileName(lab)] === undefined) throw missing(starterFileName(lab), 'Students start from it.');
     // An application's scenarios can only be parsed once the interpreter has loaded.
-    if (!isApplicationLab(lab))
-      for (const { file, text } of scenarioFiles(own, 'public')) if (inherited[file] !== text) parseScenario(text, `${name}/${file}`);
+    if (!isApplicationLab(lab)) {
+      for (const { file, text } of scenarioFiles(own, 'public')) {
+        if (inherited[file] !== text) parseScenario(text, `${name}/${file}`);
+      }
+    }
   }
-  if (isApplicationLab(lab) && scenarioFiles(files, 'public').length === 0)
+
+  if (isApplicationLab(lab) && scenarioFiles(files, 'public').length === 0) {
     throw missing('public-1-NAME.yaml', 'Students need a scenario to practice with.');
-  if (isCodeLab(lab) && lab.points.public > 0 && scenarioFiles(files, 'public').length === 0)
+  }
+
+  if (isCodeLab(lab) && lab.points.public > 0 && scenarioFiles(files, 'public').length === 0) {
     throw missing('public-1-NAME.yaml', 'Add a scenario, or set "points: { public: 0 }".');
+  }
+
   const about = fields.has('about') ? fields.text(['about'], '"Decide when a write commits."') : '';
   const hints = readHints(fields.has('hints') ? fields : openFields(inherited[MANIFEST] ?? '', MANIFEST));
   const inheritsHandout = files['handout.md'] === inherited['handout.md'];
@@ -58,7 +71,9 @@ function withoutUnusedSources(lab: Lab, files: LabFiles, scenarios: readonly Pub
 
 function readHints(fields: FieldReader): string[] {
   if (!fields.has('hints')) return [];
-  return fields.items(['hints'], '[] for none').map((path) => fields.text(path, '"Count the acks." (in quotes if it has a colon)'));
+  return fields
+    .items(['hints'], '[] for none')
+    .map((path) => fields.text(path, '"Count the acks." (in quotes if it has a colon)'));
 }
 
 /** The files that students may see. */
@@ -70,7 +85,9 @@ export function withoutHiddenFiles(lab: LoadedLab): LabFiles {
 /** The files from which a grader defines the lab. */
 function definitionFiles(files: LabFiles): LabFiles {
   return Object.fromEntries(
-    Object.entries(files).filter(([name]) => isLabSource(name) || (name.endsWith('.yaml') && !name.startsWith('starter'))),
+    Object.entries(files).filter(
+      ([name]) => isLabSource(name) || (name.endsWith('.yaml') && !name.startsWith('starter')),
+    ),
   );
 }
 

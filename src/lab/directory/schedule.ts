@@ -20,13 +20,36 @@ import {
   waitUntil,
   type ScriptRole,
 } from '../replicated-log/script-commands.ts';
-import { awaitFirstLeader, C1, C2, C3, heal, read, roundTrip, write, type Commands } from '../replicated-log/script-steps.ts';
+import {
+  awaitFirstLeader,
+  C1,
+  C2,
+  C3,
+  heal,
+  read,
+  roundTrip,
+  write,
+  type Commands,
+} from '../replicated-log/script-steps.ts';
 import { LOG_LAB_STEPS } from '../replicated-log/steps.ts';
 import { openFields, type FieldReader } from './fields.ts';
 
 const ROLES = [A, B, C, D, E] as const;
 const ROLE_NAMES = ['A', 'B', 'C', 'D', 'E'];
-const VERBS = ['write', 'read', 'send', 'crash', 'restart', 'retire', 'partition', 'heal', 'favor', 'replay', 'wait', 'until'] as const;
+const VERBS = [
+  'write',
+  'read',
+  'send',
+  'crash',
+  'restart',
+  'retire',
+  'partition',
+  'heal',
+  'favor',
+  'replay',
+  'wait',
+  'until',
+] as const;
 const MOMENTS = { leads: 'lead', persists: 'write', sends: 'send', acks: 'ack', commits: 'commit' } as const;
 const WAIT_MS_MAX = 10_000;
 
@@ -56,7 +79,10 @@ function readLine(state: ScheduleState, line: YamlPath): Commands {
   const { fields } = state;
   const keys = fields.keys(line, '"crash: A"', VERBS);
   const verb = VERBS.find((each) => each === keys[0]);
-  if (verb === undefined || keys.length > 1) throw fields.error(line, 'each line must have exactly one verb, such as "crash: A".');
+  if (verb === undefined || keys.length > 1) {
+    throw fields.error(line, 'each line must have exactly one verb, such as "crash: A".');
+  }
+
   const path = [...line, verb];
   const value = fields.isList(...path)
     ? fields
@@ -64,12 +90,15 @@ function readLine(state: ScheduleState, line: YamlPath): Commands {
         .map((item) => fields.text(item, 'A'))
         .join(',')
     : fields.text(path, verb === 'heal' ? 'all' : 'A');
+
   const roles = (names = value): ScriptRole[] => names.split(',').map((name) => readRole(state, path, name));
   switch (verb) {
     case 'write':
     case 'read':
     case 'send': {
-      if (!state.hasClients) throw fields.error(path, `this step has no clients, so it can't "${verb}". Use step 4 or later.`);
+      if (!state.hasClients) {
+        throw fields.error(path, `this step has no clients, so it can't "${verb}". Use step 4 or later.`);
+      }
       const at = value === 'leader' ? value : readRole(state, path, value);
       if (verb === 'send') return [sendAppend(state.sends++ % 2 === 0 ? C1 : C2, at)];
       return (verb === 'write' ? write : read)(C3, at);
@@ -80,7 +109,9 @@ function readLine(state: ScheduleState, line: YamlPath): Commands {
       return [restart(...roles())];
     case 'retire':
       for (const role of roles()) state.retired.add(role);
-      if (state.retired.size * 2 >= state.servers) throw fields.error(path, 'a majority must stay available. Use "crash" instead.');
+      if (state.retired.size * 2 >= state.servers) {
+        throw fields.error(path, 'a majority must stay available. Use "crash" instead.');
+      }
       return [crashPermanently(...roles())];
     case 'partition':
       return [partition(...value.split('|').map(roles))];
@@ -91,23 +122,27 @@ function readLine(state: ScheduleState, line: YamlPath): Commands {
       return [favorAsCandidates(...roles())];
     case 'replay': {
       const [from, to, ...more] = value.split('>').map((name) => readRole(state, path, name));
-      if (from === undefined || to === undefined || more.length > 0)
+      if (from === undefined || to === undefined || more.length > 0) {
         throw fields.error(path, '"replay" needs a sender and a receiver, such as A > B.');
+      }
       return [replayMessages(from, to), roundTrip];
     }
     case 'wait': {
       const ms = Math.ceil((parseDuration(value) ?? Infinity) / 1000);
-      if (ms > WAIT_MS_MAX) throw fields.error(path, `"wait" must be a duration of up to ${WAIT_MS_MAX / 1000}s, such as 100ms.`);
+      if (ms > WAIT_MS_MAX) {
+        throw fields.error(path, `"wait" must be a duration of up to ${WAIT_MS_MAX / 1000}s, such as 100ms.`);
+      }
       return [wait(ms)];
     }
     case 'until': {
       const [, who = '', does] = /^(\w+) +(\w+)$/.exec(value) ?? [];
       const [, moment] = Object.entries(MOMENTS).find(([name]) => name === does) ?? [];
-      if (moment === undefined)
+      if (moment === undefined) {
         throw fields.error(
           path,
           `"until" needs a server or "any", and one of ${Object.keys(MOMENTS).join(', ')}. For example: until: B acks`,
         );
+      }
       return [waitUntil(moment, ...(who === 'any' ? [] : roles(who)))];
     }
     default:
@@ -118,7 +153,8 @@ function readLine(state: ScheduleState, line: YamlPath): Commands {
 function readRole({ fields, servers }: ScheduleState, path: YamlPath, name: string): ScriptRole {
   const known = ROLE_NAMES.slice(0, servers);
   const role = ROLES[known.indexOf(name.trim())];
-  if (role === undefined)
+  if (role === undefined) {
     throw fields.error(path, `unknown server "${name.trim()}". Use ${known.join(', ')}, where A is the first leader.`);
+  }
   return role;
 }

@@ -51,7 +51,12 @@ const FUNCTION_NAMES: Partial<Record<SequenceOperation['op'], string>> = {
 };
 
 /** Without a submission, the clients use ZooKeeper's own recipe. `onEnd` sees the run just as a call ends. */
-export function playLock(submission: Submission | null, text: string, file: string, onEnd?: (call: LockCall, run: Run) => void): PlayedRun {
+export function playLock(
+  submission: Submission | null,
+  text: string,
+  file: string,
+  onEnd?: (call: LockCall, run: Run) => void,
+): PlayedRun {
   const run = openRun(parseScenario(text, file), submission === null ? {} : { mutations: [submission.mutation] });
   const calls: LockCall[] = [];
   const simulation = openSimulation(run, ({ world }) => {
@@ -65,6 +70,7 @@ export function playLock(submission: Submission | null, text: string, file: stri
     if (submission === null || !isStudentError(submission.code, thrown)) throw thrown;
     error = thrown;
   }
+
   return { run, calls, result: buildRunResult(run, simulation), error };
 }
 
@@ -75,14 +81,33 @@ function recordCalls(run: Run, { record }: World, calls: LockCall[], onEnd?: (ca
       const { call: id, command } = note;
       const name = FUNCTION_NAMES[command.op];
       if (name === undefined) continue;
+
       const client = makeNameLookup(run.ensemble).node(node);
-      calls.push({ id, node, client, command, name, start: { at, event }, sentAt: [], replies: [], wokenAt: [], end: null });
+      calls.push({
+        id,
+        node,
+        client,
+        command,
+        name,
+        start: { at, event },
+        sentAt: [],
+        replies: [],
+        wokenAt: [],
+        end: null,
+      });
     }
+
     if (!note.type.startsWith('client-')) continue;
-    const call = calls.find((each) => each.node === node && each.end === null && (!('call' in note) || note.call === each.id));
+    const call = calls.find(
+      (each) => each.node === node && each.end === null && (!('call' in note) || note.call === each.id),
+    );
     if (call === undefined) continue;
+
     if (note.type === 'client-invoked') call.sentAt.push(at);
-    if (note.type === 'client-returned') call.replies.push({ at, event, operation: note.operation, error: errorOf(note) });
+    if (note.type === 'client-returned') {
+      call.replies.push({ at, event, operation: note.operation, error: errorOf(note) });
+    }
+
     if (note.type === 'client-event') call.wokenAt.push(at);
     if (note.type === 'client-sequence-done') {
       call.end = { at, event, error: note.error, path: recipeResultPath(note) };

@@ -18,10 +18,17 @@ const HANDOVER_MAX_US = 200_000;
 
 export const EFFICIENCY_QUESTIONS: readonly LabQuestion[] = [
   { title: 'no polling', points: POINTS, mark: gradePolling },
-  { title: 'no herd effect', points: POINTS, mark: (submission) => gradeWaiting(submission, null, findHerd) ?? gradeFailure(submission) },
+  {
+    title: 'no herd effect',
+    points: POINTS,
+    mark: (submission) => gradeWaiting(submission, null, findHerd) ?? gradeFailure(submission),
+  },
 ];
 
-/** Some locks only start to spin after a wake-up that wasn't their turn. If that breaks the lock instead, the hidden runs deduct for it. */
+/**
+ * Some locks only start to spin after a wake-up that wasn't their turn. If that breaks the lock instead, the hidden
+ * runs deduct for it.
+ */
 function gradePolling(submission: Submission): QuestionResult {
   const result = gradeWaiting(submission, null, findPolling) ?? gradeFailure(submission);
   return result.points === 0 ? result : (gradeWaiting(submission, 'bob', findPolling) ?? result);
@@ -37,14 +44,20 @@ function gradeWaiting(
   const text = fourInLineScenario(leaver);
   const { calls, flaw } = judgeRun(lab, submission, text, FILE);
   if (flaw !== null) return null;
+
   const why = findWaste(calls.filter(({ client }) => client !== leaver));
   if (why === null) return { points: POINTS, why: [] };
+
   const event = calls.find(({ name }) => name === 'release')?.start.event ?? 0;
   return { points: 0, why: [why], scenario: embedStudentCode(text, FILE, lab, source), event };
 }
 
 function gradeFailure({ lab, source }: Submission): QuestionResult {
-  return { points: 0, why: [LOCK_TEXT.worksFirst], scenario: embedStudentCode(fourInLineScenario(null), FILE, lab, source) };
+  return {
+    points: 0,
+    why: [LOCK_TEXT.worksFirst],
+    scenario: embedStudentCode(fourInLineScenario(null), FILE, lab, source),
+  };
 }
 
 function fourInLineScenario(leaver: string | null): string {
@@ -63,7 +76,11 @@ function fourInLineScenario(leaver: string | null): string {
       ]),
       ...(leaver === null ? [] : [{ [leaver]: 'close', async: true }]),
       { wait: '1500ms' },
-      ...stayers.flatMap((name) => [{ until: `${name} is idle` }, { wait: '20ms' }, { [name]: 'unlock /lock', expect: 'ok' }]),
+      ...stayers.flatMap((name) => [
+        { until: `${name} is idle` },
+        { wait: '20ms' },
+        { [name]: 'unlock /lock', expect: 'ok' },
+      ]),
     ],
   });
 }
@@ -79,13 +96,16 @@ function findPolling(calls: readonly LockCall[]): string | null {
     if (rechecks > RECHECKS_MAX) return LOCK_TEXT.polls(client, sentAt.filter((at) => at < quietUntil).length);
     if (lateUs > HANDOVER_MAX_US) return LOCK_TEXT.late(client, Math.floor(lateUs / 1000));
   }
+
   return null;
 }
 
 /** Once the queue moves, each client behind the first needs one watch event: a further one was for another client. */
 function findHerd(calls: readonly LockCall[]): string | null {
   const movesAt = calls.find(({ name }) => name === 'release')?.start.at ?? 0;
-  const events = calls.flatMap(({ name, wokenAt }) => (name === 'acquire' ? wokenAt.filter((at) => at >= movesAt) : [])).length;
+  const events = calls.flatMap(({ name, wokenAt }) =>
+    name === 'acquire' ? wokenAt.filter((at) => at >= movesAt) : [],
+  ).length;
   const needed = NAMES.length - 1;
   return events > needed ? LOCK_TEXT.herd(events, needed) : null;
 }

@@ -1,6 +1,6 @@
 /**
- * The hidden runs of lab 4. A client that suffers a fault is the last in the queue at that time, so the order of the turns doesn't depend on
- * how quickly a lock recovers.
+ * The hidden runs of lab 4. A client that suffers a fault is the last in the queue at that time, so the order of the
+ * turns doesn't depend on how quickly a lock recovers.
  */
 import { makeKey, streamOf } from '../../base/random.ts';
 import { formatScenarioYaml } from '../../scenario/format.ts';
@@ -44,7 +44,9 @@ export const FIXED_SCENARIOS: readonly HiddenRunSetting[] = [
     { 'set-counter': { path: cast.root, sequence: pickFrom(cast.below, [9, 99, 999]) } },
     ...takeTurns(cast),
   ]),
-  scenario("The holder's session expires while it's paused", (cast) => holderExpires(cast, write(cast.first, cast.root, ['NONODE']))),
+  scenario("The holder's session expires while it's paused", (cast) =>
+    holderExpires(cast, write(cast.first, cast.root, ['NONODE'])),
+  ),
   scenario('The former holder loses its connection while it tries to write', (cast) =>
     holderExpires(cast, [
       { [pickFrom(cast.below, LOSSES)]: { client: cast.first, op: 'setData', optional: true } },
@@ -53,7 +55,9 @@ export const FIXED_SCENARIOS: readonly HiddenRunSetting[] = [
   ),
   scenario("The holder's old session expires while its write is on the way", (cast) => writeArrivesLate(cast, '8s')),
   scenario('The holder opens a new session and asks again', holderStartsOver),
-  scenario('A waiting client leaves the queue', (cast) => waiterLeaves(cast, [{ [cast.second]: 'close', async: true }])),
+  scenario('A waiting client leaves the queue', (cast) =>
+    waiterLeaves(cast, [{ [cast.second]: 'close', async: true }]),
+  ),
   scenario("A waiting client's session expires", (cast) => waiterLeaves(cast, [{ expire: cast.second }])),
   scenario('A client overtakes one that asked earlier', overtake),
   scenario('The leader crashes while clients wait', leaderCrashes),
@@ -61,7 +65,9 @@ export const FIXED_SCENARIOS: readonly HiddenRunSetting[] = [
     contend(cast, { acquire: LOSSES.map((loss) => ({ [loss]: ownCreate(cast.second, cast.root) })) }, '2500ms'),
   ),
   ...[100, LONG_LAG_MS].map((lagMs) =>
-    scenario('A client loses the reply to its create, and reconnects to a server that lags', (cast) => laggingServer(cast, lagMs)),
+    scenario('A client loses the reply to its create, and reconnects to a server that lags', (cast) =>
+      laggingServer(cast, lagMs),
+    ),
   ),
   ...LOSSES.flatMap((loss) => [expireAfterLostCreate(loss), leaveAfterLostCreate(loss)]),
   scenario("The holder's write is lost, and its old session expires while the retry is on the way", (cast) =>
@@ -81,7 +87,9 @@ export function sweepRequests(submission: Submission): HiddenRunSetting[] {
   const [, waiter] = calls.filter(({ name }) => name === 'acquire');
   const callOf = (name: FunctionName) => calls.find((call) => call.name === name && call.client === waiter?.client);
   const sentAt = (name: FunctionName): readonly number[] => callOf(name)?.sentAt.slice(0, SWEPT_REQUESTS_MAX) ?? [];
-  const opsOf = (name: FunctionName): string[] => [...new Set(callOf(name)?.replies.map(({ operation }) => operation.op))];
+  const opsOf = (name: FunctionName): string[] => [
+    ...new Set(callOf(name)?.replies.map(({ operation }) => operation.op)),
+  ];
   const releasedAt = calls.find(({ name }) => name === 'release')?.start.at ?? Infinity;
   const beforeWait = sentAt('acquire').filter((at) => at < releasedAt);
   return [
@@ -90,7 +98,9 @@ export function sweepRequests(submission: Submission): HiddenRunSetting[] {
     ...LOSSES.flatMap((loss) => [0, 1].map((skip) => loseDuringRecovery('release', loss, skip))),
     ...sentAt('acquire').map((_, skip) => loseWhileLagging(skip + 1)),
     ...(['acquire', 'release'] as const).flatMap((name) => opsOf(name).map((op) => loseMany(name, op))),
-    ...beforeWait.flatMap((_, skip) => (skip === 0 ? [] : [releaseBefore(skip), leaveBefore(skip), expireBefore(skip)])),
+    ...beforeWait.flatMap((_, skip) =>
+      skip === 0 ? [] : [releaseBefore(skip), leaveBefore(skip), expireBefore(skip)],
+    ),
   ];
 }
 
@@ -107,6 +117,7 @@ function scenario(name: string, lines: (cast: Cast) => Lines): (seed: number) =>
       { name: second, servers: 's1, s2', timeout: '30s', connectDelay: '100ms' },
       { name: third, servers: 's2, s3', timeout: '30s', connectDelay: '100ms' },
     ];
+
     const script = [
       { until: 'all serving' },
       { until: `${first} is connected` },
@@ -115,6 +126,7 @@ function scenario(name: string, lines: (cast: Cast) => Lines): (seed: number) =>
       { [third]: 'sync /' },
       ...lines({ first, second, third, root, below }),
     ];
+
     return formatScenarioYaml({ name, seed, clients, script });
   };
 }
@@ -150,8 +162,15 @@ function takeTurns({ first, second, third, root }: Cast): Lines {
   ];
 }
 
-/** The second client waits, writes, and releases, with faults before each of its functions. The third gets the lock only if it cleans up. */
-function contend({ first, second, third, root }: Cast, faults: Partial<Record<FunctionName | 'waiting', Lines>>, hold = '300ms'): Lines {
+/**
+ * The second client waits, writes, and releases, with faults before each of its functions. The third gets the lock only
+ * if it cleans up.
+ */
+function contend(
+  { first, second, third, root }: Cast,
+  faults: Partial<Record<FunctionName | 'waiting', Lines>>,
+  hold = '300ms',
+): Lines {
   return [
     ...lock(first, root),
     ...(faults.acquire ?? []),
@@ -188,7 +207,11 @@ function loseDuringRecovery(name: 'acquire' | 'release', loss: Loss, skip: numbe
     const faults = [
       { [loss]: selectWrite(client, cast.root) },
       {
-        [loss === 'lose-reply' ? 'lose-request' : 'lose-reply']: { client, skip: loss === 'lose-reply' ? skip + 1 : skip, optional: true },
+        [loss === 'lose-reply' ? 'lose-request' : 'lose-reply']: {
+          client,
+          skip: loss === 'lose-reply' ? skip + 1 : skip,
+          optional: true,
+        },
       },
     ];
     return contend(cast, { [name]: faults }, pickHold(cast.below));
@@ -200,12 +223,15 @@ function describeLostCreate(loss: Loss): string {
 }
 
 function expireAfterLostCreate(loss: Loss): HiddenRunSetting {
-  return scenario(`${describeLostCreate(loss)}, and the session expires before the retry`, ({ first, second, root }) => [
-    ...lock(first, root),
-    { [loss]: ownCreate(second, root) },
-    ...ask(second, root, SESSION_ERRORS),
-    ...expireWhenDisconnected(second),
-  ]);
+  return scenario(
+    `${describeLostCreate(loss)}, and the session expires before the retry`,
+    ({ first, second, root }) => [
+      ...lock(first, root),
+      { [loss]: ownCreate(second, root) },
+      ...ask(second, root, SESSION_ERRORS),
+      ...expireWhenDisconnected(second),
+    ],
+  );
 }
 
 function expireWhenDisconnected(client: string): Lines {
@@ -227,7 +253,10 @@ function loseMany(name: FunctionName, op: string): HiddenRunSetting {
   });
 }
 
-/** s2 accepts the session, but hasn't applied the create that s1 has. s1 then goes down, so every further attempt reaches s2 too. */
+/**
+ * s2 accepts the session, but hasn't applied the create that s1 has. s1 then goes down, so every further attempt
+ * reaches s2 too.
+ */
 function laggingServer(cast: Cast, leastLagMs: number, more: Lines = []): Lines {
   const { second: client, root, below } = cast;
   const lagMs = leastLagMs + below(3000);
@@ -238,6 +267,7 @@ function laggingServer(cast: Cast, leastLagMs: number, more: Lines = []): Lines 
     ...more,
     { delay: { type: 'OP', ...ownCreate(client, root), by: '100ms' } },
   ];
+
   const waiting = [
     // s2 would refuse the session if it had also missed a write that came before the create.
     { wait: '50ms' },
@@ -246,6 +276,7 @@ function laggingServer(cast: Cast, leastLagMs: number, more: Lines = []): Lines 
     { wait: '20ms' },
     { kill: 's1' },
   ];
+
   return contend(cast, { acquire, waiting }, `${lagMs + 500}ms`);
 }
 
@@ -257,37 +288,50 @@ function loseWhileLagging(skip: number): HiddenRunSetting {
 
 /** Ends while the request that follows `skip` others is still on its way. */
 function askSlowly(client: string, root: string, skip: number, expect?: readonly string[]): Lines {
-  return [{ delay: { type: 'OP', client, skip, by: '300ms', optional: true } }, ...ask(client, root, expect), { wait: '100ms' }];
+  return [
+    { delay: { type: 'OP', client, skip, by: '300ms', optional: true } },
+    ...ask(client, root, expect),
+    { wait: '100ms' },
+  ];
 }
 
 function releaseBefore(skip: number): HiddenRunSetting {
-  return scenario(`The holder releases just before request ${skip + 1} of acquire arrives`, ({ first, second, root }) => [
-    ...lock(first, root),
-    ...askSlowly(second, root, skip),
-    ...unlock(first, root),
-    ...takeTurn(second, root),
-  ]);
+  return scenario(
+    `The holder releases just before request ${skip + 1} of acquire arrives`,
+    ({ first, second, root }) => [
+      ...lock(first, root),
+      ...askSlowly(second, root, skip),
+      ...unlock(first, root),
+      ...takeTurn(second, root),
+    ],
+  );
 }
 
 function leaveBefore(skip: number): HiddenRunSetting {
-  return scenario(`The client ahead leaves just before request ${skip + 1} of acquire arrives`, ({ first, second, third, root }) => [
-    ...lock(first, root),
-    ...enqueue(second, root, SESSION_ERRORS),
-    ...askSlowly(third, root, skip),
-    { [second]: 'close', async: true },
-    { wait: '500ms' },
-    ...unlock(first, root),
-    ...takeTurn(third, root),
-  ]);
+  return scenario(
+    `The client ahead leaves just before request ${skip + 1} of acquire arrives`,
+    ({ first, second, third, root }) => [
+      ...lock(first, root),
+      ...enqueue(second, root, SESSION_ERRORS),
+      ...askSlowly(third, root, skip),
+      { [second]: 'close', async: true },
+      { wait: '500ms' },
+      ...unlock(first, root),
+      ...takeTurn(third, root),
+    ],
+  );
 }
 
 function expireBefore(skip: number): HiddenRunSetting {
-  return scenario(`The session expires just before request ${skip + 1} of acquire arrives`, ({ first, second, root }) => [
-    ...lock(first, root),
-    ...askSlowly(second, root, skip, SESSION_ERRORS),
-    { expire: second },
-    ...awaitTurn(second),
-  ]);
+  return scenario(
+    `The session expires just before request ${skip + 1} of acquire arrives`,
+    ({ first, second, root }) => [
+      ...lock(first, root),
+      ...askSlowly(second, root, skip, SESSION_ERRORS),
+      { expire: second },
+      ...awaitTurn(second),
+    ],
+  );
 }
 
 function waiterLeaves({ first, second, third, root }: Cast, leave: Lines): Lines {

@@ -42,16 +42,21 @@ export function findLockFailure(submission: Submission, text: string, file: stri
   const { lab, source, code } = submission;
   const { run, calls, error, flaw } = judgeRun(lab, submission, text, file);
   if (flaw === null) return null;
+
   const lost = calls.flatMap(({ client, replies }) =>
     replies.flatMap(({ operation, error: got, event }) =>
       got === 'CONNECTIONLOSS' && event <= flaw.event ? { client, op: operation.op } : [],
     ),
   );
+
   // A lock that never lets anybody in would otherwise earn points for being safe.
   const isUseless = run.scenario.lines.every(isFaultFree);
   // A public scenario's item already has its name.
-  const seen = file.startsWith('public-') ? [flaw.cause] : [flaw.cause, LOCK_TEXT.circumstances(run.scenario.document.name, lost)];
+  const seen = file.startsWith('public-')
+    ? [flaw.cause]
+    : [flaw.cause, LOCK_TEXT.circumstances(run.scenario.document.name, lost)];
   const call = flaw.call ?? calls.find(({ end }) => end?.event === flaw.event);
+
   // An error ends the run in the event after the last complete one.
   const event = flaw.cause === error?.message ? run.ensemble.world.events : flaw.event;
   const failure = flaw.violation ?? { event, title: flaw.cause.replaceAll('`', ''), client: call?.client };
@@ -86,24 +91,31 @@ export function passesWithRecipe(lab: CodeLab, text: string): boolean {
 /** Finds the run's first unsafe flaw, or else its first of any kind. */
 export function judgeRun(lab: CodeLab, submission: Submission | null, text: string, file: string): JudgedRun {
   const flaws: Flaw[] = [];
-  const played = playLock(submission, text, file, (call, { ensemble }) => flaws.push(...findWriteFlaws(call, ensemble)));
+  const played = playLock(submission, text, file, (call, { ensemble }) =>
+    flaws.push(...findWriteFlaws(call, ensemble)),
+  );
   flaws.push(
     ...findViolations(lab, played),
     ...played.calls.flatMap((call) => findForeignDeletes(call, played.calls)),
     ...findEnding(played),
   );
+
   flaws.sort((a, b) => Number(b.isUnsafe) - Number(a.isUnsafe) || a.event - b.event);
   return { ...played, flaw: flaws[0] ?? null };
 }
 
 function isFaultFree(line: ScriptLine): boolean {
-  return line.verb === 'operation' ? line.operation.op !== 'closeSession' : line.verb === 'until' || line.verb === 'wait';
+  return line.verb === 'operation'
+    ? line.operation.op !== 'closeSession'
+    : line.verb === 'until' || line.verb === 'wait';
 }
 
 /** Needless wake-ups are left to the herd check, so that they cost less than a stuck queue. */
 function findViolations({ properties }: CodeLab, { run, result }: PlayedRun): Flaw[] {
   return result.unexpected.flatMap(({ id, violation }) => {
-    if (violation === null || violation.kind === 'woken-in-vain' || !(id === 'I-MUTEX' || properties.includes(id))) return [];
+    if (violation === null || violation.kind === 'woken-in-vain' || !(id === 'I-MUTEX' || properties.includes(id))) {
+      return [];
+    }
     return {
       isUnsafe: id === 'I-MUTEX',
       cause: `${describeViolation(violation, makeNameLookup(run.ensemble))} (${id}).`,
@@ -117,9 +129,15 @@ function findViolations({ properties }: CodeLab, { run, result }: PlayedRun): Fl
 function findWriteFlaws({ client, command, replies, end }: LockCall, ensemble: Ensemble): Flaw[] {
   if (command.op !== 'guarded-set' || end === null) return [];
   const { target, data } = command;
-  const isConfirmed = replies.some(({ operation, error }) => error === 'OK' && changedPaths(operation, 'setData').includes(target));
-  if (isConfirmed)
-    return end.error === 'NONODE' ? [{ isUnsafe: true, cause: LOCK_TEXT.wroteAnyway(client, target), event: end.event }] : [];
+  const isConfirmed = replies.some(
+    ({ operation, error }) => error === 'OK' && changedPaths(operation, 'setData').includes(target),
+  );
+  if (isConfirmed) {
+    return end.error === 'NONODE'
+      ? [{ isUnsafe: true, cause: LOCK_TEXT.wroteAnyway(client, target), event: end.event }]
+      : [];
+  }
+
   if (end.error !== 'OK') return [];
   const stored = latestZnode(ensemble, target)?.data ?? null;
   if (stored !== null && utf8OfBytes(stored) === utf8OfBytes(data)) return [];
@@ -132,7 +150,9 @@ function findForeignDeletes(call: LockCall, calls: readonly LockCall[]): Flaw[] 
   return replies.flatMap(({ operation, error, event }) =>
     (error === 'OK' ? changedPaths(operation, 'delete') : []).flatMap((path) => {
       const owner = findCreator(path, calls)?.client ?? client;
-      return owner === client ? [] : { isUnsafe: true, cause: LOCK_TEXT.deletedOther(client, name, path, owner), event, call };
+      return owner === client
+        ? []
+        : { isUnsafe: true, cause: LOCK_TEXT.deletedOther(client, name, path, owner), event, call };
     }),
   );
 }
@@ -141,12 +161,20 @@ function findForeignDeletes(call: LockCall, calls: readonly LockCall[]): Flaw[] 
 function findEnding({ run, calls, result, error }: PlayedRun): Flaw[] {
   const { outcome } = run.monitor;
   if (error !== null) return [{ isUnsafe: false, cause: error.message, event: outcome.events }];
+
   // The invariants have been judged already.
   const { scenario } = run;
-  const invariants = listFinalExpectations(scenario, result).filter((_, i) => 'holds' in (scenario.document.expect?.[i] ?? {}));
+  const invariants = listFinalExpectations(scenario, result).filter(
+    (_, i) => 'holds' in (scenario.document.expect?.[i] ?? {}),
+  );
   const unmet = result.expectations.find((each) => failsRun(each) && !invariants.includes(each));
   if (unmet === undefined) return [];
-  const flaw = explainFailedLine(run, calls, unmet) ?? { isUnsafe: false, cause: describeUnmetExpectation(unmet.text, unmet.found) };
+
+  const flaw = explainFailedLine(run, calls, unmet) ?? {
+    isUnsafe: false,
+    cause: describeUnmetExpectation(unmet.text, unmet.found),
+  };
+
   return [{ ...flaw, event: outcome.events }];
 }
 
@@ -159,24 +187,36 @@ function explainFailedLine(
   const ended = calls.find(({ end }) => end?.event === monitor.outcome.events);
   if (line?.verb === 'operation' && ended !== undefined && ended.end !== null) {
     const { client, name, end } = ended;
-    if (end.error !== 'OK') return { isUnsafe: false, cause: LOCK_TEXT.failed(client, name, end.error, line.expect ?? []) };
+    if (end.error !== 'OK') {
+      return { isUnsafe: false, cause: LOCK_TEXT.failed(client, name, end.error, line.expect ?? []) };
+    }
+
     const own = calls.findLast((each) => each.client === client && each.name === 'acquire')?.end?.path ?? '';
     if (isPersistent(ensemble, own)) return { isUnsafe: false, cause: LOCK_TEXT.outlivesSession(client, own) };
     return { isUnsafe: true, cause: LOCK_TEXT.succeededWithoutLock(client, name) };
   }
+
   const stuck = calls.find(({ client, end }) => end === null && client === awaitedClient(line));
-  return stuck === undefined ? null : { isUnsafe: false, cause: describeStuckCall(stuck, calls, ensemble), call: stuck };
+  return stuck === undefined
+    ? null
+    : { isUnsafe: false, cause: describeStuckCall(stuck, calls, ensemble), call: stuck };
 }
 
-function describeStuckCall({ id, node, client, name, replies }: LockCall, calls: readonly LockCall[], ensemble: Ensemble): string {
+function describeStuckCall(
+  { id, node, client, name, replies }: LockCall,
+  calls: readonly LockCall[],
+  ensemble: Ensemble,
+): string {
   const { world } = ensemble;
   const watched = peek(world.parts, clientRefAt(world, node)).sequences.find(({ call }) => call === id)?.waits ?? '';
   const stuck = LOCK_TEXT.stuck(client, name);
   if (watched === '') return `${stuck} ${LOCK_TEXT.loops(replies.length, replies.at(-1))}`;
+
   const exists = latestZnode(ensemble, watched) !== null;
   const creator = findCreator(watched, calls);
   if (!exists || creator === undefined) return `${stuck} ${LOCK_TEXT.watches(watched, exists)}`;
   if (creator.id === id) return `${stuck} ${LOCK_TEXT.watchesOwn(watched)}`;
+
   const last = calls.findLast((each) => each.client === creator.client && each.name !== 'guardedSet') ?? creator;
   const isEphemeral = !isPersistent(ensemble, watched);
   return `${stuck} ${LOCK_TEXT.watches(watched, true)} ${LOCK_TEXT.owner(creator.client, last.name, last.end?.error ?? null, isEphemeral)}`;
@@ -184,7 +224,9 @@ function describeStuckCall({ id, node, client, name, replies }: LockCall, calls:
 
 /** The call of `acquire` that created the znode. The latest has the longest name, so alice-40 isn't taken for alice-4. */
 function findCreator(path: string, calls: readonly LockCall[]): LockCall | undefined {
-  return calls.findLast(({ command, client, id }) => command.op === 'lock' && path.startsWith(`${command.path}/${tagOf(client, id)}`));
+  return calls.findLast(
+    ({ command, client, id }) => command.op === 'lock' && path.startsWith(`${command.path}/${tagOf(client, id)}`),
+  );
 }
 
 function changedPaths(operation: Operation, op: 'setData' | 'delete'): string[] {

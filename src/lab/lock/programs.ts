@@ -11,8 +11,8 @@ import { toLockRequest, toWait } from './requests.ts';
 type FunctionOutcome = { readonly value: unknown; readonly zxid: number | null } | { readonly error: ErrorCode };
 
 /**
- * After this many calls and waits, each further one starts later than the last. A lock that polls then still works, and one that loops
- * forever runs out of virtual time after a few dozen more.
+ * After this many calls and waits, each further one starts later than the last. A lock that polls then still works, and
+ * one that loops forever runs out of virtual time after a few dozen more.
  */
 const PROMPT_CALLS = 40;
 const SLOWDOWN_US = 50_000;
@@ -24,8 +24,9 @@ export const EXPIRED: OperationResult = { error: 'SESSIONEXPIRED', result: null 
 export function* acquireWithStudentCode(code: SandboxedCode, path: string, tag: string): Program {
   const end = yield* runStudentFunction(code, 'acquire', [tag, path]);
   if ('error' in end) return failed(end.error);
-  if (typeof end.value === 'string' && end.value.startsWith(`${path}/${tag}`))
+  if (typeof end.value === 'string' && end.value.startsWith(`${path}/${tag}`)) {
     return { error: 'OK', output: [{ key: 'path', path: end.value }] };
+  }
   throw inputError(code, LOCK_TEXT.wrongPath(`${path}/${tag}`, end.value));
 }
 
@@ -39,7 +40,10 @@ export function* writeWithStudentCode(code: SandboxedCode, target: string, data:
   if (held === null) return failed('NONODE');
   const end = yield* runStudentFunction(code, 'guardedSet', ['', held, target, data]);
   if ('error' in end) return failed(end.error);
-  return { error: 'OK', output: end.zxid === null ? [] : [{ key: 'written', path: target, zxid: end.zxid, lock: held }] };
+  return {
+    error: 'OK',
+    output: end.zxid === null ? [] : [{ key: 'written', path: target, zxid: end.zxid, lock: held }],
+  };
 }
 
 function* runStudentFunction(code: SandboxedCode, name: string, args: readonly unknown[]): Program<FunctionOutcome> {
@@ -51,12 +55,19 @@ function* runStudentFunction(code: SandboxedCode, name: string, args: readonly u
     const hasExpired = errors.includes('SESSIONEXPIRED');
     const next = code.drive(name, args, answers);
     if (next.is === 'done') return { value: next.value, zxid };
-    if (next.is === 'failed') return { error: errors.find((each) => each === next.error && each !== 'OK') ?? 'SYSTEMERROR' };
+
+    if (next.is === 'failed') {
+      return { error: errors.find((each) => each === next.error && each !== 'OK') ?? 'SYSTEMERROR' };
+    }
+
     if (next.is === 'stuck') throw inputError(code, describeDeadEnd(code, name, args, answers));
     if (answers.length === CALLS_MAX) throw inputError(code, LOCK_TEXT.endless(name, CALLS_MAX, hasExpired));
+
     const { operation, read } = next.is === 'waiting' ? toWait(next) : toLockRequest(code.file, next.method, next.args);
-    // The client would end the program at its next request on a closed handle, and hide a function that retries forever.
-    const answer: OperationResult = hasExpired || (yield* expiresInSlowdown(answers.length)) ? EXPIRED : yield operation;
+    // The client would end the program at its next request on a closed handle, and hide a function that retries
+    // forever.
+    const answer: OperationResult =
+      hasExpired || (yield* expiresInSlowdown(answers.length)) ? EXPIRED : yield operation;
     errors.push(errorOf(answer));
     zxid = writtenZxid(answer) ?? zxid;
     answers.push(read(answer));
@@ -64,11 +75,20 @@ function* runStudentFunction(code: SandboxedCode, name: string, args: readonly u
 }
 
 /** Says why nothing can wake the function, by the last thing that happened to it. */
-function describeDeadEnd(code: SandboxedCode, name: string, args: readonly unknown[], answers: readonly ClientAnswer[]): string {
+function describeDeadEnd(
+  code: SandboxedCode,
+  name: string,
+  args: readonly unknown[],
+  answers: readonly ClientAnswer[],
+): string {
   const act = code.trace(name, args, answers).findLast(({ kind }) => kind !== 'print');
   const answer = answers.at(-1);
   if (act?.kind === 'watch' && act.event === 'Expired') return LOCK_TEXT.ignoresExpired(name);
-  if (act?.kind === 'request' && answer !== undefined && 'error' in answer) return LOCK_TEXT.dropsError(name, act, answer.error);
+
+  if (act?.kind === 'request' && answer !== undefined && 'error' in answer) {
+    return LOCK_TEXT.dropsError(name, act, answer.error);
+  }
+
   return LOCK_TEXT.neverResolves(name);
 }
 

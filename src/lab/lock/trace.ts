@@ -9,7 +9,10 @@ import { toLockRequest } from './requests.ts';
 
 type Sequence = Parameters<FunctionTracer>[0];
 
-/** The function after one more answer. Its answers aren't the sequence's, because of slowdowns and of calls that fail at once. */
+/**
+ * The function after one more answer. Its answers aren't the sequence's, because of slowdowns and of calls that fail at
+ * once.
+ */
 interface Drive {
   readonly name: string;
   readonly args: readonly unknown[];
@@ -33,9 +36,11 @@ export function traceLockFunction(code: SandboxedCode, sequence: Sequence): Func
     const next = answered.shift();
     const operation = unlessStudentError(code, () => toLockRequest(code.file, act.method, act.args).operation);
     if (operation === undefined || operation.op === 'await') return [];
+
     const end = next === undefined ? null : { turn: next.turn, answer: answerBefore(next, sequence) };
     return [{ kind: 'request', turn, line: act.line, operation, end }];
   });
+
   return { name: last.name, file: code.file, acts };
 }
 
@@ -63,13 +68,16 @@ function listDrives(code: SandboxedCode, sequence: Sequence): Drive[] {
       program?.next(answer);
     }
   });
+
   return drives;
 }
 
 function startProgram(code: SandboxedCode, { command, tag, held }: Sequence): Program | null {
   if (command.op === 'lock') return acquireWithStudentCode(code, command.path, tag);
   if (command.op === 'unlock') return releaseWithStudentCode(code, held);
-  return command.op === 'guarded-set' ? writeWithStudentCode(code, command.target, utf8OfBytes(command.data), held) : null;
+  return command.op === 'guarded-set'
+    ? writeWithStudentCode(code, command.target, utf8OfBytes(command.data), held)
+    : null;
 }
 
 /** The run has already reported the error. */

@@ -1,9 +1,12 @@
-/** Three simulated clients, each with one request at a time. After a timeout, a client repeats its request, possibly to another server. */
+/**
+ * Three simulated clients, each with one request at a time. After a timeout, a client repeats its request, possibly to
+ * another server.
+ */
 import { postItem } from '../../kernel/thread.ts';
+import { makeRuleViolation, type RuleViolation } from './invariants.ts';
 import type { ClientCall } from './linearizability.ts';
 import type { SeededDraws, PlannedOperation, LogRunPlan } from './plan.ts';
 import type { ProgramAction } from './protocol.ts';
-import { makeRuleViolation, type RuleViolation } from './invariants.ts';
 import { SERVER_THREAD_ID, type ProgramInput } from './server.ts';
 import { scheduleTask, type LogClient, type LogClients, type LogRun } from './state.ts';
 
@@ -11,7 +14,10 @@ import { scheduleTask, type LogClient, type LogClients, type LogRun } from './st
 const RETRY_TIMEOUT_US = 400_000;
 /** Time after the last fault at which each client makes its final read, in milliseconds. */
 const FINAL_READ_DELAY_MS = 500;
-/** Pause between a script's puts. It matches a random run's request rate, which matters if a program compacts its log on a timer. */
+/**
+ * Pause between a script's puts. It matches a random run's request rate, which matters if a program compacts its log on
+ * a timer.
+ */
 const PUT_PAUSE_MS = 6;
 
 /** Every write has its own value, such as "b7 " for c2's seventh request, so that a read shows which writes took effect. */
@@ -36,6 +42,7 @@ export function scheduleNextRequest(run: LogRun, client: LogClient): void {
   const { n } = client;
   const op = client.ops[n];
   if (op === undefined) return;
+
   const soonest = op.isLate ? (run.plan.calm + FINAL_READ_DELAY_MS) * 1000 : 0;
   scheduleTask(run, Math.max(soonest, run.world.now + op.after * 1000), 'ask', () => {
     // A script may have replaced the request in the meantime.
@@ -54,16 +61,26 @@ export const isClientIdle = ({ call, n, ops }: LogClient): boolean => call === n
 export function replaceUnsentRequests(run: LogRun, client: LogClient, requests: readonly Request[]): void {
   const index = run.clients.list.indexOf(client);
   const ops = requests.map(({ op, key }, i): PlannedOperation => {
-    return { op, key, value: uniqueWriteValue(op, index, client.n + i + 1), after: op === 'put' ? PUT_PAUSE_MS : 0, isLate: false };
+    return {
+      op,
+      key,
+      value: uniqueWriteValue(op, index, client.n + i + 1),
+      after: op === 'put' ? PUT_PAUSE_MS : 0,
+      isLate: false,
+    };
   });
   client.ops.splice(client.n, Infinity, ...ops);
   if (client.call === null) scheduleNextRequest(run, client);
 }
 
-/** Makes a client send these requests, starting at `server`. If it's still waiting for a reply, it retries that request there instead. */
+/**
+ * Makes a client send these requests, starting at `server`. If it's still waiting for a reply, it retries that request
+ * there instead.
+ */
 export function sendRequestsTo(run: LogRun, index: number, server: number, requests: readonly Request[]): void {
   const client = run.clients.list[index];
   if (client === undefined) return;
+
   client.server = server;
   replaceUnsentRequests(run, client, client.call === null ? requests : []);
   send(run, client);
@@ -72,8 +89,10 @@ export function sendRequestsTo(run: LogRun, index: number, server: number, reque
 function send(run: LogRun, client: LogClient): void {
   const { draws, delay } = run.clients;
   if (client.call === null) return;
+
   client.attempt += 1;
   const { attempt, name, n } = client;
+
   // Clients give up on a server that's gone for good, or bad luck alone could keep them waiting past the time limit.
   const servers = [...run.names.keys()].filter((node) => !run.retired.includes(node));
   const to = servers.includes(client.server) ? client.server : draws.pick(servers, `${name} asks`, attempt);
@@ -85,10 +104,18 @@ function send(run: LogRun, client: LogClient): void {
     if (run.plan.script === null || run.isCalm || run.isManual) send(run, client);
     else scheduleTask(run, run.world.now + RETRY_TIMEOUT_US, 'again', retry);
   };
+
   scheduleTask(run, run.world.now + RETRY_TIMEOUT_US, 'again', retry);
 }
 
-function deliver(run: LogRun, client: string, n: number, { op, key, value }: PlannedOperation, server: number, way: number): void {
+function deliver(
+  run: LogRun,
+  client: string,
+  n: number,
+  { op, key, value }: PlannedOperation,
+  server: number,
+  way: number,
+): void {
   const request = { event: 'request', now: 0, client, n, op, key, ...(op === 'get' ? {} : { value }) };
   const received: ProgramInput = { type: 'heard', line: request, cause: -1 };
   const { now: at } = run.world;
@@ -105,8 +132,8 @@ export function resendWrites(run: LogRun, server: number): void {
 }
 
 /**
- * Handles a server's reply. It reaches the client without delay, because the request already had a latency. Returns a violation for an
- * invalid reply.
+ * Handles a server's reply. It reaches the client without delay, because the request already had a latency. Returns a
+ * violation for an invalid reply.
  */
 export function onReply(
   run: LogRun,
@@ -116,14 +143,21 @@ export function onReply(
 ): RuleViolation | null {
   const index = run.clients.list.findIndex((each) => each.name === name);
   const client = run.clients.list[index];
-  if (client === undefined)
-    return makeRuleViolation('I/O protocol', `${run.names[server]} replied to "${name}", but there is no such client.`, [entry]);
+  if (client === undefined) {
+    return makeRuleViolation(
+      'I/O protocol',
+      `${run.names[server]} replied to "${name}", but there is no such client.`,
+      [entry],
+    );
+  }
+
   if (client.call === null || n !== client.n) return null;
   const { op, from } = client.call;
   if (op.op === 'get' && value === null) {
     const text = `${run.names[server]} replied to a get without a string in "value". Return "" for a key that was never written.`;
     return makeRuleViolation('I/O protocol', text, [entry]);
   }
+
   const answer = op.op === 'get' ? value : null;
   run.calls.push({ client: index, op: op.op, key: op.key, value: op.value, from, to: run.world.now, answer, entry });
   client.call = null;
@@ -138,12 +172,18 @@ export function onReply(
 export function onRefusal(run: LogRun, { client: name, n, other }: Extract<ProgramAction, { do: 'refuse' }>): void {
   const client = run.clients.list.find((each) => each.name === name);
   if (client === undefined || client.call === null || n !== client.n) return;
+
   client.server = other;
   client.attempt += 1;
   const { attempt } = client;
-  scheduleTask(run, run.world.now + run.clients.draws.between(`${name} again`, attempt, 10_000, 60_000), 'again', () => {
-    if (client.attempt === attempt) send(run, client);
-  });
+  scheduleTask(
+    run,
+    run.world.now + run.clients.draws.between(`${name} again`, attempt, 10_000, 60_000),
+    'again',
+    () => {
+      if (client.attempt === attempt) send(run, client);
+    },
+  );
 }
 
 /** Requests without an answer. */

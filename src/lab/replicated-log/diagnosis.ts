@@ -1,6 +1,6 @@
+import { makeRuleViolation, type RuleViolation } from './invariants.ts';
 /** Identifies the bug behind a violation, as far as the run's evidence allows. */
 import type { ClientCall } from './linearizability.ts';
-import { makeRuleViolation, type RuleViolation } from './invariants.ts';
 import type { RunEntry } from './state.ts';
 
 const requestOf = ({ op, key, value }: ClientCall): string => `${op} ${key} ${value}`.trim();
@@ -22,6 +22,7 @@ export function describeNonLinearizableReply(reply: ClientCall, calls: readonly 
   }: Cause = answer === null
     ? { text: `no order of the requests explains the reply to c${client + 1}'s \`${requestOf(reply)}\`` }
     : diagnoseRead(reply, answer, calls);
+
   const read = answer === null ? '' : `c${client + 1} read ${key} = "${answer}", `;
   const entries = write === undefined || write.entry === -1 ? [entry] : [write.entry, entry];
   return { ...makeRuleViolation('linearizability', `Not linearizable: ${read}${text}.`, entries, key), symptom };
@@ -41,6 +42,7 @@ export function diagnoseRead(read: ClientCall, answer: string, calls: readonly C
       symptom: 'repeated',
     };
   }
+
   const mayBeOverwritten = (write: ClientCall): boolean =>
     writes.some((put) => put !== write && put.op === 'put' && put.to >= write.from && put.from <= read.to);
   const missing = writes.find((write) => write.to < read.from && timesOf(write) === 0 && !mayBeOverwritten(write));
@@ -52,13 +54,17 @@ export function diagnoseRead(read: ClientCall, answer: string, calls: readonly C
   };
 }
 
-/** For each server without a pending timer, the run entry in which it started or its last timer ended; null for other servers. */
+/**
+ * For each server without a pending timer, the run entry in which it started or its last timer ended; null for other
+ * servers.
+ */
 function lastTimerEntries(entries: readonly RunEntry[], names: readonly string[]): (number | null)[] {
   const timers = names.map(() => new Set<unknown>());
   const ends = names.map(() => -1);
   for (const [id, { server, line, actions }] of entries.entries()) {
     const own = timers[server];
     if (own === undefined) continue;
+
     const hadTimer = own.size > 0;
     if (line['event'] === 'start') own.clear();
     if (line['event'] === 'timer') own.delete(line['name']);
@@ -67,6 +73,7 @@ function lastTimerEntries(entries: readonly RunEntry[], names: readonly string[]
       if (action.after === null) own.delete(action.name);
       else own.add(action.name);
     }
+
     if (hadTimer || line['event'] === 'start') ends[server] = id;
   }
   return ends.map((end, node) => (timers[node]?.size === 0 ? end : null));

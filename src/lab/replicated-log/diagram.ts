@@ -3,8 +3,8 @@ import { drawSpaceTime, type SpaceTimeDiagramInput } from '../../explain/report/
 import { LAB_TEXT } from '../../text/labs.ts';
 import { briefRows } from '../trace/story/lines.ts';
 import type { ToldRun } from '../trace/write.ts';
-import type { RunEntry, RunOutcome } from './state.ts';
 import { runHeading, abbreviateJson } from './narration.ts';
+import type { RunEntry, RunOutcome } from './state.ts';
 
 export function drawRunDiagram(outcome: RunOutcome, { story, numbers }: ToldRun): string {
   const { plan, names, entries, violation } = outcome;
@@ -12,9 +12,12 @@ export function drawRunDiagram(outcome: RunOutcome, { story, numbers }: ToldRun)
     const sender = entries[cause];
     if (line['event'] !== 'message' || sender === undefined) return [];
     const title = abbreviateJson(line['message'] ?? null);
-    return [{ family: 'broadcast' as const, title, from: sender.server, to: server, sent: cause + 1, received: id + 1 }];
+    return [
+      { family: 'broadcast' as const, title, from: sender.server, to: server, sent: cause + 1, received: id + 1 },
+    ];
   });
-  const last = violation === null || violation.entries.length === 0 ? entries.length : Math.max(...violation.entries) + 1;
+  const last =
+    violation === null || violation.entries.length === 0 ? entries.length : Math.max(...violation.entries) + 1;
   return drawSpaceTime({
     title: runHeading(plan),
     legend: { broadcast: LAB_TEXT.messages },

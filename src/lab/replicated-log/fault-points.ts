@@ -1,7 +1,7 @@
+import { diskSpaceFreedBy } from './invariants.ts';
 /** Recognizes the moments at which faults strike, from what a program does rather than from what its messages say. */
 import type { FaultPoint } from './plan.ts';
 import type { ProgramAction } from './protocol.ts';
-import { diskSpaceFreedBy } from './invariants.ts';
 import type { LogNote } from './server.ts';
 import type { RunEntry, LogRun } from './state.ts';
 
@@ -9,23 +9,34 @@ import type { RunEntry, LogRun } from './state.ts';
 const COMPACTION_MIN = 150;
 
 /**
- * Returns the fault points that a server reaches with this note. Call it before the note is checked, because checking records its effects.
+ * Returns the fault points that a server reaches with this note. Call it before the note is checked, because checking
+ * records its effects.
  */
 export function detectFaultPoints(run: LogRun, note: LogNote): readonly FaultPoint[] {
   const entry = run.entries[note.entry];
   if (entry === undefined) return [];
   if (note.type === 'answered') return ['answer'];
   if (note.type === 'did') return faultPointsOfAction(run, entry, note.action);
-  return ['write', ...when(entry.line['event'] === 'request', 'request'), ...when(run.compactions.has(entry), 'compact')];
+  return [
+    'write',
+    ...when(entry.line['event'] === 'request', 'request'),
+    ...when(run.compactions.has(entry), 'compact'),
+  ];
 }
 
 const when = (isReached: boolean, moment: FaultPoint): FaultPoint[] => (isReached ? [moment] : []);
 
-function faultPointsOfAction({ book: ledger, compactions, plan }: LogRun, entry: RunEntry, action: ProgramAction): readonly FaultPoint[] {
+function faultPointsOfAction(
+  { book: ledger, compactions, plan }: LogRun,
+  entry: RunEntry,
+  action: ProgramAction,
+): readonly FaultPoint[] {
   const writes = (entry.printed ?? []).flatMap((each) => (each.do === 'persist' ? [each.values] : []));
   switch (action.do) {
     case 'persist':
-      if (plan.script !== null && diskSpaceFreedBy(ledger, entry.server, writes) >= COMPACTION_MIN) compactions.add(entry);
+      if (plan.script !== null && diskSpaceFreedBy(ledger, entry.server, writes) >= COMPACTION_MIN) {
+        compactions.add(entry);
+      }
       return [];
     case 'apply':
       return action.entry === null ? ['snapshot'] : when(ledger.log[action.index] === undefined, 'commit');

@@ -1,6 +1,6 @@
+import { setLinkQuality } from '../../kernel/link-path.ts';
 /** Applies and ends the faults of a run: crashes, partitions, and slow links. */
 import { healAll, partition, setBlocked } from '../../kernel/network-faults.ts';
-import { setLinkQuality } from '../../kernel/link-path.ts';
 import type { LinkQuality } from '../../kernel/network-state.ts';
 import { boot, powerLoss } from '../../kernel/node.ts';
 import { postItem } from '../../kernel/thread.ts';
@@ -40,32 +40,44 @@ export function releaseServerProcess({ processes, programs, plannedCrashes }: Lo
   plannedCrashes[node] = null;
 }
 
-/** With `script`, the server stays down until a script command restarts it or the faults end. With `forever`, it never restarts. */
+/**
+ * With `script`, the server stays down until a script command restarts it or the faults end. With `forever`, it never
+ * restarts.
+ */
 export function crashServer(run: LogRun, node: number, lasts: PlannedFault['lasts'] | 'script' | 'forever'): void {
   if (lasts === 'forever') run.retired.push(node);
   if (run.processes[node] === null) return;
+
   releaseServerProcess(run, node);
   powerLoss(run.world, node, { keep: 'drawn', torn: false });
   recordEntry(run, node, { event: 'crash', isFinal: lasts === 'forever' });
   if (lasts === 'script' || lasts === 'forever') return;
   if (lasts !== 'relay') return scheduleTask(run, run.world.now + lasts * 1000, 'start', () => startServer(run, node));
+
   const former = run.resting;
   run.resting = node;
   if (former !== -1) scheduleTask(run, run.world.now, 'start', () => startServer(run, former));
 }
 
 /** Servers that a fault affects now. */
-function victimsOf({ names, leader, formerLeader, leads, processes }: LogRun, who: PlannedFault['who']): readonly number[] {
+function victimsOf(
+  { names, leader, formerLeader, leads, processes }: LogRun,
+  who: PlannedFault['who'],
+): readonly number[] {
   const first = Math.max(0, leader);
   if (who === 'leader') return [first];
-  if (who === 'follower')
+
+  if (who === 'follower') {
     return [
       Math.max(
         0,
         processes.findIndex((process, node) => process !== null && node !== first),
       ),
     ];
-  // The leader's partner changes with each epoch, so that a stale ack from an earlier epoch can wrongly complete a majority.
+  }
+
+  // The leader's partner changes with each epoch, so that a stale ack from an earlier epoch can wrongly complete a
+  // majority.
   if (who === 'leader and another') return [first, (first + 1 + (leads % (names.length - 1))) % names.length];
   if (who === 'all but the former leader') return [...names.keys()].filter((node) => node !== formerLeader);
   return who;
@@ -108,7 +120,8 @@ function heal(run: LogRun, side: readonly number[]): void {
 
 /** Replaces the current partitions: each group in `sides` is cut off from all other servers. */
 export function setPartitions(run: LogRun, sides: LogRun['cuts']): void {
-  const isAmong = (cuts: LogRun['cuts'], side: readonly number[]): boolean => cuts.some((each) => each.join() === side.join());
+  const isAmong = (cuts: LogRun['cuts'], side: readonly number[]): boolean =>
+    cuts.some((each) => each.join() === side.join());
   for (const side of run.cuts) if (!isAmong(sides, side)) heal(run, side);
   for (const side of sides) if (!isAmong(run.cuts, side)) addPartition(run, side);
 }
@@ -167,8 +180,12 @@ export function endAllFaults(run: LogRun): void {
   Object.assign(run.search, { candidate: null, watched: [] });
   if (run.cuts.length > 0) recordEntry(run, -1, { event: 'heal' });
   setCuts(run, []);
-  for (const from of run.names.keys())
-    for (const to of run.names.keys()) setLinkQuality(run.world, from, to, { latencies: FAULT_FREE_LATENCIES_US, lossPerMillion: 0 });
+  for (const from of run.names.keys()) {
+    for (const to of run.names.keys()) {
+      setLinkQuality(run.world, from, to, { latencies: FAULT_FREE_LATENCIES_US, lossPerMillion: 0 });
+    }
+  }
+
   for (const node of run.names.keys()) {
     run.plannedCrashes[node] = null;
     startServer(run, node);

@@ -28,12 +28,20 @@ export interface RuleViolation {
   readonly lacksLeader?: boolean;
 }
 
-export function makeRuleViolation(rule: LogRule, text: string, entries: readonly number[] = [], key: string | null = null): RuleViolation {
+export function makeRuleViolation(
+  rule: LogRule,
+  text: string,
+  entries: readonly number[] = [],
+  key: string | null = null,
+): RuleViolation {
   return { rule, text, entries, key };
 }
 
 export interface LogCheckerState {
-  /** Log entries by index, as they were first applied. `by` is the server that applied it, and `at` is an index into the run's entries. */
+  /**
+   * Log entries by index, as they were first applied. `by` is the server that applied it, and `at` is an index into the
+   * run's entries.
+   */
   readonly log: { readonly text: string; readonly by: number; readonly at: number }[];
   readonly epochs: Map<number, { readonly by: number; readonly at: number }>;
   /** Last index that each server has applied since its start; 0 if none. */
@@ -43,7 +51,12 @@ export interface LogCheckerState {
 }
 
 export function makeLogCheckerState(servers: readonly string[]): LogCheckerState {
-  return { log: [], epochs: new Map(), applied: servers.map(() => 0), stored: servers.map(() => new Map<string, number>()) };
+  return {
+    log: [],
+    epochs: new Map(),
+    applied: servers.map(() => 0),
+    stored: servers.map(() => new Map<string, number>()),
+  };
 }
 
 export function checkOneLeaderPerEpoch(
@@ -56,7 +69,11 @@ export function checkOneLeaderPerEpoch(
   const other = epochs.get(epoch);
   if (other === undefined) epochs.set(epoch, { by, at });
   if (other === undefined || other.by === by) return null;
-  return makeRuleViolation('election safety', `${names[other.by]} and ${names[by]} both became leader of epoch ${epoch}.`, [other.at, at]);
+  return makeRuleViolation(
+    'election safety',
+    `${names[other.by]} and ${names[by]} both became leader of epoch ${epoch}.`,
+    [other.at, at],
+  );
 }
 
 /** Checks an applied entry. `text` is null for a snapshot that contains all entries up to `index`. */
@@ -70,11 +87,15 @@ export function checkAppliedEntry(
 ): RuleViolation | null {
   const before = ledger.applied[by] ?? 0;
   ledger.applied[by] = index;
-  if (index <= before) return makeRuleViolation('apply order', `${names[by]} applied entry ${index} after entry ${before}.`, [at]);
+  if (index <= before) {
+    return makeRuleViolation('apply order', `${names[by]} applied entry ${index} after entry ${before}.`, [at]);
+  }
+
   if (text === null) return null;
   const known = ledger.log[index];
   if (known === undefined) ledger.log[index] = { text, by, at };
   if (known === undefined || known.text === text) return null;
+
   const what = `${names[by]} applied ${text} at index ${index}, but ${names[known.by]} had applied ${known.text} there.`;
   return makeRuleViolation('state machine safety', what, [known.at, at]);
 }
@@ -100,9 +121,12 @@ export function checkDiskCapacity(
     if (value === null) own.delete(key);
     else own.set(key, sizeOf(key, value));
   }
+
   const size = [...own.values()].reduce((sum, each) => sum + each, 0);
   if (size <= room) return null;
-  return makeRuleViolation('disk limit', `${names[by]} stored ${size} characters, but its disk holds only ${room}.`, [at]);
+  return makeRuleViolation('disk limit', `${names[by]} stored ${size} characters, but its disk holds only ${room}.`, [
+    at,
+  ]);
 }
 
 /** Checks that every server that is up has applied the whole log. Returns null if so. */
@@ -117,10 +141,16 @@ export function checkAllCaughtUp(
     const text = 'No server reported applying an entry. Report each one with the "apply" action.';
     return hasWrites ? { ...makeRuleViolation('state machine safety', text), symptom: 'nothing applied' } : null;
   }
+
   const last = log.length - 1;
   const behind = applied.findIndex((index, node) => index < last && !retired.includes(node));
   if (behind === -1) return null;
+
   const newest = log[last];
   const text = `${names[behind]} is stuck at index ${applied[behind]} while ${names[newest?.by ?? 0]} has applied index ${last}, ${since}.`;
-  return { ...makeRuleViolation('liveness', text, newest === undefined ? [] : [newest.at]), symptom: 'behind', stuck: behind };
+  return {
+    ...makeRuleViolation('liveness', text, newest === undefined ? [] : [newest.at]),
+    symptom: 'behind',
+    stuck: behind,
+  };
 }

@@ -1,7 +1,9 @@
 /**
- * Checks linearizability: whether a single server that executes all requests one by one could have given the same answers.
+ * Checks linearizability: whether a single server that executes all requests one by one could have given the same
+ * answers.
  *
- * Each client has one request at a time. A search state therefore consists of the current value and the number of requests executed for each client.
+ * Each client has one request at a time. A search state therefore consists of the current value and the number of
+ * requests executed for each client.
  */
 import type { PlannedOperation } from './plan.ts';
 
@@ -36,24 +38,31 @@ function findFirstViolation(calls: readonly ClientCall[]): ClientCall | null {
     if (isLinearizable(callsKnownAt(calls, answered[middle - 1]?.to ?? 0))) good = middle;
     else bad = middle;
   }
+
   return answered[bad - 1] ?? null;
 }
 
 /** Requests as they were known at `time`, without later answers. */
 function callsKnownAt(calls: readonly ClientCall[], time: number): ClientCall[] {
-  return calls.filter(({ from }) => from <= time).map((call) => (call.to <= time ? call : { ...call, to: Infinity, answer: null }));
+  return calls
+    .filter(({ from }) => from <= time)
+    .map((call) => (call.to <= time ? call : { ...call, to: Infinity, answer: null }));
 }
 
 function isLinearizable(calls: readonly ClientCall[]): boolean {
   const clients = [...new Set(calls.map(({ client }) => client))];
-  const queues = clients.map((client) => calls.filter((call) => call.client === client).sort((a, b) => a.from - b.from));
+  const queues = clients.map((client) =>
+    calls.filter((call) => call.client === client).sort((a, b) => a.from - b.from),
+  );
   const seen = new Set<string>();
   const canEnd = (done: readonly number[], value: string): boolean => {
     const next = queues.map((queue, i) => queue[done[i] ?? 0]);
     const deadline = Math.min(...next.map((call) => call?.to ?? Infinity));
     if (deadline === Infinity) return true;
+
     const state = `${done.join()} ${value}`;
     if (seen.has(state)) return false;
+
     seen.add(state);
     return next.some((call, i) => {
       if (call === undefined || call.from > deadline) return false;
@@ -61,6 +70,7 @@ function isLinearizable(calls: readonly ClientCall[]): boolean {
       return canEnd(done.with(i, (done[i] ?? 0) + 1), valueAfter(call, value));
     });
   };
+
   return canEnd(
     queues.map(() => 0),
     '',

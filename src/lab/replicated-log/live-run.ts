@@ -1,6 +1,6 @@
 /**
- * A run of lab 7 that a student controls. It follows its plan until their first action. Programs are deterministic, so going back in time
- * or changing the code only means playing the same actions again.
+ * A run of lab 7 that a student controls. It follows its plan until their first action. Programs are deterministic, so
+ * going back in time or changing the code only means playing the same actions again.
  */
 import { runInput } from '../../kernel/run.ts';
 import { isClientIdle, replaceUnsentRequests } from './clients.ts';
@@ -54,9 +54,11 @@ export function advanceLiveRun(live: LiveRun, actions: readonly LiveAction[], un
       if (action === undefined) return outcomeSoFar(run).violation === null ? 'passed' : 'violation';
       takeOver(run);
     }
+
     if (run.isManual && run.lines > LINES_MAX) return 'too long';
     const next = nextEventTime(run);
     if (Math.min(next, action?.at ?? Infinity) > until) return null;
+
     if (action === undefined || next < action.at) runCheckedEvent(run);
     else {
       runInput(run.world, action.at, { type: action.do }, () => perform(run, action));
@@ -66,7 +68,10 @@ export function advanceLiveRun(live: LiveRun, actions: readonly LiveAction[], un
   return 'violation';
 }
 
-/** A student may leave a fault in place forever, so a manual run has no deadline. It has no end either, so each reply is checked at once. */
+/**
+ * A student may leave a fault in place forever, so a manual run has no deadline. It has no end either, so each reply is
+ * checked at once.
+ */
 function runCheckedEvent(run: LogRun): void {
   const replies = run.calls.length;
   if (!run.isManual) run.violation = checkLimits(run);

@@ -1,5 +1,6 @@
 /** Lab 7: a replicated log. The student writes the server program, in any language. */
 import { assert } from '../../base/assert.ts';
+import type { ProgramFiles } from '../../programs/program.ts';
 import type { Grade, GradedItem } from '../grade.ts';
 import type { ProgramLab } from '../lab.ts';
 import { listStorySteps } from '../listed-steps.ts';
@@ -7,10 +8,9 @@ import { briefRows, formatRows } from '../trace/story/lines.ts';
 import { tellRun, type ToldRun } from '../trace/write.ts';
 import type { ProgramVerdict } from './check-program.ts';
 import { drawRunDiagram } from './diagram.ts';
-import type { RunOutcome } from './state.ts';
 import { runHeading, listRawEvents } from './narration.ts';
+import type { RunOutcome } from './state.ts';
 import { LOG_LAB_STEPS } from './steps.ts';
-import type { ProgramFiles } from '../../programs/program.ts';
 
 export const LOG_LAB: ProgramLab = {
   id: 'log',
@@ -38,34 +38,60 @@ function renderRun(
   const rows = run.violation === null ? all.slice(-PASSING_ROWS_MAX) : all;
   const omitted = rows.length < all.length ? [`... ${all.length - rows.length} events omitted`] : [];
   const story = [heading, ...omitted, ...formatRows(told.trace, told.story, rows)].join('\n');
-  return { story, storySteps: listStorySteps(told.trace, told.story, rows), trace: told.text, diagram: drawRunDiagram(run, told) };
+  return {
+    story,
+    storySteps: listStorySteps(told.trace, told.story, rows),
+    trace: told.text,
+    diagram: drawRunDiagram(run, told),
+  };
 }
 
 export function totalLogLabGrade(marks: readonly GradedItem[]): Grade {
   const sum = (of: (mark: GradedItem) => number): number => marks.reduce((total, mark) => total + of(mark), 0);
-  return { lab: LOG_LAB.id, points: sum(({ points }) => points), of: sum(({ of }) => of), marks, hidden: null, words: [] };
+  return {
+    lab: LOG_LAB.id,
+    points: sum(({ points }) => points),
+    of: sum(({ of }) => of),
+    marks,
+    hidden: null,
+    words: [],
+  };
 }
 
 /** Grade of a file that cannot be run. */
 export function unrunnableGrade({ steps }: ProgramLab, why: string): Grade {
   const of = steps.reduce((sum, { points }) => sum + points, 0);
-  return { ...totalLogLabGrade([{ title: 'the file loads', points: 0, of, why: why.split('\n'), scenario: null }]), isUnrunnable: true };
+  return {
+    ...totalLogLabGrade([{ title: 'the file loads', points: 0, of, why: why.split('\n'), scenario: null }]),
+    isUnrunnable: true,
+  };
 }
 
 /** Returns a graded item for each step. A step earns all its points if it passed, and none otherwise. */
-export function gradeLogSteps({ steps, failed, shown, isFull, remembers }: ProgramVerdict, files: ProgramFiles = {}): GradedItem[] {
+export function gradeLogSteps(
+  { steps, failed, shown, isFull, remembers }: ProgramVerdict,
+  files: ProgramFiles = {},
+): GradedItem[] {
   const marks = steps.map(({ step, points: of }, i): GradedItem => {
     const title = LOG_LAB_STEPS[step - 1]?.title ?? '';
     const outcome = failed[i] ?? null;
     const run = shown[i] ?? null;
     const told = run && tellRun(run, files);
-    const trace = run === null || told === null ? {} : renderRun(run, told, outcome !== null && run !== outcome, isFull);
+    const trace =
+      run === null || told === null ? {} : renderRun(run, told, outcome !== null && run !== outcome, isFull);
     const mark = { title: `${step}. ${title}`, of, scenario: null, ...trace };
     if (outcome === null || outcome.violation === null) return { ...mark, points: of, why: [] };
+
     const origin = failed.indexOf(outcome);
     const first = steps[origin]?.step;
-    if (origin < i && outcome.violation.rule === 'determinism')
-      return { ...mark, points: 0, why: [`No other violation, but this step counts only once the program is deterministic.`] };
+    if (origin < i && outcome.violation.rule === 'determinism') {
+      return {
+        ...mark,
+        points: 0,
+        why: [`No other violation, but this step counts only once the program is deterministic.`],
+      };
+    }
+
     if (origin < i) return { ...mark, points: 0, why: [`Not run. Fix step ${first} first.`] };
 
     const { story, text } = told ?? tellRun(outcome, files);
@@ -77,6 +103,7 @@ export function gradeLogSteps({ steps, failed, shown, isFull, remembers }: Progr
       script === null ? said : `This run tests what happens when ${script.about}. ${said}`,
       ...output,
     ];
+
     return {
       ...mark,
       points: 0,

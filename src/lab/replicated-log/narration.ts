@@ -30,7 +30,8 @@ export function runHeading(plan: LogRunPlan, isMinimized = false): string {
 export function summarizePlan({ servers, faults, script, clients, lost, twice, delay }: LogRunPlan): string {
   if (script !== null) return `${pluralize(servers, 'server')}; ${script.about}`;
   const requests = clients.reduce((sum, ops) => sum + ops.length, 0);
-  const share = (thousandths: number, what: string): string => (thousandths < 10 ? '' : `, ${Math.floor(thousandths / 10)}% ${what}`);
+  const share = (thousandths: number, what: string): string =>
+    thousandths < 10 ? '' : `, ${Math.floor(thousandths / 10)}% ${what}`;
   const messages = `messages take ${delay[0]} to ${delay[1]} ms${share(lost, 'are lost')}${share(twice, 'are duplicated')}`;
   return `${pluralize(servers, 'server')}, ${pluralize(requests, 'request')}, ${pluralize(faults.length, 'fault')}; ${messages}`;
 }
@@ -47,11 +48,15 @@ type Arrival = { readonly kind: 'retry' } | { readonly kind: 'duplicate' | 'late
 function classifyArrival({ entries, plan }: RunOutcome, id: number): Arrival | null {
   const entry = entries[id];
   if (entry === undefined) return null;
+
   const { line, at, cause, server } = entry;
   if (line['event'] === 'request') {
-    const first = entries.findIndex((other) => other.line['client'] === line['client'] && other.line['n'] === line['n']);
+    const first = entries.findIndex(
+      (other) => other.line['client'] === line['client'] && other.line['n'] === line['n'],
+    );
     return first < id ? { kind: 'retry' } : null;
   }
+
   if (line['event'] !== 'message') return null;
   const ms = Math.round((at - (entries[cause]?.at ?? at)) / 1000);
   const isSame = (other: RunEntry): boolean =>
@@ -103,18 +108,27 @@ const textOf = (value: Json | undefined): string => (typeof value === 'string' ?
 const listOf = (value: Json | undefined): string => (Array.isArray(value) ? value.join(', ') : '');
 
 /** Describes the actions of one answer. A message to several servers appears once. */
-function actionTexts(actions: readonly ProgramAction[], calls: readonly ClientCall[], names: readonly string[]): string[] {
+function actionTexts(
+  actions: readonly ProgramAction[],
+  calls: readonly ClientCall[],
+  names: readonly string[],
+): string[] {
   const receivers = new Map<string, string[]>();
   for (const action of actions) {
     if (action.do !== 'send') continue;
     const text = jsonText(action.message) + lineSuffix(action);
     receivers.set(text, [...(receivers.get(text) ?? []), names[action.to] ?? '']);
   }
+
   const applied = actions.flatMap((action) => (action.do === 'apply' && action.entry !== null ? [action] : []));
   const isRange = applied.length > 2 && applied.every(({ index }, i) => index === (applied[0]?.index ?? 0) + i);
   return actions.flatMap((action): string[] => {
-    if (isRange && action.do === 'apply' && action.entry !== null)
-      return action === applied[0] ? [`applies entries ${action.index} to ${applied.at(-1)?.index}${lineSuffix(action)}`] : [];
+    if (isRange && action.do === 'apply' && action.entry !== null) {
+      return action === applied[0]
+        ? [`applies entries ${action.index} to ${applied.at(-1)?.index}${lineSuffix(action)}`]
+        : [];
+    }
+
     if (action.do !== 'send') return actionText(action, calls, names).map((text) => text + lineSuffix(action));
     const text = jsonText(action.message) + lineSuffix(action);
     const to = receivers.get(text);
@@ -127,7 +141,11 @@ function lineSuffix({ lines: [first] = [] }: ProgramAction): string {
   return first === undefined ? '' : ` (${first.file}:${first.line})`;
 }
 
-function actionText(action: Exclude<ProgramAction, { do: 'send' }>, calls: readonly ClientCall[], names: readonly string[]): string[] {
+function actionText(
+  action: Exclude<ProgramAction, { do: 'send' }>,
+  calls: readonly ClientCall[],
+  names: readonly string[],
+): string[] {
   switch (action.do) {
     case 'persist':
       return [`persists ${jsonText(action.values)}`];
@@ -138,7 +156,11 @@ function actionText(action: Exclude<ProgramAction, { do: 'send' }>, calls: reado
     case 'reply':
       return [answerText(action, calls)];
     case 'refuse':
-      return [action.other === -1 ? `rejects ${action.client}'s request` : `redirects ${action.client} to ${names[action.other]}`];
+      return [
+        action.other === -1
+          ? `rejects ${action.client}'s request`
+          : `redirects ${action.client} to ${names[action.other]}`,
+      ];
     case 'log':
       return [`logs "${action.text}"`];
     default:

@@ -15,7 +15,9 @@ const ACTION_LENGTH_MAX = 160;
 const responseOf = (entry: RunEntry | undefined): readonly string[] => entry?.response ?? [];
 
 export function findFirstDifference(one: RunOutcome, other: RunOutcome): RunDifference {
-  const found = one.entries.findIndex((each, id) => responseOf(each).join('\n') !== responseOf(other.entries[id]).join('\n'));
+  const found = one.entries.findIndex(
+    (each, id) => responseOf(each).join('\n') !== responseOf(other.entries[id]).join('\n'),
+  );
   const entry = found === -1 ? one.entries.length - 1 : found;
   const first = responseOf(one.entries[entry]);
   const second = responseOf(other.entries[entry]);
@@ -24,15 +26,18 @@ export function findFirstDifference(one: RunOutcome, other: RunOutcome): RunDiff
     0,
     [...first, ''].findIndex((action, i) => action !== second[i]),
   );
+
   const column = Math.max(
     0,
     (first[same] ?? '').split('').findIndex((character, i) => character !== second[same]?.[i]),
   );
+
   const quote = (title: string, actions: readonly string[]): string[] => [
     `${title}${same === 0 ? '' : `, from action ${same + 1}`}:`,
     ...(actions.length === same ? ['  (nothing)'] : []),
     ...actions.slice(same, same + SHOWN_ACTIONS_MAX).map((action, i) => `  ${excerpt(action, i === 0 ? column : 0)}`),
   ];
+
   const cause = isOrderOnly
     ? 'Only the order differs, so the likely cause is iterating over a map or a set. Go randomizes that order, so iterate over a slice or sorted keys instead.'
     : 'Look for random numbers, the real clock, threads, or iteration over a map or a set.';

@@ -1,6 +1,6 @@
 /**
- * The plan of a run, drawn from a seed: operations of the clients, faults and network quality. It is plain data, so that shrinking can remove parts
- * of it. Times are in milliseconds.
+ * The plan of a run, drawn from a seed: operations of the clients, faults and network quality. It is plain data, so
+ * that shrinking can remove parts of it. Times are in milliseconds.
  */
 import { assert } from '../../base/assert.ts';
 import { drawBelow, makeKey, streamOf } from '../../base/random.ts';
@@ -26,6 +26,7 @@ export interface PlannedOperation {
 
 /**
  * A point in a server's work at which a fault can strike.
+ *
  * - `now`: immediately.
  * - `write`: right after the server's next disk write.
  * - `request`: the same, for a write that answers a client's request.
@@ -38,11 +39,23 @@ export interface PlannedOperation {
  * - `compact`: right after the first write of a response that frees disk space.
  * - `snapshot`: right after it loads a snapshot.
  */
-export type FaultPoint = 'now' | 'write' | 'request' | 'send' | 'commit' | 'answer' | 'lead' | 'timeout' | 'ack' | 'compact' | 'snapshot';
+export type FaultPoint =
+  | 'now'
+  | 'write'
+  | 'request'
+  | 'send'
+  | 'commit'
+  | 'answer'
+  | 'lead'
+  | 'timeout'
+  | 'ack'
+  | 'compact'
+  | 'snapshot';
 
 export interface PlannedFault {
   /**
-   * `slow`: messages to the server arrive after it has given up waiting for them, as the plan's `slow` says. Its own messages are as fast as before.
+   * `slow`: messages to the server arrive after it has given up waiting for them, as the plan's `slow` says. Its own
+   * messages are as fast as before.
    */
   readonly do: 'crash' | 'cut' | 'slow';
   /** Time of the fault, counted from the start of the run or from the event that `led` names. */
@@ -50,8 +63,8 @@ export interface PlannedFault {
   /** n: the time counts from the n-th time that a server becomes leader. null: it counts from the start. */
   readonly led: number | null;
   /**
-   * Affected servers. `leader` is the server that began to lead last, `follower` another one that runs. `all but the former leader` spares the one that
-   * led before. For a cut, they form one side of the partition.
+   * Affected servers. `leader` is the server that began to lead last, `follower` another one that runs. `all but the
+   * former leader` spares the one that led before. For a cut, they form one side of the partition.
    */
   readonly who: 'leader' | 'follower' | 'leader and another' | 'all but the former leader' | readonly number[];
   /** Time until the crashed server restarts or the cut heals. `relay`: the server restarts when the next one crashes. */
@@ -145,28 +158,35 @@ const DELAYS: Readonly<Record<Flavor, readonly [number, number] | null>> = {
 };
 
 /**
- * Latencies of messages to a slow server. SLOW exceeds the election timeouts that programs commonly use. With VERY_SLOW, a leader that loses its epoch
- * may already lead again when an old message arrives.
+ * Latencies of messages to a slow server. SLOW exceeds the election timeouts that programs commonly use. With
+ * VERY_SLOW, a leader that loses its epoch may already lead again when an old message arrives.
  */
 const SLOW = [150, 500] as const;
 const VERY_SLOW = [600, 1000] as const;
 
 /**
- * Time at which all faults end, in milliseconds. Runs that repeat the same faults with several leaders or servers use LONG_FAULTS_END_MS.
+ * Time at which all faults end, in milliseconds. Runs that repeat the same faults with several leaders or servers use
+ * LONG_FAULTS_END_MS.
  */
 const FAULTS_END_MS = 4000;
 const LONG_FAULTS_END_MS = 12_000;
 
 /**
- * Duplicated messages per thousand in runs where a partition separates two of five servers. Programs that count messages instead of senders take
- * the duplicates for a majority.
+ * Duplicated messages per thousand in runs where a partition separates two of five servers. Programs that count
+ * messages instead of senders take the duplicates for a majority.
  */
 const HIGH_DUPLICATION_RATE = 300;
 
-/** Seeds from this one on select scripted runs, and smaller ones select random runs. Consecutive seeds cycle through the kinds of runs. */
+/**
+ * Seeds from this one on select scripted runs, and smaller ones select random runs. Consecutive seeds cycle through the
+ * kinds of runs.
+ */
 export const FIRST_SCRIPTED_SEED = 10_000_000_000_000;
 
-/** Seeds from this one up to the search's select the runs around a restart. The last two digits are the run's position in its step. */
+/**
+ * Seeds from this one up to the search's select the runs around a restart. The last two digits are the run's position
+ * in its step.
+ */
 export const FIRST_RESTART_SEED = 15_000_000_000_000;
 const RESTART_POSITIONS = 100;
 const RESTART_ROUNDS = 1_000_000_000;
@@ -178,11 +198,18 @@ const FIRST_SCHEDULE_SEED = 30_000_000_000_000;
 export const PRACTICE_SEEDS = 200;
 
 /**
- * The seeds of a step's runs. The scripted ones come first, in the order in which they're defined, because their traces are the easiest to
- * read. The search and the run that sizes the scripts come last, and each of their seeds stands for many runs.
+ * The seeds of a step's runs. The scripted ones come first, in the order in which they're defined, because their traces
+ * are the easiest to read. The search and the run that sizes the scripts come last, and each of their seeds stands for
+ * many runs.
  */
-export function seedsForStep(step: number, first: number, seeds: number, schedules: readonly FaultSchedule[] = []): number[] {
-  const from = (start: number, count: number): number[] => Array.from({ length: Math.ceil(count) }, (_, n) => start + n);
+export function seedsForStep(
+  step: number,
+  first: number,
+  seeds: number,
+  schedules: readonly FaultSchedule[] = [],
+): number[] {
+  const from = (start: number, count: number): number[] =>
+    Array.from({ length: Math.ceil(count) }, (_, n) => start + n);
   const rounds = seeds / PRACTICE_SEEDS;
   const cycle = (start: number, kinds: number, times: number): number[] =>
     kinds === 0 ? [] : from(Math.ceil((start + first) / kinds) * kinds, kinds * times);
@@ -207,9 +234,12 @@ function restartSeeds(step: number, first: number, rounds: number): number[] {
 function scriptFor(step: number, seed: number, schedules: readonly FaultSchedule[]): ScriptedRun | undefined {
   if (seed < FIRST_SCRIPTED_SEED) return undefined;
   if (seed >= FIRST_RESTART_SEED && seed < FIRST_SEARCH_SEED) return RESTART_RUNS[step]?.[seed % RESTART_POSITIONS];
+
   const sized = sizedRunFor(step, seed);
   if (sized !== null) return sized;
-  const own = seed < FIRST_SCHEDULE_SEED ? [] : schedules.filter((each) => each.step === step).map(({ script }) => script);
+
+  const own =
+    seed < FIRST_SCHEDULE_SEED ? [] : schedules.filter((each) => each.step === step).map(({ script }) => script);
   const scripts = own.length > 0 ? own : (SCRIPTED_RUNS[step - 1] ?? []);
   return (step === SEARCH_STEP ? searchRunFor(seed) : null) ?? scripts[seed % scripts.length];
 }
@@ -221,11 +251,23 @@ export function generateRunPlan(step: number, seed: number, schedules: readonly 
   if (script !== undefined) {
     const network = { delay: [1, 5], slow: SLOW, lost: 0, twice: 0 } as const;
     const clients = about.ops === 0 ? [] : [[], [], []];
-    return { step, seed, servers: script.servers, ...network, calm: Infinity, clients, faults: [], script, disk: about.disk };
+    return {
+      step,
+      seed,
+      servers: script.servers,
+      ...network,
+      calm: Infinity,
+      clients,
+      faults: [],
+      script,
+      disk: about.disk,
+    };
   }
+
   const draws = makeSeededDraws(seed);
   const flavor = flavorOf(step, seed);
-  const servers = flavor === 'anything' ? draws.pick(about.servers, 'size', 0) : flavor === 'minority' || flavor === 'again' ? 5 : 3;
+  const servers =
+    flavor === 'anything' ? draws.pick(about.servers, 'size', 0) : flavor === 'minority' || flavor === 'again' ? 5 : 3;
   const isWild = about.lost > 0 && draws.isIn(50, 'wild', 0);
   return {
     step,
@@ -239,7 +281,9 @@ export function generateRunPlan(step: number, seed: number, schedules: readonly 
     clients:
       about.ops === 0
         ? []
-        : [0, 1, 2].map((client) => generateOperations(client, flavor === 'rivals' ? RIVAL_OPS : about.ops, step, flavor, draws)),
+        : [0, 1, 2].map((client) =>
+            generateOperations(client, flavor === 'rivals' ? RIVAL_OPS : about.ops, step, flavor, draws),
+          ),
     faults: generateFaults(step, flavor, servers, draws),
     script: null,
     disk: about.disk,
@@ -266,13 +310,20 @@ function generateOperations(
   { between, isIn, pick }: SeededDraws,
 ): PlannedOperation[] {
   const of = `c${client + 1}`;
-  const kinds = step === SNAPSHOT_STEP ? (['put', 'get', 'put'] as const) : (['get', 'append', 'append', 'get', 'put'] as const);
+  const kinds =
+    step === SNAPSHOT_STEP ? (['put', 'get', 'put'] as const) : (['get', 'append', 'append', 'get', 'put'] as const);
   const ops = Array.from({ length: count }, (_, i): PlannedOperation => {
     const op = client === 0 && flavor === 'deposed' ? 'get' : pick(kinds, `${of} op`, i);
     // Busy and quiet periods alternate. Some bugs appear only when a leader receives no requests.
     const isBusy = step === SNAPSHOT_STEP || flavor === 'rivals' || isIn(60, `${of} pause`, i);
     const after = isBusy ? between(`${of} after`, i, 0, 25) : between(`${of} after`, i, 100, 900);
-    return { op, key: pick(['x', 'x', 'y'], `${of} key`, i), value: uniqueWriteValue(op, client, i + 1), after, isLate: false };
+    return {
+      op,
+      key: pick(['x', 'x', 'y'], `${of} key`, i),
+      value: uniqueWriteValue(op, client, i + 1),
+      after,
+      isLate: false,
+    };
   });
   return [...ops, { op: 'get', key: client === 0 ? 'y' : 'x', value: '', after: 0, isLate: true }];
 }
@@ -290,8 +341,11 @@ function generateFaults(step: number, flavor: Flavor, servers: number, draws: Se
   if (flavor === 'again') return times(20, (led) => reelectionFaults(led, draws));
   if (flavor === 'rivals') return rivalFaults(servers, draws);
   if (flavor === 'deposed') return times(3, (led) => [deposedFault(led, draws)]);
+
   const [least, most] = LOG_LAB_STEPS[step - 1]?.faults ?? [0, 0];
-  return Array.from({ length: draws.between('faults', 0, least, most) }, (_, i) => randomFault(i, step, servers, draws));
+  return Array.from({ length: draws.between('faults', 0, least, most) }, (_, i) =>
+    randomFault(i, step, servers, draws),
+  );
 }
 
 function randomFault(i: number, step: number, servers: number, { between, isIn, pick }: SeededDraws): PlannedFault {
@@ -300,17 +354,23 @@ function randomFault(i: number, step: number, servers: number, { between, isIn, 
   const isLed = isAimed || (servers > 1 && isIn(60, 'led', i));
   const led = isLed ? between('which', i, 1, faults[1]) : null;
   const at = isLed ? between('soon', i, 0, 60) : between('at', i, 50, 3500);
-  const lasts = isIn(40, 'short', i) ? between('lasts', i, 1, 10) : between('lasts', i, 200, step === SNAPSHOT_STEP ? 2500 : 1000);
+  const lasts = isIn(40, 'short', i)
+    ? between('lasts', i, 1, 10)
+    : between('lasts', i, 200, step === SNAPSHOT_STEP ? 2500 : 1000);
   if (pick(kinds, 'fault', i) === 'crash') {
     const moment = pick(['now', 'write', 'answer', 'send'] as const, 'moment', i);
     return { do: 'crash', led, at, who: isAimed ? 'leader' : [between('victim', i, 0, servers - 1)], lasts, moment };
   }
+
   const first = between('half', i, 0, servers - 1);
   const half = Array.from({ length: Math.floor(servers / 2) }, (_, n) => (first + n) % servers);
   return { do: 'cut', led, at, who: isIn(50, 'alone', i) ? 'leader' : half, lasts: 200 + lasts, moment: 'now' };
 }
 
-/** The leader crashes briefly, so that several candidates stand for election. Then a server crashes briefly after it has voted. */
+/**
+ * The leader crashes briefly, so that several candidates stand for election. Then a server crashes briefly after it has
+ * voted.
+ */
 function voterFaults(led: number, servers: number, { between, isIn }: SeededDraws): PlannedFault[] {
   const at = between('soon', led, 5, 60);
   return [
@@ -322,20 +382,22 @@ function voterFaults(led: number, servers: number, { between, isIn }: SeededDraw
       // The old leader has just restarted. Its election timer is therefore the last to expire, so it is likely to vote.
       who: isIn(70, 'old leader', led) ? 'leader' : [between('voter', led, 0, servers - 1)],
       lasts: between('blink', led, 1, 5),
-      // Crashing at `send` also catches programs that never store their vote. They never reach `answer`, which needs a disk write.
+      // Crashing at `send` also catches programs that never store their vote. They never reach `answer`, which needs a
+      // disk write.
       moment: isIn(50, 'forgetful', led) ? 'send' : 'answer',
     },
   ];
 }
 
 /**
- * A partition separates two of five servers from the others. In step 3 the leader crashes as well, so that both sides hold an election. In the
- * other steps the leader is one of the two, and still receives requests.
+ * A partition separates two of five servers from the others. In step 3 the leader crashes as well, so that both sides
+ * hold an election. In the other steps the leader is one of the two, and still receives requests.
  */
 function minorityFaults(led: number, step: number, { between }: SeededDraws): PlannedFault[] {
   const at = between('soon', led, 20, 200);
   const lasts = between('alone', led, 700, 1300);
   if (step !== 3) return [{ do: 'cut', led, at, who: 'leader and another', lasts, moment: 'now' }];
+
   const first = between('first', led, 0, 4);
   return [
     { do: 'cut', led, at, who: [first, (first + between('second', led, 1, 4)) % 5], lasts, moment: 'now' },
@@ -343,7 +405,10 @@ function minorityFaults(led: number, step: number, { between }: SeededDraws): Pl
   ];
 }
 
-/** Messages to each server in turn are delayed. Votes for it then arrive during its next election, which another server may have won. */
+/**
+ * Messages to each server in turn are delayed. Votes for it then arrive during its next election, which another server
+ * may have won.
+ */
 function lateVoteFaults(servers: number, { between }: SeededDraws): PlannedFault[] {
   return Array.from({ length: 10 }, (_, n): PlannedFault => {
     const who = [between('late one', n, 0, servers - 1)];
@@ -362,8 +427,9 @@ function unfinishedFault(led: number, { between, isIn }: SeededDraws): PlannedFa
 const FIGURE_8_CRASH_POINTS: readonly FaultPoint[] = ['request', 'write', 'commit', 'commit'];
 
 /**
- * One of three servers is always down. Two leaders in a row crash with an entry that no other server has. The first leader then leads again, copies
- * its entry to another server, and crashes after applying it. The second leader returns with its own entry. This is figure 8 of the Raft paper.
+ * One of three servers is always down. Two leaders in a row crash with an entry that no other server has. The first
+ * leader then leads again, copies its entry to another server, and crashes after applying it. The second leader returns
+ * with its own entry. This is figure 8 of the Raft paper.
  */
 function figure8Fault(led: number): PlannedFault {
   return {
@@ -377,8 +443,8 @@ function figure8Fault(led: number): PlannedFault {
 }
 
 /**
- * One of three servers is always down. The only follower crashes right after a message, and the leader after its next commit. A follower that confirms
- * an entry before it is on the disk then elects the next leader without that entry.
+ * One of three servers is always down. The only follower crashes right after a message, and the leader after its next
+ * commit. A follower that confirms an entry before it is on the disk then elects the next leader without that entry.
  */
 function unsyncedFaults(led: number, { between }: SeededDraws): PlannedFault[] {
   const at = between('soon', led, 20, 150);
@@ -389,20 +455,37 @@ function unsyncedFaults(led: number, { between }: SeededDraws): PlannedFault[] {
 }
 
 /**
- * A leader is cut off with one of four other servers, which confirms entries that the next leader replaces. Then all others crash, so that the former
- * leader leads again. The confirmations of its first epoch are no longer true.
+ * A leader is cut off with one of four other servers, which confirms entries that the next leader replaces. Then all
+ * others crash, so that the former leader leads again. The confirmations of its first epoch are no longer true.
  */
 function reelectionFaults(led: number, { between }: SeededDraws): PlannedFault[] {
-  if (led % 2 === 0)
-    return [{ do: 'crash', led, at: between('soon', led, 250, 350), who: 'all but the former leader', lasts: 100, moment: 'now' }];
-  const cut: PlannedFault = { do: 'cut', led, at: 0, who: 'leader and another', lasts: between('alone', led, 350, 450), moment: 'now' };
+  if (led % 2 === 0) {
+    return [
+      {
+        do: 'crash',
+        led,
+        at: between('soon', led, 250, 350),
+        who: 'all but the former leader',
+        lasts: 100,
+        moment: 'now',
+      },
+    ];
+  }
+  const cut: PlannedFault = {
+    do: 'cut',
+    led,
+    at: 0,
+    who: 'leader and another',
+    lasts: between('alone', led, 350, 450),
+    moment: 'now',
+  };
   // For every second leader that's cut off, incoming messages are delayed until it leads again.
   return led % 4 === 1 ? [cut, { ...cut, do: 'slow' }] : [cut];
 }
 
 /**
- * A server misses entries and returns shortly before the leader crashes. It may then elect the next leader together with a server that has confirmed
- * these entries. Messages are slow.
+ * A server misses entries and returns shortly before the leader crashes. It may then elect the next leader together
+ * with a server that has confirmed these entries. Messages are slow.
  */
 function lateFaults(led: number, servers: number, { between }: SeededDraws): PlannedFault[] {
   const at = between('soon', led, 20, 200);
@@ -421,8 +504,8 @@ function lateFaults(led: number, servers: number, { between }: SeededDraws): Pla
 }
 
 /**
- * One server crashes repeatedly, each time right after it sends a message. In a leaderless protocol, the other two need its vote for each
- * log slot, so forgetting a Paxos promise can let both win the same slot.
+ * One server crashes repeatedly, each time right after it sends a message. In a leaderless protocol, the other two need
+ * its vote for each log slot, so forgetting a Paxos promise can let both win the same slot.
  */
 function rivalFaults(servers: number, { between }: SeededDraws): PlannedFault[] {
   const who = [between('voter', 0, 0, servers - 1)];
@@ -438,5 +521,12 @@ function rivalFaults(servers: number, { between }: SeededDraws): PlannedFault[] 
 
 /** The leader is isolated for long enough that the others elect a new one. */
 function deposedFault(led: number, { between }: SeededDraws): PlannedFault {
-  return { do: 'cut', led, at: between('soon', led, 50, 400), who: 'leader', lasts: between('lasts', led, 900, 1800), moment: 'now' };
+  return {
+    do: 'cut',
+    led,
+    at: between('soon', led, 50, 400),
+    who: 'leader',
+    lasts: between('lasts', led, 900, 1800),
+    moment: 'now',
+  };
 }

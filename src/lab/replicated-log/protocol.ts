@@ -1,6 +1,6 @@
 /**
- * The protocol between the simulator and a student's program, which acts as one server of the log. Messages are lines of JSON.
- * docs/labs/07-a-log-of-your-own/protocol.md documents them.
+ * The protocol between the simulator and a student's program, which acts as one server of the log. Messages are lines
+ * of JSON. docs/labs/07-a-log-of-your-own/protocol.md documents them.
  */
 import type { SourceLine } from '../../programs/program.ts';
 
@@ -9,7 +9,10 @@ export type JsonObject = { readonly [key: string]: Json };
 
 /** A running program that waits for its next line. It can act as any server. */
 export interface StudentProcess {
-  /** Sends a line. Returns the program's actions, or a description of its protocol error. `isLate` means that it didn't answer in time. */
+  /**
+   * Sends a line. Returns the program's actions, or a description of its protocol error. `isLate` means that it didn't
+   * answer in time.
+   */
   readonly ask: (
     line: string,
   ) => { readonly actions: readonly JsonObject[] } | { readonly protocolError: string; readonly isLate: boolean };
@@ -37,15 +40,24 @@ type ActionFields =
   | { readonly do: 'apply'; readonly index: number; readonly entry: string | null }
   | { readonly do: 'log'; readonly text: string };
 
-/** The variables that a `state` action reports; null for any other line. They only label the run, so they take no time and aren't an action in it. */
+/**
+ * The variables that a `state` action reports; null for any other line. They only label the run, so they take no time
+ * and aren't an action in it.
+ */
 export function reportedState({ do: kind, values }: JsonObject): JsonObject | null {
   return kind === 'state' && isObject(values) ? values : null;
 }
 
-/** Tells kinds of messages apart without knowing the protocol: by their fields, and by the strings in them that aren't data or names. */
+/**
+ * Tells kinds of messages apart without knowing the protocol: by their fields, and by the strings in them that aren't
+ * data or names.
+ */
 export function messageKind(message: Json): string {
-  const fields: [string, Json][] = typeof message === 'object' && message !== null ? Object.entries(message) : [['', message]];
-  const labels = fields.filter(([key, value]) => (typeof value === 'string' ? /^\D{2,}/.test(value) : /^(type|kind|tag)$/i.test(key)));
+  const fields: [string, Json][] =
+    typeof message === 'object' && message !== null ? Object.entries(message) : [['', message]];
+  const labels = fields.filter(([key, value]) =>
+    typeof value === 'string' ? /^\D{2,}/.test(value) : /^(type|kind|tag)$/i.test(key),
+  );
   return JSON.stringify(labels.length > 0 ? labels : fields.map(([key]) => key));
 }
 
@@ -73,11 +85,16 @@ export function parseProgramAction(line: JsonObject, names: readonly string[]): 
     }
     case 'apply': {
       const { index, entry } = line;
-      if (typeof index !== 'number' || !Number.isInteger(index) || index < 1) return '"index" must be an integer, starting at 1';
+      if (typeof index !== 'number' || !Number.isInteger(index) || index < 1) {
+        return '"index" must be an integer, starting at 1';
+      }
       return { do: 'apply', index, entry: entry === undefined ? null : canonicalJson(entry) };
     }
     case 'log':
-      return { do: 'log', text: typeof line['text'] === 'string' ? line['text'] : JSON.stringify(line['text'] ?? null) };
+      return {
+        do: 'log',
+        text: typeof line['text'] === 'string' ? line['text'] : JSON.stringify(line['text'] ?? null),
+      };
     default:
       return '"do" must be send, persist, timer, reply, apply, lead, state, log, or done';
   }
@@ -95,8 +112,9 @@ const TIMER_MAX_MS = 3_600_000;
 function parseTimerAction(name: string, after: Json): ProgramAction | string {
   if (after === null) return { do: 'timer', name, after };
   const [least, most] = isList(after) ? after : [after, after];
-  if (typeof least !== 'number' || typeof most !== 'number' || !(least >= 0 && most >= least && most <= TIMER_MAX_MS))
+  if (typeof least !== 'number' || typeof most !== 'number' || !(least >= 0 && most >= least && most <= TIMER_MAX_MS)) {
     return `"after" must be null, a number of milliseconds up to ${TIMER_MAX_MS}, or a range [min, max]`;
+  }
   return { do: 'timer', name, after: [least, most] };
 }
 

@@ -14,11 +14,16 @@ import {
   describeWaitingClient,
 } from './clients.ts';
 import { describeNonLinearizableReply, describeMissingTimers } from './diagnosis.ts';
-import { endAllFaults, crashServer, injectFault, makeLinkQuality, recordEntry, startServer, releaseServerProcess } from './faults.ts';
-import { firstNonLinearizableCall } from './linearizability.ts';
 import { detectFaultPoints } from './fault-points.ts';
-import { makeSeededDraws, type LogRunPlan } from './plan.ts';
-import { parseProgramAction, reportedState, type ProgramAction, type JsonObject, type StudentProcessProvider } from './protocol.ts';
+import {
+  endAllFaults,
+  crashServer,
+  injectFault,
+  makeLinkQuality,
+  recordEntry,
+  startServer,
+  releaseServerProcess,
+} from './faults.ts';
 import {
   makeRuleViolation,
   checkAppliedEntry,
@@ -28,17 +33,26 @@ import {
   makeLogCheckerState,
   type RuleViolation,
 } from './invariants.ts';
+import { firstNonLinearizableCall } from './linearizability.ts';
+import { makeSeededDraws, type LogRunPlan } from './plan.ts';
+import {
+  parseProgramAction,
+  reportedState,
+  type ProgramAction,
+  type JsonObject,
+  type StudentProcessProvider,
+} from './protocol.ts';
 import { isAwaitedEvent, advanceScript } from './script-runner.ts';
 import { playCase } from './search/play-case.ts';
 import { countPoint, holdsBack, makeSearchState, searchTimerBias } from './search/points.ts';
 import { FSYNC_TIMES, logNotesOf, serverProgram } from './server.ts';
-import { scheduleTask, type RunEntry, type LogRun, type RunOutcome, type ScheduledTask } from './state.ts';
 import { parseStack } from './source-lines.ts';
+import { scheduleTask, type RunEntry, type LogRun, type RunOutcome, type ScheduledTask } from './state.ts';
 
 export const LINES_MAX = 30_000;
 /**
- * Maximum time without progress after the last fault, in virtual microseconds. Within it, a client must receive an answer, or all servers must have
- * applied the whole log.
+ * Maximum time without progress after the last fault, in virtual microseconds. Within it, a client must receive an
+ * answer, or all servers must have applied the whole log.
  */
 const PROGRESS_TIMEOUT_US = 5_000_000;
 /** Extra writes stop this long after the last fault, because each reply extends the run. */
@@ -59,10 +73,14 @@ export function startRun(plan: LogRunPlan, programs: StudentProcessProvider): Lo
   plan.faults.forEach((fault) => {
     if (fault.led === null) scheduleTask(run, fault.at * 1000, 'fault', () => injectFault(run, fault));
   });
+
   if (plan.script === null) scheduleTask(run, plan.calm * 1000, 'calm', () => endAllFaults(run));
   for (const node of run.names.keys()) scheduleTask(run, 0, 'start', () => startServer(run, node));
   for (const client of run.clients.list) scheduleNextRequest(run, client);
-  if (plan.script?.search !== undefined) run.search.moves = playCase(run, plan.script.search, makeSeededDraws(plan.seed));
+  if (plan.script?.search !== undefined) {
+    run.search.moves = playCase(run, plan.script.search, makeSeededDraws(plan.seed));
+  }
+
   if (plan.script !== null) scheduleTask(run, 0, 'cue', () => advanceScript(run));
   return run;
 }
@@ -120,14 +138,25 @@ function openRun(plan: LogRunPlan, programs: StudentProcessProvider): LogRun {
   const program = serverProgram({
     names,
     room: plan.disk,
-    biasOf: (node) => (run.script.favored.length === 0 ? searchTimerBias(run, node) : run.script.favored.includes(node) ? 'first' : 'last'),
+    biasOf: (node) =>
+      run.script.favored.length === 0
+        ? searchTimerBias(run, node)
+        : run.script.favored.includes(node)
+          ? 'first'
+          : 'last',
     holdsBack: (node, entry, action) => {
       if (!holdsBack(run, node, entry, action)) return false;
-      recordEntry(run, -1, { event: 'hold', from: names[node] ?? '', to: names[action.to] ?? '', message: action.message });
+      recordEntry(run, -1, {
+        event: 'hold',
+        from: names[node] ?? '',
+        to: names[action.to] ?? '',
+        message: action.message,
+      });
       return true;
     },
     answer: (node, line, cause) => receive(run, node, line, cause),
   });
+
   const specs = names.map((name) => ({ name, program, fsyncTimes: FSYNC_TIMES }));
   const run: LogRun = {
     plan,
@@ -162,6 +191,7 @@ function openRun(plan: LogRunPlan, programs: StudentProcessProvider): LogRun {
     lastProgressAt: plan.calm * 1000,
     violation: null,
   };
+
   return run;
 }
 
@@ -170,8 +200,16 @@ function perform(run: LogRun, task: ScheduledTask): void {
   runInput(run.world, task.at, { type: task.name }, task.act);
 }
 
-/** Passes a line to a server's program, and validates the answer. Its actions are executed one by one later, so a crash can prevent some of them. */
-function receive(run: LogRun, node: number, line: JsonObject, cause: number): { entry: number; actions: readonly ProgramAction[] } {
+/**
+ * Passes a line to a server's program, and validates the answer. Its actions are executed one by one later, so a crash
+ * can prevent some of them.
+ */
+function receive(
+  run: LogRun,
+  node: number,
+  line: JsonObject,
+  cause: number,
+): { entry: number; actions: readonly ProgramAction[] } {
   const { names, entries, processes, world } = run;
   const actions: ProgramAction[] = [];
   const response: string[] = [];
@@ -185,9 +223,12 @@ function receive(run: LogRun, node: number, line: JsonObject, cause: number): { 
   rollText(run.hash, text);
   if ('protocolError' in said) {
     const rule = said.isLate ? 'response time limit' : 'I/O protocol';
-    run.violation = makeRuleViolation(rule, `${names[node]} received ${text.slice(0, 200)} and ${said.protocolError}`, [entry]);
+    run.violation = makeRuleViolation(rule, `${names[node]} received ${text.slice(0, 200)} and ${said.protocolError}`, [
+      entry,
+    ]);
     return { entry, actions: [] };
   }
+
   for (const each of said.actions) {
     const { stack } = each;
     const answer = JSON.stringify(stack === undefined ? each : { ...each, stack: undefined });
@@ -198,10 +239,19 @@ function receive(run: LogRun, node: number, line: JsonObject, cause: number): { 
       recordState(run, recorded, state);
       continue;
     }
+
     const action = parseProgramAction(each, names);
-    if (typeof action !== 'string') actions.push(typeof stack === 'string' ? { ...action, lines: parseStack(stack) } : action);
-    else run.violation ??= makeRuleViolation('I/O protocol', `${names[node]} printed ${answer.slice(0, 200)}, but ${action}.`, [entry]);
+    if (typeof action !== 'string') {
+      actions.push(typeof stack === 'string' ? { ...action, lines: parseStack(stack) } : action);
+    } else {
+      run.violation ??= makeRuleViolation(
+        'I/O protocol',
+        `${names[node]} printed ${answer.slice(0, 200)}, but ${action}.`,
+        [entry],
+      );
+    }
   }
+
   return { entry, actions };
 }
 
@@ -214,7 +264,10 @@ function recordState({ variables }: LogRun, entry: RunEntry, state: JsonObject):
   }
 }
 
-/** Processes the last event: notifies the clients, checks the rules, and crashes a server that has reached its planned fault point. */
+/**
+ * Processes the last event: notifies the clients, checks the rules, and crashes a server that has reached its planned
+ * fault point.
+ */
 function processEvent(run: LogRun): void {
   const { node } = run.world.record;
   for (const note of logNotesOf(run.world.record)) {
@@ -223,11 +276,16 @@ function processEvent(run: LogRun): void {
       run.entries[note.entry]?.actions.push(note.action);
       run.violation ??= check(run, node, note.action, note.entry);
     }
+
     if (run.search.moves !== null) countPoint(run, node, note);
     const planned = run.plannedCrashes[node] ?? null;
-    if (planned !== null && moments.includes(planned.moment))
+    if (planned !== null && moments.includes(planned.moment)) {
       runInput(run.world, run.world.now, { type: 'crash' }, () => crashServer(run, node, planned.lasts));
-    if (isAwaitedEvent(run, node, moments)) runInput(run.world, run.world.now, { type: 'cue' }, () => advanceScript(run));
+    }
+
+    if (isAwaitedEvent(run, node, moments)) {
+      runInput(run.world, run.world.now, { type: 'cue' }, () => advanceScript(run));
+    }
   }
 }
 
@@ -257,13 +315,19 @@ function recordLeadership(run: LogRun, node: number, epoch: number | null, entry
     if (!run.isLeaderless) beginWithoutLeaders(run);
     return null;
   }
+
   const isNew = !run.book.epochs.has(epoch);
   const violation = checkOneLeaderPerEpoch(run.book, run.names, node, epoch, entry);
   if (violation !== null || !isNew) return violation;
+
   if (epoch >= Math.max(...run.book.epochs.keys())) [run.formerLeader, run.leader] = [run.leader, node];
   run.leads += 1;
-  for (const fault of run.plan.faults)
-    if (fault.led === run.leads) scheduleTask(run, run.world.now + fault.at * 1000, 'fault', () => injectFault(run, fault));
+  for (const fault of run.plan.faults) {
+    if (fault.led === run.leads) {
+      scheduleTask(run, run.world.now + fault.at * 1000, 'fault', () => injectFault(run, fault));
+    }
+  }
+
   return null;
 }
 
@@ -272,25 +336,30 @@ const LEADERLESS_FAULT_INTERVAL_MS = 350;
 
 function beginWithoutLeaders(run: LogRun): void {
   run.isLeaderless = true;
-  for (const fault of run.plan.faults)
-    if (fault.led !== null)
+  for (const fault of run.plan.faults) {
+    if (fault.led !== null) {
       scheduleTask(run, run.world.now + (fault.led * LEADERLESS_FAULT_INTERVAL_MS + fault.at) * 1000, 'fault', () =>
         injectFault(run, fault),
       );
+    }
+  }
 }
 
 /**
- * Sends one more write if the clients are done, some server is behind, and the leader hasn't committed anything yet. Without a no-op entry, a Raft
- * leader can't tell which entries of earlier terms are committed until it commits one of its own.
+ * Sends one more write if the clients are done, some server is behind, and the leader hasn't committed anything yet.
+ * Without a no-op entry, a Raft leader can't tell which entries of earlier terms are committed until it commits one of
+ * its own.
  */
 function offerWrite(run: LogRun): void {
   const { book: ledger, clients, leader, leads } = run;
   const [client] = clients.list;
   if (client === undefined || run.offeredTo === leads || !clients.list.every(isClientIdle)) return;
   if (run.world.now > run.calmAt + EXTRA_WRITES_END_US || findUnfinishedWork(run) === null) return;
+
   const newest = ledger.log.at(-1);
   const election = ledger.epochs.get(Math.max(...ledger.epochs.keys()));
   if (newest === undefined || election === undefined || (newest.by === leader && newest.at >= election.at)) return;
+
   run.offeredTo = leads;
   replaceUnsentRequests(run, client, [{ op: 'put', key: 'x' }]);
 }
@@ -300,7 +369,8 @@ function findUnfinishedWork(run: LogRun, since = ''): RuleViolation | null {
   const waiting = describeWaitingClient(run.clients);
   if (waiting !== null) return { ...makeRuleViolation('liveness', `${waiting}, ${since}.`), symptom: 'no reply' };
   if (run.plan.servers === 1) return null;
-  if (run.plan.clients.length > 0)
+
+  if (run.plan.clients.length > 0) {
     return checkAllCaughtUp(
       run.book,
       run.names,
@@ -308,6 +378,8 @@ function findUnfinishedWork(run: LogRun, since = ''): RuleViolation | null {
       run.calls.some(({ op }) => op !== 'get'),
       since,
     );
+  }
+
   const isLed = run.isLeaderless || (run.leader !== -1 && run.processes[run.leader] !== null);
   return isLed ? null : { ...makeRuleViolation('liveness', `There is no leader, ${since}.`), lacksLeader: true };
 }
@@ -325,6 +397,7 @@ function faultsClause({ entries, retired, names, calmAt, plan }: LogRun): string
   const time = `${Math.round(calmAt / 1000) / 1000} s`;
   const gone = retired.map((node) => names[node]).join(' and ');
   if (gone !== '') return `although a majority (all but ${gone}) has been up and connected since ${time}`;
+
   const hadFaults = plan.lost > 0 || entries.some(({ server, line }) => server === -1 || line['event'] === 'crash');
   return hadFaults ? `although all faults ended at ${time}` : 'although there were no faults';
 }
@@ -332,8 +405,12 @@ function faultsClause({ entries, retired, names, calmAt, plan }: LogRun): string
 function livenessViolation(run: LogRun): RuleViolation | null {
   const open = findUnfinishedWork(run, faultsClause(run));
   if (open === null) return null;
-  const isOwn = ({ line: { event } }: RunEntry): boolean => event === 'message' || event === 'timer' || event === 'start';
-  const lastOnes = run.names.map((_, node) => run.entries.findLastIndex((entry) => entry.server === node && isOwn(entry)));
+
+  const isOwn = ({ line: { event } }: RunEntry): boolean =>
+    event === 'message' || event === 'timer' || event === 'start';
+  const lastOnes = run.names.map((_, node) =>
+    run.entries.findLastIndex((entry) => entry.server === node && isOwn(entry)),
+  );
   const requested = run.entries.findLastIndex(({ line }) => line['event'] === 'request');
   return {
     ...open,

@@ -1,7 +1,7 @@
 /**
- * The vocabulary of scripted runs. Random faults rarely line up the way a consensus bug needs, so a script arranges one situation one
- * command at a time. It can't read a program's messages, so it works with any protocol, and it does only what an asynchronous network and
- * crashes could do by chance.
+ * The vocabulary of scripted runs. Random faults rarely line up the way a consensus bug needs, so a script arranges one
+ * situation one command at a time. It can't read a program's messages, so it works with any protocol, and it does only
+ * what an asynchronous network and crashes could do by chance.
  */
 import type { FaultPoint, PlannedOperation } from './plan.ts';
 
@@ -11,23 +11,48 @@ export const [A, B, C, D, E] = [0, 1, 2, 3, 4] as const;
 
 export type ScriptCommand =
   | { readonly do: 'cast' }
-  /** Swaps the roles of B and C if C has become the leader, because some protocols don't elect the server that times out first. */
+  /**
+   * Swaps the roles of B and C if C has become the leader, because some protocols don't elect the server that times out
+   * first.
+   */
   | { readonly do: 'recast' }
   | { readonly do: 'wait'; readonly ms: number }
-  /** Waits until each of these servers has reached the fault point, or any server if `who` is empty. It gives up after `limitMs`. */
-  | { readonly do: 'until'; readonly moment: FaultPoint; readonly who: readonly ScriptRole[]; readonly limitMs?: number }
+  /**
+   * Waits until each of these servers has reached the fault point, or any server if `who` is empty. It gives up after
+   * `limitMs`.
+   */
+  | {
+      readonly do: 'until';
+      readonly moment: FaultPoint;
+      readonly who: readonly ScriptRole[];
+      readonly limitMs?: number;
+    }
   /** Goes back by this many commands if the last wait gave up. */
   | { readonly do: 'again'; readonly back: number }
   /** Waits until these clients have all their replies, or until a server reaches `orUntil`. It gives up after `limitMs`. */
-  | { readonly do: 'finish'; readonly clients: readonly number[]; readonly orUntil?: FaultPoint; readonly limitMs?: number }
+  | {
+      readonly do: 'finish';
+      readonly clients: readonly number[];
+      readonly orUntil?: FaultPoint;
+      readonly limitMs?: number;
+    }
   /** Checks that leadership is stable for a while. */
   | { readonly do: 'settle' }
   /** Separates each side from the other servers, and heals all other partitions. */
   | { readonly do: 'split'; readonly sides: readonly (readonly ScriptRole[])[] }
-  /** `retire` is a crash that outlasts the run. `favor` makes these servers' timers fire early in their ranges, and the others' late. */
+  /**
+   * `retire` is a crash that outlasts the run. `favor` makes these servers' timers fire early in their ranges, and the
+   * others' late.
+   */
   | { readonly do: 'crash' | 'restart' | 'retire' | 'favor'; readonly who: readonly ScriptRole[] }
   /** Delivers the last `count` different messages that one server sent to another, whether or not they arrived before. */
-  | { readonly do: 'replay'; readonly from: ScriptRole; readonly to: ScriptRole; readonly count: number; readonly isReversed: boolean }
+  | {
+      readonly do: 'replay';
+      readonly from: ScriptRole;
+      readonly to: ScriptRole;
+      readonly count: number;
+      readonly isReversed: boolean;
+    }
   /** Delivers old attempts of each client's last writes to the leader. */
   | { readonly do: 'resend' }
   /** Sends `count` requests, starting at this server. A client that is still waiting for a reply retries there instead. */
@@ -50,7 +75,12 @@ export const waitAtMost = (limitMs: number, moment: FaultPoint, ...who: ScriptRo
   limitMs,
 });
 /** Repeats the commands until the fault point follows them within `limitMs`. */
-export function repeatUntil(commands: readonly ScriptCommand[], limitMs: number, moment: FaultPoint, who: ScriptRole): ScriptCommand[] {
+export function repeatUntil(
+  commands: readonly ScriptCommand[],
+  limitMs: number,
+  moment: FaultPoint,
+  who: ScriptRole,
+): ScriptCommand[] {
   return [...commands, waitAtMost(limitMs, moment, who), { do: 'again', back: commands.length + 2 }];
 }
 export const awaitReplies = (...clients: number[]): ScriptCommand => ({ do: 'finish', clients });
@@ -87,6 +117,20 @@ export const sendAppend = (client: number, at: Target, key = 'x'): ScriptCommand
   key,
   count: 1,
 });
-export const sendGet = (client: number, at: Target, key = 'x'): ScriptCommand => ({ do: 'ask', client, at, op: 'get', key, count: 1 });
+export const sendGet = (client: number, at: Target, key = 'x'): ScriptCommand => ({
+  do: 'ask',
+  client,
+  at,
+  op: 'get',
+  key,
+  count: 1,
+});
 /** Lengthens the log without enlarging the state. */
-export const sendPuts = (client: number, count: number): ScriptCommand => ({ do: 'ask', client, at: 'leader', op: 'put', key: 'z', count });
+export const sendPuts = (client: number, count: number): ScriptCommand => ({
+  do: 'ask',
+  client,
+  at: 'leader',
+  op: 'put',
+  key: 'z',
+  count,
+});

@@ -1,23 +1,29 @@
 /** Executes the commands of a scripted run in order. The faults end when the script does. */
 import { replaceUnsentRequests, isClientIdle, resendWrites, sendRequestsTo } from './clients.ts';
-import { B, C, type ScriptCommand, type ScriptRole } from './script-commands.ts';
 import { endAllFaults, crashServer, replayMessages, setPartitions, startServer } from './faults.ts';
-import type { FaultPoint } from './plan.ts';
 import { makeRuleViolation } from './invariants.ts';
+import type { FaultPoint } from './plan.ts';
+import { B, C, type ScriptCommand, type ScriptRole } from './script-commands.ts';
 import { scheduleTask, type LogRun } from './state.ts';
 
 /** How long a command waits for something that this protocol may never do, in milliseconds. */
 const WAIT_MAX = 2500;
 /** A leaderless protocol never holds an election, so the script waits only this many milliseconds for one. */
 const LEADERLESS_WAIT = 50;
-/** A script ends early after this many events, so that it can't push a program that sends many messages over the message limit. */
+/**
+ * A script ends early after this many events, so that it can't push a program that sends many messages over the message
+ * limit.
+ */
 const EVENTS_MAX = 10_000;
 /** A loop ends after this many rounds, because some protocols make no progress in it. */
 const REPETITIONS_MAX = 120;
 /** In a network without faults, more than `elections` new leaders in `ms` mean that no leader can keep its followers. */
 const STABILITY_LIMIT = { ms: 4000, elections: 5 } as const;
 
-/** The requests that follow every script. They overwrite any entry that was lost, and read the state that the faults left behind. */
+/**
+ * The requests that follow every script. They overwrite any entry that was lost, and read the state that the faults
+ * left behind.
+ */
 const FINAL_REQUESTS = [
   { op: 'append', key: 'x' },
   { op: 'get', key: 'x' },
@@ -48,8 +54,11 @@ function endScript(run: LogRun): void {
     for (const client of run.clients.list) replaceUnsentRequests(run, client, FINAL_REQUESTS);
     return;
   }
-  // Search cases are numerous and have just written, so they end with reads by one client only, without waiting for blocked clients.
-  for (const i of run.clients.list.keys()) sendRequestsTo(run, i, Math.max(0, run.leader), i === 2 ? FINAL_REQUESTS.slice(1) : []);
+  // Search cases are numerous and have just written, so they end with reads by one client only, without waiting for
+  // blocked clients.
+  for (const i of run.clients.list.keys()) {
+    sendRequestsTo(run, i, Math.max(0, run.leader), i === 2 ? FINAL_REQUESTS.slice(1) : []);
+  }
 }
 
 function executeCommand(run: LogRun, cue: ScriptCommand): void {
@@ -72,9 +81,14 @@ function executeCommand(run: LogRun, cue: ScriptCommand): void {
       if (script.hasGivenUp && script.repetitions < REPETITIONS_MAX) script.next -= cue.back;
       return;
     case 'finish': {
-      const areIdle = (): boolean => clients.list.every((client, i) => !cue.clients.includes(i) || isClientIdle(client));
+      const areIdle = (): boolean =>
+        clients.list.every((client, i) => !cue.clients.includes(i) || isClientIdle(client));
       if (areIdle()) return;
-      return pause(run, cue.limitMs ?? WAIT_MAX, (_, moments) => areIdle() || moments.some((moment) => moment === cue.orUntil));
+      return pause(
+        run,
+        cue.limitMs ?? WAIT_MAX,
+        (_, moments) => areIdle() || moments.some((moment) => moment === cue.orUntil),
+      );
     }
     case 'settle':
       return checkStability(run);
@@ -133,7 +147,12 @@ function checkStability(run: LogRun): void {
     if (run.leads - before <= STABILITY_LIMIT.elections) return false;
     const text = `No leader lasts: ${run.leads - before} more were elected within ${STABILITY_LIMIT.ms / 1000} s, although there were no faults. A leader's heartbeats must keep its followers from timing out.`;
     const elections = [...run.book.epochs.values()].map(({ at }) => at);
-    run.violation ??= { ...makeRuleViolation('liveness', text, elections.slice(-2)), symptom: 'no leader lasts', lacksLeader: true };
+    run.violation ??= {
+      ...makeRuleViolation('liveness', text, elections.slice(-2)),
+      symptom: 'no leader lasts',
+      lacksLeader: true,
+    };
+
     return true;
   });
 }

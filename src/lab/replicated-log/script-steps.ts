@@ -48,7 +48,10 @@ export const write = (client: number, at: ScriptRole | 'leader', key = 'x'): Com
   sendAppend(client, at, key),
   awaitReplies(client),
 ];
-export const read = (client: number, at: ScriptRole | 'leader', key = 'x'): Commands => [sendGet(client, at, key), awaitReplies(client)];
+export const read = (client: number, at: ScriptRole | 'leader', key = 'x'): Commands => [
+  sendGet(client, at, key),
+  awaitReplies(client),
+];
 export const reboot = (...who: ScriptRole[]): Commands => [crash(...who), restart(...who), roundTrip];
 /** Waits for the first leader, and makes these servers the likely next candidates. */
 export const awaitFirstLeader = (...next: ScriptRole[]): Commands => [
@@ -58,7 +61,10 @@ export const awaitFirstLeader = (...next: ScriptRole[]): Commands => [
   favorAsCandidates(...next),
   heartbeat,
 ];
-/** Commits a write, and ends just after a heartbeat, so that the next heartbeat doesn't disturb the commands that follow. */
+/**
+ * Commits a write, and ends just after a heartbeat, so that the next heartbeat doesn't disturb the commands that
+ * follow.
+ */
 export const commitFirstWrite = (...next: ScriptRole[]): Commands =>
   [awaitFirstLeader(...next), write(C1, A), heartbeat, waitUntil('timeout', A), roundTrip].flat();
 /** Delivers one message and its response, across any partition. */

@@ -33,7 +33,14 @@ import {
 } from './script-steps.ts';
 
 export const PERSISTENCE = [
-  scriptedRun('old attempts of completed requests arrive late', 1, write(C1, A), write(C1, A), resendOldWrites, roundTrip),
+  scriptedRun(
+    'old attempts of completed requests arrive late',
+    1,
+    write(C1, A),
+    write(C1, A),
+    resendOldWrites,
+    roundTrip,
+  ),
   scriptedRun(
     'old attempts of completed requests arrive after a restart',
     1,
@@ -54,7 +61,8 @@ const rivals = (...others: ScriptRole[]): Commands => [
   ...campaigns,
 ];
 /**
- * B and C compete for an epoch while A is an epoch behind. A can't accept the winner's first entry yet, so its log allows a second vote.
+ * B and C compete for an epoch while A is an epoch behind. A can't accept the winner's first entry yet, so its log
+ * allows a second vote.
  */
 export const rivalsAhead = [
   awaitFirstLeader(B, C),
@@ -135,7 +143,15 @@ export const ELECTION = [
     replayMessages(A, B, 1),
     roundTrip,
   ),
-  scriptedRun('a vote is duplicated', 5, rivals(D, E), exchange(B, D), replayMessages(D, B, 1), exchange(C, A), exchange(C, E)),
+  scriptedRun(
+    'a vote is duplicated',
+    5,
+    rivals(D, E),
+    exchange(B, D),
+    replayMessages(D, B, 1),
+    exchange(C, A),
+    exchange(C, E),
+  ),
   scriptedRun(
     'a candidate gets one vote in each of two elections',
     5,
@@ -147,7 +163,15 @@ export const ELECTION = [
     exchange(C, A),
     exchange(C, D),
   ),
-  scriptedRun('a partition splits four servers in half', 4, awaitFirstLeader(B, C), partition([A, B]), reboot(A), campaigns, roundTrip),
+  scriptedRun(
+    'a partition splits four servers in half',
+    4,
+    awaitFirstLeader(B, C),
+    partition([A, B]),
+    reboot(A),
+    campaigns,
+    roundTrip,
+  ),
   scriptedRun('the vote is split, and the old leader stays down', 3, rivals(), crashPermanently(A)),
   scriptedRun('the leader and another server stay down', 5, awaitFirstLeader(), crashPermanently(A, B)),
 ];

@@ -1,7 +1,7 @@
 /**
- * Scripted runs that restart a server right after it has vouched for a change, and then rely on that server alone. A program may save the
- * change only in some branches, so each run is repeated for every way in which the server can have come by it. A later write would often
- * repair the disk, so none comes before the restart.
+ * Scripted runs that restart a server right after it has vouched for a change, and then rely on that server alone. A
+ * program may save the change only in some branches, so each run is repeated for every way in which the server can have
+ * come by it. A later write would often repair the disk, so none comes before the restart.
  */
 import {
   A,
@@ -59,7 +59,10 @@ const TAKEOVERS: readonly Takeover[] = [
   { withVoter: write(C3, B), writes: 1 },
 ];
 
-/** Numbers of entries that the takeover replaces. With or without a no-op entry, the log gets longer, stays as long, and gets shorter. */
+/**
+ * Numbers of entries that the takeover replaces. With or without a no-op entry, the log gets longer, stays as long, and
+ * gets shorter.
+ */
 const STALE_COUNTS = [0, 1, 2, 3];
 
 /** Long enough for a leader that goes back by one entry per heartbeat. */
@@ -74,15 +77,31 @@ const sendInOrder = (clients: readonly number[], to: ScriptRole): Commands =>
   clients.flatMap((client) => [sendAppend(client, to), wait(6)]);
 
 /**
- * A is left with `stale` uncommitted entries. B takes over with C's vote, and commits with A's ack. Then the survivor restarts, and elects a
- * leader with C. With `restartsOften`, A also restarts before its ack, and the survivor restarts twice, in case recovery damages the disk.
+ * A is left with `stale` uncommitted entries. B takes over with C's vote, and commits with A's ack. Then the survivor
+ * restarts, and elects a leader with C. With `restartsOften`, A also restarts before its ack, and the survivor restarts
+ * twice, in case recovery damages the disk.
  */
-function ackedEntries(survivor: ScriptRole, stale: number, { withVoter, writes }: Takeover, restartsOften: boolean): ScriptedRun {
-  const deed = survivor === B ? 'a new leader restarts right after it commits entries' : 'a follower restarts right after it acks entries';
-  const strand = [partition([A]), ...sendInOrder([C1, C2, C3].slice(0, stale), A), ...(restartsOften ? [crash(A)] : [])];
+function ackedEntries(
+  survivor: ScriptRole,
+  stale: number,
+  { withVoter, writes }: Takeover,
+  restartsOften: boolean,
+): ScriptedRun {
+  const deed =
+    survivor === B
+      ? 'a new leader restarts right after it commits entries'
+      : 'a follower restarts right after it acks entries';
+
+  const strand = [
+    partition([A]),
+    ...sendInOrder([C1, C2, C3].slice(0, stale), A),
+    ...(restartsOften ? [crash(A)] : []),
+  ];
+
   // The clients come in the opposite order, so that no index gets the same request again.
   const takeOver = [elected, callNewLeaderB, ...withVoter, crash(C), ...sendInOrder([C3, C2].slice(0, writes), B)];
   const commit = [heal, restart(A), waitAtMost(CATCH_UP_MS, 'commit'), crash(A), roundTrip, ...powerOff];
+
   // C asks first, in case the survivor wrongly votes for it. If it doesn't, the survivor is next.
   const recover = [favorAsCandidates(C), restart(survivor, C), roundTrip, ...(restartsOften ? reboot(survivor) : [])];
 
@@ -132,7 +151,10 @@ const VOTES = Object.entries(VOTE_REQUESTS).flatMap(([how, request]) =>
   ),
 );
 
-/** B first hears of C's epoch in its election, and acks a write. After B's restart, A's messages from the earlier epoch reach it. */
+/**
+ * B first hears of C's epoch in its election, and acks a write. After B's restart, A's messages from the earlier epoch
+ * reach it.
+ */
 function learnedEpoch(how: string, before: Commands): ScriptedRun {
   return scriptedRun(
     `a follower learns of an epoch ${how}, restarts, and hears from the deposed leader again`,
@@ -247,7 +269,10 @@ const installedSnapshot = scriptedRun(
   write(C1, 'leader'),
 );
 
-/** A snapshot is older than its sender's epoch, and than the writes after it. If C takes it for newer, C wins an election without them. */
+/**
+ * A snapshot is older than its sender's epoch, and than the writes after it. If C takes it for newer, C wins an
+ * election without them.
+ */
 function snapshotOfNewLeader(...afterLoading: Commands): ScriptedRun {
   return scriptedRun(
     'a new leader crashes right after a follower installs its snapshot',
@@ -271,8 +296,8 @@ function snapshotOfNewLeader(...afterLoading: Commands): ScriptedRun {
 }
 
 /**
- * The followers get one entry at a time, and C's ack is a round late. So whenever A commits an entry, only A has the next one, and it
- * thinks that C lacks both. The client that's still waiting just retries.
+ * The followers get one entry at a time, and C's ack is a round late. So whenever A commits an entry, only A has the
+ * next one, and it thinks that C lacks both. The client that's still waiting just retries.
  */
 const oneEntryBehind = [
   replayMessages(C, A, 2),
@@ -293,7 +318,10 @@ const leaderCompactsFirst = [
   ...repeatUntil(oneEntryBehind, 12, 'compact', A),
 ];
 
-/** C acks an entry, and then gets a snapshot that ends before it. A commits the entry with that ack, so it must survive on C. */
+/**
+ * C acks an entry, and then gets a snapshot that ends before it. A commits the entry with that ack, so it must survive
+ * on C.
+ */
 const snapshotAfterAck = scriptedRun(
   'a follower gets a snapshot that ends before an entry that it has acked',
   3,
@@ -310,7 +338,10 @@ const snapshotAfterAck = scriptedRun(
   write(C3, 'leader'),
 );
 
-/** C leads for a moment, so its entries after A's snapshot conflict with A's. Accepting that snapshot mustn't vouch for them. */
+/**
+ * C leads for a moment, so its entries after A's snapshot conflict with A's. Accepting that snapshot mustn't vouch for
+ * them.
+ */
 const snapshotBeforeConflict = scriptedRun(
   'a follower gets a snapshot that its log agrees with, although its later entries conflict',
   3,
@@ -338,7 +369,12 @@ const snapshotBeforeConflict = scriptedRun(
   write(C3, 'leader'),
 );
 
-const LATE_SNAPSHOTS = [snapshotOfNewLeader(), snapshotOfNewLeader(roundTrip, ...reboot(C)), snapshotAfterAck, snapshotBeforeConflict];
+const LATE_SNAPSHOTS = [
+  snapshotOfNewLeader(),
+  snapshotOfNewLeader(roundTrip, ...reboot(C)),
+  snapshotAfterAck,
+  snapshotBeforeConflict,
+];
 
 /** The runs of each step. A seed names a run by its position, so new ones belong at the end. */
 export const RESTART_RUNS: Readonly<Record<number, readonly ScriptedRun[]>> = {

@@ -113,10 +113,21 @@ const REPLICATION = [
 
 /** A is isolated with two entries that nobody else has, and B's epoch commits a write. */
 const diverging = (next: ScriptRole): Commands =>
-  [partition([A]), sendAppend(C1, A), sendAppend(C2, A), elected, favorAsCandidates(next), write(C3, B), heartbeat].flat();
+  [
+    partition([A]),
+    sendAppend(C1, A),
+    sendAppend(C2, A),
+    elected,
+    favorAsCandidates(next),
+    write(C3, B),
+    heartbeat,
+  ].flat();
 const diverged = (next: ScriptRole): Commands => [...commitFirstWrite(B), ...diverging(next)];
 
-/** B's entries replace a longer tail of A's log. If any of that tail survives, A's log looks older than C's, although C misses a write. */
+/**
+ * B's entries replace a longer tail of A's log. If any of that tail survives, A's log looks older than C's, although C
+ * misses a write.
+ */
 function replacedEntries(about: string, ...leaves: ScriptCommand[]): ScriptedRun {
   const replaced = [
     commitFirstWrite(B),
@@ -145,7 +156,14 @@ const PARTITIONS = [
     elected,
     heartbeat,
   ),
-  scriptedRun('a new leader finds conflicting entries on a follower', 3, diverged(C), partition([B]), elected, heartbeat),
+  scriptedRun(
+    'a new leader finds conflicting entries on a follower',
+    3,
+    diverged(C),
+    partition([B]),
+    elected,
+    heartbeat,
+  ),
   scriptedRun('a deposed leader rejoins with uncommitted entries', 3, diverged(C), heal, heartbeat, heartbeat),
   scriptedRun(
     "a deposed leader's messages arrive late",
@@ -361,9 +379,18 @@ export const missesLoad = [heartbeat, crash(C), sendPuts(C1, LOAD / 2), sendPuts
 /** C3's last request is from before the load, so only a snapshot remembers it. */
 export const farBehind = [...awaitFirstLeader(C), ...write(C3, A, 'y'), ...missesLoad];
 /**
- * C restarts and gets a snapshot. Two appends come after the leader's last snapshot, so they apply twice if the one it sends includes them.
+ * C restarts and gets a snapshot. Two appends come after the leader's last snapshot, so they apply twice if the one it
+ * sends includes them.
  */
-const rejoins = [write(C1, A), write(C2, A), favorAsCandidates(C), restart(C), waitUntil('snapshot', C), heartbeat, heartbeat].flat();
+const rejoins = [
+  write(C1, A),
+  write(C2, A),
+  favorAsCandidates(C),
+  restart(C),
+  waitUntil('snapshot', C),
+  heartbeat,
+  heartbeat,
+].flat();
 const catchesUp = [...farBehind, ...rejoins];
 export const retried = [elected, ...read(C1, 'leader'), resendOldWrites, roundTrip, ...read(C1, 'leader', 'y')];
 
@@ -434,5 +461,16 @@ const SNAPSHOTS = [
   compacting(A, waitUntil('answer', A)),
 ];
 
-/** The scripted runs of each step, starting at step 1. Seeds cycle through a list, so changing its length would change what they repeat. */
-export const SCRIPTED_RUNS: readonly (readonly ScriptedRun[])[] = [[], PERSISTENCE, ELECTION, REPLICATION, PARTITIONS, CRASHES, SNAPSHOTS];
+/**
+ * The scripted runs of each step, starting at step 1. Seeds cycle through a list, so changing its length would change
+ * what they repeat.
+ */
+export const SCRIPTED_RUNS: readonly (readonly ScriptedRun[])[] = [
+  [],
+  PERSISTENCE,
+  ELECTION,
+  REPLICATION,
+  PARTITIONS,
+  CRASHES,
+  SNAPSHOTS,
+];

@@ -1,6 +1,6 @@
 /**
- * Runs a student's program as the single thread of a simulated node. Its writes use the node's disk, and a crash can occur between any two of its
- * actions.
+ * Runs a student's program as the single thread of a simulated node. Its writes use the node's disk, and a crash can
+ * occur between any two of its actions.
  */
 import { allocate, makePartKind, own, peek, type Ref } from '../../base/parts.ts';
 import { threadId, type Context, type Item } from '../../base/step.ts';
@@ -10,7 +10,10 @@ import type { ProgramAction, Json, JsonObject } from './protocol.ts';
 export const SERVER_THREAD_ID = threadId(1, 0);
 const STATE_FILE = 'state';
 
-/** Input for the program: a JSON line without the time. `cause` is the index of the run's entry that led to it; -1 if there is none. */
+/**
+ * Input for the program: a JSON line without the time. `cause` is the index of the run's entry that led to it; -1 if
+ * there is none.
+ */
 export interface ProgramInput extends Item {
   readonly type: 'heard';
   readonly line: JsonObject;
@@ -30,8 +33,8 @@ interface DiskRecord extends Item {
 }
 
 /**
- * What the server's thread reports to the run. `did`: an action was executed. `kept`: a write is durable. `answered`: all actions of an
- * answer were executed.
+ * What the server's thread reports to the run. `did`: an action was executed. `kept`: a write is durable. `answered`:
+ * all actions of an answer were executed.
  */
 export type LogNote =
   | { readonly type: 'did'; readonly entry: number; readonly action: ProgramAction }
@@ -64,7 +67,8 @@ export interface ProgramHost {
 
 interface ServerMemory {
   /**
-   * Running timers by name. `at` is the due time in virtual microseconds, and `cause` is the index of the run's entry that set the timer.
+   * Running timers by name. `at` is the due time in virtual microseconds, and `cause` is the index of the run's entry
+   * that set the timer.
    */
   timers: ReadonlyMap<string, { readonly at: number; readonly cause: number }>;
 }
@@ -105,7 +109,11 @@ function passToProgram(ctx: ServerContext, input: Input, host: ProgramHost): voi
   }
 }
 
-function toProgramInput(ctx: ServerContext, input: Input, { names, room }: ProgramHost): Pick<ProgramInput, 'line' | 'cause'> {
+function toProgramInput(
+  ctx: ServerContext,
+  input: Input,
+  { names, room }: ProgramHost,
+): Pick<ProgramInput, 'line' | 'cause'> {
   if (input.type === 'heard') return input;
   const { timers } = peek(ctx.parts, ctx.memory);
   if (input.type === 'timeout') {
@@ -113,6 +121,7 @@ function toProgramInput(ctx: ServerContext, input: Input, { names, room }: Progr
     own(ctx.parts, ctx.memory).timers = new Map([...timers].filter(([other]) => other !== name));
     return { line: { event: 'timer', now: 0, name }, cause };
   }
+
   own(ctx.parts, ctx.memory).timers = new Map();
   if (!ctx.disk.exists(STATE_FILE)) ctx.effects.push({ type: 'create', file: STATE_FILE });
   const me = names[ctx.node] ?? '';
@@ -131,7 +140,11 @@ function readStoredValues({ disk }: ServerContext): JsonObject {
   return Object.fromEntries(stored);
 }
 
-function perform(ctx: ServerContext, { entry, action }: PendingAction, { names, biasOf, holdsBack }: ProgramHost): void {
+function perform(
+  ctx: ServerContext,
+  { entry, action }: PendingAction,
+  { names, biasOf, holdsBack }: ProgramHost,
+): void {
   const note: LogNote = action === null ? { type: 'answered', entry } : { type: 'did', entry, action };
   ctx.note(note);
   if (action === null) return;
@@ -151,13 +164,23 @@ function perform(ctx: ServerContext, { entry, action }: PendingAction, { names, 
   } else if (action.do === 'timer') {
     const { timers } = peek(ctx.parts, ctx.memory);
     const others = new Map([...timers].filter(([name]) => name !== action.name));
-    if (action.after !== null) others.set(action.name, { at: drawDueTime(ctx, action.name, action.after, biasOf(ctx.node)), cause: entry });
+    if (action.after !== null) {
+      others.set(action.name, { at: drawDueTime(ctx, action.name, action.after, biasOf(ctx.node)), cause: entry });
+    }
     own(ctx.parts, ctx.memory).timers = others;
   }
 }
 
-/** Draws a timer's due time, at least one microsecond ahead. A timer of length 0 that restarts itself would otherwise stop virtual time. */
-function drawDueTime(ctx: ServerContext, name: string, [least, most]: readonly [number, number], bias: TimerBias): number {
+/**
+ * Draws a timer's due time, at least one microsecond ahead. A timer of length 0 that restarts itself would otherwise
+ * stop virtual time.
+ */
+function drawDueTime(
+  ctx: ServerContext,
+  name: string,
+  [least, most]: readonly [number, number],
+  bias: TimerBias,
+): number {
   const from = Math.floor(least * 1000);
   const to = Math.floor(most * 1000);
   const width = bias === null ? to - from : Math.floor((to - from) / 10);

@@ -6,7 +6,15 @@ import type { RunOutcome } from './state.ts';
 
 type TryChange = (change: Partial<LogRunPlan>) => boolean;
 
-const RANDOM_PASSES = [removeNetworkFaults, removeEarlyFaults, useOneKey, earlierEnd, fewerFaults, fewerOps, simplifyFaults];
+const RANDOM_PASSES = [
+  removeNetworkFaults,
+  removeEarlyFaults,
+  useOneKey,
+  earlierEnd,
+  fewerFaults,
+  fewerOps,
+  simplifyFaults,
+];
 /** A script keeps all its commands, so that the run still fits its description. */
 const SCRIPT_PASSES = [shortenCommands];
 
@@ -26,9 +34,11 @@ export function* shrinkRun(
     runs += 1;
     lines += outcome.lines;
     if (outcome.violation?.rule !== rule || outcome.violation?.symptom !== symptom) return false;
+
     best = outcome;
     return true;
   };
+
   const now = (): LogRunPlan => best.plan;
   for (let before = ''; before !== JSON.stringify(best.plan);) {
     before = JSON.stringify(best.plan);
@@ -37,6 +47,7 @@ export function* shrinkRun(
       yield;
     }
   }
+
   return best;
 }
 
@@ -55,7 +66,10 @@ function removeNetworkFaults(now: () => LogRunPlan, attempt: TryChange): void {
   if (now().delay[1] > 5) attempt({ delay: [1, 5] });
 }
 
-/** Removes the faults of the first leaders, so that the failure occurs earlier. The seed stays, because the verdict names it. */
+/**
+ * Removes the faults of the first leaders, so that the failure occurs earlier. The seed stays, because the verdict
+ * names it.
+ */
 function removeEarlyFaults(now: () => LogRunPlan, attempt: TryChange): void {
   const { faults } = now();
   const last = Math.max(0, ...faults.map(({ led }) => led ?? 0));
@@ -69,7 +83,9 @@ function removeEarlyFaults(now: () => LogRunPlan, attempt: TryChange): void {
 function useOneKey(now: () => LogRunPlan, attempt: TryChange): void {
   const isPlain = ({ op, key }: PlannedOperation): boolean => key === 'x' && op !== 'put';
   if (now().clients.flat().every(isPlain)) return;
-  attempt({ clients: now().clients.map((ops) => ops.map((op) => ({ ...op, key: 'x', op: op.op === 'put' ? 'append' : op.op }))) });
+  attempt({
+    clients: now().clients.map((ops) => ops.map((op) => ({ ...op, key: 'x', op: op.op === 'put' ? 'append' : op.op }))),
+  });
 }
 
 function earlierEnd(now: () => LogRunPlan, attempt: TryChange): void {
@@ -84,25 +100,29 @@ function fewerFaults(now: () => LogRunPlan, attempt: TryChange): void {
 }
 
 function fewerOps(now: () => LogRunPlan, attempt: TryChange): void {
-  for (const i of now().clients.keys())
+  for (const i of now().clients.keys()) {
     removeItems<PlannedOperation>(
       (ops) => attempt({ clients: now().clients.with(i, ops) }),
       () => now().clients[i] ?? [],
     );
+  }
 }
 
 /** Removes all items if possible, then half of them, a quarter, and finally single ones. */
 function removeItems<T>(attempt: (list: readonly T[]) => boolean, now: () => readonly T[]): void {
   if (now().length === 0 || attempt([])) return;
-  for (let size = Math.ceil(now().length / 2); size >= 1; size = size === 1 ? 0 : Math.ceil(size / 2))
+  for (let size = Math.ceil(now().length / 2); size >= 1; size = size === 1 ? 0 : Math.ceil(size / 2)) {
     for (let from = now().length - size; from > -size; from -= size) {
       const all = now();
       attempt([...all.slice(0, Math.max(0, from)), ...all.slice(Math.max(0, from) + size)]);
     }
+  }
 }
 
 function simplifyFaults(now: () => LogRunPlan, attempt: TryChange): void {
-  for (const [i, fault] of now().faults.entries())
-    if (fault.do === 'crash' && fault.moment !== 'now')
+  for (const [i, fault] of now().faults.entries()) {
+    if (fault.do === 'crash' && fault.moment !== 'now') {
       attempt({ faults: now().faults.with(i, { ...fault, moment: 'now' } satisfies PlannedFault) });
+    }
+  }
 }

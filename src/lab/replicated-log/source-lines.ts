@@ -1,4 +1,7 @@
-/** Finds the lines of a student's code behind each action. Stack traces are slow, so programs send them only in a run that will be shown. */
+/**
+ * Finds the lines of a student's code behind each action. Stack traces are slow, so programs send them only in a run
+ * that will be shown.
+ */
 import type { SourceLine } from '../../programs/program.ts';
 import type { StudentProcessProvider } from './protocol.ts';
 
@@ -15,7 +18,9 @@ export function requestStacks({ take, giveBack }: StudentProcessProvider): Stude
   return {
     take: () => {
       const process = take();
-      const asking = { ask: (line: string) => process.ask(line.startsWith(START) ? `${line.slice(0, -1)},"stacks":true}` : line) };
+      const asking = {
+        ask: (line: string) => process.ask(line.startsWith(START) ? `${line.slice(0, -1)},"stacks":true}` : line),
+      };
       releases.set(asking, () => giveBack(process));
       return asking;
     },
@@ -29,6 +34,7 @@ export function parseStack(stack: string): SourceLine[] {
     const [, name = '', file, line] = FRAME.exec(text.slice(0, FRAME_LENGTH_MAX)) ?? [];
     return file === undefined ? [] : [{ name, file, line: Number(line) }];
   });
+
   if (frames[0]?.name === 'act') frames.shift();
   if (ACTION_FUNCTION.test(frames[0]?.name ?? '')) frames.shift();
   while (frames.length > 1 && MAIN_LOOP.test(frames.at(-1)?.name ?? '')) frames.pop();

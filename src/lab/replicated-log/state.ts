@@ -1,10 +1,10 @@
 /** The state of a lab 7 run in progress, and its final outcome. */
 import type { Hash64 } from '../../base/hash.ts';
 import type { World } from '../../kernel/world.ts';
+import type { RuleViolation, LogCheckerState } from './invariants.ts';
 import type { ClientCall } from './linearizability.ts';
 import type { SeededDraws, PlannedFault, FaultPoint, PlannedOperation, LogRunPlan } from './plan.ts';
 import type { ProgramAction, JsonObject, StudentProcess, StudentProcessProvider } from './protocol.ts';
-import type { RuleViolation, LogCheckerState } from './invariants.ts';
 import type { ActionPoint } from './search/cases.ts';
 import type { SearchState } from './search/points.ts';
 
@@ -107,7 +107,10 @@ export interface LogRun {
   /** Number of elections so far (`leads`) when `offerWrite` last sent an extra write. Each leader gets at most one. */
   offeredTo: number;
   lines: number;
-  /** Time of the last progress, in virtual microseconds: the last answer to a client, or the end of the faults if that is later. */
+  /**
+   * Time of the last progress, in virtual microseconds: the last answer to a client, or the end of the faults if that
+   * is later.
+   */
   lastProgressAt: number;
   violation: RuleViolation | null;
 }

@@ -18,15 +18,38 @@ export interface LogLabStep {
   readonly share: number;
 }
 
-/** Part of a saved grade's key. Increase it when a change to the runs or the rules can change points, so that a class is regraded as a whole. */
+/**
+ * Part of a saved grade's key. Increase it when a change to the runs or the rules can change points, so that a class is
+ * regraded as a whole.
+ */
 export const RUNS_REVISION = 5;
 
 const LARGE_DISK = 1_000_000;
 const CRASH = 'crash';
 
 export const LOG_LAB_STEPS: readonly LogLabStep[] = [
-  { title: 'Single server', points: 5, servers: [1], lost: 0, faults: [0, 0], kinds: [], ops: 8, disk: LARGE_DISK, share: 1 },
-  { title: 'Persistence', points: 10, servers: [1], lost: 0, faults: [2, 6], kinds: [CRASH], ops: 8, disk: LARGE_DISK, share: 10 },
+  {
+    title: 'Single server',
+    points: 5,
+    servers: [1],
+    lost: 0,
+    faults: [0, 0],
+    kinds: [],
+    ops: 8,
+    disk: LARGE_DISK,
+    share: 1,
+  },
+  {
+    title: 'Persistence',
+    points: 10,
+    servers: [1],
+    lost: 0,
+    faults: [2, 6],
+    kinds: [CRASH],
+    ops: 8,
+    disk: LARGE_DISK,
+    share: 10,
+  },
   {
     title: 'Leader election',
     points: 15,
@@ -38,7 +61,17 @@ export const LOG_LAB_STEPS: readonly LogLabStep[] = [
     disk: LARGE_DISK,
     share: 6,
   },
-  { title: 'Log replication', points: 15, servers: [3, 5], lost: 100, faults: [0, 0], kinds: [], ops: 8, disk: LARGE_DISK, share: 3 },
+  {
+    title: 'Log replication',
+    points: 15,
+    servers: [3, 5],
+    lost: 100,
+    faults: [0, 0],
+    kinds: [],
+    ops: 8,
+    disk: LARGE_DISK,
+    share: 3,
+  },
   {
     title: 'Network partitions',
     points: 20,

@@ -17,6 +17,7 @@ export async function loadEmbeddedCode(text: string, file: string): Promise<Inpu
 export async function prepareEmbeddedCode(text: string, file: string): Promise<() => InputError[]> {
   const { document } = parseScenario(text, file);
   if (document.code === undefined) return () => [];
+
   const code = withLabPrefixes(document.code, document);
   const key = JSON.stringify(code);
   if (latest?.key !== key) latest = { key, open: openingOnce(await loadFueledSandbox()) };

@@ -1,18 +1,18 @@
 /** Grades a submission in the sandbox. The task is plain data, so that it can be sent to a worker thread. */
 import { assert } from '../../base/assert.ts';
-import { findPublicFailure, gradeSubmission, type Grade, type GradedItem, type GradeTask } from '../grade.ts';
-import { makeRunCache, type RunCache } from '../run-cache.ts';
+import { loadPrograms } from '../../library/sandbox/load-programs.ts';
+import { InputError } from '../../scenario/input-error.ts';
 import { defineLab, type LabFiles } from '../directory/define.ts';
+import { findPublicFailure, gradeSubmission, type Grade, type GradedItem, type GradeTask } from '../grade.ts';
 import { isApplicationLab, isProgramLab, isSandboxedLab, type Lab, type ProgramLab } from '../lab.ts';
 import { findLab } from '../labs.ts';
+import type { LastFailure } from '../last-failure.ts';
 import { checkProgram, type RerunFilter } from '../replicated-log/check-program.ts';
 import { totalLogLabGrade, gradeLogSteps, unrunnableGrade } from '../replicated-log/log-lab.ts';
-import { InputError } from '../../scenario/input-error.ts';
+import { retryFailure } from '../retry.ts';
+import { makeRunCache, type RunCache } from '../run-cache.ts';
 import { openLogPrograms } from './log-programs.ts';
 import { loadSandbox, type SandboxCallListener, type Sandbox } from './sandbox.ts';
-import { loadPrograms } from '../../library/sandbox/load-programs.ts';
-import type { LastFailure } from '../last-failure.ts';
-import { retryFailure } from '../retry.ts';
 
 export interface LabTask extends GradeTask {
   readonly lab: string;
@@ -29,18 +29,23 @@ export interface LabTask extends GradeTask {
   readonly retry?: LastFailure;
 }
 
-/** Runs that this thread has made, for reuse by later submissions. The same seed means another run in a lab with another definition. */
+/**
+ * Runs that this thread has made, for reuse by later submissions. The same seed means another run in a lab with another
+ * definition.
+ */
 const caches = new Map<string, RunCache>();
 
 export function labOfTask({ lab: id, definition, steps }: LabTask): Lab {
   const lab = definition === undefined ? findLab(id) : defineLab(definition, id);
   assert(lab !== null, () => `a lab called ${id}`);
-  return isProgramLab(lab) && steps !== undefined ? { ...lab, steps: lab.steps.filter(({ step }) => steps.includes(step)) } : lab;
+  return isProgramLab(lab) && steps !== undefined
+    ? { ...lab, steps: lab.steps.filter(({ step }) => steps.includes(step)) }
+    : lab;
 }
 
 /**
- * Grades a submission. `goesOn` receives the number of runs so far. If it returns false, grading is abandoned and the returned Promise
- * never settles.
+ * Grades a submission. `goesOn` receives the number of runs so far. If it returns false, grading is abandoned and the
+ * returned Promise never settles.
  */
 export async function gradeInSandbox(
   task: LabTask,
@@ -77,7 +82,11 @@ export async function loadInterpreters(lab: Lab, onCall?: SandboxCallListener): 
 }
 
 /** Grades lab 7 without separate processes, for programs in TypeScript or JavaScript. */
-function* gradeLog(sandbox: Sandbox, lab: ProgramLab, { source, file, seed, seeds, rerun }: LabTask): Generator<number, Grade> {
+function* gradeLog(
+  sandbox: Sandbox,
+  lab: ProgramLab,
+  { source, file, seed, seeds, rerun }: LabTask,
+): Generator<number, Grade> {
   try {
     const programs = openLogPrograms(sandbox, source, file);
     const verdict = yield* checkProgram({ used: programs, fresh: programs }, lab, seed, seeds, rerun);

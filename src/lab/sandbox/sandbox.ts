@@ -1,6 +1,6 @@
 /**
- * Runs untrusted code in a separate interpreter, QuickJS in WebAssembly. The code has no access to the clock, random numbers, the network,
- * the disk, or the page.
+ * Runs untrusted code in a separate interpreter, QuickJS in WebAssembly. The code has no access to the clock, random
+ * numbers, the network, the disk, or the page.
  *
  * Its limits are counted in steps and bytes rather than time, so the result is the same on every computer.
  */
@@ -12,12 +12,12 @@ import {
   type QuickJSHandle,
   type QuickJSRuntime,
 } from 'quickjs-emscripten-core';
+import stat from '../../library/sandbox/guest/stat.ts?raw';
+import { linkScript } from '../../library/sandbox/link-script.ts';
+import { stripTypes } from '../../library/sandbox/strip-types.ts';
+import { withoutComments } from '../../programs/files.ts';
 import { InputError, type SourceLocation } from '../../scenario/input-error.ts';
 import type { AsyncCallState, SandboxedCode, UnknownField } from '../sandboxed-code.ts';
-import { stripTypes } from '../../library/sandbox/strip-types.ts';
-import { linkScript } from '../../library/sandbox/link-script.ts';
-import { withoutComments } from '../../programs/files.ts';
-import stat from '../../library/sandbox/guest/stat.ts?raw';
 import type { UnknownStatRead } from './guest/client.ts';
 import client from './guest/client.ts?raw';
 import globals from './guest/globals.ts?raw';
@@ -26,14 +26,23 @@ import journal from './guest/journal.ts?raw';
 import main from './guest/main.ts?raw';
 
 export interface Sandbox {
-  /** Runs a module and keeps its exports. The `setup` script runs first. Throws an InputError that gives the line of the error. */
+  /**
+   * Runs a module and keeps its exports. The `setup` script runs first. Throws an InputError that gives the line of the
+   * error.
+   */
   readonly open: (source: string, file: string, setup?: string) => SandboxedCode;
 }
 
-/** Maximum number of interrupts during one call, or while the module is loaded. QuickJS interrupts the code about every ten thousand steps. */
+/**
+ * Maximum number of interrupts during one call, or while the module is loaded. QuickJS interrupts the code about every
+ * ten thousand steps.
+ */
 const INTERRUPTS_MAX = 100;
 const MEMORY_BYTES = 8 * 1024 * 1024;
-/** Memory of the interpreter itself, in pages of 64 KB. Some built-in functions allocate memory that MEMORY_BYTES does not limit. */
+/**
+ * Memory of the interpreter itself, in pages of 64 KB. Some built-in functions allocate memory that MEMORY_BYTES does
+ * not limit.
+ */
 const ENGINE_PAGES = { initial: 256, maximum: 1024 } as const;
 /** Stack size of the interpreted code. With a larger one, the stack of the host engine could overflow first. */
 const STACK_BYTES = 64 * 1024;
@@ -56,8 +65,8 @@ function expectsChanged(script: string): boolean {
 }
 
 /**
- * Called with true before each call into untrusted code, and with false after it. Some built-in functions run for hours and cannot be interrupted.
- * Another thread can use these calls to detect that, and terminate this one.
+ * Called with true before each call into untrusted code, and with false after it. Some built-in functions run for hours
+ * and cannot be interrupted. Another thread can use these calls to detect that, and terminate this one.
  */
 export type SandboxCallListener = (isInside: boolean) => void;
 
@@ -73,7 +82,13 @@ export function quoteExport(name: string): string {
   return `\`${name.slice(name.lastIndexOf('/') + 1)}\``;
 }
 
-export function openCode(runtime: QuickJSRuntime, source: string, file: string, setup: string, onCall: SandboxCallListener): SandboxedCode {
+export function openCode(
+  runtime: QuickJSRuntime,
+  source: string,
+  file: string,
+  setup: string,
+  onCall: SandboxCallListener,
+): SandboxedCode {
   const script = stripTypes(source, file);
   runtime.setMemoryLimit(MEMORY_BYTES);
   runtime.setMaxStackSize(STACK_BYTES);
@@ -88,6 +103,7 @@ export function openCode(runtime: QuickJSRuntime, source: string, file: string, 
       onCall(false);
     }
   };
+
   const context = runtime.newContext();
   const printed = capturePrinting(context);
   const own = context.unwrapResult(context.evalCode(preludeFor(script), 'zablab'));
@@ -108,11 +124,13 @@ export function openCode(runtime: QuickJSRuntime, source: string, file: string, 
       for (const handle of handles) handle.dispose();
     }
   };
+
   /** Runs the program until it waits for an answer. */
   const settle = (name: string): void => {
     const { error } = inside(() => runtime.executePendingJobs());
     if (error !== undefined) throw toInputError(dumpAndDispose(error.context, error), file, `\`${name}\``);
   };
+
   const drive: SandboxedCode['drive'] = (name, args, received) => {
     run('start', name, JSON.stringify(args));
     settle(name);
@@ -122,6 +140,7 @@ export function openCode(runtime: QuickJSRuntime, source: string, file: string, 
     }
     return run('look', name) as AsyncCallState;
   };
+
   const remembered = rememberAnswers(printed);
   return {
     file,
@@ -129,7 +148,8 @@ export function openCode(runtime: QuickJSRuntime, source: string, file: string, 
     read: (name) => run('read', name),
     output: () => printed.lines,
     ...trackCalls(file, run, remembered),
-    drive: (name, args, received) => remembered(`${name}${JSON.stringify([args, received])}`, () => drive(name, args, received)),
+    drive: (name, args, received) =>
+      remembered(`${name}${JSON.stringify([args, received])}`, () => drive(name, args, received)),
     trace: (name, args, received) => keepJournal(file, run, () => drive(name, args, received)),
     close: () => {
       for (const handle of [own, code]) handle.dispose();
@@ -140,7 +160,11 @@ export function openCode(runtime: QuickJSRuntime, source: string, file: string, 
 }
 
 /** Returns what the code does during `work`, up to an error if it throws one. */
-function keepJournal(file: string, run: (how: string, name: string) => unknown, work: () => void): ReturnType<SandboxedCode['trace']> {
+function keepJournal(
+  file: string,
+  run: (how: string, name: string) => unknown,
+  work: () => void,
+): ReturnType<SandboxedCode['trace']> {
   run('openJournal', '');
   try {
     work();
@@ -172,7 +196,10 @@ function trackCalls(
     findUnknownFields: () => {
       const ofArguments = probed.flatMap(({ name, json }) => run('probe', name, json) as UnknownField[]);
       const ofStats = run('unknownStatReads', '', '') as UnknownStatRead[];
-      return [...ofArguments, ...ofStats.map(({ field, known, stack }) => ({ field, known, place: locationInStack(stack, file) }))];
+      return [
+        ...ofArguments,
+        ...ofStats.map(({ field, known, stack }) => ({ field, known, place: locationInStack(stack, file) })),
+      ];
     },
   };
 }
@@ -199,6 +226,7 @@ function rememberAnswers(printed: PrintedLines): <T>(question: string, ask: () =
     const known = answers.get(question);
     printed.lines = known?.lines ?? [];
     if (known !== undefined) return known.answer as T;
+
     if (answers.size === ANSWERS_MAX) answers.clear();
     const answer = ask();
     answers.set(question, { answer, lines: printed.lines });

@@ -1,6 +1,7 @@
 /**
- * A situation is a scripted hidden run. Its seed changes only timings and never what the student's code is asked, so no secret can miss it.
- * Alice is the only client, and her session outlasts every restart, so a script has exactly the transactions that it writes.
+ * A situation is a scripted hidden run. Its seed changes only timings and never what the student's code is asked, so no
+ * secret can miss it. Alice is the only client, and her session outlasts every restart, so a script has exactly the
+ * transactions that it writes.
  */
 import { formatScenarioYaml } from '../../scenario/format.ts';
 import type { HiddenRunSetting } from '../lab.ts';

@@ -1,4 +1,7 @@
-/** Lab 1's situations. Any order of the IDs may break a tie, so the scripts name servers by their roles, and give each role to both followers. */
+/**
+ * Lab 1's situations. Any order of the IDs may break a tie, so the scripts name servers by their roles, and give each
+ * role to both followers.
+ */
 import type { HiddenRunSetting } from '../lab.ts';
 import { logAlone, moveTo, situation, startAndServe, write, type Lines } from './script.ts';
 
@@ -48,10 +51,15 @@ function bareMajority(servers: number, running: readonly string[]): HiddenRunSet
     ...write(1),
     { start: 'all' },
   ];
-  return situation(`Only ${running.join(', ')} of ${servers} servers restart after a power failure`, lines, { ensemble: { servers } });
+  return situation(`Only ${running.join(', ')} of ${servers} servers restart after a power failure`, lines, {
+    ensemble: { servers },
+  });
 }
 
-/** The leader's side is as large as it can be without a majority. Whatever it commits there is lost when the other servers take over. */
+/**
+ * The leader's side is as large as it can be without a majority. Whatever it commits there is lost when the other
+ * servers take over.
+ */
 function leaderInMinority(servers: number): HiddenRunSetting {
   const side = servers > 3 ? ['alice', 'old', 'friend'] : ['alice', 'old'];
   const others = servers > 3 ? 'all except old except friend' : 'all except old';
@@ -71,7 +79,9 @@ function leaderInMinority(servers: number): HiddenRunSetting {
     { wait: '3s' },
     { start: 'all' },
   ];
-  return situation(`A partition leaves the leader of ${servers} servers without a majority`, lines, { ensemble: { servers } });
+  return situation(`A partition leaves the leader of ${servers} servers without a majority`, lines, {
+    ensemble: { servers },
+  });
 }
 
 export const VOTE_SITUATIONS: readonly HiddenRunSetting[] = [
@@ -94,7 +104,11 @@ export const VOTE_SITUATIONS: readonly HiddenRunSetting[] = [
   ...[3, 4, 5].flatMap((servers) => {
     const majority = Math.floor(servers / 2) + 1;
     const names = serverNames(servers);
-    return [bareMajority(servers, names.slice(0, majority)), bareMajority(servers, names.slice(-majority)), leaderInMinority(servers)];
+    return [
+      bareMajority(servers, names.slice(0, majority)),
+      bareMajority(servers, names.slice(-majority)),
+      leaderInMinority(servers),
+    ];
   }),
 ];
 

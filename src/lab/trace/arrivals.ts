@@ -10,4 +10,5 @@ export function deliveredAction({ events }: LabTrace, event: TraceEvent): TraceA
 }
 
 /** The name of the event's server or client; empty for the network. */
-export const subjectOf = (event: TraceEvent | undefined): string => (event === undefined || event.type === 'network' ? '' : event.node);
+export const subjectOf = (event: TraceEvent | undefined): string =>
+  event === undefined || event.type === 'network' ? '' : event.node;

@@ -1,7 +1,10 @@
-/** Converts a run's entries to the events of a trace. Entries describe only servers and the network, so this adds what the clients send and receive. */
+import { describeInput } from '../replicated-log/narration.ts';
+/**
+ * Converts a run's entries to the events of a trace. Entries describe only servers and the network, so this adds what
+ * the clients send and receive.
+ */
 import type { ProgramAction, Json } from '../replicated-log/protocol.ts';
 import type { RequestAttempt, RunEntry, RunOutcome } from '../replicated-log/state.ts';
-import { describeInput } from '../replicated-log/narration.ts';
 import type { TraceAction, TraceEventInput } from './schema.ts';
 
 type ValueTruncator = <T>(value: T) => T | string;
@@ -41,7 +44,8 @@ export function toTraceEvents(outcome: RunOutcome, cut: ValueTruncator): Pick<Co
   return made;
 }
 
-const commandOf = ({ op, key, value }: Pick<RequestAttempt, 'op' | 'key' | 'value'>): string => `${op} ${key} ${value}`.trim();
+const commandOf = ({ op, key, value }: Pick<RequestAttempt, 'op' | 'key' | 'value'>): string =>
+  `${op} ${key} ${value}`.trim();
 
 function addCall({ outcome, events, sent }: Conversion, attempt: RequestAttempt, index: number): void {
   const { at, client, n, server } = attempt;
@@ -62,13 +66,24 @@ function itemsOf(made: Conversion, entry: RunEntry, id: number): TimedItem[] {
     ...(dropped.length > 0 ? { dropped } : {}),
     ...(entry.state === undefined ? {} : { state: pairsOf(made, entry.state) }),
   };
+
   const arrivals = actions.flatMap((action, i): TimedItem[] => {
     if (action.do !== 'reject' && (action.do !== 'reply' || action.command === null)) return [];
     if (!outcome.attempts.some(({ client }) => client === action.to)) return [];
     const at = (action.do === 'reply' ? completedBy(outcome, id, action.to)?.to : undefined) ?? entry.at;
-    return [{ at, rank: id + 0.25, add: () => events.push({ at, type: 'receive', node: action.to, cause: numbers[id] ?? 0, action: i }) }];
+    return [
+      {
+        at,
+        rank: id + 0.25,
+        add: () => events.push({ at, type: 'receive', node: action.to, cause: numbers[id] ?? 0, action: i }),
+      },
+    ];
   });
-  return [{ at: entry.at, rank: id, add: () => (numbers[id] = events.push({ ...eventOf(made, entry, id), ...rest })) }, ...arrivals];
+
+  return [
+    { at: entry.at, rank: id, add: () => (numbers[id] = events.push({ ...eventOf(made, entry, id), ...rest })) },
+    ...arrivals,
+  ];
 }
 
 function completedBy({ calls }: RunOutcome, entry: number, client: string): RunOutcome['calls'][number] | undefined {
@@ -86,7 +101,13 @@ function eventOf(made: Conversion, entry: RunEntry, id: number): TraceEventInput
     case 'request':
       return { at, type: 'receive', node, cause: findCallEvent(made, entry), action: 0 };
     case 'timer':
-      return { at, type: 'timer', node, name: typeof line['name'] === 'string' ? line['name'] : '', cause: made.numbers[cause] ?? 0 };
+      return {
+        at,
+        type: 'timer',
+        node,
+        name: typeof line['name'] === 'string' ? line['name'] : '',
+        cause: made.numbers[cause] ?? 0,
+      };
     case 'crash':
       return { at, type: 'crash', node };
     default:
@@ -102,7 +123,9 @@ function eventOf(made: Conversion, entry: RunEntry, id: number): TraceEventInput
 }
 
 function changedLink({ line: { event, from, to, isCut } }: RunEntry): { link?: { ends: string[]; isCut: boolean } } {
-  return event === 'link' ? { link: { ends: [from, to].filter((name) => typeof name === 'string'), isCut: isCut === true } } : {};
+  return event === 'link'
+    ? { link: { ends: [from, to].filter((name) => typeof name === 'string'), isCut: isCut === true } }
+    : {};
 }
 
 function changedPartition({ line: { event, side } }: RunEntry): { partition?: { side: string[]; isCut: boolean } } {
@@ -127,9 +150,14 @@ function findSendAction({ outcome, delivered }: Conversion, { line, server, caus
   return index;
 }
 
-/** Event in which the client sent this request: the attempt that arrived last. Earlier ones were handled, or lost because the server was down. */
+/**
+ * Event in which the client sent this request: the attempt that arrived last. Earlier ones were handled, or lost
+ * because the server was down.
+ */
 function findCallEvent({ sent }: Conversion, { at, line, server }: RunEntry): number {
-  const attempts = [...sent].filter(([each]) => each.client === line['client'] && each.n === line['n'] && each.server === server);
+  const attempts = [...sent].filter(
+    ([each]) => each.client === line['client'] && each.n === line['n'] && each.server === server,
+  );
   const arrived = attempts.filter(([{ arrives }]) => arrives <= at).sort(([a], [b]) => a.arrives - b.arrives);
   return (arrived.at(-1) ?? attempts[0])?.[1] ?? 0;
 }
@@ -145,11 +173,15 @@ function actionsOf(made: Conversion, { actions, printed = actions }: RunEntry, i
     if (action.do !== 'reply') return actionOf(made, action);
     const { client, n, value } = action;
     const call = answered.has(client) ? undefined : completedBy(made.outcome, id, client);
-    const isWanted = call !== undefined && made.outcome.attempts.find((each) => each.client === client && each.at >= call.from)?.n === n;
+    const isWanted =
+      call !== undefined &&
+      made.outcome.attempts.find((each) => each.client === client && each.at >= call.from)?.n === n;
     if (isWanted) answered.add(client);
     return { do: 'reply', to: client, n, command: isWanted ? commandOf(call) : null, value: made.cut(value) };
   };
-  return printed.map((action) => (action.lines === undefined ? convert(action) : { ...convert(action), lines: action.lines }));
+  return printed.map((action) =>
+    action.lines === undefined ? convert(action) : { ...convert(action), lines: action.lines },
+  );
 }
 
 function actionOf(made: Conversion, action: Exclude<ProgramAction, { do: 'reply' }>): TraceAction {

@@ -1,4 +1,7 @@
-/** Identifies a saved trace of lab 7. This file is separate from the schema so that the web UI can recognize a trace without loading the reader. */
+/**
+ * Identifies a saved trace of lab 7. This file is separate from the schema so that the web UI can recognize a trace
+ * without loading the reader.
+ */
 export const TRACE_FORMAT = 'zablab trace';
 export const TRACE_VERSION = 1;
 export const TRACE_EXTENSION = '.trace.json';

@@ -1,4 +1,7 @@
-/** Works out where a program keeps its log. The protocol doesn't prescribe that, so the entries that servers apply must confirm a layout. */
+/**
+ * Works out where a program keeps its log. The protocol doesn't prescribe that, so the entries that servers apply must
+ * confirm a layout.
+ */
 import { isRecord } from '../../scenario/yaml-text.ts';
 import { entryCommand, entryEpoch, hasStoreValues, writesIn } from './payloads.ts';
 import type { TraceEvent } from './schema.ts';
@@ -46,7 +49,8 @@ export function findLogLayout(events: readonly TraceEvent[]): LogLayout | null {
   const disks = [...samples.map(({ fields }) => fields), ...lastDisks];
   const places = new Map(disks.flatMap(placesOn).map((place) => [`${place.isList} ${place.name}`, place]));
   const rated = [...places.values()].flatMap((place) => rateLayouts(place, disks, samples));
-  const rank = ({ layout, hits }: (typeof rated)[number]): number => hits + (LOG_NAME.test(layout.name) ? SAMPLES_MAX : 0);
+  const rank = ({ layout, hits }: (typeof rated)[number]): number =>
+    hits + (LOG_NAME.test(layout.name) ? SAMPLES_MAX : 0);
   return rated.sort((a, b) => rank(b) - rank(a))[0]?.layout ?? null;
 }
 
@@ -57,6 +61,7 @@ export function diskFields(disk: Disk): Disk {
     const value = decodeValue(raw);
     fields.set(path, { value, event });
     if (depth === DEPTH_MAX || /\d$/.test(path)) return;
+
     if (isRecord(value)) for (const [key, each] of Object.entries(value)) add(`${path}.${key}`, each, event, depth + 1);
     if (Array.isArray(value) && typeof value[0] === 'number') fields.set(`${path}[0]`, { value: value[0], event });
   };
@@ -74,12 +79,15 @@ export function decodeValue(value: unknown): unknown {
   }
 }
 
-export const isLogPath = ({ name, isList }: Place, path: string): boolean => (isList ? path : NUMBERED_KEY.exec(path)?.[1]) === name;
+export const isLogPath = ({ name, isList }: Place, path: string): boolean =>
+  (isList ? path : NUMBERED_KEY.exec(path)?.[1]) === name;
 
 /** Returns what's stored at a place, by its position in the list or the number in its key. */
 export function itemsAt(place: Place, fields: Disk): [number, StoredValue][] {
   if (!place.isList) {
-    return [...fields].filter(([path]) => isLogPath(place, path)).map(([path, stored]) => [Number(path.slice(place.name.length)), stored]);
+    return [...fields]
+      .filter(([path]) => isLogPath(place, path))
+      .map(([path, stored]) => [Number(path.slice(place.name.length)), stored]);
   }
   const { value: list, event = 0 } = fields.get(place.name) ?? {};
   return Array.isArray(list) ? list.map((value: unknown, i) => [i, { value, event }]) : [];
@@ -93,14 +101,19 @@ export function baseOf({ base }: LogLayout, fields: Disk): number {
 export const isSnapshotIndex = (path: string): boolean => SNAPSHOT_KEY.test(path) && INDEX_FIELD.test(path);
 
 function sampleDisks(events: readonly TraceEvent[]): { samples: Sample[]; lastDisks: Disk[] } {
-  const applying = events.filter(({ actions }) => actions.some((action) => action.do === 'apply' && isWrite(action.entry)));
+  const applying = events.filter(({ actions }) =>
+    actions.some((action) => action.do === 'apply' && isWrite(action.entry)),
+  );
   const stride = Math.ceil(applying.length / SAMPLES_MAX);
   const chosen = new Set(applying.reverse().filter((_, i) => i % stride === 0));
 
   const disks = new Map<string, Map<string, StoredValue>>();
   const samples: Sample[] = [];
   for (const event of events) {
-    if (event.type === 'start') disks.set(event.node, new Map(event.disk.map(([key, value]) => [key, { value, event: 0 }])));
+    if (event.type === 'start') {
+      disks.set(event.node, new Map(event.disk.map(([key, value]) => [key, { value, event: 0 }])));
+    }
+
     const disk = event.type === 'network' ? undefined : disks.get(event.node);
     if (disk === undefined) continue;
 
@@ -108,12 +121,16 @@ function sampleDisks(events: readonly TraceEvent[]): { samples: Sample[]; lastDi
       if (value === null) disk.delete(key);
       else disk.set(key, { value, event: 0 });
     }
+
     if (!chosen.has(event)) continue;
 
     const applied = event.actions.filter((action) => action.do === 'apply').findLast(({ entry }) => isWrite(entry));
     const write = entryCommand(applied?.entry);
-    if (applied !== undefined && write !== null) samples.push({ fields: diskFields(disk), index: applied.index, write });
+    if (applied !== undefined && write !== null) {
+      samples.push({ fields: diskFields(disk), index: applied.index, write });
+    }
   }
+
   return { samples, lastDisks: [...disks.values()].map(diskFields) };
 }
 
@@ -123,7 +140,8 @@ function placesOn(fields: Disk): Place[] {
   return [...fields].flatMap(([path, { value }]): Place[] => {
     const prefix = NUMBERED_KEY.exec(path)?.[1];
     if (prefix !== undefined) return isListOfEntries(value) ? [] : [{ name: prefix, isList: false }];
-    const isLog = Array.isArray(value) && !/\d$/.test(path) && (LOG_NAME.test(path) || isListOfEntries(value.slice(-2)));
+    const isLog =
+      Array.isArray(value) && !/\d$/.test(path) && (LOG_NAME.test(path) || isListOfEntries(value.slice(-2)));
     return isLog ? [{ name: path, isList: true }] : [];
   });
 }
@@ -138,7 +156,11 @@ function isListOfEntries(value: unknown): boolean {
 }
 
 /** Returns the ways to number a place's items that the samples support, the most usual first. */
-function rateLayouts(place: Place, disks: readonly Disk[], samples: readonly Sample[]): { layout: LogLayout; hits: number }[] {
+function rateLayouts(
+  place: Place,
+  disks: readonly Disk[],
+  samples: readonly Sample[],
+): { layout: LogLayout; hits: number }[] {
   const sightings = samples.flatMap(({ fields, index, write }) => {
     const found = itemsAt(place, fields).filter(([, { value }]) => writesIn(value).includes(write));
     return found.length === 0 ? [] : [{ fields, offsets: found.map(([position]) => index - position) }];
@@ -146,7 +168,9 @@ function rateLayouts(place: Place, disks: readonly Disk[], samples: readonly Sam
   if (sightings.length === 0 && !LOG_NAME.test(place.name)) return [];
 
   // Raft's log often begins with a dummy entry, so that its indexes start at 1.
-  const firsts = disks.flatMap((fields) => itemsAt(place, fields).flatMap(([position, { value }]) => (position === 0 ? [value] : [])));
+  const firsts = disks.flatMap((fields) =>
+    itemsAt(place, fields).flatMap(([position, { value }]) => (position === 0 ? [value] : [])),
+  );
   const hasDummy = firsts.some((entry) => entryCommand(entry) === null && (entry === null || entryEpoch(entry) === 0));
   const usualShift = hasDummy || (!place.isList && firsts.length === 0) ? 0 : 1;
   const mayHaveDummy = firsts.every((entry) => (entryEpoch(entry) ?? 0) === 0);
@@ -163,21 +187,36 @@ function rateLayouts(place: Place, disks: readonly Disk[], samples: readonly Sam
     const shifts = mayHaveDummy || base !== null ? [usualShift, 1 - usualShift] : [usualShift];
     return shifts.map((shift): LogLayout => ({ ...place, base, shift }));
   });
+
   return layouts.flatMap((layout) => {
-    const hits = sightings.filter(({ fields, offsets }) => offsets.includes(baseOf(layout, fields) + layout.shift)).length;
+    const hits = sightings.filter(({ fields, offsets }) =>
+      offsets.includes(baseOf(layout, fields) + layout.shift),
+    ).length;
     return hits >= HITS_PER_MISS * (sightings.length - hits) ? [{ layout, hits }] : [];
   });
 }
 
-/** `sampled` are the disks that can confirm a base. If none of them comes after a compaction, only a number of the snapshot's will do. */
+/**
+ * `sampled` are the disks that can confirm a base. If none of them comes after a compaction, only a number of the
+ * snapshot's will do.
+ */
 function possibleBases({ name }: Place, disks: readonly Disk[], sampled: readonly Disk[]): (string | null)[] {
-  const paths = disks.flatMap((fields) => [...fields].flatMap(([path, { value }]) => (typeof value === 'number' ? [path] : [])));
+  const paths = disks.flatMap((fields) =>
+    [...fields].flatMap(([path, { value }]) => (typeof value === 'number' ? [path] : [])),
+  );
   const numbers = [...new Set(paths)].filter((path) => !EPOCH_KEY.test(path));
 
   const storesOn = (fields: Disk): string[] =>
-    [...fields].flatMap(([path, { value }]) => (!`${name}.`.startsWith(`${path}.`) && hasStoreValues(value) ? [path] : []));
+    [...fields].flatMap(([path, { value }]) =>
+      !`${name}.`.startsWith(`${path}.`) && hasStoreValues(value) ? [path] : [],
+    );
+
   const stores = new Set(disks.flatMap(storesOn));
-  const likely = [...numbers.filter(isSnapshotIndex), ...numbers.filter((path) => stores.has(path.replace(/\.[^.]*$|\[0\]$/, '')))];
+  const likely = [
+    ...numbers.filter(isSnapshotIndex),
+    ...numbers.filter((path) => stores.has(path.replace(/\.[^.]*$|\[0\]$/, ''))),
+  ];
+
   const canConfirm = stores.size === 0 || sampled.some((fields) => storesOn(fields).length > 0);
   return [...new Set(canConfirm ? [...likely, null, ...numbers] : likely)];
 }

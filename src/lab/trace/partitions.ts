@@ -39,4 +39,5 @@ function parsePartition(text: string): { side: string[]; isCut: boolean } | null
   return side === undefined ? null : { side: side.split(', '), isCut: cut !== undefined };
 }
 
-export const separates = ({ side }: Partition, one: string, other: string): boolean => side.includes(one) !== side.includes(other);
+export const separates = ({ side }: Partition, one: string, other: string): boolean =>
+  side.includes(one) !== side.includes(other);

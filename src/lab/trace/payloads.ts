@@ -44,6 +44,7 @@ export function entryName(entry: unknown): string {
 export function entryStamp(entry: unknown): string | null {
   if (requestName(entry) === null && !isNoOp(entry, entryEpoch(entry))) return null;
   if (typeof entry === 'string') return compactValue(entry);
+
   if (Array.isArray(entry)) {
     const end = entry.findIndex((item) => typeof [item].flat()[0] !== 'number');
     const numbers = entry.slice(0, end === -1 ? 1 : end).map((item) => compactValue(item));
@@ -53,8 +54,12 @@ export function entryStamp(entry: unknown): string | null {
   const fields = Object.entries(isRecord(entry) ? entry : {});
   const isFlat = isRecord(entry) && isRequest(entry);
   const named = fields.filter(([key]) => EPOCH_FIELD.test(key));
-  const numeric = fields.filter(([key, value]) => typeof [value].flat()[0] === 'number' && !(isFlat && REQUEST_FIELD.test(key)));
-  const texts = (named.length > 0 ? named : numeric).slice(0, ITEMS_MAX).map(([key, value]) => `${fieldName(key)} ${compactValue(value)}`);
+  const numeric = fields.filter(
+    ([key, value]) => typeof [value].flat()[0] === 'number' && !(isFlat && REQUEST_FIELD.test(key)),
+  );
+  const texts = (named.length > 0 ? named : numeric)
+    .slice(0, ITEMS_MAX)
+    .map(([key, value]) => `${fieldName(key)} ${compactValue(value)}`);
   return texts.length === 0 ? null : texts.join(', ');
 }
 
@@ -78,7 +83,10 @@ const fieldName = (key: string): string => escapeControlChars(truncateText(key, 
 
 /** Formats a value for a sentence: requests by their names, and long lists and strings by their ends. */
 export function compactValue(value: unknown, depth = 0): string {
-  if (typeof value === 'string') return /^[\w-]{1,20}$/.test(value) ? value : formatJsonValue(shortenMiddle(value, STRING_LENGTH_MAX));
+  if (typeof value === 'string') {
+    return /^[\w-]{1,20}$/.test(value) ? value : formatJsonValue(shortenMiddle(value, STRING_LENGTH_MAX));
+  }
+
   if (typeof value !== 'object' || value === null) return jsonText(value);
   if (depth > DEPTH_MAX) return '…';
 
@@ -128,10 +136,12 @@ const isTypeField = (key: string): boolean => TYPE_FIELDS.some((field) => field.
 
 /** Guesses a message's name, because each student invents their own format. */
 export function messageName(message: unknown): string {
-  const fields: [string, unknown][] = typeof message === 'object' && message !== null ? Object.entries(message) : [['', message]];
+  const fields: [string, unknown][] =
+    typeof message === 'object' && message !== null ? Object.entries(message) : [['', message]];
   const strings = fields.flatMap(([key, value]) => (typeof value === 'string' && value !== '' ? [{ key, value }] : []));
   const typed = TYPE_FIELDS.flatMap((field) => strings.filter(({ key }) => key.toLowerCase() === field.toLowerCase()));
   const wrapper = fields.length === 1 && !Array.isArray(message) ? fields[0]?.[0] : '';
+
   // Go and Java programs often number their kinds of messages.
   const numbered = fields.find(([key, value]) => typeof value === 'number' && /^(?:type|kind|tag)$/i.test(key));
   const name = typed[0]?.value ?? numbered?.join(' ') ?? strings[0]?.value ?? wrapper ?? '';

@@ -1,6 +1,6 @@
 /**
- * The trace file of a lab 7 run: one JSON object. Events are numbered from 1 in the order of the file, and times are virtual microseconds. Readers
- * ignore unknown fields, so adding one needs no new formatVersion.
+ * The trace file of a lab 7 run: one JSON object. Events are numbered from 1 in the order of the file, and times are
+ * virtual microseconds. Readers ignore unknown fields, so adding one needs no new formatVersion.
  *
  * The file has neither the seed nor the plan of the run, so it can't be used to predict other hidden runs.
  */
@@ -19,8 +19,17 @@ const located = z.object({ lines: z.array(z.object({ file: z.string(), line: cou
 const action = z.discriminatedUnion('do', [
   located.extend({ do: z.literal('send'), to: name, message: payload }),
   located.extend({ do: z.literal('request'), to: name, n: z.number(), command: z.string() }),
-  /** `command` is the request that the reply completes. It's null if the client ignores the reply because it's no longer waiting for it. */
-  located.extend({ do: z.literal('reply'), to: z.string(), n: z.number(), command: z.string().nullable(), value: z.string().nullable() }),
+  /**
+   * `command` is the request that the reply completes. It's null if the client ignores the reply because it's no longer
+   * waiting for it.
+   */
+  located.extend({
+    do: z.literal('reply'),
+    to: z.string(),
+    n: z.number(),
+    command: z.string().nullable(),
+    value: z.string().nullable(),
+  }),
   located.extend({ do: z.literal('reject'), to: z.string(), n: z.number(), try: name.nullable() }),
   located.extend({ do: z.literal('persist'), values: z.array(z.tuple([z.string(), payload])) }),
   /** `after` is a range in milliseconds, or null to cancel the timer. */
@@ -52,7 +61,10 @@ const event = z.discriminatedUnion('type', [
   /** A client sends a request, or retries it. */
   z.object({ ...common, type: z.literal('call'), node: name, retry: z.boolean() }),
   z.object({ ...common, type: z.literal('crash'), node: name }),
-  /** The network changes. `isolated` lists the servers that are on the cut-off side of a partition from now on. `link` and `partition` are what's cut or healed. */
+  /**
+   * The network changes. `isolated` lists the servers that are on the cut-off side of a partition from now on. `link`
+   * and `partition` are what's cut or healed.
+   */
   z.object({
     ...common,
     type: z.literal('network'),
@@ -71,11 +83,22 @@ export const traceSchema = z.object({
   summary: z.string(),
   servers: z.array(name).min(1).max(20),
   clients: z.array(name).max(20),
-  /** The longest that a message usually takes. A message that was sent within this time of the end may still be in flight. */
+  /**
+   * The longest that a message usually takes. A message that was sent within this time of the end may still be in
+   * flight.
+   */
   latency: count,
-  /** `steps` are the events that explain the violation, in order. The last one is where it shows. `lacksLeader` is for liveness. */
+  /**
+   * `steps` are the events that explain the violation, in order. The last one is where it shows. `lacksLeader` is for
+   * liveness.
+   */
   violation: z
-    .object({ rule: z.string(), text: z.string(), lacksLeader: z.boolean().optional(), steps: z.array(eventNumber).min(1).max(99) })
+    .object({
+      rule: z.string(),
+      text: z.string(),
+      lacksLeader: z.boolean().optional(),
+      steps: z.array(eventNumber).min(1).max(99),
+    })
     .nullable(),
   /** The files that the actions' lines refer to, each with its text. */
   sources: z.array(z.tuple([z.string(), z.string()])).optional(),

@@ -53,6 +53,7 @@ export function serverStatesAfter({ servers, events }: LabTrace, last: number): 
     if (event.type === 'network') for (const state of states.values()) applyNetwork(state, event);
     const state = event.type === 'network' ? undefined : states.get(event.node);
     if (state === undefined) continue;
+
     applyEvent(state, event, i + 1);
     for (const [name, value] of event.state) state.variables.set(name, { value, event: i + 1 });
     for (const action of event.actions) applyAction(state, action, i + 1);
@@ -77,10 +78,12 @@ function applyNetwork(state: ServerState, { isolated, link }: Extract<TraceEvent
 export function applyEvent(state: ServerState, event: TraceEvent, number: number): void {
   if (event.type === 'timer') endTimer(state, event.name, number);
   if (event.type !== 'start' && event.type !== 'crash') return;
+
   Object.assign(state, { isUp: event.type === 'start', epoch: null, applied: 0, snapshot: 0, timerEnded: number });
   state.entries.clear();
   state.timers.clear();
   state.variables.clear();
+
   // A crash can lose the write that was in progress, so the disk at startup overrides what was persisted.
   if (event.type === 'start') state.disk = new Map(event.disk.map(([key, value]) => [key, { value, event: number }]));
 }
@@ -97,9 +100,10 @@ export function applyAction(state: ServerState, action: TraceAction, event: numb
   else if (action.do === 'apply' || action.do === 'snapshot') state.applied = action.index;
   else if (action.do === 'timer' && action.after === null) endTimer(state, action.name, event);
   else if (action.do === 'timer') state.timers.set(action.name, event);
-  else if (action.do === 'persist')
+  else if (action.do === 'persist') {
     for (const [key, value] of action.values) {
       if (value === null) state.disk.delete(key);
       else state.disk.set(key, { value, event });
     }
+  }
 }

@@ -22,7 +22,11 @@ export function findStoredEntries(state: ServerState): StoredLog {
 }
 
 /** A program's own `stored` report comes before its disk. */
-export function readDiskContents({ variables, disk, layout }: Pick<ServerState, 'variables' | 'disk' | 'layout'>): DiskContents {
+export function readDiskContents({
+  variables,
+  disk,
+  layout,
+}: Pick<ServerState, 'variables' | 'disk' | 'layout'>): DiskContents {
   const fields = diskFields(disk);
   const values = [...disk].map(([key, { value }]): [string, unknown] => [key, value]);
   const log = layout === null ? null : readLog(layout, fields);
@@ -31,7 +35,11 @@ export function readDiskContents({ variables, disk, layout }: Pick<ServerState, 
   const { value: reported, event = 0 } = variables.get('stored') ?? {};
   const first = variables.get('storedFrom')?.value ?? 1;
   if (Array.isArray(reported) && typeof first === 'number' && Number.isSafeInteger(first)) {
-    return { log: new Map(reported.map((value: unknown, i) => [first + i, { value, event }])), snapshotIndex: first - 1, keys };
+    return {
+      log: new Map(reported.map((value: unknown, i) => [first + i, { value, event }])),
+      snapshotIndex: first - 1,
+      keys,
+    };
   }
 
   const ends = [...fields].flatMap(([path, { value }]) =>
@@ -46,7 +54,11 @@ function readLog(layout: LogLayout, fields: Disk): StoredLog | null {
   if (layout.isList && layout.base === null && hasSnapshot(fields)) return null;
 
   const offset = baseOf(layout, fields) + layout.shift;
-  const entries = itemsAt(layout, fields).map(([position, stored]): [number, StoredEntry] => [position + offset, stored]);
+  const entries = itemsAt(layout, fields).map(([position, stored]): [number, StoredEntry] => [
+    position + offset,
+    stored,
+  ]);
+
   // A dummy entry may take the place of the snapshot's last one.
   const isDummy = ([index, { value }]: [number, StoredEntry]): boolean =>
     index <= 0 || (index === lastCovered(layout.base ?? '', baseOf(layout, fields)) && entryCommand(value) === null);

@@ -1,16 +1,19 @@
+import type { ProgramFiles } from '../../programs/program.ts';
+import { summarizePlan } from '../replicated-log/narration.ts';
 /** Writes the outcome of a run as a trace file, with one event per line. */
 import type { RunOutcome } from '../replicated-log/state.ts';
 import { LOG_LAB_STEPS } from '../replicated-log/steps.ts';
-import { summarizePlan } from '../replicated-log/narration.ts';
 import { toTraceEvents } from './events.ts';
 import { TRACE_FORMAT, TRACE_VERSION } from './format.ts';
 import type { LabTrace, TraceEventInput } from './schema.ts';
 import { briefRows } from './story/lines.ts';
 import type { TraceStory } from './story/rows.ts';
 import { tellStory } from './story/story.ts';
-import type { ProgramFiles } from '../../programs/program.ts';
 
-/** A program can print a megabyte per event. If its values exceed this many characters in total, the longest ones are cut. */
+/**
+ * A program can print a megabyte per event. If its values exceed this many characters in total, the longest ones are
+ * cut.
+ */
 const VALUES_MAX = 20_000_000;
 const KEPT_MIN = 100;
 
@@ -34,6 +37,7 @@ export function tellRun(outcome: RunOutcome, files: ProgramFiles = {}): ToldRun 
     state,
     key,
   }));
+
   const trace = { ...file, events };
   const story = tellStory(trace);
 
@@ -43,6 +47,7 @@ export function tellRun(outcome: RunOutcome, files: ProgramFiles = {}): ToldRun 
     violation: file.violation && { ...file.violation, steps: [...story.steps] },
     events: file.events.map((event, i) => (listed.has(i + 1) ? { ...event, key: true } : event)),
   });
+
   return { trace, story, text, numbers };
 }
 
@@ -56,7 +61,10 @@ function formatFile({ events, ...head }: TraceFile): string {
 function convertRun(outcome: RunOutcome, files: ProgramFiles): { file: TraceFile; numbers: number[] } {
   const { plan, names, violation, entries } = outcome;
   const { events, numbers } = toTraceEvents(outcome, makeValueTruncator(outcome));
-  const named = new Set(entries.flatMap(({ printed = [] }) => printed.flatMap(({ lines = [] }) => lines.map(({ file }) => file))));
+  const named = new Set(
+    entries.flatMap(({ printed = [] }) => printed.flatMap(({ lines = [] }) => lines.map(({ file }) => file))),
+  );
+
   // A stack trace names lines even in a language whose actions don't.
   const sources = Object.entries(files).filter(([file]) => named.has(file) || violation?.text.includes(file) === true);
 
@@ -66,7 +74,9 @@ function convertRun(outcome: RunOutcome, files: ProgramFiles): { file: TraceFile
     title: `Step ${plan.step}: ${LOG_LAB_STEPS[plan.step - 1]?.title ?? ''}`,
     summary: summarizePlan(plan),
     servers: [...names],
-    clients: plan.clients.map((_, i) => `c${i + 1}`).filter((name) => outcome.attempts.some(({ client }) => client === name)),
+    clients: plan.clients
+      .map((_, i) => `c${i + 1}`)
+      .filter((name) => outcome.attempts.some(({ client }) => client === name)),
     latency: plan.delay[1] * 1000,
     violation: violation && {
       rule: violation.rule,
@@ -77,6 +87,7 @@ function convertRun(outcome: RunOutcome, files: ProgramFiles): { file: TraceFile
     ...(sources.length === 0 ? {} : { sources }),
     events,
   };
+
   return { file, numbers };
 }
 
@@ -88,9 +99,12 @@ function makeValueTruncator({ entries }: RunOutcome): <T>(value: T) => T | strin
   let limit = VALUES_MAX;
   const totalWith = (most: number): number => lengths.reduce((sum, length) => sum + Math.min(most, length), 0);
   if (totalWith(Infinity) <= VALUES_MAX) return (value) => value;
+
   while (limit > KEPT_MIN && totalWith(limit) > VALUES_MAX) limit = Math.floor(limit / 2);
   return (value) => {
     const text = typeof value === 'string' ? value : JSON.stringify(value);
-    return text.length <= limit ? value : `${text.slice(0, limit)}… (${text.length - limit} more characters weren't saved)`;
+    return text.length <= limit
+      ? value
+      : `${text.slice(0, limit)}… (${text.length - limit} more characters weren't saved)`;
   };
 }

@@ -1,11 +1,11 @@
 /**
- * Validates the arguments of the library's API. JavaScript callers can pass any value, and a wrong one would otherwise fail far from the
- * call.
+ * Validates the arguments of the library's API. JavaScript callers can pass any value, and a wrong one would otherwise
+ * fail far from the call.
  */
 import { bytesOfArray, bytesOfUtf8, type Bytes } from '../../base/bytes.ts';
-import type { Data } from '../simulate-types.d.ts';
 import { closestMatch } from '../../base/text.ts';
 import type { Report } from '../../programs/program.ts';
+import type { Data } from '../simulate-types.d.ts';
 
 const REPORT_TEXT_MAX = 1000;
 
@@ -13,7 +13,9 @@ const REPORT_TEXT_MAX = 1000;
 export class LimitError extends TypeError {}
 
 export function checkPathArgument(what: string, path: unknown): void {
-  if (typeof path !== 'string') throw new TypeError(`${what}: the path must be a string, but got ${describeValue(path)}`);
+  if (typeof path !== 'string') {
+    throw new TypeError(`${what}: the path must be a string, but got ${describeValue(path)}`);
+  }
 }
 
 /** Encodes a znode's data. */
@@ -25,8 +27,9 @@ export function encodeData(what: string, data: Data): Bytes {
 }
 
 export function checkDurationArgument(what: string, ms: unknown): void {
-  if (typeof ms !== 'number' || !(ms >= 0))
+  if (typeof ms !== 'number' || !(ms >= 0)) {
     throw new TypeError(`${what}: expected a non-negative number of milliseconds, but got ${describeValue(ms)}`);
+  }
 }
 
 export function checkFunctionArgument(what: string, found: unknown): void {
@@ -46,8 +49,9 @@ export function checkOptionKeys(what: string, options: object, known: Readonly<R
 
 /** Scenarios refer to these names in conditions, so each must be one word. */
 function checkName(what: string, name: unknown, example: string): void {
-  if (typeof name !== 'string' || !/^[^\s\p{C}]{1,64}$/u.test(name))
+  if (typeof name !== 'string' || !/^[^\s\p{C}]{1,64}$/u.test(name)) {
     throw new TypeError(`${what}: a name must be one word, such as "${example}", but got ${describeValue(name)}`);
+  }
 }
 
 export function checkWorkloadName(name: unknown): void {
@@ -56,13 +60,15 @@ export function checkWorkloadName(name: unknown): void {
 
 /** Turns the argument of `report` into text. Anything but a string becomes JSON. */
 export function parseReport(values: unknown): Report {
-  if (typeof values !== 'object' || values === null || Array.isArray(values))
+  if (typeof values !== 'object' || values === null || Array.isArray(values)) {
     throw new TypeError(`report: expected an object such as { role: 'active' }, but got ${describeValue(values)}`);
+  }
   return Object.entries(values).map(([name, value]: [string, unknown]) => {
     checkName('report', name, 'role');
     const text = typeof value === 'string' ? value : (JSON.stringify(value, listEntries) ?? 'null');
-    if (text.length > REPORT_TEXT_MAX)
+    if (text.length > REPORT_TEXT_MAX) {
       throw new LimitError(`report: "${name}" has ${text.length} characters, but the limit is ${REPORT_TEXT_MAX}`);
+    }
     return [name, text];
   });
 }

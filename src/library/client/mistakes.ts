@@ -6,10 +6,12 @@ import type { ClientRequest } from './requests.ts';
 
 export function findWrongNumber(operation: Submission): string | undefined {
   for (const step of stepsOf(operation)) {
-    if ('version' in step && !Number.isSafeInteger(step.version))
+    if ('version' in step && !Number.isSafeInteger(step.version)) {
       return `the version must be a whole number, such as stat.version, but got ${show(step.version)}`;
-    if ('ttlMs' in step && !Number.isSafeInteger(step.ttlMs))
+    }
+    if ('ttlMs' in step && !Number.isSafeInteger(step.ttlMs)) {
       return `the ttl must be a whole number of milliseconds, but got ${show(step.ttlMs)}`;
+    }
   }
   return undefined;
 }
@@ -20,7 +22,9 @@ export function findRequestWarning({ operation, ignored }: ClientRequest<unknown
     if (!('path' in step) || typeof step.path !== 'string') continue;
     // As in PathUtils.validatePath, a sequential znode's path is checked with its number.
     const path = 'mode' in step && String(step.mode).includes('SEQUENTIAL') ? `${step.path}1` : step.path;
-    if (!isValidPath(path)) return `Java's client would reject the path ${show(step.path)}, because it ${describeInvalidPath(path)}`;
+    if (!isValidPath(path)) {
+      return `Java's client would reject the path ${show(step.path)}, because it ${describeInvalidPath(path)}`;
+    }
   }
   return ignored;
 }
@@ -33,5 +37,6 @@ function describeInvalidPath(path: string): string {
   return /\/\.\.?(?:\/|$)/.test(path) ? 'is relative' : "has a character that isn't allowed";
 }
 
-const stepsOf = (operation: Submission): readonly (Submission | Operation)[] => (operation.op === 'multi' ? operation.ops : [operation]);
+const stepsOf = (operation: Submission): readonly (Submission | Operation)[] =>
+  operation.op === 'multi' ? operation.ops : [operation];
 const show = (value: unknown): string => (typeof value === 'bigint' ? `${value}n` : JSON.stringify(value));

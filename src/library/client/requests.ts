@@ -1,16 +1,25 @@
-/** The `Client` methods that ask ZooKeeper: which request each sends, and what it makes of the reply. The library, the sandbox, and lab 4 share them. */
+/**
+ * The `Client` methods that ask ZooKeeper: which request each sends, and what it makes of the reply. The library, the
+ * sandbox, and lab 4 share them.
+ */
 import { arrayOfBytes, noBytes, utf8OfBytes } from '../../base/bytes.ts';
-import type { CreateOptions, Data, MultiResult, MultiStep, Stat } from '../simulate-types.d.ts';
-import { describeOutput } from '../../text/narration/operations.ts';
+import type { ZooKeeperReply } from '../../programs/program.ts';
 import { describeCommandFault } from '../../text/command-faults.ts';
+import { describeOutput } from '../../text/narration/operations.ts';
 import { zkCliOutputLines } from '../../text/zkcli-output.ts';
+import { CommandError } from '../../zookeeper/client/command-error.ts';
 import type { ClientOperation, Submission } from '../../zookeeper/client/items.ts';
 import { isSequence } from '../../zookeeper/client/sequence.ts';
-import { CommandError } from '../../zookeeper/client/command-error.ts';
-import { parseCommand, type Command } from '../../zookeeper/client/zkcli.ts';
 import { formatResult } from '../../zookeeper/client/zkcli-result.ts';
-import { OPEN_ACL_UNSAFE, type CreateMode, type ErrorCode, type Operation, type Result } from '../../zookeeper/server/protocol.ts';
-import type { ZooKeeperReply } from '../../programs/program.ts';
+import { parseCommand, type Command } from '../../zookeeper/client/zkcli.ts';
+import {
+  OPEN_ACL_UNSAFE,
+  type CreateMode,
+  type ErrorCode,
+  type Operation,
+  type Result,
+} from '../../zookeeper/server/protocol.ts';
+import type { CreateOptions, Data, MultiResult, MultiStep, Stat } from '../simulate-types.d.ts';
 import { checkOptionKeys, checkPathArgument, encodeData } from './arguments.ts';
 
 export class ZooKeeperError extends Error {
@@ -33,21 +42,37 @@ export interface ClientRequest<T> {
   readonly ignored?: string | undefined;
 }
 
-const CREATE_OPTIONS: Readonly<Record<keyof CreateOptions, true>> = { ephemeral: true, sequential: true, container: true, ttl: true };
+const CREATE_OPTIONS: Readonly<Record<keyof CreateOptions, true>> = {
+  ephemeral: true,
+  sequential: true,
+  container: true,
+  ttl: true,
+};
 
-/** Each throws a TypeError for invalid arguments. Results are copies, because a reply shares its objects with the servers and the invariants. */
+/**
+ * Each throws a TypeError for invalid arguments. Results are copies, because a reply shares its objects with the
+ * servers and the invariants.
+ */
 export const REQUESTS = {
   create: (path: string, data: Data = '', options: CreateOptions = {}): ClientRequest<string> => {
     checkPathArgument('create', path);
     checkOptionKeys('create', options, CREATE_OPTIONS);
-    const read = (result: Result | null): string => (result !== null && 'path' in result ? (result.path ?? path) : path);
+    const read = (result: Result | null): string =>
+      result !== null && 'path' in result ? (result.path ?? path) : path;
     return { ...request(createOperation('create', path, data, options), read), ignored: findIgnoredOptions(options) };
   },
-  get: (path: string, watch?: unknown): ClientRequest<{ readonly data: Uint8Array; readonly text: string; readonly stat: Stat }> => {
+  get: (
+    path: string,
+    watch?: unknown,
+  ): ClientRequest<{ readonly data: Uint8Array; readonly text: string; readonly stat: Stat }> => {
     checkPathArgument('get', path);
     return request({ op: 'getData', path, watch: watch !== undefined }, (result) => {
       if (result?.op !== 'getData') throw new TypeError('the reply to get has no data');
-      return { data: arrayOfBytes(result.data ?? noBytes), text: utf8OfBytes(result.data ?? noBytes), stat: { ...result.stat } };
+      return {
+        data: arrayOfBytes(result.data ?? noBytes),
+        text: utf8OfBytes(result.data ?? noBytes),
+        stat: { ...result.stat },
+      };
     });
   },
   exists: (path: string, watch?: unknown): ClientRequest<Stat | null> => {
@@ -77,7 +102,9 @@ export const REQUESTS = {
     return request({ op: 'sync', path }, () => undefined);
   },
   multi: (steps: readonly MultiStep[]): ClientRequest<readonly MultiResult[]> => {
-    if (!Array.isArray(steps)) throw new TypeError(`multi: expected an array of operations, but got ${JSON.stringify(steps)}`);
+    if (!Array.isArray(steps)) {
+      throw new TypeError(`multi: expected an array of operations, but got ${JSON.stringify(steps)}`);
+    }
     const built = request({ op: 'multi', ops: steps.map(stepOperation) }, (result) => {
       if (result?.op !== 'multi') throw new TypeError('the reply to multi has no results');
       return result.results.map(({ result: each }) => (each !== null && 'path' in each ? each.path : statIn(each)));
@@ -105,7 +132,10 @@ function readCommand(line: string): Command {
   }
 }
 
-function request<T>(operation: Submission, read: (result: Result | null, reply: ZooKeeperReply) => T): ClientRequest<T> {
+function request<T>(
+  operation: Submission,
+  read: (result: Result | null, reply: ZooKeeperReply) => T,
+): ClientRequest<T> {
   const decode = (reply: ZooKeeperReply): T => {
     if (reply.error !== 'OK') throw new ZooKeeperError(reply.error, pathOf(operation));
     throwFailedStep(operation, reply.result);
@@ -122,7 +152,10 @@ function statIn(result: Result | null): Stat | null {
   return result !== null && 'stat' in result && result.stat !== null ? { ...result.stat } : null;
 }
 
-/** Throws the error of the failed step, if any. ZooKeeper answers a failed `multi` with OK and puts the errors into the results of its steps. */
+/**
+ * Throws the error of the failed step, if any. ZooKeeper answers a failed `multi` with OK and puts the errors into the
+ * results of its steps.
+ */
 function throwFailedStep(operation: Submission, result: Result | null): void {
   if (operation.op !== 'multi' || result?.op !== 'multi') return;
   const at = result.results.findIndex(({ error }) => error !== 'OK' && error !== 'RUNTIMEINCONSISTENCY');
@@ -139,14 +172,20 @@ const STEP_OPTIONS = {
 
 function stepOperation(step: MultiStep): Operation {
   const verb = (['create', 'set', 'delete', 'check'] as const).find((each) => each in Object(step));
-  if (verb === undefined)
+  if (verb === undefined) {
     throw new TypeError(
       `multi: each operation must be { create: path }, { set: path, data }, { delete: path }, or { check: path, version }, but got ${JSON.stringify(step)}`,
     );
+  }
+
   checkOptionKeys(`${verb} in multi`, step, { [verb]: true, ...STEP_OPTIONS[verb] });
   checkPathArgument(`${verb} in multi`, Reflect.get(step, verb));
   if ('create' in step) return createOperation('create in multi', step.create, step.data ?? '', step);
-  if ('set' in step) return { op: 'setData', path: step.set, data: encodeData('set in multi', step.data), version: step.version ?? -1 };
+
+  if ('set' in step) {
+    return { op: 'setData', path: step.set, data: encodeData('set in multi', step.data), version: step.version ?? -1 };
+  }
+
   if ('delete' in step) return { op: 'delete', path: step.delete, version: step.version ?? -1 };
   return { op: 'check', path: step.check, version: step.version ?? -1 };
 }
@@ -167,5 +206,7 @@ function findIgnoredOptions(options: CreateOptions): string | undefined {
   if (!options.container) return undefined;
   if (options.ttl !== undefined) return 'ZooKeeper has no container with a TTL, so "container" was ignored';
   const others = (['ephemeral', 'sequential'] as const).filter((name) => options[name]);
-  return others.length === 0 ? undefined : `ZooKeeper has no ${others.join(' or ')} container, so this asks for a plain one`;
+  return others.length === 0
+    ? undefined
+    : `ZooKeeper has no ${others.join(' or ')} container, so this asks for a plain one`;
 }

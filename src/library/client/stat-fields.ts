@@ -16,7 +16,10 @@ export function describeUnknownStatField(field: string, known: readonly string[]
   return `a Stat has no field "${field}". Did you mean ${ZKCLI_NAMES.get(closest) ?? closest}?`;
 }
 
-/** Returns the line that reads the field. QuickJS records no position for destructuring, so its stack can name an earlier statement. */
+/**
+ * Returns the line that reads the field. QuickJS records no position for destructuring, so its stack can name an
+ * earlier statement.
+ */
 export function locateFieldRead({ file, line }: SourceLine, source: string, field: string): SourceLine {
   const later = source.split('\n').slice(Math.max(0, line - 1));
   const distance = later.findIndex((text) => withoutComments(text).split(/\W+/).includes(field));

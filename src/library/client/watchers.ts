@@ -6,16 +6,23 @@ import type { ErrorCode } from '../../zookeeper/server/protocol.ts';
 export class Watchers<W> {
   #watches: { readonly path: string; readonly table: WatchTable; readonly watcher: W }[] = [];
 
-  /** Call this as soon as the read's reply arrives, before any event can trigger it. Returns whether the read left a watch. */
+  /**
+   * Call this as soon as the read's reply arrives, before any event can trigger it. Returns whether the read left a
+   * watch.
+   */
   add(operation: Submission, error: ErrorCode, watcher: W): boolean {
     const isMissing = operation.op === 'exists' && error === 'NONODE';
     if (!('watch' in operation) || !operation.watch || (error !== 'OK' && !isMissing)) return false;
+
     const table = operation.op === 'getChildren' ? 'child' : 'data';
     this.#watches.push({ path: operation.path ?? '', table: isMissing ? 'exist' : table, watcher });
     return true;
   }
 
-  /** Removes and returns the watchers that an event triggers. As in ZKWatchManager, each comes once, however often it was registered. */
+  /**
+   * Removes and returns the watchers that an event triggers. As in ZKWatchManager, each comes once, however often it
+   * was registered.
+   */
   take(path: string, consumed: readonly WatchTable[]): W[] {
     const due = new Set(this.#watches.filter((watch) => watch.path === path && consumed.includes(watch.table)));
     this.#watches = this.#watches.filter((watch) => !due.has(watch));

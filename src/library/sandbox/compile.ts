@@ -1,13 +1,14 @@
 /**
- * Turns a program's files into the modules that the interpreter runs. QuickJS's stack traces end at an `await` and don't locate loops, so both
- * get a marker with their line. So does each assertion, to tell whether a run reached it. No line moves.
+ * Turns a program's files into the modules that the interpreter runs. QuickJS's stack traces end at an `await` and
+ * don't locate loops, so both get a marker with their line. So does each assertion, to tell whether a run reached it.
+ * No line moves.
  */
 import { parser } from '@lezer/javascript';
-import { stripTypes } from './strip-types.ts';
-import { InputError } from '../../scenario/input-error.ts';
 import { importCandidates, withoutComments } from '../../programs/files.ts';
 import { mainFileOf, type ProgramFiles, type SourceLine } from '../../programs/program.ts';
+import { InputError } from '../../scenario/input-error.ts';
 import { HELPERS_FILE, HELPERS_SOURCE, PACKAGE_NAME } from './package-files.ts';
+import { stripTypes } from './strip-types.ts';
 
 export interface CompiledProgram {
   readonly main: string;
@@ -29,13 +30,17 @@ export function compileProgram(files: ProgramFiles): CompiledProgram {
   const scripts = Object.entries({ ...files, [HELPERS_FILE]: HELPERS_SOURCE }).map(
     ([file, source]) => [file, stripTypes(source, file, { keepUnusedImports: false })] as const,
   );
-  for (const [file, source] of Object.entries(files))
+  for (const [file, source] of Object.entries(files)) {
     refuseNamespaces(
       file,
       source,
       scripts.map(([, script]) => script),
     );
-  const modules = scripts.map(([file, script]) => [file, addMarkers(script, file, names, markers, assertions)] as const);
+  }
+
+  const modules = scripts.map(
+    ([file, script]) => [file, addMarkers(script, file, names, markers, assertions)] as const,
+  );
   return { main: mainFileOf(files), modules: new Map(modules), markers, assertions };
 }
 
@@ -46,8 +51,12 @@ function refuseNamespaces(file: string, source: string, scripts: readonly string
   while (cursor.next(cursor.name !== 'AmbientDeclaration')) {
     if (cursor.name !== 'NamespaceDeclaration') continue;
     const [, name] =
-      /^\w+\s+(\w+).*\bexport\s+(?:const|let|var|async|function|class|enum)\b/s.exec(source.slice(cursor.from, cursor.to)) ?? [];
-    if (name === undefined || !scripts.some((script) => new RegExp(`\\b${name}\\b`).test(withoutComments(script)))) continue;
+      /^\w+\s+(\w+).*\bexport\s+(?:const|let|var|async|function|class|enum)\b/s.exec(
+        source.slice(cursor.from, cursor.to),
+      ) ?? [];
+    if (name === undefined || !scripts.some((script) => new RegExp(`\\b${name}\\b`).test(withoutComments(script)))) {
+      continue;
+    }
     throw new InputError(
       { file, line: makeLineCounter(source)(cursor.from), column: 1 },
       `Zablab doesn't support TypeScript namespaces with values. Use an object instead: const ${name} = { … }`,
@@ -56,10 +65,18 @@ function refuseNamespaces(file: string, source: string, scripts: readonly string
 }
 
 export function resolveImport(names: readonly string[], importer: string, specifier: string): string | undefined {
-  return specifier === PACKAGE_NAME ? specifier : importCandidates(importer, specifier).find((name) => names.includes(name));
+  return specifier === PACKAGE_NAME
+    ? specifier
+    : importCandidates(importer, specifier).find((name) => names.includes(name));
 }
 
-function addMarkers(script: string, file: string, names: readonly string[], markers: SourceLine[], assertions: SourceLine[]): string {
+function addMarkers(
+  script: string,
+  file: string,
+  names: readonly string[],
+  markers: SourceLine[],
+  assertions: SourceLine[],
+): string {
   const asserted: SourceLine[] = [];
   const insertions: (readonly [at: number, text: string])[] = [];
   const lineAt = makeLineCounter(script);
@@ -82,14 +99,18 @@ function addMarkers(script: string, file: string, names: readonly string[], mark
       insertions.unshift([body.to, '}']);
     } else if (name === 'ImportDeclaration' || (name === 'ExportDeclaration' && node.getChild('from') !== null)) {
       const quoted = node.getChild('String');
-      if (quoted !== null) checkImport(names, { file, line: lineAt(from) }, script.slice(quoted.from + 1, quoted.to - 1));
+      if (quoted !== null) {
+        checkImport(names, { file, line: lineAt(from) }, script.slice(quoted.from + 1, quoted.to - 1));
+      }
     }
   }
+
   if (!isUnderstood) return script;
   assertions.push(...asserted);
   const ordered = insertions.toSorted(([a], [b]) => a - b);
   return (
-    ordered.map(([at, text], i) => script.slice(ordered[i - 1]?.[0] ?? 0, at) + text).join('') + script.slice(ordered.at(-1)?.[0] ?? 0)
+    ordered.map(([at, text], i) => script.slice(ordered[i - 1]?.[0] ?? 0, at) + text).join('') +
+    script.slice(ordered.at(-1)?.[0] ?? 0)
   );
 }
 

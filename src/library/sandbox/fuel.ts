@@ -1,6 +1,7 @@
 /**
- * Rewrites a WebAssembly module so that every loop and every bulk copy burns fuel, and the module traps when that runs out. QuickJS can't
- * interrupt its own built-in functions, and some run for hours. Unlike a watchdog, fuel needs no second thread and no clock.
+ * Rewrites a WebAssembly module so that every loop and every bulk copy burns fuel, and the module traps when that runs
+ * out. QuickJS can't interrupt its own built-in functions, and some run for hours. Unlike a watchdog, fuel needs no
+ * second thread and no clock.
  *
  * The encoding follows chapter 5 of the WebAssembly Core Specification.
  */
@@ -35,7 +36,10 @@ const MEMORY_FILL = 11;
 const NEW_GLOBAL = [0x7f, 1, OP.const, 0xff, 0xff, 0xff, 0xff, 0x07, OP.end];
 const EXPORT_KIND = { table: 1, global: 3 } as const;
 
-/** The result also exports `fuel`, its function `table`, and `stack`, the C stack's pointer, which a trap leaves where it was. */
+/**
+ * The result also exports `fuel`, its function `table`, and `stack`, the C stack's pointer, which a trap leaves where
+ * it was.
+ */
 export function addFuel(bytes: Uint8Array): Uint8Array<ArrayBuffer> {
   const reader = { bytes, at: HEADER_BYTES };
   const chunks: Chunk[] = [bytes.subarray(0, HEADER_BYTES)];
@@ -59,6 +63,7 @@ export function addFuel(bytes: Uint8Array): Uint8Array<ArrayBuffer> {
     }
     chunks.push([id], encodeNumber(section.length), section);
   }
+
   return concat(chunks);
 }
 
@@ -80,6 +85,7 @@ function appendEntries(bytes: Uint8Array, entries: readonly Chunk[]): Uint8Array
 function meterFunctions(bytes: Uint8Array, fuel: number): Uint8Array {
   const trapIfEmpty = [OP.get, fuel, OP.const, 0, OP.less, OP.if, NO_RESULT, OP.unreachable, OP.end];
   const burn = (amount: readonly number[]): number[] => [OP.get, fuel, ...amount, OP.sub, OP.set, fuel, ...trapIfEmpty];
+
   // A copy's length is on top of the stack. It's kept in the second new global, and costs a unit per 16 bytes.
   const length = fuel + 1;
   const beforeCopy = [OP.set, length, ...burn([OP.get, length, OP.const, 4, OP.shift]), OP.get, length];
@@ -90,6 +96,7 @@ function meterFunctions(bytes: Uint8Array, fuel: number): Uint8Array {
     const body = meterBody(readSized(reader), inLoop, beforeCopy);
     chunks.push(encodeNumber(body.length), body);
   }
+
   return concat(chunks);
 }
 
@@ -102,6 +109,7 @@ function meterBody(bytes: Uint8Array, inLoop: Chunk, beforeCopy: Chunk): Uint8Ar
     chunks.push(bytes.subarray(copied, at), code);
     copied = at;
   };
+
   while (reader.at < bytes.length) {
     const start = reader.at;
     const op = bytes[reader.at++] ?? 0;
@@ -109,6 +117,7 @@ function meterBody(bytes: Uint8Array, inLoop: Chunk, beforeCopy: Chunk): Uint8Ar
     if (op === OP.loop) insert(reader.at, inLoop);
     else if (op === OP.prefix && (bytes[start + 1] ?? 0) >= MEMORY_COPY) insert(start, beforeCopy);
   }
+
   return concat([...chunks, bytes.subarray(copied)]);
 }
 
@@ -128,7 +137,10 @@ const OPERAND_RANGES = [
   [0x3f, 0x42, 1], // memory.size, memory.grow, and integer constants
   [0x45, 0xc4, 0], // arithmetic
 ] as const;
-const OPERAND_COUNTS = Array.from({ length: 256 }, (_, op) => OPERAND_RANGES.find(([first, last]) => op >= first && op <= last)?.[2]);
+const OPERAND_COUNTS = Array.from(
+  { length: 256 },
+  (_, op) => OPERAND_RANGES.find(([first, last]) => op >= first && op <= last)?.[2],
+);
 const BRANCH_TABLE = 0x0e;
 const F32_CONST = 0x43;
 const F64_CONST = 0x44;

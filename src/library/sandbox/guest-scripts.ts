@@ -1,6 +1,6 @@
 /**
- * The scripts that run inside the sandbox before a program, and give it its `Client`. They hold only what can't leave the sandbox: promises
- * and callbacks. Everything else goes to host.ts as JSON, which trusts none of it.
+ * The scripts that run inside the sandbox before a program, and give it its `Client`. They hold only what can't leave
+ * the sandbox: promises and callbacks. Everything else goes to host.ts as JSON, which trusts none of it.
  */
 import { NO_SESSION } from '../../zookeeper/server/protocol.ts';
 import { REQUESTS } from '../client/requests.ts';
@@ -43,7 +43,10 @@ export function guestScript(): string {
   ));
 }
 
-/** Evaluates to a function that takes parts of the guest, and returns the globals of Node and browsers that QuickJS lacks. */
+/**
+ * Evaluates to a function that takes parts of the guest, and returns the globals of Node and browsers that QuickJS
+ * lacks.
+ */
 export function builtInsScript(): string {
   const parameters = '{ ask, client, crash, define, needFunction, pending, toBytes, toUnits }';
   return (builtIns ??= linkScript(parameters, [errors, timers, bytes, cloning], `{ ${BUILT_IN_NAMES.join()} }`));

@@ -1,12 +1,10 @@
-/** The outer half of a sandboxed program's `Client`. It turns the program's calls into commands, and the world's events into messages for guest/events.ts. */
+/**
+ * The outer half of a sandboxed program's `Client`. It turns the program's calls into commands, and the world's events
+ * into messages for guest/events.ts.
+ */
 import { assert, unreachable } from '../../base/assert.ts';
 import { closestMatch } from '../../base/text.ts';
 import { DEFAULT_CALL_TIMEOUT_MS, refusalFailure } from '../../programs/calls.ts';
-import { checkDurationArgument, checkWorkloadName, parseReport } from '../client/arguments.ts';
-import { makeRandom } from '../client/random.ts';
-import { REQUESTS, ZooKeeperError, type ClientRequest } from '../client/requests.ts';
-import { describeUnknownStatField, locateFieldRead } from '../client/stat-fields.ts';
-import { Watchers } from '../client/watchers.ts';
 import {
   mainFileOf,
   type CallOutcome,
@@ -18,7 +16,12 @@ import {
   type WarningCause,
   type ZooKeeperReply,
 } from '../../programs/program.ts';
+import { checkDurationArgument, checkWorkloadName, parseReport } from '../client/arguments.ts';
 import { findRequestWarning, findWrongNumber } from '../client/mistakes.ts';
+import { makeRandom } from '../client/random.ts';
+import { REQUESTS, ZooKeeperError, type ClientRequest } from '../client/requests.ts';
+import { describeUnknownStatField, locateFieldRead } from '../client/stat-fields.ts';
+import { Watchers } from '../client/watchers.ts';
 import { builtInsScript } from './guest-scripts.ts';
 import { findLimitBehind } from './missing-features.ts';
 
@@ -65,9 +68,11 @@ export class Host {
     request: (method, ...args) => {
       const [, build] = Object.entries(REQUESTS).find(([name]) => name === method) ?? [];
       if (build === undefined) throw new TypeError('unknown request');
+
       const request = Reflect.apply(build, undefined, reviveBytes(args) as unknown[]) as ClientRequest<unknown>;
       const mistake = findWrongNumber(request.operation);
       if (mistake !== undefined) throw new TypeError(`${String(method)}: ${mistake}`);
+
       const warning = findRequestWarning(request);
       if (warning !== undefined) this.#warn('request', warning, this.#lines.current(true));
       this.#requests.set(this.#nextId, request);
@@ -76,7 +81,13 @@ export class Host {
     open: () => this.#act({ type: 'open' }),
     sleep: (ms) => this.#begin({ type: 'sleep', id: this.#nextId, us: parseWait('sleep', ms) }),
     call: (to, message, timeoutMs = DEFAULT_CALL_TIMEOUT_MS) =>
-      this.#begin({ type: 'call', id: this.#nextId, to: clip(to), message: checkJson(message), timeoutUs: parseWait('call', timeoutMs) }),
+      this.#begin({
+        type: 'call',
+        id: this.#nextId,
+        to: clip(to),
+        message: checkJson(message),
+        timeoutUs: parseWait('call', timeoutMs),
+      }),
     answer: (id, reply) => this.#answer(id, { reply: checkJson(reply) }),
     reject: (id, code, message) => this.#answer(id, { code: clip(code), message: clip(message) }),
     refuse: (id) => this.#answer(id, refusalFailure(this.#name)),
@@ -99,7 +110,11 @@ export class Host {
       if (mistake === null) return;
 
       const place = this.#lines.current(false);
-      this.#warn('stat-field', mistake, place && locateFieldRead(place, this.#program.files[place.file] ?? '', clip(field)));
+      this.#warn(
+        'stat-field',
+        mistake,
+        place && locateFieldRead(place, this.#program.files[place.file] ?? '', clip(field)),
+      );
     },
     withdraw: (id) => {
       const warning = this.#warnings[Number(id)];
@@ -125,8 +140,9 @@ export class Host {
       return this.#begin({ type: 'begin-measure', id: this.#nextId, workload: String(workload) });
     },
     endMeasure: (id, error) => {
-      if (this.#openMeasures.delete(id))
+      if (this.#openMeasures.delete(id)) {
         this.#act({ type: 'end-measure', id: Number(id), error: error === undefined ? null : clip(error) });
+      }
     },
     random: () => this.#random(),
     exports: (names) => void (this.exports = listTexts(names)),
@@ -152,9 +168,17 @@ export class Host {
       case 'wake':
         return { type: 'settle', id: event.id };
       case 'call-end':
-        return { type: 'settle', id: event.id, ...('reply' in event.outcome ? { json: event.outcome.reply } : { error: event.outcome }) };
+        return {
+          type: 'settle',
+          id: event.id,
+          ...('reply' in event.outcome ? { json: event.outcome.reply } : { error: event.outcome }),
+        };
       case 'watch':
-        return { type: 'watch', ids: this.#watchers.take(event.path, event.consumed), event: { type: event.event, path: event.path } };
+        return {
+          type: 'watch',
+          ids: this.#watchers.take(event.path, event.consumed),
+          event: { type: event.event, path: event.path },
+        };
       case 'connection':
         return { ...event, endedWatches: event.state === 'lost' ? this.#watchers.clear() : [] };
       case 'call':
@@ -186,15 +210,23 @@ export class Host {
     assert(request !== undefined, 'a reply has a request');
     this.#requests.delete(id);
     try {
-      if (this.#program.isLegacy && request.operation.op === 'closeSession' && reply.error !== 'OK')
+      if (this.#program.isLegacy && request.operation.op === 'closeSession' && reply.error !== 'OK') {
         throw new ZooKeeperError(reply.error, '');
+      }
+
       const value = request.decode(reply);
       // `command` resolves with text, and takes no watcher.
       if (typeof value === 'string') return { json: JSON.stringify(value) };
+
       const isWatching = this.#watchers.add(request.operation, reply.error, id);
       const json = JSON.stringify(value, (_, each: unknown) => (each instanceof Uint8Array ? undefined : each));
       const hasStats = OPERATIONS_WITH_STATS.includes(request.operation.op);
-      return { json, isWatching, hasStats, bytes: reply.result?.op === 'getData' ? (reply.result.data ?? '') : undefined };
+      return {
+        json,
+        isWatching,
+        hasStats,
+        bytes: reply.result?.op === 'getData' ? (reply.result.data ?? '') : undefined,
+      };
     } catch (error) {
       if (!(error instanceof ZooKeeperError)) throw error;
       return { error: { message: error.message, code: error.code, path: error.path } };
@@ -211,7 +243,10 @@ function listTexts(values: unknown): string[] {
   return Array.isArray(values) ? values.map(clip) : [];
 }
 
-/** Bytes cross the boundary as a string with one character each, because an array would cost the program a step per byte. */
+/**
+ * Bytes cross the boundary as a string with one character each, because an array would cost the program a step per
+ * byte.
+ */
 export function arrayOfUnits(units: unknown): Uint8Array {
   const text = String(units);
   return new Uint8Array(text.length).map((_, i) => text.charCodeAt(i));
@@ -221,6 +256,7 @@ function reviveBytes(value: unknown): unknown {
   if (Array.isArray(value)) return value.map(reviveBytes);
   if (typeof value !== 'object' || value === null) return value;
   if ('$bytes' in value) return arrayOfUnits(value.$bytes);
+
   // The library takes anything with a length as bytes, so a huge length would keep the host busy.
   if ('length' in value) throw new TypeError("a znode's data must be a string or a Uint8Array, but got an object");
   return Object.fromEntries(Object.entries(value).map(([key, each]) => [key, reviveBytes(each)]));

@@ -1,10 +1,10 @@
-/** Runs clients' programs in QuickJS. They have no access to the real clock, the network, the disk, or the page. */
-import { InputError } from '../../scenario/input-error.ts';
 import type { Interpreter, ProgramOwner, RunningProgram } from '../../programs/interpreter.ts';
 import type { ClientProgram, ProgramFiles, ProgramOutput, SourceLine } from '../../programs/program.ts';
+/** Runs clients' programs in QuickJS. They have no access to the real clock, the network, the disk, or the page. */
+import { InputError } from '../../scenario/input-error.ts';
 import { compileProgram, type CompiledProgram } from './compile.ts';
-import { loadEngine, type Engine } from './wasm-engine.ts';
 import { SandboxedProgram } from './sandboxed-program.ts';
+import { loadEngine, type Engine } from './wasm-engine.ts';
 
 /** Runtimes of ended processes and earlier runs that may pile up before the engine is reset. */
 const SPARE_RUNTIMES = 100;
@@ -48,8 +48,10 @@ class QuickJsInterpreter implements Interpreter {
     return ({ event, ...view }) => {
       if (engine.isEntered) this.#reset();
       if (generation !== engine.generation) return failure;
+
       const output = engine.enter(() => sandboxed.run(view, sandboxed.host.toGuestEvent(event)));
       if (sandboxed.exceeded === null) return output;
+
       // Other runs or ended processes may hold the memory, so the program gets another try without them.
       const isCrowded = this.#owners.size > 1 || engine.runtimes > owner.processes;
       failure = engine.isOutOfMemory && isCrowded ? null : output;
@@ -76,16 +78,21 @@ class QuickJsInterpreter implements Interpreter {
     const code = compileProgram(files);
     const sandboxed = new SandboxedProgram(this.#engine, code, { files, entry: '', options: {}, isLegacy: false });
     this.#reset();
-    const failure = sandboxed.run({ nowMs: 0 }, { type: 'load', main: code.main }).commands.find((command) => command.type === 'fail');
+    const failure = sandboxed
+      .run({ nowMs: 0 }, { type: 'load', main: code.main })
+      .commands.find((command) => command.type === 'fail');
     this.#reset();
     const { exports } = sandboxed.host;
     if (failure === undefined && exports !== null) return { code, exports };
+
     const place = { file: code.main, line: 0, column: 1, ...failure?.place };
-    if (failure === undefined)
+    if (failure === undefined) {
       throw new InputError(
         place,
         'its top-level code awaits a timer, or something that never happens. Move that into an exported function',
       );
+    }
+
     throw new InputError(place, failure.kind === 'limit' ? `its top-level code ${failure.message}.` : failure.message);
   }
 }

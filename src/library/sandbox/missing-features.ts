@@ -8,7 +8,8 @@ const ADVICE: Readonly<Record<string, string>> = {
 const MISSING_GLOBAL =
   /^ReferenceError: '?(fetch|Buffer|require|process|global|Intl|URL|URLSearchParams|WeakRef|FinalizationRegistry|WebAssembly|WebSocket|Blob|Event|EventTarget|CustomEvent|DOMException|MessageChannel|AbortController|AbortSignal|ReadableStream|WritableStream)'? is not defined$/;
 
-export const OVERFLOW = 'overflowed the stack, which holds a few hundred calls. Check for endless recursion or deeply nested data';
+export const OVERFLOW =
+  'overflowed the stack, which holds a few hundred calls. Check for endless recursion or deeply nested data';
 
 /** Returns the limit behind an error's text, as a clause about the program; null if the error is the program's own. */
 export function findLimitBehind(error: string): string | null {

@@ -1,6 +1,7 @@
 /**
- * Everything that relies on the private layout of quickjs-emscripten 0.32.0, which has no API for collecting cycles, tracking rejections, or
- * setting the clock. package.json pins that version, and test/programs/javascript.slow.test.ts fails if any of this moves.
+ * Everything that relies on the private layout of quickjs-emscripten 0.32.0, which has no API for collecting cycles,
+ * tracking rejections, or setting the clock. package.json pins that version, and test/programs/javascript.slow.test.ts
+ * fails if any of this moves.
  */
 import type { QuickJSContext, QuickJSHandle, QuickJSRuntime } from 'quickjs-emscripten-core';
 import { assert } from '../../base/assert.ts';
@@ -12,7 +13,8 @@ type RejectionListener = (promise: bigint, reason: bigint, isHandled: boolean) =
 const OFFSET = { gcThreshold: 108, rejectionTracker: 160, utcOffset: 36 } as const;
 /** A module that exports its import `e.f`, of type (i32, i64, i64, i32, i32). A table takes only WebAssembly functions. */
 const ADAPTER = [
-  0, 97, 115, 109, 1, 0, 0, 0, 1, 9, 1, 96, 5, 127, 126, 126, 127, 127, 0, 2, 7, 1, 1, 101, 1, 102, 0, 0, 7, 5, 1, 1, 102, 0, 0,
+  0, 97, 115, 109, 1, 0, 0, 0, 1, 9, 1, 96, 5, 127, 126, 126, 127, 127, 0, 2, 7, 1, 1, 101, 1, 102, 0, 0, 7, 5, 1, 1,
+  102, 0, 0,
 ];
 
 export class QuickJsInternals {
@@ -32,7 +34,10 @@ export class QuickJsInternals {
       const [name, other] = Object.entries(imports).flatMap(([key, each]) =>
         typeof each === 'function' && pattern.test(String(each)) ? key : [],
       );
-      assert(name !== undefined && other === undefined, 'the interpreter has one import for the time, and one for the time zone');
+      assert(
+        name !== undefined && other === undefined,
+        'the interpreter has one import for the time, and one for the time zone',
+      );
       imports[name] = by;
     };
     replace(/Date\.now\(/, () => Math.floor(this.nowMs));
@@ -41,16 +46,23 @@ export class QuickJsInternals {
 
   addTracker({ table }: WebAssembly.Exports): void {
     assert(table instanceof WebAssembly.Table, 'the interpreter exports its table');
-    const f = (_: number, promise: bigint, reason: bigint, isHandled: number): void => this.onRejection(promise, reason, isHandled !== 0);
+    const f = (_: number, promise: bigint, reason: bigint, isHandled: number): void =>
+      this.onRejection(promise, reason, isHandled !== 0);
     this.#tracker = table.grow(1);
-    table.set(this.#tracker, new WebAssembly.Instance(new WebAssembly.Module(Uint8Array.from(ADAPTER)), { e: { f } }).exports['f']);
+    table.set(
+      this.#tracker,
+      new WebAssembly.Instance(new WebAssembly.Module(Uint8Array.from(ADAPTER)), { e: { f } }).exports['f'],
+    );
   }
 
   trackRejections(runtime: QuickJSRuntime): void {
     this.#view.setUint32(runtime['rt'].value + OFFSET.rejectionTracker, this.#tracker, true);
   }
 
-  /** QuickJS collects when it creates an object above the threshold, which it rarely reaches, because this build ignores allocations' sizes. */
+  /**
+   * QuickJS collects when it creates an object above the threshold, which it rarely reaches, because this build ignores
+   * allocations' sizes.
+   */
   collectCycles(context: QuickJSContext): void {
     this.#view.setUint32(context.runtime['rt'].value + OFFSET.gcThreshold, 0, true);
     context.newObject().dispose();

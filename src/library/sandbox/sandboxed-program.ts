@@ -2,13 +2,13 @@
 import type { QuickJSContext, QuickJSHandle } from 'quickjs-emscripten-core';
 import { formatCount } from '../../base/english.ts';
 import type { ClientProgram, ProgramCommand, ProgramOutput, SourceLine } from '../../programs/program.ts';
+import { LimitError } from '../client/arguments.ts';
 import { resolveImport, type CompiledProgram } from './compile.ts';
-import { MEMORY_MB, type Engine } from './wasm-engine.ts';
 import { GUEST_FILE, guestScript } from './guest-scripts.ts';
 import { arrayOfUnits, Host } from './host.ts';
-import { LimitError } from '../client/arguments.ts';
 import { OVERFLOW } from './missing-features.ts';
 import { HELPERS_FILE, PACKAGE_NAME, PACKAGE_SOURCE } from './package-files.ts';
+import { MEMORY_MB, type Engine } from './wasm-engine.ts';
 
 /** QuickJS interrupts the code about every ten thousand steps. */
 const INTERRUPTS_MAX = 100;
@@ -18,11 +18,15 @@ const OUTPUT_MB_MAX = 16;
 const STACK_BYTES = 64 * 1024;
 const JOBS_PER_CHECK = 100;
 const ARGUMENTS_MAX = 4;
-/** Filling memory burns fuel, so the fuel between two collections bounds the garbage. A large heap costs more, and is collected less often. */
+/**
+ * Filling memory burns fuel, so the fuel between two collections bounds the garbage. A large heap costs more, and is
+ * collected less often.
+ */
 const COLLECTION_FUEL = { min: 100_000, max: 500_000, perCost: 8 } as const;
 
 const ENDLESS = 'ran for a million steps without waiting for anything. Check for an endless loop';
-const BUSY = 'spent too long in built-in functions without waiting for anything. Check for an endless loop, or a huge array or string';
+const BUSY =
+  'spent too long in built-in functions without waiting for anything. Check for an endless loop, or a huge array or string';
 const FLOOD = `made more than ${formatCount(COMMANDS_MAX)} calls without waiting for anything`;
 const OVERSIZED = `sent more than ${OUTPUT_MB_MAX} MB at once`;
 const OUT_OF_MEMORY = `ran out of memory. A run's programs share about ${MEMORY_MB} MB`;
@@ -62,13 +66,22 @@ export class SandboxedProgram {
     this.#engine = engine;
     this.#code = code;
     this.#isLegacy = program.isLegacy;
-    this.host = new Host(program, { markers: code.markers, current: (prefersMain) => this.#findPlace(prefersMain) }, (action) => {
-      this.#commands.push({ ...action, place: this.#findPlace(action.type !== 'fail') });
-      if (action.type !== 'warn' && action.type !== 'reach' && ++this.#calls > COMMANDS_MAX) this.#exceed(FLOOD, this.#findPlace(true));
-    });
+    this.host = new Host(
+      program,
+      { markers: code.markers, current: (prefersMain) => this.#findPlace(prefersMain) },
+      (action) => {
+        this.#commands.push({ ...action, place: this.#findPlace(action.type !== 'fail') });
+        if (action.type !== 'warn' && action.type !== 'reach' && ++this.#calls > COMMANDS_MAX) {
+          this.#exceed(FLOOD, this.#findPlace(true));
+        }
+      },
+    );
   }
 
-  /** Passes an event to the guest, and runs the program until it waits. A program that exceeds a limit has no other effect. */
+  /**
+   * Passes an event to the guest, and runs the program until it waits. A program that exceeds a limit has no other
+   * effect.
+   */
   run(view: { readonly nowMs: number }, event: object): ProgramOutput {
     const json = JSON.stringify([view, event]);
     this.#commands = [];
@@ -83,11 +96,14 @@ export class SandboxedProgram {
       while (!this.#mustStop() && runtime.hasPendingJob()) runtime.executePendingJobs(JOBS_PER_CHECK).dispose();
       this.#reportRejections();
       if (this.#mustStop()) return [];
+
       this.#collectIfDue();
       return this.#readMarkers('endTurn');
     });
+
     const { exceeded } = this;
     if (exceeded === null) return { commands: this.#commands, waitsAt };
+
     const place = exceeded.place ?? this.#guarded(() => this.#readMarkers('lastLoop'))[0] ?? null;
     return { commands: [{ type: 'fail', kind: 'limit', message: exceeded.message, place }], waitsAt: [] };
   }
@@ -95,7 +111,11 @@ export class SandboxedProgram {
   readonly #onRejection = (promise: bigint, reason: bigint, isHandled: boolean): void => {
     const known = this.#rejections.get(promise);
     if (!isHandled) {
-      const rejection = { reason: this.#engine.internals.retain(this.#openGuest().context, reason), isHandled, warning: null };
+      const rejection = {
+        reason: this.#engine.internals.retain(this.#openGuest().context, reason),
+        isHandled,
+        warning: null,
+      };
       this.#rejections.set(promise, rejection);
       this.#newRejections.push(rejection);
     } else if (known !== undefined) {
@@ -117,6 +137,7 @@ export class SandboxedProgram {
     const engine = this.#engine;
     this.#fuelUntilCollection -= engine.fuelBurned;
     if (this.#fuelUntilCollection > 0) return;
+
     engine.refuel();
     engine.internals.collectCycles(this.#openGuest().context);
     const { min, max, perCost } = COLLECTION_FUEL;
@@ -129,7 +150,9 @@ export class SandboxedProgram {
       return work();
     } catch (error) {
       // Firefox throws an InternalError where the other engines throw a RangeError.
-      const isOverflow = ['RangeError', 'InternalError', 'RuntimeError'].includes(String(Reflect.get(Object(error), 'name')));
+      const isOverflow = ['RangeError', 'InternalError', 'RuntimeError'].includes(
+        String(Reflect.get(Object(error), 'name')),
+      );
       if (!this.#mustStop() && !isOverflow) throw error;
       this.#exceed(OVERFLOW, null);
       return [];
@@ -157,22 +180,33 @@ export class SandboxedProgram {
       this.#interrupts += 1;
       return this.#mustStop();
     });
+
     runtime.setModuleLoader(
       (name) =>
-        (name === PACKAGE_NAME ? PACKAGE_SOURCE : modules.get(name)) ?? `throw new TypeError(${JSON.stringify(`can't import "${name}"`)});`,
+        (name === PACKAGE_NAME ? PACKAGE_SOURCE : modules.get(name)) ??
+        `throw new TypeError(${JSON.stringify(`can't import "${name}"`)});`,
       (importer, specifier) => resolveImport([...modules.keys()], importer, specifier) ?? specifier,
     );
+
     const context = runtime.newContext();
     const host = context.newFunction('host', (json) =>
       this.#engine.withoutBurningFuel(() =>
         context.newString(JSON.stringify(this.exceeded === null ? this.#serve(context.getString(json)) : {})),
       ),
     );
+
     const toBuffer = context.newFunction('toBuffer', (json) =>
-      this.#engine.withoutBurningFuel(() => context.newArrayBuffer(arrayOfUnits(JSON.parse(context.getString(json))).buffer)),
+      this.#engine.withoutBurningFuel(() =>
+        context.newArrayBuffer(arrayOfUnits(JSON.parse(context.getString(json))).buffer),
+      ),
     );
+
     const setUp = context.unwrapResult(context.evalCode(guestScript(), GUEST_FILE, { type: 'global' }));
-    this.#guest = { context, functions: context.unwrapResult(context.callFunction(setUp, context.undefined, host, toBuffer)) };
+    this.#guest = {
+      context,
+      functions: context.unwrapResult(context.callFunction(setUp, context.undefined, host, toBuffer)),
+    };
+
     return this.#guest;
   }
 
@@ -181,8 +215,12 @@ export class SandboxedProgram {
     const { context, functions } = this.#openGuest();
     const handle = typeof argument === 'string' ? context.newString(argument) : argument;
     const result = context.callMethod(functions, name, [handle]);
-    const answer = result.error === undefined && context.typeof(result.value) === 'string' ? context.getString(result.value) : '';
-    if (result.error !== undefined && !this.#mustStop()) this.#exceed('changed a built-in object that its client needs', null);
+    const answer =
+      result.error === undefined && context.typeof(result.value) === 'string' ? context.getString(result.value) : '';
+    if (result.error !== undefined && !this.#mustStop()) {
+      this.#exceed('changed a built-in object that its client needs', null);
+    }
+
     result.dispose();
     handle.dispose();
     return answer;
@@ -203,18 +241,25 @@ export class SandboxedProgram {
       return { value: this.host.methods[method]?.(...Array.from({ length: ARGUMENTS_MAX }, (_, i) => args[i])) };
     } catch (error) {
       const refusal = error instanceof Error ? error.message : String(error);
-      if (error instanceof LimitError && !this.#isLegacy) this.#exceed(`passed too much data to ${refusal}`, this.#findPlace(false));
+      if (error instanceof LimitError && !this.#isLegacy) {
+        this.#exceed(`passed too much data to ${refusal}`, this.#findPlace(false));
+      }
       // Programs catch errors in order to retry, which would hide a call that can never work.
       this.host.methods['fail']?.('exception', `TypeError: ${refusal}`);
       return { refusal };
     }
   }
 
-  /** Returns the innermost line of the program in the current stack trace, or with `prefersMain`, the innermost one in its main file. */
+  /**
+   * Returns the innermost line of the program in the current stack trace, or with `prefersMain`, the innermost one in
+   * its main file.
+   */
   #findPlace(prefersMain: boolean): SourceLine | null {
     const { main, modules } = this.#code;
     const frames = [...this.#stack.slice(0, 2000).matchAll(/^ +at (?:[^(\n]*\()?(.+?):(\d+)(?::\d+)?\)?$/gm)];
-    const lines = frames.map(([, file = '', line]) => ({ file, line: Number(line) })).filter(({ file }) => modules.has(file));
+    const lines = frames
+      .map(([, file = '', line]) => ({ file, line: Number(line) }))
+      .filter(({ file }) => modules.has(file));
     return (
       (prefersMain ? lines.find(({ file }) => file === main) : undefined) ??
       lines.find(({ file }) => file !== HELPERS_FILE) ??

@@ -11,6 +11,7 @@ interface ParseFailure {
 export function stripTypes(source: string, file: string, { keepUnusedImports = true } = {}): string {
   const result = tryTransform(source, keepUnusedImports);
   if (typeof result === 'string') return result;
+
   const { message } = findInnermostFailure(source, result);
   const [, what = message, line = '0', column = '0'] = /^(?:Error: )?(.*?) \((\d+):(\d+)\)$/s.exec(message) ?? [];
   throw new InputError({ file, line: Number(line), column: Number(column) }, `syntax error: ${lowerFirst(what)}`);
@@ -20,7 +21,10 @@ function tryTransform(source: string, keepUnusedImports = true): string | ParseF
   try {
     return transform(source, { transforms: ['typescript'], disableESTransforms: true, keepUnusedImports }).code;
   } catch (error) {
-    return { message: messageOf(error), offset: error instanceof Error && 'pos' in error ? Number(error.pos) : source.length };
+    return {
+      message: messageOf(error),
+      offset: error instanceof Error && 'pos' in error ? Number(error.pos) : source.length,
+    };
   }
 }
 
@@ -28,9 +32,11 @@ function tryTransform(source: string, keepUnusedImports = true): string | ParseF
 function findInnermostFailure(source: string, failure: ParseFailure): ParseFailure {
   const [arrow] = /^[^=\n]*=>/.exec(source.slice(failure.offset)) ?? [];
   if (arrow === undefined) return failure;
+
   const head = source.slice(0, failure.offset + arrow.length);
   const withEmptyBody = tryTransform(`${head} {}`);
   if (typeof withEmptyBody !== 'string' && withEmptyBody.offset < head.length) return failure;
+
   const body = head.replaceAll(/./g, ' ') + source.slice(head.length);
   const inner = tryTransform(body);
   return typeof inner === 'string' ? failure : findInnermostFailure(body, inner);

@@ -1,15 +1,23 @@
 /**
- * The QuickJS instance that runs this thread's programs. Nothing says when a run is over, so programs are never freed one by one. Instead,
- * `reset` restores the instance's initial memory, and the programs that are still needed are rebuilt from their inputs. That also repairs it
- * after a trap.
+ * The QuickJS instance that runs this thread's programs. Nothing says when a run is over, so programs are never freed
+ * one by one. Instead, `reset` restores the instance's initial memory, and the programs that are still needed are
+ * rebuilt from their inputs. That also repairs it after a trap.
  */
 import variant from '@jitl/quickjs-singlefile-mjs-release-sync';
-import { newQuickJSWASMModuleFromVariant, newVariant, type QuickJSRuntime, type QuickJSWASMModule } from 'quickjs-emscripten-core';
+import {
+  newQuickJSWASMModuleFromVariant,
+  newVariant,
+  type QuickJSRuntime,
+  type QuickJSWASMModule,
+} from 'quickjs-emscripten-core';
 import { assert } from '../../base/assert.ts';
 import { addFuel } from './fuel.ts';
 import { QuickJsInternals } from './quickjs-internals.ts';
 
-/** Memory for the programs' own data. QuickJS's own limit ignores the size of allocations in this build, so the instance's memory is capped instead. */
+/**
+ * Memory for the programs' own data. QuickJS's own limit ignores the size of allocations in this build, so the
+ * instance's memory is capped instead.
+ */
 export const MEMORY_MB = 64;
 /** Memory for one program's built-in objects and code. */
 const BYTES_PER_PROGRAM = 256 * 1024;
@@ -34,15 +42,29 @@ export class Engine {
   readonly #stack: WebAssembly.Global;
   readonly #initial: { readonly memory: Uint8Array; readonly stack: number };
 
-  constructor(quickJs: QuickJSWASMModule, memory: WebAssembly.Memory, { fuel, stack }: WebAssembly.Exports, internals: QuickJsInternals) {
-    assert(fuel instanceof WebAssembly.Global && stack instanceof WebAssembly.Global, 'the interpreter was loaded with fuel');
+  constructor(
+    quickJs: QuickJSWASMModule,
+    memory: WebAssembly.Memory,
+    { fuel, stack }: WebAssembly.Exports,
+    internals: QuickJsInternals,
+  ) {
+    assert(
+      fuel instanceof WebAssembly.Global && stack instanceof WebAssembly.Global,
+      'the interpreter was loaded with fuel',
+    );
+
     this.internals = internals;
     this.#quickJs = quickJs;
     this.#memory = memory;
     this.#fuel = fuel;
     this.#stack = stack;
+
     // The static data and the stack come first. Above them, the heap is still empty.
-    this.#initial = { memory: new Uint8Array(memory.buffer).slice(0, Number(stack.value) + PAGE_BYTES), stack: Number(stack.value) };
+    this.#initial = {
+      memory: new Uint8Array(memory.buffer).slice(0, Number(stack.value) + PAGE_BYTES),
+      stack: Number(stack.value),
+    };
+
     const grow = memory.grow.bind(memory);
     memory.grow = (pages: number) => {
       const limit = this.#initial.memory.length + MEMORY_MB * 1024 * 1024 + this.runtimes * BYTES_PER_PROGRAM;
@@ -97,8 +119,12 @@ export class Engine {
     this.generation += 1;
     this.runtimes = 0;
     this.isOutOfMemory = false;
+
     // The wrapper keeps each runtime's callbacks until the runtime is freed.
-    for (const table of Object.values(Reflect.get(this.#quickJs, 'callbacks') as object)) if (table instanceof Map) table.clear();
+    for (const table of Object.values(Reflect.get(this.#quickJs, 'callbacks') as object)) {
+      if (table instanceof Map) table.clear();
+    }
+
     this.isEntered = false;
   }
 }
@@ -108,15 +134,18 @@ export async function loadEngine(): Promise<Engine> {
   const internals = new QuickJsInternals(wasmMemory);
   const { instantiate } = WebAssembly;
   let exports: WebAssembly.Exports = {};
+
   // The package embeds its binary, and hands it only to this function. Other modules that load meanwhile pass through.
   Reflect.set(WebAssembly, 'instantiate', async (bytes: Uint8Array<ArrayBuffer>, imports: WebAssembly.Imports = {}) => {
     const own = Object.values(imports).find((each) => Object.values(each).includes(wasmMemory));
     if (own === undefined) return instantiate(bytes, imports);
+
     internals.replaceClock(own);
     const made = await instantiate(addFuel(bytes), imports);
     ({ exports } = made.instance);
     return made;
   });
+
   try {
     const quickJs = await newQuickJSWASMModuleFromVariant(newVariant(variant, { wasmMemory }));
     internals.addTracker(exports);

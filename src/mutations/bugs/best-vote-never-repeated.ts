@@ -1,8 +1,8 @@
 import type { Mutation } from '../mutation.ts';
 
 /**
- * A server resends its vote only after a period of silence. If two other servers take turns resending theirs, that silence never comes. A
- * voter that missed the best vote then never learns it, and the election doesn't end.
+ * A server resends its vote only after a period of silence. If two other servers take turns resending theirs, that
+ * silence never comes. A voter that missed the best vote then never learns it, and the election doesn't end.
  */
 export const bestVoteNeverRepeated = {
   id: 'best-vote-never-repeated',

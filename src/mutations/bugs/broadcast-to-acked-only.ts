@@ -1,8 +1,8 @@
 import type { Mutation } from '../mutation.ts';
 
 /**
- * The leader sends proposals only to servers that have acknowledged NEWLEADER, as descriptions of Zab suggest. A server that is still synchronizing
- * misses everything committed in the meantime.
+ * The leader sends proposals only to servers that have acknowledged NEWLEADER, as descriptions of Zab suggest. A server
+ * that is still synchronizing misses everything committed in the meantime.
  */
 export const broadcastToAckedOnly = {
   id: 'broadcast-to-acked-only',

@@ -1,8 +1,8 @@
 import type { Mutation } from '../mutation.ts';
 
 /**
- * A fuzzy snapshot may contain a child that its parent does not list. Since the fix of ZOOKEEPER-4846, the replay of the create finds the child and
- * does nothing. The znode then exists but no listing shows it.
+ * A fuzzy snapshot may contain a child that its parent does not list. Since the fix of ZOOKEEPER-4846, the replay of
+ * the create finds the child and does nothing. The znode then exists but no listing shows it.
  */
 export const childLostOnReplay = {
   id: 'child-lost-on-replay',

@@ -1,8 +1,8 @@
 import type { Mutation } from '../mutation.ts';
 
 /**
- * The leader lists the ephemeral znodes of a closing session by path. A znode that another session has since created at the same path is
- * deleted too.
+ * The leader lists the ephemeral znodes of a closing session by path. A znode that another session has since created at
+ * the same path is deleted too.
  */
 export const sessionCloseDeletesByPath = {
   id: 'close-goes-by-path',

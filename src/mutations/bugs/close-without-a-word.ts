@@ -1,8 +1,8 @@
 import type { Mutation } from '../mutation.ts';
 
 /**
- * A closeSession transaction lists only ephemeral znodes already in the tree, not those whose creates are pending. Servers delete the latter too, but
- * without firing watches.
+ * A closeSession transaction lists only ephemeral znodes already in the tree, not those whose creates are pending.
+ * Servers delete the latter too, but without firing watches.
  */
 export const sessionCloseSkipsWatches = {
   id: 'close-without-a-word',

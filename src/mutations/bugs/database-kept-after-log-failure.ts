@@ -1,8 +1,8 @@
 import type { Mutation } from '../mutation.ts';
 
 /**
- * A commit does not wait for the local disk. When the SyncThread fails, memory may therefore hold commits that the local log lacks. The server keeps
- * its database and continues the log after the gap.
+ * A commit does not wait for the local disk. When the SyncThread fails, memory may therefore hold commits that the
+ * local log lacks. The server keeps its database and continues the log after the gap.
  */
 export const databaseKeptAfterLogFailure = {
   id: 'database-kept-after-log-failure',

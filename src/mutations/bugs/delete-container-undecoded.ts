@@ -1,8 +1,8 @@
 import type { Mutation } from '../mutation.ts';
 
 /**
- * The server takes the whole body of deleteContainer as the path. This works for requests of the container manager. A client's request begins with
- * the length of the path and is rejected.
+ * The server takes the whole body of deleteContainer as the path. This works for requests of the container manager. A
+ * client's request begins with the length of the path and is rejected.
  */
 export const deleteContainerUndecoded = {
   id: 'delete-container-undecoded',

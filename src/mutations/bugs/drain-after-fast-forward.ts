@@ -1,9 +1,10 @@
 import type { Mutation } from '../mutation.ts';
 
 /**
- * FollowerZooKeeperServer.shutdown applies the rest of the log before it stops the SyncThread. The SyncThread then logs its remaining requests, which
- * are missing in memory, in votes and in ACKEPOCH, as in ZOOKEEPER-2845. Since ZOOKEEPER-3642 a learner's shutdown no longer calls this method, and
- * the SyncThread keeps running (ZOOKEEPER-4712). Source: the code of these releases.
+ * FollowerZooKeeperServer.shutdown applies the rest of the log before it stops the SyncThread. The SyncThread then logs
+ * its remaining requests, which are missing in memory, in votes and in ACKEPOCH, as in ZOOKEEPER-2845. Since
+ * ZOOKEEPER-3642 a learner's shutdown no longer calls this method, and the SyncThread keeps running (ZOOKEEPER-4712).
+ * Source: the code of these releases.
  */
 export const drainAfterFastForward = {
   id: 'drain-after-fast-forward',

@@ -1,8 +1,9 @@
 import type { Mutation } from '../mutation.ts';
 
 /**
- * With local sessions, the leader takes any session that it doesn't know for another server's local one (LeaderSessionTracker.checkSession). That
- * includes a global session that has ended, so its delayed write still commits. Only ephemeral creates are refused.
+ * With local sessions, the leader takes any session that it doesn't know for another server's local one
+ * (LeaderSessionTracker.checkSession). That includes a global session that has ended, so its delayed write still
+ * commits. Only ephemeral creates are refused.
  */
 export const endedSessionWrites = {
   id: 'ended-session-writes',

@@ -1,8 +1,9 @@
 import type { Mutation } from '../mutation.ts';
 
 /**
- * While a configuration is pending, a new leader needs only the old voters to agree on an epoch, and saves it as its currentEpoch. If that
- * configuration has committed, the new voters can meanwhile commit writes in a lower epoch. The server without them then wins the next election.
+ * While a configuration is pending, a new leader needs only the old voters to agree on an epoch, and saves it as its
+ * currentEpoch. If that configuration has committed, the new voters can meanwhile commit writes in a lower epoch. The
+ * server without them then wins the next election.
  */
 export const epochByOldVoters = {
   id: 'epoch-by-old-voters',

@@ -1,8 +1,8 @@
 import type { Mutation } from '../mutation.ts';
 
 /**
- * A leader finalizes the new epoch before it writes acceptedEpoch. If the write fails, waiting threads continue with that epoch after their
- * timeout. currentEpoch then exceeds acceptedEpoch, and the server no longer starts.
+ * A leader finalizes the new epoch before it writes acceptedEpoch. If the write fails, waiting threads continue with
+ * that epoch after their timeout. currentEpoch then exceeds acceptedEpoch, and the server no longer starts.
  */
 export const epochFinalizedBeforePersisted = {
   id: 'epoch-frozen-before-file',

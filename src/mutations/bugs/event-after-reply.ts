@@ -1,6 +1,9 @@
 import type { Mutation } from '../mutation.ts';
 
-/** Watch events bypass the queue of replies. A client can read the new data before it receives the event about the change. */
+/**
+ * Watch events bypass the queue of replies. A client can read the new data before it receives the event about the
+ * change.
+ */
 export const watchEventAfterReply = {
   id: 'event-after-reply',
   slug: 'event-after-reply',

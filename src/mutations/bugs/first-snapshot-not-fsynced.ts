@@ -1,8 +1,8 @@
 import type { Mutation } from '../mutation.ts';
 
 /**
- * The snapshot of the empty database is not fsynced. A log without any snapshot is rejected (ZOOKEEPER-2325). After a power loss before its second
- * snapshot, the server therefore does not start.
+ * The snapshot of the empty database is not fsynced. A log without any snapshot is rejected (ZOOKEEPER-2325). After a
+ * power loss before its second snapshot, the server therefore does not start.
  */
 export const firstSnapshotNotFsynced = {
   id: 'first-snapshot-not-fsynced',

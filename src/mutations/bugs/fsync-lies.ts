@@ -1,6 +1,9 @@
 import type { Mutation } from '../mutation.ts';
 
-/** Disks report an fsync as complete before the data is durable. The servers behave correctly; this breaks the assumption they rely on. */
+/**
+ * Disks report an fsync as complete before the data is durable. The servers behave correctly; this breaks the
+ * assumption they rely on.
+ */
 export const fsyncLies = {
   id: 'fsync-lies',
   slug: 'fsync-lies',

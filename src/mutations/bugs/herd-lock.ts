@@ -1,8 +1,8 @@
 import type { Mutation } from '../mutation.ts';
 
 /**
- * Each client that waits for a lock watches the whole queue. Mutual exclusion still holds, but every release wakes all waiting clients and only one
- * of them gets the lock.
+ * Each client that waits for a lock watches the whole queue. Mutual exclusion still holds, but every release wakes all
+ * waiting clients and only one of them gets the lock.
  */
 export const thunderingHerdLock = {
   id: 'herd-lock',

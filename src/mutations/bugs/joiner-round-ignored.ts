@@ -1,8 +1,8 @@
 import type { Mutation } from '../mutation.ts';
 
 /**
- * A pending configuration needs the vote of a joining server that's in a later round, so it ignores the candidates. Its replies would tell them the
- * round, but they name no leader, and the fix of ZOOKEEPER-2988 drops such votes.
+ * A pending configuration needs the vote of a joining server that's in a later round, so it ignores the candidates. Its
+ * replies would tell them the round, but they name no leader, and the fix of ZOOKEEPER-2988 drops such votes.
  */
 export const joinerRoundIgnored = {
   id: 'joiner-round-ignored',

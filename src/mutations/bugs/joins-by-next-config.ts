@@ -1,9 +1,9 @@
 import type { Mutation } from '../mutation.ts';
 
 /**
- * A voter that has read a proposed reconfiguration requires a quorum of both the old and the new configuration to accept a leader. If the
- * new one needs this voter for a quorum, the voter never joins the running ensemble, and nothing is committed any more. The leader doesn't
- * step down, because it counts the observer that's being promoted.
+ * A voter that has read a proposed reconfiguration requires a quorum of both the old and the new configuration to
+ * accept a leader. If the new one needs this voter for a quorum, the voter never joins the running ensemble, and
+ * nothing is committed any more. The leader doesn't step down, because it counts the observer that's being promoted.
  */
 export const joinRequiresProposedConfigQuorum = {
   id: 'joins-by-next-config',

@@ -1,8 +1,9 @@
 import type { Mutation } from '../mutation.ts';
 
 /**
- * No shutdown waits for PrepRequestProcessor, so it can propose a reconfiguration long after its leader has stepped down. That replaces the
- * configuration that's pending by then, because QuorumPeer.setLastSeenQuorumVerifier only logs an error for a stale one.
+ * No shutdown waits for PrepRequestProcessor, so it can propose a reconfiguration long after its leader has stepped
+ * down. That replaces the configuration that's pending by then, because QuorumPeer.setLastSeenQuorumVerifier only logs
+ * an error for a stale one.
  */
 export const lateReconfig = {
   id: 'late-reconfig',

@@ -1,8 +1,9 @@
 import type { Mutation } from '../mutation.ts';
 
 /**
- * The leader proposes a write before it passes the write to its own log, and no shutdown waits for that thread. If the followers commit the write and
- * the leader steps down in between, it keeps a database that's ahead of its log. This is a second way into ZOOKEEPER-4882, without a disk error.
+ * The leader proposes a write before it passes the write to its own log, and no shutdown waits for that thread. If the
+ * followers commit the write and the leader steps down in between, it keeps a database that's ahead of its log. This is
+ * a second way into ZOOKEEPER-4882, without a disk error.
  */
 export const leaderKeepsUnloggedWrite = {
   id: 'leader-keeps-unlogged-write',

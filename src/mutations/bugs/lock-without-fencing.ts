@@ -1,8 +1,8 @@
 import type { Mutation } from '../mutation.ts';
 
 /**
- * The holder of a lock writes without checking that its lock znode still exists. A client that has lost the lock with its session, without noticing,
- * can still write.
+ * The holder of a lock writes without checking that its lock znode still exists. A client that has lost the lock with
+ * its session, without noticing, can still write.
  */
 export const lockWithoutFencing = {
   id: 'lock-without-fencing',

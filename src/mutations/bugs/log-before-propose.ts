@@ -1,8 +1,8 @@
 import type { Mutation } from '../mutation.ts';
 
 /**
- * The leader logs a request before it proposes it. After a crash in between, its log holds a transaction that was never broadcast, and the next start
- * applies it.
+ * The leader logs a request before it proposes it. After a crash in between, its log holds a transaction that was never
+ * broadcast, and the next start applies it.
  */
 export const logBeforePropose = {
   id: 'log-before-propose',

@@ -1,8 +1,8 @@
 import type { Mutation } from '../mutation.ts';
 
 /**
- * After a SNAP the log keeps its records beyond the snapshot. Proposals that the leader sends again are logged twice. Records that the leader does
- * not have return when the database is next loaded.
+ * After a SNAP the log keeps its records beyond the snapshot. Proposals that the leader sends again are logged twice.
+ * Records that the leader does not have return when the database is next loaded.
  */
 export const logKeptBeyondSnapshot = {
   id: 'log-kept-beyond-snapshot',

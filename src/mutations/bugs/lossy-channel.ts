@@ -1,8 +1,8 @@
 import type { Mutation } from '../mutation.ts';
 
 /**
- * Every twentieth packet on a connection between servers is lost, while the connection stays open. Zab assumes channels that lose packets only when
- * they close.
+ * Every twentieth packet on a connection between servers is lost, while the connection stays open. Zab assumes channels
+ * that lose packets only when they close.
  */
 export const lossyChannel = {
   id: 'lossy-channel',

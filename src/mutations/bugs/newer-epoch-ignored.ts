@@ -1,8 +1,8 @@
 import type { Mutation } from '../mutation.ts';
 
 /**
- * The leader repeatedly rejects a server that has accepted a newer epoch or configuration, but does not step down. The server cannot rejoin until
- * the leader's term ends for another reason.
+ * The leader repeatedly rejects a server that has accepted a newer epoch or configuration, but does not step down. The
+ * server cannot rejoin until the leader's term ends for another reason.
  */
 export const newerEpochIgnored = {
   id: 'newer-epoch-ignored',

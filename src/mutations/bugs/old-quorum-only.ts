@@ -1,7 +1,8 @@
 import type { Mutation } from '../mutation.ts';
 
 /**
- * During a reconfiguration, a quorum of the old members alone commits writes. The new members may not have them and can elect a leader without them.
+ * During a reconfiguration, a quorum of the old members alone commits writes. The new members may not have them and can
+ * elect a leader without them.
  */
 export const oldQuorumOnly = {
   id: 'old-quorum-only',

@@ -1,8 +1,8 @@
 import type { Mutation } from '../mutation.ts';
 
 /**
- * The leader commits a proposal with a quorum of acks even if an earlier one has no quorum yet. Servers acknowledge in order, so this requires a
- * connection that loses an ack.
+ * The leader commits a proposal with a quorum of acks even if an earlier one has no quorum yet. Servers acknowledge in
+ * order, so this requires a connection that loses an ack.
  */
 export const outOfOrderCommit = {
   id: 'out-of-order-commit',

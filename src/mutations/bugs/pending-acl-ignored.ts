@@ -1,8 +1,8 @@
 import type { Mutation } from '../mutation.ts';
 
 /**
- * The leader checks a write against the old ACL while a setACL is pending. It records the new ACL version of the pending change, but not the ACL
- * itself. All releases do this.
+ * The leader checks a write against the old ACL while a setACL is pending. It records the new ACL version of the
+ * pending change, but not the ACL itself. All releases do this.
  */
 export const pendingAclIgnored = {
   id: 'pending-acl-ignored',

@@ -1,9 +1,9 @@
 import type { Mutation } from '../mutation.ts';
 
 /**
- * Pull request 1848 of 2022, closed in favor of 2152. At NEWLEADER it logs, fsyncs and applies the committed transactions, which fixes
- * ZOOKEEPER-3023, 4394, 4646 and 4685. The request processors start before the ack. currentEpoch is still written first, so ZOOKEEPER-4643 remains.
- * Source: its two commits; no release contains them.
+ * Pull request 1848 of 2022, closed in favor of 2152. At NEWLEADER it logs, fsyncs and applies the committed
+ * transactions, which fixes ZOOKEEPER-3023, 4394, 4646 and 4685. The request processors start before the ack.
+ * currentEpoch is still written first, so ZOOKEEPER-4643 remains. Source: its two commits; no release contains them.
  */
 export const pr1848 = {
   id: 'pr-1848',

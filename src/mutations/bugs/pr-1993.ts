@@ -1,9 +1,10 @@
 import type { Mutation } from '../mutation.ts';
 
 /**
- * Pull request 1993 of 2023, for ZOOKEEPER-4646 and 4685. The main thread appends and fsyncs the received transactions and acknowledges them after
- * UPTODATE. currentEpoch is still written first (ZOOKEEPER-4643, addressed by the same author's pull request 2028). The emptied list of
- * ZOOKEEPER-4394 and the late apply of 3023 remain. Source: its commit; no release contains it.
+ * Pull request 1993 of 2023, for ZOOKEEPER-4646 and 4685. The main thread appends and fsyncs the received transactions
+ * and acknowledges them after UPTODATE. currentEpoch is still written first (ZOOKEEPER-4643, addressed by the same
+ * author's pull request 2028). The emptied list of ZOOKEEPER-4394 and the late apply of 3023 remain. Source: its
+ * commit; no release contains it.
  */
 export const pr1993 = {
   id: 'pr-1993',

@@ -1,8 +1,9 @@
 import type { Mutation } from '../mutation.ts';
 
 /**
- * A new leader recovers a pending configuration that promotes an observer, and counts its ack of NEWLEADER. But only followers log their DIFF first
- * (Learner.syncWithLeader). The observer saves the epoch, drops the DIFF when it changes its role, and can then win with the newer epoch.
+ * A new leader recovers a pending configuration that promotes an observer, and counts its ack of NEWLEADER. But only
+ * followers log their DIFF first (Learner.syncWithLeader). The observer saves the epoch, drops the DIFF when it changes
+ * its role, and can then win with the newer epoch.
  */
 export const promotedObserverSkipsLog = {
   id: 'promoted-observer-skips-log',

@@ -1,7 +1,8 @@
 import type { Mutation } from '../mutation.ts';
 
 /**
- * Snapshots are not fsynced before the purge task deletes older ones. After a power loss the server may have no complete snapshot and does not start.
+ * Snapshots are not fsynced before the purge task deletes older ones. After a power loss the server may have no
+ * complete snapshot and does not start.
  */
 export const purgeBeforeSnapshotSynced = {
   id: 'purge-before-snapshot-synced',

@@ -1,8 +1,8 @@
 import type { Mutation } from '../mutation.ts';
 
 /**
- * A server without a leader opens only local sessions. If localSessionsEnabled is off, a new client receives NOTREADONLY instead of a
- * ConnectResponse, cannot parse it and retries. Read-only mode is then useless.
+ * A server without a leader opens only local sessions. If localSessionsEnabled is off, a new client receives
+ * NOTREADONLY instead of a ConnectResponse, cannot parse it and retries. Read-only mode is then useless.
  */
 export const readOnlyNeedsLocalSessions = {
   id: 'read-only-needs-local-sessions',

@@ -1,8 +1,9 @@
 import type { Mutation } from '../mutation.ts';
 
 /**
- * A server that joins during a reconfiguration looks for the new configuration in the oldest proposal it holds. If another transaction was committed
- * just before, that proposal is the wrong one and the server keeps the old configuration.
+ * A server that joins during a reconfiguration looks for the new configuration in the oldest proposal it holds. If
+ * another transaction was committed just before, that proposal is the wrong one and the server keeps the old
+ * configuration.
  */
 export const joiningServerMissesReconfig = {
   id: 'reconfig-behind-commit',

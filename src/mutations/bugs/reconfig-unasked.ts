@@ -1,8 +1,8 @@
 import type { Mutation } from '../mutation.ts';
 
 /**
- * The leader starts a reconfiguration without a quorum of the new members. Neither the reconfiguration nor any later write can then be
- * committed. The leader doesn't step down, because it counts the observers that are being promoted.
+ * The leader starts a reconfiguration without a quorum of the new members. Neither the reconfiguration nor any later
+ * write can then be committed. The leader doesn't step down, because it counts the observers that are being promoted.
  */
 export const reconfigWithoutNewQuorum = {
   id: 'reconfig-unasked',

@@ -1,8 +1,9 @@
 import type { Mutation } from '../mutation.ts';
 
 /**
- * The leader decodes a reconfig request before it assigns a zxid. An undecodable request continues without a transaction header and is never
- * proposed. The CommitProcessor of its server waits for the commit forever, and the session gets no more replies.
+ * The leader decodes a reconfig request before it assigns a zxid. An undecodable request continues without a
+ * transaction header and is never proposed. The CommitProcessor of its server waits for the commit forever, and the
+ * session gets no more replies.
  */
 export const reconfigWithoutHeader = {
   id: 'reconfig-without-header',

@@ -1,8 +1,8 @@
 import type { Mutation } from '../mutation.ts';
 
 /**
- * After a kill, the last log records may exist only in the page cache. The restarted server replays them, votes with them and acknowledges them, but
- * never fsyncs them. A power loss then removes records that were counted for a quorum.
+ * After a kill, the last log records may exist only in the page cache. The restarted server replays them, votes with
+ * them and acknowledges them, but never fsyncs them. A power loss then removes records that were counted for a quorum.
  */
 export const recoveredLogNotFsynced = {
   id: 'recovered-log-not-fsynced',

@@ -1,8 +1,8 @@
 import type { Mutation } from '../mutation.ts';
 
 /**
- * After CONNECTIONLOSS on its create, a waiting client creates a second znode in the queue without looking for the first. If the first one
- * exists, its owner never deletes it, and the queue stops there.
+ * After CONNECTIONLOSS on its create, a waiting client creates a second znode in the queue without looking for the
+ * first. If the first one exists, its owner never deletes it, and the queue stops there.
  */
 export const retryCreatesDuplicateZnode = {
   id: 'retry-duplicates',

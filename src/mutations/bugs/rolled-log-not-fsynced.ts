@@ -1,8 +1,8 @@
 import type { Mutation } from '../mutation.ts';
 
 /**
- * When the log rolls, the old file is fsynced only together with the new one. A power loss may keep the new file but lose the end of the old one,
- * which leaves a gap in the log.
+ * When the log rolls, the old file is fsynced only together with the new one. A power loss may keep the new file but
+ * lose the end of the old one, which leaves a gap in the log.
  */
 export const rolledLogNotFsynced = {
   id: 'rolled-log-not-fsynced',

@@ -1,8 +1,9 @@
 import type { Mutation } from '../mutation.ts';
 
 /**
- * DataTree.createNode only ever raises the parent's cversion, so the counter can't wrap around as ZooKeeper's manual says. Every later
- * sequential znode gets the same number, and the tree differs from the one whose digest the leader computed.
+ * DataTree.createNode only ever raises the parent's cversion, so the counter can't wrap around as ZooKeeper's manual
+ * says. Every later sequential znode gets the same number, and the tree differs from the one whose digest the leader
+ * computed.
  */
 export const sequenceNumberSticks = {
   id: 'sequence-number-sticks',

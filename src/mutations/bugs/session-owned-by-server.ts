@@ -1,9 +1,9 @@
 import type { Mutation } from '../mutation.ts';
 
 /**
- * A session belongs to the server of its client, not to the connection. If the client returns to an earlier server, that server's old requests are
- * accepted as current. An old write may then be committed after newer ones. Upgrading the leader's own local session also clears the owner, so
- * an old connection can take the session back.
+ * A session belongs to the server of its client, not to the connection. If the client returns to an earlier server,
+ * that server's old requests are accepted as current. An old write may then be committed after newer ones. Upgrading
+ * the leader's own local session also clears the owner, so an old connection can take the session back.
  */
 export const sessionOwnedByServer = {
   id: 'session-owned-by-server',

@@ -1,8 +1,9 @@
 import type { Mutation } from '../mutation.ts';
 
 /**
- * A snapshot overwrites an existing one with the same zxid. The existing durable file is truncated first, so a power loss leaves neither. This
- * requires a leader that saves the database it has just loaded, which 3.4.6 to 3.4.14 do not do.
+ * A snapshot overwrites an existing one with the same zxid. The existing durable file is truncated first, so a power
+ * loss leaves neither. This requires a leader that saves the database it has just loaded, which 3.4.6 to 3.4.14 do not
+ * do.
  */
 export const snapshotOverwritesSameZxid = {
   id: 'snapshot-overwrites-its-like',

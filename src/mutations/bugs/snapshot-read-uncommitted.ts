@@ -1,6 +1,9 @@
 import type { Mutation } from '../mutation.ts';
 
-/** A leader's snapshot includes the effects of outstanding proposals. They remain in the snapshot even if a proposal is never committed. */
+/**
+ * A leader's snapshot includes the effects of outstanding proposals. They remain in the snapshot even if a proposal is
+ * never committed.
+ */
 export const snapshotReadUncommitted = {
   id: 'snapshot-read-uncommitted',
   slug: 'snapshot-read-uncommitted',

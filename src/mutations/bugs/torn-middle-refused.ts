@@ -1,8 +1,8 @@
 import type { Mutation } from '../mutation.ts';
 
 /**
- * A power loss may keep the end of the last log record but not its middle. The checksum then fails and the server rejects the whole log, although
- * that record was never acknowledged.
+ * A power loss may keep the end of the last log record but not its middle. The checksum then fails and the server
+ * rejects the whole log, although that record was never acknowledged.
  */
 export const tornLastRecordBlocksStartup = {
   id: 'torn-middle-refused',

@@ -1,6 +1,9 @@
 import type { Mutation } from '../mutation.ts';
 
-/** Followers do not report active sessions to the leader, so it expires the sessions of all clients that only send pings. */
+/**
+ * Followers do not report active sessions to the leader, so it expires the sessions of all clients that only send
+ * pings.
+ */
 export const sessionHeartbeatsNotForwarded = {
   id: 'touches-untold',
   slug: 'touches-untold',

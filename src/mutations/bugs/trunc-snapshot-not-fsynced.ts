@@ -1,8 +1,8 @@
 import type { Mutation } from '../mutation.ts';
 
 /**
- * After TRUNC, the transactions sent before NEWLEADER exist only in memory and in one snapshot. That snapshot is fsynced only after a SNAP, so the
- * acknowledged history is only in the page cache.
+ * After TRUNC, the transactions sent before NEWLEADER exist only in memory and in one snapshot. That snapshot is
+ * fsynced only after a SNAP, so the acknowledged history is only in the page cache.
  */
 export const truncSnapshotNotFsynced = {
   id: 'trunc-snapshot-not-fsynced',

@@ -1,8 +1,8 @@
 import type { Mutation } from '../mutation.ts';
 
 /**
- * The leader has no transaction of the epoch of a learner's last zxid. It truncates the learner into an older epoch, although their logs may already
- * differ before that point.
+ * The leader has no transaction of the epoch of a learner's last zxid. It truncates the learner into an older epoch,
+ * although their logs may already differ before that point.
  */
 export const truncationAcrossEpochs = {
   id: 'truncation-across-epochs',

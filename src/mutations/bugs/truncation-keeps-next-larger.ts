@@ -1,8 +1,8 @@
 import type { Mutation } from '../mutation.ts';
 
 /**
- * The zxid of a TRUNC may be missing in the log because a snapshot contained it. The log is then cut after the next larger record, which should have
- * been removed too.
+ * The zxid of a TRUNC may be missing in the log because a snapshot contained it. The log is then cut after the next
+ * larger record, which should have been removed too.
  */
 export const truncationKeepsExtraRecord = {
   id: 'truncation-keeps-next-larger',

@@ -1,8 +1,8 @@
 import type { Mutation } from '../mutation.ts';
 
 /**
- * A learner reconnects while the leader's tree or disk is behind. The leader tells it to truncate transactions that it has acknowledged, but still
- * counts those acks.
+ * A learner reconnects while the leader's tree or disk is behind. The leader tells it to truncate transactions that it
+ * has acknowledged, but still counts those acks.
  */
 export const ackedTransactionsTruncated = {
   id: 'truncation-of-acked',

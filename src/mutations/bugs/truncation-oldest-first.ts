@@ -1,6 +1,9 @@
 import type { Mutation } from '../mutation.ts';
 
-/** Truncation deletes the oldest log files first. A crash in between leaves a gap in the log, and the next load applies the records after it. */
+/**
+ * Truncation deletes the oldest log files first. A crash in between leaves a gap in the log, and the next load applies
+ * the records after it.
+ */
 export const truncationOldestFirst = {
   id: 'truncation-oldest-first',
   slug: 'truncation-oldest-first',

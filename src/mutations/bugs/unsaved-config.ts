@@ -1,8 +1,8 @@
 import type { Mutation } from '../mutation.ts';
 
 /**
- * A server that can't write a committed configuration's file only logs the error, and deletes zoo.cfg.dynamic.next anyway. After a restart, it has
- * forgotten both, and counts votes and acks by the old voters.
+ * A server that can't write a committed configuration's file only logs the error, and deletes zoo.cfg.dynamic.next
+ * anyway. After a restart, it has forgotten both, and counts votes and acks by the old voters.
  */
 export const unsavedConfig = {
   id: 'unsaved-config',

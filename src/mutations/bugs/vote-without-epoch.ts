@@ -1,8 +1,9 @@
 import type { Mutation } from '../mutation.ts';
 
 /**
- * Votes are ordered by zxid and server id, without the epoch. The elected leader may lack transactions that a follower has. The check at ACKEPOCH
- * then rejects it repeatedly; without that check (no-ahead-check) committed transactions are lost.
+ * Votes are ordered by zxid and server id, without the epoch. The elected leader may lack transactions that a follower
+ * has. The check at ACKEPOCH then rejects it repeatedly; without that check (no-ahead-check) committed transactions are
+ * lost.
  */
 export const voteWithoutEpoch = {
   id: 'vote-without-epoch',
@@ -13,7 +14,8 @@ export const voteWithoutEpoch = {
     {
       layer: 'zab',
       set: 'voteBeats',
-      to: (candidate, mine) => candidate.zxid > mine.zxid || (candidate.zxid === mine.zxid && candidate.leader > mine.leader),
+      to: (candidate, mine) =>
+        candidate.zxid > mine.zxid || (candidate.zxid === mine.zxid && candidate.leader > mine.leader),
     },
   ],
   properties: ['I-LIVE'],

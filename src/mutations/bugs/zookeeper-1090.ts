@@ -1,8 +1,8 @@
 import type { Mutation } from '../mutation.ts';
 
 /**
- * lastProcessedZxid was increased before the transaction was applied. A snapshot that began in between was named after a transaction that it might
- * not contain. Fixed in 3.4.0.
+ * lastProcessedZxid was increased before the transaction was applied. A snapshot that began in between was named after
+ * a transaction that it might not contain. Fixed in 3.4.0.
  */
 export const zookeeper1090 = {
   id: 'ZOOKEEPER-1090',

@@ -1,8 +1,9 @@
 import type { Mutation } from '../mutation.ts';
 
 /**
- * A leader sent DIFF whenever a learner's last zxid lay within its range of committed ones, without checking that it had that transaction. A deposed
- * leader then kept a transaction in its log that no other server had. Since 3.3.4 the learner is truncated first.
+ * A leader sent DIFF whenever a learner's last zxid lay within its range of committed ones, without checking that it
+ * had that transaction. A deposed leader then kept a transaction in its log that no other server had. Since 3.3.4 the
+ * learner is truncated first.
  */
 export const zookeeper1154 = {
   id: 'ZOOKEEPER-1154',

@@ -1,8 +1,8 @@
 import type { Mutation } from '../mutation.ts';
 
 /**
- * The counter of the zxid overflowed into the epoch. The leader continued in an epoch that was never agreed on, and the next leader used the same
- * one. Since 3.3.5 and 3.4.4 the leader steps down instead.
+ * The counter of the zxid overflowed into the epoch. The leader continued in an epoch that was never agreed on, and the
+ * next leader used the same one. Since 3.3.5 and 3.4.4 the leader steps down instead.
  */
 export const zookeeper1277 = {
   id: 'ZOOKEEPER-1277',

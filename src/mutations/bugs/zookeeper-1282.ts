@@ -1,8 +1,8 @@
 import type { Mutation } from '../mutation.ts';
 
 /**
- * Transactions committed between NEWLEADER and UPTODATE were applied in memory after the snapshot, but not logged. The epoch was written at UPTODATE.
- * A later crash lost them from the middle of the history. Fixed in 3.3.4 and 3.4.0.
+ * Transactions committed between NEWLEADER and UPTODATE were applied in memory after the snapshot, but not logged. The
+ * epoch was written at UPTODATE. A later crash lost them from the middle of the history. Fixed in 3.3.4 and 3.4.0.
  */
 export const zookeeper1282 = {
   id: 'ZOOKEEPER-1282',

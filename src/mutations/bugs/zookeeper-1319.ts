@@ -1,8 +1,8 @@
 import type { Mutation } from '../mutation.ts';
 
 /**
- * A leader that had not proposed anything yet used 0 as its last proposal. An empty server, whose last zxid is also 0, then counted as up to date
- * when it joined. Fixed in 3.4.1.
+ * A leader that had not proposed anything yet used 0 as its last proposal. An empty server, whose last zxid is also 0,
+ * then counted as up to date when it joined. Fixed in 3.4.1.
  */
 export const zookeeper1319 = {
   id: 'ZOOKEEPER-1319',

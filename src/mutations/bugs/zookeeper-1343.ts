@@ -1,8 +1,8 @@
 import type { Mutation } from '../mutation.ts';
 
 /**
- * A leader increased its proposed epoch only for a learner that had accepted a greater one. A learner that had accepted exactly that epoch from an
- * earlier leader was not counted, and no quorum formed. Fixed in 3.4.3.
+ * A leader increased its proposed epoch only for a learner that had accepted a greater one. A learner that had accepted
+ * exactly that epoch from an earlier leader was not counted, and no quorum formed. Fixed in 3.4.3.
  */
 export const zookeeper1343 = {
   id: 'ZOOKEEPER-1343',

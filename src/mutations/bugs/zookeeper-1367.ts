@@ -1,8 +1,9 @@
 import type { Mutation } from '../mutation.ts';
 
 /**
- * A joining server applied the leader's transactions to its tree, but not to its session table. It missed sessions opened in the meantime and kept
- * closed ones alive. If it became leader, it never expired the ephemeral znodes of the missed sessions. Fixed in 3.3.5 and 3.4.3.
+ * A joining server applied the leader's transactions to its tree, but not to its session table. It missed sessions
+ * opened in the meantime and kept closed ones alive. If it became leader, it never expired the ephemeral znodes of the
+ * missed sessions. Fixed in 3.3.5 and 3.4.3.
  */
 export const zookeeper1367 = {
   id: 'ZOOKEEPER-1367',

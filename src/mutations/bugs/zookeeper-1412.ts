@@ -1,8 +1,8 @@
 import type { Mutation } from '../mutation.ts';
 
 /**
- * A reply contained the zxid of its request instead of the last one that the server had processed. A client could then report a lower zxid than it
- * had seen. Fixed in 3.3.5 and 3.4.4.
+ * A reply contained the zxid of its request instead of the last one that the server had processed. A client could then
+ * report a lower zxid than it had seen. Fixed in 3.3.5 and 3.4.4.
  */
 export const zookeeper1412 = {
   id: 'ZOOKEEPER-1412',

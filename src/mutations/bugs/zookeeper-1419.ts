@@ -1,8 +1,8 @@
 import type { Mutation } from '../mutation.ts';
 
 /**
- * The comparison of votes used server ids whenever zxids were equal, even if the epochs differed. Two votes could each beat the other, and the
- * election never ended. Fixed in 3.4.4.
+ * The comparison of votes used server ids whenever zxids were equal, even if the epochs differed. Two votes could each
+ * beat the other, and the election never ended. Fixed in 3.4.4.
  */
 export const zookeeper1419 = {
   id: 'ZOOKEEPER-1419',

@@ -1,8 +1,8 @@
 import type { Mutation } from '../mutation.ts';
 
 /**
- * The tracker removed an expired session before its close was prepared. A request in between found the session in the database and revived it. Since
- * 3.4.4 the session is marked as closing.
+ * The tracker removed an expired session before its close was prepared. A request in between found the session in the
+ * database and revived it. Since 3.4.4 the session is marked as closing.
  */
 export const zookeeper1496 = {
   id: 'ZOOKEEPER-1496',

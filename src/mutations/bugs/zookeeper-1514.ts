@@ -1,8 +1,8 @@
 import type { Mutation } from '../mutation.ts';
 
 /**
- * A former leader restarted before its followers noticed its absence. They reported it as leader, and it led without a quorum. Since 3.4.4 such votes
- * count only within their own election round.
+ * A former leader restarted before its followers noticed its absence. They reported it as leader, and it led without a
+ * quorum. Since 3.4.4 such votes count only within their own election round.
  */
 export const zookeeper1514 = {
   id: 'ZOOKEEPER-1514',

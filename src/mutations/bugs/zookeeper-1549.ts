@@ -1,9 +1,9 @@
 import type { Mutation } from '../mutation.ts';
 
 /**
- * A server that believes it leads takes a snapshot of its whole log before a quorum agrees. If it must truncate later, the log is cut, but the newest
- * snapshot restores the discarded transactions. The tree is then labeled with the zxid of the cut. The 3.4 line takes no such snapshot since 3.4.6
- * (ZOOKEEPER-1558). Other lines and master still do.
+ * A server that believes it leads takes a snapshot of its whole log before a quorum agrees. If it must truncate later,
+ * the log is cut, but the newest snapshot restores the discarded transactions. The tree is then labeled with the zxid
+ * of the cut. The 3.4 line takes no such snapshot since 3.4.6 (ZOOKEEPER-1558). Other lines and master still do.
  */
 export const zookeeper1549 = {
   id: 'ZOOKEEPER-1549',

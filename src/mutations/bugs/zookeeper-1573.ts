@@ -1,8 +1,8 @@
 import type { Mutation } from '../mutation.ts';
 
 /**
- * A snapshot taken during writes may lack a parent that was deleted later, while the log still creates a child below it. The replay treated this as a
- * damaged log, and the server did not start. Fixed in 3.4.6.
+ * A snapshot taken during writes may lack a parent that was deleted later, while the log still creates a child below
+ * it. The replay treated this as a damaged log, and the server did not start. Fixed in 3.4.6.
  */
 export const zookeeper1573 = {
   id: 'ZOOKEEPER-1573',

@@ -1,8 +1,8 @@
 import type { Mutation } from '../mutation.ts';
 
 /**
- * A server fsyncs its new log file but not the directory that contains it. On some file systems a power loss then removes the whole file, with every
- * transaction acknowledged from it.
+ * A server fsyncs its new log file but not the directory that contains it. On some file systems a power loss then
+ * removes the whole file, with every transaction acknowledged from it.
  */
 export const zookeeper2003 = {
   id: 'ZOOKEEPER-2003',

@@ -1,8 +1,8 @@
 import type { Mutation } from '../mutation.ts';
 
 /**
- * A server that joins during a reconfiguration receives the new configuration after NEWLEADER. It logs that transaction but keeps the old
- * configuration, and may not know that it can vote. Fixed in 3.5.3.
+ * A server that joins during a reconfiguration receives the new configuration after NEWLEADER. It logs that transaction
+ * but keeps the old configuration, and may not know that it can vote. Fixed in 3.5.3.
  */
 export const zookeeper2172 = {
   id: 'ZOOKEEPER-2172',

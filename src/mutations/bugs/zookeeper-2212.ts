@@ -1,8 +1,8 @@
 import type { Mutation } from '../mutation.ts';
 
 /**
- * A server with a leader adopted a newer configuration from a notification. The commit of that configuration then seemed old, and the server kept its
- * role. An observer that had become a voter never acknowledged anything.
+ * A server with a leader adopted a newer configuration from a notification. The commit of that configuration then
+ * seemed old, and the server kept its role. An observer that had become a voter never acknowledged anything.
  */
 export const zookeeper2212 = {
   id: 'ZOOKEEPER-2212',

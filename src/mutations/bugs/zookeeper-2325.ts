@@ -1,8 +1,8 @@
 import type { Mutation } from '../mutation.ts';
 
 /**
- * A data directory without a readable snapshot was treated as that of a new server, and the remaining log as its complete history. Since 3.5.3 a log
- * without a snapshot is rejected.
+ * A data directory without a readable snapshot was treated as that of a new server, and the remaining log as its
+ * complete history. Since 3.5.3 a log without a snapshot is rejected.
  */
 export const zookeeper2325 = {
   id: 'ZOOKEEPER-2325',

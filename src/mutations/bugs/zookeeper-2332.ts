@@ -1,7 +1,8 @@
 import type { Mutation } from '../mutation.ts';
 
 /**
- * A full disk can leave a log file without a header. The server cannot read it and does not start until the file is deleted by hand. Fixed in 3.9.3.
+ * A full disk can leave a log file without a header. The server cannot read it and does not start until the file is
+ * deleted by hand. Fixed in 3.9.3.
  */
 export const zookeeper2332 = {
   id: 'ZOOKEEPER-2332',

@@ -1,8 +1,9 @@
 import type { Mutation } from '../mutation.ts';
 
 /**
- * A leader synchronized a learner first from its log on disk, then from the committed transactions in memory. It did not check for a gap between
- * them. If the log ended too early, the learner missed the transactions in between. Fixed in 3.6.0.
+ * A leader synchronized a learner first from its log on disk, then from the committed transactions in memory. It did
+ * not check for a gap between them. If the log ended too early, the learner missed the transactions in between. Fixed
+ * in 3.6.0.
  */
 export const zookeeper2418 = {
   id: 'ZOOKEEPER-2418',

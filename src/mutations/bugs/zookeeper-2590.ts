@@ -1,6 +1,9 @@
 import type { Mutation } from '../mutation.ts';
 
-/** The operation exists required no permission, so any client could learn a znode's existence and its Stat. Since ZOOKEEPER-2590 it requires READ. */
+/**
+ * The operation exists required no permission, so any client could learn a znode's existence and its Stat. Since
+ * ZOOKEEPER-2590 it requires READ.
+ */
 export const zookeeper2590 = {
   id: 'ZOOKEEPER-2590',
   slug: 'exists-without-acl',

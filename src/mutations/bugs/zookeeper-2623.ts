@@ -1,8 +1,8 @@
 import type { Mutation } from '../mutation.ts';
 
 /**
- * A check outside a multi was processed as a write, although it has no reply for success. Followers cannot decode its transaction and leave the
- * leader. It remains in the leader's log, and no server can start from that log.
+ * A check outside a multi was processed as a write, although it has no reply for success. Followers cannot decode its
+ * transaction and leave the leader. It remains in the leader's log, and no server can start from that log.
  */
 export const zookeeper2623 = {
   id: 'ZOOKEEPER-2623',

@@ -1,9 +1,9 @@
 import type { Mutation } from '../mutation.ts';
 
 /**
- * ZOOKEEPER-2678 kept the database in memory across elections. It lacked transactions that were logged but not committed, so votes and ACKEPOCH
- * reported less than the log held. No leader truncated them, and the next start applied them. Since 3.4.12 and 3.5.4 a shutdown applies the rest of
- * the log.
+ * ZOOKEEPER-2678 kept the database in memory across elections. It lacked transactions that were logged but not
+ * committed, so votes and ACKEPOCH reported less than the log held. No leader truncated them, and the next start
+ * applied them. Since 3.4.12 and 3.5.4 a shutdown applies the rest of the log.
  */
 export const zookeeper2845 = {
   id: 'ZOOKEEPER-2845',

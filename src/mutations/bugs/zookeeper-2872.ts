@@ -1,8 +1,9 @@
 import type { Mutation } from '../mutation.ts';
 
 /**
- * After a SNAP a learner takes a snapshot at NEWLEADER, which was not fsynced. A power loss could remove the history that it had acknowledged. Since
- * 3.5.10 and 3.6.0 this snapshot is fsynced. The one after a TRUNC still is not (trunc-snapshot-not-fsynced).
+ * After a SNAP a learner takes a snapshot at NEWLEADER, which was not fsynced. A power loss could remove the history
+ * that it had acknowledged. Since 3.5.10 and 3.6.0 this snapshot is fsynced. The one after a TRUNC still is not
+ * (trunc-snapshot-not-fsynced).
  */
 export const zookeeper2872 = {
   id: 'ZOOKEEPER-2872',

@@ -1,8 +1,8 @@
 import type { Mutation } from '../mutation.ts';
 
 /**
- * The leader added a session to the database when it prepared the session's creation. If it lost leadership before the commit, it kept a session that
- * no other server knew. Fixed in 3.6.0.
+ * The leader added a session to the database when it prepared the session's creation. If it lost leadership before the
+ * commit, it kept a session that no other server knew. Fixed in 3.6.0.
  */
 export const zookeeper2926 = {
   id: 'ZOOKEEPER-2926',

@@ -1,8 +1,8 @@
 import type { Mutation } from '../mutation.ts';
 
 /**
- * A new leader counted observers among the servers that registered with it. It could propose an epoch older than one that a voter had accepted, and
- * waited in vain for a quorum. Fixed in 3.4.13 and 3.5.4.
+ * A new leader counted observers among the servers that registered with it. It could propose an epoch older than one
+ * that a voter had accepted, and waited in vain for a quorum. Fixed in 3.4.13 and 3.5.4.
  */
 export const zookeeper2959 = {
   id: 'ZOOKEEPER-2959',

@@ -1,8 +1,9 @@
 import type { Mutation } from '../mutation.ts';
 
 /**
- * A learner logged the synchronized transactions at NEWLEADER, but its CommitProcessor applied them only after UPTODATE. The server already accepted
- * clients, so they could read a tree without the acknowledged history. Since 3.9.3 the transactions are applied before the ack.
+ * A learner logged the synchronized transactions at NEWLEADER, but its CommitProcessor applied them only after
+ * UPTODATE. The server already accepted clients, so they could read a tree without the acknowledged history. Since
+ * 3.9.3 the transactions are applied before the ack.
  */
 export const zookeeper3023 = {
   id: 'ZOOKEEPER-3023',

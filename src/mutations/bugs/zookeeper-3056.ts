@@ -1,8 +1,8 @@
 import type { Mutation } from '../mutation.ts';
 
 /**
- * Up to 3.5.2 an empty server writes no initial snapshot. After an upgrade, a release that fixes ZOOKEEPER-2325 rejects such a data directory. Since
- * 3.5.6 the option `zookeeper.snapshot.trust.empty` allows it.
+ * Up to 3.5.2 an empty server writes no initial snapshot. After an upgrade, a release that fixes ZOOKEEPER-2325 rejects
+ * such a data directory. Since 3.5.6 the option `zookeeper.snapshot.trust.empty` allows it.
  */
 export const zookeeper3056 = {
   id: 'ZOOKEEPER-3056',

@@ -1,8 +1,9 @@
 import type { Mutation } from '../mutation.ts';
 
 /**
- * A fuzzy snapshot may contain a parent from before the delete of a child, but not the child. The replay of that delete found no znode and left the
- * parent's pzxid unchanged. A child watch registered again after a reconnect then missed the change. Fixed in 3.5.5.
+ * A fuzzy snapshot may contain a parent from before the delete of a child, but not the child. The replay of that delete
+ * found no znode and left the parent's pzxid unchanged. A child watch registered again after a reconnect then missed
+ * the change. Fixed in 3.5.5.
  */
 export const zookeeper3125 = {
   id: 'ZOOKEEPER-3125',

@@ -1,8 +1,8 @@
 import type { Mutation } from '../mutation.ts';
 
 /**
- * Each operation of a multi set lastProcessedZxid to the zxid of the whole multi. A snapshot that began after the first operation was named after the
- * multi, and the replay skipped the remaining ones. Fixed in 3.5.5.
+ * Each operation of a multi set lastProcessedZxid to the zxid of the whole multi. A snapshot that began after the first
+ * operation was named after the multi, and the replay skipped the remaining ones. Fixed in 3.5.5.
  */
 export const zookeeper3127 = {
   id: 'ZOOKEEPER-3127',

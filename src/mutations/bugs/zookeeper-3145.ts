@@ -1,8 +1,9 @@
 import type { Mutation } from '../mutation.ts';
 
 /**
- * A closeSession transaction listed no znodes, so each server deleted those in its own index. A fuzzy snapshot may contain the old parent but not the
- * ephemeral znode. The replay then deleted nothing and left the parent's pzxid unchanged. Fixed in 3.6.0.
+ * A closeSession transaction listed no znodes, so each server deleted those in its own index. A fuzzy snapshot may
+ * contain the old parent but not the ephemeral znode. The replay then deleted nothing and left the parent's pzxid
+ * unchanged. Fixed in 3.6.0.
  */
 export const zookeeper3145 = {
   id: 'ZOOKEEPER-3145',

@@ -1,8 +1,8 @@
 import type { Mutation } from '../mutation.ts';
 
 /**
- * The purge task counted incomplete snapshots among the newest ones to keep. A server killed during three snapshots had only those left, without the
- * older log that they would need. Fixed in 3.6.0.
+ * The purge task counted incomplete snapshots among the newest ones to keep. A server killed during three snapshots had
+ * only those left, without the older log that they would need. Fixed in 3.6.0.
  */
 export const zookeeper3231 = {
   id: 'ZOOKEEPER-3231',

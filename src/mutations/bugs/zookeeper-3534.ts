@@ -1,8 +1,8 @@
 import type { Mutation } from '../mutation.ts';
 
 /**
- * A server replies to every notification from a non-voter, even to a reply. An observer one round ahead and a voter without a leader then send each
- * other notifications continuously. Two non-voters do so too.
+ * A server replies to every notification from a non-voter, even to a reply. An observer one round ahead and a voter
+ * without a leader then send each other notifications continuously. Two non-voters do so too.
  */
 export const zookeeper3534 = {
   id: 'ZOOKEEPER-3534',

@@ -1,8 +1,8 @@
 import type { Mutation } from '../mutation.ts';
 
 /**
- * CommitProcessor.shutdown does not wait for its main thread. That thread may still apply a commit while the QuorumPeer thread replays the log on the
- * same tree. The fix was reverted before 3.6.0, so master has the bug.
+ * CommitProcessor.shutdown does not wait for its main thread. That thread may still apply a commit while the QuorumPeer
+ * thread replays the log on the same tree. The fix was reverted before 3.6.0, so master has the bug.
  */
 export const zookeeper3598 = {
   id: 'ZOOKEEPER-3598',

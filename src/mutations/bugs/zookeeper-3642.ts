@@ -1,9 +1,9 @@
 import type { Mutation } from '../mutation.ts';
 
 /**
- * A learner received a SNAP into memory, and the connection broke before the snapshot was written. The database was kept, so the next attempt seemed
- * up to date and received an empty DIFF. The log then continued after a gap that only memory had filled. Since 3.5.10 and 3.6.3 an interrupted SNAP
- * clears the database.
+ * A learner received a SNAP into memory, and the connection broke before the snapshot was written. The database was
+ * kept, so the next attempt seemed up to date and received an empty DIFF. The log then continued after a gap that only
+ * memory had filled. Since 3.5.10 and 3.6.3 an interrupted SNAP clears the database.
  */
 export const zookeeper3642 = {
   id: 'ZOOKEEPER-3642',

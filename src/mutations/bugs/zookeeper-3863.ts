@@ -1,7 +1,8 @@
 import type { Mutation } from '../mutation.ts';
 
 /**
- * A server without a leader stores the sessions of read-only clients in its database. It keeps them when it joins a leader that does not know them.
+ * A server without a leader stores the sessions of read-only clients in its database. It keeps them when it joins a
+ * leader that does not know them.
  */
 export const zookeeper3863 = {
   id: 'ZOOKEEPER-3863',

@@ -1,9 +1,9 @@
 import type { Mutation } from '../mutation.ts';
 
 /**
- * Since ZOOKEEPER-2678 a follower synchronized by DIFF acknowledged NEWLEADER while the transactions were only in memory, and logged them after
- * UPTODATE. The leader counted them as durable. If both servers crashed, data that clients had read was lost. The fix logs before the ack, at first
- * only in part (ZOOKEEPER-4646, 4643).
+ * Since ZOOKEEPER-2678 a follower synchronized by DIFF acknowledged NEWLEADER while the transactions were only in
+ * memory, and logged them after UPTODATE. The leader counted them as durable. If both servers crashed, data that
+ * clients had read was lost. The fix logs before the ack, at first only in part (ZOOKEEPER-4646, 4643).
  */
 export const zookeeper3911 = {
   id: 'ZOOKEEPER-3911',

@@ -1,6 +1,9 @@
 import type { Mutation } from '../mutation.ts';
 
-/** In a multi, only the create mode determines the operation. create2 returns no Stat, and createContainer creates a persistent znode. */
+/**
+ * In a multi, only the create mode determines the operation. create2 returns no Stat, and createContainer creates a
+ * persistent znode.
+ */
 export const zookeeper4026 = {
   id: 'ZOOKEEPER-4026',
   slug: 'create2-in-multi',

@@ -1,8 +1,9 @@
 import type { Mutation } from '../mutation.ts';
 
 /**
- * The transaction that closes a session lists all of its ephemeral paths, and nothing limits their total length. If it exceeds jute.maxbuffer
- * plus the extra size, followers can't read the proposal and leave the leader, and the leader can't read its own log again.
+ * The transaction that closes a session lists all of its ephemeral paths, and nothing limits their total length. If it
+ * exceeds jute.maxbuffer plus the extra size, followers can't read the proposal and leave the leader, and the leader
+ * can't read its own log again.
  */
 export const zookeeper4306 = {
   id: 'ZOOKEEPER-4306',

@@ -1,9 +1,9 @@
 import type { Mutation } from '../mutation.ts';
 
 /**
- * At NEWLEADER a follower logged all received proposals, committed or not, and emptied its list. A COMMIT between NEWLEADER and UPTODATE then found
- * an empty list and caused a NullPointerException. The follower left, and failed again as long as writes continued. Since 3.9.3 uncommitted proposals
- * stay in the list.
+ * At NEWLEADER a follower logged all received proposals, committed or not, and emptied its list. A COMMIT between
+ * NEWLEADER and UPTODATE then found an empty list and caused a NullPointerException. The follower left, and failed
+ * again as long as writes continued. Since 3.9.3 uncommitted proposals stay in the list.
  */
 export const zookeeper4394 = {
   id: 'ZOOKEEPER-4394',

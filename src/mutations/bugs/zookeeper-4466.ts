@@ -1,8 +1,9 @@
 import type { Mutation } from '../mutation.ts';
 
 /**
- * A connection has only one watch mode per path, the last one set. A getData watch on the path of a persistent watch turns it into a one-shot watch.
- * A recursive watch is also stored in the table of child watches. checkWatches finds watches of all connections. Fixed in 3.9.0.
+ * A connection has only one watch mode per path, the last one set. A getData watch on the path of a persistent watch
+ * turns it into a one-shot watch. A recursive watch is also stored in the table of child watches. checkWatches finds
+ * watches of all connections. Fixed in 3.9.0.
  */
 export const zookeeper4466 = {
   id: 'ZOOKEEPER-4466',

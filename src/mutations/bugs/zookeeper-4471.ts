@@ -1,8 +1,8 @@
 import type { Mutation } from '../mutation.ts';
 
 /**
- * removeWatches and checkWatches of type Data or Children affect every watch in that table, including half of a persistent watch. Types 4 and 5,
- * which stand for the persistent modes, are unknown (ZOOKEEPER-4472). Fixed in 3.9.0.
+ * removeWatches and checkWatches of type Data or Children affect every watch in that table, including half of a
+ * persistent watch. Types 4 and 5, which stand for the persistent modes, are unknown (ZOOKEEPER-4472). Fixed in 3.9.0.
  */
 export const zookeeper4471 = {
   id: 'ZOOKEEPER-4471',

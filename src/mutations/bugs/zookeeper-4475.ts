@@ -1,8 +1,8 @@
 import type { Mutation } from '../mutation.ts';
 
 /**
- * A recursive watch receives NodeChildrenChanged events for znodes below its path if the same client has a standard watch there. Fixed in
- * 3.9.0.
+ * A recursive watch receives NodeChildrenChanged events for znodes below its path if the same client has a standard
+ * watch there. Fixed in 3.9.0.
  */
 export const zookeeper4475 = {
   id: 'ZOOKEEPER-4475',

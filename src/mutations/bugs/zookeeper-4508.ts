@@ -1,8 +1,8 @@
 import type { Mutation } from '../mutation.ts';
 
 /**
- * A client without a reachable server retried forever and never reported its session as expired. Since 3.9.3 it does so after 4/3 of the session
- * timeout.
+ * A client without a reachable server retried forever and never reported its session as expired. Since 3.9.3 it does so
+ * after 4/3 of the session timeout.
  */
 export const zookeeper4508 = {
   id: 'ZOOKEEPER-4508',

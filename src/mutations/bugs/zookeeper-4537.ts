@@ -1,8 +1,8 @@
 import type { Mutation } from '../mutation.ts';
 
 /**
- * The CommitProcessor checked its queues, then took the lock and waited without checking again. A request that arrived in between did not wake it.
- * That request waited for the next one, or for the client's next ping.
+ * The CommitProcessor checked its queues, then took the lock and waited without checking again. A request that arrived
+ * in between did not wake it. That request waited for the next one, or for the client's next ping.
  */
 export const zookeeper4537 = {
   id: 'ZOOKEEPER-4537',

@@ -1,9 +1,9 @@
 import type { Mutation } from '../mutation.ts';
 
 /**
- * A learner wrote currentEpoch before the history of that epoch. After a crash in between it had the newest epoch and an old log. It won the next
- * election by its epoch and made the others truncate committed transactions. In the paper both are one atomic step. Since ZOOKEEPER-4785 the history
- * is written first.
+ * A learner wrote currentEpoch before the history of that epoch. After a crash in between it had the newest epoch and
+ * an old log. It won the next election by its epoch and made the others truncate committed transactions. In the paper
+ * both are one atomic step. Since ZOOKEEPER-4785 the history is written first.
  */
 export const zookeeper4643 = {
   id: 'ZOOKEEPER-4643',

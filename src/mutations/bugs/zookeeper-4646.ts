@@ -1,8 +1,9 @@
 import type { Mutation } from '../mutation.ts';
 
 /**
- * The fix of ZOOKEEPER-3911 passed the synchronized transactions to the SyncThread before the ack of NEWLEADER, but did not wait for it. The ack
- * could still be sent before the transactions were durable. ZOOKEEPER-4785 lets the main thread append and fsync them itself.
+ * The fix of ZOOKEEPER-3911 passed the synchronized transactions to the SyncThread before the ack of NEWLEADER, but did
+ * not wait for it. The ack could still be sent before the transactions were durable. ZOOKEEPER-4785 lets the main
+ * thread append and fsync them itself.
  */
 export const zookeeper4646 = {
   id: 'ZOOKEEPER-4646',

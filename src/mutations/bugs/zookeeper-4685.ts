@@ -1,9 +1,10 @@
 import type { Mutation } from '../mutation.ts';
 
 /**
- * The SyncThread ran before the ack of NEWLEADER, so two threads wrote to the connection to the leader. The leader could receive the ack of a logged
- * transaction first, take it for the ack of NEWLEADER and reject it. It then never read the correct ack and timed out waiting for a quorum. Fixed by
- * ZOOKEEPER-4785, which sends these acks after UPTODATE.
+ * The SyncThread ran before the ack of NEWLEADER, so two threads wrote to the connection to the leader. The leader
+ * could receive the ack of a logged transaction first, take it for the ack of NEWLEADER and reject it. It then never
+ * read the correct ack and timed out waiting for a quorum. Fixed by ZOOKEEPER-4785, which sends these acks after
+ * UPTODATE.
  */
 export const zookeeper4685 = {
   id: 'ZOOKEEPER-4685',

@@ -1,9 +1,9 @@
 import type { Mutation } from '../mutation.ts';
 
 /**
- * Learner.shutdown called a different overload of shutdown than the server classes override. The SyncThread was therefore neither stopped nor
- * drained. It continued to log proposals of the old epoch after the server had reported its last zxid to the next leader. Fixed in 3.9.3; the 3.8
- * line still has the bug.
+ * Learner.shutdown called a different overload of shutdown than the server classes override. The SyncThread was
+ * therefore neither stopped nor drained. It continued to log proposals of the old epoch after the server had reported
+ * its last zxid to the next leader. Fixed in 3.9.3; the 3.8 line still has the bug.
  */
 export const zookeeper4712 = {
   id: 'ZOOKEEPER-4712',

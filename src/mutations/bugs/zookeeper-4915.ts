@@ -1,6 +1,9 @@
 import type { Mutation } from '../mutation.ts';
 
-/** A container that never had a child is never deleted unless the configuration sets a limit. On master the default limit is 5 minutes. */
+/**
+ * A container that never had a child is never deleted unless the configuration sets a limit. On master the default
+ * limit is 5 minutes.
+ */
 export const zookeeper4915 = {
   id: 'ZOOKEEPER-4915',
   slug: 'unused-containers-kept',

@@ -1,6 +1,9 @@
 import type { Mutation } from '../mutation.ts';
 
-/** The fix for ZOOKEEPER-4508 also made a new client give up after 4/3 of its timeout, although it had no session that could expire. */
+/**
+ * The fix for ZOOKEEPER-4508 also made a new client give up after 4/3 of its timeout, although it had no session that
+ * could expire.
+ */
 export const zookeeper4921 = {
   id: 'ZOOKEEPER-4921',
   slug: 'new-client-gives-up',

@@ -1,8 +1,8 @@
 import type { Mutation } from '../mutation.ts';
 
 /**
- * The counterpart of ZOOKEEPER-3642 for TRUNC. Transactions between TRUNC and NEWLEADER exist only in memory, but an interrupted synchronization
- * clears the database only after a SNAP. Master still has the bug.
+ * The counterpart of ZOOKEEPER-3642 for TRUNC. Transactions between TRUNC and NEWLEADER exist only in memory, but an
+ * interrupted synchronization clears the database only after a SNAP. Master still has the bug.
  */
 export const zookeeper5094 = {
   id: 'ZOOKEEPER-5094',

@@ -1,8 +1,8 @@
 import type { Mutation } from '../mutation.ts';
 
 /**
- * The leader selected the transactions that a joining learner lacked before it registered the learner for new ones, without a common lock.
- * Transactions committed and applied in between never reached the learner. Fixed in 3.3.3.
+ * The leader selected the transactions that a joining learner lacked before it registered the learner for new ones,
+ * without a common lock. Transactions committed and applied in between never reached the learner. Fixed in 3.3.3.
  */
 export const zookeeper962 = {
   id: 'ZOOKEEPER-962',

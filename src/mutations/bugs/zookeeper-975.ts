@@ -1,8 +1,8 @@
 import type { Mutation } from '../mutation.ts';
 
 /**
- * An election ended as soon as votes from all servers had arrived, whether or not they agreed. A late server could become leader by outdated votes.
- * Fixed in 3.4.0.
+ * An election ended as soon as votes from all servers had arrived, whether or not they agreed. A late server could
+ * become leader by outdated votes. Fixed in 3.4.0.
  */
 export const zookeeper975 = {
   id: 'ZOOKEEPER-975',

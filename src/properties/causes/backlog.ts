@@ -1,6 +1,6 @@
 /**
- * Finds the work that a server still holds although the ensemble is idle. Every queue, counter, and thread that serves a request or a role
- * must end with it. One that doesn't is a memory leak, or slowly eats up a limit.
+ * Finds the work that a server still holds although the ensemble is idle. Every queue, counter, and thread that serves
+ * a request or a role must end with it. One that doesn't is a memory leak, or slowly eats up a limit.
  */
 import { lengthOf } from '../../base/deque.ts';
 import { peek } from '../../base/parts.ts';
@@ -21,7 +21,10 @@ export type Backlog =
   | 'connection-counts'
   | 'sessions';
 
-/** A new role keeps the request processors and session trackers of the two roles before it, whose threads may still be ending. */
+/**
+ * A new role keeps the request processors and session trackers of the two roles before it, whose threads may still be
+ * ending.
+ */
 const ROLES_KEPT = 3;
 
 /** Threads whose incarnation is that of the role that started them. */
@@ -50,12 +53,22 @@ export function findBacklog(world: World, node: number, closed: readonly string[
   return hasEndedSession(world, node, closed) ? 'sessions' : null;
 }
 
-/** Pings continue in an idle ensemble, so each connection may have one request in process. They don't count as outstanding. */
+/**
+ * Pings continue in an idle ensemble, so each connection may have one request in process. They don't count as
+ * outstanding.
+ */
 function hasRequests(world: World, node: number, connections: readonly Connection[]): boolean {
   const chain = peek(world.parts, serverRefsAt(world, node).processors).chains.at(-1);
-  if (chain === undefined || connections.some(({ outstandingCount, throttled }) => outstandingCount !== 0 || throttled)) return true;
+  if (
+    chain === undefined ||
+    connections.some(({ outstandingCount, throttled }) => outstandingCount !== 0 || throttled)
+  ) {
+    return true;
+  }
+
   const { queuedWriteRequests, committedRequests, pendingRequests, pendingSyncs, requestsInProcess, inflight } = chain;
-  const queued = lengthOf(queuedWriteRequests) + lengthOf(committedRequests) + pendingRequests.size + pendingSyncs.length;
+  const queued =
+    lengthOf(queuedWriteRequests) + lengthOf(committedRequests) + pendingRequests.size + pendingSyncs.length;
   return queued > 0 || [requestsInProcess, inflight].some((count) => count < 0 || count > connections.length);
 }
 
@@ -69,6 +82,7 @@ function hasTransactions(world: World, node: number): boolean {
     peek(parts, refs.peer).state === 'LEADING'
       ? [outstandingProposals, toBeApplied, pendingSyncs]
       : [packetsNotLogged, packetsCommitted, requestsToAck, pendingTxns];
+
   const unflushed = peek(parts, refs.sync).instances.map(({ toFlush }) => toFlush);
   return lengthOf(records) + forPath.size > 0 || [...queues, ...unflushed].some(({ length }) => length > 0);
 }
@@ -91,6 +105,7 @@ function hasEndedHandler(world: World, node: number): boolean {
   const refs = serverRefsAt(world, node);
   const { handlers, forwardingFollowers, observingLearners, snapSyncs, diffSyncs } = peek(world.parts, refs.leader);
   if (peek(world.parts, refs.peer).state !== 'LEADING') return handlers.length > 0;
+
   const states = handlers.map(({ ref }) => peek(world.parts, ref));
   return (
     states.some(({ alive }) => !alive) ||
@@ -100,7 +115,12 @@ function hasEndedHandler(world: World, node: number): boolean {
 }
 
 /** Each connection to a client or for elections has one thread that reads, and one that writes. */
-function hasThreadWithoutConnection(world: World, node: number, threads: readonly number[], connections: readonly Connection[]): boolean {
+function hasThreadWithoutConnection(
+  world: World,
+  node: number,
+  threads: readonly number[],
+  connections: readonly Connection[],
+): boolean {
   const { workers, senders } = peek(world.parts, serverRefsAt(world, node).cnx);
   const count = (kind: number): number => threads.filter((id) => kindOf(id) === kind).length;
   return (
@@ -122,6 +142,7 @@ function hasEndedSession(world: World, node: number, closed: readonly string[]):
   const refs = serverRefsAt(world, node);
   const tracker = peek(world.parts, refs.trackers).trackers.at(-1);
   if (tracker === undefined) return false;
+
   const known = peek(world.parts, refs.sessions);
   const hasEnded = [...tracker.sessions].some(
     ([id, { scope, closing }]) => closing || closed.includes(id) || (scope === 'global' && !known.has(id)),
@@ -131,5 +152,7 @@ function hasEndedSession(world: World, node: number, closed: readonly string[]):
 
 /** A session in any bucket but its own would be expired at the wrong time. */
 function hasStaleBucketEntry({ buckets, sessions }: Readonly<SessionTracker>): boolean {
-  return [...buckets].some(([time, bucket]) => [...bucket.keys()].some((id) => String(sessions.get(id)?.expiresAt) !== time));
+  return [...buckets].some(([time, bucket]) =>
+    [...bucket.keys()].some((id) => String(sessions.get(id)?.expiresAt) !== time),
+  );
 }

@@ -35,12 +35,18 @@ export interface FreshSessions {
   closed: readonly number[];
   /** Sessions whose clients have closed them. */
   closedSessions: readonly string[];
-  /** When to look at the ensemble if nothing but heartbeats happens until then, and whether the last such look found unfinished work. */
+  /**
+   * When to look at the ensemble if nothing but heartbeats happens until then, and whether the last such look found
+   * unfinished work.
+   */
   idleAt: number;
   wasUnfinished: boolean;
   /** When each server last finished a snapshot, by node; Infinity while it's writing one. */
   readonly snapshotAt: number[];
-  /** The last event in which a client, a role, or a snapshot made progress, or in which time had visibly passed, and its time. */
+  /**
+   * The last event in which a client, a role, or a snapshot made progress, or in which time had visibly passed, and its
+   * time.
+   */
   progress: number;
   progressAt: number;
   /** When to look for calls that hang. */
@@ -116,7 +122,11 @@ export function findFreshSession({ sessions }: FreshSessions, node: number): Fre
 function learn(fresh: FreshSessions, ghost: GhostState, note: EventNote, where: NoteOrigin): void {
   if (note.type === 'replied') return learnReply(fresh, ghost, note, where.at);
   const client = ghost.clients[where.node];
-  fresh.idleAt = fresh.checkAt === Infinity || ghost.reader === null ? Infinity : where.at + 2 * maxHealthyLatencyUs(ghost.reader.spec);
+  fresh.idleAt =
+    fresh.checkAt === Infinity || ghost.reader === null
+      ? Infinity
+      : where.at + 2 * maxHealthyLatencyUs(ghost.reader.spec);
+
   fresh.wasUnfinished = false;
   fresh.progress = where.event;
   fresh.progressAt = where.at;
@@ -126,13 +136,16 @@ function learn(fresh: FreshSessions, ghost: GhostState, note: EventNote, where: 
   else if (client !== undefined) {
     learnSession(fresh, ghost, client, note, where);
     learnRecipe(fresh, client, note, where);
-  } else if (note.type === 'request-too-long')
+  } else if (note.type === 'request-too-long') {
     fresh.sessions = fresh.sessions.filter(({ node }) => ghost.clients[node]?.session !== note.session);
-  else if (ghost.reader !== null && changesRoles(note, ghost.reader.spec)) unsettle(fresh, Math.max(fresh.quietAt, where.at));
+  } else if (ghost.reader !== null && changesRoles(note, ghost.reader.spec)) {
+    unsettle(fresh, Math.max(fresh.quietAt, where.at));
+  }
 }
 
 function learnReply(fresh: FreshSessions, { sessions }: GhostState, { session }: NoteOf<'replied'>, at: number): void {
-  const answered = fresh.sessions.length === 0 ? undefined : findFreshSession(fresh, sessions.get(session)?.client ?? -1);
+  const answered =
+    fresh.sessions.length === 0 ? undefined : findFreshSession(fresh, sessions.get(session)?.client ?? -1);
   if (answered !== undefined) answered.answeredAt = at;
 }
 
@@ -142,7 +155,12 @@ function unsettle(fresh: FreshSessions, quietAt: number): void {
   if (fresh.sessions.length > 0) fresh.sessions = [];
 }
 
-function learnAction(fresh: FreshSessions, { faults }: GhostState, { action, applied }: ActionNote, { node, at }: NoteOrigin): void {
+function learnAction(
+  fresh: FreshSessions,
+  { faults }: GhostState,
+  { action, applied }: ActionNote,
+  { node, at }: NoteOrigin,
+): void {
   const session = applied && action.type === 'invoke' ? findFreshSession(fresh, node) : undefined;
   if (session !== undefined) session.submittedAt = Math.min(session.submittedAt, at);
   // Counterexamples omit actions that had no effect, except for `calm`.
@@ -150,19 +168,33 @@ function learnAction(fresh: FreshSessions, { faults }: GhostState, { action, app
   if (effect === 'fault' || (effect === 'heal' && fresh.quietAt > at)) unsettle(fresh, Math.max(faults.any, at));
 }
 
-function learnSession(fresh: FreshSessions, ghost: GhostState, client: ClientGhost, note: EventNote, where: NoteOrigin): void {
+function learnSession(
+  fresh: FreshSessions,
+  ghost: GhostState,
+  client: ClientGhost,
+  note: EventNote,
+  where: NoteOrigin,
+): void {
   const { node, at, event } = where;
   const session = findFreshSession(fresh, node);
-  if (note.type === 'client-returned' && note.operation.op === 'closeSession' && note.error === 'OK')
+  if (note.type === 'client-returned' && note.operation.op === 'closeSession' && note.error === 'OK') {
     fresh.closedSessions = [...fresh.closedSessions.slice(1 - CLOSED_SESSIONS_MAX), note.session];
+  }
+
   if (session !== undefined) {
     if (note.type === 'client-invoked' || note.type === 'client-sequence') session.submittedAt = Infinity;
     if (endsFreshSession(note)) fresh.sessions = fresh.sessions.filter((each) => each !== session);
     else if (note.type !== 'client-invoked' || client.calls.size === 1) session.activeAt = at;
   }
+
   if (note.type !== 'client-state' || note.why !== 'opened' || ghost.reader === null) return;
   if (findSettledLeader(fresh, ghost, at) === null) return;
-  fresh.sessions = [...fresh.sessions, { node, openedIn: event, activeAt: at, answeredAt: -Infinity, submittedAt: Infinity }];
+
+  fresh.sessions = [
+    ...fresh.sessions,
+    { node, openedIn: event, activeAt: at, answeredAt: -Infinity, submittedAt: Infinity },
+  ];
+
   fresh.checkAt = Math.min(fresh.checkAt, at + hangLimitUs(ghost.reader.spec));
 }
 
@@ -176,8 +208,11 @@ function endsFreshSession(note: EventNote): boolean {
 
 function learnRecipe(fresh: FreshSessions, { node, name }: ClientGhost, note: EventNote, where: NoteOrigin): void {
   const change = (call: number | null, to: (recipe: RecipeCall) => RecipeCall): void => {
-    if (fresh.recipes.length > 0)
-      fresh.recipes = fresh.recipes.map((each) => (each.node === node && (call === null || each.call === call) ? to(each) : each));
+    if (fresh.recipes.length > 0) {
+      fresh.recipes = fresh.recipes.map((each) =>
+        each.node === node && (call === null || each.call === call) ? to(each) : each,
+      );
+    }
   };
   const close = (): void => {
     fresh.closed = [...fresh.closed, node];
@@ -186,13 +221,17 @@ function learnRecipe(fresh: FreshSessions, { node, name }: ClientGhost, note: Ev
   switch (note.type) {
     case 'client-sequence': {
       const held = fresh.held.get(`${node} ${note.command.path}`) ?? null;
-      fresh.recipes = [...fresh.recipes, beginRecipeCall(note, where, { name, held, isCutShort: fresh.closed.includes(node) })];
+      fresh.recipes = [
+        ...fresh.recipes,
+        beginRecipeCall(note, where, { name, held, isCutShort: fresh.closed.includes(node) }),
+      ];
       return;
     }
     case 'client-returned':
       return change(null, (recipe) => {
         const replied = recipe.call === note.call ? { ...withReply(recipe, note), isWaiting: false } : recipe;
-        // A command such as deleteall may take any number of requests, but a recipe that keeps retrying makes no progress.
+        // A command such as deleteall may take any number of requests, but a recipe that keeps retrying makes no
+        // progress.
         return recipe.call === note.call && isRecipe(recipe.command) ? replied : { ...replied, queuedAt: where.at };
       });
     case 'client-waits':

@@ -1,19 +1,25 @@
-/** Finds what a settled ensemble or a connected client should have cleaned up. None of it does harm until a disk or a limit is reached. */
+/**
+ * Finds what a settled ensemble or a connected client should have cleaned up. None of it does harm until a disk or a
+ * limit is reached.
+ */
 import { peek } from '../../base/parts.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { serverRefsAt } from '../../ensemble/memory.ts';
+import { specOfServer } from '../../ensemble/server-program.ts';
 import { recordAt } from '../../kernel/file.ts';
 import { openLinks } from '../../kernel/network-faults.ts';
 import { nodeOf } from '../../kernel/node-index.ts';
 import type { World } from '../../kernel/world.ts';
 import { isSeal } from '../../zookeeper/zab/snapshot-file.ts';
-import { specOfServer } from '../../ensemble/server-program.ts';
 
 export type Leftover = 'old-snapshots' | 'orphaned-watches' | 'old-socket';
 
 /** `hasPurged` says whether a purge has been due since the server's last snapshot. */
 export function findServerLeftover({ world }: Ensemble, node: number, hasPurged: boolean): Leftover | null {
-  if (hasPurged && countSealedSnapshots(world, node) > specOfServer(world, node).zoo.snapRetainCount) return 'old-snapshots';
+  if (hasPurged && countSealedSnapshots(world, node) > specOfServer(world, node).zoo.snapRetainCount) {
+    return 'old-snapshots';
+  }
+
   const refs = serverRefsAt(world, node);
   const open = peek(world.parts, refs.connections).slots.map((connection) => connection?.id);
   const { data, child } = peek(world.parts, refs.watches);
@@ -32,5 +38,7 @@ function countSealedSnapshots(world: World, node: number): number {
 
 /** A client has one connection at a time. */
 export function findClientLeftover({ world }: Ensemble, node: number): Leftover | null {
-  return openLinks(world).filter(({ ends: [own] }) => own.node === node && own.state === 'open').length > 1 ? 'old-socket' : null;
+  return openLinks(world).filter(({ ends: [own] }) => own.node === node && own.state === 'open').length > 1
+    ? 'old-socket'
+    : null;
 }

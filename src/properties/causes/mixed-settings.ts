@@ -1,6 +1,7 @@
 /**
- * What the invariants may expect once restarts have changed servers' settings. A rule about one server reads that server's own settings. A deadline
- * that involves several servers allows for the slowest, and settings that can't work together count as a fault for as long as they last.
+ * What the invariants may expect once restarts have changed servers' settings. A rule about one server reads that
+ * server's own settings. A deadline that involves several servers allows for the slowest, and settings that can't work
+ * together count as a fault for as long as they last.
  */
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { hasEditedSettings, serverProgramOf, specOfServer } from '../../ensemble/server-program.ts';
@@ -23,7 +24,9 @@ export function slowestSpec({ spec, world }: Ensemble): EnsembleSpec {
 }
 
 export function shortestTickUs({ servers, reader }: GhostState): number {
-  const ticks = servers.flatMap((server) => (server === undefined || reader === null ? [] : reader.specOf(server.node).zoo.tickTimeMs));
+  const ticks = servers.flatMap((server) =>
+    server === undefined || reader === null ? [] : reader.specOf(server.node).zoo.tickTimeMs,
+  );
   return 1000 * Math.min(...ticks);
 }
 
@@ -34,13 +37,16 @@ export function haveSettingsConflict(ensemble: Ensemble, { maxTxnBytes }: GhostS
 
   const nodes = currentServers(ensemble).map(({ node }) => node);
   const specs = nodes.map((node) => specOfServer(world, node));
+
   // Any of them may lead, and a leader pings its learners and hears about their sessions at its own pace.
   const leaderTickMs = Math.max(...specs.map(({ zoo }) => zoo.tickTimeMs));
   const isImpatient = (own: EnsembleSpec): boolean =>
     isTickTooShort(own) ||
     own.zoo.tickTimeMs * Math.min(own.zoo.syncLimit, own.zoo.initLimit) <= leaderTickMs ||
     spec.clients.some(({ sessionTimeoutMs }) => grantedTimeoutMs(own, sessionTimeoutMs) < 2 * leaderTickMs);
-  const isOutgrown = (node: number): boolean => hasSmallerBuffer(world, node) && specOfServer(world, node).zoo.juteMaxBuffer < maxTxnBytes;
+
+  const isOutgrown = (node: number): boolean =>
+    hasSmallerBuffer(world, node) && specOfServer(world, node).zoo.juteMaxBuffer < maxTxnBytes;
 
   return specs.some(isImpatient) || nodes.some(isOutgrown);
 }

@@ -1,4 +1,7 @@
-/** What has happened lately that could explain a failure: faults, reconfigurations, lost roles, and the state of each client's connection. */
+/**
+ * What has happened lately that could explain a failure: faults, reconfigurations, lost roles, and the state of each
+ * client's connection.
+ */
 import { faultTraitsOf } from '../../actions/action-effect.ts';
 import type { ActionNote, EventNote } from '../../actions/note.ts';
 import { counterOf, type Zxid } from '../../base/zxid.ts';
@@ -11,9 +14,9 @@ import type { NoteOf, NoteOrigin } from '../fact.ts';
 import { countCommittedUpTo } from '../ghost/applied-history.ts';
 import { itemAt } from '../ghost/chunked-list.ts';
 import { findServerGhost, type GhostState, type ServerGhost } from '../ghost/ghost.ts';
+import type { PropertyMemory } from '../memory.ts';
 import type { FailureContext } from './server-failures.ts';
 import { changesRoles, findServingLeader, settlingUs } from './settling.ts';
-import type { PropertyMemory } from '../memory.ts';
 
 /** All times are in virtual microseconds. */
 const NEVER = -Infinity;
@@ -81,21 +84,36 @@ export interface ClientFaultHistory {
   readonly hasSession: boolean;
   readonly isReadOnly: boolean;
   /**
-   * When the client last gave a server a reason to disconnect it: a request that ends the connection, or a zxid newer than the server's.
+   * When the client last gave a server a reason to disconnect it: a request that ends the connection, or a zxid newer
+   * than the server's.
    */
   readonly provokedAt: number;
-  /** Its last call of `check` outside a multi, until that returns. A call that waits for a connection provokes that connection's server. */
+  /**
+   * Its last call of `check` outside a multi, until that returns. A call that waits for a connection provokes that
+   * connection's server.
+   */
   readonly pendingCheck: number | null;
   /** When the client last got a reply or a connection. */
   readonly heardAt: number;
   /** The zxid of the handle's last reply that had one. */
   readonly seenZxid: Zxid;
   readonly timeoutMs: number;
-  /** Servers that the client has tried to connect to since it last had a connection, each with its epoch and the number of commits at that time. */
-  readonly tried: readonly { readonly server: number; readonly at: number; readonly epoch: number; readonly commits: number }[];
+  /**
+   * Servers that the client has tried to connect to since it last had a connection, each with its epoch and the number
+   * of commits at that time.
+   */
+  readonly tried: readonly {
+    readonly server: number;
+    readonly at: number;
+    readonly epoch: number;
+    readonly commits: number;
+  }[];
   /** Whether the handle has sent credentials that a server may reject. */
   readonly hasBadAuth: boolean;
-  /** Whether a `move-client` action ever sent the client to a specific server, which interrupts its rotation through the server list. */
+  /**
+   * Whether a `move-client` action ever sent the client to a specific server, which interrupts its rotation through the
+   * server list.
+   */
   readonly wasMoved: boolean;
 }
 
@@ -169,7 +187,12 @@ export const recentFaultsMemory: PropertyMemory<RecentFaults> = {
     expired: [],
     moved: [],
   }),
-  copy: (past) => ({ ...past, logged: past.logged.slice(), servers: past.servers.slice(), clients: past.clients.slice() }),
+  copy: (past) => ({
+    ...past,
+    logged: past.logged.slice(),
+    servers: past.servers.slice(),
+    clients: past.clients.slice(),
+  }),
   key: null,
   learning: {
     types: [
@@ -223,13 +246,24 @@ function learn(past: RecentFaults, ghost: GhostState, note: EventNote, where: No
 }
 
 function recordAction(past: RecentFaults, { action, applied }: ActionNote, { node, at }: NoteOrigin): void {
-  if (applied && action.type === 'move-client') past.clients[node] = { ...clientFaultHistory(past, node), wasMoved: true };
+  if (applied && action.type === 'move-client') {
+    past.clients[node] = { ...clientFaultHistory(past, node), wasMoved: true };
+  }
+
   const fault = applied ? faultTraitsOf(action) : null;
   if (fault === null) return;
+
   if (fault.stopsGracefully) past.servers[node] = { ...serverFaultHistory(past, node), isStopping: true, stopAt: at };
   if (!fault.affectsDisk) return;
+
   // A disk that is only slow does no damage.
-  const { full = false, failing = null, lying = false, lateNames = false } = action.type === 'disk' ? action.faults : {};
+  const {
+    full = false,
+    failing = null,
+    lying = false,
+    lateNames = false,
+  } = action.type === 'disk' ? action.faults : {};
+
   const isLossy = action.type !== 'disk' || lying || lateNames;
   if (full || failing !== null || isLossy) past.servers[node] = { ...serverFaultHistory(past, node), hasBadDisk: true };
   if (isLossy) past.servers[node] = { ...serverFaultHistory(past, node), hasLossyDisk: true };
@@ -248,7 +282,12 @@ function recordServerNote(past: RecentFaults, ghost: GhostState, note: EventNote
   };
   if (ghost.reader !== null && changesRoles(note, ghost.reader.spec)) past.rolesChangedAt = at;
   const { servingAt, gaveUpAt, roleAt, lostAt } = serverFaultHistory(past, node);
-  const lost = { lostAt: at, servingAt: Infinity, gaveUpAt: servingAt === Infinity && roleAt >= lostAt ? at : gaveUpAt };
+  const lost = {
+    lostAt: at,
+    servingAt: Infinity,
+    gaveUpAt: servingAt === Infinity && roleAt >= lostAt ? at : gaveUpAt,
+  };
+
   switch (note.type) {
     case 'broadcast':
       if (configIn(note.txn) === null) return;
@@ -260,7 +299,9 @@ function recordServerNote(past: RecentFaults, ghost: GhostState, note: EventNote
       return change({ activeConfig: note.version });
     case 'state':
       return change(
-        note.state === 'LOOKING' ? { lookingAt: at, voteBeforeConfig: null } : { roleAt: at, lookingAt: Infinity, proposedConfig: null },
+        note.state === 'LOOKING'
+          ? { lookingAt: at, voteBeforeConfig: null }
+          : { roleAt: at, lookingAt: Infinity, proposedConfig: null },
       );
     case 'serving':
       past.logged[node] = 0;
@@ -298,54 +339,88 @@ function recordServerNote(past: RecentFaults, ghost: GhostState, note: EventNote
   }
 }
 
-function assessTruncation({ committed }: GhostState, { sid, line }: ServerGhost, { zxid, peerLastZxid }: NoteOf<'sync-plan'>): Truncation {
+function assessTruncation(
+  { committed }: GhostState,
+  { sid, line }: ServerGhost,
+  { zxid, peerLastZxid }: NoteOf<'sync-plan'>,
+): Truncation {
   const position = countCommittedUpTo(committed, peerLastZxid) - 1;
   const isApplied = position < line.agree && itemAt(committed, position)?.zxid === peerLastZxid;
-  return { leader: sid, cut: zxid, peerLastZxid, isNeedless: isApplied || line.tail.some((txn) => txn.zxid === peerLastZxid) };
+  return {
+    leader: sid,
+    cut: zxid,
+    peerLastZxid,
+    isNeedless: isApplied || line.tail.some((txn) => txn.zxid === peerLastZxid),
+  };
 }
 
-/** Tracks when a snapshot is due. It allows extra transactions, which may be logged while the previous one is being written. */
+/**
+ * Tracks when a snapshot is due. It allows extra transactions, which may be logged while the previous one is being
+ * written.
+ */
 function recordLoggedTxn(past: RecentFaults, { reader, faults }: GhostState, { at, node }: NoteOrigin): void {
   // A fault may be holding up the previous snapshot.
   const logged = at <= faults.delays ? 0 : (past.logged[node] ?? 0) + 1;
   past.logged[node] = logged;
-  if (logged === 3 * (reader?.specOf(node).zoo.snapCount ?? Infinity) + TXNS_DURING_SNAPSHOT)
+  if (logged === 3 * (reader?.specOf(node).zoo.snapCount ?? Infinity) + TXNS_DURING_SNAPSHOT) {
     past.servers[node] = { ...serverFaultHistory(past, node), snapshotDueAt: at };
+  }
 }
 
 /** Transactions that may be logged while one snapshot is written. */
 const TXNS_DURING_SNAPSHOT = 40;
 
 function recordSessionNote(past: RecentFaults, { clients }: GhostState, note: EventNote, at: number): void {
-  if (note.type === 'session-expired' || (note.type === 'local-session' && note.what === 'expired'))
+  if (note.type === 'session-expired' || (note.type === 'local-session' && note.what === 'expired')) {
     past.expired = [...past.expired, note.session];
-  else if (note.type === 'session-moved') past.moved = [...past.moved, note.session];
-  else if (note.type === 'request-too-long' || (note.type === 'connect-refused-newer-zxid' && note.lastZxidSeen > note.lastProcessedZxid)) {
-    for (const client of clients)
-      if (client?.session === note.session) past.clients[client.node] = { ...clientFaultHistory(past, client.node), provokedAt: at };
+  } else if (note.type === 'session-moved') past.moved = [...past.moved, note.session];
+  else if (
+    note.type === 'request-too-long' ||
+    (note.type === 'connect-refused-newer-zxid' && note.lastZxidSeen > note.lastProcessedZxid)
+  ) {
+    for (const client of clients) {
+      if (client?.session === note.session) {
+        past.clients[client.node] = { ...clientFaultHistory(past, client.node), provokedAt: at };
+      }
+    }
   }
 }
 
 const TRIED_SERVERS_MAX = 16;
 
-function recordClientNote(past: RecentFaults, { servers, committed }: GhostState, note: EventNote, { at, node }: NoteOrigin): void {
+function recordClientNote(
+  past: RecentFaults,
+  { servers, committed }: GhostState,
+  note: EventNote,
+  { at, node }: NoteOrigin,
+): void {
   const client = clientFaultHistory(past, node);
   if (note.type === 'client-dials') {
-    const attempt = { server: note.server, at, epoch: servers[note.server]?.currentEpoch ?? Infinity, commits: committed.length };
+    const attempt = {
+      server: note.server,
+      at,
+      epoch: servers[note.server]?.currentEpoch ?? Infinity,
+      commits: committed.length,
+    };
     past.clients[node] = { ...client, dialedAt: at, tried: [...client.tried, attempt].slice(-TRIED_SERVERS_MAX) };
   } else if (note.type === 'client-attempt-failed') past.clients[node] = { ...client, hasRival: true, waitingAt: at };
   else if (note.type === 'client-state') past.clients[node] = applyClientStateChange(client, note, at);
   else if (note.type === 'client-session') past.clients[node] = { ...client, timeoutMs: note.timeoutMs };
-  else if (note.type === 'client-invoked' && note.operation.op === 'auth' && !isAuthAccepted(note.operation))
+  else if (note.type === 'client-invoked' && note.operation.op === 'auth' && !isAuthAccepted(note.operation)) {
     past.clients[node] = { ...client, hasBadAuth: true };
-  else if (note.type === 'node-down') past.clients[node] = NEW_CLIENT;
-  // Servers close the connection on a `check` outside a multi, and after refusing an operation that they don't know (PIPE-07).
-  else if (note.type === 'client-invoked' && note.operation.op === 'check')
+  } else if (note.type === 'node-down') past.clients[node] = NEW_CLIENT;
+  // Servers close the connection on a `check` outside a multi, and after refusing an operation that they don't know
+  // (PIPE-07).
+  else if (note.type === 'client-invoked' && note.operation.op === 'check') {
     past.clients[node] = { ...client, provokedAt: at, pendingCheck: note.call };
-  else if (note.type === 'client-returned') past.clients[node] = applyReturn(client, note, at);
+  } else if (note.type === 'client-returned') past.clients[node] = applyReturn(client, note, at);
 }
 
-function applyReturn(client: ClientFaultHistory, { call, zxid, error }: NoteOf<'client-returned'>, at: number): ClientFaultHistory {
+function applyReturn(
+  client: ClientFaultHistory,
+  { call, zxid, error }: NoteOf<'client-returned'>,
+  at: number,
+): ClientFaultHistory {
   const pendingCheck = call === client.pendingCheck ? null : client.pendingCheck;
   if (zxid !== -1) return { ...client, pendingCheck, heardAt: at, seenZxid: zxid > 0 ? zxid : client.seenZxid };
   return { ...client, pendingCheck, provokedAt: error === 'UNIMPLEMENTED' ? at : client.provokedAt };
@@ -355,18 +430,32 @@ function isAuthAccepted({ scheme, auth }: Extract<Operation, { op: 'auth' }>): b
   return scheme === 'ip' || (scheme === 'digest' && auth !== null);
 }
 
-function applyClientStateChange(client: ClientFaultHistory, { state, why }: NoteOf<'client-state'>, at: number): ClientFaultHistory {
+function applyClientStateChange(
+  client: ClientFaultHistory,
+  { state, why }: NoteOf<'client-state'>,
+  at: number,
+): ClientFaultHistory {
   if (why === 'opened') return { ...NEW_CLIENT, openedAt: at, waitingAt: at, wasMoved: client.wasMoved };
   if (state !== 'CONNECTED') return { ...client, waitingAt: state === 'CONNECTING' ? at : Infinity, isReadOnly: false };
+
   const isReadOnly = why === 'established-read-only';
   const provokedAt = client.pendingCheck === null ? client.provokedAt : at;
-  return { ...client, provokedAt, waitingAt: Infinity, heardAt: at, tried: [], isReadOnly, hasSession: client.hasSession || !isReadOnly };
+  return {
+    ...client,
+    provokedAt,
+    waitingAt: Infinity,
+    heardAt: at,
+    tried: [],
+    isReadOnly,
+    hasSession: client.hasSession || !isReadOnly,
+  };
 }
 
 /** Longest time that one message and one fsync can take together. */
 export function maxMessageAndFsyncUs(spec: EnsembleSpec): number {
   const known = messageAndFsyncTimes.get(spec);
   if (known !== undefined) return known;
+
   const us = maxLatencyUs(spec.network) + Math.max(...spec.servers.flatMap(({ fsyncTimes }) => fsyncTimes));
   messageAndFsyncTimes.set(spec, us);
   return us;
@@ -391,8 +480,8 @@ export function isTickTooShort(spec: EnsembleSpec): boolean {
 }
 
 /**
- * Whether a reconfiguration, or a fault that ended at `faultsEndAt`, could explain why something that began at `since` fails now. Servers
- * notice any fault within their timeouts, so older faults don't count.
+ * Whether a reconfiguration, or a fault that ended at `faultsEndAt`, could explain why something that began at `since`
+ * fails now. Servers notice any fault within their timeouts, so older faults don't count.
  */
 export function hadRecentFault({ past, spec, at }: FailureContext, faultsEndAt: number, since = NEVER): boolean {
   const { initLimit, syncLimit, tickTimeMs } = spec.zoo;

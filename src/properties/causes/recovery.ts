@@ -1,6 +1,7 @@
 /**
- * Follows the recovery phase that the verb `recover` begins. Once every timeout has had time to expire, a final window opens, in which the
- * application must work. Its times come from the run alone, so they also fit a minimized run or an edited program.
+ * Follows the recovery phase that the verb `recover` begins. Once every timeout has had time to expire, a final window
+ * opens, in which the application must work. Its times come from the run alone, so they also fit a minimized run or an
+ * edited program.
  */
 import { faultEffectOf } from '../../actions/action-effect.ts';
 import { affectsRun, notesOf, type EventNote } from '../../actions/note.ts';
@@ -43,7 +44,16 @@ const WINDOW_US = 10_000_000;
 export const TIMER_MAX_US = 300_000_000;
 
 export function makeRecovery(): Recovery {
-  return { phase: 'none', beganAt: 0, since: 0, longestSessionUs: 0, longestTimerUs: 0, measuring: [], completed: [], requests: [] };
+  return {
+    phase: 'none',
+    beganAt: 0,
+    since: 0,
+    longestSessionUs: 0,
+    longestTimerUs: 0,
+    measuring: [],
+    completed: [],
+    requests: [],
+  };
 }
 
 export function isUnderway({ phase }: Recovery): boolean {
@@ -55,6 +65,7 @@ export function followRecovery(recovery: Recovery, check: CheckState, ensemble: 
   let outcome: RecoveryOutcome | null = null;
   for (const note of notesOf(ensemble.world.record)) outcome ??= observeNote(recovery, note, check, ensemble);
   if (!isUnderway(recovery)) return null;
+
   observeTimers(recovery, ensemble);
   if (recovery.phase === 'settling') openWindowIfDue(recovery, check, ensemble);
   else outcome ??= closeWindowIfDue(recovery, check, ensemble);
@@ -62,11 +73,17 @@ export function followRecovery(recovery: Recovery, check: CheckState, ensemble: 
   return outcome;
 }
 
-function observeNote(recovery: Recovery, note: EventNote, { ghost }: CheckState, { world, spec }: Ensemble): RecoveryOutcome | null {
+function observeNote(
+  recovery: Recovery,
+  note: EventNote,
+  { ghost }: CheckState,
+  { world, spec }: Ensemble,
+): RecoveryOutcome | null {
   const { node } = world.record;
   if (note.type === 'acted' && affectsRun(note)) {
-    if (note.action.type === 'recover') Object.assign(recovery, { phase: 'settling', beganAt: world.now, since: world.now });
-    else if (faultEffectOf(note.action) === 'fault') recovery.phase = 'none';
+    if (note.action.type === 'recover') {
+      Object.assign(recovery, { phase: 'settling', beganAt: world.now, since: world.now });
+    } else if (faultEffectOf(note.action) === 'fault') recovery.phase = 'none';
   } else if (note.type === 'client-session') {
     recovery.longestSessionUs = Math.max(recovery.longestSessionUs, 1000 * note.timeoutMs);
   } else if (note.type === 'measure-began') {
@@ -87,14 +104,19 @@ function observeNote(recovery: Recovery, note: EventNote, { ghost }: CheckState,
 }
 
 function withClient(clients: readonly WorkloadClient[], { node, workload }: WorkloadClient): readonly WorkloadClient[] {
-  return clients.some((each) => each.node === node && each.workload === workload) ? clients : [...clients, { node, workload }];
+  return clients.some((each) => each.node === node && each.workload === workload)
+    ? clients
+    : [...clients, { node, workload }];
 }
 
 /** A standby isn't stuck: it has no request pending, and others do its work. */
 function isStuck({ measuring, completed, requests }: Recovery, node: number): boolean {
   const isOwn = (each: WorkloadClient): boolean => each.node === node;
   if (completed.some(isOwn)) return false;
-  return requests.some(isOwn) || !measuring.filter(isOwn).some(({ workload }) => completed.some((each) => each.workload === workload));
+  return (
+    requests.some(isOwn) ||
+    !measuring.filter(isOwn).some(({ workload }) => completed.some((each) => each.workload === workload))
+  );
 }
 
 /** A program that polls or backs off needs that much longer to notice that the faults have ended. */
@@ -109,20 +131,25 @@ function openWindowIfDue(recovery: Recovery, { ghost, live }: CheckState, ensemb
   const { world } = ensemble;
   const { spec } = ghost.reader ?? ensemble;
   const { longestSessionUs, longestTimerUs, since, beganAt } = recovery;
+
   // A client may take one session timeout to give up its session, and the leader another one to expire it.
   const expiryUs = 2 * longestSessionUs + 1000 * spec.zoo.tickTimeMs;
   const waitUs = Math.max(settlingUs(spec), expiryUs) + 2 * longestTimerUs;
-  if (world.now >= since + waitUs && findServingLeader(ghost, spec) !== null)
+  if (world.now >= since + waitUs && findServingLeader(ghost, spec) !== null) {
     Object.assign(recovery, { phase: 'window', since: world.now, completed: [] });
-  else if (world.now >= beganAt + waitUs + 2 * live.withinUs) recovery.phase = 'abandoned';
+  } else if (world.now >= beganAt + waitUs + 2 * live.withinUs) recovery.phase = 'abandoned';
 }
 
 function closeWindowIfDue(recovery: Recovery, { rules }: CheckState, ensemble: Ensemble): RecoveryOutcome | null {
   const { world, clients } = ensemble;
   const { since, measuring, longestTimerUs } = recovery;
   if (world.now < since + WINDOW_US) return null;
+
   const stuck = measuring.find(({ node }) => isUp(world, node) && isStuck(recovery, node))?.node ?? null;
   const isWorking = stuck === null && rules.every(({ kind, holds }) => kind !== 'eventually' || holds(ensemble));
+
   // Clients may take turns, so each gets the time for two of the longest sleeps.
-  return isWorking || world.now >= since + WINDOW_US + 2 * clients.length * longestTimerUs ? { type: 'ended', stuck } : null;
+  return isWorking || world.now >= since + WINDOW_US + 2 * clients.length * longestTimerUs
+    ? { type: 'ended', stuck }
+    : null;
 }

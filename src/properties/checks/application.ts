@@ -1,19 +1,19 @@
 /**
- * I-APP: the application keeps its own rules. No program fails an assertion, lets an error escape, or exceeds a limit, and the scenario's
- * `always` and `eventually` conditions hold. After `recover`, its measured requests succeed again. It's checked
- * whenever a scenario has any of these.
+ * I-APP: the application keeps its own rules. No program fails an assertion, lets an error escape, or exceeds a limit,
+ * and the scenario's `always` and `eventually` conditions hold. After `recover`, its measured requests succeed again.
+ * It's checked whenever a scenario has any of these.
  */
 import type { EventNote } from '../../actions/note.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
+import { programStateAt, waitingLineAt } from '../../ensemble/with-program.ts';
 import type { FailureKind, SourceLine } from '../../programs/program.ts';
 import { atLine, describeProgramFailure } from '../../text/narration/programs.ts';
-import type { CheckState } from '../check-state.ts';
-import type { NoteOrigin } from '../fact.ts';
-import { defineInvariant } from '../property.ts';
-import { programStateAt, waitingLineAt } from '../../ensemble/with-program.ts';
 import { followRecovery, isUnderway, makeRecovery, type Recovery } from '../causes/recovery.ts';
+import type { CheckState } from '../check-state.ts';
 import type { Checker } from '../checker.ts';
+import type { NoteOrigin } from '../fact.ts';
 import type { PropertyMemory } from '../memory.ts';
+import { defineInvariant } from '../property.ts';
 
 /** One of a scenario's `always` or `eventually` conditions. */
 export interface ApplicationRule {
@@ -42,7 +42,12 @@ const MEMORY: PropertyMemory<Memory> = {
 interface ProgramFailure {
   readonly property: 'I-APP';
   readonly kind: FailureKind;
-  readonly operands: { readonly client: string; readonly node: number; readonly message: string; readonly place: SourceLine | null };
+  readonly operands: {
+    readonly client: string;
+    readonly node: number;
+    readonly message: string;
+    readonly place: SourceLine | null;
+  };
 }
 
 interface BrokenRule {
@@ -72,14 +77,17 @@ export const applicationInvariant = defineInvariant({
   onEvent: checkEvent,
   atEnd: checkEnd,
   gaveUp: ({ recovery }) => recovery.phase === 'abandoned',
-  whyGaveUp: ({ recovery }) => (recovery.phase === 'abandoned' ? "ZooKeeper's servers never settled in the recovery phase" : null),
+  whyGaveUp: ({ recovery }) =>
+    recovery.phase === 'abandoned' ? "ZooKeeper's servers never settled in the recovery phase" : null,
   sentence: describe,
 });
 
 /** Whether the run must go on, because its recovery phase has no verdict yet. */
 export function isRecovering({ state, violations }: Checker): boolean {
   if (state.live.calmAt === -1 || violations.length > 0) return false;
-  const memory = state.memories.find((each): each is typeof each & { readonly value: Memory } => each.kind === MEMORY)?.value;
+  const memory = state.memories.find(
+    (each): each is typeof each & { readonly value: Memory } => each.kind === MEMORY,
+  )?.value;
   return memory !== undefined && isUnderway(memory.recovery);
 }
 
@@ -90,14 +98,22 @@ function checkEvent(check: CheckState, ensemble: Ensemble, memory: Memory): Appl
 function checkRecovery(check: CheckState, ensemble: Ensemble, memory: Memory): ApplicationViolation | null {
   const outcome = followRecovery(memory.recovery, check, ensemble);
   if (outcome === null) return null;
+
   const { world } = ensemble;
   const node = outcome.type === 'failed' ? world.record.node : outcome.stuck;
   if (node === null) return checkEnd(check, world.now, memory, ensemble);
+
   const who = { client: world.nodes[node]?.name ?? '', node, afterUs: world.now - memory.recovery.beganAt };
-  if (outcome.type === 'ended')
+  if (outcome.type === 'ended') {
     return { property: 'I-APP', kind: 'stuck', operands: { ...who, message: '', place: stuckLine(ensemble, node) } };
+  }
+
   const { workload, place } = outcome.request;
-  return { property: 'I-APP', kind: 'failing', operands: { ...who, message: `"${workload}" still failed with ${outcome.error}`, place } };
+  return {
+    property: 'I-APP',
+    kind: 'failing',
+    operands: { ...who, message: `"${workload}" still failed with ${outcome.error}`, place },
+  };
 }
 
 /** Returns null while the program has other work, because its latest line may then belong to that. */
@@ -105,14 +121,22 @@ function stuckLine(ensemble: Ensemble, node: number): SourceLine | null {
   return programStateAt(ensemble.world, node)?.timers.length === 0 ? waitingLineAt(ensemble, node) : null;
 }
 
-function checkProgram({ ghost, counts }: CheckState, note: EventNote, { node }: NoteOrigin): ApplicationViolation | null {
+function checkProgram(
+  { ghost, counts }: CheckState,
+  note: EventNote,
+  { node }: NoteOrigin,
+): ApplicationViolation | null {
   counts['I-APP'] += 1;
   if (note.type !== 'program-failed') return null;
   const { kind, message, place } = note;
   return { property: 'I-APP', kind, operands: { client: ghost.clients[node]?.name ?? '', node, message, place } };
 }
 
-function checkAlways({ rules, counts }: CheckState, ensemble: Ensemble, states: RuleStates): ApplicationViolation | null {
+function checkAlways(
+  { rules, counts }: CheckState,
+  ensemble: Ensemble,
+  states: RuleStates,
+): ApplicationViolation | null {
   // At time 0, processes are only down because the run hasn't started them yet.
   if (ensemble.world.now === ensemble.spec.startUs) return null;
   for (const [i, rule] of rules.entries()) {

@@ -1,8 +1,7 @@
 /**
- * I-BOOT: a server that crashed at any point can start from its own disk. A record that a user corrupted while the server was stopped isn't
- * crash damage, so the server may refuse to load it until its disk is wiped.
- * Checked whenever a server cannot load its disk. Exercised by a load after a process
- * has ended.
+ * I-BOOT: a server that crashed at any point can start from its own disk. A record that a user corrupted while the
+ * server was stopped isn't crash damage, so the server may refuse to load it until its disk is wiped. Checked whenever
+ * a server cannot load its disk. Exercised by a load after a process has ended.
  */
 import { damagesDisk } from '../../actions/catalog.ts';
 import type { EventNote } from '../../actions/note.ts';
@@ -40,7 +39,12 @@ export const restartInvariant = defineInvariant({
 
 const OVERSIZED: readonly string[] = ['oversized-record', 'oversized-snapshot'];
 
-function check({ ghost, counts }: CheckState, note: EventNote, { node }: NoteOrigin, memory: BootMemory): StartupRefusal | null {
+function check(
+  { ghost, counts }: CheckState,
+  note: EventNote,
+  { node }: NoteOrigin,
+  memory: BootMemory,
+): StartupRefusal | null {
   switch (note.type) {
     case 'node-down':
       if (!memory.crashed.includes(node)) memory.crashed = [...memory.crashed, node];
@@ -49,7 +53,9 @@ function check({ ghost, counts }: CheckState, note: EventNote, { node }: NoteOri
       if (memory.crashed.includes(node)) counts['I-BOOT'] += 1;
       return null;
     case 'acted':
-      if (note.applied && damagesDisk(note.action) && 'node' in note.action) memory.damaged = [...memory.damaged, note.action.node];
+      if (note.applied && damagesDisk(note.action) && 'node' in note.action) {
+        memory.damaged = [...memory.damaged, note.action.node];
+      }
       return null;
     case 'disk-wiped':
       memory.damaged = memory.damaged.filter((each) => each !== node);
@@ -62,7 +68,11 @@ function check({ ghost, counts }: CheckState, note: EventNote, { node }: NoteOri
         memory.damaged = [...memory.damaged, node];
         return null;
       }
-      return { property: 'I-BOOT', kind: 'refused', operands: { sid: sidOfNode(ghost, node), why: note.why, numbers: note.operands } };
+      return {
+        property: 'I-BOOT',
+        kind: 'refused',
+        operands: { sid: sidOfNode(ghost, node), why: note.why, numbers: note.operands },
+      };
     default:
       return null;
   }

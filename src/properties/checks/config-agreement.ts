@@ -1,22 +1,23 @@
+import type { EventNote } from '../../actions/note.ts';
 /**
- * I-CFG: servers agree on the configuration of each version. One configuration follows another only with quorums of both. A server that applies a
- * reconfiguration uses it, and none uses it before it is committed. Two versions need no committed transaction: the zxid of a NEWLEADER, which names
- * the initial configuration, and a proposal of an earlier epoch that a new leader has seen and completes (RCFG-25). Checked at each commit of a
- * reconfiguration, each time a configuration comes into force at a server, and when a server applies one. Exercised by a configuration that comes
+ * I-CFG: servers agree on the configuration of each version. One configuration follows another only with quorums of
+ * both. A server that applies a reconfiguration uses it, and none uses it before it is committed. Two versions need no
+ * committed transaction: the zxid of a NEWLEADER, which names the initial configuration, and a proposal of an earlier
+ * epoch that a new leader has seen and completes (RCFG-25). Checked at each commit of a reconfiguration, each time a
+ * configuration comes into force at a server, and when a server applies one. Exercised by a configuration that comes
  * into force.
  */
 import { unreachable } from '../../base/assert.ts';
 import { counterOf, epochOf, makeZxid, type Zxid } from '../../base/zxid.ts';
 import type { NameLookup } from '../../ensemble/names.ts';
-import type { EventNote } from '../../actions/note.ts';
-import { configIn } from '../../zookeeper/zab/quorum-config.ts';
-import { firstBroadcastAt } from '../ghost/broadcast-index.ts';
 import { formsQuorum } from '../../spec/quorum.ts';
+import { configIn } from '../../zookeeper/zab/quorum-config.ts';
 import type { CheckState } from '../check-state.ts';
-import { itemAt } from '../ghost/chunked-list.ts';
 import type { NoteOf, NoteOrigin } from '../fact.ts';
-import type { GhostState, ServerGhost } from '../ghost/ghost.ts';
 import { countCommittedUpTo } from '../ghost/applied-history.ts';
+import { firstBroadcastAt } from '../ghost/broadcast-index.ts';
+import { itemAt } from '../ghost/chunked-list.ts';
+import type { GhostState, ServerGhost } from '../ghost/ghost.ts';
 import { defineInvariant } from '../property.ts';
 
 type Finding =
@@ -49,7 +50,8 @@ type Configs = Map<Zxid, string>;
 
 export const configAgreementInvariant = defineInvariant({
   id: 'I-CFG',
-  statement: 'servers agree on each configuration version, and a reconfiguration needs a quorum of both the old and the new voters',
+  statement:
+    'servers agree on each configuration version, and a reconfiguration needs a quorum of both the old and the new voters',
   exercisedBy: 'a configuration takes effect',
   memory: {
     make: (): Configs => new Map(),
@@ -76,7 +78,11 @@ function checkNote(check: CheckState, note: EventNote, where: NoteOrigin, config
   }
 }
 
-function checkCommit({ config }: GhostState, { sid }: ServerGhost, { zxid, acks, verifier }: NoteOf<'reconfig-committed'>): Finding | null {
+function checkCommit(
+  { config }: GhostState,
+  { sid }: ServerGhost,
+  { zxid, acks, verifier }: NoteOf<'reconfig-committed'>,
+): Finding | null {
   if (formsQuorum(config.verifier, acks) && formsQuorum(verifier, acks)) return null;
   return { property: 'I-CFG', kind: 'without-quorum', operands: { sid, zxid, acks } };
 }
@@ -93,23 +99,32 @@ function checkActivation(
   const name = JSON.stringify([members, verifier]);
   const known = configs.get(version);
   if (known !== undefined) return known === name ? null : { property: 'I-CFG', kind: 'two-configurations', operands };
+
   configs.set(version, name);
   // The leader that numbered the initial configuration of imported data isn't part of this run.
   const isImported = ghost.hasOutside && counterOf(version) === 0 && !ghost.epochs.has(epochOf(version));
-  const isJustified = isImported || lastCommittedUpTo(ghost, version) === version || isCompletedByNewLeader(ghost, server, note);
+  const isJustified =
+    isImported || lastCommittedUpTo(ghost, version) === version || isCompletedByNewLeader(ghost, server, note);
   return isJustified ? null : { property: 'I-CFG', kind: 'uncommitted', operands };
 }
 
 /** Whether the acks of NEWLEADER take the place of the configuration's commit (RCFG-25). */
-function isCompletedByNewLeader(ghost: GhostState, server: ServerGhost, { version, verifier }: NoteOf<'config-activated'>): boolean {
+function isCompletedByNewLeader(
+  ghost: GhostState,
+  server: ServerGhost,
+  { version, verifier }: NoteOf<'config-activated'>,
+): boolean {
   const { node, state, zabState, currentEpoch } = server;
   if (state !== 'LEADING' || zabState === 'BROADCAST') return false;
+
   const acks = ghost.reader?.newLeaderAcks(node);
   if (acks !== undefined && !formsQuorum(verifier, acks)) return false;
   if (counterOf(version) === 0) return epochOf(version) <= currentEpoch;
+
   const proposal = firstBroadcastAt(ghost.book, version)?.txn;
   const proposed = proposal === undefined ? null : configIn(proposal);
   if (epochOf(version) >= currentEpoch || JSON.stringify(proposed?.verifier) !== JSON.stringify(verifier)) return false;
+
   // A leader in between has served without the proposal, and so discarded it.
   if (epochOf(lastCommittedUpTo(ghost, makeZxid(currentEpoch, 0))) > epochOf(version)) return false;
   // A leader that was held up may finish after its successor has replaced the old configuration.

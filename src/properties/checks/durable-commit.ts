@@ -1,29 +1,29 @@
 /**
- * I-DUR: a transaction is on the disks of a quorum when its leader commits it, and so are the history and the epoch of a leader when
- * it is established. A
- * transaction that fewer servers hold may be lost later; this property needs no such loss. It catches acks that were counted twice, came too early or
- * came from servers without a vote.
+ * I-DUR: a transaction is on the disks of a quorum when its leader commits it, and so are the history and the epoch of
+ * a leader when it is established. A transaction that fewer servers hold may be lost later; this property needs no such
+ * loss. It catches acks that were counted twice, came too early or came from servers without a vote.
  *
- * Checked at each commit and each establishment, from the files that would survive a power loss. A server that holds a later transaction or a later
- * snapshot counts. No server may go back to an earlier epoch. A disk that was wiped or damaged counts as holding whatever
- * had been proposed until then, and one that may lose fsynced data as holding everything.
- * Not checked after the members were edited by hand. Exercised by a commit.
+ * Checked at each commit and each establishment, from the files that would survive a power loss. A server that holds a
+ * later transaction or a later snapshot counts. No server may go back to an earlier epoch. A disk that was wiped or
+ * damaged counts as holding whatever had been proposed until then, and one that may lose fsynced data as holding
+ * everything. Not checked after the members were edited by hand. Exercised by a commit.
  */
 import { endangersDurability } from '../../actions/catalog.ts';
+import type { EventNote } from '../../actions/note.ts';
 import { epochOf, makeZxid, type Zxid } from '../../base/zxid.ts';
 import type { NameLookup } from '../../ensemble/names.ts';
-import type { EventNote } from '../../actions/note.ts';
 import { formsQuorum } from '../../spec/quorum.ts';
-import { latestBroadcastBy } from '../ghost/broadcast-index.ts';
 import type { CheckState } from '../check-state.ts';
 import type { NoteOf, NoteOrigin } from '../fact.ts';
-import type { GhostState, ServerGhost } from '../ghost/ghost.ts';
 import { isCommitted, lastAppliedZxid } from '../ghost/applied-history.ts';
+import { latestBroadcastBy } from '../ghost/broadcast-index.ts';
+import type { GhostState, ServerGhost } from '../ghost/ghost.ts';
 import { defineInvariant } from '../property.ts';
 
 /**
- * commit: `sid` committed `zxid`. history: `sid` was established as leader with a history up to `zxid`. epoch: `sid` was established as
- * leader of the epoch of `zxid`. epoch-back: `sid` went back to the epoch of `zxid`. `holders` holds the epoch that it had stored before.
+ * commit: `sid` committed `zxid`. history: `sid` was established as leader with a history up to `zxid`. epoch: `sid`
+ * was established as leader of the epoch of `zxid`. epoch-back: `sid` went back to the epoch of `zxid`. `holders` holds
+ * the epoch that it had stored before.
  */
 interface Finding {
   readonly property: 'I-DUR';
@@ -53,11 +53,20 @@ export const durableCommitInvariant = defineInvariant({
   sentence,
 });
 
-function check({ ghost, counts }: CheckState, note: EventNote, { node }: NoteOrigin, disks: DiskFaults): Finding | null {
+function check(
+  { ghost, counts }: CheckState,
+  note: EventNote,
+  { node }: NoteOrigin,
+  disks: DiskFaults,
+): Finding | null {
   switch (note.type) {
     case 'acted':
-      if (note.applied && endangersDurability(note.action))
-        disks.broken = [...disks.broken, { node, through: note.action.type === 'disk' ? Infinity : lastIssuedZxid(ghost) }];
+      if (note.applied && endangersDurability(note.action)) {
+        disks.broken = [
+          ...disks.broken,
+          { node, through: note.action.type === 'disk' ? Infinity : lastIssuedZxid(ghost) },
+        ];
+      }
       return null;
     case 'disk-wiped':
       disks.broken = [...disks.broken, { node, through: lastIssuedZxid(ghost) }];
@@ -73,6 +82,7 @@ function check({ ghost, counts }: CheckState, note: EventNote, { node }: NoteOri
       const server = ghost.servers[node];
       if (server === undefined || disks.areMembersEdited || ghost.reader === null) return null;
       if (note.type === 'established') return checkLeader(ghost, disks, server, note.epoch);
+
       counts['I-DUR'] += 1;
       // A deposed leader may still commit a transaction that's already in a newer leader's history.
       const txn = latestBroadcastBy(ghost.book, note.zxid, node)?.txn;
@@ -86,7 +96,11 @@ function check({ ghost, counts }: CheckState, note: EventNote, { node }: NoteOri
 
 /** Highest zxid that any server has proposed, or has reserved by accepting its epoch. */
 function lastIssuedZxid({ servers }: GhostState): Zxid {
-  return Math.max(...servers.flatMap((server) => (server ? [server.lastBroadcast, makeZxid(Math.max(server.acceptedEpoch, 0), 0)] : [])));
+  return Math.max(
+    ...servers.flatMap((server) =>
+      server ? [server.lastBroadcast, makeZxid(Math.max(server.acceptedEpoch, 0), 0)] : [],
+    ),
+  );
 }
 
 /** Reports a server that stores a lower epoch than it had stored before. */
@@ -98,7 +112,11 @@ function checkEpoch(
   if (server === undefined) return null;
   const before = type === 'accepted-epoch' ? server.acceptedEpoch : server.currentEpoch;
   if (epoch >= before || mayHaveLost(disks, server, makeZxid(before, 0))) return null;
-  return { property: 'I-DUR', kind: 'epoch-back', operands: { sid: server.sid, zxid: makeZxid(epoch, 0), holders: [before] } };
+  return {
+    property: 'I-DUR',
+    kind: 'epoch-back',
+    operands: { sid: server.sid, zxid: makeZxid(epoch, 0), holders: [before] },
+  };
 }
 
 /** A quorum must have saved the leader's history, and its epoch: otherwise a later election may forget them. */
@@ -107,17 +125,27 @@ function checkLeader(ghost: GhostState, disks: DiskFaults, server: ServerGhost, 
   return found ?? (epoch === 0 ? null : checkHolders(ghost, disks, server, 'epoch', makeZxid(epoch, 0)));
 }
 
-function checkHolders(ghost: GhostState, disks: DiskFaults, { sid }: ServerGhost, kind: Finding['kind'], zxid: Zxid): Finding | null {
+function checkHolders(
+  ghost: GhostState,
+  disks: DiskFaults,
+  { sid }: ServerGhost,
+  kind: Finding['kind'],
+  zxid: Zxid,
+): Finding | null {
   const { reader, config, servers } = ghost;
   if (reader === null || zxid === 0) return null;
+
   const holders: number[] = [];
   for (const server of servers) {
     if (server === undefined || !config.verifier.voters.includes(server.sid)) continue;
-    const isHeld = kind === 'epoch' ? reader.durableEpoch(server.node) >= epochOf(zxid) : reader.lastDurable(server.node) >= zxid;
+    const isHeld =
+      kind === 'epoch' ? reader.durableEpoch(server.node) >= epochOf(zxid) : reader.lastDurable(server.node) >= zxid;
     if (!isHeld && !mayHaveLost(disks, server, zxid)) continue;
+
     holders.push(server.sid);
     if (formsQuorum(config.verifier, holders)) return null;
   }
+
   return { property: 'I-DUR', kind, operands: { sid, zxid, holders } };
 }
 
@@ -128,6 +156,7 @@ function mayHaveLost({ broken }: DiskFaults, server: ServerGhost, zxid: Zxid): b
 function sentence({ kind, operands: { sid, zxid, holders } }: Finding, w: NameLookup): string {
   const server = w.server(sid);
   if (kind === 'epoch-back') return `${server} went back from epoch ${holders.join()} to epoch ${epochOf(zxid)}`;
+
   const where =
     holders.length === 0
       ? 'before any server had it on disk'

@@ -1,6 +1,7 @@
 /**
- * The part of I-SESS that says an ended session does nothing. No write follows its session's close in the committed history, and no
- * reconnection succeeds if it began after that close committed. A deposed leader and its learners can't know about a later epoch's close.
+ * The part of I-SESS that says an ended session does nothing. No write follows its session's close in the committed
+ * history, and no reconnection succeeds if it began after that close committed. A deposed leader and its learners can't
+ * know about a later epoch's close.
  */
 import type { EventNote } from '../../actions/note.ts';
 import { epochOf, type Zxid } from '../../base/zxid.ts';
@@ -44,11 +45,13 @@ export function checkEndedSessions(
 
   const server = ghost.servers[node];
   if (server === undefined) return null;
+
   // A new leader commits its whole history (SYNC-57).
   if (note.type === 'established') return checkCommits(ghost, server, server.line.tail);
 
   const proposal = note.type === 'committed' ? latestBroadcastBy(ghost.book, note.zxid, node) : null;
   if (proposal === null || findClose(ghost, proposal.txn.session) === null) return null;
+
   // I-EPH reports this very commit if it creates an ephemeral znode.
   return findCreatedEphemeral(proposal.txn) === null ? checkCommits(ghost, server, [proposal.txn]) : null;
 }
@@ -67,7 +70,10 @@ function checkCommits(ghost: GhostState, { sid }: ServerGhost, txns: readonly Tx
   return null;
 }
 
-function checkReconnection(ghost: GhostState, { state, session, server }: NoteOf<'client-state'>): EndedSessionFinding | null {
+function checkReconnection(
+  ghost: GhostState,
+  { state, session, server }: NoteOf<'client-state'>,
+): EndedSessionFinding | null {
   const closed = findClose(ghost, session);
   if (state !== 'CONNECTED' || server === null || closed === null) return null;
   return { property: 'I-SESS', kind: 'revived', operands: { sid: sidOfNode(ghost, server), session, closed } };

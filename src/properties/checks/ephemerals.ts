@@ -1,31 +1,39 @@
+import type { EventNote } from '../../actions/note.ts';
 /**
- * I-EPH: every server that has applied the close of a session has deleted the session's ephemeral znodes, and no other znodes. No ephemeral
- * znode is created for a closed session.
+ * I-EPH: every server that has applied the close of a session has deleted the session's ephemeral znodes, and no other
+ * znodes. No ephemeral znode is created for a closed session.
  *
- * The deletions are checked when a server applies a closeSession. The session's znodes are taken from the committed history, not from the
- * list in the transaction. When a server starts to serve clients, its ephemeral znodes are also searched for those of closed sessions.
- * Creations are checked at each commit, in the order of the committed history. Exercised by a close that deletes a znode, and by a commit
- * that creates an ephemeral znode.
+ * The deletions are checked when a server applies a closeSession. The session's znodes are taken from the committed
+ * history, not from the list in the transaction. When a server starts to serve clients, its ephemeral znodes are also
+ * searched for those of closed sessions. Creations are checked at each commit, in the order of the committed history.
+ * Exercised by a close that deletes a znode, and by a commit that creates an ephemeral znode.
  */
 import { unreachable } from '../../base/assert.ts';
 import type { Zxid } from '../../base/zxid.ts';
 import type { NameLookup } from '../../ensemble/names.ts';
-import type { EventNote } from '../../actions/note.ts';
 import { classifyTxn, forEachZnodeChange, type ZnodeChange } from '../../ensemble/txn-view.ts';
-import { firstBroadcastAt, latestBroadcastBy } from '../ghost/broadcast-index.ts';
 import type { CheckState } from '../check-state.ts';
 import type { NoteOf, NoteOrigin, Txn } from '../fact.ts';
-import { committedTree, type GhostState, type ServerGhost } from '../ghost/ghost.ts';
 import { isCommitted, absorbCommittedTail } from '../ghost/applied-history.ts';
-import { defineInvariant } from '../property.ts';
+import { firstBroadcastAt, latestBroadcastBy } from '../ghost/broadcast-index.ts';
+import { committedTree, type GhostState, type ServerGhost } from '../ghost/ghost.ts';
 import { ephemeralsDeletedAt } from '../ghost/tree-ghost.ts';
+import { defineInvariant } from '../property.ts';
 
 type Finding =
   | {
       readonly property: 'I-EPH';
       readonly kind: 'survives';
-      /** `isOnlyIndexed`: the session's znode is gone from the tree, but not from the index of ephemeral znodes (DataTree.ephemerals). */
-      readonly operands: { readonly sid: number; readonly session: string; readonly path: string; readonly isOnlyIndexed?: true };
+      /**
+       * `isOnlyIndexed`: the session's znode is gone from the tree, but not from the index of ephemeral znodes
+       * (DataTree.ephemerals).
+       */
+      readonly operands: {
+        readonly sid: number;
+        readonly session: string;
+        readonly path: string;
+        readonly isOnlyIndexed?: true;
+      };
     }
   /** A server deleted `path` with the session, although the znode belonged to another one. */
   | {
@@ -36,7 +44,12 @@ type Finding =
   | {
       readonly property: 'I-EPH';
       readonly kind: 'created-after-close';
-      readonly operands: { readonly session: string; readonly path: string; readonly zxid: Zxid; readonly closed: Zxid };
+      readonly operands: {
+        readonly session: string;
+        readonly path: string;
+        readonly zxid: Zxid;
+        readonly closed: Zxid;
+      };
     };
 
 export const ephemeralsInvariant = defineInvariant({
@@ -57,19 +70,29 @@ function checkNote(check: CheckState, note: EventNote, where: NoteOrigin): Findi
   return note.type === 'serving' && note.serving ? checkServingStart(check.ghost, server) : null;
 }
 
-function checkClose({ ghost, counts }: CheckState, server: ServerGhost, note: NoteOf<'session-closed'>): Finding | null {
+function checkClose(
+  { ghost, counts }: CheckState,
+  server: ServerGhost,
+  note: NoteOf<'session-closed'>,
+): Finding | null {
   const { session, zxid, deleted } = note;
   if (deleted.length > 0) counts['I-EPH'] += 1;
   const { sid, node } = server;
   const txn = firstBroadcastAt(ghost.book, zxid)?.txn;
-  // A deposed leader may apply uncommitted transactions from its log. The committed history does not tell who owned their znodes.
+
+  // A deposed leader may apply uncommitted transactions from its log. The committed history does not tell who owned
+  // their znodes.
   if (txn !== undefined && isCommitted(ghost.committed, txn)) {
     const own = ephemeralsDeletedAt(committedTree(ghost), zxid);
     const other = deleted.find((path) => !own.includes(path));
-    if (other !== undefined) return { property: 'I-EPH', kind: 'taken-along', operands: { sid, session, path: other, zxid } };
+    if (other !== undefined) {
+      return { property: 'I-EPH', kind: 'taken-along', operands: { sid, session, path: other, zxid } };
+    }
+
     const left = own.find((path) => ghost.reader?.ownerOf(node, path) === session);
     if (left !== undefined) return { property: 'I-EPH', kind: 'survives', operands: { sid, session, path: left } };
   }
+
   return findSurvivingEphemeral(ghost, server, session);
 }
 
@@ -78,7 +101,11 @@ function findSurvivingEphemeral({ reader }: GhostState, { sid, node }: ServerGho
   if (path === undefined) return null;
 
   const isOnlyIndexed = reader?.ownerOf(node, path) !== session;
-  return { property: 'I-EPH', kind: 'survives', operands: { sid, session, path, ...(isOnlyIndexed && { isOnlyIndexed }) } };
+  return {
+    property: 'I-EPH',
+    kind: 'survives',
+    operands: { sid, session, path, ...(isOnlyIndexed && { isOnlyIndexed }) },
+  };
 }
 
 function checkServingStart(ghost: GhostState, server: ServerGhost): Finding | null {
@@ -94,13 +121,19 @@ function checkServingStart(ghost: GhostState, server: ServerGhost): Finding | nu
 function checkCommit({ ghost, counts }: CheckState, { node }: ServerGhost, zxid: number): Finding | null {
   const txn = latestBroadcastBy(ghost.book, zxid, node)?.txn;
   if (txn === undefined || classifyTxn(txn) !== 'changes-nodes') return null;
+
   const path = findCreatedEphemeral(txn);
   if (path === null) return null;
+
   counts['I-EPH'] += 1;
   const { session } = txn;
   const known = ghost.sessions.get(session);
   if (known === undefined || known.closed === Infinity || isCommitted(ghost.committed, txn)) return null;
-  return { property: 'I-EPH', kind: 'created-after-close', operands: { session, path, zxid, closed: known.closedZxid } };
+  return {
+    property: 'I-EPH',
+    kind: 'created-after-close',
+    operands: { session, path, zxid, closed: known.closedZxid },
+  };
 }
 
 /** Returns the path of the first ephemeral znode that the transaction creates, or null. */

@@ -1,20 +1,21 @@
 /**
- * I-CAUSE: nothing fails without a cause. The other invariants accept an ensemble that keeps its data safe while it drops healthy followers
- * or refuses valid requests. This one asks for a reason each time a server loses its role or exits, and each time a client is disconnected,
- * loses its session, is refused, or has to wait. The reasons are in ../causes.
+ * I-CAUSE: nothing fails without a cause. The other invariants accept an ensemble that keeps its data safe while it
+ * drops healthy followers or refuses valid requests. This one asks for a reason each time a server loses its role or
+ * exits, and each time a client is disconnected, loses its session, is refused, or has to wait. The reasons are in
+ * ../causes.
  *
- * Nothing justifies replacing a client's session without the client's knowledge. Exercised by a reply at a time when no fault is recent.
+ * Nothing justifies replacing a client's session without the client's knowledge. Exercised by a reply at a time when no
+ * fault is recent.
  */
 import type { EventNote } from '../../actions/note.ts';
 import { unreachable } from '../../base/assert.ts';
 import type { Zxid } from '../../base/zxid.ts';
+import type { NameLookup } from '../../ensemble/names.ts';
 import { DISCONNECT_REASONS } from '../../text/narration/client.ts';
 import { describeLeaveReason } from '../../text/narration/left-role.ts';
-import type { NameLookup } from '../../ensemble/names.ts';
 import type { LossReason } from '../../zookeeper/client/note.ts';
 import type { ErrorCode } from '../../zookeeper/server/protocol.ts';
 import type { LeaveReason } from '../../zookeeper/zab/note.ts';
-import { recentFaultsMemory, clientFaultHistory, type RecentFaults } from '../causes/recent-faults.ts';
 import {
   hadClientFault,
   isReplyDelayJustified,
@@ -26,7 +27,13 @@ import {
   isConnectionFailure,
   isTooEarlyToGiveUp,
 } from '../causes/client-failures.ts';
-import { findTruncationBeforeSnapshot, isExitJustified, isRoleLossJustified, type FailureContext } from '../causes/server-failures.ts';
+import { recentFaultsMemory, clientFaultHistory, type RecentFaults } from '../causes/recent-faults.ts';
+import {
+  findTruncationBeforeSnapshot,
+  isExitJustified,
+  isRoleLossJustified,
+  type FailureContext,
+} from '../causes/server-failures.ts';
 import type { CheckState } from '../check-state.ts';
 import type { NoteOf, NoteOrigin } from '../fact.ts';
 import { sidOfNode, type ClientGhost, type ServerGhost } from '../ghost/ghost.ts';
@@ -56,7 +63,15 @@ export const failureCauseInvariant = defineInvariant({
   statement: 'every lost role, exit, disconnect, lost session, refusal, and delay has a cause, such as a recent fault',
   exercisedBy: 'a client receives a reply while no fault is recent',
   memory: recentFaultsMemory,
-  types: ['left-role', 'node-down', 'client-state', 'client-attempt-failed', 'client-expired', 'client-session', 'client-returned'],
+  types: [
+    'left-role',
+    'node-down',
+    'client-state',
+    'client-attempt-failed',
+    'client-expired',
+    'client-session',
+    'client-returned',
+  ],
   onNote: checkNote,
   atEnd: checkEnd,
   sentence,
@@ -66,7 +81,12 @@ function failure<Kind extends Finding['kind'], Operands>(kind: Kind, operands: O
   return { property: 'I-CAUSE', kind, operands };
 }
 
-function checkNote({ ghost, counts }: CheckState, note: EventNote, { node, at }: NoteOrigin, past: RecentFaults): Finding | null {
+function checkNote(
+  { ghost, counts }: CheckState,
+  note: EventNote,
+  { node, at }: NoteOrigin,
+  past: RecentFaults,
+): Finding | null {
   if (ghost.reader === null) return null;
   const moment: FailureContext = { past, ghost, spec: ghost.reader.spec, at };
   const server = ghost.servers[node];
@@ -74,33 +94,43 @@ function checkNote({ ghost, counts }: CheckState, note: EventNote, { node, at }:
   if (server !== undefined) return checkServer(moment, server, note);
   if (client === undefined) return null;
   if (note.type !== 'client-returned') return checkClient(moment, client, note);
+
   if (note.zxid !== -1 && !hadClientFault(moment, client)) counts['I-CAUSE'] += 1;
   return checkReply(moment, client, note);
 }
 
 function checkServer(moment: FailureContext, server: ServerGhost, note: EventNote): Finding | null {
   const { sid } = server;
-  if (note.type === 'left-role')
-    return isRoleLossJustified(moment, server, note) ? null : failure('lost-role', { sid, role: note.role, why: note.why });
+  if (note.type === 'left-role') {
+    return isRoleLossJustified(moment, server, note)
+      ? null
+      : failure('lost-role', { sid, role: note.role, why: note.why });
+  }
   return note.type === 'node-down' && note.how === 'exit' ? checkExit(moment, server) : null;
 }
 
-/** A TRUNC excuses an exit only if the learner has something to discard. Otherwise the next synchronization would end the same way. */
+/**
+ * A TRUNC excuses an exit only if the learner has something to discard. Otherwise the next synchronization would end
+ * the same way.
+ */
 function checkExit(moment: FailureContext, server: ServerGhost): Finding | null {
   if (isExitJustified(moment, server)) return null;
 
   const { sid } = server;
   const truncation = findTruncationBeforeSnapshot(moment, server);
   if (truncation === null) return failure('exit', { sid });
-  return truncation.isNeedless ? failure('needless-truncation', { sid, leader: truncation.leader, last: truncation.peerLastZxid }) : null;
+  return truncation.isNeedless
+    ? failure('needless-truncation', { sid, leader: truncation.leader, last: truncation.peerLastZxid })
+    : null;
 }
 
 function checkClient(moment: FailureContext, client: ClientGhost, note: EventNote): Finding | null {
   const { name, session, node } = client;
   switch (note.type) {
     case 'client-state':
-      if (note.why === 'auth-failed')
+      if (note.why === 'auth-failed') {
         return clientFaultHistory(moment.past, node).hasBadAuth ? null : failure('auth-failed', { client: name });
+      }
       if (!isConnectionFailure(note.why) || isDisconnectJustified(moment, client, note)) return null;
       return failure('disconnected', { client: name, sid: sidOfNode(moment.ghost, client.server), why: note.why });
     case 'client-attempt-failed':
@@ -125,9 +155,11 @@ function checkClient(moment: FailureContext, client: ClientGhost, note: EventNot
 function checkReply(moment: FailureContext, client: ClientGhost, note: NoteOf<'client-returned'>): Finding | null {
   if (note.zxid === -1) return null;
   const { result } = note;
-  const errors = result?.op === 'multi' || result?.op === 'multiRead' ? result.results.map(({ error }) => error) : [note.error];
+  const errors =
+    result?.op === 'multi' || result?.op === 'multiRead' ? result.results.map(({ error }) => error) : [note.error];
   const error = errors.find((each) => !isErrorJustified(moment, client, note, each));
   if (error === undefined && isReplyDelayJustified(moment, client, note.call)) return null;
+
   const entry = toHistoryEntry(note, client.name);
   return entry?.type === 'returned'
     ? failure(error === undefined ? 'delayed' : 'refused', { call: identifyCall(entry), error: error ?? 'OK' })
@@ -137,7 +169,9 @@ function checkReply(moment: FailureContext, client: ClientGhost, note: NoteOf<'c
 function checkEnd({ ghost }: CheckState, at: number, past: RecentFaults): Finding | null {
   const spec = ghost.reader?.spec;
   if (spec === undefined) return null;
-  const waiting = ghost.clients.find((client) => client !== undefined && !isReconnectWaitJustified({ past, ghost, spec, at }, client));
+  const waiting = ghost.clients.find(
+    (client) => client !== undefined && !isReconnectWaitJustified({ past, ghost, spec, at }, client),
+  );
   return waiting === undefined ? null : failure('not-connected', { client: waiting.name });
 }
 

@@ -1,8 +1,10 @@
 /**
- * I-PREM: the facts that Zablab's own fixes rely on are true. Each is the premise of a decision's `@safe` comment, and is checked only while every
- * server has that fix. A false premise may need several more faults to do harm, which a hunt would rarely draw.
+ * I-PREM: the facts that Zablab's own fixes rely on are true. Each is the premise of a decision's `@safe` comment, and
+ * is checked only while every server has that fix. A false premise may need several more faults to do harm, which a
+ * hunt would rarely draw.
  *
- * Not checked with real clients or imported data, or once a disk has lost data or the members were edited by hand. Exercised by a new leader.
+ * Not checked with real clients or imported data, or once a disk has lost data or the members were edited by hand.
+ * Exercised by a new leader.
  */
 import { endangersDurability } from '../../actions/catalog.ts';
 import type { EventNote } from '../../actions/note.ts';
@@ -15,7 +17,13 @@ import type { ZabDecisions } from '../../zookeeper/zab/decisions.ts';
 import { FIXED_BROADCAST } from '../../zookeeper/zab/decisions/broadcast.ts';
 import { FIXED_STORAGE } from '../../zookeeper/zab/decisions/storage.ts';
 import { FIXED_SYNC } from '../../zookeeper/zab/decisions/sync.ts';
-import { CONFIG_FILES, currentConfig, lastSeenConfig, nextConfig, readConfigFile } from '../../zookeeper/zab/quorum-config.ts';
+import {
+  CONFIG_FILES,
+  currentConfig,
+  lastSeenConfig,
+  nextConfig,
+  readConfigFile,
+} from '../../zookeeper/zab/quorum-config.ts';
 import type { QuorumVerifier } from '../../zookeeper/zab/quorum-verifier.ts';
 import { sealedSnapshots } from '../../zookeeper/zab/snapshot-file.ts';
 import { oldestInMemory, readLogForSync } from '../../zookeeper/zab/sync-follower.ts';
@@ -47,7 +55,10 @@ const FIXES = {
   'unsaved-history': savesAckedHistory,
 } as const satisfies Record<string, (zab: ZabDecisions) => boolean>;
 
-/** No single fix puts a learner's history on its disk. It takes the rules for storage, for synchronization, and for flushing the log. */
+/**
+ * No single fix puts a learner's history on its disk. It takes the rules for storage, for synchronization, and for
+ * flushing the log.
+ */
 const SAVING_RULES: Partial<ZabDecisions> = {
   ...FIXED_STORAGE,
   ...FIXED_SYNC,
@@ -87,7 +98,11 @@ export const fixPremisesInvariant = defineInvariant({
   isHunted: true,
   statement: "servers never reach a state that Zablab's own fixes assume to be impossible",
   exercisedBy: 'a leader is established',
-  memory: { make: (): Memory => ({ oldVoters: null, isExcused: false }), copy: (memory) => ({ ...memory }), key: (memory) => memory },
+  memory: {
+    make: (): Memory => ({ oldVoters: null, isExcused: false }),
+    copy: (memory) => ({ ...memory }),
+    key: (memory) => memory,
+  },
   types: [
     'acted',
     'disk-wiped',
@@ -105,20 +120,29 @@ export const fixPremisesInvariant = defineInvariant({
   sentence,
 });
 
-function checkNote({ ghost, counts }: CheckState, note: EventNote, { node }: NoteOrigin, memory: Memory): Finding | null {
-  const losesData = note.type === 'disk-wiped' || (note.type === 'acted' && note.applied && endangersDurability(note.action));
+function checkNote(
+  { ghost, counts }: CheckState,
+  note: EventNote,
+  { node }: NoteOrigin,
+  memory: Memory,
+): Finding | null {
+  const losesData =
+    note.type === 'disk-wiped' || (note.type === 'acted' && note.applied && endangersDurability(note.action));
   memory.isExcused ||= losesData || note.type === 'members-given' || ghost.hasOutside || ghost.startsWithData;
 
   const { reader } = ghost;
   const server = ghost.servers[node];
   if (memory.isExcused || reader === null || server === undefined) return null;
+
   if (note.type === 'established') counts['I-PREM'] += 1;
 
   const broken = findBrokenPremise({ ghost, reader, ctx: reader.contextOf(node) }, note, memory);
   if (broken === null) return null;
 
   // Reading a decision counts as consulting it, so that's left until it matters.
-  const hasFix = ghost.servers.every((each) => each === undefined || FIXES[broken.kind](reader.contextOf(each.node).decide.zab));
+  const hasFix = ghost.servers.every(
+    (each) => each === undefined || FIXES[broken.kind](reader.contextOf(each.node).decide.zab),
+  );
   return hasFix ? { property: 'I-PREM', kind: broken.kind, operands: { sid: server.sid, zxid: broken.zxid } } : null;
 }
 
@@ -151,17 +175,30 @@ function listSids({ servers }: GhostState, isWanted: (node: number) => boolean):
   return servers.flatMap((server) => (server !== undefined && isWanted(server.node) ? [server.sid] : []));
 }
 
-/** Until a quorum of the new voters has saved their configuration, servers that lack it can elect a leader. Only the old voters bind that one. */
-function checkOldQuorum({ ghost, reader, ctx }: Subject, acks: readonly number[], memory: Memory): BrokenPremise | null {
+/**
+ * Until a quorum of the new voters has saved their configuration, servers that lack it can elect a leader. Only the old
+ * voters bind that one.
+ */
+function checkOldQuorum(
+  { ghost, reader, ctx }: Subject,
+  acks: readonly number[],
+  memory: Memory,
+): BrokenPremise | null {
   const { version, verifier } = ghost.config;
   if (memory.oldVoters === null || currentConfig(ctx).version !== version) return null;
 
-  const hasSaved = (node: number): boolean => (readConfigFile(reader.contextOf(node), 'zoo.cfg.dynamic')?.version ?? 0) >= version;
+  const hasSaved = (node: number): boolean =>
+    (readConfigFile(reader.contextOf(node), 'zoo.cfg.dynamic')?.version ?? 0) >= version;
   if (formsQuorum(verifier, listSids(ghost, hasSaved))) memory.oldVoters = null;
-  return memory.oldVoters === null || formsQuorum(memory.oldVoters, acks) ? null : { kind: 'uninformed-quorum', zxid: version };
+  return memory.oldVoters === null || formsQuorum(memory.oldVoters, acks)
+    ? null
+    : { kind: 'uninformed-quorum', zxid: version };
 }
 
-/** A new pending configuration follows the one in force, and doesn't replace a later one that a restart would replay from the log. */
+/**
+ * A new pending configuration follows the one in force, and doesn't replace a later one that a restart would replay
+ * from the log.
+ */
 function checkPendingConfig(ctx: ZabContext, version: Zxid): BrokenPremise | null {
   const inForce = currentConfig(ctx).version;
   if ((nextConfig(ctx)?.follows ?? 0) > inForce) return { kind: 'skipped-config', zxid: version };
@@ -181,7 +218,10 @@ function checkSavedConfig(ctx: ZabContext, logged: Zxid): BrokenPremise | null {
   return saved < version && version <= logged ? { kind: 'unsaved-config', zxid: version } : null;
 }
 
-/** If a new leader's log on disk reaches its committedLog, a learner may be sent any part of it, so all of it must be the committed history. */
+/**
+ * If a new leader's log on disk reaches its committedLog, a learner may be sent any part of it, so all of it must be
+ * the committed history.
+ */
 function checkLogOnDisk({ ghost: { committed }, ctx }: Subject): BrokenPremise | null {
   const oldest = oldestInMemory(ctx);
   const offered = (readLogForSync(ctx, 0, true)?.txns ?? []).filter(({ zxid }) => zxid <= oldest);

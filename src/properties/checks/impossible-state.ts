@@ -1,20 +1,21 @@
+import type { EventNote } from '../../actions/note.ts';
 /**
- * I-CODE: no server reaches a state that its own code considers impossible: an ack, proposal or commit that matches nothing, a null pointer, or an
- * invalid state (I-11 to I-14 of Remix). In addition, no follower serves clients before its tree contains the whole initial history of its leader
- * (ZOOKEEPER-3023), because the leader takes the follower's ack as proof of that. Observers are exempt (SYNC-50). So are followers whose leader is
- * not established; I-UNC checks what those show to clients.
+ * I-CODE: no server reaches a state that its own code considers impossible: an ack, proposal or commit that matches
+ * nothing, a null pointer, or an invalid state (I-11 to I-14 of Remix). In addition, no follower serves clients before
+ * its tree contains the whole initial history of its leader (ZOOKEEPER-3023), because the leader takes the follower's
+ * ack as proof of that. Observers are exempt (SYNC-50). So are followers whose leader is not established; I-UNC checks
+ * what those show to clients.
  *
  * Checked at each 'bad' note, and when a server starts to serve clients. Exercised by the first such start.
  */
 import type { Zxid } from '../../base/zxid.ts';
 import type { NameLookup } from '../../ensemble/names.ts';
-import type { EventNote } from '../../actions/note.ts';
-import type { CheckState } from '../check-state.ts';
-import { itemAt } from '../ghost/chunked-list.ts';
-import type { NoteOrigin } from '../fact.ts';
-import type { ServerGhost } from '../ghost/ghost.ts';
-import { absorbCommittedTail } from '../ghost/applied-history.ts';
 import { describeImpossibleState } from '../../text/narration/zab.ts';
+import type { CheckState } from '../check-state.ts';
+import type { NoteOrigin } from '../fact.ts';
+import { absorbCommittedTail } from '../ghost/applied-history.ts';
+import { itemAt } from '../ghost/chunked-list.ts';
+import type { ServerGhost } from '../ghost/ghost.ts';
 import { defineInvariant } from '../property.ts';
 
 type Finding =
@@ -45,6 +46,7 @@ function checkNote(check: CheckState, note: EventNote, where: NoteOrigin): Findi
   if (server === undefined) return null;
   if (note.type === 'serving' && note.serving) return checkServingStart(check, server);
   if (note.type !== 'bad') return null;
+
   const { what, zxid, expected, why } = note;
   return { property: 'I-CODE', kind: `bad-${what}`, operands: { sid: server.sid, zxid, expected, why } };
 }
@@ -54,6 +56,7 @@ function checkServingStart({ ghost, counts }: CheckState, server: ServerGhost): 
   const { line, sid, ackedEpoch: epoch } = server;
   const known = ghost.epochs.get(epoch);
   if (!server.isVoter || server.state !== 'FOLLOWING' || known === undefined) return null;
+
   absorbCommittedTail(line, ghost.committed);
   if (line.tail.length > 0 || line.agree >= known.length) return null;
   return {

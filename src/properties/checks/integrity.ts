@@ -1,16 +1,19 @@
+import type { EventNote } from '../../actions/note.ts';
 /**
- * I-INT, integrity (DSN'11): a server delivers only what some primary broadcast. This includes deliveries by a replay of the log, because everything
- * in a log was once proposed. Checked at each delivery; exercised by the first one.
+ * I-INT, integrity (DSN'11): a server delivers only what some primary broadcast. This includes deliveries by a replay
+ * of the log, because everything in a log was once proposed. Checked at each delivery; exercised by the first one.
  */
 import type { Zxid } from '../../base/zxid.ts';
-import type { EventNote } from '../../actions/note.ts';
-import { firstBroadcastAt, findBroadcast } from '../ghost/broadcast-index.ts';
 import type { CheckState } from '../check-state.ts';
 import type { NoteOrigin } from '../fact.ts';
+import { firstBroadcastAt, findBroadcast } from '../ghost/broadcast-index.ts';
 import { sidOfNode } from '../ghost/ghost.ts';
 import { defineInvariant } from '../property.ts';
 
-/** The server delivered a transaction that no primary broadcast, or whose content differs from the broadcast with this zxid. */
+/**
+ * The server delivered a transaction that no primary broadcast, or whose content differs from the broadcast with this
+ * zxid.
+ */
 interface Finding {
   readonly property: 'I-INT';
   readonly kind: 'never-broadcast' | 'other-content';
@@ -35,6 +38,7 @@ function checkNote({ ghost, counts }: CheckState, note: EventNote, where: NoteOr
   counts['I-INT'] += 1;
   const { zxid, txn } = note;
   if (findBroadcast(ghost.book, txn) !== null) return null;
+
   const kind = firstBroadcastAt(ghost.book, zxid) === null ? 'never-broadcast' : 'other-content';
   return { property: 'I-INT', kind, operands: { sid: sidOfNode(ghost, where.node), zxid } };
 }

@@ -1,17 +1,20 @@
 /**
- * I-TIME: a leader gives each learner the time that initLimit and syncLimit allow, and no more. To the other invariants, a recent fault excuses any
- * timeout, and the ensemble recovers afterward. So they miss a limit that's too short, too long, or mixed up with the other one.
+ * I-TIME: a leader gives each learner the time that initLimit and syncLimit allow, and no more. To the other
+ * invariants, a recent fault excuses any timeout, and the ensemble recovers afterward. So they miss a limit that's too
+ * short, too long, or mixed up with the other one.
  *
- * It times the packets on each learner's connection, and reads none of the leader's own timers. Exercised by a learner's first ack.
+ * It times the packets on each learner's connection, and reads none of the leader's own timers. Exercised by a
+ * learner's first ack.
  */
 import { notesOf, type EventNote } from '../../actions/note.ts';
 import { incarnationOf, keyOf, kindOf, threadId, type Item } from '../../base/step.ts';
 import type { Zxid } from '../../base/zxid.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import type { NameLookup } from '../../ensemble/names.ts';
+import { specOfServer } from '../../ensemble/server-program.ts';
 import type { EventRecord } from '../../kernel/world.ts';
-import { isQuorumPacket } from '../../zookeeper/zab/packet.ts';
 import { formsQuorum } from '../../spec/quorum.ts';
+import { isQuorumPacket } from '../../zookeeper/zab/packet.ts';
 import { configIn } from '../../zookeeper/zab/quorum-config.ts';
 import { LEARNER_HANDLER, LEARNER_HANDLER_SENDER, QUORUM_PEER } from '../../zookeeper/zab/thread-kinds.ts';
 import type { CheckState } from '../check-state.ts';
@@ -19,7 +22,6 @@ import { packetIn, type NoteOrigin } from '../fact.ts';
 import { hasSkewedClock, sidOfNode } from '../ghost/ghost.ts';
 import type { PropertyMemory } from '../memory.ts';
 import { defineInvariant } from '../property.ts';
-import { specOfServer } from '../../ensemble/server-program.ts';
 
 type Limit = 'initLimit' | 'syncLimit';
 
@@ -49,13 +51,19 @@ interface Memory {
   connections: Connection[];
   /** Whether a reconfiguration was ever proposed. */
   hasReconfig: boolean;
-  /** Whether a leader has dropped one of a learner's several connections. Its note doesn't say which, so the others are forgotten too. */
+  /**
+   * Whether a leader has dropped one of a learner's several connections. Its note doesn't say which, so the others are
+   * forgotten too.
+   */
   hasLostTrack: boolean;
 }
 
 const MEMORY: PropertyMemory<Memory> = {
   make: () => ({ connections: [], hasReconfig: false, hasLostTrack: false }),
-  copy: (memory) => ({ ...memory, connections: memory.connections.map((each) => ({ ...each, unacked: each.unacked.slice() })) }),
+  copy: (memory) => ({
+    ...memory,
+    connections: memory.connections.map((each) => ({ ...each, unacked: each.unacked.slice() })),
+  }),
   key: null,
 };
 
@@ -63,7 +71,8 @@ export const leaderTimeoutsInvariant = defineInvariant({
   id: 'I-TIME',
   isOptional: true,
   isHunted: true,
-  statement: 'a leader waits for a learner as long as initLimit and syncLimit allow, and drops a follower that stops acking',
+  statement:
+    'a leader waits for a learner as long as initLimit and syncLimit allow, and drops a follower that stops acking',
   exercisedBy: 'a learner acks NEWLEADER',
   memory: MEMORY,
   types: ['broadcast', 'state', 'left-role'],
@@ -72,8 +81,15 @@ export const leaderTimeoutsInvariant = defineInvariant({
   sentence,
 });
 
-function finding(kind: Finding['kind'], { ghost }: CheckState, { node, sid }: Connection, limit: Limit): Finding | null {
-  return sid === null ? null : { property: 'I-TIME', kind, operands: { sid: sidOfNode(ghost, node), learner: sid, limit } };
+function finding(
+  kind: Finding['kind'],
+  { ghost }: CheckState,
+  { node, sid }: Connection,
+  limit: Limit,
+): Finding | null {
+  return sid === null
+    ? null
+    : { property: 'I-TIME', kind, operands: { sid: sidOfNode(ghost, node), learner: sid, limit } };
 }
 
 function checkNote(check: CheckState, note: EventNote, where: NoteOrigin, memory: Memory): Finding | null {
@@ -86,18 +102,28 @@ function checkNote(check: CheckState, note: EventNote, where: NoteOrigin, memory
   return found;
 }
 
-/** A learner counts toward the quorum for initLimit after it connects, and then for syncLimit after each packet (LIVE-03, LIVE-04). */
-function checkStepDown(check: CheckState, { node, at }: NoteOrigin, { connections, hasReconfig }: Memory): Finding | null {
+/**
+ * A learner counts toward the quorum for initLimit after it connects, and then for syncLimit after each packet
+ * (LIVE-03, LIVE-04).
+ */
+function checkStepDown(
+  check: CheckState,
+  { node, at }: NoteOrigin,
+  { connections, hasReconfig }: Memory,
+): Finding | null {
   const { ghost } = check;
   const zoo = ghost.reader?.specOf(node).zoo;
   // A reconfiguration needs a second quorum, and servers with edited member lists disagree about the first.
   if (zoo === undefined || hasReconfig || hasSkewedClock(ghost, node)) return null;
   if (ghost.servers.some((server) => (server?.editedVoters ?? null) !== null)) return null;
+
   const limitOf = ({ stage }: Connection): Limit => (stage === 'following' ? 'syncLimit' : 'initLimit');
   const timely = connections.filter(
     (each) =>
-      each.node === node && at < (each.stage === 'following' ? each.heardAt : each.openedAt) + 1000 * zoo.tickTimeMs * zoo[limitOf(each)],
+      each.node === node &&
+      at < (each.stage === 'following' ? each.heardAt : each.openedAt) + 1000 * zoo.tickTimeMs * zoo[limitOf(each)],
   );
+
   const sids = new Set([sidOfNode(ghost, node), ...timely.flatMap(({ sid }) => sid ?? [])]);
   const last = timely.findLast(({ sid }) => sid !== null);
   return last !== undefined && formsQuorum(ghost.config.verifier, [...sids])
@@ -115,6 +141,7 @@ function checkEvent(check: CheckState, ensemble: Ensemble, memory: Memory): Find
 
   if (kind === QUORUM_PEER) return checkAckTimeouts(check, ensemble, memory) ?? checkOwedAcks(check, ensemble, memory);
   if (kind === LEARNER_HANDLER) return checkReader(check, ensemble, record.input, memory);
+
   recordSent(record, record.input, memory);
   return null;
 }
@@ -123,14 +150,27 @@ function checkEvent(check: CheckState, ensemble: Ensemble, memory: Memory): Find
 function checkReader(check: CheckState, { world }: Ensemble, input: Item, memory: Memory): Finding | null {
   const { record } = world;
   const { node, thread, at } = record;
-  if (input.type === 'run')
-    memory.connections.push({ node, thread, openedAt: at, sid: null, heardAt: at, stage: 'synchronizing', owed: null, unacked: [] });
+  if (input.type === 'run') {
+    memory.connections.push({
+      node,
+      thread,
+      openedAt: at,
+      sid: null,
+      heardAt: at,
+      stage: 'synchronizing',
+      owed: null,
+      unacked: [],
+    });
+  }
+
   const connection = memory.connections.find((each) => each.node === node && each.thread === thread);
   if (connection === undefined) return null;
+
   const packet = packetIn(input);
   if (packet !== null) recordReceived(check, connection, packet, at);
   const closed = notesOf(record).find((note) => note.type === 'handler-closed');
   if (closed === undefined) return null;
+
   memory.connections = memory.connections.filter((each) => each !== connection);
   const limit = connection.stage === 'synchronizing' ? 'initLimit' : 'syncLimit';
   const { zoo } = specOfServer(world, node);
@@ -144,10 +184,12 @@ function recordReceived({ counts }: CheckState, connection: Connection, packet: 
   if (connection.stage === 'acked') connection.stage = 'following';
   if (packet.type === 'FOLLOWERINFO' || packet.type === 'OBSERVERINFO') connection.sid = packet.sid;
   if (packet.type !== 'ACK') return;
+
   if (connection.stage === 'synchronizing') {
     connection.stage = 'acked';
     counts['I-TIME'] += 1;
   }
+
   const { owed, unacked } = connection;
   const acked = unacked.findIndex(({ zxid }) => zxid === packet.zxid);
   if (acked !== -1) unacked.splice(acked, 1);
@@ -176,6 +218,7 @@ function checkAckTimeouts(check: CheckState, { world }: Ensemble, memory: Memory
 
     const [connection] = dropped;
     if (connection === undefined || memory.hasLostTrack) continue;
+
     const { zoo } = specOfServer(world, record.node);
     const dueAt = (connection.unacked[0]?.sentAt ?? Infinity) + 1000 * zoo.tickTimeMs * zoo.syncLimit;
     if (record.at < dueAt) found ??= finding('early-ack-timeout', check, connection, 'syncLimit');
@@ -184,8 +227,8 @@ function checkAckTimeouts(check: CheckState, { world }: Ensemble, memory: Memory
 }
 
 /**
- * Whenever its timer fires, a leader drops the followers that have owed an ack for syncLimit, even if they answer its pings (BCAST-20). If another
- * thread holds the Leader's monitor, that's due once the monitor is free.
+ * Whenever its timer fires, a leader drops the followers that have owed an ack for syncLimit, even if they answer its
+ * pings (BCAST-20). If another thread holds the Leader's monitor, that's due once the monitor is free.
  */
 function checkOwedAcks(check: CheckState, { world }: Ensemble, memory: Memory): Finding | null {
   const { record } = world;
@@ -194,7 +237,9 @@ function checkOwedAcks(check: CheckState, { world }: Ensemble, memory: Memory): 
 
   const { zoo } = specOfServer(world, record.node);
   const dueSince = record.at - 1000 * zoo.tickTimeMs * zoo.syncLimit;
-  const late = memory.connections.find(({ node, owed }) => node === record.node && owed !== null && owed.since < dueSince);
+  const late = memory.connections.find(
+    ({ node, owed }) => node === record.node && owed !== null && owed.since < dueSince,
+  );
   if (late === undefined || check.ghost.reader?.waitsForConfigFile(record.node) === true) return null;
   return finding('late-drop', check, late, 'syncLimit');
 }

@@ -1,35 +1,40 @@
 /**
- * I-LIVE, bounded liveness: within a time limit after the last fault has ended there is one leader, and every live server is in BROADCAST.
- * From then on each client call is answered within that limit, possibly with an error. No server is silent for so long that a client gives
- * up the connection, because a client that only loses calls is never answered. Every proposal of the leader is committed, whether or not a
- * client waits for it: a reconfiguration without a quorum of its new members would block all later writes.
+ * I-LIVE, bounded liveness: within a time limit after the last fault has ended there is one leader, and every live
+ * server is in BROADCAST. From then on each client call is answered within that limit, possibly with an error. No
+ * server is silent for so long that a client gives up the connection, because a client that only loses calls is never
+ * answered. Every proposal of the leader is committed, whether or not a client waits for it: a reconfiguration without
+ * a quorum of its new members would block all later writes.
  *
- * The limit is shorter if every server was in an election when the fault ended, because no attempt can then be waiting out an older
- * initLimit. That limit also applies in events, because votes may circulate in almost no time. The shorter limit also applies if every
- * running server had already joined a leader. If a stable ensemble runs out of zxids before the deadline, the limit starts again.
+ * The limit is shorter if every server was in an election when the fault ended, because no attempt can then be waiting
+ * out an older initLimit. That limit also applies in events, because votes may circulate in almost no time. The shorter
+ * limit also applies if every running server had already joined a leader. If a stable ensemble runs out of zxids before
+ * the deadline, the limit starts again.
  *
- * A `calm` note says that everything is healed and started; a later fault cancels it. The property is checked at the deadline. An ensemble
- * may be stuck if its live servers aren't a quorum of the voters, because the others refused to start (I-BOOT's concern) or ended by
- * themselves. The report then says so and nothing is checked. Exercised by a deadline, or an end of the run, at which the ensemble is
- * stable.
+ * A `calm` note says that everything is healed and started; a later fault cancels it. The property is checked at the
+ * deadline. An ensemble may be stuck if its live servers aren't a quorum of the voters, because the others refused to
+ * start (I-BOOT's concern) or ended by themselves. The report then says so and nothing is checked. Exercised by a
+ * deadline, or an end of the run, at which the ensemble is stable.
  */
 import { faultEffectOf } from '../../actions/action-effect.ts';
+import type { EventNote } from '../../actions/note.ts';
 import { unreachable } from '../../base/assert.ts';
 import { counterOf, epochOf, type Zxid } from '../../base/zxid.ts';
 import type { NameLookup } from '../../ensemble/names.ts';
-import type { EventNote } from '../../actions/note.ts';
 import { formsQuorum } from '../../spec/quorum.ts';
 import { shortTimeText } from '../../text/time.ts';
-import { describeLivelock, type Livelock } from '../ghost/livelock.ts';
 import type { CheckState } from '../check-state.ts';
 import type { NoteOf, NoteOrigin } from '../fact.ts';
 import { sidOfNode, type GhostState, type ServerGhost } from '../ghost/ghost.ts';
+import { describeLivelock, type Livelock } from '../ghost/livelock.ts';
 import type { LivenessState } from '../ghost/liveness-state.ts';
 import { awaitsPendingVoters } from '../ghost/unbacked-configs.ts';
 import { defineInvariant } from '../property.ts';
 
 type Finding =
-  /** At the deadline, one of three failures: the live servers `sids` have no leader or several, one has not joined, or a call is unanswered. */
+  /**
+   * At the deadline, one of three failures: the live servers `sids` have no leader or several, one has not joined, or a
+   * call is unanswered.
+   */
   | {
       readonly property: 'I-LIVE';
       readonly kind: 'no-leader' | 'several-leaders';
@@ -79,9 +84,11 @@ function checkNote(check: CheckState, note: EventNote, where: NoteOrigin): Findi
     live.backoffUs = ghost.reader?.voteBackoffUs() ?? 0;
     const resumesAt = where.at + live.backoffUs;
     live.settledBy = (live.waitsForTcp ? resumesAt : where.at) + live.withinUs;
-    const isElecting = areAllElecting(ghost) && !hasTwoVoters(ghost) && isNextEpochNew(ghost) && !mayElectOnLostZxid(ghost);
+    const isElecting =
+      areAllElecting(ghost) && !hasTwoVoters(ghost) && isNextEpochNew(ghost) && !mayElectOnLostZxid(ghost);
     live.ledEpoch = haveAllJoinedLeader(ghost) ? ghost.maxEstablished : -1;
-    live.deadline = isElecting || live.ledEpoch !== -1 ? Math.min(resumesAt + live.electionUs, live.settledBy) : live.settledBy;
+    live.deadline =
+      isElecting || live.ledEpoch !== -1 ? Math.min(resumesAt + live.electionUs, live.settledBy) : live.settledBy;
     live.lastEvent = isElecting ? where.event + live.electionEvents : Infinity;
     live.excuse = null;
   } else if (note.type === 'acted' && note.applied && faultEffectOf(note.action) === 'fault') {
@@ -92,8 +99,11 @@ function checkNote(check: CheckState, note: EventNote, where: NoteOrigin): Findi
   } else if (note.type === 'node-down') {
     if (live.phase === 'settling' && live.deadline < live.settledBy) dropShortLimits(live);
   } else if (note.type === 'state') {
-    // A server has lost its leader, or has failed to establish itself as leader. The others may wait for it until they time out.
-    if (live.phase === 'settling' && note.state === 'LOOKING' && hasRole(ghost.servers[where.node])) dropShortTimeLimit(live);
+    // A server has lost its leader, or has failed to establish itself as leader. The others may wait for it until they
+    // time out.
+    if (live.phase === 'settling' && note.state === 'LOOKING' && hasRole(ghost.servers[where.node])) {
+      dropShortTimeLimit(live);
+    }
   } else if (note.type === 'left-role') {
     if (live.phase === 'settling' && isRolloverOfStableEnsemble(check, where.node)) restartTimeLimit(live, where.at);
   } else if (note.type === 'client-state') {
@@ -103,25 +113,33 @@ function checkNote(check: CheckState, note: EventNote, where: NoteOrigin): Findi
 }
 
 /**
- * Drops the shorter liveness limits when a server that was asked to stop exits only after the faults have ended. Others may still vote for
- * it and then time out waiting for it.
+ * Drops the shorter liveness limits when a server that was asked to stop exits only after the faults have ended. Others
+ * may still vote for it and then time out waiting for it.
  */
 function dropShortLimits(live: LivenessState): void {
   dropShortTimeLimit(live);
   live.lastEvent = Infinity;
 }
 
-/** Drops the shorter time limit but keeps the limit on events, because votes and roles may change forever in almost no virtual time. */
+/**
+ * Drops the shorter time limit but keeps the limit on events, because votes and roles may change forever in almost no
+ * virtual time.
+ */
 function dropShortTimeLimit(live: LivenessState): void {
   live.ledEpoch = -1;
   live.deadline = live.settledBy;
 }
 
-/** Whether this server is the leader, has used up its epoch's zxids (BCAST-01), and had been joined by every running server. */
+/**
+ * Whether this server is the leader, has used up its epoch's zxids (BCAST-01), and had been joined by every running
+ * server.
+ */
 function isRolloverOfStableEnsemble(check: CheckState, node: number): boolean {
   const { ghost } = check;
   const leader = leaderOf(ghost);
-  if (leader?.node !== node || ghost.reader === null || epochOf(leader.lastBroadcast) !== leader.currentEpoch) return false;
+  if (leader?.node !== node || ghost.reader === null || epochOf(leader.lastBroadcast) !== leader.currentEpoch) {
+    return false;
+  }
   return counterOf(leader.lastBroadcast) + 1 >= ghost.reader.spec.zoo.maxCounter && findInstability(check) === null;
 }
 
@@ -137,7 +155,10 @@ function checkEnd(check: CheckState, at: number): Finding | null {
   return null;
 }
 
-/** Whether every condition of the deadlines already holds: one leader, all servers joined, no unanswered call, no uncommitted write. */
+/**
+ * Whether every condition of the deadlines already holds: one leader, all servers joined, no unanswered call, no
+ * uncommitted write.
+ */
 export function isEnsembleHealthy(check: CheckState): boolean {
   const { ghost } = check;
   // The cheapest test comes first, because a fault search calls this after every event.
@@ -151,20 +172,25 @@ function checkDeadline(check: CheckState, at: number): Finding | null {
   live.deadline = Infinity;
   live.lastEvent = Infinity;
   if (live.phase === 'stable') return checkCalls(check, at);
+
   if (at < live.settledBy) {
     live.deadline = live.settledBy;
     const found = findExemption(ghost) === null ? findInstability(check) : null;
-    if (live.ledEpoch === -1)
+    if (live.ledEpoch === -1) {
       return found?.kind === 'no-leader' && !haveVotersLeftLeadersRound(ghost) && !isVoteSplit(ghost) ? found : null;
+    }
     return found?.kind === 'not-joined' && live.ledEpoch === ghost.maxEstablished ? found : null;
   }
+
   live.excuse = findExemption(ghost);
   if (live.excuse !== null) {
     live.phase = 'excused';
     return null;
   }
+
   const found = findInstability(check);
   if (found !== null) return found;
+
   check.counts['I-LIVE'] += 1;
   live.phase = 'stable';
   live.stableAt = at;
@@ -190,14 +216,17 @@ function areAllElecting({ servers }: GhostState): boolean {
   return servers.every((server) => server === undefined || !isLive(server) || server.state === 'LOOKING');
 }
 
-/** Whether there are exactly two voters. If the follower then connects too early and gives up, the leader waits until its timeout. */
+/**
+ * Whether there are exactly two voters. If the follower then connects too early and gives up, the leader waits until
+ * its timeout.
+ */
 function hasTwoVoters({ config }: GhostState): boolean {
   return config.verifier.voters.length === 2;
 }
 
 /**
- * Whether the next epoch will be new to every voter, because at least half of them have the highest acceptedEpoch. A voter that had already
- * accepted it wouldn't count as an ack (DISC-17), and the leader might wait until its timeout.
+ * Whether the next epoch will be new to every voter, because at least half of them have the highest acceptedEpoch. A
+ * voter that had already accepted it wouldn't count as an ack (DISC-17), and the leader might wait until its timeout.
  */
 function isNextEpochNew({ servers }: GhostState): boolean {
   const accepted = servers.flatMap((server) => (server?.isVoter === true ? [server.acceptedEpoch] : []));
@@ -206,21 +235,25 @@ function isNextEpochNew({ servers }: GhostState): boolean {
 }
 
 /**
- * Whether others may still vote for a server using a zxid that the server lost when it restarted. The last leader's tree was at (epoch, 0),
- * which no log contains. After a restart the server adopts such votes for itself (ELEC-17), refuses the learners that are ahead of its disk
- * (DISC-20), and waits for their acks until its timeout. The next round has fresh votes.
+ * Whether others may still vote for a server using a zxid that the server lost when it restarted. The last leader's
+ * tree was at (epoch, 0), which no log contains. After a restart the server adopts such votes for itself (ELEC-17),
+ * refuses the learners that are ahead of its disk (DISC-20), and waits for their acks until its timeout. The next round
+ * has fresh votes.
  */
 function mayElectOnLostZxid({ servers, epochs, maxEstablished }: GhostState): boolean {
   const leader = servers[epochs.get(maxEstablished)?.leader ?? -1];
   if (leader === undefined || leader.ledEpoch === maxEstablished) return false;
   const recovered = recoveredZxid(leader);
-  return epochOf(recovered) < maxEstablished && servers.some((server) => server?.isVoter === true && recoveredZxid(server) > recovered);
+  return (
+    epochOf(recovered) < maxEstablished &&
+    servers.some((server) => server?.isVoter === true && recoveredZxid(server) > recovered)
+  );
 }
 
 /**
- * Whether an elected leader lacks a quorum because its voters have moved on to a later round, in which they ignore its votes (ELEC-18). It
- * may have counted votes that a fault had delayed, or discarded a notification from that round during its finalizeWait (ELEC-25). It then
- * waits until its timeout.
+ * Whether an elected leader lacks a quorum because its voters have moved on to a later round, in which they ignore its
+ * votes (ELEC-18). It may have counted votes that a fault had delayed, or discarded a notification from that round
+ * during its finalizeWait (ELEC-25). It then waits until its timeout.
  */
 function haveVotersLeftLeadersRound({ servers, config, reader }: GhostState): boolean {
   if (reader === null) return false;
@@ -228,18 +261,20 @@ function haveVotersLeftLeadersRound({ servers, config, reader }: GhostState): bo
   const sidsUpTo = (round: number): number[] =>
     live.filter(({ node }) => reader.election(node).state.logicalclock <= round).map(({ sid }) => sid);
   return live.some(
-    ({ state, node }) => state === 'LEADING' && !formsQuorum(config.verifier, sidsUpTo(reader.election(node).state.logicalclock)),
+    ({ state, node }) =>
+      state === 'LEADING' && !formsQuorum(config.verifier, sidsUpTo(reader.election(node).state.logicalclock)),
   );
 }
 
 /**
- * Whether some voters have accepted a leader, while the others took a better vote just before their finalizeWait ended (ELEC-25), and neither
- * side is a quorum. They stay apart until the leader's timeout.
+ * Whether some voters have accepted a leader, while the others took a better vote just before their finalizeWait ended
+ * (ELEC-25), and neither side is a quorum. They stay apart until the leader's timeout.
  */
 function isVoteSplit({ servers, config, reader }: GhostState): boolean {
   const live = liveServers(servers);
   const leader = live.find(({ state }) => state === 'LEADING');
   if (reader === null || leader === undefined) return false;
+
   const rivals = live
     .filter(({ state, node }) => state === 'LOOKING' && reader.election(node).state.proposal.leader !== leader.sid)
     .map(({ sid }) => sid);
@@ -253,8 +288,8 @@ function recoveredZxid({ lastLogged, snapshot }: ServerGhost): Zxid {
 }
 
 /**
- * Whether there is exactly one leader, every running server has joined it, and together they form a quorum. A server that is still in an
- * election may have outdated votes.
+ * Whether there is exactly one leader, every running server has joined it, and together they form a quorum. A server
+ * that is still in an election may have outdated votes.
  */
 function haveAllJoinedLeader({ servers, config }: GhostState): boolean {
   const live = liveServers(servers);
@@ -271,7 +306,9 @@ function haveAllJoinedLeader({ servers, config }: GhostState): boolean {
 function findExemption(ghost: GhostState): CheckState['live']['excuse'] {
   const { servers, config, reader } = ghost;
   // Servers with different member lists may each have a quorum of their own, or none.
-  const lists = new Set(servers.flatMap((server) => (server !== undefined && isLive(server) ? [String(server.editedVoters)] : [])));
+  const lists = new Set(
+    servers.flatMap((server) => (server !== undefined && isLive(server) ? [String(server.editedVoters)] : [])),
+  );
   if (lists.size > 1) return 'different-members';
   if (reader?.haveSettingsConflict() === true) return 'conflicting-settings';
 
@@ -288,17 +325,28 @@ function findInstability({ ghost, live: { calmAt } }: CheckState): Finding | nul
   const leaders = live.filter(isLeading);
   if (leaders.length !== 1) {
     const sids = (leaders.length === 0 ? live : leaders).map(({ sid }) => sid);
-    return { property: 'I-LIVE', kind: leaders.length === 0 ? 'no-leader' : 'several-leaders', operands: { calmAt, sids } };
+    return {
+      property: 'I-LIVE',
+      kind: leaders.length === 0 ? 'no-leader' : 'several-leaders',
+      operands: { calmAt, sids },
+    };
   }
+
   for (const server of live) {
     if (server.zabState === 'BROADCAST') continue;
     return { property: 'I-LIVE', kind: 'not-joined', operands: { calmAt, sid: server.sid, zabState: server.zabState } };
   }
+
   return null;
 }
 
 /** A ping is queued behind the session's other requests, so silence means that the session is stuck. */
-function checkSilence(ghost: GhostState, { why, server }: NoteOf<'client-state'>, { node }: NoteOrigin, calmAt: number): Finding | null {
+function checkSilence(
+  ghost: GhostState,
+  { why, server }: NoteOf<'client-state'>,
+  { node }: NoteOrigin,
+  calmAt: number,
+): Finding | null {
   if (why !== 'read-timeout' || server === null) return null;
   const client = ghost.clients[node]?.name ?? '';
   return { property: 'I-LIVE', kind: 'silent', operands: { calmAt, client, sid: sidOfNode(ghost, server) } };
@@ -311,7 +359,9 @@ function checkCalls({ ghost, live }: CheckState, at: number): Finding | null {
     if (client === undefined) continue;
     for (const [call, madeAt] of client.calls) {
       const dueAt = Math.max(madeAt, live.stableAt) + live.withinUs;
-      if (dueAt <= at) return { property: 'I-LIVE', kind: 'unanswered', operands: { calmAt: live.calmAt, client: client.name, call } };
+      if (dueAt <= at) {
+        return { property: 'I-LIVE', kind: 'unanswered', operands: { calmAt: live.calmAt, client: client.name, call } };
+      }
       next = Math.min(next, dueAt);
       break;
     }
@@ -320,13 +370,20 @@ function checkCalls({ ghost, live }: CheckState, at: number): Finding | null {
   return checkProposal(ghost, live, at);
 }
 
-/** Reports a proposal that the leader hasn't committed in time. It has its own timer, because client calls may be checked more often. */
+/**
+ * Reports a proposal that the leader hasn't committed in time. It has its own timer, because client calls may be
+ * checked more often.
+ */
 function checkProposal(ghost: GhostState, live: LivenessState, at: number): Finding | null {
   const { proposed: zxid, proposedBy, withinUs, calmAt } = live;
   if (at - proposedBy < withinUs) return null;
+
   trackPendingProposal(ghost, live, at);
   const leader = leaderOf(ghost);
-  if (zxid === -1 || leader === undefined || leader.currentEpoch !== epochOf(zxid) || leader.lastCommit >= zxid) return null;
+  if (zxid === -1 || leader === undefined || leader.currentEpoch !== epochOf(zxid) || leader.lastCommit >= zxid) {
+    return null;
+  }
+
   return { property: 'I-LIVE', kind: 'unfinished', operands: { calmAt, sid: leader.sid, zxid } };
 }
 

@@ -1,16 +1,15 @@
+import type { EventNote } from '../../actions/note.ts';
 /**
- * I-MUTEX: among the clients that believe they hold a lock, only one has an existing lock znode. A guarded write takes effect only while
- * the writer's lock znode exists.
+ * I-MUTEX: among the clients that believe they hold a lock, only one has an existing lock znode. A guarded write takes
+ * effect only while the writer's lock znode exists.
  *
- * The first rule is all that a lock made of ephemeral znodes can guarantee: a paused or isolated client may believe that it holds the lock
- * for longer than its session lives. The second rule, fencing, protects the resource from such a client. Exercised by a granted lock, and
- * by a guarded write that succeeds.
+ * The first rule is all that a lock made of ephemeral znodes can guarantee: a paused or isolated client may believe
+ * that it holds the lock for longer than its session lives. The second rule, fencing, protects the resource from such a
+ * client. Exercised by a granted lock, and by a guarded write that succeeds.
  */
 import type { Zxid } from '../../base/zxid.ts';
-import type { EventNote } from '../../actions/note.ts';
 import type { CheckState } from '../check-state.ts';
 import type { NoteOf, NoteOrigin } from '../fact.ts';
-import { defineInvariant } from '../property.ts';
 import {
   clientNameOfNode,
   catchUpRecipes,
@@ -19,6 +18,7 @@ import {
   type ZnodeHoldingRecipe,
   type RecipeGhost,
 } from '../ghost/recipe-ghost.ts';
+import { defineInvariant } from '../property.ts';
 
 type Finding =
   /** Both clients, given by name, hold the lock. */
@@ -74,9 +74,16 @@ function checkGrant(
 }
 
 /** Returns another client that holds the lock through a live znode. Null if there's none, or if the znode `own` is gone. */
-export function findOtherLockHolder({ holdings, gone }: RecipeGhost, recipe: ZnodeHoldingRecipe, path: string, own: string): string | null {
+export function findOtherLockHolder(
+  { holdings, gone }: RecipeGhost,
+  recipe: ZnodeHoldingRecipe,
+  path: string,
+  own: string,
+): string | null {
   if (gone.has(own)) return null;
-  for (const [node, holding] of holdings) if (node !== own && holding.recipe === recipe && holding.path === path) return holding.client;
+  for (const [node, holding] of holdings) {
+    if (node !== own && holding.recipe === recipe && holding.path === path) return holding.client;
+  }
   return null;
 }
 
@@ -88,9 +95,12 @@ function checkWrite(
 ): Finding | null {
   const [written] = output;
   if (written?.key !== 'written') return null;
+
   counts['I-MUTEX'] += 1;
   catchUpRecipes(recipes, ghost);
   const { path, lock, zxid } = written;
   const lost = recipes.gone.get(lock) ?? Infinity;
-  return lost < zxid ? { property: 'I-MUTEX', kind: 'written-after-loss', operands: { client, path, lock, zxid, lost } } : null;
+  return lost < zxid
+    ? { property: 'I-MUTEX', kind: 'written-after-loss', operands: { client, path, lock, zxid, lost } }
+    : null;
 }

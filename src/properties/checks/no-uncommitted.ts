@@ -1,18 +1,19 @@
+import type { EventNote } from '../../actions/note.ts';
 /**
- * I-UNC: clients see only committed transactions. A reply or watch event reveals the tree that it comes from. Every transaction in that tree must
- * therefore be committed at that moment: by a leader's decision, or as part of an established leader's history (SYNC-57). A tree that a server has
- * only loaded from its disk is invisible until the server serves clients.
+ * I-UNC: clients see only committed transactions. A reply or watch event reveals the tree that it comes from. Every
+ * transaction in that tree must therefore be committed at that moment: by a leader's decision, or as part of an
+ * established leader's history (SYNC-57). A tree that a server has only loaded from its disk is invisible until the
+ * server serves clients.
  *
- * Checked when a server queues a reply or an event. Pings are exempt, because they reveal nothing about the tree. When a write is answered, its own
- * transaction is already in the tree. Exercised by the first reply or event.
+ * Checked when a server queues a reply or an event. Pings are exempt, because they reveal nothing about the tree. When
+ * a write is answered, its own transaction is already in the tree. Exercised by the first reply or event.
  */
 import type { Zxid } from '../../base/zxid.ts';
 import type { NameLookup } from '../../ensemble/names.ts';
-import type { EventNote } from '../../actions/note.ts';
 import type { CheckState } from '../check-state.ts';
 import type { NoteOrigin } from '../fact.ts';
-import type { ServerGhost } from '../ghost/ghost.ts';
 import { findExposedTxns, showsTree } from '../ghost/exposed-txns.ts';
+import type { ServerGhost } from '../ghost/ghost.ts';
 import { defineInvariant } from '../property.ts';
 
 /** A server sent a reply or a watch event while its tree contained `uncommitted`. */
@@ -48,7 +49,9 @@ function checkExposedHistory(
 ): Finding | null {
   counts['I-UNC'] += 1;
   const [first] = findExposedTxns(ghost, server);
-  return first === undefined ? null : { property: 'I-UNC', kind, operands: { sid: server.sid, session, uncommitted: first.zxid } };
+  return first === undefined
+    ? null
+    : { property: 'I-UNC', kind, operands: { sid: server.sid, session, uncommitted: first.zxid } };
 }
 
 function sentence({ kind, operands: { sid, session, uncommitted } }: Finding, w: NameLookup): string {

@@ -1,11 +1,12 @@
 /**
- * I-LEAD: at most one leader is established in each epoch. A leader is established when a quorum has acknowledged NEWLEADER. A server that
- * restarts and is established in the same epoch again counts as a second leader, because it would assign the same zxids again.
+ * I-LEAD: at most one leader is established in each epoch. A leader is established when a quorum has acknowledged
+ * NEWLEADER. A server that restarts and is established in the same epoch again counts as a second leader, because it
+ * would assign the same zxids again.
  *
  * A standalone server's epoch 0 is exempt, because it begins again at each start, after the end of the log.
  *
- * Checked when a leader is established; exercised by the first one. Source: the bug catalog, and the assumption of the Zab paper (DSN'11)
- * that each epoch has one primary.
+ * Checked when a leader is established; exercised by the first one. Source: the bug catalog, and the assumption of the
+ * Zab paper (DSN'11) that each epoch has one primary.
  */
 import type { EventNote } from '../../actions/note.ts';
 import type { CheckState } from '../check-state.ts';
@@ -20,7 +21,11 @@ type Finding =
       readonly kind: 'two-leaders';
       readonly operands: { readonly epoch: number; readonly first: number; readonly second: number };
     }
-  | { readonly property: 'I-LEAD'; readonly kind: 'led-twice'; readonly operands: { readonly epoch: number; readonly sid: number } };
+  | {
+      readonly property: 'I-LEAD';
+      readonly kind: 'led-twice';
+      readonly operands: { readonly epoch: number; readonly sid: number };
+    };
 
 export const oneLeaderPerEpochInvariant = defineInvariant({
   id: 'I-LEAD',
@@ -36,12 +41,20 @@ export const oneLeaderPerEpochInvariant = defineInvariant({
 });
 
 function checkNote({ ghost, counts }: CheckState, note: EventNote, where: NoteOrigin): Finding | null {
-  if (note.type !== 'established' || (note.epoch === 0 && ghost.reader?.isStandalone(where.node) !== false)) return null;
+  if (note.type !== 'established' || (note.epoch === 0 && ghost.reader?.isStandalone(where.node) !== false)) {
+    return null;
+  }
+
   counts['I-LEAD'] += 1;
   const { epoch } = note;
   const known = ghost.epochs.get(epoch);
   if (known === undefined) return null;
+
   const second = sidOfNode(ghost, where.node);
   if (known.leader === where.node) return { property: 'I-LEAD', kind: 'led-twice', operands: { epoch, sid: second } };
-  return { property: 'I-LEAD', kind: 'two-leaders', operands: { epoch, first: sidOfNode(ghost, known.leader), second } };
+  return {
+    property: 'I-LEAD',
+    kind: 'two-leaders',
+    operands: { epoch, first: sidOfNode(ghost, known.leader), second },
+  };
 }

@@ -1,27 +1,28 @@
+import type { EventNote } from '../../actions/note.ts';
 /**
  * I-PO, primary order (DSN'11), in three parts.
  *
- * Local primary order: a primary broadcasts consecutive zxids of its own epoch and commits them in that order. A server that delivers one
- * of them has delivered those before it.
+ * Local primary order: a primary broadcasts consecutive zxids of its own epoch and commits them in that order. A server
+ * that delivers one of them has delivered those before it.
  *
- * Global primary order: a server delivers transactions in the order of their epochs, so zxids never decrease. A `commit` after a
- * fast-forward of the same transaction violates this too (ZOOKEEPER-3598). A `sync` delivery may repeat a transaction of the snapshot
- * before it (SYNC-26), and is then ignored. I-REC checks the deliveries of recovery and fast-forward.
+ * Global primary order: a server delivers transactions in the order of their epochs, so zxids never decrease. A
+ * `commit` after a fast-forward of the same transaction violates this too (ZOOKEEPER-3598). A `sync` delivery may
+ * repeat a transaction of the snapshot before it (SYNC-26), and is then ignored. I-REC checks the deliveries of
+ * recovery and fast-forward.
  *
- * Primary integrity: a primary that begins to broadcast has delivered all committed transactions of earlier epochs. After that, servers
- * deliver transactions of earlier epochs only if these are in the committed history.
+ * Primary integrity: a primary that begins to broadcast has delivered all committed transactions of earlier epochs.
+ * After that, servers deliver transactions of earlier epochs only if these are in the committed history.
  *
  * Checked at each broadcast, commit and delivery. Exercised by a server's second delivery.
  */
 import { unreachable } from '../../base/assert.ts';
 import { counterOf, epochOf, makeZxid, type Zxid } from '../../base/zxid.ts';
 import type { NameLookup } from '../../ensemble/names.ts';
-import type { EventNote } from '../../actions/note.ts';
 import type { CheckState } from '../check-state.ts';
-import { itemAt } from '../ghost/chunked-list.ts';
 import { isSameTxn, type NoteOf, type NoteOrigin } from '../fact.ts';
-import type { GhostState, ServerGhost } from '../ghost/ghost.ts';
 import { countCommittedUpTo, lastAppliedZxid, absorbCommittedTail } from '../ghost/applied-history.ts';
+import { itemAt } from '../ghost/chunked-list.ts';
+import type { GhostState, ServerGhost } from '../ghost/ghost.ts';
 import { defineInvariant } from '../property.ts';
 
 type Finding =
@@ -79,10 +80,16 @@ function checkBroadcast(ghost: GhostState, server: ServerGhost, zxid: Zxid): Fin
   const { sid: leader, lastBroadcast: last, currentEpoch } = server;
   const epoch = epochOf(zxid);
   if (epoch < currentEpoch || epoch < epochOf(last)) return null;
-  if (epoch > currentEpoch) return { property: 'I-PO', kind: 'foreign-epoch', operands: { leader, zxid, epoch: currentEpoch } };
+
+  if (epoch > currentEpoch) {
+    return { property: 'I-PO', kind: 'foreign-epoch', operands: { leader, zxid, epoch: currentEpoch } };
+  }
+
   const isFirst = epoch > epochOf(last);
-  if (isFirst ? counterOf(zxid) !== 1 : zxid !== last + 1)
+  if (isFirst ? counterOf(zxid) !== 1 : zxid !== last + 1) {
     return { property: 'I-PO', kind: 'broadcast-order', operands: { leader, zxid, last } };
+  }
+
   return isFirst ? checkIntegrity(ghost, server, epoch) : null;
 }
 
@@ -98,16 +105,24 @@ function checkCommit({ sid: leader, lastCommit: last }: ServerGhost, zxid: Zxid)
   return { property: 'I-PO', kind: 'commit-order', operands: { leader, zxid, last } };
 }
 
-function checkDelivery({ ghost, counts }: CheckState, server: ServerGhost, { txn, via }: NoteOf<'delivered'>): Finding | null {
+function checkDelivery(
+  { ghost, counts }: CheckState,
+  server: ServerGhost,
+  { txn, via }: NoteOf<'delivered'>,
+): Finding | null {
   if (via !== 'commit' && via !== 'sync') return null;
   const { line, sid } = server;
   const { zxid } = txn;
   const last = lastAppliedZxid(line, ghost.committed);
-  if (zxid <= last) return via === 'sync' ? null : { property: 'I-PO', kind: 'went-back', operands: { sid, zxid, last } };
+  if (zxid <= last) {
+    return via === 'sync' ? null : { property: 'I-PO', kind: 'went-back', operands: { sid, zxid, last } };
+  }
+
   if (last > 0) counts['I-PO'] += 1;
   const isNext = epochOf(zxid) === epochOf(last) ? zxid === last + 1 : counterOf(zxid) === 1;
   if (!isNext) return { property: 'I-PO', kind: 'skipped', operands: { sid, zxid, last } };
   if (via === 'sync' || epochOf(zxid) >= ghost.maxBroadcastEpoch) return null;
+
   absorbCommittedTail(line, ghost.committed);
   const next = line.tail.length === 0 ? itemAt(ghost.committed, line.agree) : undefined;
   if (next !== undefined && isSameTxn(next, txn)) return null;

@@ -1,6 +1,6 @@
 /**
- * I-RULE: servers follow the protocol's rules at the step where each one applies. Breaking one often does harm only after further faults at exactly
- * the wrong moments, or only wastes resources, so waiting for the harm would miss it.
+ * I-RULE: servers follow the protocol's rules at the step where each one applies. Breaking one often does harm only
+ * after further faults at exactly the wrong moments, or only wastes resources, so waiting for the harm would miss it.
  *
  * Exercised by a learner's ack of NEWLEADER.
  */
@@ -9,7 +9,7 @@ import { unreachable } from '../../base/assert.ts';
 import { counterOf, epochOf, type Zxid } from '../../base/zxid.ts';
 import type { NameLookup } from '../../ensemble/names.ts';
 import { configIn } from '../../zookeeper/zab/quorum-config.ts';
-import { recentFaultsMemory, serverFaultHistory, type RecentFaults } from '../causes/recent-faults.ts';
+import { findElectionMistake, findIgnoredLeader, viewAtTally, type ElectionMistake } from '../causes/election-rules.ts';
 import {
   hasMissedDisconnect,
   reconnectsTooSoon,
@@ -19,25 +19,37 @@ import {
   READ_ONLY_DELAY_US,
   type ServerObligation,
 } from '../causes/obligations.ts';
+import { recentFaultsMemory, serverFaultHistory, type RecentFaults } from '../causes/recent-faults.ts';
 import type { FailureContext } from '../causes/server-failures.ts';
 import type { CheckState } from '../check-state.ts';
 import type { NoteOf, NoteOrigin } from '../fact.ts';
+import { countCommittedUpTo } from '../ghost/applied-history.ts';
 import { itemAt } from '../ghost/chunked-list.ts';
 import { sidOfNode, type ServerGhost } from '../ghost/ghost.ts';
-import { countCommittedUpTo } from '../ghost/applied-history.ts';
 import { defineInvariant } from '../property.ts';
-import { findElectionMistake, findIgnoredLeader, viewAtTally, type ElectionMistake } from '../causes/election-rules.ts';
 
 type Finding = { readonly property: 'I-RULE' } & (
-  | { readonly kind: ServerObligation | 'early-read-only' | 'role-after-stop'; readonly operands: { readonly sid: number } }
-  | { readonly kind: ElectionMistake | 'leader-ignored'; readonly operands: { readonly sid: number; readonly leader: number } }
+  | {
+      readonly kind: ServerObligation | 'early-read-only' | 'role-after-stop';
+      readonly operands: { readonly sid: number };
+    }
+  | {
+      readonly kind: ElectionMistake | 'leader-ignored';
+      readonly operands: { readonly sid: number; readonly leader: number };
+    }
   | { readonly kind: 'epoch-not-saved'; readonly operands: { readonly sid: number; readonly epoch: number } }
   | {
       readonly kind: 'history-not-saved' | 'no-digest' | 'config-unseen' | 'two-reconfigs';
       readonly operands: { readonly sid: number; readonly zxid: Zxid };
     }
-  | { readonly kind: 'needless-snapshot'; readonly operands: { readonly sid: number; readonly leader: number; readonly zxid: Zxid } }
-  | { readonly kind: 'deaf-client' | 'repeated-dial'; readonly operands: { readonly client: string; readonly sid: number } }
+  | {
+      readonly kind: 'needless-snapshot';
+      readonly operands: { readonly sid: number; readonly leader: number; readonly zxid: Zxid };
+    }
+  | {
+      readonly kind: 'deaf-client' | 'repeated-dial';
+      readonly operands: { readonly client: string; readonly sid: number };
+    }
   | { readonly kind: 'busy-loop'; readonly operands: { readonly events: number } }
   | { readonly kind: 'leak'; readonly operands: { readonly name: string; readonly what: string } }
 );
@@ -68,19 +80,36 @@ export const protocolRulesInvariant = defineInvariant({
   sentence,
 });
 
-function checkNote({ ghost, counts }: CheckState, note: EventNote, { node, at, event }: NoteOrigin, past: RecentFaults): Finding | null {
+function checkNote(
+  { ghost, counts }: CheckState,
+  note: EventNote,
+  { node, at, event }: NoteOrigin,
+  past: RecentFaults,
+): Finding | null {
   if (ghost.reader === null) return null;
   const moment: FailureContext = { past, ghost, spec: ghost.reader.spec, at };
   const client = ghost.clients[node];
-  if (note.type === 'client-dials' && client !== undefined && reconnectsTooSoon(moment, client, note.server))
-    return { property: 'I-RULE', kind: 'repeated-dial', operands: { client: client.name, sid: sidOfNode(ghost, note.server) } };
-  if (note.type === 'acted' && note.applied && isBusyLooping(moment, event))
+  if (note.type === 'client-dials' && client !== undefined && reconnectsTooSoon(moment, client, note.server)) {
+    return {
+      property: 'I-RULE',
+      kind: 'repeated-dial',
+      operands: { client: client.name, sid: sidOfNode(ghost, note.server) },
+    };
+  }
+
+  if (note.type === 'acted' && note.applied && isBusyLooping(moment, event)) {
     return { property: 'I-RULE', kind: 'busy-loop', operands: { events: event - past.lastEvent } };
-  // A missed deadline causes no event, so obligations are checked at actions and state changes, which a replayed counterexample also
-  // contains.
-  if (note.type === 'acted' || note.type === 'state') return note.type === 'state' || note.applied ? checkObligations(moment) : null;
+  }
+
+  // A missed deadline causes no event, so obligations are checked at actions and state changes, which a replayed
+  // counterexample also contains.
+  if (note.type === 'acted' || note.type === 'state') {
+    return note.type === 'state' || note.applied ? checkObligations(moment) : null;
+  }
+
   const server = ghost.servers[node];
   if (server === undefined) return null;
+
   const { sid } = server;
   switch (note.type) {
     case 'elected': {
@@ -103,13 +132,19 @@ function checkNote({ ghost, counts }: CheckState, note: EventNote, { node, at, e
     }
     case 'sync-plan':
       return isNeedlessSnapshot(moment, note)
-        ? { property: 'I-RULE', kind: 'needless-snapshot', operands: { sid: note.sid, leader: sid, zxid: note.peerLastZxid } }
+        ? {
+            property: 'I-RULE',
+            kind: 'needless-snapshot',
+            operands: { sid: note.sid, leader: sid, zxid: note.peerLastZxid },
+          }
         : null;
     case 'delivered':
-      // Only a tree from a fuzzy snapshot may lack a digest (DIG-05). Check that here, because I-DIG and I-REF skip trees without one.
+      // Only a tree from a fuzzy snapshot may lack a digest (DIG-05). Check that here, because I-DIG and I-REF skip
+      // trees without one.
       return server.digestZxid !== note.zxid &&
         note.via === 'commit' &&
-        1000 * note.txn.timeMs > Math.max(serverFaultHistory(past, node).servingAt, ghost.faults.delays) + moment.spec.startUs
+        1000 * note.txn.timeMs >
+          Math.max(serverFaultHistory(past, node).servingAt, ghost.faults.delays) + moment.spec.startUs
         ? { property: 'I-RULE', kind: 'no-digest', operands: { sid, zxid: note.zxid } }
         : null;
     case 'broadcast':
@@ -121,21 +156,33 @@ function checkNote({ ghost, counts }: CheckState, note: EventNote, { node, at, e
 }
 
 /**
- * A voter's ack of NEWLEADER guarantees that the epoch and the leader's history survive a power loss (SYNC-44 to SYNC-48). Nobody else's ack
- * guarantees anything, because Leader.waitForNewLeaderAck doesn't count it.
+ * A voter's ack of NEWLEADER guarantees that the epoch and the leader's history survive a power loss (SYNC-44 to
+ * SYNC-48). Nobody else's ack guarantees anything, because Leader.waitForNewLeaderAck doesn't count it.
  */
 function checkAck(moment: FailureContext, server: ServerGhost, epoch: number): Finding | null {
   const { reader, committed } = moment.ghost;
   const { sid, node, state } = server;
   const { hasLossyDisk, syncedTo } = serverFaultHistory(moment.past, node);
-  if (reader === null || hasLossyDisk || state !== 'FOLLOWING' || !isCurrentOrProposedVoter(moment, server)) return null;
-  if (reader.durableEpoch(node) < epoch) return { property: 'I-RULE', kind: 'epoch-not-saved', operands: { sid, epoch } };
-  const zxid = syncedTo.epoch === epoch ? (itemAt(committed, countCommittedUpTo(committed, syncedTo.zxid) - 1)?.zxid ?? 0) : 0;
-  return reader.lastDurable(node) < zxid ? { property: 'I-RULE', kind: 'history-not-saved', operands: { sid, zxid } } : null;
+  if (reader === null || hasLossyDisk || state !== 'FOLLOWING' || !isCurrentOrProposedVoter(moment, server)) {
+    return null;
+  }
+
+  if (reader.durableEpoch(node) < epoch) {
+    return { property: 'I-RULE', kind: 'epoch-not-saved', operands: { sid, epoch } };
+  }
+
+  const zxid =
+    syncedTo.epoch === epoch ? (itemAt(committed, countCommittedUpTo(committed, syncedTo.zxid) - 1)?.zxid ?? 0) : 0;
+  return reader.lastDurable(node) < zxid
+    ? { property: 'I-RULE', kind: 'history-not-saved', operands: { sid, zxid } }
+    : null;
 }
 
 function isCurrentOrProposedVoter({ past, ghost }: FailureContext, { sid, isVoter }: ServerGhost): boolean {
-  return isVoter || past.servers.some(({ seenConfig, seenVoters }) => seenConfig > ghost.config.version && seenVoters.includes(sid));
+  return (
+    isVoter ||
+    past.servers.some(({ seenConfig, seenVoters }) => seenConfig > ghost.config.version && seenVoters.includes(sid))
+  );
 }
 
 /** A learner whose last transaction is in the leader's committed log needs only a DIFF (SYNC-02, SYNC-04). */
@@ -143,13 +190,17 @@ function isNeedlessSnapshot({ ghost: { committed }, spec }: FailureContext, note
   const { mode, peerLastZxid, minCommittedLog, maxCommittedLog, lastProcessedZxid } = note;
   if (mode !== 'SNAP' || spec.zoo.forceSnapshotSync) return false;
   const isCommitted =
-    counterOf(peerLastZxid) > 0 && itemAt(committed, countCommittedUpTo(committed, peerLastZxid) - 1)?.zxid === peerLastZxid;
-  return peerLastZxid === lastProcessedZxid || (isCommitted && minCommittedLog <= peerLastZxid && peerLastZxid <= maxCommittedLog);
+    counterOf(peerLastZxid) > 0 &&
+    itemAt(committed, countCommittedUpTo(committed, peerLastZxid) - 1)?.zxid === peerLastZxid;
+  return (
+    peerLastZxid === lastProcessedZxid ||
+    (isCommitted && minCommittedLog <= peerLastZxid && peerLastZxid <= maxCommittedLog)
+  );
 }
 
 /**
- * A voter must use the new configuration's quorums as soon as it's proposed (RCFG-17), and a leader runs one reconfiguration at a time
- * (RCFG-05).
+ * A voter must use the new configuration's quorums as soon as it's proposed (RCFG-17), and a leader runs one
+ * reconfiguration at a time (RCFG-05).
  */
 function checkReconfig(
   { past, ghost }: FailureContext,
@@ -159,10 +210,13 @@ function checkReconfig(
   const { sid, node, state, zabState, lastCommit } = server;
   const { seenConfig, servingAt, roleAt } = serverFaultHistory(past, node);
   if (zabState !== 'BROADCAST' || state === 'OBSERVING' || servingAt === Infinity) return null;
-  if (type === 'logged')
+
+  if (type === 'logged') {
     return seenConfig < zxid && past.reconfigAt > servingAt && roleAt > ghost.faults.ensemble
       ? { property: 'I-RULE', kind: 'config-unseen', operands: { sid, zxid } }
       : null;
+  }
+
   const isPending = epochOf(seenConfig) === epochOf(zxid) && counterOf(seenConfig) > 0 && seenConfig > lastCommit;
   return isPending ? { property: 'I-RULE', kind: 'two-reconfigs', operands: { sid, zxid } } : null;
 }
@@ -189,19 +243,29 @@ function checkObligations(moment: FailureContext): Finding | null {
 function checkEnd({ ghost }: CheckState, at: number, past: RecentFaults): Finding | null {
   const { reader } = ghost;
   if (reader === null) return null;
+
   const { spec } = reader;
-  // Give old threads time to exit: a session tracker needs one more tick, and the thread that starts read-only mode finishes its delay.
-  const settledAt = at - IMMEDIATE_WORK_LIMIT_US - 1000 * spec.zoo.tickTimeMs - (spec.zoo.readOnlyModeEnabled ? READ_ONLY_DELAY_US : 0);
+  // Give old threads time to exit: a session tracker needs one more tick, and the thread that starts read-only mode
+  // finishes its delay.
+  const settledAt =
+    at - IMMEDIATE_WORK_LIMIT_US - 1000 * spec.zoo.tickTimeMs - (spec.zoo.readOnlyModeEnabled ? READ_ONLY_DELAY_US : 0);
   const isSettled =
     ghost.faults.any < settledAt &&
-    ghost.servers.every((server) => server === undefined || server.gone || serverFaultHistory(past, server.node).servingAt < settledAt);
+    ghost.servers.every(
+      (server) => server === undefined || server.gone || serverFaultHistory(past, server.node).servingAt < settledAt,
+    );
+
   const leak = isSettled ? reader.leak(settledAt) : null;
-  return leak === null ? checkObligations({ past, ghost, spec, at }) : { property: 'I-RULE', kind: 'leak', operands: leak };
+  return leak === null
+    ? checkObligations({ past, ghost, spec, at })
+    : { property: 'I-RULE', kind: 'leak', operands: leak };
 }
 
 function sentence(f: Finding, w: NameLookup): string {
   if (f.kind === 'leak') return `${f.operands.name} still has ${f.operands.what}`;
-  if (f.kind === 'busy-loop') return `a thread is spinning: the ensemble took ${f.operands.events} events while it had nothing to do`;
+  if (f.kind === 'busy-loop') {
+    return `a thread is spinning: the ensemble took ${f.operands.events} events while it had nothing to do`;
+  }
   const server = w.server(f.operands.sid);
   switch (f.kind) {
     case 'elected-by-minority':

@@ -1,18 +1,16 @@
+import type { EventNote } from '../../actions/note.ts';
 /**
- * I-RECIPE: the guarantees of the recipes in ZooKeeper's documentation. An election has one leader at a time. A call that waits or is done
- * has one znode in the queue. A waiting client is woken only when the znode before its own was deleted. Each item of a queue is taken once.
- * No client leaves a double barrier while another one is still inside.
+ * I-RECIPE: the guarantees of the recipes in ZooKeeper's documentation. An election has one leader at a time. A call
+ * that waits or is done has one znode in the queue. A waiting client is woken only when the znode before its own was
+ * deleted. Each item of a queue is taken once. No client leaves a double barrier while another one is still inside.
  *
  * Exercised by a completed recipe.
  */
 import { unreachable } from '../../base/assert.ts';
 import type { Zxid } from '../../base/zxid.ts';
-import type { EventNote } from '../../actions/note.ts';
 import type { CheckState } from '../check-state.ts';
 import type { NoteOf, NoteOrigin } from '../fact.ts';
 import type { GhostState } from '../ghost/ghost.ts';
-import { findOtherLockHolder } from './mutual-exclusion.ts';
-import { defineInvariant } from '../property.ts';
 import {
   clientNameOfNode,
   barrierEntryKey,
@@ -23,9 +21,14 @@ import {
   recipeResultPath,
   type RecipeGhost,
 } from '../ghost/recipe-ghost.ts';
+import { defineInvariant } from '../property.ts';
+import { findOtherLockHolder } from './mutual-exclusion.ts';
 
 type Finding =
-  /** Two named clients both won an election or took the same queue item, or `first` left a barrier while `second` was inside. */
+  /**
+   * Two named clients both won an election or took the same queue item, or `first` left a barrier while `second` was
+   * inside.
+   */
   | {
       readonly property: 'I-RECIPE';
       readonly kind: 'two-leaders' | 'taken-twice' | 'left-early';
@@ -65,7 +68,10 @@ function checkEnd({ ghost }: CheckState, _at: number, recipes: RecipeGhost): Fin
   return checkNodes(ghost, recipes);
 }
 
-/** If the same znode still precedes the call's own after a wake-up, the client was woken by an event meant for another waiter. */
+/**
+ * If the same znode still precedes the call's own after a wake-up, the client was woken by an event meant for another
+ * waiter.
+ */
 function checkWait(
   { ghost }: CheckState,
   recipes: RecipeGhost,
@@ -77,14 +83,15 @@ function checkWait(
 }
 
 /**
- * Checks the znodes of one call, or of all calls if `call` is null. After a lost reply, a program may briefly have two znodes until it
- * deletes one.
+ * Checks the znodes of one call, or of all calls if `call` is null. After a lost reply, a program may briefly have two
+ * znodes until it deletes one.
  */
 function checkNodes(ghost: GhostState, recipes: RecipeGhost, call: number | null = null): Finding | null {
   if (recipes.made.size === 0) return null;
   catchUpRecipes(recipes, ghost);
   const { twice } = recipes;
   if (twice === null || (call !== null && twice.call !== call)) return null;
+
   const { client, path, first } = twice;
   return { property: 'I-RECIPE', kind: 'two-nodes', operands: { client, path, first } };
 }
@@ -118,8 +125,9 @@ function checkItem({ taken }: RecipeGhost, note: NoteOf<'client-sequence-done'>,
 }
 
 /**
- * Checks that no client is still inside a double barrier when `first` leaves. It ignores clients that have left, and those that entered
- * after one left. The recipe lists the barrier and deletes its znode in separate requests, so it can't see a client that enters in between.
+ * Checks that no client is still inside a double barrier when `first` leaves. It ignores clients that have left, and
+ * those that entered after one left. The recipe lists the barrier and deletes its znode in separate requests, so it
+ * can't see a client that enters in between.
  */
 function checkLeaving(ghost: RecipeGhost, path: string, first: string): Finding | null {
   const own = ghost.entered.get(barrierEntryKey(path, first)) ?? '';

@@ -1,24 +1,25 @@
+import type { EventNote } from '../../actions/note.ts';
 /**
- * I-REC: recovery from the newest valid snapshot and the log after it rebuilds the state that the run's history has at the same zxid.
+ * I-REC: recovery from the newest valid snapshot and the log after it rebuilds the state that the run's history has at
+ * the same zxid.
  *
- * Checked at each load of a database from disk, in three parts. First, the replayed transactions follow the snapshot in the order of their
- * broadcast, with none missing and none extra. Second, none of them was discarded when the server joined an epoch whose leader was established
- * without it. A server must truncate such transactions before it adopts that epoch. Third, the tree has the digest that the leader predicted for
- * the last transaction, unless the tree is incomplete. Uncommitted transactions at the end may survive or vanish. Exercised by a load that finds a
- * history.
+ * Checked at each load of a database from disk, in three parts. First, the replayed transactions follow the snapshot in
+ * the order of their broadcast, with none missing and none extra. Second, none of them was discarded when the server
+ * joined an epoch whose leader was established without it. A server must truncate such transactions before it adopts
+ * that epoch. Third, the tree has the digest that the leader predicted for the last transaction, unless the tree is
+ * incomplete. Uncommitted transactions at the end may survive or vanish. Exercised by a load that finds a history.
  */
 import { unreachable } from '../../base/assert.ts';
 import { epochOf, type Zxid } from '../../base/zxid.ts';
 import type { NameLookup } from '../../ensemble/names.ts';
-import type { EventNote } from '../../actions/note.ts';
-import { firstBroadcastAt, findBroadcast } from '../ghost/broadcast-index.ts';
 import type { CheckState } from '../check-state.ts';
-import { itemAt } from '../ghost/chunked-list.ts';
 import type { NoteOf, Txn, NoteOrigin } from '../fact.ts';
-import type { GhostState, ServerGhost } from '../ghost/ghost.ts';
-import { snapshotHistory } from '../ghost/update.ts';
 import { countCommittedUpTo, isCommitted, lastAppliedZxid } from '../ghost/applied-history.ts';
+import { firstBroadcastAt, findBroadcast } from '../ghost/broadcast-index.ts';
+import { itemAt } from '../ghost/chunked-list.ts';
+import type { GhostState, ServerGhost } from '../ghost/ghost.ts';
 import { checkLogSuccession, precedingZxid } from '../ghost/predecessor.ts';
+import { snapshotHistory } from '../ghost/update.ts';
 import { defineInvariant } from '../property.ts';
 
 type Finding =
@@ -64,7 +65,11 @@ function checkNote(check: CheckState, note: EventNote, where: NoteOrigin): Findi
   return server === undefined || note.type !== 'recovered' ? null : checkRecovery(check, server, note);
 }
 
-function checkRecovery({ ghost, counts }: CheckState, server: ServerGhost, { snapshot }: NoteOf<'recovered'>): Finding | null {
+function checkRecovery(
+  { ghost, counts }: CheckState,
+  server: ServerGhost,
+  { snapshot }: NoteOf<'recovered'>,
+): Finding | null {
   const line = snapshotHistory(ghost, server, snapshot);
   const { committed } = ghost;
   const base = lastAppliedZxid(line, committed);
@@ -82,7 +87,9 @@ function checkChain(ghost: GhostState, { sid, loading }: ServerGhost, base: Zxid
   let last = base;
   for (const { zxid } of loading) {
     const kind = zxid <= last ? 'extra' : checkLogSuccession(ghost, zxid, last, snapshot);
-    if (kind !== 'ok') return { property: 'I-REC', kind, operands: { sid, snapshot, zxid, last, expected: precedingZxid(ghost, zxid) } };
+    if (kind !== 'ok') {
+      return { property: 'I-REC', kind, operands: { sid, snapshot, zxid, last, expected: precedingZxid(ghost, zxid) } };
+    }
     last = zxid;
   }
   return null;
@@ -99,25 +106,32 @@ function checkTail(ghost: GhostState, { sid, currentEpoch: epoch }: ServerGhost,
 }
 
 /**
- * Compares the tree with the expected digest. A digest reported during the load belongs to the last transaction; without one the tree itself is read.
+ * Compares the tree with the expected digest. A digest reported during the load belongs to the last transaction;
+ * without one the tree itself is read.
  */
-function checkDigest(ghost: GhostState, { sid, node, digestZxid, digest, loading }: ServerGhost, zxid: Zxid): Finding | null {
+function checkDigest(
+  ghost: GhostState,
+  { sid, node, digestZxid, digest, loading }: ServerGhost,
+  zxid: Zxid,
+): Finding | null {
   const predicted = predictedDigest(ghost, loading, zxid);
   // Data imported from outside the simulation may have no digests.
   if (predicted === '') return null;
+
   const rebuilt = digestZxid === zxid ? digest : (ghost.reader?.treeDigest(node) ?? null);
   if (rebuilt === null || rebuilt === predicted) return null;
   return { property: 'I-REC', kind: 'digest', operands: { sid, zxid } };
 }
 
 /**
- * Digest that the leader predicted for the last recovered transaction. A single server that lost its last writes assigns their zxids again, so the
- * zxid alone does not identify the transaction.
+ * Digest that the leader predicted for the last recovered transaction. A single server that lost its last writes
+ * assigns their zxids again, so the zxid alone does not identify the transaction.
  */
 function predictedDigest({ book: broadcasts, committed }: GhostState, loading: readonly Txn[], zxid: Zxid): string {
   const newest = itemAt(committed, countCommittedUpTo(committed, zxid) - 1);
   const recovered = loading[loading.length - 1] ?? (newest?.zxid === zxid ? newest : undefined);
-  const entry = (recovered === undefined ? null : findBroadcast(broadcasts, recovered)) ?? firstBroadcastAt(broadcasts, zxid);
+  const entry =
+    (recovered === undefined ? null : findBroadcast(broadcasts, recovered)) ?? firstBroadcastAt(broadcasts, zxid);
   return entry?.txn.digest ?? '';
 }
 

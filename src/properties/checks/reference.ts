@@ -1,45 +1,38 @@
 /**
- * I-REF: leaders, servers, and replies agree with a reference model of the tree (../reference/tree.ts), which applies the committed history
- * by its own rules. Several things are compared:
+ * I-REF: leaders, servers, and replies agree with a reference model of the tree (../reference/tree.ts), which applies
+ * the committed history by its own rules. Several things are compared:
  *
- * - Each committed transaction must be possible in the model: versions increase by one, parents exist, and only childless znodes are
- * deleted.
- * - Each znode that a transaction has changed must be equal in the server's tree. When a server starts to serve, its whole tree must be.
- * - Each session must live as long as its timeout demands (sessions.ts), and end only by its client's close or its leader's expiry (session-ends.ts).
+ * - Each committed transaction must be possible in the model: versions increase by one, parents exist, and only childless
+ *   znodes are deleted.
+ * - Each znode that a transaction has changed must be equal in the server's tree. When a server starts to serve, its
+ *   whole tree must be.
+ * - Each session must live as long as its timeout demands (sessions.ts), and end only by its client's close or its
+ *   leader's expiry (session-ends.ts).
  * - Each watch event must name a change that happened to a znode that its client may read.
  * - A client that reconnects must be notified of what its watches missed.
  * - Each transaction must be the one that the model derives from the client's request (writes.ts).
  * - Each reply must be the one that the model gives for the tree at the reply's zxid (replies.ts).
  * - Clients get events only for the watches that they set (watches.ts), and their commands take effect (commands.ts).
  *
- * Not checked if the run began with data, or while a server's tree holds uncommitted or fuzzy content. Exercised by a reply.
+ * Not checked if the run began with data, or while a server's tree holds uncommitted or fuzzy content. Exercised by a
+ * reply.
  */
 import { endangersDurability } from '../../actions/catalog.ts';
+import type { EventNote } from '../../actions/note.ts';
 import { unreachable } from '../../base/assert.ts';
 import type { Zxid } from '../../base/zxid.ts';
 import type { NameLookup } from '../../ensemble/names.ts';
-import type { EventNote } from '../../actions/note.ts';
 import { bodyOf } from '../../zookeeper/server/tree/txn-body.ts';
 import type { Znode } from '../../zookeeper/server/tree/znode.ts';
 import { hasRealServer } from '../causes/recent-faults.ts';
 import type { CheckState } from '../check-state.ts';
 import type { NoteType, Txn, NoteOrigin } from '../fact.ts';
-import { describeCall, toHistoryEntry } from '../history/history.ts';
+import { lastAppliedZxid, absorbCommittedTail } from '../ghost/applied-history.ts';
 import { itemAt } from '../ghost/chunked-list.ts';
 import { committedTree, type GhostState, type ServerGhost } from '../ghost/ghost.ts';
 import { forEachCommittedChange } from '../ghost/tree-ghost.ts';
-import { lastAppliedZxid, absorbCommittedTail } from '../ghost/applied-history.ts';
+import { describeCall, toHistoryEntry } from '../history/history.ts';
 import { defineInvariant } from '../property.ts';
-import { checkCommandProgress, type RunningCommands } from '../reference/commands.ts';
-import { findMiscountedQuota } from '../reference/quotas.ts';
-import {
-  checkCommitOfUnansweredWrite,
-  checkReturnedCall,
-  recordProposal,
-  type RequestTracker,
-  type CallMismatch,
-} from '../reference/requests.ts';
-import { checkClientWatches, isUnexplainedEvent, type WatchesByClient } from '../reference/watches.ts';
 import {
   copyClientModel,
   aclCallerFor,
@@ -51,6 +44,15 @@ import {
   findMissedWatchPath,
   type ClientModel,
 } from '../reference/clients.ts';
+import { checkCommandProgress, type RunningCommands } from '../reference/commands.ts';
+import { findMiscountedQuota } from '../reference/quotas.ts';
+import {
+  checkCommitOfUnansweredWrite,
+  checkReturnedCall,
+  recordProposal,
+  type RequestTracker,
+  type CallMismatch,
+} from '../reference/requests.ts';
 import {
   copySessionEnds,
   isUnaskedClose,
@@ -80,6 +82,7 @@ import {
   type ReferenceTree,
   type ReferenceZnode,
 } from '../reference/tree.ts';
+import { checkClientWatches, isUnexplainedEvent, type WatchesByClient } from '../reference/watches.ts';
 
 type Finding =
   /** `deleted`: the transaction cleans up a znode that the servers must keep. */
@@ -94,7 +97,11 @@ type Finding =
       readonly operands: { readonly sid: number; readonly path: string; readonly zxid: Zxid; readonly what: string };
     }
   /** A standalone server came back without the committed `zxid`. */
-  | { readonly property: 'I-REF'; readonly kind: 'forgotten'; readonly operands: { readonly sid: number; readonly zxid: Zxid } }
+  | {
+      readonly property: 'I-REF';
+      readonly kind: 'forgotten';
+      readonly operands: { readonly sid: number; readonly zxid: Zxid };
+    }
   /** A session read an older state than its sync guaranteed. */
   | {
       readonly property: 'I-REF';
@@ -107,7 +114,10 @@ type Finding =
       readonly kind: 'untold';
       readonly operands: { readonly session: string; readonly path: string };
     }
-  /** event: a watch event names a transaction that did not make this change. The others: the znode's ACL demands the opposite. */
+  /**
+   * event: a watch event names a transaction that did not make this change. The others: the znode's ACL demands the
+   * opposite.
+   */
   | {
       readonly property: 'I-REF';
       readonly kind: 'event' | 'event-exposed' | 'event-withheld';
@@ -120,8 +130,8 @@ type Finding =
       readonly operands: { readonly client: string; readonly event: string; readonly path: string };
     }
   /**
-   * never-deleted: the servers keep an empty container, or a znode whose time to live has long passed. quota: a server counts the znodes or
-   * bytes below `path` wrongly.
+   * never-deleted: the servers keep an empty container, or a znode whose time to live has long passed. quota: a server
+   * counts the znodes or bytes below `path` wrongly.
    */
   | {
       readonly property: 'I-REF';
@@ -146,7 +156,10 @@ type Finding =
       readonly kind: 'timeout';
       readonly operands: { readonly client: string; readonly timeoutMs: number; readonly expectedMs: number };
     }
-  /** `watches`: the client's watches differ from the model's. `command`: a command of several requests had the wrong outcome. */
+  /**
+   * `watches`: the client's watches differ from the model's. `command`: a command of several requests had the wrong
+   * outcome.
+   */
   | {
       readonly property: 'I-REF';
       readonly kind: 'watches' | 'command';
@@ -234,6 +247,7 @@ interface ReferenceState {
 function checkNote(check: CheckState, note: EventNote, where: NoteOrigin, memory: ReferenceState): Finding | null {
   const { ghost } = check;
   if (ghost.startsWithData) return null;
+
   const found =
     checkContent(check, note, where, memory) ??
     lifetimeViolation(checkSessionLifetime(memory.lives, ghost, note, where)) ??
@@ -243,30 +257,51 @@ function checkNote(check: CheckState, note: EventNote, where: NoteOrigin, memory
     checkEvent(memory, ghost, note) ??
     checkRestored(memory, ghost, note, where) ??
     checkClient(memory, ghost, note, where);
+
   if (note.type === 'broadcast') recordProposal(memory.requests, ghost, note.txn, where);
   else if (note.type === 'watch-withheld') memory.withheld = [...memory.withheld, note];
-  else if (note.type === 'disk-wiped' || (note.type === 'acted' && note.applied && endangersDurability(note.action)))
+  else if (note.type === 'disk-wiped' || (note.type === 'acted' && note.applied && endangersDurability(note.action))) {
     memory.hasLossyDisk = true;
+  }
+
   updateClientModel(memory.clients, note, where);
   updateSessionEnds(memory.ends, ghost, note, where);
   return found;
 }
 
-function checkSessionEnd({ ends }: ReferenceState, ghost: GhostState, note: EventNote, { node }: NoteOrigin): Finding | null {
+function checkSessionEnd(
+  { ends }: ReferenceState,
+  ghost: GhostState,
+  note: EventNote,
+  { node }: NoteOrigin,
+): Finding | null {
   const leader = ghost.servers[node];
   if (note.type !== 'broadcast' || leader === undefined || !isUnaskedClose(ends, ghost, leader, note.txn)) return null;
-  return { property: 'I-REF', kind: 'unasked-close', operands: { sid: leader.sid, session: note.txn.session, zxid: note.zxid } };
+  return {
+    property: 'I-REF',
+    kind: 'unasked-close',
+    operands: { sid: leader.sid, session: note.txn.session, zxid: note.zxid },
+  };
 }
 
 /** I-LOSS compares the leaders of different epochs, but a server that was always standalone stays in epoch 0. */
-function checkStandaloneStart({ hasLossyDisk }: ReferenceState, ghost: GhostState, note: EventNote, { node }: NoteOrigin): Finding | null {
+function checkStandaloneStart(
+  { hasLossyDisk }: ReferenceState,
+  ghost: GhostState,
+  note: EventNote,
+  { node }: NoteOrigin,
+): Finding | null {
   if (note.type !== 'established' || note.epoch !== 0 || ghost.maxEstablished > 0 || hasLossyDisk) return null;
   const server = ghost.servers[node];
-  if (server === undefined || ghost.epochs.get(0)?.leader !== node || ghost.reader?.spec.zoo.forceSync !== true) return null;
+  if (server === undefined || ghost.epochs.get(0)?.leader !== node || ghost.reader?.spec.zoo.forceSync !== true) {
+    return null;
+  }
 
   absorbCommittedTail(server.line, ghost.committed);
   const lost = itemAt(ghost.committed, server.line.agree);
-  return lost === undefined ? null : { property: 'I-REF', kind: 'forgotten', operands: { sid: server.sid, zxid: lost.zxid } };
+  return lost === undefined
+    ? null
+    : { property: 'I-REF', kind: 'forgotten', operands: { sid: server.sid, zxid: lost.zxid } };
 }
 
 function checkClient(
@@ -277,6 +312,7 @@ function checkClient(
 ): Finding | null {
   const client = ghost.clients[node]?.name;
   if (client === undefined) return null;
+
   if (note.type === 'client-session') {
     const { timeoutMs } = note;
     const [expectedMs = timeoutMs, ...earlier] = possibleTimeoutsMs(ghost, node) ?? [];
@@ -284,16 +320,20 @@ function checkClient(
       ? null
       : { property: 'I-REF', kind: 'timeout', operands: { client, timeoutMs, expectedMs } };
   }
+
   // A real server's event may arrive before its commit has been observed.
   if (note.type === 'client-event' && ghost.reader !== null && !hasRealServer(ghost.reader.spec)) {
     catchUpReferenceTree(model, ghost);
-    if (model.flaw === null && isUnexplainedEvent(watches, model, node, note))
+    if (model.flaw === null && isUnexplainedEvent(watches, model, node, note)) {
       return { property: 'I-REF', kind: 'event-unexplained', operands: { client, event: note.event, path: note.path } };
+    }
   }
+
   const watch = checkClientWatches(watches, node, note, (path) =>
     withheld.some((each) => each.path === path && each.session === ghost.clients[node]?.session),
   );
   if (watch !== null) return { property: 'I-REF', kind: 'watches', operands: { client, ...watch } };
+
   const command = checkCommandProgress(commands, model, ghost, node, note);
   if (command === null) return null;
   return { property: 'I-REF', kind: 'command', operands: { client, ...command } };
@@ -303,14 +343,28 @@ function checkEvent({ model, clients }: ReferenceState, ghost: GhostState, note:
   if (note.type !== 'watch-fired' && note.type !== 'watch-withheld') return null;
   catchUpReferenceTree(model, ghost);
   const { event, path, zxid } = note;
-  if (isWrongWatchEvent(model, ghost, note)) return { property: 'I-REF', kind: 'event', operands: { event, path, zxid } };
+  if (isWrongWatchEvent(model, ghost, note)) {
+    return { property: 'I-REF', kind: 'event', operands: { event, path, zxid } };
+  }
+
   const kind = note.type === 'watch-fired' ? 'event-exposed' : 'event-withheld';
-  return isWrongEventPermission(model, clients, ghost, note) ? { property: 'I-REF', kind, operands: { event, path, zxid } } : null;
+  return isWrongEventPermission(model, clients, ghost, note)
+    ? { property: 'I-REF', kind, operands: { event, path, zxid } }
+    : null;
 }
 
-function checkRestored({ model, clients, ends }: ReferenceState, ghost: GhostState, note: EventNote, { node }: NoteOrigin): Finding | null {
-  if (note.type !== 'replied' || (note.operation.op !== 'setWatches' && note.operation.op !== 'setWatches2')) return null;
-  // A session that is ending has no watches to restore. Any other refusal loses them, because the client ignores this reply's error.
+function checkRestored(
+  { model, clients, ends }: ReferenceState,
+  ghost: GhostState,
+  note: EventNote,
+  { node }: NoteOrigin,
+): Finding | null {
+  if (note.type !== 'replied' || (note.operation.op !== 'setWatches' && note.operation.op !== 'setWatches2')) {
+    return null;
+  }
+
+  // A session that is ending has no watches to restore. Any other refusal loses them, because the client ignores this
+  // reply's error.
   if (note.error === 'SESSIONEXPIRED' && maySessionBeEnding(ends, ghost, note.session)) return null;
 
   catchUpReferenceTree(model, ghost);
@@ -329,14 +383,21 @@ function checkEnd({ ghost }: CheckState, at: number, { model, lives }: Reference
   catchUpReferenceTree(model, ghost);
   const late = lifetimeViolation(findSessionOverdueForExpiry(lives, ghost, at));
   const path = late === null ? findZnodeOverdueForDeletion(model, lives, ghost, at) : null;
-  if (late !== null || path !== null) return path === null ? late : { property: 'I-REF', kind: 'never-deleted', operands: { path } };
+  if (late !== null || path !== null) {
+    return path === null ? late : { property: 'I-REF', kind: 'never-deleted', operands: { path } };
+  }
+
   const miscounted = findMiscountedQuota(model, ghost);
   return miscounted === null ? null : { property: 'I-REF', kind: 'quota', operands: { path: miscounted } };
 }
 
 function lifetimeViolation(wrong: SessionLifetimeMismatch | null): Finding | null {
   if (wrong === null) return null;
-  return { property: 'I-REF', kind: wrong.isEarly ? 'expired-early' : 'never-expired', operands: { session: wrong.session } };
+  return {
+    property: 'I-REF',
+    kind: wrong.isEarly ? 'expired-early' : 'never-expired',
+    operands: { session: wrong.session },
+  };
 }
 
 /** Compares transactions, trees, and replies with the reference model. */
@@ -348,29 +409,42 @@ function checkContent(
 ): Finding | null {
   const { ghost } = check;
   if (!COMPARED_NOTE_TYPES.has(note.type)) return null;
+
   catchUpReferenceTree(model, ghost);
-  if (model.flaw !== null) return { property: 'I-REF', kind: model.flaw.why === 'kept' ? 'deleted' : 'transaction', operands: model.flaw };
+  if (model.flaw !== null) {
+    return { property: 'I-REF', kind: model.flaw.why === 'kept' ? 'deleted' : 'transaction', operands: model.flaw };
+  }
+
   if (note.type === 'client-returned') {
     const client = ghost.clients[node];
     const entry = client === undefined ? null : toHistoryEntry(note, client.name);
     if (entry?.type !== 'returned') return null;
+
     if (entry.outcome === 'answered') check.counts['I-REF'] += 1;
     const wrong = checkReturnedCall(requests, model, ghost, {
       entry,
       xid: note.xid,
       caller: aclCallerFor(clients, ghost, node, note.call),
     });
+
     return wrong && { property: 'I-REF', ...wrong };
   }
+
   const unasked = note.type === 'delivered' ? checkCommitOfUnansweredWrite(requests, model, ghost, note.txn) : null;
   if (unasked !== null) return { property: 'I-REF', ...unasked };
+
   const server = ghost.servers[node];
   if (server === undefined) return null;
   if (note.type === 'delivered' && note.via === 'commit') return checkDelivery(model, ghost, server, note.txn);
   return note.type === 'serving' && note.serving ? checkTree(model, ghost, server) : null;
 }
 
-const COMPARED_NOTE_TYPES: ReadonlySet<string> = new Set<NoteType>(['client-returned', 'delivered', 'serving', 'committed']);
+const COMPARED_NOTE_TYPES: ReadonlySet<string> = new Set<NoteType>([
+  'client-returned',
+  'delivered',
+  'serving',
+  'committed',
+]);
 
 interface ChangedPaths {
   readonly paths: Set<string>;
@@ -380,19 +454,23 @@ interface ChangedPaths {
 function checkDelivery(model: ReferenceTree, ghost: GhostState, server: ServerGhost, txn: Txn): Finding | null {
   const { reader } = ghost;
   if (reader === null || reader.treeDigest(server.node) === null) return null;
+
   absorbCommittedTail(server.line, ghost.committed);
   if (server.line.tail.length > 0) return null;
+
   const changed: ChangedPaths = { paths: new Set() };
   forEachCommittedChange(committedTree(ghost), txn, changed, ({ paths }, change, path) => {
     paths.add(path);
     if (change !== 'setData') paths.add(parentPathKey(path));
   });
+
   const body = bodyOf(txn);
   if (body.type === 'setACL') changed.paths.add(body.path);
   for (const path of changed.paths) {
     const found = checkNode(model, server, path, txn.zxid, reader.nodeAt(server.node, path));
     if (found !== null) return found;
   }
+
   return null;
 }
 
@@ -400,34 +478,55 @@ function checkDelivery(model: ReferenceTree, ghost: GhostState, server: ServerGh
 function checkTree(model: ReferenceTree, ghost: GhostState, server: ServerGhost): Finding | null {
   const { reader } = ghost;
   if (reader === null || reader.treeDigest(server.node) === null) return null;
+
   absorbCommittedTail(server.line, ghost.committed);
   if (server.line.tail.length > 0) return null;
+
   const zxid = lastAppliedZxid(server.line, ghost.committed);
   for (const path of model.states.keys()) {
     const found = checkNode(model, server, path, zxid, reader.nodeAt(server.node, path));
     if (found !== null) return found;
   }
+
   return null;
 }
 
-function checkNode(model: ReferenceTree, { sid }: ServerGhost, path: string, zxid: Zxid, node: Znode | null): Finding | null {
+function checkNode(
+  model: ReferenceTree,
+  { sid }: ServerGhost,
+  path: string,
+  zxid: Zxid,
+  node: Znode | null,
+): Finding | null {
   if (isSystemPath(path)) return null;
   const what = describeZnodeDifference(znodeAtZxid(model, path, zxid), node);
-  return what === null ? null : { property: 'I-REF', kind: 'tree', operands: { sid, path: path === '' ? '/' : path, zxid, what } };
+  return what === null
+    ? null
+    : { property: 'I-REF', kind: 'tree', operands: { sid, path: path === '' ? '/' : path, zxid, what } };
 }
 
 const COMPARED_ZNODE_FIELDS = ['czxid', 'mzxid', 'pzxid', 'ctime', 'mtime', 'version', 'aversion', 'data'] as const;
 
 /** Describes how the server's znode differs; null if it does not. */
 export function describeZnodeDifference(expected: ReferenceZnode | null, node: Znode | null): string | null {
-  if (expected === null || node === null) return expected === node ? null : node === null ? 'is missing' : 'still exists';
-  for (const field of COMPARED_ZNODE_FIELDS)
+  if (expected === null || node === null) {
+    return expected === node ? null : node === null ? 'is missing' : 'still exists';
+  }
+
+  for (const field of COMPARED_ZNODE_FIELDS) {
     if (expected[field] !== node[field]) return `has ${field} ${node[field]} instead of ${expected[field]}`;
+  }
+
   if (expected.creates !== node.cversion) return `has cversion ${node.cversion} instead of ${expected.creates}`;
   if (expected.ttlMs === null && expected.owner !== node.ephemeralOwner) return 'belongs to another session';
-  if (expected.children.length !== node.children.length)
+
+  if (expected.children.length !== node.children.length) {
     return `has ${node.children.length} children instead of ${expected.children.length}`;
-  return expected.acl === node.acl || JSON.stringify(expected.acl) === JSON.stringify(node.acl) ? null : 'has the wrong ACL';
+  }
+
+  return expected.acl === node.acl || JSON.stringify(expected.acl) === JSON.stringify(node.acl)
+    ? null
+    : 'has the wrong ACL';
 }
 
 function sentence(f: Finding, w: NameLookup): string {

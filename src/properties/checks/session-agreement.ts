@@ -1,25 +1,27 @@
+import type { EventNote } from '../../actions/note.ts';
 /**
- * I-SESS: the session table of every server matches the history, a session has one owner, and an ended one does nothing (ended-sessions.ts).
+ * I-SESS: the session table of every server matches the history, a session has one owner, and an ended one does nothing
+ * (ended-sessions.ts).
  *
- * When a server starts to serve clients, its table must contain exactly the sessions that its history has opened and not closed (SESS-08).
- * I-UNC and I-AGR check trees with uncommitted transactions. At each commit, no session id may be opened twice. At each expiry, the server
- * must be the leader (SESS-14). The session tracker of a leader that has just stepped down may finish its current expiry bucket, because
- * its close requests are no longer processed.
+ * When a server starts to serve clients, its table must contain exactly the sessions that its history has opened and
+ * not closed (SESS-08). I-UNC and I-AGR check trees with uncommitted transactions. At each commit, no session id may be
+ * opened twice. At each expiry, the server must be the leader (SESS-14). The session tracker of a leader that has just
+ * stepped down may finish its current expiry bucket, because its close requests are no longer processed.
  *
- * At each reply to a write, the write must have come through the server to which the client was connected when the write was broadcast. A
- * write that was broadcast before the client moved may be answered on the old connection (SESS-38). A closeSession may come from any server
- * (SESS-23), and a new leader accepts the first server that reports the session (SESS-32). Exercised by the creation of a session.
+ * At each reply to a write, the write must have come through the server to which the client was connected when the
+ * write was broadcast. A write that was broadcast before the client moved may be answered on the old connection
+ * (SESS-38). A closeSession may come from any server (SESS-23), and a new leader accepts the first server that reports
+ * the session (SESS-32). Exercised by the creation of a session.
  */
 import { unreachable } from '../../base/assert.ts';
 import { epochOf, type Zxid } from '../../base/zxid.ts';
 import type { NameLookup } from '../../ensemble/names.ts';
-import type { EventNote } from '../../actions/note.ts';
 import { classifyTxn, isSessionWrite } from '../../ensemble/txn-view.ts';
-import { firstBroadcastAt, latestBroadcastBy } from '../ghost/broadcast-index.ts';
 import type { CheckState } from '../check-state.ts';
 import type { NoteOf, NoteOrigin } from '../fact.ts';
-import { sidOfNode, type GhostState, type ServerGhost } from '../ghost/ghost.ts';
 import { isCommitted, absorbCommittedTail } from '../ghost/applied-history.ts';
+import { firstBroadcastAt, latestBroadcastBy } from '../ghost/broadcast-index.ts';
+import { sidOfNode, type GhostState, type ServerGhost } from '../ghost/ghost.ts';
 import { defineInvariant } from '../property.ts';
 import { checkEndedSessions, lateClientsMemory, type EndedSessionFinding, type LateClients } from './ended-sessions.ts';
 
@@ -46,7 +48,12 @@ type Finding =
   | {
       readonly property: 'I-SESS';
       readonly kind: 'stale-owner';
-      readonly operands: { readonly sid: number; readonly session: string; readonly owner: number; readonly zxid: Zxid };
+      readonly operands: {
+        readonly sid: number;
+        readonly session: string;
+        readonly owner: number;
+        readonly zxid: Zxid;
+      };
     };
 
 export const sessionAgreementInvariant = defineInvariant({
@@ -86,15 +93,20 @@ function checkTable(ghost: GhostState, { sid, node, line }: ServerGhost): Findin
   if (ghost.reader === null) return null;
   absorbCommittedTail(line, ghost.committed);
   if (line.tail.length > 0) return null;
+
   const table = new Set(ghost.reader.sessions(node));
-  // A fuzzy snapshot may already show a committed change that an observer hadn't logged yet, and gets only after it has begun to serve.
+  // A fuzzy snapshot may already show a committed change that an observer hadn't logged yet, and gets only after it has
+  // begun to serve.
   const isFuzzy = ghost.reader.treeDigest(node) === null;
   for (const [session, { opened, closed }] of ghost.sessions) {
     const isOpen = opened < line.agree && closed >= line.agree;
     const isListed = table.delete(session);
     const mayBeAhead = isFuzzy && (isOpen ? closed !== Infinity : opened >= line.agree && opened !== Infinity);
-    if (isOpen !== isListed && !mayBeAhead) return { property: 'I-SESS', kind: isOpen ? 'missing' : 'unknown', operands: { sid, session } };
+    if (isOpen !== isListed && !mayBeAhead) {
+      return { property: 'I-SESS', kind: isOpen ? 'missing' : 'unknown', operands: { sid, session } };
+    }
   }
+
   for (const session of table) return { property: 'I-SESS', kind: 'unknown', operands: { sid, session } };
   return null;
 }
@@ -102,6 +114,7 @@ function checkTable(ghost: GhostState, { sid, node, line }: ServerGhost): Findin
 function checkCommit({ ghost, counts }: CheckState, { node }: ServerGhost, zxid: number): Finding | null {
   const txn = latestBroadcastBy(ghost.book, zxid, node)?.txn;
   if (txn === undefined || classifyTxn(txn) !== 'opens-session') return null;
+
   counts['I-SESS'] += 1;
   const { session } = txn;
   const opened = ghost.sessions.get(session)?.openedZxid ?? -1;
@@ -112,13 +125,22 @@ function checkCommit({ ghost, counts }: CheckState, { node }: ServerGhost, zxid:
 function checkOwner(ghost: GhostState, { sid, node }: ServerGhost, note: NoteOf<'replied'>): Finding | null {
   const { session, txnZxid, error, operation } = note;
   if (txnZxid === -1 || error !== 'OK' || operation.op === 'closeSession') return null;
+
   const known = ghost.sessions.get(session);
-  if (known === undefined || known.owner === -1 || known.owner === node || known.ownerEpoch !== epochOf(txnZxid)) return null;
+  if (known === undefined || known.owner === -1 || known.owner === node || known.ownerEpoch !== epochOf(txnZxid)) {
+    return null;
+  }
+
   const entry = firstBroadcastAt(ghost.book, txnZxid);
   if (entry === null || entry.event <= known.ownerEvent || !isSessionWrite(entry.txn)) return null;
+
   // PrepRequestProcessor checks the owner when it stamps the transaction, and the client may move before it proposes.
   if (1000 * entry.txn.timeMs < (ghost.clients[known.client]?.connectedAt ?? -Infinity)) return null;
-  return { property: 'I-SESS', kind: 'stale-owner', operands: { sid, session, owner: sidOfNode(ghost, known.owner), zxid: txnZxid } };
+  return {
+    property: 'I-SESS',
+    kind: 'stale-owner',
+    operands: { sid, session, owner: sidOfNode(ghost, known.owner), zxid: txnZxid },
+  };
 }
 
 function sentence(f: Finding, w: NameLookup): string {

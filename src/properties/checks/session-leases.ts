@@ -1,6 +1,7 @@
 /**
- * I-LEASE: servers (../leases/expiries.ts) and clients (../leases/handles.ts) keep a session's time limits, and its end reaches its client. To the
- * other invariants, a recent fault or reconnect excuses any lost session, and those are just the moments at which the limits matter.
+ * I-LEASE: servers (../leases/expiries.ts) and clients (../leases/handles.ts) keep a session's time limits, and its end
+ * reaches its client. To the other invariants, a recent fault or reconnect excuses any lost session, and those are just
+ * the moments at which the limits matter.
  */
 import type { EventNote } from '../../actions/note.ts';
 import { unreachable } from '../../base/assert.ts';
@@ -22,7 +23,14 @@ import {
   type Expiries,
   type ExpiryFinding,
 } from '../leases/expiries.ts';
-import { checkHandle, copyHandles, opensHandle, recordNewHandle, type HandleFinding, type Handles } from '../leases/handles.ts';
+import {
+  checkHandle,
+  copyHandles,
+  opensHandle,
+  recordNewHandle,
+  type HandleFinding,
+  type Handles,
+} from '../leases/handles.ts';
 import type { PropertyMemory } from '../memory.ts';
 import { defineInvariant } from '../property.ts';
 
@@ -38,7 +46,10 @@ type Finding =
 interface Memory {
   readonly expiries: Expiries;
   readonly handles: Handles;
-  /** By session, the servers that have applied its end, and so must have closed its connection (SESS-24). The lists are replaced, never changed. */
+  /**
+   * By session, the servers that have applied its end, and so must have closed its connection (SESS-24). The lists are
+   * replaced, never changed.
+   */
   readonly endedOn: Map<string, readonly number[]>;
 }
 
@@ -85,12 +96,18 @@ function checkNote(
       endedOn.delete(note.session);
       return null;
     case 'session-closed':
-      if (expiries.timeoutsMs.has(note.session)) endedOn.set(note.session, [...(endedOn.get(note.session) ?? []), node]);
+      if (expiries.timeoutsMs.has(note.session)) {
+        endedOn.set(note.session, [...(endedOn.get(note.session) ?? []), node]);
+      }
       return null;
     case 'replied':
       // I-SESS reports a write.
       if (note.error !== 'OK' || note.txnZxid !== -1 || endedOn.get(note.session)?.includes(node) !== true) return null;
-      return { property: 'I-LEASE', kind: 'served-after-end', operands: { sid: sidOfNode(ghost, node), session: note.session } };
+      return {
+        property: 'I-LEASE',
+        kind: 'served-after-end',
+        operands: { sid: sidOfNode(ghost, node), session: note.session },
+      };
     default:
       return null;
   }

@@ -1,6 +1,7 @@
 /**
- * I-SPEC: every step of the run is one that the rules of Zab allow (src/spec). It names the broken condition at the moment of the mistake, so it needs
- * neither the faults that turn the mistake into harm nor a fixed build to compare with.
+ * I-SPEC: every step of the run is one that the rules of Zab allow (src/spec). It names the broken condition at the
+ * moment of the mistake, so it needs neither the faults that turn the mistake into harm nor a fixed build to compare
+ * with.
  *
  * Exercised by any step of the protocol.
  */
@@ -18,7 +19,10 @@ interface Finding {
   readonly operands: { readonly sid: number; readonly firing: Firing };
 }
 
-/** State of the check against Zab's specification. It's created at the first event, because it has to read the servers' disks. */
+/**
+ * State of the check against Zab's specification. It's created at the first event, because it has to read the servers'
+ * disks.
+ */
 interface Memory {
   refinement: Refinement | null;
 }
@@ -47,10 +51,16 @@ function check({ counts }: CheckState, ensemble: Ensemble, memory: Memory): Find
   const { steps } = refinement;
   refineEvent(refinement, ensemble.world);
   if (refinement.steps === steps) return null;
+
   counts['I-SPEC'] = refinement.steps;
   if (refinement.end?.type !== 'broken') return null;
+
   const { firing } = refinement.end;
-  return { property: 'I-SPEC', kind: `${firing.rule}: ${brokenCondition(firing)?.text}`, operands: { sid: firing.sid, firing } };
+  return {
+    property: 'I-SPEC',
+    kind: `${firing.rule}: ${brokenCondition(firing)?.text}`,
+    operands: { sid: firing.sid, firing },
+  };
 }
 
 function whyGaveUp({ refinement }: Memory): string | null {

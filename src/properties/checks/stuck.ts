@@ -1,6 +1,7 @@
 /**
- * I-STUCK: nothing keeps waiting while nothing holds it up. The other liveness checks measure the time since the last fault, so they're silent as
- * long as any server is down or any link is cut. This one looks at the present state of just the processes and connections that the work needs.
+ * I-STUCK: nothing keeps waiting while nothing holds it up. The other liveness checks measure the time since the last
+ * fault, so they're silent as long as any server is down or any link is cut. This one looks at the present state of
+ * just the processes and connections that the work needs.
  *
  * Exercised by a look at a request that such a quorum has to answer.
  */
@@ -11,6 +12,7 @@ import { peek } from '../../base/parts.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { clientRefAt } from '../../ensemble/memory.ts';
 import type { NameLookup } from '../../ensemble/names.ts';
+import { specOfServer } from '../../ensemble/server-program.ts';
 import { limitsRequests } from '../causes/client-failures.ts';
 import { hangLimitUs } from '../causes/fresh-sessions.ts';
 import {
@@ -21,6 +23,7 @@ import {
   runningServers,
 } from '../causes/hindrances.ts';
 import { canAskWorkingServers, maxConnectingUs } from '../causes/joining.ts';
+import { haveSettingsConflict } from '../causes/mixed-settings.ts';
 import { canSettingsCauseTimeouts } from '../causes/recent-faults.ts';
 import type { CheckState } from '../check-state.ts';
 import type { NoteOrigin } from '../fact.ts';
@@ -28,13 +31,23 @@ import type { FaultWindows } from '../ghost/fault-windows.ts';
 import { sidOfNode, type ClientGhost, type ServerGhost } from '../ghost/ghost.ts';
 import type { PropertyMemory } from '../memory.ts';
 import { defineInvariant } from '../property.ts';
-import { specOfServer } from '../../ensemble/server-program.ts';
-import { haveSettingsConflict } from '../causes/mixed-settings.ts';
 
 type Finding =
-  | { readonly property: 'I-STUCK'; readonly kind: 'locked-out'; readonly operands: { readonly sid: number; readonly leader: number } }
-  | { readonly property: 'I-STUCK'; readonly kind: 'unanswered'; readonly operands: { readonly client: string; readonly sid: number } }
-  | { readonly property: 'I-STUCK'; readonly kind: 'no-leader'; readonly operands: { readonly sids: readonly number[] } };
+  | {
+      readonly property: 'I-STUCK';
+      readonly kind: 'locked-out';
+      readonly operands: { readonly sid: number; readonly leader: number };
+    }
+  | {
+      readonly property: 'I-STUCK';
+      readonly kind: 'unanswered';
+      readonly operands: { readonly client: string; readonly sid: number };
+    }
+  | {
+      readonly property: 'I-STUCK';
+      readonly kind: 'no-leader';
+      readonly operands: { readonly sids: readonly number[] };
+    };
 
 /** Something that has looked the same at every look since `since`. */
 interface Wait {
@@ -58,8 +71,8 @@ const ELECTION = -1;
 const NO_WAITS: Waits['open'] = new Map();
 const LOOK_INTERVAL_US = 50_000;
 /**
- * A server doubles the pause between its votes (ELEC-13), so the pause is at most its age. Finding and replacing dead connections can take four
- * doublings.
+ * A server doubles the pause between its votes (ELEC-13), so the pause is at most its age. Finding and replacing dead
+ * connections can take four doublings.
  */
 const BACKOFF_PER_AGE = 16;
 
@@ -73,7 +86,8 @@ export const stuckInvariant = defineInvariant({
   id: 'I-STUCK',
   isOptional: true,
   isHunted: true,
-  statement: 'while nothing holds up a quorum, it elects a leader and answers every request that reaches it, however recent the last fault',
+  statement:
+    'while nothing holds up a quorum, it elects a leader and answers every request that reaches it, however recent the last fault',
   exercisedBy: 'a request is open while its connection and a quorum are intact',
   memory,
   types: ['node-up'],
@@ -90,18 +104,24 @@ function recordStart(_check: CheckState, _note: EventNote, { node, at }: NoteOri
 function lookPeriodically(check: CheckState, ensemble: Ensemble, waits: Waits): Finding | null {
   const { now } = ensemble.world;
   if (now < waits.lookAt) return null;
+
   waits.lookAt = now + LOOK_INTERVAL_US;
   if (canSettingsCauseTimeouts(ensemble.spec) || haveSettingsConflict(ensemble, check.ghost)) return null;
+
   const before = waits.faults === check.ghost.faults ? waits.open : NO_WAITS;
   const open = new Map<number, Wait>();
   waits.faults = check.ghost.faults;
   waits.open = open;
   const waitedUs: Stopwatch = (key, what, excusedUs = 0) => {
     const known = before.get(key);
-    const wait = known?.what === what ? { ...known, excusedUs: Math.max(known.excusedUs, excusedUs) } : { what, since: now, excusedUs };
+    const wait =
+      known?.what === what
+        ? { ...known, excusedUs: Math.max(known.excusedUs, excusedUs) }
+        : { what, since: now, excusedUs };
     open.set(key, wait);
     return now - wait.since - wait.excusedUs;
   };
+
   const { servers, maxEstablished } = check.ghost;
   const leader = servers.find((each) => each?.up === true && isServingLeader(each) && each.ledEpoch === maxEstablished);
   if (leader === undefined) return checkElection(check, ensemble, waitedUs);
@@ -132,6 +152,7 @@ function checkJoining(
 ): Finding | null {
   const { reader } = ghost;
   if (live.phase !== 'faults' || reader === null) return null;
+
   const looking = runningServers(ghost).filter(({ state }) => state === 'LOOKING');
   const working = looking.length === 0 ? null : findWorkingServers(ghost, ensemble, leader);
   if (working === null) return null;
@@ -145,19 +166,27 @@ function checkJoining(
     const connectingUs = 2 * maxConnectingUs(ensemble, [server, ...working]);
     const lateUs = waitedUs(node, `${leader.ledEpoch} ${state.logicalclock} ${waits.startedAt[node]}`, connectingUs);
     const ageUs = (waits.open.get(node)?.since ?? Infinity) - (waits.startedAt[node] ?? 0);
-    if (lateUs > hangLimitUs(reader.spec) + Math.min(live.withinUs, BACKOFF_PER_AGE * ageUs))
+    if (lateUs > hangLimitUs(reader.spec) + Math.min(live.withinUs, BACKOFF_PER_AGE * ageUs)) {
       return { property: 'I-STUCK', kind: 'locked-out', operands: { sid, leader: leader.sid } };
+    }
   }
+
   return null;
 }
 
-function checkRequests({ ghost, counts }: CheckState, ensemble: Ensemble, leader: ServerGhost, waitedUs: Stopwatch): Finding | null {
+function checkRequests(
+  { ghost, counts }: CheckState,
+  ensemble: Ensemble,
+  leader: ServerGhost,
+  waitedUs: Stopwatch,
+): Finding | null {
   const { world, spec } = ensemble;
   const waiting = ghost.clients.filter(
     (client): client is ClientGhost => client !== undefined && client.server !== -1 && client.calls.size > 0,
   );
   const working = waiting.length === 0 ? null : findWorkingServers(ghost, ensemble, leader);
   if (working === null || awaitsHinderedOldVoter(ensemble, leader, working)) return null;
+
   // A leader looks for a failed thread of its own every half tick.
   const limitUs = hangLimitUs(spec) + 500 * specOfServer(world, leader.node).zoo.tickTimeMs;
   // Behind RequestThrottler, a request also waits for those of other clients.
@@ -167,9 +196,18 @@ function checkRequests({ ghost, counts }: CheckState, ensemble: Ensemble, leader
     counts['I-STUCK'] += 1;
     const { connection, pending } = peek(world.parts, clientRefAt(world, client.node));
     const [oldest] = client.calls.keys();
-    if (waitedUs(client.node, `${leader.ledEpoch} ${connection} ${oldest} ${client.lastXid} ${pending.head} ${others}`) > limitUs)
-      return { property: 'I-STUCK', kind: 'unanswered', operands: { client: client.name, sid: sidOfNode(ghost, client.server) } };
+    if (
+      waitedUs(client.node, `${leader.ledEpoch} ${connection} ${oldest} ${client.lastXid} ${pending.head} ${others}`) >
+      limitUs
+    ) {
+      return {
+        property: 'I-STUCK',
+        kind: 'unanswered',
+        operands: { client: client.name, sid: sidOfNode(ghost, client.server) },
+      };
+    }
   }
+
   return null;
 }
 

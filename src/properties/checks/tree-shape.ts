@@ -1,22 +1,23 @@
+import type { EventNote } from '../../actions/note.ts';
 /**
- * I-TREE: the tree is consistent. Every znode has a parent that lists it, and every listed name is a znode. No znode with children is
- * deleted. A sequential create never finds its name taken, unless a client has created a znode with a future number (TREE-28).
+ * I-TREE: the tree is consistent. Every znode has a parent that lists it, and every listed name is a znode. No znode
+ * with children is deleted. A sequential create never finds its name taken, unless a client has created a znode with a
+ * future number (TREE-28).
  *
- * Checked when a server delivers a transaction that creates or deletes znodes. This covers the committed history and, once the server's
- * tree is complete (DIG-05), these znodes in that tree. A tree that was loaded or received is checked as a whole. Exercised by the creation
- * of a znode.
+ * Checked when a server delivers a transaction that creates or deletes znodes. This covers the committed history and,
+ * once the server's tree is complete (DIG-05), these znodes in that tree. A tree that was loaded or received is checked
+ * as a whole. Exercised by the creation of a znode.
  */
 import { unreachable } from '../../base/assert.ts';
 import type { Zxid } from '../../base/zxid.ts';
 import type { NameLookup } from '../../ensemble/names.ts';
-import type { EventNote } from '../../actions/note.ts';
 import type { ZnodeChange } from '../../ensemble/txn-view.ts';
 import type { Operation } from '../../zookeeper/server/protocol.ts';
 import type { CheckState } from '../check-state.ts';
 import type { TreeInconsistency, NoteOf, WorldReader, NoteOrigin } from '../fact.ts';
 import { committedTree, type GhostState, type ServerGhost } from '../ghost/ghost.ts';
-import { defineInvariant } from '../property.ts';
 import { forEachCommittedChange, maySequentialNameBeTaken } from '../ghost/tree-ghost.ts';
+import { defineInvariant } from '../property.ts';
 
 type Finding =
   | {
@@ -52,6 +53,7 @@ function checkNote(check: CheckState, note: EventNote, where: NoteOrigin): Findi
   if (server === undefined) return null;
   if (note.type === 'delivered') return note.via === 'recovery' ? null : checkDelivery(check, server, note);
   if (note.type === 'replied') return note.error === 'NODEEXISTS' ? checkName(check, server, note) : null;
+
   server.isUnread = true;
   return checkLoaded(check.ghost, server);
 }
@@ -59,8 +61,10 @@ function checkNote(check: CheckState, note: EventNote, where: NoteOrigin): Findi
 function checkDelivery(check: CheckState, server: ServerGhost, { txn, zxid }: NoteOf<'delivered'>): Finding | null {
   const { ghost } = check;
   if (txn.body.type === 'setData') return checkLoaded(ghost, server); // the most common txn; it never changes the shape
+
   const tree = committedTree(ghost);
   if (tree.orphaned !== null) return { property: 'I-TREE', kind: 'orphaned', operands: tree.orphaned };
+
   const places: PlacementCheck = { reader: ghost.reader, server, made: 0, found: null };
   if (server.digestZxid === zxid) forEachCommittedChange(tree, txn, places, checkZnodePlacement);
   check.counts['I-TREE'] += places.made;
@@ -93,12 +97,18 @@ function checkLoaded({ reader }: GhostState, server: ServerGhost): Finding | nul
   return path === null ? null : misplaced(reader, server, path);
 }
 
-function checkName({ ghost }: CheckState, { sid }: ServerGhost, { operation, txnZxid: zxid }: NoteOf<'replied'>): Finding | null {
+function checkName(
+  { ghost }: CheckState,
+  { sid }: ServerGhost,
+  { operation, txnZxid: zxid }: NoteOf<'replied'>,
+): Finding | null {
   if (!isSequential(operation) || maySequentialNameBeTaken(committedTree(ghost), operation.path)) return null;
   return { property: 'I-TREE', kind: 'number-taken', operands: { sid, path: operation.path, zxid } };
 }
 
-function isSequential(operation: Operation): operation is Extract<Operation, { readonly mode: unknown; readonly path: string }> {
+function isSequential(
+  operation: Operation,
+): operation is Extract<Operation, { readonly mode: unknown; readonly path: string }> {
   return 'acl' in operation && 'mode' in operation && operation.mode.includes('SEQUENTIAL');
 }
 

@@ -1,20 +1,25 @@
+import type { EventNote } from '../../actions/note.ts';
 /**
- * I-WORD, watch before read: a client that watches a znode receives the event before it sees the new state. A server sends everything to a
- * client through one queue (WATCH-28), so the event must even precede any reply whose zxid covers the change.
+ * I-WORD, watch before read: a client that watches a znode receives the event before it sees the new state. A server
+ * sends everything to a client through one queue (WATCH-28), so the event must even precede any reply whose zxid covers
+ * the change.
  *
- * A reply that covers a change while the event is missing violates either this property or I-WLOST. It violates this one if a server has
- * already queued the event, or if the event arrives later. Exercised by an event for a change to a watched znode.
+ * A reply that covers a change while the event is missing violates either this property or I-WLOST. It violates this
+ * one if a server has already queued the event, or if the event arrives later. Exercised by an event for a change to a
+ * watched znode.
  */
 import type { Zxid } from '../../base/zxid.ts';
-import type { EventNote } from '../../actions/note.ts';
 import type { NameLookup } from '../../ensemble/names.ts';
 import type { CheckState } from '../check-state.ts';
 import type { NoteOf, NoteOrigin } from '../fact.ts';
-import { defineInvariant } from '../property.ts';
-import { isWatchSatisfiedBy, type TrackedWatch, type WatchGhost } from '../ghost/watch-registry.ts';
 import { watchMemory } from '../ghost/watch-ghost.ts';
+import { isWatchSatisfiedBy, type TrackedWatch, type WatchGhost } from '../ghost/watch-registry.ts';
+import { defineInvariant } from '../property.ts';
 
-/** A reply showed the client `seen` before the event for the change at `changed` arrived (I-WORD), or the event never arrived (I-WLOST). */
+/**
+ * A reply showed the client `seen` before the event for the change at `changed` arrived (I-WORD), or the event never
+ * arrived (I-WLOST).
+ */
 export interface WatchViolation<Id extends 'I-WORD' | 'I-WLOST'> {
   readonly property: Id;
   readonly kind: 'watch';
@@ -53,7 +58,9 @@ function checkNote(check: CheckState, note: EventNote, where: NoteOrigin, watche
 
 function checkEnd(check: CheckState, _at: number, watches: WatchGhost): Finding | null {
   for (const [node, { due }] of watches.clients) {
-    for (const watch of due) if (watch.overdueAt !== -1 && watch.fired) return makeWatchViolation('I-WORD', check, node, watch);
+    for (const watch of due) {
+      if (watch.overdueAt !== -1 && watch.fired) return makeWatchViolation('I-WORD', check, node, watch);
+    }
   }
   return null;
 }
@@ -66,12 +73,22 @@ export function makeWatchViolation<Id extends 'I-WORD' | 'I-WLOST'>(
   { path, watched, table, due: changed, seen }: TrackedWatch,
 ): WatchViolation<Id> {
   const client = ghost.clients[node]?.name ?? '';
-  return { property, kind: 'watch', operands: { client, path, ...(watched !== undefined && { watched }), table, changed, seen } };
+  return {
+    property,
+    kind: 'watch',
+    operands: { client, path, ...(watched !== undefined && { watched }), table, changed, seen },
+  };
 }
 
 /** Returns the watch and the change that it had to report, as noun phrases. */
-export function nameWatchAndChange({ path, watched, table, changed }: Finding['operands'], w: Pick<NameLookup, 'zxid'>): [string, string] {
-  return [`${table} watch on ${watched ?? path}`, `the change ${watched === undefined ? '' : `to ${path} `}at zxid ${w.zxid(changed)}`];
+export function nameWatchAndChange(
+  { path, watched, table, changed }: Finding['operands'],
+  w: Pick<NameLookup, 'zxid'>,
+): [string, string] {
+  return [
+    `${table} watch on ${watched ?? path}`,
+    `the change ${watched === undefined ? '' : `to ${path} `}at zxid ${w.zxid(changed)}`,
+  ];
 }
 
 function checkReply(check: CheckState, zxid: number, node: number, due: readonly TrackedWatch[]): Finding | null {
@@ -81,7 +98,12 @@ function checkReply(check: CheckState, zxid: number, node: number, due: readonly
   return null;
 }
 
-function checkEvent(check: CheckState, note: NoteOf<'client-event'>, { node }: NoteOrigin, due: readonly TrackedWatch[]): Finding | null {
+function checkEvent(
+  check: CheckState,
+  note: NoteOf<'client-event'>,
+  { node }: NoteOrigin,
+  due: readonly TrackedWatch[],
+): Finding | null {
   for (const watch of due) {
     if (!isWatchSatisfiedBy(watch, note)) continue;
     check.counts['I-WORD'] += 1;

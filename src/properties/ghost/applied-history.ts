@@ -1,16 +1,19 @@
 /**
- * A server's applied history compared with the committed one: the length of their common prefix, and the server's remaining transactions.
- * The rest is short: transactions that are logged but not committed, or errors. A delivery therefore costs one comparison, however long the
- * run.
+ * A server's applied history compared with the committed one: the length of their common prefix, and the server's
+ * remaining transactions. The rest is short: transactions that are logged but not committed, or errors. A delivery
+ * therefore costs one comparison, however long the run.
  */
 import type { Zxid } from '../../base/zxid.ts';
-import { itemAt, type ChunkedList } from './chunked-list.ts';
 import { isSameTxn, type Txn } from '../fact.ts';
+import { itemAt, type ChunkedList } from './chunked-list.ts';
 
 export interface AppliedHistory {
   /** Number of transactions shared with the beginning of the committed history. */
   agree: number;
-  /** Remaining transactions. The first of them differs from the committed one at its place, or nothing is committed there yet. */
+  /**
+   * Remaining transactions. The first of them differs from the committed one at its place, or nothing is committed
+   * there yet.
+   */
   tail: Txn[];
 }
 
@@ -31,10 +34,15 @@ export function lastAppliedZxid(line: AppliedHistory, committed: CommittedHistor
 
 /** Both histories must have absorbed their committed tails. */
 export function isSameHistory(a: AppliedHistory, b: AppliedHistory): boolean {
-  return a.agree === b.agree && a.tail.length === b.tail.length && a.tail.every(({ zxid }, i) => zxid === b.tail[i]?.zxid);
+  return (
+    a.agree === b.agree && a.tail.length === b.tail.length && a.tail.every(({ zxid }, i) => zxid === b.tail[i]?.zxid)
+  );
 }
 
-/** Moves transactions that have since been committed from the history's tail into the prefix that it shares with the committed history. */
+/**
+ * Moves transactions that have since been committed from the history's tail into the prefix that it shares with the
+ * committed history.
+ */
 export function absorbCommittedTail(line: AppliedHistory, committed: CommittedHistory): void {
   if (line.tail.length === 0) return;
   let count = 0;
@@ -43,6 +51,7 @@ export function absorbCommittedTail(line: AppliedHistory, committed: CommittedHi
     if (next === undefined || !isSameTxn(next, txn)) break;
     count += 1;
   }
+
   if (count === 0) return;
   line.agree += count;
   line.tail = line.tail.slice(count);

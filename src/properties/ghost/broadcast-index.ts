@@ -1,10 +1,10 @@
 /**
- * Records every broadcast of the run by zxid: its primary and its event. Zxids of an epoch are consecutive, so each epoch is a list. Exceptions, such
- * as one zxid given out by two leaders, are stored separately.
+ * Records every broadcast of the run by zxid: its primary and its event. Zxids of an epoch are consecutive, so each
+ * epoch is a list. Exceptions, such as one zxid given out by two leaders, are stored separately.
  */
 import { epochOf, type Zxid } from '../../base/zxid.ts';
-import { copyChunkedList, itemAt, makeChunkedList, pushItem, type ChunkedList } from './chunked-list.ts';
 import { isSameTxn, type Txn } from '../fact.ts';
+import { copyChunkedList, itemAt, makeChunkedList, pushItem, type ChunkedList } from './chunked-list.ts';
 
 export interface BroadcastEntry {
   readonly txn: Txn;
@@ -32,7 +32,9 @@ export function makeBroadcastIndex(): BroadcastIndex {
 
 export function copyBroadcastIndex(broadcasts: BroadcastIndex): BroadcastIndex {
   const epochs = new Map<number, EpochIndex>();
-  for (const [epoch, { first, entries }] of broadcasts.epochs) epochs.set(epoch, { first, entries: copyChunkedList(entries) });
+  for (const [epoch, { first, entries }] of broadcasts.epochs) {
+    epochs.set(epoch, { first, entries: copyChunkedList(entries) });
+  }
   return { epochs, odd: new Map(broadcasts.odd), recent: null };
 }
 
@@ -44,6 +46,7 @@ export function recordBroadcast(broadcasts: BroadcastIndex, txn: Txn, node: numb
     epoch = { first: zxid, entries: makeChunkedList() };
     broadcasts.epochs.set(epochOf(zxid), epoch);
   }
+
   if (zxid === epoch.first + epoch.entries.length) pushItem(epoch.entries, entry);
   else broadcasts.odd.set(zxid, [...(broadcasts.odd.get(zxid) ?? []), entry]);
 }
@@ -68,6 +71,7 @@ export function latestBroadcastBy(broadcasts: BroadcastIndex, zxid: Zxid, node: 
   let found: BroadcastEntry | null = null;
   for (const entry of broadcasts.odd.get(zxid) ?? []) if (entry.node === node) found = entry;
   if (found !== null) return found;
+
   const first = firstBroadcastAt(broadcasts, zxid);
   return first !== null && first.node === node ? first : null;
 }
@@ -75,6 +79,7 @@ export function latestBroadcastBy(broadcasts: BroadcastIndex, zxid: Zxid, node: 
 function epochIndex(broadcasts: BroadcastIndex, zxid: Zxid): EpochIndex | null {
   const { recent } = broadcasts;
   if (recent !== null && zxid >= recent.first && zxid <= recent.first + recent.entries.length) return recent;
+
   const found = broadcasts.epochs.get(epochOf(zxid)) ?? null;
   if (found !== null) broadcasts.recent = found;
   return found;

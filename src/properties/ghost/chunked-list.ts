@@ -1,6 +1,6 @@
 /**
- * Long list that forks share, in chunks that are copied on the first write after a fork. A run can commit many transactions, and forking its world
- * must stay cheap.
+ * Long list that forks share, in chunks that are copied on the first write after a fork. A run can commit many
+ * transactions, and forking its world must stay cheap.
  */
 import { assert } from '../../base/assert.ts';
 
@@ -43,6 +43,7 @@ function writableChunk<T>(list: ChunkedList<T>, at: number): T[] {
   const chunk = list.chunks[at];
   assert(chunk !== undefined, 'a write behind the end of a list');
   if (list.owned[at] === true) return chunk;
+
   const copy = chunk.slice();
   list.chunks[at] = copy;
   list.owned[at] = true;

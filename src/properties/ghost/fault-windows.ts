@@ -1,14 +1,17 @@
+import { faultEffectOf, faultTraitsOf } from '../../actions/action-effect.ts';
 /**
- * When the faults on the network and on each process ended. A fault excuses only the failures of what it can reach, and only for a while,
- * so the invariants need more than the time of the last one.
+ * When the faults on the network and on each process ended. A fault excuses only the failures of what it can reach, and
+ * only for a while, so the invariants need more than the time of the last one.
  */
 import type { Action } from '../../actions/action.ts';
-import { faultEffectOf, faultTraitsOf } from '../../actions/action-effect.ts';
 import { endsAllFaults, type ActionNote } from '../../actions/note.ts';
 import type { ActiveFaults } from '../fact.ts';
 import type { GhostState } from './ghost.ts';
 
-/** Virtual times in microseconds: -Infinity if there was no such fault, and Infinity while one lasts. Replaced, never changed. */
+/**
+ * Virtual times in microseconds: -Infinity if there was no such fault, and Infinity while one lasts. Replaced, never
+ * changed.
+ */
 export interface FaultWindows {
   readonly any: number;
   readonly network: number;
@@ -30,9 +33,11 @@ const UNKNOWN_FAULTS: ActiveFaults = { network: Infinity, nodes: [], delays: Inf
 
 export function updateFaultWindows(ghost: GhostState, { action, applied }: ActionNote, at: number): void {
   const { faults, reader, servers } = ghost;
-  // Ignore actions that had no effect, because counterexamples omit them. The exception is `calm`, which is always kept.
+  // Ignore actions that had no effect, because counterexamples omit them. The exception is `calm`, which is always
+  // kept.
   const effect = applied || endsAllFaults(action) ? faultEffectOf(action) : null;
   if (effect === null || (effect === 'heal' && faults.any <= at)) return;
+
   const active = reader?.activeFaults() ?? UNKNOWN_FAULTS;
   const target = effect === 'fault' ? faultTarget(ghost, action) : null;
   const endOf = (before: number, isHit: boolean, lastsUntil: number): number =>

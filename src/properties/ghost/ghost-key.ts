@@ -1,20 +1,20 @@
 /**
- * Hash of the history that the properties still need. Two equal worlds with different pasts may violate different properties later, so an exploration
- * merges them only if this hash is equal too. It omits times, counts and who reported something first, and covers everything that a property
- * compares.
+ * Hash of the history that the properties still need. Two equal worlds with different pasts may violate different
+ * properties later, so an exploration merges them only if this hash is equal too. It omits times, counts and who
+ * reported something first, and covers everything that a property compares.
  */
 import { hashPlain, makeHash, roll, rollHash, rollText, type Hash64 } from '../../base/hash.ts';
 import { sortedKeys } from '../../base/table.ts';
-import type { BroadcastIndex, BroadcastEntry } from './broadcast-index.ts';
 import type { CheckState } from '../check-state.ts';
-import { itemAt, type ChunkedList } from './chunked-list.ts';
 import type { Txn } from '../fact.ts';
-import type { GhostState, ServerGhost, SessionGhost } from './ghost.ts';
 import { absorbCommittedTail, type AppliedHistory } from './applied-history.ts';
+import type { BroadcastIndex, BroadcastEntry } from './broadcast-index.ts';
+import { itemAt, type ChunkedList } from './chunked-list.ts';
+import type { GhostState, ServerGhost, SessionGhost } from './ghost.ts';
 
 /**
- * Writes a hash of the checker's state to `out`. It normalizes the servers' applied histories along the way, which doesn't change their
- * meaning.
+ * Writes a hash of the checker's state to `out`. It normalizes the servers' applied histories along the way, which
+ * doesn't change their meaning.
  */
 export function hashCheckState({ ghost, memories }: CheckState, out: Hash64): void {
   const { lo, hi } = makeHash();
@@ -26,9 +26,13 @@ export function hashCheckState({ ghost, memories }: CheckState, out: Hash64): vo
     const { session, lastXid, server, calls } = client;
     hashValue(out, [session, lastXid, server, [...calls.keys()]]);
   }
+
   hashTxnList(out, ghost.committed);
   hashBroadcasts(out, ghost.book);
-  for (const epoch of [...ghost.epochs.keys()].sort((a, b) => a - b)) hashValue(out, { epoch, ...ghost.epochs.get(epoch) });
+  for (const epoch of [...ghost.epochs.keys()].sort((a, b) => a - b)) {
+    hashValue(out, { epoch, ...ghost.epochs.get(epoch) });
+  }
+
   roll(out, ghost.maxEstablished);
   roll(out, ghost.maxBroadcastEpoch);
   hashValue(out, ghost.config);
@@ -37,17 +41,43 @@ export function hashCheckState({ ghost, memories }: CheckState, out: Hash64): vo
     hashValue(out, [session, xid, txns.length]);
     txns.forEach((txn) => hashTxn(out, txn));
   }
+
   ghost.seen.forEach((txn) => hashTxn(out, txn));
   for (const { kind, value } of memories) hashValue(out, kind.key?.(value) ?? null);
 }
 
 function hashServer(out: Hash64, server: ServerGhost, ghost: GhostState): void {
-  const { up, refused, isUnread, state, zabState, currentEpoch, ackedEpoch, lastBroadcast, lastCommit, digestZxid, digest } = server;
+  const {
+    up,
+    refused,
+    isUnread,
+    state,
+    zabState,
+    currentEpoch,
+    ackedEpoch,
+    lastBroadcast,
+    lastCommit,
+    digestZxid,
+    digest,
+  } = server;
+
   const { lastLogged, previousLogged, snapshot, line, loading, incoming, begun, snapshots } = server;
   roll(out, (up ? 1 : 0) + (refused ? 2 : 0) + (isUnread ? 4 : 0));
   rollText(out, state);
   rollText(out, zabState);
-  for (const n of [currentEpoch, ackedEpoch, lastBroadcast, lastCommit, digestZxid, lastLogged, previousLogged, snapshot]) roll(out, n);
+  for (const n of [
+    currentEpoch,
+    ackedEpoch,
+    lastBroadcast,
+    lastCommit,
+    digestZxid,
+    lastLogged,
+    previousLogged,
+    snapshot,
+  ]) {
+    roll(out, n);
+  }
+
   rollText(out, digest);
   absorbCommittedTail(line, ghost.committed);
   hashAppliedHistory(out, line);
@@ -106,10 +136,14 @@ function allBroadcasts({ epochs, odd }: BroadcastIndex): BroadcastEntry[] {
   return entries;
 }
 
-/** Event numbers depend on the interleaving, so this hashes only how many broadcasts came before the session last moved to a server. */
+/**
+ * Event numbers depend on the interleaving, so this hashes only how many broadcasts came before the session last moved
+ * to a server.
+ */
 function hashSession(out: Hash64, id: string, { sessions, book: broadcasts }: GhostState): void {
   const known: SessionGhost | undefined = sessions.get(id);
   if (known === undefined) return;
+
   const { opened, closed, openedZxid, closedZxid, client, lastCxid, replies, owner, ownerEvent, ownerEpoch } = known;
   const before = allBroadcasts(broadcasts).filter(({ event }) => event <= ownerEvent).length;
   rollText(out, id);

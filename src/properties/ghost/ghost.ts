@@ -1,18 +1,24 @@
 /**
- * Ghost state: the actual history of the run, which no server knows completely. All properties share it. Each property checks a note before
- * the ghost state is updated from it, so it sees the history up to that moment.
+ * Ghost state: the actual history of the run, which no server knows completely. All properties share it. Each property
+ * checks a note before the ghost state is updated from it, so it sees the history up to that moment.
  *
- * Committed transactions are those that a leader decided to commit, and the whole history of an established leader (SYNC-57: nothing is
- * proposed again). They form one list ordered by zxid. Each server's own history is an `AppliedHistory` relative to that list.
+ * Committed transactions are those that a leader decided to commit, and the whole history of an established leader
+ * (SYNC-57: nothing is proposed again). They form one list ordered by zxid. Each server's own history is an
+ * `AppliedHistory` relative to that list.
  */
 import type { Zxid } from '../../base/zxid.ts';
+import type { QuorumConfig } from '../../zookeeper/zab/quorum-config.ts';
+import { makeVerifier } from '../../zookeeper/zab/quorum-verifier.ts';
+import type { CheckedClient, CheckedServer, Txn, WorldReader } from '../fact.ts';
+import {
+  copyAppliedHistory,
+  makeAppliedHistory,
+  type CommittedHistory,
+  type AppliedHistory,
+} from './applied-history.ts';
 import { copyBroadcastIndex, makeBroadcastIndex, type BroadcastIndex } from './broadcast-index.ts';
 import { copyChunkedList, itemAt, makeChunkedList } from './chunked-list.ts';
 import { NO_FAULTS, type FaultWindows } from './fault-windows.ts';
-import type { CheckedClient, CheckedServer, Txn, WorldReader } from '../fact.ts';
-import { copyAppliedHistory, makeAppliedHistory, type CommittedHistory, type AppliedHistory } from './applied-history.ts';
-import type { QuorumConfig } from '../../zookeeper/zab/quorum-config.ts';
-import { makeVerifier } from '../../zookeeper/zab/quorum-verifier.ts';
 import { copyTreeGhost, makeTreeGhost, catchUpTreeGhost, type TreeGhost } from './tree-ghost.ts';
 
 /** Snapshot on a server's disk: its name and its content. */
@@ -144,7 +150,10 @@ export interface GhostState {
   startsWithData: boolean;
   /** Whether a session may close without a transaction (SESS-30). */
   readonly hasLocalSessions: boolean;
-  /** Interval at which a leader looks for containers and TTL nodes to delete, in virtual microseconds; Infinity if unknown. */
+  /**
+   * Interval at which a leader looks for containers and TTL nodes to delete, in virtual microseconds; Infinity if
+   * unknown.
+   */
   readonly containerCheckUs: number;
   /** Servers by process index. Undefined for processes that aren't servers. */
   readonly servers: (ServerGhost | undefined)[];

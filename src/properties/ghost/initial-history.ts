@@ -1,10 +1,10 @@
 /**
- * The initial history of a run that starts from existing data directories. The invariants treat what's on disk as if they had observed it
- * being written, and check only what follows.
+ * The initial history of a run that starts from existing data directories. The invariants treat what's on disk as if
+ * they had observed it being written, and check only what follows.
  */
 import { formsQuorum } from '../../spec/quorum.ts';
-import { recordBroadcast } from './broadcast-index.ts';
 import type { Txn } from '../fact.ts';
+import { recordBroadcast } from './broadcast-index.ts';
 import type { GhostState } from './ghost.ts';
 import { pushCommitted } from './update.ts';
 
@@ -25,8 +25,8 @@ export interface InitialHistory {
 const EVENT_BEFORE_RUN = -1;
 
 /**
- * Initializes the checker with the transactions that are already on disk. Transactions that a quorum holds count as committed, so no later
- * leader may lack them.
+ * Initializes the checker with the transactions that are already on disk. Transactions that a quorum holds count as
+ * committed, so no later leader may lack them.
  */
 export function recordInitialHistory(ghost: GhostState, { nodes, txns }: InitialHistory): void {
   ghost.startsWithData = true;
@@ -35,6 +35,7 @@ export function recordInitialHistory(ghost: GhostState, { nodes, txns }: Initial
     const servers = holders.flatMap((node) => ghost.servers[node] ?? []);
     const [first] = servers;
     if (first === undefined) continue;
+
     recordBroadcast(ghost.book, txn, first.node, EVENT_BEFORE_RUN);
     for (const server of servers) [server.previousLogged, server.lastLogged] = [server.lastLogged, txn.zxid];
     const sids = servers.map(({ sid }) => sid);

@@ -1,28 +1,29 @@
+import { notesOf, type EventNote } from '../../actions/note.ts';
 /**
- * Detects a livelock: servers that outvote each other forever. If the order of votes is wrong, two votes may beat each other. Notifications
- * then circulate as fast as the servers can process them, and in coarse mode virtual time doesn't advance.
+ * Detects a livelock: servers that outvote each other forever. If the order of votes is wrong, two votes may beat each
+ * other. Notifications then circulate as fast as the servers can process them, and in coarse mode virtual time doesn't
+ * advance.
  *
- * The repeating state is the servers' votes. The state of the whole world does not repeat, because each change of a vote sends more
- * notifications than are read meanwhile, so mailboxes and connections fill up.
+ * The repeating state is the servers' votes. The state of the whole world does not repeat, because each change of a
+ * vote sends more notifications than are read meanwhile, so mailboxes and connections fill up.
  *
- * The rule: within one election round, servers returned to abandoned votes `VOTE_RETURNS_MAX` times in all. Meanwhile no write was
- * committed, no client was answered, and no server started, ended or changed its role. A correct run is never flagged, however busy it is
- * and however long it lacks a quorum: in one election round a correct server only changes to a better vote, so no vote ever returns.
- * Repeated notifications carry the same vote, a repeated election has a round of its own, and writes, heartbeats and clients change no
- * vote.
+ * The rule: within one election round, servers returned to abandoned votes `VOTE_RETURNS_MAX` times in all. Meanwhile
+ * no write was committed, no client was answered, and no server started, ended or changed its role. A correct run is
+ * never flagged, however busy it is and however long it lacks a quorum: in one election round a correct server only
+ * changes to a better vote, so no vote ever returns. Repeated notifications carry the same vote, a repeated election
+ * has a round of its own, and writes, heartbeats and clients change no vote.
  */
 import { pluralize } from '../../base/english.ts';
 import { peek } from '../../base/parts.ts';
 import { threadId } from '../../base/step.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { type NameLookup } from '../../ensemble/names.ts';
-import { notesOf, type EventNote } from '../../actions/note.ts';
-import type { World } from '../../kernel/world.ts';
 import { serverAt } from '../../ensemble/views.ts';
+import type { World } from '../../kernel/world.ts';
+import { timeSpanText } from '../../text/time.ts';
 import type { Notification } from '../../zookeeper/zab/packet.ts';
 import { QUORUM_PEER, WORKER_RECEIVER } from '../../zookeeper/zab/thread-kinds.ts';
 import type { Vote } from '../../zookeeper/zab/vote.ts';
-import { timeSpanText } from '../../text/time.ts';
 
 /** Description of a livelock. Averages are rounded to integers. */
 export interface Livelock {
@@ -51,7 +52,10 @@ export interface LivelockDetector {
 /** Votes of one server in its current election round. Immutable, so forks share it. */
 interface Ballot {
   readonly vote: Vote;
-  /** Each distinct vote that the server has cast in this round (at most one per candidate), and how often it went back to it. */
+  /**
+   * Each distinct vote that the server has cast in this round (at most one per candidate), and how often it went back
+   * to it.
+   */
   readonly taken: readonly { readonly vote: Vote; readonly returns: number }[];
 }
 
@@ -68,7 +72,8 @@ interface Stall {
 }
 
 /**
- * Number of returns to abandoned votes that proves a livelock. Elections that finished despite a faulty vote ordering had fewer than 300.
+ * Number of returns to abandoned votes that proves a livelock. Elections that finished despite a faulty vote ordering
+ * had fewer than 300.
  */
 const VOTE_RETURNS_MAX = 1000;
 /** A server is part of the livelock only if it returns to votes at least a tenth as often as any other. */
@@ -96,6 +101,7 @@ export function observeLivelock(livelock: LivelockDetector, ensemble: Ensemble):
   const { record } = ensemble.world;
   if (livelock.spell !== null) updateStall(livelock, livelock.spell, ensemble);
   if (record.thread !== LOOK_FOR_LEADER || !trackElection(livelock, ensemble, record.node)) return null;
+
   const circle = confirmLivelock(livelock, ensemble);
   if (circle !== null) resetDetector(livelock);
   return circle;
@@ -109,8 +115,8 @@ function updateStall(livelock: LivelockDetector, spell: Stall, { world: { record
 }
 
 /**
- * Whether the note shows progress. A server that starts or changes its role may bring the vote or the leader that ends the livelock. A call
- * that fails without a reply isn't progress.
+ * Whether the note shows progress. A server that starts or changes its role may bring the vote or the leader that ends
+ * the livelock. A call that fails without a reply isn't progress.
  */
 function isProgress(note: EventNote): boolean {
   if (note.type === 'client-returned') return note.zxid !== -1;
@@ -133,24 +139,31 @@ function trackElection(livelock: LivelockDetector, ensemble: Ensemble, node: num
     if (ballot !== null) leaveRound(livelock, node);
     return false;
   }
+
   // Each change creates a new object, even if the vote is the same as before.
   return proposal !== ballot?.vote && trackVote(livelock, world, node, proposal, recvset.length === 0);
 }
 
-/** Whether the server's new vote is one that it had abandoned. `isFirst` means that it hasn't counted any votes in this election yet. */
+/**
+ * Whether the server's new vote is one that it had abandoned. `isFirst` means that it hasn't counted any votes in this
+ * election yet.
+ */
 function trackVote(livelock: LivelockDetector, world: World, node: number, proposal: Vote, isFirst: boolean): boolean {
   const ballot = livelock.ballots[node] ?? null;
-  // A server that restarts its election under another configuration is in the same round again, and has counted no vote yet.
+  // A server that restarts its election under another configuration is in the same round again, and has counted no vote
+  // yet.
   if (ballot === null || ballot.vote.electionEpoch !== proposal.electionEpoch || isFirst) {
     leaveRound(livelock, node);
     livelock.ballots[node] = { vote: proposal, taken: [{ vote: proposal, returns: 0 }] };
     return false;
   }
+
   const isReturn = ballot.taken.some(({ vote }) => isSameVote(vote, proposal));
   livelock.ballots[node] = {
     vote: proposal,
     taken: isReturn ? countReturn(ballot, proposal) : [...ballot.taken, { vote: proposal, returns: 0 }],
   };
+
   if (isReturn) livelock.spell ??= { event: world.events, at: world.now, received: 0, now: world.now, still: 0 };
   return isReturn;
 }
@@ -177,13 +190,16 @@ function countVoteReturns(ballot: Ballot | null | undefined): number {
 function confirmLivelock({ ballots, spell }: LivelockDetector, { spec, servers, world }: Ensemble): Livelock | null {
   const returns = ballots.map(countVoteReturns);
   if (spell === null || returns.reduce((sum, each) => sum + each, 0) < VOTE_RETURNS_MAX) return null;
+
   const most = Math.max(...returns);
   const members = servers.filter(({ node }) => (returns[node] ?? 0) * PARTICIPATION_RATIO >= most);
   const events = world.events - spell.event;
   const us = spell.still * 2 > events ? 0 : world.now - spell.at;
+
   // An observer's vote may keep changing until the voters agree, so a cycle among observers alone may still end.
   const isObserved = members.every(({ learnerType }) => learnerType === 'OBSERVER');
   if (isObserved && us > 0 && us < 2000 * spec.zoo.finalizeWaitMs) return null;
+
   const rounds = Math.max(...ballots.flatMap((ballot) => ballot?.taken.map((each) => each.returns) ?? []));
   return {
     servers: members.map(({ sid }) => sid),
@@ -199,7 +215,9 @@ function confirmLivelock({ ballots, spell }: LivelockDetector, { spec, servers, 
 export function describeLivelock({ servers, packet, packets, us, since }: Livelock, w: NameLookup): string {
   const last = w.servers(servers.slice(-1));
   const who =
-    servers.length === 1 ? `${last} keeps outvoting itself` : `${w.servers(servers.slice(0, -1))} and ${last} keep outvoting each other`;
+    servers.length === 1
+      ? `${last} keeps outvoting itself`
+      : `${w.servers(servers.slice(0, -1))} and ${last} keep outvoting each other`;
   const what = `${pluralize(packets, packet)} ${packets === 1 ? 'has' : 'have'} been circulating`;
   return `${who}: ${what} ${us === 0 ? 'with no time passing' : `every ${timeSpanText(us)}`} since event ${since}`;
 }

@@ -3,12 +3,13 @@ import type { Zxid } from '../../base/zxid.ts';
 
 export interface LivenessOptions {
   /**
-   * Time limit in virtual microseconds: from the end of the last fault until the ensemble is stable, and then for the reply of each call.
+   * Time limit in virtual microseconds: from the end of the last fault until the ensemble is stable, and then for the
+   * reply of each call.
    */
   readonly withinUs: number;
   /**
-   * Shorter limit than `withinUs`. It applies if all servers are electing, or all have a leader, when the last fault ends, because none of
-   * them is then waiting for an older attempt to time out.
+   * Shorter limit than `withinUs`. It applies if all servers are electing, or all have a leader, when the last fault
+   * ends, because none of them is then waiting for an older attempt to time out.
    */
   readonly electionUs: number;
   /** Limit of an election in events, because votes can circulate endlessly in almost no virtual time. */
@@ -32,7 +33,10 @@ export interface LivenessState extends LivenessOptions {
   deadline: number;
   /** Event number of the next liveness check; Infinity for none. */
   lastEvent: number;
-  /** Virtual time by which the ensemble must be stable. `deadline` may be earlier if the shorter limit (`electionUs`) applies. */
+  /**
+   * Virtual time by which the ensemble must be stable. `deadline` may be earlier if the shorter limit (`electionUs`)
+   * applies.
+   */
   settledBy: number;
   /** Epoch of the leader that was already in place at `calmAt`; -1 for none. */
   ledEpoch: number;
@@ -43,8 +47,17 @@ export interface LivenessState extends LivenessOptions {
   excuse: LivenessExemption | null;
 }
 
-/** Built as one object literal, so that all instances share a V8 hidden class. That matters because every event reads this state. */
-export function makeLivenessState({ withinUs, electionUs, electionEvents, graceUs, waitsForTcp }: LivenessOptions): LivenessState {
+/**
+ * Built as one object literal, so that all instances share a V8 hidden class. That matters because every event reads
+ * this state.
+ */
+export function makeLivenessState({
+  withinUs,
+  electionUs,
+  electionEvents,
+  graceUs,
+  waitsForTcp,
+}: LivenessOptions): LivenessState {
   return {
     withinUs,
     electionUs,

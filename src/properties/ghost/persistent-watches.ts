@@ -1,8 +1,8 @@
 /**
- * Persistent and recursive watches. Each change committed after such a watch was set must reach the client as an event of its own. A lost
- * connection discards the outstanding events. On the new connection, events are due for changes after the reply to setWatches2 (WATCH-41),
- * or at the latest after the first reply to anything else.
- * A change causes one event, however many watches concern it (WATCH-16), and however often one multi makes it.
+ * Persistent and recursive watches. Each change committed after such a watch was set must reach the client as an event
+ * of its own. A lost connection discards the outstanding events. On the new connection, events are due for changes
+ * after the reply to setWatches2 (WATCH-41), or at the latest after the first reply to anything else. A change causes
+ * one event, however many watches concern it (WATCH-16), and however often one multi makes it.
  */
 import type { Zxid } from '../../base/zxid.ts';
 import type { ZnodeChange } from '../../ensemble/txn-view.ts';
@@ -24,7 +24,10 @@ import {
 export function expectPersistentEvents(watches: WatchGhost, change: ZnodeChange, path: string, zxid: Zxid): void {
   const event = watchEventForChange(change);
   expectEventForWatchers(watches, 'persistent', path, path, event, zxid);
-  if (change !== 'setData') expectEventForWatchers(watches, 'persistent', parentPath(path), parentPath(path), 'NodeChildrenChanged', zxid);
+  if (change !== 'setData') {
+    expectEventForWatchers(watches, 'persistent', parentPath(path), parentPath(path), 'NodeChildrenChanged', zxid);
+  }
+
   if (watches.recursive === 0) return;
   for (let at = path; ; at = parentPath(at)) {
     expectEventForWatchers(watches, 'recursive', at, path, event, zxid);
@@ -49,22 +52,47 @@ function expectEventForWatchers(
 }
 
 /** Records the events that a new watch must get for a change that was committed before the checker learned of the watch. */
-export function catchUpPersistentWatch(client: ClientWatches, watch: TrackedWatch, change: ZnodeChange, path: string, zxid: Zxid): void {
+export function catchUpPersistentWatch(
+  client: ClientWatches,
+  watch: TrackedWatch,
+  change: ZnodeChange,
+  path: string,
+  zxid: Zxid,
+): void {
   if (watch.table === 'recursive') {
     if (isAtOrBelow(path, watch.path)) addExpectedEvent(client, watch, path, watchEventForChange(change), zxid);
     return;
   }
   if (path === watch.path) addExpectedEvent(client, watch, path, watchEventForChange(change), zxid);
-  if (change !== 'setData' && parentPath(path) === watch.path) addExpectedEvent(client, watch, watch.path, 'NodeChildrenChanged', zxid);
+  if (change !== 'setData' && parentPath(path) === watch.path) {
+    addExpectedEvent(client, watch, watch.path, 'NodeChildrenChanged', zxid);
+  }
 }
 
-function addExpectedEvent(client: ClientWatches, watch: TrackedWatch, path: string, event: WatchEvent, zxid: Zxid): void {
+function addExpectedEvent(
+  client: ClientWatches,
+  watch: TrackedWatch,
+  path: string,
+  event: WatchEvent,
+  zxid: Zxid,
+): void {
   const { table, armed, since } = watch;
   if (!armed || zxid <= since) return;
   if (client.due.some((other) => other.event === event && other.path === path && other.due === zxid)) return;
 
   const paths = path === watch.path ? { path } : { path, watched: watch.path };
-  client.due.push({ ...paths, table, event, since, due: zxid, fired: false, overdueAt: -1, seen: -1, armed: true, needsRestoring: false });
+  client.due.push({
+    ...paths,
+    table,
+    event,
+    since,
+    due: zxid,
+    fired: false,
+    overdueAt: -1,
+    seen: -1,
+    armed: true,
+    needsRestoring: false,
+  });
 }
 
 export function isAtOrBelow(path: string, ancestor: string): boolean {
@@ -73,7 +101,9 @@ export function isAtOrBelow(path: string, ancestor: string): boolean {
 
 /** Marks the event as queued by a server. */
 export function onPersistentEventFired(client: ClientWatches, { event, path, zxid }: NoteOf<'watch-fired'>): void {
-  const found = client.due.find((each) => each.event === event && each.path === path && !each.fired && (zxid === -1 || each.due === zxid));
+  const found = client.due.find(
+    (each) => each.event === event && each.path === path && !each.fired && (zxid === -1 || each.due === zxid),
+  );
   if (found !== undefined) found.fired = true;
 }
 
@@ -84,7 +114,10 @@ export function onPersistentEventReceived(client: ClientWatches, note: NoteOf<'c
 }
 
 /** Removes the event, because the server withheld it (WATCH-23) and it will never arrive. */
-export function onPersistentEventWithheld(client: ClientWatches, { event, path, zxid }: NoteOf<'watch-withheld'>): void {
+export function onPersistentEventWithheld(
+  client: ClientWatches,
+  { event, path, zxid }: NoteOf<'watch-withheld'>,
+): void {
   client.due = client.due.filter((each) => each.event !== event || each.path !== path || each.due !== zxid);
 }
 
@@ -99,8 +132,8 @@ export function disarmPersistentWatches(client: ClientWatches): void {
 }
 
 /**
- * Stops expecting events for a watch that the client is removing, because the server stops sending them at some point before it replies.
- * Its watches of other types on the path remain (DataTree.removeWatch).
+ * Stops expecting events for a watch that the client is removing, because the server stops sending them at some point
+ * before it replies. Its watches of other types on the path remain (DataTree.removeWatch).
  */
 export function disarmWatchForRemoval(client: ClientWatches, path: string, watcherType: number): void {
   const tables = TABLES_BY_WATCHER_TYPE[watcherType] ?? [];
@@ -108,7 +141,9 @@ export function disarmWatchForRemoval(client: ClientWatches, path: string, watch
     const watch = findWatch(client, table, path);
     if (watch !== null) disarmWatch(client, watch);
   }
-  client.due = client.due.filter((each) => each.event === null || !tables.includes(each.table) || !isAtOrBelow(each.path, path));
+  client.due = client.due.filter(
+    (each) => each.event === null || !tables.includes(each.table) || !isAtOrBelow(each.path, path),
+  );
 }
 
 export function isPersistentWatch({ table }: TrackedWatch): boolean {

@@ -1,16 +1,16 @@
+import type { EventNote } from '../../actions/note.ts';
 /**
- * Tracks the znodes that recipes (locks, elections, barriers, and queues) use: the call that created each one, the client that holds
- * something through it, and when it was deleted. All of this follows from the committed history, which is read incrementally, and only once
- * a client uses a recipe.
+ * Tracks the znodes that recipes (locks, elections, barriers, and queues) use: the call that created each one, the
+ * client that holds something through it, and when it was deleted. All of this follows from the committed history,
+ * which is read incrementally, and only once a client uses a recipe.
  */
 import type { Zxid } from '../../base/zxid.ts';
-import { tagOf } from '../../zookeeper/client/sequence.ts';
 import type { ZnodeChange } from '../../ensemble/txn-view.ts';
-import type { EventNote } from '../../actions/note.ts';
-import { itemAt } from './chunked-list.ts';
+import { tagOf } from '../../zookeeper/client/sequence.ts';
 import type { NoteOf, Txn, NoteOrigin } from '../fact.ts';
-import { committedTree, type GhostState } from './ghost.ts';
 import type { PropertyMemory } from '../memory.ts';
+import { itemAt } from './chunked-list.ts';
+import { committedTree, type GhostState } from './ghost.ts';
 import { forEachCommittedChange } from './tree-ghost.ts';
 
 export type ZnodeHoldingRecipe = 'lock' | 'elect' | 'enter';
@@ -45,7 +45,10 @@ export interface RecipeGhost {
   twice: { readonly call: number; readonly client: string; readonly path: string; readonly first: string } | null;
   /** Latest znode of each client in each barrier. */
   readonly entered: Map<string, string>;
-  /** Zxid of the latest listing of each client that is leaving a barrier; Infinity before its first. Keys are those of `entered`. */
+  /**
+   * Zxid of the latest listing of each client that is leaving a barrier; Infinity before its first. Keys are those of
+   * `entered`.
+   */
   readonly listed: Map<string, Zxid>;
   /** Client that took each queue item, by the item's path. */
   readonly taken: Map<string, string>;
@@ -57,7 +60,10 @@ export const recipeMemory: PropertyMemory<RecipeGhost> = {
   make: makeRecipes,
   copy: copyRecipes,
   key: keyOfRecipes,
-  learning: { types: ['client-sequence', 'client-sequence-done', 'client-waits', 'client-returned'], learn: learnRecipes },
+  learning: {
+    types: ['client-sequence', 'client-sequence-done', 'client-waits', 'client-returned'],
+    learn: learnRecipes,
+  },
 };
 
 function makeRecipes(): RecipeGhost {
@@ -91,7 +97,9 @@ function copyRecipes(ghost: RecipeGhost): RecipeGhost {
 }
 
 function keyOfRecipes({ scanned, made, holdings, gone, twice, entered, listed, taken, waits }: RecipeGhost): unknown {
-  const calls = new Map([...made].map(([name, each]) => [name, { ...each, zxid: each.zxid === Infinity ? -1 : each.zxid }]));
+  const calls = new Map(
+    [...made].map(([name, each]) => [name, { ...each, zxid: each.zxid === Infinity ? -1 : each.zxid }]),
+  );
   const listings = new Map([...listed].filter(([, zxid]) => zxid !== Infinity));
   return [scanned, calls, holdings, gone, twice, entered, listings, taken, [...waits].sort(([a], [b]) => a - b)];
 }
@@ -123,14 +131,17 @@ export function catchUpRecipes(recipes: RecipeGhost, ghost: GhostState): void {
 const SUFFIX_LENGTH = 10;
 
 /**
- * Call that created the znode. A program may extend the name assigned to its call, and the server may append a number. A barrier's znode
- * has neither.
+ * Call that created the znode. A program may extend the name assigned to its call, and the server may append a number.
+ * A barrier's znode has neither.
  */
 function findCreatingCall(recipes: RecipeGhost, path: string): CreatedZnodes | undefined {
   return findCallByPrefix(recipes, path.slice(0, -SUFFIX_LENGTH)) ?? findCallByPrefix(recipes, path);
 }
 
-/** Finds the call that created `path` by its name. Longer prefixes go first, since "a-1-2" may be call 2 of a client named "a-1". */
+/**
+ * Finds the call that created `path` by its name. Longer prefixes go first, since "a-1-2" may be call 2 of a client
+ * named "a-1".
+ */
 function findCallByPrefix({ made }: RecipeGhost, path: string): CreatedZnodes | undefined {
   const root = path.lastIndexOf('/');
   for (let end = path.length; end > root + 1; end--) {
@@ -149,6 +160,7 @@ function isDigitAt(path: string, at: number): boolean {
 function learnChange(recipes: RecipeGhost, change: ZnodeChange, path: string, { zxid }: Txn): void {
   const made = findCreatingCall(recipes, path);
   if (made === undefined) return;
+
   if (change === 'delete') {
     recipes.holdings.delete(path);
     recipes.gone.set(path, zxid);
@@ -159,6 +171,7 @@ function learnChange(recipes: RecipeGhost, change: ZnodeChange, path: string, { 
   } else {
     return;
   }
+
   const { client, call, nodes } = made;
   const [first, second] = nodes;
   if (first !== undefined && second !== undefined) recipes.twice ??= { call, client, path: second, first };
@@ -193,7 +206,11 @@ function learnRecipes(recipes: RecipeGhost, ghost: GhostState, note: EventNote, 
   }
 }
 
-function learnListing({ listed }: RecipeGhost, { operation, error, zxid }: NoteOf<'client-returned'>, client: string): void {
+function learnListing(
+  { listed }: RecipeGhost,
+  { operation, error, zxid }: NoteOf<'client-returned'>,
+  client: string,
+): void {
   if (listed.size === 0 || operation.op !== 'getChildren' || error !== 'OK') return;
   const key = barrierEntryKey(operation.path, client);
   if (listed.has(key)) listed.set(key, zxid);
@@ -205,12 +222,18 @@ function learnCall({ made, listed }: RecipeGhost, { command, call }: NoteOf<'cli
   made.set(`${command.path}/${tagOf(client, call)}`, { client, call, nodes: [], zxid: Infinity });
 }
 
-function learnOutcome(recipes: RecipeGhost, ghost: GhostState, note: NoteOf<'client-sequence-done'>, client: string): void {
+function learnOutcome(
+  recipes: RecipeGhost,
+  ghost: GhostState,
+  note: NoteOf<'client-sequence-done'>,
+  client: string,
+): void {
   const { op, path } = note.command;
   const node = recipeResultPath(note);
   if (op === 'take') recipes.taken.set(node, client);
   if (op === 'enter') recipes.entered.set(barrierEntryKey(path, client), node);
   if (!isZnodeHoldingRecipe(op)) return;
+
   catchUpRecipes(recipes, ghost);
   if (!recipes.gone.has(node)) recipes.holdings.set(node, { recipe: op, path, client });
 }

@@ -1,12 +1,12 @@
 /**
- * Tree according to the committed history, as far as the properties need it: the owners of ephemeral znodes, and each znode's present and
- * past number of children. It computes by itself which znodes a closed session deletes, because the list in a closeSession is only the
- * leader's view.
+ * Tree according to the committed history, as far as the properties need it: the owners of ephemeral znodes, and each
+ * znode's present and past number of children. It computes by itself which znodes a closed session deletes, because the
+ * list in a closeSession is only the leader's view.
  */
 import type { Zxid } from '../../base/zxid.ts';
 import { classifyTxn, forEachZnodeChange, type ZnodeChange } from '../../ensemble/txn-view.ts';
-import { itemAt, type ChunkedList } from './chunked-list.ts';
 import type { Txn } from '../fact.ts';
+import { itemAt, type ChunkedList } from './chunked-list.ts';
 
 interface ChildCounts {
   readonly children: number;
@@ -38,7 +38,13 @@ export interface TreeGhost {
 }
 
 export function makeTreeGhost(): TreeGhost {
-  const nodes = { parents: new Map(), owners: new Map(), ephemerals: new Map(), gone: new Map(), ahead: new Set<string>() };
+  const nodes = {
+    parents: new Map(),
+    owners: new Map(),
+    ephemerals: new Map(),
+    gone: new Map(),
+    ahead: new Set<string>(),
+  };
   return { scanned: 0, nodes, isShared: false, orphaned: null };
 }
 
@@ -52,7 +58,14 @@ function writableZnodeTables(tree: TreeGhost): ZnodeTables {
   const { parents, owners, ephemerals, gone, ahead } = tree.nodes;
   const copies = new Map<string, Set<string>>();
   for (const [session, paths] of ephemerals) copies.set(session, new Set(paths));
-  tree.nodes = { parents: new Map(parents), owners: new Map(owners), ephemerals: copies, gone: new Map(gone), ahead: new Set(ahead) };
+  tree.nodes = {
+    parents: new Map(parents),
+    owners: new Map(owners),
+    ephemerals: copies,
+    gone: new Map(gone),
+    ahead: new Set(ahead),
+  };
+
   tree.isShared = false;
   return tree.nodes;
 }
@@ -86,6 +99,7 @@ function onChange(tree: TreeGhost, change: ZnodeChange, path: string, { session,
     nodes.parents.set(parent, { children: children - 1, made });
     return;
   }
+
   nodes.parents.set(parent, { children: children + 1, made: made + 1 });
   if (sequenceNumberOf(path) > made) nodes.ahead.add(path);
   if (change === 'create-ephemeral') {
@@ -97,6 +111,7 @@ function onChange(tree: TreeGhost, change: ZnodeChange, path: string, { session,
 function removeEphemeral({ owners, ephemerals }: ZnodeTables, path: string): void {
   const session = owners.get(path);
   if (session === undefined) return;
+
   owners.delete(path);
   const paths = ephemerals.get(session);
   paths?.delete(path);
@@ -124,7 +139,10 @@ export function ephemeralsDeletedAt({ nodes: { gone } }: TreeGhost, zxid: Zxid):
   return gone.get(zxid) ?? nothing;
 }
 
-/** Calls `visit` for each znode that a committed transaction creates, deletes or sets. The tree must have read the transaction. */
+/**
+ * Calls `visit` for each znode that a committed transaction creates, deletes or sets. The tree must have read the
+ * transaction.
+ */
 export function forEachCommittedChange<S>(
   tree: TreeGhost,
   txn: Txn,

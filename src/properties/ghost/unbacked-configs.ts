@@ -1,6 +1,7 @@
 /**
- * A configuration whose voters are missing can stop an ensemble for good. That's a fault's doing only if they went missing after it was
- * proposed, or so shortly before that its leader couldn't know. Otherwise the configuration is unbacked, and excuses nothing.
+ * A configuration whose voters are missing can stop an ensemble for good. That's a fault's doing only if they went
+ * missing after it was proposed, or so shortly before that its leader couldn't know. Otherwise the configuration is
+ * unbacked, and excuses nothing.
  */
 import { formsQuorum } from '../../spec/quorum.ts';
 import { configIn, lastSeenConfig } from '../../zookeeper/zab/quorum-config.ts';
@@ -25,7 +26,8 @@ export function recordIfUnbacked(ghost: GhostState, txn: Txn, at: number): void 
   const timeoutUs = tickUs * (initLimit + syncLimit + 1);
   const isWithin = (since: number, limitUs: number): boolean => at <= Math.max(since, faults.delays) + limitUs;
 
-  // Leader.isQuorumSynced forgets a follower once its connection has closed. A silent loss can leave an older connection open until it times out.
+  // Leader.isQuorumSynced forgets a follower once its connection has closed. A silent loss can leave an older
+  // connection open until it times out.
   const isForgotten = ({ downAt, droppedAt, poweredOffAt }: ServerGhost): boolean =>
     droppedAt >= downAt && !isWithin(droppedAt, tickUs) && at > Math.max(poweredOffAt, faults.network) + timeoutUs;
   const maySeemAlive = (server: ServerGhost): boolean =>
@@ -36,7 +38,11 @@ export function recordIfUnbacked(ghost: GhostState, txn: Txn, at: number): void 
 }
 
 /** Whether a server has a pending configuration that isn't unbacked, and `sids` are too few of its voters. */
-export function awaitsPendingVoters({ reader, unbackedConfigs }: GhostState, node: number, sids: readonly number[]): boolean {
+export function awaitsPendingVoters(
+  { reader, unbackedConfigs }: GhostState,
+  node: number,
+  sids: readonly number[],
+): boolean {
   const next = reader?.election(node).nextVerifier ?? null;
   if (reader === null || next === null || formsQuorum(next, sids)) return false;
   return !unbackedConfigs.includes(lastSeenConfig(reader.contextOf(node)).version);

@@ -1,9 +1,9 @@
 /** Updates the checker's shared history (the ghost state) from what a client reports. */
 import type { EventNote } from '../../actions/note.ts';
 import type { NoteOf, NoteOrigin } from '../fact.ts';
+import { isCommitted } from './applied-history.ts';
 import type { ClientGhost, GhostState } from './ghost.ts';
 import { getOrCreateSessionGhost } from './ghost.ts';
-import { isCommitted } from './applied-history.ts';
 
 export function updateGhostFromClient(ghost: GhostState, note: EventNote, where: NoteOrigin): void {
   const client = ghost.clients[where.node];
@@ -31,21 +31,35 @@ export function updateGhostFromClient(ghost: GhostState, note: EventNote, where:
   }
 }
 
-function onReturned(ghost: GhostState, client: ClientGhost, { call, xid, zxid, session }: NoteOf<'client-returned'>): void {
+function onReturned(
+  ghost: GhostState,
+  client: ClientGhost,
+  { call, xid, zxid, session }: NoteOf<'client-returned'>,
+): void {
   client.calls.delete(call);
   if (zxid === -1 || session !== client.session) return;
+
   client.lastXid = Math.max(client.lastXid, xid);
   if (ghost.uncommittedReplies.length === 0) return;
+
   for (const reply of ghost.uncommittedReplies) {
-    if (reply.session === session && reply.xid === xid)
+    if (reply.session === session && reply.xid === xid) {
       ghost.seen = [...ghost.seen, ...reply.txns.filter((txn) => !isCommitted(ghost.committed, txn))];
+    }
   }
+
   ghost.uncommittedReplies = ghost.uncommittedReplies.filter((reply) => reply.session !== session || reply.xid > xid);
 }
 
-function onState(ghost: GhostState, client: ClientGhost, { state, session, server }: NoteOf<'client-state'>, where: NoteOrigin): void {
+function onState(
+  ghost: GhostState,
+  client: ClientGhost,
+  { state, session, server }: NoteOf<'client-state'>,
+  where: NoteOrigin,
+): void {
   client.server = state === 'CONNECTED' && server !== null ? server : -1;
   if (state !== 'CONNECTED' || server === null) return;
+
   client.connectedAt = where.at;
   const known = getOrCreateSessionGhost(ghost, session);
   known.owner = server;

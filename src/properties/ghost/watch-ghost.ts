@@ -1,13 +1,16 @@
+import type { EventNote } from '../../actions/note.ts';
 /**
- * The watches that each client relies on, and the events that are due for them. If a change is committed after the zxid at which a watch was set,
- * the client must receive an event before any reply that shows the change (WATCH-28). I-WORD and I-WLOST share this memory.
+ * The watches that each client relies on, and the events that are due for them. If a change is committed after the zxid
+ * at which a watch was set, the client must receive an event before any reply that shows the change (WATCH-28). I-WORD
+ * and I-WLOST share this memory.
  */
 import { sortedKeys } from '../../base/table.ts';
-import type { ZnodeChange } from '../../ensemble/txn-view.ts';
-import type { EventNote } from '../../actions/note.ts';
 import type { Zxid } from '../../base/zxid.ts';
-import { itemAt } from './chunked-list.ts';
+import type { ZnodeChange } from '../../ensemble/txn-view.ts';
 import type { NoteOf, Txn, NoteOrigin } from '../fact.ts';
+import type { PropertyMemory } from '../memory.ts';
+import { countCommittedUpTo } from './applied-history.ts';
+import { itemAt } from './chunked-list.ts';
 import { committedTree, lastCommittedZxid, type GhostState } from './ghost.ts';
 import {
   catchUpPersistentWatch,
@@ -19,8 +22,6 @@ import {
   onPersistentEventReceived,
   onPersistentEventWithheld,
 } from './persistent-watches.ts';
-import { countCommittedUpTo } from './applied-history.ts';
-import type { PropertyMemory } from '../memory.ts';
 import { forEachCommittedChange } from './tree-ghost.ts';
 import {
   copyWatchGhost,
@@ -40,7 +41,10 @@ import {
   type WatchTable,
 } from './watch-registry.ts';
 
-/** Maximum number of recent commits that a new watch is checked against. The server that set it may not have applied them yet. */
+/**
+ * Maximum number of recent commits that a new watch is checked against. The server that set it may not have applied
+ * them yet.
+ */
 const LAG_MAX = 4096;
 
 /** The watch-tracking state that both watch invariants (I-WORD and I-WLOST) share. */
@@ -106,13 +110,15 @@ function recordClientNote(watches: WatchGhost, ghost: GhostState, note: EventNot
   const client = watches.clients.get(where.node);
   switch (note.type) {
     case 'client-invoked':
-      if (client !== undefined && note.operation.op === 'removeWatches')
+      if (client !== undefined && note.operation.op === 'removeWatches') {
         disarmWatchForRemoval(client, note.operation.path, note.operation.watcherType);
+      }
       return;
     case 'client-returned':
       // The reply to an earlier addWatch may have armed the watch again since the removal was sent.
-      if (client !== undefined && note.operation.op === 'removeWatches' && note.error === 'OK')
+      if (client !== undefined && note.operation.op === 'removeWatches' && note.error === 'OK') {
         disarmWatchForRemoval(client, note.operation.path, note.operation.watcherType);
+      }
       if (client !== undefined) markOverdue(client, note.zxid, where.at);
       expectRestoredWatches(watches, ghost, where.node, note.zxid);
       register(watches, ghost, note, where.node);
@@ -130,7 +136,9 @@ function recordClientNote(watches: WatchGhost, ghost: GhostState, note: EventNot
       if (note.how === 'created') unregisterClientWatches(watches, where.node);
       return;
     case 'client-resets-watches':
-      if (client !== undefined) for (const watch of client.watches.values()) if (watch.table === 'exist') disarmWatch(client, watch);
+      if (client !== undefined) {
+        for (const watch of client.watches.values()) if (watch.table === 'exist') disarmWatch(client, watch);
+      }
       return;
     case 'client-watches-on':
       onPersistentRearmed(watches, ghost, where.node, note);
@@ -153,25 +161,33 @@ function watchTableSetBy({ operation, error }: NoteOf<'client-returned'>): Watch
 function register(watches: WatchGhost, ghost: GhostState, note: NoteOf<'client-returned'>, node: number): void {
   const table = watchTableSetBy(note);
   if (table === null || !('path' in note.operation)) return;
+
   const { path } = note.operation;
   if (path === null) return;
+
   const client = watches.clients.get(node);
   const known = client === undefined ? null : findWatch(client, table, path);
   // A triggered watch keeps waiting for its event, and so does a persistent watch that is set again.
   if (known !== null && (known.due !== -1 || (isPersistentWatch(known) && known.armed))) return;
+
   catchUp(watches, ghost, node, registerWatch(watches, node, table, path, note.zxid));
 }
 
-/** Checks a new watch against the changes that were committed after the server set it but before the client got the reply. */
+/**
+ * Checks a new watch against the changes that were committed after the server set it but before the client got the
+ * reply.
+ */
 function catchUp(watches: WatchGhost, ghost: GhostState, node: number, watch: TrackedWatch): void {
   const client = watches.clients.get(node);
   if (client === undefined) return;
+
   catchUpChanges(ghost, client, watch);
   const later = (watches.handled.get(node) ?? []).filter(({ zxid }) => zxid > watch.since);
   if (isPersistentWatch(watch)) {
     for (const event of later) handlePersistent(client, event);
     return;
   }
+
   const first = later.find(({ event, path }) => path === watch.path && TABLES_BY_EVENT[event].includes(watch.table));
   if (first !== undefined) handleOneShot(client, watch, first);
 }
@@ -210,12 +226,16 @@ function markEventDue(client: ClientWatches, watch: TrackedWatch, zxid: Zxid): v
   client.due.push(watch);
 }
 
-/** Reads the transactions committed since the last call, whether by a quorum of acks or as part of a new leader's history. */
+/**
+ * Reads the transactions committed since the last call, whether by a quorum of acks or as part of a new leader's
+ * history.
+ */
 function scanNewCommits(watches: WatchGhost, ghost: GhostState): void {
   const { committed } = ghost;
   const first = watches.scanned;
   watches.scanned = committed.length;
   if (watches.interested.size === 0) return;
+
   const tree = committedTree(ghost);
   for (let i = first; i < committed.length; i++) {
     const txn = itemAt(committed, i);
@@ -229,8 +249,10 @@ function onChange(watches: WatchGhost, change: ZnodeChange, path: string, txn: T
     triggerWatch(watches, node, 'exist', path, txn.zxid);
     if (change === 'delete') triggerWatch(watches, node, 'child', path, txn.zxid);
   }
+
   expectPersistentEvents(watches, change, path, txn.zxid);
   if (change === 'setData') return;
+
   const parent = parentPath(path);
   for (const node of watches.interested.get(parent) ?? []) triggerWatch(watches, node, 'child', parent, txn.zxid);
 }
@@ -257,6 +279,7 @@ function listenerOf({ sessions, clients }: GhostState, session: string): number 
 function onHandled(watches: WatchGhost, ghost: GhostState, event: ServerWatchEvent): void {
   const node = listenerOf(ghost, event.session);
   if (node === -1) return;
+
   recordServerWatchEvent(watches, node, event);
   const client = watches.clients.get(node);
   if (client !== undefined) handle(client, event);
@@ -298,12 +321,20 @@ function rearm(watches: WatchGhost, ghost: GhostState, node: number, watch: Trac
   catchUp(watches, ghost, node, watch);
 }
 
-function onPingAnswered(watches: WatchGhost, ghost: GhostState, { session, zxid }: NoteOf<'replied'>, server: number): void {
+function onPingAnswered(
+  watches: WatchGhost,
+  ghost: GhostState,
+  { session, zxid }: NoteOf<'replied'>,
+  server: number,
+): void {
   const node = listenerOf(ghost, session);
   if (ghost.clients[node]?.server === server) expectRestoredWatches(watches, ghost, node, zxid);
 }
 
-/** A client restores its watches ahead of every call and ping (CLI-06). So they must work from such a reply on, whatever the client has reported. */
+/**
+ * A client restores its watches ahead of every call and ping (CLI-06). So they must work from such a reply on, whatever
+ * the client has reported.
+ */
 function expectRestoredWatches(watches: WatchGhost, ghost: GhostState, node: number, replyZxid: Zxid): void {
   const client = watches.clients.get(node);
   if (client === undefined || !client.hasNewConnection || replyZxid <= 0) return;
@@ -313,7 +344,12 @@ function expectRestoredWatches(watches: WatchGhost, ghost: GhostState, node: num
 }
 
 /** Re-arms the persistent watches once the client has the reply to setWatches2. */
-function onPersistentRearmed(watches: WatchGhost, ghost: GhostState, node: number, note: NoteOf<'client-watches-on'>): void {
+function onPersistentRearmed(
+  watches: WatchGhost,
+  ghost: GhostState,
+  node: number,
+  note: NoteOf<'client-watches-on'>,
+): void {
   const client = watches.clients.get(node);
   if (client === undefined) return;
   for (const table of ['persistent', 'recursive'] as const) {
@@ -333,7 +369,12 @@ function markOverdue(client: ClientWatches, zxid: Zxid, at: number): void {
 }
 
 /** Discards the events on a lost connection, which will never arrive. */
-function onState(watches: WatchGhost, client: ClientWatches, { state, why }: NoteOf<'client-state'>, node: number): void {
+function onState(
+  watches: WatchGhost,
+  client: ClientWatches,
+  { state, why }: NoteOf<'client-state'>,
+  node: number,
+): void {
   if (state === 'CLOSED' || why === 'opened') return unregisterClientWatches(watches, node);
   for (const watch of client.watches.values()) watch.fired = false;
   client.hasNewConnection = true;

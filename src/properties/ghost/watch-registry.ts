@@ -9,21 +9,24 @@ export type WatchEvent = NoteOf<'watch-fired'>['event'];
 const WATCH_TABLES: readonly WatchTable[] = ['data', 'exist', 'child', 'persistent', 'recursive'];
 
 export interface TrackedWatch {
-  /** The watched znode. For an entry that tracks one event of a persistent watch, it's the znode that the event is about. */
+  /**
+   * The watched znode. For an entry that tracks one event of a persistent watch, it's the znode that the event is
+   * about.
+   */
   readonly path: string;
   /** Set if the event is about a znode below a recursive watch: the path of that watch. */
   readonly watched?: string;
   readonly table: WatchTable;
   /**
-   * For a persistent watch, the exact event that the client must receive. Null for a one-shot watch, which gets the first event of any
-   * kind.
+   * For a persistent watch, the exact event that the client must receive. Null for a one-shot watch, which gets the
+   * first event of any kind.
    */
   readonly event: WatchEvent | null;
   /** The watch concerns changes after this zxid. */
   since: Zxid;
   /**
-   * Zxid of the first change that triggers the watch; -1 for none yet. Always -1 for a persistent watch, whose changes are entries of their
-   * own.
+   * Zxid of the first change that triggers the watch; -1 for none yet. Always -1 for a persistent watch, whose changes
+   * are entries of their own.
    */
   due: Zxid;
   /** Whether a server has queued the event on the client's current connection. */
@@ -34,8 +37,9 @@ export interface TrackedWatch {
   seen: Zxid;
   /**
    * Whether the server certainly has the watch. False in three cases:
-   * - For an exist watch between the reconnect and the reply to setWatches: a znode that appeared and vanished meanwhile causes no event
-   * (WATCH-43).
+   *
+   * - For an exist watch between the reconnect and the reply to setWatches: a znode that appeared and vanished meanwhile
+   *   causes no event (WATCH-43).
    * - For a persistent watch after its connection is lost (WATCH-41).
    * - For a watch that is being removed.
    */
@@ -59,8 +63,9 @@ export interface WatchGhost {
   /** Watches of each client, by the client's node. */
   readonly clients: Map<number, ClientWatches>;
   /**
-   * Events that servers have queued or withheld since each client's last reply, by the client's process index. A server has a watch before
-   * the client gets the reply to the call that set it, so these events may belong to a watch that isn't registered here yet.
+   * Events that servers have queued or withheld since each client's last reply, by the client's process index. A server
+   * has a watch before the client gets the reply to the call that set it, so these events may belong to a watch that
+   * isn't registered here yet.
    */
   readonly handled: Map<number, ServerWatchEvent[]>;
   /** Clients with a watch on the path. */
@@ -84,9 +89,16 @@ export function copyWatchGhost(ghost: WatchGhost): WatchGhost {
       (watch.event === null ? copies.get(watchKey(watch.table, watch.path)) : null) ?? { ...watch };
     clients.set(node, { watches: copies, due: due.map(copyOf), hasNewConnection });
   }
+
   const handled = new Map<number, ServerWatchEvent[]>();
   for (const [node, events] of ghost.handled) handled.set(node, events.slice());
-  return { clients, handled, interested: new Map(ghost.interested), scanned: ghost.scanned, recursive: ghost.recursive };
+  return {
+    clients,
+    handled,
+    interested: new Map(ghost.interested),
+    scanned: ghost.scanned,
+    recursive: ghost.recursive,
+  };
 }
 
 export function watchKey(table: WatchTable, path: string): string {
@@ -108,12 +120,19 @@ export function watchEventForChange(change: ZnodeChange): WatchEvent {
 }
 
 /** Registers a watch for the client. */
-export function registerWatch(watches: WatchGhost, node: number, table: WatchTable, path: string, since: Zxid): TrackedWatch {
+export function registerWatch(
+  watches: WatchGhost,
+  node: number,
+  table: WatchTable,
+  path: string,
+  since: Zxid,
+): TrackedWatch {
   let client = watches.clients.get(node);
   if (client === undefined) {
     client = { watches: new Map(), due: [], hasNewConnection: false };
     watches.clients.set(node, client);
   }
+
   const key = watchKey(table, path);
   if (table === 'recursive' && !client.watches.has(key)) watches.recursive++;
   const watch: TrackedWatch = {
@@ -128,25 +147,36 @@ export function registerWatch(watches: WatchGhost, node: number, table: WatchTab
     armed: true,
     needsRestoring: false,
   };
+
   client.watches.set(key, watch);
   const nodes = watches.interested.get(path) ?? [];
   if (!nodes.includes(node)) watches.interested.set(path, [...nodes, node]);
   return watch;
 }
 
-export function unregisterWatch(watches: WatchGhost, client: ClientWatches, node: number, table: WatchTable, path: string): void {
+export function unregisterWatch(
+  watches: WatchGhost,
+  client: ClientWatches,
+  node: number,
+  table: WatchTable,
+  path: string,
+): void {
   const watch = findWatch(client, table, path);
   if (watch === null) return;
+
   client.watches.delete(watchKey(table, path));
   if (table === 'recursive') watches.recursive--;
   if (watch.due !== -1) client.due = client.due.filter((other) => other !== watch);
-  if (!WATCH_TABLES.some((other) => client.watches.has(watchKey(other, path)))) removeWatcherOfPath(watches, node, path);
+  if (!WATCH_TABLES.some((other) => client.watches.has(watchKey(other, path)))) {
+    removeWatcherOfPath(watches, node, path);
+  }
 }
 
 export function unregisterClientWatches(watches: WatchGhost, node: number): void {
   watches.handled.delete(node);
   const client = watches.clients.get(node);
   if (client === undefined) return;
+
   watches.clients.delete(node);
   for (const { path, table } of client.watches.values()) {
     if (table === 'recursive') watches.recursive--;
@@ -161,8 +191,8 @@ function removeWatcherOfPath(watches: WatchGhost, node: number, path: string): v
 }
 
 /**
- * Number of events remembered for each client. If more pile up before the client receives anything, a new watch isn't checked against the
- * oldest.
+ * Number of events remembered for each client. If more pile up before the client receives anything, a new watch isn't
+ * checked against the oldest.
  */
 const SERVER_EVENTS_MAX = 4096;
 
@@ -173,7 +203,10 @@ export function recordServerWatchEvent({ handled }: WatchGhost, node: number, ev
   if (events !== undefined && events.length > SERVER_EVENTS_MAX) events.splice(0, SERVER_EVENTS_MAX / 2);
 }
 
-/** Discards handled events up to `zxid`, which the client has seen. Any watch that it learns of later was set after them. */
+/**
+ * Discards handled events up to `zxid`, which the client has seen. Any watch that it learns of later was set after
+ * them.
+ */
 export function discardServerWatchEvents({ handled }: WatchGhost, node: number, zxid: Zxid): void {
   const events = handled.get(node);
   if (events === undefined) return;
@@ -188,17 +221,23 @@ export function disarmWatch(client: ClientWatches, watch: TrackedWatch): void {
   watch.needsRestoring = false;
   watch.overdueAt = -1;
   if (watch.due === -1) return;
+
   watch.due = -1;
   client.due = client.due.filter((other) => other !== watch);
 }
 
 /**
- * Whether this event satisfies the watch. A persistent watch waits for each event separately. ZooKeeper 3.8.0 doesn't report an event's
- * zxid.
+ * Whether this event satisfies the watch. A persistent watch waits for each event separately. ZooKeeper 3.8.0 doesn't
+ * report an event's zxid.
  */
-export function isWatchSatisfiedBy(watch: TrackedWatch, { event, path, zxid, consumed }: NoteOf<'client-event'>): boolean {
+export function isWatchSatisfiedBy(
+  watch: TrackedWatch,
+  { event, path, zxid, consumed }: NoteOf<'client-event'>,
+): boolean {
   if (watch.path !== path) return false;
-  return watch.event === null ? consumed.includes(watch.table) : watch.event === event && (zxid === -1 || zxid === watch.due);
+  return watch.event === null
+    ? consumed.includes(watch.table)
+    : watch.event === event && (zxid === -1 || zxid === watch.due);
 }
 
 /** The watch tables that checkWatches and removeWatches act on, indexed by watcher type (WATCH-25). */

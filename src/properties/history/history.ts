@@ -1,10 +1,11 @@
+import type { EventNote } from '../../actions/note.ts';
 /**
- * History of the clients: each call, its time, and its reply. It contains nothing from the servers' internal state, so histories that real
- * clients recorded can be checked in the same way. Entries are in the order in which they happened.
+ * History of the clients: each call, its time, and its reply. It contains nothing from the servers' internal state, so
+ * histories that real clients recorded can be checked in the same way. Entries are in the order in which they
+ * happened.
  */
 import type { Zxid } from '../../base/zxid.ts';
 import type { NameLookup } from '../../ensemble/names.ts';
-import type { EventNote } from '../../actions/note.ts';
 import { isWrite, type ErrorCode, type Operation, type Result } from '../../zookeeper/server/protocol.ts';
 
 export interface CallInvocation {
@@ -15,8 +16,8 @@ export interface CallInvocation {
 }
 
 /**
- * Return of a call. `zxid` is that of the reply's header. 'unknown': the call was sent and not answered, so it may take effect at any later
- * time, or never. 'unsent': it never left the client.
+ * Return of a call. `zxid` is that of the reply's header. 'unknown': the call was sent and not answered, so it may take
+ * effect at any later time, or never. 'unsent': it never left the client.
  */
 export interface CallReturn {
   readonly type: 'returned';
@@ -85,8 +86,17 @@ export function didWriteTakeEffect({ operation, outcome, error, result }: CallRe
   return result === null || result.op !== 'multi' || result.results.every((each) => each.error === 'OK');
 }
 
-/** Errors of requests that were refused during preparation. Such a refusal has a zxid of its own, and reflects the tree at that zxid (ID-03). */
-const REJECTION_ERRORS: readonly ErrorCode[] = ['NONODE', 'NODEEXISTS', 'BADVERSION', 'NOTEMPTY', 'NOCHILDRENFOREPHEMERALS'];
+/**
+ * Errors of requests that were refused during preparation. Such a refusal has a zxid of its own, and reflects the tree
+ * at that zxid (ID-03).
+ */
+const REJECTION_ERRORS: readonly ErrorCode[] = [
+  'NONODE',
+  'NODEEXISTS',
+  'BADVERSION',
+  'NOTEMPTY',
+  'NOCHILDRENFOREPHEMERALS',
+];
 
 export function isRejectedWrite({ operation, outcome, error }: CallReturn): boolean {
   return outcome === 'answered' && isWrite(operation) && REJECTION_ERRORS.includes(error);

@@ -1,7 +1,7 @@
 /**
- * Decides whether unanswered calls can explain a znode's gaps, which are changes that no client observed. Each call explains at most one
- * change, and only one that happened after the call was made. Versions fix the order, so this is bipartite matching rather than a search
- * over orderings.
+ * Decides whether unanswered calls can explain a znode's gaps, which are changes that no client observed. Each call
+ * explains at most one change, and only one that happened after the call was made. Versions fix the order, so this is
+ * bipartite matching rather than a search over orderings.
  */
 import {
   candidateWritesFor,
@@ -14,7 +14,10 @@ import {
 import { hasFreeZxids, type ZxidLedger } from './zxid-ledger.ts';
 
 export interface MatchResult {
-  /** The newest observed znode state that no remaining unanswered call can explain. Null if there's none, or if the search gave up. */
+  /**
+   * The newest observed znode state that no remaining unanswered call can explain. Null if there's none, or if the
+   * search gave up.
+   */
   readonly unexplained: ZnodeFact | null;
   readonly gaveUp: boolean;
   /** Cost of the search: the number of znode states and unanswered calls that it examined. */
@@ -25,7 +28,10 @@ interface Matching {
   readonly ledger: ZxidLedger;
   /** Oldest call first. */
   readonly candidates: readonly CandidateWrite[];
-  /** Unanswered calls that aren't matched to a change yet, and were made early enough to explain the current znode state. */
+  /**
+   * Unanswered calls that aren't matched to a change yet, and were made early enough to explain the current znode
+   * state.
+   */
   readonly free: CandidateWrite[];
   readonly gapOf: Map<CandidateWrite, ZnodeGap>;
   steps: number;
@@ -46,21 +52,24 @@ export function matchGaps(nodes: ZnodeHistory, line: ZnodeTimeline, path: string
     steps: candidates.length,
     gaveUp: false,
   };
+
   const sharing = candidates.filter(({ isOneOfSeveral }) => isOneOfSeveral).length;
   const open: ZnodeFact[] = [];
   for (let i = line.facts.length - 1; i >= 0 && open.length < line.open; i--, matching.steps++) {
     const fact = line.facts[i];
     if (fact !== undefined && fact.gaps.length > 0) open.push(fact);
   }
-  const isUnexplained = (fact: ZnodeFact): boolean => !hasEnoughFreeZxids(nodes.ledger, fact.gaps, sharing) || !explainFact(matching, fact);
+
+  const isUnexplained = (fact: ZnodeFact): boolean =>
+    !hasEnoughFreeZxids(nodes.ledger, fact.gaps, sharing) || !explainFact(matching, fact);
   const unexplained = open.find(isUnexplained) ?? line.discardedOpen.findLast(isUnexplained) ?? null;
   const { steps, gaveUp } = matching;
   return { unexplained: gaveUp ? null : unexplained, gaveUp, steps };
 }
 
 /**
- * Whether there are enough unused zxids for the unobserved changes. Each change whose zxid isn't in any Stat needs an unused zxid, unless
- * it shares one with another change by the same call.
+ * Whether there are enough unused zxids for the unobserved changes. Each change whose zxid isn't in any Stat needs an
+ * unused zxid, unless it shares one with another change by the same call.
  */
 function hasEnoughFreeZxids(ledger: ZxidLedger, gaps: readonly ZnodeGap[], sharing: number): boolean {
   const unnamed = gaps.filter(({ isNamed }) => !isNamed);
@@ -70,7 +79,8 @@ function hasEnoughFreeZxids(ledger: ZxidLedger, gaps: readonly ZnodeGap[], shari
 }
 
 /**
- * Matches each unobserved change before this state to the newest unanswered call that fits. Identical calls then never need reassigning.
+ * Matches each unobserved change before this state to the newest unanswered call that fits. Identical calls then never
+ * need reassigning.
  */
 function explainFact(matching: Matching, { from, gaps }: ZnodeFact): boolean {
   const { free } = matching;
@@ -97,20 +107,34 @@ function findAugmentingPath(matching: Matching, gap: ZnodeGap, tried: Set<Candid
   const fitting = candidates.filter((candidate) => canExplainGap(matching, gap, candidate));
   const free = fitting.find((candidate) => !gapOf.has(candidate));
   if (free === undefined && (matching.steps > STEPS_MAX || length > PATH_LENGTH_MAX)) matching.gaveUp = true;
-  // Mark all fitting calls as tried before recursing. That keeps augmenting paths short, since deeper levels needn't retry them.
+
+  // Mark all fitting calls as tried before recursing. That keeps augmenting paths short, since deeper levels needn't
+  // retry them.
   const untried = free === undefined && !matching.gaveUp ? fitting.filter((candidate) => !tried.has(candidate)) : [];
   for (const candidate of untried) tried.add(candidate);
   const chosen =
-    free ?? untried.find((candidate) => !matching.gaveUp && findAugmentingPath(matching, gapOf.get(candidate) ?? gap, tried, length + 1));
+    free ??
+    untried.find(
+      (candidate) => !matching.gaveUp && findAugmentingPath(matching, gapOf.get(candidate) ?? gap, tried, length + 1),
+    );
+
   if (chosen !== undefined) gapOf.set(chosen, gap);
   return chosen !== undefined;
 }
 
-function canExplainGap(matching: Matching, gap: ZnodeGap, { call, change, version, data, isOneOfSeveral }: CandidateWrite): boolean {
+function canExplainGap(
+  matching: Matching,
+  gap: ZnodeGap,
+  { call, change, version, data, isOneOfSeveral }: CandidateWrite,
+): boolean {
   matching.steps += 1;
   const after = call.after?.zxid ?? -1;
   if (change !== gap.change || after >= gap.until) return false;
-  if (change === 'delete' ? version !== -1 && version < gap.version : gap.data !== undefined && gap.data !== data) return false;
+
+  if (change === 'delete' ? version !== -1 && version < gap.version : gap.data !== undefined && gap.data !== data) {
+    return false;
+  }
+
   if (change === 'set' && version !== -1 && version !== gap.version - 1) return false;
   return gap.isNamed || isOneOfSeveral || hasFreeZxids(matching.ledger, Math.max(gap.since, after), gap.until, 1);
 }

@@ -3,6 +3,14 @@ import type { EventNote } from '../../actions/note.ts';
 import type { CreateOperation, Operation } from '../../zookeeper/server/protocol.ts';
 import type { NoteOrigin } from '../fact.ts';
 import type { GhostState } from '../ghost/ghost.ts';
+import type { PropertyMemory } from '../memory.ts';
+import {
+  copyHistoryGhost,
+  makeHistoryGhost,
+  newerSeenZxid,
+  type HistoryGhost,
+  type OpenCall,
+} from './history-ghost.ts';
 import {
   identifyCall,
   toHistoryEntry,
@@ -12,11 +20,12 @@ import {
   type CallInvocation,
   type CallReturn,
 } from './history.ts';
-import { copyHistoryGhost, makeHistoryGhost, newerSeenZxid, type HistoryGhost, type OpenCall } from './history-ghost.ts';
-import type { PropertyMemory } from '../memory.ts';
 import { writableCandidates, type CandidateWrite, type ZnodeHistory } from './znode-history.ts';
 
-/** Tracks the history of client calls. Its `key` is null, because a whole history can't be summarized for state deduplication. */
+/**
+ * Tracks the history of client calls. Its `key` is null, because a whole history can't be summarized for state
+ * deduplication.
+ */
 export const historyMemory: PropertyMemory<HistoryGhost> = {
   make: ({ hasOutside }) => makeHistoryGhost(!hasOutside),
   copy: copyHistoryGhost,
@@ -25,8 +34,14 @@ export const historyMemory: PropertyMemory<HistoryGhost> = {
 };
 
 function learnNote(history: HistoryGhost, { clients }: GhostState, note: EventNote, { node }: NoteOrigin): void {
-  if (note.type === 'acted' && note.applied && note.action.type === 'set-counter' && note.action.version !== undefined)
+  if (
+    note.type === 'acted' &&
+    note.applied &&
+    note.action.type === 'set-counter' &&
+    note.action.version !== undefined
+  ) {
     return stopTracking(history.nodes, note.action.path);
+  }
   const client = clients[node];
   const entry = client === undefined ? null : toHistoryEntry(note, client.name);
   if (entry !== null) learnEntry(history, entry);
@@ -93,10 +108,13 @@ function onReturned(history: HistoryGhost, entry: CallReturn): void {
   const calls = history.open.get(client);
   const open = calls?.get(call) ?? null;
   if (calls?.delete(call) === true) nodes.openCalls -= 1;
-  // After a read, keep its zxid as the client's lower bound, because a lagging server may answer the next read from the same state.
+
+  // After a read, keep its zxid as the client's lower bound, because a lagging server may answer the next read from the
+  // same state.
   if ((calls?.size ?? 0) === 0 && !isTreeRead(operation)) nodes.floors.delete(client);
   else if (outcome === 'answered') nodes.floors.set(client, zxid);
   if (outcome !== 'answered') return;
+
   const known = { zxid, by: identifyCall(entry) };
   history.newest = newerSeenZxid(history.newest, known);
   const { seen, synced } = history.sessions.get(session) ?? { seen: null, synced: null };
@@ -104,7 +122,10 @@ function onReturned(history: HistoryGhost, entry: CallReturn): void {
   if (didWriteTakeEffect(entry) || isSynced) history.newestDone = newerSeenZxid(history.newestDone, known);
   const covers = operation.op === 'sync' && entry.error === 'OK' ? (open?.covers ?? null) : null;
   const isFurther = covers !== null && covers.zxid > (synced?.covers.zxid ?? -1);
-  history.sessions.set(session, { seen: newerSeenZxid(seen, known), synced: isFurther ? { covers, sync: known.by } : synced });
+  history.sessions.set(session, {
+    seen: newerSeenZxid(seen, known),
+    synced: isFurther ? { covers, sync: known.by } : synced,
+  });
 }
 
 /** Visits the znodes that the call creates as containers or with a time to live. */
@@ -119,7 +140,12 @@ function candidateKey(path: string, mode: CreateOperation['mode']): string {
   return mode.includes('SEQUENTIAL') ? `${path}#` : path;
 }
 
-type CandidateVisitor = (path: string, change: CandidateWrite['change'], version: number, data: CandidateWrite['data']) => void;
+type CandidateVisitor = (
+  path: string,
+  change: CandidateWrite['change'],
+  version: number,
+  data: CandidateWrite['data'],
+) => void;
 
 function forEachCandidate(operation: Operation, visit: CandidateVisitor): void {
   switch (operation.op) {
@@ -146,7 +172,11 @@ export function pathsPossiblyChangedBy({ withGaps }: ZnodeHistory, operation: Op
   const paths: string[] = [];
   forEachCandidate(operation, (path) => {
     if (!path.endsWith('#')) paths.push(path);
-    else for (const each of withGaps.keys()) if (each.startsWith(path.slice(0, -1)) && each.length === path.length + 9) paths.push(each);
+    else {
+      for (const each of withGaps.keys()) {
+        if (each.startsWith(path.slice(0, -1)) && each.length === path.length + 9) paths.push(each);
+      }
+    }
   });
   return paths;
 }

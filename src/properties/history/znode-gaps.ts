@@ -15,8 +15,10 @@ export function recomputeZnodeGaps(nodes: ZnodeHistory, line: ZnodeTimeline, ind
   for (const i of [index, index + 1]) {
     const fact = line.facts[i];
     if (fact === undefined || (i === 0 && line.cutAt > 0)) continue;
+
     const gaps = gapsBetween(nodes, line.facts[i - 1] ?? null, fact);
     if (gaps.length === 0 && fact.gaps.length === 0) continue;
+
     line.open += (gaps.length > 0 ? 1 : 0) - (fact.gaps.length > 0 ? 1 : 0);
     line.facts[i] = { ...fact, gaps };
   }
@@ -31,17 +33,22 @@ function gapsBetween(nodes: ZnodeHistory, before: ZnodeFact | null, after: Znode
     if (!after.isMade) return old === null ? NO_ZNODE_GAPS : deletionGaps(nodes, old, since, after.from + 1);
     return gapsBeforeDelete(nodes, after, old, since);
   }
+
   const { state } = after;
   if (old !== null && old.czxid === state.czxid) {
     if (after.isMade && state.version === old.version + 1) return NO_ZNODE_GAPS;
     return setDataGaps(after, state, since, old.version + 1);
   }
+
   const gone = old === null ? NO_ZNODE_GAPS : deletionGaps(nodes, old, since, state.czxid);
   if (after.isMade && state.mzxid === state.czxid) return gone;
   return [...gone, ...creationGaps(state), ...setDataGaps(after, state, state.czxid, 1)];
 }
 
-/** Returns the unobserved changes that a successful delete implies: the znode must have existed, with the requested version. */
+/**
+ * Returns the unobserved changes that a successful delete implies: the znode must have existed, with the requested
+ * version.
+ */
 function gapsBeforeDelete(
   nodes: ZnodeHistory,
   { from: until, met }: ZnodeFact,
@@ -58,12 +65,29 @@ function gapsBeforeDelete(
 /** Gap for the creation of a znode. Znodes with czxid 0 have always existed. */
 function creationGaps({ czxid, version, data }: ObservedZnodeState): readonly ZnodeGap[] {
   if (czxid === 0) return NO_ZNODE_GAPS;
-  return [{ change: 'create', since: 0, until: czxid, isNamed: true, version: 0, data: version === 0 ? data : undefined, count: 1 }];
+  return [
+    {
+      change: 'create',
+      since: 0,
+      until: czxid,
+      isNamed: true,
+      version: 0,
+      data: version === 0 ? data : undefined,
+      count: 1,
+    },
+  ];
 }
 
-function setDataGaps({ isMade, from }: ZnodeFact, { version, data }: ObservedZnodeState, since: Zxid, first: number): readonly ZnodeGap[] {
+function setDataGaps(
+  { isMade, from }: ZnodeFact,
+  { version, data }: ObservedZnodeState,
+  since: Zxid,
+  first: number,
+): readonly ZnodeGap[] {
   const gaps = unnamedSetGaps(since, from, first, version - 1);
-  return isMade || version < first ? gaps : [...gaps, { change: 'set', since, until: from, isNamed: true, version, data, count: 1 }];
+  return isMade || version < first
+    ? gaps
+    : [...gaps, { change: 'set', since, until: from, isNamed: true, version, data, count: 1 }];
 }
 
 /** Gaps for the writes that made the versions from `first` to `last`, about which nothing else is known. */
@@ -80,6 +104,10 @@ function deletionGaps(nodes: ZnodeHistory, old: ObservedZnodeState, since: Zxid,
 }
 
 /** Whether the znode may have vanished with its session. A session that wrote later had not ended. */
-export function mayEphemeralHaveExpired({ aliveAt }: ZnodeHistory, { owner }: ObservedZnodeState, until: Zxid): boolean {
+export function mayEphemeralHaveExpired(
+  { aliveAt }: ZnodeHistory,
+  { owner }: ObservedZnodeState,
+  until: Zxid,
+): boolean {
   return owner !== null && (aliveAt.get(owner) ?? 0) < until;
 }

@@ -1,12 +1,13 @@
 /**
- * Facts about each znode from clients' replies, by zxid. A Stat names the transactions that created a znode and last changed it. So two
- * replies about one state of a znode must agree. If they differ, a write happened between them: one that a client knows of, or one whose
- * outcome is unknown. Replies may come in any order; each is compared only with its neighbors.
+ * Facts about each znode from clients' replies, by zxid. A Stat names the transactions that created a znode and last
+ * changed it. So two replies about one state of a znode must agree. If they differ, a write happened between them: one
+ * that a client knows of, or one whose outcome is unknown. Replies may come in any order; each is compared only with
+ * its neighbors.
  */
 import type { Bytes } from '../../base/bytes.ts';
 import type { Zxid } from '../../base/zxid.ts';
-import type { CallIdentity } from './history.ts';
 import type { OpenCall } from './history-ghost.ts';
+import type { CallIdentity } from './history.ts';
 import { copyZxidLedger, makeZxidLedger, type ZxidLedger } from './zxid-ledger.ts';
 
 export interface ObservedZnodeState {
@@ -68,7 +69,10 @@ export interface ZnodeTimeline {
   readonly facts: ZnodeFact[];
   /** Number of `facts` that are preceded by unobserved changes (gaps). */
   open: number;
-  /** Discarded znode states that follow unobserved changes. They're kept so that the calls matched to those changes aren't reused. */
+  /**
+   * Discarded znode states that follow unobserved changes. They're kept so that the calls matched to those changes
+   * aren't reused.
+   */
   discardedOpen: readonly ZnodeFact[];
   /** Length of `facts` at which the oldest entries are next discarded. */
   capacity: number;
@@ -103,7 +107,10 @@ export interface ZnodeHistory {
   readonly candidates: Map<string, Candidates>;
   /** Znodes whose timelines have gaps, each with the number of replies to skip before its gaps are matched again. */
   readonly withGaps: Map<string, number>;
-  /** For each client that waits for a reply or last read something, the oldest zxid that its next reply is likely to show. */
+  /**
+   * For each client that waits for a reply or last read something, the oldest zxid that its next reply is likely to
+   * show.
+   */
   readonly floors: Map<string, Zxid>;
   /** Number of calls in progress. */
   openCalls: number;
@@ -114,8 +121,8 @@ export interface ZnodeHistory {
   /** Zxid of each session's last write. */
   readonly aliveAt: Map<string, Zxid>;
   /**
-   * Znodes that a call created, or tried to create, as containers or with a time to live; for a sequential znode, its prefix. A Stat
-   * doesn't reveal this.
+   * Znodes that a call created, or tried to create, as containers or with a time to live; for a sequential znode, its
+   * prefix. A Stat doesn't reveal this.
    */
   readonly transient: Set<string>;
   /** Znodes whose version `set-counter` has changed, so that versions no longer order their states. */
@@ -128,7 +135,10 @@ export interface ZnodeHistory {
   owner: object;
 }
 
-/** Minimum and maximum number of observed states to keep per znode. Between the two, states are kept if a lagging client may need them. */
+/**
+ * Minimum and maximum number of observed states to keep per znode. Between the two, states are kept if a lagging client
+ * may need them.
+ */
 const FACTS_MIN = 256;
 const FACTS_MAX = 32_768;
 
@@ -177,6 +187,7 @@ export function copyZnodeHistory(nodes: ZnodeHistory): ZnodeHistory {
 export function writableZnodeTimeline(nodes: ZnodeHistory, path: string): ZnodeTimeline {
   const known = nodes.lines.get(path);
   if (known?.owner === nodes.owner) return known;
+
   const line: ZnodeTimeline = {
     facts: known?.facts.slice() ?? [],
     open: known?.open ?? 0,
@@ -185,6 +196,7 @@ export function writableZnodeTimeline(nodes: ZnodeHistory, path: string): ZnodeT
     cutAt: known?.cutAt ?? 0,
     owner: nodes.owner,
   };
+
   nodes.lines.set(path, line);
   return line;
 }
@@ -194,23 +206,30 @@ export function lastFactIndexAt(facts: readonly ZnodeFact[], zxid: Zxid): number
   let low = 0;
   let high = facts.length;
   if ((facts[high - 1]?.from ?? Infinity) <= zxid) return high - 1;
+
   while (low < high) {
     const middle = Math.floor((low + high) / 2);
     if ((facts[middle]?.from ?? Infinity) <= zxid) low = middle + 1;
     else high = middle;
   }
+
   return low - 1;
 }
 
-/** Discards a znode's observed states that are too old for any likely reply. If a reply does need one, the verdict is "unknown". */
+/**
+ * Discards a znode's observed states that are too old for any likely reply. If a reply does need one, the verdict is
+ * "unknown".
+ */
 export function discardOldFacts({ floors }: ZnodeHistory, line: ZnodeTimeline): void {
   const { facts } = line;
   if (facts.length <= line.capacity) return;
+
   const needed = lastFactIndexAt(facts, Math.min(...floors.values()));
   const discarded = facts.splice(0, Math.max(0, facts.length - FACTS_MAX, Math.min(needed, facts.length - FACTS_MIN)));
   line.capacity = 2 * facts.length;
   const [first] = facts;
   if (first === undefined || discarded.length === 0) return;
+
   const open = [...discarded, first].filter(({ gaps }) => gaps.length > 0);
   facts[0] = { ...first, gaps: NO_ZNODE_GAPS };
   line.cutAt = first.from;
@@ -236,6 +255,7 @@ export function isContainerOrTtlZnode({ transient }: ZnodeHistory, path: string)
 export function writableCandidates({ candidates, owner }: ZnodeHistory, key: string): Candidates['byCall'] {
   const known = candidates.get(key);
   if (known?.owner === owner) return known.byCall;
+
   const byCall = new Map(known?.byCall);
   candidates.set(key, { byCall, owner });
   return byCall;

@@ -1,8 +1,14 @@
-/** Records the zxids of answered writes. Each transaction has a zxid of its own, so an unanswered call that took effect must have had a free one. */
+/**
+ * Records the zxids of answered writes. Each transaction has a zxid of its own, so an unanswered call that took effect
+ * must have had a free one.
+ */
 import { epochOf, type Zxid } from '../../base/zxid.ts';
 import type { CallIdentity } from './history.ts';
 
-/** Maps zxids to the writes that used them. It keeps only two generations of entries, because related replies arrive close together. */
+/**
+ * Maps zxids to the writes that used them. It keeps only two generations of entries, because related replies arrive
+ * close together.
+ */
 export interface ZxidLedger {
   taken: Map<Zxid, CallIdentity>;
   takenBefore: ReadonlyMap<Zxid, CallIdentity>;
@@ -22,7 +28,10 @@ export function callOfZxid({ taken, takenBefore }: ZxidLedger, zxid: Zxid): Call
   return taken.get(zxid) ?? takenBefore.get(zxid);
 }
 
-/** Records that a call used `zxid`. More entries are kept while many calls are open, because related replies are then further apart. */
+/**
+ * Records that a call used `zxid`. More entries are kept while many calls are open, because related replies are then
+ * further apart.
+ */
 export function recordUsedZxid(ledger: ZxidLedger, zxid: Zxid, by: CallIdentity, openCalls: number): void {
   ledger.taken.set(zxid, by);
   if (ledger.taken.size <= GENERATION_SIZE + 2 * openCalls) return;

@@ -1,7 +1,8 @@
 /**
- * The servers' part of I-LEASE: a session expires between one timeout and one timeout plus a tick after its tracker's server last heard of it
- * (SESS-15, SESS-17). Only messages that the server has processed count, and only the moments at which the tracker polls for due sessions. So a
- * pause, a partition, or a newer leader needs no excuse. It reads none of the tracker's own deadlines.
+ * The servers' part of I-LEASE: a session expires between one timeout and one timeout plus a tick after its tracker's
+ * server last heard of it (SESS-15, SESS-17). Only messages that the server has processed count, and only the moments
+ * at which the tracker polls for due sessions. So a pause, a partition, or a newer leader needs no excuse. It reads
+ * none of the tracker's own deadlines.
  */
 import { notesOf } from '../../actions/note.ts';
 import { incarnationOf, kindOf, type Item } from '../../base/step.ts';
@@ -32,7 +33,11 @@ interface SessionTimer {
 }
 
 export type ExpiryFinding =
-  | { readonly property: 'I-LEASE'; readonly kind: 'early-expiry'; readonly operands: SessionTimer & { readonly contact: Contact } }
+  | {
+      readonly property: 'I-LEASE';
+      readonly kind: 'early-expiry';
+      readonly operands: SessionTimer & { readonly contact: Contact };
+    }
   | { readonly property: 'I-LEASE'; readonly kind: 'late-expiry'; readonly operands: SessionTimer };
 
 /** What a server has heard since its latest SessionTracker started. Times are on its own clock. */
@@ -52,7 +57,10 @@ interface Term {
 }
 
 export interface Expiries {
-  /** The granted timeouts of the sessions whose clients haven't asked to close them. A closing session's timeout no longer restarts. */
+  /**
+   * The granted timeouts of the sessions whose clients haven't asked to close them. A closing session's timeout no
+   * longer restarts.
+   */
   readonly timeoutsMs: Map<string, number>;
   /** By node. */
   readonly terms: Map<number, Term>;
@@ -74,6 +82,7 @@ export function recordLearnerContact({ terms }: Expiries, world: World): void {
   const { record } = world;
   const packet = packetIn(record.input);
   if (packet?.type !== 'PING' && packet?.type !== 'REVALIDATE') return;
+
   const term = terms.get(record.node);
   if (term === undefined || !isQuorumPacket(packet)) return;
 
@@ -85,7 +94,10 @@ export function recordLearnerContact({ terms }: Expiries, world: World): void {
   }
 }
 
-/** Records a step of a client connection's reader, or of the RequestThrottler. A request counts once it has passed the throttler (PIPE-07). */
+/**
+ * Records a step of a client connection's reader, or of the RequestThrottler. A request counts once it has passed the
+ * throttler (PIPE-07).
+ */
 export function recordClientContact({ terms, timeoutsMs }: Expiries, world: World): void {
   const { record } = world;
   const item = enqueuedItem(record);
@@ -116,6 +128,7 @@ export function checkTracker(check: CheckState, ensemble: Ensemble, expiries: Ex
   const { record } = ensemble.world;
   if (record.input?.type === 'start') expiries.terms.set(record.node, makeTerm(record.thread));
   const term = expiries.terms.get(record.node);
+
   // Edited settings and real clients can renegotiate a timeout without any client reporting it.
   const areTimeoutsKnown = !hasEditedSettings(ensemble.world) && ensemble.outside === null;
   if (term?.thread !== record.thread || !areTimeoutsKnown) return null;
@@ -129,13 +142,21 @@ export function checkTracker(check: CheckState, ensemble: Ensemble, expiries: Ex
     if (isByTimeout) found ??= checkExpiry(sidOfNode(check.ghost, record.node), note.session, expiries, term);
     term.expired.add(note.session);
   }
+
   return found;
 }
 
 /** A tracker expires one session per step, so only its next poll shows that it has missed one. */
-function checkPoll(ghost: GhostState, { world, spec }: Ensemble, { timeoutsMs }: Expiries, term: Term): ExpiryFinding | null {
+function checkPoll(
+  ghost: GhostState,
+  { world, spec }: Ensemble,
+  { timeoutsMs }: Expiries,
+  term: Term,
+): ExpiryFinding | null {
   const { node, id } = world.record;
-  const missed = term.due.find(({ session }) => !term.expired.has(session) && timeoutsMs.has(session) && term.trackedSince.has(session));
+  const missed = term.due.find(
+    ({ session }) => !term.expired.has(session) && timeoutsMs.has(session) && term.trackedSince.has(session),
+  );
   term.polledAt = ownTimeOf(world);
   term.pollEvent = id;
   term.due = [];
@@ -150,11 +171,13 @@ function checkPoll(ghost: GhostState, { world, spec }: Ensemble, { timeoutsMs }:
     const trackedSince = term.trackedSince.get(session) ?? term.polledAt;
     term.trackedSince.set(session, trackedSince);
 
-    const elapsedUs = term.polledAt - Math.max(trackedSince, term.unknownContactAt, term.contacts.get(session)?.ownTime ?? -Infinity);
+    const elapsedUs =
+      term.polledAt - Math.max(trackedSince, term.unknownContactAt, term.contacts.get(session)?.ownTime ?? -Infinity);
     if (elapsedUs >= 1000 * (timeoutMs + spec.zoo.tickTimeMs) && !term.expired.has(session)) {
       term.due = [...term.due, { sid: sidOfNode(ghost, node), session, timeoutMs, elapsedUs }];
     }
   }
+
   return missed === undefined ? null : { property: 'I-LEASE', kind: 'late-expiry', operands: missed };
 }
 

@@ -1,6 +1,7 @@
 /**
- * The clients' part of I-LEASE: a handle pings, leaves a silent server in time to reach another, and has one session for its whole life
- * (CLI-01 to CLI-04, CLI-07). A client is late only for time that its SendThread chose to sleep, so a pause or a stall needs no excuse.
+ * The clients' part of I-LEASE: a handle pings, leaves a silent server in time to reach another, and has one session
+ * for its whole life (CLI-01 to CLI-04, CLI-07). A client is late only for time that its SendThread chose to sleep, so
+ * a pause or a stall needs no excuse.
  */
 import { notesOf, type EventNote } from '../../actions/note.ts';
 import { peek } from '../../base/parts.ts';
@@ -90,6 +91,7 @@ export function checkHandle(handles: Handles, { world }: Ensemble): HandleFindin
     handle.steppedAt = now;
     handle.sleepsUntil = blockedOn?.on === 'queue' ? blockedOn.deadline : Infinity;
   }
+
   return found;
 }
 
@@ -104,7 +106,8 @@ function checkSender(handle: Handle, now: number): HandleFinding | null {
 }
 
 function checkReader(handle: Handle, record: EventRecord, now: number): HandleFinding | null {
-  const isCurrent = incarnationOf(record.thread) === handle.attempt && (handle.stage === 'connecting' || handle.stage === 'connected');
+  const isCurrent =
+    incarnationOf(record.thread) === handle.attempt && (handle.stage === 'connecting' || handle.stage === 'connected');
   if (!isCurrent) return null;
 
   const found = checkSilence(handle, now);
@@ -112,8 +115,14 @@ function checkReader(handle: Handle, record: EventRecord, now: number): HandleFi
   if (packet !== null || record.input?.type === 'connected') handle.heardAt = now;
 
   const isRefused =
-    handle.stage === 'connecting' && packet !== null && isServerPacket(packet) && packet.type === 'CONNECTED' && packet.timeoutMs <= 0;
-  const isIgnored = isRefused && !notesOf(record).some((note) => note.type === 'client-state' && note.why === 'session-expired');
+    handle.stage === 'connecting' &&
+    packet !== null &&
+    isServerPacket(packet) &&
+    packet.type === 'CONNECTED' &&
+    packet.timeoutMs <= 0;
+
+  const isIgnored =
+    isRefused && !notesOf(record).some((note) => note.type === 'client-state' && note.why === 'session-expired');
   return isIgnored ? { property: 'I-LEASE', kind: 'expiry-ignored', operands: { client: handle.client } } : found;
 }
 
@@ -124,7 +133,13 @@ function checkSilence(handle: Handle, now: number): HandleFinding | null {
 }
 
 /** Objects if the SendThread has chosen to sleep although `limitMs` had passed. */
-function checkSleep(handle: Handle, kind: TimerKind, since: number, limitMs: number, now: number): HandleFinding | null {
+function checkSleep(
+  handle: Handle,
+  kind: TimerKind,
+  since: number,
+  limitMs: number,
+  now: number,
+): HandleFinding | null {
   const dueAt = Math.max(since + 1000 * limitMs, handle.steppedAt);
   return Math.min(now, handle.sleepsUntil) > dueAt ? timerFinding(handle, kind, now - since) : null;
 }
@@ -146,7 +161,10 @@ function checkNotes(handle: Handle, world: World, now: number): HandleFinding | 
 
 function checkNote(handle: Handle, note: EventNote, now: number): HandleFinding | null {
   const { client, stage, session, heardAt, timeoutMs } = handle;
-  if (note.type === 'client-dials' && stage === 'closed') return { property: 'I-LEASE', kind: 'closed-handle', operands: { client } };
+  if (note.type === 'client-dials' && stage === 'closed') {
+    return { property: 'I-LEASE', kind: 'closed-handle', operands: { client } };
+  }
+
   if (note.type === 'client-session' && session !== null && note.session !== session) {
     return { property: 'I-LEASE', kind: 'session-replaced', operands: { client } };
   }

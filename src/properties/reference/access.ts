@@ -1,7 +1,13 @@
-/** Permissions in the reference model. The model sees only a client's calls, so some answers depend on things that it doesn't know. */
+/**
+ * Permissions in the reference model. The model sees only a client's calls, so some answers depend on things that it
+ * doesn't know.
+ */
 import { PERMS, type Acl, type AclEntry } from '../../zookeeper/server/protocol.ts';
 
-/** Digest IDs that the client certainly had when it made the call, and all that it may have had by the time a server saw the call. */
+/**
+ * Digest IDs that the client certainly had when it made the call, and all that it may have had by the time a server saw
+ * the call.
+ */
 export interface ClientIdentities {
   readonly certain: readonly string[];
   readonly possible: readonly string[];
@@ -52,12 +58,16 @@ export function isAclInvalid({ certain, possible }: ClientIdentities, acl: Acl):
   return acl.length === 0 || flaws.includes(true) ? true : flaws.includes(null) ? null : false;
 }
 
-/** Whether `stored` is the requested ACL with `auth` replaced by the client's IDs. The order of those depends on the connection, so it's ignored. */
+/**
+ * Whether `stored` is the requested ACL with `auth` replaced by the client's IDs. The order of those depends on the
+ * connection, so it's ignored.
+ */
 export function isAclStoredCorrectly({ certain, possible }: ClientIdentities, requested: Acl, stored: Acl): boolean {
   const expand = (ids: readonly string[]): string[] =>
     requested
       .flatMap((entry) => (entry.scheme === 'auth' ? ids.map((id) => ({ ...entry, scheme: 'digest', id })) : [entry]))
       .map(formatAclEntry);
+
   const least = expand(certain);
   const most = expand(possible);
   const actual = stored.map(formatAclEntry);
@@ -67,7 +77,9 @@ export function isAclStoredCorrectly({ certain, possible }: ClientIdentities, re
 /** Whether getACL may show this. A client without ADMIN doesn't see password hashes (VAL-09). */
 export function isAclShownCorrectly(caller: AclCaller, stored: Acl, shown: Acl): boolean {
   const isMasked = isAccessDenied(caller, stored, PERMS.ADMIN);
-  const masked = stored.map((entry) => (entry.scheme === 'digest' ? { ...entry, id: `${userOfDigestId(entry.id)}:x` } : entry));
+  const masked = stored.map((entry) =>
+    entry.scheme === 'digest' ? { ...entry, id: `${userOfDigestId(entry.id)}:x` } : entry,
+  );
   const isShown = (acl: Acl): boolean => acl.map(formatAclEntry).join() === shown.map(formatAclEntry).join();
   return (isMasked !== true && isShown(stored)) || (isMasked !== false && isShown(masked));
 }

@@ -40,34 +40,52 @@ function usageAt(model: ReferenceTree, subject: string, zxid: Zxid): Usage {
   return { count: sizes.length, bytes: sizes.reduce((sum, data) => sum + (data === null ? 0 : bytesLength(data)), 0) };
 }
 
-/** Whether a write that adds `growth` at `path` exceeds a hard limit. Unless `isExact`, the leader may have checked it against an older tree. */
-export function exceedsQuota(model: ReferenceTree, zxid: Zxid, path: string, growth: Usage, isExact: boolean): BooleanOrUnknown {
+/**
+ * Whether a write that adds `growth` at `path` exceeds a hard limit. Unless `isExact`, the leader may have checked it
+ * against an older tree.
+ */
+export function exceedsQuota(
+  model: ReferenceTree,
+  zxid: Zxid,
+  path: string,
+  growth: Usage,
+  isExact: boolean,
+): BooleanOrUnknown {
   const limited = pathsWithQuota(model);
   const subject = limited.find((each) => isPathWithin(path, each));
   if (subject === undefined) return false;
   if (!isExact || isNested(limited, subject)) return null;
+
   const limits = znodeAtZxid(model, quotaZnodePath(subject, 'limits'), zxid);
   const stats = znodeAtZxid(model, quotaZnodePath(subject, 'stats'), zxid);
   if (limits === null || stats === null) return false;
+
   // A stats znode that is older than its limits znode has missed some writes.
   if (stats.czxid < limits.czxid) return null;
   const usage = usageAt(model, subject, zxid);
-  const exceeds = (of: keyof Usage, limit: number): boolean => growth[of] !== 0 && limit > -1 && usage[of] + growth[of] > limit;
+  const exceeds = (of: keyof Usage, limit: number): boolean =>
+    growth[of] !== 0 && limit > -1 && usage[of] + growth[of] > limit;
   return (
-    exceeds('count', parseQuotaField(limits.data, 'countHardLimit')) || exceeds('bytes', parseQuotaField(limits.data, 'byteHardLimit'))
+    exceeds('count', parseQuotaField(limits.data, 'countHardLimit')) ||
+    exceeds('bytes', parseQuotaField(limits.data, 'byteHardLimit'))
   );
 }
 
 /** Finds a quota whose usage an up-to-date server has counted wrongly. */
 export function findMiscountedQuota(model: ReferenceTree, { reader, servers, committed }: GhostState): string | null {
   const current = servers.flatMap((server) =>
-    server?.up === true && server.zabState === 'BROADCAST' && server.line.tail.length === 0 && server.line.agree >= committed.length
+    server?.up === true &&
+    server.zabState === 'BROADCAST' &&
+    server.line.tail.length === 0 &&
+    server.line.agree >= committed.length
       ? [server.node]
       : [],
   );
   const limited = pathsWithQuota(model);
   const isMiscounted = (subject: string): boolean => {
-    const [limits, stats] = (['limits', 'stats'] as const).map((name) => znodeAtZxid(model, quotaZnodePath(subject, name), Infinity));
+    const [limits, stats] = (['limits', 'stats'] as const).map((name) =>
+      znodeAtZxid(model, quotaZnodePath(subject, name), Infinity),
+    );
     if (!limits || !stats || stats.czxid < limits.czxid || isNested(limited, subject)) return false;
     const { count, bytes } = usageAt(model, subject, Infinity);
     return current.some((node) => {

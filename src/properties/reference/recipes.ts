@@ -1,6 +1,6 @@
 /**
- * Reference model of a single call of a recipe. It knows which results the replies to the call's requests allow, and what the call may
- * wait for. Whether those replies are right is checked separately (replies.ts).
+ * Reference model of a single call of a recipe. It knows which results the replies to the call's requests allow, and
+ * what the call may wait for. Whether those replies are right is checked separately (replies.ts).
  */
 import { compareText } from '../../base/text.ts';
 import type { RecipeOperation, SequenceOperation } from '../../zookeeper/client/items.ts';
@@ -61,7 +61,14 @@ export function beginRecipeCall(
   { node, event, at }: NoteOrigin,
   { name, held, isCutShort }: Pick<RecipeCall, 'held' | 'isCutShort'> & { readonly name: string },
 ): RecipeCall {
-  const seen = { error: 'OK', isAboutParent: false, listing: null, missing: 0, mayPass: false, isWaiting: false } as const;
+  const seen = {
+    error: 'OK',
+    isAboutParent: false,
+    listing: null,
+    missing: 0,
+    mayPass: false,
+    isWaiting: false,
+  } as const;
   return { node, call, command, startedIn: event, queuedAt: at, tag: tagOf(name, call), held, isCutShort, ...seen };
 }
 
@@ -71,9 +78,12 @@ export function withReply(recipe: RecipeCall, reply: NoteOf<'client-returned'>):
   const error = errorOf(reply);
   const isListing = operation.op === 'getChildren' && operation.path === path;
   const isAboutParent = isListing || (operation.op === 'create' && operation.path.startsWith(`${path}/`));
-  if (isListing && result !== null && 'children' in result)
+  if (isListing && result !== null && 'children' in result) {
     return { ...recipe, error, isAboutParent, listing: result.children.toSorted(bySequenceNumber), missing: 0 };
-  const mayPass = recipe.mayPass || (operation.op === 'exists' && operation.path === `${path}/${READY}` && error === 'OK');
+  }
+
+  const mayPass =
+    recipe.mayPass || (operation.op === 'exists' && operation.path === `${path}/${READY}` && error === 'OK');
   return { ...recipe, error, isAboutParent, mayPass, missing: recipe.missing + (error === 'NONODE' ? 1 : 0) };
 }
 
@@ -85,12 +95,15 @@ function bySequenceNumber(a: string, b: string): number {
 export function isErrorAllowed(recipe: RecipeCall, error: ErrorCode): boolean {
   const { command, held, listing, missing, tag } = recipe;
   if (recipe.isCutShort && HANDLE_ERRORS.includes(error)) return true;
+
   const isPassedOn = error === recipe.error;
   const isRefusal = isPassedOn && error !== 'CONNECTIONLOSS' && (error !== 'NONODE' || recipe.isAboutParent);
   switch (command.op) {
     case 'lock':
     case 'elect':
-      return isRefusal || (error === 'NONODE' && listing !== null && !listing.some((name) => name.startsWith(`${tag}-`)));
+      return (
+        isRefusal || (error === 'NONODE' && listing !== null && !listing.some((name) => name.startsWith(`${tag}-`)))
+      );
     case 'unlock':
     case 'resign':
     case 'leave':
@@ -129,8 +142,15 @@ export function isSuccessAllowed(recipe: RecipeCall, path: string, isStillHeld: 
   }
 }
 
-/** Whether the call has another client to wait for, given its parent's `children`. `peers` are the calls that must all make progress. */
-export function isBlocked({ command, tag, held }: RecipeCall, children: readonly string[], peers: readonly RecipeCall[]): boolean {
+/**
+ * Whether the call has another client to wait for, given its parent's `children`. `peers` are the calls that must all
+ * make progress.
+ */
+export function isBlocked(
+  { command, tag, held }: RecipeCall,
+  children: readonly string[],
+  peers: readonly RecipeCall[],
+): boolean {
   switch (command.op) {
     case 'lock':
     case 'elect':

@@ -3,13 +3,13 @@ import { counterOf, epochOf, type Zxid } from '../../base/zxid.ts';
 import { isWrite } from '../../zookeeper/server/protocol.ts';
 import { bodyOf } from '../../zookeeper/server/tree/txn-body.ts';
 import type { Txn, NoteOrigin } from '../fact.ts';
+import { countCommittedUpTo, isCommitted, lastAppliedZxid } from '../ghost/applied-history.ts';
 import { itemAt } from '../ghost/chunked-list.ts';
 import type { GhostState } from '../ghost/ghost.ts';
-import { countCommittedUpTo, isCommitted, lastAppliedZxid } from '../ghost/applied-history.ts';
 import { identifyCall, type CallIdentity, type CallReturn } from '../history/history.ts';
 import type { AclCaller } from './access.ts';
-import { checkReadReply, checkWriteReply } from './replies.ts';
 import { checkReconfigTransaction } from './reconfig.ts';
+import { checkReadReply, checkWriteReply } from './replies.ts';
 import type { ReferenceTree } from './tree.ts';
 import { checkTransaction, type ReferenceMismatch } from './writes.ts';
 
@@ -47,7 +47,8 @@ export function recordProposal(
   { node }: NoteOrigin,
 ): void {
   const leader = servers[node];
-  const wasIdle = leader !== undefined && lastAppliedZxid(leader.line, committed) === zxid - 1 && leader.deliveredAt < timeMs * 1000;
+  const wasIdle =
+    leader !== undefined && lastAppliedZxid(leader.line, committed) === zxid - 1 && leader.deliveredAt < timeMs * 1000;
   requests.proposals = { zxid, wasIdle, config, earlier: requests.proposals };
 }
 
@@ -55,7 +56,11 @@ function isCausedBy({ session, cxid }: Txn, { entry, xid }: FinishedRequest): bo
   return session === entry.session && cxid === xid;
 }
 
-function toCallMismatch(kind: CallMismatch['kind'], { entry }: FinishedRequest, wrong: ReferenceMismatch | null): CallMismatch | null {
+function toCallMismatch(
+  kind: CallMismatch['kind'],
+  { entry }: FinishedRequest,
+  wrong: ReferenceMismatch | null,
+): CallMismatch | null {
   return wrong && { kind, operands: { call: identifyCall(entry), ...wrong } };
 }
 
@@ -74,23 +79,31 @@ export function checkReturnedCall(
   if (outcome === 'unknown' && isWrite(operation)) {
     for (let i = committed.length - 1; i >= Math.max(0, committed.length - RECENT_TXNS_MAX); i--) {
       const txn = itemAt(committed, i);
-      if (txn !== undefined && isCausedBy(txn, request))
+      if (txn !== undefined && isCausedBy(txn, request)) {
         return toCallMismatch('request', request, checkEffect(requests, model, ghost, request, txn));
+      }
     }
     requests.unanswered = [...requests.unanswered.slice(1 - RECENT_TXNS_MAX), request];
   }
+
   const txn = itemAt(committed, countCommittedUpTo(committed, zxid) - 1);
   // The tree at an uncommitted zxid is unknown, and I-UNC reports a reply that shows it.
   if (outcome !== 'answered' || (counterOf(zxid) !== 0 && txn?.zxid !== zxid)) return null;
   if (!isWrite(operation)) return toCallMismatch('answer', request, checkReadReply(model, caller, operation, entry));
-  if (txn !== undefined && isCausedBy(txn, request))
+
+  if (txn !== undefined && isCausedBy(txn, request)) {
     return (
       toCallMismatch('request', request, checkEffect(requests, model, ghost, request, txn)) ??
       toCallMismatch('answer', request, checkWriteReply(model, txn, entry))
     );
+  }
+
   // A server can refuse a write by itself, and it closes a local session without a transaction.
   if (entry.error !== 'OK' || operation.op === 'closeSession') return null;
-  return toCallMismatch('answer', request, { path: '', what: "it succeeded, but the reply's zxid isn't that of its transaction" });
+  return toCallMismatch('answer', request, {
+    path: '',
+    what: "it succeeded, but the reply's zxid isn't that of its transaction",
+  });
 }
 
 /** Checks a transaction that a server applies, if it's committed and its client has given up waiting for it. */
@@ -124,6 +137,7 @@ function checkEffect(
     quotas: spec?.server.enforceQuota !== true ? 'off' : proposal?.wasIdle === true ? 'exact' : 'lagging',
   } as const;
   if (operation.op !== 'reconfig') return checkTransaction(situation, operation, bodyOf(txn));
+
   // A deposed leader may not know the newest configuration.
   if (spec === undefined || proposal === null || epochOf(proposal.config.version) > epochOf(txn.zxid)) return null;
   return checkReconfigTransaction(situation, spec.zoo, proposal.config, operation, bodyOf(txn));

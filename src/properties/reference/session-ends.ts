@@ -1,6 +1,6 @@
 /**
- * Who has asked for the end of each session: its client, or a server that expired it. Nothing else may end one. The checks of an expiry run
- * only when a server reports it, so a close that nobody reports would pass them all.
+ * Who has asked for the end of each session: its client, or a server that expired it. Nothing else may end one. The
+ * checks of an expiry run only when a server reports it, so a close that nobody reports would pass them all.
  */
 import type { EventNote } from '../../actions/note.ts';
 import { epochOf } from '../../base/zxid.ts';
@@ -27,7 +27,11 @@ export function makeSessionEnds(): SessionEnds {
 }
 
 export function copySessionEnds({ closingClients, closedByClient, expiries }: SessionEnds): SessionEnds {
-  return { closingClients: new Set(closingClients), closedByClient: new Set(closedByClient), expiries: new Map(expiries) };
+  return {
+    closingClients: new Set(closingClients),
+    closedByClient: new Set(closedByClient),
+    expiries: new Map(expiries),
+  };
 }
 
 export function updateSessionEnds(ends: SessionEnds, ghost: GhostState, note: EventNote, { node }: NoteOrigin): void {
@@ -51,7 +55,12 @@ export function updateSessionEnds(ends: SessionEnds, ghost: GhostState, note: Ev
   }
 }
 
-function recordExpiry({ expiries }: SessionEnds, session: string, server: ServerGhost | undefined, isLate = false): void {
+function recordExpiry(
+  { expiries }: SessionEnds,
+  session: string,
+  server: ServerGhost | undefined,
+  isLate = false,
+): void {
   if (server === undefined) return;
 
   // A stopped tracker's expiry justifies no close, even if its server leads again.
@@ -60,13 +69,27 @@ function recordExpiry({ expiries }: SessionEnds, session: string, server: Server
 }
 
 /** Whether the session's client may have closed it, or a server may have expired it. */
-export function maySessionBeEnding({ closedByClient, expiries }: SessionEnds, ghost: GhostState, session: string): boolean {
+export function maySessionBeEnding(
+  { closedByClient, expiries }: SessionEnds,
+  ghost: GhostState,
+  session: string,
+): boolean {
   return closedByClient.has(session) || expiries.has(session) || hasUnseenProcesses(ghost);
 }
 
-/** Whether the leader's proposal ends a session that its client hasn't closed, and that this leader hasn't expired in its present term. */
-export function isUnaskedClose({ closedByClient, expiries }: SessionEnds, ghost: GhostState, leader: ServerGhost, txn: Txn): boolean {
-  if (classifyTxn(txn) !== 'closes-session' || closedByClient.has(txn.session) || hasUnseenProcesses(ghost)) return false;
+/**
+ * Whether the leader's proposal ends a session that its client hasn't closed, and that this leader hasn't expired in
+ * its present term.
+ */
+export function isUnaskedClose(
+  { closedByClient, expiries }: SessionEnds,
+  ghost: GhostState,
+  leader: ServerGhost,
+  txn: Txn,
+): boolean {
+  if (classifyTxn(txn) !== 'closes-session' || closedByClient.has(txn.session) || hasUnseenProcesses(ghost)) {
+    return false;
+  }
 
   // A standalone server continues the zxids on its disk, whatever their epoch.
   const term = leader.ledEpoch === 0 ? -Infinity : epochOf(txn.zxid);

@@ -1,14 +1,15 @@
 /**
- * Reference model of the tree: a second, simple implementation of ZooKeeper's data model. It applies the committed history and keeps every
- * earlier state of each znode, so a reply can be compared with the tree at its zxid. It shares no rule with the servers.
+ * Reference model of the tree: a second, simple implementation of ZooKeeper's data model. It applies the committed
+ * history and keeps every earlier state of each znode, so a reply can be compared with the tree at its zxid. It shares
+ * no rule with the servers.
  */
 import { noBytes, type Bytes } from '../../base/bytes.ts';
 import type { Zxid } from '../../base/zxid.ts';
-import { listOf, noNames, withName, withoutName, type Names } from '../../zookeeper/server/tree/name-set.ts';
 import { NO_SESSION, OPEN_ACL_UNSAFE, READ_ACL_UNSAFE, type Acl } from '../../zookeeper/server/protocol.ts';
+import { listOf, noNames, withName, withoutName, type Names } from '../../zookeeper/server/tree/name-set.ts';
 import { bodyOf, type AnyCreateTxn, type SubTxn } from '../../zookeeper/server/tree/txn-body.ts';
-import { itemAt } from '../ghost/chunked-list.ts';
 import type { Txn } from '../fact.ts';
+import { itemAt } from '../ghost/chunked-list.ts';
 import { committedTree, type GhostState } from '../ghost/ghost.ts';
 import { ephemeralsDeletedAt } from '../ghost/tree-ghost.ts';
 
@@ -40,6 +41,7 @@ export interface ReferenceZnodeVersion {
 
 /**
  * A transaction that no correct leader produces.
+ *
  * - missing: the znode or its parent doesn't exist.
  * - exists: a create finds that the znode already exists.
  * - has-children: a delete finds children.
@@ -99,11 +101,13 @@ export function copyReferenceTree(model: ReferenceTree): ReferenceTree {
 export function catchUpReferenceTree(model: ReferenceTree, ghost: GhostState): void {
   const { committed } = ghost;
   if (model.applied === committed.length || model.flaw !== null) return;
+
   committedTree(ghost);
   if (model.isShared) {
     model.states = new Map(model.states);
     model.isShared = false;
   }
+
   for (; model.applied < committed.length && model.flaw === null; model.applied++) {
     const txn = itemAt(committed, model.applied);
     if (txn !== undefined) model.flaw = apply(model, txn, ghost);
@@ -116,8 +120,9 @@ function apply(model: ReferenceTree, txn: Txn, { tree, reader }: GhostState): In
     body.type === 'deleteContainer' &&
     txn.session === NO_SESSION &&
     mustKeepUnusedContainer(model, body.path, txn, reader?.spec.server.containerMaxNeverUsedIntervalMs)
-  )
+  ) {
     return { why: 'kept', path: body.path, zxid: txn.zxid };
+  }
   switch (body.type) {
     case 'createSession':
       return null;
@@ -146,18 +151,27 @@ function applySub(model: ReferenceTree, txn: Txn, sub: SubTxn): InvalidTxn | nul
   if ('parentCVersion' in sub) {
     return node === null ? create(model, txn, sub) : flaw('exists');
   }
+
   if (node === null) return flaw('missing');
   switch (sub.type) {
     case 'delete':
     case 'deleteContainer':
       if (node.children.length > 0) return flaw('has-children');
-      if (sub.type === 'deleteContainer' && txn.session === NO_SESSION && !mayBeAutoDeleted(model, path, node, timeMs)) return flaw('kept');
+      if (
+        sub.type === 'deleteContainer' &&
+        txn.session === NO_SESSION &&
+        !mayBeAutoDeleted(model, path, node, timeMs)
+      ) {
+        return flaw('kept');
+      }
       remove(model, txn, path);
       return null;
     case 'setData':
       put(model, path, zxid, { ...node, data: sub.data, version: sub.version, mzxid: zxid, mtime: timeMs });
       // Only `set-counter` writes without a session, and it may set any number.
-      return isSystemPath(path) || txn.session === NO_SESSION || sub.version === nextVersion(node.version) ? null : flaw('version');
+      return isSystemPath(path) || txn.session === NO_SESSION || sub.version === nextVersion(node.version)
+        ? null
+        : flaw('version');
     case 'setACL':
       put(model, path, zxid, { ...node, acl: sub.acl, aversion: sub.version });
       return isSystemPath(path) || sub.version === nextVersion(node.aversion) ? null : flaw('version');
@@ -172,8 +186,15 @@ function create(model: ReferenceTree, { zxid, timeMs, session }: Txn, txn: AnyCr
   const parent = latestZnode(model, above);
   if (parent === null) return { why: 'missing', path: above, zxid };
   if (parent.owner !== NO_SESSION) return { why: 'below-ephemeral', path, zxid };
+
   const creates = session === NO_SESSION ? txn.parentCVersion : (parent.creates + 1) | 0;
-  put(model, above, zxid, { ...parent, creates, pzxid: zxid, children: withName(parent.children, path.slice(above.length + 1)) });
+  put(model, above, zxid, {
+    ...parent,
+    creates,
+    pzxid: zxid,
+    children: withName(parent.children, path.slice(above.length + 1)),
+  });
+
   const owner = 'ephemeral' in txn && txn.ephemeral ? session : NO_SESSION;
   const ttlMs = txn.type === 'createTTL' ? txn.ttlMs : txn.type === 'createContainer' ? 0 : null;
   const made = { czxid: zxid, mzxid: zxid, pzxid: zxid, ctime: timeMs, mtime: timeMs };
@@ -185,8 +206,13 @@ function remove(model: ReferenceTree, { zxid }: Txn, path: string): void {
   const above = parentPathKey(path);
   const parent = latestZnode(model, above);
   put(model, path, zxid, null);
-  if (parent !== null)
-    put(model, above, zxid, { ...parent, pzxid: zxid, children: withoutName(parent.children, path.slice(above.length + 1)) });
+  if (parent !== null) {
+    put(model, above, zxid, {
+      ...parent,
+      pzxid: zxid,
+      children: withoutName(parent.children, path.slice(above.length + 1)),
+    });
+  }
 }
 
 function put({ states }: ReferenceTree, named: string, from: Zxid, node: ReferenceZnode | null): void {
@@ -197,13 +223,18 @@ function put({ states }: ReferenceTree, named: string, from: Zxid, node: Referen
 }
 
 /**
- * Longest delay between a leader's decision to delete an expired TTL znode and the deletion, in milliseconds. A write in between doesn't
- * save it.
+ * Longest delay between a leader's decision to delete an expired TTL znode and the deletion, in milliseconds. A write
+ * in between doesn't save it.
  */
 const TTL_DELETION_LAG_MS = 2000;
 
 /** Whether servers may delete the znode without a client: an empty container, or a znode whose time to live has passed. */
-function mayBeAutoDeleted({ states }: ReferenceTree, path: string, { ttlMs, czxid }: ReferenceZnode, nowMs: number): boolean {
+function mayBeAutoDeleted(
+  { states }: ReferenceTree,
+  path: string,
+  { ttlMs, czxid }: ReferenceZnode,
+  nowMs: number,
+): boolean {
   if (ttlMs === null) return false;
   if (ttlMs === 0) return true;
   for (let at = states.get(path) ?? null; at !== null && at.node?.czxid === czxid; at = at.before) {
@@ -213,12 +244,22 @@ function mayBeAutoDeleted({ states }: ReferenceTree, path: string, { ttlMs, czxi
   return false;
 }
 
-/** Whether the znode is a container that never had a child and isn't old enough to be deleted for that. An interval of 0 keeps it forever. */
-function mustKeepUnusedContainer(model: ReferenceTree, path: string, { timeMs }: Txn, intervalMs: number | null = null): boolean {
+/**
+ * Whether the znode is a container that never had a child and isn't old enough to be deleted for that. An interval of 0
+ * keeps it forever.
+ */
+function mustKeepUnusedContainer(
+  model: ReferenceTree,
+  path: string,
+  { timeMs }: Txn,
+  intervalMs: number | null = null,
+): boolean {
   const node = latestZnode(model, path);
   if (intervalMs === null || node?.ttlMs !== 0 || node.creates > 0) return false;
   // If this path was ever deleted, the leader may have been deleting the earlier container, so allow it.
-  for (let state = model.states.get(path) ?? null; state !== null; state = state.before) if (state.node === null) return false;
+  for (let state = model.states.get(path) ?? null; state !== null; state = state.before) {
+    if (state.node === null) return false;
+  }
   return intervalMs === 0 || timeMs - node.ctime <= intervalMs;
 }
 
@@ -236,8 +277,13 @@ export function znodeAtZxid({ states }: ReferenceTree, path: string, zxid: Zxid)
 /** The states that transactions after the zxid have left the znode in, newest first. Null stands for a deletion. */
 export function znodeStatesAfter({ states }: ReferenceTree, path: string, zxid: Zxid): (ReferenceZnode | null)[] {
   const later: (ReferenceZnode | null)[] = [];
-  for (let state = states.get(path === '/' ? '' : path) ?? null; state !== null && state.from > zxid; state = state.before)
+  for (
+    let state = states.get(path === '/' ? '' : path) ?? null;
+    state !== null && state.from > zxid;
+    state = state.before
+  ) {
     later.push(state.node);
+  }
   return later;
 }
 
@@ -246,7 +292,10 @@ export function subtreePathsAt(model: ReferenceTree, path: string, zxid: Zxid): 
   const node = znodeAtZxid(model, path, zxid);
   return node === null
     ? []
-    : [path, ...listOf(node.children).flatMap((name) => subtreePathsAt(model, `${path === '/' ? '' : path}/${name}`, zxid))];
+    : [
+        path,
+        ...listOf(node.children).flatMap((name) => subtreePathsAt(model, `${path === '/' ? '' : path}/${name}`, zxid)),
+      ];
 }
 
 /** Versions skip -1, which stands for any version in a request. */

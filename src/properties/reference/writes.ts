@@ -1,6 +1,6 @@
 /**
- * Derives the outcome of a write from the client's request and the tree before it, and compares the leader's transaction with that. Each operation
- * lists its reasons to fail in the order in which ZooKeeper checks them.
+ * Derives the outcome of a write from the client's request and the tree before it, and compares the leader's
+ * transaction with that. Each operation lists its reasons to fail in the order in which ZooKeeper checks them.
  */
 import { bytesLength, type Bytes } from '../../base/bytes.ts';
 import type { Zxid } from '../../base/zxid.ts';
@@ -60,46 +60,75 @@ export const SESSION_OR_SERVER_ERRORS: readonly ErrorCode[] = [
   'THROTTLEDOP',
 ];
 
-/** Describes how the transaction differs from what the request asks for. Null if it doesn't, or if the model doesn't cover the request. */
-export function checkTransaction(situation: WriteContext, operation: Operation, body: TxnBody): ReferenceMismatch | null {
+/**
+ * Describes how the transaction differs from what the request asks for. Null if it doesn't, or if the model doesn't
+ * cover the request.
+ */
+export function checkTransaction(
+  situation: WriteContext,
+  operation: Operation,
+  body: TxnBody,
+): ReferenceMismatch | null {
   const writing = { ...situation, drafts: new Map() };
-  if (operation.op === 'closeSession') return body.type === 'closeSession' ? null : { path: '', what: "it didn't close the session" };
+  if (operation.op === 'closeSession') {
+    return body.type === 'closeSession' ? null : { path: '', what: "it didn't close the session" };
+  }
+
   if (operation.op !== 'multi') return checkOperation(writing, operation, body);
   if (!operation.ops.every((each) => predict(writing, each) !== null)) return null;
   if (body.type === 'error' && SESSION_OR_SERVER_ERRORS.includes(body.error)) return null;
-  if (body.type !== 'multi' || body.txns.length !== operation.ops.length)
+
+  if (body.type !== 'multi' || body.txns.length !== operation.ops.length) {
     return { path: '', what: "its transaction doesn't have the same operations" };
+  }
+
   for (const [i, each] of operation.ops.entries()) {
     const sub = body.txns[i];
     const wrong = sub === undefined ? null : checkOperation(writing, each, sub);
     if (wrong !== null) return wrong;
     if (sub?.type !== 'error') continue;
-    const isAbandoned = body.txns.slice(i + 1).every((later) => later.type === 'error' && later.error === 'RUNTIMEINCONSISTENCY');
+
+    const isAbandoned = body.txns
+      .slice(i + 1)
+      .every((later) => later.type === 'error' && later.error === 'RUNTIMEINCONSISTENCY');
     return isAbandoned ? null : { path: '', what: "a multi's operations must all succeed or all fail" };
   }
+
   return null;
 }
 
-function checkOperation(writing: WriteInProgress, operation: Operation, body: TxnBody | SubTxn): ReferenceMismatch | null {
+function checkOperation(
+  writing: WriteInProgress,
+  operation: Operation,
+  body: TxnBody | SubTxn,
+): ReferenceMismatch | null {
   const prediction = predict(writing, operation, 'acl' in body ? body.acl : []);
   if (prediction === null || !('path' in operation)) return null;
+
   const says = (what: string): ReferenceMismatch => ({ path: operation.path ?? '', what });
   const error = body.type === 'error' ? body.error : 'OK';
   const wrong = checkErrorCode(prediction.refusals, error);
   if (wrong !== null) return says(wrong);
   if (error !== 'OK') return null;
+
   const actual = new Map<string, unknown>(Object.entries(body));
-  for (const [field, value] of Object.entries(prediction.txn))
-    if (actual.get(field) !== value) return says(`its transaction has ${field} ${String(actual.get(field))} instead of ${String(value)}`);
-  if ('acl' in operation && 'acl' in body && !isAclStoredCorrectly(writing.caller, operation.acl, body.acl))
+  for (const [field, value] of Object.entries(prediction.txn)) {
+    if (actual.get(field) !== value) {
+      return says(`its transaction has ${field} ${String(actual.get(field))} instead of ${String(value)}`);
+    }
+  }
+
+  if ('acl' in operation && 'acl' in body && !isAclStoredCorrectly(writing.caller, operation.acl, body.acl)) {
     return says('it stored a different ACL');
+  }
+
   for (const [path, draft] of prediction.changes) writing.drafts.set(path === '/' ? '' : path, draft);
   return null;
 }
 
 /**
- * Describes the mismatch if `error` isn't the expected one, or returns null. The first reason to fail that applies decides the expected
- * error.
+ * Describes the mismatch if `error` isn't the expected one, or returns null. The first reason to fail that applies
+ * decides the expected error.
  */
 export function checkErrorCode(refusals: Prediction['refusals'], error: ErrorCode): string | null {
   if (SESSION_OR_SERVER_ERRORS.includes(error)) return null;
@@ -107,6 +136,7 @@ export function checkErrorCode(refusals: Prediction['refusals'], error: ErrorCod
   const expected = decisive?.[0] ?? 'OK';
   if (expected === error) return null;
   if (expected !== 'OK') return `it should have failed with ${expected}`;
+
   const possible = refusals.flatMap(([each, applies]) => (applies === null ? [` or failed with ${each}`] : []));
   return `it failed with ${error} but should have succeeded${possible.join('')}`;
 }
@@ -114,15 +144,27 @@ export function checkErrorCode(refusals: Prediction['refusals'], error: ErrorCod
 function draftAt({ drafts, model, before }: WriteInProgress, path: string): DraftZnode | null {
   const drafted = drafts.get(path === '/' ? '' : path);
   if (drafted !== undefined) return drafted;
+
   const node = znodeAtZxid(model, path, before);
   if (node === null) return null;
+
   const { version, aversion, creates, acl, data } = node;
-  return { version, aversion, creates, acl, data, children: node.children.length, isEphemeral: node.owner !== NO_SESSION };
+  return {
+    version,
+    aversion,
+    creates,
+    acl,
+    data,
+    children: node.children.length,
+    isEphemeral: node.owner !== NO_SESSION,
+  };
 }
 
 /** Paths that every operation accepts and that no server changes by itself. Conformance tests cover the others. */
 export function isModeledPath(path: string): boolean {
-  return /^(\/[\w\u00c0-\ud7ff-][\w.:\u00c0-\ud7ff-]*)+$/.test(path) && !/^\/zookeeper(\/config.*|\/quota)?$/.test(path);
+  return (
+    /^(\/[\w\u00c0-\ud7ff-][\w.:\u00c0-\ud7ff-]*)+$/.test(path) && !/^\/zookeeper(\/config.*|\/quota)?$/.test(path)
+  );
 }
 
 /** `stored` is the ACL in the leader's transaction, which checkOperation compares with the request. */
@@ -152,15 +194,27 @@ function sizeOf(data: Bytes | null): number {
   return data === null ? 0 : bytesLength(data);
 }
 
-function isOverQuota({ model, before, quotas }: WriteInProgress, path: string, count: number, bytes: number): BooleanOrUnknown {
+function isOverQuota(
+  { model, before, quotas }: WriteInProgress,
+  path: string,
+  count: number,
+  bytes: number,
+): BooleanOrUnknown {
   return quotas !== 'off' && exceedsQuota(model, before, path, { count, bytes }, quotas === 'exact');
 }
 
-function predictCreate(writing: WriteInProgress, operation: Extract<Operation, { mode: string }>, acl: Acl): Prediction | null {
+function predictCreate(
+  writing: WriteInProgress,
+  operation: Extract<Operation, { mode: string }>,
+  acl: Acl,
+): Prediction | null {
   const { op, mode, data } = operation;
   const isTtl = mode.endsWith('TTL');
   const ttlMs = op === 'createTTL' ? operation.ttlMs : 0;
-  if (mode === 'UNKNOWN' || isTtl !== (ttlMs > 0 && ttlMs < 0x100_0000_0000) || isTtl !== (op === 'createTTL')) return null;
+  if (mode === 'UNKNOWN' || isTtl !== (ttlMs > 0 && ttlMs < 0x100_0000_0000) || isTtl !== (op === 'createTTL')) {
+    return null;
+  }
+
   if ((mode === 'CONTAINER') !== (op === 'createContainer')) return null;
   const above = parentPathKey(operation.path);
   const parent = draftAt(writing, above);
@@ -194,7 +248,10 @@ function isVersionMismatch(requested: number, version: number | undefined): bool
   return requested !== -1 && requested !== version;
 }
 
-function predictDelete(writing: WriteInProgress, operation: Extract<Operation, { op: 'delete' | 'deleteContainer' }>): Prediction {
+function predictDelete(
+  writing: WriteInProgress,
+  operation: Extract<Operation, { op: 'delete' | 'deleteContainer' }>,
+): Prediction {
   const { op, path } = operation;
   const above = parentPathKey(path);
   const parent = draftAt(writing, above);
@@ -221,7 +278,11 @@ function predictDelete(writing: WriteInProgress, operation: Extract<Operation, {
 
 const REQUIRED_PERMS = { setData: PERMS.WRITE, setACL: PERMS.ADMIN, check: PERMS.READ } as const;
 
-function predictChange(writing: WriteInProgress, operation: Extract<Operation, { op: keyof typeof REQUIRED_PERMS }>, acl: Acl): Prediction {
+function predictChange(
+  writing: WriteInProgress,
+  operation: Extract<Operation, { op: keyof typeof REQUIRED_PERMS }>,
+  acl: Acl,
+): Prediction {
   const { op, path } = operation;
   const node = draftAt(writing, path);
   const current = (op === 'setACL' ? node?.aversion : node?.version) ?? 0;
@@ -233,7 +294,10 @@ function predictChange(writing: WriteInProgress, operation: Extract<Operation, {
       ['INVALIDACL', op === 'setACL' && isAclInvalid(writing.caller, operation.acl)],
       ['NONODE', node === null],
       ['NOAUTH', isAccessDenied(writing.caller, node?.acl ?? [], REQUIRED_PERMS[op])],
-      ['QUOTAEXCEEDED', op === 'setData' && isOverQuota(writing, path, 0, sizeOf(operation.data) - sizeOf(node?.data ?? null))],
+      [
+        'QUOTAEXCEEDED',
+        op === 'setData' && isOverQuota(writing, path, 0, sizeOf(operation.data) - sizeOf(node?.data ?? null)),
+      ],
       ['BADVERSION', isVersionMismatch(operation.version, current)],
     ],
     txn: { type: op, path, version, ...data },

@@ -1,6 +1,6 @@
 /**
- * Beats are the steps of a lesson. Each may run the scenario further and ask a question, whose correct answer is determined by the run
- * itself.
+ * Beats are the steps of a lesson. Each may run the scenario further and ask a question, whose correct answer is
+ * determined by the run itself.
  */
 import { parseDuration } from '../../base/duration.ts';
 import { hashString } from '../../base/hash.ts';
@@ -27,8 +27,14 @@ export function figureAt(beats: readonly LessonBeat[], index: number): StepFigur
   return beats.slice(0, index + 1).findLast(({ figure }) => figure !== undefined)?.figure ?? 'servers';
 }
 
-/** A challenge whose solution has a client's command also gets the console, because the reader couldn't enter that command elsewhere. */
-export function panesOf({ panes = [], goal, do: solution }: LessonBeat, clients: readonly string[]): NonNullable<LessonBeat['panes']> {
+/**
+ * A challenge whose solution has a client's command also gets the console, because the reader couldn't enter that
+ * command elsewhere.
+ */
+export function panesOf(
+  { panes = [], goal, do: solution }: LessonBeat,
+  clients: readonly string[],
+): NonNullable<LessonBeat['panes']> {
   const hasCommand = toScriptLineList(solution).some((line) => clients.some((name) => Object.hasOwn(line, name)));
   return goal !== undefined && hasCommand && !panes.includes('console') ? [...panes, 'console'] : panes;
 }
@@ -36,8 +42,8 @@ export function panesOf({ panes = [], goal, do: solution }: LessonBeat, clients:
 const DEFAULT_DETAILS: readonly StageDetail[] = ['zxid', 'epoch', 'acks', 'votes', 'sync', 'invariants'];
 
 /**
- * Returns the details that the ensemble diagram shows in a lesson step: those in the most recent `draw`, plus those that the step
- * emphasizes.
+ * Returns the details that the ensemble diagram shows in a lesson step: those in the most recent `draw`, plus those
+ * that the step emphasizes.
  */
 export function visibleDetails(beats: readonly LessonBeat[], index: number): readonly StageDetail[] {
   const drawn = beats.slice(0, index + 1).findLast(({ draw }) => draw !== undefined)?.draw ?? DEFAULT_DETAILS;
@@ -61,8 +67,8 @@ export function listLessonAnswers({ answers = {} }: LessonBeat): LessonAnswer[] 
 }
 
 /**
- * The answers' indexes in the order shown. Authors tend to put the right one of two last, so the question's text decides. Longer lists keep
- * their order, because they often end in "Neither".
+ * The answers' indexes in the order shown. Authors tend to put the right one of two last, so the question's text
+ * decides. Longer lists keep their order, because they often end in "Neither".
  */
 export function answerOrder(ask: string, count: number): number[] {
   return count === 2 && hashString(ask) % 2 !== 0 ? [1, 0] : Array.from({ length: count }, (_, i) => i);
@@ -101,10 +107,16 @@ export function bugsOfStep({ bugs }: LessonBeat, own: readonly string[]): readon
   return typeof bugs === 'boolean' ? (bugs ? own : []) : (bugs ?? null);
 }
 
-const READ_COMMANDS = /^\s*(?:get|getChildren|getAcl|getAllChildrenNumber|getEphemerals|ls|stat|sync|config|listquota|whoami|multiread)\b/;
+const READ_COMMANDS =
+  /^\s*(?:get|getChildren|getAcl|getAllChildrenNumber|getEphemerals|ls|stat|sync|config|listquota|whoami|multiread)\b/;
 
 /** Whether a step with this `allow` lets the reader perform a script line. Any of the `clients` may always read. */
-export function isActionAllowed(allow: readonly string[], clients: readonly string[], verb: string, value: unknown): boolean {
+export function isActionAllowed(
+  allow: readonly string[],
+  clients: readonly string[],
+  verb: string,
+  value: unknown,
+): boolean {
   const isRead = clients.includes(verb) && typeof value === 'string' && READ_COMMANDS.test(value);
   return isRead || matchesAction(allow, verb, value);
 }
@@ -126,14 +138,20 @@ export type BoundNames = Readonly<Record<string, readonly string[]>>;
 
 /** Replaces names in braces, such as `{old}`, with the servers that they stand for. */
 export function substituteNamesInText(text: string, names: BoundNames): string {
-  return text.replace(/\{([\w-]+)\}/g, (whole, name: string) => (Object.hasOwn(names, name) ? (names[name] ?? []).join(', ') : whole));
+  return text.replace(/\{([\w-]+)\}/g, (whole, name: string) =>
+    Object.hasOwn(names, name) ? (names[name] ?? []).join(', ') : whole,
+  );
 }
 
-/** Replaces bound names in a verb's value with the servers that they stand for. The line then works without the bindings. */
+/**
+ * Replaces bound names in a verb's value with the servers that they stand for. The line then works without the
+ * bindings.
+ */
 export function substituteNamesInValue(value: unknown, names: BoundNames): unknown {
   if (Array.isArray(value)) return value.map((each) => substituteNamesInValue(each, names));
-  if (typeof value === 'object' && value !== null)
+  if (typeof value === 'object' && value !== null) {
     return Object.fromEntries(Object.entries(value).map(([key, each]) => [key, substituteNamesInValue(each, names)]));
+  }
   if (typeof value !== 'string') return value;
   return value.replace(/(except\s+)?([A-Za-z][\w-]*)/g, (whole, except: string | undefined, name: string) => {
     const servers = Object.hasOwn(names, name) ? (names[name] ?? []) : [];

@@ -16,19 +16,24 @@ export function listGoals({ goal = {} }: Pick<LessonBeat, 'goal'>): DescribedCon
 }
 
 export function listLosses({ lost = [] }: Pick<LessonBeat, 'lost'>): DescribedCondition[] {
-  if (typeof lost === 'string' || Array.isArray(lost))
+  if (typeof lost === 'string' || Array.isArray(lost)) {
     return [lost].flat().map((when) => ({ text: `"${when}" held, so the goal was lost`, when }));
+  }
   return Object.entries(lost).flatMap(([text, conditions]) => [conditions].flat().map((when) => ({ text, when })));
 }
 
 export function listSampleAnswers(
   beat: LessonBeat,
 ): { readonly key: 'wrong' | 'right'; readonly name: string; readonly lines: ScriptLines }[] {
-  return (['wrong', 'right'] as const).flatMap((key) => Object.entries(beat[key] ?? {}).map(([name, lines]) => ({ key, name, lines })));
+  return (['wrong', 'right'] as const).flatMap((key) =>
+    Object.entries(beat[key] ?? {}).map(([name, lines]) => ({ key, name, lines })),
+  );
 }
 
 /** Every script of a step but its setup, with its path in the step. */
-export function listStepScripts(beat: LessonBeat): (readonly [path: readonly string[], lines: ScriptLines | undefined])[] {
+export function listStepScripts(
+  beat: LessonBeat,
+): (readonly [path: readonly string[], lines: ScriptLines | undefined])[] {
   return [
     [['do'], beat.do],
     ...Object.entries(beat.survive ?? {}).map(([name, test]) => [['survive', name, 'do'], test.do] as const),

@@ -1,7 +1,16 @@
 /** The conditions of a lesson's step. Besides the present state, they can ask what has happened since the step began. */
-import { parseConditions, parseRunCondition, isMomentary, splitConditions, type RunCondition } from '../run-condition.ts';
+import {
+  parseConditions,
+  parseRunCondition,
+  isMomentary,
+  splitConditions,
+  type RunCondition,
+} from '../run-condition.ts';
 
-/** A client receives a reply or a watch event. `from` is the start of the command or of the event's path (maybe empty), or `any` and words. */
+/**
+ * A client receives a reply or a watch event. `from` is the start of the command or of the event's path (maybe empty),
+ * or `any` and words.
+ */
 export interface Receipt {
   readonly is: 'got';
   readonly client: string;
@@ -42,13 +51,17 @@ export type StepCondition = RunCondition | LessonForm;
 /** Parses conditions joined by `&&`; null if one is invalid, or holds only during a single event. */
 export function parseStepConditions(text: string): readonly StepCondition[] | null {
   const parts = parseConditions(text, parseLessonForm);
-  if (parts === null || parts.some((part) => part.is !== 'past' && isMomentary('what' in part ? part.what : part))) return null;
+  if (parts === null || parts.some((part) => part.is !== 'past' && isMomentary('what' in part ? part.what : part))) {
+    return null;
+  }
+
   const texts = splitConditions(text);
   const linked: StepCondition[] = [];
   for (const [i, part] of parts.entries()) {
     const isOrdered = part.is === 'past' && part.after !== undefined;
     linked.push(isOrdered ? { ...part, key: texts.slice(0, i + 1).join(' && '), after: [...linked] } : part);
   }
+
   return linked;
 }
 
@@ -64,18 +77,30 @@ export function parseLessonForm(text: string): LessonForm | null {
 function parseZnodes(text: string): ZnodesCondition | null {
   const match = /^(same) (\S+) on (.+)$/.exec(text) ?? /^([1-9]\d*) of (\S+) exists? on (.+)$/.exec(text);
   if (match === null) return null;
+
   const [, amount, path, servers] = match;
   const key = `${path} exists on ${servers}`;
   const what = parseRunCondition(key);
   const needsSameData = amount === 'same';
-  return what?.is === 'node' ? { is: 'znodes', key, what, count: needsSameData ? 1 : Number(amount), needsSameData } : null;
+  return what?.is === 'node'
+    ? { is: 'znodes', key, what, count: needsSameData ? 1 : Number(amount), needsSameData }
+    : null;
 }
 
 function parseUnordered(text: string): PastCondition | NegatedCondition | null {
   const [, word, key = ''] = /^(once|never|not) (.+)$/.exec(text.trim()) ?? [];
   const what = parseRunCondition(key);
-  if (what !== null) return word === 'not' ? { is: 'not', key, what } : { is: 'past', key, what, not: word === 'never' };
-  const [, client, never, result = '', from = ''] = /^(\S+) (never )?got (.+?)(?: from ([a-z/].*))?$/.exec(text.trim()) ?? [];
+  if (what !== null) {
+    return word === 'not' ? { is: 'not', key, what } : { is: 'past', key, what, not: word === 'never' };
+  }
+
+  const [, client, never, result = '', from = ''] =
+    /^(\S+) (never )?got (.+?)(?: from ([a-z/].*))?$/.exec(text.trim()) ?? [];
   if (client === undefined) return null;
-  return { is: 'past', key: `${client} got ${result} from ${from}`, what: { is: 'got', client, result, from }, not: never !== undefined };
+  return {
+    is: 'past',
+    key: `${client} got ${result} from ${from}`,
+    what: { is: 'got', client, result, from },
+    not: never !== undefined,
+  };
 }

@@ -1,14 +1,17 @@
+import { lacksCorrection } from '../../base/corrections.ts';
 /** Which program each client of a scenario runs. */
 import type { ClientProgram, ProgramFiles } from '../../programs/program.ts';
 import type { ScenarioDocument } from '../document.ts';
 import { typeOptions } from './option-types.ts';
-import { lacksCorrection } from '../../base/corrections.ts';
 
 export type ScenarioClient = NonNullable<ScenarioDocument['clients']>[number];
 
 const MEASURE_CALL = /\bmeasure(?:<[^(\n]*>)?\(\s*(['"`])([\w-]+)\1/g;
 
-export function clientProgramOf(document: ScenarioDocument, { run, program = document.program }: ScenarioClient): ClientProgram | null {
+export function clientProgramOf(
+  document: ScenarioDocument,
+  { run, program = document.program }: ScenarioClient,
+): ClientProgram | null {
   return run === undefined || typeof program !== 'object'
     ? null
     : {

@@ -1,13 +1,13 @@
 /**
- * Puts programs' source code into a scenario's text. This happens as soon as a scenario file is read, so links, counterexamples, and
- * queued jobs carry their code, and nothing else ever reads a file.
+ * Puts programs' source code into a scenario's text. This happens as soon as a scenario file is read, so links,
+ * counterexamples, and queued jobs carry their code, and nothing else ever reads a file.
  */
 import { escapeControlChars } from '../../base/text.ts';
 import { collectFiles, normalizeFileName, SCRIPT_FILE } from '../../programs/files.ts';
 import type { ProgramFiles } from '../../programs/program.ts';
+import { removeEntry, replaceEntry } from '../edit-entry.ts';
 import { InputError, type SourceLocation } from '../input-error.ts';
 import { readPlainOrNull, isRecord, isSameValue, readYaml, valueAt, type YamlPath } from '../yaml-text.ts';
-import { removeEntry, replaceEntry } from '../edit-entry.ts';
 
 /** Reads a script file by its name relative to the scenario; null if there's none. */
 export type ProgramReader = (name: string) => string | null;
@@ -35,29 +35,45 @@ export function embedPrograms(text: string, file: string, read: ProgramReader): 
   return findProgramPaths(text).reduce((embedded, path) => {
     const { plain, placeOf } = readYaml(text, file);
     const written = valueAt(plain, path);
-    return typeof written === 'string' ? withProgram(embedded, path, readProgram(written, placeOf(path), read)) : embedded;
+    return typeof written === 'string'
+      ? withProgram(embedded, path, readProgram(written, placeOf(path), read))
+      : embedded;
   }, text);
 }
 
 export function readProgram(path: string, place: SourceLocation, read: ProgramReader): ProgramFiles {
   const name = normalizeFileName(path);
-  if (!SCRIPT_FILE.test(path))
+  if (!SCRIPT_FILE.test(path)) {
     throw new InputError(
       place,
       `"program" must be a .ts, .js, .mts, or .mjs file, or a mapping from file names to source, but got "${path.slice(0, 60)}".`,
     );
-  if (name === null)
-    throw new InputError(place, `a program must be under the scenario's directory, with a relative path, but got "${path}".`);
+  }
+
+  if (name === null) {
+    throw new InputError(
+      place,
+      `a program must be under the scenario's directory, with a relative path, but got "${path}".`,
+    );
+  }
+
   const source = read(name);
-  if (source === null) throw new InputError(place, `can't find the program "${path}". Its path is relative to the scenario.`);
+  if (source === null) {
+    throw new InputError(place, `can't find the program "${path}". Its path is relative to the scenario.`);
+  }
+
   return collectFiles(name, source, read);
 }
 
-export function listEmbedded(text: string): { readonly path: YamlPath; readonly files: readonly (readonly [string, string])[] }[] {
+export function listEmbedded(
+  text: string,
+): { readonly path: YamlPath; readonly files: readonly (readonly [string, string])[] }[] {
   const plain = readPlainOrNull(text);
   return findProgramPaths(text).flatMap((path) => {
     const files = valueAt(plain, path);
-    return isRecord(files) ? [{ path, files: Object.entries(files).map(([name, source]) => [name, String(source)] as const) }] : [];
+    return isRecord(files)
+      ? [{ path, files: Object.entries(files).map(([name, source]) => [name, String(source)] as const) }]
+      : [];
   });
 }
 
@@ -74,7 +90,11 @@ export function readProgramFiles(text: string): ProgramFiles {
 export function withEditedFiles(text: string, edited: ProgramFiles): string {
   return listEmbedded(text).reduce((changed, { path, files }) => {
     if (files.every(([name, source]) => (edited[name] ?? source) === source)) return changed;
-    return withProgram(changed, path, Object.fromEntries(files.map(([name, source]) => [name, edited[name] ?? source])));
+    return withProgram(
+      changed,
+      path,
+      Object.fromEntries(files.map(([name, source]) => [name, edited[name] ?? source])),
+    );
   }, text);
 }
 
@@ -86,7 +106,10 @@ export function withAddedFile(text: string, name: string, source: string): strin
   );
 }
 
-/** Sets the `program` or `code` at a path. Every other line keeps its number, so the code goes to the end of the text, or else on a single line. */
+/**
+ * Sets the `program` or `code` at a path. Every other line keeps its number, so the code goes to the end of the text,
+ * or else on a single line.
+ */
 export function withProgram(text: string, path: YamlPath, files: ProgramFiles): string {
   const key = String(path.at(-1));
   const blocks = Object.entries(files).map(([name, source]) => `  ${name}: |\n${source.replace(/^(?=.)/gm, '    ')}`);

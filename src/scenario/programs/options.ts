@@ -1,7 +1,7 @@
+import { replaceEntry } from '../edit-entry.ts';
 /** A scenario's `options`: the second argument of every program. */
 import { InputError } from '../input-error.ts';
 import { isRecord, readYaml, valueAt } from '../yaml-text.ts';
-import { replaceEntry } from '../edit-entry.ts';
 import { typeValue } from './option-types.ts';
 
 /** Returns the options that have a single value, as written. */
@@ -20,13 +20,21 @@ export function listSwitches(text: string): { readonly name: string; readonly is
   });
 }
 
-/** Returns the text with another value for one of its options. Throws InputError if that would change its type, because "no" is truthy. */
+/**
+ * Returns the text with another value for one of its options. Throws InputError if that would change its type, because
+ * "no" is truthy.
+ */
 export function withOption(text: string, name: string, value: string): string {
   const type = typeof typeValue(valueAt(readYaml(text, 'scenario').plain, ['options', name]));
   if (type !== 'string' && type !== typeof typeValue(value)) {
     const expected = type === 'boolean' ? 'true or false' : 'a number';
-    const advice = value.includes(',') ? ` To try several values, write \`options: { ${name}: $value }\` and list them under "vary".` : '';
-    throw new InputError({ file: '', line: 0, column: 0 }, `the option "${name}" must be ${expected}, but got "${value}".${advice}`);
+    const advice = value.includes(',')
+      ? ` To try several values, write \`options: { ${name}: $value }\` and list them under "vary".`
+      : '';
+    throw new InputError(
+      { file: '', line: 0, column: 0 },
+      `the option "${name}" must be ${expected}, but got "${value}".${advice}`,
+    );
   }
   const quote = (word: string): string => (/^\w[\w.]*$/.test(word) ? word : JSON.stringify(word));
   return replaceEntry(text, ['options', name], `${quote(name)}: ${quote(value)}`);

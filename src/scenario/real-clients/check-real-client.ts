@@ -13,7 +13,10 @@ export interface RealClientNames {
 }
 
 /** Leaves out the names that also mean something else, which takes precedence. */
-export function withoutTakenNames({ apps, named, runsApps }: RealClientNames, taken: readonly string[]): RealClientNames {
+export function withoutTakenNames(
+  { apps, named, runsApps }: RealClientNames,
+  taken: readonly string[],
+): RealClientNames {
   const isFree = (name: string): boolean => ![...taken, ...ROLE_NAMES, EXTERNAL_CLIENTS_NODE_NAME].includes(name);
   return { apps: apps.filter(isFree), named: named.filter((name) => isFree(name) && !apps.includes(name)), runsApps };
 }
@@ -30,16 +33,23 @@ export function realClientProblem(line: ParsedLine, { apps, named, runsApps }: R
       ? (parseServerRefs(ref.text) ?? [{ name: ref.text, except: [] }])
       : [],
   );
+
   const names = refs.map(({ name }) => name);
   const shared = names.find((name) => named.includes(name));
-  if (shared !== undefined)
+  if (shared !== undefined) {
     return `${shared} shares its ports with other clients, so "${line.verb}" can't single it out. Use cut-off, close, expire, or lose-reply, or give it its own ports with --app`;
+  }
+
   const [spared] = refs.flatMap(({ name, except }) =>
     name === EXTERNAL_CLIENTS_NODE_NAME ? except.filter((each) => apps.includes(each)) : [],
   );
-  if (spared !== undefined) return `"${EXTERNAL_CLIENTS_NODE_NAME}" always includes ${spared}. Name the other applications instead`;
+  if (spared !== undefined) {
+    return `"${EXTERNAL_CLIENTS_NODE_NAME}" always includes ${spared}. Name the other applications instead`;
+  }
+
   const app = names.find((name) => apps.includes(name));
   if (app === undefined) return null;
+
   switch (line.verb) {
     case 'kill':
     case 'start':

@@ -31,7 +31,8 @@ export function tableOnlySettings(own: object): TableSetting[] {
 /** Adds each modeled setting that `own` lacks. The added keys have no static types, and their values are ConfigChanges. */
 export function withTableSettings<Shape extends object>(own: Shape): Shape {
   const added = tableOnlySettings(own).map(
-    ({ name, handler, text }) => [name, optionalSchema(settingSchema(name, handler), `As in ZooKeeper: ${text?.does}.`)] as const,
+    ({ name, handler, text }) =>
+      [name, optionalSchema(settingSchema(name, handler), `As in ZooKeeper: ${text?.does}.`)] as const,
   );
   return { ...own, ...Object.fromEntries(added) };
 }
@@ -49,7 +50,12 @@ function settingSchema(key: string, handler: WorkingHandler) {
       return parseChange(key, found, handler);
     } catch (error) {
       if (!(error instanceof InvalidSettingError)) throw error;
-      ctx.issues.push({ code: 'custom', message: error.message, input: found, params: { example: handler.words?.[0] ?? '3' } });
+      ctx.issues.push({
+        code: 'custom',
+        message: error.message,
+        input: found,
+        params: { example: handler.words?.[0] ?? '3' },
+      });
       return z.NEVER;
     }
   });
@@ -71,10 +77,16 @@ export function describeUnusableSetting(key: string): string | null {
   const bare = key.replace(/^zookeeper\./, '');
   const row = ZOOKEEPER_SETTINGS.find((each) => matchesKey(settingName(each), bare) || each.key === bare);
   if (row === undefined) return null;
+
   const name = settingName(row);
-  if (row.meaning.use !== 'works')
+  if (row.meaning.use !== 'works') {
     return `"${key}" is a ZooKeeper setting that isn't modeled: ${row.meaning.use === 'refused' ? 'Zablab has ' : ''}${row.meaning.reason}. Remove it`;
+  }
+
   if (/^(group|weight)\./.test(name)) return `write "${key}" with a number, as in "${name.replace('*', '1')}"`;
-  if (row.meaning.isServeOnly === true) return `"${key}" is a ZooKeeper setting that only zablab serve supports. Move it to a zoo.cfg`;
+  if (row.meaning.isServeOnly === true) {
+    return `"${key}" is a ZooKeeper setting that only zablab serve supports. Move it to a zoo.cfg`;
+  }
+
   return `write "${key}" as "${name}"`;
 }

@@ -1,4 +1,7 @@
-/** The settings `group.N` and `weight.N`, which make quorums hierarchical, in a zoo.cfg or under a scenario's `ensemble`. */
+/**
+ * The settings `group.N` and `weight.N`, which make quorums hierarchical, in a zoo.cfg or under a scenario's
+ * `ensemble`.
+ */
 import * as z from 'zod/mini';
 import { isWellGrouped, makeVerifier } from '../../zookeeper/zab/quorum-verifier.ts';
 import { InputError } from '../input-error.ts';
@@ -31,14 +34,22 @@ export function parseQuorumGroups(settings: readonly RawSetting[], voters: reado
   const grouped = settings.filter(({ key }) => /^(group|weight)/.test(key));
   const [first] = grouped;
   if (first === undefined) return [];
+
   for (const { key, value, place } of grouped) {
     const isRight = key.startsWith('group') ? /^group\.\d+=\d+(:\d+)*$/ : /^weight\.\d+=\d+$/;
-    if (!isRight.test(`${key}=${value}`))
-      throw new InputError(place, `${key}=${value} isn't a valid group or weight. For example: group.1=1:2:3 or weight.1=1`);
+    if (!isRight.test(`${key}=${value}`)) {
+      throw new InputError(
+        place,
+        `${key}=${value} isn't a valid group or weight. For example: group.1=1:2:3 or weight.1=1`,
+      );
+    }
   }
+
   const lines = grouped.map(({ key, value }) => `${key}=${value}`);
   const verifier = makeVerifier(voters, lines.join('\n'));
-  if (verifier.groups === undefined || !isWellGrouped(verifier))
+  if (verifier.groups === undefined || !isWellGrouped(verifier)) {
     throw new InputError(first.place, 'the groups omit or repeat a voter. Put each voter in exactly one group.');
+  }
+
   return lines;
 }

@@ -4,7 +4,10 @@ import { joinWithAnd } from '../../base/english.ts';
 import { SETTING_SCHEMAS } from '../document.ts';
 import { describeUnusableSetting, tableOnlySettings } from './ensemble-keys.ts';
 
-/** Says why the verb doesn't take this setting; null if the key isn't a setting, or the verb isn't about a server's configuration. */
+/**
+ * Says why the verb doesn't take this setting; null if the key isn't a setting, or the verb isn't about a server's
+ * configuration.
+ */
 export function describeRefusedSetting(verb: string, key: string): string | null {
   if ((verb !== 'restart' && verb !== 'add') || key === 'servers' || key === 'observers') return null;
 

@@ -12,7 +12,9 @@ import {
 export type SecureSettings = ReadonlyMap<string, RawSetting>;
 
 /** Returns a handler that stores a setting for `readSaslConfig` or `planTls`, after `check` has accepted its value. */
-export function securitySettingHandler(check: (draft: SettingsDraft, value: string) => void = () => undefined): SettingHandler {
+export function securitySettingHandler(
+  check: (draft: SettingsDraft, value: string) => void = () => undefined,
+): SettingHandler {
   return serveOnlySetting((draft, value, setting) => {
     check(draft, value);
     draft.secure.set(setting.key.replace(/^zookeeper\./, ''), setting);
@@ -30,8 +32,12 @@ function providerClass(name: string): string {
 export function addAuthProvider({ server }: SettingsDraft, value: string): void {
   if (value === '') return;
   const name = PROVIDERS.find((each) => providerClass(each) === value);
-  if (name === undefined) throw new InvalidSettingError(`${providerClass('SASL')}, or the X509, Digest, or IP provider in that package`);
-  if (name === 'SASL' || name === 'X509') server.authProviders = withAuthProvider(server.authProviders, name.toLowerCase());
+  if (name === undefined) {
+    throw new InvalidSettingError(`${providerClass('SASL')}, or the X509, Digest, or IP provider in that package`);
+  }
+  if (name === 'SASL' || name === 'X509') {
+    server.authProviders = withAuthProvider(server.authProviders, name.toLowerCase());
+  }
 }
 
 export function withAuthProvider(providers: readonly string[] = [], scheme: string): readonly string[] {

@@ -1,6 +1,6 @@
 /**
- * Handlers that say what Zablab does with a ZooKeeper setting: apply it to the ensemble's configuration, refuse it, or ignore it for a
- * stated reason.
+ * Handlers that say what Zablab does with a ZooKeeper setting: apply it to the ensemble's configuration, refuse it, or
+ * ignore it for a stated reason.
  */
 import type { ZooConfig } from '../../ensemble/spec.ts';
 import type { ServerConfig } from '../../zookeeper/server/config/config.ts';
@@ -28,8 +28,8 @@ export interface SettingsDraft {
 }
 
 /**
- * Applies a value to the draft. Throws InvalidSettingError if the value is invalid. Returns a warning if ZooKeeper accepts the value but
- * interprets it differently.
+ * Applies a value to the draft. Throws InvalidSettingError if the value is invalid. Returns a warning if ZooKeeper
+ * accepts the value but interprets it differently.
  */
 type ApplySetting = (draft: SettingsDraft, value: string, setting: RawSetting) => string | void;
 
@@ -37,8 +37,8 @@ export type SettingHandler =
   /** `isServeOnly` marks what needs ports, files, or real clients. `words` are the values that turn a flag on and off. */
   | { readonly use: 'works'; readonly apply: ApplySetting; readonly isServeOnly?: true; readonly words?: FlagWords }
   /**
-   * A setting for a feature that Zablab lacks. Values that match `allows` leave the feature off and are accepted. `off` is an example of
-   * one, or '' if there is none.
+   * A setting for a feature that Zablab lacks. Values that match `allows` leave the feature off and are accepted. `off`
+   * is an example of one, or '' if there is none.
    */
   | { readonly use: 'refused'; readonly off: string; readonly allows: RegExp; readonly reason: string }
   /** Setting without an effect. `isUsual` suppresses the warning, because many files contain it. */
@@ -59,7 +59,15 @@ export function supportedSetting(apply: ApplySetting): SettingHandler {
 const METRICS_PORT = 7000;
 
 export function makeSettingsDraft(): SettingsDraft {
-  return { zoo: {}, server: {}, adminPort: null, hasAdmin: null, metricsPort: METRICS_PORT, enforcesAuth: false, secure: new Map() };
+  return {
+    zoo: {},
+    server: {},
+    adminPort: null,
+    hasAdmin: null,
+    metricsPort: METRICS_PORT,
+    enforcesAuth: false,
+    secure: new Map(),
+  };
 }
 
 export function serveOnlySetting(apply: ApplySetting): SettingHandler {
@@ -98,7 +106,9 @@ export function zooIntegerSetting(field: NumberField<ZooConfig>, min: number): S
 
 /** Handles a property that Java reads with Integer.getInteger. Values below `least` are raised to it. */
 export function zooIntegerProperty(field: NumberField<ZooConfig>, least: number, times = 1): SettingHandler {
-  return supportedSetting((draft, value) => withInteger(value, (n) => void (draft.zoo[field] = Math.max(least, n) * times)));
+  return supportedSetting((draft, value) =>
+    withInteger(value, (n) => void (draft.zoo[field] = Math.max(least, n) * times)),
+  );
 }
 
 export function serverIntegerProperty(field: NumberField<ServerConfig>, least: number): SettingHandler {

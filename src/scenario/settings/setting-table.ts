@@ -1,7 +1,9 @@
 /**
- * How Zablab handles every setting in ZooKeeper's administrator's guide, in the guide's order, plus a few others found in practice.
+ * How Zablab handles every setting in ZooKeeper's administrator's guide, in the guide's order, plus a few others found
+ * in practice.
  *
- * Both `serve` and scenarios read it. As in ZooKeeper, a line of zoo.cfg that the file format doesn't define becomes the property `zookeeper.<key>`.
+ * Both `serve` and scenarios read it. As in ZooKeeper, a line of zoo.cfg that the file format doesn't define becomes
+ * the property `zookeeper.<key>`.
  */
 import { hashNamed } from '../../zookeeper/server/tree/digest-hashes.ts';
 import { addAuthProvider, securitySettingHandler } from './security-settings.ts';
@@ -60,8 +62,12 @@ function setting(key: string, meaning: SettingHandler): SettingRow {
 /** Selects the Prometheus endpoint. With any other provider, the metrics are available from `mntr` and the AdminServer. */
 function metricsProvider(draft: SettingsDraft, value: string): string | void {
   draft.server.hasPrometheus = value === 'org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider';
-  if (!draft.server.hasPrometheus && !/^org\.apache\.zookeeper\.metrics\.impl\.(Default|Null)MetricsProvider$/.test(value))
+  if (
+    !draft.server.hasPrometheus &&
+    !/^org\.apache\.zookeeper\.metrics\.impl\.(Default|Null)MetricsProvider$/.test(value)
+  ) {
     return "is ignored: Zablab supports only ZooKeeper's built-in providers";
+  }
 }
 
 /** Session timeout in milliseconds; -1 selects the default. */
@@ -76,7 +82,10 @@ function sessionTimeout(field: 'minSessionTimeoutMs' | 'maxSessionTimeoutMs'): S
 function purgeInterval({ zoo }: SettingsDraft, value: string): void {
   const [, number = '', unit = 'h'] = /^(-?\d+)(ms|s|m|h|d)?$/.exec(value.toLowerCase()) ?? [];
   if (number === '') throw new InvalidSettingError('hours, or a time such as 30m');
-  zoo.purgeIntervalMs = Math.max(0, Number(number) * ({ ms: 1, s: 1000, m: 60_000, h: 3_600_000, d: 86_400_000 }[unit] ?? 0));
+  zoo.purgeIntervalMs = Math.max(
+    0,
+    Number(number) * ({ ms: 1, s: 1000, m: 60_000, h: 3_600_000, d: 86_400_000 }[unit] ?? 0),
+  );
 }
 
 /** CFG-26: a value above 1 selects the default. */
@@ -104,8 +113,9 @@ function electionAlgorithm(_: SettingsDraft, value: string): void {
 /** AuthenticationHelper: a server does not start if a scheme has no provider. */
 function enforcedSchemes({ server }: SettingsDraft, value: string): void {
   const schemes = value.split(',').map((scheme) => scheme.trim());
-  if (!schemes.every((scheme) => ['digest', 'ip', 'sasl', 'x509'].includes(scheme)))
+  if (!schemes.every((scheme) => ['digest', 'ip', 'sasl', 'x509'].includes(scheme))) {
     throw new InvalidSettingError('a list of digest, ip, sasl, or x509');
+  }
   server.enforceAuthSchemes = schemes.join(',');
 }
 
@@ -118,11 +128,15 @@ function electionPortBindRetry({ zoo }: SettingsDraft, value: string): string | 
   return withInteger(value, (n) => void (zoo.electionPortBindRetry = n));
 }
 
-const saslSuperUser = serveOnlySetting(({ server }, value) => void (server.saslSuperUsers = [...(server.saslSuperUsers ?? []), value]));
+const saslSuperUser = serveOnlySetting(
+  ({ server }, value) => void (server.saslSuperUsers = [...(server.saslSuperUsers ?? []), value]),
+);
 
 /** Rows for the key store or the trust store. */
 function storeRows(name: string): SettingRow[] {
-  return ['location', 'password', 'passwordPath', 'type'].map((key) => setting(`${name}.${key}`, securitySettingHandler()));
+  return ['location', 'password', 'passwordPath', 'type'].map((key) =>
+    setting(`${name}.${key}`, securitySettingHandler()),
+  );
 }
 
 /** The key in zoo.cfg, or the full name of a property that the file can't set. */
@@ -149,7 +163,13 @@ export function unsupportedSettings(): UnsupportedSetting[] {
     const { meaning } = each;
     if (meaning.use === 'works') return [];
     if (meaning.use === 'ignored') return [{ name, use: meaning.use, reason: meaning.reason }];
-    return [{ name, use: meaning.use, reason: `Zablab has ${meaning.reason}${meaning.off === '' ? '' : `; ${meaning.off} is accepted`}` }];
+    return [
+      {
+        name,
+        use: meaning.use,
+        reason: `Zablab has ${meaning.reason}${meaning.off === '' ? '' : `; ${meaning.off} is accepted`}`,
+      },
+    ];
   });
 }
 
@@ -179,7 +199,9 @@ export const ZOOKEEPER_SETTINGS: readonly SettingRow[] = [
   setting('maxCnxns', serverIntegerProperty('maxCnxns', 0)),
   fileOnlyRow(
     'maxClientCnxns',
-    supportedSetting((draft, value) => void (draft.server.maxClientCnxns = Math.max(0, parseInteger(value, -0x8000_0000)))),
+    supportedSetting(
+      (draft, value) => void (draft.server.maxClientCnxns = Math.max(0, parseInteger(value, -0x8000_0000))),
+    ),
   ),
   fileOnlyRow('clientPortAddress', ignoredSetting('use serve --host to choose the address to listen on', true)),
   fileOnlyRow('minSessionTimeout', sessionTimeout('minSessionTimeoutMs')),
@@ -190,7 +212,9 @@ export const ZOOKEEPER_SETTINGS: readonly SettingRow[] = [
   // Java raises smaller values to 3.
   fileOnlyRow(
     'autopurge.snapRetainCount',
-    supportedSetting((draft, value) => void (draft.zoo.snapRetainCount = Math.max(3, parseInteger(value, -0x8000_0000)))),
+    supportedSetting(
+      (draft, value) => void (draft.zoo.snapRetainCount = Math.max(3, parseInteger(value, -0x8000_0000))),
+    ),
   ),
   fileOnlyRow('autopurge.purgeInterval', supportedSetting(purgeInterval)),
   row('syncEnabled', 'zookeeper.observer.syncEnabled', ignoredSetting('an observer always writes a log')),
@@ -221,11 +245,31 @@ export const ZOOKEEPER_SETTINGS: readonly SettingRow[] = [
   setting('maxWriteQueuePollTime', ignoredSetting('the log is flushed as soon as its queue is empty')),
   setting('maxBatchSize', zooIntegerProperty('maxBatchSize', 1)),
   setting('enforceQuota', serverBooleanProperty('enforceQuota')),
-  row('requestThrottleLimit', 'zookeeper.request_throttle_max_requests', serverIntegerProperty('requestThrottleMaxRequests', 0)),
-  row('requestThrottleStallTime', 'zookeeper.request_throttle_stall_time', serverIntegerProperty('requestThrottleStallTimeMs', 1)),
-  row('requestThrottleDropStale', 'zookeeper.request_throttle_drop_stale', serverBooleanProperty('requestThrottleDropStale')),
-  row('requestStaleLatencyCheck', 'zookeeper.request_stale_latency_check', serverBooleanProperty('requestStaleLatencyCheck')),
-  row('requestStaleConnectionCheck', 'zookeeper.request_stale_connection_check', serverBooleanProperty('requestStaleConnectionCheck')),
+  row(
+    'requestThrottleLimit',
+    'zookeeper.request_throttle_max_requests',
+    serverIntegerProperty('requestThrottleMaxRequests', 0),
+  ),
+  row(
+    'requestThrottleStallTime',
+    'zookeeper.request_throttle_stall_time',
+    serverIntegerProperty('requestThrottleStallTimeMs', 1),
+  ),
+  row(
+    'requestThrottleDropStale',
+    'zookeeper.request_throttle_drop_stale',
+    serverBooleanProperty('requestThrottleDropStale'),
+  ),
+  row(
+    'requestStaleLatencyCheck',
+    'zookeeper.request_stale_latency_check',
+    serverBooleanProperty('requestStaleLatencyCheck'),
+  ),
+  row(
+    'requestStaleConnectionCheck',
+    'zookeeper.request_stale_connection_check',
+    serverBooleanProperty('requestStaleConnectionCheck'),
+  ),
   setting('request_throttler.shutdownTimeout', ignoredSetting(NO_THREADS)),
   row('advancedFlowControlEnabled', 'zookeeper.netty.advancedFlowControl.enabled', ignoredSetting(NO_SOCKETS)),
   setting('enableEagerACLCheck', serverBooleanProperty('enableEagerACLCheck')),
@@ -246,7 +290,11 @@ export const ZOOKEEPER_SETTINGS: readonly SettingRow[] = [
   setting('audit.impl.class', ignoredSetting('there is no audit log')),
   setting('largeRequestMaxBytes', ignoredSetting("the memory used by requests isn't modeled")),
   setting('largeRequestThreshold', ignoredSetting("the memory used by requests isn't modeled")),
-  row('outstandingHandshake.limit', 'zookeeper.netty.server.outstandingHandshake.limit', ignoredSetting(NO_HANDSHAKE_LIMIT)),
+  row(
+    'outstandingHandshake.limit',
+    'zookeeper.netty.server.outstandingHandshake.limit',
+    ignoredSetting(NO_HANDSHAKE_LIMIT),
+  ),
   setting('netty.server.earlyDropSecureConnectionHandshakes', ignoredSetting(NO_HANDSHAKE_LIMIT)),
   row('throttledOpWaitTime', 'zookeeper.throttled_op_wait_time', serverIntegerProperty('throttledOpWaitTimeMs', 0)),
   setting('learner.closeSocketAsync', ignoredSetting(BETWEEN_SERVERS)),
@@ -256,7 +304,11 @@ export const ZOOKEEPER_SETTINGS: readonly SettingRow[] = [
   setting('serializeLastProcessedZxid.enabled', ignoredSetting(NO_FILES)),
 
   fileOnlyRow('electionAlg', supportedSetting(electionAlgorithm)),
-  row('maxTimeToWaitForEpoch', 'zookeeper.leader.maxTimeToWaitForEpoch', ignoredSetting('a new leader always waits up to initLimit')),
+  row(
+    'maxTimeToWaitForEpoch',
+    'zookeeper.leader.maxTimeToWaitForEpoch',
+    ignoredSetting('a new leader always waits up to initLimit'),
+  ),
   fileOnlyRow('initLimit', zooIntegerSetting('initLimit', 1)),
   setting('connectToLearnerMasterLimit', ignoredSetting(BETWEEN_SERVERS)),
   setting(
@@ -348,7 +400,10 @@ export const ZOOKEEPER_SETTINGS: readonly SettingRow[] = [
     'jute.maxbuffer',
     supportedSetting((draft, value) => void (draft.zoo.juteMaxBuffer = parseInteger(value, 0))),
   ),
-  setting('jute.maxbuffer.extrasize', ignoredSetting('a transaction may always exceed jute.maxbuffer by as much again')),
+  setting(
+    'jute.maxbuffer.extrasize',
+    ignoredSetting('a transaction may always exceed jute.maxbuffer by as much again'),
+  ),
   setting(
     'skipACL',
     supportedSetting((draft, value) => void (draft.server.skipACL = value === 'yes')),
@@ -361,8 +416,16 @@ export const ZOOKEEPER_SETTINGS: readonly SettingRow[] = [
   setting('commitProcessor.numWorkerThreads', serverIntegerProperty('commitWorkers', 0)),
   setting('commitProcessor.maxReadBatchSize', ignoredSetting(NO_THREADS)),
   setting('commitProcessor.maxCommitBatchSize', ignoredSetting(NO_THREADS)),
-  row('znode.container.checkIntervalMs', 'znode.container.checkIntervalMs', serverIntegerProperty('containerCheckIntervalMs', 1)),
-  row('znode.container.maxPerMinute', 'znode.container.maxPerMinute', serverIntegerProperty('containerMaxPerMinute', 1)),
+  row(
+    'znode.container.checkIntervalMs',
+    'znode.container.checkIntervalMs',
+    serverIntegerProperty('containerCheckIntervalMs', 1),
+  ),
+  row(
+    'znode.container.maxPerMinute',
+    'znode.container.maxPerMinute',
+    serverIntegerProperty('containerMaxPerMinute', 1),
+  ),
   row(
     'znode.container.maxNeverUsedIntervalMs',
     'znode.container.maxNeverUsedIntervalMs',

@@ -31,7 +31,11 @@ export async function readFragment(fragment: string): Promise<DecodedLink | null
     clicks: clicks === null ? null : await unpack(clicks, 'clicks', isChanged),
   });
   if ('name' in link.scenario) return { link, isChanged, unknownFields };
-  return { link: { ...link, scenario: { text: await withLinkedVersion(link.scenario.text, link) } }, isChanged, unknownFields };
+  return {
+    link: { ...link, scenario: { text: await withLinkedVersion(link.scenario.text, link) } },
+    isChanged,
+    unknownFields,
+  };
 }
 
 export async function writeFragment(link: RunLink): Promise<string> {
@@ -44,7 +48,8 @@ export async function writeFragment(link: RunLink): Promise<string> {
 
 /** For a caller that can't wait. Without a way to `deflate`, the link is longer. */
 export function writeFragmentSync(link: RunLink, deflate = (bytes: Uint8Array): Uint8Array => bytes): string {
-  const packSync = (text: string | null): string | null => (text === null ? null : toBase64Url(deflate(new TextEncoder().encode(text))));
+  const packSync = (text: string | null): string | null =>
+    text === null ? null : toBase64Url(deflate(new TextEncoder().encode(text)));
   const { text, clicks } = partsToPack(link);
   return formatLinkFragment(link, { text: packSync(text), clicks: packSync(clicks) });
 }
@@ -60,7 +65,9 @@ export async function withCheckpointHashes(
 }
 
 async function pack(text: string): Promise<string> {
-  return toBase64Url(await pipeThroughStream(new TextEncoder().encode(text), new CompressionStream('deflate-raw'), Infinity));
+  return toBase64Url(
+    await pipeThroughStream(new TextEncoder().encode(text), new CompressionStream('deflate-raw'), Infinity),
+  );
 }
 
 function toBase64Url(bytes: Uint8Array): string {
@@ -87,7 +94,11 @@ function bytesOf(packed: string): Uint8Array<ArrayBuffer> | null {
 }
 
 /** Inflates the bytes; null if they are not deflated. */
-async function inflate(bytes: Uint8Array<ArrayBuffer>, expected: PackedPart, isChanged: boolean): Promise<Uint8Array | null> {
+async function inflate(
+  bytes: Uint8Array<ArrayBuffer>,
+  expected: PackedPart,
+  isChanged: boolean,
+): Promise<Uint8Array | null> {
   try {
     return await pipeThroughStream(bytes, new DecompressionStream('deflate-raw'), UNPACKED_BYTES_MAX);
   } catch (error) {
@@ -115,18 +126,22 @@ async function pipeThroughStream(
   for (;;) {
     const { done, value } = await reader.read();
     if (done) break;
+
     length += value.length;
     if (length > limit) {
       await reader.cancel();
       throw new RangeError('too long');
     }
+
     chunks.push(value);
   }
+
   const whole = new Uint8Array(length);
   let at = 0;
   for (const chunk of chunks) {
     whole.set(chunk, at);
     at += chunk.length;
   }
+
   return whole;
 }

@@ -1,10 +1,14 @@
-/** A link keeps its version outside the scenario. Where a later version corrected the model, the text gets a `traceVersion` that selects the old one. */
+/**
+ * A link keeps its version outside the scenario. Where a later version corrected the model, the text gets a
+ * `traceVersion` that selects the old one.
+ */
 import { mayHaveRunDifferently } from '../../base/corrections.ts';
 import type { RunLink } from '../link.ts';
 
 export async function withLinkedVersion(text: string, link: RunLink): Promise<string> {
   const { engine, clicks, choices } = link;
   const lines = [text, ...clicks.map(({ line }) => line)];
+
   // These choices stand in for the scenario's keys.
   if (choices.mode !== undefined) lines.push(choices.mode);
   if (choices.preset !== undefined) lines.push('preset');
@@ -16,8 +20,23 @@ export async function withLinkedVersion(text: string, link: RunLink): Promise<st
   return withTraceVersion(text, engine);
 }
 
-/** Where such a run has changed, its name already leads to the old text (`resolveLinkedName`). A lesson switches its own bugs. */
-function isBuiltInAsShipped({ scenario, clicks, lesson, choices: { seed = '1', preset, mode, mutate } }: RunLink): boolean {
+/**
+ * Where such a run has changed, its name already leads to the old text (`resolveLinkedName`). A lesson switches its own
+ * bugs.
+ */
+function isBuiltInAsShipped({
+  scenario,
+  clicks,
+  lesson,
+  choices: { seed = '1', preset, mode, mutate },
+}: RunLink): boolean {
   const hasOwnBugs = mutate === undefined || lesson !== null;
-  return 'name' in scenario && clicks.length === 0 && seed === '1' && preset === undefined && mode === undefined && hasOwnBugs;
+  return (
+    'name' in scenario &&
+    clicks.length === 0 &&
+    seed === '1' &&
+    preset === undefined &&
+    mode === undefined &&
+    hasOwnBugs
+  );
 }

@@ -31,7 +31,10 @@ export interface ThresholdProblem {
   readonly example: string;
 }
 
-export function thresholdProblem({ name, than, unit }: Threshold, known: ReadonlyMap<string, MeasurementUnit>): ThresholdProblem | null {
+export function thresholdProblem(
+  { name, than, unit }: Threshold,
+  known: ReadonlyMap<string, MeasurementUnit>,
+): ThresholdProblem | null {
   const names = [...known.keys()];
   const meant = known.has(name)
     ? name

@@ -12,7 +12,12 @@ export function expandClientGroups<T extends Declared>(declared: readonly T[]): 
   return declared.flatMap(({ count, ...client }, entry) =>
     count === undefined
       ? [{ ...client, entry }]
-      : Array.from({ length: count }, (_, i) => ({ ...client, name: `${client.name}${i + 1}`, entry, group: client.name })),
+      : Array.from({ length: count }, (_, i) => ({
+          ...client,
+          name: `${client.name}${i + 1}`,
+          entry,
+          group: client.name,
+        })),
   );
 }
 

@@ -7,6 +7,7 @@ import type { Scenario } from '../parse-scenario.ts';
 export function checkMachineCount({ document: { clients = [] }, errorAt }: Scenario, others: number): void {
   const first = clients[Math.max(0, NODES_MAX - others)];
   if (others + clients.length <= NODES_MAX) return;
+
   const path = first === undefined ? ['script'] : ['clients', first.entry];
   const fits = NODES_MAX - others - clients.findIndex(({ entry }) => entry === first?.entry);
   const message = `a run can have at most ${formatCount(NODES_MAX)} servers and clients, but this one has ${formatCount(others + clients.length)}`;

@@ -1,12 +1,12 @@
 /** The measurements that a scenario can have, and conditions on them, such as `app has outage below 10s`. */
 import { parseDuration } from '../../base/duration.ts';
+import { parseQuantity, splitQuantity } from '../../base/quantity.ts';
 import { nameCommands } from '../../measurements/command-names.ts';
 import { COMMAND_MEASURES, ELECTIONS, PROGRAM_MEASURES, WORKLOAD_MEASURES } from '../../measurements/measure.ts';
 import type { MeasurementUnit } from '../../text/measurements.ts';
+import { parseCondition } from '../condition.ts';
 import type { Scenario, ScriptLine } from '../parse-scenario.ts';
 import { listMeasuredNames } from '../programs/client-programs.ts';
-import { parseQuantity, splitQuantity } from '../../base/quantity.ts';
-import { parseCondition } from '../condition.ts';
 
 export interface Threshold {
   /** Name of the measurement, such as `app outage`. */
@@ -25,12 +25,15 @@ const THRESHOLD = /^(?:(\S+) (?:has )?)?(\S+) (above|below) (.+)$/;
 export function parseThreshold(text: string): Threshold | null {
   const [, workload, measure, side, written = ''] = THRESHOLD.exec(text.trim()) ?? [];
   if (measure === undefined || (workload !== undefined && !Object.hasOwn(WORKLOAD_MEASURES, measure))) return null;
+
   const name = workload === undefined ? measure : `${workload} ${measure}`;
   const than = side === 'above' ? 'above' : 'below';
   const us = parseDuration(written);
   if (us !== null) return { name, than, unit: 'us', limit: us };
+
   const rate = parseQuantity(written, 'rate');
   if (rate !== null) return { name, than, unit: 'per-second', limit: rate };
+
   const { amount, unit } = splitQuantity(written);
   if (Number.isNaN(amount) || unit !== '') return null;
   return { name, than, unit: measure === 'throughput' ? 'per-second' : 'count', limit: amount };
@@ -38,10 +41,18 @@ export function parseThreshold(text: string): Threshold | null {
 
 type Lines = Pick<Scenario, 'lines' | 'clicks' | 'beatLines' | 'document'>;
 
-/** Like `parseThreshold`, but null for `app has expired below 1` without a workload, because that's then a condition on app's sessions. */
+/**
+ * Like `parseThreshold`, but null for `app has expired below 1` without a workload, because that's then a condition on
+ * app's sessions.
+ */
 export function parseLimit(text: string, scenario: Lines): Threshold | null {
   const threshold = parseThreshold(text);
-  if (threshold === null || (parseCondition(text)?.is === 'expired' && !measurementUnits(scenario).has(threshold.name))) return null;
+  if (
+    threshold === null ||
+    (parseCondition(text)?.is === 'expired' && !measurementUnits(scenario).has(threshold.name))
+  ) {
+    return null;
+  }
 
   const programWork = listMeasuredNames(scenario.document).find((work) => threshold.name.startsWith(`${work} `));
   return programWork === undefined ? threshold : { ...threshold, programWork };
@@ -52,9 +63,15 @@ export function measurementUnits({ lines, clicks, beatLines, document }: Lines):
   const workloads = [...lines, ...beatLines.flat(), ...clicks.map(({ line }) => line)].flatMap(workloadNames);
   return new Map<string, MeasurementUnit>([
     ...lines.flatMap(({ measure }) => (measure === undefined ? [] : [[measure, 'us'] as const])),
-    ...workloads.flatMap((workload) => Object.entries(WORKLOAD_MEASURES).map(([name, [unit]]) => [`${workload} ${name}`, unit] as const)),
-    ...listMeasuredNames(document).flatMap((work) => PROGRAM_MEASURES.map(([name, [unit]]) => [`${work} ${name}`, unit] as const)),
-    ...lines.flatMap(commandNames).flatMap((command) => COMMAND_MEASURES.map(([name, [unit]]) => [`${command} ${name}`, unit] as const)),
+    ...workloads.flatMap((workload) =>
+      Object.entries(WORKLOAD_MEASURES).map(([name, [unit]]) => [`${workload} ${name}`, unit] as const),
+    ),
+    ...listMeasuredNames(document).flatMap((work) =>
+      PROGRAM_MEASURES.map(([name, [unit]]) => [`${work} ${name}`, unit] as const),
+    ),
+    ...lines
+      .flatMap(commandNames)
+      .flatMap((command) => COMMAND_MEASURES.map(([name, [unit]]) => [`${command} ${name}`, unit] as const)),
     [ELECTIONS, 'count'],
   ]);
 }

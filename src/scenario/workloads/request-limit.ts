@@ -29,24 +29,31 @@ export function checkRequestLimit({ document, lines, errorAt }: Scenario): void 
     for (const { name, group } of document.clients ?? []) {
       const ref = clients.find((each) => each === name || each === group);
       if (ref === undefined) continue;
+
       const key = `${name} ${as ?? ref}`;
       const old = running.get(key);
       if (old !== undefined) ended.push({ ...old, to: Math.min(old.to, now) });
       const distinctBytes =
-        commands === undefined ? (old?.distinctBytes ?? 0) : (size * commands.filter(usesCounter).length) / commands.length;
+        commands === undefined
+          ? (old?.distinctBytes ?? 0)
+          : (size * commands.filter(usesCounter).length) / commands.length;
+
       running.set(key, { line, rate, distinctBytes, from: now, to: now + lasts });
     }
   }
+
   const end = document.until ?? Math.min(now, DURATION_DEFAULTS.runUs) + DURATION_DEFAULTS.tailUs;
   const streams = [...ended, ...running.values()];
   const requestsOf = ({ rate, from, to }: Stream): number => (rate * Math.max(0, Math.min(to, end) - from)) / 1e6;
   const requests = streams.reduce((sum, each) => sum + requestsOf(each), 0);
   const bytes = streams.reduce((sum, each) => sum + requestsOf(each) * each.distinctBytes, 0);
   if (requests <= REQUESTS_MAX && bytes <= DISTINCT_BYTES_MAX) return;
+
   const { line } = streams.reduce((most, each) => (requestsOf(each) > requestsOf(most) ? each : most));
   const problem =
     requests > REQUESTS_MAX
       ? `a run can have at most ${formatCount(REQUESTS_MAX)} workload requests, but this one would have ${formatCount(requests)}. Lower the rate or the time`
       : `a run can write at most 1 GB of data that contains $n, but this one would write ${formatCount(bytes / 1e6)} MB. Leave out $n, or lower the size, the rate, or the time`;
+
   throw errorAt([...line.path, 'rate'], problem, { value: '1/s' });
 }

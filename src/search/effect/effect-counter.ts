@@ -1,6 +1,6 @@
 /**
- * Counts what the user's bugs do to the runs of one chunk. A function shows its effect by answering differently. A plain value can be read without
- * mattering, so the chunk's first run that reads one is repeated without that bug.
+ * Counts what the user's bugs do to the runs of one chunk. A function shows its effect by answering differently. A
+ * plain value can be read without mattering, so the chunk's first run that reads one is repeated without that bug.
  */
 import { findMutation } from '../../mutations/catalog.ts';
 import { editedPoints } from '../../mutations/custom-mutations.ts';
@@ -28,13 +28,20 @@ type RunAttempt = (run: () => FinishedRun, seed: number) => boolean;
 /** Seeds up to this one are all in the sample, so that a short hunt doesn't rest on a single rerun. */
 const LAST_SEED_ALWAYS_SAMPLED = 3;
 
-export function makeEffectCounter(settings: HuntSettings, hashesWholeRuns: boolean, attempt: RunAttempt): EffectCounter {
+export function makeEffectCounter(
+  settings: HuntSettings,
+  hashesWholeRuns: boolean,
+  attempt: RunAttempt,
+): EffectCounter {
   const bugs = listCountedBugs(settings);
-  const unsampled = new Set(bugs.filter((bug) => !bug.rules.every(hasComparableAnswers) && canRunWithout(settings, bug)));
+  const unsampled = new Set(
+    bugs.filter((bug) => !bug.rules.every(hasComparableAnswers) && canRunWithout(settings, bug)),
+  );
   const neededHashes = (): RunRecorder['hashes'] => {
     if (hashesWholeRuns) return 'all';
     return unsampled.size > 0 ? 'once consulted' : 'none';
   };
+
   const recorder = makeRunRecorder(
     bugs.flatMap(({ rules }) => rules),
     neededHashes(),
@@ -45,6 +52,7 @@ export function makeEffectCounter(settings: HuntSettings, hashesWholeRuns: boole
     // Blaming the bug has already taken a run without it.
     if (find?.mutations.includes(bug.id) === true) return [compareTrace(seed, true)];
     if (!unsampled.has(bug)) return [];
+
     if (seed >= LAST_SEED_ALWAYS_SAMPLED) unsampled.delete(bug);
 
     const other = makeRunRecorder(recorder.rules, recorder.hashes);
@@ -67,6 +75,7 @@ export function makeEffectCounter(settings: HuntSettings, hashesWholeRuns: boole
     recorder.hashes = neededHashes();
     return effects;
   };
+
   return { recorder, count };
 }
 

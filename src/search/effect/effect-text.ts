@@ -1,17 +1,32 @@
 /** Words the counts of affected runs, for the command and the Hunt page. */
 import { formatCount, joinWithAnd, pluralize } from '../../base/english.ts';
 import { isCustomMutation } from '../../mutations/custom-mutations.ts';
-import { listUntestedRules, type BugEffect, type EffectCounts, type RuleCount, type TraceComparison } from './effect.ts';
+import {
+  listUntestedRules,
+  type BugEffect,
+  type EffectCounts,
+  type RuleCount,
+  type TraceComparison,
+} from './effect.ts';
 
-/** Returns a paragraph for each change. `allRuns` includes the runs that weren't counted, such as those that an earlier version saved. */
+/**
+ * Returns a paragraph for each change. `allRuns` includes the runs that weren't counted, such as those that an earlier
+ * version saved.
+ */
 export function describeEffects({ effects = [], against }: EffectCounts, allRuns: number): string[] {
-  const outOf = (runs: number): string => (runs < allRuns ? `the ${pluralize(runs, 'counted run')}` : pluralize(runs, 'run'));
+  const outOf = (runs: number): string =>
+    runs < allRuns ? `the ${pluralize(runs, 'counted run')}` : pluralize(runs, 'run');
   const paragraphs = effects.map(({ bug, runs, rules, reruns }) => {
     const label = effects.length > 1 ? [`${bug}:`] : [];
-    return [...label, ...rules.map((rule) => describeRule(rule, outOf(runs))), ...describeReruns(bug, reruns)].join(' ');
+    return [...label, ...rules.map((rule) => describeRule(rule, outOf(runs))), ...describeReruns(bug, reruns)].join(
+      ' ',
+    );
   });
   if (against === undefined) return paragraphs;
-  return [...paragraphs, `Your edit changed ${countOrNone(against.differed)} of ${outOf(against.runs)}${firstSeedText(against)}.`];
+  return [
+    ...paragraphs,
+    `Your edit changed ${countOrNone(against.differed)} of ${outOf(against.runs)}${firstSeedText(against)}.`,
+  ];
 }
 
 /** Returns the verdict of a hunt that found nothing, without a final period. Null if each change affected some run. */

@@ -90,9 +90,14 @@ export function sumEffectCounts(parts: readonly EffectCounts[]): EffectCounts {
   };
 }
 
-/** Returns the rules that leave a hunt inconclusive. A known bug's rules make one mistake together, but each of the user's may be its own. */
+/**
+ * Returns the rules that leave a hunt inconclusive. A known bug's rules make one mistake together, but each of the
+ * user's may be its own.
+ */
 export function listUntestedRules({ bug, rules, reruns }: BugEffect): RuleCount[] {
-  const untested = rules.filter(({ consulted, answeredDifferently }) => consulted === 0 || (answeredDifferently ?? reruns.differed) === 0);
+  const untested = rules.filter(
+    ({ consulted, answeredDifferently }) => consulted === 0 || (answeredDifferently ?? reruns.differed) === 0,
+  );
   return isCustomMutation(bug) || untested.length === rules.length ? untested : [];
 }
 
@@ -116,7 +121,11 @@ function changedSeedsOf(parts: readonly EditEffect[]): number[] {
 function sumForRule(rule: string, all: readonly RuleCount[]): RuleCount {
   const parts = all.filter((each) => each.rule === rule);
   const answers = parts.flatMap(({ answeredDifferently }) => answeredDifferently ?? []);
-  return { rule, consulted: sum(parts.map(({ consulted }) => consulted)), answeredDifferently: answers.length === 0 ? null : sum(answers) };
+  return {
+    rule,
+    consulted: sum(parts.map(({ consulted }) => consulted)),
+    answeredDifferently: answers.length === 0 ? null : sum(answers),
+  };
 }
 
 function sum(numbers: readonly number[]): number {

@@ -5,7 +5,12 @@ import { rollEvent } from '../../kernel/trace-hash.ts';
 import type { EventRecord } from '../../kernel/world.ts';
 
 /** Notes that report what a client's application gets to see. */
-export const CLIENT_RESULTS: ReadonlySet<string> = new Set(['client-returned', 'client-sequence-done', 'client-event', 'client-state']);
+export const CLIENT_RESULTS: ReadonlySet<string> = new Set([
+  'client-returned',
+  'client-sequence-done',
+  'client-event',
+  'client-state',
+]);
 
 export function addToRunHash(hash: Hash64, record: EventRecord): void {
   rollEvent(hash, record);

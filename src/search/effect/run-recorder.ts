@@ -15,7 +15,10 @@ export interface RunRecord {
 
 export interface RunRecorder {
   readonly rules: readonly DecisionPoint[];
-  /** Which events enter the hash. Runs with and without a change are the same until they consult it, so comparing them can skip that part. */
+  /**
+   * Which events enter the hash. Runs with and without a change are the same until they consult it, so comparing them
+   * can skip that part.
+   */
   hashes: 'all' | 'once consulted' | 'none';
   /** The current run's. */
   record: RunRecord;
@@ -23,7 +26,10 @@ export interface RunRecorder {
 
 type RuleFunction = (...args: readonly unknown[]) => unknown;
 
-export function makeRunRecorder(rules: readonly DecisionPoint[] = [], hashes: RunRecorder['hashes'] = 'none'): RunRecorder {
+export function makeRunRecorder(
+  rules: readonly DecisionPoint[] = [],
+  hashes: RunRecorder['hashes'] = 'none',
+): RunRecorder {
   return { rules, hashes, record: makeRunRecord() };
 }
 
@@ -37,19 +43,32 @@ export function makeRunRecord(start?: RunRecord): RunRecord {
 }
 
 export function recordEvent({ hashes, record }: RunRecorder, world: World): void {
-  if (hashes === 'all' || (hashes === 'once consulted' && record.consulted.size > 0)) addToRunHash(record.hash, world.record);
+  if (hashes === 'all' || (hashes === 'once consulted' && record.consulted.size > 0)) {
+    addToRunHash(record.hash, world.record);
+  }
 }
 
-/** Whether a rule is a function whose answer can be compared with ZooKeeper's. The client's functions return programs, which can't. */
+/**
+ * Whether a rule is a function whose answer can be compared with ZooKeeper's. The client's functions return programs,
+ * which can't.
+ */
 export function hasComparableAnswers({ layer, name }: DecisionPoint): boolean {
   return layer !== 'client' && isFunction(Reflect.get(BUG_FREE_DECISIONS[layer], name));
 }
 
-/** Returns a table that gives the same answers. Only the recorder's rules are wrapped, because servers read the others at almost every event. */
+/**
+ * Returns a table that gives the same answers. Only the recorder's rules are wrapped, because servers read the others
+ * at almost every event.
+ */
 export function withRecordedRules(recorder: RunRecorder, table: DecisionTable): DecisionTable {
   if (recorder.rules.length === 0) return table;
 
-  const made = { zab: { ...table.zab }, server: { ...table.server }, client: { ...table.client }, kernel: { ...table.kernel } };
+  const made = {
+    zab: { ...table.zab },
+    server: { ...table.server },
+    client: { ...table.client },
+    kernel: { ...table.kernel },
+  };
   for (const point of recorder.rules) {
     const { layer, name } = point;
     const value: unknown = Reflect.get(table[layer], name);
@@ -58,13 +77,23 @@ export function withRecordedRules(recorder: RunRecorder, table: DecisionTable): 
       recorder.record.consulted.add(name);
       return value;
     };
+
     const isCompared = hasComparableAnswers(point) && isFunction(value) && isFunction(original);
-    Object.defineProperty(made[layer], name, isCompared ? { value: recordAnswers(recorder, name, value, original) } : { get });
+    Object.defineProperty(
+      made[layer],
+      name,
+      isCompared ? { value: recordAnswers(recorder, name, value, original) } : { get },
+    );
   }
   return made;
 }
 
-function recordAnswers(recorder: RunRecorder, name: string, changed: RuleFunction, original: RuleFunction): RuleFunction {
+function recordAnswers(
+  recorder: RunRecorder,
+  name: string,
+  changed: RuleFunction,
+  original: RuleFunction,
+): RuleFunction {
   return (...args) => {
     const { consulted, answeredDifferently } = recorder.record;
     if (answeredDifferently.has(name)) return changed(...args);
@@ -83,8 +112,11 @@ function isSameAnswer(expected: unknown, answer: unknown): boolean {
   if (typeof expected === 'boolean') return expected === Boolean(answer);
   if (typeof expected !== 'object' || typeof answer !== 'object' || expected === null || answer === null) return false;
   if (Array.isArray(expected) && expected.length !== Reflect.get(answer, 'length')) return false;
+
   // A sync plan's `row` only names the branch that made it.
-  return Object.entries(expected).every(([key, value]) => key === 'row' || isSameAnswer(value, Reflect.get(answer, key)));
+  return Object.entries(expected).every(
+    ([key, value]) => key === 'row' || isSameAnswer(value, Reflect.get(answer, key)),
+  );
 }
 
 function isFunction(value: unknown): value is RuleFunction {

@@ -55,15 +55,24 @@ function listPlanScenarios(plan: HuntPlan, settings: HuntSettings): SeedScenario
   const probes: Probe[] = [];
   const onProbeEvent = (world: World): void => {
     if (probes.at(-1)?.world !== world) probes.push({ world, firstEvent: world.events, acts: [] });
-    for (const note of notesOf(world.record))
-      if (note.type === 'acted' && affectsRun(note)) probes.at(-1)?.acts.push({ event: world.events, at: world.now, action: note.action });
+    for (const note of notesOf(world.record)) {
+      if (note.type === 'acted' && affectsRun(note)) {
+        probes.at(-1)?.acts.push({ event: world.events, at: world.now, action: note.action });
+      }
+    }
   };
-  const hunted = runHuntPlan(plan, decisionsForBugs(settings), { stops: true, properties: checkedProperties(settings), onProbeEvent });
+
+  const hunted = runHuntPlan(plan, decisionsForBugs(settings), {
+    stops: true,
+    properties: checkedProperties(settings),
+    onProbeEvent,
+  });
 
   const writeProbe = ({ world, firstEvent, acts }: Probe): PlainMapping => {
     const before = hunted.acts.filter(({ event }) => event < firstEvent);
     return writeScenario({ ...hunted, acts: [...before, ...acts], virtualUs: world.now }, settings);
   };
+
   return { runs: [() => writeScenario(hunted, settings)], forks: probes.map((probe) => () => writeProbe(probe)) };
 }
 

@@ -36,7 +36,9 @@ export function listUntestedBugs(
     .filter((effect) => listUntestedRules(effect).length > 0)
     .map((effect) => {
       const { bug } = effect;
-      const best = listCandidates(effect, script).find(({ scenario, needsTrial }) => !needsTrial || isAltered({ bug, scenario }));
+      const best = listCandidates(effect, script).find(
+        ({ scenario, needsTrial }) => !needsTrial || isAltered({ bug, scenario }),
+      );
       return { bug, suggestion: best === undefined ? null : { scenario: best.scenario, rule: best.rule } };
     });
 }
@@ -44,7 +46,9 @@ export function listUntestedBugs(
 /** Returns every trial that listUntestedBugs may ask about. */
 export function listScenarioTrials(effects: readonly BugEffect[], script: string | undefined): ScenarioTrial[] {
   return effects.flatMap((effect) =>
-    listCandidates(effect, script).flatMap(({ scenario, needsTrial }) => (needsTrial ? [{ bug: effect.bug, scenario }] : [])),
+    listCandidates(effect, script).flatMap(({ scenario, needsTrial }) =>
+      needsTrial ? [{ bug: effect.bug, scenario }] : [],
+    ),
   );
 }
 
@@ -54,7 +58,10 @@ export function withEnablingBugs(ids: readonly string[]): string[] {
 }
 
 /** Returns the bug's own scenario, and then those of its untested rules, the least consulted first. */
-function listCandidates(effect: BugEffect, script: string | undefined): (ScenarioSuggestion & { readonly needsTrial: boolean })[] {
+function listCandidates(
+  effect: BugEffect,
+  script: string | undefined,
+): (ScenarioSuggestion & { readonly needsTrial: boolean })[] {
   const ownScenario = bugScenarioId({ id: effect.bug });
   // If the script already consults a rule, only the user knows what else it takes.
   const unreached = listUntestedRules(effect).filter(({ consulted }) => script === undefined || consulted === 0);
@@ -63,7 +70,11 @@ function listCandidates(effect: BugEffect, script: string | undefined): (Scenari
     .flatMap(({ rule, consulted }) => {
       // Random runs consult a common rule too, so a scenario has to do more than that.
       const isCommon = consulted * RARE_ONE_IN > effect.runs;
-      return (SCENARIOS_BY_RULE.get(rule) ?? []).map((scenario) => ({ scenario, rule, needsTrial: isCommon && scenario !== ownScenario }));
+      return (SCENARIOS_BY_RULE.get(rule) ?? []).map((scenario) => ({
+        scenario,
+        rule,
+        needsTrial: isCommon && scenario !== ownScenario,
+      }));
     })
     .toSorted((a, b) => Number(b.scenario === ownScenario) - Number(a.scenario === ownScenario));
 }

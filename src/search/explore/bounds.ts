@@ -2,7 +2,16 @@
 import type { ExplorationSettings } from '../../scenario/document.ts';
 
 /** Kinds of events with a limited number of uses on each path. */
-export const BUDGET_KINDS = ['crashes', 'powerLosses', 'restarts', 'breaks', 'partitions', 'timeouts', 'waits', 'transactions'] as const;
+export const BUDGET_KINDS = [
+  'crashes',
+  'powerLosses',
+  'restarts',
+  'breaks',
+  'partitions',
+  'timeouts',
+  'waits',
+  'transactions',
+] as const;
 export type BudgetKind = (typeof BUDGET_KINDS)[number];
 
 export interface ExplorationBounds extends Readonly<Record<BudgetKind, number>> {

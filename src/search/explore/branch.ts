@@ -1,4 +1,7 @@
-/** A copy of an explored world that really runs its moves, without the explorer's caches, so that its times are those of the saved run. */
+/**
+ * A copy of an explored world that really runs its moves, without the explorer's caches, so that its times are those of
+ * the saved run.
+ */
 import { notesOf } from '../../actions/note.ts';
 import { forkEnsemble } from '../../ensemble/ensemble.ts';
 import { beginChoosing, endChoosing } from '../../kernel/manual-scheduling.ts';
@@ -33,6 +36,7 @@ export function forkBranch({ model: from, spent, schedule, waitingSince }: Reado
     const answers = notesOf(record).flatMap((note) => answerOf(note, nodes[record.node]?.name ?? '', model) ?? []);
     branch.spent = usageAfterMove(branch.spent, null, answers);
   };
+
   return branch;
 }
 

@@ -28,17 +28,25 @@ export function listZnodeExpectations({ document, lines }: Scenario, prefix: num
   return (document.expect ?? []).flatMap((expected) => {
     const text = 'state' in expected && !('before' in expected) ? expectedCondition(expected) : null;
     const condition = text === null ? null : parseCondition(text);
-    return text !== null && condition !== null && ['node', 'fact'].includes(affirmed(condition).is) ? { text, condition } : [];
+    return text !== null && condition !== null && ['node', 'fact'].includes(affirmed(condition).is)
+      ? { text, condition }
+      : [];
   });
 }
 
 /** Describes the final state that the model's world is in. */
-export function describeClientResult({ run, lines, expectations }: ExplorationModel, { seen, done }: PathUsage): ClientResult {
+export function describeClientResult(
+  { run, lines, expectations }: ExplorationModel,
+  { seen, done }: PathUsage,
+): ClientResult {
   const calls = lines.flatMap((sequence, i) =>
     sequence.flatMap(({ line: { line, call } }, at) =>
-      line.verb === 'operation' ? { line, reply: seen.find((each) => each.call === call), isSent: at < (done[i] ?? 0) } : [],
+      line.verb === 'operation'
+        ? { line, reply: seen.find((each) => each.call === call), isSent: at < (done[i] ?? 0) }
+        : [],
     ),
   );
+
   const pending = calls.filter(({ reply }) => reply === undefined);
   const clients = run.ensemble.clients.map(({ name }) => ({
     name,
@@ -49,11 +57,15 @@ export function describeClientResult({ run, lines, expectations }: ExplorationMo
       ),
     ],
   }));
+
   const place = run.scenario.placeOf(['expect']);
   const unmet =
     pending.length > 0
       ? []
-      : expectations.filter(({ text, condition }) => !evaluateStateExpectation(run.ensemble, condition, text, place).ok);
+      : expectations.filter(
+          ({ text, condition }) => !evaluateStateExpectation(run.ensemble, condition, text, place).ok,
+        );
+
   return {
     clients: clients.filter(({ sees }) => sees.length > 0),
     isPending: pending.length > 0,

@@ -1,16 +1,16 @@
 /**
- * Layout of the world's parts (the separately hashed pieces of simulator state): their slots, their owners, and the connections made so
- * far. The parts don't contain this information themselves. A cached effect can be applied to another state only if the slots mean the same
- * there.
+ * Layout of the world's parts (the separately hashed pieces of simulator state): their slots, their owners, and the
+ * connections made so far. The parts don't contain this information themselves. A cached effect can be applied to
+ * another state only if the slots mean the same there.
  */
 import { assert } from '../../base/assert.ts';
 import { makeHash, roll, rollText, type Hash64 } from '../../base/hash.ts';
+import { peek, type Parts } from '../../base/parts.ts';
 import { DISK, FILE, type DiskPart, type FilePart } from '../../kernel/disk-state.ts';
+import { DRIVER } from '../../kernel/driver.ts';
 import { LINK, LINKS, NETWORK, type LinkPart, type LinksPart } from '../../kernel/network-state.ts';
 import { NODE } from '../../kernel/node-state.ts';
-import { DRIVER } from '../../kernel/driver.ts';
 import { THREAD, type ThreadPart } from '../../kernel/thread-state.ts';
-import { peek, type Parts } from '../../base/parts.ts';
 import type { World } from '../../kernel/world.ts';
 
 /** Owner of the parts that all nodes can see: the nodes' process records, the network, and the driver. */
@@ -30,7 +30,10 @@ export interface SlotLayout {
 
 export type SlotLayoutCache = Map<number, SlotLayout>;
 
-/** Returns the world's slot layout, shared with any equal one. `ownerOf` gives a slot's owning node if its contents don't say. */
+/**
+ * Returns the world's slot layout, shared with any equal one. `ownerOf` gives a slot's owning node if its contents
+ * don't say.
+ */
 export function internLayout(layouts: SlotLayoutCache, world: World, ownerOf: (slot: number) => number): SlotLayout {
   const { kinds } = world.parts;
   const owners: number[] = [];
@@ -42,6 +45,7 @@ export function internLayout(layouts: SlotLayoutCache, world: World, ownerOf: (s
     lanes.lo ^= kind?.tag ?? 0;
     roll(lanes, owner);
   }
+
   const links = peek(world.parts, world.links);
   hashLinks(lanes, links);
   const name = hashToMapKey(lanes);
@@ -50,6 +54,7 @@ export function internLayout(layouts: SlotLayoutCache, world: World, ownerOf: (s
     assert(known.lanes.hi === lanes.hi, 'no two layouts share 53 bits');
     return known;
   }
+
   const made = { kinds, owners, lanes, links: linksByNode(owners, links, world.nodes.length) };
   layouts.set(name, made);
   return made;
@@ -95,6 +100,7 @@ function storedOwner({ parts, nodes }: World, slot: number): number | undefined 
   if (kind === FILE) return peek<FilePart>(parts, slot).node;
   if (kind === NODE || kind === NETWORK || kind === LINKS || kind === DRIVER) return COMMON_OWNER;
   if (kind !== LINK) return undefined;
+
   const { ends } = peek<LinkPart>(parts, slot);
   return CONNECTION_OWNER_BASE - (ends[0].node * nodes.length + ends[1].node);
 }

@@ -1,6 +1,7 @@
 /**
- * One node's view of an explored state. An event accesses only the state of its own node, that node's connections, and what all nodes
- * share, such as the network. A node's possible events depend on nothing else, so they're computed once for each distinct view.
+ * One node's view of an explored state. An event accesses only the state of its own node, that node's connections, and
+ * what all nodes share, such as the network. A node's possible events depend on nothing else, so they're computed once
+ * for each distinct view.
  */
 import { assert } from '../../base/assert.ts';
 import { makeHash, roll, type Hash64 } from '../../base/hash.ts';
@@ -32,7 +33,10 @@ export type LocalStateCache = Map<number, NodeLocalState>;
 
 const localStateHash = makeHash();
 
-/** Returns a node's cached local state, given the hashes of its own state and of the state that all nodes share, and the time. */
+/**
+ * Returns a node's cached local state, given the hashes of its own state and of the state that all nodes share, and the
+ * time.
+ */
 export function internLocalState(
   locals: LocalStateCache,
   node: number,
@@ -54,6 +58,7 @@ export function internLocalState(
     assert(known.hi === localStateHash.hi, 'no two sides of states share 53 bits');
     return known;
   }
+
   const made: NodeLocalState = { node, ownLo, ownHi, hi: localStateHash.hi, view: null, acts: new Map() };
   locals.set(name, made);
   return made;
@@ -71,7 +76,9 @@ export function cachedMoveRefFor({ acts }: NodeLocalState, act: ExternalMove): C
 /** Returns one hash sum per node, over the state that it can access, followed by one for the state that all nodes share. */
 export function hashSumsByNode({ hashes }: PartsImage, { owners }: SlotLayout, nodes: number): number[] {
   const sums = emptyHashSums(nodes);
-  for (let slot = 0; slot < hashes.length; slot++) addPartHash(sums, owners[slot] ?? COMMON_OWNER, hashes[slot] ?? null, slot, 1);
+  for (let slot = 0; slot < hashes.length; slot++) {
+    addPartHash(sums, owners[slot] ?? COMMON_OWNER, hashes[slot] ?? null, slot, 1);
+  }
   return sums;
 }
 
@@ -81,7 +88,10 @@ export function emptyHashSums(nodes: number): number[] {
 
 const partHash = makeHash();
 
-/** Adds the hash of a piece of state and its slot number to the sum of each node that can access it. Subtracts it if `sign` is -1. */
+/**
+ * Adds the hash of a piece of state and its slot number to the sum of each node that can access it. Subtracts it if
+ * `sign` is -1.
+ */
 export function addPartHash(sums: number[], owner: number, hash: Hash64 | null, slot: number, sign: 1 | -1): void {
   if (hash === null) return;
   partHash.lo = hash.lo;

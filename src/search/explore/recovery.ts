@@ -1,6 +1,7 @@
 /**
- * Takes a world through the recovery from a fault, without branching inside the election. It runs by its clock, as in an ordinary run, so the
- * recovery has one timing. At each change that a client could notice, a request or another fault may come.
+ * Takes a world through the recovery from a fault, without branching inside the election. It runs by its clock, as in
+ * an ordinary run, so the recovery has one timing. At each change that a client could notice, a request or another
+ * fault may come.
  */
 import { hashPlain, makeHash } from '../../base/hash.ts';
 import { peek } from '../../base/parts.ts';
@@ -24,10 +25,15 @@ const SETTLE_US = 10_000;
 const TIME_FIELDS: ReadonlySet<string> = new Set(['timeMs', 'digest']);
 
 /**
- * Yields the quiet worlds that can follow, ready to be explored, and null after each bit of work. `isNew` is true once for each key.
- * A request is tried when it becomes possible, and again once all is quiet. `earlier` are the moves that were possible before `start`.
+ * Yields the quiet worlds that can follow, ready to be explored, and null after each bit of work. `isNew` is true once
+ * for each key. A request is tried when it becomes possible, and again once all is quiet. `earlier` are the moves that
+ * were possible before `start`.
  */
-export function* recover(start: Branch, isNew: (key: string) => boolean, earlier = listMoves(start)): Generator<Branch | null> {
+export function* recover(
+  start: Branch,
+  isNew: (key: string) => boolean,
+  earlier = listMoves(start),
+): Generator<Branch | null> {
   const ownKeys = new Set<string>();
   let branch = start;
   let before = earlier;
@@ -36,6 +42,7 @@ export function* recover(start: Branch, isNew: (key: string) => boolean, earlier
     const key = recoveryKey(branch.model, branch.spent);
     const hasJoinedAnother = changes > 0 && !ownKeys.has(key) && !isNew(`change ${key}`);
     if (hasJoinedAnother) return;
+
     if (changes > 0) ownKeys.add(key);
 
     const moves = listMoves(branch);
@@ -47,6 +54,7 @@ export function* recover(start: Branch, isNew: (key: string) => boolean, earlier
     const changed = runToNextChange(branch);
     yield null;
     if (changed === null) break;
+
     branch = changed;
     before = moves;
   }
@@ -55,9 +63,14 @@ export function* recover(start: Branch, isNew: (key: string) => boolean, earlier
   if (isNew(`quiet ${recoveryKey(branch.model, branch.spent)}`)) yield branch;
 }
 
-function* recoverAfterMove(branch: Branch, move: ExternalMove, isNew: (key: string) => boolean): Generator<Branch | null> {
+function* recoverAfterMove(
+  branch: Branch,
+  move: ExternalMove,
+  isNew: (key: string) => boolean,
+): Generator<Branch | null> {
   const fork = forkBranch(branch);
   endWait(fork);
+
   // Ending the wait can deliver a reply, which takes its line away.
   if (fork.spent !== branch.spent) return;
 
@@ -76,7 +89,8 @@ export function runToNextChange(from: Branch): Branch | null {
   const { world } = ensemble;
   const { spent } = branch;
   const before = describeAvailability(ensemble);
-  const hasChanged = (): boolean => branch.spent !== spent || (world.record.notes.length > 0 && describeAvailability(ensemble) !== before);
+  const hasChanged = (): boolean =>
+    branch.spent !== spent || (world.record.notes.length > 0 && describeAvailability(ensemble) !== before);
 
   beginWait(branch);
   const end = world.now + quietUs(ensemble);
@@ -119,7 +133,9 @@ function describeAvailability({ world, servers, clients }: Ensemble): string {
 /** Returns how long nothing must change until every timeout that a fault started has run out, even by the slowest clock. */
 function quietUs(ensemble: Ensemble): number {
   const { world, servers, clients } = ensemble;
-  const ticksMs = servers.map(({ node }) => specOfServer(world, node).zoo).map(({ syncLimit, tickTimeMs }) => (syncLimit + 2) * tickTimeMs);
+  const ticksMs = servers
+    .map(({ node }) => specOfServer(world, node).zoo)
+    .map(({ syncLimit, tickTimeMs }) => (syncLimit + 2) * tickTimeMs);
   const sessionsMs = clients.map(({ client }) => 1.5 * peek(world.parts, client).timeoutMs);
   const percents = world.nodes.map(({ index }) => peek(world.parts, nodeOf(world, index).part).clock?.percent ?? 100);
   const timeoutUs = (1000 * Math.max(...ticksMs, ...sessionsMs) * 100) / Math.min(100, ...percents);

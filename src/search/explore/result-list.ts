@@ -40,8 +40,8 @@ interface RecoveryList {
 }
 
 /**
- * Starts the list across a recovery. It has a model and a limit of its own, and leaves the search for violations alone. Its default mode is
- * coarse, because even three requests rarely finish in fine mode.
+ * Starts the list across a recovery. It has a model and a limit of its own, and leaves the search for violations alone.
+ * Its default mode is coarse, because even three requests rarely finish in fine mode.
  */
 export function startRecoveryList(scenario: Scenario, given: RunOptions, bounds: BoundOverrides): RecoveryList {
   const options = { ...given, mode: given.mode ?? scenario.document.mode ?? 'coarse' };
@@ -54,6 +54,7 @@ export function startRecoveryList(scenario: Scenario, given: RunOptions, bounds:
     if (!startsTooEarly(own.model)) yield* own.slices;
     yield* searchPlacements(search, own, options, overrides);
   }
+
   return { model, search, slices: slices() };
 }
 
@@ -67,6 +68,7 @@ export function* searchPlacements(
   const original = own.model;
   const waits = startsTooEarly(original);
   if (!waits && own.progress().stopped !== null) return;
+
   let states = original.bounds.states - (waits ? 0 : own.progress().states);
   const build = (place: () => Scenario): ExplorationModel | null => {
     try {
@@ -77,17 +79,26 @@ export function* searchPlacements(
       throw error;
     }
   };
+
   const base = waits ? build(() => placeClients(original, new Map(), true)) : original;
   if (base === null) return;
+
   let isEveryTried = base.seating.servers.length > 0 || listFreeClients(base).length === 0;
   for (const placement of listPlacements(base)) {
-    const isOwn = !waits && original.seating.clients.every(({ name, server }) => (placement.get(name) ?? server) === server);
+    const isOwn =
+      !waits && original.seating.clients.every(({ name, server }) => (placement.get(name) ?? server) === server);
     if (isOwn) continue;
+
     const placed = build(() => placeClients(original, placement, waits));
     // A client connects at another time when its servers change.
-    const model = placed !== null && !waits && startsTooEarly(placed) ? build(() => placeClients(original, placement, true)) : placed;
+    const model =
+      placed !== null && !waits && startsTooEarly(placed)
+        ? build(() => placeClients(original, placement, true))
+        : placed;
+
     isEveryTried &&= model !== null;
     if (model === null) continue;
+
     // The scenario's own calls are pending only because it starts too early.
     if (waits && search.sources[0] === own) search.sources.shift();
     const source = startResultSource(model);
@@ -96,18 +107,20 @@ export function* searchPlacements(
     states -= source.progress().states;
     if (states <= 0) return;
   }
+
   search.isOver = isEveryTried;
 }
 
 export function listResults({ sources, isOver }: ResultSearch): ResultList {
   const finished = sources.filter((each) => each.progress().stopped === null);
   const results = new Map<string, ListedResult>();
-  for (const source of sources)
+  for (const source of sources) {
     for (const [key, each] of source.results) {
       if (each.result.misses.length <= (results.get(key)?.result.misses.length ?? -1)) continue;
       const isEverywhere = finished.every((other) => other.results.has(key));
       results.set(key, { ...each, model: source.model, isEverywhere });
     }
+  }
   return {
     results: [...results.values()].toSorted((a, b) => (resultKey(a.result) < resultKey(b.result) ? -1 : 1)),
     models: sources.map(({ model }) => model),

@@ -1,6 +1,6 @@
 /**
- * A search that finds results for one placement of the clients. Across a fault, it tries every order up to the fault, lets the world
- * recover by its clock (recovery.ts), and then tries every order again.
+ * A search that finds results for one placement of the clients. Across a fault, it tries every order up to the fault,
+ * lets the world recover by its clock (recovery.ts), and then tries every order again.
  */
 import type { Violation } from '../../properties/catalog.ts';
 import { applyMove, forkBranch, type Branch } from './branch.ts';
@@ -79,17 +79,24 @@ function* searchFrom(search: RecoverySearch, start: Branch, statesMax: number): 
   for (const quiet of recoverDeferredPaths(search, start, exploration)) {
     search.states += STATES_PER_CHANGE;
     if (search.states >= statesMax) return 'states';
+
     yield;
 
     const later = quiet === null ? null : yield* searchFrom(search, quiet, statesMax);
     if (endsSearch(later)) return later;
+
     cutBy ??= later;
   }
+
   return cutBy;
 }
 
 /** Yields as `recover` does. A path that time doesn't change ends with its requests pending. */
-function* recoverDeferredPaths(search: RecoverySearch, start: Branch, exploration: RunningExploration): Generator<Branch | null> {
+function* recoverDeferredPaths(
+  search: RecoverySearch,
+  start: Branch,
+  exploration: RunningExploration,
+): Generator<Branch | null> {
   for (const { moves, isStuck } of exploration.search.deferred) {
     const branch = forkBranch(start);
     for (const move of moves) applyMove(branch, move);
@@ -101,13 +108,23 @@ function* recoverDeferredPaths(search: RecoverySearch, start: Branch, exploratio
 }
 
 /** Tries every order up to the next fault. `start` stays untouched, for the recoveries to begin from. */
-function* exploreQuietWorld(search: RecoverySearch, start: Branch, states: number): Generator<void, RunningExploration> {
+function* exploreQuietWorld(
+  search: RecoverySearch,
+  start: Branch,
+  states: number,
+): Generator<void, RunningExploration> {
   const { model, spent, schedule: before } = forkBranch(start);
-  const exploration = startExploration({ ...model, bounds: { ...model.bounds, states } }, { spent, isNewRecovery: search.isNew });
+  const exploration = startExploration(
+    { ...model, bounds: { ...model.bounds, states } },
+    { spent, isNewRecovery: search.isNew },
+  );
+
   yield* exploration.slices;
 
   search.states += exploration.search.seen.size;
-  for (const { result, schedule } of exploration.search.results.values())
+  for (const { result, schedule } of exploration.search.results.values()) {
     keepResult(search.results, result, () => [...before, ...schedule()]);
+  }
+
   return exploration;
 }

@@ -1,4 +1,7 @@
-/** Set of 64-bit keys in typed arrays with open addressing. A slot takes eight bytes and no object, so that millions of states fit into memory. */
+/**
+ * Set of 64-bit keys in typed arrays with open addressing. A slot takes eight bytes and no object, so that millions of
+ * states fit into memory.
+ */
 import { assert } from '../../base/assert.ts';
 
 export interface StateSet {
@@ -24,6 +27,7 @@ export function addState(set: StateSet, lo: number, hi: number): boolean {
     set.size += 1;
     return true;
   }
+
   if (!insertKey(set, lo, hi)) return false;
   set.size += 1;
   if (set.size * 3 > set.lo.length * 2) grow(set);
@@ -38,6 +42,7 @@ function insertKey({ lo: los, hi: his }: StateSet, lo: number, hi: number): bool
     if (los[at] === lo && his[at] === hi) return false;
     at = (at + 1) & mask;
   }
+
   los[at] = lo;
   his[at] = hi;
   return true;

@@ -1,5 +1,9 @@
-/** Draws single faults for a hunt of an application: in the clients that allow them, in the network, and in ZooKeeper's servers. */
+/**
+ * Draws single faults for a hunt of an application: in the clients that allow them, in the network, and in ZooKeeper's
+ * servers.
+ */
 import { allowsFault, asWritten, CLIENT_FAULTS, SERVER_FAULTS } from '../../actions/chaos-faults.ts';
+import { establishedLeader } from '../../actions/server-ref.ts';
 import type { FaultLine } from '../../actions/verbs/chaos.ts';
 import { formatDuration } from '../../base/duration.ts';
 import { peek } from '../../base/parts.ts';
@@ -7,7 +11,6 @@ import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { clientRefAt } from '../../ensemble/memory.ts';
 import type { ClientFaultKind, ClientOptions } from '../../ensemble/spec.ts';
 import { currentServers } from '../../ensemble/views.ts';
-import { establishedLeader } from '../../actions/server-ref.ts';
 import { pickFrom, type RandomInt } from '../strategies/plan.ts';
 
 export interface ApplicationProcess extends ClientOptions {
@@ -37,7 +40,16 @@ const CLIENT_KINDS: readonly ClientFaultKind[] = [
   'disconnect',
   'expire',
 ];
-const OUTSIDE_KINDS = ['isolate-client', 'slow-client', 'crash', 'power', 'pause', 'partition', 'lag', 'outage'] as const;
+const OUTSIDE_KINDS = [
+  'isolate-client',
+  'slow-client',
+  'crash',
+  'power',
+  'pause',
+  'partition',
+  'lag',
+  'outage',
+] as const;
 /** One in this many faults is outside the clients. */
 const OUTSIDE_ONE_IN = 4;
 const DELAYS_US = [20_000, 200_000, 1_500_000] as const;
@@ -52,7 +64,9 @@ export function listProcesses({ spec, clients }: Ensemble): ApplicationProcess[]
 /** Draws a fault that affects `victim`, or only the servers if there's none. */
 export function drawFault(ensemble: Ensemble, victim: ApplicationProcess | null, below: RandomInt): ApplicationFault {
   const kinds = CLIENT_KINDS.filter((kind) => victim !== null && allowsFault(victim, kind));
-  if (victim === null || kinds.length === 0 || below(OUTSIDE_ONE_IN) === 0) return drawOutsideFault(ensemble, victim, below);
+  if (victim === null || kinds.length === 0 || below(OUTSIDE_ONE_IN) === 0) {
+    return drawOutsideFault(ensemble, victim, below);
+  }
   return clientFault(pickFrom(below, kinds), victim);
 }
 
@@ -70,13 +84,22 @@ function drawOutsideFault(ensemble: Ensemble, victim: ApplicationProcess | null,
   const name = pickFrom(below, OUTSIDE_KINDS);
   switch (name) {
     case 'isolate-client':
-      return { name, lines: [asWritten({ verb: 'isolate', value: [from] }), asWritten({ verb: 'heal', value: 'all' })] };
+      return {
+        name,
+        lines: [asWritten({ verb: 'isolate', value: [from] }), asWritten({ verb: 'heal', value: 'all' })],
+      };
     case 'slow-client':
-      return { name, lines: slowLink(from, pickFrom(below, [own, ...listProcesses(ensemble).map((peer) => peer.name)]), below) };
+      return {
+        name,
+        lines: slowLink(from, pickFrom(below, [own, ...listProcesses(ensemble).map((peer) => peer.name)]), below),
+      };
     case 'lag': // the client reads stale data
       return { name, lines: slowLink(leader, own, below) };
     case 'outage':
-      return { name, lines: [asWritten({ verb: 'kill', value: servers }), asWritten({ verb: 'start', value: servers })] };
+      return {
+        name,
+        lines: [asWritten({ verb: 'kill', value: servers }), asWritten({ verb: 'start', value: servers })],
+      };
     default:
       return { name, lines: SERVER_FAULTS[name]([pickFrom(below, [leader, own])], () => 0) };
   }
@@ -85,7 +108,10 @@ function drawOutsideFault(ensemble: Ensemble, victim: ApplicationProcess | null,
 function slowLink(from: string, to: string, below: RandomInt): FaultLine[] {
   const us = pickFrom(below, DELAYS_US);
   return [
-    { written: { link: { from, to, latency: formatDuration(us) } }, parsed: { verb: 'link', value: { from, to, latency: [us] } } },
+    {
+      written: { link: { from, to, latency: formatDuration(us) } },
+      parsed: { verb: 'link', value: { from, to, latency: [us] } },
+    },
     asWritten({ verb: 'link', value: { from, to } }),
   ];
 }

@@ -1,6 +1,7 @@
 /**
- * A fork of a starting point that a hunt acts on from outside, as a user of the workbench would. Each action is recorded as a click. It
- * has a microsecond to itself and precedes that moment's events, so its time alone reproduces it.
+ * A fork of a starting point that a hunt acts on from outside, as a user of the workbench would. Each action is
+ * recorded as a click. It has a microsecond to itself and precedes that moment's events, so its time alone reproduces
+ * it.
  */
 import type { Action } from '../../actions/action.ts';
 import { actionsForLine, actionToScriptLine } from '../../actions/line.ts';
@@ -14,8 +15,8 @@ import { isLoopingForever } from '../../properties/checker.ts';
 import type { ScenarioSimulation } from '../../simulation/scenario-checker.ts';
 import { advanceSimulation, advanceTimeTo, applyInput, forkSimulation } from '../../simulation/simulation.ts';
 import { EVENTS_MAX, makeRunObservations, observeRun, type RunObservations } from '../hunt/observations.ts';
-import type { StartingPoint } from './starting-point.ts';
 import { withKey } from '../shrink/document.ts';
+import type { StartingPoint } from './starting-point.ts';
 
 export interface ContinuationOptions {
   /** The invariants whose violation ends the run. Empty means all that the run checks. */
@@ -41,6 +42,7 @@ export function openContinuation(start: StartingPoint, { properties, onEvent }: 
     observeRun(observations, ensemble, simulation.monitor.checker);
     onEvent?.(world);
   };
+
   return { simulation, world, firstEvent: world.events, observations, clicks: [], properties };
 }
 
@@ -52,7 +54,9 @@ export function isSought({ properties }: Continuation, { property }: Violation):
 export function isOver(run: Continuation): boolean {
   const { checker } = run.simulation.monitor;
   return (
-    run.world.events - run.firstEvent >= EVENTS_MAX || isLoopingForever(checker) || checker.violations.some((each) => isSought(run, each))
+    run.world.events - run.firstEvent >= EVENTS_MAX ||
+    isLoopingForever(checker) ||
+    checker.violations.some((each) => isSought(run, each))
   );
 }
 
@@ -80,9 +84,11 @@ function perform(run: Continuation, line: RawScriptLine, currentActions: () => r
   const { simulation, world, clicks } = run;
   runThrough(run, world.now);
   if (isOver(run)) return false;
+
   const at = world.now + 1;
   const notes = currentActions().flatMap((action) => applyInput(simulation, action, { at }));
   if (!notes.some(affectsRun)) return false;
+
   clicks.push({ at: formatDuration(at), ...line });
   return true;
 }

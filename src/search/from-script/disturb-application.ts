@@ -1,6 +1,7 @@
 /**
- * Continues an application's run with a few rounds of faults, and then the recovery phase. It sends no requests, because they would break
- * the application's own rules. Most faults come right after a process learns something, and many come in pairs.
+ * Continues an application's run with a few rounds of faults, and then the recovery phase. It sends no requests,
+ * because they would break the application's own rules. Most faults come right after a process learns something, and
+ * many come in pairs.
  */
 import { allowsFault, asWritten } from '../../actions/chaos-faults.ts';
 import { notesOf, type EventNote } from '../../actions/note.ts';
@@ -9,11 +10,17 @@ import { formatDuration } from '../../base/duration.ts';
 import { makeKey, streamOf } from '../../base/random.ts';
 import { isUp } from '../../kernel/node.ts';
 import { isRecovering } from '../../properties/checks/application.ts';
+import { hasPendingWork } from '../../simulation/simulation.ts';
 import { FAULT_PHASE_EVENTS_MAX, incrementTally } from '../hunt/observations.ts';
 import { drawLogUniform, makeRandomInt, pickFrom, type RandomInt } from '../strategies/plan.ts';
-import { clientFault, drawFault, listProcesses, type ApplicationFault, type ApplicationProcess } from './application-faults.ts';
+import {
+  clientFault,
+  drawFault,
+  listProcesses,
+  type ApplicationFault,
+  type ApplicationProcess,
+} from './application-faults.ts';
 import { performLine, runThrough, type Continuation } from './continuation.ts';
-import { hasPendingWork } from '../../simulation/simulation.ts';
 
 interface Disturbance {
   readonly run: Continuation;
@@ -38,6 +45,7 @@ export function disturbApplication(run: Continuation, seed: number): void {
     pickFrom(below, [injectSeveral, injectSeveral, injectSeveral, injectSeveral, crashPair, outdateReplies])(state);
     wait(state, (state.repairs.at(-1)?.at ?? 0) - run.world.now);
   }
+
   wait(state, 1_000_000);
   recover(state);
 }
@@ -57,18 +65,23 @@ function injectSeveral(state: Disturbance): void {
   for (let faults = pickFrom(state.below, [1, 2, 2, 3]); faults > 0; faults--) injectOne(state);
 }
 
-/** Pauses a process until another one has written, but not long enough to lose its connection. What it just learned is then out of date. */
+/**
+ * Pauses a process until another one has written, but not long enough to lose its connection. What it just learned is
+ * then out of date.
+ */
 function outdateReplies(state: Disturbance): void {
   const { run, below } = state;
   const isWritten = (): boolean => run.world.record.notes.some(({ type }) => type === 'committed');
   for (let n = 2 + below(4); n > 0 && !isTooLong(run); n--) {
     const victim = waitForMoment(state);
     if (victim === null || !allowsFault(victim, 'pause')) return injectOne(state);
+
     const {
       name,
       lines: [pause, resume],
     } = clientFault('pause', victim);
     if (pause === undefined || resume === undefined || !performLine(run, pause)) return;
+
     incrementTally(run.observations.faults, name);
     wait(state, 600 * victim.sessionTimeoutMs, isWritten);
     wait(state, 1000 * (5 + below(100)));
@@ -89,6 +102,7 @@ function crashPair(state: Disturbance): void {
   for (let n = 0; n < 2; n++) {
     const mortal = liveProcesses(state).filter((each) => allowsFault(each, 'crash'));
     if (mortal.length === 0) return injectOne(state);
+
     const victim = pickFrom(state.below, mortal);
     inject(state, clientFault('crash', victim), victim);
     wait(state, 1000 * drawLogUniform(state.below, 2000));
@@ -110,7 +124,10 @@ function drawVictim(state: Disturbance): ApplicationProcess | null {
   return targets.length === 0 ? null : pickFrom(state.below, targets);
 }
 
-/** Waits for the nth different kind of moment, so a rare reply is as likely a target as a frequent one. Returns its process, if it comes. */
+/**
+ * Waits for the nth different kind of moment, so a rare reply is as likely a target as a frequent one. Returns its
+ * process, if it comes.
+ */
 function waitForMoment(state: Disturbance): ApplicationProcess | null {
   const { world } = state.run;
   const targets = drawTargets(state, state.processes);
@@ -124,6 +141,7 @@ function waitForMoment(state: Disturbance): ApplicationProcess | null {
     }
     return seen.size >= nth;
   };
+
   return wait(state, 1000 * expiryMs(state, null), isReached) ? actor() : null;
 }
 
@@ -156,7 +174,11 @@ function expiryMs({ run, processes }: Disturbance, victim: ApplicationProcess | 
   return Math.min(Math.max(minSessionTimeoutMs, ...requested), maxSessionTimeoutMs) + 2 * zoo.tickTimeMs;
 }
 
-function inject(state: Disturbance, { name, lines: [fault, repair] }: ApplicationFault, victim: ApplicationProcess | null): void {
+function inject(
+  state: Disturbance,
+  { name, lines: [fault, repair] }: ApplicationFault,
+  victim: ApplicationProcess | null,
+): void {
   const { run, below, repairs, lost } = state;
   if (fault === undefined || isTooLong(run) || !performLine(run, fault)) return;
   incrementTally(run.observations.faults, name);

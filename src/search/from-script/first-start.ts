@@ -1,6 +1,7 @@
+import { isControlVerb } from '../../actions/catalog.ts';
 /**
- * Extra runs that inject a fault while an application starts for the first time. A script usually waits for that, so the runs that continue the
- * script never interrupt it.
+ * Extra runs that inject a fault while an application starts for the first time. A script usually waits for that, so
+ * the runs that continue the script never interrupt it.
  */
 import { notesOf } from '../../actions/note.ts';
 import { makeKey, streamOf } from '../../base/random.ts';
@@ -16,7 +17,6 @@ import { openContinuation, type ContinuationOptions } from './continuation.ts';
 import { disturbProcess, momentKey, momentKind } from './disturb-application.ts';
 import { summarizeRun, type ContinuedRun } from './random-continuation.ts';
 import { playScript, playToEvent } from './starting-point.ts';
-import { isControlVerb } from '../../actions/catalog.ts';
 
 interface Moment {
   readonly event: number;
@@ -45,6 +45,7 @@ export function makeFirstStartRunner(
     if (seed % SEEDS_PER_EXTRA_RUN !== 0) return null;
     const { moments, mishaps } = (clean ??= playCleanStart(scenario, runOptions));
     if (moments.length === 0) return null;
+
     const below = makeRandomInt(makeKey(`first start ${seed}`), STREAM);
     const moment = pickFrom(below, moments);
     const script = watchScript(scenario);
@@ -52,12 +53,17 @@ export function makeFirstStartRunner(
     const run = openContinuation(start, { ...options, onEvent: script.onEvent });
     disturbProcess(run, moment.victim, below);
     const result = summarizeRun(run, APPLICATION_STRATEGY);
-    const isSetUp = script.mishaps.every((each) => isHarmless(each, scenario) || mishaps.some(({ line }) => line === each.line));
+    const isSetUp = script.mishaps.every(
+      (each) => isHarmless(each, scenario) || mishaps.some(({ line }) => line === each.line),
+    );
     return isSetUp ? result : { ...result, violation: null };
   };
 }
 
-/** An application isn't to blame for a setup that the fault has spoiled. A wait that no action follows spoils nothing, even if it times out. */
+/**
+ * An application isn't to blame for a setup that the fault has spoiled. A wait that no action follows spoils nothing,
+ * even if it times out.
+ */
 function isHarmless({ line }: Mishap, { lines }: Scenario): boolean {
   return lines.slice(lines.indexOf(line)).every(({ verb }) => isControlVerb(verb));
 }
@@ -69,11 +75,15 @@ function playCleanStart(scenario: Scenario, runOptions: RunOptions): CleanStart 
     const { world } = ensemble;
     script.onEvent(world);
     for (const kind of notesOf(world.record).flatMap((note) => momentKind(note) ?? [])) {
-      const actor = listProcesses(ensemble).find(({ node, program }) => node === world.record.node && program !== undefined);
-      if (actor !== undefined && !moments.has(momentKey(actor, kind)))
+      const actor = listProcesses(ensemble).find(
+        ({ node, program }) => node === world.record.node && program !== undefined,
+      );
+      if (actor !== undefined && !moments.has(momentKey(actor, kind))) {
         moments.set(momentKey(actor, kind), { event: world.events, victim: actor });
+      }
     }
   };
+
   const { simulation } = playScript(scenario, runOptions, observe);
   advanceSimulation(simulation, { until: simulation.ensemble.world.now + AFTER_SCRIPT_US });
   return { moments: [...moments.values()], mishaps: script.mishaps };

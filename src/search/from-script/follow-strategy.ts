@@ -19,10 +19,12 @@ export function followStrategy(run: Continuation, { hunter, watchUs }: HuntPlan,
     if (action === null || !isAllowed(run, action) || !performAction(run, withOwnCallId(run, action))) continue;
     if (isGeneratorState(hand.state) && hand.state.last !== null) incrementTally(observations.faults, hand.state.last);
   }
+
   if (hand.dueAt < Infinity || observations.calmAt === -1) performAction(run, { type: 'calm' });
   const { checker } = simulation.monitor;
   const hasEnded = (): boolean => world.now >= runEndTime(watchUs, checker, observations);
   const isServing = (): boolean => findServingLeader(checker.state.ghost, simulation.ensemble.spec) !== null;
+
   // Under a workload, some request is nearly always unanswered, so the ensemble never counts as healthy for long.
   runThrough(run, Infinity, () => hasEnded() || (hasWorkload && isServing()));
   if (!hasEnded()) runThrough(run, world.now + watchUs, hasEnded);

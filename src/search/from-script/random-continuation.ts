@@ -1,22 +1,25 @@
-/** One run of a hunt from a starting point. `hunt --from-script`, hunts of applications, and the workbench's search all use it. */
+/**
+ * One run of a hunt from a starting point. `hunt --from-script`, hunts of applications, and the workbench's search all
+ * use it.
+ */
 import type { RawScriptLine } from '../../actions/verb.ts';
+import { installedInterpreter } from '../../programs/interpreter.ts';
 import type { Violation } from '../../properties/catalog.ts';
 import { currentPropertyReports, finalPropertyReports } from '../../properties/checker.ts';
-import { EVENTS_MAX, type RunSummary } from '../hunt/observations.ts';
-import { fixedEnsembleOf } from '../strategies/base-scenario.ts';
-import { APPLICATION_STRATEGY, makeHuntPlan, type PlannedStrategy } from '../strategies/strategy.ts';
-import { isOver, isSought, openContinuation, type Continuation, type ContinuationOptions } from './continuation.ts';
-import { followStrategy } from './follow-strategy.ts';
-import type { StartingPoint } from './starting-point.ts';
-import { checksProgress, isApplication } from '../../simulation/application-rules.ts';
 import type { Scenario } from '../../scenario/parse-scenario.ts';
-import { disturbApplication } from './disturb-application.ts';
-import type { ProgramFindings } from '../hunt/program-findings.ts';
-import { installedInterpreter } from '../../programs/interpreter.ts';
+import { checksProgress, isApplication } from '../../simulation/application-rules.ts';
 import type { ScenarioSimulation } from '../../simulation/scenario-checker.ts';
 import { describeOpenWarning, warningKey } from '../../simulation/warnings/program-warnings.ts';
 import { unmatchedTermWarning } from '../../simulation/warnings/unmatched-terms.ts';
 import { sourceLineText } from '../../text/narration/programs.ts';
+import { EVENTS_MAX, type RunSummary } from '../hunt/observations.ts';
+import type { ProgramFindings } from '../hunt/program-findings.ts';
+import { fixedEnsembleOf } from '../strategies/base-scenario.ts';
+import { APPLICATION_STRATEGY, makeHuntPlan, type PlannedStrategy } from '../strategies/strategy.ts';
+import { isOver, isSought, openContinuation, type Continuation, type ContinuationOptions } from './continuation.ts';
+import { disturbApplication } from './disturb-application.ts';
+import { followStrategy } from './follow-strategy.ts';
+import type { StartingPoint } from './starting-point.ts';
 
 export interface ContinuedRun extends RunSummary {
   readonly clicks: readonly RawScriptLine[];
@@ -36,7 +39,9 @@ export function continueAtRandom(start: StartingPoint, seed: number, options: Ra
 
 export function summarizeRun(run: Continuation, strategy: string): ContinuedRun {
   const { monitor, ensemble } = run.simulation;
-  const properties = isOver(run) ? currentPropertyReports(monitor.checker) : finalPropertyReports(monitor.checker, ensemble);
+  const properties = isOver(run)
+    ? currentPropertyReports(monitor.checker)
+    : finalPropertyReports(monitor.checker, ensemble);
   const violations = [...monitor.checker.violations, ...properties.flatMap(({ violation }) => violation ?? [])];
   const { faults, syncs, eventsToSync, coverage, rareStates } = run.observations;
   const events = run.world.events - run.firstEvent;
@@ -64,6 +69,7 @@ function disturb(run: Continuation, scenario: Scenario, seed: number, strategy: 
     disturbApplication(run, seed);
     return APPLICATION_STRATEGY;
   }
+
   const plan = makeHuntPlan(strategy, String(seed), fixedEnsembleOf(scenario));
   const lines = [...scenario.lines, ...scenario.clicks.map(({ line }) => line)];
   followStrategy(
@@ -71,18 +77,28 @@ function disturb(run: Continuation, scenario: Scenario, seed: number, strategy: 
     plan,
     lines.some(({ verb }) => verb === 'workload'),
   );
+
   return plan.strategy;
 }
 
 /** Returns undefined for a run without programs. */
 function collectFindings({ ensemble, monitor }: ScenarioSimulation): ProgramFindings | undefined {
-  const programs = new Set(ensemble.spec.clients.flatMap(({ program }) => (program === undefined ? [] : [program.files])));
+  const programs = new Set(
+    ensemble.spec.clients.flatMap(({ program }) => (program === undefined ? [] : [program.files])),
+  );
   if (programs.size === 0) return undefined;
+
   const { reachedAssertions, programWarnings, unmatchedTerms } = monitor.outcome.account;
   const unmatched = unmatchedTerms
     .filter(({ isInRule }) => isInRule === true)
-    .map((term) => ({ key: JSON.stringify([term.source, term.wanted]), text: unmatchedTermWarning(term)?.text ?? null }));
-  const assertions = [...programs].flatMap((files) => installedInterpreter()?.listAssertions(files) ?? []).map(sourceLineText);
+    .map((term) => ({
+      key: JSON.stringify([term.source, term.wanted]),
+      text: unmatchedTermWarning(term)?.text ?? null,
+    }));
+
+  const assertions = [...programs]
+    .flatMap((files) => installedInterpreter()?.listAssertions(files) ?? [])
+    .map(sourceLineText);
   return {
     unreached: [...new Set(assertions)].filter((line) => !reachedAssertions.includes(line)),
     warnings: programWarnings.map((each) => ({ key: warningKey(each), text: describeOpenWarning(each) })),

@@ -1,26 +1,29 @@
-/** Runs the seeds of a hunt from a script. A counterexample is the scenario itself, with the hunt's actions added as clicks. */
+/**
+ * Runs the seeds of a hunt from a script. A counterexample is the scenario itself, with the hunt's actions added as
+ * clicks.
+ */
 import { formatDuration } from '../../base/duration.ts';
 import { VERSION } from '../../base/version.ts';
 import { embeddedMutationCode } from '../../mutations/custom-mutations.ts';
 import type { Violation } from '../../properties/catalog.ts';
 import { formatScenarioYaml } from '../../scenario/format.ts';
 import { parseScenario, type Scenario } from '../../scenario/parse-scenario.ts';
+import { runsPrograms } from '../../scenario/programs/client-programs.ts';
 import { runToEnd } from '../../simulation/result.ts';
 import { openRun, type RunOptions } from '../../simulation/run-scenario.ts';
+import { makeRunRecord, makeRunRecorder, recordEvent, withRecordedRules } from '../effect/run-recorder.ts';
 import type { Counterexample, HuntSettings, SeedRunner } from '../hunt/campaign.ts';
 import { counterexampleEndUs } from '../hunt/counterexample.ts';
+import { mergeFindings } from '../hunt/program-findings.ts';
+import { DISTURBED_START } from '../hunt/rare-states.ts';
 import { selectedMutations } from '../hunt/required-mutations.ts';
 import { findResponsibleBugs } from '../hunt/responsible-bugs.ts';
 import { clicksOf, countSteps, isRecoveryLine, readRunKeys, withKey, type PlainMapping } from '../shrink/document.ts';
 import { withMutations } from '../shrink/mutations.ts';
 import { strategyForScript } from '../strategies/strategy.ts';
+import { makeFirstStartRunner } from './first-start.ts';
 import { continueAtRandom, type ContinuedRun } from './random-continuation.ts';
 import { playScript, scriptHuntProperties, shareStartingPoint, type StartingPoint } from './starting-point.ts';
-import { runsPrograms } from '../../scenario/programs/client-programs.ts';
-import { DISTURBED_START } from '../hunt/rare-states.ts';
-import { makeFirstStartRunner } from './first-start.ts';
-import { mergeFindings } from '../hunt/program-findings.ts';
-import { makeRunRecord, makeRunRecorder, recordEvent, withRecordedRules } from '../effect/run-recorder.ts';
 
 export function makeScriptSeedRunner(text: string, settings: HuntSettings, recorder = makeRunRecorder()): SeedRunner {
   const { properties } = settings;
@@ -31,7 +34,9 @@ export function makeScriptSeedRunner(text: string, settings: HuntSettings, recor
   const { preset, mutations: added } = options;
   const withStart = shareStartingPoint();
   const disturbStart =
-    settings.skipsFirstStart !== true && runsPrograms(scenario.document) ? makeFirstStartRunner(scenario, options) : null;
+    settings.skipsFirstStart !== true && runsPrograms(scenario.document)
+      ? makeFirstStartRunner(scenario, options)
+      : null;
 
   // The script is part of every run, although it's played only once.
   let scriptRecord = makeRunRecord();
@@ -46,6 +51,7 @@ export function makeScriptSeedRunner(text: string, settings: HuntSettings, recor
       recorder.record = makeRunRecord(scriptRecord);
       return continueAtRandom(start, seed, { strategy, properties, onEvent: (world) => recordEvent(recorder, world) });
     });
+
     const extra = usual.violation === null ? (disturbStart?.(seed, { properties }) ?? null) : null;
     const result =
       extra === null
@@ -55,8 +61,10 @@ export function makeScriptSeedRunner(text: string, settings: HuntSettings, recor
             programs: mergeFindings([usual.programs, extra.programs]),
             rareStates: new Set([...usual.rareStates, DISTURBED_START]),
           };
+
     const { violation } = extra ?? usual;
     if (violation === null) return { seed, result, find: null };
+
     const whole = { ...withMutations(counterexampleDocument(scenario, extra ?? usual, violation), added), preset };
     const blaming = findResponsibleBugs(toScenario(whole), {}, violation);
     let step = blaming.next();
@@ -74,6 +82,7 @@ export function makeScriptSeedRunner(text: string, settings: HuntSettings, recor
         writeIfReproduced({ ...withMutations(whole, mutations), ...embeddedMutationCode(mutations) }, violation) ??
         writeIfReproduced(whole, violation),
     };
+
     return { seed, result, find };
   };
 }
@@ -86,7 +95,11 @@ export function scriptRunOptions(scenario: Scenario, settings: HuntSettings) {
   return { preset, mutations, check: properties.length > 0 ? properties : scriptHuntProperties(scenario, settings) };
 }
 
-function counterexampleDocument(scenario: Scenario, { clicks }: ContinuedRun, { property, at }: Violation): PlainMapping {
+function counterexampleDocument(
+  scenario: Scenario,
+  { clicks }: ContinuedRun,
+  { property, at }: Violation,
+): PlainMapping {
   const own = readRunKeys(scenario);
   return {
     // A recovery phase decides for itself when the run ends.
@@ -104,6 +117,7 @@ function writeIfReproduced(document: PlainMapping, { property }: Violation): str
   const { properties, traceHash } = runToEnd(openRun(toScenario(document)));
   const violated = properties.flatMap(({ violation }) => violation?.property ?? []);
   if (!violated.includes(property)) return null;
+
   const expect = [...new Set([property, ...violated])].map((violates) => ({ violates }));
   return formatScenarioYaml({ ...document, expect, traceHash, traceVersion: VERSION });
 }

@@ -1,10 +1,13 @@
-/** The moment of a scenario's run from which a hunt continues at random. Each seed forks it, so the script is played only once. */
+/**
+ * The moment of a scenario's run from which a hunt continues at random. Each seed forks it, so the script is played
+ * only once.
+ */
 import { FAULT_SEARCH_PROPERTIES, type PropertyId } from '../../properties/catalog.ts';
 import type { Scenario } from '../../scenario/parse-scenario.ts';
+import { isApplication } from '../../simulation/application-rules.ts';
 import { openRun, type RunOptions } from '../../simulation/run-scenario.ts';
 import type { ScenarioSimulation } from '../../simulation/scenario-checker.ts';
 import { advanceSimulation, hasPendingWork, openSimulation } from '../../simulation/simulation.ts';
-import { isApplication } from '../../simulation/application-rules.ts';
 
 export interface StartingPoint {
   readonly scenario: Scenario;
@@ -12,13 +15,22 @@ export interface StartingPoint {
 }
 
 /** Plays the script and the clicks to their end. */
-export function playScript(scenario: Scenario, options: RunOptions, onEvent: ScenarioSimulation['onEvent'] = null): StartingPoint {
+export function playScript(
+  scenario: Scenario,
+  options: RunOptions,
+  onEvent: ScenarioSimulation['onEvent'] = null,
+): StartingPoint {
   const simulation = openSimulation(openRun(scenario, options), onEvent);
-  advanceSimulation(simulation, { stops: () => simulation.monitor.outcome.quietSince !== null && !hasPendingWork(simulation) });
+  advanceSimulation(simulation, {
+    stops: () => simulation.monitor.outcome.quietSince !== null && !hasPendingWork(simulation),
+  });
   return { scenario, simulation };
 }
 
-/** Plays the run through an event, which may come after the scenario's end. The rest of the script then runs beside the random faults. */
+/**
+ * Plays the run through an event, which may come after the scenario's end. The rest of the script then runs beside the
+ * random faults.
+ */
 export function playToEvent(
   scenario: Scenario,
   options: RunOptions,
@@ -33,7 +45,10 @@ export function playToEvent(
 /** A run remembers what its programs did in every fork, so a starting point is replaced after this many. */
 const FORKS_MAX = 64;
 
-/** Returns a function that lends out the starting point. It's played again after a use that didn't return, as when a watchdog interrupts it. */
+/**
+ * Returns a function that lends out the starting point. It's played again after a use that didn't return, as when a
+ * watchdog interrupts it.
+ */
 export function shareStartingPoint(): <T>(play: () => StartingPoint, use: (start: StartingPoint) => T) => T {
   let kept: StartingPoint | null = null;
   let uses = 0;
@@ -54,7 +69,10 @@ interface SkippedChecks {
   readonly skipsPremises?: boolean;
 }
 
-/** Returns the invariants that a hunt from this scenario checks by default. I-WORK would need an acceptance phase, and I-TIME and I-STUCK are newer. */
+/**
+ * Returns the invariants that a hunt from this scenario checks by default. I-WORK would need an acceptance phase, and
+ * I-TIME and I-STUCK are newer.
+ */
 export function scriptHuntProperties({ document }: Scenario, skips: SkippedChecks = {}): readonly string[] {
   // An application's author needs to know when ZooKeeper breaks a guarantee, not when it breaks an internal rule.
   if (isApplication(document)) return document.check ?? [];

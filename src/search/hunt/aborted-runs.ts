@@ -17,7 +17,11 @@ export function makeAbortedRunGroup({ seed, kind, message }: AbortedRun): Aborte
 
 /** A violation that its own scenario doesn't reproduce is a bug in Zablab. */
 export function unreproducedRun({ seed, property }: Counterexample): AbortedRun {
-  return { seed, kind: 'crash', message: `${property} was violated, but Zablab couldn't write a scenario that reproduces it` };
+  return {
+    seed,
+    kind: 'crash',
+    message: `${property} was violated, but Zablab couldn't write a scenario that reproduces it`,
+  };
 }
 
 /** Merges groups whose messages differ only in numbers and paths. */

@@ -1,6 +1,6 @@
 /**
- * Decides which bugs a counterexample is blamed on. A seed may need a second bug only because that bug changes the run's timing. The hunt
- * turns off what it blames, so it would never find that bug.
+ * Decides which bugs a counterexample is blamed on. A seed may need a second bug only because that bug changes the
+ * run's timing. The hunt turns off what it blames, so it would never find that bug.
  */
 import { activeMutationIds } from '../shrink/mutations.ts';
 import { currentShrinkResult, prepareShrinkJob } from '../shrink/shrink.ts';
@@ -10,6 +10,7 @@ import type { Counterexample } from './campaign.ts';
 export function minimizeBlame(find: Counterexample): Counterexample {
   const job = find.repro === null ? null : prepareShrinkJob(find.repro, `${find.property}.yaml`);
   if (job === null) return find;
+
   const needsSeveral = (): boolean => activeMutationIds(job.shrinking.best).length > 1;
   while (needsSeveral() && job.passes.next().done !== true) continue;
   const { text, deviations, result } = currentShrinkResult(job);

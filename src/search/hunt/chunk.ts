@@ -1,5 +1,9 @@
 /** A chunk is a range of seeds that one worker runs and reports on. Its result is the same on every computer. */
 import { InputError } from '../../scenario/input-error.ts';
+import { HeapFullError } from '../../simulation/run-guard.ts';
+import { makeEffectCounter } from '../effect/effect-counter.ts';
+import type { BugEffect } from '../effect/effect.ts';
+import { runHashText } from '../effect/run-hash.ts';
 import { minimizeBlame } from './blame.ts';
 import {
   addEffectCounts,
@@ -12,10 +16,6 @@ import {
   type FinishedRun,
   type HuntTotals,
 } from './campaign.ts';
-import { HeapFullError } from '../../simulation/run-guard.ts';
-import { makeEffectCounter } from '../effect/effect-counter.ts';
-import { runHashText } from '../effect/run-hash.ts';
-import type { BugEffect } from '../effect/effect.ts';
 
 export interface ChunkTask {
   readonly settings: HuntSettings;
@@ -60,7 +60,10 @@ export interface ChunkHost {
   readonly onRun?: (ran: FinishedRun, effects: readonly BugEffect[]) => void;
 }
 
-export function runChunk({ settings, first, last, wantsHashes = false }: ChunkTask, { now, supervise, onRun }: ChunkHost): ChunkReport {
+export function runChunk(
+  { settings, first, last, wantsHashes = false }: ChunkTask,
+  { now, supervise, onRun }: ChunkHost,
+): ChunkReport {
   const start = now();
   const isLong = (seed: number): boolean => settings.script !== undefined || listWalkKinds(settings, seed).length > 0;
   const attempt = (run: () => FinishedRun, seed: number): FinishedRun | AbortedRun =>
@@ -73,6 +76,7 @@ export function runChunk({ settings, first, last, wantsHashes = false }: ChunkTa
   const aborted: AbortedRun[] = [];
   let done = first - 1;
   let find: Counterexample | null = null;
+
   // A hang takes seconds to detect, so the caller gets to check its budget after each one.
   while (done < last && find === null && aborted.at(-1)?.kind !== 'hang') {
     const seed = ++done;
@@ -83,12 +87,14 @@ export function runChunk({ settings, first, last, wantsHashes = false }: ChunkTa
       aborted.push(ran);
       continue;
     }
+
     addRunToTotals(totals, ran);
     const effects = count(ran);
     addEffectCounts(totals, { effects });
     onRun?.(ran, effects);
     find = ran.find && withMinimalBlame(ran.find, supervise);
   }
+
   return { settings, first, last: done, wallMs: now() - start, totals, find, aborted, ...(wantsHashes && { hashes }) };
 }
 

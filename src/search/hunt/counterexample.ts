@@ -1,23 +1,30 @@
-/** Writes a randomly generated run as a scenario file. Every action becomes a timed script line, so the file alone reproduces the run. */
-import { VERSION } from '../../base/version.ts';
-import type { PropertyReport } from '../../properties/checker.ts';
-import { formatDuration } from '../../base/duration.ts';
-import { embeddedMutationCode } from '../../mutations/custom-mutations.ts';
 import { actionToScriptLine } from '../../actions/line.ts';
 import type { RawScriptLine } from '../../actions/verb.ts';
-import { runToEnd } from '../../simulation/result.ts';
-import { openRun } from '../../simulation/run-scenario.ts';
+import { formatDuration } from '../../base/duration.ts';
+/**
+ * Writes a randomly generated run as a scenario file. Every action becomes a timed script line, so the file alone
+ * reproduces the run.
+ */
+import { VERSION } from '../../base/version.ts';
+import { embeddedMutationCode } from '../../mutations/custom-mutations.ts';
+import type { PropertyReport } from '../../properties/checker.ts';
 import { formatScenarioYaml } from '../../scenario/format.ts';
 import { parseScenario } from '../../scenario/parse-scenario.ts';
-import { selectedMutations, type BugSelection } from './required-mutations.ts';
-import type { HuntRunResult } from './hunt-run.ts';
+import { runToEnd } from '../../simulation/result.ts';
+import { openRun } from '../../simulation/run-scenario.ts';
 import type { HuntPlan } from '../strategies/plan.ts';
+import type { HuntRunResult } from './hunt-run.ts';
+import { selectedMutations, type BugSelection } from './required-mutations.ts';
 
 /**
- * Returns the scenario file of a run that violated the property. Null if the file does not reproduce the violation, which is a bug in
- * Zablab.
+ * Returns the scenario file of a run that violated the property. Null if the file does not reproduce the violation,
+ * which is a bug in Zablab.
  */
-export function writeCounterexample(hunted: HuntRunResult, selection: BugSelection, { id, violation }: PropertyReport): string | null {
+export function writeCounterexample(
+  hunted: HuntRunResult,
+  selection: BugSelection,
+  { id, violation }: PropertyReport,
+): string | null {
   const mutations = selectedMutations(selection).map((mutation) => mutation.id);
   const head = {
     ...scenarioHeader(hunted.plan, selection, mutations),
@@ -26,9 +33,11 @@ export function writeCounterexample(hunted: HuntRunResult, selection: BugSelecti
     script: actionsToScriptLines(hunted),
     expect: [{ violates: id }],
   };
+
   const { script, properties, traceHash } = runWithoutFailedLines(head);
   const violated = properties.flatMap((property) => (property.status === 'violated' ? [property.id] : []));
   if (!violated.includes(id)) return null;
+
   const others = violated.filter((other) => other !== id);
   return formatScenarioYaml({
     ...head,
@@ -51,12 +60,16 @@ function runDocument(document: Readonly<Record<string, unknown>>) {
   const scenario = parseScenario(formatScenarioYaml(document), 'found');
   const { properties, traceHash, expectations } = runToEnd(openRun(scenario));
   const lineAt = new Map(scenario.lines.map(({ place }, i) => [place.line, i]));
-  return { properties, traceHash, expectations: expectations.map(({ ok, place }) => ({ ok, line: lineAt.get(place.line) ?? null })) };
+  return {
+    properties,
+    traceHash,
+    expectations: expectations.map(({ ok, place }) => ({ ok, line: lineAt.get(place.line) ?? null })),
+  };
 }
 
 /**
- * Extra virtual time after a liveness violation, in microseconds. A missed deadline is detected only at the next event, and in the original
- * run that event may have been one of the generated actions.
+ * Extra virtual time after a liveness violation, in microseconds. A missed deadline is detected only at the next event,
+ * and in the original run that event may have been one of the generated actions.
  */
 const LIVENESS_SLACK_US = 1_000_000;
 
@@ -64,7 +77,10 @@ export function counterexampleEndUs(id: PropertyReport['id'], violatedAt: number
   return violatedAt + (id === 'I-LIVE' || id === 'I-WORK' || id === 'I-STUCK' ? LIVENESS_SLACK_US : 1000);
 }
 
-/** Returns the file's header. If some of a preset's bugs are left out, the header lists the remaining mutations instead of the preset. */
+/**
+ * Returns the file's header. If some of a preset's bugs are left out, the header lists the remaining mutations instead
+ * of the preset.
+ */
 export function scenarioHeader({ head, seed }: HuntPlan, selection: BugSelection, mutations: readonly string[]) {
   const { mode, timing, ensemble, network, clients } = head;
   const listed = selection.without.length > 0 ? mutations : selection.mutations;

@@ -19,7 +19,10 @@ export interface CoverageGaps {
   readonly neverSucceeded: readonly string[];
   /** Types of messages that no server sent or received. */
   readonly messages: readonly string[];
-  /** Message sends and receipts, such as `sends ACK`, that occurred but were never followed directly by a fault on that server. */
+  /**
+   * Message sends and receipts, such as `sends ACK`, that occurred but were never followed directly by a fault on that
+   * server.
+   */
   readonly boundaries: readonly string[];
   /** Faults that strategies draw, but that had no effect in any run. Missing if the hunt didn't record them. */
   readonly faults?: readonly string[];
@@ -40,7 +43,10 @@ const NOT_SIMULATED: ReadonlySet<string> = new Set(['TLS', 'BAD-FRAME']);
 const ALWAYS_REFUSED: ReadonlySet<string> = new Set(['check', 'deleteContainer']);
 const FAULTS: ReadonlySet<string> = new Set(['kill', 'stop', 'power-loss', 'pause', 'stall', 'break']);
 
-/** Number of characters recorded from a setting's value. That's enough to show that it varied, and keeps the coverage data small. */
+/**
+ * Number of characters recorded from a setting's value. That's enough to show that it varied, and keeps the coverage
+ * data small.
+ */
 const VALUE_LENGTH = 4;
 
 export function trackCoverage({ ensemble, network, clients }: ScenarioHeader) {
@@ -50,6 +56,7 @@ export function trackCoverage({ ensemble, network, clients }: ScenarioHeader) {
       head[section].map((values) => `setting ${name} = ${JSON.stringify(values[key] ?? null).slice(0, VALUE_LENGTH)}`),
     ),
   );
+
   /** For each server, the message of its latest event. */
   const latest: (string | null)[] = [];
   const onEvent = (world: World): void => {
@@ -63,6 +70,7 @@ export function trackCoverage({ ensemble, network, clients }: ScenarioHeader) {
         facts.add(`sent ${note.operation.op}`);
         if (note.error === 'OK') facts.add(`succeeded ${note.operation.op}`);
       }
+
       if (note.type !== 'acted' || !note.applied) continue;
       const { action } = note;
       if (action.type === 'invoke' && isSequence(action.operation)) facts.add(`started ${action.operation.op}`);
@@ -70,24 +78,31 @@ export function trackCoverage({ ensemble, network, clients }: ScenarioHeader) {
         action,
         world.nodes.map(({ name }) => name),
       );
+
       if (verb !== null) facts.add(`verb ${verb}`);
       const hit = !FAULTS.has(action.type) ? null : latest[action.type === 'break' ? action.a : node];
       if (typeof hit === 'string') facts.add(`fault after ${hit}`);
     }
   };
+
   return { facts, onEvent };
 }
 
 /** Lists what no run has tested. Returns null if the coverage data comes from a Zablab version that didn't record this. */
 export function findCoverageGaps(facts: ReadonlySet<string>): CoverageGaps | null {
-  const after = (prefix: string): string[] => [...facts].flatMap((fact) => (fact.startsWith(prefix) ? fact.slice(prefix.length) : []));
+  const after = (prefix: string): string[] =>
+    [...facts].flatMap((fact) => (fact.startsWith(prefix) ? fact.slice(prefix.length) : []));
   if (after('setting ').length === 0) return null;
   const boundaries = after('message ').sort(compareText);
   return {
     settings: SETTINGS.map(({ name }) => name).filter((name) => after(`setting ${name} = `).length < 2),
     unsent: OPERATION_NAMES.filter((op) => !facts.has(`sent ${op}`) && !facts.has(`started ${op}`)),
-    neverSucceeded: OPERATION_NAMES.filter((op) => facts.has(`sent ${op}`) && !facts.has(`succeeded ${op}`) && !ALWAYS_REFUSED.has(op)),
-    messages: PACKET_NAMES.filter((type) => !NOT_SIMULATED.has(type) && !boundaries.some((each) => each.endsWith(` ${type}`))),
+    neverSucceeded: OPERATION_NAMES.filter(
+      (op) => facts.has(`sent ${op}`) && !facts.has(`succeeded ${op}`) && !ALWAYS_REFUSED.has(op),
+    ),
+    messages: PACKET_NAMES.filter(
+      (type) => !NOT_SIMULATED.has(type) && !boundaries.some((each) => each.endsWith(` ${type}`)),
+    ),
     boundaries: boundaries.filter((each) => !facts.has(`fault after ${each}`)),
     // Every run starts its servers, so it records at least that verb.
     ...(facts.has('verb start') ? { faults: DRAWN_FAULTS.filter((verb) => !facts.has(`verb ${verb}`)) } : {}),

@@ -1,12 +1,12 @@
 /**
- * Tracks the abstract states that a run passes through. For each server, a state holds its role, its phase, and whether it's receiving a
- * snapshot. It also holds how the server's epoch compares with the newest established epoch, its log's epoch, and its last ack's epoch, and
- * how its log compares with the committed history. Server identities are ignored. Two runs with the same states count as having tested the
- * same behavior.
+ * Tracks the abstract states that a run passes through. For each server, a state holds its role, its phase, and whether
+ * it's receiving a snapshot. It also holds how the server's epoch compares with the newest established epoch, its log's
+ * epoch, and its last ack's epoch, and how its log compares with the committed history. Server identities are ignored.
+ * Two runs with the same states count as having tested the same behavior.
  */
 import { epochOf } from '../../base/zxid.ts';
-import { lastCommittedZxid, type GhostState, type ServerGhost } from '../../properties/ghost/ghost.ts';
 import type { World } from '../../kernel/world.ts';
+import { lastCommittedZxid, type GhostState, type ServerGhost } from '../../properties/ghost/ghost.ts';
 
 export type StateCoverage = Set<number>;
 
@@ -54,7 +54,9 @@ const ZAB_STATES: readonly string[] = ['ELECTION', 'DISCOVERY', 'SYNCHRONIZATION
 function abstractState(ghost: GhostState): number {
   const committed = lastCommittedZxid(ghost);
   let sum = 0;
-  for (const server of ghost.servers) if (server !== undefined) sum = (sum + mixBits(encodeServerState(server, ghost, committed))) | 0;
+  for (const server of ghost.servers) {
+    if (server !== undefined) sum = (sum + mixBits(encodeServerState(server, ghost, committed))) | 0;
+  }
   return sum;
 }
 

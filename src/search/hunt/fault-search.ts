@@ -1,4 +1,7 @@
-/** Hunts from a moment of the workbench's open run. The result is a short list of clicks that leads the run from there to a violation. */
+/**
+ * Hunts from a moment of the workbench's open run. The result is a short list of clicks that leads the run from there
+ * to a violation.
+ */
 import type { PropertyId, Violation } from '../../properties/catalog.ts';
 import type { ManualAction } from '../../scenario/click.ts';
 import type { Scenario } from '../../scenario/parse-scenario.ts';
@@ -33,20 +36,35 @@ export interface FaultSearchProgress {
 export interface RunningFaultSearch {
   readonly search: FaultSearchProgress;
   /**
-   * Runs one fork per iteration: first with new seeds until an invariant is violated, then with fewer actions to minimize the result. Ends
-   * only after a violation is found.
+   * Runs one fork per iteration: first with new seeds until an invariant is violated, then with fewer actions to
+   * minimize the result. Ends only after a violation is found.
    */
   readonly steps: Generator<void>;
 }
 
-/** Starts a search after event number `event`, or with null, after the script. Each worker begins at seed `first` and advances by `every`. */
-export function startFaultSearch(scenario: Scenario, options: RunOptions, event: number | null, first = 1, every = 1): RunningFaultSearch {
+/**
+ * Starts a search after event number `event`, or with null, after the script. Each worker begins at seed `first` and
+ * advances by `every`.
+ */
+export function startFaultSearch(
+  scenario: Scenario,
+  options: RunOptions,
+  event: number | null,
+  first = 1,
+  every = 1,
+): RunningFaultSearch {
   const search: FaultSearchProgress = { tries: 0, isMinimizing: false, found: null };
-  const play = (): StartingPoint => (event === null ? playScript(scenario, options) : playToEvent(scenario, options, event));
+  const play = (): StartingPoint =>
+    event === null ? playScript(scenario, options) : playToEvent(scenario, options, event);
   return { search, steps: searchForks(search, play, first, every) };
 }
 
-function* searchForks(search: FaultSearchProgress, play: () => StartingPoint, first: number, every: number): Generator<void> {
+function* searchForks(
+  search: FaultSearchProgress,
+  play: () => StartingPoint,
+  first: number,
+  every: number,
+): Generator<void> {
   const withStart = shareStartingPoint();
   for (let seed = first; search.found === null; seed += every) {
     const { clicks, violation, programs } = withStart(play, (start) =>
@@ -57,9 +75,11 @@ function* searchForks(search: FaultSearchProgress, play: () => StartingPoint, fi
     search.isMinimizing = violation !== null;
     yield;
     if (violation === null) continue;
+
     const start = play();
     // The workbench can't show a violation that only the end of a run reveals.
     if (replayClicks(start, clicks, violation) === null) continue;
+
     let fewest: readonly PlainMapping[] = clicks;
     // One pass may only halve a gap.
     for (let end = Infinity; timeOf(fewest.at(-1) ?? {}) < end;) {
@@ -69,20 +89,34 @@ function* searchForks(search: FaultSearchProgress, play: () => StartingPoint, fi
         return replayClicks(start, fewer, violation) !== null;
       });
     }
+
     search.found = replayClicks(start, fewest, violation);
   }
 }
 
-/** Runs a fork with these clicks, as the workbench would. Returns them with their positions in that run; null if it lacks the violation. */
-function replayClicks(start: StartingPoint, clicks: readonly PlainMapping[], wanted: Violation): FaultSearchResult | null {
+/**
+ * Runs a fork with these clicks, as the workbench would. Returns them with their positions in that run; null if it
+ * lacks the violation.
+ */
+function replayClicks(
+  start: StartingPoint,
+  clicks: readonly PlainMapping[],
+  wanted: Violation,
+): FaultSearchResult | null {
   const future = forkSimulation(start.simulation);
   const { ensemble, monitor, log } = future;
   const before = log.length;
-  const actions = clicks.map((click) => ({ after: 0, at: timeOf(click), line: JSON.stringify(withKey(click, 'at', null)) }));
+  const actions = clicks.map((click) => ({
+    after: 0,
+    at: timeOf(click),
+    line: JSON.stringify(withKey(click, 'at', null)),
+  }));
+
   scheduleInputs(future, readClicks(actions)(ensemble));
   advanceSimulation(future, { until: extendedEndUs(wanted.at), stops: () => monitor.checker.violations.length > 0 });
   const [violation] = monitor.checker.violations;
   if (violation === undefined || !isWantedViolation(violation, wanted)) return null;
+
   const done = log.slice(before).map(({ behind, at, written = '' }) => ({ after: behind, at, line: written }));
   const later = actions.filter(({ at }) => at > violation.at).map((click) => ({ ...click, after: violation.event }));
   return { property: violation.property, event: violation.event, clicks: [...done, ...later] };

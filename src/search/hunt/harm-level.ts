@@ -79,7 +79,10 @@ export function compareHarm(a: ViolationKind, b: ViolationKind): number {
   return HARM_LEVELS.indexOf(harmLevelOf(a)) - HARM_LEVELS.indexOf(harmLevelOf(b));
 }
 
-/** A hunt for particular invariants must report those. The user's own change also gets a search if it only left a server in a wrong state. */
+/**
+ * A hunt for particular invariants must report those. The user's own change also gets a search if it only left a server
+ * in a wrong state.
+ */
 export function needsHarmSearch(found: Counterexample, settings: HuntSettings): boolean {
   const isOwnWrongState = harmLevelOf(found) === 'state' && getsLongSearch(found, settings);
   return (isBrokenRule(found.property) || isOwnWrongState) && settings.properties.length === 0;

@@ -1,9 +1,16 @@
 /**
- * State of a hunt (a randomized search for violations): the seeds still to run and the combined results of all chunks. The caller runs the
- * chunks in threads or web workers. It takes tasks from nextChunkTask and returns their reports with addChunkReport.
+ * State of a hunt (a randomized search for violations): the seeds still to run and the combined results of all chunks.
+ * The caller runs the chunks in threads or web workers. It takes tasks from nextChunkTask and returns their reports
+ * with addChunkReport.
  */
 import { isCustomMutation } from '../../mutations/custom-mutations.ts';
-import { makeAbortedRunGroup, hangsTooOften, mergeAbortedRunGroups, unreproducedRun, type AbortedRunGroup } from './aborted-runs.ts';
+import {
+  makeAbortedRunGroup,
+  hangsTooOften,
+  mergeAbortedRunGroups,
+  unreproducedRun,
+  type AbortedRunGroup,
+} from './aborted-runs.ts';
 import { addTotals, makeHuntTotals, type Counterexample, type HuntSettings, type HuntTotals } from './campaign.ts';
 import type { AbortedRun, ChunkReport, ChunkTask } from './chunk.ts';
 import { selectedMutations } from './required-mutations.ts';
@@ -15,13 +22,14 @@ export interface HuntParameters {
   /** Share of the seeds that this process runs: shard number `index` (starting at 1) out of `of` shards. */
   readonly shard: { readonly index: number; readonly of: number };
   /**
-   * Whether the hunt continues after a counterexample. The bug that was found is left out of later runs. The hunt ends when no known
-   * mutation remains.
+   * Whether the hunt continues after a counterexample. The bug that was found is left out of later runs. The hunt ends
+   * when no known mutation remains.
    */
   readonly goesOn: boolean;
   /**
-   * Whether reports are counted in the order of their seeds. A counterexample changes the mutations of later seeds, so chunks that started
-   * too early are run again. The result then does not depend on the number of threads. If false, reports are counted as they arrive.
+   * Whether reports are counted in the order of their seeds. A counterexample changes the mutations of later seeds, so
+   * chunks that started too early are run again. The result then does not depend on the number of threads. If false,
+   * reports are counted as they arrive.
    */
   readonly inSeedOrder: boolean;
 }
@@ -46,7 +54,10 @@ export interface HuntCounterexample extends Counterexample {
   readonly deviationsBefore?: number | undefined;
   /** In a hunt of an application, who is at fault and the steps that lead to the violation. Added when the hunt ends. */
   readonly account?: { readonly blame: string; readonly steps: readonly string[] } | undefined;
-  /** A setting that causes the violation and would stop real servers too, if no bug explains it. Added when the hunt ends. */
+  /**
+   * A setting that causes the violation and would stop real servers too, if no bug explains it. Added when the hunt
+   * ends.
+   */
   readonly settingCause?: { readonly setting: string; readonly text: string } | undefined;
   /** Invariant that `seed` violated, if `repro` shows the harm of that broken rule instead (harm.ts). */
   readonly brokenRule: string | null;
@@ -73,7 +84,10 @@ interface SeedRange {
   readonly last: number;
 }
 
-/** A finished chunk. Coverage and situations are kept only in the totals of the hunt, because one copy per chunk would need too much memory. */
+/**
+ * A finished chunk. Coverage and situations are kept only in the totals of the hunt, because one copy per chunk would
+ * need too much memory.
+ */
 export type FinishedChunk = Omit<ChunkReport, 'totals' | 'find' | 'aborted'> & {
   readonly totals: Omit<HuntTotals, 'coverage' | 'situations' | 'firstSync'>;
   /** The build of Zablab that ran it, if it comes from a saved hunt. */
@@ -99,15 +113,18 @@ export interface Hunt {
   readonly ahead: HuntCounterexample[];
   /** Runs that crashed or hung. */
   aborted: readonly AbortedRunGroup[];
-  /** Time from the start of the hunt to the first synchronization of a learner with data, in milliseconds. Null if there was none. */
+  /**
+   * Time from the start of the hunt to the first synchronization of a learner with data, in milliseconds. Null if there
+   * was none.
+   */
   firstSyncMs: number | null;
   /** Time from the start of the hunt to the last counted report, in milliseconds. */
   wallMs: number;
   /** Ids of the mutations that new chunks leave out. */
   without: readonly string[];
   /**
-   * Seeds to run before `nextSeed`, lowest range last. They come from chunks that stopped at a counterexample and from chunks that started
-   * too early.
+   * Seeds to run before `nextSeed`, lowest range last. They come from chunks that stopped at a counterexample and from
+   * chunks that started too early.
    */
   readonly left: SeedRange[];
   nextSeed: number;
@@ -145,6 +162,7 @@ export function makeHunt(order: HuntParameters): Hunt {
 export function nextChunkTask(hunt: Hunt): ChunkTask | null {
   const seeds = hunt.isOver || hangsTooOften(hunt.aborted) ? null : (hunt.left.pop() ?? nextSeeds(hunt));
   if (seeds === null) return null;
+
   const task = { settings: { ...hunt.order.settings, without: hunt.without }, ...seeds };
   const before = hunt.underway.findLastIndex((each) => each.task.first < task.first);
   hunt.underway.splice(before + 1, 0, { task, report: null });
@@ -161,6 +179,7 @@ function nextSeeds(hunt: Hunt): SeedRange | null {
   const { last, shard } = hunt.order;
   const first = hunt.nextSeed;
   if (first > last) return null;
+
   hunt.nextSeed += SEEDS_PER_CHUNK * shard.of;
   return { first, last: Math.min(last, first + SEEDS_PER_CHUNK - 1) };
 }
@@ -175,22 +194,30 @@ export function addChunkReport(hunt: Hunt, report: ChunkReport, task: ChunkTask,
   const at = hunt.underway.findIndex((each) => each.task === task);
   const entry = hunt.underway[at];
   if (entry === undefined) return;
+
   entry.report = report;
   if (hunt.order.inSeedOrder) {
     countInOrder(hunt, wallMs);
     if (hunt.underway.includes(entry)) keepAheadOfTurn(hunt, report, wallMs);
     return;
   }
+
   hunt.underway.splice(at, 1);
   countReport(hunt, report, task, wallMs);
 }
 
 function keepAheadOfTurn(hunt: Hunt, { find, totals }: ChunkReport, wallMs: number): void {
   if (find === null || find.repro === null) return;
-  hunt.ahead.push({ ...makeCounterexample(find, find.repro, hunt.totals.runs + totals.runs, wallMs), isAheadOfTurn: true });
+  hunt.ahead.push({
+    ...makeCounterexample(find, find.repro, hunt.totals.runs + totals.runs, wallMs),
+    isAheadOfTurn: true,
+  });
 }
 
-/** Returns one counterexample for each bug that still waits for lower seeds. A hunt that stops now would otherwise lose them. */
+/**
+ * Returns one counterexample for each bug that still waits for lower seeds. A hunt that stops now would otherwise lose
+ * them.
+ */
 export function listAheadOfTurn(hunt: Hunt): HuntCounterexample[] {
   if (hunt.isOver) return [];
 
@@ -206,6 +233,7 @@ export function isSeedCounted({ chunks }: Hunt, seed: number): boolean {
 export function addChunkFailure(hunt: Hunt, task: ChunkTask, why: string, wallMs: number): void {
   const at = hunt.underway.findIndex((each) => each.task === task);
   if (at === -1) return;
+
   hunt.underway.splice(at, 1);
   hunt.notRun.push({ first: task.first, last: task.last, why });
   if (hunt.order.inSeedOrder) countInOrder(hunt, wallMs);
@@ -217,17 +245,24 @@ function countInOrder(hunt: Hunt, wallMs: number): void {
   while (!hunt.isOver) {
     const [next] = underway;
     if (next === undefined || next.report === null || (left.at(-1)?.first ?? Infinity) < next.task.first) return;
+
     underway.shift();
     const { without } = hunt;
     countReport(hunt, next.report, next.task, wallMs);
     if (hunt.without === without) continue;
+
     // Requeue the chunks of seeds in progress, because they started with a bug that's now disabled.
     left.push(...underway.splice(0).map(({ task: { first, last } }) => ({ first, last })));
     left.sort((a, b) => b.first - a.first);
   }
 }
 
-function countReport(hunt: Hunt, { totals, find, aborted, ...chunk }: ChunkReport, { last }: ChunkTask, wallMs: number): void {
+function countReport(
+  hunt: Hunt,
+  { totals, find, aborted, ...chunk }: ChunkReport,
+  { last }: ChunkTask,
+  wallMs: number,
+): void {
   const { coverage: _coverage, situations: _situations, firstSync: _firstSync, ...counts } = totals;
   hunt.wallMs = wallMs;
   hunt.chunks.push({ ...chunk, totals: counts });
@@ -238,7 +273,12 @@ function countReport(hunt: Hunt, { totals, find, aborted, ...chunk }: ChunkRepor
   if (chunk.last < last) hunt.left.push({ first: chunk.last + 1, last });
 }
 
-function makeCounterexample(find: Counterexample, repro: string, runsToFind: number, wallMs: number): HuntCounterexample {
+function makeCounterexample(
+  find: Counterexample,
+  repro: string,
+  runsToFind: number,
+  wallMs: number,
+): HuntCounterexample {
   return {
     ...find,
     repro,
@@ -269,8 +309,8 @@ function recordCounterexample(hunt: Hunt, find: Counterexample): void {
 }
 
 /**
- * Adds the seeds of duplicates to a counterexample. One that needs a mutation is returned unchanged, because that mutation explains all its
- * duplicates.
+ * Adds the seeds of duplicates to a counterexample. One that needs a mutation is returned unchanged, because that
+ * mutation explains all its duplicates.
  */
 export function withDuplicateSeeds<T extends Pick<HuntCounterexample, 'mutations' | 'seed' | 'moreSeeds'>>(
   find: T,
@@ -288,6 +328,7 @@ export function excludeFoundBug(hunt: Hunt, mutations: readonly string[]): void 
   const isRequestedFor = settings.mutations.length === 0 || mutations.some((id) => settings.mutations.includes(id));
   if (isRequestedFor && !goesOn) hunt.isOver = true;
   if (mutation === null || hunt.without.includes(mutation)) return;
+
   hunt.without = [...hunt.without, mutation];
   // The page's thread loads no code, so it knows the user's own bugs only by name.
   const known = selectedMutations({
@@ -295,7 +336,10 @@ export function excludeFoundBug(hunt: Hunt, mutations: readonly string[]): void 
     mutations: settings.mutations.filter((id) => !isCustomMutation(id)),
     without: hunt.without,
   });
-  if (known.length === 0 && settings.mutations.filter(isCustomMutation).every((id) => hunt.without.includes(id))) hunt.isOver = true;
+
+  if (known.length === 0 && settings.mutations.filter(isCustomMutation).every((id) => hunt.without.includes(id))) {
+    hunt.isOver = true;
+  }
 }
 
 interface Bug extends Pick<Counterexample, 'mutations' | 'kind'> {

@@ -9,8 +9,8 @@ import { isGeneratorState, type TimedAction } from '../strategies/plan.ts';
 import { makeAcceptanceState, observeForAcceptance, type AcceptanceState } from './acceptance.ts';
 import { makeStateCoverage, recordAbstractState, type StateCoverage } from './coverage.ts';
 import type { CoveredSituations } from './pair-coverage.ts';
-import { recordRareStates } from './rare-states.ts';
 import type { ProgramFindings } from './program-findings.ts';
+import { recordRareStates } from './rare-states.ts';
 
 /** Number of occurrences, by name. */
 export type Tally = Map<string, number>;
@@ -70,6 +70,7 @@ export function makeRunObservations(hasAcceptancePhase = false): RunObservations
 export function observeRun(observations: RunObservations, ensemble: Ensemble, checker: Checker): void {
   const { world } = ensemble;
   if (world.record.notes.length === 0) return;
+
   recordAbstractState(observations.coverage, checker.state.ghost, world);
   recordObservations(world, checker, observations);
   if (observations.acceptance !== null) observeForAcceptance(observations.acceptance, ensemble, checker);
@@ -99,8 +100,8 @@ function recordObservations(world: World, checker: Checker, observations: RunObs
 }
 
 /**
- * Returns the virtual time at which the run ends. A recovered ensemble is watched a little longer. Otherwise the run ends after two liveness
- * deadlines, one for the ensemble and one for the calls of its clients.
+ * Returns the virtual time at which the run ends. A recovered ensemble is watched a little longer. Otherwise the run
+ * ends after two liveness deadlines, one for the ensemble and one for the calls of its clients.
  */
 export function runEndTime(watchUs: number, { state, circle }: Checker, { calmAt, wellAt }: RunObservations): number {
   if (circle !== null) return -Infinity;
@@ -110,8 +111,8 @@ export function runEndTime(watchUs: number, { state, circle }: Checker, { calmAt
 }
 
 /**
- * Number of events after which all faults are ended. A disk that keeps failing can keep its server busy indefinitely, and continuing
- * without faults shows whether they were the cause.
+ * Number of events after which all faults are ended. A disk that keeps failing can keep its server busy indefinitely,
+ * and continuing without faults shows whether they were the cause.
  */
 export const FAULT_PHASE_EVENTS_MAX = 100_000;
 /** Maximum number of events in a run. A longer run ends undecided. */

@@ -1,10 +1,11 @@
+import { notesOf } from '../../actions/note.ts';
 /**
- * Situations that runs have reached. A situation is a pair of facts about one server at one event: its role, files, running thread, evaluated rules
- * and faults. Pairs of roles of two servers count too. Pairs that no run has reached show what a hunt has not tested.
+ * Situations that runs have reached. A situation is a pair of facts about one server at one event: its role, files,
+ * running thread, evaluated rules and faults. Pairs of roles of two servers count too. Pairs that no run has reached
+ * show what a hunt has not tested.
  */
 import { peek } from '../../base/parts.ts';
 import { kindOf } from '../../base/step.ts';
-import { notesOf } from '../../actions/note.ts';
 import type { Decisions } from '../../ensemble/spec.ts';
 import { THREAD_NAMES, threadNameOf } from '../../ensemble/thread-names.ts';
 import { nodeOf } from '../../kernel/node-index.ts';
@@ -13,8 +14,8 @@ import { observeDecisionReads } from '../../mutations/observe-decisions.ts';
 import type { GhostState, ServerGhost } from '../../properties/ghost/ghost.ts';
 
 /**
- * Each entry is a pair `fact + other`, in sorted order, or a single fact from coverage-gaps.ts. A fact is written as its kind and its name,
- * such as `rule zab.newLeaderPlan`.
+ * Each entry is a pair `fact + other`, in sorted order, or a single fact from coverage-gaps.ts. A fact is written as
+ * its kind and its name, such as `rule zab.newLeaderPlan`.
  */
 export type CoveredSituations = Set<string>;
 
@@ -38,18 +39,24 @@ export function makeSituationRecorder(rules: Decisions): SituationRecorder {
     numbers.set(fact, numbers.size);
     return numbers.size - 1;
   };
+
   const addPairs = (facts: readonly number[]): void => {
     for (const [i, one] of facts.entries()) for (const other of facts.slice(i + 1)) pairs.add(one * FACTS_MAX + other);
   };
   const look = (world: World, server: ServerGhost): void => {
     const { node } = server;
     const role = numberOf(`role ${server.up ? `${server.state} ${server.zabState}` : 'down'}`);
-    if (role !== roles[node]) for (const [other, its] of roles.entries()) if (other !== node && its !== undefined) addPairs([role, its]);
+    if (role !== roles[node]) {
+      for (const [other, its] of roles.entries()) if (other !== node && its !== undefined) addPairs([role, its]);
+    }
+
     roles[node] = role;
     const { actor, effect } = world.record;
-    if (files[node] === undefined || actor !== 'thread' || (effect !== null && effect.type !== 'send'))
+    if (files[node] === undefined || actor !== 'thread' || (effect !== null && effect.type !== 'send')) {
       files[node] = numberOf(describeDiskFiles(world, node));
+    }
   };
+
   return {
     decisions: observeDecisionReads(rules, ({ layer, name }) => {
       const point = numberOf(`rule ${layer}.${name}`);
@@ -57,8 +64,10 @@ export function makeSituationRecorder(rules: Decisions): SituationRecorder {
     }),
     onEvent: (world, ghost) => {
       const { node, actor, thread } = world.record;
-      for (const [at, what] of appliedFaults(world))
+      for (const [at, what] of appliedFaults(world)) {
         addPairs([numberOf(what), roles[at] ?? -1, files[at] ?? -1].filter((each) => each !== -1));
+      }
+
       const server = ghost.servers[node];
       if (server !== undefined) {
         const name = actor === 'thread' ? threadNameOf(kindOf(thread)) : '';
@@ -70,12 +79,15 @@ export function makeSituationRecorder(rules: Decisions): SituationRecorder {
           ...(files[node] === undefined ? [] : [files[node]]),
         ]);
       }
+
       requested = [];
       for (const each of server === undefined ? ghost.servers : [server]) if (each !== undefined) look(world, each);
     },
     seen: () => {
       const facts = [...numbers.keys()];
-      return new Set([...pairs].map((pair) => pairKey(facts[Math.floor(pair / FACTS_MAX)] ?? '', facts[pair % FACTS_MAX] ?? '')));
+      return new Set(
+        [...pairs].map((pair) => pairKey(facts[Math.floor(pair / FACTS_MAX)] ?? '', facts[pair % FACTS_MAX] ?? '')),
+      );
     },
   };
 }
@@ -103,8 +115,20 @@ function describeDiskFiles(world: World, node: number): string {
   const log = all.findLast(({ name }) => name.startsWith('log.'))?.file;
   const snapshots = all.filter(({ name }) => name.startsWith('snapshot.'));
   const end =
-    log === undefined ? 'no log' : log.length === 0 ? 'log empty' : log.synced < log.length ? 'end of log not synced' : 'log synced';
+    log === undefined
+      ? 'no log'
+      : log.length === 0
+        ? 'log empty'
+        : log.synced < log.length
+          ? 'end of log not synced'
+          : 'log synced';
+
   const last =
-    snapshots.length === 0 ? 'no snapshot' : snapshots.some(({ file }) => file.durable) ? 'snapshot synced' : 'snapshots not synced';
+    snapshots.length === 0
+      ? 'no snapshot'
+      : snapshots.some(({ file }) => file.durable)
+        ? 'snapshot synced'
+        : 'snapshots not synced';
+
   return `files ${end}, ${last}`;
 }

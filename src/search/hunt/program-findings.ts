@@ -7,7 +7,10 @@ export interface ProgramFindings {
   readonly unreached: readonly string[];
   /** One for each line and cause. */
   readonly warnings: readonly { readonly key: string; readonly text: string }[];
-  /** The terms of `always` and `eventually` that matched nothing in any run. `text` is the warning, if that's suspicious. */
+  /**
+   * The terms of `always` and `eventually` that matched nothing in any run. `text` is the warning, if that's
+   * suspicious.
+   */
   readonly unmatched?: readonly { readonly key: string; readonly text: string | null }[] | undefined;
   /** Whether the application could have stopped working without a violation. */
   readonly isProgressUnchecked?: boolean | undefined;
@@ -25,21 +28,29 @@ export function mergeFindings(all: readonly (ProgramFindings | undefined)[]): Pr
     const inEach = known.map((each) => each.unmatched?.find(({ key }) => key === term.key));
     return inEach.includes(undefined) ? [] : (inEach.find((each) => each?.text !== null) ?? term);
   });
+
   return {
     unreached: first.unreached.filter((line) => known.every(({ unreached }) => unreached.includes(line))),
-    warnings: known.flatMap(({ warnings }) => warnings).filter(({ key }, i, list) => i === list.findIndex((each) => each.key === key)),
+    warnings: known
+      .flatMap(({ warnings }) => warnings)
+      .filter(({ key }, i, list) => i === list.findIndex((each) => each.key === key)),
     ...(unmatched.length > 0 && { unmatched }),
     ...(known.some((each) => each.isProgressUnchecked === true) && { isProgressUnchecked: true }),
   };
 }
 
-/** An assertion may guard a case that can't happen, so that line is neutral. A search that isn't clean ended too early to have one. */
+/**
+ * An assertion may guard a case that can't happen, so that line is neutral. A search that isn't clean ended too early
+ * to have one.
+ */
 export function describeFindings(findings: ProgramFindings | undefined, isClean: boolean): string[] {
   const { unreached = [], warnings = [], unmatched = [], isProgressUnchecked = false } = findings ?? {};
   const line = `No run reached the ${unreached.length === 1 ? 'assertion' : 'assertions'} at ${joinWithAnd(unreached)}.`;
   return [
     ...(isClean && isProgressUnchecked ? [UNCHECKED_PROGRESS] : []),
     ...(isClean && unreached.length > 0 ? [line] : []),
-    ...[...warnings, ...(isClean ? unmatched : [])].flatMap(({ text }) => (text === null ? [] : formatWarning(programWarning(text)))),
+    ...[...warnings, ...(isClean ? unmatched : [])].flatMap(({ text }) =>
+      text === null ? [] : formatWarning(programWarning(text)),
+    ),
   ];
 }

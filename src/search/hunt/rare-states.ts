@@ -1,4 +1,7 @@
-/** States that few runs reach. A hunt counts the runs that reach each one, so that a change that makes one unreachable gets noticed. */
+/**
+ * States that few runs reach. A hunt counts the runs that reach each one, so that a change that makes one unreachable
+ * gets noticed.
+ */
 import type { EventNote } from '../../actions/note.ts';
 import { counterOf } from '../../base/zxid.ts';
 import type { NoteOf, NoteType } from '../../properties/fact.ts';
@@ -56,7 +59,9 @@ export const ADDED_WALKS = 'walks added';
 
 export const RARE_STATE_NAMES: readonly string[] = [...RARE_STATES.map(({ name }) => name), ACCEPTED];
 
-const STATES_BY_TYPE = new Map(RARE_STATES.map(({ type }) => [type, RARE_STATES.filter((state) => state.type === type)]));
+const STATES_BY_TYPE = new Map(
+  RARE_STATES.map(({ type }) => [type, RARE_STATES.filter((state) => state.type === type)]),
+);
 
 export function recordRareStates(reached: Set<string>, note: EventNote, server: ServerGhost | undefined): void {
   const states = STATES_BY_TYPE.get(note.type);

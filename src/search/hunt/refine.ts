@@ -61,17 +61,26 @@ function* refine(
   settings: HuntSettings,
   { minimizes, isLate }: RefinementOptions,
 ): Generator<void> {
-  const extended = needsHarmSearch(found, settings) ? yield* extend(refinement, found, searchForHarm(found, settings, isLate)) : found;
+  const extended = needsHarmSearch(found, settings)
+    ? yield* extend(refinement, found, searchForHarm(found, settings, isLate))
+    : found;
   if (minimizes) yield* minimize(refinement, extended, settings);
   else refinement.result = () => extended;
+
   // Harm that needs other bugs says nothing about this rule.
-  if (extended.property !== found.property && refinement.result().mutations.join() !== found.mutations.join())
+  if (extended.property !== found.property && refinement.result().mutations.join() !== found.mutations.join()) {
     yield* minimize(refinement, found, settings);
+  }
+
   const refined = { ...refinement.result(), strategy: found.strategy };
   refinement.result = () => refined;
 }
 
-function* extend(refinement: Refinement, found: HuntCounterexample, search: HarmSearch): Generator<void, HuntCounterexample> {
+function* extend(
+  refinement: Refinement,
+  found: HuntCounterexample,
+  search: HarmSearch,
+): Generator<void, HuntCounterexample> {
   // A resumed hunt repeats the same runs.
   const { crashes: _, ...fresh } = found;
   refinement.extended = { ...fresh, harmlessRuns: 0, isHarmSearchUnfinished: true };
@@ -81,11 +90,13 @@ function* extend(refinement: Refinement, found: HuntCounterexample, search: Harm
     yield;
     const step = runCatchingCrash(found.seed, () => search.next());
     if ('message' in step) return withRunResult(refinement.extended, step);
+
     if (step.done === true) {
       const { isHarmSearchUnfinished: _unfinished, ...finished } = refinement.extended;
       if (step.value === 'finished') refinement.extended = finished;
       return refinement.extended;
     }
+
     refinement.extended = withRunResult(refinement.extended, step.value);
   }
 }
@@ -99,12 +110,19 @@ function withRunResult(best: HuntCounterexample, result: HarmRunResult): HuntCou
   return withCrash(best, 'message' in result ? result : unreproducedRun(result));
 }
 
-function withCrash(found: HuntCounterexample, { message, line }: Pick<AbortedRun, 'message' | 'line'>): HuntCounterexample {
+function withCrash(
+  found: HuntCounterexample,
+  { message, line }: Pick<AbortedRun, 'message' | 'line'>,
+): HuntCounterexample {
   return { ...found, crashes: { message, line, ...found.crashes, runs: (found.crashes?.runs ?? 0) + 1 } };
 }
 
 /** Records why a refinement gave up. `reason` is a clause, such as "a run hung." */
-export function withRefinementFailure(best: HuntCounterexample, stage: RefinementProgress['stage'], reason: string): HuntCounterexample {
+export function withRefinementFailure(
+  best: HuntCounterexample,
+  stage: RefinementProgress['stage'],
+  reason: string,
+): HuntCounterexample {
   if (stage === 'minimizing') return { ...best, minimizingFailure: reason };
 
   const { crashes } = best;
@@ -117,19 +135,26 @@ function* minimize(refinement: Refinement, found: HuntCounterexample, settings: 
   refinement.progress = { stage: 'minimizing', runs: 0, deviations: found.deviations };
   const shrinker = startCounterexampleShrinker({ ...found, seed: found.reproSeed }, settings);
   if (shrinker === null) return;
+
   const { smallest, passes } = shrinker;
   const smallestSoFar = (): HuntCounterexample => {
     const { text, deviations, result } = currentShrinkResult(smallest.open);
     const [mutation = null] = result.mutations;
     return { ...found, reproSeed: smallest.find.seed, mutations: result.mutations, mutation, repro: text, deviations };
   };
+
   // Until something is gone, the file mustn't call itself minimized.
   refinement.result = () => (countSteps(smallest.open.shrinking.best) < found.deviations ? smallestSoFar() : found);
 
   for (const _ of passes) {
-    refinement.progress = { stage: 'minimizing', runs: smallest.runs, deviations: countSteps(smallest.open.shrinking.best) };
+    refinement.progress = {
+      stage: 'minimizing',
+      runs: smallest.runs,
+      deviations: countSteps(smallest.open.shrinking.best),
+    };
     yield;
   }
+
   const minimized = { ...smallestSoFar(), shrunk: true, deviationsBefore: smallest.open.from };
   refinement.result = () => minimized;
 }

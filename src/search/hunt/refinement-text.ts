@@ -3,7 +3,10 @@ import { pluralize } from '../../base/english.ts';
 import { isBrokenRule, type HarmLevel } from './harm-level.ts';
 import type { HuntCounterexample } from './hunt-state.ts';
 
-type RefinementOutcome = Pick<HuntCounterexample, 'harmlessRuns' | 'isHarmSearchUnfinished' | 'crashes' | 'minimizingFailure'>;
+type RefinementOutcome = Pick<
+  HuntCounterexample,
+  'harmlessRuns' | 'isHarmSearchUnfinished' | 'crashes' | 'minimizingFailure'
+>;
 
 const HARM_HEADINGS: Readonly<Record<HarmLevel, string>> = {
   loss: 'A write was lost',
@@ -15,7 +18,9 @@ const HARM_HEADINGS: Readonly<Record<HarmLevel, string>> = {
 
 /** Returns the heading for violations of one level. It needs no replay, unlike a violation's own headline. */
 export function harmHeading(level: HarmLevel, violations: readonly { readonly property: string }[]): string {
-  return violations.some(({ property }) => property === 'I-APP') ? 'The application was affected' : HARM_HEADINGS[level];
+  return violations.some(({ property }) => property === 'I-APP')
+    ? 'The application was affected'
+    : HARM_HEADINGS[level];
 }
 
 /** Whether the search for harm made all of its runs, and none showed any. */
@@ -30,7 +35,11 @@ export function describeBrokenRule(outcome: RefinementOutcome): string {
 
   if (showedNoHarm(outcome)) return `${opening} ${pluralize(harmlessRuns, 'more run')} showed no harm`;
   if (harmlessRuns > 0) return `${opening} the search for harm stopped early, after ${pluralize(harmlessRuns, 'run')}`;
-  if (crashes !== undefined || isHarmSearchUnfinished === true) return `${opening} no run of the search for harm finished`;
+
+  if (crashes !== undefined || isHarmSearchUnfinished === true) {
+    return `${opening} no run of the search for harm finished`;
+  }
+
   return `${opening} the hunt didn't search for harm to a client`;
 }
 

@@ -1,10 +1,10 @@
 /** Finds which mutations a violation needs. Without any one of them, the same seed no longer violates the property. */
 import { assert } from '../../base/assert.ts';
-import type { PropertyId } from '../../properties/catalog.ts';
 import { BUG_FREE_DECISIONS, type Decisions } from '../../ensemble/spec.ts';
 import { findMutation, sortMutations } from '../../mutations/catalog.ts';
 import { applyMutations, MutationConflict, type Mutation } from '../../mutations/mutation.ts';
 import { presetMutations } from '../../mutations/presets.ts';
+import type { PropertyId } from '../../properties/catalog.ts';
 import type { RepeatableRun } from './hunt-run.ts';
 
 /** Bugs of the ensemble under test. Mutations are given by id. */
@@ -31,10 +31,14 @@ export function decisionsForBugs(selection: BugSelection): Decisions {
 }
 
 /**
- * Returns a minimal list of mutation ids, in catalog order, with which the run still violates the property. Removes large groups first,
- * then single mutations.
+ * Returns a minimal list of mutation ids, in catalog order, with which the run still violates the property. Removes
+ * large groups first, then single mutations.
  */
-export function findMinimalMutations(repeat: RepeatableRun['repeat'], selection: BugSelection, property: PropertyId): string[] {
+export function findMinimalMutations(
+  repeat: RepeatableRun['repeat'],
+  selection: BugSelection,
+  property: PropertyId,
+): string[] {
   let needed = selectedMutations(selection);
   for (let size = Math.ceil(needed.length / 2); size >= 1; size = size === 1 ? 0 : Math.ceil(size / 2)) {
     for (let at = 0; at < needed.length;) {

@@ -19,8 +19,8 @@ const EXTRA_US = 2_000_000;
 const SLICE_EVENTS = 5000;
 
 /**
- * Returns the IDs of bugs that are enough to cause the same kind of violation, with none to spare. The list is empty if the violation occurs
- * without any of them, and null if the run is too long to repeat that often.
+ * Returns the IDs of bugs that are enough to cause the same kind of violation, with none to spare. The list is empty if
+ * the violation occurs without any of them, and null if the run is too long to repeat that often.
  */
 export function* findResponsibleBugs(
   scenario: Scenario,
@@ -38,9 +38,9 @@ export function* findResponsibleBugs(
 }
 
 /**
- * The search behind that, for any harm. `isHarmed` repeats the run with these options, and returns null to give up.
- * The bugs that `isSuspect` picks are first tried alone. Those that the newest release still has come before the others, because blaming
- * one that it has fixed would suggest an upgrade that doesn't help.
+ * The search behind that, for any harm. `isHarmed` repeats the run with these options, and returns null to give up. The
+ * bugs that `isSuspect` picks are first tried alone. Those that the newest release still has come before the others,
+ * because blaming one that it has fixed would suggest an upgrade that doesn't help.
  */
 export function* findSufficientBugs(
   all: readonly Bug[],
@@ -54,6 +54,7 @@ export function* findSufficientBugs(
     hasGivenUp = result === null;
     return result === true;
   }
+
   if (all.length === 0 || (yield* isEnough([]))) return [];
 
   const unfixed = all.filter(({ versions }) => isInReleases(versions, NEWEST_RELEASE));
@@ -69,7 +70,11 @@ export function* findSufficientBugs(
   return hasGivenUp ? null : needed.map(({ id }) => id);
 }
 
-export function* repeatsViolation(scenario: Scenario, options: RunOptions, violation: Violation): Generator<void, boolean> {
+export function* repeatsViolation(
+  scenario: Scenario,
+  options: RunOptions,
+  violation: Violation,
+): Generator<void, boolean> {
   const simulation = openSimulation(openRun(scenario, options));
   const { ensemble, monitor } = simulation;
   const stops = (): boolean => monitor.checker.violations.some(({ property }) => property === violation.property);
@@ -81,6 +86,7 @@ export function* repeatsViolation(scenario: Scenario, options: RunOptions, viola
     yield;
     if (stops() || (stop !== 'events' && ('until' in limit || !isPastEnd()))) break;
   }
+
   return finalPropertyReports(monitor.checker, ensemble).some(
     (each) => each.violation !== null && isWantedViolation(each.violation, violation),
   );

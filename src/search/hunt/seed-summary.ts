@@ -4,7 +4,10 @@ import { makeStateCoverage, mergeCoverage } from './coverage.ts';
 import { addTally, type RunSummary, type Tally } from './observations.ts';
 import { ADDED_WALKS, LASTING_RUN } from './rare-states.ts';
 
-/** Returns what a seed adds to the totals. Its strategy is that of the run with a violation, which can only be the added one. */
+/**
+ * Returns what a seed adds to the totals. Its strategy is that of the run with a violation, which can only be the added
+ * one.
+ */
 export function withAddedRun(first: RunSummary, added: RunSummary): RunSummary {
   const coverage = makeStateCoverage();
   mergeCoverage(coverage, first.coverage);
@@ -19,18 +22,30 @@ export function withAddedRun(first: RunSummary, added: RunSummary): RunSummary {
     syncs: sumTallies(first.syncs, added.syncs),
     eventsToSync: Math.min(first.eventsToSync, first.events + added.eventsToSync),
     coverage,
-    rareStates: new Set([...first.rareStates, ...added.rareStates, added.strategy === 'walks' ? ADDED_WALKS : LASTING_RUN]),
+    rareStates: new Set([
+      ...first.rareStates,
+      ...added.rareStates,
+      added.strategy === 'walks' ? ADDED_WALKS : LASTING_RUN,
+    ]),
     situations: new Set([...first.situations, ...added.situations]),
     isUndecided: first.isUndecided || added.isUndecided,
   };
 }
 
 /** Returns each invariant's more telling verdict. */
-export function mergeReports(first: readonly PropertyReport[], second: readonly PropertyReport[]): readonly PropertyReport[] {
+export function mergeReports(
+  first: readonly PropertyReport[],
+  second: readonly PropertyReport[],
+): readonly PropertyReport[] {
   return first.map((report) => moreTelling(report, second));
 }
 
-const STATUS_RANKS: Readonly<Record<PropertyReport['status'], number>> = { 'not-exercised': 0, held: 1, unknown: 2, violated: 3 };
+const STATUS_RANKS: Readonly<Record<PropertyReport['status'], number>> = {
+  'not-exercised': 0,
+  held: 1,
+  unknown: 2,
+  violated: 3,
+};
 
 function moreTelling(report: PropertyReport, others: readonly PropertyReport[]): PropertyReport {
   const other = others.find(({ id }) => id === report.id) ?? report;

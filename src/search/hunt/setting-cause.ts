@@ -29,10 +29,14 @@ interface Setting {
 const MEMBER_KEYS: readonly string[] = ['servers', 'observers'];
 
 /**
- * Returns the setting that kept the ensemble from electing a leader, if it's known to stop real servers too. The run must show how, and must be
- * free of the violation without it.
+ * Returns the setting that kept the ensemble from electing a leader, if it's known to stop real servers too. The run
+ * must show how, and must be free of the violation without it.
  */
-export function* findSettingCause(document: PlainMapping, options: RunOptions, violation: Violation): Generator<void, SettingCause | null> {
+export function* findSettingCause(
+  document: PlainMapping,
+  options: RunOptions,
+  violation: Violation,
+): Generator<void, SettingCause | null> {
   const setting = listSettings(document).find(({ name }) => name.endsWith('leaderConnectDelayDuringRetryMs'));
   if (setting === undefined || violation.kind !== 'no-leader') return null;
 
@@ -58,7 +62,11 @@ export function listSettings(plain: PlainMapping): Setting[] {
 }
 
 /** A setting also counts as needed if the scenario is invalid without it. */
-export function* isSettingNeeded({ without }: Setting, options: RunOptions, violation: Violation): Generator<void, boolean> {
+export function* isSettingNeeded(
+  { without }: Setting,
+  options: RunOptions,
+  violation: Violation,
+): Generator<void, boolean> {
   try {
     return !(yield* repeatsViolation(scenarioFromPlainData(without, 'counterexample'), options, violation));
   } catch (error) {
@@ -68,8 +76,8 @@ export function* isSettingNeeded({ without }: Setting, options: RunOptions, viol
 }
 
 /**
- * Counts how often, since the last leader was established, a learner gave up on connecting to a server that won the election before the attempts
- * would have ended with the default delay.
+ * Counts how often, since the last leader was established, a learner gave up on connecting to a server that won the
+ * election before the attempts would have ended with the default delay.
  */
 function* countEarlyGiveUps(scenario: Scenario, options: RunOptions, violation: Violation): Generator<void, number> {
   const defaultPatienceUs = 1000 * ZOO_DEFAULTS.leaderConnectDelayMs * (CONNECT_ATTEMPTS - 1);
@@ -80,12 +88,16 @@ function* countEarlyGiveUps(scenario: Scenario, options: RunOptions, violation: 
   const simulation = openSimulation(run, ({ world, servers }) => {
     for (const note of notesOf(world.record)) {
       if (note.type === 'established') count = 0;
-      if (note.type === 'left-role' && note.why === 'no-connection') for (const sid of note.operands) abandonedAt.set(sid, world.now);
+      if (note.type === 'left-role' && note.why === 'no-connection') {
+        for (const sid of note.operands) abandonedAt.set(sid, world.now);
+      }
 
-      const wins = note.type === 'elected' && servers.some(({ sid, node }) => sid === note.leader && node === world.record.node);
+      const wins =
+        note.type === 'elected' && servers.some(({ sid, node }) => sid === note.leader && node === world.record.node);
       if (wins && world.now - (abandonedAt.get(note.leader) ?? -Infinity) <= defaultPatienceUs) count += 1;
     }
   });
+
   advanceSimulation(simulation, { until: Infinity, events: violation.event });
   yield;
   return count;

@@ -1,13 +1,14 @@
-/**
- * Minimizes a counterexample. Some stay long because they depend on exact timing. Other runs may show the same bug in fewer steps, so the
- * search also minimizes a few of those and keeps the smallest. A run that loses an ordinary write beats one that doesn't.
- */
-import { makeSeedRunner, type Counterexample, type HuntSettings } from './campaign.ts';
-import { runCatchingCrash } from './chunk.ts';
-import { findStrategy, makeHuntPlan, type PlannedStrategy, type StrategyName } from '../strategies/strategy.ts';
 import { countSteps } from '../shrink/document.ts';
 import { activeMutationIds } from '../shrink/mutations.ts';
 import { prepareShrinkJob, type ShrinkJob } from '../shrink/shrink.ts';
+import { findStrategy, makeHuntPlan, type PlannedStrategy, type StrategyName } from '../strategies/strategy.ts';
+/**
+ * Minimizes a counterexample. Some stay long because they depend on exact timing. Other runs may show the same bug in
+ * fewer steps, so the search also minimizes a few of those and keeps the smallest. A run that loses an ordinary write
+ * beats one that doesn't.
+ */
+import { makeSeedRunner, type Counterexample, type HuntSettings } from './campaign.ts';
+import { runCatchingCrash } from './chunk.ts';
 import { runHuntPlan } from './hunt-run.ts';
 import { decisionsForBugs } from './required-mutations.ts';
 
@@ -29,14 +30,15 @@ export interface CounterexampleShrinker {
 }
 
 /**
- * Length thresholds, in lines. A counterexample up to SHORT_LINES_MAX is short enough. Above MEDIUM_LINES_MAX, the search tries more runs.
+ * Length thresholds, in lines. A counterexample up to SHORT_LINES_MAX is short enough. Above MEDIUM_LINES_MAX, the
+ * search tries more runs.
  */
 const SHORT_LINES_MAX = 12;
 const MEDIUM_LINES_MAX = 20;
 
 /**
- * Returns null if there is no file to shrink, or if the file does not violate the property. The search ends early at a counterexample of at most
- * `few` lines.
+ * Returns null if there is no file to shrink, or if the file does not violate the property. The search ends early at a
+ * counterexample of at most `few` lines.
  */
 export function startCounterexampleShrinker(
   find: Counterexample,
@@ -83,12 +85,14 @@ function* allPasses(smallest: SmallestCounterexample, settings: HuntSettings, fe
   }
 
   // The strategy that found the bug is the only one known to reach it. Its part of `full` has no acceptance phase.
-  const part = (property === 'I-WORK' && foundBy !== 'lasting' && foundBy !== 'walks' ? null : findStrategy(foundBy)) ?? 'full';
+  const part =
+    (property === 'I-WORK' && foundBy !== 'lasting' && foundBy !== 'walks' ? null : findStrategy(foundBy)) ?? 'full';
   const first = smallest.open;
   const isPlanned = part !== 'walks' && settings.script === undefined;
   const isVaried = isPlanned && settings.strategy === 'varied';
 
-  // `full` gives the same seed the same faults, without `varied`'s load and settings. It chooses their targets again, which removing lines can't do.
+  // `full` gives the same seed the same faults, without `varied`'s load and settings. It chooses their targets again,
+  // which removing lines can't do.
   if (isVaried) switchToRun(smallest, settings, 'full', seed);
   if (isPlanned) yield* seekShortStart(smallest, settings, part);
   yield* smallest.open.passes;
@@ -96,7 +100,8 @@ function* allPasses(smallest: SmallestCounterexample, settings: HuntSettings, fe
   const needsVaried = isVaried && smallest.open === first;
   const runOther = makeFinder(smallest.find, settings, needsVaried ? 'varied' : part);
   const runForWrite = makeFinder(smallest.find, settings, settings.strategy);
-  const lacksWrite = (): boolean => property === 'I-LOSS' && smallest.find.kind !== 'stray' && !losesWrite(smallest.open);
+  const lacksWrite = (): boolean =>
+    property === 'I-LOSS' && smallest.find.kind !== 'stray' && !losesWrite(smallest.open);
   const isWorthMore = (runs: number): boolean =>
     runs < OTHER_RUNS.many && sizeOf(smallest.open) > (runs < OTHER_RUNS.few ? few : MEDIUM_LINES_MAX);
   for (let runs = 0; runs * runsPerSeed(settings.strategy) < RUNS_FOR_A_WRITE && lacksWrite(); runs++) {
@@ -104,10 +109,16 @@ function* allPasses(smallest: SmallestCounterexample, settings: HuntSettings, fe
     yield;
     if (other !== null && losesWrite(other.open)) yield* keepIfBetter(smallest, other);
   }
-  for (let counterexamples = 0, runs = 0; counterexamples < OTHER_COUNTEREXAMPLES && isWorthMore(runs * runsPerSeed(part)); runs++) {
+
+  for (
+    let counterexamples = 0, runs = 0;
+    counterexamples < OTHER_COUNTEREXAMPLES && isWorthMore(runs * runsPerSeed(part));
+    runs++
+  ) {
     const other = runOther(seed + 1 + runs);
     yield;
     if (other === null) continue;
+
     counterexamples += 1;
     yield* keepIfBetter(smallest, other);
   }
@@ -141,25 +152,41 @@ function makeFinder(
 }
 
 /** Makes that run the one to minimize, if it shows the same harm. */
-function switchToRun(smallest: SmallestCounterexample, settings: HuntSettings, strategy: StrategyName, seed: number): void {
+function switchToRun(
+  smallest: SmallestCounterexample,
+  settings: HuntSettings,
+  strategy: StrategyName,
+  seed: number,
+): void {
   const other = makeFinder(smallest.find, settings, strategy)(seed);
   const isAsGood = other?.find.kind === smallest.find.kind && (losesWrite(other.open) || !losesWrite(smallest.open));
   if (isAsGood) Object.assign(smallest, other);
 }
 
 /**
- * While the script is long, takes turns between minimizing it and trying other seeds for a much shorter one. Some long scripts collapse in a few
- * runs and others resist a thousand, and only trying tells them apart.
+ * While the script is long, takes turns between minimizing it and trying other seeds for a much shorter one. Some long
+ * scripts collapse in a few runs and others resist a thousand, and only trying tells them apart.
  */
-function* seekShortStart(smallest: SmallestCounterexample, settings: HuntSettings, part: PlannedStrategy): Generator<void> {
+function* seekShortStart(
+  smallest: SmallestCounterexample,
+  settings: HuntSettings,
+  part: PlannedStrategy,
+): Generator<void> {
   const { find } = smallest;
   const decisions = decisionsForBugs({ preset: 'fixed', mutations: find.mutations, without: [] });
 
-  for (let seed = find.seed; seed < find.seed + SEEDS_FOR_A_SHORT_START && sizeOf(smallest.open) > MEDIUM_LINES_MAX; seed++) {
+  for (
+    let seed = find.seed;
+    seed < find.seed + SEEDS_FOR_A_SHORT_START && sizeOf(smallest.open) > MEDIUM_LINES_MAX;
+    seed++
+  ) {
     const actsMax = sizeOf(smallest.open) / SHORT_START_FACTOR;
     const plan = makeHuntPlan(part, String(seed), settings.ensemble);
-    const ran = runCatchingCrash(seed, () => runHuntPlan(plan, decisions, { stops: true, actsMax, properties: [find.property] }));
-    const isShortStart = 'acts' in ran && ran.acts.length <= actsMax && ran.violations[0]?.violation?.kind === find.kind;
+    const ran = runCatchingCrash(seed, () =>
+      runHuntPlan(plan, decisions, { stops: true, actsMax, properties: [find.property] }),
+    );
+    const isShortStart =
+      'acts' in ran && ran.acts.length <= actsMax && ran.violations[0]?.violation?.kind === find.kind;
     if (isShortStart) switchToRun(smallest, settings, part, seed);
     yield;
 
@@ -170,9 +197,12 @@ function* seekShortStart(smallest: SmallestCounterexample, settings: HuntSetting
 
 function* keepIfBetter(smallest: SmallestCounterexample, { find, open }: ShrinkableFind): Generator<void> {
   yield* open.passes;
-  // The hunt has turned off a bug on the evidence of the first counterexample, so a replacement must need the same ones.
-  const needsSameBugs = activeMutationIds(open.shrinking.best).join() === activeMutationIds(smallest.open.shrinking.best).join();
-  const isBetter = losesWrite(open) === losesWrite(smallest.open) ? sizeOf(open) < sizeOf(smallest.open) : losesWrite(open);
+  // The hunt has turned off a bug on the evidence of the first counterexample, so a replacement must need the same
+  // ones.
+  const needsSameBugs =
+    activeMutationIds(open.shrinking.best).join() === activeMutationIds(smallest.open.shrinking.best).join();
+  const isBetter =
+    losesWrite(open) === losesWrite(smallest.open) ? sizeOf(open) < sizeOf(smallest.open) : losesWrite(open);
   if (needsSameBugs && isBetter) Object.assign(smallest, { find, open });
 }
 

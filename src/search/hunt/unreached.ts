@@ -1,6 +1,6 @@
 /**
- * Lists what no run of a hunt has reached: facts that never occurred, and pairs of facts that never occurred together. pair-coverage.ts
- * defines both.
+ * Lists what no run of a hunt has reached: facts that never occurred, and pairs of facts that never occurred together.
+ * pair-coverage.ts defines both.
  */
 import { compareText } from '../../base/text.ts';
 import { BUG_FREE_DECISIONS } from '../../ensemble/spec.ts';
@@ -13,8 +13,8 @@ export interface UnreachedSituations {
   /** Rules that were never evaluated and server threads that never ran. */
   readonly never: readonly string[];
   /**
-   * Pairs that were not reached, the most likely first. A pair is likely if each fact occurred together with most facts of the other's kind. Many
-   * of the remaining pairs are impossible.
+   * Pairs that were not reached, the most likely first. A pair is likely if each fact occurred together with most facts
+   * of the other's kind. Many of the remaining pairs are impossible.
    */
   readonly pairs: readonly string[];
 }
@@ -35,6 +35,7 @@ export function findUnreachedSituations(recorded: ReadonlySet<string>): Unreache
       return chance > 0 && !situations.has(pair) ? [{ pair, chance }] : [];
     }),
   );
+
   return {
     reached: situations.size,
     never: knownFacts().filter((fact) => !met.has(fact)),
@@ -75,6 +76,8 @@ function knownFacts(): string[] {
   );
   return [
     ...rules,
-    ...[...ZAB_THREAD_NAMES, ...SERVER_THREAD_NAMES].filter((name) => !UNUSED_THREADS.has(name)).map((name) => `thread ${name}`),
+    ...[...ZAB_THREAD_NAMES, ...SERVER_THREAD_NAMES]
+      .filter((name) => !UNUSED_THREADS.has(name))
+      .map((name) => `thread ${name}`),
   ];
 }

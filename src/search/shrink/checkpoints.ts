@@ -1,6 +1,7 @@
 /**
- * Most candidates begin with the same lines as an earlier one, so their runs begin with the same events. A checkpoint is a fork of a run whose
- * script hasn't looked past some line yet. Any script that agrees through that line can continue it, and gets the run that it would have had anyway.
+ * Most candidates begin with the same lines as an earlier one, so their runs begin with the same events. A checkpoint
+ * is a fork of a run whose script hasn't looked past some line yet. Any script that agrees through that line can
+ * continue it, and gets the run that it would have had anyway.
  */
 import { peek } from '../../base/parts.ts';
 import { ensembleOfFork, type Ensemble } from '../../ensemble/ensemble.ts';
@@ -43,7 +44,9 @@ const SPACING_EVENTS = 100;
 /** Whether only the script acts on the run, with one line for each that's written. */
 export function canResume(document: PlainMapping, { scenario, entries }: Run): boolean {
   if (isApplication(scenario.document) || runsPrograms(scenario.document)) return false;
-  return entries.length === 0 && scenario.schedule.length === 0 && scenario.lines.length === scriptLinesOf(document).length;
+  return (
+    entries.length === 0 && scenario.schedule.length === 0 && scenario.lines.length === scriptLinesOf(document).length
+  );
 }
 
 /** Returns the latest known state that a new run would reach within its limits, which may be its first. */
@@ -83,6 +86,7 @@ export function resumeCandidate(
     checkpoints.push({ inputs: inputs.slice(0, inputsRead), state: forkState(state, first.ensemble) });
     if (checkpoints.length > CHECKPOINTS_MAX) checkpoints.shift();
   };
+
   return { state, offerCheckpoint };
 }
 

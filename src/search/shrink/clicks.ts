@@ -17,14 +17,23 @@ export function* shrinkClicks(shrinking: ShrinkState): Generator<void> {
   );
 }
 
-/** Removes clicks, and moves the others to earlier and rounder times after `from`. `recover` stays, because correct code would fail without it. */
-export function* minimizeClicks(clicks: Clicks, from: number, enough: SufficiencyTest<PlainMapping>): Generator<void, Clicks> {
-  const withRecovery = (kept: Clicks): Clicks => clicks.filter((click) => isRecoveryLine(click) || kept.includes(click));
+/**
+ * Removes clicks, and moves the others to earlier and rounder times after `from`. `recover` stays, because correct code
+ * would fail without it.
+ */
+export function* minimizeClicks(
+  clicks: Clicks,
+  from: number,
+  enough: SufficiencyTest<PlainMapping>,
+): Generator<void, Clicks> {
+  const withRecovery = (kept: Clicks): Clicks =>
+    clicks.filter((click) => isRecoveryLine(click) || kept.includes(click));
   const enoughWithRecovery: SufficiencyTest<PlainMapping> = (kept) => enough(withRecovery(kept));
   let kept = yield* deltaDebug(
     clicks.filter((click) => !isRecoveryLine(click)),
     enoughWithRecovery,
   );
+
   if (kept.length <= PAIR_REMOVAL_CLICKS_MAX) kept = yield* removeItemPairs(kept, enoughWithRecovery);
   let best = withRecovery(kept);
   for (let i = 0; i < best.length; i++) {
@@ -32,10 +41,15 @@ export function* minimizeClicks(clicks: Clicks, from: number, enough: Sufficienc
     best = yield* firstEnough(best, withRounderTime(best, i), enough);
     best = yield* firstEnough(best, withFewerSpares(best, i), enough);
   }
+
   return best;
 }
 
-function* firstEnough(best: Clicks, candidates: readonly Clicks[], enough: SufficiencyTest<PlainMapping>): Generator<void, Clicks> {
+function* firstEnough(
+  best: Clicks,
+  candidates: readonly Clicks[],
+  enough: SufficiencyTest<PlainMapping>,
+): Generator<void, Clicks> {
   for (const candidate of candidates) if (yield* enough(candidate)) return candidate;
   return best;
 }
@@ -45,7 +59,9 @@ function withShorterGap(clicks: Clicks, index: number, from: number): Clicks[] {
   const gap = timeOf(clicks[index] ?? {}) - Math.max(from, timeOf(clicks[index - 1] ?? {}));
   const most = Math.ceil(gap / SECOND_US) - 1;
   const shifts = [...new Set([most, most - 1, most - 2, most >> 1, most >> 2])].filter((seconds) => seconds > 0);
-  return shifts.map((seconds) => clicks.map((click, i) => (i < index ? click : withTime(click, timeOf(click) - seconds * SECOND_US))));
+  return shifts.map((seconds) =>
+    clicks.map((click, i) => (i < index ? click : withTime(click, timeOf(click) - seconds * SECOND_US))),
+  );
 }
 
 function withRounderTime(clicks: Clicks, index: number): Clicks[] {

@@ -1,11 +1,19 @@
 /**
- * Pass that lowers a count together with the requests that fill it. If a violation needs the zxid counter to run out at `maxCounter: 66`, no
- * request can go while the count stays, and the count can't fall while the requests stay.
+ * Pass that lowers a count together with the requests that fill it. If a violation needs the zxid counter to run out at
+ * `maxCounter: 66`, no request can go while the count stays, and the count can't fall while the requests stay.
  */
 import { assert } from '../../base/assert.ts';
 import type { SETTING_SCHEMAS } from '../../scenario/document.ts';
 import { allowedSettingValues } from '../../scenario/setting-values.ts';
-import { asText, ensembleOf, isRequestLine, scriptLinesOf, withEnsemble, withScriptLines, type PlainMapping } from './document.ts';
+import {
+  asText,
+  ensembleOf,
+  isRequestLine,
+  scriptLinesOf,
+  withEnsemble,
+  withScriptLines,
+  type PlainMapping,
+} from './document.ts';
 import { acceptFirstCandidate, type ShrinkState } from './state.ts';
 
 /** Settings that count requests, or the transactions and snapshots that requests lead to. */
@@ -33,16 +41,22 @@ export function* lowerCounts(shrinking: ShrinkState): Generator<void> {
   }
 }
 
-/** Yields variants that lack `size` consecutive requests, and have a lower count. Yields none if the count isn't set, or can't fall. */
+/**
+ * Yields variants that lack `size` consecutive requests, and have a lower count. Yields none if the count isn't set, or
+ * can't fall.
+ */
 function* withLowerCount(document: PlainMapping, name: CountName, size: number): Generator<PlainMapping> {
   const written = asText(ensembleOf(document)[name]);
   const requests = requestIndexes(document);
   if (written === null || size > requests.length) return;
 
-  // A count that's reached once falls by the number of requests. One that's reached repeatedly or at random, as snapCount is, falls in proportion.
+  // A count that's reached once falls by the number of requests. One that's reached repeatedly or at random, as
+  // snapCount is, falls in proportion.
   const count = Number(written);
   const proportional = Math.floor((count * (requests.length - size)) / requests.length);
-  const lowerValues = [count - size, proportional].map((each) => Math.max(each, lowestValue(name))).filter((each) => each < count);
+  const lowerValues = [count - size, proportional]
+    .map((each) => Math.max(each, lowestValue(name)))
+    .filter((each) => each < count);
 
   for (const value of lowerValues) {
     for (const first of spreadEvenly(requests.length - size)) {

@@ -19,6 +19,7 @@ export function* deltaDebug<T>(items: readonly T[], enough: SufficiencyTest<T>):
     if (size > 1) pieces = Math.min(remaining.length, pieces * 2);
     else if (remaining.length === before) break;
   }
+
   return remaining;
 }
 

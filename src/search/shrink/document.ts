@@ -1,11 +1,11 @@
+import { resolveVerbAlias, isControlVerb, isVerb, VERBS_BY_NAME } from '../../actions/catalog.ts';
+import { mayHaveRunDifferently } from '../../base/corrections.ts';
+import type { ScenarioDocument } from '../../scenario/document.ts';
 /** A scenario file as plain values, in which every scalar is text. Shrinking operates on this form. */
 import { actorKey } from '../../scenario/modifiers.ts';
-import { expandBareVerbs } from '../../scenario/verb-schema.ts';
-import { resolveVerbAlias, isControlVerb, isVerb, VERBS_BY_NAME } from '../../actions/catalog.ts';
-import type { ScenarioDocument } from '../../scenario/document.ts';
 import type { Scenario } from '../../scenario/parse-scenario.ts';
 import { readScenarioYaml } from '../../scenario/variables.ts';
-import { mayHaveRunDifferently } from '../../base/corrections.ts';
+import { expandBareVerbs } from '../../scenario/verb-schema.ts';
 
 export type PlainMapping = Readonly<Record<string, unknown>>;
 
@@ -36,7 +36,9 @@ export function readAllKeys({ source, file }: Scenario): PlainMapping {
 export function readRunKeys(scenario: Scenario): PlainMapping {
   const selectsModel = mayHaveRunDifferently(scenario.document.traceVersion, scenario.source);
   return Object.fromEntries(
-    Object.entries(readAllKeys(scenario)).filter(([key]) => !COMMENTARY_KEYS.includes(key) || (key === 'traceVersion' && selectsModel)),
+    Object.entries(readAllKeys(scenario)).filter(
+      ([key]) => !COMMENTARY_KEYS.includes(key) || (key === 'traceVersion' && selectsModel),
+    ),
   );
 }
 
@@ -140,16 +142,26 @@ export function countedStepsText(count: number, hasSchedule: boolean): string {
   return `${count} ${count === 1 ? 'fault or request' : 'faults and requests'}`;
 }
 
-/** Replaces the verb `crash` with `kill`, and `heal` with `heal: all`, so that code which edits steps has only one form to recognize. */
+/**
+ * Replaces the verb `crash` with `kill`, and `heal` with `heal: all`, so that code which edits steps has only one form
+ * to recognize.
+ */
 export function normalizeVerbAliases(written: unknown): unknown {
   const document = expandBareVerbs(written);
   if (!isPlainMapping(document)) return document;
+
   const clients = clientsOf(document).map(clientName);
   const renamed = (step: unknown): unknown =>
-    isPlainMapping(step) ? Object.fromEntries(Object.entries(step).map(([key, value]) => [resolveVerbAlias(key, clients), value])) : step;
+    isPlainMapping(step)
+      ? Object.fromEntries(Object.entries(step).map(([key, value]) => [resolveVerbAlias(key, clients), value]))
+      : step;
+
   const hasSteps = (key: string): boolean => ['script', 'clicks', 'schedule'].includes(key);
   return Object.fromEntries(
-    Object.entries(document).map(([key, value]) => [key, hasSteps(key) && Array.isArray(value) ? value.map(renamed) : value]),
+    Object.entries(document).map(([key, value]) => [
+      key,
+      hasSteps(key) && Array.isArray(value) ? value.map(renamed) : value,
+    ]),
   );
 }
 

@@ -1,11 +1,11 @@
+import { isVerb } from '../../actions/catalog.ts';
 /**
- * Converts clicks (recorded user actions) to timed script lines, which can be removed and moved. The run may change slightly, so the caller
- * must rerun it to confirm the violation.
+ * Converts clicks (recorded user actions) to timed script lines, which can be removed and moved. The run may change
+ * slightly, so the caller must rerun it to confirm the violation.
  */
 import { parseDuration } from '../../base/duration.ts';
-import { isVerb } from '../../actions/catalog.ts';
-import { clicksOf, scriptLinesOf, asText, lineVerb, withKey, withScriptLines, type PlainMapping } from './document.ts';
 import { modifiersOf } from '../../scenario/modifiers.ts';
+import { clicksOf, scriptLinesOf, asText, lineVerb, withKey, withScriptLines, type PlainMapping } from './document.ts';
 
 export function convertClicksToScript(document: PlainMapping): PlainMapping {
   const clicks = clicksOf(document).filter((click) => asText(click['off']) !== 'true');

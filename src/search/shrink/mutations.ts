@@ -1,6 +1,9 @@
-/** Pass that removes unnecessary mutations. Applied to a preset, it finds which of the preset's bugs cause the violation. */
-import { presetMutations } from '../../mutations/presets.ts';
 import { findMutation, sortMutations } from '../../mutations/catalog.ts';
+/**
+ * Pass that removes unnecessary mutations. Applied to a preset, it finds which of the preset's bugs cause the
+ * violation.
+ */
+import { presetMutations } from '../../mutations/presets.ts';
 import { deltaDebug } from './delta-debugging.ts';
 import { parseNameList, asText, withKey, type PlainMapping } from './document.ts';
 import { tryAcceptCandidate, withoutMutations, type ShrinkState } from './state.ts';
@@ -19,5 +22,9 @@ export function activeMutationIds(document: PlainMapping): string[] {
 }
 
 export function withMutations(document: PlainMapping, ids: readonly string[]): PlainMapping {
-  return withKey(withoutMutations(document), 'mutations', ids.length === 0 ? null : ids.length === 1 ? (ids[0] ?? null) : ids);
+  return withKey(
+    withoutMutations(document),
+    'mutations',
+    ids.length === 0 ? null : ids.length === 1 ? (ids[0] ?? null) : ids,
+  );
 }

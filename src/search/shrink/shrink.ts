@@ -1,6 +1,7 @@
 /**
- * Shrinks a counterexample to a smaller one with the same kind of violation. The first passes reduce the number of deviations, which are the actions
- * that the run does not perform by itself. The others simplify what remains. A change is kept only if a run still shows the violation.
+ * Shrinks a counterexample to a smaller one with the same kind of violation. The first passes reduce the number of
+ * deviations, which are the actions that the run does not perform by itself. The others simplify what remains. A change
+ * is kept only if a run still shows the violation.
  */
 import { assert } from '../../base/assert.ts';
 import { formatDuration } from '../../base/duration.ts';
@@ -8,17 +9,27 @@ import { joinFirstFew } from '../../base/english.ts';
 import { escapeControlChars } from '../../base/text.ts';
 import { VERSION } from '../../base/version.ts';
 import { customMutationRules, isCustomMutation } from '../../mutations/custom-mutations.ts';
+import { formatScenarioYaml } from '../../scenario/format.ts';
 import { InputError } from '../../scenario/input-error.ts';
-import { expectedViolations } from '../../simulation/outcome.ts';
 import { parseScenario, scenarioFromPlainData, type Scenario } from '../../scenario/parse-scenario.ts';
+import { isApplication } from '../../simulation/application-rules.ts';
+import { expectedViolations } from '../../simulation/outcome.ts';
 import { runToEnd, type RunResult } from '../../simulation/result.ts';
 import { openRun } from '../../simulation/run-scenario.ts';
-import { formatScenarioYaml } from '../../scenario/format.ts';
 import { shrinkClicks } from './clicks.ts';
 import { lowerCounts } from './counts.ts';
-import { convertClicksToScript } from './inline-clicks.ts';
-import { countedStepsText, countSteps, scriptLinesOf, parseNameList, asText, withKey, type PlainMapping, readRunKeys } from './document.ts';
+import {
+  countedStepsText,
+  countSteps,
+  scriptLinesOf,
+  parseNameList,
+  asText,
+  withKey,
+  type PlainMapping,
+  readRunKeys,
+} from './document.ts';
 import { shrinkClients, shrinkObservers, shrinkServers, shrinkSettings } from './ensemble.ts';
+import { convertClicksToScript } from './inline-clicks.ts';
 import { shrinkMutations } from './mutations.ts';
 import { runShrinkCandidate, type WantedViolation } from './oracle.ts';
 import {
@@ -32,11 +43,17 @@ import {
   inlineSchedule,
   simplifyLines,
 } from './script.ts';
+import {
+  isCausedBySetting,
+  violationCost,
+  withoutMutations,
+  withExtendedEndTime,
+  type ShrinkPass,
+  type ShrinkState,
+} from './state.ts';
 import { removeLineTimes, makeTimesRelative, roundDurations } from './times.ts';
-import { tryCoarseMode, tryConstantLatency, simplifyOperations, trySimpleSeed } from './values.ts';
-import { isCausedBySetting, violationCost, withoutMutations, withExtendedEndTime, type ShrinkPass, type ShrinkState } from './state.ts';
-import { isApplication } from '../../simulation/application-rules.ts';
 import { removeTimingFaults } from './timing-faults.ts';
+import { tryCoarseMode, tryConstantLatency, simplifyOperations, trySimpleSeed } from './values.ts';
 
 /** Passes that remove actions from the scenario. Those that shorten runs or rule out many candidates come first. */
 const REDUCING_PASSES: readonly ShrinkPass[] = [
@@ -89,22 +106,27 @@ export interface ShrinkJob {
 export function prepareShrinkJob(text: string, file: string): ShrinkJob | null {
   const scenario = parseScenario(text, file);
   const expected = expectedViolations(scenario);
-  if (expected.length === 0)
+  if (expected.length === 0) {
     throw new InputError(
       scenario.placeOf(['expect']),
       'this scenario expects no violation, so there is nothing to minimize. Add one, such as "expect: [violates: I-LOSS]".',
     );
+  }
+
   const result = runToEnd(openRun(scenario));
   const wanted = wantedOf(result, expected);
   if (wanted === null) return null;
+
   const plain = readRunKeys(scenario);
   const inlined = stripInessentials(convertClicksToScript(plain), wanted);
   const keepsSetup = isApplication(scenario.document);
   const asScript = keepsSetup ? null : runShrinkCandidate(inlined, wanted, Infinity).checked;
+
   // Clicks that depend on their exact timing stay clicks.
   const whole = asScript === null ? { ...plain, expect: inlined['expect'] } : inlined;
   const checked = asScript ?? runShrinkCandidate(whole, wanted, Infinity).checked;
   if (checked === null) return null;
+
   const isFixedToo = runShrinkCandidate(withoutMutations(whole), wanted, Infinity).checked !== null;
   const best = keepsSetup ? whole : withKey(whole, 'until', null); // each candidate gets its own end time (`until`)
   const shrinking: ShrinkState = {
@@ -121,11 +143,14 @@ export function prepareShrinkJob(text: string, file: string): ShrinkJob | null {
     events: 0,
     broke: null,
   };
+
   return {
     scenario,
     shrinking,
     from: countSteps(best),
-    passes: keepsSetup ? runToFixpoint(shrinking, [shrinkMutations, shrinkClicks, removeTimingFaults]) : allPasses(shrinking),
+    passes: keepsSetup
+      ? runToFixpoint(shrinking, [shrinkMutations, shrinkClicks, removeTimingFaults])
+      : allPasses(shrinking),
   };
 }
 
@@ -140,9 +165,27 @@ function wantedOf({ properties }: RunResult, expected: readonly string[]): Wante
 
 /** Removes explanatory texts and intermediate checks, which do not affect the run. */
 function stripInessentials(plain: PlainMapping, { property }: WantedViolation): PlainMapping {
-  const { name, seed, preset, mutations, code, mode, until, ensemble, network, clients, start, schedule, check: _, ...rest } = plain;
+  const {
+    name,
+    seed,
+    preset,
+    mutations,
+    code,
+    mode,
+    until,
+    ensemble,
+    network,
+    clients,
+    start,
+    schedule,
+    check: _,
+    ...rest
+  } = plain;
+
   const named = parseNameList(mutations);
-  const script = scriptLinesOf(plain).filter((line) => !('say' in line) && !('check' in line) && asText(line['off']) !== 'true');
+  const script = scriptLinesOf(plain).filter(
+    (line) => !('say' in line) && !('check' in line) && asText(line['off']) !== 'true',
+  );
   const essence = {
     name,
     seed: seed ?? '1',
@@ -160,6 +203,7 @@ function stripInessentials(plain: PlainMapping, { property }: WantedViolation): 
     schedule,
     expect: [{ violates: property }],
   };
+
   const listed = typeof clients === 'string' ? { ...essence, clients: parseNameList(clients) } : essence;
   return Object.fromEntries(Object.entries(listed).filter(([, value]) => value !== undefined));
 }
@@ -208,7 +252,9 @@ export function currentShrinkResult({ scenario: { document }, shrinking, from }:
     schedule,
     expect,
   };
-  const ended = (shrinking.isApplication ? runAndUpdateExpectations(file, wanted) : null) ?? chooseEndTime(file, shrinking);
+
+  const ended =
+    (shrinking.isApplication ? runAndUpdateExpectations(file, wanted) : null) ?? chooseEndTime(file, shrinking);
   const { traceHash } = ended.result;
   const text = formatScenarioFile({ ...ended.file, traceHash, traceVersion: ended.file['traceVersion'] ?? VERSION });
   const scenario = parseScenario(text, 'shrunk');
@@ -219,7 +265,9 @@ export function currentShrinkResult({ scenario: { document }, shrinking, from }:
 
 /** Writes the file with its settings first, then clients, script, schedule, expectations, and code. */
 function formatScenarioFile({ clients, script, schedule, clicks, expect, program, ...head }: PlainMapping): string {
-  const said = Object.entries({ ...head, clients, script, schedule, clicks, expect, program }).filter(([, value]) => value !== undefined);
+  const said = Object.entries({ ...head, clients, script, schedule, clicks, expect, program }).filter(
+    ([, value]) => value !== undefined,
+  );
   return formatScenarioYaml(Object.fromEntries(said));
 }
 
@@ -227,7 +275,10 @@ function titleOf(document: PlainMapping, { property }: WantedViolation): string 
   const mutations = parseNameList(document['mutations']);
   const preset = asText(document['preset']) ?? 'fixed';
   const rules = mutations.flatMap(customMutationRules);
-  if (rules.length > 0 && mutations.every(isCustomMutation)) return `${property} violated after a change to ${joinFirstFew(rules)}`;
+  if (rules.length > 0 && mutations.every(isCustomMutation)) {
+    return `${property} violated after a change to ${joinFirstFew(rules)}`;
+  }
+
   return `${property} violated, ${[...(preset === 'fixed' && mutations.length > 0 ? [] : [preset]), ...mutations].join(' + ')}`;
 }
 
@@ -239,10 +290,16 @@ interface FinalScenario {
 /** Chooses when the final file ends. Prefers the default end and a run in which the whole script finishes. */
 function chooseEndTime(file: PlainMapping, { wanted, checked }: ShrinkState): FinalScenario {
   const { at } = checked.violation;
-  const ends = [null, formatDuration((Math.floor(at / 1000) + 2) * 1000), asText(withExtendedEndTime(file, at)['until'])];
+  const ends = [
+    null,
+    formatDuration((Math.floor(at / 1000) + 2) * 1000),
+    asText(withExtendedEndTime(file, at)['until']),
+  ];
+
   const lines = scriptLinesOf(file);
   const last = lines.at(-1);
-  const scripts = last === undefined || 'async' in last ? [lines] : [lines, lines.with(lines.length - 1, { ...last, async: 'true' })];
+  const scripts =
+    last === undefined || 'async' in last ? [lines] : [lines, lines.with(lines.length - 1, { ...last, async: 'true' })];
   let found: FinalScenario | null = null;
   for (const until of ends) {
     for (const script of scripts) {
@@ -251,19 +308,23 @@ function chooseEndTime(file: PlainMapping, { wanted, checked }: ShrinkState): Fi
       found ??= ended;
     }
   }
+
   assert(found !== null, 'the smallest file violates what it was kept for');
   return found;
 }
 
 /**
- * Runs the file and adds earlier violations of other properties to its expectations. Null if the wanted violation is missing or the file is invalid.
+ * Runs the file and adds earlier violations of other properties to its expectations. Null if the wanted violation is
+ * missing or the file is invalid.
  */
 function runAndUpdateExpectations(file: PlainMapping, wanted: WantedViolation): FinalScenario | null {
   try {
     const result = runFile(file);
     if (!isViolated(result, wanted)) return null;
+
     const earlier = earlierViolations(result, wanted);
     if (earlier.length === 0) return { file, result };
+
     const named = { ...file, expect: [wanted.property, ...earlier].map((violates) => ({ violates })) };
     return { file: named, result: runFile(named) };
   } catch (error) {
@@ -280,7 +341,9 @@ function runFile(file: PlainMapping): RunResult {
 /** Returns the properties that were violated before the wanted one. */
 function earlierViolations({ properties }: RunResult, { property }: WantedViolation): string[] {
   const event = properties.find(({ id }) => id === property)?.violation?.event ?? 0;
-  return properties.flatMap(({ id, violation }) => (violation !== null && id !== property && violation.event < event ? [id] : []));
+  return properties.flatMap(({ id, violation }) =>
+    violation !== null && id !== property && violation.event < event ? [id] : [],
+  );
 }
 
 function isViolated({ properties }: RunResult, { property, kind }: WantedViolation): boolean {

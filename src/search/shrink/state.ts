@@ -1,6 +1,6 @@
 /**
- * State of the shrinker: the smallest file so far and the rejected candidates. Passes propose candidates, and this module runs and accepts
- * them.
+ * State of the shrinker: the smallest file so far and the rejected candidates. Passes propose candidates, and this
+ * module runs and accepts them.
  */
 import { formatDuration } from '../../base/duration.ts';
 import { findSettingCause } from '../hunt/setting-cause.ts';
@@ -20,11 +20,14 @@ export interface ShrinkState {
   /** Result of running `best`. */
   checked: Reproduction;
   /**
-   * Lowest time and event count at which any accepted candidate failed. Run limits use this instead of the latest result, or they'd keep
-   * growing for a violation that's only found at the end of a run.
+   * Lowest time and event count at which any accepted candidate failed. Run limits use this instead of the latest
+   * result, or they'd keep growing for a violation that's only found at the end of a run.
    */
   least: ViolationCost;
-  /** Whether the original violation disappears without its injected bugs. If so, a candidate's violation must disappear too. */
+  /**
+   * Whether the original violation disappears without its injected bugs. If so, a candidate's violation must disappear
+   * too.
+   */
   readonly needsMutations: boolean;
   /** Whether a setting is known to cause the original violation. If so, it must cause a candidate's too. */
   readonly hasSettingCause: boolean;
@@ -47,6 +50,7 @@ export function* tryAcceptCandidate(shrinking: ShrinkState, candidate: PlainMapp
   const { refused, best } = shrinking;
   const text = JSON.stringify(candidate);
   if (refused.has(text) || text === JSON.stringify(best)) return false;
+
   const checked = run(shrinking, candidate);
   const isOther = checked !== null && isOtherViolation(shrinking, candidate, checked);
   if (checked === null || isOther) refused.add(text);
@@ -55,11 +59,15 @@ export function* tryAcceptCandidate(shrinking: ShrinkState, candidate: PlainMapp
     shrinking.checked = checked;
     shrinking.least = minCost(shrinking.least, violationCost(checked));
   }
+
   yield;
   return checked !== null && !isOther;
 }
 
-/** A smaller script may lose just a session where the larger one lost a write, or violate the same invariant for another reason. */
+/**
+ * A smaller script may lose just a session where the larger one lost a write, or violate the same invariant for another
+ * reason.
+ */
 function isOtherViolation(shrinking: ShrinkState, candidate: PlainMapping, checked: Reproduction): boolean {
   if (shrinking.checked.losesWrite && !checked.losesWrite) return true;
   if (shrinking.needsMutations) return run(shrinking, withoutMutations(candidate)) !== null;
@@ -81,6 +89,7 @@ function run(shrinking: ShrinkState, candidate: PlainMapping): Reproduction | nu
     EVENT_LIMIT_FACTOR * least.events + EVENT_LIMIT_MARGIN,
     shrinking.checkpoints,
   );
+
   shrinking.runs += 1;
   shrinking.events += events;
   shrinking.broke ??= broke;
@@ -92,7 +101,10 @@ export function withoutMutations(document: PlainMapping): PlainMapping {
 }
 
 /** Accepts the first suitable candidate. Returns whether there was one. */
-export function* acceptFirstCandidate(shrinking: ShrinkState, candidates: Iterable<PlainMapping>): Generator<void, boolean> {
+export function* acceptFirstCandidate(
+  shrinking: ShrinkState,
+  candidates: Iterable<PlainMapping>,
+): Generator<void, boolean> {
   for (const candidate of candidates) if (yield* tryAcceptCandidate(shrinking, candidate)) return true;
   return false;
 }
@@ -117,8 +129,8 @@ export function extendedEndUs(at: number): number {
 const SLACK_US = 2_000_000;
 
 /**
- * A candidate may take this many times the known number of events up to the violation. One that exceeds the limit is assumed never to
- * settle.
+ * A candidate may take this many times the known number of events up to the violation. One that exceeds the limit is
+ * assumed never to settle.
  */
 const EVENT_LIMIT_FACTOR = 3;
 const EVENT_LIMIT_MARGIN = 3_000;

@@ -1,4 +1,7 @@
-/** Passes that simplify times in a script. They remove a time, replace it by a condition, or make it rounder and shorter. */
+/**
+ * Passes that simplify times in a script. They remove a time, replace it by a condition, or make it rounder and
+ * shorter.
+ */
 import { formatDuration, parseDuration } from '../../base/duration.ts';
 import {
   clientName,
@@ -24,11 +27,15 @@ export function* removeLineTimes(shrinking: ShrinkState): Generator<void> {
     const lines = scriptLinesOf(best);
     const line = lines[i];
     if (line === undefined || !('at' in line)) continue;
+
     const free = withKey(line, 'at', null);
     const candidates = [
       withScriptLines(best, lines.with(i, free)),
-      ...conditionsBefore(best, i).map((until) => withScriptLines(best, [...lines.slice(0, i), { until }, free, ...lines.slice(i + 1)])),
+      ...conditionsBefore(best, i).map((until) =>
+        withScriptLines(best, [...lines.slice(0, i), { until }, free, ...lines.slice(i + 1)]),
+      ),
     ];
+
     yield* acceptFirstCandidate(shrinking, candidates);
   }
 }
@@ -37,6 +44,7 @@ export function* removeLineTimes(shrinking: ShrinkState): Generator<void> {
 function* withoutAnyTime(document: PlainMapping): Generator<PlainMapping> {
   const lines = scriptLinesOf(document);
   if (!lines.some((line) => 'at' in line)) return;
+
   const free = lines.map((line) => withKey(line, 'at', null));
   yield withScriptLines(document, free);
   yield withScriptLines(document, [{ until: 'all serving' }, ...free]);
@@ -68,8 +76,10 @@ export function* makeTimesRelative(shrinking: ShrinkState): Generator<void> {
     const line = lines[i];
     const at = parseDuration(asText(line?.['at']) ?? '');
     if (line === undefined || at === null) continue;
+
     const gap = at - (i === 0 ? 0 : (checked.entered[i - 1] ?? at));
     if (gap <= 0) continue;
+
     const free = withKey(line, 'at', null);
     const waits = [...rounderDurations(gap), gap].map((us) => ({ wait: formatDuration(us) }));
     yield* acceptFirstCandidate(
@@ -84,7 +94,9 @@ const UNITS_US = [1_000_000, 100_000, 10_000, 1_000, 100] as const;
 /** Returns rounder durations, the roundest first. None exceeds `us` by more than half. */
 function rounderDurations(us: number): number[] {
   const found = UNITS_US.flatMap((unit) => [Math.floor(us / unit) * unit, Math.ceil(us / unit) * unit]);
-  return [...new Set(found)].filter((each) => each > 0 && each !== us && each <= us + us / 2 && hasShorterText(each, us));
+  return [...new Set(found)].filter(
+    (each) => each > 0 && each !== us && each <= us + us / 2 && hasShorterText(each, us),
+  );
 }
 
 function hasShorterText(each: number, us: number): boolean {
@@ -101,7 +113,9 @@ export function* roundDurations(shrinking: ShrinkState): Generator<void> {
       if (us === null) continue;
       yield* acceptFirstCandidate(
         shrinking,
-        rounderDurations(us).map((round) => withScriptLine(shrinking.best, i, withValue(line, path, formatDuration(round)))),
+        rounderDurations(us).map((round) =>
+          withScriptLine(shrinking.best, i, withValue(line, path, formatDuration(round))),
+        ),
       );
     }
   }

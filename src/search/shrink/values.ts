@@ -1,6 +1,14 @@
 /** Passes that simplify single values: mode, seed, latency and operations. */
 import { isVerb } from '../../actions/catalog.ts';
-import { isPlainMapping, scriptLinesOf, asText, lineVerb, withKey, withScriptLine, type PlainMapping } from './document.ts';
+import {
+  isPlainMapping,
+  scriptLinesOf,
+  asText,
+  lineVerb,
+  withKey,
+  withScriptLine,
+  type PlainMapping,
+} from './document.ts';
 import { tryAcceptCandidate, acceptFirstCandidate, PREFERRED_SEEDS, type ShrinkState } from './state.ts';
 
 export function* tryCoarseMode(shrinking: ShrinkState): Generator<void> {
@@ -23,6 +31,7 @@ export function* tryConstantLatency(shrinking: ShrinkState): Generator<void> {
   const { network } = best;
   const latency = isPlainMapping(network) ? (asText(network['latency']) ?? '') : '';
   if (!latency.includes('..') || !isPlainMapping(network)) return;
+
   yield* acceptFirstCandidate(
     shrinking,
     ['1ms', latency.split('..')[0] ?? ''].map((each) => withKey(best, 'network', { ...network, latency: each })),
@@ -36,6 +45,7 @@ export function* simplifyOperations(shrinking: ShrinkState): Generator<void> {
     const verb = line === undefined ? '' : lineVerb(line);
     const operation = line === undefined || isVerb(verb) ? null : asText(line[verb]);
     if (line === undefined || operation === null) continue;
+
     yield* acceptFirstCandidate(
       shrinking,
       simplerVariants(operation).map((each) => withScriptLine(shrinking.best, i, withOperation(line, verb, each))),

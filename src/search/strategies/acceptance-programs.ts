@@ -1,6 +1,6 @@
 /**
- * Programs for the acceptance phase (hunt/acceptance.ts). In each round every client runs one, and all of them finish on a correct ensemble
- * however they interleave.
+ * Programs for the acceptance phase (hunt/acceptance.ts). In each round every client runs one, and all of them finish
+ * on a correct ensemble however they interleave.
  */
 import type { Action } from '../../actions/action.ts';
 import { bytesOfUtf8 } from '../../base/bytes.ts';
@@ -44,7 +44,10 @@ function call(operation: Submission): ProgramStep {
   return (world, node) => ({ type: 'invoke', node, call: world.events + 1, operation });
 }
 
-/** Takes a lock or wins an election, and gives it up. Sometimes the session ends in between, which deletes the client's znode. */
+/**
+ * Takes a lock or wins an election, and gives it up. Sometimes the session ends in between, which deletes the client's
+ * znode.
+ */
 function drawLockProgram({ below, path }: RoundContext): ProgramStep[] {
   const [acquire, release] = below(3) === 0 ? (['elect', 'resign'] as const) : (['lock', 'unlock'] as const);
   const write = call({ op: 'guarded-set', path, target: path, data: bytesOfUtf8(`g${below(1000)}`) });
@@ -58,7 +61,9 @@ function drawLockProgram({ below, path }: RoundContext): ProgramStep[] {
 }
 
 function drawQueueProgram({ below, path }: RoundContext): ProgramStep[] {
-  const offers = Array.from({ length: below(3) }, () => call({ op: 'offer', path, data: bytesOfUtf8(`q${below(1000)}`) }));
+  const offers = Array.from({ length: below(3) }, () =>
+    call({ op: 'offer', path, data: bytesOfUtf8(`q${below(1000)}`) }),
+  );
   return [...offers, call({ op: 'take', path })];
 }
 
@@ -74,7 +79,9 @@ export function drawRequestRound({ below, servers }: Pick<RoundContext, 'below' 
   const drawn = (below(4) === 0 ? drawWorkload : drawFocusedWorkload)(below, servers);
   const workload = { ...drawn, operations: drawn.operations.filter((op) => !DISRUPTIVE_OPERATIONS.includes(op)) };
   const request: ProgramStep = (world, node) => {
-    const action = drawLikelyValidCall(world, servers, [node], below, () => drawGeneratedOperation(workload, below, below(1_000_000)));
+    const action = drawLikelyValidCall(world, servers, [node], below, () =>
+      drawGeneratedOperation(workload, below, below(1_000_000)),
+    );
     return action?.type === 'invoke' ? { ...action, call: world.events + 1 } : action;
   };
   return { setup: [], drawProgram: () => Array.from({ length: 4 + below(6) }, () => request) };

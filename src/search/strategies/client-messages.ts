@@ -1,13 +1,20 @@
 /**
- * The `messages` strategy: faults between two consecutive messages to a client. One write can cause several watch events and a reply, and a
- * reconnect causes a burst of them. The client then gets only the first few, and must recover the rest on its next connection.
+ * The `messages` strategy: faults between two consecutive messages to a client. One write can cause several watch
+ * events and a reply, and a reconnect causes a burst of them. The client then gets only the first few, and must recover
+ * the rest on its next connection.
  */
 import { bytesOfUtf8 } from '../../base/bytes.ts';
 import { makeKey, streamOf } from '../../base/random.ts';
 import type { Submission } from '../../zookeeper/client/items.ts';
 import { OPEN_ACL_UNSAFE, type Operation } from '../../zookeeper/server/protocol.ts';
 import type { Disturbance, EpisodeMove } from './episode-moves.ts';
-import { EPISODE_OBSERVATION_US, makeEpisodePlan, SESSION_SETUP_MOVES, withFixedEnsemble, type EpisodeConfig } from './episodes.ts';
+import {
+  EPISODE_OBSERVATION_US,
+  makeEpisodePlan,
+  SESSION_SETUP_MOVES,
+  withFixedEnsemble,
+  type EpisodeConfig,
+} from './episodes.ts';
 import {
   FAST_RETRANSMIT_NETWORK,
   makeRandomInt,
@@ -46,25 +53,47 @@ export function makeClientMessagePlan(seed: string, fixed: FixedEnsemble | null 
       network: FAST_RETRANSMIT_NETWORK,
       clients: ['c1', 'c2'].map((name) => ({ name, timeout: '4s', connectDelay: '20ms' })),
     },
-    moves: [...SESSION_SETUP_MOVES, ...setup, ...FINISH_PENDING_CALLS, ...rounds, { type: 'calm' }, { type: 'last-reads' }],
+    moves: [
+      ...SESSION_SETUP_MOVES,
+      ...setup,
+      ...FINISH_PENDING_CALLS,
+      ...rounds,
+      { type: 'calm' },
+      { type: 'last-reads' },
+    ],
     watchUs: EPISODE_OBSERVATION_US,
   };
+
   return makeEpisodePlan(fixed === null ? config : withFixedEnsemble(config, fixed));
 }
 
-/** The client sets watches, and a burst of writes fires them. Its connection fails during the burst, and perhaps again while it recovers. */
+/**
+ * The client sets watches, and a burst of writes fires them. Its connection fails during the burst, and perhaps again
+ * while it recovers.
+ */
 function drawRound(below: RandomInt, round: number): EpisodeMove[] {
   const several = <T>(most: number, draw: () => T): T[] => Array.from({ length: 1 + below(most) }, draw);
   const read = (): EpisodeMove => invoke(WATCHER, drawWatch(below, round));
   const burst = (): EpisodeMove => {
     if (below(4) === 0) return read();
     const ops = several(3, () => drawWrite(below, round));
-    return invoke(pickFrom(below, [WRITER, WRITER, WATCHER]), ops.length > 1 ? { op: 'multi', ops } : drawWrite(below, round));
+    return invoke(
+      pickFrom(below, [WRITER, WRITER, WATCHER]),
+      ops.length > 1 ? { op: 'multi', ops } : drawWrite(below, round),
+    );
   };
+
   const interrupt = (): EpisodeMove[] => [
-    { type: 'after', role: 'any', progress: { messageTo: WATCHER }, oneIn: pickFrom(below, [1, 2, 3]), what: drawInterruption(below) },
+    {
+      type: 'after',
+      role: 'any',
+      progress: { messageTo: WATCHER },
+      oneIn: pickFrom(below, [1, 2, 3]),
+      what: drawInterruption(below),
+    },
     ...(below(2) === 0 ? [invoke(WRITER, drawWrite(below, round))] : []),
   ];
+
   return [
     ...several(6, read),
     ...FINISH_PENDING_CALLS,
@@ -81,7 +110,9 @@ function drawRound(below: RandomInt, round: number): EpisodeMove[] {
 }
 
 function drawInterruption(below: RandomInt): Disturbance {
-  return below(8) === 0 ? drawCrash(below) : { type: 'break-client', who: WATCHER, keep: pickFrom(below, [0, 1, 1, 1, 2, 3]) };
+  return below(8) === 0
+    ? drawCrash(below)
+    : { type: 'break-client', who: WATCHER, keep: pickFrom(below, [0, 1, 1, 1, 2, 3]) };
 }
 
 function drawWatch(below: RandomInt, round: number): Submission {
@@ -92,7 +123,9 @@ function drawWatch(below: RandomInt, round: number): Submission {
     { op: 'getChildren', path, watch: true },
     { op: 'exists', path: `${path}/${round}`, watch: true },
     { op: 'getData', path: `${path}/${round - 1}`, watch: true },
-    below(2) === 0 ? { op: 'addWatch', path, mode: below(2) } : { op: 'removeWatches', path, watcherType: 1 + below(5) },
+    below(2) === 0
+      ? { op: 'addWatch', path, mode: below(2) }
+      : { op: 'removeWatches', path, watcherType: 1 + below(5) },
   ]);
 }
 
@@ -100,7 +133,9 @@ function drawWrite(below: RandomInt, round: number): Write {
   const path = pickFrom(below, PATHS);
   const kind = below(8);
   if (kind === 0) return { op: 'delete', path: `${path}/${round - 1}`, version: -1 };
-  return kind < 4 ? create(`${path}/${round}`) : { op: 'setData', path, data: bytesOfUtf8(`m${below(1_000_000)}`), version: -1 };
+  return kind < 4
+    ? create(`${path}/${round}`)
+    : { op: 'setData', path, data: bytesOfUtf8(`m${below(1_000_000)}`), version: -1 };
 }
 
 function create(path: string): Write {

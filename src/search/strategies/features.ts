@@ -1,16 +1,29 @@
 /**
- * The `features` strategy: `generated` runs that each stress three features that need several settings and steps together, and that random
- * draws therefore rarely reach. hunt/rare-states.ts counts how often runs get there.
+ * The `features` strategy: `generated` runs that each stress three features that need several settings and steps
+ * together, and that random draws therefore rarely reach. hunt/rare-states.ts counts how often runs get there.
  */
 import { bytesOfUtf8 } from '../../base/bytes.ts';
 import { makeKey, streamOf } from '../../base/random.ts';
 import type { Submission } from '../../zookeeper/client/items.ts';
 import { OPEN_ACL_UNSAFE, PERMS, type Acl } from '../../zookeeper/server/protocol.ts';
 import type { EpisodeMove } from './episode-moves.ts';
-import { finalCheckMoves, EPISODE_OBSERVATION_US, SESSION_SETUP_MOVES, withFixedEnsemble, type EpisodeConfig } from './episodes.ts';
+import {
+  finalCheckMoves,
+  EPISODE_OBSERVATION_US,
+  SESSION_SETUP_MOVES,
+  withFixedEnsemble,
+  type EpisodeConfig,
+} from './episodes.ts';
 import { drawFocusedWorkload, type Workload } from './generated-operations.ts';
 import { drawRequestMoves, drawRound } from './generated.ts';
-import { FAST_RETRANSMIT_NETWORK, makeRandomInt, pickFrom, SHORT_TIMEOUT_ENSEMBLE, type FixedEnsemble, type RandomInt } from './plan.ts';
+import {
+  FAST_RETRANSMIT_NETWORK,
+  makeRandomInt,
+  pickFrom,
+  SHORT_TIMEOUT_ENSEMBLE,
+  type FixedEnsemble,
+  type RandomInt,
+} from './plan.ts';
 import { createRecipeParents } from './recipe-operations.ts';
 import { competingRecipeMoves } from './theme-clients.ts';
 import { faultMove, FINISH_PENDING_CALLS, WAIT_FOR_ALL_JOINED, WAIT_FOR_REPLIES, waitMove } from './theme-moves.ts';
@@ -40,9 +53,12 @@ export function drawFeatureConfig(seed: string, fixed: FixedEnsemble | null = nu
   const below = makeRandomInt(makeKey(`features ${seed}`), FEATURES_STREAM);
   const observers = pickFrom(below, [0, 0, 1]);
   const workload = drawFocusedWorkload(below, 3 + observers);
-  const features = [pickFrom(below, FEATURES), pickFrom(below, FEATURES), pickFrom(below, FEATURES)].map((draw) => draw(below, workload));
+  const features = [pickFrom(below, FEATURES), pickFrom(below, FEATURES), pickFrom(below, FEATURES)].map((draw) =>
+    draw(below, workload),
+  );
   const settings = Object.fromEntries(features.flatMap((feature) => Object.entries(feature.settings)));
   const client = { timeout: pickFrom(below, ['1200ms', '4s']), connectDelay: '100ms' };
+
   // This client never reads, because a read-only server answers from its whole log, which violates I-UNC.
   const idle = 'readOnlyModeEnabled' in settings ? [{ name: 'idle', ...client, canBeReadOnly: 'true' }] : [];
   const config: EpisodeConfig = {
@@ -53,7 +69,13 @@ export function drawFeatureConfig(seed: string, fixed: FixedEnsemble | null = nu
     clients: 3,
     head: {
       mode: below(4) === 0 ? 'coarse' : 'fine',
-      ensemble: { servers: '3', observers: String(observers), ...SHORT_TIMEOUT_ENSEMBLE, preAllocSize: '0', ...settings },
+      ensemble: {
+        servers: '3',
+        observers: String(observers),
+        ...SHORT_TIMEOUT_ENSEMBLE,
+        preAllocSize: '0',
+        ...settings,
+      },
       network: FAST_RETRANSMIT_NETWORK,
       clients: [...['c1', 'c2', 'c3'].map((name) => ({ name, ...client })), ...idle],
     },
@@ -66,6 +88,7 @@ export function drawFeatureConfig(seed: string, fixed: FixedEnsemble | null = nu
     ],
     watchUs: EPISODE_OBSERVATION_US,
   };
+
   return fixed === null ? config : withFixedEnsemble(config, fixed);
 }
 
@@ -78,7 +101,11 @@ function drawPurging(below: RandomInt): Feature {
     () => rejoinMoves('ahead', below),
   ]);
   return {
-    settings: { snapCount: pickFrom(below, ['2', '4']), commitLogCount: pickFrom(below, ['1', '500']), purgeInterval: '150ms' },
+    settings: {
+      snapCount: pickFrom(below, ['2', '4']),
+      commitLogCount: pickFrom(below, ['1', '500']),
+      purgeInterval: '150ms',
+    },
     moves: [waitMove(160_000), ...drawMoves(below)],
   };
 }
@@ -93,7 +120,11 @@ function drawReadOnlyMode(below: RandomInt): Feature {
       waitMove(2_000_000),
       ...reopen,
       waitMove(1_200_000),
-      { type: 'invoke', who: 'last', operation: pickFrom<Submission>(below, [create('/read-only'), { op: 'sync', path: '/' }]) },
+      {
+        type: 'invoke',
+        who: 'last',
+        operation: pickFrom<Submission>(below, [create('/read-only'), { op: 'sync', path: '/' }]),
+      },
       waitMove(pickFrom(below, [300_000, 1_300_000])),
       { type: 'start-all' },
       waitMove(pickFrom(below, [0, 1_000_000])),
@@ -140,12 +171,20 @@ function drawRequestLimits(below: RandomInt, workload: Workload): Feature {
     { globalOutstandingLimit: String(1 + below(4)) },
     { 'jute.maxbuffer': '1024' },
   ]);
+
   const kind = 'jute.maxbuffer' in settings ? { ...workload, names: ['a', 'long'.repeat(120)] } : workload;
   const burst = Array.from({ length: 8 + below(16) }, (): EpisodeMove => ({ type: 'operate', kind, near: null }));
   const leave: EpisodeMove = { type: 'client', what: pickFrom(below, ['move', 'disconnect'] as const), to: 'any' };
   return {
     settings,
-    moves: [...burst, waitMove(pickFrom(below, [300, 3000])), leave, waitMove(30_000), ...burst, ...FINISH_PENDING_CALLS],
+    moves: [
+      ...burst,
+      waitMove(pickFrom(below, [300, 3000])),
+      leave,
+      waitMove(30_000),
+      ...burst,
+      ...FINISH_PENDING_CALLS,
+    ],
   };
 }
 
@@ -175,7 +214,9 @@ function inTurn(who: number, operations: readonly Submission[]): EpisodeMove[] {
 
 /** One client watches a subtree, in which another changes znodes that the first may or may not read. */
 function drawHiddenZnodes(below: RandomInt): Feature {
-  const drawAcl = (): Acl => [{ scheme: 'world', id: 'anyone', perms: below(3) === 0 ? PERMS.ALL : PERMS.ALL & ~PERMS.READ }];
+  const drawAcl = (): Acl => [
+    { scheme: 'world', id: 'anyone', perms: below(3) === 0 ? PERMS.ALL : PERMS.ALL & ~PERMS.READ },
+  ];
   const path = '/hidden/a';
   return {
     settings: {},
@@ -193,8 +234,15 @@ function drawHiddenZnodes(below: RandomInt): Feature {
 
 /** A client repeats commands by itself while a server fails, at a rate or with several in flight. */
 function drawBackgroundTraffic(below: RandomInt): Feature {
-  const commands = pickFrom(below, [['create -s /$client-$n data', 'ls /'], ['set / $n'], ['create /w$client', 'deleteall /w$client']]);
-  const pace = below(2) === 0 ? { rate: 100, outstanding: 1, forUs: 200_000 } : { rate: null, outstanding: 1 + below(2), forUs: 40_000 };
+  const commands = pickFrom(below, [
+    ['create -s /$client-$n data', 'ls /'],
+    ['set / $n'],
+    ['create /w$client', 'deleteall /w$client'],
+  ]);
+  const pace =
+    below(2) === 0
+      ? { rate: 100, outstanding: 1, forUs: 200_000 }
+      : { rate: null, outstanding: 1 + below(2), forUs: 40_000 };
   const settings = { name: 'traffic', commands, size: pickFrom(below, [0, 40]), warmupUs: 0, ...pace };
   return {
     settings: {},
@@ -223,12 +271,22 @@ function drawSessionEnds(below: RandomInt, workload: Workload): Feature {
 function drawCounters(below: RandomInt): Feature {
   const near = 0x7fff_ffff - below(3);
   const write: Submission = { op: 'setData', path: '/counted', data: null, version: -1 };
-  const child: Submission = { op: 'create', path: '/counted/', data: null, acl: OPEN_ACL_UNSAFE, mode: 'PERSISTENT_SEQUENTIAL' };
+  const child: Submission = {
+    op: 'create',
+    path: '/counted/',
+    data: null,
+    acl: OPEN_ACL_UNSAFE,
+    mode: 'PERSISTENT_SEQUENTIAL',
+  };
   return {
     settings: {},
     moves: [
       ...inTurn(0, [create('/counted')]),
-      { type: 'act', role: 'leader', action: (node) => ({ type: 'set-counter', node, path: '/counted', sequence: near, version: near }) },
+      {
+        type: 'act',
+        role: 'leader',
+        action: (node) => ({ type: 'set-counter', node, path: '/counted', sequence: near, version: near }),
+      },
       ...inTurn(0, [write, child, write, child, write, child]),
     ],
   };

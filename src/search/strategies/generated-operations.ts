@@ -1,11 +1,19 @@
 /**
- * Draws any request that a client can submit. The table is keyed by the type of submissions, so a new operation doesn't compile until it has a row.
- * Arguments come from the protocol's own lists of modes and permissions, and paths from a small grammar.
+ * Draws any request that a client can submit. The table is keyed by the type of submissions, so a new operation doesn't
+ * compile until it has a row. Arguments come from the protocol's own lists of modes and permissions, and paths from a
+ * small grammar.
  */
 import { bytesOfArray, bytesOfUtf8, type Bytes } from '../../base/bytes.ts';
 import type { ClientOperation, RecipeOperation, Submission } from '../../zookeeper/client/items.ts';
 import { QUOTA_LIMITS, WATCH_MODES, WATCHER_TYPES } from '../../zookeeper/client/zkcli-operations.ts';
-import { CREATE_MODES, OPEN_ACL_UNSAFE, PERMS, type Acl, type CreateMode, type Id } from '../../zookeeper/server/protocol.ts';
+import {
+  CREATE_MODES,
+  OPEN_ACL_UNSAFE,
+  PERMS,
+  type Acl,
+  type CreateMode,
+  type Id,
+} from '../../zookeeper/server/protocol.ts';
 import { pickFrom, drawLogUniform, type RandomInt } from './plan.ts';
 
 /** What the requests of one run have in common. A run uses few names and operations, so that its requests interact. */
@@ -18,7 +26,10 @@ export interface Workload {
   readonly servers: number;
 }
 
-/** Recipes are left out: their guarantees hold only if no other request touches their znodes. recipe-operations.ts draws them. */
+/**
+ * Recipes are left out: their guarantees hold only if no other request touches their znodes. recipe-operations.ts draws
+ * them.
+ */
 type GeneratedOperation = Exclude<Submission, RecipeOperation>;
 type OperationName = GeneratedOperation['op'];
 
@@ -28,7 +39,10 @@ interface ArgumentSource extends Workload {
   readonly step: number;
 }
 
-/** Includes a name that is a prefix of another, one that looks like a sequential znode's, and one that needs several bytes. */
+/**
+ * Includes a name that is a prefix of another, one that looks like a sequential znode's, and one that needs several
+ * bytes.
+ */
 const ZNODE_NAMES = ['a', 'b', 'x', 'ab', 'a0000000001', 'é'];
 
 function path({ below, names, depth }: ArgumentSource): string {
@@ -41,7 +55,12 @@ function pathOrRoot(from: ArgumentSource): string {
 
 function data({ below, step }: ArgumentSource): Bytes | null {
   const unique = `v${step}`;
-  const forms = [null, bytesOfUtf8(''), bytesOfArray(Uint8Array.of(0, 255, step % 256)), bytesOfUtf8(unique.repeat(1 + below(20)))];
+  const forms = [
+    null,
+    bytesOfUtf8(''),
+    bytesOfArray(Uint8Array.of(0, 255, step % 256)),
+    bytesOfUtf8(unique.repeat(1 + below(20))),
+  ];
   return below(2) === 0 ? bytesOfUtf8(unique) : (forms[below(forms.length)] ?? null);
 }
 
@@ -64,7 +83,10 @@ const ACL_IDS: readonly Id[] = [
 
 function acl({ below, hasAcls }: ArgumentSource): Acl {
   if (!hasAcls || below(2) === 0) return OPEN_ACL_UNSAFE;
-  return Array.from({ length: 1 + below(3) }, () => ({ perms: below(PERMS.ALL + 1) | below(PERMS.ALL + 1), ...pickFrom(below, ACL_IDS) }));
+  return Array.from({ length: 1 + below(3) }, () => ({
+    perms: below(PERMS.ALL + 1) | below(PERMS.ALL + 1),
+    ...pickFrom(below, ACL_IDS),
+  }));
 }
 
 function drawReadArguments(from: ArgumentSource) {
@@ -99,20 +121,33 @@ function reconfig({ below, servers }: ArgumentSource): Extract<GeneratedOperatio
   };
 }
 
-const OPERATIONS: { readonly [Op in OperationName]: (from: ArgumentSource) => Extract<GeneratedOperation, { op: Op }> } = {
+const OPERATIONS: {
+  readonly [Op in OperationName]: (from: ArgumentSource) => Extract<GeneratedOperation, { op: Op }>;
+} = {
   create: (from) => ({ op: 'create', ...drawCreateArguments(from, PLAIN_MODES) }),
   create2: (from) => ({ op: 'create2', ...drawCreateArguments(from, PLAIN_MODES) }),
   createContainer: (from) => ({ op: 'createContainer', ...drawCreateArguments(from, ['CONTAINER']) }),
-  createTTL: (from) => ({ op: 'createTTL', ...drawCreateArguments(from, TTL_MODES), ttlMs: 1 + drawLogUniform(from.below, 3000) }),
+  createTTL: (from) => ({
+    op: 'createTTL',
+    ...drawCreateArguments(from, TTL_MODES),
+    ttlMs: 1 + drawLogUniform(from.below, 3000),
+  }),
   delete: (from) => ({ op: 'delete', path: path(from), version: version(from) }),
   deleteContainer: (from) => ({ op: 'deleteContainer', path: path(from) }),
   setData: (from) => ({ op: 'setData', path: pathOrRoot(from), data: data(from), version: version(from) }),
   setACL: (from) => ({ op: 'setACL', path: path(from), acl: acl(from), version: version(from) }),
   check: (from) => ({ op: 'check', path: pathOrRoot(from), version: version(from) }),
-  multi: (from) => ({ op: 'multi', ops: drawSeveral(from, () => OPERATIONS[pickFrom(from.below, MULTI_OPERATIONS)](from)) }),
+  multi: (from) => ({
+    op: 'multi',
+    ops: drawSeveral(from, () => OPERATIONS[pickFrom(from.below, MULTI_OPERATIONS)](from)),
+  }),
   multiRead: (from) => ({
     op: 'multiRead',
-    ops: drawSeveral(from, () => ({ op: pickFrom(from.below, ['getData', 'getChildren'] as const), path: pathOrRoot(from), watch: false })),
+    ops: drawSeveral(from, () => ({
+      op: pickFrom(from.below, ['getData', 'getChildren'] as const),
+      path: pathOrRoot(from),
+      watch: false,
+    })),
   }),
   exists: (from) => ({ op: 'exists', ...drawReadArguments(from) }),
   getData: (from) => ({ op: 'getData', ...drawReadArguments(from) }),
@@ -126,7 +161,11 @@ const OPERATIONS: { readonly [Op in OperationName]: (from: ArgumentSource) => Ex
   checkWatches: (from) => ({ op: 'checkWatches', ...drawWatcherArguments(from) }),
   removeWatches: (from) => ({ op: 'removeWatches', ...drawWatcherArguments(from) }),
   whoAmI: () => ({ op: 'whoAmI' }),
-  auth: ({ below }) => ({ op: 'auth', scheme: below(8) === 0 ? 'ip' : 'digest', auth: bytesOfUtf8(`${pickFrom(below, USERS)}:p`) }),
+  auth: ({ below }) => ({
+    op: 'auth',
+    scheme: below(8) === 0 ? 'ip' : 'digest',
+    auth: bytesOfUtf8(`${pickFrom(below, USERS)}:p`),
+  }),
   closeSession: () => ({ op: 'closeSession' }),
   reconfig,
   deleteall: (from) => ({ op: 'deleteall', path: path(from), batchSize: from.below(4) }),
@@ -139,7 +178,11 @@ const OPERATIONS: { readonly [Op in OperationName]: (from: ArgumentSource) => Ex
     value: 1 + drawLogUniform(from.below, 30),
   }),
   listquota: (from) => ({ op: 'listquota', path: path(from) }),
-  delquota: (from) => ({ op: 'delquota', path: path(from), limit: QUOTA_LIMITS[from.below(QUOTA_LIMITS.length + 1)]?.[1] ?? null }),
+  delquota: (from) => ({
+    op: 'delquota',
+    path: path(from),
+    limit: QUOTA_LIMITS[from.below(QUOTA_LIMITS.length + 1)]?.[1] ?? null,
+  }),
 };
 
 export const OPERATION_NAMES = Object.keys(OPERATIONS).filter((name): name is OperationName => name in OPERATIONS);
@@ -156,10 +199,52 @@ export function drawWorkload(below: RandomInt, servers: number): Workload {
 
 /** Requests that matter only in combination, which a random subset rarely has. Repeated entries are drawn more often. */
 const OPERATION_FAMILIES = {
-  quotas: ['setquota', 'setquota', 'setquota', 'listquota', 'delquota', 'create', 'setData', 'setData', 'multi', 'deleteall'],
-  acls: ['auth', 'setACL', 'setACL', 'getACL', 'setAcl-recursive', 'whoAmI', 'addWatch', 'exists', 'getChildren', 'multiRead', 'multi'],
-  watches: ['addWatch', 'addWatch', 'exists', 'getData', 'getChildren2', 'ls-recursive', 'checkWatches', 'removeWatches', 'multi'],
-  lifetimes: ['createContainer', 'createTTL', 'create2', 'multi', 'getEphemerals', 'getAllChildrenNumber', 'deleteall', 'sync'],
+  quotas: [
+    'setquota',
+    'setquota',
+    'setquota',
+    'listquota',
+    'delquota',
+    'create',
+    'setData',
+    'setData',
+    'multi',
+    'deleteall',
+  ],
+  acls: [
+    'auth',
+    'setACL',
+    'setACL',
+    'getACL',
+    'setAcl-recursive',
+    'whoAmI',
+    'addWatch',
+    'exists',
+    'getChildren',
+    'multiRead',
+    'multi',
+  ],
+  watches: [
+    'addWatch',
+    'addWatch',
+    'exists',
+    'getData',
+    'getChildren2',
+    'ls-recursive',
+    'checkWatches',
+    'removeWatches',
+    'multi',
+  ],
+  lifetimes: [
+    'createContainer',
+    'createTTL',
+    'create2',
+    'multi',
+    'getEphemerals',
+    'getAllChildrenNumber',
+    'deleteall',
+    'sync',
+  ],
 } as const satisfies Record<string, readonly OperationName[]>;
 
 /** Draws one family of requests, on so few znodes that they meet. */

@@ -1,13 +1,16 @@
 /**
- * Draws random settings from the scenario schema. Booleans and integers take their range from their definition, so a new setting is varied
- * without any change here. Each setting has its own random stream, so adding one doesn't change the values of the others.
+ * Draws random settings from the scenario schema. Booleans and integers take their range from their definition, so a
+ * new setting is varied without any change here. Each setting has its own random stream, so adding one doesn't change
+ * the values of the others.
  */
 import { streamOf, type DrawKey } from '../../base/random.ts';
 import { SETTING_SCHEMAS } from '../../scenario/document.ts';
 import { allowedSettingValues, type SettingSection } from '../../scenario/setting-values.ts';
 import { makeRandomInt, pickFrom, drawLogUniform, type RandomInt } from './plan.ts';
 
-type SettingName = { [S in SettingSection]: `${S}.${keyof (typeof SETTING_SCHEMAS)[S]['shape'] & string}` }[SettingSection];
+type SettingName = {
+  [S in SettingSection]: `${S}.${keyof (typeof SETTING_SCHEMAS)[S]['shape'] & string}`;
+}[SettingSection];
 export type ValueGenerator = (below: RandomInt) => string;
 
 export const OPT_IN = "drawing it would change this strategy's released runs, so only `varied` does";
@@ -43,8 +46,9 @@ function latency(lowUs: number, highUs: number): ValueGenerator {
 }
 
 /**
- * Ranges for durations and text, which the schema doesn't bound, and for numbers whose full range would make runs too large. Together they keep
- * timeouts well above latencies, because an ensemble that is configured otherwise fails without any bug.
+ * Ranges for durations and text, which the schema doesn't bound, and for numbers whose full range would make runs too
+ * large. Together they keep timeouts well above latencies, because an ensemble that is configured otherwise fails
+ * without any bug.
  */
 export const SETTING_RANGES: Readonly<Partial<Record<SettingName, ValueGenerator>>> = {
   'ensemble.servers': between(1, 7),
@@ -75,11 +79,15 @@ export const SETTING_RANGES: Readonly<Partial<Record<SettingName, ValueGenerator
 function generatorOf(section: SettingSection, name: string): ValueGenerator | null {
   const path = `${section}.${name}`;
   if (path in EXCLUDED_SETTINGS) return null;
+
   const given = Object.entries(SETTING_RANGES).find(([each]) => each === path);
   if (given !== undefined) return given[1];
+
   const allowed = allowedSettingValues(section, name);
   if (allowed === 'flag') return (below) => pickFrom(below, ['true', 'false']);
-  return allowed === null ? null : between(allowed.minimum, Math.min(allowed.maximum, allowed.minimum + INTEGER_SPAN_MAX));
+  return allowed === null
+    ? null
+    : between(allowed.minimum, Math.min(allowed.maximum, allowed.minimum + INTEGER_SPAN_MAX));
 }
 
 /** Runs have at most a few hundred requests, so larger limits all behave alike. */

@@ -1,12 +1,18 @@
 /**
- * Runs that are generated from definitions instead of written around known bugs. Settings come from the scenario schema and requests from the
- * protocol. Faults land right after a server sends or receives a message of any type.
+ * Runs that are generated from definitions instead of written around known bugs. Settings come from the scenario schema
+ * and requests from the protocol. Faults land right after a server sends or receives a message of any type.
  */
 import { makeKey, streamOf, type DrawKey } from '../../base/random.ts';
 import { threadKindOf } from '../../ensemble/thread-names.ts';
 import { SERVER_THREAD_NAMES } from '../../zookeeper/server/thread-kinds.ts';
 import { ZAB_THREAD_NAMES } from '../../zookeeper/zab/thread-kinds.ts';
-import { drawPatternMoves, FAULT_PATTERNS, type Disturbance, type EpisodeMove, type TargetRole } from './episode-moves.ts';
+import {
+  drawPatternMoves,
+  FAULT_PATTERNS,
+  type Disturbance,
+  type EpisodeMove,
+  type TargetRole,
+} from './episode-moves.ts';
 import { SESSION_SETUP_MOVES, finalCheckMoves, EPISODE_OBSERVATION_US, type EpisodeConfig } from './episodes.ts';
 import { drawWorkload, type Workload } from './generated-operations.ts';
 import { drawSettings } from './generated-settings.ts';
@@ -58,14 +64,28 @@ export function drawEnsemble(key: DrawKey): FixedEnsemble {
   // Don't cap the zxid counter for a single server: if it runs standalone, it can't roll over to a new epoch.
   const counter = maxCounter === undefined || drawn['servers'] === '1' ? {} : { maxCounter };
   const ensemble = { servers: '3', observers: '0', ...SHORT_TIMEOUT_ENSEMBLE, ...drawn, ...counter };
-  const clients = CLIENTS.map((name) => ({ name, timeout: '4s', connectDelay: '100ms', ...drawSettings(key, 'client', name) }));
-  // This client connects but sends no requests. A read-only server answers from its whole log, so ZooKeeper itself would violate I-UNC.
+  const clients = CLIENTS.map((name) => ({
+    name,
+    timeout: '4s',
+    connectDelay: '100ms',
+    ...drawSettings(key, 'client', name),
+  }));
+
+  // This client connects but sends no requests. A read-only server answers from its whole log, so ZooKeeper itself
+  // would violate I-UNC.
   const idle =
-    drawn['readOnlyModeEnabled'] === 'true' ? [{ name: 'idle', timeout: '4s', connectDelay: '100ms', canBeReadOnly: 'true' }] : [];
+    drawn['readOnlyModeEnabled'] === 'true'
+      ? [{ name: 'idle', timeout: '4s', connectDelay: '100ms', canBeReadOnly: 'true' }]
+      : [];
+
   return {
     voters: Number(ensemble.servers),
     observers: Number(ensemble.observers),
-    head: { ensemble, network: { ...FAST_RETRANSMIT_NETWORK, ...drawSettings(key, 'network') }, clients: [...clients, ...idle] },
+    head: {
+      ensemble,
+      network: { ...FAST_RETRANSMIT_NETWORK, ...drawSettings(key, 'network') },
+      clients: [...clients, ...idle],
+    },
   };
 }
 
@@ -77,7 +97,10 @@ export function drawRequestMoves(workload: Workload, below: RandomInt, most: num
   ]).flat();
 }
 
-/** Sends requests, starts an exchange of messages, injects a fault at one of them, and usually lets the ensemble recover. */
+/**
+ * Sends requests, starts an exchange of messages, injects a fault at one of them, and usually lets the ensemble
+ * recover.
+ */
 export function drawRound(workload: Workload, below: RandomInt): EpisodeMove[] {
   const opening = pickFrom(below, EXCHANGE_STARTERS)(below);
   const faults = Array.from({ length: 1 + drawLogUniform(below, 2) }, (): EpisodeMove => ({
@@ -110,7 +133,10 @@ const RESTART_TARGET: EpisodeMove = { type: 'do', role: 'touched', what: { type:
 /** Ways to make servers exchange messages: broadcast, election, synchronization, and the revalidation of a session. */
 const EXCHANGE_STARTERS: readonly ((below: RandomInt) => EpisodeMove[])[] = [
   () => [],
-  (below) => [{ type: 'do', role: pickFrom<TargetRole>(below, ['leader', 'follower']), what: { type: 'kill' } }, RESTART_TARGET],
+  (below) => [
+    { type: 'do', role: pickFrom<TargetRole>(below, ['leader', 'follower']), what: { type: 'kill' } },
+    RESTART_TARGET,
+  ],
   (below) => [...drawPatternMoves('alone', below), RESTART_TARGET],
   (below) => drawPatternMoves('lag', below),
   (below) => drawPatternMoves(pickFrom(below, FAULT_PATTERNS), below),

@@ -1,11 +1,18 @@
 /**
- * Runs that test what counts as a quorum, for the search for harm. A write reaches at most half of three to five servers, because the others
- * are down or lose power while they log it. Then those others take over without them.
+ * Runs that test what counts as a quorum, for the search for harm. A write reaches at most half of three to five
+ * servers, because the others are down or lose power while they log it. Then those others take over without them.
  */
 import { makeKey, streamOf } from '../../base/random.ts';
 import type { EpisodeMove } from './episode-moves.ts';
 import { EPISODE_OBSERVATION_US, makeEpisodePlan, SESSION_SETUP_MOVES } from './episodes.ts';
-import { makeFixedEnsemble, makeRandomInt, pickFrom, type FixedEnsemble, type HuntPlan, type RandomInt } from './plan.ts';
+import {
+  makeFixedEnsemble,
+  makeRandomInt,
+  pickFrom,
+  type FixedEnsemble,
+  type HuntPlan,
+  type RandomInt,
+} from './plan.ts';
 import {
   CREATE_TEST_ZNODE,
   faultMove,
@@ -49,6 +56,7 @@ function roundMoves(voters: number, below: RandomInt): EpisodeMove[] {
     oneIn: 1,
     what: { type: 'power-loss', keep: 'none' },
   };
+
   return [
     { type: 'start-all' },
     waitMove(300),

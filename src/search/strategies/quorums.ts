@@ -1,14 +1,29 @@
 /**
- * The `quorums` strategy: only two of three servers run at a time, and the pair keeps changing. Whatever one majority committed must reach
- * the next through the single server that they share, so that server's disk is all that protects it. Every other majority is
- * interrupted while its new member catches up, and the one after it leaves out the server that stayed.
+ * The `quorums` strategy: only two of three servers run at a time, and the pair keeps changing. Whatever one majority
+ * committed must reach the next through the single server that they share, so that server's disk is all that protects
+ * it. Every other majority is interrupted while its new member catches up, and the one after it leaves out the server
+ * that stayed.
  */
 import { makeKey, streamOf } from '../../base/random.ts';
 import { SYNC } from '../../zookeeper/zab/thread-kinds.ts';
 import { CRASH_TRIGGERS, type EpisodeMove } from './episode-moves.ts';
 import { EPISODE_OBSERVATION_US, SESSION_SETUP_MOVES, withFixedEnsemble, type EpisodeConfig } from './episodes.ts';
-import { FAST_RETRANSMIT_NETWORK, makeRandomInt, pickFrom, SHORT_TIMEOUT_ENSEMBLE, type FixedEnsemble, type RandomInt } from './plan.ts';
-import { drawCrash, faultMove, FINISH_PENDING_CALLS, WAIT_FOR_ALL_JOINED, WAIT_FOR_LEADER, waitMove } from './theme-moves.ts';
+import {
+  FAST_RETRANSMIT_NETWORK,
+  makeRandomInt,
+  pickFrom,
+  SHORT_TIMEOUT_ENSEMBLE,
+  type FixedEnsemble,
+  type RandomInt,
+} from './plan.ts';
+import {
+  drawCrash,
+  faultMove,
+  FINISH_PENDING_CALLS,
+  WAIT_FOR_ALL_JOINED,
+  WAIT_FOR_LEADER,
+  waitMove,
+} from './theme-moves.ts';
 
 const QUORUMS_STREAM = streamOf('quorums');
 
@@ -20,6 +35,7 @@ export function drawQuorumConfig(seed: string, fixed: FixedEnsemble | null = nul
     away = 3 - first - second;
     return [...workingMoves(first, below), ...interruptedMoves(second, below)];
   });
+
   const config: EpisodeConfig = {
     seed,
     flavor: 'quorums',
@@ -35,6 +51,7 @@ export function drawQuorumConfig(seed: string, fixed: FixedEnsemble | null = nul
     moves: [...SESSION_SETUP_MOVES, ...handovers.flat(), ...workingMoves(away, below), { type: 'calm' }],
     watchUs: EPISODE_OBSERVATION_US,
   };
+
   return fixed === null ? config : withFixedEnsemble(config, fixed);
 }
 
@@ -56,15 +73,22 @@ function workingMoves(away: number, below: RandomInt): EpisodeMove[] {
 
 /** The server that was away returns, and crashes during its synchronization or, with a slow log, right after it. */
 function interruptedMoves(away: number, below: RandomInt): EpisodeMove[] {
-  const start: EpisodeMove[] = [{ type: 'quorum', away }, waitMove(300), { type: 'until', what: 'synchronising', withinUs: 2_000_000 }];
+  const start: EpisodeMove[] = [
+    { type: 'quorum', away },
+    waitMove(300),
+    { type: 'until', what: 'synchronising', withinUs: 2_000_000 },
+  ];
+
   const what = drawCrash(below);
-  if (below(3) === 0)
+  if (below(3) === 0) {
     return [
       ...start,
       faultMove('touched', { type: 'stall', kind: SYNC, newest: false, forUs: 50_000 }),
       WAIT_FOR_LEADER,
       { type: 'kill-all', power: below(2) === 0 },
     ];
+  }
+
   const progress = below(3) === 0 ? 'rename' : pickFrom(below, CRASH_TRIGGERS);
   return [...start, { type: 'after', role: 'touched', progress, oneIn: pickFrom(below, [1, 1, 2]), what }];
 }

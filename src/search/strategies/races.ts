@@ -1,7 +1,7 @@
 /**
- * The `races` strategy: short lives of sessions on a tiny tree. In each round one client sends a few writes, often without waiting for
- * replies, and may close its session, while one thread is stalled in the middle of its work. Another client watches every znode, and crash
- * probes (hunt/crash-probe.ts) check what each snapshot would recover.
+ * The `races` strategy: short lives of sessions on a tiny tree. In each round one client sends a few writes, often
+ * without waiting for replies, and may close its session, while one thread is stalled in the middle of its work.
+ * Another client watches every znode, and crash probes (hunt/crash-probe.ts) check what each snapshot would recover.
  */
 import { bytesOfUtf8 } from '../../base/bytes.ts';
 import { makeKey, streamOf } from '../../base/random.ts';
@@ -10,7 +10,13 @@ import { OPEN_ACL_UNSAFE, type CreateMode, type Operation } from '../../zookeepe
 import { COMMIT, COMMIT_WORKER, FOLLOWER_REQUEST, PREP } from '../../zookeeper/server/thread-kinds.ts';
 import { SNAPSHOT, SYNC } from '../../zookeeper/zab/thread-kinds.ts';
 import type { EpisodeMove, TargetRole } from './episode-moves.ts';
-import { EPISODE_OBSERVATION_US, makeEpisodePlan, SESSION_SETUP_MOVES, withFixedEnsemble, type EpisodeConfig } from './episodes.ts';
+import {
+  EPISODE_OBSERVATION_US,
+  makeEpisodePlan,
+  SESSION_SETUP_MOVES,
+  withFixedEnsemble,
+  type EpisodeConfig,
+} from './episodes.ts';
 import {
   FAST_RETRANSMIT_NETWORK,
   makeRandomInt,
@@ -63,13 +69,16 @@ export function makeRacePlan(seed: string, fixed: FixedEnsemble | null = null): 
     ],
     watchUs: EPISODE_OBSERVATION_US,
   };
+
   return { ...makeEpisodePlan(fixed === null ? config : withFixedEnsemble(config, fixed)), isProbed: true };
 }
 
 function drawRound(thread: number, paths: readonly string[], below: RandomInt): EpisodeMove[] {
   const send = (operation: ClientOperation): EpisodeMove => ({ type: 'invoke', who: WRITER, operation });
   const writes = (count: number): EpisodeMove[] => Array.from({ length: count }, () => send(drawWrite(paths, below)));
-  // Each stall outlasts a commit, and the next one waits for the thread's next steps. So the writes land between those steps.
+
+  // Each stall outlasts a commit, and the next one waits for the thread's next steps. So the writes land between those
+  // steps.
   const stall = (role: TargetRole): EpisodeMove => ({
     type: 'after',
     role,
@@ -77,13 +86,20 @@ function drawRound(thread: number, paths: readonly string[], below: RandomInt): 
     oneIn: pickFrom(below, [2, 4, 4]),
     what: { type: 'stall', kind: thread, newest: false, forUs: STALL_US },
   });
+
   // These writes give the thread work to do, or trigger a snapshot.
   const wake = [overwriteMove(below, WRITER), overwriteMove(below, WRITER)];
   const isClosing = below(4) > 0;
-  const later = [...writes(below(3) === 0 ? 1 : 0), isClosing ? send({ op: 'closeSession' }) : send(drawWrite(paths, below))];
+  const later = [
+    ...writes(below(3) === 0 ? 1 : 0),
+    isClosing ? send({ op: 'closeSession' }) : send(drawWrite(paths, below)),
+  ];
+
   return [
     ...writes(1 + below(3)),
-    ...(below(4) === 0 ? later : [...FINISH_PENDING_CALLS, ...wake, stall('any'), ...later.flatMap((move) => [stall('touched'), move])]),
+    ...(below(4) === 0
+      ? later
+      : [...FINISH_PENDING_CALLS, ...wake, stall('any'), ...later.flatMap((move) => [stall('touched'), move])]),
     waitMove(2 * STALL_US),
     // A reply shows that the watcher's earlier events should have arrived.
     { type: 'invoke', who: WATCHER, operation: { op: 'exists', path: '/a', watch: false } },

@@ -5,12 +5,21 @@ import { OPEN_ACL_UNSAFE } from '../../zookeeper/server/protocol.ts';
 import type { RandomInt } from './plan.ts';
 
 /** Parent nodes of the recipes. GUARDED is the node that the holder of the lock writes. */
-export const [LOCK, ELECTION, QUEUE, BARRIER, GUARDED] = ['/lock', '/election', '/queue', '/barrier', '/guarded'] as const;
+export const [LOCK, ELECTION, QUEUE, BARRIER, GUARDED] = [
+  '/lock',
+  '/election',
+  '/queue',
+  '/barrier',
+  '/guarded',
+] as const;
 
 /** Creates the parent nodes of all recipes. Without them every recipe fails. */
 export function createRecipeParents(): ClientOperation {
   const places = [LOCK, ELECTION, QUEUE, BARRIER, GUARDED];
-  return { op: 'multi', ops: places.map((path) => ({ op: 'create', path, data: null, acl: OPEN_ACL_UNSAFE, mode: 'PERSISTENT' })) };
+  return {
+    op: 'multi',
+    ops: places.map((path) => ({ op: 'create', path, data: null, acl: OPEN_ACL_UNSAFE, mode: 'PERSISTENT' })),
+  };
 }
 
 export function drawRecipeOperation(below: RandomInt, step: number): Submission {

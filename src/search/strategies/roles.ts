@@ -13,7 +13,9 @@ export function isUp(world: World, node: number): boolean {
 
 /** Returns the first running server in state LEADING, or null. */
 export function findLeader(world: World, servers: number): number | null {
-  for (let node = 0; node < servers; node++) if (isUp(world, node) && peerOf(world, node)?.state === 'LEADING') return node;
+  for (let node = 0; node < servers; node++) {
+    if (isUp(world, node) && peerOf(world, node)?.state === 'LEADING') return node;
+  }
   return null;
 }
 
@@ -69,11 +71,13 @@ function isSynchronizingLearner(world: World, node: number): boolean {
 }
 
 /**
- * Returns the memory of the node's QuorumPeer thread. Null before that thread exists, because a restarted process still shows the memory of its
- * predecessor.
+ * Returns the memory of the node's QuorumPeer thread. Null before that thread exists, because a restarted process still
+ * shows the memory of its predecessor.
  */
 function peerOf(world: World, node: number) {
-  return threadRef(world, node, threadId(QUORUM_PEER, 0)) === null ? null : peek(world.parts, serverRefsAt(world, node).peer);
+  return threadRef(world, node, threadId(QUORUM_PEER, 0)) === null
+    ? null
+    : peek(world.parts, serverRefsAt(world, node).peer);
 }
 
 /** Whether every running client has a session and no call without a reply. */

@@ -1,7 +1,7 @@
 /**
- * The `steady` strategy: long runs without faults. A fault can justify almost any failure, so these runs best test I-CAUSE, the invariant
- * that nothing fails without a cause. Clients behave normally: they send requests, stay idle for longer than any timeout, switch servers,
- * and open new sessions.
+ * The `steady` strategy: long runs without faults. A fault can justify almost any failure, so these runs best test
+ * I-CAUSE, the invariant that nothing fails without a cause. Clients behave normally: they send requests, stay idle for
+ * longer than any timeout, switch servers, and open new sessions.
  */
 import type { Action } from '../../actions/action.ts';
 import { makeKey, streamOf, subStream, type DrawKey } from '../../base/random.ts';
@@ -11,7 +11,6 @@ import type { Submission } from '../../zookeeper/client/items.ts';
 import { OPEN_ACL_UNSAFE } from '../../zookeeper/server/protocol.ts';
 import { drawWorkload, drawGeneratedOperation, type Workload } from './generated-operations.ts';
 import { drawEnsemble } from './generated.ts';
-import { drawLikelyValidCall, drawUncheckedCall } from './valid-operations.ts';
 import {
   makeRandomInt,
   isGeneratorState,
@@ -24,6 +23,7 @@ import {
 import { drawRecipeOperation, createRecipeParents } from './recipe-operations.ts';
 import { drawAdvancedOperation } from './swarm-operations.ts';
 import { FIXED_ENSEMBLE_OBSERVATION_US, SWARM_OBSERVATION_US } from './swarm.ts';
+import { drawLikelyValidCall, drawUncheckedCall } from './valid-operations.ts';
 
 const STEADY_STREAM = streamOf('steady');
 
@@ -56,6 +56,7 @@ export function makeSteadyPlan(seed: string, fixed: FixedEnsemble | null = null)
     requests: pickFrom(below, ['generated', 'generated', 'generated', 'services', 'recipes', 'crowd'] as const),
     workload: drawWorkload(below, servers),
   };
+
   // Lost packets are faults too.
   const network = fixed === null ? { ...head.network, loss: '0%' } : head.network;
   return {
@@ -76,10 +77,12 @@ function nextAction(world: World, hand: DriverPart, choices: SteadyConfig): Acti
     hand.dueAt = step === world.founders - 1 ? world.now + 1_500_000 : world.now;
     return { type: 'start', node: step };
   }
+
   if (step >= world.founders + choices.steps) {
     hand.dueAt = Infinity;
     return { type: 'calm' };
   }
+
   const below = makeRandomInt(choices.key, subStream(STEADY_STREAM, step));
   hand.dueAt = world.now + (below(SILENCE_ONE_IN) === 0 ? SILENCE_US : pickFrom(below, PAUSES_US));
   return clientAction(world, choices, below, step);
@@ -98,7 +101,9 @@ function clientAction(world: World, choices: SteadyConfig, below: RandomInt, ste
     case 3:
       return { type: 'open-client', node };
     default:
-      if (requests === 'crowd') return drawLikelyValidCall(world, servers, clients, below, () => manyChildrenRequest(below));
+      if (requests === 'crowd') {
+        return drawLikelyValidCall(world, servers, clients, below, () => manyChildrenRequest(below));
+      }
       if (requests === 'recipes') return drawUncheckedCall(world, clients, below, () => recipeRequest(below, step));
       return drawLikelyValidCall(world, servers, clients, below, () =>
         requests === 'services' ? drawAdvancedOperation(below, step) : drawGeneratedOperation(workload, below, step),
@@ -115,6 +120,7 @@ function manyChildrenRequest(below: RandomInt): Submission {
   const kind = below(8);
   if (kind === 0) return { op: 'getChildren', path: '/a', watch: below(2) === 0 };
   if (kind === 1) return { op: 'delete', path: '/a', version: -1 };
+
   const child = {
     op: 'create',
     path: '/a/n',
@@ -122,5 +128,6 @@ function manyChildrenRequest(below: RandomInt): Submission {
     acl: OPEN_ACL_UNSAFE,
     mode: below(4) === 0 ? 'EPHEMERAL_SEQUENTIAL' : 'PERSISTENT_SEQUENTIAL',
   } as const;
+
   return { op: 'multi', ops: [child, child] };
 }

@@ -10,15 +10,26 @@ export const WORKLOAD_PATHS = ['/a', '/b', '/a/x', '/a/y', '/b/z'] as const;
 /** All permissions except WRITE. ADMIN remains, so a later setACL is allowed. */
 const NO_WRITE_ACL: Acl = [{ perms: 29, scheme: 'world', id: 'anyone' }];
 
-/** Returns an operation that produces a transaction even if it fails. Most write new data, so that diverged histories differ. */
+/**
+ * Returns an operation that produces a transaction even if it fails. Most write new data, so that diverged histories
+ * differ.
+ */
 export function drawWriteOperation(below: RandomInt, step: number): ClientOperation {
   const data = bytesOfUtf8(`v${step}`);
   switch (below(8)) {
     case 0:
     case 1:
-      return { op: 'create', path: WORKLOAD_PATHS[below(WORKLOAD_PATHS.length)] ?? '/a', data, acl: OPEN_ACL_UNSAFE, mode: 'PERSISTENT' };
+      return {
+        op: 'create',
+        path: WORKLOAD_PATHS[below(WORKLOAD_PATHS.length)] ?? '/a',
+        data,
+        acl: OPEN_ACL_UNSAFE,
+        mode: 'PERSISTENT',
+      };
     case 2:
-      if (below(2) === 0) return { op: 'setACL', path: '/acl', acl: below(2) === 0 ? OPEN_ACL_UNSAFE : NO_WRITE_ACL, version: -1 };
+      if (below(2) === 0) {
+        return { op: 'setACL', path: '/acl', acl: below(2) === 0 ? OPEN_ACL_UNSAFE : NO_WRITE_ACL, version: -1 };
+      }
       return { op: 'create', path: '/s-', data, acl: OPEN_ACL_UNSAFE, mode: 'PERSISTENT_SEQUENTIAL' };
     case 3:
       return { op: 'create', path: `/e${below(4)}`, data, acl: OPEN_ACL_UNSAFE, mode: 'EPHEMERAL' };
@@ -77,7 +88,10 @@ export function drawCommonOperation(below: RandomInt, step: number): ClientOpera
   }
 }
 
-/** Returns a less common operation: containers, TTL nodes, ACLs, persistent watches, quotas, newer multis and the reads for them. */
+/**
+ * Returns a less common operation: containers, TTL nodes, ACLs, persistent watches, quotas, newer multis and the reads
+ * for them.
+ */
 export function drawAdvancedOperation(below: RandomInt, step: number): Submission {
   const data = bytesOfUtf8(`v${step}`);
   switch (below(8)) {
@@ -112,11 +126,24 @@ function containerOperation(below: RandomInt, data: Bytes): ClientOperation {
     case 0:
       return { op: 'createContainer', path, data, acl: OPEN_ACL_UNSAFE, mode: 'CONTAINER' };
     case 1:
-      return { op: 'create', path: `${path}/x`, data, acl: OPEN_ACL_UNSAFE, mode: below(2) === 0 ? 'PERSISTENT' : 'EPHEMERAL' };
+      return {
+        op: 'create',
+        path: `${path}/x`,
+        data,
+        acl: OPEN_ACL_UNSAFE,
+        mode: below(2) === 0 ? 'PERSISTENT' : 'EPHEMERAL',
+      };
     case 2:
       return { op: 'delete', path: `${path}/x`, version: -1 };
     default:
-      return { op: 'createTTL', path: `/t${below(3)}`, data, acl: OPEN_ACL_UNSAFE, mode: 'PERSISTENT_WITH_TTL', ttlMs: 200 + below(2000) };
+      return {
+        op: 'createTTL',
+        path: `/t${below(3)}`,
+        data,
+        acl: OPEN_ACL_UNSAFE,
+        mode: 'PERSISTENT_WITH_TTL',
+        ttlMs: 200 + below(2000),
+      };
   }
 }
 
@@ -131,7 +158,10 @@ const ACLS: readonly Acl[] = [
   ],
 ];
 
-/** Operates on a separate subtree without watches, because clients get no watch events for nodes that they may not read (WATCH-23). */
+/**
+ * Operates on a separate subtree without watches, because clients get no watch events for nodes that they may not read
+ * (WATCH-23).
+ */
 function aclOperation(below: RandomInt, data: Bytes): ClientOperation {
   const path = ['/acl', '/acl/x'][below(2)] ?? '/acl';
   const acl = ACLS[below(ACLS.length)] ?? OPEN_ACL_UNSAFE;

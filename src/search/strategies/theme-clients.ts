@@ -25,7 +25,11 @@ const LONG_WAIT_FOR_REPLIES: EpisodeMove = { type: 'until', what: 'answered', wi
 
 /** A client sets a watch while another changes the node, and the server is slow to process both. */
 export function watchRaceMoves(below: RandomInt): EpisodeMove[] {
-  const read = (watch: boolean): EpisodeMove => ({ type: 'invoke', who: 0, operation: { op: 'getData', path: '/a', watch } });
+  const read = (watch: boolean): EpisodeMove => ({
+    type: 'invoke',
+    who: 0,
+    operation: { op: 'getData', path: '/a', watch },
+  });
   return [
     faultMove('follower', START_SERVER), // has no effect on a running server, but lets later moves refer to it as `touched`
     { type: 'client', what: 'move', to: 'touched', who: 0 },
@@ -61,17 +65,22 @@ export function changingServerMoves(below: RandomInt): EpisodeMove[] {
   ];
 }
 
-/** A request is delayed in its server while the client closes its session or lets it expire. Slow log threads delay the end of the session. */
+/**
+ * A request is delayed in its server while the client closes its session or lets it expire. Slow log threads delay the
+ * end of the session.
+ */
 export function sessionEndMoves(below: RandomInt): EpisodeMove[] {
   const pick = <T>(list: readonly T[]): T => pickFrom(below, list);
   const data = bytesOfUtf8('e');
   const isClosing = below(2) === 0;
-  const slow = (forUs: number): EpisodeMove => faultMove('follower', { type: 'stall', kind: SYNC, newest: false, forUs });
+  const slow = (forUs: number): EpisodeMove =>
+    faultMove('follower', { type: 'stall', kind: SYNC, newest: false, forUs });
   const late: Submission = pick([
     { op: 'create', path: '/late-', data, acl: OPEN_ACL_UNSAFE, mode: 'EPHEMERAL_SEQUENTIAL' },
     { op: 'create', path: '/late-', data, acl: OPEN_ACL_UNSAFE, mode: 'EPHEMERAL_SEQUENTIAL' },
     { op: 'setData', path: '/a', data: null, version: -1 },
   ] as const);
+
   const forUs = isClosing ? pick([2000, 10_000, 30_000]) : pick([500_000, 800_000, 1_300_000, 1_600_000]);
   return [
     faultMove('follower', { type: 'stall', kind: FOLLOWER_REQUEST, newest: false, forUs }),
@@ -86,7 +95,11 @@ export function sessionEndMoves(below: RandomInt): EpisodeMove[] {
       ? ([
           { type: 'client', what: 'move', to: 'any', who: 0 },
           waitMove(pick([3000, 10_000])),
-          { type: 'invoke', who: 0, operation: pick([{ op: 'closeSession' }, { op: 'setData', path: '/a', data, version: -1 }] as const) },
+          {
+            type: 'invoke',
+            who: 0,
+            operation: pick([{ op: 'closeSession' }, { op: 'setData', path: '/a', data, version: -1 }] as const),
+          },
         ] as const)
       : ([{ type: 'client', what: 'kill', to: 'any', who: 0 }] as const)),
     waitMove(forUs + 100_000),
@@ -95,7 +108,10 @@ export function sessionEndMoves(below: RandomInt): EpisodeMove[] {
   ];
 }
 
-/** A follower is slow to receive a write that has already completed on the leader. The follower's client calls sync and then reads. */
+/**
+ * A follower is slow to receive a write that has already completed on the leader. The follower's client calls sync and
+ * then reads.
+ */
 export function syncThenReadMoves(below: RandomInt): EpisodeMove[] {
   const forUs = pickFrom(below, [30_000, 100_000]);
   return [
@@ -121,9 +137,9 @@ export function sharedFollowerMoves(): EpisodeMove[] {
 }
 
 /**
- * Creates a container whose only child is then deleted, and a znode with a short TTL. The leader must delete both. It also creates and
- * deletes a znode under a quota, whose count must end up unchanged. To test ACLs, one znode is accessible only to this client, and another
- * is made read-only while a write to it is in flight.
+ * Creates a container whose only child is then deleted, and a znode with a short TTL. The leader must delete both. It
+ * also creates and deletes a znode under a quota, whose count must end up unchanged. To test ACLs, one znode is
+ * accessible only to this client, and another is made read-only while a write to it is in flight.
  */
 export function expiringZnodeMoves(): EpisodeMove[] {
   const made = { data: null, acl: OPEN_ACL_UNSAFE } as const;
@@ -138,10 +154,12 @@ export function expiringZnodeMoves(): EpisodeMove[] {
     { op: 'create', path: '/holder/x', ...made, mode: 'PERSISTENT' },
     { op: 'delete', path: '/holder/x', version: -1 },
   ];
+
   const below: readonly Submission[] = [
     { op: 'create', path: '/a/counted', ...made, mode: 'PERSISTENT' },
     { op: 'delete', path: '/a/counted', version: -1 },
   ];
+
   const ask = (operation: Submission): EpisodeMove => ({ type: 'invoke', who: 1, operation });
   return [
     ...operations.map(ask),
@@ -153,8 +171,8 @@ export function expiringZnodeMoves(): EpisodeMove[] {
 }
 
 /**
- * Clients of one idle server repeatedly send requests at almost the same time. They then stay silent until all have replies, so no later request can
- * wake a stuck server.
+ * Clients of one idle server repeatedly send requests at almost the same time. They then stay silent until all have
+ * replies, so no later request can wake a stuck server.
  */
 export function requestBurstMoves(below: RandomInt): EpisodeMove[] {
   const ask = (who: number): EpisodeMove => {
@@ -177,7 +195,11 @@ export function requestBurstMoves(below: RandomInt): EpisodeMove[] {
 /** Several clients use the same recipe. One of them fails or pauses, and the others continue. */
 export function competingRecipeMoves(below: RandomInt): EpisodeMove[] {
   const pick = <T>(list: readonly T[]): T => pickFrom(below, list);
-  const by = (who: number, operation: Submission): EpisodeMove[] => [{ type: 'invoke', who, operation }, waitMove(pick([0, 3000, 30_000]))];
+  const by = (who: number, operation: Submission): EpisodeMove[] => [
+    { type: 'invoke', who, operation },
+    waitMove(pick([0, 3000, 30_000])),
+  ];
+
   const all = (operation: Submission): EpisodeMove[] => [0, 1, 2].flatMap((who) => by(who, operation));
   const one = below(3);
   const ends: EpisodeMove = { type: 'client', what: pick(['kill', 'disconnect']), to: 'any', who: one };

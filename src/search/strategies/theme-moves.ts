@@ -19,7 +19,12 @@ export const WAIT_FOR_REPLIES: EpisodeMove = { type: 'until', what: 'answered', 
 /** Waits until all calls have replies. The initial pause lets a client begin a call that was just made. */
 export const FINISH_PENDING_CALLS: readonly EpisodeMove[] = [waitMove(300), WAIT_FOR_REPLIES];
 /** Reopens sessions that were closed or could not be opened in time. */
-export const REOPEN_SESSIONS: readonly EpisodeMove[] = [0, 1, 2].map((who) => ({ type: 'client', what: 'open', to: 'any', who }));
+export const REOPEN_SESSIONS: readonly EpisodeMove[] = [0, 1, 2].map((who) => ({
+  type: 'client',
+  what: 'open',
+  to: 'any',
+  who,
+}));
 
 export function drawWriteMoves(
   below: RandomInt,
@@ -33,7 +38,10 @@ export function drawWriteMoves(
   ]).flat();
 }
 
-/** Writes a unique value to the znode /a, so that a lost or reordered write is visible. `who` is the client's index; random if omitted. */
+/**
+ * Writes a unique value to the znode /a, so that a lost or reordered write is visible. `who` is the client's index;
+ * random if omitted.
+ */
 export function overwriteMove(below: RandomInt, who?: number): EpisodeMove {
   const operation: Submission = { op: 'setData', path: '/a', data: bytesOfUtf8(`o${below(1_000_000)}`), version: -1 };
   return { type: 'invoke', who: who ?? below(3), operation };
@@ -54,7 +62,11 @@ export function stallAfterStep(role: TargetRole, kind: number, below: RandomInt)
 }
 
 /**
- * Restarts the last target and waits until it has joined. The pause lets the new process begin, because until then the server still shows its old
- * state.
+ * Restarts the last target and waits until it has joined. The pause lets the new process begin, because until then the
+ * server still shows its old state.
  */
-export const RESTART_AND_REJOIN: readonly EpisodeMove[] = [faultMove('touched', START_SERVER), waitMove(300), WAIT_FOR_ALL_JOINED];
+export const RESTART_AND_REJOIN: readonly EpisodeMove[] = [
+  faultMove('touched', START_SERVER),
+  waitMove(300),
+  WAIT_FOR_ALL_JOINED,
+];

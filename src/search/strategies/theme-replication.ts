@@ -52,13 +52,17 @@ export function rejoinMoves(how: RejoinState, below: RandomInt): EpisodeMove[] {
     WAIT_FOR_REPLIES,
     ...(below(3) === 0
       ? []
-      : [faultMove(pickFrom(below, ['any', 'leader']), drawCrash(below)), faultMove('touched', START_SERVER), WAIT_FOR_ALL_JOINED]),
+      : [
+          faultMove(pickFrom(below, ['any', 'leader']), drawCrash(below)),
+          faultMove('touched', START_SERVER),
+          WAIT_FOR_ALL_JOINED,
+        ]),
   ];
 }
 
 /**
- * How many times to pause the leader's LearnerHandler during a synchronization; one entry is picked at random. `behind` has the most,
- * because sending a snapshot takes several steps.
+ * How many times to pause the leader's LearnerHandler during a synchronization; one entry is picked at random. `behind`
+ * has the most, because sending a snapshot takes several steps.
  */
 const HANDLER_PAUSE_COUNTS = { behind: [0, 0, 3, 4], ahead: [0, 0, 0, 1, 2], unwritten: [0, 0, 1, 3] } as const;
 
@@ -69,7 +73,12 @@ function awayMoves(how: RejoinState, below: RandomInt): EpisodeMove[] {
     faultMove('leader', { type: 'stall', kind, newest: false, forUs: pick([30_000, 100_000]) });
   switch (how) {
     case 'behind':
-      return [faultMove('follower', { type: 'kill' }), ...overwriteAndWait(below), ...drawWriteMoves(below, 4, 'leader'), WAIT_FOR_REPLIES];
+      return [
+        faultMove('follower', { type: 'kill' }),
+        ...overwriteAndWait(below),
+        ...drawWriteMoves(below, 4, 'leader'),
+        WAIT_FOR_REPLIES,
+      ];
     case 'ahead':
       return [
         faultMove('leader', { type: 'isolate' }),
@@ -81,8 +90,8 @@ function awayMoves(how: RejoinState, below: RandomInt): EpisodeMove[] {
         { type: 'heal' },
         WAIT_FOR_REPLIES,
         ...(below(3) === 0 ? drawWriteMoves(below, 2, 'leader') : []),
-        // Stall CommitProcessor so that the leader has committed but unapplied writes, which it sends to the learner after those in its log
-        // and memory.
+        // Stall CommitProcessor so that the leader has committed but unapplied writes, which it sends to the learner
+        // after those in its log and memory.
         ...(below(4) === 0 ? [] : [stalled(COMMIT), ...overwriteAndWait(below)]),
       ];
     case 'unwritten':
@@ -98,7 +107,10 @@ function awayMoves(how: RejoinState, below: RandomInt): EpisodeMove[] {
   }
 }
 
-/** Interrupts the synchronization. A crash exposes what is on disk; a reconnect of the same process exposes what is only in memory. */
+/**
+ * Interrupts the synchronization. A crash exposes what is on disk; a reconnect of the same process exposes what is only
+ * in memory.
+ */
 function interruptSyncMoves(how: RejoinState, below: RandomInt): EpisodeMove[] {
   const pick = <T>(list: readonly T[]): T => pickFrom(below, list);
   const oneIn = pick([1, 1, 1, 2, 4]);
@@ -115,9 +127,17 @@ function interruptSyncMoves(how: RejoinState, below: RandomInt): EpisodeMove[] {
       ];
     case 'break':
       return [
-        { type: 'after', role: 'joining', progress: pick(['learn', 'catch-up']), oneIn, what: { type: 'break', atOnce: below(4) > 0 } },
+        {
+          type: 'after',
+          role: 'joining',
+          progress: pick(['learn', 'catch-up']),
+          oneIn,
+          what: { type: 'break', atOnce: below(4) > 0 },
+        },
         // Delay the learner's second synchronization, so that the leader can commit more writes first.
-        ...(below(4) === 0 ? [] : [faultMove('touched', { type: 'stall', kind: QUORUM_PEER, newest: false, forUs: 100_000 })]),
+        ...(below(4) === 0
+          ? []
+          : [faultMove('touched', { type: 'stall', kind: QUORUM_PEER, newest: false, forUs: 100_000 })]),
       ];
     default:
       return [];
@@ -132,13 +152,19 @@ const INTERRUPTION_KINDS = {
 
 /** Stalls the leader's newest LearnerHandler after its next step, so that writes happen in between. */
 function stallLearnerHandler(below: RandomInt): EpisodeMove {
-  const what: Disturbance = { type: 'stall', kind: LEARNER_HANDLER, newest: true, forUs: pickFrom(below, [10_000, 10_000, 40_000]) };
+  const what: Disturbance = {
+    type: 'stall',
+    kind: LEARNER_HANDLER,
+    newest: true,
+    forUs: pickFrom(below, [10_000, 10_000, 40_000]),
+  };
   const progress = { stepOf: LEARNER_HANDLER, isNewest: true };
   return { type: 'after', role: 'leader', progress, oneIn: pickFrom(below, [1, 1, 1, 2]), what };
 }
 
 /**
- * A follower is synchronized by a snapshot. It then logs a write that no other server has, the others continue without it, and it rejoins.
+ * A follower is synchronized by a snapshot. It then logs a write that no other server has, the others continue without
+ * it, and it rejoins.
  */
 export function unreplicatedWriteMoves(below: RandomInt): EpisodeMove[] {
   const isNewEpoch = below(2) === 0;
@@ -169,8 +195,8 @@ export function unreplicatedWriteMoves(below: RandomInt): EpisodeMove[] {
 }
 
 /**
- * A follower reconnects while it has a transaction that its leader has not logged. The new synchronization may be slow. Then all servers
- * are killed and a majority restarts, with or without that transaction.
+ * A follower reconnects while it has a transaction that its leader has not logged. The new synchronization may be slow.
+ * Then all servers are killed and a majority restarts, with or without that transaction.
  */
 export function resyncMoves(below: RandomInt): EpisodeMove[] {
   const pick = <T>(list: readonly T[]): T => pickFrom(below, list);
@@ -195,8 +221,9 @@ export function resyncMoves(below: RandomInt): EpisodeMove[] {
 }
 
 /**
- * One of several followers acks a write, loses its connection, and gets the same write again during synchronization. The other followers'
- * disks are slow, so the write is still waiting for a quorum, in which this follower must count only once.
+ * One of several followers acks a write, loses its connection, and gets the same write again during synchronization.
+ * The other followers' disks are slow, so the write is still waiting for a quorum, in which this follower must count
+ * only once.
  */
 export function repeatedAckMoves(below: RandomInt): EpisodeMove[] {
   return [
@@ -213,8 +240,8 @@ export function repeatedAckMoves(below: RandomInt): EpisodeMove[] {
 }
 
 /**
- * A server with a diverged log is resynchronized. Then it restarts in a majority in which its history may be the longest, and others are
- * synchronized from its log.
+ * A server with a diverged log is resynchronized. Then it restarts in a majority in which its history may be the
+ * longest, and others are synchronized from its log.
  */
 export function divergedLogMoves(below: RandomInt): EpisodeMove[] {
   return [
@@ -241,7 +268,10 @@ export function divergedLogMoves(below: RandomInt): EpisodeMove[] {
   ];
 }
 
-/** Several elections fail, with the same or with changing majorities. Then all servers run without faults and must elect a leader. */
+/**
+ * Several elections fail, with the same or with changing majorities. Then all servers run without faults and must elect
+ * a leader.
+ */
 export function failedElectionMoves(below: RandomInt): EpisodeMove[] {
   const moves: EpisodeMove[] = [{ type: 'kill-all', power: false }];
   const isAgain = below(2) === 0;
@@ -259,5 +289,6 @@ export function failedElectionMoves(below: RandomInt): EpisodeMove[] {
       { type: 'kill-all', power: false },
     );
   }
+
   return [...moves, { type: 'calm' }, { type: 'until', what: 'led', withinUs: 4_000_000 }];
 }

@@ -48,7 +48,10 @@ function overwriteTwice(below: RandomInt): EpisodeMove {
   return { type: 'invoke', who: below(3), operation: { op: 'multi', ops } };
 }
 
-/** A node and its child are created and deleted during a snapshot. The server restarts from that snapshot and a client reads both nodes. */
+/**
+ * A node and its child are created and deleted during a snapshot. The server restarts from that snapshot and a client
+ * reads both nodes.
+ */
 export function recreatedNodeMoves(below: RandomInt): EpisodeMove[] {
   const parent = '/b';
   const child = '/b/z';
@@ -57,6 +60,7 @@ export function recreatedNodeMoves(below: RandomInt): EpisodeMove[] {
   const remove = (path: string): Submission => ({ op: 'delete', path, version: -1 });
   const ask = (who: number, ...operations: readonly Submission[]): EpisodeMove[] =>
     operations.map((operation) => ({ type: 'invoke', who, operation }));
+
   // How many of the two znodes exist. The parent is created first.
   let there = pickFrom(below, [0, 1, 2, 2]);
   const before = [make(parent), make(child)].slice(0, there);
@@ -66,6 +70,7 @@ export function recreatedNodeMoves(below: RandomInt): EpisodeMove[] {
     there += isMade ? 1 : -1;
     return isMade ? make(path) : remove(path);
   });
+
   return [
     ...REOPEN_SESSIONS,
     ...ask(0, ...before),
@@ -103,7 +108,10 @@ export function unfinishedSnapshotMoves(below: RandomInt): EpisodeMove[] {
   ];
 }
 
-/** A server that is far behind is synchronized with a snapshot. Then its own snapshots become unreadable, and it restarts. */
+/**
+ * A server that is far behind is synchronized with a snapshot. Then its own snapshots become unreadable, and it
+ * restarts.
+ */
 export function damagedSnapshotMoves(below: RandomInt): EpisodeMove[] {
   return [
     faultMove('follower', { type: 'kill' }),

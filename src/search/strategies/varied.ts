@@ -1,6 +1,7 @@
 /**
- * The `varied` strategy. A run is three independent draws: its settings, its load, and its faults. Each other strategy fixes all three for its
- * own purpose, so a bug that needs one's setting, another's request, and a third one's fault is in none of their runs.
+ * The `varied` strategy. A run is three independent draws: its settings, its load, and its faults. Each other strategy
+ * fixes all three for its own purpose, so a bug that needs one's setting, another's request, and a third one's fault is
+ * in none of their runs.
  */
 import { makeKey, streamOf, type DrawKey } from '../../base/random.ts';
 import { withBareQuorum } from './bare-quorum.ts';
@@ -35,6 +36,7 @@ function withSettings(drawFaults: FaultSource, drawn: VariedSettings): HuntPlan 
   const ensemble = { ...head.ensemble, ...drawn.ensemble };
   const voters = Number(ensemble['servers']);
   const observers = Number(ensemble['observers'] ?? 0);
+
   // A standalone server can't roll over to a new epoch, or let others join it.
   if (voters === 1) delete ensemble['maxCounter'];
   if (voters === 1 && usual.strategy === 'members') ensemble['standaloneEnabled'] = 'false';
@@ -61,9 +63,12 @@ function withLoad(plan: HuntPlan, key: DrawKey, isFixed: boolean): HuntPlan {
   const pick = <T>(list: readonly T[]): T => pickFrom(below, list);
   // Some faults need the ensemble to be quiet at the right moment.
   if (below(5) < 2) return plan;
+
   const { servers } = plan;
   const requests = drawRequestMix(below, servers);
-  const head = isFixed ? plan.head : withLoadClients({ ...plan.head, ensemble: { ...requests.settings, ...plan.head.ensemble } });
+  const head = isFixed
+    ? plan.head
+    : withLoadClients({ ...plan.head, ensemble: { ...requests.settings, ...plan.head.ensemble } });
   const config: LoadConfig = {
     key,
     servers,
@@ -78,6 +83,7 @@ function withLoad(plan: HuntPlan, key: DrawKey, isFixed: boolean): HuntPlan {
     hasBottlenecks: below(2) === 0,
     churnOneIn: pick([0, 0, 3, 8]),
   };
+
   // A load multiplies the disk writes, and with them the cost of crash probes.
   return { ...plan, head, load: makeLoad(config), isProbed: plan.isProbed === true && below(2) === 0 };
 }
@@ -87,6 +93,7 @@ function withLoadClients(head: ScenarioHeader): ScenarioHeader {
   const [like] = head.clients;
   const clients = [...head.clients];
   while (clients.length < LOAD_CLIENTS) clients.push({ ...like, name: `c${clients.length + 1}` });
-  const needsReader = head.ensemble['readOnlyModeEnabled'] === 'true' && !clients.some((client) => 'canBeReadOnly' in client);
+  const needsReader =
+    head.ensemble['readOnlyModeEnabled'] === 'true' && !clients.some((client) => 'canBeReadOnly' in client);
   return { ...head, clients: needsReader ? [...clients, { ...like, name: 'reader', canBeReadOnly: 'true' }] : clients };
 }

@@ -28,10 +28,16 @@ export function watchScript({ lines }: Scenario): ScriptWatcher {
     if (note.type === 'acted') {
       if (note.applied) effective.add(line);
     } else if (note.type === 'script') {
-      if (note.what !== 'entered' && note.what !== 'reached')
+      if (note.what !== 'entered' && note.what !== 'reached') {
         mishaps.push({ line, kind: note.what === 'timed-out' ? 'timeout' : 'no-target', error: null });
-    } else if (note.error !== 'OK')
-      mishaps.push({ line, kind: CONNECTION_ERRORS.includes(note.error) ? 'connection-error' : 'rejected', error: note.error });
+      }
+    } else if (note.error !== 'OK') {
+      mishaps.push({
+        line,
+        kind: CONNECTION_ERRORS.includes(note.error) ? 'connection-error' : 'rejected',
+        error: note.error,
+      });
+    }
   });
   return { mishaps, effective, onEvent: ({ record }) => follow(record) };
 }

@@ -30,6 +30,7 @@ export function formatInsertion({ indent }: ScriptSlot, lines: readonly string[]
 export function planLastLine(text: string, line: string): { readonly offset: number; readonly added: string } | null {
   const last = listScriptSlots(text).findLast(({ isRepeated }) => !isRepeated);
   if (last === undefined) return null;
+
   const end = text.slice(0, last.item[1]).trimEnd().length;
   if (last.indent === null) return { offset: end, added: `, { ${line} }` };
   return { offset: end + text.slice(end).search(/\n|$/), added: `\n${last.indent}- ${line} ${MARK}` };
@@ -51,11 +52,16 @@ function readScript(text: string): YAMLSeq | null {
 function slotsIn(text: string, { items, srcToken }: YAMLSeq, isRepeated: boolean): ScriptSlot[] {
   if (srcToken?.type !== 'block-seq' && srcToken?.type !== 'flow-collection') return [];
   const isBlock = srcToken.type === 'block-seq';
-  const separators = srcToken.items.flatMap(({ start }) => start.filter(({ type }) => type === 'seq-item-ind' || type === 'comma'));
-  const offsets = isBlock ? separators.map(({ offset }) => offset) : [srcToken, ...separators].map(({ offset }) => offset + 1);
+  const separators = srcToken.items.flatMap(({ start }) =>
+    start.filter(({ type }) => type === 'seq-item-ind' || type === 'comma'),
+  );
+  const offsets = isBlock
+    ? separators.map(({ offset }) => offset)
+    : [srcToken, ...separators].map(({ offset }) => offset + 1);
   return items.flatMap((node, i) => {
     const offset = offsets[i];
     if (offset === undefined || !isNode(node) || !node.range) return [];
+
     const indent = isBlock ? text.slice(text.lastIndexOf('\n', offset) + 1, offset) : null;
     const body = isMap(node) && node.has('repeat') ? node.get('do', true) : null;
     const slot: ScriptSlot = { offset, item: [node.range[0], node.range[1]], indent, isRepeated };

@@ -20,7 +20,10 @@ export function timesOutBeforeFault({ line, kind }: Mishap, lines: readonly Scri
   return at < lines.findIndex(({ verb }) => isFaultVerb(verb) && verb !== 'move');
 }
 
-/** The setup ends at the first action. With programs, it lasts until the script has started them and tests them, or until its first fault. */
+/**
+ * The setup ends at the first action. With programs, it lasts until the script has started them and tests them, or
+ * until its first fault.
+ */
 function findSetupEnd(lines: readonly ScriptLine[], hasPrograms: boolean): number {
   if (!hasPrograms) return lines.findIndex(({ verb }) => !isControlVerb(verb));
   const firstFault = lines.findIndex(({ verb }) => verb !== 'start' && verb !== 'operation' && !isControlVerb(verb));
@@ -45,6 +48,8 @@ const READY_CONDITIONS: readonly (Condition['is'] | undefined)[] = [
 ];
 
 function testsPrograms(line: ScriptLine): boolean {
-  if (line.verb === 'until') return [line.value].flat().some((text) => !READY_CONDITIONS.includes(parseCondition(text)?.is));
+  if (line.verb === 'until') {
+    return [line.value].flat().some((text) => !READY_CONDITIONS.includes(parseCondition(text)?.is));
+  }
   return line.verb === 'check' || line.expect !== undefined;
 }

@@ -43,7 +43,9 @@ export function verdictText({ findings, runs, untried }: SweepSummary): string {
   const broken = new Set(findings.filter(failsSweep).map(({ line, expectation }) => `${line} ${expectation}`)).size;
   const scope = `in ${pluralize(runs, 'run')}${Object.keys(untried).length === 0 ? '' : ', but it stopped early'}`;
   if (broken > 0) return `The sweep broke ${pluralize(broken, 'expectation')} ${scope}.`;
-  return findings.length === 0 ? `The sweep broke no expectation ${scope}.` : `The sweep caused only connection errors ${scope}.`;
+  return findings.length === 0
+    ? `The sweep broke no expectation ${scope}.`
+    : `The sweep caused only connection errors ${scope}.`;
 }
 
 export function titleText({ kind, line, expectation }: SweepFinding): string {
@@ -51,7 +53,10 @@ export function titleText({ kind, line, expectation }: SweepFinding): string {
 }
 
 /** Returns the sentences that go before the fault's script lines, and those that go after them. */
-export function describeFault({ first, later }: FaultFindings<SweepFinding>): { readonly before: string[]; readonly after: string[] } {
+export function describeFault({ first, later }: FaultFindings<SweepFinding>): {
+  readonly before: string[];
+  readonly after: string[];
+} {
   const { found, cause, added, uncheckedErrors, runs } = first;
   const lines = lineNumbersOf(later);
   const others = [
@@ -82,14 +87,18 @@ export function scopeLines(summary: SweepSummary, { whyStopped = '', command = '
   const { tried, untried, notInjected, derailed, waitsForRecovery, strategy } = summary;
   const unchecked = [
     ...(notInjected === 0 ? [] : [`${pluralize(notInjected, 'run')} whose fault couldn't be injected`]),
-    ...(derailed === 0 ? [] : [`${pluralize(derailed, 'run')} whose fault spoiled the setup or took away a line's target`]),
+    ...(derailed === 0
+      ? []
+      : [`${pluralize(derailed, 'run')} whose fault spoiled the setup or took away a line's target`]),
   ];
   return [
     ...(Object.keys(tried).length === 0 ? [] : [`Tried: ${countsText(tried)}.`]),
     ...(unchecked.length === 0 ? [] : [`Not checked: ${joinWithAnd(unchecked)}.`]),
     ...(Object.keys(untried).length === 0 ? [] : [`Stopped before: ${countsText(untried)}. ${whyStopped}`.trim()]),
     describeUntried(strategy, command),
-    ...(waitsForRecovery ? [] : ['This scenario depends on when it ends, so a run may end before its servers have recovered.']),
+    ...(waitsForRecovery
+      ? []
+      : ['This scenario depends on when it ends, so a run may end before its servers have recovered.']),
   ];
 }
 

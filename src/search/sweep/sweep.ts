@@ -28,7 +28,10 @@ export interface Sweep {
   readonly series: readonly CaseSeries[];
   /** Number of cases in all series. */
   readonly size: number;
-  /** The wait after the script, so that a server that's only late isn't taken for a wrong one. Null if the scenario doesn't allow it. */
+  /**
+   * The wait after the script, so that a server that's only late isn't taken for a wrong one. Null if the scenario
+   * doesn't allow it.
+   */
   readonly recovery: Insertion | null;
   /** `severity` is the position of the finding's series. */
   readonly findings: { finding: SweepFinding; severity: number }[];
@@ -42,7 +45,11 @@ export function planSweep(scenario: Scenario, options: RunOptions, seeds: readon
   const { ensemble, seed: ownSeed } = openRun(scenario, options);
   const otherSeeds = seeds.filter((seed) => seed !== ownSeed);
   const crashSeconds = isLasting ? lastingCrashSeconds(ensemble) : 0;
-  const faults = [...listSweepFaults(ensemble.spec), ...(isLasting ? listLastingCrashes(ensemble.spec, crashSeconds) : [])];
+  const faults = [
+    ...listSweepFaults(ensemble.spec),
+    ...(isLasting ? listLastingCrashes(ensemble.spec, crashSeconds) : []),
+  ];
+
   const series = listCaseSeries(faults, listScriptSlots(source), otherSeeds);
   const wait = document.until === undefined ? planLastLine(source, writeRecoveryLine(crashSeconds)) : null;
   const waited = wait === null ? null : tryVariant(scenario, [wait], options);
@@ -65,14 +72,21 @@ export function runNextCase(sweep: Sweep): void {
   const { scenario, options, recovery } = sweep;
   const series = nextSeries(sweep.series);
   if (series === undefined) return;
+
   const next = series.caseAt(series.done++);
   const severity = sweep.series.indexOf(series);
   const { seed } = next;
   const run = (insertions: readonly Insertion[]): VariantResult => {
     const variant = tryVariant(scenario, insertions, seed === undefined ? options : { ...options, seed });
-    return seed === undefined || variant.failures.length === 0 ? variant : { ...variant, text: withSeed(variant.text, seed) };
+    return seed === undefined || variant.failures.length === 0
+      ? variant
+      : { ...variant, text: withSeed(variant.text, seed) };
   };
-  if (!('fault' in next)) return record(sweep, run([]), { cause: `the seed is ${seed}, with no added fault`, added: [] }, severity);
+
+  if (!('fault' in next)) {
+    return record(sweep, run([]), { cause: `the seed is ${seed}, with no added fault`, added: [] }, severity);
+  }
+
   const { fault, slot } = next;
   const insertion = { offset: slot.offset, added: formatInsertion(slot, fault.lines) };
   const cause = `${fault.clause} ${describeSlot(scenario.source, slot)}${seed === undefined ? '' : `, with seed ${seed}`}`;
@@ -119,7 +133,12 @@ function describeSlot(source: string, { item: [from, to], isRepeated }: ScriptSl
   return `before line ${lineAt(source, from)} (${written})${isRepeated ? ' in each repetition' : ''}`;
 }
 
-function record(sweep: Sweep, result: VariantResult, change: Pick<SweepFinding, 'cause' | 'added'>, severity: number): void {
+function record(
+  sweep: Sweep,
+  result: VariantResult,
+  change: Pick<SweepFinding, 'cause' | 'added'>,
+  severity: number,
+): void {
   const { text, status, failures, uncheckedErrors } = result;
   const { findings } = sweep;
   sweep.done += 1;
@@ -131,13 +150,20 @@ function record(sweep: Sweep, result: VariantResult, change: Pick<SweepFinding, 
       findings.push({ finding, severity });
       continue;
     }
+
     const runs = known.finding.runs + 1;
-    if ((obscurityOf(finding) - obscurityOf(known.finding) || severity - known.severity) < 0) Object.assign(known, { finding, severity });
+    if ((obscurityOf(finding) - obscurityOf(known.finding) || severity - known.severity) < 0) {
+      Object.assign(known, { finding, severity });
+    }
+
     known.finding = { ...known.finding, runs };
   }
 }
 
-/** A failure without a fault says the most, and one after every request has succeeded says more than one after a request that failed. */
+/**
+ * A failure without a fault says the most, and one after every request has succeeded says more than one after a request
+ * that failed.
+ */
 function obscurityOf({ added, uncheckedErrors }: SweepFinding): number {
   return added.length === 0 ? -1 : uncheckedErrors.length;
 }

@@ -20,12 +20,15 @@ export function listSweepSeeds([first, last]: readonly [number, number] = SWEEP_
 /** Writes the choices of flags, a link, or the workbench into the text, so that each finding fails without them. */
 export function writeSweptText(own: Scenario, chosen: RunOptions, clicks: readonly ManualAction[]): string {
   let text = normalizeWhitespace(own.source).replaceAll('\r\n', '\n');
-  for (const key of ['seed', 'preset', 'mutations', 'mode', 'check'] as const)
+  for (const key of ['seed', 'preset', 'mutations', 'mode', 'check'] as const) {
     if (chosen[key] !== undefined) text = setEntry(text, key, JSON.stringify(chosen[key]));
+  }
+
   if (clicks.length > 0) {
     const all = clicksOf(readRunKeys(parseScenario(writeHuntedScript(own, {}, clicks), own.file)));
     text = setEntry(text, 'clicks', JSON.stringify(all));
   }
+
   for (const key of ['traceHash', 'traceVersion']) text = removeEntry(text, [key]);
   return text;
 }
@@ -34,8 +37,12 @@ export function writeSweptText(own: Scenario, chosen: RunOptions, clicks: readon
 export function assertPasses(scenario: Scenario, options: RunOptions, advice: string): void {
   const { ok, expectations, unexpected } = runToEnd(openRun(scenario, options));
   if (ok) return;
+
   const unmet = expectations.find(failsRun);
   const problem = unmet === undefined ? `${unexpected[0]?.id} is violated` : `"${unmet.text}" fails`;
   const place = unmet?.place ?? { file: scenario.file, line: 0, column: 0 };
-  throw new InputError(place, `${problem} without any added fault. A sweep needs a scenario that passes, so ${advice}.`);
+  throw new InputError(
+    place,
+    `${problem} without any added fault. A sweep needs a scenario that passes, so ${advice}.`,
+  );
 }

@@ -29,7 +29,10 @@ export interface SweepFailure {
 
 export interface VariantResult {
   readonly text: string;
-  /** `not-injected`: the fault had no target. `derailed`: it spoiled the setup or took a later line's target, so the rest says nothing. */
+  /**
+   * `not-injected`: the fault had no target. `derailed`: it spoiled the setup or took a later line's target, so the
+   * rest says nothing.
+   */
   readonly status: 'checked' | 'not-injected' | 'derailed';
   readonly failures: readonly SweepFailure[];
   /** The requests that got a connection error, but have no `expect` to notice it. */
@@ -37,8 +40,16 @@ export interface VariantResult {
 }
 
 /** `insertions` are in the order of their offsets. Throws InputError. */
-export function runVariant({ source, file }: Scenario, insertions: readonly Insertion[], options: RunOptions): VariantResult {
-  const text = insertions.reduceRight((whole, { offset, added }) => whole.slice(0, offset) + added + whole.slice(offset), source);
+export function runVariant(
+  { source, file }: Scenario,
+  insertions: readonly Insertion[],
+  options: RunOptions,
+): VariantResult {
+  const text = insertions.reduceRight(
+    (whole, { offset, added }) => whole.slice(0, offset) + added + whole.slice(offset),
+    source,
+  );
+
   const scenario = parseScenario(text, file);
   const run = openRun(scenario, options);
   const { mishaps, effective, onEvent } = watchScript(scenario);
@@ -46,8 +57,9 @@ export function runVariant({ source, file }: Scenario, insertions: readonly Inse
   const ownOffset = (place: SourceLocation): number | null => originalOffset(offsetAt(text, place), insertions);
   const added = scenario.lines.filter(({ place, verb }) => verb !== 'wait' && ownOffset(place) === null);
   const unmet = expectations.filter(failsRun);
-  if (added.some((line) => !effective.has(line)) || unmet.some(({ place }) => ownOffset(place) === null))
+  if (added.some((line) => !effective.has(line)) || unmet.some(({ place }) => ownOffset(place) === null)) {
     return { text, status: 'not-injected', failures: [], uncheckedErrors: [] };
+  }
 
   const uncheckedErrors = mishaps.flatMap(({ line, kind, error }) =>
     kind !== 'connection-error' || line.expect !== undefined ? [] : `${line.text} → ${error}`,
@@ -61,15 +73,18 @@ export function runVariant({ source, file }: Scenario, insertions: readonly Inse
     return [{ kind: 'violation', expectation: `${propertyTitle(id)} (${id})`, line: null, found }];
   });
   if (isSpoiled) return { text, status: 'derailed', failures, uncheckedErrors };
+
   for (const { text: expectation, place, found } of unmet) {
     const mishap = mishaps.find(({ line }) => line.place === place);
     const kind = mishap === undefined || mishap.kind === 'rejected' ? 'wrong-result' : mishap.kind;
     const isInSetup = added.length > 0 && mishap !== undefined && timesOutBeforeFault(mishap, ownLines);
     if (kind === 'no-target' || isInSetup) return { text, status: 'derailed', failures, uncheckedErrors };
+
     failures.push({ kind, expectation, line: lineAt(source, ownOffset(place) ?? 0), found });
     // The later expectations assume that this line did its work.
     if (kind !== 'wrong-result') break;
   }
+
   return { text, status: 'checked', failures, uncheckedErrors };
 }
 

@@ -1,6 +1,6 @@
 /**
- * The `walks` strategy. A seed names a batch of walks on one ensemble, which may continue from each other's states. Nothing carries over to
- * another seed, so any thread can run any batch.
+ * The `walks` strategy. A seed names a batch of walks on one ensemble, which may continue from each other's states.
+ * Nothing carries over to another seed, so any thread can run any batch.
  */
 import { faultEffectOf } from '../../actions/action-effect.ts';
 import type { Decisions } from '../../ensemble/spec.ts';
@@ -41,6 +41,7 @@ export function runWalkBatch(seed: number, decisions: Decisions, options: BatchO
     events += 1;
     options.onEvent?.(world);
   };
+
   const drawn = drawWalkEnsemble(String(seed), options.ensemble);
   const booted = bootWalk(drawn, decisions, { properties, onEvent });
   const checkpoints = makeCheckpoints();
@@ -53,13 +54,16 @@ export function runWalkBatch(seed: number, decisions: Decisions, options: BatchO
       walk: booted,
       vocabulary: drawVocabulary(drawn, kind, below),
     };
-    const length = start === booted ? vocabulary.length : Math.max(CONTINUATION_MOVES_MIN, Math.floor(vocabulary.length / 3));
+
+    const length =
+      start === booted ? vocabulary.length : Math.max(CONTINUATION_MOVES_MIN, Math.floor(vocabulary.length / 3));
 
     const walk = forkWalk(start);
     for (let move = 0; move < length; move++) {
       takeMove(walk, vocabulary, `${name}.${move}`);
       keepIfNew(checkpoints, walk, vocabulary);
     }
+
     finishWalk(walk);
     countFaults(walk, start);
 
@@ -68,7 +72,8 @@ export function runWalkBatch(seed: number, decisions: Decisions, options: BatchO
     if (result.violations.length === 0 && events < BATCH_EVENTS && !isOver(booted)) continue;
 
     const situations = options.situations === true ? collectSituations(walks, decisions) : result.situations;
-    const repeat = (other: Decisions): HuntRunResult => repeatMoves(bootWalk(drawn, other, { properties }), vocabulary, walk.moveSeeds);
+    const repeat = (other: Decisions): HuntRunResult =>
+      repeatMoves(bootWalk(drawn, other, { properties }), vocabulary, walk.moveSeeds);
     return { summary: { ...summarizeWalks(walks, result), events, situations }, walks, last: { result, repeat } };
   }
 }

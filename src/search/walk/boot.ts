@@ -33,6 +33,7 @@ export function drawWalkEnsemble(seed: string, fixed: FixedEnsemble | null): Wal
 
   const below = makeWalkRandom(seed);
   const reconfigures = below(5) < 2;
+
   // With few servers, a walk is cheap, and each server's part in a quorum matters.
   const voters = pickFrom(below, reconfigures ? [1, 1, 2, 3, 3] : [3, 3, 3, 3, 3, 5]);
   const observers = below(reconfigures ? 2 : 8) === 0 ? 1 : 0;
@@ -52,12 +53,24 @@ export function drawWalkEnsemble(seed: string, fixed: FixedEnsemble | null): Wal
     ...(below(4) === 0 && { localSessionsEnabled: 'true', localSessionsUpgradingEnabled: 'true' }),
     ...(below(4) === 0 && { throttled_op_wait_time: '10ms' }),
   };
+
   const clients = ['c1', 'c2'].map((name) => ({ name, timeout: pickFrom(below, ['3s', '10s']), connectDelay: '10ms' }));
-  return { seed, voters, observers, joiners, reconfigures, head: { ensemble, network: FAST_RETRANSMIT_NETWORK, clients } };
+  return {
+    seed,
+    voters,
+    observers,
+    joiners,
+    reconfigures,
+    head: { ensemble, network: FAST_RETRANSMIT_NETWORK, clients },
+  };
 }
 
 /** Returns a walk that hasn't taken any move. */
-export function bootWalk(drawn: WalkEnsemble, decisions: Decisions, { properties, onEvent = () => {} }: WalkOptions): Walk {
+export function bootWalk(
+  drawn: WalkEnsemble,
+  decisions: Decisions,
+  { properties, onEvent = () => {} }: WalkOptions,
+): Walk {
   const servers = drawn.voters + drawn.observers;
   const setup = { seed: drawn.seed, head: { ...drawn.head, mode: 'fine' }, servers } as const;
   const ensemble = makeEnsemble(ensembleSpecForPlan(makeWalkPlan(setup, [], 0), decisions));
@@ -86,6 +99,7 @@ export function bootWalk(drawn: WalkEnsemble, decisions: Decisions, { properties
     perform(walk, [{ type: 'add', name: `s${sid}`, sid, observer: false }]);
     runFor(walk, BOOT_MAX_US, isServing);
   }
+
   settle(walk);
   return walk;
 }

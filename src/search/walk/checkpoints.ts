@@ -1,6 +1,6 @@
 /**
- * Keeps a fork of each state that's new to a batch, so that later walks can continue from it. A failure that needs several unlikely moves in
- * a row then gets several tries at each.
+ * Keeps a fork of each state that's new to a batch, so that later walks can continue from it. A failure that needs
+ * several unlikely moves in a row then gets several tries at each.
  */
 import { epochOf, type Zxid } from '../../base/zxid.ts';
 import { lastCommittedZxid, type GhostState, type ServerGhost } from '../../properties/ghost/ghost.ts';
@@ -43,7 +43,10 @@ export function keepIfNew({ seenStates, kept }: Checkpoints, walk: Walk, vocabul
   kept.push({ walk: forkWalk(walk), vocabulary, weight: 1 << (2 * countLooseEnds(walk)), uses: 0 });
 }
 
-/** Returns the checkpoint to continue from, or null to start over. One that has been used a few times gives way to the others. */
+/**
+ * Returns the checkpoint to continue from, or null to start over. One that has been used a few times gives way to the
+ * others.
+ */
 export function drawCheckpoint({ kept }: Checkpoints, below: RandomInt): Checkpoint | null {
   if (below(FRESH_START_ONE_IN) === 0) return null;
 
@@ -59,7 +62,8 @@ function describeState(walk: Walk): string {
   const { ghost } = walk.checker.state;
   const servers = listServers(walk).map((server) => describeServer(server, ghost));
   const frozen = walk.frozen.map(({ node, kind }) => `${kind} ${ghost.servers[node]?.state}`);
-  const calls = frozen.length === 0 ? [] : walk.clients.map((node) => Math.min(2, ghost.clients[node]?.calls.size ?? 0));
+  const calls =
+    frozen.length === 0 ? [] : walk.clients.map((node) => Math.min(2, ghost.clients[node]?.calls.size ?? 0));
   return [...servers, ...frozen, ...calls].join();
 }
 
@@ -88,5 +92,6 @@ function countLooseEnds(walk: Walk): number {
   const isLeaderBehind = behind.some(({ up, state }) => up && state === 'LEADING');
   const isFrozen = walk.frozen.length > 0;
 
-  return [hasUncommittedTail, doLogsDiffer, areMostBehind, isEpochAheadOfLog, isLeaderBehind, isFrozen].filter(Boolean).length;
+  return [hasUncommittedTail, doLogsDiffer, areMostBehind, isEpochAheadOfLog, isLeaderBehind, isFrozen].filter(Boolean)
+    .length;
 }

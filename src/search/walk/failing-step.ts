@@ -30,7 +30,10 @@ export function findFallibleEffect(world: World): FallibleEffect | null {
   return target === null ? null : { op: target.op, node, file: target.file.replace(/\.[0-9a-f]+(?=\.|$)/, '') };
 }
 
-/** A connection breaks just before or after the send. A disk reports an error, or the power fails and tears what's being written. */
+/**
+ * A connection breaks just before or after the send. A disk reports an error, or the power fails and tears what's being
+ * written.
+ */
 export function drawFailure(effect: FallibleEffect, below: RandomInt): StepFailure {
   const { op, node } = effect;
   if (op === 'send') {

@@ -1,6 +1,7 @@
 /**
- * Interrupts a move at one of its steps. A rehearsal in a fork lists those steps, and the walk then repeats it up to the chosen one. A frozen
- * thread stays frozen for whole moves, so a window of microseconds can stay open through an election.
+ * Interrupts a move at one of its steps. A rehearsal in a fork lists those steps, and the walk then repeats it up to
+ * the chosen one. A frozen thread stays frozen for whole moves, so a window of microseconds can stay open through an
+ * election.
  */
 import type { Action } from '../../actions/action.ts';
 import { assert, unreachable } from '../../base/assert.ts';
@@ -30,7 +31,12 @@ const SERVER_FAULTS: readonly Interruption[] = ['crash', 'crash others', 'crash 
 const LASTING_EFFECTS: readonly string[] = ['send', 'append', 'fsync', 'rename', 'truncate', 'delete'];
 
 /** Returns whether it interrupted `play`. If not, the walk is unchanged. */
-export function interruptMove(walk: Walk, vocabulary: Vocabulary, play: (walk: Walk) => void, below: RandomInt): boolean {
+export function interruptMove(
+  walk: Walk,
+  vocabulary: Vocabulary,
+  play: (walk: Walk) => void,
+  below: RandomInt,
+): boolean {
   const interruption = pickFrom(below, vocabulary.interruptions);
   const steps = rehearse(walk, play, interruption);
   if (steps.length === 0) return false;
@@ -50,6 +56,7 @@ export function interruptMove(walk: Walk, vocabulary: Vocabulary, play: (walk: W
     walk.frozen = [...walk.frozen, ...stalls];
     walk.movesAtFreeze = walk.moveSeeds.length;
   }
+
   if (interruption !== 'next move') settle(walk);
   return true;
 }
@@ -72,7 +79,13 @@ function rehearse(walk: Walk, play: (walk: Walk) => void, interruption: Interrup
     if (message === 'sends PING' || message === 'receives PING') return;
 
     const file = fallible !== null && 'file' in fallible ? fallible.file : '';
-    steps.push({ at, node, thread, fallible, kind: `${kindOf(thread)} ${input?.type} ${effect?.type} ${message} ${file}` });
+    steps.push({
+      at,
+      node,
+      thread,
+      fallible,
+      kind: `${kindOf(thread)} ${input?.type} ${effect?.type} ${message} ${file}`,
+    });
   };
 
   const fork = { ...forkWalk(walk), observations: makeRunObservations(), onEvent };

@@ -69,12 +69,20 @@ function startAction(node: number): Action {
   return { type: 'start', node };
 }
 
-function drawClientActions(walk: Walk, { activeClients, homes, workload }: Vocabulary, move: Move, below: RandomInt): Action[] {
+function drawClientActions(
+  walk: Walk,
+  { activeClients, homes, workload }: Vocabulary,
+  move: Move,
+  below: RandomInt,
+): Action[] {
   const clients = walk.clients.slice(0, activeClients);
   if (clients.length === 0) return [];
 
   const node = pickFrom(below, clients);
-  if (move === 'move') return [{ type: 'move-client', node, server: clientAt(walk, node).server === homes[0] ? homes[1] : homes[0] }];
+  if (move === 'move') {
+    return [{ type: 'move-client', node, server: clientAt(walk, node).server === homes[0] ? homes[1] : homes[0] }];
+  }
+
   if (move === 'close' && below(2) === 0) return [{ type: 'expire', client: { node } }];
 
   const action = drawLikelyValidCall(walk.ensemble.world, walk.setup.servers, clients, below, () => {
@@ -94,7 +102,10 @@ function drawReconfig(walk: Walk, below: RandomInt): Submission {
   return { op: 'reconfig', joiningServers: null, leavingServers: null, newMembers: lines.join(','), curConfigId: -1 };
 }
 
-/** Returns a bare majority of the voters and some other servers, or a bare majority of all, which a pending configuration may need. */
+/**
+ * Returns a bare majority of the voters and some other servers, or a bare majority of all, which a pending
+ * configuration may need.
+ */
 function drawMajority(walk: Walk, below: RandomInt): number[] {
   const servers = listServers(walk);
   const pool = below(2) === 0 ? servers.filter(({ isVoter }) => isVoter) : servers;

@@ -9,7 +9,17 @@ import { isUp } from '../strategies/roles.ts';
 import { interruptMove } from './interruption.ts';
 import { callAction, drawMoveActions, thawThreads } from './move-actions.ts';
 import type { Move, Vocabulary } from './vocabulary.ts';
-import { clientAt, findEstablishedLeader, isOver, isServing, makeWalkRandom, perform, runFor, settle, type Walk } from './walk.ts';
+import {
+  clientAt,
+  findEstablishedLeader,
+  isOver,
+  isServing,
+  makeWalkRandom,
+  perform,
+  runFor,
+  settle,
+  type Walk,
+} from './walk.ts';
 
 const WAITS_US = [30_000, 400_000, 400_000, 2_500_000];
 
@@ -17,7 +27,10 @@ const WAITS_US = [30_000, 400_000, 400_000, 2_500_000];
 const THAW_DELAY_US = 20_000;
 const OVERLAP_MAX_US = 1500;
 
-/** How long a move waits for servers and clients to reconnect. A frozen thread often prevents that, so it shortens the wait. */
+/**
+ * How long a move waits for servers and clients to reconnect. A frozen thread often prevents that, so it shortens the
+ * wait.
+ */
 const PATIENCE_US = { usual: 1_500_000, frozen: 300_000 };
 const ELECTION_POLL_US = 500_000;
 
@@ -74,7 +87,9 @@ function prepareClients(walk: Walk, { moves }: Vocabulary, below: RandomInt): vo
   const [first] = walk.clients;
 
   if (first !== undefined && below(2) === 0) {
-    perform(walk, [callAction(walk, first, { op: 'create', path: '/e', data: null, acl: OPEN_ACL_UNSAFE, mode: 'EPHEMERAL' })]);
+    perform(walk, [
+      callAction(walk, first, { op: 'create', path: '/e', data: null, acl: OPEN_ACL_UNSAFE, mode: 'EPHEMERAL' }),
+    ]);
     settle(walk);
   }
 
@@ -84,6 +99,7 @@ function prepareClients(walk: Walk, { moves }: Vocabulary, below: RandomInt): vo
   } else if (first !== undefined && below(2) === 0) {
     perform(walk, [callAction(walk, first, { op: 'addWatch', path: '/', mode: 1 })]);
   }
+
   settle(walk);
 }
 
@@ -120,7 +136,8 @@ function playMove(walk: Walk, waitUs: number, isPatient: boolean): void {
 function awaitElection(walk: Walk): void {
   const { ensemble, checker } = walk;
   const until = ensemble.world.now + checker.state.live.withinUs + PATIENCE_US.usual;
-  const isElectionDue = (): boolean => !hasLeader(walk) && findUnhinderedServers(checker.state.ghost, ensemble) !== null;
+  const isElectionDue = (): boolean =>
+    !hasLeader(walk) && findUnhinderedServers(checker.state.ghost, ensemble) !== null;
 
   while (!isOver(walk) && ensemble.world.now < until && isElectionDue()) runFor(walk, ELECTION_POLL_US, hasLeader);
 }

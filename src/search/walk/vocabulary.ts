@@ -1,14 +1,39 @@
-/** Each walk draws its moves from a tiny vocabulary of its own, so the same few things meet again and again, in different orders. */
+/**
+ * Each walk draws its moves from a tiny vocabulary of its own, so the same few things meet again and again, in
+ * different orders.
+ */
 import { OPERATION_NAMES, type Workload } from '../strategies/generated-operations.ts';
 import { pickFrom, type RandomInt } from '../strategies/plan.ts';
 import type { WalkEnsemble } from './boot.ts';
 import { pickSeveral } from './walk.ts';
 
-/** `move` and `close` concern a client. `quorum` leaves only a majority running, and `split` partitions one from the rest. */
-export type Move = 'request' | 'reconfig' | 'move' | 'close' | 'wait' | 'thaw' | 'kill' | 'start' | 'restart' | 'quorum' | 'split';
+/**
+ * `move` and `close` concern a client. `quorum` leaves only a majority running, and `split` partitions one from the
+ * rest.
+ */
+export type Move =
+  | 'request'
+  | 'reconfig'
+  | 'move'
+  | 'close'
+  | 'wait'
+  | 'thaw'
+  | 'kill'
+  | 'start'
+  | 'restart'
+  | 'quorum'
+  | 'split';
 
 /** What can happen at one step of a move. `freeze all` stalls that step's thread on every server with the same role. */
-export type Interruption = 'freeze' | 'freeze all' | 'crash' | 'crash others' | 'crash all' | 'isolate' | 'next move' | 'fail';
+export type Interruption =
+  | 'freeze'
+  | 'freeze all'
+  | 'crash'
+  | 'crash others'
+  | 'crash all'
+  | 'isolate'
+  | 'next move'
+  | 'fail';
 
 /** Walks either stop a thread or a server at one of its steps, or mostly make that step fail (failing-step.ts). */
 export type WalkKind = 'interrupting' | 'failing';
@@ -28,20 +53,48 @@ export interface Vocabulary {
 const SERVER_MOVES: readonly Move[] = ['kill', 'start', 'restart', 'restart', 'quorum', 'split', 'wait'];
 const CLIENT_MOVES: readonly Move[] = ['move', 'move', 'close', 'close', 'wait'];
 
-const ALL_INTERRUPTIONS: readonly Interruption[] = ['freeze', 'freeze all', 'crash', 'crash others', 'crash all', 'isolate', 'next move'];
+const ALL_INTERRUPTIONS: readonly Interruption[] = [
+  'freeze',
+  'freeze all',
+  'crash',
+  'crash others',
+  'crash all',
+  'isolate',
+  'next move',
+];
 const MILD_INTERRUPTIONS: readonly Interruption[] = ['freeze', 'freeze', 'freeze all', 'next move'];
 
-const COMMON_OPERATIONS = ['create', 'setData', 'delete', 'getData', 'exists', 'sync', 'multi', 'createContainer', 'createTTL'] as const;
+const COMMON_OPERATIONS = [
+  'create',
+  'setData',
+  'delete',
+  'getData',
+  'exists',
+  'sync',
+  'multi',
+  'createContainer',
+  'createTTL',
+] as const;
 const ALL_OPERATIONS = OPERATION_NAMES.filter((name) => name !== 'reconfig');
 
-export function drawVocabulary({ voters, observers, reconfigures }: WalkEnsemble, kind: WalkKind, below: RandomInt): Vocabulary {
+export function drawVocabulary(
+  { voters, observers, reconfigures }: WalkEnsemble,
+  kind: WalkKind,
+  below: RandomInt,
+): Vocabulary {
   const servers = voters + observers;
-  // Walks without elections are several times cheaper, so there are more of them. But elections are the point of having other quorums.
-  // They're also where most kinds of disk operation happen.
+  // Walks without elections are several times cheaper, so there are more of them. But elections are the point of having
+  // other quorums. They're also where most kinds of disk operation happen.
   const crashes = reconfigures || voters >= 5 || kind === 'failing' ? below(4) > 0 : below(4) === 0;
   const interruptions = crashes ? ALL_INTERRUPTIONS : MILD_INTERRUPTIONS;
 
-  const moves: Move[] = ['request', 'request', 'request', ...pickSeveral(below, crashes ? SERVER_MOVES : CLIENT_MOVES, 2)];
+  const moves: Move[] = [
+    'request',
+    'request',
+    'request',
+    ...pickSeveral(below, crashes ? SERVER_MOVES : CLIENT_MOVES, 2),
+  ];
+
   if (reconfigures) moves.push('reconfig', 'reconfig');
   if (crashes) moves.push('quorum');
 
@@ -50,7 +103,10 @@ export function drawVocabulary({ voters, observers, reconfigures }: WalkEnsemble
   const usualLengths = crashes ? [8, 16] : [24];
   return {
     moves,
-    interruptions: kind === 'failing' ? ['fail', 'fail', 'fail', pickFrom(below, interruptions)] : pickSeveral(below, interruptions, 3),
+    interruptions:
+      kind === 'failing'
+        ? ['fail', 'fail', 'fail', pickFrom(below, interruptions)]
+        : pickSeveral(below, interruptions, 3),
     workload: drawWorkload(servers, below),
     activeClients: reconfigures ? 2 : 1 + below(2),
     homes: [home, (home + distance) % servers],

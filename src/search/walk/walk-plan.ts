@@ -11,7 +11,10 @@ export interface DriverTurn {
   readonly action: Action | null;
 }
 
-/** If the walk stopped at a violation, its plan keeps the faults for this long, so that the mistake can have consequences. */
+/**
+ * If the walk stopped at a violation, its plan keeps the faults for this long, so that the mistake can have
+ * consequences.
+ */
 const AFTERMATH_US = 500_000;
 
 export function makeWalkPlan(setup: WalkSetup, turns: readonly DriverTurn[], endUs: number): HuntPlan {

@@ -1,6 +1,6 @@
 /**
- * A walk is a short run that's made move by move (moves.ts), and can be forked between any two events. This file holds its state and advances
- * it. Only the driver acts, so a walk's actions make an ordinary script.
+ * A walk is a short run that's made move by move (moves.ts), and can be forked between any two events. This file holds
+ * its state and advances it. Only the driver acts, so a walk's actions make an ordinary script.
  */
 import type { Action } from '../../actions/action.ts';
 import { own, peek } from '../../base/parts.ts';
@@ -82,16 +82,26 @@ export function clientAt({ ensemble: { world } }: Walk, node: number) {
 }
 
 export function findEstablishedLeader({ checker }: Walk): ServerGhost | null {
-  return runningServers(checker.state.ghost).find(({ state, zabState }) => state === 'LEADING' && zabState === 'BROADCAST') ?? null;
+  return (
+    runningServers(checker.state.ghost).find(
+      ({ state, zabState }) => state === 'LEADING' && zabState === 'BROADCAST',
+    ) ?? null
+  );
 }
 
 /** Whether no running server is still looking for its leader, and no client for a server. */
 export function isServing(walk: Walk): boolean {
   const haveServersJoined = runningServers(walk.checker.state.ghost).every(({ zabState }) => zabState === 'BROADCAST');
-  return haveServersJoined && walk.clients.every((node) => ['CONNECTED', 'CLOSED', 'AUTH_FAILED'].includes(clientAt(walk, node).state));
+  return (
+    haveServersJoined &&
+    walk.clients.every((node) => ['CONNECTED', 'CLOSED', 'AUTH_FAILED'].includes(clientAt(walk, node).state))
+  );
 }
 
-/** Runs until `at`, and then acts. By default that's a microsecond later, so that a script line with that time reproduces it. */
+/**
+ * Runs until `at`, and then acts. By default that's a microsecond later, so that a script line with that time
+ * reproduces it.
+ */
 export function perform(walk: Walk, actions: readonly Action[], at = walk.ensemble.world.now + 1): void {
   if (isOver(walk)) return;
 
@@ -111,6 +121,7 @@ export function runFor(walk: Walk, durationUs: number, isDone: (walk: Walk) => b
     runEvent(walk);
     if (world.record.notes.length > 0 && isDone(walk)) return;
   }
+
   // Only an event moves the clock.
   perform(walk, [], until + 1);
 }

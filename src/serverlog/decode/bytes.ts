@@ -29,6 +29,7 @@ export function makeLogByteDecoder(log: Log): LogByteDecoder {
     const decoder = new TextDecoder(detectEncoding(first));
     return { push: (bytes) => lines.push(decoder.decode(bytes, { stream: true })), end: lines.end };
   });
+
   const input = afterPeeking(([a, b]) => (a === 0x1f && b === 0x8b ? gunzipSink(text, log.file) : text));
   return {
     push: input.push,
@@ -82,7 +83,9 @@ function gunzipSink(sink: Sink, file: LogFileSummary): Sink {
   };
   return {
     push: (bytes) => {
-      for (let at = 0; at < bytes.length; at += GUNZIP_CHUNK_BYTES) feed(bytes.subarray(at, at + GUNZIP_CHUNK_BYTES), false);
+      for (let at = 0; at < bytes.length; at += GUNZIP_CHUNK_BYTES) {
+        feed(bytes.subarray(at, at + GUNZIP_CHUNK_BYTES), false);
+      }
     },
     end: () => {
       feed(new Uint8Array(0), true);
@@ -94,9 +97,17 @@ function gunzipSink(sink: Sink, file: LogFileSummary): Sink {
 const GC_LOG = /\]\[gc[\] ,]|\[GC \(|^Memory: \d+k page/m;
 
 function rejectionReason({ isLog, isTruncated, firstUnread }: LogFileSummary, start: string): string | null {
-  if (/^ZK(?:LG|SN)/.test(start)) return "This is a transaction log or snapshot, not a server's text log. Use `zablab inspect` to read it.";
-  if (['PK\x03', 'BZh9', '\xfd7zXZ', '(\xb5/\xfd'].some((magic) => start.startsWith(magic)) || start.startsWith('ustar', 257))
+  if (/^ZK(?:LG|SN)/.test(start)) {
+    return "This is a transaction log or snapshot, not a server's text log. Use `zablab inspect` to read it.";
+  }
+
+  if (
+    ['PK\x03', 'BZh9', '\xfd7zXZ', '(\xb5/\xfd'].some((magic) => start.startsWith(magic)) ||
+    start.startsWith('ustar', 257)
+  ) {
     return 'This is an archive. Extract the logs first. Only gzip can be read directly.';
+  }
+
   if (isLog) return null;
   if (isTruncated) return 'This gzip file is truncated or damaged, and no log line could be read from it.';
   if (GC_LOG.test(start)) return "This is the JVM's GC log, which Zablab can't read. Use the server's own log instead.";

@@ -36,7 +36,10 @@ const DEFAULT_TICK_MS = 2000;
 const REACTION_MS = 1000;
 
 /** Explains a lost leader, or else a server that's out of the quorum, or else an ended session. */
-export function findCauses({ losses, majority, absences, faults: own, untilMs }: Signals, nearby: readonly Fault[]): Causes {
+export function findCauses(
+  { losses, majority, absences, faults: own, untilMs }: Signals,
+  nearby: readonly Fault[],
+): Causes {
   const faults = nearby.filter(({ match: { rule } }) => rule.weight !== 'symptom' && rule.weight !== 'harmless');
   const stalls = faults.filter(({ stall }) => stall !== null);
   const failures = faults.filter(takesServerOut);
@@ -45,13 +48,16 @@ export function findCauses({ losses, majority, absences, faults: own, untilMs }:
   const stepDowns = own.filter(({ match }) => match.rule.ends === 'quorum');
   if (losses.length > 0 || stepDowns.length > 0) {
     // A delay can only make something time out, and nothing had to if a majority was down.
-    const suspects = [...(majority?.id === 'majority-stopped' ? [] : stalls), ...failures].filter(({ server }) => server.role !== 'client');
+    const suspects = [...(majority?.id === 'majority-stopped' ? [] : stalls), ...failures].filter(
+      ({ server }) => server.role !== 'client',
+    );
     const sinceMs = Math.min(...losses.map(({ atMs }) => atMs), ...stepDowns.map(({ firstMs }) => firstMs));
     const isOwn = new Set(own);
     const isCause = (fault: Fault): boolean =>
       losses.some((loss) => couldCostLeader(fault, loss)) ||
       stepDowns.some((report) => leadsTo(fault, report)) ||
       (isOwn.has(fault) && fault.firstMs > sinceMs && keepsServerDown(fault));
+
     const shown = [...losses.map(({ finding }) => finding), ...(majority === null ? [] : [majority])];
     return { findings: shown, reports: stepDowns, causes: suspects.filter(isCause) };
   }
@@ -60,11 +66,13 @@ export function findCauses({ losses, majority, absences, faults: own, untilMs }:
   const findings = majority === null ? absences : [majority, ...absences];
   if (reports.length > 0 || findings.length > 0) {
     const partings = reports.filter(({ match }) => match.rule.ends === 'following');
-    const isCause = (stall: Fault): boolean => partings.some((report) => areLinked(stall, report) && leadsTo(stall, report));
+    const isCause = (stall: Fault): boolean =>
+      partings.some((report) => areLinked(stall, report) && leadsTo(stall, report));
     return { findings, reports, causes: stalls.filter(isCause) };
   }
 
-  const isCause = (fault: Fault): boolean => own.some((report) => reachesSession(fault, report) && leadsTo(fault, report));
+  const isCause = (fault: Fault): boolean =>
+    own.some((report) => reachesSession(fault, report) && leadsTo(fault, report));
   return { findings: [], reports: own, causes: faults.filter(isCause) };
 }
 
@@ -83,7 +91,8 @@ export function takesServerOut(fault: Fault): boolean {
   if (!hasRole) return !isOver(fault) || (isFatal && hadWorked);
 
   // A process can take a while to die.
-  const leavesRole = period.toMs < server.lastMs && period.toMs - lastMs <= (isFatal ? DEFAULT_TIMEOUT_MS : REACTION_MS);
+  const leavesRole =
+    period.toMs < server.lastMs && period.toMs - lastMs <= (isFatal ? DEFAULT_TIMEOUT_MS : REACTION_MS);
   return leavesRole || (isFatal && !isOver(fault));
 }
 
@@ -98,9 +107,12 @@ export function keepsServerDown(fault: Fault): boolean {
 function couldCostLeader(fault: Fault, { leader, atMs, untilMs, finding }: DiagnosedLoss): boolean {
   const { server, match, firstMs } = fault;
   const detection = { firstMs: atMs, lastMs: atMs, timeoutMs: timeoutOf(leader) };
-  if (match.rule.isStall === true) return server === leader && finding.id !== 'leader-stopped' && fillsTimeout(fault, detection);
+  if (match.rule.isStall === true) {
+    return server === leader && finding.id !== 'leader-stopped' && fillsTimeout(fault, detection);
+  }
 
-  // If no election ends the outage, any server that's down may be the reason. A leader that froze can say why only once it resumes.
+  // If no election ends the outage, any server that's down may be the reason. A leader that froze can say why only once
+  // it resumes.
   const isSuspect = server === leader || untilMs - atMs > TRANSIENT_MS_MAX;
   const lastWordMs = Math.max(untilMs, finding.silence?.toMs ?? atMs) + REACTION_MS;
   return match.rule.weight === 'fatal' && isSuspect && firstMs <= lastWordMs && lastsUntil(fault, detection);
@@ -113,9 +125,11 @@ function couldLeadTo(fault: Fault, report: Fault, nextIncidentMs: number): boole
   const lastMs = report.lastMs < nextIncidentMs ? report.lastMs : firstMs;
   const detection = { firstMs, lastMs, timeoutMs: Number(match.groups['ms'] ?? timeoutOf(server)) };
   if (fault.stall !== null) {
-    // Servers ping each other twice per tick, so a peer gives up only if the stall is within half a tick of the whole timeout.
+    // Servers ping each other twice per tick, so a peer gives up only if the stall is within half a tick of the whole
+    // timeout.
     const isLongEnough =
-      match.rule.ends === 'session' || fault.stall.toMs - fault.stall.fromMs + tickMsOf(server) / 2 >= detection.timeoutMs;
+      match.rule.ends === 'session' ||
+      fault.stall.toMs - fault.stall.fromMs + tickMsOf(server) / 2 >= detection.timeoutMs;
     return isLongEnough && fillsTimeout(fault, detection);
   }
 
@@ -150,7 +164,10 @@ function reachesSession({ match: { rule, reach }, server, session }: Fault, repo
 
 /** Returns a client's session timeout, or the time for which a server waits for its peers. */
 function timeoutOf({ sources }: LoggedServer): number {
-  return sources.flatMap(({ settings }) => settings.get('timeout') ?? syncLimitMs(settings) ?? []).at(-1) ?? DEFAULT_TIMEOUT_MS;
+  return (
+    sources.flatMap(({ settings }) => settings.get('timeout') ?? syncLimitMs(settings) ?? []).at(-1) ??
+    DEFAULT_TIMEOUT_MS
+  );
 }
 
 export function tickMsOf({ sources }: LoggedServer): number {

@@ -10,7 +10,10 @@ export const CLOSING_MS = 1000;
 export const ABSENCE_MS_MIN = 10_000;
 
 /** While the others keep their quorum, they log only two closed connections, and never try to reach the follower. */
-export function findDepartures(timeline: LogTimeline, faults: readonly Fault[]): { readonly name: string; readonly finding: Finding }[] {
+export function findDepartures(
+  timeline: LogTimeline,
+  faults: readonly Fault[],
+): { readonly name: string; readonly finding: Finding }[] {
   const { servers } = timeline;
   const endMs = serversEndMs(servers);
   const closings = faults.filter(({ match }) => match.rule.id === 'follower-lost');
@@ -18,7 +21,9 @@ export function findDepartures(timeline: LogTimeline, faults: readonly Fault[]):
     if (match.rule.id !== 'election-link-lost' || endMs - atMs < ABSENCE_MS_MIN) return false;
     const keepsLeading = [atMs, atMs + ABSENCE_MS_MIN].every((each) => periodAt(server, each)?.state === 'leading');
     if (!keepsLeading || isSeenAfter(`s${match.groups['sid']}`, atMs + CLOSING_MS, servers)) return false;
-    return closings.some((each) => each.server === server && each.firstMs - CLOSING_MS < atMs && atMs < each.lastMs + CLOSING_MS);
+    return closings.some(
+      (each) => each.server === server && each.firstMs - CLOSING_MS < atMs && atMs < each.lastMs + CLOSING_MS,
+    );
   };
 
   return faults
@@ -43,7 +48,9 @@ function departureFinding({ server: leader, match, quote, lastMs }: Fault, timel
     weight: 'weak',
     title: `${name} left the ensemble and didn't come back`,
     summary: `Its connections to the leader closed, and the leader has no contact with it in the remaining ${roughDurationText(endMs - lastMs)} of these logs.`,
-    evidence: [{ server: leader.name, text: `The leader, ${leader.name}, loses its connection to ${name}.`, quotes: [quote] }],
+    evidence: [
+      { server: leader.name, text: `The leader, ${leader.name}, loses its connection to ${name}.`, quotes: [quote] },
+    ],
     steps: [
       `Check that ${name} is running. If it isn't, look for a deployment, the kernel's OOM killer, and failed liveness probes at ${formatLogSecond(lastMs, timeline)}.`,
     ],

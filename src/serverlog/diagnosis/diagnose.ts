@@ -20,7 +20,10 @@ export interface LogIncident extends Pick<OutageGroup, 'outages' | 'lines'> {
 }
 
 export interface Diagnosis {
-  /** The cause of the worst incident. Without one, the most serious fault that did harm. Null if nothing in the logs explains a failure. */
+  /**
+   * The cause of the worst incident. Without one, the most serious fault that did harm. Null if nothing in the logs
+   * explains a failure.
+   */
   readonly rootCause: Finding | null;
   /** Worst first. */
   readonly incidents: readonly LogIncident[];
@@ -64,25 +67,36 @@ export function diagnose(timeline: LogTimeline): Diagnosis {
   const endMs = serversEndMs(servers);
   const explanations = groupOutages(findOutages(timeline, clues.faults), endMs).map((group) => explain(group, clues));
   const excuses = new Map(explanations.flatMap((each) => listExcusedExpiries(each, timeline)));
-  const isExcused = ({ group }: Explanation): boolean => group.signs.every(({ fault }) => fault !== undefined && excuses.has(fault));
+  const isExcused = ({ group }: Explanation): boolean =>
+    group.signs.every(({ fault }) => fault !== undefined && excuses.has(fault));
   const all = explanations.filter((each) => !isExcused(each)).sort(compareIncidents);
   const failures = all.filter((each) => !isShutdown(each, endMs));
 
-  // Logs that were copied right after a failure look like a shutdown, so that's still the incident if nothing else happened.
+  // Logs that were copied right after a failure look like a shutdown, so that's still the incident if nothing else
+  // happened.
   const incidents = failures.length > 0 ? failures : all.slice(0, 1);
   const [worst] = incidents;
   const stall = worst === undefined ? findDisconnectingStall(clues.faults, timeline) : null;
   const combined = [...clues.sharedIds, ...clues.standalones, ...all.flatMap((each) => each.combined)];
-  const explained = new Set([...combined.flatMap(({ explains }) => explains ?? []), ...all.flatMap((each) => [...each.explained])]);
+  const explained = new Set([
+    ...combined.flatMap(({ explains }) => explains ?? []),
+    ...all.flatMap((each) => [...each.explained]),
+  ]);
+
   const involved = worst?.involved ?? new Set(stall === null ? [] : [stall.fault]);
   const single = ruleFindings(withExcuses(sightings, excuses), involved, clues.lacksLogs).map((finding) =>
-    finding.id === stall?.fault.match.rule.id ? { ...finding, lacksHarm: false, evidence: [...finding.evidence, stall.evidence] } : finding,
+    finding.id === stall?.fault.match.rule.id
+      ? { ...finding, lacksHarm: false, evidence: [...finding.evidence, stall.evidence] }
+      : finding,
   );
 
   // These quote the same entries, but count those in the whole log.
   const own = (worst?.findings ?? []).map((finding) => single.find(({ id }) => id === finding.id) ?? finding);
-  const rest = [...combined, ...single].filter(({ id }) => !explained.has(id)).sort((a, b) => rankOf(a) - rankOf(b) || a.atMs - b.atMs);
-  const fallback = incidents.length > 1 ? undefined : rest.find(({ weight, lacksHarm }) => weight !== 'symptom' && lacksHarm !== true);
+  const rest = [...combined, ...single]
+    .filter(({ id }) => !explained.has(id))
+    .sort((a, b) => rankOf(a) - rankOf(b) || a.atMs - b.atMs);
+  const fallback =
+    incidents.length > 1 ? undefined : rest.find(({ weight, lacksHarm }) => weight !== 'symptom' && lacksHarm !== true);
   const rootCause = own[0] ?? fallback ?? null;
 
   const diagnosed = incidents.map(({ group: { outages, lines }, findings }, i) => ({
@@ -90,13 +104,20 @@ export function diagnose(timeline: LogTimeline): Diagnosis {
     lines,
     cause: i === 0 ? rootCause : (findings[0] ?? null),
   }));
+
   const told = new Set([rootCause?.id, ...diagnosed.map(({ cause }) => cause?.id)]);
   const others = [...own, ...rest].filter(({ id }) => !told.has(id) && told.add(id).has(id));
   return { rootCause, incidents: diagnosed, others };
 }
 
-/** Pairs each expiry that hurt nobody with its harmless version. After a stall or another outage, clients may have left for that reason. */
-function listExcusedExpiries({ group: { outages, signs }, hasCause }: Explanation, { servers }: LogTimeline): [Fault, Fault][] {
+/**
+ * Pairs each expiry that hurt nobody with its harmless version. After a stall or another outage, clients may have left
+ * for that reason.
+ */
+function listExcusedExpiries(
+  { group: { outages, signs }, hasCause }: Explanation,
+  { servers }: LogTimeline,
+): [Fault, Fault][] {
   if (hasCause || outages.some(({ kind }) => kind !== 'session')) return [];
 
   return signs.flatMap(({ fault }): [Fault, Fault][] => {
@@ -106,7 +127,10 @@ function listExcusedExpiries({ group: { outages, signs }, hasCause }: Explanatio
 }
 
 /** Replaces the excused entries with their harmless versions. */
-function withExcuses(sightings: readonly (readonly Episode[])[], excuses: ReadonlyMap<Fault, Fault>): (readonly Episode[])[] {
+function withExcuses(
+  sightings: readonly (readonly Episode[])[],
+  excuses: ReadonlyMap<Fault, Fault>,
+): (readonly Episode[])[] {
   return sightings.flatMap((episodes) => {
     const bursts = episodes.flatMap((episode) => episode.bursts);
     return bursts.some((burst) => excuses.has(burst))
@@ -137,6 +161,7 @@ function explain(group: OutageGroup, clues: Clues): Explanation {
   const { timeline, sharedIds, standalones } = clues;
   const isData = group.outages[0].kind === 'data';
   const nearby = isData ? [] : suspectsOf(group, clues);
+
   // A server that stays out is missed again in later incidents.
   const shown = signs
     .flatMap(({ fault }) => fault ?? [])
@@ -149,13 +174,18 @@ function explain(group: OutageGroup, clues: Clues): Explanation {
     stepDown === undefined
       ? (signs.find((sign) => sign.majority !== undefined)?.majority ?? null)
       : findLostMajority(timeline, stepDown.server, stepDown.quote.atMs, nearby, stepDown);
+
   // What happened to the leader says more, unless it stepped down itself because the others were down.
   const majority = losses.length === 0 || (stepDown !== undefined && lost?.id === 'majority-stopped') ? lost : null;
   const combined = [...losses.map(({ finding }) => finding), ...(majority === null ? [] : [majority]), ...absences];
 
   // Servers that share an ID can cause any outage, but a standalone server can't bring down the others' leader.
   const misconfigurations = losses.length > 0 ? sharedIds : [...sharedIds, ...standalones];
-  const explained = new Set([...[...misconfigurations, ...combined].flatMap(({ explains }) => explains ?? []), ...echoesOf(shown)]);
+  const explained = new Set([
+    ...[...misconfigurations, ...combined].flatMap(({ explains }) => explains ?? []),
+    ...echoesOf(shown),
+  ]);
+
   const isUnexplained = ({ match }: Fault): boolean => !explained.has(match.rule.id);
   const signals = { losses, majority, absences, faults: shown.filter(isUnexplained), untilMs: lines.toMs };
   const { findings, reports, causes } = findCauses(signals, nearby.filter(isUnexplained));
@@ -164,14 +194,22 @@ function explain(group: OutageGroup, clues: Clues): Explanation {
   const causeIds = new Set([...misconfigurations.map(({ id }) => id), ...causes.map(({ match }) => match.rule.id)]);
   const ranked = [...misconfigurations, ...findings, ...ruleFindings(asSightings(involved), involved, clues.lacksLogs)]
     .filter(({ id }) => !explained.has(id))
-    .sort((a, b) => rankOf(a) - rankOf(b) || Number(causeIds.has(b.id)) - Number(causeIds.has(a.id)) || a.atMs - b.atMs);
+    .sort(
+      (a, b) => rankOf(a) - rankOf(b) || Number(causeIds.has(b.id)) - Number(causeIds.has(a.id)) || a.atMs - b.atMs,
+    );
+
   return { group, combined, involved, hasCause: causeIds.size > 0, explained, findings: ranked };
 }
 
-/** A follower that its leader has dropped finds the connection closed when it resumes. Returns the rules that report that. */
+/**
+ * A follower that its leader has dropped finds the connection closed when it resumes. Returns the rules that report
+ * that.
+ */
 function echoesOf(faults: readonly Fault[]): string[] {
   const dropped = new Set(faults.map(({ match }) => match.groups['follower']));
-  return faults.flatMap(({ server, match: { rule } }) => (dropped.has(server.name) && CLOSING_IDS.includes(rule.id) ? rule.id : []));
+  return faults.flatMap(({ server, match: { rule } }) =>
+    dropped.has(server.name) && CLOSING_IDS.includes(rule.id) ? rule.id : [],
+  );
 }
 
 /** The incident's own entries, and the faults that were still in effect when it began. */
@@ -195,7 +233,10 @@ function lossesAndAbsences({ signs }: OutageGroup): { readonly losses: Diagnosed
   if (ofLeader === undefined) return { losses, absences: [...departures, ...restarts.map(({ finding }) => finding)] };
 
   const { server, fromMs, toMs, finding } = ofLeader;
-  return { losses: [{ leader: server, witness: server, sinceMs: fromMs, atMs: fromMs, untilMs: toMs, finding }], absences: departures };
+  return {
+    losses: [{ leader: server, witness: server, sinceMs: fromMs, atMs: fromMs, untilMs: toMs, finding }],
+    absences: departures,
+  };
 }
 
 /** Makes one episode of the faults of each server and rule. */
@@ -206,19 +247,27 @@ function asSightings(faults: ReadonlySet<Fault>): Episode[][] {
     if (byRule.get(key)?.push(fault) === undefined) byRule.set(key, [fault]);
   }
   return [...byRule.values()].map((bursts) =>
-    bursts
-      .slice(0, 1)
-      .map(({ server, recoveries, ...first }) => ({ ...first, ...joinBursts(bursts, () => false)[0], server, recoveries, bursts })),
+    bursts.slice(0, 1).map(({ server, recoveries, ...first }) => ({
+      ...first,
+      ...joinBursts(bursts, () => false)[0],
+      server,
+      recoveries,
+      bursts,
+    })),
   );
 }
 
 /** Of two equal outages, the one with the more definite cause comes first. */
 function compareIncidents(a: Explanation, b: Explanation): number {
-  const rank = ({ findings: [cause] }: Explanation): number => (cause === undefined ? RULE_WEIGHTS.length : rankOf(cause));
+  const rank = ({ findings: [cause] }: Explanation): number =>
+    cause === undefined ? RULE_WEIGHTS.length : rankOf(cause);
   return compareOutages(a.group.outages[0], b.group.outages[0]) || rank(a) - rank(b);
 }
 
-/** ZooKeeper logs nothing when it's told to stop, so a shutdown shows only as peers that vanish just before all logs end. */
+/**
+ * ZooKeeper logs nothing when it's told to stop, so a shutdown shows only as peers that vanish just before all logs
+ * end.
+ */
 function isShutdown({ group: { outages, signs }, findings: [cause] }: Explanation, endMs: number): boolean {
   const isAtEnd = outages.every(({ fromMs }) => endMs - fromMs < ABSENCE_MS_MIN);
   const losesLeader =

@@ -12,7 +12,10 @@ export interface Fault extends Readonly<RuleMatches> {
   readonly session: string | null;
   /** The quoted stall, together with those that directly precede and follow it; null if the entry isn't about a stall. */
   readonly stall: TimeSpan | null;
-  /** The times at which it worked, in order. If the entries are about a peer, the times at which it had contact with that peer. */
+  /**
+   * The times at which it worked, in order. If the entries are about a peer, the times at which it had contact with
+   * that peer.
+   */
   readonly recoveries: readonly number[];
 }
 
@@ -39,14 +42,21 @@ export function findEpisodes(servers: readonly LoggedServer[]): Episode[][] {
   const recoveries = recoveryTimes(servers);
   return servers.flatMap((server) => {
     const matches = server.sources.flatMap((source) => [...source.sightings.values()]);
-    const history = { times: recoveries, stalls: addUpStalls(matches, server), partings: partingTimes(matches, server) };
+    const history = {
+      times: recoveries,
+      stalls: addUpStalls(matches, server),
+      partings: partingTimes(matches, server),
+    };
+
     const sightings = matches.map((bursts) => listEpisodes(bursts, server, history));
     const all = sightings.flat();
     const causes = all.filter(({ match }) => match.rule.explains !== undefined);
+
     // A server expires the session of any client that exits, whatever else is going on.
     const sessionEnds = server.role === 'server' ? [] : all.filter(({ match }) => match.rule.ends === 'session');
     const matters = (episode: Episode): boolean =>
-      !causes.some((other) => explains(other, episode)) && (!isTransient(episode) || sessionEnds.some((end) => costsSession(episode, end)));
+      !causes.some((other) => explains(other, episode)) &&
+      (!isTransient(episode) || sessionEnds.some((end) => costsSession(episode, end)));
     return sightings.map((episodes) => episodes.filter(matters));
   });
 }
@@ -81,7 +91,11 @@ function addUpStalls(matches: readonly RuleMatches[][], { aheadMs }: LoggedServe
   const stalls = matches
     .filter(([first]) => first?.match.rule.isStall === true)
     .flat()
-    .map((burst) => ({ burst, fromMs: burst.quote.atMs - aheadMs - Number(burst.match.groups['ms']), toMs: burst.quote.atMs - aheadMs }));
+    .map((burst) => ({
+      burst,
+      fromMs: burst.quote.atMs - aheadMs - Number(burst.match.groups['ms']),
+      toMs: burst.quote.atMs - aheadMs,
+    }));
 
   const runs = new Map<RuleMatches, TimeSpan>();
   let run: Writable<TimeSpan> | null = null;
@@ -90,29 +104,42 @@ function addUpStalls(matches: readonly RuleMatches[][], { aheadMs }: LoggedServe
     run.toMs = Math.max(run.toMs, toMs);
     runs.set(burst, run);
   }
+
   return runs;
 }
 
 /** Without INFO lines, only the loss of a leader or a follower shows that the server had one until then. */
 function partingTimes(matches: readonly RuleMatches[][], server: LoggedServer): number[] {
   if (logsInfo(server)) return [];
-  const partings = matches.filter(([first]) => first?.match.rule.ends === 'following' || first?.match.rule.id === 'follower-lost');
+  const partings = matches.filter(
+    ([first]) => first?.match.rule.ends === 'following' || first?.match.rule.id === 'follower-lost',
+  );
   return partings.flat().map(({ firstMs }) => firstMs - server.aheadMs - 1);
 }
 
-/** A recovery ends an episode of a problem that keeps a process from working. Other problems, such as a slow fsync, go on while it works. */
-function listEpisodes(uncorrected: readonly RuleMatches[], server: LoggedServer, { times, stalls, partings }: History): Episode[] {
+/**
+ * A recovery ends an episode of a problem that keeps a process from working. Other problems, such as a slow fsync, go
+ * on while it works.
+ */
+function listEpisodes(
+  uncorrected: readonly RuleMatches[],
+  server: LoggedServer,
+  { times, stalls, partings }: History,
+): Episode[] {
   const [first] = uncorrected;
   if (first === undefined) return [];
+
   const { rule, groups } = first.match;
   const { name, aheadMs } = server;
 
-  // A server can recover without its peer. That ends an episode too, but only contact with the peer shows that the problem is over.
+  // A server can recover without its peer. That ends an episode too, but only contact with the peer shows that the
+  // problem is over.
   const peer = rule.canPass === true ? groups['sid'] : undefined;
   const timesOf = (key: string): readonly number[] => {
     const logged = times.get(key) ?? [];
     return rule.canPass === true && partings.length > 0 ? [...logged, ...partings].sort((a, b) => a - b) : logged;
   };
+
   const own = timesOf(name);
   const recoveries = peer === undefined ? own : timesOf(`${name} s${peer}`);
   const isBreak = (fromMs: number, toMs: number): boolean =>
@@ -137,20 +164,25 @@ function listEpisodes(uncorrected: readonly RuleMatches[], server: LoggedServer,
     server,
     recoveries,
   }));
+
   bursts.sort((a, b) => a.firstMs - b.firstMs);
-  return joinBursts(bursts, rule.canPass === true || rule.weight === 'fatal' ? isBreak : () => false).map((episode) => ({
-    ...episode,
-    server,
-    recoveries,
-    bursts: between(bursts, ({ firstMs }) => firstMs, episode.firstMs, episode.lastMs),
-  }));
+  return joinBursts(bursts, rule.canPass === true || rule.weight === 'fatal' ? isBreak : () => false).map(
+    (episode) => ({
+      ...episode,
+      server,
+      recoveries,
+      bursts: between(bursts, ({ firstMs }) => firstMs, episode.firstMs, episode.lastMs),
+    }),
+  );
 }
 
 /** A timeout's entry doesn't name the follower, but the next one does. If several are dropped at once, it stays unnamed. */
 function withFollower({ match, firstMs }: RuleMatches, { facts, aheadMs }: LoggedServer): RuleMatch {
   const next = between(facts, ({ atMs }) => atMs + aheadMs, firstMs, firstMs + DISMISSAL_MS);
   const [dismissal, ...others] = next.filter(({ shows }) => shows === 'dismisses');
-  return dismissal === undefined || others.length > 0 ? match : { ...match, groups: { ...match.groups, follower: dismissal.about } };
+  return dismissal === undefined || others.length > 0
+    ? match
+    : { ...match, groups: { ...match.groups, follower: dismissal.about } };
 }
 
 function isTransient(episode: Episode): boolean {
@@ -158,7 +190,10 @@ function isTransient(episode: Episode): boolean {
   return hasPassed && episode.match.rule.canPass === true && lengthMs(episode) < TRANSIENT_MS_MAX;
 }
 
-/** A working server drops its connection to each peer with a higher ID that joins. That's a problem only if it keeps happening. */
+/**
+ * A working server drops its connection to each peer with a higher ID that joins. That's a problem only if it keeps
+ * happening.
+ */
 function isRoutineCallback(episode: Episode): boolean {
   const { match, server, recoveries, firstMs } = episode;
   const isWorking = (recoveries[0] ?? Infinity) < firstMs && periodAt(server, firstMs)?.state !== 'looking';
@@ -166,8 +201,8 @@ function isRoutineCallback(episode: Episode): boolean {
 }
 
 /**
- * Without INFO lines, a recovery shows only as the end of the retries while the log goes on. That proves nothing about a peer, which a
- * server stops calling once it has a quorum.
+ * Without INFO lines, a recovery shows only as the end of the retries while the log goes on. That proves nothing about
+ * a peer, which a server stops calling once it has a quorum.
  */
 function stopsRetrying({ server, match, lastMs }: Episode): boolean {
   const isOwnRetry = server.role === 'server' && match.rule.weight === 'weak' && match.groups['sid'] === undefined;
@@ -185,8 +220,8 @@ function costsSession(problem: RuleMatches, { firstMs, lastMs }: RuleMatches): b
 }
 
 /**
- * Maps each server or client to the times when it started working, in order. A key such as "s1 s2" holds the times when s1 had contact
- * with s2.
+ * Maps each server or client to the times when it started working, in order. A key such as "s1 s2" holds the times when
+ * s1 had contact with s2.
  */
 function recoveryTimes(servers: readonly LoggedServer[]): Map<string, number[]> {
   const times = new Map<string, number[]>();
@@ -198,9 +233,12 @@ function recoveryTimes(servers: readonly LoggedServer[]): Map<string, number[]> 
       if (isAlone && (shows === 'loads' || shows === 'expires')) note(name, atMs);
       // A server can be FOLLOWING without ever reaching its leader, so only an entry about being in sync counts.
       if (SIGNS_OF_WORK.includes(shows)) note(name, atMs);
-      if (shows === 'hears' || shows === 'follower') for (const key of [`${name} ${about}`, `${about} ${name}`]) note(key, atMs);
+      if (shows === 'hears' || shows === 'follower') {
+        for (const key of [`${name} ${about}`, `${about} ${name}`]) note(key, atMs);
+      }
     }
   }
+
   for (const each of times.values()) each.sort((a, b) => a - b);
   return times;
 }

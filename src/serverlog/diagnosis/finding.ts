@@ -1,7 +1,7 @@
 /** A finding is one problem in the logs, with its evidence. */
 import { pluralize } from '../../base/english.ts';
-import { isInReleases, isRelease, modeledRelease } from '../../mutations/releases.ts';
 import { MUTATIONS } from '../../mutations/catalog.ts';
+import { isInReleases, isRelease, modeledRelease } from '../../mutations/releases.ts';
 import type { LogRule, RuleWeight } from '../rules/rule.ts';
 import type { LogEvent, LogQuote, TimeSpan } from '../source.ts';
 
@@ -75,5 +75,7 @@ export function roughDurationText(ms: number): string {
   if (ms < 1000) return `${Math.round(ms)} ms`;
   if (ms < 120_000) return `${Math.round(ms / 100) / 10} s`;
   if (ms < 2 * HOUR_MS) return `${Math.round(ms / 60_000)} minutes`;
-  return ms < 48 * HOUR_MS ? `${Math.round((10 * ms) / HOUR_MS) / 10} hours` : `${Math.round((10 * ms) / (24 * HOUR_MS)) / 10} days`;
+  return ms < 48 * HOUR_MS
+    ? `${Math.round((10 * ms) / HOUR_MS) / 10} hours`
+    : `${Math.round((10 * ms) / (24 * HOUR_MS)) / 10} days`;
 }

@@ -41,8 +41,14 @@ export function showsHarm(fault: Fault): boolean {
   return takesServerOut(fault) || fault.server.lastMs - fault.lastMs < CLOSING_MS;
 }
 
-/** Returns the longest stall during which clients gave up their connections, and after which they resumed their sessions; null if none did. */
-export function findDisconnectingStall(faults: readonly Fault[], { servers, events }: LogTimeline): DisconnectingStall | null {
+/**
+ * Returns the longest stall during which clients gave up their connections, and after which they resumed their
+ * sessions; null if none did.
+ */
+export function findDisconnectingStall(
+  faults: readonly Fault[],
+  { servers, events }: LogTimeline,
+): DisconnectingStall | null {
   const lengthOf = ({ match }: Fault): number => Number(match.groups['ms']);
   const stalls = faults.filter(({ stall, server }) => stall !== null && server.role === 'server');
 
@@ -51,10 +57,15 @@ export function findDisconnectingStall(faults: readonly Fault[], { servers, even
     const [first] = returns;
     if (first === undefined) continue;
 
-    const entries = between(events, ({ atMs }) => atMs, first.atMs, first.atMs).filter(({ pattern }) => pattern?.shows === 'serves');
+    const entries = between(events, ({ atMs }) => atMs, first.atMs, first.atMs).filter(
+      ({ pattern }) => pattern?.shows === 'serves',
+    );
     const count = new Set(returns.map(({ about }) => about)).size;
     const text = `Meanwhile, ${pluralize(count, 'client')} disconnected, and then resumed ${count === 1 ? 'its session' : 'their sessions'}.`;
-    return { fault, evidence: { server: entries[0]?.server ?? fault.server.name, text, quotes: entries.slice(0, 1).map(toQuote) } };
+    return {
+      fault,
+      evidence: { server: entries[0]?.server ?? fault.server.name, text, quotes: entries.slice(0, 1).map(toQuote) },
+    };
   }
   return null;
 }
@@ -66,7 +77,9 @@ function listReturns({ stall, server }: Fault, servers: readonly LoggedServer[])
   // A paused server notices a closed connection only when it resumes.
   const during = between(server.facts, ({ atMs }) => atMs, stall.fromMs, stall.toMs + CLOSING_MS);
   const dropsMs = new Map(during.filter(({ shows }) => shows === 'drops').map(({ about, atMs }) => [about, atMs]));
-  const later = servers.flatMap(({ facts }) => between(facts, ({ atMs }) => atMs, stall.fromMs, stall.toMs + DEFAULT_TIMEOUT_MS));
+  const later = servers.flatMap(({ facts }) =>
+    between(facts, ({ atMs }) => atMs, stall.fromMs, stall.toMs + DEFAULT_TIMEOUT_MS),
+  );
   return later.filter(({ shows, about, atMs, timeoutMs = 2 * tickMsOf(server) }) => {
     const dropMs = dropsMs.get(about) ?? Infinity;
     // A client gives up after two thirds of its timeout, of which one third may have passed since its last ping.
@@ -74,12 +87,17 @@ function listReturns({ stall, server }: Fault, servers: readonly LoggedServer[])
   });
 }
 
-/** Returns a harmless version of expiries whose sessions had no client; null if any may have had one, or if they aren't expiries. */
+/**
+ * Returns a harmless version of expiries whose sessions had no client; null if any may have had one, or if they aren't
+ * expiries.
+ */
 export function excuseExpiries(fault: Fault, servers: readonly LoggedServer[]): Fault | null {
   const { match, server, firstMs, lastMs, count } = fault;
   if (match.rule.id !== 'session-timed-out') return null;
 
-  const expiries = between(server.facts, ({ atMs }) => atMs, firstMs, lastMs).filter(({ shows }) => shows === 'expires');
+  const expiries = between(server.facts, ({ atMs }) => atMs, firstMs, lastMs).filter(
+    ({ shows }) => shows === 'expires',
+  );
   const excuses = expiries.map((expiry) => findExcuse(expiry, fault, servers));
   if (excuses.length < count || excuses.includes(null)) return null;
 
@@ -87,14 +105,20 @@ export function excuseExpiries(fault: Fault, servers: readonly LoggedServer[]): 
   return { ...fault, match: { ...match, rule }, text: rule.title, countsByText: null };
 }
 
-function findExcuse({ atMs, about: session }: LoggedFact, fault: Fault, servers: readonly LoggedServer[]): LogRule | null {
+function findExcuse(
+  { atMs, about: session }: LoggedFact,
+  fault: Fault,
+  servers: readonly LoggedServer[],
+): LogRule | null {
   const timeoutMs = Number(fault.match.groups['ms']);
   const latestMs = timeoutMs + tickMsOf(fault.server) + CLOSING_MS;
 
   // The expiry itself closes the connection too.
   const [fromMs, toMs] = [atMs - Math.max(2 * timeoutMs, latestMs), atMs - CLOSING_MS];
   const latest = servers
-    .flatMap(({ facts }) => between(facts, (fact) => fact.atMs, fromMs, toMs).findLast(({ about }) => about === session) ?? [])
+    .flatMap(
+      ({ facts }) => between(facts, (fact) => fact.atMs, fromMs, toMs).findLast(({ about }) => about === session) ?? [],
+    )
     .sort((a, b) => a.atMs - b.atMs)
     .at(-1);
   if (latest?.shows === 'drops') return CLIENT_LEFT;
@@ -105,7 +129,10 @@ function findExcuse({ atMs, about: session }: LoggedFact, fault: Fault, servers:
   return isUnused && atMs - servingMs <= latestMs ? SESSION_BEFORE_RESTART : null;
 }
 
-/** When the server first served after its latest start before `atMs`; the start itself if the log doesn't say, and -Infinity if it has none. */
+/**
+ * When the server first served after its latest start before `atMs`; the start itself if the log doesn't say, and
+ * -Infinity if it has none.
+ */
 function firstServingMs({ server, recoveries }: Fault, atMs: number): number {
   const startMs = server.absences.findLast(({ toMs }) => toMs <= atMs)?.toMs;
   if (startMs === undefined) return -Infinity;

@@ -27,7 +27,10 @@ const AFTERMATH_MS = 5000;
 /** An election normally takes less than this. */
 const FAILOVER_MS_MAX = 3000;
 
-/** Returns the incidents in the order in which they begin. A server that stays out doesn't make later incidents part of its own. */
+/**
+ * Returns the incidents in the order in which they begin. A server that stays out doesn't make later incidents part of
+ * its own.
+ */
 export function groupOutages(signs: readonly Sign[], endMs: number): OutageGroup[] {
   const groups: OpenGroup[] = [];
   const latest = new Map<string, OpenGroup>();
@@ -37,7 +40,8 @@ export function groupOutages(signs: readonly Sign[], endMs: number): OutageGroup
     const key = keyOf(sign);
     const owner = latest.get(key);
     const earlier = owner?.outages.get(key);
-    const continues = earlier !== undefined && (sign.kind === 'data' || earlier.end === 'open' || sign.fromMs < earlier.toMs);
+    const continues =
+      earlier !== undefined && (sign.kind === 'data' || earlier.end === 'open' || sign.fromMs < earlier.toMs);
     let group = continues ? owner : current;
     if (group === undefined || (!continues && (!belongsTo(sign, group) || mayBeginShutdown(sign, group, endMs)))) {
       group = { signs: [], outages: new Map(), fromMs: sign.fromMs, settledMs: sign.fromMs };
@@ -47,6 +51,7 @@ export function groupOutages(signs: readonly Sign[], endMs: number): OutageGroup
 
     group.signs.push(sign);
     group.outages.set(key, joinOutages(group.outages.get(key), sign));
+
     // Sessions may end every few seconds all day, which mustn't chain incidents together.
     const prolongs = sign.kind === 'session' ? group.outages.size === 1 : !continues || sign.kind === 'leader';
     if (prolongs) group.settledMs = Math.max(group.settledMs, settledMsOf(sign));
@@ -58,14 +63,21 @@ export function groupOutages(signs: readonly Sign[], endMs: number): OutageGroup
   return groups.flatMap((group): OutageGroup[] => {
     const [worst, ...rest] = [...group.outages.values()].sort(compareOutages);
     const i = places.get(group) ?? NaN;
-    const lines = { fromMs: Math.min(inTurn[i - 1]?.settledMs ?? -Infinity, group.fromMs), toMs: inTurn[i + 1]?.fromMs ?? Infinity };
+    const lines = {
+      fromMs: Math.min(inTurn[i - 1]?.settledMs ?? -Infinity, group.fromMs),
+      toMs: inTurn[i + 1]?.fromMs ?? Infinity,
+    };
     return worst === undefined ? [] : [{ signs: group.signs, outages: [worst, ...rest], lines }];
   });
 }
 
 /** Negative if `a` is worse. Among outages of one severity, an open one is the worst, and then the longest. */
 export function compareOutages(a: Outage, b: Outage): number {
-  return severityOf(a) - severityOf(b) || Number(b.end === 'open') - Number(a.end === 'open') || rankedLengthMs(b) - rankedLengthMs(a);
+  return (
+    severityOf(a) - severityOf(b) ||
+    Number(b.end === 'open') - Number(a.end === 'open') ||
+    rankedLengthMs(b) - rankedLengthMs(a)
+  );
 }
 
 /** A timeout of unknown length counts as the usual one. That's a guess, so it only ranks outages and is never reported. */
@@ -79,8 +91,10 @@ const SEVERITIES = ['data', 'leader', 'server', 'failover', 'unmeasured absence'
 export function severityOf(outage: Outage): number {
   const { kind, end, mayBeBrief } = outage;
   const lengthMs = rankedLengthMs(outage);
-  if (kind === 'leader' && (end === 'recovered' || mayBeBrief === true) && lengthMs < FAILOVER_MS_MAX)
+  if (kind === 'leader' && (end === 'recovered' || mayBeBrief === true) && lengthMs < FAILOVER_MS_MAX) {
     return SEVERITIES.indexOf('failover');
+  }
+
   if (kind === 'server' && end === 'unknown') return SEVERITIES.indexOf('unmeasured absence');
   if (kind === 'server' && end === 'recovered' && lengthMs < ABSENCE_MS_MIN) return SEVERITIES.indexOf('brief absence');
   return SEVERITIES.indexOf(kind);
@@ -92,7 +106,8 @@ function keyOf({ kind, server }: Outage): string {
 
 function belongsTo({ kind, fromMs, fault }: Sign, { settledMs, outages }: OpenGroup): boolean {
   // A session outlives the loss of its server by its timeout.
-  const graceMs = kind === 'session' && outages.has('leader') ? Number(fault?.match.groups['ms'] ?? TRANSIENT_MS_MAX) : 0;
+  const graceMs =
+    kind === 'session' && outages.has('leader') ? Number(fault?.match.groups['ms'] ?? TRANSIENT_MS_MAX) : 0;
   return kind !== 'data' && fromMs <= settledMs + graceMs + AFTERMATH_MS;
 }
 
@@ -104,12 +119,20 @@ function mayBeginShutdown({ kind, end, fromMs }: Sign, { outages }: OpenGroup, e
 }
 
 function settledMsOf({ kind, end, fromMs, toMs, resumesMs = fromMs }: Sign): number {
-  if (kind === 'leader') return end === 'open' ? Infinity : Math.max(toMs, Math.min(resumesMs, toMs + TRANSIENT_MS_MAX));
+  if (kind === 'leader') {
+    return end === 'open' ? Infinity : Math.max(toMs, Math.min(resumesMs, toMs + TRANSIENT_MS_MAX));
+  }
   return Math.min(resumesMs, fromMs + TRANSIENT_MS_MAX);
 }
 
-/** Several signs may show one outage, and then a measured one replaces one of unknown length. Outages that don't overlap add up. */
-function joinOutages(earlier: Outage | undefined, { kind, server, end, fromMs, toMs, began, mayBeBrief }: Outage): Outage {
+/**
+ * Several signs may show one outage, and then a measured one replaces one of unknown length. Outages that don't overlap
+ * add up.
+ */
+function joinOutages(
+  earlier: Outage | undefined,
+  { kind, server, end, fromMs, toMs, began, mayBeBrief }: Outage,
+): Outage {
   const later = { kind, server, end, fromMs, toMs, began, mayBeBrief };
   if (earlier === undefined) return later;
   if (isRepeat(earlier, later)) return addRepeat(earlier, later);
@@ -118,6 +141,7 @@ function joinOutages(earlier: Outage | undefined, { kind, server, end, fromMs, t
   if (earlier.end === 'unknown' && earlier.repeats === undefined) {
     return end !== 'unknown' || compareOutages(later, earlier) < 0 ? later : earlier;
   }
+
   return toMs > earlier.toMs ? { ...earlier, toMs, end } : earlier;
 }
 

@@ -2,7 +2,14 @@
 import { joinWithAnd } from '../../base/english.ts';
 import type { LogEvent } from '../source.ts';
 import { syncLimitMs } from '../states.ts';
-import { between, formatLogSecond, lastIndexAtOrBefore, periodAt, type LoggedServer, type LogTimeline } from '../timeline.ts';
+import {
+  between,
+  formatLogSecond,
+  lastIndexAtOrBefore,
+  periodAt,
+  type LoggedServer,
+  type LogTimeline,
+} from '../timeline.ts';
 import { DEFAULT_TIMEOUT_MS, TRANSIENT_MS_MAX } from './episodes.ts';
 import { inTimeOrder, roughDurationText, stopAdvice, toQuote, type Evidence, type Finding } from './finding.ts';
 import { downEvidence, ELECTION_START_MS, findDownServers } from './stops.ts';
@@ -36,8 +43,8 @@ const SAME_LOSS_WINDOW_MS = 3000;
 const EVENTS_AFTER = 2000;
 
 /**
- * If the logs don't give a timeout's length, an outage may have begun `later` than its stated start, or did begin `earlier`.
- * It's `unknown` if too few servers' logs show it.
+ * If the logs don't give a timeout's length, an outage may have begun `later` than its stated start, or did begin
+ * `earlier`. It's `unknown` if too few servers' logs show it.
  */
 export type Onset = 'earlier' | 'later' | 'unknown';
 
@@ -58,7 +65,9 @@ export function findLeaderLosses(timeline: LogTimeline): DiagnosedLoss[] {
   const events = timeline.events.filter(isAboutServers);
   const losses: DiagnosedLoss[] = [];
   let untilMs = -Infinity;
-  const starts = events.flatMap((event, i) => (LOSS_REPORT_RULE_IDS.includes(event.match?.rule.id ?? '') ? [{ event, i }] : []));
+  const starts = events.flatMap((event, i) =>
+    LOSS_REPORT_RULE_IDS.includes(event.match?.rule.id ?? '') ? [{ event, i }] : [],
+  );
   for (const { event, i } of starts) {
     if (event.atMs < untilMs) continue;
     const leader = leaderAt(servers, event) ?? onlyPossibleLeader(timeline, events, event.atMs);
@@ -66,17 +75,33 @@ export function findLeaderLosses(timeline: LogTimeline): DiagnosedLoss[] {
     if (leader === undefined || witness === undefined) continue;
 
     const loss = describeLoss(leader, event.atMs, events.slice(i, i + EVENTS_AFTER));
-    const finding = stoppedLeaderFinding(loss, timeline) ?? pausedLeaderFinding(loss, timeline) ?? partitionedLeaderFinding(loss, timeline);
+    const finding =
+      stoppedLeaderFinding(loss, timeline) ??
+      pausedLeaderFinding(loss, timeline) ??
+      partitionedLeaderFinding(loss, timeline);
     if (finding === null) continue;
 
     const onset = onsetOf(loss, finding, syncLimitMs(limitSettings(leader, servers)));
-    losses.push({ leader, witness, ...onset, atMs: loss.atMs, untilMs: loss.untilMs, finding: withLostQuorum(finding, loss, timeline) });
+    losses.push({
+      leader,
+      witness,
+      ...onset,
+      atMs: loss.atMs,
+      untilMs: loss.untilMs,
+      finding: withLostQuorum(finding, loss, timeline),
+    });
+
     untilMs = Math.max(event.atMs + SAME_LOSS_WINDOW_MS, loss.untilMs < Infinity ? loss.untilMs : 0);
   }
+
   return losses;
 }
 
-function onsetOf({ atMs, reports }: LeaderLoss, { silence }: Finding, limitMs: number | null): Pick<DiagnosedLoss, 'sinceMs' | 'began'> {
+function onsetOf(
+  { atMs, reports }: LeaderLoss,
+  { silence }: Finding,
+  limitMs: number | null,
+): Pick<DiagnosedLoss, 'sinceMs' | 'began'> {
   if (reports[0]?.match?.rule.id !== 'leader-silent' && silence === undefined) return { sinceMs: atMs };
   if (limitMs !== null) return { sinceMs: Math.max(silence?.fromMs ?? -Infinity, atMs - limitMs) };
 
@@ -92,7 +117,8 @@ function describeLoss(leader: LoggedServer, atMs: number, after: readonly LogEve
   const reports = near.filter((each, i) => near.findIndex(({ server }) => server === each.server) === i);
 
   // If the next leader's log is missing, a later takeover belongs to another incident.
-  const backMs = after.find(({ pattern }) => pattern?.shows === 'established' || pattern?.shows === 'syncs')?.atMs ?? Infinity;
+  const backMs =
+    after.find(({ pattern }) => pattern?.shows === 'established' || pattern?.shows === 'syncs')?.atMs ?? Infinity;
   const takeover = between(after, (event) => event.atMs, backMs, backMs + SAME_LOSS_WINDOW_MS).find(
     ({ pattern }) => pattern?.shows === 'established',
   );
@@ -111,6 +137,7 @@ function withLostQuorum(finding: Finding, { leader, atMs, untilMs }: LeaderLoss,
       );
       return latest?.shows === 'loses';
     });
+
   const names = joinWithAnd(down.map(({ name }) => name));
   const state = down.every(({ name }) => wasMissed(name)) ? 'already down' : 'down too';
   return {
@@ -145,7 +172,11 @@ function leaderAt(servers: readonly LoggedServer[], { server, atMs }: LogEvent):
 }
 
 /** A log that begins just before a failure may show no role. It's the leader's if all the other servers were following. */
-function onlyPossibleLeader({ servers, members }: LogTimeline, events: readonly LogEvent[], atMs: number): LoggedServer | undefined {
+function onlyPossibleLeader(
+  { servers, members }: LogTimeline,
+  events: readonly LogEvent[],
+  atMs: number,
+): LoggedServer | undefined {
   const reports = between(events, (event) => event.atMs, atMs, atMs + SAME_LOSS_WINDOW_MS).filter(({ match }) =>
     LOSS_REPORT_RULE_IDS.includes(match?.rule.id ?? ''),
   );
@@ -198,7 +229,10 @@ function stoppedLeaderFinding(loss: LeaderLoss, timeline: LogTimeline): Finding 
   if (down === null) return null;
 
   const what =
-    reports[0]?.match?.rule.id === 'leader-silent' ? 'that the leader stopped responding' : 'that the connection to the leader closed';
+    reports[0]?.match?.rule.id === 'leader-silent'
+      ? 'that the leader stopped responding'
+      : 'that the connection to the leader closed';
+
   return {
     ...commonFindingFields(loss, `${name}'s process ended, and the followers lost their connections.`),
     explains: [...CONSEQUENCE_RULE_IDS, 'peer-refuses'],
@@ -210,7 +244,10 @@ function stoppedLeaderFinding(loss: LeaderLoss, timeline: LogTimeline): Finding 
   };
 }
 
-/** A leader that's running steps down within a tick of its followers' timeouts. One that stays silent beyond that wasn't running. */
+/**
+ * A leader that's running steps down within a tick of its followers' timeouts. One that stays silent beyond that wasn't
+ * running.
+ */
 function pausedLeaderFinding(loss: LeaderLoss, timeline: LogTimeline): Finding | null {
   const { leader, atMs, reports, after } = loss;
   const { name, silences } = leader;
@@ -220,10 +257,19 @@ function pausedLeaderFinding(loss: LeaderLoss, timeline: LogTimeline): Finding |
   const limitMs = syncLimitMs(settings);
   const tickMs = settings.get('tickTime') ?? 2000;
   if (silence === undefined || timeouts.length === 0 || silence.after.atMs < atMs + tickMs) return null;
+
   // A leader that still has a quorum has no reason to log anything.
-  const stepsDown = after.find(({ server, pattern }) => server === name && (pattern?.shows === 'resigns' || pattern?.state === 'looking'));
-  if (stepsDown === undefined || stepsDown.atMs > silence.after.atMs + (limitMs ?? DEFAULT_TIMEOUT_MS) || loss.untilMs > silence.after.atMs)
+  const stepsDown = after.find(
+    ({ server, pattern }) => server === name && (pattern?.shows === 'resigns' || pattern?.state === 'looking'),
+  );
+  if (
+    stepsDown === undefined ||
+    stepsDown.atMs > silence.after.atMs + (limitMs ?? DEFAULT_TIMEOUT_MS) ||
+    loss.untilMs > silence.after.atMs
+  ) {
     return null;
+  }
+
   const fromMs = silence.before.atMs;
   const toMs = silence.after.atMs;
   const seconds = Math.floor((toMs - Math.max(fromMs, atMs - (limitMs ?? 0))) / 1000);
@@ -234,7 +280,11 @@ function pausedLeaderFinding(loss: LeaderLoss, timeline: LogTimeline): Finding |
     id: 'leader-frozen',
     title: `The leader, ${name}, froze for at least ${seconds < 120 ? `${seconds} seconds` : roughDurationText(seconds * 1000)}`,
     evidence: [
-      { server: name, text: `${name} logs nothing for ${roughDurationText(toMs - fromMs)}.`, quotes: [silence.before, silence.after] },
+      {
+        server: name,
+        text: `${name} logs nothing for ${roughDurationText(toMs - fromMs)}.`,
+        quotes: [silence.before, silence.after],
+      },
       reportEvidence({ ...loss, reports: timeouts }, 'a timeout while reading from it'),
       ...takeoverEvidence(loss),
       { server: name, text: `${name} resumes and steps down.`, quotes: [toQuote(stepsDown)] },
@@ -250,8 +300,13 @@ function pausedLeaderFinding(loss: LeaderLoss, timeline: LogTimeline): Finding |
 
 /** A leader that resumes after a pause finds all sessions overdue, but it no longer has the quorum to close them. */
 function sessionsExpiredOnWaking(events: readonly LogEvent[], name: string, wokeMs: number): boolean {
-  const expirations = events.filter(({ match, atMs }) => match?.rule.id === 'session-timed-out' && atMs < wokeMs + TRANSIENT_MS_MAX);
-  return expirations.length > 0 && expirations.every(({ server, atMs }) => server === name && atMs - wokeMs < SAME_LOSS_WINDOW_MS);
+  const expirations = events.filter(
+    ({ match, atMs }) => match?.rule.id === 'session-timed-out' && atMs < wokeMs + TRANSIENT_MS_MAX,
+  );
+  return (
+    expirations.length > 0 &&
+    expirations.every(({ server, atMs }) => server === name && atMs - wokeMs < SAME_LOSS_WINDOW_MS)
+  );
 }
 
 /** Both ends see the connection fail in the same way at the same time, so neither of them closed it. */
@@ -259,9 +314,14 @@ function partitionedLeaderFinding(loss: LeaderLoss, timeline: LogTimeline): Find
   const { leader, atMs, reports, after } = loss;
   const { name } = leader;
   if (reports.some(({ match }) => match?.rule.id === 'leader-closed')) return null;
+
   const near = after.filter((event) => event.server === name && event.atMs < atMs + SAME_LOSS_WINDOW_MS);
-  const failure = reports.some(({ match }) => match?.rule.id === 'leader-reset') ? /timed out|reset|abort/ : /timed out/;
-  const own = near.find(({ match, exception }) => match?.rule.id.startsWith('follower-') === true && failure.test(exception ?? ''));
+  const failure = reports.some(({ match }) => match?.rule.id === 'leader-reset')
+    ? /timed out|reset|abort/
+    : /timed out/;
+  const own = near.find(
+    ({ match, exception }) => match?.rule.id.startsWith('follower-') === true && failure.test(exception ?? ''),
+  );
   const soon = between(after, (event) => event.atMs, atMs, atMs + TRANSIENT_MS_MAX);
   const stepsDown = soon.find(({ server, match }) => server === name && match?.rule.id === 'quorum-lost');
   if (own === undefined || stepsDown === undefined || reports.length < 2) return null;

@@ -9,8 +9,8 @@ import { ELECTION_START_MS, findDownServers } from './stops.ts';
 const RETRY_MS_MAX = TRANSIENT_MS_MAX + ELECTION_START_MS;
 
 /**
- * Returns a finding if so many of the server's peers were down or silent when it left its role that no quorum was left. `stepDown` is the
- * entry in which it says so, if it was the leader and logs INFO lines.
+ * Returns a finding if so many of the server's peers were down or silent when it left its role that no quorum was left.
+ * `stepDown` is the entry in which it says so, if it was the leader and logs INFO lines.
  */
 export function findLostMajority(
   timeline: LogTimeline,
@@ -22,14 +22,20 @@ export function findLostMajority(
   const needed = Math.max(2, timeline.members.length / 2);
   const when = formatLogSecond(atMs, timeline);
   const stepsDown: Evidence[] =
-    stepDown === undefined ? [] : [{ server: server.name, text: `${server.name} steps down without a quorum.`, quotes: [stepDown.quote] }];
+    stepDown === undefined
+      ? []
+      : [{ server: server.name, text: `${server.name} steps down without a quorum.`, quotes: [stepDown.quote] }];
+
   const common = { bug: null, count: 1, isOver: false };
 
   // A process that ends closes its connections. One that timed out may have been frozen or behind a firewall instead.
   const timeouts = timeoutsAround(server, atMs, faults);
   if (timeouts.length > 0) {
     const silent = timeouts.filter(({ match }) => match.rule.id === 'follower-silent');
-    const count = silent.reduce((sum, each) => sum + (each.lastMs - each.firstMs < ELECTION_START_MS ? each.count : 1), 0);
+    const count = silent.reduce(
+      (sum, each) => sum + (each.lastMs - each.firstMs < ELECTION_START_MS ? each.count : 1),
+      0,
+    );
     if (count < needed) return null;
 
     // These entries name no follower, so the names are known only if all of them timed out.
@@ -40,6 +46,7 @@ export function findLostMajority(
       text: `${server.name} times out waiting for ${names}.`,
       quotes: silent.map(({ quote }) => quote),
     };
+
     return {
       ...common,
       id: 'majority-silent',
@@ -47,7 +54,9 @@ export function findLostMajority(
       title: `${names} stopped responding, so ${server.name} lost its quorum`,
       summary: 'They were paused or overloaded, or the network dropped their packets.',
       evidence: inTimeOrder([reports, ...stepsDown]),
-      steps: [`Check their GC logs, disks, and VM pauses up to ${when}, and the network between them and ${server.name}.`],
+      steps: [
+        `Check their GC logs, disks, and VM pauses up to ${when}, and the network between them and ${server.name}.`,
+      ],
       scenario: 'failures/leader-in-minority',
       atMs: Math.min(atMs, ...silent.map(({ quote }) => quote.atMs)),
       explains: ['follower-silent'],
@@ -81,17 +90,26 @@ export function isTimeout({ match: { rule } }: Fault): boolean {
 export function timeoutsAround(server: LoggedServer, atMs: number, faults: readonly Fault[]): Fault[] {
   return faults.filter(
     (fault) =>
-      fault.server === server && isTimeout(fault) && fault.firstMs - ELECTION_START_MS < atMs && atMs < fault.lastMs + ELECTION_START_MS,
+      fault.server === server &&
+      isTimeout(fault) &&
+      fault.firstMs - ELECTION_START_MS < atMs &&
+      atMs < fault.lastMs + ELECTION_START_MS,
   );
 }
 
-/** Returns the last time before `untilMs` at which two peers were still refusing the server's connections, as they had since `fromMs`. */
+/**
+ * Returns the last time before `untilMs` at which two peers were still refusing the server's connections, as they had
+ * since `fromMs`.
+ */
 export function refusedUntilMs({ sources, aheadMs }: LoggedServer, fromMs: number, untilMs: number): number {
-  const refusals = sources.flatMap(({ sightings }) => [...sightings.values()]).filter(([first]) => first?.match.rule.id === 'peer-refuses');
+  const refusals = sources
+    .flatMap(({ sightings }) => [...sightings.values()])
+    .filter(([first]) => first?.match.rule.id === 'peer-refuses');
   const ends = refusals.map((bursts) => {
     let endMs = fromMs;
-    for (const { firstMs, lastMs } of between(bursts, (burst) => burst.firstMs - aheadMs, fromMs, untilMs))
+    for (const { firstMs, lastMs } of between(bursts, (burst) => burst.firstMs - aheadMs, fromMs, untilMs)) {
       if (firstMs - aheadMs - endMs < RETRY_MS_MAX && lastMs - aheadMs < untilMs) endMs = lastMs - aheadMs;
+    }
     return endMs;
   });
   return ends.sort((a, b) => b - a)[1] ?? fromMs;

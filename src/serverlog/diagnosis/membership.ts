@@ -21,7 +21,8 @@ export function duplicateIdFindings(servers: readonly LoggedServer[]): Finding[]
         id: 'shared-myid',
         weight: 'fatal',
         title: `${joinWithAnd(evidence.map(({ host }) => host))} ${rivals.length === 2 ? 'both' : 'all'} have myid ${id}`,
-        summary: 'Each server in an ensemble needs its own ID. If these logs come from different ensembles, read them separately.',
+        summary:
+          'Each server in an ensemble needs its own ID. If these logs come from different ensembles, read them separately.',
         evidence: evidence.map(({ server, text, quotes }) => ({ server, text, quotes })),
         steps: [
           'Give each server the ID from its own server.N line. In Docker, set ZOO_MY_ID. An existing myid file takes precedence, so check the volumes too.',
@@ -39,16 +40,24 @@ export function duplicateIdFindings(servers: readonly LoggedServer[]): Finding[]
 
 /** A standalone server is a problem if another server runs beside it. */
 export function standaloneFindings(servers: readonly LoggedServer[], faults: readonly Fault[]): Finding[] {
-  const latestStarts = new Map(faults.filter(({ match }) => match.rule.id === 'standalone').map((start) => [start.server, start]));
-  const starts = [...latestStarts.values()].filter(({ server, lastMs }) => server.periods.every(({ toMs }) => toMs < lastMs));
+  const latestStarts = new Map(
+    faults.filter(({ match }) => match.rule.id === 'standalone').map((start) => [start.server, start]),
+  );
+  const starts = [...latestStarts.values()].filter(({ server, lastMs }) =>
+    server.periods.every(({ toMs }) => toMs < lastMs),
+  );
   const isBeside = ({ server, firstMs }: Fault, other: LoggedServer): boolean => {
     const start = starts.find((each) => each.server === other);
-    if (start === undefined) return other.periods.some(({ fromMs, toMs }) => fromMs <= server.lastMs && toMs >= firstMs);
+    if (start === undefined) {
+      return other.periods.some(({ fromMs, toMs }) => fromMs <= server.lastMs && toMs >= firstMs);
+    }
+
     // A server's console output and its log file repeat the same entries.
     if (start.firstMs === firstMs) return false;
     const overlaps = start.firstMs <= server.lastMs && firstMs <= other.lastMs;
     return overlaps || Math.abs(start.firstMs - firstMs) < SIMULTANEOUS_START_MS;
   };
+
   const loners = starts.filter((start) => servers.some((other) => isBeside(start, other)));
   if (loners.length === 0) return [];
 

@@ -15,14 +15,20 @@ import { findLostMajority, isTimeout, refusedUntilMs, timeoutsAround } from './m
 import { ELECTION_START_MS, EXIT_MS, findRestarts, type DiagnosedRestart } from './stops.ts';
 
 export const OUTAGE_KINDS = ['data', 'leader', 'server', 'session'] as const;
-/** An outage lasts at least until `toMs`. If it's `open`, the logs end during it, and if its end is `unknown`, they don't show a recovery. */
+/**
+ * An outage lasts at least until `toMs`. If it's `open`, the logs end during it, and if its end is `unknown`, they
+ * don't show a recovery.
+ */
 export const OUTAGE_ENDS = ['recovered', 'open', 'unknown'] as const;
 export const LENGTH_BOUNDS = ['exact', 'at least', 'at most'] as const;
 
 export interface Outage extends TimeSpan {
   readonly kind: (typeof OUTAGE_KINDS)[number];
   readonly end: (typeof OUTAGE_ENDS)[number];
-  /** Who was out. Null stands for the whole ensemble if the leader was lost, and otherwise for a follower that the logs don't name. */
+  /**
+   * Who was out. Null stands for the whole ensemble if the leader was lost, and otherwise for a follower that the logs
+   * don't name.
+   */
   readonly server: string | null;
   readonly began?: Onset | undefined;
   /** Whether it's an election in a log that wouldn't show a quick end. */
@@ -74,10 +80,19 @@ export function findOutages(timeline: LogTimeline, faults: readonly Fault[]): Si
     end: 'open',
     departure: finding,
   }));
+
   const oldLeaders = losses.map(({ leader, atMs, finding }): Sign => {
-    const isGone = finding.id === 'leader-stopped' && endMs - atMs >= ABSENCE_MS_MIN && !isSeenAfter(leader.name, atMs + EXIT_MS, servers);
-    return { kind: 'server', server: leader.name, ...extent(atMs, nextTime(rejoins.get(leader), atMs), isGone ? endMs : null) };
+    const isGone =
+      finding.id === 'leader-stopped' &&
+      endMs - atMs >= ABSENCE_MS_MIN &&
+      !isSeenAfter(leader.name, atMs + EXIT_MS, servers);
+    return {
+      kind: 'server',
+      server: leader.name,
+      ...extent(atMs, nextTime(rejoins.get(leader), atMs), isGone ? endMs : null),
+    };
   });
+
   const restarts = findRestarts(timeline).flatMap((restart) => restartSigns(restart, servers, gaps, faults, rejoins));
   const arrivals = new Map(servers.map((server) => [server, factsOf(server, ['follower'])]));
   const reported = faults.flatMap((fault) =>
@@ -105,7 +120,10 @@ function factTimes(server: LoggedServer, kinds: readonly LoggedFactKind[]): numb
   return factsOf(server, kinds).map(({ atMs }) => atMs);
 }
 
-/** When the server joined a quorum. Old releases don't log that, but no server works or keeps a role for long without one. */
+/**
+ * When the server joined a quorum. Old releases don't log that, but no server works or keeps a role for long without
+ * one.
+ */
 function rejoinTimes(server: LoggedServer): number[] {
   const logged = factTimes(server, ['established', 'syncs']);
   const worked = factTimes(server, ['follows', 'serves']);
@@ -123,11 +141,21 @@ function nextTime(times: readonly number[] | undefined, afterMs: number): number
 /** `openUntilMs` is the last time at which the logs show that it lasted, or null if they don't show that. */
 function extent(fromMs: number, recoveredMs: number, openUntilMs: number | null): Extent {
   if (recoveredMs < Infinity) return { fromMs, toMs: recoveredMs, end: 'recovered' };
-  return openUntilMs === null ? { fromMs, toMs: fromMs, end: 'unknown' } : { fromMs, toMs: Math.max(fromMs, openUntilMs), end: 'open' };
+  return openUntilMs === null
+    ? { fromMs, toMs: fromMs, end: 'unknown' }
+    : { fromMs, toMs: Math.max(fromMs, openUntilMs), end: 'open' };
 }
 
-/** The times without a leader. One begins when the leader steps down, or when a majority is down or goes looking for another. */
-function leaderGaps(timeline: LogTimeline, losses: readonly DiagnosedLoss[], faults: readonly Fault[], rejoins: TimesByServer): Sign[] {
+/**
+ * The times without a leader. One begins when the leader steps down, or when a majority is down or goes looking for
+ * another.
+ */
+function leaderGaps(
+  timeline: LogTimeline,
+  losses: readonly DiagnosedLoss[],
+  faults: readonly Fault[],
+  rejoins: TimesByServer,
+): Sign[] {
   const { servers, members } = timeline;
   const quorum = quorumSize(timeline);
   const terms = servers.flatMap(findLeaderTerms).sort((a, b) => a.fromMs - b.fromMs);
@@ -147,7 +175,9 @@ function leaderGaps(timeline: LogTimeline, losses: readonly DiagnosedLoss[], fau
     .map((fault): Sign => {
       const { server, firstMs } = fault;
       const leadsSinceMs = periodAt(server, firstMs)?.fromMs ?? firstMs;
-      const isDeposed = between(terms, ({ fromMs }) => fromMs, leadsSinceMs, firstMs).some(({ name }) => name !== server.name);
+      const isDeposed = between(terms, ({ fromMs }) => fromMs, leadsSinceMs, firstMs).some(
+        ({ name }) => name !== server.name,
+      );
       return isDeposed ? { ...ownOutage(server, firstMs, rejoins), fault } : { ...gapAt(firstMs, server), fault };
     });
 
@@ -162,7 +192,14 @@ function leaderGaps(timeline: LogTimeline, losses: readonly DiagnosedLoss[], fau
   const unmeasuredGapAt = (atMs: number, witness: LoggedServer): Sign => {
     const hasAllLogs = servers.filter(({ role }) => role === 'server').length >= Math.max(3, members.length);
     const toMs = refusedUntilMs(witness, atMs, nextTime(starts.get(witness), atMs));
-    return { kind: 'leader', server: hasAllLogs ? null : witness.subject, fromMs: atMs, toMs, end: 'unknown', mayBeBrief: true };
+    return {
+      kind: 'leader',
+      server: hasAllLogs ? null : witness.subject,
+      fromMs: atMs,
+      toMs,
+      end: 'unknown',
+      mayBeBrief: true,
+    };
   };
 
   const electionGaps = (server: LoggedServer, atMs: number): Sign[] => {
@@ -172,16 +209,20 @@ function leaderGaps(timeline: LogTimeline, losses: readonly DiagnosedLoss[], fau
     const gap = logsInfo(server) ? gapAt(atMs, server) : unmeasuredGapAt(atMs, server);
     if (servers.filter((each) => isLooking(each, atMs)).length >= quorum) return [{ ...gap, began }];
 
-    // If the election ends at once, the servers that were down weren't a majority, and the logs just don't mention the rest.
-    const majority = timedOut || gap.toMs - atMs > ELECTION_START_MS ? findLostMajority(timeline, server, atMs, near) : null;
+    // If the election ends at once, the servers that were down weren't a majority, and the logs just don't mention the
+    // rest.
+    const majority =
+      timedOut || gap.toMs - atMs > ELECTION_START_MS ? findLostMajority(timeline, server, atMs, near) : null;
     return majority === null ? [] : [{ ...gap, began, majority }];
   };
+
   const elections = [...starts].flatMap(([server, times]) => times.flatMap((atMs) => electionGaps(server, atMs)));
 
   const lost = losses.map((loss): Sign => {
     const { atMs, witness, sinceMs, began, finding } = loss;
     return { ...gapAt(atMs, witness), fromMs: sinceMs, began, resumesMs: finding.silence?.toMs, loss };
   });
+
   return [...lost, ...stepDowns, ...elections].sort((a, b) => a.fromMs - b.fromMs);
 }
 
@@ -191,7 +232,9 @@ function electionTimes(server: LoggedServer, rejoins: TimesByServer): number[] {
   return server.periods.flatMap(({ state, fromMs }, i) => {
     const before = server.periods[i - 1];
     if (state !== 'looking' || before === undefined || before.state === 'looking' || before.toMs < fromMs) return [];
-    return before.fromMs === server.firstMs || nextTime(rejoins.get(server), before.fromMs - 1) <= fromMs ? [fromMs] : [];
+    return before.fromMs === server.firstMs || nextTime(rejoins.get(server), before.fromMs - 1) <= fromMs
+      ? [fromMs]
+      : [];
   });
 }
 
@@ -201,7 +244,10 @@ function ownOutage(server: LoggedServer, atMs: number, rejoins: TimesByServer): 
   return { kind: 'server', server: server.subject, ...extent(atMs, nextTime(rejoins.get(server), atMs), openUntilMs) };
 }
 
-/** An idle server logs nothing, so its last entry doesn't say when it stopped. A fatal error does, and so do the other servers. */
+/**
+ * An idle server logs nothing, so its last entry doesn't say when it stopped. A fatal error does, and so do the other
+ * servers.
+ */
 function restartSigns(
   restart: DiagnosedRestart,
   servers: readonly LoggedServer[],
@@ -213,16 +259,24 @@ function restartSigns(
   const noticed = servers.map(({ facts }) => between(facts, ({ atMs }) => atMs, fromMs - EXIT_MS, toMs));
   const lastWords = between(faults, ({ quote }) => quote.atMs, fromMs - ABSENCE_MS_MIN, fromMs);
   const stoppedMs = Math.min(
-    ...noticed.map((facts) => facts.find(({ shows, about }) => shows === 'loses' && about === server.name)?.atMs ?? Infinity),
+    ...noticed.map(
+      (facts) => facts.find(({ shows, about }) => shows === 'loses' && about === server.name)?.atMs ?? Infinity,
+    ),
     between(gaps, (gap) => gap.fromMs, fromMs - EXIT_MS, toMs)[0]?.fromMs ?? Infinity,
     lastWords.some((fault) => fault.server === server && fault.match.rule.weight === 'fatal') ? fromMs : Infinity,
   );
 
   const back = ownOutage(server, toMs, rejoins);
-  const span = stoppedMs === Infinity || back.end === 'unknown' ? extent(Math.min(stoppedMs, toMs), Infinity, null) : { fromMs: stoppedMs };
+  const span =
+    stoppedMs === Infinity || back.end === 'unknown'
+      ? extent(Math.min(stoppedMs, toMs), Infinity, null)
+      : { fromMs: stoppedMs };
+
   const own: Sign = { ...back, ...span, restart };
   // By the time that it starts again, the others may long have had a new leader.
-  return wasLeader && stoppedMs < Infinity ? [own, { kind: 'leader', server: null, ...extent(stoppedMs, Infinity, null) }] : [own];
+  return wasLeader && stoppedMs < Infinity
+    ? [own, { kind: 'leader', server: null, ...extent(stoppedMs, Infinity, null) }]
+    : [own];
 }
 
 function faultSigns(fault: Fault, endMs: number): Sign[] {
@@ -238,7 +292,9 @@ function faultSigns(fault: Fault, endMs: number): Sign[] {
 
   const peer = peerOf(match);
   const isDown = keepsServerDown(fault);
-  const isStuck = rule.weight !== 'fatal' && logsInfo(server) && (peer !== null || server.periods.at(-1)?.state !== 'following');
+  const isStuck =
+    rule.weight !== 'fatal' && logsInfo(server) && (peer !== null || server.periods.at(-1)?.state !== 'following');
+
   // Without INFO lines, a server's log shows that it recovered, but not when.
   const recoveredMs = server.role === 'client' || logsInfo(server) ? recoveryMs(fault) : Infinity;
   const span = extent(firstMs, recoveredMs, isDown ? endMs : isStuck ? lastMs : null);
@@ -255,7 +311,9 @@ function peerOf({ rule, groups }: RuleMatch): string | null {
 /** The outage of the follower that parts from its leader, as either of them reports it. */
 function partingSign(fault: Fault, servers: readonly LoggedServer[], rejoins: TimesByServer, arrivals: Arrivals): Sign {
   const { server, match, firstMs } = fault;
-  const own = match.rule.id.startsWith('leader-') ? ownOutage(server, firstMs, rejoins) : dismissalSign(fault, arrivals);
+  const own = match.rule.id.startsWith('leader-')
+    ? ownOutage(server, firstMs, rejoins)
+    : dismissalSign(fault, arrivals);
   if (!isTimeout(fault)) return { ...own, fault };
 
   // A server times out only after a whole syncLimit of silence.

@@ -9,14 +9,21 @@ const EVIDENCE_MAX = 4;
 const ADD_LOGS_ADVICE = "Add the other servers' logs. They show what happened at the other end of the connection.";
 
 /** If some of a rule's entries are `involved` in the outage, its finding quotes only those. */
-export function ruleFindings(sightings: readonly (readonly Episode[])[], involved: ReadonlySet<Fault>, lacksLogs: boolean): Finding[] {
+export function ruleFindings(
+  sightings: readonly (readonly Episode[])[],
+  involved: ReadonlySet<Fault>,
+  lacksLogs: boolean,
+): Finding[] {
   const byRule = new Map<string, Episode[]>();
   const isInvolved = ({ bursts }: Episode): boolean => bursts.some((burst) => involved.has(burst));
-  const preferInvolved = (all: readonly Episode[]): readonly Episode[] => (all.some(isInvolved) ? all.filter(isInvolved) : all);
+  const preferInvolved = (all: readonly Episode[]): readonly Episode[] =>
+    all.some(isInvolved) ? all.filter(isInvolved) : all;
 
   for (const episodes of sightings.map(preferInvolved)) {
-    const worst = episodes.findLast((episode) => !isOver(episode)) ?? episodes.toSorted((a, b) => lengthMs(b) - lengthMs(a))[0];
+    const worst =
+      episodes.findLast((episode) => !isOver(episode)) ?? episodes.toSorted((a, b) => lengthMs(b) - lengthMs(a))[0];
     if (worst === undefined) continue;
+
     const bursts = worst.bursts.filter((burst) => involved.has(burst));
     const { match, quote, text } = joinBursts(bursts, () => false)[0] ?? worst;
     byRule.set(match.rule.id, [...(byRule.get(match.rule.id) ?? []), { ...worst, match, quote, text }]);
@@ -31,10 +38,16 @@ export function ruleFindings(sightings: readonly (readonly Episode[])[], involve
 function findingOf(all: readonly Episode[], quoted: readonly Episode[], lacksLogs: boolean): Finding[] {
   const [first] = quoted;
   if (first === undefined) return [];
+
   const { match, server, quote } = first;
   const { rule } = match;
-  const text = (template: string, seen = first): string => fillTemplate(template, seen.match.groups, seen.server.subject);
-  const repeats = all.reduce((sum, seen) => sum + (text(rule.title, seen) === text(rule.title) ? repeatsOf(seen) : 0), 0);
+  const text = (template: string, seen = first): string =>
+    fillTemplate(template, seen.match.groups, seen.server.subject);
+  const repeats = all.reduce(
+    (sum, seen) => sum + (text(rule.title, seen) === text(rule.title) ? repeatsOf(seen) : 0),
+    0,
+  );
+
   // Harmless entries about other servers or files would only make this one look worse.
   const count = rule.weight === 'harmless' ? repeats : all.reduce((sum, seen) => sum + seen.count, 0);
   const needsLogs = lacksLogs && (rule.ends === 'following' || rule.ends === 'quorum');

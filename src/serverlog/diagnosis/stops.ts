@@ -1,4 +1,7 @@
-/** Finds servers whose process ended. A process that's killed logs nothing, so only its next start, or its closed port, shows that. */
+/**
+ * Finds servers whose process ended. A process that's killed logs nothing, so only its next start, or its closed port,
+ * shows that.
+ */
 import { isContactWith, type LoggedFact } from '../facts.ts';
 import type { LogEvent, TimeSpan } from '../source.ts';
 import {
@@ -57,11 +60,16 @@ function diagnoseRestart(restart: Restart, timeline: LogTimeline): DiagnosedRest
     atMs: toMs,
     isOver: true,
   };
+
   return { ...restart, finding };
 }
 
 /** Returns the server's peers that the logs show to be down at this time. */
-export function findDownServers(server: LoggedServer, atMs: number, timeline: LogTimeline): { name: string; evidence: Evidence[] }[] {
+export function findDownServers(
+  server: LoggedServer,
+  atMs: number,
+  timeline: LogTimeline,
+): { name: string; evidence: Evidence[] }[] {
   return timeline.members.flatMap((name) => {
     const evidence = name === server.name ? null : downEvidence(name, atMs, timeline);
     return evidence === null ? [] : [{ name, evidence }];
@@ -77,6 +85,7 @@ export function downEvidence(name: string, atMs: number, { servers, events }: Lo
     refusal === undefined
       ? null
       : [{ server: refusal.server, text: `Nothing listens on ${name}'s election port.`, quotes: [toQuote(refusal)] }];
+
   const last = server?.sources.at(-1)?.last;
   if (server === undefined || last === undefined) return refused ?? missedEvidence(name, atMs, servers, events);
   if (refusal !== undefined && refusal.atMs < server.firstMs) return refused;
@@ -92,14 +101,20 @@ export function downEvidence(name: string, atMs: number, { servers, events }: Lo
     const isSilent = !logsInfo(server) && !near.some((event) => event.server === name && event.atMs > atMs - EXIT_MS);
     return isSilent ? refused : null;
   }
+
   return [{ server: name, text: `${name}'s log ends.`, quotes: [correctClockSkew(last, server.aheadMs)] }, ...refused];
 }
 
 /**
- * Returns the last sign of a server whose log is missing, if that's a refusal or its end of a connection closing at `atMs`. A running server
- * would have voted since, but only a log that shows votes can tell.
+ * Returns the last sign of a server whose log is missing, if that's a refusal or its end of a connection closing at
+ * `atMs`. A running server would have voted since, but only a log that shows votes can tell.
  */
-function missedEvidence(name: string, atMs: number, servers: readonly LoggedServer[], events: readonly LogEvent[]): Evidence[] | null {
+function missedEvidence(
+  name: string,
+  atMs: number,
+  servers: readonly LoggedServer[],
+  events: readonly LogEvent[],
+): Evidence[] | null {
   const witnesses = servers.filter(({ sources }) => sources.some(({ voteArrivals }) => voteArrivals.size > 0));
   const signs = witnesses.flatMap(({ facts }) => findLastSign(name, facts, atMs + ELECTION_START_MS) ?? []);
   const [latest] = signs.sort((a, b) => b.atMs - a.atMs);
@@ -108,10 +123,15 @@ function missedEvidence(name: string, atMs: number, servers: readonly LoggedServ
   const near = between(events, (event) => event.atMs, latest.atMs, latest.atMs + CLOSING_MS);
   const own = near.filter(({ match }) => `s${match?.groups['sid']}` === name);
   const refusal = own.find(({ match }) => match?.rule.id === 'peer-refuses');
-  const closing = own.find((event) => atMs - CLOSING_MS < event.atMs && event.atMs <= atMs && event.exception?.includes('EOF') === true);
+  const closing = own.find(
+    (event) => atMs - CLOSING_MS < event.atMs && event.atMs <= atMs && event.exception?.includes('EOF') === true,
+  );
   const sign = refusal ?? closing;
-  const what = refusal === undefined ? `${name} closes its election connection` : `Nothing listens on ${name}'s election port`;
-  return sign === undefined ? null : [{ server: sign.server, text: `${what}, and no vote from ${name} follows.`, quotes: [toQuote(sign)] }];
+  const what =
+    refusal === undefined ? `${name} closes its election connection` : `Nothing listens on ${name}'s election port`;
+  return sign === undefined
+    ? null
+    : [{ server: sign.server, text: `${what}, and no vote from ${name} follows.`, quotes: [toQuote(sign)] }];
 }
 
 /** The last contact with the server, or loss of contact, up to this time. */
@@ -123,14 +143,20 @@ function findLastSign(name: string, facts: readonly LoggedFact[], untilMs: numbe
   return undefined;
 }
 
-/** Returns a refusal at the server's election port that shows it down at `atMs`. One from before its last entry shows an earlier absence. */
+/**
+ * Returns a refusal at the server's election port that shows it down at `atMs`. One from before its last entry shows an
+ * earlier absence.
+ */
 function findRefusal(name: string, atMs: number, near: readonly LogEvent[]): LogEvent | undefined {
   const aliveMs = near.findLast((event) => event.server === name && event.atMs < atMs)?.atMs ?? -Infinity;
   const refusals = near.filter(({ match }) => match?.rule.id === 'peer-refuses' && `s${match.groups['sid']}` === name);
   return refusals.find((event) => event.atMs >= atMs - EXIT_MS) ?? refusals.find((event) => event.atMs > aliveMs);
 }
 
-/** Lists the times when a server in a role was replaced by a process that reached an election. One that didn't may be a second copy. */
+/**
+ * Lists the times when a server in a role was replaced by a process that reached an election. One that didn't may be a
+ * second copy.
+ */
 function listRestarts(server: LoggedServer, timeline: LogTimeline): Restart[] {
   const { absences, periods } = server;
   const termEnds = new Set(findLeaderTerms(server).map(({ toMs }) => toMs));
@@ -139,11 +165,15 @@ function listRestarts(server: LoggedServer, timeline: LogTimeline): Restart[] {
     const runsAgain = fromMs <= toMs && toMs <= (periods.at(-1)?.fromMs ?? -Infinity);
     if (!runsAgain) return [];
 
-    // A log may begin too late to show the role, or even the old process. Then its peers have to show that it was running.
+    // A log may begin too late to show the role, or even the old process. Then its peers have to show that it was
+    // running.
     if (before === undefined) {
       const lostMs = i === 0 ? lastDisconnectMs(server, { fromMs, toMs }, timeline) : null;
-      return lostMs === null ? [] : [{ server, fromMs: fromMs === -Infinity ? lostMs : fromMs, toMs, wasLeader: false }];
+      return lostMs === null
+        ? []
+        : [{ server, fromMs: fromMs === -Infinity ? lostMs : fromMs, toMs, wasLeader: false }];
     }
+
     if (before.state === 'looking' || before.fromMs < (absences[i - 1]?.toMs ?? -Infinity)) return [];
 
     const ledFromTheStart = before.state === 'leading' && before.fromMs === server.firstMs;
@@ -152,7 +182,11 @@ function listRestarts(server: LoggedServer, timeline: LogTimeline): Restart[] {
 }
 
 /** When a peer's connection to the server broke during this span, with no contact afterward; null if none did. */
-function lastDisconnectMs({ name }: LoggedServer, { fromMs, toMs }: TimeSpan, { events, servers }: LogTimeline): number | null {
+function lastDisconnectMs(
+  { name }: LoggedServer,
+  { fromMs, toMs }: TimeSpan,
+  { events, servers }: LogTimeline,
+): number | null {
   const broken = between(events, ({ atMs }) => atMs, fromMs - EXIT_MS, toMs).findLast(
     ({ match }) => match?.rule.id === 'election-link-lost' && `s${match.groups['sid']}` === name,
   );

@@ -49,7 +49,14 @@ interface ReaderState {
 }
 
 export function makeLogEntryReader(emit: (entry: ServerLogEntry) => void): LogEntryReader {
-  const reading: ReaderState = { emit, open: new Map(), line: 0, atMs: null, previous: { length: 0, kind: 'other' }, width: 0 };
+  const reading: ReaderState = {
+    emit,
+    open: new Map(),
+    line: 0,
+    atMs: null,
+    previous: { length: 0, kind: 'other' },
+    width: 0,
+  };
   return {
     push: (raw) => {
       reading.line += 1;
@@ -73,12 +80,16 @@ function split(text: string): string[] {
   if (text.length < 200) return [text];
   const [first = '', ...more] = text.split(LOST_LINE_BREAK);
   // What precedes the first entry is a prefix.
-  return more.length > 0 && !/[a-z]{3} |INFO|WARN|ERROR/.test(first) && /^\[?\d/.test(more[0] ?? '') ? more : [first, ...more];
+  return more.length > 0 && !/[a-z]{3} |INFO|WARN|ERROR/.test(first) && /^\[?\d/.test(more[0] ?? '')
+    ? more
+    : [first, ...more];
 }
 
 function takeJson(reading: ReaderState, json: JsonLogLine, prefix: string | null): void {
   const origin = prefix ?? (json.origin || null);
-  const [message = '', ...below] = `${json.message}\n${json.trace}`.split(/\r?\n/).map((line) => unwrapLogLine(line).text);
+  const [message = '', ...below] = `${json.message}\n${json.trace}`
+    .split(/\r?\n/)
+    .map((line) => unwrapLogLine(line).text);
   if (json.level === '' || (parseLogLine(message)?.stamp ?? null) !== null) take(reading, message, origin);
   else {
     const epoch = Number(json.time) * (Number(json.time) < 1e11 ? 1000 : 1);
@@ -90,17 +101,23 @@ function takeJson(reading: ReaderState, json: JsonLogLine, prefix: string | null
   for (const line of below) take(reading, line, origin);
 }
 
-const FRAME = /(?:^|\s)(?:at [\w$./<>@-]+ ?\(|\.\.\. \d+ (?:more|common frames))|^\s*at(?: [\w$./]*)?$|^\d+\. .* @ 0x[\da-f]+/;
+const FRAME =
+  /(?:^|\s)(?:at [\w$./<>@-]+ ?\(|\.\.\. \d+ (?:more|common frames))|^\s*at(?: [\w$./]*)?$|^\d+\. .* @ 0x[\da-f]+/;
 const EXCEPTION =
   /(?:^\s*|Caused by: |Exception in thread ".{0,200}" |(?<=[\s\]:|!])(?=(?:[a-z]\w*\.){2}))((?:(?:[a-z]\w*\.)*[A-Z][\w$]*|java\.lang\.)(?:Exception|Error|Throwable)(?:\$\w+)?(?::.*|\s*$))/;
-/** Lines to ignore: blank lines, horizontal rules, ellipses, the start script's banner, and the configuration that some messages print. */
+/**
+ * Lines to ignore: blank lines, horizontal rules, ellipses, the start script's banner, and the configuration that some
+ * messages print.
+ */
 const FILLER =
   /^[\s.…=_*#[\]-]*$|^(?:ZooKeeper )?JMX enabled by default|^Using config: |^\s*(?:server\.\d+|version|group\.\d+|weight\.\d+)=|^(?:log|text|java|bash|shell|console)$/;
 const LINES_PER_ENTRY_MAX = 40;
 
 function take(reading: ReaderState, text: string, origin: string | null): void {
   const { previous } = reading;
-  const entry = reading.open.get(origin) ?? (origin === null && reading.open.size === 1 ? [...reading.open.values()][0] : undefined);
+  const entry =
+    reading.open.get(origin) ??
+    (origin === null && reading.open.size === 1 ? [...reading.open.values()][0] : undefined);
   const line = /^\s*(?:at |Caused by: |[a-z]+\.[a-z]+\.[\w.$]+:)/.test(text) ? null : parseLogLine(text);
   const isBare = line === null || line.level === '';
   const isFrame = isBare && FRAME.test(text);
@@ -111,7 +128,11 @@ function take(reading: ReaderState, text: string, origin: string | null): void {
   else if (exception !== undefined) {
     if (text.includes('Suppressed: ')) return;
     // A second stack trace, or one after a routine line, was printed on its own.
-    const isNew = entry === undefined || text.includes('Exception in thread "') || (entry.frames.length > 0 && !text.includes('Caused by'));
+    const isNew =
+      entry === undefined ||
+      text.includes('Exception in thread "') ||
+      (entry.frames.length > 0 && !text.includes('Caused by'));
+
     const owner = isNew
       ? beginEntry(reading, { stamp: line?.stamp ?? null, level: 'ERROR', message: '', context: '' }, text, origin)
       : entry;
@@ -129,17 +150,23 @@ function takeText(
   origin: string | null,
   previous: ReaderState['previous'],
 ): void {
-  if (entry !== undefined && rejoinWrappedLine(reading, entry, text, previous))
+  if (entry !== undefined && rejoinWrappedLine(reading, entry, text, previous)) {
     reading.previous = { length: text.length, kind: previous.kind };
-  else if (entry !== undefined && previous.kind !== 'other' && entry.frames.length === 0) entry.extra.push({ line: reading.line, text });
-  else beginEntry(reading, { stamp: null, level: '', message: text.trim(), context: '' }, text, origin);
+  } else if (entry !== undefined && previous.kind !== 'other' && entry.frames.length === 0) {
+    entry.extra.push({ line: reading.line, text });
+  } else beginEntry(reading, { stamp: null, level: '', message: text.trim(), context: '' }, text, origin);
 }
 
 function pushIfRoom(list: string[] | undefined, text: string): void {
   if (list !== undefined && list.length < LINES_PER_ENTRY_MAX) list.push(text);
 }
 
-function beginEntry(reading: ReaderState, { stamp, level, message, context }: LogLine, text: string, origin: string | null): DraftEntry {
+function beginEntry(
+  reading: ReaderState,
+  { stamp, level, message, context }: LogLine,
+  text: string,
+  origin: string | null,
+): DraftEntry {
   const before = reading.open.get(origin);
   if (before !== undefined) reading.emit(before);
   if (stamp !== null) reading.atMs = timeOf(stamp, reading.atMs);
@@ -157,6 +184,7 @@ function beginEntry(reading: ReaderState, { stamp, level, message, context }: Lo
     frames: [],
     extra: [],
   };
+
   reading.open.set(origin, entry);
   return entry;
 }
@@ -171,18 +199,28 @@ const TERMINAL_WIDTHS = [80, 100, 120, 132, 160];
 const WRAPPED_LINE_LENGTHS = { least: 30, most: 250, joinedMost: 2000 };
 
 /** Appends a line to the one before it, if a terminal or a mail program seems to have wrapped it there. */
-function rejoinWrappedLine(reading: ReaderState, entry: DraftEntry, text: string, { length, kind }: ReaderState['previous']): boolean {
+function rejoinWrappedLine(
+  reading: ReaderState,
+  entry: DraftEntry,
+  text: string,
+  { length, kind }: ReaderState['previous'],
+): boolean {
   if (kind === 'other' || length < WRAPPED_LINE_LENGTHS.least || length > WRAPPED_LINE_LENGTHS.most) return false;
   const isCut = length === reading.width || TERMINAL_WIDTHS.includes(length);
   if (kind === 'frame') return isCut || /^\S+\)/.test(text);
+
   if (kind === 'exception') {
     const last = entry.exceptions.at(-1) ?? '';
-    if ((!isCut && length > 80) || (!isCut && length < 60) || last.length > WRAPPED_LINE_LENGTHS.joinedMost) return false;
+    if ((!isCut && length > 80) || (!isCut && length < 60) || last.length > WRAPPED_LINE_LENGTHS.joinedMost) {
+      return false;
+    }
     entry.exceptions.splice(-1, 1, `${last}${isCut ? '' : ' '}${text}`);
     return true;
   }
+
   if (entry.text.length > WRAPPED_LINE_LENGTHS.joinedMost) return false;
-  const isKnown = (line: { readonly message: string } | null): boolean => line !== null && matchPattern(line.message) !== null;
+  const isKnown = (line: { readonly message: string } | null): boolean =>
+    line !== null && matchPattern(line.message) !== null;
   const tight = entry.text + text;
   const spaced = `${entry.text} ${text}`;
   const isUnfinished = !isKnown(entry);
@@ -191,6 +229,7 @@ function rejoinWrappedLine(reading: ReaderState, entry: DraftEntry, text: string
   const joined = known ?? (isCut && isUnfinished ? tight : isOpen ? spaced : null);
   const line = joined === null ? null : parseLogLine(joined);
   if (joined === null || line === null) return false;
+
   if (known === tight) reading.width = length;
   reading.open.set(entry.origin, { ...entry, message: line.message, context: line.context, text: joined });
   return true;

@@ -1,9 +1,15 @@
 /** Splits text that arrives in pieces into lines. */
 
-/** Longer lines are truncated, so that a file without line breaks can't fill the memory. A JSON line may hold a whole stack trace. */
+/**
+ * Longer lines are truncated, so that a file without line breaks can't fill the memory. A JSON line may hold a whole
+ * stack trace.
+ */
 export const LINE_LENGTH_MAX = 32_000;
 
-export function makeLineSplitter(onLine: (line: string) => void): { readonly push: (piece: string) => void; readonly end: () => void } {
+export function makeLineSplitter(onLine: (line: string) => void): {
+  readonly push: (piece: string) => void;
+  readonly end: () => void;
+} {
   let rest = '';
   return {
     push: (piece) => {

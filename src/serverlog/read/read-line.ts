@@ -1,4 +1,7 @@
-/** Finds the time, level, and message of a log line in any layout. The level is the anchor, and the other fields are recognized by their shape. */
+/**
+ * Finds the time, level, and message of a log line in any layout. The level is the anchor, and the other fields are
+ * recognized by their shape.
+ */
 import { findTimestamp, type Timestamp } from './timestamp.ts';
 
 export interface LogLine {
@@ -24,19 +27,27 @@ export function normalizeLogLevel(word: string): string {
 export function parseLogLine(text: string): LogLine | null {
   const found = LEVEL.exec(text);
   if (found === null || found.index > HEAD_MAX) return parseLineWithoutLevel(text);
+
   const head = text.slice(0, found.index);
   const { rest, trailer } = splitTrailer(text.slice(found.index + found[0].length));
   let stamp = findTimestamp(head);
+
   // A wrapper, such as a build tool, may put its own level in front of the line.
-  const inner = /^[\]\s:|-]*\[?\d[\d/-]{7,9}[ T]\d\d:.{0,60}?\b(?:INFO|WARN|ERROR)\b/.test(rest) ? parseLogLine(rest + trailer) : null;
+  const inner = /^[\]\s:|-]*\[?\d[\d/-]{7,9}[ T]\d\d:.{0,60}?\b(?:INFO|WARN|ERROR)\b/.test(rest)
+    ? parseLogLine(rest + trailer)
+    : null;
   if (inner !== null) return inner;
+
   // Without a timestamp, a level in the middle of a sentence is just a word.
   if (stamp === null && /[a-z]{2} [a-z]+ $/i.test(head)) return null;
   let start = fieldsEnd(rest, 0);
   if (stamp === null) {
     const later = findTimestamp(rest.slice(0, start + 32));
-    if (later !== null && later.start <= start + 1) [stamp, start] = [later, fieldsEnd(rest, Math.max(start, later.end))];
+    if (later !== null && later.start <= start + 1) {
+      [stamp, start] = [later, fieldsEnd(rest, Math.max(start, later.end))];
+    }
   }
+
   return makeLogLine(stamp, normalizeLogLevel(found[0]), head + trailer, rest, start);
 }
 
@@ -48,7 +59,8 @@ function parseLineWithoutLevel(text: string): LogLine | null {
 }
 
 /** Kafka's layout puts the logger after the message, and Strimzi's adds the thread. Others append the calling method. */
-const TRAILER = / \((?:[a-z][\w$]*\.)+[A-Z][\w$]*(?::\d+)?\)(?: \[.*\])?\s*$| \| (?:[a-z]\w*\.)+[\w$.<>]+\([\w.:]+\)\s*$/;
+const TRAILER =
+  / \((?:[a-z][\w$]*\.)+[A-Z][\w$]*(?::\d+)?\)(?: \[.*\])?\s*$| \| (?:[a-z]\w*\.)+[\w$.<>]+\([\w.:]+\)\s*$/;
 
 function splitTrailer(text: string): { readonly rest: string; readonly trailer: string } {
   const end = (text.includes(' (') || text.includes(' | ') ? TRAILER.exec(text)?.index : undefined) ?? text.length;
@@ -83,6 +95,7 @@ function fieldsEnd(text: string, from: number): number {
     FIELD.lastIndex = at;
     const next = '[({<'.includes(text[at] ?? ' ') ? groupEnd(text, at) : FIELD.test(text) ? FIELD.lastIndex : at;
     if (next === at) break;
+
     at = next;
     // In ZooKeeper's own layout, the message follows at once.
     if (text.startsWith('] - ', at - 1) && /@[\d?]+$/.test(text.slice(Math.max(0, at - 9), at - 1))) return at + 3;
@@ -99,6 +112,7 @@ function groupEnd(text: string, from: number): number {
     if (text[at] === open) depth += 1;
     else if (text[at] === close && (depth -= 1) === 0) return at + 1 + extraClosers(text, at + 1, close);
   }
+
   return from;
 }
 

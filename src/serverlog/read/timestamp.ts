@@ -27,14 +27,18 @@ const DATES = [
 ];
 const DATE_MAX = 20;
 
-/** The server's own timestamp. Log collectors put theirs in front, so this is the last one, unless only an earlier one has milliseconds. */
+/**
+ * The server's own timestamp. Log collectors put theirs in front, so this is the last one, unless only an earlier one
+ * has milliseconds.
+ */
 export function findTimestamp(text: string): Timestamp | null {
   let best: Timestamp | null = null;
   TIME.lastIndex = 0;
   for (let found = TIME.exec(text); found !== null; found = TIME.exec(text)) {
     const stamp = parseTimestamp(text, found);
-    if (best === null || stamp.isPrecise || !best.isPrecise)
+    if (best === null || stamp.isPrecise || !best.isPrecise) {
       best = stamp.day === null && best !== null ? { ...stamp, day: best.day } : stamp;
+    }
   }
   return best;
 }
@@ -57,11 +61,16 @@ function dateAtEndOf(text: string): { readonly day: number | null; readonly leng
   for (const format of DATES) {
     const found = format.exec(text);
     if (found === null) continue;
+
     const { y = '', m = '', d = '' } = found.groups ?? {};
     const month = Number(m) || MONTHS.indexOf(m.toLowerCase()) + 1;
     const year = Number(y) + (y.length === 2 ? 2000 : 0);
+
     // A date such as 25/12/2024 must have the day first.
-    return { day: month > 12 ? daysSinceEpoch(year, Number(d), month) : daysSinceEpoch(year, month, Number(d)), length: found[0].length };
+    return {
+      day: month > 12 ? daysSinceEpoch(year, Number(d), month) : daysSinceEpoch(year, month, Number(d)),
+      length: found[0].length,
+    };
   }
   return { day: null, length: 0 };
 }

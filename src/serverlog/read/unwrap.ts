@@ -26,9 +26,18 @@ const PREFIXES: readonly RegExp[] = [
 
 // eslint-disable-next-line no-control-regex -- color codes, also as a paste or syslog mangles them, and invisible characters
 const COLORS = /(?:\u001b|\ufffd|\^\[|#033|\\u001b|\\x1b)\[[\d;]*[mK]|\[(?:0|[01];3\d|3\d)m|[\u0000\u200b\ufeff]/g;
-const ENTITIES: Readonly<Record<string, string>> = { '&gt;': '>', '&lt;': '<', '&quot;': '"', '&amp;': '&', '&nbsp;': ' ' };
+const ENTITIES: Readonly<Record<string, string>> = {
+  '&gt;': '>',
+  '&lt;': '<',
+  '&quot;': '"',
+  '&amp;': '&',
+  '&nbsp;': ' ',
+};
 
-/** A line that starts with a date and a time, and has none of these characters, has nothing to remove. Most lines are like that. */
+/**
+ * A line that starts with a date and a time, and has none of these characters, has nothing to remove. Most lines are
+ * like that.
+ */
 const CLEAN = /^\[?\d{4}-\d\d-\d\d [ -"$%'-[\]_a-~]*$/;
 
 export function unwrapLogLine(raw: string): UnwrappedLogLine {
@@ -40,6 +49,7 @@ export function unwrapLogLine(raw: string): UnwrappedLogLine {
     .replace(/[\u00a0\u2007\u202f]/g, ' ')
     .replace(/&(?:gt|lt|quot|amp|nbsp);/g, (entity) => ENTITIES[entity] ?? entity)
     .replace(/^(?:\s{0,8}(?:>|`+|\*\*(?!\*)|<\/?(?:pre|code)>|\{(?:code|noformat)[^}]{0,20}\})){1,8} ?/, '');
+
   if (text.endsWith('`')) text = text.replace(/`{1,3}$/, '');
   let origin: string | null = null;
   for (const prefix of PREFIXES) {
@@ -48,6 +58,7 @@ export function unwrapLogLine(raw: string): UnwrappedLogLine {
     origin ??= found[1] ?? null;
     text = text.slice(found[0].length);
   }
+
   return { text, origin };
 }
 
@@ -77,12 +88,14 @@ export type JsonLogLine = Readonly<Record<keyof typeof FIELDS, string>>;
 export function parseJsonLogLine(text: string): JsonLogLine | null {
   const start = text.indexOf('{"');
   if (!/^[\d\s:.TZ+-]*$/.test(text.slice(0, start)) || start < 0) return null;
+
   const fields = new Map<string, string>();
   try {
     flatten(JSON.parse(text.slice(start).replace(/,$/, '')), '', fields);
   } catch {
     return null;
   }
+
   const get = (name: keyof typeof FIELDS): string => FIELDS[name].flatMap((key) => fields.get(key) ?? [])[0] ?? '';
   const thrown = ['thrown', 'thrown.cause', 'thrown.cause.cause'].flatMap((key) =>
     fields.has(`${key}.name`) ? `${fields.get(`${key}.name`)}: ${fields.get(`${key}.message`) ?? ''}` : [],
@@ -92,11 +105,20 @@ export function parseJsonLogLine(text: string): JsonLogLine | null {
   const thread = get('thread');
   const logger = get('logger');
   if (!FIELDS.message.some((key) => fields.has(key))) return null;
-  return { time, level, thread, logger, message: get('message'), trace: get('trace') || thrown.join('\n'), origin: get('origin') };
+  return {
+    time,
+    level,
+    thread,
+    logger,
+    message: get('message'),
+    trace: get('trace') || thrown.join('\n'),
+    origin: get('origin'),
+  };
 }
 
 function flatten(value: unknown, path: string, into: Map<string, string>): void {
   if (typeof value === 'string' || typeof value === 'number') into.set(path, String(value));
-  else if (typeof value === 'object' && value !== null && path.length < 40)
+  else if (typeof value === 'object' && value !== null && path.length < 40) {
     for (const [key, inner] of Object.entries(value)) flatten(inner, path === '' ? key : `${path}.${key}`, into);
+  }
 }

@@ -3,13 +3,16 @@ import { guessProtocolFromLength, type LogRule } from './rule.ts';
 
 const CONNECTION =
   /Session 0x\w+ for se|Socket error occurred|Unable to open socket to|ClientCnxn|SendThread|StaticHostProvider|future isn't success|zk retcode=|Connection dropped: /;
-const SERVER = /(?:for se(?:r)?ver|Socket error occurred:|open socket to|Socket(?= \[)) \[?(?!null)(?<address>[^\s,]*[^\s,:\]])/;
-const SILENCE = /Client session timed out, have not heard from server in (?<ms>\d+) ?ms for session ?(?:id)? ?(?<session>0x\w+)?/;
+const SERVER =
+  /(?:for se(?:r)?ver|Socket error occurred:|open socket to|Socket(?= \[)) \[?(?!null)(?<address>[^\s,]*[^\s,:\]])/;
+const SILENCE =
+  /Client session timed out, have not heard from server in (?<ms>\d+) ?ms for session ?(?:id)? ?(?<session>0x\w+)?/;
 const PACKET = /Packet len ?(?<length>-?\d+) is out of range/;
 const UNRESOLVED =
   /UnknownHostException(?:: (?<host>[^\s:]+))?|UnresolvedAddressException|Unable to resolve address: (?<other>\S+)|Unable to canonicalize address (?<third>\S+)/;
 const REFUSED = /Connection refused|ConnectException: (?!.*timed out)/;
-export const CHECK_SERVER = 'Check that the server is running and in a quorum. `echo srvr | nc HOST PORT` should print its mode.';
+export const CHECK_SERVER =
+  'Check that the server is running and in a quorum. `echo srvr | nc HOST PORT` should print its mode.';
 
 export const CLIENT_RULES: readonly LogRule[] = [
   {
@@ -19,7 +22,9 @@ export const CLIENT_RULES: readonly LogRule[] = [
     only: ({ length }) => guessProtocolFromLength(Number(length)) !== undefined,
     derive: ({ length }) => ({ protocol: guessProtocolFromLength(Number(length)) }),
     title: '{who} receives {protocol} instead of a ZooKeeper reply',
-    steps: ['Check the port in the connect string. It must be the clientPort, or the secureClientPort if the client uses TLS.'],
+    steps: [
+      'Check the port in the connect string. It must be the clientPort, or the secureClientPort if the client uses TLS.',
+    ],
   },
   {
     id: 'reply-too-large',
@@ -27,7 +32,9 @@ export const CLIENT_RULES: readonly LogRule[] = [
     when: PACKET,
     title: '{who} drops its connection because a reply of {length} bytes exceeds its jute.maxbuffer',
     why: 'The usual reason is getChildren on a znode with very many children.',
-    steps: ['Raise -Djute.maxbuffer on the client above {length}. Then reduce the number of children or the size of the value.'],
+    steps: [
+      'Raise -Djute.maxbuffer on the client above {length}. Then reduce the number of children or the size of the value.',
+    ],
   },
   {
     id: 'client-too-old-for-java',
@@ -122,7 +129,9 @@ export const CLIENT_RULES: readonly LogRule[] = [
     derive: (_, { timeoutMs }) => ({ timeout: String(timeoutMs) }),
     title: '{who} was paused: it noticed only after {ms} ms that the server was silent',
     why: 'A running client gives up after two thirds of its session timeout of {timeout} ms, so this process was not running.',
-    steps: ['Find out why the client paused. Check its GC log, swap activity, and whether its VM or laptop was suspended.'],
+    steps: [
+      'Find out why the client paused. Check its GC log, swap activity, and whether its VM or laptop was suspended.',
+    ],
     scenario: 'basics/session-expiry',
   },
   {
@@ -132,7 +141,9 @@ export const CLIENT_RULES: readonly LogRule[] = [
     when: SILENCE,
     title: '{who} disconnects after hearing nothing from its server for {ms} ms',
     why: 'A client waits two thirds of its session timeout. A longer wait means that the client itself was paused. Otherwise, the server or the network stalled.',
-    steps: ["Check for pauses on both sides. Look at the client's GC log, and at the server's log for slow fsyncs and elections."],
+    steps: [
+      "Check for pauses on both sides. Look at the client's GC log, and at the server's log for slow fsyncs and elections.",
+    ],
     scenario: 'basics/client-moves',
   },
   {
@@ -143,7 +154,9 @@ export const CLIENT_RULES: readonly LogRule[] = [
     explains: ['session-expired'],
     title: '{who} abandons its session because Curator has had no connection for a whole session timeout',
     why: "Curator decided this on its own. The servers can keep the old session's ephemeral znodes for a full timeout after they return.",
-    steps: ['Expect those znodes to outlive the start of the new session, and wait until they are deleted before creating them again.'],
+    steps: [
+      'Expect those znodes to outlive the start of the new session, and wait until they are deleted before creating them again.',
+    ],
   },
   {
     id: 'session-expired',
@@ -206,7 +219,9 @@ export const CLIENT_RULES: readonly LogRule[] = [
     weight: 'symptom',
     when: /Exception: KeeperErrorCode = NoNode for (?<path>\S+)/,
     title: "{who} asks for {path}, which doesn't exist",
-    steps: ['Check the path and the chroot in the connect string. Make sure that the code that creates this znode has run.'],
+    steps: [
+      'Check the path and the chroot in the connect string. Make sure that the code that creates this znode has run.',
+    ],
   },
   {
     id: 'znode-exists',

@@ -11,8 +11,8 @@ const LEARNER = /Unexpected exception (?:in LearnerHandler|causing shutdown)/;
 const address = (groups: CaptureGroups): CaptureGroups => ({ address: groups['address'] ?? groups['other'] });
 
 /**
- * Guesses who connected, from the first four of the eight bytes that the server read as an ID. A client starts with the length of its
- * connect request.
+ * Guesses who connected, from the first four of the eight bytes that the server read as an ID. A client starts with the
+ * length of its connect request.
  */
 function identifyCaller({ id = '0' }: CaptureGroups): CaptureGroups {
   const length = Math.floor(Number(id) / 0x1_0000_0000);
@@ -41,7 +41,9 @@ const election: readonly LogRule[] = [
     isHarm: ({ caller }) => caller === CLIENT_CALLER,
     title: "Something that isn't a ZooKeeper server connects to {who}'s election port",
     why: 'No server has the ID {id}. That number is just the first bytes that the caller sent[[, which look like {caller}]].',
-    steps: ['Point clients, health checks, and scanners at the client port. Only servers should reach the election port.'],
+    steps: [
+      'Point clients, health checks, and scanners at the client port. Only servers should reach the election port.',
+    ],
   },
   {
     id: 'unknown-server',
@@ -55,7 +57,9 @@ const election: readonly LogRule[] = [
     weight: 'cause',
     when: /We got a connection request from a server with our own ID/,
     title: '{who} is contacted by a server that has the same ID',
-    steps: ["Check every myid and server.N line. Either two servers share an ID, or another server's address leads back to this one."],
+    steps: [
+      "Check every myid and server.N line. Either two servers share an ID, or another server's address leads back to this one.",
+    ],
   },
   {
     id: 'bad-election-message',
@@ -101,7 +105,9 @@ const election: readonly LogRule[] = [
     and: CHANNEL,
     title: "{who} gets no answer from s{sid}'s election port ({address})",
     why: 'Either a firewall is dropping the packets, that host is down, or the address is wrong.',
-    steps: ['Check the host, firewalls, and security groups. The quorum and election ports must be open between all servers.'],
+    steps: [
+      'Check the host, firewalls, and security groups. The quorum and election ports must be open between all servers.',
+    ],
   },
   {
     id: 'peer-refuses',
@@ -143,7 +149,9 @@ const election: readonly LogRule[] = [
     when: /(?<error>Connection refused|[Cc]onnect(?:ion)? timed out|No route to host)/,
     and: /QuorumCnxManager\.(?:connectOne|initiateConnection)/,
     title: "{who} can't reach a peer's election port ({error})",
-    steps: ['The line above this stack trace names the peer. Check that it is running, and that its server.N line is right.'],
+    steps: [
+      'The line above this stack trace names the peer. Check that it is running, and that its server.N line is right.',
+    ],
   },
   {
     id: 'election-link-lost',
@@ -162,7 +170,9 @@ const election: readonly LogRule[] = [
     only: ({ ms }) => Number(ms) >= 25_600,
     title: '{who} is stuck in an election',
     why: 'Its notification timeout has grown to {ms} ms, so it has gone a long time without a majority that agrees on a leader.',
-    steps: ['Check that it can reach a majority. Those servers must be running, and the election ports must be open in both directions.'],
+    steps: [
+      'Check that it can reach a majority. Those servers must be running, and the election ports must be open in both directions.',
+    ],
   },
   {
     id: 'election-stalled',
@@ -237,7 +247,9 @@ const following: readonly LogRule[] = [
     only: ({ frame }, { isSyncing }) => frame !== undefined || isSyncing,
     title: '{who} times out while synchronizing with the leader',
     why: 'Until a follower is in sync, the limit is initLimit × tickTime.',
-    steps: ["Raise initLimit if the snapshot is large. Also check the leader's log for pauses, and the bandwidth between the two."],
+    steps: [
+      "Raise initLimit if the snapshot is large. Also check the leader's log for pauses, and the bandwidth between the two.",
+    ],
     scenario: 'failures/long-absence',
   },
   {
@@ -283,9 +295,16 @@ const following: readonly LogRule[] = [
     weight: 'cause',
     when: /Committing (?:zxid )?(?<zxid>\w+) (?:but next pending txn|without seeing txn)/,
     title: "{who} is told to commit {zxid}, which isn't its next pending transaction",
-    steps: ['Restart the server so that it synchronizes again. Then compare the data directories with `zablab inspect`.'],
+    steps: [
+      'Restart the server so that it synchronizes again. Then compare the data directories with `zablab inspect`.',
+    ],
   },
-  { id: 'first-proposal', weight: 'harmless', when: /Got zxid 0x\w+ expected 0x1\b|Got zxid 0x\w+00000001 expected/, title: '' },
+  {
+    id: 'first-proposal',
+    weight: 'harmless',
+    when: /Got zxid 0x\w+ expected 0x1\b|Got zxid 0x\w+00000001 expected/,
+    title: '',
+  },
   {
     id: 'proposal-gap',
     weight: 'symptom',
@@ -298,7 +317,9 @@ const following: readonly LogRule[] = [
     weight: 'likely',
     when: /First packet should have been NEWLEADER|is not FOLLOWERINFO or OBSERVERINFO|Missing signature|Got unexpected packet from leader/,
     title: '{who} receives an unexpected packet on a quorum connection',
-    steps: ['Check the server.N lines. The quorum port comes first and the election port second, and neither may be the client port.'],
+    steps: [
+      'Check the server.N lines. The quorum port comes first and the election port second, and neither may be the client port.',
+    ],
   },
 ];
 
@@ -321,7 +342,9 @@ const leading: readonly LogRule[] = [
     when: /Timeout while waiting for epoch to be acked by quorum/,
     title: "{who} wins the election, but its followers don't ack the new epoch within initLimit",
     why: 'Its quorum port works, because it proposes an epoch only after a quorum has connected. Each follower saves that epoch before it acks.',
-    steps: ["Look for slow disks, pauses, or large data in the followers' logs. If they only need more time, raise initLimit."],
+    steps: [
+      "Look for slow disks, pauses, or large data in the followers' logs. If they only need more time, raise initLimit.",
+    ],
   },
   {
     id: 'followers-not-synced',
@@ -340,7 +363,9 @@ const leading: readonly LogRule[] = [
     when: /Not sufficient followers synced|reason: Only \d+ followers, need/,
     title: '{who} steps down because it has lost its quorum',
     why: 'Too many followers disconnected or were silent for syncLimit × tickTime.',
-    steps: ['Check that the followers were running. If they all left at once, look at this server and its network first.'],
+    steps: [
+      'Check that the followers were running. If they all left at once, look at this server and its network first.',
+    ],
     scenario: 'failures/leader-in-minority',
   },
   {
@@ -393,7 +418,13 @@ const leading: readonly LogRule[] = [
     title: '{who} gets a port check on its quorum port[[ from {host}]]',
     why: 'The caller closed the connection without identifying itself, so no follower was lost.',
   },
-  { id: 'quorum-port-probe-closed', weight: 'harmless', when: /\* GOODBYE /, only: (_, { isProbe }) => isProbe, title: '' },
+  {
+    id: 'quorum-port-probe-closed',
+    weight: 'harmless',
+    when: /\* GOODBYE /,
+    only: (_, { isProbe }) => isProbe,
+    title: '',
+  },
   {
     id: 'follower-silent',
     weight: 'weak',

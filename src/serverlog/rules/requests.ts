@@ -16,14 +16,17 @@ export const REQUEST_RULES: readonly LogRule[] = [
     derive: ({ length }) => ({ protocol: guessProtocolFromLength(Number(length)) }),
     title: '{who} receives {protocol} on its plaintext client port[[ from {address}]]',
     why: "The length {length} is just the first four bytes that the caller sent. It isn't a large request.",
-    steps: ['Point the caller at the right port. HTTP belongs on the AdminServer or metrics port, and TLS on secureClientPort.'],
+    steps: [
+      'Point the caller at the right port. HTTP belongs on the AdminServer or metrics port, and TLS on secureClientPort.',
+    ],
   },
   {
     id: 'request-too-large',
     weight: 'cause',
     when: LENGTH,
     details: /jute\.maxbuffer=(?<limit>\d+)/,
-    title: '{who} rejects a request of {length} bytes[[ from {address}]] because it exceeds jute.maxbuffer[[ ({limit})]]',
+    title:
+      '{who} rejects a request of {length} bytes[[ from {address}]] because it exceeds jute.maxbuffer[[ ({limit})]]',
     why: 'It may be a large value, a large multi, or the watches that a client restores when it reconnects.',
     steps: ['Make the request smaller, or raise jute.maxbuffer. Use the same value on every server and client.'],
   },
@@ -149,7 +152,9 @@ export const REQUEST_RULES: readonly LogRule[] = [
     when: /Received packet at server of unknown type (?<type>-?\d+)|Invalid OpCode: |KeeperErrorCode = Unimplemented/,
     title: "A client uses an operation that the server doesn't support[[ (type {type})]]",
     why: 'The client library is newer than the server, or the feature is turned off.',
-    steps: ['Match the versions. Curator 3 and later expect ZooKeeper 3.5 or later, and TTL znodes need extendedTypesEnabled=true.'],
+    steps: [
+      'Match the versions. Curator 3 and later expect ZooKeeper 3.5 or later, and TTL znodes need extendedTypesEnabled=true.',
+    ],
   },
   {
     id: 'wrong-session-password',

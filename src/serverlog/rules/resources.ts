@@ -1,4 +1,7 @@
-/** Rules for when the JVM or the operating system runs out of a resource. These exceptions explain any message that they follow. */
+/**
+ * Rules for when the JVM or the operating system runs out of a resource. These exceptions explain any message that they
+ * follow.
+ */
 import type { LogRule } from './rule.ts';
 
 export const RESOURCE_RULES: readonly LogRule[] = [
@@ -8,7 +11,9 @@ export const RESOURCE_RULES: readonly LogRule[] = [
     when: /OutOfMemoryError: [Uu]nable to create (?:new )?native thread/,
     title: "{who} can't create more threads",
     why: 'The operating system refused a new thread. This is a process limit or a thread leak, not a full heap.',
-    steps: ["Check the limits. Look at `ulimit -u` and the container's PID limit, and take a thread dump to see which threads pile up."],
+    steps: [
+      "Check the limits. Look at `ulimit -u` and the container's PID limit, and take a thread dump to see which threads pile up.",
+    ],
   },
   {
     id: 'out-of-native-memory',
@@ -35,7 +40,9 @@ export const RESOURCE_RULES: readonly LogRule[] = [
     weight: 'fatal',
     when: /OutOfMemoryError/,
     title: '{who} runs out of memory',
-    steps: ["Check the JVM's memory limits. A heap dump (-XX:+HeapDumpOnOutOfMemoryError) shows what was using the memory."],
+    steps: [
+      "Check the JVM's memory limits. A heap dump (-XX:+HeapDumpOnOutOfMemoryError) shows what was using the memory.",
+    ],
   },
   {
     id: 'disk-full',
@@ -90,7 +97,9 @@ export const RESOURCE_RULES: readonly LogRule[] = [
     when: /(?:Could not find or load main class|ClassNotFoundException:) org\.apache\.zookeeper\.(?:server\.quorum\.QuorumPeerMain|ZooKeeperMain)/,
     title: "Java can't find ZooKeeper's classes",
     why: 'Since 3.5.5, the archive without "-bin" in its name contains only source code.',
-    steps: ['Install the binary distribution. Download apache-zookeeper-VERSION-bin.tar.gz. If you already have it, check CLASSPATH.'],
+    steps: [
+      'Install the binary distribution. Download apache-zookeeper-VERSION-bin.tar.gz. If you already have it, check CLASSPATH.',
+    ],
   },
   {
     id: 'class-missing',
@@ -99,7 +108,9 @@ export const RESOURCE_RULES: readonly LogRule[] = [
     and: /^(?![^]*(?:Unable to load jetty|log4j JMX|log4j\.jmx))[^]*(?:zookeeper|curator|exiting abnormally)/i,
     title: "{who} can't load {name}",
     why: "A library is missing from the classpath, or two libraries' versions don't match.",
-    steps: ['Check the classpath. Look for a missing JAR, or for several versions of ZooKeeper, Curator, or their dependencies.'],
+    steps: [
+      'Check the classpath. Look for a missing JAR, or for several versions of ZooKeeper, Curator, or their dependencies.',
+    ],
   },
   {
     id: 'jvm-pause',

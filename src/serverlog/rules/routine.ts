@@ -56,4 +56,9 @@ const MESSAGES = [
   'No snapshot found, but there are log entries\\. This should only',
 ];
 
-export const ROUTINE_RULE: LogRule = { id: 'routine', weight: 'harmless', when: new RegExp(`^(?:${MESSAGES.join('|')})`), title: '' };
+export const ROUTINE_RULE: LogRule = {
+  id: 'routine',
+  weight: 'harmless',
+  when: new RegExp(`^(?:${MESSAGES.join('|')})`),
+  title: '',
+};

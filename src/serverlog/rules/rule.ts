@@ -2,6 +2,7 @@
 
 /**
  * How well a match explains an incident, best first. A `symptom` is the root cause only if it is the outage itself.
+ *
  * - `fatal`: the process can't start or continue.
  * - `cause`: a definite fault.
  * - `likely`: something failed, and the entry narrows down why.
@@ -14,6 +15,7 @@ export type RuleWeight = (typeof RULE_WEIGHTS)[number];
 
 /**
  * How far the harm of an entry reaches.
+ *
  * - `request`: one request fails, and the caller stays connected.
  * - `connection`: one caller can't connect or stay connected, which may cost it its session.
  * - `server`: the process that logs it may stop working, or drop out of the quorum.
@@ -45,8 +47,8 @@ export interface RuleContext {
 export type CaptureGroups = Readonly<Record<string, string | undefined>>;
 
 /**
- * In the texts, `{who}` is the server or client, `{name}` is a named group of one of the expressions, and `[[...]]` is left out unless all its values
- * are known. The diagnosis adds `{follower}` from a later entry.
+ * In the texts, `{who}` is the server or client, `{name}` is a named group of one of the expressions, and `[[...]]` is
+ * left out unless all its values are known. The diagnosis adds `{follower}` from a later entry.
  */
 export interface LogRule {
   readonly id: string;
@@ -54,8 +56,8 @@ export interface LogRule {
   /** Needed only if it differs from that of the other rules in the file, which `reachOf` in match.ts gives. */
   readonly reach?: Reach;
   /**
-   * Must match the message or its exceptions, which are on separate lines. It's tried on every warning, so a leading wildcard, which is
-   * slow, belongs in `details`.
+   * Must match the message or its exceptions, which are on separate lines. It's tried on every warning, so a leading
+   * wildcard, which is slow, belongs in `details`.
    */
   readonly when: RegExp;
   /** Must also match. It additionally sees the thread, the logger, and the stack frames. */
@@ -70,9 +72,15 @@ export interface LogRule {
   readonly canPass?: boolean;
   /** Rules whose entries, in the same log and at about the same time, only repeat this problem or follow from it. */
   readonly explains?: readonly string[];
-  /** The outage that the entry reports: a leader has lost its quorum, a follower and its leader have parted, or a session is gone. */
+  /**
+   * The outage that the entry reports: a leader has lost its quorum, a follower and its leader have parted, or a
+   * session is gone.
+   */
   readonly ends?: 'quorum' | 'following' | 'session';
-  /** For an entry that may be logged although nobody was refused and nothing stopped. Without harm, it's never the root cause. */
+  /**
+   * For an entry that may be logged although nobody was refused and nothing stopped. Without harm, it's never the root
+   * cause.
+   */
   readonly isHarm?: (groups: CaptureGroups) => boolean;
   /** Whether the entry shows that data was lost or has diverged. */
   readonly losesData?: boolean;
@@ -94,7 +102,10 @@ export const RESYNC_ADVICE =
 export const JOIN_ADVICE =
   'Give every server the same server.N lines (ZOO_SERVERS in Docker). `srvr` should then report leader or follower, not standalone. Their data has diverged, so back it up and choose which copy to keep first.';
 
-/** Names the protocol whose first four bytes ZooKeeper has read as a length; undefined if the number could be a real length. */
+/**
+ * Names the protocol whose first four bytes ZooKeeper has read as a length; undefined if the number could be a real
+ * length.
+ */
 export function guessProtocolFromLength(length: number): string | undefined {
   const bytes = [24, 16, 8, 0].map((shift) => (length >>> shift) & 0xff);
   const text = String.fromCharCode(...bytes);

@@ -86,7 +86,9 @@ export const SECURITY_RULES: readonly LogRule[] = [
     weight: 'cause',
     when: /no cipher suites in common|No appropriate protocol|alert: (?:protocol_version|handshake_failure)|No available authentication scheme/,
     title: "{who} and its peer can't agree on TLS parameters",
-    steps: ['Compare ssl.protocol, ssl.enabledProtocols, and ssl.ciphersuites on both sides. Also check that the server has a key store.'],
+    steps: [
+      'Compare ssl.protocol, ssl.enabledProtocols, and ssl.ciphersuites on both sides. Also check that the server has a key store.',
+    ],
   },
   {
     id: 'tls-failed',
@@ -132,7 +134,9 @@ export const SECURITY_RULES: readonly LogRule[] = [
     weight: 'cause',
     when: /digest response format violation|not found in list of DIGEST-MD5|No password found for user|cannot acquire password for/,
     title: '{who} rejects a SASL user name or password',
-    steps: ["Compare the JAAS files. The client's username and password must match a user_NAME entry in the server's section."],
+    steps: [
+      "Compare the JAAS files. The client's username and password must match a user_NAME entry in the server's section.",
+    ],
   },
   {
     id: 'sasl-fips',
@@ -188,7 +192,9 @@ export const SECURITY_RULES: readonly LogRule[] = [
     weight: 'likely',
     when: /Client failed to SASL authenticate|due to SASL authentication failure|SASL authentication (?:with Zookeeper Quorum member )?failed|Authentication failed for (?:scheme|session)|KeeperErrorCode = AuthFailed|saslToken is null/,
     title: "Authentication fails, according to {who}'s log",
-    steps: ['Compare the mechanism and credentials on the client and the server. The log on the other side may give the reason.'],
+    steps: [
+      'Compare the mechanism and credentials on the client and the server. The log on the other side may give the reason.',
+    ],
   },
   {
     id: 'no-auth',

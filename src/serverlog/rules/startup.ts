@@ -4,7 +4,8 @@ import type { LogRule } from './rule.ts';
 const IN_USE = /Address (?:already )?in use|Only one usage of each socket address/;
 const PORT =
   /(?:bind to (?:port )?|listening to address |ListenerHandler-)(?:\S*:)?(?<port>\d{2,5})\b(?![.\d])|\/[\d.]+:(?<listener>\d+):QuorumCnxManager/;
-const LISTENING = /while listening|Couldn't bind|Leader failed to init|exiting abnormally|Listener|CnxnFactory|zookeeper/i;
+const LISTENING =
+  /while listening|Couldn't bind|Leader failed to init|exiting abnormally|Listener|CnxnFactory|zookeeper/i;
 const OWN_ADDRESS =
   "Fix this server's own server.N line. It must name an address of this host or container, not a NAT, service, or public address. Alternatively, set quorumListenOnAllIPs=true.";
 
@@ -17,7 +18,9 @@ export const STARTUP_RULES: readonly LogRule[] = [
     title: "{who} can't start because its myid file is missing",
     why: 'A member of an ensemble reads its ID from the file myid in dataDir.[[ It looked for {path}.]]',
     derive: ({ path }) => ({ path: path === 'myid' ? undefined : path }),
-    steps: ["Create myid in dataDir. It must contain only the N of this server's server.N line, and its name must have no extension."],
+    steps: [
+      "Create myid in dataDir. It must contain only the N of this server's server.N line, and its name must have no extension.",
+    ],
   },
   {
     id: 'myid-not-a-number',
@@ -31,7 +34,9 @@ export const STARTUP_RULES: readonly LogRule[] = [
     weight: 'fatal',
     when: /My id (?<id>-?\d+) not in the peer list/,
     title: '{who} has myid {id}, but its configuration has no server.{id} line',
-    steps: ['Make the two agree. Correct myid (ZOO_MY_ID in Docker), or add server.{id} to the configuration of every server.'],
+    steps: [
+      'Make the two agree. Correct myid (ZOO_MY_ID in Docker), or add server.{id} to the configuration of every server.',
+    ],
   },
   {
     id: 'config-missing',
@@ -40,14 +45,18 @@ export const STARTUP_RULES: readonly LogRule[] = [
     details: /(?<path>\S{1,300}) file is missing/,
     and: /Config|Invalid/,
     title: "{who} can't find its configuration file {path}",
-    steps: ['Create the file or correct the path. A new installation has only conf/zoo_sample.cfg, which you can copy to conf/zoo.cfg.'],
+    steps: [
+      'Create the file or correct the path. A new installation has only conf/zoo_sample.cfg, which you can copy to conf/zoo.cfg.',
+    ],
   },
   {
     id: 'setting-missing',
     weight: 'fatal',
     when: /(?<name>dataDir|clientPort|secureClientPort|tickTime|initLimit|syncLimit) is not set/,
     title: "{who} can't start because {name} isn't set",
-    steps: ['Add {name} to the configuration. Check that the server reads the file you expect. `zablab serve --check zoo.cfg` tests it.'],
+    steps: [
+      'Add {name} to the configuration. Check that the server reads the file you expect. `zablab serve --check zoo.cfg` tests it.',
+    ],
   },
   {
     id: 'bad-server-line',
@@ -74,7 +83,9 @@ export const STARTUP_RULES: readonly LogRule[] = [
     when: /NumberFormatException: For input string: (?<text>".{0,100}")/,
     and: /Invalid config|Invalid arguments|QuorumPeerConfig/,
     title: "{who}'s configuration has {text} where a number is required",
-    steps: ['Correct the value. A comment on the same line counts as part of the value. `zablab serve --check zoo.cfg` tests the file.'],
+    steps: [
+      'Correct the value. A comment on the same line counts as part of the value. `zablab serve --check zoo.cfg` tests the file.',
+    ],
   },
   {
     id: 'admin-server-skipped',
@@ -86,7 +97,9 @@ export const STARTUP_RULES: readonly LogRule[] = [
     details: /port (?<port>\d+)[^]*Address (?:already )?in use/,
     title: '{who} runs without its AdminServer[[ because port {port} is already in use]]',
     why: 'A member of an ensemble works without it, but health checks that use it will fail.',
-    steps: ['Move or disable the AdminServer. Check admin.serverAddress and admin.serverPort, or set admin.enableServer=false.'],
+    steps: [
+      'Move or disable the AdminServer. Check admin.serverAddress and admin.serverPort, or set admin.enableServer=false.',
+    ],
   },
   {
     id: 'admin-port-in-use',
@@ -95,7 +108,9 @@ export const STARTUP_RULES: readonly LogRule[] = [
     and: /AdminServer|jetty/i,
     details: /port (?<port>\d+)/,
     title: "{who} can't start its AdminServer because its port[[ ({port})]] is already in use",
-    steps: ['Move or disable the AdminServer. Set admin.serverPort to a free port (the default is 8080), or set admin.enableServer=false.'],
+    steps: [
+      'Move or disable the AdminServer. Set admin.serverPort to a free port (the default is 8080), or set admin.enableServer=false.',
+    ],
   },
   {
     id: 'port-in-use',
@@ -170,7 +185,9 @@ export const STARTUP_RULES: readonly LogRule[] = [
     when: /(?<what>Log directory has snapshot files|Snapshot directory has log files)/,
     title: "{who}'s dataDir and dataLogDir don't match the files in them",
     why: 'The settings were swapped, or dataLogDir was added or changed without moving the files.',
-    steps: ['Move the files. With the server stopped, put log.* in dataLogDir/version-2 and snapshot.* in dataDir/version-2.'],
+    steps: [
+      'Move the files. With the server stopped, put log.* in dataLogDir/version-2 and snapshot.* in dataDir/version-2.',
+    ],
   },
   {
     id: 'metrics-provider',

@@ -1,7 +1,8 @@
 /** Problems with snapshots, transaction logs, and epoch files. */
 import { RESYNC_ADVICE, type LogRule } from './rule.ts';
 
-const LOADING = /Unable to load database|problem reading snap|FileTxnLog|FileSnap|FileTxnSnapLog|loadDataBase|readTxnBytes/;
+const LOADING =
+  /Unable to load database|problem reading snap|FileTxnLog|FileSnap|FileTxnSnapLog|loadDataBase|readTxnBytes/;
 
 export const STORAGE_RULES: readonly LogRule[] = [
   {
@@ -66,7 +67,10 @@ export const STORAGE_RULES: readonly LogRule[] = [
     and: /^(?![^]*(?:QuorumPacket|Learner|following the leader))[^]*(?:Unable to load database|problem reading snap|FileTxnLog|FileSnap|loadDataBase)/,
     title: "{who} can't read its own data because a record claims to be {length} bytes long",
     why: 'The record is larger than jute.maxbuffer, or the file is corrupt. Changing digest.enabled between starts can have the same effect.',
-    steps: ['If the length is plausible, raise jute.maxbuffer above it. Use the same value on every server.', RESYNC_ADVICE],
+    steps: [
+      'If the length is plausible, raise jute.maxbuffer above it. Use the same value on every server.',
+      RESYNC_ADVICE,
+    ],
   },
   {
     id: 'unknown-transaction',
@@ -98,7 +102,10 @@ export const STORAGE_RULES: readonly LogRule[] = [
     when: /Transaction log: (?<path>.{1,300}) has invalid magic number/,
     title: "{who} can't start because {path} has no valid header",
     why: 'The file is corrupt, was zeroed by a crash, or is something else with a name that starts with "log.".',
-    steps: ['Check the file with `zablab inspect`. If it holds no transactions, move it out of the directory.', RESYNC_ADVICE],
+    steps: [
+      'Check the file with `zablab inspect`. If it holds no transactions, move it out of the directory.',
+      RESYNC_ADVICE,
+    ],
   },
   {
     id: 'empty-log',
@@ -107,7 +114,9 @@ export const STORAGE_RULES: readonly LogRule[] = [
     and: /FileTxnIterator\.inStreamCreated|FileHeader\.deserialize[^]*FileTxnLog/,
     title: "{who} can't start because one of its transaction logs is empty",
     why: 'A full disk or a crash left a log file without a header.',
-    steps: ['Move the empty log file aside. It is usually the newest log.* in version-2. Check for free disk space, then restart.'],
+    steps: [
+      'Move the empty log file aside. It is usually the newest log.* in version-2. Check for free disk space, then restart.',
+    ],
     bug: 'ZOOKEEPER-2332',
   },
   {
@@ -181,7 +190,9 @@ export const STORAGE_RULES: readonly LogRule[] = [
     only: ({ ms }, { syncLimitMs }) => Number(ms) >= (syncLimitMs ?? 10_000),
     title: "{who}'s disk stalled: an fsync took {ms} ms",
     why: 'Writes wait for the fsync, and a stall this long can end sessions and break the quorum.',
-    steps: ['Give dataLogDir a fast disk of its own. Check what else was using the disk, and whether the volume is throttled.'],
+    steps: [
+      'Give dataLogDir a fast disk of its own. Check what else was using the disk, and whether the volume is throttled.',
+    ],
   },
   {
     id: 'fsync-slow',
@@ -190,7 +201,9 @@ export const STORAGE_RULES: readonly LogRule[] = [
     when: /fsync-ing the write ahead log in \S+ took (?<ms>\d+) ?ms/,
     title: "{who}'s disk is slow: an fsync took {ms} ms",
     why: 'Every write waits for an fsync.',
-    steps: ['Give dataLogDir a fast disk of its own. Check what else was using the disk, and whether the volume is throttled.'],
+    steps: [
+      'Give dataLogDir a fast disk of its own. Check what else was using the disk, and whether the volume is throttled.',
+    ],
   },
   {
     id: 'snapshot-slow',

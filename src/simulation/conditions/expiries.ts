@@ -25,15 +25,21 @@ export function listExpiries(ensemble: Ensemble, clients: readonly string[] | nu
 
   const nodes = ensemble.clients.flatMap(({ name, node }) => (clients.includes(name) ? node : []));
   const sessions = clients.flatMap((client) => clientFacts(ensemble, client).sessions);
-  return expiries.filter(({ session, client }) => sessions.includes(session) || (client !== null && nodes.includes(client)));
+  return expiries.filter(
+    ({ session, client }) => sessions.includes(session) || (client !== null && nodes.includes(client)),
+  );
 }
 
 export function describeExpiries(ensemble: Ensemble, condition: ExpiryCondition, bindings: NameBindings): string {
   const clients = condition.clients === null ? null : clientsInCondition(ensemble, condition.clients, bindings);
   if (clients?.length === 0) return describeNobody(ensemble, condition.clients ?? '');
+
   const expiries = listExpiries(ensemble, clients);
   if (expiries.length === 0) return `no session${clients === null ? '' : ` of ${joinFirstFew(clients)}`} has expired`;
+
   const names = makeNameLookup(ensemble);
-  const owners = new Set(expiries.map(({ session, client }) => (client === null ? names.holder(session) : names.node(client))));
+  const owners = new Set(
+    expiries.map(({ session, client }) => (client === null ? names.holder(session) : names.node(client))),
+  );
   return `${pluralize(expiries.length, 'session')} of ${joinFirstFew([...owners])} ${expiries.length === 1 ? 'has' : 'have'} expired`;
 }

@@ -1,9 +1,9 @@
+import { faultEffectOf } from '../../actions/action-effect.ts';
+import type { Action } from '../../actions/action.ts';
 /** The condition `new leader`: a leader has been established since the last fault. */
 import { establishedLeader } from '../../actions/server-ref.ts';
 import { peek } from '../../base/parts.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
-import type { Action } from '../../actions/action.ts';
-import { faultEffectOf } from '../../actions/action-effect.ts';
 
 /** Returns the epoch of the established leader; 0 for none. */
 export function leaderEpoch(ensemble: Ensemble): number {

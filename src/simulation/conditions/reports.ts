@@ -11,7 +11,9 @@ const LISTED_CLIENTS_MAX = 10;
 
 export function reportHolds(ensemble: Ensemble, condition: ReportCondition, bindings: NameBindings): boolean {
   const clients = findClients(ensemble, condition, bindings);
-  const { length } = clients.filter(({ node }) => matches(condition, reportedValue(reportAt(ensemble.world, node), condition.name)));
+  const { length } = clients.filter(({ node }) =>
+    matches(condition, reportedValue(reportAt(ensemble.world, node), condition.name)),
+  );
   const { count } = condition;
   return count === null ? length > 0 && length === clients.length : length >= count.min && length <= count.max;
 }
@@ -28,7 +30,9 @@ function describeClient(ensemble: Ensemble, { name, node }: ClientHandle, key: s
   const report = reportAt(ensemble.world, node);
   const value = reportedValue(report, key);
   if (value !== undefined) return `${name} reports ${key} ${value}`;
-  return report.length === 0 ? `${name} reports nothing` : `${name} reports no ${key}, only ${report.map(([each]) => each).join(', ')}`;
+  return report.length === 0
+    ? `${name} reports nothing`
+    : `${name} reports no ${key}, only ${report.map(([each]) => each).join(', ')}`;
 }
 
 function findClients(ensemble: Ensemble, { nodes }: ReportCondition, bindings: NameBindings): ClientHandle[] {

@@ -25,7 +25,10 @@ export function allConditionsHold(context: RunContext, conditions: readonly RunC
 
 export function runConditionHolds(context: RunContext, condition: RunCondition): boolean {
   if (condition.is === 'violated') return countViolations(context, condition.property) > 0;
-  return conditionHolds(context.ensemble, condition, { bindings: context.bound, oldEpoch: context.monitor.outcome.oldEpoch });
+  return conditionHolds(context.ensemble, condition, {
+    bindings: context.bound,
+    oldEpoch: context.monitor.outcome.oldEpoch,
+  });
 }
 
 /** Null counts those of every invariant. */

@@ -1,10 +1,10 @@
 /** `stop` only begins a shutdown, so a script line that needs the server to be down waits for it. */
 import type { Action } from '../../actions/action.ts';
+import { endsAllFaults } from '../../actions/note.ts';
 import { isShuttingDown } from '../../actions/verbs/stop.ts';
+import { lacksCorrection } from '../../base/corrections.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import type { Scenario, ScriptLine } from '../../scenario/parse-scenario.ts';
-import { endsAllFaults } from '../../actions/note.ts';
-import { lacksCorrection } from '../../base/corrections.ts';
 
 export function awaitsShutdown({ world, servers }: Ensemble, actions: readonly Action[]): boolean {
   return actions.some((action) => servers.some(({ node }) => needsDown(action, node) && isShuttingDown(world, node)));
@@ -17,6 +17,8 @@ function needsDown(action: Action, node: number): boolean {
 /** A counterexample repeats each action at the moment that a search chose, so its lines don't wait. */
 export function isReplayedLine({ document }: Scenario, { at }: ScriptLine): boolean {
   const { traceHash, traceVersion, expect = [] } = document;
-  if (traceHash !== undefined && (traceVersion === undefined || lacksCorrection(traceVersion, 'shutdown-wait'))) return true;
+  if (traceHash !== undefined && (traceVersion === undefined || lacksCorrection(traceVersion, 'shutdown-wait'))) {
+    return true;
+  }
   return at !== undefined && expect.some((each) => 'violates' in each);
 }

@@ -1,4 +1,7 @@
-/** A condition is true, false, or unreadable, as in Kleene's three-valued logic. Only a true one ends a wait or passes a check. */
+/**
+ * A condition is true, false, or unreadable, as in Kleene's three-valued logic. Only a true one ends a wait or passes a
+ * check.
+ */
 
 export type Truth = 'true' | 'false' | 'unreadable';
 
@@ -12,7 +15,10 @@ export function negate(truth: Truth): Truth {
   return OPPOSITES[truth];
 }
 
-/** Returns whether something is true of every item. One false item settles that, and without items there's nothing to read. */
+/**
+ * Returns whether something is true of every item. One false item settles that, and without items there's nothing to
+ * read.
+ */
 export function readEach<T>(items: readonly T[], read: (item: T) => Truth): Truth {
   let result: Truth = items.length === 0 ? 'unreadable' : 'true';
 

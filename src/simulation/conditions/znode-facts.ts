@@ -13,17 +13,21 @@ import { clientRefAt } from '../../ensemble/memory.ts';
 import { makeNameLookup } from '../../ensemble/names.ts';
 import { matchesPath } from '../../ensemble/request-pattern.ts';
 import { isInRange, NOBODY, type Condition, type ZnodeFact } from '../../scenario/condition.ts';
+import { sessionHex } from '../../zookeeper/server/session-id.ts';
 import { childrenOf, nodeAt } from '../../zookeeper/server/tree/data-tree.ts';
 import { childPath } from '../../zookeeper/server/tree/path.ts';
 import { isEphemeral, type Znode } from '../../zookeeper/server/tree/znode.ts';
-import { sessionHex } from '../../zookeeper/server/session-id.ts';
 
 export type FactCondition = Extract<Condition, { readonly is: 'fact' }>;
 export type Ownership = Extract<ZnodeFact, { readonly clients: string }>;
 type OwnFact = Exclude<ZnodeFact, Ownership>;
 
 /** A znode that has `*` in its own path takes precedence over the pattern, if it exists or the script creates it. */
-export function existingPaths({ world: { parts }, spec }: Ensemble, { refs }: ServerHandle, path: string): Iterable<string> {
+export function existingPaths(
+  { world: { parts }, spec }: Ensemble,
+  { refs }: ServerHandle,
+  path: string,
+): Iterable<string> {
   if (nodeAt(parts, refs, path) !== null) return [path];
   return isPathPattern(path) && spec.literalPaths?.includes(path) !== true ? matchingPaths(parts, refs, path) : [];
 }
@@ -34,7 +38,12 @@ export function dataAt({ world }: Ensemble, { refs }: ServerHandle, path: string
 }
 
 /** As with `=`, a pattern needs a match, and the fact must hold for each. */
-export function factHolds(ensemble: Ensemble, { path, fact }: FactCondition, server: ServerHandle, bindings: NameBindings): boolean {
+export function factHolds(
+  ensemble: Ensemble,
+  { path, fact }: FactCondition,
+  server: ServerHandle,
+  bindings: NameBindings,
+): boolean {
   if ('clients' in fact) return ownershipHolds(ensemble, server, path, fact, bindings);
   const znodes = znodesAt(ensemble, server, path);
   return znodes.length > 0 && znodes.every((znode) => isTrueOf(ensemble, server, znode, fact));
@@ -48,12 +57,19 @@ export function describeFact(ensemble: Ensemble, { path, fact }: FactCondition, 
 }
 
 /** The ephemeral znode whose owner counts; null if there's none. */
-export function findOwnedZnode(ensemble: Ensemble, { refs }: ServerHandle, path: string, { about }: Ownership): Znode | null {
+export function findOwnedZnode(
+  ensemble: Ensemble,
+  { refs }: ServerHandle,
+  path: string,
+  { about }: Ownership,
+): Znode | null {
   const { parts } = ensemble.world;
   const own = nodeAt(parts, refs, path);
   if (own !== null && isEphemeral(own)) return own;
   if (own !== null && about === 'owner') return null;
-  const lowest = own !== null || isPathPattern(path) ? lowestChild(parts, refs, own === null ? path : `${own.path}/*`) : null;
+
+  const lowest =
+    own !== null || isPathPattern(path) ? lowestChild(parts, refs, own === null ? path : `${own.path}/*`) : null;
   return lowest === null ? null : nodeAt(parts, refs, lowest);
 }
 
@@ -72,7 +88,9 @@ export function childPaths({ world }: Ensemble, { refs }: ServerHandle, parent: 
 }
 
 function znodesAt(ensemble: Ensemble, server: ServerHandle, path: string): Znode[] {
-  return [...existingPaths(ensemble, server, path)].flatMap((each) => nodeAt(ensemble.world.parts, server.refs, each) ?? []);
+  return [...existingPaths(ensemble, server, path)].flatMap(
+    (each) => nodeAt(ensemble.world.parts, server.refs, each) ?? [],
+  );
 }
 
 function childNames({ world }: Ensemble, { refs }: ServerHandle, { path }: Znode): readonly string[] {
@@ -87,7 +105,8 @@ function isTrueOf(ensemble: Ensemble, server: ServerHandle, znode: Znode, fact: 
       return isInRange(znode.children.length, fact.range);
     case 'children': {
       const children = childNames(ensemble, server, znode);
-      const isIt = (name: string, child: string): boolean => matchesPath(name, name.startsWith('/') ? `${znode.path}/${child}` : child);
+      const isIt = (name: string, child: string): boolean =>
+        matchesPath(name, name.startsWith('/') ? `${znode.path}/${child}` : child);
       const hasEach = fact.names.every((name) => children.some((child) => isIt(name, child)));
       return hasEach && (!fact.isAll || children.every((child) => fact.names.some((name) => isIt(name, child))));
     }
@@ -95,7 +114,9 @@ function isTrueOf(ensemble: Ensemble, server: ServerHandle, znode: Znode, fact: 
       return isEphemeral(znode) !== fact.not;
     case 'other-data':
       // Otherwise quotes alone would make the condition true.
-      return ![fact.data, fact.data.replace(/^(["'])(.*)\1$/, '$2')].includes(dataAt(ensemble, server, znode.path || '/'));
+      return ![fact.data, fact.data.replace(/^(["'])(.*)\1$/, '$2')].includes(
+        dataAt(ensemble, server, znode.path || '/'),
+      );
     default:
       return unreachable(fact);
   }
@@ -105,14 +126,24 @@ function describeZnode(ensemble: Ensemble, server: ServerHandle, znode: Znode, {
   if (about === 'version') return `has version ${znode.version}`;
   if (about === 'ephemeral') return isEphemeral(znode) ? 'is ephemeral' : "isn't ephemeral";
   if (about === 'other-data') return `= ${truncateText(dataAt(ensemble, server, znode.path || '/'))}`;
+
   const children = childNames(ensemble, server, znode).toSorted(compareText);
-  return children.length === 0 ? 'has no children' : `has ${pluralize(children.length, 'child', 'children')} (${joinFirstFew(children)})`;
+  return children.length === 0
+    ? 'has no children'
+    : `has ${pluralize(children.length, 'child', 'children')} (${joinFirstFew(children)})`;
 }
 
-function ownershipHolds(ensemble: Ensemble, server: ServerHandle, path: string, fact: Ownership, bindings: NameBindings): boolean {
+function ownershipHolds(
+  ensemble: Ensemble,
+  server: ServerHandle,
+  path: string,
+  fact: Ownership,
+  bindings: NameBindings,
+): boolean {
   const owned = findOwnedZnode(ensemble, server, path, fact);
   if (meansNobody(ensemble, fact)) return (owned === null) !== fact.not;
   if (owned === null) return fact.not && znodesAt(ensemble, server, path).length > 0;
+
   const owner = JSON.stringify(clientOfSession(ensemble, owned.ephemeralOwner));
   const named = clientRefsOf(ensemble, fact.clients, bindings).flatMap((ref) => resolveSessionRefs(ensemble, ref));
   const isNamed = named.some((client) => JSON.stringify(client) === owner);
@@ -124,16 +155,22 @@ function isStillWaiting(ensemble: Ensemble, { ephemeralOwner }: Znode, path: str
   const { world } = ensemble;
   const owner = clientOfSession(ensemble, ephemeralOwner);
   if (owner === null || !('node' in owner)) return false;
+
   const { sequences } = peek(world.parts, clientRefAt(world, owner.node));
   return sequences.some(({ command }) => (command.op === 'lock' || command.op === 'elect') && command.path === path);
 }
 
 function describeOwnership(ensemble: Ensemble, server: ServerHandle, path: string, fact: Ownership): string {
   const owned = findOwnedZnode(ensemble, server, path, fact);
-  if (owned === null) return `${path} isn't ephemeral${fact.about === 'holder' ? ', and has no ephemeral child' : ', so it has no owner'}`;
+  if (owned === null) {
+    return `${path} isn't ephemeral${fact.about === 'holder' ? ', and has no ephemeral child' : ', so it has no owner'}`;
+  }
+
   const owner = clientOfSession(ensemble, owned.ephemeralOwner);
   const isFormer = owner === null || ('session' in owner && ensemble.outside === null);
-  const who = isFormer ? `an abandoned session (${sessionHex(owned.ephemeralOwner)})` : describeClient(owner, makeNameLookup(ensemble));
+  const who = isFormer
+    ? `an abandoned session (${sessionHex(owned.ephemeralOwner)})`
+    : describeClient(owner, makeNameLookup(ensemble));
   const isWaiting = fact.about === 'holder' && isStillWaiting(ensemble, owned, path);
   return `${who} owns ${owned.path}${isWaiting ? ", but doesn't know yet that it's first in line" : ''}`;
 }

@@ -1,20 +1,19 @@
 /** Plays a whole lesson without a reader: every step, with the solution of each challenge. */
 
-import { bugsOfStep, listLessonAnswers, startsWithoutBugs } from '../../scenario/lesson/beats.ts';
 import type { LessonBeat } from '../../scenario/document.ts';
+import { bugsOfStep, listLessonAnswers, startsWithoutBugs } from '../../scenario/lesson/beats.ts';
 import type { Scenario } from '../../scenario/parse-scenario.ts';
-import { bindBeatNames } from './evaluate-beat.ts';
-
+import { parseConditions } from '../../scenario/run-condition.ts';
+import { allConditionsHold, runContextOf } from '../conditions/run-conditions.ts';
 import { openRun, type RunOptions } from '../run-scenario.ts';
 import type { ScenarioSimulation } from '../scenario-checker.ts';
 import { advanceSimulation, openWithCheckpoints, type AdvanceLimits } from '../simulation.ts';
+import { bindBeatNames } from './evaluate-beat.ts';
 import { correctAnswerIndex, describeWait, setupStep, type StepHost } from './play-step.ts';
-import { playCheckedStep } from './verdict.ts';
-import { describeWrongAnswers } from './wrong-answers.ts';
 import { findSampleProblem, playSampleAnswers, type SampleResult } from './sample-answers.ts';
 import { beforeLines, hostStep, untilDecided, type HostedRun } from './simulation-host.ts';
-import { parseConditions } from '../../scenario/run-condition.ts';
-import { allConditionsHold, runContextOf } from '../conditions/run-conditions.ts';
+import { playCheckedStep } from './verdict.ts';
+import { describeWrongAnswers } from './wrong-answers.ts';
 
 export interface StepResult {
   /** Text of the correct answer; null if the step asks nothing. */
@@ -51,6 +50,7 @@ export function* checkLesson(scenario: Scenario, given: RunOptions): Generator<S
     bound: [],
     begun: [],
   };
+
   const conditions = begin === undefined ? [] : parseConditions(begin);
   const hasBegun = (): boolean => allConditionsHold(runContextOf(run.simulation), conditions);
   if (!hasBegun()) advanceSimulation(run.simulation, { until: Infinity, events: BEGIN_EVENTS_MAX, stops: hasBegun });
@@ -58,6 +58,7 @@ export function* checkLesson(scenario: Scenario, given: RunOptions): Generator<S
     yield { answer: null, problem: `the lesson never begins, because "${begin}" never holds` };
     return;
   }
+
   run.time = run.simulation.ensemble.world.now;
   for (const beat of beats) {
     const result = checkStep(run, beat);
@@ -79,14 +80,19 @@ function checkStep(run: LessonRun, beat: LessonBeat): StepResult {
     repeatRun(run, { until: time });
     run.time = time;
   }
+
   const setupProblem = playToEnd(hostOf(run, setupStep(beat)));
   if (setupProblem !== null) return { answer: null, problem: `its setup ${setupProblem}` };
+
   run.begun.push(run.simulation.ensemble.world.events);
   run.bound = bindBeatNames(run.simulation.ensemble, beat, run.bound);
   const host = hostOf(run, beat);
   const samples = playSampleAnswers(host);
   const problem = playToEnd(host);
-  if (problem !== null) return { answer: null, problem: `${beat.goal === undefined ? 'it' : 'its solution ("do")'} ${problem}` };
+  if (problem !== null) {
+    return { answer: null, problem: `${beat.goal === undefined ? 'it' : 'its solution ("do")'} ${problem}` };
+  }
+
   const answer = listLessonAnswers(beat)[correctAnswerIndex(host)]?.text ?? null;
   return {
     answer,

@@ -21,7 +21,11 @@ export function findFailedTest(host: StepHost): Loss | null {
 }
 
 /** The actions at which the fault is tried. Null stands for the end of the whole answer. */
-function listTargets(host: StepHost, test: FaultTest, actions: readonly ReaderAction[]): readonly (ReaderAction | null)[] {
+function listTargets(
+  host: StepHost,
+  test: FaultTest,
+  actions: readonly ReaderAction[],
+): readonly (ReaderAction | null)[] {
   const condition = test.while;
   if (condition !== undefined) {
     // Only the last such moment counts, so a slip that the reader has corrected by then does no harm.
@@ -49,11 +53,20 @@ function playTest(original: StepHost, name: string, test: FaultTest, action: Rea
     else lines.push(line);
     awaitReplies(lead, action.verb);
   }
+
   const { goal, lost = [] } = test;
-  const host = hostStep(run, { say: name, do: lines, lost, ...(goal === undefined ? { until: WATCH_TIME } : { goal }) });
+  const host = hostStep(run, {
+    say: name,
+    do: lines,
+    lost,
+    ...(goal === undefined ? { until: WATCH_TIME } : { goal }),
+  });
+
   const status = playStep(host, beforeLines(host), untilDecided(host));
-  const problem = status.problems[0] ?? (status.todo > 0 && host.history.loss === null ? describeWait(host, status) : null);
+  const problem =
+    status.problems[0] ?? (status.todo > 0 && host.history.loss === null ? describeWait(host, status) : null);
   if (problem === null && status.isOver && host.history.loss === null) return null;
+
   const clicks = run.simulation.log.flatMap(({ behind, after, at, written }) =>
     written === undefined || behind < event ? [] : [{ after, at, line: written }],
   );

@@ -1,5 +1,12 @@
-/** Plays one step of a lesson: performs its lines, waits where they say so, and stops at its end. The page and the command share this. */
+import { actionsForLine } from '../../actions/line.ts';
+import { isShuttingDown } from '../../actions/verbs/stop.ts';
+/**
+ * Plays one step of a lesson: performs its lines, waits where they say so, and stops at its end. The page and the
+ * command share this.
+ */
 import { parseDuration } from '../../base/duration.ts';
+import type { LessonBeat } from '../../scenario/document.ts';
+import { InputError } from '../../scenario/input-error.ts';
 import {
   beatDurationUs,
   FALLBACK_ANSWER_CONDITION,
@@ -8,18 +15,14 @@ import {
   substituteNamesInValue,
   toScriptLineList,
 } from '../../scenario/lesson/beats.ts';
-import type { LessonBeat } from '../../scenario/document.ts';
 import type { StepCondition } from '../../scenario/lesson/step-condition.ts';
-import { InputError } from '../../scenario/input-error.ts';
-import { partHolds, stepConditionHolds, type StepHistory } from './step-history.ts';
 import { splitConditions } from '../../scenario/run-condition.ts';
+import { describeActualState } from '../conditions/actual-state.ts';
 import { type RunContext } from '../conditions/run-conditions.ts';
 import { awaitsShutdown } from '../conditions/shutdown.ts';
-import { actionsForLine } from '../../actions/line.ts';
-import { isShuttingDown } from '../../actions/verbs/stop.ts';
-import type { ScenarioSimulation } from '../scenario-checker.ts';
 import { parseScriptLine } from '../parse-line.ts';
-import { describeActualState } from '../conditions/actual-state.ts';
+import type { ScenarioSimulation } from '../scenario-checker.ts';
+import { partHolds, stepConditionHolds, type StepHistory } from './step-history.ts';
 
 /** The run in which a step plays. It keeps the step's history up to date. */
 export interface StepHost {
@@ -105,8 +108,10 @@ function isAwaitingShutdown({ ensemble, bound }: RunContext, written: WrittenLin
 /** Like `lineTime`, for the end of the step. */
 function endTime({ history, context }: StepHost, since: number): number {
   const { beat, heldSince, startedAt } = history;
-  if (beat.goal !== undefined)
+  if (beat.goal !== undefined) {
     return heldSince === null ? Infinity : Math.max(heldSince, startedAt + (beat.notBefore ?? 0)) + (beat.for ?? 0);
+  }
+
   const span = beatDurationUs(beat);
   if (span !== null) return since + span;
   return stepConditionHolds(history, context(), beat.until ?? '') ? 0 : Infinity;
@@ -115,7 +120,9 @@ function endTime({ history, context }: StepHost, since: number): number {
 /** Returns the problem, if there is one. Client operations are free text, so the lesson's names aren't replaced in them. */
 export function performLine({ context, perform, history }: StepHost, line: WrittenLine): string[] {
   const { ensemble, bound } = context();
-  const names = Object.fromEntries(bound.map(([name, nodes]) => [name, nodes.map((node) => ensemble.world.nodes[node]?.name ?? '')]));
+  const names = Object.fromEntries(
+    bound.map(([name, nodes]) => [name, nodes.map((node) => ensemble.world.nodes[node]?.name ?? '')]),
+  );
   const isOperation = ensemble.clients.some(({ name }) => Object.hasOwn(line, name));
   try {
     perform(JSON.stringify(isOperation ? line : substituteNamesInValue(line, names)));
@@ -148,14 +155,20 @@ export function correctAnswerIndex({ history, context }: StepHost): number {
 export function describeWait(host: StepHost, { todo }: StepPosition): string {
   const { beat, loss, goals } = host.history;
   if (loss !== null) return loss.why;
+
   const lines = toScriptLineList(beat.do);
   const until = lines[lines.length - todo]?.['until'] ?? beat.until;
   const awaited = typeof until === 'string' ? [until] : goals.map(({ when }) => when);
   const unmet = describeUnmet(host, awaited);
-  return unmet.length === 0 ? `"${awaited.flatMap(splitConditions).join(' && ')}" didn't last long enough` : unmet.join(', and ');
+  return unmet.length === 0
+    ? `"${awaited.flatMap(splitConditions).join(' && ')}" didn't last long enough`
+    : unmet.join(', and ');
 }
 
-/** Returns a clause for each part of the step's conditions that's false. `describeReceived` says what a client got instead. */
+/**
+ * Returns a clause for each part of the step's conditions that's false. `describeReceived` says what a client got
+ * instead.
+ */
 export function describeUnmet(
   { history, context }: StepHost,
   conditions: readonly string[],

@@ -31,14 +31,16 @@ export function isReceipt(note: EventNote, { result, from }: Receipt): boolean {
 /** A multi fails as a whole, but each part of a multiread has its own result. */
 function splitBatch(request: Request, reply: OperationResult): (readonly [Request, OperationResult])[] {
   if (request.op !== 'multi' && request.op !== 'multiRead') return [[request, reply]];
-  const results = errorOf(reply) === 'OK' && reply.result !== null && 'results' in reply.result ? reply.result.results : [];
+  const results =
+    errorOf(reply) === 'OK' && reply.result !== null && 'results' in reply.result ? reply.result.results : [];
   return request.ops.map((part, i) => [part, results[i] ?? reply]);
 }
 
 function matchesCommand(from: string, request: Request): boolean {
   if (!from.startsWith(ANY)) return operationText(request).startsWith(from);
   const words = listWords(request);
-  const has = (choices: string): boolean => choices.split('|').some((pattern) => words.some((word) => matchesPath(pattern, word)));
+  const has = (choices: string): boolean =>
+    choices.split('|').some((pattern) => words.some((word) => matchesPath(pattern, word)));
   const [, ...wanted] = from.split(/\s+/);
   return wanted.every((each) => (each.startsWith('!') ? !has(each.slice(1)) : has(each)));
 }

@@ -3,11 +3,11 @@ import { parseDuration } from '../../base/duration.ts';
 import type { ScriptLines } from '../../scenario/document.ts';
 import { toScriptLineList } from '../../scenario/lesson/beats.ts';
 import { listSampleAnswers } from '../../scenario/lesson/challenge.ts';
-import { challengeVerdict, playCheckedStep } from './verdict.ts';
 import { performLine, type StepHost, type StepLimits } from './play-step.ts';
 import { awaitReplies } from './reader-actions.ts';
 import { afterLines, branchRun, hostStep, untilDecided } from './simulation-host.ts';
 import { stepConditionHolds } from './step-history.ts';
+import { challengeVerdict, playCheckedStep } from './verdict.ts';
 
 export interface SampleResult {
   readonly key: 'wrong' | 'right';
@@ -20,7 +20,11 @@ export interface SampleResult {
 
 /** `start` is at the beginning of the challenge, and stays there. */
 export function playSampleAnswers(start: StepHost): SampleResult[] {
-  return listSampleAnswers(start.history.beat).map(({ key, name, lines }) => ({ key, name, ...playAnswer(start, lines) }));
+  return listSampleAnswers(start.history.beat).map(({ key, name, lines }) => ({
+    key,
+    name,
+    ...playAnswer(start, lines),
+  }));
 }
 
 export function findSampleProblem(results: readonly SampleResult[]): string | null {
@@ -54,6 +58,7 @@ function playAnswer(start: StepHost, lines: ScriptLines): Pick<SampleResult, 'ou
       awaitReplies(host, Object.keys(line)[0] ?? '');
     }
   }
+
   if (!isDecided()) play({});
   return isSolved ? { outcome: 'accepted', why: '' } : { outcome: 'rejected', why: describeRejection(host) };
 }

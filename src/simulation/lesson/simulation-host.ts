@@ -1,7 +1,7 @@
 /** Plays steps directly in a simulation, with no page around it. */
 import type { NameBindings } from '../../actions/server-ref.ts';
-import { toScriptLineList } from '../../scenario/lesson/beats.ts';
 import type { LessonBeat } from '../../scenario/document.ts';
+import { toScriptLineList } from '../../scenario/lesson/beats.ts';
 import { parseLiveLine } from '../parse-line.ts';
 import type { ScenarioSimulation } from '../scenario-checker.ts';
 import { advanceSimulation, applyInput, branchSimulation } from '../simulation.ts';
@@ -34,7 +34,8 @@ export function hostStep(run: HostedRun, beat: LessonBeat, earlier?: StepHistory
       run.time = hasRun ? ensemble.world.now : Math.max(run.time, until);
       return hasRun;
     },
-    perform: (line) => void applyInput(simulation, parseLiveLine(ensemble, line, 'lesson'), { at: Math.floor(run.time), written: line }),
+    perform: (line) =>
+      void applyInput(simulation, parseLiveLine(ensemble, line, 'lesson'), { at: Math.floor(run.time), written: line }),
   };
 }
 

@@ -1,17 +1,22 @@
 /** What has happened since a lesson's step began, as far as the step's conditions ask about it. */
 import { notesOf } from '../../actions/note.ts';
+import { resolveNodes } from '../../actions/server-ref.ts';
 import { parseDuration } from '../../base/duration.ts';
-import { listLessonAnswers, toScriptLineList } from '../../scenario/lesson/beats.ts';
-import { listGoals, listLosses, type DescribedCondition } from '../../scenario/lesson/challenge.ts';
+import { pluralize } from '../../base/english.ts';
 import type { ManualAction } from '../../scenario/click.ts';
 import type { LessonBeat } from '../../scenario/document.ts';
-import { parseStepConditions, type PastCondition, type Receipt, type StepCondition } from '../../scenario/lesson/step-condition.ts';
+import { listLessonAnswers, toScriptLineList } from '../../scenario/lesson/beats.ts';
+import { listGoals, listLosses, type DescribedCondition } from '../../scenario/lesson/challenge.ts';
+import {
+  parseStepConditions,
+  type PastCondition,
+  type Receipt,
+  type StepCondition,
+} from '../../scenario/lesson/step-condition.ts';
 import { isMomentary } from '../../scenario/run-condition.ts';
-import { runConditionHolds, type RunContext } from '../conditions/run-conditions.ts';
-import { resolveNodes } from '../../actions/server-ref.ts';
-import { pluralize } from '../../base/english.ts';
 import { errorOf } from '../../zookeeper/client/sequence.ts';
 import type { ErrorCode } from '../../zookeeper/server/protocol.ts';
+import { runConditionHolds, type RunContext } from '../conditions/run-conditions.ts';
 import { znodesConditionHolds } from './compare-znodes.ts';
 import { isReceipt } from './receipts.ts';
 
@@ -21,7 +26,12 @@ export interface Loss {
   /** The last action before this event is the one to undo. */
   readonly event: number;
   /** The run in which the answer fails the test `name`. It leaves the reader's run after `event`. */
-  readonly replay?: { readonly name: string; readonly event: number; readonly clicks: readonly ManualAction[]; readonly until: number };
+  readonly replay?: {
+    readonly name: string;
+    readonly event: number;
+    readonly clicks: readonly ManualAction[];
+    readonly until: number;
+  };
 }
 
 /** A client, and its latest result since it was last given a command. */
@@ -59,12 +69,14 @@ export function beginStepHistory(beat: LessonBeat, context: RunContext): StepHis
     ...[...goals, ...losses, ...listLessonAnswers(beat)].map(({ when }) => when),
     ...toScriptLineList(beat.do).map((line) => line['until']),
   ];
+
   const conditions = new Map(
     texts.flatMap((text) => {
       const parsed = typeof text === 'string' && parseDuration(text) === null ? parseStepConditions(text) : null;
       return parsed === null ? [] : [[String(text), parsed] as const];
     }),
   );
+
   const watched = [...conditions.values()].flat().filter((each) => each.is === 'past');
   const { now, events } = context.ensemble.world;
   const history = { beat, goals, losses, conditions, watched, from: events, startedAt: now, seen: new Set<string>() };
@@ -75,19 +87,31 @@ export function beginStepHistory(beat: LessonBeat, context: RunContext): StepHis
 export function observeStepEvent(history: StepHistory, context: RunContext): void {
   const { record } = context.ensemble.world;
   for (const note of notesOf(record)) {
-    if (note.type === 'client-returned')
-      history.lastCommands = history.lastCommands.map((last) => (last.node === record.node ? { ...last, error: errorOf(note) } : last));
+    if (note.type === 'client-returned') {
+      history.lastCommands = history.lastCommands.map((last) =>
+        last.node === record.node ? { ...last, error: errorOf(note) } : last,
+      );
+    }
     if (note.type !== 'acted') continue;
     const { action } = note;
-    if (action.type === 'invoke')
-      history.lastCommands = [{ node: action.node, error: 'OK' }, ...history.lastCommands.filter(({ node }) => node !== action.node)];
-    else if (note.applied) history.moves++;
+    if (action.type === 'invoke') {
+      history.lastCommands = [
+        { node: action.node, error: 'OK' },
+        ...history.lastCommands.filter(({ node }) => node !== action.node),
+      ];
+    } else if (note.applied) history.moves++;
   }
+
   observeState(history, context, true);
   const { moves = Infinity } = history.beat;
   if (history.moves <= moves) return;
+
   // Undoing only the last move would leave the reader with none.
-  history.loss ??= { why: `You only have ${pluralize(moves, 'move')}, so plan them before you begin.`, event: history.from };
+  history.loss ??= {
+    why: `You only have ${pluralize(moves, 'move')}, so plan them before you begin.`,
+    event: history.from,
+  };
+
   history.heldSince = null;
 }
 
@@ -99,6 +123,7 @@ function observeState(history: StepHistory, context: RunContext, isOwnEvent: boo
     if (!after.every((part) => partHolds(history, context, part))) continue;
     if (what.is === 'got' ? hasReceived(context, what) : runConditionHolds(context, what)) seen.add(key);
   }
+
   const holds = ({ when }: DescribedCondition): boolean => stepConditionHolds(history, context, when);
   const lost = history.loss === null ? losses.find(holds) : undefined;
   if (lost !== undefined) history.loss = { why: lost.text, event: context.ensemble.world.events };
@@ -121,6 +146,7 @@ export function partHolds({ seen }: StepHistory, context: RunContext, part: Step
 function hasReceived({ ensemble, bound }: RunContext, receipt: Receipt): boolean {
   const { record } = ensemble.world;
   return (
-    notesOf(record).some((note) => isReceipt(note, receipt)) && resolveNodes(ensemble, receipt.client, bound, 'all').includes(record.node)
+    notesOf(record).some((note) => isReceipt(note, receipt)) &&
+    resolveNodes(ensemble, receipt.client, bound, 'all').includes(record.node)
   );
 }

@@ -3,8 +3,8 @@ import { formatDuration } from '../../base/duration.ts';
 import { pluralize } from '../../base/english.ts';
 import type { LessonBeat } from '../../scenario/document.ts';
 import { listGoals } from '../../scenario/lesson/challenge.ts';
-import { describeMissingGoal } from './missing-goal.ts';
 import { findFailedTest } from './fault-tests.ts';
+import { describeMissingGoal } from './missing-goal.ts';
 import { playStep, type StepHost, type StepLimits, type StepPosition, type StepStatus } from './play-step.ts';
 import { listReaderActions } from './reader-actions.ts';
 import { afterLines, branchRun, hostStep, untilDecided } from './simulation-host.ts';
@@ -32,6 +32,7 @@ export function playCheckedStep(host: StepHost, start: StepPosition, limits: Ste
   const status = playStep(host, start, limits);
   const loss = status.isOver ? findFailedTest(host) : null;
   if (loss === null) return status;
+
   Object.assign(host.history, { loss, heldSince: null });
   return { ...status, isOver: false };
 }
@@ -45,7 +46,11 @@ export function needsOnlyTime(host: StepHost): boolean {
 export function challengeVerdict(host: StepHost, isSolved: boolean): ChallengeVerdict {
   const { beat, loss, from } = host.history;
   const failedTest = loss?.replay?.name;
-  const item = (text: string, isMet: boolean): ChecklistItem => ({ text, state: isSolved || isMet ? 'met' : 'open', found: '' });
+  const item = (text: string, isMet: boolean): ChecklistItem => ({
+    text,
+    state: isSolved || isMet ? 'met' : 'open',
+    found: '',
+  });
   return {
     checklist: [
       ...listGoals(beat).map(({ text, when }) => checkGoal(host, text, when)),

@@ -34,8 +34,11 @@ function describeReceived(host: StepHost, client: string): string {
       if (note.type === 'client-returned' || note.type === 'client-sequence-done') received.push(describeReply(note));
     }
   });
+
   if (received.length > 0) return `${client} got ${joinFirstFew(received)}`;
 
-  const states = ensemble.clients.filter(({ node }) => nodes.includes(node)).map(({ name }) => describeClientState(ensemble, name));
+  const states = ensemble.clients
+    .filter(({ node }) => nodes.includes(node))
+    .map(({ name }) => describeClientState(ensemble, name));
   return [`${client} got nothing`, ...states].join('; ');
 }

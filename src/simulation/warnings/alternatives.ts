@@ -1,10 +1,10 @@
+import { compareText } from '../../base/text.ts';
 /** Warns about a list after an operation's `expect` that passed, but checks less than it seems to. */
 import type { Scenario, ScriptLine } from '../../scenario/parse-scenario.ts';
 import { adviseOnExpectedResult, RESULT_NAMES, statFieldIn } from '../../scenario/result-match.ts';
 import type { ExpectationResult } from '../outcome.ts';
 import { isNearMiss } from './near-miss.ts';
 import type { RunWarning } from './warning.ts';
-import { compareText } from '../../base/text.ts';
 
 type OperationLine = Extract<ScriptLine, { readonly verb: 'operation' }>;
 
@@ -39,8 +39,13 @@ function describeMisspelledItem({ expect = [], operation }: OperationLine): stri
 
 function describeSplitResult({ expect = [], operation }: OperationLine): string | null {
   const details = expect.filter((item) => !RESULT_NAMES.includes(item));
-  if (details.length > 0 && expect.includes('ok')) return `${ANY_ONE}, and "ok" allows every success, so "${details[0]}" checks nothing`;
-  if (new Set(details.map(statFieldIn)).size > 1) return `${ANY_ONE}, so only one of them had to hold. To check each, give it its own line`;
+  if (details.length > 0 && expect.includes('ok')) {
+    return `${ANY_ONE}, and "ok" allows every success, so "${details[0]}" checks nothing`;
+  }
+
+  if (new Set(details.map(statFieldIn)).size > 1) {
+    return `${ANY_ONE}, so only one of them had to hold. To check each, give it its own line`;
+  }
 
   const areSingleNames = details.length > 1 && details.every((item) => /^[^,=]+$/.test(item));
   if (!LISTINGS.includes(operation.op) || !areSingleNames) return null;

@@ -1,4 +1,7 @@
-/** Finds the caught packet that made a client time out. A script that waits for a reply can be stuck behind its own fault. */
+/**
+ * Finds the caught packet that made a client time out. A script that waits for a reply can be stuck behind its own
+ * fault.
+ */
 import { notesOf } from '../../actions/note.ts';
 import { peek } from '../../base/parts.ts';
 import { truncateText } from '../../base/text.ts';
@@ -17,8 +20,8 @@ import { QUORUM_PORT } from '../../zookeeper/zab/packet.ts';
 import type { RunWarning } from './warning.ts';
 
 /**
- * Whether the latest event is a client's timeout, and the caught packet was keeping its server from answering. The packet must have been on its
- * way before this event, in which the client closes its own connection.
+ * Whether the latest event is a client's timeout, and the caught packet was keeping its server from answering. The
+ * packet must have been on its way before this event, in which the client closes its own connection.
  */
 export function causesClientTimeout(world: World, caught: CaughtNote): boolean {
   const [server] = notesOf(world.record).flatMap((note) =>
@@ -53,7 +56,12 @@ export function blockedRequestWarning(ensemble: Ensemble, { text, place }: Scrip
   const cause = `the network had ${caught.delayUs === null ? 'held' : 'delayed'} ${describeCaughtPacket(caught, names)}`;
   const advice = adviseOnBlockedRequest(caught, names.node(ensemble.world.record.node), names);
   const failure = `"${truncateText(text)}" failed with CONNECTIONLOSS, because ${cause}`;
-  return { kind: 'unchecked-failure', text: `${failure}. ${advice}. If that's intended, add "expect: CONNECTIONLOSS"`, place, cause };
+  return {
+    kind: 'unchecked-failure',
+    text: `${failure}. ${advice}. If that's intended, add "expect: CONNECTIONLOSS"`,
+    place,
+    cause,
+  };
 }
 
 /** Returns sentences without the final period. */

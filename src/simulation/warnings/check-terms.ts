@@ -40,7 +40,9 @@ export function listCheckTerms(scenario: Scenario): CheckTerm[] {
     ...listWrittenConditions(scenario).flatMap(({ text, place }) =>
       conditionTerms(text).map((term) => ({ ...term, place, isInRule: rules.includes(text) })),
     ),
-    ...(document.expect ?? []).flatMap((each, i) => traceTerms(each).map((term) => ({ ...term, place: placeOf(['expect', i]) }))),
+    ...(document.expect ?? []).flatMap((each, i) =>
+      traceTerms(each).map((term) => ({ ...term, place: placeOf(['expect', i]) })),
+    ),
     ...lines.flatMap((line) => alternativeTerms(line).map((term) => ({ ...term, place: line.place }))),
   ];
   // A `repeat` has the same terms in every turn.
@@ -61,7 +63,9 @@ function conditionTerms(text: string): Term[] {
     case 'received':
       return (condition.times === 0) === isDenied ? [] : pathTerms(condition.path);
     case 'node':
-      return condition.exists === isDenied ? [...pathTerms(condition.path), ...dataTerms(condition.path, condition.data)] : [];
+      return condition.exists === isDenied
+        ? [...pathTerms(condition.path), ...dataTerms(condition.path, condition.data)]
+        : [];
     case 'fact':
       return factTerms(condition, isDenied);
     default:
@@ -69,7 +73,10 @@ function conditionTerms(text: string): Term[] {
   }
 }
 
-function reportTerms({ name, value, than, count }: Extract<Condition, { readonly is: 'reports' }>, isDenied: boolean): Term[] {
+function reportTerms(
+  { name, value, than, count }: Extract<Condition, { readonly is: 'reports' }>,
+  isDenied: boolean,
+): Term[] {
   const nameTerm: Term = { source: { is: 'report-name' }, wanted: name, mayBeAbsent: isDenied };
   const needsMatch = (count?.min === 0) === isDenied;
   if (needsMatch) return [nameTerm];
@@ -110,7 +117,10 @@ function alternativeTerms(line: ScriptLine): Term[] {
 
 function traceTerms(expectation: Expectation): Term[] {
   const allowsNone = 'trace' in expectation && matchesCountRange(expectation.times ?? '1+', 0);
-  return [...expectedNotePatterns(expectation).flatMap(nodeTerms), ...(allowsNone ? operandTerms(expectation.trace) : [])];
+  return [
+    ...expectedNotePatterns(expectation).flatMap(nodeTerms),
+    ...(allowsNone ? operandTerms(expectation.trace) : []),
+  ];
 }
 
 function operandTerms(match: NoteMatch): Term[] {

@@ -1,22 +1,22 @@
+import type { Action } from '../../actions/action.ts';
 /** Warnings about a client's settings and its program. */
 import type { EventNote } from '../../actions/note.ts';
-import { formatDuration } from '../../base/duration.ts';
-import type { Ensemble } from '../../ensemble/ensemble.ts';
-import type { Scenario, ScriptLine } from '../../scenario/parse-scenario.ts';
-import type { RunWarning } from './warning.ts';
-import { unknownPeerFailure } from '../../programs/calls.ts';
-import { atLine } from '../../text/narration/programs.ts';
-import type { Action } from '../../actions/action.ts';
 import { isUp } from '../../actions/server-ref.ts';
+import { assert } from '../../base/assert.ts';
+import { formatDuration } from '../../base/duration.ts';
 import { joinFirstFew } from '../../base/english.ts';
 import { peek } from '../../base/parts.ts';
+import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { isQuorumPossible } from '../../ensemble/health.ts';
 import { clientRefAt } from '../../ensemble/memory.ts';
-import { canRoundTrip } from '../../kernel/link-path.ts';
 import { strandedClients } from '../../ensemble/names.ts';
-import { scenarioClients, scenarioServers } from '../ensemble-spec.ts';
-import { assert } from '../../base/assert.ts';
 import { hasEditedSettings } from '../../ensemble/server-program.ts';
+import { canRoundTrip } from '../../kernel/link-path.ts';
+import { unknownPeerFailure } from '../../programs/calls.ts';
+import type { Scenario, ScriptLine } from '../../scenario/parse-scenario.ts';
+import { atLine } from '../../text/narration/programs.ts';
+import { scenarioClients, scenarioServers } from '../ensemble-spec.ts';
+import type { RunWarning } from './warning.ts';
 
 function clientOfEvent({ document }: Scenario, { clients, world }: Ensemble) {
   return document.clients?.[clients.findIndex(({ node }) => node === world.record.node)];
@@ -32,15 +32,22 @@ export function groupOfEvent(scenario: Scenario, ensemble: Ensemble): string {
 export function canConnect(ensemble: Ensemble, node: number): boolean {
   const { world } = ensemble;
   const { servers } = peek(world.parts, clientRefAt(world, node)).hosts;
-  return isQuorumPossible(ensemble) && servers.some((server) => isUp(ensemble, server) && canRoundTrip(world, node, server));
+  return (
+    isQuorumPossible(ensemble) && servers.some((server) => isUp(ensemble, server) && canRoundTrip(world, node, server))
+  );
 }
 
 /** Only a timeout that the scenario asks for counts. */
 export function changedTimeoutWarning(scenario: Scenario, ensemble: Ensemble, grantedMs: number): RunWarning | null {
   const client = clientOfEvent(scenario, ensemble);
   if (client?.timeout === undefined || Math.floor(client.timeout / 1000) === grantedMs) return null;
+
   const { name, group = name, timeout, entry } = client;
-  const advice = grantedMs * 1000 < timeout ? 'Raise maxSessionTimeout (default: 20 ticks)' : 'Lower minSessionTimeout (default: 2 ticks)';
+  const advice =
+    grantedMs * 1000 < timeout
+      ? 'Raise maxSessionTimeout (default: 20 ticks)'
+      : 'Lower minSessionTimeout (default: 2 ticks)';
+
   const where = hasEditedSettings(ensemble.world) ? 'on every server' : 'under "ensemble"';
   return {
     kind: 'timeout-changed',
@@ -49,13 +56,23 @@ export function changedTimeoutWarning(scenario: Scenario, ensemble: Ensemble, gr
   };
 }
 
-/** Drops the warning about a client's earlier timeout when it gets a new one, since a restart may have changed the limits. */
-export function withoutOldTimeout(warnings: readonly RunWarning[], scenario: Scenario, ensemble: Ensemble): readonly RunWarning[] {
-  const client = warnings.length > 0 && hasEditedSettings(ensemble.world) ? clientOfEvent(scenario, ensemble) : undefined;
+/**
+ * Drops the warning about a client's earlier timeout when it gets a new one, since a restart may have changed the
+ * limits.
+ */
+export function withoutOldTimeout(
+  warnings: readonly RunWarning[],
+  scenario: Scenario,
+  ensemble: Ensemble,
+): readonly RunWarning[] {
+  const client =
+    warnings.length > 0 && hasEditedSettings(ensemble.world) ? clientOfEvent(scenario, ensemble) : undefined;
   if (client?.timeout === undefined) return warnings;
 
   const { line, column } = scenario.placeOf(['clients', client.entry, 'timeout']);
-  return warnings.filter(({ kind, place }) => kind !== 'timeout-changed' || place.line !== line || place.column !== column);
+  return warnings.filter(
+    ({ kind, place }) => kind !== 'timeout-changed' || place.line !== line || place.column !== column,
+  );
 }
 
 /** A partition with a single group means to cut off everything else. */
@@ -65,6 +82,7 @@ export function strandedWarning(ensemble: Ensemble, line: ScriptLine, action: Ac
     .filter(({ node, client }) => isUp(ensemble, node) && peek(ensemble.world.parts, client).state !== 'CLOSED')
     .map(({ name }) => name);
   if (names.length === 0) return null;
+
   const groups = line.value.map((group) => `[${group.join(', ')}]`);
   const dropped = line.value.findIndex((group) => group.includes('rest'));
   const text = `the partition leaves out ${joinFirstFew(names)}, who can't reach any server. List every client in a group, or write "partition: [${groups.toSpliced(dropped, 1).join(', ')}]" to keep them with ${groups.at(dropped)}`;
@@ -79,8 +97,10 @@ export function serverOrderWarnings({ document, placeOf }: Scenario): RunWarning
     const client = document.clients?.[i];
     const [first, second] = order.filter((each) => servers.includes(each));
     if (client === undefined || client.shuffle !== undefined || second === undefined) return [];
+
     const isCrowd = group !== undefined && all[i + 1]?.group === group;
     if (!isCrowd && servers.find((each) => order.includes(each)) === first) return [];
+
     const what = isCrowd
       ? `every client of ${group} tries ${first} first`
       : `${name} tries ${first} first, whatever the order of its "servers"`;
@@ -103,16 +123,22 @@ export function unknownPeerWarning(
   if (peer === '' || ensemble.spec.clients.some(({ name }) => name === peer)) return null;
   const client = clientOfEvent(scenario, ensemble);
   if (client === undefined) return null;
+
   const { message } = unknownPeerFailure(
     peer,
     ensemble.spec.clients.map(({ name }) => name),
   );
+
   const text = `a call from ${client.group ?? client.name} failed${atLine(place)}, because ${message}`;
   return { kind: 'unchecked-failure', text, place: scenario.placeOf(['clients', client.entry, 'run']) };
 }
 
 /** A client that's declared as down may be meant to stay so. */
-export function unstartedPrograms({ document, placeOf }: Scenario, { clients, spec }: Ensemble, started: readonly number[]): RunWarning[] {
+export function unstartedPrograms(
+  { document, placeOf }: Scenario,
+  { clients, spec }: Ensemble,
+  started: readonly number[],
+): RunWarning[] {
   return clients.flatMap(({ node, name }, i): RunWarning[] => {
     const client = document.clients?.[i];
     if (client?.run === undefined || spec.clients[i]?.comesLater === true || started.includes(node)) return [];

@@ -14,7 +14,8 @@ export function copiedFaultWarning(world: World, line: ScriptLine, { action, app
   if (restoredAt >= world.now + (line.for ?? Infinity)) return null;
 
   const [faulty, usual] = [networkQuality(world), world.config.network];
-  const copiesLatency = line.value.latency === undefined && action.latencies === faulty.latencies && faulty.latencies !== usual.latencies;
+  const copiesLatency =
+    line.value.latency === undefined && action.latencies === faulty.latencies && faulty.latencies !== usual.latencies;
   const copiesLoss = line.value.loss === undefined && faulty.lossPerMillion !== usual.lossPerMillion;
   if (!copiesLatency && !copiesLoss) return null;
 

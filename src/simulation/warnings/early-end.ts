@@ -1,7 +1,10 @@
-/** Looks past the end of a passing run, and warns about each expectation that holds only because the run ends before a timeout does. */
+import { chaosStateOf } from '../../actions/verbs/chaos.ts';
+/**
+ * Looks past the end of a passing run, and warns about each expectation that holds only because the run ends before a
+ * timeout does.
+ */
 import { formatDuration } from '../../base/duration.ts';
 import { own, peek } from '../../base/parts.ts';
-import { chaosStateOf } from '../../actions/verbs/chaos.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { itemAt } from '../../properties/ghost/chunked-list.ts';
 import { DURATION_DEFAULTS } from '../../scenario/defaults.ts';
@@ -54,7 +57,11 @@ export function earlyEndWarnings(run: Run, { ok }: Pick<RunResult, 'ok'>): RunWa
 function endsByDefault({ scenario, untilUs, entries, ensemble, monitor }: Run): boolean {
   const { world, outside, spec } = ensemble;
   const { traceHash, beats } = scenario.document;
-  const isStaged = traceHash !== undefined || beats !== undefined || scenario.schedule.length + expectedViolations(scenario).length > 0;
+  const isStaged =
+    traceHash !== undefined ||
+    beats !== undefined ||
+    scenario.schedule.length + expectedViolations(scenario).length > 0;
+
   const hasOutsideInput = entries.length > 0 || outside !== null || spec.servers.some(({ isReal }) => isReal === true);
   const isChaotic = chaosStateOf(peek(world.parts, world.driver).timer) !== null;
   if (untilUs !== null || isStaged || hasOutsideInput || isChaotic) return false;
@@ -73,7 +80,10 @@ function findLastingLapses(run: Run): Lapse[] | null {
   return lapses.filter(({ condition }) => underLoad.some((other) => other.condition.text === condition.text));
 }
 
-/** Returns the conditions that are false once the ensemble has settled, or else at the horizon. Null if it can't get that far. */
+/**
+ * Returns the conditions that are false once the ensemble has settled, or else at the horizon. Null if it can't get
+ * that far.
+ */
 function findLapses(run: Run, { stopsWorkloads }: { readonly stopsWorkloads: boolean }): Lapse[] | null {
   const later = openContinuation(run.ensemble);
   const { ensemble } = later;
@@ -90,6 +100,7 @@ function findLapses(run: Run, { stopsWorkloads }: { readonly stopsWorkloads: boo
     if (condition.holds(ensemble)) falseSince.delete(condition);
     else if (!falseSince.has(condition)) falseSince.set(condition, { event: world.events, at: world.now });
   };
+
   later.onEvent = () => {
     if (world.record.notes.length === 0) return;
     timeouts.push(...readTimeouts());
@@ -105,7 +116,13 @@ function findLapses(run: Run, { stopsWorkloads }: { readonly stopsWorkloads: boo
     if (!tryToReach(later, until, lastEvent)) {
       // A fault that hides a running timeout can't hide it for longer than the timeout.
       const lookedUs = until - SLICE_US - end;
-      if (hasSettled || lookedUs >= allTimeoutsUs(ensemble) || (lookedUs >= longestTimeoutUs(ensemble) && isSettled(ensemble, []))) break;
+      if (
+        hasSettled ||
+        lookedUs >= allTimeoutsUs(ensemble) ||
+        (lookedUs >= longestTimeoutUs(ensemble) && isSettled(ensemble, []))
+      ) {
+        break;
+      }
       return null;
     }
 

@@ -1,4 +1,7 @@
-/** Warns about a fault that lands before a client's first session, because `until: all serving` doesn't wait for clients. */
+/**
+ * Warns about a fault that lands before a client's first session, because `until: all serving` doesn't wait for
+ * clients.
+ */
 import { affectedNodes, refsInLine } from '../../actions/line.ts';
 import type { ActionNote } from '../../actions/note.ts';
 import { isUp, parseServerRefs, resolveNodes } from '../../actions/server-ref.ts';
@@ -40,32 +43,41 @@ export function checkEarlyFault(
 ): { readonly newcomers: readonly Newcomer[]; readonly warning: RunWarning | null } {
   const isNetwork = NETWORK_OUTAGES.includes(line.verb);
   const actions = acted.flatMap(({ action, applied }) => (applied ? action : []));
-  if (newcomers.length === 0 || actions.length === 0 || !(isNetwork || PROCESS_OUTAGES.includes(line.verb)))
+  if (newcomers.length === 0 || actions.length === 0 || !(isNetwork || PROCESS_OUTAGES.includes(line.verb))) {
     return { newcomers, warning: null };
+  }
+
   const nodes = new Map(ensemble.clients.map(({ name, node }) => [name, node]));
   const hit = new Set(isNetwork ? [] : affectedNodes(ensemble, actions));
   const running = newcomers.flatMap((client) => {
     const node = nodes.get(client.name);
     return node !== undefined && (hit.has(node) || isUp(ensemble, node)) ? { client, node } : [];
   });
+
   // A script that opens with the fault keeps the client out on purpose.
-  const named = at === 0 ? [] : refsInLine(line).flatMap(({ text }) => parseServerRefs(text)?.map(({ name }) => name) ?? []);
+  const named =
+    at === 0 ? [] : refsInLine(line).flatMap(({ text }) => parseServerRefs(text)?.map(({ name }) => name) ?? []);
   const asked = listExpirySubjects(scenario);
   const early = running.flatMap(({ client, node }) => {
     const isIn = (names: readonly string[]): boolean => names.includes(client.name) || names.includes(client.group);
     return isIn(asked) || (isIn(named) && (isNetwork ? isInMinority(ensemble, node) : hit.has(node))) ? client : [];
   });
+
   const groups = [...new Set(early.map(({ group }) => group))];
   const delayed = new Set(running.map(({ client }) => client));
   const rest = newcomers
     .filter(({ group }) => !groups.includes(group))
     .map((each) => (delayed.has(each) ? { ...each, firstOutage: each.firstOutage ?? line } : each));
   if (early.length === 0) return { newcomers: rest, warning: null };
+
   const subjects = listSubjects(scenario, ensemble, [...named, ...asked], hit, early);
   const first = scenario.lines.find((each) => early.some(({ firstOutage }) => firstOutage === each));
   const wait = waitForClients(subjects);
   const text = `"${line.text}" began before ${joinFirstFew(subjects)} had ${subjects.length > 1 ? 'all connected' : 'a session'}. Add "${wait}" before ${first === undefined ? 'it' : `"${first.text}"`}`;
-  return { newcomers: rest, warning: { kind: 'too-early', text, place: line.place, advisedLines: [lineBefore(first ?? line, wait)] } };
+  return {
+    newcomers: rest,
+    warning: { kind: 'too-early', text, place: line.place, advisedLines: [lineBefore(first ?? line, wait)] },
+  };
 }
 
 export function waitForClients(names: readonly string[]): string {
@@ -80,7 +92,8 @@ function listSubjects(
   hit: ReadonlySet<number>,
   early: readonly Newcomer[],
 ): string[] {
-  const isRunning = (name: string): boolean => resolveNodes(ensemble, name, []).every((node) => hit.has(node) || isUp(ensemble, node));
+  const isRunning = (name: string): boolean =>
+    resolveNodes(ensemble, name, []).every((node) => hit.has(node) || isUp(ensemble, node));
   const names = (document.clients ?? []).flatMap(({ name, group = name }) => {
     if (!early.some((each) => each.group === group)) return [];
     if (!wanted.includes(group) && !wanted.includes(name)) return [];
@@ -106,5 +119,7 @@ function listExpirySubjects({ shown, lines, document }: Scenario): string[] {
 
 export function isInMinority(ensemble: Ensemble, node: number): boolean {
   const voters = resolveNodes(ensemble, 'voters', []);
-  return 2 * voters.filter((other) => other === node || canRoundTrip(ensemble.world, node, other)).length <= voters.length;
+  return (
+    2 * voters.filter((other) => other === node || canRoundTrip(ensemble.world, node, other)).length <= voters.length
+  );
 }

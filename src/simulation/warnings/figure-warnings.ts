@@ -1,3 +1,4 @@
+import { listIncompleteOutages, type IdlePeriods } from '../../measurements/idle-periods.ts';
 /** Warnings about figures that don't measure what the scenario asks. */
 import { ELECTIONS, type Measurement } from '../../measurements/measure.ts';
 import { formatFlowYaml } from '../../scenario/click.ts';
@@ -7,7 +8,6 @@ import { listMeasuredNames } from '../../scenario/programs/client-programs.ts';
 import { parseThreshold, workloadNames } from '../../scenario/workloads/measurement-names.ts';
 import type { RequestBasis } from '../../text/measurements.ts';
 import { NO_PLACE, type RunWarning } from './warning.ts';
-import { listIncompleteOutages, type IdlePeriods } from '../../measurements/idle-periods.ts';
 
 /** A wait ends before the work that follows it begins, so it's shorter than the idle period. */
 const AWAITED_SHARE = 0.5;
@@ -19,13 +19,15 @@ export function figureWarnings(scenario: Scenario, measurements: readonly Measur
 /** Leaves out the measurements of requests that all failed, for a cause that a warning names. */
 export function withoutExplained(measurements: readonly Measurement[], warnings: readonly RunWarning[]): Measurement[] {
   return measurements.filter(
-    ({ requests }) => requests?.succeeded !== 0 || !warnings.some(({ explains }) => explains !== undefined && explains in requests.errors),
+    ({ requests }) =>
+      requests?.succeeded !== 0 ||
+      !warnings.some(({ explains }) => explains !== undefined && explains in requests.errors),
   );
 }
 
 /**
- * A scenario that asks about the outage always gets this. One that picks no figures gets it unless another workload's outage shows the
- * period, because then a client does wait for the work.
+ * A scenario that asks about the outage always gets this. One that picks no figures gets it unless another workload's
+ * outage shows the period, because then a client does wait for the work.
  */
 export function idleWarnings(
   scenario: Scenario,
@@ -37,13 +39,16 @@ export function idleWarnings(
     const others = measurements.filter((each) => each.kind === 'outage' && each.name !== name);
     const isAwaited = others.some(({ value, atLeast }) => (value ?? atLeast ?? 0) >= AWAITED_SHARE * idleUs);
     if (!requestedFigures(scenario).includes(name) && (scenario.shown.length > 0 || isAwaited)) return [];
+
     const text = `"${name}" leaves out a longer period in which no process began a request. To count it, call measure() in a client that waits for the work`;
     return [{ kind: 'no-samples', text, place: NO_PLACE }];
   });
 }
 
 function requestedFigures({ document, shown }: Scenario): string[] {
-  const limited = (document.expect ?? []).map((each) => ('before' in each ? null : parseThreshold(expectedCondition(each) ?? '')?.name));
+  const limited = (document.expect ?? []).map((each) =>
+    'before' in each ? null : parseThreshold(expectedCondition(each) ?? '')?.name,
+  );
   return [...shown, ...limited.flatMap((name) => name ?? [])];
 }
 
@@ -52,12 +57,19 @@ function pendingCounts(scenario: Scenario, measurements: readonly Measurement[])
   const requested = requestedFigures(scenario);
   return measurements
     .filter(({ name, kind, isPending }) => isPending === true && (kind === 'lost' || requested.includes(name)))
-    .map((each) => ({ kind: 'unfinished', text: `"${each.name}" isn't final, because ${describePending(each)}`, place: NO_PLACE }));
+    .map((each) => ({
+      kind: 'unfinished',
+      text: `"${each.name}" isn't final, because ${describePending(each)}`,
+      place: NO_PLACE,
+    }));
 }
 
 function describePending({ name, kind }: Measurement): string {
-  if (kind === 'lost') return 'a disk may have lost writes, and only the next leader will show that. End with "recover: all"';
-  const cause = name === ELECTIONS ? 'before the servers had replaced their leader' : 'while a session was without heartbeats';
+  if (kind === 'lost') {
+    return 'a disk may have lost writes, and only the next leader will show that. End with "recover: all"';
+  }
+  const cause =
+    name === ELECTIONS ? 'before the servers had replaced their leader' : 'while a session was without heartbeats';
   return `the run ended ${cause}. End with a longer "wait"`;
 }
 
@@ -78,10 +90,15 @@ function emptyWaits({ lines }: Scenario, measurements: readonly Measurement[]): 
     });
 }
 
-function figuresWithoutSamples({ lines, document, keyPlaceOf }: Scenario, measurements: readonly Measurement[]): RunWarning[] {
+function figuresWithoutSamples(
+  { lines, document, keyPlaceOf }: Scenario,
+  measurements: readonly Measurement[],
+): RunWarning[] {
   const subjects = [
     ...lines.flatMap((line) =>
-      line.verb === 'workload' && line.value.rate !== 0 ? workloadNames(line).map((name) => ({ name, place: line.place })) : [],
+      line.verb === 'workload' && line.value.rate !== 0
+        ? workloadNames(line).map((name) => ({ name, place: line.place }))
+        : [],
     ),
     ...listMeasuredNames(document).map((name) => ({ name, place: keyPlaceOf(['program']) })),
   ];

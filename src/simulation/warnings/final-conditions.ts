@@ -52,6 +52,7 @@ export function listFinalConditions({ scenario, monitor }: Run): FinalCondition[
       },
     ];
   };
+
   const inExpect = expect.flatMap((entry, i) => {
     // The author chose the moment.
     if ('before' in entry) return [];
@@ -73,7 +74,9 @@ function describesState(condition: Condition): boolean {
 }
 
 function topicOf(condition: Condition): Topic {
-  if (condition.is === 'connected-to' || ('state' in condition && CLIENT_STATES.includes(condition.state))) return 'connection';
+  if (condition.is === 'connected-to' || ('state' in condition && CLIENT_STATES.includes(condition.state))) {
+    return 'connection';
+  }
   return ABOUT_ROLES.has(condition.is) ? 'role' : 'data';
 }
 
@@ -83,10 +86,15 @@ function makeStateTest(condition: Condition): FinalCondition['holds'] {
 
 function makeAlwaysTest(condition: Condition): FinalCondition['holds'] {
   let hasHeld = true;
-  return (ensemble) => (hasHeld &&= readCondition(ensemble, condition, scriptStateOf(ensemble.world), 'served') !== 'false');
+  return (ensemble) =>
+    (hasHeld &&= readCondition(ensemble, condition, scriptStateOf(ensemble.world), 'served') !== 'false');
 }
 
-function onTrace(entry: Extract<Expectation, { trace: unknown }>, countSoFar: number, place: SourceLocation): FinalCondition[] {
+function onTrace(
+  entry: Extract<Expectation, { trace: unknown }>,
+  countSoFar: number,
+  place: SourceLocation,
+): FinalCondition[] {
   const { trace, times = '1+', after = 0 } = entry;
   if (matchesCountRange(times, Infinity)) return [];
 
@@ -94,8 +102,11 @@ function onTrace(entry: Extract<Expectation, { trace: unknown }>, countSoFar: nu
   const holds = (ensemble: Ensemble): boolean => {
     const { world } = ensemble;
     const { bindings } = scriptStateOf(world);
-    if (world.now >= after) count += notesOf(world.record).filter((note) => matchesNote(trace, note, ensemble, bindings)).length;
+    if (world.now >= after) {
+      count += notesOf(world.record).filter((note) => matchesNote(trace, note, ensemble, bindings)).length;
+    }
     return matchesCountRange(times, count);
   };
+
   return [{ kind: 'trace', topic: 'data', text: `trace: ${formatNoteMatch(trace)}, ${times} times`, place, holds }];
 }

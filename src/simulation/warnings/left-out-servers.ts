@@ -1,4 +1,7 @@
-/** Warns about a condition on `followers` or `observers` that passed without some server, because those words mean only the ones in that state. */
+/**
+ * Warns about a condition on `followers` or `observers` that passed without some server, because those words mean only
+ * the ones in that state.
+ */
 import { resolveNodes } from '../../actions/server-ref.ts';
 import { joinFirstFew } from '../../base/english.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
@@ -26,12 +29,16 @@ function describeLeftOutObservers(ensemble: Ensemble, condition: Condition): str
   return `${names}, because "observers" means the servers that are OBSERVING right now. To check every observer, write "${everyone}"`;
 }
 
-/** Scripts often say `followers` to pass over a server that they have stopped, so only a running one counts, and only if it matters. */
+/**
+ * Scripts often say `followers` to pass over a server that they have stopped, so only a running one counts, and only if
+ * it matters.
+ */
 function describeLeftOutFollowers(ensemble: Ensemble, condition: Condition): string | null {
   const { world } = ensemble;
   const { everyone, leftOut } = findLeftOut(ensemble, condition, 'followers', 'voters except leader');
   const failing = leftOut.filter(
-    ({ name, node }) => isRunning(world, node) && !conditionHolds(ensemble, withServer(condition, name), scriptStateOf(world)),
+    ({ name, node }) =>
+      isRunning(world, node) && !conditionHolds(ensemble, withServer(condition, name), scriptStateOf(world)),
   );
   if (failing.length === 0) return null;
 
@@ -57,10 +64,14 @@ function withServer(condition: Condition, name: string): Condition {
   return 'servers' in condition ? { ...condition, servers: [...condition.servers, { name, except: [] }] } : condition;
 }
 
-/** Returns the servers that the condition claims something about. That's none if it only picks or counts the working ones. */
+/**
+ * Returns the servers that the condition claims something about. That's none if it only picks or counts the working
+ * ones.
+ */
 function listSubjects(condition: Condition): ServerRefList {
   if (!('servers' in condition) || ['connected-to', 'did', 'same'].includes(condition.is)) return [];
 
-  const countsWorking = condition.is === 'at-least' && ['serving', 'FOLLOWING', 'OBSERVING', 'BROADCAST'].includes(condition.state);
+  const countsWorking =
+    condition.is === 'at-least' && ['serving', 'FOLLOWING', 'OBSERVING', 'BROADCAST'].includes(condition.state);
   return countsWorking ? [] : condition.servers;
 }

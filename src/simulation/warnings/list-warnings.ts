@@ -1,33 +1,33 @@
 /** Decides a run's warnings, for every interface. */
 import { actionToScriptLine } from '../../actions/line.ts';
+import { serverProgramOf } from '../../ensemble/server-program.ts';
 import type { World } from '../../kernel/world.ts';
 import { currentMeasurements } from '../../measurements/measure.ts';
+import { describeAssumedReleases } from '../../mutations/releases.ts';
+import { finalPropertyReports } from '../../properties/checker.ts';
 import { formatInlineValue } from '../../scenario/inline-value.ts';
 import type { Scenario } from '../../scenario/parse-scenario.ts';
+import { expectedViolations } from '../outcome.ts';
+import { listNamedReleases } from '../releases.ts';
 import type { Run } from '../run-scenario.ts';
 import type { ScenarioSimulation } from '../scenario-checker.ts';
+import { hasOwnMutations } from '../verdict.ts';
 import { alternativeWarnings } from './alternatives.ts';
-import { unmatchedTermWarning } from './unmatched-terms.ts';
 import { unstartedPrograms } from './client-warnings.ts';
 import { cutShortWarnings } from './cut-short.ts';
 import { figureWarnings, idleWarnings, withoutExplained } from './figure-warnings.ts';
 import { differingListsWarnings } from './member-warnings.ts';
+import { finalMisleadingPassWarnings } from './misleading-passes.ts';
+import { misreadSeed } from './misread-values.ts';
 import { interruptedMoveWarning } from './missed-moves.ts';
 import { misspentFaultWarnings } from './misspent-faults.ts';
 import { describeNearMisses } from './near-misses.ts';
+import { describeOpenWarning } from './program-warnings.ts';
+import { isRepeat, type ArmedRule } from './script-account.ts';
 import { exitWarnings } from './server-exits.ts';
 import { adviseOnUnfired } from './unmatchable-faults.ts';
-import { misreadSeed } from './misread-values.ts';
-import { isRepeat, type ArmedRule } from './script-account.ts';
+import { unmatchedTermWarning } from './unmatched-terms.ts';
 import { compareWarnings, NO_PLACE, programWarning, type RunWarning } from './warning.ts';
-import { hasOwnMutations } from '../verdict.ts';
-import { expectedViolations } from '../outcome.ts';
-import { finalPropertyReports } from '../../properties/checker.ts';
-import { describeOpenWarning } from './program-warnings.ts';
-import { describeAssumedReleases } from '../../mutations/releases.ts';
-import { listNamedReleases } from '../releases.ts';
-import { serverProgramOf } from '../../ensemble/server-program.ts';
-import { finalMisleadingPassWarnings } from './misleading-passes.ts';
 
 /** Returns them in the order of the file. Until the run `isOver`, it leaves out whatever could still happen. */
 export function listWarnings(run: Run, simulation: ScenarioSimulation, isOver: boolean): RunWarning[] {
@@ -35,11 +35,13 @@ export function listWarnings(run: Run, simulation: ScenarioSimulation, isOver: b
   const { account, decided } = simulation.monitor.outcome;
   const inPrograms = account.programWarnings.map(describeOpenWarning).map(programWarning);
   const assumed = assumedReleaseWarnings(run, simulation);
+
   // Even a staged run mustn't pass for something that real servers would do.
   const unmodeled = account.warnings.filter(({ kind }) => kind === 'not-modeled');
   const exits = isOver ? exitWarnings(simulation) : [];
   // Nobody wrote a counterexample's lines, and most of them are meant to fail.
   if (scenario.document.traceHash !== undefined) return [...assumed, ...unmodeled, ...exits, ...inPrograms];
+
   // A lesson's steps continue its script.
   const isFinal = isOver && scenario.document.beats === undefined;
   const unmatched = isFinal ? account.unmatchedTerms.flatMap((term) => unmatchedTermWarning(term) ?? []) : [];
@@ -52,22 +54,30 @@ export function listWarnings(run: Run, simulation: ScenarioSimulation, isOver: b
         ...(isFinal ? finalWarnings(scenario, simulation) : []),
         ...inChecks,
       ];
+
   const found = [...assumed, ...misreadSeed(scenario, seed), ...account.misread, ...happened, ...exits, ...inPrograms];
   const failed = new Set(decided.flatMap(({ ok, place }) => (ok ? [] : place)));
   const warnings: RunWarning[] = [];
-  for (const warning of found) if (!failed.has(warning.place) && !warnings.some((each) => isRepeat(each, warning))) warnings.push(warning);
+  for (const warning of found) {
+    if (!failed.has(warning.place) && !warnings.some((each) => isRepeat(each, warning))) warnings.push(warning);
+  }
+
   return warnings.sort(compareWarnings);
 }
 
 /**
- * A script that demonstrates a bug runs with and without it, and some lines fail in either case. The violation is the check that it did its job,
- * so its lines only get warnings if that is missing.
+ * A script that demonstrates a bug runs with and without it, and some lines fail in either case. The violation is the
+ * check that it did its job, so its lines only get warnings if that is missing.
  */
 function isDemonstration(run: Run, { ensemble, monitor: { checker } }: ScenarioSimulation, isOver: boolean): boolean {
   const expected = expectedViolations(run.scenario);
   if (expected.length === 0) return false;
-  if (!isOver || !hasOwnMutations(run) || checker.violations.some(({ property }) => expected.includes(property))) return true;
-  return finalPropertyReports(checker, ensemble).some(({ id, status }) => status === 'violated' && expected.includes(id));
+  if (!isOver || !hasOwnMutations(run) || checker.violations.some(({ property }) => expected.includes(property))) {
+    return true;
+  }
+  return finalPropertyReports(checker, ensemble).some(
+    ({ id, status }) => status === 'violated' && expected.includes(id),
+  );
 }
 
 /** A click or the library may have upgraded a server to a release that the scenario doesn't name. */
@@ -86,7 +96,9 @@ function finalWarnings(scenario: Scenario, simulation: ScenarioSimulation): RunW
     ...cutShortWarnings(scenario, simulation),
     ...[monitor.outcome.account.shortChaos ?? []].flat(),
     ...figureWarnings(scenario, withoutExplained(measurements, monitor.outcome.account.warnings)),
-    ...(monitor.outcome.account.warnings.some(({ kind }) => kind === 'members') ? [] : differingListsWarnings(scenario, ensemble)),
+    ...(monitor.outcome.account.warnings.some(({ kind }) => kind === 'members')
+      ? []
+      : differingListsWarnings(scenario, ensemble)),
     ...idleWarnings(scenario, measurements, monitor.outcome.account.idlePeriods, ensemble.world.now),
     ...finalMisleadingPassWarnings(scenario, ensemble),
     ...unstartedPrograms(scenario, ensemble, monitor.outcome.account.startedPrograms),
@@ -100,8 +112,14 @@ function unfiredFaults({ lines }: Scenario, { ensemble: { world }, monitor }: Sc
     const { line, flaw, action, source, idleLine } = rule;
     const misses = unfired.flatMap((each) => (each.source === source ? each.nearMisses : []));
     const needsAdvice = line !== null && flaw === null && action.type === 'message-rule' && action.action !== 'reset';
-    const idle = idleLine === undefined ? null : `Meanwhile, "${idleLine.text}" changed nothing, because that was already the case`;
-    const advice = needsAdvice ? (adviseOnUnfired(lines, line) ?? describeNearMisses(misses, action.match) ?? idle) : null;
+    const idle =
+      idleLine === undefined
+        ? null
+        : `Meanwhile, "${idleLine.text}" changed nothing, because that was already the case`;
+
+    const advice = needsAdvice
+      ? (adviseOnUnfired(lines, line) ?? describeNearMisses(misses, action.match) ?? idle)
+      : null;
     const text = describeUnfiredRule(rule, world) + (advice === null ? '' : `. ${advice}`);
     return { kind: 'never-fired', text, place: line?.place ?? NO_PLACE };
   });

@@ -1,4 +1,7 @@
-/** Warns about a condition that held only because a server hadn't loaded its tree, a process was paused, or a server didn't count. */
+/**
+ * Warns about a condition that held only because a server hadn't loaded its tree, a process was paused, or a server
+ * didn't count.
+ */
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { parseCondition } from '../../scenario/condition.ts';
 import { expectedCondition } from '../../scenario/expected-condition.ts';
@@ -7,9 +10,9 @@ import type { Scenario } from '../../scenario/parse-scenario.ts';
 import { conditionHolds, readCondition } from '../conditions/evaluate-condition.ts';
 import { hasTree } from '../conditions/readable-servers.ts';
 import { scriptStateOf } from '../driver.ts';
-import type { RunWarning } from './warning.ts';
 import { leftOutServersWarning } from './left-out-servers.ts';
 import { pausedProcessWarning } from './paused-processes.ts';
+import type { RunWarning } from './warning.ts';
 
 export function misleadingPassWarning(ensemble: Ensemble, written: string, place: SourceLocation): RunWarning | null {
   return (

@@ -1,4 +1,7 @@
-/** The script continues right after a `move`, and a client that its new server turns away tries the next one. So later lines may hit the wrong server. */
+/**
+ * The script continues right after a `move`, and a client that its new server turns away tries the next one. So later
+ * lines may hit the wrong server.
+ */
 import { isFaultVerb } from '../../actions/catalog.ts';
 import type { ActionNote, EventNote } from '../../actions/note.ts';
 import { parseCondition } from '../../scenario/condition.ts';
@@ -43,13 +46,19 @@ export function followMoveLines(
 
   const others = moves.filter(({ client }) => client !== action.node);
   if (checksOutcome(scenario, line)) return others;
-  return [...others, { line, client: action.node, server: action.server, hasDialed: false, wasServerBehind: false, fault: null }];
+  return [
+    ...others,
+    { line, client: action.node, server: action.server, hasDialed: false, wasServerBehind: false, fault: null },
+  ];
 }
 
 /** Call this for each note, with the node at which it happened. */
 export function followMoves(moves: readonly PendingMove[], node: number, note: EventNote): FollowedMoves {
   if (note.type === 'connect-refused-newer-zxid') {
-    return { moves: moves.map((move) => (move.server === node ? { ...move, wasServerBehind: true } : move)), warning: null };
+    return {
+      moves: moves.map((move) => (move.server === node ? { ...move, wasServerBehind: true } : move)),
+      warning: null,
+    };
   }
 
   const move = moves.find(({ client }) => client === node);
@@ -61,13 +70,19 @@ export function followMoves(moves: readonly PendingMove[], node: number, note: E
   const hasFailed = note.type === 'node-down' || (note.type === 'client-attempt-failed' && move.hasDialed);
   if (hasFailed && move.fault !== null) return { moves: others, warning: interruptedMoveWarning(move) };
 
-  if (note.type === 'node-down' || (note.type === 'client-state' && note.state === 'CLOSED')) return { moves: others, warning: null };
+  if (note.type === 'node-down' || (note.type === 'client-state' && note.state === 'CLOSED')) {
+    return { moves: others, warning: null };
+  }
+
   if (note.type !== 'client-state' || note.state !== 'CONNECTED' || !move.hasDialed) return { moves, warning: null };
 
   return { moves: others, warning: note.server === move.server ? null : strayMoveWarning(move) };
 }
 
-/** Returns null unless a fault came before the client had arrived. A script moves a client with `async` so that a fault can interrupt it. */
+/**
+ * Returns null unless a fault came before the client had arrived. A script moves a client with `async` so that a fault
+ * can interrupt it.
+ */
 export function interruptedMoveWarning({ line, fault }: PendingMove): RunWarning | null {
   if (fault === null || line.async === true) return null;
 
@@ -77,7 +92,9 @@ export function interruptedMoveWarning({ line, fault }: PendingMove): RunWarning
 
 function strayMoveWarning({ line, wasServerBehind }: PendingMove): RunWarning {
   const { client, to } = line.value;
-  const problem = wasServerBehind ? `${to} was behind the client` : `${to} couldn't be reached or wasn't accepting clients`;
+  const problem = wasServerBehind
+    ? `${to} was behind the client`
+    : `${to} couldn't be reached or wasn't accepting clients`;
   const ready = wasServerBehind ? `same tree on ${to === 'leader' ? 'all' : `leader, ${to}`}` : `${to} serving`;
 
   const advice = `Add "until: ${ready}" before the move, and "${arrivalLine(line)}" after it`;
@@ -94,7 +111,10 @@ function arrivalLine({ value: { client, to } }: MoveLine): string {
   return `until: ${client} is connected to ${to}`;
 }
 
-/** Whether the script checks where the client ends up, or expects a refusal, before its next fault. It then can't pass by mistake. */
+/**
+ * Whether the script checks where the client ends up, or expects a refusal, before its next fault. It then can't pass
+ * by mistake.
+ */
 function checksOutcome({ lines, document }: Scenario, move: MoveLine): boolean {
   if ((document.expect ?? []).some((entry) => REFUSAL_NOTES.includes(valueAt(entry, ['trace', 'note'])))) return true;
 

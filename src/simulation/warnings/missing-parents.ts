@@ -17,7 +17,10 @@ type Reply = Extract<EventNote, { readonly type: 'client-returned' | 'client-seq
 interface MissingParent {
   /** Completes "because". */
   readonly reason: string;
-  /** Null if an earlier line creates the znode, so that the script may mean it to be gone, or if the same multi creates a part of its path. */
+  /**
+   * Null if an earlier line creates the znode, so that the script may mean it to be gone, or if the same multi creates
+   * a part of its path.
+   */
   readonly advice: string | null;
   /** The lines that the advice says to add. */
   readonly added: readonly string[];
@@ -27,40 +30,69 @@ interface MissingParent {
 const RECIPES_WITH_PARENT: readonly string[] = ['lock', 'elect', 'offer', 'take', 'enter'];
 
 /** Call this in the event in which the line's client gets NONODE. Returns null if it has another cause. */
-export function findMissingParent(ensemble: Ensemble, lines: readonly ScriptLine[], line: ScriptLine, reply: Reply): MissingParent | null {
+export function findMissingParent(
+  ensemble: Ensemble,
+  lines: readonly ScriptLine[],
+  line: ScriptLine,
+  reply: Reply,
+): MissingParent | null {
   const { world } = ensemble;
   const client = peek(world.parts, clientRefAt(world, world.record.node));
   if (client.state !== 'CONNECTED') return null;
+
   const { refs } = serverAt(ensemble, client.server);
   const { needed, created } = findNeededPath(reply, client);
   const missing: string[] = [];
-  for (let path = needed; path !== null && !created.includes(path) && nodeAt(world.parts, refs, path) === null; path = parentOf(path))
+  for (
+    let path = needed;
+    path !== null && !created.includes(path) && nodeAt(world.parts, refs, path) === null;
+    path = parentOf(path)
+  ) {
     missing.unshift(path);
+  }
+
   const [top] = missing;
   if (top === undefined) return null;
+
   const reason = `${top} doesn't exist`;
   const creator = lines.find((each) => each !== line && createdPaths([each]).some((path) => missing.includes(path)));
   const isInMulti = created.some((path) => top.startsWith(`${path}/`));
-  if (isInMulti || (creator !== undefined && lines.indexOf(creator) < lines.indexOf(line))) return { reason, advice: null, added: [] };
+  if (isInMulti || (creator !== undefined && lines.indexOf(creator) < lines.indexOf(line))) {
+    return { reason, advice: null, added: [] };
+  }
+
   if (creator !== undefined) return { reason, advice: `Move this line below "${creator.text}"`, added: [] };
 
-  const item = reply.type === 'client-sequence-done' && reply.command.op === 'take' ? [`offer ${quoteWord(reply.command.path)} item`] : [];
+  const item =
+    reply.type === 'client-sequence-done' && reply.command.op === 'take'
+      ? [`offer ${quoteWord(reply.command.path)} item`]
+      : [];
+
   const commands = [...missing.map((path) => `create ${quoteWord(path)}`), ...item];
   const added = commands.map((command) => `${line.client}: ${command}`);
   return { reason, advice: `Add ${joinWithAnd(added.map((text) => `"${text}"`))} before it`, added };
 }
 
 /** `created` lists what the same multi would have created first. */
-function findNeededPath(reply: Reply, { held }: Readonly<ClientState>): { needed: string | null; created: readonly string[] } {
+function findNeededPath(
+  reply: Reply,
+  { held }: Readonly<ClientState>,
+): { needed: string | null; created: readonly string[] } {
   if (reply.type === 'client-sequence-done') {
     const { command } = reply;
-    if (command.op === 'guarded-set' && held.some(({ path }) => path === command.path)) return { needed: command.target, created: [] };
+    if (command.op === 'guarded-set' && held.some(({ path }) => path === command.path)) {
+      return { needed: command.target, created: [] };
+    }
     return { needed: RECIPES_WITH_PARENT.includes(command.op) ? command.path : null, created: [] };
   }
+
   const { operation, result } = reply;
   const operations = operation.op === 'multi' ? operation.ops : [operation];
   const index = result?.op === 'multi' ? result.results.findIndex(({ error }) => error === 'NONODE') : 0;
   const paths = operations.map((each) => ('mode' in each && 'acl' in each ? each.path : null));
   const failed = paths[index] ?? null;
-  return { needed: failed === null ? null : parentOf(failed), created: paths.slice(0, index).flatMap((path) => path ?? []) };
+  return {
+    needed: failed === null ? null : parentOf(failed),
+    created: paths.slice(0, index).flatMap((path) => path ?? []),
+  };
 }

@@ -1,4 +1,7 @@
-/** Warns of a condition that passes only because its path is misspelled. One that needs the znode to exist is refused before the run. */
+/**
+ * Warns of a condition that passes only because its path is misspelled. One that needs the znode to exist is refused
+ * before the run.
+ */
 import { closestMatch } from '../../base/text.ts';
 import { affirmed, parseCondition } from '../../scenario/condition.ts';
 import type { Scenario } from '../../scenario/parse-scenario.ts';
@@ -21,7 +24,11 @@ function finalSlashWarnings(scenario: Scenario): RunWarning[] {
     if (condition === null || !('path' in condition) || !/.\/$/.test(condition.path)) return [];
 
     const meant = condition.path.replace(/(?<=.)\/+$/, '');
-    return { kind: 'misread', text: `a znode's path never ends in a slash, so "${text}" tests nothing. Did you mean ${meant}?`, place };
+    return {
+      kind: 'misread',
+      text: `a znode's path never ends in a slash, so "${text}" tests nothing. Did you mean ${meant}?`,
+      place,
+    };
   });
 }
 
@@ -44,7 +51,11 @@ function nearPathWarnings(scenario: Scenario): RunWarning[] {
         );
     if (near === null) return [];
 
-    return { kind: 'misread', text: `no script line creates ${path}, so "${text}" tests nothing. Did you mean ${near}?`, place };
+    return {
+      kind: 'misread',
+      text: `no script line creates ${path}, so "${text}" tests nothing. Did you mean ${near}?`,
+      place,
+    };
   });
 }
 

@@ -1,6 +1,6 @@
 /**
- * Warns about a fault on packets that hit something other than the script's next request. Opening a session is a write too, and a slow
- * follower still exchanges packets about a write after its client has the reply.
+ * Warns about a fault on packets that hit something other than the script's next request. Opening a session is a write
+ * too, and a slow follower still exchanges packets about a write after its client has the reply.
  */
 import { notesOf, type ActionNote, type EventNote } from '../../actions/note.ts';
 import { establishedLeader } from '../../actions/server-ref.ts';
@@ -24,7 +24,10 @@ import { lineBefore, type RunWarning } from './warning.ts';
 interface Fault {
   readonly id: number;
   readonly line: ScriptLine;
-  /** The names of the clients that a wait before the line could have waited for, and the nodes of those that lacked a connection. */
+  /**
+   * The names of the clients that a wait before the line could have waited for, and the nodes of those that lacked a
+   * connection.
+   */
   readonly awaitable: readonly string[];
   readonly connecting: readonly number[];
   /** Whether the script's next step is a request. Otherwise, the fault may well be meant for an earlier one. */
@@ -69,14 +72,19 @@ export function watchFault(
   line: ScriptLine,
   { action }: ActionNote,
 ): FaultWatch {
-  if (action.type !== 'message-rule' || action.action === 'reset' || valueAt(line, ['value', 'optional']) === true) return watch;
+  if (action.type !== 'message-rule' || action.action === 'reset' || valueAt(line, ['value', 'optional']) === true) {
+    return watch;
+  }
+
   // Nobody wrote a hunt's lines, and a fault on the handshake is meant for a new session.
   if (line.place.line === 0 || action.match.packet?.startsWith('CONNECT') === true) return watch;
 
   const { world } = ensemble;
   const leader = establishedLeader(ensemble);
   const awaitable = ensemble.clients.filter(({ node }) => isAwaitable(ensemble, node));
-  const next = scenario.lines.slice(scenario.lines.indexOf(line)).find(({ verb }) => verb !== line.verb && verb !== 'say');
+  const next = scenario.lines
+    .slice(scenario.lines.indexOf(line))
+    .find(({ verb }) => verb !== line.verb && verb !== 'say');
   const fault: ArmedFault = {
     id: peek(world.parts, world.network).nextRule - 1,
     line,
@@ -89,6 +97,7 @@ export function watchFault(
     times: action.times,
     warning: null,
   };
+
   return { ...watch, armed: [...watch.armed, fault] };
 }
 
@@ -112,16 +121,21 @@ function followNote(watch: FaultWatch, world: World, note: EventNote): FaultWatc
   if (note.type === 'packet-caught') {
     const fault = watch.armed.find(({ id }) => id === note.rule);
     const { blockers } = watch;
-    const isFirst = !blockers.some((each) => each.note.rule === note.rule && each.note.link === note.link && each.note.side === note.side);
+    const isFirst = !blockers.some(
+      (each) => each.note.rule === note.rule && each.note.link === note.link && each.note.side === note.side,
+    );
     return fault === undefined || !isFirst ? watch : { ...watch, blockers: [...blockers, { fault, note }] };
   }
+
   if (note.type !== 'client-session' && note.type !== 'node-down') return watch;
 
   // A client that gets its session while the packet still waits didn't need that connection.
   const own = watch.stuck.filter(({ client }) => client === world.record.node);
   const delayed = own.filter(({ since, blocker }) => world.now - since >= NOTICEABLE_US && !isBlocking(world, blocker));
   const stuck = watch.stuck.filter((each) => !own.includes(each));
-  return own.length === 0 ? watch : { ...watch, stuck, warnings: [...watch.warnings, ...delayed.map(({ warning }) => warning)] };
+  return own.length === 0
+    ? watch
+    : { ...watch, stuck, warnings: [...watch.warnings, ...delayed.map(({ warning }) => warning)] };
 }
 
 function followPacket(watch: FaultWatch, ensemble: Ensemble): FaultWatch {
@@ -158,19 +172,31 @@ interface SentPacket extends Cargo {
 function readSentPacket({ world, clients }: Ensemble, isCounted: boolean, { blockers }: FaultWatch): SentPacket | null {
   const { effect } = world.record;
   const link = effect?.type === 'send' ? linkOf(world, effect.link) : null;
-  if (effect?.type !== 'send' || link === null || !(isCounted || blockers.some(({ note }) => note.link === link.id))) return null;
+  if (effect?.type !== 'send' || link === null || !(isCounted || blockers.some(({ note }) => note.link === link.id))) {
+    return null;
+  }
 
   const cargo = findCargo(world, link, effect.packet);
-  const newcomer = opensSession(effect.packet, cargo) ? clients.find(({ node }) => node === cargo.client)?.node : undefined;
+  const newcomer = opensSession(effect.packet, cargo)
+    ? clients.find(({ node }) => node === cargo.client)?.node
+    : undefined;
   return { ...cargo, link: link.id, ends: link.ends.map(({ node }) => node), newcomer };
 }
 
-function describeMiscount(ensemble: Ensemble, fault: Fault, { txn, operation, ends, newcomer }: SentPacket): RunWarning | null {
+function describeMiscount(
+  ensemble: Ensemble,
+  fault: Fault,
+  { txn, operation, ends, newcomer }: SentPacket,
+): RunWarning | null {
   const { line, precedesRequest, members, committed } = fault;
   if (valueAt(line, ['value', 'zxid']) !== undefined) return null;
 
   // A fault without a type may be meant to block its connection with any packet.
-  if (operation?.op === 'ping' && valueAt(line, ['value', 'type']) !== undefined && valueAt(line, ['value', 'op']) === undefined) {
+  if (
+    operation?.op === 'ping' &&
+    valueAt(line, ['value', 'type']) !== undefined &&
+    valueAt(line, ['value', 'op']) === undefined
+  ) {
     const text = `"${line.text}" was used up by a client's ping. To skip pings, add "client", "op", or "path", as in "op: write"`;
     return { kind: 'misread', text, place: line.place };
   }
@@ -179,6 +205,7 @@ function describeMiscount(ensemble: Ensemble, fault: Fault, { txn, operation, en
   if (!isLeftOver && newcomer !== undefined) {
     return adviseWait(ensemble, fault, newcomer, 'was used up by a new session, which is a write too');
   }
+
   if (!isLeftOver || (!precedesRequest && txn.body.type !== 'createSession')) return null;
 
   const earlier = txn.body.type === 'createSession' ? 'a new session' : 'an earlier write';
@@ -186,14 +213,28 @@ function describeMiscount(ensemble: Ensemble, fault: Fault, { txn, operation, en
   return { kind: 'too-early', text, place: line.place, advisedLines: [lineBefore(line, SETTLE)] };
 }
 
-function findStuckSession({ blockers, stuck }: FaultWatch, ensemble: Ensemble, { link, newcomer }: SentPacket): StuckSession[] {
+function findStuckSession(
+  { blockers, stuck }: FaultWatch,
+  ensemble: Ensemble,
+  { link, newcomer }: SentPacket,
+): StuckSession[] {
   const { world } = ensemble;
   if (newcomer === undefined || clientView(ensemble, newcomer).state === 'CONNECTED') return [];
 
-  const found = blockers.find(({ note }) => note.link === link && note.sender === world.record.node && isBroadcast(note));
-  if (found === undefined || stuck.some(({ client, blocker }) => client === newcomer && blocker === found.note)) return [];
+  const found = blockers.find(
+    ({ note }) => note.link === link && note.sender === world.record.node && isBroadcast(note),
+  );
+  if (found === undefined || stuck.some(({ client, blocker }) => client === newcomer && blocker === found.note)) {
+    return [];
+  }
 
-  const warning = adviseWait(ensemble, found.fault, newcomer, 'held up a new session, because later packets wait behind a caught one');
+  const warning = adviseWait(
+    ensemble,
+    found.fault,
+    newcomer,
+    'held up a new session, because later packets wait behind a caught one',
+  );
+
   return [{ client: newcomer, since: world.now, blocker: found.note, warning }];
 }
 
@@ -202,11 +243,23 @@ function isBroadcast(note: CaughtNote): boolean {
   return cargoOf(note).txn !== undefined || note.packet === 'REQUEST' || note.packet === 'PING';
 }
 
-function adviseWait(ensemble: Ensemble, { line, awaitable, connecting }: Fault, client: number, problem: string): RunWarning {
-  const warning = (advice: string): RunWarning => ({ kind: 'too-early', text: `"${line.text}" ${problem}. ${advice}`, place: line.place });
+function adviseWait(
+  ensemble: Ensemble,
+  { line, awaitable, connecting }: Fault,
+  client: number,
+  problem: string,
+): RunWarning {
+  const warning = (advice: string): RunWarning => ({
+    kind: 'too-early',
+    text: `"${line.text}" ${problem}. ${advice}`,
+    place: line.place,
+  });
+
   if (!connecting.includes(client)) {
     const wait = waitForClients([clientView(ensemble, client).name]);
-    return warning(`Open that session first, and add "${wait}" before the fault. If that's intended, add "optional: true"`);
+    return warning(
+      `Open that session first, and add "${wait}" before the fault. If that's intended, add "optional: true"`,
+    );
   }
 
   // A client gets its session before the slower followers have acked it.
@@ -217,7 +270,9 @@ function adviseWait(ensemble: Ensemble, { line, awaitable, connecting }: Fault, 
 
 function isAwaitable(ensemble: Ensemble, node: number): boolean {
   // The script's first lines run before any process has started.
-  if (ensemble.world.now === 0) return ensemble.spec.clients[ensemble.clients.findIndex((each) => each.node === node)]?.comesLater !== true;
+  if (ensemble.world.now === 0) {
+    return ensemble.spec.clients[ensemble.clients.findIndex((each) => each.node === node)]?.comesLater !== true;
+  }
 
   return isRunning(ensemble.world, node) && clientView(ensemble, node).state !== 'CLOSED' && canConnect(ensemble, node);
 }
@@ -229,6 +284,10 @@ function nameClients({ document }: Scenario, clients: readonly { readonly name: 
   const incomplete = new Set(declared.filter(({ name }) => !names.has(name)).map(({ group }) => group));
 
   return [
-    ...new Set(declared.filter(({ name }) => names.has(name)).map(({ name, group = name }) => (incomplete.has(group) ? name : group))),
+    ...new Set(
+      declared
+        .filter(({ name }) => names.has(name))
+        .map(({ name, group = name }) => (incomplete.has(group) ? name : group)),
+    ),
   ];
 }

@@ -1,7 +1,11 @@
 /** The fields that only some notes of a type have. A check may ask for one of them to say that it never occurs. */
 import type { EventNote } from '../../actions/note.ts';
 
-type NoteOfType<Type, Note = EventNote> = Note extends { readonly type: infer Own } ? (Type extends Own ? Note : never) : never;
+type NoteOfType<Type, Note = EventNote> = Note extends { readonly type: infer Own }
+  ? Type extends Own
+    ? Note
+    : never
+  : never;
 type FieldOf<Note> = Note extends unknown ? keyof Note & string : never;
 type OptionalFieldOf<Note, Field = FieldOf<Note>> = Field extends string
   ? [Note] extends [Record<Field, unknown>]

@@ -6,7 +6,11 @@ import type { EnteredLine } from './early-faults.ts';
 import { lineAfter, type RunWarning } from './warning.ts';
 
 /** Call this when a line has ended. `previous` is the last line that acted before it. */
-export function overlappingRestartWarning(ensemble: Ensemble, current: EnteredLine, previous: EnteredLine | null): RunWarning | null {
+export function overlappingRestartWarning(
+  ensemble: Ensemble,
+  current: EnteredLine,
+  previous: EnteredLine | null,
+): RunWarning | null {
   if (current.line.verb !== 'restart' || previous?.line.verb !== 'restart') return null;
   // Different changes need separate lines even if they're meant to happen together.
   if (changeOf(current) !== changeOf(previous)) return null;
@@ -16,10 +20,12 @@ export function overlappingRestartWarning(ensemble: Ensemble, current: EnteredLi
       ensemble,
       acted.flatMap(({ action, applied }) => (applied ? action : [])),
     );
+
   const earlier = nodesOf(previous).filter((node) => !nodesOf(current).includes(node));
   if (!earlier.some((node) => previous.at === ensemble.world.now || !isUp(ensemble, node))) return null;
 
-  const advice = 'For a rolling restart, add "until: all serving" after each restart. To restart servers together, name them in one line';
+  const advice =
+    'For a rolling restart, add "until: all serving" after each restart. To restart servers together, name them in one line';
   return {
     kind: 'too-early',
     text: `"${current.line.text}" began before the previous server was back. ${advice}`,

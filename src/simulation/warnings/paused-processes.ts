@@ -30,7 +30,8 @@ function describePausedLeader(ensemble: Ensemble, condition: Condition): string 
 
 function describePausedClient(ensemble: Ensemble, condition: Condition): string | null {
   const isOnConnection =
-    condition.is === 'connected-to' || ((condition.is === 'client' || condition.is === 'at-least') && condition.state === 'connected');
+    condition.is === 'connected-to' ||
+    ((condition.is === 'client' || condition.is === 'at-least') && condition.state === 'connected');
   if (!isOnConnection) return null;
 
   const { world, clients } = ensemble;

@@ -21,13 +21,17 @@ export function refusedConfigWarning(ensemble: Ensemble): RunWarning | null {
   const { world } = ensemble;
   const program = serverProgramOf(nodeOf(world, world.record.node));
   const problem = program === null ? null : findConfigProblem(ensemble, program);
-  return problem === null ? null : { kind: 'not-modeled', text: `a real server refuses to start with ${problem}`, place: NO_PLACE };
+  return problem === null
+    ? null
+    : { kind: 'not-modeled', text: `a real server refuses to start with ${problem}`, place: NO_PLACE };
 }
 
 function findConfigProblem(ensemble: Ensemble, { known, specs }: ServerProgram): string | null {
   const hasLoneVoter = voterIdsOf(known).length === 1 && known.servers.length > 1;
-  if (hasLoneVoter && ensemble.spec.zoo.standaloneEnabled)
+  if (hasLoneVoter && ensemble.spec.zoo.standaloneEnabled) {
     return 'observers and only one voter. Add a voter, or set "standaloneEnabled: false" under "ensemble"';
+  }
+
   if (specs.length === 1) return null;
 
   const { minSessionTimeoutMs, maxSessionTimeoutMs } = serverContextOf(ensemble, ensemble.world.record.node).config;
@@ -35,7 +39,10 @@ function findConfigProblem(ensemble: Ensemble, { known, specs }: ServerProgram):
   return 'a minSessionTimeout (default: 2 ticks) above its maxSessionTimeout (default: 20 ticks). Set both in the "restart"';
 }
 
-/** Call this when a server has loaded its files. QuorumPeer.start throws if they don't list it, but hunts restart such servers. */
+/**
+ * Call this when a server has loaded its files. QuorumPeer.start throws if they don't list it, but hunts restart such
+ * servers.
+ */
 export function omittedServerWarning(ensemble: Ensemble): RunWarning | null {
   const { node } = ensemble.world.record;
   const server = findServer(ensemble, node);
@@ -50,11 +57,15 @@ export function omittedServerWarning(ensemble: Ensemble): RunWarning | null {
   return { kind: 'not-modeled', text, place: NO_PLACE };
 }
 
-/** Call this when a packet has been read. It's about the limits under which the server doesn't refuse the request itself. */
+/**
+ * Call this when a packet has been read. It's about the limits under which the server doesn't refuse the request
+ * itself.
+ */
 export function longSetWatchesWarning(ensemble: Ensemble): RunWarning | null {
   const { record } = ensemble.world;
   const packet = record.input !== null && isReceivedPacket(record.input) ? record.input.packet : null;
-  const bytes = packet !== null && isClientPacket(packet) && packet.type === 'OP' ? bytesOfSetWatches(packet.operation) : 0;
+  const bytes =
+    packet !== null && isClientPacket(packet) && packet.type === 'OP' ? bytesOfSetWatches(packet.operation) : 0;
   if (bytes === 0 || !isServer(ensemble, record.node)) return null;
 
   const { juteMaxBuffer } = serverContextOf(ensemble, record.node).config;
@@ -65,7 +76,10 @@ export function longSetWatchesWarning(ensemble: Ensemble): RunWarning | null {
 }
 
 /** A server meets a transaction when it logs it, or reads it from its log. */
-export function newerTxnWarning(ensemble: Ensemble, note: Extract<EventNote, { type: 'logged' | 'recovered' }>): RunWarning | null {
+export function newerTxnWarning(
+  ensemble: Ensemble,
+  note: Extract<EventNote, { type: 'logged' | 'recovered' }>,
+): RunWarning | null {
   const server = findServer(ensemble, ensemble.world.record.node);
   if (server?.preset.startsWith('3.4.') !== true) return null;
 

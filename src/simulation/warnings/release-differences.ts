@@ -1,6 +1,6 @@
 /**
- * Warns where a client gets something from `fixed` that the newest release wouldn't give it. These differences need no race or crash, so a
- * script that relies on one fails on real servers every time.
+ * Warns where a client gets something from `fixed` that the newest release wouldn't give it. These differences need no
+ * race or crash, so a script that relies on one fails on real servers every time.
  */
 import type { EventNote } from '../../actions/note.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
@@ -11,8 +11,8 @@ import { presetMutations } from '../../mutations/presets.ts';
 import { NEWEST_RELEASE } from '../../mutations/releases.ts';
 import { isLocalRead, NO_SESSION } from '../../zookeeper/server/protocol.ts';
 import { nodeAt } from '../../zookeeper/server/tree/data-tree.ts';
-import { bodyOf, type TxnBody } from '../../zookeeper/server/tree/txn-body.ts';
 import { ephemeralTypeOf } from '../../zookeeper/server/tree/ephemeral-type.ts';
+import { bodyOf, type TxnBody } from '../../zookeeper/server/tree/txn-body.ts';
 import type { Txn } from '../../zookeeper/zab/txn.ts';
 import { NO_PLACE, type RunWarning } from './warning.ts';
 
@@ -36,7 +36,12 @@ export function releaseDifferenceWarning(ensemble: Ensemble, note: EventNote): R
     return describeDifference(ensemble, node, findDecisionBehind(ensemble, node, note.txn));
   }
 
-  if (note.type === 'client-returned' && note.error === 'NOTREADONLY' && note.server !== null && isLocalRead(note.operation)) {
+  if (
+    note.type === 'client-returned' &&
+    note.error === 'NOTREADONLY' &&
+    note.server !== null &&
+    isLocalRead(note.operation)
+  ) {
     return describeDifference(ensemble, note.server, 'readOnlyHidesUncommitted');
   }
 
@@ -55,7 +60,9 @@ function describeDifference(ensemble: Ensemble, node: number, decision: Decision
   // Hunts and explanations observe which decisions a run reads, so this must read no other.
   const layer = decision in decide.zab ? 'zab' : 'server';
   const isFixed = Reflect.get(decide[layer], decision) === Reflect.get(BUG_FREE_DECISIONS[layer], decision);
-  const bug = presetMutations(NEWEST_RELEASE)?.find(({ edits }) => edits.some((edit) => decisionNameOf(edit) === decision));
+  const bug = presetMutations(NEWEST_RELEASE)?.find(({ edits }) =>
+    edits.some((edit) => decisionNameOf(edit) === decision),
+  );
   if (!isFixed || bug === undefined) return null;
 
   const text = `releases differ from the preset "fixed" in this run. In ${NEWEST_RELEASE}, ${RELEASE_BEHAVIORS[decision]} (${bug.id})`;
@@ -75,6 +82,7 @@ function findDecisionBehind(ensemble: Ensemble, node: number, txn: Txn): Decisio
     const { parts, refs, config } = serverContextOf(ensemble, node);
     const znode = nodeAt(parts, refs, body.path);
     const isUnused = znode?.cversion === 0 && ephemeralTypeOf(znode.ephemeralOwner) === 'CONTAINER';
+
     // A learner's tree may be behind.
     const isByDefault = isUnused && config.containerMaxNeverUsedIntervalMs === null && !isLearner(ensemble, node);
     return isByDefault ? 'containerMaxNeverUsedIntervalMs' : null;

@@ -31,11 +31,15 @@ export function isSettled(ensemble: Ensemble, lines: readonly ScriptLine[]): boo
   if (quorum === null ? isQuorumPossible(ensemble) : !isQuorumSettled(ensemble, quorum)) return false;
 
   const members = quorum?.members ?? [];
-  const outsiders = currentServers(ensemble).filter((server) => isRunning(world, server.node) && !members.includes(server));
+  const outsiders = currentServers(ensemble).filter(
+    (server) => isRunning(world, server.node) && !members.includes(server),
+  );
   if (!outsiders.every((server) => hasGivenUp(ensemble, server, members))) return false;
 
   const clients = ensemble.clients.filter(({ node }) => isRunning(world, node));
-  const areClientsSettled = clients.every(({ node }) => clientView(ensemble, node).state === 'CLOSED' || isServed(ensemble, node, members));
+  const areClientsSettled = clients.every(
+    ({ node }) => clientView(ensemble, node).state === 'CLOSED' || isServed(ensemble, node, members),
+  );
   return areClientsSettled && !hasPacketsToDeliver(world);
 }
 
@@ -47,12 +51,18 @@ function isQuorumSettled(ensemble: Ensemble, { leader, members }: WorkingQuorum)
   const handlers = peek(parts, leader.refs.leader).handlers.map(({ ref }) => peek(parts, ref));
   if (handlers.filter(({ alive, closing }) => alive && !closing).length !== members.length - 1) return false;
 
-  const served = ensemble.clients.flatMap(({ node }) => (isServed(ensemble, node, members) ? clientView(ensemble, node).session : []));
+  const served = ensemble.clients.flatMap(({ node }) =>
+    isServed(ensemble, node, members) ? clientView(ensemble, node).session : [],
+  );
   const sessions = sessionEntries(parts, leader.refs.sessions).map(({ session }) => session);
-  const local = sessionRecordOf(ensemble.world).known.flatMap(({ session, home, end }) => (home !== null && end === null ? session : []));
+  const local = sessionRecordOf(ensemble.world).known.flatMap(({ session, home, end }) =>
+    home !== null && end === null ? session : [],
+  );
   if (![...sessions, ...local].every((session) => served.includes(session))) return false;
 
-  return sortedKeys(peek(parts, leader.refs.containers)).every((path) => nodeAt(parts, leader.refs, path)?.children.length !== 0);
+  return sortedKeys(peek(parts, leader.refs.containers)).every(
+    (path) => nodeAt(parts, leader.refs, path)?.children.length !== 0,
+  );
 }
 
 /** Whether a server outside the quorum has left its role, and has nobody to join. */
@@ -60,7 +70,10 @@ function hasGivenUp(ensemble: Ensemble, { node, refs }: ServerHandle, members: r
   const { world } = ensemble;
   if (serverContextOf(ensemble, node).config.readOnlyModeEnabled) return false;
 
-  return peek(world.parts, refs.peer).state === 'LOOKING' && !members.some((member) => canRoundTrip(world, node, member.node));
+  return (
+    peek(world.parts, refs.peer).state === 'LOOKING' &&
+    !members.some((member) => canRoundTrip(world, node, member.node))
+  );
 }
 
 /** Whether the client's heartbeats reach a member of the quorum. */
@@ -85,20 +98,30 @@ function hasPacketsToDeliver(world: World): boolean {
 /** Returns the time that's enough for `syncLimit` or any client's session to run out. It depends only on the settings. */
 export function longestTimeoutUs(ensemble: Ensemble): number {
   // A follower reports heartbeats late, and the leader only checks at each tick.
-  return Math.max(...listTimeouts(ensemble).map(({ syncUs, sessionUs, tickUs }) => Math.max(syncUs, sessionUs) + 2 * tickUs));
+  return Math.max(
+    ...listTimeouts(ensemble).map(({ syncUs, sessionUs, tickUs }) => Math.max(syncUs, sessionUs) + 2 * tickUs),
+  );
 }
 
-/** Returns the time that's enough for each kind of timeout to run out in turn: a lost leader's, a failed sync's, a session's, and a znode's. */
+/**
+ * Returns the time that's enough for each kind of timeout to run out in turn: a lost leader's, a failed sync's, a
+ * session's, and a znode's.
+ */
 export function allTimeoutsUs(ensemble: Ensemble): number {
   // A client gives its session up after 4/3 of the timeout.
-  const totals = listTimeouts(ensemble).map(({ syncUs, initUs, sessionUs, tickUs }) => syncUs + initUs + (sessionUs * 4) / 3 + 4 * tickUs);
+  const totals = listTimeouts(ensemble).map(
+    ({ syncUs, initUs, sessionUs, tickUs }) => syncUs + initUs + (sessionUs * 4) / 3 + 4 * tickUs,
+  );
   return Math.max(...totals) + Math.max(...ensemble.servers.map((server) => longestZnodeLifeUs(ensemble, server)));
 }
 
 function listTimeouts(ensemble: Ensemble) {
   const requestedMs = Math.max(0, ...ensemble.spec.clients.map(({ sessionTimeoutMs }) => sessionTimeoutMs));
   return ensemble.servers.map(({ node }) => {
-    const { tickUs, syncLimit, initLimit, minSessionTimeoutMs, maxSessionTimeoutMs } = serverContextOf(ensemble, node).config;
+    const { tickUs, syncLimit, initLimit, minSessionTimeoutMs, maxSessionTimeoutMs } = serverContextOf(
+      ensemble,
+      node,
+    ).config;
     const sessionUs = Math.min(Math.max(requestedMs, minSessionTimeoutMs), maxSessionTimeoutMs) * 1000;
     return { tickUs, syncUs: syncLimit * tickUs, initUs: initLimit * tickUs, sessionUs };
   });
@@ -107,9 +130,15 @@ function listTimeouts(ensemble: Ensemble) {
 /** How long a container or a TTL node can outlast its last child; 0 if the server has none. */
 function longestZnodeLifeUs(ensemble: Ensemble, { node, refs }: ServerHandle): number {
   const { parts } = ensemble.world;
-  const owners = sortedKeys(peek(parts, refs.containers)).flatMap((path) => nodeAt(parts, refs, path)?.ephemeralOwner ?? []);
+  const owners = sortedKeys(peek(parts, refs.containers)).flatMap(
+    (path) => nodeAt(parts, refs, path)?.ephemeralOwner ?? [],
+  );
   if (owners.length === 0) return 0;
 
-  const ttlMs = owners.reduce((longest, owner) => Math.max(longest, ephemeralTypeOf(owner) === 'TTL' ? ttlOf(owner) : 0), 0);
+  const ttlMs = owners.reduce(
+    (longest, owner) => Math.max(longest, ephemeralTypeOf(owner) === 'TTL' ? ttlOf(owner) : 0),
+    0,
+  );
+
   return (ttlMs + serverContextOf(ensemble, node).config.containerCheckIntervalMs) * 1000;
 }

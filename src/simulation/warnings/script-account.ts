@@ -1,6 +1,6 @@
+import { faultEffectOf } from '../../actions/action-effect.ts';
 /** Follows a run, and keeps account of what its script's lines really did. It's copied with the world. */
 import type { Action } from '../../actions/action.ts';
-import { faultEffectOf } from '../../actions/action-effect.ts';
 import { affectedNodes } from '../../actions/line.ts';
 import { exitNoteOf, notesOf, type ActionNote, type EventNote } from '../../actions/note.ts';
 import { joinFirstFew } from '../../base/english.ts';
@@ -8,16 +8,23 @@ import { peek } from '../../base/parts.ts';
 import { kindOf, type ExitReason } from '../../base/step.ts';
 import { shortenMiddle } from '../../base/text.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
+import { isServer } from '../../ensemble/views.ts';
 import type { CaughtNote } from '../../kernel/network-note.ts';
 import type { World } from '../../kernel/world.ts';
+import { followIdlePeriods, type IdlePeriods } from '../../measurements/idle-periods.ts';
 import { endingOf } from '../../measurements/requests.ts';
 import { parseCondition } from '../../scenario/condition.ts';
 import type { Scenario, ScriptLine } from '../../scenario/parse-scenario.ts';
+import { valueAt } from '../../scenario/yaml-text.ts';
+import { sourceLineText } from '../../text/narration/programs.ts';
 import { isSequence } from '../../zookeeper/client/sequence.ts';
 import { SNAPSHOT } from '../../zookeeper/zab/thread-kinds.ts';
 import { isServingCondition } from '../conditions/evaluate-condition.ts';
 import { nodesInCondition, scriptStateOf, type ScriptState } from '../driver.ts';
 import type { ExpectationState } from '../outcome.ts';
+import { editsVoters } from '../scenario-members.ts';
+import { followTimingGaps, NO_TIMING_GAPS, type TimingGaps } from '../timing-gaps.ts';
+import { blockedRequestWarning, causesClientTimeout } from './blocked-requests.ts';
 import {
   withoutOldTimeout,
   canConnect,
@@ -30,33 +37,33 @@ import {
 import { copiedFaultWarning } from './copied-fault.ts';
 import { deposedServerWarning } from './deposed-servers.ts';
 import { earlierExpiryWarning } from './earlier-expiry.ts';
-import { checkEarlyFault, isInMinority, listNewcomers, waitForClients, type EnteredLine, type Newcomer } from './early-faults.ts';
-import { followTerms, openTerms, type UnmatchedTerm } from './unmatched-terms.ts';
-import { findMissingParent } from './missing-parents.ts';
+import {
+  checkEarlyFault,
+  isInMinority,
+  listNewcomers,
+  waitForClients,
+  type EnteredLine,
+  type Newcomer,
+} from './early-faults.ts';
 import { strangersWarning, unmodeledBugWarning } from './member-warnings.ts';
-import { editsVoters } from '../scenario-members.ts';
-import { misspelledPathWarnings } from './misspelled-paths.ts';
-import { findSettingCause, followOversizedSessions } from './setting-causes.ts';
-import { lineBefore, NO_PLACE, type RunWarning } from './warning.ts';
-import { valueAt } from '../../scenario/yaml-text.ts';
 import { misreadValues } from './misread-values.ts';
-import { followIdlePeriods, type IdlePeriods } from '../../measurements/idle-periods.ts';
-import { sourceLineText } from '../../text/narration/programs.ts';
+import { followMoveLines, followMoves, type PendingMove } from './missed-moves.ts';
+import { findMissingParent } from './missing-parents.ts';
+import { misspelledPathWarnings } from './misspelled-paths.ts';
+import { followFaults, NO_FAULTS_WATCHED, watchFault, type FaultWatch } from './misspent-faults.ts';
+import { addNearMiss, NO_NEAR_MISSES, type NearMisses } from './near-misses.ts';
+import { oldTimingWarning } from './old-timing.ts';
+import { overlappingRestartWarning } from './overlapping-restarts.ts';
 import { followProgramWarnings, type OpenWarning } from './program-warnings.ts';
-import { adviseWaitForStop } from './stop-advice.ts';
 import { longSetWatchesWarning, newerTxnWarning, omittedServerWarning, refusedConfigWarning } from './real-refusals.ts';
 import { releaseDifferenceWarning } from './release-differences.ts';
-import { overlappingRestartWarning } from './overlapping-restarts.ts';
-import { followMoveLines, followMoves, type PendingMove } from './missed-moves.ts';
+import { findSettingCause, followOversizedSessions } from './setting-causes.ts';
 import { isTimeoutSign, shortChaosWarning } from './short-chaos.ts';
 import { silentHostWarning } from './silent-hosts.ts';
-import { oldTimingWarning } from './old-timing.ts';
-import { followTimingGaps, NO_TIMING_GAPS, type TimingGaps } from '../timing-gaps.ts';
-import { isServer } from '../../ensemble/views.ts';
-import { followFaults, NO_FAULTS_WATCHED, watchFault, type FaultWatch } from './misspent-faults.ts';
-import { blockedRequestWarning, causesClientTimeout } from './blocked-requests.ts';
-import { addNearMiss, NO_NEAR_MISSES, type NearMisses } from './near-misses.ts';
+import { adviseWaitForStop } from './stop-advice.ts';
 import { explainUnmatchable } from './unmatchable-faults.ts';
+import { followTerms, openTerms, type UnmatchedTerm } from './unmatched-terms.ts';
+import { lineBefore, NO_PLACE, type RunWarning } from './warning.ts';
 
 /** A fault that waits for a matching packet. */
 export interface ArmedRule {
@@ -180,20 +187,25 @@ export function updateAccount({ account, calls }: ExpectationState, scenario: Sc
       else if (account.workloads.length > 0) onBackgroundReply(account, world, scenario, note);
     } else if (note.type === 'client-session') onSession(account, scenario, ensemble, note.timeoutMs);
     else if (note.type === 'acted' && record.actor === 'input') armRule(account, world, note.action, null);
-    else if (note.type === 'program-started') account.startedPrograms = including(account.startedPrograms, [record.node]);
-    else if (note.type === 'program-warned')
+    else if (note.type === 'program-started') {
+      account.startedPrograms = including(account.startedPrograms, [record.node]);
+    } else if (note.type === 'program-warned') {
       account.programWarnings = followProgramWarnings(account.programWarnings, note, groupOfEvent(scenario, ensemble));
-    else if (note.type === 'program-asserted')
+    } else if (note.type === 'program-asserted') {
       account.reachedAssertions = including(account.reachedAssertions, [sourceLineText(note.place)]);
-    else if (note.type === 'sync-plan') warn(account, noHistoryWarning(scenario, note));
-    else if (note.type === 'snapshot-begun' && kindOf(record.thread) === SNAPSHOT && account.workloads.length > 0)
+    } else if (note.type === 'sync-plan') warn(account, noHistoryWarning(scenario, note));
+    else if (note.type === 'snapshot-begun' && kindOf(record.thread) === SNAPSHOT && account.workloads.length > 0) {
       warn(account, sharedDiskWarning(scenario));
-    else if (note.type === 'call-sent') warn(account, unknownPeerWarning(scenario, ensemble, note));
+    } else if (note.type === 'call-sent') warn(account, unknownPeerWarning(scenario, ensemble, note));
   }
 
   const exit = exitNoteOf(record);
-  if (exit !== null && exit.why !== 'stopped')
-    account.exits = [...account.exits.filter(({ node }) => node !== record.node), { node: record.node, reason: exit.why }];
+  if (exit !== null && exit.why !== 'stopped') {
+    account.exits = [
+      ...account.exits.filter(({ node }) => node !== record.node),
+      { node: record.node, reason: exit.why },
+    ];
+  }
 }
 
 function modelGapWarning(scenario: Scenario, ensemble: Ensemble, note: EventNote): RunWarning | null {
@@ -212,7 +224,9 @@ function onMoveProgress(account: ScriptAccount, node: number, note: EventNote): 
 
 function onSession(account: ScriptAccount, scenario: Scenario, ensemble: Ensemble, timeoutMs: number): void {
   const { nodes, record } = ensemble.world;
-  if (account.newcomers.length > 0) account.newcomers = account.newcomers.filter(({ name }) => name !== nodes[record.node]?.name);
+  if (account.newcomers.length > 0) {
+    account.newcomers = account.newcomers.filter(({ name }) => name !== nodes[record.node]?.name);
+  }
   account.warnings = withoutOldTimeout(account.warnings, scenario, ensemble);
   warn(account, changedTimeoutWarning(scenario, ensemble, timeoutMs));
 }
@@ -222,14 +236,20 @@ function including<T>(list: readonly T[], more: readonly T[]): readonly T[] {
 }
 
 export function warn(account: ScriptAccount, warning: RunWarning | null): void {
-  if (warning !== null && !account.warnings.some((each) => isRepeat(each, warning))) account.warnings = [...account.warnings, warning];
+  if (warning !== null && !account.warnings.some((each) => isRepeat(each, warning))) {
+    account.warnings = [...account.warnings, warning];
+  }
 }
 
 /** A line in a `repeat`, or a group's, gets one warning of each kind. */
 export function isRepeat(a: RunWarning, b: RunWarning): boolean {
   // After the first difference, a release's run would be another one.
   if (a.kind === 'releases-differ') return b.kind === a.kind;
-  return a.kind === b.kind && a.place.line === b.place.line && (a.place.line === 0 ? a.text === b.text : a.place.column === b.place.column);
+  return (
+    a.kind === b.kind &&
+    a.place.line === b.place.line &&
+    (a.place.line === 0 ? a.text === b.text : a.place.column === b.place.column)
+  );
 }
 
 function onDriverEvent(account: ScriptAccount, scenario: Scenario, ensemble: Ensemble): void {
@@ -238,16 +258,21 @@ function onDriverEvent(account: ScriptAccount, scenario: Scenario, ensemble: Ens
   const script = scriptStateOf(world);
   // Chaos also acts as the driver, but leaves the script's state alone.
   if (script === account.script) return;
+
   account.script = script;
   for (const note of notesOf(world.record)) {
     const line = note.type === 'script' && note.what === 'entered' ? lines[note.line] : undefined;
     const { current } = account;
     if (line !== undefined) account.current = { line, at: world.now, acted: [] };
-    if (line !== undefined) warn(account, (editsVoters(line) ? unmodeledBugWarning : strangersWarning)(scenario, ensemble));
+    if (line !== undefined) {
+      warn(account, (editsVoters(line) ? unmodeledBugWarning : strangersWarning)(scenario, ensemble));
+    }
+
     if (note.type === 'script' && note.what === 'reached' && current !== null) {
       warn(account, deposedServerWarning(ensemble, current.line, script.bindings));
       warn(account, earlierExpiryWarning(ensemble, current.line, script.bindings));
     }
+
     if (note.type !== 'acted' || current === null) continue;
     warn(account, strandedWarning(ensemble, current.line, note.action));
     warn(account, copiedFaultWarning(world, current.line, note));
@@ -257,20 +282,27 @@ function onDriverEvent(account: ScriptAccount, scenario: Scenario, ensemble: Ens
     armRule(account, world, note.action, current.line);
     account.faults = watchFault(account.faults, scenario, ensemble, current.line, note);
   }
+
   const { current, previous } = account;
   if (current === null || lines[script.line] === current.line) return;
+
   warn(account, overlappingRestartWarning(ensemble, current, previous));
   const early = checkEarlyFault(scenario, ensemble, account.newcomers, current);
   account.newcomers = early.newcomers;
   warn(account, early.warning);
   const problem = findIdleLine(scenario, ensemble, current, previous?.at === world.now ? previous : null);
-  if (problem !== null) warn(account, { kind: 'no-effect', text: `"${current.line.text}" ${problem}`, place: current.line.place });
-  else if (isRedundant(current)) account.unfired = account.unfired.map((rule) => ({ ...rule, idleLine: current.line }));
+  if (problem !== null) {
+    warn(account, { kind: 'no-effect', text: `"${current.line.text}" ${problem}`, place: current.line.place });
+  } else if (isRedundant(current)) {
+    account.unfired = account.unfired.map((rule) => ({ ...rule, idleLine: current.line }));
+  }
+
   if (current.line.verb === 'workload') onWorkload(account, current);
   if (current.line.verb === 'workload' && current.line.value.for !== undefined) {
     const running = account.timedWorkloads.filter(({ endsAt }) => endsAt > world.now);
     account.timedWorkloads = [...running, { ...current, endsAt: world.now + current.line.value.for }];
   }
+
   if (current.acted.length > 0) account.previous = current;
   account.current = null;
 }
@@ -280,24 +312,35 @@ function onWorkload(account: ScriptAccount, current: EnteredLine): void {
     acted.flatMap(({ action }) =>
       action.type === 'workload' && action.rate !== 0 ? action.nodes.map((node) => `${action.name} ${node}`) : [],
     );
+
   const taken = new Set(valueAt(current.line, ['value', 'do']) === undefined ? [] : sendersOf(current));
   const earlier = account.workloads.filter(({ at }) => at === current.at);
-  const replaced = earlier.find((each) => sendersOf(each).length > 0 && sendersOf(each).every((sender) => taken.has(sender)));
+  const replaced = earlier.find(
+    (each) => sendersOf(each).length > 0 && sendersOf(each).every((sender) => taken.has(sender)),
+  );
   account.workloads = [...earlier.filter((each) => each !== replaced), current];
   if (replaced === undefined) return;
+
   const text = `"${replaced.line.text}" was replaced at once by a workload of the same name. To run both, name them with "as"`;
   warn(account, { kind: 'no-effect', text, place: replaced.line.place });
 }
 
 /** `hardware.data` comes without the transactions that wrote it. A wiped or added server needs a snapshot in any case. */
-function noHistoryWarning({ document, lines, placeOf }: Scenario, plan: Extract<EventNote, { type: 'sync-plan' }>): RunWarning | null {
+function noHistoryWarning(
+  { document, lines, placeOf }: Scenario,
+  plan: Extract<EventNote, { type: 'sync-plan' }>,
+): RunWarning | null {
   if (plan.bytes === undefined || plan.peerLastZxid !== 0 || document.hardware?.data === undefined) return null;
   if (lines.some(({ verb }) => verb === 'wipe' || verb === 'add')) return null;
-  const text = 'a server was sent all the data, because it had never logged a transaction. Write a znode and wait before the fault';
+  const text =
+    'a server was sent all the data, because it had never logged a transaction. Write a znode and wait before the fault';
   return { kind: 'no-history', text, place: placeOf(['hardware', 'data']) };
 }
 
-/** Without this, a workload that runs through a periodic snapshot would seem to show that the size of the data doesn't matter. */
+/**
+ * Without this, a workload that runs through a periodic snapshot would seem to show that the size of the data doesn't
+ * matter.
+ */
 function sharedDiskWarning({ document, placeOf }: Scenario): RunWarning | null {
   if (document.hardware?.data === undefined) return null;
   const text = `snapshots didn't slow the log's fsyncs, as if dataLogDir had its own disk. To approximate a shared disk, add "disk: { server: all, slow: 10 }" with your own factor`;
@@ -308,18 +351,28 @@ function isRedundant({ acted }: EnteredLine): boolean {
   return acted.length > 0 && acted.every(({ upshot, isProlonging }) => upshot === 'already' && isProlonging !== true);
 }
 
-/** Says why the line that has just ended did nothing. `before` is the last line that acted, unless time has passed since. */
-function findIdleLine(scenario: Scenario, ensemble: Ensemble, current: EnteredLine, before: EnteredLine | null): string | null {
+/**
+ * Says why the line that has just ended did nothing. `before` is the last line that acted, unless time has passed
+ * since.
+ */
+function findIdleLine(
+  scenario: Scenario,
+  ensemble: Ensemble,
+  current: EnteredLine,
+  before: EnteredLine | null,
+): string | null {
   const { line, acted } = current;
   const nodesOf = (notes: readonly ActionNote[]): number[] =>
     affectedNodes(
       ensemble,
       notes.map(({ action }) => action),
     );
+
   if (STATE_VERBS.includes(line.verb) && isRedundant(current)) {
     const names = [...new Set(nodesOf(acted))].flatMap((node) => ensemble.world.nodes[node]?.name ?? []);
     return `changed nothing, because that was already the case${names.length === 0 ? '' : ` for ${joinFirstFew(names)}`}`;
   }
+
   if (before === null) return null;
   const hit = nodesOf(before.acted);
   if (ENDED_FAULTS[line.verb]?.includes(before.line.verb) === true) {
@@ -327,17 +380,26 @@ function findIdleLine(scenario: Scenario, ensemble: Ensemble, current: EnteredLi
     const isEnded = freed.length === 0 || hit.every((node) => freed.includes(node));
     return isEnded ? `ended "${before.line.text}" before any time had passed. Put a "wait" between them` : null;
   }
+
   const condition = line.verb === 'until' ? parseCondition(line.value) : null;
-  if (condition === null || !isServingCondition(condition) || !['stop', 'pause', 'isolate', 'partition'].includes(before.line.verb))
+  if (
+    condition === null ||
+    !isServingCondition(condition) ||
+    !['stop', 'pause', 'isolate', 'partition'].includes(before.line.verb)
+  ) {
     return null;
+  }
+
   const servers = nodesInCondition(ensemble, condition, scriptStateOf(ensemble.world).bindings);
   const isHit = (node: number): boolean =>
     before.line.verb === 'stop' || before.line.verb === 'pause' ? hit.includes(node) : isInMinority(ensemble, node);
   if (!servers.some(isHit)) return null;
+
   const advice =
     before.line.verb === 'stop' && condition.is !== 'leader-elected'
       ? adviseWaitForStop(scenario, ensemble, before.line)
       : 'Wait for the change instead, as in "until: new leader"';
+
   return `didn't wait, because it still held right after "${before.line.text}". ${advice}`;
 }
 
@@ -349,11 +411,18 @@ function onReply(
   note: Parameters<typeof endingOf>[0],
   blocker: CaughtNote | undefined,
 ): void {
-  if (line?.verb !== 'operation' || line.expect !== undefined || isSequence(line.operation) !== (note.type === 'client-sequence-done'))
+  if (
+    line?.verb !== 'operation' ||
+    line.expect !== undefined ||
+    isSequence(line.operation) !== (note.type === 'client-sequence-done')
+  ) {
     return;
+  }
+
   const { error, outcome } = endingOf(note, true);
   // A script sends a request with `async` so that a fault can interrupt it.
   if (outcome === 'unknown' && line.async === true) return;
+
   // Watching a znode that doesn't exist yet is what exists is for.
   if (error === 'OK' || (error === 'NONODE' && line.operation.op === 'exists' && line.operation.watch)) return;
   if (blocker !== undefined) return warn(account, blockedRequestWarning(ensemble, line, blocker));
@@ -376,10 +445,16 @@ function onReply(
 }
 
 /** A workload's errors are results, so only those that a setting causes get a warning. */
-function onBackgroundReply(account: ScriptAccount, world: World, { document, placeOf }: Scenario, note: EventNote): void {
+function onBackgroundReply(
+  account: ScriptAccount,
+  world: World,
+  { document, placeOf }: Scenario,
+  note: EventNote,
+): void {
   if (note.type !== 'client-returned' || note.error === 'OK') return;
   const cause = findSettingCause(world, note.operation.op, note.error, account.oversizedSessions);
   if (cause === null) return;
+
   const text = `requests failed with ${note.error}, because ${cause.reason}`;
   const path = ['ensemble', cause.setting];
   warn(account, {
@@ -394,6 +469,7 @@ export function armRule(account: ArmedRules, world: World, action: Action, line:
   if (action.type !== 'message-rule' || valueAt(line, ['value', 'optional']) === true) return;
   const { parts, network, record } = world;
   const id = peek(parts, network).nextRule - 1;
+
   // One line's rules differ only in their ends.
   const match = { ...action.match, from: null, to: null, content: { ...action.match.content, client: null } };
   const source = line ?? JSON.stringify([record.at, action.action, match]);
@@ -401,7 +477,10 @@ export function armRule(account: ArmedRules, world: World, action: Action, line:
   const mayMatch = account.unfired.some((rule) => rule.source === source && rule.flaw === null);
   const flaw = mayMatch ? null : explainUnmatchable(world, action.match);
   const earlier = account.unfired.map((rule) => (rule.source === source && flaw === null ? { ...rule, flaw } : rule));
-  account.unfired = [...earlier, { id, times: action.times, line, action, source, isCleared: false, flaw, nearMisses: NO_NEAR_MISSES }];
+  account.unfired = [
+    ...earlier,
+    { id, times: action.times, line, action, source, isCleared: false, flaw, nearMisses: NO_NEAR_MISSES },
+  ];
 }
 
 /** Nobody wrote a hunt's lines, so they need no advice. */
@@ -421,6 +500,7 @@ export function dropFiredRules(account: ArmedRules, { parts, network, record }: 
     ({ id, times, isCleared }) => !isCleared && !rules.some((rule) => rule.id === id && rule.times === times),
   );
   if (changed.length === 0) return;
+
   const isCleared = notesOf(record).some((note) => note.type === 'acted' && faultEffectOf(note.action) === 'heal');
   account.unfired = isCleared
     ? account.unfired.map((rule) => (changed.includes(rule) ? { ...rule, isCleared } : rule))

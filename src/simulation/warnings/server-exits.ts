@@ -11,6 +11,10 @@ export function exitWarnings({ ensemble, monitor }: ScenarioSimulation): RunWarn
   return currentServers(ensemble).flatMap(({ node, name }) => {
     const exit = monitor.outcome.account.exits.find((each) => each.node === node);
     if (exit === undefined || ['up', 'starting'].includes(processStatus(ensemble.world, node))) return [];
-    return { kind: 'exit', text: `${name} is still down. It exited by itself because ${describePastExit(exit.reason)}`, place: NO_PLACE };
+    return {
+      kind: 'exit',
+      text: `${name} is still down. It exited by itself because ${describePastExit(exit.reason)}`,
+      place: NO_PLACE,
+    };
   });
 }

@@ -9,7 +9,10 @@ interface SettingCause {
 }
 
 const CAUSE_BY_ERROR: Readonly<Record<string, SettingCause>> = {
-  EPHEMERALONLOCALSESSION: { setting: 'localSessionsEnabled', reason: 'localSessionsEnabled is set without localSessionsUpgradingEnabled' },
+  EPHEMERALONLOCALSESSION: {
+    setting: 'localSessionsEnabled',
+    reason: 'localSessionsEnabled is set without localSessionsUpgradingEnabled',
+  },
   RECONFIGDISABLED: { setting: 'reconfigEnabled', reason: 'a reconfig needs reconfigEnabled' },
 };
 
@@ -27,11 +30,14 @@ export function findSettingCause(
   error: string | null,
   oversizedSessions: readonly string[],
 ): SettingCause | null {
-  if (error === 'UNIMPLEMENTED' && op === 'createTTL')
+  if (error === 'UNIMPLEMENTED' && op === 'createTTL') {
     return { setting: 'extendedTypesEnabled', reason: 'a TTL needs extendedTypesEnabled' };
+  }
+
   if (error !== 'CONNECTIONLOSS') return CAUSE_BY_ERROR[error ?? ''] ?? null;
   const loss = notesOf(record).find((note) => note.type === 'client-state');
   if (loss === undefined) return null;
+
   const setting = 'jute.maxbuffer';
   if (loss.why === 'reply-too-long') return { setting, reason: DISCONNECT_REASONS[loss.why] };
   return oversizedSessions.includes(loss.session) ? { setting, reason: `a request was longer than ${setting}` } : null;

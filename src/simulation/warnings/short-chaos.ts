@@ -1,6 +1,6 @@
+import type { Action } from '../../actions/action.ts';
 /** Warns about chaos whose faults all end before ZooKeeper notices them. */
 import { FAULT_DURATION_FRACTION } from '../../actions/chaos-faults.ts';
-import type { Action } from '../../actions/action.ts';
 import type { EventNote } from '../../actions/note.ts';
 import type { ChaosState } from '../../actions/verbs/chaos.ts';
 import { formatDuration } from '../../base/duration.ts';
@@ -24,7 +24,11 @@ export function shortChaosWarning(ensemble: Ensemble, line: ScriptLine, action: 
   if (kinds.length === 0 || !kinds.every((kind) => SILENT_KINDS.includes(kind))) return null;
 
   const { syncLimit, tickUs } = serverContextOf(ensemble, server.node).config;
-  const timeoutsUs = [syncLimit * tickUs, ...ensemble.spec.clients.map(({ sessionTimeoutMs }) => sessionTimeoutMs * 1000)];
+  const timeoutsUs = [
+    syncLimit * tickUs,
+    ...ensemble.spec.clients.map(({ sessionTimeoutMs }) => sessionTimeoutMs * 1000),
+  ];
+
   const lastsUs = Math.floor(action.everyUs * FAULT_DURATION_FRACTION);
   if (lastsUs >= Math.min(...timeoutsUs)) return null;
 

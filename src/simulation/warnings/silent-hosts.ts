@@ -1,4 +1,7 @@
-/** Before ZOOKEEPER-3756, WorkerSender opened election connections itself, so a silent host held up the votes for every other server. */
+/**
+ * Before ZOOKEEPER-3756, WorkerSender opened election connections itself, so a silent host held up the votes for every
+ * other server.
+ */
 import { peek } from '../../base/parts.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { findServer, serverContextOf } from '../../ensemble/views.ts';
@@ -9,7 +12,10 @@ import { entryOf } from '../../zookeeper/zab/by-sid.ts';
 import { nodeOfServer } from '../../zookeeper/zab/quorum-config.ts';
 import { NO_PLACE, type RunWarning } from './warning.ts';
 
-/** Call this when a server has waited for votes. A simulated attempt to connect can be over before a real one would have begun. */
+/**
+ * Call this when a server has waited for votes. A simulated attempt to connect can be over before a real one would have
+ * begun.
+ */
 export function silentHostWarning(ensemble: Ensemble): RunWarning | null {
   const { node } = ensemble.world.record;
   const { issue, versions } = SILENT_HOST_BUG;

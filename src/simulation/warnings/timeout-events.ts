@@ -1,4 +1,7 @@
-/** Names the events that end a timeout or follow from one. No name includes a server, because each seed gives the servers other roles. */
+/**
+ * Names the events that end a timeout or follow from one. No name includes a server, because each seed gives the
+ * servers other roles.
+ */
 import { notesOf, type EventNote } from '../../actions/note.ts';
 import { sessionRecordOf } from '../../actions/script-memory.ts';
 import { findSession, hasExpired } from '../../actions/session-record.ts';
@@ -28,7 +31,10 @@ export const REACTION_US = 2_000_000;
 /** A server stops serving just before it reports that it has left its role. */
 const SHUTDOWN_US = 10_000;
 
-/** Returns a function that lists the timeouts in the latest event. Call it for each event that has notes. `committed` is the last commit so far. */
+/**
+ * Returns a function that lists the timeouts in the latest event. Call it for each event that has notes. `committed` is
+ * the last commit so far.
+ */
 export function makeTimeoutReader({ world, servers }: Ensemble, committed: Zxid): () => TimeoutEvent[] {
   const roles = new Map(servers.map(({ node, refs }) => [node, peek(world.parts, refs.peer).state]));
   let lastCommitted = committed;
@@ -43,8 +49,13 @@ export function makeTimeoutReader({ world, servers }: Ensemble, committed: Zxid)
       note.zxid > lastCommitted &&
       classifyTxn(note.txn) !== 'opens-session'
     ) {
-      return { topic: 'data', text: `${describeDeparture(role)} and replays an uncommitted write from its log`, isLocal: true };
+      return {
+        topic: 'data',
+        text: `${describeDeparture(role)} and replays an uncommitted write from its log`,
+        isLocal: true,
+      };
     }
+
     if (note.type !== 'state') return describeNote(world, note);
 
     roles.set(world.record.node, note.state);
@@ -59,10 +70,17 @@ export function makeTimeoutReader({ world, servers }: Ensemble, committed: Zxid)
 }
 
 /** Returns the timeout that best explains a change, if there was one just before it. */
-export function findTimeoutBefore(timeouts: readonly TimeoutEvent[], change: Omit<TimeoutEvent, 'text'>): TimeoutEvent | undefined {
-  const recent = timeouts.filter(({ at, event, isLocal }) => at >= change.at - REACTION_US && (isLocal !== true || event === change.event));
+export function findTimeoutBefore(
+  timeouts: readonly TimeoutEvent[],
+  change: Omit<TimeoutEvent, 'text'>,
+): TimeoutEvent | undefined {
+  const recent = timeouts.filter(
+    ({ at, event, isLocal }) => at >= change.at - REACTION_US && (isLocal !== true || event === change.event),
+  );
   const before = recent.filter(({ event }) => event <= change.event);
-  const departure = recent.find(({ topic, event, at }) => topic === 'role' && event >= change.event && at <= change.at + SHUTDOWN_US);
+  const departure = recent.find(
+    ({ topic, event, at }) => topic === 'role' && event >= change.event && at <= change.at + SHUTDOWN_US,
+  );
   const roleChange = departure ?? before.findLast(({ topic }) => topic === 'role');
   if (change.topic === 'role') return roleChange;
 
@@ -82,7 +100,11 @@ function describeNote(world: World, note: EventNote): Description | null {
   switch (note.type) {
     // This is only a proposal, which a leader without a quorum never commits.
     case 'session-expired':
-      return { topic: 'data', text: `the leader proposes to expire ${nameSession(world, note.session)}`, isLocal: true };
+      return {
+        topic: 'data',
+        text: `the leader proposes to expire ${nameSession(world, note.session)}`,
+        isLocal: true,
+      };
     case 'session-closed':
       return hasExpired(sessionRecordOf(world), note.session) ? describeExpiry(world, note.session) : null;
     case 'local-session':

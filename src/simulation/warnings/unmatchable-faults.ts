@@ -16,7 +16,12 @@ import { isQuorumPacket, type ServerState } from '../../zookeeper/zab/packet.ts'
 type Party = 'leader' | 'follower' | 'observer' | 'server' | 'client';
 type Route = Readonly<Record<'from' | 'to', readonly Party[]>>;
 
-const ROLES: Readonly<Record<ServerState, Party>> = { LEADING: 'leader', FOLLOWING: 'follower', OBSERVING: 'observer', LOOKING: 'server' };
+const ROLES: Readonly<Record<ServerState, Party>> = {
+  LEADING: 'leader',
+  FOLLOWING: 'follower',
+  OBSERVING: 'observer',
+  LOOKING: 'server',
+};
 const SERVERS: readonly Party[] = ['server', 'leader', 'follower', 'observer'];
 const TO_SERVER: Route = { from: ['client'], to: SERVERS };
 const TO_CLIENT: Route = { from: SERVERS, to: ['client'] };
@@ -48,7 +53,10 @@ const CLIENT_FORMS: Readonly<Record<string, string>> = {
   NOTIFICATION: 'type: EVENT',
 };
 
-/** Returns a clause that completes "because", and then advice; null if a packet could match. Call it when the fault is set, since roles change. */
+/**
+ * Returns a clause that completes "because", and then advice; null if a packet could match. Call it when the fault is
+ * set, since roles change.
+ */
 export function explainUnmatchable(world: World, match: MessageMatch): string | null {
   if (match.packet === undefined && match.content === undefined) return null;
 
@@ -56,7 +64,8 @@ export function explainUnmatchable(world: World, match: MessageMatch): string | 
   const to = partyAt(world, match.to);
   const { packet } = match;
   return (
-    explainContent(match, [from, to]) ?? (packet === undefined ? null : (explainPort(packet, match.port) ?? explainRoute(packet, from, to)))
+    explainContent(match, [from, to]) ??
+    (packet === undefined ? null : (explainPort(packet, match.port) ?? explainRoute(packet, from, to)))
   );
 }
 
@@ -65,19 +74,29 @@ export function adviseOnUnfired(lines: readonly ScriptLine[], line: ScriptLine):
   const [type, path, write] = ['type', 'path', 'write'].map((key) => valueAt(line, ['value', key]));
   if (typeof write !== 'string') {
     const mayMeanWrite = typeof path === 'string' && type === undefined;
-    return mayMeanWrite ? `"path" picks a client's own packets. To pick a write between servers, use "write: ${path}"` : null;
+    return mayMeanWrite
+      ? `"path" picks a client's own packets. To pick a write between servers, use "write: ${path}"`
+      : null;
   }
+
   // Older releases send no zxid with it.
   if (type === 'EVENT') return `To pick a watch event, use "path: ${write}"`;
 
   const last = lines.findLast(
-    (each) => each.verb === 'operation' && !isSequence(each.operation) && matchesOperation(each.operation, { op: 'write', path: write }),
+    (each) =>
+      each.verb === 'operation' &&
+      !isSequence(each.operation) &&
+      matchesOperation(each.operation, { op: 'write', path: write }),
   );
+
   const isTooLate = last !== undefined && lines.indexOf(last) < lines.indexOf(line);
   return isTooLate ? `It catches only later packets, so move it above "${last.text}"` : null;
 }
 
-function explainContent({ packet, port, zxid, content = {} }: MessageMatch, ends: readonly (Party | null)[]): string | null {
+function explainContent(
+  { packet, port, zxid, content = {} }: MessageMatch,
+  ends: readonly (Party | null)[],
+): string | null {
   const key = ['path', 'op', 'client', 'result'].find((each) => content[each] !== undefined);
   const { path, write = path ?? '/x' } = content;
   const zxidKey = zxid === undefined ? content['write'] && 'write' : 'zxid';
@@ -85,24 +104,38 @@ function explainContent({ packet, port, zxid, content = {} }: MessageMatch, ends
     const instead = packet === 'OP' ? `"path: ${write}"` : '"from" and the client\'s server';
     return `a request has no zxid until the leader proposes it. Replace "${zxidKey}" with ${instead}`;
   }
+
   if (key === undefined) return null;
 
-  const isBetweenServers = packet === undefined ? ends.every((end) => end !== null && end !== 'client') : !isClientPacket(packet);
+  const isBetweenServers =
+    packet === undefined ? ends.every((end) => end !== null && end !== 'client') : !isClientPacket(packet);
   if (isBetweenServers || (port ?? 'client') !== 'client') {
     return `"${key}" matches only the packets between a client and its server. ${adviseWithoutKey(key, packet, write)}`;
   }
 
-  if (content['result'] !== undefined && (packet ?? 'REPLY') !== 'REPLY') return 'only a reply has a "result". Write "type: REPLY"';
-  if (packet === 'EVENT' && content['op'] !== undefined) return 'a watch event has no "op". Pick it with "path" or "client"';
-  return packet?.startsWith('CONNECT') === true && key !== 'client' ? `a ${packet} has no "${key}". Pick it with "client"` : null;
+  if (content['result'] !== undefined && (packet ?? 'REPLY') !== 'REPLY') {
+    return 'only a reply has a "result". Write "type: REPLY"';
+  }
+
+  if (packet === 'EVENT' && content['op'] !== undefined) {
+    return 'a watch event has no "op". Pick it with "path" or "client"';
+  }
+
+  return packet?.startsWith('CONNECT') === true && key !== 'client'
+    ? `a ${packet} has no "${key}". Pick it with "client"`
+    : null;
 }
 
 function adviseWithoutKey(key: string, packet: string | undefined, path: string): string {
   const clientForm = CLIENT_FORMS[packet ?? ''];
-  if (clientForm !== undefined) return `For the client's own packet, write "${clientForm}". For a server's, pick it with "from" and "to"`;
+  if (clientForm !== undefined) {
+    return `For the client's own packet, write "${clientForm}". For a server's, pick it with "from" and "to"`;
+  }
 
   const isAboutWrite = packet === undefined || /^(PROPOSAL|ACK$|COMMIT|INFORM)/.test(packet);
-  return isAboutWrite ? `To pick a write between servers, replace "${key}" with "write: ${path}"` : 'Pick it with "from" and "to"';
+  return isAboutWrite
+    ? `To pick a write between servers, replace "${key}" with "write: ${path}"`
+    : 'Pick it with "from" and "to"';
 }
 
 function explainPort(packet: string, port: string | undefined): string | null {
@@ -117,17 +150,25 @@ function explainRoute(packet: string, from: Party | null, to: Party | null): str
   if (fits(from, 'from') && fits(to, 'to')) return null;
 
   const clientForm = [from, to].includes('client') ? CLIENT_FORMS[packet] : undefined;
-  if (clientForm !== undefined)
+  if (clientForm !== undefined) {
     return `only servers exchange ${packet} packets. For a client's, write "${clientForm.replace('OP', to === 'client' ? 'REPLY' : 'OP')}"`;
-  if (to === 'observer' && route.to.includes('follower')) return `an observer gets an INFORM instead of a ${packet}. Write "type: INFORM"`;
+  }
 
-  if (!fits(from, 'from') && !fits(to, 'to') && fits(from, 'to') && fits(to, 'from'))
+  if (to === 'observer' && route.to.includes('follower')) {
+    return `an observer gets an INFORM instead of a ${packet}. Write "type: INFORM"`;
+  }
+
+  if (!fits(from, 'from') && !fits(to, 'to') && fits(from, 'to') && fits(to, 'from')) {
     return `${packet} packets go the other way. Swap "from" and "to"`;
+  }
 
   const [end, party] = fits(from, 'from') ? (['to', to] as const) : (['from', from] as const);
   const [right] = route[end];
   const advice =
-    right === 'client' || right === 'server' ? `Name a ${right} there` : `Write "${end}: ${right === 'leader' ? right : `${right}s`}"`;
+    right === 'client' || right === 'server'
+      ? `Name a ${right} there`
+      : `Write "${end}: ${right === 'leader' ? right : `${right}s`}"`;
+
   return `${packet} packets go from ${nameParty(route.from[0])} to ${nameParty(route.to[0])}, but "${end}" named ${nameParty(party)}. ${advice}`;
 }
 

@@ -51,7 +51,10 @@ export function unmatchedTermWarning(term: UnmatchedTerm): RunWarning | null {
   const isName = source.is === 'report-name';
   const problem = describeAbsence(term);
 
-  if (meant !== null) return { kind: isName ? 'no-samples' : 'misread', text: `${problem}. Did you mean ${meant}?`, place };
+  if (meant !== null) {
+    return { kind: isName ? 'no-samples' : 'misread', text: `${problem}. Did you mean ${meant}?`, place };
+  }
+
   if (mayBeAbsent || (seen.length === 0 && !isName)) return null;
 
   return { kind: 'no-samples', text: problem + describeSeen(term), place };
@@ -92,7 +95,8 @@ function describeAbsence({ source, wanted }: CheckTerm): string {
 /** Returns null if one of the texts matches. */
 function compareTerm(term: UnmatchedTerm, texts: readonly string[]): UnmatchedTerm | null {
   const { source, wanted, seen } = term;
-  const isMatched = source.is === 'report-number' ? texts.some((text) => reportedNumber(text) !== null) : texts.includes(wanted);
+  const isMatched =
+    source.is === 'report-number' ? texts.some((text) => reportedNumber(text) !== null) : texts.includes(wanted);
   if (isMatched) return null;
 
   const fresh = texts.filter((text) => !seen.includes(text));
@@ -114,15 +118,27 @@ function isSpelledOut({ source, wanted, mayBeAbsent }: CheckTerm, { document, li
 
   const escaped = wanted.replaceAll(/[^\w\s]/g, '\\$&');
   const [asWord, asString] = [new RegExp(`(?<![\\w/-])${escaped}(?![\\w-])`), new RegExp(`['"\`]${escaped}['"\`]`)];
-  const isRequested = lines.some(({ verb, text }) => (verb === 'operation' || verb === 'workload') && asWord.test(text));
+  const isRequested = lines.some(
+    ({ verb, text }) => (verb === 'operation' || verb === 'workload') && asWord.test(text),
+  );
   return isRequested || Object.values(programFilesOf(document)).some((code) => asString.test(code));
 }
 
 function textsInScenario(source: TermSource, { document, lines }: Scenario): readonly string[] {
   if (source.is === 'node') {
     const declared = [...scenarioServers(document), ...(document.clients ?? [])].map(({ name }) => name);
-    const sets = [...Object.keys(document.sites ?? {}), ...(document.clients ?? []).flatMap(({ group }) => group ?? [])];
-    return [...declared, ...sets, ...addedServerNames(lines), ...lines.flatMap(({ as }) => as ?? []), ...ROLE_NAMES, ...STATE_SELECTORS];
+    const sets = [
+      ...Object.keys(document.sites ?? {}),
+      ...(document.clients ?? []).flatMap(({ group }) => group ?? []),
+    ];
+    return [
+      ...declared,
+      ...sets,
+      ...addedServerNames(lines),
+      ...lines.flatMap(({ as }) => as ?? []),
+      ...ROLE_NAMES,
+      ...STATE_SELECTORS,
+    ];
   }
   if (source.is !== 'data') return NONE;
 

@@ -23,7 +23,10 @@ export type WarningKind =
   | 'releases-differ'
   | 'not-modeled';
 
-/** A script line that a warning advises, for an editor to insert. `path` leads to an existing line, such as `['script', 2]`. */
+/**
+ * A script line that a warning advises, for an editor to insert. `path` leads to an existing line, such as `['script',
+ * 2]`.
+ */
 export type AdvisedLine = { readonly text: string } & (
   | { readonly position: 'before' | 'after'; readonly path: YamlPath }
   /** Below the script's last line. */

@@ -1,6 +1,6 @@
 /**
- * Text for the bug catalog. A mutation (an injected bug) that has a scenario takes its title and symptom from it; the others have them
- * here. This file also lists the bugs that have no mutation, each with the reason.
+ * Text for the bug catalog. A mutation (an injected bug) that has a scenario takes its title and symptom from it; the
+ * others have them here. This file also lists the bugs that have no mutation, each with the reason.
  */
 import { EDITED_MEMBERS_BUG, SILENT_HOST_BUG } from './warned-bugs.ts';
 
@@ -14,15 +14,18 @@ interface MutationText {
 export const MUTATION_TEXT: Readonly<Record<string, MutationText>> = {
   'vote-without-epoch': {
     title: 'Election ignores the epoch, losing committed writes',
-    symptom: 'Servers elect the candidate with the highest zxid, whatever its epoch, and can lose writes that a newer epoch committed.',
+    symptom:
+      'Servers elect the candidate with the highest zxid, whatever its epoch, and can lose writes that a newer epoch committed.',
   },
   'ZOOKEEPER-4508': {
     title: 'ZOOKEEPER-4508: Client never reports an expired session while disconnected',
-    symptom: "A client that can't reach any server fails every call, but never tells its application that the session has expired.",
+    symptom:
+      "A client that can't reach any server fails every call, but never tells its application that the session has expired.",
   },
   'ZOOKEEPER-4921': {
     title: 'ZOOKEEPER-4921: New client stops trying to connect if the ensemble starts late',
-    symptom: "A new client that can't reach a server within 4/3 of its timeout reports an expired session, although it never had one.",
+    symptom:
+      "A new client that can't reach a server within 4/3 of its timeout reports an expired session, although it never had one.",
   },
   'ZOOKEEPER-4471': {
     title: 'ZOOKEEPER-4471: Removing data watches also removes persistent watches',
@@ -31,7 +34,8 @@ export const MUTATION_TEXT: Readonly<Record<string, MutationText>> = {
   },
   'ZOOKEEPER-4475': {
     title: 'ZOOKEEPER-4475: Recursive watch receives NodeChildrenChanged events',
-    symptom: 'A persistent recursive watch reports changes to a list of children, although the documentation says it never does.',
+    symptom:
+      'A persistent recursive watch reports changes to a list of children, although the documentation says it never does.',
   },
   'ZOOKEEPER-4655': {
     title: 'ZOOKEEPER-4655: Watch event omits the zxid that triggered it',
@@ -39,11 +43,13 @@ export const MUTATION_TEXT: Readonly<Record<string, MutationText>> = {
   },
   'ZOOKEEPER-4799': {
     title: 'ZOOKEEPER-4799: Server sends watch events without checking the ACL',
-    symptom: 'A client without READ permission on a znode learns of its changes through a watch that it set before the znode existed.',
+    symptom:
+      'A client without READ permission on a znode learns of its changes through a watch that it set before the znode existed.',
   },
   'ZOOKEEPER-2590': {
     title: 'ZOOKEEPER-2590: Server answers exists without checking the ACL',
-    symptom: "A client without READ permission on a znode can use `exists` to learn that it's there and when it changed.",
+    symptom:
+      "A client without READ permission on a znode can use `exists` to learn that it's there and when it changed.",
   },
   'read-only-needs-local-sessions': {
     title: 'Read-only server refuses new clients unless local sessions are enabled',
@@ -77,7 +83,8 @@ export const MUTATION_TEXT: Readonly<Record<string, MutationText>> = {
   },
   'ZOOKEEPER-3534': {
     title: "ZOOKEEPER-3534: Observer and voter answer each other's notifications endlessly",
-    symptom: 'An observer and a leaderless voter (or two non-voters) send each other notifications as fast as they can.',
+    symptom:
+      'An observer and a leaderless voter (or two non-voters) send each other notifications as fast as they can.',
   },
   'delete-container-undecoded': {
     title: 'Server misreads the path in a deleteContainer request',
@@ -116,14 +123,18 @@ export const UNMODELED_BUGS: readonly UnmodeledBug[] = [
   {
     letter: 'B9',
     slug: 'readonly-zxid',
-    reports: [{ issue: 3526, title: "Read-only server's low zxids can truncate committed writes", versions: '3.4.0-3.6.4' }],
+    reports: [
+      { issue: 3526, title: "Read-only server's low zxids can truncate committed writes", versions: '3.4.0-3.6.4' },
+    ],
     reason:
       "it depends on ZOOKEEPER-3863 and was fixed with it in 3.7.0. Real read-only servers gave their clients' sessions low zxids, and simulated ones assign none",
   },
   {
     letter: 'C10',
     slug: 'disloyal-voter',
-    reports: [{ issue: 3109, title: 'Leader waits out initLimit for a voter that changed its vote', versions: '3.4.0-3.5.10' }],
+    reports: [
+      { issue: 3109, title: 'Leader waits out initLimit for a voter that changed its vote', versions: '3.4.0-3.5.10' },
+    ],
     reason:
       'the fix is off unless zookeeper.leader.maxTimeToWaitForEpoch is set (ELEC-08, DISC-30), so master waits as long as earlier releases',
   },
@@ -147,9 +158,21 @@ export const UNMODELED_BUGS: readonly UnmodeledBug[] = [
     letter: 'E5',
     slug: 'acl-missing-on-replay',
     reports: [
-      { issue: 3306, title: 'ACL cache loses an entry after a SNAP, blocking a znode', versions: '3.4.9-3.4.14, 3.5.2-3.5.10' },
-      { issue: 4689, title: 'ACL cache loses an entry after a restart, blocking a znode', versions: '3.4.9-3.4.14, 3.5.2-master' },
-      { issue: 4846, title: "Server can't load its database because an ACL is missing", versions: '3.8.4, 3.9.2-3.9.3' },
+      {
+        issue: 3306,
+        title: 'ACL cache loses an entry after a SNAP, blocking a znode',
+        versions: '3.4.9-3.4.14, 3.5.2-3.5.10',
+      },
+      {
+        issue: 4689,
+        title: 'ACL cache loses an entry after a restart, blocking a znode',
+        versions: '3.4.9-3.4.14, 3.5.2-master',
+      },
+      {
+        issue: 4846,
+        title: "Server can't load its database because an ACL is missing",
+        versions: '3.8.4, 3.9.2-3.9.3',
+      },
     ],
     reason:
       "each simulated znode holds its own ACL, so there's no ACL cache for a fuzzy snapshot to get out of step with. The missing-parent case is ZOOKEEPER-1573",
@@ -158,7 +181,11 @@ export const UNMODELED_BUGS: readonly UnmodeledBug[] = [
     letter: 'E8',
     slug: 'acl-cache-locked-by-snapshot',
     reports: [
-      { issue: 3531, title: 'Leader hangs when a snapshot stalls while holding the ACL cache', versions: '3.4.9-3.4.14, 3.5.2-3.5.10' },
+      {
+        issue: 3531,
+        title: 'Leader hangs when a snapshot stalls while holding the ACL cache',
+        versions: '3.4.9-3.4.14, 3.5.2-3.5.10',
+      },
     ],
     reason: 'simulated servers have no ACL cache or lock, so they keep committing while a snapshot stalls',
   },
@@ -173,7 +200,8 @@ export const UNMODELED_BUGS: readonly UnmodeledBug[] = [
     letter: 'G6',
     slug: 'edited-members',
     reports: [EDITED_MEMBERS_BUG],
-    reason: 'every preset treats edited members as the fixed releases do. A script that edits them on an affected preset gets a warning',
+    reason:
+      'every preset treats edited members as the fixed releases do. A script that edits them on an affected preset gets a warning',
   },
   {
     letter: 'T10',

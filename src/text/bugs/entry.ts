@@ -25,7 +25,10 @@ export function bugScenarioId({ id }: Pick<Mutation, 'id'>): string {
   return `bugs/${id.toLowerCase()}`;
 }
 
-/** Builds the entry of a mutation. `summary` is the name and description of its scenario, used unless `MUTATION_TEXT` has an entry. */
+/**
+ * Builds the entry of a mutation. `summary` is the name and description of its scenario, used unless `MUTATION_TEXT`
+ * has an entry.
+ */
 export function makeBugCatalogEntry(
   mutation: Mutation,
   summary: { readonly name: string; readonly about: string } | null,

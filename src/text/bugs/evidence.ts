@@ -1,6 +1,6 @@
 /**
- * What's known about each bug outside the model, for `zablab releases`, the Bugs pages, the reports, and the manual. The observations are
- * generated from the verdicts that `npm run evidence` saves in scenarios/real/verdicts.json.
+ * What's known about each bug outside the model, for `zablab releases`, the Bugs pages, the reports, and the manual.
+ * The observations are generated from the verdicts that `npm run evidence` saves in scenarios/real/verdicts.json.
  */
 import { joinWithAnd } from '../../base/english.ts';
 import type { Mutation } from '../../mutations/mutation.ts';
@@ -23,14 +23,20 @@ const SECURITY_BUGS: readonly string[] = ['ZOOKEEPER-2590', 'ZOOKEEPER-4799', 'p
 const UNREPORTED_BUGS: readonly string[] = ['child-lost-on-replay'];
 
 export interface BugEvidence {
-  /** The strongest evidence: a real server showed the bug, it has a ticket upstream, or it has been seen only in the model. */
+  /**
+   * The strongest evidence: a real server showed the bug, it has a ticket upstream, or it has been seen only in the
+   * model.
+   */
   readonly kind: 'reproduced' | 'upstream' | 'model';
   readonly reproducedOn: readonly string[];
   /** Tickets that report the bug, such as `ZOOKEEPER-4643`. */
   readonly tickets: readonly string[];
   readonly isInSource: boolean;
   readonly isSecurity: boolean;
-  /** Which of the scenario's servers was a real ZooKeeper process when `zablab confirm` reproduced the bug; null if it hasn't. */
+  /**
+   * Which of the scenario's servers was a real ZooKeeper process when `zablab confirm` reproduced the bug; null if it
+   * hasn't.
+   */
   readonly confirmedAs: string | null;
   /** Full sentences that qualify the evidence; null if there are none. */
   readonly note: string | null;
@@ -41,7 +47,9 @@ export function bugEvidenceOf({ id, issues }: Pick<Mutation, 'id' | 'issues'>): 
   const isSecurity = SECURITY_BUGS.includes(id);
   const isUnreported = UNREPORTED_BUGS.includes(id);
 
-  const tickets = isUnreported ? [] : [...(id.startsWith('ZOOKEEPER-') ? [id] : []), ...issues.map((issue) => `ZOOKEEPER-${issue}`)];
+  const tickets = isUnreported
+    ? []
+    : [...(id.startsWith('ZOOKEEPER-') ? [id] : []), ...issues.map((issue) => `ZOOKEEPER-${issue}`)];
   const kind = reproducedOn.length > 0 ? 'reproduced' : tickets.length > 0 ? 'upstream' : 'model';
   return { kind, reproducedOn, tickets, isInSource, isSecurity, confirmedAs, note };
 }

@@ -4,7 +4,10 @@ import generated from './mistakes.generated.json' with { type: 'json' };
 
 const MISTAKES = new Map<string, string>(Object.entries(generated));
 
-/** Returns the mistake of the bug that changes this decision. Null if that's a user's own rule, a lab's answer, or a sealed bug. */
+/**
+ * Returns the mistake of the bug that changes this decision. Null if that's a user's own rule, a lab's answer, or a
+ * sealed bug.
+ */
 export function describeMistake(bugs: readonly Mutation[], decision: string): string | null {
   const owners = bugs.filter(({ edits }) => edits.some((edit) => decisionNameOf(edit) === decision));
   const mistakes = owners.flatMap(({ id }) => MISTAKES.get(`${id} ${decision}`) ?? MISTAKES.get(id) ?? []);

@@ -21,5 +21,7 @@ export function markBugId(id: string): string {
 /** Says in a sentence which of the bugs only the model has shown; empty if there are none. */
 export function describeModelOnly(ids: readonly string[]): string {
   const marked = [...new Set(ids)].filter(isModelOnly);
-  return marked.length === 0 ? '' : `${joinWithAnd(marked)} ${marked.length === 1 ? 'has' : 'have'} been seen only in the model.`;
+  return marked.length === 0
+    ? ''
+    : `${joinWithAnd(marked)} ${marked.length === 1 ? 'has' : 'have'} been seen only in the model.`;
 }

@@ -26,7 +26,8 @@ export function describeFixReleases(fixes: readonly string[], isInMaster: boolea
 }
 
 export const RELEASE_TEXT = {
-  dataLoss: (release: string, count: number): string => `Zablab models ${pluralize(count, 'bug')} in ${release} that can lose data.`,
+  dataLoss: (release: string, count: number): string =>
+    `Zablab models ${pluralize(count, 'bug')} in ${release} that can lose data.`,
   evidence: (release: string, here: number, elsewhere: number, upstream: number, model: number): string => {
     const claims = [
       [here, `reproduced on a real ${release} server`],
@@ -43,12 +44,17 @@ export const RELEASE_TEXT = {
   notFound: (runs: string): string => `A hunt for this bug didn't find it in ${runs} simulated runs.`,
   noScenario: 'It has no scenario.',
   notInProduction: 'Not expected in production',
-  onlyBy: { 'testing-flag': "needs a flag meant for ZooKeeper's tests", model: 'the rule is real, but only the model shows this harm' },
+  onlyBy: {
+    'testing-flag': "needs a flag meant for ZooKeeper's tests",
+    model: 'the rule is real, but only the model shows this harm',
+  },
   upgrade: (from: string, to: string, fixes: string, keeps: string, adds: string): string =>
     `Of the modeled bugs, upgrading from ${from} to ${to} fixes ${fixes}, leaves ${keeps}, and adds ${adds}.`,
-  sum: (all: number, worst: number): string => `${pluralize(all, 'bug')}${worst === 0 ? '' : ` (${worst} with data loss)`}`,
+  sum: (all: number, worst: number): string =>
+    `${pluralize(all, 'bug')}${worst === 0 ? '' : ` (${worst} with data loss)`}`,
   unmodeled: 'Known but not modeled',
-  whyUnmodeled: (fixes: string, reason: string): string => `Known upstream; ${fixes}. Zablab leaves it out because ${reason}.`,
+  whyUnmodeled: (fixes: string, reason: string): string =>
+    `Known upstream; ${fixes}. Zablab leaves it out because ${reason}.`,
   shortLegend: (others: number): string =>
     `For the ${pluralize(others, 'other bug')}, add --level detail. This isn't a complete list of bugs or CVEs.`,
   legend:

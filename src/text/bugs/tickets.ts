@@ -1,4 +1,7 @@
-/** Recognizes the names of ZooKeeper's tickets. A ticket's number is never a typo for another, however similar the two are. */
+/**
+ * Recognizes the names of ZooKeeper's tickets. A ticket's number is never a typo for another, however similar the two
+ * are.
+ */
 import { findMutation } from '../../mutations/catalog.ts';
 
 /** A scenario's folder, or the rest of the ticket's address. */
@@ -18,7 +21,10 @@ export function readTicket(text: string): string | null {
   return number === undefined ? null : `ZOOKEEPER-${Number(number)}`;
 }
 
-/** Returns the error for an unknown name that's a ticket or its number; null for any other name. `what` is what was expected. */
+/**
+ * Returns the error for an unknown name that's a ticket or its number; null for any other name. `what` is what was
+ * expected.
+ */
 export function explainUnknownTicket(what: string, name: string): string | null {
   const ticket = readTicket(name) ?? readTicket(`ZK-${name}`);
   if (ticket === null) return null;

@@ -1,6 +1,6 @@
+import type { KernelDecisions } from '../../kernel/decisions.ts';
 /** User-facing text for the decision points of clients, disks, and links. */
 import type { ClientDecisions } from '../../zookeeper/client/decisions.ts';
-import type { KernelDecisions } from '../../kernel/decisions.ts';
 import { noIf, yesIf, type DecisionTextTable } from './types.ts';
 
 /** Empty text for decision points whose values are programs, which can't be summarized in words. */
@@ -32,7 +32,10 @@ export const CLIENT_DECISION_TEXT: DecisionTextTable<ClientDecisions> = {
     ask: ({ who }) => `${who} is waiting for its turn. What does it watch?`,
     answer: (what) => (what === 'parent' ? "The parent's children" : 'Only its predecessor'),
   },
-  looksAgainWhenWoken: { ask: ({ who }) => `${who}'s watch fires. Does it check again whether it is first in line?`, answer: yesIf },
+  looksAgainWhenWoken: {
+    ask: ({ who }) => `${who}'s watch fires. Does it check again whether it is first in line?`,
+    answer: yesIf,
+  },
   fencesWrites: {
     ask: ({ who }) => `${who} writes the data that the lock protects. Does the write fail if it has lost the lock?`,
     answer: yesIf,
@@ -46,6 +49,9 @@ export const CLIENT_DECISION_TEXT: DecisionTextTable<ClientDecisions> = {
 
 export const KERNEL_DECISION_TEXT: DecisionTextTable<KernelDecisions> = {
   fsyncKeepsNames: { ask: ({ who }) => `${who} fsyncs a new file. Is its directory entry durable too?`, answer: yesIf },
-  fsyncIsDurable: { ask: ({ who }) => `${who}'s disk reports that an fsync is complete. Is the data really durable?`, answer: yesIf },
+  fsyncIsDurable: {
+    ask: ({ who }) => `${who}'s disk reports that an fsync is complete. Is the data really durable?`,
+    answer: yesIf,
+  },
   losesPacket: { ask: ({ who, write }) => `${who} sends ${write}. Does it arrive?`, answer: noIf },
 };

@@ -1,12 +1,13 @@
 /**
- * User-facing text for decision points (the rules that a bug can change): the question that each one answers, and its answers. If two runs
- * diverge at a decision, the question is the headline of their comparison, and the answers head the two columns.
+ * User-facing text for decision points (the rules that a bug can change): the question that each one answers, and its
+ * answers. If two runs diverge at a decision, the question is the headline of their comparison, and the answers head
+ * the two columns.
  */
 import type { DecisionTable } from '../../mutations/mutation.ts';
 import type { EvaluatedDecision } from '../../mutations/observe-decisions.ts';
-import type { DecisionTextContext, DecisionTextTable } from './types.ts';
 import { CLIENT_DECISION_TEXT, KERNEL_DECISION_TEXT } from './client.ts';
 import { SERVER_DECISION_TEXT } from './server.ts';
+import type { DecisionTextContext, DecisionTextTable } from './types.ts';
 import { ZAB_DECISION_TEXT } from './zab.ts';
 
 /** Decision that two runs answered differently. */

@@ -16,15 +16,17 @@ type ArgumentsOf<Value> = Value extends (...args: infer Args) => unknown ? Reado
 type AnswerOf<Value> = Value extends (...args: never) => infer Answer ? Answer : Value;
 
 /**
- * A decision point, worded as a question and its answer. A decision whose value is a plan (a list of steps) needs several questions, one
- * for each consequence of the steps or their order.
+ * A decision point, worded as a question and its answer. A decision whose value is a plan (a list of steps) needs
+ * several questions, one for each consequence of the steps or their order.
  */
 export interface DecisionText<Value> {
   readonly ask: (moment: DecisionTextContext, ...args: ArgumentsOf<Value>) => string;
   readonly answer: (value: AnswerOf<Value>) => string;
 }
 
-export type DecisionTextTable<Table> = { readonly [Name in keyof Table]: DecisionText<Table[Name]> | readonly DecisionText<Table[Name]>[] };
+export type DecisionTextTable<Table> = {
+  readonly [Name in keyof Table]: DecisionText<Table[Name]> | readonly DecisionText<Table[Name]>[];
+};
 
 export const yesIf = (isSo: boolean): string => (isSo ? 'Yes' : 'No');
 export const noIf = (isSo: boolean): string => yesIf(!isSo);

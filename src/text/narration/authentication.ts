@@ -12,7 +12,9 @@ const SASL_FAILURE_WORDS: Readonly<Record<SaslFailure, string>> = {
 
 /** Names a step of a SASL exchange. */
 export function saslStepText(outcome: SaslOutcome | undefined): string {
-  return outcome === undefined || outcome.step === 'challenged' || outcome.user === null ? 'SASL login' : `SASL login as ${outcome.user}`;
+  return outcome === undefined || outcome.step === 'challenged' || outcome.user === null
+    ? 'SASL login'
+    : `SASL login as ${outcome.user}`;
 }
 
 /** Returns a client's SASL request as a clause without its subject. */

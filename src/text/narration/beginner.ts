@@ -1,11 +1,11 @@
+import type { EventNote } from '../../actions/note.ts';
 /** Narrates a run in plain sentences of at most 80 characters, for readers who do not know ZooKeeper. */
 import { joinWithAnd } from '../../base/english.ts';
-import type { EventNote } from '../../actions/note.ts';
+import type { NameLookup } from '../../ensemble/names.ts';
 import type { SequenceOperation } from '../../zookeeper/client/items.ts';
 import type { Operation, Result } from '../../zookeeper/server/protocol.ts';
-import { describeResult } from './operations.ts';
 import { describeLeftRole } from './left-role.ts';
-import type { NameLookup } from '../../ensemble/names.ts';
+import { describeResult } from './operations.ts';
 
 /** Number of voters, how many of them can reach each other, and how many a quorum needs. */
 export interface ReachableVoters {
@@ -21,10 +21,14 @@ export interface ReachableVoters {
 }
 
 /**
- * What a transaction changes: a znode's text (null for a deletion), or the start or end of a session. `error` means that the request was
- * refused and nothing changed.
+ * What a transaction changes: a znode's text (null for a deletion), or the start or end of a session. `error` means
+ * that the request was refused and nothing changed.
  */
-export type CommittedChange = { readonly path: string; readonly text: string | null } | 'createSession' | 'closeSession' | 'error';
+export type CommittedChange =
+  | { readonly path: string; readonly text: string | null }
+  | 'createSession'
+  | 'closeSession'
+  | 'error';
 
 /** Context that the sentences need in addition to the notes. */
 export interface BeginnerSentenceContext {
@@ -37,7 +41,11 @@ export interface BeginnerSentenceContext {
 const SENTENCE_LENGTH_MAX = 80;
 
 /** Returns the sentence for the first of an event's notes whose sentence is short enough, or null if there is none. */
-export function beginnerSentence(notes: readonly EventNote[], node: number, context: BeginnerSentenceContext): string | null {
+export function beginnerSentence(
+  notes: readonly EventNote[],
+  node: number,
+  context: BeginnerSentenceContext,
+): string | null {
   for (const note of notes) {
     const sentence = sentenceFor(note, context.names.node(node), context);
     if (sentence !== null && sentence.length <= SENTENCE_LENGTH_MAX) return sentence;
@@ -46,16 +54,26 @@ export function beginnerSentence(notes: readonly EventNote[], node: number, cont
 }
 
 /**
- * Whether a successful operation's reply only confirms it. That's false for reads and for sequential creates, which return the new name.
+ * Whether a successful operation's reply only confirms it. That's false for reads and for sequential creates, which
+ * return the new name.
  */
 function isPlainConfirmation(operation: Operation, result: Result | null): boolean {
   if (result !== null && 'path' in result && 'path' in operation) return result.path === operation.path;
   return ['setData', 'setACL', 'delete', 'deleteContainer', 'reconfig'].includes(operation.op);
 }
 
-const NODE_DOWN_VERBS = { kill: 'is killed', exit: 'exits', 'power-loss': 'is powered off', removed: 'is permanently removed' } as const;
+const NODE_DOWN_VERBS = {
+  kill: 'is killed',
+  exit: 'exits',
+  'power-loss': 'is powered off',
+  removed: 'is permanently removed',
+} as const;
 
-function sentenceFor(note: EventNote, who: string, { names, majority, written }: BeginnerSentenceContext): string | null {
+function sentenceFor(
+  note: EventNote,
+  who: string,
+  { names, majority, written }: BeginnerSentenceContext,
+): string | null {
   switch (note.type) {
     case 'node-up':
       return `${who} starts.`;
@@ -124,6 +142,7 @@ function changeText(written: CommittedChange | null): string {
   if (written === 'createSession') return 'A new session';
   if (written === 'closeSession') return 'A session close';
   if (written === 'error') return 'A failed request';
+
   const { path, text } = written;
   if (text === null) return `The deletion of ${path}`;
   return text === '' ? path : `“${text.length > QUOTE_LENGTH_MAX ? `${text.slice(0, QUOTE_LENGTH_MAX - 1)}…` : text}”`;
@@ -133,10 +152,15 @@ function changeText(written: CommittedChange | null): string {
 function savedSentence(what: string, servers: readonly string[]): string {
   if (servers.length === 1) return `${what} is committed now that ${joinWithAnd(servers)} has it on disk.`;
   const named = `${what} is committed: a quorum (${joinWithAnd(servers)}) has it on disk.`;
-  return named.length <= SENTENCE_LENGTH_MAX ? named : `${what} is committed: a quorum of ${servers.length} has it on disk.`;
+  return named.length <= SENTENCE_LENGTH_MAX
+    ? named
+    : `${what} is committed: a quorum of ${servers.length} has it on disk.`;
 }
 
-/** Describes a partition. If only one group is named, all other nodes form the rest. Groups with too many names are counted. */
+/**
+ * Describes a partition. If only one group is named, all other nodes form the rest. Groups with too many names are
+ * counted.
+ */
 function partitionSentence(groups: readonly (readonly string[])[]): string {
   if (groups.length > 2) return `The network splits into ${groups.length} parts.`;
   const [first = [], second] = groups;
@@ -144,6 +168,7 @@ function partitionSentence(groups: readonly (readonly string[])[]): string {
     second === undefined
       ? `${wordsOf(first)} ${first.length === 1 ? 'is' : 'are'} cut off from all others.`
       : `The network splits, separating ${wordsOf(first)} from ${wordsOf(second)}.`;
+
   const named = sentence(joinWithAnd);
   return named.length <= SENTENCE_LENGTH_MAX
     ? named

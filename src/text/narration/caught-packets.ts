@@ -1,4 +1,7 @@
-/** Narration for the packets that a `hold` or a `delay` catches. Unlike network.ts, which the page loads, it imports the simulator. */
+/**
+ * Narration for the packets that a `hold` or a `delay` catches. Unlike network.ts, which the page loads, it imports the
+ * simulator.
+ */
 import { truncateText } from '../../base/text.ts';
 import type { NameLookup } from '../../ensemble/names.ts';
 import { cargoOf, type Cargo } from '../../ensemble/packet-cargo.ts';
@@ -12,7 +15,12 @@ import { txnSummary } from './txn-summary.ts';
 export const CATCHES_TOLD = 4;
 
 /** The key that makes a fault apply to each follower, for the packets that the leader exchanges with all of them. */
-const FOLLOWER_KEYS: Readonly<Record<string, 'to' | 'from'>> = { PROPOSAL: 'to', COMMIT: 'to', PING: 'to', ACK: 'from' };
+const FOLLOWER_KEYS: Readonly<Record<string, 'to' | 'from'>> = {
+  PROPOSAL: 'to',
+  COMMIT: 'to',
+  PING: 'to',
+  ACK: 'from',
+};
 
 /** Returns a phrase such as `COMMIT 1.2 (create /x) from s3 to s1`. */
 export function describeCaughtPacket(note: CaughtNote, w: NameLookup): string {
@@ -40,7 +48,10 @@ export function describeCatch(note: CaughtNote, w: NameLookup): string {
   return `the network ${deed}${note.blocks ? ', and later packets wait behind it' : ''}`;
 }
 
-/** Returns sentences that say that this catch used up its fault before it had reached every follower or every vote; null if it didn't. */
+/**
+ * Returns sentences that say that this catch used up its fault before it had reached every follower or every vote; null
+ * if it didn't.
+ */
 export function describePartialReach(note: CaughtNote): string | null {
   const { packet, match, nth, isLast, side } = note;
   if (packet === 'NOTIFICATION' && isLast && nth === 1) {
@@ -49,6 +60,7 @@ export function describePartialReach(note: CaughtNote): string | null {
 
   const { followers = 0, txn } = cargoOf(note);
   const key = FOLLOWER_KEYS[packet];
+
   // The leader is side 1. A sync's packets go to one learner in any case.
   const isBroadcast = (key === 'to') === (side === 1) && (packet === 'PING' || txn !== undefined);
   if (key === undefined || !isBroadcast || match[key] !== undefined || !isLast || nth >= followers) return null;

@@ -20,7 +20,10 @@ export function methodName(op: string): string {
   return METHODS[op] ?? op;
 }
 
-/** Spells out a create's mode and a set's version even if they're the defaults, because leaving them out is a common mistake. */
+/**
+ * Spells out a create's mode and a set's version even if they're the defaults, because leaving them out is a common
+ * mistake.
+ */
 export function clientCallText(operation: Operation): string {
   if (operation.op === 'multi') return `multi [${operation.ops.map(clientCallText).join(', ')}]`;
   if (!('path' in operation)) return operationText(operation);
@@ -31,6 +34,7 @@ export function clientCallText(operation: Operation): string {
     const mode = operation.mode.toLowerCase().replaceAll('_', ' ');
     return `${call}${data === '""' ? '' : ` ${data}`} as ${mode}`;
   }
+
   if ('watch' in operation) return operation.watch ? `${call} with a watch` : call;
 
   const version = 'version' in operation && operation.version !== -1 ? ` at version ${operation.version}` : '';
@@ -44,16 +48,21 @@ export function clientResultText(operation: Operation, answer: OperationResult):
   if (operation.op === 'exists' && error === 'NONODE') return 'null';
   if (result === null || error !== 'OK') return describeResult(error, null);
   if ('children' in result) return `[${result.children.join(', ')}]`;
+
   if (operation.op !== 'multi' || result.op !== 'multi') {
     const isAsAsked = 'path' in result && 'path' in operation && result.path === operation.path;
     return isAsAsked ? 'ok' : describeResult(error, result);
   }
 
   const failed = operation.ops[result.results.findIndex((part) => part.error !== 'OK')];
-  if (failed !== undefined) return `${errorOf(answer)}${'path' in failed ? ` for ${failed.path}` : ''}, so nothing is applied`;
+  if (failed !== undefined) {
+    return `${errorOf(answer)}${'path' in failed ? ` for ${failed.path}` : ''}, so nothing is applied`;
+  }
 
   const asked = operation.ops.flatMap((part) => ('path' in part ? part.path : []));
-  const numbered = result.results.flatMap(({ result: part }) => (part && 'path' in part && !asked.includes(part.path) ? part.path : []));
+  const numbered = result.results.flatMap(({ result: part }) =>
+    part && 'path' in part && !asked.includes(part.path) ? part.path : [],
+  );
   return numbered.length === 0 ? 'ok' : `created ${numbered.join(', ')}`;
 }
 

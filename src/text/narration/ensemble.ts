@@ -1,25 +1,25 @@
-/** Narration for faults, client operations, and the scenario's script. */
-import { unreachable } from '../../base/assert.ts';
-import { isMissing, type MissingTarget } from '../../base/action-result.ts';
-import { withActionRecord, isVerbDefinedAction } from '../../actions/catalog.ts';
 import type { PacketAction } from '../../actions/act-on-packets.ts';
 import type { Action } from '../../actions/action.ts';
+import { withActionRecord, isVerbDefinedAction } from '../../actions/catalog.ts';
 import { describeClient } from '../../actions/client-ref.ts';
+import { EVERY_PACKET } from '../../actions/fault-settings.ts';
 import type { ActionNote } from '../../actions/note.ts';
-import type { RealServerAction } from '../../ensemble/real-action.ts';
+import { isMissing, type MissingTarget } from '../../base/action-result.ts';
+/** Narration for faults, client operations, and the scenario's script. */
+import { unreachable } from '../../base/assert.ts';
+import { thereIsNo } from '../../base/english.ts';
+import type { NameLookup } from '../../ensemble/names.ts';
 import type { EnsembleFact } from '../../ensemble/note.ts';
+import type { RealServerAction } from '../../ensemble/real-action.ts';
 import type { MessageMatch } from '../../kernel/network-state.ts';
+import { assumedReleaseSuffix } from '../../mutations/releases.ts';
 import { NO_SESSION, type ClientPacket, type ServerPacket } from '../../zookeeper/server/protocol.ts';
 import { sessionHex } from '../../zookeeper/server/session-id.ts';
+import { timeoutText, timeSpanText } from '../time.ts';
 import { describeHandshake, describeSaslRequest } from './authentication.ts';
 import { describeExit } from './exits.ts';
 import { operationText, describeResult } from './operations.ts';
 import { type NarrationTable } from './zab.ts';
-import { timeoutText, timeSpanText } from '../time.ts';
-import type { NameLookup } from '../../ensemble/names.ts';
-import { thereIsNo } from '../../base/english.ts';
-import { EVERY_PACKET } from '../../actions/fault-settings.ts';
-import { assumedReleaseSuffix } from '../../mutations/releases.ts';
 
 function describeMessageMatch(match: MessageMatch, w: NameLookup): string {
   const parts = [match.packet ?? 'packet'];
@@ -28,9 +28,14 @@ function describeMessageMatch(match: MessageMatch, w: NameLookup): string {
   if (match.to !== undefined) parts.push(`to ${w.node(match.to)}`);
   const { client, op, path, result, write } = match.content ?? {};
   if (write !== undefined) parts.push(`about a write to ${write}`);
-  if (client !== undefined) parts.push(`${match.packet === 'OP' ? 'from' : match.packet === undefined ? 'of' : 'to'} ${w.app(client)}`);
-  if (op !== undefined || path !== undefined)
+  if (client !== undefined) {
+    parts.push(`${match.packet === 'OP' ? 'from' : match.packet === undefined ? 'of' : 'to'} ${w.app(client)}`);
+  }
+
+  if (op !== undefined || path !== undefined) {
     parts.push(`for ${[op === 'write' ? 'a write' : op, path].filter((each) => each !== undefined).join(' ')}`);
+  }
+
   if (result !== undefined) parts.push(`with the result ${result}`);
   if (match.port !== undefined) parts.push(`on the ${match.port} port`);
   return parts.join(' ');
@@ -145,9 +150,13 @@ export function describeAction(action: Action, w: NameLookup): string {
 function describeClientPacket(packet: ClientPacket): string {
   switch (packet.type) {
     case 'CONNECT':
-      return packet.session === NO_SESSION ? 'requests a new session' : `asks to resume session ${sessionHex(packet.session)}`;
+      return packet.session === NO_SESSION
+        ? 'requests a new session'
+        : `asks to resume session ${sessionHex(packet.session)}`;
     case 'OP':
-      return packet.operation.op === 'sasl' ? describeSaslRequest(packet.operation.outcome) : `calls ${operationText(packet.operation)}`;
+      return packet.operation.op === 'sasl'
+        ? describeSaslRequest(packet.operation.outcome)
+        : `calls ${operationText(packet.operation)}`;
     case 'TLS':
       return describeHandshake(packet);
     case 'FOUR-LETTER-WORD':
@@ -192,21 +201,37 @@ export function describeActionNote(
   if (isMissing(result)) return `no effect: ${describeMissingTarget(action, result, w)}`;
   const words = `${describeAction(action, w)}${action.lastsUs === undefined ? '' : ` (for ${timeSpanText(action.lastsUs)})`}`;
   if (isProlonging === true) return `an earlier fault now lasts longer: ${words}`;
-  if (result === 'already' && action.type === 'move-session')
+
+  if (result === 'already' && action.type === 'move-session') {
     return `no change: ${w.holder(action.session)} is already using ${w.node(action.server)}`;
-  if (result === 'already' && action.type !== 'recover')
+  }
+
+  if (result === 'already' && action.type !== 'recover') {
     return `no change: ${action.type === 'move-client' ? `${w.node(action.node)} is already using ${w.node(action.server)}` : words}`;
-  if (backoffUs !== undefined) return `${words}, but TCP waits up to ${timeSpanText(backoffUs)} for its next retransmission`;
+  }
+
+  if (backoffUs !== undefined) {
+    return `${words}, but TCP waits up to ${timeSpanText(backoffUs)} for its next retransmission`;
+  }
+
   if (sparesLinks === true) return `${words}, except those that \`link\` has changed`;
   if (action.type === 'upgrade') return words + assumedReleaseSuffix(action.to);
   if (packets === undefined || action.type !== 'packets') return words;
+
   const some =
-    action.times === 1 ? '' : action.times === EVERY_PACKET ? ` (${packets.done} in all)` : ` (${packets.done} of up to ${action.times})`;
+    action.times === 1
+      ? ''
+      : action.times === EVERY_PACKET
+        ? ` (${packets.done} in all)`
+        : ` (${packets.done} of up to ${action.times})`;
+
   return `${words}${some}${packets.held === 0 ? '' : `, but a partition still blocks ${packets.held === 1 ? 'it' : `${packets.held} of them`}`}`;
 }
 
 export function describeMissingTarget(action: Action, missing: MissingTarget, w: NameLookup): string {
-  const own = isVerbDefinedAction(action) ? withActionRecord(action, (record, it) => record.missing?.(it, missing, w) ?? null) : null;
+  const own = isVerbDefinedAction(action)
+    ? withActionRecord(action, (record, it) => record.missing?.(it, missing, w) ?? null)
+    : null;
   return own ?? defaultMissingTargetText(action, missing, w);
 }
 
@@ -283,7 +308,9 @@ function describeScriptNote({ what, text, name }: Extract<EnsembleFact, { readon
 export const ENSEMBLE_NARRATION: NarrationTable<EnsembleFact | ActionNote> = {
   'node-up': () => 'starts',
   'node-added': (n, w) =>
-    n.voters === undefined ? "isn't running yet" : `lists ${w.servers([...new Set(n.voters)])} as voters in its zoo.cfg`,
+    n.voters === undefined
+      ? "isn't running yet"
+      : `lists ${w.servers([...new Set(n.voters)])} as voters in its zoo.cfg`,
   'members-given': (n, w) => `now lists ${w.servers(n.voters)} as voters in its zoo.cfg`,
   'disk-wiped': () => 'loses all its data',
   'node-down': (n) =>

@@ -1,7 +1,7 @@
+import type { TraceEvent } from '../../actions/trace-event.ts';
 /** User-facing text for events that emit no notes, for parts of the simulator's state, and for plain values. */
 import { pluralize } from '../../base/english.ts';
 import type { Effect, Item } from '../../base/step.ts';
-import type { TraceEvent } from '../../actions/trace-event.ts';
 import type { DiskFaults } from '../../kernel/disk-state.ts';
 
 /** Descriptions of events without input or effect, by actor. */
@@ -29,7 +29,11 @@ export const EVENT_TEXT = {
 } as const;
 
 /** Describes an effect. `titleOf` names the packet, item or record that it carries. */
-export function describeEffect(effect: Effect, titleOf: (item: Item) => string, nameOf: (node: number) => string): string {
+export function describeEffect(
+  effect: Effect,
+  titleOf: (item: Item) => string,
+  nameOf: (node: number) => string,
+): string {
   switch (effect.type) {
     case 'send':
       return `sends ${titleOf(effect.packet)}`;

@@ -13,12 +13,18 @@ const EXIT_REASONS: Readonly<Record<ExitReason, readonly [present: string, past:
   'database-not-loaded': ["it can't reload its data from disk", "it couldn't reload its data from disk"],
   'hole-in-log': ['its log is missing transactions', 'its log was missing transactions'],
   'not-truncated': ["it can't truncate its log", "it couldn't truncate its log"],
-  'write-in-snapshot': ["it can't truncate a write that's in its snapshot", "it couldn't truncate a write that's in its snapshot"],
+  'write-in-snapshot': [
+    "it can't truncate a write that's in its snapshot",
+    "it couldn't truncate a write that's in its snapshot",
+  ],
   'quorum-packet-error': [
     'it expects a DIFF, TRUNC, or SNAP but gets another packet',
     'it expected a DIFF, TRUNC, or SNAP but got another packet',
   ],
-  'unmatched-txn-commit': ["a COMMIT doesn't match its oldest pending proposal", "a COMMIT didn't match its oldest pending proposal"],
+  'unmatched-txn-commit': [
+    "a COMMIT doesn't match its oldest pending proposal",
+    "a COMMIT didn't match its oldest pending proposal",
+  ],
 };
 
 /** Returns the sentence without its subject. */

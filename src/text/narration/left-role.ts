@@ -38,7 +38,8 @@ export function describeLeaveReason({ role, why }: { readonly role: string; read
 
 export function describeLeftRole({ role, why }: Extract<ZabNote, { type: 'left-role' }>): string {
   if (role === 'LEADING') return `steps down because ${describeLeaveReason({ role, why })}`;
-  if (why === 'leader-lost')
+  if (why === 'leader-lost') {
     return `loses its connection to the leader and ${role === 'OBSERVING' ? 'looks for a new one' : 'starts an election'}`;
+  }
   return `stops ${role === 'OBSERVING' ? 'observing' : 'following'} because ${describeLeaveReason({ role, why })}`;
 }

@@ -1,19 +1,19 @@
-/** Turns notes (structured trace records) into sentences for the terminal, the web app, and transcripts. */
-import { escapeControlChars } from '../../base/text.ts';
 import type { Action } from '../../actions/action.ts';
 import { isCoveredByNotes } from '../../actions/catalog.ts';
-import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { exitNoteOf, notesOf, type EventNote } from '../../actions/note.ts';
+/** Turns notes (structured trace records) into sentences for the terminal, the web app, and transcripts. */
+import { escapeControlChars } from '../../base/text.ts';
+import type { Ensemble } from '../../ensemble/ensemble.ts';
+import type { NameLookup } from '../../ensemble/names.ts';
 import { CATCHES_TOLD, describeCatch } from './caught-packets.ts';
 import { CLIENT_NARRATION } from './client.ts';
 import { DISK_NARRATION } from './disk.ts';
 import { ENSEMBLE_NARRATION } from './ensemble.ts';
 import { isExitAnnounced } from './exits.ts';
 import { NETWORK_NARRATION, isKeyNetworkNote } from './network.ts';
+import { PROGRAM_NARRATION } from './programs.ts';
 import { SERVER_NARRATION } from './server.ts';
 import { ZAB_NARRATION, type NarrationTable } from './zab.ts';
-import type { NameLookup } from '../../ensemble/names.ts';
-import { PROGRAM_NARRATION } from './programs.ts';
 
 const NOTE_NARRATION: NarrationTable<EventNote> = {
   ...ZAB_NARRATION,
@@ -30,8 +30,8 @@ const NOTE_NARRATION: NarrationTable<EventNote> = {
 export const NOTE_TYPES: readonly string[] = Object.keys(NOTE_NARRATION);
 
 /**
- * Returns the note as a sentence without its subject, which is the node of the event. Line breaks and control characters in clients' data are
- * escaped.
+ * Returns the note as a sentence without its subject, which is the node of the event. Line breaks and control
+ * characters in clients' data are escaped.
  */
 export function describeNote(note: EventNote, names: NameLookup): string {
   const words = NOTE_NARRATION[note.type] as (note: EventNote, names: NameLookup) => string;
@@ -104,21 +104,30 @@ export function isNarrated(note: EventNote, level: NarrationLevel): boolean {
   if (note.type === 'script') return SCRIPT_FAILURES.includes(note.what);
   if (level === 'detail') return note.type !== 'digest';
   if (note.type === 'acted' && isHeartbeat(note.action)) return false;
-  if (note.type === 'acted')
-    return !note.applied || note.backoffUs !== undefined || !(note.action.type === 'invoke' || isCoveredByNotes(note.action));
+
+  if (note.type === 'acted') {
+    return (
+      !note.applied || note.backoffUs !== undefined || !(note.action.type === 'invoke' || isCoveredByNotes(note.action))
+    );
+  }
+
   if (note.type === 'packet-caught') return note.nth <= CATCHES_TOLD;
-  if (note.type === 'packet-dropped' || note.type === 'packet-retransmitted' || note.type === 'connection-reset')
+  if (note.type === 'packet-dropped' || note.type === 'packet-retransmitted' || note.type === 'connection-reset') {
     return isKeyNetworkNote(note);
+  }
+
   if (note.type === 'call-ended') return 'code' in note.outcome;
   if (note.type === 'snapshot-installed') return note.bytes !== undefined;
-  // A silent learner has a fault or a timeout of its own in the narration. Nothing else explains why a slow one is dropped.
+
+  // A silent learner has a fault or a timeout of its own in the narration. Nothing else explains why a slow one is
+  // dropped.
   if (note.type === 'handler-closed') return note.limit?.name === 'initLimit' || note.why === 'transaction-timeout';
   return KEY_NOTE_TYPES.has(note.type);
 }
 
 /**
- * Returns the latest event's notes that a narration includes. The start of the node that represents real clients (`outside`) is omitted,
- * because it isn't part of the ensemble.
+ * Returns the latest event's notes that a narration includes. The start of the node that represents real clients
+ * (`outside`) is omitted, because it isn't part of the ensemble.
  */
 export function narratedNotes({ world, outside }: Ensemble, level: NarrationLevel): EventNote[] {
   const { record } = world;
@@ -133,7 +142,10 @@ function isHeartbeat(action: Action): boolean {
   return action.type === 'tcp-packet' && action.packet.type === 'OP' && action.packet.operation.op === 'ping';
 }
 
-/** Whether the sentence needs the node's name as its subject. Notes about actions, caught packets, the script, and real clients name their subject themselves. */
+/**
+ * Whether the sentence needs the node's name as its subject. Notes about actions, caught packets, the script, and real
+ * clients name their subject themselves.
+ */
 export function needsSubject(note: EventNote): boolean {
   if (note.type === 'outside-heard' || note.type === 'outside-lost' || note.type === 'packet-caught') return false;
   return note.type !== 'acted' && note.type !== 'calm' && note.type !== 'script' && note.type !== 'said';

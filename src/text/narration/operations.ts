@@ -1,14 +1,14 @@
+import { utf8OfBytes, type Bytes } from '../../base/bytes.ts';
 /** User-facing text for client operations and their results. */
 import { pluralize } from '../../base/english.ts';
-import { utf8OfBytes, type Bytes } from '../../base/bytes.ts';
 import { compareText } from '../../base/text.ts';
 import type { Submission } from '../../zookeeper/client/items.ts';
 import { isSequence, type OutputLine } from '../../zookeeper/client/sequence.ts';
 import { formatAcl } from '../../zookeeper/client/zkcli-acl.ts';
 import { formatOperation, isClientOperation } from '../../zookeeper/client/zkcli-print.ts';
 import type { Operation, Result } from '../../zookeeper/server/protocol.ts';
-import { describeSaslResult, saslStepText } from './authentication.ts';
 import { byteSizeText } from '../byte-size.ts';
+import { describeSaslResult, saslStepText } from './authentication.ts';
 
 /** Cached because a multi can have thousands of operations, and the web app describes it again on every view update. */
 const multiTexts = new WeakMap<Operation, string>();
@@ -20,8 +20,12 @@ export function operationText(operation: Operation | Submission): string {
     multiTexts.set(operation, text);
     return text;
   }
+
   if (operation.op === 'sasl') return saslStepText(operation.outcome);
-  if (operation.op === 'auth' && operation.digestId !== undefined) return `addauth digest ${operation.digestId.replace(/:[^:]*$/, '')}:***`;
+  if (operation.op === 'auth' && operation.digestId !== undefined) {
+    return `addauth digest ${operation.digestId.replace(/:[^:]*$/, '')}:***`;
+  }
+
   if (isSequence(operation) || isClientOperation(operation)) return withoutPadding(formatOperation(operation));
   return 'path' in operation && operation.path !== null ? `${operation.op} ${operation.path}` : operation.op;
 }
@@ -32,6 +36,7 @@ export function describeResult(error: string, result: Result | null): string {
   if (result?.op === 'sasl') return describeSaslResult(error, result.outcome);
   if (error !== 'OK') return error;
   if (result === null) return 'ok';
+
   switch (result.op) {
     case 'create':
     case 'create2':
@@ -73,7 +78,10 @@ export function withoutPadding(text: string): string {
   return text.replace(/\.{80}\.*/g, (dots) => `...(${byteSizeText(dots.length)} of padding)`);
 }
 
-/** Lists the results of a multi's operations. If one failed, the `ok` of those before it only means that they were rolled back. */
+/**
+ * Lists the results of a multi's operations. If one failed, the `ok` of those before it only means that they were
+ * rolled back.
+ */
 function describeMultiResults(results: readonly { readonly error: string; readonly result: Result | null }[]): string {
   const list = `{ ${results.map(({ error, result }) => describeResult(error, result)).join('; ')} }`;
   return results.every(({ error }) => error === 'OK') ? list : `${list} (nothing was applied)`;

@@ -66,5 +66,6 @@ export const PROGRAM_NARRATION: NarrationTable<ProgramNote> = {
   'call-answered': (n) => `answers ${n.peer}: ${describeCallOutcome(n.outcome)}`,
   'call-ended': (n) => `call ${n.peer} → ${describeCallOutcome(n.outcome)}`,
   'measure-began': (n) => `begins a request of ${n.workload}`,
-  'measure-ended': (n) => (n.error === null ? 'completes a measured request' : `fails a measured request with ${n.error}`),
+  'measure-ended': (n) =>
+    n.error === null ? 'completes a measured request' : `fails a measured request with ${n.error}`,
 };

@@ -1,10 +1,10 @@
 /** Narration for the notes (structured trace records) that the server layer emits. */
 import { pluralize } from '../../base/english.ts';
-import type { ServerNote } from '../../zookeeper/server/note.ts';
-import { describeReasonCode, type NarrationTable } from './zab.ts';
-import { timeoutText } from '../time.ts';
 import { type NameLookup } from '../../ensemble/names.ts';
+import type { ServerNote } from '../../zookeeper/server/note.ts';
+import { timeoutText } from '../time.ts';
 import { operationText, describeResult } from './operations.ts';
+import { describeReasonCode, type NarrationTable } from './zab.ts';
 
 function sessionWords({ session }: { readonly session: string }, names: NameLookup): string {
   const owner = names.owner?.(session) ?? null;
@@ -15,7 +15,8 @@ const LOCAL_SESSION_WORDS = {
   opened: (session: string) => `opens local session ${session}, which the other servers don't know about`,
   closed: (session: string) => `closes local session ${session}`,
   expired: (session: string) => `expires local session ${session} because it timed out`,
-  upgraded: (session: string) => `upgrades local session ${session} to a global one so that it can create an ephemeral znode`,
+  upgraded: (session: string) =>
+    `upgrades local session ${session} to a global one so that it can create an ephemeral znode`,
 } as const;
 
 const INVALID_SESSION = {
@@ -32,7 +33,8 @@ export const SERVER_NARRATION: NarrationTable<ServerNote> = {
   'session-opened': (n, w) => `registers ${sessionWords(n, w)} (timeout ${timeoutText(n.timeoutMs)})`,
   'session-closed': (n, w) =>
     `closes ${sessionWords(n, w)}${n.deleted.length > 0 ? ` and deletes its ${pluralize(n.deleted.length, 'ephemeral znode')}: ${n.deleted.join(', ')}` : ''}`,
-  replied: (n, w) => `replies to ${sessionWords(n, w)}: ${operationText(n.operation)} → ${describeResult(n.error, n.result)}`,
+  replied: (n, w) =>
+    `replies to ${sessionWords(n, w)}: ${operationText(n.operation)} → ${describeResult(n.error, n.result)}`,
   'watch-set': (n, w) => `sets a ${n.table} watch on ${n.path} for ${sessionWords(n, w)}`,
   'watch-withheld': (n, w) => `withholds ${n.event} ${n.path} from ${sessionWords(n, w)}, which lacks read permission`,
   'watch-fired': (n, w) => `sends watch event ${n.event} ${n.path} to ${sessionWords(n, w)}`,

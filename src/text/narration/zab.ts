@@ -1,4 +1,7 @@
-/** Narration for the notes (structured trace records) that the replication layer emits. A note type without an entry is a compile error. */
+/**
+ * Narration for the notes (structured trace records) that the replication layer emits. A note type without an entry is
+ * a compile error.
+ */
 import { joinWithAnd, pluralize } from '../../base/english.ts';
 import type { NameLookup } from '../../ensemble/names.ts';
 import type { ExpiredLimit, VoteOperands, ZabNote } from '../../zookeeper/zab/note.ts';
@@ -13,7 +16,9 @@ export type NarrationTable<N extends { readonly type: string }> = {
 function vote(operands: VoteOperands, names: NameLookup): string {
   const candidate = names.server(operands.leader);
   // An observer votes for nobody, with placeholders for the epoch and the zxid.
-  return operands.leader < 0 ? candidate : `${candidate} (epoch ${operands.peerEpoch}, zxid ${names.zxid(operands.zxid)})`;
+  return operands.leader < 0
+    ? candidate
+    : `${candidate} (epoch ${operands.peerEpoch}, zxid ${names.zxid(operands.zxid)})`;
 }
 
 const STARTUP_REFUSAL_TEXT: Readonly<Record<string, (operands: readonly number[], names: NameLookup) => string>> = {
@@ -21,12 +26,15 @@ const STARTUP_REFUSAL_TEXT: Readonly<Record<string, (operands: readonly number[]
   'oversized-record': ([last = 0], w) => `a record after ${w.zxid(last)} in its log is too long for jute.maxbuffer`,
   'oversized-snapshot': () => 'a znode in its snapshot is too long for jute.maxbuffer',
   'hole-in-log': ([last = 0], w) => `its log has a gap before ${w.zxid(last)}`,
-  'missing-parent': ([last = 0], w) => `a transaction after ${w.zxid(last)} in its log creates a znode whose parent is missing`,
-  'no-readable-snapshot': ([files = 0]) => `${files === 1 ? 'its only snapshot is' : `all ${files} of its snapshots are`} unreadable`,
+  'missing-parent': ([last = 0], w) =>
+    `a transaction after ${w.zxid(last)} in its log creates a znode whose parent is missing`,
+  'no-readable-snapshot': ([files = 0]) =>
+    `${files === 1 ? 'its only snapshot is' : `all ${files} of its snapshots are`} unreadable`,
   'log-without-snapshot': ([unfinished = 0]) =>
     `it has a transaction log but no snapshot${unfinished === 0 ? '' : ` (only ${pluralize(unfinished, 'incomplete one')})`}`,
   'unreadable-epoch-file': () => "it can't read its epoch file",
-  'accepted-epoch-below-current': ([accepted = 0, current = 0]) => `currentEpoch (${current}) is greater than acceptedEpoch (${accepted})`,
+  'accepted-epoch-below-current': ([accepted = 0, current = 0]) =>
+    `currentEpoch (${current}) is greater than acceptedEpoch (${accepted})`,
   'history-newer-than-current-epoch': ([current = 0, last = 0], w) =>
     `its last zxid (${w.zxid(last)}) is from a later epoch than currentEpoch (${current})`,
 };
@@ -81,13 +89,18 @@ export function describeCommit({ zxid, acks }: NoteOf<'committed'>, what: string
   return `commits ${w.zxid(zxid)}${what === '' ? '' : ` (${what})`}, acked by ${(w.list ?? joinWithAnd)(acks.map(w.server))}`;
 }
 
-/** Describes a message or state that ZooKeeper's code treats as impossible. A zxid of -1 doesn't apply, so it is left out. */
+/**
+ * Describes a message or state that ZooKeeper's code treats as impossible. A zxid of -1 doesn't apply, so it is left
+ * out.
+ */
 export function describeImpossibleState(
   { what, zxid, expected, why }: Omit<NoteOf<'bad'>, 'type' | 'what'> & { readonly what: string },
   w: NameLookup,
   verb: 'hit' | 'hits',
 ): string {
-  if (why === 'hole-in-committed-log') return `${verb} a gap in its log: ${w.zxid(zxid)} is where ${w.zxid(expected)} should be`;
+  if (why === 'hole-in-committed-log') {
+    return `${verb} a gap in its log: ${w.zxid(zxid)} is where ${w.zxid(expected)} should be`;
+  }
   const details = [...(expected === -1 ? [] : [`expected ${w.zxid(expected)}`]), describeReasonCode(why)];
   return `${verb} an unexpected ${what}${zxid === -1 ? '' : ` for ${w.zxid(zxid)}`} (${details.join('; ')})`;
 }
@@ -124,8 +137,14 @@ export function describeSync(
   const start = `synchronizes ${w.server(sid)} with`;
   const transactions = pluralize(proposals, 'transaction');
   const contrast = releaseMode === undefined ? '' : `, where releases send a ${releaseMode}`;
-  if (mode === 'SNAP') return `${start} a SNAP (${bytes === undefined ? 'a full snapshot' : byteSizeText(bytes)})${contrast}`;
-  if (mode === 'TRUNC') return `${start} a TRUNC (back to ${w.zxid(zxid)}${proposals > 0 ? `, then ${transactions}` : ''})`;
+  if (mode === 'SNAP') {
+    return `${start} a SNAP (${bytes === undefined ? 'a full snapshot' : byteSizeText(bytes)})${contrast}`;
+  }
+
+  if (mode === 'TRUNC') {
+    return `${start} a TRUNC (back to ${w.zxid(zxid)}${proposals > 0 ? `, then ${transactions}` : ''})`;
+  }
+
   if (proposals > 0) return `${start} a DIFF (${transactions})`;
   return `${start} an empty DIFF${peerLastZxid === lastProcessedZxid ? ` (both are at ${w.zxid(peerLastZxid)})` : ''}`;
 }
@@ -138,10 +157,17 @@ export function describeRecovery(
 ): string {
   const skipped = skippedSnapshots > 0 ? `, skipping ${pluralize(skippedSnapshots, 'unreadable snapshot')}` : '';
   const last = w.zxid(lastProcessedZxid);
-  if (bytes !== undefined)
+  if (bytes !== undefined) {
     return `${isStartup ? 'starts and ' : ''}loads ${byteSizeText(bytes)} from disk${lastProcessedZxid > 0 ? `, through ${last}` : ''}${skipped}`;
+  }
+
   if (!isStartup) return `loads its database from disk through ${last}${skipped}`;
-  if (replayed === 0) return snapshot < 0 ? 'starts with an empty data directory' : `restarts from snapshot ${w.zxid(snapshot)}${skipped}`;
+  if (replayed === 0) {
+    return snapshot < 0
+      ? 'starts with an empty data directory'
+      : `restarts from snapshot ${w.zxid(snapshot)}${skipped}`;
+  }
+
   return `restarts${snapshot > 0 ? ` from snapshot ${w.zxid(snapshot)}` : ''} and replays its log through ${last}${skipped}`;
 }
 
@@ -157,12 +183,16 @@ export const ZAB_NARRATION: NarrationTable<ZabNote> = {
   logged: (n, w) => `appends ${w.zxid(n.zxid)} to its log`,
   'append-failed': (n, w) => `fails to append ${w.zxid(n.zxid)} to its log`,
   'log-synced': (n, w) =>
-    n.isSkipped ? `leaves its log through ${w.zxid(n.zxid)} in the page cache (forceSync=no)` : `fsyncs its log through ${w.zxid(n.zxid)}`,
+    n.isSkipped
+      ? `leaves its log through ${w.zxid(n.zxid)} in the page cache (forceSync=no)`
+      : `fsyncs its log through ${w.zxid(n.zxid)}`,
   truncated: (n, w) => `truncates its log back to ${w.zxid(n.zxid)}`,
   committed: (n, w) => describeCommit(n, '', w),
   delivered: (n, w) => `applies ${w.zxid(n.zxid)}${n.via === 'commit' ? '' : ` (${n.via})`}`,
   established: (n, w) =>
-    n.epoch === 0 ? `starts serving in standalone mode at ${w.zxid(n.history)}` : `is now the leader of epoch ${n.epoch}`,
+    n.epoch === 0
+      ? `starts serving in standalone mode at ${w.zxid(n.history)}`
+      : `is now the leader of epoch ${n.epoch}`,
   'config-seen': (n, w) =>
     `learns of pending configuration ${w.zxid(n.version)} (voters ${w.servers(n.voters)}) and now needs a quorum of those voters too`,
   'reconfig-committed': (n, w) => `commits reconfiguration ${w.zxid(n.zxid)}`,
@@ -190,20 +220,25 @@ export const ZAB_NARRATION: NarrationTable<ZabNote> = {
   bad: (n, w) => describeImpossibleState(n, w, 'hits'),
   'election-started': (n, w) => `starts election round ${n.round} and votes for ${vote(n.vote, w)}`,
   'vote-adopted': (n, w) => `changes its vote to ${vote(n.theirs, w)}, which beats ${vote(n.mine, w)}`,
-  'vote-kept': (n, w) => `keeps voting for ${vote(n.mine, w)}, because ${w.server(n.from)}'s vote for ${vote(n.theirs, w)} is no better`,
-  'vote-ignored': (n, w) => `ignores ${w.server(n.from)}'s vote for ${vote(n.theirs, w)} because ${VOTE_IGNORED_REASONS[n.why]}`,
+  'vote-kept': (n, w) =>
+    `keeps voting for ${vote(n.mine, w)}, because ${w.server(n.from)}'s vote for ${vote(n.theirs, w)} is no better`,
+  'vote-ignored': (n, w) =>
+    `ignores ${w.server(n.from)}'s vote for ${vote(n.theirs, w)} because ${VOTE_IGNORED_REASONS[n.why]}`,
   'round-adopted': (n, w) => `advances from round ${n.was} to round ${n.round} to catch up with ${w.server(n.from)}`,
   'quorum-agrees': (n, w) =>
     `sees a quorum (${w.servers(n.voters)}) for ${vote(n.vote, w)} and waits briefly in case a better vote arrives`,
-  'better-vote-during-finalize': (n, w) => `receives a better vote from ${w.server(n.from)} while waiting: ${vote(n.theirs, w)}`,
+  'better-vote-during-finalize': (n, w) =>
+    `receives a better vote from ${w.server(n.from)} while waiting: ${vote(n.theirs, w)}`,
   elected: (n, w) => describeElectionResult(n, '', w),
-  'leader-not-confirmed': (n, w) => `doesn't accept ${w.server(n.leader)} as the leader yet because ${NOT_CONFIRMED_REASONS[n.why]}`,
+  'leader-not-confirmed': (n, w) =>
+    `doesn't accept ${w.server(n.leader)} as the leader yet because ${NOT_CONFIRMED_REASONS[n.why]}`,
   'notification-timeout': (n) =>
     `has received no votes for ${n.timeoutMs} ms, so it ${n.resent ? 'resends its own' : 'reconnects to its peers'}`,
   'election-connection': (n, w) => `${ELECTION_CONNECTION_TEXT[n.how]} ${w.server(n.peer)}`,
   'name-unresolved': (n, w) => `can't connect to ${w.node(n.node)} because its host name doesn't resolve`,
   'bind-failed': (n) => `can't bind its ${n.port} port because its own host name doesn't resolve`,
-  'bind-abandoned': (n) => `exits after ${pluralize(n.attempts, 'attempt')} to bind its election port (electionPortBindRetry)`,
+  'bind-abandoned': (n) =>
+    `exits after ${pluralize(n.attempts, 'attempt')} to bind its election port (electionPortBindRetry)`,
   'last-message-resent': (n, w) => `resends its last vote to ${w.server(n.peer)} over the new connection`,
   'send-queue-overwritten': (n, w) => `replaces the vote queued for ${w.server(n.peer)} with a newer one`,
   'epoch-proposed': (n, w) => `proposes epoch ${n.epoch} after hearing from ${joinWithAnd(n.from.map(w.server))}`,
@@ -219,7 +254,8 @@ export const ZAB_NARRATION: NarrationTable<ZabNote> = {
     `can't lead ${w.server(n.sid)}, which is ahead of it (epoch ${n.epoch}, zxid ${w.zxid(n.zxid)} vs. epoch ${n.leaderEpoch}, zxid ${w.zxid(n.leaderZxid)})`,
   'newleader-acked': (n, w) => `receives ${w.server(n.sid)}'s ack of NEWLEADER (acks so far: ${w.servers(n.have)})`,
   'ack-counted': (n, w) => `receives ${w.server(n.sid)}'s ack of ${w.zxid(n.zxid)} (acks so far: ${w.servers(n.have)})`,
-  'ack-ignored': (n, w) => `ignores ${w.server(n.sid)}'s ack of ${w.zxid(n.zxid)} because ${ACK_IGNORED_REASONS[n.why]}`,
+  'ack-ignored': (n, w) =>
+    `ignores ${w.server(n.sid)}'s ack of ${w.zxid(n.zxid)} because ${ACK_IGNORED_REASONS[n.why]}`,
   'commit-waits': (n, w) =>
     `can't commit ${w.zxid(n.zxid)} until ${n.for === 'quorum' ? 'a quorum acks it' : 'the previous proposal is committed'}`,
   'left-role': (n) => `${describeLeftRole(n)}${leftRoleDetail(n)}`,

@@ -6,9 +6,28 @@ export function scenarioDocument(id: string, title: string, about: string): Sear
   return { key: id, title, about, names: [id], topics: [id], versions: '' };
 }
 
-export function bugDocument({ id, slug, letter, issues, title, symptom, breaks, versions }: Omit<BugCatalogEntry, 'harm'>): SearchDocument {
-  const numbers = [id, ...issues.map((issue) => `ZOOKEEPER-${issue}`)].flatMap((name) => [name, name.replace('ZOOKEEPER-', '')]);
-  return { key: id, title, about: symptom, names: [slug, letter, ...numbers], topics: [bugScenarioId({ id }), ...breaks], versions };
+export function bugDocument({
+  id,
+  slug,
+  letter,
+  issues,
+  title,
+  symptom,
+  breaks,
+  versions,
+}: Omit<BugCatalogEntry, 'harm'>): SearchDocument {
+  const numbers = [id, ...issues.map((issue) => `ZOOKEEPER-${issue}`)].flatMap((name) => [
+    name,
+    name.replace('ZOOKEEPER-', ''),
+  ]);
+  return {
+    key: id,
+    title,
+    about: symptom,
+    names: [slug, letter, ...numbers],
+    topics: [bugScenarioId({ id }), ...breaks],
+    versions,
+  };
 }
 
 export function settingDocument(name: string, does: string): SearchDocument {

@@ -1,4 +1,7 @@
-/** Presents the reasons for a search hit: the matching words, marked in the text, and the part of the query that they match. */
+/**
+ * Presents the reasons for a search hit: the matching words, marked in the text, and the part of the query that they
+ * match.
+ */
 
 /** Part of the query, and the words of the entry that match it. */
 export interface MatchReason {

@@ -32,7 +32,10 @@ const LONGEST_PHRASE = Math.max(
   ...SEARCH_TOPICS.flatMap(({ words }) => words.map((text) => splitIntoWords(text).length)),
 );
 
-/** Splits the query into the longest phrases known to the thesaurus, and single words between them. Common words count only if there are no others. */
+/**
+ * Splits the query into the longest phrases known to the thesaurus, and single words between them. Common words count
+ * only if there are no others.
+ */
 export function splitQuery(words: readonly string[]): QueryPart[] {
   const queryParts: QueryPart[] = [];
   for (let at = 0; at < words.length;) {
@@ -68,4 +71,5 @@ function findSynonyms(said: readonly string[]): string[][][] {
   return SYNONYMS.filter((row) => row.some((phrase) => haveSameStems(phrase, said)));
 }
 
-const isSame = (a: readonly string[], b: readonly string[]): boolean => a.length === b.length && a.every((word, i) => word === b[i]);
+const isSame = (a: readonly string[], b: readonly string[]): boolean =>
+  a.length === b.length && a.every((word, i) => word === b[i]);

@@ -1,6 +1,6 @@
 /**
- * Searches lessons, scenarios, bugs and settings. A query may be a sentence, a line of a server's log, a release or an issue number. MiniSearch ranks
- * the hits, and each hit lists the reasons for its match.
+ * Searches lessons, scenarios, bugs and settings. A query may be a sentence, a line of a server's log, a release or an
+ * issue number. MiniSearch ranks the hits, and each hit lists the reasons for its match.
  */
 import MiniSearch, { type Query, type SearchResult } from 'minisearch';
 import { isInReleases, isRelease } from '../../mutations/releases.ts';
@@ -64,11 +64,15 @@ export function releasesInQuery(wanted: string): readonly string[] {
 }
 
 /** Returns the hits, best first. If no entry matches most of the query, these are the nearest ones. */
-export function searchDocuments<T extends SearchDocument>(finder: SearchIndex<T>, wanted: string): readonly SearchHit<T>[] {
+export function searchDocuments<T extends SearchDocument>(
+  finder: SearchIndex<T>,
+  wanted: string,
+): readonly SearchHit<T>[] {
   const releases = releasesInQuery(wanted);
   const words = splitIntoWords(wanted).filter((word) => !isReleaseNumber(word));
   const logged = findByMessage(finder, wanted, words);
   if (logged.length > 0) return logged;
+
   const queryParts = splitQuery(words);
   if (queryParts.length > 0) return filterByReleases(findByQueryParts(finder, queryParts), releases);
   return finder.entries
@@ -76,7 +80,10 @@ export function searchDocuments<T extends SearchDocument>(finder: SearchIndex<T>
     .map((entry) => ({ entry, why: releases.map((said) => ({ said, here: entry.versions })) }));
 }
 
-/** Returns the entries of topics whose log message occurs in the pasted line. Those that share more of its other words come first. */
+/**
+ * Returns the entries of topics whose log message occurs in the pasted line. Those that share more of its other words
+ * come first.
+ */
 function findByMessage<T extends SearchDocument>(
   { entries, index }: SearchIndex<T>,
   line: string,
@@ -91,22 +98,31 @@ function findByMessage<T extends SearchDocument>(
       if (!hits.has(entry)) hits.set(entry, { entry, why: [{ said, here: words[0] ?? said }] });
     }
   }
-  const scores = new Map(index.search({ combineWith: 'OR', queries: [...words] }).map(({ id, score }) => [entries[Number(id)], score]));
+
+  const scores = new Map(
+    index.search({ combineWith: 'OR', queries: [...words] }).map(({ id, score }) => [entries[Number(id)], score]),
+  );
   return [...hits.values()].toSorted((a, b) => (scores.get(b.entry) ?? 0) - (scores.get(a.entry) ?? 0));
 }
 
-function findByQueryParts<T extends SearchDocument>({ entries, index }: SearchIndex<T>, queryParts: readonly QueryPart[]): SearchHit<T>[] {
+function findByQueryParts<T extends SearchDocument>(
+  { entries, index }: SearchIndex<T>,
+  queryParts: readonly QueryPart[],
+): SearchHit<T>[] {
   const candidates = index.search({ combineWith: 'OR', queries: queryParts.map(buildQuery) }).flatMap((result) => {
     const entry = entries[Number(result.id)];
     return entry === undefined
       ? []
       : [{ entry, score: result.score, why: queryParts.flatMap((idea) => findMatchReason(idea, entry, result) ?? []) }];
   });
-  // A query of up to three parts must match completely. A longer one needs 60 % of its parts, because sentences contain irrelevant words.
+
+  // A query of up to three parts must match completely. A longer one needs 60 % of its parts, because sentences contain
+  // irrelevant words.
   const least = queryParts.length <= 3 ? queryParts.length : Math.ceil(queryParts.length * 0.6);
   const hits = candidates.filter(({ why }) => why.length >= least);
   const weightOf = makeMatchScorer(candidates, entries.length);
-  const byWeight = (a: (typeof hits)[number], b: (typeof hits)[number]): number => weightOf(b.why) - weightOf(a.why) || b.score - a.score;
+  const byWeight = (a: (typeof hits)[number], b: (typeof hits)[number]): number =>
+    weightOf(b.why) - weightOf(a.why) || b.score - a.score;
   if (hits.length > 0) return hits.toSorted(byWeight);
   return candidates
     .filter(({ why }) => why.length > 0)
@@ -118,14 +134,18 @@ function findByQueryParts<T extends SearchDocument>({ entries, index }: SearchIn
 /** Number of hits for a query that no entry matches as a whole. */
 const NEAREST_HITS_MAX = 8;
 
-/** Returns a function that scores the matching parts of a query. A part scores higher if it has more words and fewer entries match it. */
+/**
+ * Returns a function that scores the matching parts of a query. A part scores higher if it has more words and fewer
+ * entries match it.
+ */
 function makeMatchScorer(
   candidates: readonly Pick<SearchHit<SearchDocument>, 'why'>[],
   count: number,
 ): (why: readonly MatchReason[]) => number {
   const matches = new Map<string, number>();
   for (const { said } of candidates.flatMap(({ why }) => why)) matches.set(said, (matches.get(said) ?? 0) + 1);
-  return (why) => why.reduce((sum, { said }) => sum + said.split(' ').length * bitLength(count / (matches.get(said) ?? 1)), 0);
+  return (why) =>
+    why.reduce((sum, { said }) => sum + said.split(' ').length * bitLength(count / (matches.get(said) ?? 1)), 0);
 }
 
 /** Number of bits in a number's integer part. It serves as a logarithm that gives the same result in every browser. */
@@ -135,10 +155,13 @@ const affectsAllReleases = (versions: string, releases: readonly string[]): bool
   releases.every((release) => isInReleases(versions, release));
 
 /**
- * Removes the bugs that these releases do not have, unless that removes every hit. Entries that belong to no release, such as lessons, follow the
- * bugs.
+ * Removes the bugs that these releases do not have, unless that removes every hit. Entries that belong to no release,
+ * such as lessons, follow the bugs.
  */
-function filterByReleases<T extends SearchDocument>(hits: readonly SearchHit<T>[], releases: readonly string[]): readonly SearchHit<T>[] {
+function filterByReleases<T extends SearchDocument>(
+  hits: readonly SearchHit<T>[],
+  releases: readonly string[],
+): readonly SearchHit<T>[] {
   if (releases.length === 0) return hits;
   const bugs = hits.filter(({ entry }) => affectsAllReleases(entry.versions, releases));
   const left = [...bugs, ...hits.filter(({ entry }) => entry.versions === '')];
@@ -150,10 +173,19 @@ export const topicsOf = (entry: SearchDocument): SearchTopic[] =>
 
 function toIndexedDocument(entry: SearchDocument, id: number): IndexedDocument {
   const topics = topicsOf(entry).flatMap(({ words, log = [] }) => [...words, ...log]);
-  return { id, title: entry.title, about: entry.about, names: [...entry.names, ...entry.topics].join(' '), topics: topics.join(' ') };
+  return {
+    id,
+    title: entry.title,
+    about: entry.about,
+    names: [...entry.names, ...entry.topics].join(' '),
+    topics: topics.join(' '),
+  };
 }
 
-/** Builds the query for one part. The typed words also match by their stems, as prefixes, and with small typing errors; synonyms match exactly. */
+/**
+ * Builds the query for one part. The typed words also match by their stems, as prefixes, and with small typing errors;
+ * synonyms match exactly.
+ */
 function buildQuery({ phrases: [said = [], ...others], isTicket = false }: QueryPart): Query {
   const typed: Query = {
     combineWith: 'AND',
@@ -161,13 +193,21 @@ function buildQuery({ phrases: [said = [], ...others], isTicket = false }: Query
     prefix: (term) => !isTicket && term.length > 2,
     fuzzy: (term) => (!isTicket && term.length > 5 ? 0.15 : false),
   };
-  const stemmed: Query = { combineWith: 'AND', queries: said.map(stemOf), prefix: (stem) => !isTicket && stem.length > 4 };
+  const stemmed: Query = {
+    combineWith: 'AND',
+    queries: said.map(stemOf),
+    prefix: (stem) => !isTicket && stem.length > 4,
+  };
   const synonyms = others.map((words): Query => ({ combineWith: 'AND', queries: [...words] }));
   return { combineWith: 'OR', queries: [typed, stemmed, ...synonyms] };
 }
 
 /** Returns the words in the entry that match this part of the query; null for none. */
-function findMatchReason({ said, phrases }: QueryPart, entry: SearchDocument, { queryTerms }: SearchResult): MatchReason | null {
+function findMatchReason(
+  { said, phrases }: QueryPart,
+  entry: SearchDocument,
+  { queryTerms }: SearchResult,
+): MatchReason | null {
   const texts = [`${entry.title}. ${entry.about}`, ...topicsOf(entry).flatMap(({ words }) => words)];
   for (const text of texts) {
     for (const words of phrases) {

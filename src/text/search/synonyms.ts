@@ -1,4 +1,7 @@
-/** Synonyms for the search. Each row lists phrases with the same meaning, including words that earlier releases of Zablab used. */
+/**
+ * Synonyms for the search. Each row lists phrases with the same meaning, including words that earlier releases of
+ * Zablab used.
+ */
 
 export const THESAURUS: readonly (readonly string[])[] = [
   [
@@ -71,7 +74,16 @@ export const THESAURUS: readonly (readonly string[])[] = [
     'standstill',
     'liveness',
   ],
-  ['does not start', 'cannot start', 'will not start', 'refuses to start', 'unable to run', "won't start", "doesn't start", "can't start"],
+  [
+    'does not start',
+    'cannot start',
+    'will not start',
+    'refuses to start',
+    'unable to run',
+    "won't start",
+    "doesn't start",
+    "can't start",
+  ],
   ['crash', 'crashes', 'crashed', 'killed', 'dies', 'died', 'restart', 'restarted'],
   ['disk', 'storage', 'drive', 'volume'],
   ['disk full', 'disk is full', 'disk was full', 'out of space', 'no space'],
@@ -94,7 +106,16 @@ export const THESAURUS: readonly (readonly string[])[] = [
   ['truncate', 'truncates', 'truncated', 'trunc', 'cut', 'rollback', 'rolled back'],
   ['upgrade', 'upgraded', 'update of the release', 'new release', 'migration'],
   ['configuration', 'config', 'settings', 'zoo.cfg'],
-  ['reconfig', 'reconfiguration', 'members', 'membership', 'add a server', 'remove a server', 'replace a server', 'scale'],
+  [
+    'reconfig',
+    'reconfiguration',
+    'members',
+    'membership',
+    'add a server',
+    'remove a server',
+    'replace a server',
+    'scale',
+  ],
   ['order', 'reordered', 'out of order', 'overtakes', 'ordering'],
   [
     'differ',

@@ -100,12 +100,19 @@ export const SEARCH_TOPICS: readonly SearchTopic[] = [
     log: ['fsync-ing the write ahead log'],
     about: ['bugs/zookeeper-2418', 'bugs/truncation-of-acked', 'basics/path-of-a-write', 'bugs/ack-before-fsync'],
   },
-  { words: ['two holders', 'held the same lock', 'two clients hold', 'held twice', 'fencing'], about: ['bugs/lock-without-fencing'] },
+  {
+    words: ['two holders', 'held the same lock', 'two clients hold', 'held twice', 'fencing'],
+    about: ['bugs/lock-without-fencing'],
+  },
   { words: ['holding', 'holding the lock', 'lock recipe', 'mutex'], about: ['services/lock'] },
   { words: ['clients saw', 'old value', 'failover'], about: ['bugs/no-lastzxid-check'] },
   { words: ['accepted epoch', 'less than current epoch'], about: ['bugs/zookeeper-2307'] },
   { words: ['four-letter word', '4lw'], log: ['is not in the whitelist'], about: ['zookeeper.4lw.commands.whitelist'] },
-  { words: ['too many connections', 'connection limit'], log: ['Too many connections from'], about: ['maxClientCnxns'] },
+  {
+    words: ['too many connections', 'connection limit'],
+    log: ['Too many connections from'],
+    about: ['maxClientCnxns'],
+  },
   {
     words: ['packet too large', 'jute.maxbuffer', 'node too large'],
     log: ['Unreasonable length =', 'Len error', 'Packet len'],
@@ -116,7 +123,11 @@ export const SEARCH_TOPICS: readonly SearchTopic[] = [
     log: ['Got zxid 0x'],
     about: ['failures/leader-crash', 'failures/follower-crash', 'bugs/lossy-channel'],
   },
-  { words: ['snapshot too slow', 'snapshot frequency'], log: ['Too busy to snap'], about: ['zookeeper.snapCount', 'bugs/zookeeper-1090'] },
+  {
+    words: ['snapshot too slow', 'snapshot frequency'],
+    log: ['Too busy to snap'],
+    about: ['zookeeper.snapCount', 'bugs/zookeeper-1090'],
+  },
   {
     words: ['server not serving', 'not currently serving requests'],
     log: ['ZooKeeperServer not running', 'This ZooKeeper instance is not currently serving requests'],
@@ -146,7 +157,11 @@ export const SEARCH_TOPICS: readonly SearchTopic[] = [
   },
   {
     words: ['reconfig refused', 'add a server', 'remove a server', 'replace a server'],
-    log: ['KeeperErrorCode = NewConfigNoQuorum', 'KeeperErrorCode = ReconfigInProgress', 'KeeperErrorCode = ReconfigDisabled'],
+    log: [
+      'KeeperErrorCode = NewConfigNoQuorum',
+      'KeeperErrorCode = ReconfigInProgress',
+      'KeeperErrorCode = ReconfigDisabled',
+    ],
     about: ['basics/members-change', 'services/replace-three-of-five', 'I-CFG'],
   },
   {
@@ -154,7 +169,10 @@ export const SEARCH_TOPICS: readonly SearchTopic[] = [
     log: ['Have smaller server identifier, so dropping the connection'],
     about: ['basics/election-of-three', 'basics/election-of-five', 'basics/best-log-wins'],
   },
-  { words: ['data loss', 'lost write', 'write lost', 'acknowledged write lost'], about: ['I-LOSS', 'failures/half-done-write-lost'] },
+  {
+    words: ['data loss', 'lost write', 'write lost', 'acknowledged write lost'],
+    about: ['I-LOSS', 'failures/half-done-write-lost'],
+  },
   {
     words: ['data inconsistency', 'inconsistent data', 'servers differ', 'diverged'],
     log: ['Digests are not matching'],
@@ -183,19 +201,31 @@ export const SEARCH_TOPICS: readonly SearchTopic[] = [
     log: ['KeeperErrorCode = NodeExists'],
     about: ['pitfalls/watching-your-own-znode', 'pitfalls/expired-means-gone'],
   },
-  { words: ['two masters', 'two owners'], about: ['pitfalls/leading-until-disconnected', 'pitfalls/trusting-a-resumed-session'] },
+  {
+    words: ['two masters', 'two owners'],
+    about: ['pitfalls/leading-until-disconnected', 'pitfalls/trusting-a-resumed-session'],
+  },
   { words: ['partial partition'], about: ['pitfalls/counting-on-a-majority'] },
   { words: ['ephemeral node not deleted', 'stale ephemeral', 'orphaned ephemeral', 'ghost node'], about: ['I-EPH'] },
   { words: ['thundering herd'], about: ['bugs/herd-lock', 'services/lock'] },
   { words: ['distributed lock', 'mutex', 'fencing token'], about: ['services/lock', 'I-MUTEX'] },
   { words: ['clock skew', 'clock drift', 'ntp'], about: ['bugs/follower-clock-expiry'] },
-  { words: ['lost quorum', 'no quorum', 'majority down'], about: ['basics/election-of-five', 'failures/leader-in-minority'] },
-  { words: ['upgrade', 'downgrade', 'mixed versions', 'new release'], about: ['services/rolling-upgrade', 'bugs/zookeeper-3056'] },
+  {
+    words: ['lost quorum', 'no quorum', 'majority down'],
+    about: ['basics/election-of-five', 'failures/leader-in-minority'],
+  },
+  {
+    words: ['upgrade', 'downgrade', 'mixed versions', 'new release'],
+    about: ['services/rolling-upgrade', 'bugs/zookeeper-3056'],
+  },
   {
     words: ['add servers', 'grow the cluster', 'edit zoo.cfg', 'member list'],
     about: ['failures/growing-by-hand', 'basics/members-change'],
   },
-  { words: ['snapshot.trust.empty', 'upgrade from 3.4'], about: ['failures/upgrade-without-snapshot', 'bugs/zookeeper-3056'] },
+  {
+    words: ['snapshot.trust.empty', 'upgrade from 3.4'],
+    about: ['failures/upgrade-without-snapshot', 'bugs/zookeeper-3056'],
+  },
   { words: ['service discovery'], about: ['services/group-membership', 'services/naming'] },
   { words: ['ttl', 'expiring node'], about: ['basics/containers-and-ttl'] },
   { words: ['permission denied', 'acl'], log: ['KeeperErrorCode = NoAuth'], about: ['basics/access-control'] },

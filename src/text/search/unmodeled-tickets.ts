@@ -11,7 +11,10 @@ export interface TicketNote {
 /** Within other text, a ticket needs three digits, because logs have hosts such as zookeeper-1. */
 const TICKET_IN_TEXT = /\bzookeeper-\d{3,}\b(?!\.\d)/gi;
 
-/** Returns a note for each such ticket in the query. A bare number may be a port, so it counts only if it's a known report's. */
+/**
+ * Returns a note for each such ticket in the query. A bare number may be a port, so it counts only if it's a known
+ * report's.
+ */
 export function explainUnmodeledTickets(query: string): TicketNote[] {
   const byNumber = explainKnownReport(`ZOOKEEPER-${query.trim()}`);
   if (byNumber !== null) return [byNumber];
@@ -30,5 +33,7 @@ function explainKnownReport(ticket: string): TicketNote | null {
 }
 
 function explainOtherTicket(ticket: string): TicketNote | null {
-  return findMutation(ticket) === null ? { title: TICKET_TEXT.unmodeled(ticket), advice: `${TICKET_TEXT.advice}.` } : null;
+  return findMutation(ticket) === null
+    ? { title: TICKET_TEXT.unmodeled(ticket), advice: `${TICKET_TEXT.advice}.` }
+    : null;
 }

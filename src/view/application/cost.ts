@@ -3,20 +3,20 @@ import { peek } from '../../base/parts.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { isRunning, type WorkingQuorum } from '../../ensemble/health.ts';
 import { nodeOf } from '../../kernel/node-index.ts';
+import { isUnusuallyIdle } from '../../measurements/idle-periods.ts';
 import { STUCK_US, type Wait } from '../../measurements/outages.ts';
 import type { MeasurementState } from '../../measurements/state.ts';
+import { ofSimulatedClients, type ClientExpiry } from '../facts/session-ends.ts';
 import { listWaits, longestWaitSince } from '../live/request-totals.ts';
 import { isMeasured, type RequestRecord } from '../live/requests.ts';
 import { countUpToEvent } from '../record/binary-search.ts';
 import type { EventLog } from '../record/event-log.ts';
 import { detectLocks, lockPathOf } from '../record/lock-lanes.ts';
+import type { HealthItem } from './health.ts';
 import { hasPrograms, latestAt } from './history.ts';
+import { hasProblem } from './problem.ts';
 import type { Role } from './roles.ts';
 import { LONG_WAIT_US } from './status.ts';
-import { isUnusuallyIdle } from '../../measurements/idle-periods.ts';
-import type { HealthItem } from './health.ts';
-import { hasProblem } from './problem.ts';
-import { ofSimulatedClients, type ClientExpiry } from '../facts/session-ends.ts';
 
 export interface ClientWait {
   readonly client: string;
@@ -88,13 +88,22 @@ export function haveProgramsSettled(
 ): boolean {
   const { at: changedAt = 0, ruleCount = 0 } = faultSnapshots.at(-1) ?? {};
   if (ruleCount > 0 || changedAt > stableSince) return false;
-  if ([...live.application.scores.values()].some((scores) => (scores.at(-1)?.lastFailedAt ?? 0) > stableSince)) return false;
+
+  if ([...live.application.scores.values()].some((scores) => (scores.at(-1)?.lastFailedAt ?? 0) > stableSince)) {
+    return false;
+  }
+
   // A restarted process leaves a session behind, which is yet to expire.
   const sessions = new Set(clients.map(({ client }) => peek(world.parts, client).session));
   if ([...peek(world.parts, leader.refs.sessions).keys()].some((session) => !sessions.has(session))) return false;
+
   const disturbedAt = Math.max(changedAt, expiries.at(-1)?.at ?? 0);
-  const failing = [...workloads.values()].flatMap((tally) => [...tally.clients.values()].filter(({ hasFailed }) => hasFailed));
-  const waiting = [...live.requests.open.values()].filter((request) => isMeasured(request) && request.at <= disturbedAt);
+  const failing = [...workloads.values()].flatMap((tally) =>
+    [...tally.clients.values()].filter(({ hasFailed }) => hasFailed),
+  );
+  const waiting = [...live.requests.open.values()].filter(
+    (request) => isMeasured(request) && request.at <= disturbedAt,
+  );
   return ![...failing, ...waiting].some(({ node }) => isRunning(world, node));
 }
 
@@ -109,7 +118,10 @@ export function applicationCost(
   const expiries = all.slice(countUpToEvent(all, fault.event - 1));
   const handover = findHandover(eventLog, ensemble, expiries);
   if (handover === null && !hasPrograms(ensemble)) return null;
-  const workloads = [...measurements.workloads.keys()].map((name) => workloadCost(name, eventLog, ensemble, measurements, fault));
+
+  const workloads = [...measurements.workloads.keys()].map((name) =>
+    workloadCost(name, eventLog, ensemble, measurements, fault),
+  );
   const items = eventLog.live.application.health.at(-1)?.items ?? [];
   return {
     broken: items.find(({ isBroken }) => isBroken) ?? null,
@@ -121,42 +133,58 @@ export function applicationCost(
   };
 }
 
-function workloadCost(name: string, { live }: EventLog, ensemble: Ensemble, measurements: MeasurementState, fault: Onset): WorkloadCost {
+function workloadCost(
+  name: string,
+  { live }: EventLog,
+  ensemble: Ensemble,
+  measurements: MeasurementState,
+  fault: Onset,
+): WorkloadCost {
   const { world } = ensemble;
   const requests = live.requests.requests.filter(({ workload }) => workload === name);
   const ends = requests.flatMap(({ end }) => (end !== null && end.event >= fault.event ? end : []));
   const failures = ends.filter(({ outcome }) => outcome !== 'confirmed');
   const waits = listWaits(requests, live.requests, measurements, ensemble, world.now);
   const ofRunning = waits.filter(({ node }) => isRunning(world, node));
-  const isOpen = ({ node, from }: Wait): boolean => measurements.workloads.get(name)?.clients.get(node)?.waitingSince === from;
+  const isOpen = ({ node, from }: Wait): boolean =>
+    measurements.workloads.get(name)?.clients.get(node)?.waitingSince === from;
   const stuck = longestWaitSince(
     ofRunning.filter((each) => each.isUnfinished && isOpen(each) && each.to - each.from >= LONG_WAIT_US),
     fault.at,
   );
+
   const wait =
     stuck ??
     longestWaitSince(
       ofRunning.filter((each) => !each.isUnfinished && !isOpen(each)),
       fault.at,
     );
+
   const usual = longestWaitSince(
     waits.filter(({ to }) => to <= fault.at),
     fault.at - BASELINE_US,
   );
+
   const gap = findGap(requests.filter(isMeasured), fault.at, world.now);
   const findEffect = (): WorkloadCost['effect'] => {
     if (stuck !== null) return 'waiting';
     const isUnusual =
-      wait !== null && wait.to - wait.from >= Math.max(STUCK_US, usual === null ? 0 : UNUSUAL_FACTOR * (usual.to - usual.from));
+      wait !== null &&
+      wait.to - wait.from >= Math.max(STUCK_US, usual === null ? 0 : UNUSUAL_FACTOR * (usual.to - usual.from));
+
     // A request that dies with its process has no error, and says nothing about the service.
     if (isUnusual && failures.every(({ at, error }) => error === null || (at >= wait.from && at <= wait.to))) {
-      const isServed = requests.some(({ end }) => end?.outcome === 'confirmed' && end.at > wait.from && end.at < wait.to);
+      const isServed = requests.some(
+        ({ end }) => end?.outcome === 'confirmed' && end.at > wait.from && end.at < wait.to,
+      );
       return isServed ? 'delayed' : 'stopped';
     }
+
     if (failures.length > 0) return 'failed';
     if (gap !== null) return 'unstarted';
     return ends.length > 0 ? 'continued' : 'idle';
   };
+
   const describe = (each: Wait | null): ClientWait | null =>
     each && { client: nodeOf(world, each.node).name, durationUs: each.to - each.from, isUnfinished: each.isUnfinished };
   return {
@@ -177,6 +205,7 @@ function findGap(requests: readonly RequestRecord[], faultAt: number, now: numbe
     else if (at - busyUntil > longest.durationUs) longest = { durationUs: at - busyUntil, isUnfinished: false };
     busyUntil = Math.max(busyUntil, end?.at ?? now);
   }
+
   if (now - busyUntil > longest.durationUs) longest = { durationUs: now - busyUntil, isUnfinished: true };
   return requests.length > 1 && isUnusuallyIdle(longest.durationUs, usualUs) ? longest : null;
 }
@@ -191,9 +220,11 @@ function findHandover(eventLog: EventLog, { world }: Ensemble, expiries: readonl
       const [held, next] = [spans[index], spans[index + 1]];
       const successor = eventLog.sessionOwners.get(next?.session ?? '') ?? node;
       if (held?.isLost !== true || next === undefined || successor === node) continue;
+
       const changes = processes.get(successor) ?? [];
       const gain = changes.find(({ at, role }) => at >= next.from && at <= next.to && role?.isHolder === true);
       if (gain === undefined && latestAt(changes, event)?.status !== 'running') continue;
+
       const owner = latestAt(processes.get(node), event);
       return {
         event: gain?.event ?? event,
@@ -206,5 +237,6 @@ function findHandover(eventLog: EventLog, { world }: Ensemble, expiries: readonl
       };
     }
   }
+
   return null;
 }

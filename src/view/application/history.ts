@@ -8,14 +8,14 @@ import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { clientRefAt, isSimulatedClient } from '../../ensemble/memory.ts';
 import { isRejection, NO_WORKLOAD } from '../../measurements/requests.ts';
 import { reportedValue } from '../../programs/state.ts';
+import { runStateOf, type RunState } from '../facts/processes.ts';
+import { isExpired } from '../facts/session-ends.ts';
 import type { RequestRecord } from '../live/requests.ts';
 import { countUpToEvent, entriesUpTo } from '../record/binary-search.ts';
 import type { EventLog } from '../record/event-log.ts';
 import { listChosenNames } from '../record/lock-lanes.ts';
-import { recipeRoleAfter, reportedRole, type Role } from './roles.ts';
 import type { ApplicationHealth } from './health.ts';
-import { runStateOf, type RunState } from '../facts/processes.ts';
-import { isExpired } from '../facts/session-ends.ts';
+import { recipeRoleAfter, reportedRole, type Role } from './roles.ts';
 
 interface Moment {
   readonly event: number;
@@ -84,7 +84,9 @@ export function makeApplicationHistory(): ApplicationHistory {
 
 export function applicationHistoryUpTo(history: ApplicationHistory, id: number): ApplicationHistory {
   const cut = <Key, T extends Moment>(lists: ReadonlyMap<Key, T[]>): Map<Key, T[]> =>
-    new Map([...lists].map(([key, list]) => [key, entriesUpTo(list, id)] as const).filter(([, list]) => list.length > 0));
+    new Map(
+      [...lists].map(([key, list]) => [key, entriesUpTo(list, id)] as const).filter(([, list]) => list.length > 0),
+    );
   return {
     processes: cut(history.processes),
     gains: cut(history.gains),
@@ -117,7 +119,11 @@ export function isSessionExpired({ world }: Ensemble, node: number): boolean {
 }
 
 /** Records the latest event, which `ended` these requests. */
-export function recordApplication({ live, faultSnapshots }: EventLog, ensemble: Ensemble, ended: readonly RequestRecord[]): void {
+export function recordApplication(
+  { live, faultSnapshots }: EventLog,
+  ensemble: Ensemble,
+  ended: readonly RequestRecord[],
+): void {
   const { application: history } = live;
   const { world } = ensemble;
   const { id: event, at, node } = world.record;
@@ -128,6 +134,7 @@ export function recordApplication({ live, faultSnapshots }: EventLog, ensemble: 
       recordActivity(history, ensemble, note);
     }
   }
+
   for (const { workload, end, at: beganAt } of ended) {
     if (workload === NO_WORKLOAD || !hasPrograms(ensemble)) continue;
     const last = history.scores.get(workload)?.at(-1) ?? { succeeded: 0, failed: 0, lastFailedAt: null, longestUs: 0 };
@@ -144,8 +151,9 @@ function recordStatuses({ processes }: ApplicationHistory, { world, clients }: E
   for (const { node } of clients) {
     const status = runStateOf(world, node);
     const last = processes.get(node)?.at(-1);
-    if (status !== (last?.status ?? 'down'))
+    if (status !== (last?.status ?? 'down')) {
       append(processes, node, { event, at, status, role: status === 'down' ? null : (last?.role ?? null) });
+    }
   }
 }
 
@@ -153,8 +161,12 @@ function recordRole({ processes, gains, chosenNames }: ApplicationHistory, ensem
   const { id: event, at, node } = ensemble.world.record;
   const { status = 'running', role: before = null } = processes.get(node)?.at(-1) ?? {};
   const name = note.type === 'program-reported' ? reportedValue(note.values, 'role') : undefined;
-  const role = name === undefined ? recipeRoleAfter(before, note) : reportedRole(ensemble, name, gains.get(name)?.[0]?.role, chosenNames);
+  const role =
+    name === undefined
+      ? recipeRoleAfter(before, note)
+      : reportedRole(ensemble, name, gains.get(name)?.[0]?.role, chosenNames);
   if (role === before) return;
+
   append(processes, node, { event, at, status, role });
   if (role !== null) append(gains, role.name, { event, at, role });
 }
@@ -170,7 +182,9 @@ function recordActivity(
   if (note.type === 'client-event') {
     append(watchEvents, node, { event, at });
   } else if (note.type === 'client-invoked') {
-    for (const path of listChosenNames(note.operation)) if (!chosenNames.has(path)) append(chosenNames, path, { event, at });
+    for (const path of listChosenNames(note.operation)) {
+      if (!chosenNames.has(path)) append(chosenNames, path, { event, at });
+    }
   } else if (note.type === 'program-failed') {
     append(failures, node, {
       event,

@@ -1,9 +1,12 @@
-/** Picks the changes of a recipe's role at which playback holds. Routine ones, such as a lock's turns, pass without a caption. */
+/**
+ * Picks the changes of a recipe's role at which playback holds. Routine ones, such as a lock's turns, pass without a
+ * caption.
+ */
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { nodeOf } from '../../kernel/node-index.ts';
+import type { EventLog } from '../record/event-log.ts';
 import { latestAt } from './history.ts';
 import type { Role } from './roles.ts';
-import type { EventLog } from '../record/event-log.ts';
 
 export interface RoleFacts {
   readonly kind: 'role';
@@ -17,7 +20,10 @@ const TURNS = 3;
 const TURN_MAX_US = 5_000_000;
 
 /** The history must already include the latest event. */
-export function roleFacts({ live: { application: history }, expiries }: EventLog, { world }: Ensemble): RoleFacts | null {
+export function roleFacts(
+  { live: { application: history }, expiries }: EventLog,
+  { world }: Ensemble,
+): RoleFacts | null {
   const { id, at, node } = world.record;
   const changes = history.processes.get(node) ?? [];
   const role = changes.at(-1)?.role ?? null;
@@ -29,6 +35,7 @@ export function roleFacts({ live: { application: history }, expiries }: EventLog
   const since = changes[changes.findLastIndex((each) => each.event < id && each.role !== former) + 1]?.event ?? 0;
   if (expired > since && former.isHolder) return { kind: 'role', client, role, after: 'expiry' };
   if ((history.watchEvents.get(node)?.at(-1)?.event ?? 0) <= since) return null;
+
   const lastExpiry = expiries.at(-1)?.event ?? 0;
   const turns = (history.gains.get(role.name) ?? []).slice(-TURNS - 1, -1).filter(({ event }) => event > lastExpiry);
   const isRoutine = turns.length === TURNS || turns.some((turn) => at - turn.at < TURN_MAX_US);

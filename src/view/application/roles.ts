@@ -15,12 +15,24 @@ export interface Role {
   readonly recipe: string | null;
 }
 
-const RECIPE_ROLES = { lock: { waits: 'waiting', holds: 'holder' }, elect: { waits: 'candidate', holds: 'leader' } } as const;
+const RECIPE_ROLES = {
+  lock: { waits: 'waiting', holds: 'holder' },
+  elect: { waits: 'candidate', holds: 'leader' },
+} as const;
 
 /** A role's name means nothing to Zablab, so the `first` process that reports it decides whether it's a holder's. */
-export function reportedRole(ensemble: Ensemble, name: string, first: Role | undefined, chosenNames: ChosenNames): Role | null {
+export function reportedRole(
+  ensemble: Ensemble,
+  name: string,
+  first: Role | undefined,
+  chosenNames: ChosenNames,
+): Role | null {
   if (name === '') return null;
-  return { name, isHolder: first?.isHolder ?? isFirstInSomeLine(ensemble, ensemble.world.record.node, chosenNames), recipe: null };
+  return {
+    name,
+    isHolder: first?.isHolder ?? isFirstInSomeLine(ensemble, ensemble.world.record.node, chosenNames),
+    recipe: null,
+  };
 }
 
 /** A reported role takes precedence, and a client with several locks shows the first that it holds. */
@@ -29,6 +41,7 @@ export function recipeRoleAfter(role: Role | null, note: EventNote): Role | null
   if (role?.recipe === null) return role;
   if (note.type === 'client-state' && note.why === 'closed') return null;
   if (note.type !== 'client-sequence' && note.type !== 'client-sequence-done') return role;
+
   const { op, path } = note.command;
   if (role?.isHolder === true && role.recipe !== path) return role;
   if (op === 'unlock' || op === 'resign') return role?.recipe === path ? null : role;
@@ -44,13 +57,18 @@ export function bestInformedServer(ensemble: Ensemble, among = ensemble.servers)
 }
 
 export function ownedZnodes({ world }: Ensemble, server: ServerHandle | undefined, node: number): readonly string[] {
-  return server === undefined ? [] : ephemeralsOf(world.parts, server.refs, peek(world.parts, clientRefAt(world, node)).session);
+  return server === undefined
+    ? []
+    : ephemeralsOf(world.parts, server.refs, peek(world.parts, clientRefAt(world, node)).session);
 }
 
 function isFirstInSomeLine(ensemble: Ensemble, node: number, chosenNames: ChosenNames): boolean {
   const server = bestInformedServer(ensemble);
   const all = ensemble.clients.flatMap((client) => ownedZnodes(ensemble, server, client.node));
   return ownedZnodes(ensemble, server, node).some(
-    (own) => !all.some((other) => lockPathOf(other, chosenNames) === lockPathOf(own, chosenNames) && compareInLine(other, own) < 0),
+    (own) =>
+      !all.some(
+        (other) => lockPathOf(other, chosenNames) === lockPathOf(own, chosenNames) && compareInLine(other, own) < 0,
+      ),
   );
 }

@@ -1,4 +1,7 @@
-/** An application's picture at one moment: its processes, its znodes, and the lines between them. It knows no particular application. */
+/**
+ * An application's picture at one moment: its processes, its znodes, and the lines between them. It knows no particular
+ * application.
+ */
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { findWorkingQuorum, isQuorumPossible } from '../../ensemble/health.ts';
 import { processStatus } from '../../ensemble/views.ts';
@@ -35,11 +38,17 @@ export function applicationStage(
   step: PictureStep | null,
   harmed: readonly string[] = [],
 ): ApplicationStage | null {
-  return hasApplication(ensemble, eventLog.live.application) ? drawApplication(makeMoment(ensemble, eventLog, time), step, harmed) : null;
+  return hasApplication(ensemble, eventLog.live.application)
+    ? drawApplication(makeMoment(ensemble, eventLog, time), step, harmed)
+    : null;
 }
 
 /** Returns the picture of any run's clients, even if they follow no program or recipe. */
-export function drawApplication(moment: PictureMoment, step: PictureStep | null, harmed: readonly string[] = []): ApplicationStage {
+export function drawApplication(
+  moment: PictureMoment,
+  step: PictureStep | null,
+  harmed: readonly string[] = [],
+): ApplicationStage {
   const processes = listProcesses(moment);
   const near = processes.filter(({ isNear }) => isNear);
   const far = processes.filter(({ isNear }) => !isNear);
@@ -51,7 +60,9 @@ export function drawApplication(moment: PictureMoment, step: PictureStep | null,
   const znodes = seatZnodes(moment, {
     ofStep: ofStep[0]?.paths ?? [],
     harmed,
-    urgent: near.flatMap(({ ownerships }) => ownerships.flatMap(({ countdown, paths }) => (countdown === null ? [] : paths))),
+    urgent: near.flatMap(({ ownerships }) =>
+      ownerships.flatMap(({ countdown, paths }) => (countdown === null ? [] : paths)),
+    ),
     watched: near.flatMap(({ watched }) => watched),
   });
 

@@ -1,6 +1,7 @@
 /**
- * Walks from an event back through its causes, to a user's action, the script, a fault, or a timer. The trace links each event to an earlier
- * one, but at a timer that's only the last thing that the thread did, so the walk needs other evidence there.
+ * Walks from an event back through its causes, to a user's action, the script, a fault, or a timer. The trace links
+ * each event to an earlier one, but at a timer that's only the last thing that the thread did, so the walk needs other
+ * evidence there.
  */
 import type { EventNote } from '../../actions/note.ts';
 import type { TraceEvent } from '../../actions/trace-event.ts';
@@ -15,8 +16,9 @@ import { expiryInEvent, explainExpiry } from './session-expiry.ts';
 import { explainTimeout, type RunHistory } from './timeouts.ts';
 
 /**
- * What started a chain of causes. person: a user's action in the web UI. client: a real client, outside the simulation. connection: a
- * connection that broke. timer: a routine timer, such as a heartbeat's. timeout: a message that didn't come. earlier: a long series of events.
+ * What started a chain of causes. person: a user's action in the web UI. client: a real client, outside the simulation.
+ * connection: a connection that broke. timer: a routine timer, such as a heartbeat's. timeout: a message that didn't
+ * come. earlier: a long series of events.
  */
 export type ChainOrigin = 'script' | 'person' | 'client' | 'connection' | 'timer' | 'timeout' | 'earlier';
 
@@ -49,24 +51,34 @@ export function walkCauses(
   for (let event = history.eventAt(id); event !== undefined && events.length < eventsMax;) {
     events.push(event);
     const expiry = expiryInEvent(ensemble, event, evidence);
-    if (expiry?.event === event.id) return { events, reasons: explainExpiry(ensemble, expiry, evidence, names).steps, origin: 'timeout' };
+    if (expiry?.event === event.id) {
+      return { events, reasons: explainExpiry(ensemble, expiry, evidence, names).steps, origin: 'timeout' };
+    }
+
     const faults = explainTimeout(history, event);
     if (faults !== null && faults.length > 0) {
       return { events, reasons: faultStepsWithCatches(evidence, faults, event.id, names), origin: 'timeout' };
     }
+
     const cause = expiry?.event ?? (directCause(evidence, event) || (outsideCause?.(event) ?? 0));
     if (cause === 0) return { events, reasons: [], origin: faults === null ? classifyOrigin(event) : 'timeout' };
+
     event = history.eventAt(cause);
   }
   return { events, reasons: [], origin: 'earlier' };
 }
 
 /** Returns the event that caused this one; 0 for none. */
-function directCause({ disconnects }: CauseEvidence, { id, node, thread, input, effect, cause, notes }: TraceEvent): number {
+function directCause(
+  { disconnects }: CauseEvidence,
+  { id, node, thread, input, effect, cause, notes }: TraceEvent,
+): number {
   // A client's thread also takes calls while it waits to reconnect, but those aren't why it reconnects.
-  if (notes.some(({ type }) => type === 'client-dials' || type === 'client-expired') && input?.type === 'timeout')
+  if (notes.some(({ type }) => type === 'client-dials' || type === 'client-expired') && input?.type === 'timeout') {
     return disconnects.findLast((each) => each.node === node && each.event < id)?.event ?? 0;
-  // Whether the timer was set by the thread's previous event (for an election, a retry, or a batch), which then counts as its cause.
+  }
+  // Whether the timer was set by the thread's previous event (for an election, a retry, or a batch), which then counts
+  // as its cause.
   const isFollowUp =
     BATCHING_THREADS.includes(threadNameOf(kindOf(thread))) ||
     effect?.type === 'connect' ||
@@ -91,12 +103,17 @@ export function causalSteps({ events, reasons }: CausalChain, namesAt: (node: nu
   return [...reasons, ...steps.reverse()];
 }
 
-/** Returns the actions up to event `id` that a TCP network cannot cause: losing or duplicating a single message within a connection. */
+/**
+ * Returns the actions up to event `id` that a TCP network cannot cause: losing or duplicating a single message within a
+ * connection.
+ */
 export function networkAnomaliesUpTo({ entries }: CauseEvidence, id: number, names: NameLookup): CausalStep[] {
   return entries
     .slice(0, countUpToEvent(entries, id))
     .flatMap(({ event, at, notes }) =>
-      notes.filter(isNetworkAnomaly).map((note) => ({ event, at, subject: '', text: markImpossibleOnTcp(describeNote(note, names)) })),
+      notes
+        .filter(isNetworkAnomaly)
+        .map((note) => ({ event, at, subject: '', text: markImpossibleOnTcp(describeNote(note, names)) })),
     );
 }
 

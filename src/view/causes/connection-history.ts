@@ -1,4 +1,7 @@
-/** What a run must remember to say why a client lost its connection. Story's event log and the clients' activity log each keep one. */
+/**
+ * What a run must remember to say why a client lost its connection. Story's event log and the clients' activity log
+ * each keep one.
+ */
 import { notesOf, type EventNote } from '../../actions/note.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import type { EventRecord } from '../../kernel/world.ts';
@@ -67,7 +70,13 @@ type ConnectionChange = { readonly event: number; readonly node: number } & (
 
 /** Reasons that only say that a server followed its client. */
 const ROUTINE_CLOSES: readonly string[] = ['client-closed', 'io-exception'];
-const SERVER_NOTES: readonly EventNote['type'][] = ['node-up', 'serving', 'session-invalid', 'session-moved', 'session-expired'];
+const SERVER_NOTES: readonly EventNote['type'][] = [
+  'node-up',
+  'serving',
+  'session-invalid',
+  'session-moved',
+  'session-expired',
+];
 
 export function makeConnectionHistory(): ConnectionHistory {
   return {
@@ -95,12 +104,16 @@ export function recordConnections(history: ConnectionHistory, { world: { record 
 
   const before = history.clients.get(node);
   const connection = advanceConnection(before, record);
-  if (connection !== undefined && connection !== before) applyChange(history, { event, node, kind: 'client', connection });
+  if (connection !== undefined && connection !== before) {
+    applyChange(history, { event, node, kind: 'client', connection });
+  }
 
   for (const note of notesOf(record)) {
     const close = findClose(note, record);
     if (close !== null) applyChange(history, { event, node, kind: 'close', ...close });
-    if (isServerParting(note) || SERVER_NOTES.includes(note.type)) applyChange(history, { event, node, kind: 'note', note });
+    if (isServerParting(note) || SERVER_NOTES.includes(note.type)) {
+      applyChange(history, { event, node, kind: 'note', note });
+    }
   }
 }
 
@@ -115,28 +128,44 @@ function advanceConnection(before: ClientConnection | undefined, record: EventRe
 
   // A client's reader sees the link close, and its sender reports that in a later event.
   if (connection !== undefined && closedLink(record) !== -1) connection = { ...connection, link: closedLink(record) };
-  if (connection !== undefined && connection.pause !== null && record.effect?.type === 'send') connection = { ...connection, pause: null };
+  if (connection !== undefined && connection.pause !== null && record.effect?.type === 'send') {
+    connection = { ...connection, pause: null };
+  }
 
   for (const note of notesOf(record)) {
     if (note.type === 'client-dials') {
       const { session = NO_SESSION, longestAttempt = null } = connection ?? {};
       const { id: since, at: dialedAt } = record;
-      connection = { server: note.server, since, session, link: -1, lastError: 'OK', pause: null, dialedAt, longestAttempt };
+      connection = {
+        server: note.server,
+        since,
+        session,
+        link: -1,
+        lastError: 'OK',
+        pause: null,
+        dialedAt,
+        longestAttempt,
+      };
     } else if (connection !== undefined) {
       connection = applyClientNote(connection, note, record);
     }
   }
+
   return connection;
 }
 
 function applyClientNote(connection: ClientConnection, note: EventNote, { id, at }: EventRecord): ClientConnection {
-  if (note.type === 'client-session') return { ...connection, session: note.session, dialedAt: null, longestAttempt: null };
+  if (note.type === 'client-session') {
+    return { ...connection, session: note.session, dialedAt: null, longestAttempt: null };
+  }
+
   if (note.type === 'client-attempt-failed' || note.type === 'client-expired') return endAttempt(connection, at);
   if (note.type === 'node-paused') return { ...connection, pause: id, dialedAt: null };
   if (note.type === 'node-resumed') return { ...connection, resumedAt: at };
 
   // CONNECTIONLOSS comes from the client's own library.
-  const isNewError = note.type === 'client-returned' && note.error !== 'CONNECTIONLOSS' && note.error !== connection.lastError;
+  const isNewError =
+    note.type === 'client-returned' && note.error !== 'CONNECTIONLOSS' && note.error !== connection.lastError;
   return isNewError ? { ...connection, lastError: note.error } : connection;
 }
 
@@ -149,17 +178,23 @@ function endAttempt(connection: ClientConnection, now: number): ClientConnection
   return { ...connection, dialedAt: null, longestAttempt: isLongest ? { server, durationUs } : longestAttempt };
 }
 
-function findClose(note: EventNote, record: EventRecord): (Omit<ServerClose, 'event'> & { readonly link: number }) | null {
+function findClose(
+  note: EventNote,
+  record: EventRecord,
+): (Omit<ServerClose, 'event'> & { readonly link: number }) | null {
   const { input, effect } = record;
   if (note.type === 'connection-closed' && !ROUTINE_CLOSES.includes(note.why)) {
     return { link: note.link, why: note.why, notes: [...notesOf(record)] };
   }
+
   if (note.type === 'too-many-connections' && input !== null && 'link' in input) {
     return { link: Number(input.link), why: note.type, notes: [note] };
   }
+
   if (note.type === 'packet-dropped' && note.why === 'reset' && effect?.type === 'send') {
     return { link: effect.link, why: note.packet === 'OP' ? 'lose-request' : 'lose-reply', notes: [note] };
   }
+
   return null;
 }
 
@@ -176,7 +211,10 @@ function applyServerNote(history: ConnectionHistory, event: number, node: number
   if (note.type === 'session-expired') expired.set(note.session, event);
 
   if (isServerParting(note)) partings.set(event, [...(partings.get(event) ?? []), note]);
-  if (note.type === 'left-role' && (left.get(node)?.event ?? 0) < (serving.get(node) ?? 0)) left.set(node, { event, note });
+  if (note.type === 'left-role' && (left.get(node)?.event ?? 0) < (serving.get(node) ?? 0)) {
+    left.set(node, { event, note });
+  }
+
   if (note.type === 'serving' && note.serving) serving.set(node, event);
   if (note.type === 'node-up') {
     started.set(node, event);

@@ -2,11 +2,11 @@
 import { notesOf, type EventNote } from '../../actions/note.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import type { NameLookup } from '../../ensemble/names.ts';
+import { describeNoteAt } from '../../text/narration/event-lines.ts';
 import { narratedNotes, needsSubject } from '../../text/narration/narrate.ts';
 import { countUpToEvent } from '../record/binary-search.ts';
-import { recordSessionContacts, type SessionContact } from '../record/session-contacts.ts';
 import { findRuleOnset, recordFaultSnapshot, type FaultSnapshot } from '../record/fault-spans.ts';
-import { describeNoteAt } from '../../text/narration/event-lines.ts';
+import { recordSessionContacts, type SessionContact } from '../record/session-contacts.ts';
 
 export interface CausalStep {
   readonly event: number;
@@ -48,7 +48,10 @@ export function recordCauseEvidence(evidence: CauseEvidence, ensemble: Ensemble)
 }
 
 /** Records who could reach whom in the latest event. */
-export function recordConnectivity({ hearings, faultSnapshots, disconnects }: Omit<CauseEvidence, 'entries'>, ensemble: Ensemble): void {
+export function recordConnectivity(
+  { hearings, faultSnapshots, disconnects }: Omit<CauseEvidence, 'entries'>,
+  ensemble: Ensemble,
+): void {
   const { record } = ensemble.world;
   recordSessionContacts(hearings, ensemble);
   recordFaultSnapshot(faultSnapshots, ensemble);
@@ -88,7 +91,12 @@ export function causalStep({ event, at, node, notes: all }: EvidenceEntry, names
   const notes = withoutEchoes(all);
   const [first] = notes;
   const subject = node === -1 || first === undefined || !needsSubject(first) ? '' : names.node(node);
-  return { event, at, subject, text: [...new Set(notes.map((note) => describeNoteAt(note, names.node(node), names)))].join('; ') };
+  return {
+    event,
+    at,
+    subject,
+    text: [...new Set(notes.map((note) => describeNoteAt(note, names.node(node), names)))].join('; '),
+  };
 }
 
 /** Describes the events of faults as decisive steps. */
@@ -102,9 +110,16 @@ export function faultSteps({ entries }: CauseEvidence, faults: readonly number[]
 }
 
 /** Like `faultSteps`, but adds the first packet that each `hold` or `delay` among them caught before event `until`. */
-export function faultStepsWithCatches(evidence: CauseEvidence, faults: readonly number[], until: number, names: NameLookup): CausalStep[] {
+export function faultStepsWithCatches(
+  evidence: CauseEvidence,
+  faults: readonly number[],
+  until: number,
+  names: NameLookup,
+): CausalStep[] {
   const isFirstCatch = (note: EventNote): boolean =>
-    note.type === 'packet-caught' && note.nth === 1 && faults.includes(findRuleOnset(evidence.faultSnapshots, note.rule ?? -1) ?? -1);
+    note.type === 'packet-caught' &&
+    note.nth === 1 &&
+    faults.includes(findRuleOnset(evidence.faultSnapshots, note.rule ?? -1) ?? -1);
   const catches = evidence.entries.filter(({ event, notes }) => event < until && notes.some(isFirstCatch));
   return faultSteps(evidence, [...faults, ...catches.map(({ event }) => event)], names);
 }

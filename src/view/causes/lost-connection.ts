@@ -1,4 +1,7 @@
-/** Finds out why a client lost its connection, from the server's own reason, the state of the ensemble, and the faults before it. */
+/**
+ * Finds out why a client lost its connection, from the server's own reason, the state of the ensemble, and the faults
+ * before it.
+ */
 import type { Action } from '../../actions/action.ts';
 import type { ClientName } from '../../actions/fields.ts';
 import { bytesLength, bytesOfUtf8 } from '../../base/bytes.ts';
@@ -49,7 +52,13 @@ export interface ExplainedLoss {
 }
 
 /** Reasons that follow from something else, which makes a better explanation if it's known. */
-const CONSEQUENT_CLOSES: readonly string[] = ['not-serving', 'server-shutdown', 'session-closed', 'expired', 'client-silent'];
+const CONSEQUENT_CLOSES: readonly string[] = [
+  'not-serving',
+  'server-shutdown',
+  'session-closed',
+  'expired',
+  'client-silent',
+];
 /** Size of a setWatches request without its paths. */
 const SET_WATCHES_BYTES = 28;
 
@@ -58,7 +67,10 @@ const AT_ONCE_US = 1000;
 
 const ENDS_PROCESS: readonly Action['type'][] = ['kill', 'stop', 'power-loss'];
 
-/** Says why the latest event ended a simulated client's connection, or its attempt to connect. Returns null if there's no evidence for any cause. */
+/**
+ * Says why the latest event ended a simulated client's connection, or its attempt to connect. Returns null if there's
+ * no evidence for any cause.
+ */
 export function explainClientLoss(
   run: RunAtLoss,
   client: number,
@@ -83,22 +95,34 @@ function isPauseToBlame(
   if (pause === null || link !== -1 || ensemble.world.now - resumedAt > AT_ONCE_US) return false;
 
   // The server may already have been silent when the pause began.
-  const [first] = blockingFaults(evidence.faultSnapshots, [{ listener: client, peer: server, since: pause, until: ensemble.world.events }]);
+  const [first] = blockingFaults(evidence.faultSnapshots, [
+    { listener: client, peer: server, since: pause, until: ensemble.world.events },
+  ]);
   return first === undefined || first >= pause;
 }
 
 /** Returns null if there is no evidence for any cause. */
-export function explainLostConnection(run: RunAtLoss, loss: LostConnection, history: ConnectionHistory): ExplainedLoss | null {
+export function explainLostConnection(
+  run: RunAtLoss,
+  loss: LostConnection,
+  history: ConnectionHistory,
+): ExplainedLoss | null {
   const close = history.closed.get(loss.link);
   if (close === undefined || close.event < loss.since) return explainByState(run, loss, history);
+
   const server = makeNameLookup(run.ensemble).node(loss.server);
   if (close.why === 'lose-reply' || close.why === 'lose-request') {
     const rules = close.notes.flatMap((note) => (note.type === 'packet-dropped' ? (note.rule ?? []) : []));
     const onsets = rules.flatMap((rule) => findRuleOnset(run.evidence.faultSnapshots, rule) ?? []);
     return blame({ why: 'reset', verb: close.why }, onsets);
   }
-  if (CONSEQUENT_CLOSES.includes(close.why)) return explainByState(run, loss, history) ?? blame({ why: 'closed', server, code: close.why });
-  const reason = close.why === 'server-closed' ? explainHangUp(server, loss, history) : explainRefusal(server, loss, close);
+
+  if (CONSEQUENT_CLOSES.includes(close.why)) {
+    return explainByState(run, loss, history) ?? blame({ why: 'closed', server, code: close.why });
+  }
+
+  const reason =
+    close.why === 'server-closed' ? explainHangUp(server, loss, history) : explainRefusal(server, loss, close);
   return reason && blame(reason);
 }
 
@@ -109,7 +133,11 @@ export function withFaultBehind(run: RecordedRun, loss: ExplainedLoss, { parting
   const fault = cause === null ? null : faultActionAt(run.evidence.faultSnapshots, cause);
   if (cause === null || reason.why !== 'left-quorum') return loss;
 
-  return { ...loss, reason: { ...reason, fault: fault && describeFault(fault, makeNameLookup(run.ensemble)) }, faults: [cause] };
+  return {
+    ...loss,
+    reason: { ...reason, fault: fault && describeFault(fault, makeNameLookup(run.ensemble)) },
+    faults: [cause],
+  };
 }
 
 function blame(reason: ConnectionLoss, faults: readonly number[] = []): ExplainedLoss {
@@ -131,19 +159,25 @@ function explainHangUp(
 
 function explainRefusal(server: string, loss: LostConnection, { why, notes }: ServerClose): ConnectionLoss {
   for (const note of notes) {
-    if (note.type === 'too-many-connections') return { why: 'too-many', server, host: note.host, setting: note.setting, limit: note.limit };
+    if (note.type === 'too-many-connections') {
+      return { why: 'too-many', server, host: note.host, setting: note.setting, limit: note.limit };
+    }
     if (note.type === 'request-too-long') {
       const watches = note.restoresWatches === true ? loss.watchesToRestore().length : 0;
       return { why: 'too-long', bytes: note.bytes, limit: note.limit, watches };
     }
-    if (note.type === 'connect-refused-newer-zxid')
+    if (note.type === 'connect-refused-newer-zxid') {
       return { why: 'ahead', server, seen: zxidText(note.lastZxidSeen), last: zxidText(note.lastProcessedZxid) };
+    }
   }
+
   // Recordings have only the length of a frame that was too long, in this sentence (gateway/packet-reader.ts).
   const [, bytes, limit] = /^a frame of (\d+) bytes, expected 0 to (\d+)$/.exec(why)?.map(Number) ?? [];
   if (bytes === undefined || limit === undefined) return { why: 'closed', server, code: why };
+
   const watches = loss.watchesToRestore();
   const expected = watches.reduce((sum, path) => sum + 4 + bytesLength(bytesOfUtf8(path)), SET_WATCHES_BYTES);
+
   // Libraries differ slightly in which watches they restore.
   return { why: 'too-long', bytes, limit, watches: Math.abs(expected - bytes) <= bytes / 20 ? watches.length : 0 };
 }
@@ -165,38 +199,52 @@ function explainByState(run: RunAtLoss, loss: LostConnection, history: Connectio
   const { client, server, session, since } = loss;
   const { name, refs } = findServer(ensemble, server) ?? {};
   if (name === undefined || refs === undefined) return null;
-  const blocking = (): number[] => blockingFaults(faultSnapshots, [{ listener: client, peer: server, since, until: world.events }]);
+
+  const blocking = (): number[] =>
+    blockingFaults(faultSnapshots, [{ listener: client, peer: server, since, until: world.events }]);
   const { power, paused } = serverView(ensemble, server);
+
   // A cut changes nothing if the server had already fallen silent.
   const first = paused || power === 'off' ? faultActionAt(faultSnapshots, blocking()[0] ?? -1) : null;
   const wasSilent = first !== null && (first.type === 'pause' || first.type === 'power-loss') && first.node === server;
   if (loss.isCutOff && !wasSilent) return blame({ why: 'cut-off' }, blocking());
+
   const own = findLastFault(run, since, (fault) => 'client' in fault && namesAffectedClient(fault.client, loss));
   // A partition between the programs of `zablab/node` cuts single connections.
   const isLinkCut = own?.action.type === 'cut-off' && 'connection' in own.action.client;
-  if (!wasSilent && (isLinkCut || isBlocked(world, client, server) || isBlocked(world, server, client)))
+  if (!wasSilent && (isLinkCut || isBlocked(world, client, server) || isBlocked(world, server, client))) {
     return blame({ why: 'partitioned', server: name }, blocking());
+  }
+
   if (own?.action.type === 'close') return blame({ why: 'reset', verb: 'close' }, [own.event]);
   const isBroken = (fault: Action): boolean =>
     fault.type === 'break' && [client, server].every((end) => end === fault.a || end === fault.b);
   const broken = findLastFault(run, since, isBroken);
   if (broken !== undefined) return blame({ why: 'reset', verb: 'break' }, [broken.event]);
+
   const move = outside === null ? undefined : peek(world.parts, outside.outside).moves.get(session);
-  if (move !== undefined && move.server !== server) return blame({ why: 'redirected', server: makeNameLookup(ensemble).node(move.server) });
+  if (move !== undefined && move.server !== server) {
+    return blame({ why: 'redirected', server: makeNameLookup(ensemble).node(move.server) });
+  }
+
   if (paused) return blame({ why: 'paused', server: name }, blocking());
   const started = history.started.get(server) ?? -1;
   const isDown = power === 'down' || power === 'off';
-  const endsServer = (each: Action): boolean => ENDS_PROCESS.includes(each.type) && 'node' in each && each.node === server;
+  const endsServer = (each: Action): boolean =>
+    ENDS_PROCESS.includes(each.type) && 'node' in each && each.node === server;
   const crash = findLastFault(run, isDown ? started : since, endsServer);
   if (crash !== undefined) return blame({ why: 'crashed', server: name, verb: crash.action.type }, [crash.event]);
   if (isDown || started > since) return blame({ why: isDown ? 'down' : 'restarted', server: name });
+
   if (peek(world.parts, refs.connections).published === -1) {
     const serving = history.serving.get(server);
     if (serving === undefined) return blame({ why: 'starting', server: name });
+
     const left = history.left.get(server);
     const leaving = blame({ why: 'left-quorum', server: name, fault: null });
     return left !== undefined && left.event > serving ? { ...leaving, departure: left } : leaving;
   }
+
   // An isolated leader also expires sessions, but can't commit that.
   const isExpired = (history.expired.get(session) ?? -1) > since && !hasSession(world.parts, refs.sessions, session);
   return isExpired ? blame({ why: 'expired' }) : null;

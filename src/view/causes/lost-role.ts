@@ -10,10 +10,14 @@ export function isServerParting({ type }: EventNote): boolean {
 }
 
 /**
- * Returns the event of the fault behind event `id`, or of the last one if it took several; null if there's no evidence for any. `partings` has the
- * notes that `isServerParting` accepts, by event.
+ * Returns the event of the fault behind event `id`, or of the last one if it took several; null if there's no evidence
+ * for any. `partings` has the notes that `isServerParting` accepts, by event.
  */
-export function findFaultBehind(run: RecordedRun, partings: ReadonlyMap<number, readonly EventNote[]>, id: number): number | null {
+export function findFaultBehind(
+  run: RecordedRun,
+  partings: ReadonlyMap<number, readonly EventNote[]>,
+  id: number,
+): number | null {
   for (let row = traceRowAt(run.trace, id); row !== null; row = traceRowAt(run.trace, row.cause)) {
     if (faultActionAt(run.evidence.faultSnapshots, row.id) !== null) return row.id;
     const faults = explainTimeout(run, { ...row, notes: partings.get(row.id) ?? [] });

@@ -1,29 +1,38 @@
-/**
- * Explains why a session expired: its owner, its last contact with the leader, and what blocked later messages. Messages travel from the
- * client to its server, and from there to the leader. If no fault blocked that route, any on it since the last contact counts, unless it's slight.
- */
-import { peek } from '../../base/parts.ts';
 import { faultEffectOf } from '../../actions/action-effect.ts';
+import type { Action } from '../../actions/action.ts';
 import { isVerbDefinedAction, ACTION_RECORDS, type VerbDefinedAction } from '../../actions/catalog.ts';
 import type { ClientName } from '../../actions/fields.ts';
-import type { Ensemble } from '../../ensemble/ensemble.ts';
-import type { ExternalClient } from '../../ensemble/external-clients-state.ts';
-import { findServer } from '../../ensemble/views.ts';
-import type { Action } from '../../actions/action.ts';
 import type { EventNote } from '../../actions/note.ts';
 import type { TraceEvent } from '../../actions/trace-event.ts';
-import { ephemeralsOf } from '../../zookeeper/server/tree/data-tree.ts';
-import { NO_SESSION } from '../../zookeeper/server/protocol.ts';
-import { SESSION_EXPIRY_TEXT as WORDS } from '../../text/session-expiry.ts';
-import type { NameLookup } from '../../ensemble/names.ts';
-import { isAbout, lastHeard, type SessionContact } from '../record/session-contacts.ts';
-import { findWorkingQuorum } from '../../ensemble/health.ts';
-import { countUpToEvent, entriesUpTo } from '../record/binary-search.ts';
-import { isSlightFaultAt, obstaclesBegunAt } from '../record/fault-spans.ts';
-import { causalStep, faultSteps, isRestart, lastNoteAt, type CausalStep, type CauseEvidence, type EvidenceEntry } from './evidence.ts';
+/**
+ * Explains why a session expired: its owner, its last contact with the leader, and what blocked later messages.
+ * Messages travel from the client to its server, and from there to the leader. If no fault blocked that route, any on
+ * it since the last contact counts, unless it's slight.
+ */
+import { peek } from '../../base/parts.ts';
 import { endpointOfApp } from '../../ensemble/applications.ts';
+import type { Ensemble } from '../../ensemble/ensemble.ts';
+import type { ExternalClient } from '../../ensemble/external-clients-state.ts';
+import { findWorkingQuorum } from '../../ensemble/health.ts';
+import type { NameLookup } from '../../ensemble/names.ts';
+import { findServer } from '../../ensemble/views.ts';
 import { groupOfEndpoint } from '../../kernel/network-faults.ts';
 import { hostOfEndpoint } from '../../kernel/node-index.ts';
+import { SESSION_EXPIRY_TEXT as WORDS } from '../../text/session-expiry.ts';
+import { NO_SESSION } from '../../zookeeper/server/protocol.ts';
+import { ephemeralsOf } from '../../zookeeper/server/tree/data-tree.ts';
+import { countUpToEvent, entriesUpTo } from '../record/binary-search.ts';
+import { isSlightFaultAt, obstaclesBegunAt } from '../record/fault-spans.ts';
+import { isAbout, lastHeard, type SessionContact } from '../record/session-contacts.ts';
+import {
+  causalStep,
+  faultSteps,
+  isRestart,
+  lastNoteAt,
+  type CausalStep,
+  type CauseEvidence,
+  type EvidenceEntry,
+} from './evidence.ts';
 import { blockingFaults, type Silence } from './obstacles.ts';
 import { findGrantedTimeout, findSessionTimeout, takeoverStep, type SessionTimeout } from './session-timeout.ts';
 
@@ -51,8 +60,8 @@ interface SessionRoute {
 }
 
 /**
- * Explains an expiry. `before` should be a world in which the session still exists. A later world works too, but no longer lists the session's
- * ephemeral nodes.
+ * Explains an expiry. `before` should be a world in which the session still exists. A later world works too, but no
+ * longer lists the session's ephemeral nodes.
  */
 export function explainExpiry(
   before: Ensemble,
@@ -63,46 +72,69 @@ export function explainExpiry(
   const past = entriesUpTo(memory.entries, event - 1);
   const word = lastWord(memory.hearings, event, session);
   const lastHeardFrom = lastHeard(memory.hearings, event, leader, session);
-  const client = past.findLast(({ notes }) => notes.some((note) => note.type === 'client-session' && note.session === session))?.node ?? -1;
+  const client =
+    past.findLast(({ notes }) => notes.some((note) => note.type === 'client-session' && note.session === session))
+      ?.node ?? -1;
   const way: SessionRoute = {
     session,
-    client: client === -1 ? endpointOfApp(before, callersOf(before).findLast((each) => each.session === session)?.app ?? '') : client,
+    client:
+      client === -1
+        ? endpointOfApp(before, callersOf(before).findLast((each) => each.session === session)?.app ?? '')
+        : client,
     server: word?.node ?? -1,
     leader,
   };
+
   const who = client === -1 ? names.holder(session) : names.node(client);
   const since = Math.min(word?.event ?? 0, lastHeardFrom?.event ?? 0);
-  const later = past.slice(countUpToEvent(past, since)).filter((each) => !isSlightFaultAt(memory.faultSnapshots, each.event));
-  const first = later.findIndex(({ node, notes }) => notes.some((note) => obstructsRoute(before, note, node, way) && !isHealing(note)));
+  const later = past
+    .slice(countUpToEvent(past, since))
+    .filter((each) => !isSlightFaultAt(memory.faultSnapshots, each.event));
+  const first = later.findIndex(({ node, notes }) =>
+    notes.some((note) => obstructsRoute(before, note, node, way) && !isHealing(note)),
+  );
   const faults = faultSteps(memory, routeBlockingFaults(memory, event, way, word, lastHeardFrom), names);
+
   // The blocking faults were picked from all obstacles, so the remaining ones are bystanders.
   const isWeighed = (id: number): boolean =>
-    faults.some((fault) => fault.event === id) || (faults.length > 0 && obstaclesBegunAt(memory.faultSnapshots, id).length > 0);
+    faults.some((fault) => fault.event === id) ||
+    (faults.length > 0 && obstaclesBegunAt(memory.faultSnapshots, id).length > 0);
   const others = first === -1 ? [] : later.slice(first).filter((each) => !isWeighed(each.event));
+
   // Once a fault has blocked the route, the elections that follow are its consequences, and don't explain the silence.
   const isReason = (note: EventNote): boolean => faults.length === 0 || note.type !== 'state';
   const reasons = [
     ...faults,
     ...others.flatMap((each) => obstacleSteps(before, { ...each, notes: each.notes.filter(isReason) }, way, names)),
   ];
+
   const isByHand = later.some(({ notes }) =>
-    notes.some((note) => note.type === 'acted' && note.action.type === 'expire' && obstructsRoute(before, note, -1, way)),
+    notes.some(
+      (note) => note.type === 'acted' && note.action.type === 'expire' && obstructsRoute(before, note, -1, way),
+    ),
   );
+
   const isUnused =
-    client === -1 && word === null && !past.some(({ notes }) => notes.some((note) => findGrantedTimeout(note, session) !== null));
+    client === -1 &&
+    word === null &&
+    !past.some(({ notes }) => notes.some((note) => findGrantedTimeout(note, session) !== null));
+
   const timeout = findSessionTimeout(before, memory, session, event, leader);
   const { contact, takeover, givenUp } = timeout;
   const isTimely = !isByHand && word !== null && at - word.at < (timeout.timeoutMs ?? 0) * 1000;
   const describeWord = isTimely ? WORDS.timelyWord : WORDS.lastWord;
   const refs = findServer(before, leader)?.refs;
-  const isLeading = refs !== undefined && before.world.events <= event && peek(before.world.parts, refs.peer).state === 'LEADING';
+  const isLeading =
+    refs !== undefined && before.world.events <= event && peek(before.world.parts, refs.peer).state === 'LEADING';
   return {
     facts: [
       ...(isByHand ? [WORDS.byHand] : []),
       isUnused ? WORDS.unused : WORDS.who(who, way.server === -1 ? null : names.node(way.server)),
       describeTimeout(timeout, names.node(leader), at),
       ...(givenUp === null ? [] : [WORDS.givenUp(who)]),
-      ...(isByHand || isUnused || givenUp !== null || takeover !== null || reasons.length > 0 ? [] : [WORDS.silent(who)]),
+      ...(isByHand || isUnused || givenUp !== null || takeover !== null || reasons.length > 0
+        ? []
+        : [WORDS.silent(who)]),
       ...(isLeading && findWorkingQuorum(before)?.leader.node !== leader ? [WORDS.noQuorum(names.node(leader))] : []),
       ...(refs === undefined ? [] : [WORDS.owned(ephemeralsOf(before.world.parts, refs, session))]),
     ],
@@ -127,11 +159,16 @@ function relayStep(contact: SessionContact, client: string, names: NameLookup): 
 }
 
 /** Returns the expiry that an event performs or reports to the client; null for any other event. */
-export function expiryInEvent(before: Ensemble, { id, at, node, notes }: TraceEvent, { entries }: CauseEvidence): ExpiryEvent | null {
+export function expiryInEvent(
+  before: Ensemble,
+  { id, at, node, notes }: TraceEvent,
+  { entries }: CauseEvidence,
+): ExpiryEvent | null {
   for (const note of notes) {
     if (note.type === 'session-expired') return { event: id, at, node, session: note.session };
     const session = sessionReportedEnded(before, note);
     if (session === null) continue;
+
     const isIt = (each: EventNote): boolean => each.type === 'session-expired' && each.session === session;
     const found = entriesUpTo(entries, id).findLast((entry) => entry.notes.some(isIt));
     if (found !== undefined) return { event: found.event, at: found.at, node: found.node, session };
@@ -142,7 +179,9 @@ export function expiryInEvent(before: Ensemble, { id, at, node, notes }: TraceEv
 /** Returns the session whose end this note reports to its client; null for any other note. */
 function sessionReportedEnded(before: Ensemble, note: EventNote): string | null {
   if (note.type === 'client-expired') return note.session;
-  if (note.type !== 'outside-heard' || note.packet.type !== 'CONNECTED' || note.packet.session !== NO_SESSION) return null;
+  if (note.type !== 'outside-heard' || note.packet.type !== 'CONNECTED' || note.packet.session !== NO_SESSION) {
+    return null;
+  }
   return sessionOf(before, note.connection);
 }
 
@@ -163,7 +202,10 @@ function routeBlockingFaults(
   // A client that has sent nothing since it connected has no last message.
   const via = word === null ? (lastNoteAt(evidence, client, until, 'client-state')?.server ?? leader) : server;
   const isRelayed = word === null || (relayed !== null && relayed.event >= word.event);
-  return blockingFaults(evidence.faultSnapshots, [...(isRelayed ? [] : leg(leader, via, relayed)), ...leg(via, client, word ?? relayed)]);
+  return blockingFaults(evidence.faultSnapshots, [
+    ...(isRelayed ? [] : leg(leader, via, relayed)),
+    ...leg(via, client, word ?? relayed),
+  ]);
 }
 
 /** Returns the last packet that the client itself sent to any server; null for none. */
@@ -204,7 +246,9 @@ function isHealing(note: EventNote): boolean {
 
 /** Whether the action affects a node on the route or a connection between two of them. */
 export function affectsRoute(before: Ensemble, action: Action, way: SessionRoute): boolean {
-  if (isVerbDefinedAction(action)) return ACTION_RECORDS[action.type].affectsSessions && targetsRoute(before, action, way);
+  if (isVerbDefinedAction(action)) {
+    return ACTION_RECORDS[action.type].affectsSessions && targetsRoute(before, action, way);
+  }
   if (action.type === 'app-process') return action.endpoint === way.client;
   return action.type === 'tcp-close' && sessionOf(before, action.connection) === way.session;
 }
@@ -216,13 +260,19 @@ function targetsRoute(before: Ensemble, action: VerbDefinedAction, way: SessionR
     [client, server],
     [server, leader],
   ];
+
   const isBetween = (a: number, b: number): boolean =>
-    links.some((ends) => a !== b && [a, b].every((node) => ends.some((end) => end === node || hostOfEndpoint(before.world, end) === node)));
+    links.some(
+      (ends) =>
+        a !== b &&
+        [a, b].every((node) => ends.some((end) => end === node || hostOfEndpoint(before.world, end) === node)),
+    );
   if ('client' in action) return isClient(before, action.client, way);
   if ('node' in action) return [client, server, leader].includes(action.node);
   if ('from' in action) return isBetween(action.from, action.to);
   if ('a' in action) return isBetween(action.a, action.b);
   if (!('groups' in action)) return true;
+
   const groupOf = (node = -1): number => groupOfEndpoint(before.world, action.groups, node);
   return links.some(([a, b]) => groupOf(a) !== groupOf(b));
 }

@@ -18,7 +18,10 @@ export interface Takeover extends Omit<EvidenceEntry, 'notes'> {
 export interface SessionTimeout {
   /** The timeout in force; null if it's unknown. */
   readonly timeoutMs: number | null;
-  /** At most one of these is set: the one that last started the timeout. Otherwise it has run since the session was created. */
+  /**
+   * At most one of these is set: the one that last started the timeout. Otherwise it has run since the session was
+   * created.
+   */
   readonly contact: SessionContact | null;
   readonly takeover: Takeover | null;
   /** The event in which the client gave the session up by its own clock; null if it hadn't. */
@@ -26,8 +29,9 @@ export interface SessionTimeout {
 }
 
 /**
- * Returns a session's timeout as `tracker` saw it at an event. By default, that's the latest leader. Each contact brings the timeout of its
- * own connection, but a new leader starts over with the one that the session was created with (SESS-32).
+ * Returns a session's timeout as `tracker` saw it at an event. By default, that's the latest leader. Each contact
+ * brings the timeout of its own connection, but a new leader starts over with the one that the session was created with
+ * (SESS-32).
  */
 export function findSessionTimeout(
   ensemble: Ensemble,

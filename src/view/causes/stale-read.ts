@@ -1,6 +1,6 @@
 /**
- * Explains a read that missed a committed write. It shows the write, the leader that committed it, and what separates the reader's
- * server from that leader.
+ * Explains a read that missed a committed write. It shows the write, the leader that committed it, and what separates
+ * the reader's server from that leader.
  */
 import { faultEffectOf } from '../../actions/action-effect.ts';
 import type { EventNote } from '../../actions/note.ts';
@@ -10,45 +10,61 @@ import type { Ensemble } from '../../ensemble/ensemble.ts';
 import type { NameLookup } from '../../ensemble/names.ts';
 import { listBlockedPackets } from '../../kernel/network-note.ts';
 import { isWrite } from '../../zookeeper/server/protocol.ts';
-import { blockingFaults } from './obstacles.ts';
-import { affectsRoute } from './session-expiry.ts';
 import { entriesUpTo } from '../record/binary-search.ts';
 import type { EventLog } from '../record/event-log.ts';
 import { isSlightFaultAt } from '../record/fault-spans.ts';
 import { findMissedWrite } from '../record/missed-write.ts';
 import { causalStep, type CausalStep, type EvidenceEntry } from './evidence.ts';
+import { blockingFaults } from './obstacles.ts';
+import { affectsRoute } from './session-expiry.ts';
 
 type ClientReturnedNote = Extract<EventNote, { readonly type: 'client-returned' }>;
 
 /** Returns the steps that made the read stale, oldest first; none for any other event. */
-export function explainStaleRead(before: Ensemble, { id, node, notes }: TraceEvent, eventLog: EventLog, names: NameLookup): CausalStep[] {
+export function explainStaleRead(
+  before: Ensemble,
+  { id, node, notes }: TraceEvent,
+  eventLog: EventLog,
+  names: NameLookup,
+): CausalStep[] {
   const read = notes.find(isReturned);
   if (read === undefined || read.server === null) return [];
+
   const { entries, faultSnapshots } = eventLog;
   const past = entriesUpTo(entries, id - 1);
   const isCall = (note: EventNote): boolean => note.type === 'client-invoked' && note.call === read.call;
   const requested = past.findLast((entry) => entry.node === node && entry.notes.some(isCall));
   if (requested === undefined) return [];
+
   const missed = findMissedWrite(eventLog, read, requested.event);
   if (missed === null) return [];
+
   const isReply = (note: EventNote): boolean =>
     isReturned(note) && note.zxid === missed.zxid && note.error === 'OK' && isWrite(note.operation);
   const isCommit = (note: EventNote): boolean => note.type === 'committed' && note.zxid === missed.zxid;
+
   // A new leader commits its history all at once.
   const isTakeover = (note: EventNote): boolean => note.type === 'established' && note.epoch > epochOf(missed.zxid);
   const earlier = entriesUpTo(past, requested.event);
   const isWritten = [isReply, isCommit].find((test) => earlier.some(({ notes: own }) => own.some(test))) ?? isTakeover;
   const write = earlier.find((entry) => entry.notes.some(isWritten));
   if (write === undefined) return [];
+
   const epoch = epochOf(missed.zxid);
   const isLeader = (note: EventNote): boolean => note.type === 'established' && note.epoch === epoch;
   const leader = earlier.findLast((entry) => entry.notes.some(isLeader));
   const way = { session: read.session, client: read.server, server: read.server, leader: leader?.node ?? read.server };
-  const isObstacle = (note: EventNote): boolean => note.type === 'acted' && note.applied && affectsRoute(before, note.action, way);
-  const suspects = earlier.filter((entry) => entry.notes.some(isObstacle) && !isSlightFaultAt(faultSnapshots, entry.event));
-  const blocking = blockingFaults(faultSnapshots, [{ listener: way.server, peer: way.leader, since: write.event, until: id }]);
+  const isObstacle = (note: EventNote): boolean =>
+    note.type === 'acted' && note.applied && affectsRoute(before, note.action, way);
+  const suspects = earlier.filter(
+    (entry) => entry.notes.some(isObstacle) && !isSlightFaultAt(faultSnapshots, entry.event),
+  );
+  const blocking = blockingFaults(faultSnapshots, [
+    { listener: way.server, peer: way.leader, since: write.event, until: id },
+  ]);
   const obstacle = suspects.findLast(({ event }) => blocking.includes(event)) ?? suspects.at(-1);
-  const isFault = obstacle?.notes.some((note) => note.type === 'acted' && faultEffectOf(note.action) === 'fault') === true;
+  const isFault =
+    obstacle?.notes.some((note) => note.type === 'acted' && faultEffectOf(note.action) === 'fault') === true;
 
   const isCatch = (note: EventNote): boolean =>
     note.type === 'packet-caught' && note.receiver === way.server && listBlockedPackets(before.world, note).length > 0;

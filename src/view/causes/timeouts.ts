@@ -79,7 +79,10 @@ export function isLeaveTimeout(why: LeaveReason): boolean {
   return AWAITED[why] !== null && why !== 'no-connection';
 }
 
-/** If this event is a timeout, returns the events of the faults that caused it (empty if none fits). Otherwise returns null. */
+/**
+ * If this event is a timeout, returns the events of the faults that caused it (empty if none fits). Otherwise returns
+ * null.
+ */
 export function explainTimeout(history: RecordedRun, event: NotedEvent): number[] | null {
   for (const note of event.notes) {
     const faults = faultsBehind(history, event, note);
@@ -93,14 +96,20 @@ function faultsBehind(history: RecordedRun, event: NotedEvent, note: EventNote):
     peer === undefined || peer === listener ? [] : [silenceBefore(history, event.id, listener, peer)];
   const from = (peer: number | undefined, ...further: Silence[]): number[] =>
     blockingFaults(history.evidence.faultSnapshots, [...leg(event.node, peer), ...further]);
-  const nodeOf = (sid: number | undefined): number | undefined => history.ensemble.servers.findLast((each) => each.sid === sid)?.node;
-  const leaderOf = (node: number): number | undefined => nodeOf(lastNoteAt(history.evidence, node, event.id, 'elected')?.leader);
+  const nodeOf = (sid: number | undefined): number | undefined =>
+    history.ensemble.servers.findLast((each) => each.sid === sid)?.node;
+  const leaderOf = (node: number): number | undefined =>
+    nodeOf(lastNoteAt(history.evidence, node, event.id, 'elected')?.leader);
   switch (note.type) {
     case 'left-role':
-      if (AWAITED[note.why] === 'quorum') return quorumBreakingFaults(history, event, note.why === 'no-quorum' ? note.operands : []);
+      if (AWAITED[note.why] === 'quorum') {
+        return quorumBreakingFaults(history, event, note.why === 'no-quorum' ? note.operands : []);
+      }
       return AWAITED[note.why] === null ? null : from(leaderOf(event.node));
     case 'handler-closed':
-      if (AWAITED_FROM_LEARNER[note.why] === 'ack') return ackBlockingFaults(history, leg(event.node, nodeOf(note.sid)));
+      if (AWAITED_FROM_LEARNER[note.why] === 'ack') {
+        return ackBlockingFaults(history, leg(event.node, nodeOf(note.sid)));
+      }
       return AWAITED_FROM_LEARNER[note.why] === null ? null : from(nodeOf(note.sid));
     case 'connection-reset':
       return note.why === 'timeout' ? from(note.other) : null;
@@ -110,29 +119,47 @@ function faultsBehind(history: RecordedRun, event: NotedEvent, note: EventNote):
       // A follower can't answer a write or a new connection without its leader, nor a leader without its quorum.
       const leader = leaderOf(note.server);
       const faults = from(note.server, ...leg(note.server, leader));
-      return faults.length > 0 || leader === undefined ? faults : quorumBreakingFaults(history, { id: event.id, node: leader }, []);
+      return faults.length > 0 || leader === undefined
+        ? faults
+        : quorumBreakingFaults(history, { id: event.id, node: leader }, []);
     }
     default:
       return null;
   }
 }
 
-/** Pings may still have arrived after the ack went missing, so without a fault since the last packet, it's the latest message rule. */
+/**
+ * Pings may still have arrived after the ack went missing, so without a fault since the last packet, it's the latest
+ * message rule.
+ */
 function ackBlockingFaults({ evidence: { faultSnapshots } }: RecordedRun, legs: readonly Silence[]): number[] {
   const recent = blockingFaults(faultSnapshots, legs);
   return recent.length > 0 ? recent : legs.flatMap((leg) => findLastRule(faultSnapshots, leg) ?? []);
 }
 
-/** Returns the earliest faults that were enough to leave a leader without a quorum. `synced` are the servers that it still heard from. */
-function quorumBreakingFaults(history: RecordedRun, { id, node }: Pick<TraceEvent, 'id' | 'node'>, synced: readonly number[]): number[] {
+/**
+ * Returns the earliest faults that were enough to leave a leader without a quorum. `synced` are the servers that it
+ * still heard from.
+ */
+function quorumBreakingFaults(
+  history: RecordedRun,
+  { id, node }: Pick<TraceEvent, 'id' | 'node'>,
+  synced: readonly number[],
+): number[] {
   const { ensemble, evidence } = history;
   if (findServer(ensemble, node) === undefined) return [];
+
   const verifier =
-    lastNoteAt(evidence, node, id, 'config-activated')?.verifier ?? configsKnownToServer(ensemble, { node }).current.verifier;
+    lastNoteAt(evidence, node, id, 'config-activated')?.verifier ??
+    configsKnownToServer(ensemble, { node }).current.verifier;
   const silent = ensemble.servers
     .filter((peer) => peer.node !== node && verifier.voters.includes(peer.sid) && !synced.includes(peer.sid))
-    .map((peer) => ({ sid: peer.sid, faults: blockingFaults(evidence.faultSnapshots, [silenceBefore(history, id, node, peer.node)]) }))
+    .map((peer) => ({
+      sid: peer.sid,
+      faults: blockingFaults(evidence.faultSnapshots, [silenceBefore(history, id, node, peer.node)]),
+    }))
     .filter(({ faults }) => faults.length > 0);
+
   const isEnough = (chosen: readonly number[]): boolean => {
     const isSilenced = (voter: number): boolean =>
       silent.some(({ sid, faults }) => sid === voter && faults.every((each) => chosen.includes(each)));
@@ -141,13 +168,16 @@ function quorumBreakingFaults(history: RecordedRun, { id, node }: Pick<TraceEven
       verifier.voters.filter((voter) => !isSilenced(voter)),
     );
   };
+
   const all = [...new Set(silent.flatMap(({ faults }) => faults))].sort((a, b) => a - b);
   if (!isEnough(all)) return [];
+
   let needed = all;
   for (const fault of all.toReversed()) {
     const without = needed.filter((each) => each !== fault);
     if (isEnough(without)) needed = without;
   }
+
   return needed;
 }
 

@@ -1,6 +1,6 @@
 /**
- * Records what every client does and hears. One client is selected afterward (history.ts), because it may be identified by a znode that it
- * owned. The run should be traced, or the servers' reasons for closing connections are missing.
+ * Records what every client does and hears. One client is selected afterward (history.ts), because it may be identified
+ * by a znode that it owned. The run should be traced, or the servers' reasons for closing connections are missing.
  */
 import type { Action } from '../../actions/action.ts';
 import { notesOf, type EventNote } from '../../actions/note.ts';
@@ -14,20 +14,33 @@ import { CLIENT_HISTORY_TEXT as WORDS } from '../../text/client-history.ts';
 import { describeConnectionLoss } from '../../text/connection-loss.ts';
 import { describeHandshake } from '../../text/narration/authentication.ts';
 import { describeReturn, DISCONNECT_REASONS } from '../../text/narration/client.ts';
+import { describeNoteAt } from '../../text/narration/event-lines.ts';
 import { describeNote } from '../../text/narration/narrate.ts';
 import { describeResult } from '../../text/narration/operations.ts';
 import { NO_SESSION, type ErrorCode, type Operation, type ServerPacket } from '../../zookeeper/server/protocol.ts';
+import {
+  closedLink,
+  makeConnectionHistory,
+  recordConnections,
+  type ConnectionHistory,
+} from '../causes/connection-history.ts';
 import { makeCauseEvidence, recordCauseEvidence, type CauseEvidence } from '../causes/evidence.ts';
-import { closedLink, makeConnectionHistory, recordConnections, type ConnectionHistory } from '../causes/connection-history.ts';
-import { explainClientLoss, explainLostConnection, withFaultBehind, type ExplainedLoss } from '../causes/lost-connection.ts';
+import {
+  explainClientLoss,
+  explainLostConnection,
+  withFaultBehind,
+  type ExplainedLoss,
+} from '../causes/lost-connection.ts';
 import { explainExpiry } from '../causes/session-expiry.ts';
 import type { RecordedRun } from '../causes/timeouts.ts';
 import { makeCommitRecord, recordCommits, type CommitRecord } from '../record/commits.ts';
 import { indexCommit, makeCommittedChanges, type CommittedChanges, type Moment } from './committed-changes.ts';
 import { pendingWatches, type Call, type SessionRecord } from './session-record.ts';
-import { describeNoteAt } from '../../text/narration/event-lines.ts';
 
-/** A simulated client, an application, or one connection of a real client. A real client with several connections has several entries. */
+/**
+ * A simulated client, an application, or one connection of a real client. A real client with several connections has
+ * several entries.
+ */
 export interface ClientSource {
   /** Name of the client, or address of the connection. */
   readonly name: string;
@@ -55,7 +68,10 @@ export interface StatusLine extends Moment {
   readonly text: string;
   /** Whether the line shows that the client was running and connected. */
   readonly isAwake: boolean;
-  /** `connect` is a step toward a connection, `attempt` a failed attempt, and `loss` the end of a connection against the client's will. */
+  /**
+   * `connect` is a step toward a connection, `attempt` a failed attempt, and `loss` the end of a connection against the
+   * client's will.
+   */
   readonly kind: 'news' | 'connect' | 'attempt' | 'loss';
 }
 
@@ -131,7 +147,11 @@ export function appKey(app: string): string {
   return `app ${app}`;
 }
 
-function recordExpiry(ledger: ClientActivityLog, ensemble: Ensemble, note: Extract<EventNote, { type: 'session-expired' }>): void {
+function recordExpiry(
+  ledger: ClientActivityLog,
+  ensemble: Ensemble,
+  note: Extract<EventNote, { type: 'session-expired' }>,
+): void {
   const { node } = ensemble.world.record;
   const { session } = note;
   const names = makeNameLookup(ensemble);
@@ -144,7 +164,10 @@ function recordExpiry(ledger: ClientActivityLog, ensemble: Ensemble, note: Extra
   });
 }
 
-/** Returns a function that names a session along with its owner. For real clients, the ensemble's own names give only the address. */
+/**
+ * Returns a function that names a session along with its owner. For real clients, the ensemble's own names give only
+ * the address.
+ */
 function nameSession({ voices }: ClientActivityLog, { session }: NameLookup): (id: string) => string {
   return (id) => {
     const text = session(id);
@@ -167,7 +190,13 @@ function latestSession({ sessions }: ClientActivityLog, source: ClientSource | u
   return sessions.get([...(source?.sessions ?? [])].at(-1) ?? '');
 }
 
-function recordStatus(ledger: ClientActivityLog, voice: string, text: string, kind: StatusLine['kind'] = 'news', isAwake = true): void {
+function recordStatus(
+  ledger: ClientActivityLog,
+  voice: string,
+  text: string,
+  kind: StatusLine['kind'] = 'news',
+  isAwake = true,
+): void {
   ledger.said.push({ ...ledger.now, voice, text, kind, isAwake });
 }
 
@@ -213,7 +242,13 @@ function recordAction(ledger: ClientActivityLog, ensemble: Ensemble, action: Act
   } else if (action.type === 'tcp-packet') recordRequest(ledger, action);
   else if (action.type === 'app-process') {
     const [app = ''] = [...applicationsOf(ensemble)].find(([, { endpoint }]) => endpoint === action.endpoint) ?? [];
-    recordStatus(ledger, appKey(app), WORDS.process[action.change], 'news', action.change === 'resume' || action.change === 'start');
+    recordStatus(
+      ledger,
+      appKey(app),
+      WORDS.process[action.change],
+      'news',
+      action.change === 'resume' || action.change === 'start',
+    );
   } else if (action.type === 'name-client' && !('node' in action.client)) {
     const { client } = action;
     ledger.assignedNames.set(
@@ -227,38 +262,61 @@ function recordAction(ledger: ClientActivityLog, ensemble: Ensemble, action: Act
   }
 }
 
-function recordRequest(ledger: ClientActivityLog, { packet, connection }: Extract<Action, { type: 'tcp-packet' }>): void {
+function recordRequest(
+  ledger: ClientActivityLog,
+  { packet, connection }: Extract<Action, { type: 'tcp-packet' }>,
+): void {
   const voice = `c${connection}`;
   const source = ledger.voices.get(voice);
   if (source === undefined) return;
+
   if (packet.type === 'CONNECT' && packet.session !== NO_SESSION) source.sessions.add(packet.session);
   if (packet.type === 'TLS') recordStatus(ledger, voice, describeHandshake(packet));
   if (packet.type !== 'OP' || packet.operation.op === 'ping') return;
+
   recordCall(ledger, voice, packet.xid, packet.operation, packet.xid);
   latestSession(ledger, source)?.calls.push(...ledger.calls.slice(-1));
   source.connection.hasRequests ||= packet.operation.op !== 'auth' && packet.operation.op !== 'sasl';
 }
 
-function recordPacket(ledger: ClientActivityLog, ensemble: Ensemble, note: Extract<EventNote, { type: 'outside-heard' }>): void {
+function recordPacket(
+  ledger: ClientActivityLog,
+  ensemble: Ensemble,
+  note: Extract<EventNote, { type: 'outside-heard' }>,
+): void {
   const voice = `c${note.connection}`;
   const packet: ServerPacket = note.packet;
   const source = ledger.voices.get(voice);
-  if (packet.type === 'REPLY')
-    return void recordAnswer(ledger, voice, packet.xid, { ...packet, describe: () => describeResult(packet.error, packet.result) });
+  if (packet.type === 'REPLY') {
+    return void recordAnswer(ledger, voice, packet.xid, {
+      ...packet,
+      describe: () => describeResult(packet.error, packet.result),
+    });
+  }
+
   const isConnected = packet.type === 'CONNECTED' && packet.session !== NO_SESSION;
   if (isConnected && source !== undefined) recordConnected(ledger, source, packet.session, source.app);
-  if (packet.type === 'EVENT') latestSession(ledger, source)?.watchEvents.push({ ...ledger.now, type: packet.event, path: packet.path });
+  if (packet.type === 'EVENT') {
+    latestSession(ledger, source)?.watchEvents.push({ ...ledger.now, type: packet.event, path: packet.path });
+  }
+
   recordStatus(ledger, voice, describeWithoutName(ensemble, note), isConnected ? 'connect' : 'news');
 }
 
-function recordRealLoss(ledger: ClientActivityLog, ensemble: Ensemble, note: Extract<EventNote, { type: 'outside-lost' }>): void {
+function recordRealLoss(
+  ledger: ClientActivityLog,
+  ensemble: Ensemble,
+  note: Extract<EventNote, { type: 'outside-lost' }>,
+): void {
   const voice = `c${note.connection}`;
   const source = ledger.voices.get(voice);
   if (source !== undefined) source.connection.link = closedLink(ensemble.world.record);
   const cause = endRealConnection(ledger, ensemble, note.connection);
+
   // The server hangs up after its last word, which has a line of its own.
   const isFinished =
-    ledger.connections.closed.get(closedLink(ensemble.world.record))?.why === 'server-closed' && source?.connection.lastError === 'OK';
+    ledger.connections.closed.get(closedLink(ensemble.world.record))?.why === 'server-closed' &&
+    source?.connection.lastError === 'OK';
   if (cause === null && isFinished) recordStatus(ledger, voice, WORDS.finished, 'news', false);
   else recordLostConnection(ledger, ensemble, voice, cause ?? DISCONNECT_REASONS[note.how], WORDS.lost);
 }
@@ -274,6 +332,7 @@ function endRealConnection(ledger: ClientActivityLog, ensemble: Ensemble, connec
   const { world, outside } = ensemble;
   const source = ledger.voices.get(`c${connection}`);
   if (source === undefined || outside === null) return null;
+
   recordDisconnected(ledger, source);
   const session = [...source.sessions].at(-1) ?? '';
   const isCutOff = isExternalClientCutOff(peek(world.parts, outside.outside), { session, app: source.app });
@@ -293,7 +352,10 @@ function listWatchesToRestore(ledger: ClientActivityLog, source: ClientSource): 
   return session === undefined || source.connection.hasRequests ? [] : pendingWatches(session);
 }
 
-/** Records the end of a connection with its cause. If the server never answered, one line replaces the one that opened the connection. */
+/**
+ * Records the end of a connection with its cause. If the server never answered, one line replaces the one that opened
+ * the connection.
+ */
 function recordLostConnection(
   ledger: ClientActivityLog,
   ensemble: Ensemble,
@@ -304,6 +366,7 @@ function recordLostConnection(
   const { server = -1, since = -1 } = ledger.voices.get(voice)?.connection ?? {};
   const last = ledger.said.findLastIndex((line) => line.voice === voice);
   if (ledger.said[last]?.event !== since) return recordStatus(ledger, voice, words(cause), 'loss', false);
+
   ledger.said.splice(last, 1);
   recordStatus(ledger, voice, WORDS.fails(makeNameLookup(ensemble).node(server), cause), 'attempt', false);
 }
@@ -312,6 +375,7 @@ function recordSimulatedClient(ledger: ClientActivityLog, ensemble: Ensemble, no
   const { node } = ensemble.world.record;
   const client = ensemble.clients.find((each) => each.node === node);
   if (client === undefined) return;
+
   const voice = `n${node}`;
   const source = sourceFor(ledger, voice, client.name);
   const say = (kind: StatusLine['kind'], isAwake = true): void =>
@@ -337,14 +401,18 @@ function recordSimulatedClient(ledger: ClientActivityLog, ensemble: Ensemble, no
     else say(isLoss ? 'loss' : note.state === 'CONNECTED' ? 'connect' : 'news');
   } else if (INACTIVE_NOTES.includes(note.type)) say('news', false);
   else if (NARRATED_NOTES.includes(note.type)) say('news');
+
   if (note.type === 'node-down') recordDisconnected(ledger, source);
-  if (note.type === 'client-event')
+  if (note.type === 'client-event') {
     ledger.sessions.get(note.session)?.watchEvents.push({ ...ledger.now, type: note.event, path: note.path });
+  }
 }
 
 function causeOfSimulatedLoss(ledger: ClientActivityLog, ensemble: Ensemble, source: ClientSource): string | null {
   const run = recordedRun(ledger, ensemble);
-  const found = explainClientLoss(run, ensemble.world.record.node, ledger.connections, () => listWatchesToRestore(ledger, source));
+  const found = explainClientLoss(run, ensemble.world.record.node, ledger.connections, () =>
+    listWatchesToRestore(ledger, source),
+  );
   if (found === null) return null;
 
   const loss = withFaultBehind(run, found, ledger.connections);

@@ -52,6 +52,7 @@ export function indexCommit(log: CommittedChanges, { event, at, txn }: Committed
     changes.push({ ...now, path, change, session, xid: txn.cxid });
     if (change === 'delete') markDeleted(log, living.get(path), { ...now, by: 'request' });
     if (change !== 'create-ephemeral') return;
+
     const znode: Ephemeral = { path, xid: txn.cxid, created: now, deleted: null };
     living.set(path, znode);
     if (ephemerals.get(session)?.push(znode) === undefined) ephemerals.set(session, [znode]);

@@ -1,4 +1,7 @@
-/** Shortens a client's history. An application polls the same znodes or reconnects for hours, so repeats are counted instead of listed. */
+/**
+ * Shortens a client's history. An application polls the same znodes or reconnects for hours, so repeats are counted
+ * instead of listed.
+ */
 import { CLIENT_HISTORY_TEXT as WORDS } from '../../text/client-history.ts';
 import type { NarrationLine } from './history.ts';
 
@@ -26,7 +29,9 @@ function foldReconnects(lines: readonly NarrationLine[]): readonly NarrationLine
   return groups.flatMap(({ cycles }) => {
     const [first = [], ...rest] = cycles;
     const last = rest.at(-1)?.at(-1);
-    return last === undefined || rest.length === 1 ? cycles.flat() : [...first, countLine(last, WORDS.losesAgain(rest.length))];
+    return last === undefined || rest.length === 1
+      ? cycles.flat()
+      : [...first, countLine(last, WORDS.losesAgain(rest.length))];
   });
 }
 
@@ -38,13 +43,16 @@ function foldCallsAndAttempts(lines: readonly NarrationLine[]): readonly Narrati
   let attempts = 0;
   const endGroup = (last: NarrationLine | undefined): void => {
     if (last === undefined) return;
-    for (const [key, times] of calls)
+    for (const [key, times] of calls) {
       if (times > SIMILAR_CALLS_MAX) shown.push(countLine(last, WORDS.again(key, times - SIMILAR_CALLS_MAX)));
+    }
+
     if (attempts > reasons.size) shown.push(countLine(last, WORDS.failsAgain(attempts - reasons.size, reasons.size)));
     calls.clear();
     reasons.clear();
     attempts = 0;
   };
+
   for (const [i, line] of lines.entries()) {
     const key = groupKeyOf(line);
     if (line.kind === 'call') {
@@ -57,6 +65,7 @@ function foldCallsAndAttempts(lines: readonly NarrationLine[]): readonly Narrati
     } else endGroup(lines[i - 1]);
     shown.push(line);
   }
+
   endGroup(lines.at(-1));
   return shown;
 }
@@ -65,7 +74,10 @@ function countLine({ event, at }: NarrationLine, text: string): NarrationLine {
   return { event, at, kind: 'more', text, reasons: [] };
 }
 
-/** Returns what similar lines have in common. For a call, that's its command, its error, and its path without a final number. */
+/**
+ * Returns what similar lines have in common. For a call, that's its command, its error, and its path without a final
+ * number.
+ */
 function groupKeyOf({ kind, text }: NarrationLine): string {
   if (kind !== 'call') return kind === 'connect' ? kind : text;
   const [command = '', ...rest] = text.split(' ');
@@ -74,6 +86,7 @@ function groupKeyOf({ kind, text }: NarrationLine): string {
       .find((word) => word.startsWith('/'))
       ?.replace(/:$/, '')
       .replace(/\d+$/, '*') ?? '';
+
   const [, error] = / → ([A-Z]+|no reply)(?: \([^()]*\))*$/.exec(text) ?? [];
   return `${command} ${path}`.trim() + (error === undefined ? '' : ` → ${error}`);
 }

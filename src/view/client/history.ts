@@ -1,6 +1,6 @@
 /**
- * Builds one client's history across all its connections: its calls and their replies, the changes it missed while disconnected, the sessions
- * that took over from it, and its mistakes.
+ * Builds one client's history across all its connections: its calls and their replies, the changes it missed while
+ * disconnected, the sessions that took over from it, and its mistakes.
  */
 import { pluralize } from '../../base/english.ts';
 import { compareText } from '../../base/text.ts';
@@ -23,24 +23,28 @@ export interface NarrationLine extends Moment {
 }
 
 /**
- * Returns the client names that a user can ask for: assigned names, simulated clients, applications, and the addresses of other real
- * clients.
+ * Returns the client names that a user can ask for: assigned names, simulated clients, applications, and the addresses
+ * of other real clients.
  */
 export function clientNames(ledger: ClientActivityLog): readonly string[] {
-  return [...new Set([...ledger.assignedNames.keys(), ...[...ledger.voices.values()].map(({ name, app }) => app || name)])];
+  return [
+    ...new Set([...ledger.assignedNames.keys(), ...[...ledger.voices.values()].map(({ name, app }) => app || name)]),
+  ];
 }
 
 /**
- * Returns a client's history; null if the name is unknown. A client is found by its name, address, host, session id, or an ephemeral node
- * that it created.
+ * Returns a client's history; null if the name is unknown. A client is found by its name, address, host, session id, or
+ * an ephemeral node that it created.
  */
 export function clientHistory(ledger: ClientActivityLog, name: string): readonly NarrationLine[] | null {
   const { voices, sessions } = resolveClient(ledger, name);
   if (voices.size === 0) return null;
+
   const calls = ledger.calls.filter(({ voice }) => voices.has(voice));
   const said = ledger.said.filter(({ voice }) => voices.has(voice));
   const decided = ledger.expiries.filter(({ session }) => sessions.has(session));
-  const isVoid = ({ event, session }: Expiry): boolean => (ledger.sessions.get(session)?.connections.at(-1)?.from.event ?? -1) > event;
+  const isVoid = ({ event, session }: Expiry): boolean =>
+    (ledger.sessions.get(session)?.connections.at(-1)?.from.event ?? -1) > event;
   const expiries = decided.filter((expiry) => !isVoid(expiry));
   const effects = findUnheardEffects(ledger, sessions);
   const lines: NarrationLine[] = [
@@ -51,7 +55,9 @@ export function clientHistory(ledger: ClientActivityLog, name: string): readonly
     }),
     ...said.map(({ event, at, text, kind }) => ({ event, at, kind, text, reasons: [] })),
     ...expiries.map(({ event, at, text, reasons }) => ({ event, at, kind: 'expiry' as const, text, reasons })),
-    ...decided.filter(isVoid).map(({ event, at, text }) => ({ event, at, kind: 'news' as const, text, reasons: [WORDS.neverCommitted] })),
+    ...decided
+      .filter(isVoid)
+      .map(({ event, at, text }) => ({ event, at, kind: 'news' as const, text, reasons: [WORDS.neverCommitted] })),
     ...missed(ledger, { calls, said, expiries, sessions }),
     ...findUnreplacedZnodes(ledger, sessions).map((line) => ({ ...line, kind: 'news' as const, reasons: [] })),
     ...successors(ledger, sessions),
@@ -63,6 +69,7 @@ export function clientHistory(ledger: ClientActivityLog, name: string): readonly
       reasons,
     })),
   ];
+
   return lines.sort((a, b) => a.event - b.event);
 }
 
@@ -72,7 +79,8 @@ export function clientSessions(ledger: ClientActivityLog, name: string): Readonl
 
 /** Returns a name under which `clientHistory` finds the session's client. */
 export function clientNameOf({ voices, assignedNames }: ClientActivityLog, session: string): string {
-  const { name = sessionHex(session), app = '' } = [...voices.values()].findLast((voice) => voice.sessions.has(session)) ?? {};
+  const { name = sessionHex(session), app = '' } =
+    [...voices.values()].findLast((voice) => voice.sessions.has(session)) ?? {};
   return [...assignedNames].findLast(([, key]) => key === session || key === appKey(app))?.[0] ?? (app || name);
 }
 
@@ -81,7 +89,10 @@ interface ClientIdentity {
   readonly sessions: ReadonlySet<string>;
 }
 
-function resolveClient({ voices, committed: { changes }, assignedNames }: ClientActivityLog, name: string): ClientIdentity {
+function resolveClient(
+  { voices, committed: { changes }, assignedNames }: ClientActivityLog,
+  name: string,
+): ClientIdentity {
   const key = assignedNames.get(name);
   const made = changes.find(({ path, change }) => path === name && change === 'create-ephemeral')?.session;
   const isNamed = (voice: ClientSource): boolean =>
@@ -89,10 +100,12 @@ function resolveClient({ voices, committed: { changes }, assignedNames }: Client
     (voice.app !== '' && (key === undefined ? voice.app === name : appKey(voice.app) === key)) ||
     voice.name.replace(/:\d+$/, '') === name ||
     [...voice.sessions].some((id) => id === made || id === key || sessionHex(id) === name);
+
   const found = [...voices].filter(([voiceKey, voice]) => voiceKey === key || isNamed(voice));
   const apps = new Set(found.map(([, { app }]) => app));
   const named = [...found, ...[...voices].filter(([, { app }]) => app !== '' && apps.has(app))];
   const sessions = new Set(named.flatMap(([, voice]) => [...voice.sessions]));
+
   // Adds the client's other connections, which share a session with the connections found by name.
   const sharing = [...voices].filter(([, voice]) => [...voice.sessions].some((id) => sessions.has(id)));
   return { voices: new Set([...named, ...sharing].map(([each]) => each)), sessions };
@@ -105,31 +118,59 @@ interface ClientRecords {
   readonly sessions: ReadonlySet<string>;
 }
 
-/** Returns the changes that others made while the client was disconnected or had lost its session. Only paths that it had used before count. */
-function missed({ committed: { changes } }: ClientActivityLog, { calls, said, expiries, sessions }: ClientRecords): NarrationLine[] {
+/**
+ * Returns the changes that others made while the client was disconnected or had lost its session. Only paths that it
+ * had used before count.
+ */
+function missed(
+  { committed: { changes } }: ClientActivityLog,
+  { calls, said, expiries, sessions }: ClientRecords,
+): NarrationLine[] {
   const awake = [...calls, ...said.filter(({ isAwake }) => isAwake)].map(({ event }) => event).sort((a, b) => a - b);
   const ends = [...said.filter(({ isAwake }) => !isAwake), ...expiries].map(({ event }) => event);
-  const gaps = new Map(ends.map((end) => [awake.findLast((event) => event < end) ?? 0, awake.find((event) => event > end) ?? Infinity]));
+  const gaps = new Map(
+    ends.map((end) => [awake.findLast((event) => event < end) ?? 0, awake.find((event) => event > end) ?? Infinity]),
+  );
   return [...gaps].flatMap(([from, to]) => {
-    const known = new Set(calls.flatMap(({ event, operation }) => (event <= from && 'path' in operation ? [operation.path] : [])));
-    const seen = changes.filter(({ event, path, session }) => event > from && event < to && known.has(path) && !sessions.has(session));
+    const known = new Set(
+      calls.flatMap(({ event, operation }) => (event <= from && 'path' in operation ? [operation.path] : [])),
+    );
+    const seen = changes.filter(
+      ({ event, path, session }) => event > from && event < to && known.has(path) && !sessions.has(session),
+    );
     const paths = [...new Set(seen.map(({ path }) => path))].sort(compareText);
     return paths.map((path): NarrationLine => {
       const of = seen.filter((change) => change.path === path);
       const { event = 0, at = 0, change = 'setData' } = of.at(-1) ?? {};
-      return { event, at, kind: 'missed', text: WORDS.missed(path, change, pluralize(of.length, 'change')), reasons: [] };
+      return {
+        event,
+        at,
+        kind: 'missed',
+        text: WORDS.missed(path, change, pluralize(of.length, 'change')),
+        reasons: [],
+      };
     });
   });
 }
 
-/** Finds the sessions that succeeded the client. A successor creates the same ephemeral node again, or is next in a queue of sequential nodes. */
+/**
+ * Finds the sessions that succeeded the client. A successor creates the same ephemeral node again, or is next in a
+ * queue of sequential nodes.
+ */
 function successors(ledger: ClientActivityLog, sessions: ReadonlySet<string>): NarrationLine[] {
   const { changes, ends } = ledger.committed;
   const living = new Map<string, string>();
   const left = new Set<string>();
   const lines: NarrationLine[] = [];
   const report = ({ event, at }: Moment, session: string, path: string): unknown =>
-    lines.push({ event, at, kind: 'successor', text: WORDS.successor(clientNameOf(ledger, session), path), reasons: [] });
+    lines.push({
+      event,
+      at,
+      kind: 'successor',
+      text: WORDS.successor(clientNameOf(ledger, session), path),
+      reasons: [],
+    });
+
   for (const step of [...changes, ...ends].sort((a, b) => a.event - b.event)) {
     if (step.change === 'session-over') {
       const own = [...living].filter(([, session]) => session === step.session).map(([path]) => path);
@@ -147,6 +188,7 @@ function successors(ledger: ClientActivityLog, sessions: ReadonlySet<string>): N
       living.set(step.path, step.session);
     }
   }
+
   return lines;
 }
 

@@ -9,12 +9,17 @@ export interface Call extends Moment {
   /** 0 until the request is known to have been sent. */
   xid: number;
   /** Most answers are never shown, and one can hold megabytes, so it's described on demand. */
-  answer: (Moment & { readonly describe: () => string; readonly error: ErrorCode; readonly result: Result | null }) | null;
+  answer:
+    | (Moment & { readonly describe: () => string; readonly error: ErrorCode; readonly result: Result | null })
+    | null;
 }
 
 export interface SessionRecord {
   readonly id: string;
-  /** The simulated client or the application. It's '' for a real client on a shared port, whose sessions can't be linked. */
+  /**
+   * The simulated client or the application. It's '' for a real client on a shared port, whose sessions can't be
+   * linked.
+   */
   readonly owner: string;
   /** The times during which the client had a connection, oldest first. `to` is null while it lasts. */
   readonly connections: { readonly from: Moment; to: Moment | null }[];
@@ -35,7 +40,10 @@ export function isUnanswered({ answer }: Call): boolean {
 }
 
 /** Returns the connection that the client had at an event. */
-export function connectionDuring({ connections }: SessionRecord, event: number): SessionRecord['connections'][number] | undefined {
+export function connectionDuring(
+  { connections }: SessionRecord,
+  event: number,
+): SessionRecord['connections'][number] | undefined {
   return connections.find(({ from, to }) => from.event <= event && event < (to?.event ?? Infinity));
 }
 

@@ -24,5 +24,6 @@ function extraLines(text: string, other: string): number {
     if (count > 0) left.set(line, count - 1);
     else if (line.trim() !== '') extra += 1;
   }
+
   return extra;
 }

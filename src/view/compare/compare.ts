@@ -1,28 +1,31 @@
-/** Compares two runs: their common prefix, the first differing event, both narrations from there on, and the current differences. */
-import { PROPERTIES } from '../../properties/catalog.ts';
+import type { TraceEvent } from '../../actions/trace-event.ts';
 import { zxidText } from '../../base/zxid.ts';
 import type { Ensemble, ServerHandle } from '../../ensemble/ensemble.ts';
-import type { TraceEvent } from '../../actions/trace-event.ts';
+import { makeNameLookup } from '../../ensemble/names.ts';
 import { lastEventAtOrBefore, traceRowAt, type Trace, type TraceRow } from '../../ensemble/trace.ts';
 import { logView, currentServers, serverView } from '../../ensemble/views.ts';
-import { makeNameLookup } from '../../ensemble/names.ts';
+/**
+ * Compares two runs: their common prefix, the first differing event, both narrations from there on, and the current
+ * differences.
+ */
+import { PROPERTIES } from '../../properties/catalog.ts';
 import type { DifferingDecision } from '../../text/decisions/questions.ts';
-import { narratedEventList } from '../timeline/event-list.ts';
-import { eventRow, type EventRow } from '../timeline/event-row.ts';
-import { firstConsequences, type DivergenceConsequence } from './consequences.ts';
-import { describeDivergence, type DivergenceHeadline } from './headline.ts';
-import { stageViewModel, type StageViewModel } from '../stage/stage.ts';
-import { committedUpTo } from '../record/commits.ts';
-import type { EventLog } from '../record/event-log.ts';
-import { countUpToEvent } from '../record/binary-search.ts';
-import { znodeSubject } from '../stage/subject.ts';
 import { stepOfEvent } from '../application/picture/step.ts';
 import { applicationStage } from '../application/stage.ts';
+import { makeExpiryLookup } from '../facts/session-deadline.ts';
 import { withoutSpareClients } from '../frame.ts';
 import type { FaultResult } from '../live/fault-results.ts';
 import { liveViewModel } from '../live/view-model.ts';
-import { makeExpiryLookup } from '../facts/session-deadline.ts';
+import { countUpToEvent } from '../record/binary-search.ts';
+import { committedUpTo } from '../record/commits.ts';
+import type { EventLog } from '../record/event-log.ts';
+import { stageViewModel, type StageViewModel } from '../stage/stage.ts';
+import { znodeSubject } from '../stage/subject.ts';
+import { narratedEventList } from '../timeline/event-list.ts';
+import { eventRow, type EventRow } from '../timeline/event-row.ts';
+import { firstConsequences, type DivergenceConsequence } from './consequences.ts';
 import { compareCosts, type ComparedCosts } from './costs.ts';
+import { describeDivergence, type DivergenceHeadline } from './headline.ts';
 
 /** One of the compared runs: its whole history, and its state at the compared moment. */
 export interface CompareSide {
@@ -71,7 +74,10 @@ export interface RunRelationship {
   /** Number of leading events that are known to be equal. */
   readonly shared: number;
   readonly seeds: readonly [mine: string, theirs: string] | null;
-  /** First event in which the two runs decide differently; null if both follow the same rules, or if no difference is known yet. */
+  /**
+   * First event in which the two runs decide differently; null if both follow the same rules, or if no difference is
+   * known yet.
+   */
   readonly decided: { readonly event: number; readonly answers: readonly DifferingDecision[] } | null;
 }
 
@@ -82,7 +88,10 @@ export interface DivergenceViewModel {
   readonly followed: readonly DivergenceConsequence[];
   /** First violation of each run; null for none. */
   readonly broken: { readonly mine: FirstViolation | null; readonly theirs: FirstViolation | null };
-  /** First event that differs, in full. A side is null if its run has already ended. `first` is null if no event differs so far. */
+  /**
+   * First event that differs, in full. A side is null if its run has already ended. `first` is null if no event differs
+   * so far.
+   */
   readonly first: { readonly event: number; readonly mine: EventRow | null; readonly theirs: EventRow | null } | null;
   readonly narration: readonly NarrationPair[];
   /** Set if the differences are left out, because they would give a sealed bug away. */
@@ -138,13 +147,17 @@ export function divergenceViewModel(
   const event = firstDifference(mine, theirs, shared);
   const myRows = narrationFrom(mine, event);
   const theirRows = narrationFrom(theirs, event);
+
   // Both lists must end at the same time, or the shorter one would seem to have stopped.
   const end = Math.min(myRows[NARRATION_MAX]?.at ?? Infinity, theirRows[NARRATION_MAX]?.at ?? Infinity);
   const listed = (rows: readonly EventRow[]): EventRow[] => rows.slice(0, NARRATION_MAX).filter(({ at }) => at <= end);
   const narration = alignNarrations(listed(myRows), listed(theirRows));
   const { answers, event: parted } = decided ?? { event, answers: [] };
   const difference =
-    parted === null ? null : { event: parted, answers, seeds, mine: eventIn(mine, parted), theirs: eventIn(theirs, parted) };
+    parted === null
+      ? null
+      : { event: parted, answers, seeds, mine: eventIn(mine, parted), theirs: eventIn(theirs, parted) };
+
   return {
     headline: difference === null ? null : describeDivergence(difference, mine.atHead),
     followed: firstConsequences(myRows, theirRows, (time) => lastEventAtOrBefore(mine.trace, time)),
@@ -182,7 +195,8 @@ export function compareViewModel(
       mine: storageOf(mine.ensemble, pair.mine, columns),
       theirs: storageOf(theirs.ensemble, pair.theirs, columns),
     })),
-    costs: scope.behind === null && difference.first !== null ? compareCosts(mine, theirs, difference.first.event) : null,
+    costs:
+      scope.behind === null && difference.first !== null ? compareCosts(mine, theirs, difference.first.event) : null,
     results: { mine: mine.lastResult, theirs: theirs.lastResult },
     stage: stageViewModelAt(theirs.eventLog, theirs.ensemble, path),
     myStage: scope.borrowed.mine.length === 0 ? null : stageViewModelAt(mine.eventLog, mine.ensemble, path),
@@ -211,7 +225,10 @@ function statementOf(property: string): string {
   return PROPERTIES.find(({ id }) => id === property)?.statement ?? property;
 }
 
-/** Returns the first differing event after `from`. An event that only one run has counts only if the other run has already passed its time. */
+/**
+ * Returns the first differing event after `from`. An event that only one run has counts only if the other run has
+ * already passed its time.
+ */
 function firstDifference(
   { trace: mine, nextAt }: CompareSide,
   { trace: theirs, nextAt: theirNextAt }: CompareSide,
@@ -249,8 +266,11 @@ function eventIn({ trace, eventAt }: CompareSide, id: number): TraceEvent | null
 
 function narrationFrom({ eventLog, atHead }: CompareSide, event: number | null): readonly EventRow[] {
   if (event === null) return [];
-  const entries = eventLog.entries.slice(countUpToEvent(eventLog.entries, event - 1)).filter(({ isRoutine }) => !isRoutine);
-  return narratedEventList({ ...eventLog, entries }, event, { first: 0, count: entries.length }, makeNameLookup(atHead)).rows;
+  const entries = eventLog.entries
+    .slice(countUpToEvent(eventLog.entries, event - 1))
+    .filter(({ isRoutine }) => !isRoutine);
+  return narratedEventList({ ...eventLog, entries }, event, { first: 0, count: entries.length }, makeNameLookup(atHead))
+    .rows;
 }
 
 /** Aligns two narrations by their longest common subsequence. Common rows are paired; all others stand alone. */
@@ -274,6 +294,7 @@ function alignNarrations(mine: readonly EventRow[], theirs: readonly EventRow[])
       j += 1;
     }
   }
+
   return pairs;
 }
 
@@ -290,6 +311,7 @@ function commonLengths(mine: readonly EventRow[], theirs: readonly EventRow[]): 
       const other = theirs[j];
       const row = lengths[i];
       if (one === undefined || other === undefined || row === undefined) continue;
+
       const isBoth = rowSentence(one) === rowSentence(other);
       row[j] = isBoth ? (lengths[i + 1]?.[j + 1] ?? 0) + 1 : Math.max(lengths[i + 1]?.[j] ?? 0, row[j + 1] ?? 0);
     }
@@ -339,12 +361,16 @@ function fieldsOf(ensemble: Ensemble, node: number | null): readonly (readonly [
 
 /** Returns the newest zxids found in any log, ascending. */
 function columnsOf(ensembles: readonly Ensemble[]): number[] {
-  const zxids = new Set(ensembles.flatMap((each) => each.servers.flatMap(({ node }) => logView(each, node).map(({ zxid }) => zxid))));
+  const zxids = new Set(
+    ensembles.flatMap((each) => each.servers.flatMap(({ node }) => logView(each, node).map(({ zxid }) => zxid))),
+  );
   return [...zxids].sort((a, b) => a - b).slice(-COLUMNS_MAX);
 }
 
 function storageOf(ensemble: Ensemble, node: number | null, columns: readonly number[]): LogStorage[] {
-  const logged = new Map((node === null ? [] : logView(ensemble, node)).map(({ zxid, synced }) => [zxid, synced] as const));
+  const logged = new Map(
+    (node === null ? [] : logView(ensemble, node)).map(({ zxid, synced }) => [zxid, synced] as const),
+  );
   return columns.map((zxid) => {
     const synced = logged.get(zxid);
     return synced === undefined ? 'absent' : synced ? 'synced' : 'cached';

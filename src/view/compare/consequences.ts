@@ -1,4 +1,7 @@
-/** Finds the consequences after two runs diverge: for each server or client, the first sentence in which its two narrations differ. */
+/**
+ * Finds the consequences after two runs diverge: for each server or client, the first sentence in which its two
+ * narrations differ.
+ */
 import type { EventRow } from '../timeline/event-row.ts';
 
 export interface DivergenceConsequence {
@@ -13,7 +16,10 @@ export interface DivergenceConsequence {
 
 const ROWS_MAX = 3;
 
-/** Returns the first differing sentences, earliest first. `eventBy` returns the last event of the shown run up to a virtual time. */
+/**
+ * Returns the first differing sentences, earliest first. `eventBy` returns the last event of the shown run up to a
+ * virtual time.
+ */
 export function firstConsequences(
   myRows: readonly EventRow[],
   theirRows: readonly EventRow[],
@@ -22,10 +28,13 @@ export function firstConsequences(
   const mine = sentencesBySubject(myRows);
   const theirs = sentencesBySubject(theirRows);
   const subjects = new Set([...mine.keys(), ...theirs.keys()]);
+
   // Actions have no subject. The headline covers them.
   subjects.delete('');
   return [...subjects]
-    .flatMap((subject) => firstDifferingSentence(mine.get(subject) ?? [], theirs.get(subject) ?? []).map((each) => ({ subject, ...each })))
+    .flatMap((subject) =>
+      firstDifferingSentence(mine.get(subject) ?? [], theirs.get(subject) ?? []).map((each) => ({ subject, ...each })),
+    )
     .toSorted((a, b) => a.at - b.at)
     .slice(0, ROWS_MAX)
     .map((row): DivergenceConsequence => ({ ...row, event: eventBy(row.at) }));
@@ -44,8 +53,9 @@ function firstDifferingSentence(
 ): Omit<DivergenceConsequence, 'subject' | 'event'>[] {
   for (let i = 0; i < Math.max(mine.length, theirs.length); i++) {
     const [one = NO_SENTENCE, other = NO_SENTENCE] = [mine[i], theirs[i]];
-    if (stripEventNumbers(one.text) !== stripEventNumbers(other.text))
+    if (stripEventNumbers(one.text) !== stripEventNumbers(other.text)) {
       return [{ mine: one.text, theirs: other.text, at: Math.max(one.at, other.at) }];
+    }
   }
   return [];
 }

@@ -23,7 +23,10 @@ export interface RunCost {
 
 export type ComparedCosts = Readonly<Record<'mine' | 'theirs', RunCost>>;
 
-/** Leaves out the cards that were final in both runs before the event at which they diverge. Returns null if no card remains. */
+/**
+ * Leaves out the cards that were final in both runs before the event at which they diverge. Returns null if no card
+ * remains.
+ */
 export function compareCosts(mine: PlayedRun, theirs: PlayedRun, divergence: number): ComparedCosts | null {
   const affected = [mine, theirs].flatMap(listCards).filter(({ event }) => event >= divergence);
   if (affected.length === 0) return null;
@@ -39,7 +42,9 @@ function listCards({ eventLog }: PlayedRun): FaultResult[] {
 function costSince(run: PlayedRun, since: number): RunCost {
   const extended = [...listCards(run).slice(0, -1), ...(run.lastResult === null ? [] : [run.lastResult])];
   const cards = extended.filter(({ faults }) => faults[0].event >= since);
-  const sum = (outcome: 'failed' | 'unknown'): number => cards.reduce((total, { writes }) => total + writes[outcome], 0);
+  const sum = (outcome: 'failed' | 'unknown'): number =>
+    cards.reduce((total, { writes }) => total + writes[outcome], 0);
+
   // A program's card counts its own work instead.
   const countsWrites = cards.some(({ application }) => application?.hasPrograms !== true);
 

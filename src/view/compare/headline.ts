@@ -1,16 +1,16 @@
+import type { ActionNote, EventNote } from '../../actions/note.ts';
+import type { TraceEvent } from '../../actions/trace-event.ts';
 /**
- * States the first difference of two runs as a question with two answers. The difference is a decision, an action in only one run, another seed, or
- * the next event.
+ * States the first difference of two runs as a question with two answers. The difference is a decision, an action in
+ * only one run, another seed, or the next event.
  */
 import { counterOf } from '../../base/zxid.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
-import type { ActionNote, EventNote } from '../../actions/note.ts';
-import type { TraceEvent } from '../../actions/trace-event.ts';
-import { eventPayload } from '../../ensemble/trace.ts';
-import type { DecisionTextContext } from '../../text/decisions/types.ts';
-import { decisionQuestion, DIVERGENCE_TEXT as WORDS, type DifferingDecision } from '../../text/decisions/questions.ts';
-import { describeActionNote } from '../../text/narration/ensemble.ts';
 import { makeNameLookup, type NameLookup } from '../../ensemble/names.ts';
+import { eventPayload } from '../../ensemble/trace.ts';
+import { decisionQuestion, DIVERGENCE_TEXT as WORDS, type DifferingDecision } from '../../text/decisions/questions.ts';
+import type { DecisionTextContext } from '../../text/decisions/types.ts';
+import { describeActionNote } from '../../text/narration/ensemble.ts';
 import { shortTimeText } from '../../text/time.ts';
 import { eventRow } from '../timeline/event-row.ts';
 
@@ -43,26 +43,33 @@ export function describeDivergence(difference: RunDivergence, ensemble: Ensemble
   const { event, mine, theirs, answers, seeds } = difference;
   const names = makeNameLookup(ensemble);
   const place = { event, at: Math.min(mine?.at ?? Infinity, theirs?.at ?? Infinity), rule: '' };
-  if (seeds !== null) return { ...place, question: WORDS.chance, mine: WORDS.seed(seeds[0]), theirs: WORDS.seed(seeds[1]) };
+  if (seeds !== null) {
+    return { ...place, question: WORDS.chance, mine: WORDS.seed(seeds[0]), theirs: WORDS.seed(seeds[1]) };
+  }
+
   const moment = describeDecisionContext(
     [mine, theirs].filter((each) => each !== null),
     ensemble,
     names,
   );
+
   for (const each of answers) {
     const requested = decisionQuestion(each, moment);
     if (requested !== null) return { ...place, ...requested, rule: `${each.layer}.${each.name}` };
   }
+
   const time = shortTimeText(place.at);
   const one = actionIn(mine, names);
   const other = actionIn(theirs, names);
   if (one !== null && other !== null) return { ...place, question: WORDS.either(time), mine: one, theirs: other };
   if (one !== null) return { ...place, question: WORDS.whatIf(one, time), mine: WORDS.done, theirs: WORDS.left };
   if (other !== null) return { ...place, question: WORDS.whatIf(other, time), mine: WORDS.left, theirs: WORDS.done };
+
   const rowText = (happens: TraceEvent | null): string => {
     const { subject, text } = happens === null ? { subject: '', text: WORDS.over } : eventRow(happens, ensemble, names);
     return `${subject} ${text}`.trim();
   };
+
   return { ...place, question: WORDS.next(time), mine: rowText(mine), theirs: rowText(theirs) };
 }
 
@@ -73,13 +80,18 @@ function actionIn(event: TraceEvent | null, names: NameLookup): string | null {
 }
 
 /** Names the actor, the other server, and the write of a decision. `events` are the versions of the event that makes it. */
-export function describeDecisionContext(events: readonly TraceEvent[], { world }: Ensemble, names: NameLookup): DecisionTextContext {
+export function describeDecisionContext(
+  events: readonly TraceEvent[],
+  { world }: Ensemble,
+  names: NameLookup,
+): DecisionTextContext {
   const who = names.node(events[0]?.node ?? -1);
   const notes = events.flatMap((event): readonly EventNote[] => event.notes);
   const zxids = [
     ...events.map((event) => eventPayload(event)?.zxid ?? -1),
     ...notes.map((note) => ('zxid' in note ? (note.zxid ?? -1) : -1)),
   ];
+
   const zxid = zxids.find((each) => each > 0 && counterOf(each) > 0);
   const sids = notes.flatMap((note) => ('sid' in note ? [names.server(note.sid)] : []));
   const peer = sids.find((name) => name !== who && world.nodes.some((node) => node.name === name));

@@ -49,7 +49,9 @@ const WHOLE_RUN: Period = { afterEvent: 0, untilUs: Infinity };
 /** Returns the exchanges up to the cursor. The first has call -1, and holds the output before any command. */
 export function listExchanges(ensemble: Ensemble, eventLog: EventLog, node: number, period = WHOLE_RUN): Exchange[] {
   const names = makeNameLookup(ensemble);
-  const actions = new Map(eventLog.invocations.flatMap(({ action }) => (action.node === node ? [[action.call, action] as const] : [])));
+  const actions = new Map(
+    eventLog.invocations.flatMap(({ action }) => (action.node === node ? [[action.call, action] as const] : [])),
+  );
   const exchanges: Exchange[] = [{ call: -1, entries: [] }];
   const sequences = new Set<number>();
 
@@ -65,22 +67,33 @@ export function listExchanges(ensemble: Ensemble, eventLog: EventLog, node: numb
 
       const isPart = sequences.has(call) && note.type !== 'client-sequence-done';
       if (note.type === 'client-sequence') sequences.add(call);
-      if (note.type === 'client-sequence' || (note.type === 'client-invoked' && !isPart)) exchanges.push({ call, entries: [] });
+      if (note.type === 'client-sequence' || (note.type === 'client-invoked' && !isPart)) {
+        exchanges.push({ call, entries: [] });
+      }
 
       const exchange = exchanges.findLast((each) => call === -1 || each.call === call);
       if (exchange === undefined) continue;
-      if (isPart && note.type === 'client-invoked' && 'path' in note.operation && note.operation.path !== null)
+
+      if (isPart && note.type === 'client-invoked' && 'path' in note.operation && note.operation.path !== null) {
         exchange.path = note.operation.path;
+      }
 
       const output = isPart ? null : outputOf(note, names, actions.get(call), exchange, entry.event);
       if (output !== null) exchange.entries.push({ event: entry.event, at: entry.at, stat: null, ...output });
     }
   }
+
   return exchanges;
 }
 
 /** Returns null if the console doesn't show such notes. A program's calls have no action. */
-function outputOf(note: EventNote, names: NameLookup, action: Invocation | undefined, exchange: Exchange, event: number): Output | null {
+function outputOf(
+  note: EventNote,
+  names: NameLookup,
+  action: Invocation | undefined,
+  exchange: Exchange,
+  event: number,
+): Output | null {
   switch (note.type) {
     case 'client-sequence':
       return { kind: 'asked', lines: [operationText(note.command)] };
@@ -88,10 +101,14 @@ function outputOf(note: EventNote, names: NameLookup, action: Invocation | undef
       return { kind: 'asked', lines: [commandText(note, action, names)] };
     case 'client-sequence-done':
     case 'client-returned': {
-      const isRefusedAtOnce = exchange.entries[0]?.event === event && (note.error === 'SESSIONEXPIRED' || note.error === 'AUTHFAILED');
+      const isRefusedAtOnce =
+        exchange.entries[0]?.event === event && (note.error === 'SESSIONEXPIRED' || note.error === 'AUTHFAILED');
       if (isRefusedAtOnce) return { kind: 'failed', lines: NOT_CONNECTED };
       if (note.type === 'client-returned') return replyOutput(note, action);
-      return { kind: note.error === 'OK' ? 'answered' : 'failed', lines: sequenceLines(note, exchange.path ?? note.command.path) };
+      return {
+        kind: note.error === 'OK' ? 'answered' : 'failed',
+        lines: sequenceLines(note, exchange.path ?? note.command.path),
+      };
     }
     case 'client-event':
       return { kind: 'watch', lines: watchedEventLines('SyncConnected', note.event, note.path, note.zxid) };
@@ -114,7 +131,8 @@ function replyOutput(note: Note<'client-returned'>, action: Invocation | undefin
   const { error, result } = note;
   const showsStat = action?.showsStat === true;
   const isPrinted = showsStat || result?.op === 'exists';
-  const stat = !isPrinted && result !== null && 'stat' in result && result.stat !== null ? statRows(result.stat, dateText) : null;
+  const stat =
+    !isPrinted && result !== null && 'stat' in result && result.stat !== null ? statRows(result.stat, dateText) : null;
   return { kind: error === 'OK' ? 'answered' : 'failed', lines: replyLines(note, showsStat, action?.variant), stat };
 }
 

@@ -1,4 +1,7 @@
-/** Answers a four-letter word in the console. It reads the server's memory, so it needs no connection or whitelist, and doesn't change the run. */
+/**
+ * Answers a four-letter word in the console. It reads the server's memory, so it needs no connection or whitelist, and
+ * doesn't change the run.
+ */
 import { peek } from '../../base/parts.ts';
 import { forkEnsemble, type Ensemble } from '../../ensemble/ensemble.ts';
 import { isRunning } from '../../ensemble/health.ts';
@@ -21,13 +24,24 @@ const CHANGING_WORDS: readonly string[] = ['crst', 'srst', 'stmk'];
 export function answerFourLetterWord(ensemble: Ensemble, { text, selected, client }: WordRequest): string | null {
   const [word = '', ...rest] = text.split(/\s+/);
   if (!isWord(word)) return null;
+
   const { world } = ensemble;
   const servers = currentServers(ensemble);
   const usual = selected ?? peek(world.parts, clientRefAt(world, client)).server;
   const named = rest.join(' ');
-  const server = named === '' ? (servers.find(({ node }) => node === usual) ?? servers[0]) : servers.find(({ name }) => name === named);
-  if (server === undefined) return word === 'stat' ? null : `No server is named "${named}". For example: ${word} ${servers[0]?.name ?? ''}`;
-  if (CHANGING_WORDS.includes(word)) return `${word} changes the server, but the console only answers words that read it, such as mntr.`;
+  const server =
+    named === ''
+      ? (servers.find(({ node }) => node === usual) ?? servers[0])
+      : servers.find(({ name }) => name === named);
+
+  if (server === undefined) {
+    return word === 'stat' ? null : `No server is named "${named}". For example: ${word} ${servers[0]?.name ?? ''}`;
+  }
+
+  if (CHANGING_WORDS.includes(word)) {
+    return `${word} changes the server, but the console only answers words that read it, such as mntr.`;
+  }
+
   if (!isRunning(world, server.node)) return `${server.name} isn't running, so it doesn't answer ${word}.`;
   const context = serverContextOf(forkEnsemble(ensemble, null), server.node);
   const answer = fourLetterWordText({ ...context, config: { ...context.config, fourLetterWhitelist: '*' } }, word, -1);

@@ -22,7 +22,11 @@ export interface TypedOutput {
 const LISTENS_FOR_US = 60_000_000;
 const ENTRIES_MAX = 20;
 
-export function describeTypedCommands(ensemble: Ensemble, eventLog: EventLog, commands: readonly TypedCommand[]): TypedOutput {
+export function describeTypedCommands(
+  ensemble: Ensemble,
+  eventLog: EventLog,
+  commands: readonly TypedCommand[],
+): TypedOutput {
   const outputs = listTypedOutputs(ensemble, eventLog, commands);
   const hasOutput = outputs.some(({ lines }) => lines.length > 0);
   const text = hasOutput ? outputs.flatMap(({ command, lines }) => [`> ${command}`, ...lines]).join('\n') : '';
@@ -37,10 +41,14 @@ export function listTypedOutputs(
 ): { readonly command: string; readonly lines: readonly string[]; readonly repliedAt: number }[] {
   const requests = commands.filter((command) => 'node' in command);
   const afterEvent = requests[0]?.event ?? Infinity;
-  const sent = entriesUpTo(eventLog.invocations, ensemble.world.events).filter(({ isByHand, event }) => isByHand && event > afterEvent);
+  const sent = entriesUpTo(eventLog.invocations, ensemble.world.events).filter(
+    ({ isByHand, event }) => isByHand && event > afterEvent,
+  );
 
   const period = { afterEvent, untilUs: (sent.at(-1)?.at ?? 0) + LISTENS_FOR_US };
-  const exchanges = [...new Set(requests.map(({ node }) => node))].flatMap((node) => listExchanges(ensemble, eventLog, node, period));
+  const exchanges = [...new Set(requests.map(({ node }) => node))].flatMap((node) =>
+    listExchanges(ensemble, eventLog, node, period),
+  );
 
   return commands.flatMap((command) => {
     if ('answer' in command) return { command: command.text, lines: [command.answer], repliedAt: Infinity };

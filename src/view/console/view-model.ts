@@ -1,8 +1,11 @@
-/** Console of a client: its commands, the output that zkCli would print, and its connection events. Background traffic is left out. */
+/**
+ * Console of a client: its commands, the output that zkCli would print, and its connection events. Background traffic
+ * is left out.
+ */
 import type { Ensemble } from '../../ensemble/ensemble.ts';
+import { makeNameLookup } from '../../ensemble/names.ts';
 import { clientView } from '../../ensemble/views.ts';
 import { POWER_LABELS } from '../../text/narration/events.ts';
-import { makeNameLookup } from '../../ensemble/names.ts';
 import { zkCliPrompt } from '../../text/zkcli-output.ts';
 import type { EventLog } from '../record/event-log.ts';
 import { listExchanges, type ConsoleEntry } from './exchanges.ts';

@@ -1,6 +1,6 @@
 /**
- * Who was running or leading when. It reads the world, because a clean exit leaves no note, and one action, such as `calm`, can start many
- * processes without a note for each.
+ * Who was running or leading when. It reads the world, because a clean exit leaves no note, and one action, such as
+ * `calm`, can start many processes without a note for each.
  */
 import { faultEffectOf } from '../../actions/action-effect.ts';
 import { notesOf } from '../../actions/note.ts';
@@ -41,7 +41,11 @@ export function makeProcessHistory(): ProcessHistory {
 
 export function processHistoryUpTo(history: ProcessHistory, id: number): ProcessHistory {
   const all = entriesUpTo(history.all, id);
-  return { all, servers: entriesUpTo(history.servers, id), latest: new Map(all.map((change) => [change.node, change])) };
+  return {
+    all,
+    servers: entriesUpTo(history.servers, id),
+    latest: new Map(all.map((change) => [change.node, change])),
+  };
 }
 
 export function runStateOf(world: World, node: number): RunState {
@@ -93,7 +97,13 @@ function readRole({ latest }: ProcessHistory, ensemble: Ensemble, node: number):
   return role === 'elected' && latest.get(node)?.role === 'leader' ? 'leader' : role;
 }
 
-function enterRole({ all, servers, latest }: ProcessHistory, ensemble: Ensemble, node: number, role: RoleChange['role'], epoch = 0): void {
+function enterRole(
+  { all, servers, latest }: ProcessHistory,
+  ensemble: Ensemble,
+  node: number,
+  role: RoleChange['role'],
+  epoch = 0,
+): void {
   if (role === (latest.get(node)?.role ?? 'down')) return;
 
   const { id: event, at } = ensemble.world.record;

@@ -1,4 +1,7 @@
-/** How and when sessions ended, according to the run's session record. An isolated leader's attempt to expire one isn't an end. */
+/**
+ * How and when sessions ended, according to the run's session record. An isolated leader's attempt to expire one isn't
+ * an end.
+ */
 import { notesOf } from '../../actions/note.ts';
 import { sessionRecordOf } from '../../actions/script-memory.ts';
 import { findSession, type KnownSession } from '../../actions/session-record.ts';
@@ -26,7 +29,10 @@ export function knownSession(world: World, session: string): KnownSession {
   return known;
 }
 
-/** Records the latest event. It adds at most one expiry, because each becomes a step, and a step needs an event of its own. */
+/**
+ * Records the latest event. It adds at most one expiry, because each becomes a step, and a step needs an event of its
+ * own.
+ */
 export function recordExpiry({ expiries, commits }: EventLog, world: World): void {
   const counted = sessionRecordOf(world).expiries;
   if (counted.length === expiries.length || notesOf(world.record).some(({ type }) => type === 'established')) return;
@@ -37,7 +43,14 @@ export function recordExpiry({ expiries, commits }: EventLog, world: World): voi
 
   const { id: event, at } = world.record;
   const { session, client, home } = knownSession(world, next.session);
-  expiries.push({ event, at, session, node: client, isLocal: home !== null, deleted: listDeleted(commits, world, session) });
+  expiries.push({
+    event,
+    at,
+    session,
+    node: client,
+    isLocal: home !== null,
+    deleted: listDeleted(commits, world, session),
+  });
 }
 
 export function ofSimulatedClients(expiries: readonly Expiry[]): ClientExpiry[] {

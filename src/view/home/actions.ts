@@ -5,21 +5,24 @@ import type { HomeState } from './state.ts';
 export const HOME_ACTIONS = ['kill', 'cut-off', 'unplug', 'wipe', 'wake', 'mend', 'cut', 'join', 'restart'] as const;
 
 /**
- * `of` names the servers; for `cut` and `join`, they're the two ends of one link. `restart` stops the running servers and then starts all
- * of them together.
+ * `of` names the servers; for `cut` and `join`, they're the two ends of one link. `restart` stops the running servers
+ * and then starts all of them together.
  */
 export interface HomeAction {
   readonly act: (typeof HOME_ACTIONS)[number];
   readonly of: readonly string[];
 }
 
-type LinkActionType = Extract<Action, { readonly type: 'cut' }>['type'] | Extract<Action, { readonly type: 'mend' }>['type'];
+type LinkActionType =
+  | Extract<Action, { readonly type: 'cut' }>['type']
+  | Extract<Action, { readonly type: 'mend' }>['type'];
 
 /** Returns the simulator actions for a visitor's action; empty if it would change nothing. */
 export function toSimulatorActions({ act, of }: HomeAction, { servers, cuts }: HomeState): readonly Action[] {
   const nodes = servers.flatMap(({ name }, node) => (of.includes(name) ? [node] : []));
   const isOn = (node: number): boolean => servers[node]?.power === 'on';
-  const isCut = (a: number, b: number): boolean => cuts.some((ends) => [a, b].every((node) => ends.includes(servers[node]?.name ?? '')));
+  const isCut = (a: number, b: number): boolean =>
+    cuts.some((ends) => [a, b].every((node) => ends.includes(servers[node]?.name ?? '')));
   const cable = (type: LinkActionType, a: number, b: number): readonly Action[] =>
     a === b || isCut(a, b) === (type === 'cut')
       ? []
@@ -27,7 +30,9 @@ export function toSimulatorActions({ act, of }: HomeAction, { servers, cuts }: H
           { type, from: a, to: b },
           { type, from: b, to: a },
         ];
-  const cables = (type: LinkActionType): readonly Action[] => nodes.flatMap((a) => servers.flatMap((_, b) => cable(type, a, b)));
+
+  const cables = (type: LinkActionType): readonly Action[] =>
+    nodes.flatMap((a) => servers.flatMap((_, b) => cable(type, a, b)));
   switch (act) {
     case 'kill':
       return nodes.filter(isOn).map((node) => ({ type: 'kill', node }));
@@ -54,8 +59,8 @@ export function toSimulatorActions({ act, of }: HomeAction, { servers, cuts }: H
 }
 
 /**
- * Applies an action's direct effect on the servers before the simulator has responded. Consequences, such as a new leader, need the
- * simulator. If the action has no immediately visible effect, the state is returned unchanged.
+ * Applies an action's direct effect on the servers before the simulator has responded. Consequences, such as a new
+ * leader, need the simulator. If the action has no immediately visible effect, the state is returned unchanged.
  */
 export function applyOptimistically({ act, of }: HomeAction, moment: HomeState): HomeState {
   const { servers, cuts, caller } = moment;
@@ -99,7 +104,11 @@ export function isHomeAction(value: unknown): value is HomeAction {
   if (typeof value !== 'object' || value === null || !('act' in value && 'of' in value)) return false;
   const { act, of } = value;
   if (!HOME_ACTIONS.some((known) => known === act) || !Array.isArray(of)) return false;
-  return machinesIn(act).includes(of.length) && new Set(of).size === of.length && of.every((name) => /^s[123]$/.test(String(name)));
+  return (
+    machinesIn(act).includes(of.length) &&
+    new Set(of).size === of.length &&
+    of.every((name) => /^s[123]$/.test(String(name)))
+  );
 }
 
 /** Returns the numbers of servers that an action may name. */

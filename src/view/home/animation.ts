@@ -1,4 +1,7 @@
-/** Turns a visitor's attempt into the home page's animation. Copies of Alice's note fly from the leader to the servers that lacked it. */
+/**
+ * Turns a visitor's attempt into the home page's animation. Copies of Alice's note fly from the leader to the servers
+ * that lacked it.
+ */
 import { leaderWithFollower, type HomeState } from './state.ts';
 import { chooseVerdict, type DataLossAttempt } from './verdict.ts';
 
@@ -23,20 +26,28 @@ export function buildAnimationSteps({ before, moments }: DataLossAttempt): reado
     );
     const step = { moment, flights: [], ms: STILL_MS };
     if (leader === null || hadNone.length === 0) return [step];
-    const servers = moment.servers.map((server) => (hadNone.includes(server) ? { ...server, note: 'none' as const } : server));
+
+    const servers = moment.servers.map((server) =>
+      hadNone.includes(server) ? { ...server, note: 'none' as const } : server,
+    );
     const flights = hadNone.map(({ name }) => ({ from: leader.name, to: name }));
     return [{ moment: { ...moment, servers }, flights, ms: FLIGHT_MS }, step];
   });
 }
 
-/** Returns the index of the first animation step from which the verdict on the last attempt stays true, and so can be shown. */
+/**
+ * Returns the index of the first animation step from which the verdict on the last attempt stays true, and so can be
+ * shown.
+ */
 export function firstVerdictStep(attempts: readonly DataLossAttempt[]): number {
   const last = attempts.at(-1);
   if (last === undefined) return 0;
+
   const { says } = chooseVerdict(attempts);
   const earlier = attempts.slice(0, -1);
   const steps = buildAnimationSteps(last);
-  const isTrue = (step: HomeAnimationStep): boolean => chooseVerdict([...earlier, { ...last, moments: [step.moment] }]).says === says;
+  const isTrue = (step: HomeAnimationStep): boolean =>
+    chooseVerdict([...earlier, { ...last, moments: [step.moment] }]).says === says;
   let first = steps.length;
   while (first > 0 && steps.slice(first - 1).every(isTrue)) first -= 1;
   return Math.min(first, steps.length - 1);

@@ -1,6 +1,6 @@
 /**
- * The state of the home page's demo: three servers, their links, and which of them have Alice's note on disk. view-model.ts derives it from
- * a run.
+ * The state of the home page's demo: three servers, their links, and which of them have Alice's note on disk.
+ * view-model.ts derives it from a run.
  */
 
 export interface HomeServer {
@@ -28,7 +28,11 @@ export interface HomeState {
 }
 
 /** Whether both servers are running and the link between them is intact. */
-export function canCommunicate({ servers, cuts }: Pick<HomeState, 'servers' | 'cuts'>, one: string, other: string): boolean {
+export function canCommunicate(
+  { servers, cuts }: Pick<HomeState, 'servers' | 'cuts'>,
+  one: string,
+  other: string,
+): boolean {
   const isOn = (name: string): boolean => servers.some((server) => server.name === name && server.power === 'on');
   return isOn(one) && isOn(other) && !cuts.some((ends) => ends.includes(one) && ends.includes(other));
 }
@@ -41,10 +45,17 @@ export function leaderWithFollower(moment: HomeState): HomeServer | null {
   return servers.find(leads) ?? null;
 }
 
-/** Whether every server that can reach the leader follows it. Without a leader, whether no two servers can reach each other. */
+/**
+ * Whether every server that can reach the leader follows it. Without a leader, whether no two servers can reach each
+ * other.
+ */
 export function isEnsembleSettled(moment: HomeState): boolean {
   const leader = leaderWithFollower(moment);
   const names = moment.servers.map(({ name }) => name);
-  if (leader === null) return !names.some((one) => names.some((other) => one !== other && canCommunicate(moment, one, other)));
-  return moment.servers.every(({ name, role }) => name === leader.name || role === 'follows' || !canCommunicate(moment, name, leader.name));
+  if (leader === null) {
+    return !names.some((one) => names.some((other) => one !== other && canCommunicate(moment, one, other)));
+  }
+  return moment.servers.every(
+    ({ name, role }) => name === leader.name || role === 'follows' || !canCommunicate(moment, name, leader.name),
+  );
 }

@@ -1,6 +1,6 @@
 /**
- * Chooses the sentence that the home page shows after a visitor tries to make the servers lose Alice's note. The choice depends only on the
- * attempts and their results, so each sentence is true in any order of attempts.
+ * Chooses the sentence that the home page shows after a visitor tries to make the servers lose Alice's note. The choice
+ * depends only on the attempts and their results, so each sentence is true in any order of attempts.
  */
 import type { HomeAction } from './actions.ts';
 import { canCommunicate, leaderWithFollower, type HomeServer, type HomeState } from './state.ts';
@@ -73,6 +73,7 @@ export function finalStateOf({ moments, before }: DataLossAttempt): HomeState {
 function collectFacts(attempts: readonly DataLossAttempt[]): VerdictFacts {
   const last = attempts.at(-1);
   if (last === undefined) throw new RangeError('no attempt to speak of');
+
   const { choice, before } = last;
   const after = finalStateOf(last);
   const { servers } = after;
@@ -111,16 +112,21 @@ function verdictForKeptNote(facts: VerdictFacts, leader: HomeServer, isPair: boo
   const isWhole = after.cuts.length === 0;
   const areAllStarted = act === 'restart' && of.length === after.servers.length;
   const isBack =
-    areAllStarted && after.servers.every(hasNote) && before.servers.filter(hasNote).length === 1 && hadNote(facts, leader.name);
+    areAllStarted &&
+    after.servers.every(hasNote) &&
+    before.servers.filter(hasNote).length === 1 &&
+    hadNote(facts, leader.name);
   if (wasGone) return isBack ? 'brought-back' : 'knows';
   if (areAllStarted && isWhole && on.length === 3) return 'all-started';
   if (act === 'cut' && after.cuts.length === 1 && on.length === 3) return 'cable-cut';
   if (isLeaderCutOff(facts, leader)) return 'leader-cut-off';
+
   if (act === 'wipe' && hadNote(facts, it) && on.length === 3 && after.servers.every(hasNote)) {
     if (wiped.length === 1) return 'one-wiped';
     const third = before.servers.find(({ name }) => !wiped.includes(name));
     if (wiped.length === 2 && third !== undefined && third.power === 'on' && hasNote(third)) return 'two-wiped';
   }
+
   if (!isPair) return 'knows';
   return act === 'kill' && isWhole ? 'one-killed' : 'two-left';
 }
@@ -128,20 +134,24 @@ function verdictForKeptNote(facts: VerdictFacts, leader: HomeServer, isPair: boo
 function isLeaderCutOff({ act, before, after, on }: VerdictFacts, leader: HomeServer): boolean {
   const old = leaderWithFollower(before);
   if (old === null || old.name === leader.name || on.length < 3 || (act !== 'cut-off' && act !== 'cut')) return false;
-  return after.servers.every(({ name }) => (name === old.name) !== canCommunicate(after, name, leader.name) || name === leader.name);
+  return after.servers.every(
+    ({ name }) => (name === old.name) !== canCommunicate(after, name, leader.name) || name === leader.name,
+  );
 }
 
 /**
- * Returns the two servers that can communicate while the third is down or isolated; otherwise null. Applies only if no disk was wiped, so
- * at least one of the two must have saved the note.
+ * Returns the two servers that can communicate while the third is down or isolated; otherwise null. Applies only if no
+ * disk was wiped, so at least one of the two must have saved the note.
  */
 export function connectedServerPair(attempts: readonly DataLossAttempt[]): readonly string[] | null {
   const { after, leader, wiped } = collectFacts(attempts);
   if (!after.isConfirmed || leader === null || !hasNote(leader) || wiped.length > 0) return null;
+
   const others = after.servers.filter(({ name }) => name !== leader.name);
   const followers = others.filter(({ name, role }) => role === 'follows' && canCommunicate(after, name, leader.name));
   const out = others.find((server) => !followers.includes(server));
-  const isOut = out !== undefined && !after.servers.some(({ name }) => name !== out.name && canCommunicate(after, name, out.name));
+  const isOut =
+    out !== undefined && !after.servers.some(({ name }) => name !== out.name && canCommunicate(after, name, out.name));
   return followers.length === 1 && isOut ? [leader.name, ...followers.map(({ name }) => name)] : null;
 }
 
@@ -164,8 +174,8 @@ function verdictWithoutLeader(facts: VerdictFacts): VerdictKind {
 }
 
 /**
- * Finds the stopped server that has the only copy of the note (`it`), and the other stopped server, which would form a majority without the
- * note if it started (`other`). Both are '' in any other situation.
+ * Finds the stopped server that has the only copy of the note (`it`), and the other stopped server, which would form a
+ * majority without the note if it started (`other`). Both are '' in any other situation.
  */
 function lastCopyIn({ after, on, have, wasGone }: VerdictFacts): Pick<AttemptVerdict, 'it' | 'other'> {
   const [holder] = have;

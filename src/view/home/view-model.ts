@@ -5,8 +5,8 @@ import type { Ensemble, ServerHandle } from '../../ensemble/ensemble.ts';
 import { clientView, logView, serverContextOf, serverView } from '../../ensemble/views.ts';
 import { sealedSnapshots } from '../../zookeeper/zab/snapshot-file.ts';
 import { isTxn } from '../../zookeeper/zab/txn-log.ts';
-import { canCommunicate, type HomeServer, type HomeState } from './state.ts';
 import { blockedDirections } from '../stage/cuts.ts';
+import { canCommunicate, type HomeServer, type HomeState } from './state.ts';
 
 /** Path and text of the znode that the home page's demo tracks. */
 export interface HomeDemoZnode {
@@ -20,13 +20,19 @@ export function deriveHomeState(ensemble: Ensemble, wanted: HomeDemoZnode, isCon
   const isSaved = isConfirmed || have.filter(Boolean).length >= 2;
   const nameOf = (node: number): string => servers.find((server) => server.node === node)?.name ?? '';
   const alice = clients[0] === undefined ? null : clientView(ensemble, clients[0].node);
-  const states = servers.map((server, i) => homeServerAt(ensemble, server, have[i] !== true ? 'none' : isSaved ? 'saved' : 'written'));
-  const cuts = blockedDirections(ensemble).flatMap(([a, b]) => (a < b && b < servers.length ? [[nameOf(a), nameOf(b)] as const] : []));
+  const states = servers.map((server, i) =>
+    homeServerAt(ensemble, server, have[i] !== true ? 'none' : isSaved ? 'saved' : 'written'),
+  );
+  const cuts = blockedDirections(ensemble).flatMap(([a, b]) =>
+    a < b && b < servers.length ? [[nameOf(a), nameOf(b)] as const] : [],
+  );
   const isLed = ({ name }: HomeServer): boolean =>
     states.some((other) => other.role === 'leads' && canCommunicate({ servers: states, cuts }, name, other.name));
   return {
     // A follower without a reachable leader is shown as waiting.
-    servers: states.map((server) => (server.role === 'follows' && !isLed(server) ? { ...server, role: 'waits' } : server)),
+    servers: states.map((server) =>
+      server.role === 'follows' && !isLed(server) ? { ...server, role: 'waits' } : server,
+    ),
     cuts,
     caller: alice?.state === 'CONNECTED' ? nameOf(alice.server) : null,
     isConfirmed,
@@ -49,6 +55,7 @@ function hasNote(ensemble: Ensemble, { node }: ServerHandle, { path, text }: Hom
     const records = ctx.disk.records(snapshot.file);
     for (let i = 0; i < records; i++) if (says(ctx.disk.record(snapshot.file, i))) return true;
   }
+
   return logView(ensemble, node).some(
     ({ zxid, synced, record }) => synced && zxid > (snapshot?.zxid ?? -1) && isTxn(record) && says(record.body),
   );

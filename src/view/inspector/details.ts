@@ -43,7 +43,12 @@ export function makeDetails(title: string, about: string, sections: readonly Det
   return { title, about, sections: sections.filter(({ rows }) => rows.length > 0) };
 }
 
-export function detailSection(key: string, title: string, rows: readonly (DetailRow | null)[], isFolded = false): DetailSection {
+export function detailSection(
+  key: string,
+  title: string,
+  rows: readonly (DetailRow | null)[],
+  isFolded = false,
+): DetailSection {
   return { key, title, rows: rows.filter((each) => each !== null), isFolded };
 }
 
@@ -74,7 +79,10 @@ export function rowChanges(before: readonly DetailSection[], after: readonly Det
     const right = detailRowText(each);
     return left === right ? [] : [{ key: each.key, name: each.name, before: left, after: right }];
   });
-  return [...changes, ...[...old.values()].map((each) => ({ key: each.key, name: each.name, before: detailRowText(each), after: '' }))];
+  return [
+    ...changes,
+    ...[...old.values()].map((each) => ({ key: each.key, name: each.name, before: detailRowText(each), after: '' })),
+  ];
 }
 
 function rowsOf(sections: readonly DetailSection[]): DetailRow[] {

@@ -1,14 +1,14 @@
+import type { TraceEvent } from '../../actions/trace-event.ts';
 /** Full description of one event: its input, its effect, its notes and the fields that it changed. */
 import type { Effect, Item } from '../../base/step.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
-import type { TraceEvent } from '../../actions/trace-event.ts';
-import { EVENT_TEXT } from '../../text/narration/events.ts';
 import type { NameLookup } from '../../ensemble/names.ts';
-import type { StatePartChange } from './state-diff.ts';
+import { describeNoteAt } from '../../text/narration/event-lines.ts';
+import { EVENT_TEXT } from '../../text/narration/events.ts';
 import { actorText, effectText, eventRow, isItem, itemTitle, type EventRow } from '../timeline/event-row.ts';
 import { formatFields, formatFieldsInline, type FormattedField } from './field-text.ts';
 import { connectionPeer } from './part-names.ts';
-import { describeNoteAt } from '../../text/narration/event-lines.ts';
+import type { StatePartChange } from './state-diff.ts';
 
 export interface NoteDetails {
   readonly type: string;
@@ -27,13 +27,21 @@ export interface EventDetails extends EventRow {
   readonly changes: readonly StatePartChange[];
 }
 
-export function eventDetails(event: TraceEvent, ensemble: Ensemble, names: NameLookup, changes: readonly StatePartChange[]): EventDetails {
+export function eventDetails(
+  event: TraceEvent,
+  ensemble: Ensemble,
+  names: NameLookup,
+  changes: readonly StatePartChange[],
+): EventDetails {
   const { input, effect } = event;
   return {
     ...eventRow(event, ensemble, names),
     actor: actorText(event, ensemble),
     input: input === null ? null : { title: inputTitle(input, event.node, ensemble, names), detail: itemDetail(input) },
-    effect: effect === null ? null : { title: effectTitle(effect, event.node, ensemble, names), detail: effectDetail(effect) },
+    effect:
+      effect === null
+        ? null
+        : { title: effectTitle(effect, event.node, ensemble, names), detail: effectDetail(effect) },
     cause: event.cause,
     notes: event.notes.map((note) => ({
       type: note.type,

@@ -1,7 +1,7 @@
 /** Formats plain data as short text, for note operands, packets and changed fields. */
 import { zxidText } from '../../base/zxid.ts';
-import { VALUE_TEXT } from '../../text/narration/events.ts';
 import { INSPECTOR_TEXT } from '../../text/inspector.ts';
+import { VALUE_TEXT } from '../../text/narration/events.ts';
 
 const LIST_MAX = 6;
 const DEPTH_MAX = 2;
@@ -66,14 +66,16 @@ export function formatFieldValue(value: unknown, name = '', depth = 0): string {
   if (typeof value === 'boolean') return value ? INSPECTOR_TEXT.yes : INSPECTOR_TEXT.no;
   if (value instanceof Map) return VALUE_TEXT.entries(value.size);
   if (ArrayBuffer.isView(value)) return VALUE_TEXT.bytes(value.byteLength);
+
   const entries = formatListEntries(value, name, depth);
   if (entries !== null) return listText(entries);
   return typeof value === 'object' ? recordText(value, depth) : '';
 }
 
 function numberText(value: number, name: string): string {
-  if (/zxid|lastProposed|lastCommitted|lastQueued|lastAppended/i.test(name) && Number.isSafeInteger(value))
+  if (/zxid|lastProposed|lastCommitted|lastQueued|lastAppended/i.test(name) && Number.isSafeInteger(value)) {
     return value < -1 ? INSPECTOR_TEXT.none : zxidText(value);
+  }
   if (value === Infinity) return VALUE_TEXT.never;
   return value === Number.MIN_SAFE_INTEGER ? INSPECTOR_TEXT.none : String(value);
 }
@@ -81,7 +83,15 @@ function numberText(value: number, name: string): string {
 /** Formats each entry of a list or queue; returns null for any other value. */
 export function formatListEntries(value: unknown, name = '', depth = 0): string[] | null {
   if (Array.isArray(value)) return value.map((entry: unknown) => entryText(entry, name, depth));
-  if (typeof value !== 'object' || value === null || !('items' in value) || !('head' in value) || !Array.isArray(value.items)) return null;
+  if (
+    typeof value !== 'object' ||
+    value === null ||
+    !('items' in value) ||
+    !('head' in value) ||
+    !Array.isArray(value.items)
+  ) {
+    return null;
+  }
   return value.items.slice(Number(value.head)).map((entry: unknown) => entryText(entry, name, depth));
 }
 

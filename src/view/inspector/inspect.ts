@@ -1,34 +1,37 @@
-/** Builds the inspector's content for the selection: an event with its reasons and effects, or the details of an object at the cursor. */
+import type { TraceEvent } from '../../actions/trace-event.ts';
+import { unreachable } from '../../base/assert.ts';
+/**
+ * Builds the inspector's content for the selection: an event with its reasons and effects, or the details of an object
+ * at the cursor.
+ */
 import { utf8OfBytes } from '../../base/bytes.ts';
 import { peek } from '../../base/parts.ts';
 import { compareText } from '../../base/text.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
-import { isServer, findServer } from '../../ensemble/views.ts';
-import { unreachable } from '../../base/assert.ts';
-import type { TraceEvent } from '../../actions/trace-event.ts';
-import type { Znode } from '../../zookeeper/server/tree/znode.ts';
-import { INSPECTOR_TEXT } from '../../text/inspector.ts';
-import { isNarrated } from '../../text/narration/narrate.ts';
 import { makeNameLookup, type NameLookup } from '../../ensemble/names.ts';
-import type { Selection } from './selection.ts';
-import { clientSections, clientDetails, sessionDetails } from './client-details.ts';
-import { diffEnsembleState } from './state-diff.ts';
+import { isServer, findServer } from '../../ensemble/views.ts';
+import { INSPECTOR_TEXT } from '../../text/inspector.ts';
+import { describeNoteAt } from '../../text/narration/event-lines.ts';
+import { isNarrated } from '../../text/narration/narrate.ts';
+import type { Znode } from '../../zookeeper/server/tree/znode.ts';
+import { latestAt } from '../application/history.ts';
+import { causalSteps, walkCauses, type ChainOrigin } from '../causes/causal-chain.ts';
 import type { CausalStep } from '../causes/evidence.ts';
-import type { RunHistory } from '../causes/timeouts.ts';
 import { expiryInEvent, explainExpiry } from '../causes/session-expiry.ts';
+import { explainStaleRead } from '../causes/stale-read.ts';
+import type { RunHistory } from '../causes/timeouts.ts';
 import type { EventLog } from '../record/event-log.ts';
-import { eventDetails, type EventDetails } from './event-details.ts';
+import { namesWithSessionOwners } from '../record/session-owners.ts';
 import { effectText } from '../timeline/event-row.ts';
+import { clientSections, clientDetails, sessionDetails } from './client-details.ts';
+import { rowChanges, type RowChange, type DetailSection, type InspectorDetails } from './details.ts';
+import { eventDetails, type EventDetails } from './event-details.ts';
 import { linkDetails } from './link-details.ts';
 import { messageDetails } from './message-details.ts';
-import { namesWithSessionOwners } from '../record/session-owners.ts';
+import type { Selection } from './selection.ts';
 import { serverSections, serverDetails } from './server-details.ts';
-import { rowChanges, type RowChange, type DetailSection, type InspectorDetails } from './details.ts';
-import { explainStaleRead } from '../causes/stale-read.ts';
-import { causalSteps, walkCauses, type ChainOrigin } from '../causes/causal-chain.ts';
+import { diffEnsembleState } from './state-diff.ts';
 import { zxidDetails } from './zxid-details.ts';
-import { latestAt } from '../application/history.ts';
-import { describeNoteAt } from '../../text/narration/event-lines.ts';
 
 /** Changes that an event made to one server or client, as rows of its details. */
 export interface NodeChange {
@@ -102,7 +105,12 @@ export function inspectEvent({ event, before, after, anomalies, history, ...limi
   const names = namesAt(event.node);
   const changes = diffEnsembleState(before, after);
   const nodes = [...new Set(changes.map(({ node }) => node))].filter((node) => node !== -1);
-  const changed = nodes.map((node) => ({ node, name: names.node(node), rows: nodeChanges(before, after, node, plain) }));
+  const changed = nodes.map((node) => ({
+    node,
+    name: names.node(node),
+    rows: nodeChanges(before, after, node, plain),
+  }));
+
   const viewModel = eventDetails(event, after, names, changes);
   const headline = headlineOf(event, viewModel, names);
   const { evidence } = history;
@@ -135,7 +143,8 @@ function detailsOf(
 ): string[] {
   if (!isRelevant) return [];
   const got = input?.type === 'packet' ? [viewModel.input?.title ?? ''] : [];
-  const did = effect?.type === 'atomic' ? effect.effects.map((each) => effectText(each, after)) : [viewModel.effect?.title ?? ''];
+  const did =
+    effect?.type === 'atomic' ? effect.effects.map((each) => effectText(each, after)) : [viewModel.effect?.title ?? ''];
   return [...new Set([...got, ...notes.map(({ sentence }) => sentence), ...did])].filter((text) => text !== '');
 }
 
@@ -144,11 +153,16 @@ const REDUNDANT_ROW_KEY = 'doing';
 
 function nodeChanges(before: Ensemble, after: Ensemble, node: number, names: NameLookup): RowChange[] {
   const isOfServer = isServer(after, node);
-  const facts = (ensemble: Ensemble): DetailSection[] => (isOfServer ? serverSections : clientSections)(ensemble, node, names);
+  const facts = (ensemble: Ensemble): DetailSection[] =>
+    (isOfServer ? serverSections : clientSections)(ensemble, node, names);
   const rows = rowChanges(facts(before), facts(after))
     .filter(({ key }) => key !== REDUNDANT_ROW_KEY)
     // A proposal leaves the list of pending proposals when it is committed.
-    .map((change) => (change.key.startsWith('proposal ') && change.after === '' ? { ...change, after: INSPECTOR_TEXT.committed } : change));
+    .map((change) =>
+      change.key.startsWith('proposal ') && change.after === ''
+        ? { ...change, after: INSPECTOR_TEXT.committed }
+        : change,
+    );
   return [...rows, ...(isOfServer ? treeChanges(before, after, node) : [])];
 }
 

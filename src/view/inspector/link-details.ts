@@ -26,7 +26,10 @@ export function linkDetails(ensemble: Ensemble, a: number, b: number, names: Nam
     const messages = messageViews(ensemble).filter((message) => message.from === from && message.to === to);
     const shown = messages
       .slice(0, MESSAGES_MAX)
-      .map(({ packet, link, direction: side, n }) => detailValue(packetTitle(packet), { kind: 'message', link, direction: side, n }));
+      .map(({ packet, link, direction: side, n }) =>
+        detailValue(packetTitle(packet), { kind: 'message', link, direction: side, n }),
+      );
+
     const more = messages.length > shown.length ? [detailValue(` ${WORDS.more(messages.length - shown.length)}`)] : [];
     return detailSection(`from-${from}`, `${names.node(from)} → ${names.node(to)}`, [
       detailRow('state', NAMES.state, isBlocked(world, from, to) ? WORDS.cut : WORDS.open),

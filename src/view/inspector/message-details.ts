@@ -1,15 +1,22 @@
 /** The inspector's details for a message in flight. */
 import type { Ensemble } from '../../ensemble/ensemble.ts';
+import type { NameLookup } from '../../ensemble/names.ts';
 import { isServer } from '../../ensemble/views.ts';
 import { INSPECTOR_TEXT as WORDS } from '../../text/inspector.ts';
-import type { NameLookup } from '../../ensemble/names.ts';
-import type { Selection } from './selection.ts';
-import { formatFields } from './field-text.ts';
+import { timeText } from '../../text/time.ts';
 import { packetTitle } from '../stage/messages.ts';
 import { messageViews } from '../stage/network.ts';
-import { detailValue, detailRow, detailSection, makeDetails, type DetailValue, type InspectorDetails } from './details.ts';
+import {
+  detailValue,
+  detailRow,
+  detailSection,
+  makeDetails,
+  type DetailValue,
+  type InspectorDetails,
+} from './details.ts';
+import { formatFields } from './field-text.ts';
+import type { Selection } from './selection.ts';
 import { formatTimeUntil } from './thread-rows.ts';
-import { timeText } from '../../text/time.ts';
 
 const { rows: NAMES, sections: TITLES } = WORDS;
 
@@ -23,6 +30,7 @@ export function messageDetails(
     ({ link, direction, n }) => link === selection.link && direction === selection.direction && n === selection.n,
   );
   if (found === undefined) return null;
+
   const { from, to, port, packet, sentAt, arriveAt, held, cause } = found;
   const end = (node: number): DetailValue[] => [
     detailValue(names.node(node), { kind: isServer(ensemble, node) ? 'server' : 'client', node }),
@@ -35,7 +43,9 @@ export function messageDetails(
       detailRow('from', NAMES.from, end(from)),
       detailRow('to', NAMES.to, end(to)),
       detailRow('port', NAMES.port, port),
-      detailRow('sent', NAMES.sent, [detailValue(timeText(sentAt), cause > 0 ? { kind: 'moment', event: cause } : null)]),
+      detailRow('sent', NAMES.sent, [
+        detailValue(timeText(sentAt), cause > 0 ? { kind: 'moment', event: cause } : null),
+      ]),
       detailRow('arrives', NAMES.arrives, arrives),
     ]),
     detailSection(

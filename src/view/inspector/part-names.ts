@@ -1,11 +1,11 @@
 /** Names each part of the simulation's state and the node that owns it, for the list of an event's changes. */
 import { peek, type Ref } from '../../base/parts.ts';
-import { threadName } from '../../kernel/enabled-events.ts';
+import type { Ensemble } from '../../ensemble/ensemble.ts';
 import type { DiskPart } from '../../kernel/disk-state.ts';
+import { threadName } from '../../kernel/enabled-events.ts';
 import { openLinks } from '../../kernel/network-faults.ts';
 import { LINK, type LinkPart } from '../../kernel/network-state.ts';
 import { THREAD, type ThreadPart } from '../../kernel/thread-state.ts';
-import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { STATE_PART_LABELS } from '../../text/narration/events.ts';
 
 export interface StatePartName {
@@ -27,14 +27,19 @@ export function nameStateParts(ensemble: Ensemble): Map<number, StatePartName> {
     nameMemory(names, index, memory);
     nameFiles(names, ensemble, index, disk);
   }
+
   for (let slot = 0; slot < world.parts.values.length; slot++) {
     if (world.parts.kinds[slot] !== THREAD) continue;
     const { node, id } = peek<ThreadPart>(world.parts, slot);
     names.set(slot, { node, name: STATE_PART_LABELS.thread(threadLabel(ensemble, node, id)) });
   }
+
   for (let slot = 0; slot < world.parts.values.length; slot++) {
-    if (world.parts.kinds[slot] === LINK) names.set(slot, { node: -1, name: linkLabel(ensemble, peek<LinkPart>(world.parts, slot)) });
+    if (world.parts.kinds[slot] === LINK) {
+      names.set(slot, { node: -1, name: linkLabel(ensemble, peek<LinkPart>(world.parts, slot)) });
+    }
   }
+
   return names;
 }
 

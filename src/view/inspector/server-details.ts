@@ -1,20 +1,22 @@
+import { listWrittenSettings } from '../../actions/restart-settings.ts';
 /** The inspector's details for one server. */
 import { peek } from '../../base/parts.ts';
-import { escapeControlChars } from '../../base/text.ts';
 import { sortedKeys } from '../../base/table.ts';
+import { escapeControlChars } from '../../base/text.ts';
 import { noZxid, zxidText, type Zxid } from '../../base/zxid.ts';
 import type { Ensemble, ServerHandle } from '../../ensemble/ensemble.ts';
+import type { NameLookup } from '../../ensemble/names.ts';
+import { specOfServer } from '../../ensemble/server-program.ts';
 import { logView, findServer, serverView } from '../../ensemble/views.ts';
 import { INSPECTOR_TEXT as WORDS } from '../../text/inspector.ts';
-import type { NameLookup } from '../../ensemble/names.ts';
+import { bodyOf } from '../../zookeeper/server/tree/txn-body.ts';
 import type { LearnerHandlerState } from '../../zookeeper/zab/leader-state.ts';
 import type { QuorumConfig } from '../../zookeeper/zab/quorum-config.ts';
-import { bodyOf } from '../../zookeeper/server/tree/txn-body.ts';
 import { isTxn } from '../../zookeeper/zab/txn-log.ts';
+import { sessionOwnerName } from '../record/session-owners.ts';
+import { znodeChangesOf, type ZnodeChange } from '../record/znode-changes.ts';
 import { diskViewModel } from '../stage/disk.ts';
 import { configsKnownToServer, formatConfigVersion } from '../stage/membership.ts';
-import { znodeChangesOf, type ZnodeChange } from '../record/znode-changes.ts';
-import { sessionOwnerName } from '../record/session-owners.ts';
 import {
   joinWithCommas,
   detailValue,
@@ -27,14 +29,13 @@ import {
   type InspectorDetails,
 } from './details.ts';
 import { threadSections } from './thread-rows.ts';
-import { specOfServer } from '../../ensemble/server-program.ts';
-import { listWrittenSettings } from '../../actions/restart-settings.ts';
 
 const { rows: NAMES, sections: TITLES } = WORDS;
 
 export function serverDetails(ensemble: Ensemble, node: number, names: NameLookup): InspectorDetails | null {
   const handle = findServer(ensemble, node);
   if (handle === undefined) return null;
+
   const { power, paused, state } = serverView(ensemble, node);
   const about = power === 'up' ? WORDS.server(state, handle.learnerType === 'OBSERVER') : WORDS.power[power];
   return makeDetails(handle.name, paused ? `${about}, ${WORDS.paused}` : about, [
@@ -80,7 +81,9 @@ function logRows(ensemble: Ensemble, node: number): DetailRow[] {
     .slice(-LOG_ROWS)
     .toReversed()
     .map(({ zxid, synced, record }) => {
-      const change = isTxn(record) ? `${bodyOf(record).type} ${znodeChangesOf(record).map(changeText).join(', ')}`.trim() : record.type;
+      const change = isTxn(record)
+        ? `${bodyOf(record).type} ${znodeChangesOf(record).map(changeText).join(', ')}`.trim()
+        : record.type;
       return detailRow(`log ${zxid}`, zxidText(zxid), synced ? change : `${change}; ${WORDS.notSynced}`);
     });
 }
@@ -99,6 +102,7 @@ function roleRows(ensemble: Ensemble, handle: ServerHandle, names: NameLookup): 
       : state === 'LEADING'
         ? WORDS.leaderStage(peek(parts, handle.refs.leader).stage)
         : WORDS.learnerStage(learner.stage);
+
   const leader = ensemble.servers.find(({ sid }) => sid === learner.leader);
   const follows = state === 'FOLLOWING' || state === 'OBSERVING';
   return [
@@ -123,8 +127,12 @@ function memberRows(ensemble: Ensemble, handle: ServerHandle, names: NameLookup)
     return WORDS.members(names.servers(voters), names.servers(observers));
   };
   return [
-    ...(current.version === 0 ? [] : [detailRow('config', WORDS.config(formatConfigVersion(current.version)), textOf(current))]),
-    ...(next === null ? [] : [detailRow('next-config', WORDS.nextConfig(formatConfigVersion(next.version)), textOf(next))]),
+    ...(current.version === 0
+      ? []
+      : [detailRow('config', WORDS.config(formatConfigVersion(current.version)), textOf(current))]),
+    ...(next === null
+      ? []
+      : [detailRow('next-config', WORDS.nextConfig(formatConfigVersion(next.version)), textOf(next))]),
   ];
 }
 
@@ -132,12 +140,21 @@ function voteRows(ensemble: Ensemble, { node, sid, refs }: ServerHandle, names: 
   const { world } = ensemble;
   const { stage, proposal, recvset, logicalclock } = peek(world.parts, refs.election);
   if (stage === 'idle' || proposal.leader < 0) return [];
+
   const others = recvset.filter((vote) => vote.leader === proposal.leader && vote.sid !== sid);
   const voters = configsKnownToServer(ensemble, { node }).current.verifier.voters.length;
   return [
-    detailRow('vote', NAMES.vote, WORDS.vote(names.server(proposal.leader), proposal.peerEpoch, names.zxid(proposal.zxid))),
+    detailRow(
+      'vote',
+      NAMES.vote,
+      WORDS.vote(names.server(proposal.leader), proposal.peerEpoch, names.zxid(proposal.zxid)),
+    ),
     detailRow('round', NAMES.round, String(logicalclock)),
-    detailRow('agree', NAMES.agree, WORDS.agree(names.servers([sid, ...others.map((vote) => vote.sid)].sort((a, b) => a - b)), voters)),
+    detailRow(
+      'agree',
+      NAMES.agree,
+      WORDS.agree(names.servers([sid, ...others.map((vote) => vote.sid)].sort((a, b) => a - b)), voters),
+    ),
   ];
 }
 
@@ -160,7 +177,9 @@ function dataRows(ensemble: Ensemble, handle: ServerHandle): (DetailRow | null)[
     faults.length === 0 ? null : detailRow('disk', NAMES.disk, faults.join(', ')),
     clock === 100 ? null : detailRow('clock', NAMES.clock, WORDS.clockSpeed(clock)),
     power === 'up'
-      ? detailRow('nodes', NAMES.nodes, [detailValue(String(peek(parts, handle.refs.tree).nodeCount), { kind: 'znode', path: '/' })])
+      ? detailRow('nodes', NAMES.nodes, [
+          detailValue(String(peek(parts, handle.refs.tree).nodeCount), { kind: 'znode', path: '/' }),
+        ])
       : null,
     power === 'up' ? detailRow('sessions', NAMES.sessions, sessionValues(ensemble, handle)) : null,
   ];
@@ -193,7 +212,12 @@ function leaderSections(ensemble: Ensemble, { node, sid, refs }: ServerHandle, n
   ];
 }
 
-function learnerRow(ensemble: Ensemble, leader: number, { key, sid, stage }: Readonly<LearnerHandlerState>, names: NameLookup): DetailRow {
+function learnerRow(
+  ensemble: Ensemble,
+  leader: number,
+  { key, sid, stage }: Readonly<LearnerHandlerState>,
+  names: NameLookup,
+): DetailRow {
   const name = sid === 0 ? WORDS.nobody : names.server(sid);
   const node = ensemble.servers.find((server) => server.sid === sid)?.node ?? -1;
   const isBelief = stage === 'main' && node !== -1 && !isFollowing(ensemble, node, leader);
@@ -216,11 +240,16 @@ function connectionRows(ensemble: Ensemble, { refs }: ServerHandle, names: NameL
     if (connection === null || connection.stage !== 'established') return [];
     const { id, session, outstandingCount } = connection;
     const watches = (data.byConnection.get(String(id))?.size ?? 0) + (child.byConnection.get(String(id))?.size ?? 0);
-    const more = [...(outstandingCount > 0 ? [WORDS.unanswered(outstandingCount)] : []), ...(watches > 0 ? [WORDS.watches(watches)] : [])];
+    const more = [
+      ...(outstandingCount > 0 ? [WORDS.unanswered(outstandingCount)] : []),
+      ...(watches > 0 ? [WORDS.watches(watches)] : []),
+    ];
+
     const value = [
       detailValue(`session ${names.session(session)}`, { kind: 'session', id: session }),
       ...more.map((text) => detailValue(`, ${text}`)),
     ];
+
     return [detailRow(`connection ${id}`, sessionOwnerName(ensemble, session), value)];
   });
 }

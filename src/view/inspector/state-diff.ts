@@ -1,10 +1,13 @@
-/** Lists what one event changed: each part of the simulation's state that was replaced, with its owner and its fields before and after. */
+/**
+ * Lists what one event changed: each part of the simulation's state that was replaced, with its owner and its fields
+ * before and after.
+ */
 import { diffParts, peek } from '../../base/parts.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { LINK, type LinkPart } from '../../kernel/network-state.ts';
 import { STATE_PART_LABELS } from '../../text/narration/events.ts';
-import { nameStateParts } from './part-names.ts';
 import { HIDDEN_FIELDS, formatListEntries, formatFieldValue } from './field-text.ts';
+import { nameStateParts } from './part-names.ts';
 
 export interface FieldChange {
   readonly name: string;
@@ -34,12 +37,16 @@ export function diffEnsembleState(before: Ensemble, after: Ensemble): StatePartC
     const wasThere = kindAt(before, slot) !== null;
     const isThere = kindAt(after, slot) !== null;
     if (!wasThere && !isThere) continue;
-    const owner = now.get(slot) ?? old.get(slot) ?? { node: -1, name: kindAt(after, slot) ?? kindAt(before, slot) ?? 'part' };
+
+    const owner = now.get(slot) ??
+      old.get(slot) ?? { node: -1, name: kindAt(after, slot) ?? kindAt(before, slot) ?? 'part' };
     const how = !wasThere ? 'made' : isThere ? 'changed' : 'ended';
     const changes = how === 'changed' ? fieldChanges(entriesAt(before, slot), entriesAt(after, slot)) : [];
     if (how === 'changed' && changes.length === 0) continue;
+
     found.push({ node: owner.node, part: owner.name, how, changes });
   }
+
   return found.sort((a, b) => a.node - b.node || (a.part < b.part ? -1 : a.part > b.part ? 1 : 0));
 }
 
@@ -65,8 +72,11 @@ function fieldChange(name: string, before: unknown, after: unknown): FieldChange
   if (left !== null && right !== null) {
     const gone = multisetDifference(left, right);
     const come = multisetDifference(right, left);
-    return gone.length + come.length === 0 ? null : { name, isList: true, before: gone.join(', '), after: come.join(', ') };
+    return gone.length + come.length === 0
+      ? null
+      : { name, isList: true, before: gone.join(', '), after: come.join(', ') };
   }
+
   const was = before === undefined ? '' : formatFieldValue(before, name);
   const is = after === undefined ? '' : formatFieldValue(after, name);
   return was === is ? null : { name, isList: false, before: was, after: is };
@@ -84,12 +94,17 @@ function multisetDifference(list: readonly string[], other: readonly string[]): 
 
 type Entries = ReadonlyMap<string, unknown>;
 
-/** Returns the fields of a record or the entries of a table. For a connection, returns its state and the packets in flight in each direction. */
+/**
+ * Returns the fields of a record or the entries of a table. For a connection, returns its state and the packets in
+ * flight in each direction.
+ */
 function entriesAt({ world }: Ensemble, slot: number): Entries {
   if (world.parts.kinds[slot] === LINK) return linkEntries(world, peek<LinkPart>(world.parts, slot));
   const value = world.parts.values[slot];
   if (value instanceof Map) return new Map([...value].map(([key, entry]: [unknown, unknown]) => [String(key), entry]));
-  return typeof value === 'object' && value !== null ? new Map<string, unknown>(Object.entries(value)) : new Map<string, unknown>();
+  return typeof value === 'object' && value !== null
+    ? new Map<string, unknown>(Object.entries(value))
+    : new Map<string, unknown>();
 }
 
 function linkEntries(world: Ensemble['world'], { state, answer, ends, flows }: Readonly<LinkPart>): Entries {

@@ -3,16 +3,16 @@ import { lengthOf } from '../../base/deque.ts';
 import { peek } from '../../base/parts.ts';
 import type { Block } from '../../base/step.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
+import type { NameLookup } from '../../ensemble/names.ts';
 import { worldTimeOf } from '../../kernel/clock.ts';
 import { nodeOf } from '../../kernel/node-index.ts';
 import { stalledUntil } from '../../kernel/schedule.ts';
 import type { ThreadPart } from '../../kernel/thread-state.ts';
 import { INSPECTOR_TEXT as WORDS } from '../../text/inspector.ts';
-import type { NameLookup } from '../../ensemble/names.ts';
-import { effectText, itemTitle } from '../timeline/event-row.ts';
-import { connectionPeer, threadLabel } from './part-names.ts';
-import { detailRow, detailSection, type DetailRow, type DetailSection } from './details.ts';
 import { timeSpanText } from '../../text/time.ts';
+import { effectText, itemTitle } from '../timeline/event-row.ts';
+import { detailRow, detailSection, type DetailRow, type DetailSection } from './details.ts';
+import { connectionPeer, threadLabel } from './part-names.ts';
 
 /** Returns three sections: threads with work, timers, and idle threads. */
 export function threadSections(ensemble: Ensemble, node: number, names: NameLookup): DetailSection[] {
@@ -31,6 +31,7 @@ export function threadSections(ensemble: Ensemble, node: number, names: NameLook
     const at = thread.todo.length > 0 ? Infinity : worldTimeOf(clock, thread.waitsUntil);
     if (at !== Infinity) timers.push({ at, row: detailRow(`timer ${name}`, name, formatTimeUntil(at - world.now)) });
   }
+
   timers.sort((a, b) => a.at - b.at);
   const { sections } = WORDS;
   return [

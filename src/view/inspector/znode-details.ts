@@ -1,4 +1,7 @@
-/** Everything about one znode: each version's value, and its Stat, ACL, owner, watchers, and children on the servers that are up. */
+/**
+ * Everything about one znode: each version's value, and its Stat, ACL, owner, watchers, and children on the servers
+ * that are up.
+ */
 import { formatCount } from '../../base/english.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { INSPECTOR_TEXT as WORDS } from '../../text/inspector.ts';
@@ -53,6 +56,7 @@ export function znodeDetails(overlay: Overlay, path: string, isWhole: boolean): 
     const znode = nodeAt(ensemble.world.parts, refs, path);
     return znode === null ? [] : [{ node, name, znode }];
   });
+
   const first = variants.findIndex(({ znode }) => znode !== null);
 
   const rows = [
@@ -61,6 +65,7 @@ export function znodeDetails(overlay: Overlay, path: string, isWhole: boolean): 
     detailRow('watchers', NAMES.watchers, watcherValues(overlay, path)),
     ...rowsByServer('children', copies, (znode) => childValues(path, znode)),
   ];
+
   return {
     servers,
     facts: collectZnodeFacts(overlay, path),
@@ -73,15 +78,22 @@ export function znodeDetails(overlay: Overlay, path: string, isWhole: boolean): 
   };
 }
 
-const namesOf = (copies: readonly Copy[]): string[] => copies.toSorted((a, b) => a.node - b.node).map(({ name }) => name);
+const namesOf = (copies: readonly Copy[]): string[] =>
+  copies.toSorted((a, b) => a.node - b.node).map(({ name }) => name);
 
 function showValue({ formatted, fields, isBinary }: ZnodeValue, isWhole: boolean, isFirst: boolean): ShownValue {
   const isLong = (text: readonly ValuePiece[]): boolean => !isWhole && textOfPieces(text).length > LONG_VALUE.length;
   const differing = fields ?? (isFirst ? formatted : differingLines(formatted));
   const lines = isWhole || (isFirst && !isLong(formatted)) ? formatted : differing;
   const context = fields === null ? LONG_VALUE.context : LONG_VALUE.length;
-  const pieces = isLong(lines) ? excerpt(lines, context, fields === null ? LONG_VALUE.excerpt : 2 * LONG_VALUE.excerpt) : lines;
-  return { pieces: escapePieces(pieces, '\n\t'), isBinary, isShortened: textOfPieces(pieces) !== textOfPieces(formatted) };
+  const pieces = isLong(lines)
+    ? excerpt(lines, context, fields === null ? LONG_VALUE.excerpt : 2 * LONG_VALUE.excerpt)
+    : lines;
+  return {
+    pieces: escapePieces(pieces, '\n\t'),
+    isBinary,
+    isShortened: textOfPieces(pieces) !== textOfPieces(formatted),
+  };
 }
 
 function differingLines(pieces: readonly ValuePiece[]): readonly ValuePiece[] {
@@ -109,15 +121,23 @@ function rowsByServer(
 
 function lifetimeValues(ensemble: Ensemble, znode: Znode): DetailValue[] {
   const { ephemeralOwner: id } = znode;
-  if (isEphemeral(znode)) return [detailValue(WORDS.ephemeral), detailValue(sessionOwnerName(ensemble, id), { kind: 'session', id })];
+  if (isEphemeral(znode)) {
+    return [detailValue(WORDS.ephemeral), detailValue(sessionOwnerName(ensemble, id), { kind: 'session', id })];
+  }
+
   const lifetime = znodeLifetime(id);
   if (lifetime === null) return [detailValue(WORDS.persistent)];
   return [detailValue(lifetime === 'container' ? WORDS.container : WORDS.ttl(lifetime))];
 }
 
 function childValues(path: string, { children }: Znode): DetailValue[] {
-  const shown = firstNames(children, CHILDREN_MAX).map((name) => detailValue(name, { kind: 'znode', path: childPath(path, name) }));
-  return [...joinWithCommas(shown), ...(children.length > CHILDREN_MAX ? [detailValue(`, … (${formatCount(children.length)})`)] : [])];
+  const shown = firstNames(children, CHILDREN_MAX).map((name) =>
+    detailValue(name, { kind: 'znode', path: childPath(path, name) }),
+  );
+  return [
+    ...joinWithCommas(shown),
+    ...(children.length > CHILDREN_MAX ? [detailValue(`, … (${formatCount(children.length)})`)] : []),
+  ];
 }
 
 function watcherValues({ ensemble, shown }: Overlay, path: string): DetailValue[] {

@@ -21,21 +21,34 @@ const CHANGES_MAX = 20;
 export function zxidDetails(ensemble: Ensemble, text: string, eventLog: EventLog): InspectorDetails | null {
   const zxid = parseZxid(text);
   if (zxid === null) return null;
+
   const { events } = ensemble.world;
   const committed = committedUpTo(eventLog, events);
   const copies = currentServers(ensemble).map(({ node, name }) => {
     const entry = logView(ensemble, node).find((each) => each.zxid === zxid);
     const { power, lastProcessedZxid } = serverView(ensemble, node);
     const event = eventThatLogged(eventLog.logs, node, zxid, events);
-    if (entry !== undefined && isSuperseded(readServerLog(ensemble, node, []), zxid, committed))
+    if (entry !== undefined && isSuperseded(readServerLog(ensemble, node, []), zxid, committed)) {
       return { name, entry, event, state: STORED.obsolete };
+    }
+
     const isApplied = entry !== undefined && power === 'up' && lastProcessedZxid >= zxid;
-    const held = entry === undefined ? (event > 0 ? STORED.removed : STORED.absent) : entry.synced ? STORED.fsynced : STORED.logged;
+    const held =
+      entry === undefined
+        ? event > 0
+          ? STORED.removed
+          : STORED.absent
+        : entry.synced
+          ? STORED.fsynced
+          : STORED.logged;
+
     return { name, entry, event, state: isApplied ? `${held}, ${STORED.applied}` : held };
   });
+
   const logged = copies.flatMap(({ entry }) => (entry !== undefined && isTxn(entry.record) ? [entry.record] : []))[0];
   const txn = logged ?? eventLog.logs.losses.find((loss) => loss.txn.zxid === zxid && loss.event <= events)?.txn;
   if (txn === undefined && copies.every(({ event }) => event === 0)) return null;
+
   const changes = txn === undefined ? [] : znodeChangesOf(txn).slice(0, CHANGES_MAX);
   return makeDetails(zxidText(zxid), isCommitted(committed, zxid) ? WORDS.committed : WORDS.notCommitted, [
     detailSection('txn', TITLES.txn, [

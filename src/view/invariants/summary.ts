@@ -1,4 +1,7 @@
-/** Summarizes all invariants as one status indicator. This module imports no text, so it can load without the invariants panel. */
+/**
+ * Summarizes all invariants as one status indicator. This module imports no text, so it can load without the invariants
+ * panel.
+ */
 import type { PropertyReport } from '../../properties/checker.ts';
 import { leadingViolation } from '../../properties/violation-order.ts';
 
@@ -20,10 +23,12 @@ export function summarizeInvariants(reports: readonly PropertyReport[], reported
     if (status === 'held') held += 1;
     if (status === 'violated') violated += 1;
   }
+
   const leading = leadingViolation(
     reports.flatMap(({ violation }) => violation ?? []),
     reported,
   );
+
   const first = leading && { id: leading.property, event: leading.event };
   return { light: violated > 0 ? 'violated' : held > 0 ? 'held' : 'dark', held, violated, first };
 }

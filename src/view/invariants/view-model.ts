@@ -1,12 +1,12 @@
+import type { NameLookup } from '../../ensemble/names.ts';
+import { describeViolation, PROPERTIES_BY_ID } from '../../properties/catalog.ts';
 /** The view model of the invariants panel at one moment, with the overall status. */
 import type { PropertyReport } from '../../properties/checker.ts';
-import { describeViolation, PROPERTIES_BY_ID } from '../../properties/catalog.ts';
 import { propertyTitle } from '../../properties/names.ts';
-import type { NameLookup } from '../../ensemble/names.ts';
-import { summarizeInvariants, type InvariantSummary } from './summary.ts';
-import type { EventLog } from '../record/event-log.ts';
 import { networkAnomaliesUpTo } from '../causes/causal-chain.ts';
 import type { CausalStep } from '../causes/evidence.ts';
+import type { EventLog } from '../record/event-log.ts';
+import { summarizeInvariants, type InvariantSummary } from './summary.ts';
 
 export interface PropertyViewModel {
   readonly id: string;
@@ -50,8 +50,15 @@ export function propertiesViewModel(
     exercisedBy: PROPERTIES_BY_ID[id].exercisedBy,
     status,
     reason: reason === undefined ? '' : capitalized(`${reason}.`),
-    violation: violation === null ? null : { event: violation.event, at: violation.at, text: describeViolation(violation, names) },
+    violation:
+      violation === null
+        ? null
+        : { event: violation.event, at: violation.at, text: describeViolation(violation, names) },
   }));
   const light = summarizeInvariants(reports, reported);
-  return { ...light, anomalies: light.first === null ? [] : networkAnomaliesUpTo(eventLog, light.first.event, names), properties };
+  return {
+    ...light,
+    anomalies: light.first === null ? [] : networkAnomaliesUpTo(eventLog, light.first.event, names),
+    properties,
+  };
 }

@@ -1,6 +1,6 @@
 /**
- * The applications' picture of a lesson's clients. A lesson's clock barely moves, so marks can't fade with time. They come with their
- * events instead, and each step keeps its own.
+ * The applications' picture of a lesson's clients. A lesson's clock barely moves, so marks can't fade with time. They
+ * come with their events instead, and each step keeps its own.
  */
 import { hasPrograms, latestAt } from '../application/history.ts';
 import { listCalls } from '../application/picture/calls.ts';
@@ -70,7 +70,9 @@ export function lessonPicture(moment: PictureMoment): LessonPicture {
 
 /** Returns the arrow of the client's last write or watch event. Its reads are among its replies. */
 function latestArrow(highlights: readonly LessonHighlight[], node: number): ProcessTie[] {
-  const exchanges = highlights.flatMap((each) => (each.node === node ? (describeExchange(each.note, each.event, each.at) ?? []) : []));
+  const exchanges = highlights.flatMap((each) =>
+    each.node === node ? (describeExchange(each.note, each.event, each.at) ?? []) : [],
+  );
   const exchange = exchanges.findLast((each) => each.verb === 'notify' || isWrite(each)) ?? null;
   return stepTies({ node, exchange, outdated: null });
 }

@@ -3,11 +3,11 @@ import { zxidHex, zxidText } from '../../base/zxid.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { serverContextOf } from '../../ensemble/views.ts';
 import { isSnapshotRecord } from '../../zookeeper/server/tree/fuzzy-snapshot.ts';
-import { temporaryOf } from '../../zookeeper/zab/epoch-file.ts';
 import { bodyOf } from '../../zookeeper/server/tree/txn-body.ts';
-import type { LogTail } from '../stage/log-tail.ts';
+import { temporaryOf } from '../../zookeeper/zab/epoch-file.ts';
 import { filterHighlights, type LessonHighlight } from '../record/highlights.ts';
 import { isUserNode, znodeDataText } from '../record/znode-changes.ts';
+import type { LogTail } from '../stage/log-tail.ts';
 
 export interface CopiedZnode {
   readonly path: string;
@@ -41,14 +41,18 @@ export function latestSnapshot(
 ): LessonSnapshot | null {
   const begun = filterHighlights(highlights, 'snapshot-begun', node).at(-1);
   if (begun === undefined) return null;
+
   const later = highlights.filter(({ event }) => event >= begun.event);
   const [done] = filterHighlights(later, 'snapshot-done', node);
   if (done === undefined && filterHighlights(later, 'node-down', node).length > 0) return null;
+
   const began = begun.note.zxid;
   const bounds = {
     began,
-    ended: done && (filterHighlights(later, 'committed').findLast(({ event }) => event < done.event)?.note.zxid ?? began),
+    ended:
+      done && (filterHighlights(later, 'committed').findLast(({ event }) => event < done.event)?.note.zxid ?? began),
   };
+
   const restart = filterHighlights(later, 'recovered', node).at(-1)?.note;
   const log = records
     .filter(({ txn }) => txn.zxid >= began)
@@ -61,18 +65,26 @@ export function latestSnapshot(
         marks: (['began', 'ended'] as const).filter((mark) => bounds[mark] === txn.zxid),
       };
     });
-  return { isDone: done !== undefined, copied: readCopiedZnodes(ensemble, node, `snapshot.${zxidHex((done ?? begun).note.zxid)}`), log };
+
+  return {
+    isDone: done !== undefined,
+    copied: readCopiedZnodes(ensemble, node, `snapshot.${zxidHex((done ?? begun).note.zxid)}`),
+    log,
+  };
 }
 
 function readCopiedZnodes(ensemble: Ensemble, node: number, name: string): CopiedZnode[] {
   const { disk } = serverContextOf(ensemble, node);
   const file = [temporaryOf(name), name].find((each) => disk.exists(each));
   if (file === undefined) return [];
+
   const copied: CopiedZnode[] = [];
   for (let i = Math.max(0, disk.records(file) - RECORDS_MAX); i < disk.records(file); i++) {
     const record = disk.record(file, i);
-    if (record !== null && isSnapshotRecord(record) && record.type === 'snapshot-node' && isUserNode(record.path))
+    if (record !== null && isSnapshotRecord(record) && record.type === 'snapshot-node' && isUserNode(record.path)) {
       copied.push({ path: record.path, value: znodeDataText(record.data) });
+    }
   }
+
   return copied;
 }

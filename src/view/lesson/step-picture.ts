@@ -1,4 +1,7 @@
-/** Narrows a lesson's picture to one step: its own marks and replies, and nothing that gives its answer away. It runs in the page. */
+/**
+ * Narrows a lesson's picture to one step: its own marks and replies, and nothing that gives its answer away. It runs in
+ * the page.
+ */
 import type { ApplicationCard } from '../application/picture/cards.ts';
 import { sequenceOf } from '../application/picture/sequence.ts';
 import type { Tie } from '../application/picture/ties.ts';
@@ -14,20 +17,36 @@ export interface StepScope {
   readonly recallsFrom: number;
   readonly pointed: readonly string[];
   readonly hasTree: boolean;
-  readonly withheld: readonly ('watches' | 'sessions' | 'versions' | 'replies' | 'stale' | 'quorum' | 'panes' | 'countdowns')[];
+  readonly withheld: readonly (
+    | 'watches'
+    | 'sessions'
+    | 'versions'
+    | 'replies'
+    | 'stale'
+    | 'quorum'
+    | 'panes'
+    | 'countdowns'
+  )[];
 }
 
 const RECALLED_MAX = 2;
 /** A longer old value would crowd out the new one. */
 const VALUES_LENGTH_MAX = 14;
 
-export function stepPicture(picture: LessonPicture, clients: readonly LessonClient[], scope: StepScope): ApplicationStage {
+export function stepPicture(
+  picture: LessonPicture,
+  clients: readonly LessonClient[],
+  scope: StepScope,
+): ApplicationStage {
   const { application, changes } = picture;
   const cards = application.cards.map((card) => narrowCard(card, application.ties, scope));
   if (!scope.hasTree) return { ...application, cards, znodes: [], ties: [] };
 
   const changed = changes.flatMap(({ path, event }) => (event > scope.start ? path : []));
-  const newlyWatched = clients.flatMap(({ news }) => news).flatMap(({ event, watched }) => (event > scope.start ? (watched ?? []) : []));
+  const newlyWatched = clients
+    .flatMap(({ news }) => news)
+    .flatMap(({ event, watched }) => (event > scope.start ? (watched ?? []) : []));
+
   // A sequential znode never comes back, so an earlier step's watch on one that's gone would only distract.
   const bygone = changes
     .flatMap(({ path, version }) => (version === null && sequenceOf(path) !== null ? path : []))
@@ -40,14 +59,22 @@ export function stepPicture(picture: LessonPicture, clients: readonly LessonClie
   return { ...application, cards, znodes, ties };
 }
 
-/** Returns the client's replies in this step, or else what it last found out. An old success could pass for the step's answer. */
-export function stepReplies({ name, news }: LessonClient, { start, recallsFrom, pointed, withheld }: StepScope): ClientUpdate[] {
+/**
+ * Returns the client's replies in this step, or else what it last found out. An old success could pass for the step's
+ * answer.
+ */
+export function stepReplies(
+  { name, news }: LessonClient,
+  { start, recallsFrom, pointed, withheld }: StepScope,
+): ClientUpdate[] {
   const allowed = news.filter(({ watched }) => watched === undefined || !withheld.includes('watches'));
   const own = allowed.filter(({ event }) => event > start);
   if (own.length > RECALLED_MAX || !pointed.includes(name) || withheld.includes('replies')) return own;
 
   const earlier = allowed.filter(({ event, kind }) => event <= start && kind !== 'rewatch');
-  const findings = earlier.slice(earlier.findLastIndex(({ kind, watched }) => kind === 'ok' && watched === undefined) + 1);
+  const findings = earlier.slice(
+    earlier.findLastIndex(({ kind, watched }) => kind === 'ok' && watched === undefined) + 1,
+  );
   if (own.length === 0) return findings.filter(({ event }) => event > recallsFrom).slice(-RECALLED_MAX);
 
   // A retry makes sense only below the request whose reply was lost.
@@ -59,13 +86,17 @@ function narrowCard(card: ApplicationCard, ties: readonly Tie[], { hasTree, with
   if (withheld.includes('countdowns')) return { ...card, countdown: null };
   if (hasTree) return card;
 
-  const silent = ties.filter((tie) => tie.kind === 'owns').find((tie) => tie.card === card.key && tie.session === 'silent');
+  const silent = ties
+    .filter((tie) => tie.kind === 'owns')
+    .find((tie) => tie.card === card.key && tie.session === 'silent');
   return { ...card, countdown: silent?.countdown ?? card.countdown };
 }
 
 function repeatsOwnership(tie: Tie, ties: readonly Tie[]): boolean {
   if (tie.kind !== 'step' || tie.exchange.verb !== 'create' || tie.exchange.error !== 'OK') return false;
-  return ties.some(({ kind, card, rows }) => kind === 'owns' && card === tie.card && tie.rows.every((row) => rows.includes(row)));
+  return ties.some(
+    ({ kind, card, rows }) => kind === 'owns' && card === tie.card && tie.rows.every((row) => rows.includes(row)),
+  );
 }
 
 function narrowTie(tie: Tie, bygone: readonly string[], { start, withheld }: StepScope): Tie | null {

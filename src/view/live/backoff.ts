@@ -18,7 +18,8 @@ export function listBackoffs(ensemble: Ensemble): AwaitedRetransmission[] {
   const { world } = ensemble;
   const isRunningServer = (node: number): boolean => isServer(ensemble, node) && isRunning(world, node);
   return listAwaitedRetransmissions(world).filter(
-    ({ from, to, isAfterCut }) => isAfterCut && isRunningServer(from) && isRunningServer(to) && canRoundTrip(world, from, to),
+    ({ from, to, isAfterCut }) =>
+      isAfterCut && isRunningServer(from) && isRunningServer(to) && canRoundTrip(world, from, to),
   );
 }
 
@@ -35,8 +36,12 @@ export function findBackoff(
   const isHeldUp = (node: number): boolean =>
     quorum?.members.some((member) => member.node === node) !== true ||
     countdowns.some((each) => each.kind === 'follower' && each.node === node);
-  const waiting = currentServers(ensemble).filter(({ node }) => waits.some((wait) => isWaitOf(wait, node)) && isHeldUp(node));
+  const waiting = currentServers(ensemble).filter(
+    ({ node }) => waits.some((wait) => isWaitOf(wait, node)) && isHeldUp(node),
+  );
 
   const last = waits.findLast((wait) => waiting.some(({ node }) => isWaitOf(wait, node)));
-  return last === undefined ? null : { names: waiting.map(({ name }) => name), endsAt: last.at, lengthUs: last.at - repairedAt };
+  return last === undefined
+    ? null
+    : { names: waiting.map(({ name }) => name), endsAt: last.at, lengthUs: last.at - repairedAt };
 }

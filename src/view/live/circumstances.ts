@@ -1,4 +1,7 @@
-/** What a result's own faults don't tell: what was broken already, which servers can't vote, and which went down by themselves. */
+/**
+ * What a result's own faults don't tell: what was broken already, which servers can't vote, and which went down by
+ * themselves.
+ */
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { isRunning } from '../../ensemble/health.ts';
 import { currentServers } from '../../ensemble/views.ts';
@@ -20,13 +23,17 @@ export interface EarlierFault {
 export function listEarlierFaults({ faultSnapshots, live }: EventLog, id: number): EarlierFault[] {
   const [before, after] = [id - 1, id].map((event) => faultSnapshots[countUpToEvent(faultSnapshots, event) - 1]);
   const actions = entriesUpTo(live.faults.actions, id - 1);
+
   // A partition that grows is recorded as a new fault, but its cuts keep their events.
   const remaining = new Set([...(after?.active ?? []), ...(after?.obstacles ?? [])].map(({ event }) => event));
   const active = (before?.active ?? []).filter(({ event, isSlight }) => !isSlight && remaining.has(event));
   const destroyed = actions.flatMap(({ verb, targets }) => (verb === 'remove' ? targets : []));
   return [
     ...destroyed.map((target) => ({ kind: 'destroyed' as const, target })),
-    ...active.map(({ kind, subject, isIsolation }) => ({ kind: isIsolation === true ? 'isolated' : kind, target: subject })),
+    ...active.map(({ kind, subject, isIsolation }) => ({
+      kind: isIsolation === true ? 'isolated' : kind,
+      target: subject,
+    })),
   ];
 }
 
@@ -34,13 +41,18 @@ export function listEarlierFaults({ faultSnapshots, live }: EventLog, id: number
 const PERMANENT_VERBS: readonly FaultAction['verb'][] = ['remove', 'reconfig', 'wipe', 'tear-tail', 'upgrade'];
 
 /** A result's own faults, and the earlier ones that may still have had an effect. Only a replay tells which of them did. */
-export function listSuspectedFaults({ faultSnapshots, live }: EventLog, { faults: [first], event: last }: FaultResult): FaultAction[] {
+export function listSuspectedFaults(
+  { faultSnapshots, live }: EventLog,
+  { faults: [first], event: last }: FaultResult,
+): FaultAction[] {
   const active = new Set(faultSnapshots[countUpToEvent(faultSnapshots, first.event - 1) - 1]?.onsets.values());
   const faults = live.faults.actions.filter(({ isRepair, event }) => !isRepair && event <= last);
   return faults.filter((fault, i) => {
     const next = faults[i + 1];
     const preparesWipe = next?.verb === 'wipe' && isSameClick(fault, next);
-    return fault.event >= first.event || active.has(fault.event) || PERMANENT_VERBS.includes(fault.verb) || preparesWipe;
+    return (
+      fault.event >= first.event || active.has(fault.event) || PERMANENT_VERBS.includes(fault.verb) || preparesWipe
+    );
   });
 }
 

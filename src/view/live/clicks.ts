@@ -4,12 +4,18 @@ import type { FaultAction } from './fault-actions.ts';
 /** The lines of one menu item enter a playing run within this time. */
 export const ONE_CLICK_US = 250_000;
 
-/** Leaves out the repairs. The menus restart or wipe a server by killing it first, so such a kill takes the name of what was chosen. */
+/**
+ * Leaves out the repairs. The menus restart or wipe a server by killing it first, so such a kill takes the name of what
+ * was chosen.
+ */
 export function chosenFaults(actions: readonly FaultAction[]): FaultAction[] {
   return actions.flatMap((each, i): FaultAction[] => {
     if (each.isRepair) return [];
     const next = actions[i + 1];
-    if (each.verb !== 'kill' || next?.targets.join() !== each.targets.join() || next.at - each.at > ONE_CLICK_US) return [each];
+    if (each.verb !== 'kill' || next?.targets.join() !== each.targets.join() || next.at - each.at > ONE_CLICK_US) {
+      return [each];
+    }
+
     if (next.verb === 'wipe') return [{ ...each, verb: 'wipe' }];
     return [next.verb === 'start' ? { ...each, verb: 'restart' } : each];
   });

@@ -1,6 +1,6 @@
 /**
- * Paces the way to a step by its messages instead of by virtual time, so that each flight can be followed however short it is. Next and Play
- * share it. It imports only types, because the page loads it without the simulator.
+ * Paces the way to a step by its messages instead of by virtual time, so that each flight can be followed however short
+ * it is. Next and Play share it. It imports only types, because the page loads it without the simulator.
  */
 import type { Step } from './steps.ts';
 
@@ -38,7 +38,10 @@ export interface Course {
 /** Real time for one whole flight, and the most for a course. */
 export const FLIGHT_MS = 800;
 export const COURSE_MAX_MS = 2400;
-/** A wait without messages runs this much faster than real time, and takes one flight at most. That's enough to see a timeout run out. */
+/**
+ * A wait without messages runs this much faster than real time, and takes one flight at most. That's enough to see a
+ * timeout run out.
+ */
 const WAIT_FACTOR = 5;
 
 /** In each leg, the shortest flight sets the pace. */
@@ -47,11 +50,16 @@ export function divideIntoLegs(flights: readonly Flight[], start: number, end: n
   const times = [...new Set([start, ...inner, end])].sort((a, b) => a - b);
   const legs = times.slice(1).map((to, i) => {
     const from = times[i] ?? start;
-    const shortestUs = Math.min(...flights.filter((each) => each.from <= from && to <= each.to).map((each) => each.to - each.from));
+    const shortestUs = Math.min(
+      ...flights.filter((each) => each.from <= from && to <= each.to).map((each) => each.to - each.from),
+    );
     const hasMessages = shortestUs < Infinity;
-    const ms = hasMessages ? (FLIGHT_MS * (to - from)) / shortestUs : Math.min(FLIGHT_MS, (to - from) / 1000 / WAIT_FACTOR);
+    const ms = hasMessages
+      ? (FLIGHT_MS * (to - from)) / shortestUs
+      : Math.min(FLIGHT_MS, (to - from) / 1000 / WAIT_FACTOR);
     return { from, to, ms, hasMessages };
   });
+
   const scale = Math.min(1, COURSE_MAX_MS / legs.reduce((sum, { ms }) => sum + ms, 0));
   return legs.map((leg) => ({ ...leg, ms: leg.ms * scale }));
 }

@@ -1,4 +1,7 @@
-/** Finds the time in which no write was possible. A stall can be shorter, because it begins only when some client happens to write. */
+/**
+ * Finds the time in which no write was possible. A stall can be shorter, because it begins only when some client
+ * happens to write.
+ */
 import type { RoleChange } from '../facts/processes.ts';
 import { countUpToEvent } from '../record/binary-search.ts';
 import type { EventLog } from '../record/event-log.ts';
@@ -8,8 +11,9 @@ import { waitingRequests, type Stall } from './requests.ts';
 export type Downtime = Pick<Stall, 'from' | 'to'>;
 
 /**
- * Returns the time from the loss of the working quorum until the first client is back; null if the actions didn't cost that quorum, or if the
- * stall belongs to another outage. `winner` is the first leader that has been established since the first action.
+ * Returns the time from the loss of the working quorum until the first client is back; null if the actions didn't cost
+ * that quorum, or if the stall belongs to another outage. `winner` is the first leader that has been established since
+ * the first action.
  */
 export function findDowntime(
   eventLog: EventLog,
@@ -39,7 +43,10 @@ export function findDowntime(
   return { from: Math.min(from, stalledAt), to: findFirstReturn(eventLog, winner) };
 }
 
-/** Returns the downtime that a stall's card will report, or its part so far; null if there's none, or if the card is already there at event `id`. */
+/**
+ * Returns the downtime that a stall's card will report, or its part so far; null if there's none, or if the card is
+ * already there at event `id`.
+ */
 export function predictDowntime(eventLog: EventLog, stall: Stall, id: number): Downtime | null {
   const { actions, results } = eventLog.live.faults;
   const card = results[countUpToEvent(results, id) - 1];
@@ -51,7 +58,9 @@ export function predictDowntime(eventLog: EventLog, stall: Stall, id: number): D
   if (onset === undefined) return null;
 
   const pending = recent.slice(recent.indexOf(onset));
-  const winners = eventLog.processes.servers.filter(({ role, event }) => role === 'leader' && event >= onset.event && event <= id);
+  const winners = eventLog.processes.servers.filter(
+    ({ role, event }) => role === 'leader' && event >= onset.event && event <= id,
+  );
   if (winners.length > 1) return null;
 
   const downtime = findDowntime(eventLog, pending, winners[0], stall);
@@ -68,7 +77,10 @@ export function listConnections({ entries }: EventLog, since: number): EventLog[
     .filter(({ notes }) => notes.some((note) => note.type === 'client-state' && note.why === 'established'));
 }
 
-/** Returns since when the actions have cost the working quorum; Infinity if it's there at `time`. A repair counts once TCP's backoff is over. */
+/**
+ * Returns since when the actions have cost the working quorum; Infinity if it's there at `time`. A repair counts once
+ * TCP's backoff is over.
+ */
 function findQuorumLoss(actions: readonly FaultAction[], time: number): number {
   const lastWorking = actions.findLastIndex(({ at, hasQuorum, backoffUs = 0 }) => hasQuorum && at + backoffUs <= time);
   return actions.slice(lastWorking + 1).find(({ at, hasQuorum }) => !hasQuorum && at <= time)?.at ?? Infinity;
@@ -90,7 +102,9 @@ function findFirstReturn(eventLog: EventLog, winner: RoleChange): number {
   const start = processes.all.findLast(({ node, event }) => node === connection.node && event < connection.event);
   if (start === undefined || start.event > winner.event) return winner.at;
 
-  const wasWaiting = waitingRequests(live.requests, connection.event).some(({ node, isWrite }) => isWrite && node === connection.node);
+  const wasWaiting = waitingRequests(live.requests, connection.event).some(
+    ({ node, isWrite }) => isWrite && node === connection.node,
+  );
   const answer = live.requests.stalls.find(({ event, hasResumed }) => event > connection.event && hasResumed);
   return wasWaiting && answer !== undefined && answer.from <= connection.at ? answer.to : connection.at;
 }

@@ -1,4 +1,7 @@
-/** The steps of an election, from the loss of a leader to the next one's epoch. Each is placed where the stage shows what its caption says. */
+/**
+ * The steps of an election, from the loss of a leader to the next one's epoch. Each is placed where the stage shows
+ * what its caption says.
+ */
 import type { EventNote } from '../../actions/note.ts';
 import { peek } from '../../base/parts.ts';
 import { epochOf } from '../../base/zxid.ts';
@@ -48,15 +51,26 @@ export function electionStep(
   if (!ELECTION_NOTES.has(note.type)) return null;
   const server = findServer(ensemble, ensemble.world.record.node);
   if (server === undefined) return null;
+
   const last = findOpenStep(steps);
   if (last === undefined) return firstStep(steps, ensemble, server, note, isChaosOn);
+
   const { facts, index } = last;
   const isDragging = steps.filter((step) => step.sequence.first === last.sequence.first).length >= STEPS_MAX;
   const sequence = isDragging ? { ...last.sequence, isBrief: true } : last.sequence;
-  if (note.type === 'election-started' && index === INDEXES.departure && facts.kind === 'trigger' && facts.server === server.name)
+  if (
+    note.type === 'election-started' &&
+    index === INDEXES.departure &&
+    facts.kind === 'trigger' &&
+    facts.server === server.name
+  ) {
     return { sequence, index: INDEXES.trigger, facts };
-  if (note.type === 'election-started' && index === INDEXES.trigger && isLatecomer(last, ensemble, server))
+  }
+
+  if (note.type === 'election-started' && index === INDEXES.trigger && isLatecomer(last, ensemble, server)) {
     return { sequence, index, facts: { kind: 'latecomer', server: server.name }, isQuiet: true };
+  }
+
   if (note.type === 'vote-adopted') {
     const vote = describeVoteSwitch(ensemble, server.name, note);
     const isRepeat = facts.kind === 'vote' && facts.candidate === vote.candidate;
@@ -64,6 +78,7 @@ export function electionStep(
       ? null
       : { sequence, index: INDEXES.vote, facts: { kind: 'vote', ...vote } };
   }
+
   if (note.type === 'elected' && note.leader === server.sid) {
     const vote = facts.kind === 'vote' && facts.candidate === server.name ? { ...facts, event: last.event } : null;
     return {
@@ -72,17 +87,29 @@ export function electionStep(
       facts: { kind: 'winner', server: server.name, vote, passedOver: listPassedOver(ensemble, server) },
     };
   }
+
   if (note.type === 'established') {
     const acks = peek(ensemble.world.parts, server.refs.leader).newLeaderAcks.filter((sid) => sid !== server.sid);
-    const isRepaired = (name: string): boolean => syncs.findLast(({ learner }) => learner === name)?.end?.outcome === 'repaired';
+    const isRepaired = (name: string): boolean =>
+      syncs.findLast(({ learner }) => learner === name)?.end?.outcome === 'repaired';
     const followers = acks.map(makeNameLookup(ensemble).server).filter(isRepaired);
-    return { sequence, index: INDEXES.established, facts: { kind: 'established', server: server.name, epoch: note.epoch, followers } };
+    return {
+      sequence,
+      index: INDEXES.established,
+      facts: { kind: 'established', server: server.name, epoch: note.epoch, followers },
+    };
   }
+
   const leader = note.type === 'serving' && note.serving ? findWorkingQuorum(ensemble)?.leader.name : undefined;
-  return leader === undefined ? null : { sequence: { ...sequence, count: 1 }, index: 1, facts: { kind: 'called-off', leader } };
+  return leader === undefined
+    ? null
+    : { sequence: { ...sequence, count: 1 }, index: 1, facts: { kind: 'called-off', leader } };
 }
 
-/** The servers that start an election together share its first step. The first to come later gets one too, because they may have waited for it. */
+/**
+ * The servers that start an election together share its first step. The first to come later gets one too, because they
+ * may have waited for it.
+ */
 function isLatecomer({ facts, at }: Step, ensemble: Ensemble, { name, node }: ServerHandle): boolean {
   const isLate = facts.kind === 'trigger' && facts.server !== name && ensemble.world.now - at > TOGETHER_US;
   return isLate && isParticipant(serverContextOf(ensemble, node));
@@ -93,21 +120,35 @@ export function winnerPacketStep(steps: readonly Step[], ensemble: Ensemble, syn
   const sent = findSentPacket(ensemble, [sync?.mode ?? 'LEADERINFO']);
   const last = sent === null ? undefined : findOpenStep(steps);
   if (sent === null || last === undefined) return null;
+
   const { sequence, facts } = last;
   const server = makeNameLookup(ensemble).node(ensemble.world.record.node);
-  if (sync === null && facts.kind === 'winner' && facts.server === server)
+  if (sync === null && facts.kind === 'winner' && facts.server === server) {
     return { sequence, index: INDEXES.epoch, facts: { kind: 'epoch', server, epoch: epochOf(sent.zxid) } };
+  }
+
   // A follower whose log needs repair has steps of its own, which take this one's place.
   const isTold = steps.slice(steps.lastIndexOf(last)).some((step) => step.facts.kind === 'sync');
-  if (sync !== null && !isTold && facts.kind === 'epoch' && facts.server === server)
+  if (sync !== null && !isTold && facts.kind === 'epoch' && facts.server === server) {
     return { sequence, index: INDEXES.sync, facts: { kind: 'sync', sync } };
+  }
+
   return null;
 }
 
-function firstStep(steps: readonly Step[], ensemble: Ensemble, server: ServerHandle, note: EventNote, isChaosOn: boolean): NextStep | null {
+function firstStep(
+  steps: readonly Step[],
+  ensemble: Ensemble,
+  server: ServerHandle,
+  note: EventNote,
+  isChaosOn: boolean,
+): NextStep | null {
   const { record } = ensemble.world;
   const why = note.type === 'left-role' ? note.why : null;
-  if ((why === null && note.type !== 'election-started') || why === 'stopped' || findWorkingQuorum(ensemble) !== null) return null;
+  if ((why === null && note.type !== 'election-started') || why === 'stopped' || findWorkingQuorum(ensemble) !== null) {
+    return null;
+  }
+
   if (!isParticipant(serverContextOf(ensemble, server.node))) return null;
   // Whether a leader has been replaced before. The election at startup doesn't count, hence more than one.
   const hasSeenOne = steps.filter(({ facts }) => facts.kind === 'established').length > 1;
@@ -128,7 +169,13 @@ export function describeTrigger(ensemble: Ensemble, note: EventNote): StepFacts 
   const { name, refs } = serverAt(ensemble, node);
   const isLearner = note.type === 'left-role' && note.role !== 'LEADING';
   const leader = isLearner ? makeNameLookup(ensemble).server(peek(ensemble.world.parts, refs.learner).leader) : name;
-  return { kind: 'trigger', server: name, leader, why: note.type === 'left-role' ? note.why : null, left: { event, at } };
+  return {
+    kind: 'trigger',
+    server: name,
+    leader,
+    why: note.type === 'left-role' ? note.why : null,
+    left: { event, at },
+  };
 }
 
 /** Whether a quorum of looking servers now votes for this candidate. */
@@ -152,7 +199,13 @@ export function describeVoteSwitch(
     ['zxid', theirs.zxid - mine.zxid],
     ['id', theirs.leader - mine.leader],
   ] as const;
-  // `by` ends up null if the new vote isn't ahead (a bug or a student's rule may prefer it), or if the voter had no candidate before.
+  // `by` ends up null if the new vote isn't ahead (a bug or a student's rule may prefer it), or if the voter had no
+  // candidate before.
   const [by = null, lead = 0] = leads.find(([, difference]) => difference !== 0) ?? [];
-  return { voter, candidate: server(theirs.leader), rival: server(mine.leader), by: lead > 0 && mine.leader >= 0 ? by : null };
+  return {
+    voter,
+    candidate: server(theirs.leader),
+    rival: server(mine.leader),
+    by: lead > 0 && mine.leader >= 0 ? by : null,
+  };
 }

@@ -27,7 +27,10 @@ import { addStep, singleStep, type NextStep } from './steps.ts';
 
 const SILENCING_VERBS: readonly FaultAction['verb'][] = ['kill', 'power-loss', 'pause', 'isolate'];
 
-/** Records the step of the latest event's fault or repair. A line with several targets is one row, and playback pauses for it once. */
+/**
+ * Records the step of the latest event's fault or repair. A line with several targets is one row, and playback pauses
+ * for it once.
+ */
 export function recordFaultStep(eventLog: EventLog, ensemble: Ensemble): void {
   const { live } = eventLog;
   const { id, at, actor } = ensemble.world.record;
@@ -35,16 +38,24 @@ export function recordFaultStep(eventLog: EventLog, ensemble: Ensemble): void {
   // A reconfiguration has the steps of a request.
   if (action === null || action.verb === 'reconfig') return;
   if (at === 0 && (action.isRepair || !hasPrograms(ensemble))) return;
+
   const isClientStart = action.verb === 'start' && action.isOnClients;
   const isStaggeredStart = action.verb === 'start' && actor === 'driver' && ensemble.spec.staggerUs > 0;
   if ((isClientStart || isStaggeredStart) && action.ends.length === 0) return;
+
   const last = live.steps.findLast((step) => step.at < at || step.facts.kind === 'fault');
   const earlier = last?.at === at && last.facts.kind === 'fault' ? { sequence: last.sequence, ...last.facts } : null;
   const owned = listOutlastingZnodes(eventLog, ensemble, action);
   if (earlier?.actions[0].verb === action.verb) {
-    const facts = { kind: 'fault', actions: [...earlier.actions, action], sentence: null, owned: [...earlier.owned, ...owned] } as const;
+    const facts = {
+      kind: 'fault',
+      actions: [...earlier.actions, action],
+      sentence: null,
+      owned: [...earlier.owned, ...owned],
+    } as const;
     return addStep(live, ensemble, { sequence: earlier.sequence, index: 1, facts, isQuiet: true });
   }
+
   const isQuiet = earlier !== null || live.isChaosOn || isClientStart || faultEffectOf(action.action) === null;
   const isOnProcess = action.isOnClients && hasPrograms(ensemble);
   const sentence = actor === 'driver' && !isOnProcess ? describeScriptedFault(ensemble) : null;
@@ -63,7 +74,10 @@ function findAction(eventLog: EventLog, ensemble: Ensemble): FaultAction | null 
   return isFault ? describeAction(eventLog, ensemble, note) : null;
 }
 
-/** The ephemeral znodes of the client that the action has just halted. Without programs, whose own steps tell more, isolating it counts too. */
+/**
+ * The ephemeral znodes of the client that the action has just halted. Without programs, whose own steps tell more,
+ * isolating it counts too.
+ */
 function listOutlastingZnodes(
   { sessionOwners, live }: EventLog,
   ensemble: Ensemble,
@@ -76,15 +90,23 @@ function listOutlastingZnodes(
   const server = isSilenced ? bestInformedServer(ensemble) : undefined;
   if (server === undefined) return [];
 
-  const nodes = ensemble.clients.flatMap(({ name, node }) => (node === record.node || targets.includes(name) ? node : []));
-  return [...sessionOwners].flatMap(([session, owner]) => (nodes.includes(owner) ? ephemeralsOf(parts, server.refs, session) : []));
+  const nodes = ensemble.clients.flatMap(({ name, node }) =>
+    node === record.node || targets.includes(name) ? node : [],
+  );
+  return [...sessionOwners].flatMap(([session, owner]) =>
+    nodes.includes(owner) ? ephemeralsOf(parts, server.refs, session) : [],
+  );
 }
 
 /** Nobody chose a script's fault just now, so its sentence also says whether a quorum is left. */
 function describeScriptedFault(ensemble: Ensemble): string | null {
   const { node } = ensemble.world.record;
   const majority = isServer(ensemble, node) ? stageViewModel(ensemble).quorum : null;
-  return beginnerSentence(narratedNotes(ensemble, 'story'), node, { names: makeNameLookup(ensemble), majority, written: null });
+  return beginnerSentence(narratedNotes(ensemble, 'story'), node, {
+    names: makeNameLookup(ensemble),
+    majority,
+    written: null,
+  });
 }
 
 /** Gives an important key event a step if it has none, so that Next stops there. Playback doesn't pause for it. */
@@ -94,14 +116,19 @@ export function recordKeyEventStep(eventLog: EventLog, ensemble: Ensemble, keyEv
   // Programs have steps of their own, but none of those tells why a server has gone.
   if (live.steps.at(-1)?.event === event || (hasPrograms(ensemble) && !keyEvent.notes.some(isFatalNote))) return;
   if (!keyEvent.notes.some((note) => isImportant(eventLog, ensemble, keyEvent, note))) return;
+
   const names = namesWithSessionOwners(ensemble);
   const who = names.node(node);
   const lines = narrateBriefly(keyEvent.notes, { names, who, txn, isStartup });
   const subject = lines[0] !== undefined && needsSubject(lines[0].note) && node !== -1 ? `${who} ` : '';
   const losses = lines.map(({ note }) => tellDisconnection(eventLog, ensemble, note, names));
-  const texts = lines.map(({ note, text }, i) => losses[i]?.text ?? tellGivingUp(eventLog, ensemble, note, names) ?? text);
+  const texts = lines.map(
+    ({ note, text }, i) => losses[i]?.text ?? tellGivingUp(eventLog, ensemble, note, names) ?? text,
+  );
   const sentence = subject + texts.join('; ');
-  // Every request that was still on its way through the session's old server is rejected in turn, with its own steps in between.
+
+  // Every request that was still on its way through the session's old server is rejected in turn, with its own steps in
+  // between.
   const last = live.steps.findLast(({ facts }) => facts.kind === 'event')?.facts;
   if (lines[0]?.note.type === 'session-moved' && last?.kind === 'event' && last.sentence === sentence) return;
 
@@ -116,11 +143,18 @@ function isFatalNote(note: EventNote): boolean {
 }
 
 /** A client's loss of its connection shares a row with what came of it. */
-function placeInConnection({ steps }: LiveHistory, { event, node, notes }: KeyEvent): Pick<NextStep, 'sequence' | 'index'> | null {
+function placeInConnection(
+  { steps }: LiveHistory,
+  { event, node, notes }: KeyEvent,
+): Pick<NextStep, 'sequence' | 'index'> | null {
   const isEnd = notes.some(({ type }) => type === 'client-session' || type === 'client-expired');
   if (!isEnd) {
-    const isLoss = notes.some((note) => note.type === 'client-state' && note.state === 'CONNECTING' && note.why !== 'opened');
-    return isLoss ? { sequence: { topic: 'connection', first: event, count: 2, isBrief: false, node }, index: 1 } : null;
+    const isLoss = notes.some(
+      (note) => note.type === 'client-state' && note.state === 'CONNECTING' && note.why !== 'opened',
+    );
+    return isLoss
+      ? { sequence: { topic: 'connection', first: event, count: 2, isBrief: false, node }, index: 1 }
+      : null;
   }
   const last = steps.findLast(({ sequence }) => sequence.topic === 'connection' && sequence.node === node);
   return last?.index === 1 ? { sequence: last.sequence, index: 2 } : null;
@@ -131,7 +165,12 @@ function isRegistrationWrite(ensemble: Ensemble, { session, cxid }: Txn): boolea
   return findSender(ensemble, session)?.sent.some(({ call, xid }) => xid === cxid && isRegistrationCall(call)) === true;
 }
 
-function isImportant({ live, sessionOwners }: EventLog, ensemble: Ensemble, { event, at, node, txn }: KeyEvent, note: EventNote): boolean {
+function isImportant(
+  { live, sessionOwners }: EventLog,
+  ensemble: Ensemble,
+  { event, at, node, txn }: KeyEvent,
+  note: EventNote,
+): boolean {
   switch (note.type) {
     // These are part of an election, a synchronization, a start, or a request, which have steps of their own.
     case 'state':
@@ -162,10 +201,15 @@ function isImportant({ live, sessionOwners }: EventLog, ensemble: Ensemble, { ev
     case 'client-session':
       return note.how === 'reattached' || [...sessionOwners.values()].includes(node);
     case 'left-role':
-      return note.why !== 'stopped' && (note.role === 'LEADING' || !isElectionOpen(live.steps) || findWorkingQuorum(ensemble) !== null);
+      return (
+        note.why !== 'stopped' &&
+        (note.role === 'LEADING' || !isElectionOpen(live.steps) || findWorkingQuorum(ensemble) !== null)
+      );
     case 'acted':
       return (
-        at > 0 && note.action.type !== 'workload' && live.faults.actions[countUpToEvent(live.faults.actions, event) - 1]?.event !== event
+        at > 0 &&
+        note.action.type !== 'workload' &&
+        live.faults.actions[countUpToEvent(live.faults.actions, event) - 1]?.event !== event
       );
     case 'committed': {
       if (txn === null || bodyOf(txn).type === 'createSession' || isRegistrationWrite(ensemble, txn)) return false;

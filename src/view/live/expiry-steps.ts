@@ -1,6 +1,6 @@
 /**
- * The two steps of a session's expiry: the leader gives up on it, and then commits the transaction that deletes its ephemeral znodes. If another
- * leader takes over first, the second step says what became of it.
+ * The two steps of a session's expiry: the leader gives up on it, and then commits the transaction that deletes its
+ * ephemeral znodes. If another leader takes over first, the second step says what became of it.
  */
 import type { EventNote } from '../../actions/note.ts';
 import { peek } from '../../base/parts.ts';
@@ -24,8 +24,19 @@ export type OldSession = 'given-up' | 'replaced' | null;
 
 export type ExpiryFacts = { readonly client: string; readonly old: OldSession } & (
   | /** `isForced` is set if a script line or a click expired the session, instead of its timeout. */
-    { readonly kind: 'expiry'; readonly server: string; readonly epoch: number; readonly isForced: boolean; readonly hasQuorum: boolean }
-  | { readonly kind: 'session-end'; readonly deleted: readonly string[]; readonly leader: string; readonly zxid: string }
+    {
+      readonly kind: 'expiry';
+      readonly server: string;
+      readonly epoch: number;
+      readonly isForced: boolean;
+      readonly hasQuorum: boolean;
+    }
+  | {
+      readonly kind: 'session-end';
+      readonly deleted: readonly string[];
+      readonly leader: string;
+      readonly zxid: string;
+    }
 );
 
 /** Playback pauses once for the sessions that expire within this time. */
@@ -39,9 +50,13 @@ export function expiryStep(
 ): NextStep | null {
   if (note.type === 'local-session') return localExpiryStep(eventLog, ensemble);
   if (note.type !== 'session-expired' && note.type !== 'committed') return null;
+
   const { id, at, node } = ensemble.world.record;
   const isFirstOf = (kind: ExpiryFacts['kind']): boolean =>
-    !isChaosOn && at - (steps.findLast(({ facts, isQuiet }) => facts.kind === kind && isQuiet !== true)?.at ?? -Infinity) > TOGETHER_US;
+    !isChaosOn &&
+    at - (steps.findLast(({ facts, isQuiet }) => facts.kind === kind && isQuiet !== true)?.at ?? -Infinity) >
+      TOGETHER_US;
+
   if (note.type === 'session-expired') {
     if (note.isByLearner === true) return null;
     const hasQuorum = findWorkingQuorum(ensemble)?.leader.node === node;
@@ -54,21 +69,39 @@ export function expiryStep(
     return {
       sequence: { topic: 'expiry', first: id, count: 2, isBrief: false, session },
       index: 1,
-      facts: { kind: 'expiry', client, old, server: names.node(node), epoch, isForced: note.isForced === true, hasQuorum },
+      facts: {
+        kind: 'expiry',
+        client,
+        old,
+        server: names.node(node),
+        epoch,
+        isForced: note.isForced === true,
+        hasQuorum,
+      },
       focus: { node },
       ...((!hasQuorum || !isFirstOf('expiry')) && { isQuiet: true }),
     };
   }
+
   const txn = committedTxn(ensemble);
   const step = txn && sessionEndStep([...unfinished.values()], txn, node, makeNameLookup(ensemble).node(node));
   return step === null || isFirstOf('session-end') ? step : { ...step, isQuiet: true };
 }
 
-/** Returns the last step of an expiry whose leader has a successor, which either committed it with its history or never had it. */
+/**
+ * Returns the last step of an expiry whose leader has a successor, which either committed it with its history or never
+ * had it.
+ */
 export function overtakenExpiryStep({ live, commits }: EventLog, ensemble: Ensemble, last: Step): NextStep | null {
   const { sequence, facts, event } = last;
   const successor = live.followed.leaders.at(-1);
-  if (facts.kind !== 'expiry' || successor === undefined || (successor.event < event && successor.epoch <= facts.epoch)) return null;
+  if (
+    facts.kind !== 'expiry' ||
+    successor === undefined ||
+    (successor.event < event && successor.epoch <= facts.epoch)
+  ) {
+    return null;
+  }
 
   const leader = makeNameLookup(ensemble).node(successor.node);
   for (const { txn } of commits.txns.slice(countUpToEvent(commits.txns, event))) {
@@ -89,20 +122,35 @@ function localExpiryStep({ expiries, live }: EventLog, ensemble: Ensemble): Next
   const client = expiry.node === null ? sessionOwnerName(ensemble, expiry.session) : names.node(expiry.node);
   const sentence = `${names.node(node)} expires ${client}’s local session. No other server knew it, so nothing is committed`;
   const sequence = { topic: 'event', first: id, count: 1, isBrief: false } as const;
-  return { sequence, index: 1, facts: { kind: 'event', sentence }, focus: { node }, ...(live.isChaosOn && { isQuiet: true }) };
+  return {
+    sequence,
+    index: 1,
+    facts: { kind: 'event', sentence },
+    focus: { node },
+    ...(live.isChaosOn && { isQuiet: true }),
+  };
 }
 
 function sessionEndStep(steps: readonly Step[], txn: Txn, node: number, leader: string): NextStep | null {
   const body = bodyOf(txn);
   if (body.type !== 'closeSession') return null;
+
   const last = steps.findLast(({ sequence }) => sequence.topic === 'expiry' && sequence.session === txn.session);
   if (last?.facts.kind !== 'expiry') return null;
+
   const deleted = body.paths2Delete;
   const [path] = deleted;
   return {
     sequence: last.sequence,
     index: 2,
-    facts: { kind: 'session-end', client: last.facts.client, old: last.facts.old, deleted, leader, zxid: zxidText(txn.zxid) },
+    facts: {
+      kind: 'session-end',
+      client: last.facts.client,
+      old: last.facts.old,
+      deleted,
+      leader,
+      zxid: zxidText(txn.zxid),
+    },
     focus: { node, zxid: txn.zxid, ...(path !== undefined && { path }) },
     ...(path === undefined && { isQuiet: true }),
   };
@@ -113,5 +161,7 @@ function findWhyOld(ensemble: Ensemble, eventLog: EventLog, owner: number, sessi
 
   const { clients, world } = ensemble;
   const handle = clients.find(({ node }) => node === owner);
-  return handle === undefined || [session, NO_SESSION].includes(peek(world.parts, handle.client).session) ? null : 'replaced';
+  return handle === undefined || [session, NO_SESSION].includes(peek(world.parts, handle.client).session)
+    ? null
+    : 'replaced';
 }

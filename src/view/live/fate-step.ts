@@ -1,4 +1,7 @@
-/** The last step of a write whose client never got an answer. It says whether the write took effect, once nothing can change that. */
+/**
+ * The last step of a write whose client never got an answer. It says whether the write took effect, once nothing can
+ * change that.
+ */
 import { peek } from '../../base/parts.ts';
 import { epochOf, zxidText } from '../../base/zxid.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
@@ -34,8 +37,8 @@ const CHECKED_MAX = 8;
 const DEPTH_MAX = 6;
 
 /**
- * Returns a step that tells what became of a write whose client never got a reply, such as that it was committed or dropped. It picks the
- * oldest write whose outcome is decided, and returns null if there's none.
+ * Returns a step that tells what became of a write whose client never got a reply, such as that it was committed or
+ * dropped. It picks the oldest write whose outcome is decided, and returns null if there's none.
  */
 export function fateStep(eventLog: EventLog, ensemble: Ensemble): NextStep | null {
   const { unsettled, followed } = eventLog.live;
@@ -47,17 +50,29 @@ export function fateStep(eventLog: EventLog, ensemble: Ensemble): NextStep | nul
     const write = followed.writes
       .slice(countUpToEvent(followed.writes, call?.event ?? Infinity))
       .find((each) => each.sequence === sequence);
+
     // A deposed leader may propose a write after its successor has taken over.
     const proposedIn = write === undefined ? Infinity : epochOf(write.txn.zxid);
-    const successor = followed.leaders.find(({ event, epoch }) => event > (call?.event ?? Infinity) || epoch > proposedIn);
+    const successor = followed.leaders.find(
+      ({ event, epoch }) => event > (call?.event ?? Infinity) || epoch > proposedIn,
+    );
     const fate =
-      write === undefined ? findLoss(ensemble, call, successor !== undefined) : findOutcome(eventLog, ensemble, last, write, successor);
+      write === undefined
+        ? findLoss(ensemble, call, successor !== undefined)
+        : findOutcome(eventLog, ensemble, last, write, successor);
     if (fate === null) continue;
+
     const node = successor?.node ?? write?.leader ?? sequence.node;
     return {
       sequence,
       index,
-      facts: { kind: 'fate', isStandalone: ensemble.servers.length === 1, client: facts.client, command: facts.command, fate },
+      facts: {
+        kind: 'fate',
+        isStandalone: ensemble.servers.length === 1,
+        client: facts.client,
+        command: facts.command,
+        fate,
+      },
       focus: { ...focus, node, ...(write !== undefined && { zxid: write.txn.zxid }) },
       ...(isQuiet === true && facts.kind !== 'abandoned' && { isQuiet }),
     };
@@ -65,10 +80,15 @@ export function fateStep(eventLog: EventLog, ensemble: Ensemble): NextStep | nul
   return null;
 }
 
-/** Whether the latest leader is established, but not serving yet. A line that waits for it ends then, so what it discarded is told afterward. */
+/**
+ * Whether the latest leader is established, but not serving yet. A line that waits for it ends then, so what it
+ * discarded is told afterward.
+ */
 export function isTakingOver({ leaders }: FollowedHistory, ensemble: Ensemble): boolean {
   const latest = leaders.at(-1);
-  return latest !== undefined && ensemble.world.now - latest.at < SUCCESSOR_US && !serverView(ensemble, latest.node).serving;
+  return (
+    latest !== undefined && ensemble.world.now - latest.at < SUCCESSOR_US && !serverView(ensemble, latest.node).serving
+  );
 }
 
 function findOutcome(
@@ -82,31 +102,40 @@ function findOutcome(
   const names = makeNameLookup(ensemble);
   const error = rejectionIn(txn);
   if (error !== null) return { is: 'rejected', leader: names.node(leader), error };
+
   const zxid = zxidText(txn.zxid);
   const hasCommit = isCommitted(committedUpTo(eventLog, events), txn.zxid);
   if (successor === undefined) {
     const isFinal = hasCommit && (now - last.at > SUCCESSOR_US || findWorkingQuorum(ensemble)?.leader.node === leader);
     return isFinal ? { is: 'committed', leader: names.node(leader), zxid } : null;
   }
+
   if (hasCommit && txn.zxid <= successor.history) return { is: 'kept', leader: names.node(successor.node), zxid };
-  const loggers = ensemble.servers.filter(({ node }) => eventThatLogged(eventLog.logs, node, txn.zxid, events) > 0).map(({ name }) => name);
+  const loggers = ensemble.servers
+    .filter(({ node }) => eventThatLogged(eventLog.logs, node, txn.zxid, events) > 0)
+    .map(({ name }) => name);
   return { is: 'dropped', leader: names.node(successor.node), zxid, loggers };
 }
 
-/** No server carries a request over into the next epoch. Until then it can still be proposed, for as long as a link or a thread has it. */
+/**
+ * No server carries a request over into the next epoch. Until then it can still be proposed, for as long as a link or a
+ * thread has it.
+ */
 function findLoss(ensemble: Ensemble, call: FollowedCall | undefined, hasSuccessor: boolean): Fate | null {
   if (call === undefined || hasSuccessor) return { is: 'unproposed' };
   // The search is slow, so it waits for a heartbeat, a vote, or a new connection.
   const { effect } = ensemble.world.record;
   const isDue =
-    effect?.type === 'send' && (effect.packet.type === 'CONNECT' || ['ping', 'election'].includes(messageCategory(effect.packet)));
+    effect?.type === 'send' &&
+    (effect.packet.type === 'CONNECT' || ['ping', 'election'].includes(messageCategory(effect.packet)));
   return isDue && !isUnderWay(ensemble, call) ? { is: 'unproposed' } : null;
 }
 
 function isUnderWay({ world, servers }: Ensemble, call: FollowedCall): boolean {
   const isInFlight = packetsInFlight(world).some(
     ({ link, to, packet }) =>
-      (link === call.link && to === call.server && 'xid' in packet && packet.xid === call.xid) || containsRequest(packet, call, DEPTH_MAX),
+      (link === call.link && to === call.server && 'xid' in packet && packet.xid === call.xid) ||
+      containsRequest(packet, call, DEPTH_MAX),
   );
   const threads = servers.flatMap(({ node }) => [...peek(world.parts, nodeOf(world, node).part).threads.values()]);
   return (

@@ -1,6 +1,6 @@
 /**
- * Tells the messages of the steps from background traffic, and records how far each followed write has come. A message is classified once, in
- * the event that sends it.
+ * Tells the messages of the steps from background traffic, and records how far each followed write has come. A message
+ * is classified once, in the event that sends it.
  */
 import { notesOf, type EventNote } from '../../actions/note.ts';
 import { peek } from '../../base/parts.ts';
@@ -10,8 +10,8 @@ import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { findServer, serverAt, serverView } from '../../ensemble/views.ts';
 import { linkOf } from '../../kernel/link-index.ts';
 import { isServerPacket } from '../../zookeeper/client/read-thread.ts';
-import { isClientPacket } from '../../zookeeper/server/protocol.ts';
 import { requestOf } from '../../zookeeper/server/processors/request.ts';
+import { isClientPacket } from '../../zookeeper/server/protocol.ts';
 import { bodyOf } from '../../zookeeper/server/tree/txn-body.ts';
 import { isQuorumPacket } from '../../zookeeper/zab/packet.ts';
 import type { Txn } from '../../zookeeper/zab/txn.ts';
@@ -35,7 +35,10 @@ export interface FollowedCall {
   readonly server: number;
 }
 
-/** A sync that a learner has sent to its leader. The leader's SYNC doesn't say which one it answers, but each link keeps their order. */
+/**
+ * A sync that a learner has sent to its leader. The leader's SYNC doesn't say which one it answers, but each link keeps
+ * their order.
+ */
 interface ForwardedSync {
   readonly event: number;
   readonly link: LinkId;
@@ -56,7 +59,10 @@ export interface FollowedWrite {
   readonly isJoint: boolean;
 }
 
-/** The leader's own ack is never `sent`. One that's `ignored` arrived, but didn't count, usually because the write was already committed. */
+/**
+ * The leader's own ack is never `sent`. One that's `ignored` arrived, but didn't count, usually because the write was
+ * already committed.
+ */
 export interface AckRecord {
   readonly event: number;
   readonly zxid: Zxid;
@@ -85,21 +91,39 @@ export interface FollowedHistory {
   }[];
 }
 
-/** A packet of the steps that the latest event sent. For a notification, `sequence` is that of the request that set the watch. */
+/**
+ * A packet of the steps that the latest event sent. For a notification, `sequence` is that of the request that set the
+ * watch.
+ */
 export interface FollowedSend {
   readonly packet: Item;
   readonly to: number;
   readonly sequence: StepSequence;
 }
 
-/** A message that belongs to an older write or step than this counts as background traffic, which limits the work per packet. */
+/**
+ * A message that belongs to an older write or step than this counts as background traffic, which limits the work per
+ * packet.
+ */
 const RECENT_MAX = 64;
 
 export function makeFollowedHistory(): FollowedHistory {
-  return { calls: [], callIndex: new Map(), writes: [], acks: [], forwardedSyncs: [], openSyncs: new Map(), sends: [], leaders: [] };
+  return {
+    calls: [],
+    callIndex: new Map(),
+    writes: [],
+    acks: [],
+    forwardedSyncs: [],
+    openSyncs: new Map(),
+    sends: [],
+    leaders: [],
+  };
 }
 
-export function followedHistoryUpTo({ calls, writes, acks, forwardedSyncs, sends, leaders }: FollowedHistory, id: number): FollowedHistory {
+export function followedHistoryUpTo(
+  { calls, writes, acks, forwardedSyncs, sends, leaders }: FollowedHistory,
+  id: number,
+): FollowedHistory {
   const past = {
     ...makeFollowedHistory(),
     writes: entriesUpTo(writes, id),
@@ -108,7 +132,9 @@ export function followedHistoryUpTo({ calls, writes, acks, forwardedSyncs, sends
     leaders: entriesUpTo(leaders, id),
   };
   for (const call of entriesUpTo(calls, id)) addCall(past, call);
-  for (const sync of entriesUpTo(forwardedSyncs, id)) addSync(past, sync.answer <= id ? sync : { ...sync, answer: Infinity });
+  for (const sync of entriesUpTo(forwardedSyncs, id)) {
+    addSync(past, sync.answer <= id ? sync : { ...sync, answer: Infinity });
+  }
   return past;
 }
 
@@ -127,8 +153,14 @@ function addCall({ calls, callIndex }: FollowedHistory, call: FollowedCall): voi
   callIndex.set(`link ${call.link} ${call.xid}`, call);
 }
 
-/** Whether the message belongs to the steps. Those of an election and a synchronization always do, apart from a connection's handshake. */
-export function isFollowedMessage({ sends }: FollowedHistory, { packet, cause }: Pick<MessageView, 'packet' | 'cause'>): boolean {
+/**
+ * Whether the message belongs to the steps. Those of an election and a synchronization always do, apart from a
+ * connection's handshake.
+ */
+export function isFollowedMessage(
+  { sends }: FollowedHistory,
+  { packet, cause }: Pick<MessageView, 'packet' | 'cause'>,
+): boolean {
   const family = messageCategory(packet);
   if (family === 'election' || family === 'discovery' || family === 'sync') return packet.type !== 'INITIAL';
   return sends[countUpToEvent(sends, cause) - 1]?.event === cause;
@@ -145,15 +177,21 @@ export function recordFollowed(history: StepHistory, ensemble: Ensemble): Follow
   const { record } = ensemble.world;
   for (const note of notesOf(record)) recordNote(history, ensemble, note);
   if (record.effect?.type !== 'send' || messageCategory(record.effect.packet) === 'ping') return null;
+
   const { packet, link } = record.effect;
   // A thread may still write to a connection that's gone.
   const to = linkOf(ensemble.world, link)?.ends.find(({ node }) => node !== record.node)?.node ?? -1;
   const owner = findOwner(history, ensemble, packet, link, to);
   const isPrograms = identifyMessage(packet) !== null && hasPrograms(ensemble);
-  if (owner !== undefined || isPrograms || isJoining(history, ensemble, packet, to)) history.followed.sends.push({ event: record.id });
+  if (owner !== undefined || isPrograms || isJoining(history, ensemble, packet, to)) {
+    history.followed.sends.push({ event: record.id });
+  }
+
   if (owner === undefined) return null;
-  if (packet.type === 'ACK' && packet.zxid !== undefined)
+  if (packet.type === 'ACK' && packet.zxid !== undefined) {
     history.followed.acks.push({ event: record.id, zxid: packet.zxid, node: record.node, state: 'sent' });
+  }
+
   return { packet, to, sequence: owner.sequence };
 }
 
@@ -176,16 +214,27 @@ function recordNote(history: StepHistory, ensemble: Ensemble, note: EventNote): 
   const { id: event, node } = ensemble.world.record;
   // A standalone server takes over from itself when it restarts.
   const isStandalone = ensemble.servers.length === 1;
-  if (note.type === 'established') followed.leaders.push({ event, at: ensemble.world.now, node, epoch: note.epoch, history: note.history });
-  else if (isStandalone && note.type === 'serving' && note.serving)
-    followed.leaders.push({ event, at: ensemble.world.now, node, epoch: 0, history: serverView(ensemble, node).lastProcessedZxid });
-  else if (note.type === 'broadcast') {
+  if (note.type === 'established') {
+    followed.leaders.push({ event, at: ensemble.world.now, node, epoch: note.epoch, history: note.history });
+  } else if (isStandalone && note.type === 'serving' && note.serving) {
+    followed.leaders.push({
+      event,
+      at: ensemble.world.now,
+      node,
+      epoch: 0,
+      history: serverView(ensemble, node).lastProcessedZxid,
+    });
+  } else if (note.type === 'broadcast') {
     const { txn } = note;
     const sequence = findCall(followed, txn.session, txn.cxid)?.sequence ?? findExpiry(history, txn);
     if (sequence === undefined) return;
+
     const proposal = peek(ensemble.world.parts, serverAt(ensemble, node).refs.leader).outstandingProposals.at(-1);
     followed.writes.push({ event, sequence, txn, leader: node, isJoint: proposal?.joint !== null });
-  } else if ((note.type === 'ack-counted' || note.type === 'ack-ignored') && findWrite(followed, note.zxid)?.leader === node) {
+  } else if (
+    (note.type === 'ack-counted' || note.type === 'ack-ignored') &&
+    findWrite(followed, note.zxid)?.leader === node
+  ) {
     const sender = ensemble.servers.findLast(({ sid }) => sid === note.sid);
     const state = note.type === 'ack-counted' && note.have.includes(note.sid) ? 'counted' : 'ignored';
     if (sender !== undefined) followed.acks.push({ event, zxid: note.zxid, node: sender.node, state });
@@ -207,18 +256,25 @@ function findOwner(
 ): { readonly sequence: StepSequence } | undefined {
   const { followed, steps } = history;
   const { id: event } = ensemble.world.record;
-  if (isClientPacket(packet)) return packet.type === 'OP' ? recordCall(history, ensemble, packet.xid, link, to) : undefined;
+  if (isClientPacket(packet)) {
+    return packet.type === 'OP' ? recordCall(history, ensemble, packet.xid, link, to) : undefined;
+  }
+
   if (isServerPacket(packet)) {
     if (packet.type === 'EVENT') return findWatchSetter(steps, to, packet);
     return packet.type === 'REPLY' ? findCall(followed, `link ${link}`, packet.xid) : undefined;
   }
+
   if (!isQuorumPacket(packet)) return undefined;
   if (packet.type === 'REQUEST') {
     const call = findCall(followed, packet.request.session, packet.request.cxid);
     if (requestOf(packet.request).operation.op === 'sync') addSync(followed, { event, link, call, answer: Infinity });
     return call;
   }
-  if (packet.type !== 'SYNC') return messageCategory(packet) === 'broadcast' ? findWrite(followed, packet.zxid) : undefined;
+
+  if (packet.type !== 'SYNC') {
+    return messageCategory(packet) === 'broadcast' ? findWrite(followed, packet.zxid) : undefined;
+  }
 
   const sync = followed.openSyncs.get(link)?.shift();
   if (sync !== undefined) sync.answer = event;
@@ -235,10 +291,14 @@ function recordCall(
   const { id: event, node } = world.record;
   const handle = openRequests.size === 0 ? undefined : clients.find((each) => each.node === node);
   if (handle === undefined) return undefined;
+
   const { pending, session } = peek(world.parts, handle.client);
   const sent = pending.items.findLast((each) => each?.xid === xid);
-  const sequence = [...openRequests.values()].find((step) => step.sequence.node === node && step.sequence.call === sent?.call)?.sequence;
+  const sequence = [...openRequests.values()].find(
+    (step) => step.sequence.node === node && step.sequence.call === sent?.call,
+  )?.sequence;
   if (sent === undefined || sequence === undefined) return undefined;
+
   const call = { event, sequence, session, xid, link, server };
   addCall(followed, call);
   return call;
@@ -248,7 +308,11 @@ function recordCall(
 function isJoining({ syncs }: StepHistory, ensemble: Ensemble, packet: Item, to: number): boolean {
   const { id, node: sender } = ensemble.world.record;
   if (packet.type === 'CONNECTED') return true;
-  if (packet.type === 'ACK') return counterOf(packet.zxid ?? 0) === 0 && syncs.findLast(({ node }) => node === sender)?.end?.event === id;
+
+  if (packet.type === 'ACK') {
+    return counterOf(packet.zxid ?? 0) === 0 && syncs.findLast(({ node }) => node === sender)?.end?.event === id;
+  }
+
   if (packet.type === 'CONNECT') return isServing(ensemble, to);
   return packet.type === 'PROPOSAL' && !isServing(ensemble, to);
 }

@@ -29,7 +29,12 @@ export interface Disconnection {
 const LONG_ATTEMPT_US = 1_000_000;
 
 /** Returns null unless the latest event's note is about a connection that timed out, or that ended for a known reason. */
-export function tellDisconnection(eventLog: EventLog, ensemble: Ensemble, note: EventNote, names: NameLookup): Disconnection | null {
+export function tellDisconnection(
+  eventLog: EventLog,
+  ensemble: Ensemble,
+  note: EventNote,
+  names: NameLookup,
+): Disconnection | null {
   if (note.type !== 'client-state' || note.server === null) return null;
   if (note.why !== 'eof' && note.why !== 'reset' && note.why !== 'read-timeout') return null;
 
@@ -38,7 +43,9 @@ export function tellDisconnection(eventLog: EventLog, ensemble: Ensemble, note: 
   if (loss === null && note.why !== 'read-timeout') return null;
 
   const cause = loss === null ? 'silent' : findSharedCause(loss);
-  if (cause === null) return loss && { text: `is disconnected because ${describeConnectionLoss(loss.reason, 'present')}`, hangUp: null };
+  if (cause === null) {
+    return loss && { text: `is disconnected because ${describeConnectionLoss(loss.reason, 'present')}`, hangUp: null };
+  }
 
   const left = loss?.departure?.note;
   const server = names.node(note.server);
@@ -46,16 +53,33 @@ export function tellDisconnection(eventLog: EventLog, ensemble: Ensemble, note: 
   return { text: describeHangUp(cause, { servers: server, serverCount: 1, clientCount: 1 }), hangUp };
 }
 
-/** Returns null unless the latest event's note is about a Java client that gave up its session. Curator has a rule of its own. */
-export function tellGivingUp({ connections }: EventLog, ensemble: Ensemble, note: EventNote, names: NameLookup): string | null {
+/**
+ * Returns null unless the latest event's note is about a Java client that gave up its session. Curator has a rule of
+ * its own.
+ */
+export function tellGivingUp(
+  { connections }: EventLog,
+  ensemble: Ensemble,
+  note: EventNote,
+  names: NameLookup,
+): string | null {
   if (note.type !== 'client-expired' || note.by !== 'client' || note.session === NO_SESSION) return null;
 
   const { world, clients, spec } = ensemble;
   const handle = clients.find(({ node }) => node === world.record.node);
-  if (handle === undefined || spec.clients.some(({ name, followsCurator }) => name === handle.name && followsCurator === true)) return null;
+  if (
+    handle === undefined ||
+    spec.clients.some(({ name, followsCurator }) => name === handle.name && followsCurator === true)
+  ) {
+    return null;
+  }
 
   const attempt = connections.clients.get(handle.node)?.longestAttempt ?? null;
-  const wait = attempt === null || attempt.durationUs < LONG_ATTEMPT_US ? null : { ...attempt, server: names.node(attempt.server) };
+  const wait =
+    attempt === null || attempt.durationUs < LONG_ATTEMPT_US
+      ? null
+      : { ...attempt, server: names.node(attempt.server) };
+
   const client = peek(world.parts, handle.client);
   return describeGivingUp({ timeoutMs: client.timeoutMs, limitMs: expirationTimeoutMs(client) }, wait);
 }

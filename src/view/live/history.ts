@@ -1,19 +1,30 @@
 /** The part of the event log behind the scoreboard, the captions, and the result cards. */
 import type { Ensemble } from '../../ensemble/ensemble.ts';
+import { recordHealth } from '../application/health.ts';
+import {
+  applicationHistoryUpTo,
+  makeApplicationHistory,
+  recordApplication,
+  type ApplicationHistory,
+} from '../application/history.ts';
+import { makeStoryRecord, storyRecordUpTo, type StoryRecord } from '../application/story/record.ts';
 import { entriesUpTo } from '../record/binary-search.ts';
 import type { EventLog, RunChecks } from '../record/event-log.ts';
 import type { Position } from './course.ts';
-import { faultHistoryUpTo, makeFaultHistory, recordFaults, type FaultHistory } from './fault-results.ts';
-import { makeRequestHistory, recordRequests, requestHistoryUpTo, type RequestHistory, type RequestRecord } from './requests.ts';
 import { recordFaultStep } from './event-steps.ts';
+import { faultHistoryUpTo, makeFaultHistory, recordFaults, type FaultHistory } from './fault-results.ts';
 import { followedHistoryUpTo, makeFollowedHistory } from './followed.ts';
-import { foldLastStep, makeStepHistory, recordSteps, type StepHistory } from './steps.ts';
-import { applicationHistoryUpTo, makeApplicationHistory, recordApplication, type ApplicationHistory } from '../application/history.ts';
-import { makeStoryRecord, storyRecordUpTo, type StoryRecord } from '../application/story/record.ts';
 import { isLoopEvent, recordDeparture, type Departure } from './loops.ts';
-import { recordTakeover } from './takeover.ts';
+import {
+  makeRequestHistory,
+  recordRequests,
+  requestHistoryUpTo,
+  type RequestHistory,
+  type RequestRecord,
+} from './requests.ts';
+import { foldLastStep, makeStepHistory, recordSteps, type StepHistory } from './steps.ts';
 import { syncsUpTo } from './syncs.ts';
-import { recordHealth } from '../application/health.ts';
+import { recordTakeover } from './takeover.ts';
 
 /** A line of the script that didn't get what it expects. */
 export interface FailedLine {
@@ -35,7 +46,10 @@ export interface LiveHistory extends StepHistory {
   /** Chaos and links enter their faults just as a user does, so only this and `isChaosOn` tell them apart. */
   isUserActing: boolean;
   isDemonstration: boolean;
-  /** The event of the first action from outside a demonstration's script, which then says nothing more; Infinity for none. */
+  /**
+   * The event of the first action from outside a demonstration's script, which then says nothing more; Infinity for
+   * none.
+   */
   takenOver: number;
   readonly failedLines: FailedLine[];
   /** The event in which the script finished; Infinity until then. */
@@ -62,7 +76,19 @@ export function makeLiveHistory(): LiveHistory {
 }
 
 export function liveHistoryUpTo(live: LiveHistory, id: number): LiveHistory {
-  const { requests, steps, followed, reports, syncs, begin, faults, application, departures, isDemonstration, takenOver } = live;
+  const {
+    requests,
+    steps,
+    followed,
+    reports,
+    syncs,
+    begin,
+    faults,
+    application,
+    departures,
+    isDemonstration,
+    takenOver,
+  } = live;
   return {
     requests: requestHistoryUpTo(requests, id),
     ...makeStepHistory({

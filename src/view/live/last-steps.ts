@@ -29,6 +29,8 @@ export function lastSyncSteps({ processes, live }: EventLog, ensemble: Ensemble)
   const name = makeNameLookup(ensemble).node(exit.node);
   const sentence = `${name} ${exit.role === 'down' ? 'goes down' : 'leaves its leader'} before it has finished synchronizing`;
   return [...live.unfinished.values()]
-    .filter(({ facts }) => (facts.kind === 'report' ? facts.report.node : 'sync' in facts && facts.sync.node) === exit.node)
+    .filter(
+      ({ facts }) => (facts.kind === 'report' ? facts.report.node : 'sync' in facts && facts.sync.node) === exit.node,
+    )
     .map(({ sequence }) => ({ sequence, index: sequence.count, facts: { kind: 'event', sentence }, isQuiet: true }));
 }

@@ -1,4 +1,7 @@
-/** Finds servers that keep taking a role and leaving it. With a full disk, that happens every few milliseconds, so it's shown as one state. */
+/**
+ * Finds servers that keep taking a role and leaving it. With a full disk, that happens every few milliseconds, so it's
+ * shown as one state.
+ */
 import { notesOf, type EventNote } from '../../actions/note.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { findServer } from '../../ensemble/views.ts';
@@ -29,17 +32,35 @@ export function recordDeparture({ departures, faults }: LiveHistory, ensemble: E
   const note = notesOf(record).find((each) => each.type === 'left-role');
   const server = note && findServer(ensemble, record.node);
   if (note === undefined || server === undefined) return;
+
   const { id: event, at, node } = record;
   const own = departures.get(node) ?? [];
   departures.set(node, own);
   const last = own.at(-1);
+
   // Departures that each have their own fault don't start a loop.
-  const isRepeat = last !== undefined && at <= last.dueBy && (last.turn >= LOOP_TURNS || last.event > (faults.actions.at(-1)?.event ?? 0));
+  const isRepeat =
+    last !== undefined &&
+    at <= last.dueBy &&
+    (last.turn >= LOOP_TURNS || last.event > (faults.actions.at(-1)?.event ?? 0));
+
   const withinUs = isRepeat ? Math.min(TURN_MAX_US, Math.max(TURN_MIN_US, TURN_FACTOR * (at - last.at))) : TURN_MAX_US;
-  own.push({ event, at, node, sid: server.sid, name: server.name, note, turn: isRepeat ? last.turn + 1 : 1, dueBy: at + withinUs });
+  own.push({
+    event,
+    at,
+    node,
+    sid: server.sid,
+    name: server.name,
+    note,
+    turn: isRepeat ? last.turn + 1 : 1,
+    dueBy: at + withinUs,
+  });
 }
 
-/** The latest departure of each looping server. Those that merely lose their leader come last. Any fault or repair may have ended a loop. */
+/**
+ * The latest departure of each looping server. Those that merely lose their leader come last. Any fault or repair may
+ * have ended a loop.
+ */
 export function currentLoops({ departures, faults: { actions } }: LiveHistory, id: number, time: number): Departure[] {
   const since = actions[countUpToEvent(actions, id) - 1]?.event ?? 0;
   return [...departures.values()]
@@ -57,6 +78,7 @@ export function isLoopEvent(live: LiveHistory, { world: { record } }: Ensemble):
     return sync?.sent === record.id || sync?.released === record.id;
   };
   return currentLoops(live, record.id, record.at).some(
-    ({ node, sid }) => node === record.node || isSentTo(node) || notes.some((note) => note.type === 'sync-plan' && note.sid === sid),
+    ({ node, sid }) =>
+      node === record.node || isSentTo(node) || notes.some((note) => note.type === 'sync-plan' && note.sid === sid),
   );
 }

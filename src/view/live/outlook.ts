@@ -27,7 +27,15 @@ export interface OutlookViewModel {
   readonly stops: readonly Stop[];
 }
 
-export const NO_OUTLOOK: OutlookViewModel = { upcoming: [], hasMore: false, hasEnd: false, begin: 0, end: null, place: null, stops: [] };
+export const NO_OUTLOOK: OutlookViewModel = {
+  upcoming: [],
+  hasMore: false,
+  hasEnd: false,
+  begin: 0,
+  end: null,
+  place: null,
+  stops: [],
+};
 
 const UPCOMING_MAX = 40;
 /** Limits the work per frame. */
@@ -45,7 +53,11 @@ export function outlookViewModel(
   const upcoming = ahead.filter(({ facts, sequence }, i) => {
     return facts.kind === 'request' || (facts.kind === 'fault' && sequence.first > id && isStop(ahead, i));
   });
-  const rows = { upcoming: upcoming.slice(0, UPCOMING_MAX), hasMore: upcoming.length > UPCOMING_MAX, begin: begin < Infinity ? begin : 0 };
+  const rows = {
+    upcoming: upcoming.slice(0, UPCOMING_MAX),
+    hasMore: upcoming.length > UPCOMING_MAX,
+    begin: begin < Infinity ? begin : 0,
+  };
 
   if (typeof ending === 'string') return { ...rows, hasEnd: ending === 'unknown', end: null, place: null, stops: [] };
   return {

@@ -46,7 +46,11 @@ const ROW_STEPS_MAX = 14;
 /** Limits the work per frame. */
 const RECENT_STEPS_MAX = 2000;
 
-export function progressViewModel({ steps, begin, failedLines, story }: LiveHistory, id: number, time: number): ProgressViewModel {
+export function progressViewModel(
+  { steps, begin, failedLines, story }: LiveHistory,
+  id: number,
+  time: number,
+): ProgressViewModel {
   const count = countUpToEvent(steps, id);
   const recent = steps.slice(Math.max(0, count - RECENT_STEPS_MAX), count).filter(({ isFolded }) => isFolded !== true);
   const isSetup = ({ event }: Step): boolean => event <= begin && begin <= id;
@@ -54,9 +58,13 @@ export function progressViewModel({ steps, begin, failedLines, story }: LiveHist
     time - step.at <= (step.index < step.sequence.count ? STUCK_US : afterLastUs);
   const last = recent.findLast(({ isAside }) => isAside !== true);
   const current = last !== undefined && (last.event === id || !isSetup(last)) && isOpen(last, LINGER_US) ? last : null;
-  const turn = recent.findLast(({ sequence: { topic }, isQuiet }) => isQuiet !== true && (topic === 'election' || topic === 'sync'));
+  const turn = recent.findLast(
+    ({ sequence: { topic }, isQuiet }) => isQuiet !== true && (topic === 'election' || topic === 'sync'),
+  );
+
   // A rejoining can end with steps that playback doesn't pause for.
-  const reached = turn?.sequence.topic === 'sync' ? recent.findLast(({ sequence }) => sequence === turn.sequence) : turn;
+  const reached =
+    turn?.sequence.topic === 'sync' ? recent.findLast(({ sequence }) => sequence === turn.sequence) : turn;
   const isLastInFlight = reached === current && current.facts.kind === 'up-to-date';
   const phase = reached !== undefined && (isOpen(reached, 0) || isLastInFlight) ? reached : null;
   const failed = failedLines.slice(0, Math.min(FAILED_LINES_MAX, countUpToEvent(failedLines, id)));
@@ -65,6 +73,7 @@ export function progressViewModel({ steps, begin, failedLines, story }: LiveHist
     isSetup: isSetup(row.steps.at(-1) ?? row.steps[0]),
     repeats: countRepeats(story, row, id),
   }));
+
   const printed = countUpToEvent(story.prints, id);
   const prints = story.prints.slice(Math.max(0, printed - PRINTS_MAX), printed);
   const earlier = rows.length < ROWS_MAX ? undefined : recent.findLast(({ event }) => event < (rows[0]?.first ?? 0));
@@ -103,10 +112,17 @@ function addRow(rows: GrowingRow[], row: GrowingRow, current: Step | null): void
   const [step] = row.steps;
   for (const [i, other] of rows.entries()) {
     const [twin] = other.steps;
-    if (!isProcessStep(step) || !isProcessStep(twin) || !areAlike(step.facts, twin.facts) || other.others.includes(step.facts.client))
+    if (
+      !isProcessStep(step) ||
+      !isProcessStep(twin) ||
+      !areAlike(step.facts, twin.facts) ||
+      other.others.includes(step.facts.client)
+    ) {
       continue;
+    }
 
-    const isLeading = step.sequence === current?.sequence || (twin.sequence !== current?.sequence && row.first < other.first);
+    const isLeading =
+      step.sequence === current?.sequence || (twin.sequence !== current?.sequence && row.first < other.first);
     const others = [(isLeading ? twin : step).facts.client, ...other.others].sort(compareText);
     rows[i] = { ...(isLeading ? row : other), others, firsts: [...other.firsts, row.first] };
     return;

@@ -1,4 +1,7 @@
-/** Records when a quorum becomes impossible, and possible again. Actions alone can't tell, because servers also exit and return by themselves. */
+/**
+ * Records when a quorum becomes impossible, and possible again. Actions alone can't tell, because servers also exit and
+ * return by themselves.
+ */
 import { notesOf, type EventNote } from '../../actions/note.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { isQuorumPossible } from '../../ensemble/health.ts';
@@ -10,7 +13,13 @@ export interface QuorumChange {
 }
 
 /** The notes after which the processes, the network, or the voters may differ. */
-const RELEVANT_NOTES: ReadonlySet<EventNote['type']> = new Set(['acted', 'node-up', 'node-down', 'recovered', 'established']);
+const RELEVANT_NOTES: ReadonlySet<EventNote['type']> = new Set([
+  'acted',
+  'node-up',
+  'node-down',
+  'recovered',
+  'established',
+]);
 
 export function recordQuorumChange(changes: QuorumChange[], ensemble: Ensemble): void {
   const { record } = ensemble.world;

@@ -35,11 +35,18 @@ export interface RejoinProgress {
 const LINGER_US = { amongTraffic: 3_000_000, alone: 10_000_000 } as const;
 
 /** Servers that were already up to date have no story. */
-export function listRejoins(ensemble: Ensemble, { live, logs }: EventLog, committed: CommittedCounters, time: number): Rejoin[] {
+export function listRejoins(
+  ensemble: Ensemble,
+  { live, logs }: EventLog,
+  committed: CommittedCounters,
+  time: number,
+): Rejoin[] {
   const { events } = ensemble.world;
   const count = countUpToEvent(live.reports, events);
   const recent = live.reports.slice(Math.max(0, count - RECENT_SYNCS_MAX), count);
-  const latest = new Map(recent.filter(({ epoch }) => epoch === recent.at(-1)?.epoch).map((report) => [report.node, report]));
+  const latest = new Map(
+    recent.filter(({ epoch }) => epoch === recent.at(-1)?.epoch).map((report) => [report.node, report]),
+  );
   const syncs = new Map(syncsUpTo(live.syncs, events, RECENT_SYNCS_MAX).map((sync) => [sync.link, sync]));
   const lingerUs = live.requests.trafficSince > 0 ? LINGER_US.amongTraffic : LINGER_US.alone;
   const lastWrite = live.followed.writes[countUpToEvent(live.followed.writes, events) - 1]?.event ?? 0;
@@ -55,7 +62,8 @@ export function listRejoins(ensemble: Ensemble, { live, logs }: EventLog, commit
     const isPast = isWiped || time - (end ?? report).at > lingerUs || lastWrite > (sync?.released ?? report.event);
     if (state !== 'under-way' && isPast) return [];
 
-    const outcome = sync !== null && end?.outcome === 'pending' ? findSyncOutcome(ensemble, committed, sync) : end?.outcome;
+    const outcome =
+      sync !== null && end?.outcome === 'pending' ? findSyncOutcome(ensemble, committed, sync) : end?.outcome;
     const isRepaired = outcome === 'repaired';
     if (isRepaired || state === 'interrupted') return [{ report, sync, state, isRepaired, behind: 0, extra: 0 }];
 
@@ -87,8 +95,11 @@ export function rejoinProgress(rejoins: readonly Rejoin[], commits: CommitRecord
 }
 
 function discardsCommit({ gap, epoch, event }: Sync, { txns }: CommitRecord): boolean {
-  // The leader sends its own proposals again, and a zxid that both logs have may be committed only in the leader's version.
-  const gone = gap.extra.filter(({ from, to }) => epochOf(from) < epoch && !gap.missing.some((each) => each.from <= to && from <= each.to));
+  // The leader sends its own proposals again, and a zxid that both logs have may be committed only in the leader's
+  // version.
+  const gone = gap.extra.filter(
+    ({ from, to }) => epochOf(from) < epoch && !gap.missing.some((each) => each.from <= to && from <= each.to),
+  );
   return gone.some(({ from, to }) => {
     const commit = txns.findLast((each) => each.event <= event && each.txn.zxid <= to);
     return commit !== undefined && commit.txn.zxid >= from;

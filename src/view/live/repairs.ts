@@ -32,11 +32,14 @@ const REPAIRS_KEPT = 8;
 export function listRepairs(eventLog: EventLog, since: number, lastStop: Stall | undefined): Repair[] {
   const all = eventLog.live.faults.actions;
   const clicks: [FaultAction, ...FaultAction[]][] = [];
-  for (const each of all.slice(countUpToEvent(all, since)).filter(({ isRepair, ends }) => isRepair && ends.length > 0)) {
+  for (const each of all
+    .slice(countUpToEvent(all, since))
+    .filter(({ isRepair, ends }) => isRepair && ends.length > 0)) {
     const last = clicks.at(-1);
     if (last?.[0].verb === each.verb && isSameClick(last[0], each)) last.push(each);
     else clicks.push([each]);
   }
+
   const chosen = chosenFaults(all);
   return clicks.slice(-REPAIRS_KEPT).flatMap((actions): Repair[] => {
     const ended = chosen.filter(({ event }) => actions.some(({ ends }) => ends.includes(event)));
@@ -51,7 +54,9 @@ export function listRepairs(eventLog: EventLog, since: number, lastStop: Stall |
 export function listDiscards({ live: { syncs } }: EventLog, since: number, { members }: WorkingQuorum): Discard[] {
   const recent = syncs.slice(countUpToEvent(syncs, since));
   return members.flatMap(({ name, node }) => {
-    const zxids = recent.flatMap((sync) => (sync.node === node && sync.end?.hasLostCommit === false ? sync.end.discarded : []));
+    const zxids = recent.flatMap((sync) =>
+      sync.node === node && sync.end?.hasLostCommit === false ? sync.end.discarded : [],
+    );
     return zxids.length === 0 ? [] : { name, zxids };
   });
 }
@@ -61,7 +66,13 @@ function findRole({ live, processes }: EventLog, actions: Repair['actions'], sto
   const before = live.faults.actions[countUpToEvent(live.faults.actions, event - 1) - 1];
   if (before === undefined || stop === undefined || !stop.hasResumed || at < stop.from) return 'unknown';
   if (at > stop.to) return 'late';
-  if (!before.isQuorumPossible) return actions.some(({ isQuorumPossible }) => isQuorumPossible) ? 'decisive' : 'unknown';
-  const hasElected = processes.servers.some((phase) => phase.role === 'leader' && phase.event > before.event && phase.at <= stop.to);
+
+  if (!before.isQuorumPossible) {
+    return actions.some(({ isQuorumPossible }) => isQuorumPossible) ? 'decisive' : 'unknown';
+  }
+
+  const hasElected = processes.servers.some(
+    (phase) => phase.role === 'leader' && phase.event > before.event && phase.at <= stop.to,
+  );
   return !hasElected && !before.hasQuorum && actions.some(({ hasQuorum }) => hasQuorum) ? 'decisive' : 'unknown';
 }

@@ -1,13 +1,16 @@
-/** Sums up a run's requests for the Metrics tab: outcomes, latencies, and outages during each fault, and the rate of successes. */
+/**
+ * Sums up a run's requests for the Metrics tab: outcomes, latencies, and outages during each fault, and the rate of
+ * successes.
+ */
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { addLatency, percentile, type Latencies } from '../../measurements/latencies.ts';
 import { openWaits, STUCK_US, type Wait } from '../../measurements/outages.ts';
 import { NO_WORKLOAD } from '../../measurements/requests.ts';
+import type { RequestOutcome } from '../../measurements/samples.ts';
 import type { MeasurementState } from '../../measurements/state.ts';
+import type { OutcomeCounts } from '../../text/measurements.ts';
 import { firstIndexBeyond } from '../record/binary-search.ts';
 import type { FaultSpan } from '../record/fault-spans.ts';
-import type { RequestOutcome } from '../../measurements/samples.ts';
-import type { OutcomeCounts } from '../../text/measurements.ts';
 import { canDetectLoss, latencyOf, type RequestHistory, type RequestRecord } from './requests.ts';
 
 export interface Period {
@@ -34,7 +37,10 @@ export interface RequestReport {
   readonly whole: RequestTotals;
   readonly canDetectLoss: boolean;
   readonly faultless: RequestTotals;
-  /** The latest faults. A request counts for each one that was active when it was made, and an outage for each one that it overlaps. */
+  /**
+   * The latest faults. A request counts for each one that was active when it was made, and an outage for each one that
+   * it overlaps.
+   */
   readonly faults: readonly { readonly fault: FaultSpan; readonly totals: RequestTotals }[];
   readonly earlierFaults: number;
   /** The only fault that was active for most of the longest outage; null if there were none or several. */
@@ -62,16 +68,21 @@ export function reportRequests(
   faults: readonly FaultSpan[],
   now: number,
 ): RequestReport {
-  const indexAt = (time: number): number => firstIndexBeyond(requests.length, (i) => (requests[i]?.at ?? Infinity) >= time);
+  const indexAt = (time: number): number =>
+    firstIndexBeyond(requests.length, (i) => (requests[i]?.at ?? Infinity) >= time);
+
   // A fault that's still active also covers a request that was made just now.
-  const madeIn = ({ from, to }: Period): RequestRecord[] => requests.slice(indexAt(from), to >= now ? requests.length : indexAt(to));
+  const madeIn = ({ from, to }: Period): RequestRecord[] =>
+    requests.slice(indexAt(from), to >= now ? requests.length : indexAt(to));
   const gaps = listGaps(faults, now);
   const isInGap = ({ from, to }: Period): boolean => {
     const gap = gaps[firstIndexBeyond(gaps.length, (i) => (gaps[i]?.to ?? Infinity) >= to)];
     return gap !== undefined && gap.from <= from;
   };
+
   const longest = findLongest(waits);
-  const during = longest === null ? [] : faults.filter((fault) => 2 * overlapOf(fault, longest) > longest.to - longest.from);
+  const during =
+    longest === null ? [] : faults.filter((fault) => 2 * overlapOf(fault, longest) > longest.to - longest.from);
   return {
     whole: sumUp(requests, waits),
     canDetectLoss: canDetectLoss(requests),
@@ -102,6 +113,7 @@ export function computeRates(requests: readonly RequestRecord[], now: number): R
     const step = Math.floor((request.end?.at ?? now) / stepUs);
     if (step < counts.length && statusOf(request) === 'confirmed') counts[step] = (counts[step] ?? 0) + 1;
   }
+
   return { stepUs, values: counts.map((count) => count / seconds) };
 }
 
@@ -116,6 +128,7 @@ export function sumUp(requests: readonly RequestRecord[], waits: readonly Wait[]
     if (end.outcome !== 'confirmed') errors.set(end.error, (errors.get(end.error) ?? 0) + 1);
     else if (end.isTimed) addLatency(latencies, end.latencyUs);
   }
+
   const longest = findLongest(waits);
   return {
     ...counts,
@@ -128,7 +141,10 @@ export function sumUp(requests: readonly RequestRecord[], waits: readonly Wait[]
   };
 }
 
-/** The waits behind these requests, at the end of the recorded run. A call outside a workload isn't repeated, so its wait ends with it. */
+/**
+ * The waits behind these requests, at the end of the recorded run. A call outside a workload isn't repeated, so its
+ * wait ends with it.
+ */
 export function listWaits(
   requests: readonly RequestRecord[],
   history: RequestHistory,
@@ -142,9 +158,11 @@ export function listWaits(
     const { workload, node, end } = request;
     nodes.get(workload)?.add(node);
     if (workload !== NO_WORKLOAD) continue;
+
     const [to, lengthUs] = [end?.at ?? now, latencyOf(request, now)];
     single.push({ workload, node, from: to - lengthUs, to, isUnfinished: end === null && lengthUs > STUCK_US });
   }
+
   const open = [...measurements.workloads.values()].flatMap((tally) => openWaits(measurements, tally, ensemble, now));
   return [...single, ...[...history.waits, ...open].filter(({ workload, node }) => nodes.get(workload)?.has(node))];
 }
@@ -161,7 +179,10 @@ function listGaps(faults: readonly FaultSpan[], now: number): Period[] {
 }
 
 function findLongest<T extends Period>(periods: readonly T[]): T | null {
-  return periods.reduce<T | null>((most, each) => (most === null || each.to - each.from > most.to - most.from ? each : most), null);
+  return periods.reduce<T | null>(
+    (most, each) => (most === null || each.to - each.from > most.to - most.from ? each : most),
+    null,
+  );
 }
 
 function overlapOf(a: Period, b: Period): number {

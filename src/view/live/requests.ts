@@ -1,15 +1,18 @@
-/** Keeps every request that the measurements report, in a form that can rewind, and the stretches in which no write got through. */
+/**
+ * Keeps every request that the measurements report, in a form that can rewind, and the stretches in which no write got
+ * through.
+ */
 import type { Zxid } from '../../base/zxid.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { findWorkingQuorum } from '../../ensemble/health.ts';
 import type { Wait } from '../../measurements/outages.ts';
 import { NO_WORKLOAD, requestKey, type RequestEnding } from '../../measurements/requests.ts';
 import type { RequestSample } from '../../measurements/samples.ts';
+import type { MeasurementState } from '../../measurements/state.ts';
 import type { OutcomeCounts } from '../../text/measurements.ts';
 import { isWorkloadCall } from '../../zookeeper/client/workload.ts';
 import { groupByKey } from '../logs/collapse.ts';
 import { countUpToEvent, entriesUpTo } from '../record/binary-search.ts';
-import type { MeasurementState } from '../../measurements/state.ts';
 
 interface Moment {
   readonly event: number;
@@ -23,7 +26,10 @@ export interface RequestEnd extends Moment, RequestEnding, Pick<RequestSample, '
 /** Its moment is when the client submitted it, which can be after it was due. */
 export interface RequestRecord extends Moment, Pick<RequestSample, 'workload' | 'call' | 'isWrite' | 'dueAt'> {
   readonly node: number;
-  /** Whether stalls count it as a write. A workload's reads do if it also writes, or else one outage would fall apart between its writes. */
+  /**
+   * Whether stalls count it as a write. A workload's reads do if it also writes, or else one outage would fall apart
+   * between its writes.
+   */
   readonly isProbe: boolean;
   /** When a recipe stopped waiting for a server, when it began again, and so on in turn. */
   turns: readonly Moment[];
@@ -37,9 +43,15 @@ interface Tally extends OutcomeCounts {
   readonly event: number;
   readonly waiting: number;
   readonly waitingWrites: number;
-  /** Start of the current stall: the time of the first write made since a write was last answered; null if there is none. */
+  /**
+   * Start of the current stall: the time of the first write made since a write was last answered; null if there is
+   * none.
+   */
   readonly stalledSince: number | null;
-  /** Until when clients try to write: the end of the workloads that await an answer, or else the time of the last attempt. */
+  /**
+   * Until when clients try to write: the end of the workloads that await an answer, or else the time of the last
+   * attempt.
+   */
   readonly triesUntil: number;
 }
 
@@ -85,14 +97,27 @@ const STALL_MIN_US = 100_000;
 const RETRY_US = 1_500_000;
 
 export function makeRequestHistory(): RequestHistory {
-  return { requests: [], open: new Map(), waits: [], tallies: [], writingWorkloads: new Set(), stalls: [], trafficSince: 0 };
+  return {
+    requests: [],
+    open: new Map(),
+    waits: [],
+    tallies: [],
+    writingWorkloads: new Set(),
+    stalls: [],
+    trafficSince: 0,
+  };
 }
 
-export function requestHistoryUpTo({ requests, waits, tallies, stalls, trafficSince }: RequestHistory, id: number): RequestHistory {
+export function requestHistoryUpTo(
+  { requests, waits, tallies, stalls, trafficSince }: RequestHistory,
+  id: number,
+): RequestHistory {
   const kept = entriesUpTo(requests, id).map((request) => requestAt(request, id));
   return {
     requests: kept,
-    open: new Map(kept.filter(({ end }) => end === null).map((request) => [requestKey(request.node, request.call), request])),
+    open: new Map(
+      kept.filter(({ end }) => end === null).map((request) => [requestKey(request.node, request.call), request]),
+    ),
     waits: entriesUpTo(waits, id),
     tallies: entriesUpTo(tallies, id),
     writingWorkloads: new Set(kept.flatMap(({ isWrite, workload }) => (isWrite ? workload : []))),
@@ -143,9 +168,14 @@ export function canDetectLoss(requests: readonly RequestRecord[]): boolean {
 /** A follower's clients are always somewhat slower than the leader's. */
 const SPREAD = { factor: 3, leastUs: 20_000 } as const;
 
-/** Returns the median latency of these finished requests; null for none. Those of a schedule don't count, because no time passes in it. */
+/**
+ * Returns the median latency of these finished requests; null for none. Those of a schedule don't count, because no
+ * time passes in it.
+ */
 export function medianLatency(requests: readonly RequestRecord[]): number | null {
-  const sorted = requests.flatMap(({ end }) => (end === null || end.latencyUs === 0 ? [] : end.latencyUs)).sort((a, b) => a - b);
+  const sorted = requests
+    .flatMap(({ end }) => (end === null || end.latencyUs === 0 ? [] : end.latencyUs))
+    .sort((a, b) => a - b);
   return sorted[(sorted.length - 1) >> 1] ?? null;
 }
 
@@ -155,11 +185,14 @@ export interface ClientLatency {
 }
 
 /** Returns the fastest and the slowest client, if one figure would describe neither; otherwise null. */
-export function findLatencyExtremes(requests: readonly RequestRecord[]): readonly [ClientLatency, ClientLatency] | null {
+export function findLatencyExtremes(
+  requests: readonly RequestRecord[],
+): readonly [ClientLatency, ClientLatency] | null {
   const clients = groupByKey(requests, ({ node }) => String(node))
     .map((own) => ({ node: own[0].node, latencyUs: medianLatency(own) ?? 0 }))
     .filter(({ latencyUs }) => latencyUs > 0)
     .sort((a, b) => a.latencyUs - b.latencyUs);
+
   const [fastest, slowest] = [clients[0], clients.at(-1)];
   if (fastest === undefined || slowest === undefined) return null;
 
@@ -170,7 +203,9 @@ export function findLatencyExtremes(requests: readonly RequestRecord[]): readonl
 /** The stalls up to event `id` that reach past `since`. The last one may still be going on at `time`. */
 export function stallsSince(history: RequestHistory, since: number, id: number, time: number): Stall[] {
   const ended = entriesUpTo(history.stalls, id);
-  return [...ended, ...(latestStall(tallyAt(history, id), time) ?? [])].filter(({ from, to }) => to > since && to - from >= STALL_MIN_US);
+  return [...ended, ...(latestStall(tallyAt(history, id), time) ?? [])].filter(
+    ({ from, to }) => to > since && to - from >= STALL_MIN_US,
+  );
 }
 
 function latestStall({ stalledSince, waitingWrites, triesUntil }: Tally, time: number): [Stall] | null {
@@ -180,7 +215,11 @@ function latestStall({ stalledSince, waitingWrites, triesUntil }: Tally, time: n
 }
 
 /** Records what the latest event changed, and returns the requests that it ended. */
-export function recordRequests(history: RequestHistory, ensemble: Ensemble, measurements: MeasurementState): RequestRecord[] {
+export function recordRequests(
+  history: RequestHistory,
+  ensemble: Ensemble,
+  measurements: MeasurementState,
+): RequestRecord[] {
   const { id: event, at } = ensemble.world.record;
   const ended: RequestRecord[] = [];
   for (const change of measurements.changes ?? []) {
@@ -191,16 +230,24 @@ export function recordRequests(history: RequestHistory, ensemble: Ensemble, meas
       const { client, call, session, xid, zxid, isTimed, dueAt } = change.request;
       const request = history.open.get(requestKey(client, call));
       if (request === undefined) continue;
+
       const reply = change.type === 'step' ? change.reply : change.ending;
       // A server can answer reads without a quorum.
-      const endsStall = request.isProbe && reply?.isAnswered === true && (request.isWrite || findWorkingQuorum(ensemble) !== null);
+      const endsStall =
+        request.isProbe && reply?.isAnswered === true && (request.isWrite || findWorkingQuorum(ensemble) !== null);
       if (change.type === 'step') takeTurn(history, request, { event, at }, reply, endsStall);
       else {
-        finish(history, request, { ...change.ending, event, at, session, xid, zxid, isTimed, latencyUs: at - dueAt }, endsStall);
+        finish(
+          history,
+          request,
+          { ...change.ending, event, at, session, xid, zxid, isTimed, latencyUs: at - dueAt },
+          endsStall,
+        );
         ended.push(request);
       }
     }
   }
+
   followWorkloads(history, measurements, { event, at });
   return ended;
 }
@@ -209,8 +256,13 @@ export function recordRequests(history: RequestHistory, ensemble: Ensemble, meas
 function followWorkloads(history: RequestHistory, { workloads }: MeasurementState, { event, at }: Moment): void {
   const last = history.tallies.at(-1) ?? NO_REQUESTS;
   if (last.stalledSince === null || last.waitingWrites > 0 || last.triesUntil < at) return;
+
   const clients = [...history.writingWorkloads].flatMap((name) => [...(workloads.get(name)?.clients.values() ?? [])]);
-  const triesUntil = clients.reduce((latest, { waitingSince, to }) => (waitingSince === null ? latest : Math.max(latest, to)), at);
+  const triesUntil = clients.reduce(
+    (latest, { waitingSince, to }) => (waitingSince === null ? latest : Math.max(latest, to)),
+    at,
+  );
+
   if (triesUntil !== last.triesUntil) addTally(history, { ...last, event, triesUntil });
 }
 
@@ -223,21 +275,50 @@ function addTally({ tallies }: RequestHistory, tally: Tally): void {
   tallies.push(tally);
 }
 
-function endStall({ stalls }: RequestHistory, event: number, from: number | null, to: number, hasResumed: boolean): void {
+function endStall(
+  { stalls }: RequestHistory,
+  event: number,
+  from: number | null,
+  to: number,
+  hasResumed: boolean,
+): void {
   if (from !== null && to - from >= STALL_MIN_US) stalls.push({ event, from, to, isOver: true, hasResumed });
 }
 
-function begin(history: RequestHistory, { workload, client: node, call, isWrite, dueAt }: RequestSample, { event, at }: Moment): void {
+function begin(
+  history: RequestHistory,
+  { workload, client: node, call, isWrite, dueAt }: RequestSample,
+  { event, at }: Moment,
+): void {
   if (isWrite) history.writingWorkloads.add(workload);
   const isProbe = isWrite || (isWorkloadCall(call) && history.writingWorkloads.has(workload));
-  const request: RequestRecord = { event, at, node, workload, call, isWrite, isProbe, dueAt, turns: [], end: null, lostBy: 0 };
+  const request: RequestRecord = {
+    event,
+    at,
+    node,
+    workload,
+    call,
+    isWrite,
+    isProbe,
+    dueAt,
+    turns: [],
+    end: null,
+    lostBy: 0,
+  };
+
   history.requests.push(request);
   history.open.set(requestKey(node, call), request);
   if (history.trafficSince === 0 && workload !== NO_WORKLOAD) history.trafficSince = event;
   startWaiting(history, request, request);
 }
 
-function takeTurn(history: RequestHistory, request: RequestRecord, moment: Moment, reply: RequestEnding | null, endsStall: boolean): void {
+function takeTurn(
+  history: RequestHistory,
+  request: RequestRecord,
+  moment: Moment,
+  reply: RequestEnding | null,
+  endsStall: boolean,
+): void {
   if (waitsForServer(request) === (reply === null)) return;
   request.turns = [...request.turns, moment];
   if (reply === null) startWaiting(history, request, moment);
@@ -256,6 +337,7 @@ function startWaiting(history: RequestHistory, request: RequestRecord, { event, 
   const last = history.tallies.at(-1) ?? NO_REQUESTS;
   const next = { ...last, event, waiting: last.waiting + 1 };
   if (!request.isProbe) return addTally(history, next);
+
   const [stall] = latestStall(last, at) ?? [];
   if (stall?.isOver === true) endStall(history, event, stall.from, stall.to, false);
   const stalledSince = stall === undefined || stall.isOver ? at : stall.from;
@@ -266,6 +348,7 @@ function stopWaiting(history: RequestHistory, request: RequestRecord, { event, a
   const last = history.tallies.at(-1) ?? NO_REQUESTS;
   const next = { ...last, event, waiting: last.waiting - 1 };
   if (!request.isProbe) return addTally(history, next);
+
   if (endsStall) endStall(history, event, last.stalledSince, at, true);
   const stalledSince = endsStall ? null : last.stalledSince;
   addTally(history, { ...next, waitingWrites: last.waitingWrites - 1, stalledSince, triesUntil: at });

@@ -11,9 +11,15 @@ export function outagesSince(eventLog: EventLog, since: number, id: number, time
 }
 
 function isFirstConnection({ live: { faults, requests }, entries }: EventLog, { from, to }: Stall): boolean {
-  if (to - from > FIRST_CONNECTION_MAX_US || faults.actions.some(({ at, isRepair }) => !isRepair && at < to)) return false;
+  if (to - from > FIRST_CONNECTION_MAX_US || faults.actions.some(({ at, isRepair }) => !isRepair && at < to)) {
+    return false;
+  }
+
   const client = requests.requests.find(({ at, isProbe }) => isProbe && at === from)?.node;
   if (client === undefined) return false;
-  const session = entries.find(({ node, notes }) => node === client && notes.some(({ type }) => type === 'client-session'));
+
+  const session = entries.find(
+    ({ node, notes }) => node === client && notes.some(({ type }) => type === 'client-session'),
+  );
   return (session?.at ?? Infinity) > from;
 }

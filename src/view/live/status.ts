@@ -1,6 +1,14 @@
 /** Picks the one thing that best describes the ensemble's state, for the caption between steps. */
 import { peek } from '../../base/parts.ts';
 import type { Ensemble, ServerHandle } from '../../ensemble/ensemble.ts';
+import {
+  absentServers,
+  isQuorum,
+  isQuorumPossible,
+  isRunning,
+  type Absence,
+  type WorkingQuorum,
+} from '../../ensemble/health.ts';
 import { realClients } from '../../ensemble/real-clients.ts';
 import { currentServers, processStatus } from '../../ensemble/views.ts';
 import { nodeOf } from '../../kernel/node-index.ts';
@@ -11,7 +19,6 @@ import { findRollback } from '../record/commits.ts';
 import type { EventLog } from '../record/event-log.ts';
 import type { Countdown } from './countdowns.ts';
 import { clientTraffic } from './traffic.ts';
-import { absentServers, isQuorum, isQuorumPossible, isRunning, type Absence, type WorkingQuorum } from '../../ensemble/health.ts';
 
 export interface AbsentServer {
   readonly name: string;
@@ -36,7 +43,12 @@ export type Condition =
   | { readonly kind: 'unnoticed'; readonly leader: string }
   | { readonly kind: 'electing'; readonly favorite: Favorite | null }
   /** Clients that `haveClosed` their sessions on purpose are named only if no others are away. */
-  | { readonly kind: 'reconnecting'; readonly leader: string; readonly clients: readonly string[]; readonly haveClosed: boolean }
+  | {
+      readonly kind: 'reconnecting';
+      readonly leader: string;
+      readonly clients: readonly string[];
+      readonly haveClosed: boolean;
+    }
   | {
       readonly kind: 'working';
       readonly leader: string;
@@ -54,22 +66,33 @@ export type Condition =
 const TOGETHER_US = 50_000;
 /** A server is behind if it lacks a write that was committed this long ago. */
 const BEHIND_US = 1_000_000;
-/** Order in which countdowns are picked for the caption. Servers' timeouts come first, because they explain why clients are waiting. */
+/**
+ * Order in which countdowns are picked for the caption. Servers' timeouts come first, because they explain why clients
+ * are waiting.
+ */
 const PRIORITY: readonly Countdown['kind'][] = ['follower', 'leader', 'session', 'connection'];
 
 /** The members of the working quorum that aren't in sync with its leader. */
-export function listLaggards(ensemble: Ensemble, eventLog: EventLog, { leader, members }: WorkingQuorum, time: number): AbsentServer[] {
+export function listLaggards(
+  ensemble: Ensemble,
+  eventLog: EventLog,
+  { leader, members }: WorkingQuorum,
+  time: number,
+): AbsentServer[] {
   const { parts, events } = ensemble.world;
   const { txns } = eventLog.commits;
   const appliedOn = ({ refs }: ServerHandle): number => peek(parts, refs.database).lastProcessedZxid;
   const older = firstIndexBeyond(countUpToEvent(txns, events), (i) => (txns[i]?.at ?? Infinity) > time - BEHIND_US);
   const commit = txns[older - 1];
-  const settled = commit === undefined || findRollback(eventLog.commits, commit, events) !== undefined ? 0 : commit.txn.zxid;
+  const settled =
+    commit === undefined || findRollback(eventLog.commits, commit, events) !== undefined ? 0 : commit.txn.zxid;
   const epoch = peek(parts, leader.refs.peer).currentEpoch;
 
   return members.flatMap((member): AbsentServer[] => {
     const { node, name } = member;
-    const sync = eventLog.live.syncs.findLast((each) => each.node === node && each.epoch === epoch && each.event <= events);
+    const sync = eventLog.live.syncs.findLast(
+      (each) => each.node === node && each.epoch === epoch && each.event <= events,
+    );
     if (sync?.end?.outcome === 'differs') return [{ name, why: 'diverged' }];
     if (appliedOn(member) < Math.max(settled, sync?.gap.last ?? 0)) return [{ name, why: 'behind' }];
     return doTreesDiffer(ensemble, { node, leaderNode: leader.node, epoch }) ? [{ name, why: 'diverged' }] : [];
@@ -83,7 +106,8 @@ export function findCondition(
   countdowns: readonly Countdown[],
   laggards: readonly AbsentServer[] = [],
 ): Condition {
-  // Ignore clients' connection timeouts while there's no working leader, and an old leader's step-down timeout once there is one.
+  // Ignore clients' connection timeouts while there's no working leader, and an old leader's step-down timeout once
+  // there is one.
   const ignored = quorum === null ? 'connection' : 'leader';
   const { world } = ensemble;
   const clients = ensemble.clients.filter(({ node, client }) => {
@@ -91,31 +115,48 @@ export function findCondition(
     const traffic = clientTraffic(own, world.now);
     // A workload opens a new session at its next request.
     const willReopen = own.state === 'CLOSED' && traffic !== null && traffic.rate !== 0;
-    return isRunning(world, node) && !isFrozen(world, node) && (willReopen || (own.state === 'CONNECTING' && own.hasSeenReadWrite));
+    return (
+      isRunning(world, node) &&
+      !isFrozen(world, node) &&
+      (willReopen || (own.state === 'CONNECTING' && own.hasSeenReadWrite))
+    );
   });
+
   // Reconnecting routinely takes a second or two, so the session is worth a mention only once half of its time is gone.
   const isRoutine = ({ kind, node, endsAt, lengthUs }: Countdown): boolean =>
     kind === 'session' && endsAt - world.now > lengthUs / 2 && clients.some((client) => client.node === node);
-  const [first] = PRIORITY.flatMap((kind) => countdowns.filter((each) => each.kind === kind && kind !== ignored && !isRoutine(each)));
+  const [first] = PRIORITY.flatMap((kind) =>
+    countdowns.filter((each) => each.kind === kind && kind !== ignored && !isRoutine(each)),
+  );
   if (first !== undefined) {
     const { kind, peer, endsAt } = first;
-    const alike = countdowns.filter((each) => each.kind === kind && each.peer === peer && each.endsAt - endsAt <= TOGETHER_US);
+    const alike = countdowns.filter(
+      (each) => each.kind === kind && each.peer === peer && each.endsAt - endsAt <= TOGETHER_US,
+    );
     const names = alike.toSorted((a, b) => a.node - b.node).map(({ name }) => name);
     return { kind: 'countdown', timer: kind, names, peer, endsAt };
   }
+
   if (quorum === null) return leaderlessCondition(ensemble);
   const { leader, members } = quorum;
   if (clients.length > 0) {
     const dropped = clients.filter(({ client }) => !peek(world.parts, client).closing);
     const haveClosed = dropped.length === 0;
-    return { kind: 'reconnecting', leader: leader.name, clients: (haveClosed ? clients : dropped).map(({ name }) => name), haveClosed };
+    return {
+      kind: 'reconnecting',
+      leader: leader.name,
+      clients: (haveClosed ? clients : dropped).map(({ name }) => name),
+      haveClosed,
+    };
   }
 
   const needed = members.filter((member) => !isQuorum(ensemble, leader, members.toSpliced(members.indexOf(member), 1)));
   const absent = absentServers(ensemble, quorum);
   const isFragile = needed.length === members.length && absent.length > 0;
   const started = ensemble.clients.filter(({ node }) => peek(world.parts, nodeOf(world, node).part).process !== 0);
-  const connected = started.filter(({ node, client }) => isRunning(world, node) && peek(world.parts, client).state === 'CONNECTED');
+  const connected = started.filter(
+    ({ node, client }) => isRunning(world, node) && peek(world.parts, client).state === 'CONNECTED',
+  );
   const areClientsConnected = connected.length === started.length;
   const isAnyClientConnected = connected.length > 0 || realClients(ensemble).length > 0;
   const servers = members.length - laggards.length;
@@ -134,14 +175,18 @@ function leaderlessCondition(ensemble: Ensemble): Condition {
   const { world } = ensemble;
   if (world.now === 0) return { kind: 'not-started' };
   if (!isQuorumPossible(ensemble)) return { kind: 'no-quorum' };
+
   const servers = currentServers(ensemble);
   const running = servers.filter(({ node }) => processStatus(world, node) === 'starting' || isRunning(world, node));
   const followed = running.map(({ refs }) => {
     const { state, serving } = peek(world.parts, refs.peer);
     return !serving ? null : state === 'LEADING' ? undefined : peek(world.parts, refs.learner).leader;
   });
+
   const leader = followed.includes(null) ? undefined : servers.findLast(({ sid }) => followed.includes(sid));
-  return leader === undefined ? { kind: 'electing', favorite: findFavorite(ensemble) } : { kind: 'unnoticed', leader: leader.name };
+  return leader === undefined
+    ? { kind: 'electing', favorite: findFavorite(ensemble) }
+    : { kind: 'unnoticed', leader: leader.name };
 }
 
 function findFavorite(ensemble: Ensemble): Favorite | null {
@@ -153,6 +198,7 @@ function findFavorite(ensemble: Ensemble): Favorite | null {
     if (stage !== 'idle') return proposal.leader;
     return state === 'LOOKING' ? undefined : currentVote?.leader;
   };
+
   const votersFor = ({ sid }: ServerHandle): ServerHandle[] => running.filter((voter) => voteOf(voter) === sid);
   const favorite = running.find((each) => voteOf(each) === each.sid && isQuorum(ensemble, each, votersFor(each)));
   if (favorite === undefined) return null;

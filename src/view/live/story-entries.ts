@@ -1,4 +1,7 @@
-/** Merges everything that Story lists into one order: that of the run's events. It imports only types, because the page loads it. */
+/**
+ * Merges everything that Story lists into one order: that of the run's events. It imports only types, because the page
+ * loads it.
+ */
 import type { Print } from '../application/story/record.ts';
 import type { CausalStep } from '../causes/evidence.ts';
 import type { FaultResult } from './fault-results.ts';
@@ -81,7 +84,9 @@ export function findLastingExchange({
 
   const since = rows.filter(({ last }) => last.event > action.first);
   const isRepair = action.last.facts.kind === 'fault' && action.last.facts.actions[0].isRepair;
-  const catchUp = isRepair ? since.findLast(({ first, last }) => last.sequence.topic === 'sync' && first > action.first) : undefined;
+  const catchUp = isRepair
+    ? since.findLast(({ first, last }) => last.sequence.topic === 'sync' && first > action.first)
+    : undefined;
   const takeover = since.findLast(({ last }) => last.facts.kind === 'established');
   const row = takeover ?? catchUp;
   if (row === undefined || row.isSetup) return null;
@@ -91,16 +96,33 @@ export function findLastingExchange({
     ...failedLines.map(({ event }) => event),
     ...rows.flatMap(({ first, last }) => (NEW_TOPICS.includes(last.sequence.topic) ? first : [])),
   ];
+
   return news.some((event) => event > row.last.event) ? null : { first: row.first, step: row.last, isAtCursor: false };
 }
 
-export function listEntries({ rows, open, failedLines, prints, results, causes, upcoming, points, end, reached }: StoryContents): Entry[] {
+export function listEntries({
+  rows,
+  open,
+  failedLines,
+  prints,
+  results,
+  causes,
+  upcoming,
+  points,
+  end,
+  reached,
+}: StoryContents): Entry[] {
   const marks: Entry[] = [
-    ...points.flatMap((event, index) => (event === null ? [] : ({ kind: 'point', key: `point ${index}`, event, index } as const))),
+    ...points.flatMap((event, index) =>
+      event === null ? [] : ({ kind: 'point', key: `point ${index}`, event, index } as const),
+    ),
     ...(end === null ? [] : [{ kind: 'end', key: 'end', event: end } as const]),
   ];
+
   const isTakeoverOver = open?.isAtCursor === false && open.step?.facts.kind === 'established' && causes.length === 0;
-  const cost = isTakeoverOver ? (results.find(({ elected }) => elected !== null && elected.event >= open.first) ?? null) : null;
+  const cost = isTakeoverOver
+    ? (results.find(({ elected }) => elected !== null && elected.event >= open.first) ?? null)
+    : null;
   const past: Entry[] = [
     ...prints
       .filter((print) => !rows.some((row) => hasPrint(row, print)))
@@ -108,13 +130,17 @@ export function listEntries({ rows, open, failedLines, prints, results, causes, 
     ...rowEntries(rows, open, causes, cost),
     ...causes
       .filter((cause) => !rows.some((row) => isToldBy(row, cause)))
-      .map((cause) => ({ kind: 'cause', key: `cause ${cause.event} ${cause.text}`, event: cause.event, cause }) as const),
+      .map(
+        (cause) => ({ kind: 'cause', key: `cause ${cause.event} ${cause.text}`, event: cause.event, cause }) as const,
+      ),
     ...failedLines.map(
-      (failure, i) => ({ kind: 'failure', key: `failure ${i}`, event: failure.event, failure, isFirst: i === 0 }) as const,
+      (failure, i) =>
+        ({ kind: 'failure', key: `failure ${i}`, event: failure.event, failure, isFirst: i === 0 }) as const,
     ),
     ...results.filter((result) => result !== cost).map((result) => resultEntry(result, causes.length > 0)),
     ...marks.filter(({ event }) => event <= reached),
   ];
+
   const future: Entry[] = [
     ...upcoming.map((step) => ({ kind: 'upcoming', key: `upcoming ${step.event}`, event: step.event, step }) as const),
     ...marks.filter(({ event }) => event > reached),
@@ -124,7 +150,10 @@ export function listEntries({ rows, open, failedLines, prints, results, causes, 
   return [...inOrder(past), { kind: 'caption', key: 'caption', event: 0 }, ...inOrder(future)];
 }
 
-/** Returns the first of the repairs that came when there was no outage left to end. They revise the result, but it isn't their answer. */
+/**
+ * Returns the first of the repairs that came when there was no outage left to end. They revise the result, but it isn't
+ * their answer.
+ */
 export function findLateRepair({ repairs, impact }: FaultResult): Repair | undefined {
   return repairs.find(({ role }) => role === 'late' || impact.kind === 'unnoticed');
 }
@@ -136,7 +165,10 @@ function resultEntry(result: FaultResult, isExplained: boolean): Entry {
   return { kind: 'result', key: `result ${result.faults[0].event}`, event, result };
 }
 
-/** The open row stays where its exchange began. A takeover follows the actions that decided it, and what else happens is listed once it's over. */
+/**
+ * The open row stays where its exchange began. A takeover follows the actions that decided it, and what else happens is
+ * listed once it's over.
+ */
 function rowEntries(
   rows: readonly StoryRow[],
   open: OpenExchange | null,
@@ -150,7 +182,16 @@ function rowEntries(
   if (open === null) return rows.map(entryOf);
 
   const own = rows.findLast(({ first }) => first === open.first);
-  const opened = { kind: 'open', key: `open ${open.first}`, event: open.first, open, row: own, lead: null, result } as const;
+  const opened = {
+    kind: 'open',
+    key: `open ${open.first}`,
+    event: open.first,
+    open,
+    row: own,
+    lead: null,
+    result,
+  } as const;
+
   const others = rows.filter((row) => row !== own);
   if (own?.last.sequence.topic !== 'election') return [...others.map(entryOf), opened];
 
@@ -168,7 +209,10 @@ function rowEntries(
   return [...listed.map(entryOf), { ...opened, event, lead: { action, reasons } }];
 }
 
-/** Returns the action right before a takeover, or else the latest one if it cost the quorum that no takeover has restored since. */
+/**
+ * Returns the action right before a takeover, or else the latest one if it cost the quorum that no takeover has
+ * restored since.
+ */
 function findLeadingAction(earlier: readonly StoryRow[]): StoryRow | null {
   const row = earlier.findLast((each) => isAction(each) || each.last.sequence.topic === 'election');
   if (row?.last.facts.kind !== 'fault') return null;
@@ -179,7 +223,9 @@ function findLeadingAction(earlier: readonly StoryRow[]): StoryRow | null {
 /** Clients may lose their connections before any server notices, so the rows that lead right up to a takeover count too. */
 function listReasons(rows: readonly StoryRow[], start: number, last: Step): StoryRow[] {
   const end = last.facts.kind === 'established' ? last.event : Infinity;
-  const before = rows.filter((row) => row.first <= start && row.event <= start && row.quoted.sequence.first !== last.sequence.first);
+  const before = rows.filter(
+    (row) => row.first <= start && row.event <= start && row.quoted.sequence.first !== last.sequence.first,
+  );
   const leadUp = before.slice(before.findLastIndex(({ quoted }) => quoted.sequence.topic !== 'connection') + 1);
   const during = rows.filter((row) => row.first >= start && row.event < end && isReason(row));
 
@@ -202,7 +248,11 @@ function isReason({ quoted: { facts, sequence } }: StoryRow): boolean {
 }
 
 function hasPrint({ last: { event, facts } }: StoryRow, print: Print): boolean {
-  return event === print.event && facts.kind === 'process' && facts.acts.some((act) => act.kind === 'print' && act.text === print.text);
+  return (
+    event === print.event &&
+    facts.kind === 'process' &&
+    facts.acts.some((act) => act.kind === 'print' && act.text === print.text)
+  );
 }
 
 /** A server's step comes with its first vote, a moment after the event in which it left its role. */

@@ -1,4 +1,7 @@
-/** Puts Story's past rows in order, each at the step that it quotes. It imports only types, because the page loads it without the simulator. */
+/**
+ * Puts Story's past rows in order, each at the step that it quotes. It imports only types, because the page loads it
+ * without the simulator.
+ */
 import type { StepRow } from './progress.ts';
 import type { Step } from './steps.ts';
 
@@ -16,14 +19,21 @@ export interface StoryRow extends StepRow {
 const CHARTED_TOPICS: readonly Step['sequence']['topic'][] = ['election', 'sync', 'request', 'watch', 'expiry'];
 const SETUP_TOPICS: readonly Step['sequence']['topic'][] = ['election', 'sync', 'request'];
 
-/** Returns the step whose exchange Story opens as a chart. A takeover stays open through its repairs, and through what clients notice. */
+/**
+ * Returns the step whose exchange Story opens as a chart. A takeover stays open through its repairs, and through what
+ * clients notice.
+ */
 export function findChartedStep(rows: readonly StepRow[], current: Step | null, phase: Step | null): Step | null {
   const own = current !== null && CHARTED_TOPICS.includes(current.sequence.topic) ? current : phase;
   const election = rows.findLast(({ steps }) => steps[0].sequence.topic === 'election')?.steps.at(-1);
   if (election === undefined || own === null) return own;
 
   const isUnderWay = phase !== null && election.index < election.sequence.count;
-  const isItsRepair = own.sequence.topic === 'sync' && election.sequence.first < own.sequence.first && own.sequence.first < election.event;
+  const isItsRepair =
+    own.sequence.topic === 'sync' &&
+    election.sequence.first < own.sequence.first &&
+    own.sequence.first < election.event;
+
   return isUnderWay || isItsRepair ? election : own;
 }
 
@@ -35,14 +45,20 @@ export function listStoryRows(rows: readonly StepRow[]): StoryRow[] {
     .sort((a, b) => a.event - b.event);
 }
 
-/** If clients register during the setup, one row for all of them stands for the ensemble's start and the script's requests too. */
+/**
+ * If clients register during the setup, one row for all of them stands for the ensemble's start and the script's
+ * requests too.
+ */
 function foldGroupSetup(rows: readonly StepRow[]): readonly StepRow[] {
   const joined = rows.filter(({ isSetup, steps }) => isSetup && memberOf(steps[0]) !== null);
   const [first, ...later] = joined;
   if (first === undefined) return rows;
 
-  const others = [...new Set(later.flatMap(({ steps }) => memberOf(steps[0]) ?? []))].filter((name) => name !== memberOf(first.steps[0]));
-  const isFolded = (row: StepRow): boolean => later.includes(row) || (row.isSetup && SETUP_TOPICS.includes(row.steps[0].sequence.topic));
+  const others = [...new Set(later.flatMap(({ steps }) => memberOf(steps[0]) ?? []))].filter(
+    (name) => name !== memberOf(first.steps[0]),
+  );
+  const isFolded = (row: StepRow): boolean =>
+    later.includes(row) || (row.isSetup && SETUP_TOPICS.includes(row.steps[0].sequence.topic));
   return rows.filter((row) => !isFolded(row)).map((row) => (row === first ? { ...row, others } : row));
 }
 
@@ -50,7 +66,10 @@ function memberOf({ facts }: Step): string | null {
   return facts.kind === 'registration' && facts.outcome.is === 'registered' ? facts.client : null;
 }
 
-/** The setup is background, so it leaves out reconnections and the like. An application's story begins with its processes. */
+/**
+ * The setup is background, so it leaves out reconnections and the like. An application's story begins with its
+ * processes.
+ */
 function isSetupDetail({ isSetup, steps: [{ facts, isQuiet, sequence }] }: StepRow, hasProcesses: boolean): boolean {
   return isSetup && ((isQuiet === true && facts.kind === 'event') || (hasProcesses && sequence.topic === 'election'));
 }
@@ -86,5 +105,8 @@ function findQuotedStep(steps: StepRow['steps'], last: Step): Step {
 
 /** What the server discarded or got wrong, or else what it was sent. */
 function isGistOfSync({ facts }: Step): boolean {
-  return facts.kind === 'sync' || (facts.kind === 'synced' && (facts.end.discarded.length > 0 || facts.end.outcome === 'differs'));
+  return (
+    facts.kind === 'sync' ||
+    (facts.kind === 'synced' && (facts.end.discarded.length > 0 || facts.end.outcome === 'differs'))
+  );
 }

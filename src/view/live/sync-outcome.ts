@@ -27,6 +27,7 @@ export function findSyncOutcome(ensemble: Ensemble, committed: CommittedCounters
     const mayFollow = gap.extra.length === 0 && lastLoggedZxid < last && countZxids(gap.missing) <= sync.proposals;
     return mayFollow || sync.mode === 'SNAP' ? 'pending' : 'differs';
   }
+
   if (lastProcessedZxid < last) return 'pending';
   return doTreesDiffer(ensemble, sync) ? 'differs' : 'repaired';
 }

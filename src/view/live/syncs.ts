@@ -1,4 +1,7 @@
-/** Follows each synchronization of a learner: what it reported, why the leader chose DIFF, TRUNC, or SNAP, and what the learner discarded. */
+/**
+ * Follows each synchronization of a learner: what it reported, why the leader chose DIFF, TRUNC, or SNAP, and what the
+ * learner discarded.
+ */
 import { notesOf, type EventNote } from '../../actions/note.ts';
 import { peek } from '../../base/parts.ts';
 import { truncateText } from '../../base/text.ts';
@@ -6,10 +9,10 @@ import { epochOf, makeZxid, type Zxid } from '../../base/zxid.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { logView, processStatus, serverAt } from '../../ensemble/views.ts';
 import { linkOf, otherSide } from '../../kernel/link-index.ts';
-import type { SyncMode } from '../../zookeeper/zab/note.ts';
 import { bodyOf } from '../../zookeeper/server/tree/txn-body.ts';
-import type { Txn } from '../../zookeeper/zab/txn.ts';
+import type { SyncMode } from '../../zookeeper/zab/note.ts';
 import { isQuorumPacket, type QuorumPacket } from '../../zookeeper/zab/packet.ts';
+import type { Txn } from '../../zookeeper/zab/txn.ts';
 import { countZxids } from '../logs/collapse.ts';
 import { findLogGap, type LearnerPair, type LogGap } from '../logs/gap.ts';
 import { isSuperseded } from '../logs/segments.ts';
@@ -30,7 +33,16 @@ import { findSyncOutcome, isHistoryOnDisk, type SyncOutcome } from './sync-outco
  * too-old: the leader can't replay its log from that far back.
  * mistaken: a DIFF or a TRUNC doesn't fit the logs, which takes a bug or a damaged disk.
  */
-export type SyncReason = 'equal' | 'behind' | 'extra' | 'diverged' | 'unsafe' | 'too-old' | 'forced' | 'mistaken' | 'unknown';
+export type SyncReason =
+  | 'equal'
+  | 'behind'
+  | 'extra'
+  | 'diverged'
+  | 'unsafe'
+  | 'too-old'
+  | 'forced'
+  | 'mistaken'
+  | 'unknown';
 
 interface Discards {
   readonly discarded: readonly Zxid[];
@@ -116,7 +128,10 @@ const SNAP_REASONS: Readonly<Record<string, SyncReason>> = {
 export function recordSyncs(eventLog: EventLog, ensemble: Ensemble): Sync | null {
   const { reports, syncs } = eventLog.live;
   const { record } = ensemble.world;
-  for (const note of notesOf(record)) if (note.type === 'sync-plan') syncs.push(...plannedSync(ensemble, eventLog, note));
+  for (const note of notesOf(record)) {
+    if (note.type === 'sync-plan') syncs.push(...plannedSync(ensemble, eventLog, note));
+  }
+
   if (record.effect?.type !== 'send' || !isQuorumPacket(record.effect.packet)) return null;
 
   const { link, packet } = record.effect;
@@ -137,6 +152,7 @@ function describeSend(ensemble: Ensemble, eventLog: EventLog, sync: Sync, packet
   const { parcel } = sync;
   if (packet.type === 'NEWLEADER') return { sealed: event };
   if (packet.type === 'UPTODATE') return { released: event };
+
   if (packet.type === 'DIFF' || packet.type === 'TRUNC' || packet.type === 'SNAP') {
     return { sent: event, parcel: { ...parcel, header: parcelEntry(eventLog, packet.zxid) } };
   }
@@ -166,12 +182,15 @@ export function findSentPacket(
 ): { readonly to: number; readonly zxid: Zxid; readonly arrivesAt: number } | null {
   const { effect, id } = world.record;
   if (effect?.type !== 'send' || !types.includes(effect.packet.type)) return null;
+
   const link = linkOf(world, effect.link);
   for (const side of [0, 1] as const) {
     const entry = link?.flows[side].queue.items.at(-1);
-    if (link !== null && entry?.cause === id)
+    if (link !== null && entry?.cause === id) {
       return { to: link.ends[otherSide(side)].node, zxid: entry.packet.zxid ?? 0, arrivesAt: entry.at };
+    }
   }
+
   return null;
 }
 
@@ -203,18 +222,31 @@ function describeReport(ensemble: Ensemble, eventLog: EventLog, link: number, la
 function plannedSync(ensemble: Ensemble, eventLog: EventLog, note: PlanNote): Sync[] {
   const { id: event, at, node: leaderNode } = ensemble.world.record;
   const learner = ensemble.servers.findLast(({ sid }) => sid === note.sid);
-  const report = eventLog.live.reports.findLast((each) => each.node === learner?.node && each.leaderNode === leaderNode);
+  const report = eventLog.live.reports.findLast(
+    (each) => each.node === learner?.node && each.leaderNode === leaderNode,
+  );
   if (report === undefined) return [];
 
   const { mode, releaseMode = mode, proposals } = note;
   const gap = findLogGap(ensemble, committedUpTo(eventLog, event), report);
-  const choice = { mode, releaseMode, reason: findReason(note, gap), proposals, parcel: plannedParcel(ensemble, eventLog, note) };
+  const choice = {
+    mode,
+    releaseMode,
+    reason: findReason(note, gap),
+    proposals,
+    parcel: plannedParcel(ensemble, eventLog, note),
+  };
+
   const snapshot = newestSnapshot(ensemble, report.node);
   return [{ ...report, event, at, gap, ...choice, snapshot, sent: null, sealed: null, released: null, end: null }];
 }
 
 /** The packets leave one by one, but the parcel has its label from the start. */
-function plannedParcel(ensemble: Ensemble, eventLog: EventLog, { zxid, proposals, peerLastZxid, maxCommittedLog }: PlanNote): Parcel {
+function plannedParcel(
+  ensemble: Ensemble,
+  eventLog: EventLog,
+  { zxid, proposals, peerLastZxid, maxCommittedLog }: PlanNote,
+): Parcel {
   const header = parcelEntry(eventLog, zxid);
   if (proposals === 0) return { header, count: 0, ends: [] };
 
@@ -236,19 +268,31 @@ function findReason(note: PlanNote, { extra, missing }: LogGap): SyncReason {
   return reason === 'too-old' && peerLastZxid > maxCommittedLog ? 'unknown' : reason;
 }
 
-/** These are the cells that the Logs pane strikes out. A proposal of the leader's own epoch doesn't count, because it's sent again. */
+/**
+ * These are the cells that the Logs pane strikes out. A proposal of the leader's own epoch doesn't count, because it's
+ * sent again.
+ */
 function findDiscards(ensemble: Ensemble, eventLog: EventLog, { node, event, epoch, mode, snapshot }: Sync): Discards {
   if (mode === 'DIFF') return { discarded: [], clients: [], paths: [], isOnlySessionEnds: false, hasLostCommit: false };
   const committed = committedUpTo(eventLog, ensemble.world.events);
   const { losses } = eventLog.logs;
   const log = readServerLog(ensemble, node, losses.slice(countUpToEvent(losses, event)));
   const isDiscarded = ({ zxid }: Txn): boolean =>
-    mode === 'SNAP' ? isSuperseded(log, zxid, committed) && !isSuperseded({ snapshot }, zxid, committed) : epochOf(zxid) < epoch;
+    mode === 'SNAP'
+      ? isSuperseded(log, zxid, committed) && !isSuperseded({ snapshot }, zxid, committed)
+      : epochOf(zxid) < epoch;
+
   const txns = (mode === 'SNAP' ? log.runs : log.removed).flatMap((run) => run.txns.filter(isDiscarded));
   const writes = txns.filter((txn) => bodyOf(txn).type !== 'closeSession' && znodeChangesOf(txn).length > 0);
   return {
     discarded: txns.map(({ zxid }) => zxid),
-    clients: [...new Set(writes.map(({ session }) => ensemble.world.nodes[eventLog.sessionOwners.get(session) ?? -1]?.name ?? 'a client'))],
+    clients: [
+      ...new Set(
+        writes.map(
+          ({ session }) => ensemble.world.nodes[eventLog.sessionOwners.get(session) ?? -1]?.name ?? 'a client',
+        ),
+      ),
+    ],
     paths: [...new Set(writes.flatMap((txn) => znodeChangesOf(txn).map(({ path }) => path)))],
     isOnlySessionEnds: txns.length > 0 && txns.every((txn) => bodyOf(txn).type === 'closeSession'),
     hasLostCommit: txns.some(({ zxid }) => isCommitted(committed, zxid)),

@@ -31,7 +31,15 @@ export function clientTraffic({ workloads }: Readonly<ClientState>, time: number
   const current = workloads.filter(({ nextAt, endsAt }) => endsAt > Math.max(time, nextAt));
   const workload = current.findLast(({ rate }) => rate !== 0) ?? current.at(-1);
   if (workload === undefined) return null;
+
   const { name, rate, commands } = workload;
-  const totalRate = current.some((each) => each.rate === null) ? null : current.reduce((sum, each) => sum + (each.rate ?? 0), 0);
-  return { name, rate, totalRate, kind: TRAFFIC_KINDS.find((kind) => TRAFFIC_COMMANDS[kind].join() === commands.join()) ?? null };
+  const totalRate = current.some((each) => each.rate === null)
+    ? null
+    : current.reduce((sum, each) => sum + (each.rate ?? 0), 0);
+  return {
+    name,
+    rate,
+    totalRate,
+    kind: TRAFFIC_KINDS.find((kind) => TRAFFIC_COMMANDS[kind].join() === commands.join()) ?? null,
+  };
 }

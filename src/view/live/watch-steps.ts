@@ -1,4 +1,7 @@
-/** The steps in which a notification leaves and arrives, for a watch that one of its own steps set. A persistent watch's notifications share a row. */
+/**
+ * The steps in which a notification leaves and arrives, for a watch that one of its own steps set. A persistent watch's
+ * notifications share a row.
+ */
 import type { EventNote } from '../../actions/note.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { makeNameLookup } from '../../ensemble/names.ts';
@@ -25,15 +28,27 @@ export interface NotifyingFacts extends Pick<Notification, 'event' | 'path'> {
   readonly client: string;
 }
 
-export function watchSetBy({ operation, error }: { readonly operation: Operation; readonly error: ErrorCode }): Watch | null {
+export function watchSetBy({
+  operation,
+  error,
+}: {
+  readonly operation: Operation;
+  readonly error: ErrorCode;
+}): Watch | null {
   // Only `exists` can watch a znode that's missing.
   if (error !== 'OK' && !(error === 'NONODE' && operation.op === 'exists')) return null;
-  if (operation.op === 'addWatch') return { path: operation.path, mode: operation.mode === 0 ? 'persistent' : 'recursive' };
+  if (operation.op === 'addWatch') {
+    return { path: operation.path, mode: operation.mode === 0 ? 'persistent' : 'recursive' };
+  }
   return 'watch' in operation && operation.watch ? { path: operation.path, mode: 'once' } : null;
 }
 
 /** The step that set the watch for which a server sends this notification to the client at `node`. */
-export function findWatchSetter(steps: readonly Step[], node: number, { path }: Pick<Notification, 'path'>): Step | undefined {
+export function findWatchSetter(
+  steps: readonly Step[],
+  node: number,
+  { path }: Pick<Notification, 'path'>,
+): Step | undefined {
   return findOneTimeWatch(steps, node, path, () => true) ?? findLastingWatch(steps, node, path);
 }
 
@@ -46,6 +61,7 @@ export function notifyingStep(
 ): NextStep | null {
   const setBy = findWatchSetter(steps, node, { path })?.event;
   if (setBy === undefined || findLastOfWatch(steps, setBy) !== undefined) return null;
+
   const { id, node: server } = ensemble.world.record;
   const names = makeNameLookup(ensemble);
   return {
@@ -58,19 +74,24 @@ export function notifyingStep(
 }
 
 function findLastOfWatch(steps: readonly Step[], setBy: number): Step | undefined {
-  const last = steps.findLast(({ sequence, event }) => event <= setBy || (sequence.topic === 'watch' && sequence.setBy === setBy));
+  const last = steps.findLast(
+    ({ sequence, event }) => event <= setBy || (sequence.topic === 'watch' && sequence.setBy === setBy),
+  );
   return last !== undefined && last.event > setBy ? last : undefined;
 }
 
 export function watchStep(steps: readonly Step[], ensemble: Ensemble, note: Notification): NextStep | null {
   const { id, node } = ensemble.world.record;
   const { event, path, consumed, zxid } = note;
-  const oneTime = consumed.length > 0 ? findOneTimeWatch(steps, node, path, (table) => consumed.includes(table)) : undefined;
+  const oneTime =
+    consumed.length > 0 ? findOneTimeWatch(steps, node, path, (table) => consumed.includes(table)) : undefined;
   const setter = oneTime ?? findLastingWatch(steps, node, path);
   if (setter === undefined) return null;
+
   const setBy = setter.event;
   const last = findLastOfWatch(steps, setBy);
-  const earlier = last?.facts.kind === 'watch' && consumed.length === 0 ? { sequence: last.sequence, times: last.facts.times } : null;
+  const earlier =
+    last?.facts.kind === 'watch' && consumed.length === 0 ? { sequence: last.sequence, times: last.facts.times } : null;
   const begun = last?.facts.kind === 'notifying' ? last.sequence : undefined;
   const facts = {
     kind: 'watch',
@@ -80,6 +101,7 @@ export function watchStep(steps: readonly Step[], ensemble: Ensemble, note: Noti
     consumed,
     times: (earlier?.times ?? 0) + 1,
   } as const;
+
   return {
     sequence: earlier?.sequence ?? begun ?? { topic: 'watch', first: id, count: 1, isBrief: false, node, setBy },
     index: 1,
@@ -103,7 +125,9 @@ function findOneTimeWatch(
   const last = steps.findLast((step) => {
     const { sequence, facts } = step;
     if (facts.kind !== 'watch') return watchOf(step, node)?.mode === 'once' && watchOf(step, node)?.path === path;
-    return sequence.topic === 'watch' && sequence.node === node && facts.path === path && facts.consumed.some(isSameKind);
+    return (
+      sequence.topic === 'watch' && sequence.node === node && facts.path === path && facts.consumed.some(isSameKind)
+    );
   });
   return last?.facts.kind === 'watch' ? undefined : last;
 }

@@ -16,14 +16,19 @@ export function splitRanges<R extends ZxidRange>(ranges: readonly R[], cuts: rea
   const sorted = [...new Set(cuts)].sort((a, b) => a - b);
   return ranges.flatMap((range) => {
     const starts = [range.from, ...sorted.filter((cut) => cut > range.from && cut <= range.to)];
-    return starts.length === 1 ? range : starts.map((from, i) => ({ ...range, from, to: (starts[i + 1] ?? range.to + 1) - 1 }));
+    return starts.length === 1
+      ? range
+      : starts.map((from, i) => ({ ...range, from, to: (starts[i + 1] ?? range.to + 1) - 1 }));
   });
 }
 
 /** Largest number of columns that one range unfolds into. */
 const PARTS_MAX = 20;
 
-/** Returns the cuts that unfold a range: into single zxids if it's short, and otherwise into tens, hundreds, or thousands. */
+/**
+ * Returns the cuts that unfold a range: into single zxids if it's short, and otherwise into tens, hundreds, or
+ * thousands.
+ */
 export function rangeSplitPoints({ from, to }: ZxidRange): Zxid[] {
   let step = 1;
   while ((to - from + 1) / step > PARTS_MAX) step *= 10;
@@ -50,5 +55,7 @@ export function groupByKey<T>(items: readonly T[], keyOf: (item: T) => string | 
 }
 
 export function cellsKey(cells: readonly LogCell[]): string {
-  return cells.map(({ storage, committed, applied, isDiverged }) => `${storage}${+committed}${+applied}${+isDiverged}`).join();
+  return cells
+    .map(({ storage, committed, applied, isDiverged }) => `${storage}${+committed}${+applied}${+isDiverged}`)
+    .join();
 }

@@ -1,6 +1,7 @@
 /**
- * Decides which records get a column of their own, and which fold into a block. The room goes first to the selection and a violation's records, then to
- * the newest, and then to where the logs start to differ. A block never hides a difference between servers.
+ * Decides which records get a column of their own, and which fold into a block. The room goes first to the selection
+ * and a violation's records, then to the newest, and then to where the logs start to differ. A block never hides a
+ * difference between servers.
  */
 import { counterOf, type Zxid } from '../../base/zxid.ts';
 import type { Rejoin } from '../live/rejoins.ts';
@@ -56,7 +57,8 @@ export function planColumns(
 ): { readonly size: CellSize; readonly columns: readonly PlannedColumn[] } {
   const { width, pinned, selected } = request;
   const required = isolate(selected === undefined ? pinned : [...pinned, selected]);
-  const arrange = (pieces: readonly Piece[], cuts: readonly Zxid[]): Block[] => joinPieces(splitRanges(pieces, cuts), new Set(cuts));
+  const arrange = (pieces: readonly Piece[], cuts: readonly Zxid[]): Block[] =>
+    joinPieces(splitRanges(pieces, cuts), new Set(cuts));
   const finish = (pieces: readonly Piece[], cuts: readonly Zxid[]): PlannedColumn[] =>
     arrange(pieces, [...cuts, ...request.cuts]).map((block) => describeBlock(block, pinned, traffic));
   const fits = (pieces: readonly Piece[], cuts: readonly Zxid[]): boolean =>
@@ -69,6 +71,7 @@ export function planColumns(
   const newest = listNewest(segments, traffic === 'fast' ? 1 : SINGLES_MAX);
   const first = newest.slice(0, NEWEST_FIRST);
   const cuts = [...required, ...isolate(newest.slice(0, 1)), ...rejoins.flatMap((rejoin) => repairCuts(rejoin, 0))];
+
   // What a server has missed keeps its epochs while there's room for them.
   const pieces = fits(loose, [...cuts, ...isolate(first)]) ? loose : segments.map((segment) => toPiece(segment, true));
 
@@ -79,11 +82,16 @@ export function planColumns(
     while (count < wanted.length && (fitsFirst(count + 1) || fitsFirst(count + 2))) count += 1;
     cuts.push(...isolate(wanted.slice(0, count)));
   }
+
   return { size: traffic === 'fast' ? 'folded' : 'small', columns: finish(pieces, cuts) };
 }
 
 /** Returns null unless every record fits in a wide cell. A short log's repair needs only the records that differ. */
-function findWideCuts(segments: readonly LogSegment[], { width, pinned }: ColumnRequest, rejoins: readonly Rejoin[]): Zxid[] | null {
+function findWideCuts(
+  segments: readonly LogSegment[],
+  { width, pinned }: ColumnRequest,
+  rejoins: readonly Rejoin[],
+): Zxid[] | null {
   const room = Math.max(WIDE_COLUMNS_MIN, Math.floor(width / WIDTHS.wide));
   const records = countZxids(segments);
   if (rejoins.length === 0) return records <= room ? listNewest(segments, room) : null;
@@ -103,7 +111,9 @@ function listNewest(segments: readonly LogSegment[], count: number): Zxid[] {
 
 /** Returns the last two zxids before the logs differ. During a repair, that's where they differed at first. */
 function listLastShared(segments: readonly LogSegment[], rejoins: readonly Rejoin[]): Zxid[] {
-  const differing = segments.find(({ cells, isConflict }) => isConflict || (cells.some(isStored) && !cells.every(isStored)));
+  const differing = segments.find(
+    ({ cells, isConflict }) => isConflict || (cells.some(isStored) && !cells.every(isStored)),
+  );
   const fork = Math.min(differing?.from ?? Infinity, ...rejoins.map(({ report }) => report.gap.agreed + 1));
   const shared = splitRanges(segments, [fork]).filter(({ to, cells }) => to < fork && cells.some(isStored));
   return listNewest(shared, 2);
@@ -114,7 +124,9 @@ function toPiece(segment: LogSegment, mayJoin: boolean): Piece {
   if (fate === 'abandoned' && !cells.some(isStored)) return { ...segment, key: null };
   if (!mayJoin) return { ...segment, key: String(from) };
 
-  const states = cells.map((cell) => (isStored(cell) ? `${+cell.applied}${+cell.isDiverged}${+(cell.storage === 'logged')}` : ''));
+  const states = cells.map((cell) =>
+    isStored(cell) ? `${+cell.applied}${+cell.isDiverged}${+(cell.storage === 'logged')}` : '',
+  );
   return { ...segment, key: `${fate} ${states.join()}` };
 }
 
@@ -137,7 +149,11 @@ function joinPieces(pieces: readonly Piece[], cuts: ReadonlySet<Zxid>): Block[] 
   return blocks;
 }
 
-function measureBlock(block: Block, pinned: readonly Zxid[], traffic: Traffic): Pick<PlannedColumn, 'to' | 'records' | 'label' | 'width'> {
+function measureBlock(
+  block: Block,
+  pinned: readonly Zxid[],
+  traffic: Traffic,
+): Pick<PlannedColumn, 'to' | 'records' | 'label' | 'width'> {
   const [{ from, key }] = block;
   const { to } = block.at(-1) ?? block[0];
   const records = countZxids(block.filter((piece) => piece.key === key));
@@ -151,6 +167,7 @@ function measureBlock(block: Block, pinned: readonly Zxid[], traffic: Traffic): 
 
   const hasRange = records === to - from + 1 && !isLong;
   const label = hasRange ? `${counterOf(from)}–${counterOf(to)}` : '…';
+
   // A block without a range needs the room for its heading.
   return { to, records, label, width: WIDTHS.block + WIDTHS.digit * (hasRange ? label.length : 4.5) };
 }
@@ -158,6 +175,7 @@ function measureBlock(block: Block, pinned: readonly Zxid[], traffic: Traffic): 
 function describeBlock(block: Block, pinned: readonly Zxid[], traffic: Traffic): PlannedColumn {
   const [{ key, ...first }] = block;
   const shape = measureBlock(block, pinned, traffic);
+
   // A block looks like a snapshot only if none of it is in that server's log.
   const cells = first.cells.map(
     (cell, i) => block.find((piece) => piece.key === key && piece.cells[i]?.storage !== 'snapshot')?.cells[i] ?? cell,

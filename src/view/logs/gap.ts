@@ -1,4 +1,7 @@
-/** Compares a learner's log and tree with its leader's. It reads the servers themselves, because with a bug, a leader's own idea of them is wrong. */
+/**
+ * Compares a learner's log and tree with its leader's. It reads the servers themselves, because with a bug, a leader's
+ * own idea of them is wrong.
+ */
 import { peek } from '../../base/parts.ts';
 import { counterOf, epochOf, makeZxid, noZxid, type Zxid } from '../../base/zxid.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
@@ -27,7 +30,12 @@ export interface LogGap {
 export const hasGap = ({ extra, missing }: LogGap): boolean => extra.length > 0 || missing.length > 0;
 
 /** The leader's history is what it has applied. Its own proposals after `upTo` are left out on both sides. */
-export function findLogGap(ensemble: Ensemble, committed: CommittedCounters, pair: LearnerPair, upTo = Infinity): LogGap {
+export function findLogGap(
+  ensemble: Ensemble,
+  committed: CommittedCounters,
+  pair: LearnerPair,
+  upTo = Infinity,
+): LogGap {
   const own = readServerLog(ensemble, pair.node, []);
   const leader = readServerLog(ensemble, pair.leaderNode, []);
   const conflicts = new Set(conflictingZxids(own, leader));
@@ -46,6 +54,7 @@ export function findLogGap(ensemble: Ensemble, committed: CommittedCounters, pai
 
     const to = (edges[i + 1] ?? from + 1) - 1;
     const isOwn = holds(own, from, committed);
+
     // A leader can apply its own proposal before it has logged it.
     const isInHistory = from <= applied && (isOfLeader || holds(leader, from, committed));
     if (isOwn && (!isInHistory || conflicts.has(from))) addRange(extra, { from, to });
@@ -53,6 +62,7 @@ export function findLogGap(ensemble: Ensemble, committed: CommittedCounters, pai
     if (isInHistory) last = to;
     if (extra.length + missing.length === 0) agreed = last;
   }
+
   return { agreed, last, extra, missing };
 }
 
@@ -72,7 +82,10 @@ export function doTreesDiffer(ensemble: Ensemble, { node, leaderNode, epoch }: L
 /** The zxids at which anything about these logs can change, in order. */
 function listEdges(logs: readonly ServerLog[], committed: CommittedCounters, singles: readonly Zxid[]): Zxid[] {
   const edges = [
-    ...logs.flatMap(({ runs, snapshot }) => [snapshot + 1, ...runs.flatMap(({ from, txns }) => [from, from + txns.length])]),
+    ...logs.flatMap(({ runs, snapshot }) => [
+      snapshot + 1,
+      ...runs.flatMap(({ from, txns }) => [from, from + txns.length]),
+    ]),
     ...[...committed].flatMap(([epoch, { counter }]) => [makeZxid(epoch, 1), makeZxid(epoch, counter) + 1]),
     ...singles.flatMap((zxid) => [zxid, zxid + 1]),
   ];

@@ -1,4 +1,7 @@
-/** How the Logs pane shows a rejoining server. Its columns follow from how the logs differed at first, so they stay still during the repair. */
+/**
+ * How the Logs pane shows a rejoining server. Its columns follow from how the logs differed at first, so they stay
+ * still during the repair.
+ */
 import type { Zxid } from '../../base/zxid.ts';
 import type { Rejoin } from '../live/rejoins.ts';
 import type { SyncReason } from '../live/syncs.ts';
@@ -10,15 +13,26 @@ export type CellRepair = 'extra' | 'missing' | 'arrived' | 'replaced';
 
 export type RepairStatus =
   /** `reason` is null until the leader has chosen. */
-  | { readonly kind: 'gap'; readonly extra: number; readonly behind: number; readonly leader: string; readonly reason: SyncReason | null }
+  | {
+      readonly kind: 'gap';
+      readonly extra: number;
+      readonly behind: number;
+      readonly leader: string;
+      readonly reason: SyncReason | null;
+    }
   | { readonly kind: 'repaired'; readonly discarded: number; readonly received: number; readonly isReplaced: boolean };
 
-/** Each differing transaction gets a column if they all fit in `room`, and then so does the last one on which the logs agree. */
+/**
+ * Each differing transaction gets a column if they all fit in `room`, and then so does the last one on which the logs
+ * agree.
+ */
 export function repairCuts({ report, sync }: Rejoin, room: number): Zxid[] {
   const { agreed, last, extra, missing } = report.gap;
   const ranges = [...extra, ...missing];
   const isUnfolded = countZxids(ranges) < room;
-  const starts = ranges.flatMap(({ from, to }) => Array.from({ length: isUnfolded ? to - from + 1 : 1 }, (_, i) => from + i));
+  const starts = ranges.flatMap(({ from, to }) =>
+    Array.from({ length: isUnfolded ? to - from + 1 : 1 }, (_, i) => from + i),
+  );
   const ends = [agreed, last, sync?.gap.last ?? last, ...ranges.map(({ to }) => to)];
   return [...(starts.length + 1 < room ? [agreed] : []), ...starts, ...ends.map((zxid) => zxid + 1)];
 }
@@ -29,6 +43,7 @@ export function findCellRepair({ report, sync, isRepaired }: Rejoin, zxid: Zxid,
   if (!isStored(cell)) return isIn(missing) ? 'missing' : null;
   if (isIn(extra) && !isRepaired) return 'extra';
   if (sync?.mode === 'SNAP' && isRepaired && zxid <= last) return 'replaced';
+
   // A proposal that's still waiting for acks is sent again after a TRUNC.
   return isIn(missing) || isIn(extra) ? 'arrived' : null;
 }
@@ -40,5 +55,7 @@ export function repairStatus({ report, sync, state, isRepaired, extra, behind }:
     const counts = { discarded: countZxids(sync.gap.extra), received: countZxids(sync.gap.missing) };
     return { kind: 'repaired', ...counts, isReplaced: sync.mode === 'SNAP' };
   }
-  return extra + behind === 0 ? null : { kind: 'gap', extra, behind, leader: report.leader, reason: sync?.reason ?? null };
+  return extra + behind === 0
+    ? null
+    : { kind: 'gap', extra, behind, leader: report.leader, reason: sync?.reason ?? null };
 }

@@ -1,4 +1,7 @@
-/** Aligns all logs by zxid and cuts them into segments. Within a segment, nothing changes from one zxid to the next on any server. */
+/**
+ * Aligns all logs by zxid and cuts them into segments. Within a segment, nothing changes from one zxid to the next on
+ * any server.
+ */
 import { epochOf, makeZxid, type Zxid } from '../../base/zxid.ts';
 import { isCommitted, isUncommitted, type CommittedCounters } from '../record/commits.ts';
 import { cellsKey } from './collapse.ts';
@@ -6,8 +9,8 @@ import { conflictingZxids, txnRunAt, type TxnRun, type ServerLog } from './serve
 
 export interface LogCell {
   /**
-   * logged: only in the page cache. truncated, lost: removed by TRUNC or by a power loss. snapshot: not in the log, but in a snapshot.
-   * obsolete: never committed, and superseded by a snapshot from a later leader.
+   * logged: only in the page cache. truncated, lost: removed by TRUNC or by a power loss. snapshot: not in the log, but
+   * in a snapshot. obsolete: never committed, and superseded by a snapshot from a later leader.
    */
   readonly storage: TxnRun['storage'] | 'absent' | 'snapshot' | 'obsolete';
   readonly committed: boolean;
@@ -52,6 +55,7 @@ export function splitIntoSegments(comparison: LogComparison, pinned: readonly Zx
     for (const { from, txns } of [...runs, ...removed]) edges.add(from).add(from + txns.length);
     edges.add(applied + 1).add(snapshot + 1);
   }
+
   for (const [epoch, { counter }] of committed) edges.add(makeZxid(epoch, counter) + 1);
   for (const zxid of [...pinned, ...conflicts.flatMap((each) => [...each])]) edges.add(zxid).add(zxid + 1);
   const sorted = [...edges].sort((a, b) => a - b);
@@ -59,33 +63,44 @@ export function splitIntoSegments(comparison: LogComparison, pinned: readonly Zx
   for (const [i, from] of sorted.entries()) {
     const isKnown = logs.some(({ runs, removed }) => (txnRunAt(runs, from) ?? txnRunAt(removed, from)) !== undefined);
     if (!isKnown && !pinned.includes(from)) continue;
+
     const segment = { ...compareAt(comparison, from, conflicts), from, to: (sorted[i + 1] ?? from + 1) - 1 };
     const last = segments.at(-1);
-    if (last?.to === from - 1 && last.fate === segment.fate && cellsKey(last.cells) === cellsKey(segment.cells))
+    if (last?.to === from - 1 && last.fate === segment.fate && cellsKey(last.cells) === cellsKey(segment.cells)) {
       segments[segments.length - 1] = { ...last, to: segment.to };
-    else segments.push(segment);
+    } else segments.push(segment);
   }
+
   return segments;
 }
 
-function compareAt(comparison: LogComparison, zxid: Zxid, conflicts: readonly ReadonlySet<Zxid>[]): Omit<LogSegment, 'from' | 'to'> {
+function compareAt(
+  comparison: LogComparison,
+  zxid: Zxid,
+  conflicts: readonly ReadonlySet<Zxid>[],
+): Omit<LogSegment, 'from' | 'to'> {
   const { logs, newest, hasLeader } = comparison;
   const isPast = epochOf(zxid) < newest.view.currentEpoch;
   const isInNewest = txnRunAt(newest.runs, zxid) !== undefined && !isSuperseded(newest, zxid, comparison.committed);
+
   // An established leader has committed its whole history, including what was logged before this run began.
   const committed = isCommitted(comparison.committed, zxid) || (hasLeader && isPast && isInNewest);
   const isAbandoned = isPast && !isInNewest && !(committed && zxid <= newest.snapshot);
   const cells = logs.map((log, i): LogCell => {
     const run = txnRunAt(log.runs, zxid);
     const applied = zxid <= log.applied;
-    if (run === undefined && committed && zxid <= log.snapshot) return { storage: 'snapshot', committed, applied, isDiverged: false };
+    if (run === undefined && committed && zxid <= log.snapshot) {
+      return { storage: 'snapshot', committed, applied, isDiverged: false };
+    }
+
     if (run === undefined) return { ...ABSENT, storage: txnRunAt(log.removed, zxid)?.storage ?? 'absent' };
     if (!committed && isSuperseded(log, zxid, comparison.committed)) return { ...ABSENT, storage: 'obsolete' };
     return { storage: run.storage, committed, applied, isDiverged: isAbandoned || conflicts[i]?.has(zxid) === true };
   });
 
   const isOnAll =
-    committed && cells.every((cell, i) => isStored(cell) && !cell.isDiverged && (cell.applied || logs[i]?.view.power !== 'up'));
+    committed &&
+    cells.every((cell, i) => isStored(cell) && !cell.isDiverged && (cell.applied || logs[i]?.view.power !== 'up'));
   let fate: RecordFate = 'unknown';
   if (committed) fate = 'committed';
   else if (isUncommitted(comparison.committed, zxid)) fate = isAbandoned ? 'abandoned' : 'waiting';
@@ -94,7 +109,14 @@ function compareAt(comparison: LogComparison, zxid: Zxid, conflicts: readonly Re
 
 const ABSENT: LogCell = { storage: 'absent', committed: false, applied: false, isDiverged: false };
 
-/** SNAP doesn't truncate the log, so uncommitted records of an earlier epoch can stay behind a snapshot. Recovery never replays them. */
-export function isSuperseded({ snapshot }: Pick<ServerLog, 'snapshot'>, zxid: Zxid, committed: CommittedCounters): boolean {
+/**
+ * SNAP doesn't truncate the log, so uncommitted records of an earlier epoch can stay behind a snapshot. Recovery never
+ * replays them.
+ */
+export function isSuperseded(
+  { snapshot }: Pick<ServerLog, 'snapshot'>,
+  zxid: Zxid,
+  committed: CommittedCounters,
+): boolean {
   return epochOf(zxid) < epochOf(snapshot) && isUncommitted(committed, zxid);
 }

@@ -42,6 +42,7 @@ export function readServerLog(ensemble: Ensemble, node: number, losses: readonly
       if (isTxn(record)) append(runs, record, i < content.synced ? 'fsynced' : 'logged');
     }
   }
+
   const removed: TxnRun[] = [];
   for (const loss of losses) if (loss.node === node) append(removed, loss.txn, loss.how);
   const view = serverView(ensemble, node);
@@ -75,13 +76,15 @@ export function txnAt(runs: readonly TxnRun[], zxid: Zxid): Txn | undefined {
 
 /** Servers usually share one object. Logs read from data directories don't, so their headers decide. */
 export function isSameTxn(a: Txn, b: Txn): boolean {
-  return a === b || (a.session === b.session && a.cxid === b.cxid && a.timeMs === b.timeMs && a.body.type === b.body.type);
+  return (
+    a === b || (a.session === b.session && a.cxid === b.cxid && a.timeMs === b.timeMs && a.body.type === b.body.type)
+  );
 }
 
 /** Returns the zxids under which two logs hold different transactions. */
 export function conflictingZxids(one: ServerLog, other: ServerLog): Zxid[] {
   const found: Zxid[] = [];
-  for (const a of one.runs)
+  for (const a of one.runs) {
     for (const b of other.runs) {
       const end = Math.min(a.from + a.txns.length, b.from + b.txns.length);
       for (let zxid = Math.max(a.from, b.from); zxid < end; zxid++) {
@@ -90,5 +93,6 @@ export function conflictingZxids(one: ServerLog, other: ServerLog): Zxid[] {
         if (mine !== undefined && theirs !== undefined && !isSameTxn(mine, theirs)) found.push(zxid);
       }
     }
+  }
   return found;
 }

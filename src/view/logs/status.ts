@@ -1,8 +1,8 @@
 /** Works out the most important thing to say about each server's log. */
 import { noZxid, type Zxid } from '../../base/zxid.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
-import { findCurrentLeader } from '../stage/leader.ts';
 import { blockedDirections } from '../stage/cuts.ts';
+import { findCurrentLeader } from '../stage/leader.ts';
 import { messageViews } from '../stage/network.ts';
 import { countZxids, type ZxidRange } from './collapse.ts';
 import { outstandingProposals, type OutstandingProposal } from './proposals.ts';
@@ -15,7 +15,10 @@ export interface LogDivergence extends ZxidRange {
   /** Last zxid that this log shares with the newest history; -1 for none. */
   readonly after: Zxid;
   readonly records: number;
-  /** conflict: the same zxid names different transactions. lost: the newest history lacks a committed one. abandoned: it lacks an uncommitted one. */
+  /**
+   * conflict: the same zxid names different transactions. lost: the newest history lacks a committed one. abandoned: it
+   * lacks an uncommitted one.
+   */
   readonly how: 'conflict' | 'lost' | 'abandoned';
   /** Name of the server with the newest history. */
   readonly newest: string;
@@ -30,20 +33,30 @@ export type LogStatus =
   | { readonly kind: 'behind'; readonly records: number; readonly isCutOff: boolean }
   | { readonly kind: 'down' | 'unsynced' | 'ack-in-flight' | 'best-candidate' };
 
-export function logStatuses(ensemble: Ensemble, comparison: LogComparison, segments: readonly LogSegment[]): (LogStatus | null)[] {
+export function logStatuses(
+  ensemble: Ensemble,
+  comparison: LogComparison,
+  segments: readonly LogSegment[],
+): (LogStatus | null)[] {
   const { logs, newest, hasLeader } = comparison;
   const outstanding = outstandingProposals(ensemble);
   const acking = listAckSenders(ensemble, outstanding);
   const cutOff = listCutOff(ensemble, comparison);
-  const candidate = hasLeader ? undefined : mostUpToDateLog(logs.filter(({ view }) => view.power === 'up' && view.state !== 'OBSERVING'));
+  const candidate = hasLeader
+    ? undefined
+    : mostUpToDateLog(logs.filter(({ view }) => view.power === 'up' && view.state !== 'OBSERVING'));
   return logs.map((log, row): LogStatus | null => {
     const { node, power, state, lastLoggedZxid, lastSyncedZxid } = log.view;
     const divergence = divergenceOf(segments, row, newest.view.name, outstanding);
     if (divergence !== null) return divergence;
     if (power === 'down' || power === 'off') return log.runs.length === 0 ? null : { kind: 'down' };
+
     const { proposals = [] } = outstanding.find((each) => each.node === node) ?? {};
     const [oldest] = proposals;
-    if (oldest !== undefined) return { kind: 'acks', zxid: oldest.txn.zxid, acks: oldest.acks.length, waiting: proposals.length };
+    if (oldest !== undefined) {
+      return { kind: 'acks', zxid: oldest.txn.zxid, acks: oldest.acks.length, waiting: proposals.length };
+    }
+
     if (log === candidate && state === 'LOOKING' && segments.length > 0) return { kind: 'best-candidate' };
     const records = countBehind(comparison, segments, row);
     if (records > 0) return { kind: 'behind', records, isCutOff: cutOff.has(node) };
@@ -54,7 +67,9 @@ export function logStatuses(ensemble: Ensemble, comparison: LogComparison, segme
 
 /** Returns the nodes that can't hear the latest leader. */
 export function listCutOff(ensemble: Ensemble, { newest, hasLeader }: LogComparison): Set<number> {
-  return new Set(hasLeader ? blockedDirections(ensemble).flatMap(([from, to]) => (from === newest.view.node ? [to] : [])) : []);
+  return new Set(
+    hasLeader ? blockedDirections(ensemble).flatMap(([from, to]) => (from === newest.view.node ? [to] : [])) : [],
+  );
 }
 
 /** Counts the committed records that the newest history has and this row's log lacks. */
@@ -68,14 +83,18 @@ function listAckSenders(ensemble: Ensemble, outstanding: readonly OutstandingPro
   const awaited = outstanding.find(({ node }) => node === leader)?.proposals.map(({ txn }) => txn.zxid) ?? [];
   const messages = awaited.length === 0 ? [] : messageViews(ensemble);
   return new Set(
-    messages.flatMap(({ from, packet }) => (packet.type === 'ACK' && awaited.some((zxid) => zxid === packet.zxid) ? from : [])),
+    messages.flatMap(({ from, packet }) =>
+      packet.type === 'ACK' && awaited.some((zxid) => zxid === packet.zxid) ? from : [],
+    ),
   );
 }
 
 /** Compares as an election does: by epoch, then by zxid, then by server ID. */
 export function mostUpToDateLog(logs: readonly ServerLog[]): ServerLog | undefined {
   const last = ({ view, snapshot }: ServerLog): Zxid => Math.max(view.lastLoggedZxid, snapshot);
-  return logs.toSorted((a, b) => b.view.currentEpoch - a.view.currentEpoch || last(b) - last(a) || b.view.sid - a.view.sid)[0];
+  return logs.toSorted(
+    (a, b) => b.view.currentEpoch - a.view.currentEpoch || last(b) - last(a) || b.view.sid - a.view.sid,
+  )[0];
 }
 
 function lacks({ fate, cells }: LogSegment, row: number): boolean {
@@ -92,9 +111,13 @@ function divergenceOf(
   const diverged = segments.filter(({ cells }) => cells[row]?.isDiverged === true);
   const [first] = diverged;
   if (first === undefined) return null;
-  const shared = segments.findLast(({ to, cells }) => to < first.from && cells[row] !== undefined && isStored(cells[row]));
+
+  const shared = segments.findLast(
+    ({ to, cells }) => to < first.from && cells[row] !== undefined && isStored(cells[row]),
+  );
   const proposal = outstanding.flatMap(({ proposals }) => proposals).find(({ txn }) => txn.zxid === first.from);
   const how = first.isConflict ? 'conflict' : first.fate === 'committed' ? 'lost' : 'abandoned';
+
   // The status covers the records that diverged in the same way as the first one.
   const alike = diverged.filter(({ isConflict, fate }) => isConflict === first.isConflict && fate === first.fate);
   return {

@@ -1,4 +1,7 @@
-/** The Logs pane: a row for each server, and a column for each zxid or range of zxids. Its size doesn't depend on the logs' length. */
+/**
+ * The Logs pane: a row for each server, and a column for each zxid or range of zxids. Its size doesn't depend on the
+ * logs' length.
+ */
 import { peek } from '../../base/parts.ts';
 import { epochOf, type Zxid } from '../../base/zxid.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
@@ -9,16 +12,16 @@ import { countUpToEvent } from '../record/binary-search.ts';
 import { committedUpTo } from '../record/commits.ts';
 import type { EventLog } from '../record/event-log.ts';
 import { lossesSinceWipe } from '../record/log-history.ts';
-import { znodeChangesOf } from '../record/znode-changes.ts';
 import { recordedOwnerName } from '../record/session-owners.ts';
+import { znodeChangesOf } from '../record/znode-changes.ts';
 import { findCurrentLeader } from '../stage/leader.ts';
 import { groupByKey, type ZxidRange } from './collapse.ts';
 import { planColumns, type CellSize, type ColumnRequest, type PlannedColumn, type Traffic } from './columns.ts';
 import { outstandingProposals } from './proposals.ts';
 import { findCellRepair, repairStatus, type CellRepair } from './repair.ts';
-import { countBehind, listCutOff, mostUpToDateLog, logStatuses, type LogStatus } from './status.ts';
 import { isStored, splitIntoSegments, type LogCell } from './segments.ts';
 import { readServerLog, txnAt, type ServerLog } from './server-log.ts';
+import { countBehind, listCutOff, mostUpToDateLog, logStatuses, type LogStatus } from './status.ts';
 
 export interface LogsRequest extends ColumnRequest {
   /** Most columns to return. The oldest are left out. */
@@ -77,7 +80,10 @@ export interface LogViewModel {
   readonly epochs: readonly EpochSpan[];
   /** Number of columns left out before the first. */
   readonly earlier: number;
-  /** Set while a server rejoins. Its story is about the first `columns`, and its log agreed with the leader's in the first `agreed`. */
+  /**
+   * Set while a server rejoins. Its story is about the first `columns`, and its log agreed with the leader's in the
+   * first `agreed`.
+   */
   readonly repair: { readonly columns: number; readonly agreed: number; readonly isOver: boolean } | null;
 }
 
@@ -87,13 +93,19 @@ const RATE_WINDOW_S = 2;
 const PATHS_MAX = 20;
 const DATA_MAX = 40;
 
-export function logViewModel(ensemble: Ensemble, eventLog: EventLog, request: LogsRequest, rejoins: readonly Rejoin[] = []): LogViewModel {
+export function logViewModel(
+  ensemble: Ensemble,
+  eventLog: EventLog,
+  request: LogsRequest,
+  rejoins: readonly Rejoin[] = [],
+): LogViewModel {
   const { events } = ensemble.world;
   const losses = lossesSinceWipe(eventLog.logs, events);
   const logs = currentServers(ensemble).map(({ node }) => readServerLog(ensemble, node, losses));
   const leader = findCurrentLeader(ensemble);
   const newest = logs.find(({ view }) => view.node === leader?.node) ?? newestOf(logs);
   if (newest === undefined) return { size: 'wide', columns: [], rows: [], epochs: [], earlier: 0, repair: null };
+
   const comparison = { logs, newest, hasLeader: leader !== null, committed: committedUpTo(eventLog, events) };
   const segments = splitIntoSegments(comparison, request.pinned);
   const { size, columns: all } = planColumns(segments, request, rejoins, classifyTraffic(eventLog, ensemble));
@@ -112,6 +124,7 @@ export function logViewModel(ensemble: Ensemble, eventLog: EventLog, request: Lo
     cutOffFrom: cutOff.has(log.view.node) ? newest.view.name : null,
     remark: remarks[i] ?? null,
   }));
+
   return {
     size,
     columns: shown.map(({ cells: _cells, ...column }) => ({
@@ -145,20 +158,29 @@ function withRepair(row: LogRow, columns: readonly ZxidRange[], rejoins: readonl
     const repair = column === undefined ? null : findCellRepair(rejoin, column.from, cell);
     return repair === null ? cell : { ...cell, repair };
   });
+
   const { remark } = row;
-  const isWorse = (remark?.kind === 'diverged' && remark.how !== 'abandoned') || (remark?.kind === 'behind' && remark.isCutOff);
+  const isWorse =
+    (remark?.kind === 'diverged' && remark.how !== 'abandoned') || (remark?.kind === 'behind' && remark.isCutOff);
   return { ...row, cells, remark: isWorse ? remark : (repairStatus(rejoin) ?? remark) };
 }
 
 /** Among several servers, the line is where the first of the unrepaired logs stops agreeing. */
-function locateRepair(columns: readonly ZxidRange[], rows: readonly LogRow[], rejoins: readonly Rejoin[]): LogViewModel['repair'] {
+function locateRepair(
+  columns: readonly ZxidRange[],
+  rows: readonly LogRow[],
+  rejoins: readonly Rejoin[],
+): LogViewModel['repair'] {
   if (rejoins.length === 0) return null;
   const open = rejoins.filter(({ isRepaired }) => !isRepaired);
   const agreed = Math.min(...(open.length > 0 ? open : rejoins).map(({ report }) => report.gap.agreed));
   const last = Math.max(...rejoins.flatMap(({ report: { gap } }) => [gap.last, ...gap.extra.map(({ to }) => to)]));
   const countUpTo = (zxid: Zxid): number => columns.filter(({ from }) => from <= zxid).length;
+
   // With a bug, the repair itself can make the logs differ further back.
-  const alike = rejoins.map(({ report }) => countAlikeCells(rows.filter(({ node }) => node === report.node || node === report.leaderNode)));
+  const alike = rejoins.map(({ report }) =>
+    countAlikeCells(rows.filter(({ node }) => node === report.node || node === report.leaderNode)),
+  );
   return { columns: countUpTo(last), agreed: Math.min(countUpTo(agreed), ...alike), isOver: open.length === 0 };
 }
 
@@ -176,10 +198,15 @@ function classifyTraffic({ entries, live }: EventLog, { world: { events, now } }
   if (trafficSince === 0 || trafficSince > events) return 'none';
 
   let commits = 0;
-  for (let i = countUpToEvent(entries, events) - 1; (entries[i]?.at ?? -Infinity) > now - RATE_WINDOW_S * 1_000_000; i--) {
+  for (
+    let i = countUpToEvent(entries, events) - 1;
+    (entries[i]?.at ?? -Infinity) > now - RATE_WINDOW_S * 1_000_000;
+    i--
+  ) {
     if (entries[i]?.txn !== null) commits += 1;
     if (commits > READABLE_PER_SECOND * RATE_WINDOW_S + 1) return 'fast';
   }
+
   return 'readable';
 }
 
@@ -201,7 +228,12 @@ function voteOf(ensemble: Ensemble, node: number): string {
   return stage === 'idle' ? '' : (ensemble.servers.findLast(({ sid }) => sid === proposal.leader)?.name ?? '');
 }
 
-function summarizeTxn(ensemble: Ensemble, eventLog: EventLog, sources: readonly ServerLog[], zxid: Zxid): TxnSummary | null {
+function summarizeTxn(
+  ensemble: Ensemble,
+  eventLog: EventLog,
+  sources: readonly ServerLog[],
+  zxid: Zxid,
+): TxnSummary | null {
   const [txn] = sources.flatMap(({ runs, removed }) => txnAt(runs, zxid) ?? txnAt(removed, zxid) ?? []);
   if (txn === undefined) return null;
 

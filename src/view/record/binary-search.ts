@@ -1,6 +1,9 @@
 /** Binary searches in lists sorted by event. */
 
-/** Returns the first index for which `isBeyond` is true; `length` if there is none. `isBeyond` must stay true from there on. */
+/**
+ * Returns the first index for which `isBeyond` is true; `length` if there is none. `isBeyond` must stay true from there
+ * on.
+ */
 export function firstIndexBeyond(length: number, isBeyond: (place: number) => boolean): number {
   let low = 0;
   let high = length;

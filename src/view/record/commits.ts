@@ -1,4 +1,7 @@
-/** The one record of what was proposed and committed. It can be rewound. The invariants keep their own, so that they stay an independent check. */
+/**
+ * The one record of what was proposed and committed. It can be rewound. The invariants keep their own, so that they
+ * stay an independent check.
+ */
 import { notesOf } from '../../actions/note.ts';
 import { counterOf, epochOf, makeZxid, type Zxid } from '../../base/zxid.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
@@ -78,13 +81,14 @@ export function recordCommits(commits: CommitRecord, ensemble: Ensemble): Commit
       if (txn !== undefined) addTxn(commits, { event, at, node, txn, acks: note.acks });
       raiseCounter(commits, event, note.zxid);
     } else if (note.type === 'established') recordTakeover(commits, ensemble, note.history);
-    else if (isStandalone && note.type === 'serving' && note.serving)
+    else if (isStandalone && note.type === 'serving' && note.serving) {
       recordTakeover(commits, ensemble, serverView(ensemble, node).lastProcessedZxid);
-    else if (isStandalone && note.type === 'delivered' && note.via === 'commit') {
+    } else if (isStandalone && note.type === 'delivered' && note.via === 'commit') {
       addTxn(commits, { event, at, node, txn: note.txn, acks: [] });
       raiseCounter(commits, event, note.zxid);
     }
   }
+
   return commits.txns.slice(known);
 }
 
@@ -109,7 +113,11 @@ export function isUncommitted(committed: CommittedCounters, zxid: Zxid): boolean
 }
 
 /** The rollback that undid this commit by event `id`; undefined if it still stands. */
-export function findRollback({ rollbacks }: CommitRecord, { event, txn }: Proposal, id = Infinity): Rollback | undefined {
+export function findRollback(
+  { rollbacks }: CommitRecord,
+  { event, txn }: Proposal,
+  id = Infinity,
+): Rollback | undefined {
   return rollbacks.find((each) => each.event > event && each.event <= id && each.history < txn.zxid);
 }
 
@@ -123,6 +131,7 @@ function recordTakeover(commits: CommitRecord, ensemble: Ensemble, history: Zxid
     const txn = findProposed(commits, zxid);
     if (txn !== undefined) addTxn(commits, { event, at, node, txn, acks: [] });
   }
+
   raiseCounter(commits, event, history, tail);
 }
 
@@ -136,13 +145,19 @@ function addTxn({ txns }: CommitRecord, commit: CommittedTxn): void {
 }
 
 /** `tail` is what a new leader has logged since the last commit. */
-function raiseCounter({ counters }: CommitRecord, event: number, zxid: Zxid, tail: readonly Pick<Txn, 'zxid'>[] = []): void {
+function raiseCounter(
+  { counters }: CommitRecord,
+  event: number,
+  zxid: Zxid,
+  tail: readonly Pick<Txn, 'zxid'>[] = [],
+): void {
   if (zxid < 0) return;
   const [epoch, counter] = [epochOf(zxid), counterOf(zxid)];
   const known = counters.get(epoch) ?? [];
   if (known.length === 0) counters.set(epoch, known);
   const last = known.at(-1);
   if (counter <= (last?.counter ?? -1)) return;
+
   const holes = last?.holes ?? [];
   const added = last === undefined ? [] : findHoles(tail, makeZxid(epoch, last.counter));
   known.push({ event, counter, holes: added.length === 0 ? holes : [...holes, ...added] });
@@ -150,5 +165,7 @@ function raiseCounter({ counters }: CommitRecord, event: number, zxid: Zxid, tai
 
 function findHoles(log: readonly Pick<Txn, 'zxid'>[], after: Zxid): Hole[] {
   const kept = log.filter(({ zxid }) => zxid > after && epochOf(zxid) === epochOf(after));
-  return kept.map(({ zxid }, i) => ({ from: (kept[i - 1]?.zxid ?? after) + 1, to: zxid - 1 })).filter(({ from, to }) => from <= to);
+  return kept
+    .map(({ zxid }, i) => ({ from: (kept[i - 1]?.zxid ?? after) + 1, to: zxid - 1 }))
+    .filter(({ from, to }) => from <= to);
 }

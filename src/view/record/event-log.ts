@@ -1,38 +1,57 @@
-/** Everything that the web UI remembers about a run's past, extended event by event. The panes derive their view models from it. */
-import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { notesOf, type EventNote } from '../../actions/note.ts';
 import type { ActionOfType } from '../../actions/verb.ts';
-import type { Txn } from '../../zookeeper/zab/txn.ts';
-import type { ErrorCode } from '../../zookeeper/server/protocol.ts';
-import { narratedNotes } from '../../text/narration/narrate.ts';
-import { logHistoryUpTo, makeLogHistory, recordLogHistory, type LogHistory } from './log-history.ts';
-import { commitRecordUpTo, makeCommitRecord, recordCommits, type CommitRecord } from './commits.ts';
-import { recordVotes, type VoteEvent } from './votes.ts';
-import { recordTranscript, transcriptUpTo, type Transcript } from './transcript.ts';
-import { connectionHistoryUpTo, makeConnectionHistory, recordConnections, type ConnectionHistory } from '../causes/connection-history.ts';
-import { recordConnectivity, type CauseEvidence } from '../causes/evidence.ts';
-import { metricsUpTo, makeMetricSeries, recordMetrics, type MetricSeries } from './metrics.ts';
-import { addEventToDiagram, makeSpaceTimeDiagram, spaceTimeUpTo, type SpaceTimeDiagram } from '../space-time/recorder.ts';
-import { filterBriefNotes, isBookkeeping } from '../../text/narration/event-lines.ts';
-import { liveHistoryUpTo, makeLiveHistory, recordLiveHistory, recordPlayback, type LiveHistory } from '../live/history.ts';
-import { laneHistoryUpTo, makeLaneHistory, recordLaneHistory, type LaneHistory } from './lane-history.ts';
+/**
+ * Everything that the web UI remembers about a run's past, extended event by event. The panes derive their view models
+ * from it.
+ */
+import type { Ensemble } from '../../ensemble/ensemble.ts';
 import type { MeasurementState } from '../../measurements/state.ts';
 import type { Checker } from '../../properties/checker.ts';
-import { isFaultNote } from '../timeline/event-row.ts';
-import { addKeyEventToRows, addTrafficToRows, eventRowsUpTo, isRoutineNote, type EventRows } from './event-rows.ts';
-import { recordHighlights, type LessonHighlight } from './highlights.ts';
-import { countUpToEvent, entriesUpTo } from './binary-search.ts';
-import { recordKeyEventStep } from '../live/event-steps.ts';
-import { isOffCourse } from '../live/steps.ts';
-import { isLeftoverNote } from '../live/takeover.ts';
-import { isLoopEvent } from '../live/loops.ts';
-import { isLastEvent } from '../live/fault-results.ts';
+import { filterBriefNotes, isBookkeeping } from '../../text/narration/event-lines.ts';
+import { narratedNotes } from '../../text/narration/narrate.ts';
+import type { ErrorCode } from '../../zookeeper/server/protocol.ts';
+import type { Txn } from '../../zookeeper/zab/txn.ts';
 import { hasApplication, hasPrograms } from '../application/history.ts';
 import { exchangesUpTo, recordExchanges, type ExchangeHistory } from '../application/picture/exchanges.ts';
 import { isDelivery } from '../application/story/process-acts.ts';
+import {
+  connectionHistoryUpTo,
+  makeConnectionHistory,
+  recordConnections,
+  type ConnectionHistory,
+} from '../causes/connection-history.ts';
+import { recordConnectivity, type CauseEvidence } from '../causes/evidence.ts';
 import { makeProcessHistory, processHistoryUpTo, recordProcesses, type ProcessHistory } from '../facts/processes.ts';
 import { recordExpiry, type Expiry } from '../facts/session-ends.ts';
+import { recordKeyEventStep } from '../live/event-steps.ts';
+import { isLastEvent } from '../live/fault-results.ts';
+import {
+  liveHistoryUpTo,
+  makeLiveHistory,
+  recordLiveHistory,
+  recordPlayback,
+  type LiveHistory,
+} from '../live/history.ts';
+import { isLoopEvent } from '../live/loops.ts';
+import { isOffCourse } from '../live/steps.ts';
+import { isLeftoverNote } from '../live/takeover.ts';
+import {
+  addEventToDiagram,
+  makeSpaceTimeDiagram,
+  spaceTimeUpTo,
+  type SpaceTimeDiagram,
+} from '../space-time/recorder.ts';
+import { isFaultNote } from '../timeline/event-row.ts';
+import { countUpToEvent, entriesUpTo } from './binary-search.ts';
+import { commitRecordUpTo, makeCommitRecord, recordCommits, type CommitRecord } from './commits.ts';
+import { addKeyEventToRows, addTrafficToRows, eventRowsUpTo, isRoutineNote, type EventRows } from './event-rows.ts';
+import { recordHighlights, type LessonHighlight } from './highlights.ts';
+import { laneHistoryUpTo, makeLaneHistory, recordLaneHistory, type LaneHistory } from './lane-history.ts';
+import { logHistoryUpTo, makeLogHistory, recordLogHistory, type LogHistory } from './log-history.ts';
+import { metricsUpTo, makeMetricSeries, recordMetrics, type MetricSeries } from './metrics.ts';
 import { indexContact, type ContactsBySession } from './session-contacts.ts';
+import { recordTranscript, transcriptUpTo, type Transcript } from './transcript.ts';
+import { recordVotes, type VoteEvent } from './votes.ts';
 
 export interface EventLogEntry {
   readonly event: number;
@@ -172,6 +191,7 @@ export function logEvent(eventLog: EventLog, ensemble: Ensemble, { measurements,
   addEventToDiagram(eventLog.diagram, ensemble);
   recordLogHistory(eventLog.logs, ensemble);
   if (record.id <= eventLog.upTo) return;
+
   eventLog.upTo = record.id;
   recordTranscript(eventLog.transcript, ensemble);
   recordConnectivity(eventLog, ensemble);
@@ -184,6 +204,7 @@ export function logEvent(eventLog: EventLog, ensemble: Ensemble, { measurements,
     if (mayHaveStep || eventLog.live.unsettled.size > 0) recordPlayback(eventLog, ensemble);
     return;
   }
+
   recordVotes(eventLog.votes, record);
   recordProcesses(eventLog.processes, ensemble);
   recordExpiry(eventLog, ensemble.world);
@@ -194,19 +215,38 @@ export function logEvent(eventLog: EventLog, ensemble: Ensemble, { measurements,
   const [committed] = recordCommits(eventLog.commits, ensemble);
   const said = notesOf(record);
   for (const note of said) {
-    if (note.type === 'acted' && note.action.type === 'invoke')
-      eventLog.invocations.push({ event: record.id, at: record.at, action: note.action, isByHand: record.actor === 'input' });
+    if (note.type === 'acted' && note.action.type === 'invoke') {
+      eventLog.invocations.push({
+        event: record.id,
+        at: record.at,
+        action: note.action,
+        isByHand: record.actor === 'input',
+      });
+    }
   }
-  if (record.actor === 'input' && said.some(isFaultNote)) eventLog.firstManualFault = Math.min(eventLog.firstManualFault, record.id);
+
+  if (record.actor === 'input' && said.some(isFaultNote)) {
+    eventLog.firstManualFault = Math.min(eventLog.firstManualFault, record.id);
+  }
+
   // A script wasn't written for the faults that a user adds, so its leftover lines aren't reported as failures.
   const told = narratedNotes(ensemble, 'story').filter((note) => !isLeftoverNote(eventLog.live, ensemble, note));
   const notes = told.filter(({ type }) =>
     type === 'said' ? !isOffCourse(eventLog.live.steps) : type !== 'script' || record.id < eventLog.firstManualFault,
   );
   if (notes.length === 0) return addTrafficToRows(eventLog.rows, [], ended, ensemble);
+
   const txn = notes.some(({ type }) => type === 'committed') ? (committed?.txn ?? null) : null;
   const routine = notes.filter((note) => isRoutineNote(measurements.background, note));
-  const entry = { event: record.id, at: record.at, node: record.node, notes, txn, isRoutine: routine.length === notes.length };
+  const entry = {
+    event: record.id,
+    at: record.at,
+    node: record.node,
+    notes,
+    txn,
+    isRoutine: routine.length === notes.length,
+  };
+
   eventLog.entries.push(entry);
   recordKeyEvent(eventLog, { ...entry, notes: notes.filter((note) => !routine.includes(note)) }, ensemble);
   addTrafficToRows(eventLog.rows, routine, ended, ensemble);
@@ -215,15 +255,22 @@ export function logEvent(eventLog: EventLog, ensemble: Ensemble, { measurements,
       eventLog.sessionOwners.set(note.session, record.node);
       eventLog.sessionClaims.push({ event: record.id, session: note.session, node: record.node });
     }
-    if (note.type === 'client-returned' && note.operation.op === 'reconfig')
+    if (note.type === 'client-returned' && note.operation.op === 'reconfig') {
       eventLog.reconfigResults.push({ event: record.id, error: note.error });
+    }
   }
 }
 
 function recordKeyEvent(eventLog: EventLog, entry: EventLogEntry, ensemble: Ensemble): void {
   const { keyEvents, rows, live } = eventLog;
   const notes = filterBriefNotes(ensemble, entry.notes).filter((note) => !isRoutineReport(note));
-  if (notes.every(isBookkeeping) || (isLoopEvent(live, ensemble) && !notes.some(({ type }) => type === 'established'))) return;
+  if (
+    notes.every(isBookkeeping) ||
+    (isLoopEvent(live, ensemble) && !notes.some(({ type }) => type === 'established'))
+  ) {
+    return;
+  }
+
   const isStartup = ensemble.world.record.input?.type === 'boot';
   const keyEvent = { ...entry, notes, isStartup };
   keyEvents.push(keyEvent);

@@ -1,11 +1,14 @@
-/** Groups a run's events into the rows of the short event list. Repeated events share a row, and so does background traffic. */
+/**
+ * Groups a run's events into the rows of the short event list. Repeated events share a row, and so does background
+ * traffic.
+ */
 import type { EventNote } from '../../actions/note.ts';
 import { counterOf } from '../../base/zxid.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { makeNameLookup } from '../../ensemble/names.ts';
 import { isBackgroundNote, isBackgroundZxid, type BackgroundTraffic } from '../../measurements/background.ts';
-import { narrateBriefly } from '../../text/narration/event-lines.ts';
 import { NO_WORKLOAD } from '../../measurements/requests.ts';
+import { narrateBriefly } from '../../text/narration/event-lines.ts';
 import { isMeasured, type RequestRecord } from '../live/requests.ts';
 import { entriesUpTo } from './binary-search.ts';
 import type { KeyEvent } from './event-log.ts';
@@ -54,25 +57,38 @@ export function eventRowsUpTo({ starts, traffic }: EventRows, id: number): Event
   return { starts: entriesUpTo(starts, id), traffic: entriesUpTo(traffic, id) };
 }
 
-/** Whether a note belongs to a workload's request, or to random packet loss that doesn't concern one of the user's own writes. */
+/**
+ * Whether a note belongs to a workload's request, or to random packet loss that doesn't concern one of the user's own
+ * writes.
+ */
 export function isRoutineNote(background: BackgroundTraffic, note: EventNote): boolean {
   if (note.type !== 'packet-dropped' && note.type !== 'packet-retransmitted') return isBackgroundNote(background, note);
   if (note.packet === 'PING') return true;
   if (note.type === 'packet-dropped' && (note.why === 'rule' || note.why === 'reset')) return false;
-  return note.port !== 'quorum' || note.zxid <= 0 || counterOf(note.zxid) === 0 || isBackgroundZxid(background, note.zxid);
+  return (
+    note.port !== 'quorum' || note.zxid <= 0 || counterOf(note.zxid) === 0 || isBackgroundZxid(background, note.zxid)
+  );
 }
 
-export function addKeyEventToRows({ starts }: EventRows, { event, at, node, notes, txn, isStartup }: KeyEvent, ensemble: Ensemble): void {
+export function addKeyEventToRows(
+  { starts }: EventRows,
+  { event, at, node, notes, txn, isStartup }: KeyEvent,
+  ensemble: Ensemble,
+): void {
   const names = makeNameLookup(ensemble);
   const lines = narrateBriefly(notes, { names, who: names.node(node), txn, isStartup });
   const sentence = lines.map(({ text }) => text).join('; ');
   const last = starts.at(-1);
+
   // A request's sentence doesn't start with a verb, so it can't have several subjects.
   const canShare = !notes.some((note) => 'call' in note) && at - (last?.at ?? 0) <= TOGETHER_US;
   if (last?.sentence !== sentence || (last.node !== node && !canShare)) starts.push({ event, at, node, sentence });
 }
 
-/** Records the background traffic of the latest event, after its key event. It has these `routine` notes, and `ended` these requests. */
+/**
+ * Records the background traffic of the latest event, after its key event. It has these `routine` notes, and `ended`
+ * these requests.
+ */
 export function addTrafficToRows(
   rows: EventRows,
   routine: readonly EventNote[],

@@ -1,4 +1,7 @@
-/** Records the events that a lesson keeps showing after they've happened: votes, commits, synchronizations, and what clients received. */
+/**
+ * Records the events that a lesson keeps showing after they've happened: votes, commits, synchronizations, and what
+ * clients received.
+ */
 import { notesOf, type EventNote } from '../../actions/note.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { countUpToEvent } from './binary-search.ts';
@@ -42,7 +45,9 @@ const RECENT_MAX = 1000;
 const isRecorded = (note: EventNote): note is LessonHighlight['note'] => RECORDED.has(note.type);
 
 export function recordHighlights(highlights: LessonHighlight[], { world: { record, now } }: Ensemble): void {
-  for (const note of notesOf(record)) if (isRecorded(note)) highlights.push({ event: record.id, at: now, node: record.node, note });
+  for (const note of notesOf(record)) {
+    if (isRecorded(note)) highlights.push({ event: record.id, at: now, node: record.node, note });
+  }
 }
 
 export function recentHighlights(highlights: readonly LessonHighlight[], event: number): readonly LessonHighlight[] {
@@ -57,11 +62,15 @@ export function filterHighlights<T extends HighlightType>(
   node?: number,
 ): LessonHighlight<T>[] {
   return highlights.filter(
-    (each): each is LessonHighlight & LessonHighlight<T> => each.note.type === type && (node === undefined || each.node === node),
+    (each): each is LessonHighlight & LessonHighlight<T> =>
+      each.note.type === type && (node === undefined || each.node === node),
   );
 }
 
 /** Drops what happened before the node last went down. */
-export function highlightsSinceLastCrash(highlights: readonly LessonHighlight[], node: number): readonly LessonHighlight[] {
+export function highlightsSinceLastCrash(
+  highlights: readonly LessonHighlight[],
+  node: number,
+): readonly LessonHighlight[] {
   return highlights.slice(highlights.findLastIndex((each) => each.node === node && each.note.type === 'node-down') + 1);
 }

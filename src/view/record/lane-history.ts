@@ -15,7 +15,10 @@ export interface LaneMark {
 }
 
 export interface OngoingFault extends Pick<RecordedFault, 'title' | 'detail'> {
-  /** The server whose lane shows its bar; -1 for the fault lane, and null if the servers' lanes show it as a role or a mark. */
+  /**
+   * The server whose lane shows its bar; -1 for the fault lane, and null if the servers' lanes show it as a role or a
+   * mark.
+   */
   readonly node: number | null;
 }
 
@@ -54,6 +57,7 @@ export function recordLaneHistory(history: LaneHistory, ensemble: Ensemble): voi
     if (mark !== null) history.marks.push({ event, at, ...mark });
     if (note.type === 'node-down') history.faultEvents.push({ event, at, node, label: NODE_DOWN_LABELS[note.how] });
     if (note.type !== 'acted' || !note.applied) continue;
+
     const { action } = note;
     const label = faultTraitsOf(action)?.timelineLabel ?? null;
     if (label !== null) history.faultEvents.push({ event, at, node: 'node' in action ? action.node : -1, label });

@@ -1,11 +1,11 @@
 /**
- * Finds the locks in a run, and who held each one when. A lock is either a parent of ephemeral sequential znodes, of which the lowest
- * number holds it, or an ephemeral znode that another live session takes over.
+ * Finds the locks in a run, and who held each one when. A lock is either a parent of ephemeral sequential znodes, of
+ * which the lowest number holds it, or an ephemeral znode that another live session takes over.
  */
 import { compareText } from '../../base/text.ts';
 import { forEachZnodeChange, type ZnodeChange } from '../../ensemble/txn-view.ts';
-import type { Operation } from '../../zookeeper/server/protocol.ts';
 import { isSequential } from '../../zookeeper/server/processors/prep-create.ts';
+import type { Operation } from '../../zookeeper/server/protocol.ts';
 import { bodyOf } from '../../zookeeper/server/tree/txn-body.ts';
 import type { Txn } from '../../zookeeper/zab/txn.ts';
 import type { EventLog } from './event-log.ts';
@@ -54,7 +54,14 @@ interface LockTracker {
 
 /** `end` is the time at which open spans are cut off. */
 export function detectLocks({ commits, live }: Pick<EventLog, 'commits' | 'live'>, end: number): RunLocks {
-  const reading: LockTracker = { chosenNames: live.application.chosenNames, locks: new Map(), lost: new Map(), opened: new Map(), at: 0 };
+  const reading: LockTracker = {
+    chosenNames: live.application.chosenNames,
+    locks: new Map(),
+    lost: new Map(),
+    opened: new Map(),
+    at: 0,
+  };
+
   for (const { at, txn } of commits.txns) {
     reading.at = at;
     const body = bodyOf(txn);
@@ -62,6 +69,7 @@ export function detectLocks({ commits, live }: Pick<EventLog, 'commits' | 'live'
     else if (body.type === 'closeSession') closeSession(reading, txn.session);
     else forEachZnodeChange(txn, reading, applyZnodeChange);
   }
+
   reading.at = end;
   const locks = [...reading.locks.values()].filter(({ isContested }) => isContested);
   for (const lock of locks) release(reading, lock);
@@ -97,9 +105,13 @@ function applyZnodeChange(reading: LockTracker, how: ZnodeChange, path: string, 
     if (known?.line.delete(path) === true) grantLock(reading, known);
     return;
   }
+
   const lock = known ?? { path: name, spans: [], line: new Map(), open: null, isContested: isLine };
   const before = lock.spans.at(-1);
-  if (before !== undefined && before.session !== session && (reading.opened.get(session) ?? Infinity) < before.to) lock.isContested = true;
+  if (before !== undefined && before.session !== session && (reading.opened.get(session) ?? Infinity) < before.to) {
+    lock.isContested = true;
+  }
+
   lock.line.set(path, session);
   reading.locks.set(name, lock);
   grantLock(reading, lock);

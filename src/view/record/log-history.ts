@@ -1,7 +1,10 @@
-/** Records the event in which each server logged each transaction, and the transactions that its log lost. The history grows with the run. */
+import { notesOf } from '../../actions/note.ts';
+/**
+ * Records the event in which each server logged each transaction, and the transactions that its log lost. The history
+ * grows with the run.
+ */
 import type { Zxid } from '../../base/zxid.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
-import { notesOf } from '../../actions/note.ts';
 import { isServer, logView } from '../../ensemble/views.ts';
 import type { Txn } from '../../zookeeper/zab/txn.ts';
 import { firstIndexBeyond, countUpToEvent } from './binary-search.ts';
@@ -39,8 +42,10 @@ export function makeLogHistory(): LogHistory {
 export function recordLogHistory(history: LogHistory, ensemble: Ensemble): void {
   const { record } = ensemble.world;
   if (record.id <= history.upTo) return;
+
   history.upTo = record.id;
   if (record.notes.length === 0) return;
+
   for (const note of notesOf(record)) {
     if (note.type === 'acted' && note.applied && note.action.type === 'wipe') history.wipes.push(record.id);
     if (record.node === -1) continue;
@@ -58,7 +63,13 @@ export function recordLogHistory(history: LogHistory, ensemble: Ensemble): void 
   }
 }
 
-function recordLosses(history: LogHistory, node: number, event: number, how: LostTxn['how'], isLost: (zxid: Zxid) => boolean): void {
+function recordLosses(
+  history: LogHistory,
+  node: number,
+  event: number,
+  how: LostTxn['how'],
+  isLost: (zxid: Zxid) => boolean,
+): void {
   const { txns, lostBy } = historyOf(history, node);
   for (const [i, txn] of txns.entries()) {
     if (lostBy[i] !== 0 || !isLost(txn.zxid)) continue;
@@ -101,8 +112,8 @@ export function findLoggedTxn({ servers }: LogHistory, zxid: Zxid): Txn | null {
 }
 
 /**
- * Returns the latest event up to `id` that appended the transaction to the server's log. Returns 0 if there is none, for example if the log existed
- * before the run.
+ * Returns the latest event up to `id` that appended the transaction to the server's log. Returns 0 if there is none,
+ * for example if the log existed before the run.
  */
 export function eventThatLogged({ servers }: LogHistory, node: number, zxid: Zxid, id: number): number {
   const one = servers[node];

@@ -1,18 +1,18 @@
+import { peek } from '../../base/parts.ts';
 /**
- * Charts of server metrics over virtual time, as operators watch them. Samples are taken while the run advances and read existing state, so servers
- * count nothing extra.
+ * Charts of server metrics over virtual time, as operators watch them. Samples are taken while the run advances and
+ * read existing state, so servers count nothing extra.
  */
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import type { NameLookup } from '../../ensemble/names.ts';
-import { isUp } from '../../kernel/node.ts';
-import { nodeOf } from '../../kernel/node-index.ts';
-import { peek } from '../../base/parts.ts';
 import { serverContextOf, currentServers } from '../../ensemble/views.ts';
+import { nodeOf } from '../../kernel/node-index.ts';
+import { isUp } from '../../kernel/node.ts';
 import { servingChain, viewServer } from '../../zookeeper/server/admin/server-view.ts';
 import { watchesSummary } from '../../zookeeper/server/watch-manager.ts';
-import { buildActivityLanes, type ActivityLanes } from './lanes.ts';
-import type { EventLog } from './event-log.ts';
 import { countUpToEvent, entriesUpTo } from './binary-search.ts';
+import type { EventLog } from './event-log.ts';
+import { buildActivityLanes, type ActivityLanes } from './lanes.ts';
 
 /** Metrics of one server at one moment. Its counters restart with each process and each role. */
 interface ServerSample {
@@ -59,8 +59,10 @@ export function recordMetrics(series: MetricSeries, ensemble: Ensemble): void {
   recordFsync(series.fsyncs, ensemble);
   const last = series.samples.at(-1);
   if (last !== undefined && world.now < last.at + series.everyUs) return;
+
   series.samples.push(sampleOf(ensemble));
   if (series.samples.length <= SAMPLES_MAX) return;
+
   series.everyUs *= 2;
   series.samples = series.samples.filter((_, i) => i % 2 === 0);
 }
@@ -68,6 +70,7 @@ export function recordMetrics(series: MetricSeries, ensemble: Ensemble): void {
 function recordFsync(fsyncs: Fsync[], { world }: Ensemble): void {
   const { id: event, at, node, actor, effect } = world.record;
   if (effect?.type !== 'fsync' || actor !== 'thread') return;
+
   const { pending } = peek(world.parts, nodeOf(world, node).disk);
   const begun = pending.findLast(({ cause }) => cause === event);
   if (begun !== undefined) fsyncs.push({ event, at, tookMs: (begun.at - at) / 1000 });
@@ -83,6 +86,7 @@ function sampleOf(ensemble: Ensemble): Sample {
     const ctx = serverContextOf(ensemble, node);
     const chain = isUp(world, node) ? servingChain(ctx) : null;
     if (chain === null) return null;
+
     const { received, connections, outstanding, nodeCount } = viewServer(ctx, chain);
     const { latency } = peek(world.parts, refs.stats);
     return {
@@ -98,7 +102,16 @@ function sampleOf(ensemble: Ensemble): Sample {
   return { event: world.events, at: world.now, servers };
 }
 
-const METRIC_NAMES = ['serving', 'requests', 'latency', 'fsync', 'outstanding', 'connections', 'watches', 'nodes'] as const;
+const METRIC_NAMES = [
+  'serving',
+  'requests',
+  'latency',
+  'fsync',
+  'outstanding',
+  'connections',
+  'watches',
+  'nodes',
+] as const;
 export type MetricName = (typeof METRIC_NAMES)[number];
 
 export interface MetricChart {
@@ -127,8 +140,14 @@ export function metricsViewModel(eventLog: EventLog, event: number, names: NameL
   const here = countUpToEvent(samples, event) - 1;
   const figures = METRIC_NAMES.map((name): MetricChart => {
     const values = readValues(name, samples, fsyncs);
-    return { name, values, max: values.reduce<number>((most, value) => Math.max(most, value ?? 0), 0), now: values[here] ?? null };
+    return {
+      name,
+      values,
+      max: values.reduce<number>((most, value) => Math.max(most, value ?? 0), 0),
+      now: values[here] ?? null,
+    };
   });
+
   return {
     times: samples.map(({ at }) => at),
     events: samples.map((sample) => sample.event),
@@ -141,7 +160,9 @@ export function metricsViewModel(eventLog: EventLog, event: number, names: NameL
 
 function readValues(name: MetricName, samples: readonly Sample[], fsyncs: readonly Fsync[]): (number | null)[] {
   if (name === 'fsync') return slowestFsyncs(samples, fsyncs);
-  return name === 'requests' ? requestRates(samples) : samples.map((sample, i) => METRIC_READERS[name](sample, samples[i - 1]));
+  return name === 'requests'
+    ? requestRates(samples)
+    : samples.map((sample, i) => METRIC_READERS[name](sample, samples[i - 1]));
 }
 
 /** Over a shorter window, one request in 2 ms would read as 500 a second. */
@@ -153,7 +174,9 @@ function requestRates(samples: readonly Sample[]): number[] {
   let first = 0;
   return samples.map(({ at }, i) => {
     while ((samples[first + 1]?.at ?? Infinity) <= at - RATE_WINDOW_US) first += 1;
-    return (((totals[i] ?? 0) - (totals[first] ?? 0)) * 1_000_000) / Math.max(RATE_WINDOW_US, at - (samples[first]?.at ?? 0));
+    return (
+      (((totals[i] ?? 0) - (totals[first] ?? 0)) * 1_000_000) / Math.max(RATE_WINDOW_US, at - (samples[first]?.at ?? 0))
+    );
   });
 }
 

@@ -2,8 +2,8 @@
 import type { EventNote } from '../../actions/note.ts';
 import type { Zxid } from '../../base/zxid.ts';
 import { isTreeRead } from '../../properties/history/history.ts';
-import { bodyOf } from '../../zookeeper/server/tree/txn-body.ts';
 import { nameOf, parentOf } from '../../zookeeper/server/tree/path.ts';
+import { bodyOf } from '../../zookeeper/server/tree/txn-body.ts';
 import type { Txn } from '../../zookeeper/zab/txn.ts';
 import type { CommitRecord } from './commits.ts';
 import type { EventLog } from './event-log.ts';
@@ -17,7 +17,10 @@ export interface MissedWrite {
   readonly writer: number | null;
 }
 
-/** Returns the latest write that the answer lacks, or null unless it's a stale read. `asked` is the event in which the client made the request. */
+/**
+ * Returns the latest write that the answer lacks, or null unless it's a stale read. `asked` is the event in which the
+ * client made the request.
+ */
 export function findMissedWrite(eventLog: EventLog, read: Reply, asked: number): MissedWrite | null {
   if (!isTreeRead(read.operation) || read.zxid < 0 || (read.error !== 'OK' && read.error !== 'NONODE')) return null;
   const seen = new Set<string>();
@@ -35,7 +38,10 @@ export function findMissedWrite(eventLog: EventLog, read: Reply, asked: number):
   return null;
 }
 
-/** The one definition of stale: a server that's at `zxid` lacks a write that had been committed before the request, in event `asked`. */
+/**
+ * The one definition of stale: a server that's at `zxid` lacks a write that had been committed before the request, in
+ * event `asked`.
+ */
 export function isMissed(write: { readonly event: number; readonly zxid: Zxid }, zxid: Zxid, asked: number): boolean {
   return write.zxid > zxid && write.event <= asked;
 }
@@ -59,6 +65,15 @@ function isContradicted(read: Reply, { path, text, isSet }: ZnodeChange, zxid: Z
     // After a fuzzy snapshot, a znode can be newer than the zxid in the reply.
     return (result?.op === 'getData' || result?.op === 'exists') && result.stat.mzxid < zxid;
   }
-  if (result === null || !('children' in result) || isSet === true || parentOf(path) !== pathOf(read)?.replace(/^\/$/, '')) return false;
+
+  if (
+    result === null ||
+    !('children' in result) ||
+    isSet === true ||
+    parentOf(path) !== pathOf(read)?.replace(/^\/$/, '')
+  ) {
+    return false;
+  }
+
   return result.children.includes(nameOf(path)) === isDeleted;
 }

@@ -1,7 +1,7 @@
 /**
- * The explanations' record of each request's life, from its call to its transaction and its reply, or to where it was lost. The run must be
- * traced. Real clients make no calls, so their requests aren't here. Story has its own record in `src/view/live/followed.ts`, and the
- * invariants keep theirs, so that they stay an independent check.
+ * The explanations' record of each request's life, from its call to its transaction and its reply, or to where it was
+ * lost. The run must be traced. Real clients make no calls, so their requests aren't here. Story has its own record in
+ * `src/view/live/followed.ts`, and the invariants keep theirs, so that they stay an independent check.
  */
 import { notesOf, type EventNote } from '../../actions/note.ts';
 import { peek } from '../../base/parts.ts';
@@ -27,7 +27,9 @@ interface Noted<T extends NoteType> extends Stage {
 }
 
 /** Who made a call. A user's command counts as the script's. */
-export type CallOrigin = { readonly by: 'program'; readonly place: SourceLine | null } | { readonly by: 'script'; readonly event: number };
+export type CallOrigin =
+  | { readonly by: 'program'; readonly place: SourceLine | null }
+  | { readonly by: 'script'; readonly event: number };
 
 /** Each stage is undefined until it happens. The requests of a command, such as lock, share its call and its origin. */
 export interface RequestLife {
@@ -79,7 +81,10 @@ export function makeRequestRecord(): RequestRecord {
   };
 }
 
-/** Returns the request behind a note or a transaction. Undefined if no caller made it, or if it was made before the record began. */
+/**
+ * Returns the request behind a note or a transaction. Undefined if no caller made it, or if it was made before the
+ * record began.
+ */
 export function requestOf({ byTrace }: RequestRecord, trace: RequestTrace): RequestLife | undefined {
   return byTrace.get(trace);
 }
@@ -148,7 +153,9 @@ function recordInput(requests: RequestRecord, ensemble: Ensemble): void {
 /** Servers pass a request on by itself, or as the `request` of another item. */
 function findRequestIn({ bySession, byLink }: RequestRecord, input: Item): RequestLife | undefined {
   const item = isReceivedPacket(input) ? input.packet : input;
-  if (isReceivedPacket(input) && isClientPacket(item)) return item.type === 'OP' ? byLink.get(`${input.link} ${item.xid}`) : undefined;
+  if (isReceivedPacket(input) && isClientPacket(item)) {
+    return item.type === 'OP' ? byLink.get(`${input.link} ${item.xid}`) : undefined;
+  }
 
   const carried = 'request' in item ? item.request : item;
   return isServerRequest(carried) ? bySession.get(`${carried.session} ${carried.cxid}`) : undefined;
@@ -157,6 +164,7 @@ function findRequestIn({ bySession, byLink }: RequestRecord, input: Item): Reque
 function recordSend(requests: RequestRecord, record: EventRecord): void {
   const { byLink, leaving } = requests;
   if (record.effect?.type !== 'send') return;
+
   const { link, packet } = record.effect;
 
   const left = leaving.get(record.node);

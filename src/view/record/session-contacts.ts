@@ -1,6 +1,7 @@
 /**
- * Records each contact between a session and a server: a packet from the client itself, a learner's ping that lists active sessions
- * (SESS-18), or its request to revalidate one (SESS-13). Contacts are stored in event order, so any past moment can be reconstructed.
+ * Records each contact between a session and a server: a packet from the client itself, a learner's ping that lists
+ * active sessions (SESS-18), or its request to revalidate one (SESS-13). Contacts are stored in event order, so any
+ * past moment can be reconstructed.
  */
 import { peek } from '../../base/parts.ts';
 import { keyOf, kindOf } from '../../base/step.ts';
@@ -9,12 +10,12 @@ import { isServer, findServer } from '../../ensemble/views.ts';
 import { linkOf } from '../../kernel/link-index.ts';
 import type { EventRecord } from '../../kernel/world.ts';
 import { isClientPacket, NO_SESSION } from '../../zookeeper/server/protocol.ts';
-import type { Connection } from '../../zookeeper/server/thread-state.ts';
 import { CLIENT_READER } from '../../zookeeper/server/thread-kinds.ts';
+import type { Connection } from '../../zookeeper/server/thread-state.ts';
 import { isQuorumPacket, type Touch } from '../../zookeeper/zab/packet.ts';
 import { QUORUM_PEER } from '../../zookeeper/zab/thread-kinds.ts';
-import { packetTitle } from '../stage/messages.ts';
 import { packetReadByEvent } from '../space-time/arrows.ts';
+import { packetTitle } from '../stage/messages.ts';
 import { countUpToEvent } from './binary-search.ts';
 
 export interface SessionContact {
@@ -34,15 +35,18 @@ export interface SessionContact {
 export function recordSessionContacts(hearings: SessionContact[], ensemble: Ensemble): void {
   const { record } = ensemble.world;
   if (!isServer(ensemble, record.node)) return;
+
   const packet = packetReadByEvent(record);
   if (packet === null) return;
+
   const { id: event, at, node } = record;
 
   if (isClientPacket(packet)) {
     const { session: own = NO_SESSION, timeoutMs = 0 } = findReadConnection(ensemble) ?? {};
     const session = packet.type === 'CONNECT' ? packet.session : own;
-    if (session !== NO_SESSION && session !== '')
+    if (session !== NO_SESSION && session !== '') {
       hearings.push({ event, at, node, learner: -1, touches: [{ session, timeoutMs }], word: packetTitle(packet) });
+    }
     return;
   }
 
@@ -81,7 +85,12 @@ export function latestContacts(index: ContactsBySession, session: string, id: nu
 }
 
 /** Returns the server's latest contact with the session up to event `id`; null for none. */
-export function lastHeard(hearings: readonly SessionContact[], id: number, node: number, session: string): SessionContact | null {
+export function lastHeard(
+  hearings: readonly SessionContact[],
+  id: number,
+  node: number,
+  session: string,
+): SessionContact | null {
   for (let i = countUpToEvent(hearings, id) - 1; i >= 0; i--) {
     const contacts = hearings[i];
     if (contacts !== undefined && contacts.node === node && isAbout(contacts, session)) return contacts;

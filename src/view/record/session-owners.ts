@@ -1,9 +1,9 @@
 /** Finds the client that owns a session, so that texts can name the client instead of the session's number. */
 import { peek } from '../../base/parts.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
+import { makeNameLookup, type NameLookup } from '../../ensemble/names.ts';
 import { realClients } from '../../ensemble/real-clients.ts';
 import { sessionHex } from '../../zookeeper/server/session-id.ts';
-import { makeNameLookup, type NameLookup } from '../../ensemble/names.ts';
 
 /** The client that owns a session. For a real client, `name` is its address and `node` is its index in view models. */
 export interface OwningClient {
@@ -15,6 +15,7 @@ export function findOwningClient(ensemble: Ensemble, session: string): OwningCli
   const { clients, world } = ensemble;
   const simulated = clients.find(({ client }) => peek(world.parts, client).session === session);
   if (simulated !== undefined) return simulated;
+
   const real = realClients(ensemble).find((each) => each.session === session);
   return real === undefined ? null : { name: real.address, node: real.place };
 }
@@ -29,7 +30,10 @@ export function sessionOwnerName(ensemble: Ensemble, session: string): string {
   return findOwningClient(ensemble, session)?.name ?? sessionHex(session);
 }
 
-/** Returns the name of the client that opened the session, even if it has another by now. `owners` has each session's node. */
+/**
+ * Returns the name of the client that opened the session, even if it has another by now. `owners` has each session's
+ * node.
+ */
 export function recordedOwnerName(ensemble: Ensemble, owners: ReadonlyMap<string, number>, session: string): string {
   const owner = owners.get(session);
   return ensemble.clients.find(({ node }) => node === owner)?.name ?? sessionOwnerName(ensemble, session);

@@ -1,4 +1,7 @@
-/** Records the packets and notes from which sequence charts are drawn, in event order. Sorting them into exchanges waits until someone looks. */
+/**
+ * Records the packets and notes from which sequence charts are drawn, in event order. Sorting them into exchanges waits
+ * until someone looks.
+ */
 import { notesOf, type EventNote } from '../../actions/note.ts';
 import { peek } from '../../base/parts.ts';
 import type { Item } from '../../base/step.ts';
@@ -30,7 +33,10 @@ export interface Message {
   mishap: 'loss' | 'cut' | 'rule' | 'reset' | null;
 }
 
-/** A server notes `log-synced` only when its thread runs again, and a crash can come first. `log-on-disk` is the disk's own event. */
+/**
+ * A server notes `log-synced` only when its thread runs again, and a crash can come first. `log-on-disk` is the disk's
+ * own event.
+ */
 export type TranscriptNote = EventNote | { readonly type: 'log-on-disk'; readonly zxid: Zxid };
 
 export interface NotedEvent<Type = TranscriptNote['type']> {
@@ -42,7 +48,14 @@ export interface NotedEvent<Type = TranscriptNote['type']> {
 
 export type Transcript = (Message | NotedEvent)[];
 
-const OTHER_PACKETS: ReadonlySet<string> = new Set<Packet['type']>(['NOTIFICATION', 'CONNECT', 'CONNECTED', 'OP', 'REPLY', 'EVENT']);
+const OTHER_PACKETS: ReadonlySet<string> = new Set<Packet['type']>([
+  'NOTIFICATION',
+  'CONNECT',
+  'CONNECTED',
+  'OP',
+  'REPLY',
+  'EVENT',
+]);
 
 const NOTES = new Set<EventNote['type']>([
   'left-role',
@@ -98,7 +111,17 @@ export function recordTranscript(transcript: Transcript, ensemble: Ensemble): vo
   const to = findPeer(transcript, world, effect.link, node);
   if (to === undefined) return;
 
-  transcript.push({ event, at, from: node, to, link: effect.link, packet: effect.packet, received: 0, receivedAt: 0, mishap });
+  transcript.push({
+    event,
+    at,
+    from: node,
+    to,
+    link: effect.link,
+    packet: effect.packet,
+    received: 0,
+    receivedAt: 0,
+    mishap,
+  });
 }
 
 /** Returns the last transaction that's safe in the files whose fsync the latest event has completed. */
@@ -113,10 +136,14 @@ function findSyncedZxid(ensemble: Ensemble): Zxid | undefined {
     const synced = ref === undefined ? 0 : peek(world.parts, ref).synced;
     return synced === 0 ? [] : (serverContextOf(ensemble, node).disk.record(file, synced - 1) ?? []);
   });
+
   return lastRecords.findLast(isTxn)?.zxid;
 }
 
-/** A thread can still write to a connection that's gone. Its packet is lost, and only an earlier message says whom it was for. */
+/**
+ * A thread can still write to a connection that's gone. Its packet is lost, and only an earlier message says whom it
+ * was for.
+ */
 function findPeer(transcript: Transcript, world: World, id: number, node: number): number | undefined {
   const link = linkOf(world, id);
   const side = link === null ? -1 : sideAt(link, node);

@@ -8,7 +8,14 @@ export interface VoteEvent {
   readonly note: EventNote;
 }
 
-const VOTE_NOTES = new Set<EventNote['type']>(['election-started', 'round-adopted', 'vote-adopted', 'vote-kept', 'left-role', 'node-down']);
+const VOTE_NOTES = new Set<EventNote['type']>([
+  'election-started',
+  'round-adopted',
+  'vote-adopted',
+  'vote-kept',
+  'left-role',
+  'node-down',
+]);
 
 export function recordVotes(votes: VoteEvent[], record: EventRecord): void {
   for (const note of notesOf(record)) {

@@ -17,12 +17,20 @@ export function describeAbsent(exchange: Exchange, lines: readonly ChartLine[], 
   const absent = running.filter((node) => !learners.has(node) && !isCut(leader.node, node)).map(names.node);
 
   const rejoins = eventLog.live.syncs.filter(
-    (sync) => sync.event > leader.event && sync.leader === names.node(leader.node) && (sync.released ?? Infinity) <= horizon.event,
+    (sync) =>
+      sync.event > leader.event &&
+      sync.leader === names.node(leader.node) &&
+      (sync.released ?? Infinity) <= horizon.event,
   );
+
   const joined = absent.filter((name) => rejoins.some(({ learner }) => learner === name));
   const missing = absent.filter((name) => !joined.includes(name));
 
-  const clauses = [joined.length > 0 && FACT_TEXT.joinsLater(joined), missing.length > 0 && FACT_TEXT.notJoined(missing)];
+  const clauses = [
+    joined.length > 0 && FACT_TEXT.joinsLater(joined),
+    missing.length > 0 && FACT_TEXT.notJoined(missing),
+  ];
+
   return clauses.filter((clause) => clause !== false).join('; ');
 }
 

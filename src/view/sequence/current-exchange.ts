@@ -16,8 +16,10 @@ export function currentExchange(index: ExchangeIndex, source: ChartSource, holdU
     trace,
     cursor,
   } = source;
+
   const step = progressViewModel(live, cursor.event, cursor.at).current;
-  const isAtOtherEvent = holdUs === 0 && step?.event !== cursor.event && traceRowAt(trace, cursor.event)?.at === cursor.at;
+  const isAtOtherEvent =
+    holdUs === 0 && step?.event !== cursor.event && traceRowAt(trace, cursor.event)?.at === cursor.at;
 
   const ofEvent = isAtOtherEvent ? exchangeBehind(index, source, cursor.event) : undefined;
   const told = ofEvent ?? (step === null ? undefined : exchangeOfStep(index, source, step));
@@ -64,7 +66,11 @@ function isNotable({ kind, event, messages, notes }: Exchange, { eventLog }: Cha
   return packet?.type !== 'OP' || isWrite(packet.operation) || trafficSince === 0 || event < trafficSince;
 }
 
-export function exchangeOfStep(index: ExchangeIndex, source: ChartSource, { event, sequence, facts, focus }: Step): Exchange | undefined {
+export function exchangeOfStep(
+  index: ExchangeIndex,
+  source: ChartSource,
+  { event, sequence, facts, focus }: Step,
+): Exchange | undefined {
   if (sequence.topic === 'election' || sequence.topic === 'expiry') return exchangeBegunAt(index, sequence.first);
   if (sequence.topic === 'sync') return index.joins.handshakes.get(sequence.link)?.exchange;
   if (facts.kind === 'fault') return undefined;
@@ -73,10 +79,17 @@ export function exchangeOfStep(index: ExchangeIndex, source: ChartSource, { even
   if (sequence.topic !== 'request' || !('command' in facts)) return exchangeBehind(index, source, event) ?? ofZxid;
 
   const { exchanges } = index;
-  const since = exchanges.slice(countUpToEvent(exchanges, sequence.first - 1), countUpToEvent(exchanges, source.horizon.event));
+  const since = exchanges.slice(
+    countUpToEvent(exchanges, sequence.first - 1),
+    countUpToEvent(exchanges, source.horizon.event),
+  );
+
   const own = since.find(({ node, messages: [first] }) => {
-    return node === sequence.node && first?.packet.type === 'OP' && operationText(first.packet.operation) === facts.command;
+    return (
+      node === sequence.node && first?.packet.type === 'OP' && operationText(first.packet.operation) === facts.command
+    );
   });
+
   const isAboutItsWrite = facts.kind === 'proposal' || facts.kind === 'ack' || facts.kind === 'commit';
   return (isAboutItsWrite ? ofZxid : undefined) ?? own ?? exchangeBehind(index, source, event);
 }

@@ -1,5 +1,16 @@
-/** Says where the time went, since a chart isn't to scale. A loss, a hold, a silence, and a fault get rows, but a slow message doesn't. */
-import { BLOCKAGE_TEXT, DELAY_TEXT, FAULT_REASONS, faultEndWords, MISHAP_REASONS, VOTE_TEXT, WAIT_TEXT } from '../../text/sequence-rows.ts';
+/**
+ * Says where the time went, since a chart isn't to scale. A loss, a hold, a silence, and a fault get rows, but a slow
+ * message doesn't.
+ */
+import {
+  BLOCKAGE_TEXT,
+  DELAY_TEXT,
+  FAULT_REASONS,
+  faultEndWords,
+  MISHAP_REASONS,
+  VOTE_TEXT,
+  WAIT_TEXT,
+} from '../../text/sequence-rows.ts';
 import { timeSpanText } from '../../text/time.ts';
 import { groupByKey } from '../logs/collapse.ts';
 import { countUpToEvent } from '../record/binary-search.ts';
@@ -26,7 +37,9 @@ function tookLong(message: Message, { horizon }: ChartSource): boolean {
 
 /** Whether it arrived, but only after it was lost or kept back. */
 export function wasKeptBack(message: Message, source: ChartSource): boolean {
-  return isRead(message, source.horizon.event) && (message.mishap !== null || listBlockages(message, source).length > 0);
+  return (
+    isRead(message, source.horizon.event) && (message.mishap !== null || listBlockages(message, source).length > 0)
+  );
 }
 
 export function isLate(message: Message, source: ChartSource): boolean {
@@ -43,22 +56,38 @@ export function describeDelay({ messages }: Row, source: ChartSource): string {
   if (slowest === undefined) return '';
 
   const fast = messages.filter((each) => isRead(each, source.horizon.event) && !tookLong(each, source));
-  const end = (['to', 'from'] as const).find((side) => fast.length > 0 && fast.every((each) => each[side] !== slowest[side]));
-  return end === undefined ? DELAY_TEXT.all(transitUs(slowest)) : DELAY_TEXT.one(transitUs(slowest), end, source.names.node(slowest[end]));
+  const end = (['to', 'from'] as const).find(
+    (side) => fast.length > 0 && fast.every((each) => each[side] !== slowest[side]),
+  );
+  return end === undefined
+    ? DELAY_TEXT.all(transitUs(slowest))
+    : DELAY_TEXT.one(transitUs(slowest), end, source.names.node(slowest[end]));
 }
 
 function snapshotsDuring({ eventLog: { faultSnapshots } }: ChartSource, since: number, until: number): FaultSnapshot[] {
-  return faultSnapshots.slice(Math.max(0, countUpToEvent(faultSnapshots, since) - 1), countUpToEvent(faultSnapshots, until));
+  return faultSnapshots.slice(
+    Math.max(0, countUpToEvent(faultSnapshots, since) - 1),
+    countUpToEvent(faultSnapshots, until),
+  );
 }
 
 /** Names the fault that held up a node, or the messages between two, in a range of events; null if none did. */
-export function faultReason(source: ChartSource, nodes: readonly number[], since: number, until: number): string | null {
+export function faultReason(
+  source: ChartSource,
+  nodes: readonly number[],
+  since: number,
+  until: number,
+): string | null {
   const during = snapshotsDuring(source, since, until);
-  const faults = during.flatMap(({ active }) => active).filter((fault) => fault.nodes.every((node) => nodes.includes(node)));
+  const faults = during
+    .flatMap(({ active }) => active)
+    .filter((fault) => fault.nodes.every((node) => nodes.includes(node)));
 
   for (const [kind, isOnLink, describe] of FAULT_REASONS) {
     // A message that has left doesn't depend on its sender.
-    const fault = faults.find((each) => each.kind === kind && (isOnLink ? nodes.length > 1 : each.nodes[0] === nodes.at(-1)));
+    const fault = faults.find(
+      (each) => each.kind === kind && (isOnLink ? nodes.length > 1 : each.nodes[0] === nodes.at(-1)),
+    );
     if (fault !== undefined) return describe(source.names.node(nodes.at(-1) ?? null));
   }
   return null;
@@ -85,18 +114,29 @@ function listBlockages(message: Message, source: ChartSource): Blockage[] {
 
 /** Returns the waits of late messages. The time that a fault blocked them stands above its repair, and the rest below. */
 export function transitRows(rows: readonly Row[], source: ChartSource): Row[] {
-  return [...blockageRows(rows, source), ...arrivalRows(rows, source)].filter(({ durationUs }) => durationUs >= LONG_US);
+  return [...blockageRows(rows, source), ...arrivalRows(rows, source)].filter(
+    ({ durationUs }) => durationUs >= LONG_US,
+  );
 }
 
 /** The messages that one repair sets free share a row. */
 function blockageRows(rows: readonly Row[], source: ChartSource): Row[] {
-  const late = rows.flatMap(({ messages }) => messages.filter((each) => isLate(each, source))).sort((a, b) => a.event - b.event);
-  const blocked = late.flatMap((message) => listBlockages(message, source).map((blockage) => ({ ...blockage, message })));
+  const late = rows
+    .flatMap(({ messages }) => messages.filter((each) => isLate(each, source)))
+    .sort((a, b) => a.event - b.event);
+  const blocked = late.flatMap((message) =>
+    listBlockages(message, source).map((blockage) => ({ ...blockage, message })),
+  );
 
   return groupByKey(blocked, ({ kind, end }) => `${kind} ${end.event}`).map((group) => {
     const [{ kind, since, end, message }] = group;
-    const receivers = distinct(group.flatMap(({ message: { from, to } }) => (from === message.from ? to : []))).sort((a, b) => a - b);
-    const reason = BLOCKAGE_TEXT[kind]({ sender: source.names.node(message.from), receivers: receivers.map(source.names.node) });
+    const receivers = distinct(group.flatMap(({ message: { from, to } }) => (from === message.from ? to : []))).sort(
+      (a, b) => a - b,
+    );
+    const reason = BLOCKAGE_TEXT[kind]({
+      sender: source.names.node(message.from),
+      receivers: receivers.map(source.names.node),
+    });
     return waitRow(since, end, reason, kind === 'cut' ? [message.from] : receivers);
   });
 }
@@ -118,12 +158,16 @@ function arrivalRows(rows: readonly Row[], source: ChartSource): Row[] {
     const { name, messages, parts } = row;
     const areVotes = messages[0]?.packet.type === 'NOTIFICATION';
     const late = messages.filter((each) => isLate(each, source)).sort((a, b) => a.received - b.received);
+
     // A repeated vote has arrived with its first copy, and a DIFF or a SNAP with its last packet.
-    const arrivals = groupByKey(areVotes ? late : late.toReversed(), ({ from, to }) => `${from} ${to}`).map(([each]) => each);
+    const arrivals = groupByKey(areVotes ? late : late.toReversed(), ({ from, to }) => `${from} ${to}`).map(
+      ([each]) => each,
+    );
     const lastFirst = arrivals.sort((a, b) => b.received - a.received);
     const together = groupByKey(
       lastFirst,
-      ({ at, received, receivedAt }) => `${countUpToEvent(sorted, received - 1)} ${Math.round((receivedAt - at) / LONG_US)}`,
+      ({ at, received, receivedAt }) =>
+        `${countUpToEvent(sorted, received - 1)} ${Math.round((receivedAt - at) / LONG_US)}`,
     );
 
     // Of folded votes, only the first to arrive ends a wait.
@@ -135,21 +179,38 @@ function arrivalRows(rows: readonly Row[], source: ChartSource): Row[] {
       const isRightBelow = since === at && sorted[countUpToEvent(sorted, received - 1) - 1] === row;
       const single = isRightBelow ? WAIT_TEXT.it : name;
       const what = areFolded ? VOTE_TEXT.some : single;
-      return waitRow(since, { event: received, at: receivedAt }, WAIT_TEXT.arrival(what, nodes.map(source.names.node), reason), nodes);
+      return waitRow(
+        since,
+        { event: received, at: receivedAt },
+        WAIT_TEXT.arrival(what, nodes.map(source.names.node), reason),
+        nodes,
+      );
     });
   });
 }
 
-/** Returns the faults that began or ended after the event `since`, up to `until`. Those of clients that take no part are left out. */
-export function faultRows({ eventLog, ensemble }: ChartSource, since: number, until: number, clients: readonly number[]): Row[] {
+/**
+ * Returns the faults that began or ended after the event `since`, up to `until`. Those of clients that take no part are
+ * left out.
+ */
+export function faultRows(
+  { eventLog, ensemble }: ChartSource,
+  since: number,
+  until: number,
+  clients: readonly number[],
+): Row[] {
   const { faultSnapshots } = eventLog;
   const first = countUpToEvent(faultSnapshots, since);
-  const takesPart = (node: number): boolean => clients.includes(node) || ensemble.servers.some((server) => server.node === node);
+  const takesPart = (node: number): boolean =>
+    clients.includes(node) || ensemble.servers.some((server) => server.node === node);
 
   return faultSnapshots.slice(first, countUpToEvent(faultSnapshots, until)).flatMap((snapshot, i) => {
     const { active, mark, at } = snapshot;
     const before = faultSnapshots[first + i - 1]?.active ?? [];
-    const changed = [...before.filter((each) => !active.includes(each)), ...active.filter((each) => !before.includes(each))];
+    const changed = [
+      ...before.filter((each) => !active.includes(each)),
+      ...active.filter((each) => !before.includes(each)),
+    ];
     if (changed.length === 0 && mark !== null) return makeRow('fault', snapshot, [mark.title, mark.server]);
 
     return changed
@@ -163,9 +224,15 @@ export function faultRows({ eventLog, ensemble }: ChartSource, since: number, un
 }
 
 /** Sorts the rows, and adds a wait wherever they leave a long time unexplained. `reasonBefore` can supply its reason. */
-export function withSilences(rows: readonly Row[], source: ChartSource, reasonBefore: (next: Row) => string | null, start: number): Row[] {
+export function withSilences(
+  rows: readonly Row[],
+  source: ChartSource,
+  reasonBefore: (next: Row) => string | null,
+  start: number,
+): Row[] {
   const sorted = sortRows(rows);
   const waits = sorted.filter(({ kind }) => kind === 'wait');
+
   // The time that a message spends on its way is on its own row.
   const arrivals = sorted
     .flatMap(({ messages }) => messages.filter((each) => isSlow(each, source)))
@@ -177,7 +244,10 @@ export function withSilences(rows: readonly Row[], source: ChartSource, reasonBe
     reached = Math.max(reached, row.at);
     if (row.at - since < LONG_US) return row;
 
-    const until = waits.reduce((start, wait) => (wait.at >= row.at ? Math.min(start, wait.at - wait.durationUs) : start), row.at);
+    const until = waits.reduce(
+      (start, wait) => (wait.at >= row.at ? Math.min(start, wait.at - wait.durationUs) : start),
+      row.at,
+    );
     if (until - since < LONG_US) return row;
 
     const nodes = row.messages[0] === undefined ? row.nodes : [row.messages[0].from];
@@ -196,7 +266,12 @@ function explainSilence(source: ChartSource, next: Row, since: number, node: num
 }
 
 /** Returns the wait that's still going on at the horizon, if it's long. */
-export function ongoingWait(rows: readonly Row[], { horizon }: ChartSource, reason: string, nodes: readonly number[]): Row[] {
+export function ongoingWait(
+  rows: readonly Row[],
+  { horizon }: ChartSource,
+  reason: string,
+  nodes: readonly number[],
+): Row[] {
   const durationUs = horizon.at - (rows.at(-1)?.at ?? horizon.at);
   if (durationUs < LONG_US) return [];
   return [makeRow('wait', horizon, [WAIT_TEXT.soFar(timeSpanText(durationUs)), reason], { nodes, durationUs })];

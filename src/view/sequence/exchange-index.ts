@@ -30,6 +30,7 @@ export function extendIndex(index: ExchangeIndex, source: ChartSource): void {
       'packet' in entry
         ? [sortJoinMessage(joins, entry) ?? sortRequestMessage(requests, entry, causeOf)]
         : [sortJoinNote(joins, entry, live.steps), ...sortRequestNote(requests, entry, causeOf)];
+
     const found = candidates.filter((each) => each !== undefined);
 
     for (const exchange of found) {
@@ -44,7 +45,10 @@ export function extendIndex(index: ExchangeIndex, source: ChartSource): void {
   }
 }
 
-/** Returns the exchange of the event, or else of its nearest cause on the same node, or of the message that set that off. */
+/**
+ * Returns the exchange of the event, or else of its nearest cause on the same node, or of the message that set that
+ * off.
+ */
 export function exchangeBehind(
   { owners }: ExchangeIndex,
   { eventLog: { transcript }, trace }: ChartSource,

@@ -44,7 +44,12 @@ export function makeExchange(kind: Exchange['kind'], { event, at }: Moment, node
 
 export function exchangeUpTo(exchange: Exchange, id: number): Exchange {
   const { messages, notes, watches } = exchange;
-  return { ...exchange, messages: entriesUpTo(messages, id), notes: entriesUpTo(notes, id), watches: entriesUpTo(watches, id) };
+  return {
+    ...exchange,
+    messages: entriesUpTo(messages, id),
+    notes: entriesUpTo(notes, id),
+    watches: entriesUpTo(watches, id),
+  };
 }
 
 export function notesOfType<Type extends TranscriptNote['type']>({ notes }: Exchange, type: Type): NotedEvent<Type>[] {
@@ -54,6 +59,12 @@ export function notesOfType<Type extends TranscriptNote['type']>({ notes }: Exch
 /** Returns the event and its nearest causes, newest first. */
 export function recentCauses(trace: Trace, event: number): TraceRow[] {
   const causes: TraceRow[] = [];
-  for (let row = traceRowAt(trace, event); row !== null && causes.length < CAUSES_MAX; row = traceRowAt(trace, row.cause)) causes.push(row);
+  for (
+    let row = traceRowAt(trace, event);
+    row !== null && causes.length < CAUSES_MAX;
+    row = traceRowAt(trace, row.cause)
+  ) {
+    causes.push(row);
+  }
   return causes;
 }

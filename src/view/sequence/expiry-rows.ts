@@ -27,7 +27,9 @@ export function expiryPrelude(exchange: Exchange, source: ChartSource): ExpiryPr
   if ('isForced' in note) return { client, summary: REQUEST_TITLES.forced, rows: [decision] };
 
   // The client may still be talking to a server that can't pass it on.
-  const heard = eventLog.contactsBySession.get(note.session)?.findLast((each) => each.node === node && each.event <= event);
+  const heard = eventLog.contactsBySession
+    .get(note.session)
+    ?.findLast((each) => each.node === node && each.event <= event);
   const contacts = latestContacts(eventLog.contactsBySession, note.session, heard?.event ?? event);
   const lastWords = contacts.flatMap((contact) => {
     const message = messageSentBy(eventLog.transcript, traceRowAt(trace, contact.event)?.cause ?? 0);
@@ -35,16 +37,24 @@ export function expiryPrelude(exchange: Exchange, source: ChartSource): ExpiryPr
     const isOwn = contact.learner === -1;
     return messageRow(
       [message],
-      isOwn ? FACT_TEXT.lastWord(packetWords(message.packet), client) : FACT_TEXT.vouches(names.node(contact.learner), client),
+      isOwn
+        ? FACT_TEXT.lastWord(packetWords(message.packet), client)
+        : FACT_TEXT.vouches(names.node(contact.learner), client),
     );
   });
 
-  const term = eventLog.processes.servers.findLast((each) => each.role === 'leader' && each.node === node && each.event < event);
+  const term = eventLog.processes.servers.findLast(
+    (each) => each.role === 'leader' && each.node === node && each.event < event,
+  );
   const isRestarted = term !== undefined && term.event > (heard?.event ?? 0);
   const since = (isRestarted ? term : heard) ?? exchange;
-  const restart = isRestarted ? [makeRow('fact', term, FACT_TEXT.restartsTimeout(names.node(node)), { nodes: [node] })] : [];
+  const restart = isRestarted
+    ? [makeRow('fact', term, FACT_TEXT.restartsTimeout(names.node(node)), { nodes: [node] })]
+    : [];
   const silence = waitRow(since.at, exchange, WAIT_TEXT.silence(client), [node]);
-  const faults = faultRows(source, (lastWords.at(-1) ?? since).event, event, [eventLog.sessionOwners.get(note.session) ?? -1]);
+  const faults = faultRows(source, (lastWords.at(-1) ?? since).event, event, [
+    eventLog.sessionOwners.get(note.session) ?? -1,
+  ]);
 
   const timeoutMs = contacts[0]?.touches.find(({ session }) => session === note.session)?.timeoutMs ?? 0;
   return {

@@ -1,4 +1,7 @@
-/** Folds the phases that a chart has finished, to make room for the current one. It imports only types, because the page loads it. */
+/**
+ * Folds the phases that a chart has finished, to make room for the current one. It imports only types, because the page
+ * loads it.
+ */
 import type { ChartRow, SequenceChart } from './view-model.ts';
 
 /** The rows of a phase, from its heading at `from` up to `to`. */
@@ -9,7 +12,10 @@ export interface FinishedPhase {
   readonly gist: string;
 }
 
-/** Lists them in the order in which they fold: Discovery first, and then the oldest. A takeover keeps its deciding votes the longest. */
+/**
+ * Lists them in the order in which they fold: Discovery first, and then the oldest. A takeover keeps its deciding votes
+ * the longest.
+ */
 export function listFinishedPhases(rows: readonly ChartRow[], chartKind: SequenceChart['kind']): FinishedPhase[] {
   const headings = rows.flatMap(({ kind, tense }, i) => (kind === 'phase' && tense !== 'future' ? i : []));
   const finished = headings.flatMap((from, i) => {
@@ -24,7 +30,10 @@ export function listFinishedPhases(rows: readonly ChartRow[], chartKind: Sequenc
   return finished.sort((a, b) => rank(a) - rank(b));
 }
 
-/** Lists the phases before the last election: failed attempts, and waits for a quorum. They're all that a finished chart may fold. */
+/**
+ * Lists the phases before the last election: failed attempts, and waits for a quorum. They're all that a finished chart
+ * may fold.
+ */
 export function listEarlierPhases(rows: readonly ChartRow[]): FinishedPhase[] {
   const last = findLastElection(rows);
   return listFinishedPhases(rows, 'takeover').filter(({ from }) => from < last);

@@ -38,12 +38,18 @@ export function isSyncHeader({ packet: { type } }: Message): boolean {
   return type === 'DIFF' || type === 'TRUNC' || type === 'SNAP';
 }
 
-export function handshakeRows(exchange: Exchange, messages: readonly Message[], dividers: readonly Row[], source: ChartSource): Row[] {
+export function handshakeRows(
+  exchange: Exchange,
+  messages: readonly Message[],
+  dividers: readonly Row[],
+  source: ChartSource,
+): Row[] {
   const steps = messages.filter(isHandshakeStep);
   const cargo = groupByKey(
     messages.filter((each) => !isHandshakeStep(each)),
     ({ link }) => String(link),
   );
+
   const cargoOf = (header: Message): readonly Message[] => cargo.find(([{ link }]) => link === header.link) ?? [];
 
   const isCounted = isCrowded(exchange);
@@ -83,7 +89,10 @@ export function describeAlike(batch: Readonly<Batch>, source: ChartSource): RowW
 
 export function describeStep(message: Message, { eventLog }: ChartSource): RowWords {
   const { packet, link } = message;
-  const sync = packet.type === 'ACK' || isSyncHeader(message) ? eventLog.live.syncs.findLast((each) => each.link === link) : undefined;
+  const sync =
+    packet.type === 'ACK' || isSyncHeader(message)
+      ? eventLog.live.syncs.findLast((each) => each.link === link)
+      : undefined;
   if (sync === undefined) return packetWords(packet);
   if (packet.type !== 'ACK') return parcelWords(sync.mode, sync.parcel);
 

@@ -21,18 +21,26 @@ export function joinAccount(exchange: Exchange, source: ChartSource): Account {
   const until = end ?? horizon;
   const decision = standingDecision(exchange);
   const sid = decision?.note.leader;
-  const leader = notesOfType(exchange, 'established')[0]?.node ?? ensemble.servers.find((server) => server.sid === sid)?.node;
+  const leader =
+    notesOfType(exchange, 'established')[0]?.node ?? ensemble.servers.find((server) => server.sid === sid)?.node;
 
-  const isToDead = (vote: Message): boolean => !isRead(vote, horizon.event) && roleAt(eventLog.processes, vote.to, vote.event) === 'down';
-  const votes = exchange.messages.filter((each) => each.packet.type === 'NOTIFICATION' && each.event <= until.event && !isToDead(each));
+  const isToDead = (vote: Message): boolean =>
+    !isRead(vote, horizon.event) && roleAt(eventLog.processes, vote.to, vote.event) === 'down';
+  const votes = exchange.messages.filter(
+    (each) => each.packet.type === 'NOTIFICATION' && each.event <= until.event && !isToDead(each),
+  );
   const handshakes = groupByKey(
     exchange.messages.filter(({ packet }) => packet.type !== 'NOTIFICATION'),
     ({ link }) => String(link),
   );
+
   // In a crowd, the learners that the quorum didn't need would repeat every row.
   const isSelective = end !== undefined && isCrowded(exchange) && notesOfType(exchange, 'established').length > 0;
   const isLatecomer = (handshake: Readonly<Batch>): boolean =>
-    isSelective ? !handshake.some((each) => each.packet.type === 'ACK' && isRead(each, until.event)) : handshake[0].event > until.event;
+    isSelective
+      ? !handshake.some((each) => each.packet.type === 'ACK' && isRead(each, until.event))
+      : handshake[0].event > until.event;
+
   const messagesOf = (isLate: boolean): Message[] =>
     handshakes
       .filter((handshake) => isLatecomer(handshake) === isLate)
@@ -46,15 +54,29 @@ export function joinAccount(exchange: Exchange, source: ChartSource): Account {
     ...departureRows(exchange, source),
     ...faultRows(source, exchange.event, until.event, []),
   ].filter(({ event }) => event <= until.event);
-  const sent = [...voteRows(exchange, votes, facts, source), ...handshakeRows(exchange, messagesOf(false), facts, source)];
+
+  const sent = [
+    ...voteRows(exchange, votes, facts, source),
+    ...handshakeRows(exchange, messagesOf(false), facts, source),
+  ];
+
   // A vote that arrives after the election no longer matters.
   const decided = Math.min(until.event, decision?.event ?? Infinity);
   const matters = ({ packet, received }: Message): boolean => packet.type !== 'NOTIFICATION' || received <= decided;
   const awaited = sent.map((row) => ({ ...row, messages: row.messages.filter(matters) }));
   const arrivals = transitRows(awaited, source);
-  const told = withSilences([...facts, ...sent, ...arrivals], source, (next) => explainPause(exchange, next, source), exchange.at);
+  const told = withSilences(
+    [...facts, ...sent, ...arrivals],
+    source,
+    (next) => explainPause(exchange, next, source),
+    exchange.at,
+  );
 
-  const late = sortRows([...handshakeRows(exchange, messagesOf(true), [], source), ...refusals.filter(({ event }) => event > until.event)]);
+  const late = sortRows([
+    ...handshakeRows(exchange, messagesOf(true), [], source),
+    ...refusals.filter(({ event }) => event > until.event),
+  ]);
+
   const learners = distinct(handshakes.filter(isLatecomer).map(([{ from }]) => names.node(from)));
   const latecomers = foldLatecomers(late, learners, until, told.at(-1) ?? until);
 
@@ -63,7 +85,9 @@ export function joinAccount(exchange: Exchange, source: ChartSource): Account {
   const isWaiting = end === undefined && waiters.length > 0;
   const rows = [...phased, ...(isWaiting ? ongoingWait(phased, source, describeWait(exchange, source), waiters) : [])];
   const cast = { rows, leader, principals: [exchange.node] };
-  return exchange.kind === 'takeover' ? headTakeover(cast, exchange, end, source) : headRejoin(cast, exchange, end, source);
+  return exchange.kind === 'takeover'
+    ? headTakeover(cast, exchange, end, source)
+    : headRejoin(cast, exchange, end, source);
 }
 
 /** Returns the latest choice of a leader, unless a server that had chosen has started over since. */
@@ -78,7 +102,12 @@ function hadDecided({ notes }: Exchange, { node, event }: Pick<NotedEvent, 'node
 }
 
 /** Those that began before the takeover's end stand below `last`, its last row. */
-function foldLatecomers([first, ...rest]: readonly Row[], learners: readonly string[], end: Moment, last: Moment): Row[] {
+function foldLatecomers(
+  [first, ...rest]: readonly Row[],
+  learners: readonly string[],
+  end: Moment,
+  last: Moment,
+): Row[] {
   if (first === undefined || learners.length === 0) return [];
 
   const { event, at } = first.event > end.event ? first : last;
@@ -97,7 +126,10 @@ function findEnd(exchange: Exchange, { eventLog, horizon }: ChartSource): Moment
     ({ event, sequence }) => sequence.topic === 'election' && event > exchange.event && event <= horizon.event,
   );
   if (exchange.kind === 'takeover') return steps.find(({ index, sequence }) => index === sequence.count);
-  return exchange.notes.find(({ note }) => ['serving', 'established', 'left-role', 'node-down'].includes(note.type)) ?? steps[0];
+  return (
+    exchange.notes.find(({ note }) => ['serving', 'established', 'left-role', 'node-down'].includes(note.type)) ??
+    steps[0]
+  );
 }
 
 /** A learner that finds its leader's port closed sleeps before it tries again. */
@@ -120,19 +152,25 @@ function refusalRows(exchange: Exchange, { names, eventLog, ensemble }: ChartSou
     const describe = 'packet' in end && !isDown ? WAIT_TEXT.notListening : WAIT_TEXT.unreachable;
     const row = waitRow(refused.at, end, describe(names.server(refused.note.leader)), [end.node]);
     const last = rows.at(-1);
-    if (last?.detail === row.detail && row.at - last.at < LONG_US) rows.splice(-1, 1, { ...last, nodes: [...last.nodes, end.node] });
-    else rows.push(row);
+    if (last?.detail === row.detail && row.at - last.at < LONG_US) {
+      rows.splice(-1, 1, { ...last, nodes: [...last.nodes, end.node] });
+    } else rows.push(row);
   }
+
   return rows;
 }
 
 /** The departures that begin a takeover need no rows. Later ones say why an attempt failed, or whom it was waiting for. */
 function departureRows(exchange: Exchange, { names }: ChartSource): Row[] {
-  const departures = notesOfType(exchange, 'left-role').filter((each) => hadDecided(exchange, each) || each.at - exchange.at >= LONG_US);
+  const departures = notesOfType(exchange, 'left-role').filter(
+    (each) => hadDecided(exchange, each) || each.at - exchange.at >= LONG_US,
+  );
 
   return groupByKey(departures, ({ at, note }) => `${note.why} ${Math.floor(at / LONG_US)}`).map((group) => {
     const nodes = group.map(({ node }) => node).sort((a, b) => a - b);
-    return makeRow('fact', group[0], FACT_TEXT.givesUp(nodes.map(names.node), describeLeaveReason(group[0].note)), { nodes });
+    return makeRow('fact', group[0], FACT_TEXT.givesUp(nodes.map(names.node), describeLeaveReason(group[0].note)), {
+      nodes,
+    });
   });
 }
 
@@ -146,12 +184,16 @@ function listTurns(exchange: Exchange, upTo: number): NotedEvent[] {
 }
 
 function explainPause(exchange: Exchange, next: Row, { names, eventLog, ensemble }: ChartSource): string | null {
-  if (ensemble.servers.every(({ node }) => roleAt(eventLog.processes, node, next.event - 1) === 'down')) return WAIT_TEXT.allDown;
+  if (ensemble.servers.every(({ node }) => roleAt(eventLog.processes, node, next.event - 1) === 'down')) {
+    return WAIT_TEXT.allDown;
+  }
 
   const turn = listTurns(exchange, next.event - 1).at(-1)?.note;
   if (turn?.type === 'election-started' || turn?.type === 'quorum-agrees') return WAIT_TEXT.votes;
 
-  const isConnected = exchange.messages.some(({ event, packet }) => event < next.event && packet.type !== 'NOTIFICATION');
+  const isConnected = exchange.messages.some(
+    ({ event, packet }) => event < next.event && packet.type !== 'NOTIFICATION',
+  );
   if (turn?.type !== 'elected' || (isConnected && next.kind !== 'fact')) return null;
   return (isConnected ? WAIT_TEXT.handshake : WAIT_TEXT.unreachable)(names.server(turn.leader));
 }
@@ -164,8 +206,15 @@ function describeWait(exchange: Exchange, { names, horizon }: ChartSource): stri
 
 type Cast = Omit<Account, 'title' | 'summary'>;
 
-function headTakeover(cast: Cast, exchange: Exchange, end: Moment | undefined, { eventLog, names }: ChartSource): Account {
-  const previous = eventLog.processes.servers.findLast(({ role, event }) => role === 'leader' && event < exchange.event);
+function headTakeover(
+  cast: Cast,
+  exchange: Exchange,
+  end: Moment | undefined,
+  { eventLog, names }: ChartSource,
+): Account {
+  const previous = eventLog.processes.servers.findLast(
+    ({ role, event }) => role === 'leader' && event < exchange.event,
+  );
   const old = previous === undefined ? null : names.node(previous.node);
   const action = eventLog.live.faults.actions.findLast(
     ({ event, isOnClients }) => !isOnClients && event <= exchange.event && event > (previous?.event ?? 0),
@@ -179,15 +228,28 @@ function headTakeover(cast: Cast, exchange: Exchange, end: Moment | undefined, {
   const unnoticed = isNoticedLate
     ? [waitRow(fault.at, exchange, WAIT_TEXT.unnoticed(names.node(exchange.node), limit), [exchange.node])]
     : [];
-  const account = { ...cast, rows: [...unnoticed, ...cast.rows], principals: previous === undefined ? [] : [previous.node] };
+  const account = {
+    ...cast,
+    rows: [...unnoticed, ...cast.rows],
+    principals: previous === undefined ? [] : [previous.node],
+  };
 
   const winner = cast.leader === undefined ? null : names.node(cast.leader);
   if (end === undefined) return { ...account, ...JOIN_TITLES.electing(winner, fault?.text), isUndecided: true };
-  if (winner === null || notesOfType(exchange, 'established').length === 0) return { ...account, ...JOIN_TITLES.calledOff };
+
+  if (winner === null || notesOfType(exchange, 'established').length === 0) {
+    return { ...account, ...JOIN_TITLES.calledOff };
+  }
+
   return { ...account, ...JOIN_TITLES.takeover(winner, old, end.at - (fault ?? exchange).at, fault?.text) };
 }
 
-function headRejoin(cast: Cast, exchange: Exchange, end: Moment | undefined, { names, eventLog }: ChartSource): Account {
+function headRejoin(
+  cast: Cast,
+  exchange: Exchange,
+  end: Moment | undefined,
+  { names, eventLog }: ChartSource,
+): Account {
   const learner = names.node(exchange.node);
   const header = exchange.messages.find(isSyncHeader);
   const sync = header && eventLog.live.syncs.findLast(({ link }) => link === header.link);
@@ -196,5 +258,8 @@ function headRejoin(cast: Cast, exchange: Exchange, end: Moment | undefined, { n
   const leader = cast.leader === undefined ? null : names.node(cast.leader);
 
   const tookUs = serving === undefined ? null : serving.at - exchange.at;
-  return { ...cast, ...JOIN_TITLES.rejoin({ learner, leader, reason: sync?.reason, tookUs, isOver: end !== undefined }) };
+  return {
+    ...cast,
+    ...JOIN_TITLES.rejoin({ learner, leader, reason: sync?.reason, tookUs, isOver: end !== undefined }),
+  };
 }

@@ -34,12 +34,19 @@ export function layOutSequence(lines: readonly ChartLine[], room: number): Seque
   const roomFor = (letters: number): number => Math.max(pitch, Math.min(NAME_WIDTH_MAX, letters * 6.5 + 5));
   const forHeadings = headings.map((heading) => roomFor(Math.max(...heading.split(' ').map((word) => word.length))));
   const forCaptions = lines.map(({ role }, i) => Math.max(forHeadings[i] ?? 0, roomFor(CAPTION_LETTERS[role])));
-  const hasSymbols = isNumbered || sum(forCaptions) > room * (servers < DENSE_SERVERS ? LINES_SHARE_MAX : DENSE_SHARE_MAX);
+  const hasSymbols =
+    isNumbered || sum(forCaptions) > room * (servers < DENSE_SERVERS ? LINES_SHARE_MAX : DENSE_SHARE_MAX);
   const wanted = hasSymbols ? forHeadings : forCaptions;
 
   const scale = Math.min(1, (room * LINES_SHARE_MAX) / sum(wanted));
   const widths = wanted.map((width) => 2 * (scale < 1 ? Math.floor((width * scale) / 2) : Math.round(width / 2)));
-  return { widths, width: sum(widths), x: (line) => sum(widths.slice(0, line)) + (widths[line] ?? 0) / 2, headings, hasSymbols };
+  return {
+    widths,
+    width: sum(widths),
+    x: (line) => sum(widths.slice(0, line)) + (widths[line] ?? 0) / 2,
+    headings,
+    hasSymbols,
+  };
 }
 
 function sum(numbers: readonly number[]): number {

@@ -1,4 +1,7 @@
-/** Chooses and orders a chart's vertical lines. The sides of a partition stand apart, and a large ensemble's bystanders share lines. */
+/**
+ * Chooses and orders a chart's vertical lines. The sides of a partition stand apart, and a large ensemble's bystanders
+ * share lines.
+ */
 import { LINE_TEXT } from '../../text/sequence-rows.ts';
 import { roleAt } from '../facts/processes.ts';
 import { groupByKey } from '../logs/collapse.ts';
@@ -20,7 +23,10 @@ const LINES_MAX = 7;
 const SERVER_LINES_MAX = 11;
 
 /** Returns a test for whether two nodes are cut off from each other, in both directions, at an event. */
-export function cutsAt({ eventLog: { faultSnapshots } }: ChartSource, event: number): (a: number, b: number) => boolean {
+export function cutsAt(
+  { eventLog: { faultSnapshots } }: ChartSource,
+  event: number,
+): (a: number, b: number) => boolean {
   const obstacles = faultSnapshots[countUpToEvent(faultSnapshots, event) - 1]?.obstacles ?? [];
   const isBlocked = (from: number, to: number): boolean =>
     obstacles.some(({ source, nodes }) => source === 'cut' && nodes[0] === from && nodes[1] === to);
@@ -41,37 +47,47 @@ export function chartLines({ rows, leader, principals }: Account, start: number,
 
   const end = rows.at(-1)?.event ?? start;
   const now = Math.max(start, Math.min(source.cursor.event, end));
-  const hasRun = (node: number): boolean => eventLog.processes.servers.some((each) => each.node === node && each.event <= end);
-  const servers = ensemble.servers.map(({ node }) => node).filter((node, i) => node === i || peers.has(node) || hasRun(node));
+  const hasRun = (node: number): boolean =>
+    eventLog.processes.servers.some((each) => each.node === node && each.event <= end);
+  const servers = ensemble.servers
+    .map(({ node }) => node)
+    .filter((node, i) => node === i || peers.has(node) || hasRun(node));
   const clients = [...peers.keys()].filter((node) => !servers.includes(node));
   const roleOf = (node: number): ChartLine['role'] => {
     if (clients.includes(node)) return 'client';
     if (roleAt(eventLog.processes, node, now) === 'down') return 'down';
     if (isPaused(source, node, now)) return 'paused';
     if (node === leader) return 'leader';
-    return ensemble.servers.some((each) => each.node === node && each.learnerType === 'OBSERVER') ? 'observer' : 'server';
+    return ensemble.servers.some((each) => each.node === node && each.learnerType === 'OBSERVER')
+      ? 'observer'
+      : 'server';
   };
 
   const isCut = cutsAt(source, start);
   const anchor = leader ?? principals[0] ?? 0;
   const sides = groupByKey(servers, (node) => String(isCut(anchor, node)));
   const ordered = sides.flat();
+
   // A client stands on its server's side, which keeps its arrows short.
   const leftCount = sides.length > 1 ? (sides[0]?.length ?? 0) : Math.max(1, Math.floor(ordered.length / 2));
   const isLeft = (client: number): boolean => ordered.indexOf(peers.get(client) ?? -1) < leftCount;
   const nodes = [...clients.filter(isLeft), ...ordered, ...clients.filter((client) => !isLeft(client))];
 
   const linesMax = clients.length === 0 ? SERVER_LINES_MAX : LINES_MAX;
-  const standsAlone = (node: number): boolean => nodes.length <= linesMax || node === leader || principals.includes(node);
+  const standsAlone = (node: number): boolean =>
+    nodes.length <= linesMax || node === leader || principals.includes(node);
   const hasFewServers = servers.length + 2 <= LINES_MAX;
   const groups = groupByKey(nodes, (node) => {
     if (standsAlone(node)) return null;
     if (clients.includes(node)) return 'client';
     return hasFewServers ? null : `${roleOf(node)} ${isCut(anchor, node)}`;
   });
+
   return groups.map((group) => {
     const role = roleOf(group[0]);
-    if (group.length > 1) return { name: LINE_TEXT.group(group.length, role === 'client'), nodes: group, sid: null, role };
+    if (group.length > 1) {
+      return { name: LINE_TEXT.group(group.length, role === 'client'), nodes: group, sid: null, role };
+    }
 
     const server = ensemble.servers.find(({ node }) => node === group[0]);
     return { name: names.node(group[0]), nodes: group, sid: server?.sid ?? null, role };

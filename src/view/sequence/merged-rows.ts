@@ -28,7 +28,10 @@ export function mergeVotes(rows: readonly Row[], exchange: Exchange, source: Cha
   });
 }
 
-/** Gives each step of the handshake one row, where its first message was. Each way to synchronize keeps a row of its own. */
+/**
+ * Gives each step of the handshake one row, where its first message was. Each way to synchronize keeps a row of its
+ * own.
+ */
 export function mergeHandshakes(rows: readonly Row[], exchange: Exchange, source: ChartSource): Row[] {
   const elections = splitElections(rows);
   const departures = new Set(notesOfType(exchange, 'left-role').map(({ event }) => event));
@@ -39,7 +42,9 @@ export function mergeHandshakes(rows: readonly Row[], exchange: Exchange, source
 
     return election.flatMap((row) => {
       // The servers that gave up explain why an election failed. In the last one, they were only slow to join.
-      if (row.kind === 'fact' && departures.has(row.event)) return election === elections.at(-1) && sent.length > 0 ? [] : row;
+      if (row.kind === 'fact' && departures.has(row.event)) {
+        return election === elections.at(-1) && sent.length > 0 ? [] : row;
+      }
       if (row.kind !== 'message' || isVoteRow(row)) return row;
 
       const begun = steps.filter(([first]) => row.messages.includes(first));
@@ -73,7 +78,10 @@ function splitElections(rows: readonly Row[]): Row[][] {
   return parts;
 }
 
-/** `messages` are the votes to draw: those that reached the winner, because only they are sure to have competed with its own. */
+/**
+ * `messages` are the votes to draw: those that reached the winner, because only they are sure to have competed with its
+ * own.
+ */
 function findOutcome(
   election: readonly Row[],
   votes: readonly Message[],
@@ -85,21 +93,31 @@ function findOutcome(
   if (elected === undefined) return { outcome: MERGED_TEXT.noWinner, messages: votes };
 
   const { leader } = elected.note;
-  if (exchange.kind === 'rejoin') return { outcome: VOTE_TEXT.learns(names.node(elected.node), names.server(leader)), messages: votes };
+  if (exchange.kind === 'rejoin') {
+    return { outcome: VOTE_TEXT.learns(names.node(elected.node), names.server(leader)), messages: votes };
+  }
 
   // A server can also settle on what the others chose in an earlier attempt.
   const hasQuorum = election.some(({ kind }) => kind === 'quorum');
-  if (!hasQuorum) return { outcome: MERGED_TEXT.settles(names.node(elected.node), names.server(leader)), messages: votes };
+  if (!hasQuorum) {
+    return { outcome: MERGED_TEXT.settles(names.node(elected.node), names.server(leader)), messages: votes };
+  }
 
   const node = ensemble.servers.find(({ sid }) => sid === leader)?.node;
   const sent = votes.filter(({ from }) => from === node);
 
-  // An answer from an earlier round may still be for the old leader. A candidate's vote for itself shows its log in any round.
+  // An answer from an earlier round may still be for the old leader. A candidate's vote for itself shows its log in any
+  // round.
   const round = Math.max(...sent.map((vote) => castVote(vote)?.electionEpoch ?? 0));
   const isCounted = (message: Message): boolean => {
     const [vote, sender] = [castVote(message), ensemble.servers.find((server) => server.node === message.from)];
-    return vote !== null && sender?.learnerType !== 'OBSERVER' && (vote.electionEpoch === round || vote.leader === sender?.sid);
+    return (
+      vote !== null &&
+      sender?.learnerType !== 'OBSERVER' &&
+      (vote.electionEpoch === round || vote.leader === sender?.sid)
+    );
   };
+
   const received = votes.filter((vote) => vote.to === node && isRead(vote, end) && isCounted(vote));
   const known = [...sent.filter(isCounted), ...received].flatMap((vote) => castVote(vote) ?? []);
   const latest = new Map(known.map((vote) => [vote.leader, vote]));

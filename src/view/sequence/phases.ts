@@ -1,4 +1,7 @@
-/** Divides a takeover or a rejoin into Zab's phases. Time that the result card doesn't count as its election gets a heading of its own. */
+/**
+ * Divides a takeover or a rejoin into Zab's phases. Time that the result card doesn't count as its election gets a
+ * heading of its own.
+ */
 import { PHASE_WORDS } from '../../text/sequence-rows.ts';
 import { timeSpanText } from '../../text/time.ts';
 import { outageSpans } from '../live/outage-parts.ts';
@@ -16,10 +19,13 @@ interface PhaseChange {
 export function withPhases(rows: readonly Row[], exchange: Exchange, end: Moment, source: ChartSource): Row[] {
   const own = protocolPhases(exchange, end);
   const blocked = exchange.kind === 'takeover' ? blockedSpans(exchange, end, source) : [];
-  const times = [...own.map(({ at }) => at), ...blocked.flatMap(({ at, to }) => (to < end.at ? [at, to] : at))].sort((a, b) => a - b);
+  const times = [...own.map(({ at }) => at), ...blocked.flatMap(({ at, to }) => (to < end.at ? [at, to] : at))].sort(
+    (a, b) => a - b,
+  );
   const changes = times
     .flatMap((at) => {
-      const current = blocked.find((span) => span.at <= at && at < span.to) ?? own.findLast((change) => change.at <= at);
+      const current =
+        blocked.find((span) => span.at <= at && at < span.to) ?? own.findLast((change) => change.at <= at);
       return current === undefined ? [] : { at, phase: current.phase };
     })
     .filter(({ phase }, i, all) => phase !== all[i - 1]?.phase);
@@ -37,12 +43,20 @@ export function withPhases(rows: readonly Row[], exchange: Exchange, end: Moment
   const lateWait = result.find(({ kind, at }) => kind === 'wait' && at > end.at);
   if (lateWait !== undefined) {
     const durationUs = (result.at(-1) ?? lateWait).at - end.at;
-    result.splice(result.indexOf(lateWait), 0, makeRow('phase', { event: lateWait.event, at: end.at }, PHASE_WORDS.after, { durationUs }));
+    result.splice(
+      result.indexOf(lateWait),
+      0,
+      makeRow('phase', { event: lateWait.event, at: end.at }, PHASE_WORDS.after, { durationUs }),
+    );
   }
+
   return trimWaits(result);
 }
 
-/** Servers wait side by side. A wait keeps only the time that no earlier wait or phase has, so a phase's waits never exceed its length. */
+/**
+ * Servers wait side by side. A wait keeps only the time that no earlier wait or phase has, so a phase's waits never
+ * exceed its length.
+ */
 function trimWaits(rows: readonly Row[]): Row[] {
   let counted = 0;
   return rows.flatMap((row) => {
@@ -77,10 +91,15 @@ function protocolPhases({ at: start, notes, messages }: Exchange, end: Moment): 
       decided.clear();
     }
   }
+
   return changes;
 }
 
-function blockedSpans(exchange: Exchange, end: Moment, { eventLog: { live } }: ChartSource): (PhaseChange & { readonly to: number })[] {
+function blockedSpans(
+  exchange: Exchange,
+  end: Moment,
+  { eventLog: { live } }: ChartSource,
+): (PhaseChange & { readonly to: number })[] {
   const { actions, timeouts, quorumChanges } = live.faults;
   const events = {
     actions: entriesUpTo(actions, end.event),

@@ -9,7 +9,9 @@ export function quorumRows(exchange: Exchange, source: ChartSource): Row[] {
   const { names } = source;
   const ofPromises = notesOfType(exchange, 'epoch-acked').flatMap((acked) => {
     const { quorum } = acked.note;
-    return quorum === undefined ? [] : makeRow('quorum', acked, QUORUM_TEXT.promised(quorum.map(names.server)), { nodes: [acked.node] });
+    return quorum === undefined
+      ? []
+      : makeRow('quorum', acked, QUORUM_TEXT.promised(quorum.map(names.server)), { nodes: [acked.node] });
   });
 
   const ofAcks = notesOfType(exchange, 'established').map((established) => {
@@ -22,19 +24,29 @@ export function quorumRows(exchange: Exchange, source: ChartSource): Row[] {
   return [...voteQuorumRows(exchange, source), ...ofPromises, ...ofAcks];
 }
 
-/** Every server notes its own quorum of votes, and the first speaks for all. A quorum that a better vote overturned gets no row. */
+/**
+ * Every server notes its own quorum of votes, and the first speaks for all. A quorum that a better vote overturned gets
+ * no row.
+ */
 function voteQuorumRows(exchange: Exchange, source: ChartSource): Row[] {
   const { names } = source;
-  const agreed = groupByKey(notesOfType(exchange, 'quorum-agrees'), ({ note: { vote } }) => `${vote.leader} ${vote.electionEpoch}`);
+  const agreed = groupByKey(
+    notesOfType(exchange, 'quorum-agrees'),
+    ({ note: { vote } }) => `${vote.leader} ${vote.electionEpoch}`,
+  );
   const elections = notesOfType(exchange, 'elected');
 
   return agreed.flatMap((group) => {
     const [first] = group;
     const { vote, voters } = first.note;
     const words = QUORUM_TEXT.votes(voters.map(names.server), names.server(vote.leader));
-    const elected = elections.find(({ note }) => note.how === 'quorum' && note.leader === vote.leader && note.round === vote.electionEpoch);
+    const elected = elections.find(
+      ({ note }) => note.how === 'quorum' && note.leader === vote.leader && note.round === vote.electionEpoch,
+    );
     const complete = findCompletion(exchange, first, elected, source);
-    if (elected === undefined) return group === agreed.at(-1) && complete !== undefined ? makeRow('quorum', complete, words) : [];
+    if (elected === undefined) {
+      return group === agreed.at(-1) && complete !== undefined ? makeRow('quorum', complete, words) : [];
+    }
 
     const waiting = group.filter(({ event }) => event <= elected.event);
     const since = waiting.findLast(({ node }) => node === elected.node) ?? first;
@@ -43,7 +55,10 @@ function voteQuorumRows(exchange: Exchange, source: ChartSource): Row[] {
   });
 }
 
-/** Returns when the quorum's last vote arrived, or left if nobody waited for it; undefined until then. A server counts its own vote before it sends it. */
+/**
+ * Returns when the quorum's last vote arrived, or left if nobody waited for it; undefined until then. A server counts
+ * its own vote before it sends it.
+ */
 function findCompletion(
   { messages }: Exchange,
   agreed: NotedEvent<'quorum-agrees'>,
@@ -52,7 +67,10 @@ function findCompletion(
 ): Moment | undefined {
   const { vote } = agreed.note;
   const isOwnVote = ({ from, packet }: Message): boolean =>
-    from === agreed.node && packet.type === 'NOTIFICATION' && packet.leader === vote.leader && packet.electionEpoch === vote.electionEpoch;
+    from === agreed.node &&
+    packet.type === 'NOTIFICATION' &&
+    packet.leader === vote.leader &&
+    packet.electionEpoch === vote.electionEpoch;
 
   const copies = messages.filter(isOwnVote);
   const upTo = (elected ?? horizon).event;

@@ -13,7 +13,18 @@ import { znodeChangesOf } from '../record/znode-changes.ts';
 import { faultReason, faultRows, ongoingWait, transitRows, withSilences } from './delays.ts';
 import { notesOfType, type ChartSource, type Exchange, type Moment } from './exchange.ts';
 import { expiryPrelude } from './expiry-rows.ts';
-import { batchMessages, distinct, LONG_US, makeRow, messageRow, sortRows, waitRow, type Account, type Batch, type Row } from './rows.ts';
+import {
+  batchMessages,
+  distinct,
+  LONG_US,
+  makeRow,
+  messageRow,
+  sortRows,
+  waitRow,
+  type Account,
+  type Batch,
+  type Row,
+} from './rows.ts';
 
 interface Write extends Moment {
   readonly leader: number;
@@ -38,25 +49,51 @@ export function requestAccount(exchange: Exchange, source: ChartSource): Account
     makeRow('fact', each, FACT_TEXT.noReply(names.node(each.node)), { nodes: [each.node] }),
   );
   const sent = sentRows(exchange, write, source);
-  const own = sortRows([...sent, ...transitRows(sent, source), ...diskRows(exchange, write, source), ...(write?.rows ?? []), ...hangUps]);
+  const own = sortRows([
+    ...sent,
+    ...transitRows(sent, source),
+    ...diskRows(exchange, write, source),
+    ...(write?.rows ?? []),
+    ...hangUps,
+  ]);
 
   const isAbandoned = hangUps.length > 0 || notesOfType(exchange, 'node-down').length > 0;
   const isOpen = write?.fate === 'open' || (messages[0]?.packet.type === 'OP' && reply === undefined && !isAbandoned);
   const faults = faultRows(source, exchange.event, (isOpen ? horizon : (own.at(-1) ?? exchange)).event, clients);
   const lacksQuorum = ({ event, kind }: Row): boolean =>
     write !== undefined && kind !== 'message' && event > write.event && event <= (write.rows[0]?.event ?? Infinity);
-  const told = withSilences([...own, ...faults], source, (next) => (lacksQuorum(next) ? WAIT_TEXT.quorum : null), exchange.at);
+  const told = withSilences(
+    [...own, ...faults],
+    source,
+    (next) => (lacksQuorum(next) ? WAIT_TEXT.quorum : null),
+    exchange.at,
+  );
+
   const [reason, waiter] = write?.fate === 'open' ? [WAIT_TEXT.quorum, write.leader] : [WAIT_TEXT.reply, exchange.node];
   const waiting = isOpen ? ongoingWait(told, source, reason, [waiter]) : [];
 
-  const rows = [...sortRows([...watchRows(exchange, expiry?.rows[0] ?? exchange), ...(expiry?.rows ?? []), ...told]), ...waiting];
+  const rows = [
+    ...sortRows([...watchRows(exchange, expiry?.rows[0] ?? exchange), ...(expiry?.rows ?? []), ...told]),
+    ...waiting,
+  ];
+
   const leader =
-    write?.leader ?? source.eventLog.processes.servers.findLast(({ role, event }) => role === 'leader' && event <= exchange.event)?.node;
-  const cast = { rows, leader, principals: [exchange.node, ...messages.slice(0, expiry === null ? 1 : 0).map(({ to }) => to)] };
+    write?.leader ??
+    source.eventLog.processes.servers.findLast(({ role, event }) => role === 'leader' && event <= exchange.event)?.node;
+  const cast = {
+    rows,
+    leader,
+    principals: [exchange.node, ...messages.slice(0, expiry === null ? 1 : 0).map(({ to }) => to)],
+  };
   if (expiry === null) return { ...cast, ...describeRequest(exchange, write, reply, source) };
 
-  const isDone = notesOfType(exchange, 'local-session').length > 0 || write?.fate === 'committed' || write?.fate === 'kept';
-  return { ...cast, title: REQUEST_TITLES.expiry(names.node(exchange.node), expiry.client, isDone), summary: expiry.summary };
+  const isDone =
+    notesOfType(exchange, 'local-session').length > 0 || write?.fate === 'committed' || write?.fate === 'kept';
+  return {
+    ...cast,
+    title: REQUEST_TITLES.expiry(names.node(exchange.node), expiry.client, isDone),
+    summary: expiry.summary,
+  };
 }
 
 function findWrite(exchange: Exchange, { eventLog, names, horizon }: ChartSource): Write | undefined {
@@ -69,6 +106,7 @@ function findWrite(exchange: Exchange, { eventLog, names, horizon }: ChartSource
     node: leader,
     note: { txn },
   } = proposal;
+
   const write = { event, at, leader, txn };
   const [commit] = notesOfType(exchange, 'committed');
   if (commit !== undefined) {
@@ -82,8 +120,11 @@ function findWrite(exchange: Exchange, { eventLog, names, horizon }: ChartSource
   const changes = eventLog.processes.servers.filter((each) => each.event <= horizon.event);
   const exit = changes.find((each) => each.node === leader && each.event > event);
   const successor = changes.find(({ epoch }) => epoch > epochOf(txn.zxid));
-  const rows = exit === undefined ? [] : [makeRow('fact', exit, FACT_TEXT.stopsLeading(names.node(leader)), { nodes: [leader] })];
-  if (successor === undefined || successor.event < event) return { ...write, fate: exit === undefined ? 'open' : 'orphaned', rows };
+  const rows =
+    exit === undefined ? [] : [makeRow('fact', exit, FACT_TEXT.stopsLeading(names.node(leader)), { nodes: [leader] })];
+  if (successor === undefined || successor.event < event) {
+    return { ...write, fate: exit === undefined ? 'open' : 'orphaned', rows };
+  }
 
   const fate = isCommitted(committedUpTo(eventLog, successor.event), txn.zxid) ? 'kept' : 'dropped';
   const verdict = makeRow('fact', successor, FACT_TEXT[fate](names.node(successor.node)), { nodes: [successor.node] });
@@ -92,7 +133,8 @@ function findWrite(exchange: Exchange, { eventLog, names, horizon }: ChartSource
 
 function sentRows({ messages }: Exchange, write: Write | undefined, { names, horizon }: ChartSource): Row[] {
   const quorum = write?.rows.find(({ kind }) => kind === 'quorum');
-  const isSpare = (ack: Message): boolean => quorum !== undefined && !isRead(ack, Math.min(quorum.event, horizon.event));
+  const isSpare = (ack: Message): boolean =>
+    quorum !== undefined && !isRead(ack, Math.min(quorum.event, horizon.event));
   const isCrowded = messages.filter(({ packet }) => packet.type === 'PROPOSAL').length > SEPARATE_ACKS_MAX;
   const keyOf = (message: Message): string => {
     if (message.packet.type === 'ACK' && isCrowded) return `ACK ${isSpare(message)}`;
@@ -101,7 +143,7 @@ function sentRows({ messages }: Exchange, write: Write | undefined, { names, hor
 
   const describe = (batch: Batch): RowWords => {
     const [{ packet }] = batch;
-    if (packet.type === 'ACK')
+    if (packet.type === 'ACK') {
       return [
         'ACK',
         ACK_TEXT.from(
@@ -109,18 +151,26 @@ function sentRows({ messages }: Exchange, write: Write | undefined, { names, hor
           isSpare(batch[0]),
         ),
       ];
-    const deleted = packet.type === 'COMMIT' && write?.txn.body.type === 'closeSession' ? znodeChangesOf(write.txn) : [];
+    }
+    const deleted =
+      packet.type === 'COMMIT' && write?.txn.body.type === 'closeSession' ? znodeChangesOf(write.txn) : [];
     return deleted.length === 0 ? packetWords(packet) : FACT_TEXT.deletes(deleted.map(({ path }) => path));
   };
+
   return batchMessages(messages, write?.rows ?? [], keyOf).map((batch) => messageRow(batch, describe(batch)));
 }
 
 /** A server's time runs from when it got the write, because it may queue behind another's fsync. */
 function diskRows(exchange: Exchange, write: Write | undefined, source: ChartSource): Row[] {
   const slow = notesOfType(exchange, 'log-synced').flatMap((synced) => {
-    const carrier = exchange.messages.find(({ to, packet }) => to === synced.node && (packet.type === 'PROPOSAL' || write === undefined));
+    const carrier = exchange.messages.find(
+      ({ to, packet }) => to === synced.node && (packet.type === 'PROPOSAL' || write === undefined),
+    );
     const received =
-      carrier !== undefined && isRead(carrier, synced.event) ? { event: carrier.received, at: carrier.receivedAt } : undefined;
+      carrier !== undefined && isRead(carrier, synced.event)
+        ? { event: carrier.received, at: carrier.receivedAt }
+        : undefined;
+
     const since = synced.node === write?.leader ? write : received;
     if (since === undefined || synced.at - since.at < LONG_US) return [];
 
@@ -142,7 +192,8 @@ function diskRows(exchange: Exchange, write: Write | undefined, source: ChartSou
   });
 }
 
-const isProposalRead = (message: Message, event: number): boolean => message.packet.type === 'PROPOSAL' && isRead(message, event);
+const isProposalRead = (message: Message, event: number): boolean =>
+  message.packet.type === 'PROPOSAL' && isRead(message, event);
 
 /** `start` is where the rest of the chart begins. */
 function watchRows({ watches }: Exchange, start: Moment): Row[] {
@@ -168,17 +219,28 @@ function describeRequest(
     const operation = first?.packet.type === 'OP' ? first.packet.operation : null;
     const isLocal = reply !== undefined && messages.every(({ from, to }) => from === node || to === node);
     const what =
-      first?.packet.type === 'CONNECT' ? 'connect' : REQUEST_TITLES.noun(operation?.op, operation === null || isWrite(operation));
-    return REQUEST_TITLES.request({ client: names.node(node), server: names.node(first?.to ?? null), what, isLocal, replyUs });
+      first?.packet.type === 'CONNECT'
+        ? 'connect'
+        : REQUEST_TITLES.noun(operation?.op, operation === null || isWrite(operation));
+    return REQUEST_TITLES.request({
+      client: names.node(node),
+      server: names.node(first?.to ?? null),
+      what,
+      isLocal,
+      replyUs,
+    });
   }
 
   const { leader, txn, fate, rows } = write;
   const acks = messages.filter((each) => each.packet.type === 'ACK' && isRead(each, horizon.event)).length;
   const hasOwnAck = notesOfType(exchange, 'log-synced').some((each) => each.node === leader);
+
   // A server that gets the write from the next leader logs it too.
   const loggers = notesOfType(exchange, 'logged').filter(
-    ({ node: server, event }) => server === leader || messages.some((each) => each.to === server && isProposalRead(each, event)),
+    ({ node: server, event }) =>
+      server === leader || messages.some((each) => each.to === server && isProposalRead(each, event)),
   );
+
   return REQUEST_TITLES.write({
     client,
     leader: names.node(leader),

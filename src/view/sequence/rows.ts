@@ -67,10 +67,14 @@ export function sortRows(rows: readonly Row[]): Row[] {
 }
 
 /**
- * Groups the messages that have the same key and left together. No batch reaches across one of the `dividers`, such as a quorum, and no
- * message moves above an earlier one of its conversation.
+ * Groups the messages that have the same key and left together. No batch reaches across one of the `dividers`, such as
+ * a quorum, and no message moves above an earlier one of its conversation.
  */
-export function batchMessages(messages: readonly Message[], dividers: readonly Row[], keyOf: (message: Message) => string): Batch[] {
+export function batchMessages(
+  messages: readonly Message[],
+  dividers: readonly Row[],
+  keyOf: (message: Message) => string,
+): Batch[] {
   const ahead = sortRows(dividers).toReversed();
   const batches: Batch[] = [];
   const open = new Map<string, Batch[]>();
@@ -93,12 +97,17 @@ export function batchMessages(messages: readonly Message[], dividers: readonly R
     } else {
       known.push(message);
     }
+
     reached.set(conversation, (known?.[0] ?? message).event);
   }
+
   return batches;
 }
 
-/** A handshake takes turns. Votes, and a COMMIT and a late ACK, cross each other, so there each direction of a link stands alone. */
+/**
+ * A handshake takes turns. Votes, and a COMMIT and a late ACK, cross each other, so there each direction of a link
+ * stands alone.
+ */
 function conversationOf({ link, from, to, packet: { type } }: Message): number {
   const mayCross = type === 'COMMIT' || (type === 'NOTIFICATION' && from < to);
   return 2 * link + Number(mayCross);

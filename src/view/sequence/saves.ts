@@ -1,4 +1,7 @@
-/** What each server puts on its disk during a handshake. Zab is safe because of their order, so they're marked on its line. */
+/**
+ * What each server puts on its disk during a handshake. Zab is safe because of their order, so they're marked on its
+ * line.
+ */
 import { zxidText } from '../../base/zxid.ts';
 import { traceRowAt } from '../../ensemble/trace.ts';
 import { isRead, type NotedEvent } from '../record/transcript.ts';
@@ -32,12 +35,17 @@ export function listSaves(exchange: Exchange, source: ChartSource): Save[] {
     // A server also writes these files when it starts, and flushes its log when it leaves a role.
     if (saved === null || turn?.note.type !== 'elected') return [];
 
-    const isSyncing = headers.some((header) => header.to === node && header.event > turn.event && isRead(header, event));
+    const isSyncing = headers.some(
+      (header) => header.to === node && header.event > turn.event && isRead(header, event),
+    );
     return saved.kind !== 'history' || isSyncing ? { ...saved, event, at, node } : [];
   });
 }
 
-/** Returns the index of the row that the save follows. Servers that share a row don't keep pace, so each one's own messages decide. */
+/**
+ * Returns the index of the row that the save follows. Servers that share a row don't keep pace, so each one's own
+ * messages decide.
+ */
 export function findRowAbove(rows: readonly Row[], { event, at, node }: Save): number {
   // The wait for a slow disk ends with the message that follows the save.
   const reached = rows.findLastIndex(
@@ -53,7 +61,9 @@ function describeSave({ event, note }: NotedEvent, { trace }: ChartSource): Pick
     case 'current-epoch': {
       // With some bugs, the epoch changes in memory without its file.
       const isOnDisk = traceRowAt(trace, event)?.kind.startsWith('epoch-written') === true;
-      return isOnDisk ? { kind: note.type === 'accepted-epoch' ? 'acceptedEpoch' : 'currentEpoch', value: String(note.epoch) } : null;
+      return isOnDisk
+        ? { kind: note.type === 'accepted-epoch' ? 'acceptedEpoch' : 'currentEpoch', value: String(note.epoch) }
+        : null;
     }
     case 'log-on-disk':
     case 'truncated':

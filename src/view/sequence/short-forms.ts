@@ -1,10 +1,16 @@
-/** The forms in which a finished chart can be drawn, from the whole one to the shortest. It imports only types, because the page loads it. */
+/**
+ * The forms in which a finished chart can be drawn, from the whole one to the shortest. It imports only types, because
+ * the page loads it.
+ */
 import type { ChartRow, SequenceChart } from './view-model.ts';
 
 /** A wait of this length is most of an outage, so it's the last thing to go. */
 const LONG_WAIT_US = 1_000_000;
 
-/** Each form keeps every phase. The votes fold first, then the stragglers and the waits, then the glosses, and then who made each quorum. */
+/**
+ * Each form keeps every phase. The votes fold first, then the stragglers and the waits, then the glosses, and then who
+ * made each quorum.
+ */
 export function listForms({ rows, merged }: Pick<SequenceChart, 'rows' | 'merged'>): (readonly ChartRow[])[] {
   if (merged === null) return [rows];
 
@@ -12,7 +18,9 @@ export function listForms({ rows, merged }: Pick<SequenceChart, 'rows' | 'merged
   const bare = withLongWaits.map(dropGloss);
   const barest = bare.map((row) => (row.kind === 'quorum' ? { ...row, detail: '' } : row));
   const forms = [rows, merged.votes, merged.handshakes, withLongWaits, bare, barest, dropWaits(barest, Infinity)];
-  return forms.filter((form, i) => form === bare || form === barest || form.length < (forms[i - 1]?.length ?? Infinity));
+  return forms.filter(
+    (form, i) => form === bare || form === barest || form.length < (forms[i - 1]?.length ?? Infinity),
+  );
 }
 
 /** What was saved during a wait moves to the row above. The heading of the stragglers' waits goes with them. */

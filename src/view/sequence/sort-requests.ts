@@ -1,4 +1,7 @@
-/** Sorts the messages of requests and expiries. A request is followed by its session and xid, and from its proposal on by its zxid. */
+/**
+ * Sorts the messages of requests and expiries. A request is followed by its session and xid, and from its proposal on
+ * by its zxid.
+ */
 import { epochOf, type Zxid } from '../../base/zxid.ts';
 import { watchSetBy } from '../live/watch-steps.ts';
 import type { Message, NotedEvent } from '../record/transcript.ts';
@@ -39,7 +42,11 @@ export function makeRequestSorter(): RequestSorter {
 }
 
 /** Returns the note's exchanges. One fsync or one lost connection can concern many. */
-export function sortRequestNote(sorter: RequestSorter, noted: NotedEvent, causeOf: CauseLookup): (Exchange | undefined)[] {
+export function sortRequestNote(
+  sorter: RequestSorter,
+  noted: NotedEvent,
+  causeOf: CauseLookup,
+): (Exchange | undefined)[] {
   const { byZxid, pending, unsynced, unanswered, fired } = sorter;
   const { event, node, note } = noted;
 
@@ -69,7 +76,9 @@ export function sortRequestNote(sorter: RequestSorter, noted: NotedEvent, causeO
         node,
         logged.filter((zxid) => zxid > note.zxid),
       );
-      return logged.filter((zxid) => zxid <= note.zxid && epochOf(zxid) === epochOf(note.zxid)).map((zxid) => byZxid.get(zxid));
+      return logged
+        .filter((zxid) => zxid <= note.zxid && epochOf(zxid) === epochOf(note.zxid))
+        .map((zxid) => byZxid.get(zxid));
     }
     case 'log-on-disk':
       return unsynced.get(node)?.includes(note.zxid) === true ? [byZxid.get(note.zxid)] : [];
@@ -95,7 +104,11 @@ export function sortRequestNote(sorter: RequestSorter, noted: NotedEvent, causeO
   }
 }
 
-export function sortRequestMessage(sorter: RequestSorter, message: Message, causeOf: CauseLookup): Exchange | undefined {
+export function sortRequestMessage(
+  sorter: RequestSorter,
+  message: Message,
+  causeOf: CauseLookup,
+): Exchange | undefined {
   const { byZxid, pending, syncs } = sorter;
   const { event, from, link, packet } = message;
 
@@ -121,7 +134,9 @@ export function sortRequestMessage(sorter: RequestSorter, message: Message, caus
     case 'ACK': {
       // A learner also acks the transactions of its DIFF, which were settled long ago.
       const exchange = byZxid.get(packet.zxid);
-      return exchange?.messages.some((each) => each.link === link && each.packet.type === 'PROPOSAL') === true ? exchange : undefined;
+      return exchange?.messages.some((each) => each.link === link && each.packet.type === 'PROPOSAL') === true
+        ? exchange
+        : undefined;
     }
     default:
       return sortClientMessage(sorter, message);

@@ -79,7 +79,10 @@ export interface SequenceChart {
   readonly leavers: readonly string[];
   readonly lines: readonly ChartLine[];
   readonly rows: readonly ChartRow[];
-  /** What a finished takeover's or rejoin's shorter forms are made of: its rows with the votes merged, and then with the handshakes too. */
+  /**
+   * What a finished takeover's or rejoin's shorter forms are made of: its rows with the votes merged, and then with the
+   * handshakes too.
+   */
   readonly merged: { readonly votes: readonly ChartRow[]; readonly handshakes: readonly ChartRow[] } | null;
 }
 
@@ -106,17 +109,31 @@ export function sequenceChart(whole: Exchange, source: ChartSource, unfolded: re
   const isJoin = kind === 'takeover' || kind === 'rejoin';
   const account = isJoin ? joinAccount(exchange, source) : requestAccount(exchange, source);
   const lines = chartLines(account, event, source);
-  const isPast = account.rows.length > 0 && account.rows.every((row) => cursor.at - (row.messages.at(-1) ?? row).at > LINGER_US);
+  const isPast =
+    account.rows.length > 0 && account.rows.every((row) => cursor.at - (row.messages.at(-1) ?? row).at > LINGER_US);
   const frame = { exchange, lines, saves: listSaves(exchange, source), isPast };
 
   const all = listRows(account.rows, unfolded, source);
   const rows = placeRows(clipRows(all, findCurrent(all, source)), frame, source);
+
   // A reader who has unfolded a row wants more detail, and not less.
   const canMerge = isJoin && rows.every(({ tense, fold }) => tense === 'past' && fold !== 'unfolded');
   const merged = canMerge ? placeMergedRows(account.rows, frame, source) : null;
 
   const { title, summary, isUndecided = false } = account;
-  return { kind, event, at, title, summary, isPast, isUndecided, leavers: listLeavers(exchange, source), lines, rows, merged };
+  return {
+    kind,
+    event,
+    at,
+    title,
+    summary,
+    isPast,
+    isUndecided,
+    leavers: listLeavers(exchange, source),
+    lines,
+    rows,
+    merged,
+  };
 }
 
 function placeMergedRows(rows: readonly Row[], frame: ChartFrame, source: ChartSource): SequenceChart['merged'] {
@@ -126,11 +143,16 @@ function placeMergedRows(rows: readonly Row[], frame: ChartFrame, source: ChartS
   const handshakes = listRows(mergeHandshakes(votes, frame.exchange, source), [], source);
   return {
     votes: placeRows(listRows(votes, [], source), frame, source),
-    handshakes: placeRows(handshakes, frame, source).map((row, i) => markStragglers(row, handshakes.slice(i), frame.lines)),
+    handshakes: placeRows(handshakes, frame, source).map((row, i) =>
+      markStragglers(row, handshakes.slice(i), frame.lines),
+    ),
   };
 }
 
-/** `below` begins with the row itself. One arrow for all learners would otherwise suggest that the leader waited for them all. */
+/**
+ * `below` begins with the row itself. One arrow for all learners would otherwise suggest that the leader waited for
+ * them all.
+ */
 function markStragglers(placed: ChartRow, [row, ...below]: readonly Row[], lines: readonly ChartLine[]): ChartRow {
   const next = below.find(({ kind }) => kind === 'quorum' || kind === 'phase');
   if (row === undefined || row.isSummary === true || next?.kind !== 'quorum') return placed;
@@ -138,9 +160,12 @@ function markStragglers(placed: ChartRow, [row, ...below]: readonly Row[], lines
   const late = row.messages.filter((message) => !isRead(message, next.event));
   const learners = late.map(({ from, to }) => (next.nodes.includes(from) ? to : from));
   const arrows = placed.arrows.map((arrow) => {
-    const straggler = [arrow.from, arrow.to].find((line) => lines[line]?.nodes.every((node) => learners.includes(node)));
+    const straggler = [arrow.from, arrow.to].find((line) =>
+      lines[line]?.nodes.every((node) => learners.includes(node)),
+    );
     return straggler === undefined ? arrow : { ...arrow, straggler };
   });
+
   return { ...placed, arrows };
 }
 
@@ -194,7 +219,10 @@ function placeSaves(
       const index = findRowAbove(rows, save);
       const earlier = placed.get(index) ?? [];
       const isContinued = earlier.at(-1)?.line === line && earlier.at(-1)?.kind === kind;
-      placed.set(index, [...(isContinued ? earlier.slice(0, -1) : earlier), { kind, event, value, line, isFuture: event > cursor.event }]);
+      placed.set(index, [
+        ...(isContinued ? earlier.slice(0, -1) : earlier),
+        { kind, event, value, line, isFuture: event > cursor.event },
+      ]);
     }
   }
   return new Map([...placed].map(([index, own]) => [index, own.sort((a, b) => a.event - b.event)]));
@@ -227,11 +255,17 @@ function clipRows(rows: readonly ListedRow[], current: number): ListedRow[] {
   const [first, last] = [Math.max(0, current - ROWS_AROUND), current + ROWS_AROUND];
   const summarize = (row: ListedRow | undefined, count: number): ListedRow[] =>
     row === undefined ? [] : [{ ...makeRow('fact', row, FACT_TEXT.more(count)), key: row.key, fold: 'none' }];
-  return [...summarize(rows[first - 1], first), ...rows.slice(first, last), ...summarize(rows[last], rows.length - last)];
+  return [
+    ...summarize(rows[first - 1], first),
+    ...rows.slice(first, last),
+    ...summarize(rows[last], rows.length - last),
+  ];
 }
 
 function findCurrent(rows: readonly Row[], { cursor }: ChartSource): number {
-  const reached = rows.findLastIndex(({ kind, event, at }) => kind !== 'phase' && event <= cursor.event && at <= cursor.at);
+  const reached = rows.findLastIndex(
+    ({ kind, event, at }) => kind !== 'phase' && event <= cursor.event && at <= cursor.at,
+  );
   const next = rows.findIndex(({ kind }, i) => i > reached && kind !== 'phase');
   const wait = rows[next];
   const isWaiting = wait?.kind === 'wait' && cursor.at > Math.max(wait.at - wait.durationUs, rows[reached]?.at ?? 0);
@@ -249,7 +283,12 @@ export function arrowState(message: Message, seenUpTo: number, source: ChartSour
 }
 
 /** An arrow that stands for several messages is received only once all of them are. */
-function placeArrows({ messages }: Row, lineOf: ReadonlyMap<number, number>, seenUpTo: number, source: ChartSource): ChartArrow[] {
+function placeArrows(
+  { messages }: Row,
+  lineOf: ReadonlyMap<number, number>,
+  seenUpTo: number,
+  source: ChartSource,
+): ChartArrow[] {
   const arrows = new Map<number, ChartArrow>();
   for (const message of messages) {
     const [from, to] = [lineOf.get(message.from), lineOf.get(message.to)];
@@ -258,9 +297,12 @@ function placeArrows({ messages }: Row, lineOf: ReadonlyMap<number, number>, see
     const key = from * lineOf.size + to;
     const known = arrows.get(key);
     const state = arrowState(message, seenUpTo, source);
+
     // Votes are sent again and again, so one that's lost says little about the others.
     const isOutdone = message.packet.type === 'NOTIFICATION' ? known?.state === 'lost' : known?.state === 'received';
-    if (known === undefined || (isOutdone && state !== known.state)) arrows.set(key, { from, to, sent: message.event, state });
+    if (known === undefined || (isOutdone && state !== known.state)) {
+      arrows.set(key, { from, to, sent: message.event, state });
+    }
   }
   return [...arrows.values()];
 }
@@ -271,7 +313,9 @@ export function describeTrouble({ messages }: Pick<Row, 'messages'>, source: Cha
   const isVote = messages[0]?.packet.type === 'NOTIFICATION';
   const unread = messages.filter((each) => !isRead(each, horizon.event) && !(isVote && each.mishap !== 'rule'));
   const fates = (['blocked', 'held', 'lost'] as const).flatMap((state) => {
-    const nodes = distinct(unread.filter((each) => arrowState(each, horizon.event, source) === state).map(({ to }) => to));
+    const nodes = distinct(
+      unread.filter((each) => arrowState(each, horizon.event, source) === state).map(({ to }) => to),
+    );
     return nodes.length === 0 ? [] : FATE_TEXT[state](nodes.sort((a, b) => a - b).map(names.node));
   });
 
@@ -281,7 +325,10 @@ export function describeTrouble({ messages }: Pick<Row, 'messages'>, source: Cha
   return [...fates, ...(isResent ? [FATE_TEXT.resent] : [])].join('; ');
 }
 
-/** A bar begins at the message that caused it, or at its arrival if it was late, but only once the cursor has seen the server act. */
+/**
+ * A bar begins at the message that caused it, or at its arrival if it was late, but only once the cursor has seen the
+ * server act.
+ */
 function makeLineStates(
   exchange: Exchange,
   rows: readonly Row[],
@@ -295,13 +342,16 @@ function makeLineStates(
     const starts = new Map<number, number>();
     for (const { node, event } of notesOfType(exchange, type)) {
       const message = carriers.find(({ to }) => to === node);
-      const cause = message === undefined ? ofLeader : carriers.find(({ packet }) => packet.type === message.packet.type);
+      const cause =
+        message === undefined ? ofLeader : carriers.find(({ packet }) => packet.type === message.packet.type);
       const isPrompt = cause !== undefined && (message === undefined || !isLate(message, source));
       const isInChart = message === undefined ? carriers.every(({ from }) => from === node) : isRead(message, event);
       if (event <= cursor.event && isInChart && !starts.has(node)) starts.set(node, isPrompt ? cause.event : event);
     }
+
     return starts;
   };
+
   const [logged, applied] = [startsOf('logged', /^(?:PROPOSAL|INFORM)/), startsOf('delivered', /^(?:COMMIT|INFORM)/)];
 
   const quorumIndex = rows.findIndex(({ kind }) => kind === 'quorum');
@@ -312,8 +362,14 @@ function makeLineStates(
       const hasBegun = (starts: ReadonlyMap<number, number>): boolean =>
         nodes.every((node) => starts.has(node) && (starts.get(node) ?? 0) <= upTo);
       const event = shownEvent(row);
-      if (nodes.every((node) => node !== source.ensemble.outside?.node && roleAt(eventLog.processes, node, event) === 'down'))
+      if (
+        nodes.every(
+          (node) => node !== source.ensemble.outside?.node && roleAt(eventLog.processes, node, event) === 'down',
+        )
+      ) {
         return 'down';
+      }
+
       if (hasBegun(applied) && index >= quorumIndex) return 'applied';
       return hasBegun(logged) ? 'logged' : 'up';
     });
@@ -331,5 +387,7 @@ function findBarrier(lines: readonly ChartLine[], event: number, source: ChartSo
     const servers = side.filter(({ role }) => role !== 'client');
     return (servers.length === 0 ? side : servers).flatMap(({ nodes }) => nodes.slice(0, 1));
   };
-  return lines.findIndex((_, i) => i > 0 && serversOf(lines.slice(0, i)).every((a) => serversOf(lines.slice(i)).every((b) => isCut(a, b))));
+  return lines.findIndex(
+    (_, i) => i > 0 && serversOf(lines.slice(0, i)).every((a) => serversOf(lines.slice(i)).every((b) => isCut(a, b))),
+  );
 }

@@ -21,25 +21,39 @@ const DECISIVE_MAX = 5;
 /** Nobody would read more votes than this, and sorting them would slow playback. */
 const LISTED_MAX = 2000;
 
-export function voteRows(exchange: Exchange, votes: readonly Message[], dividers: readonly Row[], source: ChartSource): Row[] {
+export function voteRows(
+  exchange: Exchange,
+  votes: readonly Message[],
+  dividers: readonly Row[],
+  source: ChartSource,
+): Row[] {
   const sorted = sortRows(dividers);
   if (votes.length > LISTED_MAX) {
-    return groupByKey(votes, ({ event }) => String(countUpToEvent(sorted, event))).map((stretch) => countVotes(stretch, source));
+    return groupByKey(votes, ({ event }) => String(countUpToEvent(sorted, event))).map((stretch) =>
+      countVotes(stretch, source),
+    );
   }
 
-  const stretches = groupByKey(listBallots(votes, dividers, source), ({ row }) => String(countUpToEvent(sorted, row.event)));
+  const stretches = groupByKey(listBallots(votes, dividers, source), ({ row }) =>
+    String(countUpToEvent(sorted, row.event)),
+  );
   const quorums = notesOfType(exchange, 'quorum-agrees');
 
   return stretches.flatMap((ballots) => {
-    if (ballots.length <= UNFOLDED_MAX && ballots.filter(({ isRepeat }) => isRepeat).length < 2) return ballots.map(({ row }) => row);
+    if (ballots.length <= UNFOLDED_MAX && ballots.filter(({ isRepeat }) => isRepeat).length < 2) {
+      return ballots.map(({ row }) => row);
+    }
 
     const quorum = sorted[countUpToEvent(sorted, ballots[0].row.event)];
-    const winner = quorum?.kind === 'quorum' ? quorums.findLast(({ event }) => event <= quorum.event)?.note.vote.leader : undefined;
+    const winner =
+      quorum?.kind === 'quorum' ? quorums.findLast(({ event }) => event <= quorum.event)?.note.vote.leader : undefined;
     const decisive = ballots.filter(({ vote, isRepeat }) => !isRepeat && vote.leader === winner);
     if (decisive.length > DECISIVE_MAX) return foldBallots(ballots, exchange, source);
 
     const decisiveRows = decisive.map(({ row }) => row);
-    const runs = groupByKey(ballots, (each) => (decisive.includes(each) ? null : String(countUpToEvent(decisiveRows, each.row.event))));
+    const runs = groupByKey(ballots, (each) =>
+      decisive.includes(each) ? null : String(countUpToEvent(decisiveRows, each.row.event)),
+    );
     return runs.flatMap((run) => foldBallots(run, exchange, source));
   });
 }
@@ -49,13 +63,21 @@ function countVotes(votes: Readonly<Batch>, { ensemble }: ChartSource): Row {
   const { packet } = votes.at(-1) ?? votes[0];
   const candidate = ensemble.servers.find(({ sid }) => packet.type === 'NOTIFICATION' && sid === packet.leader);
   const messages = votes.filter(({ from, to }) => from === candidate?.node || to === candidate?.node);
-  return makeRow('message', votes[0], [VOTE_TEXT.count(votes.length), candidate === undefined ? '' : VOTE_TEXT.last(candidate.name)], {
-    messages,
-    voteCount: votes.length,
-  });
+  return makeRow(
+    'message',
+    votes[0],
+    [VOTE_TEXT.count(votes.length), candidate === undefined ? '' : VOTE_TEXT.last(candidate.name)],
+    {
+      messages,
+      voteCount: votes.length,
+    },
+  );
 }
 
-/** Only an identical vote from the same process is a repeat, and only a process's own earlier vote is what it switches from. */
+/**
+ * Only an identical vote from the same process is a repeat, and only a process's own earlier vote is what it switches
+ * from.
+ */
 function listBallots(votes: readonly Message[], dividers: readonly Row[], { names, eventLog }: ChartSource): Ballot[] {
   const exits = eventLog.processes.servers.filter(({ role }) => role === 'down');
   const processOf = ({ from, event }: Message): string =>
@@ -66,6 +88,7 @@ function listBallots(votes: readonly Message[], dividers: readonly Row[], { name
       ? [processOf(message), vote.leader, vote.peerEpoch, vote.zxid, vote.electionEpoch, vote.state].join()
       : '';
   };
+
   const latest = new Map<string, Notification>();
   const seen = new Set<string>();
 
@@ -86,7 +109,12 @@ function foldBallots(ballots: readonly [Ballot, ...Ballot[]], exchange: Exchange
   const count = ballots.reduce((sum, { row }) => sum + row.messages.length, 0);
   if (rest.length === 0 || count <= UNFOLDED_MAX) return ballots.map(({ row }) => row);
 
-  return [foldRows([first.row, ...rest.map(({ row }) => row)], [VOTE_TEXT.count(count), summarize(ballots, exchange, source)])];
+  return [
+    foldRows(
+      [first.row, ...rest.map(({ row }) => row)],
+      [VOTE_TEXT.count(count), summarize(ballots, exchange, source)],
+    ),
+  ];
 }
 
 function summarize(ballots: readonly Ballot[], exchange: Exchange, { names }: ChartSource): string {
@@ -98,6 +126,8 @@ function summarize(ballots: readonly Ballot[], exchange: Exchange, { names }: Ch
   if (ballots.every(({ isRepeat }) => isRepeat)) return VOTE_TEXT.repeated;
   // A server that isn't looking only names its leader, which may be gone.
   const cast = ballots.filter(({ vote }) => vote.state === 'LOOKING');
-  const candidates = distinct((cast.length > 0 ? cast : ballots).map(({ vote }) => vote.leader)).filter((sid) => sid >= 0);
+  const candidates = distinct((cast.length > 0 ? cast : ballots).map(({ vote }) => vote.leader)).filter(
+    (sid) => sid >= 0,
+  );
   return VOTE_TEXT.candidates(candidates.sort((a, b) => a - b).map(names.server));
 }

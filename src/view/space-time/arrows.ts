@@ -1,6 +1,6 @@
 /**
- * Defines the arrows of a space-time diagram. An arrow is a packet, drawn from the event that sent it to the event that read it. The page and the
- * reports share this definition.
+ * Defines the arrows of a space-time diagram. An arrow is a packet, drawn from the event that sent it to the event that
+ * read it. The page and the reports share this definition.
  */
 import { isReceivedPacket, type Item } from '../../base/step.ts';
 import type { EventRecord } from '../../kernel/world.ts';
@@ -16,7 +16,11 @@ export interface ArrowKind {
 }
 
 export function arrowKindOf(packet: Item): ArrowKind {
-  return { family: messageCategory(packet), sign: messageIcon(packet), name: describeItemOperation(packet)?.split(' ')[0] ?? packet.type };
+  return {
+    family: messageCategory(packet),
+    sign: messageIcon(packet),
+    name: describeItemOperation(packet)?.split(' ')[0] ?? packet.type,
+  };
 }
 
 /** Returns the packet that an event read; null for none. The event's cause is the event that sent the packet. */

@@ -1,6 +1,6 @@
 /**
- * Computes an event's causal past and future (happens-before), from the order of events on each node and the messages between nodes. The
- * past is a prefix of each node's events, and the future is a suffix.
+ * Computes an event's causal past and future (happens-before), from the order of events on each node and the messages
+ * between nodes. The past is a prefix of each node's events, and the future is a suffix.
  */
 import { traceRowAt, type Trace, type TraceRow } from '../../ensemble/trace.ts';
 
@@ -31,10 +31,19 @@ const CHAIN_MAX = 300;
 export function causalCone(trace: Trace, event: number, nodes: number): CausalCone | null {
   const row = traceRowAt(trace, event);
   if (row === null || row.node === -1) return null;
+
   const past = pastOf(trace, row, nodes);
   const future = futureOf(trace, row, nodes);
   const timesOf = (events: readonly number[]): number[] => events.map((id) => traceRowAt(trace, id)?.at ?? 0);
-  return { event, node: row.node, past, future, pastAt: timesOf(past), futureAt: timesOf(future), chain: causalChainOf(trace, event) };
+  return {
+    event,
+    node: row.node,
+    past,
+    future,
+    pastAt: timesOf(past),
+    futureAt: timesOf(future),
+    chain: causalChainOf(trace, event),
+  };
 }
 
 /** Scans backward, so a node's last event in the causal past is known before earlier messages to that node are examined. */
@@ -55,7 +64,9 @@ function futureOf(trace: Trace, { id, node }: TraceRow, nodes: number): number[]
     const row = traceRowAt(trace, event);
     if (row === null || row.node === -1 || event > (future[row.node] ?? 0)) continue;
     const sender = row.cause < id ? null : traceRowAt(trace, row.cause);
-    if (sender !== null && sender.node !== -1 && sender.id >= (future[sender.node] ?? Infinity)) future[row.node] = event;
+    if (sender !== null && sender.node !== -1 && sender.id >= (future[sender.node] ?? Infinity)) {
+      future[row.node] = event;
+    }
   }
   return future.map((frontier) => (frontier === Infinity ? 0 : frontier));
 }
@@ -67,7 +78,8 @@ function causalChainOf(trace: Trace, event: number): CausalChainStep[] {
     let step = traceRowAt(trace, event);
     step !== null && chain.length < CHAIN_MAX;
     step = step.cause === 0 ? null : traceRowAt(trace, step.cause)
-  )
+  ) {
     chain.push({ event: step.id, at: step.at, node: step.node });
+  }
   return chain;
 }

@@ -1,3 +1,6 @@
+import type { RoleChange } from '../facts/processes.ts';
+import { firstIndexBeyond } from '../record/binary-search.ts';
+import type { ArrowKind } from './arrows.ts';
 /** Cuts a window out of the space-time diagram. Arrows that would overlap are drawn once. */
 import {
   ARROWS_PER_BLOCK,
@@ -8,9 +11,6 @@ import {
   type NodeEventMark,
   type SpaceTimeDiagram,
 } from './recorder.ts';
-import type { ArrowKind } from './arrows.ts';
-import { firstIndexBeyond } from '../record/binary-search.ts';
-import type { RoleChange } from '../facts/processes.ts';
 
 /** Horizontal coordinate of an event: its number, or its virtual time in microseconds. */
 export type SpaceTimeAxis = 'order' | 'time';
@@ -19,7 +19,10 @@ export interface SpaceTimeRequest {
   readonly axis: SpaceTimeAxis;
   readonly from: number;
   readonly to: number;
-  /** Width of a pixel in units of the axis. Similar arrows that start and end in the same pixels are drawn once. 0 draws every arrow. */
+  /**
+   * Width of a pixel in units of the axis. Similar arrows that start and end in the same pixels are drawn once. 0 draws
+   * every arrow.
+   */
   readonly step: number;
 }
 
@@ -55,7 +58,11 @@ export interface SpaceTimeViewModel extends SpaceTimeRequest {
   readonly headAt: number;
 }
 
-export function spaceTimeWindow(diagram: SpaceTimeDiagram, request: SpaceTimeRequest, head: LatestRunState): SpaceTimeViewModel {
+export function spaceTimeWindow(
+  diagram: SpaceTimeDiagram,
+  request: SpaceTimeRequest,
+  head: LatestRunState,
+): SpaceTimeViewModel {
   const rows = rowsOf(diagram, request);
   const shown = request.step > 0 ? dropOverlappingArrows(diagram, rows, request) : rows;
   const arrows = makeArrowColumns(shown.length);
@@ -63,6 +70,7 @@ export function spaceTimeWindow(diagram: SpaceTimeDiagram, request: SpaceTimeReq
     const block = diagram.blocks[Math.floor(row / ARROWS_PER_BLOCK)];
     if (block !== undefined) copyArrow(block, row % ARROWS_PER_BLOCK, arrows, i);
   });
+
   const lost = arrows.received.map((received, i) => (received === 0 && !head.onWay.has(arrows.sent[i] ?? 0) ? 1 : 0));
   return {
     ...request,
@@ -87,6 +95,7 @@ function rowsOf({ blocks, length }: SpaceTimeDiagram, { axis, from, to }: SpaceT
     if (lastOf(block, axis) < from) continue;
     const begins = axis === 'order' ? block.sent : block.sentAt;
     if ((begins[0] ?? 0) > to) break;
+
     const ends = axis === 'order' ? block.received : block.receivedAt;
     const used = Math.min(ARROWS_PER_BLOCK, length - b * ARROWS_PER_BLOCK);
     for (let i = 0; i < used; i++) {
@@ -104,10 +113,14 @@ function lastOf(block: ArrowBlock, axis: SpaceTimeAxis): number {
 }
 
 /**
- * Removes arrows that overlap the previous arrow of their kind between the same two lines. Arrows come in order of their start, so comparing with the
- * previous one is enough.
+ * Removes arrows that overlap the previous arrow of their kind between the same two lines. Arrows come in order of
+ * their start, so comparing with the previous one is enough.
  */
-function dropOverlappingArrows({ blocks, kinds }: SpaceTimeDiagram, rows: readonly number[], { axis, step }: SpaceTimeRequest): number[] {
+function dropOverlappingArrows(
+  { blocks, kinds }: SpaceTimeDiagram,
+  rows: readonly number[],
+  { axis, step }: SpaceTimeRequest,
+): number[] {
   const lines = 1 + rows.reduce((most, row) => Math.max(most, value(blocks, row, 'from'), value(blocks, row, 'to')), 0);
   const lastBegin = new Float64Array(lines * lines * kinds.length).fill(-1);
   const lastEnd = new Float64Array(lastBegin.length).fill(-1);
@@ -117,6 +130,7 @@ function dropOverlappingArrows({ blocks, kinds }: SpaceTimeDiagram, rows: readon
     const begin = Math.floor(value(blocks, row, begins) / step);
     const end = value(blocks, row, 'received') === 0 ? -2 : Math.floor(value(blocks, row, ends) / step);
     if (lastBegin[key] === begin && lastEnd[key] === end) return false;
+
     lastBegin[key] = begin;
     lastEnd[key] = end;
     return true;
@@ -135,12 +149,15 @@ function marksIn({ marks }: SpaceTimeDiagram, { axis, from, to, step }: SpaceTim
   for (let i = first; i < marks.length; i++) {
     const mark = marks[i];
     if (mark === undefined || placeOf(mark) > to) break;
+
     const key = `${mark.kind}.${mark.node}`;
     const place = step > 0 ? Math.floor(placeOf(mark) / step) : placeOf(mark);
     if (step > 0 && last.get(key) === place) continue;
+
     last.set(key, place);
     found.push(mark);
   }
+
   return found;
 }
 

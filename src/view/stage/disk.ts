@@ -6,9 +6,9 @@ import { serverContextOf } from '../../ensemble/views.ts';
 import { nodeOf } from '../../kernel/node-index.ts';
 import { describeDiskFault } from '../../text/narration/events.ts';
 import { readEpochFile } from '../../zookeeper/zab/epoch-file.ts';
-import { isCommitted, isUncommitted, type CommittedCounters } from '../record/commits.ts';
 import { logFiles, numberedFiles } from '../../zookeeper/zab/txn-log.ts';
 import { isSuperseded } from '../logs/segments.ts';
+import { isCommitted, isUncommitted, type CommittedCounters } from '../record/commits.ts';
 import { TAIL_RECORDS } from './sizes.ts';
 
 export interface DiskRecord {
@@ -45,7 +45,11 @@ export interface DiskViewModel {
   readonly faults: readonly string[];
 }
 
-export function diskViewModel(ensemble: Ensemble, node: number, { committed, applied }: CommitProgress = UNKNOWN_PROGRESS): DiskViewModel {
+export function diskViewModel(
+  ensemble: Ensemble,
+  node: number,
+  { committed, applied }: CommitProgress = UNKNOWN_PROGRESS,
+): DiskViewModel {
   const { world } = ensemble;
   const ctx = serverContextOf(ensemble, node);
   const { files, faults } = peek(world.parts, nodeOf(world, node).disk);
@@ -72,6 +76,7 @@ export function diskViewModel(ensemble: Ensemble, node: number, { committed, app
       }
     }
   }
+
   return {
     acceptedEpoch: readEpochFile(ctx, 'acceptedEpoch'),
     currentEpoch: readEpochFile(ctx, 'currentEpoch'),

@@ -1,4 +1,7 @@
-/** The state of leader election: who votes for whom, which votes each server has seen, and the comparisons that led there. */
+/**
+ * The state of leader election: who votes for whom, which votes each server has seen, and the comparisons that led
+ * there.
+ */
 import { peek } from '../../base/parts.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { makeNameLookup, type NameLookup } from '../../ensemble/names.ts';
@@ -68,32 +71,58 @@ export function voteViewModel({ leader, zxid, peerEpoch }: Vote, names: NameLook
   return { candidate: names.server(leader), epoch: peerEpoch, zxid: names.zxid(zxid), sid: leader };
 }
 
-export function electionViewModel(ensemble: Ensemble, votes: readonly VoteEvent[], hasOwnVoteOrder: boolean): ElectionViewModel {
+export function electionViewModel(
+  ensemble: Ensemble,
+  votes: readonly VoteEvent[],
+  hasOwnVoteOrder: boolean,
+): ElectionViewModel {
   const { world } = ensemble;
   const names = makeNameLookup(ensemble);
   const servers = currentServers(ensemble);
   const ballots = servers.flatMap(({ node, name, refs }): VoteTally[] => {
     const { stage, proposal, recvset, logicalclock: round } = peek(world.parts, refs.election);
-    if (processStatus(world, node) !== 'up' || peek(world.parts, refs.peer).state !== 'LOOKING' || stage === 'idle' || proposal.leader < 0)
+    if (
+      processStatus(world, node) !== 'up' ||
+      peek(world.parts, refs.peer).state !== 'LOOKING' ||
+      stage === 'idle' ||
+      proposal.leader < 0
+    ) {
       return [];
+    }
+
     const seen = isGrouped({ servers })
       ? {}
       : Object.fromEntries(recvset.map(({ sid, leader }) => [names.server(sid), names.server(leader)]));
     const agree = recvset.filter(({ leader }) => leader === proposal.leader).length;
-    return [{ node, name, round, candidate: names.server(proposal.leader), seen, agree, isFinalizing: stage !== 'looking' }];
+    return [
+      { node, name, round, candidate: names.server(proposal.leader), seen, agree, isFinalizing: stage !== 'looking' },
+    ];
   });
+
   const comparisons = comparisonsUpTo(votes, world.events, ballots, names).map((comparison) =>
-    comparison.isByOrder ? comparison : { ...comparison, overriddenBy: findOverride(ensemble, comparison, hasOwnVoteOrder) },
+    comparison.isByOrder
+      ? comparison
+      : { ...comparison, overriddenBy: findOverride(ensemble, comparison, hasOwnVoteOrder) },
   );
+
   return { ballots, comparisons };
 }
 
-function findOverride(ensemble: Ensemble, { node, isAdopted, theirs }: VoteComparison, hasOwnVoteOrder: boolean): VoteOverride {
+function findOverride(
+  ensemble: Ensemble,
+  { node, isAdopted, theirs }: VoteComparison,
+  hasOwnVoteOrder: boolean,
+): VoteOverride {
   if (!isAdopted && !mayLead(membersOf(serverContextOf(ensemble, node)).verifier, theirs.sid)) return 'weight';
   return hasOwnVoteOrder ? 'own-code' : 'bug';
 }
 
-function comparisonsUpTo(votes: readonly VoteEvent[], cursor: number, ballots: readonly VoteTally[], names: NameLookup): VoteComparison[] {
+function comparisonsUpTo(
+  votes: readonly VoteEvent[],
+  cursor: number,
+  ballots: readonly VoteTally[],
+  names: NameLookup,
+): VoteComparison[] {
   const end = countUpToEvent(votes, cursor);
   const comparisons: VoteComparison[] = [];
   /** Servers whose earlier comparisons belong to a past round, and servers whose vote has changed since. */
@@ -102,9 +131,14 @@ function comparisonsUpTo(votes: readonly VoteEvent[], cursor: number, ballots: r
   for (let i = end - 1; i >= Math.max(0, end - EVENTS_MAX) && comparisons.length < COMPARISONS_MAX; i--) {
     const { event, node, note } = votes[i] ?? {};
     if (event === undefined || node === undefined || note === undefined || past.has(node)) continue;
-    if (note.type === 'election-started' || note.type === 'round-adopted' || note.type === 'left-role' || note.type === 'node-down')
+    if (
+      note.type === 'election-started' ||
+      note.type === 'round-adopted' ||
+      note.type === 'left-role' ||
+      note.type === 'node-down'
+    ) {
       past.add(node);
-    else if (
+    } else if (
       (note.type === 'vote-adopted' || note.type === 'vote-kept') &&
       note.mine.leader !== note.theirs.leader &&
       note.mine.leader >= 0
@@ -126,5 +160,6 @@ function comparisonsUpTo(votes: readonly VoteEvent[], cursor: number, ballots: r
       if (isAdopted) changed.add(node);
     }
   }
+
   return comparisons;
 }

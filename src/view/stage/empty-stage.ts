@@ -1,4 +1,7 @@
-/** The ensemble diagram (the "stage") before a run is open. It imports only types, because the page loads it without the simulator. */
+/**
+ * The ensemble diagram (the "stage") before a run is open. It imports only types, because the page loads it without the
+ * simulator.
+ */
 import type { StageViewModel } from './stage.ts';
 
 const PERFECT_NETWORK = { lossPerMillion: 0, lowUs: 0, highUs: 0 };
@@ -14,7 +17,14 @@ export const EMPTY_STAGE: StageViewModel = {
   freeName: '',
   islands: [],
   sides: [],
-  network: { usual: PERFECT_NETWORK, initial: PERFECT_NETWORK, overrides: [], retransmitUs: 0, retries: 0, repairsEarly: false },
+  network: {
+    usual: PERFECT_NETWORK,
+    initial: PERFECT_NETWORK,
+    overrides: [],
+    retransmitUs: 0,
+    retries: 0,
+    repairsEarly: false,
+  },
   sites: [],
   transfers: [],
   faults: [],

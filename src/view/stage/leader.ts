@@ -7,7 +7,9 @@ export function findCurrentLeader(ensemble: Ensemble): ServerHandle | null {
   let best: { handle: ServerHandle; epoch: number } | null = null;
   for (const handle of ensemble.servers) {
     const { power, state, serving, currentEpoch } = serverView(ensemble, handle.node);
-    if (power === 'up' && state === 'LEADING' && serving && currentEpoch > (best?.epoch ?? -1)) best = { handle, epoch: currentEpoch };
+    if (power === 'up' && state === 'LEADING' && serving && currentEpoch > (best?.epoch ?? -1)) {
+      best = { handle, epoch: currentEpoch };
+    }
   }
   return best?.handle ?? null;
 }

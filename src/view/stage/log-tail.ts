@@ -4,8 +4,8 @@ import { noZxid, type Zxid } from '../../base/zxid.ts';
 import type { Ensemble, ServerHandle } from '../../ensemble/ensemble.ts';
 import { serverContextOf, serverView } from '../../ensemble/views.ts';
 import { nodeOf } from '../../kernel/node-index.ts';
-import type { Txn } from '../../zookeeper/zab/txn.ts';
 import { isTxn, logFiles, numberedFiles, logFilesToSync } from '../../zookeeper/zab/txn-log.ts';
+import type { Txn } from '../../zookeeper/zab/txn.ts';
 import { isCommitted, type CommittedCounters } from '../record/commits.ts';
 
 /**
@@ -42,6 +42,7 @@ export function logTailOf(ensemble: Ensemble, server: ServerHandle, committed: C
   const { faults } = peek(ensemble.world.parts, nodeOf(ensemble.world, server.node).disk);
   const snapshot = numberedFiles(serverContextOf(ensemble, server.node), 'snapshot.').at(-1)?.zxid ?? noZxid;
   const [older, ...records] = lastRecords(ensemble, server, faults.lying ? committed : null);
+
   // `lastRecords` returns one record more than is kept. If that one is missing, `records` is the whole log.
   const isWhole = records.length < RECORDS_MAX;
   return {
@@ -56,7 +57,8 @@ export function logTailOf(ensemble: Ensemble, server: ServerHandle, committed: C
 }
 
 /**
- * Returns the last records, one more than `RECORDS_MAX`. `lying` is the committed transactions if the disk confirms fsyncs falsely; otherwise null.
+ * Returns the last records, one more than `RECORDS_MAX`. `lying` is the committed transactions if the disk confirms
+ * fsyncs falsely; otherwise null.
  */
 function lastRecords(ensemble: Ensemble, { node }: ServerHandle, lying: CommittedCounters | null): LogTailRecord[] {
   const { parts } = ensemble.world;
@@ -74,5 +76,6 @@ function lastRecords(ensemble: Ensemble, { node }: ServerHandle, lying: Committe
       records.push({ txn, durability: i < synced ? 'disk' : isConfirmed ? 'memory' : 'under-way' });
     }
   }
+
   return records.reverse();
 }

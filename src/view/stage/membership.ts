@@ -1,6 +1,6 @@
 /**
- * Determines the members of the ensemble from the leader's configuration, or without a leader from the newest one on any server. During a
- * reconfiguration there is a next configuration, and every decision needs a quorum of both.
+ * Determines the members of the ensemble from the leader's configuration, or without a leader from the newest one on
+ * any server. During a reconfiguration there is a next configuration, and every decision needs a quorum of both.
  */
 import { zxidText, type Zxid } from '../../base/zxid.ts';
 import type { Ensemble, ServerHandle } from '../../ensemble/ensemble.ts';
@@ -21,9 +21,11 @@ export interface QuorumConfigs {
 export function ensembleConfigs(ensemble: Ensemble): QuorumConfigs | null {
   const leader = findCurrentLeader(ensemble);
   if (leader !== null) return configsKnownToServer(ensemble, leader);
+
   const known = currentServers(ensemble).map((server) => configsKnownToServer(ensemble, server));
   const current = newest(known.map((each) => each.current));
   if (current === null) return null;
+
   const next = newest(known.flatMap((each) => each.next ?? []));
   return { current, next: next !== null && next.version > current.version ? next : null };
 }
@@ -36,7 +38,10 @@ export function configsKnownToServer(ensemble: Ensemble, { node }: Pick<ServerHa
 
 /** Returns the configuration with the highest version, and the first of equals; null for none. */
 function newest(configs: readonly QuorumConfig[]): QuorumConfig | null {
-  return configs.reduce<QuorumConfig | null>((best, config) => (best === null || config.version > best.version ? config : best), null);
+  return configs.reduce<QuorumConfig | null>(
+    (best, config) => (best === null || config.version > best.version ? config : best),
+    null,
+  );
 }
 
 export function membershipIn({ servers }: Pick<QuorumConfig, 'servers'>, sid: number): Membership {
@@ -49,8 +54,13 @@ export function formatConfigVersion(version: Zxid): string {
   return version === 0 ? '' : zxidText(version);
 }
 
-/** How many servers this one counts as a quorum; null with weights, groups, or a second configuration, because then no single number is enough. */
+/**
+ * How many servers this one counts as a quorum; null with weights, groups, or a second configuration, because then no
+ * single number is enough.
+ */
 export function quorumSize(ensemble: Ensemble, server: Pick<ServerHandle, 'node'>): number | null {
   const { current, next } = configsKnownToServer(ensemble, server);
-  return current.verifier.groups === undefined && next === null ? Math.floor(current.verifier.voters.length / 2) + 1 : null;
+  return current.verifier.groups === undefined && next === null
+    ? Math.floor(current.verifier.voters.length / 2) + 1
+    : null;
 }

@@ -1,7 +1,10 @@
 /** Tells messages apart. It imports only types, because the page loads it without the simulator. */
 import type { MessageViewModel } from './messages.ts';
 
-/** The packets in flight that share the message's parcel, in order; just the message if it's in none. They're drawn as one. */
+/**
+ * The packets in flight that share the message's parcel, in order; just the message if it's in none. They're drawn as
+ * one.
+ */
 export function parcelPackets(messages: readonly MessageViewModel[], message: MessageViewModel): MessageViewModel[] {
   if (message.sync?.kind !== 'parcel') return [message];
   return messages.filter(({ sync, link }) => sync?.kind === 'parcel' && link === message.link);

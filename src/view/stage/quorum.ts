@@ -1,6 +1,11 @@
-/** Counts whether enough servers can reach each other for a quorum, in the current and in the next configuration. */
-import { countingGroups, hasGroupMajority, weightIn, type QuorumVerifier } from '../../zookeeper/zab/quorum-verifier.ts';
 import type { ReachableVoters } from '../../text/narration/beginner.ts';
+/** Counts whether enough servers can reach each other for a quorum, in the current and in the next configuration. */
+import {
+  countingGroups,
+  hasGroupMajority,
+  weightIn,
+  type QuorumVerifier,
+} from '../../zookeeper/zab/quorum-verifier.ts';
 import type { QuorumConfigs } from './membership.ts';
 import type { ServerViewModel } from './nodes.ts';
 
@@ -15,8 +20,8 @@ interface QuorumCounts {
 const NO_VOTERS: ReachableVoters = { of: 'servers', voters: 0, together: 0, needed: 0 };
 
 /**
- * Returns the counts for the side of a partition that's closest to a quorum. Both counts must come from the same side, because separated
- * servers can't decide together.
+ * Returns the counts for the side of a partition that's closest to a quorum. Both counts must come from the same side,
+ * because separated servers can't decide together.
  */
 export function quorumViewModels(
   servers: readonly Voter[],
@@ -28,8 +33,12 @@ export function quorumViewModels(
   const running = servers.filter(({ role, paused }) => !paused && role !== 'down' && role !== 'off');
   const viewModels = [[], ...islands].map((island): QuorumCounts => {
     const sids = running.flatMap(({ node, sid }) => (island.includes(node) ? [sid] : []));
-    return { quorum: majorityOf(current.verifier, sids), nextQuorum: next === null ? null : majorityOf(next.verifier, sids) };
+    return {
+      quorum: majorityOf(current.verifier, sids),
+      nextQuorum: next === null ? null : majorityOf(next.verifier, sids),
+    };
   });
+
   return viewModels.reduce((best, viewModel) => (rankOf(viewModel) > rankOf(best) ? viewModel : best));
 }
 
@@ -37,8 +46,10 @@ function majorityOf({ voters, groups }: QuorumVerifier, sids: readonly number[])
   if (groups === undefined) return countOf('servers', voters.length, voters.filter((sid) => sids.includes(sid)).length);
   const counting = countingGroups(groups);
   const [only] = counting;
-  if (only !== undefined && counting.length === 1)
+  if (only !== undefined && counting.length === 1) {
     return countOf('votes', weightIn(only), weightIn(only.filter(({ sid }) => sids.includes(sid))));
+  }
+
   return countOf('groups', counting.length, counting.filter((group) => hasGroupMajority(group, sids)).length);
 }
 

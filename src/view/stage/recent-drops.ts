@@ -1,7 +1,10 @@
-/** Recent packet drops and connection resets, taken from the simulator's notes, which the ensemble diagram marks on their links. */
+/**
+ * Recent packet drops and connection resets, taken from the simulator's notes, which the ensemble diagram marks on
+ * their links.
+ */
 import { zxidText } from '../../base/zxid.ts';
-import type { EventLog } from '../record/event-log.ts';
 import { countUpToEvent } from '../record/binary-search.ts';
+import type { EventLog } from '../record/event-log.ts';
 
 export interface RecentDrop {
   /** A rule drops a packet for good, while the network only loses a transmission. */
@@ -32,7 +35,15 @@ export function recentDrops({ entries }: Pick<EventLog, 'entries'>, event: numbe
       if (note.type === 'connection-reset') {
         const from = Math.min(node, note.other);
         const to = Math.max(node, note.other);
-        latest.set(`${from}-${to}`, { kind: 'reset', from, to, label: '', times: [at], resentAt: Infinity, until: at + VISIBLE_US });
+        latest.set(`${from}-${to}`, {
+          kind: 'reset',
+          from,
+          to,
+          label: '',
+          times: [at],
+          resentAt: Infinity,
+          until: at + VISIBLE_US,
+        });
       } else if (note.type === 'packet-dropped') {
         const { sender: from, receiver: to, packet, zxid, port, retriesAt, arrives } = note;
         const name = packet === 'OP' ? 'Request' : packet;
@@ -40,7 +51,16 @@ export function recentDrops({ entries }: Pick<EventLog, 'entries'>, event: numbe
         const times = [at, ...(arrives ? retriesAt.slice(0, -1) : retriesAt)];
         const resentAt = arrives ? (retriesAt.at(-1) ?? Infinity) : Infinity;
         const kind = note.why === 'rule' ? 'drop' : 'loss';
-        const incident: RecentDrop = { kind, from, to, label, times, resentAt, until: (retriesAt.at(-1) ?? at) + VISIBLE_US };
+        const incident: RecentDrop = {
+          kind,
+          from,
+          to,
+          label,
+          times,
+          resentAt,
+          until: (retriesAt.at(-1) ?? at) + VISIBLE_US,
+        };
+
         // The packet that takes longest holds up the others, so it's the one to show.
         if (incident.until >= (latest.get(`${from}>${to}`)?.until ?? 0)) latest.set(`${from}>${to}`, incident);
       } else if (note.type === 'packet-retransmitted') {
@@ -48,8 +68,14 @@ export function recentDrops({ entries }: Pick<EventLog, 'entries'>, event: numbe
         const incident = latest.get(key);
         // Later packets can have TCP repeat one sooner than it had planned.
         const isSame = incident?.kind === 'loss' && incident.times[0] === at - note.afterUs;
-        if (isSame && incident.resentAt > at)
-          latest.set(key, { ...incident, times: incident.times.map((time) => Math.min(time, at)), resentAt: at, until: at + VISIBLE_US });
+        if (isSame && incident.resentAt > at) {
+          latest.set(key, {
+            ...incident,
+            times: incident.times.map((time) => Math.min(time, at)),
+            resentAt: at,
+            until: at + VISIBLE_US,
+          });
+        }
       }
     }
   }

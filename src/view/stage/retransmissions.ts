@@ -27,7 +27,9 @@ export function listAwaitedRetransmissions(world: World): AwaitedRetransmission[
     ([0, 1] as const).flatMap((direction) => {
       const receiver = ends[otherSide(direction)];
       const wait = receiver.state === 'open' ? findWait(flows[direction], world.now) : null;
-      return wait === null ? [] : { link: id, direction, from: ends[direction].node, to: receiver.node, seenAt: world.now, ...wait };
+      return wait === null
+        ? []
+        : { link: id, direction, from: ends[direction].node, to: receiver.node, seenAt: world.now, ...wait };
     }),
   );
   return waits.sort((a, b) => a.at - b.at);

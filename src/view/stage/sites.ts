@@ -12,6 +12,8 @@ export function siteViewModels(ensemble: Ensemble): SiteViewModel[] {
   return (ensemble.spec.network.sites ?? []).map(({ name, latenciesTo }) => ({
     name,
     ...(nodesOfSite(ensemble, name) ?? { servers: [], clients: [] }),
-    delays: latenciesTo.flatMap((each, site) => (each === null ? [] : [{ site, lowUs: Math.min(...each), highUs: Math.max(...each) }])),
+    delays: latenciesTo.flatMap((each, site) =>
+      each === null ? [] : [{ site, lowUs: Math.min(...each), highUs: Math.max(...each) }],
+    ),
   }));
 }

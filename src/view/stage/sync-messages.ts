@@ -1,4 +1,7 @@
-/** Says which part a message plays in a synchronization. Everything from DIFF, TRUNC, or SNAP through NEWLEADER is one parcel. */
+/**
+ * Says which part a message plays in a synchronization. Everything from DIFF, TRUNC, or SNAP through NEWLEADER is one
+ * parcel.
+ */
 import { makeZxid, type Zxid } from '../../base/zxid.ts';
 import type { SyncOutcome } from '../live/sync-outcome.ts';
 import type { Parcel, Sync } from '../live/syncs.ts';
@@ -20,6 +23,7 @@ export function findSyncPart(syncs: readonly Sync[], { packet, link, port, to, c
 
   const sync = syncs.findLast((each) => each.link === link);
   if (sync === undefined || sync.sent === null || cause < sync.sent) return null;
+
   const { mode, epoch, parcel, end } = sync;
   if (to === sync.node) return cause <= (sync.sealed ?? Infinity) ? { kind: 'parcel', mode, epoch, ...parcel } : null;
 

@@ -1,10 +1,10 @@
+import type { AclEntry } from '../../zookeeper/server/protocol.ts';
 /** Shared descriptions of znodes. */
 import { ephemeralTypeOf, ttlOf } from '../../zookeeper/server/tree/ephemeral-type.ts';
-import type { AclEntry } from '../../zookeeper/server/protocol.ts';
 
 /**
- * Returns `container` for a znode that is deleted after its last child. For a TTL znode, returns the milliseconds that it survives its last change.
- * Otherwise returns null.
+ * Returns `container` for a znode that is deleted after its last child. For a TTL znode, returns the milliseconds that
+ * it survives its last change. Otherwise returns null.
  */
 export function znodeLifetime(owner: string): 'container' | number | null {
   const type = ephemeralTypeOf(owner);

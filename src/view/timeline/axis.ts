@@ -11,7 +11,10 @@ export const WINDOW_US = 45_000_000;
 /** The window scrolls in steps, because marks that move are hard to click. */
 const SCROLL_US = 15_000_000;
 
-/** The range to show if the user hasn't zoomed. `length` is the time up to which the run is known. It reaches back to `since`. */
+/**
+ * The range to show if the user hasn't zoomed. `length` is the time up to which the run is known. It reaches back to
+ * `since`.
+ */
 export function defaultRange(time: number, length: number, hasTraffic: boolean, since = Infinity): AxisRange {
   if (!hasTraffic) return wholeRange(length);
   const latest = Math.max(0, Math.ceil((length - WINDOW_US) / SCROLL_US) * SCROLL_US);

@@ -1,20 +1,20 @@
+import type { EventNote } from '../../actions/note.ts';
+import type { TraceEvent } from '../../actions/trace-event.ts';
+import { pluralize } from '../../base/english.ts';
 /** A window of the event list, which holds either the key events or all events. */
 import { truncateText } from '../../base/text.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
-import type { TraceEvent } from '../../actions/trace-event.ts';
-import { needsSubject } from '../../text/narration/narrate.ts';
 import type { NameLookup } from '../../ensemble/names.ts';
 import { beginnerSentence, type ReachableVoters, type CommittedChange } from '../../text/narration/beginner.ts';
+import { describeReturn } from '../../text/narration/client.ts';
+import { describeNoteAt } from '../../text/narration/event-lines.ts';
+import { needsSubject } from '../../text/narration/narrate.ts';
 import { bodyOf } from '../../zookeeper/server/tree/txn-body.ts';
 import type { Txn } from '../../zookeeper/zab/txn.ts';
-import { eventRow, isFaultNote, truncateRowText, ROW_TEXT_MAX, type EventRow } from './event-row.ts';
-import { znodeChangesOf } from '../record/znode-changes.ts';
-import { countEntriesUpTo, type EventLog, type EventLogEntry } from '../record/event-log.ts';
-import { describeNoteAt } from '../../text/narration/event-lines.ts';
-import type { EventNote } from '../../actions/note.ts';
-import { pluralize } from '../../base/english.ts';
-import { describeReturn } from '../../text/narration/client.ts';
 import { groupByKey } from '../logs/collapse.ts';
+import { countEntriesUpTo, type EventLog, type EventLogEntry } from '../record/event-log.ts';
+import { znodeChangesOf } from '../record/znode-changes.ts';
+import { eventRow, isFaultNote, truncateRowText, ROW_TEXT_MAX, type EventRow } from './event-row.ts';
 
 export interface EventListViewModel {
   readonly mode: 'key' | 'all';
@@ -56,7 +56,8 @@ export function fullEventList(
 ): EventListViewModel {
   const first = firstRow(window, cursor - 1, total);
   const last = Math.min(total, first + window.count);
-  const rows = last <= first ? [] : eventsOf(first + 1, last).map((event) => truncateRowText(eventRow(event, ensemble, names)));
+  const rows =
+    last <= first ? [] : eventsOf(first + 1, last).map((event) => truncateRowText(eventRow(event, ensemble, names)));
   return { mode: 'all', total, first, rows, cursor: cursor - 1 };
 }
 
@@ -85,7 +86,9 @@ function describeNotes(notes: readonly EventNote[], who: string, names: NameLook
   // The action that clears the faults already says so.
   const told = notes.filter((note, i) => i === 0 || note.type !== 'calm');
   const sentences = groupByKey(told, outcomeOf).map(([note, ...alike]) =>
-    alike.length === 0 ? describeNoteAt(note, who, names) : `${pluralize(1 + alike.length, 'request')} → ${outcomeOf(note)}`,
+    alike.length === 0
+      ? describeNoteAt(note, who, names)
+      : `${pluralize(1 + alike.length, 'request')} → ${outcomeOf(note)}`,
   );
   return sentences.join('; ');
 }
@@ -99,16 +102,27 @@ export interface Narration extends EventRow {
   readonly sentence: string;
 }
 
-export function narration(eventLog: EventLog, cursor: number, names: NameLookup, majority: ReachableVoters): Narration | null {
+export function narration(
+  eventLog: EventLog,
+  cursor: number,
+  names: NameLookup,
+  majority: ReachableVoters,
+): Narration | null {
   const entry = eventLog.entries[countEntriesUpTo(eventLog, cursor) - 1];
   if (entry === undefined) return null;
+
   const row = narrationRow(entry, names);
   const sentence = beginnerSentence(entry.notes, entry.node, { names, majority, written: writtenIn(entry.txn) });
-  return { ...truncateRowText(row), sentence: truncateText(sentence ?? `${row.subject} ${row.text}`.trim(), ROW_TEXT_MAX) };
+  return {
+    ...truncateRowText(row),
+    sentence: truncateText(sentence ?? `${row.subject} ${row.text}`.trim(), ROW_TEXT_MAX),
+  };
 }
 
 function writtenIn(txn: Txn | null): CommittedChange | null {
   if (txn === null) return null;
   const { type } = bodyOf(txn);
-  return type === 'createSession' || type === 'closeSession' || type === 'error' ? type : (znodeChangesOf(txn)[0] ?? null);
+  return type === 'createSession' || type === 'closeSession' || type === 'error'
+    ? type
+    : (znodeChangesOf(txn)[0] ?? null);
 }

@@ -2,10 +2,10 @@
 import type { TraceEvent } from '../../actions/trace-event.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import type { NameLookup } from '../../ensemble/names.ts';
+import { describeNoteAt } from '../../text/narration/event-lines.ts';
 import { isNarrated } from '../../text/narration/narrate.ts';
 import { withShortZxidForm } from '../../text/zxid.ts';
 import { eventRow, truncateRowText, type EventRow } from './event-row.ts';
-import { describeNoteAt } from '../../text/narration/event-lines.ts';
 
 /** Row of an event with the sentences of all its notes in place of its text. */
 export interface SearchableRow extends Omit<EventRow, 'text'> {
@@ -16,13 +16,18 @@ export interface SearchableRow extends Omit<EventRow, 'text'> {
 export function searchableRow(event: TraceEvent, ensemble: Ensemble, names: NameLookup): SearchableRow | null {
   const { text: _, ...row } = eventRow(event, ensemble, names);
   if (!row.isNoteworthy) return null;
-  const narrated = event.notes.filter((note) => note.type !== 'ping' && note.type !== 'script' && isNarrated(note, 'detail'));
-  return { ...row, sentences: [...new Set(narrated.map((note) => describeNoteAt(note, names.node(event.node), names)))] };
+  const narrated = event.notes.filter(
+    (note) => note.type !== 'ping' && note.type !== 'script' && isNarrated(note, 'detail'),
+  );
+  return {
+    ...row,
+    sentences: [...new Set(narrated.map((note) => describeNoteAt(note, names.node(event.node), names)))],
+  };
 }
 
 /**
- * Returns the rows that contain every word of the text. The beginning of a word suffices, but a number must match as a whole. A zxid may have either
- * form. A row with several sentences keeps those that contain a word of the text.
+ * Returns the rows that contain every word of the text. The beginning of a word suffices, but a number must match as a
+ * whole. A zxid may have either form. A row with several sentences keeps those that contain a word of the text.
  */
 export function searchRows(rows: readonly SearchableRow[], text: string): readonly EventRow[] {
   const words = text

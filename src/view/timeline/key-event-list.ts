@@ -8,8 +8,8 @@ import { medianLatency, tallyAt } from '../live/requests.ts';
 import { countUpToEvent } from '../record/binary-search.ts';
 import type { EventLog, KeyEvent } from '../record/event-log.ts';
 import { TRAFFIC_KINDS, type RowStart, type TrafficItem, type TrafficKind } from '../record/event-rows.ts';
-import { isFaultNote, truncateRowText, type EventRow } from './event-row.ts';
 import { firstRow, type EventListViewModel, type ListWindow } from './event-list.ts';
+import { isFaultNote, truncateRowText, type EventRow } from './event-row.ts';
 import { requestRow } from './write-list.ts';
 
 /** The first and last event of a folded row. */
@@ -19,19 +19,29 @@ export interface FoldedRange {
   readonly isTraffic: boolean;
 }
 
-/** A row's clients and median latency come from at most this many requests, so that a frame's cost doesn't grow with the run. */
+/**
+ * A row's clients and median latency come from at most this many requests, so that a frame's cost doesn't grow with the
+ * run.
+ */
 const SAMPLED_MAX = 200;
 const UNFOLDED_MAX = 20;
 
-export function keyEventList(eventLog: EventLog, cursor: number, window: ListWindow, names: NameLookup): EventListViewModel {
+export function keyEventList(
+  eventLog: EventLog,
+  cursor: number,
+  window: ListWindow,
+  names: NameLookup,
+): EventListViewModel {
   const { starts } = eventLog.rows;
   const at = countUpToEvent(starts, cursor) - 1;
   const first = firstRow(window, at, starts.length);
   const rows = starts.slice(first, first + window.count).flatMap((start, i) => {
-    // Two rows can start at the same event (a key event and the requests that it ends), so a row never ends before its own start.
+    // Two rows can start at the same event (a key event and the requests that it ends), so a row never ends before its
+    // own start.
     const end = first + i === at ? cursor : Math.max(start.event, (starts[first + i + 1]?.event ?? Infinity) - 1);
     return start.sentence === null ? trafficRow(eventLog, start, end, names) : foldedRow(eventLog, start, end, names);
   });
+
   return { mode: 'key', total: starts.length, first, rows: rows.map(truncateRowText), cursor: at };
 }
 
@@ -41,7 +51,10 @@ export function unfoldRow(
   { first, last, isTraffic }: FoldedRange,
   names: NameLookup,
 ): { readonly rows: readonly EventRow[]; readonly earlier: number } {
-  const latest = <T extends { readonly event: number }>(list: readonly T[], rowOf: (item: T) => EventRow): ReturnType<typeof unfoldRow> => {
+  const latest = <T extends { readonly event: number }>(
+    list: readonly T[],
+    rowOf: (item: T) => EventRow,
+  ): ReturnType<typeof unfoldRow> => {
     const [from, to] = [countUpToEvent(list, first - 1), countUpToEvent(list, last)];
     const earlier = Math.max(0, to - from - UNFOLDED_MAX);
     return { rows: list.slice(from + earlier, to).map((item) => truncateRowText(rowOf(item))), earlier };
@@ -51,8 +64,14 @@ export function unfoldRow(
     : latest(eventLog.keyEvents, (keyEvent) => keyRow(eventLog, keyEvent, names));
 }
 
-/** The subject and text for a partition that separates one group from all others, as the menus say it; null for any other event. */
-export function describeIsolation({ live: { faults } }: EventLog, event: number): Pick<EventRow, 'subject' | 'text'> | null {
+/**
+ * The subject and text for a partition that separates one group from all others, as the menus say it; null for any
+ * other event.
+ */
+export function describeIsolation(
+  { live: { faults } }: EventLog,
+  event: number,
+): Pick<EventRow, 'subject' | 'text'> | null {
   const action = faults.actions[countUpToEvent(faults.actions, event) - 1];
   return action?.event === event && action.verb === 'isolate' ? FOLDED_TEXT.isolated(action.targets) : null;
 }
@@ -62,8 +81,10 @@ function foldedRow(eventLog: EventLog, start: RowStart, end: number, names: Name
   const members = keyEvents.slice(countUpToEvent(keyEvents, start.event - 1), countUpToEvent(keyEvents, end));
   const last = members.at(-1);
   if (last === undefined) return [];
+
   const row = { ...keyRow(eventLog, last, names), at: start.at };
   if (members.length === 1) return [row];
+
   const nodes = [...new Set(members.map(({ node }) => node))].sort((a, b) => a - b);
   const noun = processes.servers.some(({ node }) => node === last.node) ? 'server' : 'client';
   const { subject, others } = FOLDED_TEXT.who(row.subject === '' ? [] : nodes.map(names.node), noun);
@@ -79,6 +100,7 @@ function keyRow(eventLog: EventLog, { event, at, node, notes, txn, isStartup }: 
     ...plain,
     owner: (session: string) => (sessionOwners.has(session) ? plain.node(sessionOwners.get(session) ?? -1) : null),
   };
+
   // A disconnect explains why the pending calls fail, so their results come last.
   const isResult = ({ note }: EventLine): number => +(note.type === 'client-returned');
   const lines = narrateBriefly(notes, { names, who, txn, isStartup }).sort((a, b) => isResult(a) - isResult(b));
@@ -95,7 +117,12 @@ function trafficItemRow(eventLog: EventLog, { event, node, request }: TrafficIte
   return { event, at, node, subject: '', text, isNoteworthy: true, isFault: false };
 }
 
-function trafficRow({ rows: { traffic }, live }: EventLog, start: RowStart, end: number, names: NameLookup): EventRow[] {
+function trafficRow(
+  { rows: { traffic }, live }: EventLog,
+  start: RowStart,
+  end: number,
+  names: NameLookup,
+): EventRow[] {
   const from = countUpToEvent(traffic, start.event - 1);
   const to = countUpToEvent(traffic, end);
   const event = traffic[to - 1]?.event ?? start.event;
@@ -104,6 +131,7 @@ function trafficRow({ rows: { traffic }, live }: EventLog, start: RowStart, end:
     const n = (traffic[to - 1]?.totals[i] ?? 0) - (traffic[from - 1]?.totals[i] ?? 0);
     return n === 0 ? [] : { kind, n };
   });
+
   const subject = counts.map(({ kind, n }) => TRAFFIC_COUNT_TEXT[kind](n)).join(', ');
   const hasTotals = counts.some(({ kind, n }) => (score[kind] ?? n) !== n);
   const totals = counts.flatMap(({ kind }) => score[kind] ?? []);
@@ -117,6 +145,7 @@ function trafficRow({ rows: { traffic }, live }: EventLog, start: RowStart, end:
     to - from > SAMPLED_MAX
       ? FOLDED_TEXT.recentMedian(answered.length, us)
       : FOLDED_TEXT.median(nodes.map(names.node).sort(compareText), us);
+
   const folded = { firstEvent: start.event, nodes, detail: median === null ? '' : medianText(median), isTraffic: true };
   return [{ event, at: start.at, node: -1, subject, text, isNoteworthy: true, isFault: false, folded }];
 }

@@ -1,7 +1,7 @@
 /** The timeline's lane of client requests. */
 import { noZxid, type Zxid } from '../../base/zxid.ts';
-import { statusOf } from '../live/request-totals.ts';
 import type { RequestOutcome } from '../../measurements/samples.ts';
+import { statusOf } from '../live/request-totals.ts';
 import { latencyOf, type RequestRecord } from '../live/requests.ts';
 import { firstIndexBeyond } from '../record/binary-search.ts';
 import type { AxisRange } from './axis.ts';
@@ -12,7 +12,10 @@ export interface RequestMark {
   readonly node: number;
   /** When the client made it. */
   readonly at: number;
-  /** Where its mark is: at `at`, unless it's a write that succeeded only after the stall in which it was made. That mark is at its reply. */
+  /**
+   * Where its mark is: at `at`, unless it's a write that succeeded only after the stall in which it was made. That mark
+   * is at its reply.
+   */
   readonly shownAt: number;
   /** For a waiting request, the time so far. */
   readonly latencyUs: number;
@@ -23,15 +26,21 @@ export interface RequestMark {
 }
 
 /** Groups of outcomes. Each time slot of the lane shows only the slowest request of each group. */
-const GROUPS: Readonly<Record<RequestMark['outcome'], number>> = { confirmed: 0, failed: 1, unknown: 1, waiting: 2, lost: 3 };
+const GROUPS: Readonly<Record<RequestMark['outcome'], number>> = {
+  confirmed: 0,
+  failed: 1,
+  unknown: 1,
+  waiting: 2,
+  lost: 3,
+};
 
 const PINNED_KEY = -1;
 
 const zxidOf = ({ end }: RequestRecord): Zxid => end?.zxid ?? noZxid;
 
 /**
- * `now` is the end of the known run. Slots are aligned to time 0, so scrolling doesn't change which marks are kept. The write with the zxid `pinned`
- * has a slot of its own.
+ * `now` is the end of the known run. Slots are aligned to time 0, so scrolling doesn't change which marks are kept. The
+ * write with the zxid `pinned` has a slot of its own.
  */
 export function requestMarks(
   requests: readonly RequestRecord[],
@@ -44,13 +53,15 @@ export function requestMarks(
   const slowest = new Map<number, RequestRecord>();
   const first = firstIndexBeyond(requests.length, (i) => (requests[i]?.at ?? Infinity) >= from);
   for (let i = first, request = requests[i]; request !== undefined && request.at <= to; request = requests[++i]) {
-    const key = zxidOf(request) === pinned ? PINNED_KEY : 4 * Math.floor(request.at / slotUs) + GROUPS[statusOf(request)];
+    const key =
+      zxidOf(request) === pinned ? PINNED_KEY : 4 * Math.floor(request.at / slotUs) + GROUPS[statusOf(request)];
     const other = slowest.get(key);
     if (other === undefined || latencyOf(request, now) > latencyOf(other, now)) slowest.set(key, request);
   }
   return [...slowest.values()].map((request) => {
     const { event, node, at, isWrite, end } = request;
-    const hasOutlastedStall = isWrite && end?.outcome === 'confirmed' && stalls.some((stall) => at >= stall.from && at < stall.to);
+    const hasOutlastedStall =
+      isWrite && end?.outcome === 'confirmed' && stalls.some((stall) => at >= stall.from && at < stall.to);
     return {
       event: end?.event ?? event,
       node,

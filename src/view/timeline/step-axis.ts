@@ -1,4 +1,7 @@
-/** The axis of a script's strip. Its steps are evenly spaced, and time is linear only between two of them. Places run from 0 to 1. */
+/**
+ * The axis of a script's strip. Its steps are evenly spaced, and time is linear only between two of them. Places run
+ * from 0 to 1.
+ */
 import { countUpToEvent } from '../record/binary-search.ts';
 
 export interface Stop {
@@ -30,7 +33,9 @@ export function makeStepAxis(steps: readonly Stop[], length: number): StepAxis {
     stops,
     pitch,
     placeOf(at, event) {
-      const [from, to] = stretch(event === undefined ? stops.findLastIndex((stop) => stop.at <= at) + 1 : countUpToEvent(stops, event));
+      const [from, to] = stretch(
+        event === undefined ? stops.findLastIndex((stop) => stop.at <= at) + 1 : countUpToEvent(stops, event),
+      );
       return from.place + share(at, from.at, to.at) * (to.place - from.place);
     },
     timeAt(place) {

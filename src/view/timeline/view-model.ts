@@ -1,21 +1,24 @@
-/** The Timeline pane. The visible range is divided into cells of a few pixels, and a lane shows at most one thing of each kind per cell. */
+/**
+ * The Timeline pane. The visible range is divided into cells of a few pixels, and a lane shows at most one thing of
+ * each kind per cell.
+ */
 import type { Zxid } from '../../base/zxid.ts';
+import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { STUCK_US } from '../../measurements/outages.ts';
+import { hasApplication, hasPrograms } from '../application/history.ts';
+import type { RoleChange, ServerRole } from '../facts/processes.ts';
 import { predictDowntime, type Downtime } from '../live/downtime.ts';
+import { latestResults } from '../live/fault-results.ts';
 import type { Stall } from '../live/requests.ts';
 import { outagesSince } from '../live/stalls.ts';
 import { groupByKey } from '../logs/collapse.ts';
+import { firstIndexBeyond } from '../record/binary-search.ts';
 import type { EventLog } from '../record/event-log.ts';
 import { ongoingFaults, type FaultEvent, type LaneMark, type OngoingFault } from '../record/lane-history.ts';
-import { firstIndexBeyond } from '../record/binary-search.ts';
-import { latestResults } from '../live/fault-results.ts';
-import { defaultRange, WINDOW_US, roundTickInterval, wholeRange, type AxisRange } from './axis.ts';
-import { requestMarks, type RequestMark } from './request-marks.ts';
 import { applicationLanes, type ApplicationLane, type ApplicationSpan } from './application-lanes.ts';
+import { defaultRange, WINDOW_US, roundTickInterval, wholeRange, type AxisRange } from './axis.ts';
 import { leaderSpans } from './leaders.ts';
-import { hasApplication, hasPrograms } from '../application/history.ts';
-import type { Ensemble } from '../../ensemble/ensemble.ts';
-import type { RoleChange, ServerRole } from '../facts/processes.ts';
+import { requestMarks, type RequestMark } from './request-marks.ts';
 
 /** The time range that the timeline shows; null to follow the cursor. */
 export type TimelineView = AxisRange | 'whole' | null;
@@ -110,6 +113,7 @@ export function timelineViewModel(
   const { ensemble, eventLog, events, timeOf, violations } = source;
   const history = eventLog.live.requests;
   const length = Math.max(time, timeOf(events));
+
   // An application's run stops at its violation.
   const isEndless = hasPrograms(ensemble) ? violations.length === 0 || length > WINDOW_US : history.trafficSince > 0;
   const results = includesResult === true ? latestResults(eventLog.live.faults, events, RESULTS_MAX) : [];
@@ -121,12 +125,18 @@ export function timelineViewModel(
   const marks = marksIn(eventLog.lanes.marks, window);
   const faults = eventLog.faultSnapshots.map((each) => ({ at: each.at, faults: ongoingFaults(each) }));
   const faulty = new Set(faults.flatMap((each) => each.faults.map(({ node }) => node)));
-  const phases = new Map(groupByKey(eventLog.processes.servers, ({ node }) => String(node)).map((own) => [own[0].node, own]));
+  const phases = new Map(
+    groupByKey(eventLog.processes.servers, ({ node }) => String(node)).map((own) => [own[0].node, own]),
+  );
   const stalls = outagesSince(eventLog, from, events, length)
     .filter((stall) => stall.from < to && stall.to - stall.from >= Math.max(STUCK_US, cellUs))
     .map((stall) => asOnCard(stall, hasPrograms(ensemble) ? [] : listDowntimes(eventLog, stall, events)));
   const laneWindow = { from, to, length, slotUs: REQUEST_CELLS * cellUs };
-  const requests = history.requests.length === 0 ? null : requestMarks(history.requests, range, laneWindow.slotUs, length, stalls, pinned);
+  const requests =
+    history.requests.length === 0
+      ? null
+      : requestMarks(history.requests, range, laneWindow.slotUs, length, stalls, pinned);
+
   return {
     from,
     to,
@@ -143,8 +153,14 @@ export function timelineViewModel(
     })),
     requests,
     stalls,
-    application: hasApplication(ensemble, eventLog.live.application) ? { lanes: applicationLanes(eventLog, ensemble, laneWindow) } : null,
-    strip: stripLanes(requests ?? [], stallSpans(eventLog, ensemble, stalls), leaderSpans(eventLog, ensemble, laneWindow)),
+    application: hasApplication(ensemble, eventLog.live.application)
+      ? { lanes: applicationLanes(eventLog, ensemble, laneWindow) }
+      : null,
+    strip: stripLanes(
+      requests ?? [],
+      stallSpans(eventLog, ensemble, stalls),
+      leaderSpans(eventLog, ensemble, laneWindow),
+    ),
     allFaults: joinedSpans(faults, isEndless ? window : { ...window, cellOf: (at) => at }, 'all'),
     network: joinedSpans(faults, window, -1),
     faultEvents: faultEventsIn(eventLog.lanes.faultEvents, window),
@@ -167,14 +183,20 @@ function asOnCard({ from, to, isOver, hasResumed }: Stall, downtimes: readonly D
 function stallSpans({ live }: EventLog, ensemble: Ensemble, stalls: TimelineViewModel['stalls']): ApplicationSpan[] {
   return stalls.map((stall) => {
     // A request near the end, such as the one that ended the stall, wasn't stuck.
-    const stuck = hasPrograms(ensemble) ? within(live.requests.requests, { from: stall.from, to: stall.to - STUCK_US }) : [];
+    const stuck = hasPrograms(ensemble)
+      ? within(live.requests.requests, { from: stall.from, to: stall.to - STUCK_US })
+      : [];
     const nodes = new Set(stuck.flatMap(({ isProbe, node }) => (isProbe ? node : [])));
     const processes = ensemble.clients.flatMap(({ node, name }) => (nodes.has(node) ? name : []));
     return { ...stall, kind: 'stall', name: '', processes };
   });
 }
 
-function stripLanes(requests: readonly RequestMark[], spans: ApplicationSpan[], leaders: ApplicationSpan[]): ApplicationLane[] {
+function stripLanes(
+  requests: readonly RequestMark[],
+  spans: ApplicationSpan[],
+  leaders: ApplicationSpan[],
+): ApplicationLane[] {
   const writes = requests.filter(({ isWrite, outcome }) => isWrite && (outcome === 'confirmed' || outcome === 'lost'));
   return [
     { name: 'Clients', node: null, spans, requests: writes, expiries: [] },
@@ -183,7 +205,8 @@ function stripLanes(requests: readonly RequestMark[], spans: ApplicationSpan[], 
 }
 
 function within<T extends { readonly at: number }>(list: readonly T[], { from, to }: AxisRange): readonly T[] {
-  const indexOf = (isBeyond: (at: number) => boolean): number => firstIndexBeyond(list.length, (i) => isBeyond(list[i]?.at ?? Infinity));
+  const indexOf = (isBeyond: (at: number) => boolean): number =>
+    firstIndexBeyond(list.length, (i) => isBeyond(list[i]?.at ?? Infinity));
   return list.slice(
     indexOf((at) => at >= from),
     indexOf((at) => at > to),
@@ -214,6 +237,7 @@ function marksIn(marks: readonly LaneMark[], window: Window): LaneMark[] {
     const key = `${kind === 'retransmit' ? 'drop' : kind} ${node}`;
     const cell = window.cellOf(at);
     if (cell < (lastCells.get(key) ?? -Infinity) + MARK_CELLS) return false;
+
     lastCells.set(key, cell);
     return true;
   });
@@ -236,7 +260,10 @@ const keyOf = ({ title, detail }: OngoingFault): string => `${title} ${detail}`;
 
 /** Joins the consecutive spans in which a lane has the same faults. */
 function joinedSpans(history: FaultChanges, window: Window, node: number | 'all'): TimelineViewModel['network'] {
-  const all = history.map(({ at, faults }) => ({ at, faults: faults.filter((fault) => node === 'all' || fault.node === node) }));
+  const all = history.map(({ at, faults }) => ({
+    at,
+    faults: faults.filter((fault) => node === 'all' || fault.node === node),
+  }));
   const changes = all.filter(({ faults }, i) => faults.map(keyOf).join() !== all[i - 1]?.faults.map(keyOf).join());
   const spans = spansOf(changes, window).filter(({ faults }) => faults.length > 0);
   return spans
@@ -245,7 +272,9 @@ function joinedSpans(history: FaultChanges, window: Window, node: number | 'all'
 }
 
 function faultSpans(history: FaultChanges, node: number, window: Window): FaultSpan[] {
-  return joinedSpans(history, window, node).flatMap(({ from, to, faults }) => faults.slice(0, 1).map((fault) => ({ ...fault, from, to })));
+  return joinedSpans(history, window, node).flatMap(({ from, to, faults }) =>
+    faults.slice(0, 1).map((fault) => ({ ...fault, from, to })),
+  );
 }
 
 function timeTicks({ from, to }: AxisRange, cells: number): number[] {

@@ -1,4 +1,7 @@
-/** Whether a server's copy of a znode is current, stale, or uncommitted. The cards, the lessons' robots, and Znodes all ask here. */
+/**
+ * Whether a server's copy of a znode is current, stale, or uncommitted. The cards, the lessons' robots, and Znodes all
+ * ask here.
+ */
 import { peek } from '../../base/parts.ts';
 import type { Zxid } from '../../base/zxid.ts';
 import type { Ensemble, ServerHandle } from '../../ensemble/ensemble.ts';
@@ -49,10 +52,16 @@ export function copyStatus(source: CopySource, path: string, copy: Copy): CopySt
     const applied = peek(parts, server.refs.database).lastProcessedZxid;
     return isDeletedBy(source, path, copy, applied) || (applied >= mzxid && isDroppedByLeader(source, server, copy));
   };
+
   return running.some(isAhead) ? 'stale' : 'current';
 }
 
-function isDeletedBy({ ensemble, commits: { txns } }: CopySource, path: string, { mzxid, session }: Copy, applied: Zxid): boolean {
+function isDeletedBy(
+  { ensemble, commits: { txns } }: CopySource,
+  path: string,
+  { mzxid, session }: Copy,
+  applied: Zxid,
+): boolean {
   const known = countUpToEvent(txns, ensemble.world.events);
   const countUpTo = (zxid: Zxid): number => firstIndexBeyond(known, (i) => (txns[i]?.txn.zxid ?? Infinity) > zxid);
   return txns.slice(countUpTo(mzxid), countUpTo(applied)).some(({ txn }) => {
@@ -62,7 +71,10 @@ function isDeletedBy({ ensemble, commits: { txns } }: CopySource, path: string, 
   });
 }
 
-/** A new leader deletes the ephemeral znodes of sessions that it doesn't know, without a transaction. A write that it lost isn't that. */
+/**
+ * A new leader deletes the ephemeral znodes of sessions that it doesn't know, without a transaction. A write that it
+ * lost isn't that.
+ */
 function isDroppedByLeader({ ensemble, commits }: CopySource, server: ServerHandle, copy: Copy): boolean {
   const isLost = commits.rollbacks.some(({ event, history }) => event <= ensemble.world.events && history < copy.mzxid);
   return copy.session !== NO_SESSION && !isLost && findCurrentLeader(ensemble) === server;

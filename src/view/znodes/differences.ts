@@ -1,12 +1,15 @@
-/** Finds the znodes on which servers disagree. Usually one is just behind, and then the cost depends on its lag and not on the tree's size. */
+/**
+ * Finds the znodes on which servers disagree. Usually one is just behind, and then the cost depends on its lag and not
+ * on the tree's size.
+ */
 import { peek, type Parts } from '../../base/parts.ts';
 import type { Ensemble, ServerHandle } from '../../ensemble/ensemble.ts';
 import { listTreeChanges } from '../../ensemble/txn-view.ts';
 import { isBlocked } from '../../kernel/link-path.ts';
 import { childrenOf, nodeAt } from '../../zookeeper/server/tree/data-tree.ts';
+import { childPath, parentPath } from '../../zookeeper/server/tree/path.ts';
 import { firstIndexBeyond } from '../record/binary-search.ts';
 import type { CommitRecord, CommittedTxn } from '../record/commits.ts';
-import { childPath, parentPath } from '../../zookeeper/server/tree/path.ts';
 import { isSameVersion, type IdenticalTreeGroup } from './versions.ts';
 
 export interface Differences {
@@ -34,7 +37,8 @@ export function findDifferences(
     const pair: Pair = [first[0], other];
     const missed = missedCommits(world.parts, commits, pair);
     const written = new Set(missed.flatMap(({ txn }) => listTreeChanges(txn).map(({ path }) => path || '/')));
-    const isKeepingUp = !isBlocked(world, first[0].node, other.node) && missed.every(({ at }) => world.now - at < ON_ITS_WAY_US);
+    const isKeepingUp =
+      !isBlocked(world, first[0].node, other.node) && missed.every(({ at }) => world.now - at < ON_ITS_WAY_US);
     const internal = new Set(pair.flatMap((server) => listSubtree(world.parts, server, '/zookeeper')));
     const suspects = new Set([...written, ...Array.from(written, parentPath), ...internal]);
 
@@ -44,6 +48,7 @@ export function findDifferences(
       if (!isOnItsWay) lasting.add(path);
     }
   }
+
   return { all, lasting };
 }
 
@@ -51,8 +56,12 @@ export function findDifferences(
 function missedCommits(parts: Parts, { txns }: CommitRecord, pair: Pair): CommittedTxn[] {
   const applied = pair.map(({ refs }) => peek(parts, refs.database).lastProcessedZxid);
   const applying = pair.map(({ refs }) => peek(parts, refs.tree).applyingZxid).filter((zxid) => zxid !== 0);
-  const indexAfter = (zxid: number): number => firstIndexBeyond(txns.length, (i) => (txns[i]?.txn.zxid ?? Infinity) > zxid);
-  return txns.slice(indexAfter(Math.min(...applied, ...applying.map((zxid) => zxid - 1))), indexAfter(Math.max(...applied, ...applying)));
+  const indexAfter = (zxid: number): number =>
+    firstIndexBeyond(txns.length, (i) => (txns[i]?.txn.zxid ?? Infinity) > zxid);
+  return txns.slice(
+    indexAfter(Math.min(...applied, ...applying.map((zxid) => zxid - 1))),
+    indexAfter(Math.max(...applied, ...applying)),
+  );
 }
 
 function listSubtree(parts: Parts, { refs }: ServerHandle, root: string): string[] {
@@ -61,7 +70,10 @@ function listSubtree(parts: Parts, { refs }: ServerHandle, root: string): string
   return paths;
 }
 
-/** Returns the suspects that differ, or null unless the digests show that the rest is equal. Digests leave out /zookeeper. */
+/**
+ * Returns the suspects that differ, or null unless the digests show that the rest is equal. Digests leave out
+ * /zookeeper.
+ */
 function compareSuspects(parts: Parts, pair: Pair, suspects: ReadonlySet<string>): string[] | null {
   if (pair.some(({ refs }) => peek(parts, refs.tree).digest === 0)) return null;
 
@@ -71,7 +83,9 @@ function compareSuspects(parts: Parts, pair: Pair, suspects: ReadonlySet<string>
     return `${znodes.reduce((rest, znode) => rest - znode.digest, digest)} ${nodeCount - znodes.length}`;
   });
   if (mine !== theirs) return null;
-  return [...suspects].filter((path) => !isSameVersion(nodeAt(parts, pair[0].refs, path), nodeAt(parts, pair[1].refs, path)));
+  return [...suspects].filter(
+    (path) => !isSameVersion(nodeAt(parts, pair[0].refs, path), nodeAt(parts, pair[1].refs, path)),
+  );
 }
 
 /** A path is in the chunk with the same index on every server. */
@@ -86,6 +100,7 @@ function compareAll(parts: Parts, [first, other]: Pair): string[] {
       if (copy !== null) shared += 1;
       if (!isSameVersion(znode, copy)) found.push(key || '/');
     });
+
     if (shared < theirs.size) for (const key of theirs.keys()) if (!mine.has(key)) found.push(key || '/');
   }
   return found;

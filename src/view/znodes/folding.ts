@@ -1,6 +1,6 @@
 /**
- * Decides which znodes get a row. The room goes to the selection, then to matches and differences, and then to shallow znodes. What the user opens
- * or closes is applied afterwards, so that it moves no other row.
+ * Decides which znodes get a row. The room goes to the selection, then to matches and differences, and then to shallow
+ * znodes. What the user opens or closes is applied afterwards, so that it moves no other row.
  */
 import { parentPath } from '../../zookeeper/server/tree/path.ts';
 import { inTreeOrder } from './order.ts';
@@ -73,6 +73,7 @@ function fillRoom(tree: FoldableTree, request: FoldingRequest, pinned: readonly 
     choose(plan, path);
     for (const child of tree.firstChildren(path, count)) choose(plan, skipPassages(plan, child));
   }
+
   for (const path of request.closed) if (plan.below.has(path)) plan.below.set(path, new Set());
   return plan;
 }
@@ -113,6 +114,7 @@ function choose({ chosen, below }: Plan, path: string): string[] {
     added.push(at);
     below.set(at, new Set());
   }
+
   for (const at of added) below.get(parentPath(at))?.add(at);
   chosen.add(path);
   return added;
@@ -128,6 +130,7 @@ function chooseIfFits(plan: Plan, path: string, room: number): boolean {
     plan.below.delete(at);
     plan.below.get(parentPath(at))?.delete(at);
   }
+
   return false;
 }
 
@@ -135,7 +138,9 @@ function chooseIfFits(plan: Plan, path: string, room: number): boolean {
 function endOfChain({ tree, request, chosen, below }: Plan, start: string): string {
   for (let path = start; ;) {
     const [only, second] = below.get(path) ?? [];
-    if (only === undefined || second !== undefined || chosen.has(path) || (request.isWide && !tree.isPassage(path))) return path;
+    if (only === undefined || second !== undefined || chosen.has(path) || (request.isWide && !tree.isPassage(path))) {
+      return path;
+    }
     path = only;
   }
 }
@@ -149,6 +154,7 @@ function countLines(plan: Plan, start: string): number {
   const own = request.isWide ? 0 : tree.linesOf(path);
   const fold = tree.childCount(path) > children.length ? 1 : 0;
   const lines = children.reduce((sum, child) => sum + countLines(plan, child), own + fold);
+
   // A name above a dot needs a second line even beside an only child.
   return Math.max(2, lines);
 }

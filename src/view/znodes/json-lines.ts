@@ -1,4 +1,7 @@
-/** Lays out JSON with one field to a line. It copies each token, because parsing would round large numbers and drop repeated keys. */
+/**
+ * Lays out JSON with one field to a line. It copies each token, because parsing would round large numbers and drop
+ * repeated keys.
+ */
 
 export interface JsonLine {
   /** Identifies the field in every version of the value. */
@@ -47,6 +50,7 @@ export function jsonLines(text: string): JsonLine[] | null {
       if (open.length > DEPTH_MAX) return null;
     }
   }
+
   return lines;
 }
 

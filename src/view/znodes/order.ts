@@ -1,4 +1,7 @@
-/** The order in which znodes are listed. Numbers sort by value, and sequential znodes come last, in the order of their queue. */
+/**
+ * The order in which znodes are listed. Numbers sort by value, and sequential znodes come last, in the order of their
+ * queue.
+ */
 import { compareText } from '../../base/text.ts';
 import type { Names } from '../../zookeeper/server/tree/name-set.ts';
 
@@ -23,7 +26,10 @@ function firstEntries(tree: Names['tree'], count: number): readonly SortEntry[] 
   if (known !== undefined && known.count >= count) return known.entries.slice(0, count);
 
   const all =
-    'trees' in tree ? tree.trees.flatMap((part) => firstEntries(part, count)) : tree.map((text) => ({ text, key: nameKey(text) }));
+    'trees' in tree
+      ? tree.trees.flatMap((part) => firstEntries(part, count))
+      : tree.map((text) => ({ text, key: nameKey(text) }));
+
   const entries = sortEntries(all).slice(0, count);
   firstOfSubtree.set(tree, { count, entries });
   return entries;

@@ -39,6 +39,7 @@ export function overlayTrees(ensemble: Ensemble, eventLog: EventLog, node: numbe
     .filter(({ server }) => hasLoadedTree(ensemble, server))
     .sort((a, b) => +(b.server === leader) - +(a.server === leader) || b.lastProcessedZxid - a.lastProcessedZxid)
     .map(({ server }) => server);
+
   const shown = running.filter((server) => node === -1 || server.node === node);
   const others = shown.length === 0 ? [] : running.slice(0, 1).filter((server) => !shown.includes(server));
   const copies = groupByIdenticalTree(ensemble, [...shown, ...others]);
@@ -61,9 +62,11 @@ export function overlayTrees(ensemble: Ensemble, eventLog: EventLog, node: numbe
 function pendingWrites(ensemble: Ensemble, node: number): Map<string, PendingWrite[]> {
   const logged = node === -1 ? -1 : serverView(ensemble, node).lastLoggedZxid;
   const pending = new Map<string, PendingWrite[]>();
-  for (const leader of outstandingProposals(ensemble))
+  for (const leader of outstandingProposals(ensemble)) {
     for (const { txn } of leader.proposals) {
-      if (node !== -1 && node !== leader.node && !(epochOf(txn.zxid) === epochOf(logged) && txn.zxid <= logged)) continue;
+      if (node !== -1 && node !== leader.node && !(epochOf(txn.zxid) === epochOf(logged) && txn.zxid <= logged)) {
+        continue;
+      }
       for (const { kind, path, body } of listTreeChanges(txn)) {
         if (kind === 'setAcl' || !isUserNode(path)) continue;
         const writes = pending.get(path) ?? [];
@@ -71,5 +74,6 @@ function pendingWrites(ensemble: Ensemble, node: number): Map<string, PendingWri
         pending.set(path, writes);
       }
     }
+  }
   return pending;
 }

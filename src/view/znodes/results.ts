@@ -29,7 +29,10 @@ export function listResults(paths: Iterable<string>, selected: string | null): Z
   };
 }
 
-/** Finds the paths that contain every word, ignoring case. One has to reach into the znode's own name, or else all descendants of a match would be listed too. */
+/**
+ * Finds the paths that contain every word, ignoring case. One has to reach into the znode's own name, or else all
+ * descendants of a match would be listed too.
+ */
 export function findZnodes({ ensemble, copies }: Overlay, text: string, selected: string | null): ZnodeResults {
   const words = text.toLowerCase().match(/\S+/g) ?? [];
   const found = new Set<string>();
@@ -41,5 +44,6 @@ export function findZnodes({ ensemble, copies }: Overlay, text: string, selected
       if (reachesName && words.every((word) => path.includes(word))) found.add(key || '/');
     }
   }
+
   return listResults(found, selected);
 }

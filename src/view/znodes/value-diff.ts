@@ -36,7 +36,9 @@ export function markValue(text: string, other: string): MarkedValue {
 
   // Formatting would hide a difference that's only in the spacing.
   const raw = markWords(text, other);
-  return linesMissingFrom(otherLines, lines).size === 0 ? unformatted(raw) : { ...markFields(text, lines, changed), raw };
+  return linesMissingFrom(otherLines, lines).size === 0
+    ? unformatted(raw)
+    : { ...markFields(text, lines, changed), raw };
 }
 
 const unformatted = (raw: readonly ValuePiece[]): MarkedValue => ({ raw, formatted: raw, fields: null });
@@ -65,6 +67,7 @@ function markFields(text: string, lines: readonly JsonLine[], changed: ReadonlyS
     { text: line.value, isMarked: changed.has(line) },
     plainPiece(line.hasComma ? ',' : ''),
   ]);
+
   return {
     raw: joinAlike([...raw, plainPiece(text.slice(at))]),
     formatted: joinAlike(formatted),
@@ -89,8 +92,14 @@ function markWords(text: string, other: string): ValuePiece[] {
   return joinAlike(runs.map(({ from, to, isMarked }) => ({ text: words.slice(from, to).join(''), isMarked })));
 }
 
-/** Divides `mine` into the runs that `theirs` has too, and the marked ones. A marked run is empty where only `theirs` has something. */
-function listRuns(mine: string[], theirs: string[]): { readonly from: number; readonly to: number; readonly isMarked: boolean }[] {
+/**
+ * Divides `mine` into the runs that `theirs` has too, and the marked ones. A marked run is empty where only `theirs`
+ * has something.
+ */
+function listRuns(
+  mine: string[],
+  theirs: string[],
+): { readonly from: number; readonly to: number; readonly isMarked: boolean }[] {
   const changes = diffArrays(theirs, mine, { maxEditLength: EDITS_MAX });
   if (changes === undefined) {
     const firstChange = mine.findIndex((item, i) => item !== theirs[i]);

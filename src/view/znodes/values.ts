@@ -1,4 +1,7 @@
-/** A znode's data for display, whole or as an excerpt. Znodes are immutable, so a large value is decoded and compared only once. */
+/**
+ * A znode's data for display, whole or as an excerpt. Znodes are immutable, so a large value is decoded and compared
+ * only once.
+ */
 import { bytesOfUtf8, hexOfBytes, utf8OfBytes } from '../../base/bytes.ts';
 import { escapeControlChars, truncateText } from '../../base/text.ts';
 import type { Znode } from '../../zookeeper/server/tree/znode.ts';
@@ -53,6 +56,7 @@ export function excerpt(pieces: readonly ValuePiece[], context: number, length: 
     const shown = truncateText(wanted, left);
     kept.push({ text: shown, isMarked });
     if (shown !== wanted) break;
+
     left -= shown.length;
   }
   return kept;

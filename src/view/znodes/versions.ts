@@ -1,4 +1,7 @@
-/** Compares the servers' trees. Servers with identical trees are compared only once, so an ensemble that agrees costs almost nothing. */
+/**
+ * Compares the servers' trees. Servers with identical trees are compared only once, so an ensemble that agrees costs
+ * almost nothing.
+ */
 import { peek } from '../../base/parts.ts';
 import type { Ensemble, ServerHandle } from '../../ensemble/ensemble.ts';
 import { nodeAt } from '../../zookeeper/server/tree/data-tree.ts';
@@ -14,11 +17,16 @@ export interface ZnodeVariant {
   readonly nodes: number[];
 }
 
-export function groupByIdenticalTree({ world: { parts } }: Ensemble, servers: readonly ServerHandle[]): IdenticalTreeGroup[] {
+export function groupByIdenticalTree(
+  { world: { parts } }: Ensemble,
+  servers: readonly ServerHandle[],
+): IdenticalTreeGroup[] {
   return groupByKey(servers, ({ refs }) => {
     const { digest, nodeCount, applyingZxid } = peek(parts, refs.tree);
     // Without a digest, equal zxids don't prove that the trees are equal.
-    return digest === 0 || applyingZxid !== 0 ? null : `${digest} ${nodeCount} ${peek(parts, refs.database).lastProcessedZxid}`;
+    return digest === 0 || applyingZxid !== 0
+      ? null
+      : `${digest} ${nodeCount} ${peek(parts, refs.database).lastProcessedZxid}`;
   });
 }
 
@@ -28,7 +36,11 @@ export function isSameVersion(a: Znode | null, b: Znode | null): boolean {
 }
 
 /** Returns the distinct states of a znode, starting with the first group's. */
-export function znodeVariants({ world: { parts } }: Ensemble, copies: readonly IdenticalTreeGroup[], path: string): ZnodeVariant[] {
+export function znodeVariants(
+  { world: { parts } }: Ensemble,
+  copies: readonly IdenticalTreeGroup[],
+  path: string,
+): ZnodeVariant[] {
   const versions: ZnodeVariant[] = [];
   for (const copy of copies) {
     const znode = nodeAt(parts, copy[0].refs, path);

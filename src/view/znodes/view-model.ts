@@ -4,9 +4,9 @@ import type { Ensemble, ServerHandle } from '../../ensemble/ensemble.ts';
 import { nodeAt } from '../../zookeeper/server/tree/data-tree.ts';
 import { hasName, noNames, type Names } from '../../zookeeper/server/tree/name-set.ts';
 import { nameOf } from '../../zookeeper/server/tree/path.ts';
+import { childPath, parentPath } from '../../zookeeper/server/tree/path.ts';
 import { countUpToEvent, firstIndexBeyond } from '../record/binary-search.ts';
 import type { EventLog } from '../record/event-log.ts';
-import { childPath, parentPath } from '../../zookeeper/server/tree/path.ts';
 import { findDifferences, ON_ITS_WAY_US } from './differences.ts';
 import { foldTree, type Branch, type FoldableTree, type FoldingRequest } from './folding.ts';
 import { firstNames, inTreeOrder } from './order.ts';
@@ -72,13 +72,20 @@ const VERSION_LINES_MAX = 5;
 const SHORT_VALUE_MAX = 12;
 const CHILDREN_BATCH = 32;
 
-export function treeViewModel(ensemble: Ensemble, eventLog: EventLog, request: TreeRequest, time: number): TreeViewModel {
+export function treeViewModel(
+  ensemble: Ensemble,
+  eventLog: EventLog,
+  request: TreeRequest,
+  time: number,
+): TreeViewModel {
   const overlay = overlayTrees(ensemble, eventLog, request.node, time);
   const { servers, comparedWith, copies, pending } = overlay;
   const { all, lasting } = findDifferences(ensemble, eventLog.commits, copies);
   const differences = listResults(all, request.selected);
   const [first] = overlay.shown;
-  if (first === undefined) return { servers, comparedWith, room: request.room, znodes: 0, isSmall: true, differences, rows: [] };
+  if (first === undefined) {
+    return { servers, comparedWith, room: request.room, znodes: 0, isSmall: true, differences, rows: [] };
+  }
 
   const sizeOn = ({ refs }: ServerHandle): number => peek(ensemble.world.parts, refs.tree).nodeCount;
   const isSmall = copies.every(([server]) => sizeOn(server) <= SMALL_TREE_MAX);
@@ -89,11 +96,19 @@ export function treeViewModel(ensemble: Ensemble, eventLog: EventLog, request: T
     ...children,
     notable,
     isPassage: (path) =>
-      !isSmall && children.childCount(path) === 1 && !lasting.has(path) && !nodeAt(ensemble.world.parts, first.refs, path)?.data,
+      !isSmall &&
+      children.childCount(path) === 1 &&
+      !lasting.has(path) &&
+      !nodeAt(ensemble.world.parts, first.refs, path)?.data,
     linesOf: (path) => 1 + (lasting.has(path) ? countVersionLines(overlay, path, isSmall) : 0),
   };
 
-  const root = foldTree(tree, { ...request, pinned, ...(isSmall && { room: Math.max(request.room, SMALL_TREE_MAX), isWide: true }) });
+  const root = foldTree(tree, {
+    ...request,
+    pinned,
+    ...(isSmall && { room: Math.max(request.room, SMALL_TREE_MAX), isWide: true }),
+  });
+
   const rows = listRows({ overlay, tree, lasting, differWithin: countWithin(all) }, root, '', 0);
   return { servers, comparedWith, room: request.room, znodes: sizeOn(first), isSmall, differences, rows };
 }
@@ -103,7 +118,9 @@ function stuckPaths({ ensemble: { world }, pending }: Overlay, { commits: { prop
   const from = firstIndexBeyond(proposals.length, (i) => (proposals[i]?.at ?? Infinity) > world.now - ON_ITS_WAY_US);
   const recent = new Set(proposals.slice(from, countUpToEvent(proposals, world.events)).map(({ txn }) => txn.zxid));
   const newest = Math.max(0, proposals[countUpToEvent(proposals, world.events) - 1]?.txn.zxid ?? 0);
-  return [...pending].flatMap(([path, writes]) => (writes.some(({ zxid }) => zxid <= newest && !recent.has(zxid)) ? [path] : []));
+  return [...pending].flatMap(([path, writes]) =>
+    writes.some(({ zxid }) => zxid <= newest && !recent.has(zxid)) ? [path] : [],
+  );
 }
 
 /** Lists the children in a server's tree, together with the `added` paths, which it may lack. */
@@ -133,6 +150,7 @@ function listChildren(
     }
     return paths.slice(0, count);
   };
+
   return { childCount, firstChildren };
 }
 
@@ -145,17 +163,26 @@ function countVersionLines({ ensemble, copies }: Overlay, path: string, isSmall:
 
 function countWithin(paths: ReadonlySet<string>): Map<string, number> {
   const counts = new Map([['/', paths.size]]);
-  for (const path of paths) for (let at = path; at.length > 1; at = parentPath(at)) counts.set(at, (counts.get(at) ?? 0) + 1);
+  for (const path of paths) {
+    for (let at = path; at.length > 1; at = parentPath(at)) counts.set(at, (counts.get(at) ?? 0) + 1);
+  }
   return counts;
 }
 
 function findSkipped(tree: FoldableTree, path: string, parent: string): string | null {
   let skipped: string | null = null;
-  for (let at = parentPath(path); at !== parent && at !== '/'; at = parentPath(at)) if (tree.childCount(at) > 1) skipped = at;
+  for (let at = parentPath(path); at !== parent && at !== '/'; at = parentPath(at)) {
+    if (tree.childCount(at) > 1) skipped = at;
+  }
   return skipped;
 }
 
-function listRows(source: RowSource, { path, branches, shownChildren }: Branch, parent: string, depth: number): TreeRow[] {
+function listRows(
+  source: RowSource,
+  { path, branches, shownChildren }: Branch,
+  parent: string,
+  depth: number,
+): TreeRow[] {
   const { overlay, tree, lasting, differWithin } = source;
   const facts = collectZnodeFacts(overlay, path);
   const shown = new Set(shownChildren);
@@ -191,6 +218,7 @@ function listRows(source: RowSource, { path, branches, shownChildren }: Branch, 
     isDiffering: false,
     differBelow: shownChildren.reduce((rest, child) => rest - (differWithin.get(child) ?? 0), row.differBelow),
   };
+
   const below = branches.flatMap((branch) => listRows(source, branch, path, depth + 1));
   return [{ ...row, isOpen: true, hiddenNames: [] }, ...below, ...(fold.folded > 0 ? [fold] : [])];
 }

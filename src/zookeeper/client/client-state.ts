@@ -27,8 +27,8 @@ export const OWN_CALL = -1;
 export type AuthData = Extract<Operation, { readonly op: 'auth' }>;
 
 /**
- * State of the current connection. IDLE: there is none, and the next attempt is due at `dialAt`. PRIMED: the ConnectRequest was sent, and nothing
- * else may be sent until the answer arrives.
+ * State of the current connection. IDLE: there is none, and the next attempt is due at `dialAt`. PRIMED: the
+ * ConnectRequest was sent, and nothing else may be sent until the answer arrives.
  */
 export type ConnectionPhase = 'IDLE' | 'DIALLING' | 'PRIMED' | 'ESTABLISHED';
 
@@ -66,8 +66,8 @@ export interface ClientState {
   /** Whether the current server is read-only. */
   readOnly: boolean;
   /**
-   * ClientCnxn.seenRwServerBefore: whether the client was ever connected to a read-write server. Before that, only the read-only server knows its
-   * session (CLI-16).
+   * ClientCnxn.seenRwServerBefore: whether the client was ever connected to a read-write server. Before that, only the
+   * read-only server knows its session (CLI-16).
    */
   hasSeenReadWrite: boolean;
   /** Number of `isro` probes sent while searching for a read-write server. */
@@ -91,11 +91,14 @@ export interface ClientState {
   /** Running commands that consist of several requests. The array is replaced, never modified. */
   sequences: readonly RunningSequence[];
   /**
-   * Locks, elections and barriers that the application believes it holds: path of the recipe, and the application's own node below it. The array is
-   * replaced, never modified.
+   * Locks, elections and barriers that the application believes it holds: path of the recipe, and the application's own
+   * node below it. The array is replaced, never modified.
    */
   held: readonly Held[];
-  /** Commands that the application repeats. They outlast its sessions and its process. The array is replaced, never modified. */
+  /**
+   * Commands that the application repeats. They outlast its sessions and its process. The array is replaced, never
+   * modified.
+   */
   workloads: readonly Workload[];
   /** Outlasts its sessions and its process. */
   received: ReceivedEvents;
@@ -155,12 +158,16 @@ function copyClient(part: ClientState): ClientState {
     received: copyTable(part.received),
     report: part.report,
   };
+
   if (registration !== undefined) copy.registration = registration;
   if (connectsTo !== undefined) copy.connectsTo = connectsTo;
   return copy;
 }
 
-/** Memory of a client. The hash omits times, and also link ids and connection numbers, which serve only to distinguish connections. */
+/**
+ * Memory of a client. The hash omits times, and also link ids and connection numbers, which serve only to distinguish
+ * connections.
+ */
 export const CLIENT = makePartKind<ClientState>('client', {
   copy: copyClient,
   skip: [
@@ -182,10 +189,15 @@ export const CLIENT = makePartKind<ClientState>('client', {
 });
 
 /**
- * Creates the state of a new ZooKeeper handle. `connection` continues the count of the old handle, so that threads of the old one can be
- * recognized.
+ * Creates the state of a new ZooKeeper handle. `connection` continues the count of the old handle, so that threads of
+ * the old one can be recognized.
  */
-export function makeClientState(config: ClientConfig, servers: readonly number[], now: number, connection: number): ClientState {
+export function makeClientState(
+  config: ClientConfig,
+  servers: readonly number[],
+  now: number,
+  connection: number,
+): ClientState {
   return {
     state: 'CONNECTING',
     closing: false,
@@ -211,7 +223,13 @@ export function makeClientState(config: ClientConfig, servers: readonly number[]
     dialAt: now,
     outgoing: makeDeque(),
     pending: makeDeque(),
-    watches: { data: makeTable(), exist: makeTable(), child: makeTable(), persistent: makeTable(), recursive: makeTable() },
+    watches: {
+      data: makeTable(),
+      exist: makeTable(),
+      child: makeTable(),
+      persistent: makeTable(),
+      recursive: makeTable(),
+    },
     hosts: { servers, current: -1, last: -1 },
     authInfo: [],
     sequences: [],

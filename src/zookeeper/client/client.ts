@@ -1,16 +1,17 @@
 /**
- * The client library as a program on its own node. The scenario or application puts items into the mailbox of its SendThread. note.ts defines the
- * facts that it reports.
+ * The client library as a program on its own node. The scenario or application puts items into the mailbox of its
+ * SendThread. note.ts defines the facts that it reports.
  *
- * Its threads are the SendThread, a ReadThread for each connection, and an EventThread if there is an application. All of them share one memory.
+ * Its threads are the SendThread, a ReadThread for each connection, and an EventThread if there is an application. All
+ * of them share one memory.
  */
 import { InternalError } from '../../base/assert.ts';
 import { own, replace } from '../../base/parts.ts';
 import { EVENT_THREAD_ID, openHandle, SEND_THREAD_ID } from './client-cnxn.ts';
 import type { ClientContext } from './context.ts';
 import type { ClientInput } from './items.ts';
-import { stepReadWriteSearch } from './read-write-search.ts';
 import { stepReadThread } from './read-thread.ts';
+import { stepReadWriteSearch } from './read-write-search.ts';
 import { stepSendThread } from './send-thread.ts';
 import { EVENT_THREAD, READ_THREAD, READ_WRITE_SEARCH, SEND_THREAD } from './thread-kinds.ts';
 import { restartedWorkloads } from './workload.ts';
@@ -22,6 +23,7 @@ export function bootClient(ctx: ClientContext): void {
   handle.workloads = restartedWorkloads(workloads, ctx.now);
   handle.received = received;
   replace(ctx.parts, ctx.refs.client, handle);
+
   // The EventThread comes first, or it could miss the news of the first connection.
   if (ctx.app !== undefined) ctx.effects.push({ type: 'start', thread: EVENT_THREAD_ID, item: { type: 'run' } });
   ctx.effects.push({ type: 'start', thread: SEND_THREAD_ID, item: { type: 'wake' } });

@@ -25,7 +25,10 @@ export interface ClientConfig {
   readonly keepsRateAfterFailure: boolean;
   /** Whether the client accepts a read-only server while no other one is available (CLI-15). */
   readonly canBeReadOnly: boolean;
-  /** Whether the client gives up its session one timeout after it loses its connection, and opens a new one, as Curator does. */
+  /**
+   * Whether the client gives up its session one timeout after it loses its connection, and opens a new one, as Curator
+   * does.
+   */
   readonly followsCurator: boolean;
   /** The ephemeral znode that the client creates in each session; null for none. */
   readonly registers: string | null;
@@ -34,7 +37,11 @@ export interface ClientConfig {
   readonly address: string | null;
 }
 
-export function makeClientConfig(name: string, servers: readonly number[], options: Partial<ClientConfig> = {}): ClientConfig {
+export function makeClientConfig(
+  name: string,
+  servers: readonly number[],
+  options: Partial<ClientConfig> = {},
+): ClientConfig {
   return {
     name,
     servers,
@@ -57,7 +64,10 @@ export function connectEffect({ address }: ClientConfig, server: number): Effect
   return { type: 'connect', to: server, port: CLIENT_PORT, ...(address === null ? {} : { address }) };
 }
 
-/** Application code that runs on the client's EventThread. All callbacks and events of the library arrive in one queue (WATCH-32). */
+/**
+ * Application code that runs on the client's EventThread. All callbacks and events of the library arrive in one queue
+ * (WATCH-32).
+ */
 export interface ClientApplication {
   /** Gets each EventThreadItem, and whatever else the application sends to its thread or waits for. */
   readonly step: (ctx: ClientContext, input: Item) => void;

@@ -1,4 +1,7 @@
-/** What a user's function did in place of a recipe. It's rebuilt from the sequence's answers on demand, so runs record none of it. */
+/**
+ * What a user's function did in place of a recipe. It's rebuilt from the sequence's answers on demand, so runs record
+ * none of it.
+ */
 import type { ClientOperation } from './items.ts';
 import type { OperationResult, RunningSequence } from './sequence.ts';
 
@@ -21,4 +24,6 @@ export interface FunctionTrace {
 }
 
 /** Returns null for a command that the user's code doesn't implement. */
-export type FunctionTracer = (sequence: Pick<RunningSequence, 'command' | 'tag' | 'held' | 'answers'>) => FunctionTrace | null;
+export type FunctionTracer = (
+  sequence: Pick<RunningSequence, 'command' | 'tag' | 'held' | 'answers'>,
+) => FunctionTrace | null;

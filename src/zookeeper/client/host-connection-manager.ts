@@ -11,6 +11,7 @@ export function orderServers(ctx: ClientContext): readonly number[] {
   const { servers, shufflesServers } = ctx.config;
   assert(servers.length > 0, 'a client knows at least one server');
   if (!shufflesServers) return servers;
+
   const order = servers.slice();
   for (let i = order.length - 1; i > 0; i--) {
     const j = ctx.draw('client-shuffle', i + 1);
@@ -18,6 +19,7 @@ export function orderServers(ctx: ClientContext): readonly number[] {
     order[i] = order[j] ?? -1;
     order[j] = swapped;
   }
+
   return order;
 }
 

@@ -10,7 +10,9 @@ import type { SequenceOutcome } from './sequence.ts';
 type NotForPrograms = 'ping' | 'setWatches' | 'setWatches2' | 'sasl' | 'createSession' | 'undecodable' | 'unknown';
 
 /** A single request that a program submits to the library. */
-export type ClientOperation = Exclude<Operation, { readonly op: NotForPrograms | 'sync' }> | { readonly op: 'sync'; readonly path: string };
+export type ClientOperation =
+  | Exclude<Operation, { readonly op: NotForPrograms | 'sync' }>
+  | { readonly op: 'sync'; readonly path: string };
 
 /** Kinds of quota limits, as StatsTrack names them. */
 export type QuotaLimit = 'count' | 'bytes' | 'countHardLimit' | 'byteHardLimit';
@@ -40,7 +42,10 @@ export type Submission = ClientOperation | SequenceOperation;
 /** In place of a server's node: the client chooses from its connect string. */
 export const ANY_SERVER = -1;
 
-/** Items for the SendThread from outside the library. `call` identifies the call in all notes. It is unique in the run and not negative. */
+/**
+ * Items for the SendThread from outside the library. `call` identifies the call in all notes. It is unique in the run
+ * and not negative.
+ */
 export type ClientItem =
   /** With `connectsTo`, the operation is closeSession, and a new session on that server follows. */
   | { readonly type: 'submit'; readonly operation: Submission; readonly call: number; readonly connectsTo?: number }
@@ -52,8 +57,8 @@ export type ClientItem =
   | { readonly type: 'open' };
 
 /**
- * Items between the library's own threads. `wake` runs the SendThread's loop, `dial` starts a connection attempt, and `go-on` continues a sequence
- * after an answer.
+ * Items between the library's own threads. `wake` runs the SendThread's loop, `dial` starts a connection attempt, and
+ * `go-on` continues a sequence after an answer.
  */
 export type OwnItem =
   | { readonly type: 'wake' }

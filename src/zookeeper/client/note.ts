@@ -5,12 +5,15 @@ import type { SequenceOperation } from './items.ts';
 import type { RegistrationOutcome } from './registration.ts';
 import type { OutputLine } from './sequence.ts';
 
-/** ZooKeeper.States without those for SASL. CONNECTEDREADONLY is represented as CONNECTED with the reason `established-read-only`. */
+/**
+ * ZooKeeper.States without those for SASL. CONNECTEDREADONLY is represented as CONNECTED with the reason
+ * `established-read-only`.
+ */
 export type ClientStateName = 'CONNECTING' | 'CONNECTED' | 'CLOSED' | 'AUTH_FAILED';
 
 /**
- * Tables of ZKWatchManager. `exist` holds watches on nodes that did not exist (CLI-14). `persistent` and `recursive` hold watches set by addWatch,
- * which remain after an event.
+ * Tables of ZKWatchManager. `exist` holds watches on nodes that did not exist (CLI-14). `persistent` and `recursive`
+ * hold watches set by addWatch, which remain after an event.
  */
 export type WatchTable = 'data' | 'exist' | 'child' | 'persistent' | 'recursive';
 
@@ -51,7 +54,10 @@ export type ClientWhy =
   | 'abandoned'; // the program opened another handle
 
 export type ClientFact =
-  /** Change of the client's state. `server` is the node index of the server connected to or just lost; null if there was none. */
+  /**
+   * Change of the client's state. `server` is the node index of the server connected to or just lost; null if there was
+   * none.
+   */
   | {
       readonly type: 'client-state';
       readonly state: ClientStateName;
@@ -61,7 +67,12 @@ export type ClientFact =
       /** Set if a reply was too long. */
       readonly reply?: LongReply;
     }
-  | { readonly type: 'client-session'; readonly session: string; readonly timeoutMs: number; readonly how: 'created' | 'reattached' }
+  | {
+      readonly type: 'client-session';
+      readonly session: string;
+      readonly timeoutMs: number;
+      readonly how: 'created' | 'reattached';
+    }
   /**
    * End of the session.
    * `server`: a ConnectResponse reported it (CLI-04).
@@ -95,8 +106,9 @@ export type ClientFact =
   /**
    * Return of a call. After CONNECTIONLOSS, or SESSIONEXPIRED of a sent call, the outcome is unknown.
    *
-   * `xid` is 0 if the call was never sent and therefore has no effect. It is -4 for an auth packet, which returns as soon as it is queued (CLI-13).
-   * `session` and `xid` together identify the request at the servers. `zxid` comes from the reply header and is -1 without a reply.
+   * `xid` is 0 if the call was never sent and therefore has no effect. It is -4 for an auth packet, which returns as
+   * soon as it is queued (CLI-13). `session` and `xid` together identify the request at the servers. `zxid` comes from
+   * the reply header and is -1 without a reply.
    */
   | {
       readonly type: 'client-returned';
@@ -110,8 +122,8 @@ export type ClientFact =
       readonly server: number | null;
     }
   /**
-   * Watch event. `consumed` lists the tables whose watch on the path was used up. It is empty if the client knew of no watch, because the read that
-   * set it was never answered.
+   * Watch event. `consumed` lists the tables whose watch on the path was used up. It is empty if the client knew of no
+   * watch, because the read that set it was never answered.
    */
   | {
       readonly type: 'client-event';
@@ -121,8 +133,16 @@ export type ClientFact =
       readonly session: string;
       readonly consumed: readonly WatchTable[];
     }
-  /** setWatches is sent on a new connection before any call (CLI-06). The server's note `replied` has the zxid at which the watches were set. */
-  | { readonly type: 'client-resets-watches'; readonly session: string; readonly relativeZxid: Zxid; readonly count: number }
+  /**
+   * setWatches is sent on a new connection before any call (CLI-06). The server's note `replied` has the zxid at which
+   * the watches were set.
+   */
+  | {
+      readonly type: 'client-resets-watches';
+      readonly session: string;
+      readonly relativeZxid: Zxid;
+      readonly count: number;
+    }
   /** Reply to setWatches2: the paths are watched again from this zxid on. */
   | {
       readonly type: 'client-watches-on';
@@ -134,10 +154,16 @@ export type ClientFact =
 
 export type ClientReason =
   | { readonly type: 'client-dials'; readonly server: number; readonly attempt: number }
-  /** Failure of an attempt before a session was attached. The loss of an established connection is a client-state instead. */
+  /**
+   * Failure of an attempt before a session was attached. The loss of an established connection is a client-state
+   * instead.
+   */
   | { readonly type: 'client-attempt-failed'; readonly server: number; readonly why: LossReason }
   | { readonly type: 'client-pings' }
-  /** A request leaves the client, unless it's a workload's or the library's own. From here on, `session` and `xid` identify it. */
+  /**
+   * A request leaves the client, unless it's a workload's or the library's own. From here on, `session` and `xid`
+   * identify it.
+   */
   | { readonly type: 'client-sent'; readonly call: number; readonly session: string; readonly xid: number };
 
 export type ClientNote = ClientFact | ClientReason;

@@ -1,7 +1,7 @@
 /** Predicts whether an item would have an effect on a client in its current state. */
 import type { ActionResult } from '../../base/action-result.ts';
-import type { ClientState } from './client-state.ts';
 import { isOver } from './client-cnxn.ts';
+import type { ClientState } from './client-state.ts';
 import type { ClientItem } from './items.ts';
 
 export function predictResult(client: Readonly<ClientState>, { type }: Pick<ClientItem, 'type'>): ActionResult {

@@ -1,4 +1,7 @@
-/** zkCli's setquota, listquota and delquota, with the same requests as SetQuotaCommand, ListQuotaCommand and DelQuotaCommand. */
+/**
+ * zkCli's setquota, listquota and delquota, with the same requests as SetQuotaCommand, ListQuotaCommand and
+ * DelQuotaCommand.
+ */
 import { utf8OfBytes, type Bytes } from '../../base/bytes.ts';
 import { copyTable, makeTable } from '../../base/table.ts';
 import { OPEN_ACL_UNSAFE, type ErrorCode } from '../server/protocol.ts';
@@ -14,10 +17,13 @@ const LIMITS = 'zookeeper_limits';
 export function* setQuota(path: string, limit: QuotaLimit, value: number): Program {
   const { error } = yield exists(path);
   if (error !== 'OK') return failed(error);
+
   const other = (yield* quotaBelow(path)) ?? (yield* quotaAbove(path));
   if (other !== null) return other;
+
   const made = yield* makeQuotaNodes(path);
   if (made !== null) return failed(made);
+
   const there = yield exists(limitsPath(path));
   if (there.error === 'NONODE') return yield* createQuota(path, limit, value);
   return there.error === 'OK' ? yield* changeQuota(path, limit, value) : failed(there.error);
@@ -64,14 +70,17 @@ function* makeQuotaNodes(path: string): Program<ErrorCode | null> {
   let at = QUOTA_ROOT;
   const { error } = yield exists(at);
   if (error !== 'OK') return error;
+
   for (const name of path.split('/').slice(1)) {
     at += `/${name}`;
     const there = yield exists(at);
     if (there.error === 'OK') continue;
     if (there.error !== 'NONODE') return there.error;
+
     const made = yield create(at, null);
     if (made.error !== 'OK' && made.error !== 'NODEEXISTS') return made.error;
   }
+
   return null;
 }
 
@@ -105,8 +114,10 @@ function* createQuota(path: string, limit: QuotaLimit, value: number): Program {
     const { error } = yield operation;
     if (error !== 'OK') return failed(error);
   }
+
   const limits = yield* trackAt(limitsPath(path));
   if (typeof limits === 'string') return failed(limits);
+
   const usage = yield* trackAt(statsPath(path));
   return typeof usage === 'string' ? failed(usage) : { error: 'OK', output: beyond(limits, usage) };
 }
@@ -114,9 +125,11 @@ function* createQuota(path: string, limit: QuotaLimit, value: number): Program {
 function* changeQuota(path: string, limit: QuotaLimit, value: number): Program {
   const before = yield* trackAt(limitsPath(path));
   if (typeof before === 'string') return failed(before);
+
   const limits = withLimit(before, limit, value);
   const usage = yield* trackAt(statsPath(path));
   if (typeof usage === 'string') return failed(usage);
+
   const { error } = yield setLimits(path, limits);
   return { error, output: beyond(limits, usage) };
 }
@@ -149,9 +162,13 @@ function* trackAt(path: string): Program<Track | ErrorCode> {
 export function* listQuota(path: string): Program {
   const limits = yield* trackAt(limitsPath(path));
   if (typeof limits === 'string') return noQuota(limits, path);
+
   const usage = yield* trackAt(statsPath(path));
   if (typeof usage === 'string') return noQuota(usage, path);
-  return { error: 'OK', output: [{ key: 'quota', limits: utf8OfBytes(bytesOfTrack(limits)), usage: utf8OfBytes(bytesOfTrack(usage)) }] };
+  return {
+    error: 'OK',
+    output: [{ key: 'quota', limits: utf8OfBytes(bytesOfTrack(limits)), usage: utf8OfBytes(bytesOfTrack(usage)) }],
+  };
 }
 
 function noQuota(error: ErrorCode, path: string): SequenceOutcome {
@@ -163,18 +180,23 @@ export function* delQuota(path: string, limit: QuotaLimit | null): Program {
   const there = yield exists(limitsPath(path));
   if (there.error === 'NONODE') return { error: 'OK', output: [{ key: 'no-quota', path }] };
   if (there.error !== 'OK') return failed(there.error);
+
   const limits = yield* trackAt(limitsPath(path));
   if (typeof limits === 'string') return noQuota(limits, path);
+
   if (limit !== null) {
     const { error } = yield setLimits(path, withLimit(limits, limit, -1));
     return noQuota(error, path);
   }
+
   const children = yield* childrenOf(own, 'getChildren');
   if (typeof children === 'string') return noQuota(children, path);
+
   for (const name of children) {
     const { error } = yield { op: 'delete', path: `${own}/${name}`, version: -1 };
     if (error !== 'OK') return noQuota(error, path);
   }
+
   return noQuota(yield* trimQuotaNodes(own), path);
 }
 
@@ -184,6 +206,7 @@ function* trimQuotaNodes(own: string): Program<ErrorCode> {
     const children = yield* childrenOf(at, 'getChildren');
     if (typeof children === 'string') return children;
     if (children.length > 0) return 'OK';
+
     const { error } = yield { op: 'delete', path: at, version: -1 };
     if (error !== 'OK') return error;
   }

@@ -1,6 +1,7 @@
 /**
- * SendThread.pingRwServer (CLI-15): a client of a read-only server asks the other servers in turn, at growing intervals, whether they
- * accept writes. In Java the SendThread blocks for up to a second on each probe. Here each probe has a thread of its own.
+ * SendThread.pingRwServer (CLI-15): a client of a read-only server asks the other servers in turn, at growing
+ * intervals, whether they accept writes. In Java the SendThread blocks for up to a second on each probe. Here each
+ * probe has a thread of its own.
  */
 import { own, peek } from '../../base/parts.ts';
 import { threadId } from '../../base/step.ts';
@@ -15,7 +16,10 @@ const PATIENCE_US = 1_000_000;
 
 const ASK: ClientPacket = { type: 'FOUR-LETTER-WORD', word: 'isro' };
 
-/** Returns the virtual time of the next probe for a read-write server; Infinity unless the client is connected to a read-only one. */
+/**
+ * Returns the virtual time of the next probe for a read-write server; Infinity unless the client is connected to a
+ * read-only one.
+ */
 export function nextRwPingAt({ readOnly, searchedAt, searchIntervalMs }: Readonly<ClientState>): number {
   return readOnly ? searchedAt + searchIntervalMs * 1000 : Infinity;
 }
@@ -51,6 +55,7 @@ export function stepReadWriteSearch(ctx: ClientContext, input: ClientInput): voi
       ctx.thread.ending = true;
       ctx.effects.push({ type: 'close', link: input.link });
       if (!('text' in input.packet) || input.packet.text !== 'rw') return;
+
       const server = peek(ctx.parts, ctx.refs.client).hosts.servers[ctx.thread.key] ?? -1;
       const item: OwnItem = { type: 'found-read-write', server };
       ctx.effects.push({ type: 'enqueue', to: threadId(SEND_THREAD, 0), item });

@@ -1,6 +1,6 @@
 /**
- * Helpers for ZooKeeper's lock, election, queue, and barrier recipes. A recipe is a program that requests one operation after another and
- * depends only on their answers. To wait, it sets a watch and requests its event.
+ * Helpers for ZooKeeper's lock, election, queue, and barrier recipes. A recipe is a program that requests one operation
+ * after another and depends only on their answers. To wait, it sets a watch and requests its event.
  */
 import type { Bytes } from '../../base/bytes.ts';
 import { compareText } from '../../base/text.ts';
@@ -26,7 +26,8 @@ export function* childrenBySequence(path: string, watch: boolean): Program<reado
 }
 
 /**
- * Deletes the client's own node. A missing node counts as success: it disappeared with the session, or an earlier delete succeeded without an answer.
+ * Deletes the client's own node. A missing node counts as success: it disappeared with the session, or an earlier
+ * delete succeeded without an answer.
  */
 export function* removeOwn(node: string): Program {
   const { error } = yield* retryUntilAnswered({ op: 'delete', path: node, version: -1 });

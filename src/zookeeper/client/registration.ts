@@ -1,6 +1,7 @@
 /**
- * A client that `registers` creates an ephemeral znode once in each session, as a service announces itself. Like a recipe, the program runs again
- * from its start with the stored answers (see run-sequence.ts). Unlike one, nobody calls it, and its requests are ordinary calls.
+ * A client that `registers` creates an ephemeral znode once in each session, as a service announces itself. Like a
+ * recipe, the program runs again from its start with the stored answers (see run-sequence.ts). Unlike one, nobody calls
+ * it, and its requests are ordinary calls.
  */
 import { assert } from '../../base/assert.ts';
 import { own, peek } from '../../base/parts.ts';
@@ -31,7 +32,10 @@ const FIRST_CALL = 9_000_000_000_000;
 const CALLS_PER_CLIENT = 1_000_000_000;
 const CALLS_END = 10_000_000_000_000;
 
-/** An attempt fails if someone deletes the znode or its parent at the wrong moment. With a broken server, every attempt might. */
+/**
+ * An attempt fails if someone deletes the znode or its parent at the wrong moment. With a broken server, every attempt
+ * might.
+ */
 const ATTEMPTS_MAX = 5;
 
 /** Errors that say something about the tree. The program deals with these, and any other stops it. */
@@ -43,23 +47,37 @@ export function isRegistrationCall(call: number): boolean {
   return call >= FIRST_CALL && call < CALLS_END;
 }
 
-/** There are ranges for 1,000 nodes, and traces contain their IDs. So each later node takes the upper half of an earlier one's. */
+/**
+ * There are ranges for 1,000 nodes, and traces contain their IDs. So each later node takes the upper half of an earlier
+ * one's.
+ */
 function firstCallOf({ node, config }: ClientContext): number {
   const first = FIRST_CALL + node * CALLS_PER_CLIENT;
   if (first < CALLS_END || config.lacks.has('late-registrations')) return first;
   return FIRST_CALL + (first - CALLS_END) + CALLS_PER_CLIENT / 2;
 }
 
-/** Gives a new handle a registration that begins once it's connected. Other clients lack the field, which keeps it out of their hashes. */
+/**
+ * Gives a new handle a registration that begins once it's connected. Other clients lack the field, which keeps it out
+ * of their hashes.
+ */
 export function resetRegistration({ registers }: ClientConfig, handle: ClientState, old: Readonly<ClientState>): void {
-  if (registers !== null)
-    handle.registration = { path: registers, status: 'stopped', answers: [], requests: old.registration?.requests ?? 0 };
+  if (registers !== null) {
+    handle.registration = {
+      path: registers,
+      status: 'stopped',
+      answers: [],
+      requests: old.registration?.requests ?? 0,
+    };
+  }
 }
 
 /** Starts over on a new connection. A client that waits has nothing to do, because the library sets its watch again. */
 export function resumeRegistration(client: ClientState): void {
   const { registration, readOnly } = client;
-  if (registration?.status === 'stopped' && !readOnly) client.registration = { ...registration, status: 'due', answers: [] };
+  if (registration?.status === 'stopped' && !readOnly) {
+    client.registration = { ...registration, status: 'due', answers: [] };
+  }
 }
 
 /** Returns whether the registration was waiting for this event, and now has a request to send. */
@@ -72,7 +90,9 @@ export function notifyRegistration(client: ClientState, path: string): boolean {
 }
 
 /** Takes the request that's due; null if none is. */
-export function takeRegistrationRequest(ctx: ClientContext): { readonly operation: ClientOperation; readonly call: number } | null {
+export function takeRegistrationRequest(
+  ctx: ClientContext,
+): { readonly operation: ClientOperation; readonly call: number } | null {
   const { registration, session, phase, closing } = peek(ctx.parts, ctx.refs.client);
   if (registration?.status !== 'due' || phase !== 'ESTABLISHED' || closing) return null;
 

@@ -1,9 +1,9 @@
 /**
- * Runs commands that consist of several requests. Each is a generator that yields an operation and receives its answer, similar to the sequential
- * Java code.
+ * Runs commands that consist of several requests. Each is a generator that yields an operation and receives its answer,
+ * similar to the sequential Java code.
  *
- * A client's memory must be plain data, so the generator itself cannot be stored. Only the answers are. For each step the program runs again from its
- * start with these answers. It must therefore depend on nothing else.
+ * A client's memory must be plain data, so the generator itself cannot be stored. Only the answers are. For each step
+ * the program runs again from its start with these answers. It must therefore depend on nothing else.
  */
 import { unreachable } from '../../base/assert.ts';
 import { own, peek } from '../../base/parts.ts';
@@ -72,16 +72,25 @@ export function isOutcome(next: ProgramRequest | SequenceOutcome): next is Seque
   return 'output' in next;
 }
 
-/** Makes a program wait for an event. If the event arrived before the program requested it, the program continues at once. */
+/**
+ * Makes a program wait for an event. If the event arrived before the program requested it, the program continues at
+ * once.
+ */
 export function awaitEvent(ctx: ClientContext, client: ClientState, running: RunningSequence, requested: Await): void {
   const { call, heard, answers } = running;
   const { path, before, others = [], forUs } = requested;
+
   // After a timeout the program continues the same wait, which is not noted again.
   const goesOn = answers.findLast((answer) => answer.path !== undefined)?.path === '';
   if (path !== '' && !goesOn) ctx.note({ type: 'client-waits', call, path, before });
   const at = heard.findIndex((each) => each.path === path || others.includes(each.path));
-  const more = { ...(others.length === 0 ? {} : { waitsToo: others }), ...(forUs === undefined ? {} : { wakesAt: ctx.now + forUs }) };
-  const waiting: RunningSequence = at === -1 ? { ...running, ...more, waits: path } : { ...running, heard: heard.toSpliced(at, 1) };
+  const more = {
+    ...(others.length === 0 ? {} : { waitsToo: others }),
+    ...(forUs === undefined ? {} : { wakesAt: ctx.now + forUs }),
+  };
+
+  const waiting: RunningSequence =
+    at === -1 ? { ...running, ...more, waits: path } : { ...running, heard: heard.toSpliced(at, 1) };
   client.sequences = client.sequences.map((each) => (each === running ? waiting : each));
   const early = heard[at];
   if (early !== undefined) answerSequence(ctx, call, { ...eventFor(more, early.path), event: early.event });
@@ -95,24 +104,31 @@ function eventFor({ waitsToo, wakesAt }: Pick<RunningSequence, 'waitsToo' | 'wak
 }
 
 /**
- * Passes a watch event to the running programs. Programs that wait for this path continue. The others store the event, because they may request it
- * later.
+ * Passes a watch event to the running programs. Programs that wait for this path continue. The others store the event,
+ * because they may request it later.
  */
 export function dispatchWatchEvent(ctx: ClientContext, path: string, event: string): void {
   const client = own(ctx.parts, ctx.refs.client);
   for (const running of client.sequences) {
     const { call, waits, waitsToo } = running;
-    if (waits === path || waitsToo?.includes(path) === true) answerSequence(ctx, call, { ...eventFor(running, path), event });
-    else
-      client.sequences = client.sequences.map((each) => (each.call === call ? { ...each, heard: [...each.heard, { path, event }] } : each));
+    if (waits === path || waitsToo?.includes(path) === true) {
+      answerSequence(ctx, call, { ...eventFor(running, path), event });
+    } else {
+      client.sequences = client.sequences.map((each) =>
+        each.call === call ? { ...each, heard: [...each.heard, { path, event }] } : each,
+      );
+    }
   }
 }
 
 /** Continues the programs whose wait has timed out. */
 export function wakeSequences(ctx: ClientContext): void {
   const { sequences } = peek(ctx.parts, ctx.refs.client);
-  for (const running of sequences)
-    if (running.wakesAt !== undefined && running.wakesAt <= ctx.now) answerSequence(ctx, running.call, eventFor(running, ''));
+  for (const running of sequences) {
+    if (running.wakesAt !== undefined && running.wakesAt <= ctx.now) {
+      answerSequence(ctx, running.call, eventFor(running, ''));
+    }
+  }
 }
 
 /** Returns the virtual time of the earliest timeout; Infinity if there is none. */
@@ -121,12 +137,19 @@ export function sequencesWakeAt({ sequences }: Readonly<ClientState>): number {
 }
 
 /** Returns the locks, elections and barriers that the application believes it holds after a command. */
-export function heldAfter(held: readonly Held[], command: SequenceOperation, { error, output }: SequenceOutcome): readonly Held[] {
+export function heldAfter(
+  held: readonly Held[],
+  command: SequenceOperation,
+  { error, output }: SequenceOutcome,
+): readonly Held[] {
   const { op, path } = command;
   const node = output[0]?.key === 'path' ? output[0].path : null;
   if (error !== 'OK') return held;
   if (op === 'unlock' || op === 'resign' || op === 'leave') return held.filter((each) => each.path !== path);
-  if ((op === 'lock' || op === 'elect' || op === 'enter') && node !== null)
+
+  if ((op === 'lock' || op === 'elect' || op === 'enter') && node !== null) {
     return [...held.filter((each) => each.path !== path), { path, node }];
+  }
+
   return held;
 }

@@ -1,4 +1,7 @@
-/** Commands that consist of several requests: the types of their requests, answers and output. run-sequence.ts runs them. */
+/**
+ * Commands that consist of several requests: the types of their requests, answers and output. run-sequence.ts runs
+ * them.
+ */
 import type { Zxid } from '../../base/zxid.ts';
 import type { ErrorCode, Result } from '../server/protocol.ts';
 import type { ClientOperation, SequenceOperation } from './items.ts';
@@ -14,7 +17,8 @@ export interface OperationResult {
 }
 
 /**
- * Returns the error that the library reports. For a failed multi this is the first error of its parts, although the reply header says OK (MULTI-03).
+ * Returns the error that the library reports. For a failed multi this is the first error of its parts, although the
+ * reply header says OK (MULTI-03).
  */
 export function errorOf({ error, result }: OperationResult): ErrorCode {
   if (error !== 'OK' || result?.op !== 'multi') return error;
@@ -36,13 +40,19 @@ export type OutputLine =
   /** Success of a guarded write: the path written, its zxid, and the writer's own node, which represents the lock. */
   | { readonly key: 'written'; readonly path: string; readonly zxid: Zxid; readonly lock: string };
 
-/** Outcome of a command. The error is BADARGUMENTS if zkCli itself rejects the arguments, without a code from the server. */
+/**
+ * Outcome of a command. The error is BADARGUMENTS if zkCli itself rejects the arguments, without a code from the
+ * server.
+ */
 export interface SequenceOutcome {
   readonly error: ErrorCode;
   readonly output: readonly OutputLine[];
 }
 
-/** Request to wait for an event on `path`, on which the program has set a watch. `before` is the node that precedes the program's own. */
+/**
+ * Request to wait for an event on `path`, on which the program has set a watch. `before` is the node that precedes the
+ * program's own.
+ */
 export interface Await {
   readonly op: 'await';
   /** Path of the watched node; empty to wait only for the timeout. */
@@ -77,7 +87,12 @@ export interface RunningSequence {
   readonly wakesAt?: number;
 }
 
-export function beginSequence(command: SequenceOperation, call: number, client: string, held: string | null): RunningSequence {
+export function beginSequence(
+  command: SequenceOperation,
+  call: number,
+  client: string,
+  held: string | null,
+): RunningSequence {
   return { call, command, answers: [], tag: tagOf(client, call), held, heard: [], waits: null };
 }
 

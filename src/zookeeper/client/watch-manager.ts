@@ -1,4 +1,7 @@
-/** ZKWatchManager: the watches that the client believes it has, and the requests that set them again on a new connection. */
+/**
+ * ZKWatchManager: the watches that the client believes it has, and the requests that set them again on a new
+ * connection.
+ */
 import { sortedKeys } from '../../base/table.ts';
 import type { Zxid } from '../../base/zxid.ts';
 import type { ErrorCode, Operation, WatchEventType } from '../server/protocol.ts';
@@ -8,7 +11,10 @@ import type { WatchRemovedType, WatchTable } from './note.ts';
 type Watches = ClientState['watches'];
 type SetWatches = Extract<Operation, { readonly op: 'setWatches' | 'setWatches2' }>;
 
-/** Total path length at which a SetWatches request is full, in characters (CLI-09). It keeps the request below jute.maxbuffer. */
+/**
+ * Total path length at which a SetWatches request is full, in characters (CLI-09). It keeps the request below
+ * jute.maxbuffer.
+ */
 const BATCH_LENGTH_MAX = 128 * 1024;
 
 /** ZooKeeper.WatchRegistration: registers a watch after the reply. For exists, NONODE also registers one (CLI-14). */
@@ -49,7 +55,12 @@ export function takeWatches(watches: Watches, event: WatchEventType, path: strin
 }
 
 /** ZKWatchManager.addPersistentWatches: whether a persistent or recursive watch receives this event. */
-export function hasPersistentWatch(watches: Watches, event: WatchEventType, path: string, recursiveHearsOfChildren: boolean): boolean {
+export function hasPersistentWatch(
+  watches: Watches,
+  event: WatchEventType,
+  path: string,
+  recursiveHearsOfChildren: boolean,
+): boolean {
   if (watches.persistent.has(path)) return true;
   if (event === 'NodeChildrenChanged' && !recursiveHearsOfChildren) return false;
   if (watches.recursive.size === 0) return false;
@@ -70,8 +81,8 @@ const TABLES_OF_TYPE: readonly (readonly WatchTable[] | undefined)[] = [
 ];
 
 /**
- * ZKWatchManager.containsWatcher: whether there is a watch to remove. Without one the request is not sent. An unknown type counts as present, so that
- * the server can reject it.
+ * ZKWatchManager.containsWatcher: whether there is a watch to remove. Without one the request is not sent. An unknown
+ * type counts as present, so that the server can reject it.
  */
 export function hasWatchOfType(watches: Watches, path: string, watcherType: number): boolean {
   const tables = TABLES_OF_TYPE[watcherType];
@@ -84,8 +95,15 @@ const REMOVED: readonly (readonly [event: WatchRemovedType, tables: readonly Wat
   ['PersistentWatchRemoved', ['persistent', 'recursive']],
 ];
 
-/** ZKWatchManager.removeWatcher: removes the watches. Returns the events for their watchers and the tables that contained them (WATCH-27). */
-export function removeWatches(watches: Watches, path: string, watcherType: number): { event: WatchRemovedType; consumed: WatchTable[] }[] {
+/**
+ * ZKWatchManager.removeWatcher: removes the watches. Returns the events for their watchers and the tables that
+ * contained them (WATCH-27).
+ */
+export function removeWatches(
+  watches: Watches,
+  path: string,
+  watcherType: number,
+): { event: WatchRemovedType; consumed: WatchTable[] }[] {
   const requested = TABLES_OF_TYPE[watcherType] ?? [];
   return REMOVED.map(([event, tables]) => ({
     event,
@@ -101,8 +119,15 @@ export function countWatches(watches: Watches): number {
   return count;
 }
 
-/** Returns the SetWatches requests of a new connection in the order of their creation. They are sent in reverse order (CLI-06). */
-export function makeSetWatches(watches: Watches, relativeZxid: Zxid, lengthMax: number = BATCH_LENGTH_MAX): SetWatches[] {
+/**
+ * Returns the SetWatches requests of a new connection in the order of their creation. They are sent in reverse order
+ * (CLI-06).
+ */
+export function makeSetWatches(
+  watches: Watches,
+  relativeZxid: Zxid,
+  lengthMax: number = BATCH_LENGTH_MAX,
+): SetWatches[] {
   const batches: SetWatches[] = [];
   let batch = emptyBatch();
   let length = 0;
@@ -111,14 +136,17 @@ export function makeSetWatches(watches: Watches, relativeZxid: Zxid, lengthMax: 
     batch = emptyBatch();
     length = 0;
   };
+
   for (const table of WATCH_TABLES) {
-    // Java uses the order of a hash map. Sorted paths make the request independent of the order in which watches were set.
+    // Java uses the order of a hash map. Sorted paths make the request independent of the order in which watches were
+    // set.
     for (const path of sortedKeys(watches[table])) {
       batch[table].push(path);
       length += path.length;
       if (length >= lengthMax) flush();
     }
   }
+
   if (WATCH_TABLES.some((table) => batch[table].length > 0)) flush();
   return batches;
 }
@@ -129,7 +157,10 @@ function emptyBatch(): Batch {
   return { data: [], exist: [], child: [], persistent: [], recursive: [] };
 }
 
-/** CLI-09: builds a setWatches request. setWatches2 is used only for persistent watches, because servers before 3.6 do not support it. */
+/**
+ * CLI-09: builds a setWatches request. setWatches2 is used only for persistent watches, because servers before 3.6 do
+ * not support it.
+ */
 function batchOperation({ data, exist, child, persistent, recursive }: Batch, relativeZxid: Zxid): SetWatches {
   if (persistent.length + recursive.length === 0) return { op: 'setWatches', relativeZxid, data, exist, child };
   return { op: 'setWatches2', relativeZxid, data, exist, child, persistent, persistentRecursive: recursive };

@@ -1,6 +1,6 @@
 /**
- * Background traffic: commands that a client repeats by itself. The SendThread submits them between its other work, and their state is part
- * of the client's memory, so a workload forks and rewinds with the world.
+ * Background traffic: commands that a client repeats by itself. The SendThread submits them between its other work, and
+ * their state is part of the client's memory, so a workload forks and rewinds with the world.
  */
 import { assert } from '../../base/assert.ts';
 import { own, peek } from '../../base/parts.ts';
@@ -20,7 +20,10 @@ export interface Workload {
   readonly size: number;
   /** The parsed commands; null for those that contain `$n`. */
   readonly operations: readonly (Submission | null)[];
-  /** Requests per second, whether or not replies come. Null keeps `outstanding` requests in flight instead, and 0 sends none. */
+  /**
+   * Requests per second, whether or not replies come. Null keeps `outstanding` requests in flight instead, and 0 sends
+   * none.
+   */
   readonly rate: number | null;
   readonly outstanding: number;
   /** No request is due at this time or later. */
@@ -62,7 +65,9 @@ export function withClientName(text: string, client: string): string {
 
 /** Parses a command for the client's nth pass through its commands. Throws CommandError. */
 export function workloadOperation(command: string, client: string, n: number, size: number): Submission {
-  const { operation } = parseCommand(command.replace(VARIABLE, (_, bare, braced) => ((bare ?? braced) === 'n' ? String(n) : client)));
+  const { operation } = parseCommand(
+    command.replace(VARIABLE, (_, bare, braced) => ((bare ?? braced) === 'n' ? String(n) : client)),
+  );
   return size === 0 ? operation : withPaddedData(operation, size);
 }
 
@@ -95,6 +100,7 @@ export function takeWorkloadRequest(ctx: ClientContext): WorkloadRequest | null 
   const { now } = ctx;
   const at = nextWorkloadRequestAt(peek(ctx.parts, ctx.refs.client), now);
   if (at > now) return null;
+
   const client = own(ctx.parts, ctx.refs.client);
   const index = client.workloads.findIndex((each) => dueAt(each, now) === at);
   const workload = client.workloads[index];
@@ -117,6 +123,7 @@ export function takeWorkloadRequest(ctx: ClientContext): WorkloadRequest | null 
     nextAt: rate === null ? now + 1 : nextAt + 1_000_000 / rate,
     awaited: rate === null || isSequence(operation) ? [...awaited, call] : awaited,
   });
+
   ctx.note({ type: 'workload-request', workload: name, call, isWrite: changesData(operation), lateUs: now - at });
   return { operation, call };
 }
@@ -131,15 +138,24 @@ export function endWorkloadCall(ctx: ClientContext, call: number, wasServed: boo
   const index = workloads.findIndex(({ awaited }) => awaited.includes(call));
   const workload = workloads[index];
   if (workload === undefined) return false;
+
   own(ctx.parts, ctx.refs.client).workloads = workloads.with(index, {
     ...workload,
-    nextAt: wasServed ? workload.nextAt : Math.max(ctx.config.keepsRateAfterFailure ? workload.nextAt : 0, ctx.now + RETRY_PAUSE_US),
+    nextAt: wasServed
+      ? workload.nextAt
+      : Math.max(ctx.config.keepsRateAfterFailure ? workload.nextAt : 0, ctx.now + RETRY_PAUSE_US),
     awaited: workload.awaited.filter((each) => each !== call),
   });
+
   return true;
 }
 
-/** Returns the workloads of a process that has just started. It doesn't make up for the requests that were due while it was down. */
+/**
+ * Returns the workloads of a process that has just started. It doesn't make up for the requests that were due while it
+ * was down.
+ */
 export function restartedWorkloads(workloads: readonly Workload[], now: number): readonly Workload[] {
-  return workloads.length === 0 ? workloads : workloads.map((each) => ({ ...each, nextAt: Math.max(each.nextAt, now), awaited: [] }));
+  return workloads.length === 0
+    ? workloads
+    : workloads.map((each) => ({ ...each, nextAt: Math.max(each.nextAt, now), awaited: [] }));
 }

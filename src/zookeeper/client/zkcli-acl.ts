@@ -1,6 +1,6 @@
 /**
- * Parses ACLs as zkCli's AclParser does: `world:anyone:cdrwa,digest:user:hash:r`. As an extension, permissions may also be a number, which can
- * contain bits without a letter.
+ * Parses ACLs as zkCli's AclParser does: `world:anyone:cdrwa,digest:user:hash:r`. As an extension, permissions may also
+ * be a number, which can contain bits without a letter.
  */
 import { compareText } from '../../base/text.ts';
 import type { Acl, AclEntry } from '../server/protocol.ts';
@@ -31,6 +31,7 @@ function parseEntry(text: string, word: Word, offset: number): AclEntry {
   const first = text.indexOf(':');
   const last = text.lastIndexOf(':');
   if (first === -1 || first === last) throw fault(word, offset, text, 'acl');
+
   const perms = permsOf(text.slice(last + 1));
   if (perms === null) throw fault(word, offset + last + 1, text.slice(last + 1), 'permissions');
   return { perms, scheme: text.slice(0, first), id: text.slice(first + 1, last) };
@@ -48,7 +49,13 @@ function permsOf(text: string): number | null {
 }
 
 function fault(word: Word, offset: number, found: string, expected: Expectation): CommandError {
-  return new CommandError({ column: word.column + offset + (word.isQuoted ? 1 : 0), found, expected, choices: [], nearest: null });
+  return new CommandError({
+    column: word.column + offset + (word.isQuoted ? 1 : 0),
+    found,
+    expected,
+    choices: [],
+    nearest: null,
+  });
 }
 
 export function formatAcl(acl: Acl): string {

@@ -3,8 +3,8 @@ import { faultAt } from './zkcli-options.ts';
 import { makeScanner, takeWord, takeWords } from './zkcli-words.ts';
 
 /**
- * Returns the server that a `connect` names, without its port, or null if the text is another command. It's empty for the client's usual servers,
- * which also stand in for a tutorial's local one.
+ * Returns the server that a `connect` names, without its port, or null if the text is another command. It's empty for
+ * the client's usual servers, which also stand in for a tutorial's local one.
  */
 export function parseConnect(text: string): string | null {
   const scanner = makeScanner(text);
@@ -12,6 +12,10 @@ export function parseConnect(text: string): string | null {
 
   const [address, extra] = takeWords(scanner, false);
   if (address === undefined) return '';
-  if (extra !== undefined || /[,/]/.test(address.text)) throw faultAt({ ...address, text: text.slice(address.column - 1) }, 'one-server');
+
+  if (extra !== undefined || /[,/]/.test(address.text)) {
+    throw faultAt({ ...address, text: text.slice(address.column - 1) }, 'one-server');
+  }
+
   return /^(?:localhost|127\.0\.0\.1)(?::2181)?$/.test(address.text) ? '' : address.text.replace(/:\d+$/, '');
 }

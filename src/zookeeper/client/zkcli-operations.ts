@@ -23,12 +23,21 @@ export function operationOf(name: CommandName, args: Arguments): Submission {
     case 'create2':
       return createOf(name, args);
     case 'set':
-      return { op: 'setData', path: pathOf(args), data: args.flags.has('n') ? null : dataOf(args), version: versionOf(args) };
+      return {
+        op: 'setData',
+        path: pathOf(args),
+        data: args.flags.has('n') ? null : dataOf(args),
+        version: versionOf(args),
+      };
     case 'delete':
     case 'check':
       return { op: name, path: pathOf(args), version: versionOf(args) };
     case 'deleteall':
-      return { op: 'deleteall', path: pathOf(args), batchSize: wholeOf(args.value('b'), 'batch-size', 0, 0x7fff_ffff) ?? BATCH_SIZE };
+      return {
+        op: 'deleteall',
+        path: pathOf(args),
+        batchSize: wholeOf(args.value('b'), 'batch-size', 0, 0x7fff_ffff) ?? BATCH_SIZE,
+      };
     case 'deletecontainer':
       return { op: 'deleteContainer', path: pathOf(args) };
     case 'get':
@@ -38,7 +47,9 @@ export function operationOf(name: CommandName, args: Arguments): Submission {
     case 'stat':
       return { op: 'exists', path: pathOf(args), watch };
     case 'ls':
-      return args.flags.has('R') ? { op: 'ls-recursive', path: pathOf(args), watch } : { op: 'getChildren2', path: pathOf(args), watch };
+      return args.flags.has('R')
+        ? { op: 'ls-recursive', path: pathOf(args), watch }
+        : { op: 'getChildren2', path: pathOf(args), watch };
     case 'getChildren':
       return { op: 'getChildren', path: pathOf(args), watch };
     case 'getAllChildrenNumber':
@@ -78,7 +89,11 @@ function otherOperationOf(name: OtherName, args: Arguments): Submission {
     case 'setAcl':
       return setAclOf(args);
     case 'addauth':
-      return { op: 'auth', scheme: args.take('scheme').text, auth: args.has() ? bytesOfUtf8(args.take('data').text) : null };
+      return {
+        op: 'auth',
+        scheme: args.take('scheme').text,
+        auth: args.has() ? bytesOfUtf8(args.take('data').text) : null,
+      };
     case 'addWatch':
       return { op: 'addWatch', path: pathOf(args), mode: modeOf(args.value('m')) };
     case 'removewatches':
@@ -125,14 +140,17 @@ function createOf(name: 'create' | 'create2', args: Arguments): ClientOperation 
   const modeOptions = ['-s', '-e', '-t'].filter((option) => flags.has(option.slice(1)));
   if (container !== undefined && modeOptions.length > 0) throw faultAt(container, 'alone', modeOptions);
   if (ttlFlag !== undefined && isEphemeral) throw faultAt(ttlFlag, 'alone', ['-e']);
+
   const path = pathOf(args, isSequential);
   const data = flags.has('n') || !args.has() ? null : dataOf(args);
   const acl = args.has() ? parseAcl(args.take('acl')) : OPEN_ACL_UNSAFE;
   if (container !== undefined) return { op: 'createContainer', path, data, acl, mode: 'CONTAINER' };
+
   if (ttl !== null) {
     const mode = isSequential ? 'PERSISTENT_SEQUENTIAL_WITH_TTL' : 'PERSISTENT_WITH_TTL';
     return { op: 'createTTL', path, data, acl, mode, ttlMs: ttl };
   }
+
   return { op: name, path, data, acl, mode: createMode(isSequential, isEphemeral) };
 }
 
@@ -191,6 +209,7 @@ function setQuotaOf(args: Arguments): SequenceOperation {
   const [limit] = limitsOf(args);
   const path = quotaPathOf(args);
   if (limit === undefined) throw args.atEnd('limit');
+
   const count = wholeOf(args.value('n') ?? args.value('N'), 'node-count', 1, 0x7fff_ffff);
   const bytes = wholeOf(args.value('b') ?? args.value('B'), 'byte-count', 0, Number.MAX_SAFE_INTEGER);
   return { op: 'setquota', path, limit, value: count ?? bytes ?? -1 };
@@ -210,10 +229,15 @@ function reconfigOf(args: Arguments): ClientOperation {
   const leavingServers = textOf('remove');
   const newMembers = textOf('members');
   if (joiningServers === null && leavingServers === null && newMembers === null) throw args.atEnd('servers');
+
   const members = args.flags.get('members');
-  if (members !== undefined && (joiningServers !== null || leavingServers !== null)) throw faultAt(members, 'alone', ['-add', '-remove']);
+  if (members !== undefined && (joiningServers !== null || leavingServers !== null)) {
+    throw faultAt(members, 'alone', ['-add', '-remove']);
+  }
+
   const version = args.value('v');
   if (version !== null && !/^[\da-f]{1,13}$/i.test(version.text)) throw faultAt(version, 'config-version');
+
   const curConfigId = version === null ? -1 : Number.parseInt(version.text, 16);
   return { op: 'reconfig', joiningServers, leavingServers, newMembers, curConfigId };
 }
@@ -227,6 +251,7 @@ function pathOf(args: Arguments, isSequential = false): string {
 function dataOf(args: Arguments): Bytes {
   const word = args.take('data');
   if (!args.flags.has('b')) return bytesOfUtf8(word.text);
+
   const data = bytesOfBase64(word.text);
   if (data === null) throw faultAt(word, 'base64');
   return data;

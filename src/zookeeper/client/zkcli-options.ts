@@ -78,7 +78,10 @@ const EXPECTATIONS: Readonly<Record<string, Expectation>> = {
   servers: 'servers',
 };
 
-/** In 3.4, a word after these commands' path set a watch. It still does, but so do `false` and half of a path with a space, which we refuse. */
+/**
+ * In 3.4, a word after these commands' path set a watch. It still does, but so do `false` and half of a path with a
+ * space, which we refuse.
+ */
 const WATCH_WORD_COMMANDS: readonly CommandName[] = ['get', 'ls', 'stat'];
 const WATCH_WORD = /^(?:1|true|watch)$/i;
 
@@ -93,10 +96,14 @@ export function parseArguments(name: CommandName, words: readonly Word[], scanne
   for (let i = 0; i < words.length; i++) {
     const word = words[i];
     if (word === undefined) continue;
-    const isInPlaceOfVersion = rest.length === ARGUMENTS_BEFORE_VERSION[name] && i === words.length - 1 && !flags.has('v');
+
+    const isInPlaceOfVersion =
+      rest.length === ARGUMENTS_BEFORE_VERSION[name] && i === words.length - 1 && !flags.has('v');
     if (isInPlaceOfVersion && /^-?\d+$/.test(word.text)) throw faultAt(word, 'version-option');
 
-    const kind = word.isQuoted ? undefined : options.find((option) => option.startsWith(`${word.text}:`))?.slice(word.text.length + 1);
+    const kind = word.isQuoted
+      ? undefined
+      : options.find((option) => option.startsWith(`${word.text}:`))?.slice(word.text.length + 1);
     if (word.isQuoted || !word.text.startsWith('-') || word.text === '-') {
       rest.push(word);
     } else if (kind !== undefined) {
@@ -111,6 +118,7 @@ export function parseArguments(name: CommandName, words: readonly Word[], scanne
 
   const watchWord = WATCH_WORD_COMMANDS.includes(name) && rest.length === 2 ? rest.pop() : undefined;
   if (watchWord !== undefined && !WATCH_WORD.test(watchWord.text)) throw faultAt(watchWord, 'watch-option');
+
   if (watchWord !== undefined) flags.set('w', watchWord);
 
   let next = 0;
@@ -146,7 +154,13 @@ function addFlags(word: Word, options: readonly string[], flags: Map<string, Wor
 
 /** Returns the error for a missing word: at the end of the text, or at the `;` or `}` that ends the command. */
 function tooEarly(scanner: Scanner, expected: Expectation): CommandError {
-  return new CommandError({ column: scanner.at + 1, found: scanner.text.charAt(scanner.at), expected, choices: [], nearest: null });
+  return new CommandError({
+    column: scanner.at + 1,
+    found: scanner.text.charAt(scanner.at),
+    expected,
+    choices: [],
+    nearest: null,
+  });
 }
 
 export function faultAt(word: Word, expected: Expectation, choices: readonly string[] = []): CommandError {

@@ -1,16 +1,19 @@
+import { unreachable } from '../../base/assert.ts';
 /** Converts operations back into zkCli commands. */
 import { base64OfBytes } from '../../base/base64.ts';
-import { unreachable } from '../../base/assert.ts';
 import { bytesOfUtf8, utf8OfBytes, type Bytes } from '../../base/bytes.ts';
 import { OPEN_ACL_UNSAFE, type Acl, type CreateOperation, type Operation } from '../server/protocol.ts';
 import type { ClientOperation, SequenceOperation, Submission } from './items.ts';
 import { isSequence } from './sequence.ts';
-import type { Command } from './zkcli.ts';
 import { formatAcl, isSameAcl } from './zkcli-acl.ts';
 import { CONFIG_NODE, QUOTA_LIMITS, WATCH_MODES, WATCHER_TYPES } from './zkcli-operations.ts';
 import { quoteWord } from './zkcli-words.ts';
+import type { Command } from './zkcli.ts';
 
-/** Characters that do not print as themselves. Data that contains any of them is written as base64, and so is data that is not UTF-8. */
+/**
+ * Characters that do not print as themselves. Data that contains any of them is written as base64, and so is data that
+ * is not UTF-8.
+ */
 const unprintable = /[\p{Cc}\u2028\u2029]/u;
 
 /** Returns the command for an operation, on one line. Parsing it gives the same operation. */
@@ -96,7 +99,9 @@ function formatOther(operation: OtherOperation, stat: string): string {
     case 'deleteContainer':
       return `deletecontainer ${quoteWord(operation.path)}`;
     case 'getEphemerals':
-      return operation.prefix === '/' || operation.prefix === null ? 'getEphemerals' : `getEphemerals ${quoteWord(operation.prefix)}`;
+      return operation.prefix === '/' || operation.prefix === null
+        ? 'getEphemerals'
+        : `getEphemerals ${quoteWord(operation.prefix)}`;
     case 'whoAmI':
       return 'whoami';
     case 'auth':

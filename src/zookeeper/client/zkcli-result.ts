@@ -3,8 +3,8 @@ import { utf8OfBytes } from '../../base/bytes.ts';
 import { compareText } from '../../base/text.ts';
 import { zxidHex } from '../../base/zxid.ts';
 import type { ErrorCode, Operation, Result, Stat } from '../server/protocol.ts';
-import { isSequence } from './sequence.ts';
 import type { Submission } from './items.ts';
+import { isSequence } from './sequence.ts';
 import { permissionsText } from './zkcli-acl.ts';
 
 /** Names and values of a Stat in the order of StatPrinter. */
@@ -18,7 +18,11 @@ export type ResultView =
   | { readonly key: 'children'; readonly names: readonly string[]; readonly stat: StatRows | null }
   | { readonly key: 'stat'; readonly stat: StatRows }
   /** ACL of a node. As in GetAclCommand, each entry has two parts: `'scheme,'id` and the permission letters. */
-  | { readonly key: 'acl'; readonly entries: readonly (readonly [id: string, permissions: string])[]; readonly stat: StatRows | null }
+  | {
+      readonly key: 'acl';
+      readonly entries: readonly (readonly [id: string, permissions: string])[];
+      readonly stat: StatRows | null;
+    }
   | { readonly key: 'number'; readonly value: number }
   | { readonly key: 'paths'; readonly paths: readonly string[] }
   | { readonly key: 'users'; readonly users: readonly (readonly [scheme: string, user: string])[] }
@@ -43,8 +47,9 @@ export function formatResult(
   timeText: TimeFormat = String,
 ): ResultView {
   const path = 'path' in operation ? operation.path : null;
-  if (result !== null && 'results' in result && 'ops' in operation && !isSequence(operation))
+  if (result !== null && 'results' in result && 'ops' in operation && !isSequence(operation)) {
     return multiView(operation.ops, result.results);
+  }
   return error !== 'OK' || result === null ? { key: 'failed', error, path } : viewOf(result, showsStat, timeText);
 }
 

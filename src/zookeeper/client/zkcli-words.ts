@@ -1,9 +1,9 @@
 /**
- * Splits a line into words as zkCli does. Words end at blanks. A word that begins with a quote extends to the next quote of the same kind. There are
- * no escapes.
+ * Splits a line into words as zkCli does. Words end at blanks. A word that begins with a quote extends to the next
+ * quote of the same kind. There are no escapes.
  *
- * There are two extensions. Adjacent quoted pieces form one word, so that it can contain both kinds of quotes ("it's"'"'). Between the braces of
- * multi, an unquoted word also ends at ; and }.
+ * There are two extensions. Adjacent quoted pieces form one word, so that it can contain both kinds of quotes
+ * ("it's"'"'). Between the braces of multi, an unquoted word also ends at ; and }.
  */
 import { CommandError } from './command-error.ts';
 
@@ -77,10 +77,12 @@ function takeQuoted(scanner: Scanner, isInBraces: boolean): Word {
     content += text.slice(scanner.at + 1, end);
     scanner.at = end + 1;
   }
+
   const next = text.charAt(scanner.at);
   if (next !== '' && !endsBare(next, isInBraces)) {
     throw new CommandError({ column: scanner.at + 1, found: next, expected: 'blank', choices: [], nearest: null });
   }
+
   return { text: content, column: start + 1, isQuoted: true };
 }
 

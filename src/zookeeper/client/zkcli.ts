@@ -1,8 +1,10 @@
 /**
- * Parses client operations in the syntax of ZooKeeper's zkCli. Each command makes the same requests as in zkCli. src/text/zkcli-help.ts lists them,
- * with Zablab's own: requests that zkCli cannot make, and the recipes of ZooKeeper's documentation.
+ * Parses client operations in the syntax of ZooKeeper's zkCli. Each command makes the same requests as in zkCli.
+ * src/text/zkcli-help.ts lists them, with Zablab's own: requests that zkCli cannot make, and the recipes of ZooKeeper's
+ * documentation.
  *
- * Options may stand anywhere after the command, and several may share a word (-se). Paths follow the client's own rules (CLI-17).
+ * Options may stand anywhere after the command, and several may share a word (-se). Paths follow the client's own rules
+ * (CLI-17).
  *
  * Zablab also adds `set -n` and `create -n` for null data, and `create -b` for data in base64, as in `set -b`.
  */
@@ -34,7 +36,10 @@ const NAMES_IN: Readonly<Record<(typeof BRACED)[number], readonly CommandName[]>
   multiread: ['get', 'getChildren'],
 };
 
-/** Alternative names of commands, suggested in error messages. They come from the Java API, other shells and zkCli's deprecated commands. */
+/**
+ * Alternative names of commands, suggested in error messages. They come from the Java API, other shells and zkCli's
+ * deprecated commands.
+ */
 const ALIASES: Readonly<Record<string, string>> = {
   exists: 'stat',
   getdata: 'get',
@@ -57,7 +62,10 @@ const ALIASES: Readonly<Record<string, string>> = {
 export function parseCommand(text: string): Command {
   const scanner = makeScanner(text);
   const name = takeWord(scanner);
-  if (name === null) throw unknownCommand({ text: '', column: scanner.at + 1, isQuoted: false }, 'command', COMMAND_NAMES);
+  if (name === null) {
+    throw unknownCommand({ text: '', column: scanner.at + 1, isQuoted: false }, 'command', COMMAND_NAMES);
+  }
+
   const braced = BRACED.find((each) => each === name.text);
   if (braced !== undefined) return { operation: parseBraced(scanner, braced), showsStat: false };
   if (!isName(name.text)) throw unknownCommand(name, 'command', COMMAND_NAMES);
@@ -76,7 +84,10 @@ function unknownCommand(word: Word, expected: Expectation, choices: readonly str
   return new CommandError({ column: word.column, found: word.text, expected, choices, nearest: fits });
 }
 
-/** Parses commands between braces, separated by semicolons. A trailing semicolon is allowed, and so is an empty list (MULTI-08). */
+/**
+ * Parses commands between braces, separated by semicolons. A trailing semicolon is allowed, and so is an empty list
+ * (MULTI-08).
+ */
 function parseBraced(scanner: Scanner, op: (typeof BRACED)[number]): ClientOperation {
   expectCharacter(scanner, '{', 'opening-brace');
   const ops: ClientOperation[] = [];
@@ -85,16 +96,24 @@ function parseBraced(scanner: Scanner, op: (typeof BRACED)[number]): ClientOpera
     const next = peekCharacter(scanner);
     if (name !== undefined) ops.push(parsePart(name, words, scanner, NAMES_IN[op]));
     if (next !== ';') break;
+
     scanner.at++;
   }
+
   expectCharacter(scanner, '}', 'closing-brace');
   if (peekCharacter(scanner) !== '') throw fault(scanner.at + 1, scanner.text.slice(scanner.at), 'end');
   return op === 'multi' ? { op, ops } : { op: 'multiRead', ops };
 }
 
-function parsePart(name: Word, words: readonly Word[], scanner: Scanner, names: readonly CommandName[]): ClientOperation {
+function parsePart(
+  name: Word,
+  words: readonly Word[],
+  scanner: Scanner,
+  names: readonly CommandName[],
+): ClientOperation {
   const known = names.find((each) => each === name.text);
   if (known === undefined) throw unknownCommand(name, 'multi-command', names);
+
   const { operation } = parseSimple(known, words, scanner);
   if (isSequence(operation)) throw unknownCommand(name, 'multi-command', names);
   return operation;

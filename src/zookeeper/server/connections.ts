@@ -1,13 +1,16 @@
-/** NIOServerCnxnFactory and ServerCnxn: the open client connections of a server, their sessions, and their outgoing packets. */
+/**
+ * NIOServerCnxnFactory and ServerCnxn: the open client connections of a server, their sessions, and their outgoing
+ * packets.
+ */
 import { assert } from '../../base/assert.ts';
 import { own, peek } from '../../base/parts.ts';
-import type { Table } from '../../base/table.ts';
 import { threadId, type Item, type LinkId, type ThreadControl, type ThreadId } from '../../base/step.ts';
+import type { Table } from '../../base/table.ts';
 import { STANDALONE_INCARNATION } from '../zab/peer-state.ts';
-import type { ServerContext } from './context.ts';
-import { NO_SESSION, type ServerPacket } from './protocol.ts';
 import { responseBytesOf } from './admin/response-size.ts';
 import { beginConnectionStats, countResponse, endConnectionStats } from './admin/server-stats.ts';
+import type { ServerContext } from './context.ts';
+import { NO_SESSION, type ServerPacket } from './protocol.ts';
 import { CLIENT_READER, CLIENT_WRITER } from './thread-kinds.ts';
 import { STOP, type Connection, type ConnectionId } from './thread-state.ts';
 import { removeConnectionWatches } from './watch-operations.ts';
@@ -48,7 +51,12 @@ export function reachedConnectionLimit(ctx: ServerContext, host: string): 'maxCn
 }
 
 /** Registers a new connection. Its only identity is its IP address at first (ACL-08). */
-export function openConnection(ctx: ServerContext, link: LinkId, address: string, host = hostOf(address)): ConnectionId {
+export function openConnection(
+  ctx: ServerContext,
+  link: LinkId,
+  address: string,
+  host = hostOf(address),
+): ConnectionId {
   const state = own(ctx.parts, ctx.refs.connections);
   const slot = state.freeSlots.pop() ?? state.slots.length;
   assert(slot < slotLimit, 'too many connections');
@@ -72,6 +80,7 @@ export function openConnection(ctx: ServerContext, link: LinkId, address: string
     outstandingCount: 0,
     throttled: false,
   };
+
   beginConnectionStats(ctx.parts, ctx.refs.stats, slot, Math.floor(ctx.now / 1000));
   return id;
 }
@@ -114,7 +123,9 @@ export function isServed(ctx: ServerContext, connection: Readonly<Connection>): 
 
 /** Queues a packet behind the connection's other outgoing packets. */
 export function sendTo(ctx: ServerContext, id: ConnectionId, packet: ServerPacket): void {
-  if (packet.type === 'REPLY' || packet.type === 'EVENT') countResponse(ctx.parts, ctx.refs.stats, packet.type, responseBytesOf(packet));
+  if (packet.type === 'REPLY' || packet.type === 'EVENT') {
+    countResponse(ctx.parts, ctx.refs.stats, packet.type, responseBytesOf(packet));
+  }
   ctx.effects.push({ type: 'enqueue', to: writerOf(id), item: packet });
 }
 
@@ -124,12 +135,14 @@ export function closeAfterSending(ctx: ServerContext, id: ConnectionId): void {
 }
 
 /**
- * ServerCnxn.close: closes the connection immediately. Queued packets are lost, but the session continues (LIVE-23). The reader may be waiting for a
- * packet or for an item in its mailbox. Closing the link ends the first wait, and the `stop` item the second.
+ * ServerCnxn.close: closes the connection immediately. Queued packets are lost, but the session continues (LIVE-23).
+ * The reader may be waiting for a packet or for an item in its mailbox. Closing the link ends the first wait, and the
+ * `stop` item the second.
  */
 export function closeConnection(ctx: ServerContext, id: ConnectionId, why: string): void {
   const connection = connectionAt(ctx, id);
   if (connection === null) return;
+
   const { link, session, host } = connection;
   const state = own(ctx.parts, ctx.refs.connections);
   state.slots[slotOf(id)] = null;

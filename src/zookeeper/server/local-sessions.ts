@@ -1,12 +1,13 @@
 /**
- * Local sessions (SESS-29 to SESS-31). With localSessionsEnabled, a new session is known only to its own server, and opening it takes no transaction.
- * A local session cannot own ephemeral nodes. With localSessionsUpgradingEnabled, the first create of an ephemeral node makes the session global.
+ * Local sessions (SESS-29 to SESS-31). With localSessionsEnabled, a new session is known only to its own server, and
+ * opening it takes no transaction. A local session cannot own ephemeral nodes. With localSessionsUpgradingEnabled, the
+ * first create of an ephemeral node makes the session global.
  */
 import { peek } from '../../base/parts.ts';
 import type { ServerContext } from './context.ts';
 import { isEphemeralMode } from './processors/prep-create.ts';
-import type { ErrorCode, Operation } from './protocol.ts';
 import { NO_CONNECTION, type ServerRequest } from './processors/request.ts';
+import type { ErrorCode, Operation } from './protocol.ts';
 import { isGlobalSession, isLocalSession, takeForUpgrade } from './session-tracker.ts';
 import { trackerOf } from './thread-state.ts';
 
@@ -23,12 +24,20 @@ export interface Upgrade {
   readonly request: ServerRequest;
 }
 
-/** QuorumZooKeeperServer.checkUpgradeSession. If upgrades are disabled, the request continues with an error, and the leader refuses it. */
+/**
+ * QuorumZooKeeperServer.checkUpgradeSession. If upgrades are disabled, the request continues with an error, and the
+ * leader refuses it.
+ */
 export function upgradeSession(ctx: ServerContext, incarnation: number, request: ServerRequest): Upgrade {
   const { session, origin, operation, exception } = request;
-  if (exception === 'THROTTLEDOP' || !makesEphemeral(operation) || !isLocalSession(ctx, incarnation, session))
+  if (exception === 'THROTTLEDOP' || !makesEphemeral(operation) || !isLocalSession(ctx, incarnation, session)) {
     return { first: null, request };
-  if (!ctx.config.localSessionsUpgradingEnabled) return { first: null, request: { ...request, exception: 'EPHEMERALONLOCALSESSION' } };
+  }
+
+  if (!ctx.config.localSessionsUpgradingEnabled) {
+    return { first: null, request: { ...request, exception: 'EPHEMERALONLOCALSESSION' } };
+  }
+
   const timeoutMs = takeForUpgrade(ctx, incarnation, session);
   ctx.note({ type: 'local-session', session, what: 'upgraded' });
   const first: ServerRequest = {
@@ -42,6 +51,7 @@ export function upgradeSession(ctx: ServerContext, incarnation: number, request:
     authInfo: [],
     exception: 'OK',
   };
+
   return { first, request };
 }
 
@@ -58,8 +68,8 @@ function makesEphemeral(operation: Operation): boolean {
 }
 
 /**
- * LeaderSessionTracker.checkGlobalSession: fails unless the session is valid and global. The leader's own client gets the error from its
- * failed session upgrade.
+ * LeaderSessionTracker.checkGlobalSession: fails unless the session is valid and global. The leader's own client gets
+ * the error from its failed session upgrade.
  */
 export function ownerCheckOf(
   ctx: ServerContext,

@@ -1,14 +1,22 @@
 /**
- * Notes that the server layer emits. Facts are always emitted, for the invariant checks. Reasons only explain, and are emitted in traced
- * runs.
+ * Notes that the server layer emits. Facts are always emitted, for the invariant checks. Reasons only explain, and are
+ * emitted in traced runs.
  */
 import type { Zxid } from '../../base/zxid.ts';
 import type { ErrorCode, Operation, Result, WatchEventType } from './protocol.ts';
 
 export type ServerFact =
   /** A connection of this server was attached to the session, after its creation or a reconnect. */
-  | { readonly type: 'session-attached'; readonly session: string; readonly link: number; readonly how: 'created' | 'reattached' }
-  /** The leader's tracker expired the session and submitted its close. `isLate`: the leader has stopped since the bucket was taken. */
+  | {
+      readonly type: 'session-attached';
+      readonly session: string;
+      readonly link: number;
+      readonly how: 'created' | 'reattached';
+    }
+  /**
+   * The leader's tracker expired the session and submitted its close. `isLate`: the leader has stopped since the bucket
+   * was taken.
+   */
   | {
       readonly type: 'session-expired';
       readonly session: string;
@@ -18,10 +26,22 @@ export type ServerFact =
     }
   /** createSession or closeSession was applied on this server. */
   | { readonly type: 'session-opened'; readonly session: string; readonly timeoutMs: number; readonly zxid: Zxid }
-  | { readonly type: 'session-closed'; readonly session: string; readonly zxid: Zxid; readonly deleted: readonly string[] }
+  | {
+      readonly type: 'session-closed';
+      readonly session: string;
+      readonly zxid: Zxid;
+      readonly deleted: readonly string[];
+    }
   /** State of a local session, which only this server knows. */
-  | { readonly type: 'local-session'; readonly session: string; readonly what: 'opened' | 'closed' | 'expired' | 'upgraded' }
-  /** A reply was queued for the client. `zxid` is that of its header; `txnZxid` is that of the request's own transaction, or -1 for a read. */
+  | {
+      readonly type: 'local-session';
+      readonly session: string;
+      readonly what: 'opened' | 'closed' | 'expired' | 'upgraded';
+    }
+  /**
+   * A reply was queued for the client. `zxid` is that of its header; `txnZxid` is that of the request's own
+   * transaction, or -1 for a read.
+   */
   | {
       readonly type: 'replied';
       readonly session: string;
@@ -32,7 +52,10 @@ export type ServerFact =
       readonly error: ErrorCode;
       readonly result: Result | null;
     }
-  /** A watch was registered by a read or addWatch, or restored by setWatches. For persistent and recursive watches, `table` is the mode. */
+  /**
+   * A watch was registered by a read or addWatch, or restored by setWatches. For persistent and recursive watches,
+   * `table` is the mode.
+   */
   | {
       readonly type: 'watch-set';
       readonly session: string;
@@ -41,7 +64,13 @@ export type ServerFact =
       readonly zxid: Zxid;
     }
   /** A watch event was queued for the client. `zxid` is that of its header. */
-  | { readonly type: 'watch-fired'; readonly session: string; readonly event: WatchEventType; readonly path: string; readonly zxid: Zxid }
+  | {
+      readonly type: 'watch-fired';
+      readonly session: string;
+      readonly event: WatchEventType;
+      readonly path: string;
+      readonly zxid: Zxid;
+    }
   /** A watch fired, but no event was sent, because its connection may not read the node (WATCH-23). */
   | {
       readonly type: 'watch-withheld';
@@ -54,7 +83,12 @@ export type ServerFact =
   | { readonly type: 'digest'; readonly zxid: Zxid; readonly digest: string; readonly expected: string };
 
 export type ServerReason =
-  | { readonly type: 'connect-refused-newer-zxid'; readonly session: string; readonly lastZxidSeen: Zxid; readonly lastProcessedZxid: Zxid }
+  | {
+      readonly type: 'connect-refused-newer-zxid';
+      readonly session: string;
+      readonly lastZxidSeen: Zxid;
+      readonly lastProcessedZxid: Zxid;
+    }
   | {
       readonly type: 'too-many-connections';
       readonly host: string;

@@ -1,6 +1,6 @@
 /**
- * Packets between clients and servers: requests, replies and watch events as plain data. Names and numbers are those of ZooKeeper (ZooDefs.OpCode).
- * `src/zookeeper/wire` converts them from and to bytes.
+ * Packets between clients and servers: requests, replies and watch events as plain data. Names and numbers are those of
+ * ZooKeeper (ZooDefs.OpCode). `src/zookeeper/wire` converts them from and to bytes.
  */
 import type { Bytes } from '../../base/bytes.ts';
 import type { Item } from '../../base/step.ts';
@@ -41,8 +41,8 @@ export type ErrorCode =
   | 'THROTTLEDOP';
 
 /**
- * Metadata of a node as clients see it. Times are in virtual milliseconds, `ephemeralOwner` has 16 hex digits, and `cversion` counts creates and
- * deletes of children (TREE-03).
+ * Metadata of a node as clients see it. Times are in virtual milliseconds, `ephemeralOwner` has 16 hex digits, and
+ * `cversion` counts creates and deletes of children (TREE-03).
  */
 export interface Stat {
   readonly czxid: Zxid;
@@ -105,7 +105,10 @@ export const CREATE_MODES = [
 ] as const;
 export type CreateMode = (typeof CREATE_MODES)[number];
 
-/** Operation that creates a node. `data` is null for a null buffer (TREE-08). The mode is 'UNKNOWN' for an undefined flag. */
+/**
+ * Operation that creates a node. `data` is null for a null buffer (TREE-08). The mode is 'UNKNOWN' for an undefined
+ * flag.
+ */
 export interface CreateOperation<Op extends CreateName = CreateName> {
   readonly op: Op;
   readonly path: string;
@@ -125,16 +128,29 @@ interface SetWatchesOperation<Op extends string> {
   readonly child: readonly string[];
 }
 
-export const SASL_FAILURES = ['wrong-password', 'unknown-user', 'invalid-token', 'exchange-over', 'kerberos', 'fips-mode'] as const;
+export const SASL_FAILURES = [
+  'wrong-password',
+  'unknown-user',
+  'invalid-token',
+  'exchange-over',
+  'kerberos',
+  'fips-mode',
+] as const;
 export type SaslFailure = (typeof SASL_FAILURES)[number];
 
-/** Result of checking a SASL token. The gateway checks tokens, so that a run holds no secrets and replays without the JAAS file. */
+/**
+ * Result of checking a SASL token. The gateway checks tokens, so that a run holds no secrets and replays without the
+ * JAAS file.
+ */
 export type SaslOutcome =
   | { readonly step: 'challenged' }
   | { readonly step: 'accepted'; readonly user: string }
   | { readonly step: 'rejected'; readonly user: string | null; readonly why: SaslFailure };
 
-/** Outcome of a TLS handshake, which the gateway performs. It is the first packet of its connection and has no bytes on the wire. */
+/**
+ * Outcome of a TLS handshake, which the gateway performs. It is the first packet of its connection and has no bytes on
+ * the wire.
+ */
 export interface TlsHandshake {
   readonly type: 'TLS';
   /** False on a client port with port unification. */
@@ -175,7 +191,10 @@ export type Operation =
     }
   | { readonly op: 'ping' }
   | SetWatchesOperation<'setWatches'>
-  | (SetWatchesOperation<'setWatches2'> & { readonly persistent: readonly string[]; readonly persistentRecursive: readonly string[] })
+  | (SetWatchesOperation<'setWatches2'> & {
+      readonly persistent: readonly string[];
+      readonly persistentRecursive: readonly string[];
+    })
   | { readonly op: 'addWatch'; readonly path: string; readonly mode: number } // 0 for persistent, 1 for recursive (OP-29)
   | { readonly op: 'checkWatches'; readonly path: string; readonly watcherType: number } // types as in WATCH-25
   | { readonly op: 'removeWatches'; readonly path: string; readonly watcherType: number }
@@ -193,7 +212,11 @@ export type Operation =
 
 export type Result =
   /** Clients get the Stat only for create2, createContainer and createTTL. */
-  | { readonly op: 'create' | 'create2' | 'createContainer' | 'createTTL'; readonly path: string; readonly stat: Stat | null }
+  | {
+      readonly op: 'create' | 'create2' | 'createContainer' | 'createTTL';
+      readonly path: string;
+      readonly stat: Stat | null;
+    }
   | {
       readonly op:
         | 'delete'
@@ -235,14 +258,20 @@ export type ClientPacket =
       readonly password: string;
       readonly timeoutMs: number;
       readonly lastZxidSeen: Zxid;
-      /** Whether a read-only session is acceptable. Null for a client before 3.4, which neither sends nor receives this byte (WIRE-04, WIRE-05). */
+      /**
+       * Whether a read-only session is acceptable. Null for a client before 3.4, which neither sends nor receives this
+       * byte (WIRE-04, WIRE-05).
+       */
       readonly readOnly: boolean | null;
     }
   | { readonly type: 'OP'; readonly xid: number; readonly operation: Operation }
   /** Four-letter word at the start of a connection (ADM-01). The server answers with text and closes the connection. */
   | { readonly type: 'FOUR-LETTER-WORD'; readonly word: string }
   | TlsHandshake
-  /** Bytes that are not a valid frame, or not at this point (WIRE-02, WIRE-19). The server closes the connection without a reply. */
+  /**
+   * Bytes that are not a valid frame, or not at this point (WIRE-02, WIRE-19). The server closes the connection without
+   * a reply.
+   */
   | { readonly type: 'BAD-FRAME'; readonly why: string };
 
 /** Packet from a server to a client. Each connection delivers them in order. */
@@ -255,8 +284,17 @@ export type ServerPacket =
       readonly timeoutMs: number;
       readonly readOnly: boolean | null;
     }
-  /** Reply to a request. `zxid` is the last processed one of the server's tree. A result is sent even with an error (VAL-13). */
-  | { readonly type: 'REPLY'; readonly xid: number; readonly zxid: Zxid; readonly error: ErrorCode; readonly result: Result | null }
+  /**
+   * Reply to a request. `zxid` is the last processed one of the server's tree. A result is sent even with an error
+   * (VAL-13).
+   */
+  | {
+      readonly type: 'REPLY';
+      readonly xid: number;
+      readonly zxid: Zxid;
+      readonly error: ErrorCode;
+      readonly result: Result | null;
+    }
   | { readonly type: 'EVENT'; readonly zxid: Zxid; readonly event: WatchEventType; readonly path: string }
   /** Answer to a four-letter word. */
   | { readonly type: 'TEXT'; readonly text: string };
@@ -299,7 +337,13 @@ export function isLocalRead(operation: Operation): boolean {
 /** Codes of writes. An undecodable write also takes a zxid (VAL-18). */
 const WRITE_CODES: ReadonlySet<number> = new Set([1, 2, 5, 7, 13, 14, 15, 16, 19, 20, 21, -10, -11]);
 
-const CLIENT_PACKETS: ReadonlySet<string> = new Set<ClientPacket['type']>(['CONNECT', 'OP', 'FOUR-LETTER-WORD', 'TLS', 'BAD-FRAME']);
+const CLIENT_PACKETS: ReadonlySet<string> = new Set<ClientPacket['type']>([
+  'CONNECT',
+  'OP',
+  'FOUR-LETTER-WORD',
+  'TLS',
+  'BAD-FRAME',
+]);
 
 /** Narrows a packet that the host delivers, because the host does not know the types of clients' packets. */
 export function isClientPacket(packet: Item): packet is ClientPacket {

@@ -1,6 +1,6 @@
 /**
- * NIOServerCnxn.readLength: a request that is longer than jute.maxbuffer ends its connection (CFG-54). The gateway checks the frames of real
- * clients itself, so a length computed here must never exceed the one on the wire.
+ * NIOServerCnxn.readLength: a request that is longer than jute.maxbuffer ends its connection (CFG-54). The gateway
+ * checks the frames of real clients itself, so a length computed here must never exceed the one on the wire.
  */
 import type { ServerContext } from './context.ts';
 import type { Operation } from './protocol.ts';
@@ -10,14 +10,20 @@ import { bytesOfAcl, bytesOfData, bytesOfText } from './tree/txn-body.ts';
 const REQUEST_HEADER_BYTES = 8;
 const MULTI_HEADER_BYTES = 9;
 const ZXID_BYTES = 8;
-/** Hunts draw this limit, and each seed must keep its run. Up to it, restored watches get a warning instead of a refusal. */
+/**
+ * Hunts draw this limit, and each seed must keep its run. Up to it, restored watches get a warning instead of a
+ * refusal.
+ */
 const HUNTED_LIMIT = 1024;
 
 /** Whether the request exceeds jute.maxbuffer. If so, emits a note, and the caller must close the connection. */
 export function refusesAsTooLong(ctx: ServerContext, { session }: Readonly<Connection>, operation: Operation): boolean {
   const { juteMaxBuffer: limit, lacks } = ctx.config;
   const countsWatches = limit > HUNTED_LIMIT && !lacks.has('record-lengths');
-  const bytes = Math.max(REQUEST_HEADER_BYTES + bytesOfWrite(operation), countsWatches ? bytesOfSetWatches(operation) : 0);
+  const bytes = Math.max(
+    REQUEST_HEADER_BYTES + bytesOfWrite(operation),
+    countsWatches ? bytesOfSetWatches(operation) : 0,
+  );
   if (bytes <= limit) return false;
 
   const restoresWatches = bytesOfSetWatches(operation) > 0;
@@ -30,7 +36,13 @@ export function bytesOfSetWatches(operation: Operation): number {
   if (operation.op !== 'setWatches' && operation.op !== 'setWatches2') return 0;
 
   const { data, exist, child } = operation;
-  const lists = [data, exist, child, ...(operation.op === 'setWatches2' ? [operation.persistent, operation.persistentRecursive] : [])];
+  const lists = [
+    data,
+    exist,
+    child,
+    ...(operation.op === 'setWatches2' ? [operation.persistent, operation.persistentRecursive] : []),
+  ];
+
   const bytesOfList = (paths: readonly string[]): number => paths.reduce((sum, path) => sum + bytesOfText(path), 4);
   return lists.reduce((sum, paths) => sum + bytesOfList(paths), REQUEST_HEADER_BYTES + ZXID_BYTES);
 }
@@ -43,7 +55,10 @@ function bytesOfWrite(operation: Operation): number {
     case 'createContainer':
     case 'createTTL':
       return (
-        bytesOfText(operation.path) + bytesOfData(operation.data) + bytesOfAcl(operation.acl) + (operation.op === 'createTTL' ? 12 : 4)
+        bytesOfText(operation.path) +
+        bytesOfData(operation.data) +
+        bytesOfAcl(operation.acl) +
+        (operation.op === 'createTTL' ? 12 : 4)
       );
     case 'setData':
       return bytesOfText(operation.path) + bytesOfData(operation.data) + 4;

@@ -1,12 +1,20 @@
 /**
- * State of a server's database, apart from the Zab layer's: the tree, the sessions, the watches, and the leader's outstanding changes. Each
- * is a separate copy-on-write part, which only its own module modifies.
+ * State of a server's database, apart from the Zab layer's: the tree, the sessions, the watches, and the leader's
+ * outstanding changes. Each is a separate copy-on-write part, which only its own module modifies.
  */
 import type { Parts, Ref } from '../../base/parts.ts';
 import { allocate, replace } from '../../base/parts.ts';
 import { makeTable } from '../../base/table.ts';
 import type { PeerRefs } from '../zab/context.ts';
 import { allotPeer } from '../zab/peer-state.ts';
+import {
+  clearOutstandingChanges,
+  makeOutstandingChanges,
+  outstandingChangesKind,
+  type OutstandingChanges,
+} from './processors/outstanding-changes.ts';
+import { makeSessionTable, sessionTableKind, type SessionTable } from './session-table.ts';
+import { allotThreads, type ThreadRefs } from './thread-state.ts';
 import {
   containersKind,
   ephemeralsKind,
@@ -17,14 +25,6 @@ import {
   treeKind,
   type TreeRefs,
 } from './tree/data-tree.ts';
-import {
-  clearOutstandingChanges,
-  makeOutstandingChanges,
-  outstandingChangesKind,
-  type OutstandingChanges,
-} from './processors/outstanding-changes.ts';
-import { makeSessionTable, sessionTableKind, type SessionTable } from './session-table.ts';
-import { allotThreads, type ThreadRefs } from './thread-state.ts';
 import { makeWatches, watchesKind, type Watches } from './watch-manager.ts';
 
 /** Parts of the database. All survive role changes except `outstanding`. */

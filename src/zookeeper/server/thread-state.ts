@@ -1,6 +1,7 @@
 /**
- * Memory of the server's threads: the client connections of the process, and the request processors and session tracker of each role. Threads can
- * outlive their role. Each role therefore has its own state, identified by its incarnation. An old thread cannot reach the queues of a new role.
+ * Memory of the server's threads: the client connections of the process, and the request processors and session tracker
+ * of each role. Threads can outlive their role. Each role therefore has its own state, identified by its incarnation.
+ * An old thread cannot reach the queues of a new role.
  */
 import { copyDeque, makeDeque, type Deque } from '../../base/deque.ts';
 import { allocate, makePartKind, replace, type Parts, type Ref } from '../../base/parts.ts';
@@ -8,10 +9,10 @@ import type { Item, LinkId } from '../../base/step.ts';
 import { copyTable, makeTable, type Table } from '../../base/table.ts';
 import type { Zxid } from '../../base/zxid.ts';
 import type { Txn } from '../zab/txn.ts';
-import type { Id } from './protocol.ts';
-import type { Owner, ServerRequest } from './processors/request.ts';
-import { FOLLOWER_REQUEST, PREP } from './thread-kinds.ts';
 import { makeServerStats, serverStatsKind, type ServerStats } from './admin/server-stats.ts';
+import type { Owner, ServerRequest } from './processors/request.ts';
+import type { Id } from './protocol.ts';
+import { FOLLOWER_REQUEST, PREP } from './thread-kinds.ts';
 
 /** Generation * 2^20 + slot; unique within a process. */
 export type ConnectionId = number;
@@ -22,21 +23,31 @@ export interface Connection {
   readonly link: LinkId;
   /** Host and port of the client. */
   readonly address: string;
-  /** What maxClientCnxns counts the connection under: its host, or the name of its application, since real ones share a host. */
+  /**
+   * What maxClientCnxns counts the connection under: its host, or the name of its application, since real ones share a
+   * host.
+   */
   readonly host: string;
   /**
-   * Incarnation of the role that accepted the connection; -1 if no server object was published. The first frame then closes the connection (LIVE-21).
+   * Incarnation of the role that accepted the connection; -1 if no server object was published. The first frame then
+   * closes the connection (LIVE-21).
    */
   readonly role: number;
   /** Set for a connection to secureClientPort, which has a connection factory of its own. */
   isSecurePort?: true;
-  /** State of the session's setup. During `connecting`, the server processes the ConnectRequest and reads nothing else (SESS-04). */
+  /**
+   * State of the session's setup. During `connecting`, the server processes the ConnectRequest and reads nothing else
+   * (SESS-04).
+   */
   stage: 'new' | 'connecting' | 'established';
   session: string;
   timeoutMs: number;
   /** Whether the client supports read-only mode; false before 3.4 (WIRE-04). */
   knowsReadOnly: boolean;
-  /** ServerCnxn.authInfo: authenticated identities of the client. The list is replaced, never modified (ACL-08 to ACL-10). */
+  /**
+   * ServerCnxn.authInfo: authenticated identities of the client. The list is replaced, never modified (ACL-08 to
+   * ACL-10).
+   */
   authInfo: readonly Id[];
   /** Number of unanswered requests with an xid above 0 (THR-02). */
   outstandingCount: number;
@@ -98,13 +109,19 @@ export interface RequestProcessors {
   readonly role: Role;
   /** Connection to the leader; null on servers other than learners. */
   readonly leaderLink: LinkId | null;
-  /** Whether the role has been shut down. Queued requests are then dropped, and each thread ends when it next checks this. */
+  /**
+   * Whether the role has been shut down. Queued requests are then dropped, and each thread ends when it next checks
+   * this.
+   */
   stopped: boolean;
   /** Whether the CommitProcessor's main thread has ended. */
   ended: boolean;
   /** ZooKeeperServer.hzxid: last zxid that this server has assigned (ID-03); 0 on learners. */
   hzxid: Zxid;
-  /** The reconfig request or the proposal with which PrepRequestProcessor waits for a configuration's file; null for none. */
+  /**
+   * The reconfig request or the proposal with which PrepRequestProcessor waits for a configuration's file; null for
+   * none.
+   */
   waitingForConfig: ServerRequest | ProposeItem | null;
   /** CommitProcessor.queuedRequests: unprocessed requests in order of arrival. */
   readonly queuedRequests: Deque<ServerRequest>;
@@ -125,9 +142,15 @@ export interface RequestProcessors {
   numRequestsProcessing: number;
   /** Whether the main thread waits until no read is running (COMMIT-04). */
   waitsForEmptyPool: boolean;
-  /** Number of requests that arrived after the main thread's last check, but before it slept. Their wake-ups are ignored (ZOOKEEPER-4537). */
+  /**
+   * Number of requests that arrived after the main thread's last check, but before it slept. Their wake-ups are ignored
+   * (ZOOKEEPER-4537).
+   */
   unheard: number;
-  /** Learner.pendingRevalidations: connection that waits for the leader to validate its session, for each session (SESS-13). */
+  /**
+   * Learner.pendingRevalidations: connection that waits for the leader to validate its session, for each session
+   * (SESS-13).
+   */
   readonly pendingRevalidations: Table<ConnectionId>;
   /** FollowerZooKeeperServer.pendingSyncs, oldest first. A SYNC packet has no id and answers the oldest one (SYNCOP-03). */
   readonly pendingSyncs: ServerRequest[];
@@ -138,7 +161,10 @@ export interface ProcessorsState {
 }
 
 export interface TrackedSession {
-  /** Only this server knows a `local` session (SESS-30). For an `upgrading` one, the request that makes it global is in progress. */
+  /**
+   * Only this server knows a `local` session (SESS-30). For an `upgrading` one, the request that makes it global is in
+   * progress.
+   */
   scope: 'global' | 'local' | 'upgrading';
   timeoutMs: number;
   /** Whether the session is about to be closed and refuses requests. */
@@ -202,8 +228,34 @@ function copyConnections(state: ConnectionsState): ConnectionsState {
 }
 
 function copyConnection(connection: Connection): Connection {
-  const { id, link, address, host, role, stage, session, timeoutMs, knowsReadOnly, authInfo, outstandingCount, throttled } = connection;
-  return { id, link, address, host, role, stage, session, timeoutMs, knowsReadOnly, authInfo, outstandingCount, throttled };
+  const {
+    id,
+    link,
+    address,
+    host,
+    role,
+    stage,
+    session,
+    timeoutMs,
+    knowsReadOnly,
+    authInfo,
+    outstandingCount,
+    throttled,
+  } = connection;
+  return {
+    id,
+    link,
+    address,
+    host,
+    role,
+    stage,
+    session,
+    timeoutMs,
+    knowsReadOnly,
+    authInfo,
+    outstandingCount,
+    throttled,
+  };
 }
 
 function copyProcessors(state: ProcessorsState): ProcessorsState {
@@ -237,7 +289,10 @@ function copyChain(chain: RequestProcessors): RequestProcessors {
   };
 }
 
-/** A waiting item enters the state key only if there is one, so that the keys of all other states stay as they were recorded. */
+/**
+ * A waiting item enters the state key only if there is one, so that the keys of all other states stay as they were
+ * recorded.
+ */
 function processorsEssence(state: ProcessorsState): unknown {
   const waiting = state.chains.map(({ waitingForConfig }) => waitingForConfig);
   return waiting.every((item) => item === null) ? state : [state, waiting];
@@ -264,7 +319,15 @@ function copyTracker(tracker: SessionTracker): SessionTracker {
   };
 }
 
-function copyTracked({ scope, timeoutMs, closing, owner, ownerConnection, expiresAt, isForced }: TrackedSession): TrackedSession {
+function copyTracked({
+  scope,
+  timeoutMs,
+  closing,
+  owner,
+  ownerConnection,
+  expiresAt,
+  isForced,
+}: TrackedSession): TrackedSession {
   return { scope, timeoutMs, closing, owner, ownerConnection, expiresAt, isForced };
 }
 
@@ -293,7 +356,15 @@ function makeContainerManager(): ContainerManager {
 }
 
 function makeConnections(): ConnectionsState {
-  return { slots: [], freeSlots: [], generations: [], perHost: makeTable(), bySession: makeTable(), published: -1, sessionsCreated: 0 };
+  return {
+    slots: [],
+    freeSlots: [],
+    generations: [],
+    perHost: makeTable(),
+    bySession: makeTable(),
+    published: -1,
+    sessionsCreated: 0,
+  };
 }
 
 export function allotThreads(parts: Parts): ThreadRefs {

@@ -1,16 +1,24 @@
 /**
- * Permission check of ServerCnxn.process (WATCH-23): a watch event is sent only to connections with READ permission. The ACL is that of the node, or
- * of its parent for NodeChildrenChanged. A standard watch is removed even if its event is withheld.
+ * Permission check of ServerCnxn.process (WATCH-23): a watch event is sent only to connections with READ permission.
+ * The ACL is that of the node, or of its parent for NodeChildrenChanged. A standard watch is removed even if its event
+ * is withheld.
  */
 import type { Zxid } from '../../base/zxid.ts';
-import { isAllowed } from './tree/acl.ts';
 import { connectionAt } from './connections.ts';
 import type { ServerContext } from './context.ts';
 import { PERMS, type Acl } from './protocol.ts';
+import { isAllowed } from './tree/acl.ts';
 import type { WatchDelivery } from './watch-manager.ts';
 
 /** Removes the events, from index `from` on, whose connections lack READ permission. */
-export function dropUnreadable(ctx: ServerContext, events: WatchDelivery[], from: number, acl: Acl, parentAcl: Acl, zxid: Zxid): void {
+export function dropUnreadable(
+  ctx: ServerContext,
+  events: WatchDelivery[],
+  from: number,
+  acl: Acl,
+  parentAcl: Acl,
+  zxid: Zxid,
+): void {
   if (!ctx.decide.server.checksReadOfWatchers) return;
   let end = from;
   for (const delivery of events.slice(from)) {

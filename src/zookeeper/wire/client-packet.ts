@@ -15,7 +15,13 @@ type ConnectPacket = Extract<ClientPacket, { type: 'CONNECT' }>;
 
 /** ConnectRequest (WIRE-04). The protocol version in front is ignored (SESS-42). */
 const connectRequest: Codec<Omit<ConnectPacket, 'type'>> = withZeroPrefix(
-  record<Omit<ConnectPacket, 'type'>>({ lastZxidSeen: long, timeoutMs: int, session: id64, password: hexBuffer, readOnly: lastBoolean }),
+  record<Omit<ConnectPacket, 'type'>>({
+    lastZxidSeen: long,
+    timeoutMs: int,
+    session: id64,
+    password: hexBuffer,
+    readOnly: lastBoolean,
+  }),
 );
 
 /** Size of RequestHeader in bytes: xid and type (WIRE-06). */
@@ -32,8 +38,9 @@ export function decodeConnect(body: Uint8Array): ClientPacket {
 
 /** Decodes a frame after the first one of a connection. */
 export function decodeRequest(body: Uint8Array): ClientPacket {
-  if (body.length < headerSize)
+  if (body.length < headerSize) {
     return { type: 'BAD-FRAME', why: `a frame of ${body.length} bytes, expected a request header of ${headerSize}` };
+  }
   const from = readerOfFrame(body);
   const xid = readInt(from);
   return decodeOperation(from, xid, readInt(from));
@@ -44,7 +51,8 @@ function decodeOperation(from: Reader, xid: number, code: number): ClientPacket 
     const operation = readOperation(from, code) ?? ({ op: 'unknown', code } as const);
     return { type: 'OP', xid, operation };
   } catch (error) {
-    // Java decodes auth and SASL packets in the thread that reads the connection. An exception there closes the connection.
+    // Java decodes auth and SASL packets in the thread that reads the connection. An exception there closes the
+    // connection.
     if (code === OP_CODES.auth || code === OP_CODES.sasl) return badFrame('no AuthPacket', error);
     if (!(error instanceof WireError)) throw error;
     return { type: 'OP', xid, operation: { op: 'undecodable', code } };
@@ -56,7 +64,10 @@ function badFrame(what: string, error: unknown): ClientPacket {
   return { type: 'BAD-FRAME', why: `${what}: ${error.message}` };
 }
 
-/** Returns the bytes that a client sends: a frame with its length. Four-letter words have no length. A BAD-FRAME becomes an empty frame. */
+/**
+ * Returns the bytes that a client sends: a frame with its length. Four-letter words have no length. A BAD-FRAME becomes
+ * an empty frame.
+ */
 export function encodeClientPacket(packet: ClientPacket): Uint8Array {
   const to = makeFrame('client');
   switch (packet.type) {

@@ -13,7 +13,16 @@ import {
   WireError,
   type Reader,
 } from './reader.ts';
-import { writeBoolean, writeBuffer, writeInt, writeInt64, writeLong, writeString, writeVector, type Writer } from './writer.ts';
+import {
+  writeBoolean,
+  writeBuffer,
+  writeInt,
+  writeInt64,
+  writeLong,
+  writeString,
+  writeVector,
+  type Writer,
+} from './writer.ts';
 
 export interface Codec<T> {
   readonly read: (from: Reader) => T;
@@ -28,7 +37,10 @@ export function record<Value extends object>(fields: Fields<Value>): Codec<Value
 }
 
 /** Codec of a record whose `op` is not on the wire, because a header or the request determines it. */
-export function tagged<Op extends string, Rest extends object>(op: Op, fields: Fields<Rest>): Codec<{ readonly op: Op } & Rest> {
+export function tagged<Op extends string, Rest extends object>(
+  op: Op,
+  fields: Fields<Rest>,
+): Codec<{ readonly op: Op } & Rest> {
   return fieldsBehind(() => ({ op }), fields);
 }
 
@@ -38,7 +50,10 @@ export function bare<Op extends string>(op: Op): Codec<{ readonly op: Op }> {
 }
 
 /** `begin` creates the object to fill. Adding fields to a new literal is thirty times as fast as adding them to a copy. */
-function fieldsBehind<First extends object, Rest extends object>(begin: () => First, fields: Fields<Rest>): Codec<First & Rest> {
+function fieldsBehind<First extends object, Rest extends object>(
+  begin: () => First,
+  fields: Fields<Rest>,
+): Codec<First & Rest> {
   const entries = Object.entries(fields) as [keyof Rest, Codec<unknown>][];
   return {
     read: (from) => {
@@ -95,7 +110,10 @@ export function vector<T>(bytesMin: number, item: Codec<T>): Codec<readonly T[]>
 
 /** Codec of a vector for which null means empty. */
 export function vectorOrNone<T>(bytesMin: number, item: Codec<T>): Codec<readonly T[]> {
-  return { read: (from) => readVector(from, bytesMin, item.read) ?? [], write: (to, items) => writeVector(to, items, item.write) };
+  return {
+    read: (from) => readVector(from, bytesMin, item.read) ?? [],
+    write: (to, items) => writeVector(to, items, item.write),
+  };
 }
 
 /** Puts an int in front of `codec`. It is written as 0 and ignored when read, such as an unused version or type. */

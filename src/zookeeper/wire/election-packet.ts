@@ -34,13 +34,20 @@ const vote = record({ state: int, leader: voteLong, zxid: voteLong, electionEpoc
 /** Additional fields since 3.5. */
 const details = record({ version: int, config: buffer });
 
-/** Encodes a packet. `own` adds what the packet does not contain: the sender's election address and the text of its configuration. */
-export function encodeElectionPacket(packet: ElectionPacket, own: { readonly address: string; readonly config: string }): Uint8Array {
+/**
+ * Encodes a packet. `own` adds what the packet does not contain: the sender's election address and the text of its
+ * configuration.
+ */
+export function encodeElectionPacket(
+  packet: ElectionPacket,
+  own: { readonly address: string; readonly config: string },
+): Uint8Array {
   const to = makeFrame('server');
   if (packet.type === 'INITIAL') {
     initial.write(to, { version: PROTOCOL_VERSION, sid: packet.sid, address: bytesOfUtf8(own.address) });
     return frameOf(to).subarray(4);
   }
+
   vote.write(to, { ...packet, state: STATES.indexOf(packet.state) });
   const config = packet.config === undefined ? own.config : configText(packet.config);
   details.write(to, { version: NOTIFICATION_VERSION, config: bytesOfUtf8(config) });
@@ -51,13 +58,19 @@ export function encodeElectionPacket(packet: ElectionPacket, own: { readonly add
 export function takeInitial(bytes: Uint8Array): { readonly packet: InitialMessage; readonly length: number } | null {
   const from = readerOfFrame(bytes);
   if (bytes.length < 8) return null;
+
   const version = long.read(from);
-  if (version !== PROTOCOL_VERSION && version !== PROTOCOL_VERSION + 1)
+  if (version !== PROTOCOL_VERSION && version !== PROTOCOL_VERSION + 1) {
     throw new WireError(`expected protocol version ${PROTOCOL_VERSION} of an election port, found ${version}`);
+  }
+
   if (bytes.length < 20) return null;
   const sid = long.read(from);
   const length = int.read(from);
-  if (length < 0 || length > ADDRESS_MAX) throw new WireError(`expected an address of at most ${ADDRESS_MAX} bytes, found ${length}`);
+  if (length < 0 || length > ADDRESS_MAX) {
+    throw new WireError(`expected an address of at most ${ADDRESS_MAX} bytes, found ${length}`);
+  }
+
   return bytesLeft(from) < length ? null : { packet: { type: 'INITIAL', sid }, length: from.at + length };
 }
 
@@ -67,8 +80,15 @@ export function decodeNotification(body: Uint8Array): Notification {
   const { state: number, ...operands } = vote.read(from);
   const state = STATES[number];
   if (state === undefined) throw new WireError(`expected a server's state from 0 to 3, found ${number}`);
+
   const { config } = bytesLeft(from) > 0 ? details.read(from) : { config: null };
   const known = config === null ? null : readConfigText(utf8OfBytes(config));
+
   // The model omits the configuration if the membership has never changed.
-  return { type: 'NOTIFICATION', state, ...operands, ...(known === null || known.version === 0 ? {} : { config: known }) };
+  return {
+    type: 'NOTIFICATION',
+    state,
+    ...operands,
+    ...(known === null || known.version === 0 ? {} : { config: known }),
+  };
 }

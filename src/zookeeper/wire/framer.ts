@@ -51,6 +51,7 @@ export function piecesOf(framer: Framer, chunk: Uint8Array): Piece[] {
     at += part.length;
     const whole = wholeOf(framer, part, size);
     if (whole === null) break; // the chunk ends here
+
     if (framer.length === null) {
       onLength(framer, whole, pieces);
     } else {
@@ -71,9 +72,11 @@ function wholeOf(framer: Framer, part: Uint8Array, size: number): Uint8Array | n
     larger.set(framer.held.subarray(0, framer.heldLength));
     framer.held = larger;
   }
+
   framer.held.set(part, framer.heldLength);
   framer.heldLength = length;
   if (length < size) return null;
+
   const whole = framer.held.subarray(0, size);
   framer.held = NOTHING;
   framer.heldLength = 0;
@@ -87,6 +90,7 @@ function onLength(framer: Framer, bytes: Uint8Array, pieces: Piece[]): void {
   if (word !== null) pieces.push({ type: 'four-letter-word', word });
   else if (length < 0 || length > framer.frameMax) pieces.push({ type: 'bad-length', length });
   else framer.length = length;
+
   framer.isOver = framer.length === null;
 }
 

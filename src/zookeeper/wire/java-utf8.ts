@@ -34,12 +34,14 @@ function sequenceLength(bytes: Uint8Array, at: number): number {
   const lead = bytes[at] ?? 0;
   if (lead < 0x80) return 1;
   if (lead < 0xc2 || lead > 0xf4) return -1;
+
   const length = lead < 0xe0 ? 2 : lead < 0xf0 ? 3 : 4;
   // These bounds of the second byte exclude overlong forms and code points above U+10FFFF.
   const low = lead === 0xe0 ? 0xa0 : lead === 0xf0 ? 0x90 : 0x80;
   const high = lead === 0xf4 ? 0x8f : 0xbf;
   const second = bytes[at + 1] ?? 0;
   if (second < low || second > high) return -1;
+
   for (let i = 2; i < length; i++) if (((bytes[at + i] ?? 0) & 0xc0) !== 0x80) return -i;
   const isSurrogate = lead === 0xed && second >= 0xa0;
   return isSurrogate ? -3 : length;

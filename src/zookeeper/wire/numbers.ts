@@ -94,7 +94,9 @@ const errorNames = namesOf(ERROR_CODES);
 const eventNames = namesOf(EVENT_TYPES);
 
 /** Inverts a table of codes. Throws InternalError if two names have the same code. */
-export function namesOf<Name extends string>(numbers: { readonly [N in Name]: number }): Readonly<Record<number, Name>> {
+export function namesOf<Name extends string>(numbers: { readonly [N in Name]: number }): Readonly<
+  Record<number, Name>
+> {
   const names: Record<number, Name> = {};
   for (const [name, number] of Object.entries(numbers) as [Name, number][]) {
     assert(names[number] === undefined, `${name} has the number of another`);

@@ -1,8 +1,8 @@
 /* Encodes and decodes QuorumPacket on the quorum port. Packets have no length in front; each ends with its last field. */
 import { arrayOfBytes, bytesOfArray, bytesOfUtf8, utf8OfBytes, type Bytes } from '../../base/bytes.ts';
 import { readConfigText } from '../server/config/config-text.ts';
-import type { Id } from '../server/protocol.ts';
 import { NO_CONNECTION, requestOf, type ServerRequest } from '../server/processors/request.ts';
+import type { Id } from '../server/protocol.ts';
 import type { QuorumPacket } from '../zab/packet.ts';
 import { configText } from '../zab/quorum-config.ts';
 import { boolean, buffer, id64, int, long, record, text, vectorOrNone, type Codec } from './codec.ts';
@@ -36,13 +36,19 @@ const TYPES: Readonly<Record<WholePacket['type'], number>> = {
   ACKEPOCH: 18,
   INFORMANDACTIVATE: 19,
 };
-const NAMES = new Map<number, WholePacket['type']>(Object.entries(TYPES).map(([name, code]) => [code, name as WholePacket['type']]));
+const NAMES = new Map<number, WholePacket['type']>(
+  Object.entries(TYPES).map(([name, code]) => [code, name as WholePacket['type']]),
+);
 
 /** Sender of a packet. It determines the content of PING and REVALIDATE. */
 export type Sender = 'leader' | 'learner';
 
 const ids: Codec<readonly Id[]> = vectorOrNone(8, record<Id>({ scheme: text, id: text }));
-const raw = record<{ readonly type: number; readonly zxid: number; readonly data: Bytes | null }>({ type: int, zxid: long, data: buffer });
+const raw = record<{ readonly type: number; readonly zxid: number; readonly data: Bytes | null }>({
+  type: int,
+  zxid: long,
+  data: buffer,
+});
 const learnerInfo = record({ sid: long, protocolVersion: int, configVersion: long });
 const requestHead = record({ session: id64, cxid: int, code: int });
 const touch = record({ session: id64, timeoutMs: int });
@@ -52,19 +58,23 @@ const HEAD_BYTES = 16;
 const IDS_MAX = 1000;
 
 /**
- * Returns the length of the first packet in `bytes`, or null if it is incomplete. Throws WireError if the type is unknown or a field exceeds
- * `dataMax` bytes.
+ * Returns the length of the first packet in `bytes`, or null if it is incomplete. Throws WireError if the type is
+ * unknown or a field exceeds `dataMax` bytes.
  */
 export function quorumPacketLength(bytes: Uint8Array, dataMax: number): number | null {
   const from = readerOfFrame(bytes);
   if (bytes.length < 4) return null;
+
   const type = readInt(from);
   if (!NAMES.has(type)) throw new WireError(`expected the type of a quorum packet, found ${type}`);
   if (bytes.length < HEAD_BYTES) return null;
+
   readLong(from);
   if (!skipBuffer(from, dataMax) || bytesLeft(from) < 4) return null;
+
   const count = readInt(from);
   if (count > IDS_MAX) throw new WireError(`expected at most ${IDS_MAX} ids behind a quorum packet, found ${count}`);
+
   for (let i = 0; i < 2 * count; i++) if (!skipBuffer(from, dataMax)) return null;
   return from.at;
 }
@@ -72,7 +82,10 @@ export function quorumPacketLength(bytes: Uint8Array, dataMax: number): number |
 function skipBuffer(from: Reader, max: number): boolean {
   if (bytesLeft(from) < 4) return false;
   const length = readInt(from);
-  if (length < -1 || length > max) throw new WireError(`byte ${from.at - 4}: a field of ${length} bytes, expected -1 to ${max}`);
+  if (length < -1 || length > max) {
+    throw new WireError(`byte ${from.at - 4}: a field of ${length} bytes, expected -1 to ${max}`);
+  }
+
   if (bytesLeft(from) < length) return false;
   from.at += Math.max(0, length);
   return true;
@@ -102,7 +115,8 @@ export function decodeQuorumPacket(bytes: Uint8Array, sender: Sender): WholePack
       return { type, zxid, touches };
     }
     case 'REVALIDATE': {
-      const said = sender === 'learner' ? { ...touch.read(inner), valid: false } : { ...answer.read(inner), timeoutMs: 0 };
+      const said =
+        sender === 'learner' ? { ...touch.read(inner), valid: false } : { ...answer.read(inner), timeoutMs: 0 };
       return { type, zxid: -1, connection: NO_CONNECTION, ...said };
     }
     case 'REQUEST':

@@ -28,7 +28,9 @@ export function bytesLeft(from: Readonly<Reader>): number {
 }
 
 function expectBytes(from: Readonly<Reader>, count: number, what: string): void {
-  if (bytesLeft(from) < count) throw new WireError(`byte ${from.at}: expected ${what} of ${count} bytes, found ${bytesLeft(from)}`);
+  if (bytesLeft(from) < count) {
+    throw new WireError(`byte ${from.at}: expected ${what} of ${count} bytes, found ${bytesLeft(from)}`);
+  }
 }
 
 export function readInt(from: Reader): number {
@@ -63,9 +65,11 @@ function readCounted(from: Reader, what: string): Uint8Array | null {
   const start = from.at;
   const length = readInt(from);
   if (length === -1) return null;
+
   if (length < 0 || length > bytesLeft(from)) {
     throw new WireError(`byte ${start}: ${what} of ${length} bytes, expected -1 to ${bytesLeft(from)}`);
   }
+
   from.at += length;
   return from.bytes.subarray(from.at - length, from.at);
 }
@@ -85,9 +89,13 @@ export function readVector<T>(from: Reader, bytesMin: number, readItem: (from: R
   const start = from.at;
   const count = readInt(from);
   if (count === -1) return null;
+
   if (count * bytesMin > bytesLeft(from)) {
-    throw new WireError(`byte ${start}: a vector of ${count} items of at least ${bytesMin} bytes, expected ${bytesLeft(from)} bytes`);
+    throw new WireError(
+      `byte ${start}: a vector of ${count} items of at least ${bytesMin} bytes, expected ${bytesLeft(from)} bytes`,
+    );
   }
+
   const items: T[] = [];
   for (let i = 0; i < count; i++) items.push(readItem(from));
   return items;

@@ -1,7 +1,7 @@
-/* Common records of requests and replies, from the module `data` of zookeeper.jute. */
-import { providerOf } from '../server/tree/auth-provider.ts';
 import type { Acl, AclEntry, CreateMode, ErrorCode, Stat } from '../server/protocol.ts';
 import { CREATE_MODES } from '../server/protocol.ts';
+/* Common records of requests and replies, from the module `data` of zookeeper.jute. */
+import { providerOf } from '../server/tree/auth-provider.ts';
 import { id64, int, long, record, string, textOrNone, vectorOrNone, type Codec } from './codec.ts';
 import { errorOfNumber, numberOfError } from './numbers.ts';
 import { WireError } from './reader.ts';
@@ -26,12 +26,16 @@ const aclEntry = record<{ readonly perms: number; readonly scheme: string; reado
   id: string,
 });
 
-/** ACL entry. A null id is undecodable for schemes whose provider reads the id in Java. The scheme `auth` ignores it (ACL-06). */
+/**
+ * ACL entry. A null id is undecodable for schemes whose provider reads the id in Java. The scheme `auth` ignores it
+ * (ACL-06).
+ */
 const usableAclEntry: Codec<AclEntry> = {
   read: (from) => {
     const { perms, scheme, id } = aclEntry.read(from);
-    if (id === null && (scheme === 'world' || providerOf(scheme) !== null))
+    if (id === null && (scheme === 'world' || providerOf(scheme) !== null)) {
       throw new WireError(`byte ${from.at - 4}: expected the id of an ACL entry, found null`);
+    }
     return { perms, scheme, id: id ?? '' };
   },
   write: aclEntry.write,

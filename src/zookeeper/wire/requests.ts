@@ -3,7 +3,20 @@
  * the Java code.
  */
 import type { Operation } from '../server/protocol.ts';
-import { bare, withZeroPrefix, boolean, buffer, int, long, string, tagged, text, textOrNone, texts, type Codec } from './codec.ts';
+import {
+  bare,
+  withZeroPrefix,
+  boolean,
+  buffer,
+  int,
+  long,
+  string,
+  tagged,
+  text,
+  textOrNone,
+  texts,
+  type Codec,
+} from './codec.ts';
 import { END_OF_MULTI, multiHeader } from './multi-header.ts';
 import { OP_CODES, type OperationName } from './numbers.ts';
 import { WireError, type Reader } from './reader.ts';
@@ -37,7 +50,12 @@ const REQUESTS: { readonly [Op in OperationName]: Codec<OperationOf<Op>> } = {
   multi: tagged('multi', { ops: { read: readTransaction, write: writeOperations } }),
   multiRead: tagged('multiRead', { ops: { read: readOperations, write: writeOperations } }),
   check: tagged('check', { path: textOrNone, version: int }),
-  reconfig: tagged('reconfig', { joiningServers: string, leavingServers: string, newMembers: string, curConfigId: long }),
+  reconfig: tagged('reconfig', {
+    joiningServers: string,
+    leavingServers: string,
+    newMembers: string,
+    curConfigId: long,
+  }),
   ping: bare('ping'),
   setWatches: tagged('setWatches', watches),
   setWatches2: tagged('setWatches2', { ...watches, persistent: texts, persistentRecursive: texts }),
@@ -53,8 +71,8 @@ const REQUESTS: { readonly [Op in OperationName]: Codec<OperationOf<Op>> } = {
 };
 
 /**
- * Codecs within a multi. A null path is undecodable here, because Java uses the path before any check (PrepRequestProcessor.getPendingChanges). Reads
- * set no watch (MULTI-12).
+ * Codecs within a multi. A null path is undecodable here, because Java uses the path before any check
+ * (PrepRequestProcessor.getPendingChanges). Reads set no watch (MULTI-12).
  */
 const IN_MULTI = {
   create: REQUESTS.create,
@@ -76,7 +94,9 @@ const requestOfCode = byCode(REQUESTS);
 const requestInMulti = byCode(IN_MULTI);
 
 /** Indexes codecs by operation code. The casts are safe, because each codec handles only operations with its own code. */
-function byCode(codecs: { readonly [Op in OperationName]?: Codec<OperationOf<Op>> }): Readonly<Record<number, Codec<Operation>>> {
+function byCode(codecs: { readonly [Op in OperationName]?: Codec<OperationOf<Op>> }): Readonly<
+  Record<number, Codec<Operation>>
+> {
   const table: Record<number, Codec<Operation>> = {};
   for (const [op, codec] of Object.entries(codecs) as [OperationName, Codec<Operation>][]) table[OP_CODES[op]] = codec;
   return table;
@@ -99,29 +119,36 @@ export function codeOf(operation: Operation): number {
 const READS: ReadonlySet<string> = new Set(['getData', 'getChildren']);
 
 /**
- * Reads the operations of a multi. Throws WireError for an operation that a multi does not allow, or if reads and writes are mixed
- * (MultiOperationRecord.deserialize, MULTI-02, VAL-13).
+ * Reads the operations of a multi. Throws WireError for an operation that a multi does not allow, or if reads and
+ * writes are mixed (MultiOperationRecord.deserialize, MULTI-02, VAL-13).
  */
 function readOperations(from: Reader): readonly Operation[] {
   const ops: Operation[] = [];
   for (let header = multiHeader.read(from); !header.done; header = multiHeader.read(from)) {
     const operation = requestInMulti[header.type]?.read(from);
-    if (operation === undefined) throw new WireError(`byte ${from.at}: expected an operation of a multi, found type ${header.type}`);
+    if (operation === undefined) {
+      throw new WireError(`byte ${from.at}: expected an operation of a multi, found type ${header.type}`);
+    }
+
     const first = ops[0] ?? operation;
-    if (READS.has(first.op) !== READS.has(operation.op))
+    if (READS.has(first.op) !== READS.has(operation.op)) {
       throw new WireError(`byte ${from.at}: ${operation.op} beside ${first.op} in a multi`);
+    }
+
     ops.push(operation);
   }
   return ops;
 }
 
 /**
- * Reads the operations of a multi that must only write. Java decodes reads here but cannot make a transaction of them, which also results in
- * MARSHALLINGERROR.
+ * Reads the operations of a multi that must only write. Java decodes reads here but cannot make a transaction of them,
+ * which also results in MARSHALLINGERROR.
  */
 function readTransaction(from: Reader): readonly Operation[] {
   const ops = readOperations(from);
-  if (ops.some(({ op }) => READS.has(op))) throw new WireError(`byte ${from.at}: expected writes, found a multi of reads`);
+  if (ops.some(({ op }) => READS.has(op))) {
+    throw new WireError(`byte ${from.at}: expected writes, found a multi of reads`);
+  }
   return ops;
 }
 

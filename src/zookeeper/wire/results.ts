@@ -2,7 +2,20 @@
 import { assert } from '../../base/assert.ts';
 import { zeroInt64 } from '../../base/int64.ts';
 import type { ErrorCode, Result, Stat } from '../server/protocol.ts';
-import { withZeroPrefix, buffer, constant, int, record, string, tagged, text, texts, vector, type Codec, type Fields } from './codec.ts';
+import {
+  withZeroPrefix,
+  buffer,
+  constant,
+  int,
+  record,
+  string,
+  tagged,
+  text,
+  texts,
+  vector,
+  type Codec,
+  type Fields,
+} from './codec.ts';
 import { END_OF_MULTI, multiHeader } from './multi-header.ts';
 import { ERROR_IN_MULTI, numberOfError, OP_CODES, type OperationName } from './numbers.ts';
 import { WireError, type Reader } from './reader.ts';
@@ -122,13 +135,18 @@ function readParts(from: Reader): readonly PartOfMulti[] {
       continue;
     }
     const codec = RESULTS_OF_MULTI[header.type];
-    if (codec === undefined) throw new WireError(`byte ${from.at}: expected a result of a multi, found type ${header.type}`);
+    if (codec === undefined) {
+      throw new WireError(`byte ${from.at}: expected a result of a multi, found type ${header.type}`);
+    }
     parts.push({ error: 'OK', result: codec.read(from) });
   }
   return parts;
 }
 
-/** Writes the results of a multi. If the multi failed, operations before the failed one are written as errors with code OK (MULTI-03). */
+/**
+ * Writes the results of a multi. If the multi failed, operations before the failed one are written as errors with code
+ * OK (MULTI-03).
+ */
 function writeParts(to: Writer, parts: readonly PartOfMulti[]): void {
   for (const { error, result } of parts) {
     if (result === null) {
@@ -136,6 +154,7 @@ function writeParts(to: Writer, parts: readonly PartOfMulti[]): void {
       errorCode.write(to, error);
       continue;
     }
+
     const type = typeInMulti(result);
     const codec = RESULTS_OF_MULTI[type];
     assert(codec !== undefined, () => `${result.op} has no result in a multi`);

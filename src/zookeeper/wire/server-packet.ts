@@ -26,7 +26,11 @@ const eventType: Codec<Event['event']> = {
   read: (from) => eventOfNumber(int.read(from)),
   write: (to, event) => int.write(to, numberOfEvent(event)),
 };
-const watcherEvent = record<Pick<Event, 'event' | 'path'> & { readonly state: number }>({ event: eventType, state: int, path: text });
+const watcherEvent = record<Pick<Event, 'event' | 'path'> & { readonly state: number }>({
+  event: eventType,
+  state: int,
+  path: text,
+});
 
 /** Returns the bytes that a server sends: a frame with its length, or plain text. */
 export function encodeServerPacket(packet: ServerPacket): Uint8Array {
@@ -50,7 +54,10 @@ export function encodeServerPacket(packet: ServerPacket): Uint8Array {
   }
 }
 
-/** Decodes the first frame of a connection. The reply to a client's createSession request has the same form (SESS-44). Throws WireError. */
+/**
+ * Decodes the first frame of a connection. The reply to a client's createSession request has the same form (SESS-44).
+ * Throws WireError.
+ */
 export function decodeConnected(body: Uint8Array): ServerPacket {
   return { type: 'CONNECTED', ...connectResponse.read(readerOfFrame(body)) };
 }
@@ -64,6 +71,7 @@ export function decodeServerPacket(body: Uint8Array, requested: OperationName): 
     const { event, path } = watcherEvent.read(from);
     return { type: 'EVENT', zxid, event, path };
   }
+
   // A reply with an error may still have a body (VAL-13).
   const hasResult = error === 'OK' || bytesLeft(from) > 0;
   return { type: 'REPLY', xid, zxid, error, result: hasResult ? readResult(from, requested) : null };

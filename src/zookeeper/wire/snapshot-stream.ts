@@ -44,11 +44,13 @@ export function encodeSnapshotStream(items: readonly Item[]): Uint8Array {
 }
 
 /**
- * Returns the length of the stream at the start of `bytes`, or null if it is incomplete. The first `searched` bytes are known not to contain its end.
+ * Returns the length of the stream at the start of `bytes`, or null if it is incomplete. The first `searched` bytes are
+ * known not to contain its end.
  */
 export function snapshotStreamLength(bytes: Uint8Array, searched: number): number | null {
-  for (let at = Math.max(0, searched - END_BYTES.length); at + END_BYTES.length <= bytes.length; at++)
+  for (let at = Math.max(0, searched - END_BYTES.length); at + END_BYTES.length <= bytes.length; at++) {
     if (END_BYTES.every((byte, i) => bytes[at + i] === byte)) return at + END_BYTES.length;
+  }
   return null;
 }
 
@@ -71,6 +73,7 @@ export function decodeSnapshotStream(bytes: Uint8Array): Item[] {
   readTree(from, WHOLE, tree);
   const signature = string.read(from);
   if (signature !== SIGNATURE) throw new WireError(`expected ${SIGNATURE} behind a snapshot, found ${signature}`);
+
   const first: Sessions = { type: 'snapshot-sessions', sessions: tree.sessions };
   return [first, ...tree.nodes];
 }

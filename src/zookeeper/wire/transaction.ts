@@ -1,6 +1,6 @@
 /**
- * Encodes and decodes transactions as servers send and log them (DISK-02): TxnHeader, the record of the transaction's type, and TxnDigest. All
- * formats since release 3.3 can be read.
+ * Encodes and decodes transactions as servers send and log them (DISK-02): TxnHeader, the record of the transaction's
+ * type, and TxnDigest. All formats since release 3.3 can be read.
  */
 import { arrayOfBytes, bytesOfUtf8, utf8OfBytes, type Bytes } from '../../base/bytes.ts';
 import { epochLimit, epochOf } from '../../base/zxid.ts';
@@ -62,8 +62,9 @@ const reconfig: Codec<TxnBody> = {
 };
 
 /**
- * Error code within a multi. In a failed multi, DataTree.processTxn marks earlier operations as errors but keeps their data. A log written afterwards
- * has the length of a path in place of the code. Readers ignore it, so any value is accepted here.
+ * Error code within a multi. In a failed multi, DataTree.processTxn marks earlier operations as errors but keeps their
+ * data. A log written afterwards has the length of a path in place of the code. Readers ignore it, so any value is
+ * accepted here.
  */
 const anyErrorCode: Codec<ErrorCode> = {
   read: (from) => {
@@ -140,7 +141,10 @@ function numberOf(txn: TxnBody): number {
 export function decodeTxn(bytes: Uint8Array): Txn {
   const from = readerOfFrame(bytes);
   const { op, session, cxid, zxid, timeMs } = header.read(from);
-  if (zxid < 0 || epochOf(zxid) >= epochLimit) throw new WireError(`expected a zxid of an epoch below ${epochLimit}, found ${zxid}`);
+  if (zxid < 0 || epochOf(zxid) >= epochLimit) {
+    throw new WireError(`expected a zxid of an epoch below ${epochLimit}, found ${zxid}`);
+  }
+
   const txnBody = readBody(from, op);
   const { version, digest } = bytesLeft(from) >= DIGEST_BYTES ? txnDigest.read(from) : { version: 0, digest: '' };
   return {
@@ -162,10 +166,15 @@ function readBody(from: Reader, op: number): TxnBody {
   } catch (error) {
     if (!(error instanceof WireError)) throw error;
     from.at = start;
-    // The record is missing before 3.6 and with closeSessionTxn.enabled=false. The session's ephemeral nodes are deleted all the same.
+
+    // The record is missing before 3.6 and with closeSessionTxn.enabled=false. The session's ephemeral nodes are
+    // deleted all the same.
     if (op === OP_CODES.closeSession) return { type: 'closeSession', paths2Delete: [] };
     // CreateTxnV0 of release 3.3 and earlier has no parentCVersion. The parent then increments its own counter.
-    if (op === OP_CODES.create) return { type: 'create', ...record({ ...newNode, ephemeral: boolean }).read(from), parentCVersion: -1 };
+    if (op === OP_CODES.create) {
+      return { type: 'create', ...record({ ...newNode, ephemeral: boolean }).read(from), parentCVersion: -1 };
+    }
+
     throw error;
   }
 }

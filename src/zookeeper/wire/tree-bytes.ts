@@ -1,6 +1,6 @@
 /**
- * Encodes and decodes a database in the format that snapshot files and SNAP share: sessions, a table of numbered ACLs, and the nodes. Each node
- * refers to its ACL by number. The path '/' marks the end.
+ * Encodes and decodes a database in the format that snapshot files and SNAP share: sessions, a table of numbered ACLs,
+ * and the nodes. Each node refers to its ACL by number. The path '/' marks the end.
  */
 import { OPEN_ACL_UNSAFE, type Acl } from '../server/protocol.ts';
 import type { SessionEntry } from '../server/session-table.ts';
@@ -50,6 +50,7 @@ export function writeTree(to: Writer, { sessions, nodes }: Tree): void {
     numbers.set(key, table.length + 1);
     table.push({ number: table.length + 1, acl: node.acl });
   }
+
   vector(ACL_BYTES, aclEntry).write(to, table);
   for (const node of nodes) {
     string.write(to, node.path);
@@ -57,6 +58,7 @@ export function writeTree(to: Writer, { sessions, nodes }: Tree): void {
     long.write(to, numbers.get(JSON.stringify(node.acl)) ?? OPEN_ACL);
     stat.write(to, node);
   }
+
   string.write(to, END_PATH);
 }
 
@@ -87,7 +89,9 @@ export function readTree(
     const entry = aclEntry.read(from);
     acls.set(entry.number, entry.acl);
   });
-  for (let node = readNode(from, treeReader, acls); node !== null; node = readNode(from, treeReader, acls)) nodes.push(share(node));
+  for (let node = readNode(from, treeReader, acls); node !== null; node = readNode(from, treeReader, acls)) {
+    nodes.push(share(node));
+  }
 }
 
 /** Maximum number of items requested at once, so that a wrong count cannot request too much memory. */
@@ -108,6 +112,7 @@ function readNode(from: Reader, treeReader: TreeReader, acls: ReadonlyMap<number
   const path = string.read(from);
   if (path === END_PATH) return null;
   if (path === null) return treeReader.refuse('a node without a path');
+
   treeReader.onPath(path);
   treeReader.expectCounted('data');
   const data = buffer.read(from);

@@ -18,8 +18,8 @@ const twoTo32 = 0x1_0000_0000;
 const lengthSize = 4;
 
 /**
- * Shared array for small frames, because allocating one for each takes longer than writing it. Each part of it is used only once, so finished frames
- * never change.
+ * Shared array for small frames, because allocating one for each takes longer than writing it. Each part of it is used
+ * only once, so finished frames never change.
  */
 let slab = new Uint8Array(0);
 let slabUsed = 0;
@@ -48,6 +48,7 @@ export function frameOf(to: Writer): Uint8Array {
 function makeRoom(to: Writer, count: number): void {
   const needed = to.at + count;
   if (needed <= to.bytes.length) return;
+
   const { bytes, start, at } = to;
   const larger = new Uint8Array(Math.max(needed - start, 2 * (at - start)));
   larger.set(bytes.subarray(start, at));
@@ -87,6 +88,7 @@ export function writeLong(to: Writer, value: number): void {
 export function writeBuffer(to: Writer, value: Bytes | null): void {
   writeInt(to, value === null ? -1 : value.length);
   if (value === null) return;
+
   makeRoom(to, value.length);
   putBytes(to.bytes, to.at, value);
   to.at += value.length;

@@ -6,8 +6,8 @@ import type { ZabContext } from './context.ts';
 import { continueWith, electionInputOf } from './election-item.ts';
 import { resolvesPeer } from './host-name.ts';
 import { ELECTION_PORT, type InitialMessage } from './packet.ts';
-import { nodeOfServer } from './quorum-config.ts';
 import { installWorkers, removeSender, replaceWorkers } from './quorum-cnx-manager.ts';
+import { nodeOfServer } from './quorum-config.ts';
 
 export function stepConnector(ctx: ZabContext, item: Item): void {
   const input = electionInputOf(item);
@@ -53,7 +53,10 @@ function connectTo(ctx: ZabContext): void {
   ctx.thread.blockedOn = { on: 'connect', deadline: ctx.now + ctx.config.cnxTimeoutUs };
 }
 
-/** Sends this server's id. If the other id is larger, this server then closes the connection, and the other one connects back (CNX-01, CNX-02). */
+/**
+ * Sends this server's id. If the other id is larger, this server then closes the connection, and the other one connects
+ * back (CNX-01, CNX-02).
+ */
 function startConnection(ctx: ZabContext, link: LinkId): void {
   const sid = ctx.thread.key;
   const initial: InitialMessage = { type: 'INITIAL', sid: ctx.config.sid };

@@ -2,8 +2,8 @@
 import { makePartKind } from '../../base/parts.ts';
 import type { LinkId } from '../../base/step.ts';
 import type { Notification } from './packet.ts';
-import { LONG_MIN_VALUE, type Vote } from './vote.ts';
 import type { VoteSet } from './vote-set.ts';
+import { LONG_MIN_VALUE, type Vote } from './vote.ts';
 
 /** Notification with the id of its sender. */
 export interface ReceivedNotification {
@@ -75,7 +75,16 @@ export const ELECTION = makePartKind<ElectionState>('election', {
 });
 
 export function makeCnxState(): CnxState {
-  return { queues: [], senders: [], workers: [], dialling: [], received: [], handshake: null, generations: 0, bindFailures: 0 };
+  return {
+    queues: [],
+    senders: [],
+    workers: [],
+    dialling: [],
+    received: [],
+    handshake: null,
+    generations: 0,
+    bindFailures: 0,
+  };
 }
 
 export function makeElectionState(): ElectionState {

@@ -28,7 +28,10 @@ export function temporaryOf(file: string): string {
 /** Size of an epoch file, whose content is a number as text. */
 const EPOCH_BYTES = 8;
 
-/** AtomicFileOutputStream: writes and fsyncs a temporary file, then renames it. A crash leaves the old value or the new one. */
+/**
+ * AtomicFileOutputStream: writes and fsyncs a temporary file, then renames it. A crash leaves the old value or the new
+ * one.
+ */
 export function epochFileEffects(file: EpochFile, epoch: number): Effect[] {
   const temporary = temporaryOf(file);
   const record: EpochRecord = { type: 'epoch', epoch };
@@ -51,12 +54,13 @@ export function isEpochRecord(record: Item): record is EpochRecord {
 }
 
 /**
- * Writes the file, then changes the epoch in memory: the thread must pass the `epoch-written` item to `assignEpoch`. With the other order, an I/O
- * error leaves the memory ahead of the file (ZOOKEEPER-2307).
+ * Writes the file, then changes the epoch in memory: the thread must pass the `epoch-written` item to `assignEpoch`.
+ * With the other order, an I/O error leaves the memory ahead of the file (ZOOKEEPER-2307).
  */
 export function pushEpochWrite(ctx: ZabContext, file: EpochFile, epoch: number): void {
   const isSaved = ctx.decide.zab.keepsEpochFiles && (file === 'currentEpoch' || ctx.decide.zab.savesAcceptedEpoch);
   if (!isSaved) return assignEpoch(ctx, file, epoch);
+
   const isAssignedFirst = ctx.decide.zab.assignsEpochBeforeFile;
   if (isAssignedFirst) assignEpoch(ctx, file, epoch);
   for (const effect of epochFileEffects(file, epoch)) ctx.effects.push(effect);

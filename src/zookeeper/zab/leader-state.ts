@@ -1,6 +1,6 @@
 /**
- * State of Leader and its LearnerHandlers. Only their modules write it. Each term as leader has its own Leader object. Threads of an earlier term may
- * still run, and recognize by `incarnation` that the object is no longer theirs.
+ * State of Leader and its LearnerHandlers. Only their modules write it. Each term as leader has its own Leader object.
+ * Threads of an earlier term may still run, and recognize by `incarnation` that the object is no longer theirs.
  */
 import { assert } from '../../base/assert.ts';
 import { allocate, makePartKind, own, peek, release, type Parts, type Ref } from '../../base/parts.ts';
@@ -16,7 +16,10 @@ export interface Proposal {
   readonly packet: QuorumPacket;
   /** Servers that acknowledged the proposal, in ascending order of sid. */
   acks: number[];
-  /** Both configurations while a reconfiguration is pending: the proposal needs a quorum of each (RCFG-15, BCAST-02). Otherwise null. */
+  /**
+   * Both configurations while a reconfiguration is pending: the proposal needs a quorum of each (RCFG-15, BCAST-02).
+   * Otherwise null.
+   */
   readonly joint: JointQuorums | null;
 }
 
@@ -56,7 +59,15 @@ export interface StateSummary {
 }
 
 /** Position of the QuorumPeer thread in Leader.lead. */
-export type LeaderStage = 'load' | 'epoch' | 'epoch-ack' | 'current-epoch' | 'newleader-ack' | 'start-server' | 'broadcast' | 'shutdown';
+export type LeaderStage =
+  | 'load'
+  | 'epoch'
+  | 'epoch-ack'
+  | 'current-epoch'
+  | 'newleader-ack'
+  | 'start-server'
+  | 'broadcast'
+  | 'shutdown';
 
 export interface LeaderState {
   /** Incarnation of the role that this Leader object belongs to; -1 before the process first leads. */
@@ -151,7 +162,10 @@ export interface LearnerHandlerState {
   alive: boolean;
   /** Whether the connection is being closed. Queued packets are then no longer sent. */
   closing: boolean;
-  /** Whether the learner has opened a newer connection. Its sync may truncate transactions that the learner acknowledged on this one. */
+  /**
+   * Whether the learner has opened a newer connection. Its sync may truncate transactions that the learner acknowledged
+   * on this one.
+   */
   isSuperseded: boolean;
   /** Virtual time at which the reader thread's wait on a monitor times out; -1 if it does not wait. */
   waitDeadline: number;
@@ -196,7 +210,9 @@ function withReconfig(part: LeaderState): unknown {
   if (knowsNewerConfig) return [withReconfig({ ...part, knowsNewerConfig: false })];
 
   const isUsual = allowedToCommit && activation === null && outstandingProposals.every(({ joint }) => joint === null);
-  return isUsual ? part : [part, allowedToCommit, activation, ...outstandingProposals.map(({ joint }) => joint && [joint.old, joint.next])];
+  return isUsual
+    ? part
+    : [part, allowedToCommit, activation, ...outstandingProposals.map(({ joint }) => joint && [joint.old, joint.next])];
 }
 
 function copyLeader(part: LeaderState): LeaderState {
@@ -227,7 +243,12 @@ function copyLeader(part: LeaderState): LeaderState {
     proposing: part.proposing,
     lastProposed: part.lastProposed,
     lastCommitted: part.lastCommitted,
-    outstandingProposals: part.outstandingProposals.map(({ txn, packet, acks, joint }) => ({ txn, packet, acks: acks.slice(), joint })),
+    outstandingProposals: part.outstandingProposals.map(({ txn, packet, acks, joint }) => ({
+      txn,
+      packet,
+      acks: acks.slice(),
+      joint,
+    })),
     toBeApplied: part.toBeApplied.slice(),
     pendingSyncs: part.pendingSyncs.slice(),
     handlers: part.handlers.slice(),
@@ -351,6 +372,7 @@ export function removeHandler(parts: Parts, leader: LeaderState, key: number): v
   const index = leader.handlers.findIndex((entry) => entry.key === key);
   const entry = leader.handlers[index];
   if (entry === undefined) return;
+
   endSync(leader, peek(parts, entry.ref));
   leader.handlers.splice(index, 1);
   removeFrom(leader.forwardingFollowers, key);
@@ -383,6 +405,7 @@ export function addSid(sids: number[], sid: number): boolean {
   let at = sids.length;
   while (at > 0 && (sids[at - 1] ?? sid) > sid) at--;
   if (sids[at - 1] === sid) return false;
+
   sids.push(sid);
   for (let i = sids.length - 1; i > at; i--) sids[i] = sids[i - 1] ?? sid;
   sids[at] = sid;

@@ -4,8 +4,8 @@ import { threadId, type HostInput, type Item } from '../../base/step.ts';
 import { isOwnTerm } from './broadcast.ts';
 import type { ZabContext } from './context.ts';
 import { HOST_INPUTS, makeInputGuard, type InputGuard } from './input-guard.ts';
-import type { RunItem } from './learner-handler.ts';
 import { allotHandler } from './leader-state.ts';
+import type { RunItem } from './learner-handler.ts';
 import { QUORUM_PORT } from './packet.ts';
 import { LEARNER_HANDLER } from './thread-kinds.ts';
 
@@ -14,7 +14,11 @@ interface AcceptNextItem extends Item {
 }
 type LearnerCnxAcceptorInput = HostInput | RunItem | AcceptNextItem;
 
-const assertInput: InputGuard<LearnerCnxAcceptorInput> = makeInputGuard('the acceptor', { ...HOST_INPUTS, run: true, 'accept-next': true });
+const assertInput: InputGuard<LearnerCnxAcceptorInput> = makeInputGuard('the acceptor', {
+  ...HOST_INPUTS,
+  run: true,
+  'accept-next': true,
+});
 
 export function stepLearnerCnxAcceptor(ctx: ZabContext, input: Item): void {
   assertInput(input);
@@ -28,12 +32,15 @@ function accept(ctx: ZabContext, input: LearnerCnxAcceptorInput): void {
     ctx.thread.ending = true;
     return;
   }
+
   if (input.type !== 'accepted') {
     ctx.thread.blockedOn = { on: 'accept', port: QUORUM_PORT };
     return;
   }
+
   const key = allotHandler(ctx.parts, own(ctx.parts, ctx.refs.leader), input.link);
   const thread = threadId(LEARNER_HANDLER, ctx.thread.incarnation, key);
+
   // Before it accepts again, the thread checks whether to stop: the port may belong to a later term by then.
   ctx.effects.push(
     { type: 'start', thread, item: { type: 'run' } satisfies RunItem },

@@ -1,6 +1,6 @@
 /**
- * LearnerHandler.sendPackets: the thread that writes the packets queued for one learner. It starts with the connection, because its mailbox is that
- * queue (queuedPackets). It writes nothing until the reader thread lets it.
+ * LearnerHandler.sendPackets: the thread that writes the packets queued for one learner. It starts with the connection,
+ * because its mailbox is that queue (queuedPackets). It writes nothing until the reader thread lets it.
  */
 import { assert } from '../../base/assert.ts';
 import { internedNames } from '../../base/interned-names.ts';
@@ -31,9 +31,11 @@ export function stepLearnerHandlerSender(ctx: ZabContext, input: Item): void {
     ctx.thread.ending = true;
     return;
   }
+
   // Tested first, because most inputs are packets.
   if (isQuorumPacket(input)) return sendPacket(ctx, ref, input);
   if (input.type === 'failed') return onSendFailed(ctx, ref);
+
   assert(input.type === 'stand-by' || input.type === 'signalled', () => `a sender got ${input.type}`);
   if (!peek(ctx.parts, ref).sendingThreadStarted) {
     ctx.thread.blockedOn = { on: 'condition', condition: sendingCondition(ctx.thread.key), deadline: null };
@@ -42,8 +44,11 @@ export function stepLearnerHandlerSender(ctx: ZabContext, input: Item): void {
 
 function sendPacket(ctx: ZabContext, ref: Ref<LearnerHandlerState>, packet: QuorumPacket): void {
   assert(peek(ctx.parts, ref).sendingThreadStarted, () => `${packet.type} is sent before the reader thread allows it`);
-  // Only SyncLimitCheck modifies the handler. Other packets use `peek`, because `own` copies state that forked runs share.
-  if (packet.type === 'PROPOSAL' && peek(ctx.parts, ref).limitStarted) updateProposal(own(ctx.parts, ref), packet.zxid, ctx.now);
+  // Only SyncLimitCheck modifies the handler. Other packets use `peek`, because `own` copies state that forked runs
+  // share.
+  if (packet.type === 'PROPOSAL' && peek(ctx.parts, ref).limitStarted) {
+    updateProposal(own(ctx.parts, ref), packet.zxid, ctx.now);
+  }
   ctx.effects.push({ type: 'send', link: peek(ctx.parts, ref).link, packet });
 }
 
@@ -54,8 +59,8 @@ function onSendFailed(ctx: ZabContext, ref: Ref<LearnerHandlerState>): void {
 }
 
 /**
- * Pushes the effects of LearnerHandler.shutdown on the sender thread and the connection. The caller has set `closing`, which stands for the emptied
- * queue.
+ * Pushes the effects of LearnerHandler.shutdown on the sender thread and the connection. The caller has set `closing`,
+ * which stands for the emptied queue.
  */
 export function pushShutdown(ctx: ZabContext, handler: Readonly<LearnerHandlerState>): void {
   const sender = threadId(LEARNER_HANDLER_SENDER, peek(ctx.parts, ctx.refs.leader).incarnation, handler.key);

@@ -1,6 +1,6 @@
 /**
- * FastLeaderElection.Messenger. WorkerSender passes the election's messages to the connection manager. WorkerReceiver passes received messages to
- * lookForLeader while this server is LOOKING, and otherwise replies to servers that are.
+ * FastLeaderElection.Messenger. WorkerSender passes the election's messages to the connection manager. WorkerReceiver
+ * passes received messages to lookForLeader while this server is LOOKING, and otherwise replies to servers that are.
  */
 import { assert } from '../../base/assert.ts';
 import { own, peek } from '../../base/parts.ts';
@@ -9,8 +9,8 @@ import { beginAdopting, endAdopting } from './config-lock.ts';
 import type { ZabContext } from './context.ts';
 import { continueWith, electionInputOf, type ElectionItem } from './election-item.ts';
 import type { ReceivedNotification } from './election-state.ts';
-import { RECV_QUEUE, toSend } from './quorum-cnx-manager.ts';
 import type { Notification, ServerState } from './packet.ts';
+import { RECV_QUEUE, toSend } from './quorum-cnx-manager.ts';
 import { allVoters, currentConfig, isSameConfig, type QuorumConfig } from './quorum-config.ts';
 import { processReconfig } from './reconfig.ts';
 import { WORKER_SENDER } from './thread-kinds.ts';
@@ -37,8 +37,9 @@ export function stepWorkerSender(ctx: ZabContext, item: Item): void {
 }
 
 /**
- * WorkerReceiver. A message takes two events, and the server's state at the first decides what the second does. If lookForLeader ends in between, its
- * emptied queue gets a late message. If the role ends in between, the reply says LOOKING, but carries the vote of the role.
+ * WorkerReceiver. A message takes two events, and the server's state at the first decides what the second does. If
+ * lookForLeader ends in between, its emptied queue gets a late message. If the role ends in between, the reply says
+ * LOOKING, but carries the vote of the role.
  */
 export function stepWorkerReceiver(ctx: ZabContext, item: Item): void {
   const input = electionInputOf(item);
@@ -59,8 +60,8 @@ export function stepWorkerReceiver(ctx: ZabContext, item: Item): void {
 }
 
 /**
- * Polls recvQueue again, or waits for a message. The thread may wait only after an event that pushed no other effect: a message that arrives before
- * the wait would not wake it.
+ * Polls recvQueue again, or waits for a message. The thread may wait only after an event that pushed no other effect: a
+ * message that arrives before the wait would not wake it.
  */
 function pollRecvQueue(ctx: ZabContext): void {
   const { received } = peek(ctx.parts, ctx.refs.cnx);
@@ -74,6 +75,7 @@ function receive(ctx: ZabContext): void {
     pollRecvQueue(ctx);
     return;
   }
+
   own(ctx.parts, ctx.refs.cnx).received.shift();
   const { config } = heard.notification;
   const next = config !== undefined && adoptConfig(ctx, config) ? null : reactionTo(ctx, heard);
@@ -81,14 +83,19 @@ function receive(ctx: ZabContext): void {
   else ctx.effects.push(continueWith(next));
 }
 
-/** Activates a newer configuration from a notification (ELEC-04, RCFG-27). Returns true if the election must restart; the message is then lost. */
+/**
+ * Activates a newer configuration from a notification (ELEC-04, RCFG-27). Returns true if the election must restart;
+ * the message is then lost.
+ */
 function adoptConfig(ctx: ZabContext, config: QuorumConfig): boolean {
   const before = currentConfig(ctx);
   const isLooking = peek(ctx.parts, ctx.refs.peer).state === 'LOOKING';
   if (config.version <= before.version || !(isLooking || ctx.decide.zab.takesConfigWhileLed)) return false;
+
   processReconfig(ctx, config, null);
   beginAdopting(ctx);
   if (isSameConfig(before, config)) return false;
+
   own(ctx.parts, ctx.refs.election).restarts = true;
   ctx.effects.push({ type: 'signal', condition: FLE_RECVQUEUE });
   return true;
@@ -104,24 +111,29 @@ function reactionTo(ctx: ZabContext, heard: ReceivedNotification): ElectionItem 
     assert(currentVote !== null, 'no vote to answer an observer with');
     return { type: 'answer', to: sid, vote: currentVote, round: null };
   }
+
   if (state === 'LOOKING') return { type: 'offer', heard };
   if (notification.state !== 'LOOKING') return null; // ELEC-07: only a LOOKING server gets a reply
+
   assert(currentVote !== null, 'no vote to answer with');
   return { type: 'answer', to: sid, vote: currentVote, round: currentVote.electionEpoch };
 }
 
 /**
- * Whether to reply: the sender is LOOKING, and this server has a leader or is in a later round. Replying to every message would loop
- * forever.
+ * Whether to reply: the sender is LOOKING, and this server has a leader or is in a later round. Replying to every
+ * message would loop forever.
  */
 function isAsking(ctx: ZabContext, { state, electionEpoch }: Notification): boolean {
   if (state !== 'LOOKING') return false;
-  return peek(ctx.parts, ctx.refs.peer).state !== 'LOOKING' || electionEpoch < peek(ctx.parts, ctx.refs.election).logicalclock;
+  return (
+    peek(ctx.parts, ctx.refs.peer).state !== 'LOOKING' ||
+    electionEpoch < peek(ctx.parts, ctx.refs.election).logicalclock
+  );
 }
 
 /**
- * Passes the message to lookForLeader (ELEC-06). A sender in an earlier round gets this server's proposal at once, because it must join the later
- * round first.
+ * Passes the message to lookForLeader (ELEC-06). A sender in an earlier round gets this server's proposal at once,
+ * because it must join the later round first.
  */
 function offer(ctx: ZabContext, heard: ReceivedNotification): void {
   const election = own(ctx.parts, ctx.refs.election);
@@ -129,6 +141,7 @@ function offer(ctx: ZabContext, heard: ReceivedNotification): void {
   ctx.effects.push({ type: 'signal', condition: FLE_RECVQUEUE });
   const { sid, notification } = heard;
   if (notification.state !== 'LOOKING' || notification.electionEpoch >= election.logicalclock) return;
+
   const { state } = peek(ctx.parts, ctx.refs.peer);
   ctx.effects.push(sendVoteEffect(ctx, sid, election.proposal, election.logicalclock, state));
 }

@@ -1,6 +1,6 @@
 /**
- * Notes that the replication layer emits. Facts are always emitted, for the invariant checks. Reasons only explain, and are built only if
- * `ctx.traced`. `src/text` turns notes into sentences.
+ * Notes that the replication layer emits. Facts are always emitted, for the invariant checks. Reasons only explain, and
+ * are built only if `ctx.traced`. `src/text` turns notes into sentences.
  */
 import type { Zxid } from '../../base/zxid.ts';
 import type { ServerState } from './packet.ts';
@@ -32,13 +32,21 @@ export type ZabFact =
   | { readonly type: 'logged'; readonly zxid: Zxid; readonly txn: Txn }
   /** An I/O error undid this thread's last noted append. */
   | { readonly type: 'append-failed'; readonly zxid: Zxid }
-  /** An fsync of the log returned, so everything logged before should be durable. `isSkipped`: there was none, because of forceSync=no. */
+  /**
+   * An fsync of the log returned, so everything logged before should be durable. `isSkipped`: there was none, because
+   * of forceSync=no.
+   */
   | { readonly type: 'log-synced'; readonly zxid: Zxid; readonly isSkipped?: true }
   | { readonly type: 'truncated'; readonly zxid: Zxid }
   /** tryToCommit succeeded. This is the leader's moment of commit. */
   | { readonly type: 'committed'; readonly zxid: Zxid; readonly acks: readonly number[] }
   /** The transaction was applied to this server's database. Recovery and fast-forward may apply a zxid again. */
-  | { readonly type: 'delivered'; readonly zxid: Zxid; readonly txn: Txn; readonly via: 'commit' | 'sync' | 'recovery' | 'fast-forward' }
+  | {
+      readonly type: 'delivered';
+      readonly zxid: Zxid;
+      readonly txn: Txn;
+      readonly via: 'commit' | 'sync' | 'recovery' | 'fast-forward';
+    }
   /** A quorum has acknowledged NEWLEADER. `history` is the leader's lastProcessedZxid at that moment. */
   | { readonly type: 'established'; readonly epoch: number; readonly history: Zxid }
   /** The leader chose how to synchronize a learner. `row` is the fact id of the rule that applied, such as 'SYNC-04'. */
@@ -87,7 +95,10 @@ export type ZabFact =
       readonly verifier: QuorumVerifier;
     }
   | { readonly type: 'current-epoch'; readonly epoch: number }
-  /** The database was loaded from disk. `snapshot` is the zxid of the snapshot used, or -1; `replayed` counts the log records after it. */
+  /**
+   * The database was loaded from disk. `snapshot` is the zxid of the snapshot used, or -1; `replayed` counts the log
+   * records after it.
+   */
   | {
       readonly type: 'recovered';
       readonly snapshot: Zxid;
@@ -97,7 +108,10 @@ export type ZabFact =
       /** Size of the snapshot and the replayed records, if it's large. */
       readonly bytes?: number;
     }
-  /** The leader's database has arrived and replaced this server's (SYNC-33). It is fuzzy: its content may be newer than `zxid`. */
+  /**
+   * The leader's database has arrived and replaced this server's (SYNC-33). It is fuzzy: its content may be newer than
+   * `zxid`.
+   */
   | { readonly type: 'snapshot-installed'; readonly zxid: Zxid; readonly bytes?: number }
   | { readonly type: 'fast-forwarded'; readonly from: Zxid; readonly to: Zxid }
   | { readonly type: 'database-cleared' }
@@ -155,7 +169,12 @@ export type ZabReason =
   | { readonly type: 'last-message-resent'; readonly peer: number }
   | { readonly type: 'send-queue-overwritten'; readonly peer: number }
   | { readonly type: 'epoch-proposed'; readonly epoch: number; readonly from: readonly number[] }
-  | { readonly type: 'epoch-awaited'; readonly sid: number; readonly lastAcceptedEpoch: number; readonly have: readonly number[] }
+  | {
+      readonly type: 'epoch-awaited';
+      readonly sid: number;
+      readonly lastAcceptedEpoch: number;
+      readonly have: readonly number[];
+    }
   | { readonly type: 'epoch-accepted-by-learner'; readonly epoch: number; readonly was: number }
   | { readonly type: 'epoch-refused'; readonly epoch: number; readonly accepted: number }
   | {
@@ -192,7 +211,12 @@ export type ZabReason =
       readonly limit?: ExpiredLimit;
     }
   | { readonly type: 'connect-refused'; readonly leader: number; readonly attempt: number }
-  | { readonly type: 'handler-closed'; readonly sid: number; readonly why: HandlerCloseReason; readonly limit?: ExpiredLimit }
+  | {
+      readonly type: 'handler-closed';
+      readonly sid: number;
+      readonly why: HandlerCloseReason;
+      readonly limit?: ExpiredLimit;
+    }
   | { readonly type: 'packet-not-logged'; readonly zxid: Zxid }
   | { readonly type: 'in-sync-applied'; readonly zxid: Zxid }
   | { readonly type: 'discontinuous-proposal'; readonly zxid: Zxid; readonly expected: Zxid }

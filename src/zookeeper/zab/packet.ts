@@ -10,7 +10,10 @@ export interface Touch {
   readonly timeoutMs: number;
 }
 
-/** Request and response of a session's revalidation. `connection` is the client's connection at the learner. ZooKeeper's real packet lacks it. */
+/**
+ * Request and response of a session's revalidation. `connection` is the client's connection at the learner. ZooKeeper's
+ * real packet lacks it.
+ */
 export interface Revalidate {
   readonly type: 'REVALIDATE';
   readonly zxid: -1;
@@ -43,8 +46,8 @@ export type QuorumPacket =
   | { readonly type: 'COMMITANDACTIVATE'; readonly zxid: Zxid; readonly leader: number }
   | { readonly type: 'INFORMANDACTIVATE'; readonly zxid: Zxid; readonly txn: Txn; readonly leader: number }
   /**
-   * `config` is the leader's last-seen configuration, if the membership may change (SYNC-27). While it's uncommitted, `inForce` is the
-   * active one.
+   * `config` is the leader's last-seen configuration, if the membership may change (SYNC-27). While it's uncommitted,
+   * `inForce` is the active one.
    */
   | { readonly type: 'NEWLEADER'; readonly zxid: Zxid; readonly config?: QuorumConfig; readonly inForce?: QuorumConfig }
   | LearnerInfo<'FOLLOWERINFO'>
@@ -53,7 +56,10 @@ export type QuorumPacket =
   | { readonly type: 'DIFF'; readonly zxid: Zxid }
   | { readonly type: 'TRUNC'; readonly zxid: Zxid }
   | { readonly type: 'SNAP'; readonly zxid: Zxid }
-  /** One record of the serialized database that follows SNAP (SYNC-26). SNAPEND stands for the final signature "BenWasHere". */
+  /**
+   * One record of the serialized database that follows SNAP (SYNC-26). SNAPEND stands for the final signature
+   * "BenWasHere".
+   */
   | { readonly type: 'SNAPDATA'; readonly record: Item }
   | { readonly type: 'SNAPEND' }
   | { readonly type: 'LEADERINFO'; readonly zxid: Zxid; readonly protocolVersion: number }
@@ -91,7 +97,10 @@ export function isQuorumPacket(packet: Item): packet is QuorumPacket {
 
 export type ServerState = 'LOOKING' | 'FOLLOWING' | 'LEADING' | 'OBSERVING';
 
-/** Vote of one server, sent to another (ELEC-01). A server without a vote sends LONG_MIN_VALUE instead of an id (ELEC-11). */
+/**
+ * Vote of one server, sent to another (ELEC-01). A server without a vote sends LONG_MIN_VALUE instead of an id
+ * (ELEC-11).
+ */
 export interface Notification extends Item {
   readonly type: 'NOTIFICATION';
   readonly state: ServerState;

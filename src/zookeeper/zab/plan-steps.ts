@@ -1,8 +1,8 @@
 /** The steps that the plans in decisions.ts put in order. */
 
 /**
- * Steps of Learner.syncWithLeader at NEWLEADER (SYNC-44 to SYNC-47, ID-12), at UPTODATE and after its loop (SYNC-48 to SYNC-50). Releases moved steps
- * from one moment to the other, so both plans may use all of them.
+ * Steps of Learner.syncWithLeader at NEWLEADER (SYNC-44 to SYNC-47, ID-12), at UPTODATE and after its loop (SYNC-48 to
+ * SYNC-50). Releases moved steps from one moment to the other, so both plans may use all of them.
  */
 export type SynchronizationStep =
   | 'snapshot' // if the sync mode needs one (SYNC-32)

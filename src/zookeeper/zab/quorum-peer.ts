@@ -1,6 +1,6 @@
 /**
- * QuorumPeer: the start of a server process and its main loop. The loop looks for a leader, takes the elected role, and looks again after that role's
- * shutdown. Each role has its own module; this one passes inputs to them.
+ * QuorumPeer: the start of a server process and its main loop. The loop looks for a leader, takes the elected role, and
+ * looks again after that role's shutdown. Each role has its own module; this one passes inputs to them.
  */
 import { assert } from '../../base/assert.ts';
 import { own, peek, replace } from '../../base/parts.ts';
@@ -10,10 +10,10 @@ import type { ZabContext } from './context.ts';
 import { makeDatabase } from './database.ts';
 import { assignEpoch, isEpochWritten } from './epoch-file.ts';
 import { beginLookForLeader, bootElection, stepLookForLeader } from './fast-leader-election.ts';
-import { beginLeading, stepLeader } from './leader.ts';
 import { makeLeaderState, releaseHandlers } from './leader-state.ts';
-import { beginFollowing, beginObserving, stepLearner } from './learner.ts';
+import { beginLeading, stepLeader } from './leader.ts';
 import { makeLearnerState, makeSyncThreadState } from './learner-state.ts';
+import { beginFollowing, beginObserving, stepLearner } from './learner.ts';
 import { makeQuorumPeer } from './peer-state.ts';
 import { startPurgeTask } from './purge-task.ts';
 import { isParticipant, loadConfig } from './quorum-config.ts';
@@ -40,7 +40,9 @@ export function bootQuorumPeer(ctx: ZabContext): void {
 export function stepQuorumPeer(ctx: ZabContext, input: Item): void {
   const { stage } = peek(ctx.parts, ctx.refs.peer);
   if (input.type === 'interrupted') own(ctx.parts, ctx.refs.peer).stopping = true;
-  if (stage !== 'boot' && isFailedSnapshotSync(input) && !ctx.config.lacks.has('durable-reload')) return exit(ctx, 'snapshot-failed');
+  if (stage !== 'boot' && isFailedSnapshotSync(input) && !ctx.config.lacks.has('durable-reload')) {
+    return exit(ctx, 'snapshot-failed');
+  }
 
   switch (stage) {
     case 'boot':
@@ -89,11 +91,15 @@ function enterLooking(ctx: ZabContext): void {
   setZabState(ctx, 'ELECTION');
 }
 
-/** Starts an election. Loads the database first if the last role cleared it, because the vote contains its last zxid (ID-21). */
+/**
+ * Starts an election. Loads the database first if the last role cleared it, because the vote contains its last zxid
+ * (ID-21).
+ */
 function startLooking(ctx: ZabContext): void {
   own(ctx.parts, ctx.refs.peer).stage = 'looking';
   lastLoggedZxid(ctx);
   if (!peek(ctx.parts, ctx.refs.database).initialized) return;
+
   awaitReadOnly(ctx);
   beginLookForLeader(ctx);
 }
@@ -135,10 +141,14 @@ function stepRole(ctx: ZabContext, input: Item): void {
   else stepLearner(ctx, input);
 }
 
-/** Takes the role that a reconfiguration has assigned, without an election (RCFG-22). Returns false if none was assigned. */
+/**
+ * Takes the role that a reconfiguration has assigned, without an election (RCFG-22). Returns false if none was
+ * assigned.
+ */
 function takeNamedRole(ctx: ZabContext): boolean {
   const { reconfigFlag, currentVote } = peek(ctx.parts, ctx.refs.peer);
   if (!reconfigFlag || currentVote === null) return false;
+
   const peer = own(ctx.parts, ctx.refs.peer);
   peer.reconfigFlag = false;
   peer.state = currentVote.leader === ctx.config.sid ? 'LEADING' : isParticipant(ctx) ? 'FOLLOWING' : 'OBSERVING';
@@ -147,18 +157,25 @@ function takeNamedRole(ctx: ZabContext): boolean {
   return true;
 }
 
-/** QuorumPeer.updateServerState. An observer first waits a random time, so that not all observers return at once (ELEC-40). */
+/**
+ * QuorumPeer.updateServerState. An observer first waits a random time, so that not all observers return at once
+ * (ELEC-40).
+ */
 function onRoleEnded(ctx: ZabContext): void {
   const { state, stopping } = peek(ctx.parts, ctx.refs.peer);
   if (stopping) return exit(ctx, 'stopped');
   if (takeNamedRole(ctx)) return;
+
   enterLooking(ctx);
   const { observerElectionDelayUs } = ctx.config;
   const peer = own(ctx.parts, ctx.refs.peer);
   peer.stage = 'looking';
   if (state === 'OBSERVING' && observerElectionDelayUs > 0) {
     peer.stage = 'delay';
-    ctx.thread.blockedOn = { on: 'sleep', until: ctx.now + ctx.draw('observer-election-delay', observerElectionDelayUs) };
+    ctx.thread.blockedOn = {
+      on: 'sleep',
+      until: ctx.now + ctx.draw('observer-election-delay', observerElectionDelayUs),
+    };
   } else ctx.effects.push({ type: 'continue', item: { type: 'look' } });
 }
 

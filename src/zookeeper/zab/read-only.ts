@@ -1,18 +1,19 @@
 /**
- * Read-only server (SESS-37). With readonlymode.enabled, a server that has long looked for a leader answers reads of clients that allow this. It
- * stops when the election ends, whatever the result.
+ * Read-only server (SESS-37). With readonlymode.enabled, a server that has long looked for a leader answers reads of
+ * clients that allow this. It stops when the election ends, whatever the result.
  */
 import { own, peek } from '../../base/parts.ts';
 import { threadId, type Item } from '../../base/step.ts';
+import { noZxid } from '../../base/zxid.ts';
 import type { ZabContext } from './context.ts';
 import { READ_ONLY } from './thread-kinds.ts';
-import { noZxid } from '../../base/zxid.ts';
 
 /** Shortest time without a leader after which the read-only server starts, in virtual microseconds. */
 const GRACE_MIN_US = 2_000_000;
 
 /**
- * Prepares the read-only server at the start of an election. It counts as a role of its own, so that its threads differ from those of the next role.
+ * Prepares the read-only server at the start of an election. It counts as a role of its own, so that its threads differ
+ * from those of the next role.
  */
 export function awaitReadOnly(ctx: ZabContext): void {
   if (!ctx.config.readOnlyModeEnabled) return;
@@ -35,9 +36,11 @@ export function stepReadOnly(ctx: ZabContext, input: Item): void {
     ctx.thread.blockedOn = { on: 'sleep', until: ctx.now + Math.max(GRACE_MIN_US, ctx.config.tickUs) };
     return;
   }
+
   ctx.thread.ending = true;
   const { state, incarnation, stopping } = peek(ctx.parts, ctx.refs.peer);
   if (input.type !== 'timeout' || state !== 'LOOKING' || incarnation !== ctx.thread.incarnation || stopping) return;
+
   own(ctx.parts, ctx.refs.peer).readOnly = true;
   ctx.app.startProcessors(ctx, 'read-only');
   ctx.app.publish(ctx);

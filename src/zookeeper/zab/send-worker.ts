@@ -1,6 +1,7 @@
 /**
- * QuorumCnxManager.SendWorker: writes the messages of one server's send queue. Workers of several generations may share that queue. A worker whose
- * socket is closed can therefore still take a message, which then survives only in lastMessageSent.
+ * QuorumCnxManager.SendWorker: writes the messages of one server's send queue. Workers of several generations may share
+ * that queue. A worker whose socket is closed can therefore still take a message, which then survives only in
+ * lastMessageSent.
  */
 import { assert } from '../../base/assert.ts';
 import { own, peek } from '../../base/parts.ts';
@@ -42,8 +43,8 @@ function worker(ctx: ZabContext): CnxWorker | null {
 }
 
 /**
- * Repeats the last message on a new connection, because the old one may have lost it (CNX-10). If a newer message is waiting, that one is sent
- * instead.
+ * Repeats the last message on a new connection, because the old one may have lost it (CNX-10). If a newer message is
+ * waiting, that one is sent instead.
  */
 function resendLastMessage(ctx: ZabContext): void {
   const running = worker(ctx);
@@ -51,19 +52,22 @@ function resendLastMessage(ctx: ZabContext): void {
     leave(ctx);
     return;
   }
+
   const queue = queueFor(own(ctx.parts, ctx.refs.cnx), ctx.thread.key);
   if (queue.message !== null || queue.lastSent === null) {
     poll(ctx);
     return;
   }
+
   ctx.note({ type: 'last-message-resent', peer: ctx.thread.key });
   ctx.effects.push({ type: 'send', link: running.link, packet: queue.lastSent });
   waitForMessage(ctx);
 }
 
 /**
- * Sends the waiting message, if any. ZooKeeper polls each second (CNX-12), which has no visible effect and is left out. A worker woken during its
- * poll takes the message even if it is no longer running, because it does not check that again.
+ * Sends the waiting message, if any. ZooKeeper polls each second (CNX-12), which has no visible effect and is left out.
+ * A worker woken during its poll takes the message even if it is no longer running, because it does not check that
+ * again.
  */
 function poll(ctx: ZabContext): void {
   const queue = queueFor(own(ctx.parts, ctx.refs.cnx), ctx.thread.key);

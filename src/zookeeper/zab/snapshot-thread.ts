@@ -1,8 +1,9 @@
 /**
- * Thread that SyncRequestProcessor starts for a periodic snapshot. The snapshot is not fsynced (ID-20). The log meanwhile continues in a new file.
+ * Thread that SyncRequestProcessor starts for a periodic snapshot. The snapshot is not fsynced (ID-20). The log
+ * meanwhile continues in a new file.
  *
- * The database may be cleared during the walk. ZooKeeper's thread then finishes the old DataTree. Here that tree is gone, so the thread gives up and
- * leaves its file without a seal. To go on would mix two trees.
+ * The database may be cleared during the walk. ZooKeeper's thread then finishes the old DataTree. Here that tree is
+ * gone, so the thread gives up and leaves its file without a seal. To go on would mix two trees.
  */
 import { assert } from '../../base/assert.ts';
 import { own, peek } from '../../base/parts.ts';
@@ -19,8 +20,10 @@ export function stepSnapshotThread(ctx: ZabContext, input: Item): void {
     ctx.thread.ending = true;
     return;
   }
+
   assert(isSnapshotItem(input), () => `the SnapshotThread got ${input.type}`);
-  const hasLostTree = input.type !== 'snapshot-taken' && !peek(ctx.parts, ctx.refs.database).walkers.includes(ctx.thread.id);
+  const hasLostTree =
+    input.type !== 'snapshot-taken' && !peek(ctx.parts, ctx.refs.database).walkers.includes(ctx.thread.id);
   if (hasLostTree || stepTakeSnapshot(ctx, input)) end(ctx);
 }
 
@@ -34,6 +37,7 @@ function begin(ctx: ZabContext): void {
 function end(ctx: ZabContext): void {
   const database = own(ctx.parts, ctx.refs.database);
   database.walkers = database.walkers.filter((id) => id !== ctx.thread.id);
+
   // The SyncThread that started this snapshot may have ended.
   const instance = ownSyncInstance(ctx);
   if (instance !== null) instance.snapping = false;

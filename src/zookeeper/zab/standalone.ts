@@ -1,7 +1,7 @@
 /**
- * ZooKeeperServerMain: a server without an ensemble (CFG-09). It has neither elections nor proposals: each transaction is logged, flushed and applied
- * (PIPE-05). Java has no QuorumPeer here; the simulator uses its main thread. The server's state is LEADING, so that a search for the leader finds
- * it.
+ * ZooKeeperServerMain: a server without an ensemble (CFG-09). It has neither elections nor proposals: each transaction
+ * is logged, flushed and applied (PIPE-05). Java has no QuorumPeer here; the simulator uses its main thread. The
+ * server's state is LEADING, so that a search for the leader finds it.
  */
 import { assert } from '../../base/assert.ts';
 import { own, peek } from '../../base/parts.ts';
@@ -79,7 +79,10 @@ function serve(ctx: ZabContext): void {
   watch(ctx);
 }
 
-/** Ends the process after the failure of a critical thread, as ZooKeeperServerShutdownHandler does. The check runs once per tick. */
+/**
+ * Ends the process after the failure of a critical thread, as ZooKeeperServerShutdownHandler does. The check runs once
+ * per tick.
+ */
 function watch(ctx: ZabContext): void {
   if (peek(ctx.parts, ctx.refs.peer).failed) ctx.effects.push({ type: 'exit', reason: 'processor-failed' });
   else ctx.thread.blockedOn = { on: 'sleep', until: ctx.now + ctx.config.tickUs };

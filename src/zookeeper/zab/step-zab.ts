@@ -1,11 +1,14 @@
-/** Entry point of the replication layer: passes an input to the code of its thread. All thread kinds below 32 belong to this layer. */
+/**
+ * Entry point of the replication layer: passes an input to the code of its thread. All thread kinds below 32 belong to
+ * this layer.
+ */
 import { InternalError } from '../../base/assert.ts';
 import type { Item } from '../../base/step.ts';
 import { stepConnector } from './connector.ts';
 import type { ZabContext } from './context.ts';
 import { stepLearnerCnxAcceptor } from './learner-cnx-acceptor.ts';
-import { stepLearnerHandler } from './learner-handler.ts';
 import { stepLearnerHandlerSender } from './learner-handler-sender.ts';
+import { stepLearnerHandler } from './learner-handler.ts';
 import { stepListener } from './listener.ts';
 import { stepWorkerReceiver, stepWorkerSender } from './messenger.ts';
 import { stepPurgeTask } from './purge-task.ts';

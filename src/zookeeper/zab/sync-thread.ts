@@ -1,4 +1,7 @@
-/** Functions by which other threads start, feed and stop a SyncRequestProcessor. Its own code is in sync-request-processor.ts. */
+/**
+ * Functions by which other threads start, feed and stop a SyncRequestProcessor. Its own code is in
+ * sync-request-processor.ts.
+ */
 import { assert } from '../../base/assert.ts';
 import { own, peek } from '../../base/parts.ts';
 import { threadId, type Effect, type Item, type ThreadId } from '../../base/step.ts';
@@ -22,7 +25,8 @@ function ownIncarnation(ctx: ZabContext): number {
 }
 
 /**
- * Starts the SyncThread of the role just taken. A follower's instance always acknowledges on its present connection, even after the role has ended.
+ * Starts the SyncThread of the role just taken. A follower's instance always acknowledges on its present connection,
+ * even after the role has ended.
  */
 export function startSyncThread(ctx: ZabContext): void {
   const { state, incarnation } = peek(ctx.parts, ctx.refs.peer);
@@ -43,6 +47,7 @@ export function startSyncThread(ctx: ZabContext): void {
     snapping: false,
     snapshots: 0,
   };
+
   own(ctx.parts, ctx.refs.sync).instances.push(instance);
   const item: SyncItem = { type: 'start-sync' };
   ctx.effects.push({ type: 'start', thread: threadId(SYNC, incarnation), item });
@@ -62,20 +67,28 @@ export function processEffect(ctx: ZabContext, request: OpaqueRequest, txn: Txn 
 
 /** Returns the instance of a role, for reading only; null if it has ended. */
 export function syncInstance(ctx: ZabContext, incarnation: number): Readonly<SyncInstance> | null {
-  for (const instance of peek(ctx.parts, ctx.refs.sync).instances) if (instance.incarnation === incarnation) return instance;
+  for (const instance of peek(ctx.parts, ctx.refs.sync).instances) {
+    if (instance.incarnation === incarnation) return instance;
+  }
   return null;
 }
 
 /** Returns the instance of the running thread's role, for writing; null if it has ended. */
 export function ownSyncInstance(ctx: ZabContext): SyncInstance | null {
-  for (const instance of own(ctx.parts, ctx.refs.sync).instances) if (instance.incarnation === ctx.thread.incarnation) return instance;
+  for (const instance of own(ctx.parts, ctx.refs.sync).instances) {
+    if (instance.incarnation === ctx.thread.incarnation) return instance;
+  }
   return null;
 }
 
-/** SyncRequestProcessor.shutdown. The queue is still logged (LIVE-15). Returns the thread to wait for; null if it has ended. */
+/**
+ * SyncRequestProcessor.shutdown. The queue is still logged (LIVE-15). Returns the thread to wait for; null if it has
+ * ended.
+ */
 export function pushSyncShutdown(ctx: ZabContext): ThreadId | null {
   const incarnation = ownIncarnation(ctx);
   if (syncInstance(ctx, incarnation) === null) return null;
+
   const thread = threadId(SYNC, incarnation);
   const item: SyncItem & Item = { type: 'request-of-death' };
   ctx.effects.push({ type: 'enqueue', to: thread, item });

@@ -1,6 +1,6 @@
 /**
- * Transaction as replication knows it: a zxid, the origin of the request, and a body that only the server layer understands. It is immutable.
- * Proposals, logs and trees share one object.
+ * Transaction as replication knows it: a zxid, the origin of the request, and a body that only the server layer
+ * understands. It is immutable. Proposals, logs and trees share one object.
  */
 import type { Item } from '../../base/step.ts';
 import type { Zxid } from '../../base/zxid.ts';
@@ -16,14 +16,18 @@ export interface Txn extends Item {
   /** Wall clock of the leader when it made the transaction, in virtual milliseconds. */
   readonly timeMs: number;
   readonly body: Item;
-  /** Expected digest of the tree after this transaction, 16 hex digits (DIG-04). Empty in logs of releases before 3.6 and with digests off. */
+  /**
+   * Expected digest of the tree after this transaction, 16 hex digits (DIG-04). Empty in logs of releases before 3.6
+   * and with digests off.
+   */
   readonly digest: string;
   /** Serialized length, which counts in file sizes (SYNC-07). */
   readonly bytes: number;
 }
 
 /**
- * Whether a server can read the transaction (SerializeUtils.deserializeTxn). A check outside a multi can be written, but not read (ZOOKEEPER-2623).
+ * Whether a server can read the transaction (SerializeUtils.deserializeTxn). A check outside a multi can be written,
+ * but not read (ZOOKEEPER-2623).
  */
 export function isReadable({ body }: Txn): boolean {
   return body.type !== 'check';

@@ -56,7 +56,10 @@ test('--results collects the parts of one measurement, and refuses to mix in ano
   const file = join(newFolder(), 'speed.json');
   for (const part of ['library', 'scale', 'library']) await zablab(['bench', part, '--quick', '--results', file]);
   const saved = benchJson.parse(JSON.parse(readFileSync(file, 'utf8')));
-  expect(saved.figures.map(({ id }) => id).filter((id) => ['znode-bytes', 'lock-test'].includes(id))).toEqual(['znode-bytes', 'lock-test']);
+  expect(saved.figures.map(({ id }) => id).filter((id) => ['znode-bytes', 'lock-test'].includes(id))).toEqual([
+    'znode-bytes',
+    'lock-test',
+  ]);
 
   for (const other of [{ quick: false }, { version: '0.3.0' }, { machine: { ...saved.machine, cpu: 'Z80' } }]) {
     const text = JSON.stringify({ ...saved, ...other });

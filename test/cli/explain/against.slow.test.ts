@@ -11,21 +11,38 @@ async function compared(scenario: string, folder: string): Promise<BuildComparis
   return explainJson.parse(JSON.parse(out)).against!;
 }
 
-test('explain --against names a wrong value in memory and its line, before any event shows it', { tags: ['full'] }, async () => {
-  const { folder, file, line } = buildWith('client/read-thread.ts', 'client.lastZxid = reply.zxid;', 'client.lastZxid = reply.zxid - 1;');
-  const { state, event, changedCode } = await compared('failures/leader-crash', folder);
-  expect(state).toMatchObject({ part: 'alice client', field: { path: 'lastZxid' } });
-  expect(state?.event).toBeLessThan(event ?? 0);
-  expect(state?.field.writtenHere[0]).toMatchObject({ file, line });
-  expect(state?.field.writtenThere[0]).toMatchObject({ file, line, text: expect.stringContaining('reply.zxid - 1') });
-  expect(changedCode).toMatchObject([{ file, here: [{ line }], there: [{ line }] }]);
-});
+test(
+  'explain --against names a wrong value in memory and its line, before any event shows it',
+  { tags: ['full'] },
+  async () => {
+    const { folder, file, line } = buildWith(
+      'client/read-thread.ts',
+      'client.lastZxid = reply.zxid;',
+      'client.lastZxid = reply.zxid - 1;',
+    );
 
-test('explain --against names the line that requested an effect which the other build drops', { tags: ['full'] }, async () => {
-  const { folder, file, line } = buildWith('zab/sync-request-processor.ts', 'if (files.length > 0) ctx.effects', 'if (false) ctx.effects');
-  const { state, field } = await compared('failures/leader-crash', folder);
-  expect((state?.field ?? field)?.writtenHere[0]).toMatchObject({ file, line });
-});
+    const { state, event, changedCode } = await compared('failures/leader-crash', folder);
+    expect(state).toMatchObject({ part: 'alice client', field: { path: 'lastZxid' } });
+    expect(state?.event).toBeLessThan(event ?? 0);
+    expect(state?.field.writtenHere[0]).toMatchObject({ file, line });
+    expect(state?.field.writtenThere[0]).toMatchObject({ file, line, text: expect.stringContaining('reply.zxid - 1') });
+    expect(changedCode).toMatchObject([{ file, here: [{ line }], there: [{ line }] }]);
+  },
+);
+
+test(
+  'explain --against names the line that requested an effect which the other build drops',
+  { tags: ['full'] },
+  async () => {
+    const { folder, file, line } = buildWith(
+      'zab/sync-request-processor.ts',
+      'if (files.length > 0) ctx.effects',
+      'if (false) ctx.effects',
+    );
+    const { state, field } = await compared('failures/leader-crash', folder);
+    expect((state?.field ?? field)?.writtenHere[0]).toMatchObject({ file, line });
+  },
+);
 
 const PURGE = `
 name: A purge, and then a restart from an older snapshot
@@ -49,20 +66,33 @@ script:
   - start: s1
 `;
 
-test('a purge that deletes a needed log is a step of the explanation, and --against names its line', { tags: ['full'] }, () => {
-  const { folder, file, line } = buildWith('zab/purge-task.ts', 'zxid < firstLog', 'zxid <= firstLog');
-  const argv = [join(folder, 'src/cli/zablab.mjs'), 'explain', '-', '--against', '.'];
-  const { stdout, status } = runNode(argv, { input: PURGE });
-  expect(status).toBe(0);
-  expect(stdout).toMatch(/s1 purges \d+ files?\s+Recovery needs snapshot [\d.]+ and everything after it, but the purge deletes\s+log\./);
-  expect(stdout).toContain(`${file}:${line}\n    - const files`);
-});
+test(
+  'a purge that deletes a needed log is a step of the explanation, and --against names its line',
+  { tags: ['full'] },
+  () => {
+    const { folder, file, line } = buildWith('zab/purge-task.ts', 'zxid < firstLog', 'zxid <= firstLog');
+    const argv = [join(folder, 'src/cli/zablab.mjs'), 'explain', '-', '--against', '.'];
+    const { stdout, status } = runNode(argv, { input: PURGE });
+    expect(status).toBe(0);
+    expect(stdout).toMatch(
+      /s1 purges \d+ files?\s+Recovery needs snapshot [\d.]+ and everything after it, but the purge deletes\s+log\./,
+    );
+
+    expect(stdout).toContain(`${file}:${line}\n    - const files`);
+  },
+);
 
 test('explain --against finds the cause of an internal error, whichever build has it', async () => {
   const { folder, file, line } = buildWith('zab/purge-task.ts', 'purge(ctx);', 'purge();');
   const argv = [join(folder, 'src/cli/zablab.mjs'), 'explain', '-', '--against', '.', '--json'];
   const here = explainJson.parse(JSON.parse(runNode(argv, { input: PURGE }).stdout)).against;
-  expect(here).toMatchObject({ crashedHere: true, crashedThere: false, here: null, changedCode: [{ file, here: [{ line }] }] });
+  expect(here).toMatchObject({
+    crashedHere: true,
+    crashedThere: false,
+    here: null,
+    changedCode: [{ file, here: [{ line }] }],
+  });
+
   const { out } = await zablab(['explain', '-', '--against', folder], { stdin: PURGE });
   expect(out).toContain(`${file}:${line}`);
   expect(out).toContain('other build  the run ends with an internal error');

@@ -1,9 +1,9 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { formatBuildComparison } from '../../../src/cli/explain/against/output.ts';
-import { findExecutedEdits } from '../../../src/cli/explain/against/changed-code.ts';
 import { findDifferingField } from '../../../src/base/differing-field.ts';
+import { findExecutedEdits } from '../../../src/cli/explain/against/changed-code.ts';
+import { formatBuildComparison } from '../../../src/cli/explain/against/output.ts';
 import { withWatchpoint } from '../../../src/cli/explain/against/watchpoint.ts';
 import { newFolder } from '../../support/folder.ts';
 
@@ -15,7 +15,10 @@ test('differingField names the first nested field that differs, and ignores the 
     there: '3',
   });
   expect(findDifferingField({}, { a: null })).toMatchObject({ path: 'a', here: null, there: 'null' });
-  expect(findDifferingField({ nodes: new Map([['/a', 1]]) }, { nodes: new Map() })).toMatchObject({ path: 'nodes["/a"]', there: null });
+  expect(findDifferingField({ nodes: new Map([['/a', 1]]) }, { nodes: new Map() })).toMatchObject({
+    path: 'nodes["/a"]',
+    there: null,
+  });
 });
 
 test.for([
@@ -23,7 +26,11 @@ test.for([
   ['an infinite deadline', { deadline: Infinity }, { deadline: null }],
   ['long data that differs at its end', { data: `${'x'.repeat(500)}a` }, { data: `${'x'.repeat(500)}b` }],
 ] as const)('the two builds never get identical lines: %s', ([, mine, theirs]) => {
-  const [happens, field] = ['s3.Sender: send COMMIT', { ...findDifferingField(mine, theirs)!, writtenHere: [], writtenThere: [] }];
+  const [happens, field] = [
+    's3.Sender: send COMMIT',
+    { ...findDifferingField(mine, theirs)!, writtenHere: [], writtenThere: [] },
+  ];
+
   const outcome = {
     comparesState: true,
     state: null,
@@ -34,7 +41,17 @@ test.for([
     crashedHere: false,
     crashedThere: false,
   };
-  const text = formatBuildComparison({ folder: 'old', event: 7, atUs: 1000, here: happens, there: happens, field, ...outcome });
+
+  const text = formatBuildComparison({
+    folder: 'old',
+    event: 7,
+    atUs: 1000,
+    here: happens,
+    there: happens,
+    field,
+    ...outcome,
+  });
+
   const sides = [...text.matchAll(/^ {2}(?:this|other) build +(.*)$/gm)].map(([, said]) => said);
   expect(sides).toHaveLength(2);
   expect(sides[0]).not.toBe(sides[1]);
@@ -44,7 +61,9 @@ test.for([
 test('a watchpoint reports the writes to its field, through Maps, arrays, and replaced parents', () => {
   const seen: string[] = [];
   let doing = '';
-  const root = withWatchpoint({ peers: new Map([[1, { acks: [1] }]]), other: 0 }, ['peers', 1, 'acks', 1], () => seen.push(doing));
+  const root = withWatchpoint({ peers: new Map([[1, { acks: [1] }]]), other: 0 }, ['peers', 1, 'acks', 1], () =>
+    seen.push(doing),
+  );
   const writes = {
     elsewhere: () => (root.other = 1),
     push: () => root.peers.get(1)?.acks.push(2),
@@ -53,10 +72,12 @@ test('a watchpoint reports the writes to its field, through Maps, arrays, and re
     iterated: () => [...root.peers.values()].map(({ acks }) => acks.pop()),
     replaced: () => (root.peers = new Map([[1, { acks: [1, 3] }]])),
   };
+
   for (const [name, write] of Object.entries(writes)) {
     doing = name;
     write();
   }
+
   expect(seen).toEqual(['push', 'assigned', 'iterated', 'replaced']);
 });
 
@@ -66,6 +87,9 @@ test('changedCode lists only the edits in functions that ran, and ignores commen
     writeFileSync(join(folder, 'a.ts'), lines.join('\n'));
     return { folder, functions: [{ file: 'a.ts', first: 1, last: 4 }] };
   };
-  const [here, there] = [version('f {', '// new', 'one()', '}', 'g { a }'), version('f {', 'one()', 'two()', '}', 'g { b }')];
+  const [here, there] = [
+    version('f {', '// new', 'one()', '}', 'g { a }'),
+    version('f {', 'one()', 'two()', '}', 'g { b }'),
+  ];
   expect(findExecutedEdits(here, there)).toEqual([{ file: 'a.ts', here: [], there: [{ line: 3, text: 'two()' }] }]);
 });

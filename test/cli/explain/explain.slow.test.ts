@@ -3,10 +3,10 @@ import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, test } from 'vitest';
 import { explainJson } from '../../../src/cli/explain/explain-json.ts';
+import { findPreventingChanges } from '../../../src/explain/prevention.ts';
 import { zookeeper4643 } from '../../../src/mutations/bugs/zookeeper-4643.ts';
 import { applyMutations } from '../../../src/mutations/mutation.ts';
 import { parseScenario } from '../../../src/scenario/parse-scenario.ts';
-import { findPreventingChanges } from '../../../src/explain/prevention.ts';
 import { zablab } from '../../support/command-line.ts';
 import { newFolder } from '../../support/folder.ts';
 
@@ -56,6 +56,7 @@ test('savingChanges finds the faults behind a bug that the run does not list as 
   const saved = findPreventingChanges(scenario, { wrapDecisions: (table) => applyMutations(table, [zookeeper4643]) });
   expect(saved?.violation.property).toBe('I-LOSS');
   expect(saved?.faults).toEqual(expect.arrayContaining(['kill: s3', 'kill: s1']));
+
   // A repair counts too, and can decide the exit code.
   expect(saved?.faults).toContainEqual(expect.stringMatching(/^start: /));
   expect(findPreventingChanges(scenario)).toBeNull();
@@ -70,6 +71,7 @@ function defectiveBuild(): string {
     join(folder, 'src', 'cli', 'zablab.mjs'),
     `process.argv.push('--mutate', 'ZOOKEEPER-4643');\nawait import('${launcher}');\n`,
   );
+
   return folder;
 }
 

@@ -16,9 +16,19 @@ const WRITE = [{ alice: 'set /x new' }, { until: 'alice is idle' }];
 const SYNC_AND_READ = [{ bob: 'sync /x' }, { bob: 'get /x' }];
 const THREE_ROWS = ['CONNECTIONLOSS, ok, "new"', 'CONNECTIONLOSS, ok, "old"', 'ok, ok, "new"'];
 
-function question(race: object[], bounds = {}, { setup = [], ...rest }: { setup?: object[]; clients?: unknown[]; seed?: number } = {}) {
+function question(
+  race: object[],
+  bounds = {},
+  { setup = [], ...rest }: { setup?: object[]; clients?: unknown[]; seed?: number } = {},
+) {
   const script = [...SETUP, ...setup, { say: 'Start' }, ...race];
-  return JSON.stringify({ mode: 'coarse', clients: ['alice', 'bob'], script, explore: { from: 'Start', ...bounds }, ...rest });
+  return JSON.stringify({
+    mode: 'coarse',
+    clients: ['alice', 'bob'],
+    script,
+    explore: { from: 'Start', ...bounds },
+    ...rest,
+  });
 }
 
 const replyOf = (text: string) => /→ (\S+)/.exec(text)?.[1] ?? text;
@@ -36,7 +46,11 @@ async function list(stdin: string, ...flags: string[]) {
 const BOB_ANYWHERE = { name: 'bob', servers: ['s1', 's2', 's3'] };
 const QUESTIONS = {
   crash: question([...WRITE, ...SYNC_AND_READ], { crashes: 1, on: 'leader' }),
-  partition: question([CUT_LEADER, ...WRITE, ...SYNC_AND_READ], {}, { setup: BOB_ON_LEADER, clients: ['alice', BOB_ANYWHERE] }),
+  partition: question(
+    [CUT_LEADER, ...WRITE, ...SYNC_AND_READ],
+    {},
+    { setup: BOB_ON_LEADER, clients: ['alice', BOB_ANYWHERE] },
+  ),
 };
 
 test.for(['crash', 'partition'] as const)(
@@ -59,6 +73,7 @@ test.for(['crash', 'partition'] as const)(
         (sum: number, entry: { wait?: string }) => sum + Number.parseFloat(entry.wait ?? '0'),
         0,
       );
+
       expect(waitedMs).toBeLessThan(name === 'crash' ? 4000 : 16_000);
     }
   },
@@ -67,30 +82,41 @@ test.for(['crash', 'partition'] as const)(
 test.for([
   ['crash', { kill: 's3' }],
   ['partition', CUT_LEADER],
-] as const)('ordinary runs with a %s at a random time show only listed results', { tags: ['full'] }, async ([name, fault]) => {
-  const race = [...WRITE, ...SYNC_AND_READ];
-  const bounds = name === 'crash' ? { crashes: 1, on: 's3' } : {};
-  const { replies } = await list(question(name === 'crash' ? race : [fault, ...race], bounds));
-  const seen = new Set<string>();
+] as const)(
+  'ordinary runs with a %s at a random time show only listed results',
+  { tags: ['full'] },
+  async ([name, fault]) => {
+    const race = [...WRITE, ...SYNC_AND_READ];
+    const bounds = name === 'crash' ? { crashes: 1, on: 's3' } : {};
+    const { replies } = await list(question(name === 'crash' ? race : [fault, ...race], bounds));
+    const seen = new Set<string>();
 
-  for (let seed = 1; seed <= 1000; seed++) {
-    const write = [{ alice: 'set /x new', async: true }, { wait: `${(seed * 7) % 40}ms` }, fault, { until: 'alice is idle' }];
-    // Bob repeats his requests once the servers have recovered, in case the first ones lost their connection.
-    const read = [{ until: 'bob is connected' }, ...SYNC_AND_READ];
-    const script = [...SETUP, ...write, ...read, { wait: '15s' }, ...read];
-    const stdin = JSON.stringify({ seed, clients: ['alice', 'bob'], network: { latency: '1ms..8ms' }, script });
-    const { out } = await zablab(['run', '-', '--level', 'story'], { stdin });
+    for (let seed = 1; seed <= 1000; seed++) {
+      const write = [
+        { alice: 'set /x new', async: true },
+        { wait: `${(seed * 7) % 40}ms` },
+        fault,
+        { until: 'alice is idle' },
+      ];
 
-    const [written] = out.match(/set \/x new → \S+/g)!.map(replyOf);
-    const reads = out.match(/(?:sync|get) \/x → \S+/g)!.map(replyOf);
-    const [synced, value] = reads.slice(0, 2).includes('CONNECTIONLOSS') ? reads.slice(2) : reads;
-    seen.add([written, synced, value].join(', '));
-  }
-  // Whether a session outlasts a partition depends on the recovery's timing, as the manual says.
-  const comparable = [...seen].filter((row) => name === 'crash' || !row.includes('SESSIONEXPIRED'));
-  expect(replies).toEqual(expect.arrayContaining(comparable));
-  expect([...seen]).toEqual(expect.arrayContaining(THREE_ROWS));
-});
+      // Bob repeats his requests once the servers have recovered, in case the first ones lost their connection.
+      const read = [{ until: 'bob is connected' }, ...SYNC_AND_READ];
+      const script = [...SETUP, ...write, ...read, { wait: '15s' }, ...read];
+      const stdin = JSON.stringify({ seed, clients: ['alice', 'bob'], network: { latency: '1ms..8ms' }, script });
+      const { out } = await zablab(['run', '-', '--level', 'story'], { stdin });
+
+      const [written] = out.match(/set \/x new → \S+/g)!.map(replyOf);
+      const reads = out.match(/(?:sync|get) \/x → \S+/g)!.map(replyOf);
+      const [synced, value] = reads.slice(0, 2).includes('CONNECTIONLOSS') ? reads.slice(2) : reads;
+      seen.add([written, synced, value].join(', '));
+    }
+
+    // Whether a session outlasts a partition depends on the recovery's timing, as the manual says.
+    const comparable = [...seen].filter((row) => name === 'crash' || !row.includes('SESSIONEXPIRED'));
+    expect(replies).toEqual(expect.arrayContaining(comparable));
+    expect([...seen]).toEqual(expect.arrayContaining(THREE_ROWS));
+  },
+);
 
 test('a cut-off leader with a slow clock answers a sync with an old value', async () => {
   const setup = [...BOB_ON_LEADER, { clock: { server: 's3', speed: '50%' } }];
@@ -100,7 +126,9 @@ test('a cut-off leader with a slow clock answers a sync with an old value', asyn
 });
 
 test('a read that loses its connection is repeated, and a write is not', async () => {
-  const { replies } = await list(question([{ alice: 'set -v 0 /x new' }, { alice: 'get /x' }], { crashes: 1, on: 'leader' }));
+  const { replies } = await list(
+    question([{ alice: 'set -v 0 /x new' }, { alice: 'get /x' }], { crashes: 1, on: 'leader' }),
+  );
   expect(replies).toEqual(['CONNECTIONLOSS, "new"', 'CONNECTIONLOSS, "old"', 'ok, "new"']);
 });
 
@@ -116,11 +144,15 @@ test('"on: leader" means the leader at the start, and needs one', async () => {
     setup: [{ kill: 's3' }, { until: 's2 is leader' }, { until: 'alice is connected to s1' }],
     clients: [{ name: 'alice', servers: 's1' }, 'bob'],
   };
+
   expect((await list(question(race, { crashes: 1, on: 's3' }, options))).replies).toEqual(['ok']);
   expect((await list(question(race, { crashes: 1, on: 'leader' }, options))).replies).toContain('CONNECTIONLOSS');
 
   const stdin = JSON.stringify({ explore: { crashes: 1, on: 'leader' } });
-  expect(await zablab(['explore', '-'], { stdin })).toMatchObject({ code: 2, err: expect.stringContaining('there is no leader') });
+  expect(await zablab(['explore', '-'], { stdin })).toMatchObject({
+    code: 2,
+    err: expect.stringContaining('there is no leader'),
+  });
 });
 
 test('the list prints first and names its one timing, and the search for violations follows', async () => {

@@ -36,7 +36,13 @@ const APART = [
 ];
 
 function scenarioOf(lines: readonly object[], rest: object = {}): string {
-  return JSON.stringify({ mode: 'coarse', clients: ['alice', 'bob'], script: [...SETUP, ...lines], explore: { from: 'Go' }, ...rest });
+  return JSON.stringify({
+    mode: 'coarse',
+    clients: ['alice', 'bob'],
+    script: [...SETUP, ...lines],
+    explore: { from: 'Go' },
+    ...rest,
+  });
 }
 
 const READ_AFTER = [{ alice: 'set /x 1' }, { until: 'alice is idle' }, { bob: 'get /x' }];
@@ -56,7 +62,8 @@ test.for([
 test("an independent model of ZooKeeper's guarantees allows every result of generated scripts", async () => {
   const path = fc.constantFrom('/x', '/x', '/y');
   const read = fc.tuple(fc.constantFrom('get', 'get -w', 'sync'), path).map((words) => words.join(' '));
-  const write = (value: string) => fc.tuple(fc.constantFrom('set', 'set -v 0'), path).map((words) => `${words.join(' ')} ${value}`);
+  const write = (value: string) =>
+    fc.tuple(fc.constantFrom('set', 'set -v 0'), path).map((words) => `${words.join(' ')} ${value}`);
   const scripts = fc.tuple(write('a'), fc.boolean(), fc.oneof(read, read, write('b')), read, fc.boolean());
   for (const [first, waits, second, third, isAlices] of fc.sample(fc.noBias(scripts), repeats(40, 1))) {
     const steps: Step[] = [
@@ -65,10 +72,17 @@ test("an independent model of ZooKeeper's guarantees allows every result of gene
       { client: 'bob', request: second },
       { client: isAlices ? 'alice' : 'bob', request: third },
     ];
-    const lines = steps.map((step) => ('idle' in step ? { until: `${step.idle} is idle` } : { [step.client]: step.request }));
+
+    const lines = steps.map((step) =>
+      'idle' in step ? { until: `${step.idle} is idle` } : { [step.client]: step.request },
+    );
     const { texts, complete } = await explore(scenarioOf(lines));
     const allowed = listAllowedResults(steps);
-    expect([complete, texts.length > 0, texts.filter((text) => !allowed.has(text))], JSON.stringify(lines)).toEqual([true, true, []]);
+    expect([complete, texts.length > 0, texts.filter((text) => !allowed.has(text))], JSON.stringify(lines)).toEqual([
+      true,
+      true,
+      [],
+    ]);
   }
 });
 
@@ -85,8 +99,14 @@ test.for(sampleOf(['4', '1'], 1))(
 test("the list waits for clients that the script doesn't, and results that miss an expectation are marked", async () => {
   const script = [{ until: 'all serving' }, { alice: 'create /x a' }, { bob: 'get /x', expect: 'a' }];
   const { rows, complete, warnings } = await explore(
-    JSON.stringify({ mode: 'coarse', clients: APART, script, expect: ['/x = a on all', 'leader elected', { holds: 'I-LOSS' }] }),
+    JSON.stringify({
+      mode: 'coarse',
+      clients: APART,
+      script,
+      expect: ['/x = a on all', 'leader elected', { holds: 'I-LOSS' }],
+    }),
   );
+
   expect([complete, ...rows.map(({ misses }) => misses)]).toEqual([true, ['bob: get /x returns a'], []]);
   expect(warnings).toEqual([expect.stringContaining('1 entry under "expect"')]);
   const wrong = await explore(scenarioOf(READ_AFTER, { clients: APART, expect: ['/x = 2 on all'] }));
@@ -94,17 +114,31 @@ test("the list waits for clients that the script doesn't, and results that miss 
 });
 
 test('the list waits for a client that connects later in another placement', async () => {
-  const script = [{ until: 'all serving' }, { alice: 'create /x old' }, { wait: '400ms' }, { say: 'Go' }, { bob: 'get /x' }];
+  const script = [
+    { until: 'all serving' },
+    { alice: 'create /x old' },
+    { wait: '400ms' },
+    { say: 'Go' },
+    { bob: 'get /x' },
+  ];
   const { texts, complete } = await explore(scenarioOf([], { script }), '--seed', '5');
   expect([complete, texts]).toEqual([true, [expect.stringContaining('"old"')]]);
 });
 
 test('a line below a wait for a watch event runs only after that event', async () => {
-  const setup = [{ until: 'all serving' }, { bob: 'addWatch /' }, { alice: 'create /x 0' }, { wait: '10ms' }, { say: 'Go' }];
+  const setup = [
+    { until: 'all serving' },
+    { bob: 'addWatch /' },
+    { alice: 'create /x 0' },
+    { wait: '10ms' },
+    { say: 'Go' },
+  ];
+
   const results = async (event: string): Promise<string[]> => {
     const script = [...setup, { alice: 'set /x 1' }, { until: `bob received ${event} /x` }, { bob: 'get /x' }];
     return (await explore(scenarioOf([], { clients: APART, script }))).texts;
   };
+
   expect(await results('NodeDataChanged')).toEqual([expect.stringMatching(/bob: event .*"1"/)]);
   // This one came before the exploration began.
   expect(await results('NodeCreated')).toHaveLength(2);
@@ -117,7 +151,11 @@ test("a znode's data can't send control characters to the terminal", async () =>
 });
 
 test('an unanswered call or an early stop makes the list incomplete', async () => {
-  const stdin = scenarioOf([{ alice: 'set /x 1' }, { alice: 'get /x' }], { clients: APART, explore: { from: 'Go', crashes: 1, on: 's1' } });
+  const stdin = scenarioOf([{ alice: 'set /x 1' }, { alice: 'get /x' }], {
+    clients: APART,
+    explore: { from: 'Go', crashes: 1, on: 's1' },
+  });
+
   // With timeouts of its own, a scenario gets no recovery.
   const { out } = await zablab(['explore', '-', '--waits', '1', '--states', '3000'], { stdin });
   expect(out).toMatch(/Clients can see at least these[^]*\((?:pending|not sent)\)/);
@@ -155,7 +193,12 @@ test('a violation in another placement is only a warning', async () => {
 
 test('--out saves a run for each result, whose link opens at the race', async () => {
   const out = join(newFolder(), 'found.yaml');
-  const script = [{ kill: 's1', off: true }, ...SETUP.toSpliced(3, 0, { repeat: 3, do: [{ bob: 'sync /' }] }), ...READ_AFTER];
+  const script = [
+    { kill: 's1', off: true },
+    ...SETUP.toSpliced(3, 0, { repeat: 3, do: [{ bob: 'sync /' }] }),
+    ...READ_AFTER,
+  ];
+
   const { rows } = await explore(scenarioOf([], { script }), '--seed', '4', '--out', out);
   expect([existsSync(out), rows.length]).toEqual([false, 2]);
   for (const { clients, file, link } of rows) {
@@ -186,10 +229,16 @@ test('a saved schedule delivers a stale reply before the COMMIT that would contr
 test('a second search warns of the results that it replaces or leaves behind, and deletes none', async () => {
   const folder = newFolder();
   const stdin = scenarioOf([{ alice: 'set /x 1' }], { clients: APART });
-  const explore = async (): Promise<string> => (await zablab(['explore', '-', '--out', join(folder, 'r.yaml')], { stdin })).err;
+  const explore = async (): Promise<string> =>
+    (await zablab(['explore', '-', '--out', join(folder, 'r.yaml')], { stdin })).err;
   expect([await explore(), await explore()]).toEqual(['', '']);
-  for (const name of ['r-result-1.yaml', 'r-result-2.yaml', 'rr-result-3.yaml']) writeFileSync(join(folder, name), '# mine');
+  for (const name of ['r-result-1.yaml', 'r-result-2.yaml', 'rr-result-3.yaml']) {
+    writeFileSync(join(folder, name), '# mine');
+  }
+
   const warnings = await explore();
   expect(warnings).toMatch(/replacing \S+r-result-1\.yaml[^]*warning: \S+r-result-2\.yaml is left from before/);
-  for (const name of ['r-result-1.yaml.orig', 'r-result-2.yaml']) expect(readFileSync(join(folder, name), 'utf8')).toBe('# mine');
+  for (const name of ['r-result-1.yaml.orig', 'r-result-2.yaml']) {
+    expect(readFileSync(join(folder, name), 'utf8')).toBe('# mine');
+  }
 });

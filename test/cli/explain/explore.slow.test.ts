@@ -28,6 +28,7 @@ test('explore exits with 1 on a violation, prints the steps, and writes a file t
     '--level',
     'detail',
   ]);
+
   expect(code).toBe(1);
   expect(out).toContain('I-CODE (no impossible states) violated after 18 steps: ');
   expect(out).toMatch(/ {2}s1 fails on the COMMIT .*\n[^]* {3}18 {2}s1.QuorumPeer.read COMMIT\(1.3\)\n/);
@@ -35,7 +36,15 @@ test('explore exits with 1 on a violation, prints the steps, and writes a file t
 });
 
 test('explore --json prints the documented object', async () => {
-  const { code, out } = await zablab(['explore', 'models/joining-follower', '--mutate', 'ZOOKEEPER-4394', '--json', '--order', 'dfs']);
+  const { code, out } = await zablab([
+    'explore',
+    'models/joining-follower',
+    '--mutate',
+    'ZOOKEEPER-4394',
+    '--json',
+    '--order',
+    'dfs',
+  ]);
   expect(code).toBe(1);
   expect(exploreJson.parse(JSON.parse(out))).toMatchObject({
     mode: 'coarse',
@@ -47,7 +56,9 @@ test('explore --json prints the documented object', async () => {
 });
 
 test('Ctrl-C stops explore with partial results and exit code 130', async () => {
-  const { code, out } = await zablab(['explore', 'models/one-write', '--mode', 'fine', '--json'], { interruptAfter: 1 });
+  const { code, out } = await zablab(['explore', 'models/one-write', '--mode', 'fine', '--json'], {
+    interruptAfter: 1,
+  });
   expect(code).toBe(130);
   const { states, stopped, exhausted } = exploreJson.parse(JSON.parse(out));
   expect({ stopped, exhausted }).toEqual({ stopped: 'interrupted', exhausted: false });
@@ -56,7 +67,11 @@ test('Ctrl-C stops explore with partial results and exit code 130', async () => 
 
 test.for<[string, string, string]>([
   ['a wait among the explored lines', 'script:\n  - kill: s1\n  - wait: 1s\n', `4:11: "wait" can't be explored`],
-  ['a start that no step has', 'explore: { from: here }\nscript:\n  - say: there\n', '2:18: no "say" step has the text "here"'],
+  [
+    'a start that no step has',
+    'explore: { from: here }\nscript:\n  - say: there\n',
+    '2:18: no "say" step has the text "here"',
+  ],
   ['an unknown server', 'explore: { on: s9 }\n', '2:16: unknown server "s9"'],
   [
     'a script that times out first',

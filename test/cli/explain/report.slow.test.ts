@@ -15,6 +15,7 @@ test('report writes all its files, and the trace includes every event', async ()
   expect(read('story.md')).toMatch(
     /\*\*I-LOSS \(no committed write is lost\)\*\* is violated at event \d+ [\s\S]*seed `1`[\s\S]*mutations: ZOOKEEPER-4643/,
   );
+
   expect(read('space-time.svg')).toMatch(/^<svg [\s\S]*I-LOSS violated[\s\S]*<\/svg>\n$/);
   expect(read('story.md')).toContain('](onset.svg)');
   expect(read('onset.svg')).toMatch(/^<svg [\s\S]*I-LOSS violated[\s\S]*<\/svg>\n$/);
@@ -26,13 +27,16 @@ test('report writes all its files, and the trace includes every event', async ()
   expect(read('maintainers.md')).toMatch(
     /The bug is in 3\.4\.10-3\.4\.14[\s\S]*\| s1 \| writes currentEpoch 2 .*`QuorumPeer.setCurrentEpoch`[\s\S]*confirm scenario.yaml --real s1/,
   );
+
   expect(read('scenario.yaml')).toContain('mutations: ZOOKEEPER-4643');
   expect(read('trace.ndjson').trimEnd().split('\n').length).toBeGreaterThan(900);
 });
 
 test("a bug's script comes with the files that it imports", () => {
   const files = readReproductionFiles('promoted-observer-skips-log')!;
-  const imports = Object.values(files).flatMap((text) => [...text.matchAll(/(?<=from )trial|(?<=import_module\(')[\w-]+/g)]);
+  const imports = Object.values(files).flatMap((text) => [
+    ...text.matchAll(/(?<=from )trial|(?<=import_module\(')[\w-]+/g),
+  ]);
 
   expect(imports).toHaveLength(2);
   expect(Object.keys(files)).toEqual(expect.arrayContaining(imports.map(([name]) => `${name}.py`)));
@@ -64,7 +68,10 @@ test('report --client writes a page about one client, even without a violation',
   const ran = await zablab(['report', 'test/kept/lock-expired.ndjson', '--out', out, '--client', '0x1a29812e1fc0000']);
   expect(ran).toMatchObject({ code: 0, err: '' });
   const page = readFileSync(join(out, 'client.md'), 'utf8');
-  expect(page).toMatch(/## Key events[\s\S]*proposes to expire session[\s\S]*takes over and now owns[\s\S]*## Timeline[\s\S]*create -/);
+  expect(page).toMatch(
+    /## Key events[\s\S]*proposes to expire session[\s\S]*takes over and now owns[\s\S]*## Timeline[\s\S]*create -/,
+  );
+
   const nobody = await zablab(['report', 'test/kept/lock-expired.ndjson', '--out', out, '--client', 'carol']);
   expect(nobody).toMatchObject({ code: 2, err: expect.stringContaining('"carol"') });
 });
@@ -76,6 +83,7 @@ test('the client page shows only a few of many identical requests', async () => 
     file,
     `name: polls\nclients: [alice]\nscript:\n  - until: alice is connected\n  - alice: create /a x\n${polls}\n  - disconnect: alice\n`,
   );
+
   const out = join(folder, 'polls');
   expect(await zablab(['report', file, '--out', out, '--client', 'alice'])).toMatchObject({ code: 0 });
   const [, narration = ''] = readFileSync(join(out, 'client.md'), 'utf8').split('## Timeline');

@@ -29,6 +29,7 @@ script:
 expect:
   - violates: I-LOSS
 `;
+
   const link: RunLink = {
     scenario: { text },
     choices: { seed: '2' },
@@ -43,6 +44,7 @@ expect:
     lesson: null,
     engine: null,
   };
+
   const { code, out } = await zablab(['shrink', await writeFragment(link)]);
   expect(code).toBe(0);
   expect(out).toContain('power-loss: s1');

@@ -10,16 +10,24 @@ import { zablab } from '../../support/command-line.ts';
 const fileOf = (name: string): string => `test/kept/lab/${name}.trace.json`;
 const traceOf = (name: string) => readTrace(readFileSync(fileOf(name), 'utf8'), name);
 
-test.for(['deleted-entry', 'two-leaders', 'stale-ack', 'applied-twice'])('explain tells the steps of %s', async (name) => {
-  const { code, out } = await zablab(['explain', fileOf(name)]);
-  expect(code).toBe(0);
-  await expect(out).toMatchFileSnapshot(`../../golden/lab/story-${name}.txt`);
-});
+test.for(['deleted-entry', 'two-leaders', 'stale-ack', 'applied-twice'])(
+  'explain tells the steps of %s',
+  async (name) => {
+    const { code, out } = await zablab(['explain', fileOf(name)]);
+    expect(code).toBe(0);
+    await expect(out).toMatchFileSnapshot(`../../golden/lab/story-${name}.txt`);
+  },
+);
 
 test("the JSON opens at the helper's caller, and has every event with --level detail", async () => {
-  const { trace } = explainJson.parse(JSON.parse((await zablab(['explain', fileOf('deleted-entry'), '--json', '--level', 'detail'])).out));
+  const { trace } = explainJson.parse(
+    JSON.parse((await zablab(['explain', fileOf('deleted-entry'), '--json', '--level', 'detail'])).out),
+  );
   expect(trace?.rows).toHaveLength(traceOf('deleted-entry').events.length);
-  expect(trace?.rows[trace.opening! - 1]).toMatchObject({ text: 's2 deletes entry 3, which s1 has applied.', place: 'log.ts:87' });
+  expect(trace?.rows[trace.opening! - 1]).toMatchObject({
+    text: 's2 deletes entry 3, which s1 has applied.',
+    place: 'log.ts:87',
+  });
 });
 
 test('a flag that would change the run is refused, as is a missing trace', async () => {
@@ -28,7 +36,10 @@ test('a flag that would change the run is refused, as is a missing trace', async
     out: '',
     err: expect.stringContaining('--seed'),
   });
-  expect(await zablab(['explain', fileOf('missing')])).toMatchObject({ code: 2, err: expect.stringContaining('no such trace') });
+  expect(await zablab(['explain', fileOf('missing')])).toMatchObject({
+    code: 2,
+    err: expect.stringContaining('no such trace'),
+  });
 });
 
 test.for([
@@ -48,15 +59,31 @@ test.for([
   const trace = traceOf('stale-ack');
   const text = `s2 received {"event":"timer"} and exited. Its standard error:\n${output}`;
   const { verdict, rows } = tellStory({ ...trace, violation: { ...trace.violation!, text } });
-  expect(verdict).toMatchObject({ headline: 's2 threw an exception', text: expect.stringContaining('out of range'), rule: null });
+  expect(verdict).toMatchObject({
+    headline: 's2 threw an exception',
+    text: expect.stringContaining('out of range'),
+    rule: null,
+  });
+
   expect(rows.at(-1)?.citation).toMatchObject({ line: { file, line: 4 }, caller: { file, line: 9 } });
 });
 
 test("a trace whose violation doesn't match its events still has a story", () => {
   const trace = traceOf('deleted-entry');
-  for (const rule of ['election safety', 'state machine safety', 'linearizability', 'liveness', 'I/O protocol', 'constructor']) {
+  for (const rule of [
+    'election safety',
+    'state machine safety',
+    'linearizability',
+    'liveness',
+    'I/O protocol',
+    'constructor',
+  ]) {
     for (let last = 1; last <= trace.events.length; last += 7) {
-      const { steps, opening } = tellStory({ ...trace, events: trace.events.slice(0, last), violation: { rule, text: '', steps: [last] } });
+      const { steps, opening } = tellStory({
+        ...trace,
+        events: trace.events.slice(0, last),
+        violation: { rule, text: '', steps: [last] },
+      });
       expect(steps).toContain(opening);
     }
   }

@@ -34,7 +34,16 @@ const [FIRST = 0, SECOND = 0] = WITH_S5;
 test('a hunt reports the seeds that crash, runs the others, and keeps the crashes when merged', async () => {
   const folder = newFolder();
   const junit = join(folder, 'junit.xml');
-  const argv = [...huntWith("throw new Error('oops');", folder), '--seeds', `1..${SECOND + 1}`, '--jobs', '1', '--junit', junit];
+  const argv = [
+    ...huntWith("throw new Error('oops');", folder),
+    '--seeds',
+    `1..${SECOND + 1}`,
+    '--jobs',
+    '1',
+    '--junit',
+    junit,
+  ];
+
   const { code, out } = await zablab(argv);
   expect(out).toMatch(new RegExp(`Crash: [^]*oops\\n  seeds ${FIRST}, ${SECOND}\\b`));
   expect(out).not.toContain('No violations');
@@ -65,6 +74,7 @@ test('SIGTERM ends a hunt whose worker thread is in an endless loop', { tags: ['
     '--jobs',
     '2',
   ];
+
   const child = startNode([COMMAND, ...argv], { stdio: 'ignore' });
   while (!existsSync(mark)) await pause(50);
   child.kill('SIGTERM');
@@ -81,6 +91,7 @@ test('a second Ctrl-C ends a hunt with one job before its endless loop is detect
   let out = '';
   child.stdout.on('data', (chunk) => (out += String(chunk)));
   while (!existsSync(mark)) await pause(50);
+
   // Two signals of the same kind could merge into one.
   for (const signal of ['SIGINT', 'SIGTERM'] as const) child.kill(signal);
   expect([...(await once(child, 'close')), out]).toEqual([130, null, '']);

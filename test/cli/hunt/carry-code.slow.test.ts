@@ -23,8 +23,10 @@ import { zablab, type Ran } from '../../support/command-line.ts';
 import { newFolder, savedAs } from '../../support/folder.ts';
 
 const SCRIPT = 'name: a\nclients: [a]\nscript: [until: all serving, a: create /a]\n';
-const EARLY_START = "newLeaderPlan = ['snapshot', 'start-processors', 'append-synced', 'fsync', 'write-current-epoch', 'ack']";
-const carrying = (source: string): string => `${SCRIPT}mutations: [carried]\ncode:\n  carried: ${JSON.stringify(source)}\n`;
+const EARLY_START =
+  "newLeaderPlan = ['snapshot', 'start-processors', 'append-synced', 'fsync', 'write-current-epoch', 'ack']";
+const carrying = (source: string): string =>
+  `${SCRIPT}mutations: [carried]\ncode:\n  carried: ${JSON.stringify(source)}\n`;
 
 function hunt(name: string, source: string, ...flags: string[]) {
   const file = join(newFolder(), name);
@@ -75,8 +77,9 @@ test('the code that a scenario carries stays with it through explore and shrink'
   const model = `${readBuiltInScenario('models/joining-follower')}mutations: [travels]\ncode: { travels: ${JSON.stringify(source)} }\n`;
   const { violation } = JSON.parse((await zablab(['explore', '-', '--json'], { stdin: model })).out);
   const shrunk = JSON.parse((await zablab(['shrink', '-', '--json'], { stdin: violation.repro })).out);
-  for (const { includesCode, repro } of [violation, shrunk])
+  for (const { includesCode, repro } of [violation, shrunk]) {
     expect([includesCode, Object.values(parseScenario(repro, 'saved').document.code ?? {})]).toEqual([true, [source]]);
+  }
 });
 
 test("explore warns if the runs that it saves need the user's file", async () => {
@@ -98,10 +101,17 @@ function expectHangReported({ code, out }: Ran): void {
 
 test('a rule that hangs during the search for harm ends it, and the broken rule is still reported', async () => {
   const folder = newFolder();
-  const { found, mutations } = JSON.parse((await hunt('hangs.mjs', HANGS_LATER, '--runs', '100', '--json', '--out', folder)).out);
+  const { found, mutations } = JSON.parse(
+    (await hunt('hangs.mjs', HANGS_LATER, '--runs', '100', '--json', '--out', folder)).out,
+  );
   const { settings } = parseHuntOptions({ mutate: mutations }, null);
+
   // The command's own watchdog would wait for half a minute.
-  const refined = await refineUntil({ found: found[0], settings, minimizes: true, deadlineMs: Infinity }, () => false, 600);
+  const refined = await refineUntil(
+    { found: found[0], settings, minimizes: true, deadlineMs: Infinity },
+    () => false,
+    600,
+  );
 
   const file = join(folder, 'hunt.json');
   const json = JSON.parse(readFileSync(file, 'utf8'));
@@ -110,7 +120,9 @@ test('a rule that hangs during the search for harm ends it, and the broken rule 
 });
 
 test("the command's own watchdog ends a search for harm that hangs", { tags: ['full'] }, async () => {
-  expectHangReported(await zablab(['hunt', '--bug', savedAs('hangs.mjs', HANGS_LATER), '--runs', '100', '--jobs', '1']));
+  expectHangReported(
+    await zablab(['hunt', '--bug', savedAs('hangs.mjs', HANGS_LATER), '--runs', '100', '--jobs', '1']),
+  );
 });
 
 test('a search for harm that runs out of memory after a rule has thrown reports both', async () => {
@@ -125,7 +137,9 @@ test('a search for harm that runs out of memory after a rule has thrown reports 
     }`,
   );
   const { out } = await zablab(['hunt', '--bug', file, '--runs', '1', '--jobs', '1']);
-  expect(out.replaceAll(/\s+/g, ' ')).toMatch(/2 runs of the search for harm failed.* oh\b.*\. Then a run ran out of memory/);
+  expect(out.replaceAll(/\s+/g, ' ')).toMatch(
+    /2 runs of the search for harm failed.* oh\b.*\. Then a run ran out of memory/,
+  );
 });
 
 test("a search for harm whose runs all failed isn't reported as skipped", async () => {
@@ -140,23 +154,41 @@ test("a search for harm whose runs all failed isn't reported as skipped", async 
 
 test('a hunt that finds nothing names the change, warns of other exports, and says how to search longer', async () => {
   const { code, out, err } = await hunt('same.mjs', 'export const epochNeedsQuorum = true, comits = 1;', '--runs', '1');
-  expect(out).toMatch(/^Inconclusive[^]*epochNeedsQuorum was consulted in 1 of 1 run[^]*no\s+trace\s+differed[^]*--seeds 2\.\.1001/);
+  expect(out).toMatch(
+    /^Inconclusive[^]*epochNeedsQuorum was consulted in 1 of 1 run[^]*no\s+trace\s+differed[^]*--seeds 2\.\.1001/,
+  );
   expect(err).toMatch(/"comits" is ignored.*Did you mean commits\?/);
   expect(code).toBe(0);
 });
 
 test('every rule of plain data can be exported by name', () => {
-  const rules = Object.values(BUG_FREE_DECISIONS).flatMap((layer: object) => Object.entries(layer) as [string, unknown][]);
+  const rules = Object.values(BUG_FREE_DECISIONS).flatMap(
+    (layer: object) => Object.entries(layer) as [string, unknown][],
+  );
   const values = new Map(rules);
-  const edits = namedRuleEdits({ file: 'all.ts', exports: [...values.keys()], read: (name) => values.get(name), call: () => true });
+  const edits = namedRuleEdits({
+    file: 'all.ts',
+    exports: [...values.keys()],
+    read: (name) => values.get(name),
+    call: () => true,
+  });
   expect(edits).toHaveLength(rules.length - ['acquires', 'releases', 'writesGuarded'].length);
 });
 
-test.for([true, false])("an instructor's lab applies only a lab's rules, without a warning (key with lab/: %s)", async (isInstructors) => {
-  const source = 'export const commits = (isQuorum) => isQuorum, epochNeedsQuorum = false, helper = 1;';
-  const register = await prepareEmbeddedCode(embedStudentCode(SCRIPT, 'a', { id: 'acks', isInstructors }, source), 'a');
-  expect(withoutCustomMutations(() => [register(), customMutations()[0]?.edits])).toMatchObject([[], [{ set: 'commits' }]]);
-});
+test.for([true, false])(
+  "an instructor's lab applies only a lab's rules, without a warning (key with lab/: %s)",
+  async (isInstructors) => {
+    const source = 'export const commits = (isQuorum) => isQuorum, epochNeedsQuorum = false, helper = 1;';
+    const register = await prepareEmbeddedCode(
+      embedStudentCode(SCRIPT, 'a', { id: 'acks', isInstructors }, source),
+      'a',
+    );
+    expect(withoutCustomMutations(() => [register(), customMutations()[0]?.edits])).toMatchObject([
+      [],
+      [{ set: 'commits' }],
+    ]);
+  },
+);
 
 test("the user's own code isn't taken for a lab's when a later file has no version", async () => {
   const source = 'export const commits = (isQuorum) => isQuorum, proposesToSyncing = false;';
@@ -183,7 +215,12 @@ test.for([
 
 test("the editor checks a draft with its own code, and shows the code's errors at its key", async () => {
   const check = async (text: string) =>
-    (handleEditorRequest({ kind: 'check', text, seed: null, overrides: {} }, await prepareDraftCode(text)) as ScenarioCheckResult).errors;
+    (
+      handleEditorRequest(
+        { kind: 'check', text, seed: null, overrides: {} },
+        await prepareDraftCode(text),
+      ) as ScenarioCheckResult
+    ).errors;
   expect(await check(carrying('export const commits = () => true;'))).toEqual([]);
   expect(await check(carrying('export const commits = ;'))).toMatchObject([{ line: 6 }]);
 });

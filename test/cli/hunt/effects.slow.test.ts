@@ -10,7 +10,8 @@ import { buildWith } from '../../support/edited-build.ts';
 import { newFolder } from '../../support/folder.ts';
 
 const hunt = (...flags: string[]) => zablab(['hunt', ...flags, ...(flags.includes('--merge') ? [] : ['--jobs', '1'])]);
-const jsonOf = async (...flags: string[]): Promise<HuntJson> => huntJson.parse(JSON.parse((await hunt(...flags, '--json')).out));
+const jsonOf = async (...flags: string[]): Promise<HuntJson> =>
+  huntJson.parse(JSON.parse((await hunt(...flags, '--json')).out));
 
 /** With the default strategy, `--against` first tries a whole batch of walks in the other checkout. */
 const NO_WALKS = ['--strategy', 'varied'];
@@ -24,7 +25,10 @@ function bugFile(code: string): string {
 test('a rule that no run consults is inconclusive, and the suggested command finds its bug', async () => {
   const { code, out } = await hunt('--bug', bugFile('export const exitsWhenNotTruncated = false;'), '--runs', '2');
   expect(code).toBe(0);
-  expect(out).toMatch(/^Inconclusive: .* your change .*\nThe rule exitsWhenNotTruncated was consulted in none of 2 runs\./);
+  expect(out).toMatch(
+    /^Inconclusive: .* your change .*\nThe rule exitsWhenNotTruncated was consulted in none of 2 runs\./,
+  );
+
   expect(out).not.toContain('Tested');
 
   const suggested = await jsonOf(.../zablab hunt (.*)/.exec(out)![1]!.split(' '), '--no-shrink');
@@ -39,7 +43,13 @@ test("a rule that has an effect doesn't hide one that was never tested", async (
   expect(out).toMatch(/^Inconclusive: .* your change to sequenceWraps affected/);
   expect(readFileSync(junit, 'utf8')).toMatch(/<skipped .*sequenceWraps/);
 
-  const advised = await hunt(.../zablab hunt (.* --from-script)/.exec(out)![1]!.split(' '), '--runs', '1', '--no-shrink');
+  const advised = await hunt(
+    .../zablab hunt (.* --from-script)/.exec(out)![1]!.split(' '),
+    '--runs',
+    '1',
+    '--no-shrink',
+  );
+
   expect(advised).toMatchObject({ code: 1, err: '' });
   expect(advised.out).toMatch(/^1 run in \d/m);
 });
@@ -48,7 +58,12 @@ test(
   'a change that affects runs and survives them is tested, and its counts survive resuming and merging',
   { tags: ['full'] },
   async () => {
-    const bug = ['--bug', bugFile('export const needsSnapshotAfter = () => true, epochNeedsQuorum = true;'), '--no-shrink'];
+    const bug = [
+      '--bug',
+      bugFile('export const needsSnapshotAfter = () => true, epochNeedsQuorum = true;'),
+      '--no-shrink',
+    ];
+
     const [early, late] = [newFolder(), newFolder()];
     const { effects } = await jsonOf(...bug, '--runs', '2');
     await hunt(...bug, '--runs', '1', '--out', early);
@@ -76,8 +91,11 @@ test("runs that were saved without counts don't pass for runs without an effect"
     file,
     JSON.stringify(JSON.parse(readFileSync(file, 'utf8')), (key, value) => (added.includes(key) ? undefined : value)),
   );
+
   expect((await hunt('--merge', folder)).out).not.toMatch(/consulted|Inconclusive/);
-  expect((await hunt('--bug', 'ZOOKEEPER-3701', '--runs', '3', '--out', folder, '--resume')).out).toContain('none of the 1 counted run.');
+  expect((await hunt('--bug', 'ZOOKEEPER-3701', '--runs', '3', '--out', folder, '--resume')).out).toContain(
+    'none of the 1 counted run.',
+  );
 });
 
 test('the closing line gives the whole time', { tags: ['full'] }, async () => {
@@ -106,6 +124,7 @@ test('--against is inconclusive for an edit that no run reaches', { tags: ['full
     '--against',
     folder,
   );
+
   expect(reached.out).toMatch(/^No violations found\.\nYour edit changed 2 of 2 runs \(first at seed 5\)\./);
 });
 
@@ -124,7 +143,17 @@ test(
     parentPort.on('message', ({ settings }) => parentPort.postMessage({ hashes: [settings.strategy === 'walks' ? 'crash' : '1 1'] }));`;
     writeFileSync(join(folder, 'dist/cli/hunt-worker.js'), withoutWalks);
 
-    const { out, err } = await hunt('--against', folder, '--seeds', '33..33', '--strategy', 'thorough', '--no-shrink', '--json');
+    const { out, err } = await hunt(
+      '--against',
+      folder,
+      '--seeds',
+      '33..33',
+      '--strategy',
+      'thorough',
+      '--no-shrink',
+      '--json',
+    );
+
     expect(err).toContain("doesn't take walks");
     expect(JSON.parse(out).rareStates).toHaveProperty('lasting run added');
     expect(JSON.parse(out).rareStates).not.toHaveProperty('walks added');
@@ -137,23 +166,36 @@ test('--against leaves out failing steps if the other checkout has none', async 
   parentPort.on('message', () => parentPort.postMessage({ hashes: ['1 1'] }));`;
   writeFileSync(join(folder, 'dist/cli/hunt-worker.js'), ignoresSettings);
 
-  const { out, err } = await hunt('--against', folder, '--runs', '1', '--strategy', 'thorough', '--no-shrink', '--json');
+  const { out, err } = await hunt(
+    '--against',
+    folder,
+    '--runs',
+    '1',
+    '--strategy',
+    'thorough',
+    '--no-shrink',
+    '--json',
+  );
+
   expect(err).toContain("doesn't take walks that make a step fail");
   expect(JSON.parse(out).failsSteps).toBe(false);
 });
 
 test("--against refuses a folder that can't repeat the runs", async () => {
   const { folder } = buildWith('zab/sync-with-leader.ts', 'ctx.decide.zab.exitsWhenNotTruncated', 'false');
-  const withoutHashes = "import { parentPort } from 'node:worker_threads'; parentPort.on('message', () => parentPort.postMessage({}));";
+  const withoutHashes =
+    "import { parentPort } from 'node:worker_threads'; parentPort.on('message', () => parentPort.postMessage({}));";
   writeFileSync(join(folder, 'dist/cli/hunt-worker.js'), withoutHashes);
   expect(await hunt('--against', folder)).toMatchObject({ code: 2, err: expect.stringMatching(/too\s+old/) });
   const withOneStrategy = withoutHashes.replace(
     '() => parentPort.postMessage({})',
     '(task) => parentPort.postMessage({ hashes: [task.settings.strategy === "varied" ? "1 1" : "crash"] })',
   );
+
   writeFileSync(join(folder, 'dist/cli/hunt-worker.js'), withOneStrategy);
   const advice = expect.stringMatching(/--strategy\s+varied/);
   expect(await hunt('--against', folder, '--strategy', 'thorough')).toMatchObject({ code: 2, err: advice });
+
   // Commands from before `thorough` name no strategy.
   const unnamed = await hunt('--against', folder, '--runs', '1', '--no-shrink', '--json');
   expect(unnamed).toMatchObject({ code: 0, err: advice });

@@ -9,7 +9,9 @@ import { newFolder } from '../../support/folder.ts';
 import { sampleOf } from '../../support/sample.ts';
 
 async function hunt(folder: string, flags: string): Promise<HuntJson> {
-  return huntJson.parse(JSON.parse((await zablab(['hunt', ...flags.split(' '), '--jobs', '1', '--json', '--out', folder])).out));
+  return huntJson.parse(
+    JSON.parse((await zablab(['hunt', ...flags.split(' '), '--jobs', '1', '--json', '--out', folder])).out),
+  );
 }
 
 /** Returns the report of a saved hunt, after changing its hunt.json. */
@@ -54,21 +56,30 @@ test('a hunt says when it has only a broken rule, and that an unknown violation 
   expect(unknown).toMatch(
     /101 more runs showed no harm to a client\. Other runs might\. No known bug explains it\. If you edited the source.* may be a false alarm/,
   );
+
   expect(
     await report(folder, ({ found }) => ({
       mutations: [],
       found: found.map((each) => ({ ...each, mutations: [], seed: 5, harmlessRuns: 1101 })),
     })),
   ).toContain('To search longer, hunt with `--seeds 1006..2005`');
-  const sync = await report(folder, ({ found }) => ({ found: found.map((each) => ({ ...each, mutations: [], property: 'I-SYNC' })) }));
+
+  const sync = await report(folder, ({ found }) => ({
+    found: found.map((each) => ({ ...each, mutations: [], property: 'I-SYNC' })),
+  }));
   expect([sync.includes('failures/stale-sync'), sync.includes('false alarm')]).toEqual([true, false]);
 });
 
 test("a hunt doesn't turn off a bug that only changes a seed's timing", async () => {
   const folder = newFolder();
-  const { found, chunks, missed } = await hunt(folder, '--preset 3.9.4 --strategy all --seeds 941000015..941000016 --no-shrink');
+  const { found, chunks, missed } = await hunt(
+    folder,
+    '--preset 3.9.4 --strategy all --seeds 941000015..941000016 --no-shrink',
+  );
+
   expect(found[0]?.mutations).toHaveLength(1);
   expect(chunks.flatMap(({ without }) => without)).toEqual(found[0]?.mutations);
+
   // Earlier versions saved such hunts.
   const [off = ''] = missed ?? [];
   const text = await report(folder, (json) => ({ chunks: json.chunks.map((chunk) => ({ ...chunk, without: [off] })) }));
@@ -78,7 +89,9 @@ test("a hunt doesn't turn off a bug that only changes a seed's timing", async ()
 test('a hunt without --seeds says which seeds it ran and how to continue', async () => {
   const folder = newFolder();
   const { runs } = await hunt(folder, '--budget 1ms --strategy episodes');
-  expect(await report(folder)).toContain(`Ran seeds 1..${runs}. To continue with new ones, add \`--seeds ${runs + 1}..${runs + 1000}\`.`);
+  expect(await report(folder)).toContain(
+    `Ran seeds 1..${runs}. To continue with new ones, add \`--seeds ${runs + 1}..${runs + 1000}\`.`,
+  );
   expect(await report(folder, () => ({ seeds: { first: 1, last: runs } }))).not.toContain('To continue');
 });
 
@@ -91,6 +104,10 @@ test("a release's count leaves out exactly the bugs that its list marks as not e
     mutations: [],
     found: ids.map((id) => ({ ...one!, mutation: id, mutations: [id] })),
   }));
-  expect(text).toMatch(/^Found 2 of the \d+ known bugs in 3.9.5\. The hunt also found 2 bugs that aren't expected in production\./);
+
+  expect(text).toMatch(
+    /^Found 2 of the \d+ known bugs in 3.9.5\. The hunt also found 2 bugs that aren't expected in production\./,
+  );
+
   expect(text.split('Cause:')[0]!.match(/\(not expected in production/g)).toHaveLength(2);
 });

@@ -6,9 +6,9 @@ import { expect, test } from 'vitest';
 import { huntJson } from '../../../src/cli/hunt/json.ts';
 import { parseScenario } from '../../../src/scenario/parse-scenario.ts';
 import { writeHuntedScript } from '../../../src/search/from-script/hunted-script.ts';
+import { readClicks } from '../../../src/simulation/parse-line.ts';
 import { runToEnd } from '../../../src/simulation/result.ts';
 import { openRun } from '../../../src/simulation/run-scenario.ts';
-import { readClicks } from '../../../src/simulation/parse-line.ts';
 import { zablab } from '../../support/command-line.ts';
 import { newFolder } from '../../support/folder.ts';
 
@@ -36,16 +36,21 @@ test('a hunt continues a passing script with its sites and workloads, and resume
     shrunk: true,
     repro: expect.stringContaining('sites:') as string,
   });
+
   expect(found?.account?.steps.length).toBeGreaterThan(0);
   expect((await zablab(['replay', '-'], { stdin: found?.repro ?? '' })).code).toBe(0);
-  expect((await zablab([...hunt, '--resume'], { stdin: NEAR_LIMIT.replace('2/s', '3/s') })).err).toContain("can't resume");
+  expect((await zablab([...hunt, '--resume'], { stdin: NEAR_LIMIT.replace('2/s', '3/s') })).err).toContain(
+    "can't resume",
+  );
 });
 
 test("the hunted script repeats a link's run, with its seed and clicks", () => {
   const scenario = parseScenario(NEAR_LIMIT, 'link');
   const clicks = [{ at: 1_000_000, after: 700, line: '{"kill":"leader"}' }];
   const hunted = parseScenario(writeHuntedScript(scenario, { seed: '9' }, clicks), 'hunted');
-  expect(runToEnd(openRun(hunted)).traceHash).toBe(runToEnd(openRun(scenario, { seed: '9', entries: readClicks(clicks) })).traceHash);
+  expect(runToEnd(openRun(hunted)).traceHash).toBe(
+    runToEnd(openRun(scenario, { seed: '9', entries: readClicks(clicks) })).traceHash,
+  );
 });
 
 test("an application's counterexample names the line, carries its source, and passes with the corrected file", async () => {
@@ -55,11 +60,22 @@ test("an application's counterexample names the line, carries its source, and pa
   const source = readFileSync(program, 'utf8');
   writeFileSync(program, source.replace(/if \(fencing.*/, ''));
   const out = join(folder, 'found');
-  const hunted = await zablab(['hunt', join(folder, 'master-failover.yaml'), '--runs', '60', '--jobs', '1', '--out', out]);
+  const hunted = await zablab([
+    'hunt',
+    join(folder, 'master-failover.yaml'),
+    '--runs',
+    '60',
+    '--jobs',
+    '1',
+    '--out',
+    out,
+  ]);
+
   const line = source.split('\n').findIndex((each) => each.includes('zk.assert')) + 1;
   expect(hunted.err).toMatch(/^Minimizing 1 failing run\. Ctrl-C skips/);
   expect(hunted.out).toContain(`(I-APP)\n  journal failed an assertion at master-failover.ts:${line}`);
   expect(hunted.out).toMatch(/The application broke its rule[^]*ZooKeeper deletes \/active[^]*Minimized .*to 1\b/);
+
   // Later edits were still on their way to the journal.
   expect(hunted.out).not.toContain('"index":5');
   expect(hunted.out).toContain(`--program ${program}\n`);

@@ -38,9 +38,16 @@ test('hunt finds an injected bug, names the mutation, writes a shrunk file that 
     junit,
     ...ALONE,
   ]);
+
   expect(hunted.code).toBe(1);
   const json = huntJson.parse(JSON.parse(hunted.out));
-  expect(json).toMatchObject({ preset: 'fixed', mutations: ['ZOOKEEPER-2845'], complete: true, canary: { found: true } });
+  expect(json).toMatchObject({
+    preset: 'fixed',
+    mutations: ['ZOOKEEPER-2845'],
+    complete: true,
+    canary: { found: true },
+  });
+
   const [first] = json.found;
   expect(first).toMatchObject({ mutation: 'ZOOKEEPER-2845', shrunk: true, runsToFind: json.runs });
   expect(first?.deviations).toBeLessThanOrEqual(12);
@@ -48,7 +55,10 @@ test('hunt finds an injected bug, names the mutation, writes a shrunk file that 
   const file = readdirSync(out).find((name) => name.endsWith('.yaml')) ?? '';
   expect(readFileSync(join(out, file), 'utf8')).toBe(first?.repro);
   expect(readFileSync(junit, 'utf8')).toContain(`<failure type="${first?.property}"`);
-  expect(await zablab(['replay', join(out, file)])).toMatchObject({ code: 0, out: expect.stringContaining('Reproduced ') });
+  expect(await zablab(['replay', join(out, file)])).toMatchObject({
+    code: 0,
+    out: expect.stringContaining('Reproduced '),
+  });
 });
 
 test('hunt --preset reports each bug once, named after the mutations in its counterexample', async () => {
@@ -66,6 +76,7 @@ test('hunt --preset reports each bug once, named after the mutations in its coun
     folder,
     ...ALONE,
   ]);
+
   const { found } = huntJson.parse(JSON.parse(out));
   expect(found.length).toBeGreaterThan(1);
   const needed = found.map(({ property, mutations }) => `${property} ${mutations.join()}`);
@@ -87,19 +98,30 @@ test('hunt --preset reports each bug once, named after the mutations in its coun
       ?.map(({ id }) => id)
       .toSorted(),
   );
+
   expect(missed.filter((id) => inFiles.flat().includes(id) || !report.includes(id))).toEqual([]);
 });
 
 test('shards run different seeds, and --merge counts each chunk once', async () => {
   const [one, two, all] = [newFolder(), newFolder(), newFolder()];
-  const hunt = (...more: string[]): Promise<unknown> => zablab(['hunt', '--seeds', '1..18', '--strategy', 'episodes', ...ALONE, ...more]);
+  const hunt = (...more: string[]): Promise<unknown> =>
+    zablab(['hunt', '--seeds', '1..18', '--strategy', 'episodes', ...ALONE, ...more]);
   await hunt('--shard', '1/2', '--out', one);
   await hunt('--shard', '2/2', '--out', two);
   await hunt('--out', all);
-  const merge = async (...folders: string[]) => huntJson.parse(JSON.parse((await zablab(['hunt', '--json', '--merge', ...folders])).out));
+  const merge = async (...folders: string[]) =>
+    huntJson.parse(JSON.parse((await zablab(['hunt', '--json', '--merge', ...folders])).out));
   const [both, twice, whole] = [await merge(one, two), await merge(one, two, one), await merge(all)];
   expect(both.runs).toBe(18);
-  const figures = ({ runs, events, coverage, faults, syncs, found }: typeof both) => ({ runs, events, coverage, faults, syncs, found });
+  const figures = ({ runs, events, coverage, faults, syncs, found }: typeof both) => ({
+    runs,
+    events,
+    coverage,
+    faults,
+    syncs,
+    found,
+  });
+
   expect(figures(both)).toEqual(figures(whole));
   expect(figures(twice)).toEqual(figures(both));
   expect((await zablab(['hunt', '--merge', one, join(one, 'nowhere')])).code).toBe(2);
@@ -107,13 +129,19 @@ test('shards run different seeds, and --merge counts each chunk once', async () 
 
 test('hunt --merge counts overlapping seeds once, and distinguishes a partial hunt from a complete one', async () => {
   const [some, more, part, small] = [newFolder(), newFolder(), newFolder(), newFolder()];
-  const hunt = (out: string, ...argv: string[]) => zablab(['hunt', '--strategy', 'pct', ...ALONE, '--out', out, ...argv], SMALL);
+  const hunt = (out: string, ...argv: string[]) =>
+    zablab(['hunt', '--strategy', 'pct', ...ALONE, '--out', out, ...argv], SMALL);
   await hunt(some, '-', '--seeds', '1..20');
   await hunt(more, '-', '--seeds', '1..24');
   await hunt(part, '-', '--seeds', '1..32', '--shard', '2/2');
   await hunt(small, 'failures/leader-crash', '--seeds', '1..2');
   const merge = async (...folders: string[]) => zablab(['hunt', '--json', '--merge', ...folders]);
-  expect(JSON.parse((await merge(some, more)).out)).toMatchObject({ runs: 24, complete: true, seeds: { first: 1, last: 24 } });
+  expect(JSON.parse((await merge(some, more)).out)).toMatchObject({
+    runs: 24,
+    complete: true,
+    seeds: { first: 1, last: 24 },
+  });
+
   expect(JSON.parse((await merge(part)).out)).toMatchObject({ runs: 16, complete: false });
   expect(await merge(some, small)).toMatchObject({ code: 2, err: expect.stringContaining('different settings') });
 });
@@ -127,8 +155,12 @@ test('hunt --merge reports the worst canary result and keeps unknown bugs separa
   for (const [i, folder] of folders.entries()) {
     cpSync(hunted, folder, { recursive: true });
     const found = json.found.map((each) => ({ ...each, mutations: [], mutation: null, kind: `way ${i}` }));
-    writeFileSync(join(folder, 'hunt.json'), JSON.stringify({ ...json, found, canary: { ...json.canary, found: i === 0 } }));
+    writeFileSync(
+      join(folder, 'hunt.json'),
+      JSON.stringify({ ...json, found, canary: { ...json.canary, found: i === 0 } }),
+    );
   }
+
   const { out, err } = await zablab(['hunt', '--json', '--merge', ...folders]);
   expect(JSON.parse(out)).toMatchObject({ found: [{ kind: 'way 0' }, { kind: 'way 1' }], canary: { found: false } });
   expect(err).toContain('missed a planted bug (commit-with-minority)');
@@ -143,15 +175,31 @@ test('hunt --merge names a second seed with the same unknown violation', async (
     const found = json.found.map((each) => ({ ...each, mutations: [], mutation: null, seed: 70 + i }));
     writeFileSync(join(folder, 'hunt.json'), JSON.stringify({ ...json, found }));
   }
-  expect(JSON.parse((await zablab(['hunt', '--json', '--merge', one, two])).out)).toMatchObject({ found: [{ seed: 70, moreSeeds: [71] }] });
+
+  expect(JSON.parse((await zablab(['hunt', '--json', '--merge', one, two])).out)).toMatchObject({
+    found: [{ seed: 70, moreSeeds: [71] }],
+  });
+
   expect((await zablab(['hunt', '--merge', one, two])).out).toContain('--seed 71 ');
 });
 
 test('hunt with a release preset continues until it finds the injected bug', async () => {
-  const { out } = await zablab(['hunt', '--preset', '3.8.0', '--mutate', 'ack-before-fsync', '--no-shrink', '--json', ...ALONE]);
+  const { out } = await zablab([
+    'hunt',
+    '--preset',
+    '3.8.0',
+    '--mutate',
+    'ack-before-fsync',
+    '--no-shrink',
+    '--json',
+    ...ALONE,
+  ]);
   const { found, complete } = huntJson.parse(JSON.parse(out));
   expect(complete).toBe(true);
-  expect(found.map(({ mutations }) => mutations.includes('ack-before-fsync'))).toEqual([...found.slice(1).map(() => false), true]);
+  expect(found.map(({ mutations }) => mutations.includes('ack-before-fsync'))).toEqual([
+    ...found.slice(1).map(() => false),
+    true,
+  ]);
 });
 
 test('hunt prints its statistics only with --verbose, and is inconclusive if the ensemble never served', async () => {
@@ -163,7 +211,11 @@ test('hunt prints its statistics only with --verbose, and is inconclusive if the
 
   const file = join(folder, 'hunt.json');
   const json = huntJson.parse(JSON.parse(readFileSync(file, 'utf8')));
-  writeFileSync(file, JSON.stringify({ ...json, exercised: {}, chunks: json.chunks.map((each) => ({ ...each, exercised: {} })) }));
+  writeFileSync(
+    file,
+    JSON.stringify({ ...json, exercised: {}, chunks: json.chunks.map((each) => ({ ...each, exercised: {} })) }),
+  );
+
   const idle = await zablab(['hunt', '--merge', folder]);
   expect(idle.out).toContain('Inconclusive: the ensemble never served');
   expect(idle.out).not.toContain('No violations');
@@ -171,7 +223,18 @@ test('hunt prints its statistics only with --verbose, and is inconclusive if the
 
 test('hunt --coverage names the settings, requests, messages, and faults that its runs left out', async () => {
   const folder = newFolder();
-  const { out } = await zablab(['hunt', '--coverage', '--strategy', 'dense', '--seeds', '1..3', '--out', folder, ...ALONE]);
+  const { out } = await zablab([
+    'hunt',
+    '--coverage',
+    '--strategy',
+    'dense',
+    '--seeds',
+    '1..3',
+    '--out',
+    folder,
+    ...ALONE,
+  ]);
+
   expect(out).toMatch(/Settings that never varied: servers, /);
   expect(out).toMatch(/never injected: [^]*dns[^]*no strategy draws[^]*clock[^]*Also never drawn: voters/);
   expect(out).not.toMatch(/zab\.|rule |WatchEvents| \+ /);
@@ -183,13 +246,27 @@ test('hunt --coverage names the settings, requests, messages, and faults that it
     boundaries: expect.arrayContaining(['sends NEWLEADER']),
     faults: expect.arrayContaining(['tear-tail']),
   });
+
   expect(gaps?.faults).not.toContain('stall');
-  expect([...(gaps?.unsent ?? []), ...(gaps?.messages ?? [])].filter((name) => name === 'create' || name === 'ACK')).toEqual([]);
+  expect(
+    [...(gaps?.unsent ?? []), ...(gaps?.messages ?? [])].filter((name) => name === 'create' || name === 'ACK'),
+  ).toEqual([]);
+
   expect(unreached?.reached).toBeGreaterThan(100);
 });
 
 test('hunt --all stops once it has found every known bug', async () => {
-  const { out } = await zablab(['hunt', '--mutate', 'ZOOKEEPER-2845', '--all', '--no-shrink', '--json', '--seeds', '11..999999', ...ALONE]);
+  const { out } = await zablab([
+    'hunt',
+    '--mutate',
+    'ZOOKEEPER-2845',
+    '--all',
+    '--no-shrink',
+    '--json',
+    '--seeds',
+    '11..999999',
+    ...ALONE,
+  ]);
   expect(JSON.parse(out)).toMatchObject({ found: [{ mutation: 'ZOOKEEPER-2845' }], complete: true });
 });
 
@@ -264,6 +341,7 @@ test('hunt skips and lists seeds that crash every worker thread', () => {
     const on = parentPort?.on;
     if (on) parentPort.on = (name, run) => on.call(parentPort, name, (task) => (task?.first === 17 ? process.exit(1) : run(task)));
   `;
+
   const preload = ['--import', `data:text/javascript,${encodeURIComponent(deadly)}`];
   const argv = [...HUNT_SMALL, '--json', '--seeds', '1..33', '--jobs', '2'];
   const { status, stdout, stderr } = runNode([...preload, 'src/cli/zablab.mjs', ...argv], {
@@ -281,6 +359,7 @@ test('hunt gets the same results with two worker threads as with one job', { tag
     const { chunks, runs, events, coverage, canary } = huntJson.parse(JSON.parse(text));
     return { chunks: chunks.map((chunk) => ({ ...chunk, wallMs: 0, build: '' })), runs, events, coverage, canary };
   });
+
   expect(both?.chunks).toHaveLength(2);
   expect(both).toEqual(one);
 });
@@ -320,5 +399,8 @@ test('a bare number in --seeds is one seed, and the hunt says so before its verd
   const notice = 'Ran only seed 10000. For 10,000 runs, use `--seeds 1..10000` or `--runs 10000`.\n';
   expect((await hunt('--seeds', '10000')).out).toBe(notice + verdict);
   expect((await hunt('--seed', '10000')).out).toBe(verdict);
-  expect(JSON.parse((await hunt('--runs', '3', '--json')).out)).toMatchObject({ runs: 3, seeds: { first: 1, last: 3 } });
+  expect(JSON.parse((await hunt('--runs', '3', '--json')).out)).toMatchObject({
+    runs: 3,
+    seeds: { first: 1, last: 3 },
+  });
 });

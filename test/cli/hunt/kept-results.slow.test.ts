@@ -16,7 +16,17 @@ const SCRIPT = 'ensemble: { servers: 1 }\nclients: [alice]\nscript: [alice: crea
 
 async function huntScript(text: string, seed: number): Promise<string> {
   const folder = newFolder();
-  await zablab(['hunt', savedAs('a.yaml', text), '--from-script', '--seeds', `${seed}..${seed}`, '--jobs', '1', '--out', folder]);
+  await zablab([
+    'hunt',
+    savedAs('a.yaml', text),
+    '--from-script',
+    '--seeds',
+    `${seed}..${seed}`,
+    '--jobs',
+    '1',
+    '--out',
+    folder,
+  ]);
   return folder;
 }
 
@@ -26,38 +36,76 @@ test('hunts merge if their scripts differ only in how they are described', async
   const changed = await huntScript(`name: Old\n${SCRIPT.replace('/a 1', '/a 2')}`, 2);
 
   expect(JSON.parse((await zablab(['hunt', '--merge', first, retitled, '--json'])).out)).toMatchObject({ runs: 2 });
-  expect(await zablab(['hunt', '--merge', first, changed])).toMatchObject({ code: 2, err: expect.stringContaining('different settings') });
+  expect(await zablab(['hunt', '--merge', first, changed])).toMatchObject({
+    code: 2,
+    err: expect.stringContaining('different settings'),
+  });
 });
 
 function reportOf({ settings, first, last }: ChunkTask, seed: number | null): ChunkReport {
   const find: Counterexample | null =
     seed === null
       ? null
-      : { property: 'I-LOG', mutations: [], kind: '', strategy: 'random', seed, eventsInRun: 1, deviations: 1, repro: `seed ${seed}` };
+      : {
+          property: 'I-LOG',
+          mutations: [],
+          kind: '',
+          strategy: 'random',
+          seed,
+          eventsInRun: 1,
+          deviations: 1,
+          repro: `seed ${seed}`,
+        };
   return { settings, first, last: seed ?? last, wallMs: 0, totals: makeHuntTotals(), find, aborted: [] };
 }
 
-/** Runs seeds 1 to 32 on two workers, of which the second finds seed 20 at once. Returns every save, and then the result. */
-async function huntUntil(firstChunk: 'finds seed 5' | 'finds nothing' | 'is interrupted', earlier?: HuntJson): Promise<HuntJson[]> {
+/**
+ * Runs seeds 1 to 32 on two workers, of which the second finds seed 20 at once. Returns every save, and then the
+ * result.
+ */
+async function huntUntil(
+  firstChunk: 'finds seed 5' | 'finds nothing' | 'is interrupted',
+  earlier?: HuntJson,
+): Promise<HuntJson[]> {
   const options = parseHuntOptions({ seeds: '1..32' }, null);
   const hunt = makeHunt(options);
-  const snapshot = () => huntJson.parse(buildHuntJson(hunt, { mutation: '', found: true, runs: 1 }, options.seeds, false));
+  const snapshot = () =>
+    huntJson.parse(buildHuntJson(hunt, { mutation: '', found: true, runs: 1 }, options.seeds, false));
   if (earlier !== undefined) resumeHunt(hunt, snapshot(), earlier);
 
   const run: HuntRunner['run'] = async (task) => {
-    if (task.first > 1) return earlier !== undefined && firstChunk === 'is interrupted' ? new Promise(() => {}) : reportOf(task, 20);
+    if (task.first > 1) {
+      return earlier !== undefined && firstChunk === 'is interrupted' ? new Promise(() => {}) : reportOf(task, 20);
+    }
     await new Promise((resolve) => (firstChunk === 'is interrupted' ? null : setImmediate(resolve)));
     return reportOf(task, firstChunk === 'finds seed 5' ? 5 : null);
   };
-  const runner: HuntRunner = { run, places: () => 2, drop: () => {}, forget: () => {}, stay: true, close: async () => {} };
+
+  const runner: HuntRunner = {
+    run,
+    places: () => 2,
+    drop: () => {},
+    forget: () => {},
+    stay: true,
+    close: async () => {},
+  };
 
   const saves: HuntJson[] = [];
-  const terminal = memoryTerminal({ out: '', err: '' }, { interruptAfter: firstChunk === 'is interrupted' ? 1 : Infinity });
-  await runChunks({ hunt, options, code: null, runner, otherCheckout: null, save: () => void saves.push(snapshot()) }, terminal);
+  const terminal = memoryTerminal(
+    { out: '', err: '' },
+    { interruptAfter: firstChunk === 'is interrupted' ? 1 : Infinity },
+  );
+
+  await runChunks(
+    { hunt, options, code: null, runner, otherCheckout: null, save: () => void saves.push(snapshot()) },
+    terminal,
+  );
+
   return [...saves, snapshot()];
 }
 
-const listFound = ({ found }: HuntJson): string => found.map(({ seed, isAheadOfTurn }) => `${seed}${isAheadOfTurn ? '?' : ''}`).join();
+const listFound = ({ found }: HuntJson): string =>
+  found.map(({ seed, isAheadOfTurn }) => `${seed}${isAheadOfTurn ? '?' : ''}`).join();
 
 test.for([
   ['finds seed 5', '5'],

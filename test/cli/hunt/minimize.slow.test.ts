@@ -27,25 +27,32 @@ const HUNTS_OF_TWO_BUGS = [
   '--bug commit-with-minority --bug ZOOKEEPER-2845 --strategy mixed --seeds 1..18',
 ];
 
-test.for(sampleOf(HUNTS_OF_TWO_BUGS, 1))('two threads minimize to the same counterexamples as one: %s', async (line) => {
-  const flags = `${line} --keep-going --json`.split(' ');
-  const searched = newFolder();
-  await zablab(['hunt', ...flags, '--jobs', '1', '--no-shrink', '--out', searched]);
-  const resumeCopy = (jobs: string): string[] => {
-    const folder = newFolder();
-    cpSync(searched, folder, { recursive: true });
-    return [...flags, '--jobs', jobs, '--resume', '--out', folder];
-  };
-  const foundIn = ({ out }: { out: string }) => (JSON.parse(out) as HuntJson).found;
+test.for(sampleOf(HUNTS_OF_TWO_BUGS, 1))(
+  'two threads minimize to the same counterexamples as one: %s',
+  async (line) => {
+    const flags = `${line} --keep-going --json`.split(' ');
+    const searched = newFolder();
+    await zablab(['hunt', ...flags, '--jobs', '1', '--no-shrink', '--out', searched]);
+    const resumeCopy = (jobs: string): string[] => {
+      const folder = newFolder();
+      cpSync(searched, folder, { recursive: true });
+      return [...flags, '--jobs', jobs, '--resume', '--out', folder];
+    };
 
-  const one = foundIn(await zablab(['hunt', ...resumeCopy('1')]));
-  const two = foundIn(await hunt(resumeCopy('2')));
-  expect(two.map(({ shrunk }) => shrunk)).toEqual([true, true]);
-  expect(two).toEqual(one);
-});
+    const foundIn = ({ out }: { out: string }) => (JSON.parse(out) as HuntJson).found;
+
+    const one = foundIn(await zablab(['hunt', ...resumeCopy('1')]));
+    const two = foundIn(await hunt(resumeCopy('2')));
+    expect(two.map(({ shrunk }) => shrunk)).toEqual([true, true]);
+    expect(two).toEqual(one);
+  },
+);
 
 test("Ctrl-C while a release's runs are minimized keeps every bug", { tags: ['full'] }, async () => {
-  const { out, err } = await hunt(['--preset', '3.6.2', '--runs', '3', '--jobs', '2', '--level', 'detail'], 'Minimizing');
+  const { out, err } = await hunt(
+    ['--preset', '3.6.2', '--runs', '3', '--jobs', '2', '--level', 'detail'],
+    'Minimizing',
+  );
   expect(out.match(/^ {2}Cause: /gm)).toHaveLength(Number(/^Minimizing (\d) failing runs/.exec(err)![1]));
   expect(out).toContain("isn't minimized");
 });

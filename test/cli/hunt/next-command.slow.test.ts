@@ -51,13 +51,25 @@ test.for([
   ['--preset 3.9.5', /Missed by this hunt: /],
   ['--bug read-only-serves-uncommitted', /s3 +returns a write that was never committed/],
 ] as const)('the last command that hunt %s suggests shows what it missed', async ([flags, shown]) => {
-  const { out } = await zablab(['hunt', ...flags.split(' '), '--runs', '1', '--jobs', '1', '--no-shrink', '--out', newFolder()]);
+  const { out } = await zablab([
+    'hunt',
+    ...flags.split(' '),
+    '--runs',
+    '1',
+    '--jobs',
+    '1',
+    '--no-shrink',
+    '--out',
+    newFolder(),
+  ]);
   expect((await zablab(/ zablab (.*)\n$/.exec(out)![1]!.split(' '))).out).toMatch(shown);
 });
 
 test('confirm is suggested only for saved counterexamples of a release that can be run', () => {
   const suggest = (change: object, request: object = { out: 'my finds' }) =>
-    confirmLines({ preset: '3.8.0', found: [{}], strategy: 'thorough', ...change } as unknown as HuntJson, request).at(-1);
+    confirmLines({ preset: '3.8.0', found: [{}], strategy: 'thorough', ...change } as unknown as HuntJson, request).at(
+      -1,
+    );
 
   expect(suggest({})).toMatch(/^ {2}zablab confirm ['"]my finds['"]$/);
   const others = [suggest({}, {}), suggest({ found: [] }), suggest({ preset: '3.5.5' }), suggest({ preset: 'fixed' })];
@@ -71,8 +83,17 @@ test('a hunt that misses its bug suggests walks', async () => {
 
 test("walks aren't suggested unless they're available and could help", () => {
   const miss = { mutations: ['ZOOKEEPER-3104'], found: [], aborted: [], runs: 1, strategy: 'thorough' };
-  const changes = [{}, { strategy: 'walks' }, { strategy: APPLICATION_STRATEGY }, { script: '[]' }, { mutations: [] }, { found: [{}] }];
-  const suggesting = changes.filter((change) => missAdviceLines({ ...miss, ...change } as unknown as HuntJson, {}).length > 0);
+  const changes = [
+    {},
+    { strategy: 'walks' },
+    { strategy: APPLICATION_STRATEGY },
+    { script: '[]' },
+    { mutations: [] },
+    { found: [{}] },
+  ];
+  const suggesting = changes.filter(
+    (change) => missAdviceLines({ ...miss, ...change } as unknown as HuntJson, {}).length > 0,
+  );
   expect(suggesting).toEqual([{}]);
 });
 

@@ -7,7 +7,8 @@ import { runningBuildId } from '../../../src/cli/hunt/other-builds.ts';
 import { zablab } from '../../support/command-line.ts';
 import { newFolder } from '../../support/folder.ts';
 
-const hunt = (out: string, flags: string) => zablab(['hunt', ...flags.split(' '), '--jobs', '1', '--no-shrink', '--out', out]);
+const hunt = (out: string, flags: string) =>
+  zablab(['hunt', ...flags.split(' '), '--jobs', '1', '--no-shrink', '--out', out]);
 const merge = async (...words: string[]) => (await zablab(['hunt', '--merge', ...words])).out.replaceAll(/\s+/g, ' ');
 
 function editedCopy(folder: string, from = runningBuildId(), to = 'before-the-edit'): string {

@@ -21,7 +21,9 @@ test('a clean hunt gives warnings and unreached assertions, also when it is merg
     const result = await zablab(['hunt', ...args], UNINTERRUPTED);
     expect(result.code).toBe(0);
     expect(result.out).toContain("Progress wasn't checked");
-    expect(result.out).toContain('No run reached the assertion at app.ts:3.\nWarning: app had an unhandled rejection at app.ts:3');
+    expect(result.out).toContain(
+      'No run reached the assertion at app.ts:3.\nWarning: app had an unhandled rejection at app.ts:3',
+    );
   }
 });
 

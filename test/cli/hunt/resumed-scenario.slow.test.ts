@@ -7,7 +7,8 @@ import { zablab } from '../../support/command-line.ts';
 import { newFolder, savedAs } from '../../support/folder.ts';
 
 const readHunt = (folder: string) => JSON.parse(readFileSync(join(folder, 'hunt.json'), 'utf8'));
-const hunt = (folder: string, named: string, flags: string) => zablab(['hunt', named, ...flags.split(' '), '--jobs', '1', '--out', folder]);
+const hunt = (folder: string, named: string, flags: string) =>
+  zablab(['hunt', named, ...flags.split(' '), '--jobs', '1', '--out', folder]);
 
 /** Copies 0.10.0's `hunt apps/configuration --seeds 1..6`, with its script edited. */
 function copyOldHunt(edit = (script: string) => script): string {
@@ -64,6 +65,10 @@ test("it refuses a user's own file once that has changed", async () => {
   const { script } = readHunt(folder);
   const resume = (text: string) => hunt(folder, savedAs('mine.yaml', text), '--seeds 1..6 --resume');
 
-  expect(await resume(script.replace('count: 3', 'count: 2'))).toMatchObject({ code: 2, err: expect.stringContaining("can't resume") });
+  expect(await resume(script.replace('count: 3', 'count: 2'))).toMatchObject({
+    code: 2,
+    err: expect.stringContaining("can't resume"),
+  });
+
   expect(await resume(script)).toMatchObject({ code: 0 });
 });

@@ -28,9 +28,11 @@ test('every mutation has a title, symptom, and difficulty, and every unmodeled b
     expect([id, title.length > 3, symptom.length > 20]).toEqual([id, true, true]);
     expect([1, 2, 3, 4]).toContain(difficulty);
   }
+
   expect(mutations).toContainEqual(
     expect.objectContaining({ letter: 'C3', title: expect.stringContaining('ZOOKEEPER-1343'), difficulty: 1 }),
   );
+
   expect(notModelled).toContainEqual(expect.objectContaining({ letter: 'B9', issues: [3526] }));
   const letters = new Set(mutations.map(({ letter }) => letter));
   expect(notModelled.filter(({ letter, slug }) => letters.has(letter) && slug !== 'acl-missing-on-replay')).toEqual([]);
@@ -59,10 +61,13 @@ test('list wraps long entries on a terminal, and keeps them on one line when pip
     await zablab(['list', 'presets', '--level', 'detail'], { isTerminal: true }),
     await zablab(['list', 'presets']),
   ].map(({ out }) => out);
+
   const lines = shown?.split('\n') ?? [];
   expect(Math.max(...lines.map((line) => line.length))).toBeLessThanOrEqual(100);
   expect(lines.filter((line) => line.startsWith('          ')).length).toBeGreaterThan(10);
-  expect(piped?.split('\n').filter((line) => line.startsWith('  3.6.2 '))).toEqual([expect.stringContaining('truncation-across-epochs')]);
+  expect(piped?.split('\n').filter((line) => line.startsWith('  3.6.2 '))).toEqual([
+    expect.stringContaining('truncation-across-epochs'),
+  ]);
 });
 
 test('list can read every built-in scenario', async () => {

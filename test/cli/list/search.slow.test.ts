@@ -6,13 +6,19 @@ import { listJson } from '../../../src/cli/list/list-json.ts';
 import { isInReleases } from '../../../src/mutations/releases.ts';
 import { bugDocument, scenarioDocument, settingDocument } from '../../../src/text/search/documents.ts';
 import { searchDocuments, makeSearchIndex } from '../../../src/text/search/search-index.ts';
-import { SHIPPED } from '../../support/shipped-scenarios.ts';
 import { zablab } from '../../support/command-line.ts';
+import { SHIPPED } from '../../support/shipped-scenarios.ts';
 
 /** Searches the list that the command prints. Reading all scenarios for each search would take most of the time. */
-const { scenarios = [], mutations = [], settings = [] } = listJson.parse(JSON.parse((await zablab(['list', '--json'])).out));
+const {
+  scenarios = [],
+  mutations = [],
+  settings = [],
+} = listJson.parse(JSON.parse((await zablab(['list', '--json'])).out));
 const finder = makeSearchIndex([
-  ...scenarios.filter(({ id }) => !/^(?:bugs|earlier)\//.test(id)).map(({ id, name, about }) => scenarioDocument(id, name, about)),
+  ...scenarios
+    .filter(({ id }) => !/^(?:bugs|earlier)\//.test(id))
+    .map(({ id, name, about }) => scenarioDocument(id, name, about)),
   ...mutations.map(bugDocument),
   ...settings.map(({ name, does }) => settingDocument(name, does)),
 ]);
@@ -31,11 +37,17 @@ test.for<[wanted: string, found: string]>([
     '2021-02-04 08:38:35,563 ERROR Unable to load database on disk (org.apache.zookeeper.server.quorum.QuorumPeer) [main]',
     'ZOOKEEPER-2307',
   ],
-  ['java.io.IOException: No snapshot found, but there are log entries. Something is broken!', 'first-snapshot-not-fsynced'],
+  [
+    'java.io.IOException: No snapshot found, but there are log entries. Something is broken!',
+    'first-snapshot-not-fsynced',
+  ],
   ['java.io.IOException: Leaders epoch, 1 is less than accepted epoch, 2', 'newer-epoch-ignored'],
   ['java.io.IOException: The current epoch, b8, is older than the last zxid, 794568949761', 'ZOOKEEPER-1653'],
   ['WARN Unable to reconnect to ZooKeeper service, session 0x15d2ffce9630011 has expired', 'basics/session-expiry'],
-  ['INFO Notification: my state:LOOKING; n.sid:1, n.state:LOOKING, n.leader:1, n.round:0x1, n.peerEpoch:0x1', 'releases/zookeeper-3534'],
+  [
+    'INFO Notification: my state:LOOKING; n.sid:1, n.state:LOOKING, n.leader:1, n.round:0x1, n.peerEpoch:0x1',
+    'releases/zookeeper-3534',
+  ],
   ['missed watch', 'pitfalls/no-watch-after-nonode'],
   ['KeeperErrorCode = NodeExists for /master', 'pitfalls/expired-means-gone'],
   ['lost write', 'ZOOKEEPER-4643'],
@@ -62,7 +74,11 @@ test.for<[wanted: string, best: string, said: string]>([
   ['4643', 'ZOOKEEPER-4643', '4643'],
   ['two clients hold the same lock after the leader was restarted 3.6.3', 'lock-without-fencing', 'lock'],
   ['accepted epoch less than current epoch', 'ZOOKEEPER-2307', 'accepted epoch'],
-  ['unable to load database on disk accepted epoch less than current epoch', 'ZOOKEEPER-2307', 'Unable to load database on disk'],
+  [
+    'unable to load database on disk accepted epoch less than current epoch',
+    'ZOOKEEPER-2307',
+    'Unable to load database on disk',
+  ],
 ])('searching for %s ranks the best hit first and says why it matched', ([wanted, best, said]) => {
   const [hit] = searchDocuments(finder, wanted);
   expect(hit?.entry.key).toBe(best);
@@ -77,7 +93,9 @@ test("the command's JSON has the best hit first, with why it matched", async () 
 });
 
 test('searching with a release number omits bugs that the release does not have', async () => {
-  const { mutations = [] } = listJson.parse(JSON.parse((await zablab(['list', '--search', 'epoch leader 3.6.3', '--json'])).out));
+  const { mutations = [] } = listJson.parse(
+    JSON.parse((await zablab(['list', '--search', 'epoch leader 3.6.3', '--json'])).out),
+  );
   expect(mutations.map(({ id }) => id)).toContain('ZOOKEEPER-4643');
   expect(mutations.filter(({ versions }) => versions !== '' && !isInReleases(versions, '3.6.3'))).toEqual([]);
 });
@@ -87,7 +105,9 @@ test('searching for unknown words finds nothing', () => {
 });
 
 test('every scenario named by a search topic exists', () => {
-  const names = readFileSync('src/text/search/topics.ts', 'utf8').matchAll(/'((?:basics|bugs|failures|releases|services)\/[\w-]+)'/g);
+  const names = readFileSync('src/text/search/topics.ts', 'utf8').matchAll(
+    /'((?:basics|bugs|failures|releases|services)\/[\w-]+)'/g,
+  );
   const shipped = SHIPPED.map(([file]) => file);
   const missing = [...names].map(([, name]) => name).filter((name) => !shipped.includes(`scenarios/${name}.yaml`));
   expect(missing).toEqual([]);
@@ -96,14 +116,20 @@ test('every scenario named by a search topic exists', () => {
 test.for([
   ['myid file is missing', 'Create myid in dataDir'],
   ['Unable to start AdminServer', 'admin.serverPort'],
-])('searching for %s explains the log line instead of listing unrelated entries', async ([wanted = '', advice = '']) => {
-  const { hits, meaning } = listJson.parse(JSON.parse((await zablab(['list', '--search', wanted, '--json'])).out));
-  expect([hits, meaning?.advice]).toEqual([[], expect.stringContaining(advice)]);
-});
+])(
+  'searching for %s explains the log line instead of listing unrelated entries',
+  async ([wanted = '', advice = '']) => {
+    const { hits, meaning } = listJson.parse(JSON.parse((await zablab(['list', '--search', wanted, '--json'])).out));
+    expect([hits, meaning?.advice]).toEqual([[], expect.stringContaining(advice)]);
+  },
+);
 
-test.for(['whitelist', 'mntr is not executed because it is not in the whitelist'])('searching for %s finds the setting', (wanted) => {
-  expect(search(wanted)[0]).toBe('zookeeper.4lw.commands.whitelist');
-});
+test.for(['whitelist', 'mntr is not executed because it is not in the whitelist'])(
+  'searching for %s finds the setting',
+  (wanted) => {
+    expect(search(wanted)[0]).toBe('zookeeper.4lw.commands.whitelist');
+  },
+);
 
 test('a search that matches only in part says so', async () => {
   expect((await zablab(['list', '--search', 'purple leader giraffe'])).out).toMatch(/^Nothing matches all of that/);

@@ -12,7 +12,8 @@ import { newFolder } from '../../support/folder.ts';
 
 const zk1 = `${fixtures}3.8.0-separate-logs`;
 const NAMES = ['s1', 's2', 's3'];
-const inspect = async (...args: readonly string[]) => inspectJson.parse(JSON.parse((await zablab(['inspect', ...args, '--json'])).out));
+const inspect = async (...args: readonly string[]) =>
+  inspectJson.parse(JSON.parse((await zablab(['inspect', ...args, '--json'])).out));
 
 /** Copies three servers into `top`, with the logs wherever `logsOf` says. */
 function split(top: string, logsOf: (name: string) => string): void {
@@ -39,8 +40,15 @@ test('a server with swapped directories stays down, and the others elect a leade
   rmSync(join(top, 's3/data/myid'), { force: true });
   writeFileSync(join(top, 's3/datalog/myid'), '3');
   const { leader, servers } = await inspect(...NAMES.map((name) => join(top, name)));
-  expect([leader, servers[2]?.start.refusal]).toEqual(['s2', expect.stringContaining('Log directory has snapshot files')]);
-  expect(await inspect(join(top, 's3/datalog'), join(top, 's3/data'))).toMatchObject({ leader: null, servers: [{ name: 's3' }] });
+  expect([leader, servers[2]?.start.refusal]).toEqual([
+    's2',
+    expect.stringContaining('Log directory has snapshot files'),
+  ]);
+
+  expect(await inspect(join(top, 's3/datalog'), join(top, 's3/data'))).toMatchObject({
+    leader: null,
+    servers: [{ name: 's3' }],
+  });
 });
 
 function copyOfThree(): string {
@@ -53,16 +61,27 @@ test.for(['s3/version-2', 's3/version-2/*'])('a server without %s starts empty, 
   const top = copyOfThree();
   rmSync(join(top, 's3/version-2'), { recursive: true });
   if (gone.endsWith('*')) mkdirSync(join(top, 's3/version-2'));
-  expect(await inspect(top)).toMatchObject({ leader: 's2', warnings: ['s3 has no data, so it starts empty.'], servers: { length: 3 } });
+  expect(await inspect(top)).toMatchObject({
+    leader: 's2',
+    warnings: ['s3 has no data, so it starts empty.'],
+    servers: { length: 3 },
+  });
+
   expect(await zablab(['inspect', join(top, 's3')])).toMatchObject({ code: 2 });
 });
 
 test('a directory that is named twice is one server, and two with the same myid get a warning', async () => {
   const top = copyOfThree();
   const { out, err } = await zablab(['inspect', top, join(top, 's1', 'version-2'), '--json']);
-  expect([inspectJson.parse(JSON.parse(out)).servers.length, err]).toEqual([3, expect.stringContaining('s1 is named twice')]);
+  expect([inspectJson.parse(JSON.parse(out)).servers.length, err]).toEqual([
+    3,
+    expect.stringContaining('s1 is named twice'),
+  ]);
+
   writeFileSync(join(top, 's2/myid'), '1');
-  expect((await inspect(join(top, 's1'), join(top, 's2'))).warnings).toEqual([expect.stringContaining('has the same myid as s1')]);
+  expect((await inspect(join(top, 's1'), join(top, 's2'))).warnings).toEqual([
+    expect.stringContaining('has the same myid as s1'),
+  ]);
 });
 
 test("the directories that inspect doesn't use are named", async () => {
@@ -77,7 +96,9 @@ test('logs that were left in the dataDir are reported', async () => {
   cpSync(zk1, top, { recursive: true });
   cpSync(join(top, 'datalog/version-2/log.100000001'), join(top, 'data/version-2/log.100000001'));
   renameSync(join(top, 'datalog/version-2/log.100000001'), join(top, 'datalog/version-2/log.300000001'));
-  expect((await inspect(top)).servers).toMatchObject([{ start: { refusal: expect.stringContaining('Snapshot directory has log files') } }]);
+  expect((await inspect(top)).servers).toMatchObject([
+    { start: { refusal: expect.stringContaining('Snapshot directory has log files') } },
+  ]);
 });
 
 test('half of a server gets a warning that asks for the other half', async () => {
@@ -90,9 +111,10 @@ test('three split servers elect the same leader as the same files in one directo
   split(siblings, (name) => `${name}/datalog`);
   split(apart, (name) => `logs/${name}`);
   expect(await inspect(...NAMES.map((name) => join(siblings, name)))).toMatchObject({ leader: 's3', warnings: [] });
-  expect(await inspect(...NAMES.map((name) => join(apart, name, 'data')), ...NAMES.map((name) => join(apart, 'logs', name)))).toMatchObject(
-    { leader: 's3', warnings: [] },
-  );
+  expect(
+    await inspect(...NAMES.map((name) => join(apart, name, 'data')), ...NAMES.map((name) => join(apart, 'logs', name))),
+  ).toMatchObject({ leader: 's3', warnings: [] });
+
   expect((await inspect(...NAMES.map((name) => join(siblings, name, 'data')))).warnings).toHaveLength(3);
 });
 
@@ -110,11 +132,18 @@ test('servers from 3.4 without a snapshot start, with a warning about upgrading'
   const top = newFolder();
   for (const name of NAMES) {
     const home = join(top, name, 'version-2');
-    cpSync(`${fixtures}3.4.14/version-2`, home, { recursive: true, filter: (path) => name === 's1' || !path.includes('snapshot.') });
+    cpSync(`${fixtures}3.4.14/version-2`, home, {
+      recursive: true,
+      filter: (path) => name === 's1' || !path.includes('snapshot.'),
+    });
     for (const file of ['currentEpoch', 'acceptedEpoch']) writeFileSync(join(home, file), '0');
   }
   const { preset, leader, warnings } = await inspect(...NAMES.map((name) => join(top, name)));
-  expect([preset, leader, warnings]).toEqual(['3.4.14', 's3', [expect.stringMatching(/s2, s3 have no snapshot.*snapshot\.trust\.empty/)]]);
+  expect([preset, leader, warnings]).toEqual([
+    '3.4.14',
+    's3',
+    [expect.stringMatching(/s2, s3 have no snapshot.*snapshot\.trust\.empty/)],
+  ]);
 });
 
 test('a gap in a log is named by the transactions on both sides of it', async () => {
@@ -129,7 +158,10 @@ test('a gap in a log is named by the transactions on both sides of it', async ()
 });
 
 test('data beyond the limit is refused, and --max-size raises it', async () => {
-  expect(await zablab(['inspect', zk1, '--max-size', '0.001'])).toMatchObject({ code: 2, err: expect.stringContaining('--max-size') });
+  expect(await zablab(['inspect', zk1, '--max-size', '0.001'])).toMatchObject({
+    code: 2,
+    err: expect.stringContaining('--max-size'),
+  });
   expect(await zablab(['inspect', zk1, '--max-size', '1'])).toMatchObject({ code: 0 });
 });
 
@@ -137,12 +169,15 @@ test('a scenario starts from split directories, and its conditions can name thei
   const top = newFolder();
   split(top, (name) => (name === 's3' ? 'elsewhere' : `${name}/datalog`));
   const { txns } = readTxnLog([readFileSync(join(top, 's1/datalog/version-2/log.100000001'))].values());
-  const [path] = txns.map(bodyOf).flatMap((body) => (body.type === 'create' || body.type === 'create2' ? [body.path] : []));
+  const [path] = txns
+    .map(bodyOf)
+    .flatMap((body) => (body.type === 'create' || body.type === 'create2' ? [body.path] : []));
   const servers = '[{ name: s1, data: s1 }, { name: s2, data: s2 }, { name: s3, data: s3/data, dataLog: elsewhere }]';
   writeFileSync(
     join(top, 'run.yaml'),
     `name: Split\nensemble: { servers: ${servers} }\nscript:\n  - until: all serving\n  - until: ${path} exists on all\n`,
   );
+
   expect(await zablab(['run', join(top, 'run.yaml')])).toMatchObject({ code: 0, err: '' });
   rmSync(join(top, 's2/datalog'), { recursive: true });
   mkdirSync(join(top, 's2/datalog'));

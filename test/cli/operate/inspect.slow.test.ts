@@ -18,7 +18,11 @@ test('inspect summarizes three data directories and predicts the next leader', a
 test('inspect --json keeps its format', async () => {
   const { out } = await zablab(['inspect', ...killed, '--json', '--preset', '3.8.0']);
   const made = inspectJson.parse(JSON.parse(out));
-  expect(made).toMatchObject({ preset: '3.8.0', leader: 's3', history: [{ count: 45, first: '100000001', last: '200000016' }] });
+  expect(made).toMatchObject({
+    preset: '3.8.0',
+    leader: 's3',
+    history: [{ count: 45, first: '100000001', last: '200000016' }],
+  });
 });
 
 test('inspect exits with 2 when a path is not a data directory', async () => {
@@ -37,5 +41,8 @@ test('inspect --save writes a scenario that runs from the data directories, and 
   const { code, out } = await zablab(['run', saved]);
   expect(out).toMatch(/leader of epoch 3/);
   expect(code).toBe(0);
-  expect(await zablab(['inspect', ...killed, '--without-data'])).toMatchObject({ code: 2, err: expect.stringContaining('Add --out') });
+  expect(await zablab(['inspect', ...killed, '--without-data'])).toMatchObject({
+    code: 2,
+    err: expect.stringContaining('Add --out'),
+  });
 });

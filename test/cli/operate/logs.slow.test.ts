@@ -19,7 +19,9 @@ test('logs prints the verdict, the evidence, and the steps before the timeline',
   const print = async (stdin: string): Promise<string> => (await zablab(['logs', '-'], { stdin })).out;
   await expectTexts('cli/logs.txt', {
     'three servers': await print(['s1', 's2', 's3'].map((name) => sample(`wiped-server/${name}.txt`)).join('')),
-    'an unknown warning': await print(`${logLine(0, 1, 'WARN', 'The widget failed')}java.io.IOException: Out of widgets`),
+    'an unknown warning': await print(
+      `${logLine(0, 1, 'WARN', 'The widget failed')}java.io.IOException: Out of widgets`,
+    ),
     'no events': await print(logLine(0, 1, 'INFO', 'All is well')),
   });
 });
@@ -28,7 +30,11 @@ test("logs reports the time with two leaders, including the old leader's clients
   const { out } = await zablab(['logs', ...FROZEN]);
   expect(out.replaceAll(/\s+/g, ' ')).toContain('from 18:49:32.565 to 18:49:41.104. At least 2 clients');
   expect((await jsonOf(...FROZEN)).twoLeaders).toMatchObject([
-    { old: 's3', next: 's2', clients: [{ session: '0x300002b72b60000', address: '127.0.0.1:43188' }, { session: '0x300002b72b60002' }] },
+    {
+      old: 's3',
+      next: 's2',
+      clients: [{ session: '0x300002b72b60000', address: '127.0.0.1:43188' }, { session: '0x300002b72b60002' }],
+    },
   ]);
 });
 
@@ -45,9 +51,13 @@ test('logs --json keeps its format, and adds the root cause', async () => {
 test('logs lists the other incidents after the worst, as text and as JSON', async () => {
   const stdin = sixIncidents();
   const { out } = await zablab(['logs', '-'], { stdin });
-  expect(out.replaceAll(/\s+/g, ' ')).toMatch(/worst of 7 incidents\. At 10:05:31, .* for 49\.4 s\..* Other incidents - 10:10:23: /);
+  expect(out.replaceAll(/\s+/g, ' ')).toMatch(
+    /worst of 7 incidents\. At 10:05:31, .* for 49\.4 s\..* Other incidents - 10:10:23: /,
+  );
 
-  const { incidents, rootCause, findings } = logsJson.parse(JSON.parse((await zablab(['logs', '-', '--json'], { stdin })).out));
+  const { incidents, rootCause, findings } = logsJson.parse(
+    JSON.parse((await zablab(['logs', '-', '--json'], { stdin })).out),
+  );
   expect(incidents[0]?.outages[0]).toMatchObject({
     kind: 'leader',
     server: null,
@@ -55,12 +65,16 @@ test('logs lists the other incidents after the worst, as text and as JSON', asyn
     durationMs: 49_362,
     durationIs: 'exact',
   });
+
   expect([incidents.length, incidents[0]?.cause, findings[0]?.id]).toEqual([7, rootCause, 'leader-stopped']);
 });
 
 test('a file that is named twice is read once', async () => {
   const { out, err } = await zablab(['logs', ...wiped, `./${relative('.', wiped[0] ?? '')}`]);
-  expect([out, err]).toEqual([(await zablab(['logs', ...wiped])).out, expect.stringContaining("because it's the same as")]);
+  expect([out, err]).toEqual([
+    (await zablab(['logs', ...wiped])).out,
+    expect.stringContaining("because it's the same as"),
+  ]);
 });
 
 test('logs reads stdin and named pipes', async () => {

@@ -31,7 +31,9 @@ test('list bugs marks them in text and JSON, but not the bugs invented for teach
 });
 
 test('an explanation says so only for such a bug', async () => {
-  expect(await unwrapped('explain sequence-number-sticks')).toContain('sequence-number-sticks has been seen only in the model.');
+  expect(await unwrapped('explain sequence-number-sticks')).toContain(
+    'sequence-number-sticks has been seen only in the model.',
+  );
   expect(await unwrapped('explain ZOOKEEPER-4643')).not.toContain('only in the model');
 });
 

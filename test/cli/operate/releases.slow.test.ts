@@ -11,6 +11,7 @@ test('releases compares two releases: their bugs, the fix versions, and what upg
     ['3.8.0', true],
     ['3.9.4', true],
   ]);
+
   expect(defects).toContainEqual(
     expect.objectContaining({
       id: 'ZOOKEEPER-4643',
@@ -19,9 +20,11 @@ test('releases compares two releases: their bugs, the fix versions, and what upg
       run: 'bugs/zookeeper-4643',
     }),
   );
+
   expect(defects).toContainEqual(
     expect.objectContaining({ id: 'child-lost-on-replay', in: [{ release: '3.9.4', repairedIn: null, fixedIn: [] }] }),
   );
+
   const notInProduction = defects.filter(({ shownOnlyBy }) => shownOnlyBy !== null).map(({ id }) => id);
   expect(notInProduction.toSorted()).toEqual(['log-kept-beyond-snapshot', 'truncation-across-epochs']);
   const [upgrade] = upgrades;
@@ -37,7 +40,8 @@ test('the details lead with the answer, and give the evidence and the fix for ea
   expect(out).toMatch(/^Of the modeled bugs, upgrading from 3.8.0 /m);
   expect(out).toContain('\n\nData loss: ');
   expect(Math.max(...lines.map((line) => line.length))).toBeLessThanOrEqual(100);
-  const factsOf = (id: string): string | undefined => new RegExp(`^ {2}${id}: .*?\\n {6}([^\\n]*)`, 'ms').exec(out)?.[1];
+  const factsOf = (id: string): string | undefined =>
+    new RegExp(`^ {2}${id}: .*?\\n {6}([^\\n]*)`, 'ms').exec(out)?.[1];
   expect(factsOf('ZOOKEEPER-4643')).toContain('Reproduced on 3.6.3 and 3.8.0; fixed in 3.8.5 and 3.9.2.');
   expect(factsOf('database-kept-after-log-failure')).toContain('Known upstream; ticket ZOOKEEPER-4882; not fixed.');
   expect(factsOf('sequence-number-sticks')).toContain('Seen only in the model; no known ticket; not fixed.');
@@ -52,30 +56,37 @@ test('ACL bypasses are listed as security bugs, and keep their harm in JSON', as
   expect(security).toContain('CVE-2024-23944');
   const { defects } = releasesJson.parse(JSON.parse((await zablab(['releases', '3.8.0', '--json'])).out));
   expect(defects.find(({ id }) => id === 'ZOOKEEPER-4799')).toMatchObject({ harm: 'small', security: true });
-  expect(defects.find(({ id }) => id === 'ZOOKEEPER-1653')?.evidence).toMatchObject({ kind: 'reproduced', reproducedOn: ['3.9.4'] });
+  expect(defects.find(({ id }) => id === 'ZOOKEEPER-1653')?.evidence).toMatchObject({
+    kind: 'reproduced',
+    reproducedOn: ['3.9.4'],
+  });
 });
 
 test('releases compares a single release with the newest, and lists them all when given none', async () => {
   expect((await zablab(['releases', '3.6.2'])).out).toContain('from 3.6.2 to 3.9.5');
-  expect((await zablab(['releases', '--level', 'detail'])).out.split('\n').filter((line) => /^ {2}(3\.|master)/.test(line))).toHaveLength(
-    RELEASE_PRESETS.length - 1,
-  );
+  expect(
+    (await zablab(['releases', '--level', 'detail'])).out.split('\n').filter((line) => /^ {2}(3\.|master)/.test(line)),
+  ).toHaveLength(RELEASE_PRESETS.length - 1);
 });
 
-test.for(['master', '3.9.5', '3.9.4', '3.8.0', '3.6.3'])('releases %s gives the evidence for each bug that loses data', async (release) => {
-  const { out } = await zablab(['releases', release], { columns: 10_000 });
-  const { defects } = releasesJson.parse(JSON.parse((await zablab(['releases', release, '--json'])).out));
-  const losing = defects.filter(({ harm, shownOnlyBy }) => harm === 'lost-data' && shownOnlyBy === null);
-  expect(out).toMatch(new RegExp(`^Zablab models ${losing.length} bugs`));
-  expect(out.match(/\d+(?= (was|were) )/g)!.reduce((sum, count) => sum + Number(count), 0)).toBe(losing.length);
-  for (const { id, title } of losing) {
-    expect(out).toContain(title);
-    expect(out).toMatch(new RegExp(`${id}: (Reproduced on|Known upstream|Seen only in the model)`));
-  }
-});
+test.for(['master', '3.9.5', '3.9.4', '3.8.0', '3.6.3'])(
+  'releases %s gives the evidence for each bug that loses data',
+  async (release) => {
+    const { out } = await zablab(['releases', release], { columns: 10_000 });
+    const { defects } = releasesJson.parse(JSON.parse((await zablab(['releases', release, '--json'])).out));
+    const losing = defects.filter(({ harm, shownOnlyBy }) => harm === 'lost-data' && shownOnlyBy === null);
+    expect(out).toMatch(new RegExp(`^Zablab models ${losing.length} bugs`));
+    expect(out.match(/\d+(?= (was|were) )/g)!.reduce((sum, count) => sum + Number(count), 0)).toBe(losing.length);
+    for (const { id, title } of losing) {
+      expect(out).toContain(title);
+      expect(out).toMatch(new RegExp(`${id}: (Reproduced on|Known upstream|Seen only in the model)`));
+    }
+  },
+);
 
 test("releases names the known bugs that aren't modeled, but only those that the release has", async () => {
-  const named = async (release: string) => (await zablab(['releases', release])).out.split('Known but not modeled')[1]?.match(/\d{4}/g);
+  const named = async (release: string) =>
+    (await zablab(['releases', release])).out.split('Known but not modeled')[1]?.match(/\d{4}/g);
   expect(await named('3.9.4')).toEqual(['4689']);
   expect(await named('3.9.3')).toEqual(['4689', '4846']);
   const { unmodeled } = releasesJson.parse(JSON.parse((await zablab(['releases', '3.5.10', '--json'])).out));

@@ -15,12 +15,14 @@ const FAULTS = [
 /** One entry for each server or client and each time that a line stands for. */
 function listMilestones(out: string): string[] {
   return out.split('\n').flatMap((line) => {
-    const [, list = '', text = ''] = /^ +[\d.]+ {2}((?:s\d|[abc])(?:(?:, and |, | and )(?:s\d|[abc]))*) +(.*)$/.exec(line) ?? [];
+    const [, list = '', text = ''] =
+      /^ +[\d.]+ {2}((?:s\d|[abc])(?:(?:, and |, | and )(?:s\d|[abc]))*) +(.*)$/.exec(line) ?? [];
     const what =
       FAULTS.find(([, pattern]) => pattern.test(text))?.[0] ??
       /^commits \S+ \(set/.exec(text)?.[0] ??
       /^[gs]et .* → (?:\w+|"\w*")/.exec(text)?.[0];
     if (what === undefined) return [];
+
     const times = Number(/\((\d+) times/.exec(text)?.[1] ?? 1);
     return list.split(/, and |, | and /).flatMap((name) => Array.from({ length: times }, () => `${name} ${what}`));
   });
@@ -31,7 +33,10 @@ function normalize(milestones: readonly string[]): string[] {
   const kindOf = (entry: string): string => (entry.includes('→') ? 'reply' : entry.slice(entry.indexOf(' ')));
   let stretch = 0;
   return milestones
-    .map((entry, i) => `${String((stretch += Number(kindOf(entry) !== kindOf(milestones[i - 1] ?? '')))).padStart(3)} ${entry}`)
+    .map(
+      (entry, i) =>
+        `${String((stretch += Number(kindOf(entry) !== kindOf(milestones[i - 1] ?? '')))).padStart(3)} ${entry}`,
+    )
     .sort();
 }
 
@@ -53,7 +58,10 @@ test("the brief narration of a generated script keeps the story's order of fault
       client.map((name) => [`${name}: set / x`]),
       fc.array(client, { minLength: 1, maxLength: 3 }).map((names) => names.map((name) => `${name}: get /`)),
     );
-  const scripts = fc.constantFrom('kill', 'pause', 'power-loss').chain((verb) => fc.array(line(verb), { minLength: 8, maxLength: 14 }));
+
+  const scripts = fc
+    .constantFrom('kill', 'pause', 'power-loss')
+    .chain((verb) => fc.array(line(verb), { minLength: 8, maxLength: 14 }));
   await fc.assert(
     fc.asyncProperty(scripts, async (script) => {
       const story = listMilestones(await narrate(script.flat(), '--level', 'story'));

@@ -9,7 +9,9 @@ import { listNames } from '../../../src/text/narration/together.ts';
 import { zablab } from '../../support/command-line.ts';
 
 async function narrate(keys: readonly string[], lines: readonly string[], ...flags: string[]): Promise<string> {
-  const stdin = ['name: t', ...keys, 'script:', ...['until: all serving', ...lines].map((line) => `  - ${line}`)].join('\n');
+  const stdin = ['name: t', ...keys, 'script:', ...['until: all serving', ...lines].map((line) => `  - ${line}`)].join(
+    '\n',
+  );
   return (await zablab(['run', '-', ...flags], { stdin })).out;
 }
 
@@ -46,11 +48,13 @@ test('checks and expectations appear where they were decided, and the totals are
     'check: s1 is down',
     '{ until: s1 is down, within: 1s }',
   ];
+
   const out = await narrate(['clients: [a]', 'expect: [/k exists on leader, may-miss: elections below 1]'], lines);
   expect(out).toMatch(/created \/k ✓\n.*✓ until: new leader \(10\.\d s\)\n +[\d.]+ {2}✗ check: s1 is down\n/s);
   expect(out).toMatch(
     /✗ until: s1 is down \(timed out after 1\.0 s\)\n.* end {2}✓ \/k exists on leader\n +end {2}! elections below 1 \(1\)\n/s,
   );
+
   expect(out).not.toMatch(/Servers:|Expectations:|createSession/);
 });
 
@@ -65,12 +69,17 @@ test('an election among any number of servers fits a screen, and keeps the winne
       [`ensemble: { servers: ${size} }`, `seed: ${seed}`],
       ['kill: leader', 'until: new leader'],
     ] as const;
+
     const [brief = '', story = ''] = [await narrate(...args), await narrate(...args, '--level', 'story')].map((out) =>
       out.slice(out.indexOf('is killed')),
     );
     const synchronized = (out: string): number =>
       [...out.matchAll(/synchronizes (.*) with an? /g)].flatMap(([, list]) => expand(list!)).length;
-    expect([synchronized(brief), brief.match(/s\d+ +wins .*/g)]).toEqual([synchronized(story), story.match(/s\d+ +wins .*/g)]);
+    expect([synchronized(brief), brief.match(/s\d+ +wins .*/g)]).toEqual([
+      synchronized(story),
+      story.match(/s\d+ +wins .*/g),
+    ]);
+
     expect(countOf(brief, '\n')).toBeLessThan(18);
   }
 });
@@ -80,7 +89,9 @@ test('a repeated sentence is printed once, with its count and its last time', as
     ['ensemble: { servers: 1 }', 'preset: 3.8.0', 'clients: [a]'],
     ['a: create /k', 'kill: s1', 'wipe: s1', 'start: s1', 'wait: 30s'],
   ] as const;
-  const times = [...(await narrate(...args, '--level', 'story')).matchAll(/([\d.]+) +s1 +refuses/g)].map(([, time]) => time);
+  const times = [...(await narrate(...args, '--level', 'story')).matchAll(/([\d.]+) +s1 +refuses/g)].map(
+    ([, time]) => time,
+  );
   expect((await narrate(...args)).match(/[\d.]+ +s1 +refuses.*/g)).toEqual([
     expect.stringMatching(`^${times[0]} .* \\(${times.length} times, the last at ${times.at(-1)} s\\)$`),
   ]);
@@ -94,8 +105,19 @@ test("a client's results keep their order", async () => {
 
 test("an async request gets a line when it starts, unless it's answered at once", async () => {
   const set = (value: string): string => `{ a: set / ${value}, async: true }`;
-  const lines = ['until: a is connected', set('prompt'), 'wait: 1s', 'cut-off: a', set('lost'), 'wait: 8s', set('late')];
-  expect((await narrate(['clients: [a]'], lines)).match(/(sends|queues) .*/g)).toEqual(['sends set / lost', 'queues set / late']);
+  const lines = [
+    'until: a is connected',
+    set('prompt'),
+    'wait: 1s',
+    'cut-off: a',
+    set('lost'),
+    'wait: 8s',
+    set('late'),
+  ];
+  expect((await narrate(['clients: [a]'], lines)).match(/(sends|queues) .*/g)).toEqual([
+    'sends set / lost',
+    'queues set / late',
+  ]);
 });
 
 test('each turn of a repeat gets a row, the first that fails is narrated, and a group shares a line', async () => {
@@ -123,7 +145,9 @@ test('sessions that expire together share their lines, and a client that gives u
     ['until: g is connected', 'kill: all', 'wait: 20s', 'start: all', 'wait: 15s'],
   );
   expect(out).toMatch(/g1 to g6 give up .*\n +This Java client .* before 3\.9\.3 keep trying\.\n/);
-  expect(out).toMatch(/the sessions of g1 to g6 because they timed out\n.* commits 2\.1 to 2\.6 \(each a closeSession\)\n/);
+  expect(out).toMatch(
+    /the sessions of g1 to g6 because they timed out\n.* commits 2\.1 to 2\.6 \(each a closeSession\)\n/,
+  );
 });
 
 test('a violation is stated in the verdict and in its last step, and only an expected one keeps its narration', async () => {
@@ -134,11 +158,18 @@ test('a violation is stated in the verdict and in its last step, and only an exp
     'until: a is connected to old',
     'partition: [[old, a]]',
   ];
+
   const args = [...lines, 'a: set /k lost', 'until: leader is not old'];
   const keys = ['clients: [{ name: a, timeout: 30s }]', 'mutations: [commit-with-minority]'];
-  const [unexpected, expected] = [await narrate(keys, args), await narrate([...keys, 'expect: [violates: I-LOSS]'], args)];
-  for (const out of [unexpected, expected])
+  const [unexpected, expected] = [
+    await narrate(keys, args),
+    await narrate([...keys, 'expect: [violates: I-LOSS]'], args),
+  ];
+
+  for (const out of [unexpected, expected]) {
     expect([countOf(out, 'without committed transaction'), countOf(out, 'Bug: Yes')]).toEqual([2, 1]);
+  }
+
   expect([unexpected, expected].map((out) => [out.includes('✓ until'), out.includes('Add --level story')])).toEqual([
     [false, true],
     [true, false],
@@ -150,5 +181,7 @@ test("failures that don't fit beside the verdict are listed at the end", async (
     ['ensemble: { servers: 5 }'],
     [1, 2, 3, 4, 5].map((n) => `check: s${n} is down`),
   );
-  expect([1, 2, 3, 4, 5].map((n) => countOf(out.slice(out.indexOf('\n✗ ')), ` check: s${n} `))).toEqual([1, 1, 1, 1, 1]);
+  expect([1, 2, 3, 4, 5].map((n) => countOf(out.slice(out.indexOf('\n✗ ')), ` check: s${n} `))).toEqual([
+    1, 1, 1, 1, 1,
+  ]);
 });

@@ -35,6 +35,7 @@ test('any number of jobs gives the same table, CSV, and plot, and so does the li
     ...built('run', 'x.yaml', '--jobs', jobs, '--csv', 'x.csv', '--plot', 'x.svg'),
     files: ['x.csv', 'x.svg'].map((name) => readFileSync(join(folder, name), 'utf8')),
   }));
+
   for (const other of others) expect(other).toEqual(three);
   expect(three).toMatchObject({ code: 1, err: '' });
   await expect(three!.out).toMatchFileSnapshot('../../golden/cli/run-experiment.txt');
@@ -44,7 +45,9 @@ test('any number of jobs gives the same table, CSV, and plot, and so does the li
 });
 
 test('the command beside each run repeats exactly that run', async () => {
-  const { runs } = experimentJson.parse(JSON.parse(built('run', 'x.yaml', '--json', '--preset', '3.9.1', '--seeds', '5..6').out));
+  const { runs } = experimentJson.parse(
+    JSON.parse(built('run', 'x.yaml', '--json', '--preset', '3.9.1', '--seeds', '5..6').out),
+  );
   expect(new Set(runs.map(({ traceHash }) => traceHash)).size).toBe(4);
   for (const { replay, traceHash, measurements, ok } of runs) {
     const argv = replay.replace('x.yaml', '-').split(' ').slice(1);
@@ -70,7 +73,9 @@ test("a folder's experiments run in full, and count as one result each", () => {
 
 test('Ctrl-C prints the runs so far, spread evenly over the settings', async () => {
   for (let waitMs = 1500; ; waitMs *= 2) {
-    const child = startNode([LAUNCHER, 'run', 'x.yaml', '--seeds', '1..50000', '--jobs', '1', '--json'], { cwd: folder });
+    const child = startNode([LAUNCHER, 'run', 'x.yaml', '--seeds', '1..50000', '--jobs', '1', '--json'], {
+      cwd: folder,
+    });
     let out = '';
     child.stdout.on('data', (bytes: Buffer) => (out += bytes.toString()));
     await pause(waitMs);
@@ -78,6 +83,7 @@ test('Ctrl-C prints the runs so far, spread evenly over the settings', async () 
     const [code] = (await once(child, 'close')) as [number | null];
     // A busy machine may not have finished any run yet.
     if (!out.includes('traceHash')) continue;
+
     const { complete, ok, answer, runs } = experimentJson.parse(JSON.parse(out));
     expect([code, complete, ok, answer.slice(0, 7)]).toEqual([130, false, false, 'So far,']);
     expect(runs.filter(({ values }) => values['fault'] === 'kill')).toHaveLength(Math.ceil(runs.length / 2));
@@ -108,7 +114,11 @@ test("the library stops when it's told to, and each run's scenario opens as a li
   const stop = new AbortController();
   const onProgress = (done: number): void => (done === 2 ? stop.abort() : undefined);
   const { complete, runs } = await runExperiment(TEXT, { seeds: '4..9', signal: stop.signal, onProgress });
-  expect([complete, runs.map(({ values, seed }) => `${values['fault']} ${seed}`)]).toEqual([false, ['kill 4', 'pause 4']]);
+  expect([complete, runs.map(({ values, seed }) => `${values['fault']} ${seed}`)]).toEqual([
+    false,
+    ['kill 4', 'pause 4'],
+  ]);
+
   const { scenario, traceHash } = runs[1]!;
   const { out } = await zablab(['run', `#t=${deflateRawSync(scenario).toString('base64url')}`, '--json']);
   expect(JSON.parse(out)).toMatchObject({ seed: '4', traceHash });

@@ -56,18 +56,33 @@ test('it prints the right answers, after setups, waits, and rewinds', async () =
 test.for([
   ['until: s1 is down && s2 serving', 'it never ends: "s1 is down" is false (s1: FOLLOWING, BROADCAST, serving)'],
   ['setup: { until: alice got event }', 'its setup never ends: "alice got event" is false'],
-  ['goal: s1 is down, for: 2s, do: [{ kill: s1 }, { wait: 1s }, { start: s1 }]', 'its solution ("do") never ends: "s1 is down" is false'],
+  [
+    'goal: s1 is down, for: 2s, do: [{ kill: s1 }, { wait: 1s }, { start: s1 }]',
+    'its solution ("do") never ends: "s1 is down" is false',
+  ],
   ['goal: s1 is down, notBefore: 5s, do: [{ kill: s1 }, { wait: 4s }, { start: s1 }]', '"s1 is down" is false'],
-  ['goal: s1 is down, lost: s2 is down, do: [{ kill: s2 }, { start: s2 }, { kill: s1 }]', '"s2 is down" held, so the goal was lost'],
+  [
+    'goal: s1 is down, lost: s2 is down, do: [{ kill: s2 }, { start: s2 }, { kill: s1 }]',
+    '"s2 is down" held, so the goal was lost',
+  ],
   ['goal: s1 is down, do: { kill: s1 }, wrong: { All: { kill: all } }', 'its wrong answer "All" is accepted'],
   ['goal: s1 is down, do: { kill: s1 }, wrong: { Typo: { kill: observer } }', 'its wrong answer "Typo" is unplayable'],
-  ['goal: { Stop s1: not s1 serving }, do: { kill: s1 }, right: { Other: { kill: s2 } }', '"Other" is rejected: Still missing: Stop s1'],
-  ['goal: s1 is down, do: { kill: s1 }, survive: { More: { do: { kill: s2 }, goal: new leader, why: No quorum. } }', 'No quorum.'],
+  [
+    'goal: { Stop s1: not s1 serving }, do: { kill: s1 }, right: { Other: { kill: s2 } }',
+    '"Other" is rejected: Still missing: Stop s1',
+  ],
+  [
+    'goal: s1 is down, do: { kill: s1 }, survive: { More: { do: { kill: s2 }, goal: new leader, why: No quorum. } }',
+    'No quorum.',
+  ],
   ['do: { kill: observer }', 'it fails: '],
   ['experiment: { name: basics/watch }', `there's no experiment "basics/watch"`],
   ['experiment: { name: experiments/failover, measurement: app p50 }', `doesn't show "app p50", only "app outage"`],
   ['ask: Who?, answers: { a: leader is s1, b: leader is s2 }', 'right. For "a", "leader is s1" is false ('],
-  ['do: { bob: get /note }, until: 1s, ask: What?, answers: { a: bob got 8, b: bob got 9 }', 'For "b", "bob got 9" is false (bob got "7"'],
+  [
+    'do: { bob: get /note }, until: 1s, ask: What?, answers: { a: bob got 8, b: bob got 9 }',
+    'For "b", "bob got 9" is false (bob got "7"',
+  ],
   ['ask: What?, answers: { a: bob got 8, b: bob got 9 }', '"bob got 8" is false (bob got nothing; '],
 ] as const)('it fails on a step with %s', async ([keys, problem]) => {
   const { code, out } = await run(`  - say: Fine.\n  - { say: Broken., ${keys} }\n  - say: Never reached.\n`, '--json');
@@ -76,6 +91,7 @@ test.for([
     { answer: null, problem: null },
     { answer: null, problem: expect.stringContaining(problem) },
   ]);
+
   expect(expectations.at(-1)).toMatchObject({ text: 'step 2', line: 7, ok: false });
   expect([ok, code]).toEqual([false, 1]);
 });

@@ -34,6 +34,8 @@ test("a run that meets its expectations but hits a release's bug says both, and 
 
 test("a violation that needs none of the release's bugs isn't blamed on them", async () => {
   const script = '[until: all serving, alice: create /a, kill: all, wipe: all, start: all, until: all serving]';
-  const { ok, knownBugs } = JSON.parse((await run(`name: a\nclients: [alice]\nscript: ${script}`, '--preset', '3.9.4', '--json')).out);
+  const { ok, knownBugs } = JSON.parse(
+    (await run(`name: a\nclients: [alice]\nscript: ${script}`, '--preset', '3.9.4', '--json')).out,
+  );
   expect([ok, knownBugs]).toEqual([false, []]);
 });

@@ -28,19 +28,26 @@ test('replay compares the violation, or the trace if no violation is expected', 
     ['no seed', 0, bug.replace(/seed: 1\n$/, '')],
     ['nothing to reproduce', 2, 'name: x\nseed: 1\n'],
   ] as const;
+
   const answers = [];
   for (const [what, expected, stdin] of rows) {
     const { code, out, err } = await zablab(['replay', '-'], { stdin });
     expect({ what, code }).toEqual({ what, code: expected });
     answers.push({ what, answer: withoutFigures(out + err) });
   }
+
   await expectAnswers('cli/replay.txt', answers);
 });
 
 test('replay --json also says whether the trace matches', async () => {
   const stdin = `${readFileSync('scenarios/bugs/zookeeper-4643.yaml', 'utf8')}seed: 1\ntraceHash: 0123456789abcdef\ntraceVersion: 0.0.1\n`;
   const { out } = await zablab(['replay', '-', '--json'], { stdin });
-  expect(replayJson.parse(JSON.parse(out))).toMatchObject({ reproduces: true, why: '', sameTrace: false, traceVersion: '0.0.1' });
+  expect(replayJson.parse(JSON.parse(out))).toMatchObject({
+    reproduces: true,
+    why: '',
+    sameTrace: false,
+    traceVersion: '0.0.1',
+  });
 });
 
 test('replay warns when a link from another version produces a different run', async () => {
@@ -62,6 +69,8 @@ test('replay fails when the expected violation does not occur, and --json says w
 });
 
 test('replay --level narrates the run', async () => {
-  const { out } = await zablab(['replay', '-', '--level', 'story'], { stdin: `${plain}expect:\n  - violates: I-LOSS\n` });
+  const { out } = await zablab(['replay', '-', '--level', 'story'], {
+    stdin: `${plain}expect:\n  - violates: I-LOSS\n`,
+  });
   expect(out).toMatch(/^Not reproduced: [^]* is now the leader of epoch 1/);
 });

@@ -44,13 +44,28 @@ describe('running a directory of scenarios', () => {
   test('writes results as JSON and JUnit', async () => {
     const { code, out } = await zablab(['run', at('good.yaml'), at('deeper'), '--json', '--junit', at('results.xml')]);
     expect(code).toBe(1);
-    expect(runsJson.parse(JSON.parse(out))).toMatchObject({ ok: false, runs: [{ ok: true }, { ok: false }], unread: [] });
-    expect(readFileSync(at('results.xml'), 'utf8')).toMatch(/tests="2" failures="1"[\s\S]*message="\/a = y on all \(line 7\): False/);
+    expect(runsJson.parse(JSON.parse(out))).toMatchObject({
+      ok: false,
+      runs: [{ ok: true }, { ok: false }],
+      unread: [],
+    });
+    expect(readFileSync(at('results.xml'), 'utf8')).toMatch(
+      /tests="2" failures="1"[\s\S]*message="\/a = y on all \(line 7\): False/,
+    );
   });
 
   test('allows --trace and --client only for a single scenario', async () => {
     const junit = ['--junit', at('one.xml')];
-    const { code, out } = await zablab(['run', at('good.yaml'), '--trace', at('trace.ndjson'), '--client', 'alice', ...junit]);
+    const { code, out } = await zablab([
+      'run',
+      at('good.yaml'),
+      '--trace',
+      at('trace.ndjson'),
+      '--client',
+      'alice',
+      ...junit,
+    ]);
+
     expect(code).toBe(0);
     expect(out).toMatch(/create \/a x → created \/a[\s\S]*1 passed, 0 failed/);
     expect(readFileSync(at('trace.ndjson'), 'utf8').split('\n').length).toBeGreaterThan(200);

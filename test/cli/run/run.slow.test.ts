@@ -3,14 +3,14 @@ import { join } from 'node:path';
 import { deflateRawSync } from 'node:zlib';
 import { describe, expect, test } from 'vitest';
 import { InternalError } from '../../../src/base/assert.ts';
-import { executeRun } from '../../../src/cli/run/execute.ts';
-import { runJson } from '../../../src/cli/run/run-json.ts';
 import { reportError } from '../../../src/cli/io/report-error.ts';
 import { makeProgressLine } from '../../../src/cli/io/terminal.ts';
+import { executeRun } from '../../../src/cli/run/execute.ts';
+import { runJson } from '../../../src/cli/run/run-json.ts';
 import type { RunLink } from '../../../src/scenario/link.ts';
 import { parseScenario } from '../../../src/scenario/parse-scenario.ts';
-import { openRun } from '../../../src/simulation/run-scenario.ts';
 import { writeFragment } from '../../../src/scenario/share/fragment.ts';
+import { openRun } from '../../../src/simulation/run-scenario.ts';
 import { memoryTerminal, zablab } from '../../support/command-line.ts';
 import { newFolder } from '../../support/folder.ts';
 import { expectTexts, withoutFigures } from '../../support/messages.ts';
@@ -39,20 +39,26 @@ describe('the narration', () => {
   test('prints a header, the events, the result, and the command to repeat the run', async () => {
     const { code, out, err } = await zablab(['run', '-', '--level', 'story'], { stdin: election });
     expect({ code, err }).toEqual({ code: 0, err: '' });
-    await expectTexts('cli/run.txt', { 'an election of three': withoutFigures(out.replace(/not exercised: .*/, 'not exercised: ...')) });
+    await expectTexts('cli/run.txt', {
+      'an election of three': withoutFigures(out.replace(/not exercised: .*/, 'not exercised: ...')),
+    });
   });
 
   test('reports an unmet expectation with its location, and exits with 1', async () => {
     const { code, out } = await zablab(['run', '-', '--level', 'story'], { stdin: fails });
     expect(code).toBe(1);
-    expect(out).toMatch(/\n✗ s1 is LEADING \(<stdin>:8\)\n  False at the end \(s1: FOLLOWING, [^]*\nExpectations: 2 of 3 met\n/);
+    expect(out).toMatch(
+      /\n✗ s1 is LEADING \(<stdin>:8\)\n  False at the end \(s1: FOLLOWING, [^]*\nExpectations: 2 of 3 met\n/,
+    );
     expect(out).toContain('\nFAILED  ');
   });
 
   test('explains a violation and names its event, and passes if the scenario expects it', async () => {
     const { code, out } = await zablab(['run', 'bugs/zookeeper-4643']);
     expect(code).toBe(0);
-    expect(out).toMatch(/\n  I-LOSS \(no committed write is lost\) violated at event \d+ \(\d\.\d{3} s\): s1 .* 1\.3\n/);
+    expect(out).toMatch(
+      /\n  I-LOSS \(no committed write is lost\) violated at event \d+ \(\d\.\d{3} s\): s1 .* 1\.3\n/,
+    );
     expect((await zablab(['run', 'bugs/zookeeper-4643', '--mutate', 'none'])).code).toBe(0);
   });
 
@@ -133,8 +139,15 @@ describe('--json', () => {
 
   test('includes a violation with its event and explanation', async () => {
     const { ok, violation, mutations, properties } = await json(['bugs/zookeeper-4643']);
-    expect({ ok, mutations, loss: properties['I-LOSS'] }).toEqual({ ok: true, mutations: ['ZOOKEEPER-4643'], loss: 'violated' });
-    expect(violation).toMatchObject({ property: 'I-LOSS', explanation: expect.stringContaining('without committed transaction 1.3') });
+    expect({ ok, mutations, loss: properties['I-LOSS'] }).toEqual({
+      ok: true,
+      mutations: ['ZOOKEEPER-4643'],
+      loss: 'violated',
+    });
+    expect(violation).toMatchObject({
+      property: 'I-LOSS',
+      explanation: expect.stringContaining('without committed transaction 1.3'),
+    });
   });
 
   test('gives the same trace hash for the same run, and a different one for another seed', async () => {
@@ -154,7 +167,10 @@ describe('option precedence', () => {
   });
 
   test('--seed, --mode, and --until override the file', async () => {
-    const { seed, mode, virtualMs, replay } = await json(['-', '--seed', '00x', '--mode', 'fine', '--until', '1s'], file);
+    const { seed, mode, virtualMs, replay } = await json(
+      ['-', '--seed', '00x', '--mode', 'fine', '--until', '1s'],
+      file,
+    );
     expect({ seed, mode }).toEqual({ seed: '00x', mode: 'fine' });
     expect(virtualMs).toBeLessThanOrEqual(1000);
     expect(replay).toBe('zablab run - --seed 00x --preset fixed --mode fine --until 1s');
@@ -238,10 +254,11 @@ describe('--trace', () => {
 
   test('records whether a fault was applied, also as the legacy field `bit`, and expectations can match either', async () => {
     const file = join(folder, 'fault.ndjson');
-    const stdin = `${election}  - trace: { note: acted, applied: true }\n  - trace: { note: acted, bit: true }\n`.replace(
-      'until:',
-      'kill: s1\n  - until:',
-    );
+    const stdin =
+      `${election}  - trace: { note: acted, applied: true }\n  - trace: { note: acted, bit: true }\n`.replace(
+        'until:',
+        'kill: s1\n  - until:',
+      );
     expect((await zablab(['run', '-', '--trace', file], { stdin })).code).toBe(0);
     expect(readFileSync(file, 'utf8')).toMatch(
       /"type":"acted","action":\{"type":"kill"[^}]*\},"applied":true,"upshot":"done","bit":true\}/,
@@ -267,6 +284,7 @@ describe('--trace', () => {
       .trimEnd()
       .split('\n')
       .map((line): unknown => JSON.parse(line));
+
     expect(head).toEqual({
       formatVersion: 1,
       scenario: 'An election',
@@ -276,10 +294,13 @@ describe('--trace', () => {
       mode: 'fine',
       nodes: ['s1', 's2', 's3'],
     });
+
     expect(lines).toHaveLength(events);
     expect(lines[0]).toMatchObject({ id: 1, at: 0, node: 0, thread: null, actor: 'driver', cause: 0 });
     expect(lines).toContainEqual(
-      expect.objectContaining({ notes: expect.arrayContaining([expect.objectContaining({ type: 'established', epoch: 1 })]) }),
+      expect.objectContaining({
+        notes: expect.arrayContaining([expect.objectContaining({ type: 'established', epoch: 1 })]),
+      }),
     );
   });
 });
@@ -298,7 +319,10 @@ describe('an internal error', () => {
     expect(printed.err).toMatch(
       /^zablab: .*\n  event 12 at 0\.\d{3} s: s\d \w+.*\n  a b\.yaml: seed 9, preset fixed, .*\n  Bug: the sky fell\n/,
     );
-    expect(printed.err).toMatch(/\n  To reproduce: zablab run 'a b\.yaml' --seed 9 --preset fixed --trace events\.ndjson\n$/);
+
+    expect(printed.err).toMatch(
+      /\n  To reproduce: zablab run 'a b\.yaml' --seed 9 --preset fixed --trace events\.ndjson\n$/,
+    );
   });
 
   test('exits with 3 for any other exception too', () => {

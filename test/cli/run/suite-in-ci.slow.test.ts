@@ -1,4 +1,5 @@
-// What a CI job needs from a suite: a recipe that passes correct tests, few threads, and a report after an interruption.
+// What a CI job needs from a suite: a recipe that passes correct tests, few threads, and a report after an
+// interruption.
 
 import { once } from 'node:events';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
@@ -29,7 +30,9 @@ const onThread = (code: string): string[] => ['--import', `data:text/javascript,
 
 test("the guide's recipe for CI passes the guides' correct scenarios, all on one thread", () => {
   const blocks = ['docs/scenarios.md', 'docs/tutorial.md'].flatMap(blocksOf);
-  const correct = blocks.flatMap(({ file, code }) => (file?.endsWith('.yaml') === true && file !== 'tests/failover.yaml' ? code : []));
+  const correct = blocks.flatMap(({ file, code }) =>
+    file?.endsWith('.yaml') === true && file !== 'tests/failover.yaml' ? code : [],
+  );
   const recipe = blocks.flatMap(({ code }) => commandsOf(code)).find(({ command }) => command.includes('--junit'))!;
   const { cwd, junit } = projectOf([...correct, FOLLOWER_RESTART]);
 
@@ -52,7 +55,12 @@ test('an interrupted suite replaces the report with its results so far, and skip
 });
 
 test("a sweep's report has an invalid file's error as text, and skips the files that it didn't reach", async () => {
-  const { tests, junit } = projectOf(['script: [kil: s1]', 'script: [until: all serving]', 'script: [until: all serving]']);
+  const { tests, junit } = projectOf([
+    'script: [kil: s1]',
+    'script: [until: all serving]',
+    'script: [until: all serving]',
+  ]);
+
   await zablab(['hunt', tests, '--sweep', '--junit', junit], { interruptAfter: 0 });
 
   const xml = readFileSync(junit, 'utf8');
@@ -73,6 +81,7 @@ test("an interrupted hunt says what it's finishing, and has saved its progress b
     '--out',
     out,
   ];
+
   const child = startNode(words);
 
   let err = '';

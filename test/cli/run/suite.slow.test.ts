@@ -41,7 +41,10 @@ test("a folder, many seeds, and JUnit have a single run's block, which that run 
   const [file, junit] = [join(folder, '0.yaml'), join(newFolder(), 'out.xml')];
   const { out: single } = await zablab(['run', file, '--seed', '2']);
   const block = flatten(/^✗ [^]*?(?=\n\nFAILED)/m.exec(single)![0]);
-  expect(block).toMatch(/Expected ok, but got CONNECTIONLOSS Why\? .* Also failed: \/a = 2 on leader \(line 3\): False at the end/);
+  expect(block).toMatch(
+    /Expected ok, but got CONNECTIONLOSS Why\? .* Also failed: \/a = 2 on leader \(line 3\): False at the end/,
+  );
+
   expect(single).toMatch(/^FAILED: 2 of 4 expectations, on lines 2 and 3\.\n\n/);
 
   const commands = [
@@ -49,10 +52,15 @@ test("a folder, many seeds, and JUnit have a single run's block, which that run 
     [folder, '--seed', '2'],
     [file, '--seeds', '2..3'],
   ];
+
   for (const words of sampleOf(commands, 1)) {
     const { code, out } = runBuilt(...words);
-    expect([code, flatten(out)]).toEqual([1, expect.stringContaining(`${block} To watch: zablab page ${file} --seed 2`)]);
+    expect([code, flatten(out)]).toEqual([
+      1,
+      expect.stringContaining(`${block} To watch: zablab page ${file} --seed 2`),
+    ]);
   }
+
   expect(flatten(readFileSync(junit, 'utf8'))).toContain(` of 2 runs. With seed 2: ${escapeXml(block)}`);
 });
 
@@ -72,7 +80,14 @@ test("a failure that only other seeds have gets its line, values, and command, a
 });
 
 test('the failing runs of many settings add up', () => {
-  const { out } = runBuilt(folderOf('expect: [s1 is down]'), '--seeds', '1..2', '--preset', '3.8.3,3.8.4,3.9.4,3.9.5', '--quiet');
+  const { out } = runBuilt(
+    folderOf('expect: [s1 is down]'),
+    '--seeds',
+    '1..2',
+    '--preset',
+    '3.8.3,3.8.4,3.9.4,3.9.5',
+    '--quiet',
+  );
   expect(out).toMatch(/Fails in 8 of 8 runs: (2 with preset=\S+, ){3}and 2 with other settings\./);
 });
 
@@ -101,7 +116,11 @@ test('a list of presets says which releases fail, and a repeated flag takes the 
   const folder = folderOf(LONG_OUTAGE);
   const { code, out } = runBuilt(folder, '--preset', '3.8.4,3.9.5');
 
-  expect([code, out]).toEqual([1, expect.stringContaining('  3.8.4: 1 passed, 0 failed\n  3.9.5: 0 passed, 1 failed\n')]);
+  expect([code, out]).toEqual([
+    1,
+    expect.stringContaining('  3.8.4: 1 passed, 0 failed\n  3.9.5: 0 passed, 1 failed\n'),
+  ]);
+
   expect(out).toMatch(/1 with preset=3.9.5. Passes with preset=3.8.4.[^]*Why\?[^]*0.yaml --seed 1 --preset 3.9.5\n/);
   expect((await zablab(['run', folder, '--preset', '3.9.5', '--preset', '3.8.4'])).code).toBe(0);
 });

@@ -1,8 +1,8 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { newFolder } from '../../support/folder.ts';
 import { zablab } from '../../support/command-line.ts';
+import { newFolder } from '../../support/folder.ts';
 import { expectTexts } from '../../support/messages.ts';
 
 const HEAD = 'tickTime=2000\ninitLimit=10\nsyncLimit=5\ndataDir=/data\nclientPort=2181\n';
@@ -44,8 +44,13 @@ test('serve --check accepts a purge interval with a unit only for master', async
   const at = filesOf({ 'zoo.cfg': `${HEAD}${TWO}autopurge.purgeInterval=24h\n` });
   const check = (...flags: readonly string[]) => zablab(['serve', '--check', at('zoo.cfg'), ...flags]);
   expect(await check('--preset', 'master')).toMatchObject({ code: 0, err: '' });
-  for (const flags of [[], ['--preset', '3.9.5']])
-    expect(await check(...flags)).toMatchObject({ code: 1, out: expect.stringMatching(/: refused: .*"24h" \(autopurge\.purgeInterval: /) });
+  for (const flags of [[], ['--preset', '3.9.5']]) {
+    expect(await check(...flags)).toMatchObject({
+      code: 1,
+      out: expect.stringMatching(/: refused: .*"24h" \(autopurge\.purgeInterval: /),
+    });
+  }
+
   expect(await check('--preset', '3.12.0')).toMatchObject({ code: 2 });
 });
 
@@ -60,7 +65,11 @@ const LIMITS = 'tickTime=2000\ninitLimit=10\nsyncLimit=5\ndataDir=/data\n';
 const WILDCARD = `${HEAD}server.1=0.0.0.0:2888:3888\nserver.2=b:2888:3888\n`;
 
 test.for<[string, string, RegExp, ...string[]]>([
-  ['the client port is the quorum port', HEAD + TWO.replaceAll('2888', '2181'), /port 2181 is both the client port and the quorum port/],
+  [
+    'the client port is the quorum port',
+    HEAD + TWO.replaceAll('2888', '2181'),
+    /port 2181 is both the client port and the quorum port/,
+  ],
   ["the client port is the AdminServer's", `${LIMITS}clientPort=8080\n`, /port 8080 is both/],
   ['there is no client port', LIMITS + TWO, /no port for clients/],
   ['two servers share an address', HEAD + TWO.replace('=b:', '=a:'), /server\.1 and server\.2 both use a:2888/],
@@ -87,16 +96,27 @@ test.for<[string, string, number, RegExp]>([
   ],
   ['a duplicate ID', composeOf('zookeeper:3.9', official(1), official(1)), 0, /\(k2\): warning: k1 also has the ID 1/],
   ['an unlisted ID', composeOf('zookeeper:3.9', official(1), official(7)), 1, /\(k2\): refused: My id 7/],
-  ['server lines without a client port', composeOf('zookeeper', official(1, SERVERS.replaceAll(';2181', ''))), 0, /no port for clients/],
+  [
+    'server lines without a client port',
+    composeOf('zookeeper', official(1, SERVERS.replaceAll(';2181', ''))),
+    0,
+    /no port for clients/,
+  ],
   [
     "Bitnami's variables",
-    composeOf('bitnami/zookeeper', '[ALLOW_ANONYMOUS_LOGIN=yes, ZOO_SERVER_ID=1, "ZOO_SERVERS=k1:2181:3888,k2:2888:3888"]'),
+    composeOf(
+      'bitnami/zookeeper',
+      '[ALLOW_ANONYMOUS_LOGIN=yes, ZOO_SERVER_ID=1, "ZOO_SERVERS=k1:2181:3888,k2:2888:3888"]',
+    ),
     0,
     /port 2181 is both/,
   ],
   [
     "Confluent's variables",
-    composeOf('confluentinc/cp-zookeeper', '{ ZOOKEEPER_CLIENT_PORT: 2181, ZOOKEEPER_SERVER_ID: 1, ZOOKEEPER_SERVERS: "k1:2888;k2:2888" }'),
+    composeOf(
+      'confluentinc/cp-zookeeper',
+      '{ ZOOKEEPER_CLIENT_PORT: 2181, ZOOKEEPER_SERVER_ID: 1, ZOOKEEPER_SERVERS: "k1:2888;k2:2888" }',
+    ),
     1,
     /refused/,
   ],

@@ -6,10 +6,10 @@ import { describe, expect, test } from 'vitest';
 import { bytesOfUtf8 } from '../../../src/base/bytes.ts';
 import { OPEN_ACL_UNSAFE } from '../../../src/zookeeper/server/protocol.ts';
 import { memoryTerminal, zablab, type Ran, runInTerminal } from '../../support/command-line.ts';
-import { tcpClient } from '../../support/tcp-client.ts';
 import { newFolder } from '../../support/folder.ts';
 import { expectAnswers, type Answered } from '../../support/messages.ts';
 import { withoutStalls } from '../../support/stalls.ts';
+import { tcpClient } from '../../support/tcp-client.ts';
 
 const folder = newFolder();
 
@@ -32,7 +32,11 @@ async function serve(...argv: string[]): Promise<Command> {
   const printed = { out: '', err: '' };
   let interrupt: () => void = () => undefined;
   const interrupted = new Promise<void>((resolve) => (interrupt = resolve));
-  const command = runInTerminal(['serve', '--port', '0', '--control', '0', ...argv], memoryTerminal(printed, { interrupt: interrupted }));
+  const command = runInTerminal(
+    ['serve', '--port', '0', '--control', '0', ...argv],
+    memoryTerminal(printed, { interrupt: interrupted }),
+  );
+
   const ended = command.then((code) => code);
   while (printed.out === '' && (await Promise.race([ended, pause(5, null)])) === null);
   return {
@@ -50,7 +54,14 @@ async function writeOn(port: number): Promise<string> {
   const client = await tcpClient(port);
   await client.handshake();
   const data = bytesOfUtf8('x');
-  const { error } = await client.call({ op: 'create', path: '/a', data, acl: OPEN_ACL_UNSAFE, mode: 'PERSISTENT_SEQUENTIAL' });
+  const { error } = await client.call({
+    op: 'create',
+    path: '/a',
+    data,
+    acl: OPEN_ACL_UNSAFE,
+    mode: 'PERSISTENT_SEQUENTIAL',
+  });
+
   client.socket.destroy();
   return error;
 }
@@ -58,14 +69,21 @@ async function writeOn(port: number): Promise<string> {
 describe('zablab serve', () => {
   test('announces three ready servers in one line, serves clients, and stops on Ctrl-C', async () => {
     const command = await serve();
-    expect(command.printed.out).toMatch(/^.* (127\.0\.0\.1:\d+,?){3} \(leader s3, control http:\/\/127\.0\.0\.1:\d+\)\n$/);
+    expect(command.printed.out).toMatch(
+      /^.* (127\.0\.0\.1:\d+,?){3} \(leader s3, control http:\/\/127\.0\.0\.1:\d+\)\n$/,
+    );
+
     expect(await writeOn(command.ports[0] ?? 0)).toBe('OK');
     expect(await command.stop()).toMatchObject({ code: 130, err: '' });
     await expect(tcpClient(command.ports[0] ?? 0)).rejects.toMatchObject({ code: 'ECONNREFUSED' });
   });
 
   test('serves what a zoo.cfg describes, and warns of an unknown setting', async () => {
-    const cfg = fileOf('zoo.cfg', 'tickTime=500\ninitLimit=5\nsyncLimit=5\nserver.4=a:1:2\nserver.5=b:1:2\nserver.6=c:1:2\nnonsense=1\n');
+    const cfg = fileOf(
+      'zoo.cfg',
+      'tickTime=500\ninitLimit=5\nsyncLimit=5\nserver.4=a:1:2\nserver.5=b:1:2\nserver.6=c:1:2\nnonsense=1\n',
+    );
+
     const command = await serve(cfg, '-Dzookeeper.skipACL=yes');
     expect(command.printed.out).toContain('(leader s6, ');
     expect(command.printed.err).toContain(`zablab: ${cfg}:7: nonsense `);
@@ -78,6 +96,7 @@ describe('zablab serve', () => {
       'play.yaml',
       'name: play\nscript:\n  - until: leader elected\n  - kill: leader\n  - until: leader elected\n  - say: over\n',
     );
+
     const command = await serve(scenario);
     await until(async () => (await zablab(['fault', '--control', command.control])).out.startsWith('s2 is the leader'));
     expect(await writeOn(command.ports[1] ?? 0)).toBe('OK');
@@ -104,20 +123,33 @@ describe('zablab fault', () => {
       expect({ line, code: ran.code }).toEqual({ line, code });
       answers.push({ what: `zablab fault '${line}'`, answer: ran.out + ran.err });
     };
+
     const { out } = await fault('status');
-    expect(out).toMatch(/^s3 is the leader, 0 connections\n(  s\d  127\.0\.0\.1:\d+ +\w+ +epoch 1 +zxid \d+\.\d+\n){3}$/);
+    expect(out).toMatch(
+      /^s3 is the leader, 0 connections\n(  s\d  127\.0\.0\.1:\d+ +\w+ +epoch 1 +zxid \d+\.\d+\n){3}$/,
+    );
+
     expect(await fault('kill:', 'leader')).toMatchObject({ code: 0, err: '' });
     await say('kill: s3', 0);
     await until(async () => (await fault()).out.startsWith('s2 is the leader'));
     expect((await fault()).out).toMatch(/\n  s3  127\.0\.0\.1:\d+  down /);
     await say('start: s3', 0);
     await say('start: s3', 0);
-    expect(JSON.parse((await fault('start: s3', '--json')).out)).toMatchObject({ applied: false, bit: false, already: true });
+    expect(JSON.parse((await fault('start: s3', '--json')).out)).toMatchObject({
+      applied: false,
+      bit: false,
+      already: true,
+    });
+
     await say('kill: lader', 2);
     await say('kill: outside', 2);
     await say('partition: [[s1, outside], [s2, s3]]', 0);
     await say('heal: all', 0);
-    expect(JSON.parse((await fault('status', '--json')).out)).toMatchObject({ formatVersion: 1, servers: [{ name: 's1' }, {}, {}] });
+    expect(JSON.parse((await fault('status', '--json')).out)).toMatchObject({
+      formatVersion: 1,
+      servers: [{ name: 's1' }, {}, {}],
+    });
+
     await command.stop();
     await expectAnswers('cli/fault.txt', answers);
   });
@@ -126,8 +158,12 @@ describe('zablab fault', () => {
 describe('the control endpoint', () => {
   test('rejects cross-origin and malformed requests', async () => {
     const command = await serve();
-    const ask = async (path: string, init: RequestInit): Promise<number> => (await fetch(new URL(path, command.control), init)).status;
-    expect(await ask('/fault', { method: 'POST', body: 'kill: s1', headers: { origin: 'http://example.org' } })).toBe(403);
+    const ask = async (path: string, init: RequestInit): Promise<number> =>
+      (await fetch(new URL(path, command.control), init)).status;
+    expect(await ask('/fault', { method: 'POST', body: 'kill: s1', headers: { origin: 'http://example.org' } })).toBe(
+      403,
+    );
+
     expect(await ask('/fault', { method: 'GET' })).toBe(405);
     expect(await ask('/fault', { method: 'POST', body: '' })).toBe(400);
     expect(await ask('/fault', { method: 'POST', body: `kill: ${'s'.repeat(100_000)}` })).toBe(413);
@@ -144,6 +180,7 @@ describe('POST /reset', () => {
     readonly apps: Record<string, string>;
     readonly error?: string;
   }
+
   const reset = async ({ control }: Command): Promise<Reset> =>
     (await (await fetch(`${control}/reset`, { method: 'POST' })).json()) as Reset;
   const firstPort = (hosts = ''): number => Number(/:(\d+)/.exec(hosts)?.[1]);
@@ -167,7 +204,9 @@ describe('POST /reset', () => {
     expect(await writeOn(firstPort(connectString))).toBe('OK');
     await command.stop();
     await fresh.ended;
-    expect((await zablab(['run', join(folder, 'reset.4.ndjson'), '--client', 'shop'])).out).toContain('shop: 1 session, 1 request');
+    expect((await zablab(['run', join(folder, 'reset.4.ndjson'), '--client', 'shop'])).out).toContain(
+      'shop: 1 session, 1 request',
+    );
   });
 
   test('refuses to drop stored data', async () => {
@@ -185,11 +224,19 @@ test('replay of a served session reports whether the run is the same', async () 
   await zablab(['fault', 'kill: leader', '--control', command.control]);
   await command.stop();
   const again = await zablab(['replay', file]);
-  expect(again).toMatchObject({ code: 0, out: expect.stringMatching(/^The replay matches the recording\.\n[^]*trace [0-9a-f]{16}\n$/) });
+  expect(again).toMatchObject({
+    code: 0,
+    out: expect.stringMatching(/^The replay matches the recording\.\n[^]*trace [0-9a-f]{16}\n$/),
+  });
+
   const json = JSON.parse((await zablab(['replay', file, '--json'])).out);
   expect(json).toMatchObject({ formatVersion: 1, same: true, traceHash: json.expectedTraceHash });
   const unfinished = fileOf('unfinished.ndjson', readFileSync(file, 'utf8').replace(/^\{"events":.*\n/m, ''));
-  expect(await zablab(['replay', unfinished, '--json'])).toMatchObject({ code: 0, out: expect.stringContaining('"same": null') });
+  expect(await zablab(['replay', unfinished, '--json'])).toMatchObject({
+    code: 0,
+    out: expect.stringContaining('"same": null'),
+  });
+
   const changed = fileOf('changed.ndjson', readFileSync(file, 'utf8').replace(json.traceHash, '0123456789abcdef'));
   expect(await zablab(['replay', changed])).toMatchObject({
     code: 1,

@@ -20,13 +20,17 @@ code:
 `;
 
 test("a rule's earlier calls don't use up the steps of later ones", async () => {
-  const code = (await loadFueledSandbox())('export const echo = (n) => { for (let i = 0; i < 450000; i++); return n; };', 'mine.ts');
+  const code = (await loadFueledSandbox())(
+    'export const echo = (n) => { for (let i = 0; i < 450000; i++); return n; };',
+    'mine.ts',
+  );
   const numbers = Array.from({ length: 250 }, (_, n) => n);
   expect(numbers.map((n) => code.call('echo', [n]))).toEqual(numbers);
 });
 
 test('an interrupted call leaves nothing behind in the sandbox', async () => {
-  const source = 'let depth = 0; export const nest = () => { depth++; for (let i = 0; i < 20000; i++); return depth--; };';
+  const source =
+    'let depth = 0; export const nest = () => { depth++; for (let i = 0; i < 20000; i++); return depth--; };';
   const code = (await loadFueledSandbox())(source, 'mine.ts');
   let calls = 0;
   const answers = Array.from({ length: 100 }, () => {
@@ -35,6 +39,7 @@ test('an interrupted call leaves nothing behind in the sandbox', async () => {
     });
     return code.call('nest', [++calls]);
   });
+
   expect(new Set(answers)).toEqual(new Set([1]));
 });
 
@@ -48,6 +53,7 @@ test.for([
     const { result, find } = runSeed(seed);
     return { events: result.events, coverage: [...result.coverage], find };
   };
+
   const seeds = sampleOf([1, 2, 3, 4], 2);
   const inOrder = new Map(seeds.map((seed) => [seed, summarize(seed)]));
 

@@ -1,4 +1,5 @@
-// The watchdog stops a slow run anywhere and starts it over, so a cache that outlives the run must never be left with a wrong entry.
+// The watchdog stops a slow run anywhere and starts it over, so a cache that outlives the run must never be left with a
+// wrong entry.
 
 import { expect, test } from 'vitest';
 import { hashPlain, hashText, makeHash } from '../../../src/base/hash.ts';
@@ -14,7 +15,15 @@ function hashOfState(key: number): string {
 
 function hashOfEvent(key: number): string {
   const hash = makeHash();
-  rollEvent(hash, { at: 0, node: 0, slot: 0, cause: 0, thread: 0, input: { type: `${key} `.repeat(20) }, effect: null } as never);
+  rollEvent(hash, {
+    at: 0,
+    node: 0,
+    slot: 0,
+    cause: 0,
+    thread: 0,
+    input: { type: `${key} `.repeat(20) },
+    effect: null,
+  } as never);
   return hashText(hash);
 }
 

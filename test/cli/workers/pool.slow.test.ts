@@ -3,8 +3,8 @@
 import { pathToFileURL } from 'node:url';
 import { Worker } from 'node:worker_threads';
 import { expect, test } from 'vitest';
-import { openWorkerPool, type WorkerPool } from '../../../src/cli/workers/pool.ts';
 import type { HuntTask } from '../../../src/cli/workers/hunt-chunk.ts';
+import { openWorkerPool, type WorkerPool } from '../../../src/cli/workers/pool.ts';
 import { NODE_CHUNK_HOST } from '../../../src/cli/workers/watchdog.ts';
 import { runChunk, type ChunkReport } from '../../../src/search/hunt/chunk.ts';
 
@@ -34,9 +34,11 @@ test('the pool replaces a worker that dies mid-chunk, and matches single-threade
   let started = 0;
   const pool = openWorkerPool(
     2,
-    () => (++started === 1 ? new Worker(DYING, { eval: true, workerData: [] }) : new Worker(script, { workerData: [] })),
+    () =>
+      ++started === 1 ? new Worker(DYING, { eval: true, workerData: [] }) : new Worker(script, { workerData: [] }),
     work,
   );
+
   const reports = await reportsOf(pool);
   expect(started).toBe(3);
   expect(reports.some(({ find }) => find !== null)).toBe(true);

@@ -76,7 +76,9 @@ test(
   },
 );
 
-test('harm that was found within the budget survives a suspension that outlasts the budget', async ({ onTestFinished }) => {
+test('harm that was found within the budget survives a suspension that outlasts the budget', async ({
+  onTestFinished,
+}) => {
   const file = join(newFolder(), 'late-harm.mjs');
   writeFileSync(
     file,
@@ -86,6 +88,7 @@ test('harm that was found within the budget survives a suspension that outlasts 
       return (a.peerEpoch - b.peerEpoch || a.zxid - b.zxid || a.leader - b.leader) > 0;
     };`,
   );
+
   const order = { ...(await orderFor(file)), deadlineMs: Number.MAX_SAFE_INTEGER - 1 };
   onTestFinished(() => void vi.unstubAllGlobals().restoreAllMocks());
 
@@ -96,11 +99,13 @@ test('harm that was found within the budget survives a suspension that outlasts 
   vi.stubGlobal('onVote', () => {
     if (++votes <= 201) throw new Error('not yet');
     if (!isMinimizing || wasSuspended) return;
+
     wasSuspended = true;
     votes = 0;
     vi.spyOn(Date, 'now').mockReturnValue(Number.MAX_SAFE_INTEGER);
     freeze(Infinity);
   });
+
   const noteStage = ({ stage }: RefinementProgress) => {
     isMinimizing = stage === 'minimizing';
     return false;
@@ -116,9 +121,13 @@ test("minimizing that gives up says why, and its file doesn't call itself minimi
     setRunGuard(() => {});
     throw new HeapFullError({ file: '', line: 0, column: 0 }, 'full');
   };
+
   const order = await orderFor('commit-with-minority');
   setRunGuard(fillHeapOnce);
-  const refined = await refineUntil({ ...order, settings: { ...order.settings, properties: [order.found.property] } }, () => false);
+  const refined = await refineUntil(
+    { ...order, settings: { ...order.settings, properties: [order.found.property] } },
+    () => false,
+  );
 
   expect(describeRefinementFailures(refined)).toEqual(['Minimizing gave up because a run ran out of memory.']);
   expect(refined).toMatchObject({ shrunk: false, repro: order.found.repro });
@@ -142,6 +151,7 @@ for n, line in enumerate(sys.stdin):
     print('{"do":"done"}', flush=True)
 `,
   );
+
   const grader = startNode(['src/cli/zablab.mjs', 'lab', 'grade', folder, '--step', '1', '--runs', '1', '--json']);
   const out = text(grader.stdout);
 

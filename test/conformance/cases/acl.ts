@@ -62,7 +62,9 @@ export const permissions = cases({
     op.getAcl('~/a/b'),
   ),
   'permissions add up over entries; duplicates are removed [ACL-03, ACL-04]': calls(
-    op.create('~/a', { acl: [acl(op.READ, 'world', 'anyone'), acl(op.WRITE, 'world', 'anyone'), acl(op.READ, 'world', 'anyone')] }),
+    op.create('~/a', {
+      acl: [acl(op.READ, 'world', 'anyone'), acl(op.WRITE, 'world', 'anyone'), acl(op.READ, 'world', 'anyone')],
+    }),
     op.getAcl('~/a'),
     op.getData('~/a'),
     op.setData('~/a', 'x'),
@@ -167,6 +169,7 @@ export const acls = cases({
       op.getAcl('~/a'),
       op.setData('~/a', 'x'),
     );
+
     await b.calls(op.create('~/a/b'), op.remove('~/a/b'), op.whoAmI());
     await a.calls(op.getData('~/a'), op.getAcl('~/a'));
   },
@@ -228,7 +231,10 @@ export const auths = cases({
   },
   'auth with another xid and a type of its own is answered alike [WIRE-18]': async (s) => {
     const a = await s.client('a');
-    const typed: Request = { ...op.strange('auth typed', 100, Buffer.concat([int(7), buffer('digest'), buffer('x:y')])), xid: 9 };
+    const typed: Request = {
+      ...op.strange('auth typed', 100, Buffer.concat([int(7), buffer('digest'), buffer('x:y')])),
+      xid: 9,
+    };
     await a.calls(typed, op.whoAmI());
   },
   'an auth packet cut short': async (s) => {

@@ -38,7 +38,11 @@ export const creates = cases({
     op.exists('~/e'),
     op.getEphemerals('~'),
   ),
-  'ephemerals have no children [VAL-01]': calls(op.create('~/e', { flags: EPHEMERAL }), op.create('~/e/c'), op.create('~/e/c/d')),
+  'ephemerals have no children [VAL-01]': calls(
+    op.create('~/e', { flags: EPHEMERAL }),
+    op.create('~/e/c'),
+    op.create('~/e/c/d'),
+  ),
   'a sequence counts the creates of all children [TREE-10]': calls(
     op.create('~/s-', { flags: SEQUENTIAL }),
     op.create('~/other'),
@@ -158,7 +162,16 @@ export const creates = cases({
   ),
 });
 
-const strange = { slash: '~/a//b', dot: '~/./a', dots: '~/../a', end: '~/a/', name: '~/.', name2: '~/..', hidden: '~/.a', three: '~/...' };
+const strange = {
+  slash: '~/a//b',
+  dot: '~/./a',
+  dots: '~/../a',
+  end: '~/a/',
+  name: '~/.',
+  name2: '~/..',
+  hidden: '~/.a',
+  three: '~/...',
+};
 
 export const paths = cases({
   'create: paths that break a rule below a parent that is there [TREE-15, VAL-17]': calls(
@@ -296,5 +309,10 @@ export const paths = cases({
     op.sync(null),
     op.ping(),
   ),
-  'sync takes any path and echoes it [SYNCOP-07]': calls(op.sync('~'), op.sync('~/none'), op.sync(''), op.sync('no//slash/')),
+  'sync takes any path and echoes it [SYNCOP-07]': calls(
+    op.sync('~'),
+    op.sync('~/none'),
+    op.sync(''),
+    op.sync('no//slash/'),
+  ),
 });

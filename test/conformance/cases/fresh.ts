@@ -32,7 +32,12 @@ export const fresh = cases({
     op.setAcl('/', op.OPEN),
     op.exists('/'),
   ),
-  'the root by its empty name [VAL-08]': calls(op.setData('', 'x'), op.create('/a'), op.getChildren(''), op.getChildren('/')),
+  'the root by its empty name [VAL-08]': calls(
+    op.setData('', 'x'),
+    op.create('/a'),
+    op.getChildren(''),
+    op.getChildren('/'),
+  ),
   'sessions of 2 to 20 ticks [SESS-03, CFG-06]': async (s) => {
     for (const timeoutMs of [1, 400, 401, 3999, 4000, 4001]) {
       const client = await s.client(`${timeoutMs}`, { timeoutMs });
@@ -48,7 +53,19 @@ export const fresh = cases({
   },
   'a recursive watch on the root [WATCH-17]': async (s) => {
     const a = await s.client('a');
-    await a.calls(op.addWatch('/', op.RECURSIVE), op.create('/a'), op.create('/a/b'), op.setData('/', 'x'), op.remove('/a/b'));
-    await a.calls(op.getChildren('/', true), op.exists('/', true), op.create('/b'), op.setData('/', 'y'), op.setData('/', 'z'));
+    await a.calls(
+      op.addWatch('/', op.RECURSIVE),
+      op.create('/a'),
+      op.create('/a/b'),
+      op.setData('/', 'x'),
+      op.remove('/a/b'),
+    );
+    await a.calls(
+      op.getChildren('/', true),
+      op.exists('/', true),
+      op.create('/b'),
+      op.setData('/', 'y'),
+      op.setData('/', 'z'),
+    );
   },
 });

@@ -43,12 +43,13 @@ function cutShort(...requests: readonly Request[]): Script {
 function surplus(...requests: readonly Request[]): Script {
   return async (s) => {
     const a = await s.client('a');
-    for (const request of requests)
+    for (const request of requests) {
       await a.call({
         ...request,
         name: `${request.name} and more`,
         body: (text) => Buffer.concat([request.body(text), Buffer.from([1, 2, 3])]),
       });
+    }
   };
 }
 
@@ -98,6 +99,7 @@ export const frames = cases({
     await new Promise((resolve) => {
       setTimeout(resolve, 20);
     });
+
     a.raw(bytes.subarray(6));
     await a.reply();
   },
@@ -140,11 +142,31 @@ export const greetings = cases({
 export const bodies = cases({
   'creates cut short [VAL-15, VAL-18]': cutShort(op.create('~/a'), op.create2('~/a'), op.createContainer('~/a')),
   'createTTL cut short [VAL-15, VAL-18]': cutShort(op.createTtl('~/a')),
-  'delete, setData, setACL cut short [VAL-15, VAL-18]': cutShort(op.remove('~/a'), op.setData('~/a', 'x'), op.setAcl('~/a', op.OPEN)),
-  'reads cut short [VAL-15, VAL-18]': cutShort(op.exists('~/a'), op.getData('~/a'), op.getChildren('~/a'), op.getChildren2('~/a')),
-  'more reads cut short [VAL-15, VAL-18]': cutShort(op.getAcl('~/a'), op.getAllChildrenNumber('~/a'), op.getEphemerals('~/a')),
-  'watch operations cut short [VAL-15, VAL-18]': cutShort(op.addWatch('~/a'), op.checkWatches('~/a', 3), op.removeWatches('~/a', 3)),
-  'setWatches cut short [VAL-15, VAL-18]': cutShort(op.setWatches(0n, { child: ['~/a'] }), op.setWatches2(0n, { recursive: ['~/a'] })),
+  'delete, setData, setACL cut short [VAL-15, VAL-18]': cutShort(
+    op.remove('~/a'),
+    op.setData('~/a', 'x'),
+    op.setAcl('~/a', op.OPEN),
+  ),
+  'reads cut short [VAL-15, VAL-18]': cutShort(
+    op.exists('~/a'),
+    op.getData('~/a'),
+    op.getChildren('~/a'),
+    op.getChildren2('~/a'),
+  ),
+  'more reads cut short [VAL-15, VAL-18]': cutShort(
+    op.getAcl('~/a'),
+    op.getAllChildrenNumber('~/a'),
+    op.getEphemerals('~/a'),
+  ),
+  'watch operations cut short [VAL-15, VAL-18]': cutShort(
+    op.addWatch('~/a'),
+    op.checkWatches('~/a', 3),
+    op.removeWatches('~/a', 3),
+  ),
+  'setWatches cut short [VAL-15, VAL-18]': cutShort(
+    op.setWatches(0n, { child: ['~/a'] }),
+    op.setWatches2(0n, { recursive: ['~/a'] }),
+  ),
   'surplus bytes behind writes are ignored [VAL-18]': surplus(
     op.create('~/a'),
     op.setData('~/a', 'x'),
@@ -173,7 +195,8 @@ export const bodies = cases({
   'a boolean that is neither 0 nor 1': async (s) => {
     const a = await s.client('a');
     await a.call(op.create('~/a'));
-    const body = (value: number) => (text: (path: string) => string) => Buffer.concat([buffer(text('~/a')), Buffer.from([value])]);
+    const body = (value: number) => (text: (path: string) => string) =>
+      Buffer.concat([buffer(text('~/a')), Buffer.from([value])]);
     await a.call({ ...op.exists('~/a'), name: 'exists watch 2', body: body(2) });
     await a.call(op.setData('~/a', 'x'));
     await a.call({ ...op.exists('~/a'), name: 'exists watch 255', body: body(255) });
@@ -190,6 +213,7 @@ export const bodies = cases({
           vector([Buffer.concat([int(31), buffer('world'), buffer('anyone')])]),
           int(0),
         ]);
+
     await a.call({ ...op.create('~/ff'), body: named(0xff) });
     await a.call({ ...op.create('~/c0af'), body: named(0x61, 0xc0, 0xaf) });
     await a.call({ ...op.create('~/e282'), body: named(0x62, 0xe2, 0x82) });

@@ -30,7 +30,11 @@ export const multis = cases({
     op.getChildren('~'),
   ),
   'createContainer in a multi [MULTI-05, MULTI-06]': calls(
-    op.multi(op.createContainer('~/c'), op.create2('~/d', { flags: op.CONTAINER }), op.create('~/e', { flags: op.CONTAINER })),
+    op.multi(
+      op.createContainer('~/c'),
+      op.create2('~/d', { flags: op.CONTAINER }),
+      op.create('~/e', { flags: op.CONTAINER }),
+    ),
     op.getChildren2('~'),
     op.exists('~/c'),
   ),
@@ -138,17 +142,24 @@ export const multis = cases({
   },
   'a failed multi fires nothing [WATCH-09]': async (s) => {
     const a = await s.client('a');
-    await a.calls(op.create('~/a'), op.getData('~/a', true), op.multi(op.setData('~/a', 'x'), op.check('~/none')), op.setData('~/a', 'y'));
+    await a.calls(
+      op.create('~/a'),
+      op.getData('~/a', true),
+      op.multi(op.setData('~/a', 'x'), op.check('~/none')),
+      op.setData('~/a', 'y'),
+    );
   },
   'a large multi': async (s) => {
     const a = await s.client('a');
-    await a.quietly(() => a.call(op.multi(...Array.from({ length: 300 }, (_, i) => op.create(`~/n${i}`, { data: `${i}` })))));
+    await a.quietly(() =>
+      a.call(op.multi(...Array.from({ length: 300 }, (_, i) => op.create(`~/n${i}`, { data: `${i}` })))),
+    );
     await a.calls(op.getAllChildrenNumber('~'), op.getData('~/n299'), op.exists('~'));
   },
 });
 
-// These run only on a standalone server. In an ensemble, 3.8.0 waits for a transaction that such a request does not have, and blocks all writes of
-// the leader's clients.
+// These run only on a standalone server. In an ensemble, 3.8.0 waits for a transaction that such a request does not
+// have, and blocks all writes of the leader's clients.
 export const multisAlone = cases({
   'a null path in a multi [MULTI-02, WIRE-13]': calls(
     op.multi(op.create(null)),
@@ -196,5 +207,7 @@ export const multiReads = cases({
     raw(22),
     op.ping(),
   ),
-  'multiRead takes the empty path for the root [VAL-08]': calls(op.multiRead(op.getChildren('~/'), op.getData('noslash'))),
+  'multiRead takes the empty path for the root [VAL-08]': calls(
+    op.multiRead(op.getChildren('~/'), op.getData('noslash')),
+  ),
 });

@@ -128,11 +128,21 @@ export const writes = cases({
 });
 
 export const reads = cases({
-  'exists: the stat, or NONODE [OP-04, VAL-07]': calls(op.exists('~/a'), op.create('~/a', { data: 'x' }), op.exists('~/a')),
+  'exists: the stat, or NONODE [OP-04, VAL-07]': calls(
+    op.exists('~/a'),
+    op.create('~/a', { data: 'x' }),
+    op.exists('~/a'),
+  ),
   'exists needs no permission in 3.8.0 [VAL-07]': calls(op.create('~/a', { acl: ADMIN_ONLY }), op.exists('~/a')),
-  'getData: NONODE, then NOAUTH [VAL-08]': calls(op.getData('~/none'), op.create('~/a', { acl: ALL_BUT_READ }), op.getData('~/a')),
+  'getData: NONODE, then NOAUTH [VAL-08]': calls(
+    op.getData('~/none'),
+    op.create('~/a', { acl: ALL_BUT_READ }),
+    op.getData('~/a'),
+  ),
   'children come in the order of a hash set that only grows [TREE-23]': calls(
-    ...['zeta', 'l10', 'l09', 'a', 'b', 'l08', 'c', 'l11', 'd', 'e', 'f', 'g', 'h', 'i'].map((name) => op.create(`~/${name}`)),
+    ...['zeta', 'l10', 'l09', 'a', 'b', 'l08', 'c', 'l11', 'd', 'e', 'f', 'g', 'h', 'i'].map((name) =>
+      op.create(`~/${name}`),
+    ),
     op.getChildren('~'),
     ...['l10', 'a', 'c', 'd', 'e', 'f', 'g', 'h', 'i'].map((name) => op.remove(`~/${name}`)),
     op.create('~/a'),

@@ -112,7 +112,11 @@ export const enforced = cases({
     op.create('~/q/b'),
     op.setData('~/q/a', '123456'),
   ),
-  'soft limits are not enforced [QUOTA-05]': calls(...limited('count=1,bytes=1'), op.create('~/q/a', { data: '12345' }), op.getData(STATS)),
+  'soft limits are not enforced [QUOTA-05]': calls(
+    ...limited('count=1,bytes=1'),
+    op.create('~/q/a', { data: '12345' }),
+    op.getData(STATS),
+  ),
   'a hard limit takes the place of the soft one [QUOTA-05]': calls(
     ...limited('count=1,bytes=1=;byteHardLimit=5;countHardLimit=3'),
     op.create('~/q/a', { data: '123' }),

@@ -4,9 +4,9 @@ import { Buffer } from 'node:buffer';
 import type { Client } from '../client.ts';
 import * as op from '../operations.ts';
 import { cases } from '../script.ts';
-import { SHORT_MS } from './sessions.ts';
 import type { Role } from '../setups.ts';
 import type { Stage } from '../stage.ts';
+import { SHORT_MS } from './sessions.ts';
 
 /** Moves a session from one server to another. `old` is its first connection, which has not noticed the move. */
 async function moved(s: Stage, from: Role, to: Role): Promise<{ old: Client; now: Client }> {
@@ -136,7 +136,9 @@ export const moves = cases({
     await b.events(2);
     await b.calls(op.exists('~/e'), op.exists('~'));
   },
-  'a session of a follower expires: who watches elsewhere, and its own connection [SESS-14, SESS-19, SESS-46]': async (s) => {
+  'a session of a follower expires: who watches elsewhere, and its own connection [SESS-14, SESS-19, SESS-46]': async (
+    s,
+  ) => {
     const [a, b] = [await s.client('a', { timeoutMs: SHORT_MS }), await s.client('b', { at: 'leader' })];
     await a.call(op.create('~/e', { flags: op.EPHEMERAL }));
     await s.settle();
@@ -158,6 +160,7 @@ export const moves = cases({
       op.setData('~/a', 'x'),
       op.getAcl('~/a'),
     );
+
     const b = await s.client('b', { at: 'leader' });
     await s.settle();
     await b.calls(op.getData('~/a'), op.addAuth('digest', 'bob:secret'), op.getData('~/a'), op.setData('~/a', 'y'));
@@ -180,6 +183,7 @@ export const lags = cases({
       await s.client('b', { at: 'follower' }),
       await s.client('c', { at: 'other' }),
     ];
+
     await a.call(op.create('~/a', { data: '0' }));
     await b.call(op.setData('~/a', '1', 0));
     await c.call(op.setData('~/a', '2', 1));
@@ -240,6 +244,7 @@ export const lags = cases({
     await fast.quietly(async () => {
       while (fast.lastZxid === before) await fast.call(op.exists('~'));
     });
+
     s.running.release('follower');
     await connected;
     await slow.call(op.create('~/a'));
@@ -254,7 +259,11 @@ export const lags = cases({
   },
   'what one session does in a pipeline through a follower stays in order [COMMIT-03, WIRE-10]': async (s) => {
     const a = await s.client('a');
-    const requests = Array.from({ length: 10 }, (_, i) => [op.create(`~/n${i}`), op.exists(`~/n${i}`), op.getAllChildrenNumber('~')]);
+    const requests = Array.from({ length: 10 }, (_, i) => [
+      op.create(`~/n${i}`),
+      op.exists(`~/n${i}`),
+      op.getAllChildrenNumber('~'),
+    ]);
     await a.pipeline(...requests.flat());
   },
 });
@@ -267,21 +276,37 @@ async function until(client: Client, path: string): Promise<void> {
   await client.call(op.getData(path));
 }
 
-/** Polls until the server of `client` has applied what `other` has seen: a leader may apply a write after its followers [SYNCOP-09]. */
+/**
+ * Polls until the server of `client` has applied what `other` has seen: a leader may apply a write after its followers
+ * [SYNCOP-09].
+ */
 async function untilSeen(client: Client, other: Client): Promise<void> {
   await client.quietly(async () => {
     while (client.lastZxid < other.lastZxid) await client.call(op.exists('/'));
   });
 }
 
-/** Waits until the server of this client has applied every committed write, sessions of others included. The transcript leaves this out. */
+/**
+ * Waits until the server of this client has applied every committed write, sessions of others included. The transcript
+ * leaves this out.
+ */
 const catchUp = (client: Client): Promise<void> => client.quietly(() => client.call(op.sync('~')));
 
 export const observers = cases({
   'an observer serves sessions, reads and writes [PIPE-04, PIPE-10]': async (s) => {
     const a = await s.client('a');
-    await a.calls(op.create('~/a', { data: 'x' }), op.getData('~/a'), op.setData('~/a', 'y'), op.create('~/e', { flags: op.EPHEMERAL }));
-    await a.calls(op.multi(op.create('~/b'), op.remove('~/b')), op.sync('~'), op.getChildren2('~'), op.remove('~/a', 9));
+    await a.calls(
+      op.create('~/a', { data: 'x' }),
+      op.getData('~/a'),
+      op.setData('~/a', 'y'),
+      op.create('~/e', { flags: op.EPHEMERAL }),
+    );
+    await a.calls(
+      op.multi(op.create('~/b'), op.remove('~/b')),
+      op.sync('~'),
+      op.getChildren2('~'),
+      op.remove('~/a', 9),
+    );
     await a.close();
   },
   'an observer watches what others write [QP-08, WATCH-28]': async (s) => {
@@ -334,25 +359,30 @@ export const observers = cases({
 export const failovers = cases({
   'an ensemble at its beginning: the first session takes zxid 1 of epoch 1 [ID-04, TREE-04]': async (s) => {
     const a = await s.client('a');
-    await a.calls(op.getData('/'), op.getChildren2('/zookeeper'), op.getAcl('/zookeeper/config'), op.create2('/a'), op.exists('/'));
+    await a.calls(
+      op.getData('/'),
+      op.getChildren2('/zookeeper'),
+      op.getAcl('/zookeeper/config'),
+      op.create2('/a'),
+      op.exists('/'),
+    );
   },
-  'the leader dies: its followers close their connections; sessions and ephemerals live on in the next epoch [SESS-32, SESS-13]': async (
-    s,
-  ) => {
-    const [a, b] = [await s.client('a'), await s.client('b', { at: 'leader' })];
-    await a.calls(op.create('/a', { data: 'x' }), op.create('/e', { flags: op.EPHEMERAL }));
-    await b.call(op.create('/f', { flags: op.EPHEMERAL }));
-    await s.running.kill('leader');
-    await a.closed();
-    await b.closed();
-    await s.running.reelected();
-    const again = await s.client('a again', { of: a });
-    await again.calls(op.getData('/a'), op.exists('/e'), op.exists('/f'), op.setData('/a', 'y'));
-    const other = await s.client('b again', { of: b, at: 'leader' });
-    await untilSeen(other, again);
-    await other.calls(op.getEphemerals('/'), op.create2('/g'), op.setData('/a', 'z', 1));
-    await again.calls(op.sync('/'), op.getData('/a'));
-  },
+  'the leader dies: its followers close their connections; sessions and ephemerals live on in the next epoch [SESS-32, SESS-13]':
+    async (s) => {
+      const [a, b] = [await s.client('a'), await s.client('b', { at: 'leader' })];
+      await a.calls(op.create('/a', { data: 'x' }), op.create('/e', { flags: op.EPHEMERAL }));
+      await b.call(op.create('/f', { flags: op.EPHEMERAL }));
+      await s.running.kill('leader');
+      await a.closed();
+      await b.closed();
+      await s.running.reelected();
+      const again = await s.client('a again', { of: a });
+      await again.calls(op.getData('/a'), op.exists('/e'), op.exists('/f'), op.setData('/a', 'y'));
+      const other = await s.client('b again', { of: b, at: 'leader' });
+      await untilSeen(other, again);
+      await other.calls(op.getEphemerals('/'), op.create2('/g'), op.setData('/a', 'z', 1));
+      await again.calls(op.sync('/'), op.getData('/a'));
+    },
   'a server that was dead comes back and catches up [SYNC-02]': async (s) => {
     const a = await s.client('a');
     await a.call(op.create('/a'));

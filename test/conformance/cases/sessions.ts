@@ -91,7 +91,10 @@ export const connects = cases({
   },
   'closing a session takes its ephemerals [SESS-20, SESS-22]': async (s) => {
     const [a, b] = [await s.client('a'), await s.client('b')];
-    await a.calls(...['x', 'y', 'z'].map((name) => op.create(`~/${name}`, { flags: op.EPHEMERAL })), op.create('~/stays'));
+    await a.calls(
+      ...['x', 'y', 'z'].map((name) => op.create(`~/${name}`, { flags: op.EPHEMERAL })),
+      op.create('~/stays'),
+    );
     await a.close();
     await b.calls(op.getChildren2('~'), op.exists('~/x'));
   },
@@ -104,7 +107,12 @@ export const connects = cases({
   },
   'ephemerals that are still on their way when the session closes go too [SESS-20]': async (s) => {
     const [a, b] = [await s.client('a'), await s.client('b')];
-    a.send(op.create('~/a', { flags: op.EPHEMERAL }), op.create('~/b', { flags: op.EPHEMERAL }), op.remove('~/a'), op.closeSession());
+    a.send(
+      op.create('~/a', { flags: op.EPHEMERAL }),
+      op.create('~/b', { flags: op.EPHEMERAL }),
+      op.remove('~/a'),
+      op.closeSession(),
+    );
     await a.closed();
     await b.calls(op.getChildren2('~'));
   },

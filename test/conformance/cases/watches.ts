@@ -1,11 +1,14 @@
 // Watches: which change triggers which events, for which clients, and in which order.
 
-import * as op from '../operations.ts';
 import type { Client } from '../client.ts';
+import * as op from '../operations.ts';
 import type { Request } from '../request.ts';
 import { cases, type Script } from '../script.ts';
 
-/** One client sets watches, another makes changes. After the reply to each change, the transcript shows the watcher's events in order. */
+/**
+ * One client sets watches, another makes changes. After the reply to each change, the transcript shows the watcher's
+ * events in order.
+ */
 function watched(prepare: readonly Request[], watches: readonly Request[], changes: readonly Request[]): Script {
   return async (s) => {
     const watcher = await s.client('watcher');
@@ -60,7 +63,13 @@ export const triggers = cases({
   'a failed write fires nothing [WATCH-09]': watched(
     [op.create('~/a')],
     [op.getData('~/a', true), op.getChildren('~', true), op.exists('~/b', true)],
-    [op.setData('~/a', 'x', 9), op.remove('~/a', 9), op.create('~/a'), op.create('~/b', { acl: [] }), op.setData('~/a', 'x')],
+    [
+      op.setData('~/a', 'x', 9),
+      op.remove('~/a', 9),
+      op.create('~/a'),
+      op.create('~/b', { acl: [] }),
+      op.setData('~/a', 'x'),
+    ],
   ),
   'a create far below fires nothing above its parent [WATCH-01]': watched(
     [op.create('~/a'), op.create('~/a/b')],
@@ -212,7 +221,12 @@ export const persistent = cases({
   'a child watch whose node loses READ meanwhile [WATCH-23]': watched(
     [op.create('~/a')],
     [op.getChildren('~/a', true), op.getData('~/a', true)],
-    [op.setAcl('~/a', [op.acl(op.ALL - op.READ, 'world', 'anyone')]), op.create('~/a/b'), op.setData('~/a', 'x'), op.remove('~/a/b')],
+    [
+      op.setAcl('~/a', [op.acl(op.ALL - op.READ, 'world', 'anyone')]),
+      op.create('~/a/b'),
+      op.setData('~/a', 'x'),
+      op.remove('~/a/b'),
+    ],
   ),
   'a bad mode is MARSHALLINGERROR [VAL-12]': watched(
     [],
@@ -242,7 +256,13 @@ export const persistent = cases({
   'a standard watch below a recursive one: one event, and the standard one is used up [WATCH-18]': watched(
     [op.create('~/a'), op.create('~/a/b')],
     [op.addWatch('~/a', op.RECURSIVE), op.getData('~/a/b', true), op.getChildren('~/a/b', true)],
-    [op.setData('~/a/b', 'x'), op.setData('~/a/b', 'y'), op.create('~/a/b/c'), op.remove('~/a/b/c'), op.remove('~/a/b')],
+    [
+      op.setData('~/a/b', 'x'),
+      op.setData('~/a/b', 'y'),
+      op.create('~/a/b/c'),
+      op.remove('~/a/b/c'),
+      op.remove('~/a/b'),
+    ],
   ),
   'a persistent watch and a recursive ancestor [WATCH-17]': watched(
     [op.create('~/a')],
@@ -271,9 +291,16 @@ function removed(watches: readonly Request[], removals: readonly Request[]): Scr
 const standard = [op.getData('~/a', true), op.getChildren('~/a', true)];
 
 export const removals = cases({
-  'removeWatches of type Data leaves the children [VAL-11, WATCH-25, WATCH-47]': removed(standard, [op.removeWatches('~/a', op.DATA)]),
-  'removeWatches of type Children leaves the data [WATCH-25]': removed(standard, [op.removeWatches('~/a', op.CHILDREN)]),
-  'removeWatches of type Any takes both [WATCH-25]': removed(standard, [op.removeWatches('~/a', op.ANY), op.removeWatches('~/a', op.ANY)]),
+  'removeWatches of type Data leaves the children [VAL-11, WATCH-25, WATCH-47]': removed(standard, [
+    op.removeWatches('~/a', op.DATA),
+  ]),
+  'removeWatches of type Children leaves the data [WATCH-25]': removed(standard, [
+    op.removeWatches('~/a', op.CHILDREN),
+  ]),
+  'removeWatches of type Any takes both [WATCH-25]': removed(standard, [
+    op.removeWatches('~/a', op.ANY),
+    op.removeWatches('~/a', op.ANY),
+  ]),
   'nothing to remove is NOWATCHER [VAL-11]': removed(
     [op.getData('~/a', true)],
     [
@@ -293,15 +320,30 @@ export const removals = cases({
     op.checkWatches(null, 3),
     op.removeWatches(null, 3),
   ]),
-  'removal takes half of a persistent watch [WATCH-27, WATCH-45]': removed([op.addWatch('~/a')], [op.removeWatches('~/a', op.DATA)]),
+  'removal takes half of a persistent watch [WATCH-27, WATCH-45]': removed(
+    [op.addWatch('~/a')],
+    [op.removeWatches('~/a', op.DATA)],
+  ),
   'removal takes the other half of a persistent watch [WATCH-27, WATCH-45]': removed(
     [op.addWatch('~/a')],
     [op.removeWatches('~/a', op.CHILDREN)],
   ),
-  'removal takes all of a persistent watch [WATCH-45]': removed([op.addWatch('~/a')], [op.removeWatches('~/a', op.ANY)]),
-  'removal of a recursive watch: Any [WATCH-45]': removed([op.addWatch('~/a', op.RECURSIVE)], [op.removeWatches('~/a', op.ANY)]),
-  'removal of a recursive watch: Data [WATCH-45]': removed([op.addWatch('~/a', op.RECURSIVE)], [op.removeWatches('~/a', op.DATA)]),
-  'removal of a recursive watch: Children [WATCH-45]': removed([op.addWatch('~/a', op.RECURSIVE)], [op.removeWatches('~/a', op.CHILDREN)]),
+  'removal takes all of a persistent watch [WATCH-45]': removed(
+    [op.addWatch('~/a')],
+    [op.removeWatches('~/a', op.ANY)],
+  ),
+  'removal of a recursive watch: Any [WATCH-45]': removed(
+    [op.addWatch('~/a', op.RECURSIVE)],
+    [op.removeWatches('~/a', op.ANY)],
+  ),
+  'removal of a recursive watch: Data [WATCH-45]': removed(
+    [op.addWatch('~/a', op.RECURSIVE)],
+    [op.removeWatches('~/a', op.DATA)],
+  ),
+  'removal of a recursive watch: Children [WATCH-45]': removed(
+    [op.addWatch('~/a', op.RECURSIVE)],
+    [op.removeWatches('~/a', op.CHILDREN)],
+  ),
   'below a recursive watch there is nothing to remove or check [WATCH-45]': removed(
     [op.addWatch('~', op.RECURSIVE)],
     [op.removeWatches('~/a', op.ANY), op.checkWatches('~/a', op.ANY), op.checkWatches('~', op.ANY)],
@@ -327,6 +369,7 @@ export const removals = cases({
       op.checkWatches('~/a', op.CHILDREN),
       op.removeWatches('~/a', op.DATA),
     );
+
     await b.call(op.setData('~/a', 'x'));
     await a.events(1);
   },
@@ -381,20 +424,32 @@ export const resets = cases({
     changesOfAll,
   ),
   'data watch: the node is gone [WATCH-33]': after([op.remove('~/b')], { data: ['~/b'] }, [op.create('~/b')]),
-  'data watch: the node has changed [WATCH-34]': after([op.setData('~/b', 'x')], { data: ['~/b'] }, [op.setData('~/b', 'y')]),
-  'data watch: gone and come back is a change [WATCH-42]': after([op.remove('~/b'), op.create('~/b')], { data: ['~/b'] }, [
+  'data watch: the node has changed [WATCH-34]': after([op.setData('~/b', 'x')], { data: ['~/b'] }, [
     op.setData('~/b', 'y'),
   ]),
-  'data watch: a new child is no change [WATCH-35]': after([op.create('~/b/x')], { data: ['~/b'] }, [op.setData('~/b', 'y')]),
-  'exist watch: the node is there now [WATCH-36]': after([op.create('~/new')], { exist: ['~/new'] }, [op.setData('~/new', 'y')]),
-  'exist watch: still missing [WATCH-37]': after([], { exist: ['~/new'] }, [op.create('~/new'), op.remove('~/new')]),
-  'exist watch: come and gone is not seen [WATCH-43]': after([op.create('~/new'), op.remove('~/new')], { exist: ['~/new'] }, [
-    op.create('~/new'),
+  'data watch: gone and come back is a change [WATCH-42]': after(
+    [op.remove('~/b'), op.create('~/b')],
+    { data: ['~/b'] },
+    [op.setData('~/b', 'y')],
+  ),
+  'data watch: a new child is no change [WATCH-35]': after([op.create('~/b/x')], { data: ['~/b'] }, [
+    op.setData('~/b', 'y'),
   ]),
+  'exist watch: the node is there now [WATCH-36]': after([op.create('~/new')], { exist: ['~/new'] }, [
+    op.setData('~/new', 'y'),
+  ]),
+  'exist watch: still missing [WATCH-37]': after([], { exist: ['~/new'] }, [op.create('~/new'), op.remove('~/new')]),
+  'exist watch: come and gone is not seen [WATCH-43]': after(
+    [op.create('~/new'), op.remove('~/new')],
+    { exist: ['~/new'] },
+    [op.create('~/new')],
+  ),
   'child watch: the node is gone [WATCH-38]': after([op.remove('~/b')], { child: ['~/b'] }, [op.create('~/b')]),
   'child watch: a child has come [WATCH-39]': after([op.create('~/b/x')], { child: ['~/b'] }, [op.create('~/b/y')]),
   'child watch: a child has gone [WATCH-39]': after([op.remove('~/a/c')], { child: ['~/a'] }, [op.create('~/a/y')]),
-  'child watch: new data is no change [WATCH-40]': after([op.setData('~/a', 'x')], { child: ['~/a'] }, [op.create('~/a/y')]),
+  'child watch: new data is no change [WATCH-40]': after([op.setData('~/a', 'x')], { child: ['~/a'] }, [
+    op.create('~/a/y'),
+  ]),
   'persistent and recursive watches come back without events [WATCH-41]': after(
     [op.setData('~/a', 'x'), op.create('~/b/x')],
     { persistent: ['~/a'], recursive: ['~/b'] },
@@ -405,9 +460,11 @@ export const resets = cases({
     { child: ['~/a', '~/b'], exist: ['~/new'], data: ['~/b', '~/a'], persistent: ['~/a'], recursive: ['~/new'] },
     [op.setData('~/a', 'y'), op.setData('~/new', 'z')],
   ),
-  'setWatches2 with nothing persistent is like setWatches': after([op.setData('~/b', 'x')], { data: ['~/b', '~/a'], persistent: [] }, [
-    op.setData('~/a', 'y'),
-  ]),
+  'setWatches2 with nothing persistent is like setWatches': after(
+    [op.setData('~/b', 'x')],
+    { data: ['~/b', '~/a'], persistent: [] },
+    [op.setData('~/a', 'y')],
+  ),
   'data and child of a node that is gone: one event each list [WATCH-33, WATCH-38]': after([op.remove('~/b')], {
     data: ['~/b'],
     child: ['~/b'],

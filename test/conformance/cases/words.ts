@@ -27,11 +27,47 @@ export const words = cases({
   },
   'cons: the code of each operation [ADM-16]': async (s) => {
     const a = await s.client('a');
-    const tree = [op.create('~/a'), op.create2('~/b'), op.createContainer('~/c'), op.remove('~/b'), op.setData('~/a', 'x')];
-    const lists = [op.setAcl('~/a', op.OPEN), op.multi(op.check('~/a')), op.multiRead(op.getData('~/a')), op.reconfig({})];
-    const reads = [op.exists('~/a'), op.getAcl('~/a'), op.getChildren('~/a'), op.getChildren2('~/a'), op.getAllChildrenNumber('~/a')];
-    const others = [op.getEphemerals('~/a'), op.sync('~/a'), op.whoAmI(), op.checkWatches('~/a', 3), op.removeWatches('~/a', 3)];
-    const requests = [...tree, ...lists, ...reads, ...others, op.setWatches(0n, {}), op.setWatches2(0n, {}), op.addWatch('~/a')];
+    const tree = [
+      op.create('~/a'),
+      op.create2('~/b'),
+      op.createContainer('~/c'),
+      op.remove('~/b'),
+      op.setData('~/a', 'x'),
+    ];
+
+    const lists = [
+      op.setAcl('~/a', op.OPEN),
+      op.multi(op.check('~/a')),
+      op.multiRead(op.getData('~/a')),
+      op.reconfig({}),
+    ];
+
+    const reads = [
+      op.exists('~/a'),
+      op.getAcl('~/a'),
+      op.getChildren('~/a'),
+      op.getChildren2('~/a'),
+      op.getAllChildrenNumber('~/a'),
+    ];
+
+    const others = [
+      op.getEphemerals('~/a'),
+      op.sync('~/a'),
+      op.whoAmI(),
+      op.checkWatches('~/a', 3),
+      op.removeWatches('~/a', 3),
+    ];
+
+    const requests = [
+      ...tree,
+      ...lists,
+      ...reads,
+      ...others,
+      op.setWatches(0n, {}),
+      op.setWatches2(0n, {}),
+      op.addWatch('~/a'),
+    ];
+
     for (const request of requests) {
       await a.call(request);
       await s.word('cons');
@@ -57,6 +93,7 @@ export const words = cases({
       op.exists('~/none', true),
       op.addWatch('~', op.RECURSIVE),
     );
+
     await b.calls(op.getData('~/a', true), op.addWatch('~/b'), op.getChildren('~', true));
     await s.word('wchs');
     await s.word('wchc');

@@ -1,4 +1,5 @@
-// Checks the recorded features against the real server, or records them again. reference.real.test.ts explains the variables.
+// Checks the recorded features against the real server, or records them again. reference.real.test.ts explains the
+// variables.
 
 import { readFileSync, writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';

@@ -12,16 +12,22 @@ import { featuresFile, parseFeatures, probeFeatures, PROBED_RELEASES } from './p
 /** Zablab doesn't measure every metric, so a topic that lists them may lack some. It must not have others. */
 const METRICS = /mntr|monitor/;
 
-test.for(PROBED_RELEASES)('preset %s has the version, operations, words, and AdminServer commands of its release', async (release) => {
-  const real = parseFeatures(readFileSync(featuresFile(release), 'utf8'));
-  const model = await probeFeatures(gatewayTarget(release));
-  const expected = Object.entries(real).map(([topic, names]) => [
-    topic,
-    METRICS.test(topic) && release !== '3.4.14' ? names.filter((name) => model[topic]?.includes(name)) : names,
-  ]);
-  expect(model).toEqual(Object.fromEntries(expected));
-  for (const [topic, names] of Object.entries(real)) expect(model[topic]?.length, topic).toBeGreaterThanOrEqual(names.length * 0.4);
-});
+test.for(PROBED_RELEASES)(
+  'preset %s has the version, operations, words, and AdminServer commands of its release',
+  async (release) => {
+    const real = parseFeatures(readFileSync(featuresFile(release), 'utf8'));
+    const model = await probeFeatures(gatewayTarget(release));
+    const expected = Object.entries(real).map(([topic, names]) => [
+      topic,
+      METRICS.test(topic) && release !== '3.4.14' ? names.filter((name) => model[topic]?.includes(name)) : names,
+    ]);
+
+    expect(model).toEqual(Object.fromEntries(expected));
+    for (const [topic, names] of Object.entries(real)) {
+      expect(model[topic]?.length, topic).toBeGreaterThanOrEqual(names.length * 0.4);
+    }
+  },
+);
 
 test.for([
   ['3.6.3', 'OK'],

@@ -1,4 +1,5 @@
-// Finds out what a release offers: its version, its operations, the keys of its four-letter words, and its AdminServer's commands.
+// Finds out what a release offers: its version, its operations, the keys of its four-letter words, and its
+// AdminServer's commands.
 
 import { join } from 'node:path';
 import * as op from '../operations.ts';
@@ -50,17 +51,23 @@ const OPERATIONS: Readonly<Record<string, Request>> = {
 export async function probeFeatures(target: Target): Promise<Features> {
   const [port = 0] = await freePorts(1);
   const admin = { 'admin.enableServer': 'true', 'admin.serverAddress': '127.0.0.1', 'admin.serverPort': port };
-  const alone = await on(target, { ...SETUPS.open, settings: { ...SETUPS.open.settings, ...admin } }, async (stage) => ({
-    version: [/version: ([\d.]+)-/.exec(await stage.ask('srvr'))?.[1] ?? ''],
-    ...(await wordsOf(stage, 'alone', ['srvr', 'conf', 'envi', 'dirs', 'mntr'])),
-    'word hash': [String((await stage.ask('hash')).length)],
-    operations: await operationsOf(stage),
-    ...(await adminOf(`http://127.0.0.1:${port}/commands`)),
-  }));
+  const alone = await on(
+    target,
+    { ...SETUPS.open, settings: { ...SETUPS.open.settings, ...admin } },
+    async (stage) => ({
+      version: [/version: ([\d.]+)-/.exec(await stage.ask('srvr'))?.[1] ?? ''],
+      ...(await wordsOf(stage, 'alone', ['srvr', 'conf', 'envi', 'dirs', 'mntr'])),
+      'word hash': [String((await stage.ask('hash')).length)],
+      operations: await operationsOf(stage),
+      ...(await adminOf(`http://127.0.0.1:${port}/commands`)),
+    }),
+  );
+
   const three = await on(target, SETUPS.three, async (stage) => ({
     ...(await wordsOf(stage, 'leader', ['srvr', 'conf', 'mntr'])),
     ...(await wordsOf(stage, 'follower', ['mntr'])),
   }));
+
   return { ...alone, ...three };
 }
 
@@ -82,7 +89,10 @@ async function wordsOf(stage: Stage, role: Role, words: readonly string[]): Prom
   return found;
 }
 
-/** Sorts keys, keeps only the `cnt_` key of each summary, and drops the metrics of single learners and paths, which appear on first use. */
+/**
+ * Sorts keys, keeps only the `cnt_` key of each summary, and drops the metrics of single learners and paths, which
+ * appear on first use.
+ */
 function stable(keys: readonly string[]): string[] {
   const isImplied = (key: string): boolean => {
     const count = key.replace(/^(zk_)?(avg|min|max|sum|p\d+)_/, '$1cnt_');
@@ -91,7 +101,10 @@ function stable(keys: readonly string[]): string[] {
   return keys.filter((key) => key !== '' && !isImplied(key) && !/_\d_|_per_namespace/.test(key)).toSorted();
 }
 
-/** Each operation gets a connection of its own, because a server closes the connection after an operation that it doesn't know. */
+/**
+ * Each operation gets a connection of its own, because a server closes the connection after an operation that it
+ * doesn't know.
+ */
 async function operationsOf(stage: Stage): Promise<string[]> {
   const answers: string[] = [];
   for (const [name, request] of Object.entries(OPERATIONS)) {
@@ -107,15 +120,18 @@ async function adminOf(url: string): Promise<Features> {
     (response) => response.text(),
     () => '',
   );
+
   const names = [...listing.matchAll(/href="\/commands\/(\w+)"/g)].map(([, name = '']) => name).toSorted();
   const found: Record<string, string[]> = { 'admin commands': names };
   for (const name of names.length === 0 ? [] : [...names, 'nonsense']) {
     const response = await fetch(`${url}/${name}`);
     const text = await response.text();
     const fields = text.startsWith('{') ? (JSON.parse(text) as Record<string, unknown>) : {};
+
     // The properties of the JVM depend on the machine.
     const keys = name === 'system_properties' ? [] : stable(Object.keys(fields));
     found[`admin ${name}`] = [`status ${response.status}`, `error ${JSON.stringify(fields['error'])}`, ...keys];
   }
+
   return found;
 }

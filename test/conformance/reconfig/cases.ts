@@ -1,4 +1,5 @@
-// Unusual reconfigurations, in the order in which three real servers received them. After each successful one, the next restores the members.
+// Unusual reconfigurations, in the order in which three real servers received them. After each successful one, the next
+// restores the members.
 
 /** Returns the member specification of a server in the recorded ensemble. */
 export const member = (id: number, firstPort = 28_710, role = 'participant'): string =>
@@ -6,7 +7,12 @@ export const member = (id: number, firstPort = 28_710, role = 'participant'): st
 
 export const ALL: readonly string[] = [1, 2, 3].map((id) => member(id));
 
-type ReconfigRequest = readonly [joining: string | null, leaving: string | null, members: string | null, version?: number];
+type ReconfigRequest = readonly [
+  joining: string | null,
+  leaving: string | null,
+  members: string | null,
+  version?: number,
+];
 
 export const RECONFIG_CASES: Readonly<Record<string, ReconfigRequest>> = {
   'one participant and one observer': [null, null, [member(1), member(2, 28710, 'observer')].join(',')],
@@ -45,13 +51,27 @@ export const RECONFIG_CASES: Readonly<Record<string, ReconfigRequest>> = {
   'spaces around': [null, null, ALL.map((l) => ' ' + l.replace('=', ' = ')).join(',')],
   'trailing semicolon': [null, null, [member(1), member(2), 'server.3=127.0.0.1:28713:28723:participant;'].join(',')],
   'only ports of clients': [null, null, [member(1), member(2), `server.3=127.0.0.1:28713:28723;28703`].join(',')],
-  'role in capitals': [null, null, [member(1), member(2), `server.3=127.0.0.1:28713:28723:PARTICIPANT;127.0.0.1:28703`].join(',')],
-  'client host empty': [null, null, [member(1), member(2), `server.3=127.0.0.1:28713:28723:participant;:28703`].join(',')],
-  'an IPv6 host': [null, null, [member(1), member(2), member(3), 'server.4=[::1]:28714:28724:observer;[::1]:28704'].join(',')],
+  'role in capitals': [
+    null,
+    null,
+    [member(1), member(2), `server.3=127.0.0.1:28713:28723:PARTICIPANT;127.0.0.1:28703`].join(','),
+  ],
+  'client host empty': [
+    null,
+    null,
+    [member(1), member(2), `server.3=127.0.0.1:28713:28723:participant;:28703`].join(','),
+  ],
+  'an IPv6 host': [
+    null,
+    null,
+    [member(1), member(2), member(3), 'server.4=[::1]:28714:28724:observer;[::1]:28704'].join(','),
+  ],
   'ids above 15': [
     null,
     null,
-    [...ALL, 'server.20=127.0.0.1:28714:28724:observer;28704', 'server.16=127.0.0.1:28715:28725:observer;28705'].join(','),
+    [...ALL, 'server.20=127.0.0.1:28714:28724:observer;28704', 'server.16=127.0.0.1:28715:28725:observer;28705'].join(
+      ',',
+    ),
   ],
   'incremental id above 7': ['server.9=127.0.0.1:28714:28724:observer;28704', null, null],
   'not connected': [

@@ -1,5 +1,5 @@
-// A hundred configuration files. Each tests one thing that people write and that the real parser treats in an unexpected way. Each UTF-16 unit of a
-// text is one byte of the file.
+// A hundred configuration files. Each tests one thing that people write and that the real parser treats in an
+// unexpected way. Each UTF-16 unit of a text is one byte of the file.
 
 export interface SettingsCase {
   readonly name: string;
@@ -45,7 +45,10 @@ const all: readonly (readonly [name: string, text: string, members?: string])[] 
   ['a path of Windows', `${LIMITS}dataDir=C:\\data\\zk\n${PORT}${THREE}`],
   ['an escaped key', `${HEAD}client\\u0050ort=2181\n${THREE}`],
   ['a section of an ini file', `[zookeeper]\n${HEAD}${PORT}${THREE}`],
-  ['YAML', `tickTime: 2000\ninitLimit: 10\nsyncLimit: 5\ndataDir: /data\nclientPort: 2181\nserver.1: 10.0.0.1:2888:3888\n`],
+  [
+    'YAML',
+    `tickTime: 2000\ninitLimit: 10\nsyncLimit: 5\ndataDir: /data\nclientPort: 2181\nserver.1: 10.0.0.1:2888:3888\n`,
+  ],
   ['quotes', `${LIMITS}dataDir="/data"\n${PORT}${THREE}`],
   ['a no-break space behind a number', `${LIMITS}dataDir=/data\nclientPort=2181\u00a0\n${THREE}`],
   // Numbers and flags.
@@ -89,7 +92,10 @@ const all: readonly (readonly [name: string, text: string, members?: string])[] 
   ['peerType of a typist', `${HEAD}${PORT}${THREE}peerType=obsever\n`],
   ['peerType observer', `${HEAD}${PORT}${THREE}peerType=observer\n`],
   ['SASL required and not enabled', `${HEAD}${PORT}${THREE}quorum.auth.serverRequireSasl=true\n`],
-  ['SASL for learners only', `${HEAD}${PORT}${THREE}quorum.auth.enableSasl=true\nquorum.auth.learnerRequireSasl=true\n`],
+  [
+    'SASL for learners only',
+    `${HEAD}${PORT}${THREE}quorum.auth.enableSasl=true\nquorum.auth.learnerRequireSasl=true\n`,
+  ],
   ['pause monitor with a unit', `${HEAD}${PORT}${THREE}jvm.pause.warn-threshold.ms=10s\n`],
   ['an unknown key', `${HEAD}${PORT}${THREE}snapcount=5\n`],
   // Servers.

@@ -1,4 +1,5 @@
-// Types the session into Debian's zkCli, on Debian's servers. `npm run conformance:record` saves the output, and `test:all` checks it.
+// Types the session into Debian's zkCli, on Debian's servers. `npm run conformance:record` saves the output, and
+// `test:all` checks it.
 
 import { writeFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -41,13 +42,19 @@ suite("Debian's zkCli", findReference(), (reference) => {
       await sleep(command.startsWith('connect') ? 4 * EVENTS_MS : EVENTS_MS);
 
       const [, output = ''] =
-        command === 'quit' ? await shell.waitForOutput(/([^]*path:null\n)/) : await shell.ask('printwatches', MARKED_OUTPUT);
+        command === 'quit'
+          ? await shell.waitForOutput(/([^]*path:null\n)/)
+          : await shell.ask('printwatches', MARKED_OUTPUT);
+
       outputs.push(normalize(output.replace(/127\.0\.0\.1:\d+/g, 'HOST:PORT')));
       // Without a session, the marker itself prints "Not connected".
       await sleep(20);
     }
 
-    if (IS_RECORDING) writeFileSync(RECORDING, SESSION.map(({ command }, i) => `${`> ${command}\n${outputs[i]}`.trim()}\n`).join(''));
+    if (IS_RECORDING) {
+      writeFileSync(RECORDING, SESSION.map(({ command }, i) => `${`> ${command}\n${outputs[i]}`.trim()}\n`).join(''));
+    }
+
     expect(outputs).toEqual(readRecording());
   });
 });

@@ -36,7 +36,9 @@ function type(session: Session, text: string): string {
   }
 
   moveTo(session, { time: session.time + 50_000 });
-  const [output] = listTypedOutputs(session.cursor.ensemble, activeBranch(session).eventLog, [{ text, node: ALICE, event }]);
+  const [output] = listTypedOutputs(session.cursor.ensemble, activeBranch(session).eventLog, [
+    { text, node: ALICE, event },
+  ]);
   return output!.lines.join('\n');
 }
 
@@ -47,7 +49,11 @@ beforeAll(() => {
   session = openSession({ text: SCENARIO, file: 'zkcli.yaml' });
   moveTo(session, { time: 2_000_000 });
   const recording = readRecording();
-  exchanges = SESSION.map((each, i) => ({ ...each, ours: normalize(type(session, each.command)), real: recording[i]! }));
+  exchanges = SESSION.map((each, i) => ({
+    ...each,
+    ours: normalize(type(session, each.command)),
+    real: recording[i]!,
+  }));
 });
 
 test('each command prints what the real zkCli printed, unless it has a known difference', () => {
@@ -63,5 +69,7 @@ test('each known difference still exists, and the reference gives its reason', a
     'client/zkcli-differences.txt',
     known.map(({ command, ours }) => ({ what: command, answer: ours })),
   );
-  expect(known.filter(({ ours, real, difference }) => ours === real || !reference.includes(`| ${difference} |`))).toEqual([]);
+  expect(
+    known.filter(({ ours, real, difference }) => ours === real || !reference.includes(`| ${difference} |`)),
+  ).toEqual([]);
 });

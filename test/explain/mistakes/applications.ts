@@ -1,4 +1,5 @@
-// Mistakes in applications that are written unlike ours. Each names the decisive events that its steps must contain, in order.
+// Mistakes in applications that are written unlike ours. Each names the decisive events that its steps must contain, in
+// order.
 
 interface ApplicationMistake {
   readonly source: string;
@@ -65,7 +66,11 @@ export const APPLICATION_MISTAKES: Readonly<Record<string, ApplicationMistake>> 
     source: `export async function node(zk) { for (;;) { await zk.sleep(zk.name === 'node1' ? 0 : 2000);
         if (await zk.create('/boss', zk.name, { ephemeral: true }).catch(() => false)) break; }
         zk.report({ role: 'boss' }); await zk.sleep(1e6); }`,
-    scenario: { ...twice('node'), ...after('3s', { 'cut-off': 'node1' }), always: ['at most 1 of node report role boss'] },
+    scenario: {
+      ...twice('node'),
+      ...after('3s', { 'cut-off': 'node1' }),
+      always: ['at most 1 of node report role boss'],
+    },
     tells: [/node1 reports role boss/, /node1's session expires.*disconnected since/, /node2: create \/boss/],
   },
   'a candidate takes NODEEXISTS after a retry for a rival': {
@@ -73,7 +78,10 @@ export const APPLICATION_MISTAKES: Readonly<Record<string, ApplicationMistake>> 
       export async function solo(zk) { await zk.sleep(3000);
         try { await again(() => zk.create('/boss', zk.name, { ephemeral: true })); zk.report({ role: 'boss' }); }
         catch { zk.report({ role: 'standby' }); await new Promise((go) => zk.exists('/boss', go)); } }`,
-    scenario: { ...after('2s', { 'lose-reply': { client: 'solo', op: 'create' } }), eventually: ['solo reports role boss'] },
+    scenario: {
+      ...after('2s', { 'lose-reply': { client: 'solo', op: 'create' } }),
+      eventually: ['solo reports role boss'],
+    },
     tells: [/create \/boss.*CONNECTIONLOSS.*anyway/, /create \/boss.*NODEEXISTS/, /exists \/boss with a watch/],
   },
   'a publisher announces a release before it uploads it': {
@@ -127,7 +135,12 @@ export const APPLICATION_MISTAKES: Readonly<Record<string, ApplicationMistake>> 
       export function archive(zk) { const seen = new Set();
         zk.onCall((id) => { zk.assert(!seen.has(id), id + ' was rejected'); seen.add(id); }); }`,
     scenario: after('5s', { kill: 'biller' }, { start: 'biller' }),
-    tells: [/biller is killed/, /create \/next.*NODEEXISTS/, /set \/next "0" at any version.*was "4"/, /inv-0.*second time/],
+    tells: [
+      /biller is killed/,
+      /create \/next.*NODEEXISTS/,
+      /set \/next "0" at any version.*was "4"/,
+      /inv-0.*second time/,
+    ],
     innocent: /get \/next → "1"|set \/next "2"/,
   },
   'a latecomer creates a shared tally anew': {
@@ -297,7 +310,9 @@ export const APPLICATION_MISTAKES: Readonly<Record<string, ApplicationMistake>> 
        await untilChange(zk, async (w) => (await zk.exists('/ready', w)) ? null : true);
        zk.assert(await zk.get('/app/db').catch(ignore('NONODE')), 'cannot start');
       }`,
-    scenario: { script: [{ wait: '3s' }, { 'lose-reply': { client: 'installer', op: 'create', path: '/app' } }, { wait: '12s' }] },
+    scenario: {
+      script: [{ wait: '3s' }, { 'lose-reply': { client: 'installer', op: 'create', path: '/app' } }, { wait: '12s' }],
+    },
     tells: [/create \/app .*CONNECTIONLOSS/, /exists \/app → exists/],
     innocent: /web: exists/,
   },
@@ -355,7 +370,9 @@ export const APPLICATION_MISTAKES: Readonly<Record<string, ApplicationMistake>> 
        await untilChange(zk, async (w) => (await zk.exists('/done', w)) ? null : true);
        zk.assert((await zk.children('/out')).length === 4, 'review failed');
       }`,
-    scenario: { script: [{ wait: '5s' }, { kill: 'exporter' }, { wait: '1s' }, { start: 'exporter' }, { wait: '10s' }] },
+    scenario: {
+      script: [{ wait: '5s' }, { kill: 'exporter' }, { wait: '1s' }, { start: 'exporter' }, { wait: '10s' }],
+    },
     tells: [/set \/cursor "2".*exporter's call from this line is followed by create \/out\/ash/, /get \/cursor → "2"/],
     innocent: /NODEEXISTS/,
   },
@@ -396,7 +413,13 @@ export const APPLICATION_MISTAKES: Readonly<Record<string, ApplicationMistake>> 
        await zk.create('/rooms'); await zk.sleep(13000 - zk.now);
        zk.assert((await zk.children('/rooms')).length === 2, 'check failed');
       }`,
-    scenario: { script: [{ wait: '3s' }, { 'lose-reply': { client: 'ada', op: 'create', path: '/rooms/attic' } }, { wait: '12s' }] },
+    scenario: {
+      script: [
+        { wait: '3s' },
+        { 'lose-reply': { client: 'ada', op: 'create', path: '/rooms/attic' } },
+        { wait: '12s' },
+      ],
+    },
     tells: [/NODEEXISTS/, /ada: create \/rooms\/garden/],
   },
   'a cache also watches a znode with a shorter name': {

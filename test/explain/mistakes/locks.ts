@@ -69,7 +69,11 @@ export const LOCK_MISTAKES: Readonly<Record<string, LockMistake>> = {
   'trusts a stale list': {
     run: 'a server that lags',
     source: TERSE,
-    tells: [/create .*CONNECTIONLOSS.*commits the write anyway/, /children .*lock.ts:4.*stale read/, /create .*created/],
+    tells: [
+      /create .*CONNECTIONLOSS.*commits the write anyway/,
+      /children .*lock.ts:4.*stale read/,
+      /create .*created/,
+    ],
   },
   "doesn't await its delete": {
     run: 'take turns',
@@ -97,7 +101,11 @@ export const LOCK_MISTAKES: Readonly<Record<string, LockMistake>> = {
     innocent: /no reply yet/,
   },
   ...variant('sorts by name', /children .*, .*Then acquire returns/),
-  ...variant('takes the lock when it is woken', /session ends, which deletes/, /fires with NodeDeleted.*Then acquire returns/),
+  ...variant(
+    'takes the lock when it is woken',
+    /session ends, which deletes/,
+    /fires with NodeDeleted.*Then acquire returns/,
+  ),
   ...variant('hides that its write was refused', /multi .*NONODE.*returns normally/),
   ...variant('gives up after five attempts', /CONNECTIONLOSS.*5 times.*fails with CONNECTIONLOSS/),
   ...variant('waits although its predecessor is gone', /release: delete/, /exists .*→ null.*Then acquire waits/),

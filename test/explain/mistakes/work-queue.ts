@@ -1,4 +1,5 @@
-// Mistakes in lab 5. Each names the scenario that shows it, and the decisive events that its steps must contain, in order.
+// Mistakes in lab 5. Each names the scenario that shows it, and the decisive events that its steps must contain, in
+// order.
 
 import { edited } from '../../lab/log/edits.ts';
 import { FIXES, REPAIRED } from '../../lab/repair/fixes.ts';
@@ -15,7 +16,8 @@ interface QueueMistake {
 }
 
 const [[PERSISTENT, CLAIM], [SEPARATE, BOOK], [UNMARKED, ACCEPT]] = FIXES;
-const NAMED = "zk.multi([{ create: `/state/${order}` }, { create: `/queue/${order}`, data: order }]).catch(ignore('NODEEXISTS'))";
+const NAMED =
+  "zk.multi([{ create: `/state/${order}` }, { create: `/queue/${order}`, data: order }]).catch(ignore('NODEEXISTS'))";
 const ENQUEUE = "zk.create(`/queue/${order}`, order).catch(ignore('NODEEXISTS'))";
 const ADD = "zk.set('/balance', String(Number(text) + price), stat.version)";
 const REMOVE = 'zk.delete(`/queue/${job}`)';
@@ -41,7 +43,10 @@ const changed = (...edits: (readonly [string, string])[]): string => edited(REPA
 
 const RECORDS_LATE = changed(
   [ACCEPT, ENQUEUE],
-  [`await ${BOOK}`, `if (await zk.exists(\`/state/\${job}\`)) return ${REMOVE};\n  await ${BOOK}\n  await zk.create(\`/state/\${job}\`);`],
+  [
+    `await ${BOOK}`,
+    `if (await zk.exists(\`/state/\${job}\`)) return ${REMOVE};\n  await ${BOOK}\n  await zk.create(\`/state/\${job}\`);`,
+  ],
 );
 
 export const QUEUE_MISTAKES: Readonly<Record<string, QueueMistake>> = {
@@ -112,7 +117,11 @@ export const QUEUE_MISTAKES: Readonly<Record<string, QueueMistake>> = {
   'makes its claims persistent': {
     run: 'public-1',
     source: changed([CLAIM, PERSISTENT]),
-    tells: [/worker1: create \/claims\S+ \S+ as persistent → ok/, /worker1 is killed/, /worker2: create \/claims.*NODEEXISTS.*more times/],
+    tells: [
+      /worker1: create \/claims\S+ \S+ as persistent → ok/,
+      /worker1 is killed/,
+      /worker2: create \/claims.*NODEEXISTS.*more times/,
+    ],
     order: 'order-1',
   },
   'records an order before it queues it': {
@@ -159,7 +168,10 @@ export const QUEUE_MISTAKES: Readonly<Record<string, QueueMistake>> = {
   'reopens a booked order': {
     run: 'hidden-sweep-2',
     source: changed(
-      [ACCEPT, `zk.create('/state/' + order, 'open').catch(() => zk.set('/state/' + order, 'open'));\n await ${ENQUEUE}`],
+      [
+        ACCEPT,
+        `zk.create('/state/' + order, 'open').catch(() => zk.set('/state/' + order, 'open'));\n await ${ENQUEUE}`,
+      ],
       [
         `await ${BOOK}`,
         `if ((await zk.get('/state/' + job)).text !== 'open') return ${REMOVE};
@@ -194,12 +206,18 @@ export const QUEUE_MISTAKES: Readonly<Record<string, QueueMistake>> = {
   },
   'drops a job after an error': {
     run: 'hidden-5',
-    source: changed(["ignore('NONODE', 'BADVERSION', 'TIMEOUT')", `(error) => { console.log('skipping', error.code); return ${REMOVE}; }`]),
+    source: changed([
+      "ignore('NONODE', 'BADVERSION', 'TIMEOUT')",
+      `(error) => { console.log('skipping', error.code); return ${REMOVE}; }`,
+    ]),
     tells: [/call shop.*TIMEOUT.*prints "skipping TIMEOUT" at repair.ts:\d+/, /delete \/queue/],
   },
   "doesn't recognize its own claim": {
     run: withFaults('lose-reply: { client: worker1, op: create }'),
-    source: changed([`await ${CLAIM}.catch(ignore('NODEEXISTS'));`, `return ${CLAIM}.then(() => true, ignore('NODEEXISTS'));`]),
+    source: changed([
+      `await ${CLAIM}.catch(ignore('NODEEXISTS'));`,
+      `return ${CLAIM}.then(() => true, ignore('NODEEXISTS'));`,
+    ]),
     tells: [/worker1: create \/claims.*CONNECTIONLOSS/, /worker1: create \/claims.*NODEEXISTS/],
   },
   'rejects a repeated order': {
@@ -233,12 +251,18 @@ export const QUEUE_MISTAKES: Readonly<Record<string, QueueMistake>> = {
   },
   'reads the balance only once': {
     run: 'public-1',
-    source: changed(["await zk.get('/balance')", "(cached ??= await zk.get('/balance'))"], ['/** Accepts', 'let cached;\n/** Accepts']),
+    source: changed(
+      ["await zk.get('/balance')", "(cached ??= await zk.get('/balance'))"],
+      ['/** Accepts', 'let cached;\n/** Accepts'],
+    ),
     tells: [/get \/balance.*doesn't read \/balance again/, /set \/balance.*→ ok/, /BADVERSION/],
   },
   "doesn't renew the frontend's session": {
     run: 'hidden-2',
-    source: changed(["await eachSession(zk, async () => zk.report({ role: 'accepting' }))", "zk.report({ role: 'accepting' })"]),
+    source: changed([
+      "await eachSession(zk, async () => zk.report({ role: 'accepting' }))",
+      "zk.report({ role: 'accepting' })",
+    ]),
     tells: [/frontend: multi.*SESSIONEXPIRED.*fails \d+ more times/],
     innocent: /worker\d: /,
   },

@@ -46,18 +46,29 @@ const SHAPES: Readonly<Record<string, (name: string, below: Below) => WireReques
   'small znodes': (name) => Array.from({ length: 100 }, (_, i) => create(`${name}-${i}`)),
   multis: (name) => [{ op: 'multi', ops: Array.from({ length: 200 }, (_, i) => create(`${name}-${i}`)) }],
   'large values': (name, below) => [create(name, filled(name, 1 + below(100_000)))],
-  'long paths': (name, below) => Array.from({ length: 20 }, (_, i) => create(`${name}-${i}-`.padEnd(500 + below(5000), 'p'))),
+  'long paths': (name, below) =>
+    Array.from({ length: 20 }, (_, i) => create(`${name}-${i}-`.padEnd(500 + below(5000), 'p'))),
   ACLs: (name, below) =>
     Array.from({ length: 20 }, (_, i) => {
-      const users = Array.from({ length: below(60) }, (_, n) => ({ perms: PERMS.READ, scheme: 'digest', id: `${name}-${i}-${n}:hash` }));
+      const users = Array.from({ length: below(60) }, (_, n) => ({
+        perms: PERMS.READ,
+        scheme: 'digest',
+        id: `${name}-${i}-${n}:hash`,
+      }));
       return create(`${name}-${i}`, null, [...OPEN_ACL_UNSAFE, ...users]);
     }),
   overwrites: (name) =>
-    Array.from({ length: 50 }, (_, i) => ({ op: 'setData', path: '/', data: filled(`${name}-${i}`, 1000), version: -1 })),
+    Array.from({ length: 50 }, (_, i) => ({
+      op: 'setData',
+      path: '/',
+      data: filled(`${name}-${i}`, 1000),
+      version: -1,
+    })),
   'an ephemeral znode': (name) => [{ op: 'create', path: name, data: null, acl: OPEN_ACL_UNSAFE, mode: 'EPHEMERAL' }],
 };
 
-const countCreates = (request: WireRequest): number => (request.op === 'multi' ? request.ops.length : request.op === 'create' ? 1 : 0);
+const countCreates = (request: WireRequest): number =>
+  request.op === 'multi' ? request.ops.length : request.op === 'create' ? 1 : 0;
 
 /** Writes batches of random shapes until the server stops. Returns the number of znodes that it acknowledged. */
 async function fill({ connect, ended }: Awaited<ReturnType<typeof serve>>, below: Below): Promise<number> {
@@ -67,6 +78,7 @@ async function fill({ connect, ended }: Awaited<ReturnType<typeof serve>>, below
     // Each batch has its own session, which outlives the connection.
     const client = await connect().catch(() => null);
     if (client === null) return created;
+
     const send = async (request: WireRequest): Promise<void> => {
       if ((await sendRequest(client, request)).error === 'OK') created += countCreates(request);
     };
@@ -82,6 +94,12 @@ test('a directory that filled the heap opens again with every acknowledged znode
   const created = await fill(first, (count) => Math.floor(random() * count));
   expect([await first.ended, first.printed.err]).toEqual([2, expect.stringContaining('so the ensemble has stopped')]);
   const second = await serve(dir);
-  const reply = await Promise.race([sendRequest(await second.connect(), { op: 'getAllChildrenNumber', path: '/' }), second.ended]);
-  expect(reply, second.printed.err).toMatchObject({ result: { totalNumber: expect.toSatisfy((count: number) => count > created) } });
+  const reply = await Promise.race([
+    sendRequest(await second.connect(), { op: 'getAllChildrenNumber', path: '/' }),
+    second.ended,
+  ]);
+
+  expect(reply, second.printed.err).toMatchObject({
+    result: { totalNumber: expect.toSatisfy((count: number) => count > created) },
+  });
 });

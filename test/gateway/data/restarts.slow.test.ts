@@ -1,4 +1,5 @@
-// Seeded mixes of writes, reconfigurations, wipes, and kills, across restarts of the process that owns a data directory.
+// Seeded mixes of writes, reconfigurations, wipes, and kills, across restarts of the process that owns a data
+// directory.
 
 import fs from 'node:fs';
 import { syncBuiltinESMExports } from 'node:module';
@@ -12,10 +13,10 @@ import { DataStore } from '../../../src/gateway/data/store.ts';
 import { isUp } from '../../../src/kernel/node.ts';
 import { InputError } from '../../../src/scenario/input-error.ts';
 import { parseScenario } from '../../../src/scenario/parse-scenario.ts';
+import { scenarioServers } from '../../../src/simulation/ensemble-spec.ts';
 import { parseLiveLine } from '../../../src/simulation/parse-line.ts';
 import { openRun } from '../../../src/simulation/run-scenario.ts';
 import { advanceSimulation, NO_MONITOR, openSimulation } from '../../../src/simulation/simulation.ts';
-import { scenarioServers } from '../../../src/simulation/ensemble-spec.ts';
 import { newFolder } from '../../support/folder.ts';
 import { sampleOf } from '../../support/sample.ts';
 
@@ -41,10 +42,17 @@ function startProcess(dir: string, seed: string, below: (count: number) => numbe
   const pending: { path: string | null; error: string; result: unknown }[] = [];
   const replies: typeof pending = [];
   const simulation = openSimulation({ ensemble, monitor: NO_MONITOR }, ({ world }) => {
-    for (const note of notesOf(world.record))
-      if (note.type === 'client-returned')
-        pending.push({ path: note.operation.op === 'create' ? note.operation.path : null, error: note.error, result: note.result });
+    for (const note of notesOf(world.record)) {
+      if (note.type === 'client-returned') {
+        pending.push({
+          path: note.operation.op === 'create' ? note.operation.path : null,
+          error: note.error,
+          result: note.result,
+        });
+      }
+    }
   });
+
   let now = ensemble.world.now;
   const run = (seconds: number): void => {
     for (const end = now + seconds * 1e6; now < end;) {
@@ -55,22 +63,34 @@ function startProcess(dir: string, seed: string, below: (count: number) => numbe
       replies.push(...pending.splice(0));
     }
   };
+
   const act = (line: string): void => {
-    for (const action of actionsForLine(ensemble, parseLiveLine(ensemble, line, 'test'), [], ensemble.world.events + 1))
+    for (const action of actionsForLine(
+      ensemble,
+      parseLiveLine(ensemble, line, 'test'),
+      [],
+      ensemble.world.events + 1,
+    )) {
       performAction(ensemble, action);
+    }
   };
+
   const call = (command: string) => {
     replies.length = 0;
     act(`alice: ${command}`);
     run(1);
     return replies.at(-1);
   };
+
   return { store, ensemble, run, act, call };
 }
 
 type Process = ReturnType<typeof startProcess>;
 
-/** Makes the file system fail after some more changes, as if the process had been killed there. Returns the function that undoes it. */
+/**
+ * Makes the file system fail after some more changes, as if the process had been killed there. Returns the function
+ * that undoes it.
+ */
 function killAfter(changes: number): () => void {
   const { renameSync, appendFileSync, rmSync } = fs;
   let left = changes;
@@ -80,23 +100,32 @@ function killAfter(changes: number): () => void {
       if (left-- <= 0) throw Object.assign(new Error('killed'), { syscall: 'kill' });
       work(...values);
     };
+
   const install = (functions: object): void => {
     Object.assign(fs, functions);
     syncBuiltinESMExports();
   };
+
   install({ renameSync: counted(renameSync), appendFileSync: counted(appendFileSync), rmSync: counted(rmSync) });
   return () => install({ renameSync, appendFileSync, rmSync });
 }
 
-function reconfigure({ ensemble, act, run, call }: Process, reported: Reported, below: (count: number) => number): void {
+function reconfigure(
+  { ensemble, act, run, call }: Process,
+  reported: Reported,
+  below: (count: number) => number,
+): void {
   const joiner = ensemble.servers.length + 1;
   const voters = [...reported.voters].flatMap(([sid, votes]) => (votes ? [sid] : []));
   const leaver = voters.length > 2 ? voters[below(voters.length)] : undefined;
   act(`add: s${joiner}`);
   run(3);
+
   // Until the reply arrives, either membership may survive a kill.
   if (leaver !== undefined) reported.voters.delete(leaver);
-  const reply = call(`reconfig -add server.${joiner}=s${joiner}:2888:3888;2181${leaver === undefined ? '' : ` -remove ${leaver}`}`);
+  const reply = call(
+    `reconfig -add server.${joiner}=s${joiner}:2888:3888;2181${leaver === undefined ? '' : ` -remove ${leaver}`}`,
+  );
   if (reply?.error === 'OK') reported.voters.set(joiner, true);
   if (reply?.error === 'OK' && leaver !== undefined) reported.voters.set(leaver, false);
   run(3);
@@ -107,6 +136,7 @@ function disturb(process: Process, reported: Reported, below: (count: number) =>
   const server = `s${1 + below(ensemble.servers.length)}`;
   const kind = below(4);
   if (kind === 0 && ensemble.servers.length < 7) return reconfigure(process, reported, below);
+
   act(`kill: ${server}`);
   if (kind === 1) act(`wipe: ${server}`);
   run(2);
@@ -121,7 +151,9 @@ function expectEverything({ run, call }: Process, reported: Reported): void {
   const children = JSON.stringify(call('ls /')?.result);
   expect(reported.paths.filter((path) => !children.includes(`"${path.slice(1)}"`))).toEqual([]);
   const config = JSON.stringify(call('get /zookeeper/config')?.result);
-  expect([...reported.voters.keys()].map((sid) => [sid, config.includes(`server.${sid}=`)])).toEqual([...reported.voters]);
+  expect([...reported.voters.keys()].map((sid) => [sid, config.includes(`server.${sid}=`)])).toEqual([
+    ...reported.voters,
+  ]);
 }
 
 /** Reopening takes no more memory than writing did only if the servers share their transactions and znodes again. */
@@ -137,7 +169,9 @@ function expectSharedRecords({ initial }: DataStore): void {
 function expectDamageExplained(original: string, below: (count: number) => number): void {
   const dir = newFolder();
   fs.cpSync(original, dir, { recursive: true, filter: (path) => !path.includes('.lock.') });
-  const files = fs.readdirSync(dir, { recursive: true, encoding: 'utf8' }).filter((path) => /log\.[0-9a-f]+$/.test(path));
+  const files = fs
+    .readdirSync(dir, { recursive: true, encoding: 'utf8' })
+    .filter((path) => /log\.[0-9a-f]+$/.test(path));
   const file = files.toSorted()[below(files.length)] ?? '';
   const bytes = fs.readFileSync(join(dir, file));
   bytes[below(bytes.length)]! ^= 1 << below(8);
@@ -176,5 +210,6 @@ test.for(SEEDS)('seed %i: every acknowledged write and reconfiguration survives 
       process.store.close();
     }
   }
+
   expect(reported.paths.length).toBeGreaterThan(3);
 });

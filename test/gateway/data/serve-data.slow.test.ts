@@ -1,7 +1,17 @@
 // `zablab serve --data` as its users run it.
 
 import { spawnSync } from 'node:child_process';
-import { closeSync, cpSync, existsSync, mkdirSync, openSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  closeSync,
+  cpSync,
+  existsSync,
+  mkdirSync,
+  openSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
 import { createServer } from 'node:net';
 import { hostname } from 'node:os';
 import { join } from 'node:path';
@@ -23,7 +33,10 @@ async function serve(dir: string, ensemble = '{ servers: 3 }') {
   while (printed.out === '' && (await Promise.race([ended, pause(5, null)])) === null);
   const control = /control (\S+)\)/.exec(printed.out)?.[1] ?? '';
   const ports = async (): Promise<number[]> =>
-    ((await (await fetch(`${control}/status`)).json()) as { servers: { port: number }[] }).servers.map(({ port }) => port);
+    ((await (await fetch(`${control}/status`)).json()) as { servers: { port: number }[] }).servers.map(
+      ({ port }) => port,
+    );
+
   const call = async (server: number, operation: Call) => {
     const port = (await ports())[server - 1] ?? 0;
     for (; ; await pause(50)) {
@@ -31,20 +44,25 @@ async function serve(dir: string, ensemble = '{ servers: 3 }') {
       const closed = client.ended.then(() => null);
       // A server that's between two leaders closes new connections.
       if ((await Promise.race([client.handshake(), closed])) === null) continue;
+
       const reply = await Promise.race([client.call(operation), closed]);
       client.socket.destroy();
       return reply;
     }
   };
+
   return {
     printed,
     ended,
     stop,
     ports,
     call,
-    fault: (script: string) => fetch(`${control}/fault`, { method: 'POST', body: script }).then((response) => response.json()),
-    create: (server: number, path: string) => call(server, { op: 'create', path, data: null, acl: OPEN_ACL_UNSAFE, mode: 'PERSISTENT' }),
-    list: async (server: number) => JSON.stringify((await call(server, { op: 'getChildren', path: '/', watch: false }))?.result),
+    fault: (script: string) =>
+      fetch(`${control}/fault`, { method: 'POST', body: script }).then((response) => response.json()),
+    create: (server: number, path: string) =>
+      call(server, { op: 'create', path, data: null, acl: OPEN_ACL_UNSAFE, mode: 'PERSISTENT' }),
+    list: async (server: number) =>
+      JSON.stringify((await call(server, { op: 'getChildren', path: '/', watch: false }))?.result),
   };
 }
 
@@ -84,6 +102,7 @@ test("the lock of a live process or another host is respected, and a dead proces
     expect(await refusal(dir)).toContain(words);
     rmSync(join(dir, lock));
   }
+
   writeFileSync(join(dir, `.lock.${spawnSync(process.execPath, ['-e', '']).pid}.0.${host}`), '');
   expect(await (await serve(dir)).list(1)).toContain('kept');
 });
@@ -92,17 +111,23 @@ test.for([
   ['holds its kernel lock', ' flock', true, 'in use by another `zablab serve` (in another container)'],
   ['has no kernel lock to check', '', false, 'has stopped, delete'],
   ['has died', ' flock', false, null],
-] as const)('the lock of a process in another container with the same host name, which %s', async ([, mark, isHeld, words]) => {
-  const dir = await written();
-  // In that container, the process has the same ID as this one.
-  const path = join(dir, `.lock.${process.pid}.1.${hostname().replace(/[^\w.-]/g, '_')}`);
-  writeFileSync(path, `pid:[1]${mark}`);
-  const handle = openSync(path, 'r');
-  onTestFinished(() => closeSync(handle));
-  if (isHeld) expect(spawnSync('flock', ['-n', '3'], { stdio: ['ignore', 'ignore', 'ignore', handle] }).status).toBe(0);
-  if (words === null) expect(await (await serve(dir)).list(1)).toContain('kept');
-  else expect(await refusal(dir)).toContain(words);
-});
+] as const)(
+  'the lock of a process in another container with the same host name, which %s',
+  async ([, mark, isHeld, words]) => {
+    const dir = await written();
+    // In that container, the process has the same ID as this one.
+    const path = join(dir, `.lock.${process.pid}.1.${hostname().replace(/[^\w.-]/g, '_')}`);
+    writeFileSync(path, `pid:[1]${mark}`);
+    const handle = openSync(path, 'r');
+    onTestFinished(() => closeSync(handle));
+    if (isHeld) {
+      expect(spawnSync('flock', ['-n', '3'], { stdio: ['ignore', 'ignore', 'ignore', handle] }).status).toBe(0);
+    }
+
+    if (words === null) expect(await (await serve(dir)).list(1)).toContain('kept');
+    else expect(await refusal(dir)).toContain(words);
+  },
+);
 
 test.for([
   [['s2'], 'The other servers have a quorum'],
@@ -122,14 +147,33 @@ test('an ensemble that has moved to added servers comes back on them', async () 
   const first = await serve(dir, RECONFIG);
   await first.fault('[add: s4, add: s5, until: all serving]');
   const ports = await first.ports();
-  const members = [4, 5].map((sid) => `server.${sid}=s${sid}:2888:3888:participant;127.0.0.1:${ports[sid - 1]}`).join(',');
-  await first.call(4, { op: 'reconfig', joiningServers: members, leavingServers: null, newMembers: null, curConfigId: -1 });
+  const members = [4, 5]
+    .map((sid) => `server.${sid}=s${sid}:2888:3888:participant;127.0.0.1:${ports[sid - 1]}`)
+    .join(',');
+  await first.call(4, {
+    op: 'reconfig',
+    joiningServers: members,
+    leavingServers: null,
+    newMembers: null,
+    curConfigId: -1,
+  });
+
   await first.fault('[wait: 1s, until: all serving]');
-  await first.call(4, { op: 'reconfig', joiningServers: null, leavingServers: '1,2,3', newMembers: null, curConfigId: -1 });
+  await first.call(4, {
+    op: 'reconfig',
+    joiningServers: null,
+    leavingServers: '1,2,3',
+    newMembers: null,
+    curConfigId: -1,
+  });
+
   await first.fault('[wait: 1s, remove: s1, kill: s2, kill: s3, until: s4 serving]');
   expect(await first.create(4, '/after-the-move')).toMatchObject({ error: 'OK' });
   await first.stop();
-  expect(readFileSync(join(dir, 's4', 'zoo.cfg.dynamic'), 'utf8')).toMatch(/^server\.4=.*\nserver\.5=.*\nversion=\w+\n$/);
+  expect(readFileSync(join(dir, 's4', 'zoo.cfg.dynamic'), 'utf8')).toMatch(
+    /^server\.4=.*\nserver\.5=.*\nversion=\w+\n$/,
+  );
+
   const second = await serve(dir, RECONFIG);
   expect(await second.list(5)).toContain('after-the-move');
   expect(await second.list(4)).toContain('after-the-move');

@@ -42,6 +42,7 @@ function savedRun(dir: string, everyEvents: number): Ensemble {
   runToEnd(run, (ensemble) => {
     if (events++ % everyEvents === 0) store.save(ensemble, []);
   });
+
   store.save(run.ensemble, []);
   store.close();
   return run.ensemble;
@@ -56,6 +57,7 @@ test('saving repeatedly produces the same data directory as saving once', () => 
     expect(openDataDirectory(join(once, name))).toMatchObject({ sid, directory });
     expect(directory.logs.every(({ stop }) => stop === 'end-of-file')).toBe(true);
   }
+
   const folders = ['s1', 's2', 's3'].map((name) => openDataDirectory(join(often, name)).directory);
   expect(compareDirectories(folders)).toMatchObject([{ holders: [0, 1, 2], others: [] }]);
   expect(readdirSync(join(often, 's1')).sort()).toEqual(['myid', 'version-2']);
@@ -72,15 +74,25 @@ suite('reference server', findReference(), ({ java, jar }) => {
       '-Dzookeeper.extendedTypesEnabled=true',
       '-Dzookeeper.4lw.commands.whitelist=*',
     ];
-    const server = spawn(java, [...options, '-cp', jar, 'org.apache.zookeeper.server.ZooKeeperServerMain', String(port), join(dir, 's2')], {
-      stdio: 'ignore',
-    });
+
+    const server = spawn(
+      java,
+      [...options, '-cp', jar, 'org.apache.zookeeper.server.ZooKeeperServerMain', String(port), join(dir, 's2')],
+      {
+        stdio: 'ignore',
+      },
+    );
+
     try {
       await waitForWord({ host: '127.0.0.1', port });
       const client = await tcpClient(port);
       await client.handshake();
       const read = async (path: string) => (await client.call({ op: 'getData', path, watch: false })).result;
-      expect(await read('/app')).toMatchObject({ data: 'again', stat: { version: 1, cversion: 2, numChildren: 0, aversion: 1 } });
+      expect(await read('/app')).toMatchObject({
+        data: 'again',
+        stat: { version: 1, cversion: 2, numChildren: 0, aversion: 1 },
+      });
+
       expect(await read('/last')).toMatchObject({ data: 'x' });
       expect(await read('/container')).toMatchObject({ data: '3' });
       client.socket.destroy();

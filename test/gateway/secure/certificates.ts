@@ -24,18 +24,28 @@ export interface Profile {
 }
 
 const DAY_MS = 86_400_000;
-const OIDS: Readonly<Record<string, string>> = { C: '2.5.4.6', O: '2.5.4.10', CN: '2.5.4.3', emailAddress: '1.2.840.113549.1.9.1' };
+const OIDS: Readonly<Record<string, string>> = {
+  C: '2.5.4.6',
+  O: '2.5.4.10',
+  CN: '2.5.4.3',
+  emailAddress: '1.2.840.113549.1.9.1',
+};
 
 const plain = (type: forge.asn1.Type, value: string): Asn1 => asn1.create(asn1.Class.UNIVERSAL, type, false, value);
 const sequence = (...parts: Asn1[]): Asn1 => asn1.create(asn1.Class.UNIVERSAL, asn1.Type.SEQUENCE, true, parts);
-const tagged = (tag: number, value: Asn1[] | string): Asn1 => asn1.create(asn1.Class.CONTEXT_SPECIFIC, tag, Array.isArray(value), value);
+const tagged = (tag: number, value: Asn1[] | string): Asn1 =>
+  asn1.create(asn1.Class.CONTEXT_SPECIFIC, tag, Array.isArray(value), value);
 const oid = (id: string): Asn1 => plain(asn1.Type.OID, asn1.oidToDer(id).getBytes());
 const derOf = (value: Asn1): Buffer => Buffer.from(asn1.toDer(value).getBytes(), 'latin1');
-const extension = (id: string, value: Asn1): Asn1 => sequence(oid(id), plain(asn1.Type.OCTETSTRING, derOf(value).toString('latin1')));
+const extension = (id: string, value: Asn1): Asn1 =>
+  sequence(oid(id), plain(asn1.Type.OCTETSTRING, derOf(value).toString('latin1')));
 const time = (days: number): Asn1 => plain(asn1.Type.UTCTIME, asn1.dateToUtcTime(new Date(Date.now() + days * DAY_MS)));
 
 /** `subject` has the form of `openssl req -subj`, such as `/O=Lab/CN=alice`. */
-export function issue(subject: string, { issuer, isAuthority = false, isLocal = false, isExpired = false }: Profile = {}): Identity {
+export function issue(
+  subject: string,
+  { issuer, isAuthority = false, isLocal = false, isExpired = false }: Profile = {},
+): Identity {
   const { privateKey, publicKey } = generateKeyPairSync('ec', { namedCurve: 'P-256' });
   const name = sequence(...subject.split('/').slice(1).map(attributeOf));
   const algorithm = sequence(oid('1.2.840.10045.4.3.2'));
@@ -54,8 +64,11 @@ export function issue(subject: string, { issuer, isAuthority = false, isLocal = 
       ),
     ]),
   );
+
   const signature = sign('sha256', derOf(body), issuer?.privateKey ?? privateKey).toString('latin1');
-  const cert = new X509Certificate(derOf(sequence(body, algorithm, plain(asn1.Type.BITSTRING, `\0${signature}`)))).toString();
+  const cert = new X509Certificate(
+    derOf(sequence(body, algorithm, plain(asn1.Type.BITSTRING, `\0${signature}`))),
+  ).toString();
   return { privateKey, key: String(privateKey.export({ type: 'pkcs8', format: 'pem' })), cert, name };
 }
 

@@ -66,6 +66,7 @@ test('a token overtakes an earlier write, and requests between the steps have no
     client.call(EPHEMERAL).then(() => order.push('create')),
     client.call({ op: 'sasl', token: noBytes }).then(() => order.push('sasl')),
   ];
+
   client.socket.uncork();
   await Promise.all(both);
   expect(order).toEqual(['sasl', 'create']);
@@ -83,14 +84,17 @@ const failures: Record<string, (client: TcpClient) => ReturnType<typeof sendToke
   'a token after the exchange': (client) => logIn(client, 'alice').then(() => sendToken(client, '')),
 };
 
-test.for(Object.entries(failures))('%s closes the connection, but the session survives [SASL-12] [SASL-13]', async ([, fail]) => {
-  const { port } = await withSasl();
-  const client = await session(port);
-  expect(await fail(client)).toEqual({ error: 'AUTHFAILED', zxid: 0, token: null });
-  await client.ended;
-  expect((await session(port, { of: client })).known.session).toBe(client.known.session);
-  expect(await fourLetters('mntr', port)).toContain('zk_auth_failed_count\t0\n');
-});
+test.for(Object.entries(failures))(
+  '%s closes the connection, but the session survives [SASL-12] [SASL-13]',
+  async ([, fail]) => {
+    const { port } = await withSasl();
+    const client = await session(port);
+    expect(await fail(client)).toEqual({ error: 'AUTHFAILED', zxid: 0, token: null });
+    await client.ended;
+    expect((await session(port, { of: client })).known.session).toBe(client.known.session);
+    expect(await fourLetters('mntr', port)).toContain('zk_auth_failed_count\t0\n');
+  },
+);
 
 test('allowSaslFailedClients keeps the connection without an identity [SASL-14]', async () => {
   const client = await session((await withSasl({ allowSaslFailedClients: true })).port);
@@ -105,7 +109,11 @@ test('without a JAAS file, the reply has no token and the connection stays [SASL
 });
 
 test('a Kerberos JAAS file starts, warns, and rejects logins', async () => {
-  const file = savedAs('jaas.conf', 'Server { com.sun.security.auth.module.Krb5LoginModule required useKeyTab=true principal="zk/h@R"; };');
+  const file = savedAs(
+    'jaas.conf',
+    'Server { com.sun.security.auth.module.Krb5LoginModule required useKeyTab=true principal="zk/h@R"; };',
+  );
+
   const { port, logged } = await started({ config: SASL_PROVIDER, properties: { [JAAS]: file } });
   expect(logged).toEqual([expect.stringMatching(/Kerberos.*rejects.*DigestLoginModule/)]);
   expect((await sendToken(await session(port), 'ticket')).error).toBe('AUTHFAILED');
@@ -120,7 +128,10 @@ test('addAuth with the scheme sasl fails [SASL-16]', async () => {
 
 test('without the provider, a login succeeds but sasl ACLs are invalid [SASL-02]', async () => {
   const client = await loggedIn((await started({ properties: jaasProperty() })).port, 'alice');
-  expect([await create(client, '/a', 'sasl', 'alice'), await create(client, '/b', 'auth')]).toEqual(['INVALIDACL', 'INVALIDACL']);
+  expect([await create(client, '/a', 'sasl', 'alice'), await create(client, '/b', 'auth')]).toEqual([
+    'INVALIDACL',
+    'INVALIDACL',
+  ]);
   expect(await idsOf(client)).toEqual(['sasl:']);
 });
 
@@ -129,7 +140,10 @@ test('a sasl ACL matches the exact name, and anybody may set one [SASL-18]', asy
   const [alice, nobody] = [await loggedIn(port, 'alice'), await session(port)];
   for (const [i, name] of ['alice', 'Alice', 'stranger', '', 'alice/h@R', 'a/b/c', 'a b'].entries()) {
     expect(await create(nobody, `/n${i}`, 'sasl', name)).toBe('OK');
-    expect([await read(alice, `/n${i}`), await read(nobody, `/n${i}`)]).toEqual([name === 'alice' ? 'OK' : 'NOAUTH', 'NOAUTH']);
+    expect([await read(alice, `/n${i}`), await read(nobody, `/n${i}`)]).toEqual([
+      name === 'alice' ? 'OK' : 'NOAUTH',
+      'NOAUTH',
+    ]);
   }
   expect(await create(nobody, '/bad', 'sasl', 'a@b@c')).toBe('INVALIDACL');
 });
@@ -143,7 +157,11 @@ test('the superUser and the user "super" read the znodes of others [SASL-20]', a
   ] as const) {
     const client = await loggedIn(port, user);
     await create(client, `/${user}`, 'auth');
-    expect([await idsOf(client), await read(client, '/a'), await aclOf(client, `/${user}`)]).toEqual([ids, 'OK', [`sasl:${user}`]]);
+    expect([await idsOf(client), await read(client, '/a'), await aclOf(client, `/${user}`)]).toEqual([
+      ids,
+      'OK',
+      [`sasl:${user}`],
+    ]);
   }
   expect(await read(await loggedIn(port, 'bob'), '/a')).toBe('NOAUTH');
 });
@@ -171,6 +189,7 @@ test('required SASL refuses every other request, but keeps the session [SASL-28]
     expect(await resumed.call(operation)).toMatchObject({ error: REQUIRED, zxid: 0, result: null });
     await resumed.ended;
   }
+
   expect(await read(await loggedIn(port, 'bob'), '/mine')).toBe('OK');
   const wrong = await session(port);
   expect((await logIn(wrong, 'alice', 'wrong')).error).toBe(REQUIRED);
@@ -184,5 +203,7 @@ test.for([
 ])('enforce.auth.schemes=%s accepts any listed scheme [SASL-31]', async ([schemes, ...errors]) => {
   const { port } = await withSasl({ 'enforce.auth.enabled': true, 'enforce.auth.schemes': schemes });
   const wrong = await logIn(await session(port), 'alice', 'wrong');
-  expect([await read(await session(port), '/'), await read(await loggedIn(port, 'alice'), '/'), wrong.error]).toEqual(errors);
+  expect([await read(await session(port), '/'), await read(await loggedIn(port, 'alice'), '/'), wrong.error]).toEqual(
+    errors,
+  );
 });

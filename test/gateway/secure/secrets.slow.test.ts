@@ -5,12 +5,12 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { makeNameLookup } from '../../../src/ensemble/names.ts';
 import { realClients } from '../../../src/ensemble/real-clients.ts';
+import { parseScenarioOrRecording } from '../../../src/simulation/recording-run.ts';
 import { runToEnd } from '../../../src/simulation/result.ts';
 import { openRun } from '../../../src/simulation/run-scenario.ts';
-import { parseScenarioOrRecording } from '../../../src/simulation/recording-run.ts';
-import { makeEventLog } from '../../../src/view/record/event-log.ts';
 import { clientDetails } from '../../../src/view/inspector/client-details.ts';
 import { detailRowText } from '../../../src/view/inspector/details.ts';
+import { makeEventLog } from '../../../src/view/record/event-log.ts';
 import { memoryTerminal, zablab, runInTerminal } from '../../support/command-line.ts';
 import { newFolder, savedAs } from '../../support/folder.ts';
 import { expectTexts, withoutFigures } from '../../support/messages.ts';
@@ -34,7 +34,9 @@ import {
 
 /** Serves a zoo.cfg that has only a secure port, and authenticates in every way. Returns the output and all secrets. */
 async function serveClients(flags: readonly string[]): Promise<{ printed: string; secrets: RegExp }> {
-  const key = String(server.privateKey.export({ type: 'pkcs8', format: 'pem', cipher: 'aes-256-cbc', passphrase: 'store-secret' }));
+  const key = String(
+    server.privateKey.export({ type: 'pkcs8', format: 'pem', cipher: 'aes-256-cbc', passphrase: 'store-secret' }),
+  );
   const settings = { ...NETTY, ...SASL_PROVIDER, dataDir: '/data', secureClientPort: 0, '4lw.commands.whitelist': '*' };
   const file = savedAs(
     'zoo.cfg',
@@ -48,12 +50,17 @@ ssl.trustStore.location=${savedAs('trust.pem', authority.cert)}
 ssl.trustStore.password other-secret
 `,
   );
+
   const jaas = jaasProperty()[JAAS] ?? '';
   const printed = { out: '', err: '' };
   let stop = (): void => undefined;
   const interrupt = new Promise<void>((resolve) => (stop = resolve));
   onTestFinished(stop);
-  const serving = runInTerminal(['serve', file, `-D${JAAS}=${jaas}`, '--control', '0', ...flags], memoryTerminal(printed, { interrupt }));
+  const serving = runInTerminal(
+    ['serve', file, `-D${JAAS}=${jaas}`, '--control', '0', ...flags],
+    memoryTerminal(printed, { interrupt }),
+  );
+
   const port = Number(await vi.waitUntil(() => /TLS ports (\d+)/.exec(printed.out)?.[1], 30_000));
   expect(printed.out).toContain(`at 127.0.0.1:${port} `);
   expect(await fourLetters('conf', port, alice)).toContain(`clientPort=-1\nsecureClientPort=${port}\n`);
@@ -69,7 +76,11 @@ ssl.trustStore.password other-secret
   await logIn(wrong, 'bob', 'wrong-secret');
   await wrong.ended;
   expect(await session(port, { tls: {} }).catch(() => 'refused')).toBe('refused');
-  await vi.waitFor(async () => expect(await fourLetters('mntr', port, alice)).toContain('zk_auth_failed_count\t1'), 20_000);
+  await vi.waitFor(
+    async () => expect(await fourLetters('mntr', port, alice)).toContain('zk_auth_failed_count\t1'),
+    20_000,
+  );
+
   stop();
   await serving;
   rmSync(jaas);
@@ -85,9 +96,12 @@ function inspected(recording: string): string[] {
   const { scenario, options } = parseScenarioOrRecording(recording, 'recording');
   const shown = new Set<string>();
   runToEnd(openRun(scenario, options), (ensemble) => {
-    const detailsList = realClients(ensemble).map(({ place }) => clientDetails(ensemble, place, makeNameLookup(ensemble), makeEventLog()));
-    for (const row of detailsList.flatMap((details) => details?.sections[0]?.rows ?? []))
+    const detailsList = realClients(ensemble).map(({ place }) =>
+      clientDetails(ensemble, place, makeNameLookup(ensemble), makeEventLog()),
+    );
+    for (const row of detailsList.flatMap((details) => details?.sections[0]?.rows ?? [])) {
       if (row.key.startsWith('identity')) shown.add(detailRowText(row));
+    }
   });
   return [...shown];
 }
@@ -104,10 +118,13 @@ test('a recording holds no secret, replays without the JAAS file, and narrates e
       text
         .split('\n')
         .flatMap((line) =>
-          /SASL|TLS h|authenticated|challenged|addauth/.test(line) ? withoutFigures(line).replace(/\s+/g, ' ').trim() : [],
+          /SASL|TLS h|authenticated|challenged|addauth/.test(line)
+            ? withoutFigures(line).replace(/\s+/g, ' ').trim()
+            : [],
         ),
     ),
   ];
+
   await expectTexts('gateway/authentication.txt', {
     log: about(printed),
     narration: about((await zablab(['run', file])).out),

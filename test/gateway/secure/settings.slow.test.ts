@@ -3,9 +3,9 @@
 import { X509Certificate } from 'node:crypto';
 import { dirname } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { resolveServeConfig, type ServeConfig } from '../../../src/gateway/resolve-config.ts';
 import { DigestMd5Exchange } from '../../../src/gateway/secure/digest-md5.ts';
 import { formatCertificateSubject } from '../../../src/gateway/secure/subject.ts';
-import { resolveServeConfig, type ServeConfig } from '../../../src/gateway/resolve-config.ts';
 import { optionsToSettings } from '../../../src/zoocfg/zoo-cfg-settings.ts';
 import { newFolder, savedAs } from '../../support/folder.ts';
 import { expectTexts } from '../../support/messages.ts';
@@ -60,9 +60,18 @@ describe('JAAS files', () => {
     ['with CRLF', SECTION.replaceAll('\n', '\r\n')],
     ['with a byte order mark', `\ufeff${SECTION}`],
     ['in UTF-16', Buffer.from(`\ufeff${SECTION}`, 'utf16le')],
-    ['with comments', `/* user_eve="x";\n}; */ // it's "odd\n${SECTION.replace('required', 'REQUIRED // user_eve="x"\n/**/')}// end`],
-    ['with several sections', `Client { ${MODULE} username="x" password="y"; };\nQuorumServer { ${MODULE} user_eve="x"; };\n${SECTION}`],
-    ['with several modules and quoted names', `"Server" { x.Other optional debug=true; ${MODULE} "user_alice" = "a\\40b"; };`],
+    [
+      'with comments',
+      `/* user_eve="x";\n}; */ // it's "odd\n${SECTION.replace('required', 'REQUIRED // user_eve="x"\n/**/')}// end`,
+    ],
+    [
+      'with several sections',
+      `Client { ${MODULE} username="x" password="y"; };\nQuorumServer { ${MODULE} user_eve="x"; };\n${SECTION}`,
+    ],
+    [
+      'with several modules and quoted names',
+      `"Server" { x.Other optional debug=true; ${MODULE} "user_alice" = "a\\40b"; };`,
+    ],
   ])('a file %s gives the same users', ([, content]) => {
     expect(withJaas(content).logins).toEqual(new Map([['alice', 'a b']]));
   });
@@ -74,14 +83,21 @@ describe('JAAS files', () => {
 
   test('values keep punctuation, and resolve escapes and system properties', () => {
     const options =
-      String.raw`user_a="x//y/*z*/;}" user_b="q\"\\" user_c.d-e=bare user_f="$` + '{pw}!" user_g="" user_super="old" user_ü="é"';
-    const properties = { pw: 'set', 'zookeeper.sasl.serverconfig': 'Mine', 'zookeeper.SASLAuthenticationProvider.superPassword': 'new' };
+      String.raw`user_a="x//y/*z*/;}" user_b="q\"\\" user_c.d-e=bare user_f="$` +
+      '{pw}!" user_g="" user_super="old" user_ü="é"';
+    const properties = {
+      pw: 'set',
+      'zookeeper.sasl.serverconfig': 'Mine',
+      'zookeeper.SASLAuthenticationProvider.superPassword': 'new',
+    };
     const expected = { a: 'x//y/*z*/;}', b: 'q"\\', 'c.d-e': 'bare', f: 'set!', g: '', super: 'new', ü: 'é' };
     expect(withJaas(`Mine { ${MODULE} ${options}; };`, properties).logins).toEqual(new Map(Object.entries(expected)));
   });
 
   test.for(['=', 'file:', 'file://'])('the path may start with %s', (prefix) => {
-    expect(serve(PROVIDER, { [JAAS]: prefix + savedAs('jaas.conf', SECTION) }).logins).toEqual(new Map([['alice', 'a b']]));
+    expect(serve(PROVIDER, { [JAAS]: prefix + savedAs('jaas.conf', SECTION) }).logins).toEqual(
+      new Map([['alice', 'a b']]),
+    );
   });
 
   test('names and passwords beyond Latin-1 are hashed as UTF-8', () => {
@@ -108,9 +124,11 @@ describe('JAAS files', () => {
       'an unknown property': () => withJaas(SECTION.replace('a b', '${hunter2}')),
       'a repeated section': () => withJaas(SECTION + SECTION),
       'required SASL without the provider': () => serve('clientPort=2181\nsessionRequireClientSASLAuth=true\n'),
-      'required x509 without the provider': () => serve('clientPort=2181\nenforce.auth.enabled=true\nenforce.auth.schemes=x509\n'),
+      'required x509 without the provider': () =>
+        serve('clientPort=2181\nenforce.auth.enabled=true\nenforce.auth.schemes=x509\n'),
       'a secure port without Netty': () => serve('clientPort=2181\nsecureClientPort=2281\n'),
-      'a secure port that is no number': () => serve('clientPort=2181\nsecureClientPort=high\nssl.keyStore.location=keys.pem\n'),
+      'a secure port that is no number': () =>
+        serve('clientPort=2181\nsecureClientPort=high\nssl.keyStore.location=keys.pem\n'),
     };
     const messages = Object.fromEntries(Object.entries(starts).map(([what, start]) => [what, messagesOf(start)]));
     expect(JSON.stringify(messages)).not.toContain('hunter2');
@@ -119,11 +137,21 @@ describe('JAAS files', () => {
 });
 
 test("secure ports count up around the ensemble's other ports, or come from the server lines", () => {
-  const three = (ends: readonly string[]): string => ends.map((end, i) => `server.${i + 1}=h${i}:2888:3888${end}\n`).join('');
-  expect(serve(`clientPort=2181\nsecureClientPort=2182\n${three(['', '', ''])}`).tls?.ports).toEqual([2184, 2185, 2186]);
+  const three = (ends: readonly string[]): string =>
+    ends.map((end, i) => `server.${i + 1}=h${i}:2888:3888${end}\n`).join('');
+  expect(serve(`clientPort=2181\nsecureClientPort=2182\n${three(['', '', ''])}`).tls?.ports).toEqual([
+    2184, 2185, 2186,
+  ]);
+
   expect(serve(`clientPort=2181\nsecureClientPort=65535\n${three(['', '', ''])}`).tls?.ports).toEqual([65_535, 0, 0]);
-  expect(serve(three([';2181;3001', ';2182;h1:3005', ';2183;3009'])).tls).toMatchObject({ ports: [3001, 3005, 3009], isOnly: false });
-  expect(serve(`secureClientPort=2181\n${three(['', '', ''])}`).addresses.map(({ port }) => port)).toEqual([2181, 2182, 2183]);
+  expect(serve(three([';2181;3001', ';2182;h1:3005', ';2183;3009'])).tls).toMatchObject({
+    ports: [3001, 3005, 3009],
+    isOnly: false,
+  });
+
+  expect(serve(`secureClientPort=2181\n${three(['', '', ''])}`).addresses.map(({ port }) => port)).toEqual([
+    2181, 2182, 2183,
+  ]);
 });
 
 test.for([
@@ -148,20 +176,31 @@ test.for([
 });
 
 describe('PEM stores', () => {
-  const exported = (options: object): string => String(server.privateKey.export({ type: 'pkcs8', format: 'pem', ...options }));
+  const exported = (options: object): string =>
+    String(server.privateKey.export({ type: 'pkcs8', format: 'pem', ...options }));
   const encrypted = exported({ cipher: 'des-ede3-cbc', passphrase: 'changeit' }) + server.cert;
-  const keys = (content: string | Uint8Array, name = 'keys.pem'): object => ({ 'ssl.keyStore.location': savedAs(name, content) });
-  const trust = (content: string | Uint8Array): object => ({ 'ssl.trustStore.location': savedAs('trust.pem', content) });
+  const keys = (content: string | Uint8Array, name = 'keys.pem'): object => ({
+    'ssl.keyStore.location': savedAs(name, content),
+  });
+  const trust = (content: string | Uint8Array): object => ({
+    'ssl.trustStore.location': savedAs('trust.pem', content),
+  });
   const start = (config: object): ReturnType<typeof started> =>
     started({ config: { ...NETTY, secureClientPort: 0, ...stores(), ...config } });
 
   test.for<[string, () => object]>([
     ['with CRLF and a byte order mark', () => keys(`\ufeff${server.key}${server.cert}`.replaceAll('\n', '\r\n'))],
     ['in UTF-16', () => trust(Buffer.from(`\ufeff${authority.cert}`, 'utf16le'))],
-    ['with comments and indentation', () => keys(`Bag Attributes\n  x: 1\n${server.cert}# key\n${server.key}`.replaceAll('\n', '\n  '))],
+    [
+      'with comments and indentation',
+      () => keys(`Bag Attributes\n  x: 1\n${server.cert}# key\n${server.key}`.replaceAll('\n', '\n  ')),
+    ],
     ['without a newline between blocks', () => trust(issue('/CN=other').cert.trim() + authority.cert)],
     ['with an encrypted key', () => ({ ...keys(encrypted), 'ssl.keyStore.password': 'changeit' })],
-    ['with a password file', () => ({ ...keys(encrypted), 'ssl.keyStore.passwordPath': savedAs('password', 'changeit\r\n') })],
+    [
+      'with a password file',
+      () => ({ ...keys(encrypted), 'ssl.keyStore.passwordPath': savedAs('password', 'changeit\r\n') }),
+    ],
     ['with a declared type', () => ({ ...keys(server.key + server.cert, 'keys'), 'ssl.keyStore.type': 'pem' })],
   ])('a store %s works [TLS-07] [TLS-08]', async ([, config]) => {
     const { securePort, logged } = await start(config());
@@ -191,7 +230,10 @@ describe('PEM stores', () => {
     const messages: Record<string, string[]> = {};
     for (const [what, config] of Object.entries(configs)) {
       const { port, secureConnectString, logged } = await start(config);
-      expect([await read(await session(port), '/'), secureConnectString !== null], what).toEqual(['OK', what.includes('only Zablab')]);
+      expect([await read(await session(port), '/'), secureConnectString !== null], what).toEqual([
+        'OK',
+        what.includes('only Zablab'),
+      ]);
       messages[what] = withoutDirectories(logged);
     }
     await expectTexts('gateway/bad-stores.txt', messages);

@@ -73,9 +73,13 @@ test.for([
 ] as const)('the preset %s with ssl.enabledProtocols=%s speaks %j [TLS-04]', async ([preset, enabled, versions]) => {
   const { securePort } = await withTls({ 'ssl.enabledProtocols': enabled }, { preset });
   const spoken = [];
-  for (const version of ['1.2', '1.3'] as const)
-    if ((await visit(securePort, { ...alice, minVersion: `TLSv${version}`, maxVersion: `TLSv${version}` })) !== 'refused')
+  for (const version of ['1.2', '1.3'] as const) {
+    if (
+      (await visit(securePort, { ...alice, minVersion: `TLSv${version}`, maxVersion: `TLSv${version}` })) !== 'refused'
+    ) {
       spoken.push(version);
+    }
+  }
   expect(spoken).toEqual(versions);
 });
 
@@ -83,7 +87,12 @@ test('port unification takes both kinds of clients, but certificates need the pr
   const unified = { ...NETTY, ...stores(), 'client.portUnification': true };
   const { port, securePort } = await started({ config: { ...unified, ...X509_PROVIDER } });
   expect(securePort).toBe(port);
-  expect([await idsOf(await session(port)), await visit(port, alice), await visit(port, {})]).toEqual([[], [`x509:${ALICE}`], 'refused']);
+  expect([await idsOf(await session(port)), await visit(port, alice), await visit(port, {})]).toEqual([
+    [],
+    [`x509:${ALICE}`],
+    'refused',
+  ]);
+
   expect([await fourLetters('ruok', port), await fourLetters('ruok', port, alice)]).toEqual(['imok', 'imok']);
   const without = await started({ config: unified });
   expect(await visit(without.port, alice)).toBe('refused');
@@ -94,11 +103,17 @@ test.for([
   ['need', [`x509:${ALICE}`], 'refused', 'refused', 'refused'],
   ['want', [`x509:${ALICE}`], [], 'refused', 'refused'],
   ['none', [], [], [], []],
-])('ssl.clientAuth=%s decides about a trusted, missing, foreign, or expired certificate [TLS-11]', async ([mode, ...expected]) => {
-  const { securePort } = await withTls({ 'ssl.clientAuth': mode });
-  for (const maxVersion of ['TLSv1.2', 'TLSv1.3'] as const)
-    expect(await Promise.all([alice, {}, stranger, expired].map((tls) => visit(securePort, { ...tls, maxVersion })))).toEqual(expected);
-});
+])(
+  'ssl.clientAuth=%s decides about a trusted, missing, foreign, or expired certificate [TLS-11]',
+  async ([mode, ...expected]) => {
+    const { securePort } = await withTls({ 'ssl.clientAuth': mode });
+    for (const maxVersion of ['TLSv1.2', 'TLSv1.3'] as const) {
+      expect(
+        await Promise.all([alice, {}, stranger, expired].map((tls) => visit(securePort, { ...tls, maxVersion }))),
+      ).toEqual(expected);
+    }
+  },
+);
 
 test.for([
   ['3.9.4', false, true],
@@ -118,7 +133,9 @@ test.for([
 test('chains work in both directions, and an intermediate authority can be the trusted one [TLS-08]', async () => {
   const middle = issue('/CN=middle', { issuer: authority, isAuthority: true });
   const [own, bob] = [issue('/CN=localhost', { issuer: middle, isLocal: true }), issue('/CN=bob', { issuer: middle })];
-  const chained = await withTls({ 'ssl.keyStore.location': savedAs('chain.pem', server.cert + middle.cert + own.key + own.cert) });
+  const chained = await withTls({
+    'ssl.keyStore.location': savedAs('chain.pem', server.cert + middle.cert + own.key + own.cert),
+  });
   expect(await visit(chained.securePort, { key: bob.key, cert: bob.cert + middle.cert })).toEqual(['x509:CN=bob']);
   const { securePort } = await withTls({ 'ssl.trustStore.location': savedAs('middle.pem', middle.cert) });
   expect([await visit(securePort, bob), await visit(securePort, alice)]).toEqual([['x509:CN=bob'], 'refused']);
@@ -127,11 +144,22 @@ test('chains work in both directions, and an intermediate authority can be the t
 test('an x509 ACL must be a distinguished name, and matches only the exact text [TLS-15]', async () => {
   const { port, securePort } = await withTls();
   const [secure, plain] = [await session(securePort, { tls: alice }), await session(port)];
-  for (const [i, name] of [ALICE, 'CN=alice, O=Lab\\, Inc, C=DE', 'cn=alice,o="Lab, Inc",c=DE', 'CN=alice', ''].entries()) {
+  for (const [i, name] of [
+    ALICE,
+    'CN=alice, O=Lab\\, Inc, C=DE',
+    'cn=alice,o="Lab, Inc",c=DE',
+    'CN=alice',
+    '',
+  ].entries()) {
     expect(await create(plain, `/n${i}`, 'x509', name)).toBe('OK');
-    expect([await read(secure, `/n${i}`), await read(plain, `/n${i}`)]).toEqual([name === ALICE ? 'OK' : 'NOAUTH', 'NOAUTH']);
+    expect([await read(secure, `/n${i}`), await read(plain, `/n${i}`)]).toEqual([
+      name === ALICE ? 'OK' : 'NOAUTH',
+      'NOAUTH',
+    ]);
   }
-  for (const name of ['alice', 'O=Lab, Inc', 'X=1']) expect(await create(plain, '/bad', 'x509', name)).toBe('INVALIDACL');
+  for (const name of ['alice', 'O=Lab, Inc', 'X=1']) {
+    expect(await create(plain, '/bad', 'x509', name)).toBe('INVALIDACL');
+  }
 });
 
 test('the configured subject is the superuser [TLS-16]', async () => {
@@ -178,9 +206,11 @@ test('four-letter words show the secure port, its connections, and failed handsh
   expect(await fourLetters('conf', port)).toContain(`secureClientPort=${securePort}\n`);
   for (const tls of [{}, expired]) await visit(securePort, tls);
   await vi.waitFor(
-    async () => expect(await fourLetters('mntr', port)).toMatch(/zk_auth_failed_count\t2\n[^]*zk_unsuccessful_handshake\t2\n/),
+    async () =>
+      expect(await fourLetters('mntr', port)).toMatch(/zk_auth_failed_count\t2\n[^]*zk_unsuccessful_handshake\t2\n/),
     20_000,
   );
+
   expect(logged).toEqual([expect.stringContaining('no certificate'), expect.stringContaining('expired')]);
 });
 
@@ -202,5 +232,8 @@ test('faults reach TLS clients, and a secure port closes and reopens with its se
 test('a secure port that is taken is reported, and the plain port still serves', async () => {
   const { port, secureConnectString, logged } = await withTls({ secureClientPort: (await started({})).port });
   expect([secureConnectString, await read(await session(port), '/')]).toEqual([null, 'OK']);
-  expect(logged).toEqual([expect.stringContaining('another program'), expect.stringContaining('without the secure ports')]);
+  expect(logged).toEqual([
+    expect.stringContaining('another program'),
+    expect.stringContaining('without the secure ports'),
+  ]);
 });

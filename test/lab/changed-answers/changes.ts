@@ -1,4 +1,5 @@
-// Small changes to a correct answer: those of `npm run mutate`, other slips that students make, and rewrites that change nothing.
+// Small changes to a correct answer: those of `npm run mutate`, other slips that students make, and rewrites that
+// change nothing.
 
 import { parseSync, type Node } from 'oxc-parser';
 import { findMutants } from '../../../scripts/mutation-testing/mutants.ts';
@@ -24,8 +25,19 @@ interface Edit {
 
 type TextOf = (node: Node) => string;
 
-const MIRRORED: Readonly<Record<string, string>> = { '<': '>', '>': '<', '<=': '>=', '>=': '<=', '===': '===', '!==': '!==' };
-const OTHER_OPERATORS: Readonly<Record<string, readonly string[]>> = { '===': ['<=', '>='], '!==': ['<', '>'], '>': ['<', '!=='] };
+const MIRRORED: Readonly<Record<string, string>> = {
+  '<': '>',
+  '>': '<',
+  '<=': '>=',
+  '>=': '<=',
+  '===': '===',
+  '!==': '!==',
+};
+const OTHER_OPERATORS: Readonly<Record<string, readonly string[]>> = {
+  '===': ['<=', '>='],
+  '!==': ['<', '>'],
+  '>': ['<', '!=='],
+};
 /** Names that are easy to mix up. */
 const VOTE_FIELDS = ['peerEpoch', 'electionEpoch', 'zxid', 'leader'];
 const NAME_GROUPS = [
@@ -39,20 +51,32 @@ export function sampleChanges(lab: string, seed: string, count: number): Changed
   const correct = lab === 'repair' ? REPAIRED : solutionOf(lab);
   const textOf: TextOf = ({ start, end }) => correct.slice(start, end);
   const nodes = listNodes(parseSync('answer.ts', correct).program);
-  const mutants = findMutants('answer.ts', correct).map(({ start, end, replacement }) => ({ start, end, text: replacement ?? ';' }));
+  const mutants = findMutants('answer.ts', correct).map(({ start, end, replacement }) => ({
+    start,
+    end,
+    text: replacement ?? ';',
+  }));
+
   const apply = ({ start, end, text }: Edit, isRewrite: boolean): ChangedAnswer => ({
     lab,
-    title: `${correct.slice(0, start).split('\n').length}: ${correct.slice(start, end)} → ${text}`.replaceAll(/\s+/g, ' '),
+    title: `${correct.slice(0, start).split('\n').length}: ${correct.slice(start, end)} → ${text}`.replaceAll(
+      /\s+/g,
+      ' ',
+    ),
     source: correct.slice(0, start) + text + correct.slice(end),
     isRewrite,
   });
+
   const editsOf = (change: typeof slipsOf): Edit[] =>
     nodes.flatMap((node) => change(node, textOf).map((text) => ({ start: node.start, end: node.end, text })));
   const all = [
     ...[...mutants, ...editsOf(slipsOf)].map((edit) => apply(edit, false)),
     ...editsOf(rewritesOf).map((edit) => apply(edit, true)),
   ];
-  const distinct = [...new Map(all.map((change) => [change.source, change])).values()].filter(({ source }) => source !== correct);
+
+  const distinct = [...new Map(all.map((change) => [change.source, change])).values()].filter(
+    ({ source }) => source !== correct,
+  );
   return distinct.toSorted((a, b) => hashString(seed + a.source) - hashString(seed + b.source)).slice(0, count);
 }
 
@@ -68,17 +92,36 @@ function slipsOf(node: Node, textOf: TextOf): string[] {
   if (node.type === 'IfStatement') return [';', textOf(node.consequent)];
   if (node.type === 'LogicalExpression') return [textOf(node.left), textOf(node.right)];
   if (node.type === 'Literal' && typeof node.value === 'number') return [`(${node.value + 1})`, `(${node.value - 1})`];
-  if (node.type === 'BinaryExpression')
-    return (OTHER_OPERATORS[node.operator] ?? []).map((operator) => `${textOf(node.left)} ${operator} ${textOf(node.right)}`);
-  if (node.type === 'Identifier') return NAME_GROUPS.find((group) => group.includes(node.name))?.filter((name) => name !== node.name) ?? [];
-  if (node.type === 'MemberExpression' && VOTE_FIELDS.includes(textOf(node.property)) && node.object.type === 'Identifier')
+
+  if (node.type === 'BinaryExpression') {
+    return (OTHER_OPERATORS[node.operator] ?? []).map(
+      (operator) => `${textOf(node.left)} ${operator} ${textOf(node.right)}`,
+    );
+  }
+
+  if (node.type === 'Identifier') {
+    return NAME_GROUPS.find((group) => group.includes(node.name))?.filter((name) => name !== node.name) ?? [];
+  }
+
+  if (
+    node.type === 'MemberExpression' &&
+    VOTE_FIELDS.includes(textOf(node.property)) &&
+    node.object.type === 'Identifier'
+  ) {
     return [
       ...VOTE_FIELDS.map((field) => `${textOf(node.object)}.${field}`),
       ...['candidate', 'mine'].map((vote) => `${vote}.${textOf(node.property)}`),
     ];
-  if (node.type === 'ObjectExpression')
+  }
+
+  if (node.type === 'ObjectExpression') {
     return node.properties.map((_, i) => `{ ${node.properties.toSpliced(i, 1).map(textOf).join(', ')} }`);
-  if (node.type === 'ArrayExpression') return listSlips(node.elements.flatMap((each) => (each === null ? [] : textOf(each))));
+  }
+
+  if (node.type === 'ArrayExpression') {
+    return listSlips(node.elements.flatMap((each) => (each === null ? [] : textOf(each))));
+  }
+
   return node.type === 'CallExpression' ? callSlips(textOf(node), node.arguments.map(textOf)) : [];
 }
 
@@ -95,12 +138,18 @@ function listSlips(elements: readonly string[]): string[] {
 function callSlips(call: string, args: readonly string[]): string[] {
   const [last] = args.slice(-1);
   if (call.startsWith('patiently(')) return [`(${last})()`, `(${last})().catch(() => [])`];
-  if (call.startsWith('ignore(')) return ['() => {}', ...args.map((_, i) => `ignore(${args.toSpliced(i, 1).join(', ')})`)];
-  return call.startsWith('zk.') && args.length > 1 && call.endsWith(`, ${last})`) ? [`${call.slice(0, -`, ${last})`.length)})`] : [];
+  if (call.startsWith('ignore(')) {
+    return ['() => {}', ...args.map((_, i) => `ignore(${args.toSpliced(i, 1).join(', ')})`)];
+  }
+  return call.startsWith('zk.') && args.length > 1 && call.endsWith(`, ${last})`)
+    ? [`${call.slice(0, -`, ${last})`.length)})`]
+    : [];
 }
 
 function rewritesOf(node: Node, textOf: TextOf): string[] {
-  if (node.type === 'IfStatement' && node.alternate === null) return [`if (!(${textOf(node.test)})) {} else ${textOf(node.consequent)}`];
+  if (node.type === 'IfStatement' && node.alternate === null) {
+    return [`if (!(${textOf(node.test)})) {} else ${textOf(node.consequent)}`];
+  }
   if (node.type === 'ArrayExpression') return [`[...${textOf(node)}]`];
   if (node.type !== 'BinaryExpression' || !(node.operator in MIRRORED)) return [];
   return [`(${textOf(node.right)}) ${MIRRORED[node.operator]} (${textOf(node.left)})`];

@@ -11,7 +11,10 @@ import { huntLong } from './long-hunt.ts';
 
 export interface CheckedAnswer {
   readonly points: number;
-  /** The worst failure that the points stand for. An answer that never works, or that fails in lab 5, scores like an unsafe one. */
+  /**
+   * The worst failure that the points stand for. An answer that never works, or that fails in lab 5, scores like an
+   * unsafe one.
+   */
   readonly graded: Harm | null;
   /** What the grader got wrong; null if nothing. */
   readonly gap: string | null;
@@ -29,12 +32,21 @@ export async function checkAnswer(
 ): Promise<CheckedAnswer> {
   const lab = requireLab(id, 'test');
   const { starter: _, ...task } = taskForLab(lab);
-  const { points, marks } = await gradeInSandbox({ ...task, source, file: `${id}.ts`, seed: 0, seeds, isPractice: true });
+  const { points, marks } = await gradeInSandbox({
+    ...task,
+    source,
+    file: `${id}.ts`,
+    seed: 0,
+    seeds,
+    isPractice: true,
+  });
+
   // A file that doesn't load has only one item.
   const hidden = marks[task.scenarios.length] ?? { points: 0, of: 1 };
   const isWorst = hidden.points <= (UNSAFE_POINTS_MAX[id] ?? 0);
   const graded = hidden.points === hidden.of ? null : isWorst ? 'unsafe' : 'stuck';
   if (isRewrite) return { points, graded, gap: points === 100 ? null : 'a rewrite lost points' };
+
   // The grader has a failing run as its proof, and no hunt can find anything worse.
   if (graded === 'unsafe') return { points, graded, gap: null };
   const found = huntLong(id, source, huntRuns);

@@ -1,4 +1,5 @@
-// A second opinion on an answer to labs 1 to 5. It shares no run with the graders: the seeds, strategies, and faults are its own.
+// A second opinion on an answer to labs 1 to 5. It shares no run with the graders: the seeds, strategies, and faults
+// are its own.
 
 import { makeKey, streamOf } from '../../../src/base/random.ts';
 import { requireLab } from '../../../src/cli/lab/lab-directory.ts';
@@ -39,6 +40,7 @@ export function huntLong(id: string, source: string, runs: number): HuntFinding 
   const lab = requireLab(id, 'test');
   if (isApplicationLab(lab)) return findWorst(applicationRun(lab, source), runs, 1);
   if (!isCodeLab(lab)) throw new Error(`${id} has no code`);
+
   const code = recordCalls(sandbox.open(source, `${id}.ts`));
   try {
     const submission = openSubmission(lab, source, code);
@@ -74,12 +76,14 @@ function serverRun({ id }: CodeLab, mutation: string, seed: number): Harm | null
     commitLogCount,
     snapshotSizePermille: '-1',
   });
+
   const strategy = pickFrom(below, ['episodes', 'episodes', 'random', 'themes', 'dense'] as const);
   const violations = (mutations: readonly string[]) =>
     runHuntPlan(makeHuntPlan(strategy, String(seed), ensemble), decisionsForBugs({ ...NO_BUGS, mutations }), {
       stops: true,
       properties: DEFAULT_PROPERTIES,
     }).violations;
+
   const found = violations([mutation]);
   return found.length > 0 && violations([]).length === 0 ? harmOf(found) : null;
 }
@@ -91,7 +95,10 @@ function lockRun(submission: Submission, seed: number): Harm | null {
   return flaw.isUnsafe ? 'unsafe' : 'stuck';
 }
 
-/** Bob queues behind Alice and Carol, with up to three random faults before each of his calls. Carol may leave, and Bob's session may expire. */
+/**
+ * Bob queues behind Alice and Carol, with up to three random faults before each of his calls. Carol may leave, and
+ * Bob's session may expire.
+ */
 export function randomLockScenario(seed: number): string {
   const below = makeRandomInt(makeKey(String(seed)), STREAM);
   const aimed = () => ({ client: 'bob', skip: below(2) * below(6), times: 1 + below(2), optional: true });
@@ -99,10 +106,18 @@ export function randomLockScenario(seed: number): string {
     () => ({ 'lose-request': aimed() }),
     () => ({ 'lose-reply': aimed() }),
     () => ({ delay: { ...aimed(), type: 'OP', by: `${below(900)}ms` } }),
-    () => ({ stall: { server: pickFrom(below, ['s1', 's2', 's3', 's4']), thread: 'CommitProcessor', for: `${below(8000)}ms` } }),
+    () => ({
+      stall: { server: pickFrom(below, ['s1', 's2', 's3', 's4']), thread: 'CommitProcessor', for: `${below(8000)}ms` },
+    }),
   ];
+
   const faults = () => Array.from({ length: below(4) }, () => pickFrom(below, kinds)());
-  const call = (client: string, command: string, expect: readonly string[] = ['ok']) => ({ [client]: command, expect, within: '40s' });
+  const call = (client: string, command: string, expect: readonly string[] = ['ok']) => ({
+    [client]: command,
+    expect,
+    within: '40s',
+  });
+
   const idle = (client: string) => ({ until: `${client} is idle`, within: '40s' });
   const pause = () => ({ wait: `${below(pickFrom(below, [10, 1000, 4000]))}ms` });
   const isExpiring = below(4) === 0;
@@ -128,7 +143,13 @@ export function randomLockScenario(seed: number): string {
     call('bob', 'unlock /lock', isExpiring ? ['ok', 'NONODE'] : ['ok']),
     call('alice', isExpiring ? 'guarded-set /lock /till alice' : 'lock /lock'),
   ];
-  const clients = ['alice', 'bob', 'carol'].map((name) => ({ name, servers: name === 'bob' ? 's1, s2, s3' : 's5', timeout: '30s' }));
+
+  const clients = ['alice', 'bob', 'carol'].map((name) => ({
+    name,
+    servers: name === 'bob' ? 's1, s2, s3' : 's5',
+    timeout: '30s',
+  }));
+
   return formatScenarioYaml({ name: 'Random faults', seed, ensemble: { servers: 5 }, clients, script });
 }
 

@@ -1,4 +1,5 @@
-// `npm run mutate:labs -- LAB [SAMPLE] [HUNT_RUNS] [SEED]`: prints each changed answer's grade, and exits with 1 if the grader has a gap.
+// `npm run mutate:labs -- LAB [SAMPLE] [HUNT_RUNS] [SEED]`: prints each changed answer's grade, and exits with 1 if the
+// grader has a gap.
 
 import { sampleChanges } from './changes.ts';
 import { checkAnswer, type CheckedAnswer } from './check.ts';
@@ -14,8 +15,12 @@ for (const change of sampleChanges(lab, seed, Number(sample))) {
 }
 for (const harm of ['unsafe', 'stuck', null] as const) {
   const points = results.filter(({ graded }) => graded === harm).map((result) => result.points);
-  if (points.length > 0) console.log(`${harm ?? 'works'}: ${points.length}, with ${Math.min(...points)} to ${Math.max(...points)} points`);
+  if (points.length > 0) {
+    console.log(`${harm ?? 'works'}: ${points.length}, with ${Math.min(...points)} to ${Math.max(...points)} points`);
+  }
 }
 const gaps = results.filter(({ gap }) => gap !== null).length;
-console.log(`${lab}: ${gaps} gaps in ${results.length} changed answers, in ${Math.round(process.cpuUsage().user / 1e6)} CPU seconds`);
+console.log(
+  `${lab}: ${gaps} gaps in ${results.length} changed answers, in ${Math.round(process.cpuUsage().user / 1e6)} CPU seconds`,
+);
 process.exitCode = gaps === 0 ? 0 : 1;

@@ -101,11 +101,18 @@ export const UNSAFE: Mistakes = {
     edited([SORT, '.sort((a, b) => (String(numberOf(a)) < String(numberOf(b)) ? -1 : 1))']),
     TWO_HOLDERS,
   ],
-  "sorts by the call's number": ['overtakes', edited(['Number(name.slice(-10))', "Number(name.split('-')[1])"]), TWO_HOLDERS],
+  "sorts by the call's number": [
+    'overtakes',
+    edited(['Number(name.slice(-10))', "Number(name.split('-')[1])"]),
+    TWO_HOLDERS,
+  ],
   'takes the lock when it is woken': ['leaves the queue', edited([WAIT, `${WAIT} return own;`]), TWO_HOLDERS],
   'takes the lock if its predecessor is already gone': [
     'ahead leaves',
-    edited([WAIT, `if (await gone(zk, root + '/' + before)) return own;`], ["=== 'NONODE') return;", "=== 'NONODE') return true;"]),
+    edited(
+      [WAIT, `if (await gone(zk, root + '/' + before)) return own;`],
+      ["=== 'NONODE') return;", "=== 'NONODE') return true;"],
+    ),
     TWO_HOLDERS,
   ],
   'takes the lock if the queue was empty before it joined': [
@@ -127,7 +134,11 @@ export const UNSAFE: Mistakes = {
     edited([MULTI, `await zk.sync(own); if ((await zk.exists(own)) === null) ${NOT_HELD}; await zk.set(path, data);`]),
     STALE_WRITE,
   ],
-  'writes and then checks': ['paused', edited([MULTI, 'await zk.set(path, data); await zk.get(own);']), /had already written \/till/],
+  'writes and then checks': [
+    'paused',
+    edited([MULTI, 'await zk.set(path, data); await zk.get(own);']),
+    /had already written \/till/,
+  ],
   'hides that its write was refused': [
     'paused',
     edited([MULTI, `await ${GUARDED}.catch((error) => { if (codeOf(error) !== 'NONODE') throw error; });`]),
@@ -152,7 +163,10 @@ export const UNSAFE: Mistakes = {
   ],
   'waits only once after it has found its znode': [
     'later the client ahead leaves',
-    edited([FOUND, `if (mine !== undefined) { zk.wasFound = true; ${FOUND} }`], [WAIT, `${WAIT} if (zk.wasFound) return own;`]),
+    edited(
+      [FOUND, `if (mine !== undefined) { zk.wasFound = true; ${FOUND} }`],
+      [WAIT, `${WAIT} if (zk.wasFound) return own;`],
+    ),
     TWO_HOLDERS,
   ],
   'releases the lowest znode': [
@@ -191,7 +205,11 @@ export const STUCK: Mistakes = {
     /`release` failed with CONNECTIONLOSS/,
   ],
   'sleeps instead of syncing': ['a server that lags', edited([SYNC, 'await zk.sleep(4500);']), TWO_ZNODES],
-  'takes a lost sync for a success': ['a lagging server, and then', edited([SYNC, 'await zk.sync(root).catch(() => {});']), TWO_ZNODES],
+  'takes a lost sync for a success': [
+    'a lagging server, and then',
+    edited([SYNC, 'await zk.sync(root).catch(() => {});']),
+    TWO_ZNODES,
+  ],
   "doesn't retry its create": [
     'again soon after',
     edited([SYNC, "throw Object.assign(new Error('lost'), { code: 'CONNECTIONLOSS' });"]),
@@ -208,10 +226,17 @@ export const STUCK: Mistakes = {
     edited([LIST, 'const names = await zk.children(root);\n    const line']),
     GIVES_UP,
   ],
-  "doesn't retry its watch": ['Request 3 of acquire is lost', edited([WATCH, 'await zk.get(path, () => ring());']), GIVES_UP],
+  "doesn't retry its watch": [
+    'Request 3 of acquire is lost',
+    edited([WATCH, 'await zk.get(path, () => ring());']),
+    GIVES_UP,
+  ],
   'waits for a watch that was never set': [
     'Request 3 of acquire is lost',
-    edited([WATCH, "await zk.get(path, () => ring()).catch((error) => { if (codeOf(error) !== 'CONNECTIONLOSS') throw error; });"]),
+    edited([
+      WATCH,
+      "await zk.get(path, () => ring()).catch((error) => { if (codeOf(error) !== 'CONNECTIONLOSS') throw error; });",
+    ]),
     /can never resolve/,
   ],
   'gives up after five attempts': [
@@ -229,7 +254,11 @@ export const STUCK: Mistakes = {
     edited(["if (codeOf(error) === 'NONODE') return;", '']),
     /`acquire` failed with NONODE/,
   ],
-  'creates a persistent znode': ['write is on the way', edited(['ephemeral: true', 'ephemeral: false']), /isn't ephemeral/],
+  'creates a persistent znode': [
+    'write is on the way',
+    edited(['ephemeral: true', 'ephemeral: false']),
+    /isn't ephemeral/,
+  ],
   "doesn't retry its delete": [
     'The reply to request 1 of release is lost',
     edited([DELETE, 'await zk.delete(own);']),
@@ -274,7 +303,10 @@ export const WASTEFUL: Readonly<Record<string, readonly [source: string, says: R
     edited(['await rung;', 'await Promise.race([rung, zk.sleep(100)]);']),
     /requests while the holder kept the lock/,
   ],
-  'sleeps through its watch': [edited(['await rung;', 'await zk.sleep(1000);']), /returned \d+ ms after the lock was released/],
+  'sleeps through its watch': [
+    edited(['await rung;', 'await zk.sleep(1000);']),
+    /returned \d+ ms after the lock was released/,
+  ],
   'spins after a wake-up that was not its turn': [
     edited(
       ['const own = await join(zk, root);', 'const own = await join(zk, root); let waiting;'],
@@ -284,7 +316,10 @@ export const WASTEFUL: Readonly<Record<string, readonly [source: string, says: R
   ],
   'watches the holder': [edited([WAIT, "await gone(zk, root + '/' + line[0]);"]), /woken 6 times/],
   'sleeps once, and watches the holder': [
-    edited(['const own = await join', 'await zk.sleep(1); const own = await join'], [WAIT, "await gone(zk, root + '/' + line[0]);"]),
+    edited(
+      ['const own = await join', 'await zk.sleep(1); const own = await join'],
+      [WAIT, "await gone(zk, root + '/' + line[0]);"],
+    ),
     /woken 6 times/,
   ],
   'watches the whole queue': [

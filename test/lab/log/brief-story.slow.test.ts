@@ -1,7 +1,12 @@
 // A failure's list of steps is short, points at the right server, and says only what happened in the run.
 
 import { expect, test } from 'vitest';
-import { FIRST_SCRIPTED_SEED, generateRunPlan, PRACTICE_SEEDS, seedsForStep } from '../../../src/lab/replicated-log/plan.ts';
+import {
+  FIRST_SCRIPTED_SEED,
+  generateRunPlan,
+  PRACTICE_SEEDS,
+  seedsForStep,
+} from '../../../src/lab/replicated-log/plan.ts';
 import type { ProgramAction } from '../../../src/lab/replicated-log/protocol.ts';
 import { executePlan } from '../../../src/lab/replicated-log/run.ts';
 import type { RunEntry, RunOutcome } from '../../../src/lab/replicated-log/state.ts';
@@ -32,20 +37,27 @@ const mistake = (name: string) => [...MISTAKES, ...UNSAVED_CHANGES].find((each) 
 function storedEntry({ entries, names }: RunOutcome, server: string, index: string, last: number): unknown {
   const actions = entries.slice(0, last + 1).flatMap((entry) => (names[entry.server] === server ? entry.actions : []));
   return actions
-    .flatMap((action) => (action.do === 'persist' && `log/${index}` in action.values ? [action.values[`log/${index}`]] : []))
+    .flatMap((action) =>
+      action.do === 'persist' && `log/${index}` in action.values ? [action.values[`log/${index}`]] : [],
+    )
     .at(-1);
 }
 
 type Check = (run: RunOutcome, id: number, entry: RunEntry, parts: string[]) => void;
 
-/** Each sentence, with a check against the lines that the programs got and printed. `id` is the position of `entry` in the run. */
+/**
+ * Each sentence, with a check against the lines that the programs got and printed. `id` is the position of `entry` in
+ * the run.
+ */
 const SENTENCES: readonly (readonly [RegExp, Check])[] = [
   [
     /^Its last `(\w+)` from (.+) was `(.+)`\.$/,
     ({ entries }, id, { server }, [kind, senders, text]) => {
       for (const [sender] of senders!.matchAll(/s\d/g)) {
         const heard = entries.slice(0, id + 1).filter((each) => each.server === server && each.line['from'] === sender);
-        expect(heard.map(({ line }) => messageText(line['message'])).findLast((each) => each.startsWith(`${kind} `))).toBe(text);
+        expect(
+          heard.map(({ line }) => messageText(line['message'])).findLast((each) => each.startsWith(`${kind} `)),
+        ).toBe(text);
       }
     },
   ],
@@ -118,7 +130,9 @@ test.for<[string, { source: string; step: number }, 'the leader' | 'the follower
     'a Zab leader sends only its last entry',
     {
       step: 4,
-      source: edited(ZAB, [['after, log: this.log.slice(after - this.snap.index)', 'after: this.last - 1, log: this.log.slice(-1)']]),
+      source: edited(ZAB, [
+        ['after, log: this.log.slice(after - this.snap.index)', 'after: this.last - 1, log: this.log.slice(-1)'],
+      ]),
     },
     'the leader',
   ],
@@ -127,7 +141,9 @@ test.for<[string, { source: string; step: number }, 'the leader' | 'the follower
     'a follower rejects the entries that it needs',
     {
       step: 4,
-      source: edited(studentRaft('one list'), [['if (m.prev < this.cp.at || ', 'if (m.entries.length > 2 || m.prev < this.cp.at || ']]),
+      source: edited(studentRaft('one list'), [
+        ['if (m.prev < this.cp.at || ', 'if (m.entries.length > 2 || m.prev < this.cp.at || '],
+      ]),
     },
     'the follower',
   ],
@@ -150,8 +166,14 @@ test('the story makes no claim about the writes in messages that it cannot read'
 test('an ignored rejection cites the line that sends the same message again, and leaves out the follower that keeps up', () => {
   const run = firstFailure(mistake('decrement nextIndex'));
   const lines = [{ file: 'log.ts', line: 7 }];
-  const locate = (actions: readonly ProgramAction[]) => actions.map((action) => (action.do === 'send' ? { ...action, lines } : action));
-  const entries = run.entries.map((entry) => ({ ...entry, actions: locate(entry.actions), printed: locate(entry.printed ?? []) }));
+  const locate = (actions: readonly ProgramAction[]) =>
+    actions.map((action) => (action.do === 'send' ? { ...action, lines } : action));
+  const entries = run.entries.map((entry) => ({
+    ...entry,
+    actions: locate(entry.actions),
+    printed: locate(entry.printed ?? []),
+  }));
+
   const text = storyText({ ...run, entries });
   expect(text).toMatch(/> \d+\. +s2 receives `got` from s3 and shows no reaction\. \(log\.ts:7\)/);
   expect(text).not.toMatch(/s1 receives|from s1|s1 has applied/);
@@ -165,7 +187,12 @@ test.for<[string, string, RegExp, RegExp]>([
     /sends `got/,
   ],
   ['no heartbeats before a commit without a majority', 'without a majority', /> 1\. .*applies/, /entries: \[\]/],
-  ["the other followers' acks in one line", 'duplicated ack', /Its last `got` from s\d, s\d, and s\d was/, /Its last[^]*Its last/],
+  [
+    "the other followers' acks in one line",
+    'duplicated ack',
+    /Its last `got` from s\d, s\d, and s\d was/,
+    /Its last[^]*Its last/,
+  ],
   [
     'an ack for a log that was never saved',
     'with a no-op saves its log only if it grew',
@@ -182,7 +209,10 @@ test.for<[string, string, RegExp, RegExp]>([
 test('a leader that takes a rejection for an ack is the culprit, not the follower that lacks the entry', () => {
   const source = edited(studentRaft('one list'), [
     ['if (m.prev < this.cp.at || ', "if (m.entries.some((e) => e.r.value == 'a2 ') || m.prev < this.cp.at || "],
-    ['if (m.ok) this.match[from] = Math.max(this.match[from] ?? 0, m.match);', 'this.match[from] = m.ok ? m.match : this.last;'],
+    [
+      'if (m.ok) this.match[from] = Math.max(this.match[from] ?? 0, m.match);',
+      'this.match[from] = m.ok ? m.match : this.last;',
+    ],
   ]);
   expect(storyText(firstFailure({ source, step: 4 }))).toMatch(/> \d+\. +s\d applies[^>]*$/);
 });

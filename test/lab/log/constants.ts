@@ -19,7 +19,10 @@ export const CONSTANTS: readonly Constants[] = [
 export const describeConstants = ({ batch, threshold, hasNoOp }: Constants): string =>
   `batches of ${batch}, compaction after ${threshold}, and ${hasNoOp ? 'a' : 'no'} no-op`;
 
-/** Changes those of the constants that the program has. Zab and Paxos have only a threshold, and some mistakes have removed the others. */
+/**
+ * Changes those of the constants that the program has. Zab and Paxos have only a threshold, and some mistakes have
+ * removed the others.
+ */
 export function withConstants(source: string, { batch, threshold, hasNoOp }: Constants): string {
   const resized = source
     .replace(/(?<=before - this\.base \+ )\d+(?=\))/, String(batch))

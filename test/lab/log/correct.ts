@@ -24,7 +24,10 @@ const VARIANTS: Readonly<Record<string, Edits>> = {
     ],
   ],
   'with terms that belong to one server each': [
-    ['this.vote(this.term + 1, this.me);', 'this.vote((Math.floor(this.term / 10) + 1) * 10 + Number(this.me.slice(1)), this.me);'],
+    [
+      'this.vote(this.term + 1, this.me);',
+      'this.vote((Math.floor(this.term / 10) + 1) * 10 + Number(this.me.slice(1)), this.me);',
+    ],
   ],
   'with batched writes': [
     [
@@ -41,7 +44,10 @@ const VARIANTS: Readonly<Record<string, Edits>> = {
     this.count();
   }\n`,
     ],
-    ["    if (name === 'beat'", "    if (name === 'batch' && this.role === 'leader') this.flush();\n    if (name === 'beat'"],
+    [
+      "    if (name === 'beat'",
+      "    if (name === 'batch' && this.role === 'leader') this.flush();\n    if (name === 'beat'",
+    ],
     ['    lead(this.term);\n', '    lead(this.term);\n    this.written = 0;\n'],
     ['for (let index = this.last; index > this.commit', 'for (let index = this.written; index > this.commit'],
     [

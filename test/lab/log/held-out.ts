@@ -1,4 +1,5 @@
-// Wrong solutions that were written after the search was tuned. Don't tune it on these, or they no longer measure how well it generalizes.
+// Wrong solutions that were written after the search was tuned. Don't tune it on these, or they no longer measure how
+// well it generalizes.
 
 import { edited, PAXOS, RAFT, ZAB, ZAB_PHASES, type Edits } from './edits.ts';
 

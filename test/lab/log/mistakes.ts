@@ -1,4 +1,5 @@
-// Wrong solutions of lab 7, each with one mistake: a broken rule of figure 2 of the Raft paper, or a well-known slip. They're listed under the step that must catch them.
+// Wrong solutions of lab 7, each with one mistake: a broken rule of figure 2 of the Raft paper, or a well-known slip.
+// They're listed under the step that must catch them.
 
 import { edited, ENTRY_BY_ENTRY, PAXOS, RAFT, readIndex, REPEATED, WITHOUT_NO_OP, ZAB, type Edits } from './edits.ts';
 
@@ -7,14 +8,18 @@ type ByStep = Readonly<Record<number, Readonly<Record<string, Edits>>>>;
 /** Lets nextIndex drop below matchIndex, so that a wrong matchIndex loses data instead of starting a message loop. */
 const BACKS_UP_FREELY = ['Math.max(this.match[from]!, at) + 1', 'at + 1'] as const;
 const COMPARED = 'lastTerm > mine || (lastTerm === mine && last >= this.last)';
-const WRITTEN = '    if (Object.keys(changes).length > 0) persist(changes);\n    const match = index + entries.length;\n';
+const WRITTEN =
+  '    if (Object.keys(changes).length > 0) persist(changes);\n    const match = index + entries.length;\n';
 const COMMITTED = '    if (Math.min(commit, match) > this.commit) {\n      this.commit = Math.min(commit, match);';
 
 const RAFT_MISTAKES: ByStep = {
   2: {
     "doesn't persist its own entries": [['    persist({ [`log/${this.last}`]: this.log.at(-1) });\n', '']],
     'replies before it persists': [
-      ['    this.waiting[r.client] = r;\n', "    if (r.op !== 'get') answer(r, '');\n    this.waiting[r.client] = r;\n"],
+      [
+        '    this.waiting[r.client] = r;\n',
+        "    if (r.op !== 'get') answer(r, '');\n    this.waiting[r.client] = r;\n",
+      ],
     ],
     'applies a retried request again': [
       ['    if (n === r.n) return answer(r, value);\n', ''],
@@ -44,7 +49,10 @@ const RAFT_MISTAKES: ByStep = {
       ['    persist({ vote: [term, who] });\n', '    persist({ vote: [term, who === this.me ? null : who] });\n'],
     ],
     'sends its vote before persisting it': [
-      ['    if (yes && this.voted === null) this.vote(this.term, from);\n', '    const isNew = yes && this.voted === null;\n'],
+      [
+        '    if (yes && this.voted === null) this.vote(this.term, from);\n',
+        '    const isNew = yes && this.voted === null;\n',
+      ],
       [
         "    send(from, { type: 'vote', term: this.term, yes });\n",
         "    send(from, { type: 'vote', term: this.term, yes });\n    if (isNew) this.vote(this.term, from);\n",
@@ -53,12 +61,17 @@ const RAFT_MISTAKES: ByStep = {
     'votes twice in a term': [['(this.voted === null || this.voted === from) && ', '']],
     "doesn't record its vote for itself": [['this.vote(this.term + 1, this.me);', 'this.vote(this.term + 1, null);']],
     'clears votedFor on every AppendEntries': [
-      ['if (term > this.term) this.vote(term, null);', 'if (term > this.term || this.voted !== null) this.vote(term, null);'],
+      [
+        'if (term > this.term) this.vote(term, null);',
+        'if (term > this.term || this.voted !== null) this.vote(term, null);',
+      ],
     ],
     'keeps votedFor in a new term': [
       ['if (term > this.term) this.vote(term, null);', 'if (term > this.term) this.vote(term, this.voted);'],
     ],
-    "doesn't increment its term as a candidate": [['this.vote(this.term + 1, this.me);', 'this.vote(Math.max(1, this.term), this.me);']],
+    "doesn't increment its term as a candidate": [
+      ['this.vote(this.term + 1, this.me);', 'this.vote(Math.max(1, this.term), this.me);'],
+    ],
     "doesn't adopt a higher term": [['    if (m.term > this.term) this.follow(m.term, null);\n', '']],
     'adopts the term of a stale vote request': [
       [
@@ -74,23 +87,34 @@ const RAFT_MISTAKES: ByStep = {
       ["send(from, { type: 'vote', term: this.term, yes });", "send(from, { type: 'vote', term, yes });"],
     ],
     'counts votes from an earlier term': [['if (!yes || term !== this.term || this.role', 'if (!yes || this.role']],
-    'counts a duplicated vote twice': [['    if (!this.votes.includes(from)) this.votes.push(from);', '    this.votes.push(from);']],
+    'counts a duplicated vote twice': [
+      ['    if (!this.votes.includes(from)) this.votes.push(from);', '    this.votes.push(from);'],
+    ],
     'keeps its votes from the previous election': [
       ['      this.votes = [this.me];\n', '      if (this.votes.length === 0) this.votes = [this.me];\n'],
     ],
-    'takes half of the servers for a majority': [['count * 2 > this.others.length + 1', 'count * 2 >= this.others.length + 1']],
-    "doesn't count its own vote": [['      this.votes = [this.me];\n', '      this.votes = this.others.length === 0 ? [this.me] : [];\n']],
+    'takes half of the servers for a majority': [
+      ['count * 2 > this.others.length + 1', 'count * 2 >= this.others.length + 1'],
+    ],
+    "doesn't count its own vote": [
+      ['      this.votes = [this.me];\n', '      this.votes = this.others.length === 0 ? [this.me] : [];\n'],
+    ],
     "doesn't start another election after a split vote": [
       ["      this.votes = [this.me];\n      timer('election', 150, 300);\n", '      this.votes = [this.me];\n'],
     ],
     'never starts an election after it has had a leader': [
-      ["if (this.role === 'leader' || leader !== null) timer('election', 150, 300);", "if (leader !== null) stopTimer('election');"],
+      [
+        "if (this.role === 'leader' || leader !== null) timer('election', 150, 300);",
+        "if (leader !== null) stopTimer('election');",
+      ],
     ],
     'sends no periodic heartbeats': [["    timer('beat', 50);\n    this.add", '    this.add']],
     "doesn't reset its election timer on AppendEntries": [[' || leader !== null) timer', ') timer']],
   },
   4: {
-    'truncates its log at every AppendEntries with entries': [[' || (i <= this.last && this.termAt(i) === entry[0])', '']],
+    'truncates its log at every AppendEntries with entries': [
+      [' || (i <= this.last && this.termAt(i) === entry[0])', ''],
+    ],
     'truncates its log after the entries of a late AppendEntries': [
       [
         WRITTEN,
@@ -130,8 +154,14 @@ const RAFT_MISTAKES: ByStep = {
       ['      this.match[from] = Math.max(this.match[from]!, at);\n', '      this.match[from] = this.last;\n'],
     ],
     'sets matchIndex from nextIndex, which it advances as it sends': [
-      ['entries, commit: this.commit });\n', 'entries, commit: this.commit });\n    this.next[other] = before + entries.length + 1;\n'],
-      ['      this.match[from] = Math.max(this.match[from]!, at);\n', '      this.match[from] = this.next[from]! - 1;\n'],
+      [
+        'entries, commit: this.commit });\n',
+        'entries, commit: this.commit });\n    this.next[other] = before + entries.length + 1;\n',
+      ],
+      [
+        '      this.match[from] = Math.max(this.match[from]!, at);\n',
+        '      this.match[from] = this.next[from]! - 1;\n',
+      ],
     ],
     'adds the number of acked entries to matchIndex': [
       ['yes: true, at: match });', 'yes: true, at: match, count: entries.length });'],
@@ -142,8 +172,14 @@ const RAFT_MISTAKES: ByStep = {
       ],
     ],
     'counts a duplicated ack twice': [
-      ['const have = this.others.filter((other) => this.match[other]! >= index).length;', 'const have = this.waiting[index] ?? 0;'],
-      ['      this.match[from] = Math.max', '      this.waiting[at] = (this.waiting[at] ?? 0) + 1;\n      this.match[from] = Math.max'],
+      [
+        'const have = this.others.filter((other) => this.match[other]! >= index).length;',
+        'const have = this.waiting[index] ?? 0;',
+      ],
+      [
+        '      this.match[from] = Math.max',
+        '      this.waiting[at] = (this.waiting[at] ?? 0) + 1;\n      this.match[from] = Math.max',
+      ],
     ],
     'commits without a majority': [[' || !this.isQuorum(1 + have)) continue', ') continue']],
     'commits only when every server has the entry': [['!this.isQuorum(1 + have)', 'have < this.others.length']],
@@ -202,7 +238,9 @@ const RAFT_MISTAKES: ByStep = {
         "    if (this.role === 'leader' && leader === null) return;\n    if (this.role === 'leader') stopTimer('beat');\n",
       ],
     ],
-    'sets no election timer when it steps down': [["this.role === 'leader' || leader !== null) timer", 'leader !== null) timer']],
+    'sets no election timer when it steps down': [
+      ["this.role === 'leader' || leader !== null) timer", 'leader !== null) timer'],
+    ],
     'serves reads without confirming its leadership': [
       [
         "    const [n, value] = this.done[r.client] ?? [0, ''];\n",
@@ -232,7 +270,10 @@ const RAFT_MISTAKES: ByStep = {
       ['this.termAt(index) !== this.term || ', ''],
     ],
     'counts acks from an earlier term': [
-      ["if (this.role !== 'leader' || term !== this.term) return;\n    if (yes)", "if (this.role !== 'leader') return;\n    if (yes)"],
+      [
+        "if (this.role !== 'leader' || term !== this.term) return;\n    if (yes)",
+        "if (this.role !== 'leader') return;\n    if (yes)",
+      ],
     ],
     "keeps matchIndex when it's reelected, without a no-op": [
       ...WITHOUT_NO_OP,
@@ -270,7 +311,9 @@ const RAFT_MISTAKES: ByStep = {
   },
   7: {
     'never takes a snapshot': [['    if (this.applied - this.base > 25) this.compact();\n', '']],
-    'never sends a snapshot': [["return send(other, { type: 'snap', term: this.term, snap: this.snapshot });", 'return;']],
+    'never sends a snapshot': [
+      ["return send(other, { type: 'snap', term: this.term, snap: this.snapshot });", 'return;'],
+    ],
     'leaves the duplicate table out of its snapshots': [
       ['this.done] = [index, term, { ...store }, { ...done }]', 'this.done] = [index, term, { ...store }, {}]'],
     ],
@@ -281,8 +324,14 @@ const RAFT_MISTAKES: ByStep = {
       ['term: this.term, snap: this.snapshot }', 'term: this.term, snap: { ...this.snapshot, done: {} } }'],
     ],
     'sends its current store with an older snapshot': [
-      ['persist({ snap: this.snapshot, ...old });', 'this.saved = { ...this.done };\n    persist({ snap: this.snapshot, ...old });'],
-      ['term: this.term, snap: this.snapshot }', 'term: this.term, snap: { ...this.snapshot, done: this.saved ?? this.done } }'],
+      [
+        'persist({ snap: this.snapshot, ...old });',
+        'this.saved = { ...this.done };\n    persist({ snap: this.snapshot, ...old });',
+      ],
+      [
+        'term: this.term, snap: this.snapshot }',
+        'term: this.term, snap: { ...this.snapshot, done: this.saved ?? this.done } }',
+      ],
     ],
     'installs a stale snapshot': [['if (snap.index > this.commit) {', '{']],
     'discards its log when a snapshot arrives twice': [
@@ -298,7 +347,9 @@ const RAFT_MISTAKES: ByStep = {
     "doesn't persist the snapshot's last term": [
       ['persist({ snap: this.snapshot, ...old });', 'persist({ snap: { ...this.snapshot, term: 0 }, ...old });'],
     ],
-    'ignores the snapshot when it compares logs': [['const mine = this.termAt(this.last);', 'const mine = this.log.at(-1)?.[0] ?? 0;']],
+    'ignores the snapshot when it compares logs': [
+      ['const mine = this.termAt(this.last);', 'const mine = this.log.at(-1)?.[0] ?? 0;'],
+    ],
     "doesn't load an installed snapshot into its store": [
       ['      this.take(snap);\n', '      this.take({ ...snap, store: this.store });\n'],
     ],
@@ -314,7 +365,10 @@ const ZAB_MISTAKES: ByStep = {
       ['if (current > this.current || (current === this.current && last > this.last)) {', 'if (false) {'],
     ],
     "keeps its own history instead of the new leader's": [
-      ['    } else if (this.current !== epoch) {\n', '    } else if (this.current !== epoch && log.length > this.log.length) {\n'],
+      [
+        '    } else if (this.current !== epoch) {\n',
+        '    } else if (this.current !== epoch && log.length > this.log.length) {\n',
+      ],
     ],
   },
   6: {
@@ -343,7 +397,11 @@ const PAXOS_MISTAKES: ByStep = {
 
 function variantsOf(protocol: string, source: string, mistakes: ByStep) {
   return Object.entries(mistakes).flatMap(([step, named]) =>
-    Object.entries(named).map(([name, edits]) => ({ name: `${protocol} ${name}`, step: Number(step), source: edited(source, edits) })),
+    Object.entries(named).map(([name, edits]) => ({
+      name: `${protocol} ${name}`,
+      step: Number(step),
+      source: edited(source, edits),
+    })),
   );
 }
 

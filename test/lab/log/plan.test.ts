@@ -12,7 +12,9 @@ test.for([0, 7, 2 ** 40 - 1])('practice runs from seed %d play every scene of ev
   for (const [i, scenes] of SCRIPTED_RUNS.entries()) {
     const seeds = seedsForStep(i + 1, first, PRACTICE_SEEDS).filter((seed) => seed < FIRST_SIZED_SEED);
     const played = seeds.flatMap((seed) => generateRunPlan(i + 1, seed).script ?? []);
-    expect(new Set(played.filter(({ search }) => search === undefined))).toEqual(new Set([...scenes, ...(RESTART_RUNS[i + 1] ?? [])]));
+    expect(new Set(played.filter(({ search }) => search === undefined))).toEqual(
+      new Set([...scenes, ...(RESTART_RUNS[i + 1] ?? [])]),
+    );
   }
 });
 
@@ -30,22 +32,34 @@ test.for([
 /** The scripts of a step for a program that compacts at this write. */
 function sizedScripts(step: number, first: number, write: number, rounds: number) {
   const plan = generateRunPlan(step, measuringSeeds(step, first)[0]!);
-  const measured = { plan, entries: [], attempts: [{ n: write, entries: 0 }], firstCompaction: 0 } as unknown as RunOutcome;
+  const measured = {
+    plan,
+    entries: [],
+    attempts: [{ n: write, entries: 0 }],
+    firstCompaction: 0,
+  } as unknown as RunOutcome;
   return sizedSeeds(measured, first, rounds).map((seed) => generateRunPlan(step, seed).script!);
 }
 
-test.for([5, 6])("practice has every sized script of step %d that a longer grade has, and they don't make too many writes", (step) => {
-  expect(new Set(sizedScripts(step, 0, 1, 1).map(({ cues }) => JSON.stringify(cues))).size).toBe(SCRIPTED_RUNS[step - 1]!.length);
+test.for([5, 6])(
+  "practice has every sized script of step %d that a longer grade has, and they don't make too many writes",
+  (step) => {
+    expect(new Set(sizedScripts(step, 0, 1, 1).map(({ cues }) => JSON.stringify(cues))).size).toBe(
+      SCRIPTED_RUNS[step - 1]!.length,
+    );
 
-  for (const write of [1, 26, 51, 101, 500]) {
-    const practice = sizedScripts(step, 0, write, 1);
-    expect(sizedScripts(step, 2 ** 40 - 1, write, 2)).toEqual([...practice, ...practice]);
+    for (const write of [1, 26, 51, 101, 500]) {
+      const practice = sizedScripts(step, 0, write, 1);
+      expect(sizedScripts(step, 2 ** 40 - 1, write, 2)).toEqual([...practice, ...practice]);
 
-    const puts = practice.flatMap(({ cues }) => cues.flatMap((cue) => (cue.do === 'ask' && cue.op === 'put' ? cue.count : [])));
-    expect(puts).toHaveLength(practice.length);
-    expect(puts.reduce((sum, count) => sum + count)).toBeLessThanOrEqual(200);
-  }
-});
+      const puts = practice.flatMap(({ cues }) =>
+        cues.flatMap((cue) => (cue.do === 'ask' && cue.op === 'put' ? cue.count : [])),
+      );
+      expect(puts).toHaveLength(practice.length);
+      expect(puts.reduce((sum, count) => sum + count)).toBeLessThanOrEqual(200);
+    }
+  },
+);
 
 test("the handout says how many runs there are, not counting the search's and the sized ones", () => {
   const count = (runs: number): number =>

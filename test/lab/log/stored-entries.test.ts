@@ -1,15 +1,24 @@
 import { expect, test } from 'vitest';
+import { TRACE_FORMAT, TRACE_VERSION } from '../../../src/lab/trace/format.ts';
+import { entryCommand, entryEpoch } from '../../../src/lab/trace/payloads.ts';
 import { traceSchema } from '../../../src/lab/trace/schema.ts';
 import { serverStatesAfter } from '../../../src/lab/trace/server-state.ts';
 import { findStoredEntries } from '../../../src/lab/trace/stored-entries.ts';
-import { entryCommand, entryEpoch } from '../../../src/lab/trace/payloads.ts';
-import { TRACE_FORMAT, TRACE_VERSION } from '../../../src/lab/trace/format.ts';
 
 const [NO_OP, WRITE] = [{ term: 1 }, { term: 2, request: { op: 'put', value: 'a1 ' } }];
 
 function cellsOf(disk: object, state: object = {}, actions: object[] = []): string[] {
-  const events = [{ at: 0, type: 'start', node: 's1', disk: Object.entries(disk), state: Object.entries(state), actions }];
-  const head = { format: TRACE_FORMAT, formatVersion: TRACE_VERSION, title: '', summary: '', latency: 0, violation: null };
+  const events = [
+    { at: 0, type: 'start', node: 's1', disk: Object.entries(disk), state: Object.entries(state), actions },
+  ];
+  const head = {
+    format: TRACE_FORMAT,
+    formatVersion: TRACE_VERSION,
+    title: '',
+    summary: '',
+    latency: 0,
+    violation: null,
+  };
   const [server] = serverStatesAfter(traceSchema.parse({ ...head, servers: ['s1'], clients: [], events }), 1);
   return [...findStoredEntries(server!)].flatMap(([index, { value }]) =>
     index === 0 ? [] : `${index}=${entryEpoch(value)}: ${entryCommand(value) ?? 'no-op'}`,

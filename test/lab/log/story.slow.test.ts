@@ -1,7 +1,12 @@
 // The story's sentences agree with the disk, however a program stores its log, and a failure's steps show the mistake.
 
 import { expect, test } from 'vitest';
-import { FIRST_SCRIPTED_SEED, generateRunPlan, PRACTICE_SEEDS, seedsForStep } from '../../../src/lab/replicated-log/plan.ts';
+import {
+  FIRST_SCRIPTED_SEED,
+  generateRunPlan,
+  PRACTICE_SEEDS,
+  seedsForStep,
+} from '../../../src/lab/replicated-log/plan.ts';
 import { executePlan } from '../../../src/lab/replicated-log/run.ts';
 import type { RunOutcome } from '../../../src/lab/replicated-log/state.ts';
 import { partitionsAfter } from '../../../src/lab/trace/partitions.ts';
@@ -20,7 +25,8 @@ const UNREADABLE = 'pages of entries';
 const READABLE = (Object.keys(LAYOUTS) as Layout[]).filter((layout) => layout !== UNREADABLE);
 const ALWAYS_TRUNCATES = ['if (m.entries.some(', 'if (true || m.entries.some('] as const;
 
-const play = (source: string, step: number, seed: number): RunOutcome => executePlan(generateRunPlan(step, seed), inProcess(source));
+const play = (source: string, step: number, seed: number): RunOutcome =>
+  executePlan(generateRunPlan(step, seed), inProcess(source));
 
 function firstFailure(source: string, step: number): RunOutcome {
   for (const seed of seedsForStep(step, 0, PRACTICE_SEEDS).filter((each) => each >= FIRST_SCRIPTED_SEED)) {
@@ -32,7 +38,9 @@ function firstFailure(source: string, step: number): RunOutcome {
 
 /** The indexes that a sentence names after a verb. */
 function claimed(text: string, verb: string): number[] {
-  const list = new RegExp(String.raw`${verb} (?:\x60.*? as )?entr(?:y|ies) (\d+(?:(?: to |,? and |, )\d+)*)`).exec(text)?.[1] ?? '';
+  const list =
+    new RegExp(String.raw`${verb} (?:\x60.*? as )?entr(?:y|ies) (\d+(?:(?: to |,? and |, )\d+)*)`).exec(text)?.[1] ??
+    '';
   return [...list.matchAll(/(\d+)(?: to (\d+))?/g)].flatMap(([, from, to = from]) =>
     Array.from({ length: Number(to) - Number(from) + 1 }, (_, i) => Number(from) + i),
   );
@@ -60,8 +68,11 @@ function checkSentences(outcome: RunOutcome, verbsSeen: Set<string>): string[] {
       stores: [...log.keys()].filter(hasNewRequest),
       deletes: [...old.keys()].filter((index) => index > base && hasNewRequest(index)),
       compacts: [...old.keys()].filter((index) => index <= base),
-      rewrites: [...log.keys()].filter((index) => !hasNewRequest(index) && old.get(index)?.join() !== log.get(index)?.join()),
+      rewrites: [...log.keys()].filter(
+        (index) => !hasNewRequest(index) && old.get(index)?.join() !== log.get(index)?.join(),
+      ),
     };
+
     return Object.entries(truth).flatMap(([verb, indexes]) => {
       if (indexes.length > 0) verbsSeen.add(verb);
       return claimed(text, verb).join() === indexes.join() ? [] : [`${text} It really ${verb} [${indexes.join()}].`];
@@ -86,7 +97,9 @@ test.for([
   ['Paxos', PAXOS],
   ["a student's Raft", studentRaft('a key per entry, from 0')],
 ] as const)('compaction in %s is never a loss', ([, source]) => {
-  const texts = sampleOf([1, 2, 3, 4], 1).flatMap((seed) => tellRun(play(source, 7, seed)).story.rows.map(({ text }) => text));
+  const texts = sampleOf([1, 2, 3, 4], 1).flatMap((seed) =>
+    tellRun(play(source, 7, seed)).story.rows.map(({ text }) => text),
+  );
   expect(texts.filter((text) => text.includes('has applied'))).toEqual([]);
   expect(texts.join()).toContain('compacts entries');
 });
@@ -120,9 +133,11 @@ test("a trace's partitions are those of its run, even where they overlap", () =>
       else sides.splice(sides.indexOf(side), 1);
 
       if (sides.length > 1) overlaps++;
-      const sidesIn = (events: typeof trace.events) => partitionsAfter(events, numbers[id]!).map((each) => JSON.stringify(each.side));
+      const sidesIn = (events: typeof trace.events) =>
+        partitionsAfter(events, numbers[id]!).map((each) => JSON.stringify(each.side));
       const reworded = trace.events.map((event) => ({ ...event, text: 'something changes' }));
-      const asStoredEarlier = (events: typeof trace.events) => events.map((event) => ({ ...event, partition: undefined }));
+      const asStoredEarlier = (events: typeof trace.events) =>
+        events.map((event) => ({ ...event, partition: undefined }));
       expect(sidesIn(reworded)).toEqual(sides);
       expect(sidesIn(asStoredEarlier(trace.events))).toEqual(sides);
       expect(sidesIn(asStoredEarlier(reworded))).toEqual([]);

@@ -1,4 +1,5 @@
-// Programs that are written unlike the reference solutions: a Raft with one `save` helper and many ways to store its log, and a Multi-Paxos.
+// Programs that are written unlike the reference solutions: a Raft with one `save` helper and many ways to store its
+// log, and a Multi-Paxos.
 
 import { readFileSync } from 'node:fs';
 
@@ -155,7 +156,10 @@ export function studentRaft(layout: keyof typeof LAYOUTS): string {
 }`);
 }
 
-/** A new leader learns the accepted values from the promises, so it may lead without an applied entry. It has no snapshots. */
+/**
+ * A new leader learns the accepted values from the promises, so it may lead without an applied entry. It has no
+ * snapshots.
+ */
 export const MULTI_PAXOS = inStarter(`class Server {${STATE_MACHINE}
   slots = {}; chosen = {}; ballot = 0; active = false; promises = null;
   constructor(me, servers, disk) {

@@ -6,7 +6,10 @@ import { executePlan } from '../../../src/lab/replicated-log/run.ts';
 import type { RunOutcome } from '../../../src/lab/replicated-log/state.ts';
 
 export function programOf(respond: (event: JsonObject) => JsonObject[]): StudentProcessProvider {
-  return { take: () => ({ ask: (line) => ({ actions: respond(JSON.parse(line) as JsonObject) }) }), giveBack: () => {} };
+  return {
+    take: () => ({ ask: (line) => ({ actions: respond(JSON.parse(line) as JsonObject) }) }),
+    giveBack: () => {},
+  };
 }
 
 /** The first failed run of a single server that doesn't recognize a retried request. */
@@ -17,8 +20,10 @@ export function appliedTwice(): RunOutcome {
       store = { ...(line['disk'] as Record<string, string>) };
       return [];
     }
+
     const { client, n, op, key, value } = line as { client: string; n: number; op: string; key: string; value: string };
     if (op === 'get') return [{ do: 'reply', client, n, value: store[key] ?? '' }];
+
     const next = (op === 'put' ? '' : (store[key] ?? '')) + value;
     store[key] = next;
     return [

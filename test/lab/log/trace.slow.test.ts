@@ -2,13 +2,18 @@
 
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { generateRunPlan, PRACTICE_SEEDS, FIRST_SCRIPTED_SEED, seedsForStep } from '../../../src/lab/replicated-log/plan.ts';
+import {
+  generateRunPlan,
+  PRACTICE_SEEDS,
+  FIRST_SCRIPTED_SEED,
+  seedsForStep,
+} from '../../../src/lab/replicated-log/plan.ts';
 import { executePlan } from '../../../src/lab/replicated-log/run.ts';
 import { readTrace } from '../../../src/lab/trace/read.ts';
 import type { TraceEvent } from '../../../src/lab/trace/schema.ts';
-import { serializeTrace } from './story-text.ts';
 import { inProcess } from './in-process.ts';
 import { MISTAKES } from './mistakes.ts';
+import { serializeTrace } from './story-text.ts';
 import { appliedTwice, programOf } from './trace-samples.ts';
 
 describe('a trace of Raft with crashes and partitions', () => {
@@ -41,6 +46,7 @@ test('a partition isolates its servers until it heals', () => {
     { ...cut, who: [0], at: 100, lasts: 200 },
     { ...cut, who: [1], at: 200, lasts: 200 },
   ];
+
   const { events } = readTrace(
     serializeTrace(
       executePlan(
@@ -50,7 +56,10 @@ test('a partition isolates its servers until it heals', () => {
     ),
     'run',
   );
-  const changes = events.flatMap((event) => (event.type === 'network' && /partition/.test(event.text) ? [event.isolated] : []));
+
+  const changes = events.flatMap((event) =>
+    event.type === 'network' && /partition/.test(event.text) ? [event.isolated] : [],
+  );
   expect(changes).toEqual([['s1'], ['s1', 's2'], ['s2'], []]);
 });
 
@@ -64,7 +73,10 @@ test('a trace shows the reply that a crash prevented', () => {
 function stepsFor(name: string): TraceEvent[] {
   const { step, source } = MISTAKES.find((each) => each.name === name)!;
   for (const seed of seedsForStep(step, 0, PRACTICE_SEEDS).filter((each) => each >= FIRST_SCRIPTED_SEED)) {
-    const { violation, events } = readTrace(serializeTrace(executePlan(generateRunPlan(step, seed), inProcess(source))), 'run');
+    const { violation, events } = readTrace(
+      serializeTrace(executePlan(generateRunPlan(step, seed), inProcess(source))),
+      'run',
+    );
     if (violation !== null) return violation.steps.map((number) => events[number - 1]!);
   }
   return [];
@@ -73,7 +85,11 @@ function stepsFor(name: string): TraceEvent[] {
 test('the steps of a double vote are the vote, the restart, the second vote, and both elections', () => {
   const steps = stepsFor('Raft sends its vote before persisting it');
   const voter = steps.flatMap((step) => (step.type === 'start' ? [step.node] : []))[0];
-  expect(steps.flatMap((step) => ('node' in step && step.node === voter ? [step.type] : []))).toEqual(['receive', 'start', 'receive']);
+  expect(steps.flatMap((step) => ('node' in step && step.node === voter ? [step.type] : []))).toEqual([
+    'receive',
+    'start',
+    'receive',
+  ]);
   expect(steps.filter(({ actions }) => actions.some((action) => action.do === 'lead'))).toHaveLength(2);
 });
 
@@ -87,14 +103,24 @@ test('the steps of a repeated write are both of its executions, the restart betw
 
 test('the steps of a hang include where a server lost its last timer', () => {
   const program = programOf(({ event }) => (event === 'start' ? [{ do: 'timer', name: 'once', after: 7 }] : []));
-  const { violation, events } = readTrace(serializeTrace(executePlan({ ...generateRunPlan(4, 1), faults: [] }, program)), 'run');
-  expect(violation!.steps.map((step) => events[step - 1])).toContainEqual(expect.objectContaining({ type: 'timer', name: 'once' }));
+  const { violation, events } = readTrace(
+    serializeTrace(executePlan({ ...generateRunPlan(4, 1), faults: [] }, program)),
+    'run',
+  );
+  expect(violation!.steps.map((step) => events[step - 1])).toContainEqual(
+    expect.objectContaining({ type: 'timer', name: 'once' }),
+  );
 });
 
 test("the last action of a run that hangs isn't recorded twice", () => {
-  const rejects = programOf(({ event, client = '', n = 0 }) => (event === 'request' ? [{ do: 'reply', client, n, try: null }] : []));
-  for (const seed of [0, 1, 2])
-    expect(Math.max(...executePlan(generateRunPlan(1, seed), rejects).entries.map(({ actions }) => actions.length))).toBe(1);
+  const rejects = programOf(({ event, client = '', n = 0 }) =>
+    event === 'request' ? [{ do: 'reply', client, n, try: null }] : [],
+  );
+  for (const seed of [0, 1, 2]) {
+    expect(
+      Math.max(...executePlan(generateRunPlan(1, seed), rejects).entries.map(({ actions }) => actions.length)),
+    ).toBe(1);
+  }
 });
 
 test("a trace doesn't reveal the seed, from which other hidden runs follow", () => {
@@ -114,11 +140,13 @@ test('huge values are cut, and the trace says so', () => {
     generateRunPlan(1, 1),
     programOf(() => [{ do: 'log', text: 'up' }]),
   );
+
   const huge = [{ do: 'log' as const, text: 'x'.repeat(25_000_000) }];
   const text = serializeTrace({
     ...outcome,
     entries: outcome.entries.map((entry, i) => (i === 1 ? { ...entry, actions: huge, printed: huge } : entry)),
   });
+
   expect(text.length).toBeLessThan(21_000_000);
   expect(text.includes("more characters weren't saved") && text.includes('"text":"up"')).toBe(true);
 });
@@ -128,7 +156,11 @@ describe('reading', () => {
 
   test('opens a trace of format version 1, also after reformatting', () => {
     const trace = readTrace(kept, 'a.trace.json');
-    expect(trace).toMatchObject({ title: 'Step 2: Persistence', servers: ['s1'], violation: { rule: 'linearizability' } });
+    expect(trace).toMatchObject({
+      title: 'Step 2: Persistence',
+      servers: ['s1'],
+      violation: { rule: 'linearizability' },
+    });
     expect(readTrace(JSON.stringify(JSON.parse(kept), null, 2), 'a.trace.json')).toEqual(trace);
   });
 

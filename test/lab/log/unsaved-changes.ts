@@ -6,7 +6,10 @@ import { MULTI_PAXOS, studentRaft } from './student-programs.ts';
 /** It has no no-op entry, and every write repairs the whole disk. */
 const ONE_LIST = studentRaft('one list');
 const WITH_NO_OP = edited(ONE_LIST, [
-  ['    lead(this.term);\n', '    lead(this.term);\n    this.items.push({ term: this.term, r: null });\n    this.save();\n'],
+  [
+    '    lead(this.term);\n',
+    '    lead(this.term);\n    this.items.push({ term: this.term, r: null });\n    this.save();\n',
+  ],
   ['e.r.client + e.r.n, e.r.now', 'e.r'],
 ]);
 
@@ -17,12 +20,18 @@ const savesIf = (condition: string): Edits => [
 
 const VOTE = '    persist({ vote: [term, who] });\n';
 const savesVoteIf = (condition: string): Edits => [
-  ['    [this.term, this.voted] = [term, who];\n', `const isSaved = ${condition};\n[this.term, this.voted] = [term, who];\n`],
+  [
+    '    [this.term, this.voted] = [term, who];\n',
+    `const isSaved = ${condition};\n[this.term, this.voted] = [term, who];\n`,
+  ],
   [VOTE, `if (isSaved) ${VOTE}`],
 ];
 
 const emptiesLogAs = (role: string): Edits => [
-  ['cp });\n    this.save();', `cp });\nif (this.role == '${role}') persist({ snap: cp, log: [] });\nelse this.save();`],
+  [
+    'cp });\n    this.save();',
+    `cp });\nif (this.role == '${role}') persist({ snap: cp, log: [] });\nelse this.save();`,
+  ],
 ];
 
 /** `position` is that of a run around a restart that catches it. */
@@ -42,7 +51,12 @@ const VARIANTS: readonly (readonly [step: number, position: number, name: string
     6,
     'Raft saves a vote only if its last one went to another server',
     ONE_LIST,
-    [['this.voted = from; this.save();', 'this.voted = from; if (this.backed != from) this.save(); this.backed = from;']],
+    [
+      [
+        'this.voted = from; this.save();',
+        'this.voted = from; if (this.backed != from) this.save(); this.backed = from;',
+      ],
+    ],
   ],
   [3, 9, 'Raft saves only its first candidacy', RAFT, savesVoteIf('who !== this.me || this.voted !== this.me')],
   [
@@ -57,7 +71,12 @@ const VARIANTS: readonly (readonly [step: number, position: number, name: string
     2,
     'Raft erases its saved vote when it hears from the leader',
     RAFT,
-    [['    this.leader = leader;\n', '    this.leader = leader;\n    if (leader !== null) persist({ vote: [this.term, null] });\n']],
+    [
+      [
+        '    this.leader = leader;\n',
+        '    this.leader = leader;\n    if (leader !== null) persist({ vote: [this.term, null] });\n',
+      ],
+    ],
   ],
   [6, 6, 'Raft saves its log only if it grew', ONE_LIST, savesIf('this.last > before')],
   [6, 1, 'Raft with a no-op saves its log only if it grew', WITH_NO_OP, savesIf('this.last > before')],
@@ -65,7 +84,13 @@ const VARIANTS: readonly (readonly [step: number, position: number, name: string
   [6, 1, 'Raft with a no-op saves its log only if its length changed', WITH_NO_OP, savesIf('this.last != before')],
   [6, 7, "Raft doesn't save a log that got shorter", ONE_LIST, savesIf('this.last >= before')],
   [6, 2, "Raft with a no-op doesn't save a log that got shorter", WITH_NO_OP, savesIf('this.last >= before')],
-  [6, 11, "Raft doesn't save a log that replaced entries and grew", ONE_LIST, savesIf('this.last <= before || m.prev >= before')],
+  [
+    6,
+    11,
+    "Raft doesn't save a log that replaced entries and grew",
+    ONE_LIST,
+    savesIf('this.last <= before || m.prev >= before'),
+  ],
   [6, 4, "Raft doesn't save its own no-op", WITH_NO_OP, [['r: null });\n    this.save();', 'r: null });']]],
   [
     6,
@@ -84,7 +109,10 @@ const VARIANTS: readonly (readonly [step: number, position: number, name: string
     "Raft doesn't know after a restart which keys to delete",
     edited(RAFT, WITHOUT_NO_OP),
     [
-      ['    if (this.base > 0) appliedSnapshot', '    this.loaded = [...this.log];\n    if (this.base > 0) appliedSnapshot'],
+      [
+        '    if (this.base > 0) appliedSnapshot',
+        '    this.loaded = [...this.log];\n    if (this.base > 0) appliedSnapshot',
+      ],
       ['j++) changes[', 'j++) if (!this.loaded.includes(this.log[j - this.base - 1])) changes['],
     ],
   ],
@@ -107,7 +135,10 @@ const VARIANTS: readonly (readonly [step: number, position: number, name: string
     "Zab saves the new leader's history only if its length differs",
     ZAB,
     [
-      ['    } else if (this.current !== epoch) {\n', '    } else if (this.current !== epoch) {\n      this.before = this.last;\n'],
+      [
+        '    } else if (this.current !== epoch) {\n',
+        '    } else if (this.current !== epoch) {\n      this.before = this.last;\n',
+      ],
       [
         'persist({ current: epoch, snap: this.snap, log: this.log });',
         'persist(this.last === this.before ? { current: epoch } : { current: epoch, snap: this.snap, log: this.log });\nthis.before = -1;',
@@ -132,7 +163,12 @@ const VARIANTS: readonly (readonly [step: number, position: number, name: string
     6,
     'Paxos saves only the first value that it accepts for a slot',
     MULTI_PAXOS,
-    [["      persist({ ['acc:'", "      if (m.slot in this.slots) this.slots[m.slot] = { b: m.b, v: m.v };\n      else persist({ ['acc:'"]],
+    [
+      [
+        "      persist({ ['acc:'",
+        "      if (m.slot in this.slots) this.slots[m.slot] = { b: m.b, v: m.v };\n      else persist({ ['acc:'",
+      ],
+    ],
   ],
   [
     6,
@@ -140,7 +176,10 @@ const VARIANTS: readonly (readonly [step: number, position: number, name: string
     'Paxos without leaders saves only the first value that it accepts',
     PAXOS,
     [
-      ["      if (m.type === 'accept') this.a", "const isFirst = this.accepted === null;\nif (m.type === 'accept') this.a"],
+      [
+        "      if (m.type === 'accept') this.a",
+        "const isFirst = this.accepted === null;\nif (m.type === 'accept') this.a",
+      ],
       [
         'persist({ promised: this.promised, accepted: this.accepted })',
         "if (isFirst || m.type === 'prepare') persist({ promised: this.promised, accepted: this.accepted })",

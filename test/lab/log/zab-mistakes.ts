@@ -9,14 +9,25 @@ const PROMISE = '      persist({ accepted: epoch });\n';
 const COMPARE = 'a.current - b.current || a.zxid - b.zxid';
 const ABDICATES = '    if (this.epoch > 0 && accepted > this.epoch) return this.look(this.round + 1);\n';
 const REFUSES_NEWER = '    if (compare(m, this.recency) > 0) return this.look(this.round + 1);\n';
-const ANY_SENDER = ['} else if (from === this.leader) {', "} else if (from === this.leader || m.type !== 'newepoch') {"] as const;
+const ANY_SENDER = [
+  '} else if (from === this.leader) {',
+  "} else if (from === this.leader || m.type !== 'newepoch') {",
+] as const;
 
 const BY_RULE: Readonly<Record<string, Edits>> = {
   'f.1.1: reports currentEpoch instead of acceptedEpoch': [
-    ["send(this.leader!, { type: 'cepoch', accepted: this.accepted })", "send(this.leader!, { type: 'cepoch', accepted: this.current })"],
-    ["send(leader, { type: 'cepoch', accepted: this.accepted })", "send(leader, { type: 'cepoch', accepted: this.current })"],
+    [
+      "send(this.leader!, { type: 'cepoch', accepted: this.accepted })",
+      "send(this.leader!, { type: 'cepoch', accepted: this.current })",
+    ],
+    [
+      "send(leader, { type: 'cepoch', accepted: this.accepted })",
+      "send(leader, { type: 'cepoch', accepted: this.current })",
+    ],
   ],
-  'l.1.1: derives the epoch from its own currentEpoch': [['Math.max(...Object.values(this.reported)) + 1', 'this.current + 1']],
+  'l.1.1: derives the epoch from its own currentEpoch': [
+    ['Math.max(...Object.values(this.reported)) + 1', 'this.current + 1'],
+  ],
   'l.1.1: reuses the highest epoch': [
     ['Math.max(...Object.values(this.reported)) + 1', 'Math.max(...Object.values(this.reported), this.current + 1)'],
   ],
@@ -30,10 +41,14 @@ const BY_RULE: Readonly<Record<string, Edits>> = {
     ['    if (epoch < this.accepted) return;\n    if (epoch > this.accepted) {', '    if (epoch !== this.accepted) {'],
   ],
   'f.1.2: promises an epoch twice': [['isPromise: this.hasPromised', 'isPromise: true']],
-  'f.1.2: takes the new epoch as its currentEpoch': [[PROMISE, '      persist({ accepted: epoch, current: epoch });\n']],
+  'f.1.2: takes the new epoch as its currentEpoch': [
+    [PROMISE, '      persist({ accepted: epoch, current: epoch });\n'],
+  ],
   'l.1.2: compares histories by zxid alone': [[COMPARE, 'a.zxid - b.zxid']],
   'l.1.2: compares histories by currentEpoch alone': [[COMPARE, 'a.current - b.current']],
-  'l.1.2: compares histories by acceptedEpoch': [['return { current: this.current, zxid', 'return { current: this.accepted, zxid']],
+  'l.1.2: compares histories by acceptedEpoch': [
+    ['return { current: this.current, zxid', 'return { current: this.accepted, zxid'],
+  ],
   'l.1.2: keeps its history although a follower has a later one': [[REFUSES_NEWER, '']],
   "l.1.2: doesn't wait for a quorum of promises": [['    if (!this.isQuorum(this.promised.length)) return;\n', '']],
   'l.1.2: counts a duplicated promise twice': [['m.isPromise && !this.promised.includes(from)', 'm.isPromise']],
@@ -53,9 +68,14 @@ const BY_RULE: Readonly<Record<string, Edits>> = {
   'f.2.1: shortens its log after a late duplicate of NEWLEADER': [
     ['this.current !== epoch || snap.index + log.length > this.last', 'snap.index + log.length >= this.applied'],
   ],
-  'l.2.2: commits its history without any ack': [["'synchronization' && this.isQuorum(ends.length)", "'synchronization'"]],
+  'l.2.2: commits its history without any ack': [
+    ["'synchronization' && this.isQuorum(ends.length)", "'synchronization'"],
+  ],
   'l.2.2: commits its history after the first ack': [
-    ["'synchronization' && this.isQuorum(ends.length)", "'synchronization' && ends.length > Math.min(1, this.others.length)"],
+    [
+      "'synchronization' && this.isQuorum(ends.length)",
+      "'synchronization' && ends.length > Math.min(1, this.others.length)",
+    ],
   ],
   'f.2.2: applies the history before it commits': [[EPOCH, `${EPOCH}      this.applyUpTo(this.last);\n`]],
   'f.3.2: accepts proposals after it has promised a later epoch': [
@@ -79,4 +99,7 @@ const BY_RULE: Readonly<Record<string, Edits>> = {
   ],
 };
 
-export const ZAB_RULE_MISTAKES = Object.entries(BY_RULE).map(([name, edits]) => ({ name, source: edited(ZAB_PHASES, edits) }));
+export const ZAB_RULE_MISTAKES = Object.entries(BY_RULE).map(([name, edits]) => ({
+  name,
+  source: edited(ZAB_PHASES, edits),
+}));

@@ -118,7 +118,10 @@ export const UNSAFE: Readonly<Record<string, Mistake>> = {
     fault: 'lose-request: { client: frontend',
   },
   'forgets an order after a minute': {
-    source: design(`await ${ACCEPT};\n setTimeout(() => zk.delete('/state/' + order).catch(() => {}), 60_000);`, `await ${BOOK}`),
+    source: design(
+      `await ${ACCEPT};\n setTimeout(() => zk.delete('/state/' + order).catch(() => {}), 60_000);`,
+      `await ${BOOK}`,
+    ),
     run: 'hidden-4',
   },
 };

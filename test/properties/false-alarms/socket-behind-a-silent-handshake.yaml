@@ -56,7 +56,10 @@ clicks:
   - { at: 14479.783ms, alice: getChildren -w / }
   - { at: 14479.784ms, bob: addWatch -m PERSISTENT /a }
   - { at: 14509.785ms, disconnect: alice }
-  - { at: 14510.786ms, bob: 'multi { create /a end; set /b end; create /a/x end; create /a/y end; create /b/z end; create /late end }' }
+  - {
+      at: 14510.786ms,
+      bob: 'multi { create /a end; set /b end; create /a/x end; create /a/y end; create /b/z end; create /late end }',
+    }
   - { at: 14710.787ms, bob: set -n /a }
   - { at: 14740.788ms, alice: 'multiread { get /a; get /b/none; getChildren /b }' }
   - { at: 14740.789ms, bob: get /own }

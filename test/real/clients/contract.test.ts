@@ -1,4 +1,5 @@
-// Records what ZooKeeper's own client does (with -u). test/programs/client.slow.test.ts holds `Client` to the same results.
+// Records what ZooKeeper's own client does (with -u). test/programs/client.slow.test.ts holds `Client` to the same
+// results.
 
 import { execFileSync } from 'node:child_process';
 import { expect, test } from 'vitest';

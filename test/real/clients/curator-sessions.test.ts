@@ -1,4 +1,5 @@
-// With `curator: true`, a frozen leader costs the same sessions as it does with real Curator and real servers, and both replace them.
+// With `curator: true`, a frozen leader costs the same sessions as it does with real Curator and real servers, and both
+// replace them.
 
 import { execFileSync } from 'node:child_process';
 import { expect, test } from 'vitest';
@@ -36,7 +37,15 @@ test('a frozen leader costs only the short sessions in the simulation', async ()
 suite('Curator', findCurator(), (jars) => {
   test('loses and replaces the sessions that the simulation predicts', { tags: ['full'] }, async () => {
     const classes = newFolder();
-    execFileSync('javac', [...JVM.map((flag) => `-J${flag}`), '-cp', jars, '-d', classes, 'test/real/clients/java/Sessions.java']);
+    execFileSync('javac', [
+      ...JVM.map((flag) => `-J${flag}`),
+      '-cp',
+      jars,
+      '-d',
+      classes,
+      'test/real/clients/java/Sessions.java',
+    ]);
+
     const ensemble = await startReference({}, { config: { initLimit: 10, syncLimit: 5 } });
     const leader = await leaderOf(ensemble);
     const hosts = ensemble.servers.map(addressOf).join();
@@ -49,6 +58,7 @@ suite('Curator', findCurator(), (jars) => {
       String(leader.port),
       ...TIMEOUTS.map(String),
     ]);
+
     try {
       await program.waitForOutput(/ready/, 90_000);
       ensemble.signal(leader.sid, 'SIGSTOP');
@@ -58,8 +68,12 @@ suite('Curator', findCurator(), (jars) => {
       await program.end();
       await ensemble.stop();
     }
+
     const predicted = await predictExpiries();
-    expect(predicted).toEqual(TIMEOUTS.map((ms) => Number(program.transcript().includes(`\n${ms} reads with a new session`))));
+    expect(predicted).toEqual(
+      TIMEOUTS.map((ms) => Number(program.transcript().includes(`\n${ms} reads with a new session`))),
+    );
+
     expect(predicted).toEqual(TIMEOUTS.map((ms) => Number(program.transcript().includes(`\n${ms} LOST`))));
   });
 });

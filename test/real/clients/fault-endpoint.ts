@@ -1,5 +1,5 @@
-// HTTP interface on loopback through which a client's test suite controls the target from another process: POST /crash/2, POST /restart/2, GET
-// /leader.
+// HTTP interface on loopback through which a client's test suite controls the target from another process: POST
+// /crash/2, POST /restart/2, GET /leader.
 
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import type { Target } from './target.ts';

@@ -1,4 +1,5 @@
-// The pytest fixture and the JUnit extension, used as the manual says, in a project that has Zablab in its node_modules.
+// The pytest fixture and the JUnit extension, used as the manual says, in a project that has Zablab in its
+// node_modules.
 
 import { copyFileSync, mkdirSync, readdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
@@ -25,11 +26,19 @@ function createProject(extension: string): string {
     mkdirSync(dirname(join(project, file)), { recursive: true });
     writeFileSync(join(project, file), code);
   }
+
   return project;
 }
 
 async function shell(project: string, script: string): Promise<string> {
-  return (await runToEnd('bash', ['-c', `cd '${project}'\n${script}`], { PYTHONDONTWRITEBYTECODE: '1', ZABLAB: '' }, WITHIN_MS)).output;
+  return (
+    await runToEnd(
+      'bash',
+      ['-c', `cd '${project}'\n${script}`],
+      { PYTHONDONTWRITEBYTECODE: '1', ZABLAB: '' },
+      WITHIN_MS,
+    )
+  ).output;
 }
 
 /** Returns the first block of a page that contains the words. */
@@ -50,7 +59,11 @@ suite('kazoo', findKazoo(), (python) => {
   test('the pytest fixture resets the ensemble, and keeps only the recordings of failed tests', async () => {
     const project = createProject('.py');
     copyFileSync('test/real/clients/python/fixture_cases.py', join(project, 'test_cases.py'));
-    const report = await shell(project, `${blockWith(GUIDE, 'conftest.py')}\n${python} -m pytest -q -p no:cacheprovider`);
+    const report = await shell(
+      project,
+      `${blockWith(GUIDE, 'conftest.py')}\n${python} -m pytest -q -p no:cacheprovider`,
+    );
+
     expect(report).toContain('3 failed, 4 passed, 2 errors');
     expect(report).toContain(blockWith(CASE_STUDIES, 'assert 2 == 1'));
     expect(isAsShown(`…\n${blockWith(GUIDE, 'Swept')}\n…`, report), report).toBe(true);
@@ -62,9 +75,14 @@ suite('kazoo', findKazoo(), (python) => {
       'test_jobs-test_adds_once-1.ndjson',
       'test_queue-test_joins_the_queue_once.ndjson',
     ]);
+
     const failures = report.slice(report.indexOf('_ test_joins_the_queue_once _'));
     await expectHistory(project, failures, 'worker', blockWith(GUIDE, 'orphaned'));
-    const replayed = await zablab(['replay', join(project, 'zablab-recordings/test_cases-test_fails_in_teardown.ndjson')]);
+    const replayed = await zablab([
+      'replay',
+      join(project, 'zablab-recordings/test_cases-test_fails_in_teardown.ndjson'),
+    ]);
+
     expect(replayed.out).toContain('The replay matches the recording.');
   });
 
@@ -99,7 +117,12 @@ suite('kazoo', findKazoo(), (python) => {
   test("0.4.0's pytest fixture still works", async () => {
     const project = createProject('test_queue.py');
     copyFileSync('test/kept/fixtures-0.4.0/pytest_zablab.py', join(project, 'conftest.py'));
-    await expectHistory(project, await shell(project, `${python} -m pytest -q`), 'worker', blockWith(GUIDE, 'orphaned'));
+    await expectHistory(
+      project,
+      await shell(project, `${python} -m pytest -q`),
+      'worker',
+      blockWith(GUIDE, 'orphaned'),
+    );
   });
 });
 
@@ -112,6 +135,7 @@ suite('pytest 9', findPytest9(), (python) => {
     expect(report.match(/^FAILED \S+::test_fails_/gm), report).toHaveLength(5);
     expect(report).toMatch(/^PASSED \S+::test_fault_fires/m);
     expect(report.match(/^SUBFAILED/gm)).toHaveLength(1);
+
     // With CI set, pytest repeats each message in full in its summary.
     const details = report.slice(0, report.indexOf('short test summary info'));
     const causes = [...details.matchAll(/^ {2}At w's create (\S+), which fails the subtest \[(.*)\]:$/gm)];
@@ -121,7 +145,11 @@ suite('pytest 9', findPytest9(), (python) => {
       '/n attempt=1',
       '/n creates once',
     ]);
-    expect(details).toMatch(/::test_skips_because_of_the_fault -*\nSwept .*: 1 passed, 1 untested\nUntested: .* subtests was skipped\n/);
+
+    expect(details).toMatch(
+      /::test_skips_because_of_the_fault -*\nSwept .*: 1 passed, 1 untested\nUntested: .* subtests was skipped\n/,
+    );
+
     expect(details).toMatch(/::test_skips_without_a_fault -*\nSwept .*: \d+ passed\n/);
     expect(details.match(/^The sweep didn't start/gm)).toHaveLength(1);
     expect(readdirSync(join(project, 'zablab-recordings'))).toContain('test_cases-test_fails_without_a_fault.ndjson');
@@ -138,21 +166,28 @@ suite('Curator', findCurator(), () => {
       `mkdir -p src/test/java\ncp ${files.map((file) => `'${resolve(file)}'`).join(' ')} src/test/java\n${run}`,
     );
 
-  test('the JUnit extension sweeps a test, runs two ensembles, and reports an armed fault', { tags: ['full'] }, async () => {
-    const report = await runWith('fixtures/ZablabExtension.java', 'test/real/clients/java/SweepTest.java');
-    expect(report).toMatch(/1 failed, 1 passed\nFailure in 1 rerun: NodeExistsException at SweepTest.java:\d+/);
-    expect(report).toContain('zablab.fault("lose-reply: { client: w, op: create }");');
-    expect(report).toMatch(/never fired[^]* 2 tests failed/);
-  });
+  test(
+    'the JUnit extension sweeps a test, runs two ensembles, and reports an armed fault',
+    { tags: ['full'] },
+    async () => {
+      const report = await runWith('fixtures/ZablabExtension.java', 'test/real/clients/java/SweepTest.java');
+      expect(report).toMatch(/1 failed, 1 passed\nFailure in 1 rerun: NodeExistsException at SweepTest.java:\d+/);
+      expect(report).toContain('zablab.fault("lose-reply: { client: w, op: create }");');
+      expect(report).toMatch(/never fired[^]* 2 tests failed/);
+    },
+  );
 
   test("a sweep's failed rerun fails alone too, until the bug is fixed", async () => {
     const project = createProject('.none');
-    const files = ['fixtures/ZablabExtension.java', 'test/real/clients/java/SweepTest.java'].map((file) => `'${resolve(file)}'`);
+    const files = ['fixtures/ZablabExtension.java', 'test/real/clients/java/SweepTest.java'].map(
+      (file) => `'${resolve(file)}'`,
+    );
     const select = (reruns: string): Promise<string> =>
       shell(project, run.replace(/--scan-class-?path.*/, `--select-iteration 'method:SweepTest#creates[${reruns}]'`));
     await shell(project, `mkdir -p src/test/java\ncp ${files.join(' ')} src/test/java`);
     if (IS_FULL_RUN) expect(await select('2')).toMatch(/Rerun 2 can't run alone[^]* 1 tests failed/);
     expect(await select('0..2')).toMatch(/1 failed, 1 passed[^]* 1 tests failed/);
+
     // Rerun 2 carries the verdict, but it's rerun 1's fault that breaks the test.
     expect(await select('2')).toMatch(/NodeExistsException[^]*lose-reply[^]* 1 tests failed/);
     if (!IS_FULL_RUN) return;
@@ -162,7 +197,10 @@ suite('Curator', findCurator(), () => {
   });
 
   test("0.4.0's JUnit extension still works", async () => {
-    const report = await runWith('test/kept/fixtures-0.4.0/ZablabExtension.java', 'test/real/clients/java/ExtensionTest.java');
+    const report = await runWith(
+      'test/kept/fixtures-0.4.0/ZablabExtension.java',
+      'test/real/clients/java/ExtensionTest.java',
+    );
     expect(report).toMatch(/ 3 tests successful[^]* 0 tests failed/);
   });
 
@@ -176,6 +214,7 @@ suite('Curator', findCurator(), () => {
       'CounterTest-countsOnce.ndjson',
       'TwoLeadersTest-atMostOneLeadsAfterAnOutage.ndjson',
     ]);
+
     await expectHistory(project, report, 'alice', blockWith(CASE_STUDIES, 'first in line'));
   });
 });

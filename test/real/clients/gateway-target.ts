@@ -2,7 +2,15 @@
 
 import { startEnsemble } from '../../../src/gateway/library.ts';
 import { savedAs } from '../../support/folder.ts';
-import { configOfAll, jaas, propertiesOfAll, readOnlyConfig, wholeConfig, type Target, type TargetOptions } from './target.ts';
+import {
+  configOfAll,
+  jaas,
+  propertiesOfAll,
+  readOnlyConfig,
+  wholeConfig,
+  type Target,
+  type TargetOptions,
+} from './target.ts';
 
 /** Whether to print the gateway's reports of misbehaving clients, which help to debug a failed test. */
 const isLoud = (process.env['ZABLAB_CLIENTS_LOUD'] ?? '') !== '';

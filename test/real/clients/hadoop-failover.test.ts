@@ -32,6 +32,7 @@ suite('kazoo', findKazoo(), (python) => {
       await elector.waitForOutput(state);
       return elector;
     };
+
     try {
       const [nn1, nn2] = [await start('nn1', /nn1 active/), await start('nn2', /nn2 (standby|neutral)/)];
       await serve.waitForOutput(/the script has finished\n/, 90_000);
@@ -40,6 +41,7 @@ suite('kazoo', findKazoo(), (python) => {
     } finally {
       for (const each of [...electors, serve]) await each.end();
     }
+
     const { out } = await zablab(['run', record, '--client', 'nn1']);
     expect(out).toMatch(/s3 was killed[^]*cut off from all servers[^]*nn2 takes over[^]*is connected with session/);
   });

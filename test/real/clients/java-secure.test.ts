@@ -30,12 +30,15 @@ const WITHIN_MS = 90_000;
 
 suite('Java client with SASL and TLS', findZkCli(), (jar) => {
   /** ZABLAB_JAVA_CLIENT is the class path of another release's client. */
-  const classPath = process.env['ZABLAB_JAVA_CLIENT'] ?? [jar, ...MORE_JARS.map((name) => `/usr/share/java/${name}.jar`)].join(':');
+  const classPath =
+    process.env['ZABLAB_JAVA_CLIENT'] ?? [jar, ...MORE_JARS.map((name) => `/usr/share/java/${name}.jar`)].join(':');
   let folder: string;
 
   function openShell(connectString: string | null, properties: Record<string, string>): Conversation {
     // The client of 3.9.4 refuses DIGEST-MD5 in FIPS mode, which is its default (SASL-26).
-    const flags = Object.entries({ 'zookeeper.fips-mode': 'false', ...properties }).map(([key, value]) => `-D${key}=${value}`);
+    const flags = Object.entries({ 'zookeeper.fips-mode': 'false', ...properties }).map(
+      ([key, value]) => `-D${key}=${value}`,
+    );
     const shell = talkWith('java', [
       ...JVM,
       ...flags,
@@ -55,13 +58,23 @@ suite('Java client with SASL and TLS', findZkCli(), (jar) => {
   }
 
   function overTls(identity = alice): Record<string, string> {
-    const settings = { 'client.secure': 'true', clientCnxnSocket: 'org.apache.zookeeper.ClientCnxnSocketNetty', ...stores(identity) };
+    const settings = {
+      'client.secure': 'true',
+      clientCnxnSocket: 'org.apache.zookeeper.ClientCnxnSocketNetty',
+      ...stores(identity),
+    };
     return Object.fromEntries(Object.entries(settings).map(([key, value]) => [`zookeeper.${key}`, value]));
   }
 
   function storesIn(keys: string, trust: string, password = 'changeit'): Record<string, string | number> {
     const locations = { 'ssl.keyStore.location': join(folder, keys), 'ssl.trustStore.location': join(folder, trust) };
-    return { ...NETTY, secureClientPort: 0, ...locations, 'ssl.keyStore.password': password, 'ssl.trustStore.password': password };
+    return {
+      ...NETTY,
+      secureClientPort: 0,
+      ...locations,
+      'ssl.keyStore.password': password,
+      'ssl.trustStore.password': password,
+    };
   }
 
   beforeAll(() => {
@@ -90,15 +103,25 @@ suite('Java client with SASL and TLS', findZkCli(), (jar) => {
     ['keys.p12', 'trust.p12', []],
     ['keys.jks', 'trust.jks', []],
     ['java8.p12', 'unmarked.p12', [expect.stringContaining('keytool -importcert')]],
-  ] as const)('%s and %s work, and a wrong password is reported [TLS-07] [TLS-09] [TLS-10]', async ([keys, trust, warnings]) => {
-    const { securePort, logged } = await started({ config: storesIn(keys, trust) });
-    expect([await idsOf(await session(securePort, { tls: alice })), logged]).toEqual([[`x509:${ALICE}`], warnings]);
-    expect((await started({ config: storesIn(keys, trust, 'wrong') })).logged[0]).toContain('ssl.keyStore.password is wrong');
-  });
+  ] as const)(
+    '%s and %s work, and a wrong password is reported [TLS-07] [TLS-09] [TLS-10]',
+    async ([keys, trust, warnings]) => {
+      const { securePort, logged } = await started({ config: storesIn(keys, trust) });
+      expect([await idsOf(await session(securePort, { tls: alice })), logged]).toEqual([[`x509:${ALICE}`], warnings]);
+      expect((await started({ config: storesIn(keys, trust, 'wrong') })).logged[0]).toContain(
+        'ssl.keyStore.password is wrong',
+      );
+    },
+  );
 
   test('a PKCS12 store with an RSASSA-PSS key is refused by name, and the PEM store that the message suggests is accepted', async () => {
-    expect((await started({ config: storesIn('pss.p12', 'trust.p12') })).logged[0]).toContain("can't use this store's RSASSA-PSS key");
-    writeFileSync(join(folder, 'pss-keys.pem'), ['pss.key', 'pss.pem'].map((name) => readFileSync(join(folder, name), 'utf8')).join(''));
+    expect((await started({ config: storesIn('pss.p12', 'trust.p12') })).logged[0]).toContain(
+      "can't use this store's RSASSA-PSS key",
+    );
+    writeFileSync(
+      join(folder, 'pss-keys.pem'),
+      ['pss.key', 'pss.pem'].map((name) => readFileSync(join(folder, name), 'utf8')).join(''),
+    );
     expect((await started({ config: storesIn('pss-keys.pem', 'trust.p12') })).logged).toEqual([]);
   });
 
@@ -108,6 +131,7 @@ suite('Java client with SASL and TLS', findZkCli(), (jar) => {
       config: { ...SASL_PROVIDER, sessionRequireClientSASLAuth: true },
       properties: jaasProperty(),
     });
+
     const shell = openShell(ensemble.connectString, login('alice-secret'));
     const authenticated = /state:SyncConnected[^]*?state:SaslAuthenticated/;
     await shell.waitForOutput(authenticated, WITHIN_MS);
@@ -130,6 +154,7 @@ suite('Java client with SASL and TLS', findZkCli(), (jar) => {
       config: { ...SASL_PROVIDER, sessionRequireClientSASLAuth: true },
       properties: jaasProperty(),
     });
+
     const shell = openShell(connectString, {});
     await shell.waitForOutput(/state:SyncConnected/, WITHIN_MS);
     await shell.ask('ls /', /state:Disconnected[^]*state:SyncConnected/, WITHIN_MS);
@@ -138,7 +163,11 @@ suite('Java client with SASL and TLS', findZkCli(), (jar) => {
 
   test("TLS gives the certificate's subject as the identity [TLS-13] [TLS-14]", async () => {
     const { secureConnectString } = await started({ config: storesIn('keys.jks', 'trust.jks') });
-    const shell = openShell(secureConnectString, overTls(issue('/O=a+b; c/CN=bob/emailAddress=a@b', { issuer: authority })));
+    const shell = openShell(
+      secureConnectString,
+      overTls(issue('/O=a+b; c/CN=bob/emailAddress=a@b', { issuer: authority })),
+    );
+
     await shell.waitForOutput(/state:SyncConnected/, WITHIN_MS);
     const [, id] = await shell.ask('whoami', /x509: (.*)\n/);
     expect(id).toBe('1.2.840.113549.1.9.1=#1603614062,CN=bob,O=a\\+b\\; c');
@@ -149,6 +178,7 @@ suite('Java client with SASL and TLS', findZkCli(), (jar) => {
       config: { ...storesIn('keys.p12', 'trust.p12'), ...SASL_PROVIDER },
       properties: jaasProperty(),
     });
+
     const shell = openShell(secureConnectString, { ...overTls(), ...login('alice-secret') });
     await shell.waitForOutput(/state:SaslAuthenticated/, WITHIN_MS);
     await shell.ask('create /both x auth::cdrwa', /Created/);

@@ -12,8 +12,8 @@ const testsFolder = '/usr/lib/python3/dist-packages/kazoo/tests';
 const RUN_MS = 240_000;
 
 /**
- * Modules that share one pytest process and one ensemble. The runs are parallel, because the tests mostly wait. All modules not listed here form one
- * more run.
+ * Modules that share one pytest process and one ensemble. The runs are parallel, because the tests mostly wait. All
+ * modules not listed here form one more run.
  */
 const runs: readonly (readonly string[])[] = [
   ['test_eventlet_handler.py'],
@@ -23,7 +23,10 @@ const runs: readonly (readonly string[])[] = [
   ['test_sasl.py'],
 ];
 
-/** The modules that CI runs, which send every kind of request. The full run adds kazoo's recipes, handlers, connections, and SASL. */
+/**
+ * The modules that CI runs, which send every kind of request. The full run adds kazoo's recipes, handlers, connections,
+ * and SASL.
+ */
 const SAMPLE = ['test_client.py', 'test_watchers.py'];
 
 /** Tests that need the environment of kazoo's developers. They are skipped on every machine. */
@@ -33,7 +36,10 @@ const skippedEverywhere = [
   'test_sasl.py::TestSASLGSSAPIAuthentication::test_invalid_gssapi_auth',
 ];
 
-/** Runs with servers of its own. A server in read-only mode accepts only local sessions, which the other tests do not use. */
+/**
+ * Runs with servers of its own. A server in read-only mode accepts only local sessions, which the other tests do not
+ * use.
+ */
 const readOnlyTest = 'test_connection.py::TestReadOnlyMode::test_read_only';
 
 suite('kazoo', findKazoo(), (python) => {
@@ -65,13 +71,14 @@ suite('kazoo', findKazoo(), (python) => {
 });
 
 /**
- * Runs modules and repeats each failed test once with new servers. Some tests depend on timing: one expects a reply to be lost, and `test_lock` hangs
- * if the next contender takes the lock before the main thread has seen it free.
+ * Runs modules and repeats each failed test once with new servers. Some tests depend on timing: one expects a reply to
+ * be lost, and `test_lock` hangs if the next contender takes the lock before the main thread has seen it free.
  */
 async function runModules(python: string, modules: readonly string[]): Promise<Results> {
   const results = await runTests(python, modules);
   const failed = Object.keys(results).filter((id) => results[id]?.[0] === 'failed');
   if (failed.length === 0) return results;
+
   console.log(`tried a second time:\n${failuresOf(results).join('\n')}`);
   return { ...results, ...(await runTests(python, failed)) };
 }

@@ -1,5 +1,6 @@
-// An example for your own tests: an application's leader election survives the crash of the leading server. The application uses
-// node-zookeeper-client. Outside this repository, import it like this: import { startEnsemble, type RunningEnsemble } from 'zablab/gateway';
+// An example for your own tests: an application's leader election survives the crash of the leading server. The
+// application uses node-zookeeper-client. Outside this repository, import it like this: import { startEnsemble, type
+// RunningEnsemble } from 'zablab/gateway';
 
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { RunningEnsemble } from '../../../src/gateway/library-types.d.ts';
@@ -17,7 +18,10 @@ afterAll(() => ensemble.stop());
 test('the elected candidate leads again after a server failover, and another takes over when it stops', async () => {
   const changes: string[] = [];
   const candidateOf = (name: string): Candidate =>
-    new Candidate(ensemble.connectString, '/election', (isLeader) => changes.push(`${name} ${isLeader ? 'leads' : 'steps down'}`));
+    new Candidate(ensemble.connectString, '/election', (isLeader) =>
+      changes.push(`${name} ${isLeader ? 'leads' : 'steps down'}`),
+    );
+
   const waitForEvent = async (...wanted: string[]): Promise<void> => {
     await expect.poll(() => changes, { timeout: 20_000 }).toEqual(wanted);
   };

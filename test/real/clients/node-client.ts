@@ -50,7 +50,10 @@ export interface NodeClient {
   commit(transaction: Transaction): Promise<void>;
   /** Closes the session, and waits until the server has closed the connection. */
   close(): Promise<void>;
-  /** Simulates a crash of the client: the connection ends without a reconnect, and the session stays open on the servers. */
+  /**
+   * Simulates a crash of the client: the connection ends without a reconnect, and the session stays open on the
+   * servers.
+   */
   die(): Promise<void>;
 }
 
@@ -68,12 +71,16 @@ export function clientOf(connectString: string, options: WholeOptions = {}): Nod
   return {
     raw,
     waitForEvent,
-    create: (path, ...rest) => promised<string>((done) => (raw.create as (...all: unknown[]) => void).call(raw, path, ...rest, done)),
+    create: (path, ...rest) =>
+      promised<string>((done) => (raw.create as (...all: unknown[]) => void).call(raw, path, ...rest, done)),
     mkdirp: (path, data) => promised<string>((done) => raw.mkdirp(path, data, done)),
-    remove: (path, version = -1) => promised<void>((done) => raw.remove(path, version, (error) => done(error, undefined))),
+    remove: (path, version = -1) =>
+      promised<void>((done) => raw.remove(path, version, (error) => done(error, undefined))),
     removeRecursive: (path) => promised<void>((done) => raw.removeRecursive(path, (error) => done(error, undefined))),
     exists: (path, watcher) =>
-      promised<Stat | null>((done) => (watcher === undefined ? raw.exists(path, done) : raw.exists(path, watcher, done))),
+      promised<Stat | null>((done) =>
+        watcher === undefined ? raw.exists(path, done) : raw.exists(path, watcher, done),
+      ),
     getData: (path, watcher) =>
       promised((done) => {
         const answer = (error: Failure, data: Buffer, stat: Stat): void => done(error, { data, stat });

@@ -69,7 +69,9 @@ describe('node-zookeeper-client', () => {
     await expect(client.create(`${ephemeral}/child`)).rejects.toMatchObject(fails('NO_CHILDREN_FOR_EPHEMERALS'));
     await other.close();
     expect(await event).toBe(`NODE_DELETED ${ephemeral}`);
-    // The suffix is the number of earlier creates below the parent. It is 3, although one of those children was deleted.
+
+    // The suffix is the number of earlier creates below the parent. It is 3, although one of those children was
+    // deleted.
     expect(await client.create(`${home}/es-`, CreateMode.EPHEMERAL_SEQUENTIAL)).toBe(`${home}/es-0000000003`);
   });
 
@@ -91,6 +93,7 @@ describe('node-zookeeper-client', () => {
     const { children, stat } = await client.getChildren(home);
     expect(children.toSorted()).toEqual(['w', 'x']);
     expect(stat).toMatchObject({ numChildren: 2, cversion: 2, version: 0 });
+
     // This client (1.1.3 with async 3) lists only one level, with a real server too.
     expect((await client.listSubTree(`${home}/x`)).toSorted()).toEqual([`${home}/x`, `${home}/x/y`]);
     await client.removeRecursive(`${home}/x`);
@@ -115,15 +118,19 @@ describe('node-zookeeper-client', () => {
     await owner.create(path, bytes('s'), [new ACL(Permission.ALL, new Id('auth', ''))]);
     await expect(client.getData(path)).rejects.toMatchObject(fails('NO_AUTH'));
     const acls = await owner.getACL(path);
-    expect(acls).toMatchObject([{ permission: Permission.ALL, id: { scheme: 'digest', id: expect.stringMatching(/^alice:.{28}$/) } }]);
+    expect(acls).toMatchObject([
+      { permission: Permission.ALL, id: { scheme: 'digest', id: expect.stringMatching(/^alice:.{28}$/) } },
+    ]);
+
     const readable = [new ACL(Permission.READ, new Id('world', 'anyone')), ...acls];
     expect(await owner.setACL(path, readable, 0)).toMatchObject({ aversion: 1 });
     expect(await client.getData(path)).toMatchObject({ data: bytes('s') });
     await expect(client.setData(path, bytes('t'))).rejects.toMatchObject(fails('NO_AUTH'));
     await expect(owner.setACL(path, readable, 0)).rejects.toMatchObject(fails('BAD_VERSION'));
-    await expect(client.create(`${home}/none`, [new ACL(Permission.ALL, new Id('nonsense', 'x'))])).rejects.toMatchObject(
-      fails('INVALID_ACL'),
-    );
+    await expect(
+      client.create(`${home}/none`, [new ACL(Permission.ALL, new Id('nonsense', 'x'))]),
+    ).rejects.toMatchObject(fails('INVALID_ACL'));
+
     await owner.close();
   });
 
@@ -160,9 +167,14 @@ describe('node-zookeeper-client', () => {
     const refused = liar.waitForEvent('expired');
     liar.raw.connect();
     await refused;
+
     // The first client must be dead. Otherwise it would take its session back as soon as it lost the connection.
     await owner.die();
-    const heir = await connected(connectStringOf(target), { sessionId, sessionPassword: owner.raw.getSessionPassword() });
+    const heir = await connected(connectStringOf(target), {
+      sessionId,
+      sessionPassword: owner.raw.getSessionPassword(),
+    });
+
     expect(await heir.exists(`${home}/mine`)).toMatchObject({ ephemeralOwner: sessionId });
     await heir.close();
     expect(await client.exists(`${home}/mine`)).toBeNull();
@@ -173,6 +185,7 @@ describe('node-zookeeper-client through an election', () => {
   test('the session, ephemeral znode, and watches survive when the leader is killed', async () => {
     const leader = await leaderOf(target);
     const others = target.servers.filter(({ sid }) => sid !== leader.sid);
+
     // This client connects to the first address first, which is the leader's.
     const one = await connected(connectStringOf({ servers: [leader, ...others] }));
     const sessionId = one.raw.getSessionId();

@@ -16,15 +16,17 @@ import {
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
-import type { Tool } from '../../support/suites.ts';
 import { freePorts } from '../../conformance/reference.ts';
+import type { Tool } from '../../support/suites.ts';
 
 const PATRONI = '/usr/bin/patroni';
 const VERSIONS = '/usr/lib/postgresql';
 
 /** Finds the folder with PostgreSQL's commands. */
 export function findPatroni(): Tool<string> {
-  const [version] = existsSync(VERSIONS) ? readdirSync(VERSIONS).filter((each) => existsSync(join(VERSIONS, each, 'bin/postgres'))) : [];
+  const [version] = existsSync(VERSIONS)
+    ? readdirSync(VERSIONS).filter((each) => existsSync(join(VERSIONS, each, 'bin/postgres')))
+    : [];
   return existsSync(PATRONI) && version !== undefined
     ? { found: join(VERSIONS, version, 'bin') }
     : { install: 'on Debian: apt-get install patroni postgresql' };
@@ -45,7 +47,8 @@ export interface Cluster {
 }
 
 /** User to run as. PostgreSQL refuses to run as root. */
-const user = process.getuid?.() === 0 ? { uid: idOf('/etc/passwd', 'postgres'), gid: idOf('/etc/group', 'postgres') } : {};
+const user =
+  process.getuid?.() === 0 ? { uid: idOf('/etc/passwd', 'postgres'), gid: idOf('/etc/group', 'postgres') } : {};
 
 function idOf(file: string, name: string): number {
   const line = readFileSync(file, 'utf8')
@@ -63,6 +66,7 @@ export async function startPatroni(bin: string, connectString: string, names: re
     await Promise.all(running.map(stop));
     for (const folder of folders) rmSync(folder, { recursive: true, force: true });
   };
+
   try {
     for (const name of names) {
       // The user `postgres` must be able to read this folder, so it is not inside the test run's own.
@@ -70,15 +74,34 @@ export async function startPatroni(bin: string, connectString: string, names: re
       folders.push(folder);
       const [sql, rest] = (await freePorts(2)) as [number, number];
       own(folder);
-      writeFileSync(join(folder, 'patroni.json'), JSON.stringify(configOf({ name, folder, bin, connectString, sql, rest })));
+      writeFileSync(
+        join(folder, 'patroni.json'),
+        JSON.stringify(configOf({ name, folder, bin, connectString, sql, rest })),
+      );
+
       const log = openSync(join(folder, 'log'), 'a');
-      running.push(spawn(PATRONI, [join(folder, 'patroni.json')], { ...user, cwd: folder, stdio: ['ignore', log, log], detached: true }));
+      running.push(
+        spawn(PATRONI, [join(folder, 'patroni.json')], {
+          ...user,
+          cwd: folder,
+          stdio: ['ignore', log, log],
+          detached: true,
+        }),
+      );
+
       const is = (role: string) => async (): Promise<boolean> =>
         fetch(`http://127.0.0.1:${rest}/${role}`, { signal: AbortSignal.timeout(15_000) }).then(
           ({ status }) => status === 200,
           () => false,
         );
-      const node = { name, leads: is('leader'), follows: is('replica'), log: () => readFileSync(join(folder, 'log'), 'utf8') };
+
+      const node = {
+        name,
+        leads: is('leader'),
+        follows: is('replica'),
+        log: () => readFileSync(join(folder, 'log'), 'utf8'),
+      };
+
       nodes.push(node);
       await until(nodes.length === 1 ? node.leads : node.follows, () => node.log());
     }
@@ -86,6 +109,7 @@ export async function startPatroni(bin: string, connectString: string, names: re
     await end();
     throw error;
   }
+
   return { nodes, end };
 }
 
@@ -122,14 +146,20 @@ function configOf({ name, folder, bin, connectString, sql, rest }: Node): object
     name,
     restapi: { listen: `127.0.0.1:${rest}`, connect_address: `127.0.0.1:${rest}` },
     zookeeper: { hosts: connectString.split(',') },
-    bootstrap: { dcs: { ttl: 6, loop_wait: 1, retry_timeout: 2, postgresql: { parameters } }, initdb: [{ encoding: 'UTF8' }, 'no-sync'] },
+    bootstrap: {
+      dcs: { ttl: 6, loop_wait: 1, retry_timeout: 2, postgresql: { parameters } },
+      initdb: [{ encoding: 'UTF8' }, 'no-sync'],
+    },
     postgresql: {
       listen: `127.0.0.1:${sql}`,
       connect_address: `127.0.0.1:${sql}`,
       data_dir: join(folder, 'data'),
       bin_dir: bin,
       pgpass: join(folder, 'pgpass'),
-      authentication: { superuser: { username: 'postgres', password: 'a' }, replication: { username: 'copy', password: 'b' } },
+      authentication: {
+        superuser: { username: 'postgres', password: 'a' },
+        replication: { username: 'copy', password: 'b' },
+      },
       pg_hba: ['host all all 127.0.0.1/32 trust', 'host replication all 127.0.0.1/32 trust', 'local all all trust'],
       basebackup: [{ checkpoint: 'fast' }, 'no-sync'],
       parameters,

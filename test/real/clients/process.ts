@@ -18,6 +18,7 @@ export function runToEnd(command: string, args: readonly string[], env: Environm
     output += `\nkilled after ${withinMs} ms`;
     killGroup(child);
   }, withinMs);
+
   return new Promise((resolve, reject) => {
     child.on('error', reject);
     child.on('close', (status) => {
@@ -52,6 +53,7 @@ export function talkWith(command: string, args: readonly string[], env: Environm
       resolve();
     });
   });
+
   child.stdin.on('error', (error) => (closed ??= error.message));
   for (const stream of [child.stdout, child.stderr]) {
     stream.on('data', (bytes: Buffer) => {
@@ -68,10 +70,14 @@ export function talkWith(command: string, args: readonly string[], env: Environm
         consumed += found.index + found[0].length;
         return found;
       }
+
       const leftMs = deadline - Date.now();
       if (closed !== null || leftMs <= 0) {
-        throw new Error(`${pattern} was not heard (${closed ?? `${withinMs} ms`}) after:\n${transcript.slice(consumed)}`);
+        throw new Error(
+          `${pattern} was not heard (${closed ?? `${withinMs} ms`}) after:\n${transcript.slice(consumed)}`,
+        );
       }
+
       await new Promise<void>((resolve) => {
         const alarm = setTimeout(resolve, leftMs);
         wake = () => {
@@ -81,6 +87,7 @@ export function talkWith(command: string, args: readonly string[], env: Environm
       });
     }
   };
+
   const say = (line: string): void => void child.stdin.write(`${line}\n`);
   return {
     say,

@@ -2,13 +2,16 @@
 
 import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { newFolder } from '../../support/folder.ts';
 import { openFaultEndpoint } from './fault-endpoint.ts';
 import { runToEnd } from './process.ts';
 import { startTarget } from './start-target.ts';
 import type { TargetOptions } from './target.ts';
-import { newFolder } from '../../support/folder.ts';
 
-/** Outcome (`passed`, `failed` or `skipped`) and end of the report, by test id, such as `test_lock.py::KazooLockTests::test_lock`. */
+/**
+ * Outcome (`passed`, `failed` or `skipped`) and end of the report, by test id, such as
+ * `test_lock.py::KazooLockTests::test_lock`.
+ */
 export type Results = Readonly<Record<string, readonly [outcome: string, report: string]>>;
 
 export interface Pytest {
@@ -20,7 +23,10 @@ export interface Pytest {
   readonly target: TargetOptions;
 }
 
-export async function runPytest(python: string, { paths, without = [], plugins, withinMs, target: options }: Pytest): Promise<Results> {
+export async function runPytest(
+  python: string,
+  { paths, without = [], plugins, withinMs, target: options }: Pytest,
+): Promise<Results> {
   const target = await startTarget(options);
   const endpoint = await openFaultEndpoint(target);
   const file = join(newFolder(), 'results.json');
@@ -31,6 +37,7 @@ export async function runPytest(python: string, { paths, without = [], plugins, 
     ZABLAB_FAULTS_URL: endpoint.url,
     ZABLAB_RESULTS: file,
   };
+
   const withPlugins = ['zablab_results', ...plugins].flatMap((plugin) => ['-p', plugin]);
   try {
     // Pytest prints the threads of a hanging test before the process is killed.
@@ -48,9 +55,11 @@ export async function runPytest(python: string, { paths, without = [], plugins, 
       ...without.flatMap((test) => ['--deselect', test]),
       ...paths,
     ];
+
     const { status, output } = await runToEnd(python, args, env, withinMs);
     // Pytest exits with 0 if all tests passed and with 1 if some failed. Other codes mean that pytest itself failed.
     if (status !== 0 && status !== 1) throw new Error(`pytest ended with ${status}:\n${output.slice(-5_000)}`);
+
     const results = JSON.parse(readFileSync(file, 'utf8')) as Results;
     // Pytest ignores an id that it can't match.
     for (const id of without) if (id in results) throw new Error(`pytest didn't leave out ${id}`);
@@ -62,5 +71,7 @@ export async function runPytest(python: string, { paths, without = [], plugins, 
 }
 
 export function failuresOf(results: Results): string[] {
-  return Object.entries(results).flatMap(([id, [outcome, report]]) => (outcome === 'failed' ? [`${id}\n${report}`] : []));
+  return Object.entries(results).flatMap(([id, [outcome, report]]) =>
+    outcome === 'failed' ? [`${id}\n${report}`] : [],
+  );
 }

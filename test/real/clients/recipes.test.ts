@@ -30,16 +30,27 @@ async function expectNoWarnings(command: string, args: readonly string[], queues
     await program.waitForOutput(/ready/, 90_000);
     return program;
   };
+
   const play = async (...lines: object[]): Promise<void> =>
     expect((await ensemble.script(JSON.stringify(lines))).missed, JSON.stringify(lines[0])).toEqual([]);
   try {
     const [alice] = await Promise.all([launch('alice'), launch('bob')]);
-    for (const path of queues)
+    for (const path of queues) {
       await play({ 'lose-reply': { client: 'alice', op: 'create', path: `${path}/*`, result: 'ok' } }, ...RECONNECT);
+    }
+
     await play({ 'lose-request': { client: 'alice', op: 'create' } }, ...RECONNECT);
-    await play({ kill: 'leader' }, until('leader elected'), { start: 'all' }, until('all serving'), until('alice is connected'), {
-      wait: '1s',
-    });
+    await play(
+      { kill: 'leader' },
+      until('leader elected'),
+      { start: 'all' },
+      until('all serving'),
+      until('alice is connected'),
+      {
+        wait: '1s',
+      },
+    );
+
     // The restarted program meets the znodes of its earlier session, which then expires.
     await play({ 'cut-off': 'alice' });
     await alice.end();
@@ -50,25 +61,40 @@ async function expectNoWarnings(command: string, args: readonly string[], queues
     await ensemble.stop();
     for (const program of programs) await program.end();
   }
+
   const { scenario, options } = parseScenarioOrRecording(readFileSync(record, 'utf8'), record);
   const ledger = makeClientActivityLog();
   advanceSimulation(openSimulation(openRun(scenario, options), (now) => recordClientActivity(ledger, now)));
   expect(findMistakes(ledger, ledger.sessions.keys())).toEqual([]);
-  const lost = ledger.calls.flatMap(({ operation, answer }) => (answer === null && 'mode' in operation ? [operation.path] : []));
+  const lost = ledger.calls.flatMap(({ operation, answer }) =>
+    answer === null && 'mode' in operation ? [operation.path] : [],
+  );
   expect(queues.filter((path) => !lost.some((each) => each.startsWith(`${path}/`)))).toEqual([]);
   expect(ledger.expiries.length).toBeGreaterThanOrEqual(2);
 }
 
 suite('kazoo', findKazoo(), (python) => {
   test("kazoo's recipes get no warnings", () =>
-    expectNoWarnings(python, ['test/real/clients/python/recipes.py'], ['/lock', '/shared', '/semaphore', '/election', '/party']));
+    expectNoWarnings(
+      python,
+      ['test/real/clients/python/recipes.py'],
+      ['/lock', '/shared', '/semaphore', '/election', '/party'],
+    ));
 });
 
 suite('Curator', findCurator(), (jars) => {
   test("Curator's recipes get no warnings", { tags: ['full'] }, () => {
     const classes = newFolder();
-    execFileSync('javac', [...JVM.map((flag) => `-J${flag}`), '-cp', jars, '-d', classes, 'test/real/clients/java/Recipes.java']);
-    // The selector comes first, because it's the only recipe that has to survive every earlier fault to create another znode.
+    execFileSync('javac', [
+      ...JVM.map((flag) => `-J${flag}`),
+      '-cp',
+      jars,
+      '-d',
+      classes,
+      'test/real/clients/java/Recipes.java',
+    ]);
+    // The selector comes first, because it's the only recipe that has to survive every earlier fault to create another
+    // znode.
     const queues = ['/selector', '/semaphore/leases', '/lock', '/shared', '/latch'];
     return expectNoWarnings('java', [...JVM, '-cp', `${jars}:${classes}`, 'Recipes'], queues);
   });

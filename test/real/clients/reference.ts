@@ -1,10 +1,12 @@
-// A real ensemble of Debian's ZooKeeper on loopback. ZABLAB_CLIENTS_AGAINST=reference runs the suites against it, to find out what each client
-// expects of real servers.
+// A real ensemble of Debian's ZooKeeper on loopback. ZABLAB_CLIENTS_AGAINST=reference runs the suites against it, to
+// find out what each client expects of real servers.
 
 import { type ChildProcess, spawn } from 'node:child_process';
 import { mkdirSync, openSync, rmSync, writeFileSync } from 'node:fs';
 import { connect } from 'node:net';
 import { join } from 'node:path';
+import { freePorts } from '../../conformance/reference.ts';
+import { newFolder } from '../../support/folder.ts';
 import {
   configOfAll,
   jaas,
@@ -16,8 +18,6 @@ import {
   type TargetOptions,
   type TargetServer,
 } from './target.ts';
-import { newFolder } from '../../support/folder.ts';
-import { freePorts } from '../../conformance/reference.ts';
 
 const classPath = '/usr/share/java/zookeeper.jar:/usr/share/java/slf4j-simple.jar';
 
@@ -65,6 +65,7 @@ export async function startReference(
     status: (sid) => askOperator(peers[sid - 1]!),
     stop: async () => void (await Promise.all([...running.values()].map(end))),
   };
+
   await leaderOf(target);
   return target;
 }
@@ -74,7 +75,10 @@ async function leaderAmong(peers: readonly TargetServer[]): Promise<number | nul
   return null;
 }
 
-/** Returns the answer to `srvr`. It is empty when the server refuses or resets the connection, because it is down or stopping. */
+/**
+ * Returns the answer to `srvr`. It is empty when the server refuses or resets the connection, because it is down or
+ * stopping.
+ */
 function askOperator({ host, port }: TargetServer): Promise<string> {
   return new Promise((resolve) => {
     let answer = '';
@@ -115,6 +119,7 @@ function writeFilesOf(
     ...Object.entries({ ...configOfAll, ...config }).map(([key, value]) => `${key}=${value}`),
     ...peers.map(({ sid, host, quorumPort, electionPort }) => `server.${sid}=${host}:${quorumPort}:${electionPort}`),
   ];
+
   writeFileSync(join(folder, `${peer.sid}.cfg`), `${lines.join('\n')}\n`);
 }
 
@@ -122,8 +127,11 @@ function startServer(sid: number, folder: string, isWhole: boolean): ChildProces
   const properties = {
     ...propertiesOfAll,
     'file.encoding': 'UTF-8',
-    ...(isWhole ? { 'readonlymode.enabled': 'true', 'java.security.auth.login.config': join(folder, 'jaas.conf') } : {}),
+    ...(isWhole
+      ? { 'readonlymode.enabled': 'true', 'java.security.auth.login.config': join(folder, 'jaas.conf') }
+      : {}),
   };
+
   const settings = Object.entries(properties).map(([key, value]) => `-D${key}=${value}`);
   const main = ['org.apache.zookeeper.server.quorum.QuorumPeerMain', join(folder, `${sid}.cfg`)];
   const log = openSync(join(folder, `${sid}.log`), 'a');

@@ -26,7 +26,13 @@ export interface TargetOptions {
   readonly isReadOnlyMode?: boolean;
 }
 
-export const configOfAll = { tickTime: 2000, initLimit: 4, syncLimit: 2, maxClientCnxns: 0, '4lw.commands.whitelist': '*' };
+export const configOfAll = {
+  tickTime: 2000,
+  initLimit: 4,
+  syncLimit: 2,
+  maxClientCnxns: 0,
+  '4lw.commands.whitelist': '*',
+};
 
 /** The users that kazoo's suite logs in as over SASL. */
 export const jaas = `Server {

@@ -17,7 +17,8 @@ export function findKazoo(): Tool<string> {
 /** Debian's pytest is too old for subtests. */
 export function findPytest9(): Tool<string> {
   const found = process.env['ZABLAB_PYTEST9_PYTHON'] ?? '';
-  const install = 'micromamba create -p DIR -c conda-forge "pytest>=9" kazoo, then set ZABLAB_PYTEST9_PYTHON=DIR/bin/python';
+  const install =
+    'micromamba create -p DIR -c conda-forge "pytest>=9" kazoo, then set ZABLAB_PYTEST9_PYTHON=DIR/bin/python';
   return existsSync(found) ? { found } : { install };
 }
 
@@ -38,7 +39,9 @@ export function findCurator(): Tool<string> {
   ];
   const jars = [...names, 'slf4j-nop'].map((name) => `/usr/share/java/${name}.jar`);
   const has = jars.every((jar) => existsSync(jar)) && spawnSync('javac', ['-version']).status === 0;
-  return has ? { found: jars.join(':') } : { install: 'on Debian: apt-get install default-jdk-headless junit5 libcurator-recipes-java' };
+  return has
+    ? { found: jars.join(':') }
+    : { install: 'on Debian: apt-get install default-jdk-headless junit5 libcurator-recipes-java' };
 }
 
 export function findCShell(): Tool<string> {
@@ -51,7 +54,10 @@ export function findCLibrary(): Tool<string> {
   return has ? { found: python } : { install: 'on Debian: apt-get install zookeeper-bin python3-pytest' };
 }
 
-/** Returns a program that fails if a module is missing. It only looks for the modules, because importing them takes a second. */
+/**
+ * Returns a program that fails if a module is missing. It only looks for the modules, because importing them takes a
+ * second.
+ */
 function finds(...modules: readonly string[]): string {
   return `from importlib.util import find_spec; assert all(map(find_spec, ${JSON.stringify(modules)}))`;
 }

@@ -2,13 +2,13 @@
 
 import { connect, createServer, type AddressInfo, type Server } from 'node:net';
 import { expect, onTestFinished, test } from 'vitest';
-import type { ClientFact } from '../../../src/zookeeper/client/note.ts';
 import { startEnsemble } from '../../../src/gateway/library.ts';
+import { operationText } from '../../../src/text/narration/operations.ts';
+import type { ClientFact } from '../../../src/zookeeper/client/note.ts';
 import { decodeRequest } from '../../../src/zookeeper/wire/client-packet.ts';
 import { makeFramer, piecesOf } from '../../../src/zookeeper/wire/framer.ts';
-import { operationText } from '../../../src/text/narration/operations.ts';
-import { call, hush, makeServing, notesOf } from '../../support/serving-ensemble.ts';
 import { JVM } from '../../conformance/reference.ts';
+import { call, hush, makeServing, notesOf } from '../../support/serving-ensemble.ts';
 import { suite } from '../../support/suites.ts';
 import { talkWith } from './process.ts';
 import { findZkCli } from './tools.ts';
@@ -88,10 +88,12 @@ function tap(toPort: number): Promise<Tap> {
         isGreeted = true;
       }
     });
+
     const note = (body: Uint8Array): void => {
       const packet = decodeRequest(body);
       if (packet.type === 'OP' && packet.operation.op !== 'ping') overheard.push(operationText(packet.operation));
     };
+
     client.pipe(upstream).pipe(client);
     for (const socket of [client, upstream]) socket.on('error', () => socket.destroy());
   });
@@ -117,7 +119,15 @@ suite('zkCli', findZkCli(), (jar) => {
     onTestFinished(ensemble.stop);
     await ensemble.untilServing();
     const { port, overheard, server } = await tap(ensemble.servers[0]!.port);
-    const shell = talkWith('java', [...JVM, '-cp', jar, 'org.apache.zookeeper.ZooKeeperMain', '-server', `127.0.0.1:${port}`]);
+    const shell = talkWith('java', [
+      ...JVM,
+      '-cp',
+      jar,
+      'org.apache.zookeeper.ZooKeeperMain',
+      '-server',
+      `127.0.0.1:${port}`,
+    ]);
+
     try {
       for (const [i, line] of LINES.entries()) {
         // A sync prints the same text as the marker, so its own reply must be read first.
@@ -129,6 +139,7 @@ suite('zkCli', findZkCli(), (jar) => {
       await shell.end();
       server.close();
     }
+
     const real: string[][] = [];
     let rest = overheard;
     for (let i = 0; i < LINES.length; i++) {
@@ -136,7 +147,10 @@ suite('zkCli', findZkCli(), (jar) => {
       real.push(rest.slice(0, end));
       rest = rest.slice(end + 1);
     }
+
     const mine = ours();
-    expect(LINES.map((line, i) => [line, ...(mine[i] ?? [])])).toEqual(LINES.map((line, i) => [line, ...(real[i] ?? [])]));
+    expect(LINES.map((line, i) => [line, ...(mine[i] ?? [])])).toEqual(
+      LINES.map((line, i) => [line, ...(real[i] ?? [])]),
+    );
   });
 });

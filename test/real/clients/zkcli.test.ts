@@ -8,7 +8,10 @@ import { startTarget } from './start-target.ts';
 import { connectStringOf, leaderOf, type Target, type TargetOptions } from './target.ts';
 import { findZkCli } from './tools.ts';
 
-/** A typed line and the output that it must produce. Watch events come from another thread, so their position in the output may vary. */
+/**
+ * A typed line and the output that it must produce. Watch events come from another thread, so their position in the
+ * output may vary.
+ */
 type Exchange = readonly [line: string, printed: RegExp];
 
 /** Returns a pattern for a printed Stat with these lines. */
@@ -99,7 +102,10 @@ const conversations: Readonly<Record<string, readonly Exchange[]>> = {
     ['create /q 12345', /^Created \/q\n/],
     ['setquota -n 100 /q', silent],
     ['create /q/child 678', /^Created \/q\/child\n/],
-    ['listquota /q', /^absolute path is \/zookeeper\/quota\/q\/zookeeper_limits\nOutput quota for \/q count=100,bytes=-1[^\n]*\n/],
+    [
+      'listquota /q',
+      /^absolute path is \/zookeeper\/quota\/q\/zookeeper_limits\nOutput quota for \/q count=100,bytes=-1[^\n]*\n/,
+    ],
     ['listquota /q', /\nOutput stat for \/q count=2,bytes=8\n/],
     ['setquota -B 10 /q', silent],
     ['listquota /q', /byteHardLimit=10;countHardLimit=-1\nOutput stat for \/q count=2,bytes=8\n/],
@@ -138,11 +144,22 @@ suite('zkcli', findZkCli(), (jar) => {
   }
 
   /** Starts a shell, which ends with the test. Returns it with its session id, and with all of its greetings read. */
-  async function openShell(to: Target): Promise<{ readonly shell: Conversation; readonly session: string | undefined }> {
+  async function openShell(
+    to: Target,
+  ): Promise<{ readonly shell: Conversation; readonly session: string | undefined }> {
     const logged = `${jar}:/usr/share/java/slf4j-simple.jar`;
-    const shell = talkWith('java', [...JVM, '-cp', logged, 'org.apache.zookeeper.ZooKeeperMain', '-server', connectStringOf(to)]);
+    const shell = talkWith('java', [
+      ...JVM,
+      '-cp',
+      logged,
+      'org.apache.zookeeper.ZooKeeperMain',
+      '-server',
+      connectStringOf(to),
+    ]);
+
     onTestFinished(shell.end);
     const session = await sessionOf(shell);
+
     // Another thread prints this, before or after the session's lines.
     await expect.poll(shell.transcript).toMatch(/JLine support is disabled\n/);
     await shell.waitForOutput(/[^]*/);
@@ -151,7 +168,9 @@ suite('zkcli', findZkCli(), (jar) => {
 
   /** Returns the session id once the session is established. */
   async function sessionOf(shell: Conversation): Promise<string | undefined> {
-    const [, session] = await shell.waitForOutput(/Session establishment complete on server .*, session id = (0x[0-9a-f]+),/);
+    const [, session] = await shell.waitForOutput(
+      /Session establishment complete on server .*, session id = (0x[0-9a-f]+),/,
+    );
     await shell.waitForOutput(/WatchedEvent state:SyncConnected type:None path:null\n/);
     return session;
   }

@@ -17,7 +17,9 @@ const names = program.args.length > 0 ? program.args : Object.keys(TRIALS).filte
 const plan = names.map((name) => {
   const bug = findMutation(name);
   const trial = bug === null ? undefined : TRIALS[bug.id];
-  if (bug === null || trial === undefined) program.error(`"${name}" has no trial. test/real/evidence/trials.ts lists the bugs that do.`);
+  if (bug === null || trial === undefined) {
+    program.error(`"${name}" has no trial. test/real/evidence/trials.ts lists the bugs that do.`);
+  }
   return { bug, trial };
 });
 const installed = [...(flags.jar ?? []).map((jar) => findRelease(jar)), findRelease()];
@@ -37,7 +39,9 @@ for (const { bug, trial } of plan) {
     }
   }
 }
-console.log('To publish the verdicts, run `npm run generate -- evidence.generated`, and then `npm run generate -- bug-evidence`.');
+console.log(
+  'To publish the verdicts, run `npm run generate -- evidence.generated`, and then `npm run generate -- bug-evidence`.',
+);
 
 function wasShown(id: string): boolean {
   const { earlier, runs = [] } = readVerdicts()[id] ?? {};

@@ -27,7 +27,8 @@ const SCRIPT_MS_MAX = 900_000;
 const DEBIAN_PYTHON = '/usr/bin/python3';
 /** Scripts read the servers' logs, which pyspark's own logger leaves empty. */
 const DEBIAN_LOGGER = ['/usr/share/java/slf4j-api.jar', '/usr/share/java/slf4j-simple.jar'];
-const JAVA_TOOL_OPTIONS = '-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:-UsePerfData -Dzookeeper.jmx.log4j.disable=true';
+const JAVA_TOOL_OPTIONS =
+  '-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:-UsePerfData -Dzookeeper.jmx.log4j.disable=true';
 
 /** Takes what `confirm --jar` does, or nothing for Debian's package. */
 export function findRelease(jar?: string): InstalledRelease {
@@ -49,21 +50,37 @@ export function chooseReleases(versions: string, installed: readonly InstalledRe
 export async function runTrial(bug: Mutation, trial: Trial, installed: InstalledRelease): Promise<Verdict> {
   const startMs = Date.now();
   const finding =
-    'real' in trial ? await tryScenario(bug, trial.real, installed) : tryScript(bug, trial.script === 'with-control', installed);
+    'real' in trial
+      ? await tryScenario(bug, trial.real, installed)
+      : tryScript(bug, trial.script === 'with-control', installed);
 
   const date = new Date(startMs).toISOString().slice(0, 10);
   return { release: installed.release, ...finding, date, seconds: Math.round((Date.now() - startMs) / 1000) };
 }
 
-/** SAME isn't enough, because `confirm` also says that when another bug struck first, or when neither run had a violation. */
-export function judgeConfirm({ verdict, reason, withReal }: Pick<ConfirmJson, 'verdict' | 'reason' | 'withReal'>): Verdict['outcome'] {
+/**
+ * SAME isn't enough, because `confirm` also says that when another bug struck first, or when neither run had a
+ * violation.
+ */
+export function judgeConfirm({
+  verdict,
+  reason,
+  withReal,
+}: Pick<ConfirmJson, 'verdict' | 'reason' | 'withReal'>): Verdict['outcome'] {
   if (reason === 'like-model' && withReal.length > 0) return 'shown';
   if (verdict === 'fixed') return 'passed';
   return verdict === 'parted' ? 'different' : 'inconclusive';
 }
 
-/** A script can miss its race, so a run without harm never counts against a bug. Harm counts only if the control has none. */
-export function judgeScript(hasBug: boolean, output: readonly string[], controlOutput?: readonly string[]): Verdict['outcome'] {
+/**
+ * A script can miss its race, so a run without harm never counts against a bug. Harm counts only if the control has
+ * none.
+ */
+export function judgeScript(
+  hasBug: boolean,
+  output: readonly string[],
+  controlOutput?: readonly string[],
+): Verdict['outcome'] {
   const isControlClean = controlOutput === undefined || controlOutput.at(-1) === NO_HARM;
   if (output.at(-1) === HARM && isControlClean) return 'shown';
   return output.at(-1) === NO_HARM && !hasBug ? 'passed' : 'inconclusive';
@@ -81,6 +98,7 @@ async function tryScenario(bug: Mutation, real: string, { classPath }: Installed
     `Violated with the real server: ${result.withReal.join(', ') || 'nothing'}`,
     ...result.otherBugs.map((id) => `The release also has ${id}, which can cause the first violation`),
   ];
+
   return { outcome: judgeConfirm(result), real, output };
 }
 

@@ -1,4 +1,5 @@
-// How each bug is tried on real servers, or why it can't be. Nothing here says how a trial ended: that's in the saved verdicts.
+// How each bug is tried on real servers, or why it can't be. Nothing here says how a trial ended: that's in the saved
+// verdicts.
 
 export type Trial =
   /** `zablab confirm` runs the bug's scenario, with this server as the real one. */
@@ -71,8 +72,10 @@ export const OBSTACLES: Readonly<Record<string, string>> = {
   'best-vote-never-repeated': "it needs exactly timed votes during a reconfiguration, which Zablab can't force",
   'database-kept-after-log-failure': 'a single write to an open log file has to fail',
   'delete-container-undecoded': OUT_OF_SCOPE,
-  'late-reconfig': "it needs a thread suspended through an election, and then held packets, which the trials' scripts can't combine",
-  'pending-config-skipped': "it needs four packets held in order during two reconfigurations, which the trials' scripts can't do",
+  'late-reconfig':
+    "it needs a thread suspended through an election, and then held packets, which the trials' scripts can't combine",
+  'pending-config-skipped':
+    "it needs four packets held in order during two reconfigurations, which the trials' scripts can't do",
   'reconfig-without-header': 'the trials send only requests that a client library can make',
   'sequence-number-sticks': 'it takes 2,147,483,647 creates under one znode',
   'truncation-across-epochs': 'it needs a follower that deletes snapshots when it truncates, and no release does',

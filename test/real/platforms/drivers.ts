@@ -1,4 +1,5 @@
-// Drives the system's WebKit, Firefox, and Chromium in the same way. Playwright would need its own builds of the first two.
+// Drives the system's WebKit, Firefox, and Chromium in the same way. Playwright would need its own builds of the first
+// two.
 
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -7,8 +8,8 @@ import { connect } from 'node:net';
 import { join } from 'node:path';
 import { vi } from 'vitest';
 import { launchProfile } from '../../browser/chromium.ts';
-import { newFolder } from '../../support/folder.ts';
 import { freePorts } from '../../conformance/reference.ts';
+import { newFolder } from '../../support/folder.ts';
 import { WAIT_MS } from '../../support/tiers.ts';
 
 /** The WebDriver commands in use, with their routes. */
@@ -38,8 +39,8 @@ const ENTER_KEY = '\uE007';
 export const PATIENCE = { timeout: 3 * WAIT_MS, interval: 250 };
 
 /**
- * Starts a program, and returns the result of `reach` once that succeeds. The program gets a home of its own, because Firefox refuses one that
- * another user owns, as in GitHub's containers.
+ * Starts a program, and returns the result of `reach` once that succeeds. The program gets a home of its own, because
+ * Firefox refuses one that another user owns, as in GitHub's containers.
  */
 async function startProgram<T>(command: string, words: readonly string[], reach: () => Promise<T>) {
   const env = { ...process.env, HOME: newFolder(), WEBKIT_DISABLE_COMPOSITING_MODE: '1' };
@@ -60,7 +61,8 @@ async function startProgram<T>(command: string, words: readonly string[], reach:
 }
 
 async function overWebDriver(send: Send, stop: () => void): Promise<Driver> {
-  const perform = (type: string, actions: object[]) => send('PerformActions', { actions: [{ type, id: type, actions }] });
+  const perform = (type: string, actions: object[]) =>
+    send('PerformActions', { actions: [{ type, id: type, actions }] });
   await send('SetWindowRect', WINDOW);
   return {
     open: (url) => send('Navigate', { url }),
@@ -110,21 +112,35 @@ export async function startWebKit(): Promise<Driver> {
     if (value?.error) throw new Error(`${value.error}: ${value.message}`);
     return value;
   };
+
   const { connection, stop } = await startProgram('xvfb-run', words, () => request('session', { capabilities: {} }));
-  return overWebDriver((command, parameters) => request(`session/${connection.sessionId}/${ROUTES[command]}`, parameters), stop);
+  return overWebDriver(
+    (command, parameters) => request(`session/${connection.sessionId}/${ROUTES[command]}`, parameters),
+    stop,
+  );
 }
 
 /** Speaks Marionette, which needs no driver: each message is its length, a colon, and JSON. */
 export async function startFirefox(): Promise<Driver> {
   const [port = 0] = await freePorts(1);
   const profile = newFolder();
+
   // Without DNS, Firefox's own background requests stay on this machine.
-  writeFileSync(join(profile, 'user.js'), `user_pref("network.dns.disabled", true);\nuser_pref("marionette.port", ${port});\n`);
-  const { connection: socket, stop } = await startProgram('firefox-esr', ['--headless', '--marionette', '--profile', profile], async () => {
-    const opening = connect(port, '127.0.0.1');
-    await once(opening, 'data');
-    return opening;
-  });
+  writeFileSync(
+    join(profile, 'user.js'),
+    `user_pref("network.dns.disabled", true);\nuser_pref("marionette.port", ${port});\n`,
+  );
+
+  const { connection: socket, stop } = await startProgram(
+    'firefox-esr',
+    ['--headless', '--marionette', '--profile', profile],
+    async () => {
+      const opening = connect(port, '127.0.0.1');
+      await once(opening, 'data');
+      return opening;
+    },
+  );
+
   let received = Buffer.alloc(0);
   socket.on('data', (chunk: Buffer) => (received = Buffer.concat([received, chunk])));
   const send = async (command: string, parameters: object = {}) => {
@@ -137,6 +153,7 @@ export async function startFirefox(): Promise<Driver> {
     if (error !== null) throw new Error(error.message);
     return 'value' in result ? result.value : result;
   };
+
   await send('NewSession', {});
   const driver = await overWebDriver(send, () => (socket.destroy(), stop()));
 
@@ -147,5 +164,6 @@ export async function startFirefox(): Promise<Driver> {
     await send('SwitchToWindow', { handle });
     return driver.open(url);
   };
+
   return { ...driver, open };
 }

@@ -1,4 +1,5 @@
-// One short journey through the web UI in each browser engine. The same actions must give the same run as in the others, and as in Node.
+// One short journey through the web UI in each browser engine. The same actions must give the same run as in the
+// others, and as in Node.
 
 import { spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
@@ -34,7 +35,10 @@ let driver: Driver;
 let host: StaticHost;
 let visits = 0;
 
-/** WebDriver doesn't report a page's errors, so the page's first script collects them. That includes those that its workers don't catch. */
+/**
+ * WebDriver doesn't report a page's errors, so the page's first script collects them. That includes those that its
+ * workers don't catch.
+ */
 const COLLECT_ERRORS = `window.errorsSeen = [];
 addEventListener('error', ({ message }) => errorsSeen.push(message));
 addEventListener('unhandledrejection', ({ reason }) => errorsSeen.push(String(reason)));
@@ -70,6 +74,7 @@ async function click(name: RegExp, selector = 'button, a'): Promise<void> {
     .filter((each) => each.getClientRects().length > 0 && !each.disabled && ${name}.test(each.ariaLabel ?? each.textContent.trim())).slice(0, 1)
     .map((each) => (each.scrollIntoView({ block: 'nearest' }), each.getBoundingClientRect()))
     .map((box) => [box.x + box.width / 2, box.y + box.height / 2].map(Math.round).join())[0]`;
+
   let point = '';
   await vi.waitUntil(async () => {
     const before = point;
@@ -172,6 +177,7 @@ for (const [name, start, tool] of ENGINES) {
       await click(/^Open the failing run/);
       await shown(/This is where the run goes wrong/);
       const fragment = await restingFragment(0);
+
       // The command warns if a link's hash isn't that of its own run.
       expect((await zablab(['run', fragment, '--json'])).err).toBe('');
       expectSameInEveryEngine('lab', (await readLink(fragment)).link.hash);
@@ -192,8 +198,12 @@ for (const [name, start, tool] of ENGINES) {
 
       huntInNode ??= zablab(['hunt', '--bug', 'ack-before-fsync', '--runs', '2', '--jobs', '1', '--json']);
       const [{ repro, property }] = JSON.parse((await huntInNode).out).found;
-      const { event } = runToEnd(openRun(parseScenario(repro, 'found'))).properties.find(({ id }) => id === property)!.violation!;
-      expect(await hashAt(event)).toBe(frameAt(openSession({ text: repro, file: 'found', event }), NOTHING).cursor.hash);
+      const { event } = runToEnd(openRun(parseScenario(repro, 'found'))).properties.find(
+        ({ id }) => id === property,
+      )!.violation!;
+      expect(await hashAt(event)).toBe(
+        frameAt(openSession({ text: repro, file: 'found', event }), NOTHING).cursor.hash,
+      );
     });
   });
 }

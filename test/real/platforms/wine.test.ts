@@ -1,4 +1,5 @@
-// Runs the package with Node for Windows under Wine, in a path with a space and a non-ASCII letter. Wine allows some calls that Windows refuses.
+// Runs the package with Node for Windows under Wine, in a path with a space and a non-ASCII letter. Wine allows some
+// calls that Windows refuses.
 
 import { execFileSync, spawnSync } from 'node:child_process';
 import { closeSync, copyFileSync, mkdirSync, openSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
@@ -15,7 +16,10 @@ const windowsPython = process.env['ZABLAB_WINDOWS_PYTHON'] ?? '';
 suite(
   'wine',
   windowsNode === undefined || windowsPython === ''
-    ? { install: 'install wine, and set ZABLAB_WINDOWS_NODE and ZABLAB_WINDOWS_PYTHON to the folders of node.exe and python.exe' }
+    ? {
+        install:
+          'install wine, and set ZABLAB_WINDOWS_NODE and ZABLAB_WINDOWS_PYTHON to the folders of node.exe and python.exe',
+      }
     : { found: windowsNode },
   (folder) => {
     let cwd = '';
@@ -24,7 +28,15 @@ suite(
     beforeAll(() => {
       const prefix = newFolder();
       const WINEPATH = [folder, windowsPython].map((each) => `Z:${resolve(each).replaceAll('/', '\\')}`).join(';');
-      env = { ...env, WINEPREFIX: prefix, WINEPATH, WINEDEBUG: '-all', WINEDLLOVERRIDES: 'mscoree,mshtml=', LANG: 'C.UTF-8' };
+      env = {
+        ...env,
+        WINEPREFIX: prefix,
+        WINEPATH,
+        WINEDEBUG: '-all',
+        WINEDLLOVERRIDES: 'mscoree,mshtml=',
+        LANG: 'C.UTF-8',
+      };
+
       execFileSync('wine', ['winecfg', '-v', 'win10'], { env, stdio: 'ignore' });
       cwd = join(prefix, 'drive_c', 'Zoë M');
       unpackPackage(cwd);
@@ -38,6 +50,7 @@ suite(
       closeSync(file);
       return { status, out: readFileSync(log, 'utf8') };
     }
+
     const COMMAND = ['node.exe', String.raw`node_modules\zablab\src\cli\zablab.mjs`];
 
     test('a run has the same hash as on this system', async () => {
@@ -46,7 +59,9 @@ suite(
     });
 
     test('wildcards are expanded', () => {
-      expect(run(...COMMAND, 'run', String.raw`node_modules\zablab\scenarios\basics\first*.yaml`, '--quiet').out).toMatch(/^OK/);
+      expect(
+        run(...COMMAND, 'run', String.raw`node_modules\zablab\scenarios\basics\first*.yaml`, '--quiet').out,
+      ).toMatch(/^OK/);
     });
 
     test('the site is exported', () => {
@@ -55,7 +70,19 @@ suite(
     });
 
     test("a hunt's suggested command pastes into cmd", () => {
-      const { out } = run(...COMMAND, 'hunt', '--bug', 'ZOOKEEPER-2845', '--runs', '40', '--jobs', '2', '--no-shrink', '--out', 'my finds');
+      const { out } = run(
+        ...COMMAND,
+        'hunt',
+        '--bug',
+        'ZOOKEEPER-2845',
+        '--runs',
+        '40',
+        '--jobs',
+        '2',
+        '--no-shrink',
+        '--out',
+        'my finds',
+      );
       writeFileSync(join(cwd, 'paste.cmd'), `${COMMAND.join(' ')} ${/zablab (replay .*)/.exec(out)?.[1]} --quiet\r\n`);
       expect(run('cmd', '/c', 'paste.cmd').out).toContain('Reproduced');
     });
@@ -68,7 +95,9 @@ suite(
 
     test.for(['', 'call'])('lab 7 is graded in Python, with --with "%s"', (wrapper) => {
       copyFileSync('test/lab/log/reference.py', join(cwd, 'log.py'));
-      expect(run(...COMMAND, 'lab', 'grade', 'log.py', '--step', '1', '--runs', '1', '--with', wrapper).out).toContain('5 of 5');
+      expect(run(...COMMAND, 'lab', 'grade', 'log.py', '--step', '1', '--runs', '1', '--with', wrapper).out).toContain(
+        '5 of 5',
+      );
     });
 
     test("a program that hangs inside --with doesn't crash the grader", () => {

@@ -1,4 +1,5 @@
-// Hunts and grading distributed over many machines. Each worker is a separate process, as it would be on its own machine.
+// Hunts and grading distributed over many machines. Each worker is a separate process, as it would be on its own
+// machine.
 
 import { type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
@@ -20,7 +21,10 @@ import { suite } from '../../support/suites.ts';
 import { findRedis, startRedis, type RedisServer } from './redis-server.ts';
 
 /** This hunt ends at seed 29, by which it has found both bugs. */
-const HUNT = 'hunt --mutate commit-with-minority --mutate ack-before-fsync --all --strategy pct --seeds 1..64 --no-shrink'.split(' ');
+const HUNT =
+  'hunt --mutate commit-with-minority --mutate ack-before-fsync --all --strategy pct --seeds 1..64 --no-shrink'.split(
+    ' ',
+  );
 
 interface Interruptible {
   /** Waits for a condition while the command runs. */
@@ -55,7 +59,9 @@ function interruptible(argv: readonly string[]): Interruptible {
 function filesIn(folder: string): object {
   const read = (name: string): unknown => {
     const text = readFileSync(join(folder, name), 'utf8');
-    return name.endsWith('.json') ? JSON.parse(text, (key, value: unknown) => (key.startsWith('wallMs') ? 0 : value)) : text;
+    return name.endsWith('.json')
+      ? JSON.parse(text, (key, value: unknown) => (key.startsWith('wallMs') ? 0 : value))
+      : text;
   };
   return Object.fromEntries(readdirSync(folder).map((name) => [name, read(name)]));
 }
@@ -68,6 +74,7 @@ suite('redis', findRedis(), () => {
     runNode(['src/cli/zablab.mjs', '--version']); // Rebuilds the bundle if it is out of date.
     redis = await startRedis();
   });
+
   afterEach(async () => {
     for (const worker of workers.splice(0)) {
       if (worker.exitCode !== null || worker.signalCode !== null) continue;
@@ -76,11 +83,14 @@ suite('redis', findRedis(), () => {
     }
     await redis.client.flushall(); // Redis lists killed workers for another ten seconds.
   });
+
   afterAll(() => redis.end());
 
   async function work(folder = '.', ...more: string[]): Promise<ChildProcess> {
     const launcher = join(folder, 'src', 'cli', 'zablab.mjs');
-    const worker = startNode([launcher, 'work', redis.url, '--jobs', '1', ...more], { stdio: ['ignore', 'pipe', 'pipe'] });
+    const worker = startNode([launcher, 'work', redis.url, '--jobs', '1', ...more], {
+      stdio: ['ignore', 'pipe', 'pipe'],
+    });
     workers.push(worker);
     await once(worker.stdout, 'data'); // The first output says that the worker is ready.
     return worker;
@@ -96,7 +106,10 @@ suite('redis', findRedis(), () => {
     const begun = interruptible(far);
     await begun.until(async () => (await active()) > 0);
     await redis.crash();
-    await begun.until((err) => err.includes('reconnected') && readdirSync(there).some((name) => name.endsWith('.yaml')));
+    await begun.until(
+      (err) => err.includes('reconnected') && readdirSync(there).some((name) => name.endsWith('.yaml')),
+    );
+
     const { code, err } = await begun.interrupt();
     expect(code).toBe(1);
     expect(err).toContain('connection');
@@ -120,25 +133,41 @@ suite('redis', findRedis(), () => {
   test('a queued experiment gives the same results as one in this process', { tags: ['full'] }, async () => {
     await work();
     const [csv, plot] = [join(newFolder(), 'x.csv'), join(newFolder(), 'x.svg')];
-    const { code } = await zablab(['run', 'test/kept/experiment.yaml', '--queue', redis.url, '--csv', csv, '--plot', plot]);
+    const { code } = await zablab([
+      'run',
+      'test/kept/experiment.yaml',
+      '--queue',
+      redis.url,
+      '--csv',
+      csv,
+      '--plot',
+      plot,
+    ]);
+
     const here = await runExperiment(readFileSync('test/kept/experiment.yaml', 'utf8'));
     expect([code, readFileSync(csv, 'utf8'), readFileSync(plot, 'utf8')]).toEqual([1, here.csv(), here.svg()]);
   });
 
-  test('queued grading matches single-threaded grading, even for identical submissions', { tags: ['full'] }, async () => {
-    const folder = newFolder();
-    const half = solutionOf('vote', [['> voters.length / 2', '>= voters.length / 2']]);
-    for (const [student, source] of Object.entries({ ann: half, ben: half, cat: 'export const voteBeats = ;' })) {
-      mkdirSync(join(folder, student));
-      writeFileSync(join(folder, student, 'vote.ts'), source);
-    }
-    const grade = async (...more: string[]): Promise<object> => {
-      const { out } = await zablab(['lab', 'grade', folder, '--seeds', '1', '--json', ...more]);
-      return gradingReportJson.parse(JSON.parse(out.replaceAll(/"ms": \d+/g, '"ms": 0')));
-    };
-    await work();
-    expect(await grade('--queue', redis.url)).toEqual(await grade('--jobs', '1'));
-  });
+  test(
+    'queued grading matches single-threaded grading, even for identical submissions',
+    { tags: ['full'] },
+    async () => {
+      const folder = newFolder();
+      const half = solutionOf('vote', [['> voters.length / 2', '>= voters.length / 2']]);
+      for (const [student, source] of Object.entries({ ann: half, ben: half, cat: 'export const voteBeats = ;' })) {
+        mkdirSync(join(folder, student));
+        writeFileSync(join(folder, student, 'vote.ts'), source);
+      }
+
+      const grade = async (...more: string[]): Promise<object> => {
+        const { out } = await zablab(['lab', 'grade', folder, '--seeds', '1', '--json', ...more]);
+        return gradingReportJson.parse(JSON.parse(out.replaceAll(/"ms": \d+/g, '"ms": 0')));
+      };
+
+      await work();
+      expect(await grade('--queue', redis.url)).toEqual(await grade('--jobs', '1'));
+    },
+  );
 
   test(
     "a hunt for a mutation of one's own goes to the worker that has its file, and no code goes with it",
@@ -149,14 +178,17 @@ suite('redis', findRedis(), () => {
         mine,
         "export default { id: 'one-is-enough', edits: [{ layer: 'zab', set: 'commits', to: (_, acks) => acks.length > 0 }] };",
       );
+
       // A process of its own, because a loaded mutation stays for all later commands.
       const hunt = async (...more: string[]): Promise<unknown> => {
         const argv = ['hunt', '--mutate', mine, '--seeds', '1..64', '--no-shrink', ...more];
         const [code] = await once(startNode(['src/cli/zablab.mjs', ...argv], { stdio: 'ignore' }), 'exit');
         return code;
       };
+
       const bystander = await work();
       const shared = hunt('--queue', redis.url, '--out', there);
+
       // The other worker comes later, or it might take all the work before the first one looks.
       const [said] = await once(bystander.stderr!, 'data');
       expect(String(said)).toContain('need a worker started with: zablab work');
@@ -169,7 +201,10 @@ suite('redis', findRedis(), () => {
 
   test('a worker from a different build takes no jobs, and both sides say why', async () => {
     const other = newFolder();
-    for (const part of ['dist/cli', 'src/cli/zablab.mjs', 'package.json']) cpSync(part, join(other, part), { recursive: true });
+    for (const part of ['dist/cli', 'src/cli/zablab.mjs', 'package.json']) {
+      cpSync(part, join(other, part), { recursive: true });
+    }
+
     appendFileSync(join(other, 'dist', 'cli', 'main.js'), '// another build\n');
     const stranger = await work(other);
     const hunt = interruptible([...HUNT, '--queue', redis.url]);
@@ -184,7 +219,15 @@ suite('redis', findRedis(), () => {
     const marker = join(newFolder(), 'ran');
     const worker = await work();
     const queue = new Queue(currentBuildId(), { connection: redis.client, prefix: 'zablab' });
-    const lab = { lab: 'log', file: 'log.py', source: `open(${JSON.stringify(marker)}, 'w')\n`, scenarios: [], seed: 1, seeds: 1 };
+    const lab = {
+      lab: 'log',
+      file: 'log.py',
+      source: `open(${JSON.stringify(marker)}, 'w')\n`,
+      scenarios: [],
+      seed: 1,
+      seeds: 1,
+    };
+
     const said = once(worker.stderr!, 'data');
     await queue.add('task', JSON.stringify({ lab, limitMs: 20_000 }));
     expect(String(await said)).toContain('start it with --with');
@@ -200,6 +243,7 @@ suite('redis', findRedis(), () => {
       await once(worker.stdout, 'data');
       return worker;
     };
+
     const [interrupted, idle] = [await start(), await start('--idle', '3s')];
     const exits = [once(interrupted, 'exit'), once(idle, 'exit')];
     const lost = once(interrupted.stderr!, 'data');
@@ -211,10 +255,9 @@ suite('redis', findRedis(), () => {
 
   test.for(['rediss', 'REDISS'])('%s:// connects with TLS and sends the server name', async (scheme) => {
     const names: string[] = [];
-    const server = createServer({ SNICallback: (name, done) => (names.push(name), done(new Error('no certificate'))) }).listen(
-      0,
-      'localhost',
-    );
+    const server = createServer({
+      SNICallback: (name, done) => (names.push(name), done(new Error('no certificate'))),
+    }).listen(0, 'localhost');
     await once(server, 'listening');
     const { code } = await zablab(['work', `${scheme}://localhost:${(server.address() as AddressInfo).port}`]);
     server.close();
@@ -230,7 +273,8 @@ suite('redis', findRedis(), () => {
     for (const argv of [
       ['work', url!],
       ['hunt', '--queue', url!],
-    ])
+    ]) {
       expect(await zablab(argv)).toMatchObject({ code: 2, err: expect.stringContaining(message!) });
+    }
   });
 });

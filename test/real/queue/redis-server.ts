@@ -30,6 +30,7 @@ export async function startRedis(): Promise<RedisServer> {
     server.kill('SIGKILL');
     await ended;
   };
+
   return {
     url: `redis://127.0.0.1:${port}`,
     client,
@@ -48,7 +49,10 @@ async function start(port: number): Promise<ChildProcess> {
   const options = { port, bind: '127.0.0.1', dir: newFolder(), save: '' };
   const argv = Object.entries(options).flatMap(([name, value]) => [`--${name}`, String(value)]);
   const server = spawn('redis-server', argv, { stdio: ['ignore', 'pipe', 'inherit'] });
-  for await (const chunk of server.stdout.iterator({ destroyOnReturn: false })) if (String(chunk).includes('Ready to accept')) break;
+  for await (const chunk of server.stdout.iterator({ destroyOnReturn: false })) {
+    if (String(chunk).includes('Ready to accept')) break;
+  }
+
   server.stdout.resume();
   return server;
 }

@@ -1,5 +1,6 @@
-// Repeats the manual's comparison of Zablab with real servers on loopback, and prints both figures. It measures real time, so it needs an idle machine
-// and runs only with ZABLAB_REQUIRE='real timings'. ZABLAB_RUNS sets the number of real outages of each kind.
+// Repeats the manual's comparison of Zablab with real servers on loopback, and prints both figures. It measures real
+// time, so it needs an idle machine and runs only with ZABLAB_REQUIRE='real timings'. ZABLAB_RUNS sets the number of
+// real outages of each kind.
 
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
@@ -24,7 +25,9 @@ const LONG = { timeout: 3_600_000, retry: 0 };
 
 function findTools(): Tool<string> {
   if (!isRequired(SUITE)) return { install: `it takes twelve minutes on an idle machine: ZABLAB_REQUIRE='${SUITE}'` };
-  return spawnSync('javac', ['-version']).status === 0 ? findZkCli() : { install: 'on Debian: apt-get install default-jdk-headless' };
+  return spawnSync('javac', ['-version']).status === 0
+    ? findZkCli()
+    : { install: 'on Debian: apt-get install default-jdk-headless' };
 }
 
 const builtIn = (name: string): string => readFileSync(`scenarios/experiments/${name}.yaml`, 'utf8');
@@ -64,21 +67,35 @@ suite(SUITE, findTools(), (jar) => {
   let classes = '';
   beforeAll(() => {
     classes = newFolder();
-    const { status, stderr } = spawnSync('javac', ['--release', '17', '-cp', jar, '-d', classes, 'test/real/what-if/Load.java'], {
-      encoding: 'utf8',
-    });
+    const { status, stderr } = spawnSync(
+      'javac',
+      ['--release', '17', '-cp', jar, '-d', classes, 'test/real/what-if/Load.java'],
+      {
+        encoding: 'utf8',
+      },
+    );
     if (status !== 0) throw new Error(`javac failed: ${stderr}`);
   });
+
   afterEach(async () => {
     await ensemble?.stop();
     links?.close();
   });
 
   /** Writes while `act` runs. Returns each client's outage, its median latency, and 1 if its session expired. */
-  async function underLoad(rate: number, clients: readonly string[], act: () => Promise<void>, timeoutMs = 10_000): Promise<number[][]> {
-    const load = spawn('java', ['-Xmx128m', '-cp', `${jar}:${classes}`, 'Load', String(rate), String(timeoutMs), ...clients], {
-      stdio: ['pipe', 'pipe', 'ignore'],
-    });
+  async function underLoad(
+    rate: number,
+    clients: readonly string[],
+    act: () => Promise<void>,
+    timeoutMs = 10_000,
+  ): Promise<number[][]> {
+    const load = spawn(
+      'java',
+      ['-Xmx128m', '-cp', `${jar}:${classes}`, 'Load', String(rate), String(timeoutMs), ...clients],
+      {
+        stdio: ['pipe', 'pipe', 'ignore'],
+      },
+    );
     const ended = once(load, 'close');
     const lines = createInterface(load.stdout)[Symbol.asyncIterator]();
     try {
@@ -97,23 +114,29 @@ suite(SUITE, findTools(), (jar) => {
   test.for([
     ['kill', 'SIGKILL', 8000],
     ['pause', 'SIGSTOP', 20_000],
-  ] as const)('the outage after a %s of the leader is within 25% or half a second', LONG, async ([fault, signal, waitMs]) => {
-    const real = await start({}, false);
-    const outages: number[] = [];
-    while (outages.length < RUNS) {
-      const { sid } = await leaderOf(real);
-      const results = await underLoad(10, Array<string>(3).fill(connectStringOf(real)), async () => {
-        await pause(3000);
-        real.signal(sid, signal);
-        await pause(waitMs);
-      });
-      outages.push(Math.max(...results.map(([outage]) => outage!)));
-      await real.restart(sid);
-      await untilServing(real);
-    }
-    const [model] = await simulated(builtIn('failover'), { set: { fault, tick: '2s' } }, 'app outage');
-    compare(`Outage after ${signal} (${outages.map(Math.round).join(', ')})`, quantile(outages, 0.5), model!, 500);
-  });
+  ] as const)(
+    'the outage after a %s of the leader is within 25% or half a second',
+    LONG,
+    async ([fault, signal, waitMs]) => {
+      const real = await start({}, false);
+      const outages: number[] = [];
+      while (outages.length < RUNS) {
+        const { sid } = await leaderOf(real);
+        const results = await underLoad(10, Array<string>(3).fill(connectStringOf(real)), async () => {
+          await pause(3000);
+          real.signal(sid, signal);
+          await pause(waitMs);
+        });
+
+        outages.push(Math.max(...results.map(([outage]) => outage!)));
+        await real.restart(sid);
+        await untilServing(real);
+      }
+
+      const [model] = await simulated(builtIn('failover'), { set: { fault, tick: '2s' } }, 'app outage');
+      compare(`Outage after ${signal} (${outages.map(Math.round).join(', ')})`, quantile(outages, 0.5), model!, 500);
+    },
+  );
 
   test('the number of sessions that expire when a quorum returns is within 25% or two', LONG, async () => {
     const counts: number[] = [];
@@ -129,6 +152,7 @@ suite(SUITE, findTools(), (jar) => {
         for (const { sid } of followers) real.signal(sid, 'SIGCONT');
         await pause(15_000);
       };
+
       const results = await underLoad(5, Array<string>(12).fill(connectStringOf(real)), pauseFollowers, 4000);
       counts.push(results.filter((each) => each[2] === 1).length);
     }
@@ -143,8 +167,15 @@ suite(SUITE, findTools(), (jar) => {
     for (const delay of [30, 80]) {
       links!.delayMs = delay;
       const results = await underLoad(2, clients, () => pause(10_000));
-      const model = await simulated(builtIn('distance'), { set: { delay: `${delay}ms` } }, 'at-leader p50', 'at-follower p50');
-      ['the leader', 'a follower'].forEach((where, i) => compare(`Write at ${where}, ${delay} ms one way`, results[i]![1]!, model[i]!, 0));
+      const model = await simulated(
+        builtIn('distance'),
+        { set: { delay: `${delay}ms` } },
+        'at-leader p50',
+        'at-follower p50',
+      );
+      ['the leader', 'a follower'].forEach((where, i) =>
+        compare(`Write at ${where}, ${delay} ms one way`, results[i]![1]!, model[i]!, 0),
+      );
     }
   });
 
@@ -152,24 +183,34 @@ suite(SUITE, findTools(), (jar) => {
     [5, 's1'],
     [5, 's1, s2'],
     [30, 's1, s2'],
-  ] as const)('a wiped follower rejoins as soon as a real one, with initLimit %s s and %s down', LONG, async ([initLimit, down]) => {
-    const real = await start({ tickTime: 1000, initLimit }, true);
-    const leader = await leaderOf(real);
-    const client = await connected(addressOf(leader));
-    for (let i = 0; i < 60; i++) await client.create(`/data${i}`, Buffer.alloc(500_000, 'x'));
-    await client.close();
-    const [wiped, other] = real.servers.map(({ sid }) => sid).filter((sid) => sid !== leader.sid);
-    await real.crash(wiped!);
-    if (down !== 's1') await real.crash(other!);
-    real.wipe(wiped!);
-    links!.bytesPerSecond = 2_500_000;
-    await real.restart(wiped!);
-    // Simulated servers start at once, so the JVM's startup doesn't count.
-    while ((await real.status(wiped!)) === '') await pause(50);
-    const begun = performance.now();
-    while (performance.now() - begun < 60_000 && !/^Mode: /m.test(await real.status(wiped!))) await pause(100);
-    const tookMs = performance.now() - begun;
-    const [model] = await simulated(REJOIN, { set: { initLimit, down } }, 'rejoin');
-    compare(`Rejoining with initLimit ${initLimit} s and ${down} down`, tookMs < 60_000 ? tookMs : Infinity, model!, 500);
-  });
+  ] as const)(
+    'a wiped follower rejoins as soon as a real one, with initLimit %s s and %s down',
+    LONG,
+    async ([initLimit, down]) => {
+      const real = await start({ tickTime: 1000, initLimit }, true);
+      const leader = await leaderOf(real);
+      const client = await connected(addressOf(leader));
+      for (let i = 0; i < 60; i++) await client.create(`/data${i}`, Buffer.alloc(500_000, 'x'));
+      await client.close();
+      const [wiped, other] = real.servers.map(({ sid }) => sid).filter((sid) => sid !== leader.sid);
+      await real.crash(wiped!);
+      if (down !== 's1') await real.crash(other!);
+      real.wipe(wiped!);
+      links!.bytesPerSecond = 2_500_000;
+      await real.restart(wiped!);
+
+      // Simulated servers start at once, so the JVM's startup doesn't count.
+      while ((await real.status(wiped!)) === '') await pause(50);
+      const begun = performance.now();
+      while (performance.now() - begun < 60_000 && !/^Mode: /m.test(await real.status(wiped!))) await pause(100);
+      const tookMs = performance.now() - begun;
+      const [model] = await simulated(REJOIN, { set: { initLimit, down } }, 'rejoin');
+      compare(
+        `Rejoining with initLimit ${initLimit} s and ${down} down`,
+        tookMs < 60_000 ? tookMs : Infinity,
+        model!,
+        500,
+      );
+    },
+  );
 });

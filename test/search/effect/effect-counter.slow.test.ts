@@ -10,10 +10,20 @@ import type { HuntSettings } from '../../../src/search/hunt/campaign.ts';
 import { runChunk, type ChunkReport } from '../../../src/search/hunt/chunk.ts';
 
 const { zab } = BUG_FREE_DECISIONS;
-const SETTINGS: HuntSettings = { preset: 'fixed', mutations: [], without: [], strategy: 'varied', properties: ['I-MUTEX'], ensemble: null };
+const SETTINGS: HuntSettings = {
+  preset: 'fixed',
+  mutations: [],
+  without: [],
+  strategy: 'varied',
+  properties: ['I-MUTEX'],
+  ensemble: null,
+};
 
 function chunk(settings: Partial<HuntSettings>, first: number, last = first, wantsHashes = false): ChunkReport {
-  return runChunk({ settings: { ...SETTINGS, ...settings }, first, last, wantsHashes }, { now: () => 0, supervise: (run) => run() });
+  return runChunk(
+    { settings: { ...SETTINGS, ...settings }, first, last, wantsHashes },
+    { now: () => 0, supervise: (run) => run() },
+  );
 }
 
 function change(id: string, edits: DecisionEdit[], isSealed = false): string[] {
@@ -45,8 +55,13 @@ test.for<[string, DecisionEdit]>([
 ])('a changed %s shows an effect in exactly the runs that differ without it', ([kind, edit]) => {
   const mutations = change(kind, [edit]);
   const seeds = [1, 2, 3, 4, 5, 6];
-  const differs = seeds.map((seed) => chunk({ mutations }, seed, seed, true).hashes![0] !== chunk({}, seed, seed, true).hashes![0]);
-  expect(seeds.map((seed) => listUntestedRules(chunk({ mutations }, seed).totals.effects![0]!).length === 0)).toEqual(differs);
+  const differs = seeds.map(
+    (seed) => chunk({ mutations }, seed, seed, true).hashes![0] !== chunk({}, seed, seed, true).hashes![0],
+  );
+  expect(seeds.map((seed) => listUntestedRules(chunk({ mutations }, seed).totals.effects![0]!).length === 0)).toEqual(
+    differs,
+  );
+
   expect(new Set(differs).size).toBe(2);
 });
 
@@ -59,7 +74,11 @@ test('what a script consults counts for every run that continues it, also on a s
 test("sealed bugs, a preset's bugs, and bugs that are turned off aren't counted", () => {
   const sealed = change('sealed', [{ layer: 'zab', set: 'epochNeedsQuorum', to: true }], true);
   const off = ['ZOOKEEPER-3701'];
-  for (const settings of [{ mutations: sealed }, { preset: '3.8.0', mutations: ['ZOOKEEPER-4643'] }, { mutations: off, without: off }]) {
+  for (const settings of [
+    { mutations: sealed },
+    { preset: '3.8.0', mutations: ['ZOOKEEPER-4643'] },
+    { mutations: off, without: off },
+  ]) {
     expect(chunk(settings, 1).totals).not.toHaveProperty('effects');
   }
 });

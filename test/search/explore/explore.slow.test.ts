@@ -2,13 +2,13 @@
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import type { BoundOverrides } from '../../../src/search/explore/bounds.ts';
-import { buildExplorationModel, type ExplorationModel } from '../../../src/search/explore/model.ts';
-import { explorationResult, startExploration, type ExplorationResult } from '../../../src/search/explore/explore.ts';
 import { parseScenario, type Scenario } from '../../../src/scenario/parse-scenario.ts';
+import type { BoundOverrides } from '../../../src/search/explore/bounds.ts';
+import { explorationResult, startExploration, type ExplorationResult } from '../../../src/search/explore/explore.ts';
+import { buildExplorationModel, type ExplorationModel } from '../../../src/search/explore/model.ts';
+import { formatScheduledScenario } from '../../../src/search/explore/scheduled-scenario.ts';
 import { runToEnd } from '../../../src/simulation/result.ts';
 import { openRun, type RunOptions } from '../../../src/simulation/run-scenario.ts';
-import { formatScheduledScenario } from '../../../src/search/explore/scheduled-scenario.ts';
 import { IS_FULL_RUN, repeats } from '../../support/sample.ts';
 
 function model(name: string): Scenario {
@@ -46,20 +46,30 @@ test('fine exploration of one write covers more orders and finds the same outcom
 
 test('coarse exploration of two writers finds exactly two outcomes, one for each winner', { tags: ['full'] }, () => {
   const { outcomes, ...explored } = exploreModel('two-writers');
-  expect(sizeOf({ outcomes, ...explored })).toEqual({ states: 5955, transitions: 20_711, depth: 27, ends: 2, stopped: null });
+  expect(sizeOf({ outcomes, ...explored })).toEqual({
+    states: 5955,
+    transitions: 20_711,
+    depth: 27,
+    ends: 2,
+    stopped: null,
+  });
   expect(outcomes.map((outcome) => outcome.slice(outcome.indexOf('alice')))).toEqual([
     'alice 1: NODEEXISTS; bob 1: OK',
     'alice 1: OK; bob 1: NODEEXISTS',
   ]);
 });
 
-test('with one power loss, fine exploration reaches every outcome that coarse exploration does', { tags: ['full'] }, () => {
-  const fine = exploreModel('one-write', { mode: 'fine' }, { powerLosses: 1 });
-  const coarse = exploreModel('one-write', {}, { powerLosses: 1 });
-  expect([coarse.states, coarse.stopped, fine.states, fine.stopped]).toEqual([372, null, 25_148, null]);
-  expect(coarse.outcomes.filter((outcome) => !fine.outcomes.includes(outcome))).toEqual([]);
-  expect([coarse.outcomes.length, fine.outcomes.length]).toEqual([13, 24]);
-});
+test(
+  'with one power loss, fine exploration reaches every outcome that coarse exploration does',
+  { tags: ['full'] },
+  () => {
+    const fine = exploreModel('one-write', { mode: 'fine' }, { powerLosses: 1 });
+    const coarse = exploreModel('one-write', {}, { powerLosses: 1 });
+    expect([coarse.states, coarse.stopped, fine.states, fine.stopped]).toEqual([372, null, 25_148, null]);
+    expect(coarse.outcomes.filter((outcome) => !fine.outcomes.includes(outcome))).toEqual([]);
+    expect([coarse.outcomes.length, fine.outcomes.length]).toEqual([13, 24]);
+  },
+);
 
 test('ZOOKEEPER-4394: breadth-first search finds a shortest path to the bad commit, and no violation with the fix', () => {
   const broken = exploreModel('joining-follower', { mutations: ['ZOOKEEPER-4394'] });
@@ -88,6 +98,7 @@ test.for(['bfs', 'dfs'] as const)('a counterexample replays from its file alone:
   const opened = buildExplorationModel(scenario, { mutations: ['ZOOKEEPER-4394'] }, { order });
   const { violation } = explore(opened);
   if (violation === null) throw new Error('the bug is found');
+
   // No search order finds a shorter schedule.
   expect(violation.schedule.length).toBeGreaterThanOrEqual(18);
   const found = { prefix: opened.prefix, schedule: violation.schedule, violates: violation.violation.property };
@@ -96,19 +107,29 @@ test.for(['bfs', 'dfs'] as const)('a counterexample replays from its file alone:
   expect(again.ok).toBe(true);
   expect(again.properties.find(({ id }) => id === 'I-CODE')?.violation).toMatchObject({ kind: 'bad-commit' });
   expect(runToEnd(openRun(file)).traceHash).toBe(again.traceHash);
-  expect(runToEnd(openRun(file, { mutations: [] })).properties.filter(({ status }) => status === 'violated')).toEqual([]);
+  expect(runToEnd(openRun(file, { mutations: [] })).properties.filter(({ status }) => status === 'violated')).toEqual(
+    [],
+  );
 });
 
 test('exploration respects its bounds and reports which one stopped it', () => {
   expect(sizeOf(exploreModel('one-write', {}, { depth: 5 }))).toMatchObject({ depth: 5, stopped: 'depth' });
-  expect(exploreModel('one-write', { mode: 'fine' }, { states: 1000 })).toMatchObject({ stopped: 'states', violation: null });
+  expect(exploreModel('one-write', { mode: 'fine' }, { states: 1000 })).toMatchObject({
+    stopped: 'states',
+    violation: null,
+  });
   expect(exploreModel('two-elect', {}, { elections: 0 })).toMatchObject({ stopped: 'elections', violation: null });
-  expect(sizeOf(exploreModel('one-write', {}, { transactions: 0 }))).toMatchObject({ states: 2, ends: 1, stopped: null });
+  expect(sizeOf(exploreModel('one-write', {}, { transactions: 0 }))).toMatchObject({
+    states: 2,
+    ends: 1,
+    stopped: null,
+  });
 });
 
 test('exploration tries a fault in every state without exceeding the fault budget', () => {
   const without = exploreModel('one-write');
   const once = exploreModel('one-write', {}, { powerLosses: 1, transactions: 0 });
+
   // Nothing has been written, so there are four outcomes: no server is off, or one of the three is.
   expect(once.outcomes).toHaveLength(4);
   expect(once.outcomes.filter((outcome) => outcome.includes(' off, '))).toHaveLength(3);
@@ -118,7 +139,12 @@ test('exploration tries a fault in every state without exceeding the fault budge
 test.for<[string, string, RunOptions, BoundOverrides]>([
   ['one write, fine', 'one-write', { mode: 'fine' }, IS_FULL_RUN ? {} : { depth: 16 }],
   ['a crash at any time', 'one-write', {}, { crashes: 1, depth: repeats(6, 4) }],
-  ['power loss, restart and election', 'one-write', {}, { powerLosses: 1, restarts: 1, waits: 2, depth: repeats(7, 5) }],
+  [
+    'power loss, restart and election',
+    'one-write',
+    {},
+    { powerLosses: 1, restarts: 1, waits: 2, depth: repeats(7, 5) },
+  ],
   ['broken connections and a partition', 'one-write', {}, { breaks: 1, partitions: 1, depth: repeats(4, 3) }],
   ['timeouts that come early', 'one-write', {}, { timeouts: 1, depth: 3 }],
   ['a follower that joins', 'joining-follower', {}, {}],
@@ -133,10 +159,13 @@ test.for<[string, string, RunOptions, BoundOverrides]>([
   expect(quick.search.stepper.performed).toBeLessThan(oracle.search.stepper.performed);
 });
 
-test.for(['add: s3', 'upgrade: { server: s2, to: 3.9.5 }'])('%s is allowed before an exploration starts, but not during it', (line) => {
-  const text = (first: string, then: string): string =>
-    `name: x\nensemble: { servers: 2 }\nscript:\n  - until: all serving\n${first}  - say: go\n${then}explore: { from: go }\n`;
-  const opened = (source: string): ExplorationModel => buildExplorationModel(parseScenario(source, 'x.yaml'));
-  expect(explore(opened(text(`  - ${line}\n  - until: all serving\n    within: 20s\n`, ''))).stopped).toBeNull();
-  expect(() => opened(text('', `  - ${line}\n`))).toThrow('Move it before');
-});
+test.for(['add: s3', 'upgrade: { server: s2, to: 3.9.5 }'])(
+  '%s is allowed before an exploration starts, but not during it',
+  (line) => {
+    const text = (first: string, then: string): string =>
+      `name: x\nensemble: { servers: 2 }\nscript:\n  - until: all serving\n${first}  - say: go\n${then}explore: { from: go }\n`;
+    const opened = (source: string): ExplorationModel => buildExplorationModel(parseScenario(source, 'x.yaml'));
+    expect(explore(opened(text(`  - ${line}\n  - until: all serving\n    within: 20s\n`, ''))).stopped).toBeNull();
+    expect(() => opened(text('', `  - ${line}\n`))).toThrow('Move it before');
+  },
+);

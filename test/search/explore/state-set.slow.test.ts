@@ -13,5 +13,6 @@ test('the state set detects new keys exactly like a Set of strings as it grows',
     oracle.add(`${lo} ${hi}`);
     expect(set.size).toBe(oracle.size);
   }
+
   expect(oracle.has('0 0')).toBe(true);
 });

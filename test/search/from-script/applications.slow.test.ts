@@ -13,11 +13,19 @@ import { applyFaultSearchResult } from '../../../web/worker/apply-fault-search.t
 import { frameAt } from '../../../web/worker/frame.ts';
 import { openSession } from '../../../web/worker/perform-action.ts';
 import { runText, scenarioWith } from '../../programs/run-program.ts';
-import { NOTHING } from '../../web/moment.ts';
 import { everyNth } from '../../support/sample.ts';
+import { NOTHING } from '../../web/moment.ts';
 
 function firstRepro(script: string, mutations: readonly string[] = []): string {
-  const settings = { preset: 'fixed', mutations, without: [], strategy: 'full', properties: [], ensemble: null, script } as const;
+  const settings = {
+    preset: 'fixed',
+    mutations,
+    without: [],
+    strategy: 'full',
+    properties: [],
+    ensemble: null,
+    script,
+  } as const;
   for (const { find } of runSeedRange(settings, 1, 60)) if (find !== null) return find.repro ?? '';
   throw new Error('nothing found');
 }
@@ -40,7 +48,9 @@ test.for(everyNth([0, 1, 2, 3, 4], 5, 1))(
 );
 
 test("a bug of ZooKeeper isn't blamed on the application", () => {
-  expect(explain(firstRepro(correctApplications()[0]!, ['ephemerals-not-deleted'])).blame).toMatch(/^ZooKeeper broke its rule/);
+  expect(explain(firstRepro(correctApplications()[0]!, ['ephemerals-not-deleted'])).blame).toMatch(
+    /^ZooKeeper broke its rule/,
+  );
 });
 
 test("the benchmark's planted mistakes need a fault", () => {
@@ -63,12 +73,21 @@ test('a hunt injects only the faults that a client allows, sends no requests, an
     expect(clicks.at(-1)).toHaveProperty('recover');
     for (const { at: _, ...line } of clicks) lines.add(JSON.stringify(line).replaceAll(/[\d"{}]/g, ''));
   }
+
   const onClients = [...lines].filter((line) => /safe|sleepy|pool/.test(line) && !/^(?:isolate|link):/.test(line));
-  expect(onClients.sort()).toEqual(['kill:pool', 'pause:sleepy', 'recover:all except pool', 'resume:sleepy', 'start:pool']);
+  expect(onClients.sort()).toEqual([
+    'kill:pool',
+    'pause:sleepy',
+    'recover:all except pool',
+    'resume:sleepy',
+    'start:pool',
+  ]);
 });
 
 test('chaos injects only the faults that a client allows', () => {
-  const { notes, run } = runText(scenarioWith(IDLE, { clients: CLIENTS, script: [{ chaos: { every: '500ms' } }, { wait: '40s' }] }));
+  const { notes, run } = runText(
+    scenarioWith(IDLE, { clients: CLIENTS, script: [{ chaos: { every: '500ms' } }, { wait: '40s' }] }),
+  );
   const faults = notes.flatMap((note) => {
     if (note.type !== 'acted' || ['start', 'resume'].includes(note.action.type)) return [];
     const target = 'client' in note.action ? note.action.client : note.action;

@@ -21,7 +21,14 @@ function hunt(setUp: string, script: readonly object[], skipsFirstStart = false)
     script,
     eventually: ['/app/config = 1 on all'],
   });
-  const settings = { preset: 'fixed', mutations: [], without: [], strategy: 'full', properties: [], ensemble: null } as const;
+  const settings = {
+    preset: 'fixed',
+    mutations: [],
+    without: [],
+    strategy: 'full',
+    properties: [],
+    ensemble: null,
+  } as const;
   return [...runSeedRange({ ...settings, script: text, skipsFirstStart }, 1, repeats(60, 20))];
 }
 
@@ -35,7 +42,10 @@ test("extra runs find a first start that isn't atomic, and each seed keeps its o
   expect(now.map(({ result }) => result.events)).toEqual(before.map(({ result }) => result.events));
 });
 
-test.for([{ ...READY, within: '3s' }, { wait: '3s' }])("a setup that a fault delays past %j isn't a finding", (wait) => {
-  const setUp = `for (const path of ['/app', '/app/config']) if (!(await zk.exists(path))) await zk.create(path);`;
-  expect(hunt(setUp, [wait, { admin: 'set /app/config 1' }]).flatMap(({ find }) => find ?? [])).toEqual([]);
-});
+test.for([{ ...READY, within: '3s' }, { wait: '3s' }])(
+  "a setup that a fault delays past %j isn't a finding",
+  (wait) => {
+    const setUp = `for (const path of ['/app', '/app/config']) if (!(await zk.exists(path))) await zk.create(path);`;
+    expect(hunt(setUp, [wait, { admin: 'set /app/config 1' }]).flatMap(({ find }) => find ?? [])).toEqual([]);
+  },
+);

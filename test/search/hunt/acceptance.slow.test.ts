@@ -1,9 +1,15 @@
 import { expect, test } from 'vitest';
 import { BUG_FREE_DECISIONS, type Decisions } from '../../../src/ensemble/spec.ts';
 import { addCustomMutation } from '../../../src/mutations/custom-mutations.ts';
-import { parseScenario } from '../../../src/scenario/parse-scenario.ts';
 import type { PropertyId } from '../../../src/properties/catalog.ts';
-import { addRunToTotals, checkedProperties, makeHuntTotals, runSeedRange, type HuntSettings } from '../../../src/search/hunt/campaign.ts';
+import { parseScenario } from '../../../src/scenario/parse-scenario.ts';
+import {
+  addRunToTotals,
+  checkedProperties,
+  makeHuntTotals,
+  runSeedRange,
+  type HuntSettings,
+} from '../../../src/search/hunt/campaign.ts';
 import { runHuntPlan } from '../../../src/search/hunt/hunt-run.ts';
 import { ACCEPTED, RARE_STATE_NAMES } from '../../../src/search/hunt/rare-states.ts';
 import { startCounterexampleShrinker } from '../../../src/search/hunt/shrink-counterexample.ts';
@@ -14,7 +20,14 @@ import { openRun } from '../../../src/simulation/run-scenario.ts';
 import { acquireLock } from '../../../src/zookeeper/client/lock-recipe.ts';
 import { IS_FULL_RUN, repeats } from '../../support/sample.ts';
 
-const FIXED: HuntSettings = { preset: 'fixed', mutations: [], without: [], strategy: 'full', properties: [], ensemble: null };
+const FIXED: HuntSettings = {
+  preset: 'fixed',
+  mutations: [],
+  without: [],
+  strategy: 'full',
+  properties: [],
+  ensemble: null,
+};
 
 function firstFind(settings: Partial<HuntSettings>, seeds: number) {
   for (const { find } of runSeedRange({ ...FIXED, ...settings }, 1, seeds)) if (find !== null) return find;
@@ -28,10 +41,15 @@ test('the strategy `full` reaches every rare state, and its runs end with a work
     expect(run.find, `seed ${run.seed}`).toBeNull();
     addRunToTotals(totals, run);
     // A leader that runs out of zxids steps down by design, which ends the phase.
-    if (!run.result.rareStates.has(ACCEPTED) && !('maxCounter' in makeHuntPlan('full', String(run.seed)).head.ensemble))
+    if (
+      !run.result.rareStates.has(ACCEPTED) &&
+      !('maxCounter' in makeHuntPlan('full', String(run.seed)).head.ensemble)
+    ) {
       unfinished.push(run.seed);
+    }
     if (run.seed >= 20 && totals.rareStates.size === RARE_STATE_NAMES.length) break;
   }
+
   expect(unfinished).toEqual([]);
   expect(totals.rareStates.size).toBeGreaterThan(1);
   if (IS_FULL_RUN) expect(RARE_STATE_NAMES.filter((name) => !totals.rareStates.has(name))).toEqual([]);
@@ -40,13 +58,15 @@ test('the strategy `full` reaches every rare state, and its runs end with a work
 
 test('only `full` and the later strategies have an acceptance phase and check I-WORK, and only the later ones check I-STUCK', () => {
   const later = ['thorough', 'varied', 'lasting'];
-  const checking = (id: PropertyId) => HUNT_STRATEGIES.filter((strategy) => checkedProperties({ ...FIXED, strategy }).includes(id));
+  const checking = (id: PropertyId) =>
+    HUNT_STRATEGIES.filter((strategy) => checkedProperties({ ...FIXED, strategy }).includes(id));
   expect(checking('I-WORK')).toEqual([...later, 'walks', 'full']);
   expect(checking('I-STUCK')).toEqual([...later, 'walks']);
-  expect(HUNT_STRATEGIES.filter((strategy) => strategy !== 'walks' && makeHuntPlan(strategy, '1').recoveryCheck !== undefined)).toEqual([
-    ...later,
-    'full',
-  ]);
+  expect(
+    HUNT_STRATEGIES.filter(
+      (strategy) => strategy !== 'walks' && makeHuntPlan(strategy, '1').recoveryCheck !== undefined,
+    ),
+  ).toEqual([...later, 'full']);
 });
 
 test('packet loss ends with the other faults', () => {
@@ -63,12 +83,22 @@ const hangs: Decisions['client']['acquires'] = function* (path, tag, decide) {
 };
 
 test('a lock that hangs is a counterexample that replays and shrinks', { tags: ['full'] }, () => {
-  const { id } = addCustomMutation({ id: 'lock-hangs', edits: [{ layer: 'client', set: 'acquires', to: hangs }] }, '', BUG_FREE_DECISIONS);
+  const { id } = addCustomMutation(
+    { id: 'lock-hangs', edits: [{ layer: 'client', set: 'acquires', to: hangs }] },
+    '',
+    BUG_FREE_DECISIONS,
+  );
+
   const find = firstFind({ mutations: [id] }, 20);
   expect(find).toMatchObject({ property: 'I-WORK', kind: 'recipe-hangs', mutations: [id] });
-  expect(runToEnd(openRun(parseScenario(find.repro ?? '', 'found.yaml')))).toMatchObject({ ok: true, violation: { id: 'I-WORK' } });
+  expect(runToEnd(openRun(parseScenario(find.repro ?? '', 'found.yaml')))).toMatchObject({
+    ok: true,
+    violation: { id: 'I-WORK' },
+  });
+
   const shrinker = startCounterexampleShrinker(find, FIXED);
   if (shrinker === null) throw new Error('the counterexample violates nothing');
+
   while (shrinker.passes.next().done !== true);
   expect(currentShrinkResult(shrinker.smallest.open).deviations).toBeLessThanOrEqual(6);
 });

@@ -1,18 +1,22 @@
 // A counterexample of a hunt is an ordinary scenario file. The file alone reproduces the violation at the same moment.
 
 import { expect, test } from 'vitest';
+import { actionsForLine, actionToScriptLine } from '../../../src/actions/line.ts';
+import { makeEnsemble } from '../../../src/ensemble/ensemble.ts';
 import { BUG_FREE_DECISIONS } from '../../../src/ensemble/spec.ts';
+import { parseScenario } from '../../../src/scenario/parse-scenario.ts';
 import { writeCounterexample } from '../../../src/search/hunt/counterexample.ts';
-import { findMinimalMutations, decisionsForBugs, type BugSelection } from '../../../src/search/hunt/required-mutations.ts';
 import { runHuntPlan } from '../../../src/search/hunt/hunt-run.ts';
+import { ensembleSpecForPlan } from '../../../src/search/hunt/hunt-run.ts';
+import {
+  findMinimalMutations,
+  decisionsForBugs,
+  type BugSelection,
+} from '../../../src/search/hunt/required-mutations.ts';
 import { makeHuntPlan, HUNT_STRATEGIES, type PlannedStrategy } from '../../../src/search/strategies/strategy.ts';
 import { parseLiveLine } from '../../../src/simulation/parse-line.ts';
-import { actionsForLine, actionToScriptLine } from '../../../src/actions/line.ts';
-import { parseScenario } from '../../../src/scenario/parse-scenario.ts';
 import { runToEnd } from '../../../src/simulation/result.ts';
 import { openRun } from '../../../src/simulation/run-scenario.ts';
-import { makeEnsemble } from '../../../src/ensemble/ensemble.ts';
-import { ensembleSpecForPlan } from '../../../src/search/hunt/hunt-run.ts';
 import { repeats } from '../../support/sample.ts';
 
 const selectionOf = (...mutations: string[]): BugSelection => ({ preset: 'fixed', mutations, without: [] });
@@ -27,6 +31,7 @@ test.each(['episodes', 'themes', 'random'] as PlannedStrategy[])(
       const result = runHuntPlan(makeHuntPlan(strategy, String(seed)), decisionsForBugs(selection), { stops: true });
       const [violated] = result.violations;
       if (violated === undefined) continue;
+
       found += 1;
       const text = writeCounterexample(result, selection, violated);
       expect(text).not.toBeNull();
@@ -38,6 +43,7 @@ test.each(['episodes', 'themes', 'random'] as PlannedStrategy[])(
       expect(again.traceHash).toBe(scenario.document.traceHash);
       expect(again.ok).toBe(true);
     }
+
     expect(found).toBe(wanted);
   },
 );
@@ -45,9 +51,14 @@ test.each(['episodes', 'themes', 'random'] as PlannedStrategy[])(
 test("a hunt's I-LIVE violation is reproduced even when it falls between the hunt's actions", () => {
   const selection = selectionOf('ZOOKEEPER-1343');
   for (let seed = 641; seed <= 2000; seed++) {
-    const result = runHuntPlan(makeHuntPlan('themes', String(seed)), decisionsForBugs(selection), { stops: true, properties: ['I-LIVE'] });
+    const result = runHuntPlan(makeHuntPlan('themes', String(seed)), decisionsForBugs(selection), {
+      stops: true,
+      properties: ['I-LIVE'],
+    });
+
     const [violated] = result.violations;
     if (violated === undefined || result.acts.at(-1)?.at === violated.violation?.at) continue;
+
     expect(writeCounterexample(result, selection, violated)).toContain('violates: I-LIVE');
     return;
   }
@@ -57,12 +68,19 @@ test("a hunt's I-LIVE violation is reproduced even when it falls between the hun
 test('a counterexample can include added servers, and they keep their names', () => {
   const selection = selectionOf('ZOOKEEPER-2172');
   for (let seed = 1; seed <= 100; seed++) {
-    const result = runHuntPlan(makeHuntPlan('members', String(seed)), decisionsForBugs(selection), { stops: true, properties: ['I-CFG'] });
+    const result = runHuntPlan(makeHuntPlan('members', String(seed)), decisionsForBugs(selection), {
+      stops: true,
+      properties: ['I-CFG'],
+    });
+
     const [violated] = result.violations;
     const joined = result.acts.flatMap(({ action }) => (action.type === 'add' ? [action.name] : []));
-    const killed = result.acts.flatMap(({ action }) => (action.type === 'kill' ? (result.names[action.node] ?? []) : []));
+    const killed = result.acts.flatMap(({ action }) =>
+      action.type === 'kill' ? (result.names[action.node] ?? []) : [],
+    );
     const joiner = joined.find((name) => killed.includes(name));
     if (violated === undefined || joiner === undefined) continue;
+
     const text = writeCounterexample(result, selection, violated);
     expect(text).toContain(`- add: { server: ${joiner},`);
     expect(text).toContain(`- kill: ${joiner}\n`);
@@ -90,8 +108,10 @@ test('every hunt action survives a round trip through a script line', () => {
           [],
           'call' in action ? action.call : 0,
         );
-        // A partition into only empty groups separates nothing. Its line lists all nodes as one group instead, which has the same effect.
+        // A partition into only empty groups separates nothing. Its line lists all nodes as one group instead, which
+        // has the same effect.
         if (action.type === 'partition' && action.groups.every((group) => group.length === 0)) continue;
+
         // Only the action `delay` uses delayUs.
         const plain = action.type === 'message-rule' && action.action !== 'delay' ? { ...action, delayUs: 0 } : action;
         expect(read).toEqual(plain);
@@ -99,7 +119,19 @@ test('every hunt action survives a round trip through a script line', () => {
     }
   }
   expect([...verbs]).toEqual(
-    expect.arrayContaining(['kill', 'power-loss', 'pause', 'partition', 'break', 'stall', 'delay', 'disk', 'move', 'calm', 'c1']),
+    expect.arrayContaining([
+      'kill',
+      'power-loss',
+      'pause',
+      'partition',
+      'break',
+      'stall',
+      'delay',
+      'disk',
+      'move',
+      'calm',
+      'c1',
+    ]),
   );
 });
 
@@ -115,9 +147,11 @@ test('every strategy makes the same choices with and without mutations until the
         });
         return { hashes, result };
       });
+
       expect(plain?.result.plan.head).toEqual(other?.result.plan.head);
       const at = plain?.hashes.findIndex((hash, i) => hash !== other?.hashes[i]) ?? -1;
       if (at === -1) continue;
+
       diverged += 1;
       const before = (acts: typeof plain): unknown[] => acts?.result.acts.filter(({ event }) => event <= at) ?? [];
       expect(before(plain)).toEqual(before(other));
@@ -129,18 +163,21 @@ test('every strategy makes the same choices with and without mutations until the
 test('a hunt identifies which of several mutations caused a violation', () => {
   const selection = selectionOf('ZOOKEEPER-2845', 'ZOOKEEPER-1412', 'ZOOKEEPER-1156', 'no-stepdown');
   const decisions = decisionsForBugs(selection);
+
   // Different runs may need different mutations of the four.
   const culprits = new Set<string>();
   for (let seed = 1; seed <= 40 && !(culprits.has('ZOOKEEPER-2845') && culprits.size > 1); seed++) {
     const plan = makeHuntPlan('episodes', String(seed));
     const [violated] = runHuntPlan(plan, decisions, { stops: true }).violations;
     if (violated === undefined) continue;
+
     const needed = findMinimalMutations((other) => runHuntPlan(plan, other, { stops: true }), selection, violated.id);
     culprits.add(needed.join());
-    expect(runHuntPlan(plan, decisionsForBugs(selectionOf(...needed)), { stops: true }).violations.map(({ id }) => id)).toContain(
-      violated.id,
-    );
+    expect(
+      runHuntPlan(plan, decisionsForBugs(selectionOf(...needed)), { stops: true }).violations.map(({ id }) => id),
+    ).toContain(violated.id);
   }
+
   expect([...culprits]).toContain('ZOOKEEPER-2845');
   expect(culprits.size).toBeGreaterThan(1);
 });

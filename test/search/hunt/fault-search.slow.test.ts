@@ -2,14 +2,14 @@
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { startFaultSearch } from '../../../src/search/hunt/fault-search.ts';
 import { parseScenario } from '../../../src/scenario/parse-scenario.ts';
-import { openSession } from '../../../web/worker/perform-action.ts';
-import { branchInfo } from '../../../web/worker/branches.ts';
+import { startFaultSearch } from '../../../src/search/hunt/fault-search.ts';
 import { applyFaultSearchResult } from '../../../web/worker/apply-fault-search.ts';
+import { branchInfo } from '../../../web/worker/branches.ts';
 import { frameAt } from '../../../web/worker/frame.ts';
-import { NOTHING } from '../../web/moment.ts';
+import { openSession } from '../../../web/worker/perform-action.ts';
 import { repeats } from '../../support/sample.ts';
+import { NOTHING } from '../../web/moment.ts';
 
 const FILE = 'scenarios/basics/first-steps.yaml';
 const text = readFileSync(FILE, 'utf8');

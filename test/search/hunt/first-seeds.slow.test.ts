@@ -6,7 +6,14 @@ import { makeSeedRunner, runSeedRange, type HuntSettings } from '../../../src/se
 import { DEFAULT_STRATEGY } from '../../../src/search/strategies/strategy.ts';
 import { repeats } from '../../support/sample.ts';
 
-const FIXED: HuntSettings = { preset: 'fixed', mutations: [], without: [], strategy: DEFAULT_STRATEGY, properties: [], ensemble: null };
+const FIXED: HuntSettings = {
+  preset: 'fixed',
+  mutations: [],
+  without: [],
+  strategy: DEFAULT_STRATEGY,
+  properties: [],
+  ensemble: null,
+};
 
 // Varied runs, lasting faults, and walks only begin with the third chunk.
 test("a plain hunt's first three chunks violate nothing", () => {
@@ -17,7 +24,17 @@ test("a plain hunt's first three chunks violate nothing", () => {
 const SEEDS = repeats(500, 2);
 
 test(`the release script raises no alarm in the first ${SEEDS} seeds`, () => {
-  const argv = ['scripts/release-hunts.mjs', '--fixed', `1..${SEEDS}`, '--release', 'none', '--apps', 'none', '--jobs', '1'];
+  const argv = [
+    'scripts/release-hunts.mjs',
+    '--fixed',
+    `1..${SEEDS}`,
+    '--release',
+    'none',
+    '--apps',
+    'none',
+    '--jobs',
+    '1',
+  ];
   const { status, stdout } = spawnSync(process.execPath, argv, { encoding: 'utf8' });
   expect(stdout).toMatch(new RegExp(`: ${SEEDS} runs .*\\nNo alarms`));
   expect(status).toBe(0);

@@ -8,7 +8,14 @@ import { getsLongSearch } from '../../../src/search/hunt/own-change.ts';
 import { fixedEnsembleOf } from '../../../src/search/strategies/base-scenario.ts';
 import { repeats } from '../../support/sample.ts';
 
-const SETTINGS: HuntSettings = { preset: 'fixed', mutations: [], without: [], strategy: 'random', properties: [], ensemble: null };
+const SETTINGS: HuntSettings = {
+  preset: 'fixed',
+  mutations: [],
+  without: [],
+  strategy: 'random',
+  properties: [],
+  ensemble: null,
+};
 const FIND: Counterexample = {
   property: 'I-SPEC',
   mutations: [],
@@ -43,9 +50,19 @@ test("runs that crash are reported, and don't end the search", { tags: ['full'] 
   const fail = (): boolean => {
     throw new Error('oh');
   };
-  const { id } = addCustomMutation({ id: 'crashes', edits: [{ layer: 'zab', set: 'containsQuorum', to: fail }] }, '', BUG_FREE_DECISIONS);
+  const { id } = addCustomMutation(
+    { id: 'crashes', edits: [{ layer: 'zab', set: 'containsQuorum', to: fail }] },
+    '',
+    BUG_FREE_DECISIONS,
+  );
+
   const ensemble = fixedEnsembleOf(parseScenario('name: Three servers\nclients: [a]\n', 'three'));
   let asked = 0;
-  const runs = [...searchForHarm({ ...FIND, mutations: [id] }, { ...SETTINGS, ensemble, mutations: [id] }, () => ++asked < 0)];
-  expect([runs, asked]).toEqual([Array.from({ length: 1101 }, () => ({ seed: 1, kind: 'crash', message: 'Error: oh' })), 900]);
+  const runs = [
+    ...searchForHarm({ ...FIND, mutations: [id] }, { ...SETTINGS, ensemble, mutations: [id] }, () => ++asked < 0),
+  ];
+  expect([runs, asked]).toEqual([
+    Array.from({ length: 1101 }, () => ({ seed: 1, kind: 'crash', message: 'Error: oh' })),
+    900,
+  ]);
 });

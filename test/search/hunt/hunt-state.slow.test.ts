@@ -2,6 +2,7 @@
 
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { presetMutations } from '../../../src/mutations/presets.ts';
 import { makeHuntTotals, type Counterexample } from '../../../src/search/hunt/campaign.ts';
 import type { ChunkReport, ChunkTask } from '../../../src/search/hunt/chunk.ts';
 import {
@@ -12,7 +13,6 @@ import {
   nextChunkTask,
   type Hunt,
 } from '../../../src/search/hunt/hunt-state.ts';
-import { presetMutations } from '../../../src/mutations/presets.ts';
 
 const bugs = presetMutations('3.6.2')!.map(({ id }) => id);
 
@@ -25,6 +25,7 @@ function reportOf({ settings, first, last }: ChunkTask): ChunkReport {
     totals.coverage.add(seed * 1000 + settings.without.length);
     const id = bugs[seed % 5] ?? '';
     if (seed % 7 !== 0 || settings.without.includes(id)) continue;
+
     const find: Counterexample = {
       property: 'I-LOG',
       mutations: [id],
@@ -35,6 +36,7 @@ function reportOf({ settings, first, last }: ChunkTask): ChunkReport {
       deviations: 1,
       repro: `seed ${seed}`,
     };
+
     return { settings, first, last: seed, wallMs: 0, totals, find, aborted: [] };
   }
   return { settings, first, last, wallMs: 0, totals, find: null, aborted: [] };
@@ -42,11 +44,20 @@ function reportOf({ settings, first, last }: ChunkTask): ChunkReport {
 
 /** Runs a hunt. `pick` chooses which running chunk returns next. */
 function huntWith(jobs: number, pick: (under: number) => number, inSeedOrder = true): Hunt {
-  const settings = { preset: '3.6.2', mutations: [], without: [], strategy: 'random', properties: [], ensemble: null } as const;
+  const settings = {
+    preset: '3.6.2',
+    mutations: [],
+    without: [],
+    strategy: 'random',
+    properties: [],
+    ensemble: null,
+  } as const;
   const hunt = makeHunt({ settings, first: 1, last: 300, shard: { index: 1, of: 1 }, goesOn: true, inSeedOrder });
   const busy: ChunkTask[] = [];
   for (;;) {
-    for (let task = nextChunkTask(hunt); task !== null; task = busy.length < jobs ? nextChunkTask(hunt) : null) busy.push(task);
+    for (let task = nextChunkTask(hunt); task !== null; task = busy.length < jobs ? nextChunkTask(hunt) : null) {
+      busy.push(task);
+    }
     const [task] = busy.splice(pick(busy.length), 1);
     if (task === undefined) return hunt;
     addChunkReport(hunt, reportOf(task), task, 0);
@@ -74,7 +85,14 @@ test('an unordered hunt counts chunks as they arrive and counts each seed once',
 });
 
 test('the first counterexample lists 20 more seeds that fail without a mutation', () => {
-  const settings = { preset: '3.6.2', mutations: [], without: [], strategy: 'random', properties: [], ensemble: null } as const;
+  const settings = {
+    preset: '3.6.2',
+    mutations: [],
+    without: [],
+    strategy: 'random',
+    properties: [],
+    ensemble: null,
+  } as const;
   const hunt = makeHunt({ settings, first: 1, last: 300, shard: { index: 1, of: 1 }, goesOn: true, inSeedOrder: true });
   for (let task = nextChunkTask(hunt); task !== null; task = nextChunkTask(hunt)) {
     const { find, ...report } = reportOf(task);
@@ -84,7 +102,15 @@ test('the first counterexample lists 20 more seeds that fail without a mutation'
 });
 
 test("a failed chunk doesn't block later ones, and the hunt is marked incomplete", () => {
-  const settings = { preset: 'fixed', mutations: [], without: [], strategy: 'random', properties: [], ensemble: null } as const;
+  const settings = {
+    preset: 'fixed',
+    mutations: [],
+    without: [],
+    strategy: 'random',
+    properties: [],
+    ensemble: null,
+  } as const;
+
   const hunt = makeHunt({ settings, first: 1, last: 32, shard: { index: 1, of: 1 }, goesOn: false, inSeedOrder: true });
   const [one, two] = [nextChunkTask(hunt)!, nextChunkTask(hunt)!];
   addChunkReport(hunt, { ...reportOf(two), find: null, last: two.last }, two, 0);
@@ -96,10 +122,21 @@ test("a failed chunk doesn't block later ones, and the hunt is marked incomplete
 });
 
 test("a violation without a scenario is reported, and doesn't turn its bug off", () => {
-  const settings = { preset: '3.6.2', mutations: [], without: [], strategy: 'random', properties: [], ensemble: null } as const;
+  const settings = {
+    preset: '3.6.2',
+    mutations: [],
+    without: [],
+    strategy: 'random',
+    properties: [],
+    ensemble: null,
+  } as const;
+
   const hunt = makeHunt({ settings, first: 1, last: 7, shard: { index: 1, of: 1 }, goesOn: true, inSeedOrder: true });
   const task = nextChunkTask(hunt)!;
   const report = reportOf(task);
   addChunkReport(hunt, { ...report, find: { ...report.find!, repro: null } }, task, 0);
-  expect(hunt).toMatchObject({ without: [], aborted: [{ seeds: [7], message: expect.stringContaining('I-LOG was violated') }] });
+  expect(hunt).toMatchObject({
+    without: [],
+    aborted: [{ seeds: [7], message: expect.stringContaining('I-LOG was violated') }],
+  });
 });

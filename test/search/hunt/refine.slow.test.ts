@@ -23,12 +23,26 @@ test.for(sampleWhere(LONG_RUNS, ({ runsMax }) => runsMax < 500))(
       properties: [],
       ensemble: null,
     } as const;
-    const hunt = makeHunt({ settings, first: seed, last: seed, shard: { index: 1, of: 1 }, goesOn: false, inSeedOrder: true });
+
+    const hunt = makeHunt({
+      settings,
+      first: seed,
+      last: seed,
+      shard: { index: 1, of: 1 },
+      goesOn: false,
+      inSeedOrder: true,
+    });
+
     const task = nextChunkTask(hunt)!;
     addChunkReport(hunt, runChunk(task, { now: () => 0, supervise: (run) => run() }), task, 0);
 
     const { refinement, steps } = startRefinement(hunt.found[0]!, settings);
     for (let runs = 0; runs < runsMax; runs++) steps.next();
-    expect(refinement.result()).toMatchObject({ shrunk: true, property: 'I-LOSS', brokenRule: hunt.found[0]!.property, deviations });
+    expect(refinement.result()).toMatchObject({
+      shrunk: true,
+      property: 'I-LOSS',
+      brokenRule: hunt.found[0]!.property,
+      deviations,
+    });
   },
 );

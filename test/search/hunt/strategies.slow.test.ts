@@ -13,7 +13,9 @@ test('old strategy names map to their replacements', () => {
 test('a run with recipes passes I-MUTEX, I-RECIPE, and I-LIVE, even if a lock is still held', () => {
   const { properties, violations } = runHuntPlan(makeHuntPlan('episodes', '10'), BUG_FREE_DECISIONS);
   expect(violations).toEqual([]);
-  for (const id of ['I-MUTEX', 'I-RECIPE', 'I-LIVE']) expect(properties.find((each) => each.id === id)?.status, id).toBe('held');
+  for (const id of ['I-MUTEX', 'I-RECIPE', 'I-LIVE']) {
+    expect(properties.find((each) => each.id === id)?.status, id).toBe('held');
+  }
 });
 
 test("a request while the only running server is loading its data doesn't abort a hunt", () => {

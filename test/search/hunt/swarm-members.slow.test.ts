@@ -9,7 +9,19 @@ test('`fixed` violates no invariant when servers join and clients reconfigure th
     sample: 40,
     planOf: (seed) => makeMembershipPlan(seed),
     events: 2_700_000,
-    happens: ['add', 'reconfig', 'reconfig-committed', 'kill', 'start', 'partition', 'heal', 'DIFF', 'TRUNC', 'SNAP', 'withData'],
+    happens: [
+      'add',
+      'reconfig',
+      'reconfig-committed',
+      'kill',
+      'start',
+      'partition',
+      'heal',
+      'DIFF',
+      'TRUNC',
+      'SNAP',
+      'withData',
+    ],
     leaves: ['I-MUTEX', 'I-RECIPE'],
   });
 });

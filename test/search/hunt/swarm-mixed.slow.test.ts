@@ -6,7 +6,19 @@ import { makeHuntPlan } from '../../../src/search/strategies/strategy.ts';
 import { IS_FULL_RUN, repeats } from '../../support/sample.ts';
 import { expectSwarmHolds, SYNCS } from './swarm.ts';
 
-const FAULTS = ['kill', 'power-loss', 'isolate', 'pause', 'break', 'stall', 'delay', 'quorum', 'kill-others', 'damage', 'pause-client'];
+const FAULTS = [
+  'kill',
+  'power-loss',
+  'isolate',
+  'pause',
+  'break',
+  'stall',
+  'delay',
+  'quorum',
+  'kill-others',
+  'damage',
+  'pause-client',
+];
 
 test('with timed faults, thread priorities, delays, and shared recipes, `fixed` violates no invariant and most requests succeed', () => {
   const [all, acls]: [Tally, Tally] = [new Map(), new Map()];
@@ -17,6 +29,7 @@ test('with timed faults, thread priorities, delays, and shared recipes, `fixed` 
       if (note.operation.op === 'setACL') incrementTally(acls, note.error);
     }
   };
+
   const exercised = expectSwarmHolds({
     first: 1001,
     last: 1330,
@@ -27,6 +40,7 @@ test('with timed faults, thread priorities, delays, and shared recipes, `fixed` 
     leaves: ['I-CFG'],
     onEvent,
   });
+
   // The other runs permanently lost their quorum.
   expect(exercised.get('I-LIVE')).toBeGreaterThan(repeats(270, 25));
   expect(successOf(all)).toBeGreaterThan(0.75);

@@ -1,17 +1,17 @@
 import { expect } from 'vitest';
-import type { PropertyId } from '../../../src/properties/catalog.ts';
 import { notesOf } from '../../../src/actions/note.ts';
 import { BUG_FREE_DECISIONS } from '../../../src/ensemble/spec.ts';
-import { incrementTally, addTally, type Tally } from '../../../src/search/hunt/observations.ts';
-import { runHuntPlan } from '../../../src/search/hunt/hunt-run.ts';
 import type { World } from '../../../src/kernel/world.ts';
+import type { PropertyId } from '../../../src/properties/catalog.ts';
+import { runHuntPlan } from '../../../src/search/hunt/hunt-run.ts';
+import { incrementTally, addTally, type Tally } from '../../../src/search/hunt/observations.ts';
 import type { HuntPlan } from '../../../src/search/strategies/plan.ts';
 import { SWARM_FAULTS, drawSwarmConfig, makeSwarmPlan } from '../../../src/search/strategies/swarm.ts';
 import { IS_FULL_RUN, repeats } from '../../support/sample.ts';
 
 /**
- * A range of seeds to run on `fixed`. In the full run, the files `swarm-*.test.ts` share at least ten million checked events, so that test
- * workers run them in parallel.
+ * A range of seeds to run on `fixed`. In the full run, the files `swarm-*.test.ts` share at least ten million checked
+ * events, so that test workers run them in parallel.
  */
 interface Swarm {
   readonly first: number;
@@ -21,7 +21,10 @@ interface Swarm {
   readonly planOf: (seed: string) => HuntPlan;
   /** Minimum number of events in all runs together. A sample needs half of its share. */
   readonly events: number;
-  /** Events that must occur at least once, such as effective faults and modes of synchronization. A sample needs most of them. */
+  /**
+   * Events that must occur at least once, such as effective faults and modes of synchronization. A sample needs most of
+   * them.
+   */
   readonly happens: readonly string[];
   /** Properties that these runs need not exercise, because other files and scenarios do. */
   readonly leaves: readonly PropertyId[];
@@ -30,7 +33,10 @@ interface Swarm {
 
 export const SYNCS = ['DIFF', 'TRUNC', 'SNAP', 'withData'] as const;
 
-/** Checks plain random runs. They contain no recipes: a lock that is never released blocks others forever, which I-LIVE would report. */
+/**
+ * Checks plain random runs. They contain no recipes: a lock that is never released blocks others forever, which I-LIVE
+ * would report.
+ */
 export function expectRandomRunsHold(first: number, last: number): void {
   expectSwarmHolds({
     first,
@@ -44,10 +50,19 @@ export function expectRandomRunsHold(first: number, last: number): void {
 }
 
 /**
- * Runs the seeds. Prints how often each fault had an effect, and how often each kind of synchronization occurred. Returns the number of
- * runs that exercised each property.
+ * Runs the seeds. Prints how often each fault had an effect, and how often each kind of synchronization occurred.
+ * Returns the number of runs that exercised each property.
  */
-export function expectSwarmHolds({ first, last: lastOfAll, sample, planOf, events: eventsMin, happens, leaves, onEvent }: Swarm): Tally {
+export function expectSwarmHolds({
+  first,
+  last: lastOfAll,
+  sample,
+  planOf,
+  events: eventsMin,
+  happens,
+  leaves,
+  onEvent,
+}: Swarm): Tally {
   const count = lastOfAll - first + 1;
   const last = first + repeats(count, sample) - 1;
   const happened: Tally = new Map();
@@ -62,15 +77,26 @@ export function expectSwarmHolds({ first, last: lastOfAll, sample, planOf, event
         for (const { type } of notesOf(world.record)) if (type === 'reconfig-committed') incrementTally(happened, type);
       },
     });
+
     events += result.events;
     addTally(happened, result.faults);
     addTally(happened, result.syncs);
-    for (const { id, status } of result.properties) addTally(exercised, new Map([[id, status === 'not-exercised' ? 0 : 1]]));
-    for (const { id, violation } of result.violations) violations.push(`seed ${seed}: ${id} ${JSON.stringify(violation)}`);
+    for (const { id, status } of result.properties) {
+      addTally(exercised, new Map([[id, status === 'not-exercised' ? 0 : 1]]));
+    }
+
+    for (const { id, violation } of result.violations) {
+      violations.push(`seed ${seed}: ${id} ${JSON.stringify(violation)}`);
+    }
+
     if (result.isUndecided) undecided.push(seed);
   }
+
   const table = (tally: Tally): string => [...tally].map(([name, n]) => `${name} ${n}`).join(', ');
-  console.log(`seeds ${first} to ${last}: ${events} events\nhappened: ${table(happened)}\nruns that exercised: ${table(exercised)}`);
+  console.log(
+    `seeds ${first} to ${last}: ${events} events\nhappened: ${table(happened)}\nruns that exercised: ${table(exercised)}`,
+  );
+
   expect(violations).toEqual([]);
   expect(undecided, 'seeds of runs without an end').toEqual([]);
 
@@ -84,5 +110,6 @@ export function expectSwarmHolds({ first, last: lastOfAll, sample, planOf, event
     expect(missing).toEqual([]);
     expect(unexercised).toEqual([]);
   }
+
   return exercised;
 }

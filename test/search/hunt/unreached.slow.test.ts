@@ -11,6 +11,7 @@ test('unreached pairs are ranked first when both halves occurred with almost eve
     ...roles.map((role) => `fault stop + ${role}`),
     'fault isolate + role B',
   ]);
+
   const { reached, never, pairs } = findUnreachedSituations(situations);
   expect(reached).toBe(11);
   expect(never).toContain('rule zab.voteBeats');
@@ -19,7 +20,15 @@ test('unreached pairs are ranked first when both halves occurred with almost eve
 });
 
 test('a hunt records the situations its faults occurred in only when asked to', () => {
-  const settings = { preset: 'fixed', mutations: [], without: [], strategy: 'mixed', properties: [], ensemble: null } as const;
+  const settings = {
+    preset: 'fixed',
+    mutations: [],
+    without: [],
+    strategy: 'mixed',
+    properties: [],
+    ensemble: null,
+  } as const;
+
   const situationsOf = (situations: boolean): ReadonlySet<string> =>
     runChunk({ settings: { ...settings, situations }, first: 1, last: 4 }, NODE_CHUNK_HOST).totals.situations;
   const seen = situationsOf(true);

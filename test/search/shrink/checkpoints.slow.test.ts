@@ -1,4 +1,5 @@
-// A candidate that continues from a checkpoint gets the same result as one that runs from the start, with every invariant.
+// A candidate that continues from a checkpoint gets the same result as one that runs from the start, with every
+// invariant.
 
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
@@ -10,8 +11,9 @@ import { prepareShrinkJob } from '../../../src/search/shrink/shrink.ts';
 import { withExtendedEndTime, withoutMutations } from '../../../src/search/shrink/state.ts';
 import { repeats, sampleOf } from '../../support/sample.ts';
 
-const editLines = (edit: (lines: readonly PlainMapping[], i: number) => PlainMapping[]) => (document: PlainMapping, i: number) =>
-  withScriptLines(document, edit(scriptLinesOf(document), i));
+const editLines =
+  (edit: (lines: readonly PlainMapping[], i: number) => PlainMapping[]) => (document: PlainMapping, i: number) =>
+    withScriptLines(document, edit(scriptLinesOf(document), i));
 
 const EDITS: readonly ((document: PlainMapping, i: number) => PlainMapping)[] = [
   editLines((lines, i) => lines.toSpliced(i, 1)),
@@ -31,22 +33,37 @@ const FINDS = [
   ['snapshot-read-uncommitted', 'I-REC', 'full', 15],
 ] as const;
 
-test.for(sampleOf(FINDS, 1))('checkpoints save events, and change no result: %s', ([bug, property, strategy, seed], { onTestFinished }) => {
-  const { find } = makeSeedRunner({ preset: 'fixed', mutations: [bug], without: [], strategy, properties: [property], ensemble: null })(
-    seed,
-  );
-  const { best, wanted, least, checkpoints } = prepareShrinkJob(find!.repro!, 'found.yaml')!.shrinking;
-  const line = fc.nat(scriptLinesOf(best).length - 1);
-  const cases = fc.sample(fc.noBias(fc.tuple(fc.constantFrom(...EDITS), line, fc.constantFrom(700, 9000, 9000))), repeats(400, 40));
-  const runAll = (saved: typeof checkpoints | null) =>
-    cases.map(([edit, i, eventsMax]) => runShrinkCandidate(edit(withExtendedEndTime(best, least.at), i), wanted, eventsMax, saved));
+test.for(sampleOf(FINDS, 1))(
+  'checkpoints save events, and change no result: %s',
+  ([bug, property, strategy, seed], { onTestFinished }) => {
+    const { find } = makeSeedRunner({
+      preset: 'fixed',
+      mutations: [bug],
+      without: [],
+      strategy,
+      properties: [property],
+      ensemble: null,
+    })(seed);
 
-  const expected = runAll(null);
-  let simulated = 0;
-  onTestFinished(() => onHeartbeat(null));
-  onHeartbeat(() => void simulated++);
+    const { best, wanted, least, checkpoints } = prepareShrinkJob(find!.repro!, 'found.yaml')!.shrinking;
+    const line = fc.nat(scriptLinesOf(best).length - 1);
+    const cases = fc.sample(
+      fc.noBias(fc.tuple(fc.constantFrom(...EDITS), line, fc.constantFrom(700, 9000, 9000))),
+      repeats(400, 40),
+    );
 
-  expect(runAll(checkpoints)).toEqual(expected);
-  expect(expected.some(({ checked }) => checked !== null)).toBe(true);
-  expect(simulated).toBeLessThan(0.75 * expected.reduce((sum, { events }) => sum + events, 0));
-});
+    const runAll = (saved: typeof checkpoints | null) =>
+      cases.map(([edit, i, eventsMax]) =>
+        runShrinkCandidate(edit(withExtendedEndTime(best, least.at), i), wanted, eventsMax, saved),
+      );
+
+    const expected = runAll(null);
+    let simulated = 0;
+    onTestFinished(() => onHeartbeat(null));
+    onHeartbeat(() => void simulated++);
+
+    expect(runAll(checkpoints)).toEqual(expected);
+    expect(expected.some(({ checked }) => checked !== null)).toBe(true);
+    expect(simulated).toBeLessThan(0.75 * expected.reduce((sum, { events }) => sum + events, 0));
+  },
+);

@@ -35,7 +35,10 @@ test.for([
   const original = prepare(bugText(bug));
   const runs = [...lowerCounts(shrinking)].length;
 
-  expect(Number(ensembleOf(shrinking.best)[setting])).toBeLessThanOrEqual(Number(ensembleOf(original.shrinking.best)[setting]));
+  expect(Number(ensembleOf(shrinking.best)[setting])).toBeLessThanOrEqual(
+    Number(ensembleOf(original.shrinking.best)[setting]),
+  );
+
   expect(countSteps(shrinking.best)).toBeLessThanOrEqual(original.from);
   expect(runs).toBeLessThan(60);
 });

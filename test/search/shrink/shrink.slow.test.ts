@@ -1,17 +1,22 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { countSteps } from '../../../src/search/shrink/document.ts';
-import { buildExplorationModel } from '../../../src/search/explore/model.ts';
+import { parseScenario } from '../../../src/scenario/parse-scenario.ts';
 import { explorationResult, startExploration } from '../../../src/search/explore/explore.ts';
+import { buildExplorationModel } from '../../../src/search/explore/model.ts';
+import { formatScheduledScenario } from '../../../src/search/explore/scheduled-scenario.ts';
 import { runSeedRange } from '../../../src/search/hunt/campaign.ts';
 import { startCounterexampleShrinker } from '../../../src/search/hunt/shrink-counterexample.ts';
+import { countSteps } from '../../../src/search/shrink/document.ts';
 import { endFaultsEarlier } from '../../../src/search/shrink/script.ts';
-import { prepareShrinkJob, currentShrinkResult, type ShrinkJob, type ShrinkResult } from '../../../src/search/shrink/shrink.ts';
+import {
+  prepareShrinkJob,
+  currentShrinkResult,
+  type ShrinkJob,
+  type ShrinkResult,
+} from '../../../src/search/shrink/shrink.ts';
 import { expectedViolations } from '../../../src/simulation/outcome.ts';
-import { parseScenario } from '../../../src/scenario/parse-scenario.ts';
 import { runToEnd } from '../../../src/simulation/result.ts';
 import { openRun } from '../../../src/simulation/run-scenario.ts';
-import { formatScheduledScenario } from '../../../src/search/explore/scheduled-scenario.ts';
 import { noisyCounterexample } from '../../support/noise.ts';
 import { everyNth } from '../../support/sample.ts';
 
@@ -99,6 +104,7 @@ test('a schedule found by exploration shrinks to at most 12 deviations', () => {
   while (exploration.slices.next().done !== true);
   const { violation } = explorationResult(exploration);
   if (violation === null) throw new Error('the exploration found nothing');
+
   const { seed, preset, mode, mutations } = model.run;
   const found = { prefix: model.prefix, schedule: violation.schedule, violates: violation.violation.property };
   const text = formatScheduledScenario(scenario, { seed, preset, mode, mutations }, found);
@@ -181,11 +187,14 @@ test('a counterexample that stays long is replaced by a shorter one for the same
     properties: [],
     ensemble: null,
   } as const;
-  const counterexamples = [...runSeedRange({ ...settings, properties: ['I-INT'] }, 230, 230)].flatMap(({ find }) => find ?? []);
+  const counterexamples = [...runSeedRange({ ...settings, properties: ['I-INT'] }, 230, 230)].flatMap(
+    ({ find }) => find ?? [],
+  );
   expect(counterexamples).toHaveLength(1);
   for (const find of counterexamples) {
     const open = startCounterexampleShrinker(find, settings, 1);
     if (open === null) throw new Error('the find violates nothing');
+
     const { smallest, passes } = open;
     const first = smallest.open;
     while (passes.next().done !== true);
@@ -201,9 +210,17 @@ test("a scenario without a violation isn't shrunk", () => {
 });
 
 test("shrinking doesn't lengthen runs whose violation only appears at the end", () => {
-  const settings = { preset: 'fixed', mutations: ['watch-not-rearmed'], without: [], properties: ['I-WLOST'], ensemble: null } as const;
+  const settings = {
+    preset: 'fixed',
+    mutations: ['watch-not-rearmed'],
+    without: [],
+    properties: ['I-WLOST'],
+    ensemble: null,
+  } as const;
+
   const find = [...runSeedRange({ ...settings, strategy: 'themes' }, 7, 7)][0]?.find ?? null;
   if (find === null) throw new Error('this seed has no find any more, another one is needed');
+
   const { passes, shrinking } = opened(find.repro ?? '');
   while (passes.next().done !== true) expect(shrinking.checked.violation.at).toBeLessThan(20_000_000);
 });
@@ -247,6 +264,8 @@ script:
 `,
     6,
   );
-  expect(parseScenario(text, 'after').lines.flatMap((line) => (line.for === undefined ? [] : line.verb))).toEqual(['kill']);
+  expect(parseScenario(text, 'after').lines.flatMap((line) => (line.for === undefined ? [] : line.verb))).toEqual([
+    'kill',
+  ]);
   expect(text).not.toMatch(/pause|resume|start/);
 });

@@ -1,4 +1,5 @@
-// A finding stays a short story: without needless load or settings, about an ordinary write, and named after the user's change.
+// A finding stays a short story: without needless load or settings, about an ordinary write, and named after the user's
+// change.
 
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -16,8 +17,13 @@ import { findStrategy, makeHuntPlan } from '../../../src/search/strategies/strat
 import { zablab } from '../../support/command-line.ts';
 import { newFolder } from '../../support/folder.ts';
 
-const half = (sids: readonly number[], voters: readonly number[]) => 2 * voters.filter((sid) => sids.includes(sid)).length >= voters.length;
-const { id: HALF } = addCustomMutation({ id: 'half', edits: [{ layer: 'zab', set: 'containsQuorum', to: half }] }, '', BUG_FREE_DECISIONS);
+const half = (sids: readonly number[], voters: readonly number[]) =>
+  2 * voters.filter((sid) => sids.includes(sid)).length >= voters.length;
+const { id: HALF } = addCustomMutation(
+  { id: 'half', edits: [{ layer: 'zab', set: 'containsQuorum', to: half }] },
+  '',
+  BUG_FREE_DECISIONS,
+);
 
 const SEEDS = Array.from({ length: 400 }, (_, i) => i + 1);
 
@@ -26,8 +32,10 @@ function minimizeFirst(settings: HuntSettings, seeds: readonly number[], isWante
   for (const seed of seeds) {
     const { find } = runSeed(seed);
     if (find === null || !isWanted(find.repro ?? '')) continue;
+
     const shrinker = startCounterexampleShrinker(find, settings);
     if (shrinker === null) throw new Error('the find violates nothing');
+
     while (shrinker.passes.next().done !== true);
     return { before: find, after: currentShrinkResult(shrinker.smallest.open), open: shrinker.smallest.open };
   }
@@ -56,9 +64,20 @@ test("minimizing removes the load and the settings that didn't matter", () => {
 
 test('"Minimized from" counts the run that was minimized, if that replaced the one that was found', () => {
   const settings = settingsFor('ephemerals-not-deleted', { properties: ['I-EPH'] });
-  const hunt = makeHunt({ settings, first: 33, last: 100, shard: { index: 1, of: 1 }, goesOn: false, inSeedOrder: true });
+  const hunt = makeHunt({
+    settings,
+    first: 33,
+    last: 100,
+    shard: { index: 1, of: 1 },
+    goesOn: false,
+    inSeedOrder: true,
+  });
+
   const host = { now: () => 0, supervise: <T>(run: () => T): T => run() };
-  for (let task = nextChunkTask(hunt); task !== null; task = nextChunkTask(hunt)) addChunkReport(hunt, runChunk(task, host), task, 0);
+  for (let task = nextChunkTask(hunt); task !== null; task = nextChunkTask(hunt)) {
+    addChunkReport(hunt, runChunk(task, host), task, 0);
+  }
+
   const found = hunt.found[0]!;
   const { refinement, steps } = startRefinement(found, settings, { minimizes: true });
   while (steps.next().done !== true);
@@ -79,17 +98,23 @@ expect: [violates: I-LOSS]`;
 test("minimizing keeps a lost write, although the session alone would do, and names the run after the user's rule", () => {
   const job = prepareShrinkJob(SPLIT, 'split.yaml');
   if (job === null) throw new Error('the scenario violates nothing');
+
   while (job.passes.next().done !== true);
   const { text } = currentShrinkResult(job);
   expect(text).toContain('create /a');
   expect(parseScenario(text, 'small.yaml').document.name).toBe('I-LOSS violated after a change to containsQuorum');
 });
 
-test('a run that loses only a session or a reconfiguration gives way to one that loses a write', { tags: ['full'] }, () => {
-  const losesNoWrite = (repro: string): boolean => prepareShrinkJob(repro, 'found.yaml')?.shrinking.checked.losesWrite === false;
-  const { open } = minimizeFirst(settingsFor(HALF, { properties: ['I-LOSS'] }), SEEDS, losesNoWrite);
-  expect(open.shrinking.checked.losesWrite).toBe(true);
-});
+test(
+  'a run that loses only a session or a reconfiguration gives way to one that loses a write',
+  { tags: ['full'] },
+  () => {
+    const losesNoWrite = (repro: string): boolean =>
+      prepareShrinkJob(repro, 'found.yaml')?.shrinking.checked.losesWrite === false;
+    const { open } = minimizeFirst(settingsFor(HALF, { properties: ['I-LOSS'] }), SEEDS, losesNoWrite);
+    expect(open.shrinking.checked.losesWrite).toBe(true);
+  },
+);
 
 const SHORT_TICKS = 'tickTime: 200ms, maxNotificationInterval: 1s';
 

@@ -15,6 +15,7 @@ function splitsEvents(seed: number): boolean {
       }
     },
   });
+
   expect(violations).toEqual([]);
   const count = (zxids: readonly number[], zxid: number): number => zxids.filter((each) => each === zxid).length;
   return received.some((zxid) => zxid > 0 && count(received, zxid) < count(fired, zxid));
@@ -25,5 +26,7 @@ test("the strategy `messages` breaks a connection between one transaction's watc
 });
 
 test('the default hunt includes its runs', () => {
-  expect(Array.from({ length: 80 }, (_, seed) => makeHuntPlan(DEFAULT_STRATEGY, String(seed)).strategy)).toContain('messages');
+  expect(Array.from({ length: 80 }, (_, seed) => makeHuntPlan(DEFAULT_STRATEGY, String(seed)).strategy)).toContain(
+    'messages',
+  );
 });

@@ -2,8 +2,8 @@ import { expect, test } from 'vitest';
 import { BUG_FREE_DECISIONS } from '../../../src/ensemble/spec.ts';
 import { parseScenario } from '../../../src/scenario/parse-scenario.ts';
 import { checkedProperties, runSeedRange } from '../../../src/search/hunt/campaign.ts';
-import { decisionsForBugs } from '../../../src/search/hunt/required-mutations.ts';
 import { runHuntPlan } from '../../../src/search/hunt/hunt-run.ts';
+import { decisionsForBugs } from '../../../src/search/hunt/required-mutations.ts';
 import { makeHuntPlan } from '../../../src/search/strategies/strategy.ts';
 import { runToEnd } from '../../../src/simulation/result.ts';
 import { openRun } from '../../../src/simulation/run-scenario.ts';
@@ -13,17 +13,28 @@ const play = (text: string) => runToEnd(openRun(parseScenario(text, 'test.yaml')
 test('a crash probe finds a bug that its run alone misses, and the counterexample reproduces it', () => {
   const selection = { preset: 'fixed', mutations: ['truncation-oldest-first'], without: [] };
   // The specification rejects this run without a probe, so leave it out.
-  const settings = { ...selection, strategy: 'dense', properties: [], ensemble: null, skipsSpecification: true } as const;
+  const settings = {
+    ...selection,
+    strategy: 'dense',
+    properties: [],
+    ensemble: null,
+    skipsSpecification: true,
+  } as const;
+
   const [ran] = runSeedRange(settings, 11, 11);
   expect(ran?.find).toMatchObject({ property: 'I-REC', mutations: selection.mutations });
   expect(play(ran?.find?.repro ?? '')).toMatchObject({ ok: true, violation: { id: 'I-REC' } });
   const unprobed = { ...makeHuntPlan('dense', '11'), isProbed: false };
-  expect(runHuntPlan(unprobed, decisionsForBugs(selection), { properties: checkedProperties(settings) }).violations).toEqual([]);
+  expect(
+    runHuntPlan(unprobed, decisionsForBugs(selection), { properties: checkedProperties(settings) }).violations,
+  ).toEqual([]);
 });
 
 test('on `fixed`, dense runs stall threads and violate nothing, and probes leave a run as it was', () => {
   for (const seed of ['1', '2', '3', '4']) {
-    const [probed, plain] = [true, false].map((isProbed) => runHuntPlan({ ...makeHuntPlan('dense', seed), isProbed }, BUG_FREE_DECISIONS));
+    const [probed, plain] = [true, false].map((isProbed) =>
+      runHuntPlan({ ...makeHuntPlan('dense', seed), isProbed }, BUG_FREE_DECISIONS),
+    );
     expect(probed?.violations).toEqual([]);
     expect(probed?.faults.get('stall')).toBeGreaterThan(0);
     expect([probed?.events, probed?.acts]).toEqual([plain?.events, plain?.acts]);
@@ -50,5 +61,7 @@ script:
   - wait: 20ms
   - unstall: { server: s3, thread: CommitProcessor }
 `);
-  expect(properties.find(({ id }) => id === 'I-CODE')?.violation).toMatchObject({ operands: { why: 'ephemeral-znode-missing-at-close' } });
+  expect(properties.find(({ id }) => id === 'I-CODE')?.violation).toMatchObject({
+    operands: { why: 'ephemeral-znode-missing-at-close' },
+  });
 });

@@ -14,7 +14,9 @@ test('the reference names exactly what hunts never draw', () => {
 
 test('no drawn ensemble has a weight of 0', () => {
   const heads = Array.from({ length: 300 }, (_, i) => makeHuntPlan('varied', String(i + 1)).head);
-  const weights = heads.flatMap(({ ensemble }) => Object.entries(ensemble).filter(([key]) => key.startsWith('weight.')));
+  const weights = heads.flatMap(({ ensemble }) =>
+    Object.entries(ensemble).filter(([key]) => key.startsWith('weight.')),
+  );
   expect(Math.min(...weights.map(([, weight]) => Number(weight)))).toBe(1);
 });
 

@@ -1,9 +1,10 @@
+import { makeKey } from '../../../src/base/random.ts';
 import { SETTING_SCHEMAS } from '../../../src/scenario/document.ts';
 import { tableOnlySettings } from '../../../src/scenario/settings/ensemble-keys.ts';
-import { makeKey } from '../../../src/base/random.ts';
 import { drawVariedSettings, UNVARIED_SETTINGS } from '../../../src/search/strategies/varied-settings.ts';
 
-const named = (section: string, names: string[]) => names.map((name) => `${section}.${name.replace(/^(group|weight)\.\d+$/, 'group')}`);
+const named = (section: string, names: string[]) =>
+  names.map((name) => `${section}.${name.replace(/^(group|weight)\.\d+$/, 'group')}`);
 
 /** Everything that a scenario can set. */
 export const ALL_SETTINGS = [
@@ -18,5 +19,9 @@ export const VARIED_SETTINGS = ALL_SETTINGS.filter((name) => !(name in UNVARIED_
 export function settingsDrawnFor(seed: number): string[] {
   const { ensemble, network, clientOf } = drawVariedSettings(makeKey(`varied ${seed}`));
   const client = { ...clientOf('c1'), ...clientOf('c2'), ...clientOf('c3') };
-  return [...new Set(Object.entries({ ensemble, network, client }).flatMap(([section, values]) => named(section, Object.keys(values))))];
+  return [
+    ...new Set(
+      Object.entries({ ensemble, network, client }).flatMap(([section, values]) => named(section, Object.keys(values))),
+    ),
+  ];
 }

@@ -11,14 +11,18 @@ test('generated runs violate nothing on `fixed`, and their faults land on messag
   for (let seed = 1; seed <= repeats(90, 15); seed++) {
     const plan = makeHuntPlan('generated', String(seed));
     const tested = trackCoverage(plan.head);
-    violated.push(...runHuntPlan(plan, BUG_FREE_DECISIONS, { onEvent: tested.onEvent }).violations.map(({ id }) => `seed ${seed}: ${id}`));
+    violated.push(
+      ...runHuntPlan(plan, BUG_FREE_DECISIONS, { onEvent: tested.onEvent }).violations.map(
+        ({ id }) => `seed ${seed}: ${id}`,
+      ),
+    );
     for (const fact of tested.facts) facts.add(fact);
   }
+
   expect(violated).toEqual([]);
-  const boundaries = ['NOTIFICATION', 'LEADERINFO', 'ACKEPOCH', 'NEWLEADER', 'PROPOSAL', 'ACK', 'COMMIT'].flatMap((type) => [
-    `sends ${type}`,
-    `receives ${type}`,
-  ]);
+  const boundaries = ['NOTIFICATION', 'LEADERINFO', 'ACKEPOCH', 'NEWLEADER', 'PROPOSAL', 'ACK', 'COMMIT'].flatMap(
+    (type) => [`sends ${type}`, `receives ${type}`],
+  );
   const missed = boundaries.filter((each) => !facts.has(`fault after ${each}`));
   expect(missed.length).toBeLessThan(boundaries.length / 2);
   if (IS_FULL_RUN) expect(missed).toEqual([]);

@@ -3,7 +3,11 @@ import { makeKey, streamOf } from '../../../src/base/random.ts';
 import { BUG_FREE_DECISIONS } from '../../../src/ensemble/spec.ts';
 import { SETTING_SCHEMAS } from '../../../src/scenario/document.ts';
 import { ensembleSpecForPlan } from '../../../src/search/hunt/hunt-run.ts';
-import { drawWorkload, drawGeneratedOperation, OPERATION_NAMES } from '../../../src/search/strategies/generated-operations.ts';
+import {
+  drawWorkload,
+  drawGeneratedOperation,
+  OPERATION_NAMES,
+} from '../../../src/search/strategies/generated-operations.ts';
 import { EXCLUDED_SETTINGS } from '../../../src/search/strategies/generated-settings.ts';
 import { makeRandomInt } from '../../../src/search/strategies/plan.ts';
 import { DEFAULT_STRATEGY, makeHuntPlan } from '../../../src/search/strategies/strategy.ts';
@@ -27,10 +31,15 @@ test('every setting of a scenario is either generated or excused', () => {
       .filter((name) => new Set(drawn[section].map((values) => values[name])).size < 2)
       .map((name) => `${section}.${name}`),
   );
-  expect(constant.toSorted(), 'Add a range or an excuse to generated-settings.ts.').toEqual(Object.keys(EXCLUDED_SETTINGS).toSorted());
+  expect(constant.toSorted(), 'Add a range or an excuse to generated-settings.ts.').toEqual(
+    Object.keys(EXCLUDED_SETTINGS).toSorted(),
+  );
 });
 
-/** Fields that no run varies. A scenario can't set most of them, and a counterexample is a scenario, so a hunt couldn't save a run that depends on one. */
+/**
+ * Fields that no run varies. A scenario can't set most of them, and a counterexample is a scenario, so a hunt couldn't
+ * save a run that depends on one.
+ */
 const NOT_IN_SCENARIOS = `
   minNotificationIntervalMs finalizeWaitMs leaderConnectDelayMs observerElectionDelayMs maxBatchSize trustsEmptySnapshot
   leaderServes commitWorkers sessionlessCnxnTimeoutMs maxCnxns enforceAuthSchemes allowSaslFailedClients saslSuperUsers
@@ -45,7 +54,9 @@ test("every field of the servers' configuration is either generated or excused",
     const { zoo, server } = ensembleSpecForPlan(plan, BUG_FREE_DECISIONS);
     return { ...zoo, ...makeServerConfig(1000), ...server };
   });
-  const constant = Object.keys(configs[0] ?? {}).filter((field) => new Set(configs.map((each) => JSON.stringify(each[field]))).size < 2);
+  const constant = Object.keys(configs[0] ?? {}).filter(
+    (field) => new Set(configs.map((each) => JSON.stringify(each[field]))).size < 2,
+  );
   expect(constant.toSorted(), 'Add a new field to the scenario schema, or to NOT_IN_SCENARIOS.').toEqual(
     [...NOT_IN_SCENARIOS.trim().split(/\s+/), 'fourLetterWhitelist'].toSorted(),
   );
@@ -57,8 +68,12 @@ test('generated requests cover every operation and create mode, and a script can
     const workload = drawWorkload(below, 3);
     return Array.from({ length: 30 }, (_, step) => drawGeneratedOperation(workload, below, step));
   });
+
   expect(new Set(operations.map(({ op }) => op))).toEqual(new Set(OPERATION_NAMES));
-  expect(new Set(operations.flatMap((each) => ('acl' in each && 'mode' in each ? each.mode : [])))).toEqual(new Set(CREATE_MODES));
+  expect(new Set(operations.flatMap((each) => ('acl' in each && 'mode' in each ? each.mode : [])))).toEqual(
+    new Set(CREATE_MODES),
+  );
+
   expect(operations.map((each) => parseOperation(formatOperation(each)))).toEqual(operations);
 });
 
@@ -68,5 +83,7 @@ test('the default strategy includes dense and generated runs, and probes some of
       .map((seed) => makeHuntPlan(DEFAULT_STRATEGY, seed))
       .map(({ strategy, isProbed }) => (isProbed === true ? `${strategy}, probed` : strategy)),
   );
-  expect([...kinds]).toEqual(expect.arrayContaining(['dense, probed', 'generated', 'episodes', 'episodes, probed', 'themes', 'members']));
+  expect([...kinds]).toEqual(
+    expect.arrayContaining(['dense, probed', 'generated', 'episodes', 'episodes, probed', 'themes', 'members']),
+  );
 });

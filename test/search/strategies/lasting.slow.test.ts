@@ -15,7 +15,14 @@ import { zablab } from '../../support/command-line.ts';
 import { newFolder } from '../../support/folder.ts';
 import { repeats, sampleWhere } from '../../support/sample.ts';
 
-const FIXED: HuntSettings = { preset: 'fixed', mutations: [], without: [], strategy: 'thorough', properties: [], ensemble: null };
+const FIXED: HuntSettings = {
+  preset: 'fixed',
+  mutations: [],
+  without: [],
+  strategy: 'thorough',
+  properties: [],
+  ensemble: null,
+};
 
 const seedsUpTo = (last: number) => Array.from({ length: last }, (_, i) => i + 1);
 const hunt = (line: string, ...more: string[]) => zablab(['hunt', '--jobs', '1', ...line.split(' '), ...more]);
@@ -27,7 +34,8 @@ function totalsOf(strategy: StrategyName, first: number, last: number) {
 }
 
 test('the default adds a lasting run to every fourth seed from 33, and `varied` to none', () => {
-  const withTwo = (strategy: StrategyName) => seedsUpTo(50).filter((seed) => listHuntPlans(strategy, seed).length === 2);
+  const withTwo = (strategy: StrategyName) =>
+    seedsUpTo(50).filter((seed) => listHuntPlans(strategy, seed).length === 2);
   expect(withTwo('thorough')).toEqual([33, 37, 41, 45, 49]);
   expect(withTwo('varied')).toEqual([]);
 });
@@ -54,15 +62,19 @@ test('lasting runs hold faults for seconds, draw dns and workloads, and violate 
   const violated: number[] = [];
   let longestUs = 0;
   for (const seed of seedsUpTo(repeats(30, 10))) {
-    const { acts, names, violations } = runHuntPlan(makeHuntPlan('lasting', String(seed)), BUG_FREE_DECISIONS, { stops: true });
+    const { acts, names, violations } = runHuntPlan(makeHuntPlan('lasting', String(seed)), BUG_FREE_DECISIONS, {
+      stops: true,
+    });
     if (violations.length > 0) violated.push(seed);
     for (const { action } of acts) verbs.add(verbOfAction(action, names));
+
     // A counterexample has to contain every action.
     expect(acts.filter(({ action }) => actionToScriptLine(action, names) === null)).toEqual([]);
 
     const [pause, resume] = ['pause', 'resume'].map((type) => acts.find(({ action }) => action.type === type));
     if (pause !== undefined && resume !== undefined) longestUs = Math.max(longestUs, resume.at - pause.at);
   }
+
   expect(violated).toEqual([]);
   expect(longestUs).toBeGreaterThan(5_000_000);
   expect([...verbs]).toEqual(expect.arrayContaining(['dns', 'workload', 'cut', 'partition']));
@@ -72,7 +84,9 @@ test('lasting runs hold faults for seconds, draw dns and workloads, and violate 
 
 test("some servers get an ID above 127, but a user's ensemble stays as it is", () => {
   const heads = seedsUpTo(200).map((seed) => makeHuntPlan('lasting', String(seed)).head);
-  const sids = heads.flatMap((head) => scenarioServers(parseScenarioDocument({ name: 'drawn', ...head })).map(({ sid }) => sid));
+  const sids = heads.flatMap((head) =>
+    scenarioServers(parseScenarioDocument({ name: 'drawn', ...head })).map(({ sid }) => sid),
+  );
   expect(Math.max(...sids)).toBeGreaterThan(200);
   expect(Math.max(...sids)).toBeLessThan(255);
 
@@ -81,35 +95,47 @@ test("some servers get an ID above 127, but a user's ensemble stays as it is", (
 });
 
 test.for([1, 2, 5])("lasting runs of a user's %i voters violate nothing", (voters) => {
-  const runs = [...runSeedRange({ ...FIXED, strategy: 'lasting', ensemble: makeFixedEnsemble(voters) }, 1, repeats(8, 2))];
+  const runs = [
+    ...runSeedRange({ ...FIXED, strategy: 'lasting', ensemble: makeFixedEnsemble(voters) }, 1, repeats(8, 2)),
+  ];
   expect(runs.flatMap(({ find }) => find ?? [])).toEqual([]);
 });
 
-test("the default hunt finds a session's oversized close in a lasting run, which `varied` misses", { tags: ['full'] }, async () => {
-  const { strategy, found } = JSON.parse((await hunt('--bug ZOOKEEPER-4306 --seeds 37..60 --no-shrink --json')).out);
-  expect(strategy).toBe('thorough');
-  expect(found).toMatchObject([{ strategy: 'lasting', mutations: ['ZOOKEEPER-4306'] }]);
+test(
+  "the default hunt finds a session's oversized close in a lasting run, which `varied` misses",
+  { tags: ['full'] },
+  async () => {
+    const { strategy, found } = JSON.parse((await hunt('--bug ZOOKEEPER-4306 --seeds 37..60 --no-shrink --json')).out);
+    expect(strategy).toBe('thorough');
+    expect(found).toMatchObject([{ strategy: 'lasting', mutations: ['ZOOKEEPER-4306'] }]);
 
-  expect((await hunt(`--bug ZOOKEEPER-4306 --no-shrink --seed ${found[0].seed} --strategy thorough`)).code).toBe(1);
-  expect((await hunt(`--bug ZOOKEEPER-4306 --no-shrink --seed ${found[0].seed} --strategy varied`)).code).toBe(0);
-});
+    expect((await hunt(`--bug ZOOKEEPER-4306 --no-shrink --seed ${found[0].seed} --strategy thorough`)).code).toBe(1);
+    expect((await hunt(`--bug ZOOKEEPER-4306 --no-shrink --seed ${found[0].seed} --strategy varied`)).code).toBe(0);
+  },
+);
 
 test('the story of an oversized close names the session that it ends', async () => {
   expect((await zablab(['explain', 'bugs/zookeeper-4306'])).out).toMatch(/, the end of \w+'s session/);
 });
 
-test("a lasting run's oversized close is saved as a short scenario that `explain` can tell", { tags: ['full'] }, async () => {
-  const out = newFolder();
-  const [found] = JSON.parse((await hunt('--bug ZOOKEEPER-4306 --runs 60 --json --out', out)).out).found;
-  expect(found).toMatchObject({ strategy: 'lasting', mutations: ['ZOOKEEPER-4306'], shrunk: true });
-  expect(found.deviations).toBeLessThan(10);
+test(
+  "a lasting run's oversized close is saved as a short scenario that `explain` can tell",
+  { tags: ['full'] },
+  async () => {
+    const out = newFolder();
+    const [found] = JSON.parse((await hunt('--bug ZOOKEEPER-4306 --runs 60 --json --out', out)).out).found;
+    expect(found).toMatchObject({ strategy: 'lasting', mutations: ['ZOOKEEPER-4306'], shrunk: true });
+    expect(found.deviations).toBeLessThan(10);
 
-  const file = readdirSync(out).find((name) => name.endsWith('.yaml'))!;
-  expect((await zablab(['explain', join(out, file)])).out).toMatch(/, the end of c\d's session/);
-});
+    const file = readdirSync(out).find((name) => name.endsWith('.yaml'))!;
+    expect((await zablab(['explain', join(out, file)])).out).toMatch(/, the end of c\d's session/);
+  },
+);
 
 test('the report counts the lasting runs beside the seeds', async () => {
-  expect((await hunt('--seeds 33..37')).out).toContain('5 runs (and 2 more with lasting faults, plus walks for 1 seed), ');
+  expect((await hunt('--seeds 33..37')).out).toContain(
+    '5 runs (and 2 more with lasting faults, plus walks for 1 seed), ',
+  );
   expect((await hunt('--seeds 33..34 --strategy varied')).out).toContain('2 runs, ');
 });
 

@@ -13,5 +13,7 @@ test('a steady run is long, has no faults, and exercises I-CAUSE', () => {
 });
 
 test('the default hunt includes steady runs', () => {
-  expect(Array.from({ length: 80 }, (_, seed) => makeHuntPlan(DEFAULT_STRATEGY, String(seed)).strategy)).toContain('steady');
+  expect(Array.from({ length: 80 }, (_, seed) => makeHuntPlan(DEFAULT_STRATEGY, String(seed)).strategy)).toContain(
+    'steady',
+  );
 });

@@ -15,7 +15,8 @@ const SEEDS = 2000;
 const VARIED_FAULTS: string[] = DRAWN_FAULTS.filter((verb) => verb !== 'dns');
 const REQUESTS = [...OPERATION_NAMES, 'recipe'];
 
-const pairsOf = (ones: readonly string[], others: readonly string[]) => ones.flatMap((one) => others.map((other) => `${one} + ${other}`));
+const pairsOf = (ones: readonly string[], others: readonly string[]) =>
+  ones.flatMap((one) => others.map((other) => `${one} + ${other}`));
 const allPairs = (settings: string[], requests: string[], faults: readonly string[]) => [
   ...pairsOf(settings, requests),
   ...pairsOf(settings, faults),
@@ -24,9 +25,13 @@ const allPairs = (settings: string[], requests: string[], faults: readonly strin
 
 /** The requests that were sent and the faults that had an effect, up to the end of the faults. */
 function play(plan: HuntPlan) {
-  const { acts, names } = runHuntPlan({ ...plan, isProbed: false, recoveryCheck: 'none', watchUs: 0 }, BUG_FREE_DECISIONS, {
-    properties: [],
-  });
+  const { acts, names } = runHuntPlan(
+    { ...plan, isProbed: false, recoveryCheck: 'none', watchUs: 0 },
+    BUG_FREE_DECISIONS,
+    {
+      properties: [],
+    },
+  );
   const requests = acts.flatMap(({ action }) => (action.type === 'invoke' ? [action.operation.op] : []));
   return {
     requests: [...new Set(requests.map((op) => (REQUESTS.includes(op) ? op : 'recipe')))],
@@ -46,13 +51,16 @@ function findGaps(last: number): { missing: string[]; unlisted: string[] } {
     const settings = settingsDrawnFor(seed);
     const known = faultsBySource.get(plan.strategy) ?? new Set();
     faultsBySource.set(plan.strategy, known);
+
     // Skipping a seed that probably adds nothing saves time, and can only make the test fail.
     const mayMeet = allPairs(settings, plan.load === undefined ? [] : REQUESTS, [...known]);
     if (seed > 200 && !mayMeet.some((pair) => missing.has(pair))) continue;
+
     const { requests, faults } = play(plan);
     for (const fault of faults) (VARIED_FAULTS.includes(fault) ? known : unlisted).add(fault);
     for (const pair of allPairs(settings, requests, faults)) missing.delete(pair);
   }
+
   return { missing: [...missing], unlisted: [...unlisted] };
 }
 
@@ -62,6 +70,10 @@ test('a few varied seeds bring many pairs together, and draw only the listed fau
   expect(unlisted).toEqual([]);
 });
 
-test(`every pair of a setting, a kind of request, and a kind of fault meets within ${SEEDS} seeds`, { tags: ['full'] }, () => {
-  expect(findGaps(SEEDS)).toEqual({ missing: [], unlisted: [] });
-});
+test(
+  `every pair of a setting, a kind of request, and a kind of fault meets within ${SEEDS} seeds`,
+  { tags: ['full'] },
+  () => {
+    expect(findGaps(SEEDS)).toEqual({ missing: [], unlisted: [] });
+  },
+);

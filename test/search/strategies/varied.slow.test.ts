@@ -7,9 +7,14 @@ import { ensembleSpecForPlan, runHuntPlan } from '../../../src/search/hunt/hunt-
 import { withBareQuorum } from '../../../src/search/strategies/bare-quorum.ts';
 import { makeEpisodePlan, SESSION_SETUP_MOVES, type EpisodeConfig } from '../../../src/search/strategies/episodes.ts';
 import { makeLoad, SIDE_FAULTS } from '../../../src/search/strategies/load.ts';
-import { waitMove } from '../../../src/search/strategies/theme-moves.ts';
 import { makeFixedEnsemble, type HuntPlan } from '../../../src/search/strategies/plan.ts';
-import { DEFAULT_STRATEGY, HUNT_STRATEGIES, makeHuntPlan, PLAIN_SEEDS } from '../../../src/search/strategies/strategy.ts';
+import {
+  DEFAULT_STRATEGY,
+  HUNT_STRATEGIES,
+  makeHuntPlan,
+  PLAIN_SEEDS,
+} from '../../../src/search/strategies/strategy.ts';
+import { waitMove } from '../../../src/search/strategies/theme-moves.ts';
 import { drawVariedSettings } from '../../../src/search/strategies/varied-settings.ts';
 import { zablab } from '../../support/command-line.ts';
 import { settingsDrawnFor, VARIED_SETTINGS } from './drawn-settings.ts';
@@ -18,7 +23,9 @@ const seeds = (count: number): number[] => Array.from({ length: count }, (_, i) 
 const plans = seeds(300).map((seed) => makeHuntPlan('varied', String(seed)));
 
 const actionsOf = (plan: HuntPlan) =>
-  runHuntPlan({ ...plan, isProbed: false, recoveryCheck: 'none' }, BUG_FREE_DECISIONS, { properties: [] }).acts.map(({ action }) => action);
+  runHuntPlan({ ...plan, isProbed: false, recoveryCheck: 'none' }, BUG_FREE_DECISIONS, { properties: [] }).acts.map(
+    ({ action }) => action,
+  );
 
 function withoutFaults(seed: number, waits: EpisodeConfig['moves']): EpisodeConfig {
   const moves = [...SESSION_SETUP_MOVES, ...waits, { type: 'calm' } as const];
@@ -28,7 +35,9 @@ function withoutFaults(seed: number, waits: EpisodeConfig['moves']): EpisodeConf
 
 test('the first seeds have the runs of `full`', () => {
   for (const seed of ['1', String(PLAIN_SEEDS)]) {
-    const [varied, full] = (['varied', 'full'] as const).map((each) => runHuntPlan(makeHuntPlan(each, seed), BUG_FREE_DECISIONS).acts);
+    const [varied, full] = (['varied', 'full'] as const).map(
+      (each) => runHuntPlan(makeHuntPlan(each, seed), BUG_FREE_DECISIONS).acts,
+    );
     expect(varied).toEqual(full);
   }
 });
@@ -41,9 +50,12 @@ test('every setting that a scenario can have is drawn or excused, and every draw
 
 test('a run has the settings that it drew, and limits are small in most runs that set them', () => {
   const drawn = seeds(300).map((seed) => drawVariedSettings(makeKey(`varied ${seed}`)).ensemble);
-  for (const [i, { maxCounter: _, standaloneEnabled: __, ...ensemble }] of drawn.entries())
+  for (const [i, { maxCounter: _, standaloneEnabled: __, ...ensemble }] of drawn.entries()) {
     expect(plans[i]?.head.ensemble).toMatchObject(ensemble);
-  const limits = drawn.flatMap(({ globalOutstandingLimit, commitLogCount }) => [globalOutstandingLimit ?? [], commitLogCount ?? []].flat());
+  }
+  const limits = drawn.flatMap(({ globalOutstandingLimit, commitLogCount }) =>
+    [globalOutstandingLimit ?? [], commitLogCount ?? []].flat(),
+  );
   expect(limits.filter((limit) => Number(limit) <= 5).length).toBeGreaterThan(limits.length / 2);
 });
 
@@ -51,7 +63,9 @@ test("a seed's faults come from the same strategy as in `full`, and each of thos
   const sources = seeds(300).map((seed) => makeHuntPlan('full', String(seed)).strategy);
   const differing = plans.filter(({ strategy }, i) => strategy !== sources[i]);
   expect(differing.length).toBeLessThan(10);
-  expect(new Set(plans.flatMap(({ strategy, load }) => (load === undefined ? [] : strategy)))).toEqual(new Set(sources));
+  expect(new Set(plans.flatMap(({ strategy, load }) => (load === undefined ? [] : strategy)))).toEqual(
+    new Set(sources),
+  );
 });
 
 test("the user's own ensemble keeps its settings and clients", () => {
@@ -60,29 +74,36 @@ test("the user's own ensemble keeps its settings and clients", () => {
   expect(seeds(60).some((seed) => makeHuntPlan('varied', String(seed), fixed).load !== undefined)).toBe(true);
 });
 
-test('the load sends requests while a fault lasts, a server synchronizes, or the membership changes', { tags: ['full'] }, () => {
-  const met = new Set<string>();
-  for (const plan of plans.filter(({ load }) => load !== undefined)) {
-    const seenAt = new Map<string, number>();
-    runHuntPlan({ ...plan, isProbed: false, recoveryCheck: 'none' }, BUG_FREE_DECISIONS, {
-      properties: [],
-      onEvent: ({ record, now }) => {
-        for (const note of notesOf(record)) {
-          if (note.type === 'sync-plan' && note.withData) seenAt.set('synchronization', now);
-          if (note.type === 'reconfig-committed' && now > 600_000) seenAt.set('reconfiguration', now);
-          if (note.type === 'node-down') seenAt.set('crash', now);
-          if (note.type !== 'acted' || note.action.type !== 'invoke' || record.input === null) continue;
-          for (const [what, at] of seenAt) if (now - at < 2000) met.add(what);
-        }
-      },
-    });
-    if (met.size === 3) break;
-  }
-  expect([...met].toSorted()).toEqual(['crash', 'reconfiguration', 'synchronization']);
-});
+test(
+  'the load sends requests while a fault lasts, a server synchronizes, or the membership changes',
+  { tags: ['full'] },
+  () => {
+    const met = new Set<string>();
+    for (const plan of plans.filter(({ load }) => load !== undefined)) {
+      const seenAt = new Map<string, number>();
+      runHuntPlan({ ...plan, isProbed: false, recoveryCheck: 'none' }, BUG_FREE_DECISIONS, {
+        properties: [],
+        onEvent: ({ record, now }) => {
+          for (const note of notesOf(record)) {
+            if (note.type === 'sync-plan' && note.withData) seenAt.set('synchronization', now);
+            if (note.type === 'reconfig-committed' && now > 600_000) seenAt.set('reconfiguration', now);
+            if (note.type === 'node-down') seenAt.set('crash', now);
+            if (note.type !== 'acted' || note.action.type !== 'invoke' || record.input === null) continue;
+
+            for (const [what, at] of seenAt) if (now - at < 2000) met.add(what);
+          }
+        },
+      });
+      if (met.size === 3) break;
+    }
+    expect([...met].toSorted()).toEqual(['crash', 'reconfiguration', 'synchronization']);
+  },
+);
 
 test('some runs get replies in their old sessions from a bare quorum before the faults end for good', () => {
-  const steady = plans.filter(({ strategy, servers }) => (strategy === 'dense' || strategy === 'races') && servers === 3).slice(0, 12);
+  const steady = plans
+    .filter(({ strategy, servers }) => (strategy === 'dense' || strategy === 'races') && servers === 3)
+    .slice(0, 12);
   const onBareQuorum = steady.filter((plan) => {
     let isAnswered = false;
     runHuntPlan({ ...plan, isProbed: false, recoveryCheck: 'none' }, BUG_FREE_DECISIONS, {
@@ -133,6 +154,7 @@ test.for([
     churnOneIn: 0,
     ...fields,
   });
+
   const kinds = new Set<string>(
     actionsOf({ ...plan, load }).map((action) => (action.type === 'invoke' ? action.operation.op : action.type)),
   );
@@ -141,5 +163,7 @@ test.for([
 
 test('help lists every strategy, and names the default one', async () => {
   const help = (await zablab(['hunt', '--help'])).out.replaceAll(/\s+/g, ' ');
-  expect(help).toContain(`${HUNT_STRATEGIES.slice(0, -1).join(', ')}, or ${HUNT_STRATEGIES.at(-1)} (default: ${DEFAULT_STRATEGY})`);
+  expect(help).toContain(
+    `${HUNT_STRATEGIES.slice(0, -1).join(', ')}, or ${HUNT_STRATEGIES.at(-1)} (default: ${DEFAULT_STRATEGY})`,
+  );
 });

@@ -28,7 +28,10 @@ test.for(everyNth(BROKEN, 2, 1))(
     const text = readFileSync(fileOf(name), 'utf8');
     const { code, findings } = await sweep(text, '--runs', seeds, '--out', newFolder());
     expect(code).toBe(1);
-    expect(findings.find((each) => each.expectation === expectation && each.kind === 'wrong-result')?.cause).toMatch(cause);
+    expect(findings.find((each) => each.expectation === expectation && each.kind === 'wrong-result')?.cause).toMatch(
+      cause,
+    );
+
     for (const { file, repro, found, kind } of findings) {
       expect(repro.replaceAll(/^(.*# added by the sweep|seed: \d+)\n/gm, '')).toBe(text);
       expect(await zablab(['run', file!])).toMatchObject({ code: 1, out: expect.stringContaining(found) as string });
@@ -38,8 +41,12 @@ test.for(everyNth(BROKEN, 2, 1))(
 );
 
 test("a script that checks its write isn't blamed for a connection error, or for a server that's only late", async () => {
-  const text = 'name: a\nclients: [a]\nscript: [until: all serving, { a: create /x 1, expect: ok }]\nexpect: [/x = 1 on all]\n';
-  expect(await sweep(text, '--runs', '1')).toMatchObject({ code: 0, findings: [{ kind: 'connection-error', line: 3 }] });
+  const text =
+    'name: a\nclients: [a]\nscript: [until: all serving, { a: create /x 1, expect: ok }]\nexpect: [/x = 1 on all]\n';
+  expect(await sweep(text, '--runs', '1')).toMatchObject({
+    code: 0,
+    findings: [{ kind: 'connection-error', line: 3 }],
+  });
 });
 
 test('a sweep says what it had no time for, and refuses a scenario that already fails', async () => {
@@ -48,14 +55,18 @@ test('a sweep says what it had no time for, and refuses a scenario that already 
   expect(out).toMatch(/stopped early[^]*Stopped before: .*long stalls[^]*--sweep --budget \d+min\n$/);
   expect(readFileSync(junit, 'utf8')).toMatch(/skipped="1"[^]*<skipped message="Stopped before: .*long stalls/);
   expect(code).toBe(0);
-  const failing = await zablab(['hunt', '-', '--sweep'], { stdin: 'name: a\nscript: [until: all serving]\nexpect: [no leader]\n' });
+  const failing = await zablab(['hunt', '-', '--sweep'], {
+    stdin: 'name: a\nscript: [until: all serving]\nexpect: [no leader]\n',
+  });
   expect(failing).toMatchObject({ code: 2, err: expect.stringContaining('without any added fault') as string });
 });
 
 test('a fault that breaks several expectations is printed and saved once', async () => {
   const stdin =
     'name: a\nclients: [a]\nscript:\n- until: all serving\n- a: create /n\nexpect:\n- /n exists on s1\n- /n exists on s2\n- /n exists on s3\n';
-  const { out } = await zablab(['hunt', '-', '--sweep', '--runs', '1', '--budget', '9min', '--out', newFolder()], { stdin });
+  const { out } = await zablab(['hunt', '-', '--sweep', '--runs', '1', '--budget', '9min', '--out', newFolder()], {
+    stdin,
+  });
   expect(out).toMatch(/broke 3 expectations[^]*Wrong result at line 7[^]*also breaks lines 8 and 9\./);
   expect(out.match(/Wrong result|sweep-\d+/g)).toEqual(['Wrong result', 'sweep-01']);
 });
@@ -79,6 +90,7 @@ test("a correct application isn't blamed for a setup that the fault has spoiled"
     ],
     script: [{ until: 'all serving', within: '5s' }, { admin: 'create /config' }, { start: 'app' }],
   });
+
   const named = repeats(1, 0) === 1 ? 'apps/configuration' : '-';
   const { code, out } = await zablab(['hunt', named, '--sweep', '--runs', '1', '--budget', '9min'], { stdin });
   expect(out).toMatch(/broke no expectation[^]*whose fault spoiled the setup/);
@@ -90,12 +102,17 @@ test('an application is blamed for its own mistake after the setup', async () =>
     while (!(await zk.create('/jobs/a').catch(() => zk.sleep(500))));
     zk.report({ role: 'done' });
   }`;
+
   const text = scenarioWith(program, {
     clients: [{ name: 'app', run: 'app', start: 'none' }, 'admin'],
     script: [{ until: 'all serving' }, { admin: 'create /jobs' }, { start: 'app' }, { until: 'app reports role done' }],
   });
+
   const { code, findings } = await sweep(text, '--runs', '1');
-  expect(findings).toMatchObject([{ kind: 'timeout', cause: expect.stringMatching(/^app is set to lose a reply/) as string }]);
+  expect(findings).toMatchObject([
+    { kind: 'timeout', cause: expect.stringMatching(/^app is set to lose a reply/) as string },
+  ]);
+
   expect(code).toBe(1);
 });
 
@@ -105,7 +122,11 @@ test("a wait for a program that's already running isn't setup", async () => {
     zk.report({ role: 'done' });
   }`;
   const script = [{ until: 'app reports role done' }, { admin: 'get /a' }];
-  const { findings } = await sweep(scenarioWith(program, { clients: [{ name: 'app', run: 'app' }, 'admin'], script }), '--runs', '1');
+  const { findings } = await sweep(
+    scenarioWith(program, { clients: [{ name: 'app', run: 'app' }, 'admin'], script }),
+    '--runs',
+    '1',
+  );
   expect(findings).toMatchObject([{ kind: 'timeout' }]);
 });
 
@@ -121,14 +142,25 @@ test.for([[{ until: 'app reports role done' }], [{ kill: 's1' }], []])(
   "a program that starts by itself isn't blamed for a spoiled setup: %j",
   async (rest) => {
     const script = [{ until: 'all serving', within: '5s' }, { admin: 'create /config' }, ...rest];
-    const result = await sweep(scenarioWith(WAITS_FOR_CONFIG, { clients: [{ name: 'app', run: 'app' }, 'admin'], script }), '--runs', '1');
+    const result = await sweep(
+      scenarioWith(WAITS_FOR_CONFIG, { clients: [{ name: 'app', run: 'app' }, 'admin'], script }),
+      '--runs',
+      '1',
+    );
     expect(result.findings).toEqual([]);
     expect(result.derailed).toBeGreaterThan(0);
   },
 );
 
 test("a sweep keeps a script's timed fault and its end", async () => {
-  const lines = ['until: all serving', 'kill: s1, for: 1s', 'until: s1 is down', 'until: s1 serving', 'a: create /x 1, expect: ok'];
+  const lines = [
+    'until: all serving',
+    'kill: s1, for: 1s',
+    'until: s1 is down',
+    'until: s1 serving',
+    'a: create /x 1, expect: ok',
+  ];
+
   const text = `name: a\nclients: [a]\nscript:\n${lines.map((line) => `- { ${line} }\n`).join('')}`;
   const { code, findings } = await sweep(text, '--runs', '1');
   expect({ code, findings }).toMatchObject({ code: 0, findings: [{ kind: 'connection-error', line: 8 }] });

@@ -32,7 +32,9 @@ test('forks and rehearsals leave no trace, so a plain run repeats a walk event b
 });
 
 test('walks freeze, crash, and partition servers, and violate nothing', () => {
-  const verbs = new Set(walks.flatMap(({ acts, names }) => acts.flatMap(({ action }) => verbOfAction(action, names) ?? [])));
+  const verbs = new Set(
+    walks.flatMap(({ acts, names }) => acts.flatMap(({ action }) => verbOfAction(action, names) ?? [])),
+  );
   expect([...verbs]).toEqual(expect.arrayContaining(['stall', 'unstall', 'kill', 'power-loss', 'partition', 'move']));
   expect(DRAWN_FAULTS).toEqual(expect.arrayContaining([...verbs].filter(isFaultVerb)));
   expect(batches[0]!.summary.faults.get('stall')).toBeGreaterThan(0);
@@ -44,7 +46,9 @@ test('every action of every walk can be written as a script line', () => {
   for (const walk of runBatch(7).walks) {
     const script = actionsToScriptLines(walk);
     expect(script).toHaveLength(walk.acts.length);
-    expect(() => openRun(parseScenario(formatScenarioYaml({ name: 'walk', ...walk.plan.head, script }), 'walk.yaml'))).not.toThrow();
+    expect(() =>
+      openRun(parseScenario(formatScenarioYaml({ name: 'walk', ...walk.plan.head, script }), 'walk.yaml')),
+    ).not.toThrow();
   }
 });
 
@@ -61,9 +65,12 @@ const ENSEMBLES = [
   'network: { latency: 40ms }',
 ];
 
-test.for(sampleWhere(ENSEMBLES, (text) => text.includes('observers')))("walks keep a user's ensemble, and violate nothing: %j", (text) => {
-  const ensemble = fixedEnsembleOf(parseScenario(`name: mine\n${text}`, 'mine.yaml'));
-  const { plan, violations } = runBatch(1, ensemble).last.result;
-  expect(plan.head).toMatchObject(ensemble.head);
-  expect(violations).toEqual([]);
-});
+test.for(sampleWhere(ENSEMBLES, (text) => text.includes('observers')))(
+  "walks keep a user's ensemble, and violate nothing: %j",
+  (text) => {
+    const ensemble = fixedEnsembleOf(parseScenario(`name: mine\n${text}`, 'mine.yaml'));
+    const { plan, violations } = runBatch(1, ensemble).last.result;
+    expect(plan.head).toMatchObject(ensemble.head);
+    expect(violations).toEqual([]);
+  },
+);

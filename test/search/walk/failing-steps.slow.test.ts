@@ -10,7 +10,9 @@ const { walks } = runWalkBatch(33, BUG_FREE_DECISIONS, { kind: 'failing', ensemb
 const actions = walks.flatMap(({ acts }) => acts.map(({ action }) => action));
 
 test('steps fail with I/O errors, torn writes, and broken connections, and fixed survives them', () => {
-  const failedOperations = new Set(actions.flatMap((action) => (action.type === 'disk' ? [action.faults.failing?.op] : [])));
+  const failedOperations = new Set(
+    actions.flatMap((action) => (action.type === 'disk' ? [action.faults.failing?.op] : [])),
+  );
   const brokenPorts = new Set(actions.flatMap((action) => (action.type === 'break' ? [action.port] : [])));
 
   expect([...failedOperations]).toEqual(expect.arrayContaining(['create', 'append', 'fsync', 'rename']));

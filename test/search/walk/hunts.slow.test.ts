@@ -7,7 +7,14 @@ import { HUNT_STRATEGIES, takesWalks } from '../../../src/search/strategies/stra
 import { zablab } from '../../support/command-line.ts';
 import { newFolder } from '../../support/folder.ts';
 
-const FIXED: HuntSettings = { preset: 'fixed', mutations: [], without: [], strategy: 'walks', properties: [], ensemble: null };
+const FIXED: HuntSettings = {
+  preset: 'fixed',
+  mutations: [],
+  without: [],
+  strategy: 'walks',
+  properties: [],
+  ensemble: null,
+};
 
 const hunt = (line: string, ...more: string[]) => zablab(['hunt', '--jobs', '1', ...line.split(' '), ...more]);
 const huntJson = async (line: string, ...more: string[]) => JSON.parse((await hunt(line, ...more, '--json')).out);
@@ -58,16 +65,24 @@ test("a violation in a seed's earlier runs is reported as it was without walks",
 test('a hunt of 0.10.0 merges and resumes, and only its new seeds count as walked', async () => {
   const folder = newFolder();
   cpSync('test/kept/hunt-0.10.0', folder, { recursive: true });
-  const expected = { strategy: 'thorough', runs: 2, rareStates: { 'walks added': 1 }, failsSteps: false, checksPremises: false };
+  const expected = {
+    strategy: 'thorough',
+    runs: 2,
+    rareStates: { 'walks added': 1 },
+    failsSteps: false,
+    checksPremises: false,
+  };
 
   expect(await huntJson('--seeds 32..33 --resume --out', folder)).toMatchObject(expected);
-  expect(JSON.parse((await zablab(['hunt', '--json', '--merge', 'test/kept/hunt-0.10.0', folder])).out)).toMatchObject(expected);
+  expect(JSON.parse((await zablab(['hunt', '--json', '--merge', 'test/kept/hunt-0.10.0', folder])).out)).toMatchObject(
+    expected,
+  );
 });
 
 test('walks count toward coverage', () => {
-  expect(makeSeedRunner({ ...FIXED, situations: true, mutations: ['ended-session-writes'] })(16).result.situations.size).toBeGreaterThan(
-    100,
-  );
+  expect(
+    makeSeedRunner({ ...FIXED, situations: true, mutations: ['ended-session-writes'] })(16).result.situations.size,
+  ).toBeGreaterThan(100);
 });
 
 test('a walk can be shown as the run that a change altered', () => {

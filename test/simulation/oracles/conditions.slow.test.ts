@@ -11,7 +11,13 @@ import { generateShortRun, playUnchecked } from './runs.ts';
 import { Witness } from './witness.ts';
 
 const CASES = Object.entries(ORACLES).flatMap(([kind, oracles]) =>
-  Object.entries(oracles).map(([text, oracle]) => ({ kind, text, oracle, parsed: parseCondition(text)!, answers: new Set<string>() })),
+  Object.entries(oracles).map(([text, oracle]) => ({
+    kind,
+    text,
+    oracle,
+    parsed: parseCondition(text)!,
+    answers: new Set<string>(),
+  })),
 );
 const SCOPE = { bindings: [], oldEpoch: 1 };
 /** Each run checks one in this many conditions, which keeps it cheap. */
@@ -33,7 +39,8 @@ test('every kind of condition agrees with its oracle after each event', async ()
 
   for (let seed = 1; seed <= repeats(5000, 50); seed++) {
     const hasProgram = seed % PROGRAM_STRIDE === 0;
-    const isDue = ({ kind, text }: (typeof CASES)[number]) => turnOf(text) === seed % STRIDE || RARE_SEEDS[kind] === seed;
+    const isDue = ({ kind, text }: (typeof CASES)[number]) =>
+      turnOf(text) === seed % STRIDE || RARE_SEEDS[kind] === seed;
     const cases = CASES.filter((each) => (each.kind === 'reports' ? hasProgram : isDue(each)));
     const { ensemble } = openRun(parseScenario(generateShortRun(seed, hasProgram), 'test.yaml'));
     const witness = new Witness(ensemble);
@@ -44,7 +51,10 @@ test('every kind of condition agrees with its oracle after each event', async ()
         const [actual, expected] = [readCondition(ensemble, parsed, SCOPE), String(oracle(witness) ?? 'unreadable')];
         answers.add(expected);
         if (actual === expected || disagreements.has(text)) continue;
-        disagreements.set(text, `"${text}" is ${actual}, not ${expected}, with seed ${seed} at event ${ensemble.world.events}`);
+        disagreements.set(
+          text,
+          `"${text}" is ${actual}, not ${expected}, with seed ${seed} at event ${ensemble.world.events}`,
+        );
       }
     });
   }

@@ -1,8 +1,10 @@
-// What "Conditions" in docs/scenario-format.md says, as code. It uses nothing from src/simulation/conditions, and no selectors of src/actions.
+// What "Conditions" in docs/scenario-format.md says, as code. It uses nothing from src/simulation/conditions, and no
+// selectors of src/actions.
 
 import { notesOf } from '../../../src/actions/note.ts';
 import { utf8OfBytes } from '../../../src/base/bytes.ts';
 import { peek } from '../../../src/base/parts.ts';
+import { kindOf } from '../../../src/base/step.ts';
 import type { ServerHandle } from '../../../src/ensemble/ensemble.ts';
 import { findWorkingQuorum } from '../../../src/ensemble/health.ts';
 import { currentServers, logView, processStatus } from '../../../src/ensemble/views.ts';
@@ -10,9 +12,8 @@ import { packetsInFlight } from '../../../src/kernel/network-faults.ts';
 import type { Condition } from '../../../src/scenario/condition.ts';
 import { hasSession } from '../../../src/zookeeper/server/session-table.ts';
 import { childrenOf, nodeAt } from '../../../src/zookeeper/server/tree/data-tree.ts';
-import type { Witness } from './witness.ts';
-import { kindOf } from '../../../src/base/step.ts';
 import { SYNC } from '../../../src/zookeeper/zab/thread-kinds.ts';
+import type { Witness } from './witness.ts';
 
 /** Null is unreadable. */
 type Answer = boolean | null;
@@ -82,7 +83,8 @@ const isOwner = (w: Witness, s: ServerHandle, path: string, name: string) =>
 
 const isFree: ServerTest = (w, s) => children(w, s, '/lock').length === 0;
 const hasE: ServerTest = (w, s) => znode(w, s, '/e') !== null;
-const knowsAdmin: ServerTest = (w, s) => hasSession(partsOf(w), s.refs.sessions, client(w, 'admin').connection?.session ?? '');
+const knowsAdmin: ServerTest = (w, s) =>
+  hasSession(partsOf(w), s.refs.sessions, client(w, 'admin').connection?.session ?? '');
 const adminHolds: ServerTest = (w, s) => {
   const [first] = children(w, s, '/lock').toSorted((a, b) => Number(a.slice(-10)) - Number(b.slice(-10)));
   return isOwner(w, s, `/lock/${first}`, 'admin') && client(w, 'admin').locking.size === 0;
@@ -106,7 +108,10 @@ const notesBy = (w: Witness, servers: Servers) =>
 
 /** A new kind of condition needs an entry here. `new leader` is asked as if the last fault had come in epoch 1. */
 export const ORACLES: Readonly<Record<Condition['is'], Readonly<Record<string, Oracle>>>> = {
-  'leader-elected': { 'leader elected': (w) => established(w).length > 0, 'no leader': (w) => established(w).length === 0 },
+  'leader-elected': {
+    'leader elected': (w) => established(w).length > 0,
+    'no leader': (w) => established(w).length === 0,
+  },
   'new-leader': { 'new leader': (w) => established(w).some((s) => peer(w, s).currentEpoch > 1) },
   same: {
     'leader is s3': (w) => leader(w).some(({ name }) => name === 's3'),
@@ -154,11 +159,14 @@ export const ORACLES: Readonly<Record<Condition['is'], Readonly<Record<string, O
   not: { 'not /e exists on all': not(inTree(all, hasE)), 'not admin holds /lock': not(inTree(freshest, adminHolds)) },
   'same-tree': { 'same tree on all': hasSameTrees },
   client: { 'app are connected': (w) => isConnected(w, 'app1') && isConnected(w, 'app2') },
-  'connected-to': { 'app1 is connected to s1': (w) => isConnected(w, 'app1') && client(w, 'app1').connection!.server === s1(w)[0]!.node },
+  'connected-to': {
+    'app1 is connected to s1': (w) => isConnected(w, 'app1') && client(w, 'app1').connection!.server === s1(w)[0]!.node,
+  },
   received: {
     'app2 received no events': (w) => client(w, 'app2').events.length === 0,
     'app2 received NodeCreated /lock/* exactly 1 times': (w) =>
-      client(w, 'app2').events.filter(({ event, path }) => event === 'NodeCreated' && path.startsWith('/lock/')).length === 1,
+      client(w, 'app2').events.filter(({ event, path }) => event === 'NodeCreated' && path.startsWith('/lock/'))
+        .length === 1,
   },
   reports: { 'reporter reports reads above 1': (w) => Number(client(w, 'reporter').report.get('reads')) > 1 },
   session: { 'session of admin known on all': inTree(all, knowsAdmin) },
@@ -166,17 +174,26 @@ export const ORACLES: Readonly<Record<Condition['is'], Readonly<Record<string, O
     'session of app2 not expired': (w) => expiries(w, 'app2') === 0,
     'app has expired above 0': (w) => expiries(w, 'app1') + expiries(w, 'app2') > 0,
   },
-  noted: { 's3 noted committed zxid=1.5': (w) => notesBy(w, s3).some((note) => note.type === 'committed' && note.zxid === zxid(1, 5)) },
+  noted: {
+    's3 noted committed zxid=1.5': (w) =>
+      notesBy(w, s3).some((note) => note.type === 'committed' && note.zxid === zxid(1, 5)),
+  },
   did: {
     's3 SyncThread did append txn(1.2)': (w) => {
       const { node, effect, thread } = w.ensemble.world.record;
-      return node === s3(w)[0]!.node && effect?.type === 'append' && effect.record.zxid === zxid(1, 2) && kindOf(thread) === SYNC;
+      return (
+        node === s3(w)[0]!.node &&
+        effect?.type === 'append' &&
+        effect.record.zxid === zxid(1, 2) &&
+        kindOf(thread) === SYNC
+      );
     },
   },
   'new-owner': {
     'owner of /e changes': (w) =>
       notesBy(w, leader).some(
-        (note) => note.type === 'delivered' && note.via === 'commit' && znode(w, leader(w)[0]!, '/e')?.czxid === note.zxid,
+        (note) =>
+          note.type === 'delivered' && note.via === 'commit' && znode(w, leader(w)[0]!, '/e')?.czxid === note.zxid,
       ),
   },
   'in-flight': {

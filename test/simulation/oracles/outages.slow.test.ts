@@ -22,7 +22,9 @@ test("an outage's time without a quorum is the time in which none was possible",
       last = { at: ensemble.world.now, isPossible: isQuorumPossible(ensemble) };
     });
 
-    const { pieces } = runToCompletion(splitTime(scenario, {}, { from: 1, to: last.at, client: null, endEvent: null, request: null }));
+    const { pieces } = runToCompletion(
+      splitTime(scenario, {}, { from: 1, to: last.at, client: null, endEvent: null, request: null }),
+    );
     const actualUs = pieces.reduce((sum, { use, from, to }) => (use === 'no-quorum' ? sum + to - from : sum), 0);
     if (actualUs !== expectedUs) wrong.push(`seed ${seed}: ${actualUs} us, not ${expectedUs}`);
     if (expectedUs > 0) outages += 1;

@@ -1,10 +1,10 @@
 // Short seeded runs with every kind of fault, and with writes that those faults interrupt.
 
-import { drawBelow, makeKey, streamOf } from '../../../src/base/random.ts';
-import { formatScenario, generateScenario } from '../../support/generated-scenarios.ts';
 import { notesOf } from '../../../src/actions/note.ts';
+import { drawBelow, makeKey, streamOf } from '../../../src/base/random.ts';
 import type { Ensemble } from '../../../src/ensemble/ensemble.ts';
 import { runNext } from '../../../src/kernel/run.ts';
+import { formatScenario, generateScenario } from '../../support/generated-scenarios.ts';
 
 const SETUP = [
   'until: all serving',
@@ -13,7 +13,14 @@ const SETUP = [
   'admin: lock /lock',
   'workload: { clients: app, do: get /k, rate: 12/min }',
 ];
-const WRITES = ['admin: unlock /lock', 'app1: lock /lock', 'admin: set /k x', 'app2: set /k y', 'admin: delete /e', 'app1: create -e /e'];
+const WRITES = [
+  'admin: unlock /lock',
+  'app1: lock /lock',
+  'admin: set /k x',
+  'app2: set /k y',
+  'admin: delete /e',
+  'app1: create -e /e',
+];
 const TIMED_FAULTS = ['kill', 'stop', 'restart', 'power-loss', 'pause', 'isolate'];
 const TARGETS = ['leader', 'followers', 's1', 'all'];
 
@@ -25,7 +32,11 @@ export function generateShortRun(seed: number, hasProgram = false): string {
   let draws = 0;
   const pick = (choices: readonly string[]): string => choices[drawBelow(key, stream, draws++, choices.length)]!;
 
-  const write = (): string[] => [`{ ${pick(WRITES)}, async: true }`, `wait: ${pick(['1ms', '2ms', '100ms', '1s', '3s'])}`];
+  const write = (): string[] => [
+    `{ ${pick(WRITES)}, async: true }`,
+    `wait: ${pick(['1ms', '2ms', '100ms', '1s', '3s'])}`,
+  ];
+
   const timedFault = `{ ${pick(TIMED_FAULTS)}: ${pick(TARGETS)}, for: ${pick(['50ms', '1s', '5s'])} }`;
   const drawn = generateScenario(seed).faults.flatMap((line) => (line.startsWith('wait:') ? write() : line));
   const faults = seed % 2 === 0 ? [timedFault, ...drawn] : [...drawn, ...write(), timedFault];
@@ -36,6 +47,7 @@ export function generateShortRun(seed: number, hasProgram = false): string {
     `ensemble: { servers: 3, syncLimit: 2${pick(['', '', '', ', observers: 1'])} }`,
     `clients: [admin, { name: app, count: 2, timeout: 4s }${reporter}]`,
   ];
+
   return formatScenario({ header, setup: SETUP, faults }, [...write(), ...(hasProgram ? ['kill: reporter'] : [])]);
 }
 
@@ -47,6 +59,8 @@ export function playUnchecked({ world }: Ensemble, onEvent: () => void): void {
 
   while (world.now < endsAt && runNext(world)) {
     onEvent();
-    if (notesOf(world.record).some((note) => note.type === 'script' && note.what === 'done')) endsAt = world.now + TAIL_US;
+    if (notesOf(world.record).some((note) => note.type === 'script' && note.what === 'done')) {
+      endsAt = world.now + TAIL_US;
+    }
   }
 }

@@ -35,7 +35,14 @@ export class Witness {
 
   process(node: number): Process {
     if (!this.#processes.has(node)) {
-      this.#processes.set(node, { isPaused: false, isServing: false, connection: null, events: [], report: new Map(), locking: new Set() });
+      this.#processes.set(node, {
+        isPaused: false,
+        isServing: false,
+        connection: null,
+        events: [],
+        report: new Map(),
+        locking: new Set(),
+      });
     }
     return this.#processes.get(node)!;
   }
@@ -67,7 +74,10 @@ export class Witness {
     const { histories } = this;
 
     if (note.type === 'broadcast') histories.set(note.txn.zxid, [...histories.get(note.txn.zxid - 1)!, note.txn]);
-    if (note.type === 'committed' && note.zxid > (this.committed.at(-1)?.zxid ?? 0)) this.committed = histories.get(note.zxid)!;
+    if (note.type === 'committed' && note.zxid > (this.committed.at(-1)?.zxid ?? 0)) {
+      this.committed = histories.get(note.zxid)!;
+    }
+
     if (note.type === 'established') {
       this.committed = histories.get(note.history)!;
       histories.set(note.epoch * 2 ** 32, this.committed);
@@ -85,6 +95,8 @@ export class Witness {
   }
 
   #observeCommit({ body, session, cxid }: Txn): void {
-    if (body.type === 'closeSession' && !this.ends.has(session)) this.ends.set(session, cxid === 0 ? 'expired' : 'closed');
+    if (body.type === 'closeSession' && !this.ends.has(session)) {
+      this.ends.set(session, cxid === 0 ? 'expired' : 'closed');
+    }
   }
 }

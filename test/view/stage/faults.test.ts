@@ -1,16 +1,21 @@
 import { expect, test } from 'vitest';
-import { performClick, openSession, setChaos } from '../../../web/worker/perform-action.ts';
 import { clicksOf } from '../../../web/worker/branches.ts';
+import { frameAt } from '../../../web/worker/frame.ts';
+import { performClick, openSession, setChaos } from '../../../web/worker/perform-action.ts';
 import { moveTo } from '../../../web/worker/seek.ts';
 import { activeBranch, cursorEvent, type Session } from '../../../web/worker/session.ts';
-import { frameAt } from '../../../web/worker/frame.ts';
 import { NOTHING } from '../../web/moment.ts';
 
 const stageOf = (session: Session) => frameAt(session, NOTHING).stage;
-const chipsOf = (session: Session): string[] => stageOf(session).faults.map(({ title, detail }) => `${title} ${detail}`);
+const chipsOf = (session: Session): string[] =>
+  stageOf(session).faults.map(({ title, detail }) => `${title} ${detail}`);
 
 function serving(...lines: readonly object[]): Session {
-  const session = openSession({ text: 'name: Five\nensemble: { servers: 5 }\nclients: [{ name: alice, servers: s1 }]\n', file: 'five' });
+  const session = openSession({
+    text: 'name: Five\nensemble: { servers: 5 }\nclients: [{ name: alice, servers: s1 }]\n',
+    file: 'five',
+  });
+
   expect(chipsOf(session)).toEqual([]);
   moveTo(session, { time: 1_500_000 });
   for (const line of lines) performClick(session, JSON.stringify(line), session.time);
@@ -32,9 +37,14 @@ const FAULTS = {
 };
 
 test('the same loss in both directions is one fault', () => {
-  const session = serving({ link: { from: 's3', to: 's4', loss: '30%' } }, { link: { from: 's4', to: 's3', loss: '30%' } });
+  const session = serving(
+    { link: { from: 's3', to: 's4', loss: '30%' } },
+    { link: { from: 's4', to: 's3', loss: '30%' } },
+  );
   expect(chipsOf(session)).toEqual(['Lossy s3 ↔ s4, 30% loss']);
-  for (const [verb, value] of stageOf(session).faults[0]!.ends) performClick(session, JSON.stringify({ [verb]: value }), session.time);
+  for (const [verb, value] of stageOf(session).faults[0]!.ends) {
+    performClick(session, JSON.stringify({ [verb]: value }), session.time);
+  }
   expect(chipsOf(session)).toEqual([]);
 });
 
@@ -42,7 +52,9 @@ test('each fault is listed, and its lines end it without ending the others', () 
   const session = serving(...Object.values(FAULTS));
   expect(chipsOf(session)).toEqual(Object.keys(FAULTS));
   for (const [i] of Object.keys(FAULTS).entries()) {
-    for (const [verb, value] of stageOf(session).faults[0]!.ends) performClick(session, JSON.stringify({ [verb]: value }), session.time);
+    for (const [verb, value] of stageOf(session).faults[0]!.ends) {
+      performClick(session, JSON.stringify({ [verb]: value }), session.time);
+    }
     expect(chipsOf(session)).toEqual(Object.keys(FAULTS).slice(i + 1));
   }
 });
@@ -54,6 +66,7 @@ test('a reset and a dropped packet are marked on their links for a while', () =>
     { kind: 'reset', from: 0, to: 4 },
     { kind: 'drop', from: 4, to: 1, label: 'PING' },
   ]);
+
   moveTo(session, { time: 4_000_000 });
   expect(stageOf(session).incidents).toEqual([]);
 });
@@ -67,12 +80,19 @@ test('a comparison is current only while its server still holds the winning vote
   while (session.time < 4_100_000) {
     moveTo(session, { step: 1, node: -1 });
     const { ballots, comparisons } = stageOf(session).election;
-    for (const { node, isCurrent, isAdopted, mine, theirs, field, event } of comparisons.filter(({ round }) => round === 2)) {
+    for (const { node, isCurrent, isAdopted, mine, theirs, field, event } of comparisons.filter(
+      ({ round }) => round === 2,
+    )) {
       fields.add(`${field} ${[mine.sid, theirs.sid].includes(4) ? 'with s4' : 'without s4'}`);
-      if (isCurrent && ballots.find((ballot) => ballot.node === node)?.candidate !== (isAdopted ? theirs : mine).candidate)
+      if (
+        isCurrent &&
+        ballots.find((ballot) => ballot.node === node)?.candidate !== (isAdopted ? theirs : mine).candidate
+      ) {
         wrong.push(`${event}`);
+      }
     }
   }
+
   expect(wrong).toEqual([]);
   expect([...fields].sort()).toEqual(['sid without s4', 'zxid with s4']);
 });
@@ -91,5 +111,6 @@ test('chaos that is switched on in the past begins a branch, and stops when it i
     '2750000 start',
     '3000000 kill',
   ]);
+
   expect(clicksOf(session.branches[0]!)).toEqual([]);
 });

@@ -10,6 +10,9 @@ test('an application’s cards, znodes, and servers stay on the stage and never 
     const layout = layOutApplication(counts, { width: 200 + draw(2, 1600), height: 100 + draw(3, 900) });
     const boxes = [...layout.cards, ...layout.znodes, ...layout.servers];
     expect(layout.labelRoom.width, `seed ${seed}`).toBeGreaterThan(90);
-    expect(Math.max(...boxes.map((box, i) => hiddenArea(box, boxes.slice(i + 1), layout))), `seed ${seed}`).toBeLessThan(0.01);
+    expect(
+      Math.max(...boxes.map((box, i) => hiddenArea(box, boxes.slice(i + 1), layout))),
+      `seed ${seed}`,
+    ).toBeLessThan(0.01);
   }
 });

@@ -3,7 +3,9 @@ import { downsampleMessages } from '../../../web/panes/ensemble/scene/messages-i
 
 const LINKS = [0, 1, 2, 3, 4, 5, 6, 7];
 const traffic = (first: number): Parameters<typeof downsampleMessages>[0] =>
-  LINKS.flatMap((link) => Array.from({ length: 24 }, (_, i) => ({ link, direction: 0, n: first + i, held: null, retriesAt: [] })));
+  LINKS.flatMap((link) =>
+    Array.from({ length: 24 }, (_, i) => ({ link, direction: 0, n: first + i, held: null, retriesAt: [] })),
+  );
 
 test('under load, every busy link shows messages, and they stay in view until they arrive', () => {
   const drawn = downsampleMessages(traffic(0));

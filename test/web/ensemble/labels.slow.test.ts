@@ -8,21 +8,35 @@ import { keyRoom } from '../../../web/panes/ensemble/layout/caption-rooms.ts';
 import { figureParts } from '../../../web/panes/ensemble/layout/clients.ts';
 import type { LinkRoute } from '../../../web/panes/ensemble/layout/routes.ts';
 import { serverParts } from '../../../web/panes/ensemble/layout/seats.ts';
-import { buildDotKey } from '../../../web/panes/ensemble/scene/dot-key.ts';
 import { placeCallouts } from '../../../web/panes/ensemble/scene/callout-places.ts';
-import { listObstacles } from '../../../web/panes/ensemble/scene/link-room.ts';
+import { buildDotKey } from '../../../web/panes/ensemble/scene/dot-key.ts';
 import type { LinkLabel } from '../../../web/panes/ensemble/scene/link-labels.ts';
+import { listObstacles } from '../../../web/panes/ensemble/scene/link-room.ts';
 import { boxContains, expandBox, hiddenArea, overlapArea, type Point } from '../../../web/robots/geometry.ts';
 import { messageMeaning } from '../../../web/text/link-labels.ts';
 import { DEMONSTRATIONS } from '../../../web/text/story.ts';
 import { frameAt } from '../../../web/worker/frame.ts';
 import { openSession } from '../../../web/worker/perform-action.ts';
 import { moveTo } from '../../../web/worker/seek.ts';
-import { NOTHING, scenarioText } from '../moment.ts';
 import { everyNth } from '../../support/sample.ts';
-import { DEMONSTRATION, drawPicture, FOLDED_LAPTOP, LAPTOP, makeMessage, PHONE, stageAfter, type Picture } from './picture.ts';
+import { NOTHING, scenarioText } from '../moment.ts';
+import {
+  DEMONSTRATION,
+  drawPicture,
+  FOLDED_LAPTOP,
+  LAPTOP,
+  makeMessage,
+  PHONE,
+  stageAfter,
+  type Picture,
+} from './picture.ts';
 
-const TITLES = ['ACK 1.2', 'PROPOSAL 12.3456', 'COMMITANDACTIVATE 1.3', 'set /services/db/primary-host db2.example.com'];
+const TITLES = [
+  'ACK 1.2',
+  'PROPOSAL 12.3456',
+  'COMMITANDACTIVATE 1.3',
+  'set /services/db/primary-host db2.example.com',
+];
 
 function generate(count: number, seed: number): StageViewModel {
   let draws = 0;
@@ -35,6 +49,7 @@ function generate(count: number, seed: number): StageViewModel {
     [{ cut: 's1 > all except s1' }, { clock: { server: 's2', speed: '50%' } }],
     [{ link: { from: 's1', to: 's2', loss: '30%' } }, { kill: names.at(-1) }],
   ];
+
   const stage = stageAfter({
     ensemble: { servers: count - observers, observers },
     clients: ['alice', 'bob', 'a-client-with-a-long-name'].slice(0, 1 + below(3)),
@@ -46,6 +61,7 @@ function generate(count: number, seed: number): StageViewModel {
     const [from, to] = below(2) === 0 ? [a, b] : [b, a];
     return makeMessage(from, to, n, TITLES[below(TITLES.length)]);
   });
+
   return { ...stage, messages };
 }
 
@@ -76,12 +92,14 @@ test('a label stays on the stage, and covers no node, caption, or other label', 
   const failed = failures(({ layout, labels }) => {
     const servers = [...layout.seats.values()].flatMap((seat) => serverParts(seat, layout.card));
     const fixed = [...servers, ...layout.groups.flatMap(figureParts), ...layout.captions];
-    return labels.some((label, i) => hiddenArea(label.box, fixed, layout) > 0 || labels.slice(0, i).some((other) => touch(label, other)));
+    return labels.some(
+      (label, i) => hiddenArea(label.box, fixed, layout) > 0 || labels.slice(0, i).some((other) => touch(label, other)),
+    );
   });
   expect(failed).toEqual([]);
-  expect(PICTURES.flatMap(({ picture }) => picture.labels).filter(({ wording }) => wording !== null).length).toBeGreaterThan(
-    PICTURES.length,
-  );
+  expect(
+    PICTURES.flatMap(({ picture }) => picture.labels).filter(({ wording }) => wording !== null).length,
+  ).toBeGreaterThan(PICTURES.length);
 });
 
 test('a label lies on its own link, points to its receiver, and touches no other link in use', () => {
@@ -92,7 +110,11 @@ test('a label lies on its own link, points to its receiver, and touches no other
       const place = pointsOn(own).findIndex((point) => apart(point, label.box) < 2);
       const turn = ((own.at((2 * place) / own.length).angle - label.slot.angle) * Math.PI) / 180;
       const others = wires.filter(({ route, look }) => look !== 'idle' && route !== label.route);
-      return place === -1 || Math.cos(turn) < 0 || others.some(({ route }) => pointsOn(route).some((point) => covers(label, point)));
+      return (
+        place === -1 ||
+        Math.cos(turn) < 0 ||
+        others.some(({ route }) => pointsOn(route).some((point) => covers(label, point)))
+      );
     }),
   );
   expect(failed).toEqual([]);
@@ -103,8 +125,12 @@ test('each message is drawn once, and there is a key whenever one has no label',
     const { layout, labels, unslotted, messages } = picture;
     const stacked = labels.flatMap(({ occupant }) => ('top' in occupant ? [occupant.top, ...occupant.below] : []));
     const drawable = messages.filter(({ from, to }) => layout.route(from, to) !== null);
-    const hasDots = unslotted.length > 0 || labels.some(({ occupant, wording }) => 'top' in occupant && wording === null);
-    return stacked.length + unslotted.length !== drawable.length || hasDots !== buildDotKey(picture, layout.rooms.key).length > 0;
+    const hasDots =
+      unslotted.length > 0 || labels.some(({ occupant, wording }) => 'top' in occupant && wording === null);
+    return (
+      stacked.length + unslotted.length !== drawable.length ||
+      hasDots !== buildDotKey(picture, layout.rooms.key).length > 0
+    );
   });
   expect(failed).toEqual([]);
 });
@@ -112,8 +138,9 @@ test('each message is drawn once, and there is a key whenever one has no label',
 test.for([2, 3, 4, 5])('%i servers have a slot for a message in each direction of every link', (servers) => {
   const stage = stageAfter({ ensemble: { servers }, clients: [], script: [{ wait: '2s' }] });
   const messages = stage.links.flatMap(({ a, b }) => [makeMessage(a, b, 0), makeMessage(b, a, 0)]);
-  for (const size of [LAPTOP, DEMONSTRATION])
+  for (const size of [LAPTOP, DEMONSTRATION]) {
     expect(drawPicture({ ...stage, messages }, size).labels).toHaveLength(servers * (servers - 1));
+  }
 });
 
 test.for([3, 4, 5])('in a demonstration with %i servers, each proposal has its whole label', (servers) => {
@@ -121,14 +148,17 @@ test.for([3, 4, 5])('in a demonstration with %i servers, each proposal has its w
   const messages = range(servers - 1).map((to) => makeMessage(servers - 1, to, 0));
   for (const size of [DEMONSTRATION, LAPTOP, ...(servers === 3 ? [PHONE] : [])]) {
     const { labels } = drawPicture({ ...stage, messages }, size);
-    expect(labels.map(({ wording }) => `${wording?.title} ${wording?.detail ?? ''}`.trim())).toEqual(messages.map(({ title }) => title));
+    expect(labels.map(({ wording }) => `${wording?.title} ${wording?.detail ?? ''}`.trim())).toEqual(
+      messages.map(({ title }) => title),
+    );
   }
 });
 
 test('a client’s line reaches the person or the name below, and not just the room for a bubble', () => {
   const failed = failures(({ layout }) =>
     layout.groups.some(
-      ({ nodes, home, box, figure }) => figure.hasBubble === true && Math.abs(layout.route(nodes[0]!, home)!.at(0).x - box.x) > 31,
+      ({ nodes, home, box, figure }) =>
+        figure.hasBubble === true && Math.abs(layout.route(nodes[0]!, home)!.at(0).x - box.x) > 31,
     ),
   );
   expect(failed).toEqual([]);
@@ -136,7 +166,9 @@ test('a client’s line reaches the person or the name below, and not just the r
 
 test('an arrowhead sticks out of its label, and covers no words', () => {
   const failed = failures(({ layout, labels }) => {
-    const words = [...layout.seats.values(), ...layout.groups.flatMap(figureParts), ...layout.captions].map((box) => expandBox(box, -2));
+    const words = [...layout.seats.values(), ...layout.groups.flatMap(figureParts), ...layout.captions].map((box) =>
+      expandBox(box, -2),
+    );
     return labels.some((label) => covers(label, label.tip) || words.some((box) => boxContains(box, label.tip)));
   });
   expect(failed).toEqual([]);
@@ -158,9 +190,11 @@ test.for([...DEMONSTRATIONS.keys()])('each message in %s has its whole label', {
     if (!('top' in occupant)) return [];
     const { top } = occupant;
     const text = `${wording?.title.replace(/, held| \+\d+/g, '')} ${wording?.detail}`;
-    const isWhole = wording !== null && (top.vote !== null || top.sync !== undefined || text.startsWith(messageMeaning(top)));
+    const isWhole =
+      wording !== null && (top.vote !== null || top.sync !== undefined || text.startsWith(messageMeaning(top)));
     return isWhole ? [] : `${messageMeaning(top)} as ${text}`;
   });
+
   expect([...shortened, ...pictures.flatMap(({ unslotted }) => unslotted)]).toEqual([]);
   expect(labels).not.toEqual([]);
 });
@@ -176,11 +210,14 @@ test('on a laptop, nine steps of ten name all their messages', { tags: ['full'] 
     'basics/election-of-five',
     'failures/leader-in-minority',
   ];
+
   const pictures = ids.flatMap((id) => stagesOfSteps(id, 12)).map((stage) => drawPicture(stage, FOLDED_LAPTOP));
   const busy = pictures.filter(({ messages }) => messages.length > 0);
   const dotted = busy.filter(
-    ({ labels, unslotted }) => unslotted.length > 0 || labels.some(({ occupant, wording }) => 'top' in occupant && wording === null),
+    ({ labels, unslotted }) =>
+      unslotted.length > 0 || labels.some(({ occupant, wording }) => 'top' in occupant && wording === null),
   );
+
   expect(dotted.length).toBeLessThanOrEqual(busy.length / 10);
 });
 
@@ -195,6 +232,7 @@ test('each badge of a violation has a place that covers no node, fault, caption,
         kind: 'fault',
         callouts: [{ node, text: 'Is missing 1.2, which was committed' }],
       }));
+
       const obstacles = listObstacles(stage, layout, []);
       const boxes = placeCallouts({ layout, culprit: 0 }, steps as never, obstacles, wires).map(({ box }) => box);
       const isClear = boxes.every((box, i) => hiddenArea(box, [...obstacles, ...boxes.slice(0, i)], layout) === 0);

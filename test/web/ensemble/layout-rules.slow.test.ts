@@ -4,7 +4,12 @@ import { expect, test } from 'vitest';
 import { drawBelow, makeKey, streamOf } from '../../../src/base/random.ts';
 import { countdownBox } from '../../../web/panes/ensemble/layout/clients.ts';
 import { findFreeRoom, placeSiteLinkLabels } from '../../../web/panes/ensemble/layout/free-room.ts';
-import { computeSceneLayout, routePastCountdown, type SceneLayout, type SceneNodes } from '../../../web/panes/ensemble/layout/layout.ts';
+import {
+  computeSceneLayout,
+  routePastCountdown,
+  type SceneLayout,
+  type SceneNodes,
+} from '../../../web/panes/ensemble/layout/layout.ts';
 import type { LinkRoute } from '../../../web/panes/ensemble/layout/routes.ts';
 import { boxWithFoot, serverParts } from '../../../web/panes/ensemble/layout/seats.ts';
 import { hiddenArea, overlapArea, type Box } from '../../../web/robots/geometry.ts';
@@ -20,7 +25,8 @@ const range = (n: number, from = 0): number[] => Array.from({ length: n }, (_, i
 
 function generate(servers: number, hasSites: boolean, seed: string): SceneNodes {
   let draws = 0;
-  const below = (n: number): number => drawBelow(makeKey(`${servers} ${hasSites} ${seed}`), streamOf('layout'), draws++, n);
+  const below = (n: number): number =>
+    drawBelow(makeKey(`${servers} ${hasSites} ${seed}`), streamOf('layout'), draws++, n);
   const siteCount = hasSites ? 1 + below(5) : 0;
   const siteOf = range(servers).map(() => (hasSites ? below(siteCount + 1) : -1));
   const sides = 1 + below(2);
@@ -43,8 +49,20 @@ const FOLLOWED_CASES = [
 ].flatMap((size) =>
   [3, 4, 5].map((servers) => {
     const clients = [0, 1].map((home) => ({ node: servers + home, home, side: 0, site: -1 }));
-    const nodes: SceneNodes = { servers: range(servers), sides: [], sites: [], clients, hasZnode: true, hasRequests: true };
-    return { name: `${size.width} px, ${servers} servers with a znode`, size, nodes, layout: computeSceneLayout(nodes, size) };
+    const nodes: SceneNodes = {
+      servers: range(servers),
+      sides: [],
+      sites: [],
+      clients,
+      hasZnode: true,
+      hasRequests: true,
+    };
+    return {
+      name: `${size.width} px, ${servers} servers with a znode`,
+      size,
+      nodes,
+      layout: computeSceneLayout(nodes, size),
+    };
   }),
 );
 
@@ -73,7 +91,9 @@ function passesBehind(route: LinkRoute, boxes: readonly Box[]): boolean {
 }
 
 function drawnBoxes({ seats, groups, card }: SceneLayout, except: readonly (Box | undefined)[] = []): Box[] {
-  const servers = [...seats.values()].filter((seat) => !except.includes(seat)).flatMap((seat) => serverParts(seat, card));
+  const servers = [...seats.values()]
+    .filter((seat) => !except.includes(seat))
+    .flatMap((seat) => serverParts(seat, card));
   return [...servers, ...groups.map(({ box }) => box).filter((box) => !except.includes(box))];
 }
 
@@ -97,9 +117,13 @@ test('no line passes behind another node', () => {
       const pairs = [
         ...servers.flatMap((a) => servers.slice(a + 1).map((b) => [a, b] as const)),
         // A client may also be trying another server.
-        ...layout.groups.flatMap(({ nodes, home }) => [home, (home + 1) % servers.length].map((server) => [nodes[0]!, server] as const)),
+        ...layout.groups.flatMap(({ nodes, home }) =>
+          [home, (home + 1) % servers.length].map((server) => [nodes[0]!, server] as const),
+        ),
       ];
-      return pairs.some(([a, b]) => passesBehind(layout.route(a, b)!, drawnBoxes(layout, [layout.boxes.get(a), layout.boxes.get(b)])));
+      return pairs.some(([a, b]) =>
+        passesBehind(layout.route(a, b)!, drawnBoxes(layout, [layout.boxes.get(a), layout.boxes.get(b)])),
+      );
     }),
   ).toEqual([]);
 });
@@ -108,7 +132,8 @@ test("a client's line doesn't cross its own countdown", () => {
   expect(
     failures((layout, { sites }) =>
       layout.groups.some(
-        (group) => sites.length === 0 && passesBehind(routePastCountdown(layout, group, group.home)!, [countdownBox(group)]),
+        (group) =>
+          sites.length === 0 && passesBehind(routePastCountdown(layout, group, group.home)!, [countdownBox(group)]),
       ),
     ),
   ).toEqual([]);
@@ -122,7 +147,8 @@ test('a figure holds only clients of one side and, without sites, sits beside th
         if (members.some(({ side }) => side !== members[0]!.side)) return true;
         return (
           sites.length === 0 &&
-          (members.some((each) => each.home !== home) || (layout.width > 600 && layout.route(nodes[0]!, home)!.length > 200))
+          (members.some((each) => each.home !== home) ||
+            (layout.width > 600 && layout.route(nodes[0]!, home)!.length > 200))
         );
       }),
     ),
@@ -130,17 +156,25 @@ test('a figure holds only clients of one side and, without sites, sits beside th
 });
 
 test('every client has a place, with up to seven servers on a desktop', () => {
-  const crowded = CASES.filter(({ size, nodes }) => size.width > 600 && nodes.servers.length <= 7 && nodes.sites.length === 0);
-  expect(crowded.filter(({ layout, nodes }) => nodes.clients.some(({ node }) => !layout.boxes.has(node))).map(({ name }) => name)).toEqual(
-    [],
+  const crowded = CASES.filter(
+    ({ size, nodes }) => size.width > 600 && nodes.servers.length <= 7 && nodes.sites.length === 0,
   );
+  expect(
+    crowded
+      .filter(({ layout, nodes }) => nodes.clients.some(({ node }) => !layout.boxes.has(node)))
+      .map(({ name }) => name),
+  ).toEqual([]);
 });
 
 test("sites hold their own nodes, don't overlap, and share one link that passes behind no other site", () => {
   expect(
     failures((layout, { sites, clients }) => {
       const frames = layout.panels.map(({ box }) => box);
-      const members = [...sites.flatMap((own, site) => own.map((node) => ({ node, site }))), ...clients.filter(({ site }) => site !== -1)];
+      const members = [
+        ...sites.flatMap((own, site) => own.map((node) => ({ node, site }))),
+        ...clients.filter(({ site }) => site !== -1),
+      ];
+
       const isOutside = (box: Box | undefined, frame: Box): boolean =>
         box !== undefined && overlapArea(box, frame) < box.width * box.height - 1;
       const isShared = ({ a, b, route }: SceneLayout['siteLinks'][number]): boolean =>
@@ -175,7 +209,11 @@ test('labels of links between sites, and the card of a transfer, are whole and c
 test('a demonstration has room for three servers’ details and both requests', () => {
   for (const { name, nodes, size, layout } of FOLLOWED_CASES) {
     if (size.height < 300 || (nodes.servers.length > 3 && size.width < 400)) continue;
-    expect([layout.card.hasDetails, ...layout.groups.map(({ figure }) => figure.hasBubble)], name).toEqual([true, true, true]);
+    expect([layout.card.hasDetails, ...layout.groups.map(({ figure }) => figure.hasBubble)], name).toEqual([
+      true,
+      true,
+      true,
+    ]);
   }
 });
 
@@ -185,13 +223,15 @@ test('long names keep the part that tells them apart, and fit', () => {
       names.map((each) => ({ name: each })),
       length,
     );
+
   expect([1001, 1002].map((id) => name(10, `kafka-broker-${id}`))).toEqual(['kafk…-1001', 'kafk…-1002']);
-  expect([name(14, 'web1', 'web2'), name(14, 'alice', 'bob'), name(9, 'alice', 'bob'), name(5, 'alice', 'bob')]).toEqual([
-    'web ×2',
-    'alice, bob',
-    '2 clients',
-    '×2',
-  ]);
+  expect([
+    name(14, 'web1', 'web2'),
+    name(14, 'alice', 'bob'),
+    name(9, 'alice', 'bob'),
+    name(5, 'alice', 'bob'),
+  ]).toEqual(['web ×2', 'alice, bob', '2 clients', '×2']);
+
   const tooLong = range(30, 4).filter((length) =>
     [1, 2, 250].some((count) => name(length, ...range(count).map((i) => `kafka-broker-${i}`)).length > length),
   );

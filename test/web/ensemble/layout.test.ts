@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { hiddenArea } from '../../../web/robots/geometry.ts';
 import { computeSceneLayout } from '../../../web/panes/ensemble/layout/layout.ts';
+import { hiddenArea } from '../../../web/robots/geometry.ts';
 
 /** The stage in windows of 1440×900, 1024×768, and 390×844. */
 const [WIDE, MEDIUM, PHONE] = [

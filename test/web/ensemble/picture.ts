@@ -27,7 +27,11 @@ export const PHONE = { width: 390, height: 400 };
 
 /** The stage of a scenario after this much virtual time. */
 export function stageAfter(scenario: object, time = 2_100_000): StageViewModel {
-  const session = openSession({ text: JSON.stringify({ name: 'Picture', ...scenario }), file: 'picture.yaml', event: 0 });
+  const session = openSession({
+    text: JSON.stringify({ name: 'Picture', ...scenario }),
+    file: 'picture.yaml',
+    event: 0,
+  });
   if (time > 0) moveTo(session, { time });
   return frameAt(session, { logs: null, list: null, timeline: null }).stage;
 }
@@ -41,7 +45,15 @@ export function drawPicture(stage: StageViewModel, size: Size, hasZnode = true):
 }
 
 export function makeMessage(from: number, to: number, n: number, title = 'PROPOSAL 1.2'): MessageViewModel {
-  const identity = { key: `${from}.${to}.${n}`, link: 100 * from + to, direction: 0, n, nth: 0, type: 'PROPOSAL', zxid: '1.2' } as const;
+  const identity = {
+    key: `${from}.${to}.${n}`,
+    link: 100 * from + to,
+    direction: 0,
+    n,
+    nth: 0,
+    type: 'PROPOSAL',
+    zxid: '1.2',
+  } as const;
   const timing = { sentAt: 0, arriveAt: 100, held: null, retriesAt: [] };
   return { ...identity, ...timing, from, to, family: 'broadcast', title, content: '', isFollowed: true, vote: null };
 }

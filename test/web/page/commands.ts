@@ -76,7 +76,15 @@ const EDITS = {
   'rerun an edit': (page) => void page.rerunScenario({ text: script('3'), before: script('2'), cause: 'look' }),
 } satisfies Record<string, Command>;
 
-export const COMMANDS: Readonly<Record<string, Command>> = { ...MOVES, ...CHANGES, ...BUGS, ...TRAFFIC, ...LESSON, ...SAVES, ...EDITS };
+export const COMMANDS: Readonly<Record<string, Command>> = {
+  ...MOVES,
+  ...CHANGES,
+  ...BUGS,
+  ...TRAFFIC,
+  ...LESSON,
+  ...SAVES,
+  ...EDITS,
+};
 
 const NO_MOMENT = { choices: {}, clicks: [], event: null, hash: null, marks: [], lesson: null, engine: VERSION };
 
@@ -86,22 +94,34 @@ export const linkTo = (text: string, event: number | null = 0, isOwn = false): s
 const usual = { ...MOVES, ...CHANGES };
 
 export const SUBJECTS = {
-  scripts: { addresses: [linkTo(script('2'), 420), '#s=failures/leader-crash', '#s=basics/one-write'], commands: { ...usual, ...EDITS } },
+  scripts: {
+    addresses: [linkTo(script('2'), 420), '#s=failures/leader-crash', '#s=basics/one-write'],
+    commands: { ...usual, ...EDITS },
+  },
   bugs: {
     addresses: ['#s=bugs/zookeeper-4643', '#s=bugs/zookeeper-2845', '#s=bugs/close-without-a-word'],
     commands: { ...usual, ...BUGS },
   },
-  'the live ensemble': { addresses: ['#s=basics/live-group', '#s=basics/live-ensemble'], commands: { ...usual, ...TRAFFIC } },
+  'the live ensemble': {
+    addresses: ['#s=basics/live-group', '#s=basics/live-ensemble'],
+    commands: { ...usual, ...TRAFFIC },
+  },
   applications: { addresses: ['#s=apps/master-failover', '#s=apps/lock'], commands: usual },
   lessons: {
-    addresses: listBuiltInScenarios().flatMap((id) => (id.startsWith('lessons/') ? [`#s=${id}`, `#s=${id}&lesson=4`] : [])),
+    addresses: listBuiltInScenarios().flatMap((id) =>
+      id.startsWith('lessons/') ? [`#s=${id}`, `#s=${id}&lesson=4`] : [],
+    ),
     commands: LESSON,
   },
   'a followed file': { addresses: ['#file'], commands: { ...usual, ...SAVES } },
 };
 
 export function fileWith(text: string, revision = '1') {
-  return { name: 'mine.yaml', revision, content: { kind: 'run', link: { ...NO_MOMENT, scenario: { text }, isOwn: true } } } as const;
+  return {
+    name: 'mine.yaml',
+    revision,
+    content: { kind: 'run', link: { ...NO_MOMENT, scenario: { text }, isOwn: true } },
+  } as const;
 }
 
 /** Resolves once the page has heard of the save. */
@@ -113,7 +133,10 @@ export async function save(page: VirtualPage, text: string): Promise<void> {
 
 /** Starts a page whose run pauses as soon as it's open. */
 export async function startPaused(address: string, options: PageOptions = {}): Promise<VirtualPage> {
-  const page = startPage(address, { ...(address === '#file' && { server: { file: fileWith(script('2')), served: '' } }), ...options });
+  const page = startPage(address, {
+    ...(address === '#file' && { server: { file: fileWith(script('2')), served: '' } }),
+    ...options,
+  });
   await page.pass(0);
   void page.enqueuePaused(() => {});
   return page;

@@ -22,7 +22,9 @@ test('a playing run loses no action and no Undo, and ends up playing only if tha
     for (const [name, gapMs] of sequence) {
       if (name === 'undo' && expected.lines.pop() === undefined) continue;
 
-      const control = { undo: page.undo, play: page.play, pause: page.pause, next: () => page.stepNarration(1) }[name as string];
+      const control = { undo: page.undo, play: page.play, pause: page.pause, next: () => page.stepNarration(1) }[
+        name as string
+      ];
       if (control === undefined) {
         void page.performLine('isolate', name);
         expected.lines.push(`{"isolate":"${name}"}`);
@@ -107,7 +109,11 @@ test('a run that is refused after overtaking another leaves the shown one workin
   page.step(1);
 
   await page.settle();
-  expect(page.getState()).toMatchObject({ run: { name: 'Mine' }, cursor: { event: 421 }, notices: [{ id: 'scenario' }] });
+  expect(page.getState()).toMatchObject({
+    run: { name: 'Mine' },
+    cursor: { event: 421 },
+    notices: [{ id: 'scenario' }],
+  });
 });
 
 test('a link into a long run draws its first frame after one request, and an action ends the journey', async () => {

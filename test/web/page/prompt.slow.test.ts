@@ -106,7 +106,10 @@ test('move keeps the session, connect replaces it, and Story says what that dele
 
   const summaries = listStoryRows(page.getState().live.progress.rows).map(summarizeRequest);
   expect(summaries).toContainEqual(
-    expect.objectContaining({ command: 'connect s2', remark: 'That ends the session and deletes its ephemeral znode /mine.' }),
+    expect.objectContaining({
+      command: 'connect s2',
+      remark: 'That ends the session and deletes its ephemeral znode /mine.',
+    }),
   );
 
   page.pause();
@@ -122,6 +125,7 @@ test('while the run is paused, a command starts at the cursor and races the prev
     page.pause();
     await type(page, client, command, 100);
   }
+
   expect(resultsOf(page).slice(2)).toEqual([null, null]);
 
   page.goToTime(page.getState().cursor.time + 100_000);

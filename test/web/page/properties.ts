@@ -11,7 +11,21 @@ import type { PageOptions, VirtualPage } from './virtual-page.ts';
 /** What the panes say about the shown moment. */
 export function panesOf(page: VirtualPage) {
   const state = page.getState();
-  const { cursor, run, clicks, stage, live, outlook, narration, invariants, verdict, explanation, outline, lesson, lessonProgress } = state;
+  const {
+    cursor,
+    run,
+    clicks,
+    stage,
+    live,
+    outlook,
+    narration,
+    invariants,
+    verdict,
+    explanation,
+    outline,
+    lesson,
+    lessonProgress,
+  } = state;
   const { beat, phase, answer, right, bound, verdict: checklist } = lessonProgress ?? {};
   return {
     moment: [cursor.event, cursor.time, cursor.hash],
@@ -50,7 +64,11 @@ export async function checkSequences(subject: keyof typeof SUBJECTS, numRuns: nu
   await fc.assert(property, { numRuns });
 }
 
-async function perform(page: VirtualPage, names: readonly string[], wait: (page: VirtualPage) => Promise<void>): Promise<VirtualPage> {
+async function perform(
+  page: VirtualPage,
+  names: readonly string[],
+  wait: (page: VirtualPage) => Promise<void>,
+): Promise<VirtualPage> {
   for (const name of names) {
     await wait(page);
     await COMMANDS[name]!(page);
@@ -62,7 +80,8 @@ async function perform(page: VirtualPage, names: readonly string[], wait: (page:
 async function checkRoundTrips(page: VirtualPage): Promise<void> {
   const work = workOf(page);
   const { run, lessonProgress, lastActionText } = page.getState();
-  const reopen = async (options: PageOptions) => perform(await startPaused(page.location.hash, options), [], () => Promise.resolve());
+  const reopen = async (options: PageOptions) =>
+    perform(await startPaused(page.location.hash, options), [], () => Promise.resolve());
   const hurry = (...names: string[]) => perform(page, names, () => Promise.resolve());
 
   expect(workOf(await reopen({ ...page.options, session: page.leave() })), 'reload').toEqual(work);

@@ -7,7 +7,10 @@ import { checkSequences } from './properties.ts';
 
 type Subject = keyof typeof SUBJECTS;
 
-/** A single sequence on a bug takes as long as all the others together. In CI, verdicts.slow.test.ts checks a bug's round trips. */
+/**
+ * A single sequence on a bug takes as long as all the others together. In CI, verdicts.slow.test.ts checks a bug's
+ * round trips.
+ */
 const SEQUENCES: Readonly<Record<Subject, number>> = {
   scripts: repeats(210, 1),
   bugs: repeats(80, 0),
@@ -18,4 +21,6 @@ const SEQUENCES: Readonly<Record<Subject, number>> = {
 };
 const TRIED = (Object.keys(SEQUENCES) as Subject[]).filter((subject) => SEQUENCES[subject] > 0);
 
-test.for(TRIED)('on %s, hurrying and round trips change nothing', (subject) => checkSequences(subject, SEQUENCES[subject]));
+test.for(TRIED)('on %s, hurrying and round trips change nothing', (subject) =>
+  checkSequences(subject, SEQUENCES[subject]),
+);

@@ -1,17 +1,17 @@
 // What the page says about a branch as a whole.
 
 import { expect, test } from 'vitest';
-import { readBuiltInScenario } from '../../../src/cli/io/scenario-input.ts';
 import { drawBelow, makeKey, streamOf } from '../../../src/base/random.ts';
+import { readBuiltInScenario } from '../../../src/cli/io/scenario-input.ts';
+import { labeledStepsAt } from '../../../src/explain/steps/callouts.ts';
 import { replaceClicksSection } from '../../../src/scenario/click.ts';
 import type { ScenarioCheckResult } from '../../../web/protocol/assist.ts';
-import { handleEditorRequest } from '../../../web/worker/assist.ts';
-import { generateFailure } from '../../explain/generated-failures.ts';
 import { currentCaption } from '../../../web/run/playback/caption.ts';
 import { runStatus } from '../../../web/store/run-status.ts';
-import { labeledStepsAt } from '../../../src/explain/steps/callouts.ts';
 import { labeledEvent } from '../../../web/store/state.ts';
 import { storyPlace, toldViolation } from '../../../web/store/story.ts';
+import { handleEditorRequest } from '../../../web/worker/assist.ts';
+import { generateFailure } from '../../explain/generated-failures.ts';
 import { zablab } from '../../support/command-line.ts';
 import { everyNth, repeats } from '../../support/sample.ts';
 import { fileWith, linkTo, save, script, startPaused } from './commands.ts';
@@ -90,15 +90,18 @@ test.for([
   ['violation-missing', `${script('2')}expect: [violates: I-LOSS]\n`],
   ['violation-ahead', withoutExpectations('bugs/zookeeper-2845')],
   ['violation-ahead', withoutExpectations('bugs/close-without-a-word')],
-] as const)('at the start of script %#, the bar goes from no verdict to %s, as the command does', async ([status, text]) => {
-  const page = startPage(linkTo(text));
-  const seen = new Set<string>();
-  page.subscribe(() => seen.add(statusOf(page)));
-  await page.settle();
+] as const)(
+  'at the start of script %#, the bar goes from no verdict to %s, as the command does',
+  async ([status, text]) => {
+    const page = startPage(linkTo(text));
+    const seen = new Set<string>();
+    page.subscribe(() => seen.add(statusOf(page)));
+    await page.settle();
 
-  expect([...seen]).toEqual(['pending', status]);
-  expect((await zablab(['run', '-'], { stdin: text })).code).toBe(status === 'passed' ? 0 : 1);
-});
+    expect([...seen]).toEqual(['pending', status]);
+    expect((await zablab(['run', '-'], { stdin: text })).code).toBe(status === 'passed' ? 0 : 1);
+  },
+);
 
 test("each save and each edit gives the whole script's verdict, and keeps the reader's place", async () => {
   const page = await startPaused('#file');
@@ -120,7 +123,13 @@ test("each save and each edit gives the whole script's verdict, and keeps the re
 });
 
 function marginOf(text: string): ScenarioCheckResult {
-  const checked = handleEditorRequest({ kind: 'check', text, seed: null, overrides: {}, continues: true }) as ScenarioCheckResult;
+  const checked = handleEditorRequest({
+    kind: 'check',
+    text,
+    seed: null,
+    overrides: {},
+    continues: true,
+  }) as ScenarioCheckResult;
   return checked.hasMore ? marginOf(text) : checked;
 }
 
@@ -133,7 +142,14 @@ const CLICKS = [
   ['isolate', 's3'],
   ['bob', 'set /k z'],
 ] as const;
-const EXPECTATIONS = ['s1 is FOLLOWING', 's1 is down', 'leader elected', 'no leader', 'same tree on all', '/k = z on leader'];
+const EXPECTATIONS = [
+  's1 is FOLLOWING',
+  's1 is down',
+  'leader elected',
+  'no leader',
+  'same tree on all',
+  '/k = z on leader',
+];
 
 test.for(Array.from({ length: repeats(80, 3) }, (_, i) => i + 1))(
   "for the user's script %i with clicks, the bar, the margin, and the command agree, also after a reload and in a link",
@@ -159,7 +175,9 @@ test.for(Array.from({ length: repeats(80, 3) }, (_, i) => i + 1))(
     const { results } = marginOf(saved);
     const status = statusOf(page);
     expect(code === 0 ? ['passed', 'past'] : ['failed-lines', 'violated', 'violation-ahead'], saved).toContain(status);
-    expect(results.filter(({ problem }) => problem !== '').length, saved).toBe(page.getState().verdict.failedLines?.count ?? 0);
+    expect(results.filter(({ problem }) => problem !== '').length, saved).toBe(
+      page.getState().verdict.failedLines?.count ?? 0,
+    );
 
     const reloaded = await openPage(page.location.hash, { session: page.leave() });
     expect([statusOf(reloaded), statusOf(await openPage(page.location.hash))], saved).toEqual([status, status]);
@@ -175,12 +193,17 @@ test("only the user's own edit or file makes a scenario theirs", async () => {
     await page.settle();
     return statusOf(page);
   };
+
   const rerun = async (page: VirtualPage, edit: (text: string) => string, cause: 'run' | 'undo') => {
     const before = replaceClicksSection(page.getState().scenario.text, page.getState().clicks);
     void page.rerunScenario({ text: edit(before), before, cause });
     await page.settle();
   };
-  const resize = async (page: VirtualPage) => (await Promise.all([page.setEnsembleSize(5, 0), page.pass(100)]), kill(page));
+
+  const resize = async (page: VirtualPage) => (
+    await Promise.all([page.setEnsembleSize(5, 0), page.pass(100)]),
+    kill(page)
+  );
 
   const page = await openPage(linkTo(text));
   expect(await kill(page)).toBe('partial');
@@ -234,7 +257,11 @@ test('an endless run speaks only of its past, and its link keeps the steps to a 
 });
 
 test('a lecture keeps its answer at its question, and Present shows no step before the violation', async () => {
-  for (const address of [`${BUG}&e=0`, '#s=failures/leader-crash', linkTo(withoutExpectations('bugs/zookeeper-4643'), 850)]) {
+  for (const address of [
+    `${BUG}&e=0`,
+    '#s=failures/leader-crash',
+    linkTo(withoutExpectations('bugs/zookeeper-4643'), 850),
+  ]) {
     const atQuestion = await openPage(address);
     expect([statusOf(atQuestion), atQuestion.getState().explanation]).toEqual(['partial', null]);
   }
@@ -245,6 +272,7 @@ test('a lecture keeps its answer at its question, and Present shows no step befo
     labeledStepsAt(page.getState().explanation!.steps, labeledEvent(page.getState())).length,
     currentCaption(page.getState()).startsWith(title),
   ];
+
   expect(shown()).toEqual([1, true]);
   page.togglePresentation();
   expect(shown()).toEqual([0, false]);
@@ -252,7 +280,11 @@ test('a lecture keeps its answer at its question, and Present shows no step befo
 
 test("a lesson isn't looked into", async () => {
   const page = await openPage(linkTo(`${readBuiltInScenario('bugs/zookeeper-2845')}beats: [say: Watch.]\n`, null));
-  expect(page.getState()).toMatchObject({ lessonProgress: { beat: 0 }, verdict: { violation: null }, explanation: null });
+  expect(page.getState()).toMatchObject({
+    lessonProgress: { beat: 0 },
+    verdict: { violation: null },
+    explanation: null,
+  });
 });
 
 test('a save while another page is open counts once the reader is back', async () => {
@@ -269,9 +301,13 @@ test('a save while another page is open counts once the reader is back', async (
 
 test.each([3, 17])("an endless run of %i servers gets no tick before its script's last check", async (servers) => {
   const live = readBuiltInScenario('basics/live-ensemble').replace('servers: 3', `servers: ${servers}`);
-  const page = await openPage(linkTo(live.replace('begin:', '  - wait: 1s\n  - check: /alice missing on leader\nbegin:'), null), {
-    reducesMotion: true,
-  });
+  const page = await openPage(
+    linkTo(live.replace('begin:', '  - wait: 1s\n  - check: /alice missing on leader\nbegin:'), null),
+    {
+      reducesMotion: true,
+    },
+  );
+
   expect(statusOf(page)).toBe('failed-lines');
 
   page.pause();

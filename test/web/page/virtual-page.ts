@@ -24,7 +24,9 @@ export type VirtualPage = ReturnType<typeof startPage>;
 /** Modules that have state or use the browser's globals. */
 const COPIED = /^web\/((run|store|browser|panes)\/.*|worker|worker\/(handle-request|post|silence))\.ts$/;
 
-const scenarioTexts = Object.fromEntries(listBuiltInScenarios().map((id) => [`scenarios/${id}.yaml`, readBuiltInScenario(id)]));
+const scenarioTexts = Object.fromEntries(
+  listBuiltInScenarios().map((id) => [`scenarios/${id}.yaml`, readBuiltInScenario(id)]),
+);
 const SHARED = await importShared([...PAGE_MODULES, 'web/worker.ts'], COPIED, {
   'web/run/scenario-files.ts': { scenarioTexts },
   'web/worker/heartbeat.ts': { sendHeartbeats: () => {} },
@@ -49,6 +51,7 @@ export function startPage(hash: string, options: PageOptions = {}) {
     },
     'src/scenario/share/linked-version.ts': { withLinkedVersion: clock.instant(withLinkedVersion) },
   };
+
   const setAddress = (_state: unknown, _title: string, address: string) => (location.hash = address);
   const load = moduleLoader(shared, {
     ...timeGlobals(clock, options),
@@ -65,6 +68,7 @@ export function startPage(hash: string, options: PageOptions = {}) {
     fetch: (path: string) => Promise.resolve(serve(options.server!, path)),
     Worker: workerClass(clock, worker),
   });
+
   const modules: PageModules = Object.assign({}, ...PAGE_MODULES.map(load));
 
   modules.startWorker(modules.restartWorker);
@@ -101,7 +105,10 @@ function timeGlobals(clock: VirtualClock, { reducesMotion = false, session }: Pa
     clearTimeout: clock.cancel,
     setInterval: () => 0,
     requestAnimationFrame: (draw: (now: number) => void) => clock.schedule(() => draw(clock.now), 16),
-    performance: { now: () => clock.now, getEntriesByType: () => [{ type: session === undefined ? 'navigate' : 'reload' }] },
+    performance: {
+      now: () => clock.now,
+      getEntriesByType: () => [{ type: session === undefined ? 'navigate' : 'reload' }],
+    },
     matchMedia: () => ({ matches: reducesMotion }),
   };
 }
@@ -112,7 +119,10 @@ function serve(server: NonNullable<PageOptions['server']>, path: string) {
   return { ok: true, status: path.endsWith(`known=${file.revision}`) ? 204 : 200, json: () => Promise.resolve(file) };
 }
 
-function workerClass(clock: VirtualClock, control: { delayMs: number; unanswered: number; requests: number; crash: () => void }) {
+function workerClass(
+  clock: VirtualClock,
+  control: { delayMs: number; unanswered: number; requests: number; crash: () => void },
+) {
   return class extends EventTarget {
     readonly #self = Object.assign(new EventTarget(), { postMessage: (data: object) => this.#onMessage(data) });
     #freeAt = 0;
@@ -133,9 +143,12 @@ function workerClass(clock: VirtualClock, control: { delayMs: number; unanswered
       control.requests += 1;
       this.#freeAt = Math.max(this.#freeAt, clock.now) + control.delayMs;
       const answer = async () => {
-        if (!this.#isDead) await new Promise<void>((resolve) => ((this.#onReply = resolve), this.#self.dispatchEvent(message)));
+        if (!this.#isDead) {
+          await new Promise<void>((resolve) => ((this.#onReply = resolve), this.#self.dispatchEvent(message)));
+        }
         control.unanswered -= 1;
       };
+
       clock.schedule(clock.instant(answer), this.#freeAt - clock.now);
     }
 

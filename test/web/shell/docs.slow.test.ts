@@ -2,19 +2,22 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { createElement } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, test } from 'vitest';
+import { parseScenario } from '../../../src/scenario/parse-scenario.ts';
 import { DocText } from '../../../web/pages/docs/DocText.tsx';
-import { docChapters, docPages, registerDocImages, registerDocPages } from '../../../web/pages/docs/pages.ts';
 import { currentAddress } from '../../../web/pages/docs/moved-addresses.ts';
+import { docChapters, docPages, registerDocImages, registerDocPages } from '../../../web/pages/docs/pages.ts';
 import { isInManual } from '../../../web/pages/search/entry.ts';
 import { searchSite } from '../../../web/pages/search/search.ts';
 import { fillLibrary } from '../../../web/run/scenarios.ts';
 import { routeOf } from '../../../web/store/route.ts';
-import { parseScenario } from '../../../src/scenario/parse-scenario.ts';
 import { blocksOf, PAGES } from '../../manual/blocks.ts';
 import { SHIPPED } from '../../support/shipped-scenarios.ts';
 
 const PATHS = readdirSync('docs', { recursive: true, encoding: 'utf8' }).map((path) => `docs/${path}`);
-const TEXTS = [...PATHS.filter((path) => path.endsWith('.md')), 'CHANGELOG.md'].map((path) => [path, readFileSync(path, 'utf8')]);
+const TEXTS = [...PATHS.filter((path) => path.endsWith('.md')), 'CHANGELOG.md'].map((path) => [
+  path,
+  readFileSync(path, 'utf8'),
+]);
 registerDocPages(Object.fromEntries(TEXTS));
 registerDocImages(Object.fromEntries(PATHS.map((path) => [path, { url: `/url/${path}`, width: 2, height: 1 }])));
 fillLibrary(Object.fromEntries(SHIPPED));
@@ -41,13 +44,16 @@ test("the README has the sidebar's chapters of guides, in the same order", () =>
   expect(readme.match(/(?<=^## ).*/gm)!.slice(0, 5)).toEqual(titles.slice(1, 6));
 });
 
-test.for(['0.5.0', '0.7.0', '0.10.0'])("every address of %s's manual leads to a page and heading that exist", (version) => {
-  const lines = readFileSync(`test/kept/manual-addresses-${version}.txt`, 'utf8').trim().split('\n');
-  const targets = lines
-    .map((line) => line.split(' '))
-    .flatMap(([id = '', ...anchors]) => [id, ...anchors.map((anchor) => `${id}#${anchor}`)]);
-  expect(targets.filter((target) => !exists(currentAddress(target)))).toEqual([]);
-});
+test.for(['0.5.0', '0.7.0', '0.10.0'])(
+  "every address of %s's manual leads to a page and heading that exist",
+  (version) => {
+    const lines = readFileSync(`test/kept/manual-addresses-${version}.txt`, 'utf8').trim().split('\n');
+    const targets = lines
+      .map((line) => line.split(' '))
+      .flatMap(([id = '', ...anchors]) => [id, ...anchors.map((anchor) => `${id}#${anchor}`)]);
+    expect(targets.filter((target) => !exists(currentAddress(target)))).toEqual([]);
+  },
+);
 
 test.for([
   ['model#sites', 'scenario-format#sites'],
@@ -102,7 +108,9 @@ test('every image is bundled', () => {
 });
 
 test('links to scenarios, and commands that run one as it is, lead to the workbench', () => {
-  const commands = ['run failures/leader-crash', 'run basics/watch --seed 7', 'run my/own.yaml'].map((line) => `$ npx zablab ${line}\n`);
+  const commands = ['run failures/leader-crash', 'run basics/watch --seed 7', 'run my/own.yaml'].map(
+    (line) => `$ npx zablab ${line}\n`,
+  );
   const html = render(`[a](../scenarios/sync/../basics/first-steps.yaml)\n\n\`\`\`console\n${commands.join('')}\`\`\``);
   expect(linksIn(html)).toEqual(['#s=basics/first-steps', '#s=failures/leader-crash']);
 });

@@ -19,14 +19,20 @@ const RELEASED_EMBEDS =
     ' ',
   );
 
-const visible = (change: Partial<State>): string[] => PANE_NAMES.filter((pane) => isPaneVisible({ ...INITIAL_STATE, ...change }, pane));
+const visible = (change: Partial<State>): string[] =>
+  PANE_NAMES.filter((pane) => isPaneVisible({ ...INITIAL_STATE, ...change }, pane));
 
 test.for(['wide', 'wideEmbed', 'medium', 'narrow', 'editing', 'wideEditing', 'focus', 'narrowEmbed'] as const)(
   'the %s layout has one place for every pane',
   (name) => {
-    for (const layout of [LAYOUTS[name], ...(name === 'focus' || name === 'narrow' ? [withLogsBelow(LAYOUTS[name], 200)] : [])]) {
+    for (const layout of [
+      LAYOUTS[name],
+      ...(name === 'focus' || name === 'narrow' ? [withLogsBelow(LAYOUTS[name], 200)] : []),
+    ]) {
       const placed = groupsIn(layout).flatMap(({ panes }) => panes);
-      expect(placed.toSorted()).toEqual(PANE_NAMES.filter((pane) => pane !== 'editor' || /editing/i.test(name)).toSorted());
+      expect(placed.toSorted()).toEqual(
+        PANE_NAMES.filter((pane) => pane !== 'editor' || /editing/i.test(name)).toSorted(),
+      );
     }
   },
 );
@@ -36,11 +42,18 @@ test('the side pane has Story and Inspect, and an application also has Code', ()
     tabGroups({ ...INITIAL_STATE, ...change }).find((tabs) => tabs.some((tab) => tab === pane));
   expect(tabsWith('story', { isBroad: true })).toEqual(['story', 'inspect']);
   expect(tabsWith('code', { isBroad: true })).toBeUndefined();
-  expect(tabsWith('code', { run: { ...runInfo(sessionAt('basics/one-write', 0)), hasPrograms: true } })).toContain('story');
+  expect(tabsWith('code', { run: { ...runInfo(sessionAt('basics/one-write', 0)), hasPrograms: true } })).toContain(
+    'story',
+  );
 });
 
 test("a pane's region is named after its place in a wide window", () => {
-  expect((['znodes', 'metrics', 'console', 'editor'] as const).map(regionOf)).toEqual(['Znodes', 'Logs', 'Side pane', 'Scenario']);
+  expect((['znodes', 'metrics', 'console', 'editor'] as const).map(regionOf)).toEqual([
+    'Znodes',
+    'Logs',
+    'Side pane',
+    'Scenario',
+  ]);
 });
 
 test('panes become tabs as the window narrows', () => {

@@ -14,10 +14,12 @@ import { SUBJECTS } from '../../../web/pages/search/subjects.ts';
 import { fillLibrary, findScenario, libraryScenarios } from '../../../web/run/scenarios.ts';
 import { RECAP_SECTIONS } from '../../../web/text/recap.ts';
 import { SERVICES } from '../../../web/text/services.ts';
-import { SHIPPED, SHIPPED_EXPERIMENTS } from '../../support/shipped-scenarios.ts';
 import { everyNth } from '../../support/sample.ts';
+import { SHIPPED, SHIPPED_EXPERIMENTS } from '../../support/shipped-scenarios.ts';
 
-const PATHS = readdirSync('docs', { recursive: true, encoding: 'utf8' }).flatMap((path) => (path.endsWith('.md') ? `docs/${path}` : []));
+const PATHS = readdirSync('docs', { recursive: true, encoding: 'utf8' }).flatMap((path) =>
+  path.endsWith('.md') ? `docs/${path}` : [],
+);
 registerDocPages(Object.fromEntries([...PATHS, 'CHANGELOG.md'].map((path) => [path, readFileSync(path, 'utf8')])));
 fillLibrary(Object.fromEntries([...SHIPPED, ...SHIPPED_EXPERIMENTS]));
 
@@ -91,16 +93,19 @@ test("finds the web UI's port and how to stop it, whatever people call it", () =
     'how to shut down #',
     '# says EADDRINUSE',
   ];
+
   const names = ['the web UI', 'the site', 'the website', 'the web server'];
   const queries = [
     ...questions.flatMap((question) => names.map((name) => question.replace('#', name))),
     'EADDRINUSE',
     'Error: listen EADDRINUSE: address already in use 127.0.0.1:4173',
   ];
+
   const isFound = (query: string): boolean =>
     searchSite(query)
       .slice(0, 3)
       .some(({ key }) => key === 'installation#the-web-uis-port');
+
   expect(queries.filter((query) => !isFound(query))).toEqual([]);
 });
 
@@ -110,7 +115,10 @@ test('any term or invariant gives its definition first', () => {
     [`what is a ${term}?`, `What does ${term} mean`].filter((query) => searchSite(query)[0]?.title !== term),
   );
   expect(missed).toEqual([]);
-  expect(everyNth(PROPERTIES, 4).filter(({ id }) => searchSite(`what is ${id}`)[0]?.key.includes('excuse'))).toEqual([]);
+  expect(everyNth(PROPERTIES, 4).filter(({ id }) => searchSite(`what is ${id}`)[0]?.key.includes('excuse'))).toEqual(
+    [],
+  );
+
   expect(searchSite('what is a sequential node')[0]?.title).toBe('sequential');
 });
 
@@ -131,11 +139,13 @@ test('every scenario, lesson, and lab is the first result for its title, and eve
       .filter(({ id, title }) => searchSite(title)[0]?.names.includes(id) !== true)
       .map(({ id }) => id),
   ).toEqual([]);
+
   expect(
     everyNth(MUTATIONS, 20)
       .map(({ id }) => id)
       .filter((id) => searchSite(id)[0]?.key !== id),
   ).toEqual([]);
+
   expect(LABS.map(({ title }) => searchSite(title)[0]?.key)).toEqual(LABS.map(({ id }) => id));
 });
 
@@ -159,7 +169,10 @@ test("each of the recap's terms and Zab's rules is among the first three results
     4,
   ).map(([term]) => term);
   const rules = everyNth(Object.values(RULES), 4).map(({ title }) => title);
-  expect([terms.filter((term) => !isFound(term, 'recap')), rules.filter((rule) => !isFound(rule, 'zab'))]).toEqual([[], []]);
+  expect([terms.filter((term) => !isFound(term, 'recap')), rules.filter((rule) => !isFound(rule, 'zab'))]).toEqual([
+    [],
+    [],
+  ]);
 });
 
 test('no two places of an overview have the same address', () => {
@@ -169,15 +182,19 @@ test('no two places of an overview have the same address', () => {
 
 test('a row opens at that row, and an experiment at its own page', () => {
   expect(searchSite('what is I-FIFO')[0]?.opens).toEqual({ page: 'docs', id: 'reference/invariants#:i-fifo' });
-  expect(searchSite('Do observers slow down writes?')[0]?.opens).toEqual({ page: 'experiment', id: 'experiments/observers' });
+  expect(searchSite('Do observers slow down writes?')[0]?.opens).toEqual({
+    page: 'experiment',
+    id: 'experiments/observers',
+  });
 });
 
 test("a ticket that isn't modeled leads to the guides, and never to another bug", () => {
-  for (const query of ['ZOOKEEPER-706', 'zookeeper 464', 'ZK-4644', 'ZOOKEEPER-46433'])
+  for (const query of ['ZOOKEEPER-706', 'zookeeper 464', 'ZK-4644', 'ZOOKEEPER-46433']) {
     expect(
       searchSite(query).map(({ key }) => key),
       query,
     ).toEqual(['scenarios', 'own-bugs']);
+  }
   expect(searchSite('ZOOKEEPER-1675')[0]?.key).toBe('failures/stale-sync');
   expect(searchSite('ZK-4643')[0]?.key).toBe('ZOOKEEPER-4643');
 });
@@ -201,11 +218,14 @@ test("no heading of a guide brings up a contributors' page or the changelog amon
   const isProject = (key: string): boolean => /^(architecture|contributing|changelog)\b/.test(key);
   const guides = docPages().filter(({ id }) => ['learn', 'script', 'hunt'].includes(chapterOf(id) ?? ''));
   const headings = guides.flatMap((page) => splitIntoPassages(page).map(({ heading }) => heading));
-  const questions = [...new Set(headings)].filter((heading) => heading.includes(' ')).map((heading) => `how do I ${heading}`);
+  const questions = [...new Set(headings)]
+    .filter((heading) => heading.includes(' '))
+    .map((heading) => `how do I ${heading}`);
   const isMisled = (question: string): boolean =>
     searchSite(question)
       .slice(0, 3)
       .some(({ key }) => isProject(key));
+
   expect(questions.length).toBeGreaterThan(30);
   expect(everyNth(questions, 4).filter(isMisled)).toEqual([]);
 });

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { shareUnchanged } from '../../../web/store/structural-sharing.ts';
-import { moveTo } from '../../../web/worker/seek.ts';
 import { frameAt } from '../../../web/worker/frame.ts';
+import { moveTo } from '../../../web/worker/seek.ts';
 import { ALL, sessionAt } from '../moment.ts';
 
 test('a view model keeps its content, and shares the servers that an event left alone with the previous view model', () => {
@@ -17,6 +17,7 @@ test('a view model keeps its content, and shares the servers that an event left 
     expect(kept.stage.servers[0] === old.stage.servers[0]).toBe(
       JSON.stringify(frame.stage.servers[0]) === JSON.stringify(old.stage.servers[0]),
     );
+
     old = kept;
   }
 });

@@ -3,6 +3,7 @@
 import { expect, test } from 'vitest';
 import { bytesOfUtf8 } from '../../../src/base/bytes.ts';
 import type { ClientOperation } from '../../../src/zookeeper/client/items.ts';
+import type { ClientPacket } from '../../../src/zookeeper/server/protocol.ts';
 import {
   call,
   hangUp,
@@ -18,14 +19,15 @@ import {
   tell,
   ZXID,
 } from '../../support/client-world.ts';
-import type { ClientPacket } from '../../../src/zookeeper/server/protocol.ts';
 
 const digest = (auth: string): ClientOperation => ({ op: 'auth', scheme: 'digest', auth: bytesOfUtf8(auth) });
 const read: ClientOperation = { op: 'getData', path: '/a', watch: false };
 
 function operations(it: Parameters<typeof received>[0]): unknown[] {
   return it.got.flatMap(({ packet }) =>
-    packet.type === 'OP' ? [[packet.xid, packet.operation.op === 'auth' ? packet.operation.auth : packet.operation.op]] : [],
+    packet.type === 'OP'
+      ? [[packet.xid, packet.operation.op === 'auth' ? packet.operation.auth : packet.operation.op]]
+      : [],
   );
 }
 
@@ -40,6 +42,7 @@ test('an auth packet is sent in order with xid -4, and nothing waits for its rep
     [-4, bytesOfUtf8('a:1')],
     [2, 'getData'],
   ]);
+
   expect(returns(it)).toEqual(['1 OK', '0 OK', '2 OK']);
   expect(notesOf(it, 'client-returned')[0]).toMatchObject({ call: 1, xid: -4, zxid: -1, result: { op: 'auth' } });
 });
@@ -63,6 +66,7 @@ test('a new connection sends auth packets first, newest first, and then its watc
     'setWatches',
     'getData',
   ]);
+
   expect(second.slice(1, 3)).toMatchObject([
     { xid: -4, operation: { auth: bytesOfUtf8('b:2') } },
     { xid: -4, operation: { auth: bytesOfUtf8('a:1') } },
@@ -72,9 +76,12 @@ test('a new connection sends auth packets first, newest first, and then its watc
 test('after authentication fails, pending and later calls all fail [CLI-13, CLI-11]', () => {
   const it = startClient(makeClientWorld({ servers: 2, listens: true }));
   it.respond = (packet: ClientPacket, server) => {
-    if (packet.type !== 'OP' || packet.operation.op !== 'auth') return packet.type === 'OP' ? [] : obliging(packet, server);
+    if (packet.type !== 'OP' || packet.operation.op !== 'auth') {
+      return packet.type === 'OP' ? [] : obliging(packet, server);
+    }
     return [{ type: 'REPLY', xid: -4, zxid: ZXID, error: 'AUTHFAILED', result: null }];
   };
+
   call(it, { op: 'auth', scheme: 'none', auth: bytesOfUtf8('') });
   const waiting = call(it, read);
   runMs(it, 10);
@@ -84,7 +91,12 @@ test('after authentication fails, pending and later calls all fail [CLI-13, CLI-
   expect(states(it).slice(2)).toEqual(['AUTH_FAILED auth-failed']);
   expect(returns(it)).toEqual(['0 OK', `${waiting} AUTHFAILED`, `${late} AUTHFAILED`, `${again} AUTHFAILED`]);
   expect(received(it).filter((line) => line.startsWith('1'))).toEqual([]);
-  expect(it.received.flatMap((each) => ('state' in each ? [each.state] : []))).toEqual(['SyncConnected', 'AuthFailed', 'Closed']);
+  expect(it.received.flatMap((each) => ('state' in each ? [each.state] : []))).toEqual([
+    'SyncConnected',
+    'AuthFailed',
+    'Closed',
+  ]);
+
   tell(it, { type: 'open' });
   runMs(it, 2000);
   expect(stateOf(it)).toMatchObject({ state: 'CONNECTED', authInfo: [] });

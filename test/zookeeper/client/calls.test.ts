@@ -1,10 +1,10 @@
 // Calls: their xids and order, their loss with a connection, and the notes about them.
 
 import { expect, test } from 'vitest';
-import type { ClientOperation } from '../../../src/zookeeper/client/items.ts';
-import { forkWorld } from '../../../src/kernel/world.ts';
-import { runUntil } from '../../../src/kernel/run.ts';
 import { hashText } from '../../../src/base/hash.ts';
+import { runUntil } from '../../../src/kernel/run.ts';
+import { forkWorld } from '../../../src/kernel/world.ts';
+import type { ClientOperation } from '../../../src/zookeeper/client/items.ts';
 import {
   call,
   connected,
@@ -27,7 +27,8 @@ import {
 
 const read: ClientOperation = { op: 'getData', path: '/a', watch: false };
 
-const xids = (it: Parameters<typeof received>[0]): number[] => it.got.flatMap(({ packet }) => (packet.type === 'OP' ? [packet.xid] : []));
+const xids = (it: Parameters<typeof received>[0]): number[] =>
+  it.got.flatMap(({ packet }) => (packet.type === 'OP' ? [packet.xid] : []));
 
 test('xids start at 1 and keep counting across a reconnect [CLI-10]', () => {
   const it = startClient(makeClientWorld({ servers: 2 }));
@@ -72,7 +73,10 @@ test('each call is recorded once when invoked and once when it returns, with its
 test('the last zxid seen comes from the last reply with a positive zxid, not from pings or events [CLI-08]', () => {
   const it = startClient(makeClientWorld({ config: { sessionTimeoutMs: 6000 } }));
   it.respond = (packet) =>
-    packet.type !== 'OP' ? [connected()] : [replyTo(packet, { zxid: packet.operation.op === 'ping' ? 99 : packet.xid === 2 ? 0 : 7 })];
+    packet.type !== 'OP'
+      ? [connected()]
+      : [replyTo(packet, { zxid: packet.operation.op === 'ping' ? 99 : packet.xid === 2 ? 0 : 7 })];
+
   call(it, read);
   call(it, read);
   runMs(it, 10);
@@ -90,11 +94,14 @@ test('losing the connection fails all pending calls, sent ones first [CLI-11]', 
   runMs(it, 1);
   hangUp(it, 0);
   runMs(it, 10);
-  expect(notesOf(it, 'client-returned').map(({ call, error, xid, zxid, server }) => [call, error, xid, zxid, server])).toEqual([
+  expect(
+    notesOf(it, 'client-returned').map(({ call, error, xid, zxid, server }) => [call, error, xid, zxid, server]),
+  ).toEqual([
     [0, 'CONNECTIONLOSS', 1, -1, 0],
     [1, 'CONNECTIONLOSS', 2, -1, 0],
     [2, 'CONNECTIONLOSS', 3, -1, 0],
   ]);
+
   const types = it.notes.map(({ note }) => note.type);
   expect(types.lastIndexOf('client-returned')).toBeLessThan(types.lastIndexOf('client-state'));
   expect(received(it)).toEqual(['0 CONNECT', '0 getData', '0 getData', '0 getData', '1 CONNECT']);
@@ -187,7 +194,11 @@ test('an application receives results, events and states in the order in which t
 });
 
 test.for(['fine', 'coarse'] as const)('a run forked during a reconnect matches the original: %s', (mode) => {
-  const it = startClient(makeClientWorld({ servers: 3, mode, config: { shufflesServers: true, connectDelayMs: 1000 } }), 10);
+  const it = startClient(
+    makeClientWorld({ servers: 3, mode, config: { shufflesServers: true, connectDelayMs: 1000 } }),
+    10,
+  );
+
   const { server } = stateOf(it);
   for (let i = 0; i < 5; i++) call(it, { op: 'getData', path: `/${i}`, watch: true });
   runMs(it, 0.2);

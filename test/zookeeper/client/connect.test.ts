@@ -1,8 +1,8 @@
 // Connecting, creating a session, and reconnecting.
 
 import { expect, test } from 'vitest';
-import { kill, powerLoss, setPaused } from '../../../src/kernel/node.ts';
 import { breakBetween } from '../../../src/kernel/network-faults.ts';
+import { kill, powerLoss, setPaused } from '../../../src/kernel/node.ts';
 import { runInput } from '../../../src/kernel/run.ts';
 import { CLIENT_PORT, NO_SESSION } from '../../../src/zookeeper/server/protocol.ts';
 import {
@@ -37,8 +37,14 @@ test('a new client requests session 0 with its timeout and accepts the negotiate
   const it = makeClientWorld({ config: { sessionTimeoutMs: 9000 } });
   it.respond = (packet) => (packet.type === 'CONNECT' ? [connected(4000)] : []);
   startClient(it);
-  expect(connects(it)).toEqual([{ type: 'CONNECT', session: NO_SESSION, password: '', timeoutMs: 9000, lastZxidSeen: 0, readOnly: false }]);
-  expect(notesOf(it, 'client-session')).toEqual([{ type: 'client-session', session: SESSION, timeoutMs: 4000, how: 'created' }]);
+  expect(connects(it)).toEqual([
+    { type: 'CONNECT', session: NO_SESSION, password: '', timeoutMs: 9000, lastZxidSeen: 0, readOnly: false },
+  ]);
+
+  expect(notesOf(it, 'client-session')).toEqual([
+    { type: 'client-session', session: SESSION, timeoutMs: 4000, how: 'created' },
+  ]);
+
   expect(states(it)).toEqual(['CONNECTING opened', 'CONNECTED established']);
   expect(stateOf(it)).toMatchObject({ timeoutMs: 4000, password: 'secret' });
 });
@@ -59,6 +65,7 @@ test('calls wait for the session and go out in their order [CLI-06]', () => {
   expect(it.got.slice(1).map(({ packet }) => packet)).toEqual(
     ['/a', '/b', '/c'].map((path, i) => ({ type: 'OP', xid: i + 1, operation: { op: 'sync', path } })),
   );
+
   expect(returns(it)).toEqual(['0 OK', '1 OK', '2 OK']);
 });
 
@@ -88,7 +95,10 @@ test('the client tries servers round-robin and waits a second after each full pa
   for (const server of [0, 1, 2]) killServer(it, server);
   startClient(it, 2500);
   const connects = it.notes.filter(({ note }) => note.type === 'client-dials');
-  expect(connects.map(({ note }) => (note.type === 'client-dials' ? note.server : -1))).toEqual([0, 1, 2, 0, 1, 2, 0, 1, 2]);
+  expect(connects.map(({ note }) => (note.type === 'client-dials' ? note.server : -1))).toEqual([
+    0, 1, 2, 0, 1, 2, 0, 1, 2,
+  ]);
+
   const times = connects.map(({ at }) => Math.floor(at / 1_000_000));
   expect(times).toEqual([0, 0, 0, 1, 1, 1, 2, 2, 2]);
   expect(states(it)).toEqual(['CONNECTING opened']);
@@ -104,6 +114,7 @@ test('a random time below a second passes before each attempt after the first co
     expect(stateOf(it).state).toBe('CONNECTED');
     delays.push(it.notes.findLast(({ note }) => note.type === 'client-dials')!.at - from);
   }
+
   expect(Math.max(...delays)).toBeLessThan(1_001_000);
   expect(new Set(delays.map((delay) => Math.round(delay / 1000))).size).toBeGreaterThan(3);
 });
@@ -126,7 +137,10 @@ test('the client gives up on a silent server after timeout / hosts and fails the
   runMs(it, 2990);
   expect(returns(it)).toEqual([]);
   runMs(it, 20);
-  expect(notesOf(it, 'client-attempt-failed')).toEqual([{ type: 'client-attempt-failed', server: 0, why: 'connect-timeout' }]);
+  expect(notesOf(it, 'client-attempt-failed')).toEqual([
+    { type: 'client-attempt-failed', server: 0, why: 'connect-timeout' },
+  ]);
+
   expect(notesOf(it, 'client-returned')).toMatchObject([{ call: 0, xid: 0, error: 'CONNECTIONLOSS', zxid: -1 }]);
   expect(states(it)).toEqual(['CONNECTING opened', 'CONNECTED established']);
   expect(received(it)).toEqual(['1 CONNECT']);
@@ -169,7 +183,13 @@ test('without a server for 4/3 of the timeout the client gives its session up, n
   expect(notesOf(it, 'client-expired')).toEqual([]);
   runMs(it, 1200);
   expect(notesOf(it, 'client-expired')).toEqual([{ type: 'client-expired', session: SESSION, by: 'client' }]);
-  expect(states(it)).toEqual(['CONNECTING opened', 'CONNECTED established', 'CONNECTING eof', 'CLOSED session-timeout']);
+  expect(states(it)).toEqual([
+    'CONNECTING opened',
+    'CONNECTED established',
+    'CONNECTING eof',
+    'CLOSED session-timeout',
+  ]);
+
   expect(returns(it)).toEqual([`${waiting} CONNECTIONLOSS`]);
 });
 
@@ -268,9 +288,16 @@ test('a closed client may open a new handle, which knows nothing of the old one'
     lastZxidSeen: 0,
     readOnly: false,
   });
+
   expect(it.got.at(-1)?.packet).toMatchObject({ xid: 1 });
   expect(returns(it).at(-1)).toBe(`${again} OK`);
-  expect(states(it)).toEqual(['CONNECTING opened', 'CONNECTED established', 'CLOSED closed', 'CONNECTING opened', 'CONNECTED established']);
+  expect(states(it)).toEqual([
+    'CONNECTING opened',
+    'CONNECTED established',
+    'CLOSED closed',
+    'CONNECTING opened',
+    'CONNECTED established',
+  ]);
 });
 
 test('a client paused past its session timeout learns of the expiry from the next ConnectResponse [SESS-46, CLI-04]', () => {
@@ -298,6 +325,7 @@ test('a client paused for 4/3 of its timeout expires its session without reconne
     { type: 'client-returned', call: sent, xid: 1, error: 'SESSIONEXPIRED', zxid: -1, server: 0 },
     { type: 'client-state', state: 'CLOSED', why: 'session-timeout', server: 0 },
   ]);
+
   expect(received(it)).toEqual(['0 CONNECT', '0 getData']);
 });
 
@@ -307,9 +335,16 @@ test('a broken connection is reported once, whichever side notices first', () =>
     runInput(it.world, it.world.now, { type: 'break' }, () => {
       breakBetween(it.world, it.client, 0, CLIENT_PORT, { keep: [0, 0], noticeUs: [noticeUs, noticeUs] });
     });
+
     const lost = [call(it, read), call(it, read), call(it, read)];
     runMs(it, 1.5);
-    expect(states(it)).toEqual(['CONNECTING opened', 'CONNECTED established', 'CONNECTING reset', 'CONNECTED established']);
+    expect(states(it)).toEqual([
+      'CONNECTING opened',
+      'CONNECTED established',
+      'CONNECTING reset',
+      'CONNECTED established',
+    ]);
+
     expect(notesOf(it, 'client-returned').map((note) => note.call)).toEqual(lost);
   }
 });

@@ -3,11 +3,17 @@
 import { expect, test } from 'vitest';
 import { performAction } from '../../../src/actions/action.ts';
 import { hashString } from '../../../src/base/hash.ts';
-import type { ClientDecisions } from '../../../src/zookeeper/client/decisions.ts';
 import { makeEnsemble } from '../../../src/ensemble/ensemble.ts';
-import { BUG_FREE_DECISIONS, makeClientOptions, makeServerOptions, makeEnsembleSpec, ZOO_DEFAULTS } from '../../../src/ensemble/spec.ts';
+import {
+  BUG_FREE_DECISIONS,
+  makeClientOptions,
+  makeServerOptions,
+  makeEnsembleSpec,
+  ZOO_DEFAULTS,
+} from '../../../src/ensemble/spec.ts';
 import { runUntil } from '../../../src/kernel/run.ts';
 import type { Mode } from '../../../src/kernel/world.ts';
+import type { ClientDecisions } from '../../../src/zookeeper/client/decisions.ts';
 import type { ServerDecisions } from '../../../src/zookeeper/server/decisions.ts';
 import { CLIENT_PORT } from '../../../src/zookeeper/server/protocol.ts';
 import { checkHistory, recordHistory, type History } from '../../support/client-history.ts';
@@ -53,14 +59,20 @@ interface Checked {
   readonly bad: readonly string[];
 }
 
-/** Clients read, write and watch while connections break, clients move and pause, and servers may die. The run ends without faults. */
+/**
+ * Clients read, write and watch while connections break, clients move and pause, and servers may die. The run ends
+ * without faults.
+ */
 function play({ seed, mode, client = {}, server: serverDecisions = {}, kills = false }: Fixture): Checked {
   const decisions = {
     ...BUG_FREE_DECISIONS,
     server: { ...BUG_FREE_DECISIONS.server, ...serverDecisions },
     client: { ...BUG_FREE_DECISIONS.client, ...client },
   };
-  const clients = Array.from({ length: CLIENTS }, (_, i) => makeClientOptions(`c${i}`, { connectDelayMs: 100, sessionTimeoutMs: 6000 }));
+
+  const clients = Array.from({ length: CLIENTS }, (_, i) =>
+    makeClientOptions(`c${i}`, { connectDelayMs: 100, sessionTimeoutMs: 6000 }),
+  );
   const zoo = { ...ZOO_DEFAULTS, commitLogCount: 100_000 };
   const ensemble = makeEnsemble(
     makeEnsembleSpec({ seed: `${seed}`, mode, clients, decisions, zoo, servers: makeServerOptions(3), guard: true }),
@@ -84,13 +96,17 @@ function play({ seed, mode, client = {}, server: serverDecisions = {}, kills = f
     else if (choice < 80) performAction(ensemble, { type: 'break', a: node, b: server, port: CLIENT_PORT, how: null });
     else if (choice < 86) performAction(ensemble, { type: 'move-client', node, server });
     else if (choice < 88) performAction(ensemble, { type: 'disconnect-client', node });
-    else if (choice < 90)
-      performAction(ensemble, { type: 'partition', groups: [[server], [0, 1, 2, 3, 4, 5, 6].filter((each) => each !== server)] });
-    else if (choice < 93) performAction(ensemble, { type: 'heal' });
+    else if (choice < 90) {
+      performAction(ensemble, {
+        type: 'partition',
+        groups: [[server], [0, 1, 2, 3, 4, 5, 6].filter((each) => each !== server)],
+      });
+    } else if (choice < 93) performAction(ensemble, { type: 'heal' });
     else if (choice < 95) performAction(ensemble, { type: 'pause', node });
     else if (choice < 97) for (const each of [3, 4, 5, 6]) performAction(ensemble, { type: 'resume', node: each });
     else if (choice < 98) performAction(ensemble, { type: 'open-client', node });
     else if (kills) performAction(ensemble, { type: below(2) === 0 ? 'kill' : 'start', node: server });
+
     if (choice === 99) runUntil(world, world.now + below(9_000_000));
     if (round % 50 === 49) {
       performAction(ensemble, { type: 'calm' });
@@ -98,6 +114,7 @@ function play({ seed, mode, client = {}, server: serverDecisions = {}, kills = f
       for (const each of [3, 4, 5, 6]) performAction(ensemble, { type: 'open-client', node: each });
     }
   }
+
   performAction(ensemble, { type: 'calm' });
   runUntil(world, world.now + 40_000_000);
   for (let node = 3; node < 3 + CLIENTS; node++) invoke(node, 'sync /');
@@ -118,12 +135,16 @@ test.for(['fine', 'coarse'] as const)(
     expect(runs.flatMap(({ bad }) => bad)).toEqual([]);
     const total = (type: string): number => runs.reduce((sum, { history }) => sum + count(history, type), 0);
     expect(total('client-returned')).toBe(total('client-invoked'));
+
     // The runs must contain enough of each event for the check to be meaningful.
     expect(total('client-event')).toBeGreaterThan(repeats(200, 60));
     expect(total('client-resets-watches')).toBeGreaterThan(repeats(50, 15));
     const errors = new Set(
-      runs.flatMap(({ history }) => history.entries.map(({ note }) => (note.type === 'client-returned' ? note.error : ''))),
+      runs.flatMap(({ history }) =>
+        history.entries.map(({ note }) => (note.type === 'client-returned' ? note.error : '')),
+      ),
     );
+
     for (const error of ['OK', 'CONNECTIONLOSS', 'NONODE', 'NODEEXISTS', 'NOTEMPTY']) expect(errors).toContain(error);
     if (IS_FULL_RUN) {
       expect(total('client-expired')).toBeGreaterThan(0);
@@ -139,5 +160,7 @@ test.for<{ readonly decisions: Pick<Fixture, 'client' | 'server'>; readonly find
   { decisions: { server: { replyZxid: 'request' } }, finds: 'I-MONO' },
   { decisions: { server: { checksSessionOwner: false } }, finds: 'I-FIFO' },
 ])('the same checks catch a deliberately introduced bug: %j', ({ decisions, finds }) => {
-  expect(seeds.some((seed) => play({ seed, mode: 'fine', ...decisions }).bad.some((each) => each.startsWith(finds)))).toBe(true);
+  expect(
+    seeds.some((seed) => play({ seed, mode: 'fine', ...decisions }).bad.some((each) => each.startsWith(finds))),
+  ).toBe(true);
 });

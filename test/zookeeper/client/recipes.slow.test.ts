@@ -2,12 +2,12 @@
 
 import { describe, expect, test } from 'vitest';
 import { performAction } from '../../../src/actions/action.ts';
-import { makeChecker, observeEvent, finalPropertyReports, type Checker } from '../../../src/properties/checker.ts';
+import { notesOf, type EventNote } from '../../../src/actions/note.ts';
 import { hashText } from '../../../src/base/hash.ts';
 import { forkEnsemble, makeEnsemble, type Ensemble } from '../../../src/ensemble/ensemble.ts';
-import { notesOf, type EventNote } from '../../../src/actions/note.ts';
 import { makeClientOptions, makeEnsembleSpec } from '../../../src/ensemble/spec.ts';
 import { runUntil } from '../../../src/kernel/run.ts';
+import { makeChecker, observeEvent, finalPropertyReports, type Checker } from '../../../src/properties/checker.ts';
 import { parseOperation } from '../../support/parse-operation.ts';
 import { startAll } from '../../support/start-all.ts';
 
@@ -25,14 +25,21 @@ const SERVERS = 3;
 
 function open(seed = '1'): Scene {
   const clients = NAMES.map((name, i) =>
-    makeClientOptions(name, { servers: [`s${i + 1}`], shufflesServers: false, connectDelayMs: 0, sessionTimeoutMs: 4000 }),
+    makeClientOptions(name, {
+      servers: [`s${i + 1}`],
+      shufflesServers: false,
+      connectDelayMs: 0,
+      sessionTimeoutMs: 4000,
+    }),
   );
+
   const ensemble = makeEnsemble(makeEnsembleSpec({ seed, clients }));
   const scene: Scene = { ensemble, checker: makeChecker(ensemble), notes: [], calls: 0 };
   ensemble.world.observe = ({ record }) => {
     observeEvent(scene.checker, ensemble);
     for (const note of notesOf(record)) scene.notes.push({ node: record.node, note });
   };
+
   startAll(ensemble);
   wait(scene, 4000);
   return scene;
@@ -137,8 +144,15 @@ describe('lock', () => {
       wait(scene, 3000);
       expect(outcomeOf(scene, call)).toMatch(/^\/l\/alice-2-000000000\d$/);
       expect(violated(scene)).toEqual([]);
-      const requested = scene.notes.filter(({ note }) => note.type === 'client-invoked' && note.operation.op === 'create').length;
-      if (scene.notes.some(({ note }) => note.type === 'client-invoked' && note.operation.op === 'sync') && requested === 2) found++;
+      const requested = scene.notes.filter(
+        ({ note }) => note.type === 'client-invoked' && note.operation.op === 'create',
+      ).length;
+      if (
+        scene.notes.some(({ note }) => note.type === 'client-invoked' && note.operation.op === 'sync') &&
+        requested === 2
+      ) {
+        found++;
+      }
     }
     expect(found).toBeGreaterThan(0);
   });
@@ -193,7 +207,12 @@ test('a double barrier opens when all clients arrive, releases them together, an
   ask(scene, 'alice', 'create /b');
   for (let round = 0; round < 2; round++) {
     const [first, second, third] = NAMES.map((name) => ask(scene, name, 'enter /b 3'));
-    expect([first, second, third].map((call) => outcomeOf(scene, call!)?.startsWith('/b/'))).toEqual([true, true, true]);
+    expect([first, second, third].map((call) => outcomeOf(scene, call!)?.startsWith('/b/'))).toEqual([
+      true,
+      true,
+      true,
+    ]);
+
     const leaving = NAMES.slice(0, 2).map((name) => ask(scene, name, 'leave /b'));
     expect(leaving.map((call) => outcomeOf(scene, call))).toEqual([null, null]);
     const last = ask(scene, 'carol', 'leave /b', 300);
@@ -210,16 +229,21 @@ test('the recipes keep their guarantees across many schedules with lost connecti
     for (let turn = 0; turn < 12; turn++) {
       const name = NAMES[(seed + turn) % 3]!;
       const node = nodeOf(name);
-      for (const text of ['lock /l', 'guarded-set /l /r x', 'unlock /l', 'offer /q', 'take /q']) ask(scene, name, text, (turn * seed) % 7);
+      for (const text of ['lock /l', 'guarded-set /l /r x', 'unlock /l', 'offer /q', 'take /q']) {
+        ask(scene, name, text, (turn * seed) % 7);
+      }
+
       if (turn % 4 === seed % 4) performAction(scene.ensemble, { type: 'disconnect-client', node });
       if (turn === 6) performAction(scene.ensemble, { type: 'pause', node });
       if (turn === 9) for (const each of NAMES) performAction(scene.ensemble, { type: 'resume', node: nodeOf(each) });
       wait(scene, turn === 7 ? 7000 : 20);
     }
+
     wait(scene, 8000);
     granted += scene.notes.filter(
       ({ note }) => note.type === 'client-sequence-done' && note.command.op === 'lock' && note.error === 'OK',
     ).length;
+
     expect(violated(scene)).toEqual([]);
   }
   expect(granted).toBeGreaterThan(24);

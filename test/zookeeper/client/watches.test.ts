@@ -4,7 +4,12 @@ import { describe, expect, test } from 'vitest';
 import { makeTable } from '../../../src/base/table.ts';
 import type { ClientOperation } from '../../../src/zookeeper/client/items.ts';
 import type { WatchTable } from '../../../src/zookeeper/client/note.ts';
-import { hasPersistentWatch, makeSetWatches, registerWatch, takeWatches } from '../../../src/zookeeper/client/watch-manager.ts';
+import {
+  hasPersistentWatch,
+  makeSetWatches,
+  registerWatch,
+  takeWatches,
+} from '../../../src/zookeeper/client/watch-manager.ts';
 import type { ClientPacket, ErrorCode, WatchEventType } from '../../../src/zookeeper/server/protocol.ts';
 import {
   call,
@@ -43,7 +48,11 @@ const all = (path: string): Tables => ({
 const tablesOf = (watches: Tables): string =>
   (['data', 'exist', 'child', 'persistent', 'recursive'] as const).filter((table) => watches[table].size > 0).join();
 
-const watched = (op: 'exists' | 'getData' | 'getChildren' | 'getChildren2', path = '/a'): ClientOperation => ({ op, path, watch: true });
+const watched = (op: 'exists' | 'getData' | 'getChildren' | 'getChildren2', path = '/a'): ClientOperation => ({
+  op,
+  path,
+  watch: true,
+});
 
 test.for<[ClientOperation, ErrorCode, string]>([
   [watched('getData'), 'OK', 'data'],
@@ -86,9 +95,17 @@ test.for<[WatchEventType, string, string]>([
 
 test('a path of any name can be watched', () => {
   const watches = makeWatches();
-  for (const path of ['/__proto__', '/constructor', '/1', '/-1', '/01']) registerWatch(watches, watched('getData', path), 'OK');
+  for (const path of ['/__proto__', '/constructor', '/1', '/-1', '/01']) {
+    registerWatch(watches, watched('getData', path), 'OK');
+  }
   expect(makeSetWatches(watches, 5)).toEqual([
-    { op: 'setWatches', relativeZxid: 5, data: ['/-1', '/01', '/1', '/__proto__', '/constructor'], exist: [], child: [] },
+    {
+      op: 'setWatches',
+      relativeZxid: 5,
+      data: ['/-1', '/01', '/1', '/__proto__', '/constructor'],
+      exist: [],
+      child: [],
+    },
   ]);
 });
 
@@ -102,6 +119,7 @@ test('a setWatches batch ends once its paths reach the size limit, which the las
     { op: 'setWatches', relativeZxid: 5, data: ['/ccc'], exist: ['/eeeeeeeee'], child: [] },
     { op: 'setWatches', relativeZxid: 5, data: [], exist: [], child: ['/ddd'] },
   ]);
+
   expect(makeSetWatches(makeWatches(), 5)).toEqual([]);
 });
 
@@ -131,7 +149,10 @@ test('on a new connection the watches go out before any call, as of the last zxi
   expect(received(it).slice(5)).toEqual(['1 CONNECT', '1 setWatches', '1 sync']);
   const operation = { op: 'setWatches', relativeZxid: ZXID, data: ['/d', '/e'], exist: ['/none'], child: ['/c'] };
   expect(it.got[6]?.packet).toEqual({ type: 'OP', xid: 5, operation });
-  expect(notesOf(it, 'client-resets-watches')).toEqual([{ type: 'client-resets-watches', session: SESSION, relativeZxid: ZXID, count: 4 }]);
+  expect(notesOf(it, 'client-resets-watches')).toEqual([
+    { type: 'client-resets-watches', session: SESSION, relativeZxid: ZXID, count: 4 },
+  ]);
+
   expect(notesOf(it, 'client-returned')).toHaveLength(5);
 });
 
@@ -163,17 +184,20 @@ test('the setWatches reply updates the last zxid seen but completes no call [CLI
           replyTo(packet, { zxid: ZXID + 9 }),
         ]
       : readable(packet, server);
+
   hangUp(it, 0);
   runMs(it, 10);
   expect(stateOf(it).lastZxid).toBe(ZXID + 9);
-  expect(notesOf(it, 'client-event').map(({ event, path, consumed }) => `${event} ${path} ${consumed.join()}`)).toEqual([
-    'NodeDataChanged /d data',
-    'NodeCreated /none exist',
-  ]);
+  expect(notesOf(it, 'client-event').map(({ event, path, consumed }) => `${event} ${path} ${consumed.join()}`)).toEqual(
+    ['NodeDataChanged /d data', 'NodeCreated /none exist'],
+  );
+
   expect(notesOf(it, 'client-returned')).toHaveLength(4);
   hangUp(it, 1);
   runMs(it, 1100);
-  expect(it.got.at(-1)?.packet).toMatchObject({ operation: { relativeZxid: ZXID + 9, data: ['/e'], exist: [], child: ['/c'] } });
+  expect(it.got.at(-1)?.packet).toMatchObject({
+    operation: { relativeZxid: ZXID + 9, data: ['/e'], exist: [], child: ['/c'] },
+  });
 });
 
 test("an event is recorded on arrival with the watches it consumed, which aren't restored later [WATCH-12, WATCH-22]", () => {
@@ -181,8 +205,16 @@ test("an event is recorded on arrival with the watches it consumed, which aren't
   say(it, 0, { type: 'EVENT', zxid: ZXID + 1, event: 'NodeDataChanged', path: '/d' });
   runMs(it, 1);
   expect(notesOf(it, 'client-event')).toEqual([
-    { type: 'client-event', event: 'NodeDataChanged', path: '/d', zxid: ZXID + 1, session: SESSION, consumed: ['data'] },
+    {
+      type: 'client-event',
+      event: 'NodeDataChanged',
+      path: '/d',
+      zxid: ZXID + 1,
+      session: SESSION,
+      consumed: ['data'],
+    },
   ]);
+
   hangUp(it, 0);
   runMs(it, 10);
   expect(it.got.at(-1)?.packet).toMatchObject({ operation: { op: 'setWatches', data: ['/e'] } });
@@ -238,7 +270,11 @@ describe('persistent watches', () => {
     const watches = makeWatches();
     registerWatch(watches, persistent, 'OK');
     registerWatch(watches, recursive, 'OK');
-    expect([hasPersistentWatch(watches, event, path, false), hasPersistentWatch(watches, event, path, true)]).toEqual([received, old]);
+    expect([hasPersistentWatch(watches, event, path, false), hasPersistentWatch(watches, event, path, true)]).toEqual([
+      received,
+      old,
+    ]);
+
     expect(takeWatches(watches, event, path)).toEqual([]);
     expect(tablesOf(watches)).toBe('persistent,recursive');
   });
@@ -246,18 +282,22 @@ describe('persistent watches', () => {
   test('a recursive watch on the root fires for every path', () => {
     const watches = makeWatches();
     registerWatch(watches, { op: 'addWatch', path: '/', mode: 1 }, 'OK');
-    expect(['/', '/a', '/a/b'].map((path) => hasPersistentWatch(watches, 'NodeDeleted', path, false))).toEqual([true, true, true]);
+    expect(['/', '/a', '/a/b'].map((path) => hasPersistentWatch(watches, 'NodeDeleted', path, false))).toEqual([
+      true,
+      true,
+      true,
+    ]);
   });
 
   test('the application receives every event it watches for, and no others [WATCH-15]', () => {
     const it = withPersistentWatches(makeClientWorld({ servers: 1, listens: true }));
-    for (const path of ['/p', '/p', '/r/x', '/elsewhere']) say(it, 0, { type: 'EVENT', zxid: ZXID + 1, event: 'NodeDataChanged', path });
+    for (const path of ['/p', '/p', '/r/x', '/elsewhere']) {
+      say(it, 0, { type: 'EVENT', zxid: ZXID + 1, event: 'NodeDataChanged', path });
+    }
     runMs(it, 5);
-    expect(it.received.filter(({ type }) => type === 'watched').map((item) => (item as { path?: string }).path)).toEqual([
-      '/p',
-      '/p',
-      '/r/x',
-    ]);
+    expect(
+      it.received.filter(({ type }) => type === 'watched').map((item) => (item as { path?: string }).path),
+    ).toEqual(['/p', '/p', '/r/x']);
   });
 
   test('are restored by setWatches2 in the same batch as other watches, and remain set [CLI-09] [WATCH-41]', () => {
@@ -278,6 +318,7 @@ describe('persistent watches', () => {
       };
       expect(it.got.at(-1)?.packet).toMatchObject({ operation });
     }
+
     const again = { type: 'client-watches-on', session: SESSION, zxid: ZXID, persistent: ['/p'], recursive: ['/r'] };
     expect(notesOf(it, 'client-watches-on')).toEqual([again, again]);
   });
@@ -305,6 +346,7 @@ describe('persistent watches', () => {
       'PersistentWatchRemoved /p persistent',
       'PersistentWatchRemoved /r recursive',
     ]);
+
     expect(received(it).filter((line) => line.includes('removeWatches'))).toHaveLength(3);
     const returned = notesOf(it, 'client-returned').filter(({ operation }) => operation.op === 'removeWatches');
     expect(returned.map(({ error, xid }) => [error, xid > 0])).toEqual([
@@ -314,6 +356,7 @@ describe('persistent watches', () => {
       ['OK', true],
       ['OK', true],
     ]);
+
     hangUp(it, 0);
     runMs(it, 1100);
     expect(received(it).at(-1)).toBe('0 CONNECT');
@@ -325,14 +368,18 @@ describe('persistent watches', () => {
       packet.type === 'OP' && packet.operation.op === 'removeWatches'
         ? [replyTo(packet, { error: 'NOWATCHER' })]
         : obliging(packet, server);
+
     call(it, { op: 'removeWatches', path: '/p', watcherType: 3 });
     runMs(it, 10);
-    it.respond = (packet, server) => (packet.type === 'OP' && packet.operation.op === 'removeWatches' ? [] : obliging(packet, server));
+    it.respond = (packet, server) =>
+      packet.type === 'OP' && packet.operation.op === 'removeWatches' ? [] : obliging(packet, server);
     call(it, { op: 'removeWatches', path: '/r', watcherType: 3 });
     runMs(it, 10);
     hangUp(it, 0);
     runMs(it, 1100);
     expect(eventsOf(it)).toEqual([]);
-    expect(it.got.at(-1)?.packet).toMatchObject({ operation: { op: 'setWatches2', persistent: ['/p'], persistentRecursive: ['/r'] } });
+    expect(it.got.at(-1)?.packet).toMatchObject({
+      operation: { op: 'setWatches2', persistent: ['/p'], persistentRecursive: ['/r'] },
+    });
   });
 });

@@ -2,8 +2,8 @@
 
 import { expect, test } from 'vitest';
 import { bytesOfUtf8 } from '../../../src/base/bytes.ts';
-import { parseCommand } from '../../../src/zookeeper/client/zkcli.ts';
 import { formatResult, statRows } from '../../../src/zookeeper/client/zkcli-result.ts';
+import { parseCommand } from '../../../src/zookeeper/client/zkcli.ts';
 import type { Result, Stat } from '../../../src/zookeeper/server/protocol.ts';
 
 const stat: Stat = {
@@ -43,7 +43,11 @@ test.for<[string, Result, unknown]>([
   ['create -s /a', { op: 'create', path: '/a0000000000', stat: null }, { key: 'created', path: '/a0000000000' }],
   ['get /a', { op: 'getData', data: bytesOfUtf8('ü'), stat }, { key: 'data', text: 'ü', stat: null }],
   ['get -s /a', { op: 'getData', data: null, stat }, { key: 'data', text: null, stat: rows }],
-  ['ls /', { op: 'getChildren', children: ['b', 'a', 'B'], stat }, { key: 'children', names: ['B', 'a', 'b'], stat: null }],
+  [
+    'ls /',
+    { op: 'getChildren', children: ['b', 'a', 'B'], stat },
+    { key: 'children', names: ['B', 'a', 'b'], stat: null },
+  ],
   ['ls -s /', { op: 'getChildren', children: [], stat }, { key: 'children', names: [], stat: rows }],
   ['stat /a', { op: 'exists', stat }, { key: 'stat', stat: rows }],
   ['set /a x', { op: 'setData', stat }, { key: 'done', operation: 'setData' }],
@@ -57,7 +61,11 @@ test.for<[string, Result, unknown]>([
 
 test('a failure names its code and its path', () => {
   expect(formatResult(parseCommand('get /a'), 'NONODE', null)).toEqual({ key: 'failed', error: 'NONODE', path: '/a' });
-  expect(formatResult(parseCommand('close'), 'CONNECTIONLOSS', null)).toEqual({ key: 'failed', error: 'CONNECTIONLOSS', path: null });
+  expect(formatResult(parseCommand('close'), 'CONNECTIONLOSS', null)).toEqual({
+    key: 'failed',
+    error: 'CONNECTIONLOSS',
+    path: null,
+  });
 });
 
 test('a multi shows each of its results [MULTI-03]', () => {
@@ -67,6 +75,7 @@ test('a multi shows each of its results [MULTI-03]', () => {
     { error: 'NONODE', result: null },
     { error: 'RUNTIMEINCONSISTENCY', result: null },
   ] as const;
+
   expect(formatResult(command, 'OK', { op: 'multi', results })).toEqual({
     key: 'multi',
     results: [
@@ -75,11 +84,13 @@ test('a multi shows each of its results [MULTI-03]', () => {
       { key: 'failed', error: 'RUNTIMEINCONSISTENCY', path: '/c' },
     ],
   });
+
   const done = [
     { error: 'OK', result: { op: 'create', path: '/a', stat: null } },
     { error: 'OK', result: { op: 'delete' } },
     { error: 'OK', result: { op: 'setData', stat } },
   ] as const;
+
   expect(formatResult(command, 'OK', { op: 'multi', results: done })).toEqual({
     key: 'multi',
     results: [

@@ -7,11 +7,11 @@ import { REQUESTS } from '../../../src/library/client/requests.ts';
 import { CommandError } from '../../../src/zookeeper/client/command-error.ts';
 import type { ClientOperation, SequenceOperation, Submission } from '../../../src/zookeeper/client/items.ts';
 import { EXAMPLE_COMMANDS } from '../../../src/zookeeper/client/zkcli-examples.ts';
-import { COMMAND_NAMES, parseCommand, type Command } from '../../../src/zookeeper/client/zkcli.ts';
 import { formatCommand, formatOperation } from '../../../src/zookeeper/client/zkcli-print.ts';
+import { COMMAND_NAMES, parseCommand, type Command } from '../../../src/zookeeper/client/zkcli.ts';
 import { OPEN_ACL_UNSAFE, type Acl, type CreateMode } from '../../../src/zookeeper/server/protocol.ts';
-import { parseOperation } from '../../support/parse-operation.ts';
 import { expectAnswers, refusalOf } from '../../support/messages.ts';
+import { parseOperation } from '../../support/parse-operation.ts';
 
 const text = (data: string): Bytes => bytesOfUtf8(data);
 
@@ -35,7 +35,10 @@ test.for<[string, ClientOperation]>([
   ['create /a 1 -e', create('/a', '1', 'EPHEMERAL')],
   ['create -s /q/', create('/q/', null, 'PERSISTENT_SEQUENTIAL')],
   ['create -s /', create('/', null, 'PERSISTENT_SEQUENTIAL')],
-  ['create -b /a AP8=', { op: 'create', path: '/a', data: bytesOfArray([0, 255]), acl: OPEN_ACL_UNSAFE, mode: 'PERSISTENT' }],
+  [
+    'create -b /a AP8=',
+    { op: 'create', path: '/a', data: bytesOfArray([0, 255]), acl: OPEN_ACL_UNSAFE, mode: 'PERSISTENT' },
+  ],
   ['delete /a', { op: 'delete', path: '/a', version: -1 }],
   ['delete -v 3 /a', { op: 'delete', path: '/a', version: 3 }],
   ['delete /a -v -1', { op: 'delete', path: '/a', version: -1 }],
@@ -54,10 +57,20 @@ test.for<[string, ClientOperation]>([
   ['close', { op: 'closeSession' }],
   ['create2 -e /a 1', { ...create('/a', '1', 'EPHEMERAL'), op: 'create2' } as ClientOperation],
   ['create -c /a', { op: 'createContainer', path: '/a', data: null, acl: OPEN_ACL_UNSAFE, mode: 'CONTAINER' }],
-  ['create -t 5000 /a x', { op: 'createTTL', path: '/a', data: text('x'), acl: OPEN_ACL_UNSAFE, mode: 'PERSISTENT_WITH_TTL', ttlMs: 5000 }],
+  [
+    'create -t 5000 /a x',
+    { op: 'createTTL', path: '/a', data: text('x'), acl: OPEN_ACL_UNSAFE, mode: 'PERSISTENT_WITH_TTL', ttlMs: 5000 },
+  ],
   [
     'create -s /a- -t 1099511627775',
-    { op: 'createTTL', path: '/a-', data: null, acl: OPEN_ACL_UNSAFE, mode: 'PERSISTENT_SEQUENTIAL_WITH_TTL', ttlMs: 1_099_511_627_775 },
+    {
+      op: 'createTTL',
+      path: '/a-',
+      data: null,
+      acl: OPEN_ACL_UNSAFE,
+      mode: 'PERSISTENT_SEQUENTIAL_WITH_TTL',
+      ttlMs: 1_099_511_627_775,
+    },
   ],
   ['create /a x digest:u:h=:cdrwa,ip:10.0.0.0/8:r', { ...create('/a', 'x'), acl } as ClientOperation],
   ['create -n /a digest:u:h=:cdrwa,ip:10.0.0.0/8:r', { ...create('/a'), acl } as ClientOperation],
@@ -65,7 +78,10 @@ test.for<[string, ClientOperation]>([
   ['getAcl /a', { op: 'getACL', path: '/a' }],
   ['setAcl -v 2 /a digest:u:h=:adcwr,ip:10.0.0.0/8:r', { op: 'setACL', path: '/a', acl, version: 2 }],
   ['setAcl /a auth::16', { op: 'setACL', path: '/a', acl: [{ perms: 16, scheme: 'auth', id: '' }], version: -1 }],
-  ['setAcl /a world:anyone:', { op: 'setACL', path: '/a', acl: [{ perms: 0, scheme: 'world', id: 'anyone' }], version: -1 }],
+  [
+    'setAcl /a world:anyone:',
+    { op: 'setACL', path: '/a', acl: [{ perms: 0, scheme: 'world', id: 'anyone' }], version: -1 },
+  ],
   ['addauth digest alice:secret', { op: 'auth', scheme: 'digest', auth: text('alice:secret') }],
   ['addauth ip', { op: 'auth', scheme: 'ip', auth: null }],
   ['whoami', { op: 'whoAmI' }],
@@ -85,7 +101,13 @@ test.for<[string, ClientOperation]>([
   ['config', { op: 'getData', path: '/zookeeper/config', watch: false }],
   [
     'reconfig -v 1000000ab -add server.5=h:1:2;3 -remove 3,4',
-    { op: 'reconfig', joiningServers: 'server.5=h:1:2;3', leavingServers: '3,4', newMembers: null, curConfigId: 0x1_0000_00ab },
+    {
+      op: 'reconfig',
+      joiningServers: 'server.5=h:1:2;3',
+      leavingServers: '3,4',
+      newMembers: null,
+      curConfigId: 0x1_0000_00ab,
+    },
   ],
   [
     'multiread { get /a; getChildren /b }',
@@ -126,7 +148,10 @@ test.for<[string, SequenceOperation]>([
   ['setquota -n 5 /a', { op: 'setquota', path: '/a', limit: 'count', value: 5 }],
   ['setquota -b 0 /a', { op: 'setquota', path: '/a', limit: 'bytes', value: 0 }],
   ['setquota /a -N 5', { op: 'setquota', path: '/a', limit: 'countHardLimit', value: 5 }],
-  ['setquota -B 9007199254740991 /a', { op: 'setquota', path: '/a', limit: 'byteHardLimit', value: 9_007_199_254_740_991 }],
+  [
+    'setquota -B 9007199254740991 /a',
+    { op: 'setquota', path: '/a', limit: 'byteHardLimit', value: 9_007_199_254_740_991 },
+  ],
   ['listquota /a', { op: 'listquota', path: '/a' }],
   ['delquota /a', { op: 'delquota', path: '/a', limit: null }],
   ['delquota -N /a', { op: 'delquota', path: '/a', limit: 'countHardLimit' }],
@@ -255,7 +280,12 @@ test('a command error has structured fields for column, input, expectation, and 
     expect.unreachable();
   } catch (error) {
     expect(error).toBeInstanceOf(CommandError);
-    expect((error as CommandError).fault).toMatchObject({ column: 1, found: 'craete', expected: 'command', nearest: 'create' });
+    expect((error as CommandError).fault).toMatchObject({
+      column: 1,
+      found: 'craete',
+      expected: 'command',
+      nearest: 'create',
+    });
   }
 });
 
@@ -270,10 +300,16 @@ test.for<[ClientOperation, string]>([
   [create('/a', null, 'EPHEMERAL_SEQUENTIAL'), 'create -s -e /a'],
   [{ op: 'setData', path: '/a', data: null, version: 3 }, 'set -v 3 -n /a'],
   [{ op: 'setData', path: '/a', data: bytesOfArray([255]), version: -1 }, 'set -b /a /w=='],
-  [{ op: 'multi', ops: [create('/a', '1;'), { op: 'check', path: '/b', version: 0 }] }, 'multi { create /a "1;"; check -v 0 /b }'],
+  [
+    { op: 'multi', ops: [create('/a', '1;'), { op: 'check', path: '/b', version: 0 }] },
+    'multi { create /a "1;"; check -v 0 /b }',
+  ],
   [{ op: 'getData', path: '/a b', watch: true }, 'get -w "/a b"'],
   [{ op: 'closeSession' }, 'close'],
-  [{ op: 'setACL', path: '/a', acl: [{ perms: 63, scheme: 'world', id: 'anyone' }], version: -1 }, 'setAcl /a world:anyone:63'],
+  [
+    { op: 'setACL', path: '/a', acl: [{ perms: 63, scheme: 'world', id: 'anyone' }], version: -1 },
+    'setAcl /a world:anyone:63',
+  ],
   [{ op: 'auth', scheme: 'digest', auth: text('a b') }, 'addauth digest "a b"'],
 ])('%j is written as %s', ([operation, command]) => {
   expect(formatOperation(operation)).toBe(command);
@@ -281,7 +317,11 @@ test.for<[ClientOperation, string]>([
 });
 
 const name = fc
-  .string({ unit: fc.constantFrom('a', 'B', '0', '-', ' ', '"', "'", ';', '{', '}', '.', '#', 'é', '\u00a0'), minLength: 1, maxLength: 6 })
+  .string({
+    unit: fc.constantFrom('a', 'B', '0', '-', ' ', '"', "'", ';', '{', '}', '.', '#', 'é', '\u00a0'),
+    minLength: 1,
+    maxLength: 6,
+  })
   .filter((each) => each !== '.' && each !== '..');
 const path = fc.array(name, { maxLength: 3 }).map((names) => `/${names.join('/')}`);
 const data = fc.option(
@@ -303,7 +343,13 @@ const watcherType = fc.integer({ min: 1, max: 5 });
 const watch = fc.boolean();
 const part: fc.Arbitrary<ClientOperation> = fc.oneof(
   fc.record({ op: fc.constantFrom('create' as const, 'create2' as const), path, data, acl: someAcl, mode }),
-  fc.record({ op: fc.constant('createContainer' as const), path, data, acl: someAcl, mode: fc.constant('CONTAINER' as const) }),
+  fc.record({
+    op: fc.constant('createContainer' as const),
+    path,
+    data,
+    acl: someAcl,
+    mode: fc.constant('CONTAINER' as const),
+  }),
   fc.record({
     op: fc.constant('createTTL' as const),
     path,
@@ -322,7 +368,11 @@ const quotaPath = path.filter((each) => each !== '/' && !each.startsWith('/zooke
 const limit = fc.constantFrom('count' as const, 'bytes' as const, 'countHardLimit' as const, 'byteHardLimit' as const);
 const operation: fc.Arbitrary<Submission> = fc.oneof(
   part.filter(({ op }) => op !== 'check'),
-  fc.record({ op: fc.constantFrom('getData' as const, 'exists' as const, 'getChildren' as const, 'getChildren2' as const), path, watch }),
+  fc.record({
+    op: fc.constantFrom('getData' as const, 'exists' as const, 'getChildren' as const, 'getChildren2' as const),
+    path,
+    watch,
+  }),
   fc.record({ op: fc.constantFrom('sync' as const, 'getAllChildrenNumber' as const, 'getACL' as const), path }),
   fc.record({ op: fc.constant('setACL' as const), path, acl: someAcl, version }),
   fc.record({ op: fc.constant('getEphemerals' as const), prefix: path }),
@@ -334,10 +384,18 @@ const operation: fc.Arbitrary<Submission> = fc.oneof(
   fc.record({ op: fc.constant('deleteall' as const), path, batchSize: fc.nat() }),
   fc.record({ op: fc.constant('ls-recursive' as const), path, watch }),
   fc.record({ op: fc.constant('setAcl-recursive' as const), path, acl: someAcl, version }),
-  fc.record({ op: fc.constant('setquota' as const), path: quotaPath, limit, value: fc.integer({ min: 1, max: 0x7fff_ffff }) }),
+  fc.record({
+    op: fc.constant('setquota' as const),
+    path: quotaPath,
+    limit,
+    value: fc.integer({ min: 1, max: 0x7fff_ffff }),
+  }),
   fc.record({ op: fc.constant('listquota' as const), path }),
   fc.record({ op: fc.constant('delquota' as const), path: quotaPath, limit: fc.option(limit) }),
-  fc.record({ op: fc.constantFrom('lock', 'unlock', 'elect', 'resign', 'take', 'leave'), path }) as fc.Arbitrary<Submission>,
+  fc.record({
+    op: fc.constantFrom('lock', 'unlock', 'elect', 'resign', 'take', 'leave'),
+    path,
+  }) as fc.Arbitrary<Submission>,
   fc.record({ op: fc.constant('guarded-set' as const), path, target: path, data: name.map(text) }),
   fc.record({ op: fc.constant('offer' as const), path, data: fc.option(name.map(text)) }),
   fc.record({ op: fc.constant('enter' as const), path, size: fc.integer({ min: 1, max: 0x7fff_ffff }) }),
@@ -359,7 +417,25 @@ test('every formatted command fits on one line and parses back', () => {
 });
 
 test('any text is either a command or an error with a column inside it', () => {
-  const unit = fc.constantFrom('create ', 'set ', 'multi ', '/', 'a', '-', 'v', ' ', '"', "'", ';', '{', '}', '1', '\\', 'é', '\u0000');
+  const unit = fc.constantFrom(
+    'create ',
+    'set ',
+    'multi ',
+    '/',
+    'a',
+    '-',
+    'v',
+    ' ',
+    '"',
+    "'",
+    ';',
+    '{',
+    '}',
+    '1',
+    '\\',
+    'é',
+    '\u0000',
+  );
   fc.assert(
     fc.property(fc.string({ unit, maxLength: 12 }), (line) => {
       try {

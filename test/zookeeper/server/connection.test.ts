@@ -1,12 +1,16 @@
 import { expect, test } from 'vitest';
-import { peek } from '../../../src/base/parts.ts';
 import { bytesOfUtf8 } from '../../../src/base/bytes.ts';
+import { peek } from '../../../src/base/parts.ts';
 import type { Effect } from '../../../src/base/step.ts';
 import { application } from '../../../src/zookeeper/server/application.ts';
-import { digestId } from '../../../src/zookeeper/server/tree/auth-provider.ts';
-import { closeConnection, connectionAt, connectionOfSession, openConnection } from '../../../src/zookeeper/server/connections.ts';
-import type { ClientPacket } from '../../../src/zookeeper/server/protocol.ts';
+import {
+  closeConnection,
+  connectionAt,
+  connectionOfSession,
+  openConnection,
+} from '../../../src/zookeeper/server/connections.ts';
 import type { ServerRequest } from '../../../src/zookeeper/server/processors/request.ts';
+import type { ClientPacket } from '../../../src/zookeeper/server/protocol.ts';
 import { makePassword, NO_PASSWORD } from '../../../src/zookeeper/server/session-id.ts';
 import { touchSession, trackSession } from '../../../src/zookeeper/server/session-tracker.ts';
 import {
@@ -17,8 +21,8 @@ import {
   FOLLOWER_REQUEST,
   PREP,
 } from '../../../src/zookeeper/server/thread-kinds.ts';
+import { digestId } from '../../../src/zookeeper/server/tree/auth-provider.ts';
 import { addWatch, makeWatches } from '../../../src/zookeeper/server/watch-manager.ts';
-import { check } from '../../support/server-context.ts';
 import {
   asPeer,
   attach,
@@ -35,17 +39,32 @@ import {
   tracker,
   type Processors,
 } from '../../support/processors-context.ts';
+import { check } from '../../support/server-context.ts';
 
 const S = sessionId(1);
 const NONE = '0000000000000000';
 
 function connect(session = NONE, overrides: Partial<Extract<ClientPacket, { type: 'CONNECT' }>> = {}): ClientPacket {
-  return { type: 'CONNECT', session, password: makePassword(session), timeoutMs: 10_000, lastZxidSeen: 0, readOnly: false, ...overrides };
+  return {
+    type: 'CONNECT',
+    session,
+    password: makePassword(session),
+    timeoutMs: 10_000,
+    lastZxidSeen: 0,
+    readOnly: false,
+    ...overrides,
+  };
 }
 
 /** Delivers a packet on the connection, which is one step of its reader. */
 function arrives(ctx: Processors, connection: number, packet: ClientPacket): readonly Effect[] {
-  return step(ctx, CLIENT_READER, { type: 'packet', packet, link: 1, zxid: 0 }, connection % 0x100000, Math.floor(connection / 0x100000));
+  return step(
+    ctx,
+    CLIENT_READER,
+    { type: 'packet', packet, link: 1, zxid: 0 },
+    connection % 0x100000,
+    Math.floor(connection / 0x100000),
+  );
 }
 
 function items(effects: readonly Effect[]): readonly unknown[] {
@@ -55,7 +74,14 @@ function items(effects: readonly Effect[]): readonly unknown[] {
 test('the port is bound at the start of the process; each connection gets a reader and a writer [LIVE-20]', () => {
   const ctx = makeProcessors('follower');
   expect(step(ctx, CLIENT_ACCEPTOR, { type: 'start' }, 0, 0)).toEqual([{ type: 'listen', port: 'client' }]);
-  const effects = step(ctx, CLIENT_ACCEPTOR, { type: 'accepted', port: 'client', link: 5, from: 3, address: null }, 0, 0);
+  const effects = step(
+    ctx,
+    CLIENT_ACCEPTOR,
+    { type: 'accepted', port: 'client', link: 5, from: 3, address: null },
+    0,
+    0,
+  );
+
   expect(effects.map(({ type }) => type)).toEqual(['start', 'start']);
   expect(ctx.thread.blockedOn).toEqual({ on: 'accept', port: 'client' });
 });
@@ -66,6 +92,7 @@ test("a server that isn't serving closes the connection on the first frame and l
   const early = openConnection(ctx, 5, '127.0.0.1:1024');
   expect(arrives(ctx, early, connect()).map(({ type }) => type)).toEqual(['close', 'atomic']);
   expect(connectionAt(ctx, early)).toBeNull();
+
   // A connection accepted before the server object was published never gets a server object.
   const before = openConnection(ctx, 6, '127.0.0.1:1024');
   application.publish(ctx);
@@ -81,7 +108,13 @@ test('a new session is created by the contacted server and goes down the write p
     const connection = openConnection(ctx, 5, '127.0.0.1:1024');
     const effects = arrives(ctx, connection, connect(NONE, { password: '' }));
     expect(itemsFor(effects, first)).toEqual(['request']);
-    expect(items(effects)[0]).toMatchObject({ cxid: 0, operation: { op: 'createSession', timeoutMs: 10_000 }, connection, owner: null });
+    expect(items(effects)[0]).toMatchObject({
+      cxid: 0,
+      operation: { op: 'createSession', timeoutMs: 10_000 },
+      connection,
+      owner: null,
+    });
+
     expect(tracker(ctx).sessions.size).toBe(role === 'leader' ? 1 : 0);
     // The reader waits until the session is established. After too long a wait the connection is closed.
     expect(ctx.thread.blockedOn).toEqual({ on: 'queue', deadline: 30_000_000 });
@@ -101,10 +134,17 @@ test('the timeout is clamped to 2 and 20 ticks [SESS-03] [SESS-42]', () => {
 test('a client that has seen a newer zxid is closed without an answer [SESS-04] [WATCH-44]', () => {
   const lastZxidSeen = 0x1_0000_0001;
   const ctx = makeProcessors('follower');
-  expect(arrives(ctx, openConnection(ctx, 5, '127.0.0.1:1024'), connect(NONE, { lastZxidSeen }))[0]).toEqual({ type: 'close', link: 5 });
+  expect(arrives(ctx, openConnection(ctx, 5, '127.0.0.1:1024'), connect(NONE, { lastZxidSeen }))[0]).toEqual({
+    type: 'close',
+    link: 5,
+  });
+
   const lenient = makeProcessors('follower', { server: { refusesClientAhead: false } });
   expect(
-    itemsFor(arrives(lenient, openConnection(lenient, 5, '127.0.0.1:1024'), connect(NONE, { lastZxidSeen })), FOLLOWER_REQUEST),
+    itemsFor(
+      arrives(lenient, openConnection(lenient, 5, '127.0.0.1:1024'), connect(NONE, { lastZxidSeen })),
+      FOLLOWER_REQUEST,
+    ),
   ).toEqual(['request']);
 });
 
@@ -118,6 +158,7 @@ test('a known id with a wrong password kills the live connection and is refused 
     { type: 'CONNECTED', session: NONE, password: NO_PASSWORD, timeoutMs: 0, readOnly: false },
     { type: 'close-conn' },
   ]);
+
   expect(touchSession(ctx, INCARNATION, S, 4000)).toBe(true);
 });
 
@@ -140,6 +181,7 @@ test("with ZooKeeper's ordering, the leader sets the session owner after queuing
     { type: 'CONNECTED', session: S, password: makePassword(S), timeoutMs: 10_000, readOnly: false },
     { type: 'receive' },
   ]);
+
   expect(tracker(ctx).sessions.get(S)!.owner).toBeNull();
   const next = effects[1]!.type === 'continue' ? effects[1].item : null;
   step(ctx, CLIENT_READER, next, connection % 0x100000, Math.floor(connection / 0x100000));
@@ -149,7 +191,11 @@ test("with ZooKeeper's ordering, the leader sets the session owner after queuing
 test('a learner revalidates with the leader, and the newest connection ignores a reply meant for an older one [SESS-13]', () => {
   for (const ownerIsConnection of [true, false]) {
     const ctx = makeProcessors('follower', { server: { ownerIsConnection } });
-    const [first, second] = [openConnection(ctx, 5, '127.0.0.1:1024'), openConnection(ctx, 6, '127.0.0.1:1024')] as const;
+    const [first, second] = [
+      openConnection(ctx, 5, '127.0.0.1:1024'),
+      openConnection(ctx, 6, '127.0.0.1:1024'),
+    ] as const;
+
     const packet = { type: 'REVALIDATE', zxid: -1, session: S, timeoutMs: 10_000, connection: first, valid: false };
     expect(arrives(ctx, first, connect(S))).toEqual([{ type: 'send', link: LEADER_LINK, packet }]);
     arrives(ctx, second, connect(S));
@@ -159,8 +205,11 @@ test('a learner revalidates with the leader, and the newest connection ignores a
       [first, !ownerIsConnection],
       [second, ownerIsConnection],
     ] as const) {
-      asPeer(ctx, () => expect(items([application.revalidatedEffect(ctx, S, true, connection)])).toMatchObject(isFirst ? answered : []));
+      asPeer(ctx, () =>
+        expect(items([application.revalidatedEffect(ctx, S, true, connection)])).toMatchObject(isFirst ? answered : []),
+      );
     }
+
     expect(connectionAt(ctx, second)!.stage).toBe('established');
     expect(chain(ctx).pendingRevalidations.size).toBe(0);
   }
@@ -184,10 +233,12 @@ test('a second ConnectRequest and a bare check are UNIMPLEMENTED and close the c
     { type: 'REPLY', xid: 0, zxid: -1, error: 'UNIMPLEMENTED', result: null },
     { type: 'close-conn' },
   ]);
+
   expect(items(arrives(ctx, connection, { type: 'OP', xid: 3, operation: check('/a', 0) }))).toMatchObject([
     { xid: 3, error: 'UNIMPLEMENTED' },
     { type: 'close-conn' },
   ]);
+
   expect(ctx.notes.filter(({ type }) => type === 'session-touched')).toHaveLength(2);
 });
 
@@ -220,24 +271,39 @@ test('an invalid frame closes the connection without a reply, but the session su
 
 test('a server without SASL replies at once to a SASL request with a null token and zxid 0 [OP-25] [WIRE-08] [WIRE-10]', () => {
   const ctx = makeProcessors('leader');
-  const effects = arrives(ctx, attach(ctx, S), { type: 'OP', xid: 7, operation: { op: 'sasl', token: bytesOfUtf8('abc') } });
-  expect(items(effects)).toEqual([{ type: 'REPLY', xid: 7, zxid: 0, error: 'OK', result: { op: 'sasl', token: null } }]);
+  const effects = arrives(ctx, attach(ctx, S), {
+    type: 'OP',
+    xid: 7,
+    operation: { op: 'sasl', token: bytesOfUtf8('abc') },
+  });
+  expect(items(effects)).toEqual([
+    { type: 'REPLY', xid: 7, zxid: 0, error: 'OK', result: { op: 'sasl', token: null } },
+  ]);
 });
 
 test('auth adds ids to the connection ahead of waiting requests, with the xid of its header and zxid 0 [ACL-08] [ACL-09] [ACL-10] [ACL-17]', () => {
   const ctx = makeProcessors('follower', { config: { superDigest: digestId('super:secret') } });
   const connection = attach(ctx, S);
   const auth = (scheme: string, text: string | null) =>
-    ({ type: 'OP', xid: -4, operation: { op: 'auth', scheme, auth: text === null ? null : bytesOfUtf8(text) } }) as const;
+    ({
+      type: 'OP',
+      xid: -4,
+      operation: { op: 'auth', scheme, auth: text === null ? null : bytesOfUtf8(text) },
+    }) as const;
+
   const idsNow = () => connectionAt(ctx, connection)!.authInfo;
   const address = { scheme: 'ip', id: '127.0.0.1' };
   const before = items(arrives(ctx, connection, { type: 'OP', xid: 1, operation: ping }))[0];
   expect(items(arrives(ctx, connection, auth('digest', 'alice:pw')))).toEqual([
     { type: 'REPLY', xid: -4, zxid: 0, error: 'OK', result: { op: 'auth' } },
   ]);
+
   const alice = { scheme: 'digest', id: digestId('alice:pw') };
   expect(before).toMatchObject({ authInfo: [address] });
-  expect(items(arrives(ctx, connection, { type: 'OP', xid: 2, operation: ping }))[0]).toMatchObject({ authInfo: [address, alice] });
+  expect(items(arrives(ctx, connection, { type: 'OP', xid: 2, operation: ping }))[0]).toMatchObject({
+    authInfo: [address, alice],
+  });
+
   arrives(ctx, connection, auth('digest', 'alice:pw'));
   arrives(ctx, connection, auth('ip', null));
   expect(idsNow()).toEqual([address, alice]);
@@ -323,6 +389,7 @@ test('a role change closes every client connection without sending anything [LIV
     { type: 'close', link: 50 },
     { type: 'close', link: 51 },
   ]);
+
   expect(itemsFor(effects, CLIENT_WRITER)).toEqual(['stop', 'stop']);
 });
 
@@ -349,7 +416,10 @@ test('slots of closed connections are used again under another id', () => {
 test('a host has at most maxClientCnxns connections, the next is closed as it is accepted; 0 is no limit [SESS-35] [CFG-07]', () => {
   const ctx = makeProcessors('follower', { config: { maxClientCnxns: 2 } });
   const accept = (on: Processors, address: string) =>
-    step(on, CLIENT_ACCEPTOR, { type: 'accepted', port: 'client', link: 5, from: 3, address }, 0, 0).map(({ type }) => type);
+    step(on, CLIENT_ACCEPTOR, { type: 'accepted', port: 'client', link: 5, from: 3, address }, 0, 0).map(
+      ({ type }) => type,
+    );
+
   expect(accept(ctx, '10.0.0.1:1')).toEqual(['start', 'start']);
   expect(accept(ctx, '10.0.0.1:2')).toEqual(['start', 'start']);
   expect(accept(ctx, '10.0.0.1:3')).toEqual(['close']);
@@ -364,8 +434,16 @@ test('a host has at most maxClientCnxns connections, the next is closed as it is
 test('maxCnxns counts the connections of all hosts [SESS-35]', () => {
   const ctx = makeProcessors('follower', { config: { maxCnxns: 2 } });
   const accept = (address: string) =>
-    step(ctx, CLIENT_ACCEPTOR, { type: 'accepted', port: 'client', link: 5, from: 3, address }, 0, 0).map(({ type }) => type);
-  expect(['10.0.0.1:1', '10.0.0.2:1', '10.0.0.3:1'].map(accept)).toEqual([['start', 'start'], ['start', 'start'], ['close']]);
+    step(ctx, CLIENT_ACCEPTOR, { type: 'accepted', port: 'client', link: 5, from: 3, address }, 0, 0).map(
+      ({ type }) => type,
+    );
+
+  expect(['10.0.0.1:1', '10.0.0.2:1', '10.0.0.3:1'].map(accept)).toEqual([
+    ['start', 'start'],
+    ['start', 'start'],
+    ['close'],
+  ]);
+
   closeConnection(ctx, peek(ctx.parts, ctx.refs.connections).slots[0]!.id, 'test');
   expect(accept('10.0.0.3:1')).toEqual(['start', 'start']);
 });

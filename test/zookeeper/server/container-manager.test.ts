@@ -1,11 +1,12 @@
 import { describe, expect, test } from 'vitest';
 import type { Effect } from '../../../src/base/step.ts';
+import type { Submission } from '../../../src/zookeeper/client/items.ts';
+import { application } from '../../../src/zookeeper/server/application.ts';
+import type { ServerRequest } from '../../../src/zookeeper/server/processors/request.ts';
+import { NO_SESSION, OPEN_ACL_UNSAFE } from '../../../src/zookeeper/server/protocol.ts';
+import { CONTAINER_MANAGER } from '../../../src/zookeeper/server/thread-kinds.ts';
 import { createNode, deleteNode, setNodeData } from '../../../src/zookeeper/server/tree/data-tree.ts';
 import { CONTAINER_OWNER, ttlOwner } from '../../../src/zookeeper/server/tree/ephemeral-type.ts';
-import { NO_SESSION, OPEN_ACL_UNSAFE } from '../../../src/zookeeper/server/protocol.ts';
-import type { Submission } from '../../../src/zookeeper/client/items.ts';
-import type { ServerRequest } from '../../../src/zookeeper/server/processors/request.ts';
-import { CONTAINER_MANAGER } from '../../../src/zookeeper/server/thread-kinds.ts';
 import {
   asPeer,
   enqueued,
@@ -15,7 +16,6 @@ import {
   type Processors,
   type ProcessorsOptions,
 } from '../../support/processors-context.ts';
-import { application } from '../../../src/zookeeper/server/application.ts';
 import { act, ask, call, exists, hush, makeServing, nodeOf, notesOf, runMs } from '../../support/serving-ensemble.ts';
 
 /** Makes a leader whose container timer started at 10,000 ms and fires every second. */
@@ -27,7 +27,15 @@ function makeManager(options: ProcessorsOptions = {}): Processors {
 
 /** Creates a node. `nth` is the number of creates below its parent, which becomes the parent's cversion. */
 function make(ctx: Processors, path: string, owner: string, nth = 1): void {
-  const made = { path, data: null, acl: OPEN_ACL_UNSAFE, owner, parentCVersion: nth, zxid: 0x1_0000_0001, time: 10_000 };
+  const made = {
+    path,
+    data: null,
+    acl: OPEN_ACL_UNSAFE,
+    owner,
+    parentCVersion: nth,
+    zxid: 0x1_0000_0001,
+    time: 10_000,
+  };
   createNode(ctx.parts, ctx.refs, made);
 }
 
@@ -44,8 +52,11 @@ function askedUntil(ctx: Processors, ms: number): [number, unknown][] {
     const { blockedOn } = ctx.thread;
     if (blockedOn?.on !== 'queue') throw new Error('the timer is not waiting');
     if (blockedOn.deadline > ms * 1000) return requested;
+
     ctx.now = blockedOn.deadline;
-    for (const path of pathsOf(step(ctx, CONTAINER_MANAGER, { type: 'timeout' }))) requested.push([ctx.now / 1000, path]);
+    for (const path of pathsOf(step(ctx, CONTAINER_MANAGER, { type: 'timeout' }))) {
+      requested.push([ctx.now / 1000, path]);
+    }
   }
 }
 
@@ -98,6 +109,7 @@ test('deletions are requested one at a time, limited by containerMaxPerMinute [T
     [12_000, '/c'],
     [12_000, '/a'], // First request of the next check.
   ]);
+
   const fast = makeManager({ config: { containerMaxPerMinute: 100_000 } });
   for (const path of ['/b', '/a']) make(fast, path, ttlOwner(1));
   fast.now = 11_000_000;
@@ -113,9 +125,11 @@ test('the container timer runs only on the server in charge and stops when its r
     ['observer', false],
   ] as const) {
     const ctx = makeProcessors(role);
-    expect(ctx.started.some((effect) => effect.type === 'start' && Math.floor(effect.thread / 0x40000000000) === CONTAINER_MANAGER)).toBe(
-      has,
-    );
+    expect(
+      ctx.started.some(
+        (effect) => effect.type === 'start' && Math.floor(effect.thread / 0x40000000000) === CONTAINER_MANAGER,
+      ),
+    ).toBe(has);
     expect(
       itemsFor(
         asPeer(ctx, () => application.stopProcessors(ctx)),
@@ -123,6 +137,7 @@ test('the container timer runs only on the server in charge and stops when its r
       ),
     ).toEqual(has ? ['stop'] : []);
   }
+
   const ctx = makeManager();
   step(ctx, CONTAINER_MANAGER, { type: 'stop' });
   expect(ctx.thread.ending).toBe(true);
@@ -131,30 +146,52 @@ test('the container timer runs only on the server in charge and stops when its r
   expect(ctx.thread.ending).toBe(true);
 });
 
-const container = (path: string): Submission => ({ op: 'createContainer', path, data: null, acl: OPEN_ACL_UNSAFE, mode: 'CONTAINER' });
+const container = (path: string): Submission => ({
+  op: 'createContainer',
+  path,
+  data: null,
+  acl: OPEN_ACL_UNSAFE,
+  mode: 'CONTAINER',
+});
 const ttl = (path: string, ttlMs: number): Submission => {
   return { op: 'createTTL', path, data: null, acl: OPEN_ACL_UNSAFE, mode: 'PERSISTENT_WITH_TTL', ttlMs };
 };
 
-test.for([1, 3])('with %i servers, unused znodes are deleted on all of them, even under a new leader [TREE-19]', (voters) => {
-  const it = makeServing({ voters, clients: [['s1']], server: { containerCheckIntervalMs: 1000, extendedTypesEnabled: true } });
-  expect(ask(it, 'c1', container('/c'))).toMatchObject({
-    error: 'OK',
-    result: { op: 'createContainer', stat: { ephemeralOwner: NO_SESSION } },
-  });
-  expect(ask(it, 'c1', ttl('/t', 2500))).toMatchObject({ error: 'OK', result: { op: 'createTTL', stat: { ephemeralOwner: NO_SESSION } } });
-  call(it, 'c1', 'create /c/x');
-  runMs(it, 1500);
-  expect(exists(it, 's1', '/t')).toBe(true);
-  if (voters > 1) {
-    act(it, { type: 'kill', node: nodeOf(it, 's3') });
-    runMs(it, 2000);
-  }
-  runMs(it, 3500);
-  expect([exists(it, 's1', '/t'), exists(it, 's1', '/c')]).toEqual([false, true]);
-  call(it, 'c1', 'delete /c/x');
-  hush(it);
-  runMs(it, 1500);
-  expect(exists(it, 's1', '/c')).toBe(false);
-  expect(notesOf(it, 'request-prepared')).toMatchObject([{ operation: 'deleteContainer', session: NO_SESSION, error: 'OK' }]);
-});
+test.for([1, 3])(
+  'with %i servers, unused znodes are deleted on all of them, even under a new leader [TREE-19]',
+  (voters) => {
+    const it = makeServing({
+      voters,
+      clients: [['s1']],
+      server: { containerCheckIntervalMs: 1000, extendedTypesEnabled: true },
+    });
+
+    expect(ask(it, 'c1', container('/c'))).toMatchObject({
+      error: 'OK',
+      result: { op: 'createContainer', stat: { ephemeralOwner: NO_SESSION } },
+    });
+
+    expect(ask(it, 'c1', ttl('/t', 2500))).toMatchObject({
+      error: 'OK',
+      result: { op: 'createTTL', stat: { ephemeralOwner: NO_SESSION } },
+    });
+
+    call(it, 'c1', 'create /c/x');
+    runMs(it, 1500);
+    expect(exists(it, 's1', '/t')).toBe(true);
+    if (voters > 1) {
+      act(it, { type: 'kill', node: nodeOf(it, 's3') });
+      runMs(it, 2000);
+    }
+
+    runMs(it, 3500);
+    expect([exists(it, 's1', '/t'), exists(it, 's1', '/c')]).toEqual([false, true]);
+    call(it, 'c1', 'delete /c/x');
+    hush(it);
+    runMs(it, 1500);
+    expect(exists(it, 's1', '/c')).toBe(false);
+    expect(notesOf(it, 'request-prepared')).toMatchObject([
+      { operation: 'deleteContainer', session: NO_SESSION, error: 'OK' },
+    ]);
+  },
+);

@@ -1,5 +1,5 @@
-// A simple reference implementation of the data tree, without optimizations, snapshots or pipelines. It executes each request immediately and in
-// order.
+// A simple reference implementation of the data tree, without optimizations, snapshots or pipelines. It executes each
+// request immediately and in order.
 
 import type { Bytes } from '../../../src/base/bytes.ts';
 import type { Acl, ErrorCode, Id, Operation, Stat } from '../../../src/zookeeper/server/protocol.ts';
@@ -60,6 +60,7 @@ export function perform(tree: ReferenceTree, operation: Operation, asker: Asker)
     for (const path of paths) removeNode(tree, path, asker.zxid);
     return { error: 'OK', detail: paths.sort() };
   }
+
   if (operation.op !== 'multi') return performOne(tree, operation, asker);
   const before = new Map([...tree.nodes].map(([path, node]) => [path, { ...node }]));
   const codes: ErrorCode[] = [];
@@ -69,6 +70,7 @@ export function perform(tree: ReferenceTree, operation: Operation, asker: Asker)
     failed ||= error !== 'OK';
     codes.push(error);
   }
+
   if (failed) tree.nodes = before;
   return { error: 'OK', detail: codes };
 }
@@ -80,7 +82,8 @@ function performOne(tree: ReferenceTree, operation: Operation, asker: Asker): Re
   if (!('path' in operation) || operation.path === null) throw new Error(operation.op);
   const node = tree.nodes.get(operation.path);
   const parent = tree.nodes.get(parentOf(operation.path));
-  const isOther = (version: number): boolean => 'version' in operation && operation.version !== -1 && operation.version !== version;
+  const isOther = (version: number): boolean =>
+    'version' in operation && operation.version !== -1 && operation.version !== version;
   switch (operation.op) {
     case 'create':
     case 'create2':
@@ -114,6 +117,7 @@ function performOne(tree: ReferenceTree, operation: Operation, asker: Asker): Re
       if (node === undefined) return fail('NONODE');
       if (!may(node, 16, asker)) return fail('NOAUTH');
       if (isOther(node.aversion)) return fail('BADVERSION');
+
       Object.assign(node, { acl, aversion: node.aversion + 1 });
       return ok;
     }
@@ -127,13 +131,16 @@ type Create = Extract<Operation, { readonly mode: unknown; readonly acl: unknown
 function performCreate(tree: ReferenceTree, operation: Create, asker: Asker): ReferenceAnswer {
   const acl = listOf(operation.acl, asker);
   if (acl === null) return fail('INVALIDACL');
+
   const parent = tree.nodes.get(parentOf(operation.path));
   if (parent === undefined) return fail('NONODE');
   if (!may(parent, 4, asker)) return fail('NOAUTH');
+
   const suffix = operation.mode.includes('SEQUENTIAL') ? String(parent.creates).padStart(10, '0') : '';
   const path = operation.path + suffix;
   if (tree.nodes.has(path)) return fail('NODEEXISTS');
   if (isOfSession(parent)) return fail('NOCHILDRENFOREPHEMERALS');
+
   parent.creates++;
   parent.pzxid = asker.zxid;
   tree.nodes.set(path, makeNode(asker, operation.data, acl, ownerOf(operation, asker)));
@@ -150,7 +157,10 @@ function isOfSession({ owner }: ReferenceNode): boolean {
   return owner !== NO_SESSION && !owner.startsWith('8') && !owner.startsWith('f');
 }
 
-/** Whether the node's ACL grants a permission, for the schemes world and digest. `auth` stands for the requester's digest ids. */
+/**
+ * Whether the node's ACL grants a permission, for the schemes world and digest. `auth` stands for the requester's
+ * digest ids.
+ */
 function may({ acl }: ReferenceNode, bit: number, { authInfo }: Asker): boolean {
   const names = new Set(['world anyone', ...authInfo.map(({ scheme, id }) => `${scheme} ${id}`)]);
   return names.has('super ') || acl.some(({ perms, scheme, id }) => (perms & bit) > 0 && names.has(`${scheme} ${id}`));
@@ -158,7 +168,9 @@ function may({ acl }: ReferenceNode, bit: number, { authInfo }: Asker): boolean 
 
 function listOf(acl: Acl, { authInfo }: Asker): Acl | null {
   const ids = authInfo.filter(({ scheme }) => scheme === 'digest');
-  const list = acl.flatMap((entry) => (entry.scheme === 'auth' ? ids.map((id) => ({ perms: entry.perms, ...id })) : [entry]));
+  const list = acl.flatMap((entry) =>
+    entry.scheme === 'auth' ? ids.map((id) => ({ perms: entry.perms, ...id })) : [entry],
+  );
   return list.length === 0 ? null : list;
 }
 
@@ -166,6 +178,7 @@ function removeNode(tree: ReferenceTree, path: string, zxid: number): void {
   tree.nodes.delete(path);
   const parent = tree.nodes.get(parentOf(path));
   if (parent === undefined) throw new Error(path);
+
   parent.deletes++;
   parent.pzxid = zxid;
 }
@@ -188,7 +201,10 @@ export interface ReferenceEntry {
   readonly stat: Stat;
 }
 
-/** Returns every node with its Stat. The visible cversion counts creates and deletes, starting at minus the number of initial children (TREE-04). */
+/**
+ * Returns every node with its Stat. The visible cversion counts creates and deletes, starting at minus the number of
+ * initial children (TREE-04).
+ */
 export function entriesOf(tree: ReferenceTree): ReferenceEntry[] {
   const first = new Map([
     ['/', 1],

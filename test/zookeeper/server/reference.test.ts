@@ -37,7 +37,10 @@ function applyAllBut(db: Database, prepared: [Txn, ReferenceAnswer][], left: num
 }
 
 test('writes prepared any distance ahead of being applied behave as if run one at a time [VAL-16] [MULTI-01] [DIG-04] [ACL-02] [TREE-27]', () => {
-  const step = fc.record({ write: makeRandomWrite(['a', 'b', '__proto__', '1', '01']), ahead: fc.integer({ min: 0, max: 6 }) });
+  const step = fc.record({
+    write: makeRandomWrite(['a', 'b', '__proto__', '1', '01']),
+    ahead: fc.integer({ min: 0, max: 6 }),
+  });
   fc.assert(
     fc.property(fc.array(step, { maxLength: 60 }), (steps) => {
       const db = makeDatabase({}, { extendedTypesEnabled: true });
@@ -47,9 +50,13 @@ test('writes prepared any distance ahead of being applied behave as if run one a
       for (const { write, ahead } of steps) {
         const { zxid, timeMs } = db.next;
         const asker = { session: write.by, authInfo: write.authInfo, zxid, time: timeMs };
-        prepared.push([prepare(db, write.operation, write.by, 'OK', write.authInfo), perform(reference, write.operation, asker)]);
+        prepared.push([
+          prepare(db, write.operation, write.by, 'OK', write.authInfo),
+          perform(reference, write.operation, asker),
+        ]);
         applyAllBut(db, prepared, ahead);
       }
+
       applyAllBut(db, prepared, 0);
       expect(stateOf(db)).toMatchObject({ nodes: entriesOf(reference) });
       expect(digestMismatches(db)).toEqual([]);
@@ -68,12 +75,15 @@ test('quota usage matches the subtree after any writes and after a recount [QUOT
         apply(db, prepare(db, operation, by, 'OK', authInfo));
         perform(reference, operation, { session: by, authInfo, zxid, time: timeMs });
       };
+
       writes.slice(0, from).forEach(both);
       for (const path of ['/zookeeper/quota/a', '/zookeeper/quota/b']) {
         for (const name of ['', '/zookeeper_limits', '/zookeeper_stats']) write(db, create(path + name, ''));
       }
+
       writes.slice(from).forEach(both);
-      const usage = (path: string): string | null => nodeAt(db.parts, db.refs, `/zookeeper/quota${path}/zookeeper_stats`)?.data ?? null;
+      const usage = (path: string): string | null =>
+        nodeAt(db.parts, db.refs, `/zookeeper/quota${path}/zookeeper_stats`)?.data ?? null;
       for (const counted of [false, true]) {
         if (counted) setupQuotas(db.parts, db.refs);
         for (const path of ['/a', '/b']) {
@@ -81,6 +91,7 @@ test('quota usage matches the subtree after any writes and after a recount [QUOT
           expect(usage(path)).toBe(`count=${count},bytes=${bytes}`);
         }
       }
+
       expect(digestMismatches(db)).toEqual([]);
     }),
     { numRuns: 200, seed: 1 },

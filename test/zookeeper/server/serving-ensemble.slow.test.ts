@@ -16,23 +16,28 @@ import {
 /** Returns when a client produced notes of this type, in milliseconds after `since`. */
 function times(serving: Serving, type: string, client: string, since: number): number[] {
   const node = nodeOf(serving, client);
-  return serving.notes.filter((each) => each.note.type === type && each.node === node).map(({ at }) => (at - since) / 1000);
+  return serving.notes
+    .filter((each) => each.note.type === type && each.node === node)
+    .map(({ at }) => (at - since) / 1000);
 }
 
-test.for(['fine', 'coarse'] as const)('clients of a follower, an observer and the leader write, read, watch and sync (%s)', (mode) => {
-  const it = makeServing({ mode, observers: 1, clients: [['s1'], ['s3'], ['s4']] });
-  expect(roles(it)).toEqual(['FOLLOWING', 'FOLLOWING', 'LEADING', 'OBSERVING']);
-  expect(call(it, 'c1', 'create /a one')).toMatchObject({ error: 'OK' });
-  expect(call(it, 'c3', 'sync /a')).toMatchObject({ error: 'OK' });
-  expect(call(it, 'c3', 'get -w /a')).toMatchObject({ error: 'OK', result: { data: 'one' } });
-  expect(call(it, 'c2', 'set /a two')).toMatchObject({ error: 'OK' });
-  expect(notesOf(it, 'client-event', 'c3')).toMatchObject([{ event: 'NodeDataChanged', path: '/a' }]);
-  expect(call(it, 'c2', 'create -e /e x')).toMatchObject({ error: 'OK' });
-  expect(call(it, 'c1', 'stat -w /e')).toMatchObject({ error: 'OK' });
-  expect(call(it, 'c2', 'close')).toMatchObject({ error: 'OK' });
-  expect(notesOf(it, 'client-event', 'c1')).toMatchObject([{ event: 'NodeDeleted', path: '/e' }]);
-  expect(call(it, 'c3', 'delete /nix')).toMatchObject({ error: 'NONODE' });
-});
+test.for(['fine', 'coarse'] as const)(
+  'clients of a follower, an observer and the leader write, read, watch and sync (%s)',
+  (mode) => {
+    const it = makeServing({ mode, observers: 1, clients: [['s1'], ['s3'], ['s4']] });
+    expect(roles(it)).toEqual(['FOLLOWING', 'FOLLOWING', 'LEADING', 'OBSERVING']);
+    expect(call(it, 'c1', 'create /a one')).toMatchObject({ error: 'OK' });
+    expect(call(it, 'c3', 'sync /a')).toMatchObject({ error: 'OK' });
+    expect(call(it, 'c3', 'get -w /a')).toMatchObject({ error: 'OK', result: { data: 'one' } });
+    expect(call(it, 'c2', 'set /a two')).toMatchObject({ error: 'OK' });
+    expect(notesOf(it, 'client-event', 'c3')).toMatchObject([{ event: 'NodeDataChanged', path: '/a' }]);
+    expect(call(it, 'c2', 'create -e /e x')).toMatchObject({ error: 'OK' });
+    expect(call(it, 'c1', 'stat -w /e')).toMatchObject({ error: 'OK' });
+    expect(call(it, 'c2', 'close')).toMatchObject({ error: 'OK' });
+    expect(notesOf(it, 'client-event', 'c1')).toMatchObject([{ event: 'NodeDeleted', path: '/e' }]);
+    expect(call(it, 'c3', 'delete /nix')).toMatchObject({ error: 'NONODE' });
+  },
+);
 
 test('when a follower dies, only its clients are disconnected, and they move to another server [LIVE-25]', () => {
   const it = makeServing({ clients: [['s1', 's2'], ['s2'], ['s3']] });
@@ -54,6 +59,7 @@ test('the leader dies: all clients lose their connection, and their sessions are
     expect(times(it, 'client-state', client, since)[0]).toBeLessThan(50);
     expect(notesOf(it, 'client-session', client)).toMatchObject([{ how: 'reattached' }]);
   }
+
   expect(notesOf(it, 'session-expired')).toEqual([]);
   expect(exists(it, 's1', '/mine')).toBe(true);
 });
@@ -61,7 +67,9 @@ test('the leader dies: all clients lose their connection, and their sessions are
 test('a client that connects before the server is serving is disconnected and retries [LIVE-20] [LIVE-21]', () => {
   const it = makeServing();
   expect(notesOf(it, 'client-attempt-failed').map(({ why }) => why)).toContain('eof');
-  expect(notesOf(it, 'connection-closed')).toContainEqual(expect.objectContaining({ session: '0000000000000000', why: 'not-serving' }));
+  expect(notesOf(it, 'connection-closed')).toContainEqual(
+    expect.objectContaining({ session: '0000000000000000', why: 'not-serving' }),
+  );
   expect(notesOf(it, 'client-session')).toMatchObject([{ how: 'created' }, { how: 'created' }]);
 });
 
@@ -85,7 +93,15 @@ test('a request that comes through the old server after a move is refused [SESS-
   for (const checksSessionOwner of [true, false]) {
     const it = makeServing({ clients: [['s1', 's2']], decisions: { checksSessionOwner } });
     const [s1, s2, s3] = ['s1', 's2', 's3'].map((name) => nodeOf(it, name)) as [number, number, number];
-    act(it, { type: 'message-rule', match: { from: s1, to: s3, packet: 'REQUEST' }, action: 'delay', delayUs: 500_000, skip: 0, times: 1 });
+    act(it, {
+      type: 'message-rule',
+      match: { from: s1, to: s3, packet: 'REQUEST' },
+      action: 'delay',
+      delayUs: 500_000,
+      skip: 0,
+      times: 1,
+    });
+
     const late = it.calls;
     call(it, 'c1', 'create /late x', 50);
     act(it, { type: 'move-client', node: nodeOf(it, 'c1'), server: s2 });
@@ -115,7 +131,15 @@ test('sync at a learner waits for what the leader had committed; then the read s
   const it = makeServing();
   const [s1, s3] = [nodeOf(it, 's1'), nodeOf(it, 's3')];
   call(it, 'c2', 'create /a old');
-  act(it, { type: 'message-rule', match: { from: s3, to: s1, packet: 'COMMIT' }, action: 'delay', delayUs: 300_000, skip: 0, times: 1 });
+  act(it, {
+    type: 'message-rule',
+    match: { from: s3, to: s1, packet: 'COMMIT' },
+    action: 'delay',
+    delayUs: 300_000,
+    skip: 0,
+    times: 1,
+  });
+
   call(it, 'c2', 'set /a new', 50);
   expect(call(it, 'c1', 'get /a', 50)).toMatchObject({ result: { data: 'old' } });
   const synced = it.calls;
@@ -186,6 +210,7 @@ test('with queuesEventsWithReplies false a client can read the new state before 
         .map(({ note }) => note.type);
       if (seen[0] === 'client-returned') overtaken++;
     }
+
     expect(overtaken > 0).toBe(!queuesEventsWithReplies);
   }
 });
@@ -195,8 +220,15 @@ test('/zookeeper/config holds the configuration on the leader and learners, and 
   const stat = { version: -1, czxid: 0, mzxid: 0, aversion: -1, dataLength: quorumConfig.length };
   const three = makeServing({ server: { quorumConfig }, clients: [['s1'], ['s3']] });
   for (const client of ['c1', 'c2']) {
-    expect(call(three, client, 'get /zookeeper/config')).toMatchObject({ error: 'OK', result: { data: quorumConfig, stat } });
+    expect(call(three, client, 'get /zookeeper/config')).toMatchObject({
+      error: 'OK',
+      result: { data: quorumConfig, stat },
+    });
   }
+
   const alone = makeServing({ voters: 1, server: { quorumConfig }, clients: [['s1']] });
-  expect(call(alone, 'c1', 'get /zookeeper/config')).toMatchObject({ error: 'OK', result: { data: '', stat: { version: 0 } } });
+  expect(call(alone, 'c1', 'get /zookeeper/config')).toMatchObject({
+    error: 'OK',
+    result: { data: '', stat: { version: 0 } },
+  });
 });

@@ -11,6 +11,7 @@ function javaPassword(session: string): string {
     const bits = Number(seed >> 16n);
     for (let byte = 0; byte < 4; byte++) password += ((bits >>> (8 * byte)) & 255).toString(16).padStart(2, '0');
   }
+
   return password;
 }
 

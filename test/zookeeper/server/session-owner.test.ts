@@ -1,14 +1,25 @@
-// A session should be owned by one connection. In ZooKeeper, up to the master branch, the owner is only a server. A late request from an abandoned
-// connection can then be accepted after newer requests from another connection. Random runs found this; it is not confirmed on a real ensemble.
+// A session should be owned by one connection. In ZooKeeper, up to the master branch, the owner is only a server. A
+// late request from an abandoned connection can then be accepted after newer requests from another connection. Random
+// runs found this; it is not confirmed on a real ensemble.
 
 import { expect, test } from 'vitest';
 import { threadId } from '../../../src/base/step.ts';
-import type { ClientItem } from '../../../src/zookeeper/client/items.ts';
-import { SEND_THREAD } from '../../../src/zookeeper/client/thread-kinds.ts';
 import { runInput, runNext } from '../../../src/kernel/run.ts';
 import { postItem } from '../../../src/kernel/thread.ts';
+import type { ClientItem } from '../../../src/zookeeper/client/items.ts';
+import { SEND_THREAD } from '../../../src/zookeeper/client/thread-kinds.ts';
 import { CLIENT_READER, FOLLOWER_REQUEST, PREP } from '../../../src/zookeeper/server/thread-kinds.ts';
-import { act, call, hush, makeServing, nodeOf, notesOf, returned, runMs, type Serving } from '../../support/serving-ensemble.ts';
+import {
+  act,
+  call,
+  hush,
+  makeServing,
+  nodeOf,
+  notesOf,
+  returned,
+  runMs,
+  type Serving,
+} from '../../support/serving-ensemble.ts';
 
 interface Fixture {
   readonly it: Serving;
@@ -46,10 +57,15 @@ function unstall({ it }: Fixture, node: number, kind: number): void {
 /** Runs up to the event that produces a note of this type. */
 function runToNote({ it }: Fixture, type: string, name: string): void {
   const { world } = it.ensemble;
-  for (const last = world.events + 10_000; notesOf(it, type, name).length === 0; runNext(world)) expect(world.events).toBeLessThan(last);
+  for (const last = world.events + 10_000; notesOf(it, type, name).length === 0; runNext(world)) {
+    expect(world.events).toBeLessThan(last);
+  }
 }
 
-/** Returns the value that the client finally reads. Its older write must have lost its reply, and the newer one must have succeeded. */
+/**
+ * Returns the value that the client finally reads. Its older write must have lost its reply, and the newer one must
+ * have succeeded.
+ */
 function settled({ it }: Fixture, older: number, newer: number): unknown {
   expect(returned(it, older)).toMatchObject({ error: 'CONNECTIONLOSS' });
   expect(returned(it, newer)).toMatchObject({ error: 'OK' });
@@ -84,7 +100,15 @@ test.for(both)(
   ({ ownerIsConnection, left }) => {
     const scene = begin(ownerIsConnection);
     const { it, s1, s2, s3 } = scene;
-    act(it, { type: 'message-rule', match: { from: s1, to: s3, packet: 'REQUEST' }, action: 'hold', delayUs: 0, skip: 0, times: 1 });
+    act(it, {
+      type: 'message-rule',
+      match: { from: s1, to: s3, packet: 'REQUEST' },
+      action: 'hold',
+      delayUs: 0,
+      skip: 0,
+      times: 1,
+    });
+
     const older = it.calls;
     call(it, 'c1', 'set /x old', 20);
     move(scene, s1, 20); // The REVALIDATE of s1 is queued behind the old write.
@@ -123,13 +147,28 @@ test.for(both)(
   ({ ownerIsConnection, left }) => {
     const scene = begin(ownerIsConnection);
     const { it, s1, s2, s3 } = scene;
-    act(it, { type: 'message-rule', match: { from: s1, to: s3, packet: 'REVALIDATE' }, action: 'hold', delayUs: 0, skip: 0, times: 1 });
+    act(it, {
+      type: 'message-rule',
+      match: { from: s1, to: s3, packet: 'REVALIDATE' },
+      action: 'hold',
+      delayUs: 0,
+      skip: 0,
+      times: 1,
+    });
+
     move(scene, s1, 20);
     hush(it);
     move(scene, s1, 0);
     runToNote(scene, 'connection-closed', 's1'); // The second connection closes the first (SESS-05) before it sends its own REVALIDATE.
     stall(scene, s1, CLIENT_READER);
-    act(it, { type: 'packets', match: { from: s1, to: s3, packet: 'REVALIDATE' }, action: 'release', skip: 0, times: 1 });
+    act(it, {
+      type: 'packets',
+      match: { from: s1, to: s3, packet: 'REVALIDATE' },
+      action: 'release',
+      skip: 0,
+      times: 1,
+    });
+
     runMs(it, 50);
     const isAttached = notesOf(it, 'session-attached', 's1').length > 0;
     expect(isAttached).toBe(!ownerIsConnection);

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { own, peek } from '../../../src/base/parts.ts';
 import { application } from '../../../src/zookeeper/server/application.ts';
 import {
   bucketOf,
@@ -9,7 +10,6 @@ import {
   touchSession,
   trackSession,
 } from '../../../src/zookeeper/server/session-tracker.ts';
-import { own, peek } from '../../../src/base/parts.ts';
 import { PREP, SESSION_TRACKER } from '../../../src/zookeeper/server/thread-kinds.ts';
 import {
   asPeer,
@@ -68,6 +68,7 @@ test('when its bucket expires, a session is marked closing and a closeSession is
       exception: 'OK',
     },
   ]);
+
   expect(itemsFor(effects, PREP)).toEqual(['request']);
   expect(touchSession(ctx, INCARNATION, S, 4000)).toBe(false);
   expect(checkSession(ctx, INCARNATION, { session: S, owner: -1, origin: 6 })).toBe('SESSIONEXPIRED');
@@ -92,7 +93,10 @@ test("a bucket's sessions expire one per event, and a touch between polling and 
   expect(enqueued(first).map(({ item }) => item)).toMatchObject([{ session: S }]);
   expect(first.at(-1)).toEqual({ type: 'continue', item: { type: 'expire-next' } });
   expect(touchSession(ctx, INCARNATION, T, 4000)).toBe(true);
-  expect(enqueued(step(ctx, SESSION_TRACKER, { type: 'expire-next' })).map(({ item }) => item)).toMatchObject([{ session: T }]);
+  expect(enqueued(step(ctx, SESSION_TRACKER, { type: 'expire-next' })).map(({ item }) => item)).toMatchObject([
+    { session: T },
+  ]);
+
   expect(touchSession(ctx, INCARNATION, T, 4000)).toBe(false);
 });
 
@@ -162,11 +166,14 @@ test('a learner treats every session as valid and collects touches for the next 
     { session: S, timeoutMs: 4000 },
     { session: T, timeoutMs: 6000 },
   ];
+
   asPeer(ctx, () => expect(application.takeTouches(ctx)).toEqual(touches));
   asPeer(ctx, () => expect(application.takeTouches(ctx)).toEqual([]));
-  expect(ctx.started.some((effect) => effect.type === 'start' && Math.floor(effect.thread / 0x40000000000) === SESSION_TRACKER)).toBe(
-    false,
-  );
+  expect(
+    ctx.started.some(
+      (effect) => effect.type === 'start' && Math.floor(effect.thread / 0x40000000000) === SESSION_TRACKER,
+    ),
+  ).toBe(false);
 });
 
 test('touches of a PING reach the leader; revalidation makes the handler the owner [SESS-13] [SESS-17]', () => {
@@ -179,6 +186,7 @@ test('touches of a PING reach the leader; revalidation makes the handler the own
       { session: T, timeoutMs: 4000 },
     ]),
   );
+
   expect(tracker(ctx).sessions.get(S)!.expiresAt).toBe(bucketOf(ctx.now + 4_000_000, TICK_US));
   asPeer(ctx, () => expect(application.revalidate(ctx, S, 4000, 5, 9)).toBe(true));
   expect(tracker(ctx).sessions.get(S)).toMatchObject({ owner: 5, ownerConnection: 9 });

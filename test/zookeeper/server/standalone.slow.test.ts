@@ -1,14 +1,16 @@
-// A standalone server has no election and no CommitProcessor. Its log thread commits and applies each transaction after the fsync.
+// A standalone server has no election and no CommitProcessor. Its log thread commits and applies each transaction after
+// the fsync.
 
 import { expect, test } from 'vitest';
 import { peek } from '../../../src/base/parts.ts';
 import { BUG_FREE_DECISIONS } from '../../../src/ensemble/spec.ts';
 import { serverView } from '../../../src/ensemble/views.ts';
-import { drawSwarmConfig, makeSwarmPlan } from '../../../src/search/strategies/swarm.ts';
 import { runHuntPlan } from '../../../src/search/hunt/hunt-run.ts';
+import { drawSwarmConfig, makeSwarmPlan } from '../../../src/search/strategies/swarm.ts';
 import { act, call, makeServing, nodeOf, notesOf, roles, runMs, type Serving } from '../../support/serving-ensemble.ts';
 
-const answers = (it: Serving) => notesOf(it, 'replied').filter(({ operation }) => (operation as { op: string }).op !== 'ping');
+const answers = (it: Serving) =>
+  notesOf(it, 'replied').filter(({ operation }) => (operation as { op: string }).op !== 'ping');
 const powerOf = (it: Serving) => serverView(it.ensemble, 0).power;
 const alone = () => makeServing({ voters: 1, clients: [['s1'], ['s1']] });
 
@@ -91,9 +93,12 @@ test('a standalone server violates no invariant under random faults across 120 s
   for (let seed = 1; seed <= 120; seed++) {
     const config = { ...drawSwarmConfig(`alone ${seed}`), voters: 1, observers: 0 };
     const result = runHuntPlan(makeSwarmPlan(config), BUG_FREE_DECISIONS);
-    for (const { id, violation } of result.violations) violations.push(`seed ${seed}: ${id} ${JSON.stringify(violation)}`);
+    for (const { id, violation } of result.violations) {
+      violations.push(`seed ${seed}: ${id} ${JSON.stringify(violation)}`);
+    }
     held += result.properties.filter(({ status }) => status === 'held').length;
   }
+
   expect(violations).toEqual([]);
   expect(held).toBeGreaterThan(120 * 8);
 });

@@ -1,8 +1,13 @@
 import { describe, expect, test } from 'vitest';
-import type { Operation, WatchEventType } from '../../../src/zookeeper/server/protocol.ts';
 import { registerReadWatch } from '../../../src/zookeeper/server/processors/read-operations.ts';
+import type { Operation, WatchEventType } from '../../../src/zookeeper/server/protocol.ts';
+import {
+  watchesByConnection,
+  watchesByPath,
+  watchesSummary,
+  type WatchDelivery,
+} from '../../../src/zookeeper/server/watch-manager.ts';
 import { removeConnectionWatches, resetWatches } from '../../../src/zookeeper/server/watch-operations.ts';
-import { watchesByConnection, watchesByPath, watchesSummary, type WatchDelivery } from '../../../src/zookeeper/server/watch-manager.ts';
 import {
   check,
   closeSession,
@@ -24,9 +29,13 @@ type Watch = 'exists' | 'getData' | 'getChildren';
 const watch = (db: Database, op: Watch, path: string, connection = 1): string =>
   read(db, { op, path, watch: true }, connection, session(connection)).error;
 
-const fired = (events: readonly WatchDelivery[]): string[] => events.map(({ connection, event, path }) => `${connection} ${event} ${path}`);
+const fired = (events: readonly WatchDelivery[]): string[] =>
+  events.map(({ connection, event, path }) => `${connection} ${event} ${path}`);
 
-/** Makes a tree with /p/c and an ephemeral /p/e. Connection 1 has a data watch and a child watch on every node, and an exist watch on /p/new. */
+/**
+ * Makes a tree with /p/c and an ephemeral /p/e. Connection 1 has a data watch and a child watch on every node, and an
+ * exist watch on /p/new.
+ */
 function makeWatched(): Database {
   const db = makeDatabase();
   openSession(db);
@@ -35,6 +44,7 @@ function makeWatched(): Database {
     watch(db, 'getData', path);
     watch(db, 'getChildren', path);
   }
+
   watch(db, 'exists', '/p/new');
   return db;
 }
@@ -122,6 +132,7 @@ describe('registration', () => {
       watch(db, 'getData', '/', connection);
       watch(db, 'getChildren', '/', connection);
     }
+
     watch(db, 'exists', '/a', 1);
     removeConnectionWatches(db, 1);
     expect(fired(write(db, create('/a')).events)).toEqual(['2 NodeChildrenChanged /']);
@@ -134,7 +145,9 @@ describe('registration', () => {
     db.notes.length = 0;
     watch(db, 'getChildren', '/a', 4);
     read(db, { op: 'getData', path: '/a', watch: false }, 4, session(4));
-    expect(db.notes).toEqual([{ type: 'watch-set', session: session(4), table: 'child', path: '/a', zxid: db.next.zxid - 1 }]);
+    expect(db.notes).toEqual([
+      { type: 'watch-set', session: session(4), table: 'child', path: '/a', zxid: db.next.zxid - 1 },
+    ]);
   });
 
   test('a mutation can separate a read from its watch registration [WATCH-30]', () => {
@@ -149,7 +162,9 @@ describe('registration', () => {
   test('paths that a plain JavaScript object would drop can be watched', () => {
     const db = makeDatabase();
     for (const path of ['/__proto__', '/1', '/01']) watch(db, 'exists', path);
-    for (const path of ['/__proto__', '/1', '/01']) expect(fired(write(db, create(path)).events)).toEqual([`1 NodeCreated ${path}`]);
+    for (const path of ['/__proto__', '/1', '/01']) {
+      expect(fired(write(db, create(path)).events)).toEqual([`1 NodeCreated ${path}`]);
+    }
   });
 });
 
@@ -171,6 +186,7 @@ describe('setWatches', () => {
     ['WATCH-39', 'child', create('/a/b'), 'NodeChildrenChanged'],
     ['WATCH-40', 'child', setData('/a', 'x'), null],
   ];
+
   test.for(rows)('%s: a path of the %s list', ([, list, change, event]) => {
     const db = makeDatabase();
     write(db, create('/a'));
@@ -210,7 +226,13 @@ describe('setWatches', () => {
   test('fires data, exist, then child watches, each in the order listed [WATCH-48]', () => {
     const db = makeDatabase();
     write(db, create('/a'));
-    const operation = { op: 'setWatches', relativeZxid: 0, child: ['/z', '/a'], exist: ['/a'], data: ['/y', '/a'] } as const;
+    const operation = {
+      op: 'setWatches',
+      relativeZxid: 0,
+      child: ['/z', '/a'],
+      exist: ['/a'],
+      data: ['/y', '/a'],
+    } as const;
     expect(fired(resetWatches(db, operation, { connection: 3, session: session(3) }))).toEqual([
       '3 NodeDeleted /y',
       '3 NodeDataChanged /a',
@@ -233,6 +255,7 @@ describe('watch reports for operators', () => {
       { connection: 1, paths: ['/', '/zookeeper'] },
       { connection: 2, paths: ['/'] },
     ]);
+
     expect(watchesByPath(parts, refs.watches)).toEqual([
       { path: '/', connections: [1, 2] },
       { path: '/zookeeper', connections: [1] },

@@ -46,7 +46,9 @@ function watch(db: Database, kind: Kind, path: string, connection = 1): ErrorCod
 
 /** Formats events. The connection appears only if it is not 1. */
 const eventsText = (events: readonly WatchDelivery[]): string =>
-  events.map(({ connection, event, path }) => `${connection === 1 ? '' : `${connection} `}${event.slice(4)} ${path}`).join(', ');
+  events
+    .map(({ connection, event, path }) => `${connection === 1 ? '' : `${connection} `}${event.slice(4)} ${path}`)
+    .join(', ');
 
 const after = (db: Database, operation: Operation): string => eventsText(write(db, operation).events);
 
@@ -114,6 +116,7 @@ describe.for(releases)('the events each type of watch receives (table H1): %s', 
     ['WATCH-09', remove('/p'), 'recursive', '/', ''],
     ['WATCH-09', setData('/p/c', ''), 'recursive', '/', 'DataChanged /p/c'],
   ];
+
   test.for(rows)('[%s] %o with a %s watch on %s fires: %s', ([, change, kind, path, events]) => {
     const db = makeTree(release);
     watch(db, kind, path);
@@ -151,6 +154,7 @@ describe.for(releases)('the events each type of watch receives (table H1): %s', 
       watch(db, 'persistent', '/p', connection);
       watch(db, 'recursive', '/', connection);
     }
+
     removeConnectionWatches(db, 1);
     expect(after(db, setData('/p', 'x'))).toBe('2 DataChanged /p');
     removeConnectionWatches(db, 2);
@@ -163,6 +167,7 @@ describe.for(releases)('the events each type of watch receives (table H1): %s', 
     expect(eventsText(resetWatches(db, { op: 'setWatches2', relativeZxid: 0, ...lists }, watcherOf(1)))).toBe(
       'DataChanged /p, Deleted /no',
     );
+
     expect(after(db, setData('/p', 'x'))).toBe('');
     for (let i = 0; i < 2; i++) expect(after(db, setData('/p/c', 'x'))).toBe('DataChanged /p/c');
     expect(after(db, closeSession)).toBe('Deleted /p/e');
@@ -170,7 +175,9 @@ describe.for(releases)('the events each type of watch receives (table H1): %s', 
 
   test('addWatch takes any path, and any mode but 0 and 1 is an error [VAL-12] [WATCH-46]', () => {
     const db = makeTree(release);
-    for (const path of ['/no/such', 'no-slash', '', '/p/', '//', '/p\0']) expect(watch(db, 'recursive', path)).toBe('OK');
+    for (const path of ['/no/such', 'no-slash', '', '/p/', '//', '/p\0']) {
+      expect(watch(db, 'recursive', path)).toBe('OK');
+    }
     for (const mode of [-1, 2, 3]) {
       expect(addPersistentWatch(db, { op: 'addWatch', path: '/p', mode }, watcherOf(1))).toBe('MARSHALLINGERROR');
     }
@@ -204,7 +211,12 @@ describe.for(releases)('the events each type of watch receives (table H1): %s', 
     const db = makeTree(release);
     watch(db, 'getData', '/p', 1);
     watch(db, 'getData', '/p', 2);
-    expect([unwatch(db, '/p', 2, 3), unwatch(db, '/p', 2, 2), unwatch(db, '/p', 2, 2)]).toEqual(['NOWATCHER', 'OK', 'NOWATCHER']);
+    expect([unwatch(db, '/p', 2, 3), unwatch(db, '/p', 2, 2), unwatch(db, '/p', 2, 2)]).toEqual([
+      'NOWATCHER',
+      'OK',
+      'NOWATCHER',
+    ]);
+
     expect(after(db, setData('/p', 'x'))).toBe('DataChanged /p');
   });
 });
@@ -283,7 +295,10 @@ describe('combining watch modes on one path and connection [WATCH-16]', () => {
 });
 
 describe('the watcher type selects which watches to remove [WATCH-25] [WATCH-45]', () => {
-  /** Removes watches of this type from a path that has these kinds of watch. Returns the events of later changes, or the error. */
+  /**
+   * Removes watches of this type from a path that has these kinds of watch. Returns the events of later changes, or the
+   * error.
+   */
   function left(release: Release, kinds: readonly Kind[], watcherType: number): string[] | ErrorCode {
     const db = makeTree(release);
     for (const kind of kinds) watch(db, kind, '/p');
@@ -293,6 +308,7 @@ describe('the watcher type selects which watches to remove [WATCH-25] [WATCH-45]
       ? [setData('/p', 'x'), setData('/p', 'x'), create('/p/n'), create('/p/m')].map((change) => after(db, change))
       : error;
   }
+
   const all = ['getData', 'getChildren', 'persistent', 'recursive'] as const;
   const data = 'DataChanged /p';
   const child = 'ChildrenChanged /p';
@@ -309,7 +325,12 @@ describe('the watcher type selects which watches to remove [WATCH-25] [WATCH-45]
     [1, ['recursive'], 'NOWATCHER', [data, data, 'Created /p/n', 'Created /p/m']],
     [2, ['recursive'], 'NOWATCHER', ['', '', '', '']],
     [5, ['recursive'], ['', '', '', ''], 'MARSHALLINGERROR'],
-    [1, all, [data, data, `Created /p/n, ${child}`, `Created /p/m, ${child}`], [data, data, 'Created /p/n', 'Created /p/m']],
+    [
+      1,
+      all,
+      [data, data, `Created /p/n, ${child}`, `Created /p/m, ${child}`],
+      [data, data, 'Created /p/n', 'Created /p/m'],
+    ],
     [4, all, [data, data, `Created /p/n, ${child}`, 'Created /p/m'], 'MARSHALLINGERROR'],
     [5, all, [data, data, child, child], 'MARSHALLINGERROR'],
     [3, all, ['', '', '', ''], ['', '', '', '']],
@@ -318,6 +339,7 @@ describe('the watcher type selects which watches to remove [WATCH-25] [WATCH-45]
     [6, all, 'MARSHALLINGERROR', 'MARSHALLINGERROR'],
     [-1, all, 'MARSHALLINGERROR', 'MARSHALLINGERROR'],
   ];
+
   test.for(rows)('[VAL-11] removing type %i from %o', ([watcherType, kinds, fixed, old]) => {
     expect(left('fixed', kinds, watcherType)).toEqual(fixed);
     expect(left('3.8.0', kinds, watcherType)).toEqual(old);

@@ -12,7 +12,16 @@ import {
   removeWatches,
 } from '../../../src/zookeeper/server/watch-operations.ts';
 import { addNaive, fireNaive, type NaiveMode, type NaiveWatches } from '../../support/naive-watches.ts';
-import { create, makeDatabase, read, remove, session, setData, write, type Database } from '../../support/server-context.ts';
+import {
+  create,
+  makeDatabase,
+  read,
+  remove,
+  session,
+  setData,
+  write,
+  type Database,
+} from '../../support/server-context.ts';
 
 const PATHS = ['/', '/a', '/ab', '/a/b', '/a/b/c', '/a/bc'];
 
@@ -27,8 +36,14 @@ const by = fc.integer({ min: 1, max: 3 });
 const steps: fc.Arbitrary<Step[]> = fc.array(
   fc.oneof(
     { weight: 4, arbitrary: fc.record({ do: fc.constantFrom('create', 'delete', 'setData'), path }) },
-    { weight: 4, arbitrary: fc.record({ do: fc.constantFrom('exists', 'getChildren', 'persistent', 'recursive'), path, by }) },
-    { weight: 2, arbitrary: fc.record({ do: fc.constantFrom('check', 'unwatch'), path, by, type: fc.integer({ min: 1, max: 5 }) }) },
+    {
+      weight: 4,
+      arbitrary: fc.record({ do: fc.constantFrom('exists', 'getChildren', 'persistent', 'recursive'), path, by }),
+    },
+    {
+      weight: 2,
+      arbitrary: fc.record({ do: fc.constantFrom('check', 'unwatch'), path, by, type: fc.integer({ min: 1, max: 5 }) }),
+    },
     { weight: 1, arbitrary: fc.record({ do: fc.constant('close'), by }) },
   ),
   { maxLength: 60 },
@@ -40,7 +55,8 @@ function take(db: Database, step: Step): string[] {
     case 'create':
     case 'delete':
     case 'setData': {
-      const operation = step.do === 'create' ? create(step.path) : step.do === 'delete' ? remove(step.path) : setData(step.path, 'x');
+      const operation =
+        step.do === 'create' ? create(step.path) : step.do === 'delete' ? remove(step.path) : setData(step.path, 'x');
       const { error, events } = write(db, operation);
       return [error, ...events.map(({ connection, event, path: at }) => `${connection} ${event} ${at}`)];
     }
@@ -49,7 +65,13 @@ function take(db: Database, step: Step): string[] {
       return [read(db, { op: step.do, path: step.path, watch: true }, step.by, session(step.by)).error];
     case 'persistent':
     case 'recursive':
-      return [addPersistentWatch(db, { op: 'addWatch', path: step.path, mode: step.do === 'persistent' ? 0 : 1 }, watcher(step.by))];
+      return [
+        addPersistentWatch(
+          db,
+          { op: 'addWatch', path: step.path, mode: step.do === 'persistent' ? 0 : 1 },
+          watcher(step.by),
+        ),
+      ];
     case 'check':
       return [checkWatches(db, { op: 'checkWatches', path: step.path, watcherType: step.type }, watcher(step.by))];
     case 'unwatch':
@@ -80,7 +102,8 @@ function named(naive: NaiveWatches, step: Extract<Step, { by: number; type: numb
   const any = step.type === 3;
   return naive.entries.filter(
     ({ path: at, table, mode }) =>
-      at === step.path && (any || TYPES[step.type]!.some(([inTable, inMode]) => table === inTable && (naive.oneMode || mode === inMode))),
+      at === step.path &&
+      (any || TYPES[step.type]!.some(([inTable, inMode]) => table === inTable && (naive.oneMode || mode === inMode))),
   );
 }
 
@@ -93,14 +116,22 @@ function expectation(naive: NaiveWatches, step: Step, error: string | undefined)
       return ['OK', ...(error === 'OK' ? fireNaive(naive, step.do, step.path) : [])];
     case 'exists':
     case 'getChildren':
-      if (error === 'OK' || step.do === 'exists')
-        addNaive(naive, { table: step.do === 'exists' ? 'data' : 'child', path: step.path, connection: step.by, mode: 'STANDARD' });
+      if (error === 'OK' || step.do === 'exists') {
+        addNaive(naive, {
+          table: step.do === 'exists' ? 'data' : 'child',
+          path: step.path,
+          connection: step.by,
+          mode: 'STANDARD',
+        });
+      }
       return [];
     case 'persistent':
     case 'recursive': {
       const mode = step.do === 'persistent' ? 'PERSISTENT' : 'PERSISTENT_RECURSIVE';
       addNaive(naive, { table: 'data', path: step.path, connection: step.by, mode });
-      if (naive.oneMode || step.do === 'persistent') addNaive(naive, { table: 'child', path: step.path, connection: step.by, mode });
+      if (naive.oneMode || step.do === 'persistent') {
+        addNaive(naive, { table: 'child', path: step.path, connection: step.by, mode });
+      }
       return ['OK'];
     }
     case 'check': {
@@ -137,9 +168,9 @@ describe.for([
         for (const step of taken) {
           const found = take(db, step);
           const expected = expectation(naive, step, found[0]);
-          if (step.do === 'create' || step.do === 'delete' || step.do === 'setData')
+          if (step.do === 'create' || step.do === 'delete' || step.do === 'setData') {
             expect(byConnection(found.slice(1))).toEqual(byConnection(expected.slice(1)));
-          else if (expected.length > 0) expect(found).toEqual(expected);
+          } else if (expected.length > 0) expect(found).toEqual(expected);
           compareTables(db, naive);
         }
       }),
@@ -155,7 +186,10 @@ function compareTables(db: Database, { entries }: NaiveWatches): void {
     const own = entries.filter((each) => each.table === table);
     const { byPath, byConnection: paths, recursive } = peek(parts, refs.watches)[table];
     const pairs = (of: Iterable<readonly [string, Iterable<string | number>]>, swap: boolean): string[] =>
-      [...of].flatMap(([key, others]) => [...others].map((other) => (swap ? `${other} ${key}` : `${key} ${other}`))).toSorted();
+      [...of]
+        .flatMap(([key, others]) => [...others].map((other) => (swap ? `${other} ${key}` : `${key} ${other}`)))
+        .toSorted();
+
     const expected = [...new Set(own.map(({ path: at, connection }) => `${at} ${connection}`))].toSorted();
     expect(pairs(byPath, false)).toEqual(expected);
     expect(
@@ -164,11 +198,15 @@ function compareTables(db: Database, { entries }: NaiveWatches): void {
         true,
       ),
     ).toEqual(expected);
+
     expect(recursive).toBe(own.filter(({ mode }) => mode === 'PERSISTENT_RECURSIVE').length);
   }
+
   const counts = watchesSummary(parts, refs.watches);
   const data = watchesByPath(parts, refs.watches);
   expect(counts.paths).toBe(data.length);
   expect(counts.watches).toBe(data.reduce((sum, { connections }) => sum + connections.length, 0));
-  expect(counts.watches).toBe(watchesByConnection(parts, refs.watches).reduce((sum, { paths }) => sum + paths.length, 0));
+  expect(counts.watches).toBe(
+    watchesByConnection(parts, refs.watches).reduce((sum, { paths }) => sum + paths.length, 0),
+  );
 }

@@ -2,8 +2,8 @@
 
 import { expect, test } from 'vitest';
 import { ownConnection } from '../../../src/zookeeper/server/connections.ts';
-import { applyTxn } from '../../../src/zookeeper/server/tree/process-txn.ts';
 import { OPEN_ACL_UNSAFE, PERMS, type Acl } from '../../../src/zookeeper/server/protocol.ts';
+import { applyTxn } from '../../../src/zookeeper/server/tree/process-txn.ts';
 import type { TxnBody } from '../../../src/zookeeper/server/tree/txn-body.ts';
 import { addWatch, watchesSummary } from '../../../src/zookeeper/server/watch-manager.ts';
 import { resetWatches } from '../../../src/zookeeper/server/watch-operations.ts';
@@ -38,13 +38,30 @@ function created(path: string, acl: Acl = OPEN_ACL_UNSAFE): TxnBody {
 /** Returns the events that a transaction triggers, with their receivers. */
 function triggered(scene: Scene, body: TxnBody): string[] {
   const zxid = ++scene.zxid;
-  const { events } = applyTxn(scene.ctx, { type: 'txn', zxid, session: sessionId(9), cxid: 1, timeMs: 0, body, digest: '', bytes: 0 });
-  return events.map(({ connection, event, path }) => `${connection === scene.owner ? 'owner' : 'stranger'} ${event} ${path}`);
+  const { events } = applyTxn(scene.ctx, {
+    type: 'txn',
+    zxid,
+    session: sessionId(9),
+    cxid: 1,
+    timeMs: 0,
+    body,
+    digest: '',
+    bytes: 0,
+  });
+  return events.map(
+    ({ connection, event, path }) => `${connection === scene.owner ? 'owner' : 'stranger'} ${event} ${path}`,
+  );
 }
 
-function watchBoth({ ctx, stranger, owner }: Scene, path: string, mode: 'STANDARD' | 'PERSISTENT' | 'PERSISTENT_RECURSIVE'): void {
+function watchBoth(
+  { ctx, stranger, owner }: Scene,
+  path: string,
+  mode: 'STANDARD' | 'PERSISTENT' | 'PERSISTENT_RECURSIVE',
+): void {
   for (const connection of [stranger, owner]) {
-    for (const table of ['data', 'child'] as const) addWatch(ctx.parts, ctx.refs.watches, { table, path, connection }, mode, false);
+    for (const table of ['data', 'child'] as const) {
+      addWatch(ctx.parts, ctx.refs.watches, { table, path, connection }, mode, false);
+    }
   }
 }
 
@@ -58,19 +75,27 @@ test('a watcher needs READ on a znode to get its events, and on the parent to ge
     'owner NodeCreated /p/open',
     'owner NodeChildrenChanged /p',
   ]);
-  expect(triggered(scene, { type: 'setData', path: '/p', data: null, version: 1 })).toEqual(['owner NodeDataChanged /p']);
+
+  expect(triggered(scene, { type: 'setData', path: '/p', data: null, version: 1 })).toEqual([
+    'owner NodeDataChanged /p',
+  ]);
+
   expect(triggered(scene, { type: 'delete', path: '/p/open' })).toEqual([
     'stranger NodeDeleted /p/open',
     'owner NodeDeleted /p/open',
     'owner NodeChildrenChanged /p',
   ]);
+
   expect(triggered(scene, { type: 'delete', path: '/p' })).toEqual(['owner NodeDeleted /p']);
 });
 
 test("NodeChildrenChanged checks the parent's ACL, not the child's [WATCH-23]", () => {
   const scene = makeScene();
   watchBoth(scene, '/', 'STANDARD');
-  expect(triggered(scene, created('/secret', PRIVATE))).toEqual(['stranger NodeChildrenChanged /', 'owner NodeChildrenChanged /']);
+  expect(triggered(scene, created('/secret', PRIVATE))).toEqual([
+    'stranger NodeChildrenChanged /',
+    'owner NodeChildrenChanged /',
+  ]);
 });
 
 test('with only WRITE permission, a one-shot watch is consumed without an event, and this is recorded [WATCH-23]', () => {
@@ -81,6 +106,7 @@ test('with only WRITE permission, a one-shot watch is consumed without an event,
   expect(scene.ctx.notes.filter(({ type }) => type === 'watch-withheld')).toEqual([
     { type: 'watch-withheld', session: sessionId(1), event: 'NodeCreated', path: '/w', zxid: scene.zxid },
   ]);
+
   expect(watchesSummary(scene.ctx.parts, scene.ctx.refs.watches).watches).toBe(0);
 });
 

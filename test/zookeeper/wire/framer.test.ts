@@ -33,6 +33,7 @@ function cutPieces(framer: Framer, stream: Uint8Array, cuts: readonly number[]):
     pieces.push(...piecesOf(framer, stream.slice(start, place)));
     start = place;
   }
+
   return pieces;
 }
 
@@ -64,7 +65,9 @@ describe('bytes to frames', () => {
     expect(bodiesEqual(piecesOf(makeFramer('server'), frame(body)), body)).toBe(true);
     for (const length of [JUTE_MAXBUFFER + 1, 0x7fffffff, -1, -0x80000000]) {
       const framer = makeFramer('server');
-      expect(piecesOf(framer, concat(lengthPrefix(length), frame(Uint8Array.of(1))))).toEqual([{ type: 'bad-length', length }]);
+      expect(piecesOf(framer, concat(lengthPrefix(length), frame(Uint8Array.of(1))))).toEqual([
+        { type: 'bad-length', length },
+      ]);
       expect(piecesOf(framer, frame(Uint8Array.of(1)))).toEqual([]);
     }
   });
@@ -86,6 +89,7 @@ describe('bytes to frames', () => {
       if (framer.held !== before) copied += before.length;
       before = framer.held;
     }
+
     expect(copied).toBeLessThan(3 * JUTE_MAXBUFFER);
     expect(bodiesEqual(piecesOf(framer, one), new Uint8Array(JUTE_MAXBUFFER).fill(9))).toBe(true);
   });
@@ -117,6 +121,8 @@ describe('four-letter words (ADM-01)', () => {
   });
 
   test('a word is still recognized when jute.maxbuffer exceeds its numeric value', () => {
-    expect(piecesOf(makeFramer('server', 0x7fffffff), letters('ruok'))).toEqual([{ type: 'four-letter-word', word: 'ruok' }]);
+    expect(piecesOf(makeFramer('server', 0x7fffffff), letters('ruok'))).toEqual([
+      { type: 'four-letter-word', word: 'ruok' },
+    ]);
   });
 });

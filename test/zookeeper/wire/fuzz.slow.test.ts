@@ -73,7 +73,9 @@ describe('random bytes', () => {
       fc.property(fc.array(fc.uint8Array({ maxLength: 40 }), { maxLength: 10 }), (chunks) => {
         const framer = makeFramer('server', 64);
         for (const chunk of chunks) {
-          for (const piece of piecesOf(framer, chunk)) expect(piece.type !== 'frame' || piece.body.length <= 64).toBe(true);
+          for (const piece of piecesOf(framer, chunk)) {
+            expect(piece.type !== 'frame' || piece.body.length <= 64).toBe(true);
+          }
           expect(framer.held.length).toBeLessThanOrEqual(64);
         }
       }),

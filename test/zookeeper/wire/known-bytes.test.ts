@@ -17,7 +17,10 @@ const hexOf = (frame: Uint8Array): string => Buffer.from(frame).toString('hex');
 
 const PASSWORD = '000102030405060708090a0b0c0d0e0f';
 const SESSION = '0100a1b2c3d4e5f6';
-/** A Stat with eleven fields in 68 bytes: czxid 1.2, mzxid 1.3, ctime 1000, mtime 2000, versions 4 5 6, owner 0, 5 bytes, 7 children, pzxid 1.8. */
+/**
+ * A Stat with eleven fields in 68 bytes: czxid 1.2, mzxid 1.3, ctime 1000, mtime 2000, versions 4 5 6, owner 0, 5
+ * bytes, 7 children, pzxid 1.8.
+ */
 const STAT: Stat = {
   czxid: makeZxid(1, 2),
   mzxid: makeZxid(1, 3),
@@ -44,12 +47,26 @@ interface Known<Packet> {
 const connects: readonly Known<ClientPacket>[] = [
   {
     name: 'WIRE-04: a ConnectRequest is 45 bytes',
-    packet: { type: 'CONNECT', session: SESSION, password: PASSWORD, timeoutMs: 30_000, lastZxidSeen: makeZxid(1, 9), readOnly: true },
+    packet: {
+      type: 'CONNECT',
+      session: SESSION,
+      password: PASSWORD,
+      timeoutMs: 30_000,
+      lastZxidSeen: makeZxid(1, 9),
+      readOnly: true,
+    },
     hex: `0000002d 00000000 0000000100000009 00007530 ${SESSION} 00000010 ${PASSWORD} 01`,
   },
   {
     name: 'WIRE-04: that of a client before 3.4 is 44',
-    packet: { type: 'CONNECT', session: SESSION, password: PASSWORD, timeoutMs: 30_000, lastZxidSeen: makeZxid(1, 9), readOnly: null },
+    packet: {
+      type: 'CONNECT',
+      session: SESSION,
+      password: PASSWORD,
+      timeoutMs: 30_000,
+      lastZxidSeen: makeZxid(1, 9),
+      readOnly: null,
+    },
     hex: `0000002c 00000000 0000000100000009 00007530 ${SESSION} 00000010 ${PASSWORD}`,
   },
 ];
@@ -133,8 +150,16 @@ const replies: readonly Known<Extract<ServerPacket, { type: 'REPLY' }>>[] = [
     packet: { ...ok, result: { op: 'getData', data: null, stat: STAT } },
     hex: `00000058 ${OK_HEX} ffffffff ${STAT_HEX}`,
   },
-  { name: 'OP-29: addWatch answers with an int', packet: { ...ok, result: { op: 'addWatch' } }, hex: `00000014 ${OK_HEX} 00000000` },
-  { name: 'OP-03: delete answers with the header', packet: { ...ok, result: { op: 'delete' } }, hex: `00000010 ${OK_HEX}` },
+  {
+    name: 'OP-29: addWatch answers with an int',
+    packet: { ...ok, result: { op: 'addWatch' } },
+    hex: `00000014 ${OK_HEX} 00000000`,
+  },
+  {
+    name: 'OP-03: delete answers with the header',
+    packet: { ...ok, result: { op: 'delete' } },
+    hex: `00000010 ${OK_HEX}`,
+  },
   {
     name: 'ERR-16, WIRE-06: an error has no body',
     packet: { ...ok, error: 'BADVERSION', result: null },
@@ -183,7 +208,9 @@ describe('frames with known bytes', () => {
     test(name, () => {
       const frame = frameOf(hex);
       expect(hexOf(encodeClientPacket(packet))).toBe(hexOf(frame));
-      expect(packet.type === 'CONNECT' ? decodeConnect(frame.subarray(4)) : decodeRequest(frame.subarray(4))).toEqual(packet);
+      expect(packet.type === 'CONNECT' ? decodeConnect(frame.subarray(4)) : decodeRequest(frame.subarray(4))).toEqual(
+        packet,
+      );
     });
   }
 
@@ -215,7 +242,12 @@ describe('frames with known bytes', () => {
 
   test('create2, createContainer and createTTL are of one type in the results of a multi (MULTI-05)', () => {
     const hexes = (['create2', 'createContainer', 'createTTL'] as const).map((op) =>
-      hexOf(encodeServerPacket({ ...ok, result: { op: 'multi', results: [{ error: 'OK', result: { op, path: '/a', stat: STAT } }] } })),
+      hexOf(
+        encodeServerPacket({
+          ...ok,
+          result: { op: 'multi', results: [{ error: 'OK', result: { op, path: '/a', stat: STAT } }] },
+        }),
+      ),
     );
     expect(new Set(hexes).size).toBe(1);
     expect(hexes[0]).toContain('0000000f0000000000');
@@ -234,8 +266,11 @@ describe('decoding unusual field values', () => {
   });
 
   test('TREE-16: a flag beyond 6 is an unknown mode', () => {
-    const request = (flags: string): ClientPacket => decodeRequest(frameOf(`00000001 00000001 00000002 2f61 ffffffff 00000000 ${flags}`));
-    for (const flags of ['00000007', 'ffffffff', '7fffffff']) expect(request(flags)).toMatchObject({ operation: { mode: 'UNKNOWN' } });
+    const request = (flags: string): ClientPacket =>
+      decodeRequest(frameOf(`00000001 00000001 00000002 2f61 ffffffff 00000000 ${flags}`));
+    for (const flags of ['00000007', 'ffffffff', '7fffffff']) {
+      expect(request(flags)).toMatchObject({ operation: { mode: 'UNKNOWN' } });
+    }
   });
 
   test('any boolean but 0 is true', () => {
@@ -243,7 +278,9 @@ describe('decoding unusual field values', () => {
   });
 
   test('a negative count of items other than -1 is an empty vector', () => {
-    expect(decodeRequest(frameOf('00000001 00000007 00000002 2f61 fffffffe 00000000'))).toMatchObject({ operation: { acl: [] } });
+    expect(decodeRequest(frameOf('00000001 00000007 00000002 2f61 fffffffe 00000000'))).toMatchObject({
+      operation: { acl: [] },
+    });
   });
 
   test('data with arbitrary bytes is preserved', () => {

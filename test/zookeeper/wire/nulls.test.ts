@@ -24,6 +24,7 @@ describe('a null path (WIRE-13)', () => {
     ['getChildren2', 12, '00'],
     ['getAllChildrenNumber', 104, ''],
   ];
+
   for (const [op, code, rest] of undecodable) {
     test(`cannot be decoded in ${op}`, () => {
       expect(request(code, `${NULL} ${rest}`)).toEqual({ type: 'OP', xid: 1, operation: { op: 'undecodable', code } });
@@ -39,6 +40,7 @@ describe('a null path (WIRE-13)', () => {
     ['checkWatches', 17, '00000001'],
     ['removeWatches', 18, '00000001'],
   ];
+
   for (const [op, code, rest] of empty) {
     test(`is the empty path in ${op}`, () => {
       expect(request(code, `${NULL} ${rest}`)).toMatchObject({ operation: { op, path: '' } });
@@ -60,7 +62,9 @@ describe('a null path (WIRE-13)', () => {
     expect(request(101, `0000000000000001 00000001 ${NULL} 00000000 00000000`)).toMatchObject({
       operation: { op: 'undecodable', code: 101 },
     });
-    expect(request(101, `0000000000000001 00000000 ${NULL} 00000000`)).toMatchObject({ operation: { op: 'undecodable', code: 101 } });
+    expect(request(101, `0000000000000001 00000000 ${NULL} 00000000`)).toMatchObject({
+      operation: { op: 'undecodable', code: 101 },
+    });
   });
 });
 
@@ -81,13 +85,19 @@ describe('other nulls', () => {
   });
 
   test('a null password is an empty one (SESS-42); null auth data stays null, and fails where the scheme requires data', () => {
-    expect(decodeConnect(hex(`00000000 0000000000000000 00002710 0000000000000000 ${NULL} 00`))).toMatchObject({ password: '' });
-    expect(request(100, `00000000 00000002 6970 ${NULL}`)).toMatchObject({ operation: { op: 'auth', scheme: 'ip', auth: null } });
+    expect(decodeConnect(hex(`00000000 0000000000000000 00002710 0000000000000000 ${NULL} 00`))).toMatchObject({
+      password: '',
+    });
+    expect(request(100, `00000000 00000002 6970 ${NULL}`)).toMatchObject({
+      operation: { op: 'auth', scheme: 'ip', auth: null },
+    });
   });
 
   test('null strings in a reconfig stay null', () => {
     const reconfig = { joiningServers: null, leavingServers: null, newMembers: null, curConfigId: -1 };
-    expect(request(16, `${NULL} ${NULL} ${NULL} ffffffffffffffff`)).toMatchObject({ operation: { op: 'reconfig', ...reconfig } });
+    expect(request(16, `${NULL} ${NULL} ${NULL} ffffffffffffffff`)).toMatchObject({
+      operation: { op: 'reconfig', ...reconfig },
+    });
   });
 });
 
@@ -136,7 +146,9 @@ describe('decoding a multi as MultiOperationRecord does (MULTI-02, VAL-13)', () 
 
 describe("a frame that isn't a valid request (WIRE-19)", () => {
   test('is refused if it is shorter than a header', () => {
-    for (let length = 0; length < 8; length++) expect(decodeRequest(new Uint8Array(length))).toMatchObject({ type: 'BAD-FRAME' });
+    for (let length = 0; length < 8; length++) {
+      expect(decodeRequest(new Uint8Array(length))).toMatchObject({ type: 'BAD-FRAME' });
+    }
     expect(decodeRequest(new Uint8Array(8))).toEqual({ type: 'OP', xid: 0, operation: { op: 'unknown', code: 0 } });
   });
 

@@ -2,13 +2,22 @@ import { describe, expect, test } from 'vitest';
 import { bytesOfUtf8 } from '../../../src/base/bytes.ts';
 import { makeZxid } from '../../../src/base/zxid.ts';
 import { readConfigText } from '../../../src/zookeeper/server/config/config-text.ts';
-import { OPEN_ACL_UNSAFE } from '../../../src/zookeeper/server/protocol.ts';
 import type { ServerRequest } from '../../../src/zookeeper/server/processors/request.ts';
+import { OPEN_ACL_UNSAFE } from '../../../src/zookeeper/server/protocol.ts';
 import { makeNode } from '../../../src/zookeeper/server/tree/znode-draft.ts';
 import { decodeNotification, encodeElectionPacket, takeInitial } from '../../../src/zookeeper/wire/election-packet.ts';
-import { decodeQuorumPacket, encodeQuorumPacket, quorumPacketLength, type WholePacket } from '../../../src/zookeeper/wire/quorum-packet.ts';
+import {
+  decodeQuorumPacket,
+  encodeQuorumPacket,
+  quorumPacketLength,
+  type WholePacket,
+} from '../../../src/zookeeper/wire/quorum-packet.ts';
 import { WireError } from '../../../src/zookeeper/wire/reader.ts';
-import { decodeSnapshotStream, encodeSnapshotStream, snapshotStreamLength } from '../../../src/zookeeper/wire/snapshot-stream.ts';
+import {
+  decodeSnapshotStream,
+  encodeSnapshotStream,
+  snapshotStreamLength,
+} from '../../../src/zookeeper/wire/snapshot-stream.ts';
 import type { Notification } from '../../../src/zookeeper/zab/packet.ts';
 import { LONG_MIN_VALUE } from '../../../src/zookeeper/zab/vote.ts';
 
@@ -16,7 +25,16 @@ const bytesOf = (hex: string): Uint8Array => Uint8Array.from(Buffer.from(hex.rep
 const hexOf = (bytes: Uint8Array): string => Buffer.from(bytes).toString('hex');
 const session = '0100a1b2c3d4e5f6';
 const zxid = makeZxid(2, 7);
-const txn = { type: 'txn', zxid, session, cxid: 3, timeMs: 5, body: { type: 'delete', path: '/a' }, digest: '', bytes: 38 } as const;
+const txn = {
+  type: 'txn',
+  zxid,
+  session,
+  cxid: 3,
+  timeMs: 5,
+  body: { type: 'delete', path: '/a' },
+  digest: '',
+  bytes: 38,
+} as const;
 const config = readConfigText('server.1=a:1:2:participant;0.0.0.0:3\nversion=100000007');
 const request: ServerRequest = {
   type: 'request',
@@ -52,7 +70,9 @@ describe('packets between servers', () => {
   test.for(PACKETS)('from a %s: %o', ([sender, packet]) => {
     const bytes = encodeQuorumPacket(packet, sender);
     expect(decodeQuorumPacket(bytes, sender)).toEqual(packet);
-    for (let length = 0; length < bytes.length; length++) expect(quorumPacketLength(bytes.subarray(0, length), 1000)).toBeNull();
+    for (let length = 0; length < bytes.length; length++) {
+      expect(quorumPacketLength(bytes.subarray(0, length), 1000)).toBeNull();
+    }
     expect(quorumPacketLength(Buffer.concat([bytes, bytes]), 1000)).toBe(bytes.length);
   });
 
@@ -73,7 +93,18 @@ describe('packets between servers', () => {
   });
 
   test('a snapshot survives a round trip with its ACLs and is complete at its signature', () => {
-    const stat = { czxid: 1, mzxid: 2, pzxid: 3, ctime: 4, mtime: 5, version: 6, cversion: 7, aversion: 8, ephemeralOwner: session };
+    const stat = {
+      czxid: 1,
+      mzxid: 2,
+      pzxid: 3,
+      ctime: 4,
+      mtime: 5,
+      version: 6,
+      cversion: 7,
+      aversion: 8,
+      ephemeralOwner: session,
+    };
+
     const own = [{ perms: 1, scheme: 'ip', id: '10.0.0.1' }];
     const items = [
       { type: 'snapshot-sessions', sessions: [{ session, timeoutMs: 4000 }] },
@@ -81,6 +112,7 @@ describe('packets between servers', () => {
       makeNode('/a', stat, bytesOfUtf8('x'), own),
       makeNode('/a/b', stat, null, OPEN_ACL_UNSAFE),
     ];
+
     const bytes = encodeSnapshotStream(items);
     expect(decodeSnapshotStream(bytes)).toEqual(items);
     expect(snapshotStreamLength(bytes.subarray(0, -1), 0)).toBeNull();
@@ -90,20 +122,32 @@ describe('packets between servers', () => {
 
 describe('the election port', () => {
   const own = { address: '127.0.0.1:3888', config: 'server.1=a:1:2:participant\nversion=0' };
-  const vote: Notification = { type: 'NOTIFICATION', state: 'LOOKING', leader: 3, zxid, electionEpoch: 1, peerEpoch: 2 };
+  const vote: Notification = {
+    type: 'NOTIFICATION',
+    state: 'LOOKING',
+    leader: 3,
+    zxid,
+    electionEpoch: 1,
+    peerEpoch: 2,
+  };
 
   test.for([
     [vote],
     [{ ...vote, state: 'OBSERVING', leader: LONG_MIN_VALUE, zxid: LONG_MIN_VALUE, peerEpoch: LONG_MIN_VALUE } as const],
     [{ ...vote, config }],
   ])('%o', ([notification]) => {
-    expect(notification && decodeNotification(encodeElectionPacket(notification, own).subarray(4))).toEqual(notification);
+    expect(notification && decodeNotification(encodeElectionPacket(notification, own).subarray(4))).toEqual(
+      notification,
+    );
   });
 
   test("the initial message carries the connecting server's ID, and garbage is refused immediately", () => {
     const bytes = encodeElectionPacket({ type: 'INITIAL', sid: 7 }, own);
     expect(takeInitial(bytes.subarray(0, -1))).toBeNull();
-    expect(takeInitial(Buffer.concat([bytes, bytes]))).toEqual({ packet: { type: 'INITIAL', sid: 7 }, length: bytes.length });
+    expect(takeInitial(Buffer.concat([bytes, bytes]))).toEqual({
+      packet: { type: 'INITIAL', sid: 7 },
+      length: bytes.length,
+    });
     expect(() => takeInitial(bytesOf('474554202f20485454'))).toThrow(WireError);
   });
 });

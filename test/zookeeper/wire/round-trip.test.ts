@@ -91,7 +91,13 @@ describe('server packets survive a round trip', () => {
 
   test('getChildren is answered without the Stat that the server has (OP-09)', () => {
     const stat = { ...NO_STAT, czxid: 5, numChildren: 1 };
-    const packet: ServerPacket = { type: 'REPLY', xid: 1, zxid: 7, error: 'OK', result: { op: 'getChildren', children: ['a'], stat } };
+    const packet: ServerPacket = {
+      type: 'REPLY',
+      xid: 1,
+      zxid: 7,
+      error: 'OK',
+      result: { op: 'getChildren', children: ['a'], stat },
+    };
     expect(decodeServerPacket(bodyOf(encodeServerPacket(packet)), 'getChildren')).toEqual({
       ...packet,
       result: { ...packet.result, stat: NO_STAT },
@@ -101,13 +107,17 @@ describe('server packets survive a round trip', () => {
 
 test("an encoded frame isn't changed by encoding others, even large ones", () => {
   fc.assert(
-    fc.property(fc.array(fc.oneof(replies, events), { minLength: 1, maxLength: 40 }), fc.nat({ max: 40 }), (packets, where) => {
-      const large: ServerPacket = { type: 'EVENT', zxid: 1, event: 'NodeCreated', path: `/${'a'.repeat(20_000)}` };
-      const all = [...packets.slice(0, where), large, ...packets.slice(where)];
-      const frames = all.map((packet) => encodeServerPacket(packet));
-      const copies = frames.map((frame) => Buffer.from(frame));
-      packets.forEach((packet) => encodeServerPacket(packet));
-      frames.forEach((frame, i) => expect(Buffer.compare(frame, copies[i]!)).toBe(0));
-    }),
+    fc.property(
+      fc.array(fc.oneof(replies, events), { minLength: 1, maxLength: 40 }),
+      fc.nat({ max: 40 }),
+      (packets, where) => {
+        const large: ServerPacket = { type: 'EVENT', zxid: 1, event: 'NodeCreated', path: `/${'a'.repeat(20_000)}` };
+        const all = [...packets.slice(0, where), large, ...packets.slice(where)];
+        const frames = all.map((packet) => encodeServerPacket(packet));
+        const copies = frames.map((frame) => Buffer.from(frame));
+        packets.forEach((packet) => encodeServerPacket(packet));
+        frames.forEach((frame, i) => expect(Buffer.compare(frame, copies[i]!)).toBe(0));
+      },
+    ),
   );
 });

@@ -18,7 +18,9 @@ const error = fc.constantFrom('NONODE', 'RUNTIMEINCONSISTENCY', 'OK');
 const one = (type: string, fields: Record<string, Arbitrary<unknown>>): Arbitrary<{ type: string }> =>
   fc.record({ type: fc.constant(type), ...fields });
 
-const config = readConfigText('server.1=a:1:2:participant;0.0.0.0:3\nserver.2=b:1:2:observer;0.0.0.0:3\nversion=100000007');
+const config = readConfigText(
+  'server.1=a:1:2:participant;0.0.0.0:3\nserver.2=b:1:2:observer;0.0.0.0:3\nversion=100000007',
+);
 const configData = bytesOfUtf8(`${config.lines}\nversion=100000007`);
 
 const subTxns = [
@@ -34,7 +36,12 @@ const subTxns = [
 ];
 const bodies = fc.oneof(
   ...subTxns,
-  one('setData', { path: fc.constant('/zookeeper/config'), data: fc.constant(configData), version: int, config: fc.constant(config) }),
+  one('setData', {
+    path: fc.constant('/zookeeper/config'),
+    data: fc.constant(configData),
+    version: int,
+    config: fc.constant(config),
+  }),
   one('setACL', { path: text, acl, version: int }),
   one('createSession', { timeoutMs: int }),
   one('closeSession', { paths2Delete: fc.array(text, { maxLength: 3 }) }),
@@ -46,10 +53,13 @@ describe('transactions of logs and proposals (DISK-02)', () => {
     const head = { zxid: fc.nat(), session: fc.constant('0100a1b2c3d4e5f6'), cxid: int, timeMs: fc.nat() };
     const digest = fc.constantFrom('', '00000000c2dd0a3c');
     fc.assert(
-      fc.property(fc.record({ type: fc.constant('txn' as const), ...head, body: bodies, digest, bytes: fc.constant(0) }), (txn) => {
-        const bytes = encodeTxn(txn);
-        expect(decodeTxn(bytes)).toEqual({ ...txn, bytes: bytes.length });
-      }),
+      fc.property(
+        fc.record({ type: fc.constant('txn' as const), ...head, body: bodies, digest, bytes: fc.constant(0) }),
+        (txn) => {
+          const bytes = encodeTxn(txn);
+          expect(decodeTxn(bytes)).toEqual({ ...txn, bytes: bytes.length });
+        },
+      ),
       { numRuns: 1000 },
     );
   });
@@ -59,7 +69,14 @@ describe('transactions of logs and proposals (DISK-02)', () => {
       00000004 2f617070 00000004 726f6f74 00000001 0000001f 00000005 776f726c64 00000006 616e796f6e65 00 00000001
       00000002 00000000b5150d06`;
     const txn = decodeTxn(bytesOf(hex));
-    expect(txn).toMatchObject({ session: '0100003a957c0000', cxid: 1, zxid: 2, timeMs: 0x1a29ba74758, digest: '00000000b5150d06' });
+    expect(txn).toMatchObject({
+      session: '0100003a957c0000',
+      cxid: 1,
+      zxid: 2,
+      timeMs: 0x1a29ba74758,
+      digest: '00000000b5150d06',
+    });
+
     expect(txn.body).toEqual({
       type: 'create',
       path: '/app',
@@ -68,17 +85,27 @@ describe('transactions of logs and proposals (DISK-02)', () => {
       ephemeral: false,
       parentCVersion: 1,
     });
+
     expect(hexOf(encodeTxn(txn))).toBe(hex.replace(/\s/g, ''));
   });
 
   const header = (type: string): string => `0100003a957c0000 00000001 0000000000000002 000001a29ba74758 ${type}`;
 
   test('a closeSession before 3.6 has no record', () => {
-    expect(decodeTxn(bytesOf(header('fffffff5')))).toMatchObject({ body: { type: 'closeSession', paths2Delete: [] }, digest: '' });
+    expect(decodeTxn(bytesOf(header('fffffff5')))).toMatchObject({
+      body: { type: 'closeSession', paths2Delete: [] },
+      digest: '',
+    });
   });
 
   test('an unknown type, a multi inside a multi and an endless count are refused', () => {
-    for (const rest of ['00000063', '0000000e 00000001 0000000e 00000004 00000000', '0000000e 7fffffff', '00000002 7fffffff 2f'])
+    for (const rest of [
+      '00000063',
+      '0000000e 00000001 0000000e 00000004 00000000',
+      '0000000e 7fffffff',
+      '00000002 7fffffff 2f',
+    ]) {
       expect(() => decodeTxn(bytesOf(header(rest)))).toThrow(WireError);
+    }
   });
 });

@@ -122,7 +122,13 @@ describe('acks and commits', () => {
     const ctx = makeLeaderContext();
     proposeAll(ctx, z(1, 1));
     ack(ctx, 2, z(1, 2));
-    expect(ctx.notes).toContainEqual({ type: 'bad', what: 'ack', zxid: z(1, 2), expected: z(1, 1), why: 'never-proposed' });
+    expect(ctx.notes).toContainEqual({
+      type: 'bad',
+      what: 'ack',
+      zxid: z(1, 2),
+      expected: z(1, 1),
+      why: 'never-proposed',
+    });
   });
 
   test("acks from non-voting servers don't count [BCAST-08]", () => {
@@ -160,7 +166,13 @@ describe('acks and commits', () => {
     proposeAll(ctx, z(1, 1), z(1, 2));
     ack(ctx, 2, z(1, 2));
     ack(ctx, 3, z(1, 2));
-    expect(ctx.notes).toContainEqual({ type: 'bad', what: 'commit', zxid: z(1, 2), expected: z(1, 1), why: 'not-the-next' });
+    expect(ctx.notes).toContainEqual({
+      type: 'bad',
+      what: 'commit',
+      zxid: z(1, 2),
+      expected: z(1, 1),
+      why: 'not-the-next',
+    });
   });
 
   test('a minority can commit when the commit decision is overridden [BCAST-09]', () => {
@@ -221,6 +233,7 @@ describe('startForwarding', () => {
       'PROPOSAL',
       'PROPOSAL',
     ]);
+
     expect(leaderOf(ctx).forwardingFollowers).toEqual([key]);
   });
 

@@ -56,7 +56,12 @@ describe('getEpochToPropose', () => {
   test('the epoch is one above the largest accepted, and freezes when a quorum with the leader is there [DISC-10]', () => {
     const ctx = discovering();
     expect(epoch(ctx, caller(1), 3).outcome).toBe('waiting');
-    expect(ctx.thread.blockedOn).toEqual({ on: 'condition', condition: 'connectingFollowers', deadline: INIT_LIMIT_US });
+    expect(ctx.thread.blockedOn).toEqual({
+      on: 'condition',
+      condition: 'connectingFollowers',
+      deadline: INIT_LIMIT_US,
+    });
+
     const by = caller(2);
     expect(epoch(ctx, by, 5).effects).toEqual(['create', 'append', 'fsync', 'rename', 'continue', 'continue']);
     expect(leaderOf(ctx)).toMatchObject({ epoch: 6, waitingForNewEpoch: true });
@@ -125,7 +130,10 @@ describe('getEpochToPropose', () => {
     const first = caller(1);
     epoch(ctx, first, 0);
     epoch(ctx, caller(2), 0);
-    expect(signals(runAs(ctx, LEARNER_HANDLER, 2, () => onEpochWriteFailed(ctx)))).toEqual(['connectingFollowers.monitor']);
+    expect(signals(runAs(ctx, LEARNER_HANDLER, 2, () => onEpochWriteFailed(ctx)))).toEqual([
+      'connectingFollowers.monitor',
+    ]);
+
     ctx.now = INIT_LIMIT_US;
     expect(epoch(ctx, first, 0).outcome).toBe('done');
     expect(peek(ctx.parts, ctx.refs.peer).acceptedEpoch).toBe(0);
@@ -238,7 +246,13 @@ describe('waitForNewLeaderAck', () => {
     const ctx = makeLeaderContext({ epoch: 2 });
     expect(newLeaderAck(ctx, caller(2), z(1, 6)).outcome).toBe('done');
     expect(leaderOf(ctx).newLeaderAcks).toEqual([]);
-    expect(ctx.notes).toContainEqual({ type: 'bad', what: 'ack', zxid: z(1, 6), expected: z(2, 0), why: 'not-the-newleader-ack' });
+    expect(ctx.notes).toContainEqual({
+      type: 'bad',
+      what: 'ack',
+      zxid: z(1, 6),
+      expected: z(2, 0),
+      why: 'not-the-newleader-ack',
+    });
   });
 
   test('the wait for NEWLEADER acks times out at its deadline [DISC-28]', () => {

@@ -45,13 +45,16 @@ function electedAtMs(ensemble: ElectionWorld, sid: number): number {
   return entry === undefined ? -1 : entry.at / 1000;
 }
 
-test.each(['fine', 'coarse'] as const)('servers with equal histories elect the highest id, in %s mode [ELEC-41]', (mode) => {
-  for (const seed of SEEDS) {
-    expect(rolesOf(makeRunning([1, 2, 3], { seed, mode }), 1, 2, 3)).toBe('1:FOLLOWING>3 2:FOLLOWING>3 3:LEADING>3');
-    const five = makeRunning([1, 2, 3, 4, 5], { seed, mode });
-    expect(rolesOf(five, 1, 2, 3, 4, 5)).toBe('1:FOLLOWING>5 2:FOLLOWING>5 3:FOLLOWING>5 4:FOLLOWING>5 5:LEADING>5');
-  }
-});
+test.each(['fine', 'coarse'] as const)(
+  'servers with equal histories elect the highest id, in %s mode [ELEC-41]',
+  (mode) => {
+    for (const seed of SEEDS) {
+      expect(rolesOf(makeRunning([1, 2, 3], { seed, mode }), 1, 2, 3)).toBe('1:FOLLOWING>3 2:FOLLOWING>3 3:LEADING>3');
+      const five = makeRunning([1, 2, 3, 4, 5], { seed, mode });
+      expect(rolesOf(five, 1, 2, 3, 4, 5)).toBe('1:FOLLOWING>5 2:FOLLOWING>5 3:FOLLOWING>5 4:FOLLOWING>5 5:LEADING>5');
+    }
+  },
+);
 
 test('an election of servers that are all up takes the finalizeWait and little more [ELEC-39, ELEC-42]', () => {
   for (const seed of SEEDS) {
@@ -67,7 +70,18 @@ test('each pair of servers ends up with one connection, opened by the larger id 
   for (const seed of SEEDS) {
     const ensemble = makeRunning([1, 2, 3, 4, 5], { seed });
     const connected = openLinks(ensemble.world).map(({ ends }) => `${ends[0].node + 1}>${ends[1].node + 1}`);
-    expect(connected.toSorted((a, b) => (a < b ? -1 : 1))).toEqual(['2>1', '3>1', '3>2', '4>1', '4>2', '4>3', '5>1', '5>2', '5>3', '5>4']);
+    expect(connected.toSorted((a, b) => (a < b ? -1 : 1))).toEqual([
+      '2>1',
+      '3>1',
+      '3>2',
+      '4>1',
+      '4>2',
+      '4>3',
+      '5>1',
+      '5>2',
+      '5>3',
+      '5>4',
+    ]);
     for (const node of ensemble.world.nodes) {
       const kinds = [...peek(ensemble.world.parts, node.part).threads.keys()].map(kindOf);
       expect(kinds.filter((kind) => kind === SEND_WORKER).length).toBe(4);
@@ -104,7 +118,9 @@ test('one server out of three elects nobody and backs off its notifications [ELE
   startServers(ensemble, 2);
   runMs(ensemble, 300_000);
   expect(peerOf(ensemble, 2).state).toBe('LOOKING');
-  const timeouts = notesOf(ensemble, 'notification-timeout', 2).map((note) => note.type === 'notification-timeout' && note.timeoutMs);
+  const timeouts = notesOf(ensemble, 'notification-timeout', 2).map(
+    (note) => note.type === 'notification-timeout' && note.timeoutMs,
+  );
   expect(timeouts.slice(0, 9)).toEqual([400, 800, 1600, 3200, 6400, 12_800, 25_600, 51_200, 60_000]);
   expect(notesOf(ensemble, 'election-started', 2).length).toBe(1);
 });
@@ -130,6 +146,7 @@ test('a follower that restarts joins its ensemble again and takes over its round
       lookAgain(ensemble, 1, 2, 3);
       runMs(ensemble, 2000);
     }
+
     expect(electionOf(ensemble, 3).logicalclock).toBe(4);
     killServer(ensemble, 1);
     runMs(ensemble, 500);
@@ -168,12 +185,18 @@ test('a connection that breaks during the election costs notification timeouts, 
       act(ensemble, () => breakBetween(ensemble.world, 0, 2, null, null));
       act(ensemble, () => breakBetween(ensemble.world, 1, 2, null, null));
     }
+
     runMs(ensemble, 10_000);
-    // A server may follow a candidate that is not leading. In a full ensemble its discovery would fail, and it would look for a leader again.
-    const misled = [1, 2, 3].filter((sid) => peerOf(ensemble, peerOf(ensemble, sid).currentVote?.leader ?? 0).state !== 'LEADING');
+    // A server may follow a candidate that is not leading. In a full ensemble its discovery would fail, and it would
+    // look for a leader again.
+    const misled = [1, 2, 3].filter(
+      (sid) => peerOf(ensemble, peerOf(ensemble, sid).currentVote?.leader ?? 0).state !== 'LEADING',
+    );
     lookAgain(ensemble, ...misled);
     runMs(ensemble, 10_000);
-    expect(['1:FOLLOWING>3 2:FOLLOWING>3 3:LEADING>3', '1:FOLLOWING>2 2:LEADING>2 3:FOLLOWING>2']).toContain(rolesOf(ensemble, 1, 2, 3));
+    expect(['1:FOLLOWING>3 2:FOLLOWING>3 3:LEADING>3', '1:FOLLOWING>2 2:LEADING>2 3:FOLLOWING>2']).toContain(
+      rolesOf(ensemble, 1, 2, 3),
+    );
   }
 });
 
@@ -194,9 +217,12 @@ test('a server behind a partition elects nobody; after the heal it joins the oth
   runMs(ensemble, 20_000);
   expect(rolesOf(ensemble, 1, 2)).toBe('1:FOLLOWING>2 2:LEADING>2');
   expect(peerOf(ensemble, 3).state).toBe('LOOKING');
-  expect(notesOf(ensemble, 'election-connection', 3).some((note) => note.type === 'election-connection' && note.how === 'refused')).toBe(
-    true,
-  );
+  expect(
+    notesOf(ensemble, 'election-connection', 3).some(
+      (note) => note.type === 'election-connection' && note.how === 'refused',
+    ),
+  ).toBe(true);
+
   act(ensemble, () => healAll(ensemble.world));
   runMs(ensemble, 120_000);
   expect(rolesOf(ensemble, 3)).toBe('3:FOLLOWING>2');
@@ -226,13 +252,18 @@ test('a leader that restarts at once does not lead by the old votes of its follo
     const ensemble = makeRunning([1, 2, 3], { seed, decisions: { checksLeaderRound } });
     lookAgain(ensemble, 1, 2, 3);
     runMs(ensemble, 2000);
-    // After the first restart, each follower's last message is its reply to a looking server. The second restart then receives only this message.
+
+    // After the first restart, each follower's last message is its reply to a looking server. The second restart then
+    // receives only this message.
     for (let i = 0; i < 2; i++) {
       killServer(ensemble, 3);
       startServers(ensemble, 3);
       runMs(ensemble, 50);
     }
-    return notesOf(ensemble, 'elected', 3).filter((note) => note.type === 'elected' && note.how === 'joined-running-ensemble').length;
+
+    return notesOf(ensemble, 'elected', 3).filter(
+      (note) => note.type === 'elected' && note.how === 'joined-running-ensemble',
+    ).length;
   };
   for (const seed of SEEDS) {
     expect(restart(seed, true)).toBe(0);
@@ -256,7 +287,11 @@ test('votes ordered by zxid and id without the epoch do not settle on the highes
   const leaderWith = (decisions: ElectionOptions['decisions'] = {}): number | undefined =>
     peerOf(makeRunning([1, 2, 3], { histories, decisions }), 2).currentVote?.leader;
   expect(leaderWith()).toBe(1);
-  expect(leaderWith({ voteBeats: (candidate, mine) => voteBeats({ ...candidate, peerEpoch: 0 }, { ...mine, peerEpoch: 0 }) })).toBe(3);
+  expect(
+    leaderWith({
+      voteBeats: (candidate, mine) => voteBeats({ ...candidate, peerEpoch: 0 }, { ...mine, peerEpoch: 0 }),
+    }),
+  ).toBe(3);
 });
 
 test("an election may never finish if votes aren't totally ordered [ZOOKEEPER-1419]", () => {
@@ -268,8 +303,11 @@ test("an election may never finish if votes aren't totally ordered [ZOOKEEPER-14
     runUntil(ensemble.world, 60_000_000, repeats(200_000, 20_000));
     return [1, 2, 3].filter((sid) => peerOf(ensemble, sid).state === 'LOOKING').length;
   };
+
   const partialOrder: typeof voteBeats = (candidate, mine) =>
-    candidate.peerEpoch > mine.peerEpoch || candidate.zxid > mine.zxid || (candidate.zxid === mine.zxid && candidate.leader > mine.leader);
+    candidate.peerEpoch > mine.peerEpoch ||
+    candidate.zxid > mine.zxid ||
+    (candidate.zxid === mine.zxid && candidate.leader > mine.leader);
 
   expect(countLooking({ voteBeats: partialOrder })).toBe(3);
   expect(countLooking()).toBe(0);
@@ -295,6 +333,7 @@ test('servers with staggered starts all agree on one leader [ELEC-41]', () => {
       startServers(ensemble, sid);
       runMs(ensemble, 30);
     }
+
     runMs(ensemble, 5000);
     const leaders = new Set([1, 2, 3, 4, 5].map((sid) => peerOf(ensemble, sid).currentVote?.leader));
     expect(leaders.size).toBe(1);

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { own, peek } from '../../../src/base/parts.ts';
 import type { Effect, Item } from '../../../src/base/step.ts';
+import { kindOf } from '../../../src/base/step.ts';
 import type { QuorumPeerState } from '../../../src/zookeeper/zab/context.ts';
 import type { ZabDecisions } from '../../../src/zookeeper/zab/decisions.ts';
 import type { ElectionState } from '../../../src/zookeeper/zab/election-state.ts';
@@ -13,7 +14,6 @@ import {
 import type { ZabNote } from '../../../src/zookeeper/zab/note.ts';
 import type { Notification } from '../../../src/zookeeper/zab/packet.ts';
 import { CONNECTOR, QUORUM_PEER } from '../../../src/zookeeper/zab/thread-kinds.ts';
-import { kindOf } from '../../../src/base/step.ts';
 import { LONG_MIN_VALUE } from '../../../src/zookeeper/zab/vote.ts';
 import { itemsOf, makePeerConfig, makePeerContext, runStepAs, type PeerContext } from '../../support/peer-context.ts';
 
@@ -68,7 +68,8 @@ function waitMs(ctx: PeerContext): number | null {
   return block !== null && 'deadline' in block && block.deadline !== null ? (block.deadline - ctx.now) / MS : null;
 }
 
-const sentTo = (effects: readonly Effect[]): unknown[] => itemsOf(effects, 'enqueue').map((item) => ('to' in item ? item.to : null));
+const sentTo = (effects: readonly Effect[]): unknown[] =>
+  itemsOf(effects, 'enqueue').map((item) => ('to' in item ? item.to : null));
 const proposal = (ctx: PeerContext): readonly number[] => {
   const { leader, zxid, peerEpoch } = election(ctx).proposal;
   return [leader, zxid, peerEpoch];
@@ -108,6 +109,7 @@ test('an empty poll doubles the next timeout up to the maximum, and the timeout 
     waitOut(ctx);
     waits.push(waitMs(ctx));
   }
+
   expect(waits).toEqual([200, 400, 800, 1600, 3200, 6400, 12_800, 25_600, 51_200, 60_000]);
   receive(ctx, 2, { leader: 2, zxid: 1 });
   expect(waitMs(ctx)).toBe(60_000);

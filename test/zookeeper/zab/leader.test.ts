@@ -154,10 +154,24 @@ describe('the tick', () => {
 describe('leader startup', () => {
   test("the new epoch is set in memory before the leader's own ack, and a quorum of epoch acks raises currentEpoch [DISC-14] [DISC-25] [ID-11]", () => {
     const ctx = makeLeaderContext({ voters: [1], epoch: 3 });
-    Object.assign(leaderOf(ctx), { waitingForNewEpoch: false, lastProposed: 0, summary: { currentEpoch: 2, lastZxid: z(2, 4) } });
+    Object.assign(leaderOf(ctx), {
+      waitingForNewEpoch: false,
+      lastProposed: 0,
+      summary: { currentEpoch: 2, lastZxid: z(2, 4) },
+    });
+
     const effects = step(ctx, { type: 'propose-epoch' });
     expect(leaderOf(ctx)).toMatchObject({ lastProposed: z(3, 0), electionFinished: true, stage: 'current-epoch' });
-    expect(effects.map(({ type }) => type)).toEqual(['signal', 'create', 'append', 'fsync', 'rename', 'continue', 'continue']);
+    expect(effects.map(({ type }) => type)).toEqual([
+      'signal',
+      'create',
+      'append',
+      'fsync',
+      'rename',
+      'continue',
+      'continue',
+    ]);
+
     expect(itemsOf(effects, 'continue').map(({ type }) => type)).toEqual(['epoch-written', 'synchronise']);
   });
 
@@ -178,11 +192,19 @@ describe('leader startup', () => {
   });
 
   test('timing out while waiting for a quorum ends the term [DISC-12] [DISC-22] [DISC-28]', () => {
-    const stages = { epoch: 'epoch-timeout', 'epoch-ack': 'epoch-ack-timeout', 'newleader-ack': 'newleader-timeout' } as const;
+    const stages = {
+      epoch: 'epoch-timeout',
+      'epoch-ack': 'epoch-ack-timeout',
+      'newleader-ack': 'newleader-timeout',
+    } as const;
     for (const [stage, why] of Object.entries(stages)) {
       const ctx = makeLeaderContext({ epoch: 3 });
       Object.assign(leaderOf(ctx), { stage, waitDeadline: 10, lastProposed: z(3, 0) });
-      Object.assign(leaderOf(ctx), { waitingForNewEpoch: stage === 'epoch', electionFinished: stage === 'newleader-ack' });
+      Object.assign(leaderOf(ctx), {
+        waitingForNewEpoch: stage === 'epoch',
+        electionFinished: stage === 'newleader-ack',
+      });
+
       ctx.now = 10;
       step(ctx, { type: 'timeout' });
       expect(reasons(ctx)).toEqual([why]);
@@ -204,7 +226,16 @@ describe('leader shutdown', () => {
     expect(first.map(({ type }) => type)).toEqual(['unlisten', 'interrupt', 'continue']);
     expect(leaderOf(ctx).stopping).toBe(true);
     const last = step(ctx, makePlanItem('leaderShutdownPlan', 7));
-    expect(last.map(({ type }) => type)).toEqual(['atomic', 'close', 'interrupt', 'atomic', 'close', 'interrupt', 'continue']);
+    expect(last.map(({ type }) => type)).toEqual([
+      'atomic',
+      'close',
+      'interrupt',
+      'atomic',
+      'close',
+      'interrupt',
+      'continue',
+    ]);
+
     expect(leaderOf(ctx).handlers).toEqual([]);
     expect(itemsOf(step(ctx, makePlanItem('leaderShutdownPlan', 8)), 'continue')).toEqual([{ type: 'role-ended' }]);
   });
@@ -217,6 +248,8 @@ describe('leader shutdown', () => {
     expect(ctx.thread.blockedOn).toEqual({ on: 'end', thread: 99, deadline: null });
     step(ctx, { type: 'interrupted' });
     expect(ctx.thread.blockedOn).toEqual({ on: 'end', thread: 99, deadline: null });
-    expect(itemsOf(step(ctx, { type: 'ended', thread: 99 }), 'continue')).toEqual([makePlanItem('leaderShutdownPlan', 5)]);
+    expect(itemsOf(step(ctx, { type: 'ended', thread: 99 }), 'continue')).toEqual([
+      makePlanItem('leaderShutdownPlan', 5),
+    ]);
   });
 });

@@ -49,12 +49,14 @@ function start(options: RunOptions = {}): Run {
     decisions: { ...BUG_FREE_DECISIONS, zab: { ...FIXED_ZAB, ...decisions } },
     guard: true,
   });
+
   const ensemble = makeEnsemble(spec);
   const run: Run = { ensemble, notes: [], calls: 0 };
   ensemble.world.traced = true;
   ensemble.world.observe = ({ record }) => {
     for (const note of record.notes) run.notes.push({ node: record.node, at: record.at, note: note as ZabNote });
   };
+
   startAll(ensemble);
   return run;
 }
@@ -89,7 +91,12 @@ describe('establishment', () => {
     expect(states(run)).toEqual(['FOLLOWING', 'FOLLOWING', 'LEADING']);
     expect(notesOf(run, 'established')).toEqual([{ type: 'established', epoch: 1, history: 0 }]);
     for (const { node } of run.ensemble.servers) {
-      expect(serverView(run.ensemble, node)).toMatchObject({ zabState: 'BROADCAST', serving: true, acceptedEpoch: 1, currentEpoch: 1 });
+      expect(serverView(run.ensemble, node)).toMatchObject({
+        zabState: 'BROADCAST',
+        serving: true,
+        acceptedEpoch: 1,
+        currentEpoch: 1,
+      });
     }
   });
 
@@ -115,10 +122,12 @@ describe('establishment', () => {
     const run = start();
     runMs(run, 1000);
     const order = run.notes.flatMap(({ node, note }) => {
-      return node === 2 && ['accepted-epoch', 'sync-plan', 'current-epoch', 'established', 'serving'].includes(note.type)
+      return node === 2 &&
+        ['accepted-epoch', 'sync-plan', 'current-epoch', 'established', 'serving'].includes(note.type)
         ? [note.type]
         : [];
     });
+
     const [accepted, current] = [order.lastIndexOf('accepted-epoch'), order.lastIndexOf('current-epoch')];
     expect(accepted).toBeLessThan(order.indexOf('sync-plan'));
     expect(current).toBeLessThan(order.indexOf('established'));
@@ -166,7 +175,13 @@ describe('the end of a term', () => {
     runMs(run, 1000);
     for (const node of [0, 1]) performAction(run.ensemble, { type: 'kill', node });
     runMs(run, 2 * ZOO_DEFAULTS.tickTimeMs);
-    expect(notesOf(run, 'left-role').at(-1)).toEqual({ type: 'left-role', role: 'LEADING', why: 'no-quorum', operands: [3] });
+    expect(notesOf(run, 'left-role').at(-1)).toEqual({
+      type: 'left-role',
+      role: 'LEADING',
+      why: 'no-quorum',
+      operands: [3],
+    });
+
     const at = run.notes.findIndex(({ note }) => note.type === 'left-role');
     const after = run.notes.slice(at).flatMap(({ node, note }) => (node === 2 ? [note.type] : []));
     expect(after.indexOf('serving')).toBeGreaterThan(0);
@@ -184,6 +199,7 @@ describe('the end of a term', () => {
         [2, 3],
       ],
     });
+
     runMs(run, 3000);
     const left = run.notes.find(({ node, note }) => node === 2 && note.type === 'left-role');
     expect(left?.at).toBeGreaterThan(cutAt + 5 * 200 * MS);
@@ -227,6 +243,7 @@ describe('the end of a term', () => {
       const run = start({ zoo: { tickTimeMs: 200 }, decisions: { stepsDownForNewerEpoch } });
       runMs(run, 1000);
       const { world, servers } = run.ensemble;
+
       // Simulates a server that took part in later epochs of which no other server knows.
       own(world.parts, servers[0]!.refs.peer).acceptedEpoch = 5;
       performAction(run.ensemble, { type: 'break', a: 0, b: 2, port: 'quorum', how: null });

@@ -2,13 +2,17 @@ import { describe, expect, test } from 'vitest';
 import { own, peek } from '../../../src/base/parts.ts';
 import type { Effect, HostInput, Item } from '../../../src/base/step.ts';
 import { makeZxid } from '../../../src/base/zxid.ts';
-import { stepLearnerCnxAcceptor } from '../../../src/zookeeper/zab/learner-cnx-acceptor.ts';
-import { SERVER_RUNNING, stepLearnerHandler } from '../../../src/zookeeper/zab/learner-handler.ts';
-import { stepLearnerHandlerSender } from '../../../src/zookeeper/zab/learner-handler-sender.ts';
 import type { LearnerHandlerState } from '../../../src/zookeeper/zab/leader-state.ts';
+import { stepLearnerCnxAcceptor } from '../../../src/zookeeper/zab/learner-cnx-acceptor.ts';
+import { stepLearnerHandlerSender } from '../../../src/zookeeper/zab/learner-handler-sender.ts';
+import { SERVER_RUNNING, stepLearnerHandler } from '../../../src/zookeeper/zab/learner-handler.ts';
 import type { QuorumPacket } from '../../../src/zookeeper/zab/packet.ts';
 import { makePlanItem } from '../../../src/zookeeper/zab/plan.ts';
-import { LEARNER_CNX_ACCEPTOR, LEARNER_HANDLER, LEARNER_HANDLER_SENDER } from '../../../src/zookeeper/zab/thread-kinds.ts';
+import {
+  LEARNER_CNX_ACCEPTOR,
+  LEARNER_HANDLER,
+  LEARNER_HANDLER_SENDER,
+} from '../../../src/zookeeper/zab/thread-kinds.ts';
 import {
   addHandler,
   handlerOf,
@@ -68,7 +72,10 @@ describe('the acceptor', () => {
     const ctx = makeLeaderContext();
     leaderOf(ctx).stopping = true;
     const accepted: HostInput = { type: 'accepted', port: 'quorum', link: 7, from: 1, address: null };
-    expect(runAs(ctx, LEARNER_CNX_ACCEPTOR, 0, () => stepLearnerCnxAcceptor(ctx, accepted))).toEqual([{ type: 'close', link: 7 }]);
+    expect(runAs(ctx, LEARNER_CNX_ACCEPTOR, 0, () => stepLearnerCnxAcceptor(ctx, accepted))).toEqual([
+      { type: 'close', link: 7 },
+    ]);
+
     expect(ctx.thread.ending).toBe(true);
     expect(leaderOf(ctx).handlers).toEqual([]);
   });
@@ -97,7 +104,9 @@ describe('discovery', () => {
   test('LEADERINFO with the epoch goes straight to the connection [DISC-15] [QP-17]', () => {
     const { ctx, key } = leading();
     const effects = read(ctx, key, packet({ type: 'FOLLOWERINFO', zxid: z(1, 0), sid: 2, protocolVersion: 0x10000 }));
-    expect(effects).toEqual([{ type: 'send', link: 102, packet: { type: 'LEADERINFO', zxid: z(2, 0), protocolVersion: 0x10000 } }]);
+    expect(effects).toEqual([
+      { type: 'send', link: 102, packet: { type: 'LEADERINFO', zxid: z(2, 0), protocolVersion: 0x10000 } },
+    ]);
     expect(handlerOf(ctx, key)).toMatchObject({ stage: 'ack-epoch', lastAcceptedEpoch: 1 });
   });
 
@@ -126,7 +135,11 @@ describe('discovery', () => {
 describe('synchronization', () => {
   test('what is queued from startForwarding on precedes NEWLEADER, and all in one section [SYNC-25] [SYNC-27]', () => {
     const { ctx, key } = leading({ stage: 'sync', peerLastZxid: z(1, 1) });
-    Object.assign(own(ctx.parts, ctx.refs.database), { lastProcessedZxid: z(1, 2), committedLog: [txnAt(z(1, 1)), txnAt(z(1, 2))] });
+    Object.assign(own(ctx.parts, ctx.refs.database), {
+      lastProcessedZxid: z(1, 2),
+      committedLog: [txnAt(z(1, 1)), txnAt(z(1, 2))],
+    });
+
     leaderOf(ctx).toBeApplied.push(txnAt(z(2, 1)));
     leaderOf(ctx).outstandingProposals.push({
       txn: txnAt(z(2, 2)),
@@ -134,11 +147,21 @@ describe('synchronization', () => {
       acks: [],
       joint: null,
     });
+
     leaderOf(ctx).lastProposed = z(2, 2);
     const effects = runPlan(ctx, key);
     expect(queued([effects[0]!])).toEqual(['0:DIFF', '0:PROPOSAL', '0:COMMIT', '0:PROPOSAL', '0:COMMIT', '0:PROPOSAL']);
     expect(queued(effects.slice(1))).toEqual(['0:NEWLEADER']);
-    expect(queuedItems(effects).map(({ zxid }) => zxid)).toEqual([z(1, 2), z(1, 2), z(1, 2), z(2, 1), z(2, 1), z(2, 2), z(2, 0)]);
+    expect(queuedItems(effects).map(({ zxid }) => zxid)).toEqual([
+      z(1, 2),
+      z(1, 2),
+      z(1, 2),
+      z(2, 1),
+      z(2, 1),
+      z(2, 2),
+      z(2, 0),
+    ]);
+
     expect(signals(effects)).toEqual(['sending-0']);
     expect(leaderOf(ctx).forwardingFollowers).toEqual([key]);
     expect(ctx.thread.blockedOn).toMatchObject({ on: 'read' });
@@ -156,6 +179,7 @@ describe('synchronization', () => {
         cursor: cursors[Number(type.slice(3))] ?? null,
       }),
     });
+
     const sent = runPlan(ctx, key).flatMap((effect) => (effect.type === 'send' ? [effect.packet] : []));
     expect(sent.map(({ type }) => type)).toEqual(['SNAP', 'SNAPDATA', 'SNAPDATA', 'SNAPDATA', 'SNAPEND']);
     expect(sent[0]?.zxid).toBe(z(1, 2));
@@ -202,7 +226,10 @@ describe('the main loop', () => {
   test("an ACK counts only on a learner's newest connection, where the acked proposal may have been truncated", () => {
     const { ctx, key } = leading({ stage: 'main' });
     const txn = txnAt(z(2, 1));
-    leaderOf(ctx).outstandingProposals = [{ txn, packet: { type: 'PROPOSAL', zxid: txn.zxid, txn }, acks: [], joint: null }];
+    leaderOf(ctx).outstandingProposals = [
+      { txn, packet: { type: 'PROPOSAL', zxid: txn.zxid, txn }, acks: [], joint: null },
+    ];
+
     const ended = addHandler(ctx, 2, { stage: 'info' });
     read(ctx, ended, packet({ type: 'FOLLOWERINFO', zxid: z(1, 0), sid: 2, protocolVersion: 0x10000 }));
     read(ctx, ended, { type: 'remove-handler' });
@@ -221,7 +248,11 @@ describe('the main loop', () => {
   });
 
   test('syncLimit ticks of silence, an end of stream, or an interrupt ends the handler [LIVE-06] [LIVE-09]', () => {
-    for (const input of [{ type: 'timeout' }, { type: 'closed', link: 102, how: 'eof' }, { type: 'interrupted' }] as const) {
+    for (const input of [
+      { type: 'timeout' },
+      { type: 'closed', link: 102, how: 'eof' },
+      { type: 'interrupted' },
+    ] as const) {
       const { ctx, key } = leading({ stage: 'main' });
       read(ctx, key, input);
       expect(handlerOf(ctx, key).closing).toBe(true);
@@ -230,7 +261,15 @@ describe('the main loop', () => {
 
   test('REVALIDATE gets a reply, and REQUEST is forwarded to be prepared [QP-06] [QP-01]', () => {
     const { ctx, key } = leading({ stage: 'main' });
-    const requested: QuorumPacket = { type: 'REVALIDATE', zxid: -1, session: '1', timeoutMs: 10, connection: 3, valid: false };
+    const requested: QuorumPacket = {
+      type: 'REVALIDATE',
+      zxid: -1,
+      session: '1',
+      timeoutMs: 10,
+      connection: 3,
+      valid: false,
+    };
+
     expect(queuedItems(read(ctx, key, packet(requested)))).toEqual([{ ...requested, valid: true }]);
     const request = { type: 'request', session: '1', cxid: 1 } as const;
     expect(queuedItems(read(ctx, key, packet({ type: 'REQUEST', zxid: -1, request })))).toEqual([request]);
@@ -262,7 +301,11 @@ describe('the sender', () => {
 
   test('closes the connection and exits when a write fails [LIVE-06]', () => {
     const { ctx, key } = leading();
-    const failed: HostInput = { type: 'failed', effect: { type: 'send', link: 102, packet: { type: 'UPTODATE' } }, error: 'broken' };
+    const failed: HostInput = {
+      type: 'failed',
+      effect: { type: 'send', link: 102, packet: { type: 'UPTODATE' } },
+      error: 'broken',
+    };
     expect(send(ctx, key, failed)).toEqual([{ type: 'close', link: 102 }]);
     expect(ctx.thread.ending).toBe(true);
   });

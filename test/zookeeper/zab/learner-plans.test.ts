@@ -88,7 +88,8 @@ describe('crashes while handling NEWLEADER', () => {
   });
 
   test('the SyncThread may even acknowledge first, on the same connection (ZOOKEEPER-4685)', () => {
-    // Stops after six effects: four for the epoch, one thread start, and one item for the SyncThread. The acknowledgement of NEWLEADER comes later.
+    // Stops after six effects: four for the epoch, one thread start, and one item for the SyncThread. The
+    // acknowledgement of NEWLEADER comes later.
     const server = run(GEN3, 6);
     runThread(server, threadId(SYNC, 1));
     goOn(server);
@@ -102,7 +103,10 @@ describe('crashes while handling NEWLEADER', () => {
     const old = makeLearner({ decisions: GEN3 });
     const fixed = makeLearner();
     for (const server of [old, fixed]) receiveAll(server, DIFF(z(1, 1)), proposal(z(2, 1)), NEWLEADER, commit(z(2, 1)));
-    expect(notesOf(old, 'bad')).toEqual([{ type: 'bad', what: 'commit', zxid: z(2, 1), expected: -1, why: 'null-pointer' }]);
+    expect(notesOf(old, 'bad')).toEqual([
+      { type: 'bad', what: 'commit', zxid: z(2, 1), expected: -1, why: 'null-pointer' },
+    ]);
+
     expect(notesOf(old, 'left-role')).toHaveLength(1);
     expect(notesOf(fixed, 'bad')).toEqual([]);
     expect(learnerOf(fixed).packetsCommitted).toEqual([z(2, 1)]);
@@ -127,12 +131,18 @@ describe('crashes while handling NEWLEADER', () => {
         appliesSyncedBeforeAck: false,
       },
     });
+
     receiveAll(server, ...packets, proposal(z(2, 1)), NEWLEADER);
     expect(allLogged(server)).toEqual([z(1, 1), z(1, 2), z(2, 1)]);
     expect(server.tree).toEqual([z(1, 1)]);
     server.performed.length = 0;
     receive(server, UPTODATE);
-    expect(qp(server)).toEqual(['send ACK 200000000', 'send ACK 100000002', 'send ACK 200000001', 'enqueue commit 100000002']);
+    expect(qp(server)).toEqual([
+      'send ACK 200000000',
+      'send ACK 100000002',
+      'send ACK 200000001',
+      'enqueue commit 100000002',
+    ]);
   });
 
   test('an I/O error leaves the in-memory epoch ahead of the epoch file (ZOOKEEPER-2307) [ID-09]', () => {
@@ -180,8 +190,16 @@ describe('shutdown', () => {
 
   test('without the drain the fast-forward misses what the old SyncThread logs later (ZOOKEEPER-4712) [SYNC-59]', () => {
     const server = serving({
-      learnerShutdownPlan: ['unpublish', 'close-clients', 'close-socket', 'stop-processors', 'join-commit', 'fast-forward'],
+      learnerShutdownPlan: [
+        'unpublish',
+        'close-clients',
+        'close-socket',
+        'stop-processors',
+        'join-commit',
+        'fast-forward',
+      ],
     });
+
     give(server, { type: 'closed', link: LINK, how: 'eof' } as Item);
     finishShutdown(server);
     expect(roleEnded(server)).toBe(true);
@@ -193,8 +211,16 @@ describe('shutdown', () => {
 
   test('without the fast-forward the vote hides a logged txn (ZOOKEEPER-2845)', () => {
     const server = serving({
-      learnerShutdownPlan: ['unpublish', 'close-clients', 'close-socket', 'stop-processors', 'join-commit', 'drain-sync'],
+      learnerShutdownPlan: [
+        'unpublish',
+        'close-clients',
+        'close-socket',
+        'stop-processors',
+        'join-commit',
+        'drain-sync',
+      ],
     });
+
     give(server, { type: 'closed', link: LINK, how: 'eof' } as Item);
     finishShutdown(server);
     expect(allLogged(server)).toEqual([z(1, 1), z(2, 1)]);

@@ -53,7 +53,8 @@ function makeElected(role: 'follower' | 'observer' = 'follower', leader = 1, dec
 
 const blockedOn = (server: SingleServer): unknown => server.threads.get(threadId(QUORUM_PEER, 0))?.blockedOn;
 const connected = { type: 'connected', link: LINK } as Item;
-const leaderInfo = (epoch: number): Item => ({ type: 'LEADERINFO', zxid: z(epoch, 0), protocolVersion: 0x10000 }) as Item;
+const leaderInfo = (epoch: number): Item =>
+  ({ type: 'LEADERINFO', zxid: z(epoch, 0), protocolVersion: 0x10000 }) as Item;
 
 describe('connecting', () => {
   test('a learner tries five times, 100 ms apart, then returns to LOOKING [DISC-05, DISC-06, DISC-32]', () => {
@@ -65,9 +66,13 @@ describe('connecting', () => {
       server.ctx.now += 100 * MS;
       give(server, { type: 'timeout' });
     }
+
     give(server, { type: 'refused' });
     expect(qp(server)).toEqual(Array.from({ length: 5 }, () => 'connect'));
-    expect(notesOf(server, 'left-role')).toEqual([{ type: 'left-role', role: 'FOLLOWING', why: 'no-connection', operands: [1] }]);
+    expect(notesOf(server, 'left-role')).toEqual([
+      { type: 'left-role', role: 'FOLLOWING', why: 'no-connection', operands: [1] },
+    ]);
+
     expect(server.ctx.now).toBe(400 * MS);
     expect(roleEnded(server)).toBe(true);
   });
@@ -114,6 +119,7 @@ describe('registering', () => {
       'rename acceptedEpoch',
       'send ACKEPOCH 100000002',
     ]);
+
     expect(rest.sent.at(-1)).toEqual({ type: 'ACKEPOCH', zxid: z(1, 2), currentEpoch: 1 });
     expect(peerOf(rest)).toMatchObject({ acceptedEpoch: 2, zabState: 'SYNCHRONIZATION' });
   });
@@ -168,7 +174,9 @@ describe('broadcast', () => {
   test('a gap between proposals only causes a warning [BCAST-14]', () => {
     const server = following();
     receiveAll(server, proposal(z(2, 1)), proposal(z(2, 3)));
-    expect(notesOf(server, 'bad')).toEqual([{ type: 'bad', what: 'proposal', zxid: z(2, 3), expected: z(2, 2), why: 'not-the-next' }]);
+    expect(notesOf(server, 'bad')).toEqual([
+      { type: 'bad', what: 'proposal', zxid: z(2, 3), expected: z(2, 2), why: 'not-the-next' },
+    ]);
     expect(learnerOf(server).stage).toBe('broadcast');
   });
 
@@ -188,12 +196,21 @@ describe('broadcast', () => {
   test('a PING is answered with its zxid and the sessions touched [LIVE-07]', () => {
     const server = following();
     receive(server, { type: 'PING', zxid: z(2, 7) });
-    expect(server.sent).toEqual([{ type: 'PING', zxid: z(2, 7), touches: [{ session: '00000000000000aa', timeoutMs: 4000 }] }]);
+    expect(server.sent).toEqual([
+      { type: 'PING', zxid: z(2, 7), touches: [{ session: '00000000000000aa', timeoutMs: 4000 }] },
+    ]);
   });
 
   test('SYNC and REVALIDATE are passed on, but UPTODATE and unknown packets are ignored [BCAST-18]', () => {
     const server = following();
-    const revalidate = { type: 'REVALIDATE', zxid: -1, session: '00000000000000aa', timeoutMs: 4000, valid: true } as Item;
+    const revalidate = {
+      type: 'REVALIDATE',
+      zxid: -1,
+      session: '00000000000000aa',
+      timeoutMs: 4000,
+      valid: true,
+    } as Item;
+
     receiveAll(server, { type: 'SYNC', zxid: 0 }, revalidate, UPTODATE, NEWLEADER);
     expect(server.outside).toEqual([{ type: 'synced' }, { type: 'revalidated' }]);
     expect(learnerOf(server).stage).toBe('broadcast');
@@ -213,17 +230,23 @@ describe('broadcast', () => {
       act(server);
       return notesOf(server, 'left-role')[0]?.why;
     };
-    expect(reasonAfter((server) => give(server, { type: 'closed', link: LINK, how: 'eof' } as Item))).toBe('leader-lost');
+
+    expect(reasonAfter((server) => give(server, { type: 'closed', link: LINK, how: 'eof' } as Item))).toBe(
+      'leader-lost',
+    );
+
     expect(reasonAfter((server) => give(server, { type: 'timeout' }))).toBe('leader-silent');
     const failsToSend = (server: SingleServer): void => {
       server.failing = 'send';
       receive(server, { type: 'PING', zxid: z(2, 0) });
     };
+
     expect(reasonAfter(failsToSend)).toBe('leader-lost');
     const failed = (server: SingleServer): void => {
       own(server.ctx.parts, server.ctx.refs.peer).failed = true;
       receive(server, proposal(z(2, 1)));
     };
+
     expect(reasonAfter(failed)).toBe('processor-failed');
     expect(reasonAfter((server) => give(server, { type: 'interrupted' }))).toBe('stopped');
   });

@@ -6,7 +6,10 @@ import { parseScenario } from '../../../src/scenario/parse-scenario.ts';
 import { runToEnd } from '../../../src/simulation/result.ts';
 import { openRun } from '../../../src/simulation/run-scenario.ts';
 
-const WRITES = Array.from({ length: 40 }, (_, i) => `  - alice: set /a ${i}\n  - until: all has applied 1.${i + 3}\n`).join('');
+const WRITES = Array.from(
+  { length: 40 },
+  (_, i) => `  - alice: set /a ${i}\n  - until: all has applied 1.${i + 3}\n`,
+).join('');
 
 /** Returns the zxids in the names of s1's remaining files after many snapshots. */
 function filesLeft(settings: string): { snapshots: number[]; logs: number[] } {
@@ -22,6 +25,7 @@ ${WRITES}  - wait: 3s
   - until: all serving
 expect: [same tree on all, /a = 39 on all]
 `;
+
   const run = openRun(parseScenario(text, 'purging.yaml'), {});
   const result = runToEnd(run);
   expect(result.expectations.filter(({ ok }) => !ok)).toEqual([]);
@@ -30,9 +34,12 @@ expect: [same tree on all, /a = 39 on all]
   const counters = (prefix: string): number[] =>
     names
       .flatMap((name) =>
-        name.startsWith(prefix) && !name.endsWith('.tmp') ? [Number.parseInt(name.slice(prefix.length), 16) % 2 ** 32] : [],
+        name.startsWith(prefix) && !name.endsWith('.tmp')
+          ? [Number.parseInt(name.slice(prefix.length), 16) % 2 ** 32]
+          : [],
       )
       .sort((a, b) => a - b);
+
   return { snapshots: counters('snapshot.'), logs: counters('log.') };
 }
 

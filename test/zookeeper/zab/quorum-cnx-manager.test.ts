@@ -29,7 +29,14 @@ function makeNotification(fields: Partial<Notification> = {}): Notification {
 }
 
 /** Runs one step of a thread and every `continue` that follows, as the host does. Returns all effects, abbreviated. */
-function runThread(ctx: PeerContext, kind: number, incarnation: number, key: number, step: (item: Item) => unknown, item: Item): string[] {
+function runThread(
+  ctx: PeerContext,
+  kind: number,
+  incarnation: number,
+  key: number,
+  step: (item: Item) => unknown,
+  item: Item,
+): string[] {
   const effects = runStepAs(ctx, kind, incarnation, key, () => step(item));
   return effects.flatMap((effect) =>
     effect.type === 'continue' ? runThread(ctx, kind, incarnation, key, step, effect.item) : [inShort(effect)],
@@ -54,7 +61,11 @@ const runSender = (ctx: PeerContext, generation: number, item: Item | HostInput)
 const runReceiver = (ctx: PeerContext, generation: number, item: Item | HostInput): string[] =>
   runThread(ctx, RECV_WORKER, generation, 3, (next) => stepRecvWorker(ctx, next), item);
 const sendTo = (ctx: PeerContext, to: number, notification = makeNotification()): string[] =>
-  runThread(ctx, WORKER_SENDER, 0, 0, (next) => stepWorkerSender(ctx, next), { type: 'to-send', to, notification } as Item);
+  runThread(ctx, WORKER_SENDER, 0, 0, (next) => stepWorkerSender(ctx, next), {
+    type: 'to-send',
+    to,
+    notification,
+  } as Item);
 
 /** Simulates an incoming connection from server `sid`. */
 function accept(ctx: PeerContext, sid: number, link = LINK): string[] {
@@ -125,9 +136,10 @@ test('a failed connection attempt ends and closes its socket [CNX-05]', () => {
   const ctx = makeServer(2);
   sendTo(ctx, 1);
   const packet = { type: 'INITIAL', sid: 2 } as Item;
-  expect(runConnector(ctx, 1, { type: 'failed', effect: { type: 'send', link: LINK, packet }, error: 'broken' })).toEqual([
-    `close ${LINK}`,
-  ]);
+  expect(
+    runConnector(ctx, 1, { type: 'failed', effect: { type: 'send', link: LINK, packet }, error: 'broken' }),
+  ).toEqual([`close ${LINK}`]);
+
   expect(cnx(ctx).dialling).toEqual([]);
 });
 
@@ -136,7 +148,13 @@ test('the server with the larger id answers an incoming connection by stopping i
   expect(accept(ctx, 1)).toEqual([`close ${LINK}`, 'start Connector 1#1']);
   runConnector(ctx, 1, { type: 'connected', link: LINK + 1 });
   const effects = accept(ctx, 1, LINK + 2);
-  expect(effects).toEqual([`close ${LINK + 1}`, 'interrupt SendWorker 1#2', `close ${LINK + 2}`, 'start Connector 1#3']);
+  expect(effects).toEqual([
+    `close ${LINK + 1}`,
+    'interrupt SendWorker 1#2',
+    `close ${LINK + 2}`,
+    'start Connector 1#3',
+  ]);
+
   expect(ctx.thread.blockedOn).toEqual({ on: 'accept', port: 'election' });
 });
 
@@ -153,7 +171,13 @@ test('the server with the smaller id keeps an accepted connection and replaces i
   const ctx = makeServer(2);
   expect(accept(ctx, 3)).toEqual(['start SendWorker 3#1', 'start RecvWorker 3#1']);
   const effects = accept(ctx, 3, LINK + 1);
-  expect(effects).toEqual([`close ${LINK}`, 'interrupt SendWorker 3#1', 'start SendWorker 3#2', 'start RecvWorker 3#2']);
+  expect(effects).toEqual([
+    `close ${LINK}`,
+    'interrupt SendWorker 3#1',
+    'start SendWorker 3#2',
+    'start RecvWorker 3#2',
+  ]);
+
   expect(cnx(ctx).senders).toEqual([{ sid: 3, generation: 2 }]);
   expect(cnx(ctx).workers).toEqual([{ sid: 3, generation: 2, link: LINK + 1 }]);
 });
@@ -173,7 +197,9 @@ test('the first message is awaited on the accept thread, for a tick times syncLi
   runListener(ctx, { type: 'accepted', port: 'election', link: LINK + 1, from: 0, address: null });
   expect(runListener(ctx, { type: 'closed', link: LINK + 1, how: 'reset' })).toEqual([`close ${LINK + 1}`]);
   runListener(ctx, { type: 'accepted', port: 'election', link: LINK + 2, from: 0 });
-  expect(runListener(ctx, { type: 'packet', link: LINK + 2, packet: makeNotification(), zxid: 0 })).toEqual([`close ${LINK + 2}`]);
+  expect(runListener(ctx, { type: 'packet', link: LINK + 2, packet: makeNotification(), zxid: 0 })).toEqual([
+    `close ${LINK + 2}`,
+  ]);
 });
 
 test('the process ends when the election port cannot be bound three times [CNX-16]', () => {
@@ -236,7 +262,11 @@ test('a failure in either worker ends both but keeps the queue, and the next mes
   const ctx = makeServer();
   accept(ctx, 3);
   sendTo(ctx, 3);
-  expect(runReceiver(ctx, 1, { type: 'closed', link: LINK, how: 'reset' })).toEqual([`close ${LINK}`, 'interrupt SendWorker 3#1']);
+  expect(runReceiver(ctx, 1, { type: 'closed', link: LINK, how: 'reset' })).toEqual([
+    `close ${LINK}`,
+    'interrupt SendWorker 3#1',
+  ]);
+
   expect(ctx.thread.ending).toBe(true);
   expect(cnx(ctx)).toMatchObject({ senders: [], workers: [], queues: [{ sid: 3, message: { leader: 2 } }] });
   expect(runSender(ctx, 1, { type: 'interrupted' })).toEqual([]);
@@ -278,7 +308,12 @@ test('haveDelivered is true if any queue is empty, and false if there are no que
 });
 
 /** Delivers a message from `sid` to WorkerReceiver. Returns the items that it then passes to WorkerSender. */
-function receive(ctx: PeerContext, sid: number, notification: Notification, between = (): void => {}): readonly unknown[] {
+function receive(
+  ctx: PeerContext,
+  sid: number,
+  notification: Notification,
+  between = (): void => {},
+): readonly unknown[] {
   addToRecvQueue(ctx, sid, notification);
   const first = runStepAs(ctx, WORKER_RECEIVER, 0, 0, () => stepWorkerReceiver(ctx, { type: 'signalled' }));
   between();
@@ -294,18 +329,25 @@ function inState(state: ServerState): PeerContext {
   const ctx = makeServer();
   const vote = { leader: 3, zxid: 10, electionEpoch: 4, peerEpoch: 7 };
   Object.assign(own(ctx.parts, ctx.refs.peer), { state, currentVote: vote });
-  Object.assign(own(ctx.parts, ctx.refs.election), { logicalclock: 6, proposal: { ...vote, leader: 1, electionEpoch: 6 } });
+  Object.assign(own(ctx.parts, ctx.refs.election), {
+    logicalclock: 6,
+    proposal: { ...vote, leader: 1, electionEpoch: 6 },
+  });
+
   return ctx;
 }
 
-const toLookForLeader = (ctx: PeerContext): number[] => peek(ctx.parts, ctx.refs.election).recvqueue.map(({ sid }) => sid);
+const toLookForLeader = (ctx: PeerContext): number[] =>
+  peek(ctx.parts, ctx.refs.election).recvqueue.map(({ sid }) => sid);
 
 test.each(['LOOKING', 'FOLLOWING', 'LEADING'] as const)(
   'a LOOKING observer is sent the vote with the logicalclock, in state %s [ELEC-05, ELEC-09]',
   (state) => {
     const ctx = inState(state);
     const replies = receive(ctx, 9, makeNotification());
-    expect(replies).toMatchObject([{ to: 9, notification: { state, leader: 3, zxid: 10, electionEpoch: 6, peerEpoch: 7 } }]);
+    expect(replies).toMatchObject([
+      { to: 9, notification: { state, leader: 3, zxid: 10, electionEpoch: 6, peerEpoch: 7 } },
+    ]);
     expect(toLookForLeader(ctx)).toEqual([]);
   },
 );
@@ -334,6 +376,7 @@ test("a LOOKING server passes every voter's notification to its election, and an
   expect(receive(ctx, 3, makeNotification({ electionEpoch: 5 }))).toMatchObject([
     { to: 3, notification: { state: 'LOOKING', leader: 1, electionEpoch: 6, peerEpoch: 7 } },
   ]);
+
   expect(toLookForLeader(ctx)).toEqual([3, 1, 3]);
 });
 
@@ -351,7 +394,9 @@ test('the reply says LOOKING if the role ends between the state check and the re
   const endRole = (): void => {
     own(ctx.parts, ctx.refs.peer).state = 'LOOKING';
   };
-  expect(receive(ctx, 1, makeNotification(), endRole)).toMatchObject([{ notification: { state: 'LOOKING', leader: 3, electionEpoch: 4 } }]);
+  expect(receive(ctx, 1, makeNotification(), endRole)).toMatchObject([
+    { notification: { state: 'LOOKING', leader: 3, electionEpoch: 4 } },
+  ]);
 });
 
 test('a message is left for the next election if this one ends between the state check and the offer [ELEC-06]', () => {

@@ -1,4 +1,5 @@
-// The rules that `fixed` has for reconfiguration are our own, so they get every combination of crashes. CI tries a fixed share of them.
+// The rules that `fixed` has for reconfiguration are our own, so they get every combination of crashes. CI tries a
+// fixed share of them.
 
 import { expect, test } from 'vitest';
 import type { DecisionTable } from '../../../src/mutations/mutation.ts';
@@ -20,20 +21,27 @@ const CHANGES = {
 const RESTART_ONE_IN = repeats(1, 19);
 const TIMEOUT_MS = 1_800_000;
 
-test.for(Object.entries(CHANGES))('fixed loses nothing and recovers from any crashes while %s', { timeout: TIMEOUT_MS }, ([, change]) => {
-  // The number of crashes at each step is a power of two, so an odd stride reaches every subset.
-  const crashOneIn = repeats(1, 2 ** (serversOf(change).length + 1) - 1);
-  let crashes = 0;
-  const isTried = (): boolean => crashes++ % crashOneIn === 0;
+test.for(Object.entries(CHANGES))(
+  'fixed loses nothing and recovers from any crashes while %s',
+  { timeout: TIMEOUT_MS },
+  ([, change]) => {
+    // The number of crashes at each step is a power of two, so an odd stride reaches every subset.
+    const crashOneIn = repeats(1, 2 ** (serversOf(change).length + 1) - 1);
+    let crashes = 0;
+    const isTried = (): boolean => crashes++ % crashOneIn === 0;
 
-  const failures: string[] = [];
-  let count = 0;
-  for (const restart of listRestarts(change, (table) => table, isTried)) {
-    if (count++ % RESTART_ONE_IN === 0) failures.push(...tryRestart(restart).map((failure) => `${restart.name}: ${failure}`));
-  }
-  expect(count).toBeGreaterThan(10);
-  expect(failures.slice(0, 10)).toEqual([]);
-});
+    const failures: string[] = [];
+    let count = 0;
+    for (const restart of listRestarts(change, (table) => table, isTried)) {
+      if (count++ % RESTART_ONE_IN === 0) {
+        failures.push(...tryRestart(restart).map((failure) => `${restart.name}: ${failure}`));
+      }
+    }
+
+    expect(count).toBeGreaterThan(10);
+    expect(failures.slice(0, 10)).toEqual([]);
+  },
+);
 
 // CI crashes only the servers in the last column.
 test.for<[keyof ZabDecisions, keyof typeof CHANGES, string, number[]]>([

@@ -5,8 +5,8 @@ import { expect, test } from 'vitest';
 import { notesOf, type EventNote } from '../../../src/actions/note.ts';
 import { parseScenario } from '../../../src/scenario/parse-scenario.ts';
 import { readFragment } from '../../../src/scenario/share/fragment.ts';
-import { parseScenarioOrRecording } from '../../../src/simulation/recording-run.ts';
 import { withLinkedVersion } from '../../../src/scenario/share/linked-version.ts';
+import { parseScenarioOrRecording } from '../../../src/simulation/recording-run.ts';
 import { runToEnd } from '../../../src/simulation/result.ts';
 import { openRun, type RunOptions } from '../../../src/simulation/run-scenario.ts';
 import { zablab } from '../../support/command-line.ts';
@@ -22,7 +22,13 @@ function play(text: string, options: RunOptions = {}) {
     notes.push(...notesOf(record));
     if (record.effect?.type === 'exit') exits.push(record.effect.reason);
   });
-  return { traceHash, violated: properties.filter(({ status }) => status === 'violated').map(({ id }) => id), notes, exits };
+
+  return {
+    traceHash,
+    violated: properties.filter(({ status }) => status === 'violated').map(({ id }) => id),
+    notes,
+    exits,
+  };
 }
 
 test.for([
@@ -119,21 +125,25 @@ test('the narration says why that server exits', async () => {
   expect(out).toMatch(/s4 +exits because it can't save a new configuration/);
 });
 
-test.for(['fixed', '3.5.5', 'master'])('%s proposes nothing between committing a configuration and announcing it', (preset) => {
-  const text = readFileSync('test/zookeeper/zab/broken-premises/write-during-activation.yaml', 'utf8');
-  const proposesWhileSaving = (source: string): boolean => {
-    const run = openRun(parseScenario(source, 'run'), { preset });
-    let isSaving = false;
-    let proposes = false;
-    runToEnd(run, ({ world: { record } }) => {
-      const types = notesOf(record).map(({ type }) => type);
-      proposes ||= isSaving && types.includes('broadcast');
-      isSaving = types.includes('reconfig-committed') || (isSaving && record.effect?.type !== 'rename');
-    });
-    return proposes;
-  };
-  expect([proposesWhileSaving(text), proposesWhileSaving(`${text}traceVersion: 0.12.0`)]).toEqual([false, true]);
-});
+test.for(['fixed', '3.5.5', 'master'])(
+  '%s proposes nothing between committing a configuration and announcing it',
+  (preset) => {
+    const text = readFileSync('test/zookeeper/zab/broken-premises/write-during-activation.yaml', 'utf8');
+    const proposesWhileSaving = (source: string): boolean => {
+      const run = openRun(parseScenario(source, 'run'), { preset });
+      let isSaving = false;
+      let proposes = false;
+      runToEnd(run, ({ world: { record } }) => {
+        const types = notesOf(record).map(({ type }) => type);
+        proposes ||= isSaving && types.includes('broadcast');
+        isSaving = types.includes('reconfig-committed') || (isSaving && record.effect?.type !== 'rename');
+      });
+
+      return proposes;
+    };
+    expect([proposesWhileSaving(text), proposesWhileSaving(`${text}traceVersion: 0.12.0`)]).toEqual([false, true]);
+  },
+);
 
 const ABANDONED_CONFIG = `
 name: The next leader lacks a reconfiguration that s3 has logged
@@ -157,10 +167,16 @@ test('a learner forgets an abandoned configuration only after it has saved the n
   const listLastSteps = (text: string): string[] => {
     const { notes } = play(text);
     const sync = notes.slice(notes.findLastIndex(({ type }) => type === 'sync-plan'));
-    return sync.map(({ type }) => type).filter((type) => ['config-seen', 'snapshot-done', 'current-epoch'].includes(type));
+    return sync
+      .map(({ type }) => type)
+      .filter((type) => ['config-seen', 'snapshot-done', 'current-epoch'].includes(type));
   };
   expect(listLastSteps(ABANDONED_CONFIG)).toEqual(['snapshot-done', 'config-seen', 'current-epoch']);
-  expect(listLastSteps(`${ABANDONED_CONFIG}traceVersion: 0.12.0`)).toEqual(['config-seen', 'snapshot-done', 'current-epoch']);
+  expect(listLastSteps(`${ABANDONED_CONFIG}traceVersion: 0.12.0`)).toEqual([
+    'config-seen',
+    'snapshot-done',
+    'current-epoch',
+  ]);
 });
 
 test.for([

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { peek } from '../../../src/base/parts.ts';
 import { makeZxid } from '../../../src/base/zxid.ts';
-import { fastForward, lastLoggedZxid, loadDatabase } from '../../../src/zookeeper/zab/recovery.ts';
 import type { ZabDecisions } from '../../../src/zookeeper/zab/decisions.ts';
+import { fastForward, lastLoggedZxid, loadDatabase } from '../../../src/zookeeper/zab/recovery.ts';
 import { makePeerConfig } from '../../support/peer-context.ts';
 import {
   databaseOf,
@@ -71,6 +71,7 @@ describe('database', () => {
       [z(1, 3), 'recovery'],
       [z(1, 4), 'recovery'],
     ]);
+
     expect(epochs(server)).toEqual([1, 1]);
   });
 
@@ -297,6 +298,7 @@ describe('fast-forward', () => {
     runOnQuorumPeer(server, (ctx) => {
       last = lastLoggedZxid(ctx);
     });
+
     expect(last).toBe(2);
   });
 });

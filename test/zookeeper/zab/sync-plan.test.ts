@@ -101,21 +101,31 @@ describe('the rows of syncFollower', () => {
   test("the on-disk log isn't used if it is unreadable or empty [SYNC-07]", () => {
     const committedLog = run(1, 6, 8);
     expect(planSync(question(z(1, 3), z(2, 0), { committedLog }))).toMatchObject({ mode: 'SNAP', row: 'SYNC-07' });
-    expect(planSync(question(z(1, 3), z(2, 0), { committedLog, ...log([]) }))).toMatchObject({ mode: 'SNAP', row: 'SYNC-07' });
+    expect(planSync(question(z(1, 3), z(2, 0), { committedLog, ...log([]) }))).toMatchObject({
+      mode: 'SNAP',
+      row: 'SYNC-07',
+    });
   });
 
   test('later log files larger than a third of the snapshot lead to SNAP, unless the limit is 0 [SYNC-07]', () => {
     const more = { committedLog: run(1, 6, 8), ...log(run(1, 1, 8), 331) };
     expect(planSync(question(z(1, 3), z(2, 0), more))).toMatchObject({ mode: 'SNAP', row: 'SYNC-07' });
-    expect(planSync(question(z(1, 3), z(2, 0), { ...more, ...log(run(1, 1, 8), 330) }))).toMatchObject({ row: 'SYNC-05' });
-    expect(planSync(question(z(1, 3), z(2, 0), { ...more, newestSnapshotBytes: () => 0 }))).toMatchObject({ row: 'SYNC-05' });
+    expect(planSync(question(z(1, 3), z(2, 0), { ...more, ...log(run(1, 1, 8), 330) }))).toMatchObject({
+      row: 'SYNC-05',
+    });
+    expect(planSync(question(z(1, 3), z(2, 0), { ...more, newestSnapshotBytes: () => 0 }))).toMatchObject({
+      row: 'SYNC-05',
+    });
   });
 
   test('a gap between the log on disk and committedLog leads to SNAP with nothing queued [SYNC-08] [SYNC-10]', () => {
     const more = { committedLog: run(1, 6, 8), ...log(run(1, 1, 4)) };
     const answer = planSync(question(z(1, 3), z(2, 0), more));
     expect(answer).toMatchObject({ mode: 'SNAP', row: 'SYNC-08', proposals: [], currentZxid: z(2, 0) });
-    expect(planSync(question(z(1, 3), z(2, 0), { ...more, detectsLogGap: false }))).toMatchObject({ mode: 'DIFF', row: 'SYNC-05' });
+    expect(planSync(question(z(1, 3), z(2, 0), { ...more, detectsLogGap: false }))).toMatchObject({
+      mode: 'DIFF',
+      row: 'SYNC-05',
+    });
   });
 
   test('where no header fits, SNAP is the fallback and forwarding begins at the learner [SYNC-09] [SYNC-11]', () => {
@@ -126,7 +136,11 @@ describe('the rows of syncFollower', () => {
 
   test('an empty committedLog counts as one that holds the last processed zxid only [SYNC-03]', () => {
     expect(planSync(question(z(1, 6), z(1, 5)))).toMatchObject({ mode: 'TRUNC', row: 'SYNC-03', zxid: z(1, 5) });
-    expect(planSync(question(z(1, 4), z(1, 5), log(run(1, 1, 5))))).toMatchObject({ mode: 'DIFF', row: 'SYNC-05', currentZxid: z(1, 5) });
+    expect(planSync(question(z(1, 4), z(1, 5), log(run(1, 1, 5))))).toMatchObject({
+      mode: 'DIFF',
+      row: 'SYNC-05',
+      currentZxid: z(1, 5),
+    });
   });
 });
 
@@ -147,7 +161,11 @@ describe('the header in queueCommittedProposals', () => {
 
   test('a TRUNC names the proposal before the gap, or -1 where none was seen [SYNC-14]', () => {
     const more = { committedLog: run(1, 9, 9), ...log([txnAt(z(1, 2)), txnAt(z(1, 7)), txnAt(z(1, 9))]) };
-    expect(planSync(question(z(1, 5), z(2, 0), more))).toMatchObject({ mode: 'TRUNC', zxid: z(1, 2), currentZxid: z(1, 9) });
+    expect(planSync(question(z(1, 5), z(2, 0), more))).toMatchObject({
+      mode: 'TRUNC',
+      zxid: z(1, 2),
+      currentZxid: z(1, 9),
+    });
   });
 
   test('a list that ends before a learner at the start of an epoch still gives it an empty DIFF [SYNC-15]', () => {
@@ -189,25 +207,40 @@ describe('cases seen on real servers', () => {
 });
 
 test("whatever a leader's log lacks or has extra, a DIFF or TRUNC from it gives the learner exactly the history [SYNC-51, SYNC-54]", () => {
-  const epochs = fc.array(fc.record({ committed: fc.integer({ min: 1, max: 4 }), uncommitted: fc.nat(2) }), { minLength: 1, maxLength: 3 });
+  const epochs = fc.array(fc.record({ committed: fc.integer({ min: 1, max: 4 }), uncommitted: fc.nat(2) }), {
+    minLength: 1,
+    maxLength: 3,
+  });
+
   let fromDisk = 0;
 
-  const property = fc.property(epochs, fc.uniqueArray(fc.nat(15), { maxLength: 3 }), fc.nat(3), fc.nat(), (drawn, holes, cached, peer) => {
-    const history = drawn.flatMap(({ committed }, i) => run(i + 1, 1, committed));
-    const proposed = drawn.flatMap(({ committed, uncommitted }, i) => run(i + 1, 1, committed + uncommitted));
-    const log = proposed.filter((_, i) => !holes.includes(i));
-    const committedLog = history.slice(-1 - cached);
-    const P = proposed[peer % proposed.length]!.zxid;
-    const readLog = () => ({ txns: consecutiveUpTo(log, committedLog[0]!.zxid), bytesAfter: 0 });
+  const property = fc.property(
+    epochs,
+    fc.uniqueArray(fc.nat(15), { maxLength: 3 }),
+    fc.nat(3),
+    fc.nat(),
+    (drawn, holes, cached, peer) => {
+      const history = drawn.flatMap(({ committed }, i) => run(i + 1, 1, committed));
+      const proposed = drawn.flatMap(({ committed, uncommitted }, i) => run(i + 1, 1, committed + uncommitted));
+      const log = proposed.filter((_, i) => !holes.includes(i));
+      const committedLog = history.slice(-1 - cached);
+      const P = proposed[peer % proposed.length]!.zxid;
+      const readLog = () => ({ txns: consecutiveUpTo(log, committedLog[0]!.zxid), bytesAfter: 0 });
 
-    const plan = planSync(question(P, history.at(-1)!.zxid, { committedLog, readLog, truncatesIntoOtherHistory: false }));
-    if (plan.mode === 'SNAP') return;
+      const plan = planSync(
+        question(P, history.at(-1)!.zxid, { committedLog, readLog, truncatesIntoOtherHistory: false }),
+      );
+      if (plan.mode === 'SNAP') return;
 
-    if (plan.row === 'SYNC-05') fromDisk += 1;
-    const keptThrough = plan.mode === 'TRUNC' ? plan.zxid : P;
-    const own = proposed.filter((txn) => epochOf(txn.zxid) === epochOf(P) || history.some(({ zxid }) => zxid === txn.zxid));
-    expect([...own.filter(({ zxid }) => zxid <= keptThrough), ...plan.proposals]).toEqual(history);
-  });
+      if (plan.row === 'SYNC-05') fromDisk += 1;
+      const keptThrough = plan.mode === 'TRUNC' ? plan.zxid : P;
+      const own = proposed.filter(
+        (txn) => epochOf(txn.zxid) === epochOf(P) || history.some(({ zxid }) => zxid === txn.zxid),
+      );
+      expect([...own.filter(({ zxid }) => zxid <= keptThrough), ...plan.proposals]).toEqual(history);
+    },
+  );
+
   fc.assert(property, { numRuns: 1000 });
   expect(fromDisk).toBeGreaterThan(20);
 });

@@ -31,14 +31,22 @@ const FIRST = threadId(SYNC, 1);
 /** Makes a server in its first role, whose SyncThread has just started. */
 function makeSyncing({ role = 'follower', config = {}, decisions = {} }: Options = {}): SingleServer {
   const server = makeServer({ ...makePeerConfig(1, [1, 2, 3]), ...config }, decisions);
-  Object.assign(own(server.ctx.parts, server.ctx.refs.peer), { state: role === 'follower' ? 'FOLLOWING' : 'OBSERVING' });
+  Object.assign(own(server.ctx.parts, server.ctx.refs.peer), {
+    state: role === 'follower' ? 'FOLLOWING' : 'OBSERVING',
+  });
+
   own(server.ctx.parts, server.ctx.refs.database).initialized = true;
   newRole(server, 1, role);
   runThread(server, FIRST);
   return server;
 }
 
-function newRole(server: SingleServer, incarnation: number, role: 'follower' | 'observer' = 'follower', link = LINK): void {
+function newRole(
+  server: SingleServer,
+  incarnation: number,
+  role: 'follower' | 'observer' = 'follower',
+  link = LINK,
+): void {
   Object.assign(own(server.ctx.parts, server.ctx.refs.peer), { incarnation });
   Object.assign(own(server.ctx.parts, server.ctx.refs.learner), { role, link });
   runOnQuorumPeer(server, (ctx) => startSyncThread(ctx));
@@ -48,7 +56,8 @@ function enqueue(server: SingleServer, ...zxids: number[]): void {
   for (const zxid of zxids) runOnQuorumPeer(server, (ctx) => ctx.effects.push(logEffect(ctx, makeTxn(zxid))));
 }
 
-const instances = ({ ctx }: SingleServer): number[] => peek(ctx.parts, ctx.refs.sync).instances.map((instance) => instance.incarnation);
+const instances = ({ ctx }: SingleServer): number[] =>
+  peek(ctx.parts, ctx.refs.sync).instances.map((instance) => instance.incarnation);
 
 test('a lone txn is appended, made durable and acknowledged, one event each [LOGT-01, LOGT-04, BCAST-06]', () => {
   const server = makeSyncing();
@@ -115,7 +124,11 @@ describe('periodic snapshots', () => {
     expect(server.files.get('log.1')?.records).toHaveLength(3);
     expect(server.files.get('log.4')?.records).toHaveLength(1);
     runThread(server, threadId(SNAPSHOT, 1, 0));
-    expect(effectsOf(server, SNAPSHOT)).toEqual(['create snapshot.0', ...Array.from({ length: 4 }, () => 'append snapshot.0')]);
+    expect(effectsOf(server, SNAPSHOT)).toEqual([
+      'create snapshot.0',
+      ...Array.from({ length: 4 }, () => 'append snapshot.0'),
+    ]);
+
     expect(notesOf(server, 'snapshot-done')).toEqual([{ type: 'snapshot-done', zxid: 0 }]);
     expect(server.threads.has(threadId(SNAPSHOT, 1, 0))).toBe(false);
   });
@@ -169,7 +182,12 @@ describe('periodic snapshots', () => {
     runThread(server, threadId(SNAPSHOT, 1, 0), 2);
     server.tree.push(2);
     runThread(server, threadId(SNAPSHOT, 1, 0));
-    expect(server.files.get('snapshot.0')?.records.map((record) => record.zxid ?? record.type)).toEqual(['root', 1, 2, 'snapshot-seal']);
+    expect(server.files.get('snapshot.0')?.records.map((record) => record.zxid ?? record.type)).toEqual([
+      'root',
+      1,
+      2,
+      'snapshot-seal',
+    ]);
   });
 });
 
@@ -203,11 +221,14 @@ describe('shutdown and failure', () => {
     runThread(server, threadId(SYNC, 2));
     runThread(server, FIRST);
     expect(server.files.get('log.200000001')?.records.map((record) => record.zxid)).toEqual([0x200000001, 2]);
-    const links = server.performed.flatMap(({ effect }) => (effect.type === 'send' ? [[effect.packet.zxid, effect.link]] : []));
+    const links = server.performed.flatMap(({ effect }) =>
+      effect.type === 'send' ? [[effect.packet.zxid, effect.link]] : [],
+    );
     expect(links).toEqual([
       [0x200000001, 8],
       [2, LINK],
     ]);
+
     expect(instances(server)).toEqual([1, 2]);
   });
 

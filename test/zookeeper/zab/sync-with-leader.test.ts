@@ -47,9 +47,12 @@ describe('DIFF', () => {
       ...EPOCH_WRITE,
       'send ACK 200000000',
     ]);
+
     expect(server.tree).toEqual([z(1, 1), z(1, 2)]);
     expect(peerOf(server).currentEpoch).toBe(2);
-    expect(notesOf(server, 'learner-acked-newleader')).toEqual([{ type: 'learner-acked-newleader', epoch: 2, mode: 'DIFF' }]);
+    expect(notesOf(server, 'learner-acked-newleader')).toEqual([
+      { type: 'learner-acked-newleader', epoch: 2, mode: 'DIFF' },
+    ]);
   });
 
   test('an empty one takes no snapshot and leaves lastProcessedZxid where it was [SYNC-32, SYNC-58]', () => {
@@ -79,6 +82,7 @@ describe('DIFF', () => {
       'enqueue log 200000002',
       'enqueue commit 200000001',
     ]);
+
     expect(learnerOf(server).pendingTxns.map((txn) => txn.zxid)).toEqual([z(2, 2)]);
     runThread(server, threadId(SYNC, 1));
     expect(server.sent.slice(-2)).toEqual([
@@ -112,7 +116,10 @@ describe('DIFF', () => {
     expect(learnerOf(server).stage).toBe('synchronising');
     receive(server, proposal(z(2, 3)));
     expect(notesOf(server, 'left-role')[0]?.why).toBe('sync-failed');
-    expect(notesOf(server, 'bad')).toEqual([{ type: 'bad', what: 'proposal', zxid: z(2, 3), expected: z(2, 2), why: 'not-the-next' }]);
+    expect(notesOf(server, 'bad')).toEqual([
+      { type: 'bad', what: 'proposal', zxid: z(2, 3), expected: z(2, 2), why: 'not-the-next' },
+    ]);
+
     const old = makeLearner({ decisions: { refusesDiscontinuousSync: false } });
     receiveAll(old, DIFF(z(1, 3)), proposal(z(1, 2)), proposal(z(1, 4)));
     expect(learnerOf(old).packetsNotLogged).toHaveLength(2);
@@ -148,6 +155,7 @@ describe('SNAP', () => {
       ...EPOCH_WRITE,
       'send ACK 200000000',
     ]);
+
     losePower(server);
     expect(reboot(server)).toBe(true);
     expect(server.tree).toEqual([z(1, 1), z(2, 4)]);
@@ -272,6 +280,7 @@ describe('TRUNC', () => {
       give(server, { type: 'closed', link: LINK, how: 'reset' } as Item);
       return server;
     };
+
     expect(databaseOf(run({})).initialized).toBe(false);
     const master = run({ clearsDatabaseAfterTrunc: false });
     expect(databaseOf(master)).toMatchObject({ initialized: true, lastProcessedZxid: z(2, 1) });
@@ -295,14 +304,25 @@ describe('TRUNC', () => {
 describe('observers', () => {
   test('that are listed as voters take the same steps at NEWLEADER as a follower', () => {
     const [observer, follower] = [makeLearner({ role: 'observer', isVoter: true }), makeLearner()];
-    for (const server of [observer, follower]) receiveAll(server, DIFF(z(1, 2)), proposal(z(1, 2)), commit(z(1, 2)), NEWLEADER);
+    for (const server of [observer, follower]) {
+      receiveAll(server, DIFF(z(1, 2)), proposal(z(1, 2)), commit(z(1, 2)), NEWLEADER);
+    }
     expect(allLogged(observer)).toEqual([z(1, 1), z(1, 2)]);
     expect(qp(observer)).toEqual(qp(follower));
   });
 
   test('queue each INFORM until UPTODATE, then log and commit it in parallel [SYNC-43, SYNC-45, SYNC-50, PIPE-04]', () => {
     const server = makeLearner({ role: 'observer' });
-    receiveAll(server, DIFF(z(1, 2)), proposal(z(1, 2)), commit(z(1, 2)), inform(z(1, 3)), proposal(z(2, 1)), NEWLEADER);
+    receiveAll(
+      server,
+      DIFF(z(1, 2)),
+      proposal(z(1, 2)),
+      commit(z(1, 2)),
+      inform(z(1, 3)),
+      proposal(z(2, 1)),
+      NEWLEADER,
+    );
+
     expect(allLogged(server)).toEqual([z(1, 1)]);
     server.performed.length = 0;
     receive(server, UPTODATE);

@@ -2,7 +2,15 @@ import { expect, test } from 'vitest';
 import { makeZxid } from '../../../src/base/zxid.ts';
 import type { ZabDecisions } from '../../../src/zookeeper/zab/decisions.ts';
 import { newestSnapshotBytes } from '../../../src/zookeeper/zab/snapshot-file.ts';
-import { appendTxn, nextTxn, pushTruncation, readLogFrom, rollLog, storageBytes } from '../../../src/zookeeper/zab/txn-log.ts';
+import { QUORUM_PEER } from '../../../src/zookeeper/zab/thread-kinds.ts';
+import {
+  appendTxn,
+  nextTxn,
+  pushTruncation,
+  readLogFrom,
+  rollLog,
+  storageBytes,
+} from '../../../src/zookeeper/zab/txn-log.ts';
 import { makePeerConfig } from '../../support/peer-context.ts';
 import {
   effectsOf,
@@ -15,7 +23,6 @@ import {
   storeSnapshot,
   type SingleServer,
 } from '../../support/single-server.ts';
-import { QUORUM_PEER } from '../../../src/zookeeper/zab/thread-kinds.ts';
 
 const z = makeZxid;
 const MB64 = 64 * 1024 * 1024;
@@ -56,7 +63,12 @@ test('a file is created at the first append, in an event of its own, and named b
   const server = serverWith();
   append(server, z(1, 10));
   append(server, z(1, 11));
-  expect(effectsOf(server, QUORUM_PEER)).toEqual(['create log.10000000a', 'append log.10000000a', 'append log.10000000a']);
+  expect(effectsOf(server, QUORUM_PEER)).toEqual([
+    'create log.10000000a',
+    'append log.10000000a',
+    'append log.10000000a',
+  ]);
+
   expect(notesOf(server, 'logged').map((note) => note.zxid)).toEqual([z(1, 10), z(1, 11)]);
 });
 

@@ -10,7 +10,6 @@ import {
   makeVerifier,
   mayLead,
 } from '../../../src/zookeeper/zab/quorum-verifier.ts';
-import { LONG_MIN_VALUE, voteBeats, type Vote } from '../../../src/zookeeper/zab/vote.ts';
 import {
   makeReceivedVote,
   putVote,
@@ -20,6 +19,7 @@ import {
   type ReceivedVote,
   type VoteSet,
 } from '../../../src/zookeeper/zab/vote-set.ts';
+import { LONG_MIN_VALUE, voteBeats, type Vote } from '../../../src/zookeeper/zab/vote.ts';
 
 const vote = (peerEpoch: number, zxid: number, leader: number): Vote => ({ leader, zxid, electionEpoch: 1, peerEpoch });
 
@@ -83,12 +83,19 @@ test('any two quorums share a voter [QV-01]', () => {
   const verifier = makeMajority([1, 2, 3, 4, 5]);
   fc.assert(
     fc.property(sids, sids, (a, b) => {
-      if (containsMajority(a, verifier.voters) && containsMajority(b, verifier.voters)) expect(a.some((sid) => b.includes(sid))).toBe(true);
+      if (containsMajority(a, verifier.voters) && containsMajority(b, verifier.voters)) {
+        expect(a.some((sid) => b.includes(sid))).toBe(true);
+      }
     }),
   );
 });
 
-function received(sid: number, state: ServerState, [leader, zxid, electionEpoch, peerEpoch]: readonly number[], version = 2): ReceivedVote {
+function received(
+  sid: number,
+  state: ServerState,
+  [leader, zxid, electionEpoch, peerEpoch]: readonly number[],
+  version = 2,
+): ReceivedVote {
   const fields = { leader: leader ?? 0, zxid: zxid ?? 0, electionEpoch: electionEpoch ?? 0, peerEpoch: peerEpoch ?? 0 };
   const notification: Notification = { type: 'NOTIFICATION', state, ...fields };
   return makeReceivedVote(sid, notification, version);
@@ -102,8 +109,9 @@ test('if either vote is LOOKING, two votes agree when all four fields match [ELE
     [3, 6, 2, 1],
     [3, 5, 3, 1],
     [3, 5, 2, 2],
-  ])
+  ]) {
     expect(votesAgree(base, received(2, 'FOLLOWING', other))).toBe(false);
+  }
 });
 
 test('votes of a running ensemble agree by leader and epoch, by leader alone when only one has a version [ELEC-23]', () => {
@@ -123,13 +131,18 @@ test('a set keeps the last vote of each sender, in order of ids [ELEC-20]', () =
     [2, 2],
     [3, 3],
   ]);
+
   expect(sidsAgreeing(votes, received(9, 'LOOKING', [3, 0, 1, 0]))).toEqual([1, 3]);
   expect(voteFrom(votes, 2)?.leader).toBe(2);
   expect(voteFrom(votes, 4)).toBe(null);
 });
 
 test('a hierarchical quorum is a weighted majority in a majority of the groups with nonzero weight [QV-02] [QV-03] [QV-07]', () => {
-  const verifier = makeVerifier([1, 2, 3, 4, 5, 6, 7], 'group.1=1:2:3\ngroup.2=4:5:6\ngroup.3=7\nweight.1=5\nweight.7=0');
+  const verifier = makeVerifier(
+    [1, 2, 3, 4, 5, 6, 7],
+    'group.1=1:2:3\ngroup.2=4:5:6\ngroup.3=7\nweight.1=5\nweight.7=0',
+  );
+
   expect(isQuorum(verifier, [1, 4, 5])).toBe(true);
   expect(isQuorum(verifier, [2, 3, 4, 5, 6])).toBe(false);
   expect(isQuorum(verifier, [1, 2, 3, 7])).toBe(false);

@@ -1,10 +1,12 @@
 /**
  * The page's JSX runtime (see vite.config.ts), which lets a browser translate the page while it changes.
  *
- * A translator replaces text nodes with elements of its own. React then updates a node that has left the page, or throws when it removes that node
- * (React's issue 11538). But React keeps no node for a text that's an element's only child, so this runtime makes every text one.
+ * A translator replaces text nodes with elements of its own. React then updates a node that has left the page, or
+ * throws when it removes that node (React's issue 11538). But React keeps no node for a text that's an element's only
+ * child, so this runtime makes every text one.
  *
- * It can't see a text that a component returns, or that goes to a portal or to one of React Aria's controls. Put those in a fragment: `<>{text}</>`.
+ * It can't see a text that a component returns, or that goes to a portal or to one of React Aria's controls. Put those
+ * in a fragment: `<>{text}</>`.
  */
 import type { ElementType, Key, ReactElement } from 'react';
 import * as react from 'react/jsx-runtime';
@@ -43,7 +45,8 @@ export function createElement(
 
 function translatableProps(type: ElementType, props: Props): Props {
   const children = translatableChildren(type, props['children']);
-  const isVerbatim = typeof type === 'string' && (CODE_TAGS.has(type) || (typeof children === 'string' && isName(children)));
+  const isVerbatim =
+    typeof type === 'string' && (CODE_TAGS.has(type) || (typeof children === 'string' && isName(children)));
   if (isVerbatim) return { translate: 'no', ...props, children };
   return children === props['children'] ? props : { ...props, children };
 }
@@ -67,10 +70,14 @@ function joinTexts(child: unknown): string | null {
     if (text === null) return null;
     joined += text;
   }
+
   return joined;
 }
 
-/** Gives each run of adjacent texts one element. The other children keep their indexes, and therefore their state and focus. */
+/**
+ * Gives each run of adjacent texts one element. The other children keep their indexes, and therefore their state and
+ * focus.
+ */
 function wrapTexts(children: readonly unknown[], tag: 'span' | 'tspan'): unknown[] {
   const texts = children.map(joinTexts);
   let run = '';

@@ -19,7 +19,18 @@ interface Props extends Omit<ButtonProps, 'children' | 'className'>, RefAttribut
   readonly children?: ReactNode;
 }
 
-export function Button({ variant, icon, label, keys, hasMenu, isOn, isBig, className, children, ...rest }: Props): ReactElement {
+export function Button({
+  variant,
+  icon,
+  label,
+  keys,
+  hasMenu,
+  isOn,
+  isBig,
+  className,
+  children,
+  ...rest
+}: Props): ReactElement {
   const button = (
     <AriaButton
       className={['btn', variant, isBig === true && 'big', className].filter(Boolean).join(' ')}

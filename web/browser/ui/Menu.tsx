@@ -30,19 +30,21 @@ export function Menu({ children, ...rest }: OverlayProps): ReactElement {
 }
 
 /**
- * A menu opens on mouse down, and React Aria clicks the item on which the mouse is released. A phone's drawer may cover the button that
- * opened it, so it ignores the release of a press that began outside it.
+ * A menu opens on mouse down, and React Aria clicks the item on which the mouse is released. A phone's drawer may cover
+ * the button that opened it, so it ignores the release of a press that began outside it.
  */
 function MenuList(props: MenuProps<object>): ReactElement {
   const isBottomDrawer = useMediaQuery(NARROW_SCREEN_QUERY);
   const isPressed = useRef(false);
   const isStray = useRef(false);
   const list = useRef<HTMLDivElement>(null);
-  // After Enter on a plain button, React Aria delays the focus until no transition runs anywhere. Keys would be lost meanwhile, and the late focus
-  // would close a submenu.
+
+  // After Enter on a plain button, React Aria delays the focus until no transition runs anywhere. Keys would be lost
+  // meanwhile, and the late focus would close a submenu.
   useEffect(() => {
     if (props.autoFocus === true) list.current?.focus({ preventScroll: true });
   }, [props.autoFocus]);
+
   return (
     <AriaMenu
       {...props}
@@ -93,7 +95,10 @@ export function MenuItem({ label, hint, icon, keys, isChecked, ...rest }: ItemPr
   );
 }
 
-export function Submenu({ children, ...item }: Omit<ItemProps, 'onAction' | 'href'> & { readonly children: ReactNode }): ReactElement {
+export function Submenu({
+  children,
+  ...item
+}: Omit<ItemProps, 'onAction' | 'href'> & { readonly children: ReactNode }): ReactElement {
   return (
     <SubmenuTrigger>
       <MenuItem {...item} />
@@ -104,7 +109,13 @@ export function Submenu({ children, ...item }: Omit<ItemProps, 'onAction' | 'hre
   );
 }
 
-export function MenuSection({ title, children }: { readonly title: string; readonly children: ReactNode }): ReactElement {
+export function MenuSection({
+  title,
+  children,
+}: {
+  readonly title: string;
+  readonly children: ReactNode;
+}): ReactElement {
   return (
     <AriaSection>
       <Header className="ui-menu-title">{title}</Header>

@@ -19,7 +19,12 @@ export function Modal({ title, className, children, ...state }: Props): ReactEle
       <AriaModal className={`ui-pop ui-modal ${className}`}>
         <Dialog aria-label={title}>
           {children}
-          <button type="button" className="plain ui-modal-close" aria-label={CONTROLS_TEXT.close} onClick={() => state.onOpenChange(false)}>
+          <button
+            type="button"
+            className="plain ui-modal-close"
+            aria-label={CONTROLS_TEXT.close}
+            onClick={() => state.onOpenChange(false)}
+          >
             <Icon name="x" />
           </button>
         </Dialog>

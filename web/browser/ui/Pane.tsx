@@ -42,6 +42,7 @@ export function Pane<Id extends string>({
       <div className="pane-corner">{corner}</div>
     </>
   );
+
   const body = <Slots value={slots}>{children}</Slots>;
   return (
     <section className={`pane ${className}`} aria-label={label} data-pane={value}>

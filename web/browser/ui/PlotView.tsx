@@ -1,6 +1,6 @@
 /**
- * Draws a plot that src/experiment/plot has laid out. Its points are one tab stop: the pointer picks the nearest one, and the arrow keys move
- * among them.
+ * Draws a plot that src/experiment/plot has laid out. Its points are one tab stop: the pointer picks the nearest one,
+ * and the arrow keys move among them.
  */
 import { memo, useId, useState, type KeyboardEvent, type MouseEvent, type ReactElement, type ReactNode } from 'react';
 import type { Plot, Point, Shape } from '../../../src/experiment/plot/shapes.ts';
@@ -21,27 +21,42 @@ interface Props<P extends Point> {
 const REACH = 18;
 const TOOLTIP_WIDTH = 230;
 
-export function PlotView<P extends Point>({ plot, label, keyOf, groupOf, renderTooltip, onOpen }: Props<P>): ReactElement {
+export function PlotView<P extends Point>({
+  plot,
+  label,
+  keyOf,
+  groupOf,
+  renderTooltip,
+  onOpen,
+}: Props<P>): ReactElement {
   const { points, width, height } = plot;
   const [hovered, setHovered] = useState<string | null>(null);
   const [chosen, setChosen] = useState<string | null>(null);
   const [hasFocus, setHasFocus] = useState(false);
-  const indexOf = (key: string | null): number => (key === null ? -1 : points.findIndex((point) => keyOf(point) === key));
+  const indexOf = (key: string | null): number =>
+    key === null ? -1 : points.findIndex((point) => keyOf(point) === key);
   const index = Math.max(0, indexOf(chosen));
   const current = points[index];
   const shown = points[indexOf(hovered)] ?? (hasFocus ? current : undefined);
   const onKeyDown = (event: KeyboardEvent): void => {
     const next = event.altKey ? null : moveByKey(event.key, points.map(groupOf), index);
     if (next === null) return;
+
     event.preventDefault();
     const point = points[next];
     if (point !== undefined) setChosen(keyOf(point));
     setHovered(null);
   };
+
   const hover = (point: P | null): void => setHovered(point === null ? null : keyOf(point));
   const open = (point: P | null): void => void (point !== null && onOpen(point));
   return (
-    <fieldset className="plot-view" aria-label={label} data-pointing={hovered !== null || undefined} style={{ width, height }}>
+    <fieldset
+      className="plot-view"
+      aria-label={label}
+      data-pointing={hovered !== null || undefined}
+      style={{ width, height }}
+    >
       <div
         role="presentation"
         onPointerMove={(event) => hover(findNearest(points, event))}
@@ -68,7 +83,9 @@ export function PlotView<P extends Point>({ plot, label, keyOf, groupOf, renderT
           {renderTooltip(shown)}
         </div>
       )}
-      <output className="hidden">{hasFocus && current !== undefined && keyOf(current) === chosen && current.label}</output>
+      <output className="hidden">
+        {hasFocus && current !== undefined && keyOf(current) === chosen && current.label}
+      </output>
     </fieldset>
   );
 }
@@ -78,8 +95,11 @@ export const PlotImage = memo(function PlotImage({ plot }: { readonly plot: Plot
   const hatch = useId();
   const draw = (shape: Shape, i: number): ReactElement => {
     if (shape.kind === 'marker') return <path key={i} data-marker={shape.marker} d={shape.d} />;
-    if (shape.kind === 'path')
-      return <path key={i} data-shape={shape.role} d={shape.d} fill={shape.role === 'shade' ? `url(#${hatch})` : 'none'} />;
+    if (shape.kind === 'path') {
+      return (
+        <path key={i} data-shape={shape.role} d={shape.d} fill={shape.role === 'shade' ? `url(#${hatch})` : 'none'} />
+      );
+    }
     return (
       <text key={i} data-shape={shape.role} x={shape.x} y={shape.y} textAnchor={shape.anchor}>
         {shape.text}
@@ -118,13 +138,22 @@ function moveByKey(key: string, groups: readonly (string | number)[], index: num
 function findNearest<P extends Point>(points: readonly P[], { clientX, clientY, currentTarget }: MouseEvent): P | null {
   const { left, top } = currentTarget.getBoundingClientRect();
   const distanceOf = ({ x, y }: P): number => Math.hypot(left + x - clientX, top + y - clientY);
-  return points.reduce<P | null>((best, point) => (distanceOf(point) < (best === null ? REACH : distanceOf(best)) ? point : best), null);
+  return points.reduce<P | null>(
+    (best, point) => (distanceOf(point) < (best === null ? REACH : distanceOf(best)) ? point : best),
+    null,
+  );
 }
 
 /** Beside the point where there's room, and otherwise above or below it. It always stays inside the plot. */
-function placeTooltip({ x, y }: Point, { width, height }: Plot): { left: number; top: number; translate: string; width: number } {
+function placeTooltip(
+  { x, y }: Point,
+  { width, height }: Plot,
+): { left: number; top: number; translate: string; width: number } {
   const beside = [x + REACH, x - REACH - TOOLTIP_WIDTH].find((left) => left >= 0 && left + TOOLTIP_WIDTH <= width);
-  if (beside !== undefined) return { left: beside, top: y, translate: `0 ${(-100 * y) / height}%`, width: TOOLTIP_WIDTH };
+  if (beside !== undefined) {
+    return { left: beside, top: y, translate: `0 ${(-100 * y) / height}%`, width: TOOLTIP_WIDTH };
+  }
+
   const isAbove = y > height / 2;
   const left = Math.max(0, (width - TOOLTIP_WIDTH) / 2);
   return { left, top: y + (isAbove ? -REACH : REACH), translate: isAbove ? '0 -100%' : '0 0', width: TOOLTIP_WIDTH };

@@ -32,7 +32,12 @@ export function Overlay({ title, subtitle, className = '', children, ...rest }: 
   const trigger = useContext(OverlayTriggerStateContext);
   const close = (): void => (rest.onOpenChange === undefined ? trigger?.close() : rest.onOpenChange(false));
   return (
-    <AriaPopover placement="bottom start" offset={6} {...rest} className={`ui-pop ${isBottomDrawer ? 'ui-sheet' : ''} ${className}`}>
+    <AriaPopover
+      placement="bottom start"
+      offset={6}
+      {...rest}
+      className={`ui-pop ${isBottomDrawer ? 'ui-sheet' : ''} ${className}`}
+    >
       {isBottomDrawer && (
         <div className="ui-sheet-head">
           <div>

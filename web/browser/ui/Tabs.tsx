@@ -20,7 +20,15 @@ interface Props<Id extends string> {
   readonly children: ReactNode;
 }
 
-export function Tabs<Id extends string>({ label, tabs, value, covered, onChange, controls, children }: Props<Id>): ReactElement {
+export function Tabs<Id extends string>({
+  label,
+  tabs,
+  value,
+  covered,
+  onChange,
+  controls,
+  children,
+}: Props<Id>): ReactElement {
   const last = Math.max(
     TABS_MAX - 1,
     tabs.findIndex(({ id }) => id === value),

@@ -88,7 +88,9 @@ function BugFacts({ bug }: { readonly bug: CatalogBug }): ReactElement {
             <p>
               <TextWithCode text={fix} />
             </p>
-            {scenario !== null && <Button onPress={() => void openBugComparison(scenario)}>{BUG_PAGE_TEXT.compare}</Button>}
+            {scenario !== null && (
+              <Button onPress={() => void openBugComparison(scenario)}>{BUG_PAGE_TEXT.compare}</Button>
+            )}
           </section>
         )}
         <section>
@@ -117,7 +119,9 @@ const RELATED_MAX = 3;
 
 function Footer({ bug: { id, breaks, scenario } }: { readonly bug: CatalogBug }): ReactElement | null {
   if (scenario === null) return null;
-  const related = allBugs().filter((each) => each.id !== id && each.breaks[0] === breaks[0] && each.evidence.tickets[0] === each.id);
+  const related = allBugs().filter(
+    (each) => each.id !== id && each.breaks[0] === breaks[0] && each.evidence.tickets[0] === each.id,
+  );
   return (
     <footer>
       <code>{BUG_PAGE_TEXT.command(scenario.id)}</code>
@@ -146,5 +150,7 @@ function IssueLink({ id }: { readonly id: string }): ReactElement {
 /** Shows the parts of a description between backticks as code. */
 function TextWithCode({ text }: { readonly text: string }): ReactElement {
   const parts = [...text.matchAll(/`([^`]+)`|[^`]+|`/g)];
-  return <>{parts.map(({ 0: part, 1: code, index }) => (code === undefined ? part : <code key={index}>{code}</code>))}</>;
+  return (
+    <>{parts.map(({ 0: part, 1: code, index }) => (code === undefined ? part : <code key={index}>{code}</code>))}</>
+  );
 }

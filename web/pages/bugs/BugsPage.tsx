@@ -31,8 +31,10 @@ export function BugsPage(): ReactElement {
   const filter = filterStore.use();
   const query = useDeferredValue(filter.query);
   const matches = useMemo(() => searchBugs(query), [query]).filter(
-    ({ versions, isInMaster }) => (filter.release === '' || isInReleases(versions, filter.release)) && (!filter.isUnfixed || isInMaster),
+    ({ versions, isInMaster }) =>
+      (filter.release === '' || isInReleases(versions, filter.release)) && (!filter.isUnfixed || isInMaster),
   );
+
   const shown = matches.filter(({ category }) => filter.category === 'all' || category === filter.category);
   const all = allBugs();
   return (
@@ -40,7 +42,9 @@ export function BugsPage(): ReactElement {
       <header>
         <div>
           <h1 className="display">{BUGS_PAGE_TEXT.title}</h1>
-          <p className="lede">{BUGS_PAGE_TEXT.lede(all.length, all.filter(({ evidence }) => evidence.tickets.length > 0).length)}</p>
+          <p className="lede">
+            {BUGS_PAGE_TEXT.lede(all.length, all.filter(({ evidence }) => evidence.tickets.length > 0).length)}
+          </p>
         </div>
         <a href={addressOf('incident')}>{BUGS_PAGE_TEXT.outage}</a>
       </header>
@@ -82,7 +86,13 @@ function FeaturedBugs(): ReactElement {
   );
 }
 
-function Filters({ filter, matches }: { readonly filter: Filter; readonly matches: readonly CatalogBug[] }): ReactElement {
+function Filters({
+  filter,
+  matches,
+}: {
+  readonly filter: Filter;
+  readonly matches: readonly CatalogBug[];
+}): ReactElement {
   const options = (['all', ...BUG_CATEGORIES] as const).map((id) => ({
     id,
     label: (
@@ -113,7 +123,11 @@ function Filters({ filter, matches }: { readonly filter: Filter; readonly matche
         ))}
       </select>
       <label className="check">
-        <input type="checkbox" checked={filter.isUnfixed} onChange={({ target }) => filterStore.set({ isUnfixed: target.checked })} />
+        <input
+          type="checkbox"
+          checked={filter.isUnfixed}
+          onChange={({ target }) => filterStore.set({ isUnfixed: target.checked })}
+        />
         {BUGS_PAGE_TEXT.unfixed}
       </label>
       <label className="text-field">

@@ -8,7 +8,11 @@ import { COPIED_LABEL, COPY_LINK_LABEL } from '../../text/page.ts';
 export function CopyBugLink({ id }: { readonly id: string }): ReactElement {
   const [isCopied, setCopied] = useState(false);
   return (
-    <Button isBig icon="link" onPress={() => void copyText(new URL(bugPreviewPath(id), location.href).href).then(setCopied)}>
+    <Button
+      isBig
+      icon="link"
+      onPress={() => void copyText(new URL(bugPreviewPath(id), location.href).href).then(setCopied)}
+    >
       {isCopied ? COPIED_LABEL : COPY_LINK_LABEL}
     </Button>
   );

@@ -20,7 +20,9 @@ const WIDTH = POSITIONED_LINES.reduce((sum, { releases }) => sum + releases.leng
 export function ReleaseBar({ versions }: { readonly versions: string }): ReactElement {
   const pathOf = (isAffected: boolean): string =>
     POSITIONED_LINES.flatMap(({ releases, left }) =>
-      releases.flatMap((release, i) => (isInReleases(versions, release) === isAffected ? [`M${left + i * RELEASE_WIDTH} 0h3v14h-3z`] : [])),
+      releases.flatMap((release, i) =>
+        isInReleases(versions, release) === isAffected ? [`M${left + i * RELEASE_WIDTH} 0h3v14h-3z`] : [],
+      ),
     ).join('');
   return (
     <svg className="release-bar" width={WIDTH} height={14}>
@@ -49,7 +51,9 @@ export function ReleaseBarHeading(): ReactElement {
 export function ReleaseGrid({ versions }: { readonly versions: string }): ReactElement {
   const lines = releaseLines('3.0.0');
   // Release lines before 3.4 are shown only if they have the bug.
-  const first = lines.findIndex(([line, releases]) => line === '3.4' || releases.some((release) => isInReleases(versions, release)));
+  const first = lines.findIndex(
+    ([line, releases]) => line === '3.4' || releases.some((release) => isInReleases(versions, release)),
+  );
   return (
     <>
       <p className="hidden">{BUGS_PAGE_TEXT.affected(versions)}</p>

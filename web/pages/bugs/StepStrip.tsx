@@ -1,4 +1,7 @@
-/** The steps to a violation, each below a picture of the ensemble. A bug's page and a hunt's counterexample both have them. */
+/**
+ * The steps to a violation, each below a picture of the ensemble. A bug's page and a hunt's counterexample both have
+ * them.
+ */
 import type { ReactElement } from 'react';
 import { StepBadge } from '../../browser/ui/StepBadge.tsx';
 import { BrokenRuleCard } from '../../panes/protocol/BrokenRuleCard.tsx';
@@ -54,7 +57,13 @@ export function StepStrip({ run, inside, targetOf }: Props): ReactElement {
   );
 }
 
-function StepLink({ target, children }: { readonly target: ReturnType<Props['targetOf']>; readonly children: ReactElement }): ReactElement {
+function StepLink({
+  target,
+  children,
+}: {
+  readonly target: ReturnType<Props['targetOf']>;
+  readonly children: ReactElement;
+}): ReactElement {
   if (typeof target === 'string') {
     return (
       <a className="bug-step-link" href={target}>

@@ -5,7 +5,12 @@ import { fixingReleasesAfter, isInReleases, releasesSince } from '../../../src/m
 import { bugEvidenceOf, type BugEvidence } from '../../../src/text/bugs/evidence.ts';
 import { BUG_CATEGORIES, bugCategory, type BugCategory } from '../../../src/text/bugs/releases.ts';
 import { bugDocument } from '../../../src/text/search/documents.ts';
-import { searchDocuments, makeSearchIndex, type SearchDocument, type SearchIndex } from '../../../src/text/search/search-index.ts';
+import {
+  searchDocuments,
+  makeSearchIndex,
+  type SearchDocument,
+  type SearchIndex,
+} from '../../../src/text/search/search-index.ts';
 import { describeBug } from '../../run/bug-description.ts';
 import { libraryScenarios, type LibraryScenario } from '../../run/scenarios.ts';
 
@@ -34,8 +39,9 @@ let cache: {
 } | null = null;
 
 function catalog(): NonNullable<typeof cache> {
-  if (cache?.of !== libraryScenarios())
+  if (cache?.of !== libraryScenarios()) {
     cache = { of: libraryScenarios(), bugs: MUTATIONS.flatMap(toCatalogBugs).sort(byImportance), finder: null };
+  }
   return cache;
 }
 
@@ -65,7 +71,9 @@ function toCatalogBugs(mutation: Mutation): CatalogBug[] {
 /** Bugs that shipped in a release come first, ordered by harm and then by strength of evidence. */
 function byImportance(a: CatalogBug, b: CatalogBug): number {
   const rankOf = ({ versions, category, evidence }: CatalogBug): number =>
-    (versions === '' ? 100 : 0) + 10 * BUG_CATEGORIES.indexOf(category) + ['reproduced', 'upstream', 'model'].indexOf(evidence.kind);
+    (versions === '' ? 100 : 0) +
+    10 * BUG_CATEGORIES.indexOf(category) +
+    ['reproduced', 'upstream', 'model'].indexOf(evidence.kind);
   return rankOf(a) - rankOf(b);
 }
 
@@ -91,5 +99,8 @@ export function searchBugs(query: string): readonly CatalogBug[] {
 export function releaseLines(oldest: string): (readonly [line: string, releases: readonly string[]])[] {
   const releases = releasesSince(oldest).toReversed();
   const lineOf = (release: string): string => release.split('.', 2).join('.');
-  return [...new Set(releases.map(lineOf))].map((line) => [line, releases.filter((release) => lineOf(release) === line)]);
+  return [...new Set(releases.map(lineOf))].map((line) => [
+    line,
+    releases.filter((release) => lineOf(release) === line),
+  ]);
 }

@@ -6,7 +6,9 @@ import { replaceOpenRun } from '../../run/open-run.ts';
 import { play } from '../../run/play.ts';
 
 async function openBugScenario({ id, text }: LibraryScenario, opensAtStory = false): Promise<boolean> {
-  return (await replaceOpenRun({ id, text, seed: null, event: null, clicks: [], plays: false, opensAtStory })) === 'open';
+  return (
+    (await replaceOpenRun({ id, text, seed: null, event: null, clicks: [], plays: false, opensAtStory })) === 'open'
+  );
 }
 
 export async function playBugScenario(scenario: LibraryScenario): Promise<void> {
@@ -21,7 +23,9 @@ export async function openBugComparison(scenario: LibraryScenario): Promise<void
 /** Opens the default scenario with the bug and the prompt, for a bug that only a client can notice. */
 export async function openBugInConsole(id: string): Promise<void> {
   const text = `${(findScenario(INTRODUCTION) ?? defaultScenario()).text}mutations: ${id}\n`;
-  if ((await replaceOpenRun({ id: null, text, seed: null, event: null, clicks: [], plays: true })) === 'open') showPrompt();
+  if ((await replaceOpenRun({ id: null, text, seed: null, event: null, clicks: [], plays: true })) === 'open') {
+    showPrompt();
+  }
 }
 
 export async function openBugHunt(id: string): Promise<void> {

@@ -1,4 +1,7 @@
-/** Compares two runs: a bug and its fix, two branches, two seeds, or a link and this version. Both are shown at the cursor's time. */
+/**
+ * Compares two runs: a bug and its fix, two branches, two seeds, or a link and this version. Both are shown at the
+ * cursor's time.
+ */
 import { useEffect, useState, type ReactElement, type ReactNode } from 'react';
 import type { FirstViolation } from '../../../src/view/compare/compare.ts';
 import { Button } from '../../browser/ui/Button.tsx';
@@ -29,10 +32,12 @@ export function ComparePage(): ReactElement {
     const chosen = branches.findIndex(({ id }, i) => i !== active && id === comparedBranch);
     return chosen === -1 ? branches.findIndex((_, i) => i !== active) : chosen;
   });
+
   const since = useStore((state) => {
     const decisive = currentDecisivePoint(state);
     return decisive?.isShown === true ? decisive.event : null;
   });
+
   useEffect(() => leaveComparison, []);
   return (
     <section className="compare" aria-label={COMPARE_TEXT.title}>
@@ -69,13 +74,16 @@ function Comparison({ place, since }: { readonly place: number; readonly since: 
   const run = useStore((state) => state.run);
   const head = useStore((state) => state.cursor.head);
   const decisive = useStore(currentDecisivePoint);
+
   // A branch that ends long before the cursor's time catches up over several requests.
   const [reached, setReached] = useState(0);
   const isReplay = useStore(({ replayBranch }) => replayBranch === branches[place]?.id);
   const [keepsActions, setKeepsActions] = useState<boolean | null>(isReplay ? true : null);
   const path = useStore(({ stage }) => stage.subject?.servers[0]?.znode?.path ?? null);
-  const viewModel = useQuery('compare', { branch: place, since, keepsActions, path }, { dependsOn: `${head} ${reached}` }) ?? null;
+  const viewModel =
+    useQuery('compare', { branch: place, since, keepsActions, path }, { dependsOn: `${head} ${reached}` }) ?? null;
   if (viewModel === null) return null;
+
   const progress = (viewModel.behind ?? 0) + (typeof viewModel.scripts === 'number' ? viewModel.scripts : 0);
   if (progress !== reached) setReached(progress);
   const [mine, whole] = comparedRunTitles(branches, active, place, run);
@@ -87,7 +95,8 @@ function Comparison({ place, since }: { readonly place: number; readonly since: 
     <>
       <Heading title={headline?.question ?? (isSealed ? COMPARE_TEXT.sealed : COMPARE_TEXT.equal)}>
         {headline !== null && COMPARE_TEXT.same(headline, since !== null, isStudents)}{' '}
-        {behind === null && COMPARE_TEXT.played(until, borrowed)} {viewModel.myStage !== null && COMPARE_TEXT.timelineLacksCopies}{' '}
+        {behind === null && COMPARE_TEXT.played(until, borrowed)}{' '}
+        {viewModel.myStage !== null && COMPARE_TEXT.timelineLacksCopies}{' '}
         {laterActions !== null && (
           <button type="button" className="link" onClick={() => setKeepsActions(laterActions === 'copied')}>
             {laterActions === 'kept' ? COMPARE_TEXT.shareActions : COMPARE_TEXT.keepActions}
@@ -169,7 +178,11 @@ function Side({ title, answer, broken, isFailing, result, scaleUs, stage, marks 
         </span>
       </div>
       <div className="compare-stage">
-        {stage.application === null ? <EnsembleScene {...scene} /> : <ApplicationScene {...scene} application={stage.application} />}
+        {stage.application === null ? (
+          <EnsembleScene {...scene} />
+        ) : (
+          <ApplicationScene {...scene} application={stage.application} />
+        )}
       </div>
       {result !== null && (
         <div className="results" data-whole>
@@ -186,8 +199,8 @@ function Side({ title, answer, broken, isFailing, result, scaleUs, stage, marks 
 }
 
 /**
- * A shared link holds only hashes of its author's run, which narrow the divergence down to a range. Lists this version's events in that
- * range.
+ * A shared link holds only hashes of its author's run, which narrow the divergence down to a range. Lists this
+ * version's events in that range.
  */
 function LinkDivergenceView({ parted: { after, upTo, engine } }: { readonly parted: LinkDivergence }): ReactElement {
   return (

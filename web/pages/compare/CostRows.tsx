@@ -24,13 +24,19 @@ export function listScriptRows(scripts: ScriptVerdicts): CostRow[] {
 }
 
 export function listCostRows({ mine, theirs }: ComparedCosts): CostRow[] {
-  const row = (label: string, cell: (cost: RunCost) => ReactNode): CostRow => ({ label, mine: cell(mine), theirs: cell(theirs) });
+  const row = (label: string, cell: (cost: RunCost) => ReactNode): CostRow => ({
+    label,
+    mine: cell(mine),
+    theirs: cell(theirs),
+  });
   const outcomes = mine.writes === null && theirs.writes === null ? [] : (['failed', 'unknown'] as const);
 
   return [
     row(COST_TEXT.result, (cost) => <Impacts {...cost} />),
     ...outcomes.map((outcome) =>
-      row(COST_TEXT[outcome], ({ writes }) => (writes === null ? COST_TEXT.noFigure : <b>{formatCount(writes[outcome])}</b>)),
+      row(COST_TEXT[outcome], ({ writes }) =>
+        writes === null ? COST_TEXT.noFigure : <b>{formatCount(writes[outcome])}</b>,
+      ),
     ),
     row(COST_TEXT.leader, ({ leader }) => <b>{leader ?? COST_TEXT.noLeader}</b>),
   ];

@@ -1,4 +1,7 @@
-/** Tables of what differs between two runs: their cost and first consequences, all later events, and the servers' state and logs at the cursor. */
+/**
+ * Tables of what differs between two runs: their cost and first consequences, all later events, and the servers' state
+ * and logs at the cursor.
+ */
 import { useState, type ReactElement, type ReactNode } from 'react';
 import type { LogStorage } from '../../../src/view/compare/compare.ts';
 import type { EventRow } from '../../../src/view/timeline/event-row.ts';
@@ -102,7 +105,8 @@ const ROWS_BY_VIEW: Readonly<Record<View, (viewModel: Comparison) => readonly Ro
       theirs: sentence(theirs),
       isSame: i > 0 && mine !== null && theirs !== null,
     })),
-  state: ({ fields }) => fields.map(({ server, field, mine, theirs }) => ({ label: `${server} ${field}`, mine, theirs })),
+  state: ({ fields }) =>
+    fields.map(({ server, field, mine, theirs }) => ({ label: `${server} ${field}`, mine, theirs })),
   logs: ({ logs, columns }) =>
     logs.map(({ server, mine, theirs }) => ({
       label: server,

@@ -45,12 +45,22 @@ export function RunChooser({ place }: { readonly place: number }): ReactElement 
           <MenuItem
             label={COMPARE_TEXT.nextSeed}
             onAction={() =>
-              void again(Number.isSafeInteger(Number(seed)) ? String(Number(seed) + branches.length) : `${seed} ${branches.length}`, {})
+              void again(
+                Number.isSafeInteger(Number(seed))
+                  ? String(Number(seed) + branches.length)
+                  : `${seed} ${branches.length}`,
+                {},
+              )
             }
           />
           <Submenu label={COMPARE_TEXT.withBug}>
             {MUTATIONS.map(({ id, slug }) => (
-              <MenuItem key={id} label={id} hint={slug === id ? '' : slug} onAction={() => void again(null, { mutations: [id] })} />
+              <MenuItem
+                key={id}
+                label={id}
+                hint={slug === id ? '' : slug}
+                onAction={() => void again(null, { mutations: [id] })}
+              />
             ))}
           </Submenu>
         </Menu>

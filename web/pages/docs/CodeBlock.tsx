@@ -53,14 +53,18 @@ export function CodeBlock({ language, code, onOpen }: Props): ReactElement {
 }
 
 /**
- * Whether a block can be opened as a scenario. YAML fragments have no `name`, and the browser can't read the directories that `data` refers
- * to.
+ * Whether a block can be opened as a scenario. YAML fragments have no `name`, and the browser can't read the
+ * directories that `data` refers to.
  */
 const isScenario = (code: string): boolean => /^name:/m.test(code) && !/\bdata: |^jobs:/m.test(code);
 
-const extractCommands = (session: string): string => [...session.matchAll(/^\$ (.*)$/gm)].map(([, command]) => command).join('\n');
+const extractCommands = (session: string): string =>
+  [...session.matchAll(/^\$ (.*)$/gm)].map(([, command]) => command).join('\n');
 
-/** The built-in scenarios that a block's commands name, each with its address. A command's seed, release, and bugs aren't carried over. */
+/**
+ * The built-in scenarios that a block's commands name, each with its address. A command's seed, release, and bugs
+ * aren't carried over.
+ */
 function builtInScenarios(code: string): [string, string][] {
   const commands = code.matchAll(/^(?:\$ )?npx zablab \w+ ([\w-]+\/[\w./-]+)(?!.*--(?:seed|preset|mutate))(?= |$)/gm);
   return [...new Set([...commands].map(([, name = '']) => name))].flatMap((name): [string, string][] => {
@@ -70,9 +74,13 @@ function builtInScenarios(code: string): [string, string][] {
 }
 
 function highlightSyntax(language: string, code: string): ReactNode {
-  if (language === 'console') return code.split(/^(\$ .*)$/m).map((part, i) => (i % 2 === 1 ? <b key={i}>{part}</b> : part));
+  if (language === 'console') {
+    return code.split(/^(\$ .*)$/m).map((part, i) => (i % 2 === 1 ? <b key={i}>{part}</b> : part));
+  }
+
   const parser = PARSERS.get(language);
   if (parser === undefined) return code;
+
   const parts: ReactNode[] = [];
   const addToken = (text: string, classes: string): void =>
     void parts.push(
@@ -80,6 +88,7 @@ function highlightSyntax(language: string, code: string): ReactNode {
         {text}
       </span>,
     );
+
   highlightCode(code, parser.parse(code), classHighlighter, addToken, () => void parts.push('\n'));
   return parts;
 }

@@ -16,11 +16,28 @@ interface Props {
 }
 
 export function DocText({ page, onOpen }: Props): ReactElement {
-  const overrides = { a: { component: Link, props: { from: page } }, img: { component: Image, props: { from: page } }, table: Table };
+  const overrides = {
+    a: { component: Link, props: { from: page } },
+    img: { component: Image, props: { from: page } },
+    table: Table,
+  };
   const renderRule: MarkdownToJSX.Options['renderRule'] = (next, node, _, { key }) =>
-    node.type === RuleType.codeBlock ? <CodeBlock key={key} language={node.lang ?? ''} code={node.text} onOpen={onOpen} /> : next();
+    node.type === RuleType.codeBlock ? (
+      <CodeBlock key={key} language={node.lang ?? ''} code={node.text} onOpen={onOpen} />
+    ) : (
+      next()
+    );
   return (
-    <Markdown options={{ disableParsingRawHTML: true, slugify: headingAnchor, wrapper: null, overrides, renderRule, createElement }}>
+    <Markdown
+      options={{
+        disableParsingRawHTML: true,
+        slugify: headingAnchor,
+        wrapper: null,
+        overrides,
+        renderRule,
+        createElement,
+      }}
+    >
       {page.text.replaceAll(/^<!--[^]*?-->$/gm, '')}
     </Markdown>
   );
@@ -37,18 +54,29 @@ function Link({
 }): ReactElement {
   const own = OWN_SITE.exec(href);
   if (own !== null) return <a href={own[1] ?? '#'}>{children}</a>;
-  if (/^https?:/.test(href))
+
+  if (/^https?:/.test(href)) {
     return (
       <a href={href} target="_blank" rel="noreferrer">
         {children}
       </a>
     );
+  }
+
   const address = resolveLink(from, href);
   // The site doesn't include the repository's other files, so we only name the path.
   return address === null ? <span title={href}>{children}</span> : <a href={address}>{children}</a>;
 }
 
-function Image({ from, src = '', alt = '' }: { readonly from: DocPage; readonly src?: string; readonly alt?: string }): ReactElement {
+function Image({
+  from,
+  src = '',
+  alt = '',
+}: {
+  readonly from: DocPage;
+  readonly src?: string;
+  readonly alt?: string;
+}): ReactElement {
   const [hasFailed, setHasFailed] = useState(false);
   const image = resolveImage(from, src);
   if (hasFailed) {
@@ -60,7 +88,9 @@ function Image({ from, src = '', alt = '' }: { readonly from: DocPage; readonly 
   }
 
   // The size keeps a linked section in place while the pictures above it arrive.
-  return <img src={image?.url} width={image?.width} height={image?.height} alt={alt} onError={() => setHasFailed(true)} />;
+  return (
+    <img src={image?.url} width={image?.width} height={image?.height} alt={alt} onError={() => setHasFailed(true)} />
+  );
 }
 
 function Table({ children }: { readonly children: ReactNode }): ReactElement {

@@ -22,10 +22,14 @@ import { PALETTE_TEXT } from '../../text/palette.ts';
 import './bundled-pages.ts';
 import './docs.css';
 
-registerDocImages(import.meta.glob<DocImage>('../../../docs/images/*', { query: '?picture', import: 'default', eager: true }));
+registerDocImages(
+  import.meta.glob<DocImage>('../../../docs/images/*', { query: '?picture', import: 'default', eager: true }),
+);
 
 async function openScenario(scenario: string, page: string): Promise<void> {
-  const text = /\bprogram:/.test(scenario) ? (await import('./example-programs.ts')).withExamplePrograms(scenario, page) : scenario;
+  const text = /\bprogram:/.test(scenario)
+    ? (await import('./example-programs.ts')).withExamplePrograms(scenario, page)
+    : scenario;
   await replaceOpenRun({ id: null, text, seed: null, event: null, clicks: [], plays: true });
 }
 
@@ -38,13 +42,17 @@ export function DocsPage(): ReactElement {
   const article = useRef<HTMLElement>(null);
   useEffect(() => {
     const [, anchor] = target.split('#');
-    const heading = [...(article.current?.querySelectorAll('[id]') ?? [])].find((each) => !isSearching && each.id === anchor);
+    const heading = [...(article.current?.querySelectorAll('[id]') ?? [])].find(
+      (each) => !isSearching && each.id === anchor,
+    );
     const found = row === null || article.current === null ? undefined : findRow(article.current, heading, row);
     if (found !== undefined) return revealPlace(found);
+
     if (heading === undefined) article.current?.closest('main')?.scrollTo(0, 0);
     else heading.scrollIntoView();
     return undefined;
   }, [target, row, isSearching]);
+
   return (
     <div className="site-page docs">
       <div className="docs-side">
@@ -68,7 +76,13 @@ export function DocsPage(): ReactElement {
   );
 }
 
-function TableOfContents({ current, onFollow }: { readonly current: string; readonly onFollow: () => void }): ReactElement {
+function TableOfContents({
+  current,
+  onFollow,
+}: {
+  readonly current: string;
+  readonly onFollow: () => void;
+}): ReactElement {
   const isNarrow = useStore((state) => state.isNarrow);
   return (
     <details open={!isNarrow}>
@@ -79,7 +93,11 @@ function TableOfContents({ current, onFollow }: { readonly current: string; read
             <li className="docs-chapter">{title}</li>
             {pages.map((page) => (
               <li key={page.id}>
-                <a href={addressOf('docs', page.id)} aria-current={page.id === current ? 'page' : undefined} onClick={onFollow}>
+                <a
+                  href={addressOf('docs', page.id)}
+                  aria-current={page.id === current ? 'page' : undefined}
+                  onClick={onFollow}
+                >
                   {page.title}
                 </a>
                 {page.id === current && <Sections page={page} onFollow={onFollow} />}
@@ -110,17 +128,24 @@ function Sections({ page, onFollow }: { readonly page: DocPage; readonly onFollo
 
 function Page({ id }: { readonly id: string }): ReactElement {
   const page = findPage(id);
-  if (page === undefined)
+  if (page === undefined) {
     return (
       <>
         <h1>{DOCS_TEXT.missing}</h1>
         <p>{DOCS_TEXT.missingText(id)}</p>
       </>
     );
+  }
   const parts = page.text.split(/^<!-- The web UI shows its (shortcuts|legend) here\. -->$/m).map((text, i) => {
     if (text === 'shortcuts') return <Shortcuts key={text} />;
     if (text === 'legend') return <Legend key={text} />;
-    return <DocText key={`${id} ${i}`} page={{ ...page, text }} onOpen={(scenario) => void openScenario(scenario, page.text)} />;
+    return (
+      <DocText
+        key={`${id} ${i}`}
+        page={{ ...page, text }}
+        onOpen={(scenario) => void openScenario(scenario, page.text)}
+      />
+    );
   });
   return <>{parts}</>;
 }
@@ -128,12 +153,13 @@ function Page({ id }: { readonly id: string }): ReactElement {
 function SearchResults({ query, onFollow }: { readonly query: string; readonly onFollow: () => void }): ReactElement {
   const link = readPastedLink(query);
   const hits = useMemo(() => (link === null ? searchSite(query) : []), [query, link]);
-  if (link !== null)
+  if (link !== null) {
     return (
       <a className="docs-hit" href={link} onClick={onFollow}>
         <b>{PALETTE_TEXT.openLink}</b> <span>{PALETTE_TEXT.openLinkHint}</span>
       </a>
     );
+  }
   return (
     <>
       <h1>{hits.length === 0 ? DOCS_TEXT.nothing(query) : DOCS_TEXT.results(query)}</h1>

@@ -2,5 +2,9 @@
 import { registerDocPages } from './pages.ts';
 
 registerDocPages(
-  import.meta.glob<string>(['../../../docs/**/*.md', '../../../CHANGELOG.md'], { query: '?raw', import: 'default', eager: true }),
+  import.meta.glob<string>(['../../../docs/**/*.md', '../../../CHANGELOG.md'], {
+    query: '?raw',
+    import: 'default',
+    eager: true,
+  }),
 );

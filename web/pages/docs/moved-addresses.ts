@@ -75,12 +75,15 @@ const SUMMARIES = new Map([['architecture', 'architecture#where-things-are']]);
 export function currentAddress(target: string): string {
   const renamed = RENAMED.get(target);
   if (renamed !== undefined) return renamed;
+
   const [id = '', anchor] = target.split('#');
   if (anchor === undefined) return target;
+
   // A section may have moved twice.
   const successors = (SUCCESSORS.get(id) ?? []).flatMap((each) => [each, ...(SUCCESSORS.get(each) ?? [])]);
   const holder = [id, ...successors].find((each) => findAnchor(each, anchor) !== undefined);
   if (holder !== undefined) return findAnchor(holder, anchor) ?? target;
+
   const renamedLater = successors.map((each) => RENAMED.get(`${each}#${anchor}`)).find((each) => each !== undefined);
   return renamedLater ?? SUMMARIES.get(id) ?? RENAMED.get(id) ?? target;
 }

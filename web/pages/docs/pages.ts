@@ -50,7 +50,10 @@ const CHAPTERS = [
   ['script', ['scenarios', 'why', 'experiments', 'applications', 'library']],
   ['teach', ['teaching', 'labs', 'grading', 'own-labs', 'lessons']],
   ['hunt', ['hunting', 'lost-write', 'own-bugs', 'distributed-hunts']],
-  ['real', ['testing', 'testing-applications', 'real-clients', 'found-bugs', 'real-servers', 'server-logs', 'operating']],
+  [
+    'real',
+    ['testing', 'testing-applications', 'real-clients', 'found-bugs', 'real-servers', 'server-logs', 'operating'],
+  ],
   [
     'reference',
     [
@@ -76,7 +79,19 @@ const CHAPTERS = [
       'glossary',
     ],
   ],
-  ['about', ['fidelity', 'specification', 'bug-evidence', 'benchmarks', 'comparison', 'architecture', 'contributing', 'changelog']],
+  [
+    'about',
+    [
+      'fidelity',
+      'specification',
+      'bug-evidence',
+      'benchmarks',
+      'comparison',
+      'architecture',
+      'contributing',
+      'changelog',
+    ],
+  ],
 ] as const;
 
 /** The labs' handouts are in no chapter. */
@@ -86,7 +101,10 @@ export function chapterOf(id: string): (typeof CHAPTERS)[number][0] | undefined 
 
 /** The pages grouped into chapters, as the sidebar lists them. */
 export function docChapters(): readonly { readonly title: string; readonly pages: readonly DocPage[] }[] {
-  return CHAPTERS.map(([name, ids]) => ({ title: DOCS_TEXT.chapters[name], pages: ids.flatMap((id) => findPage(id) ?? []) }));
+  return CHAPTERS.map(([name, ids]) => ({
+    title: DOCS_TEXT.chapters[name],
+    pages: ids.flatMap((id) => findPage(id) ?? []),
+  }));
 }
 
 /** A heading's anchor as GitHub writes it, because that's what the links in docs/ use. */
@@ -117,4 +135,5 @@ export function resolveLink(from: DocPage, href: string): string | null {
   return page === undefined ? scenarioAddress(target.path) : addressOf('docs', page.id + target.hash);
 }
 
-export const resolveImage = (from: DocPage, src: string): DocImage | undefined => images.get(resolve(from, src)?.path ?? '');
+export const resolveImage = (from: DocPage, src: string): DocImage | undefined =>
+  images.get(resolve(from, src)?.path ?? '');

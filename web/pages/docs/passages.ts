@@ -28,6 +28,7 @@ export function splitIntoPassages({ id, title, text }: DocPage): DocPassage[] {
     const heading = stripMarkdown(marked);
     if (marks === undefined && !TABLE_HEAD.test(block)) paragraphs.push(toPlainText(block));
     if (marks === undefined || marks === '#') continue;
+
     paragraphs = [];
     passages.push({ target: `${id}#${headingAnchor(heading)}`, page: title, heading, level: marks.length, paragraphs });
   }
@@ -39,4 +40,5 @@ function toPlainText(block: string): string {
   return stripMarkdown(text).replaceAll(/\s+/g, ' ').trim();
 }
 
-const stripMarkdown = (markdown: string): string => markdown.replaceAll(/!?\[([^\]]*)\]\([^)]*\)/g, '$1').replaceAll(/[`*|]|-{3,}/g, '');
+const stripMarkdown = (markdown: string): string =>
+  markdown.replaceAll(/!?\[([^\]]*)\]\([^)]*\)/g, '$1').replaceAll(/[`*|]|-{3,}/g, '');

@@ -24,14 +24,18 @@ export function AliceFigure({ play, step, layout }: HomeSceneProps): ReactElemen
   );
 }
 
-function HeldItem({ play: { phase, note, frame, attempts }, step }: Pick<HomeSceneProps, 'play' | 'step'>): ReactElement {
+function HeldItem({
+  play: { phase, note, frame, attempts },
+  step,
+}: Pick<HomeSceneProps, 'play' | 'step'>): ReactElement {
   if (phase === 'write') return <NoteForm note={note} />;
   if (phase === 'way' || attempts[0]?.before.isConfirmed === false) return <ValueCard text={note} look="uncommitted" />;
   const isViolated = phase === 'bug' && frame === FILMSTRIP_FRAMES.length - 1;
   return (
     <>
       <p className={isViolated ? 'front-reply is-violated' : 'front-reply'}>
-        <Icon name="check" /> {isViolated || leaderWithFollower(step.moment)?.note === 'none' ? HOME_TEXT.wasConfirmed : HOME_TEXT.done}
+        <Icon name="check" />{' '}
+        {isViolated || leaderWithFollower(step.moment)?.note === 'none' ? HOME_TEXT.wasConfirmed : HOME_TEXT.done}
       </p>
       {phase === 'before' && (
         <button type="button" className="front-own" onClick={() => resetGame('write')}>

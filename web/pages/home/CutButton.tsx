@@ -16,7 +16,11 @@ export function CutLinkButtons({ play, step, layout }: HomeSceneProps): ReactEle
       {SERVER_LINKS.map(([a, b]) => {
         if (mail.some(({ from, to }) => [from, to].includes(a) && [from, to].includes(b))) return null;
         const isCut = cuts.some((ends) => ends.includes(a) && ends.includes(b));
-        const { x, y } = interpolatePoint(serverPosition(layout, a), serverPosition(layout, b), a === 's1' ? 0.45 : 0.5);
+        const { x, y } = interpolatePoint(
+          serverPosition(layout, a),
+          serverPosition(layout, b),
+          a === 's1' ? 0.45 : 0.5,
+        );
         return (
           <button
             key={a + b}

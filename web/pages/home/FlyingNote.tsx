@@ -22,11 +22,22 @@ export function FlyingNote({ from, to, text, look, ms }: Props): ReactElement {
   const dy = to.y - from.y;
   useEffect(() => {
     const at = (part: number): string => `translate(${dx * part}px, ${dy * part}px)`;
-    const moving = [{ transform: at(START_FRACTION), opacity: 0 }, { opacity: 1, offset: 0.15 }, { transform: at(END_FRACTION) }];
+    const moving = [
+      { transform: at(START_FRACTION), opacity: 0 },
+      { opacity: 1, offset: 0.15 },
+      { transform: at(END_FRACTION) },
+    ];
+
     const still = [{ transform: at(0.5) }, { transform: at(0.5) }];
-    const flight = note.current?.animate(prefersReducedMotion() ? still : moving, { duration: ms, easing: 'ease-in-out', fill: 'both' });
+    const flight = note.current?.animate(prefersReducedMotion() ? still : moving, {
+      duration: ms,
+      easing: 'ease-in-out',
+      fill: 'both',
+    });
+
     return () => flight?.cancel();
   }, [dx, dy, ms]);
+
   return (
     <div className="front-flying" ref={note} style={{ left: from.x, top: from.y }}>
       <ValueCard text={text} look={look} />

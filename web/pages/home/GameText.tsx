@@ -1,15 +1,32 @@
-/** Left side of the home page: a headline, the main button with the next action, an explanation, and the visitor's attempts so far. */
+/**
+ * Left side of the home page: a headline, the main button with the next action, an explanation, and the visitor's
+ * attempts so far.
+ */
 import type { ReactElement, ReactNode } from 'react';
 import { chooseVerdict, type DataLossAttempt } from '../../../src/view/home/verdict.ts';
 import { hasBegunCourse, lessonAddress } from '../../store/lesson-address.ts';
 import { addressOf } from '../../store/route.ts';
-import { BUG_FILMSTRIP_TEXT, describeAttempt, ATTEMPT_RESULT_LABELS, HOME_TEXT, MAIN_BUTTON_TEXT, VERDICT_TEXTS } from '../../text/home.ts';
+import {
+  BUG_FILMSTRIP_TEXT,
+  describeAttempt,
+  ATTEMPT_RESULT_LABELS,
+  HOME_TEXT,
+  MAIN_BUTTON_TEXT,
+  VERDICT_TEXTS,
+} from '../../text/home.ts';
 import { SERVICES } from '../../text/services.ts';
 import { NOTE_FORM_ID } from './Alice.tsx';
 import { BugFilmstrip } from './BugFilmstrip.tsx';
 import { nextAction } from './next-action.ts';
 import { SecondaryActions } from './SecondaryActions.tsx';
-import { performHomeAction, resetGame, showFilmstripFrame, submitNote, continueSharedGame, type HomeGame } from './game.ts';
+import {
+  performHomeAction,
+  resetGame,
+  showFilmstripFrame,
+  submitNote,
+  continueSharedGame,
+  type HomeGame,
+} from './game.ts';
 import { Headline, RichText } from './RichText.tsx';
 import { ActionIcon } from './icons.tsx';
 
@@ -42,7 +59,12 @@ export function GameText({ play }: { readonly play: HomeGame }): ReactElement {
 
 function KillLeaderButton(): ReactElement {
   return (
-    <button type="button" className="front-go" data-inherits-focus onClick={() => void performHomeAction({ act: 'kill', of: ['s3'] })}>
+    <button
+      type="button"
+      className="front-go"
+      data-inherits-focus
+      onClick={() => void performHomeAction({ act: 'kill', of: ['s3'] })}
+    >
       {MAIN_BUTTON_TEXT.killFirst}
     </button>
   );
@@ -112,6 +134,7 @@ function ResultText({ play }: { readonly play: HomeGame }): ReactElement {
   const text = headline.replaceAll('{it}', it);
   const isTrue = at >= truth;
   const next = nextAction(attempts);
+
   // If the headline doesn't mention the visitor's action, a line above it does.
   const namesAct = text.startsWith('You ') || last === undefined;
   return (
@@ -136,7 +159,11 @@ function ResultText({ play }: { readonly play: HomeGame }): ReactElement {
       )}
       {attempts.length > 1 && (
         <div className="front-hint">
-          <p>{ATTEMPT_RESULT_LABELS[says] === ATTEMPT_RESULT_LABELS.gone ? BUG_FILMSTRIP_TEXT.hintLost : BUG_FILMSTRIP_TEXT.hint}</p>
+          <p>
+            {ATTEMPT_RESULT_LABELS[says] === ATTEMPT_RESULT_LABELS.gone
+              ? BUG_FILMSTRIP_TEXT.hintLost
+              : BUG_FILMSTRIP_TEXT.hint}
+          </p>
           <small>{BUG_FILMSTRIP_TEXT.hintWhy}</small>
           {next !== null && (
             <button type="button" onClick={() => showFilmstripFrame(0, true)}>

@@ -33,7 +33,11 @@ export function HomePage(): ReactElement {
 const AUTO_OPEN_WIDTH_MIN = 840;
 
 /** Tracks which server's menu is open. At first it's the leader's, to suggest a first attempt. */
-function useOpenServerMenu({ phase, attempts, note }: HomeGame): readonly [OpenServerMenu, (name: string | null) => void] {
+function useOpenServerMenu({
+  phase,
+  attempts,
+  note,
+}: HomeGame): readonly [OpenServerMenu, (name: string | null) => void] {
   const moment = `${phase} ${attempts.length}`;
   const [chosen, setChosen] = useState<{ readonly moment: string; readonly name: string | null } | null>(null);
   const isOpenByItself = (phase === 'before' || phase === 'armed') && innerWidth >= AUTO_OPEN_WIDTH_MIN;
@@ -45,6 +49,7 @@ function useOpenServerMenu({ phase, attempts, note }: HomeGame): readonly [OpenS
     if (phase === 'way' && name !== null) pauseAutoplay();
     if (phase === 'way' && name === null && open !== null) submitNote(note);
   };
+
   useEffect(() => {
     const close = ({ key }: KeyboardEvent): void => {
       if (key === 'Escape') setChosen({ moment, name: null });
@@ -52,5 +57,6 @@ function useOpenServerMenu({ phase, attempts, note }: HomeGame): readonly [OpenS
     addEventListener('keydown', close);
     return () => removeEventListener('keydown', close);
   }, [moment]);
+
   return [{ name: open, isRequested }, choose];
 }

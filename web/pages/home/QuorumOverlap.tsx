@@ -1,6 +1,6 @@
 /**
- * Draws a yellow area around the servers that stored the note, and a dashed line around the surviving quorum. A server in both still has
- * the note.
+ * Draws a yellow area around the servers that stored the note, and a dashed line around the surviving quorum. A server
+ * in both still has the note.
  */
 import type { ReactElement } from 'react';
 import { QuorumOverlapShapes } from '../../robots/Overlap.tsx';
@@ -12,6 +12,7 @@ import type { HomeSceneProps } from './scene-props.ts';
 export function QuorumOverlap({ play, layout }: HomeSceneProps): ReactElement | null {
   const pairs = findQuorumPairs(play);
   if (pairs === null) return null;
+
   const wrote = outlineAroundServers(layout, pairs.wrote, layout.isNarrow ? 3 : 16);
   const left = outlineAroundServers(layout, pairs.left, layout.isNarrow ? 1 : 8);
   return (
@@ -37,12 +38,14 @@ function QuorumLabels({ pairs, layout }: { readonly pairs: QuorumPairs; readonly
   const { s1, s2, s3 } = layout.servers;
   const { isNarrow } = layout;
   const below = (s2?.y ?? 0) + layout.height / 2 + (isNarrow ? 18 : 42);
-  if (pairs.both === null)
+  if (pairs.both === null) {
     return (
       <text x={((s2?.x ?? 0) + (s3?.x ?? 0)) / 2 + (isNarrow ? 0 : layout.width * 0.6)} y={below}>
         {HOME_TEXT.wroteAndLeft}
       </text>
     );
+  }
+
   const isRight = pairs.left.includes('s2');
   const x = (s1?.x ?? 0) + (isRight ? 1 : -1) * layout.width * (isNarrow ? 0.96 : 1.12);
   return (

@@ -45,13 +45,25 @@ export function HomeScene({ play, open, onOpen }: Props): ReactElement {
         <>
           <Wires {...scenery} />
           {scenery.step.moment.servers.map((server) => (
-            <ServerFigure key={server.name} {...scenery} server={server} isOpen={open.name === server.name} onOpen={onOpen} />
+            <ServerFigure
+              key={server.name}
+              {...scenery}
+              server={server}
+              isOpen={open.name === server.name}
+              onOpen={onOpen}
+            />
           ))}
           <NotesInFlight {...scenery} />
           <AliceFigure {...scenery} />
           {canAct(play) && phase !== 'way' && <CutLinkButtons {...scenery} />}
           {open.name !== null && canAct(play) && (
-            <ServerActions key={open.name} {...scenery} name={open.name} isRequested={open.isRequested} onDone={() => onOpen(null)} />
+            <ServerActions
+              key={open.name}
+              {...scenery}
+              name={open.name}
+              isRequested={open.isRequested}
+              onDone={() => onOpen(null)}
+            />
           )}
         </>
       )}
@@ -60,8 +72,8 @@ export function HomeScene({ play, open, onOpen }: Props): ReactElement {
 }
 
 /**
- * Whether the visitor can act on the servers. If the first attempt came before the write was confirmed, further actions would prove
- * nothing.
+ * Whether the visitor can act on the servers. If the first attempt came before the write was confirmed, further actions
+ * would prove nothing.
  */
 function canAct({ phase, attempts }: HomeGame): boolean {
   return phase !== 'write' && phase !== 'bug' && attempts[0]?.before.isConfirmed !== false;
@@ -75,6 +87,7 @@ function Wires({ play, step, layout }: HomeSceneProps): ReactElement {
     const works = (a === leader || b === leader) && canCommunicate(moment, a, b);
     return works ? 'open' : 'idle';
   };
+
   const { caller } = moment;
   return (
     <svg className="robot-wires" aria-hidden="true">
@@ -102,7 +115,10 @@ interface ServerFigureProps extends HomeSceneProps {
   readonly onOpen: (name: string | null) => void;
 }
 
-/** Minimum server width, in pixels, at which the longer caption for a server in both quorums fits inside the dashed outline. */
+/**
+ * Minimum server width, in pixels, at which the longer caption for a server in both quorums fits inside the dashed
+ * outline.
+ */
 const LONG_CAPTION_WIDTH_MIN = 200;
 
 function ServerFigure({ play, step, layout, server, isOpen, onOpen }: ServerFigureProps): ReactElement {
@@ -121,6 +137,7 @@ function ServerFigure({ play, step, layout, server, isOpen, onOpen }: ServerFigu
     'aria-expanded': isOpen,
     onClick: () => onOpen(isOpen ? null : name),
   };
+
   return (
     <RobotFigure
       name={name}
@@ -141,8 +158,16 @@ function ServerFigure({ play, step, layout, server, isOpen, onOpen }: ServerFigu
   );
 }
 
-/** The point that a robot's eyes look at. The leader looks at the note's receiver or at Alice, and the others look at the leader. */
-function gazeTarget(moment: HomeAnimationStep['moment'], { name }: HomeServer, layout: HomeLayout, reader: string | undefined): Point {
+/**
+ * The point that a robot's eyes look at. The leader looks at the note's receiver or at Alice, and the others look at
+ * the leader.
+ */
+function gazeTarget(
+  moment: HomeAnimationStep['moment'],
+  { name }: HomeServer,
+  layout: HomeLayout,
+  reader: string | undefined,
+): Point {
   const leader = leaderWithFollower(moment)?.name;
   if (leader !== undefined && leader !== name) return serverPosition(layout, leader);
   return reader === undefined ? layout.alice : serverPosition(layout, reader);

@@ -5,7 +5,13 @@ import { resetGame, type HomeGame } from './game.ts';
 import { ShareButton } from './ShareButton.tsx';
 import { ActionIcon } from './icons.tsx';
 
-export function SecondaryActions({ play, children }: { readonly play: HomeGame; readonly children?: ReactNode }): ReactElement {
+export function SecondaryActions({
+  play,
+  children,
+}: {
+  readonly play: HomeGame;
+  readonly children?: ReactNode;
+}): ReactElement {
   return (
     <div className="front-less">
       {children}

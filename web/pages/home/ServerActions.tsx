@@ -22,6 +22,7 @@ export function ServerActions({ step, layout, name, isRequested, onDone }: Props
   useEffect(() => {
     if (isRequested) group.current?.querySelector('button')?.focus({ preventScroll: true });
   }, [isRequested]);
+
   const server = step.moment.servers.find((each) => each.name === name);
   const { x, y } = serverPosition(layout, name);
   return (

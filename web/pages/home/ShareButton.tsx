@@ -15,6 +15,7 @@ export function ShareButton({ play: { note, attempts } }: { readonly play: HomeG
     const isCopied = await copyText(location.href);
     setShared({ fragment, text: isCopied ? HOME_TEXT.shared : HOME_TEXT.inAddress });
   };
+
   const said = shared?.fragment === fragment ? shared.text : '';
   return (
     <>

@@ -77,13 +77,16 @@ function updateGame(next: Partial<HomeGame>): void {
 function nextAutomaticUpdate(): { readonly does: () => void; readonly ms: number } | null {
   const { phase, steps, at, frame, isRunning } = game.get();
   if (phase === 'way') return { does: () => updateGame(initialState('armed')), ms: REPLICATION_MS };
-  if (phase === 'bug')
+
+  if (phase === 'bug') {
     return !isRunning || frame === FILMSTRIP_FRAMES.length - 1
       ? null
       : {
           does: () => updateGame({ frame: frame + 1 }),
           ms: FRAME_MS.look + FRAME_MS.letter * (BUG_FILMSTRIP_TEXT.frames[frame]?.length ?? 0),
         };
+  }
+
   const ms = steps[at]?.ms ?? 0;
   return at + 1 < steps.length
     ? { does: () => updateGame({ at: at + 1 }), ms: prefersReducedMotion() ? REDUCED_MOTION_STEP_MS : ms }
@@ -97,7 +100,10 @@ function initialState(phase: GamePhase): InitialState {
   const flights = isOnWay ? [{ from: 's3', to: 's2' }] : [];
   const moment =
     phase === 'write'
-      ? { ...UNCOMMITTED_STATE, servers: UNCOMMITTED_STATE.servers.map((server) => ({ ...server, note: 'none' as const })) }
+      ? {
+          ...UNCOMMITTED_STATE,
+          servers: UNCOMMITTED_STATE.servers.map((server) => ({ ...server, note: 'none' as const })),
+        }
       : COMMITTED_STATE;
   return {
     phase,
@@ -110,7 +116,10 @@ function initialState(phase: GamePhase): InitialState {
   };
 }
 
-/** Resumes the visitor's saved game, or reads the note and attempts from the URL. Also starts the worker in the background. */
+/**
+ * Resumes the visitor's saved game, or reads the note and attempts from the URL. Also starts the worker in the
+ * background.
+ */
 export async function openGame(): Promise<void> {
   const saved = loadSavedGame(location.hash);
   if (saved !== null) {
@@ -119,6 +128,7 @@ export async function openGame(): Promise<void> {
     await fetchOutcome(requested());
     return;
   }
+
   const challenge = parseChallengeLink(location.hash);
   const note = sanitizeNote(challenge?.note ?? '') || DEFAULT_NOTE;
   const acts = challenge?.acts ?? [];
@@ -159,19 +169,30 @@ export async function performHomeAction(choice: HomeAction): Promise<void> {
   pendingActions = [...pendingActions, choice];
   const request = requested(pendingActions);
   const last = game.get().steps.at(-1);
-  if (last !== undefined)
+  if (last !== undefined) {
     updateGame({ steps: [{ moment: applyOptimistically(choice, last.moment), flights: [], ms: 0 }], at: 0, truth: 1 });
+  }
+
   clearTimeout(timer);
   const result = await fetchOutcome(request);
   if (mine !== generation) return;
+
   pendingActions = [];
   if (result !== null) showAttempts(result.attempts);
 }
 
 function showAttempts(attempts: readonly DataLossAttempt[]): void {
   const last = attempts.at(-1);
-  if (last !== undefined)
-    updateGame({ phase: 'play', attempts, steps: buildAnimationSteps(last), at: 0, truth: firstVerdictStep(attempts), frame: 0 });
+  if (last !== undefined) {
+    updateGame({
+      phase: 'play',
+      attempts,
+      steps: buildAnimationSteps(last),
+      at: 0,
+      truth: firstVerdictStep(attempts),
+      frame: 0,
+    });
+  }
 }
 
 function dropReplies(): void {

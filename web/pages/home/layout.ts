@@ -23,8 +23,16 @@ export function computeHomeLayout({ width: w, height: h }: Size, isWriting: bool
   const em = Math.max(11, width / 14.5);
   const sizes = { isNarrow, em, width, height: 11.6 * em };
   return isNarrow
-    ? { ...sizes, servers: { s1: at(0.5, 0.2), s2: at(0.8, 0.56), s3: at(0.2, 0.56) }, alice: at(isWriting ? 0.14 : 0.3, 0.86) }
-    : { ...sizes, servers: { s1: at(0.5, 0.19), s2: at(0.79, 0.56), s3: at(0.21, 0.56) }, alice: at(isWriting ? 0.345 : 0.46, 0.86) };
+    ? {
+        ...sizes,
+        servers: { s1: at(0.5, 0.2), s2: at(0.8, 0.56), s3: at(0.2, 0.56) },
+        alice: at(isWriting ? 0.14 : 0.3, 0.86),
+      }
+    : {
+        ...sizes,
+        servers: { s1: at(0.5, 0.19), s2: at(0.79, 0.56), s3: at(0.21, 0.56) },
+        alice: at(isWriting ? 0.345 : 0.46, 0.86),
+      };
 }
 
 export function serverPosition({ servers }: HomeLayout, name: string): Point {

@@ -6,5 +6,12 @@ import { currentRun } from './game.ts';
 export async function openInWorkbench(): Promise<void> {
   const [run, { writeFragment }] = await Promise.all([currentRun(), import('../../../src/scenario/share/fragment.ts')]);
   if (run === null) return;
-  location.hash = await writeFragment({ ...run, choices: { seed: '1' }, hash: null, marks: [], lesson: null, engine: VERSION });
+  location.hash = await writeFragment({
+    ...run,
+    choices: { seed: '1' },
+    hash: null,
+    marks: [],
+    lesson: null,
+    engine: VERSION,
+  });
 }

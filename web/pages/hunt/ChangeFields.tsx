@@ -26,12 +26,14 @@ export function ChangeFields({ onStart }: { readonly onStart: () => void }): Rea
     huntRequestStore.set({ change: null });
     if (change !== null && resetProgram(CHANGE_PROGRAM, change)) chooseServers('');
   }, []);
+
   const tryIdea = ({ code, servers }: Idea): void => {
     resetProgram(CHANGE_PROGRAM, code);
     chooseTarget('change');
     chooseServers(servers);
     onStart();
   };
+
   return (
     <>
       <div className="actions hunt-ideas">
@@ -68,7 +70,12 @@ function RuleMenu(): ReactElement {
         {RULES_BY_PHASE.map(({ phase, rules }) => (
           <MenuSection key={phase} title={phase}>
             {rules.map((rule) => (
-              <MenuItem key={rule.name} label={rule.name} hint={CHANGE_TEXT.protects(rule.protects)} onAction={() => addRule(rule)} />
+              <MenuItem
+                key={rule.name}
+                label={rule.name}
+                hint={CHANGE_TEXT.protects(rule.protects)}
+                onAction={() => addRule(rule)}
+              />
             ))}
           </MenuSection>
         ))}

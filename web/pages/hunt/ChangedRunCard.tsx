@@ -53,10 +53,20 @@ function Difference({ run }: { readonly run: ComparedRun }): ReactElement {
 }
 
 function consequenceText(consequence: DivergenceConsequence | undefined, side: 'mine' | 'theirs'): string | null {
-  return consequence === undefined ? null : HUNT_TEXT.consequence(consequence.subject, consequence[side] || COMPARE_TEXT.nothing);
+  return consequence === undefined
+    ? null
+    : HUNT_TEXT.consequence(consequence.subject, consequence[side] || COMPARE_TEXT.nothing);
 }
 
-function Side({ label, text, sequel }: { readonly label: string; readonly text: string; readonly sequel: string | null }): ReactElement {
+function Side({
+  label,
+  text,
+  sequel,
+}: {
+  readonly label: string;
+  readonly text: string;
+  readonly sequel: string | null;
+}): ReactElement {
   return (
     <div>
       <dt className="muted small">{label}</dt>

@@ -1,4 +1,7 @@
-/** A counterexample that the hunt found. Its harm shows at once, and its steps and their pictures once it has been minimized. */
+/**
+ * A counterexample that the hunt found. Its harm shows at once, and its steps and their pictures once it has been
+ * minimized.
+ */
 import type { ReactElement } from 'react';
 import { findMutation } from '../../../src/mutations/catalog.ts';
 import { isHarmful } from '../../../src/mutations/mutation.ts';
@@ -15,7 +18,13 @@ import { openFindingAt } from './open-finding.ts';
 import { stopRefining } from './refine-cards.ts';
 import { withTitle } from './retitle.ts';
 
-export function Counterexample({ card, preset }: { readonly card: CounterexampleCard; readonly preset: string }): ReactElement {
+export function Counterexample({
+  card,
+  preset,
+}: {
+  readonly card: CounterexampleCard;
+  readonly preset: string;
+}): ReactElement {
   const { found, refined, progress, explained } = card;
   const { property, mutation, mutations, seed, repro } = refined;
   const explanation = explained?.explanation;
@@ -33,11 +42,14 @@ export function Counterexample({ card, preset }: { readonly card: Counterexample
         ))}
         <FindingActions text={text} file={`${property}-${mutation ?? preset}-${seed}.yaml`} opensAt="violation">
           {progress !== null && progress !== 'waits' && (
-            <Button onPress={stopRefining}>{progress.stage === 'extending' ? HUNT_TEXT.enoughSearching : HUNT_TEXT.enough}</Button>
+            <Button onPress={stopRefining}>
+              {progress.stage === 'extending' ? HUNT_TEXT.enoughSearching : HUNT_TEXT.enough}
+            </Button>
           )}
         </FindingActions>
         <p className="muted small">
-          {explanation?.blame} {causeNote(refined, preset)} {foundAfterText(refined)} {refinementText(found, refined, progress)}{' '}
+          {explanation?.blame} {causeNote(refined, preset)} {foundAfterText(refined)}{' '}
+          {refinementText(found, refined, progress)}{' '}
           {progress === null && explained === undefined && HUNT_TEXT.explaining}
         </p>
       </div>
@@ -51,5 +63,9 @@ export function Counterexample({ card, preset }: { readonly card: Counterexample
 /** A user's own change and a release's harmless quirk have no page to link to. */
 function BugName({ id }: { readonly id: string }): ReactElement {
   const mutation = findMutation(id);
-  return mutation !== null && isHarmful(mutation) ? <a href={addressOf('bug', id)}>{bugTitle(id)}</a> : <span>{id}</span>;
+  return mutation !== null && isHarmful(mutation) ? (
+    <a href={addressOf('bug', id)}>{bugTitle(id)}</a>
+  ) : (
+    <span>{id}</span>
+  );
 }

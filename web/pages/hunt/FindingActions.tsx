@@ -40,14 +40,17 @@ export function FindingActions({ text, file, opensAt, children }: Props): ReactE
     else if (opensAt === 'comparison') await compareWithFix();
     else showPane('editor');
   };
+
   const startOpening = (): void => {
     setIsOpening(true);
     void open().finally(() => setIsOpening(false));
   };
+
   const share = async (): Promise<void> => {
     const address = await linkTo(text);
     setShared({ text, address, isCopied: address !== null && (await copyText(address)) });
   };
+
   return (
     <>
       <div className="actions">
@@ -55,7 +58,9 @@ export function FindingActions({ text, file, opensAt, children }: Props): ReactE
           {isOpening ? HUNT_TEXT.opening : HUNT_TEXT.open[opensAt]}
         </Button>
         <Button onPress={() => void share()}>{HUNT_TEXT.copyLink}</Button>
-        <Button onPress={() => downloadBlob(new Blob([text], { type: 'application/yaml' }), file)}>{HUNT_TEXT.save}</Button>
+        <Button onPress={() => downloadBlob(new Blob([text], { type: 'application/yaml' }), file)}>
+          {HUNT_TEXT.save}
+        </Button>
         {children}
       </div>
       {shared?.text === text && <SharedLink {...shared} />}
@@ -81,6 +86,15 @@ function SharedLink({ address, isCopied }: Shared): ReactElement {
 /** A link without an event opens a counterexample at its violation. */
 async function linkTo(text: string): Promise<string | null> {
   if (new TextEncoder().encode(text).length > UNPACKED_BYTES_MAX) return null;
-  const link = { scenario: { text }, choices: {}, clicks: [], event: null, hash: null, marks: [], lesson: null, engine: VERSION };
+  const link = {
+    scenario: { text },
+    choices: {},
+    clicks: [],
+    event: null,
+    hash: null,
+    marks: [],
+    lesson: null,
+    engine: VERSION,
+  };
   return new URL(await writeFragment(link), location.href).href;
 }

@@ -10,7 +10,16 @@ import { huntRequestStore } from '../../run/hunt-request.ts';
 import { openWorkbench } from '../../run/open-run.ts';
 import { useStore } from '../../store/store.ts';
 import { HUNT_TEXT, METHOD_TEXT, presetName, STRATEGY_TEXT } from '../../text/hunt.ts';
-import { chooseTarget, huntFormStore, isStrategy, methodFor, methodsFor, seedRangeOf, SEEDS_MAX, wantsSweep } from './form-values.ts';
+import {
+  chooseTarget,
+  huntFormStore,
+  isStrategy,
+  methodFor,
+  methodsFor,
+  seedRangeOf,
+  SEEDS_MAX,
+  wantsSweep,
+} from './form-values.ts';
 import { huntStore, isSearching } from './hunt-store.ts';
 import { MutationPicker } from './MutationPicker.tsx';
 import { stopSearching, submitHuntForm } from './submit-hunt.ts';
@@ -30,12 +39,14 @@ export function HuntForm(): ReactElement {
     if (isRunning) stopSearching();
     else start();
   };
+
   useEffect(() => {
     if (!huntRequestStore.get().isPending) return;
     huntRequestStore.set({ isPending: false });
     chooseTarget('scenario', { method: 'script' });
     start();
   }, [start]);
+
   if (target === 'scenario' && run === null) return <NoScenario />;
   const isSweep = run !== null && wantsSweep(values, run);
   return (
@@ -46,7 +57,9 @@ export function HuntForm(): ReactElement {
         </Suspense>
       ) : (
         <fieldset disabled={isRunning} aria-label={HUNT_TEXT.settings}>
-          {target === 'bug' && <MutationPicker selected={mutations} onChange={(ids) => huntFormStore.set({ mutations: ids })} />}
+          {target === 'bug' && (
+            <MutationPicker selected={mutations} onChange={(ids) => huntFormStore.set({ mutations: ids })} />
+          )}
           {target === 'release' && <ReleaseField />}
           {target === 'scenario' && run !== null && <ScenarioFields run={run} />}
         </fieldset>
@@ -99,7 +112,12 @@ function ScenarioFields({ run }: { readonly run: RunInfo }): ReactElement {
       <p>{HUNT_TEXT.openScenario(run.name)}</p>
       {methodsFor(run).map((method) => (
         <label key={method} className="hunt-method">
-          <input type="radio" name="method" checked={method === chosen} onChange={() => huntFormStore.set({ method })} />
+          <input
+            type="radio"
+            name="method"
+            checked={method === chosen}
+            onChange={() => huntFormStore.set({ method })}
+          />
           <span>
             {METHOD_TEXT[method].title} <span className="muted small">{METHOD_TEXT[method].about}</span>
           </span>

@@ -20,17 +20,26 @@ const TARGET_OPTIONS = HUNT_TARGETS.map((id) => ({ id, label: TARGET_TEXT[id] })
 export function HuntPage(): ReactElement {
   const { target } = huntFormStore.use();
   const id = useStore((state) => state.route.id);
-  const openName = useStore((state) => (state.invariants.first === null && state.run?.breaks.length === 0 ? undefined : state.run?.name));
+  const openName = useStore((state) =>
+    state.invariants.first === null && state.run?.breaks.length === 0 ? undefined : state.run?.name,
+  );
   useEffect(() => {
     const named = HUNT_TARGETS.find((each) => each === id);
     if (named !== undefined && named !== huntFormStore.get().target) switchTarget(named);
   }, [id]);
+
   return (
     <div className={`site-page hunt is-${target}`}>
       <h1 className="display">{HUNT_TEXT.title}</h1>
       <div className="hunt-targets">
         <span className="lede">{HUNT_TEXT.target}</span>
-        <SegmentedControl label={HUNT_TEXT.target} options={TARGET_OPTIONS} value={target} isWide onChange={showTarget} />
+        <SegmentedControl
+          label={HUNT_TEXT.target}
+          options={TARGET_OPTIONS}
+          value={target}
+          isWide
+          onChange={showTarget}
+        />
       </div>
       <div className="hunt-columns">
         <HuntForm key={target} />
@@ -56,10 +65,12 @@ function Results({ target }: { readonly target: HuntTarget }): ReactElement {
   const hunt = huntStore.use();
   const element = useRef<HTMLDivElement>(null);
   const isRunning = hunt.phase === 'running';
+
   // On a phone, the results are below the form.
   useEffect(() => {
     if (isRunning && matchMedia(NARROW_SCREEN_QUERY).matches) element.current?.scrollIntoView({ block: 'center' });
   }, [isRunning]);
+
   const results = hunt.sweep === null ? <HuntResults hunt={hunt} /> : <SweepResults hunt={hunt} sweep={hunt.sweep} />;
   return (
     <div className="hunt-results" ref={element}>

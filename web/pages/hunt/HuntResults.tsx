@@ -5,7 +5,14 @@ import { describeEffects } from '../../../src/search/effect/effect-text.ts';
 import { Button } from '../../browser/ui/Button.tsx';
 import { workStore } from '../../store/saved-work.ts';
 import { CHANGE_TEXT } from '../../text/change.ts';
-import { abortedText, canaryText, HUNT_TEXT, minutesAndSecondsText, VERDICT_TEXT, workersText } from '../../text/hunt.ts';
+import {
+  abortedText,
+  canaryText,
+  HUNT_TEXT,
+  minutesAndSecondsText,
+  VERDICT_TEXT,
+  workersText,
+} from '../../text/hunt.ts';
 import { readChange } from './change-texts.ts';
 import { ChangedRunCard } from './ChangedRunCard.tsx';
 import { Counterexample } from './Counterexample.tsx';
@@ -21,10 +28,14 @@ export function HuntResults({ hunt }: { readonly hunt: HuntViewState }): ReactEl
   const isOutdated = hunt.target === 'change' && codeNotes.source !== '' && codeNotes.source !== readChange();
   const errors = [
     ...(problem === '' ? [] : [HUNT_TEXT.failed(problem)]),
-    ...codeNotes.notes.map(({ line, message, isError }) => CHANGE_TEXT.atLine(line, isError ? message : CHANGE_TEXT.warning(message))),
+    ...codeNotes.notes.map(({ line, message, isError }) =>
+      CHANGE_TEXT.atLine(line, isError ? message : CHANGE_TEXT.warning(message)),
+    ),
     ...aborted.map(abortedText),
   ];
-  // Once the search is over, its figures would push the counterexample or the changed run out of view. A failed self-test stays visible.
+
+  // Once the search is over, its figures would push the counterexample or the changed run out of view. A failed
+  // self-test stays visible.
   const isFolded = phase === 'over' && (cards.length > 0 || (changedRun !== null && hunt.canary?.found !== false));
   const hasFigures = order !== null && (phase === 'running' || hunt.runs > 0);
   const scenarios = new Set(untestedBugsOf(hunt).flatMap(({ suggestion }) => suggestion?.scenario ?? []));
@@ -63,7 +74,11 @@ export function HuntResults({ hunt }: { readonly hunt: HuntViewState }): ReactEl
       {cards.length > 0 && (
         <ul className="hunt-results" aria-label={HUNT_TEXT.found}>
           {rankCards(cards).map((card) => (
-            <Counterexample key={`${card.found.seed} ${card.found.property}`} card={card} preset={order?.settings.preset ?? ''} />
+            <Counterexample
+              key={`${card.found.seed} ${card.found.property}`}
+              card={card}
+              preset={order?.settings.preset ?? ''}
+            />
           ))}
         </ul>
       )}
@@ -83,6 +98,7 @@ function Figures({ hunt }: { readonly hunt: HuntViewState }): ReactElement {
     [formatCount(coverage), HUNT_TEXT.states],
     [minutesAndSecondsText(ms), workersText(workers)],
   ] as const;
+
   return (
     <div className="hunt-search">
       <dl className="hunt-figures">

@@ -17,13 +17,16 @@ export function MutationPicker({ selected, onChange }: Props): ReactElement {
   const [choices, setChoices] = useState(0);
   const words = text.toLowerCase().split(/\s+/);
   const bugs = MUTATIONS.map(({ id }) => ({ id, title: bugTitle(id) }));
-  const items = bugs.filter(({ id, title }) => !selected.includes(id) && words.every((word) => title.toLowerCase().includes(word)));
+  const items = bugs.filter(
+    ({ id, title }) => !selected.includes(id) && words.every((word) => title.toLowerCase().includes(word)),
+  );
   const add = (id: string | number | null): void => {
     if (id === null) return;
     onChange([...selected, String(id)]);
     setText('');
     setChoices(choices + 1);
   };
+
   return (
     <div className="hunt-field">
       <ComboBox
@@ -50,7 +53,11 @@ export function MutationPicker({ selected, onChange }: Props): ReactElement {
       </ComboBox>
       <div className="actions">
         {selected.map((id) => (
-          <Chip key={id} removeLabel={HUNT_TEXT.remove(id)} onRemove={() => onChange(selected.filter((other) => other !== id))}>
+          <Chip
+            key={id}
+            removeLabel={HUNT_TEXT.remove(id)}
+            onRemove={() => onChange(selected.filter((other) => other !== id))}
+          >
             {id}
           </Chip>
         ))}

@@ -1,4 +1,7 @@
-/** Chart of the share of runs that fail, over the events of the run. D3 computes the scales and paths; React renders them. */
+/**
+ * Chart of the share of runs that fail, over the events of the run. D3 computes the scales and paths; React renders
+ * them.
+ */
 import { area, line, scaleLinear } from 'd3';
 import { useRef, type MouseEvent, type ReactElement } from 'react';
 import type { OnsetPoint, FailureRateRise } from '../../../src/explain/onset.ts';
@@ -25,9 +28,11 @@ export function OnsetPlot({ soFar, rise, onEvent }: Props): ReactElement {
   const yOf = ({ fails, runs }: OnsetPoint): number => y(fails / runs);
   const onClick = ({ currentTarget, clientX, detail }: MouseEvent): void => {
     // A click by keyboard has no position. It moves to the steepest rise.
-    const place = detail === 0 ? (rise?.to.event ?? event) : x.invert(clientX - currentTarget.getBoundingClientRect().left);
+    const place =
+      detail === 0 ? (rise?.to.event ?? event) : x.invert(clientX - currentTarget.getBoundingClientRect().left);
     onEvent(Math.round(Math.min(event, Math.max(0, place))));
   };
+
   return (
     <div className="onset-plot" ref={box}>
       <button type="button" aria-label={ONSET_TEXT.viewModel(property)} onClick={onClick}>

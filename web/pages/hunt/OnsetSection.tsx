@@ -15,6 +15,7 @@ export function OnsetSection(): ReactElement | null {
   const clicks = useStore((state) => state.clicks.length);
   const run = useStore(runKey);
   if (name === null) return null;
+
   const isMine = onset.run === run;
   const { soFar, narration, isRunning, problem } = onset;
   return (
@@ -53,7 +54,11 @@ function jumpToEvent(event: number): void {
 type OnsetNarration = NonNullable<ReturnType<typeof useOnsetSearch>['narration']>;
 
 /** Events around the steepest rise of the curve. */
-function OnsetNarrationView({ narration: { rise, words, lines } }: { readonly narration: OnsetNarration }): ReactElement {
+function OnsetNarrationView({
+  narration: { rise, words, lines },
+}: {
+  readonly narration: OnsetNarration;
+}): ReactElement {
   return (
     <div>
       <p>

@@ -25,17 +25,21 @@ interface Props {
 export function SweepResults({ hunt: { phase, problem }, sweep: { name, progress } }: Props): ReactElement {
   const findings = progress?.findings ?? [];
   const errors = findings.filter((finding) => !failsSweep(finding));
+
   // Each line with a connection error has a card of its own, which quotes it.
   const faults = [...groupByFault(findings.filter(failsSweep)), ...errors.map((first) => ({ first, later: [] }))];
   const isRunning = phase === 'running';
   const connectionErrors = connectionErrorText(errors);
   const notes = isRunning || progress === null ? [] : scopeLines(progress, { command: HUNT_TEXT.sweepCommand });
-  const verdict = progress === null ? (problem === '' ? VERDICT_TEXT.noRun : VERDICT_TEXT.sweepFailed) : verdictText(progress);
+  const verdict =
+    progress === null ? (problem === '' ? VERDICT_TEXT.noRun : VERDICT_TEXT.sweepFailed) : verdictText(progress);
   return (
     <>
       <section className="hunt-card" aria-label={HUNT_TEXT.progress}>
         <h2 aria-live="polite">{isRunning ? VERDICT_TEXT.sweeping : verdict.replace(/\.$/, '')}</h2>
-        {progress !== null && <p>{isRunning ? VERDICT_TEXT.swept(progress.runs, progress.size) : VERDICT_TEXT.tested(`"${name}"`)}</p>}
+        {progress !== null && (
+          <p>{isRunning ? VERDICT_TEXT.swept(progress.runs, progress.size) : VERDICT_TEXT.tested(`"${name}"`)}</p>
+        )}
         {problem !== '' && <p className="error">{stripPosition(problem)}</p>}
         {connectionErrors !== null && <p>{connectionErrors}</p>}
         {notes.map((note) => (
@@ -55,7 +59,13 @@ export function SweepResults({ hunt: { phase, problem }, sweep: { name, progress
   );
 }
 
-function SweepFault({ fault, name }: { readonly fault: FaultFindings<SweepFinding>; readonly name: string }): ReactElement {
+function SweepFault({
+  fault,
+  name,
+}: {
+  readonly fault: FaultFindings<SweepFinding>;
+  readonly name: string;
+}): ReactElement {
   const { added, repro, kind } = fault.first;
   const { before, after } = describeFault(fault);
   return (
@@ -67,7 +77,11 @@ function SweepFault({ fault, name }: { readonly fault: FaultFindings<SweepFindin
         ))}
         {added.length > 0 && <pre>{added.map((line) => `- ${line}`).join('\n')}</pre>}
         {after.length > 0 && <p className="muted">{after.join(' ')}</p>}
-        <FindingActions text={repro} file={scenarioFileName('-sweep.yaml', name)} opensAt={kind === 'violation' ? 'violation' : 'editor'} />
+        <FindingActions
+          text={repro}
+          file={scenarioFileName('-sweep.yaml', name)}
+          opensAt={kind === 'violation' ? 'violation' : 'editor'}
+        />
       </div>
     </li>
   );

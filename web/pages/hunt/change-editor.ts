@@ -36,15 +36,19 @@ export function mountChangeEditor(onRun: () => void): (root: ShadowRoot) => () =
 export function showCodeNotes({ source, notes }: HuntViewState['codeNotes']): void {
   const view = openProgramView();
   if (view === null || (notes.length > 0 && view.state.doc.toString() !== source)) return;
+
   const { doc } = view.state;
   const placed = notes.filter(({ line }) => line >= 1 && line <= doc.lines);
-  const scrolls = placed.slice(-1).map(({ line }) => EditorView.scrollIntoView(doc.line(line).from, { y: 'nearest', yMargin: 80 }));
+  const scrolls = placed
+    .slice(-1)
+    .map(({ line }) => EditorView.scrollIntoView(doc.line(line).from, { y: 'nearest', yMargin: 80 }));
   view.dispatch({ effects: [setNotes.of(placed), ...scrolls] });
 }
 
 export function addRule(rule: EditableRule): void {
   const view = openProgramView();
   if (view === null) return;
+
   const { text, at } = withRule(view.state.doc.toString(), rule);
   const lineEnd = at + text.slice(at).search(/$/m);
   view.dispatch({
@@ -57,7 +61,10 @@ export function addRule(rule: EditableRule): void {
 
 function drawNotes(notes: readonly CodeNote[], doc: Text): DecorationSet {
   const boxes = notes.map(({ line, message, isError }) =>
-    errorBox({ line, column: 1, message: isError ? message : CHANGE_TEXT.warning(message), choices: [], example: null }, doc),
+    errorBox(
+      { line, column: 1, message: isError ? message : CHANGE_TEXT.warning(message), choices: [], example: null },
+      doc,
+    ),
   );
   return Decoration.set(boxes, true);
 }

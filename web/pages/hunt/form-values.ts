@@ -63,7 +63,10 @@ export function chooseServers(servers: ServerCount): void {
   huntFormStore.set({ servers });
 }
 
-/** A sweep has nothing to add to a scenario that shows its bug already, and an application's checks are in its programs, not in its script. */
+/**
+ * A sweep has nothing to add to a scenario that shows its bug already, and an application's checks are in its programs,
+ * not in its script.
+ */
 export function methodFor({ method }: HuntFormValues, { hasPrograms, breaks }: RunInfo): ScenarioMethod {
   if (method !== null && methodsFor({ hasPrograms }).includes(method)) return method;
   return hasPrograms || breaks.length > 0 ? 'script' : 'sweep';
@@ -86,7 +89,10 @@ export function isStrategy(name: string): name is StrategyName {
 const CHANGE_SEEDS = 1000;
 export const SEEDS_MAX = 1_000_000_000;
 
-export function seedRangeOf(values: Pick<HuntFormValues, 'target' | 'first' | 'last'>): { first: number; last: number } {
+export function seedRangeOf(values: Pick<HuntFormValues, 'target' | 'first' | 'last'>): {
+  first: number;
+  last: number;
+} {
   const first = Math.max(1, Number(values.first));
   if (values.last !== '') return { first, last: Number(values.last) };
   return { first, last: values.target === 'change' ? first + CHANGE_SEEDS - 1 : SEEDS_MAX };
@@ -96,6 +102,7 @@ export function seedRangeOf(values: Pick<HuntFormValues, 'target' | 'first' | 'l
 export function validateHuntForm(values: Pick<HuntFormValues, 'target' | 'mutations' | 'first' | 'last'>): string {
   const { target, mutations } = values;
   if (![values.first, values.last].every((seed) => /^\d{0,9}$/.test(seed))) return HUNT_TEXT.badSeed;
+
   const { first, last } = seedRangeOf(values);
   if (last < first) return emptySeedRangeError(first, values.last);
   if (target !== 'bug') return '';

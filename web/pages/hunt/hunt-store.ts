@@ -120,7 +120,8 @@ export function rankCards(cards: readonly CounterexampleCard[]): CounterexampleC
   return cards
     .toSorted((a, b) => compareHarm(a.refined, b.refined))
     .filter(
-      (card, i, all) => bugsOf(card) === '' || card.progress !== null || all.findIndex((each) => bugsOf(each) === bugsOf(card)) === i,
+      (card, i, all) =>
+        bugsOf(card) === '' || card.progress !== null || all.findIndex((each) => bugsOf(each) === bugsOf(card)) === i,
     );
 }
 

@@ -1,4 +1,7 @@
-/** Runs a worker that finds the onset: the point in the open run at which its violation becomes likely (src/explain/onset.ts). */
+/**
+ * Runs a worker that finds the onset: the point in the open run at which its violation becomes likely
+ * (src/explain/onset.ts).
+ */
 import { createStore } from '../../browser/create-store.ts';
 import { jobFailureMessage, startJobClient, type JobClient } from '../../worker/jobs/job-client.ts';
 import type { Jobs, OnsetAnalysisProgress } from '../../worker/jobs/jobs.ts';
@@ -33,6 +36,7 @@ export async function startOnsetSearch(holds: string): Promise<void> {
   } catch (error) {
     onsetStore.set({ problem: jobFailureMessage(error) });
   }
+
   onsetStore.set({ isRunning: false });
   mine.end();
 }

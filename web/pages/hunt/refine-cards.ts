@@ -1,4 +1,7 @@
-/** Extends, minimizes, and explains a hunt's counterexamples in a worker of their own, one at a time and the worst first. */
+/**
+ * Extends, minimizes, and explains a hunt's counterexamples in a worker of their own, one at a time and the worst
+ * first.
+ */
 import type { HuntSettings } from '../../../src/search/hunt/campaign.ts';
 import { compareHarm, needsHarmSearch } from '../../../src/search/hunt/harm-level.ts';
 import type { HuntCounterexample } from '../../../src/search/hunt/hunt-state.ts';
@@ -17,7 +20,11 @@ let queue: HuntCounterexample[] = [];
 let giveUp: (() => void) | null = null;
 
 /** `takeWorker` is called if no worker is refining yet. */
-export function addCards(counterexamples: readonly HuntCounterexample[], settings: HuntSettings, takeWorker = startJobClient): void {
+export function addCards(
+  counterexamples: readonly HuntCounterexample[],
+  settings: HuntSettings,
+  takeWorker = startJobClient,
+): void {
   if (counterexamples.length === 0) return;
   const added = counterexamples.map((found): CounterexampleCard => ({ found, refined: found, progress: 'waits' }));
   huntStore.set({ cards: [...huntStore.get().cards, ...added] });
@@ -47,7 +54,10 @@ async function refineAll(mine: JobClient, settings: HuntSettings): Promise<void>
 
 async function refine(helper: JobClient, found: HuntCounterexample, settings: HuntSettings): Promise<void> {
   const change = (changed: Partial<CounterexampleCard>): void =>
-    huntStore.set({ cards: huntStore.get().cards.map((card) => (card.found === found ? { ...card, ...changed } : card)) });
+    huntStore.set({
+      cards: huntStore.get().cards.map((card) => (card.found === found ? { ...card, ...changed } : card)),
+    });
+
   const { subject, target } = huntStore.get();
   const seeksHarm = needsHarmSearch(found, settings);
   change({ progress: { stage: seeksHarm ? 'extending' : 'minimizing', runs: 0, deviations: found.deviations } });
@@ -57,6 +67,7 @@ async function refine(helper: JobClient, found: HuntCounterexample, settings: Hu
     refined = extended;
     change({ refined, progress });
   };
+
   try {
     refined = await new Promise((resolve, reject) => {
       giveUp = () => (helper.end(), resolve(refined));
@@ -65,10 +76,13 @@ async function refine(helper: JobClient, found: HuntCounterexample, settings: Hu
   } catch (error) {
     huntStore.set({ problem: jobFailureMessage(error) });
   }
+
   giveUp = null;
   change({ refined, progress: null });
-  if (target === 'change' && refined.crashes?.line !== undefined)
+  if (target === 'change' && refined.crashes?.line !== undefined) {
     addCodeError(refined.crashes.line, stripPosition(refined.crashes.message));
+  }
+
   // The card is still useful without an explanation, because its file can be opened.
   const explained = await helper.run('explain', { text: refined.repro }).catch(() => null);
   change({ explained });

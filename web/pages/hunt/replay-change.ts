@@ -1,4 +1,7 @@
-/** After a hunt that found nothing, looks for a run that the user's change altered, and for a scenario that reaches an untested one. */
+/**
+ * After a hunt that found nothing, looks for a run that the user's change altered, and for a scenario that reaches an
+ * untested one.
+ */
 import { findOwnChange } from '../../../src/search/effect/effect.ts';
 import { listScenarioTrials, type ScenarioTrial } from '../../../src/search/effect/suggest-scenario.ts';
 import type { HuntSettings } from '../../../src/search/hunt/campaign.ts';
@@ -13,12 +16,22 @@ let replayer: JobClient | null = null;
 
 export async function startReplays(): Promise<void> {
   const { order, subject, cards, aborted, effects, codeNotes, problem } = huntStore.get();
-  if (order === null || cards.length + aborted.length > 0 || problem !== '' || codeNotes.notes.some(({ isError }) => isError)) return;
+  if (
+    order === null ||
+    cards.length + aborted.length > 0 ||
+    problem !== '' ||
+    codeNotes.notes.some(({ isError }) => isError)
+  ) {
+    return;
+  }
 
   const code = { settings: order.settings, text: subject?.codeText ?? '' };
   const change = findOwnChange({ effects });
   const trials = listScenarioTrials(effects, order.settings.script);
-  huntStore.set({ changedRun: change === null ? null : 'sought', alteredScenarios: trials.length === 0 ? [] : 'sought' });
+  huntStore.set({
+    changedRun: change === null ? null : 'sought',
+    alteredScenarios: trials.length === 0 ? [] : 'sought',
+  });
 
   const mine = startJobClient();
   replayer = mine;
@@ -26,11 +39,13 @@ export async function startReplays(): Promise<void> {
     if (trials.length > 0) await loadLibrary();
     const alteredScenarios = await runTrials(mine, trials, code);
     if (replayer !== mine) return mine.end();
+
     huntStore.set({ alteredScenarios });
     if (change !== null) huntStore.set({ changedRun: await findComparedRun(mine, { ...code, change }) });
   } catch (error) {
     if (replayer === mine) huntStore.set({ problem: jobFailureMessage(error), changedRun: null, alteredScenarios: [] });
   }
+
   mine.end();
 }
 
@@ -39,7 +54,10 @@ export function discardReplays(): void {
   replayer = null;
 }
 
-async function findComparedRun(helper: JobClient, requested: Jobs['changedRun']['requested']): Promise<ComparedRun | 'no difference'> {
+async function findComparedRun(
+  helper: JobClient,
+  requested: Jobs['changedRun']['requested'],
+): Promise<ComparedRun | 'no difference'> {
   const run = await helper.run('changedRun', requested);
   if (run === null) return 'no difference';
 
@@ -55,7 +73,9 @@ async function runTrials(
   const altered: ScenarioTrial[] = [];
   for (const trial of trials) {
     const scenarioText = findScenario(trial.scenario)?.text;
-    if (scenarioText !== undefined && (await helper.run('alters', { ...code, bug: trial.bug, scenarioText }))) altered.push(trial);
+    if (scenarioText !== undefined && (await helper.run('alters', { ...code, bug: trial.bug, scenarioText }))) {
+      altered.push(trial);
+    }
   }
   return altered;
 }

@@ -1,5 +1,6 @@
 /**
- * Runs a hunt in the browser on all but one core, using the same chunks of seeds as the CLI (src/search/hunt/hunt-state.ts).
+ * Runs a hunt in the browser on all but one core, using the same chunks of seeds as the CLI
+ * (src/search/hunt/hunt-state.ts).
  */
 import { sumEffectCounts, type EffectCounts } from '../../../src/search/effect/effect.ts';
 import type { ChunkReport, ChunkTask } from '../../../src/search/hunt/chunk.ts';
@@ -47,7 +48,9 @@ let preparer: JobClient | null = null;
 export async function prepareHunt<T>(prepare: (helper: JobClient) => Promise<T | null>): Promise<T | null> {
   const helper = startJobClient();
   preparer = helper;
-  const prepared = await prepare(helper).catch((error: unknown) => (huntStore.set({ problem: jobFailureMessage(error) }), null));
+  const prepared = await prepare(helper).catch(
+    (error: unknown) => (huntStore.set({ problem: jobFailureMessage(error) }), null),
+  );
   helper.end();
   preparer = null;
   if (prepared === null) huntStore.set({ phase: 'over' });
@@ -69,6 +72,7 @@ export function startHunt(order: HuntParameters): void {
     live: new Map(),
     states: new Set(),
   };
+
   activeHunt = mine;
   for (const hunter of hunters) void hunt(mine, hunter);
 }
@@ -84,13 +88,17 @@ export function endHunt(): void {
   void startReplays();
 }
 
-/** Runs chunks on one worker until none are left. If nothing has been found after the first chunk, one worker also runs the canary. */
+/**
+ * Runs chunks on one worker until none are left. If nothing has been found after the first chunk, one worker also runs
+ * the canary.
+ */
 async function hunt(mine: ActiveHunt, hunter: JobClient): Promise<void> {
   try {
     for (let task = nextChunkTask(mine.hunt); task !== null; task = nextChunkTask(mine.hunt)) {
       await runTask(mine, hunter, task);
       if (activeHunt !== mine) return;
       if (mine.isCanaryOut || mine.hunt.found.length > 0) continue;
+
       mine.isCanaryOut = true;
       huntStore.set({ canary: canaryResult(await runChunkOn(hunter, canaryTask(mine.hunt.order))) });
     }
@@ -102,7 +110,10 @@ async function hunt(mine: ActiveHunt, hunter: JobClient): Promise<void> {
   }
 }
 
-/** Runs a chunk of seeds. If the worker repeatedly stops responding at one seed, the chunk is rerun with that seed marked as a hang. */
+/**
+ * Runs a chunk of seeds. If the worker repeatedly stops responding at one seed, the chunk is rerun with that seed
+ * marked as a hang.
+ */
 async function runChunkOn(
   hunter: JobClient,
   task: ChunkTask,
@@ -119,6 +130,7 @@ async function runChunkOn(
       onRun?.(sign);
     }
   };
+
   try {
     return await hunter.run('chunk', { ...task, text }, onProgress);
   } catch (error) {
@@ -138,6 +150,7 @@ async function runTask(mine: ActiveHunt, hunter: JobClient, task: ChunkTask): Pr
     Object.assign(soFar, sumEffectCounts([soFar, { effects }]));
     mine.boxes = addRunOutcome(mine.boxes, box);
   });
+
   live.delete(task);
   // Every other run would fail at the same line, and a search that skips those runs proves nothing.
   const error = huntStore.get().target === 'change' ? report.aborted.find(({ line }) => line !== undefined) : undefined;
@@ -145,12 +158,16 @@ async function runTask(mine: ActiveHunt, hunter: JobClient, task: ChunkTask): Pr
     addCodeError(error.line, stripPosition(error.message));
     return endHunt();
   }
+
   const known = hunt.found.length;
   addChunkReport(hunt, report, task, performance.now() - start);
   addCards(hunt.found.slice(known), hunt.order.settings, () => takeRefiner(mine, hunter));
 }
 
-/** Once the search is over, its worker is the best one to minimize with, because a new one would spend seconds compiling the simulator. */
+/**
+ * Once the search is over, its worker is the best one to minimize with, because a new one would spend seconds compiling
+ * the simulator.
+ */
 function takeRefiner(mine: ActiveHunt, hunter: JobClient): JobClient {
   if (!mine.hunt.isOver) return startJobClient();
 

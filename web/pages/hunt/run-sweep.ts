@@ -1,4 +1,7 @@
-/** Runs a sweep of the open scenario in a worker. Each progress message has the results so far, so Stop can simply end the worker. */
+/**
+ * Runs a sweep of the open scenario in a worker. Each progress message has the results so far, so Stop can simply end
+ * the worker.
+ */
 import { jobFailureMessage, startJobClient, type JobClient } from '../../worker/jobs/job-client.ts';
 import type { RunJobInput, SweepProgress } from '../../worker/jobs/jobs.ts';
 import { huntStore } from './hunt-store.ts';

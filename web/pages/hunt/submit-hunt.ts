@@ -48,28 +48,36 @@ export async function submitHuntForm(): Promise<string> {
 
   const problem = isSweep ? '' : validateHuntForm(values);
   if (problem !== '') return problem;
+
   restart({ target });
   if (isSweep) {
     startSweep(run.name, openRunInput());
     return '';
   }
+
   const prepared = await prepareHunt(async (helper) => prepare(values, run, helper));
   if (prepared === null) return '';
+
   const { settings, subject } = prepared;
   huntStore.set({ subject });
   startHunt({
     settings: { ...settings, without: [], strategy, properties: property === null ? [] : [property] },
     ...seedRangeOf(values),
     shard: { index: 1, of: 1 },
-    // With a single mutation, the hunt stops at the first counterexample. Several mutations, or a release, have more than one bug to find.
+    // With a single mutation, the hunt stops at the first counterexample. Several mutations, or a release, have more
+    // than one bug to find.
     goesOn: settings.preset !== 'fixed' || settings.mutations.length > 1,
     // Everyone who tries the same change, or the same seeds, gets the same counterexample.
     inSeedOrder: target === 'change' || values.last.trim() !== '',
   });
+
   return '';
 }
 
-/** Stops the search for violations, whose counterexamples are still minimized. After that, it stops the search for their harm. */
+/**
+ * Stops the search for violations, whose counterexamples are still minimized. After that, it stops the search for their
+ * harm.
+ */
 export function stopSearching(): void {
   const hunt = huntStore.get();
   if (hunt.phase === 'running') huntStore.set({ isStopped: true });
@@ -107,7 +115,9 @@ export async function huntFromScenario(id: string): Promise<void> {
     await loadLibrary();
     const text = findScenario(id)?.text;
     // loadLibrary has told the user if it failed.
-    return text === undefined ? null : helper.run('huntSetup', { text, seed: null, overrides: {}, clicks: [], fromScript: true });
+    return text === undefined
+      ? null
+      : helper.run('huntSetup', { text, seed: null, overrides: {}, clicks: [], fromScript: true });
   });
   if (setup === null) return;
 
@@ -131,7 +141,9 @@ async function prepare(values: HuntFormValues, run: RunInfo | null, helper: JobC
   const { target, mutations, release } = values;
   if (target === 'change') return prepareChange(values, helper);
   if (target === 'scenario' && run !== null) return prepareScenario(values, run, helper);
-  const [preset, bugs, name] = target === 'release' ? [release, [], presetName(release)] : ['fixed', mutations, joinWithAnd(mutations)];
+
+  const [preset, bugs, name] =
+    target === 'release' ? [release, [], presetName(release)] : ['fixed', mutations, joinWithAnd(mutations)];
   return { settings: { preset, mutations: bugs, ensemble: null }, subject: { name, codeText: '', rules: [] } };
 }
 
@@ -150,9 +162,14 @@ async function prepareScenario(values: HuntFormValues, run: RunInfo, helper: Job
 /** Null if the code has an error. */
 async function prepareChange({ servers }: HuntFormValues, helper: JobClient): Promise<PreparedHunt | null> {
   const source = readChange();
-  const { notes, change } = await helper.run('checkChange', { source, servers: servers === '' ? null : Number(servers) });
+  const { notes, change } = await helper.run('checkChange', {
+    source,
+    servers: servers === '' ? null : Number(servers),
+  });
+
   huntStore.set({ codeNotes: { source, notes } });
   if (change === null) return null;
+
   const { mutation, rules, ensemble, text } = change;
   return {
     settings: { preset: 'fixed', mutations: [mutation], ensemble },

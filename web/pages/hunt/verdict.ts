@@ -27,22 +27,28 @@ export function verdictOf(hunt: HuntViewState): HuntVerdict {
   const missed = isMiss && order !== null && couldWalksHelp(order.settings) ? order.settings : null;
   const sizes = missed && suggestOtherSizes(missed, missed.ensemble?.head.ensemble);
   const searches = missed === null ? [] : [...(sizes === null ? [] : [sizes]), VERDICT_TEXT.tryWalks];
-  const withoutSuggestion = hunt.alteredScenarios === 'sought' ? VERDICT_TEXT.tryingScenarios : VERDICT_TEXT.writeScenario;
+  const withoutSuggestion =
+    hunt.alteredScenarios === 'sought' ? VERDICT_TEXT.tryingScenarios : VERDICT_TEXT.writeScenario;
   const advice = untestedBugsOf(hunt).map(({ suggestion }) =>
     suggestion === null ? withoutSuggestion : VERDICT_TEXT.tryScenario(suggestion.scenario, suggestion.rule),
   );
   if (advice.length > 0) return { title, sentences: [...counts, ...new Set(advice), ...searches, ...findings], isOpen };
 
-  const tested = isSearching(hunt) ? VERDICT_TEXT.testing(subject.name, order?.first) : VERDICT_TEXT.tested(subject.name, order?.first);
+  const tested = isSearching(hunt)
+    ? VERDICT_TEXT.testing(subject.name, order?.first)
+    : VERDICT_TEXT.tested(subject.name, order?.first);
   const isHarmless = cards.every(({ refined }) => harmLevelOf(refined) === 'rule');
   const sentences = [
-    isOpen ? `${tested} ${hunt.target === 'change' && isHarmless ? VERDICT_TEXT.notSafe : VERDICT_TEXT.otherSeeds}` : tested,
+    isOpen
+      ? `${tested} ${hunt.target === 'change' && isHarmless ? VERDICT_TEXT.notSafe : VERDICT_TEXT.otherSeeds}`
+      : tested,
     ...(hunt.isStopped && !isOpen && order?.goesOn === true ? [VERDICT_TEXT.stopped] : []),
     ...(isOpen && isHarmless && cards.length > 0 ? majorityNotes(subject.rules) : []),
     ...counts,
     ...searches,
     ...findings,
   ];
+
   return { title, sentences, isOpen };
 }
 
@@ -67,14 +73,25 @@ function outcomeOf(hunt: HuntViewState): Omit<HuntVerdict, 'sentences'> {
     if (codeNotes.notes.some(({ isError }) => isError)) return closed(VERDICT_TEXT.codeFailed);
     if (problem !== '') return closed(VERDICT_TEXT.failed);
     if (aborted.length > 0) return closed(VERDICT_TEXT.aborted);
-    return runs === 0 ? closed(VERDICT_TEXT.noRun) : { title: describeMissingEffect(hunt) ?? VERDICT_TEXT.nothing(runs), isOpen: true };
+    return runs === 0
+      ? closed(VERDICT_TEXT.noRun)
+      : { title: describeMissingEffect(hunt) ?? VERDICT_TEXT.nothing(runs), isOpen: true };
   }
+
   const { refined, progress } = worst;
-  if (cards.length > 1 || !getsLongSearch(refined, order.settings)) return closed(VERDICT_TEXT.found(cards.length, phase === 'running'));
+  if (cards.length > 1 || !getsLongSearch(refined, order.settings)) {
+    return closed(VERDICT_TEXT.found(cards.length, phase === 'running'));
+  }
+
   if (progress === 'waits' || progress?.stage === 'extending') return closed(VERDICT_TEXT.seekingHarm);
   if (progress !== null) return closed(VERDICT_TEXT.minimizing);
+
   const level = harmLevelOf(refined);
   if (level === 'rule') return { title: describeBrokenRule(refined), isOpen: true };
+
   const isBlamed = target === 'change' && refined.mutations.length > 0;
-  return { title: isBlamed ? VERDICT_TEXT.harms[level] : VERDICT_TEXT.found(1, phase === 'running'), isOpen: level === 'state' };
+  return {
+    title: isBlamed ? VERDICT_TEXT.harms[level] : VERDICT_TEXT.found(1, phase === 'running'),
+    isOpen: level === 'state',
+  };
 }

@@ -36,7 +36,9 @@ export function DataDirectoryReport({
           <Button
             variant="primary"
             icon="play"
-            onPress={() => void replaceOpenRun({ id: null, text: scenario, seed: null, event: null, clicks: [], plays: true })}
+            onPress={() =>
+              void replaceOpenRun({ id: null, text: scenario, seed: null, event: null, clicks: [], plays: true })
+            }
           >
             {INCIDENT_TEXT.start}
           </Button>

@@ -14,7 +14,8 @@ export function IncidentPage(): ReactElement {
   const { files, progress, read, problem } = useOpenedFiles();
   useEffect(listenToPastes, []);
   const isEmpty =
-    progress === null && (read === null || (read.incident === null && read.directories === null && read.configs.length === 0));
+    progress === null &&
+    (read === null || (read.incident === null && read.directories === null && read.configs.length === 0));
   return (
     <div className="incident">
       <FileBar files={files} read={read} />
@@ -38,8 +39,9 @@ export function IncidentPage(): ReactElement {
 function listenToPastes(): () => void {
   const onPaste = ({ clipboardData, target }: ClipboardEvent): void => {
     const text = clipboardData?.getData('text') ?? '';
-    if (text.trim() !== '' && !(target instanceof HTMLInputElement))
+    if (text.trim() !== '' && !(target instanceof HTMLInputElement)) {
       void addFiles([{ path: INCIDENT_TEXT.pasted, file: new File([text], INCIDENT_TEXT.pasted) }]);
+    }
   };
   document.addEventListener('paste', onPaste);
   return () => document.removeEventListener('paste', onPaste);
@@ -47,7 +49,13 @@ function listenToPastes(): () => void {
 
 const CHIPS_MAX = 6;
 
-function FileBar({ files, read }: { readonly files: readonly DroppedFile[]; readonly read: DroppedFilesResult | null }): ReactElement {
+function FileBar({
+  files,
+  read,
+}: {
+  readonly files: readonly DroppedFile[];
+  readonly read: DroppedFilesResult | null;
+}): ReactElement {
   const topOf = ({ path }: DroppedFile): string => path.split('/')[0] ?? path;
   const names = [...new Set(files.map(topOf))];
   const incident = read?.incident ?? null;
@@ -84,7 +92,8 @@ function titleOf(read: DroppedFilesResult | null): string {
 
 function CopyButton({ text }: { readonly text: string }): ReactElement {
   const [label, setLabel] = useState<string>(INCIDENT_TEXT.copy);
-  const copy = async (): Promise<void> => setLabel((await copyText(text)) ? INCIDENT_TEXT.copied : INCIDENT_TEXT.copyFailed);
+  const copy = async (): Promise<void> =>
+    setLabel((await copyText(text)) ? INCIDENT_TEXT.copied : INCIDENT_TEXT.copyFailed);
   return (
     <Button onPress={() => void copy()} onBlur={() => setLabel(INCIDENT_TEXT.copy)}>
       <span aria-live="polite">{label}</span>
@@ -116,7 +125,11 @@ function Welcome({ problem }: { readonly problem: string }): ReactElement {
 
 const SKIPPED_MAX = 50;
 
-function Results({ read: { incident, directories, scenario, configs, skipped } }: { readonly read: DroppedFilesResult }): ReactElement {
+function Results({
+  read: { incident, directories, scenario, configs, skipped },
+}: {
+  readonly read: DroppedFilesResult;
+}): ReactElement {
   return (
     <>
       {incident !== null && <IncidentVerdict incident={incident} />}

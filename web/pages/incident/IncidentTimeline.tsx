@@ -7,7 +7,14 @@ import type { Incident, IncidentLane } from '../../../src/view/incident.ts';
 import { Slider } from '../../browser/ui/Slider.tsx';
 import { StepBadge } from '../../browser/ui/StepBadge.tsx';
 import { useSize } from '../../browser/use-size.ts';
-import { roleBarText, INCIDENT_TEXT, laneText, twoLeadersText, silentLeaderText, stepThroughText } from '../../text/incident.ts';
+import {
+  roleBarText,
+  INCIDENT_TEXT,
+  laneText,
+  twoLeadersText,
+  silentLeaderText,
+  stepThroughText,
+} from '../../text/incident.ts';
 import { LogLocationLink, LogTime } from './QuotedLine.tsx';
 
 const VISIBLE_ROWS = { closed: 3, open: 13 };
@@ -84,13 +91,16 @@ function Lanes({ incident, nowMs }: { readonly incident: Incident; readonly nowM
   const ruler: Ruler = {
     xOf: (atMs) => scale(atMs),
     boxOf: ({ fromMs, toMs }) => ({ left: scale(fromMs), width: Math.max(2, scale(toMs) - scale(fromMs) - 1) }),
-    fitted: (text, { fromMs, toMs }) => (text.length * WIDTH.character + WIDTH.padding < scale(toMs) - scale(fromMs) ? text : ''),
+    fitted: (text, { fromMs, toMs }) =>
+      text.length * WIDTH.character + WIDTH.padding < scale(toMs) - scale(fromMs) ? text : '',
   };
+
   const ticks = scale.ticks(Math.max(1, Math.floor(width / WIDTH.tick))).filter((tick) => scale(tick) < width - 60);
   const tickText = (tick: Date): string =>
     window.toMs - window.fromMs > 86_400_000
       ? tick.toISOString().slice(5, 16).replace('T', ' ')
       : formatTimeOfDay(tick.getTime()).slice(0, ticks.some((each) => each.getTime() % 1000 !== 0) ? 12 : 8);
+
   return (
     <div className="incident-lanes">
       <div className="incident-names" aria-hidden="true">
@@ -131,9 +141,11 @@ function Lane({
 }): ReactElement {
   const silence = rootCause?.silence?.server === lane.name ? rootCause.silence : null;
   const marks: { readonly step: number; readonly x: number }[] = [];
-  for (const [i, { server, quotes }] of (rootCause?.evidence ?? []).entries())
-    if (server === lane.name && quotes[0] !== undefined)
+  for (const [i, { server, quotes }] of (rootCause?.evidence ?? []).entries()) {
+    if (server === lane.name && quotes[0] !== undefined) {
       marks.push({ step: i + 1, x: Math.max(ruler.xOf(quotes[0].atMs), (marks.at(-1)?.x ?? -Infinity) + WIDTH.badge) });
+    }
+  }
   return (
     <div className="incident-lane">
       <span className="hidden">{laneText(lane)}</span>
@@ -148,12 +160,19 @@ function Lane({
           >
             {ruler.fitted(
               roleBarText(bar),
-              silence !== null && silence.fromMs >= bar.fromMs && silence.fromMs < bar.toMs ? { ...bar, toMs: silence.fromMs } : bar,
+              silence !== null && silence.fromMs >= bar.fromMs && silence.fromMs < bar.toMs
+                ? { ...bar, toMs: silence.fromMs }
+                : bar,
             )}
           </span>
         ))}
         {silence !== null && (
-          <span className="incident-span" data-state="silent" style={ruler.boxOf(silence)} title={silentLeaderText(silence)}>
+          <span
+            className="incident-span"
+            data-state="silent"
+            style={ruler.boxOf(silence)}
+            title={silentLeaderText(silence)}
+          >
             <b>{ruler.fitted(silentLeaderText(silence), silence)}</b>
           </span>
         )}

@@ -46,8 +46,10 @@ export function LogLocationLink({ place }: { readonly place: LogLocation }): Rea
 function ExcerptLines({ place: { file, line } }: { readonly place: LogLocation }): ReactElement {
   const [excerpt, setExcerpt] = useState<LogExcerpt | null | 'reading'>('reading');
   useEffect(() => void readExcerpt(file, line).then(setExcerpt, () => setExcerpt(null)), [file, line]);
-  if (excerpt === null || excerpt === 'reading')
+  if (excerpt === null || excerpt === 'reading') {
     return <p className="muted">{excerpt === null ? INCIDENT_TEXT.failed : INCIDENT_TEXT.reading}</p>;
+  }
+
   const numbered = excerpt.lines.map((text, i) => ({ text, number: excerpt.first + i }));
   return (
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- it scrolls, so the keyboard must reach it

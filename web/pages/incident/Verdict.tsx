@@ -38,10 +38,16 @@ function IncidentList({
       <p className="muted">{INCIDENT_TEXT.incidents}</p>
       <div className="incident-card">
         {choices.map((choice) => (
-          <button key={`${choice.time} ${choice.cause}`} type="button" aria-current={choice === chosen} onClick={() => onChoose(choice)}>
+          <button
+            key={`${choice.time} ${choice.cause}`}
+            type="button"
+            aria-current={choice === chosen}
+            onClick={() => onChoose(choice)}
+          >
             <time>{choice.time}</time>
             <span>
-              <b>{choice.cause}:</b> {choice.impact} {choice.repeats !== '' && <span className="tag">{choice.repeats}</span>}
+              <b>{choice.cause}:</b> {choice.impact}{' '}
+              {choice.repeats !== '' && <span className="tag">{choice.repeats}</span>}
             </span>
           </button>
         ))}
@@ -60,7 +66,9 @@ function Verdict({ incident }: { readonly incident: Incident }): ReactElement {
         <span className="incident-tag">{rootCause === null ? INCIDENT_TEXT.report : INCIDENT_TEXT.cause}</span>
         {hasDate(atMs) && <span className="muted">{dateText(atMs)}</span>}
       </p>
-      <h2 className={`display ${(rootCause?.title.length ?? 0) > 60 ? 'incident-long' : ''}`}>{rootCause?.title ?? NO_ROOT_CAUSE}</h2>
+      <h2 className={`display ${(rootCause?.title.length ?? 0) > 60 ? 'incident-long' : ''}`}>
+        {rootCause?.title ?? NO_ROOT_CAUSE}
+      </h2>
       <p className="lede">
         <TextWithCommands text={summary} />
       </p>
@@ -89,7 +97,9 @@ function Verdict({ incident }: { readonly incident: Incident }): ReactElement {
 
 /** Text in which backticks mark commands. */
 export function TextWithCommands({ text }: { readonly text: string }): ReactElement {
-  return <>{text.split(/`([^`]+)`/).map((part, i) => (i % 2 === 1 ? <code key={`${i} ${part}`}>{part}</code> : part))}</>;
+  return (
+    <>{text.split(/`([^`]+)`/).map((part, i) => (i % 2 === 1 ? <code key={`${i} ${part}`}>{part}</code> : part))}</>
+  );
 }
 
 function Evidence({ cause: { evidence } }: { readonly cause: Finding }): ReactElement {
@@ -165,7 +175,13 @@ function Coverage({ incident: { warnings, caveats } }: { readonly incident: Inci
   );
 }
 
-function Findings({ title, findings }: { readonly title: string; readonly findings: readonly Finding[] }): ReactElement | null {
+function Findings({
+  title,
+  findings,
+}: {
+  readonly title: string;
+  readonly findings: readonly Finding[];
+}): ReactElement | null {
   if (findings.length === 0) return null;
   return (
     <section>
@@ -196,7 +212,8 @@ function UnrecognizedLines({ incident: { unrecognized } }: { readonly incident: 
         {unrecognized.map((each) => (
           <li key={`${each.file}:${each.line}`}>
             <p>
-              <b>{each.server}</b> <span className="tag">{each.level}</span> <span className="tag">{occurrencesText(each)}</span>
+              <b>{each.server}</b> <span className="tag">{each.level}</span>{' '}
+              <span className="tag">{occurrencesText(each)}</span>
             </p>
             <QuotedLogLine quote={each} />
           </li>

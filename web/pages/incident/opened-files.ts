@@ -23,13 +23,18 @@ export async function openFiles(files: readonly DroppedFile[]): Promise<void> {
   showPage('incident');
   filesStore.set({ files, progress: files.length === 0 ? null : 0, read: null, problem: '' });
   if (files.length === 0) return;
+
   const mine = startJobClient();
   worker = mine;
   try {
-    filesStore.set({ read: await mine.run('files', files, (progress) => filesStore.set({ progress })), progress: null });
+    filesStore.set({
+      read: await mine.run('files', files, (progress) => filesStore.set({ progress })),
+      progress: null,
+    });
   } catch (error) {
     filesStore.set({ problem: jobFailureMessage(error), progress: null });
   }
+
   mine.end();
 }
 
@@ -66,6 +71,7 @@ export function pickFiles(isDirectory: boolean): void {
     const files = [...(input.files ?? [])].map((file) => ({ path: file.webkitRelativePath || file.name, file }));
     if (files.length > 0) void addFiles(files);
   });
+
   input.click();
 }
 

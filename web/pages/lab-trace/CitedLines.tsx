@@ -25,7 +25,8 @@ export function CitedLines({
   const link = (place: SourceLine): ReactElement => {
     const original = sources.get(place.file);
     const edited = setup === null ? null : readProgram(setup.lab);
-    const moved = original === undefined || edited === null ? 0 : followLine(original.split('\n'), edited.split('\n'), place.line);
+    const moved =
+      original === undefined || edited === null ? 0 : followLine(original.split('\n'), edited.split('\n'), place.line);
     const text = citedLineText(moved || place.line, sources.size === 1 ? null : place.file, place === line);
     if (original === undefined) return <span>{text}</span>;
 

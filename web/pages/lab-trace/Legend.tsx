@@ -4,7 +4,13 @@ import { TRACE_MARK_LABELS, TRACE_TEXT } from '../../text/trace.ts';
 import { markShape } from '../../panes/messages/draw.ts';
 
 /** The center of each mark, relative to its event. */
-const CENTERS = { timeout: [0, 0], persist: [10.5, 8.5], committed: [0, -13], output: [11, -10], crash: [0, 0] } as const;
+const CENTERS = {
+  timeout: [0, 0],
+  persist: [10.5, 8.5],
+  committed: [0, -13],
+  output: [11, -10],
+  crash: [0, 0],
+} as const;
 
 export function Legend(): ReactElement {
   return (

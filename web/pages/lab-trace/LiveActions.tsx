@@ -32,6 +32,7 @@ export function LiveActions({ run, setup }: { readonly run: TracedRun; readonly 
       {label}
     </Button>
   );
+
   return (
     <fieldset className="trace-actions" aria-label={LIVE_LOG_TEXT.actions}>
       {followsPlan(setup) && (
@@ -42,7 +43,10 @@ export function LiveActions({ run, setup }: { readonly run: TracedRun; readonly 
       {button(LIVE_LOG_TEXT.write, 'pen', hasClients, { do: 'request', op: 'append', server })}
       {button(LIVE_LOG_TEXT.read, 'eye', hasClients, { do: 'request', op: 'get', server })}
       {button(LIVE_LOG_TEXT.crashLeader, 'bolt', leader !== -1, { do: 'crash', servers: [leader] })}
-      {button(LIVE_LOG_TEXT.isolateLeader, 'cut', leader !== -1 && states.length > 1, { do: 'partition', servers: [leader] })}
+      {button(LIVE_LOG_TEXT.isolateLeader, 'cut', leader !== -1 && states.length > 1, {
+        do: 'partition',
+        servers: [leader],
+      })}
       {button(LIVE_LOG_TEXT.restart, 'again', down.length > 0, { do: 'restart', servers: down })}
       {button(LIVE_LOG_TEXT.heal, 'plug', isCut, { do: 'heal' })}
       <p className="muted" data-urgent={obstacle !== ''}>
@@ -69,10 +73,13 @@ export function ServerMenu({
   const { setup } = liveStore.use();
   const obstacle = useObstacle(run);
   if (setup === null || obstacle !== '') return <b>{name}</b>;
+
   const node = run.servers.indexOf(name);
   const others = [...run.servers.entries()].filter(([other]) => other !== node);
   const ops = setup.plan.clients.length > 0 ? (['append', 'put', 'get'] as const) : [];
-  const item = (label: string, command: LiveCommand): ReactElement => <MenuItem key={label} label={label} onAction={() => act(command)} />;
+  const item = (label: string, command: LiveCommand): ReactElement => (
+    <MenuItem key={label} label={label} onAction={() => act(command)} />
+  );
   return (
     <MenuTrigger>
       <Button variant="plain" hasMenu>
@@ -88,7 +95,11 @@ export function ServerMenu({
           </Submenu>
         )}
         {others.map(([other, peer]) =>
-          item(LIVE_LOG_TEXT.link(cutLinks.has(peer), peer), { do: 'link', ends: [node, other], isCut: !cutLinks.has(peer) }),
+          item(LIVE_LOG_TEXT.link(cutLinks.has(peer), peer), {
+            do: 'link',
+            ends: [node, other],
+            isCut: !cutLinks.has(peer),
+          }),
         )}
       </Menu>
     </MenuTrigger>

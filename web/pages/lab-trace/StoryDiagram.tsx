@@ -52,7 +52,13 @@ function Drawing({ run, size }: { readonly run: TracedRun; readonly size: Size }
       {arrows.map(
         (arrow) =>
           arrow.label !== null && (
-            <text key={arrow.received} data-tone={toneOf(arrow.row)} x={arrow.label.x} y={arrow.label.y} onClick={() => follow(arrow)}>
+            <text
+              key={arrow.received}
+              data-tone={toneOf(arrow.row)}
+              x={arrow.label.x}
+              y={arrow.label.y}
+              onClick={() => follow(arrow)}
+            >
               {arrow.text}
             </text>
           ),
@@ -62,7 +68,11 @@ function Drawing({ run, size }: { readonly run: TracedRun; readonly size: Size }
           <title>{text.replaceAll('`', '')}</title>
           <circle cx={at.x} cy={at.y} r={event === present.event ? 5.5 : 3.5} />
           {badge !== null && (
-            <g className="story-badge" data-bad={isBadStep(run, event) || undefined} transform={`translate(${badge.x} ${badge.y})`}>
+            <g
+              className="story-badge"
+              data-bad={isBadStep(run, event) || undefined}
+              transform={`translate(${badge.x} ${badge.y})`}
+            >
               <circle r={badge.width / 2} />
               <text>{step}</text>
             </g>

@@ -27,7 +27,11 @@ export function TraceCode({ run }: { readonly run: TracedRun }): ReactElement {
   workStore.use();
   const lab = setup?.lab ?? null;
   const editor = editorFor(lab);
-  const present = useMemo(() => (isPlaying ? null : presentRow(run, { event, playhead })), [run, event, playhead, isPlaying]);
+  const present = useMemo(
+    () => (isPlaying ? null : presentRow(run, { event, playhead })),
+    [run, event, playhead, isPlaying],
+  );
+
   const lines = useMemo(() => (present === null ? [] : linesOfRow(run, present)), [run, present]);
   const citation = present?.citation ?? null;
   const showsCitation = citation !== null && (focus === null || focus.label === citation.deed);
@@ -41,12 +45,20 @@ export function TraceCode({ run }: { readonly run: TracedRun }): ReactElement {
     () => ({ name, source, onChange: lab === null ? null : (text: string) => edit(lab, source, text) }),
     [name, source, lab],
   );
+
   const currentLine = (place: SourceLine | null): number => {
     if (place?.file !== name) return 0;
     return error !== null ? place.line : followLine(original.split('\n'), source.split('\n'), place.line);
   };
+
   const marked = chosen === null ? lines : [chosen];
-  const marks = marked.map((each) => ({ line: currentLine(each), label: '', title: each.label, isBad: each === error }));
+  const marks = marked.map((each) => ({
+    line: currentLine(each),
+    label: '',
+    title: each.label,
+    isBad: each === error,
+  }));
+
   // Typing moves the lines, and mustn't scroll the editor.
   const reveal = useEffectEvent((place: SourceLine | null) => editor.reveal(currentLine(place)));
   useEffect(() => reveal(focus ?? lines.at(-1) ?? null), [focus, lines]);
@@ -64,13 +76,21 @@ export function TraceCode({ run }: { readonly run: TracedRun }): ReactElement {
         <div className="code-waiting">
           {focus === null && lines.length === 0 && TRACE_TEXT.noLines}
           {(focus === null || lines.includes(focus) ? lines : [focus]).map((each) => (
-            <button key={`${each.file}:${each.line}`} type="button" onClick={() => traceViewerStore.set({ focus: each })}>
+            <button
+              key={`${each.file}:${each.line}`}
+              type="button"
+              onClick={() => traceViewerStore.set({ focus: each })}
+            >
               {CODE_TEXT.waitsAt(each.label, each.file === name ? currentLine(each) : each.line)}
             </button>
           ))}
         </div>
       )}
-      <CodeView {...{ editor, file, marks, problem, message }} isEdited={source !== original} onDiscard={() => file.onChange?.(original)} />
+      <CodeView
+        {...{ editor, file, marks, problem, message }}
+        isEdited={source !== original}
+        onDiscard={() => file.onChange?.(original)}
+      />
     </div>
   );
 }
@@ -97,8 +117,11 @@ function linesOfRow({ events, violation, steps }: TracedRun, { event, citation }
   if (thrown !== null) return [thrown];
 
   // Timers come first, because the pane scrolls to the last line, and they rarely matter.
-  const actions = events[event - 1]?.actions.toSorted((a, b) => Number(b.do === 'timer') - Number(a.do === 'timer')) ?? [];
-  const lines = actions.flatMap((action) => action.lines?.slice(0, 1).map((place) => ({ ...place, label: actionText(action) })) ?? []);
+  const actions =
+    events[event - 1]?.actions.toSorted((a, b) => Number(b.do === 'timer') - Number(a.do === 'timer')) ?? [];
+  const lines = actions.flatMap(
+    (action) => action.lines?.slice(0, 1).map((place) => ({ ...place, label: actionText(action) })) ?? [],
+  );
   return [...new Map(lines.map((each) => [`${each.file}:${each.line}`, each])).values()];
 }
 

@@ -21,15 +21,24 @@ export function TraceControls({ run }: { readonly run: TracedRun }): ReactElemen
   const event = run.events[number - 1];
   const present = presentRow(run, { event: number, playhead });
   const isAtStep = level === 'violation' && present.step !== null;
-  const place = isAtStep ? STORY_TEXT.place(present.step, run.steps.length) : eventPositionText(number, run.events.length);
+  const place = isAtStep
+    ? STORY_TEXT.place(present.step, run.steps.length)
+    : eventPositionText(number, run.events.length);
   useEffect(() => {
     document.addEventListener('keydown', onKeyDown);
     return () => document.removeEventListener('keydown', onKeyDown);
   }, []);
+
   return (
     <div className="trace-controls">
       <fieldset className="timeline-buttons" aria-label={TIMELINE_TEXT.controls}>
-        <Button variant="plain" icon="previousKeyEvent" label={TIMELINE_TEXT.previousStep} keys="P" onPress={() => stepToRow(-1)} />
+        <Button
+          variant="plain"
+          icon="previousKeyEvent"
+          label={TIMELINE_TEXT.previousStep}
+          keys="P"
+          onPress={() => stepToRow(-1)}
+        />
         <Button variant="plain" icon="previous" label={TIMELINE_TEXT.stepBack} keys="←" onPress={() => step(-1)} />
         {setup !== null && (
           <Button
@@ -40,8 +49,19 @@ export function TraceControls({ run }: { readonly run: TracedRun }): ReactElemen
             onPress={togglePlayback}
           />
         )}
-        <Button variant="plain" icon="next" label={TIMELINE_TEXT.stepForward} keys="→" onPress={() => moveForward(() => step(1))} />
-        <Button icon="nextKeyEvent" label={TIMELINE_TEXT.nextStep} keys="N" onPress={() => moveForward(() => stepToRow(1))}>
+        <Button
+          variant="plain"
+          icon="next"
+          label={TIMELINE_TEXT.stepForward}
+          keys="→"
+          onPress={() => moveForward(() => step(1))}
+        />
+        <Button
+          icon="nextKeyEvent"
+          label={TIMELINE_TEXT.nextStep}
+          keys="N"
+          onPress={() => moveForward(() => stepToRow(1))}
+        >
           <span>{TIMELINE_TEXT.next}</span>
         </Button>
       </fieldset>
@@ -86,5 +106,6 @@ function onKeyDown(event: KeyboardEvent): void {
   else if (key === 'n') moveForward(() => stepToRow(1));
   else if (key === ' ' && liveStore.get().setup !== null) togglePlayback();
   else return;
+
   event.preventDefault();
 }

@@ -68,24 +68,49 @@ export function TraceDiagram({ run }: { readonly run: TracedRun }): ReactElement
   const { branch } = liveStore.use();
   const { diagram, head, annotations } = diagramDataOf(run);
   const view = useMemo((): DiagramView => {
-    const selection = { nodes: [run.names.indexOf(subjectOf(run.events[event - 1]))], client: null, path: null, zxid: null };
+    const selection = {
+      nodes: [run.names.indexOf(subjectOf(run.events[event - 1]))],
+      client: null,
+      path: null,
+      zxid: null,
+    };
     const cursor = axisPosition(axis, event, timeOf(run, event));
     const end = axisPosition(axis, diagram.upTo, head.at);
-    return { axis, cursor, end, selection, annotations, firstScale: INITIAL_SCALE, showsPings: true, cone: null, branch };
+    return {
+      axis,
+      cursor,
+      end,
+      selection,
+      annotations,
+      firstScale: INITIAL_SCALE,
+      showsPings: true,
+      cone: null,
+      branch,
+    };
   }, [run, event, axis, diagram, head, annotations, branch]);
+
   const here = describe(run, event);
   const showClickedLine = (click: MouseEvent): void => {
     const found = chart === null ? null : (objectUnderPointer(chart, click)?.found ?? null);
-    const sent = found === null || found.what === 'mark' || viewModel === null ? undefined : actionOfArrow(run, viewModel, found.index);
+    const sent =
+      found === null || found.what === 'mark' || viewModel === null
+        ? undefined
+        : actionOfArrow(run, viewModel, found.index);
     if (sent === undefined) return;
+
     showTab('event');
     showLine(sent);
   };
+
   return (
     <div className="messages-tab" role="presentation" onClick={showClickedLine}>
       <PaneControls>
         <ZoomButtons chart={chart} isAway={isAway} />
-        <Switch className="btn" isSelected={axis === 'time'} onChange={(isOn) => traceViewerStore.set({ axis: isOn ? 'time' : 'order' })}>
+        <Switch
+          className="btn"
+          isSelected={axis === 'time'}
+          onChange={(isOn) => traceViewerStore.set({ axis: isOn ? 'time' : 'order' })}
+        >
           {TRACE_TEXT.byTime}
         </Switch>
       </PaneControls>
@@ -98,9 +123,13 @@ export function TraceDiagram({ run }: { readonly run: TracedRun }): ReactElement
         onChart={setChart}
         onAway={setAway}
         onViewModel={setViewModel}
-        onFound={(found) => setPointed(found === null || viewModel === null ? null : describeHoveredObject(run, viewModel, found))}
+        onFound={(found) =>
+          setPointed(found === null || viewModel === null ? null : describeHoveredObject(run, viewModel, found))
+        }
       />
-      <div className="trace-diagram-foot">{pointed === null ? <Legend /> : <DescriptionLine description={pointed} />}</div>
+      <div className="trace-diagram-foot">
+        {pointed === null ? <Legend /> : <DescriptionLine description={pointed} />}
+      </div>
     </div>
   );
 }
@@ -117,13 +146,22 @@ function describe(run: TracedRun, number: number): DiagramDescription {
   return { event: number, at: timeOf(run, number), who: subjectOf(event), text: text.trim() };
 }
 
-function describeHoveredObject(run: TracedRun, viewModel: SpaceTimeViewModel, found: HoveredObject): DiagramDescription {
+function describeHoveredObject(
+  run: TracedRun,
+  viewModel: SpaceTimeViewModel,
+  found: HoveredObject,
+): DiagramDescription {
   const described = describe(run, eventOfHovered(viewModel, found));
   if (found.what === 'mark' || found.end === 'received') return described;
+
   const sent = actionOfArrow(run, viewModel, found.index);
   if (sent === undefined) return described;
+
   const missing = describeMissingDelivery(run, sent, described.at);
-  return { ...described, text: withPayload(`${actionText(sent)}${missing === null ? '' : ` (${missing})`}`, payloadOf(sent)) };
+  return {
+    ...described,
+    text: withPayload(`${actionText(sent)}${missing === null ? '' : ` (${missing})`}`, payloadOf(sent)),
+  };
 }
 
 function actionOfArrow(run: TracedRun, { arrows, kinds }: SpaceTimeViewModel, index: number): TraceAction | undefined {

@@ -11,11 +11,23 @@ import { serverFilterLabel, TRACE_TEXT } from '../../text/trace.ts';
 import { EventButton, timeColumnStyle } from '../../panes/events/EventButton.tsx';
 import { filterEvents, type EventFilter } from '../../run/lab-trace/filter.ts';
 import { deliveredAction, subjectOf } from '../../../src/lab/trace/arrivals.ts';
-import { loggedOutput, payloadOf, describeWithoutSubject, describeResponse, type TracedRun } from '../../run/lab-trace/indexed-trace.ts';
+import {
+  loggedOutput,
+  payloadOf,
+  describeWithoutSubject,
+  describeResponse,
+  type TracedRun,
+} from '../../run/lab-trace/indexed-trace.ts';
 import { goTo, traceViewerStore } from '../../run/lab-trace/store.ts';
 import { isBadStep } from '../../run/lab-trace/story-level.ts';
 
-export function TraceEvents({ run, mode }: { readonly run: TracedRun; readonly mode: EventFilter['mode'] }): ReactElement {
+export function TraceEvents({
+  run,
+  mode,
+}: {
+  readonly run: TracedRun;
+  readonly mode: EventFilter['mode'];
+}): ReactElement {
   const { search: typed, only } = traceViewerStore.use();
   const search = useDeferredValue(typed);
   const shown = useMemo(() => filterEvents(run, { mode, search, only }), [run, mode, search, only]);
@@ -51,6 +63,7 @@ export function TraceEvents({ run, mode }: { readonly run: TracedRun; readonly m
 function Rows({ run, shown }: { readonly run: TracedRun; readonly shown: readonly number[] }): ReactElement {
   const { event } = traceViewerStore.use();
   const box = useRef<HTMLDivElement>(null);
+
   // oxlint-disable-next-line react/incompatible-library -- this only matters to the React Compiler, which the build doesn't use
   const virtual = useVirtualizer({
     count: shown.length,
@@ -60,15 +73,18 @@ function Rows({ run, shown }: { readonly run: TracedRun; readonly shown: readonl
     overscan: 4,
     useFlushSync: false,
   });
+
   const reached = Math.max(
     0,
     shown.findLastIndex((each) => each <= event),
   );
+
   useEffect(() => {
     // After a jump, the events before and after it are equally interesting.
     const isNear = virtual.getVirtualIndexes().includes(reached);
     virtual.scrollToIndex(reached, { align: isNear ? 'auto' : 'center' });
   }, [virtual, reached, shown]);
+
   const items = virtual.getVirtualItems();
   const stop = items.some(({ index }) => index === reached) ? reached : virtual.range?.startIndex;
   return (
@@ -109,6 +125,7 @@ interface RowProps {
 function Row({ run, number, cursor, isStop }: RowProps): ReactElement | null {
   const event = run.events[number - 1];
   if (event === undefined) return null;
+
   const step = run.steps.indexOf(number) + 1;
   const payload = payloadOf(deliveredAction(run, event));
   const response = describeResponse(run, event);
@@ -125,7 +142,10 @@ function Row({ run, number, cursor, isStop }: RowProps): ReactElement | null {
       isStop={isStop}
       onSelect={() => goTo(number)}
     >
-      {truncateText(`${describeWithoutSubject(run, event)}${response === '' ? '' : `. ${response}`}`, 2 * PREVIEW_LENGTH)}
+      {truncateText(
+        `${describeWithoutSubject(run, event)}${response === '' ? '' : `. ${response}`}`,
+        2 * PREVIEW_LENGTH,
+      )}
       {payload !== undefined && <code>{truncateText(formatJsonValue(payload), PREVIEW_LENGTH)}</code>}
       {output.length > 0 && <samp>{escapeControlChars(truncateText(output.join(' · '), PREVIEW_LENGTH))}</samp>}
     </EventButton>

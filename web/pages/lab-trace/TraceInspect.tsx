@@ -8,7 +8,13 @@ import { actionText, causeText, deliveryText, lineText, TRACE_TEXT } from '../..
 import '../../panes/inspect/inspect.css';
 import { EventLink, ExpandableList, ExpandableText } from './parts.tsx';
 import { deliveredAction, subjectOf } from '../../../src/lab/trace/arrivals.ts';
-import { payloadOf, describeMissingDelivery, describeTraceEvent, timeOf, type TracedRun } from '../../run/lab-trace/indexed-trace.ts';
+import {
+  payloadOf,
+  describeMissingDelivery,
+  describeTraceEvent,
+  timeOf,
+  type TracedRun,
+} from '../../run/lab-trace/indexed-trace.ts';
 import { showLine, traceViewerStore } from '../../run/lab-trace/store.ts';
 import { liveStore } from '../../run/lab-trace/live.ts';
 import { LIVE_LOG_TEXT } from '../../text/live-log.ts';
@@ -19,6 +25,7 @@ export function TraceInspect({ run }: { readonly run: TracedRun }): ReactElement
   const unfinished = setup !== null && end === null ? LIVE_LOG_TEXT.pending : TRACE_TEXT.ended;
   const event = run.events[number - 1];
   if (event === undefined) return null;
+
   const input = event.type === 'start' ? Object.fromEntries(event.disk) : payloadOf(deliveredAction(run, event));
   const isResponse = event.type !== 'crash' && run.servers.includes(subjectOf(event));
   const row = (action: TraceAction): ReactElement => <Action run={run} event={event} action={action} />;

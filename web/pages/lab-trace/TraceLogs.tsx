@@ -23,7 +23,11 @@ export function TraceLogs({ run }: { readonly run: TracedRun }): ReactElement {
   const box = useRef<HTMLDivElement>(null);
   const room = useSize(box).width - HEADER_PX;
   const columnsMax = Math.floor(room / ENTRY_PX);
-  const { rows, columns, epochs, deletions, sentence } = useMemo(() => buildLogTable(run, event, columnsMax), [run, event, columnsMax]);
+  const { rows, columns, epochs, deletions, sentence } = useMemo(
+    () => buildLogTable(run, event, columnsMax),
+    [run, event, columnsMax],
+  );
+
   const conflict = event === run.steps.at(-1) ? run.story.verdict?.index : null;
 
   return (
@@ -107,7 +111,12 @@ function ServerHead({
 
 function describeRole({ isUp, isIsolated, epoch, variables, cutLinks }: ServerState): string {
   const role = variables.get('role')?.value;
-  const status = serverStatusText(isUp, isIsolated, epoch, typeof role === 'string' ? escapeControlChars(truncateText(role, 20)) : '');
+  const status = serverStatusText(
+    isUp,
+    isIsolated,
+    epoch,
+    typeof role === 'string' ? escapeControlChars(truncateText(role, 20)) : '',
+  );
   return [status, cutLinks.size === 0 ? '' : cutLinksText([...cutLinks])].filter(Boolean).join(', ');
 }
 

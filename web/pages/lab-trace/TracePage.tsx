@@ -40,9 +40,16 @@ function tabs(panes: readonly TracePane[], size?: number | string): TabGroup<Tra
 
 const DETAILS = ['story', 'event', 'servers'] as const;
 
-function layoutsOf({ servers, sources }: TracedRun): Readonly<Record<'broad' | 'medium' | 'narrow', PaneLayout<TracePane>>> {
+function layoutsOf({
+  servers,
+  sources,
+}: TracedRun): Readonly<Record<'broad' | 'medium' | 'narrow', PaneLayout<TracePane>>> {
   // Logs needs a row for each server.
-  const ensemble = column(`trace-ensemble-${servers.length}`, tabs(['logs'], 112 + 26 * servers.length), tabs(['diagram']));
+  const ensemble = column(
+    `trace-ensemble-${servers.length}`,
+    tabs(['logs'], 112 + 26 * servers.length),
+    tabs(['diagram']),
+  );
   if (sources === undefined) {
     return {
       broad: row('trace-story-broad', ensemble, tabs(['story'], '30%'), tabs(['event', 'servers'], '28%')),
@@ -53,7 +60,10 @@ function layoutsOf({ servers, sources }: TracedRun): Readonly<Record<'broad' | '
 
   return {
     broad: row('trace-code-broad', ensemble, tabs(DETAILS, '29%'), tabs(['code'], '30%')),
-    medium: row('trace-code-medium', ensemble, { ...column('trace-code-side', tabs(DETAILS, '60%'), tabs(['code'])), size: '48%' }),
+    medium: row('trace-code-medium', ensemble, {
+      ...column('trace-code-side', tabs(DETAILS, '60%'), tabs(['code'])),
+      size: '48%',
+    }),
     narrow: column('trace-code-narrow', tabs(['logs', 'diagram']), tabs(['story', 'code', 'event', 'servers'], '60%')),
   };
 }
@@ -66,6 +76,7 @@ export function TracePage(): ReactElement {
     if (traceViewerStore.get().run === null) restoreLiveRun();
     return pause;
   }, []);
+
   if (run === null) return <Welcome />;
   const violated = run.steps.at(-1);
   return (
@@ -76,7 +87,12 @@ export function TracePage(): ReactElement {
           {run.file} · {run.summary}
         </p>
         {violated !== undefined && (
-          <Button className="trace-jump" icon="bad" aria-label={TRACE_TEXT.jump} onPress={() => (goTo(violated), showLevel('violation'))}>
+          <Button
+            className="trace-jump"
+            icon="bad"
+            aria-label={TRACE_TEXT.jump}
+            onPress={() => (goTo(violated), showLevel('violation'))}
+          >
             <span>{TRACE_TEXT.jump}</span>
           </Button>
         )}
@@ -104,7 +120,11 @@ function LiveRunButtons({ lab }: { readonly lab: string }): ReactElement {
         </Button>
         <Menu title={LIVE_LOG_TEXT.newRun}>
           {[1, 3, 5].map((servers) => (
-            <MenuItem key={servers} label={LIVE_LOG_TEXT.servers(servers)} onAction={() => startOver(makeManualPlan(servers))} />
+            <MenuItem
+              key={servers}
+              label={LIVE_LOG_TEXT.servers(servers)}
+              onAction={() => startOver(makeManualPlan(servers))}
+            />
           ))}
         </Menu>
       </MenuTrigger>
@@ -120,6 +140,7 @@ function Tabbed({ group }: { readonly group: TabGroup<TracePane> }): ReactElemen
   const { panes } = group;
   const pane = recent.find((id) => panes.includes(id)) ?? panes[0];
   if (run === null || pane === undefined) return null;
+
   const Content = PANES[pane];
   return (
     <Pane

@@ -4,7 +4,14 @@ import { truncateText, escapeControlChars } from '../../../src/base/text.ts';
 import { PaneNote } from '../../browser/ui/Pane.tsx';
 import { SegmentedControl } from '../../browser/ui/Segmented.tsx';
 import { formatJsonValue } from '../../../src/lab/trace/payloads.ts';
-import { diskTitle, noneSinceEventText, serverStatusText, TRACE_TEXT, variablesTitle, writtenAtEventText } from '../../text/trace.ts';
+import {
+  diskTitle,
+  noneSinceEventText,
+  serverStatusText,
+  TRACE_TEXT,
+  variablesTitle,
+  writtenAtEventText,
+} from '../../text/trace.ts';
 import '../../panes/inspect/inspect.css';
 import { EventLink, ExpandableList, ExpandableText } from './parts.tsx';
 import { subjectOf } from '../../../src/lab/trace/arrivals.ts';
@@ -15,10 +22,12 @@ import { traceViewerStore } from '../../run/lab-trace/store.ts';
 export function TraceServers({ run }: { readonly run: TracedRun }): ReactElement {
   const { event } = traceViewerStore.use();
   const servers = useMemo(() => serverStatesAfter(run, event), [run, event]);
+
   // The disk that's shown follows the cursor's server. The user can pick another one until the cursor moves.
   const [choice, setChoice] = useState({ event: 0, name: '' });
   const latest = run.events.findLast((each, i) => i < event && run.servers.includes(subjectOf(each)));
-  const shown = servers.find(({ name }) => name === (choice.event === event ? choice.name : subjectOf(latest))) ?? servers[0];
+  const shown =
+    servers.find(({ name }) => name === (choice.event === event ? choice.name : subjectOf(latest))) ?? servers[0];
   const disk = [...(shown?.disk ?? [])].sort(([, a], [, b]) => b.event - a.event);
   return (
     <div className="inspector">
@@ -64,7 +73,10 @@ export function TraceServers({ run }: { readonly run: TracedRun }): ReactElement
   );
 }
 
-function diskRow([key, { value, event }]: readonly [string, { readonly value: unknown; readonly event: number }]): ReactElement {
+function diskRow([key, { value, event }]: readonly [
+  string,
+  { readonly value: unknown; readonly event: number },
+]): ReactElement {
   return (
     <>
       <p>
@@ -94,7 +106,8 @@ function ServerRow({
           </EventLink>
         ))}
         {timers.size > TIMERS_MAX && `+${timers.size - TIMERS_MAX}`}
-        {timers.size === 0 && (isUp ? <EventLink event={timerEnded}>{noneSinceEventText(timerEnded)}</EventLink> : TRACE_TEXT.none)}
+        {timers.size === 0 &&
+          (isUp ? <EventLink event={timerEnded}>{noneSinceEventText(timerEnded)}</EventLink> : TRACE_TEXT.none)}
       </td>
     </tr>
   );

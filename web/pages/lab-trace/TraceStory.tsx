@@ -10,7 +10,14 @@ import '../../panes/story/story.css';
 import { usePresentInView } from '../../panes/story/use-present-in-view.ts';
 import { timeOf, type TracedRun } from '../../run/lab-trace/indexed-trace.ts';
 import { goTo, showLevel, traceViewerStore } from '../../run/lab-trace/store.ts';
-import { isBadStep, listRows, presentRow, shownLevel, withPresent, type TraceLevel } from '../../run/lab-trace/story-level.ts';
+import {
+  isBadStep,
+  listRows,
+  presentRow,
+  shownLevel,
+  withPresent,
+  type TraceLevel,
+} from '../../run/lab-trace/story-level.ts';
 import { STORY_TEXT } from '../../text/story.ts';
 import { brokenRuleText, TRACE_LEVELS, TRACE_TEXT } from '../../text/trace.ts';
 import { ChoiceMenu } from './ChoiceMenu.tsx';
@@ -29,7 +36,13 @@ export function TraceStory({ run }: { readonly run: TracedRun }): ReactElement {
   return (
     <div className="story trace-story">
       <PaneControls>
-        <ChoiceMenu title={STORY_TEXT.detail} choices={levels} labels={TRACE_LEVELS} value={level} onChange={showLevel} />
+        <ChoiceMenu
+          title={STORY_TEXT.detail}
+          choices={levels}
+          labels={TRACE_LEVELS}
+          value={level}
+          onChange={showLevel}
+        />
       </PaneControls>
       {level === 'output' || level === 'all' ? (
         <TraceEvents run={run} mode={level} />
@@ -98,13 +111,25 @@ function MoreRows({ row, label }: { readonly row: StoryRow | undefined; readonly
   );
 }
 
-function Row({ run, row, present }: { readonly run: TracedRun; readonly row: StoryRow; readonly present: number }): ReactElement {
+function Row({
+  run,
+  row,
+  present,
+}: {
+  readonly run: TracedRun;
+  readonly row: StoryRow;
+  readonly present: number;
+}): ReactElement {
   const { event, level, step, text, remarks, briefRemarks, citation } = row;
   const isCurrent = event === present;
   const leadsToViolation = level === 'steps';
 
   return (
-    <li className="story-row" data-present={isCurrent || undefined} data-upcoming={(event > present && !leadsToViolation) || undefined}>
+    <li
+      className="story-row"
+      data-present={isCurrent || undefined}
+      data-upcoming={(event > present && !leadsToViolation) || undefined}
+    >
       <button
         type="button"
         className="story-summary trace-row"
@@ -113,7 +138,8 @@ function Row({ run, row, present }: { readonly run: TracedRun; readonly row: Sto
         onKeyDown={moveFocusByArrows}
         onClick={() => goTo(event)}
       >
-        <time>{shortTimeText(timeOf(run, event))}</time> <i>{step !== null && <StepBadge step={step} isBad={isBadStep(run, event)} />}</i>{' '}
+        <time>{shortTimeText(timeOf(run, event))}</time>{' '}
+        <i>{step !== null && <StepBadge step={step} isBad={isBadStep(run, event)} />}</i>{' '}
         <span data-violation={(event === run.steps.at(-1) && isBadStep(run, event)) || undefined}>
           <Sentence text={text} />
           {[...new Set(isCurrent ? remarks : briefRemarks)].map((remark) => (

@@ -23,9 +23,20 @@ export function buildDiagramData(run: TracedRun): DiagramData {
   const end = timeOf(run, events.length);
   events.forEach((event, i) => addEvent(diagram, run, event, i + 1));
   const onWay = new Set(events.flatMap(({ at }, i) => (mayBeInFlight(run, at) ? [i + 1] : [])));
-  const violations = steps.slice(-1).map((event) => ({ event, at: timeOf(run, event), property: story.verdict?.rule ?? TRACE_TEXT.error }));
-  const numbered = steps.map((event) => ({ event, at: timeOf(run, event), node: names.indexOf(subjectOf(events[event - 1])) }));
-  return { diagram, head: { at: end, onWay, violations }, annotations: { steps: numbered, partitions: partitionsOf(run) } };
+  const violations = steps
+    .slice(-1)
+    .map((event) => ({ event, at: timeOf(run, event), property: story.verdict?.rule ?? TRACE_TEXT.error }));
+  const numbered = steps.map((event) => ({
+    event,
+    at: timeOf(run, event),
+    node: names.indexOf(subjectOf(events[event - 1])),
+  }));
+
+  return {
+    diagram,
+    head: { at: end, onWay, violations },
+    annotations: { steps: numbered, partitions: partitionsOf(run) },
+  };
 }
 
 const EVENT_MARKS: Partial<Record<TraceEvent['type'], MarkKind>> = { start: 'start', crash: 'crash', timer: 'timeout' };
@@ -41,30 +52,50 @@ function addEvent(diagram: SpaceTimeDiagram, run: TracedRun, event: TraceEvent, 
   const { at, actions } = event;
   const node = run.names.indexOf(subjectOf(event));
   if (node === -1) return;
-  const marks = actions.map((action) => (action.do === 'lead' && action.epoch === null ? undefined : ACTION_MARKS[action.do]));
+
+  const marks = actions.map((action) =>
+    action.do === 'lead' && action.epoch === null ? undefined : ACTION_MARKS[action.do],
+  );
+
   // A plain `role` mark isn't drawn. It lets the keyboard and the pointer reach an event that has no other mark.
-  for (const kind of new Set([EVENT_MARKS[event.type] ?? 'role', ...marks]))
+  for (const kind of new Set([EVENT_MARKS[event.type] ?? 'role', ...marks])) {
     if (kind !== undefined) diagram.marks.push({ event: number, at, node, kind });
+  }
+
   for (const action of actions) {
     const deliveries = run.deliveries.get(action) ?? (action.do === 'send' || action.do === 'request' ? [0] : []);
     const from = node;
     const to = 'to' in action ? run.names.indexOf(action.to) : -1;
     for (const received of deliveries) {
-      const arrow = { sent: number, sentAt: at, received, receivedAt: timeOf(run, received), from, to, zxid: -1, epoch: 0 };
+      const arrow = {
+        sent: number,
+        sentAt: at,
+        received,
+        receivedAt: timeOf(run, received),
+        from,
+        to,
+        zxid: -1,
+        epoch: 0,
+      };
       addArrow(diagram, kindOf(diagram, action), arrow);
     }
   }
 }
 
 /**
- * Message names are guessed. If the guessed field is really data, every message gets a different name, so we stop naming after this many.
+ * Message names are guessed. If the guessed field is really data, every message gets a different name, so we stop
+ * naming after this many.
  */
 const KINDS_MAX = 100;
 
 function kindOf({ kinds }: SpaceTimeDiagram, action: TraceAction): ArrowKind {
   const name = arrowName(action);
   const isAllowed = kinds.length < KINDS_MAX || action.do !== 'send' || kinds.some((kind) => kind.name === name);
-  return { family: action.do === 'send' ? 'broadcast' : 'client', sign: 'plain', name: isAllowed ? name : messageName(null) };
+  return {
+    family: action.do === 'send' ? 'broadcast' : 'client',
+    sign: 'plain',
+    name: isAllowed ? name : messageName(null),
+  };
 }
 
 export function arrowName(action: TraceAction): string {
@@ -77,7 +108,10 @@ export function arrowName(action: TraceAction): string {
 /** Programs don't report when they step down, so only the leader of the highest epoch so far gets the leader's line. */
 export function listLineChanges({ events, names, servers }: TracedRun): SpaceTimeDiagram['changes'] {
   const changes: SpaceTimeDiagram['changes'] = [];
-  for (let node = servers.length; node < names.length; node++) changes.push({ role: 'client', epoch: 0, event: 0, at: 0, node });
+  for (let node = servers.length; node < names.length; node++) {
+    changes.push({ role: 'client', epoch: 0, event: 0, at: 0, node });
+  }
+
   let leader = -1;
   let newest = -Infinity;
   events.forEach((each, i) => {
@@ -88,6 +122,7 @@ export function listLineChanges({ events, names, servers }: TracedRun): SpaceTim
       changes.push({ role: each.type === 'start' ? 'follower' : 'down', epoch: 0, event, at, node });
       if (leader === node) leader = -1;
     }
+
     for (const action of each.actions) {
       if (action.do !== 'lead' || action.epoch === null || action.epoch < newest) continue;
       if (leader !== -1 && action.epoch > newest) changes.push({ role: 'follower', epoch: 0, event, at, node: leader });
@@ -95,6 +130,7 @@ export function listLineChanges({ events, names, servers }: TracedRun): SpaceTim
       [leader, newest] = [node, action.epoch];
     }
   });
+
   return changes;
 }
 
@@ -103,5 +139,7 @@ export function partitionsOf(run: TracedRun): DiagramAnnotations['partitions'] {
     each.type === 'network' ? [{ event: i + 1, at: each.at, isolated: each.isolated }] : [],
   );
   const end = { event: run.events.length, at: timeOf(run, run.events.length) };
-  return changes.flatMap((from, i) => from.isolated.map((name) => ({ node: run.names.indexOf(name), from, to: changes[i + 1] ?? end })));
+  return changes.flatMap((from, i) =>
+    from.isolated.map((name) => ({ node: run.names.indexOf(name), from, to: changes[i + 1] ?? end })),
+  );
 }

@@ -42,7 +42,9 @@ const COLUMNS_MIN = 3;
 
 export function buildLogTable(run: TracedRun, event: number, columnsMax: number): LogTable {
   const rows = listLogRows(run, event);
-  const lastStored = rows.flatMap(({ stored, deleted }) => [...stored.keys(), ...deleted.keys()]).reduce((a, b) => Math.max(a, b), 0);
+  const lastStored = rows
+    .flatMap(({ stored, deleted }) => [...stored.keys(), ...deleted.keys()])
+    .reduce((a, b) => Math.max(a, b), 0);
   const newest = Math.max(lastStored, ...rows.map(({ server }) => server.applied));
 
   const justDeleted = rows.flatMap(({ deleted }) => [...deleted]).find(([, entry]) => entry.event === event)?.[0];
@@ -53,8 +55,16 @@ export function buildLogTable(run: TracedRun, event: number, columnsMax: number)
   const first = Math.max(1, Math.min(newest - length + 1, focus - 1));
   const columns = Array.from({ length }, (_, i) => ({ index: first + i, epoch: sharedEpoch(rows, first + i) }));
 
-  const deletions = rows.flatMap(({ server, deleted }) => (deleted.size === 0 ? [] : [deletedCountText(server.name, deleted.size)]));
-  return { rows, columns, epochs: groupByEpoch(run, event, columns), deletions: deletions.join(' '), sentence: describeEntry(rows, focus) };
+  const deletions = rows.flatMap(({ server, deleted }) =>
+    deleted.size === 0 ? [] : [deletedCountText(server.name, deleted.size)],
+  );
+  return {
+    rows,
+    columns,
+    epochs: groupByEpoch(run, event, columns),
+    deletions: deletions.join(' '),
+    sentence: describeEntry(rows, focus),
+  };
 }
 
 /** Returns a server's entry at an index, after the one that it has just deleted there. */
@@ -70,7 +80,10 @@ export function entriesAt(row: LogRow, index: number): LogEntry[] {
   // A program may apply only the command, and keep its term on the disk.
   const value = applied.action.entry;
   const isStored = kept !== undefined && isSameEntry(kept.value, value);
-  return [...gone, { ...applied, status: 'applied', value, epoch: entryEpoch(value) ?? (isStored ? entryEpoch(kept.value) : null) }];
+  return [
+    ...gone,
+    { ...applied, status: 'applied', value, epoch: entryEpoch(value) ?? (isStored ? entryEpoch(kept.value) : null) },
+  ];
 }
 
 function listLogRows(run: TracedRun, event: number): LogRow[] {
@@ -85,13 +98,17 @@ function listLogRows(run: TracedRun, event: number): LogRow[] {
     stored: findStoredEntries(server),
     deleted: findDeleted(run, server.name, event),
   }));
+
   return rows.toSorted((a, b) => a.side - b.side);
 }
 
 function findDeleted({ story, events }: TracedRun, server: string, cursor: number): LogRow['deleted'] {
   const latest = story.rows.findLast(({ event }) => event <= cursor && subjectOf(events[event - 1]) === server);
   return new Map(
-    latest?.deleted.map(({ index, value }) => [index, { status: 'deleted', value, epoch: entryEpoch(value), event: latest.event }]),
+    latest?.deleted.map(({ index, value }) => [
+      index,
+      { status: 'deleted', value, epoch: entryEpoch(value), event: latest.event },
+    ]),
   );
 }
 
@@ -102,7 +119,9 @@ function sharedEpoch(rows: readonly LogRow[], index: number): number | null {
 
 function groupByEpoch({ events }: TracedRun, cursor: number, columns: LogTable['columns']): LogTable['epochs'] {
   const leadersOf = (epoch: number): string[] => {
-    const wins = events.slice(0, cursor).filter(({ actions }) => actions.some((action) => action.do === 'lead' && action.epoch === epoch));
+    const wins = events
+      .slice(0, cursor)
+      .filter(({ actions }) => actions.some((action) => action.do === 'lead' && action.epoch === epoch));
     return [...new Set(wins.map(subjectOf))];
   };
 
@@ -127,6 +146,7 @@ function describeEntry(rows: readonly LogRow[], index: number): string {
     const [firstIndex = 1] = log?.keys() ?? [];
     return log === null || (!log.has(index) && index <= (snapshotIndex ?? firstIndex - 1));
   };
+
   const storers = stored.length === 0 || rows.some(mayHide) ? null : stored.length;
   return entryStatusText({
     index,

@@ -14,7 +14,9 @@ export function EventLink({ event, children }: { readonly event: number; readonl
 
 /** The narrator puts the program's own data in backticks. */
 export function Sentence({ text }: { readonly text: string }): ReactElement {
-  return <>{text.split(/`([^`]*)`/).map((part, i) => (i % 2 === 0 ? part : <code key={`${i} ${part}`}>{part}</code>))}</>;
+  return (
+    <>{text.split(/`([^`]*)`/).map((part, i) => (i % 2 === 0 ? part : <code key={`${i} ${part}`}>{part}</code>))}</>
+  );
 }
 
 const TEXT_MAX = 600;
@@ -36,7 +38,13 @@ export function ExpandableText({ text }: { readonly text: string }): ReactElemen
 
 const ITEMS_MAX = 100;
 
-export function ExpandableList<T>({ items, row }: { readonly items: readonly T[]; readonly row: (item: T) => ReactNode }): ReactElement {
+export function ExpandableList<T>({
+  items,
+  row,
+}: {
+  readonly items: readonly T[];
+  readonly row: (item: T) => ReactNode;
+}): ReactElement {
   const [count, setCount] = useState(ITEMS_MAX);
   return (
     <ol className="trace-list">

@@ -1,4 +1,7 @@
-/** Fits Story's rows and their messages into the Messages pane. Each of their events gets a column, however much time lies between them. */
+/**
+ * Fits Story's rows and their messages into the Messages pane. Each of their events gets a column, however much time
+ * lies between them.
+ */
 import type { TraceAction } from '../../../src/lab/trace/schema.ts';
 import type { StoryRow } from '../../../src/lab/trace/story/rows.ts';
 import { deliveredAction, subjectOf } from '../../../src/lab/trace/arrivals.ts';
@@ -61,17 +64,24 @@ export function layOutStory(run: TracedRun, rows: readonly StoryRow[], present: 
   const names = [...clients.slice(0, 1), ...run.servers, ...clients.slice(1)];
   const gap = Math.min(LANE_GAP_MAX_PX, (size.height - 2 * VERTICAL_MARGIN_PX) / Math.max(1, names.length - 1));
   const yOf = (name: string): number => size.height / 2 + gap * (names.indexOf(name) - (names.length - 1) / 2);
+
   // A step of the network has no lane.
-  const pointOf = (event: number): Point => ({ x: xOf(event), y: nodeOf(event) === '' ? VERTICAL_MARGIN_PX : yOf(nodeOf(event)) });
+  const pointOf = (event: number): Point => ({
+    x: xOf(event),
+    y: nodeOf(event) === '' ? VERTICAL_MARGIN_PX : yOf(nodeOf(event)),
+  });
 
   const taken: Box[] = [];
   const marks = rows
     .filter(({ event, step }) => step !== null || nodeOf(event) !== '')
     .map((row) => {
       const at = pointOf(row.event);
-      const isReachedFromAbove = messages.some(({ sent, received }) => received === row.event && pointOf(sent).y < at.y);
+      const isReachedFromAbove = messages.some(
+        ({ sent, received }) => received === row.event && pointOf(sent).y < at.y,
+      );
       return { row, at, badge: row.step === null ? null : placeBadge(at, isReachedFromAbove, taken, size) };
     });
+
   const arrows = messages.map((message) => {
     const from = pointOf(message.sent);
     const to = pointOf(message.received);
@@ -85,6 +95,7 @@ export function layOutStory(run: TracedRun, rows: readonly StoryRow[], present: 
     y: yOf(name),
     spans: spans.filter(({ node, from, to }) => run.names[node] === name && from < to),
   }));
+
   return { lanes, marks, arrows };
 }
 

@@ -36,9 +36,11 @@ function draw(wanted: Props, show: (picture: PicturedMoment | string) => void): 
     latest = { ...wanted, moment };
     show(moment);
   };
+
   void client
     .run('picture', wanted, show)
     .then(keep, (error: unknown) => show(LABS_TEXT.noPicture(jobFailureMessage(error))))
     .finally(client.end);
+
   return client.end;
 }

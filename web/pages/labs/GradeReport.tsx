@@ -66,18 +66,21 @@ function Verdict({ lab, grade }: Props): ReactElement {
     if (called !== undefined) scrollToFunction(called);
   }, [called]);
 
-  if (first === undefined)
+  if (first === undefined) {
     return (
       <div className="failure-overview" ref={reveal}>
         <Points lab={lab} grade={grade} />
         <RetryOutcome grade={grade} />
       </div>
     );
+  }
 
   const { mark } = first;
   const { scenario, event } = mark;
   const steps = mark.storySteps ?? listCallSteps(mark.steps ?? []);
-  const picture = scenario !== null && event !== undefined && <FailurePicture key={scenario} text={scenario} event={event} />;
+  const picture = scenario !== null && event !== undefined && (
+    <FailurePicture key={scenario} text={scenario} event={event} />
+  );
   return (
     <div className="first-mistake">
       <div className="failure-overview" ref={reveal}>
@@ -88,7 +91,11 @@ function Verdict({ lab, grade }: Props): ReactElement {
         <RetryOutcome grade={grade} />
         <FailureText lab={lab} grade={grade} failure={first} />
         {/* The steps explain the mistake, while the picture shows only its result. */}
-        {steps.length === 0 ? picture : <FailureSteps key={steps.length} lab={lab} source={grade.source} steps={steps} />}
+        {steps.length === 0 ? (
+          picture
+        ) : (
+          <FailureSteps key={steps.length} lab={lab} source={grade.source} steps={steps} />
+        )}
       </div>
       <Output mark={mark} />
       <Sentences reasons={first.laterReasons} />
@@ -98,7 +105,11 @@ function Verdict({ lab, grade }: Props): ReactElement {
   );
 }
 
-function FailureText({ lab, grade: { marks }, failure: { mark, origin } }: Props & { readonly failure: ShownFailure }): ReactElement {
+function FailureText({
+  lab,
+  grade: { marks },
+  failure: { mark, origin },
+}: Props & { readonly failure: ShownFailure }): ReactElement {
   const name = origin === 'retry' ? nameRetry(lab, mark) : nameMistake(lab, mark, marks.indexOf(mark));
   const isNamed = origin !== 'grade' || !isFileRejected(marks);
   return (

@@ -24,7 +24,9 @@ export function Handout({ text, hints }: { readonly text: string; readonly hints
               </li>
             ))}
           </ol>
-          {shown < hints.length && <Button onPress={() => setShown(shown + 1)}>{nextHintText(shown + 1, hints.length)}</Button>}
+          {shown < hints.length && (
+            <Button onPress={() => setShown(shown + 1)}>{nextHintText(shown + 1, hints.length)}</Button>
+          )}
         </>
       )}
     </section>

@@ -16,7 +16,16 @@ import { downloadBlob } from '../../panes/editor/download.ts';
 import { ProgramVersions } from '../../panes/editor/ProgramVersions.tsx';
 import { toggleReset, useCanUndoReset } from '../../panes/editor/stored-program.ts';
 import { LABS_TEXT, labTaskText, practiceRunsText, stepText } from '../../text/labs.ts';
-import { enterLab, gradeProgram, runBugScript, runPublicScenario, chooseStep, runLive, stopGrading, useGrading } from './grading.ts';
+import {
+  enterLab,
+  gradeProgram,
+  runBugScript,
+  runPublicScenario,
+  chooseStep,
+  runLive,
+  stopGrading,
+  useGrading,
+} from './grading.ts';
 import { GivenFiles } from './GivenFiles.tsx';
 import { GradeReport } from './GradeReport.tsx';
 import { Handout } from './Handout.tsx';
@@ -58,7 +67,9 @@ function RunMenu({ lab }: { readonly lab: LoadedLab }): ReactElement | null {
       <Menu title={LABS_TEXT.scenarios}>
         {scenarios.map((scenario) => {
           const { name, label } = nameScenario(scenario);
-          return <MenuItem key={scenario.file} label={name} hint={label} onAction={() => runPublicScenario(lab, scenario)} />;
+          return (
+            <MenuItem key={scenario.file} label={name} hint={label} onAction={() => runPublicScenario(lab, scenario)} />
+          );
         })}
         {bugs.map((bug) => (
           <MenuItem key={bug} label={bug} onAction={() => runBugScript(lab, bug)} />
@@ -77,8 +88,14 @@ function Program({ lab }: { readonly lab: LoadedLab }): ReactElement {
       <div className="actions">
         <code>{submissionFileName(lab)}</code>
         <span className="gap muted num">{runs === null ? '' : practiceRunsText(Math.min(runs, most), most)}</span>
-        <Button onPress={() => toggleReset(programOf(lab))}>{canUndoReset ? LABS_TEXT.undoReset : LABS_TEXT.reset}</Button>
-        <Button onPress={() => downloadBlob(new Blob([loadProgram(programOf(lab))], { type: 'text/plain' }), submissionFileName(lab))}>
+        <Button onPress={() => toggleReset(programOf(lab))}>
+          {canUndoReset ? LABS_TEXT.undoReset : LABS_TEXT.reset}
+        </Button>
+        <Button
+          onPress={() =>
+            downloadBlob(new Blob([loadProgram(programOf(lab))], { type: 'text/plain' }), submissionFileName(lab))
+          }
+        >
           {LABS_TEXT.save}
         </Button>
         {isProgramLab(lab) ? <LogButtons lab={lab} /> : <RunMenu lab={lab} />}

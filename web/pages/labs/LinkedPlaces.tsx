@@ -21,14 +21,16 @@ export function LinkedPlaces({ text }: { readonly text: string }): ReactElement 
     revealInProgram({ line: isFromGrade ? followLine(line, grade.source, loadProgram(programOf(lab))) : line, column });
   };
 
-  const parts = splitAtPlaces(text, [submissionFileName(lab), ...givenFileNames(lab)]).map(({ offset, text: part, place }) =>
-    place === null ? (
-      part
-    ) : (
-      <button key={offset} type="button" className="link lab-place" onClick={() => reveal(place)}>
-        {part}
-      </button>
-    ),
+  const parts = splitAtPlaces(text, [submissionFileName(lab), ...givenFileNames(lab)]).map(
+    ({ offset, text: part, place }) =>
+      place === null ? (
+        part
+      ) : (
+        <button key={offset} type="button" className="link lab-place" onClick={() => reveal(place)}>
+          {part}
+        </button>
+      ),
   );
+
   return <>{parts}</>;
 }

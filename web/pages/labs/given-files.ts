@@ -25,5 +25,6 @@ export function useGivenPlace(lab: LoadedLab): GivenPlace | null {
   return open?.lab === lab.name ? open : null;
 }
 
-export const showGivenFile = (lab: LoadedLab, file: string, line = 0): void => store.set({ open: { lab: lab.name, file, line } });
+export const showGivenFile = (lab: LoadedLab, file: string, line = 0): void =>
+  store.set({ open: { lab: lab.name, file, line } });
 export const closeGivenFile = (): void => store.set({ open: null });

@@ -76,7 +76,10 @@ export const useGrading = grading.use;
 let lastLab: LoadedLab | null = null;
 let worker: JobClient | null = null;
 
-/** Grading continues while the user is elsewhere, but not in another lab. Returns a function to call when the lab closes. */
+/**
+ * Grading continues while the user is elsewhere, but not in another lab. Returns a function to call when the lab
+ * closes.
+ */
 export function enterLab(lab: LoadedLab): (() => void) | undefined {
   if (lab !== lastLab) stopGrading();
   lastLab = lab;
@@ -85,7 +88,14 @@ export function enterLab(lab: LoadedLab): (() => void) | undefined {
 
 function makePracticeTask(lab: LoadedLab): LabTask {
   const source = loadProgram(programOf(lab));
-  return { ...taskForLab(lab), source, file: submissionFileName(lab), isPractice: true, seed: 0, seeds: practiceRunCount(lab) };
+  return {
+    ...taskForLab(lab),
+    source,
+    file: submissionFileName(lab),
+    isPractice: true,
+    seed: 0,
+    seeds: practiceRunCount(lab),
+  };
 }
 
 export async function gradeProgram(lab: LoadedLab): Promise<void> {
@@ -107,8 +117,11 @@ export async function gradeProgram(lab: LoadedLab): Promise<void> {
     const preview = await mine.run('previewGrade', task);
     const show = (marks: readonly GradedItem[]): void => grading.set({ grade: { ...begun, marks, preview } });
     if (preview !== null) show([]);
+
     // A student may stop the grading, or reload, as soon as there's a failure to read.
-    if (preview !== null && (retried === null || isPassed(retried))) saveLastFailure(lab.name, findLastFailure([preview]));
+    if (preview !== null && (retried === null || isPassed(retried))) {
+      saveLastFailure(lab.name, findLastFailure([preview]));
+    }
 
     const hasSteps = preview?.steps !== undefined;
     if (isProgramLab(lab)) await gradeSteps(mine, lab, task, show);
@@ -121,11 +134,16 @@ export async function gradeProgram(lab: LoadedLab): Promise<void> {
     grading.set({ runs: null, problem: jobFailureMessage(error) });
     announce(jobFailureMessage(error));
   }
+
   mine.end();
   prepareNextGrader();
 }
 
-async function retryLastFailure(client: JobClient, lab: LoadedLab, task: LabTask): Promise<Pick<ShownGrade, 'retried' | 'whyNotRetried'>> {
+async function retryLastFailure(
+  client: JobClient,
+  lab: LoadedLab,
+  task: LabTask,
+): Promise<Pick<ShownGrade, 'retried' | 'whyNotRetried'>> {
   const plan = planRetry(lab);
   if (plan === null) return { retried: null };
 
@@ -200,6 +218,7 @@ async function gradeSteps(
       grading.set({ runs: before + runs }),
     );
     if (isUnrunnable === true) return show(marks.map((mark) => ({ ...mark, of: maxPoints({ ...lab, steps }) })));
+
     saveFailedSeed(lab.name, each.step, marks[0]?.rerun?.step === each.step ? marks[0].rerun.seed : undefined);
     results.set(each, marks);
     show(steps.flatMap((step) => results.get(step) ?? []));
@@ -215,18 +234,29 @@ export function stopGrading(): void {
 /** Opens a run paused at an event, or else plays it from its beginning. */
 async function showRun(lab: LoadedLab, origin: RunOrigin, event: number | null = null): Promise<OpenRunOutcome> {
   beginLabRun(lab.name, submissionFileName(lab), origin);
-  const outcome = await replaceOpenRun({ id: null, text: origin.scenario, seed: null, event, clicks: [], plays: event === null });
+  const outcome = await replaceOpenRun({
+    id: null,
+    text: origin.scenario,
+    seed: null,
+    event,
+    clicks: [],
+    plays: event === null,
+  });
   if (outcome === 'open' && isApplicationLab(lab) && event === null) showPane('code');
   return outcome;
 }
 
 /** Opens the run of a graded item, paused where it goes wrong. `source` is the program that was graded. */
-export async function showFailure(lab: LoadedLab, { title, scenario, plan, event, why }: GradedItem, source: string): Promise<void> {
+export async function showFailure(
+  lab: LoadedLab,
+  { title, scenario, plan, event, why }: GradedItem,
+  source: string,
+): Promise<void> {
   if (plan !== undefined) return runLive(lab, plan, source);
   if (scenario === null) return;
 
   const opened = await showRun(lab, { source, scenario, goal: isScriptLab(lab) ? title : null }, event);
-  if (opened === 'open' && event !== undefined)
+  if (opened === 'open' && event !== undefined) {
     notify({
       id: 'lab',
       of: 'run',
@@ -235,6 +265,7 @@ export async function showFailure(lab: LoadedLab, { title, scenario, plan, event
       text: reasonSentence(why[0] ?? '').replaceAll('`', ''),
       offers: [],
     });
+  }
 }
 
 /** Runs lab 7's program live. A failing run opens with the source that was graded. */

@@ -29,7 +29,8 @@ export function splitAtPlaces(text: string, files: readonly string[]): TextPart[
 export function followLine(line: number, graded: string, edited: string): number {
   const before = graded.split(/\r?\n/);
   const after = edited.split(/\r?\n/);
-  const numbersIn = (lines: readonly string[]): number[] => lines.flatMap((text, i) => (text === before[line - 1] ? [i + 1] : []));
+  const numbersIn = (lines: readonly string[]): number[] =>
+    lines.flatMap((text, i) => (text === before[line - 1] ? [i + 1] : []));
 
   const [then, now] = [numbersIn(before), numbersIn(after)];
   return then.length === now.length ? (now[then.indexOf(line)] ?? line) : line;

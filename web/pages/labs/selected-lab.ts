@@ -3,7 +3,10 @@ import type { LoadedLab } from '../../../src/lab/directory/load.ts';
 import { useStore } from '../../store/store.ts';
 import { listLabs, SITE_LABS } from './site-labs.ts';
 
-/** The lab in the address, or else the course's only one. A run's link has only the lab's ID, which may differ from its name. */
+/**
+ * The lab in the address, or else the course's only one. A run's link has only the lab's ID, which may differ from its
+ * name.
+ */
 export function useLab(): LoadedLab | undefined {
   const linked = useStore((state) => state.route.id);
   const listed = listLabs();

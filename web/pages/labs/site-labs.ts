@@ -23,10 +23,15 @@ function builtInFiles({ folder }: Lab): LabFiles {
   );
 }
 
-const isLabFiles = (value: unknown): value is LabFiles => isRecord(value) && Object.values(value).every((text) => typeof text === 'string');
-const isLabs = (value: unknown): value is Record<string, LabFiles> => isRecord(value) && Object.values(value).every(isLabFiles);
+const isLabFiles = (value: unknown): value is LabFiles =>
+  isRecord(value) && Object.values(value).every((text) => typeof text === 'string');
+const isLabs = (value: unknown): value is Record<string, LabFiles> =>
+  isRecord(value) && Object.values(value).every(isLabFiles);
 
-/** Reads `<script type="application/json" id="zablab-labs">`: each lab's files by name, under the lab's own name. Returns null if it's damaged. */
+/**
+ * Reads `<script type="application/json" id="zablab-labs">`: each lab's files by name, under the lab's own name.
+ * Returns null if it's damaged.
+ */
 function readCarriedLabs(): Readonly<Record<string, LabFiles>> | null {
   try {
     const data: unknown = JSON.parse(document.querySelector('#zablab-labs')?.textContent ?? '{}');
@@ -36,7 +41,10 @@ function readCarriedLabs(): Readonly<Record<string, LabFiles>> | null {
   }
 }
 
-/** A carried lab replaces the built-in one of the same name. One that can't be loaded is reported, and the others still work. */
+/**
+ * A carried lab replaces the built-in one of the same name. One that can't be loaded is reported, and the others still
+ * work.
+ */
 function loadSiteLabs(): { readonly labs: readonly LoadedLab[]; readonly problems: readonly string[] } {
   const carried = readCarriedLabs();
   const problems: string[] = carried === null ? [LABS_TEXT.damaged] : [];
@@ -52,17 +60,22 @@ function loadSiteLabs(): { readonly labs: readonly LoadedLab[]; readonly problem
       return [];
     }
   });
+
   // A variant inherits its title, and students must be able to tell it from the original.
   const titled = labs.map((lab) => {
     const original = labs.find(({ name, title }) => title === lab.title && !isLeftOut(name)) ?? lab;
     return original === lab ? lab : { ...lab, title: `${lab.title} (${lab.name})` };
   });
+
   return { labs: titled.sort((a, b) => a.number - b.number), problems };
 }
 
 export const SITE_LABS = loadSiteLabs();
 
-/** Returns the course's labs in its order, and then the instructor's others. A course with extras lists every lab, by number. */
+/**
+ * Returns the course's labs in its order, and then the instructor's others. A course with extras lists every lab, by
+ * number.
+ */
 export function listLabs(): readonly LoadedLab[] {
   const course = currentCourse();
   if (course.hasExtras) return SITE_LABS.labs;

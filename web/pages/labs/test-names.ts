@@ -23,7 +23,10 @@ export function nameTest(lab: LoadedLab, { title }: GradedItem): TestName {
   return scenario === undefined ? { name: title } : nameScenario(scenario);
 }
 
-/** Names a failed item by what fails. `index` is its place in the grade, where the practice runs follow the public scenarios. */
+/**
+ * Names a failed item by what fails. `index` is its place in the grade, where the practice runs follow the public
+ * scenarios.
+ */
 export function nameMistake(lab: LoadedLab, mark: GradedItem, index: number): TestName {
   if (mark.heading !== undefined) return { name: mark.heading };
   if (!isSandboxedLab(lab) || index !== scenarioFiles(lab.files, 'public').length) return nameTest(lab, mark);

@@ -5,7 +5,10 @@ import { Thumbnail } from '../../robots/Thumbnail.tsx';
 import cards from './cards.generated.json';
 import './learn.css';
 
-/** A test generates these from each built-in lesson's run, so that the page doesn't have to run a simulation for every lesson. */
+/**
+ * A test generates these from each built-in lesson's run, so that the page doesn't have to run a simulation for every
+ * lesson.
+ */
 export const SKETCHES: Readonly<Record<string, ThumbnailData>> = cards;
 
 /** For any other lesson or scenario: three servers and a client. */

@@ -59,6 +59,7 @@ function LessonCard({ stop, course, progress }: StopProps<CourseLesson>): ReactE
     : bookmark !== undefined
       ? LEARN_TEXT.step(bookmark.step, bookmark.steps)
       : '';
+
   return (
     <CourseItem
       mark={lessonNumber(course, id)}
@@ -82,7 +83,11 @@ function LabCard({ lab, isNext }: { readonly lab: CourseLab; readonly isNext: bo
   const status = best === null ? hours : LEARN_TEXT.score(best);
 
   return (
-    <CourseItem mark={<Icon name="code" size={12} />} status={status} state={isLabFinished(lab.id) ? 'done' : isNext ? 'next' : 'later'}>
+    <CourseItem
+      mark={<Icon name="code" size={12} />}
+      status={status}
+      state={isLabFinished(lab.id) ? 'done' : isNext ? 'next' : 'later'}
+    >
       <a className="course-card course-lab" href={addressOf('labs', lab.id)}>
         <div>{LEARN_TEXT.lab(lab.number)}</div>
         <b>{title}</b> <span>{about}</span>

@@ -71,7 +71,13 @@ function OtherCourses({ course }: { readonly course: Course }): ReactElement | n
   );
 }
 
-function ProgressSummary({ course, progress }: { readonly course: Course; readonly progress: CourseProgress }): ReactElement {
+function ProgressSummary({
+  course,
+  progress,
+}: {
+  readonly course: Course;
+  readonly progress: CourseProgress;
+}): ReactElement {
   const { finished } = progress;
   const [lessons, labs] = [lessonsOf(course), labsOf(course)];
   const finishedLabs = labs.filter(({ id }) => isLabFinished(id));
@@ -79,12 +85,17 @@ function ProgressSummary({ course, progress }: { readonly course: Course; readon
     ...(lessons.length === 0 ? [] : [LEARN_TEXT.complete(finished.length, lessons.length)]),
     ...(labs.length === 0 ? [] : [LEARN_TEXT.labsComplete(finishedLabs.length, labs.length)]),
   ];
+
   const resume = resumeLink(course, progress);
 
   return (
     <div className="course-progress">
       <b className="small">{counts.join(' · ')}</b>
-      <ProgressBar filled={tasksOf(course).map((task) => (isLesson(task) ? finished.includes(task.id) : finishedLabs.includes(task)))} />
+      <ProgressBar
+        filled={tasksOf(course).map((task) =>
+          isLesson(task) ? finished.includes(task.id) : finishedLabs.includes(task),
+        )}
+      />
       <a className="btn big primary" href={resume.address}>
         {resume.label} <Icon name="arrow" />
       </a>
@@ -95,7 +106,10 @@ function ProgressSummary({ course, progress }: { readonly course: Course; readon
 function resumeLink(course: Course, progress: CourseProgress): { readonly address: string; readonly label: string } {
   const { next, bookmarks } = progress;
   if (next === null) return { address: addressOf('recap'), label: LEARN_TEXT.toRecap };
-  if (isLab(next)) return { address: addressOf('labs', next.id), label: LEARN_TEXT.resumeLab(next.number, isInLab(next.id)) };
+
+  if (isLab(next)) {
+    return { address: addressOf('labs', next.id), label: LEARN_TEXT.resumeLab(next.number, isInLab(next.id)) };
+  }
 
   const isBegun = bookmarks.some(({ id }) => id === next.id);
   return { address: resumeAddress(progress, next), label: LEARN_TEXT.resume(lessonNumber(course, next.id), isBegun) };

@@ -20,7 +20,13 @@ import { LessonStage } from './LessonStage.tsx';
 import { isPastQuestion, listWithheld } from './step-scope.ts';
 import './lesson-page.css';
 
-export function LessonPage({ Pane, share }: { readonly Pane: PaneView; readonly share: ReactElement }): ReactElement | null {
+export function LessonPage({
+  Pane,
+  share,
+}: {
+  readonly Pane: PaneView;
+  readonly share: ReactElement;
+}): ReactElement | null {
   const progress = useStore((state) => state.lessonProgress);
   const run = useStore((state) => state.run);
   const isNarrow = useStore((state) => state.isNarrow);
@@ -28,6 +34,7 @@ export function LessonPage({ Pane, share }: { readonly Pane: PaneView; readonly 
   const canReplay = useStore((state) => replayableRange(state) !== null);
   const stage = useRef<HTMLDivElement>(null);
   const isWatched = useStore(isRunWatched);
+
   // On a phone, the reader has scrolled away from the stage to reach the answers.
   useEffect(() => {
     if (isNarrow && isWatched) stage.current?.scrollIntoView({ block: 'nearest' });
@@ -35,6 +42,7 @@ export function LessonPage({ Pane, share }: { readonly Pane: PaneView; readonly 
 
   const written = run?.beats[progress?.beat ?? 0];
   if (progress === null || run === null || written === undefined) return null;
+
   // A command typed into one of the steps on the way would change the run.
   if (progress.isSkipping === true) return <output className="no-run muted">{GUIDE_TEXT.skipping}</output>;
   const beat = substituteNames(written, progress, run);
@@ -42,7 +50,9 @@ export function LessonPage({ Pane, share }: { readonly Pane: PaneView; readonly 
   const hasScissors = beat.isGoal && beat.figure === 'servers' && allowsLinks(beat);
   const isAboutClients = beat.figure === 'clients';
   const hasConsoleBelow = isAboutClients && !isNarrow && besides.join() === 'console';
-  const hasManyLanes = !isAboutClients && beat.figure !== 'handshake' && run.nodes.filter(({ kind }) => kind === 'server').length > 3;
+  const hasManyLanes =
+    !isAboutClients && beat.figure !== 'handshake' && run.nodes.filter(({ kind }) => kind === 'server').length > 3;
+
   // On a phone, a console that the step asks the reader to type in goes right below the task.
   const isPromptInText = isNarrow && beat.ask === null && besides.includes('console');
   const names = besides.filter((pane) => !isPromptInText || pane !== 'console');
@@ -51,6 +61,7 @@ export function LessonPage({ Pane, share }: { readonly Pane: PaneView; readonly 
       <LessonPanes Pane={Pane} names={['console']} beat={beat} run={run} />
     </div>
   ) : null;
+
   return (
     <div
       className={besides.length > 0 && !hasConsoleBelow ? 'lesson-page has-panes' : 'lesson-page'}

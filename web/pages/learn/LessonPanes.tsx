@@ -19,13 +19,16 @@ export function LessonPanes({
   readonly Pane: PaneView;
 }): ReactElement {
   const clients = run.nodes.filter(({ kind }) => kind === 'client');
-  const named = [...beat.show, ...beat.lines.map(({ verb }) => verb)].flatMap((each) => clients.find(({ name }) => name === each) ?? []);
+  const named = [...beat.show, ...beat.lines.map(({ verb }) => verb)].flatMap(
+    (each) => clients.find(({ name }) => name === each) ?? [],
+  );
   const node = named[0]?.node;
   const panes = names.flatMap((name) => PANE_NAMES.find((pane) => pane === name) ?? []);
   const key = panes.join();
   useEffect(() => {
     if (node !== undefined) update((draft) => void (draft.consoleNode = node));
   }, [node]);
+
   // A frame has data only for the panes that were visible when it was requested.
   useEffect(() => (key === '' ? undefined : refreshFrame()), [key]);
   return (

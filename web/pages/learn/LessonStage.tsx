@@ -28,9 +28,12 @@ export function LessonStage({ progress, beat, run, Pane }: Props): ReactElement 
   const [menu, setMenu] = useState<MenuTarget | null>(null);
   const trigger = useRef<HTMLElement>(null);
   if (viewModel === null) return null;
+
   const resolve = (refs: readonly string[]): string[] => refs.flatMap((ref) => resolveNames(viewModel, ref));
   const nodeOf = (name: string): number => run.nodes.find((each) => each.name === name)?.node ?? -1;
-  const clickable = beat.answers.map(({ click }) => (click === null || progress.phase !== 'told' ? [] : resolve([click])));
+  const clickable = beat.answers.map(({ click }) =>
+    click === null || progress.phase !== 'told' ? [] : resolve([click]),
+  );
   const menuButton = (subject: MenuTarget): ComponentProps<'button'> => ({
     'aria-haspopup': 'true',
     'aria-expanded': JSON.stringify(menu) === JSON.stringify(subject),
@@ -39,25 +42,40 @@ export function LessonStage({ progress, beat, run, Pane }: Props): ReactElement 
       setMenu(subject);
     },
   });
+
   const buttonOf = (name: string): ComponentProps<'button'> => {
     const answer = clickable.findIndex((names) => names.includes(name));
     return answer === -1 ? menuButton({ node: nodeOf(name) }) : { onClick: () => chooseAnswer(answer) };
   };
+
   const onPress = (subject: MenuTarget): void => {
     const answer = clickable.findIndex((names) => 'node' in subject && names.map(nodeOf).includes(subject.node));
     if (answer !== -1) return chooseAnswer(answer);
     trigger.current = document.querySelector(`#${elementId(subject)}`);
     setMenu(subject);
   };
+
   const begun = progress.begun.map(({ event }) => event);
   const scope = stepScope(beat, begun, viewModel.event, isPastQuestion(progress));
   const fullFocus = computeStepFocus(run.beats, begun, viewModel.event);
-  const focus = { ...fullFocus, draw: allowedDetails(fullFocus.draw, scope), stress: beat.stress, pointed: resolve(beat.show) };
+  const focus = {
+    ...fullFocus,
+    draw: allowedDetails(fullFocus.draw, scope),
+    stress: beat.stress,
+    pointed: resolve(beat.show),
+  };
+
   const robots = withholdFromRobots(viewModel, scope);
   return (
     <>
       {beat.figure === 'clients' && viewModel.picture !== null && (
-        <ClientsFigure beat={beat} picture={viewModel.picture} clients={viewModel.clients} scope={scope} onPress={onPress} />
+        <ClientsFigure
+          beat={beat}
+          picture={viewModel.picture}
+          clients={viewModel.clients}
+          scope={scope}
+          onPress={onPress}
+        />
       )}
       {beat.figure === 'servers' && (
         <LessonDiagram
@@ -77,10 +95,23 @@ export function LessonStage({ progress, beat, run, Pane }: Props): ReactElement 
         />
       )}
       {beat.figure !== 'servers' && beat.figure !== 'clients' && (
-        <StepFigure beat={beat} Pane={Pane} viewModel={robots} focus={focus} time={time} answers={clickable.flat()} buttonOf={buttonOf} />
+        <StepFigure
+          beat={beat}
+          Pane={Pane}
+          viewModel={robots}
+          focus={focus}
+          time={time}
+          answers={clickable.flat()}
+          buttonOf={buttonOf}
+        />
       )}
       {menu !== null && (
-        <EnsembleContextMenu key={JSON.stringify(menu)} subject={menu} triggerRef={trigger} onClose={() => setMenu(null)} />
+        <EnsembleContextMenu
+          key={JSON.stringify(menu)}
+          subject={menu}
+          triggerRef={trigger}
+          onClose={() => setMenu(null)}
+        />
       )}
     </>
   );

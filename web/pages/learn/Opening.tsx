@@ -1,4 +1,7 @@
-/** The course opens with what ZooKeeper is for: seven services, each with a live application. It plays in an embed, so the reader's open run stays as it is. */
+/**
+ * The course opens with what ZooKeeper is for: seven services, each with a live application. It plays in an embed, so
+ * the reader's open run stays as it is.
+ */
 import { useEffect, useRef, useState, type ReactElement } from 'react';
 import { embedAddress } from '../../store/embed.ts';
 import { addressOf } from '../../store/route.ts';
@@ -32,7 +35,13 @@ export function CourseOpening({ isNewReader }: { readonly isNewReader: boolean }
   );
 }
 
-function Demonstration({ service, onClose }: { readonly service: Service; readonly onClose: () => void }): ReactElement {
+function Demonstration({
+  service,
+  onClose,
+}: {
+  readonly service: Service;
+  readonly onClose: () => void;
+}): ReactElement {
   const { id, title, answer, task, scenario, fault, event } = service;
   // An embed reads the theme when it loads.
   const theme = useStore((state) => state.theme);

@@ -1,4 +1,7 @@
-/** Lists what Learn has beside the course: the live applications, and the lessons and labs that were included in this site. */
+/**
+ * Lists what Learn has beside the course: the live applications, and the lessons and labs that were included in this
+ * site.
+ */
 import type { ReactElement } from 'react';
 import { stopsOf, type Course } from '../../../src/lab/course.ts';
 import { readHeaderField } from '../../../src/scenario/header.ts';

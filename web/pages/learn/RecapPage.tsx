@@ -37,7 +37,11 @@ export function RecapPage(): ReactElement {
           {GUIDE_TEXT.course}
         </a>
       </div>
-      <ol className="recap-argument" aria-label={RECAP_TEXT.argumentTitle} data-place={placeName(RECAP_TEXT.argumentTitle)}>
+      <ol
+        className="recap-argument"
+        aria-label={RECAP_TEXT.argumentTitle}
+        data-place={placeName(RECAP_TEXT.argumentTitle)}
+      >
         {RECAP_TEXT.argument.map((sentence) => (
           <li key={sentence}>{sentence}</li>
         ))}

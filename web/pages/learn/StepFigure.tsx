@@ -1,4 +1,7 @@
-/** The stage of a step that's about a handshake, logs, a snapshot, or sites: one pane or figure, and the clients that it points at. */
+/**
+ * The stage of a step that's about a handshake, logs, a snapshot, or sites: one pane or figure, and the clients that it
+ * points at.
+ */
 import type { ComponentProps, ReactElement } from 'react';
 import type { LessonViewModel } from '../../../src/view/lesson/view-model.ts';
 import type { BeatInfo } from '../../protocol/protocol.ts';
@@ -24,7 +27,9 @@ export function StepFigure({ beat, viewModel: { servers, clients }, Pane, answer
   const server = servers.find(isPointedAt) ?? servers[0];
   return (
     <section className="step-figure" data-figure={beat.figure} aria-label={DIAGRAM_TEXT.title}>
-      {beat.figure === 'handshake' && <HandshakeFigure servers={servers} answers={answers} focus={row.focus} buttonOf={row.buttonOf} />}
+      {beat.figure === 'handshake' && (
+        <HandshakeFigure servers={servers} answers={answers} focus={row.focus} buttonOf={row.buttonOf} />
+      )}
       {beat.figure === 'snapshot' && server !== undefined && <SnapshotFigure server={server} />}
       {pane !== null && (
         <div className="pane-body">

@@ -3,7 +3,10 @@ import type { StepScope } from '../../../src/view/lesson/step-picture.ts';
 import type { BeatInfo } from '../../protocol/protocol.ts';
 import type { LessonStepProps } from './lesson/step.ts';
 
-/** Returns the first event of the step that `event` belongs to. That's an earlier step while the reader watches it again. */
+/**
+ * Returns the first event of the step that `event` belongs to. That's an earlier step while the reader watches it
+ * again.
+ */
 export function stepStart(begun: readonly number[], event: number): number {
   return begun.findLast((each) => each <= event) ?? event;
 }

@@ -1,4 +1,7 @@
-/** Says what the results of a search can't: that a ticket isn't modeled, or whose bugs it lists for a release that Zablab doesn't know. */
+/**
+ * Says what the results of a search can't: that a ticket isn't modeled, or whose bugs it lists for a release that
+ * Zablab doesn't know.
+ */
 import type { ReactElement } from 'react';
 import { describeAssumedReleases } from '../../../src/mutations/releases.ts';
 import { releasesInQuery } from '../../../src/text/search/search-index.ts';

@@ -29,7 +29,9 @@ const PROJECT_PAGES = new Set(['architecture', 'contributing', 'changelog']);
 
 /** What the site draws in these sections, and their Markdown lacks. */
 const DRAWN_PARAGRAPHS: Readonly<Record<string, readonly string[]>> = {
-  'reference/workbench#shortcuts': SHORTCUTS.flatMap(({ rows }) => rows.map(([keys, text]) => `${text}: ${keys.join(', ')}`)),
+  'reference/workbench#shortcuts': SHORTCUTS.flatMap(({ rows }) =>
+    rows.map(([keys, text]) => `${text}: ${keys.join(', ')}`),
+  ),
   'reference/workbench#legend': LEGEND_SECTIONS.flatMap(({ rows }) => rows.map(([, text]) => text)),
 };
 
@@ -37,7 +39,9 @@ export const isProjectEntry = ({ key }: SearchEntry): boolean => PROJECT_PAGES.h
 
 export function listEntries(): SearchEntry[] {
   const bugs = listBugs();
-  const scenarios = libraryScenarios().filter(({ id }) => !isSuperseded(id) && !bugs.some(({ names }) => names.includes(id)));
+  const scenarios = libraryScenarios().filter(
+    ({ id }) => !isSuperseded(id) && !bugs.some(({ names }) => names.includes(id)),
+  );
   const entries = [
     ...scenarios.flatMap(listScenario),
     ...bugs,
@@ -51,7 +55,11 @@ export function listEntries(): SearchEntry[] {
     const subject = entries[i - 1]?.key === entry.key ? undefined : SUBJECTS[entry.key];
     if (subject === undefined) return entry;
     // A section's subjects say which questions it answers, so it's as good as a guide for those, wherever it is.
-    return { ...entry, keywords: [...entry.keywords, subject], weight: entry.key.includes('#') ? WEIGHTS.guide : entry.weight };
+    return {
+      ...entry,
+      keywords: [...entry.keywords, subject],
+      weight: entry.key.includes('#') ? WEIGHTS.guide : entry.weight,
+    };
   });
 }
 
@@ -102,9 +110,21 @@ function listScenario({ id, folder, title, text }: LibraryScenario): SearchEntry
   const isLesson = folder === 'lessons' || (folder === INCLUDED_FOLDER && scenarioKind(text) === 'lesson');
   if (isLesson && isLeftOut(id)) return [];
 
-  const entry = toEntry(isLesson ? 'lesson' : 'scenario', scenarioDocument(id, title, readHeaderField(text, 'about')), id);
+  const entry = toEntry(
+    isLesson ? 'lesson' : 'scenario',
+    scenarioDocument(id, title, readHeaderField(text, 'about')),
+    id,
+  );
   if (folder === 'experiments') return [{ ...entry, opens: { page: 'experiment', id } }];
-  return [entry, ...(isLesson ? readStepTexts(text) : []).map((step) => ({ ...entry, text: step, summary: entry.text, keywords: [] }))];
+  return [
+    entry,
+    ...(isLesson ? readStepTexts(text) : []).map((step) => ({
+      ...entry,
+      text: step,
+      summary: entry.text,
+      keywords: [],
+    })),
+  ];
 }
 
 function listBugs(): SearchEntry[] {
@@ -126,7 +146,11 @@ function listLabs(): SearchEntry[] {
     );
 }
 
-function toEntry(kind: 'lesson' | 'scenario' | 'bug' | 'lab', document: SearchDocument, scenario: string | null): SearchEntry {
+function toEntry(
+  kind: 'lesson' | 'scenario' | 'bug' | 'lab',
+  document: SearchDocument,
+  scenario: string | null,
+): SearchEntry {
   const { key, title, about, names, versions } = document;
   const topics = topicsOf(document);
   return {

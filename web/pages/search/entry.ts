@@ -3,7 +3,10 @@ import type { SitePage } from '../../store/route.ts';
 
 export interface SearchEntry {
   readonly kind: 'page' | 'definition' | 'lesson' | 'scenario' | 'bug' | 'lab';
-  /** A page or its section, or the ID of a scenario, bug, or lab. Entries with the same key, such as a lesson's steps, make one result. */
+  /**
+   * A page or its section, or the ID of a scenario, bug, or lab. Entries with the same key, such as a lesson's steps,
+   * make one result.
+   */
   readonly key: string;
   readonly opens: { readonly scenario: string } | { readonly page: SitePage; readonly id: string };
   readonly title: string;

@@ -10,7 +10,11 @@ import { placeName } from './places.ts';
 
 type Overview = 'learn' | 'recap' | 'zab';
 
-const TITLES: Readonly<Record<Overview, string>> = { learn: SERVICES_TEXT.page, recap: RECAP_TEXT.title, zab: ZAB_TEXT.title };
+const TITLES: Readonly<Record<Overview, string>> = {
+  learn: SERVICES_TEXT.page,
+  recap: RECAP_TEXT.title,
+  zab: ZAB_TEXT.title,
+};
 
 export function listServiceEntries(): SearchEntry[] {
   if (!offersServices()) return [];
@@ -31,7 +35,10 @@ export function listRecapEntries(): SearchEntry[] {
         title,
         terms.map(([term]) => term),
       ),
-      ...terms.map(([term, meaning]): SearchEntry => ({ ...makeEntry('recap', placeName(term), term, meaning), kind: 'definition' })),
+      ...terms.map(([term, meaning]): SearchEntry => ({
+        ...makeEntry('recap', placeName(term), term, meaning),
+        kind: 'definition',
+      })),
     ]),
   ];
 }
@@ -60,7 +67,11 @@ function makeRuleEntry(rule: RuleName): SearchEntry {
   const { title, paper, message = [], conditions } = RULES[rule];
   const required = Object.keys(conditions);
   const text = required.length === 0 ? `${title}.` : `${ZAB_TEXT.onlyIf(title)} ${required.join(' · ')}`;
-  return { ...makeEntry('zab', rule, title, text), names: [...new Set([rule, ...paper, ...message])], weight: WEIGHTS.rule };
+  return {
+    ...makeEntry('zab', rule, title, text),
+    names: [...new Set([rule, ...paper, ...message])],
+    weight: WEIGHTS.rule,
+  };
 }
 
 /** The contents are shown but not searched, because each of them is an entry of its own. */

@@ -39,7 +39,8 @@ export function indexWords(entries: readonly SearchEntry[]): WordIndex {
   const search = new MiniSearch({
     fields: ['page', 'title', 'text', 'keywords', 'kind', 'slug'],
     // A name such as `power-loss` is found both whole and by its words.
-    tokenize: (text) => splitIntoWords(text).flatMap((word) => (/[.-]/.test(word) ? [word, ...word.split(/[.-]+/)] : word)),
+    tokenize: (text) =>
+      splitIntoWords(text).flatMap((word) => (/[.-]/.test(word) ? [word, ...word.split(/[.-]+/)] : word)),
     processTerm: stemOf,
     searchOptions: {
       tokenize: splitIntoWords,
@@ -48,6 +49,7 @@ export function indexWords(entries: readonly SearchEntry[]): WordIndex {
       bm25: { k: 1.2, b: 0.45, d: 0.3 },
     },
   });
+
   search.addAll(entries.map(toDocument));
 
   const stems = entries.map(({ title, text, keywords }) => ` ${stemsOf([title, text, ...keywords].join(' '))} `);
@@ -73,11 +75,13 @@ export function scoreEntries(index: WordIndex, parts: readonly QueryPart[]): Ran
     const count = matchesByPart[i]?.size ?? 0;
     return count === 0 ? 0 : importanceOf(index, part) * Math.log(1 + entries.length / count);
   });
+
   const neighbors = parts.slice(1).map(({ said }, i) => ` ${stemsOf(`${parts[i]?.said} ${said}`)} `);
   return entries.flatMap((entry, id) => {
     const matches = matchesByPart.flatMap((found) => found.get(id) ?? []).toSorted((a, b) => b.score - a.score);
     const [best] = matches;
     if (best === undefined) return [];
+
     const coverage = sum(rarities.filter((_, i) => matchesByPart[i]?.has(id))) / sum(rarities);
     const bonus = NEIGHBOR_BONUS ** neighbors.filter((pair) => stems[id]?.includes(pair)).length;
     const weight = entry.weight * (entry.text.length > LISTING.lengthMin ? LISTING.weight : 1);
@@ -93,7 +97,10 @@ function importanceOf({ terms }: WordIndex, { said }: QueryPart): number {
   return stems.some((stem) => terms.has(stem)) ? TERM_BONUS : 1;
 }
 
-/** Scores each entry by its best wording of this part, so that a passage with many synonyms doesn't outrank one with the word itself. */
+/**
+ * Scores each entry by its best wording of this part, so that a passage with many synonyms doesn't outrank one with the
+ * word itself.
+ */
 function findMatches(index: WordIndex, part: QueryPart): Map<number, Match> {
   const { search, stems } = index;
   const { said, phrases, isTicket = false } = part;
@@ -102,12 +109,19 @@ function findMatches(index: WordIndex, part: QueryPart): Map<number, Match> {
     const inOrder = ` ${stemsOf(phrase)} `;
     return search.search(phrase).filter(({ id }) => !phrase.includes(' ') || stems[Number(id)]?.includes(inOrder));
   };
+
   const exact = search.search(said);
-  const typed = exact.length > 0 || isTicket ? exact : search.search(said, { prefix: true, fuzzy: said.length > 5 && 0.2 });
+  const typed =
+    exact.length > 0 || isTicket ? exact : search.search(said, { prefix: true, fuzzy: said.length > 5 && 0.2 });
+
   // A rare synonym is no better evidence than the word itself.
   const limit = exact[0]?.score ?? Infinity;
   const synonyms = phrases.slice(1).flatMap((words) => searchPhrase(words.join(' ')));
-  const results = [...typed, ...synonyms.map((each) => ({ ...each, score: Math.min(each.score, limit) * SYNONYM_WEIGHT }))];
+  const results = [
+    ...typed,
+    ...synonyms.map((each) => ({ ...each, score: Math.min(each.score, limit) * SYNONYM_WEIGHT })),
+  ];
+
   const ascending = results.toSorted((a, b) => a.score - b.score);
   // MiniSearch multiplies a phrase's score by its number of words.
   return new Map(

@@ -1,4 +1,7 @@
-/** The site's search, for the header and the Docs page. It takes a question, a few words, a name, a release, or a line from a server's log. */
+/**
+ * The site's search, for the header and the Docs page. It takes a question, a few words, a name, a release, or a line
+ * from a server's log.
+ */
 import { isInReleases } from '../../../src/mutations/releases.ts';
 import { readTicket } from '../../../src/text/bugs/tickets.ts';
 import { splitIntoWords, splitQuery, type QueryPart } from '../../../src/text/search/query-parts.ts';
@@ -47,19 +50,25 @@ export function searchSite(query: string): SearchEntry[] {
     ...findDefinition(ranked, parts, query),
     ...entries.filter(({ kind, title }) => kind === 'definition' && title.toLowerCase() === lowerCase).slice(0, 2),
     ...listServiceEntries().filter(({ title }) => title.toLowerCase() === lowerCase),
-    ...[...matching, ...entries].filter(({ messages }) => messages.some((message) => lowerCase.includes(message.toLowerCase()))),
+    ...[...matching, ...entries].filter(({ messages }) =>
+      messages.some((message) => lowerCase.includes(message.toLowerCase())),
+    ),
     ...findReleaseBugs(entries, matching, parts, query),
     ...(QUESTION.test(query) ? findIdentifier(entries, query) : []),
     ...findComparison(cache.index, query),
     ...matching.slice(0, 1),
     ...findHeadings(matching, lowerCase),
   ];
+
   const trailing = explainUnmodeledTickets(query).length > 0 ? findTicketGuides(entries) : [];
 
   const hits = new Map<string, SearchEntry>();
-  for (const { entry, term } of [...leading.map(withoutTerm), ...ranked, ...trailing.map(withoutTerm)])
-    if (hits.size < HITS_MAX && !hits.has(resultKey(entry)))
+  for (const { entry, term } of [...leading.map(withoutTerm), ...ranked, ...trailing.map(withoutTerm)]) {
+    if (hits.size < HITS_MAX && !hits.has(resultKey(entry))) {
       hits.set(resultKey(entry), { ...entry, text: excerpt(entry.summary ?? entry.text, term) });
+    }
+  }
+
   return [...hits.values()];
 }
 
@@ -78,7 +87,10 @@ function readSubjects(query: string): QueryPart[] {
 /** The form of a query says what kind of result it's after. */
 function makeIntentWeight(query: string, parts: readonly QueryPart[]): (each: RankedEntry) => number {
   if (ABOUT_THE_PROJECT.test(query)) return ({ entry }) => (isProjectEntry(entry) ? MANUAL_BONUS / entry.weight : 1);
-  if (ABOUT_THE_READER.test(query) && QUESTION.test(query)) return ({ entry }) => (entry.page === '' ? 1 : MANUAL_BONUS);
+  if (ABOUT_THE_READER.test(query) && QUESTION.test(query)) {
+    return ({ entry }) => (entry.page === '' ? 1 : MANUAL_BONUS);
+  }
+
   if (QUESTION.test(query)) return ({ entry }) => (entry.teaches ? TEACHING_BONUS : 1);
   const isStatement = parts.flatMap(({ said }) => said.split(' ')).length > 2;
   return ({ entry, isWhole }) => (isStatement && isWhole && entry.kind === 'bug' ? SYMPTOM_BONUS : 1);
@@ -95,7 +107,10 @@ function combinePassages(scored: readonly RankedEntry[], weightOf: (each: Ranked
   return [...results.values()].toSorted(byScore);
 }
 
-/** Finds the pages, scenarios, bugs, and labs that the text names, and those whose title it begins while it's being typed. */
+/**
+ * Finds the pages, scenarios, bugs, and labs that the text names, and those whose title it begins while it's being
+ * typed.
+ */
 function findNamed(entries: readonly SearchEntry[], text: string): SearchEntry[] {
   const named = entries.filter(({ page }) => page === '');
   const isLong = splitIntoWords(text).length > 2;
@@ -114,10 +129,14 @@ function findHeadings(matching: readonly SearchEntry[], text: string): SearchEnt
   return sections.filter(({ title }) => title.toLowerCase() === text).slice(0, 2);
 }
 
-/** Finds the definition of the query's subject. Other words may follow the term if the definition has them too: "what is an ephemeral node". */
+/**
+ * Finds the definition of the query's subject. Other words may follow the term if the definition has them too: "what is
+ * an ephemeral node".
+ */
 function findDefinition(ranked: readonly RankedEntry[], parts: readonly QueryPart[], query: string): SearchEntry[] {
   const subject = stemsOf(parts.map(({ said }) => said).join(' '));
   const matching = ranked.flatMap(({ entry, isWhole }) => (isWhole && entry.kind === 'definition' ? entry : []));
+
   // The manual's definitions need no context, unlike the recap's.
   const definitions = matching.toSorted((a, b) => Number(isInManual(b)) - Number(isInManual(a)));
   const exact = definitions
@@ -134,8 +153,12 @@ function findDefinition(ranked: readonly RankedEntry[], parts: readonly QueryPar
 function findIdentifier(entries: readonly SearchEntry[], query: string): SearchEntry[] {
   const words = query.split(/[^\w-]+/);
   const isMentioned = (title: string): boolean =>
-    title.length > SHORT_IDENTIFIER_MAX ? words.some((word) => word.toLowerCase().includes(title.toLowerCase())) : words.includes(title);
-  return entries.filter(({ kind, title }) => kind === 'definition' && /^\S+[A-Z]/.test(title) && isMentioned(title)).slice(0, 1);
+    title.length > SHORT_IDENTIFIER_MAX
+      ? words.some((word) => word.toLowerCase().includes(title.toLowerCase()))
+      : words.includes(title);
+  return entries
+    .filter(({ kind, title }) => kind === 'definition' && /^\S+[A-Z]/.test(title) && isMentioned(title))
+    .slice(0, 1);
 }
 
 /** Finds the best passage about each of two compared things, and before those, the section that covers both best. */
@@ -147,10 +170,12 @@ function findComparison(index: WordIndex, query: string): SearchEntry[] {
     const matches = scoreEntries(index, readSubjects(side)).filter(({ isWhole }) => isWhole);
     return combinePassages(matches, () => 1);
   });
+
   const both = left.flatMap((one) => {
     const other = right.find(({ entry }) => resultKey(entry) === resultKey(one.entry));
     return other === undefined ? [] : { ...one, score: Math.min(one.score, other.score) };
   });
+
   return [both.toSorted(byScore), left, right].flatMap(([best]) => best?.entry ?? []);
 }
 
@@ -164,7 +189,9 @@ function findReleaseBugs(
   const releases = releasesInQuery(query);
   if (releases.length === 0 || /^\W*how\b/i.test(query)) return [];
   const candidates = parts.length > releases.length ? matching : all;
-  return candidates.filter(({ versions }) => versions !== '' && releases.every((release) => isInReleases(versions, release)));
+  return candidates.filter(
+    ({ versions }) => versions !== '' && releases.every((release) => isInReleases(versions, release)),
+  );
 }
 
 function findTicketGuides(entries: readonly SearchEntry[]): SearchEntry[] {

@@ -30,7 +30,8 @@ export const SUBJECTS: Readonly<Record<string, string>> = {
   contributing: 'contribute, pull request, develop Zablab, add a built-in scenario or lesson',
   changelog: "release notes, what's new, history",
   'benchmarks#hunts': 'how many bugs hunts find',
-  'teaching#accessibility': 'screen reader, blind, low vision, disability, WCAG, VPAT, a11y, high contrast, translate, Spanish, Chinese',
+  'teaching#accessibility':
+    'screen reader, blind, low vision, disability, WCAG, VPAT, a11y, high contrast, translate, Spanish, Chinese',
   'comparison#zab-and-raft': 'different from Raft, etcd, equivalent terms',
   'scenarios#choose-a-fault': 'kinds of failure, kill, power-loss, pause, cut, partition',
   'reference/verbs#partition': 'network partition, split the network in a script',
@@ -42,15 +43,18 @@ export const SUBJECTS: Readonly<Record<string, string>> = {
   'reference#zablab-serve': 'client port, listen address, number of servers',
   'reference#exit-codes': 'exit status, return code',
   'reference/workbench#branches': 'undo a fault, redo, go back in time, rewind the simulation, compare two runs',
-  'reference/workbench#follow-the-pace': 'slow down or speed up the animation, playback speed, pause or resume the simulation',
+  'reference/workbench#follow-the-pace':
+    'slow down or speed up the animation, playback speed, pause or resume the simulation',
   'reference/workbench#inject-a-fault': 'kill or restart a server in the browser, drop or delay a message, click',
   'reference/workbench#change-the-ensemble': 'add or remove a server in the browser, more servers, cluster size',
   'reference/workbench#set-the-traffic': 'add a client, stop the background requests, load, request rate',
   'reference/workbench#keep-your-work': 'autosave, restore my edits, local storage',
   'reference/workbench#share-a-link-or-a-picture': 'screenshot, export an image, download, send a run to someone',
-  'reference/workbench#shortcuts': 'keyboard, hotkeys, command palette, zoom the timeline, theme, dark mode, light mode',
+  'reference/workbench#shortcuts':
+    'keyboard, hotkeys, command palette, zoom the timeline, theme, dark mode, light mode',
   'reference/workbench#legend': 'colors, symbols, icons, what the picture shows',
-  'reference/workbench#read-the-panes': "see or view the messages, a server's log or state, the data, sequence diagram, tabs, panels",
+  'reference/workbench#read-the-panes':
+    "see or view the messages, a server's log or state, the data, sequence diagram, tabs, panels",
   'reference/workbench#steps': 'step through a run, one step at a time, next, search the events',
   'reference/workbench#znodes': 'browse the data tree, see or edit a value in the browser',
   'reference/workbench#partitions': 'split the network in the browser, isolate or disconnect a server, heal',
@@ -60,7 +64,8 @@ export const SUBJECTS: Readonly<Record<string, string>> = {
   'reference/workbench#follow-a-file': 'open or watch my YAML file in the browser, live reload',
   'workbench#watch-your-own-scenario': 'open my YAML file in the browser, visualize a script',
   'workbench#follow-a-request': 'type zkCli commands, send my own request, console, prompt, demonstration',
-  'tutorial#ask-your-own-question': 'check or assert a condition, compare a value on all servers, test a watch or a session',
+  'tutorial#ask-your-own-question':
+    'check or assert a condition, compare a value on all servers, test a watch or a session',
   'scenarios#wait-for-states-not-times': 'until, sleep, wait for a condition, timing',
   'scenario-format#conditions': 'assert, check, verify, servers agree, same data',
   'scenario-format#operations': 'zkCli commands, create, get, set, or delete a znode in a script',
@@ -77,7 +82,8 @@ export const SUBJECTS: Readonly<Record<string, string>> = {
   'recap#committing-a-write': 'write path, replication',
   'recap#changing-leaders': 'phases of Zab, failover, leader crash, recovery',
   'recap#znodes': 'data model, kinds and types of znodes',
-  'recap#what-clients-can-rely-on': 'consistency model, consistency guarantees, strong or eventual consistency, ordering',
+  'recap#what-clients-can-rely-on':
+    'consistency model, consistency guarantees, strong or eventual consistency, ordering',
   'recap#checking-your-own-recipe': 'error handling, best practices, common mistakes',
   'recap#sessions-and-watches': 'session lifecycle, client states, notifications',
   'recap#recipes': 'use cases, patterns, what to build with ZooKeeper',
@@ -93,7 +99,8 @@ export const SUBJECTS: Readonly<Record<string, string>> = {
   'lessons/03-did-it-happen': 'connection loss, unknown outcome, leader crash during a write, retry',
   'lessons/04-who-gets-the-crown': 'leader election, fast leader election, voting, tie',
   'lessons/05-two-crowns': 'split brain, network partition, minority, CAP theorem, availability',
-  'lessons/06-a-fourth-for-free': 'odd or even number of servers, ensemble size, cluster size, 3 or 5 servers, tolerate failures',
+  'lessons/06-a-fourth-for-free':
+    'odd or even number of servers, ensemble size, cluster size, 3 or 5 servers, tolerate failures',
   'lessons/07-lightning': 'power failure, durability, fsync, data loss, lose data',
   'lessons/08-bob-in-the-rain': 'consistency, linearizable, eventual, read your writes, lagging follower, old data',
   'lessons/09-a-flag-that-flies-once': 'watcher, notification, one-time trigger, missed event',

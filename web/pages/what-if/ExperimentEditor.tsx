@@ -31,20 +31,37 @@ export function ExperimentEditor({ id, text, error, onRun }: Props): ReactElemen
     await markExperimentAsRun(id, edited);
     afterRun.current();
   }, [id]);
+
   const mount = useCallback(
     (root: ShadowRoot) => {
       const keepDraft = EditorView.updateListener.of(({ docChanged, state }) => {
         if (docChanged) saveExperimentDraft(id, text, state.doc.toString());
       });
-      const extensions = [COMPLETION_EXTENSION, baseExtensions(EXPERIMENT_TEXT.editor, () => void run()), yaml(), keepDraft];
-      const made = new EditorView({ state: EditorState.create({ doc: readExperimentDraft(id) ?? text, extensions }), root, parent: root });
+      const extensions = [
+        COMPLETION_EXTENSION,
+        baseExtensions(EXPERIMENT_TEXT.editor, () => void run()),
+        yaml(),
+        keepDraft,
+      ];
+
+      const made = new EditorView({
+        state: EditorState.create({ doc: readExperimentDraft(id) ?? text, extensions }),
+        root,
+        parent: root,
+      });
+
       view.current = made;
       return () => made.destroy();
     },
     [id, text, run],
   );
+
   const save = (): void =>
-    downloadBlob(new Blob([view.current?.state.doc.toString() ?? text], { type: 'application/yaml' }), 'experiment.yaml');
+    downloadBlob(
+      new Blob([view.current?.state.doc.toString() ?? text], { type: 'application/yaml' }),
+      'experiment.yaml',
+    );
+
   return (
     <div className="experiment-card experiment-editor">
       <EditorContainer mount={mount} />

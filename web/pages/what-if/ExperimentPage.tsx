@@ -24,10 +24,13 @@ export function ExperimentPage(): ReactElement {
   const [isEditorOpen, setEditorOpen] = useState(() => readExperimentDraft(wanted) !== null);
   const [isEverShown, setEverShown] = useState(false);
   useEffect(() => void loadExperiment(wanted), [wanted]);
+
   // After an edit, the old results stay until the new ones are ready, so that the focus isn't lost.
   if (id === wanted && !isEverShown) setEverShown(true);
   const builtIn = builtInExperiments().find((each) => each.id === wanted);
-  const stored = builtIn && <StoredPlot id={wanted} title={builtIn.title} className="experiment-stored" note={EXPERIMENT_TEXT.stored} />;
+  const stored = builtIn && (
+    <StoredPlot id={wanted} title={builtIn.title} className="experiment-stored" note={EXPERIMENT_TEXT.stored} />
+  );
   if (id === null || (id !== wanted && !isEverShown)) {
     // A built-in experiment's question is known before a worker has checked its settings.
     return (
@@ -98,7 +101,9 @@ function ShareButton(): ReactElement {
   const [isCopied, setCopied] = useState<boolean | null>(null);
   return (
     <Button icon={isCopied === true ? 'check' : 'link'} onPress={() => void copyText(location.href).then(setCopied)}>
-      <span aria-live="polite">{isCopied === null ? EXPERIMENT_TEXT.share : isCopied ? COPIED_LABEL : EXPERIMENT_TEXT.notCopied}</span>
+      <span aria-live="polite">
+        {isCopied === null ? EXPERIMENT_TEXT.share : isCopied ? COPIED_LABEL : EXPERIMENT_TEXT.notCopied}
+      </span>
     </Button>
   );
 }

@@ -22,7 +22,11 @@ const MARK_ICONS = { passed: 'ok', warning: 'warning', failed: 'bad' } as const;
 /** Pixels that the lines, and each setting's column, need. */
 const COLUMN_WIDTH = 150;
 
-export function Lines({ experiment, table, width }: Props & { readonly table: LineTable; readonly width: number }): ReactElement {
+export function Lines({
+  experiment,
+  table,
+  width,
+}: Props & { readonly table: LineTable; readonly width: number }): ReactElement {
   const { settings } = experiment;
   const isStacked = settings.length > 1 && settings.length > Math.min(SETTING_COLUMNS_MAX, width / COLUMN_WIDTH - 1);
   const titles = isStacked ? [''] : settings.map((_, i) => describeSetting(experiment, i));

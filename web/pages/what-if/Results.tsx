@@ -51,7 +51,9 @@ export function Results({ summary, stored }: Props & { readonly stored: ReactNod
   return (
     <section className="experiment-card experiment-results" aria-label={TEXT.results}>
       <p className="experiment-answer">
-        {headline.length === 0 && <span className="muted">{runs.length === 0 ? TEXT.waiting : TEXT.unmeasured(name)}</span>}
+        {headline.length === 0 && (
+          <span className="muted">{runs.length === 0 ? TEXT.waiting : TEXT.unmeasured(name)}</span>
+        )}
         <span className="experiment-headline">
           <AnswerText parts={headline} />
         </span>
@@ -105,7 +107,8 @@ function RunTooltip({ summary, run, name }: Props & { readonly run: RunOutcome; 
   return (
     <>
       <p>
-        <b>{TEXT.seed(run.seed)}</b> <span className="muted">{listAssignments(summary.experiment, run.setting).join(', ')}</span>
+        <b>{TEXT.seed(run.seed)}</b>{' '}
+        <span className="muted">{listAssignments(summary.experiment, run.setting).join(', ')}</span>
       </p>
       {names.map((each) => {
         const measured = findMeasurement(run, each);
@@ -130,7 +133,11 @@ function Findings({ summary }: Props): ReactElement {
             <p>
               {text} {occurrences.length > 0 && TEXT.inRuns(occurrences.reduce((sum, { count }) => sum + count, 0))}{' '}
               {example !== undefined && (
-                <button type="button" className="link" onClick={() => void openExperimentRun(summary.experiment, example)}>
+                <button
+                  type="button"
+                  className="link"
+                  onClick={() => void openExperimentRun(summary.experiment, example)}
+                >
                   {TEXT.example}
                 </button>
               )}
@@ -152,10 +159,18 @@ function Exports({ summary, name }: Props & { readonly name: string | null }): R
     try {
       save(await drawSvg(summary, plotted), 'image/svg+xml', '.svg');
     } catch (error) {
-      notify({ id: 'export', of: 'page', kind: 'warning', title: TEXT.exportFailed, text: jobFailureMessage(error), offers: [] });
+      notify({
+        id: 'export',
+        of: 'page',
+        kind: 'warning',
+        title: TEXT.exportFailed,
+        text: jobFailureMessage(error),
+        offers: [],
+      });
     }
     setDrawing(false);
   };
+
   const isEmpty = summary.runs.length === 0;
   return (
     <div className="actions">
@@ -175,7 +190,10 @@ function Exports({ summary, name }: Props & { readonly name: string | null }): R
 async function drawSvg(summary: Summary, name: string): Promise<string> {
   const run = pickExampleRun(summary, name);
   if (run === null) return formatExperimentSvg(summary, name, null);
+
   const worker = startJobClient();
-  const data = await worker.run('latencies', { text: settingAt(summary.experiment, run.setting).text, seed: run.seed }).finally(worker.end);
+  const data = await worker
+    .run('latencies', { text: settingAt(summary.experiment, run.setting).text, seed: run.seed })
+    .finally(worker.end);
   return formatExperimentSvg(summary, name, { run, data });
 }

@@ -31,6 +31,7 @@ export function Settings({ text, summary, error, onEdit }: Props): ReactElement 
     const changed = variables.map((each) => (each.name === name ? { name, values } : each));
     void changeExperiment(withValues(text, changed));
   };
+
   return (
     <section className="experiment-card experiment-settings" aria-label={TEXT.settings}>
       <div>
@@ -64,7 +65,9 @@ export function Settings({ text, summary, error, onEdit }: Props): ReactElement 
         <SegmentedControl
           isWide
           label={TEXT.seeds}
-          options={[...new Set([...SEED_COUNTS, seeds.length])].toSorted((a, b) => a - b).map((id) => ({ id, label: id }))}
+          options={[...new Set([...SEED_COUNTS, seeds.length])]
+            .toSorted((a, b) => a - b)
+            .map((id) => ({ id, label: id }))}
           value={seeds.length}
           onChange={(count) => void changeExperiment(withSeeds(text, { first, last: first + count - 1 }))}
         />
@@ -95,12 +98,17 @@ function Values({
     addButton.current?.focus();
     onChange(values.filter((each) => each !== value));
   };
+
   return (
     <>
       <h2>{TEXT.vary(name)}</h2>
       <div className="experiment-values">
         {values.map((value) => (
-          <Chip key={value} removeLabel={TEXT.remove(name, value)} {...(values.length > 1 && { onRemove: () => remove(value) })}>
+          <Chip
+            key={value}
+            removeLabel={TEXT.remove(name, value)}
+            {...(values.length > 1 && { onRemove: () => remove(value) })}
+          >
             <code title={value}>{value}</code>
           </Chip>
         ))}

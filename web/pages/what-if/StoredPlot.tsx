@@ -22,7 +22,11 @@ export function StoredPlot({ id, title, className, note }: Props): ReactElement 
   const plot = useMemo(() => {
     if (results === undefined) return null;
     const rowHeight = IMAGE.height / results.rows.length;
-    return layOutSpread(restoreResults(results), results.measurement, { width: IMAGE.width, rowHeight, isCompact: true });
+    return layOutSpread(restoreResults(results), results.measurement, {
+      width: IMAGE.width,
+      rowHeight,
+      isCompact: true,
+    });
   }, [results]);
   if (results === undefined || plot === null) return null;
 

@@ -1,5 +1,15 @@
-/** Runs the open experiment in job workers. It keeps going, and keeps its results, while the user looks at one of its runs. */
-import { countRuns, describeRun, runKeyAt, settingAt, type Experiment, type RunKey } from '../../../src/experiment/experiment.ts';
+/**
+ * Runs the open experiment in job workers. It keeps going, and keeps its results, while the user looks at one of its
+ * runs.
+ */
+import {
+  countRuns,
+  describeRun,
+  runKeyAt,
+  settingAt,
+  type Experiment,
+  type RunKey,
+} from '../../../src/experiment/experiment.ts';
 import { crashedOutcome, type RunOutcome } from '../../../src/experiment/outcome.ts';
 import { pickRunToBlame, summarize, type Summary } from '../../../src/experiment/summary.ts';
 import { createStore } from '../../browser/create-store.ts';
@@ -27,7 +37,14 @@ const REMEMBERED_MAX = 200_000;
 /** A longer run opens at its start, because reaching its end would take a while. */
 const OPEN_AT_END_EVENTS_MAX = 200_000;
 
-const store = createStore<OpenExperiment>({ id: null, text: '', summary: null, error: null, isRunning: false, secondsLeft: null });
+const store = createStore<OpenExperiment>({
+  id: null,
+  text: '',
+  summary: null,
+  error: null,
+  isRunning: false,
+  secondsLeft: null,
+});
 export const useExperiment = store.use;
 
 /** Finished runs by scenario and seed. After a change of values or seeds, only the new runs are needed. */
@@ -43,24 +60,32 @@ let redrawTimer = 0;
 export async function loadExperiment(id: string): Promise<void> {
   const request = ++requests;
   if (id === store.get().id) return;
+
   stopExperiment();
   const text = id === '' ? null : await readExperimentText(id).catch(() => null);
   const checked = text === null ? (id === '' ? null : EXPERIMENT_TEXT.unknown) : await check(text);
   if (request !== requests) return;
-  if (checked === null || typeof checked === 'string') store.set({ id, text: text ?? EXPERIMENT_TEMPLATE, summary: null, error: checked });
-  else begin(id, text ?? '', checked);
+
+  if (checked === null || typeof checked === 'string') {
+    store.set({ id, text: text ?? EXPERIMENT_TEMPLATE, summary: null, error: checked });
+  } else begin(id, text ?? '', checked);
 }
 
-/** Runs an edited text under a new address, so Back undoes the edit. If it has an error, the results stay. Resolves to whether it runs. */
+/**
+ * Runs an edited text under a new address, so Back undoes the edit. If it has an error, the results stay. Resolves to
+ * whether it runs.
+ */
 export async function changeExperiment(text: string): Promise<boolean> {
   const request = ++requests;
   const { navigations } = getState();
   const [checked, id] = await Promise.all([check(text), experimentIdOf(text)]);
   if (request !== requests || navigations !== getState().navigations) return false;
+
   if (typeof checked === 'string') {
     store.set({ error: checked });
     return false;
   }
+
   begin(id, text, checked);
   showPage('experiment', id);
   return true;
@@ -94,6 +119,7 @@ export function stopExperiment(): void {
 export function resumeExperiment(): void {
   const experiment = store.get().summary?.experiment;
   if (experiment === undefined) return;
+
   const finished = listFinished(experiment);
   const keys = Array.from({ length: countRuns(experiment) }, (_, i) => runKeyAt(experiment, i));
   const pending = keys.filter(({ setting, seed }) => finished[setting]?.has(seed) !== true).reverse();
@@ -103,16 +129,23 @@ export function resumeExperiment(): void {
     for (let key = pending.pop(); key !== undefined; key = pending.pop()) {
       await whenVisible();
       if (workers !== own) return;
+
       const start = performance.now();
       finished[key.setting]?.set(key.seed, await measure(worker, experiment, key));
       rememberedCount += 1;
-      Object.assign(pace, { left: pace.left - 1, done: pace.done + 1, busyMs: pace.busyMs + performance.now() - start });
+      Object.assign(pace, {
+        left: pace.left - 1,
+        done: pace.done + 1,
+        busyMs: pace.busyMs + performance.now() - start,
+      });
+
       redrawTimer ||= window.setTimeout(
         () => redraw({ secondsLeft: (pace.left * pace.busyMs) / pace.done / own.length / 1000 }),
         REDRAW_MS,
       );
     }
   };
+
   workers = own;
   redraw({ isRunning: pending.length > 0 });
   void Promise.all(own.map(work)).then(() => (workers === own ? finishExperiment() : undefined));
@@ -124,6 +157,7 @@ async function finishExperiment(): Promise<void> {
   const { summary } = store.get();
   const run = summary === null ? null : pickRunToBlame(summary);
   if (summary === null || run === null || run.violation === null) return;
+
   const worker = startJobClient();
   workers = [worker];
   const requested = { text: settingAt(summary.experiment, run.setting).text, seed: run.seed, violation: run.violation };
@@ -152,19 +186,23 @@ function redraw(change: Partial<OpenExperiment>): void {
   redrawTimer = 0;
   const experiment = store.get().summary?.experiment;
   if (experiment === undefined) return store.set(change);
+
   const outcomes = listFinished(experiment).flatMap((runs, setting) =>
     experiment.seeds.flatMap((seed) => {
       const run = runs.get(seed);
       return run === undefined ? [] : [{ ...run, setting }];
     }),
   );
+
   const { summary } = store.get();
   store.set({ ...change, summary: summary?.isComplete === true ? summary : summarize(experiment, outcomes) });
 }
 
 /** A hidden tab starts no new run. */
 async function whenVisible(): Promise<void> {
-  while (document.hidden) await new Promise((resolve) => document.addEventListener('visibilitychange', resolve, { once: true }));
+  while (document.hidden) {
+    await new Promise((resolve) => document.addEventListener('visibilitychange', resolve, { once: true }));
+  }
 }
 
 /** Opens one run in the workbench, with Metrics in front. */
@@ -173,6 +211,7 @@ export async function openExperimentRun(experiment: Experiment, run: RunOutcome)
   const { text } = settingAt(experiment, run.setting);
   const opened = await replaceOpenRun({ id: null, text, seed: run.seed, event, clicks: [], plays: event === null });
   if (opened !== 'open' || getState().route.page !== 'workbench') return;
+
   showPane('metrics');
 
   // Nothing else on screen names a miss that the experiment allows, so that notice stays.

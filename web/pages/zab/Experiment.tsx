@@ -10,7 +10,8 @@ import { Player } from './Player.tsx';
 import runs from './runs.generated.json';
 import type { Naming } from './Servers.tsx';
 
-const RUNS: Readonly<Record<string, { readonly searches: readonly string[]; readonly steps: readonly string[] }>> = runs;
+const RUNS: Readonly<Record<string, { readonly searches: readonly string[]; readonly steps: readonly string[] }>> =
+  runs;
 const BUGS: Readonly<Record<string, readonly LinkedBug[]>> = bugs;
 
 export const hasFailingRun = (id: string): boolean => (RUNS[id]?.steps.length ?? 0) > 0;
@@ -75,7 +76,8 @@ function NoRun({ id }: { readonly id: string }): ReactElement {
   return (
     <>
       <p>
-        <b>{ZAB_TEXT.noRun}</b> {searches.length === 0 ? ZAB_TEXT.notSearched : ZAB_TEXT.searched(searches)} {NO_RUN_NOTES[id]}
+        <b>{ZAB_TEXT.noRun}</b> {searches.length === 0 ? ZAB_TEXT.notSearched : ZAB_TEXT.searched(searches)}{' '}
+        {NO_RUN_NOTES[id]}
       </p>
       <Bugs id={id} />
     </>

@@ -1,4 +1,7 @@
-/** Plays a run of the rules step by step. It skips the uneventful start of a failing run, and pauses at the forbidden step and at the harm. */
+/**
+ * Plays a run of the rules step by step. It skips the uneventful start of a failing run, and pauses at the forbidden
+ * step and at the harm.
+ */
 import { useEffect, useState, type ReactElement, type ReactNode } from 'react';
 import { PAPER_PROPERTIES, SUPPORTING_FACTS } from '../../../src/spec/guarantees.ts';
 import type { RuleName } from '../../../src/spec/step.ts';
@@ -15,7 +18,10 @@ import { Servers, type Naming } from './Servers.tsx';
 const STEP_MS = 1300;
 /** Number of steps that play before the forbidden one. */
 const LEAD_IN = 3;
-const GUARANTEES: readonly [string, { readonly statement: string }][] = Object.entries({ ...PAPER_PROPERTIES, ...SUPPORTING_FACTS });
+const GUARANTEES: readonly [string, { readonly statement: string }][] = Object.entries({
+  ...PAPER_PROPERTIES,
+  ...SUPPORTING_FACTS,
+});
 
 interface Props {
   readonly run: PlayedRun;
@@ -37,6 +43,7 @@ export function Player({ run: { steps, forbidden, messages }, naming, onRule, en
     onRule(rule);
     return () => onRule(null);
   }, [rule, onRule]);
+
   useEffect(() => {
     if (!isPlaying) return undefined;
     const timer = setTimeout(() => {
@@ -50,13 +57,16 @@ export function Player({ run: { steps, forbidden, messages }, naming, onRule, en
     setIsPlaying(false);
     setPosition(Math.max(1, Math.min(steps.length, next)));
   }
+
   function togglePlaying(): void {
     if (isAtEnd) setPosition(1);
     setIsPlaying(!isPlaying);
   }
 
   if (step === undefined) return null;
-  const [icon, label] = isPlaying ? (['pause', ZAB_TEXT.pause] as const) : ([isAtEnd ? 'again' : 'play', ZAB_TEXT.play] as const);
+  const [icon, label] = isPlaying
+    ? (['pause', ZAB_TEXT.pause] as const)
+    : ([isAtEnd ? 'again' : 'play', ZAB_TEXT.play] as const);
   return (
     <>
       <div className="zab-controls">
@@ -76,7 +86,9 @@ export function Player({ run: { steps, forbidden, messages }, naming, onRule, en
       <Servers zab={step.zab} actor={step.firing.server} naming={naming} />
       <div className="zab-step" aria-live={isPlaying ? 'off' : 'polite'}>
         <FiringCard firing={step.firing} />
-        {position >= start && position < forbidden && start > 1 && <p className="muted small">{ZAB_TEXT.folded(start - 1)}</p>}
+        {position >= start && position < forbidden && start > 1 && (
+          <p className="muted small">{ZAB_TEXT.folded(start - 1)}</p>
+        )}
         {position === forbidden && !isAtEnd && <p>{ZAB_TEXT.forbidden}</p>}
         {GUARANTEES.filter(([name]) => step.broken.includes(name)).map(([name, { statement }]) => (
           <p key={name} className="error">

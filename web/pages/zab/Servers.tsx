@@ -7,7 +7,15 @@ import { ZAB_TEXT } from '../../text/zab.ts';
 /** Whose names the page uses for messages and variables. */
 export type Naming = 'zookeeper' | 'paper';
 
-export function Servers({ zab, actor, naming }: { readonly zab: Zab; readonly actor: string; readonly naming: Naming }): ReactElement {
+export function Servers({
+  zab,
+  actor,
+  naming,
+}: {
+  readonly zab: Zab;
+  readonly actor: string;
+  readonly naming: Naming;
+}): ReactElement {
   return (
     <table className="zab-servers">
       <thead>
@@ -52,5 +60,8 @@ function lastCommit({ epochs }: Zab): number {
 
 function rolesOf({ epochs }: Zab, { acceptedEpoch, isServing, applied }: Server, index: number): string[] {
   const led = epochs.findLastIndex((epoch) => epoch?.leader === index);
-  return [...(led === -1 ? [] : [ZAB_TEXT.leads(led, acceptedEpoch > led)]), ...(isServing ? [ZAB_TEXT.serves(zxidText(applied))] : [])];
+  return [
+    ...(led === -1 ? [] : [ZAB_TEXT.leads(led, acceptedEpoch > led)]),
+    ...(isServing ? [ZAB_TEXT.serves(zxidText(applied))] : []),
+  ];
 }

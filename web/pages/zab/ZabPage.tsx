@@ -104,12 +104,18 @@ function RuleCard({ rule, naming, isLit, off, onSwitch }: RuleCardProps): ReactE
   return (
     <article className="zab-rule" aria-current={isLit} data-place={rule}>
       <h3>
-        <code>{rule}</code> {message !== undefined && <span className="tag">{message[naming === 'paper' ? 1 : 0]}</span>}
+        <code>{rule}</code>{' '}
+        {message !== undefined && <span className="tag">{message[naming === 'paper' ? 1 : 0]}</span>}
         <small>{paper.join(', ')}</small>
       </h3>
       <p>{conditions.length === 0 ? title : ZAB_TEXT.onlyIf(title)}</p>
       {conditions.map(({ id, text }) => (
-        <Switch key={id} className="zab-condition" isSelected={id !== off} onChange={(isOn) => onSwitch(isOn ? '' : id)}>
+        <Switch
+          key={id}
+          className="zab-condition"
+          isSelected={id !== off}
+          onChange={(isOn) => onSwitch(isOn ? '' : id)}
+        >
           <span>
             {hasFailingRun(id) && <RunMark />}
             {text}

@@ -1,4 +1,7 @@
-/** The page's conditions, each with its failing run and its bugs. `npm run spec -- runs` writes the runs, and a test writes the bugs. */
+/**
+ * The page's conditions, each with its failing run and its bugs. `npm run spec -- runs` writes the runs, and a test
+ * writes the bugs.
+ */
 import { brokenCondition } from '../../../src/spec/firing.ts';
 import type { GuaranteeName } from '../../../src/spec/guarantees.ts';
 import { replaySteps, type ReplayedStep } from '../../../src/spec/replay.ts';
@@ -20,7 +23,9 @@ export interface Condition {
 }
 
 export const CONDITIONS: readonly Condition[] = PHASES.flatMap(({ rules }) =>
-  rules.flatMap((rule) => Object.keys(RULES[rule].conditions).map((text, index) => ({ id: conditionId(rule, index), rule, text }))),
+  rules.flatMap((rule) =>
+    Object.keys(RULES[rule].conditions).map((text, index) => ({ id: conditionId(rule, index), rule, text })),
+  ),
 );
 
 /** Good ones to switch off first, the simplest first. */

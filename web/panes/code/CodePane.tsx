@@ -27,7 +27,9 @@ export function CodePane(): ReactElement {
   const [isAdding, setAdding] = useState(false);
   const { message, error } = useStatus();
   const marks = useQuery('codeMarks', null);
-  const step = useStore(({ explanation, cursor }) => explanation?.steps.find(({ event }) => event === cursor.event)?.place);
+  const step = useStore(
+    ({ explanation, cursor }) => explanation?.steps.find(({ event }) => event === cursor.event)?.place,
+  );
   const acted = useStepLine();
   const focus = error ?? step ?? marks?.find(({ isViolation }) => isViolation) ?? (isEdited ? null : acted);
   const [wanted, chooseFile] = useFocusedFile(focus);
@@ -44,6 +46,7 @@ export function CodePane(): ReactElement {
     };
     return { name: file, source, onChange: isReadable && file !== HELPERS_FILE ? onChange : null };
   }, [file, isReadable, source]);
+
   const lineMarks = useMemo(
     () =>
       error?.file === file
@@ -51,6 +54,7 @@ export function CodePane(): ReactElement {
         : withStepMark(placeMarks(inFile, original, source), stepLine),
     [inFile, error, file, original, source, stepLine],
   );
+
   useEffect(() => editor.reveal(focusedLine), [focusedLine]);
 
   const warning = marks?.find((mark) => mark.warning !== undefined)?.warning ?? '';
@@ -59,6 +63,7 @@ export function CodePane(): ReactElement {
     setAdding(false);
     chooseFile(added ?? file);
   };
+
   return (
     <div className="code-pane">
       <div className="code-tools">

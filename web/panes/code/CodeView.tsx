@@ -1,4 +1,7 @@
-/** The parts of the Code pane that applications and lab 7 share: the editor with its marks, the file menu, and the replay buttons. */
+/**
+ * The parts of the Code pane that applications and lab 7 share: the editor with its marks, the file menu, and the
+ * replay buttons.
+ */
 import { useEffect, useState, type ReactElement, type ReactNode } from 'react';
 import { MenuTrigger } from 'react-aria-components';
 import type { SourceLine } from '../../../src/programs/program.ts';

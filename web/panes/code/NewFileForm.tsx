@@ -20,6 +20,7 @@ export function NewFileForm({ taken, onClose }: Props): ReactElement {
     const name = normalizeFileName(typed.includes('.') ? typed.trim() : `${typed.trim()}.js`);
     if (name === null || !/^\w[\w./-]*$/.test(name) || !SCRIPT_FILE.test(name)) return setProblem(CODE_TEXT.badName);
     if (taken.includes(name)) return setProblem(CODE_TEXT.takenName(name));
+
     editDraft((text) => withAddedFile(text, name, CODE_TEXT.newFile(name)));
     onClose(name);
   };

@@ -27,7 +27,9 @@ function isClient(name: string, source: string): boolean {
 
 /** A Stat is named like one, has that type, or comes from `get`, `exists`, or `set`. */
 function isStat(name: string, source: string): boolean {
-  const declaration = new RegExp(String.raw`\b${name}: Stat\b|\bstat: ${name}\b|\b${name} = await \w+\.(?:exists|set)\(`);
+  const declaration = new RegExp(
+    String.raw`\b${name}: Stat\b|\bstat: ${name}\b|\b${name} = await \w+\.(?:exists|set)\(`,
+  );
   return name === 'stat' || name.endsWith('Stat') || declaration.test(source);
 }
 

@@ -1,4 +1,7 @@
-/** An editor for several source files, with labeled lines. Each file keeps its selection and its undo history while it's out of view. */
+/**
+ * An editor for several source files, with labeled lines. Each file keeps its selection and its undo history while it's
+ * out of view.
+ */
 import { autocompletion, type CompletionSource } from '@codemirror/autocomplete';
 import { javascript, localCompletionSource } from '@codemirror/lang-javascript';
 import { yaml } from '@codemirror/lang-yaml';
@@ -49,6 +52,7 @@ export class CodeEditor {
     this.#states.set(file.name, state);
     if (this.#view !== null && this.#view.state !== state) replaceEditorState(this.#view, state);
     const effects = this.#readOnly.reconfigure(EditorState.readOnly.of(file.onChange === null));
+
     // A scenario doesn't keep the blank lines at a file's end, but the user may be about to type there.
     const isSame = state.doc.toString().trimEnd() === file.source.trimEnd();
     this.#view?.dispatch({ effects, changes: isSame ? [] : { from: 0, to: state.doc.length, insert: file.source } });
@@ -93,5 +97,8 @@ function languageOf(file: string): Extension {
 }
 
 function decorate({ label, title, isBad }: LineMark): Decoration {
-  return Decoration.line({ class: isBad ? 'cm-failed' : 'cm-waiting', attributes: { title, ...(label !== '' && { 'data-who': label }) } });
+  return Decoration.line({
+    class: isBad ? 'cm-failed' : 'cm-waiting',
+    attributes: { title, ...(label !== '' && { 'data-who': label }) },
+  });
 }

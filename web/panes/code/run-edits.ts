@@ -1,4 +1,7 @@
-/** Runs the edited application: with the open run's faults, or with random ones until it breaks. Back returns to the run that it replaces. */
+/**
+ * Runs the edited application: with the open run's faults, or with random ones until it breaks. Back returns to the run
+ * that it replaces.
+ */
 import { replaceClicksSection, type ManualAction } from '../../../src/scenario/click.ts';
 import { hasPrograms } from '../../../src/scenario/programs/embed.ts';
 import { withOption } from '../../../src/scenario/programs/options.ts';
@@ -33,10 +36,19 @@ interface EditStatus {
 
 const RUNS_PER_SEARCH = 300;
 
-export const statusStore = createStore<EditStatus>({ run: null, verdict: 'fine', message: '', error: null, stopSearch: null });
+export const statusStore = createStore<EditStatus>({
+  run: null,
+  verdict: 'fine',
+  message: '',
+  error: null,
+  stopSearch: null,
+});
 
 /** Searching the same text again continues with new seeds. */
-let searched: { readonly text: string; readonly runs: number; readonly programs?: ProgramFindings | undefined } = { text: '', runs: 0 };
+let searched: { readonly text: string; readonly runs: number; readonly programs?: ProgramFindings | undefined } = {
+  text: '',
+  runs: 0,
+};
 
 export function verdictOf({ invariants, live }: State): 'violated' | 'broken' | 'fine' {
   if (invariants.first !== null) return 'violated';
@@ -62,7 +74,12 @@ async function checkEdits(scenario: string): Promise<string | null> {
   return error === null ? text : null;
 }
 
-function openEdited(draft: string, text: string, clicks: readonly ManualAction[], event: number | null): Promise<boolean> {
+function openEdited(
+  draft: string,
+  text: string,
+  clicks: readonly ManualAction[],
+  event: number | null,
+): Promise<boolean> {
   const { scenario } = getState();
   const id = libraryScenarios().find((each) => each.text === text)?.id ?? null;
   const origins = clicks === getState().clicks ? clickOrigins(getState()) : undefined;
@@ -76,9 +93,14 @@ export async function replayWithEdits(): Promise<void> {
   const { text: draft } = getDraft();
   const text = await checkEdits(draft);
   if (text === null) return;
+
   // The actions may have been edited too.
   const hasSameClicks = replaceClicksSection(text, clicks) === text;
-  if (!(await openEdited(draft, hasSameClicks ? replaceClicksSection(text, []) : text, hasSameClicks ? clicks : [], null))) return;
+  if (
+    !(await openEdited(draft, hasSameClicks ? replaceClicksSection(text, []) : text, hasSameClicks ? clicks : [], null))
+  ) {
+    return;
+  }
 
   const jumpTo = Math.max(cursor.time, getState().cursor.time, clicks.at(-1)?.at ?? 0);
   if ((await enqueuePaused((turn) => move(turn, { jumpTo }))) !== true) return;
@@ -106,6 +128,7 @@ export async function findBug(): Promise<void> {
   const { text: draft } = getDraft();
   const text = await checkEdits(replaceClicksSection(draft, []));
   if (text === null) return;
+
   pause();
   const { run } = getState();
   const earlierRuns = searched.text === text ? searched.runs : 0;
@@ -116,18 +139,28 @@ export async function findBug(): Promise<void> {
     await showViolation(!keepsCodeInFront(getState()));
     showStatus(CODE_TEXT.found(runs));
   };
+
   const stopSearch = searchInWorkers(
-    { ...runJobInput(getState()), text, seed: seedForEditedText(text), clicks: [], event: null, first: earlierRuns + 1 },
+    {
+      ...runJobInput(getState()),
+      text,
+      seed: seedForEditedText(text),
+      clicks: [],
+      event: null,
+      first: earlierRuns + 1,
+    },
     ({ tries, isMinimizing, programs }) => {
       runs = earlierRuns + tries;
       if (run !== getState().run) return stopSearching();
       if (isMinimizing) return showStatus(CODE_TEXT.minimizing);
       if (tries < RUNS_PER_SEARCH) return showStatus(CODE_TEXT.searching(runs));
+
       searched = { text, runs, programs: mergeFindings(earlierRuns > 0 ? [searched.programs, programs] : [programs]) };
       stopSearching([CODE_TEXT.nothingFound(runs), ...describeFindings(searched.programs, true)].join(' '));
     },
     (end) => void onEnd(end),
   );
+
   statusStore.set({ stopSearch });
   showStatus(CODE_TEXT.searching(runs));
 }

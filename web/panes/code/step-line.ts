@@ -17,7 +17,10 @@ export function showStepLine(): void {
   showPane('code');
 }
 
-/** Only a click leads into the read-only helpers, and playback marks nothing, so that the reader's own code stays in view. */
+/**
+ * Only a click leads into the read-only helpers, and playback marks nothing, so that the reader's own code stays in
+ * view.
+ */
 export function useStepLine(): SourceLine | null {
   const step = useStore((state) => (isRunPlaying(state) ? null : openStep(state)));
   const { event } = linkedStep.use();

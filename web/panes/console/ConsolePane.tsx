@@ -28,6 +28,7 @@ function Console({ node, isFixed = false }: { readonly node: number; readonly is
   const run = useStore((state) => state.run);
   const start = useStore(consoleStart);
   const latest = useQuery('console', { node });
+
   // Right after a switch, the latest result is still about the previous client.
   const viewModel = latest?.node === node ? latest : null;
   const name = run?.nodes.find((each) => each.node === node)?.name ?? '';
@@ -82,7 +83,10 @@ function Connection({ viewModel, name, isFixed }: ConnectionProps): ReactElement
       {!isFixed && (
         <label className="field">
           {CONSOLE_TEXT.client}
-          <select value={node} onChange={(event) => update((draft) => void (draft.consoleNode = Number(event.target.value)))}>
+          <select
+            value={node}
+            onChange={(event) => update((draft) => void (draft.consoleNode = Number(event.target.value)))}
+          >
             {of('client')}
           </select>
         </label>
@@ -105,7 +109,13 @@ function Connection({ viewModel, name, isFixed }: ConnectionProps): ReactElement
   );
 }
 
-function Entries({ entries, name }: { readonly entries: readonly ConsoleEntry[]; readonly name: string }): ReactElement {
+function Entries({
+  entries,
+  name,
+}: {
+  readonly entries: readonly ConsoleEntry[];
+  readonly name: string;
+}): ReactElement {
   const list = useRef<HTMLOListElement>(null);
   const newest = Math.max(0, ...entries.map(({ event }) => event));
   useEffect(() => {

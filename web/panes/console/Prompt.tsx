@@ -1,4 +1,7 @@
-/** The zkCli prompt, in Story and in a client's console. Up and Down recall commands, Tab completes them, and Enter alone is Next. */
+/**
+ * The zkCli prompt, in Story and in a client's console. Up and Down recall commands, Tab completes them, and Enter
+ * alone is Next.
+ */
 import { useEffect, useId, useRef, useState, type KeyboardEvent, type ReactElement } from 'react';
 import type { CommandCompletion } from '../../../src/view/console/completion.ts';
 import type { TypedCommand } from '../../../src/view/console/typed-output.ts';
@@ -42,6 +45,7 @@ export function ConsolePrompt({ canChooseClient = false, hasLog = false }: Promp
   const errorId = useId();
   useEffect(() => selectInvalidLine(field.current, error), [error]);
   if (name === undefined) return null;
+
   const onKeyDown = (event: KeyboardEvent<HTMLTextAreaElement>): void => {
     const completed = completion === null ? text : completedText(text, completion);
     if (asksForHistory(event)) void recallHistory(node, event.key === 'ArrowUp' ? 1 : -1);
@@ -51,6 +55,7 @@ export function ConsolePrompt({ canChooseClient = false, hasLog = false }: Promp
     else return;
     event.preventDefault();
   };
+
   return (
     <div className="zk-prompt">
       {completion !== null && error === '' && (
@@ -179,6 +184,7 @@ function PauseAtReply({ node, event }: SentCommand): null {
     if (isAnswered && getState().lessonProgress?.phase !== 'running') pause();
     if (isAnswered || !isPlaying) promptStore.set({ awaited: null });
   }, [isAnswered, isPlaying]);
+
   return null;
 }
 

@@ -1,4 +1,7 @@
-/** Passes the reply to a typed command to screen readers. During a challenge, the client's later watch events and disconnections follow. */
+/**
+ * Passes the reply to a typed command to screen readers. During a challenge, the client's later watch events and
+ * disconnections follow.
+ */
 import { useEffect, type ReactElement } from 'react';
 import { truncateText } from '../../../src/base/text.ts';
 import type { ConsoleEntry } from '../../../src/view/console/exchanges.ts';
@@ -24,18 +27,25 @@ const commandStore = createStore<{ readonly command: Command | null }>({ command
 /** `sentIn` is the state just before the command. */
 export function listenForReply(client: string, sentIn: State): void {
   const { scenario, consoleNode, lessonProgress, cursor } = sentIn;
-  commandStore.set({ command: { scenario, node: consoleNode, client, beat: lessonProgress?.beat, heardEvent: cursor.event } });
+  commandStore.set({
+    command: { scenario, node: consoleNode, client, beat: lessonProgress?.beat, heardEvent: cursor.event },
+  });
 }
 
 /** The reply to an earlier request of the script may come first, so every request must have one. */
 export function isAnsweredSince(entries: readonly ConsoleEntry[], sentAt: number): boolean {
   const replies = entries.filter(({ kind }) => kind === 'answered' || kind === 'failed');
-  return replies.some(({ event }) => event > sentAt) && replies.length >= entries.filter(({ kind }) => kind === 'asked').length;
+  return (
+    replies.some(({ event }) => event > sentAt) &&
+    replies.length >= entries.filter(({ kind }) => kind === 'asked').length
+  );
 }
 
 export function SpokenReplies(): ReactElement | null {
   const { command } = commandStore.use();
-  const isCurrent = useStore(({ scenario, lessonProgress }) => scenario === command?.scenario && lessonProgress?.beat === command.beat);
+  const isCurrent = useStore(
+    ({ scenario, lessonProgress }) => scenario === command?.scenario && lessonProgress?.beat === command.beat,
+  );
   return command !== null && isCurrent ? <Listener key={command.node} node={command.node} /> : null;
 }
 
@@ -48,6 +58,7 @@ function Listener({ node }: { readonly node: number }): null {
 function announceNews(entries: readonly ConsoleEntry[]): void {
   const { command } = commandStore.get();
   if (command === null) return;
+
   const news = entries.filter(({ kind, event }) => kind !== 'asked' && event > command.heardEvent);
   if (news.length === 0) return;
 
@@ -57,7 +68,9 @@ function announceNews(entries: readonly ConsoleEntry[]): void {
   announce(truncateText(output, SPOKEN_LENGTH_MAX), success?.event);
 
   const isOver = isAnsweredSince(entries, command.heardEvent) && !isInChallenge(getState());
-  commandStore.set({ command: isOver ? null : { ...command, heardEvent: Math.max(...news.map(({ event }) => event)) } });
+  commandStore.set({
+    command: isOver ? null : { ...command, heardEvent: Math.max(...news.map(({ event }) => event)) },
+  });
 }
 
 function describeEntry(client: string, { kind, lines }: ConsoleEntry): string {

@@ -46,7 +46,10 @@ export function writeCommand(text: string): void {
   promptStore.set({ text, error: '', typed: [], back: 0, isJustSent: false });
 }
 
-/** Sends each command of the text. An invalid one returns to the prompt, with those after it. Resolves to whether any entered the run. */
+/**
+ * Sends each command of the text. An invalid one returns to the prompt, with those after it. Resolves to whether any
+ * entered the run.
+ */
 export async function sendCommands(client: string, text: string): Promise<boolean> {
   const commands = splitCommands(text);
   let isSent = false;
@@ -55,6 +58,7 @@ export async function sendCommands(client: string, text: string): Promise<boolea
   const send = async (turn: Turn, command: string, index: number): Promise<void> => {
     if (hasFailed) return;
     promptStore.set({ scenario: getState().scenario });
+
     // In a paused run, a command starts at the cursor, which is how users stage a race.
     if (index === 0 && isRunPlaying(getState())) await finishLatestRequest(turn);
 
@@ -86,7 +90,10 @@ export function hasFaultAfter({ live }: State, repliedAt: number): boolean {
   return live.progress.rows.some(({ steps: [{ facts, event }] }) => facts.kind === 'fault' && event > repliedAt);
 }
 
-/** Ends the slow motion of the user's requests, and goes to the latest one's answer if that's near. A lesson keeps its own pace. */
+/**
+ * Ends the slow motion of the user's requests, and goes to the latest one's answer if that's near. A lesson keeps its
+ * own pace.
+ */
 async function finishLatestRequest(turn: Turn): Promise<void> {
   if (getState().lessonProgress !== null) return;
 
@@ -116,8 +123,8 @@ function isHeld(): boolean {
 }
 
 /**
- * A playing run has slow motion only for its first typed write. A paused run has it for the last command of each Enter, so that the user can
- * step in, and so does a run at a speed of the user's choice.
+ * A playing run has slow motion only for its first typed write. A paused run has it for the last command of each Enter,
+ * so that the user can step in, and so does a run at a speed of the user's choice.
  */
 function chooseSkips(turn: Turn, index: number, count: number): SkippedRequests | undefined {
   const { lessonProgress, speed } = getState();
@@ -128,7 +135,12 @@ function chooseSkips(turn: Turn, index: number, count: number): SkippedRequests 
 }
 
 /** Resolves to the error message, or null on success. */
-async function performCommand(turn: Turn, client: string, command: string, skips: SkippedRequests | undefined): Promise<string | null> {
+async function performCommand(
+  turn: Turn,
+  client: string,
+  command: string,
+  skips: SkippedRequests | undefined,
+): Promise<string | null> {
   promptStore.set({ isJustSent: true });
   const { event } = getState().cursor;
   const [verb, value] = toScriptLine(client, command);

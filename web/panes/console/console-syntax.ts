@@ -2,7 +2,8 @@
 import { CONSOLE_TEXT } from '../../text/console.ts';
 
 /** Script verbs that people try as commands. zkCli has none of them. */
-const FAULT = /^(?:kill|crash|stop|start|restart|pause|resume|isolate|partition|cut|heal|mend|power-loss|wipe|disconnect|expire)\b/i;
+const FAULT =
+  /^(?:kill|crash|stop|start|restart|pause|resume|isolate|partition|cut|heal|mend|power-loss|wipe|disconnect|expire)\b/i;
 /** zkCli's own prompt, which comes along when a line is copied from a tutorial. */
 const COPIED_PROMPT = /^\[zk(?:shell)?: [^\]\n]*\]\s*/;
 const EXAMPLE = /(?<=\n {2}For example: )(\S+): (.*)/;
@@ -18,10 +19,13 @@ export function splitCommands(text: string): string[] {
 
     const command = text.slice(start, index).trim();
     if (/^multi(?:read)?\b/.test(command) && !command.endsWith('}')) continue;
+
     commands.push(command);
     start = index;
   }
-  return [...commands, text.slice(start).trim()].map((command) => command.replace(COPIED_PROMPT, '')).filter((command) => command !== '');
+  return [...commands, text.slice(start).trim()]
+    .map((command) => command.replace(COPIED_PROMPT, ''))
+    .filter((command) => command !== '');
 }
 
 /** `move` is a verb of the script. Anything else is the client's line. */

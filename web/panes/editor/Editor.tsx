@@ -1,4 +1,7 @@
-/** Container of an editor. Its shadow root lets CodeMirror use adopted style sheets, so the content security policy needn't allow inline styles. */
+/**
+ * Container of an editor. Its shadow root lets CodeMirror use adopted style sheets, so the content security policy
+ * needn't allow inline styles.
+ */
 import { useEffect, useRef, type KeyboardEvent, type ReactElement } from 'react';
 import styles from './code.css?inline';
 

@@ -1,4 +1,7 @@
-/** The scenario editor with its toolbar and status line. A recorded session has no editable text, so it gets a summary instead. */
+/**
+ * The scenario editor with its toolbar and status line. A recorded session has no editable text, so it gets a summary
+ * instead.
+ */
 import { type ReactElement } from 'react';
 import { MenuTrigger } from 'react-aria-components';
 import { formatClick } from '../../../src/scenario/click.ts';
@@ -8,7 +11,13 @@ import { PaneControls, PaneNote } from '../../browser/ui/Pane.tsx';
 import type { RecordingInfo } from '../../protocol/protocol.ts';
 import { restart } from '../../run/open-run.ts';
 import { useStore } from '../../store/store.ts';
-import { EDITOR_TEXT, RECORDED_SESSION_TEXT, describeRecordedSession, SCRIPT_SNIPPETS, SCENARIO_TEMPLATES } from '../../text/editor.ts';
+import {
+  EDITOR_TEXT,
+  RECORDED_SESSION_TEXT,
+  describeRecordedSession,
+  SCRIPT_SNIPPETS,
+  SCENARIO_TEMPLATES,
+} from '../../text/editor.ts';
 import { insertLine, mountDraftEditor, revertDraft, runDraft, jumpToError, undoOrRedo, useDraft } from './draft.ts';
 import { EditorContainer } from './Editor.tsx';
 import './editor-pane.css';
@@ -83,7 +92,11 @@ function NewMenu(): ReactElement {
         {SCENARIO_TEMPLATES.map(({ label, hint, text }) => (
           <MenuItem key={label} label={label} hint={hint} onAction={() => void openTemplate(text)} />
         ))}
-        <MenuItem label={LIBRARY_TEXT.application} hint={LIBRARY_TEXT.applicationHint} onAction={() => void openNewApplication()} />
+        <MenuItem
+          label={LIBRARY_TEXT.application}
+          hint={LIBRARY_TEXT.applicationHint}
+          onAction={() => void openNewApplication()}
+        />
       </Menu>
     </MenuTrigger>
   );
@@ -101,7 +114,9 @@ function Status(): ReactElement {
         </button>
       )}
       {(text !== ran || said === '') && (
-        <span className="editor-keys">{(error?.example ?? null) === null ? EDITOR_TEXT.keys : EDITOR_TEXT.errorKeys}</span>
+        <span className="editor-keys">
+          {(error?.example ?? null) === null ? EDITOR_TEXT.keys : EDITOR_TEXT.errorKeys}
+        </span>
       )}
       <span className="editor-history">
         <Button variant="plain" icon="undo" label={EDITOR_TEXT.undo} onPress={() => undoOrRedo('undo')} />
@@ -129,7 +144,11 @@ function RecordedSessionSummary({ recorded }: { readonly recorded: RecordingInfo
       <h4>{RECORDED_SESSION_TEXT.served}</h4>
       <pre>{recorded.scenario.trim()}</pre>
       <h4>{RECORDED_SESSION_TEXT.clicks}</h4>
-      {clicks.length === 0 ? <p className="muted">{RECORDED_SESSION_TEXT.noClicks}</p> : <pre>{clicks.map(formatClick).join('\n')}</pre>}
+      {clicks.length === 0 ? (
+        <p className="muted">{RECORDED_SESSION_TEXT.noClicks}</p>
+      ) : (
+        <pre>{clicks.map(formatClick).join('\n')}</pre>
+      )}
     </div>
   );
 }

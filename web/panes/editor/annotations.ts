@@ -1,6 +1,6 @@
 /**
- * The editor's inline annotations: errors below their lines, each script line's result and on/off checkbox, its failure or warning, and the
- * lines that an action added.
+ * The editor's inline annotations: errors below their lines, each script line's result and on/off checkbox, its failure
+ * or warning, and the lines that an action added.
  */
 import { completionStatus } from '@codemirror/autocomplete';
 import { linter, type Diagnostic } from '@codemirror/lint';
@@ -47,7 +47,9 @@ export function annotationExtension(events: AnnotationEvents): Extension {
     ),
   );
   // While the text has an error, the results of the last valid text stay.
-  const results = field((checked, doc) => (checked.errors.length === 0 ? Decoration.set(resultMarks(checked, doc, events), true) : null));
+  const results = field((checked, doc) =>
+    checked.errors.length === 0 ? Decoration.set(resultMarks(checked, doc, events), true) : null,
+  );
   return [
     errors,
     results,
@@ -56,12 +58,15 @@ export function annotationExtension(events: AnnotationEvents): Extension {
     // Don't report a word as an error while it's still being completed.
     EditorView.decorations.compute([errors, 'selection'], (state) => {
       const { to } = state.doc.lineAt(state.selection.main.head);
-      return completionStatus(state) === 'active' ? state.field(errors).update({ filter: (at) => at !== to }) : state.field(errors);
+      return completionStatus(state) === 'active'
+        ? state.field(errors).update({ filter: (at) => at !== to })
+        : state.field(errors);
     }),
     linter((view) => check(view, events), {
       delay: 300,
       tooltipFilter: () => [],
-      needsRefresh: ({ transactions }) => transactions.some(({ effects }) => effects.some((effect) => effect.is(checkAgain))),
+      needsRefresh: ({ transactions }) =>
+        transactions.some(({ effects }) => effects.some((effect) => effect.is(checkAgain))),
     }),
   ];
 }
@@ -70,14 +75,23 @@ const changedLineField = StateField.define<DecorationSet>({
   create: () => Decoration.none,
   update: (lines, { docChanged, effects, newDoc }) => {
     const fresh = effects.find((effect) => effect.is(markChangedLine));
-    if (fresh !== undefined) return Decoration.set(Decoration.line({ class: 'cm-fresh' }).range(newDoc.lineAt(fresh.value).from));
+    if (fresh !== undefined) {
+      return Decoration.set(Decoration.line({ class: 'cm-fresh' }).range(newDoc.lineAt(fresh.value).from));
+    }
     return docChanged ? Decoration.none : lines;
   },
   provide: (field) => EditorView.decorations.from(field),
 });
 
-/** Resolves to null if the text has changed in the meantime, or the editor has closed. A long run's other results follow by themselves. */
-async function showTrial(view: EditorView, events: AnnotationEvents, continues: boolean): Promise<ScenarioCheckResult | null> {
+/**
+ * Resolves to null if the text has changed in the meantime, or the editor has closed. A long run's other results follow
+ * by themselves.
+ */
+async function showTrial(
+  view: EditorView,
+  events: AnnotationEvents,
+  continues: boolean,
+): Promise<ScenarioCheckResult | null> {
   const { doc } = view.state;
   const checked = await checkScenarioText(doc.toString(), continues);
   if (checked === null || view.state.doc !== doc || !view.dom.isConnected) return null;
@@ -99,23 +113,40 @@ async function check(view: EditorView, events: AnnotationEvents): Promise<Diagno
   });
 }
 
-function resultMarks({ steps, results }: ScenarioCheckResult, doc: Text, events: AnnotationEvents): Range<Decoration>[] {
+function resultMarks(
+  { steps, results }: ScenarioCheckResult,
+  doc: Text,
+  events: AnnotationEvents,
+): Range<Decoration>[] {
   const stepAt = new Map(steps.map((step) => [doc.lineAt(step.from).number, step]));
   const resultAt = new Map(results.map((result) => [result.line, result]));
-  const lines = [...new Set([...stepAt.keys(), ...resultAt.keys()])].filter((number) => number >= 1 && number <= doc.lines);
+  const lines = [...new Set([...stepAt.keys(), ...resultAt.keys()])].filter(
+    (number) => number >= 1 && number <= doc.lines,
+  );
   return lines.flatMap((number) => {
     const { from, to, length } = doc.line(number);
     const step = stepAt.get(number);
     const result = resultAt.get(number);
     const { problem = '', warning = '', advisedLines = [] } = result ?? {};
-    const key = [result && lineResultText(result), result?.moment === null, length, step?.section, step?.index, step?.isOn, step?.text];
+    const key = [
+      result && lineResultText(result),
+      result?.moment === null,
+      length,
+      step?.section,
+      step?.index,
+      step?.isOn,
+      step?.text,
+    ];
+
     const widget = new Widget(key, (view) => lineEndControls(view, { length, result, step }, events));
     const advice = advisedLines.map(({ text }) => `- ${text}`).join('\n');
     return [
       Decoration.widget({ widget, side: 1 }).range(to),
       ...(step?.isOn === false ? [Decoration.line({ class: 'cm-off' }).range(from)] : []),
       ...(problem === '' ? [] : [failureNotice(problem, number, doc)]),
-      ...(warning === '' ? [] : [widgetBelowLine(to, doc, [warning, advice], (view) => warningNotice(view, warning, advice, events))]),
+      ...(warning === ''
+        ? []
+        : [widgetBelowLine(to, doc, [warning, advice], (view) => warningNotice(view, warning, advice, events))]),
     ];
   });
 }
@@ -128,7 +159,12 @@ function failureNotice(problem: string, line: number, doc: Text): Range<Decorati
   );
 }
 
-function warningNotice(view: EditorView, warning: string, advice: string, { onUseAdvice }: AnnotationEvents): HTMLElement {
+function warningNotice(
+  view: EditorView,
+  warning: string,
+  advice: string,
+  { onUseAdvice }: AnnotationEvents,
+): HTMLElement {
   const notice = createDomElement('div', 'cm-warning', EDITOR_TEXT.warning(warning));
   if (advice !== '') notice.append(exampleRow(advice, () => onUseAdvice(view.posAtDOM(notice))));
   return notice;
@@ -141,7 +177,11 @@ interface AnnotatedLine {
   readonly step: ScriptStep | undefined;
 }
 
-function lineEndControls(view: EditorView, { length, result, step }: AnnotatedLine, events: AnnotationEvents): HTMLElement {
+function lineEndControls(
+  view: EditorView,
+  { length, result, step }: AnnotatedLine,
+  events: AnnotationEvents,
+): HTMLElement {
   const box = createDomElement('input', '');
   Object.assign(box, {
     type: 'checkbox',
@@ -150,6 +190,7 @@ function lineEndControls(view: EditorView, { length, result, step }: AnnotatedLi
     title: EDITOR_TEXT.toggle,
     ariaLabel: step?.text ?? '',
   });
+
   if (step === undefined || step.toggle === null) box.style.visibility = 'hidden';
   else box.addEventListener('change', () => events.onToggle(step));
 

@@ -39,7 +39,12 @@ function toCompletion({ label, apply, info, kind = '', example }: Suggestion, in
         ? []
         : [
             createDomElement('pre', '', example),
-            createDomElement('small', '', createDomElement('kbd', '', EDITOR_TEXT.tab), ` ${EDITOR_TEXT.insertsExample}`),
+            createDomElement(
+              'small',
+              '',
+              createDomElement('kbd', '', EDITOR_TEXT.tab),
+              ` ${EDITOR_TEXT.insertsExample}`,
+            ),
           ];
     return createDomElement('div', 'cm-help', ...(info === '' ? [] : [createDomElement('p', '', info)]), ...sample);
   };
@@ -58,9 +63,16 @@ function insertExample(view: EditorView): boolean {
   const option = selectedCompletion(view.state);
   const insert = option === null ? undefined : examples.get(option);
   if (insert === undefined) return false;
+
   const { head } = view.state.selection.main;
-  const from = head - (/[\w.][\w.-]*$/.exec(view.state.sliceDoc(view.state.doc.lineAt(head).from, head))?.[0].length ?? 0);
-  view.dispatch({ changes: { from, to: head, insert }, selection: { anchor: from + insert.length }, userEvent: 'input.complete' });
+  const from =
+    head - (/[\w.][\w.-]*$/.exec(view.state.sliceDoc(view.state.doc.lineAt(head).from, head))?.[0].length ?? 0);
+  view.dispatch({
+    changes: { from, to: head, insert },
+    selection: { anchor: from + insert.length },
+    userEvent: 'input.complete',
+  });
+
   closeCompletion(view);
   return true;
 }
@@ -74,6 +86,7 @@ async function hoverHelp(view: EditorView, pos: number): Promise<Tooltip | null>
   // The editor takes a result for part of its line.
   if (hint === null || view.dom.querySelector(':is(.cm-notice, .cm-step):hover') !== null) return null;
   const { from, to, title, text, form } = hint;
+
   // A condition's forms follow the description, and are too many to show at once.
   const [description = '', ...details] = `${text}\n${form}`.trim().split('\n');
   const dom = createDomElement(
@@ -82,5 +95,6 @@ async function hoverHelp(view: EditorView, pos: number): Promise<Tooltip | null>
     createDomElement('p', '', createDomElement('b', '', title), ` ${description}`),
     ...(details.length === 0 ? [] : [createDomElement('small', '', details.join('\n'))]),
   );
+
   return { pos: from, end: to, above: true, create: () => ({ dom }) };
 }

@@ -22,7 +22,10 @@ export async function downloadSession(): Promise<void> {
 export async function downloadScenario(text: string): Promise<void> {
   const seed = getState().run?.seed;
   const { withSeed } = await import('../../../src/scenario/edit-entry.ts');
-  downloadBlob(new Blob([seed === undefined ? text : withSeed(text, seed)], { type: 'application/yaml' }), scenarioFileName('.yaml'));
+  downloadBlob(
+    new Blob([seed === undefined ? text : withSeed(text, seed)], { type: 'application/yaml' }),
+    scenarioFileName('.yaml'),
+  );
 }
 
 export function downloadBlob(blob: Blob, name: string): void {

@@ -48,7 +48,10 @@ export const getDraft = draft.get;
 /** Opening a link shows its scenario. Reloading the page restores the edits. */
 let isAfterReload = navigationType() !== 'navigate';
 
-/** Stores the text after each change that the user makes to it. `isAction` is set if they only undid or redid something that was run. */
+/**
+ * Stores the text after each change that the user makes to it. `isAction` is set if they only undid or redid something
+ * that was run.
+ */
 function keepEdit(isAction = false): void {
   const { text, ran } = draft.get();
   if (known === null || (text === ran && saved.readDraft(known.key) === null)) return;
@@ -102,8 +105,10 @@ const extensions = [
   EditorView.updateListener.of((changed) => {
     state = changed.state;
     if (changed.docChanged) draft.set({ text: state.doc.toString() });
-    if (changed.transactions.some((each) => each.docChanged && each.annotation(Transaction.userEvent) !== undefined))
+    if (changed.transactions.some((each) => each.docChanged && each.annotation(Transaction.userEvent) !== undefined)) {
       carryEditsToLab(changed.startState.doc.toString());
+    }
+
     const typed = changed.transactions.filter((each) => each.docChanged && each.annotation(programmatic) === undefined);
     if (typed.length > 0) keepEdit(typed.every(({ effects }) => effects.some((effect) => effect.is(runEffect))));
     changed.transactions.forEach(rerunAfterUndo);
@@ -124,7 +129,10 @@ let lastRun = Promise.resolve();
 /** Whether the text is another file's, which couldn't be opened. */
 let isRejected = false;
 
-/** After a complete line such as `- kill: s1`, the YAML mode would indent for another key, but the next step is far more likely. */
+/**
+ * After a complete line such as `- kill: s1`, the YAML mode would indent for another key, but the next step is far more
+ * likely.
+ */
 function newlineAtSameDepth(editor: EditorView): boolean {
   const { head } = editor.state.selection.main;
   const before = editor.state.sliceDoc(editor.state.doc.lineAt(head).from, head);
@@ -147,9 +155,12 @@ export function mountDraftEditor(root: ShadowRoot): () => void {
   const unsubscribe = subscribe(() => {
     const { cursor, outlook, run, scenario } = seen;
     seen = getState();
-    if (seen.run?.seed !== run?.seed || seen.scenario.overrides !== scenario.overrides) made.dispatch({ effects: checkAgain.of(null) });
+    if (seen.run?.seed !== run?.seed || seen.scenario.overrides !== scenario.overrides) {
+      made.dispatch({ effects: checkAgain.of(null) });
+    }
     if (seen.cursor !== cursor || seen.outlook !== outlook) showRunInText(true);
   });
+
   return () => {
     unsubscribe();
     view = null;
@@ -157,7 +168,10 @@ export function mountDraftEditor(root: ShadowRoot): () => void {
   };
 }
 
-/** The margin is about the text, and the panes about the last run, so the run's place only shows while both are the same. */
+/**
+ * The margin is about the text, and the panes about the last run, so the run's place only shows while both are the
+ * same.
+ */
 function showRunInText(follows: boolean): void {
   const { text, ran } = draft.get();
   const checked = trial?.text === text && text === ran ? trial.checked : null;
@@ -182,11 +196,13 @@ export function syncDraftWithRun({
     known = { ...known, clicks };
     draft.set({ ran: replaceClicksSection(scenario.text, clicks) });
   }
+
   if (known.key !== key) {
     // The same text can open by its name or from a link, and a reload looks for the draft under the latest.
     saved.moveDraft(known.key, key, { ...saved.readDraft(known.key), isEdited: draft.get().text !== draft.get().ran });
     known = { ...known, key };
   }
+
   if (rejectedText === null) return;
   update((next) => void (next.rejectedText = null));
   saved.moveDraft(saved.scenarioKey({ id: null, text: rejectedText }), key, { isEdited: true, isRejected: true });
@@ -195,7 +211,10 @@ export function syncDraftWithRun({
   void jumpToError();
 }
 
-/** An application's edits return whenever it opens in this tab, and a scenario's only after a reload. Either way, the menu has them. */
+/**
+ * An application's edits return whenever it opens in this tab, and a scenario's only after a reload. Either way, the
+ * menu has them.
+ */
 function loadScenario({ text, clicks, key }: NonNullable<typeof known>): void {
   const found = saved.readDraft(key);
   const isResumed = found?.isEdited !== true || isAfterReload || (found.isRejected !== true && hasPrograms(text));
@@ -207,6 +226,7 @@ function loadScenario({ text, clicks, key }: NonNullable<typeof known>): void {
   loadText(replaceClicksSection(text, clicks), kept === null && draft.get().text !== draft.get().ran);
   draft.set({ said: '', ran: draft.get().text });
   if (kept?.isEdited !== true) return;
+
   loadText(kept.hasOwnClicks === true || isRejected ? kept.text : replaceClicksSection(kept.text, clicks), !isRejected);
 }
 
@@ -243,8 +263,10 @@ function replaceAll(insert: string): void {
 function change(text: string, isRun = true): void {
   const old = draft.get().text;
   if (text === old) return;
+
   const changes = findTextChange(old, text);
   const last = Math.max(0, changes.from + changes.insert.length - 1);
+
   // Chaos adds its actions while the user may be typing.
   const scroll = view?.hasFocus === true ? [] : [EditorView.scrollIntoView(last, { y: 'nearest', yMargin: 40 })];
   const effects = [runEffect.of(null), markChangedLine.of(last), ...scroll];
@@ -268,6 +290,7 @@ function carryEditsToLab(before: string): void {
 export async function openFromDraft(text: string, open: () => Promise<boolean>): Promise<boolean> {
   openingRuns += 1;
   if (!(await open().finally(() => void (openingRuns -= 1)))) return false;
+
   const { scenario, clicks } = getState();
   const ran = replaceClicksSection(scenario.text, clicks);
   change(text === draft.get().text ? ran : replaceClicksSection(draft.get().text, clicks), false);
@@ -299,6 +322,7 @@ async function checkNow(): Promise<ScenarioCheckResult | null> {
 export async function jumpToError(): Promise<boolean> {
   const error = (await checkNow())?.errors[0] ?? null;
   if (error === null) return false;
+
   const anchor = errorOffset(error, state.doc);
   view?.dispatch({ selection: { anchor }, effects: EditorView.scrollIntoView(anchor, { y: 'center' }) });
   view?.focus();
@@ -314,12 +338,16 @@ export function runDraft(cause: RerunCause): Promise<void> {
 async function checkAndRun(cause: RerunCause): Promise<void> {
   const { text, ran } = draft.get();
   if (await jumpToError()) return;
+
   openingRuns += 1;
   const said = await rerunScenario({ text, before: ran, cause }).finally(() => void (openingRuns -= 1));
   if (said !== null) markAsRun(text, said);
 }
 
-/** Pauses at the moment of a line's result, and first runs the text if it has changed. The margin may be out of date, so this asks again. */
+/**
+ * Pauses at the moment of a line's result, and first runs the text if it has changed. The margin may be out of date, so
+ * this asks again.
+ */
 async function goToResult(line: number): Promise<void> {
   await lastRun;
   if (draft.get().text !== draft.get().ran) await runDraft('look');
@@ -355,6 +383,7 @@ async function insertAdvice(line: number): Promise<void> {
 async function pasteExample(index: number): Promise<void> {
   const example = (await checkNow())?.errors[index]?.example ?? null;
   if (example === null) return;
+
   const { from, to, insert } = example;
   editForUser({ changes: { from, to, insert }, selection: { anchor: from + insert.length } });
   view?.focus();
@@ -368,7 +397,8 @@ export function insertLine(line: string): void {
 }
 
 /**
- * Enables or disables a script line, and runs the text. The line is looked up again, because the text may have changed since it was drawn.
+ * Enables or disables a script line, and runs the text. The line is looked up again, because the text may have changed
+ * since it was drawn.
  */
 async function toggle({ section, index }: ScriptStep): Promise<void> {
   await applyToggle((await checkNow())?.steps.find((step) => step.section === section && step.index === index));

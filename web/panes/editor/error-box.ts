@@ -28,7 +28,12 @@ export function errorOffset({ line, column }: Pick<PlacedError, 'line' | 'column
   return from + Math.min(length, Math.max(0, column - 1));
 }
 
-export function widgetBelowLine(offset: number, doc: Text, key: unknown, content: (view: EditorView) => Node): Range<Decoration> {
+export function widgetBelowLine(
+  offset: number,
+  doc: Text,
+  key: unknown,
+  content: (view: EditorView) => Node,
+): Range<Decoration> {
   const widget = new Widget(key, (view) => {
     const notice = createDomElement('div', 'cm-notice', content(view));
     // A notice can unfold, and the line numbers below it have to follow.
@@ -48,12 +53,26 @@ export function errorBox(error: PlacedError, doc: Text, onUseExample = (): void 
   const { message, example, choices } = error;
   return widgetBelowLine(errorOffset(error, doc), doc, [error.line, message, example?.text], () => {
     const [first, rest] = splitFirstSentence(message);
-    const box = createDomElement('div', 'cm-mistake', createDomElement('p', '', createDomElement('b', '', first), rest));
+    const box = createDomElement(
+      'div',
+      'cm-mistake',
+      createDomElement('p', '', createDomElement('b', '', first), rest),
+    );
+
     box.role = 'alert';
     if (example !== null) box.append(exampleRow(example.text, onUseExample));
     const [title, ...forms] = choices;
-    if (title !== undefined)
-      box.append(createDomElement('details', '', createDomElement('summary', '', title), createDomElement('pre', '', forms.join('\n'))));
+    if (title !== undefined) {
+      box.append(
+        createDomElement(
+          'details',
+          '',
+          createDomElement('summary', '', title),
+          createDomElement('pre', '', forms.join('\n')),
+        ),
+      );
+    }
+
     return box;
   });
 }

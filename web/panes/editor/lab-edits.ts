@@ -10,7 +10,9 @@ import { LAB_EDIT_TEXT } from '../../text/labs.ts';
 
 export function carryScenarioEdit(before: string, after: string): void {
   const files = readProgramFiles(after);
-  for (const [file, source] of Object.entries(readProgramFiles(before))) carryEditToLab(file, source, files[file] ?? source);
+  for (const [file, source] of Object.entries(readProgramFiles(before))) {
+    carryEditToLab(file, source, files[file] ?? source);
+  }
 
   const run = findLabRun(getState().scenario.text);
   const edited = run && (files[run.file] ?? applyRunEdit(run, after));
@@ -22,12 +24,16 @@ export function carryScenarioEdit(before: string, after: string): void {
   saveLabRun({ ...run, edited });
 }
 
-/** Shows a notice for as long as the scenario has an edit that the lab didn't get. The editor reports invalid YAML itself. */
+/**
+ * Shows a notice for as long as the scenario has an edit that the lab didn't get. The editor reports invalid YAML
+ * itself.
+ */
 export function reportUnreturnedEdit(scenario: string): void {
   const run = findLabRun(getState().scenario.text);
   if (run === null || readPlainOrNull(scenario) === null) return;
 
-  const warn = (text: string): void => notify({ id: 'lab-edit', of: 'run', kind: 'info', title: LAB_EDIT_TEXT.title, text, offers: [] });
+  const warn = (text: string): void =>
+    notify({ id: 'lab-edit', of: 'run', kind: 'info', title: LAB_EDIT_TEXT.title, text, offers: [] });
   const edited = readProgramFiles(scenario)[run.file] ?? applyRunEdit(run, scenario);
   const hasStudentPart = run.file in readProgramFiles(run.scenario) || applyRunEdit(run, run.scenario) !== null;
   const [key] = listUnreturnedKeys(run, scenario);

@@ -13,6 +13,7 @@ export function createLineWhy(text: string, line: number): HTMLElement {
     const why = await fetchLineWhy(text, line);
     details.replaceChildren(summary, ...(why === null ? [paragraph(TEXT.unknown)] : createParagraphs(why)));
   };
+
   details.addEventListener('toggle', () => void (details.open && load()));
   return details;
 }
@@ -23,7 +24,12 @@ function paragraph(text: string): HTMLElement {
 
 function createParagraphs({ cause, steps, omitted, remarks }: LineHistory): HTMLElement[] {
   const history = steps.map(({ at, subject, text }) =>
-    createDomElement('li', '', createDomElement('time', '', shortTimeText(at)), createDomElement('span', '', `${subject} ${text}`.trim())),
+    createDomElement(
+      'li',
+      '',
+      createDomElement('time', '', shortTimeText(at)),
+      createDomElement('span', '', `${subject} ${text}`.trim()),
+    ),
   );
   return [
     ...(cause === null ? [] : [createDomElement('p', '', createDomElement('b', '', cause))]),

@@ -11,7 +11,10 @@ import { closeEditor } from '../../run/navigate.ts';
 import { EMBEDDED } from '../../store/embed.ts';
 
 const BYTES_MAX = 1_000_000;
-/** Maximum size of a recorded session, in bytes. It may be larger than a scenario, because a link compresses it to a tenth. */
+/**
+ * Maximum size of a recorded session, in bytes. It may be larger than a scenario, because a link compresses it to a
+ * tenth.
+ */
 const SESSION_BYTES_MAX = 4_000_000;
 
 /** Opens the browser's file dialog. */
@@ -19,7 +22,8 @@ export function pickFile(): void {
   const input = document.createElement('input');
   input.type = 'file';
   input.multiple = true;
-  input.accept = '.yaml,.yml,.js,.mjs,.ts,.mts,.ndjson,.json,application/yaml,text/yaml,text/plain,application/x-ndjson';
+  input.accept =
+    '.yaml,.yml,.js,.mjs,.ts,.mts,.ndjson,.json,application/yaml,text/yaml,text/plain,application/x-ndjson';
   input.addEventListener('change', () => void openFiles(input.files));
   input.click();
 }
@@ -29,21 +33,36 @@ export async function openFiles(files: ArrayLike<File> | null): Promise<void> {
   const [file, another] = Array.from(files ?? []).filter((each) => !scripts.includes(each));
   if (file === undefined) return scripts.length === 0 ? undefined : reportFileError(FILE_ERROR_TEXT.onlyPrograms);
   if (another !== undefined) return reportFileError(FILE_ERROR_TEXT.several);
+
   const beginning = await readFileStart(file);
   const isTrace = isTraceFile(file.name, beginning);
   const max = isTrace ? TRACE_BYTES_MAX : isRecordingFile(beginning) ? SESSION_BYTES_MAX : BYTES_MAX;
   if (file.size > max) return reportFileError(FILE_ERROR_TEXT.tooBig(file.name, file.size, max));
+
   const written = await readFileText(file);
   const text = written === null || isTrace ? written : await addPrograms(written, file.name, scripts);
   if (text === null) return;
   if (isTrace) return (await import('../../run/lab-trace/open-trace.ts')).openTrace(text, file.name);
   if (!isRecordingFile(text) && (await runsAsExperiment(text))) return openExperiment(text);
-  const outcome = await replaceOpenRun({ id: null, text, seed: null, event: null, clicks: [], plays: true, isOwn: true });
+
+  const outcome = await replaceOpenRun({
+    id: null,
+    text,
+    seed: null,
+    event: null,
+    clicks: [],
+    plays: true,
+    isOwn: true,
+  });
+
   // An application's code needs the editor's room.
   if (outcome === 'open' && scripts.length > 0 && EMBEDDED === null) closeEditor();
 }
 
-/** Embeds the scripts that came with a scenario. A browser gives only their base names. Returns null after reporting an error. */
+/**
+ * Embeds the scripts that came with a scenario. A browser gives only their base names. Returns null after reporting an
+ * error.
+ */
 async function addPrograms(text: string, name: string, scripts: readonly File[]): Promise<string | null> {
   const sources = new Map<string, string>();
   for (const script of scripts) {
@@ -77,6 +96,7 @@ async function readFileText(file: File): Promise<string | null> {
     reportFileError(FILE_ERROR_TEXT.unreadable(file.name, String(error)));
     return null;
   }
+
   const text = decodeTextFile(new Uint8Array(bytes));
   if (text === null) reportFileError(FILE_ERROR_TEXT.notText(file.name));
   return text;

@@ -50,6 +50,7 @@ async function rerun(turn: Turn, request: RerunRequest): Promise<string | null> 
   const id = text === before ? scenario.id : null;
   const events = comparedEvents(cursor.event);
   const old = await fetchHashes(events);
+
   // A run that hasn't begun has no place to keep.
   const place = cause === 'run' && cursor.event === 0 ? null : await findPlace(turn);
 
@@ -80,7 +81,10 @@ function isOwnAfter({ text, before, cause }: RerunRequest, scenario: State['scen
   return !libraryScenarios().some((builtIn) => builtIn.text === bare);
 }
 
-/** A run that had stopped at its end goes on if the edit has added to it. A new script plays, unless it has an introduction to read. */
+/**
+ * A run that had stopped at its end goes on if the edit has added to it. A new script plays, unless it has an
+ * introduction to read.
+ */
 function playsOn({ kind }: Playback, isKept: boolean): boolean {
   const state = getState();
   if (state.run === null || state.lessonProgress !== null || isAtEnd(state)) return false;

@@ -2,7 +2,13 @@
 import { historyField, isolateHistory } from '@codemirror/commands';
 import { EditorState, type Extension, type StateEffect } from '@codemirror/state';
 import { EditorView, type EditorViewConfig } from '@codemirror/view';
-import { countProgramSwitches, isSameText, loadProgram, openProgram, type StoredProgram } from '../../store/saved-program.ts';
+import {
+  countProgramSwitches,
+  isSameText,
+  loadProgram,
+  openProgram,
+  type StoredProgram,
+} from '../../store/saved-program.ts';
 import { findTextChange } from './text-change.ts';
 
 interface ClosedEditor {
@@ -32,6 +38,7 @@ export function resumeEditor(
     closedEditors.set(program.name, { state: view.state, scrollTo, switches: countProgramSwitches() });
     view.destroy();
   };
+
   return { view, close };
 }
 
@@ -47,7 +54,11 @@ function restoreConfig(program: StoredProgram, extensions: Extension): EditorVie
   if (!isSameVersion) return { doc, extensions };
 
   // What the user changed in the workbench becomes one more step to undo.
-  const edit = state.update({ changes: findTextChange(old, state.toText(doc).toString()), annotations: isolateHistory.of('full') });
+  const edit = state.update({
+    changes: findTextChange(old, state.toText(doc).toString()),
+    annotations: isolateHistory.of('full'),
+  });
+
   const { scrollTo } = closed;
   return { state: edit.state, ...(scrollTo && { scrollTo }) };
 }

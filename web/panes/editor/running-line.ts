@@ -35,24 +35,41 @@ export const RUNNING_LINE: Extension = [
     const ahead = startsOf(state, state.field(playheadField).ahead).map((from) => AHEAD.range(from));
     return Decoration.set([...runningStart(state).map((from) => RUNNING.range(from)), ...ahead], true);
   }),
-  gutterLineClass.compute([playheadField], (state) => RangeSet.of(runningStart(state).map((from) => MARKER.range(from)))),
+  gutterLineClass.compute([playheadField], (state) =>
+    RangeSet.of(runningStart(state).map((from) => MARKER.range(from))),
+  ),
 ];
 
-/** `checked` must be a trial of the text that's running. The story can end before the run does, and then nothing lies ahead. */
+/**
+ * `checked` must be a trial of the text that's running. The story can end before the run does, and then nothing lies
+ * ahead.
+ */
 export function findPlayhead({ results, scriptLines }: ScenarioCheckResult, { cursor, outlook }: State): Playhead {
   const isOver = cursor.event >= (outlook.end?.event ?? Infinity);
-  const ahead = results.filter(({ moment }) => !isOver && moment !== null && (moment.event > cursor.event || moment.time > cursor.time));
+  const ahead = results.filter(
+    ({ moment }) => !isOver && moment !== null && (moment.event > cursor.event || moment.time > cursor.time),
+  );
   return { running: scriptLines[cursor.scriptLine] ?? null, ahead: ahead.map(({ line }) => line) };
 }
 
-/** Does nothing if the marks stay the same, as they do for most frames. With `follows`, an editor that isn't in use scrolls to the line. */
+/**
+ * Does nothing if the marks stay the same, as they do for most frames. With `follows`, an editor that isn't in use
+ * scrolls to the line.
+ */
 export function showPlayhead(view: EditorView, playhead: Playhead, follows: boolean): void {
   const shown = view.state.field(playheadField);
   if (shown.running === playhead.running && shown.ahead.join() === playhead.ahead.join()) return;
 
-  const scrolls = follows && playhead.running !== null && playhead.running !== shown.running && !view.dom.matches(':focus-within, :hover');
+  const scrolls =
+    follows &&
+    playhead.running !== null &&
+    playhead.running !== shown.running &&
+    !view.dom.matches(':focus-within, :hover');
+
   const targets = scrolls ? startsOf(view.state, [playhead.running]) : [];
-  view.dispatch({ effects: [setPlayhead.of(playhead), ...targets.map((from) => EditorView.scrollIntoView(from, { yMargin: 40 }))] });
+  view.dispatch({
+    effects: [setPlayhead.of(playhead), ...targets.map((from) => EditorView.scrollIntoView(from, { yMargin: 40 }))],
+  });
 }
 
 function runningStart(state: EditorState): number[] {

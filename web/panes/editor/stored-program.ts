@@ -1,9 +1,19 @@
-/** The editor for a program that's stored in the browser: a student's for a lab, or a change to Zab. Only one is open at a time. */
+/**
+ * The editor for a program that's stored in the browser: a student's for a lab, or a change to Zab. Only one is open at
+ * a time.
+ */
 import { autocompletion, type Completion, type CompletionSource } from '@codemirror/autocomplete';
 import { isolateHistory } from '@codemirror/commands';
 import { EditorState, type Extension } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
-import { findReplacedText, isSameText, loadProgram, saveProgram, switchProgram, type StoredProgram } from '../../store/saved-program.ts';
+import {
+  findReplacedText,
+  isSameText,
+  loadProgram,
+  saveProgram,
+  switchProgram,
+  type StoredProgram,
+} from '../../store/saved-program.ts';
 import { workStore } from '../../store/saved-work.ts';
 import { baseExtensions, createDomElement, replaceEditorState } from './editor-base.ts';
 import { errorOffset } from './error-box.ts';
@@ -48,7 +58,9 @@ export function toggleReset(program: StoredProgram): void {
 /** The editor gets a new undo history, because the old one leads to another version's texts. */
 export function openVersion(program: StoredProgram, text: string): void {
   switchProgram(program, text, false);
-  if (editor !== null) replaceEditorState(editor.view, EditorState.create({ doc: text, extensions: editor.extensions }));
+  if (editor !== null) {
+    replaceEditorState(editor.view, EditorState.create({ doc: text, extensions: editor.extensions }));
+  }
 }
 
 /** Puts the cursor at a place, or as near to it as the text allows. */
@@ -80,10 +92,16 @@ export function scrollToFunction(name: string): void {
 
   const declarations = [...view.state.doc.toString().matchAll(/^export (?:async )?function\*? (\w+)/gm)];
   const found = declarations.find((each) => each[1] === name);
-  if (found !== undefined) view.scrollDOM.scrollTop = view.lineBlockAt(found.index).top - view.scrollDOM.clientHeight / 3;
+  if (found !== undefined) {
+    view.scrollDOM.scrollTop = view.lineBlockAt(found.index).top - view.scrollDOM.clientHeight / 3;
+  }
 }
 
-export function mountStoredProgram(program: StoredProgram, root: ShadowRoot, options: ProgramEditorOptions): () => void {
+export function mountStoredProgram(
+  program: StoredProgram,
+  root: ShadowRoot,
+  options: ProgramEditorOptions,
+): () => void {
   const extensions = [
     baseExtensions(options.label, options.onRun),
     options.extensions,
@@ -100,19 +118,25 @@ export function mountStoredProgram(program: StoredProgram, root: ShadowRoot, opt
 
 /** Completes the declarations in `source`, each with its comment. */
 export function completeDeclarations(source: string): CompletionSource {
-  const declared = /(?:\/\*\* (.*?) \*\/\s*)?(?:readonly(?= \w+\??:)|export (?:const|function|interface|type)) (\w+)\??(.*)/g;
+  const declared =
+    /(?:\/\*\* (.*?) \*\/\s*)?(?:readonly(?= \w+\??:)|export (?:const|function|interface|type)) (\w+)\??(.*)/g;
   const known = new Map<string, Completion>();
-  for (const [, info = '', label = '', type = ''] of joinWrappedLines(source).matchAll(declared))
-    if (!known.has(label))
+  for (const [, info = '', label = '', type = ''] of joinWrappedLines(source).matchAll(declared)) {
+    if (!known.has(label)) {
       known.set(label, {
         label,
         detail: type.replace(/[;{=].*$/, '').trim(),
         ...(info === '' ? {} : { info: () => createDomElement('div', 'cm-help', info) }),
       });
+    }
+  }
+
   const options = [...known.values()];
   return (context) => {
     const word = context.matchBefore(/[\w$]+/);
-    return word === null && !context.explicit ? null : { from: word?.from ?? context.pos, options, validFor: /^[\w$]*$/ };
+    return word === null && !context.explicit
+      ? null
+      : { from: word?.from ?? context.pos, options, validFor: /^[\w$]*$/ };
   };
 }
 

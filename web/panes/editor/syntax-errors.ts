@@ -1,4 +1,7 @@
-/** Marks a file's first syntax error while the user types. It uses the grader's parsers, so it never rejects a file that the grader accepts. */
+/**
+ * Marks a file's first syntax error while the user types. It uses the grader's parsers, so it never rejects a file that
+ * the grader accepts.
+ */
 import { linter, type Diagnostic } from '@codemirror/lint';
 import { StateEffect, StateField, type Extension } from '@codemirror/state';
 import { Decoration, EditorView, type DecorationSet } from '@codemirror/view';
@@ -35,16 +38,21 @@ async function check(view: EditorView, file: string): Promise<Diagnostic[]> {
   const pasteExample = (): void => {
     if (example !== null && view.state.doc === doc) view.dispatch({ changes: example });
   };
+
   // An equal box would keep its element, whose button edits the older text.
   if (example !== null) view.dispatch({ effects: setBox.of(Decoration.none) });
-  view.dispatch({ effects: setBox.of(Decoration.set(errorBox({ ...place, message, choices, example }, doc, pasteExample))) });
+  view.dispatch({
+    effects: setBox.of(Decoration.set(errorBox({ ...place, message, choices, example }, doc, pasteExample))),
+  });
 
   const from = errorOffset(place, doc);
   return [{ from, to: doc.lineAt(from).to, severity: 'error', message }];
 }
 
 async function findSyntaxError(source: string, file: string): Promise<InputError | null> {
-  const parse = file.endsWith('.yaml') ? readYaml : (await import('../../../src/library/sandbox/strip-types.ts')).stripTypes;
+  const parse = file.endsWith('.yaml')
+    ? readYaml
+    : (await import('../../../src/library/sandbox/strip-types.ts')).stripTypes;
   try {
     parse(source, file);
     return null;

@@ -1,6 +1,9 @@
 /** Finds the part of a text that differs, so that replacing it leaves the cursor and other edits alone. */
 
-export function findTextChange(old: string, text: string): { readonly from: number; readonly to: number; readonly insert: string } {
+export function findTextChange(
+  old: string,
+  text: string,
+): { readonly from: number; readonly to: number; readonly insert: string } {
   let from = 0;
   while (from < old.length && from < text.length && old[from] === text[from]) from += 1;
 

@@ -31,7 +31,12 @@ export async function fetchLineWhy(text: string, line: number): Promise<LineHist
 }
 
 export async function fetchSuggestions(text: string, offset: number): Promise<SuggestionList | null> {
-  const result = await requestAssistance({ kind: 'suggest', text, offset, scenarios: libraryScenarios().map(({ id }) => id) });
+  const result = await requestAssistance({
+    kind: 'suggest',
+    text,
+    offset,
+    scenarios: libraryScenarios().map(({ id }) => id),
+  });
   return result?.kind === 'suggest' ? result.suggestions : null;
 }
 

@@ -20,21 +20,29 @@ const { ELECTION_TEXT } = words;
 /** The selected server, or the one that sent the selected vote. */
 function pickedServer({ selection, stage }: State): number {
   if (selection.kind !== 'message') return selection.kind === 'server' ? selection.node : -1;
-  return stage.messages.find(({ link, direction }) => link === selection.link && direction === selection.direction)?.from ?? -1;
+  return (
+    stage.messages.find(({ link, direction }) => link === selection.link && direction === selection.direction)?.from ??
+    -1
+  );
 }
 
 export function ElectionPane(): ReactElement {
   const stage = useStore((state) => state.stage);
   const picked = useStore(pickedServer);
   const { ballots, comparisons } = stage.election;
-  const leader = stage.servers.filter(({ role }) => role === 'leading').sort((a, b) => b.acceptedEpoch - a.acceptedEpoch)[0];
+  const leader = stage.servers
+    .filter(({ role }) => role === 'leading')
+    .sort((a, b) => b.acceptedEpoch - a.acceptedEpoch)[0];
+
   // The headline uses only comparisons that explain a vote currently shown in the Ensemble pane.
   const current = comparisons.filter(({ isCurrent }) => isCurrent);
   const shown = current.find(({ node }) => node === picked) ?? current[0];
   return (
     <div className="election">
       <div className="election-block">
-        <h3 className="election-title">{shown === undefined ? headline(ballots, picked, leader) : words.voteComparisonTitle(shown)}</h3>
+        <h3 className="election-title">
+          {shown === undefined ? headline(ballots, picked, leader) : words.voteComparisonTitle(shown)}
+        </h3>
         <p>{ELECTION_TEXT.rule}</p>
         {shown !== undefined && <VoteComparisonTable comparison={shown} />}
         {ballots.length > 0 && <SkipToResult />}
@@ -56,10 +64,13 @@ function Ballots({ stage, picked }: { readonly stage: StageViewModel; readonly p
   const { servers, election, quorum } = stage;
   const voters = isGrouped(stage) ? [] : servers.filter(({ membership }) => membership === 'voter');
   const { candidate: favorite, votes } = tallyVotes(stage).at(0) ?? { candidate: '', votes: 0 };
-  const knowing = election.ballots.flatMap(({ name, candidate, isFinalizing }) => (isFinalizing && candidate === favorite ? [name] : []));
+  const knowing = election.ballots.flatMap(({ name, candidate, isFinalizing }) =>
+    isFinalizing && candidate === favorite ? [name] : [],
+  );
   const rounds = [...new Set(election.ballots.map(({ round }) => round))];
   const isDense = voters.length > 7;
-  const short = (name: string): string => (isDense ? String(servers.find((server) => server.name === name)?.sid ?? name) : name);
+  const short = (name: string): string =>
+    isDense ? String(servers.find((server) => server.name === name)?.sid ?? name) : name;
   const hasResult = servers.some(({ votedFor }) => votedFor === favorite);
   const counts = quorum.of === 'servers';
   return (
@@ -67,9 +78,10 @@ function Ballots({ stage, picked }: { readonly stage: StageViewModel; readonly p
       <div className="election-row">
         <h3>{ELECTION_TEXT.seen}</h3>
         <p>
-          {[...(rounds.length === 1 ? rounds.map(words.roundText) : []), ...(counts ? [words.votesToWinText(quorum.needed)] : [])].join(
-            ', ',
-          )}
+          {[
+            ...(rounds.length === 1 ? rounds.map(words.roundText) : []),
+            ...(counts ? [words.votesToWinText(quorum.needed)] : []),
+          ].join(', ')}
         </p>
       </div>
       <table className={classNames('election-ballots', isDense && 'is-dense')} aria-label={ELECTION_TEXT.seen}>
@@ -92,7 +104,11 @@ function Ballots({ stage, picked }: { readonly stage: StageViewModel; readonly p
                 const vote = seen[voter.name];
                 return (
                   <td key={voter.node}>
-                    {vote === undefined ? '·' : <b className={classNames(vote === favorite && 'is-favorite')}>{short(vote)}</b>}
+                    {vote === undefined ? (
+                      '·'
+                    ) : (
+                      <b className={classNames(vote === favorite && 'is-favorite')}>{short(vote)}</b>
+                    )}
                   </td>
                 );
               })}

@@ -27,7 +27,9 @@ export function EnsemblePane(): ReactElement {
   const note = useStore(({ stage }) => (stage.servers.length === 0 || hasPrograms ? '' : quorumNote(stage)));
   const isNetworkOpen = useStore(({ popup }) => popup === 'network');
   const hasSelection = useStore(({ markedNodes }) => markedNodes.length > 0);
-  const hasHeader = useStore((state) => !hasSettingsInRunBar(state) || state.isProjecting || state.lessonProgress !== null);
+  const hasHeader = useStore(
+    (state) => !hasSettingsInRunBar(state) || state.isProjecting || state.lessonProgress !== null,
+  );
   const bar = hasPrograms ? <TryBar /> : <FaultBar width={width} />;
   return (
     <div className="ensemble-pane ensemble-body">

@@ -1,4 +1,7 @@
-/** A chip for each active fault, with the button that ends it. Chips are never cut: those that don't fit move into a menu. */
+/**
+ * A chip for each active fault, with the button that ends it. Chips are never cut: those that don't fit move into a
+ * menu.
+ */
 import { useRef, type ReactElement } from 'react';
 import { MenuTrigger } from 'react-aria-components';
 import { FAULT_KINDS } from '../../../src/text/narration/network.ts';
@@ -55,7 +58,13 @@ export function FaultChips({ width, offer }: Props): ReactElement {
   return (
     <div className="fault-chips" ref={row}>
       {chips.slice(0, shown).map(({ key, icon, title, detail, shortDetail, verb, repair }) => (
-        <Chip key={key} icon={icon} removeText={verb} removeLabel={chipRepairLabel(verb, title, detail)} onRemove={repair}>
+        <Chip
+          key={key}
+          icon={icon}
+          removeText={verb}
+          removeLabel={chipRepairLabel(verb, title, detail)}
+          onRemove={repair}
+        >
           <b title={detail}>{title}</b> {level < LEVELS.shortDetails ? detail : shortDetail}
         </Chip>
       ))}
@@ -98,7 +107,9 @@ function toChip({ key, kind, title, detail, subject, isIsolation, ends }: Active
 
 /** A lost site has one chip in place of its servers'. */
 function groupFaults(faults: readonly ActiveFault[], lost: readonly SiteViewModel[]): ActiveFault[] {
-  const others = faults.filter(({ kind, nodes }) => kind !== 'off' || !lost.some(({ servers }) => servers.includes(nodes[0] ?? -1)));
+  const others = faults.filter(
+    ({ kind, nodes }) => kind !== 'off' || !lost.some(({ servers }) => servers.includes(nodes[0] ?? -1)),
+  );
   const ofSites = lost.map(({ name, servers }): ActiveFault => ({
     key: `site ${name}`,
     kind: 'off',
@@ -119,9 +130,19 @@ function mergeSimilarFaults(faults: readonly ActiveFault[]): ActiveFault[] {
   return faults.flatMap((fault) => {
     const alike = faults.filter(({ kind }) => kind === fault.kind);
     if (alike.length <= 2) return [fault];
-    const detail = [...alike.slice(0, 3).map((each) => each.subject), ...(alike.length > 3 ? [`+${alike.length - 3}`] : [])].join(', ');
+    const detail = [
+      ...alike.slice(0, 3).map((each) => each.subject),
+      ...(alike.length > 3 ? [`+${alike.length - 3}`] : []),
+    ].join(', ');
     return alike[0] === fault
-      ? [{ ...fault, detail, subject: `${fault.subject}, +${alike.length - 1}`, ends: alike.flatMap(({ ends }) => ends) }]
+      ? [
+          {
+            ...fault,
+            detail,
+            subject: `${fault.subject}, +${alike.length - 1}`,
+            ends: alike.flatMap(({ ends }) => ends),
+          },
+        ]
       : [];
   });
 }

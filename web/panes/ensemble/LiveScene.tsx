@@ -1,5 +1,15 @@
 /** The scene of the open run, with its menus, its selection, and the marks of a violation. */
-import { lazy, Suspense, useCallback, useMemo, useRef, useState, type KeyboardEvent, type ReactElement, type RefObject } from 'react';
+import {
+  lazy,
+  Suspense,
+  useCallback,
+  useMemo,
+  useRef,
+  useState,
+  type KeyboardEvent,
+  type ReactElement,
+  type RefObject,
+} from 'react';
 import { labeledStepsAt } from '../../../src/explain/steps/callouts.ts';
 import { zxidText } from '../../../src/base/zxid.ts';
 import { MenuItem, MenuSeparator } from '../../browser/ui/Menu.tsx';
@@ -23,7 +33,9 @@ import { EnsembleScene } from './Scene.tsx';
 import { runMenuShortcut, EnsembleContextMenu } from './SubjectMenu.tsx';
 import { useBoxSelection } from './use-box-selection.ts';
 
-const ApplicationScene = lazy(async () => ({ default: (await import('./application/ApplicationScene.tsx')).ApplicationScene }));
+const ApplicationScene = lazy(async () => ({
+  default: (await import('./application/ApplicationScene.tsx')).ApplicationScene,
+}));
 
 function inspectZnode(path: string): void {
   setSelection({ kind: 'znode', path });
@@ -40,7 +52,9 @@ function onPress(subject: MenuTarget, isShifted: boolean): void {
 
 function onKeyDown(event: KeyboardEvent): void {
   const { stage } = getState();
-  const message = stage.messages.find(({ key }) => event.target instanceof HTMLElement && event.target.dataset['message'] === key);
+  const message = stage.messages.find(
+    ({ key }) => event.target instanceof HTMLElement && event.target.dataset['message'] === key,
+  );
   if (message !== undefined) runMenuShortcut(messageMenu(stage, message), event);
 }
 
@@ -69,13 +83,19 @@ function CurrentScene(): ReactElement {
   const explanation = useStore((state) => state.explanation);
   const reached = useStore(labeledEvent);
   const whole = useStore((state) => state.stage);
-  const pace = useStore((state) => (isRunPlaying(state) && (state.pace.factor >= 1 || state.speed === null) ? state.pace : null));
+  const pace = useStore((state) =>
+    isRunPlaying(state) && (state.pace.factor >= 1 || state.speed === null) ? state.pace : null,
+  );
   const isFollowing = useStore(isFollowingStep) || (pace !== null && pace.step !== null);
   const stage = useMemo(() => {
     if (pace === null && !isFollowing) return whole;
     // Background traffic is too fast to follow, and so is everything in real time.
-    return { ...whole, messages: whole.messages.filter(({ isFollowed, held }) => held === 'rule' || (isFollowing && isFollowed)) };
+    return {
+      ...whole,
+      messages: whole.messages.filter(({ isFollowed, held }) => held === 'rule' || (isFollowing && isFollowed)),
+    };
   }, [whole, pace, isFollowing]);
+
   const live = useStore((state) => state.live);
   const chosen = useStore((state) => state.selection);
   const group = useStore((state) => state.markedNodes);
@@ -87,9 +107,17 @@ function CurrentScene(): ReactElement {
     }),
     [chosen, group, focus],
   );
+
   const showsIdleLinks = useStore(({ popup, menu }) => popup === 'network' || (menu !== null && 'a' in menu));
   const showsServers = useStore((state) => state.showsServers || state.lessonProgress !== null);
-  const shared = { stage, time: clock, marks: useStore(visibleMarks), hasPulses: pace?.step === null && !isStill, onPress };
+  const shared = {
+    stage,
+    time: clock,
+    marks: useStore(visibleMarks),
+    hasPulses: pace?.step === null && !isStill,
+    onPress,
+  };
+
   if (stage.application !== null && !showsServers) {
     const selected = chosen.kind === 'client' || chosen.kind === 'server' ? [...group, chosen.node] : group;
     return (
@@ -104,6 +132,7 @@ function CurrentScene(): ReactElement {
       </Suspense>
     );
   }
+
   return (
     <EnsembleScene
       {...shared}
@@ -124,23 +153,34 @@ interface Props {
 
 function OpenMenu({ subject, root, beside }: Props): ReactElement {
   const isMarked = useStore(({ markedNodes }) => 'node' in subject && markedNodes.includes(subject.node));
-  const canMark = useStore(({ stage }) => 'node' in subject && !stage.clients.some(({ node, isReal }) => isReal && node === subject.node));
+  const canMark = useStore(
+    ({ stage }) => 'node' in subject && !stage.clients.some(({ node, isReal }) => isReal && node === subject.node),
+  );
   const [triggerRef] = useState(() => {
-    const selector = 'a' in subject ? null : 'message' in subject ? `[data-message="${subject.message}"]` : `#${elementId(subject)}`;
+    const selector =
+      'a' in subject ? null : 'message' in subject ? `[data-message="${subject.message}"]` : `#${elementId(subject)}`;
     return {
       get current(): Element | null {
         return (selector === null ? null : root.current?.querySelector(selector)) ?? beside.current;
       },
     };
   });
-  const close = useCallback(() => void (getState().menu === subject && update((draft) => void (draft.menu = null))), [subject]);
+
+  const close = useCallback(
+    () => void (getState().menu === subject && update((draft) => void (draft.menu = null))),
+    [subject],
+  );
+
   const menu = { subject, triggerRef, onClose: close, onOpen: openMenu };
   if ('site' in subject || 'clients' in subject) return <EnsembleContextMenu {...menu} />;
   return (
     <EnsembleContextMenu {...menu}>
       <MenuSeparator />
       {canMark && 'node' in subject && (
-        <MenuItem {...(isMarked ? COMMON_ACTIONS.deselect : COMMON_ACTIONS.select)} onAction={() => toggleNodeSelection(subject.node)} />
+        <MenuItem
+          {...(isMarked ? COMMON_ACTIONS.deselect : COMMON_ACTIONS.select)}
+          onAction={() => toggleNodeSelection(subject.node)}
+        />
       )}
       <MenuItem {...COMMON_ACTIONS.inspect} onAction={() => showPane('inspect')} />
     </EnsembleContextMenu>

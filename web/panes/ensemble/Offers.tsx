@@ -1,8 +1,17 @@
 /**
- * Buttons that inject a fault. Each action rearranges their bar, so one may slide under a pointer that hasn't moved. It then ignores that
- * pointer, or the second half of a double click would inject a fault that nobody chose. A double click on an offer counts once.
+ * Buttons that inject a fault. Each action rearranges their bar, so one may slide under a pointer that hasn't moved. It
+ * then ignores that pointer, or the second half of a double click would inject a fault that nobody chose. A double
+ * click on an offer counts once.
  */
-import { createContext, use, useState, type ComponentProps, type MouseEvent, type PointerEvent, type ReactElement } from 'react';
+import {
+  createContext,
+  use,
+  useState,
+  type ComponentProps,
+  type MouseEvent,
+  type PointerEvent,
+  type ReactElement,
+} from 'react';
 import type { IconName } from '../../browser/icons.tsx';
 import { Button } from '../../browser/ui/Button.tsx';
 import { performEnsembleActions, type EnsembleAction } from './actions.ts';
@@ -79,8 +88,11 @@ export function Offer({ label, icon, actions }: OfferProps): ReactElement {
 
 function isInPlace({ clientX, clientY, pointerType, timeStamp }: PointerEvent, { x, y, atMs }: Click): boolean {
   const distance = Math.hypot(clientX - x, clientY - y);
-  return pointerType === 'touch' ? distance <= TOUCH_SLACK && timeStamp - atMs < SECOND_TAP_MS : distance <= MOUSE_SLACK;
+  return pointerType === 'touch'
+    ? distance <= TOUCH_SLACK && timeStamp - atMs < SECOND_TAP_MS
+    : distance <= MOUSE_SLACK;
 }
 
-const buttonOf = ({ target }: MouseEvent): Element | null => (target instanceof Element ? target.closest('button') : null);
+const buttonOf = ({ target }: MouseEvent): Element | null =>
+  target instanceof Element ? target.closest('button') : null;
 const isOnHeldOffer = (event: MouseEvent): boolean => buttonOf(event)?.hasAttribute('data-held') === true;

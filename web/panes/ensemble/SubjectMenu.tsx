@@ -1,5 +1,14 @@
 /** The menu of a server, client, group, site, or message, or the settings of a link, beside any element. */
-import { Fragment, lazy, Suspense, useEffect, useState, type ReactElement, type ReactNode, type RefObject } from 'react';
+import {
+  Fragment,
+  lazy,
+  Suspense,
+  useEffect,
+  useState,
+  type ReactElement,
+  type ReactNode,
+  type RefObject,
+} from 'react';
 import type { StageViewModel } from '../../../src/view/stage/stage.ts';
 import { Menu, MenuItem, MenuSection, MenuSeparator, Submenu } from '../../browser/ui/Menu.tsx';
 import { useStillAnchor } from '../../browser/ui/use-still-anchor.ts';
@@ -13,7 +22,13 @@ import { linkTitle } from '../../text/network.ts';
 import { siteHeading } from '../../text/sites.ts';
 import { siteMenu } from './site-menu.ts';
 import { arrivalText, clientStatus, messageTitle } from '../../text/ensemble.ts';
-import { clientSubtitle, injectFaultLabel, REAL_CLIENT_SUBTITLE, serverSubtitle, serverTitle } from '../../text/menus.ts';
+import {
+  clientSubtitle,
+  injectFaultLabel,
+  REAL_CLIENT_SUBTITLE,
+  serverSubtitle,
+  serverTitle,
+} from '../../text/menus.ts';
 import { clientHeading } from '../../text/traffic.ts';
 import { performEnsembleActions, type EnsembleAction } from './actions.ts';
 import {
@@ -41,21 +56,31 @@ interface Props {
   readonly children?: ReactNode;
 }
 
-export function EnsembleContextMenu({ subject: first, triggerRef, onClose, onOpen, children }: Props): ReactElement | null {
+export function EnsembleContextMenu({
+  subject: first,
+  triggerRef,
+  onClose,
+  onOpen,
+  children,
+}: Props): ReactElement | null {
   const [subject, setSubject] = useState(first);
   // The items stay as they were when the menu opened, so they don't shift under the pointer during playback.
   const [content] = useState(() => buildMenuContent(getState().stage, first));
   const anchor = useStillAnchor();
   const [closing, setClosing] = useState<MenuTarget | null>(null);
+
   // Picking an item always asks to close the menu, even if the item has just opened a link in its place.
   useEffect(() => (closing === subject ? onClose() : undefined), [closing, subject, onClose]);
   useEffect(() => {
     const onKeyDown = (event: KeyboardEvent): void => {
-      if (content !== null && (runMenuShortcut(content.sections, event) || ('message' in first && takeStep(event)))) onClose();
+      if (content !== null && (runMenuShortcut(content.sections, event) || ('message' in first && takeStep(event)))) {
+        onClose();
+      }
     };
     document.addEventListener('keydown', onKeyDown, true);
     return () => document.removeEventListener('keydown', onKeyDown, true);
   }, [content, first, onClose]);
+
   if ('a' in subject && (content === null || subject !== first)) {
     return (
       <Suspense fallback={null}>
@@ -63,6 +88,7 @@ export function EnsembleContextMenu({ subject: first, triggerRef, onClose, onOpe
       </Suspense>
     );
   }
+
   if (content === null) return null;
   const { title, subtitle, heading, sections } = content;
   const groups = sections.map(allowedItems).filter((items) => items.length > 0);
@@ -79,7 +105,9 @@ export function EnsembleContextMenu({ subject: first, triggerRef, onClose, onOpe
       onOpenChange={() => setClosing(subject)}
     >
       {groups.map((items, i) => {
-        const list = <ActionMenuItems items={items} onOpen={'a' in first ? setSubject : (onOpen ?? setSubject)} onDone={onClose} />;
+        const list = (
+          <ActionMenuItems items={items} onOpen={'a' in first ? setSubject : (onOpen ?? setSubject)} onDone={onClose} />
+        );
         const name = items[0]?.group ?? (i === 0 ? heading : null);
         return (
           <Fragment key={items[0]?.label}>
@@ -124,7 +152,11 @@ export function ActionMenuItems({ items, onOpen, onDone }: ActionMenuItemsProps)
   };
   return items.map(({ items: inner, actions = [], opens, label, hint, icon, keys }) =>
     inner === undefined ? (
-      <MenuItem key={label} {...{ label, hint, icon, keys }} onAction={() => (opens === undefined ? run(actions) : onOpen(opens))} />
+      <MenuItem
+        key={label}
+        {...{ label, hint, icon, keys }}
+        onAction={() => (opens === undefined ? run(actions) : onOpen(opens))}
+      />
     ) : (
       <Submenu key={label} {...{ label, hint, icon }}>
         <ActionMenuItems items={inner} onOpen={onOpen} onDone={onDone} />
@@ -139,6 +171,7 @@ type Key = Pick<KeyboardEvent, 'key' | 'ctrlKey' | 'metaKey' | 'preventDefault' 
 export function runMenuShortcut(sections: MenuSections, event: Key): boolean {
   const found = sections.flat().find(({ keys }) => keys === event.key.toUpperCase());
   if (found === undefined || event.ctrlKey || event.metaKey) return false;
+
   event.preventDefault();
   event.stopPropagation();
   void performEnsembleActions(found.actions ?? []);
@@ -166,15 +199,25 @@ const GROUP_TITLE_LENGTH = 32;
 function buildMenuContent(stage: StageViewModel, subject: MenuTarget): MenuContent | null {
   if ('a' in subject) {
     const title = linkTitle(nodeName(stage, subject.a), nodeName(stage, subject.b));
-    return isInChallenge(getState()) ? { title, subtitle: '', heading: title, sections: linkMenu(stage, subject.a, subject.b) } : null;
+    return isInChallenge(getState())
+      ? { title, subtitle: '', heading: title, sections: linkMenu(stage, subject.a, subject.b) }
+      : null;
   }
+
   if ('message' in subject) {
     const message = stage.messages.find(({ key }) => key === subject.message);
     if (message === undefined) return null;
+
     const title = messageTitle(message, nodeName(stage, message.from), nodeName(stage, message.to));
     const subtitle = arrivalText(message, getState().cursor.time);
-    return { title, subtitle, heading: `${title} · ${subtitle}`, sections: [...messageMenu(stage, message), packetsMenu(stage, message)] };
+    return {
+      title,
+      subtitle,
+      heading: `${title} · ${subtitle}`,
+      sections: [...messageMenu(stage, message), packetsMenu(stage, message)],
+    };
   }
+
   if ('site' in subject) {
     const site = stage.sites[subject.site];
     if (site === undefined) return null;
@@ -184,6 +227,7 @@ function buildMenuContent(stage: StageViewModel, subject: MenuTarget): MenuConte
     );
     return { title: heading, subtitle: '', heading, sections: [siteMenu(stage, site)] };
   }
+
   if ('clients' in subject) {
     const clients = stage.clients.filter(({ node }) => subject.clients.includes(node));
     const items = clients.map((client) => ({
@@ -194,16 +238,20 @@ function buildMenuContent(stage: StageViewModel, subject: MenuTarget): MenuConte
     const title = clientGroupName(clients, GROUP_TITLE_LENGTH);
     return { title, subtitle: '', heading: title, sections: [items] };
   }
+
   const server = stage.servers.find(({ node }) => node === subject.node);
-  if (server !== undefined)
+  if (server !== undefined) {
     return {
       title: serverTitle(server),
       subtitle: serverSubtitle(server),
       heading: injectFaultLabel(server.name),
       sections: serverMenu(stage, server),
     };
+  }
+
   const client = stage.clients.find(({ node }) => node === subject.node);
   if (client === undefined) return null;
+
   const requests =
     stage.application?.hasPrograms === true
       ? []
@@ -211,6 +259,7 @@ function buildMenuContent(stage: StageViewModel, subject: MenuTarget): MenuConte
           client,
           getState().live.clients.find(({ node }) => node === client.node),
         );
+
   const connectedTo = client.state.startsWith('CONNECTED') ? nodeName(stage, client.server) : null;
   return {
     title: client.name,

@@ -17,7 +17,11 @@ export function TryBar(): ReactElement {
   const only = run?.tries.find(({ text }) => text === EMBEDDED_TRY);
   const [tries, switches] = only === undefined ? [run?.tries, run?.switches] : [[only], []];
   return (
-    <fieldset data-single={only !== undefined || undefined} className="fault-bar try-bar" aria-label={APPLICATION_TEXT.tries}>
+    <fieldset
+      data-single={only !== undefined || undefined}
+      className="fault-bar try-bar"
+      aria-label={APPLICATION_TEXT.tries}
+    >
       <span className="muted" aria-hidden="true">
         {APPLICATION_TEXT.tries}
       </span>

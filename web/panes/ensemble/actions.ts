@@ -47,7 +47,9 @@ async function perform(turn: Turn, actions: readonly EnsembleAction[]): Promise<
 
 /** Starts playback too, as the console does, so that the reply can arrive. */
 async function request(turn: Turn, { by, request: command }: ClientRequest): Promise<void> {
-  update((draft) => void (draft.consoleNode = draft.run?.nodes.find(({ name }) => name === by)?.node ?? draft.consoleNode));
+  update(
+    (draft) => void (draft.consoleNode = draft.run?.nodes.find(({ name }) => name === by)?.node ?? draft.consoleNode),
+  );
   if (command === null) return showPrompt();
   await actOrNotify(turn, by, command);
   if (!isInChallenge(getState())) resume(turn);
@@ -63,13 +65,17 @@ async function waitFor(turn: Turn, spanUs: number): Promise<void> {
 /** Time for the setup's znodes to be committed. Only a client's first workload is sure to follow its own setup. */
 const SETUP_US = 100_000;
 
-export const setTraffic = (setting: TrafficSetting): Promise<void> => enqueueActions((turn) => changeTraffic(turn, setting));
+export const setTraffic = (setting: TrafficSetting): Promise<void> =>
+  enqueueActions((turn) => changeTraffic(turn, setting));
 
 async function changeTraffic(turn: Turn, setting: TrafficSetting): Promise<void> {
   const clients = getState().live.clients.filter(isOnStage);
   const { setup, workloads } = planTraffic(clients, setting);
   await perform(turn, setup);
-  if (setup.length > 0 && (setting.kind === 'lock' || clients.some(({ traffic }) => traffic !== null))) await waitFor(turn, SETUP_US);
+  if (setup.length > 0 && (setting.kind === 'lock' || clients.some(({ traffic }) => traffic !== null))) {
+    await waitFor(turn, SETUP_US);
+  }
+
   await perform(turn, workloads);
 }
 
@@ -100,6 +106,7 @@ export function removeClient(): Promise<void> {
 async function reconfigure(turn: Turn, { client: sender, command }: ReconfigRequest): Promise<void> {
   const { ensureReconfigEnabled } = await import('../../run/enable-reconfig.ts');
   await ensureReconfigEnabled(turn);
+
   // The rerun gives a scenario without clients an operator.
   const client = sender ?? findSender(getState().stage.clients);
   if (client === null) {
@@ -114,13 +121,18 @@ async function reconfigure(turn: Turn, { client: sender, command }: ReconfigRequ
       text: hasClients ? RECONFIG_NEEDS_CLIENT : NO_CLIENT_ERROR,
       offers,
     });
+
     return;
   }
+
   await actOrNotify(turn, client, command);
   if (!isInChallenge(getState())) resume(turn);
 }
 
-/** The leader refuses a reconfig unless a quorum of the new members is in sync, so a new server first gets this long to catch up. */
+/**
+ * The leader refuses a reconfig unless a quorum of the new members is in sync, so a new server first gets this long to
+ * catch up.
+ */
 const CATCH_UP_US = 1_000_000;
 
 export function addVoter(): Promise<void> {
@@ -152,14 +164,15 @@ export function toggleNodeSelection(node: number): void {
 }
 
 /**
- * Highlights the subject in every pane and opens its menu. For a message, it also pauses playback, or the message would arrive before the
- * user picks an item.
+ * Highlights the subject in every pane and opens its menu. For a message, it also pauses playback, or the message would
+ * arrive before the user picks an item.
  */
 export function openMenu(subject: MenuTarget): void {
   const { servers, messages } = getState().stage;
   if ('a' in subject) setSelection({ kind: 'link', ...subject });
-  else if ('node' in subject) setSelection({ kind: servers.some(({ node }) => node === subject.node) ? 'server' : 'client', ...subject });
-  else if ('message' in subject) {
+  else if ('node' in subject) {
+    setSelection({ kind: servers.some(({ node }) => node === subject.node) ? 'server' : 'client', ...subject });
+  } else if ('message' in subject) {
     const message = messages.find(({ key }) => key === subject.message);
     if (message === undefined) return;
     pause();
@@ -177,7 +190,10 @@ export const isChaosOn = (state: State): boolean => chaosOf(state) !== null;
 
 export const setChaosEnabled = (isOn: boolean): Promise<void> => enqueue((turn) => switchChaos(turn, isOn));
 
-/** Turning chaos on also starts playback and traffic, because its faults happen only as time advances, and only writes can be lost. */
+/**
+ * Turning chaos on also starts playback and traffic, because its faults happen only as time advances, and only writes
+ * can be lost.
+ */
 async function switchChaos(turn: Turn, isOn: boolean): Promise<void> {
   const wasPlaying = await halt(turn);
   const { live, chaosSettings } = getState();
@@ -213,12 +229,27 @@ export async function setEnsembleSize(voters: number, observers: number): Promis
   const names = stage.servers.map(({ name }) => name);
   const isStaggered = voters + observers > RING_SERVERS_MAX;
   const mayBeOwn = scenario.id === null;
-  const { text, isReplaced } = resizeEnsemble(scenario.text, names, voters, observers, { isStaggered, isOwn: mayBeOwn });
+  const { text, isReplaced } = resizeEnsemble(scenario.text, names, voters, observers, {
+    isStaggered,
+    isOwn: mayBeOwn,
+  });
 
-  const options = { id: null, text, overrides: scenario.overrides, seed: run?.seed ?? null, event: null, clicks: [], plays: true };
+  const options = {
+    id: null,
+    text,
+    overrides: scenario.overrides,
+    seed: run?.seed ?? null,
+    event: null,
+    clicks: [],
+    plays: true,
+  };
+
   // Beside the editor, a new size is one more edit of the script that the user is working on.
   const load = isEditing && mayBeOwn && !isReplaced && !isStaggered ? loadOtherRunAtPlace : loadOtherRun;
-  const outcome = await openRun({ ...options, servers: voters + observers, isOwn: scenario.isOwn && !isReplaced }, load);
+  const outcome = await openRun(
+    { ...options, servers: voters + observers, isOwn: scenario.isOwn && !isReplaced },
+    load,
+  );
   if (outcome === 'overtaken' || !mayBeOwn || (!isReplaced && clicks.length === 0)) return;
 
   const loss = isReplaced ? SCENARIO_REPLACED_NOTICE : actionsLeftOutNotice(outcome === 'open');

@@ -17,6 +17,7 @@ import { siteMenu } from './site-menu.ts';
 export function faultCommands(state: State): PaletteCommand[] {
   const { stage, route, run } = state;
   if (run === null || !showsRun(route.page)) return [];
+
   const { servers, clients } = stage;
   const commandOf = ({ label, hint, icon, actions = [] }: ActionMenuItem): PaletteCommand => ({
     group: 'fault',
@@ -26,16 +27,19 @@ export function faultCommands(state: State): PaletteCommand[] {
     ...(icon && { icon }),
     run: () => void performEnsembleActions(actions),
   });
+
   const commandsOf = (name: string, items: readonly ActionMenuItem[], within = ''): PaletteCommand[] =>
     items.flatMap((item) => {
       if (item.items !== undefined) return commandsOf(name, item.items, item.label);
       const label = servers.some((server) => server.name === item.label) ? `${within} to ${item.label}` : item.label;
       return item.opens === undefined ? [commandOf({ ...item, label: paletteCommandLabel(name, label) })] : [];
     });
+
   const inPane = (open: () => void) => (): void => {
     showPane('ensemble');
     open();
   };
+
   const links = servers.flatMap((one, i) =>
     servers.slice(i + 1).map((other): PaletteCommand => ({
       group: 'fault',
@@ -44,16 +48,26 @@ export function faultCommands(state: State): PaletteCommand[] {
       run: inPane(() => openMenu({ a: one.node, b: other.node })),
     })),
   );
+
   const hasChaos = isChaosOn(state);
   return [
     ...leaderMenuItems(stage).map(commandOf),
     { group: 'fault', icon: 'wave', ...COMMON_ACTIONS.network, run: inPane(() => showPopup('network')) },
-    { group: 'fault', icon: 'dice', ...COMMON_ACTIONS[hasChaos ? 'chaosOff' : 'chaosOn'], run: () => void setChaosEnabled(!hasChaos) },
+    {
+      group: 'fault',
+      icon: 'dice',
+      ...COMMON_ACTIONS[hasChaos ? 'chaosOff' : 'chaosOn'],
+      run: () => void setChaosEnabled(!hasChaos),
+    },
     commandOf({ ...COMMON_ACTIONS.heal, actions: [['heal', 'all']] }),
     { group: 'fault', ...COMMON_ACTIONS.calm, run: () => void clearFaults() },
     { group: 'run', ...COMMON_ACTIONS.size, run: inPane(() => showPopup('size')) },
-    ...(run.recorded === null ? [{ group: 'run', icon: 'plus', label: TRAFFIC_TEXT.add, run: () => void addClient() } as const] : []),
-    ...(canCarryRunOn(state) ? [{ group: 'run', icon: 'clock', ...COMMON_ACTIONS.tickTime, run: () => void varyTickTime() } as const] : []),
+    ...(run.recorded === null
+      ? [{ group: 'run', icon: 'plus', label: TRAFFIC_TEXT.add, run: () => void addClient() } as const]
+      : []),
+    ...(canCarryRunOn(state)
+      ? [{ group: 'run', icon: 'clock', ...COMMON_ACTIONS.tickTime, run: () => void varyTickTime() } as const]
+      : []),
     ...stage.sites.flatMap((site) => commandsOf(site.name, siteMenu(stage, site))),
     ...servers.flatMap((server) => commandsOf(server.name, serverMenu(stage, server).flat())),
     ...clients.flatMap((client) => commandsOf(client.name, clientMenu(stage, client).flat())),

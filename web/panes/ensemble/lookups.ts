@@ -45,9 +45,17 @@ export function linkQuality({ network }: StageViewModel, from: number, to: numbe
   return network.overrides.find((each) => each.from === from && each.to === to) ?? network.usual;
 }
 
-/** The candidates that LOOKING servers vote for, most votes first. A server that has already settled on a candidate counts for it too. */
-export function tallyVotes({ election, servers }: StageViewModel): { readonly candidate: string; readonly votes: number }[] {
-  const votes = servers.flatMap(({ vote, votedFor, membership }) => (membership === 'voter' ? (vote?.for ?? votedFor ?? []) : []));
+/**
+ * The candidates that LOOKING servers vote for, most votes first. A server that has already settled on a candidate
+ * counts for it too.
+ */
+export function tallyVotes({
+  election,
+  servers,
+}: StageViewModel): { readonly candidate: string; readonly votes: number }[] {
+  const votes = servers.flatMap(({ vote, votedFor, membership }) =>
+    membership === 'voter' ? (vote?.for ?? votedFor ?? []) : [],
+  );
   const candidates = [...new Set(election.ballots.map(({ candidate }) => candidate))].reverse();
   return candidates
     .map((candidate) => ({ candidate, votes: votes.filter((vote) => vote === candidate).length }))

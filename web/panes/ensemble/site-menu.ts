@@ -11,6 +11,7 @@ export function siteMenu(stage: StageViewModel, site: SiteViewModel): ActionMenu
   const { name, servers, clients } = site;
   const isInUse = (each: SiteViewModel): boolean => each.servers.length + each.clients.length > 0;
   if (!isInUse(site)) return [];
+
   const setLinks = (keysFor: (delayUs: number) => object): EnsembleAction[] =>
     stage.sites.flatMap((other, i): EnsembleAction[] => {
       if (other === site || !isInUse(other)) return [];
@@ -20,6 +21,7 @@ export function siteMenu(stage: StageViewModel, site: SiteViewModel): ActionMenu
         ['link', { from: other.name, to: name, ...keys }],
       ];
     });
+
   const addDelay = (us: number): EnsembleAction[] => setLinks((delayUs) => ({ latency: formatDuration(delayUs + us) }));
   const links: ActionMenuItem[] = [
     { ...SITE_ACTIONS.delay, actions: addDelay(100_000) },
@@ -27,6 +29,7 @@ export function siteMenu(stage: StageViewModel, site: SiteViewModel): ActionMenu
     { ...SITE_ACTIONS.narrow, actions: setLinks(() => ({ bandwidth: '20Mbit/s' })) },
     { ...SITE_ACTIONS.restoreLinks, actions: setLinks(() => ({})) },
   ];
+
   const power: ActionMenuItem = isSiteLost(stage, site)
     ? { ...SITE_ACTIONS.restore, icon: 'play', actions: [['start', name]] }
     : { ...SITE_ACTIONS.lose, icon: 'plug', actions: [['power-loss', name]] };

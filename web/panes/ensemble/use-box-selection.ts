@@ -13,6 +13,7 @@ export function useBoxSelection(ref: RefObject<HTMLElement | null>): Box | null 
   useEffect(() => {
     const stage = ref.current;
     if (stage === null) return undefined;
+
     const listening = new AbortController();
     const options = { signal: listening.signal };
     let start: PointerEvent | null = null;
@@ -21,20 +22,40 @@ export function useBoxSelection(ref: RefObject<HTMLElement | null>): Box | null 
       const isOnButton = event.target instanceof Element && event.target.closest('button') !== null;
       start = event.button !== 0 || event.pointerType === 'touch' || isOnButton ? null : event;
     };
+
     const onMove = ({ x, y, pointerId, buttons }: PointerEvent): void => {
-      if (start === null || buttons === 0 || (dragged === null && Math.hypot(x - start.x, y - start.y) < DRAG_THRESHOLD)) return;
+      if (
+        start === null ||
+        buttons === 0 ||
+        (dragged === null && Math.hypot(x - start.x, y - start.y) < DRAG_THRESHOLD)
+      ) {
+        return;
+      }
+
       // Capture the pointer, so that releasing it doesn't click the link on which the drag began.
       stage.setPointerCapture(pointerId);
-      dragged = { x: (x + start.x) / 2, y: (y + start.y) / 2, width: Math.abs(x - start.x), height: Math.abs(y - start.y) };
+      dragged = {
+        x: (x + start.x) / 2,
+        y: (y + start.y) / 2,
+        width: Math.abs(x - start.x),
+        height: Math.abs(y - start.y),
+      };
+
       const { left, top } = stage.getBoundingClientRect();
       setBox({ ...dragged, x: dragged.x - left, y: dragged.y - top });
     };
+
     const onUp = ({ shiftKey }: PointerEvent): void => {
-      if (start !== null)
-        selectNodes([...(shiftKey ? getState().markedNodes : []), ...(dragged === null ? [] : nodesWithin(stage, dragged))]);
+      if (start !== null) {
+        selectNodes([
+          ...(shiftKey ? getState().markedNodes : []),
+          ...(dragged === null ? [] : nodesWithin(stage, dragged)),
+        ]);
+      }
       start = dragged = null;
       setBox(null);
     };
+
     stage.addEventListener('pointerdown', onDown, options);
     stage.addEventListener('pointermove', onMove, options);
     stage.addEventListener('pointerup', onUp, options);

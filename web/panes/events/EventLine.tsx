@@ -11,7 +11,9 @@ import { EventButton } from './EventButton.tsx';
 
 export function isHighlighted({ node, text, folded }: EventRow, { nodes, path, zxid }: Highlight): boolean {
   const word = zxid === null ? path : zxidText(zxid);
-  return word === null ? (folded?.nodes ?? [node]).some((each) => nodes.includes(each)) : text.split(/[\s,;:()]+/).includes(word);
+  return word === null
+    ? (folded?.nodes ?? [node]).some((each) => nodes.includes(each))
+    : text.split(/[\s,;:()]+/).includes(word);
 }
 
 export function showEvent(event: number): void {
@@ -28,9 +30,23 @@ interface Props extends EventRow {
 }
 
 export const EventLine = memo(
-  ({ event, at, subject, text, folded, isNoteworthy, isFault, isNow, isFuture, isSelected, isStop }: Props): ReactElement => {
+  ({
+    event,
+    at,
+    subject,
+    text,
+    folded,
+    isNoteworthy,
+    isFault,
+    isNow,
+    isFuture,
+    isSelected,
+    isStop,
+  }: Props): ReactElement => {
     const first = folded?.isTraffic === true ? Infinity : (folded?.firstEvent ?? event);
-    const step = useStore(({ explanation }) => explanation?.steps.findLast((each) => each.event <= event && each.event >= first));
+    const step = useStore(({ explanation }) =>
+      explanation?.steps.findLast((each) => each.event <= event && each.event >= first),
+    );
     return (
       <EventButton
         {...{ at, subject, isNow, isStop, isFault, isSelected }}

@@ -1,4 +1,7 @@
-/** A virtual list of events. It follows the cursor until the user scrolls. The worker sends only the rows around the visible ones. */
+/**
+ * A virtual list of events. It follows the cursor until the user scrolls. The worker sends only the rows around the
+ * visible ones.
+ */
 import { useVirtualizer } from '@tanstack/react-virtual';
 import { useCallback, useEffect, useLayoutEffect, useRef, useState, type ReactElement, type RefObject } from 'react';
 import type { EventListViewModel } from '../../../src/view/timeline/event-list.ts';
@@ -13,7 +16,10 @@ import { timeColumnStyle } from './EventButton.tsx';
 import { EventLine, isHighlighted } from './EventLine.tsx';
 import { FoldedEvents } from './FoldedEvents.tsx';
 
-/** The scrollbar covers this many rows at a time. Browsers can't scroll through a million rows, and the scrollbar would be too coarse. */
+/**
+ * The scrollbar covers this many rows at a time. Browsers can't scroll through a million rows, and the scrollbar would
+ * be too coarse.
+ */
 const ROWS_PER_PAGE = 4000;
 /** Rows to request before the first visible one. */
 const OVERSCAN_ROWS = 20;
@@ -44,6 +50,7 @@ export function EventList({ mode }: Pick<EventListViewModel, 'mode'>): ReactElem
     takeOver();
     virtual.scrollToIndex(at - base, { align: 'start' });
   };
+
   return (
     <div className="events-list">
       {base > 0 && items[0]?.index === 0 && <Button onPress={() => showPage(base)}>{EVENTS_TEXT.earlier}</Button>}
@@ -56,7 +63,10 @@ export function EventList({ mode }: Pick<EventListViewModel, 'mode'>): ReactElem
         onPointerDown={({ target, currentTarget }) => target === currentTarget && takeOver()}
       >
         {list?.total === 0 && <p className="empty">{EVENTS_TEXT.nothing}</p>}
-        <ol aria-label={EVENTS_TEXT.list} style={{ ...timeColumnStyle(rows), height: virtual.getTotalSize(), paddingTop: items[0]?.start }}>
+        <ol
+          aria-label={EVENTS_TEXT.list}
+          style={{ ...timeColumnStyle(rows), height: virtual.getTotalSize(), paddingTop: items[0]?.start }}
+        >
           {items.map(({ key, index, size }) => {
             const at = base + index;
             const row = rows[at - first];
@@ -109,9 +119,11 @@ interface Rows {
 function useRows(total: number, cursor: number, isFollowing: boolean): Rows {
   const box = useRef<HTMLDivElement>(null);
   const [turnedTo, setTurnedTo] = useState(0);
-  const baseOf = (row: number): number => Math.max(0, Math.round(Math.min(row, total) / (ROWS_PER_PAGE / 2)) - 1) * (ROWS_PER_PAGE / 2);
+  const baseOf = (row: number): number =>
+    Math.max(0, Math.round(Math.min(row, total) / (ROWS_PER_PAGE / 2)) - 1) * (ROWS_PER_PAGE / 2);
   const base = baseOf(isFollowing ? cursor : turnedTo);
   const count = Math.min(ROWS_PER_PAGE, total - base);
+
   // oxlint-disable-next-line react/incompatible-library -- this only matters to the React Compiler, which the build doesn't use
   const virtual = useVirtualizer({
     count,
@@ -122,27 +134,36 @@ function useRows(total: number, cursor: number, isFollowing: boolean): Rows {
     paddingEnd: END_PADDING,
     useFlushSync: false,
   });
+
   const height = virtual.getTotalSize();
   const room = virtual.scrollRect?.height ?? 0;
   useLayoutEffect(() => {
     const element = box.current;
     const row = virtual.measurementsCache[Math.max(0, cursor - base)];
     if (!isFollowing || element === null || row === undefined) return;
+
     setTurnedTo(cursor);
     // Scrolls as little as possible, leaves room for any rows that come next, and cuts no row at the top.
     const offset = virtual.scrollOffset ?? 0;
     const ahead = Math.min(90, room / 4, height - END_PADDING - row.end);
-    const least = row.start < offset ? row.end - room / 2 : Math.max(Math.min(offset, height - END_PADDING - room), row.end + ahead - room);
+    const least =
+      row.start < offset
+        ? row.end - room / 2
+        : Math.max(Math.min(offset, height - END_PADDING - room), row.end + ahead - room);
+
     const above = virtual.getVirtualItemForOffset(Math.max(0, least));
     const top = Math.min(row.start, above === undefined || above.start >= least - 1 ? (above?.start ?? 0) : above.end);
     if (Math.abs(top - offset) >= 1) element.scrollTo({ top });
   }, [virtual, cursor, base, isFollowing, height, room]);
+
   const visible = base + (virtual.range?.startIndex ?? 0);
   useEffect(() => {
     if (!isFollowing) lookAt(Math.max(0, (Math.floor(visible / OVERSCAN_ROWS) - 1) * OVERSCAN_ROWS));
   }, [visible, isFollowing]);
+
   useLayoutEffect(() => {
     if (getState().listFirst !== null) virtual.scrollToIndex(turnedTo - base, { align: 'center' });
   }, [virtual, turnedTo, base]);
+
   return { box, virtual, base, count, showPage: setTurnedTo };
 }

@@ -21,7 +21,8 @@ export function SearchResults({ text, within = null }: Props): ReactElement {
     <div className="events-scroller">
       <p className="events-count">
         <output>
-          {(searched === of || total > 0) && matchCountText(total, rows.length, result?.isOfWrites === true ? 'write' : 'event')}
+          {(searched === of || total > 0) &&
+            matchCountText(total, rows.length, result?.isOfWrites === true ? 'write' : 'event')}
         </output>{' '}
         {searched < of && searchProgressText(searched, of)}
       </p>

@@ -12,7 +12,11 @@ import { setSelection } from '../../run/select.ts';
 import { goTo } from '../../run/controller.ts';
 import { INSPECT_TEXT } from '../../text/inspect.ts';
 
-export function DetailsView({ details: { title, about, sections } }: { readonly details: InspectorDetails }): ReactElement {
+export function DetailsView({
+  details: { title, about, sections },
+}: {
+  readonly details: InspectorDetails;
+}): ReactElement {
   return (
     <>
       <header>
@@ -26,7 +30,11 @@ export function DetailsView({ details: { title, about, sections } }: { readonly 
   );
 }
 
-function DetailsSection({ section: { key, title, rows, isFolded } }: { readonly section: DetailSection }): ReactElement {
+function DetailsSection({
+  section: { key, title, rows, isFolded },
+}: {
+  readonly section: DetailSection;
+}): ReactElement {
   if (isFolded) {
     return (
       <details className={`of-${key}`}>

@@ -20,7 +20,9 @@ export function EventView(happened: EventInspection): ReactElement {
           {event.subject} {headline}
         </h3>
         <p className="muted small num">
-          {[timeText(event.at), event.isNoteworthy && event.actor, isPlaying && INSPECT_TEXT.newest].filter(Boolean).join(' · ')}
+          {[timeText(event.at), event.isNoteworthy && event.actor, isPlaying && INSPECT_TEXT.newest]
+            .filter(Boolean)
+            .join(' · ')}
         </p>
       </header>
       {details.length > 0 && (
@@ -106,7 +108,9 @@ function Fields({ event: { input, effect, notes, changes } }: { readonly event: 
   const own: (readonly [string, string])[] = [
     [INSPECT_TEXT.got, input?.detail ?? ''],
     [INSPECT_TEXT.did, effect?.detail ?? ''],
-    ...notes.map(({ type, operands }) => [type, operands.map(({ name, text }) => `${name} ${text}`).join(' · ') || '–'] as const),
+    ...notes.map(
+      ({ type, operands }) => [type, operands.map(({ name, text }) => `${name} ${text}`).join(' · ') || '–'] as const,
+    ),
   ];
   return (
     <div className="small">
@@ -116,8 +120,12 @@ function Fields({ event: { input, effect, notes, changes } }: { readonly event: 
           <b>
             {nodes?.find((each) => each.node === node)?.name ?? INSPECT_TEXT.network} {part}
           </b>{' '}
-          {how !== 'changed' && <span className="tag">{how === 'made' ? INSPECT_TEXT.created : INSPECT_TEXT.removed}</span>}
-          <Facts rows={fields.map(({ name, before, after }) => [name, <Change key={name} before={before} after={after} />])} />
+          {how !== 'changed' && (
+            <span className="tag">{how === 'made' ? INSPECT_TEXT.created : INSPECT_TEXT.removed}</span>
+          )}
+          <Facts
+            rows={fields.map(({ name, before, after }) => [name, <Change key={name} before={before} after={after} />])}
+          />
         </div>
       ))}
     </div>

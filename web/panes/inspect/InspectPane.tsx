@@ -47,7 +47,9 @@ function Inspection({ selection }: Pick<InspectRequest, 'selection'>): ReactElem
       <Topic selection={selection} />
       <Exchange selection={selection} />
       {found === undefined && <Loading />}
-      {found === null && <p className="muted">{selection.kind === 'event' ? INSPECT_TEXT.notBegun : INSPECT_TEXT.gone}</p>}
+      {found === null && (
+        <p className="muted">{selection.kind === 'event' ? INSPECT_TEXT.notBegun : INSPECT_TEXT.gone}</p>
+      )}
       {found && (found.kind === 'event' ? <EventView {...found} /> : <DetailsView details={found.details} />)}
     </div>
   );
@@ -56,8 +58,10 @@ function Inspection({ selection }: Pick<InspectRequest, 'selection'>): ReactElem
 /** The larger view that goes with the selection. */
 function Topic({ selection }: Pick<InspectRequest, 'selection'>): ReactElement | null {
   const isSimulated = useStore(
-    ({ run }) => 'node' in selection && run?.nodes.some(({ node, kind }) => node === selection.node && kind === 'client'),
+    ({ run }) =>
+      'node' in selection && run?.nodes.some(({ node, kind }) => node === selection.node && kind === 'client'),
   );
+
   if (selection.kind === 'event') {
     return (
       <Disclosure key="protocol" title={INSPECT_TEXT.protocol}>
@@ -65,6 +69,7 @@ function Topic({ selection }: Pick<InspectRequest, 'selection'>): ReactElement |
       </Disclosure>
     );
   }
+
   if (selection.kind === 'server') {
     return (
       <Disclosure key="election" title={INSPECT_TEXT.election}>
@@ -72,6 +77,7 @@ function Topic({ selection }: Pick<InspectRequest, 'selection'>): ReactElement |
       </Disclosure>
     );
   }
+
   if (selection.kind !== 'client' || isSimulated !== true) return null;
   return (
     <Disclosure key="console" title={INSPECT_TEXT.console}>
@@ -104,12 +110,19 @@ function Exchange({ selection: { kind } }: Pick<InspectRequest, 'selection'>): R
 }
 
 /**
- * Maximum number of buttons for real clients. The others can be selected in the Ensemble pane, or through the sessions of their servers.
+ * Maximum number of buttons for real clients. The others can be selected in the Ensemble pane, or through the sessions
+ * of their servers.
  */
 const REAL_CLIENTS_MAX = 6;
 
 /** Buttons for the event, for each server and client, and for the invariants. */
-function SubjectPicker({ selection, shownEvent }: { readonly selection: Selection; readonly shownEvent: number | null }): ReactElement {
+function SubjectPicker({
+  selection,
+  shownEvent,
+}: {
+  readonly selection: Selection;
+  readonly shownEvent: number | null;
+}): ReactElement {
   const nodes = useStore((state) => state.run?.nodes ?? null);
   const clients = useStore((state) => state.stage.clients);
   const real = clients.filter(({ isReal }) => isReal).slice(0, REAL_CLIENTS_MAX);
@@ -118,7 +131,12 @@ function SubjectPicker({ selection, shownEvent }: { readonly selection: Selectio
   const started = (nodes ?? []).filter(({ node }) => !unstarted.includes(node));
   return (
     <fieldset className="inspect-chooser" aria-label={INSPECT_TEXT.choose}>
-      <button type="button" className="btn" aria-pressed={selection.kind === 'event'} onClick={() => setSelection({ kind: 'event' })}>
+      <button
+        type="button"
+        className="btn"
+        aria-pressed={selection.kind === 'event'}
+        onClick={() => setSelection({ kind: 'event' })}
+      >
         {INSPECT_TEXT.event(event)}
       </button>
       {[...started, ...real].map((each) => {

@@ -20,8 +20,11 @@ const GROUPS = [
 
 export function Invariants(): ReactElement {
   const viewModel = useQuery('properties', null);
-  const mark = useStore(({ run, cursor }) => (run === null || run.mark === null || cursor.event < run.mark.event ? null : run.mark));
+  const mark = useStore(({ run, cursor }) =>
+    run === null || run.mark === null || cursor.event < run.mark.event ? null : run.mark,
+  );
   if (viewModel === undefined) return <Loading />;
+
   const { properties, first } = viewModel;
   const reported: PropertyViewModel[] = [];
   if (mark !== null) {
@@ -36,6 +39,7 @@ export function Invariants(): ReactElement {
       violation,
     });
   }
+
   return (
     <div className="invariants">
       <p className="muted">{INVARIANTS_TEXT.about}</p>
@@ -62,7 +66,11 @@ interface Props {
   readonly hasSteps: boolean;
 }
 
-function Invariant({ invariant: { id, title, statement, exercisedBy, status, reason, violation }, icon, hasSteps }: Props): ReactElement {
+function Invariant({
+  invariant: { id, title, statement, exercisedBy, status, reason, violation },
+  icon,
+  hasSteps,
+}: Props): ReactElement {
   return (
     <details open={violation !== null || reason !== ''}>
       <summary>

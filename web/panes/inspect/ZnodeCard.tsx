@@ -84,10 +84,17 @@ function Version({ details: { servers, facts }, version, value, isBad }: Version
       <p>
         <ServersWithVersion servers={servers} versions={facts.versions} version={version} />
         {status !== undefined && <b>{TEXT.statusOn(ZNODES_TEXT[status], names)}</b>}
-        <span className="muted gap">{state === null ? TEXT.statusOn(ZNODES_TEXT.missing, names) : TEXT.version(state.version)}</span>
+        <span className="muted gap">
+          {state === null ? TEXT.statusOn(ZNODES_TEXT.missing, names) : TEXT.version(state.version)}
+        </span>
         {value?.isBinary === true && <span className="tag">{TEXT.binary}</span>}
         {state !== null && state.mzxid > 0 && (
-          <button type="button" className="link" title={TEXT.jump} onClick={() => void jumpToWrite(facts.path, state.mzxid)}>
+          <button
+            type="button"
+            className="link"
+            title={TEXT.jump}
+            onClick={() => void jumpToWrite(facts.path, state.mzxid)}
+          >
             {TEXT.written(state.mzxid)}
           </button>
         )}
@@ -107,8 +114,9 @@ function Version({ details: { servers, facts }, version, value, isBad }: Version
 
 async function jumpToWrite(path: string, zxid: number): Promise<void> {
   const event = await sendQuery('znodeWrittenAt', { path, zxid });
-  if (event === null) notify({ id: 'act', of: 'branch', kind: 'info', title: TEXT.written(zxid), text: TEXT.beforeRun, offers: [] });
-  else if (event !== undefined) goTo(event);
+  if (event === null) {
+    notify({ id: 'act', of: 'branch', kind: 'info', title: TEXT.written(zxid), text: TEXT.beforeRun, offers: [] });
+  } else if (event !== undefined) goTo(event);
 }
 
 function StatTable({ stats }: Pick<ZnodeDetails, 'stats'>): ReactElement | null {

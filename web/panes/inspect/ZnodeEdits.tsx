@@ -31,6 +31,7 @@ export function EditButtons({ path, state, onStart }: Props): ReactElement {
     if (command.text !== null) writeCommand(command.text);
     onStart({ ...command, event: getState().cursor.event });
   };
+
   // An ephemeral znode can't have children.
   const isPossible = { set: true, create: state?.owner === null, delete: path !== '/' };
   return (
@@ -56,7 +57,9 @@ export function EditPrompt({ edit }: { readonly edit: StartedEdit }): ReactEleme
 
   // A success shows in the card itself, but a refusal would go unnoticed.
   const entries = useQuery('console', { node: useStore((state) => state.consoleNode) })?.entries;
-  const reply = entries?.findLast(({ kind, event }) => (kind === 'failed' || kind === 'answered') && event > edit.event);
+  const reply = entries?.findLast(
+    ({ kind, event }) => (kind === 'failed' || kind === 'answered') && event > edit.event,
+  );
   return (
     <div className="znode-card-prompt" ref={box}>
       <output>

@@ -24,7 +24,12 @@ export function CommitLine({ columns, widths }: Props): ReactElement {
   return (
     <>
       {stretches.map(({ fate, start, end }) => (
-        <i key={start} className="log-fate" data-fate={fate} style={{ gridArea: `-2 / ${start + 2} / -1 / ${end + 2}` }} />
+        <i
+          key={start}
+          className="log-fate"
+          data-fate={fate}
+          style={{ gridArea: `-2 / ${start + 2} / -1 / ${end + 2}` }}
+        />
       ))}
       <div className="log-fates" aria-hidden="true" style={{ gridArea: `-2 / 2 / -1 / span ${columns.length}` }}>
         {stretches.map((stretch) => (
@@ -53,7 +58,9 @@ function labelStretch(stretch: Stretch, all: readonly Stretch[]): string {
   const { fate, width, last } = stretch;
   const alike = all.filter((each) => each.fate === fate);
   const fits = (text: string): boolean => (text.length + 1) * LETTER_WIDTH <= width;
-  if (fate === 'committed' && stretch === alike.at(-1) && fits(committedThroughText(last))) return committedThroughText(last);
+  if (fate === 'committed' && stretch === alike.at(-1) && fits(committedThroughText(last))) {
+    return committedThroughText(last);
+  }
 
   // The full words would reach under records that are committed.
   if (fate === 'abandoned' && !fits(FATE_LABELS[fate])) return LOGS_TEXT.never;

@@ -31,7 +31,14 @@ export function LogGrid({ logs, room, onUnfold }: Props): ReactElement {
   const reached = useStore(labeledEvent);
   const [isMerged, setMerged] = useState(true);
   const sides = orderSides(useStore((state) => state.stage)).map(({ servers }) => servers);
-  const rows = buildLogGridRows(logs, labeledStepsAt(steps, reached), marks, (node) => !isMerged || highlight.nodes.includes(node), sides);
+  const rows = buildLogGridRows(
+    logs,
+    labeledStepsAt(steps, reached),
+    marks,
+    (node) => !isMerged || highlight.nodes.includes(node),
+    sides,
+  );
+
   const widths = columnWidths(logs, room);
   const selection = columns.map((column) => isSelected(column, highlight));
   const isLagUntold = ({ remark }: LogGridRow): boolean =>
@@ -76,10 +83,18 @@ export function LogGrid({ logs, room, onUnfold }: Props): ReactElement {
   );
 }
 
-/** Marks where a rejoining server's log stops agreeing with the leader's. The cells' labels say the same to a screen reader. */
+/**
+ * Marks where a rejoining server's log stops agreeing with the leader's. The cells' labels say the same to a screen
+ * reader.
+ */
 function AgreementLine({ agreed, isOver }: NonNullable<LogViewModel['repair']>): ReactElement {
   return (
-    <i className="log-agreed" aria-hidden="true" data-over={isOver || undefined} style={{ gridArea: `3 / ${agreed + 1} / -2` }}>
+    <i
+      className="log-agreed"
+      aria-hidden="true"
+      data-over={isOver || undefined}
+      style={{ gridArea: `3 / ${agreed + 1} / -2` }}
+    >
       <span>{LOGS_TEXT.agreed(isOver)}</span>
     </i>
   );
@@ -97,11 +112,17 @@ function Backdrop({ columns, rows, highlight }: BackdropProps): ReactElement {
     <>
       {columns.map(
         ({ from }, i) =>
-          selection[i] === true && <i key={from} className="log-chosen" data-column style={{ gridArea: `2 / ${i + 2} / -3` }} />,
+          selection[i] === true && (
+            <i key={from} className="log-chosen" data-column style={{ gridArea: `2 / ${i + 2} / -3` }} />
+          ),
       )}
       {rows.map((row) => [
         row.isBelowBarrier && (
-          <i key={`barrier ${row.node}`} className="log-barrier" style={{ gridArea: `${row.line - 1} / 1 / auto / -1` }} />
+          <i
+            key={`barrier ${row.node}`}
+            className="log-barrier"
+            style={{ gridArea: `${row.line - 1} / 1 / auto / -1` }}
+          />
         ),
         highlight.nodes.includes(row.node) && (
           <i key={row.node} className="log-chosen" style={{ gridArea: `${row.line} / 1 / auto / -1` }} />
@@ -119,7 +140,11 @@ function Backdrop({ columns, rows, highlight }: BackdropProps): ReactElement {
 }
 
 function isSelected({ from, to, txn }: LogColumn, { zxid, path, client }: Highlight): boolean {
-  return (zxid !== null && from <= zxid && zxid <= to) || (path !== null && txn?.paths.includes(path) === true) || txn?.client === client;
+  return (
+    (zxid !== null && from <= zxid && zxid <= to) ||
+    (path !== null && txn?.paths.includes(path) === true) ||
+    txn?.client === client
+  );
 }
 
 function Epochs({ logs, widths }: Pick<Props, 'logs'> & { readonly widths: readonly number[] }): ReactElement {
@@ -192,7 +217,9 @@ function Heading({ column, isWide, hasData, isSelected: isOn, isBad, onUnfold }:
       title={columnTitle(column)}
       data-chosen={isOn || undefined}
       data-bad={isBad || undefined}
-      onClick={() => (column.from === column.to ? setSelection({ kind: 'zxid', zxid: zxidText(column.from) }) : onUnfold(column))}
+      onClick={() =>
+        column.from === column.to ? setSelection({ kind: 'zxid', zxid: zxidText(column.from) }) : onUnfold(column)
+      }
     >
       <span>
         <b>{zxidRangeText(column)}</b> {verb}
@@ -214,6 +241,7 @@ const MOVES: Readonly<Record<string, readonly [rows: number, columns: number]>> 
 function moveFocus(event: KeyboardEvent<HTMLElement>): void {
   const move = MOVES[event.key];
   if (move === undefined) return;
+
   event.preventDefault();
   event.stopPropagation();
   const rows = [...event.currentTarget.querySelectorAll('[role=row]')].slice(1).map((row) => [...row.children]);
@@ -222,6 +250,8 @@ function moveFocus(event: KeyboardEvent<HTMLElement>): void {
   const cells = rows[here + move[0]] ?? [];
   const last = cells.findLastIndex((cell) => cell.querySelector('button') !== null);
   const column = (rows[here]?.findIndex(hasFocus) ?? 0) + move[1];
-  const buttons = cells.slice(Math.max(0, Math.min(last, column))).flatMap((cell) => cell.querySelector('button') ?? []);
+  const buttons = cells
+    .slice(Math.max(0, Math.min(last, column)))
+    .flatMap((cell) => cell.querySelector('button') ?? []);
   buttons[0]?.focus();
 }

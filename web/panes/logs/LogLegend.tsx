@@ -20,7 +20,11 @@ const SAMPLES: readonly Sample[] = [
   { name: 'diverged', matches: ({ isDiverged }) => isDiverged },
   { name: 'received', fill: 'on-all', matches: ({ repair }) => repair === 'arrived' },
   { name: 'snapshot', storage: 'snapshot', fill: 'on-all', matches: ({ storage }) => storage === 'snapshot' },
-  { name: 'discarded', storage: 'truncated', matches: ({ storage }) => storage === 'truncated' || storage === 'obsolete' },
+  {
+    name: 'discarded',
+    storage: 'truncated',
+    matches: ({ storage }) => storage === 'truncated' || storage === 'obsolete',
+  },
   { name: 'lost', storage: 'lost', matches: ({ storage }) => storage === 'lost' },
 ];
 

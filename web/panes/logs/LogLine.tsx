@@ -26,12 +26,24 @@ interface Props {
   readonly onSplit: () => void;
 }
 
-export function LogLine({ row, index, columns, isWide, hasRemark, isRepairing, isSelected, onUnfold, onSplit }: Props): ReactElement {
+export function LogLine({
+  row,
+  index,
+  columns,
+  isWide,
+  hasRemark,
+  isRepairing,
+  isSelected,
+  onUnfold,
+  onSplit,
+}: Props): ReactElement {
   const { node, name, names, role, cells, marks, remark, callout, span } = row;
   const isGroup = names.length > 1;
   const nodeMark = marks.find((mark) => mark.on === 'node');
+
   // A diverged log ends early, so its explanation goes right beside the diverged records.
-  const isBeside = isWide && hasRemark && !isRepairing && remark?.kind === 'diverged' && callout === null && marks.length === 0;
+  const isBeside =
+    isWide && hasRemark && !isRepairing && remark?.kind === 'diverged' && callout === null && marks.length === 0;
   const shown = isBeside ? cells.findLastIndex(({ storage }) => storage !== 'absent') + 1 : cells.length;
   return (
     <div role="row" aria-selected={isSelected}>
@@ -45,7 +57,8 @@ export function LogLine({ row, index, columns, isWide, hasRemark, isRepairing, i
           onClick={() => (isGroup ? onSplit() : setSelection({ kind: 'server', node }))}
         >
           {isGroup && <Icon name="right" />}
-          <b>{isGroup ? words.serverGroupName(role, names.length) : name}</b> {!isGroup && <span>{words.ROLE_LABELS[role]}</span>}
+          <b>{isGroup ? words.serverGroupName(role, names.length) : name}</b>{' '}
+          {!isGroup && <span>{words.ROLE_LABELS[role]}</span>}
           {role === 'leader' && <Icon name="crown" />}
         </button>
       </div>
@@ -57,7 +70,14 @@ export function LogLine({ row, index, columns, isWide, hasRemark, isRepairing, i
           style={{ gridArea: `${row.line} / ${i + 2}` }}
         >
           {cells[i] !== undefined && (
-            <Cell row={row} column={column} cell={cells[i]} isWide={isWide} isRepairing={isRepairing} onUnfold={onUnfold} />
+            <Cell
+              row={row}
+              column={column}
+              cell={cells[i]}
+              isWide={isWide}
+              isRepairing={isRepairing}
+              onUnfold={onUnfold}
+            />
           )}
         </div>
       ))}
@@ -77,7 +97,8 @@ export function LogLine({ row, index, columns, isWide, hasRemark, isRepairing, i
 
 export function LogRowStatus({ row: { remark, callout, vote } }: Pick<Props, 'row'>): ReactElement {
   const needed = useStore(({ stage }) => neededAcks(stage));
-  const [lead, rest] = callout !== null ? ['', callout.text] : remark === null ? ['', ''] : words.describeLogStatus(remark, needed);
+  const [lead, rest] =
+    callout !== null ? ['', callout.text] : remark === null ? ['', ''] : words.describeLogStatus(remark, needed);
   return (
     <>
       {callout !== null && <StepBadge step={callout.step.number} isBad={callout.step.kind === 'violation'} />}
@@ -86,7 +107,11 @@ export function LogRowStatus({ row: { remark, callout, vote } }: Pick<Props, 'ro
           {vote}
         </span>
       )}
-      <span className="log-words" data-wraps={hasLongRemark({ remark, callout }) || undefined} title={`${lead} ${rest}`.trim()}>
+      <span
+        className="log-words"
+        data-wraps={hasLongRemark({ remark, callout }) || undefined}
+        title={`${lead} ${rest}`.trim()}
+      >
         <b>{lead}</b> {rest}
       </span>
     </>
@@ -106,7 +131,8 @@ function Cell({ row: { node, names, marks }, column, cell, isWide, isRepairing, 
   const value = isRepairing ? words.cellRepairLabel(cell, column) : null;
   const counter = cell.storage === 'absent' ? '' : column.label;
   const word = mark?.label ?? (isWide ? (value ?? words.cellShortLabel(cell, fill)) : counter);
-  const hasCheck = isWide && fill !== 'none' && cell.applied && cell.storage !== 'snapshot' && cell.repair !== 'replaced';
+  const hasCheck =
+    isWide && fill !== 'none' && cell.applied && cell.storage !== 'snapshot' && cell.repair !== 'replaced';
 
   return (
     <button

@@ -26,14 +26,16 @@ export function RemarksBelow({
   const remarkable = untold.filter((row) => hasLongRemark(row) || (isPartitioned && row.remark?.kind === 'acks'));
   // There may be room for only one line, so a finished repair goes last.
   remarkable.sort((a, b) => Number(a.remark?.kind === 'repaired') - Number(b.remark?.kind === 'repaired'));
-  return groupByKey(remarkable, ({ remark, callout }) => (callout === null ? JSON.stringify(remark) : null)).map((group) => {
-    const names = group.flatMap((row) => row.names);
-    return (
-      <p key={group[0].node} className="log-remark log-below">
-        <b>{listText(names, 'server')}:</b> <LogRowStatus row={{ ...group[0], vote: '' }} />
-      </p>
-    );
-  });
+  return groupByKey(remarkable, ({ remark, callout }) => (callout === null ? JSON.stringify(remark) : null)).map(
+    (group) => {
+      const names = group.flatMap((row) => row.names);
+      return (
+        <p key={group[0].node} className="log-remark log-below">
+          <b>{listText(names, 'server')}:</b> <LogRowStatus row={{ ...group[0], vote: '' }} />
+        </p>
+      );
+    },
+  );
 }
 
 export function Laggards({ rows }: { readonly rows: readonly LogGridRow[] }): ReactElement | null {
@@ -55,11 +57,18 @@ export function Laggards({ rows }: { readonly rows: readonly LogGridRow[] }): Re
 }
 
 /** Lists the records up to the selected one, or else the newest. The stylesheet drops the oldest until the rest fit. */
-export function LatestRecords({ logs, selection }: { readonly logs: LogViewModel; readonly selection: readonly boolean[] }): ReactElement {
+export function LatestRecords({
+  logs,
+  selection,
+}: {
+  readonly logs: LogViewModel;
+  readonly selection: readonly boolean[];
+}): ReactElement {
   const needed = useStore(({ stage }) => neededAcks(stage));
   const columns = [...logs.columns.entries()];
   const selected = columns.findLastIndex(([i, { txn }]) => txn !== null && selection[i] === true);
   const upToLast = selected === -1 ? columns : columns.slice(0, selected + 1);
+
   // The list stops at a block, so that it has no gap.
   const shown = upToLast.slice(upToLast.findLastIndex(([, { txn }]) => txn === null) + 1);
 

@@ -1,4 +1,7 @@
-/** The Logs pane: all servers' transaction logs, aligned by zxid. It follows the newest zxid until the user scrolls away. */
+/**
+ * The Logs pane: all servers' transaction logs, aligned by zxid. It follows the newest zxid until the user scrolls
+ * away.
+ */
 import { useEffect, useLayoutEffect, useRef, useState, type ReactElement } from 'react';
 import type { LogColumn } from '../../../src/view/logs/view-model.ts';
 import { Button } from '../../browser/ui/Button.tsx';
@@ -51,15 +54,20 @@ export function LogsPane(): ReactElement {
     update((draft) => void (draft.logWidth = columnsWidth));
     refreshFrame();
   }, [columnsWidth, marks, isMeasured]);
+
   useLayoutEffect(() => {
     if (isFollowing && columns > 0 && width > 0) box.current?.scrollTo({ left: box.current.scrollWidth });
   }, [isFollowing, columns, width]);
+
   useEffect(() => {
     if (selection.kind === 'zxid') box.current?.querySelector('.log-chosen[data-column]')?.scrollIntoView(NEAREST);
   }, [selection]);
+
   const stepZxid = useStore((state) => stepFocus(state)?.zxid);
   useEffect(() => {
-    if (stepZxid !== undefined && columns > 0) box.current?.querySelector('.log-chosen[data-column]')?.scrollIntoView(NEAREST);
+    if (stepZxid !== undefined && columns > 0) {
+      box.current?.querySelector('.log-chosen[data-column]')?.scrollIntoView(NEAREST);
+    }
   }, [stepZxid, columns]);
 
   const unfold = ({ cuts: added }: LogColumn): void => {
@@ -67,17 +75,23 @@ export function LogsPane(): ReactElement {
     setFollowing(false);
     updateLogView({ cuts: [...cuts, ...added].slice(-LIMIT_MAX), limit: Math.min(LIMIT_MAX, limit + added.length) });
   };
+
   const reset = (): void => {
     setFollowing(true);
     updateLogView(INITIAL_RUN_STATE.logView);
   };
+
   return (
     <>
       <PaneControls>
         {logs !== null && logs.earlier > 0 && (
-          <Button onPress={() => updateLogView({ limit: Math.min(LIMIT_MAX, getState().logView.limit + 60) })}>{LOGS_TEXT.earlier}</Button>
+          <Button onPress={() => updateLogView({ limit: Math.min(LIMIT_MAX, getState().logView.limit + 60) })}>
+            {LOGS_TEXT.earlier}
+          </Button>
         )}
-        {(isUnfolded || !isFollowing) && <Button onPress={reset}>{isUnfolded ? LOGS_TEXT.fold : LOGS_TEXT.newest}</Button>}
+        {(isUnfolded || !isFollowing) && (
+          <Button onPress={reset}>{isUnfolded ? LOGS_TEXT.fold : LOGS_TEXT.newest}</Button>
+        )}
         {!isNarrow && <LogLegend rows={rows} />}
       </PaneControls>
       <div

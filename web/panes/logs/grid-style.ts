@@ -27,7 +27,10 @@ const cellScale = ({ width, isTouch }: GridRoom): number => (isTouch || width >=
 
 /** Returns the width to ask the view model for. `names` are the servers'. */
 export function widthForColumns(room: GridRoom, names: readonly string[]): number {
-  const nameWidth = Math.max(names.length > SEPARATE_ROWS_MAX ? 118 : 0, ...names.map((name) => 38 + 7.5 * name.length));
+  const nameWidth = Math.max(
+    names.length > SEPARATE_ROWS_MAX ? 118 : 0,
+    ...names.map((name) => 38 + 7.5 * name.length),
+  );
   // The steps of an explanation need more room than a status does.
   const remarkWidth = room.marks.length > 0 ? 420 : 280;
   const width = room.width - 12 - nameWidth - (room.isNarrow ? 0 : remarkWidth);
@@ -42,7 +45,11 @@ export function gridStyle(logs: LogViewModel, rows: readonly LogGridRow[], room:
   const isWide = logs.size === 'wide';
   const rowMin = isTouch ? 28 : 18;
   const share = isNarrow ? Math.floor((height - WORDS_HEIGHT) / rows.length) : Infinity;
-  const rowMax = isWide && !isNarrow ? 36 : Math.min(25 * cellScale(room), Math.max(isNarrow ? 18 : 20, 34 - 3 * rows.length, share));
+  const rowMax =
+    isWide && !isNarrow
+      ? 36
+      : Math.min(25 * cellScale(room), Math.max(isNarrow ? 18 : 20, 34 - 3 * rows.length, share));
+
   const tracks = rows.flatMap((row) => [
     ...(row.isBelowBarrier ? [`${BARRIER_HEIGHT}px`] : []),
     `minmax(${hasLongRemark(row) && !isNarrow ? 'min-content' : `${rowMin}px`}, ${rowMax}px)`,
@@ -53,7 +60,11 @@ export function gridStyle(logs: LogViewModel, rows: readonly LogGridRow[], room:
   const commitLine = hasCommitLine(logs) ? COMMIT_LINE_HEIGHT : 0;
   const barriers = BARRIER_HEIGHT * rows.filter((row) => row.isBelowBarrier).length;
   return {
-    gridTemplateColumns: ['max-content', ...columnTracks(logs, rows.length, room), isNarrow ? '' : remarkTrack(logs, room)].join(' '),
+    gridTemplateColumns: [
+      'max-content',
+      ...columnTracks(logs, rows.length, room),
+      isNarrow ? '' : remarkTrack(logs, room),
+    ].join(' '),
     gridTemplateRows: `16px ${headings}px ${tracks.join(' ')} ${agreement}px ${commitLine}px`,
     minHeight: 18 + headings + rows.length * rowMin + barriers + agreement + commitLine,
   };
@@ -63,7 +74,9 @@ export function gridStyle(logs: LogViewModel, rows: readonly LogGridRow[], room:
 export function columnWidths({ columns, size }: LogViewModel, room: GridRoom): number[] {
   return columns.map((column) => {
     // A violation's label is the point of its cell, so it's never cut.
-    const labels = room.marks.flatMap((mark) => (mark.on === 'record' && mark.zxid === column.from ? mark.label.length * 6.4 + 16 : []));
+    const labels = room.marks.flatMap((mark) =>
+      mark.on === 'record' && mark.zxid === column.from ? mark.label.length * 6.4 + 16 : [],
+    );
     if (size !== 'wide') return Math.max(column.width * cellScale(room), ...labels);
     return Math.max(room.isNarrow ? 64 : 72, zxidRangeText(column).length * 7.4 + 8, ...labels);
   });
@@ -83,6 +96,8 @@ function columnTracks(logs: LogViewModel, rows: number, room: GridRoom): string[
 
 function remarkTrack({ columns, rows, repair }: LogViewModel, { width, marks }: GridRoom): string {
   // A divergence in the last column has no empty cells to write its explanation into.
-  const isCramped = repair === null && rows.some(({ remark, cells }) => remark?.kind === 'diverged' && cells.at(-1)?.storage !== 'absent');
+  const isCramped =
+    repair === null &&
+    rows.some(({ remark, cells }) => remark?.kind === 'diverged' && cells.at(-1)?.storage !== 'absent');
   return `minmax(${Math.max(marks.length > 0 ? 340 : 200, isCramped ? Math.min(440, width - 130 - 60 * columns.length) : 0)}px, 1fr)`;
 }

@@ -34,6 +34,7 @@ export function buildLogGridRows(
       0,
       sides.findIndex((side) => side.includes(node)),
     );
+
   const annotated = rows
     .toSorted((a, b) => sideOf(a) - sideOf(b))
     .map((row) => ({
@@ -41,13 +42,17 @@ export function buildLogGridRows(
       side: sideOf(row),
       marks: marks.filter((mark) => mark.on !== 'znode' && mark.node === row.node),
       callout:
-        steps.flatMap((step) => step.callouts.flatMap(({ node, text }) => (node === row.node ? [{ step, text }] : []))).at(-1) ?? null,
+        steps
+          .flatMap((step) => step.callouts.flatMap(({ node, text }) => (node === row.node ? [{ step, text }] : [])))
+          .at(-1) ?? null,
     }));
+
   const groups = groupByKey(annotated, (row) =>
     rows.length <= SEPARATE_ROWS_MAX || isSeparate(row.node) || row.marks.length > 0 || row.callout !== null
       ? null
       : `${row.side} ${row.role} ${row.cutOffFrom} ${cellsKey(row.cells)} ${JSON.stringify(row.remark)}`,
   );
+
   const blocks = groups.map(([{ remark, callout, cells, side }]) =>
     remark?.kind === 'diverged' && callout === null ? JSON.stringify([side, remark]) + cellsKey(cells) : null,
   );

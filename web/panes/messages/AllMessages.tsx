@@ -43,10 +43,12 @@ export function AllMessagesView(): ReactElement {
     () => (viewModel === null || event === 0 ? null : describeEvent(viewModel, event, at, names)),
     [viewModel, event, at, names],
   );
+
   const showViewModel = useCallback((next: SpaceTimeViewModel) => {
     setViewModel(next);
     setFound(null);
   }, []);
+
   return (
     <div className="messages-tab">
       <DiagramToolbar chart={chart} isAway={isAway} names={names} />
@@ -65,7 +67,9 @@ export function AllMessagesView(): ReactElement {
           onFound={setFound}
         />
       )}
-      <DescriptionLine description={viewModel === null || found === null ? here : describeHovered(viewModel, found, names)} />
+      <DescriptionLine
+        description={viewModel === null || found === null ? here : describeHovered(viewModel, found, names)}
+      />
     </div>
   );
 }

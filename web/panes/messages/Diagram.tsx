@@ -59,13 +59,22 @@ export function SpaceTimeDiagram(props: Props): ReactElement {
     if (box.current === null || canvas.current === null || overlay.current === null) return undefined;
     const parts = { box: box.current, canvas: canvas.current, overlay: overlay.current };
     const { ask, goTo } = source;
-    const started = startChart({ ...parts, ask, onViewModel, onAway, onEvent: goTo, leavesWheel: () => getState().isNarrow });
+    const started = startChart({
+      ...parts,
+      ask,
+      onViewModel,
+      onAway,
+      onEvent: goTo,
+      leavesWheel: () => getState().isNarrow,
+    });
+
     onChart(started);
     return () => {
       stopChart(started);
       onChart(null);
     };
   }, [source, onChart, onViewModel, onAway]);
+
   useEffect(() => {
     if (chart !== null && lanes.height > 0) setChartContent(chart, { ...view, lanes, width, theme });
   }, [chart, view, lanes, width, theme]);
@@ -75,11 +84,21 @@ export function SpaceTimeDiagram(props: Props): ReactElement {
     setHovered(chart, found);
     onFound(found);
   };
+
   const onKeyDown = (event: KeyboardEvent): void => {
-    if (chart === null || event.ctrlKey || event.metaKey || event.altKey || !handleDiagramKey(chart, event.key, source)) return;
+    if (
+      chart === null ||
+      event.ctrlKey ||
+      event.metaKey ||
+      event.altKey ||
+      !handleDiagramKey(chart, event.key, source)
+    ) {
+      return;
+    }
     event.preventDefault();
     event.stopPropagation();
   };
+
   return (
     <div className="space-time-room" ref={room}>
       <LaneLabels names={names} lanes={lanes} selection={view.selection.nodes} onChoose={source.choose} />
@@ -87,7 +106,9 @@ export function SpaceTimeDiagram(props: Props): ReactElement {
         className="space-time-box"
         ref={box}
         style={{ height: lanes.height }}
-        onPointerMove={(event) => look(chart === null || event.buttons !== 0 ? null : (objectUnderPointer(chart, event)?.found ?? null))}
+        onPointerMove={(event) =>
+          look(chart === null || event.buttons !== 0 ? null : (objectUnderPointer(chart, event)?.found ?? null))
+        }
         onPointerLeave={() => look(null)}
       >
         <canvas ref={canvas} aria-hidden="true" />

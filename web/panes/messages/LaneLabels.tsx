@@ -18,7 +18,12 @@ export function LaneLabels({ names, lanes, selection, onChoose }: Props): ReactE
         if (y === -1) return null;
         return (
           <li key={name} style={{ top: y }}>
-            <button type="button" className="plain" aria-current={selection.includes(node)} onClick={() => onChoose(node)}>
+            <button
+              type="button"
+              className="plain"
+              aria-current={selection.includes(node)}
+              onClick={() => onChoose(node)}
+            >
               {name}
             </button>
           </li>

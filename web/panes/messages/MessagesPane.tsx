@@ -15,6 +15,7 @@ export function MessagesPane(): ReactElement {
       {PANE_TITLES.wholeRun}
     </button>
   );
+
   return (
     <>
       {showsAll ? <AllMessagesView /> : <CursorChart />}

@@ -1,4 +1,7 @@
-/** One row's slice of the chart: its piece of each line, and its arrows or signs. It stretches to the height of the row's words. */
+/**
+ * One row's slice of the chart: its piece of each line, and its arrows or signs. It stretches to the height of the
+ * row's words.
+ */
 import type { ReactElement } from 'react';
 import type { ChartArrow, ChartRow, LineState } from '../../../src/view/sequence/view-model.ts';
 import { SAVE_LETTERS } from '../../text/messages.ts';
@@ -56,7 +59,15 @@ function barrierX({ x }: SequenceLayout, barrier: number): number {
 }
 
 /** `from` and `to` are percentages of the row's height. */
-function LinePiece({ state, from, to }: { readonly state: LineState; readonly from: number; readonly to: number }): ReactElement {
+function LinePiece({
+  state,
+  from,
+  to,
+}: {
+  readonly state: LineState;
+  readonly from: number;
+  readonly to: number;
+}): ReactElement {
   const span = { y1: `${from}%`, y2: `${to}%` };
   if (!isBar(state)) return <line className="sequence-line" data-state={state} {...span} />;
 
@@ -80,9 +91,12 @@ function Arrow({
   const side = Math.sign(to - from);
   const start = layout.x(from);
   const isStopped = state === 'blocked' || state === 'held' || state === 'lost';
-  const hitsBarrier = (isStopped || state === 'late') && Math.min(from, to) < row.barrier && row.barrier <= Math.max(from, to);
+  const hitsBarrier =
+    (isStopped || state === 'late') && Math.min(from, to) < row.barrier && row.barrier <= Math.max(from, to);
   const clearance = isBar(row.lines[to]) ? BAR + 1 : 2;
-  const tip = hitsBarrier ? barrierX(layout, row.barrier) - side * 4 : layout.x(to) - side * (isStopped ? 11 : clearance);
+  const tip = hitsBarrier
+    ? barrierX(layout, row.barrier) - side * 4
+    : layout.x(to) - side * (isStopped ? 11 : clearance);
   const hasHead = !isStopped && !hitsBarrier;
 
   return (
@@ -90,7 +104,11 @@ function Arrow({
       <path className="sequence-shaft" d={`M${start} 0H${hasHead ? tip - side * 7 : tip}`} />
       <circle cx={start} r={3} data-hollow={straggler === from || undefined} />
       {hasHead ? (
-        <path className="sequence-tip" data-hollow={straggler === to || undefined} d={`M${tip} 0l${-side * 7} -3.5v7z`} />
+        <path
+          className="sequence-tip"
+          data-hollow={straggler === to || undefined}
+          d={`M${tip} 0l${-side * 7} -3.5v7z`}
+        />
       ) : (
         <path className="sequence-stop" d={state === 'lost' ? `M${tip - 3.5} -3.5l7 7m0 -7l-7 7` : `M${tip} -5.5v11`} />
       )}

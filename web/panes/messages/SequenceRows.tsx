@@ -23,6 +23,7 @@ export function SequenceRows({ chart, layout, surroundings, mayHide, onGo, onTog
   const list = useRef<HTMLDivElement>(null);
   const { lines, event } = chart;
   const { level, rows, squeeze, folded, isHidden } = useFit(list, chart, `${layout.width} ${surroundings}`, mayHide);
+
   // Rows can share an event, so the cursor alone doesn't say which one the keyboard is on.
   const [chosen, setChosen] = useState<string | null>(null);
   const current = rows.findIndex(({ tense }) => tense === 'current');
@@ -37,13 +38,23 @@ export function SequenceRows({ chart, layout, surroundings, mayHide, onGo, onTog
     reveal(list.current, rows.indexOf(row));
     onGo(row.event);
   };
+
   const onKeyDown = (press: KeyboardEvent): void => {
     const row = rows[active];
-    const targets: Record<string, number> = { ArrowUp: active - 1, ArrowDown: active + 1, Home: 0, End: rows.length - 1, Enter: active };
+    const targets: Record<string, number> = {
+      ArrowUp: active - 1,
+      ArrowDown: active + 1,
+      Home: 0,
+      End: rows.length - 1,
+      Enter: active,
+    };
+
     const target = rows[targets[press.key] ?? -1];
     if (target !== undefined) go(target);
-    else if (row !== undefined && canFold(row) && press.key === (row.fold === 'folded' ? 'ArrowRight' : 'ArrowLeft')) onToggle(row.key);
-    else return setChosen(null);
+    else if (row !== undefined && canFold(row) && press.key === (row.fold === 'folded' ? 'ArrowRight' : 'ArrowLeft')) {
+      onToggle(row.key);
+    } else return setChosen(null);
+
     press.preventDefault();
   };
 
@@ -124,7 +135,9 @@ function RowItem({ id, row, route, isActive, isHidden, gist, onGo, onToggle, chi
       data-summary={fold === 'summary' || undefined}
       data-tense={tense}
       data-active={isActive || undefined}
-      onClick={({ target }) => (canFold(row) && target instanceof Element && target.closest('b') !== null ? onToggle(key) : onGo(row))}
+      onClick={({ target }) =>
+        canFold(row) && target instanceof Element && target.closest('b') !== null ? onToggle(key) : onGo(row)
+      }
     >
       {children}
       <RowWords row={row} gist={gist} />

@@ -19,12 +19,26 @@ import './sequence.css';
 
 /** The selected write, or else the exchange at the cursor, with arrows to its neighbors. */
 export function CursorChart({ inside }: Pick<Props, 'inside'>): ReactElement {
-  const live = useChart({ zxid: useStore(({ selection }) => (selection.kind === 'zxid' ? (parseZxid(selection.zxid) ?? 0) : 0)) });
+  const live = useChart({
+    zxid: useStore(({ selection }) => (selection.kind === 'zxid' ? (parseZxid(selection.zxid) ?? 0) : 0)),
+  });
   const { before = null, after = null } = live.result ?? {};
   return (
     <SequenceView {...live} inside={inside}>
-      <Button variant="plain" icon="left" label={SEQUENCE_TEXT.before} isDisabled={before === null} onPress={() => show(before)} />
-      <Button variant="plain" icon="right" label={SEQUENCE_TEXT.after} isDisabled={after === null} onPress={() => show(after)} />
+      <Button
+        variant="plain"
+        icon="left"
+        label={SEQUENCE_TEXT.before}
+        isDisabled={before === null}
+        onPress={() => show(before)}
+      />
+      <Button
+        variant="plain"
+        icon="right"
+        label={SEQUENCE_TEXT.after}
+        isDisabled={after === null}
+        onPress={() => show(after)}
+      />
     </SequenceView>
   );
 }
@@ -46,12 +60,21 @@ export function SequenceView({ result, toggle, inside, first, surroundings = '',
   const { width } = useSize(box);
   const layout = layOutSequence(chart?.lines ?? [], width);
   const go = (event: number): void => {
-    if (chart !== null)
-      goWithin({ begun: chart.event, first: first ?? chart.event, seen, events: chart.rows.map((row) => row.event) }, event);
+    if (chart !== null) {
+      goWithin(
+        { begun: chart.event, first: first ?? chart.event, seen, events: chart.rows.map((row) => row.event) },
+        event,
+      );
+    }
   };
 
   return (
-    <div className="sequence" ref={box} data-inside={inside} data-picture={chart === null ? undefined : SEQUENCE_TEXT.picture}>
+    <div
+      className="sequence"
+      ref={box}
+      data-inside={inside}
+      data-picture={chart === null ? undefined : SEQUENCE_TEXT.picture}
+    >
       <div className="sequence-heading">
         {chart !== null && <h3>{chart.title}</h3>}
         {children}
@@ -112,7 +135,13 @@ function BarKey(): ReactElement {
   );
 }
 
-function LineNames({ lines, layout }: { readonly lines: readonly ChartLine[]; readonly layout: SequenceLayout }): ReactElement {
+function LineNames({
+  lines,
+  layout,
+}: {
+  readonly lines: readonly ChartLine[];
+  readonly layout: SequenceLayout;
+}): ReactElement {
   const selected = useHighlight().nodes;
   const known = useStore((state) => state.run?.nodes);
   return (
@@ -127,7 +156,9 @@ function LineNames({ lines, layout }: { readonly lines: readonly ChartLine[]; re
         >
           {role === 'leader' && <Icon name="crown" size={11} />}
           {layout.hasSymbols && <small aria-hidden="true">{SEQUENCE_TEXT.symbols[role]}</small>}
-          <small className={role === 'leader' || layout.hasSymbols ? 'hidden' : undefined}>{SEQUENCE_TEXT.roles[role]}</small>
+          <small className={role === 'leader' || layout.hasSymbols ? 'hidden' : undefined}>
+            {SEQUENCE_TEXT.roles[role]}
+          </small>
           <b aria-hidden={layout.headings[i] !== name || undefined}>{layout.headings[i]}</b>
           {layout.headings[i] !== name && <span className="hidden">{name}</span>}
         </li>

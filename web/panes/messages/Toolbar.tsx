@@ -55,7 +55,12 @@ export function DiagramToolbar({ chart, isAway, names }: Props): ReactElement {
             {names.map(
               (name, node) =>
                 !unstarted.includes(node) && (
-                  <MenuItem key={name} label={name} isChecked={!hidden.includes(node)} onAction={() => toggleLine(node)} />
+                  <MenuItem
+                    key={name}
+                    label={name}
+                    isChecked={!hidden.includes(node)}
+                    onAction={() => toggleLine(node)}
+                  />
                 ),
             )}
           </Submenu>

@@ -10,9 +10,13 @@ export function drawPartitions(pen: DiagramRenderer, scene: DiagramScene): void 
   const points: number[] = [];
   for (const { node, from, to } of annotations?.partitions ?? []) {
     const y = lines[node] ?? -1;
-    const [left = 0, right = 0] = [from, to].map(({ event, at }) => axisToSceneX(scene, axisPosition(viewModel.axis, event, at)));
+    const [left = 0, right = 0] = [from, to].map(({ event, at }) =>
+      axisToSceneX(scene, axisPosition(viewModel.axis, event, at)),
+    );
     if (y === -1) continue;
-    for (let x = Math.max(0, left); x < Math.min(width, right); x += HATCH.gap) points.push(x - 3, y + HATCH.reach, x + 3, y - HATCH.reach);
+    for (let x = Math.max(0, left); x < Math.min(width, right); x += HATCH.gap) {
+      points.push(x - 3, y + HATCH.reach, x + 3, y - HATCH.reach);
+    }
   }
   pen.lines(points, { ink: 'line-strong', width: 1, opacity: 0.6 });
 }
@@ -26,6 +30,7 @@ export function drawViolationSteps(pen: DiagramRenderer, scene: DiagramScene): v
   annotations?.steps.forEach(({ event, at, node }, i, steps) => {
     const line = node === -1 ? TOP_MARGIN + BADGE_OFFSET : (lines[node] ?? -1);
     if (line === -1) return;
+
     const x = axisToSceneX(scene, axisPosition(viewModel.axis, event, at)) - BADGE_OFFSET;
     const y = line - BADGE_OFFSET;
     pen.shape(BADGE_PATH, x, y, { fill: i === steps.length - 1 ? 'danger' : 'ink', stroke: 'paper', width: 1.5 });

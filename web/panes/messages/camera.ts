@@ -1,8 +1,16 @@
 /**
- * The camera selects the range of the run that the diagram shows. Wheel, mouse, touch and keys move it. It follows the cursor until the reader moves
- * it away.
+ * The camera selects the range of the run that the diagram shows. Wheel, mouse, touch and keys move it. It follows the
+ * cursor until the reader moves it away.
  */
-import { select, zoom, zoomIdentity, type D3ZoomEvent, type Selection, type ZoomBehavior, type ZoomTransform } from 'd3';
+import {
+  select,
+  zoom,
+  zoomIdentity,
+  type D3ZoomEvent,
+  type Selection,
+  type ZoomBehavior,
+  type ZoomTransform,
+} from 'd3';
 import type { SpaceTimeAxis } from '../../../src/view/space-time/window.ts';
 
 export interface AxisRange {
@@ -55,6 +63,7 @@ export function startCamera(box: HTMLElement, { onMove, onClick, onAway, leavesW
     event.preventDefault();
     panCamera(camera, (event.deltaX === 0 ? event.deltaY : event.deltaX) / camera.land.width);
   };
+
   const selection = select(box).call(zoomer).on('dblclick.zoom', null).on('click', onClick);
   const camera: Camera = {
     zoomer,
@@ -67,6 +76,7 @@ export function startCamera(box: HTMLElement, { onMove, onClick, onAway, leavesW
       selection.on('.zoom', null).on('click', null);
     },
   };
+
   box.addEventListener('wheel', onWheel, { passive: false });
   zoomer
     .filter((event: Event) => !(event instanceof WheelEvent && (leavesWheel() ? !event.ctrlKey : isSideways(event))))
@@ -77,6 +87,7 @@ export function startCamera(box: HTMLElement, { onMove, onClick, onAway, leavesW
       onAway(camera.isAway);
       onMove();
     });
+
   return camera;
 }
 
@@ -111,8 +122,10 @@ export function updateCamera(camera: Camera, land: Viewport): void {
     [0, 0],
     [width, 1],
   ]);
-  if (before.width === 0) showAxisRange(camera, { from: cursor - (0.75 * width) / firstScale, to: cursor + (0.25 * width) / firstScale });
-  else if (before.axis === axis) {
+
+  if (before.width === 0) {
+    showAxisRange(camera, { from: cursor - (0.75 * width) / firstScale, to: cursor + (0.25 * width) / firstScale });
+  } else if (before.axis === axis) {
     // A branch may be shorter than the previous one. The camera must not show the space beyond its end.
     if (before.end > end) camera.zoomer.translateBy(camera.selection, 0, 0);
     if (before.cursor !== cursor) followCursor(camera);
@@ -138,6 +151,7 @@ function followCursor(camera: Camera): void {
   const isInside = x >= CURSOR_MARGIN * width && x <= (1 - CURSOR_MARGIN) * width;
   if (isInside) camera.isAway = false;
   if (isInside || camera.isAway) return;
+
   const isFar = x < -width || x > 2 * width;
   panTo(camera, cursor, isFar ? 0.5 : x < width / 2 ? CURSOR_MARGIN : 1 - CURSOR_MARGIN);
 }
@@ -163,7 +177,10 @@ export function panCamera(camera: Camera, part: number): void {
   updateIsAway(camera);
 }
 
-/** Scale at which the whole run fits into the view. It's capped, or a run that has just started would stay zoomed in as it grows. */
+/**
+ * Scale at which the whole run fits into the view. It's capped, or a run that has just started would stay zoomed in as
+ * it grows.
+ */
 function minScale({ axis, width, end, firstScale = INITIAL_SCALE }: Viewport): number {
   return Math.min(
     axis === 'order' ? firstScale : SCALE_MAX[axis],

@@ -70,6 +70,7 @@ function paintShape(context: CanvasRenderingContext2D, colors: ColorResolver, pa
     context.fillStyle = colors(fill);
     context.fill(path);
   }
+
   if (stroke === undefined) return;
   context.strokeStyle = colors(stroke);
   context.lineWidth = width;
@@ -81,6 +82,7 @@ function paintShape(context: CanvasRenderingContext2D, colors: ColorResolver, pa
 function cachedPath(text: string): Path2D {
   const known = paths.get(text);
   if (known !== undefined) return known;
+
   const path = new Path2D(text);
   paths.set(text, path);
   return path;

@@ -1,7 +1,7 @@
 /**
- * Interactive part of the space-time diagram. An image three times as wide as the view is rendered once and then only moved, so that
- * panning is immediate. Near the image's edge, or after a zoom, the worker supplies the data for a new one. A transparent canvas above it
- * shows the cursor and the highlighted object.
+ * Interactive part of the space-time diagram. An image three times as wide as the view is rendered once and then only
+ * moved, so that panning is immediate. Near the image's edge, or after a zoom, the worker supplies the data for a new
+ * one. A transparent canvas above it shows the cursor and the highlighted object.
  */
 import type { Highlight } from '../../run/highlight.ts';
 import type { CausalCone } from '../../../src/view/space-time/causal-cone.ts';
@@ -76,7 +76,10 @@ export interface SpaceTimeChart {
   frame: number;
 }
 
-/** A new image is requested when the view gets this close to the rendered image's edge, as a fraction of the view's width. */
+/**
+ * A new image is requested when the view gets this close to the rendered image's edge, as a fraction of the view's
+ * width.
+ */
 const PREFETCH_MARGIN = 0.4;
 /** Minimum time between two renderings while the run grows. */
 const RENDER_INTERVAL_MS = 120;
@@ -122,13 +125,26 @@ export function stopChart(chart: SpaceTimeChart): void {
 export function setChartContent(chart: SpaceTimeChart, showing: ChartContent): void {
   const { drawn, showing: before, camera } = chart;
   if (showing.width === 0) return;
+
   chart.showing = showing;
   const seen = before === null ? null : { from: pixelToAxis(camera, 0), to: pixelToAxis(camera, before.width) };
   updateCamera(camera, showing);
-  if (before !== null && seen !== null && before.axis !== showing.axis)
-    showAxisRange(camera, (drawn === null ? null : convertToOtherAxis(drawn.scene.viewModel, seen)) ?? { from: 0, to: showing.end });
-  if (drawn !== null && before !== null && needsRepaint(before, showing) && drawn.scene.viewModel.axis === showing.axis)
+  if (before !== null && seen !== null && before.axis !== showing.axis) {
+    showAxisRange(
+      camera,
+      (drawn === null ? null : convertToOtherAxis(drawn.scene.viewModel, seen)) ?? { from: 0, to: showing.end },
+    );
+  }
+
+  if (
+    drawn !== null &&
+    before !== null &&
+    needsRepaint(before, showing) &&
+    drawn.scene.viewModel.axis === showing.axis
+  ) {
     paint(chart, showing, drawn.scene.viewModel, drawn.scene.scale, drawn.branch);
+  }
+
   schedule(chart);
 }
 
@@ -138,7 +154,10 @@ export function setHovered(chart: SpaceTimeChart, found: HoveredObject | null): 
   schedule(chart);
 }
 
-/** Object under the pointer, and the event that a click there selects: the object's own, otherwise the last one before that point. */
+/**
+ * Object under the pointer, and the event that a click there selects: the object's own, otherwise the last one before
+ * that point.
+ */
 export function objectUnderPointer(
   { drawn, camera, parts }: SpaceTimeChart,
   pointer: { readonly clientX: number; readonly clientY: number },
@@ -177,14 +196,18 @@ function draw(chart: SpaceTimeChart, showing: ChartContent): void {
       selection: showing.selection,
     });
   }
+
   if (chart.isAsking || chart.coming !== null || !isStale(chart, showing)) return;
-  if (performance.now() - chart.askedAt >= RENDER_INTERVAL_MS || !imageCoversView(chart, showing)) void fetchAndRender(chart, showing);
-  else schedule(chart);
+  if (performance.now() - chart.askedAt >= RENDER_INTERVAL_MS || !imageCoversView(chart, showing)) {
+    void fetchAndRender(chart, showing);
+  } else schedule(chart);
 }
 
 /** Whether the diagram has to be rendered again. */
 function isStale(chart: SpaceTimeChart, showing: ChartContent): boolean {
-  return imageCoversView(chart, showing) ? renderedRunEnd(chart) < Math.min(showing.end, pixelToAxis(chart.camera, showing.width)) : true;
+  return imageCoversView(chart, showing)
+    ? renderedRunEnd(chart) < Math.min(showing.end, pixelToAxis(chart.camera, showing.width))
+    : true;
 }
 
 /** Whether the rendered image matches the view, except that it may lack the latest events. */
@@ -192,6 +215,7 @@ function imageCoversView({ drawn, camera }: SpaceTimeChart, { width, axis, branc
   if (drawn === null || drawn.branch !== branch || drawn.scene.viewModel.axis !== axis) return false;
   const { viewModel, scale } = drawn.scene;
   if (Math.abs(cameraScale(camera) / scale - 1) > 1e-9) return false;
+
   const near = (PREFETCH_MARGIN * width) / scale;
   const isCovered = pixelToAxis(camera, 0) - near >= viewModel.from || viewModel.from <= 0;
   return isCovered && (pixelToAxis(camera, width) + near <= viewModel.to || viewModel.to >= end);
@@ -209,16 +233,29 @@ async function fetchAndRender(chart: SpaceTimeChart, { axis, width, branch }: Ch
   chart.isAsking = true;
   chart.askedAt = performance.now();
   const scale = cameraScale(camera);
-  const viewModel = await parts.ask({ axis, from: pixelToAxis(camera, -width), to: pixelToAxis(camera, 2 * width), step: 1 / scale });
+  const viewModel = await parts.ask({
+    axis,
+    from: pixelToAxis(camera, -width),
+    to: pixelToAxis(camera, 2 * width),
+    step: 1 / scale,
+  });
+
   chart.isAsking = false;
   const { showing, frame } = chart;
   if (frame === -1 || viewModel === null || showing === null) return;
+
   if (showing.axis === axis) {
     paint(chart, showing, viewModel, scale, branch);
   } else schedule(chart);
 }
 
-function paint(chart: SpaceTimeChart, showing: ChartContent, viewModel: SpaceTimeViewModel, scale: number, branch: number): void {
+function paint(
+  chart: SpaceTimeChart,
+  showing: ChartContent,
+  viewModel: SpaceTimeViewModel,
+  scale: number,
+  branch: number,
+): void {
   const { lanes, width, showsPings, cone, annotations } = showing;
   const scene: DiagramScene = {
     viewModel,
@@ -229,6 +266,7 @@ function paint(chart: SpaceTimeChart, showing: ChartContent, viewModel: SpaceTim
     cone,
     ...(annotations === undefined ? {} : { annotations }),
   };
+
   const pen = incrementalRenderer(prepareCanvas(chart.canvas, scene.width, scene.height));
   drawSpaceTime(pen, scene);
   chart.coming = { scene, branch, pen };
@@ -240,11 +278,13 @@ function drawOn(chart: SpaceTimeChart, { scene, branch, pen }: NonNullable<Space
   const { canvas, parts } = chart;
   const hasMore = pen.drawOn();
   if (hasMore) {
-    // Reads one pixel, because browsers delay drawing until a canvas is used. Otherwise all of it would happen in one frame.
+    // Reads one pixel, because browsers delay drawing until a canvas is used. Otherwise all of it would happen in one
+    // frame.
     parts.overlay.getContext('2d')?.drawImage(canvas, 0, 0, 1, 1, 0, 0, 1, 1);
     schedule(chart);
     return;
   }
+
   sizeCanvas(parts.canvas, scene.width, scene.height);
   const context = parts.canvas.getContext('2d');
   context?.setTransform(1, 0, 0, 1, 0, 0);
@@ -257,7 +297,13 @@ function drawOn(chart: SpaceTimeChart, { scene, branch, pen }: NonNullable<Space
 }
 
 function needsRepaint(a: ChartContent, b: ChartContent): boolean {
-  return a.lanes !== b.lanes || a.width !== b.width || a.showsPings !== b.showsPings || a.cone !== b.cone || a.theme !== b.theme;
+  return (
+    a.lanes !== b.lanes ||
+    a.width !== b.width ||
+    a.showsPings !== b.showsPings ||
+    a.cone !== b.cone ||
+    a.theme !== b.theme
+  );
 }
 
 /** Converts a range to the other axis. Each arrow knows both the number and the time of its events. */
@@ -270,6 +316,7 @@ function convertToOtherAxis({ axis, arrows, count }: SpaceTimeViewModel, { from,
     if (first === -1 && place >= from) first = i;
     if (place <= to) last = i;
   }
+
   return first === -1 || last <= first ? null : { from: there[first] ?? 0, to: there[last] ?? 0 };
 }
 
@@ -282,6 +329,7 @@ function prepareCanvas(canvas: HTMLCanvasElement, width: number, height: number)
   sizeCanvas(canvas, width, height);
   const context = canvas.getContext('2d');
   if (context === null) throw new Error('this browser has no canvas');
+
   context.setTransform(devicePixelRatio, 0, 0, devicePixelRatio, 0, 0);
   context.clearRect(0, 0, width, height);
   return canvasRenderer(context, readColors());
@@ -291,6 +339,7 @@ function sizeCanvas(canvas: HTMLCanvasElement, width: number, height: number): v
   const w = Math.round(width * devicePixelRatio);
   const h = Math.round(height * devicePixelRatio);
   if (canvas.width === w && canvas.height === h) return;
+
   [canvas.width, canvas.height] = [w, h];
   canvas.style.width = `${width}px`;
   canvas.style.height = `${height}px`;

@@ -13,11 +13,16 @@ export interface DiagramDescription {
   readonly text: string;
 }
 
-export function describeHovered(viewModel: SpaceTimeViewModel, found: HoveredObject, names: readonly string[]): DiagramDescription {
+export function describeHovered(
+  viewModel: SpaceTimeViewModel,
+  found: HoveredObject,
+  names: readonly string[],
+): DiagramDescription {
   if (found.what === 'mark') {
     const { event, at, node, kind } = found.mark;
     return { event, at, who: names[node] ?? '', text: markText(kind) };
   }
+
   const { arrows } = viewModel;
   const isSent = found.end === 'sent';
   const event = (isSent ? arrows.sent : arrows.received)[found.index] ?? 0;
@@ -27,7 +32,12 @@ export function describeHovered(viewModel: SpaceTimeViewModel, found: HoveredObj
 }
 
 /** Describes everything that the diagram shows of this event. */
-export function describeEvent(viewModel: SpaceTimeViewModel, event: number, at: number, names: readonly string[]): DiagramDescription {
+export function describeEvent(
+  viewModel: SpaceTimeViewModel,
+  event: number,
+  at: number,
+  names: readonly string[],
+): DiagramDescription {
   const stops = navigationTargets(viewModel, event);
   const texts = stops.map((stop) => describeTarget(viewModel, stop, names));
   return {
@@ -38,12 +48,21 @@ export function describeEvent(viewModel: SpaceTimeViewModel, event: number, at: 
   };
 }
 
-function describeTarget(viewModel: SpaceTimeViewModel, { mark, arrow, event }: NavigationTarget, names: readonly string[]): string {
+function describeTarget(
+  viewModel: SpaceTimeViewModel,
+  { mark, arrow, event }: NavigationTarget,
+  names: readonly string[],
+): string {
   if (mark !== null) return markText(mark.kind);
   return describeArrow(viewModel, arrow, viewModel.arrows.sent[arrow] === event ? 'sent' : 'received', names);
 }
 
-function describeArrow({ arrows, kinds, lost }: SpaceTimeViewModel, i: number, end: 'sent' | 'received', names: readonly string[]): string {
+function describeArrow(
+  { arrows, kinds, lost }: SpaceTimeViewModel,
+  i: number,
+  end: 'sent' | 'received',
+  names: readonly string[],
+): string {
   const zxid = arrows.zxid[i] ?? -1;
   const name = kinds[arrows.kind[i] ?? 0]?.name ?? '';
   const took = (arrows.receivedAt[i] ?? 0) - (arrows.sentAt[i] ?? 0);

@@ -1,4 +1,7 @@
-/** Draws a space-time diagram. With many messages it shows only thin lines. Zooming in adds arrowheads, and then message labels. */
+/**
+ * Draws a space-time diagram. With many messages it shows only thin lines. Zooming in adds arrowheads, and then message
+ * labels.
+ */
 import type { MessageCategory, MessageIcon } from '../../../src/view/stage/messages.ts';
 import type { RoleChange } from '../../../src/view/facts/processes.ts';
 import type { MarkKind } from '../../../src/view/space-time/marks.ts';
@@ -6,7 +9,16 @@ import { SPACE_TIME_TEXT } from '../../text/messages.ts';
 import { drawPartitions, drawViolationSteps } from './annotations.ts';
 import { axisTicks } from './axis.ts';
 import type { ColorToken, LineStyle, DiagramRenderer, ShapeStyle } from './renderer.ts';
-import { arrowLine, AXIS_HEIGHT, isInCone, axisPosition, TOP_MARGIN, axisToSceneX, type ArrowLine, type DiagramScene } from './geometry.ts';
+import {
+  arrowLine,
+  AXIS_HEIGHT,
+  isInCone,
+  axisPosition,
+  TOP_MARGIN,
+  axisToSceneX,
+  type ArrowLine,
+  type DiagramScene,
+} from './geometry.ts';
 
 export function drawSpaceTime(pen: DiagramRenderer, scene: DiagramScene): void {
   drawAxis(pen, scene);
@@ -54,7 +66,10 @@ function drawNodeLines(pen: DiagramRenderer, scene: DiagramScene): void {
     changes.forEach((change, i) => {
       const next = changes[i + 1];
       const from = Math.max(0, axisToSceneX(scene, axisPosition(viewModel.axis, change.event, change.at)));
-      const to = Math.min(scene.width, next === undefined ? end : axisToSceneX(scene, axisPosition(viewModel.axis, next.event, next.at)));
+      const to = Math.min(
+        scene.width,
+        next === undefined ? end : axisToSceneX(scene, axisPosition(viewModel.axis, next.event, next.at)),
+      );
       if (to > from) drawLineSegment(pen, change, from, to, y);
     });
   });
@@ -63,7 +78,9 @@ function drawNodeLines(pen: DiagramRenderer, scene: DiagramScene): void {
 function drawLineSegment(pen: DiagramRenderer, { role, epoch }: RoleChange, from: number, to: number, y: number): void {
   const style = LINE_STYLES[role];
   if (style !== null) pen.lines([from, y, to, y], style);
-  if (epoch > 0 && to - from > EPOCH_LABEL_WIDTH) pen.words(SPACE_TIME_TEXT.epoch(epoch), from + 10, y + 15, { ink: 'muted', size: 11 });
+  if (epoch > 0 && to - from > EPOCH_LABEL_WIDTH) {
+    pen.words(SPACE_TIME_TEXT.epoch(epoch), from + 10, y + 15, { ink: 'muted', size: 11 });
+  }
 }
 
 // Messages
@@ -97,15 +114,24 @@ function drawArrows(pen: DiagramRenderer, scene: DiagramScene): void {
     const isLost = line.fate === 'lost';
     const ink = isLost ? 'muted' : ARROW_COLORS[family];
     const key = `${ink}${isFaint ? '-' : ''}${isLost ? '×' : ''}`;
-    const bundle = bundles.get(key) ?? { ink, isLost, opacity: isFaint ? FAINT_OPACITY : opacity, points: [], heads: [] };
+    const bundle = bundles.get(key) ?? {
+      ink,
+      isLost,
+      opacity: isFaint ? FAINT_OPACITY : opacity,
+      points: [],
+      heads: [],
+    };
+
     bundles.set(key, bundle);
     bundle.points.push(line.x1, line.y1, line.x2, line.y2);
     if (hasHeads || isLost) bundle.heads.push(line);
   });
+
   for (const { ink, isLost, opacity, points, heads } of bundles.values()) {
     pen.lines(points, { ink, opacity, width: hasHeads ? 1.4 : 1, isDashed: isLost });
     for (const line of heads) drawHead(pen, line, ink, opacity);
   }
+
   if (density <= CHIPS_MAX) drawChips(pen, scene, lines);
 }
 
@@ -133,7 +159,10 @@ const CHIP = { height: 15, letter: 7, margin: 5, size: 11 } as const;
 /** Messages with a yellow label, as in the Ensemble pane, because they carry committed data. */
 const YELLOW_CHIP_ICONS: ReadonlySet<MessageIcon> = new Set<MessageIcon>(['saved', 'copy', 'flag']);
 
-/** Draws the names of the messages as chips on their arrows, as in the Ensemble pane. A chip that would cover another one is left out. */
+/**
+ * Draws the names of the messages as chips on their arrows, as in the Ensemble pane. A chip that would cover another
+ * one is left out.
+ */
 function drawChips(pen: DiagramRenderer, scene: DiagramScene, lines: readonly (ArrowLine | null)[]): void {
   const { viewModel, gap, cone } = scene;
   if (gap < CHIP.height + 7) return;
@@ -146,18 +175,27 @@ function drawChips(pen: DiagramRenderer, scene: DiagramScene, lines: readonly (A
       kind.family === 'ping' ||
       kind.name === '' ||
       (cone !== null && !isInCone(cone, viewModel, i))
-    )
+    ) {
       return;
+    }
+
     const part = chipFraction(Math.abs(line.y2 - line.y1) / gap);
     const x = line.x1 + (line.x2 - line.x1) * part;
     const y = line.y1 + (line.y2 - line.y1) * part;
     const width = kind.name.length * CHIP.letter + 2 * CHIP.margin;
-    const isFree = taken.every((other) => Math.abs(other.x - x) > (other.width + width) / 2 + 2 || Math.abs(other.y - y) > CHIP.height);
+    const isFree = taken.every(
+      (other) => Math.abs(other.x - x) > (other.width + width) / 2 + 2 || Math.abs(other.y - y) > CHIP.height,
+    );
     if (!isFree) return;
+
     taken.push({ x, y, width });
     const isYellow = YELLOW_CHIP_ICONS.has(kind.sign);
     pen.shape(chipPath(width), x, y, { fill: isYellow ? 'note' : 'raised', stroke: 'ink', width: 1 });
-    pen.words(kind.name, x, y + CHIP.size / 3, { ink: isYellow ? 'on-note' : 'ink', size: CHIP.size, anchor: 'middle' });
+    pen.words(kind.name, x, y + CHIP.size / 3, {
+      ink: isYellow ? 'on-note' : 'ink',
+      size: CHIP.size,
+      anchor: 'middle',
+    });
   });
 }
 
@@ -166,8 +204,8 @@ function chipPath(width: number): string {
 }
 
 /**
- * Position of an arrow's chip, as a fraction of the arrow's length. It is as close to the middle as possible, but between two lines instead of on
- * one. `gaps` is the number of gaps between lines that the arrow crosses.
+ * Position of an arrow's chip, as a fraction of the arrow's length. It is as close to the middle as possible, but
+ * between two lines instead of on one. `gaps` is the number of gaps between lines that the arrow crosses.
  */
 function chipFraction(gaps: number): number {
   const whole = Math.max(1, Math.round(gaps));
@@ -208,7 +246,9 @@ function drawMarks(pen: DiagramRenderer, scene: DiagramScene): void {
   for (const { kind, node, event, at } of viewModel.marks) {
     const y = lines[node] ?? -1;
     const sign = MARK_SHAPES[kind] ?? (showsSmall ? MINOR_MARK_SHAPES[kind] : undefined);
-    if (y !== -1 && sign !== undefined) pen.shape(sign[0], axisToSceneX(scene, axisPosition(viewModel.axis, event, at)), y, sign[1]);
+    if (y !== -1 && sign !== undefined) {
+      pen.shape(sign[0], axisToSceneX(scene, axisPosition(viewModel.axis, event, at)), y, sign[1]);
+    }
   }
 }
 
@@ -217,6 +257,7 @@ function drawViolations(pen: DiagramRenderer, scene: DiagramScene): void {
   for (const { event, at, property } of viewModel.violations) {
     const x = axisToSceneX(scene, axisPosition(viewModel.axis, event, at));
     if (x < 0 || x > scene.width) continue;
+
     pen.lines([x, TOP_MARGIN - 4, x, height - AXIS_HEIGHT], { ink: 'danger', width: 1.5 });
     pen.shape('M0 -6L6 0L0 6L-6 0Z', x, TOP_MARGIN - 6, { fill: 'danger' });
     pen.words(property, x - 9, TOP_MARGIN - 2, { ink: 'danger', size: 11, isBold: true, anchor: 'end' });
@@ -229,6 +270,7 @@ function drawViolations(pen: DiagramRenderer, scene: DiagramScene): void {
 function drawCausalCone(pen: DiagramRenderer, scene: DiagramScene): void {
   const { viewModel, lines, gap, width, cone } = scene;
   if (cone === null) return;
+
   const high = Math.min(26, gap - 4);
   const end = axisToSceneX(scene, axisPosition(viewModel.axis, viewModel.head, viewModel.headAt));
   lines.forEach((y, node) => {
@@ -237,6 +279,7 @@ function drawCausalCone(pen: DiagramRenderer, scene: DiagramScene): void {
     if ((cone.past[node] ?? 0) > 0 && past > 0) pen.box(0, y - high / 2, Math.min(past, width), high, 'ink', 0.14);
     const future = axisToSceneX(scene, axisPosition(viewModel.axis, cone.future[node] ?? 0, cone.futureAt[node] ?? 0));
     if ((cone.future[node] ?? 0) === 0 || future > width) return;
+
     const from = Math.max(0, future);
     pen.box(from, y - high / 2, Math.max(0, Math.min(end, width) - from), high, 'ink', 0.07);
   });
@@ -250,9 +293,11 @@ function drawCausalChain(pen: DiagramRenderer, scene: DiagramScene): void {
   for (const { event, at, node } of cone?.chain ?? []) {
     const y = lines[node] ?? -1;
     if (y === -1) continue;
+
     const x = axisToSceneX(scene, axisPosition(viewModel.axis, event, at));
     if (last !== null) points.push(last.x, last.y, x, y);
     last = { x, y };
   }
+
   pen.lines(points, { ink: 'ink', width: 2.5 });
 }

@@ -19,6 +19,7 @@ const LINE_HEIGHT = 62;
 export async function exportSpaceTimeSvg(): Promise<string | null> {
   const { run, cursor, spaceTime, live } = getState();
   if (run === null) return null;
+
   const { axis, showsPings } = spaceTime;
   const hidden = [...new Set([...spaceTime.hidden, ...listUnstartedClients(live)])];
   const chart = visibleChart();
@@ -26,10 +27,12 @@ export async function exportSpaceTimeSvg(): Promise<string | null> {
     chart === null || chart.showing === null
       ? [0, axisPosition(axis, cursor.head, cursor.headTime)]
       : [pixelToAxis(chart.camera, 0), pixelToAxis(chart.camera, chart.showing.width)];
+
   const scale = (WIDTH - NAME_COLUMN_WIDTH) / Math.max(1, to - from);
   const request: SpaceTimeRequest = { axis, from, to, step: 1 / scale };
   const viewModel = await sendQuery('spaceTime', request);
   if (viewModel === undefined) return null;
+
   const lanes = placeNodeLines(run.nodes.length, hidden, (run.nodes.length - hidden.length + 1) * LINE_HEIGHT);
   const { cone } = chart?.showing ?? { cone: null };
   const scene: DiagramScene = { viewModel, ...lanes, width: WIDTH - NAME_COLUMN_WIDTH, scale, showsPings, cone };
@@ -39,5 +42,6 @@ export async function exportSpaceTimeSvg(): Promise<string | null> {
     const y = lanes.lines[node] ?? -1;
     return y === -1 ? [] : [{ text: name, y: y + 4 }];
   });
+
   return pen.file(lanes.height, run.name, names);
 }

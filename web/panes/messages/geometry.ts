@@ -1,4 +1,7 @@
-/** Geometry of the space-time diagram. Time runs from left to right, each node has a line, and messages are arrows between the lines. */
+/**
+ * Geometry of the space-time diagram. Time runs from left to right, each node has a line, and messages are arrows
+ * between the lines.
+ */
 import type { CausalCone } from '../../../src/view/space-time/causal-cone.ts';
 import type { NodeEventMark } from '../../../src/view/space-time/recorder.ts';
 import type { SpaceTimeAxis, SpaceTimeViewModel } from '../../../src/view/space-time/window.ts';
@@ -44,7 +47,10 @@ export interface LanePositions {
   readonly height: number;
 }
 
-/** Distributes the lines over the available height. If they would be too close, the diagram becomes taller than its frame. */
+/**
+ * Distributes the lines over the available height. If they would be too close, the diagram becomes taller than its
+ * frame.
+ */
 export function placeNodeLines(nodes: number, hidden: readonly number[], room: number): LanePositions {
   const shown = Math.max(1, nodes - hidden.length);
   const gap = Math.max(GAP_MIN, Math.min(GAP_MAX, (room - TOP_MARGIN - AXIS_HEIGHT) / shown));
@@ -57,6 +63,7 @@ export function placeNodeLines(nodes: number, hidden: readonly number[], room: n
     next += gap;
     return y;
   });
+
   return { lines, gap, height };
 }
 
@@ -89,8 +96,9 @@ export function arrowLine(scene: DiagramScene, i: number): ArrowLine | null {
   const y1 = lines[arrows.from[i] ?? 0] ?? -1;
   const end = lines[arrows.to[i] ?? 0] ?? -1;
   if (y1 === -1 || end === -1 || (!showsPings && kinds[arrows.kind[i] ?? 0]?.family === 'ping')) return null;
+
   const x1 = axisToSceneX(scene, axisPosition(axis, arrows.sent[i] ?? 0, arrows.sentAt[i] ?? 0));
-  if (arrows.received[i] !== 0)
+  if (arrows.received[i] !== 0) {
     return {
       x1,
       y1,
@@ -98,9 +106,17 @@ export function arrowLine(scene: DiagramScene, i: number): ArrowLine | null {
       y2: end,
       fate: 'read',
     };
+  }
+
   const y2 = y1 + (end - y1) * UNRECEIVED_FRACTION;
   if (viewModel.lost[i] === 1) return { x1, y1, x2: x1 + LOST_REACH * UNRECEIVED_FRACTION, y2, fate: 'lost' };
-  return { x1, y1, x2: Math.max(x1 + 4, axisToSceneX(scene, axisPosition(axis, viewModel.head, viewModel.headAt))), y2, fate: 'on-way' };
+  return {
+    x1,
+    y1,
+    x2: Math.max(x1 + 4, axisToSceneX(scene, axisPosition(axis, viewModel.head, viewModel.headAt))),
+    y2,
+    fate: 'on-way',
+  };
 }
 
 /** Whether the message belongs to the causes or effects in the cone. */
@@ -110,6 +126,7 @@ export function isInCone({ past, future }: CausalCone, { arrows }: SpaceTimeView
   const from = arrows.from[i] ?? 0;
   const to = arrows.to[i] ?? 0;
   if (received > 0 && received <= (past[to] ?? 0)) return true;
+
   const begins = future[from] ?? 0;
   return begins > 0 && sent >= begins;
 }
@@ -143,12 +160,20 @@ function arrowAt(scene: DiagramScene, x: number, y: number): HoveredObject | nul
   let found: HoveredObject | null = null;
   for (let i = 0; i < scene.viewModel.count; i++) {
     const line = arrowLine(scene, i);
-    if (line === null || Math.min(line.x1, line.x2) - ARROW_HIT_RADIUS > x || Math.max(line.x1, line.x2) + ARROW_HIT_RADIUS < x) continue;
+    if (
+      line === null ||
+      Math.min(line.x1, line.x2) - ARROW_HIT_RADIUS > x ||
+      Math.max(line.x1, line.x2) + ARROW_HIT_RADIUS < x
+    ) {
+      continue;
+    }
+
     const dx = line.x2 - line.x1;
     const dy = line.y2 - line.y1;
     const part = Math.max(0, Math.min(1, ((x - line.x1) * dx + (y - line.y1) * dy) / Math.max(1, dx * dx + dy * dy)));
     const distance = Math.hypot(line.x1 + part * dx - x, line.y1 + part * dy - y);
     if (distance >= nearest) continue;
+
     nearest = distance;
     found = { what: 'arrow', index: i, end: part > 0.5 && line.fate === 'read' ? 'received' : 'sent' };
   }
@@ -165,11 +190,13 @@ export function eventAt({ viewModel, scale }: DiagramScene, x: number): number {
   const { axis, arrows, count, marks, from, head } = viewModel;
   const place = from + x / scale;
   if (axis === 'order') return Math.max(0, Math.min(head, Math.round(place)));
+
   let found = 0;
   for (const { event, at } of marks) if (at <= place) found = Math.max(found, event);
   for (let i = 0; i < count; i++) {
     if ((arrows.sentAt[i] ?? 0) <= place) found = Math.max(found, arrows.sent[i] ?? 0);
     if ((arrows.receivedAt[i] ?? 0) <= place) found = Math.max(found, arrows.received[i] ?? 0);
   }
+
   return found;
 }

@@ -1,4 +1,7 @@
-/** A renderer that queues its drawing commands and executes a few in each frame, so that panning the diagram never blocks. */
+/**
+ * A renderer that queues its drawing commands and executes a few in each frame, so that panning the diagram never
+ * blocks.
+ */
 import type { DiagramRenderer } from './renderer.ts';
 
 export interface IncrementalRenderer extends DiagramRenderer {

@@ -18,7 +18,13 @@ export function navigationTargets(viewModel: SpaceTimeViewModel, event: number):
 }
 
 function stops({ arrows, count, marks }: SpaceTimeViewModel): NavigationTarget[] {
-  const found: NavigationTarget[] = marks.map((mark) => ({ event: mark.event, at: mark.at, node: mark.node, arrow: -1, mark }));
+  const found: NavigationTarget[] = marks.map((mark) => ({
+    event: mark.event,
+    at: mark.at,
+    node: mark.node,
+    arrow: -1,
+    mark,
+  }));
   for (let arrow = 0; arrow < count; arrow++) {
     const received = arrows.received[arrow] ?? 0;
     const from = arrows.from[arrow] ?? 0;
@@ -30,7 +36,12 @@ function stops({ arrows, count, marks }: SpaceTimeViewModel): NavigationTarget[]
 }
 
 /** Next or previous event on the node's line; 0 if the diagram shows none. */
-export function adjacentEventOnLine(viewModel: SpaceTimeViewModel, node: number, event: number, direction: 1 | -1): number {
+export function adjacentEventOnLine(
+  viewModel: SpaceTimeViewModel,
+  node: number,
+  event: number,
+  direction: 1 | -1,
+): number {
   return nearest(
     stops(viewModel).filter((stop) => stop.node === node && (stop.event - event) * direction > 0),
     event,
@@ -47,7 +58,9 @@ export function nearestEventOnLine(viewModel: SpaceTimeViewModel, node: number, 
 
 function nearest(stops: readonly NavigationTarget[], event: number): number {
   let found = 0;
-  for (const stop of stops) if (found === 0 || Math.abs(stop.event - event) < Math.abs(found - event)) found = stop.event;
+  for (const stop of stops) {
+    if (found === 0 || Math.abs(stop.event - event) < Math.abs(found - event)) found = stop.event;
+  }
   return found;
 }
 
@@ -56,6 +69,7 @@ export function eventAtOtherEnd({ arrows, count }: SpaceTimeViewModel, event: nu
   const all = Array.from({ length: count }, (_, i) => i);
   const sent = all.find((i) => arrows.sent[i] === event && arrows.received[i] !== 0);
   if (sent !== undefined) return arrows.received[sent] ?? 0;
+
   const read = all.find((i) => arrows.received[i] === event);
   return read === undefined ? 0 : (arrows.sent[read] ?? 0);
 }

@@ -1,7 +1,17 @@
 /** Drawing interface of the space-time diagram. One implementation draws on a canvas, the other writes SVG. */
 
 /** Names of the page's colors (web/style/tokens.css). */
-export const COLOR_TOKENS = ['ink', 'muted', 'line', 'line-strong', 'paper', 'raised', 'danger', 'note', 'on-note'] as const;
+export const COLOR_TOKENS = [
+  'ink',
+  'muted',
+  'line',
+  'line-strong',
+  'paper',
+  'raised',
+  'danger',
+  'note',
+  'on-note',
+] as const;
 export type ColorToken = (typeof COLOR_TOKENS)[number];
 
 export type ColorResolver = (ink: ColorToken) => string;

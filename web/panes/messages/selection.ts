@@ -2,6 +2,13 @@
 import type { Highlight } from '../../run/highlight.ts';
 
 /** A selected link or message has two nodes, and highlights the arrows between them. */
-export function isSelectedArrow({ nodes, zxid: selection }: Highlight, from: number, to: number, zxid: number): boolean {
-  return selection === null ? nodes.length === 2 && nodes.includes(from) && nodes.includes(to) : zxid > 0 && zxid === selection;
+export function isSelectedArrow(
+  { nodes, zxid: selection }: Highlight,
+  from: number,
+  to: number,
+  zxid: number,
+): boolean {
+  return selection === null
+    ? nodes.length === 2 && nodes.includes(from) && nodes.includes(to)
+    : zxid > 0 && zxid === selection;
 }

@@ -4,7 +4,11 @@ import { escapeXml } from '../../../src/base/xml.ts';
 
 export interface SvgRenderer extends DiagramRenderer {
   /** Returns the text of the file: everything drawn so far, with the nodes' names on the left. */
-  readonly file: (height: number, title: string, names: readonly { readonly text: string; readonly y: number }[]) => string;
+  readonly file: (
+    height: number,
+    title: string,
+    names: readonly { readonly text: string; readonly y: number }[],
+  ) => string;
 }
 
 /** Position of the drawing in the file. Anything outside it is clipped. */
@@ -31,7 +35,9 @@ export function svgRenderer(colors: ColorResolver, { x: left, width }: SvgClipRe
         `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${left + width} ${height}" width="${left + width}" height="${height}" role="img" font-family="${FONT}">`,
         `<title>${escapeXml(title)}</title>`,
         `<rect width="${left + width}" height="${height}" fill="${colors('paper')}"/>`,
-        ...names.map(({ text, y }) => textMarkup(text, left - 10, y, { ink: 'ink', size: 13, isBold: true, anchor: 'end' }, colors)),
+        ...names.map(({ text, y }) =>
+          textMarkup(text, left - 10, y, { ink: 'ink', size: 13, isBold: true, anchor: 'end' }, colors),
+        ),
         `<svg x="${left}" width="${width}" height="${height}">`,
         ...parts,
         '</svg>',
@@ -41,10 +47,15 @@ export function svgRenderer(colors: ColorResolver, { x: left, width }: SvgClipRe
   };
 }
 
-function linesMarkup(points: readonly number[], { ink, width, opacity = 1, isDashed = false }: LineStyle, colors: ColorResolver): string {
+function linesMarkup(
+  points: readonly number[],
+  { ink, width, opacity = 1, isDashed = false }: LineStyle,
+  colors: ColorResolver,
+): string {
   let d = '';
-  for (let i = 0; i < points.length; i += 4)
+  for (let i = 0; i < points.length; i += 4) {
     d += `M${roundCoordinate(points[i] ?? 0)} ${roundCoordinate(points[i + 1] ?? 0)}L${roundCoordinate(points[i + 2] ?? 0)} ${roundCoordinate(points[i + 3] ?? 0)}`;
+  }
   return `<path d="${d}" fill="none" stroke="${colors(ink)}" stroke-width="${width}"${isDashed ? ' stroke-dasharray="4 3"' : ''}${opacityAttribute(opacity)}/>`;
 }
 
@@ -53,7 +64,10 @@ function shapeMarkup(path: string, x: number, y: number, style: ShapeStyle, colo
   const turned = angle === 0 ? '' : ` rotate(${roundCoordinate(angle)})`;
   const sized = scale === 1 ? '' : ` scale(${roundCoordinate(scale)})`;
   const outline =
-    stroke === undefined ? '' : ` stroke="${colors(stroke)}" stroke-width="${width}" stroke-linecap="round" stroke-linejoin="round"`;
+    stroke === undefined
+      ? ''
+      : ` stroke="${colors(stroke)}" stroke-width="${width}" stroke-linecap="round" stroke-linejoin="round"`;
+
   return `<path d="${path}" transform="translate(${roundCoordinate(x)} ${roundCoordinate(y)})${turned}${sized}" fill="${fill === undefined ? 'none' : colors(fill)}"${outline}${opacityAttribute(opacity)}/>`;
 }
 

@@ -20,13 +20,21 @@ const SERVERS_PER_FRAME_MAX = 9;
 
 export function useChart(subject: Pick<ChartRequest, 'step' | 'zxid'>): LiveChart {
   const { begun = 0, seen = 0 } = useStore(heldExchange) ?? {};
-  const holdUs = useStore((state) => (isRunPlaying(state) ? Math.max(1, Math.round(state.pace.factor * READING_US)) : 0));
+  const holdUs = useStore((state) =>
+    isRunPlaying(state) ? Math.max(1, Math.round(state.pace.factor * READING_US)) : 0,
+  );
   const isLarge = useStore(({ stage }) => stage.servers.length > SERVERS_PER_FRAME_MAX);
+
   // A wait grows without any event.
-  const restingAt = useStore(({ playback, cursor }) => (playback.kind === 'playing' || playback.kind === 'stepping' ? -1 : cursor.time));
+  const restingAt = useStore(({ playback, cursor }) =>
+    playback.kind === 'playing' || playback.kind === 'stepping' ? -1 : cursor.time,
+  );
   const [unfolded, setUnfolded] = useState<readonly string[]>([]);
 
   const options = { dependsOn: `${restingAt} ${isLarge}`, ...(isLarge && OUTSIDE_FRAMES) };
   const result = useQuery('sequenceChart', { ...subject, begun, seen, holdUs, unfolded }, options);
-  return { result, toggle: (key) => setUnfolded(unfolded.includes(key) ? unfolded.filter((each) => each !== key) : [...unfolded, key]) };
+  return {
+    result,
+    toggle: (key) => setUnfolded(unfolded.includes(key) ? unfolded.filter((each) => each !== key) : [...unfolded, key]),
+  };
 }

@@ -29,12 +29,23 @@ export function useFit(
   const whole: Fit = { rows: chart.rows, squeeze: 0, folded: [], isHidden: false };
   const isFinished = chart.rows.every(({ tense }) => tense === 'past');
   const fits = [whole, ...(isFinished ? listShorterFits(chart, whole) : listFoldedFits(chart, whole))];
+
   // Rows are taller under a finger, which scrolls them easily.
   const isTouch = useMediaQuery(TOUCH_QUERY);
   if (mayHide && !isTouch && chart.merged !== null) fits.push({ ...whole, isHidden: true });
 
   const { width, height } = useSize(list);
-  const content = [chart.event, chart.rows.length, fits.length, isFinished, width, height, innerHeight, surroundings].join();
+  const content = [
+    chart.event,
+    chart.rows.length,
+    fits.length,
+    isFinished,
+    width,
+    height,
+    innerHeight,
+    surroundings,
+  ].join();
+
   const level = useFittingLevel(list, content, fits.length - 1);
   return { ...(fits[level] ?? whole), level };
 }

@@ -26,7 +26,11 @@ function useCone(): CausalCone | null {
   const event = useStore((state) => state.cursor.event);
   const branch = useStore((state) => state.branches.active);
   const isWanted = useStore((state) => state.spaceTime.showsCauses && !isRunPlaying(state));
-  const [known, setKnown] = useState<{ readonly branch: number; readonly cone: CausalCone | null }>({ branch, cone: null });
+  const [known, setKnown] = useState<{ readonly branch: number; readonly cone: CausalCone | null }>({
+    branch,
+    cone: null,
+  });
+
   useEffect(() => {
     if (!isWanted) return undefined;
     let isOver = false;
@@ -34,10 +38,12 @@ function useCone(): CausalCone | null {
       const cone = await sendQuery('causalCone', { event });
       if (!isOver && cone !== undefined) setKnown({ branch, cone });
     };
+
     void find();
     return () => {
       isOver = true;
     };
   }, [event, branch, isWanted]);
+
   return isWanted && known.branch === branch ? known.cone : null;
 }

@@ -19,7 +19,10 @@ import { downloadBlob, scenarioFileName } from '../editor/download.ts';
 import { RequestTable } from './RequestTable.tsx';
 
 /** The client is kept by name, so the choice carries over to another run that has it. */
-const choice = createStore<{ readonly client: string | null; readonly kind: RequestKind | null }>({ client: null, kind: null });
+const choice = createStore<{ readonly client: string | null; readonly kind: RequestKind | null }>({
+  client: null,
+  kind: null,
+});
 
 const FILE_TYPES = { svg: 'image/svg+xml', csv: 'text/csv' } as const;
 
@@ -27,7 +30,9 @@ export function ClientMetrics(): ReactElement {
   const room = useRef<HTMLDivElement>(null);
   const { width, height } = useSize(room);
   const { client: name, kind } = choice.use();
-  const client = useStore(({ run }) => run?.nodes.find((each) => each.kind === 'client' && each.name === name)?.node ?? null);
+  const client = useStore(
+    ({ run }) => run?.nodes.find((each) => each.kind === 'client' && each.name === name)?.node ?? null,
+  );
   const metrics = useQuery('requestMetrics', { client, kind, width, height });
   const shownKind = metrics?.kind ?? 'write';
   return (
@@ -42,13 +47,17 @@ export function ClientMetrics(): ReactElement {
             label={TEXT.marks}
             keyOf={({ request }) => `${request.client} ${request.dueAt} ${request.event}`}
             groupOf={({ request }) => request.outcome}
-            renderTooltip={({ request }) => <RequestTooltip key={`${request.dueAt} ${request.event}`} request={request} kind={shownKind} />}
+            renderTooltip={({ request }) => (
+              <RequestTooltip key={`${request.dueAt} ${request.event}`} request={request} kind={shownKind} />
+            )}
             onOpen={({ request }) => showRequest(request.event)}
           />
         )}
         {metrics?.plot.points.length === 0 && <p className="metrics-none">{TEXT.none(shownKind)}</p>}
       </div>
-      {metrics !== undefined && metrics.plot.points.length > 0 && <RequestTable report={metrics.report} kind={shownKind} />}
+      {metrics !== undefined && metrics.plot.points.length > 0 && (
+        <RequestTable report={metrics.report} kind={shownKind} />
+      )}
     </section>
   );
 }
@@ -57,7 +66,9 @@ function Controls({ client, kind }: RequestFilter & { readonly kind: RequestKind
   const nodes = useStore((state) => state.run?.nodes) ?? [];
   const download = async (format: keyof typeof FILE_TYPES): Promise<void> => {
     const text = await sendQuery('requestsFile', { format, client, kind });
-    if (text !== undefined) downloadBlob(new Blob([text], { type: FILE_TYPES[format] }), scenarioFileName(`-${kind}s.${format}`));
+    if (text !== undefined) {
+      downloadBlob(new Blob([text], { type: FILE_TYPES[format] }), scenarioFileName(`-${kind}s.${format}`));
+    }
   };
   const chosen = client === null ? TEXT.allClients : (nodes[client]?.name ?? '');
   return (
@@ -66,14 +77,24 @@ function Controls({ client, kind }: RequestFilter & { readonly kind: RequestKind
         <Button hasMenu>{kind === 'write' ? chosen : `${chosen}, ${TEXT.kinds.read.toLowerCase()}`}</Button>
         <Menu title={TEXT.filter} placement="bottom end">
           {(['write', 'read'] as const).map((each) => (
-            <MenuItem key={each} label={TEXT.kinds[each]} isChecked={each === kind} onAction={() => choice.set({ kind: each })} />
+            <MenuItem
+              key={each}
+              label={TEXT.kinds[each]}
+              isChecked={each === kind}
+              onAction={() => choice.set({ kind: each })}
+            />
           ))}
           <MenuSeparator />
           <MenuItem label={TEXT.allClients} isChecked={client === null} onAction={() => choice.set({ client: null })} />
           {nodes
             .filter((each) => each.kind === 'client')
             .map(({ name, node }) => (
-              <MenuItem key={name} label={name} isChecked={node === client} onAction={() => choice.set({ client: name })} />
+              <MenuItem
+                key={name}
+                label={name}
+                isChecked={node === client}
+                onAction={() => choice.set({ client: name })}
+              />
             ))}
         </Menu>
       </MenuTrigger>
@@ -86,7 +107,13 @@ function Controls({ client, kind }: RequestFilter & { readonly kind: RequestKind
   );
 }
 
-function RequestTooltip({ request, kind }: { readonly request: PlottedRequest; readonly kind: RequestKind }): ReactElement {
+function RequestTooltip({
+  request,
+  kind,
+}: {
+  readonly request: PlottedRequest;
+  readonly kind: RequestKind;
+}): ReactElement {
   const { outcome, latencyUs, client, dueAt, event } = request;
   const details = useQuery('requestDetails', { event, dueAt }) ?? null;
   return (
@@ -96,7 +123,8 @@ function RequestTooltip({ request, kind }: { readonly request: PlottedRequest; r
       </p>
       <p className="muted">{details?.error}</p>
       <p>
-        <b>{client}</b> {details === null ? TEXT.began(kind) : TEXT.called} <code>{details?.operation.slice(0, 60)}</code> {TEXT.at(dueAt)}
+        <b>{client}</b> {details === null ? TEXT.began(kind) : TEXT.called}{' '}
+        <code>{details?.operation.slice(0, 60)}</code> {TEXT.at(dueAt)}
       </p>
       <p className="muted">{TEXT.jump}</p>
     </>

@@ -5,12 +5,24 @@ import type { RequestReport, RequestTotals } from '../../../src/view/live/reques
 import { OutcomeMark } from '../../browser/ui/OutcomeMark.tsx';
 import { useStore } from '../../store/store.ts';
 import { measuredText } from '../../text/fault-result.ts';
-import { latencyCell, formatOutage, REQUEST_METRICS_TEXT as TEXT, summarizeRequests, type RequestKind } from '../../text/metrics.ts';
+import {
+  latencyCell,
+  formatOutage,
+  REQUEST_METRICS_TEXT as TEXT,
+  summarizeRequests,
+  type RequestKind,
+} from '../../text/metrics.ts';
 
 const OUTCOMES = ['confirmed', 'failed', 'unknown', 'lost'] as const;
 const DURATIONS = ['p50', 'p99', 'outageUs'] as const;
 
-export function RequestTable({ report, kind }: { readonly report: RequestReport; readonly kind: RequestKind }): ReactElement {
+export function RequestTable({
+  report,
+  kind,
+}: {
+  readonly report: RequestReport;
+  readonly kind: RequestKind;
+}): ReactElement {
   const { whole, faultless, faults, earlierFaults } = report;
   const outcomes = OUTCOMES.filter((outcome) => outcome !== 'lost' || report.canDetectLoss || whole.lost > 0);
   const measured = useStore(({ live }) => live.results.slice(-1).map(measuredText).join());
@@ -46,7 +58,13 @@ export function RequestTable({ report, kind }: { readonly report: RequestReport;
         <tbody>
           {faults.length > 0 && <Row title={TEXT.noFault} outcomes={outcomes} totals={faultless} />}
           {faults.map(({ fault, totals }, i) => (
-            <Row key={earlierFaults + i} title={fault.text} time={TEXT.period(fault.from, fault.to)} outcomes={outcomes} totals={totals} />
+            <Row
+              key={earlierFaults + i}
+              title={fault.text}
+              time={TEXT.period(fault.from, fault.to)}
+              outcomes={outcomes}
+              totals={totals}
+            />
           ))}
           <Row title={TEXT.wholeRun} outcomes={outcomes} totals={whole} />
         </tbody>

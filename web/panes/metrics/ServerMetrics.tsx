@@ -7,7 +7,13 @@ import { goTo } from '../../run/controller.ts';
 import { useHighlight } from '../../run/highlight.ts';
 import { useQuery } from '../../run/use-query.ts';
 import { useStore } from '../../store/store.ts';
-import { METRIC_TEXT, formatMetricValue, lostSessionText, multipleLeadersText, METRICS_PANE_TEXT } from '../../text/metrics.ts';
+import {
+  METRIC_TEXT,
+  formatMetricValue,
+  lostSessionText,
+  multipleLeadersText,
+  METRICS_PANE_TEXT,
+} from '../../text/metrics.ts';
 import { PaneNote } from '../../browser/ui/Pane.tsx';
 import { axisTicks } from '../messages/axis.ts';
 
@@ -17,7 +23,9 @@ const HEIGHT = 40;
 
 export function ServerMetrics(): ReactElement {
   const viewModel = useQuery('metrics', null);
-  if (viewModel === undefined || viewModel.times.length === 0) return <p className="empty">{METRICS_PANE_TEXT.nothing}</p>;
+  if (viewModel === undefined || viewModel.times.length === 0) {
+    return <p className="empty">{METRICS_PANE_TEXT.nothing}</p>;
+  }
   return (
     // The section scrolls, so keyboards must be able to focus it.
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex
@@ -55,7 +63,9 @@ function Summary({ viewModel: { lanes } }: Props): ReactElement {
   const serving = useStore(({ stage: { servers } }) =>
     METRICS_PANE_TEXT.now(servers.filter((server) => server.serving).length, servers.length),
   );
-  const lost = lanes.clients.flatMap(({ name, expired }) => expired.map((each) => ({ name, ...each }))).toSorted((a, b) => b.at - a.at);
+  const lost = lanes.clients
+    .flatMap(({ name, expired }) => expired.map((each) => ({ name, ...each })))
+    .toSorted((a, b) => b.at - a.at);
   return (
     <div className="small">
       <PaneNote>{serving}</PaneNote>
@@ -80,9 +90,15 @@ function Lanes({ viewModel }: Props): ReactElement {
   const selected = [client, ...nodes.map((node) => all?.[node]?.name)];
   const rows: readonly Row[] = [
     ...lanes.clients.map((lane) => ({ ...lane, kind: 'client' as const })),
-    ...lanes.locks.map(({ path, spans }) => ({ name: METRICS_PANE_TEXT.holds(path), spans, expired: [], kind: 'lock' as const })),
+    ...lanes.locks.map(({ path, spans }) => ({
+      name: METRICS_PANE_TEXT.holds(path),
+      spans,
+      expired: [],
+      kind: 'lock' as const,
+    })),
     { name: METRICS_PANE_TEXT.leads, spans: lanes.leaders, expired: [], kind: 'leader' },
   ];
+
   return (
     <ul className="metrics-lanes" aria-label={METRICS_PANE_TEXT.clients}>
       {rows.map(({ name, spans, expired, kind }) => (
@@ -157,6 +173,7 @@ function Chart({ figure, viewModel: { times, events, to, here } }: ChartProps): 
     const at = from + ((clientX - left) / width) * span;
     goTo(events[times.findLastIndex((time) => time <= at)] ?? 0);
   };
+
   return (
     <svg viewBox={`0 0 ${WIDTH} ${HEIGHT}`} preserveAspectRatio="none" aria-hidden="true" onClick={go}>
       <title>{METRICS_PANE_TEXT.chart}</title>
@@ -187,7 +204,8 @@ function stepLinePath({ values, max }: MetricChart, x: (i: number) => number): s
   return values
     .map((value, i) => {
       if (value === null) return '';
-      const start = (values[i - 1] ?? null) === null ? `M${x(i).toFixed(1)} ${topOf(value, max)}` : `V${topOf(value, max)}`;
+      const start =
+        (values[i - 1] ?? null) === null ? `M${x(i).toFixed(1)} ${topOf(value, max)}` : `V${topOf(value, max)}`;
       return `${start}H${(i + 1 < values.length ? x(i + 1) : WIDTH).toFixed(1)}`;
     })
     .join('');

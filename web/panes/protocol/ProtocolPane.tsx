@@ -17,7 +17,12 @@ import './protocol.css';
 export function ProtocolPane(): ReactElement {
   const latest = useQuery('protocol', null, { isPartial: ({ isDone }) => !isDone });
   const viewModel = latest?.isDone === true ? latest : null;
-  const [missing, setMissing] = useState<{ readonly rule: RuleName; readonly phase: string; readonly cursor: number } | null>(null);
+  const [missing, setMissing] = useState<{
+    readonly rule: RuleName;
+    readonly phase: string;
+    readonly cursor: number;
+  } | null>(null);
+
   const isMissingHere = useStore(({ cursor }) => cursor.event === missing?.cursor);
 
   async function jumpTo(rule: RuleName, phase: string): Promise<void> {
@@ -25,22 +30,30 @@ export function ProtocolPane(): ReactElement {
     let found = await sendQuery('nextFiring', { rule, phase });
     while (found?.isDone === false) found = await sendQuery('nextFiring', { rule, phase });
     if (found === undefined) return;
+
     setMissing(found.event === null ? { rule, phase, cursor: found.cursor } : null);
     if (found.event !== null) goTo(found.event);
   }
 
   const stateOf = (rule: RuleName, phase: string): 'fired' | 'broken' | undefined => {
     const firing =
-      viewModel?.end?.type === 'out-of-scope' ? undefined : viewModel?.firings.find((each) => each.rule === rule && each.phase === phase);
+      viewModel?.end?.type === 'out-of-scope'
+        ? undefined
+        : viewModel?.firings.find((each) => each.rule === rule && each.phase === phase);
     return firing && (brokenCondition(firing) === undefined ? 'fired' : 'broken');
   };
+
   const isSealed = viewModel?.isSealed === true;
   return (
     <div className="protocol">
       <div>
         <div className="protocol-latest">
           <output>{isMissingHere && missing !== null && PROTOCOL_TEXT.noLater(missing.rule, missing.phase)}</output>
-          {viewModel === null ? <p className="muted">{PROTOCOL_TEXT.working}</p> : <LatestSteps viewModel={viewModel} />}
+          {viewModel === null ? (
+            <p className="muted">{PROTOCOL_TEXT.working}</p>
+          ) : (
+            <LatestSteps viewModel={viewModel} />
+          )}
           <a className="link small" href={addressOf('zab')}>
             {PROTOCOL_TEXT.page}
           </a>
@@ -73,7 +86,11 @@ export function ProtocolPane(): ReactElement {
   );
 }
 
-function LatestSteps({ viewModel: { event, firings, end, isSealed } }: { readonly viewModel: ProtocolViewModel }): ReactElement {
+function LatestSteps({
+  viewModel: { event, firings, end, isSealed },
+}: {
+  readonly viewModel: ProtocolViewModel;
+}): ReactElement {
   if (isSealed === true) return <p>{PROTOCOL_TEXT.sealed}</p>;
   if (end?.type === 'out-of-scope') return <p>{PROTOCOL_TEXT.outOfScope(outOfScopeText(end))}</p>;
   if (firings.length === 0) return <p className="muted">{PROTOCOL_TEXT.nothingYet}</p>;

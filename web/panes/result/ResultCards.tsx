@@ -23,8 +23,8 @@ import { faultsText, foldedFaultsText, situationText } from '../../text/injected
 const { RESULT_TEXT } = words;
 
 /**
- * The results outside Story. In a small window, the open card covers the pane (`overlay`), and an embedded list of events has only the `rows`. A
- * `folded` card opens in Story.
+ * The results outside Story. In a small window, the open card covers the pane (`overlay`), and an embedded list of
+ * events has only the `rows`. A `folded` card opens in Story.
  */
 export function ResultCards({ shows }: { readonly shows: 'all' | 'overlay' | 'rows' | 'folded' }): ReactElement | null {
   const results = useStore(({ live }) => live.results);
@@ -32,7 +32,9 @@ export function ResultCards({ shows }: { readonly shows: 'all' | 'overlay' | 'ro
   const isOverlay = shows === 'overlay';
   const isOneRow = shows === 'rows' || shows === 'folded';
   const open = isOneRow ? null : chosen;
-  const folded = isOverlay ? [] : results.filter((result) => shows === 'folded' || result !== chosen).slice(isOneRow ? -1 : 0);
+  const folded = isOverlay
+    ? []
+    : results.filter((result) => shows === 'folded' || result !== chosen).slice(isOneRow ? -1 : 0);
   return (
     <div
       className="results"
@@ -58,7 +60,8 @@ export function ResultCards({ shows }: { readonly shows: 'all' | 'overlay' | 'ro
 export function ResultSummary({ result }: { readonly result: FaultResult }): ReactElement {
   return (
     <>
-      {situationText(result)} {result.isRunning ? RESULT_TEXT.running : words.impactText(result).join('')} {words.lostSessionsText(result)}
+      {situationText(result)} {result.isRunning ? RESULT_TEXT.running : words.impactText(result).join('')}{' '}
+      {words.lostSessionsText(result)}
     </>
   );
 }
@@ -138,7 +141,13 @@ export function ResultCard({ result, why, onWhy, children }: CardProps): ReactEl
         {children}
         <MoreBelow />
       </section>
-      <Button variant="plain" className="result-close" icon="x" label={RESULT_TEXT.close} onPress={() => chooseResult(0)} />
+      <Button
+        variant="plain"
+        className="result-close"
+        icon="x"
+        label={RESULT_TEXT.close}
+        onPress={() => chooseResult(0)}
+      />
       <div className="result-actions">
         <Button variant="primary" aria-expanded={why !== undefined} onPress={onWhy}>
           {RESULT_TEXT.why}
@@ -162,7 +171,9 @@ export function ResultCard({ result, why, onWhy, children }: CardProps): ReactEl
 
 function VaryButton({ result }: { readonly result: FaultResult }): ReactElement | null {
   const setting = useQuery('variedSetting', { event: result.event }, OUTSIDE_FRAMES);
-  return setting === undefined ? null : <Button onPress={() => void varyRun(result)}>{RESULT_TEXT.vary(setting)}</Button>;
+  return setting === undefined ? null : (
+    <Button onPress={() => void varyRun(result)}>{RESULT_TEXT.vary(setting)}</Button>
+  );
 }
 
 /** Many systems hide their scrollbars, so this says when the end of its parent is out of view. */

@@ -10,7 +10,13 @@ import './result.css';
 
 const { RESULT_TEXT } = words;
 
-export function ResultHeadline({ result, violated }: { readonly result: FaultResult; readonly violated: string | null }): ReactElement {
+export function ResultHeadline({
+  result,
+  violated,
+}: {
+  readonly result: FaultResult;
+  readonly violated: string | null;
+}): ReactElement {
   const [before, figure, after] = words.impactText(result);
   return (
     <h3>
@@ -64,7 +70,11 @@ function Parts({ result, onElection, scaleUs = 0 }: FiguresProps): ReactElement 
   const totalUs = outageUs(result);
   return (
     <>
-      <div className="result-bar" aria-hidden="true" style={{ width: `${(100 * totalUs) / Math.max(totalUs, scaleUs)}%` }}>
+      <div
+        className="result-bar"
+        aria-hidden="true"
+        style={{ width: `${(100 * totalUs) / Math.max(totalUs, scaleUs)}%` }}
+      >
         {parts.map(({ phase, durationUs }) => (
           <i key={phase} data-outage={phase} style={{ flexGrow: durationUs }} />
         ))}
@@ -88,7 +98,8 @@ function Parts({ result, onElection, scaleUs = 0 }: FiguresProps): ReactElement 
   );
 }
 
-export const outageUs = (result: FaultResult | null): number => result?.parts.reduce((sum, { durationUs }) => sum + durationUs, 0) ?? 0;
+export const outageUs = (result: FaultResult | null): number =>
+  result?.parts.reduce((sum, { durationUs }) => sum + durationUs, 0) ?? 0;
 
 function Comparison({ before, during }: BeforeAndDuring): ReactElement {
   return (

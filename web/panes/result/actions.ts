@@ -46,8 +46,12 @@ export function undoFaults({ faults: [first] }: FaultResult): Promise<void> {
 export async function saveAsTest(event: number): Promise<void> {
   const test = await sendQuery('savedTest', { event });
   if (test === undefined) return;
+
   const notice = { id: 'test', of: 'branch', offers: [] } as const;
-  if (test.failure !== null) return notify({ ...notice, kind: 'warning', title: RESULT_TEXT.notSaved, text: test.failure });
+  if (test.failure !== null) {
+    return notify({ ...notice, kind: 'warning', title: RESULT_TEXT.notSaved, text: test.failure });
+  }
+
   const file = scenarioFileName('-test.yaml');
   downloadBlob(new Blob([test.text], { type: 'application/yaml' }), file);
   notify({ ...notice, kind: 'confirmation', ...RESULT_TEXT.saved(file) });

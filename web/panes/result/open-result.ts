@@ -23,7 +23,9 @@ export function openResultOf(state: State): FaultResult | null {
 
   // A violation's own explanation needs the room, and so does a pane that was maximized in a small window.
   const isExplainingViolation = invariants.first !== null && !(storyDetail === 'steps' && showsStoryRows(state));
-  return live.isResultCurrent && !isExplainingViolation && (isBroad || maximized === null) ? (live.results.at(-1) ?? null) : null;
+  return live.isResultCurrent && !isExplainingViolation && (isBroad || maximized === null)
+    ? (live.results.at(-1) ?? null)
+    : null;
 }
 
 /** Returns the first invariant that was violated by the time of the result. */

@@ -4,9 +4,19 @@ import type { FaultResult } from '../../../src/view/live/fault-results.ts';
 import { sendQuery } from '../../run/connection.ts';
 import type { ResultExplanation } from '../../worker/live/result-replays.ts';
 
-/** A running card is revised every second, which is too often to replay its faults each time. This changes only with its substance. */
+/**
+ * A running card is revised every second, which is too often to replay its faults each time. This changes only with its
+ * substance.
+ */
 function stageOf({ faults, faultCount, repairs, impact, isRunning, end }: FaultResult): string {
-  return JSON.stringify([faults[0].event, faultCount, repairs.at(-1)?.actions[0].event, impact.kind, isRunning, end.leader]);
+  return JSON.stringify([
+    faults[0].event,
+    faultCount,
+    repairs.at(-1)?.actions[0].event,
+    impact.kind,
+    isRunning,
+    end.leader,
+  ]);
 }
 
 /** Returns null without a result, and until the answer has arrived. */
@@ -29,5 +39,6 @@ export function useCauses(result: FaultResult | null): ResultExplanation | null 
     if (requested.event > 0) void ask();
     return () => void (isWanted = false);
   }, [requested.event]);
+
   return answer;
 }

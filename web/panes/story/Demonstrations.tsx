@@ -13,7 +13,8 @@ import { showsDemonstration } from '../../store/visible-panes.ts';
 import { DEMONSTRATIONS, STORY_TEXT, REPAIR_DEMONSTRATIONS } from '../../text/story.ts';
 
 const isUntold = ({ live }: State): boolean => live.progress.rows.every(({ isSetup }) => isSetup);
-const canOffer = ({ lessonProgress, run }: State): boolean => EMBEDDED === null && lessonProgress === null && run !== null;
+const canOffer = ({ lessonProgress, run }: State): boolean =>
+  EMBEDDED === null && lessonProgress === null && run !== null;
 const hasRoomForOffer = (state: State): boolean =>
   canOffer(state) && isUntold(state) && !state.outlook.hasEnd && state.run?.hasPrograms === false;
 /** Any other scenario's story is about that scenario alone. A live one keeps only its name when it's resized. */
@@ -55,7 +56,9 @@ export function DemonstrationMenu(): ReactElement | null {
 
 /** A phone's first screen has no room for Story, so it offers the demonstrations above the picture. */
 export function PhoneDemonstrationMenu(): ReactElement | null {
-  const isOffered = useStore((state) => state.isNarrow && isLive(state) && !state.isProjecting && isUntold(state) && canOffer(state));
+  const isOffered = useStore(
+    (state) => state.isNarrow && isLive(state) && !state.isProjecting && isUntold(state) && canOffer(state),
+  );
   return isOffered ? <Choices label={STORY_TEXT.offer} className="ensemble-offer" /> : null;
 }
 
@@ -74,5 +77,7 @@ function Choices({ label, className }: { readonly label: string; readonly classN
 }
 
 function menuItems(demonstrations: ReadonlyMap<string, string>): ReactElement[] {
-  return [...demonstrations].map(([id, label]) => <MenuItem key={id} label={label} onAction={() => void openDemonstration(id)} />);
+  return [...demonstrations].map(([id, label]) => (
+    <MenuItem key={id} label={label} onAction={() => void openDemonstration(id)} />
+  ));
 }

@@ -27,7 +27,13 @@ export function EndRow(): ReactElement {
   const { total = 0, missed = [], violated = violatedSoFar } = useStore(({ verdict }) => verdict.scripted) ?? {};
 
   const heading = (
-    <button type="button" className="story-summary" tabIndex={-1} disabled={end === null} onClick={() => end !== null && goTo(end.event)}>
+    <button
+      type="button"
+      className="story-summary"
+      tabIndex={-1}
+      disabled={end === null}
+      onClick={() => end !== null && goTo(end.event)}
+    >
       <time>{end !== null && tenthsText(end.time)}</time>{' '}
       <span>
         <b>{END_TEXT.title}</b>

@@ -10,6 +10,7 @@ export function LineWhy({ count }: { readonly count: number }): ReactElement {
   const answer = useQuery('lineExplanation', null, { dependsOn: String(count), isPartial: ({ isDone }) => !isDone });
   if (answer?.isDone !== true) return <output className="muted">{TEXT.working}</output>;
   if (answer.why === null) return <p>{TEXT.unknown}</p>;
+
   const { line, place, event, at, mismatch, cause, steps, omitted, remarks, others } = answer.why;
   return (
     <div className="line-why">

@@ -1,4 +1,7 @@
-/** Story's open row: a title, one sentence that stays in place, and the exchange's chart. A takeover also has its causes and its result. */
+/**
+ * Story's open row: a title, one sentence that stays in place, and the exchange's chart. A takeover also has its causes
+ * and its result.
+ */
 import { useRef, type ReactElement, type ReactNode, type RefObject } from 'react';
 import { tenthsText } from '../../../src/text/time.ts';
 import type { StoryRow } from '../../../src/view/live/story-rows.ts';
@@ -31,8 +34,11 @@ interface Props {
 export function OpenRow({ open, row, lead, list, children }: Props): ReactElement {
   const live = useChart({ step: open.step?.event ?? 0 });
   const { chart = null } = live.result ?? {};
-  const sentence = useStore((state) => (open.isAtCursor || row === undefined ? currentCaption(state) : rowText(row, state.run)));
+  const sentence = useStore((state) =>
+    open.isAtCursor || row === undefined ? currentCaption(state) : rowText(row, state.run),
+  );
   const request = row === undefined ? null : summarizeRequest(row);
+
   // A takeover's title may name the winner before the cursor has reached that moment.
   const isTimed = chart !== null && (chart.kind !== 'takeover' || row?.quoted.facts.kind === 'winner');
   const isSentenceSpare = !open.isAtCursor && row !== undefined && isToldByVotes(row);
@@ -51,9 +57,17 @@ export function OpenRow({ open, row, lead, list, children }: Props): ReactElemen
       >
         <time>{isTimed && tenthsText((row ?? chart).at)}</time>{' '}
         <span className="story-heading">
-          {row === undefined || request === null ? <b>{chart?.title}</b> : <Request row={row} request={request} isOpen />}
+          {row === undefined || request === null ? (
+            <b>{chart?.title}</b>
+          ) : (
+            <Request row={row} request={request} isOpen />
+          )}
         </span>{' '}
-        <span className="story-sentence" data-long={sentence.length > SENTENCE_MAX || undefined} data-spare={isSentenceSpare || undefined}>
+        <span
+          className="story-sentence"
+          data-long={sentence.length > SENTENCE_MAX || undefined}
+          data-spare={isSentenceSpare || undefined}
+        >
           {sentence}
         </span>
       </button>

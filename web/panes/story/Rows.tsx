@@ -51,7 +51,8 @@ function Summary({ margin, isStop = false, isCurrent = false, onClick, children 
 
 const timeOf = ({ at }: { readonly at: number }): ReactElement => <time>{tenthsText(at)}</time>;
 
-const faultMark = ({ facts }: Step): ReactNode => facts.kind === 'fault' && !facts.actions[0].isRepair && <i className="story-fault" />;
+const faultMark = ({ facts }: Step): ReactNode =>
+  facts.kind === 'fault' && !facts.actions[0].isRepair && <i className="story-fault" />;
 
 interface PastProps {
   readonly row: StoryRow;
@@ -83,7 +84,11 @@ export const PastRow = memo(({ row, reason, isCurrent, isStop }: PastProps): Rea
         onClick={() => goToStep((request === null ? quoted : last).event)}
       >
         {faultMark(quoted)}
-        {request === null || isCurrent ? <Sentence text={sentence} step={last} /> : <Request row={row} request={request} isOpen={false} />}
+        {request === null || isCurrent ? (
+          <Sentence text={sentence} step={last} />
+        ) : (
+          <Request row={row} request={request} isOpen={false} />
+        )}
         {remark !== '' && <small> {remark}</small>}
       </Summary>
       <Suspense>{place !== null && <CodeLink place={place} />}</Suspense>
@@ -137,11 +142,16 @@ export function Request({
 
 /** Offered if the row's request waits behind its client's background traffic. */
 export function StopTraffic({ row }: { readonly row: StoryRow }): ReactElement | null {
-  const [name] = row.steps.flatMap(({ facts }) => (facts.kind === 'blocked' && facts.blocker.isBackground ? facts.client : []));
+  const [name] = row.steps.flatMap(({ facts }) =>
+    facts.kind === 'blocked' && facts.blocker.isBackground ? facts.client : [],
+  );
   const client = useStore(({ live }) => live.clients.find((each) => each.name === name && isSending(each)));
   if (client === undefined) return null;
   return (
-    <Button className="story-action" onPress={() => void performEnsembleActions(trafficLines([client], { rate: 0, kind: null }))}>
+    <Button
+      className="story-action"
+      onPress={() => void performEnsembleActions(trafficLines([client], { rate: 0, kind: null }))}
+    >
       {STORY_TEXT.stopTraffic(client.name)}
     </Button>
   );
@@ -186,11 +196,18 @@ export function PrintRow({ print }: { readonly print: Print }): ReactElement {
   );
 }
 
-export function FailureRow({ failure, isFirst }: { readonly failure: FailedLine; readonly isFirst: boolean }): ReactElement {
+export function FailureRow({
+  failure,
+  isFirst,
+}: {
+  readonly failure: FailedLine;
+  readonly isFirst: boolean;
+}): ReactElement {
   return (
     <li className="story-row">
       <Summary margin={timeOf(failure)} onClick={() => goTo(failure.event)}>
-        <b className="error">{FAILED_LINE_TEXT.failed(failure.line)}</b> <code>{failure.text}</code> <small>{failure.mismatch}</small>
+        <b className="error">{FAILED_LINE_TEXT.failed(failure.line)}</b> <code>{failure.text}</code>{' '}
+        <small>{failure.mismatch}</small>
       </Summary>
       {isFirst && <FirstFailureWhy />}
     </li>
@@ -220,10 +237,12 @@ export function PointRow({ index }: { readonly index: number }): ReactElement | 
       <Icon name={isPast ? 'check' : 'eye'} size={12} />
     </span>
   );
+
   return (
     <li className="story-row story-point" data-seen={isPast || undefined}>
       <Summary margin={mark} onClick={() => goTo(event)}>
-        <b>{isPast ? seen.saw : `${STORY_TEXT.watchFor}: ${fill(point.title)}`}</b> <small>{isPast ? seen.why : fill(point.say)}</small>
+        <b>{isPast ? seen.saw : `${STORY_TEXT.watchFor}: ${fill(point.title)}`}</b>{' '}
+        <small>{isPast ? seen.why : fill(point.say)}</small>
       </Summary>
     </li>
   );

@@ -15,7 +15,10 @@ import { ViolationVerdict } from './violation-parts.ts';
 /** The description has its room until something happens after the first election. */
 export function isOpening({ live, explanation }: State): boolean {
   const { rows } = live.progress;
-  return explanation === null && rows.every(({ isSetup, steps }, i) => isSetup || (i === 0 && steps[0].sequence.topic === 'election'));
+  return (
+    explanation === null &&
+    rows.every(({ isSetup, steps }, i) => isSetup || (i === 0 && steps[0].sequence.topic === 'election'))
+  );
 }
 
 export function StoryHead({ children }: { readonly children: ReactNode }): ReactElement {

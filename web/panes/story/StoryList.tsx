@@ -1,5 +1,18 @@
-/** The story's rows: the past with its results, the present, and what's still to come. It's one tab stop, and the arrow keys move within it. */
-import { lazy, Suspense, useMemo, useRef, useState, type KeyboardEvent, type ReactElement, type ReactNode, type RefObject } from 'react';
+/**
+ * The story's rows: the past with its results, the present, and what's still to come. It's one tab stop, and the arrow
+ * keys move within it.
+ */
+import {
+  lazy,
+  Suspense,
+  useMemo,
+  useRef,
+  useState,
+  type KeyboardEvent,
+  type ReactElement,
+  type ReactNode,
+  type RefObject,
+} from 'react';
 import type { FaultResult } from '../../../src/view/live/fault-results.ts';
 import type { Step } from '../../../src/view/live/steps.ts';
 import { listStoryRows } from '../../../src/view/live/story-rows.ts';
@@ -49,11 +62,15 @@ export function StoryList({ children }: { readonly children: ReactNode }): React
     chooseResult(idOf(result));
     setExplained(isExplained ? 0 : idOf(result));
   };
+
   const renderResult = (result: FaultResult, isBelowChart: boolean): ReactElement => {
-    if (isOpen(result)) return <ResultCard result={result} why={isExplained ? answer : undefined} onWhy={() => toggleWhy(result)} />;
+    if (isOpen(result)) {
+      return <ResultCard result={result} why={isExplained ? answer : undefined} onWhy={() => toggleWhy(result)} />;
+    }
     const form = result === contents.results.at(-1) ? 'latest' : 'earlier';
     return <ResultRow result={result} form={isBelowChart ? 'takeover' : form} />;
   };
+
   const renderEntry = (entry: Entry): ReactElement => {
     if (entry.kind === 'open') {
       return (
@@ -62,8 +79,9 @@ export function StoryList({ children }: { readonly children: ReactNode }): React
         </OpenRow>
       );
     }
-    if (entry.kind !== 'result')
+    if (entry.kind !== 'result') {
       return <EntryView entry={entry} current={contents.open === null ? current : null} isStop={entry === stop} />;
+    }
     return (
       <li className="story-result" data-present={isOpen(entry.result) || undefined}>
         {renderResult(entry.result, false)}
@@ -116,11 +134,15 @@ function useStoryInView(
   { chart, card, isExplained }: OpenParts,
 ): void {
   const current = useStore(openStep);
-  const numbered = useStore(({ explanation, cursor }) => explanation?.steps.findLast(({ event }) => event <= cursor.event)?.number);
+  const numbered = useStore(
+    ({ explanation, cursor }) => explanation?.steps.findLast(({ event }) => event <= cursor.event)?.number,
+  );
   const pastCount = entries.findIndex(({ kind }) => kind === 'caption');
 
   // Playback doesn't scroll a chart away for the steps that follow it, but Next does.
-  const isAtLaterStep = useStore((state) => !isRunPlaying(state) && chartedRow(state) === 0 && current?.event === state.cursor.event);
+  const isAtLaterStep = useStore(
+    (state) => !isRunPlaying(state) && chartedRow(state) === 0 && current?.event === state.cursor.event,
+  );
   const isOnChart = chart !== null && !isAtLaterStep;
   const moment = isOnChart ? [chart.first, chart.isAtCursor, isExplained] : [current?.event, pastCount, numbered];
   usePresentInView(box, content, [...moment, card && idOf(card)].join(), isOnChart);

@@ -20,7 +20,9 @@ import { ViolationActions } from './violation-parts.ts';
 import './story.css';
 
 const EventBrowser = lazy(async () => ({ default: (await import('../events/EventsPane.tsx')).EventBrowser }));
-const FunctionErrorSteps = lazy(async () => ({ default: (await import('../violation/FunctionErrorSteps.tsx')).FunctionErrorSteps }));
+const FunctionErrorSteps = lazy(async () => ({
+  default: (await import('../violation/FunctionErrorSteps.tsx')).FunctionErrorSteps,
+}));
 
 type Detail = keyof typeof STORY_TEXT.details;
 
@@ -30,7 +32,10 @@ function currentDetail(state: State): Detail {
 }
 
 function hasRoomForMenu(state: State): boolean {
-  return (editorDisplacesStory(state) && state.isBroad) || tabGroups(state).some((tabs) => tabs.includes('story') && tabs.length <= 2);
+  return (
+    (editorDisplacesStory(state) && state.isBroad) ||
+    tabGroups(state).some((tabs) => tabs.includes('story') && tabs.length <= 2)
+  );
 }
 
 export function StoryPane(): ReactElement {
@@ -87,7 +92,12 @@ function DetailMenu({ current }: { readonly current: Detail }): ReactElement {
 
   return (
     <MenuTrigger>
-      <Button variant="plain" className="story-detail" aria-label={`${STORY_TEXT.detail}: ${STORY_TEXT.details[current]}`} hasMenu>
+      <Button
+        variant="plain"
+        className="story-detail"
+        aria-label={`${STORY_TEXT.detail}: ${STORY_TEXT.details[current]}`}
+        hasMenu
+      >
         {STORY_TEXT.details[current]}
       </Button>
       <Menu title={STORY_TEXT.detail} placement="bottom end">

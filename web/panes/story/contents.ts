@@ -21,6 +21,7 @@ export function chartedStep(state: State): Step | null {
   const { loop, progress } = state.live;
   const held = heldExchange(state);
   if (held !== null) return progress.rows.find(({ first }) => first === held.first)?.steps.at(-1) ?? null;
+
   // A chart would only flash by among an application's steps.
   if (state.run?.hasPrograms === true && isRunPlaying(state)) return null;
 
@@ -45,7 +46,8 @@ export function markedSentence(state: State): string {
   if (!showsStoryRows(state)) return '';
 
   const caption = currentCaption(state);
-  const isAtNumberedStep = !isRunPlaying(state) && toldViolation(state)?.steps.some(({ event }) => event === state.cursor.event) === true;
+  const isAtNumberedStep =
+    !isRunPlaying(state) && toldViolation(state)?.steps.some(({ event }) => event === state.cursor.event) === true;
   if (isAtNumberedStep || chartedRow(state) > 0 || caption === CAPTION_TEXT.scriptEnded) return caption;
 
   const step = openStep(state);

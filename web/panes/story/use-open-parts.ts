@@ -1,7 +1,12 @@
 /** Decides whether Story has a chart open, a result's card, or both. */
 import { useLayoutEffect, useState, type RefObject } from 'react';
 import type { FaultResult } from '../../../src/view/live/fault-results.ts';
-import { findLastingExchange, findLateRepair, type OpenExchange, type StoryContents } from '../../../src/view/live/story-entries.ts';
+import {
+  findLastingExchange,
+  findLateRepair,
+  type OpenExchange,
+  type StoryContents,
+} from '../../../src/view/live/story-entries.ts';
 import { useSize } from '../../browser/use-size.ts';
 import type { State } from '../../store/state.ts';
 import { useStore } from '../../store/store.ts';
@@ -20,7 +25,11 @@ export interface OpenParts {
 const CARD_PX = 240;
 
 /** `explained` is the ID of the result whose Why? was last turned on. */
-export function useOpenParts(contents: Omit<StoryContents, 'causes'>, explained: number, hasRoomForBoth: boolean): OpenParts {
+export function useOpenParts(
+  contents: Omit<StoryContents, 'causes'>,
+  explained: number,
+  hasRoomForBoth: boolean,
+): OpenParts {
   const result = useStore(openResultOf);
   const isChosen = useStore((state) => chosenResultOf(state) !== undefined);
   const isAlarming = useStore(hasAlarmingResult);
@@ -37,15 +46,31 @@ export function useOpenParts(contents: Omit<StoryContents, 'causes'>, explained:
     return { chart: contents.open ?? (isAmongCauses ? lasting : null), card: result, isExplained: true };
   }
 
-  if (isChosen || isAlarming) return { chart: hasRoomForBoth && isLatest ? chart : contents.open, card: result, isExplained: false };
+  if (isChosen || isAlarming) {
+    return { chart: hasRoomForBoth && isLatest ? chart : contents.open, card: result, isExplained: false };
+  }
 
   const isFolded = chart === null ? isHarmless(result) || findLateRepair(result) !== undefined : !hasRoomForBoth;
   return { chart, card: isFolded ? null : result, isExplained: false };
 }
 
 /** Whether the faults cost nothing that a card would have to show. */
-function isHarmless({ impact, noQuorumUs, elected, loop, writes, expired, abandoned, exits, application }: FaultResult): boolean {
-  const isUnfelt = (impact.kind === 'unnoticed' || impact.kind === 'no-writes') && noQuorumUs === 0 && elected === null && loop === null;
+function isHarmless({
+  impact,
+  noQuorumUs,
+  elected,
+  loop,
+  writes,
+  expired,
+  abandoned,
+  exits,
+  application,
+}: FaultResult): boolean {
+  const isUnfelt =
+    (impact.kind === 'unnoticed' || impact.kind === 'no-writes') &&
+    noQuorumUs === 0 &&
+    elected === null &&
+    loop === null;
   const losses = writes.failed + writes.unknown + expired.length + abandoned.length + exits.length;
   const isApplicationHurt =
     application !== null && (costText(application) !== null || application.handover !== null || application.hasProblem);
@@ -54,7 +79,10 @@ function isHarmless({ impact, noQuorumUs, elected, loop, writes, expired, abando
 
 function hasAlarmingResult(state: State): boolean {
   const result = openResultOf(state);
-  return result !== null && (result.writes.lost > 0 || result.end.brokenRules.length > 0 || violatedBy(state, result) !== null);
+  return (
+    result !== null &&
+    (result.writes.lost > 0 || result.end.brokenRules.length > 0 || violatedBy(state, result) !== null)
+  );
 }
 
 /** Returns whether the list has room for a takeover's whole chart and its open card. */
@@ -70,5 +98,6 @@ export function useRoomForBoth(box: RefObject<HTMLElement | null>, content: RefO
     // oxlint-disable-next-line react/set-state-in-effect -- It has to measure the layout first.
     setHasRoom(takenPx + CARD_PX <= room.height);
   }, [box, room, height]); // oxlint-disable-line react/exhaustive-effect-dependencies
+
   return hasRoom;
 }

@@ -48,7 +48,8 @@ function topIn(box: HTMLElement, element: Element): number {
 function scrollToChart(box: HTMLElement, chart: Element): void {
   const top = topIn(box, chart);
   const isTakeover = chart.matches(':has(> .story-reasons)');
-  const forChart = chart.matches('[data-lasting]') && !isTakeover ? topAtRest(box, chart) : topForGrowth(box, chart, isTakeover);
+  const forChart =
+    chart.matches('[data-lasting]') && !isTakeover ? topAtRest(box, chart) : topForGrowth(box, chart, isTakeover);
 
   const forResult = chart.matches(':has(> .story-result)') ? top + chart.clientHeight - box.clientHeight : 0;
   const wanted = Math.max(forChart, forResult);
@@ -72,23 +73,34 @@ function topAtRest(box: HTMLElement, chart: Element): number {
   return Math.max(least, Math.min(least + CAPTION_PX, topIn(box, action)));
 }
 
-/** Scrolls as little as it takes to show the present and a bit of the future. If that doesn't fit, the current sentence comes first. */
+/**
+ * Scrolls as little as it takes to show the present and a bit of the future. If that doesn't fit, the current sentence
+ * comes first.
+ */
 function scrollToPresent(box: HTMLElement): void {
   const topOf = (element: Element): number => topIn(box, element);
   const parts = [...box.querySelectorAll('[data-present]')];
   const numbered = box.querySelector('.violation-steps [aria-current]');
   const focus =
-    numbered ?? box.querySelector('button[aria-current=step]') ?? parts.find(({ clientHeight }) => clientHeight > 0) ?? parts[0];
+    numbered ??
+    box.querySelector('button[aria-current=step]') ??
+    parts.find(({ clientHeight }) => clientHeight > 0) ??
+    parts[0];
+
   const last = numbered ?? parts.at(-1);
   if (focus === undefined || last === undefined) return;
 
   // What follows a violation can wait, because the steps that led to it explain it.
   if (numbered?.matches('.violation-last') === true) {
-    box.scrollTop = topOf(numbered) + Math.min(numbered.clientHeight, VIOLATION_PX, box.clientHeight) - box.clientHeight;
+    box.scrollTop =
+      topOf(numbered) + Math.min(numbered.clientHeight, VIOLATION_PX, box.clientHeight) - box.clientHeight;
     return;
   }
 
   const bottom = topOf(last) + last.clientHeight + AHEAD_SHARE * box.clientHeight;
   const rowTop = topOf(focus.closest('.story-row') ?? focus);
-  box.scrollTop = Math.min(Math.max(Math.min(box.scrollTop, rowTop - BEHIND_PX), bottom - box.clientHeight), topOf(focus));
+  box.scrollTop = Math.min(
+    Math.max(Math.min(box.scrollTop, rowTop - BEHIND_PX), bottom - box.clientHeight),
+    topOf(focus),
+  );
 }

@@ -30,11 +30,22 @@ export function ApplicationLanes({ layout: { application, axis, bar, x }, steps 
         ),
       ),
     ];
-    const marks = requests.filter(({ shownAt }) => taken.every(([from, to]) => x(shownAt) < from - 3 || x(shownAt) > to));
+
+    const marks = requests.filter(({ shownAt }) =>
+      taken.every(([from, to]) => x(shownAt) < from - 3 || x(shownAt) > to),
+    );
     return (
       <g key={top} className="lanes-application" data-lane={name}>
         {spans.map(({ from, to, kind }, i) => (
-          <rect key={i} data-span={kind} x={x(from)} y={top} width={Math.max(2, x(to) - x(from) - 1)} height={bar} rx={3} />
+          <rect
+            key={i}
+            data-span={kind}
+            x={x(from)}
+            y={top}
+            width={Math.max(2, x(to) - x(from) - 1)}
+            height={bar}
+            rx={3}
+          />
         ))}
         {marks.length > 0 &&
           OUTCOMES.map((outcome) => (
@@ -43,7 +54,9 @@ export function ApplicationLanes({ layout: { application, axis, bar, x }, steps 
               className="outcome"
               data-outcome={outcome}
               d={marks
-                .map((mark) => (mark.outcome === outcome ? `M${x(mark.shownAt).toFixed(1)} ${middle}${OUTCOME_PATHS[outcome]}` : ''))
+                .map((mark) =>
+                  mark.outcome === outcome ? `M${x(mark.shownAt).toFixed(1)} ${middle}${OUTCOME_PATHS[outcome]}` : '',
+                )
                 .join('')}
             />
           ))}

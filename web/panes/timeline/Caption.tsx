@@ -16,7 +16,11 @@ export function Caption(): ReactElement {
   const text = whole.startsWith(marked) ? whole.slice(marked.length).trimStart() : whole;
   return (
     <>
-      <p className="timeline-caption" title={text} data-long={text.length > 100 ? 'very' : text.length > 84 || undefined}>
+      <p
+        className="timeline-caption"
+        title={text}
+        data-long={text.length > 100 ? 'very' : text.length > 84 || undefined}
+      >
         <span>{text}</span>
       </p>
       <SpokenCaption text={whole} />
@@ -35,9 +39,11 @@ export function SpokenCaption({ text }: { readonly text: string }): ReactElement
     const isInBackground = EMBEDDED !== null && !document.hasFocus();
     return isRepeat || isInBackground ? '' : text;
   });
+
   useEffect(() => {
     const timer = setTimeout(() => setSpoken(key === '' ? '' : readText()), isPlaying ? ANNOUNCE_AFTER_MS : 0);
     return () => clearTimeout(timer);
   }, [key, isPlaying]);
+
   return <output className="hidden">{spoken}</output>;
 }

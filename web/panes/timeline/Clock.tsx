@@ -19,15 +19,19 @@ const PROGRESS_MIN_US = 100_000;
 export function Clock(): ReactElement {
   const pace = useStore((state) => (isRunPlaying(state) ? state.pace : null));
   const text = useStore((state) => (isRunPlaying(state) ? paceText(state.pace) : placeText(state)));
-  const format = pace === null ? timeText : pace.factor >= 1 ? tenthsText : pace.factor === 0 ? shortTimeText : timeText;
+  const format =
+    pace === null ? timeText : pace.factor >= 1 ? tenthsText : pace.factor === 0 ? shortTimeText : timeText;
   const digits = useRef<HTMLElement>(null);
   useEffect(
     () =>
       onTick((time) => {
-        if (digits.current !== null && digits.current.textContent !== format(time)) digits.current.textContent = format(time);
+        if (digits.current !== null && digits.current.textContent !== format(time)) {
+          digits.current.textContent = format(time);
+        }
       }),
     [format],
   );
+
   const isComputing = useIsStuck(pace !== null && pace.factor >= 1);
   const step = pace?.step ?? null;
   return (
@@ -50,10 +54,15 @@ export function Clock(): ReactElement {
 /** The unfolded lanes have buttons for single events, so the clock then counts those. */
 function placeText(state: State): string {
   const place = playbackView(state) === 'strip' && state.route.page === 'workbench' ? storyPlace(state) : null;
-  return place === null ? eventPositionText(state.cursor.event, lastKnownEvent(state)) : STORY_TEXT.place(place.step, place.of);
+  return place === null
+    ? eventPositionText(state.cursor.event, lastKnownEvent(state))
+    : STORY_TEXT.place(place.step, place.of);
 }
 
-/** Whether the clock hardly moves although it should, as in an election among many servers, which takes long to simulate. */
+/**
+ * Whether the clock hardly moves although it should, as in an election among many servers, which takes long to
+ * simulate.
+ */
 function useIsStuck(shouldRun: boolean): boolean {
   const [isStuck, setStuck] = useState(false);
   useEffect(() => {

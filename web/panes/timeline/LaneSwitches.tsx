@@ -11,7 +11,10 @@ import { TIMELINE_TEXT } from '../../text/timeline.ts';
 
 const TABS = ['lanes', ...TIMELINE_PANES] as const;
 
-/** Each view has a layout of its own, which mounts the bar again. This is the ID of the control that then gets the focus back. */
+/**
+ * Each view has a layout of its own, which mounts the bar again. This is the ID of the control that then gets the focus
+ * back.
+ */
 let pressed: string | null = null;
 
 function keepFocusOn(id: string): void {
@@ -33,6 +36,7 @@ export function LaneSwitches({ view }: { readonly view: PlaybackView }): ReactEl
     keepFocusOn('timeline-fold');
     showLanes(view === 'strip');
   };
+
   return (
     <div className="timeline-switches">
       {hasTabs && <LaneTabs selected={view} />}

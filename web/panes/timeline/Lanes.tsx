@@ -1,5 +1,17 @@
-/** The timeline's lanes, with the cursor and a violation's steps. Dragging scrubs through the run. It fills its parent and doesn't need React Aria. */
-import { useCallback, useEffect, useMemo, useRef, useState, type PointerEvent, type ReactElement, type RefObject } from 'react';
+/**
+ * The timeline's lanes, with the cursor and a violation's steps. Dragging scrubs through the run. It fills its parent
+ * and doesn't need React Aria.
+ */
+import {
+  useCallback,
+  useEffect,
+  useMemo,
+  useRef,
+  useState,
+  type PointerEvent,
+  type ReactElement,
+  type RefObject,
+} from 'react';
 import type { ExplanationStep } from '../../../src/explain/steps/explanation.ts';
 import { shortTimeText, timeText } from '../../../src/text/time.ts';
 import { cursorPlace } from '../../../src/view/timeline/step-axis.ts';
@@ -41,7 +53,9 @@ export function TimelineLanes({ isFolded = false }: { readonly isFolded?: boolea
   const viewModel = useStore((state) => state.timeline);
   const nodes = useStore((state) => state.run?.nodes);
   const steps = useStore((state) => state.explanation?.steps ?? NONE);
-  const countdowns = useStore(({ live, cursor, timeline }) => (cursor.event === timeline?.end ? live.countdowns : NONE));
+  const countdowns = useStore(({ live, cursor, timeline }) =>
+    cursor.event === timeline?.end ? live.countdowns : NONE,
+  );
   const stops = useStore(stripSteps);
   const highlight = useHighlight();
   const isInLesson = useStore((state) => state.lessonProgress !== null);
@@ -53,7 +67,9 @@ export function TimelineLanes({ isFolded = false }: { readonly isFolded?: boolea
   const layout = useMemo(() => {
     if (viewModel === null || size.width === 0) return null;
     if (isFolded) return stops === null ? layOutStrip(viewModel, size) : layOutStepStrip(viewModel, size, stops);
-    if (viewModel.application !== null && !showsServers) return layOutApplicationLanes(viewModel, viewModel.application, size);
+    if (viewModel.application !== null && !showsServers) {
+      return layOutApplicationLanes(viewModel, viewModel.application, size);
+    }
     // A lesson has room only for the servers.
     return layOutLanes(
       isInLesson ? { ...viewModel, requests: null } : viewModel,
@@ -61,6 +77,7 @@ export function TimelineLanes({ isFolded = false }: { readonly isFolded?: boolea
       isMerged ? [...highlight.nodes, ...steps.map(({ node }) => node)] : 'all',
     );
   }, [viewModel, size, highlight, steps, stops, isMerged, isInLesson, showsServers, isFolded]);
+
   useCells(size.width);
   useWheel(box);
   return (
@@ -105,7 +122,10 @@ function useCells(width: number): void {
   }, [width]);
 }
 
-/** Ctrl-scroll zooms, and scrolling sideways pans. React's wheel listeners are passive, so they couldn't stop the browser from zooming too. */
+/**
+ * Ctrl-scroll zooms, and scrolling sideways pans. React's wheel listeners are passive, so they couldn't stop the
+ * browser from zooming too.
+ */
 function useWheel(box: RefObject<HTMLDivElement | null>): void {
   useEffect(() => {
     const element = box.current;
@@ -113,12 +133,19 @@ function useWheel(box: RefObject<HTMLDivElement | null>): void {
       const { timeline, timelineView } = getState();
       const plot = element?.querySelector('svg')?.getBoundingClientRect();
       const isZoom = event.ctrlKey || event.metaKey;
-      if (timeline === null || plot === undefined || (!isZoom && Math.abs(event.deltaX) <= Math.abs(event.deltaY))) return;
+      if (timeline === null || plot === undefined || (!isZoom && Math.abs(event.deltaX) <= Math.abs(event.deltaY))) {
+        return;
+      }
+
       event.preventDefault();
       const { from, to } = timelineView === null || timelineView === 'whole' ? timeline : timelineView;
       const perPixel = (to - from) / plot.width;
-      if (isZoom) zoomTimeline(2 ** Math.max(-0.5, Math.min(0.5, -event.deltaY / 100)), from + (event.clientX - plot.left) * perPixel);
-      else showTimelineRange(from + event.deltaX * perPixel, to - from);
+      if (isZoom) {
+        zoomTimeline(
+          2 ** Math.max(-0.5, Math.min(0.5, -event.deltaY / 100)),
+          from + (event.clientX - plot.left) * perPixel,
+        );
+      } else showTimelineRange(from + event.deltaX * perPixel, to - from);
     };
     element?.addEventListener('wheel', onWheel, { passive: false });
     return () => element?.removeEventListener('wheel', onWheel);
@@ -137,7 +164,12 @@ function LaneNames({
   const { lanes, axis, faults, clients, bar, left } = layout;
   const named = lanes
     .filter(({ isNamed }) => isNamed)
-    .map(({ node, name, names, top }) => ({ node, names, top, name: names.length > 1 ? words.mergedLaneText(names) : name }));
+    .map(({ node, name, names, top }) => ({
+      node,
+      names,
+      top,
+      name: names.length > 1 ? words.mergedLaneText(names) : name,
+    }));
   // A lane is too thin for a finger, and the Ensemble pane selects servers too.
   const [labels, buttons] = useMediaQuery(TOUCH_QUERY) ? [named, []] : [[], named];
   return (
@@ -159,7 +191,9 @@ function LaneNames({
       )}
       {lanes.map(
         ({ node, top }) =>
-          selected.includes(node) && <i key={node} className="lanes-highlight" style={{ top: top - 2, height: bar + 4 }} />,
+          selected.includes(node) && (
+            <i key={node} className="lanes-highlight" style={{ top: top - 2, height: bar + 4 }} />
+          ),
       )}
       {buttons.map(({ node, name, names, top }) => (
         <button
@@ -189,11 +223,13 @@ function Scrubber({ layout, nameOf }: LayoutProps & { readonly nameOf: (node: nu
     const target = findPointerTarget(layout, clientX - edges.left, clientY - edges.top, nameOf);
     const isPress = event.type === 'pointerdown' && event.button === 0;
     if (isPress && target.isRequest === true && target.event !== null) return showRequest(target.event);
+
     if (isPress) plot.setPointerCapture(pointerId);
     if (plot.hasPointerCapture(pointerId)) {
       if (target.event === null || target.isRequest === true) moveCursor({ jumpTo: target.at }, 'drag');
       else moveCursor({ event: target.event }, 'drag');
     }
+
     setHint(plot.hasPointerCapture(pointerId) ? null : target);
   };
   return (
@@ -206,7 +242,10 @@ function Scrubber({ layout, nameOf }: LayoutProps & { readonly nameOf: (node: nu
     >
       <Cursor layout={layout} />
       {hint !== null && (
-        <p className="lanes-hint" style={x(hint.at) < width / 2 ? { left: x(hint.at) + 8 } : { right: width - x(hint.at) + 8 }}>
+        <p
+          className="lanes-hint"
+          style={x(hint.at) < width / 2 ? { left: x(hint.at) + 8 } : { right: width - x(hint.at) + 8 }}
+        >
           <span className="muted">{shortTimeText(hint.at)}</span> {hint.text}
         </p>
       )}
@@ -228,10 +267,13 @@ function Cursor({ layout: { viewModel, x, width, stepAxis } }: LayoutProps): Rea
     const span = view.to - view.from;
     showTimelineRange(time - span * (time < view.from ? 0.8 : 0.2), span);
   }, [time]);
+
   useEffect(() => {
-    const xOf = (at: number): number => (stepAxis === undefined ? x(at) : cursorPlace(stepAxis, { event, at }, resting) * width);
+    const xOf = (at: number): number =>
+      stepAxis === undefined ? x(at) : cursorPlace(stepAxis, { event, at }, resting) * width;
     return onTick((shown) => line.current?.style.setProperty('translate', `${Math.round(xOf(shown))}px`));
   }, [x, stepAxis, width, event, resting]);
+
   return (
     <>
       <input
@@ -244,7 +286,12 @@ function Cursor({ layout: { viewModel, x, width, stepAxis } }: LayoutProps): Rea
         onChange={({ target }) => moveCursor({ event: Number(target.value) }, 'drag')}
       />
       <div className="lanes-clip">
-        <div className="lanes-cursor" ref={line} data-bad={isBad || undefined} data-outside={!isInView(viewModel, time) || undefined} />
+        <div
+          className="lanes-cursor"
+          ref={line}
+          data-bad={isBad || undefined}
+          data-outside={!isInView(viewModel, time) || undefined}
+        />
       </div>
     </>
   );
@@ -271,6 +318,7 @@ function Overview(): ReactElement | null {
   const view = useStore((state) => state.timelineView);
   const length = useStore((state) => state.timeline?.length ?? 1);
   if (view === null || view === 'whole') return null;
+
   const span = view.to - view.from;
   const style: Record<string, string> = { '--thumb': `max(24px, ${Math.min(100, (100 * span) / length)}%)` };
   return (

@@ -1,4 +1,7 @@
-/** Speed, "Run until", and zoom. The strip leaves room only for the speed, and what doesn't fit beside the lanes moves into a menu. */
+/**
+ * Speed, "Run until", and zoom. The strip leaves room only for the speed, and what doesn't fit beside the lanes moves
+ * into a menu.
+ */
 import { useRef, type ReactElement } from 'react';
 import { MenuTrigger } from 'react-aria-components';
 import { speedText } from '../../../src/text/time.ts';
@@ -23,9 +26,15 @@ export function TimelineOptions({ view }: { readonly view: PlaybackView }): Reac
   const hasRoomForZoom = useMediaQuery('(min-width: 1400px)');
   const until = usePopup('until');
   const speed = useStore((state) => (state.speed === null ? TIMELINE_TEXT.auto : speedText(state.speed)));
-  const isWhole = useStore(({ timeline }) => timeline === null || (timeline.from === 0 && timeline.to >= timeline.length));
+  const isWhole = useStore(
+    ({ timeline }) => timeline === null || (timeline.from === 0 && timeline.to >= timeline.length),
+  );
   const isFollowing = useStore((state) => state.timelineView === null);
-  const fit = { label: isFollowing ? TIMELINE_TEXT.wholeRun : TIMELINE_TEXT.resetZoom, isDisabled: isFollowing && isWhole };
+  const fit = {
+    label: isFollowing ? TIMELINE_TEXT.wholeRun : TIMELINE_TEXT.resetZoom,
+    isDisabled: isFollowing && isWhole,
+  };
+
   const box = useRef<HTMLDivElement>(null);
   return (
     <div className="timeline-options" ref={box}>
@@ -67,7 +76,9 @@ export function TimelineOptions({ view }: { readonly view: PlaybackView }): Reac
           <Button variant="plain" icon="fit" {...fit} keys="0" onPress={showWholeRun} />
         </>
       ) : (
-        (isNarrow || hasLanes) && <OverflowMenu speed={speed} isNarrow={isNarrow} hasLanes={hasLanes} fit={fit} isWhole={isWhole} />
+        (isNarrow || hasLanes) && (
+          <OverflowMenu speed={speed} isNarrow={isNarrow} hasLanes={hasLanes} fit={fit} isWhole={isWhole} />
+        )
       )}
       <Popover title={RUN_UNTIL_TEXT.title} placement="top end" triggerRef={box} {...until}>
         <RunUntilForm />

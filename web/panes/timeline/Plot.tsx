@@ -37,7 +37,8 @@ export const TimelinePlot = memo((props: Props): ReactElement => {
         <ServerLane key={lane.node} {...props} lane={lane} hatch={hatch} />
       ))}
       {viewModel.violations.map(
-        ({ id, at }) => isInView(viewModel, at) && <path key={id} className="lanes-violation" d={`M${x(at)} ${axis}V${height}`} />,
+        ({ id, at }) =>
+          isInView(viewModel, at) && <path key={id} className="lanes-violation" d={`M${x(at)} ${axis}V${height}`} />,
       )}
     </svg>
   );
@@ -107,7 +108,13 @@ const MARK_PATHS: Readonly<Record<LaneMark['kind'], string>> = {
   truncate: 'm-3 -4.5v9m7 -4.5h-6m2.5 -2.5l-2.5 2.5l2.5 2.5',
 };
 
-function ServerLane({ layout, lane, hatch, steps, countdowns }: LaneProps & { readonly lane: PlacedLane }): ReactElement {
+function ServerLane({
+  layout,
+  lane,
+  hatch,
+  steps,
+  countdowns,
+}: LaneProps & { readonly lane: PlacedLane }): ReactElement {
   const { bar, x } = layout;
   const { node, top, phases, marks, faults } = lane;
   const middle = top + bar / 2;
@@ -118,17 +125,25 @@ function ServerLane({ layout, lane, hatch, steps, countdowns }: LaneProps & { re
     ...signs.map(({ at }): Interval => [at - 5, at + 5]),
     ...steps.flatMap((step): Interval[] => (step.node === node ? [[x(step.at) - 11, x(step.at) + 12]] : [])),
   ];
+
   const markAt = (at: number, kind: keyof typeof MARK_PATHS): string => `M${at} ${middle}${MARK_PATHS[kind]}`;
   const roleAt = (at: number): string | undefined => phases.findLast(({ from }) => x(from) <= at)?.role;
   const labels = (hasText ? phases : []).map((phase) =>
     phase.role === 'down' ? null : placeLabel(words.phaseLabels(phase), x(phase.from) + 6, x(phase.to), taken),
   );
-  const notes = (hasText ? faults : []).map((fault) => placeLabel(words.faultLabels([fault]), x(fault.from) + 6, x(fault.to), taken));
-  for (const { kind, at } of hasText ? signs.filter((sign, i) => signs.findIndex((other) => other.kind === sign.kind) === i) : []) {
+  const notes = (hasText ? faults : []).map((fault) =>
+    placeLabel(words.faultLabels([fault]), x(fault.from) + 6, x(fault.to), taken),
+  );
+  for (const { kind, at } of hasText
+    ? signs.filter((sign, i) => signs.findIndex((other) => other.kind === sign.kind) === i)
+    : []) {
     const text = words.MARK_LABELS[kind];
     const from = at - 6 - textWidth(text);
-    if (text !== '' && roleAt(from) === roleAt(at - 6)) notes.push(placeLabel([text], Math.max(0, from), at - 5, taken));
+    if (text !== '' && roleAt(from) === roleAt(at - 6)) {
+      notes.push(placeLabel([text], Math.max(0, from), at - 5, taken));
+    }
   }
+
   return (
     <g data-lane={lane.name}>
       <Roles layout={layout} lane={lane} />
@@ -161,7 +176,10 @@ function ServerLane({ layout, lane, hatch, steps, countdowns }: LaneProps & { re
 }
 
 /** Draws a server's roles as bars. Very short ones are widened to stay visible, so they're drawn last, on top. */
-function Roles({ layout: { bar, x }, lane: { phases, top } }: Pick<Props, 'layout'> & { readonly lane: PlacedLane }): ReactElement[] {
+function Roles({
+  layout: { bar, x },
+  lane: { phases, top },
+}: Pick<Props, 'layout'> & { readonly lane: PlacedLane }): ReactElement[] {
   const middle = top + bar / 2;
   return phases
     .toSorted((a, b) => b.to - b.from - (a.to - a.from))
@@ -172,7 +190,15 @@ function Roles({ layout: { bar, x }, lane: { phases, top } }: Pick<Props, 'layou
           {x(to) - x(from) > 8 && <path className="lanes-sign" d={`M${x(from) + 4} ${middle}${MARK_PATHS.drop}`} />}
         </g>
       ) : (
-        <rect key={`${from} ${role}`} data-role={role} x={x(from)} y={top} width={Math.max(3, x(to) - x(from) - 1)} height={bar} rx={3} />
+        <rect
+          key={`${from} ${role}`}
+          data-role={role}
+          x={x(from)}
+          y={top}
+          width={Math.max(3, x(to) - x(from) - 1)}
+          height={bar}
+          rx={3}
+        />
       ),
     );
 }

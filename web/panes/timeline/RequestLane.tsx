@@ -1,4 +1,7 @@
-/** The timeline's lane of client requests. A mark's height is its request's latency. A line leads to a write that was confirmed after a stall. */
+/**
+ * The timeline's lane of client requests. A mark's height is its request's latency. A line leads to a write that was
+ * confirmed after a stall.
+ */
 import type { ReactElement } from 'react';
 import type { RequestMark } from '../../../src/view/timeline/request-marks.ts';
 import { OUTCOME_PATHS } from '../../browser/ui/OutcomeMark.tsx';
@@ -10,15 +13,29 @@ const MARK_RADIUS = 3;
 const OUTCOMES: readonly RequestMark['outcome'][] = ['waiting', 'failed', 'unknown', 'confirmed', 'lost'];
 
 /** Draws the lane of requests. The write with the selected `zxid` is outlined. */
-export function RequestLane({ layout, zxid }: { readonly layout: LaneLayout; readonly zxid: number | null }): ReactElement {
+export function RequestLane({
+  layout,
+  zxid,
+}: {
+  readonly layout: LaneLayout;
+  readonly zxid: number | null;
+}): ReactElement {
   const { viewModel, clients, width, x } = layout;
   const requests = viewModel.requests ?? [];
   const bottom = clients.top + clients.height;
   const xOf = ({ at, shownAt }: RequestMark): number => x(shownAt) + (shownAt > at ? MARK_RADIUS : 0);
-  const placeOf = (mark: RequestMark): string => `M${xOf(mark).toFixed(1)} ${latencyY(layout, mark.latencyUs).toFixed(1)}`;
-  const waits = requests.map((mark) => (mark.shownAt > mark.at ? `${placeOf(mark)}H${x(mark.at).toFixed(1)}` : '')).join('');
+  const placeOf = (mark: RequestMark): string =>
+    `M${xOf(mark).toFixed(1)} ${latencyY(layout, mark.latencyUs).toFixed(1)}`;
+  const waits = requests
+    .map((mark) => (mark.shownAt > mark.at ? `${placeOf(mark)}H${x(mark.at).toFixed(1)}` : ''))
+    .join('');
   const pathOf = (outcome: RequestMark['outcome'], isWrite: boolean): string =>
-    requests.map((mark) => (mark.outcome === outcome && mark.isWrite === isWrite ? placeOf(mark) + OUTCOME_PATHS[outcome] : '')).join('');
+    requests
+      .map((mark) =>
+        mark.outcome === outcome && mark.isWrite === isWrite ? placeOf(mark) + OUTCOME_PATHS[outcome] : '',
+      )
+      .join('');
+
   const chosen = requests.find((mark) => mark.zxid === zxid);
   return (
     <g className="lanes-requests">
@@ -53,7 +70,9 @@ export function RequestLane({ layout, zxid }: { readonly layout: LaneLayout; rea
           {stallLabels(stall).find((each) => textWidth(each) <= x(stall.to) - x(stall.from))}
         </text>
       ))}
-      {chosen !== undefined && <circle className="lanes-chosen" cx={xOf(chosen)} cy={latencyY(layout, chosen.latencyUs)} r={6} />}
+      {chosen !== undefined && (
+        <circle className="lanes-chosen" cx={xOf(chosen)} cy={latencyY(layout, chosen.latencyUs)} r={6} />
+      )}
     </g>
   );
 }

@@ -20,6 +20,7 @@ export function RunUntilForm(): ReactElement {
     if (preset.endsWith(' ')) input.current?.focus();
     else if ((await runUntilCondition(preset, 1)) && getState().popup === 'until') showPopup(null);
   };
+
   return (
     <div className="run-until">
       <div className="run-until-form">

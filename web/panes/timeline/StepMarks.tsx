@@ -8,7 +8,13 @@ const IDLE_US = 100_000;
 /** Room for the badges at both ends of a label. */
 const BADGES_WIDTH = 20;
 
-export function StepMarks({ layout, stepAxis }: { readonly layout: LaneLayout; readonly stepAxis: StepAxis }): ReactElement {
+export function StepMarks({
+  layout,
+  stepAxis,
+}: {
+  readonly layout: LaneLayout;
+  readonly stepAxis: StepAxis;
+}): ReactElement {
   const { width, pitch, bar, application } = layout;
   const { stops } = stepAxis;
   const middle = pitch + bar / 2;

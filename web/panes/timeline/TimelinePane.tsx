@@ -23,7 +23,12 @@ export function Timeline(): ReactElement {
   const hasCaption = useStore(hasCaptionInBar);
   const isJumping = useStore(isUnderWay);
   return (
-    <div className="timeline" data-view={view} data-narrow={isNarrow || undefined} data-caption={hasCaption || undefined}>
+    <div
+      className="timeline"
+      data-view={view}
+      data-narrow={isNarrow || undefined}
+      data-caption={hasCaption || undefined}
+    >
       <Buttons isNarrow={isNarrow} hasEvents={!isNarrow && view !== 'strip'} />
       <Clock />
       {isJumping ? <Jump /> : hasCaption && <Caption />}
@@ -39,11 +44,25 @@ function Jump(): ReactElement | null {
   if (!('to' in playback)) return <JumpProgress label={TIMELINE_TEXT.waiting} unit="event" to={0} />;
 
   const { unit, to } = playback;
-  return <JumpProgress label={unit === 'time' ? TIMELINE_TEXT.jumping(to) : TIMELINE_TEXT.catchingUp(to)} unit={unit} to={to} />;
+  return (
+    <JumpProgress
+      label={unit === 'time' ? TIMELINE_TEXT.jumping(to) : TIMELINE_TEXT.catchingUp(to)}
+      unit={unit}
+      to={to}
+    />
+  );
 }
 
 /** `to` is 0 if it's unknown. */
-function JumpProgress({ label, unit, to }: { readonly label: string; readonly unit: 'time' | 'event'; readonly to: number }): ReactElement {
+function JumpProgress({
+  label,
+  unit,
+  to,
+}: {
+  readonly label: string;
+  readonly unit: 'time' | 'event';
+  readonly to: number;
+}): ReactElement {
   const value = useStore(({ cursor }) => cursor[unit]);
   return (
     <div className="timeline-caption timeline-jump">
@@ -61,8 +80,16 @@ function Buttons({ isNarrow, hasEvents }: { readonly isNarrow: boolean; readonly
   const plain = { variant: 'plain', isDisabled } as const;
   return (
     <fieldset className="timeline-buttons" aria-label={TIMELINE_TEXT.controls}>
-      <Button {...plain} icon="previousKeyEvent" label={TIMELINE_TEXT.previousStep} keys="P" onPress={() => stepNarration(-1)} />
-      {hasEvents && <Button {...plain} icon="previous" label={TIMELINE_TEXT.stepBack} keys="←" onPress={() => step(-1)} />}
+      <Button
+        {...plain}
+        icon="previousKeyEvent"
+        label={TIMELINE_TEXT.previousStep}
+        keys="P"
+        onPress={() => stepNarration(-1)}
+      />
+      {hasEvents && (
+        <Button {...plain} icon="previous" label={TIMELINE_TEXT.stepBack} keys="←" onPress={() => step(-1)} />
+      )}
       <Button
         variant="primary"
         className="timeline-play"
@@ -72,7 +99,9 @@ function Buttons({ isNarrow, hasEvents }: { readonly isNarrow: boolean; readonly
         isDisabled={isDisabled}
         onPress={togglePlay}
       />
-      {hasEvents && <Button {...plain} icon="next" label={TIMELINE_TEXT.stepForward} keys="→" onPress={() => step(1)} />}
+      {hasEvents && (
+        <Button {...plain} icon="next" label={TIMELINE_TEXT.stepForward} keys="→" onPress={() => step(1)} />
+      )}
       <Button
         {...(isNarrow ? plain : { isDisabled })}
         icon="nextKeyEvent"

@@ -11,6 +11,7 @@ import { showWholeRun, zoomTimeline } from './zoom.ts';
 export function timelineCommands(state: State): readonly PaletteCommand[] {
   const { run, selectedServer } = state;
   if (run === null) return [];
+
   const name = run.nodes[selectedServer]?.name ?? '';
   const isFolded = playbackView(state) === 'strip';
   return [
@@ -24,7 +25,19 @@ export function timelineCommands(state: State): readonly PaletteCommand[] {
     { group: 'view', label: TIMELINE_TEXT.zoomIn, icon: 'plus', keys: '+', run: () => zoomTimeline(2) },
     { group: 'view', label: TIMELINE_TEXT.zoomOut, icon: 'minus', keys: '-', run: () => zoomTimeline(0.5) },
     { group: 'view', label: TIMELINE_TEXT.wholeRun, icon: 'fit', keys: '0', run: showWholeRun },
-    { group: 'run', label: serverStepLabel(name, 1), icon: 'nextOf', keys: 'Shift →', run: () => step(1, selectedServer) },
-    { group: 'run', label: serverStepLabel(name, -1), icon: 'previousOf', keys: 'Shift ←', run: () => step(-1, selectedServer) },
+    {
+      group: 'run',
+      label: serverStepLabel(name, 1),
+      icon: 'nextOf',
+      keys: 'Shift →',
+      run: () => step(1, selectedServer),
+    },
+    {
+      group: 'run',
+      label: serverStepLabel(name, -1),
+      icon: 'previousOf',
+      keys: 'Shift ←',
+      run: () => step(-1, selectedServer),
+    },
   ];
 }

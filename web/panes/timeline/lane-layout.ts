@@ -44,7 +44,10 @@ const AXIS_HEIGHT = 17;
 const STRIP = { pitch: 15, bar: 13, margin: 10 } as const;
 /** A lane needs `named` pixels for its name. Thinner lanes are a last resort, to keep every server in view. */
 const PITCH = { least: 3, named: 11, labeled: 15, most: 28 } as const;
-/** Larger ensembles merge the lanes of servers that went through the same roles. Smaller ones do so only if they lack the room. */
+/**
+ * Larger ensembles merge the lanes of servers that went through the same roles. Smaller ones do so only if they lack
+ * the room.
+ */
 const SEPARATE_LANES_MAX = 9;
 const CLIENTS_HEIGHT = { least: 20, most: 90 } as const;
 /** The request lane's scale is logarithmic between these latencies. */
@@ -62,15 +65,20 @@ export function latencyY({ clients: { top, height } }: LaneLayout, latencyUs: nu
   return top + height - 5 - Math.max(0, Math.min(1, share)) * (height - 10);
 }
 
-/** `separate` lists the servers that keep their own lane. With 'all', no lane is merged or thinned, so the lanes may scroll. */
+/**
+ * `separate` lists the servers that keep their own lane. With 'all', no lane is merged or thinned, so the lanes may
+ * scroll.
+ */
 export function layOutLanes(
   viewModel: TimelineViewModel,
   room: { readonly width: number; readonly height: number },
   separate: readonly number[] | 'all',
 ): LaneLayout {
-  const spare = room.height - AXIS_HEIGHT - 22 - Math.min(viewModel.lanes.length, 5) * (room.width < 600 ? PITCH.named : 16);
+  const spare =
+    room.height - AXIS_HEIGHT - 22 - Math.min(viewModel.lanes.length, 5) * (room.width < 600 ? PITCH.named : 16);
   const hasRequests =
-    viewModel.requests !== null && room.height >= 62 + Math.max(10, PITCH.least * groupLanes(viewModel, separate, 0).length);
+    viewModel.requests !== null &&
+    room.height >= 62 + Math.max(10, PITCH.least * groupLanes(viewModel, separate, 0).length);
   const clientsHeight = hasRequests ? Math.max(CLIENTS_HEIGHT.least, Math.min(CLIENTS_HEIGHT.most, spare - 4)) : 0;
   const taken = hasRequests ? clientsHeight + 4 : 0;
   const size = { width: room.width, height: room.height - taken };
@@ -78,7 +86,9 @@ export function layOutLanes(
   const fitting = (size.height - AXIS_HEIGHT - (hasFaults || hasRequests ? 14 : 0) - 4) / PITCH.named;
   const isSmall = viewModel.lanes.length <= Math.min(SEPARATE_LANES_MAX, Math.max(3, fitting));
   const groupBy = (slices: number): LaneGroup[] => groupLanes(viewModel, isSmall ? 'all' : separate, slices);
-  // Servers merge if they changed roles at about the same times. If that leaves too many lanes, the same order of roles is enough.
+
+  // Servers merge if they changed roles at about the same times. If that leaves too many lanes, the same order of roles
+  // is enough.
   const similar = groupBy(12);
   const groups = similar.length <= fitting ? similar : groupBy(0);
   const isRoomy = size.height - AXIS_HEIGHT - 8 >= 18 + groups.length * 14;
@@ -90,6 +100,7 @@ export function layOutLanes(
     pitch,
     separate === 'all' ? [] : separate,
   );
+
   const left = groups.some((group) => group.length > 1) ? 84 : 64;
   const width = Math.max(1, size.width - left - 16);
   return {
@@ -118,7 +129,10 @@ type LaneGroup = readonly [TimelineLane, ...TimelineLane[]];
 /** Groups the lanes whose roles began in the same of `slices` parts of the time in view. */
 function groupLanes(viewModel: TimelineViewModel, separate: readonly number[] | 'all', slices: number): LaneGroup[] {
   return groupByKey(viewModel.lanes, ({ node, phases, marks, faults }) =>
-    separate === 'all' || separate.includes(node) || marks.length + faults.length > 0 || phases.some(({ role }) => role === 'leader')
+    separate === 'all' ||
+    separate.includes(node) ||
+    marks.length + faults.length > 0 ||
+    phases.some(({ role }) => role === 'leader')
       ? null
       : phases.map(({ role, from }) => `${role} ${Math.round(fractionOf(viewModel, from) * slices)}`).join(),
   );
@@ -130,7 +144,11 @@ export function layOutApplicationLanes(
   { lanes }: NonNullable<TimelineViewModel['application']>,
   room: { readonly width: number; readonly height: number },
 ): LaneLayout {
-  const pitch = Math.max(PITCH.labeled, Math.min(PITCH.most, Math.floor((room.height - AXIS_HEIGHT - 5) / (lanes.length + 1))));
+  const pitch = Math.max(
+    PITCH.labeled,
+    Math.min(PITCH.most, Math.floor((room.height - AXIS_HEIGHT - 5) / (lanes.length + 1))),
+  );
+
   const top = AXIS_HEIGHT + Math.max(14, pitch);
   const left = 88;
   const width = Math.max(1, room.width - left - 16);
@@ -172,11 +190,17 @@ export function layOutStrip(viewModel: TimelineViewModel, room: { readonly width
 }
 
 /** A script's strip. Its steps take the place of the writes. */
-export function layOutStepStrip(viewModel: TimelineViewModel, room: { readonly width: number }, steps: readonly Stop[]): LaneLayout {
+export function layOutStepStrip(
+  viewModel: TimelineViewModel,
+  room: { readonly width: number },
+  steps: readonly Stop[],
+): LaneLayout {
   const strip = layOutStrip(viewModel, room);
   const stepAxis = makeStepAxis(steps, viewModel.length);
   const x = (at: number): number => stepAxis.placeOf(at) * strip.width;
-  const faultEvents = groupByKey(viewModel.faultEvents.flat(), ({ at }) => String(Math.round(x(at) / (2 * SNAP_DISTANCE))));
+  const faultEvents = groupByKey(viewModel.faultEvents.flat(), ({ at }) =>
+    String(Math.round(x(at) / (2 * SNAP_DISTANCE))),
+  );
   const application = strip.application.map((lane) => ({ ...lane, requests: [] }));
   return { ...strip, viewModel: { ...strip.viewModel, faultEvents }, application, stepAxis, x };
 }
@@ -186,14 +210,18 @@ function namedLanes(lanes: readonly TimelineLane[], pitch: number, selected: rea
   const rankOf = ({ node, phases }: TimelineLane): number =>
     selected.includes(node) ? 0 : phases.some(({ role }) => role === 'leader') ? 1 : 2;
   const named: number[] = [];
-  for (const [i] of [...lanes.entries()].sort(([, a], [, b]) => rankOf(a) - rankOf(b)))
+  for (const [i] of [...lanes.entries()].sort(([, a], [, b]) => rankOf(a) - rankOf(b))) {
     if (named.every((other) => Math.abs(other - i) * pitch >= PITCH.named - 1)) named.push(i);
+  }
   return named;
 }
 
 const BADGE = { width: 24, height: 20 } as const;
 
-/** Places the badges of an explanation's steps. If two would overlap, the earlier one moves left, or at the plot's edge, the later one right. */
+/**
+ * Places the badges of an explanation's steps. If two would overlap, the earlier one moves left, or at the plot's edge,
+ * the later one right.
+ */
 export function placeSteps<Step extends { readonly node: number; readonly at: number; readonly event?: number }>(
   { viewModel, lanes, application, axis, pitch, left, width, bar, x, stepAxis }: LaneLayout,
   steps: readonly Step[],
@@ -211,11 +239,17 @@ export function placeSteps<Step extends { readonly node: number; readonly at: nu
       left: left + x(step.at),
       top: ([...lanes, ...application].find(({ node }) => node === step.node)?.top ?? otherTop) + bar / 2,
     }));
+
   const beside = (others: typeof placed, top: number, shift: number): number[] =>
     others.filter((other) => Math.abs(other.top - top) < BADGE.height).map((other) => other.left + shift);
-  for (const [i, badge] of [...placed.entries()].reverse())
+  for (const [i, badge] of [...placed.entries()].reverse()) {
     badge.left = Math.min(badge.left, ...beside(placed.slice(i + 1), badge.top, -BADGE.width));
-  for (const [i, badge] of placed.entries()) badge.left = Math.max(left, badge.left, ...beside(placed.slice(0, i), badge.top, BADGE.width));
+  }
+
+  for (const [i, badge] of placed.entries()) {
+    badge.left = Math.max(left, badge.left, ...beside(placed.slice(0, i), badge.top, BADGE.width));
+  }
+
   return placed;
 }
 
@@ -230,12 +264,21 @@ export interface PointerTarget {
 /** The pointer snaps to a mark within this many pixels. */
 const SNAP_DISTANCE = 5;
 
-export function findPointerTarget(layout: LaneLayout, px: number, py: number, nameOf: (node: number) => string): PointerTarget {
+export function findPointerTarget(
+  layout: LaneLayout,
+  px: number,
+  py: number,
+  nameOf: (node: number) => string,
+): PointerTarget {
   const { viewModel, lanes, axis, faults, pitch, x } = layout;
   const lane = lanes.find(({ top }) => py >= top && py < top + pitch);
   const onLane = (lane?.marks ?? []).map((mark) => ({ ...mark, text: words.markText(mark, lane?.name ?? '') }));
   const own = layout.application.find(({ top }) => py >= top && py < top + pitch);
-  const expiries = (own?.expiries ?? []).map((each) => ({ ...each, text: `${own?.name}: ${APPLICATION_TEXT.expired}` }));
+  const expiries = (own?.expiries ?? []).map((each) => ({
+    ...each,
+    text: `${own?.name}: ${APPLICATION_TEXT.expired}`,
+  }));
+
   const onFaults = viewModel.faultEvents.flatMap((group) =>
     group.slice(-1).map((last) => ({ ...last, text: words.faultEventsText(group, nameOf) })),
   );
@@ -244,7 +287,13 @@ export function findPointerTarget(layout: LaneLayout, px: number, py: number, na
   );
   const onClients = (layout.clients.height === 0 ? [] : (viewModel.requests ?? []))
     .filter(({ latencyUs }) => Math.abs(latencyY(layout, latencyUs) - py) <= SNAP_DISTANCE + 1)
-    .map((mark) => ({ ...mark, at: mark.shownAt, text: words.requestText(mark, nameOf(mark.node)), isRequest: true as const }));
+    .map((mark) => ({
+      ...mark,
+      at: mark.shownAt,
+      text: words.requestText(mark, nameOf(mark.node)),
+      isRequest: true as const,
+    }));
+
   const distance = ({ at }: PointerTarget): number => Math.abs(x(at) - px);
   const [nearest] = [...violations, ...(py < axis + faults ? onFaults : [...onLane, ...onClients, ...expiries])]
     .filter((each) => distance(each) <= SNAP_DISTANCE)
@@ -256,12 +305,21 @@ export function findPointerTarget(layout: LaneLayout, px: number, py: number, na
   const covers = (span: AxisRange): boolean => isInView(span, at);
   const held = own?.spans.findLast(covers);
   if (held !== undefined) return { at, event: null, text: `${own?.name}: ${spanLabels(held)[0]}` };
-  if (lane === undefined) return { at, event: null, text: words.faultLabels(viewModel.network.findLast(covers)?.faults ?? [])[0] ?? '' };
+
+  if (lane === undefined) {
+    return { at, event: null, text: words.faultLabels(viewModel.network.findLast(covers)?.faults ?? [])[0] ?? '' };
+  }
+
   const roles = lane.phases
     .filter(covers)
     .slice(-1)
     .map((phase) => `${lane.names.join(', ')}: ${words.phaseLabels(phase)[0]}`);
-  return { at, event: null, text: [...roles, ...lane.faults.filter(covers).map((fault) => words.faultLabels([fault])[0])].join(' · ') };
+
+  return {
+    at,
+    event: null,
+    text: [...roles, ...lane.faults.filter(covers).map((fault) => words.faultLabels([fault])[0])].join(' · '),
+  };
 }
 
 /** Where steps are far apart, the time between them stays within reach. */
@@ -283,7 +341,10 @@ function timeAt({ viewModel: { from, to }, width, stepAxis }: LaneLayout, px: nu
 
 export type Interval = readonly [from: number, to: number];
 
-/** Returns the longest label that fits between `from` and `to` without touching `taken`, and its position. Adds that span to `taken`. */
+/**
+ * Returns the longest label that fits between `from` and `to` without touching `taken`, and its position. Adds that
+ * span to `taken`.
+ */
 export function placeLabel(
   labels: readonly string[],
   from: number,
@@ -293,8 +354,11 @@ export function placeLabel(
   const starts = [from, ...taken.map(([, end]) => end + 2).filter((start) => start > from)].sort((a, b) => a - b);
   for (const text of labels) {
     const length = textWidth(text);
-    const at = starts.find((start) => start + length <= to && taken.every(([a, b]) => b <= start || a >= start + length));
+    const at = starts.find(
+      (start) => start + length <= to && taken.every(([a, b]) => b <= start || a >= start + length),
+    );
     if (at === undefined) continue;
+
     taken.push([at, at + length]);
     return { text, at };
   }

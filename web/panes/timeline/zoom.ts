@@ -23,6 +23,7 @@ export function showTimelineRange(from: number, span: number): void {
 export function zoomTimeline(factor: number, around?: number): void {
   const { timeline, timelineView, cursor } = getState();
   if (timeline === null) return;
+
   const { from, to } = timelineView === null || timelineView === 'whole' ? timeline : timelineView;
   const center = around ?? Math.max(from, Math.min(to, cursor.time));
   const span = Math.max(SPAN_MIN_US, (to - from) / factor);

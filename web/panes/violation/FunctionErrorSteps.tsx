@@ -10,6 +10,7 @@ export function FunctionErrorSteps(): ReactElement {
   const steps = useQuery('functionErrorSteps', null) ?? [];
   const reached = useStore(({ cursor }) => cursor.event);
   const head = useStore(({ cursor }) => cursor.head);
+
   // The event that threw was undone, so the run ends just before it.
   const current = steps.findLast(({ event }) => Math.min(event, head) <= reached);
 

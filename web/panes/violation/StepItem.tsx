@@ -17,7 +17,16 @@ interface Props {
   readonly children: ReactNode;
 }
 
-export function StepItem({ number, at, title, isBad, isBug = false, isCurrent, onSelect, children }: Props): ReactElement {
+export function StepItem({
+  number,
+  at,
+  title,
+  isBad,
+  isBug = false,
+  isCurrent,
+  onSelect,
+  children,
+}: Props): ReactElement {
   return (
     <li className={isBad ? 'violation-last' : undefined} aria-current={isCurrent ? 'step' : undefined}>
       <StepBadge step={number} isBad={isBad} />

@@ -25,7 +25,11 @@ import './violation.css';
 
 const BugEnding = lazy(async () => ({ default: (await withLibrary(import('./BugEnding.tsx'))).BugEnding }));
 
-export function ViolationVerdict({ explanation: { headline, invariant, blame } }: { readonly explanation: Explanation }): ReactElement {
+export function ViolationVerdict({
+  explanation: { headline, invariant, blame },
+}: {
+  readonly explanation: Explanation;
+}): ReactElement {
   // I-APP's statement lists every kind of rule, and the headline already names the broken one.
   const isApplications = invariant.id === 'I-APP' && blame !== '';
   return (
@@ -46,12 +50,13 @@ export function ViolationVerdict({ explanation: { headline, invariant, blame } }
 }
 
 /**
- * The steps that the cursor has reached last are open. Several can share an event. A closed step still shows the faults that follow it,
- * because the next heading makes no sense without them.
+ * The steps that the cursor has reached last are open. Several can share an event. A closed step still shows the faults
+ * that follow it, because the next heading makes no sense without them.
  */
 export function ViolationSteps({ explanation }: { readonly explanation: Explanation }): ReactElement {
   const { steps, brokenRule, replays, knownBugs } = explanation;
   const last = steps.at(-1);
+
   // What became of a call is often the whole point, so those steps never hide their text.
   const isAboutCode = steps.some(({ place }) => place !== null);
   const reached = useStore(({ cursor }) => steps.findLast(({ event }) => event <= cursor.event)?.event ?? -1);
@@ -74,7 +79,9 @@ export function ViolationSteps({ explanation }: { readonly explanation: Explanat
             onSelect={() => goTo(event)}
           >
             {(isOpen || (isAboutCode && step.text !== '')) && <StepText step={step} />}
-            {!isOpen && step === ruleStep && brokenRule !== null && <p>{VIOLATION_TEXT.breaksRule(brokenRule.firing.server)}</p>}
+            {!isOpen && step === ruleStep && brokenRule !== null && (
+              <p>{VIOLATION_TEXT.breaksRule(brokenRule.firing.server)}</p>
+            )}
             {!isOpen && sequel !== '' && <p>{sequel}</p>}
             {isOpen && step === ruleStep && brokenRule !== null && (
               <BrokenRuleCard brokenRule={brokenRule} target={() => goTo(brokenRule.event)} />
@@ -115,7 +122,10 @@ function StepText({ step: { text, contrast, sequel, studentCode } }: { readonly 
 export function ViolationActions(): ReactElement {
   const event = useStore(({ explanation }) => explanation?.event);
   const hasFix = useStore(hasBugsEnabled);
-  const compare = useStore(({ run }) => (run?.studentCode === undefined ? VIOLATION_TEXT.compare : VIOLATION_TEXT.compareStudents));
+  const compare = useStore(({ run }) =>
+    run?.studentCode === undefined ? VIOLATION_TEXT.compare : VIOLATION_TEXT.compareStudents,
+  );
+
   // Playback stops here before the user's fault has a card.
   const canSave = useStore((state) => state.clicks.length > 0 && canCarryRunOn(state));
   return (

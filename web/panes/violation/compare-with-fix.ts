@@ -1,6 +1,6 @@
 /**
- * Compares a run that has a bug with the same run with the fix. Their first difference is often harmless, so the page shows no headline until a worker
- * has found the decision that the violation depends on.
+ * Compares a run that has a bug with the same run with the fix. Their first difference is often harmless, so the page
+ * shows no headline until a worker has found the decision that the violation depends on.
  */
 import { returnTo } from '../../run/branches.ts';
 import { switchBugs } from '../../run/bug-toggle.ts';
@@ -26,7 +26,12 @@ export async function compareWithFix(): Promise<void> {
   if (isUnderWay) return;
 
   // The search takes long, so the queue doesn't wait for it.
-  const begun = await enqueuePaused(async (turn) => ({ search: findDecisive(), fixed: await runBothVersions(turn), run: getState().run }));
+  const begun = await enqueuePaused(async (turn) => ({
+    search: findDecisive(),
+    fixed: await runBothVersions(turn),
+    run: getState().run,
+  }));
+
   const event = (await begun?.search) ?? null;
 
   await enqueue(async (turn) => {
@@ -79,7 +84,10 @@ export function leaveComparison(): void {
   });
 }
 
-/** Runs both versions equally far, because the same script may take longer in one of them. Resolves to the ID of the branch with the fix. */
+/**
+ * Runs both versions equally far, because the same script may take longer in one of them. Resolves to the ID of the
+ * branch with the fix.
+ */
 async function runBothVersions(turn: Turn): Promise<number> {
   await switchBugs(turn, true);
   const left = currentPosition(getState());

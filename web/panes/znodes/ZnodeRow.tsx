@@ -32,7 +32,10 @@ const COUNT_WIDTH = 70;
 
 export function captionOf(row: TreeRow, { tree, marks }: TreeProps, room = Infinity): string {
   const nameOf = (node: number): string => tree.servers.find((server) => server.node === node)?.name ?? '';
-  return marks.find(({ path }) => path === row.key)?.label ?? words.znodeCaption(row, nameOf, (text) => measureText(text) <= room);
+  return (
+    marks.find(({ path }) => path === row.key)?.label ??
+    words.znodeCaption(row, nameOf, (text) => measureText(text) <= room)
+  );
 }
 
 export function activate(row: TreeRow, { highlight, tree }: TreeProps): void {
@@ -58,7 +61,8 @@ export function ZnodeRow(props: Props): ReactElement {
   const { key, facts, folded, children, isOpen, depth, lines } = row;
   const version = facts.versions.find(({ state }) => state !== null);
   const mark = marks.find(({ path }) => path === key);
-  const shown = facts.versions.find(({ nodes }) => mark?.nodes.some((node) => nodes.includes(node)))?.state ?? version?.state;
+  const shown =
+    facts.versions.find(({ nodes }) => mark?.nodes.some((node) => nodes.includes(node)))?.state ?? version?.state;
   const caption = captionOf(row, props, props.captionRoom);
   const hasData = !isInner && lines === 1 && !!shown && words.excerptText(shown) !== '';
   const holders = facts.versions.length > 1 && lines === 1 && version !== undefined && (
@@ -70,7 +74,9 @@ export function ZnodeRow(props: Props): ReactElement {
       role="treeitem"
       className="znode"
       tabIndex={isStop ? 0 : -1}
-      title={folded > 0 ? words.toggleTitle(words.znodeCountText(folded), false) : `${key}\n${captionOf(row, props)}`.trim()}
+      title={
+        folded > 0 ? words.toggleTitle(words.znodeCountText(folded), false) : `${key}\n${captionOf(row, props)}`.trim()
+      }
       aria-level={depth + 1}
       aria-selected={highlight.path === key}
       aria-expanded={children + folded > 0 ? isOpen : undefined}
@@ -89,7 +95,9 @@ export function ZnodeRow(props: Props): ReactElement {
       <span className="znode-label">
         <span className="znode-line">
           {row.skipped !== null && <SkippedSiblings parent={row.skipped} />}
-          {folded === 0 && <b translate="no">{props.matches.includes(key) ? markMatch(props.name, props.find) : props.name}</b>}{' '}
+          {folded === 0 && (
+            <b translate="no">{props.matches.includes(key) ? markMatch(props.name, props.find) : props.name}</b>
+          )}{' '}
           {hasData && <Excerpt state={shown} />}{' '}
           <HiddenZnodes
             row={row}
@@ -119,7 +127,11 @@ function markMatch(name: string, find: string): ReactNode {
   if (wanted === undefined) return name;
 
   const at = lowerName.lastIndexOf(wanted);
-  return [name.slice(0, at), <mark key="match">{name.slice(at, at + wanted.length)}</mark>, name.slice(at + wanted.length)];
+  return [
+    name.slice(0, at),
+    <mark key="match">{name.slice(at, at + wanted.length)}</mark>,
+    name.slice(at + wanted.length),
+  ];
 }
 
 type PartProps = Pick<Props, 'row' | 'tree'>;
@@ -131,7 +143,11 @@ function VersionLines({ row: { facts, lines }, tree }: PartProps): ReactElement[
     const hasData = state !== null && words.excerptText(state) !== '';
     return (
       <span key={nodes[0]} className="znode-version">
-        {hasData ? <Excerpt state={state} /> : <small>{words.ZNODES_TEXT[state === null ? 'missing' : 'noData']}</small>}
+        {hasData ? (
+          <Excerpt state={state} />
+        ) : (
+          <small>{words.ZNODES_TEXT[state === null ? 'missing' : 'noData']}</small>
+        )}
         <small className="znode-status">{status && words.ZNODES_TEXT[status]}</small>
         <ServersWithVersion servers={tree.servers} versions={facts.versions} version={version} />
       </span>

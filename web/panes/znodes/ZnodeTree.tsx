@@ -7,10 +7,12 @@ import { showChildren, toggleRow } from './browsing.ts';
 import { placeZnodes } from './layout.ts';
 import { activate, captionOf, ZnodeRow, type TreeProps } from './ZnodeRow.tsx';
 
-const exists = ({ facts, folded }: TreeRow): boolean => folded > 0 || facts.versions.some(({ state }) => state !== null);
+const exists = ({ facts, folded }: TreeRow): boolean =>
+  folded > 0 || facts.versions.some(({ state }) => state !== null);
 const leadsToDifference = (row: TreeRow, differing: readonly TreeRow[]): boolean =>
   differing.some(({ key }) => `${key}/`.startsWith(`${row.key}/`));
-const itemAt = (tree: HTMLElement | null, i: number): HTMLElement | undefined => tree?.querySelectorAll<HTMLElement>('[role=treeitem]')[i];
+const itemAt = (tree: HTMLElement | null, i: number): HTMLElement | undefined =>
+  tree?.querySelectorAll<HTMLElement>('[role=treeitem]')[i];
 
 export function ZnodeTree({ size, ...props }: TreeProps & { readonly size: Size }): ReactElement {
   const { tree, highlight, stepPath, marks, matches } = props;
@@ -35,7 +37,8 @@ export function ZnodeTree({ size, ...props }: TreeProps & { readonly size: Size 
     scrolledTo.current = goal;
   }, [element, rows, target, size.height, layout]);
 
-  const links = (isWanted: (row: TreeRow) => boolean): string => placed.map(({ row, link }) => (isWanted(row) ? link : '')).join('');
+  const links = (isWanted: (row: TreeRow) => boolean): string =>
+    placed.map(({ row, link }) => (isWanted(row) ? link : '')).join('');
   return (
     <div
       className="znode-tree"
@@ -71,8 +74,10 @@ function handleKey(event: KeyboardEvent<HTMLElement>, stop: string, props: TreeP
     if (row.folded > 0) focus(at - 1);
     activate(row, props);
   };
+
   const open = (): unknown => (row.folded > 0 ? press() : row.children > 0 && toggleRow(row, rows));
-  const goUp = (): void => (row.skipped === null ? focus(rows.findIndex(({ key }) => key === row.parent)) : showChildren(row.skipped));
+  const goUp = (): void =>
+    row.skipped === null ? focus(rows.findIndex(({ key }) => key === row.parent)) : showChildren(row.skipped);
   const action = {
     ArrowDown: () => focus(at + 1),
     ArrowUp: () => focus(at - 1),

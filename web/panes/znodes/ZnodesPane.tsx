@@ -27,12 +27,17 @@ export function ZnodesPane(): ReactElement {
   const { node: whose, opened, closed, find, matches } = useBrowsing();
   const box = useRef<HTMLDivElement>(null);
   const size = useSize(box);
+
   // The server may have left the ensemble.
   const node = useStore(({ stage }) => (stage.servers.some((server) => server.node === whose) ? whose : -1));
-  // The tree's view model arrives later than the ensemble's, so the tree may still be empty when the server is already up.
+  // The tree's view model arrives later than the ensemble's, so the tree may still be empty when the server is already
+  // up.
   const isDown = useStore(({ stage }) =>
-    stage.servers.every((server) => (node !== -1 && server.node !== node) || server.role === 'down' || server.role === 'off'),
+    stage.servers.every(
+      (server) => (node !== -1 && server.node !== node) || server.role === 'down' || server.role === 'off',
+    ),
   );
+
   const highlight = useHighlight();
   const marks = useStore(visibleMarks).flatMap((mark) => (mark.on === 'znode' ? [mark] : []));
   const stepPath = useStore((state) => stepFocus(state)?.path ?? null);
@@ -46,6 +51,7 @@ export function ZnodesPane(): ReactElement {
   const isPlaying = useStore(isRunPlaying);
   const pinned = [...marks.map(({ path }) => path), ...(isPlaying || stepPath === null ? [] : [stepPath])];
   const answer = useQuery('tree', { node, opened, closed, selected, pinned, matches, ...measureRoom(size) });
+
   // The first query is sent before the pane is measured.
   const tree = answer !== undefined && (answer.room > 0 || answer.isSmall) ? answer : null;
   const name = tree?.servers.find((server) => server.node === node)?.name;
@@ -72,7 +78,15 @@ export function ZnodesPane(): ReactElement {
         {tree === null && <Loading />}
         {tree?.rows.length === 0 && <p className="znodes-empty">{emptyText(name, isDown)}</p>}
         {tree !== null && tree.rows.length > 0 && (
-          <ZnodeTree tree={tree} size={size} highlight={highlight} stepPath={stepPath} marks={marks} find={search.text} matches={matches} />
+          <ZnodeTree
+            tree={tree}
+            size={size}
+            highlight={highlight}
+            stepPath={stepPath}
+            marks={marks}
+            find={search.text}
+            matches={matches}
+          />
         )}
       </div>
       {hasCard && (

@@ -1,4 +1,7 @@
-/** What the user has opened, closed, and searched for. It outlasts the pane, which is rebuilt whenever the layout changes. */
+/**
+ * What the user has opened, closed, and searched for. It outlasts the pane, which is rebuilt whenever the layout
+ * changes.
+ */
 import type { TreeRequest, TreeRow } from '../../../src/view/znodes/view-model.ts';
 import { createStore } from '../../browser/create-store.ts';
 import { getState, useStore } from '../../store/store.ts';
@@ -15,7 +18,8 @@ const UNFOLD_BATCH = 25;
 
 const store = createStore(FRESH);
 const current = (): Browsing => (store.get().scenarioText === getState().scenario.text ? store.get() : FRESH);
-const isBelow = (path: string, ancestor: string): boolean => path !== ancestor && (ancestor === '/' || path.startsWith(`${ancestor}/`));
+const isBelow = (path: string, ancestor: string): boolean =>
+  path !== ancestor && (ancestor === '/' || path.startsWith(`${ancestor}/`));
 
 export function useBrowsing(): Browsing {
   const browsing = store.use();
@@ -28,7 +32,12 @@ export function browse(change: Partial<Browsing>): void {
 
 /** Closes an open znode. A closed one or a fold shows one more batch of children. */
 export function toggleRow({ facts: { path }, isOpen }: TreeRow, rows: readonly TreeRow[]): void {
-  if (!isOpen) return showChildren(path, rows.filter(({ parent, folded }) => parent === path && folded === 0).length + UNFOLD_BATCH);
+  if (!isOpen) {
+    return showChildren(
+      path,
+      rows.filter(({ parent, folded }) => parent === path && folded === 0).length + UNFOLD_BATCH,
+    );
+  }
 
   // The row itself stays, even if the room alone wouldn't show it.
   showChildren(path, 0);
@@ -37,7 +46,10 @@ export function toggleRow({ facts: { path }, isOpen }: TreeRow, rows: readonly T
 
 export function showChildren(path: string, count = UNFOLD_BATCH): void {
   const { opened, closed } = current();
-  browse({ opened: [...opened.filter((each) => each.path !== path), { path, count }], closed: closed.filter((each) => each !== path) });
+  browse({
+    opened: [...opened.filter((each) => each.path !== path), { path, count }],
+    closed: closed.filter((each) => each !== path),
+  });
 }
 
 /** Reopens whatever hides these znodes. */

@@ -52,7 +52,10 @@ const WIDE_MIN = 800;
 
 export function measureRoom({ width, height }: Size): Pick<TreeRequest, 'room' | 'isWide'> {
   const isWide = width >= WIDE_MIN;
-  return { room: width === 0 ? 0 : Math.max(1, Math.floor((height - (isWide ? 2 * MARGIN : 0)) / LINE.single)), isWide };
+  return {
+    room: width === 0 ? 0 : Math.max(1, Math.floor((height - (isWide ? 2 * MARGIN : 0)) / LINE.single)),
+    isWide,
+  };
 }
 
 export function placeZnodes(tree: TreeViewModel, size: Size, captionOf: (row: TreeRow) => string): ZnodePlacement {
@@ -88,7 +91,11 @@ const secondLineWidth = (row: TreeRow, rowWidth: number): number => rowWidth - R
 
 const fitsBesideName = (caption: string, room: number): boolean => caption === '' || 8 + 6 * caption.length <= room;
 
-function placeAsList({ rows, isSmall }: TreeViewModel, width: number, captionOf: (row: TreeRow) => string): ZnodePlacement {
+function placeAsList(
+  { rows, isSmall }: TreeViewModel,
+  width: number,
+  captionOf: (row: TreeRow) => string,
+): ZnodePlacement {
   const indent = Math.min(16, (0.25 * width) / Math.max(1, ...rows.map(({ depth }) => depth)));
   const ys = new Map<string, number>();
   let top = 0;
@@ -98,6 +105,7 @@ function placeAsList({ rows, isSmall }: TreeViewModel, width: number, captionOf:
     const free = width - x - extrasWidth(row);
     const name = shortenMiddle(row.name, Math.max(7, Math.floor(free / CHARACTER_WIDTH)));
     const room = free - name.length * CHARACTER_WIDTH;
+
     // In a large tree, a caption that comes and goes with each write must not move the rows.
     const isWrapped = (isSmall || row.isDiffering) && !fitsBesideName(captionOf(row), room);
     const parent = ys.get(row.parent);
@@ -107,6 +115,7 @@ function placeAsList({ rows, isSmall }: TreeViewModel, width: number, captionOf:
     const captionRoom = isWrapped ? secondLineWidth(row, width - x) : room;
     return { row, x, y, room, captionRoom, name, isWrapped, isInner: false, link };
   });
+
   return { layout: 'list', placed, height: top };
 }
 
@@ -118,26 +127,38 @@ function placeAsTree(
 ): ZnodePlacement | null {
   const inner = rows.filter(({ isOpen }) => isOpen);
   const leaves = rows.filter(({ isOpen }) => !isOpen);
-  if ((!isSmall && width < WIDE_MIN) || inner.some(({ name, lines }) => name.length > INNER_NAME_LENGTH || lines > 1)) return null;
+  if ((!isSmall && width < WIDE_MIN) || inner.some(({ name, lines }) => name.length > INNER_NAME_LENGTH || lines > 1)) {
+    return null;
+  }
 
   // An open znode's label is centered above its dot, so each level needs room for the longest one.
   const rooms = Array.from({ length: Math.max(...rows.map(({ depth }) => depth)) + 1 }, (_, depth) =>
     Math.max(44, ...inner.filter((row) => row.depth === depth).map(({ name }) => name.length * CHARACTER_WIDTH + 8)),
   );
   const steps = rooms.slice(1).map((room, i) => Math.max(50, (room + (rooms[i] ?? 0)) / 2));
-  const xOf = (depth: number, extra: number): number => steps.slice(0, depth).reduce((sum, step) => sum + step + extra, LEFT);
+  const xOf = (depth: number, extra: number): number =>
+    steps.slice(0, depth).reduce((sum, step) => sum + step + extra, LEFT);
   const labelOf = ({ name, lines }: TreeRow): number =>
-    Math.max(isSmall ? LEAF_LABEL[lines === 1 ? 'small' : 'versions'] : LEAF_LABEL.large, name.length * CHARACTER_WIDTH + LEAF_EXTRAS);
+    Math.max(
+      isSmall ? LEAF_LABEL[lines === 1 ? 'small' : 'versions'] : LEAF_LABEL.large,
+      name.length * CHARACTER_WIDTH + LEAF_EXTRAS,
+    );
+
   const least = Math.max(...leaves.map((row) => xOf(row.depth, 0) + labelOf(row)));
   if (least > width) return null;
+
   const stretch = Math.min(isSmall ? 50 : 16, Math.max(0, width - least - LEAF_EXTRAS) / Math.max(1, steps.length));
 
   const roomOf = (row: TreeRow): number =>
-    row.isOpen ? (rooms[row.depth] ?? 0) + stretch : width - xOf(row.depth, stretch) - extrasWidth(row) - row.name.length * CHARACTER_WIDTH;
+    row.isOpen
+      ? (rooms[row.depth] ?? 0) + stretch
+      : width - xOf(row.depth, stretch) - extrasWidth(row) - row.name.length * CHARACTER_WIDTH;
 
   const needsSecondLine = (row: TreeRow): boolean =>
     row.isOpen ? captionOf(row) !== '' || row.facts.watchers.length > 0 : !fitsBesideName(captionOf(row), roomOf(row));
-  const { ys, needed, wrapped } = isSmall ? stackSmallTree(rows, height, new Set(rows.filter(needsSecondLine))) : stackLargeTree(rows);
+  const { ys, needed, wrapped } = isSmall
+    ? stackSmallTree(rows, height, new Set(rows.filter(needsSecondLine)))
+    : stackLargeTree(rows);
   const top = isSmall ? Math.max(0, height - needed) / 2 : 0;
 
   const placed = rows.map((row) => {
@@ -149,6 +170,7 @@ function placeAsTree(
     const captionRoom = isWrapped ? secondLineWidth(row, width - x) : room;
     return { row, x, y, captionRoom, name: row.name, isWrapped, isInner: row.isOpen, room, link };
   });
+
   return { layout: 'tree', placed, height: Math.max(height, needed) };
 }
 
@@ -184,12 +206,21 @@ function stackLargeTree(rows: readonly TreeRow[]): Stack {
   // An only child is level with its parent, whose name needs the line above.
   const parentsOfOne = new Set(rows.flatMap(({ key, children, isOpen }) => (isOpen && children === 1 ? [key] : [])));
   const extentOf = ({ isOpen, parent, lines }: TreeRow): Extent =>
-    isOpen ? { above: 0, below: 0 } : { above: LINE.single * (parentsOfOne.has(parent) ? 1.5 : 0.5), below: LINE.single * (lines - 0.5) };
+    isOpen
+      ? { above: 0, below: 0 }
+      : { above: LINE.single * (parentsOfOne.has(parent) ? 1.5 : 0.5), below: LINE.single * (lines - 0.5) };
   return { ...stackRows(rows, MARGIN, extentOf), wrapped: new Set() };
 }
 
-/** Each subtree gets a band of its own that holds all its labels, so they never overlap. A parent is midway between its first and last child. */
-function stackRows(rows: readonly TreeRow[], margin: number, extentOf: (row: TreeRow) => Extent): Omit<Stack, 'wrapped'> {
+/**
+ * Each subtree gets a band of its own that holds all its labels, so they never overlap. A parent is midway between its
+ * first and last child.
+ */
+function stackRows(
+  rows: readonly TreeRow[],
+  margin: number,
+  extentOf: (row: TreeRow) => Extent,
+): Omit<Stack, 'wrapped'> {
   const ys = new Map<string, number>();
 
   /** Returns the bottom of the row's band. */

@@ -16,7 +16,10 @@ export function filterEvents(run: TracedRun, { mode, search, only }: EventFilter
   const words = plain(search).split(/\s+/).filter(Boolean);
   return run.events.flatMap((event, i) => {
     const isInMode = mode === 'all' || loggedOutput(event).length > 0;
-    const isShown = isInMode && (only === null || subjectOf(event) === only) && words.every((word) => textOf(run, event).includes(word));
+    const isShown =
+      isInMode &&
+      (only === null || subjectOf(event) === only) &&
+      words.every((word) => textOf(run, event).includes(word));
     return isShown ? [i + 1] : [];
   });
 }
@@ -34,8 +37,12 @@ function textOf(run: TracedRun, event: TraceEvent): string {
       event.type === 'start' ? Object.fromEntries(event.disk) : payloadOf(deliveredAction(run, event)),
       ...actions.map(payloadOf),
     ];
+
     const json = payloads.flatMap((each) => (each === undefined ? [] : [JSON.stringify(each)]));
-    text = plain([describeTraceEvent(run, event), ...actions.map(actionText), ...loggedOutput(event), ...json].join('\n'));
+    text = plain(
+      [describeTraceEvent(run, event), ...actions.map(actionText), ...loggedOutput(event), ...json].join('\n'),
+    );
+
     texts.set(event, text);
   }
   return text;

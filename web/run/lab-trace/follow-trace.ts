@@ -1,4 +1,7 @@
-/** Shows the trace that `zablab page FILE` serves, and the next one after each test. It never replaces a run that was opened here. */
+/**
+ * Shows the trace that `zablab page FILE` serves, and the next one after each test. It never replaces a run that was
+ * opened here.
+ */
 import { readTrace } from '../../../src/lab/trace/read.ts';
 import type { FollowedTrace } from '../../../src/scenario/followed-file.ts';
 import { InputError } from '../../../src/scenario/input-error.ts';
@@ -47,7 +50,13 @@ function onTest(file: FollowedTrace): void {
   const hasOwnRun = hasLiveRun() || (traceViewerStore.get().run !== null && !isShowingFile());
   if (!hasOwnRun || file.text === null) return show(file);
 
-  notify({ ...NOTICE, kind: 'info', title: FOLLOWED_FILE_TEXT.saved(file.name), text: TEXT.keptRun, offers: ['open-followed-trace'] });
+  notify({
+    ...NOTICE,
+    kind: 'info',
+    title: FOLLOWED_FILE_TEXT.saved(file.name),
+    text: TEXT.keptRun,
+    offers: ['open-followed-trace'],
+  });
 }
 
 const isShowingFile = (): boolean => traceViewerStore.get().run === shown?.run;
@@ -57,10 +66,17 @@ function show({ name, text, passed }: FollowedTrace): void {
     notify({ ...NOTICE, kind, title, text: detail, offers: [] });
 
   if (text === null) {
-    return tell('info', passed.length > 0 ? TEXT.passed(passed) : TEXT.noTrace, isShowingFile() ? TEXT.outdated : TEXT.waiting);
+    return tell(
+      'info',
+      passed.length > 0 ? TEXT.passed(passed) : TEXT.noTrace,
+      isShowingFile() ? TEXT.outdated : TEXT.waiting,
+    );
   }
+
   // The reader keeps their place.
-  if (isShowingFile() && text === shown?.text) return tell('confirmation', FOLLOWED_FILE_TEXT.saved(name), TEXT.unchanged);
+  if (isShowingFile() && text === shown?.text) {
+    return tell('confirmation', FOLLOWED_FILE_TEXT.saved(name), TEXT.unchanged);
+  }
 
   try {
     shown = { run: indexTrace(readTrace(text, name), name), text };

@@ -62,6 +62,7 @@ export function describeWithoutSubject(run: TracedRun, event: TraceEvent): strin
   const sent = deliveredAction(run, event);
   const text = eventText(event, sent, 'cause' in event ? subjectOf(run.events[event.cause - 1]) : '');
   if (event.type !== 'receive' || sent?.do !== 'send') return text;
+
   const isDuplicate = run.events[(run.deliveries.get(sent)?.[0] ?? 0) - 1] !== event;
   const us = event.at - timeOf(run, event.cause);
   return isDuplicate || us > run.latency + HANDLING_US ? `${text} ${lateArrivalText(isDuplicate, us)}` : text;
@@ -70,9 +71,11 @@ export function describeWithoutSubject(run: TracedRun, event: TraceEvent): strin
 export const describeTraceEvent = (run: TracedRun, event: TraceEvent): string =>
   `${subjectOf(event)} ${describeWithoutSubject(run, event)}`.trim();
 
-export const describeResponse = ({ interrupted }: TracedRun, event: TraceEvent): string => responseText(event, interrupted.has(event));
+export const describeResponse = ({ interrupted }: TracedRun, event: TraceEvent): string =>
+  responseText(event, interrupted.has(event));
 
-export const loggedOutput = ({ actions }: TraceEvent): string[] => actions.flatMap((action) => (action.do === 'log' ? [action.text] : []));
+export const loggedOutput = ({ actions }: TraceEvent): string[] =>
+  actions.flatMap((action) => (action.do === 'log' ? [action.text] : []));
 
 /** The student's own data in an action; undefined if it has none. */
 export function payloadOf(action: TraceAction | undefined): unknown {

@@ -51,7 +51,8 @@ const worker = startJobClient();
 let queue = Promise.resolve();
 let timer = 0;
 
-export const followsPlan = ({ plan, actions }: Pick<LiveSetup, 'plan' | 'actions'>): boolean => !isManualPlan(plan) && actions.length === 0;
+export const followsPlan = ({ plan, actions }: Pick<LiveSetup, 'plan' | 'actions'>): boolean =>
+  !isManualPlan(plan) && actions.length === 0;
 
 /** Opens a grader's run at its story's opening step, or a manual one at `until`. Rejects if the program doesn't load. */
 export async function openLiveRun(wanted: Omit<LiveSetup, 'until'>, until = MOMENT_US): Promise<void> {
@@ -71,7 +72,8 @@ export function restoreLiveRun(): void {
 }
 
 /** Also true after a reload, before the run is back. */
-export const hasLiveRun = (): boolean => (liveStore.get().setup ?? readTabStorage<LiveSetup | null>(STORAGE_NAME, null)) !== null;
+export const hasLiveRun = (): boolean =>
+  (liveStore.get().setup ?? readTabStorage<LiveSetup | null>(STORAGE_NAME, null)) !== null;
 
 export function closeLiveRun(): void {
   stopWork();
@@ -87,13 +89,18 @@ function stopWork(): void {
 }
 
 async function compute(setup: LiveSetup): Promise<TracedRun> {
-  const { trace, end, isClientWaiting } = await worker.run('liveLog', followsPlan(setup) ? { ...setup, until: Infinity } : setup);
+  const { trace, end, isClientWaiting } = await worker.run(
+    'liveLog',
+    followsPlan(setup) ? { ...setup, until: Infinity } : setup,
+  );
+
   const { setup: before, branch } = liveStore.get();
   const isExtended = before?.source === setup.source && before.actions === setup.actions && end === null;
   const heading = {
     title: isManualPlan(setup.plan) ? LIVE_LOG_TEXT.title : trace.title,
     summary: followsPlan(setup) ? trace.summary : LIVE_LOG_TEXT.summary(setup.plan.servers),
   };
+
   const run = indexTrace({ ...trace, ...heading }, setup.file);
   const until = end === null ? setup.until : timeOf(run, run.events.length) + MOMENT_US;
   liveStore.set({ setup: { ...setup, until }, end, isClientWaiting, branch: isExtended ? branch : branch + 1 });
@@ -119,7 +126,9 @@ function enqueue(work: (setup: LiveSetup, run: TracedRun) => Promise<void>): voi
 /** Moves the cursor to a time, or to the story's opening step if the run has failed by then. */
 function showTime(run: TracedRun, time: number): void {
   const event = Math.max(1, run.events.findLastIndex(({ at }) => at <= time) + 1);
-  if (liveStore.get().end === null || event < run.events.length) return traceViewerStore.set({ event, playhead: time, focus: null });
+  if (liveStore.get().end === null || event < run.events.length) {
+    return traceViewerStore.set({ event, playhead: time, focus: null });
+  }
   goTo(run.story.opening ?? event);
   if (run.violation !== null) showLevel('violation');
 }
@@ -144,6 +153,7 @@ function scheduleTick(): void {
 async function tick(setup: LiveSetup, run: TracedRun): Promise<void> {
   const { isPlaying, playhead, event } = traceViewerStore.get();
   if (!isPlaying) return;
+
   scheduleTick();
   const { speed, end } = liveStore.get();
   const until = (playhead ?? timeOf(run, event)) + Math.round(1000 * TICK_MS * speed);
@@ -194,7 +204,9 @@ export function replayWithEdits(): void {
 
 export function startOver(plan: LiveSetup['plan']): void {
   enqueue(async (setup) => {
-    showTracedRun(await compute({ ...setup, plan, source: readProgram(setup.lab) ?? setup.source, actions: [], until: MOMENT_US }));
+    showTracedRun(
+      await compute({ ...setup, plan, source: readProgram(setup.lab) ?? setup.source, actions: [], until: MOMENT_US }),
+    );
     play();
   });
 }

@@ -13,7 +13,14 @@ export function openTrace(text: string, file: string): void {
     showTracedRun(indexTrace(readTrace(text, file), file));
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
-    return notify({ id: 'file', of: 'page', kind: 'warning', title: FILE_ERROR_TEXT.title, text: error.message, offers: [] });
+    return notify({
+      id: 'file',
+      of: 'page',
+      kind: 'warning',
+      title: FILE_ERROR_TEXT.title,
+      text: error.message,
+      offers: [],
+    });
   }
   closeLiveRun();
   dismiss('file');

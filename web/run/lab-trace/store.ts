@@ -40,7 +40,12 @@ const FRESH = {
 export const traceViewerStore = createStore<Viewer>({ run: null, opened: 0, event: 1, ...FRESH });
 
 export function showTracedRun(run: TracedRun): void {
-  traceViewerStore.set({ run, opened: traceViewerStore.get().opened + 1, event: run.story.opening ?? run.events.length, ...FRESH });
+  traceViewerStore.set({
+    run,
+    opened: traceViewerStore.get().opened + 1,
+    event: run.story.opening ?? run.events.length,
+    ...FRESH,
+  });
 }
 
 export function goTo(event: number): void {
@@ -74,7 +79,9 @@ export function showPlace(place: SourceLine, label: string): void {
 function moveTo(direction: 1 | -1, isWanted: (run: TracedRun, event: number) => boolean): void {
   const { run, event } = traceViewerStore.get();
   if (run === null) return;
-  for (let next = event + direction; next >= 1 && next <= run.events.length; next += direction) if (isWanted(run, next)) return goTo(next);
+  for (let next = event + direction; next >= 1 && next <= run.events.length; next += direction) {
+    if (isWanted(run, next)) return goTo(next);
+  }
 }
 
 /** Moves by one event, or to the nearest event of one node. */
@@ -88,7 +95,9 @@ export function stepToRow(direction: 1 | -1): void {
   if (run === null) return;
 
   const stops = new Set(
-    level === 'output' ? filterEvents(run, { ...traceViewerStore.get(), mode: level }) : listRows(run, level).map(({ event }) => event),
+    level === 'output'
+      ? filterEvents(run, { ...traceViewerStore.get(), mode: level })
+      : listRows(run, level).map(({ event }) => event),
   );
   moveTo(direction, (_, event) => stops.has(event));
 }

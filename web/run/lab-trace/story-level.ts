@@ -22,7 +22,10 @@ export function listRows(run: TracedRun, chosen: TraceLevel): readonly StoryRow[
   return shownLevel(run, chosen) === 'violation' ? rows.filter(({ level }) => level === 'steps') : rows;
 }
 
-/** Returns the row of the event that the reader chose. Playback stays at the latest main step, so that heartbeats don't replace it. */
+/**
+ * Returns the row of the event that the reader chose. Playback stays at the latest main step, so that heartbeats don't
+ * replace it.
+ */
 export function presentRow({ story, events }: TracedRun, { event, playhead }: TraceCursor): StoryRow {
   const latest = playhead === null ? undefined : story.rows.findLast((row) => row.event <= event);
   // A live run's new past can be shorter, and arrives just before its cursor does.
@@ -30,7 +33,11 @@ export function presentRow({ story, events }: TracedRun, { event, playhead }: Tr
 }
 
 export function withPresent(rows: readonly StoryRow[], present: StoryRow): StoryRow[] {
-  return [...rows.filter(({ event }) => event < present.event), present, ...rows.filter(({ event }) => event > present.event)];
+  return [
+    ...rows.filter(({ event }) => event < present.event),
+    present,
+    ...rows.filter(({ event }) => event > present.event),
+  ];
 }
 
 /** Whether an event is the step to look at first, or the one where the violation shows. */

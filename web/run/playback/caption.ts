@@ -1,4 +1,7 @@
-/** Picks the caption. Playback chooses its own, and a run that isn't playing describes the current step or event, or else the state. */
+/**
+ * Picks the caption. Playback chooses its own, and a run that isn't playing describes the current step or event, or
+ * else the state.
+ */
 import { isUsersRequest } from '../../../src/view/live/shown-steps.ts';
 import type { Step } from '../../../src/view/live/steps.ts';
 import { EVENTS_MAX } from '../../protocol/protocol.ts';
@@ -17,26 +20,36 @@ export function currentCaption(state: State): string {
   const isPlaying = isRunPlaying(state);
   if (run === null) return '';
   if (isPlaying && caption !== null) return caption.text;
+
   const { vote } = live;
   const step = live.progress.current;
   const title = revealedExplanation(state)?.steps.findLast(({ event }) => event === cursor.event)?.title;
   if (title !== undefined) return /[.!?]$/.test(title) ? title : `${title}.`;
   if (cursor.event === 0) return CAPTION_TEXT.start;
   if (cursor.event >= EVENTS_MAX) return CAPTION_TEXT.full;
+
   const hasEnded = invariants.first === null && isAtEnd(state);
   const isOver = hasEnded || (invariants.first === null && cursor.nextAt === null && internalError === null);
-  if (step !== null && (isAtStep(cursor, step) || (isFollowingStep(state) && !hasEnded)) && (!isOver || step.facts.kind !== 'fault')) {
+  if (
+    step !== null &&
+    (isAtStep(cursor, step) || (isFollowingStep(state) && !hasEnded)) &&
+    (!isOver || step.facts.kind !== 'fault')
+  ) {
     const { text } = stepCaption(step, state, true);
     return !isPlaying && awaitsPlay(step) ? `${text} ${CAPTION_TEXT.paused}` : text;
   }
+
   if (isOver) return hasEnded && cursor.nextAt !== null ? CAPTION_TEXT.scriptEnded : CAPTION_TEXT.nothingLeft;
   if (vote !== null && cursor.time === cursor.at) return voteText(vote);
+
   // Background traffic doesn't interrupt the story of a request.
   const isAtNarration = narration?.event === cursor.event && cursor.time === cursor.at && step?.focus === undefined;
   const aboutEvent = isAtNarration ? eventCaption(state) : null;
   const quietUs = cursor.time - (live.step?.at ?? cursor.time);
-  if ((run.isDemonstration || run.hasPrograms) && step === null && quietUs >= QUIET_MIN_US)
+  if ((run.isDemonstration || run.hasPrograms) && step === null && quietUs >= QUIET_MIN_US) {
     return `${CAPTION_TEXT.quiet(quietUs)} ${statusCaptions(state)[0].text}`;
+  }
+
   return (aboutEvent ?? (step === null ? statusCaptions(state)[0] : stepCaption(step, state, true))).text;
 }
 

@@ -1,4 +1,7 @@
-/** The queries of the visible panes. During playback they travel with each frame, so that every pane draws the same instant. */
+/**
+ * The queries of the visible panes. During playback they travel with each frame, so that every pane draws the same
+ * instant.
+ */
 import type { FrameQuery } from '../../protocol/protocol.ts';
 
 export interface QuerySubscriber {

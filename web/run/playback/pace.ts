@@ -1,4 +1,7 @@
-/** Chooses the playback speed from moment to moment: the selected speed while messages are visible, and fast-forward in between. */
+/**
+ * Chooses the playback speed from moment to moment: the selected speed while messages are visible, and fast-forward in
+ * between.
+ */
 import type { StepFigure } from '../../../src/scenario/lesson/beats.ts';
 import type { Cursor } from '../../../src/view/frame.ts';
 import type { LessonViewModel } from '../../../src/view/lesson/view-model.ts';
@@ -16,8 +19,16 @@ const FLIGHT_SECONDS = 1;
 /** A wait plays at a speed that would cover its length so far in this many seconds. */
 const RAMP_SECONDS = 0.4;
 
-/** Returns the speed in virtual microseconds per second, at least `speed`. A higher speed is valid only up to the next event. */
-function playbackSpeed({ nextAt, time }: Cursor, messages: readonly MessageViewModel[], shown: number, speed: number): number {
+/**
+ * Returns the speed in virtual microseconds per second, at least `speed`. A higher speed is valid only up to the next
+ * event.
+ */
+function playbackSpeed(
+  { nextAt, time }: Cursor,
+  messages: readonly MessageViewModel[],
+  shown: number,
+  speed: number,
+): number {
   const gap = (nextAt ?? time) - time;
   if (gap <= speed * SHORT_SECONDS) return speed;
   const flights = messages.flatMap(({ family, sentAt, arriveAt }) =>
@@ -46,6 +57,7 @@ export function advancePlayback(
   const drawn = figure === 'servers' || figure === 'ensemble' || figure === 'handshake' ? messages : [];
   const pace = playbackSpeed(cursor, drawn, shown, speed);
   const time = pace > speed ? Math.max(shown, Math.min(timeAt(pace), cursor.nextAt ?? shown)) : timeAt(speed);
+
   // A figure of the clients has no reason to stop at every heartbeat, so a wait speeds up until it runs in real time.
   const waitPace = figure === 'clients' ? Math.min(REAL_TIME, (shown - actedAt) / RAMP_SECONDS) : 0;
   return { time: Math.max(time, timeAt(waitPace)), isFast: pace > speed };
@@ -56,11 +68,17 @@ const DWELL_MS = 450;
 let last = { evidence: '', since: 0 };
 
 /**
- * Pauses a lesson briefly whenever a write changes state, so that logging, fsync, commit, and reply are separate moments. A figure of the
- * clients shows only the reply, and a handshake also each saved epoch. `now` is in real milliseconds.
+ * Pauses a lesson briefly whenever a write changes state, so that logging, fsync, commit, and reply are separate
+ * moments. A figure of the clients shows only the reply, and a handshake also each saved epoch. `now` is in real
+ * milliseconds.
  */
-export function shouldHoldPlayback({ servers, clients }: LessonViewModel, figure: StepFigure | undefined, now: number): boolean {
-  const writes = figure === 'clients' ? [] : servers.map(({ entries }) => entries.map(({ zxid, state }) => zxid + state));
+export function shouldHoldPlayback(
+  { servers, clients }: LessonViewModel,
+  figure: StepFigure | undefined,
+  now: number,
+): boolean {
+  const writes =
+    figure === 'clients' ? [] : servers.map(({ entries }) => entries.map(({ zxid, state }) => zxid + state));
   const epochs = figure === 'handshake' ? servers.map(({ acceptedEpoch, epoch }) => [acceptedEpoch, epoch]) : [];
   const evidence = JSON.stringify([writes, epochs, clients.map(({ news }) => news.at(-1)?.event)]);
   if (evidence !== last.evidence) last = { evidence, since: now };

@@ -1,6 +1,7 @@
 /**
- * Paces playback for reading. Traffic and timeouts run in real time. At each step, the clock rests for as long as the caption takes to read, and
- * then takes the course to the next step, as Next does. It reads no clock and no store, so tests can play a run without a browser.
+ * Paces playback for reading. Traffic and timeouts run in real time. At each step, the clock rests for as long as the
+ * caption takes to read, and then takes the course to the next step, as Next does. It reads no clock and no store, so
+ * tests can play a run without a browser.
  */
 import type { Cursor } from '../../../src/view/frame.ts';
 import { timeOnCourse, type Course, type Position } from '../../../src/view/live/course.ts';
@@ -13,8 +14,13 @@ import { actionsText, stepCaption } from '../../text/steps.ts';
 
 export type PacedView = Pick<State, 'cursor' | 'live' | 'narration' | 'invariants' | 'run' | 'slowUntil'>;
 
-/** A course that the clock is on. It's `planned` until the worker has answered, and `over` once its end has been requested. */
-type Glide = { readonly phase: 'planned' } | { readonly phase: 'moving' | 'over'; readonly course: Course; readonly since: number };
+/**
+ * A course that the clock is on. It's `planned` until the worker has answered, and `over` once its end has been
+ * requested.
+ */
+type Glide =
+  | { readonly phase: 'planned' }
+  | { readonly phase: 'moving' | 'over'; readonly course: Course; readonly since: number };
 
 export interface Pacer {
   /** Milliseconds of playback so far. They don't pass while the tab is hidden. */
@@ -36,7 +42,10 @@ export interface Pacer {
   hurriedUntil: number;
 }
 
-/** What the clock does next: stay, wait for a course, be at a time on it or at its end, or run at a multiple of real time. */
+/**
+ * What the clock does next: stay, wait for a course, be at a time on it or at its end, or run at a multiple of real
+ * time.
+ */
 export type ClockMove = { readonly pace: Pace } & (
   | { readonly kind: 'hold' }
   | { readonly kind: 'plan'; readonly target: CourseTarget; readonly take: (course: Course | null) => void }
@@ -73,20 +82,28 @@ export function makePacer(): Pacer {
 }
 
 /**
- * Shows the caption about an event, or else the one about the state, and returns whether it's showing. The previous caption first gets its
- * time, but only for as long as it's true.
+ * Shows the caption about an event, or else the one about the state, and returns whether it's showing. The previous
+ * caption first gets its time, but only for as long as it's true.
  */
-export function offerCaption(pacer: Pacer, view: Pick<PacedView, 'cursor' | 'live' | 'invariants'>, aboutEvent: Caption | null): boolean {
+export function offerCaption(
+  pacer: Pacer,
+  view: Pick<PacedView, 'cursor' | 'live' | 'invariants'>,
+  aboutEvent: Caption | null,
+): boolean {
   const { caption: shown, now } = pacer;
   const truths = statusCaptions(view);
   const caption = aboutEvent ?? truths[0];
   const current = shown?.isAboutState === true ? (truths.find(({ key }) => key === shown.key) ?? null) : shown;
-  if (current !== null && current.text !== shown?.text && (current.isCounting || now - pacer.textSince >= FIGURE_MS))
+  if (current !== null && current.text !== shown?.text && (current.isCounting || now - pacer.textSince >= FIGURE_MS)) {
     Object.assign(pacer, { caption: current, textSince: now });
+  }
+
   if (pacer.waiting?.key !== caption.key) pacer.waiting = { key: caption.key, since: now };
   if (current?.key === caption.key) return true;
+
   const isSteady = !caption.isAboutState || now - pacer.waiting.since >= STEADY_MS;
   if (current !== null && (!isSteady || now - pacer.captionSince < CAPTION_MIN_MS)) return false;
+
   showCaption(pacer, caption);
   return true;
 }
@@ -134,24 +151,29 @@ export function nextClockMove(pacer: Pacer, view: PacedView, isStill: boolean): 
   if (reached !== null && reached.event !== pacer.passed && !isHurried(pacer, reached)) {
     const caption = stepCaption(reached, view, isSlow);
     if (!offerCaption(pacer, view, caption)) return { kind: 'hold', pace: paceOf(reached) };
+
     const holdMs = Math.max(CAPTION_MIN_MS, MS_PER_WORD * caption.text.split(' ').length);
     Object.assign(pacer, { passed: reached.event, step: reached, leavesAt: now + holdMs });
     if (glide === null) return plan(pacer, 'current', paceOf(reached));
   }
+
   const pace = paceOf(pacer.step ?? live.progress.current);
   if (glide?.phase === 'planned') return { kind: 'hold', pace };
+
   if (glide?.phase === 'moving') {
     const time = isStill ? null : timeOnCourse(glide.course, now - glide.since);
     if (time !== null) return { kind: 'glide', time, pace };
     pacer.glide = { ...glide, phase: 'over' };
     return { kind: 'arrive', end: glide.course.end, pace };
   }
+
   pacer.glide = null;
   if (pacer.leavesAt !== null) {
     if (now < pacer.leavesAt) return { kind: 'hold', pace };
     pacer.leavesAt = null;
     if (live.progress.current !== null) return plan(pacer, isSlow ? 'all' : 'shown', pace);
   }
+
   pacer.step = null;
   offerCaption(pacer, view, null);
   const factor = Math.min(FACTOR_MAX, Math.max(1, Math.ceil(neededSpeedup(view))));
@@ -168,7 +190,9 @@ function neededSpeedup({ cursor, live: { countdowns, backoff, flow } }: PacedVie
 /** The step whose caption is due: the one that the course has passed, or the one at which the worker stopped. */
 function findReachedStep(glide: Glide | null, view: PacedView): Step | null {
   const { cursor, live } = view;
-  if (glide !== null) return glide.phase !== 'planned' && cursor.event >= glide.course.step.event ? glide.course.step : null;
+  if (glide !== null) {
+    return glide.phase !== 'planned' && cursor.event >= glide.course.step.event ? glide.course.step : null;
+  }
   return live.step !== null && isAtStep(cursor, live.step) && isShown(live.step, isSlowReplay(view)) ? live.step : null;
 }
 
@@ -178,7 +202,10 @@ function plan(pacer: Pacer, target: CourseTarget, pace: Pace): ClockMove {
   pacer.glide = planned;
   const take = (course: Course | null): void => {
     if (pacer.glide !== planned) return;
-    pacer.glide = course?.legs.some(({ hasMessages }) => hasMessages) === true ? { phase: 'moving', course, since: pacer.now } : null;
+    pacer.glide =
+      course?.legs.some(({ hasMessages }) => hasMessages) === true
+        ? { phase: 'moving', course, since: pacer.now }
+        : null;
   };
   return { kind: 'plan', target, take, pace };
 }

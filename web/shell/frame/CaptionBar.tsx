@@ -35,7 +35,12 @@ function StepButtons(): ReactElement {
         isDisabled={isDisabled}
         onPress={togglePlay}
       />
-      <Button {...(!isPlaying && { variant: 'primary' })} icon="nextKeyEvent" isDisabled={isDisabled} onPress={() => stepNarration(1)}>
+      <Button
+        {...(!isPlaying && { variant: 'primary' })}
+        icon="nextKeyEvent"
+        isDisabled={isDisabled}
+        onPress={() => stepNarration(1)}
+      >
         {TIMELINE_TEXT.next}
       </Button>
     </>

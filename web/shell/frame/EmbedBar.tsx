@@ -1,4 +1,7 @@
-/** The header of an embedded page: the scenario's name, the controls that the address asks for, and a link to the full page. */
+/**
+ * The header of an embedded page: the scenario's name, the controls that the address asks for, and a link to the full
+ * page.
+ */
 import type { ReactElement } from 'react';
 import { Button } from '../../browser/ui/Button.tsx';
 import { closeEditor, showPage, openEditor } from '../../run/navigate.ts';
@@ -17,6 +20,7 @@ export function EmbedBar(): ReactElement {
   const isEditing = useStore((state) => state.isEditing);
   const names = EMBEDDED?.names ?? [];
   if (names.includes('caption') || names.includes('next')) return <CaptionBar />;
+
   const hasAll = names.length === 0;
   return (
     <div className="embed-bar">

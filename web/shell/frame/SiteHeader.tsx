@@ -83,7 +83,11 @@ function PhoneMenu(): ReactElement {
         )}
         <MenuSection title={SITE_TEXT.goTo}>
           {SITE_SECTIONS.map((page) => (
-            <MenuItem key={page} label={SITE_TEXT[page]} onAction={() => (page === 'workbench' ? openWorkbench() : showPage(page))} />
+            <MenuItem
+              key={page}
+              label={SITE_TEXT[page]}
+              onAction={() => (page === 'workbench' ? openWorkbench() : showPage(page))}
+            />
           ))}
         </MenuSection>
         <MenuSeparator />

@@ -19,7 +19,9 @@ export function SkipLinks(): ReactElement {
       .join(),
   );
   // Playback comes first, because it's the most used and the farthest away.
-  const panes = PANE_NAMES.filter((pane) => visible.split(',').includes(pane)).sort((a, b) => +(b === 'timeline') - +(a === 'timeline'));
+  const panes = PANE_NAMES.filter((pane) => visible.split(',').includes(pane)).sort(
+    (a, b) => +(b === 'timeline') - +(a === 'timeline'),
+  );
   return (
     <nav className="skip-links" aria-label={WORKBENCH_TEXT.skipLinks}>
       {panes.map((pane) => (

@@ -41,12 +41,17 @@ function shownLayout(state: State): PaneLayout | null {
 function Tabbed({ group }: { readonly group: TabGroup }): ReactElement {
   const { id, panes } = group;
   const pane = useStore((state) => selectedTab(panes, state.recentPanes)) ?? 'ensemble';
+
   // Story stays mounted behind a selected znode, so that it keeps its scroll position.
-  const coversStory = useStore(({ selection }) => selection.kind === 'znode' && pane === 'inspect' && panes.includes('story'));
+  const coversStory = useStore(
+    ({ selection }) => selection.kind === 'znode' && pane === 'inspect' && panes.includes('story'),
+  );
   const cards = useStore((state) => (coversStory ? null : cardsBelow(state, group)));
   const hasCaption = useStore((state) => panes.includes('story') && !hasCaptionInBar(state) && !showsStoryRows(state));
   const isBare = useStore((state) => pane === 'ensemble' && hasSettingsInRunBar(state));
-  if (panes.includes('timeline')) return <TimelinePane>{panes.length > 1 && <TimelineTab group={group} />}</TimelinePane>;
+  if (panes.includes('timeline')) {
+    return <TimelinePane>{panes.length > 1 && <TimelineTab group={group} />}</TimelinePane>;
+  }
 
   const tabs = panes.map((each) => ({ id: each, label: PANES[each].title }));
   return (
@@ -128,10 +133,24 @@ function PaneCornerButton({ pane, group }: { readonly pane: PaneName; readonly g
   const isMaximized = useStore((state) => group.panes.some((each) => each === state.maximized));
   const isNarrow = useStore((state) => state.isNarrow);
   if (EMBEDDED !== null) return null;
-  if (pane === 'editor') return <Button variant="plain" icon="x" label={WORKBENCH_TEXT.closeEditor} onPress={closeEditor} />;
-  if (isMaximized) return <Button variant="plain" icon="min" label={WORKBENCH_TEXT.restore} keys="Esc" onPress={() => maximize(null)} />;
+
+  if (pane === 'editor') {
+    return <Button variant="plain" icon="x" label={WORKBENCH_TEXT.closeEditor} onPress={closeEditor} />;
+  }
+
+  if (isMaximized) {
+    return (
+      <Button variant="plain" icon="min" label={WORKBENCH_TEXT.restore} keys="Esc" onPress={() => maximize(null)} />
+    );
+  }
+
   // No maximize button where the tabs need the whole row (narrow windows and the side group). Code needs one anyway.
   return pane !== 'code' && (isNarrow || group.id === 'side') ? null : (
-    <Button variant="plain" icon="max" label={WORKBENCH_TEXT.maximize(PANES[pane].title)} onPress={() => maximize(pane)} />
+    <Button
+      variant="plain"
+      icon="max"
+      label={WORKBENCH_TEXT.maximize(PANES[pane].title)}
+      onPress={() => maximize(pane)}
+    />
   );
 }

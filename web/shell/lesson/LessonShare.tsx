@@ -21,14 +21,20 @@ export function LessonShare({ step }: { readonly step: number }): ReactElement {
     void lessonUrl(first).then((url) => isCurrent && setAddress(url));
     return () => void (isCurrent = false);
   }, [first]);
+
   const snippet = address === '' ? '' : iframeSnippet(embedAddress(address, []), SHARE_TEXT.frameTitle, EMBED_HEIGHT);
   return (
     <div className="share-content">
-      <CopyableText title={GUIDE_TEXT.shareLink} text={address} hint={`${GUIDE_TEXT.shareHint} ${SHARE_TEXT.receiver(address)}`.trim()} />
+      <CopyableText
+        title={GUIDE_TEXT.shareLink}
+        text={address}
+        hint={`${GUIDE_TEXT.shareHint} ${SHARE_TEXT.receiver(address)}`.trim()}
+      />
       <CopyableText title={SHARE_TEXT.embed} text={snippet} hint="" />
       {step > 1 && (
         <label>
-          <input type="checkbox" checked={isFromStep} onChange={() => setFromStep(!isFromStep)} /> {GUIDE_TEXT.shareFromStep(step)}
+          <input type="checkbox" checked={isFromStep} onChange={() => setFromStep(!isFromStep)} />{' '}
+          {GUIDE_TEXT.shareFromStep(step)}
         </label>
       )}
     </div>

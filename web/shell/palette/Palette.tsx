@@ -1,4 +1,7 @@
-/** The command palette. Its field is ready at once, so that no keystroke is lost while the commands and the search index load. */
+/**
+ * The command palette. Its field is ready at once, so that no keystroke is lost while the commands and the search index
+ * load.
+ */
 import { lazy, Suspense, useState, type ReactElement } from 'react';
 import { Autocomplete, Input, TextField } from 'react-aria-components';
 import { Icon } from '../../browser/icons.tsx';

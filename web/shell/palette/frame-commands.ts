@@ -78,13 +78,38 @@ export function playbackCommands(state: State): PaletteCommand[] {
       run: togglePlay,
     },
     { group: 'go', icon: 'nextKeyEvent', label: COMMAND_LABELS.nextStep, keys: 'N', run: () => stepNarration(1) },
-    { group: 'go', icon: 'previousKeyEvent', label: COMMAND_LABELS.previousStep, keys: 'P', run: () => stepNarration(-1) },
+    {
+      group: 'go',
+      icon: 'previousKeyEvent',
+      label: COMMAND_LABELS.previousStep,
+      keys: 'P',
+      run: () => stepNarration(-1),
+    },
     { group: 'go', icon: 'next', label: COMMAND_LABELS.next, keys: '→', run: () => step(1) },
     { group: 'go', icon: 'previous', label: COMMAND_LABELS.previous, keys: '←', run: () => step(-1) },
     { group: 'go', icon: 'start', label: COMMAND_LABELS.start, keywords: COMMAND_SUBJECTS.start, run: () => goTo(0) },
-    ...when(first !== null, { group: 'go', icon: 'bad', label: COMMAND_LABELS.violation, run: () => goTo(first?.event ?? 0) }),
-    { group: 'go', icon: 'plus', label: COMMAND_LABELS.faster, keywords: COMMAND_SUBJECTS.faster, keys: ']', run: () => changeSpeed(1) },
-    { group: 'go', icon: 'minus', label: COMMAND_LABELS.slower, keywords: COMMAND_SUBJECTS.slower, keys: '[', run: () => changeSpeed(-1) },
+    ...when(first !== null, {
+      group: 'go',
+      icon: 'bad',
+      label: COMMAND_LABELS.violation,
+      run: () => goTo(first?.event ?? 0),
+    }),
+    {
+      group: 'go',
+      icon: 'plus',
+      label: COMMAND_LABELS.faster,
+      keywords: COMMAND_SUBJECTS.faster,
+      keys: ']',
+      run: () => changeSpeed(1),
+    },
+    {
+      group: 'go',
+      icon: 'minus',
+      label: COMMAND_LABELS.slower,
+      keywords: COMMAND_SUBJECTS.slower,
+      keys: '[',
+      run: () => changeSpeed(-1),
+    },
   ];
 }
 
@@ -104,7 +129,13 @@ export function runBarCommands(state: State): PaletteCommand[] {
       keys: BRANCH_TEXT.undoKeys,
       run: undo,
     }),
-    ...when(canRedo(state), { group: 'run', icon: 'redo', label: BRANCH_TEXT.redo, keys: BRANCH_TEXT.redoKeys, run: redo }),
+    ...when(canRedo(state), {
+      group: 'run',
+      icon: 'redo',
+      label: BRANCH_TEXT.redo,
+      keys: BRANCH_TEXT.redoKeys,
+      run: redo,
+    }),
     ...when(firstScenarioBug(state) !== undefined, {
       group: 'run',
       icon: 'again',
@@ -125,7 +156,12 @@ export function runBarCommands(state: State): PaletteCommand[] {
       run: () => showPopup('release'),
     }),
     ...when(isScenario, { group: 'run', icon: 'dice', label: COMMAND_LABELS.seed, run: () => showPopup('seed') }),
-    ...when(isScenario, { group: 'run', icon: 'dice', label: RUN_BAR_TEXT.randomSeed, run: () => changeSeed(randomSeed()) }),
+    ...when(isScenario, {
+      group: 'run',
+      icon: 'dice',
+      label: RUN_BAR_TEXT.randomSeed,
+      run: () => changeSeed(randomSeed()),
+    }),
     {
       group: 'run',
       icon: 'branch',
@@ -177,7 +213,14 @@ export function paneCommands(state: State): PaletteCommand[] {
     })),
     { group: 'view', icon: 'eye', label: COMMAND_LABELS.show(PANES.events.title), run: () => showEvents() },
     { group: 'view', icon: 'eye', label: COMMAND_LABELS.show(PANES.invariants.title), run: showInvariants },
-    { group: 'view', icon: 'code', label: COMMAND_LABELS.prompt, keywords: COMMAND_SUBJECTS.prompt, keys: 'K', run: showPrompt },
+    {
+      group: 'view',
+      icon: 'code',
+      label: COMMAND_LABELS.prompt,
+      keywords: COMMAND_SUBJECTS.prompt,
+      keys: 'K',
+      run: showPrompt,
+    },
     ...panes.map((pane): PaletteCommand => ({
       group: 'view',
       icon: 'max',

@@ -30,27 +30,46 @@ export interface PaletteSection {
 export function buildPaletteSections(state: State, query: string, paths: readonly string[] = []): PaletteSection[] {
   if (readPastedLink(query) !== null) {
     const run = (): void => void openPastedLink(query);
-    return [{ group: 'open', commands: [{ group: 'open', label: PALETTE_TEXT.openLink, hint: PALETTE_TEXT.openLinkHint, run }] }];
+    return [
+      {
+        group: 'open',
+        commands: [{ group: 'open', label: PALETTE_TEXT.openLink, hint: PALETTE_TEXT.openLinkHint, run }],
+      },
+    ];
   }
+
   const showsRun = hasRunBar(state) && state.run !== null;
-  const commands = [...(showsRun ? COMMAND_SOURCES.flatMap((source) => source(state)) : []), ...FILE_COMMANDS, ...SITE_COMMANDS];
+  const commands = [
+    ...(showsRun ? COMMAND_SOURCES.flatMap((source) => source(state)) : []),
+    ...FILE_COMMANDS,
+    ...SITE_COMMANDS,
+  ];
   if (query.trim() === '') return groupIntoSections(GROUPS, commands, SUGGESTIONS_PER_SECTION);
+
   const znodes = showsRun ? znodeCommands(query, paths) : [];
   const typed = showsRun ? [...commandsFromQuery(query, state), ...(query.trim().startsWith('/') ? znodes : [])] : [];
   const named = commands.filter(({ label }) => label.toLowerCase() === query.trim().toLowerCase());
   const byLabel = commands.filter(({ label }) => matchesQueryWords(label, query));
-  const byHint = commands.filter(({ label, hint = '', keywords = '' }) => matchesQueryWords(`${label} ${hint} ${keywords}`, query));
+  const byHint = commands.filter(({ label, hint = '', keywords = '' }) =>
+    matchesQueryWords(`${label} ${hint} ${keywords}`, query),
+  );
   const entries = (typed.length > 0 ? [] : searchSite(query)).map(toCommand);
+
   // A whole title is unambiguous, but one word may also begin a command.
   const titled = entries
     .slice(0, 1)
     .filter(({ label }) => label.toLowerCase() === query.trim().toLowerCase() && labelWords(query).length > 1);
   const found = [...new Set([...typed, ...named, ...titled, ...byLabel, ...byHint, ...znodes, ...entries])];
+
   // The section with the best match comes first, so that Enter runs that match.
   return groupIntoSections([...new Set(found.map(({ group }) => group))], found, RESULTS_MAX);
 }
 
-function groupIntoSections(groups: readonly PaletteCommand['group'][], all: readonly PaletteCommand[], max: number): PaletteSection[] {
+function groupIntoSections(
+  groups: readonly PaletteCommand['group'][],
+  all: readonly PaletteCommand[],
+  max: number,
+): PaletteSection[] {
   return groups
     .map((group) => ({ group, commands: all.filter((command) => command.group === group).slice(0, max) }))
     .filter(({ commands }) => commands.length > 0);

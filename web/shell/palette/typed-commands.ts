@@ -1,4 +1,7 @@
-/** Commands made from the query itself: a zxid, a time, an event number, an ensemble size, a zkCli command, or a script line. */
+/**
+ * Commands made from the query itself: a zxid, a time, an event number, an ensemble size, a zkCli command, or a script
+ * line.
+ */
 import { COMMAND_NAMES } from '../../../src/zookeeper/client/zkcli.ts';
 import { SERVERS_MAX, setEnsembleSize } from '../../panes/ensemble/actions.ts';
 import { performLine } from '../../run/perform-action.ts';
@@ -18,14 +21,25 @@ export function commandsFromQuery(query: string, state: State): PaletteCommand[]
   const [, amount, unit] = /^(\d{1,6}(?:\.\d+)?) ?(ms|s)$/.exec(text) ?? [];
   const [, event] = /^(?:event |#)(\d{1,9})$/i.exec(text) ?? [];
   const [, verb, value = ''] = /^([a-z][\w-]*): +(\S.*)$/.exec(text) ?? [];
-  if (/^\d+\.\d+$/.test(text)) return [{ group: 'go', icon: 'find', label: COMMAND_LABELS.zxid(text), run: () => selectZxid(text) }];
+  if (/^\d+\.\d+$/.test(text)) {
+    return [{ group: 'go', icon: 'find', label: COMMAND_LABELS.zxid(text), run: () => selectZxid(text) }];
+  }
+
   if (amount !== undefined) {
     const time = Math.round(Number(amount) * (unit === 's' ? 1_000_000 : 1000));
     return [{ group: 'go', icon: 'arrow', label: COMMAND_LABELS.goTo(`${amount} ${unit}`), run: () => goToTime(time) }];
   }
-  if (event !== undefined) return [{ group: 'go', icon: 'arrow', label: COMMAND_LABELS.event(event), run: () => goTo(Number(event)) }];
-  if (verb !== undefined)
-    return [{ group: 'fault', icon: 'code', label: text, hint: COMMAND_LABELS.line, run: () => void runLine(verb, value) }];
+
+  if (event !== undefined) {
+    return [{ group: 'go', icon: 'arrow', label: COMMAND_LABELS.event(event), run: () => goTo(Number(event)) }];
+  }
+
+  if (verb !== undefined) {
+    return [
+      { group: 'fault', icon: 'code', label: text, hint: COMMAND_LABELS.line, run: () => void runLine(verb, value) },
+    ];
+  }
+
   return [...resizeCommands(text, state), ...requestCommands(text, state)];
 }
 
@@ -35,15 +49,31 @@ function resizeCommands(text: string, { run, stage }: State): PaletteCommand[] {
   const isObservers = kind.toLowerCase() === 'observer';
   const voters = isObservers ? countOf('voter') : Number(digits);
   const observers = isObservers ? Number(digits) : countOf('observer');
-  if (digits === undefined || /^add /i.test(text) || run?.recorded !== null || voters < 1 || voters + observers > SERVERS_MAX) return [];
+  if (
+    digits === undefined ||
+    /^add /i.test(text) ||
+    run?.recorded !== null ||
+    voters < 1 ||
+    voters + observers > SERVERS_MAX
+  ) {
+    return [];
+  }
+
   return [
-    { group: 'run', icon: 'plus', label: COMMAND_LABELS.resize(voters, observers), run: () => void setEnsembleSize(voters, observers) },
+    {
+      group: 'run',
+      icon: 'plus',
+      label: COMMAND_LABELS.resize(voters, observers),
+      run: () => void setEnsembleSize(voters, observers),
+    },
   ];
 }
 
 /** Offers a zkCli command to the client that it starts with, or else to each client, beginning with the console's. */
 function requestCommands(text: string, { stage, consoleNode }: State): PaletteCommand[] {
-  const all = stage.clients.filter(({ isReal }) => !isReal).sort((a, b) => +(b.node === consoleNode) - +(a.node === consoleNode));
+  const all = stage.clients
+    .filter(({ isReal }) => !isReal)
+    .sort((a, b) => +(b.node === consoleNode) - +(a.node === consoleNode));
   const named = all.find(({ name }) => text.startsWith(`${name} `));
   const command = text.slice(named?.name.length ?? 0).trim();
   if (!COMMAND_NAMES.includes(command.split(' ')[0] ?? '') || !command.includes(' /')) return [];

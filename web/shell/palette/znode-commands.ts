@@ -28,7 +28,11 @@ export function useMatchingPaths(state: State, query: string): readonly string[]
 export function znodeCommands(query: string, matches: readonly string[]): PaletteCommand[] {
   const text = query.trim();
   const isPath = /^(?:\/|(?:\/[^\s/]+)+)$/.test(text);
-  const paths = new Set([...matches.filter((path) => path === text), ...matches.slice(0, ZNODES_MAX), ...(isPath ? [text] : [])]);
+  const paths = new Set([
+    ...matches.filter((path) => path === text),
+    ...matches.slice(0, ZNODES_MAX),
+    ...(isPath ? [text] : []),
+  ]);
   return Array.from(paths, (path) => ({
     group: 'go',
     icon: 'find',

@@ -70,7 +70,9 @@ function SlideText({ slide }: { readonly slide: Slide }): ReactElement {
           ))}
         </ol>
       )}
-      <SpokenCaption text={[words.heading, ...words.points.flatMap(({ subject, text }) => [subject, text])].join(' ')} />
+      <SpokenCaption
+        text={[words.heading, ...words.points.flatMap(({ subject, text }) => [subject, text])].join(' ')}
+      />
     </div>
   );
 }

@@ -37,7 +37,13 @@ export function BranchMenu({ isOptional = false }: { readonly isOptional?: boole
         </Menu>
       </MenuTrigger>
       <Popover title={BRANCH_TEXT.name} triggerRef={button} isOpen={isRenaming} onOpenChange={setRenaming}>
-        <TextForm label={BRANCH_TEXT.name} initial={name} maxLength={BRANCH_NAME_MAX} submit={BRANCH_TEXT.save} onSubmit={rename} />
+        <TextForm
+          label={BRANCH_TEXT.name}
+          initial={name}
+          maxLength={BRANCH_NAME_MAX}
+          submit={BRANCH_TEXT.save}
+          onSubmit={rename}
+        />
       </Popover>
     </>
   );
@@ -69,14 +75,23 @@ function Items({ onRename }: { readonly onRename: () => void }): ReactElement {
         isDisabled={last === undefined}
         onAction={undo}
       />
-      <MenuItem icon="redo" label={BRANCH_TEXT.redo} keys={BRANCH_TEXT.redoKeys} isDisabled={!isRedoable} onAction={redo} />
+      <MenuItem
+        icon="redo"
+        label={BRANCH_TEXT.redo}
+        keys={BRANCH_TEXT.redoKeys}
+        isDisabled={!isRedoable}
+        onAction={redo}
+      />
       <MenuItem icon="branch" label={BRANCH_TEXT.compare} keys="C" onAction={() => showPage('compare')} />
       <MenuSeparator />
       <MenuItem label={BRANCH_TEXT.rename} onAction={onRename} />
       {branches.length > 1 && (
         <Submenu label={BRANCH_TEXT.delete}>
           {branches.map(
-            (branch, i) => i > 0 && <MenuItem key={branch.id} label={branchTitle(i, branch)} onAction={() => deleteBranch(branch.id)} />,
+            (branch, i) =>
+              i > 0 && (
+                <MenuItem key={branch.id} label={branchTitle(i, branch)} onAction={() => deleteBranch(branch.id)} />
+              ),
           )}
         </Submenu>
       )}

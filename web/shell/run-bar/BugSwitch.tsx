@@ -26,8 +26,17 @@ export function describeBugSwitch(state: Pick<State, 'run' | 'scenario'>) {
   if (typeof state.run?.change === 'string') return { ...CHANGE_RUN_TEXT, page: 'hunt', id: 'change' } as const;
   const lab = carriedLab(state);
   const { withBug, withFix } = lab === undefined || lab === 'find' ? RUN_BAR_TEXT : LAB_RUN_TEXT;
-  if (lab === undefined) return { withBug, withFix, about: RUN_BAR_TEXT.aboutBug, page: 'bug', id: firstScenarioBug(state) } as const;
-  return { withBug, withFix, about: LAB_RUN_TEXT.back, page: 'labs', id: findLabRun(state.scenario.text)?.lab ?? lab } as const;
+  if (lab === undefined) {
+    return { withBug, withFix, about: RUN_BAR_TEXT.aboutBug, page: 'bug', id: firstScenarioBug(state) } as const;
+  }
+
+  return {
+    withBug,
+    withFix,
+    about: LAB_RUN_TEXT.back,
+    page: 'labs',
+    id: findLabRun(state.scenario.text)?.lab ?? lab,
+  } as const;
 }
 
 export function showAboutBug(): void {
@@ -66,6 +75,7 @@ export function BugSwitch(): ReactElement | null {
     { id: 'bug', label: withBug },
     { id: 'fix', label: withFix },
   ];
+
   return (
     <>
       <SegmentedControl
@@ -87,7 +97,9 @@ export function BugMenuItems(): ReactElement | null {
   const hasBug = useStore(hasBugsEnabled);
   const lab = useLabOfRun();
   if (bug === undefined) {
-    return lab === null ? null : <MenuItem icon="out" label={LAB_RUN_TEXT.back} onAction={() => showPage('labs', lab)} />;
+    return lab === null ? null : (
+      <MenuItem icon="out" label={LAB_RUN_TEXT.back} onAction={() => showPage('labs', lab)} />
+    );
   }
 
   return (

@@ -12,6 +12,7 @@ export function OwnWork(): ReactElement | null {
   workStore.use();
   const all = listWork();
   if (all.length === 0) return null;
+
   const older = all.slice(RECENT_MAX);
   return (
     <>
@@ -37,5 +38,9 @@ function listItems(list: readonly Work[], onAction: (work: Work) => void): React
 
 function open({ id, text, editedAt }: Work): void {
   if (editedAt !== null) void openWork(id);
-  else void import('../../panes/editor/download.ts').then(({ downloadBlob }) => downloadBlob(new Blob([text]), WORK_TEXT.damagedFile));
+  else {
+    void import('../../panes/editor/download.ts').then(({ downloadBlob }) =>
+      downloadBlob(new Blob([text]), WORK_TEXT.damagedFile),
+    );
+  }
 }

@@ -53,7 +53,12 @@ function Actions(): ReactElement {
   const share = usePopup('share');
   return (
     <div className="run-actions">
-      <Button icon="code" aria-label={RUN_BAR_TEXT.edit} isOn={isEditing} onPress={() => (isEditing ? closeEditor() : openEditor())}>
+      <Button
+        icon="code"
+        aria-label={RUN_BAR_TEXT.edit}
+        isOn={isEditing}
+        onPress={() => (isEditing ? closeEditor() : openEditor())}
+      >
         <span className="run-long">{RUN_BAR_TEXT.edit}</span>
         <span className="run-short">{RUN_BAR_TEXT.editInShort}</span>
       </Button>

@@ -33,7 +33,9 @@ export function RunStatus(): ReactElement | null {
 
   const icon = ICONS[status];
   const hasHealth = health !== undefined && health.items.length > 0;
-  if (hasHealth && (icon === 'ok' || (icon === 'clock' && healthLabel(health) !== null))) return <ApplicationHealth health={health} />;
+  if (hasHealth && (icon === 'ok' || (icon === 'clock' && healthLabel(health) !== null))) {
+    return <ApplicationHealth health={health} />;
+  }
 
   const onPress = (): void => {
     if (icon !== 'bad') return showInvariants();
@@ -42,6 +44,7 @@ export function RunStatus(): ReactElement | null {
     if (scripted !== null) goTo(scripted.lastEvent);
     showStory();
   };
+
   const isRed = status === 'violated' || status === 'violation-missing';
   return (
     <Button variant="plain" className={`run-status ${isRed ? 'run-violated' : ''}`} icon={icon} onPress={onPress}>

@@ -1,4 +1,7 @@
-/** Counts the writes up to the cursor by their outcome, leaving out the bad outcomes that none had. Clicking a count lists those writes in Story. */
+/**
+ * Counts the writes up to the cursor by their outcome, leaving out the bad outcomes that none had. Clicking a count
+ * lists those writes in Story.
+ */
 import type { ReactElement } from 'react';
 import { formatCount, joinWithAnd } from '../../../src/base/english.ts';
 import type { RequestOutcome } from '../../../src/measurements/samples.ts';

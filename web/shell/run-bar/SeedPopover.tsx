@@ -22,7 +22,13 @@ export function SeedPopover({ seed }: { readonly seed: string }): ReactElement {
         <span className="muted">{RUN_BAR_TEXT.seed}</span> <span className="run-value is-seed">{seed}</span>
       </Button>
       <Popover title={RUN_BAR_TEXT.seed}>
-        <TextForm label={RUN_BAR_TEXT.seed} initial={seed} maxLength={SEED_MAX} submit={RUN_BAR_TEXT.applySeed} onSubmit={choose}>
+        <TextForm
+          label={RUN_BAR_TEXT.seed}
+          initial={seed}
+          maxLength={SEED_MAX}
+          submit={RUN_BAR_TEXT.applySeed}
+          onSubmit={choose}
+        >
           <Button icon="dice" label={RUN_BAR_TEXT.randomSeed} onPress={() => choose(randomSeed())} />
           <p className="muted small">{RUN_BAR_TEXT.seedHint}</p>
         </TextForm>

@@ -25,7 +25,12 @@ export function TitleMenu(): ReactElement {
           <span title={name}>{shortBugTitle(name)}</span>
         </Button>
         <Menu title={LIBRARY_TEXT.title}>
-          <MenuItem icon="find" label={LIBRARY_TEXT.search} keys={PALETTE_SHORTCUT} onAction={() => showPopup('palette')} />
+          <MenuItem
+            icon="find"
+            label={LIBRARY_TEXT.search}
+            keys={PALETTE_SHORTCUT}
+            onAction={() => showPopup('palette')}
+          />
           {FILE_COMMANDS.map(({ label, hint, icon, run }) => (
             <MenuItem key={label} label={label} hint={hint} icon={icon} onAction={run} />
           ))}

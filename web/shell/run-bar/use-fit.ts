@@ -1,4 +1,7 @@
-/** Shortens the run bar's labels until its controls fit. What it holds depends on the run, so the window's width alone can't say. */
+/**
+ * Shortens the run bar's labels until its controls fit. What it holds depends on the run, so the window's width alone
+ * can't say.
+ */
 import { useLayoutEffect, type RefObject } from 'react';
 
 /** The stylesheets say what each level of `data-tight` hides. */
@@ -16,6 +19,7 @@ export function useFit(ref: RefObject<HTMLElement | null>): void {
       length = bar.textContent.length;
       fit(bar);
     };
+
     // A count changes many times a second, but seldom its number of digits.
     const changes = new MutationObserver(() => bar.textContent.length !== length && refit());
     changes.observe(bar, { childList: true, characterData: true, subtree: true });

@@ -57,6 +57,7 @@ export function PaneImage(): ReactElement {
   const [chosen, setChosen] = useState(0);
   const [name, pane] = panes[chosen] ?? [];
   if (name === undefined || pane === undefined) return <></>;
+
   const ending = `-${name.toLowerCase().replaceAll(/[^a-z]+/g, '-')}`;
   const saveSvg = async (): Promise<void> => {
     downloadBlob(new Blob([await renderPaneAsSvg(pane)], { type: 'image/svg+xml' }), scenarioFileName(`${ending}.svg`));
@@ -65,6 +66,7 @@ export function PaneImage(): ReactElement {
     const blob = await renderPaneAsPng(pane);
     if (blob !== null) downloadBlob(blob, scenarioFileName(`${ending}.png`));
   };
+
   return (
     <div className="share-picture">
       <label>

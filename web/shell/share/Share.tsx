@@ -20,10 +20,14 @@ export function ShareOptions(): ReactElement {
   const isScenario = useStore(({ run }) => run?.recorded === null);
   const [address, setAddress] = useState('');
   useEffect(() => void currentUrl().then(setAddress), []);
+
   // Selecting the link lets the user copy it by hand, unless they've already moved on to another control.
   useEffect(() => {
-    if (address !== '' && content.current?.contains(document.activeElement) === false) content.current.querySelector('input')?.focus();
+    if (address !== '' && content.current?.contains(document.activeElement) === false) {
+      content.current.querySelector('input')?.focus();
+    }
   }, [address]);
+
   return (
     <div className="share-content" ref={content}>
       <CopyableText

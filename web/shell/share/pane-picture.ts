@@ -1,6 +1,6 @@
 /**
- * Exports a pane as an image. The SVG contains the pane's HTML and the page's styles; the PNG is drawn from the SVG. Panes need no code for
- * this.
+ * Exports a pane as an image. The SVG contains the pane's HTML and the page's styles; the PNG is drawn from the SVG.
+ * Panes need no code for this.
  */
 import { replaceForbiddenInXml } from './xml-text.ts';
 
@@ -10,12 +10,17 @@ const SVG = 'http://www.w3.org/2000/svg';
 /** Hides scrollbars. The copy shows scrolled content by moving it, so its scrollbars would be wrong. */
 const HIDE_SCROLLBARS_CSS = '* { scrollbar-color: transparent transparent }';
 
-/** Panes that are visible now, with their accessible names. A drawing with `data-picture` can also be saved without its pane. */
+/**
+ * Panes that are visible now, with their accessible names. A drawing with `data-picture` can also be saved without its
+ * pane.
+ */
 export function visiblePanes(): readonly (readonly [name: string, pane: HTMLElement])[] {
   const panes = ['[data-picture]', 'section[data-pane]'].flatMap((selector) =>
     Array.from(document.querySelectorAll<HTMLElement>(selector)),
   );
-  return panes.filter((pane) => pane.offsetWidth > 0).map((pane) => [pane.dataset['picture'] ?? pane.ariaLabel ?? '', pane]);
+  return panes
+    .filter((pane) => pane.offsetWidth > 0)
+    .map((pane) => [pane.dataset['picture'] ?? pane.ariaLabel ?? '', pane]);
 }
 
 export async function renderPaneAsSvg(pane: HTMLElement): Promise<string> {
@@ -39,31 +44,36 @@ function serialize(pane: HTMLElement, fonts: readonly string[]): string {
   const svg = document.createElementNS(SVG, 'svg');
   const style = document.createElementNS(SVG, 'style');
   const inside = document.createElementNS(SVG, 'foreignObject');
-  const theme = document.documentElement.dataset['theme'] ?? (matchMedia('(prefers-color-scheme: dark)').matches ? 'dark' : 'light');
+  const theme =
+    document.documentElement.dataset['theme'] ??
+    (matchMedia('(prefers-color-scheme: dark)').matches ? 'dark' : 'light');
   svg.dataset['theme'] = theme;
   for (const each of [svg, inside]) {
     each.setAttribute('width', String(Math.ceil(width)));
     each.setAttribute('height', String(Math.ceil(height)));
   }
+
   style.textContent = [...document.styleSheets]
     .flatMap(({ cssRules }) => [...cssRules].filter((rule) => !(rule instanceof CSSFontFaceRule)).map(textOfRule))
     .concat(fonts, HIDE_SCROLLBARS_CSS)
     .join('\n');
+
   inside.append(withParents(pane, clonePane(pane)));
   svg.append(style, inside);
   return replaceForbiddenInXml(new XMLSerializer().serializeToString(svg));
 }
 
 /**
- * Returns a CSS rule's text with media queries and viewport units resolved for this window. Inside the image, they would refer to the
- * image's size.
+ * Returns a CSS rule's text with media queries and viewport units resolved for this window. Inside the image, they
+ * would refer to the image's size.
  */
 function textOfRule(rule: CSSRule): string {
-  if (!(rule instanceof CSSMediaRule))
+  if (!(rule instanceof CSSMediaRule)) {
     return rule.cssText.replaceAll(
       /([\d.]+)d?v([hw])\b/g,
       (_, part, side) => `${(part * (side === 'h' ? innerHeight : innerWidth)) / 100}px`,
     );
+  }
   return matchMedia(rule.conditionText).matches ? [...rule.cssRules].map(textOfRule).join('\n') : '';
 }
 
@@ -75,18 +85,23 @@ function clonePane(pane: HTMLElement): HTMLElement {
   pane.querySelectorAll<HTMLElement>('*').forEach((from, i) => {
     const copy = copies[i];
     if (copy === undefined) return;
+
     const first = copy.firstElementChild;
-    if ((from.scrollTop !== 0 || from.scrollLeft !== 0) && first instanceof HTMLElement)
+    if ((from.scrollTop !== 0 || from.scrollLeft !== 0) && first instanceof HTMLElement) {
       first.style.cssText += `; position: relative; top: ${-from.scrollTop}px; left: ${-from.scrollLeft}px`;
+    }
+
     if (from instanceof HTMLInputElement) copy.setAttribute('value', from.value);
     if (from instanceof HTMLCanvasElement) copy.replaceWith(canvasToImage(from));
   });
+
   return still;
 }
 
 function canvasToImage(canvas: HTMLCanvasElement): HTMLImageElement {
   const image = new Image(canvas.clientWidth, canvas.clientHeight);
   image.src = canvas.toDataURL();
+
   // The image that replaces a canvas doesn't match the canvas's styles, so they are copied.
   const { position, top, left, transform, transformOrigin } = getComputedStyle(canvas);
   Object.assign(image.style, { position, top, left, transform, transformOrigin });
@@ -96,7 +111,11 @@ function canvasToImage(canvas: HTMLCanvasElement): HTMLImageElement {
 /** Wraps the copy in empty copies of the pane's ancestors, so that selectors which depend on them still match. */
 function withParents(pane: HTMLElement, still: HTMLElement): HTMLElement {
   let made = still;
-  for (let parent = pane.parentElement; parent !== null && parent !== document.documentElement; parent = parent.parentElement) {
+  for (
+    let parent = pane.parentElement;
+    parent !== null && parent !== document.documentElement;
+    parent = parent.parentElement
+  ) {
     const shell = document.importNode(parent, false);
     // Text styles are set on the body, so its copy must remain a box.
     shell.style.cssText = parent === document.body ? 'margin: 0; background: none' : 'display: contents';

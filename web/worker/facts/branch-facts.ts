@@ -1,4 +1,7 @@
-/** States the shown branch's facts, as far as they've been worked out. This runs for every frame, so it simulates nothing. */
+/**
+ * States the shown branch's facts, as far as they've been worked out. This runs for every frame, so it simulates
+ * nothing.
+ */
 import type { Explanation } from '../../../src/explain/steps/explanation.ts';
 import type { Violation } from '../../../src/properties/catalog.ts';
 import { failsRun, type ExpectationResult } from '../../../src/simulation/outcome.ts';
@@ -18,7 +21,9 @@ import {
   outlineTask,
 } from './findings.ts';
 
-export type MissingFact = { readonly kind: 'outline' | 'forecast' } | { readonly kind: 'explanation'; readonly violation: Violation };
+export type MissingFact =
+  | { readonly kind: 'outline' | 'forecast' }
+  | { readonly kind: 'explanation'; readonly violation: Violation };
 
 export function branchFacts(session: Session): BranchFacts {
   const branch = activeBranch(session);
@@ -89,13 +94,15 @@ function awaitsForecast(session: Session): boolean {
 
   if (expectsViolation(branch) || !isEndless(session)) return true;
 
-  // An endless run's script can still fail as it's written. But if it only sets up a large ensemble, that's too slow to do twice.
+  // An endless run's script can still fail as it's written. But if it only sets up a large ensemble, that's too slow to
+  // do twice.
   const { document, lines } = run.scenario;
   const isOnlySetup = lines.at(-1)?.text === `until: ${String(document.begin)}`;
   if (isOnlySetup && isGrouped(simulation.ensemble)) return false;
 
   // Each action takes another replay, which is only worth it if there's something to judge.
-  const hasChecks = document.expect !== undefined || simulation.monitor.outcome.lastEntry < branch.eventLog.live.scriptEnd;
+  const hasChecks =
+    document.expect !== undefined || simulation.monitor.outcome.lastEntry < branch.eventLog.live.scriptEnd;
   return isUntouched(simulation) || (session.isOwn && hasChecks);
 }
 
@@ -136,5 +143,7 @@ function decidesSteps(session: Session, missing: MissingFact): boolean {
   if (missing.kind === 'outline' || expectsViolation(branch)) return true;
 
   // Next doesn't wait for the end of a long run in which nobody expects a violation.
-  return !isGrouped(branch.simulation.ensemble) && forecastTask(branch).slices * FORECAST_SLICE_EVENTS < EVENTS_PER_REQUEST;
+  return (
+    !isGrouped(branch.simulation.ensemble) && forecastTask(branch).slices * FORECAST_SLICE_EVENTS < EVENTS_PER_REQUEST
+  );
 }

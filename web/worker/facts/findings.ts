@@ -40,16 +40,27 @@ export const outlineTask = (branch: Branch): Task<Outline> => findTask(outlines,
 export const forecastTask = (branch: Branch): Task<Forecast> => findTask(forecasts, branch, futureKey(branch));
 
 export function explanationTask(branch: Branch, violation: Violation): Task<Explanation> {
-  return findTask(explanations, branch, `${violation.property} ${violation.event} ${explainedInputs(branch, violation).length}`);
+  return findTask(
+    explanations,
+    branch,
+    `${violation.property} ${violation.event} ${explainedInputs(branch, violation).length}`,
+  );
 }
 
 /** Whether the scenario is a counterexample or a bug's. */
 export const expectsViolation = ({ run }: Branch): boolean => expectedViolations(run.scenario).length > 0;
 
-/** Whether the shown branch is judged as `zablab run` judges it. Somebody else's expectations weren't written for the user's actions. */
-export const judgesExpectations = (session: Session): boolean => session.isOwn || isUntouched(activeBranch(session).simulation);
+/**
+ * Whether the shown branch is judged as `zablab run` judges it. Somebody else's expectations weren't written for the
+ * user's actions.
+ */
+export const judgesExpectations = (session: Session): boolean =>
+  session.isOwn || isUntouched(activeBranch(session).simulation);
 
-/** The inputs that an explanation replays. What the user does after a violation doesn't change its story, but a counterexample needs them all. */
+/**
+ * The inputs that an explanation replays. What the user does after a violation doesn't change its story, but a
+ * counterexample needs them all.
+ */
 export function explainedInputs(branch: Branch, { event }: Violation): RunInput[] {
   const { log, ensemble } = branch.simulation;
   if (expectsViolation(branch) || ensemble.world.events < event) return inputsOf(branch);
@@ -60,7 +71,10 @@ export function explainedInputs(branch: Branch, { event }: Violation): RunInput[
 /** Returns the violation to explain, among those that the branch has had and the one that it's heading for. */
 export function leadingViolationOf(branch: Branch): Violation | null {
   const foreseen = forecastTask(branch).result?.violation ?? [];
-  return leadingViolation(branch.simulation.monitor.checker.violations.concat(foreseen), reportedInvariant(branch.run.scenario));
+  return leadingViolation(
+    branch.simulation.monitor.checker.violations.concat(foreseen),
+    reportedInvariant(branch.run.scenario),
+  );
 }
 
 /** Changes whenever the branch gets another future. */

@@ -24,7 +24,11 @@ function* forecastRun(run: Run, isJudged: boolean): Generator<void, Forecast | n
   const isScripted = isUntouched(simulation) || expectedViolations(scenario).length > 0;
   const hasOwnEnd = isScripted || isJudged;
 
-  const { result, failedAt } = yield* playToResult(run, simulation, { events: EVENTS_MAX, slice: FORECAST_SLICE_EVENTS });
+  const { result, failedAt } = yield* playToResult(run, simulation, {
+    events: EVENTS_MAX,
+    slice: FORECAST_SLICE_EVENTS,
+  });
+
   const isEndless = hasEndlessClient(simulation);
   if (!hasEnded(simulation) || (isEndless && !hasOwnEnd)) return null;
 

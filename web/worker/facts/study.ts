@@ -1,4 +1,7 @@
-/** Works out the shown branch's facts. Each comes from a separate run, so it doesn't depend on where the cursor has been. */
+/**
+ * Works out the shown branch's facts. Each comes from a separate run, so it doesn't depend on where the cursor has
+ * been.
+ */
 import { outlineOfRun } from '../../../src/simulation/outline.ts';
 import { activeBranch, reopenRun, type Session } from '../session.ts';
 import { findMissingFact } from './branch-facts.ts';

@@ -35,10 +35,17 @@ export interface HomeRun {
   isLate: boolean;
 }
 
-/** Runs until Alice has her reply and the script has ended. With `isEarly`, stops when only the leader has stored the note. */
+/**
+ * Runs until Alice has her reply and the script has ended. With `isEarly`, stops when only the leader has stored the
+ * note.
+ */
 export function openHomeRun(text: string, isEarly: boolean): HomeRun {
   const scenario = homeScenario(text, isEarly);
-  const simulation = openSimulation({ ensemble: buildScenarioEnsemble(scenario, { seed: SEED }).ensemble, monitor: NO_MONITOR });
+  const simulation = openSimulation({
+    ensemble: buildScenarioEnsemble(scenario, { seed: SEED }).ensemble,
+    monitor: NO_MONITOR,
+  });
+
   const note = { path: '/note', text };
   let moment = deriveHomeState(simulation.ensemble, note, !isEarly);
   const isThere = (ensemble: Ensemble): boolean => {
@@ -46,6 +53,7 @@ export function openHomeRun(text: string, isEarly: boolean): HomeRun {
     const written = moment.servers.filter((server) => server.note !== 'none').length;
     return isEarly ? written === 1 : scriptStateOf(ensemble.world).line >= scenario.lines.length;
   };
+
   advanceSimulation(simulation, { until: ELECTION_TIMEOUT_US, stops: isThere });
   return { simulation, note, moment, isLate: true };
 }
@@ -54,7 +62,10 @@ export function openHomeRun(text: string, isEarly: boolean): HomeRun {
 export function performHomeAction(run: HomeRun, choice: HomeAction): DataLossAttempt {
   const { simulation, moment: before } = run;
   const actions = toSimulatorActions(choice, before);
-  for (const action of run.isLate ? [resolveDelayedProposal(choice, before), ...actions] : actions) act(simulation, action);
+  for (const action of run.isLate ? [resolveDelayedProposal(choice, before), ...actions] : actions) {
+    act(simulation, action);
+  }
+
   run.isLate = false;
   const moments = momentsUntilQuiet(run);
   run.moment = moments.at(-1) ?? before;
@@ -95,11 +106,16 @@ function momentsUntilQuiet({ simulation, note, moment: { isConfirmed } }: HomeRu
     moments.push(moment);
     return false;
   };
+
   for (;;) {
     const { now } = simulation.ensemble.world;
     const moment = moments.at(-1);
-    const isOver = moment === undefined || isEnsembleSettled(moment) ? now >= changed + QUIET_US : now >= begun + ELECTION_TIMEOUT_US;
+    const isOver =
+      moment === undefined || isEnsembleSettled(moment)
+        ? now >= changed + QUIET_US
+        : now >= begun + ELECTION_TIMEOUT_US;
     if (isOver) return moments;
+
     advanceSimulation(simulation, { until: now + QUIET_US, stops: look });
     // If every server is down, no event advances the time, so it must be advanced here.
     advanceTimeTo(simulation, now + QUIET_US);
@@ -107,8 +123,8 @@ function momentsUntilQuiet({ simulation, note, moment: { isConfirmed } }: HomeRu
 }
 
 /**
- * The servers' visible state as text, for detecting changes. It omits epochs and Alice's current server, because a change to those alone
- * isn't worth a step.
+ * The servers' visible state as text, for detecting changes. It omits epochs and Alice's current server, because a
+ * change to those alone isn't worth a step.
  */
 function machinesText(moment: HomeState | undefined): string {
   return JSON.stringify(moment?.servers.map((server) => ({ ...server, epoch: 0 })));

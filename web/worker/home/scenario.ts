@@ -12,15 +12,20 @@ export const HOME_SCENARIO_ID = 'basics/alices-note';
 type StoredScenario = Omit<Scenario, 'placeOf' | 'keyPlaceOf'>;
 
 /**
- * The scenario is stored already parsed, so that the parser needn't load. A test ensures that it has no errors, so no message needs a real
- * source location.
+ * The scenario is stored already parsed, so that the parser needn't load. A test ensures that it has no errors, so no
+ * message needs a real source location.
  */
 const parsed = read as unknown as StoredScenario;
 const placeOf = (): SourceLocation => ({ file: parsed.file, line: 0, column: 0 });
 
-/** With `isEarly`, the script ends at alice's write. The visitor acts before her reply, so the lines that check it could fail. */
+/**
+ * With `isEarly`, the script ends at alice's write. The visitor acts before her reply, so the lines that check it could
+ * fail.
+ */
 export function homeScenario(note: string, isEarly: boolean): Scenario {
-  const lines = isEarly ? parsed.lines.slice(0, parsed.lines.findIndex(({ verb }) => verb === 'operation') + 1) : parsed.lines;
+  const lines = isEarly
+    ? parsed.lines.slice(0, parsed.lines.findIndex(({ verb }) => verb === 'operation') + 1)
+    : parsed.lines;
   return { ...parsed, lines: lines.map((line) => withNote(line, note)), placeOf, keyPlaceOf: placeOf };
 }
 

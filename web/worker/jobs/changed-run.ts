@@ -9,7 +9,13 @@ import { logInternalError } from '../internal-error.ts';
 import type { Jobs } from './jobs.ts';
 
 export function startChangedRunJob({ settings, change }: Jobs['changedRun']['requested']): ChangedRunSearch {
-  return startChangedRunSearch({ settings, change, minimizes: true, observeUnchanged: observerWithoutRules(settings, change), attempt });
+  return startChangedRunSearch({
+    settings,
+    change,
+    minimizes: true,
+    observeUnchanged: observerWithoutRules(settings, change),
+    attempt,
+  });
 }
 
 export function runScenarioTrial({ scenarioText, settings, bug }: Jobs['alters']['requested']): boolean {

@@ -34,20 +34,29 @@ export interface CheckedChange {
 }
 
 export async function checkChange({ source, servers }: ChangeInput): Promise<CheckedChange> {
-  const refuse = (line: number, message: string): CheckedChange => ({ notes: [{ line, message, isError: true }], change: null });
+  const refuse = (line: number, message: string): CheckedChange => ({
+    notes: [{ line, message, isError: true }],
+    change: null,
+  });
+
   const mutation = customMutationName(CHANGE_ID, source);
   // JSON is YAML too, and keeps the code exactly.
   const text = `name: ${CHANGE_ID}\ncode: ${JSON.stringify({ [mutation]: source })}\n`;
   if (new TextEncoder().encode(text).length > UNPACKED_BYTES_MAX) return refuse(0, CHANGE_ERRORS.tooLarge);
+
   try {
     const code = (await loadFueledSandbox())(source, CHANGE_FILE);
     if (code.exports.length === 0) return refuse(0, CHANGE_ERRORS.noExport);
+
     const { edits, warnings } = readCarriedRules(code, CHANGE_ID);
     const ensemble = servers === null ? null : makeFixedEnsemble(servers);
     return {
       notes: [
         ...warnings.map(({ place, what }) => ({ line: place.line, message: what })),
-        ...findMisspelledFields(source).map(({ line, field, meant }) => ({ line, message: CHANGE_ERRORS.misspelled(field, meant) })),
+        ...findMisspelledFields(source).map(({ line, field, meant }) => ({
+          line,
+          message: CHANGE_ERRORS.misspelled(field, meant),
+        })),
       ].map((note) => ({ ...note, isError: false })),
       change: { mutation, rules: editedRules(edits), ensemble, text },
     };

@@ -1,4 +1,7 @@
-/** Explains a scenario's leading violation exactly as the workbench will, with a view model of the ensemble at each step. */
+/**
+ * Explains a scenario's leading violation exactly as the workbench will, with a view model of the ensemble at each
+ * step.
+ */
 import type { StageViewModel } from '../../../src/view/stage/stage.ts';
 import type { Explanation } from '../../../src/explain/steps/explanation.ts';
 import { knownExplanation } from '../facts/branch-facts.ts';
@@ -33,6 +36,7 @@ export function explainFile(text: string): ExplainedRun | null {
     const { stage } = frameAt(session, { logs: null, list: null, timeline: null });
     return kind !== 'violation' && /epoch/i.test(title + text) ? withEpochs(stage) : stage;
   });
+
   return { explanation, stages };
 }
 

@@ -1,4 +1,7 @@
-/** The page's handle on a job worker. A worker that dies is replaced and its job restarted; jobs are deterministic, so the result is the same. */
+/**
+ * The page's handle on a job worker. A worker that dies is replaced and its job restarted; jobs are deterministic, so
+ * the result is the same.
+ */
 import type { FromJobWorker, JobKind, Jobs } from './jobs.ts';
 import { JOB_FAILURES } from '../../text/jobs.ts';
 import { watchSilence } from '../silence.ts';
@@ -28,7 +31,10 @@ interface RunningJob {
 
 /** Seconds without a message after which the worker of a job counts as dead. */
 const SILENCE_SECONDS = 60;
-/** The same once a hunt's chunk has started, which does nothing but simulate. It doubles with each attempt, in case the computer is only slow. */
+/**
+ * The same once a hunt's chunk has started, which does nothing but simulate. It doubles with each attempt, in case the
+ * computer is only slow.
+ */
 const CHUNK_SILENCE_SECONDS = 4;
 const ATTEMPTS = 3;
 
@@ -42,6 +48,7 @@ export function startJobClient(): JobClient {
     worker?.terminate();
     worker = null;
   };
+
   const die = (why: string): void => {
     discard();
     if (job === null) return;
@@ -49,20 +56,24 @@ export function startJobClient(): JobClient {
     if (job.left > 0) begin(job);
     else job.onFailed(new Error(why));
   };
+
   const watch = (seconds = SILENCE_SECONDS): void => {
     stopWatching?.();
     stopWatching = watchSilence(seconds, () => die(JOB_FAILURES.silent));
   };
+
   const onMessage = (data: FromJobWorker): void => {
     watch(job?.message.kind === 'chunk' ? CHUNK_SILENCE_SECONDS * 2 ** (ATTEMPTS - job.left) : SILENCE_SECONDS);
     if (data.type === 'busy') return;
     if (data.type === 'sign') return job?.onProgress(data.sign);
+
     stopWatching?.();
     const done = job;
     job = null;
     if (data.type === 'done') done?.onDone(data.result);
     else done?.onFailed(new Error(data.message));
   };
+
   const startWorker = (): Worker => {
     const made = new Worker(new URL('job-worker.ts', import.meta.url), { type: 'module', name: 'zablab-job' });
     made.addEventListener('error', ({ message }) => {
@@ -73,6 +84,7 @@ export function startJobClient(): JobClient {
     made.addEventListener('message', ({ data }: MessageEvent<FromJobWorker>) => onMessage(data));
     return made;
   };
+
   const begin = ({ message }: RunningJob): void => {
     worker ??= startWorker();
     worker.postMessage(message, []);

@@ -49,7 +49,9 @@ const seen = makeStateCoverage();
 const JOB_HANDLERS: JobHandlers = {
   huntSetup: (requested) => {
     const { scenario, options, session } = readRun(requested, 'scenario');
-    if (!requested.fromScript && !isApplication(scenario.document)) return { ensemble: extractHuntBase(scenario).ensemble };
+    if (!requested.fromScript && !isApplication(scenario.document)) {
+      return { ensemble: extractHuntBase(scenario).ensemble };
+    }
     if (session !== null) throw new InputError(scenario.placeOf([]), JOB_FAILURES.recording);
     return { ensemble: null, script: writeHuntedScript(scenario, options, requested.clicks) };
   },
@@ -130,17 +132,23 @@ async function faultSearch(
   const { event, first, every } = requested;
   const { scenario, options } = readRun(requested, 'scenario');
   const { search, steps } = startFaultSearch(scenario, options, event, first, every);
-  const report = (): void => sign({ tries: search.tries, isMinimizing: search.isMinimizing, programs: search.programs });
+  const report = (): void =>
+    sign({ tries: search.tries, isMinimizing: search.isMinimizing, programs: search.programs });
   await runSteps(steps, report);
   report();
   return search.found;
 }
 
-async function onset(requested: RunJobInput, sign: (sign: OnsetAnalysisProgress) => void): Promise<Jobs['onset']['result']> {
+async function onset(
+  requested: RunJobInput,
+  sign: (sign: OnsetAnalysisProgress) => void,
+): Promise<Jobs['onset']['result']> {
   const { scenario, options } = readRun(requested, 'scenario');
   const reported = PROPERTY_IDS.find((id) => id === reportedInvariant(scenario));
-  const open = (reported && startOnsetSearch(scenario, reported, {}, options)) ?? startOnsetSearch(scenario, null, {}, options);
+  const open =
+    (reported && startOnsetSearch(scenario, reported, {}, options)) ?? startOnsetSearch(scenario, null, {}, options);
   if (open === null) return null;
+
   await runSteps(open.steps, () => sign(onsetProgress(open)));
   sign(onsetProgress(open));
   const { slices, report } = startReportCollector(openRun(scenario, { ...options, traced: true }));
@@ -160,6 +168,7 @@ async function runSteps(steps: Generator<void>, sign: () => void): Promise<boole
     sign();
     await new Promise((resolve) => setTimeout(resolve, 0));
     if (isCanceled) return false;
+
     last = performance.now();
   }
   return true;

@@ -1,4 +1,7 @@
-/** The jobs that run in their own workers beside the open run: hunting, experiments, explaining counterexamples, grading, and reading files. */
+/**
+ * The jobs that run in their own workers beside the open run: hunting, experiments, explaining counterexamples,
+ * grading, and reading files.
+ */
 import type { Experiment, RunKey } from '../../../src/experiment/experiment.ts';
 import type { RunOutcome as MeasuredRun } from '../../../src/experiment/outcome.ts';
 import type { LatencyData } from '../../../src/experiment/plot/latency-data.ts';
@@ -40,7 +43,10 @@ export interface RunJobInput {
   readonly clicks: readonly ManualAction[];
 }
 
-/** A run, and the event after which to search for faults that break it. `first` and `every` divide the seeds among several workers. */
+/**
+ * A run, and the event after which to search for faults that break it. `first` and `every` divide the seeds among
+ * several workers.
+ */
 export interface FaultSearchInput extends RunJobInput {
   /** Null for the end of the script. */
   readonly event: number | null;
@@ -73,25 +79,44 @@ export interface Jobs {
   readonly checkChange: Job<ChangeInput, never, CheckedChange>;
   readonly sweep: Job<RunJobInput, SweepProgress, SweepProgress>;
   /**
-   * Runs a batch of seeds. The seed `hangsAt` is reported as a hang without being run. Each progress message has a finished run or the
-   * current seed.
+   * Runs a batch of seeds. The seed `hangsAt` is reported as a hang without being run. Each progress message has a
+   * finished run or the current seed.
    */
   readonly chunk: Job<
     ChunkTask & OwnCode & { readonly hangsAt?: number },
-    | { readonly events: number; readonly box: RunOutcome; readonly newStates: readonly number[]; readonly effects: readonly BugEffect[] }
+    | {
+        readonly events: number;
+        readonly box: RunOutcome;
+        readonly newStates: readonly number[];
+        readonly effects: readonly BugEffect[];
+      }
     | number,
     ChunkReport
   >;
-  /** Extends a hunt's counterexample into harm and minimizes it. If the job is canceled, the result is the best one so far. */
+  /**
+   * Extends a hunt's counterexample into harm and minimizes it. If the job is canceled, the result is the best one so
+   * far.
+   */
   readonly refine: Job<
     OwnCode & { readonly found: HuntCounterexample; readonly settings: HuntSettings },
     Pick<Refinement, 'progress' | 'extended'>,
     HuntCounterexample
   >;
-  /** Finds a short run that the user's rules altered. Null if no replay differed. If the job is canceled, the result is the best one so far. */
-  readonly changedRun: Job<OwnCode & { readonly settings: HuntSettings; readonly change: OwnChange }, null, ChangedRun | null>;
+  /**
+   * Finds a short run that the user's rules altered. Null if no replay differed. If the job is canceled, the result is
+   * the best one so far.
+   */
+  readonly changedRun: Job<
+    OwnCode & { readonly settings: HuntSettings; readonly change: OwnChange },
+    null,
+    ChangedRun | null
+  >;
   /** Whether one of a hunt's bugs changes a scenario's run. */
-  readonly alters: Job<OwnCode & { readonly settings: HuntSettings; readonly bug: string; readonly scenarioText: string }, never, boolean>;
+  readonly alters: Job<
+    OwnCode & { readonly settings: HuntSettings; readonly bug: string; readonly scenarioText: string },
+    never,
+    boolean
+  >;
   /** Explains a scenario's leading violation. null: it has none. */
   readonly explain: Job<{ readonly text: string }, never, ExplainedRun | null>;
   /** Compares a scenario's run with and without its bugs. */
@@ -115,7 +140,11 @@ export interface Jobs {
   /** One run of an experiment. `text` is its setting's. */
   readonly measure: Job<RunKey & { readonly text: string }, null, MeasuredRun>;
   /** The bugs that cause a violation in one of its runs. */
-  readonly blame: Job<{ readonly text: string; readonly seed: string; readonly violation: Violation }, null, readonly string[]>;
+  readonly blame: Job<
+    { readonly text: string; readonly seed: string; readonly violation: Violation },
+    null,
+    readonly string[]
+  >;
   readonly latencies: Job<{ readonly text: string; readonly seed: string }, null, LatencyData>;
   /** Reads data directories and logs of real servers. */
   readonly files: Job<readonly DroppedFile[], number, DroppedFilesResult>;

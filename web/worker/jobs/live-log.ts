@@ -1,4 +1,7 @@
-/** Plays lab 7's live run. Each request describes the whole run, so a new worker can take over, and the kept run only saves time. */
+/**
+ * Plays lab 7's live run. Each request describes the whole run, so a new worker can take over, and the kept run only
+ * saves time.
+ */
 import {
   advanceLiveRun,
   canContinue,
@@ -34,8 +37,10 @@ let kept: { readonly key: string; readonly live: LiveRun } | null = null;
 
 export async function playLiveLog({ file, source, plan, actions, until }: LiveLogSetup): Promise<LiveLogResult> {
   const key = JSON.stringify([source, plan]);
-  if (kept?.key !== key || until < kept.live.reached || !canContinue(kept.live, actions))
+  if (kept?.key !== key || until < kept.live.reached || !canContinue(kept.live, actions)) {
     kept = { key, live: openLiveRun(plan, openLogPrograms(await loadSandbox(), source, file)) };
+  }
+
   const { run } = kept.live;
   const end = advanceLiveRun(kept.live, actions, until);
   const trace = buildTrace(outcomeSoFar(run));
@@ -46,5 +51,10 @@ export async function playLiveLog({ file, source, plan, actions, until }: LiveLo
     state,
     key: isKey,
   }));
-  return { trace: { ...trace, events, sources: [[file, source]] }, end, isClientWaiting: describeWaitingClient(run.clients) !== null };
+
+  return {
+    trace: { ...trace, events, sources: [[file, source]] },
+    end,
+    isClientWaiting: describeWaitingClient(run.clients) !== null,
+  };
 }

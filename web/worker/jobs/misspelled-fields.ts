@@ -1,4 +1,7 @@
-/** Finds likely typos in the fields that a change to Zab reads. Such a field is just undefined, so the hunt would blame the user's idea. */
+/**
+ * Finds likely typos in the fields that a change to Zab reads. Such a field is just undefined, so the hunt would blame
+ * the user's idea.
+ */
 import { closestMatch } from '../../../src/base/text.ts';
 import { withoutComments } from '../../../src/programs/files.ts';
 import type { Vote } from '../../../src/zookeeper/zab/vote.ts';
@@ -17,7 +20,10 @@ const VOTE_FIELDS = ['leader', 'zxid', 'peerEpoch', 'electionEpoch'] satisfies (
 const SYNC_FIELDS = ['peerLastZxid', 'lastProcessedZxid', 'committedLog'];
 /** Zab's fields come first, so they win a tie. */
 const ARGUMENT_FIELDS = [...VOTE_FIELDS, ...SYNC_FIELDS, ...Object.getOwnPropertyNames(Array.prototype)];
-const BUILT_INS = [Array, Function, Map, Number, Object, Set, String].flatMap((type) => [type, type.prototype as object]);
+const BUILT_INS = [Array, Function, Map, Number, Object, Set, String].flatMap((type) => [
+  type,
+  type.prototype as object,
+]);
 const BUILT_IN_FIELDS = ['value', ...[...BUILT_INS, Math].flatMap((each) => Object.getOwnPropertyNames(each))];
 
 /** Keeps a huge file quick to check. */

@@ -20,7 +20,11 @@ export interface PicturedMoment {
 }
 
 /** A violation's marks take several replays, so `onUnmarked` first gets the picture without them. */
-export function pictureMoment(text: string, event: number, onUnmarked: (moment: PicturedMoment) => void): PicturedMoment {
+export function pictureMoment(
+  text: string,
+  event: number,
+  onUnmarked: (moment: PicturedMoment) => void,
+): PicturedMoment {
   const session = openSession({ text, file: 'scenario', event });
   const branch = activeBranch(session);
   const unmarked = pictureCursor(session);
@@ -35,7 +39,11 @@ export function pictureMoment(text: string, event: number, onUnmarked: (moment: 
 
   // A callout would say what a sealed bug does, which is the student's to explain.
   const isSealed = branch.run.mutations.some((mutation) => mutation.isSealed === true);
-  return { ...pictureCursor(session), marks: explanation.marks, steps: isSealed ? [] : labeledStepsAt(explanation.steps, event) };
+  return {
+    ...pictureCursor(session),
+    marks: explanation.marks,
+    steps: isSealed ? [] : labeledStepsAt(explanation.steps, event),
+  };
 }
 
 function pictureCursor(session: Session): PicturedMoment {

@@ -2,7 +2,12 @@
 import { compareDirectories } from '../../../src/datadir/compare.ts';
 import { readDataDirectory, type DirectoryFile } from '../../../src/datadir/directory.ts';
 import { withReadProgress } from '../../../src/datadir/read-progress.ts';
-import { isDataFile, pairDataAndLogDirectories, parseMyid, type ScannedDirectory } from '../../../src/datadir/server-directories.ts';
+import {
+  isDataFile,
+  pairDataAndLogDirectories,
+  parseMyid,
+  type ScannedDirectory,
+} from '../../../src/datadir/server-directories.ts';
 import { makeLogByteDecoder } from '../../../src/serverlog/decode/bytes.ts';
 import { emptyLogs, openLog, TooManyEventsError } from '../../../src/serverlog/log-reader.ts';
 import { buildIncidentReport as logReportOf } from '../../../src/serverlog/report.ts';
@@ -70,6 +75,7 @@ export function readFiles(files: readonly DroppedFile[], onProgress: (share: num
     files.filter((file) => !isData(file) && !used.has(file)),
     onPiece,
   );
+
   return {
     ...(opened.length === 0 ? { directories: null, scenario: null } : inspect(opened)),
     incident,
@@ -98,11 +104,15 @@ function checkConfigs(configFiles: readonly DroppedFile[], all: readonly Dropped
     };
     return { name: config.path, text: textOf(config), readFile };
   });
+
   const checks = files.flatMap((file) => checkConfigFile(file, null));
   return { configs: withMemberWarnings(checks, files), used };
 }
 
-function readLogs(files: readonly DroppedFile[], onPiece: (bytes: number) => void): Pick<DroppedFilesResult, 'incident' | 'skipped'> {
+function readLogs(
+  files: readonly DroppedFile[],
+  onPiece: (bytes: number) => void,
+): Pick<DroppedFilesResult, 'incident' | 'skipped'> {
   const logs = emptyLogs();
   const skipped = files.flatMap(({ path, file }) => {
     const reader = makeLogByteDecoder(openLog(logs, path));
@@ -124,7 +134,10 @@ function readLogs(files: readonly DroppedFile[], onPiece: (bytes: number) => voi
 const CONTEXT_LINES = { before: 3, after: 14 };
 
 /** The lines around one line of a log, as they are in the file. */
-export function readLogExcerpt({ file, line }: { readonly file: File; readonly line: number }, onPiece: () => void): LogExcerpt {
+export function readLogExcerpt(
+  { file, line }: { readonly file: File; readonly line: number },
+  onPiece: () => void,
+): LogExcerpt {
   const first = Math.max(1, line - CONTEXT_LINES.before);
   const lines: string[] = [];
   let number = 0;
@@ -132,12 +145,14 @@ export function readLogExcerpt({ file, line }: { readonly file: File; readonly l
     number += 1;
     if (number >= first && number <= line + CONTEXT_LINES.after) lines.push(text.slice(0, 2000));
   };
+
   const reader = makeLogByteDecoder({ ...openLog(emptyLogs(), file.name), push });
   for (const piece of readChunks(file)) {
     reader.push(piece);
     onPiece();
     if (number > line + CONTEXT_LINES.after) break;
   }
+
   reader.end();
   return { first, lines };
 }
@@ -154,6 +169,7 @@ function openDirectories(files: readonly DroppedFile[], onPiece: (bytes: number)
     const sid = myid === undefined ? null : parseMyid(String.fromCharCode(...readBytes(myid, 0, 20)));
     return { path, sid, files: inside.filter((file) => file !== myid).map((file) => fileOf(file)) };
   });
+
   let loaded = 0;
   const metered = (file: DirectoryFile): DirectoryFile =>
     withReadProgress(file, (read, content) => {
@@ -161,16 +177,26 @@ function openDirectories(files: readonly DroppedFile[], onPiece: (bytes: number)
       if (loaded > LOADED_BYTES_MAX) throw new Error(TOO_MUCH_DATA_ERROR);
       onPiece(read);
     });
+
   const all = pairDataAndLogDirectories(directories).map((server) => ({
     ...server,
     directory: readDataDirectory(server.files.map(metered)),
   }));
+
   const opened = all.filter(({ directory }) => directory.logs.length + directory.snapshots.length > 0);
-  return { opened, empty: all.filter((each) => !opened.includes(each)).map(({ path }) => ({ path, why: NO_DATA_ERROR })) };
+  return {
+    opened,
+    empty: all.filter((each) => !opened.includes(each)).map(({ path }) => ({ path, why: NO_DATA_ERROR })),
+  };
 }
 
 function fileOf(file: File): DirectoryFile {
-  return { name: file.name, size: file.size, pieces: () => readChunks(file), slice: (at, count) => readBytes(file, at, count) };
+  return {
+    name: file.name,
+    size: file.size,
+    pieces: () => readChunks(file),
+    slice: (at, count) => readBytes(file, at, count),
+  };
 }
 
 function inspect(opened: readonly OpenedDirectory[]): Pick<DroppedFilesResult, 'directories' | 'scenario'> {

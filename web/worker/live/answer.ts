@@ -13,7 +13,10 @@ import { findEndFrom } from './ending.ts';
 
 /** A request that takes longer is waiting for something, such as a quorum or a lock, and that wait is part of the run. */
 const ANSWER_MAX_US = 1_000_000;
-/** By then, the other servers have applied a write too, and Story has closed its chart and those of the watches that it fired. */
+/**
+ * By then, the other servers have applied a write too, and Story has closed its chart and those of the watches that it
+ * fired.
+ */
 const AFTER_ANSWER_US = 1.5 * LINGER_US;
 
 /** Returns where the latest request is over. It's null if the cursor is past that, or if the request can't finish now. */
@@ -38,7 +41,10 @@ function findLatestRequest(session: Session): Step | undefined {
   return steps.findLast(({ event, sequence }) => event <= here && event === sequence.first && isUsersRequest(sequence));
 }
 
-/** The way to the end passes no takeover, violation, or end of the story, and after the answer, nothing else that playback would show. */
+/**
+ * The way to the end passes no takeover, violation, or end of the story, and after the answer, nothing else that
+ * playback would show.
+ */
 function findEnd(ahead: Session, request: Step): Position | null {
   const here = cursorEvent(ahead);
   const until = ahead.time + ANSWER_MAX_US;
@@ -46,7 +52,8 @@ function findEnd(ahead: Session, request: Step): Position | null {
   const { steps } = eventLog.live;
   const later = steps.indexOf(request) + 1;
   const findStep = (isWanted: (step: Step) => boolean): Step | undefined => steps.slice(later).find(isWanted);
-  const findReply = (): Step | undefined => findStep(({ sequence, facts }) => sequence.first === request.event && facts.kind === 'reply');
+  const findReply = (): Step | undefined =>
+    findStep(({ sequence, facts }) => sequence.first === request.event && facts.kind === 'reply');
 
   if (findReply() === undefined) extendBranch(ahead, until, EVENTS_PER_REQUEST, () => findReply() !== undefined);
   const reply = findReply();
@@ -54,8 +61,11 @@ function findEnd(ahead: Session, request: Step): Position | null {
 
   const time = reply.at + AFTER_ANSWER_US;
   extendBranch(ahead, time, EVENTS_PER_REQUEST);
-  const isOtherNews = (step: Step): boolean => isShown(step, false) && !isUsersRequest(step.sequence) && step.sequence.topic !== 'watch';
-  const news = findStep((step) => step.event > here && (step.event > reply.event ? isOtherNews(step) : step.facts.kind === 'established'));
+  const isOtherNews = (step: Step): boolean =>
+    isShown(step, false) && !isUsersRequest(step.sequence) && step.sequence.topic !== 'watch';
+  const news = findStep(
+    (step) => step.event > here && (step.event > reply.event ? isOtherNews(step) : step.facts.kind === 'established'),
+  );
   const violated = simulation.monitor.checker.violations[0]?.event ?? 0;
   const stop = Math.min(news?.event ?? Infinity, violated > here ? violated : Infinity, findEndFrom(ahead, here));
   if (stop <= reply.event) return null;

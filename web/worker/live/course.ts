@@ -1,6 +1,6 @@
 /**
- * Finds where the cursor rests after a step, and the way there. A step's event decides something, and its messages leave a few events later, so
- * the cursor rests when the first of them is halfway.
+ * Finds where the cursor rests after a step, and the way there. A step's event decides something, and its messages
+ * leave a few events later, so the cursor rests when the first of them is halfway.
  */
 import type { Ensemble } from '../../../src/ensemble/ensemble.ts';
 import { checkpointsOf } from '../../../src/simulation/simulation.ts';
@@ -24,7 +24,10 @@ export const drawsMessages = (session: Session): boolean => session.cursor.ensem
 
 export const positionOf = (session: Session): Position => ({ event: cursorEvent(session), time: session.time });
 
-/** Returns a copy of the session that may run ahead. If the branch itself ran past the cursor, a click there would begin a new branch. */
+/**
+ * Returns a copy of the session that may run ahead. If the branch itself ran past the cursor, a click there would begin
+ * a new branch.
+ */
 export function lookAhead(session: Session): Session {
   const branch = activeBranch(session);
   const fork = { ...branch, ...forkBranchAt(branch, eventCount(session)) };
@@ -34,7 +37,10 @@ export function lookAhead(session: Session): Session {
   return ahead;
 }
 
-/** Returns the step's rest, which is before the next step, the first violation, and the end. It extends the branch of `ahead`. */
+/**
+ * Returns the step's rest, which is before the next step, the first violation, and the end. It extends the branch of
+ * `ahead`.
+ */
 export function findRest(ahead: Session, step: Step): Position {
   const own = { event: step.event, time: step.at };
   const { eventLog, simulation } = activeBranch(ahead);
@@ -47,14 +53,19 @@ export function findRest(ahead: Session, step: Step): Position {
     );
   };
   if (step.facts.kind === 'fault') return own;
+
   extendBranch(ahead, step.at + REST_MAX_US, step.event + EVENTS_MAX - eventCount(ahead), () => findStop() < Infinity);
   const { trace } = checkpointsOf(simulation);
   const last = Math.min(findStop(), step.event + EVENTS_MAX, lastEventAtOrBefore(trace, step.at + REST_MAX_US));
   const isCutShort = last === findStop() || last === step.event + EVENTS_MAX;
   const limit = isCutShort ? (traceRowAt(trace, last)?.at ?? step.at) - 1 : step.at + REST_MAX_US;
-  const sent = listFlights(ahead, step.event, last).filter(({ cause, from }) => cause >= step.event && from <= step.at + SEND_MAX_US);
+  const sent = listFlights(ahead, step.event, last).filter(
+    ({ cause, from }) => cause >= step.event && from <= step.at + SEND_MAX_US,
+  );
   const time = Math.min(limit, ...sent.map(({ from, to }) => Math.floor((from + to) / 2)));
-  return sent.some(({ from }) => from <= time) && time > step.at ? { event: lastEventAtOrBefore(trace, time), time } : own;
+  return sent.some(({ from }) => from <= time) && time > step.at
+    ? { event: lastEventAtOrBefore(trace, time), time }
+    : own;
 }
 
 /** Returns the step at whose rest the cursor is. */
@@ -74,7 +85,10 @@ export function findCourse(ahead: Session, from: Position, step: Step): Course {
   return { step, end, legs: divideIntoLegs(flights, from.time, end.time) };
 }
 
-/** The flights of the steps' messages from event `first` to `last`. A lost packet has two: its wait, and its retransmission. */
+/**
+ * The flights of the steps' messages from event `first` to `last`. A lost packet has two: its wait, and its
+ * retransmission.
+ */
 function listFlights(session: Session, first: number, last: number): Flight[] {
   const { simulation, eventLog } = activeBranch(session);
   const past = checkpointsOf(simulation);
@@ -83,17 +97,20 @@ function listFlights(session: Session, first: number, last: number): Flight[] {
     for (const message of messageViews(ensemble)) {
       const { link, direction, n, cause, sentAt, retriesAt, arriveAt } = message;
       if (arriveAt === null || !isFollowedMessage(eventLog.live.followed, message)) continue;
+
       const resentAt = Math.min(arriveAt, retriesAt.at(-1) ?? sentAt);
       const parts = [
         { cause, from: sentAt, to: resentAt },
         { cause, from: resentAt, to: arriveAt },
       ];
+
       flights.set(
         `${link} ${direction} ${n}`,
         parts.filter(({ from, to }) => from < to),
       );
     }
   };
+
   const state = seek(past, first);
   look(state.ensemble);
   replayTo(past, state, last, (ensemble) => void (ensemble.world.record.effect?.type === 'send' && look(ensemble)));

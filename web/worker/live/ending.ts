@@ -15,27 +15,35 @@ const scriptedEndings = new WeakMap<Run, Ending | null>();
 export function findEnding(session: Session, known: Preview = activeBranch(session)): Ending | 'unknown' | 'never' {
   const branch = activeBranch(session);
   const { run, simulation, chaos } = branch;
-  const isOpenEnded = run.scenario.lines.length === 0 || run.scenario.document.beats !== undefined || session.recorded !== null;
+  const isOpenEnded =
+    run.scenario.lines.length === 0 || run.scenario.document.beats !== undefined || session.recorded !== null;
   if (isOpenEnded || chaos !== null) return 'never';
 
   const { live } = known.eventLog;
   const isScriptDone = live.scriptEnd < Infinity;
   const isEndless = hasEndlessClient(known.simulation);
   if (isUntouched(simulation)) {
-    if (isScriptDone && !isEndless && !scriptedEndings.has(run)) scriptedEndings.set(run, lookBeyondScript({ ...branch, ...known }));
+    if (isScriptDone && !isEndless && !scriptedEndings.has(run)) {
+      scriptedEndings.set(run, lookBeyondScript({ ...branch, ...known }));
+    }
     const scripted = scriptedEndings.get(run) ?? null;
     if (scripted !== null) return scripted;
   }
+
   if (isEndless) return 'never';
 
   const latest = live.endings.at(-1);
-  return latest !== undefined && latest.event >= simulation.monitor.outcome.lastEntry ? { ...latest, steps: live.steps } : 'unknown';
+  return latest !== undefined && latest.event >= simulation.monitor.outcome.lastEntry
+    ? { ...latest, steps: live.steps }
+    : 'unknown';
 }
 
 /** The event of the end, if the branch has reached it and it isn't before event `from`; otherwise Infinity. */
 export function findEndFrom(session: Session, from: number): number {
   const ending = findEnding(session);
-  return typeof ending === 'object' && from <= ending.event && ending.event <= eventCount(session) ? ending.event : Infinity;
+  return typeof ending === 'object' && from <= ending.event && ending.event <= eventCount(session)
+    ? ending.event
+    : Infinity;
 }
 
 /** A run continues for a while after its script. The story includes that time only if something happens in it. */
@@ -43,7 +51,8 @@ function lookBeyondScript(known: Branch): Ending | null {
   const { scriptEnd } = known.eventLog.live;
   const { simulation, eventLog } = forkBranchAt(known, scriptEnd);
   const { live } = eventLog;
-  const countHappenings = (): number => live.steps.length + live.requests.requests.length + simulation.monitor.checker.violations.length;
+  const countHappenings = (): number =>
+    live.steps.length + live.requests.requests.length + simulation.monitor.checker.violations.length;
   const before = countHappenings();
   try {
     advanceSimulation(simulation, { events: EVENTS_PER_REQUEST });

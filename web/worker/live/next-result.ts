@@ -19,10 +19,15 @@ export function findNextResult(session: Session): number {
   const { steps, faults } = eventLog.live;
 
   const findStop = (): number => {
-    const result = faults.results.slice(countUpToEvent(faults.results, here)).find(({ impact }) => impact.kind !== 'still-stopped');
+    const result = faults.results
+      .slice(countUpToEvent(faults.results, here))
+      .find(({ impact }) => impact.kind !== 'still-stopped');
     const news = steps
       .slice(countUpToEvent(steps, here))
-      .find(({ facts, event, sequence }) => facts.kind === 'fault' || (sequence.topic === 'request' && sequence.first === event));
+      .find(
+        ({ facts, event, sequence }) =>
+          facts.kind === 'fault' || (sequence.topic === 'request' && sequence.first === event),
+      );
     const violated = simulation.monitor.checker.violations[0]?.event ?? 0;
     return Math.min(
       result?.event ?? Infinity,

@@ -8,7 +8,13 @@ import type { Plot } from '../../../src/experiment/plot/shapes.ts';
 import { formatSvg } from '../../../src/experiment/plot/svg.ts';
 import { formatCsvRows } from '../../../src/base/csv.ts';
 import { operationText } from '../../../src/text/narration/operations.ts';
-import { computeRates, listWaits, reportRequests, statusOf, type RequestReport } from '../../../src/view/live/request-totals.ts';
+import {
+  computeRates,
+  listWaits,
+  reportRequests,
+  statusOf,
+  type RequestReport,
+} from '../../../src/view/live/request-totals.ts';
 import { latencyOf, type RequestRecord } from '../../../src/view/live/requests.ts';
 import { countEntriesUpTo, type EventLog } from '../../../src/view/record/event-log.ts';
 import { listFaultSpans, listPlottedFaults } from '../../../src/view/record/fault-spans.ts';
@@ -39,7 +45,15 @@ const FILE_SIZE = { width: 1000, height: 440 };
 
 export function requestMetrics(session: Session, { width, height, ...filter }: RequestPlotOptions): RequestMetrics {
   const { kind, data, report } = collect(session, filter);
-  const options = { width, height, cell: 4, radius: 2.6, hasLegend: false, title: REQUEST_METRICS_TEXT.title(kind), cursor: session.time };
+  const options = {
+    width,
+    height,
+    cell: 4,
+    radius: 2.6,
+    hasLegend: false,
+    title: REQUEST_METRICS_TEXT.title(kind),
+    cursor: session.time,
+  };
   return { kind, report, plot: layOutLatencies(height < RATES_HEIGHT_MIN ? { ...data, rates: null } : data, options) };
 }
 
@@ -53,6 +67,7 @@ export function formatRequestsFile(session: Session, format: 'svg' | 'csv', filt
     });
     return formatCsvRows([REQUEST_METRICS_TEXT.columns, ...rows]);
   }
+
   const client = filter.client === null ? null : makeNameLookup(headEnsemble(session)).node(filter.client);
   const note = REQUEST_METRICS_TEXT.fileNote(run.seed, client);
   return formatSvg({
@@ -63,7 +78,10 @@ export function formatRequestsFile(session: Session, format: 'svg' | 'csv', filt
 }
 
 /** What a request asked for and how it ended; null if it's still waiting, or got no answer of its own. */
-export function describeRequest(session: Session, { event, dueAt }: Pick<PlottedRequest, 'event' | 'dueAt'>): RequestDetails | null {
+export function describeRequest(
+  session: Session,
+  { event, dueAt }: Pick<PlottedRequest, 'event' | 'dueAt'>,
+): RequestDetails | null {
   const { eventLog } = activeBranch(session);
   const request = eventLog.live.requests.requests.findLast((each) => each.dueAt === dueAt && each.end?.event === event);
   return findDetails(eventLog, event, request);
@@ -80,8 +98,12 @@ function findDetails(eventLog: EventLog, event: number, request: RequestRecord |
     .filter((note) => note.type === 'client-returned' || note.type === 'client-sequence-done')
     .findLast(({ call }) => call === request?.call);
   if (reply === undefined) return null;
+
   const error = request?.end?.error ?? null;
-  return { operation: operationText('command' in reply ? reply.command : reply.operation), error: error === 'OK' ? null : error };
+  return {
+    operation: operationText('command' in reply ? reply.command : reply.operation),
+    error: error === 'OK' ? null : error,
+  };
 }
 
 interface CollectedRequests {
@@ -116,6 +138,7 @@ function collect(session: Session, filter: RequestFilter): CollectedRequests {
     leaders: simulation.monitor.measurements.leaders.slice(1).map(({ at, node }) => ({ at, name: names.node(node) })),
     rates: computeRates(records, now),
   };
+
   const waits = listWaits(records, eventLog.live.requests, simulation.monitor.measurements, simulation.ensemble, now);
   return { kind, records, data, report: reportRequests(records, waits, faults, now) };
 }

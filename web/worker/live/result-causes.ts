@@ -29,19 +29,28 @@ import { ofSimulatedClients } from '../../../src/view/facts/session-ends.ts';
 type Reason = readonly [event: number | undefined, text: string];
 
 const CAUSES_MAX = 12;
-const TURNING_POINTS: ReadonlySet<string> = new Set(['acted', 'node-down', 'left-role', 'sync-plan', 'client-state', 'session-expired']);
+const TURNING_POINTS: ReadonlySet<string> = new Set([
+  'acted',
+  'node-down',
+  'left-role',
+  'sync-plan',
+  'client-state',
+  'session-expired',
+]);
 
 /**
- * Lists the key events behind a result: the faults that the replays haven't cleared, their repairs, the causes of the new leader (or else of the first lost
- * client connection), and what the servers and clients went through.
+ * Lists the key events behind a result: the faults that the replays haven't cleared, their repairs, the causes of the
+ * new leader (or else of the first lost client connection), and what the servers and clients went through.
  */
 export function resultCauses(session: Session, result: FaultResult, replays: ReplayReport | null): ResultCause[] {
   const { eventLog } = activeBranch(session);
   const { faults } = eventLog.live;
   const { event } = result;
   const cleared = new Set(unneededEvents(replays));
-  for (const { event: id, isRepair, ends } of faults.actions)
+  for (const { event: id, isRepair, ends } of faults.actions) {
     if (isRepair && ends.length > 0 && ends.every((each) => cleared.has(each))) cleared.add(id);
+  }
+
   const roles = during(result, eventLog.processes.servers);
   const leader = roles.findLast(({ role }) => role === 'leader');
   const effect = leader ?? during(result, faults.interruptions)[0] ?? roles[0];
@@ -51,11 +60,16 @@ export function resultCauses(session: Session, result: FaultResult, replays: Rep
   );
   const series = listLinkSeries(faults.actions.slice(0, countUpToEvent(faults.actions, event)));
   const seriesAt = new Map(series.flatMap((each) => each.map((fault) => [fault.event, each])));
+
   // A series has one row, at its last action.
   const rowOf = (id: number): number => seriesAt.get(id)?.at(-1)?.event ?? id;
-  const onePerRow = (list: FaultAction[]): FaultAction[] => [...new Map(list.map((fault) => [rowOf(fault.event), fault])).values()];
+  const onePerRow = (list: FaultAction[]): FaultAction[] => [
+    ...new Map(list.map((fault) => [rowOf(fault.event), fault])).values(),
+  ];
   const suspected = onePerRow(listSuspectedFaults(eventLog, result).filter((fault) => !cleared.has(fault.event)));
-  const earlier = suspected.filter((fault) => replays !== null && fault.event < result.faults[0].event).slice(-CAUSES_MAX);
+  const earlier = suspected
+    .filter((fault) => replays !== null && fault.event < result.faults[0].event)
+    .slice(-CAUSES_MAX);
   const reasons: Reason[] = [
     ...earlier.map((fault): Reason => [fault.event, REASONS.earlier]),
     ...explainFaults([...earlier, ...during(result, suspected).slice(0, CAUSES_MAX)]),
@@ -66,12 +80,14 @@ export function resultCauses(session: Session, result: FaultResult, replays: Rep
     ...clientEvents(eventLog, result),
     ...decidingFacts(eventLog, result, suspected),
   ];
+
   const events = new Set(
     reasons
       .flatMap(([id]) => id ?? [])
       .filter((id) => !cleared.has(id))
       .map(rowOf),
   );
+
   const causes = [...events].flatMap((id) => {
     const reason = reasons.flatMap(([own = 0, text]) => (rowOf(own) === id && text !== '' ? text : [])).join(' ');
     return describeEvent(session, id).map((step) => ({
@@ -80,15 +96,21 @@ export function resultCauses(session: Session, result: FaultResult, replays: Rep
       reason,
     }));
   });
+
   return [
     ...causes,
     ...remainingOutsiders(result),
     ...leaderTimeouts(session, events, result),
-    ...fatalExits(eventLog, result).filter((exit) => !causes.some(({ event, text }) => event === exit.event && text.includes(exit.text))),
+    ...fatalExits(eventLog, result).filter(
+      (exit) => !causes.some(({ event, text }) => event === exit.event && text.includes(exit.text)),
+    ),
   ].sort((a, b) => a.event - b.event);
 }
 
-function during<T extends { readonly event: number }>({ faults: [first], event }: FaultResult, list: readonly T[]): T[] {
+function during<T extends { readonly event: number }>(
+  { faults: [first], event }: FaultResult,
+  list: readonly T[],
+): T[] {
   return list.slice(countUpToEvent(list, first.event - 1), countUpToEvent(list, event));
 }
 
@@ -100,13 +122,20 @@ function withoutReason(each: { readonly event: number } | null | undefined): Rea
 function decidingFacts({ live }: EventLog, result: FaultResult, faults: readonly FaultAction[]): Reason[] {
   const { impact, nonVoters, end, tookEffect } = result;
   const reasons: Reason[] = [];
-  if (nonVoters.length > 0)
+  if (nonVoters.length > 0) {
     reasons.push([faults.findLast(({ isQuorumPossible }) => !isQuorumPossible)?.event, REASONS.nonVoters(nonVoters)]);
+  }
+
   if (listDepartures(live, result).length > 0 || end.leader === null) return reasons;
-  const isOnlyDelayed = faults.length > 0 && faults.every(({ settings }) => settings.some(({ name }) => name === 'delay'));
-  if (impact.kind === 'still-stopped' && isOnlyDelayed && tookEffect > 0)
+  const isOnlyDelayed =
+    faults.length > 0 && faults.every(({ settings }) => settings.some(({ name }) => name === 'delay'));
+  if (impact.kind === 'still-stopped' && isOnlyDelayed && tookEffect > 0) {
     reasons.push([during(result, live.faults.interruptions)[0]?.event, REASONS.tooSlow]);
-  const clock = faults.findLast(({ action, targets }) => action.type === 'clock' && action.percent < 100 && targets[0] === end.leader);
+  }
+
+  const clock = faults.findLast(
+    ({ action, targets }) => action.type === 'clock' && action.percent < 100 && targets[0] === end.leader,
+  );
   if (impact.kind === 'unnoticed' && result.traffic === 'writes') reasons.push([clock?.event, REASONS.noTimeout]);
   return reasons;
 }
@@ -131,9 +160,11 @@ function quorumChanges({ live: { faults } }: EventLog, result: FaultResult): Rea
 function findSurvivedFault({ live, faultSnapshots }: EventLog, result: FaultResult): FaultAction | undefined {
   const { elected, impact, faults } = result;
   if (elected !== null || impact.kind === 'still-stopped' || faults.some((each) => !each.hasQuorum)) return undefined;
+
   const suspected = faults.filter(({ sparesServers, isOnClients }) => !sparesServers && !isOnClients);
   const isTotal = ({ event, verb }: FaultAction): boolean =>
-    ['restart', 'upgrade', 'remove'].includes(verb) || obstaclesBegunAt(faultSnapshots, event).some(({ severity }) => severity === 'total');
+    ['restart', 'upgrade', 'remove'].includes(verb) ||
+    obstaclesBegunAt(faultSnapshots, event).some(({ severity }) => severity === 'total');
   const [departure] = listDepartures(live, result);
   return suspected.findLast(isTotal) ?? suspected.findLast(({ event }) => event < (departure?.event ?? 0));
 }
@@ -142,36 +173,47 @@ function listDepartures({ departures }: EventLog['live'], result: FaultResult): 
   return [...departures.values()].flatMap((own) => during(result, own)).sort((a, b) => a.event - b.event);
 }
 
-/** A follower only sees its connection close when the leader has timed out on it, and the narration leaves that timeout out. */
+/**
+ * A follower only sees its connection close when the leader has timed out on it, and the narration leaves that timeout
+ * out.
+ */
 function leaderTimeouts(session: Session, events: ReadonlySet<number>, result: FaultResult): ResultCause[] {
   const branch = activeBranch(session);
   const { eventAt } = branchHistory(branch);
   return listDepartures(branch.eventLog.live, result)
     .filter(({ event, note }) => events.has(event) && note.why === 'leader-lost')
     .flatMap(({ event }) => allCauses(session, event))
-    .filter(({ event }) => !events.has(event) && eventAt(event)?.notes.some((note) => note.type === 'handler-closed' && 'limit' in note))
+    .filter(
+      ({ event }) =>
+        !events.has(event) && eventAt(event)?.notes.some((note) => note.type === 'handler-closed' && 'limit' in note),
+    )
     .map((cause) => ({ ...cause, reason: '' }));
 }
 
 /** That a server is cut off is plain from its fault. */
 function remainingOutsiders({ end, event, at }: FaultResult): ResultCause[] {
   const outsiders = end.outsiders.filter(({ why }) => why !== 'cut-off');
-  return outsiders.length === 0 ? [] : [{ event, at, subject: '', text: INCOMPLETE_TEXT, reason: describeOutsiders(outsiders).join(' ') }];
+  return outsiders.length === 0
+    ? []
+    : [{ event, at, subject: '', text: INCOMPLETE_TEXT, reason: describeOutsiders(outsiders).join(' ') }];
 }
 
 /** The servers that went down without any action. An exit has no note if the line before it has announced it. */
 function fatalExits({ entries }: EventLog, { exits }: FaultResult): ResultCause[] {
   return exits.slice(0, CAUSES_MAX).map(({ event, at, subject }) => {
     const entry = entries[countUpToEvent(entries, event) - 1];
-    const note = entry?.event === event ? entry.notes.find((each) => each.type === 'node-down' && each.how === 'exit') : undefined;
+    const note =
+      entry?.event === event ? entry.notes.find((each) => each.type === 'node-down' && each.how === 'exit') : undefined;
     return { event, at, subject, text: note === undefined ? FATAL_EXIT_TEXT : describeExit(note.why), reason: '' };
   });
 }
 
 function serverEvents({ live, processes }: EventLog, result: FaultResult): Reason[] {
   const departures = listDepartures(live, result);
-  const winner = result.elected === null ? undefined : during(result, live.steps).findLast(({ facts }) => facts.kind === 'winner');
+  const winner =
+    result.elected === null ? undefined : during(result, live.steps).findLast(({ facts }) => facts.kind === 'winner');
   const [first] = departures;
+
   // The causes of a new leader already include a follower that gave up.
   const trigger = result.elected === null || first?.note.role === 'LEADING' ? first : undefined;
   const turns = departures.filter(({ turn }) => turn >= LOOP_TURNS);
@@ -193,19 +235,28 @@ function serverEvents({ live, processes }: EventLog, result: FaultResult): Reaso
 
 function clientEvents({ expiries, live, keyEvents }: EventLog, result: FaultResult): Reason[] {
   const { impact, application, elected } = result;
-  const others = [...during(result, ofSimulatedClients(expiries)).slice(0, CAUSES_MAX), application?.handover].map(withoutReason);
+  const others = [...during(result, ofSimulatedClients(expiries)).slice(0, CAUSES_MAX), application?.handover].map(
+    withoutReason,
+  );
   if (impact.kind === 'still-stopped') return others;
+
   const losses = during(result, live.faults.interruptions);
   const reconnectionAfter = (loss: (typeof losses)[number] | undefined): Reason =>
     withoutReason(
       during(result, keyEvents).find(
         ({ node, event, notes }) =>
-          node === loss?.node && event > loss.event && notes.some((note) => note.type === 'client-state' && note.state === 'CONNECTED'),
+          node === loss?.node &&
+          event > loss.event &&
+          notes.some((note) => note.type === 'client-state' && note.state === 'CONNECTED'),
       ),
     );
   if (impact.kind !== 'stopped') return [...others, reconnectionAfter(losses[0])];
-  const last = during(result, live.requests.stalls).find(({ to, hasResumed }) => hasResumed && to === impact.longest.to)?.event;
+
+  const last = during(result, live.requests.stalls).find(
+    ({ to, hasResumed }) => hasResumed && to === impact.longest.to,
+  )?.event;
   if (last === undefined) return others;
+
   // Without an election, an outage often ends because a client moves to another server.
   const answered = elected === null ? live.requests.requests.findLast(({ end }) => end?.event === last) : undefined;
   const loss = losses.findLast(({ node, event }) => node === answered?.node && event < last);
@@ -222,17 +273,27 @@ function describeEvent(session: Session, id: number): CausalStep[] {
   const { live, expiries } = activeBranch(session).eventLog;
   const expiry = ofSimulatedClients(expiries).find(({ event }) => event === id);
   if (expiry !== undefined) {
-    const [old = null] = live.steps.flatMap(({ event, facts }) => (event === id && facts.kind === 'session-end' ? [facts.old] : []));
+    const [old = null] = live.steps.flatMap(({ event, facts }) =>
+      event === id && facts.kind === 'session-end' ? [facts.old] : [],
+    );
     return [{ event: id, at: expiry.at, subject: '', text: expiryText(names.node(expiry.node), expiry.deleted, old) }];
   }
-  const action = live.faults.actions.find(({ event, verb }) => event === id && ['restart', 'upgrade', 'reconfig'].includes(verb));
+
+  const action = live.faults.actions.find(
+    ({ event, verb }) => event === id && ['restart', 'upgrade', 'reconfig'].includes(verb),
+  );
   if (action !== undefined) return [{ event: id, at: action.at, subject: '', text: action.text }];
   return eventsBetween(checkpointsOf(activeBranch(session).simulation), id, id).flatMap(({ at, node, notes }) => {
     const who = names.node(node);
     const narrated = notes.filter((each) => isNarrated(each, 'story'));
     const line = narrateBriefly(narrated, { names, who, txn: null, isStartup: false }).at(-1);
     if (line === undefined) return [];
-    const words = describeIsolation(activeBranch(session).eventLog, id) ?? { subject: needsSubject(line.note) ? who : '', text: line.text };
+
+    const words = describeIsolation(activeBranch(session).eventLog, id) ?? {
+      subject: needsSubject(line.note) ? who : '',
+      text: line.text,
+    };
+
     return truncateRowText({ event: id, at, ...words });
   });
 }

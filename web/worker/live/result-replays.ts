@@ -17,18 +17,23 @@ export interface ResultExplanation {
   readonly causes: readonly ResultCause[];
 }
 
-const inProgress = new WeakMap<FaultResult, { readonly work: Generator<void, ResultExplanation>; answer: ResultExplanation | null }>();
+const inProgress = new WeakMap<
+  FaultResult,
+  { readonly work: Generator<void, ResultExplanation>; answer: ResultExplanation | null }
+>();
 
 /** Explains the result at `event`. While this returns null, calling it again continues the work. */
 export function continueResultExplanation(session: Session, event: number): ResultExplanation | null {
   const result = activeBranch(session).eventLog.live.faults.results.find((each) => each.event === event);
   if (result === undefined) return { replays: null, causes: [] };
+
   const state = inProgress.get(result) ?? { work: explainResult(session, result), answer: null };
   inProgress.set(result, state);
   if (state.answer === null) {
     const step = state.work.next();
     if (step.done === true) state.answer = step.value;
   }
+
   return state.answer;
 }
 
@@ -43,6 +48,7 @@ function* replayResult(session: Session, result: FaultResult): Generator<void, R
   const faults = listSuspectedFaults(eventLog, result);
   const [first, second] = faults;
   if (first === undefined || second === undefined) return null;
+
   const click = first.isClick ? simulation.log.findLast(({ behind }) => behind < first.event) : undefined;
   const start = branchSimulation(simulation, click?.behind ?? first.event - 1);
   start.ensemble.world.traced = false;
@@ -50,13 +56,15 @@ function* replayResult(session: Session, result: FaultResult): Generator<void, R
     start,
     simulation.log.slice(start.log.length).filter(({ behind }) => behind < result.event),
   );
+
   const scenario = scenarioWithoutClicks(branch);
   const period = { from: result.faults[0].at, to: result.at, lines: scenario.lines };
   const found = yield* findNeededFaults({
     scenario,
     options: branchRunOptions(session, branch),
     start,
-    faultsOf: ({ world: { record } }) => (record.notes.length === 0 ? [] : faults.filter(({ event }) => event === record.id)),
+    faultsOf: ({ world: { record } }) =>
+      record.notes.length === 0 ? [] : faults.filter(({ event }) => event === record.id),
     play: (replay, last, kept) => measureCost(replay, { ...period, last, kept }),
     reproduces: costsAsMuch,
   });

@@ -1,6 +1,6 @@
 /**
- * The steps of Zab's specification in the shown branch, for the Protocol pane. They come from a replay of its own, so the pane works whether or not the
- * run checks I-SPEC, and costs nothing while it's hidden.
+ * The steps of Zab's specification in the shown branch, for the Protocol pane. They come from a replay of its own, so
+ * the pane works whether or not the run checks I-SPEC, and costs nothing while it's hidden.
  */
 import type { Ensemble } from '../../../src/ensemble/ensemble.ts';
 import { staysSealed } from '../../../src/mutations/mutation.ts';
@@ -67,21 +67,29 @@ export function protocolAt(session: Session): ProtocolViewModel {
   const firings = [...lastOfRule.values()]
     .sort((a, b) => a - b)
     .map((index) => ({ ...describeLoggedStep(log, index), phase: at(steps, index).phase }));
-  return { isDone, event, firings, end: refinement.end !== null && refinement.end.event <= cursor ? refinement.end : null };
+  return {
+    isDone,
+    event,
+    firings,
+    end: refinement.end !== null && refinement.end.event <= cursor ? refinement.end : null,
+  };
 }
 
 export function findNextFiring(session: Session, rule: RuleName, inPhase?: string): NextFiring {
   const cursor = cursorEvent(session);
   const nextIn = ({ steps }: StepLog): number | null =>
-    steps.find(({ event, step, phase }) => event > cursor && step.rule === rule && phase === (inPhase ?? phase))?.event ?? null;
+    steps.find(({ event, step, phase }) => event > cursor && step.rule === rule && phase === (inPhase ?? phase))
+      ?.event ?? null;
   const { log, isDone } = continueReplay(session, eventCount(session));
   const event = nextIn(log);
   if (event !== null || !isDone) return { isDone: event !== null, cursor, event };
+
   const { simulation } = previewBranch(session);
   const ahead = {
     ensemble: seek(checkpointsOf(simulation), eventCount(session)).ensemble,
     log: makeStepLog(copyRefinement(log.refinement)),
   };
+
   replay(simulation, ahead, simulation.ensemble.world.events);
   return { isDone, cursor, event: nextIn(ahead.log) };
 }
@@ -101,6 +109,7 @@ function openReplay(simulation: ScenarioSimulation): Replay {
 }
 
 function replay(simulation: ScenarioSimulation, { ensemble, log }: Replay, event: number): void {
-  if (log.refinement.end === null)
+  if (log.refinement.end === null) {
     replayTo(checkpointsOf(simulation), { ensemble, monitor: { onEvent: ({ world }) => logSteps(log, world) } }, event);
+  }
 }

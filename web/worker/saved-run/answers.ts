@@ -32,7 +32,10 @@ export function findAnswers({ simulation }: Branch, after: number, last: number)
 
     for (const note of notesOf(record)) {
       if (note.type === 'acted' && note.action.type === 'invoke' && record.actor === 'input') {
-        calls.set(note.action.call, { event, endsWith: isSequence(note.action.operation) ? 'client-sequence-done' : 'client-returned' });
+        calls.set(note.action.call, {
+          event,
+          endsWith: isSequence(note.action.operation) ? 'client-sequence-done' : 'client-returned',
+        });
       } else if (note.type === 'client-returned' || note.type === 'client-sequence-done') {
         const call = calls.get(note.call);
         if (call?.endsWith === note.type) answers.set(call.event, { at: record.at, expect: writeExpected(note) });

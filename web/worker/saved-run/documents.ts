@@ -36,9 +36,9 @@ const TENTH_US = 100_000;
 export const roundUp = (us: number, unitUs: number): string => formatDuration(Math.ceil(us / unitUs) * unitUs);
 
 /**
- * Yields ways to write the run, the most readable first. Script lines can shift its timing, while clicks repeat it exactly. The last way
- * replaces the script with what it did, because its waits and checks weren't written for the user's faults. Only script lines can
- * check a command's answer.
+ * Yields ways to write the run, the most readable first. Script lines can shift its timing, while clicks repeat it
+ * exactly. The last way replaces the script with what it did, because its waits and checks weren't written for the
+ * user's faults. Only script lines can check a command's answer.
  */
 export function* listRunDocuments(branch: Branch, end: Cursor, checksAnswers: boolean): Generator<PlainMapping> {
   const { run, overrides, simulation, eventLog } = branch;
@@ -49,8 +49,11 @@ export function* listRunDocuments(branch: Branch, end: Cursor, checksAnswers: bo
   const about = SAVED_RUN_TEXT.about(result === undefined ? '' : headlineText(result, violated));
   const base = { name, about, seed: run.seed, ...own, ...overrides };
   const inputs = simulation.log.flatMap(({ at, after, behind, what, written }) =>
-    written === undefined || what === null || behind >= events ? [] : { at, after, behind, line: parseClickLine(written) },
+    written === undefined || what === null || behind >= events
+      ? []
+      : { at, after, behind, line: parseClickLine(written) },
   );
+
   const clicks = inputs.map(({ at, after, line }) => ({ at: formatDuration(at), after, ...line }));
   const commands = checksAnswers ? inputs.filter(({ line }) => !isVerb(lineVerb(line))) : [];
   const answers = findAnswers(branch, commands[0]?.behind ?? events, events);
@@ -58,26 +61,36 @@ export function* listRunDocuments(branch: Branch, end: Cursor, checksAnswers: bo
   const exact = { ...base, ...unchecked, clicks, until: formatDuration(now) };
   if (seek(checkpointsOf(simulation), inputs[0]?.behind ?? events).monitor.outcome.scriptDone) {
     // A message may be sent in the click's own microsecond, and arrive before the next millisecond.
-    const isOnMessages = eventLog.live.faults.actions.some(({ isClick, action }) => isClick && action.type === 'packets');
-    const unused = liveViewModel(end.ensemble, eventLog, now).clients.flatMap((client) => (client.spare === 'unused' ? client.name : []));
+    const isOnMessages = eventLog.live.faults.actions.some(
+      ({ isClick, action }) => isClick && action.type === 'packets',
+    );
+    const unused = liveViewModel(end.ensemble, eventLog, now).clients.flatMap((client) =>
+      client.spare === 'unused' ? client.name : [],
+    );
     const clients = clientsOf(base).filter((client) => 'sites' in base || !unused.includes(clientName(client)));
     const write = (isPrecise: boolean, known: ReadonlyMap<number, Answer>): PlainMapping => {
       const script = [...scriptLinesOf(base), ...writeLines(inputs, isPrecise, known)];
       return { ...base, clients, script, until: roundUp(now, TENTH_US) };
     };
 
-    const fallbacks = answers.size === 0 ? [] : [write(true, answers), { ...write(isOnMessages, new Map()), ...unchecked }];
+    const fallbacks =
+      answers.size === 0 ? [] : [write(true, answers), { ...write(isOnMessages, new Map()), ...unchecked }];
     for (const readable of [write(isOnMessages, answers), ...fallbacks]) {
       yield readable;
       // A fault that's still active may keep `eventually` from holding.
       if ('eventually' in base) yield { ...readable, eventually: [] };
     }
   }
+
   yield exact;
   yield { ...exact, eventually: [], script: [], clicks: performedActions(branch, end) };
 }
 
-function writeLines(inputs: readonly WrittenInput[], isPrecise: boolean, answers: ReadonlyMap<number, Answer>): PlainMapping[] {
+function writeLines(
+  inputs: readonly WrittenInput[],
+  isPrecise: boolean,
+  answers: ReadonlyMap<number, Answer>,
+): PlainMapping[] {
   return inputs.map(({ at, behind, line }, i) => {
     const timed = { at: isPrecise ? formatDuration(at + 1) : roundUp(at, MILLISECOND_US), ...preferIsolate(line) };
     if (isVerb(lineVerb(line))) return timed;
@@ -105,6 +118,7 @@ function performedActions({ simulation }: Branch, { ensemble: { world } }: Curso
   const names = world.nodes.map(({ name }) => name);
   const state = seek(past, 0);
   const clicks: PlainMapping[] = [];
+
   // Events are counted as in the new run, where the script has none and each click has one.
   let after = 0;
   for (let id = 1; id <= world.events; id++) {
@@ -112,9 +126,15 @@ function performedActions({ simulation }: Branch, { ensemble: { world } }: Curso
     const { record } = state.ensemble.world;
     if (record.actor !== 'driver' && record.actor !== 'input') after += 1;
     for (const note of notesOf(record)) {
-      const line = note.type === 'acted' && affectsRun(note) && note.isEnding !== true ? actionToScriptLine(note.action, names) : null;
-      if (line !== null) clicks.push({ at: formatDuration(record.at), after: after++, ...withKey(line, 'async', null) });
+      const line =
+        note.type === 'acted' && affectsRun(note) && note.isEnding !== true
+          ? actionToScriptLine(note.action, names)
+          : null;
+      if (line !== null) {
+        clicks.push({ at: formatDuration(record.at), after: after++, ...withKey(line, 'async', null) });
+      }
     }
   }
+
   return clicks;
 }

@@ -1,4 +1,7 @@
-/** Turns what a run had cost at one moment into expectations. Times and errors get some room, so that a small edit doesn't fail the test. */
+/**
+ * Turns what a run had cost at one moment into expectations. Times and errors get some room, so that a small edit
+ * doesn't fail the test.
+ */
 import { formatDuration } from '../../../src/base/duration.ts';
 import { findWorkingQuorum } from '../../../src/ensemble/health.ts';
 import { serverView, currentServers } from '../../../src/ensemble/views.ts';
@@ -13,19 +16,35 @@ import type { Cursor } from '../session.ts';
 
 const ROOM = 0.25;
 
-/** The measurements that the card shows, or would show if they weren't zero. A limit on an incomplete outage would pass over a real one. */
-export function cardMeasurements({ live }: EventLog, { ensemble, monitor: { measurements, outcome } }: Cursor): Measurement[] {
+/**
+ * The measurements that the card shows, or would show if they weren't zero. A limit on an incomplete outage would pass
+ * over a real one.
+ */
+export function cardMeasurements(
+  { live }: EventLog,
+  { ensemble, monitor: { measurements, outcome } }: Cursor,
+): Measurement[] {
   const isCompared = latestResults(live.faults, ensemble.world.events, 1).some(({ comparison }) => comparison !== null);
   const kinds = ['outage', ...(isCompared ? ['p50'] : []), 'errors', 'expired', 'lost'];
-  const names = [...[...measurements.workloads.keys()].flatMap((workload) => kinds.map((kind) => `${workload} ${kind}`)), ELECTIONS];
+  const names = [
+    ...[...measurements.workloads.keys()].flatMap((workload) => kinds.map((kind) => `${workload} ${kind}`)),
+    ELECTIONS,
+  ];
+
   const all = currentMeasurements(measurements, ensemble, ensemble.world.now);
-  const incomplete = listIncompleteOutages(all, outcome.account.idlePeriods, ensemble.world.now).map(({ name }) => name);
+  const incomplete = listIncompleteOutages(all, outcome.account.idlePeriods, ensemble.world.now).map(
+    ({ name }) => name,
+  );
   return names.filter((name) => !incomplete.includes(name)).flatMap((name) => all.filter((each) => each.name === name));
 }
 
 export function listExpectations(eventLog: EventLog, end: Cursor): unknown[] {
   const violated = new Set(end.monitor.checker.violations.map(({ property }) => property));
-  return [...roles(eventLog, end), ...cardMeasurements(eventLog, end).flatMap(limits), ...[...violated].map((violates) => ({ violates }))];
+  return [
+    ...roles(eventLog, end),
+    ...cardMeasurements(eventLog, end).flatMap(limits),
+    ...[...violated].map((violates) => ({ violates })),
+  ];
 }
 
 function roles({ live }: EventLog, { ensemble }: Cursor): string[] {
@@ -52,6 +71,7 @@ function limits(measured: Measurement): string[] {
       : [];
   if (kind === 'errors') return limit('below', Math.ceil(figure * (1 + ROOM)) + 1);
   if (unit !== 'us') return [...limit('above', figure - 1), ...limit('below', figure + 1)];
+
   const rounded = (factor: number): number => Math.round(Number((figure * factor).toPrecision(2)));
   return [...(figure >= STUCK_US ? limit('above', rounded(1 - ROOM)) : []), ...limit('below', rounded(1 + ROOM))];
 }

@@ -33,6 +33,7 @@ export function writeTest(session: Session, event: number, { checksAnswers = tru
     test = { document, text, failure: findFailure(text) };
     if (test.failure === null) break;
   }
+
   return test;
 }
 

@@ -20,10 +20,12 @@ export function writeSharedScenario(session: Session): string {
     ...(seeds !== null && { seeds: `${seed}..${seed}` }),
     ...(reached > simulation.monitor.endsAt(false) && { until: formatDuration(reached) }),
   };
+
   const firstValues = variables.map(({ name, values }) => ({ name, values: values.slice(0, 1) }));
   const text = Object.entries(entries).reduce(
     (edited, [key, value]) => setEntry(edited, key, formatFlowYaml(value), 'seed'),
     withSeed(withValues(replaceClicksSection(source, []), firstValues), run.seed),
   );
+
   return replaceClicksSection(text, clicks);
 }

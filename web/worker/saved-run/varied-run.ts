@@ -2,7 +2,14 @@
 import { formatDuration } from '../../../src/base/duration.ts';
 import { serverContextOf } from '../../../src/ensemble/views.ts';
 import { formatScenarioYaml } from '../../../src/scenario/format.ts';
-import { asText, clicksOf, isPlainMapping, lineVerb, scriptLinesOf, type PlainMapping } from '../../../src/search/shrink/document.ts';
+import {
+  asText,
+  clicksOf,
+  isPlainMapping,
+  lineVerb,
+  scriptLinesOf,
+  type PlainMapping,
+} from '../../../src/search/shrink/document.ts';
 import { checkpointsOf } from '../../../src/simulation/simulation.ts';
 import { seek } from '../../../src/simulation/timeline.ts';
 import { SAVED_RUN_TEXT } from '../../text/share.ts';
@@ -29,6 +36,7 @@ const SECOND_US = 1_000_000;
 export function writeExperiment(session: Session, event: number, variesTick = false): string {
   const { simulation, eventLog, run } = activeBranch(session);
   const end = seek(checkpointsOf(simulation), event);
+
   // Another seed or value may well get other answers.
   const { name: _, seed: __, about: ___, ...document } = writeTest(session, event, { checksAnswers: false }).document;
   const { tickUs } = serverContextOf(end.ensemble, end.ensemble.servers[0]?.node ?? 0).config;
@@ -56,14 +64,19 @@ function varyStrength(document: PlainMapping): Variation | null {
   const last = fieldsOf(lines.at(-1) ?? {});
   const variable = findStrength(lines.at(-1) ?? {});
   if (variable === undefined) return null;
+
   const value = asText(last[variable]) ?? '';
   const isWhole = variable === 'slow' || variable === 'speed';
   const smaller = value.replaceAll(/\d+(?:\.\d+)?/g, (number) => {
     const part = Number(number) / DIVISOR;
     return String(isWhole ? Math.ceil(part) : Number(part.toFixed(3)));
   });
+
   const varied = lines.map((line) =>
-    fieldsOf(line)[variable] === value ? { ...line, [lineVerb(line)]: { ...fieldsOf(line), [variable]: `$${variable}` } } : line,
+    fieldsOf(line)[variable] === value
+      ? { ...line, [lineVerb(line)]: { ...fieldsOf(line), [variable]: `$${variable}` } }
+      : line,
   );
+
   return { variable, values: [value, smaller], changed: { [section]: varied } };
 }

@@ -1,13 +1,25 @@
-/** Chooses what an experiment on the open run varies: how strong the last fault is, if that has a strength, and otherwise tickTime. */
+/**
+ * Chooses what an experiment on the open run varies: how strong the last fault is, if that has a strength, and
+ * otherwise tickTime.
+ */
 import { parseClickLine } from '../../../src/search/from-script/hunted-script.ts';
-import { asText, isPlainMapping, lineVerb, readRunKeys, scriptLinesOf, type PlainMapping } from '../../../src/search/shrink/document.ts';
+import {
+  asText,
+  isPlainMapping,
+  lineVerb,
+  readRunKeys,
+  scriptLinesOf,
+  type PlainMapping,
+} from '../../../src/search/shrink/document.ts';
 import type { Branch } from '../session.ts';
 
 const STRENGTHS = ['loss', 'latency', 'slow', 'speed', 'bandwidth'];
 
 /** For the run up to `event`. */
 export function nameVariedSetting({ run, simulation }: Branch, event: number): string {
-  const written = simulation.log.findLast((input) => input.written !== undefined && input.what !== null && input.behind < event)?.written;
+  const written = simulation.log.findLast(
+    (input) => input.written !== undefined && input.what !== null && input.behind < event,
+  )?.written;
   const last = written === undefined ? scriptLinesOf(readRunKeys(run.scenario)).at(-1) : parseClickLine(written);
   return findStrength(last ?? {}) ?? 'tickTime';
 }

@@ -20,7 +20,10 @@ export interface ExecutedFunctions {
   readonly functions: readonly SourceRange[];
 }
 
-/** Returns a source file's lines without indentation, or null if the build has no such file. An installed package has no sources. */
+/**
+ * Returns a source file's lines without indentation, or null if the build has no such file. An installed package has no
+ * sources.
+ */
 export function readSourceLines(folder: string, file: string): string[] | null {
   const path = join(folder, file);
   if (!existsSync(path)) return null;
@@ -38,6 +41,7 @@ export function findExecutedEdits(here: ExecutedFunctions, there: ExecutedFuncti
     const mine = readSourceLines(here.folder, file);
     const theirs = readSourceLines(there.folder, file);
     if (mine === null || theirs === null) return [];
+
     const ran = ({ functions }: ExecutedFunctions, lines: readonly NumberedLine[]): boolean =>
       functions.some((each) => each.file === file && lines.some(({ line }) => line >= each.first && line <= each.last));
     return diffLines(codeLines(mine), codeLines(theirs)).flatMap((edit) =>
@@ -57,9 +61,12 @@ function diffLines(mine: readonly NumberedLine[], theirs: readonly NumberedLine[
   const lengths = new Uint32Array((mine.length + 1) * width);
   const common = (i: number, j: number): number => lengths[i * width + j] ?? 0;
   const isSame = (i: number, j: number): boolean => mine[i]?.text === theirs[j]?.text;
-  for (let i = mine.length - 1; i >= 0; i--)
-    for (let j = theirs.length - 1; j >= 0; j--)
+  for (let i = mine.length - 1; i >= 0; i--) {
+    for (let j = theirs.length - 1; j >= 0; j--) {
       lengths[i * width + j] = isSame(i, j) ? common(i + 1, j + 1) + 1 : Math.max(common(i + 1, j), common(i, j + 1));
+    }
+  }
+
   const edits = [];
   for (let [i, j] = [0, 0]; i < mine.length || j < theirs.length; [i, j] = [i + 1, j + 1]) {
     const fromI = i;
@@ -70,5 +77,6 @@ function diffLines(mine: readonly NumberedLine[], theirs: readonly NumberedLine[
     }
     if (i > fromI || j > fromJ) edits.push({ here: mine.slice(fromI, i), there: theirs.slice(fromJ, j) });
   }
+
   return edits;
 }

@@ -1,10 +1,12 @@
 /**
- * `zablab explain --against`: compares a run with the same run in another build of Zablab, such as the commit before a change to the server code.
- * Both have the same seed, so their first difference is the direct effect of the change. It's often in a server's memory, long before an event shows it.
+ * `zablab explain --against`: compares a run with the same run in another build of Zablab, such as the commit before a
+ * change to the server code. Both have the same seed, so their first difference is the direct effect of the change.
+ * It's often in a server's memory, long before an event shows it.
  */
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import { findDifferingField, type DifferingField } from '../../../base/differing-field.ts';
 import { findClientDifference } from '../../../explain/changed-run/difference.ts';
 import type { RunObservation } from '../../../explain/changed-run/observation.ts';
 import type { Scenario } from '../../../scenario/parse-scenario.ts';
@@ -16,7 +18,6 @@ import type { BuildComparisonJson, DifferingFieldJson } from '../explain-json.ts
 import { findExecutedEdits, readSourceLines, type SourceEdit } from './changed-code.ts';
 import { nullOnInternalError } from './crash.ts';
 import { describeEvent, findDifferingEvent } from './differing-event.ts';
-import { findDifferingField, type DifferingField } from '../../../base/differing-field.ts';
 import type { OtherBuildRun, OtherBuildInput } from './other-build.ts';
 import type { observeInput, openObserver, Probe, probesOf, Target, Watched } from './probe.ts';
 
@@ -43,7 +44,11 @@ export async function loadProbe(folder: string): Promise<ProbeModule | null> {
 
 export type BuildPair = readonly [here: Build, there: Build];
 
-export async function loadBuilds(other: string, { named, stdin, choices }: OtherBuildInput, terminal: Terminal): Promise<BuildPair> {
+export async function loadBuilds(
+  other: string,
+  { named, stdin, choices }: OtherBuildInput,
+  terminal: Terminal,
+): Promise<BuildPair> {
   // The scenario's warnings have been printed already.
   const quiet: Terminal = { ...terminal, err: () => undefined, readStdin: () => Promise.resolve(Buffer.from(stdin)) };
   const load = async (folder: string): Promise<Build> => {
@@ -54,14 +59,20 @@ export async function loadBuilds(other: string, { named, stdin, choices }: Other
   return [await load(packageFolder), await load(other)];
 }
 
-export function compareBuilds(other: OtherBuildRun, builds: BuildPair, scenario: Scenario, options: RunOptions): BuildComparisonJson {
+export function compareBuilds(
+  other: OtherBuildRun,
+  builds: BuildPair,
+  scenario: Scenario,
+  options: RunOptions,
+): BuildComparisonJson {
   const run = openRun(scenario, options);
   const result = nullOnInternalError(() => runToEnd(run));
   const found = findDifferingEvent(other.events, scenario, options);
   const state = findDifferingState(builds, (found?.event ?? Infinity) - 1);
   const inState = state === null ? null : traceEvent(builds, state.event, { slot: state.slot, keys: state.field.keys });
   const isEffect = found?.field?.keys[0] === 'effect';
-  const inEvent = found === null ? null : traceEvent(builds, found.step, isEffect ? { effectAfter: found.event - found.step } : null);
+  const inEvent =
+    found === null ? null : traceEvent(builds, found.step, isEffect ? { effectAfter: found.event - found.step } : null);
   const edits = [...(inState?.edits ?? []), ...(inEvent?.edits ?? [])];
   const [{ observation: mine }, { observation: theirs }] = builds;
   return {
@@ -112,6 +123,7 @@ function findDifferingState([here, there]: BuildPair, last: number): DifferingSt
     const first = differing.find(({ field }) => !/digest$/i.test(field.path)) ?? differing[0];
     if (first !== undefined) return first;
   }
+
   return null;
 }
 
@@ -131,7 +143,10 @@ interface EventTrace extends Pick<DifferingFieldJson, 'writtenHere' | 'writtenTh
   readonly edits: readonly SourceEdit[];
 }
 
-/** Repeats an event in both builds, to see which line writes the target and which edited code runs. `target` is null if no step writes the field. */
+/**
+ * Repeats an event in both builds, to see which line writes the target and which edited code runs. `target` is null if
+ * no step writes the field.
+ */
 function traceEvent(builds: BuildPair, event: number, target: Target | null): EventTrace {
   const watch = ({ folder, start }: Build): Watched & { readonly folder: string } => {
     const probe = start?.();
@@ -139,6 +154,7 @@ function traceEvent(builds: BuildPair, event: number, target: Target | null): Ev
     const { stack, functions } = probe.watch(target ?? { effectAfter: 0 });
     return { folder, stack: target === null ? [] : stack, functions };
   };
+
   const mine = watch(builds[0]);
   const theirs = watch(builds[1]);
   const withText = ({ folder, stack }: typeof mine): DifferingFieldJson['writtenHere'] =>
@@ -146,6 +162,9 @@ function traceEvent(builds: BuildPair, event: number, target: Target | null): Ev
   return { writtenHere: withText(mine), writtenThere: withText(theirs), edits: findExecutedEdits(mine, theirs) };
 }
 
-function fieldJson({ path, here, there }: DifferingField, { writtenHere, writtenThere }: EventTrace): DifferingFieldJson {
+function fieldJson(
+  { path, here, there }: DifferingField,
+  { writtenHere, writtenThere }: EventTrace,
+): DifferingFieldJson {
   return { path, here, there, writtenHere, writtenThere };
 }

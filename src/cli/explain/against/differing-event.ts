@@ -1,5 +1,6 @@
 /** Finds the first event in which this build's run differs from another build's trace. */
 import { z } from 'zod';
+import { findDifferingField, type DifferingField } from '../../../base/differing-field.ts';
 import type { Ensemble } from '../../../ensemble/ensemble.ts';
 import type { Scenario } from '../../../scenario/parse-scenario.ts';
 import { openRun, type RunOptions } from '../../../simulation/run-scenario.ts';
@@ -7,7 +8,6 @@ import { advanceSimulation, openSimulation } from '../../../simulation/simulatio
 import { formatTraceLine } from '../../../simulation/trace-text.ts';
 import { BUILD_COMPARISON_TEXT } from '../../../text/explain.ts';
 import { nullOnInternalError } from './crash.ts';
-import { findDifferingField, type DifferingField } from '../../../base/differing-field.ts';
 
 const item = z.looseObject({ type: z.string() });
 
@@ -34,7 +34,11 @@ export interface DifferingEvent {
 }
 
 /** Returns null if both runs have the same events. */
-export function findDifferingEvent(trace: readonly string[], scenario: Scenario, options: RunOptions): DifferingEvent | null {
+export function findDifferingEvent(
+  trace: readonly string[],
+  scenario: Scenario,
+  options: RunOptions,
+): DifferingEvent | null {
   const run = openRun(scenario, { ...options, traced: true });
   const simulation = openSimulation(run);
   const { ensemble } = run;
@@ -44,6 +48,7 @@ export function findDifferingEvent(trace: readonly string[], scenario: Scenario,
     const mine = isRunning ? parseTraceEvent(formatTraceLine(run, ensemble.world.record)) : null;
     const theirs = event <= trace.length ? parseTraceEvent(trace[event - 1] ?? '') : null;
     if (mine === null && theirs === null) return null;
+
     if (mine !== null && (mine.input !== null || mine.thread === null)) steps.set(mine.thread, event);
     const field = findDifferingField(mine, theirs);
     if (field === null) continue;

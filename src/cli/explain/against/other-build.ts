@@ -52,6 +52,7 @@ export async function runInOtherBuild(
       ...(preset === undefined ? [] : ['--preset', preset]),
       ...mutate.flatMap((id) => ['--mutate', id]),
     ];
+
     const child = spawn(process.execPath, [launcher, 'run', named, '--json', '--trace', trace, ...flags]);
     child.stdin.on('error', () => undefined).end(stdin);
     const ended = Promise.all([text(child.stdout), text(child.stderr), once(child, 'close')]);
@@ -59,15 +60,20 @@ export async function runInOtherBuild(
       if (await terminal.breathe()) child.kill('SIGKILL');
       await Promise.race([ended, pause(INTERRUPT_POLL_MS)]);
     }
+
     const [stdout, stderr] = await ended;
     if (child.killed) return null;
+
     const status = child.exitCode;
     const events = existsSync(trace) ? readFileSync(trace, 'utf8').trimEnd().split('\n').slice(1) : [];
     if (status === EXIT_CODE.bug && events.length > 0) return { folder, events, violated: [], crashed: true };
-    if ((status !== 0 && status !== 1) || stdout === '')
+
+    if ((status !== 0 && status !== 1) || stdout === '') {
       throw againstError(
         `The build in "${folder}" can't run this scenario: ${escapeControlChars(stderr.trim().replace(/\s*\n\s*/g, ' '))}`,
       );
+    }
+
     const { properties } = verdict.parse(JSON.parse(stdout));
     const violated = Object.entries(properties).flatMap(([id, how]) => (how === 'violated' ? [id] : []));
     return { folder, events, violated, crashed: false };
@@ -80,7 +86,9 @@ export async function runInOtherBuild(
 export function findLauncher(folder: string): string {
   const launcher = join(resolve(folder), 'src', 'cli', 'zablab.mjs');
   if (existsSync(launcher)) return launcher;
-  throw againstError(`"${folder}" isn't a Zablab checkout or an installed Zablab package, because it has no src/cli/zablab.mjs.`);
+  throw againstError(
+    `"${folder}" isn't a Zablab checkout or an installed Zablab package, because it has no src/cli/zablab.mjs.`,
+  );
 }
 
 export function againstError(message: string): InputError {

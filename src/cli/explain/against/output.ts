@@ -21,7 +21,10 @@ export function formatBuildComparison(against: BuildComparisonJson): string {
     comparesState ? [] : [WORDS.tooOld(folder)],
     [
       `${outcome}:`,
-      ...labelByBuild([crashedHere ? WORDS.crashed : violated(violatedHere)], [crashedThere ? WORDS.crashed : violated(violatedThere)]),
+      ...labelByBuild(
+        [crashedHere ? WORDS.crashed : violated(violatedHere)],
+        [crashedThere ? WORDS.crashed : violated(violatedThere)],
+      ),
     ],
   ];
   return paragraphs
@@ -29,7 +32,10 @@ export function formatBuildComparison(against: BuildComparisonJson): string {
     .join('\n');
 }
 
-function stateLines(folder: string, { event, atUs, happens, part, field }: NonNullable<BuildComparisonJson['state']>): string[] {
+function stateLines(
+  folder: string,
+  { event, atUs, happens, part, field }: NonNullable<BuildComparisonJson['state']>,
+): string[] {
   const heading = WORDS.differs(folder, event, shortTimeText(atUs));
   return [
     heading,
@@ -42,7 +48,8 @@ function stateLines(folder: string, { event, atUs, happens, part, field }: NonNu
 
 function eventLines({ folder, comparesState, event, atUs, here, there, field }: BuildComparisonJson): string[] {
   if (event === null) return [WORDS.same(folder)];
-  const details = field === null ? [] : [WORDS.field(field.path), ...fieldValueLines(field), ...writerLines(field, comparesState)];
+  const details =
+    field === null ? [] : [WORDS.field(field.path), ...fieldValueLines(field), ...writerLines(field, comparesState)];
   return [WORDS.differs(folder, event, shortTimeText(atUs ?? 0)), ...eventSides(here, there), ...details];
 }
 
@@ -63,12 +70,16 @@ function fieldValueLines({ path, here, there }: DifferingFieldJson): string[] {
 
 function writerLines({ writtenHere, writtenThere }: DifferingFieldJson, isThereKnown: boolean): string[] {
   if (writtenHere.length + writtenThere.length === 0) return [];
-  return [WORDS.writtenBy, ...labelByBuild(stackLines(writtenHere), isThereKnown ? stackLines(writtenThere) : [WORDS.unknown])];
+  return [
+    WORDS.writtenBy,
+    ...labelByBuild(stackLines(writtenHere), isThereKnown ? stackLines(writtenThere) : [WORDS.unknown]),
+  ];
 }
 
 function stackLines([writer, ...callers]: DifferingFieldJson['writtenHere']): string[] {
   if (writer === undefined) return [WORDS.notWritten];
-  const place = ({ file, line, function: name }: typeof writer): string => `${file}:${line}${name === '' ? '' : ` (${name})`}`;
+  const place = ({ file, line, function: name }: typeof writer): string =>
+    `${file}:${line}${name === '' ? '' : ` (${name})`}`;
   return [
     place(writer),
     ...(writer.text === null ? [] : [`  ${writer.text}`]),
@@ -86,7 +97,11 @@ function editLines({ changedCode }: BuildComparisonJson): string[] {
     WORDS.changedCode,
     ...changedCode
       .slice(0, EDITS_MAX)
-      .flatMap(({ file, here, there }) => [`  ${file}:${(here[0] ?? there[0])?.line}`, ...marked('-', there), ...marked('+', here)]),
+      .flatMap(({ file, here, there }) => [
+        `  ${file}:${(here[0] ?? there[0])?.line}`,
+        ...marked('-', there),
+        ...marked('+', here),
+      ]),
     ...(changedCode.length > EDITS_MAX ? [WORDS.moreEdits(changedCode.length - EDITS_MAX)] : []),
   ];
 }
@@ -94,7 +109,9 @@ function editLines({ changedCode }: BuildComparisonJson): string[] {
 function labelByBuild(here: readonly string[], there: readonly string[]): string[] {
   const labeled = (label: string, lines: readonly string[]): string[] =>
     lines.map((line, i) => `  ${(i === 0 ? label : '').padEnd(WORDS.there.length)}  ${line}`);
-  return here.join('\n') === there.join('\n') ? labeled(WORDS.both, here) : [...labeled(WORDS.here, here), ...labeled(WORDS.there, there)];
+  return here.join('\n') === there.join('\n')
+    ? labeled(WORDS.both, here)
+    : [...labeled(WORDS.here, here), ...labeled(WORDS.there, there)];
 }
 
 /** Formats a value. A long one is cut down to the place where it starts to differ from `other`. */
@@ -103,6 +120,7 @@ function valueText(path: string, json: string | null, other: string | null): str
   if (/(^at|At|Us|deadline|until)$/.test(path) && /^\d+$/.test(json)) return `${json} µs`;
   if (/zxid$/i.test(path) && /^\d+$/.test(json)) return zxidText(Number(json));
   if (json.length <= VALUE_MAX) return json;
+
   let same = 0;
   while (same < json.length && json[same] === other?.[same]) same++;
   const from = Math.max(0, same - VALUE_MAX / 2);

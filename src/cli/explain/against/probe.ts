@@ -1,6 +1,7 @@
+import { valueAtPath, type FieldKey } from '../../../base/differing-field.ts';
 /**
- * Steps through a run, exposes its state, and reports which source lines wrote it. `--against` loads this module from both builds' bundles,
- * so its exports must stay compatible with those of earlier versions.
+ * Steps through a run, exposes its state, and reports which source lines wrote it. `--against` loads this module from
+ * both builds' bundles, so its exports must stay compatible with those of earlier versions.
  */
 import { disown, ownedSlots } from '../../../base/parts.ts';
 import type { Ensemble } from '../../../ensemble/ensemble.ts';
@@ -18,7 +19,6 @@ import type { RunFlags } from '../../io/run-options.ts';
 import type { Terminal } from '../../io/terminal.ts';
 import { loadCustomMutations } from '../../workers/custom-mutations.ts';
 import { nullOnInternalError } from './crash.ts';
-import { valueAtPath, type FieldKey } from '../../../base/differing-field.ts';
 import { callStack, functionsRunBy, type SourceLine, type SourceRange } from './source-lines.ts';
 import { withWatchpoint } from './watchpoint.ts';
 
@@ -54,6 +54,7 @@ export async function probesOf(named: string, flags: RunFlags, terminal: Termina
       disown(world.parts);
       return events === 0 || nullOnInternalError(() => advanceSimulation(simulation, { events })) === 'events';
     };
+
     return {
       advance: step,
       changed: () => ownedSlots(world.parts),
@@ -70,7 +71,10 @@ export async function observeInput(named: string, flags: RunFlags, terminal: Ter
   return observeScenario(scenario, options);
 }
 
-/** Loads the user's code as a hunt's thread does, and returns a function that plays that hunt's scenarios, given as plain values. */
+/**
+ * Loads the user's code as a hunt's thread does, and returns a function that plays that hunt's scenarios, given as
+ * plain values.
+ */
 export async function openObserver(
   bugFiles: readonly string[],
   code: string | null,
@@ -91,7 +95,10 @@ function partOf({ parts }: World, slot: number): unknown {
 
 function nameOf(ensemble: Ensemble, slot: number): string {
   const { nodes, parts, record } = ensemble.world;
-  const { node, name } = nameStateParts(ensemble).get(slot) ?? { node: record.node, name: parts.kinds[slot]?.name ?? 'part' };
+  const { node, name } = nameStateParts(ensemble).get(slot) ?? {
+    node: record.node,
+    name: parts.kinds[slot]?.name ?? 'part',
+  };
   return node === -1 ? name : `${nodes[node]?.name} ${name}`;
 }
 
@@ -102,12 +109,14 @@ function watch(world: World, target: Target, step: (events: number) => boolean):
     step(target.effectAfter);
     return { stack: requests.get(world.record.effect) ?? [], functions };
   }
+
   const { slot, keys } = target;
   const { values } = world.parts;
   let stack: readonly SourceLine[] = [];
   world.parts.values = withWatchpoint(values, [slot, ...keys], () => (stack = callStack()));
   const functions = functionsRunBy(() => step(1));
   world.parts.values = values;
+
   // The kernel stores a pending effect, but the line of interest is the one that requested it.
   return { stack: requests.get(valueAtPath(partOf(world, slot), keys.slice(0, 2))) ?? stack, functions };
 }

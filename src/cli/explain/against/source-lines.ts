@@ -41,7 +41,11 @@ const FRAMES_MAX = 3;
 /** Returns the innermost calls of the servers' and clients' code, or of the kernel if the stack has none. */
 export function callStack(): SourceLine[] {
   const lines = callSites().flatMap((site) => {
-    const origin = originalPosition(site.getFileName() ?? '', (site.getLineNumber() ?? 1) - 1, (site.getColumnNumber() ?? 1) - 1);
+    const origin = originalPosition(
+      site.getFileName() ?? '',
+      (site.getLineNumber() ?? 1) - 1,
+      (site.getColumnNumber() ?? 1) - 1,
+    );
     // The bundler numbers functions that share a name.
     return origin === null ? [] : [{ ...origin, function: site.getFunctionName()?.replace(/\$\d+$/, '') ?? '' }];
   });
@@ -50,7 +54,11 @@ export function callStack(): SourceLine[] {
 }
 
 function callSites(): NodeJS.CallSite[] {
-  const saved = { prepareStackTrace: Reflect.get(Error, 'prepareStackTrace') as unknown, stackTraceLimit: Error.stackTraceLimit };
+  const saved = {
+    prepareStackTrace: Reflect.get(Error, 'prepareStackTrace') as unknown,
+    stackTraceLimit: Error.stackTraceLimit,
+  };
+
   let sites: NodeJS.CallSite[] = [];
   Error.stackTraceLimit = 50;
   Error.prepareStackTrace = (_, found) => (sites = found);
@@ -63,6 +71,7 @@ function callSites(): NodeJS.CallSite[] {
 export function functionsRunBy(work: () => void): SourceRange[] {
   const session = new Session();
   let scripts: readonly Profiler.ScriptCoverage[] = [];
+
   // An inspector session that is connected to the current thread replies synchronously.
   session.connect();
   try {
@@ -75,6 +84,7 @@ export function functionsRunBy(work: () => void): SourceRange[] {
   } finally {
     session.disconnect();
   }
+
   return scripts.filter(({ url }) => loadSourceMap(url) !== null).flatMap(rangesOf);
 }
 

@@ -2,14 +2,17 @@
 import { stringifyValue, valueAtPath, type FieldKey } from '../../../base/differing-field.ts';
 
 /**
- * Returns a proxy for `root`. `written` is called inside each write through it that assigns the field at `keys` or changes its value in
- * another way, so it can read the call stack.
+ * Returns a proxy for `root`. `written` is called inside each write through it that assigns the field at `keys` or
+ * changes its value in another way, so it can read the call stack.
  */
 export function withWatchpoint<T extends object>(root: T, keys: readonly FieldKey[], written: () => void): T {
   const proxies = new WeakMap<object, object>();
   let last = stringifyValue(valueAtPath(root, keys));
   const wrap = (value: unknown, depth: number): unknown => {
-    if (typeof value !== 'object' || value === null || Object.isFrozen(value) || ArrayBuffer.isView(value)) return value;
+    if (typeof value !== 'object' || value === null || Object.isFrozen(value) || ArrayBuffer.isView(value)) {
+      return value;
+    }
+
     const isOnPath = (key: unknown): boolean => depth >= keys.length || String(key) === String(keys[depth]);
     const level: ProxyHooks = {
       child: (key, found) => (isOnPath(key) ? wrap(found, depth + 1) : found),
@@ -20,6 +23,7 @@ export function withWatchpoint<T extends object>(root: T, keys: readonly FieldKe
         return result;
       },
     };
+
     const proxy = proxies.get(value) ?? (value instanceof Map ? mapProxy(value, level) : objectProxy(value, level));
     proxies.set(value, proxy).set(proxy, proxy);
     return proxy;
@@ -49,8 +53,11 @@ function mapProxy(map: Map<unknown, unknown>, { child, checked }: ProxyHooks): o
       if (name === 'get') return (key: unknown) => child(key, target.get(key));
       if (name === 'values') return () => new Map(entries()).values();
       if (name === 'entries' || name === Symbol.iterator) return () => entries().values();
+
       const member: unknown = Reflect.get(target, name);
-      return typeof member === 'function' ? (...values: unknown[]): unknown => checked(Reflect.apply(member, target, values)) : member;
+      return typeof member === 'function'
+        ? (...values: unknown[]): unknown => checked(Reflect.apply(member, target, values))
+        : member;
     },
   });
 }

@@ -15,16 +15,22 @@ export function narrateAsyncRequests({ world }: Ensemble, { calls }: LineObserve
     if (note.type !== 'client-invoked') return [];
     const line = calls.get(note.call);
     if (line?.verb !== 'operation' || line.async !== true || isSequence(line.operation)) return [];
+
     const verb = peek(world.parts, clientRefAt(world, node)).state === 'CONNECTED' ? 'sends' : 'queues';
     return { event, at, subject: line.client, note, text: `${verb} ${operationText(note.operation)}`, reasons: [] };
   });
 }
 
 /** A request that's answered at once needs only its reply's line. */
-export function withoutPromptRequests(lines: readonly NarratedLine[], { calls, progress }: LineObserver): NarratedLine[] {
+export function withoutPromptRequests(
+  lines: readonly NarratedLine[],
+  { calls, progress }: LineObserver,
+): NarratedLine[] {
   return lines.filter(({ note }) => {
     const line = note?.type === 'client-invoked' ? calls.get(note.call) : undefined;
     const own = line && progress.get(line);
-    return own === undefined || own.status === 'waiting' || own.status === 'unknown' || own.at - own.startedAt > AT_ONCE_US;
+    return (
+      own === undefined || own.status === 'waiting' || own.status === 'unknown' || own.at - own.startedAt > AT_ONCE_US
+    );
   });
 }

@@ -1,4 +1,7 @@
-/** A block is one turn of a `repeat`, or one request that a whole group makes. The narration gives it a row instead of its lines. */
+/**
+ * A block is one turn of a `repeat`, or one request that a whole group makes. The narration gives it a row instead of
+ * its lines.
+ */
 import type { EventNote } from '../../../actions/note.ts';
 import { formatCount, pluralize } from '../../../base/english.ts';
 import { escapeControlChars, truncateText } from '../../../base/text.ts';
@@ -45,16 +48,24 @@ export function findBlocks({ lines }: Scenario): Map<ScriptLine, Block> {
       reconnected: new Set(),
       events: [0, 0],
     };
+
     block.lines.push(line);
     all.set(line.turn ?? key, block);
   }
+
   const blocks = [...all.values()];
-  const hasOtherTurn = ({ key, index }: Block): boolean => blocks[index - 1]?.key === key || blocks[index + 1]?.key === key;
-  const worthwhile = blocks.filter((block) => (block.kind === 'turn' ? hasOtherTurn(block) : block.lines.length >= GROUP_MIN));
+  const hasOtherTurn = ({ key, index }: Block): boolean =>
+    blocks[index - 1]?.key === key || blocks[index + 1]?.key === key;
+  const worthwhile = blocks.filter((block) =>
+    block.kind === 'turn' ? hasOtherTurn(block) : block.lines.length >= GROUP_MIN,
+  );
   return new Map(worthwhile.flatMap((block) => block.lines.map((line) => [line, block] as const)));
 }
 
-/** People learn from elections and synchronizations, and must see notifications and what goes wrong, so a turn's row doesn't stand for those. */
+/**
+ * People learn from elections and synchronizations, and must see notifications and what goes wrong, so a turn's row
+ * doesn't stand for those.
+ */
 const KEPT_IN_TURNS: readonly EventNote['type'][] = [
   'packet-caught',
   'established',
@@ -73,12 +84,15 @@ const KEPT_IN_TURNS: readonly EventNote['type'][] = [
 export function standsFor({ kind, lines }: Block, { note }: NarratedLine, client: string): boolean {
   if (kind === 'turn') return note === null || !KEPT_IN_TURNS.includes(note.type);
   const isRoutine = note?.type === 'committed' || (note !== null && 'call' in note && note.type !== 'client-waits');
-  return (isRoutine || (note?.type === 'client-session' && note.how === 'created')) && lines.some((line) => line.client === client);
+  return (
+    (isRoutine || (note?.type === 'client-session' && note.how === 'created')) &&
+    lines.some((line) => line.client === client)
+  );
 }
 
 /**
- * Returns a function that replaces the lines of each block with its row. The first turn of a `repeat` that goes wrong keeps its lines, and so does
- * one in which an invariant is violated.
+ * Returns a function that replaces the lines of each block with its row. The first turn of a `repeat` that goes wrong
+ * keeps its lines, and so does one in which an invariant is violated.
  */
 export function makeBlockRows(
   scenario: Scenario,
@@ -89,13 +103,19 @@ export function makeBlockRows(
   const failed = new Set(result.expectations.flatMap(({ ok, place }) => (ok ? [] : place)));
   const warned = new Set(result.warnings.map(({ place }) => `${place.line}:${place.column}`));
   const isRefused = (line: ScriptLine): boolean =>
-    warned.has(`${line.place.line}:${line.place.column}`) && ['rejected', 'unknown'].includes(progress.get(line)?.status ?? '');
-  const markOf = ({ lines }: Block): CheckMark => (lines.some(({ place }) => failed.has(place)) ? '✗' : lines.some(isRefused) ? '!' : '✓');
-  const firstTroubled = new Map(blocks.flatMap((block) => (markOf(block) === '✓' ? [] : [[block.key, block] as const])).reverse());
+    warned.has(`${line.place.line}:${line.place.column}`) &&
+    ['rejected', 'unknown'].includes(progress.get(line)?.status ?? '');
+  const markOf = ({ lines }: Block): CheckMark =>
+    lines.some(({ place }) => failed.has(place)) ? '✗' : lines.some(isRefused) ? '!' : '✓';
+  const firstTroubled = new Map(
+    blocks.flatMap((block) => (markOf(block) === '✓' ? [] : [[block.key, block] as const])).reverse(),
+  );
   const violations = result.properties.flatMap(({ violation }) => violation?.event ?? []);
   const isNarrated = (block: Block): boolean =>
     block.kind === 'turn' &&
-    (firstTroubled.get(block.key) === block || violations.some((event) => event >= block.events[0] && event <= block.events[1]));
+    (firstTroubled.get(block.key) === block ||
+      violations.some((event) => event >= block.events[0] && event <= block.events[1]));
+
   const byIndex = new Map(blocks.map((block) => [block.index, { block, isNarrated: isNarrated(block) }]));
   const firstIndexes = new Map(blocks.map(({ key, index }) => [key, index] as const).reverse());
   const written = new Map(listWrittenLines(scenario.document).map(({ key, text }) => [key, text]));
@@ -104,25 +124,34 @@ export function makeBlockRows(
     const replies = countReplies(block, progress);
     const text = escapeControlChars(written.get(block.key) ?? '');
     if (block.kind === 'group') return [{ ...place, isRow: false, mark, text: `${text} → ${replies}` }];
+
     const failures = block.lines.flatMap((line) => (failed.has(line.place) ? `${line.text} failed` : [])).slice(0, 1);
     const facts = isOpened ? [] : [...failures, replies, describeWait(block, progress), ...describeTraffic(block)];
     const it = block.lines[0]?.turn?.it ?? '';
+
     // A bare number would read as a count of replies.
     const isOrdinal = it === String(block.index - (firstIndexes.get(block.key) ?? 0) + 1);
     const row = {
       ...place,
       mark,
       text: escapeControlChars(
-        [isOrdinal ? `turn ${it}` : it, facts.filter((fact) => fact !== '').join('; ')].filter((part) => part !== '').join('  '),
+        [isOrdinal ? `turn ${it}` : it, facts.filter((fact) => fact !== '').join('; ')]
+          .filter((part) => part !== '')
+          .join('  '),
       ),
     };
     if (byIndex.get(block.index - 1)?.block.key === block.key) return [row];
+
     const verbs = block.lines.map((line) => (line.verb === 'operation' ? (line.text.split(' ')[1] ?? '') : line.verb));
     return [
-      { ...place, text: `${text} (${escapeControlChars(truncateText(verbs.filter((verb, i) => verb !== verbs[i - 1]).join(', ')))})` },
+      {
+        ...place,
+        text: `${text} (${escapeControlChars(truncateText(verbs.filter((verb, i) => verb !== verbs[i - 1]).join(', ')))})`,
+      },
       row,
     ];
   };
+
   return (lines) =>
     shortenRows(
       lines.flatMap((line) => {
@@ -140,14 +169,17 @@ function countReplies({ lines }: Block, progress: LineObserver['progress']): str
     const reply = progress.get(line)?.reply ?? null;
     return reply === null ? 'no reply' : truncateText(abbreviateReply(reply), REPLY_LENGTH_MAX);
   });
+
   const counts = new Map<string, number>();
   for (const text of texts) counts.set(text, (counts.get(text) ?? 0) + 1);
   if (counts.size === texts.length && texts.length <= REPLY_KINDS_MAX) return texts.join(', ');
+
   const listed = [...counts].sort(([, a], [, b]) => b - a).slice(0, REPLY_KINDS_MAX);
   const others = texts.length - listed.reduce((sum, [, count]) => sum + count, 0);
-  return [...listed.map(([text, count]) => `${formatCount(count)} ${text}`), ...(others === 0 ? [] : [pluralize(others, 'other')])].join(
-    ', ',
-  );
+  return [
+    ...listed.map(([text, count]) => `${formatCount(count)} ${text}`),
+    ...(others === 0 ? [] : [pluralize(others, 'other')]),
+  ].join(', ');
 }
 
 function describeWait({ lines }: Block, progress: LineObserver['progress']): string {
@@ -172,11 +204,13 @@ function shortenRows(lines: readonly NarratedLine[]): NarratedLine[] {
     shortened.push(...(isLong ? [first, { ...second, text: middle }, ...stretch.slice(-1)] : stretch));
     stretch = [];
   };
+
   for (const line of lines) {
     const isTurn = line.isRow === true && line.mark !== undefined;
     if (!isTurn || line.mark !== stretch[0]?.mark) close();
     (isTurn ? stretch : shortened).push(line);
   }
+
   close();
   return shortened;
 }

@@ -1,4 +1,7 @@
-/** What `zablab run` narrates without `--level`: the story with the script's own checks, without routine events, and with each thing once. */
+/**
+ * What `zablab run` narrates without `--level`: the story with the script's own checks, without routine events, and
+ * with each thing once.
+ */
 import { notesOf, type EventNote } from '../../../actions/note.ts';
 import type { Zxid } from '../../../base/zxid.ts';
 import type { Ensemble } from '../../../ensemble/ensemble.ts';
@@ -43,6 +46,7 @@ export function makeBriefNarration(run: Run, reasonsOf: Reasons): Narration {
     block.workloads.push(...counts.map(({ text }) => text));
     return counts.map((line) => ({ ...line, block: block?.index ?? -1 }));
   };
+
   const enterBlock = (next: Block | undefined): NarratedLine[] => {
     const [left, counts] = [block, countRequests()];
     block = next;
@@ -51,45 +55,70 @@ export function makeBriefNarration(run: Run, reasonsOf: Reasons): Narration {
     const rows = [left?.kind === 'group' ? left : [], next?.kind === 'turn' ? next : []].flat();
     return [
       ...counts,
-      ...rows.map(({ index }): NarratedLine => ({ event, at, subject: '', note: null, text: '', reasons: [], block: index, isRow: true })),
+      ...rows.map(({ index }): NarratedLine => ({
+        event,
+        at,
+        subject: '',
+        note: null,
+        text: '',
+        reasons: [],
+        block: index,
+        isRow: true,
+      })),
     ];
   };
+
   const assignBlock = (line: NarratedLine): NarratedLine => {
     const { note, subject } = line;
     const txn = note?.type === 'committed' ? proposed.get(note.zxid) : undefined;
     const client = txn === undefined ? subject : (owners.get(txn.session) ?? '');
     if (note?.type === 'client-session' && note.how === 'reattached') block?.reconnected.add(subject);
-    return { ...line, ...(txn && { txnType: bodyOf(txn).type }), ...(block && standsFor(block, line, client) && { block: block.index }) };
+    return {
+      ...line,
+      ...(txn && { txnType: bodyOf(txn).type }),
+      ...(block && standsFor(block, line, client) && { block: block.index }),
+    };
   };
+
   const next = (ensemble: Ensemble): NarratedLine[] => {
     const { record } = ensemble.world;
     ({ id: event, at } = record);
     if (record.notes.length === 0 && !record.isExit) return [];
+
     observer.onEvent(ensemble);
     recordCatches(catches, record);
     const opening: NarratedLine[] = [];
     for (const note of notesOf(record)) {
-      if (note.type === 'client-session' && plain.isClient?.(plain.node(record.node)) === true)
+      if (note.type === 'client-session' && plain.isClient?.(plain.node(record.node)) === true) {
         owners.set(note.session, plain.node(record.node));
-      else if (note.type === 'logged' || note.type === 'broadcast') proposed.set(note.zxid, note.txn);
+      } else if (note.type === 'logged' || note.type === 'broadcast') proposed.set(note.zxid, note.txn);
       else if (note.type === 'script' && (note.what === 'entered' || note.what === 'done')) {
         const line = scenario.lines[note.line];
         const entered = line && blocks.get(line);
         if (entered !== block) opening.push(...enterBlock(entered));
       }
     }
+
     const told = transcriber.next(ensemble).filter(({ note }) => note === null || !isRoutine(note, ensemble, proposed));
-    const lines = markChecks(ensemble, [...narrateAsyncRequests(ensemble, observer), ...explain(ensemble, told)]).map(assignBlock);
-    if (proposed.size > PROPOSALS_MAX) for (const zxid of [...proposed.keys()].slice(0, PROPOSALS_MAX / 2)) proposed.delete(zxid);
+    const lines = markChecks(ensemble, [...narrateAsyncRequests(ensemble, observer), ...explain(ensemble, told)]).map(
+      assignBlock,
+    );
+    if (proposed.size > PROPOSALS_MAX) {
+      for (const zxid of [...proposed.keys()].slice(0, PROPOSALS_MAX / 2)) proposed.delete(zxid);
+    }
+
     return [...opening, ...(block === undefined && lines.some(isLandmark) ? countRequests() : []), ...lines];
   };
+
   const finish: Narration['finish'] = (result) => {
     const last = [...enterBlock(undefined), ...(result === null ? [] : listEndChecks(run, result))];
-    const applyRows = result === null ? withoutRows : makeBlockRows(scenario, [...new Set(blocks.values())], observer, result);
+    const applyRows =
+      result === null ? withoutRows : makeBlockRows(scenario, [...new Set(blocks.values())], observer, result);
     const select = (lines: readonly NarratedLine[]): NarratedLine[] =>
       withWarningMarks(applyRows(withoutPromptRequests(foldCatches(lines, catches), observer)), run, result);
     return { last, fold: (lines) => foldRepeats(foldCommits(foldTogether(select(lines), names), names)) };
   };
+
   return { names, next, finish };
 }
 
@@ -106,7 +135,10 @@ function makeBriefNames(plain: NameLookup, owners: ReadonlyMap<string, string>):
 const PROPOSALS_MAX = 10_000;
 
 /** Only the first expiry gets its reasons, and the first client that gives up says which clients do. */
-function makeExplainer(run: Run, reasonsOf: Reasons): (ensemble: Ensemble, lines: readonly TranscriptLine[]) => NarratedLine[] {
+function makeExplainer(
+  run: Run,
+  reasonsOf: Reasons,
+): (ensemble: Ensemble, lines: readonly TranscriptLine[]) => NarratedLine[] {
   const rules = makeClientRuleObserver(run);
   const explained = new Set<EventNote['type']>();
   const findReasons = (ensemble: Ensemble, line: TranscriptLine): readonly string[] => {
@@ -158,7 +190,8 @@ function withWarningMarks(lines: readonly NarratedLine[], { scenario }: Run, res
   return lines.map((line) => {
     const own = line.mark === '✓' ? scenario.lines[line.scriptLine ?? -1]?.place : undefined;
     const isWarned =
-      own !== undefined && result?.warnings.some(({ place }) => place.line === own.line && place.column === own.column) === true;
+      own !== undefined &&
+      result?.warnings.some(({ place }) => place.line === own.line && place.column === own.column) === true;
     return isWarned ? { ...line, mark: '!' } : line;
   });
 }

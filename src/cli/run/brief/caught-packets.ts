@@ -21,7 +21,9 @@ export function foldCatches(lines: readonly NarratedLine[], latest: LatestCatche
     if (note?.type !== 'packet-caught') return line;
 
     const last = latest.get(note.rule ?? -event);
-    if (last === undefined || last.nth <= CATCHES_TOLD) return { ...line, reasons: [describePartialReach(note) ?? []].flat() };
+    if (last === undefined || last.nth <= CATCHES_TOLD) {
+      return { ...line, reasons: [describePartialReach(note) ?? []].flat() };
+    }
 
     const others = `it catches ${pluralize(last.nth - 1, 'more packet')}, the last at ${shortTimeText(last.at)}`;
     return note.nth === 1 ? { ...line, text: `${text} (${others})` } : [];

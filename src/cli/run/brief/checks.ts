@@ -15,7 +15,10 @@ import type { CheckMark, NarratedLine } from '../narrated-line.ts';
 export const LONG_WAIT_US = 1_000_000;
 const MET_LISTED_MAX = 5;
 
-/** Returns a function that takes the lines of each event. A request's reply gets its mark, and any other result a line of its own. */
+/**
+ * Returns a function that takes the lines of each event. A request's reply gets its mark, and any other result a line
+ * of its own.
+ */
 export function makeCheckMarker(
   { scenario, monitor }: Run,
   { progress }: LineObserver,
@@ -30,27 +33,44 @@ export function makeCheckMarker(
       const index = indexes.get(place);
       if (index !== undefined && verdicts.get(index) !== '✗') verdicts.set(index, ok ? '✓' : '✗');
     }
+
     // A timed line has no verdict.
-    for (const note of notesOf(record))
-      if (note.type === 'script' && scenario.lines[note.line]?.measure !== undefined && note.what !== 'entered')
+    for (const note of notesOf(record)) {
+      if (note.type === 'script' && scenario.lines[note.line]?.measure !== undefined && note.what !== 'entered') {
         verdicts.set(note.line, note.what === 'reached' ? '✓' : '!');
+      }
+    }
+
     let marked = lines;
     for (const [scriptLine, mark] of verdicts) {
       const line = scenario.lines[scriptLine];
       const own = line && progress.get(line);
       if (line === undefined || own === undefined) continue;
+
       const reply = marked.findIndex(({ note }) => note !== null && note === own.reply);
       if (reply !== -1) {
         marked = marked.map((each, i) => (i === reply ? { ...each, mark, scriptLine } : each));
         continue;
       }
+
       const tookUs = own.at - own.startedAt;
       const took = `${own.status === 'timed-out' ? 'timed out after ' : ''}${formatAmount('us', tookUs)}`;
       const isTimed = tookUs >= LONG_WAIT_US || own.status === 'timed-out' || line.measure !== undefined;
       const text = escapeControlChars(`${line.text}${isTimed ? ` (${took})` : ''}`);
-      const check: NarratedLine = { event: record.id, at: record.at, subject: '', note: null, text, reasons: [], mark, scriptLine };
+      const check: NarratedLine = {
+        event: record.id,
+        at: record.at,
+        subject: '',
+        note: null,
+        text,
+        reasons: [],
+        mark,
+        scriptLine,
+      };
+
       marked = [...marked.filter(({ note }) => note?.type !== 'script'), check];
     }
+
     return marked;
   };
 }
@@ -68,11 +88,17 @@ export function listEndChecks({ scenario }: Run, result: RunResult): NarratedLin
     reasons: [],
     mark,
   });
+
   const describe = (expectation: ExpectationResult): NarratedLine => {
     const measured = result.measurements.find(({ name }) => name === parseThreshold(expectation.text)?.name);
-    const text = escapeControlChars(expectation.text + (measured === undefined ? '' : ` (${formatMeasurement(measured)})`));
+    const text = escapeControlChars(
+      expectation.text + (measured === undefined ? '' : ` (${formatMeasurement(measured)})`),
+    );
     return lineOf(expectation.ok ? '✓' : failsRun(expectation) ? '✗' : '!', text);
   };
   if (met.length <= MET_LISTED_MAX) return all.map(describe);
-  return [lineOf('✓', `${formatCount(met.length)} expectations were met`), ...all.filter(({ ok }) => !ok).map(describe)];
+  return [
+    lineOf('✓', `${formatCount(met.length)} expectations were met`),
+    ...all.filter(({ ok }) => !ok).map(describe),
+  ];
 }

@@ -1,10 +1,13 @@
-/** The causes that are about connections, sessions, and watches. A kind with an `event` makes its own cause a claim about that moment. */
+/**
+ * The causes that are about connections, sessions, and watches. A kind with an `event` makes its own cause a claim
+ * about that moment.
+ */
 import { joinFirstFew, pluralize } from '../../../base/english.ts';
 import { ANY_PATH } from '../../../scenario/condition.ts';
 import { describeConnectionLoss, type ConnectionLoss } from '../../../text/connection-loss.ts';
 import { describeDisconnect, DISCONNECT_REASONS } from '../../../text/narration/client.ts';
-import type { LongReply } from '../../../zookeeper/client/note.ts';
 import { shortTimeText, timeoutText, timeSpanText } from '../../../text/time.ts';
+import type { LongReply } from '../../../zookeeper/client/note.ts';
 import { joined, type Context } from './wording.ts';
 
 interface Client {
@@ -53,7 +56,10 @@ const IGNORED = { 'child-data': "a child's data", grandchild: 'grandchildren' } 
 
 function timeoutClause({ timeout }: Session): string {
   if (timeout === null) return '';
-  const limited = timeout.askedMs === timeout.grantedMs ? '' : `, which the servers granted instead of ${timeoutText(timeout.askedMs)}`;
+  const limited =
+    timeout.askedMs === timeout.grantedMs
+      ? ''
+      : `, which the servers granted instead of ${timeoutText(timeout.askedMs)}`;
   return ` (timeout ${timeoutText(timeout.grantedMs)}${limited})`;
 }
 
@@ -90,6 +96,7 @@ function describeTriggers({ client, watchEvent, path, count, since, ignored }: T
     NodeDataChanged: 'set the data of',
     NodeCreated: 'created',
   };
+
   const claim = `${since === null ? '' : `after ${client}'s ${since.request}, `}${writes} ${verbs[watchEvent] ?? 'deleted'} ${path}`;
   if (because !== null) return `${claim}; ${because}`;
 
@@ -110,10 +117,14 @@ export const CLIENT_WORDINGS = {
       ? `${f.client} was connected to ${f.server} in read-only mode, and ${f.server}'s tree may have had an uncommitted write. Only the preset "fixed" refuses such a read, and releases answer it`
       : `${f.client} was connected to ${f.server} in read-only mode, which refuses writes`,
   'never-read-only': (f: Client) => `${f.client} doesn't allow read-only connections`,
-  'needs-leader': (f: Client) => `${f.client} had a global session, which no server can resume without a leader, even in read-only mode`,
-  'unfit-server': (f: Connection, { because }: Context) => because && `${f.client} was connected to ${f.server}, but ${because}`,
-  'unaware-client': (f: Connection, { yet }: Context) => `${f.client} was cut off from ${f.server}, but hadn't noticed${yet}`,
-  'unaware-of-server': (f: Connection, { because, yet }: Context) => because && `${f.client} hadn't noticed${yet} that ${because}`,
+  'needs-leader': (f: Client) =>
+    `${f.client} had a global session, which no server can resume without a leader, even in read-only mode`,
+  'unfit-server': (f: Connection, { because }: Context) =>
+    because && `${f.client} was connected to ${f.server}, but ${because}`,
+  'unaware-client': (f: Connection, { yet }: Context) =>
+    `${f.client} was cut off from ${f.server}, but hadn't noticed${yet}`,
+  'unaware-of-server': (f: Connection, { because, yet }: Context) =>
+    because && `${f.client} hadn't noticed${yet} that ${because}`,
   /** An empty list means all servers. */
   'cut-off': (f: Client & { servers: readonly string[] }) =>
     `${f.client} was cut off from ${f.servers.length === 0 ? 'every server' : joinFirstFew(f.servers)}`,
@@ -126,13 +137,20 @@ export const CLIENT_WORDINGS = {
   'none-serving': (f: Client) => `no server that ${f.client} could reach was serving`,
   disconnected: (f: Client & { known: readonly string[] }) =>
     `${f.client}${f.known.length === 0 ? '' : `, which knows only ${joinFirstFew(f.known)},`} was disconnected`,
-  'connection-lost': (f: Connection & { event: number; why: keyof typeof DISCONNECT_REASONS; reply?: LongReply }, { because }: Context) =>
-    `${f.client} lost its connection to ${f.server} because ${because ?? describeDisconnect(f.why, f.reply)}`,
-  loss: (f: Connection & { loss: ConnectionLoss }, { because }: Context) => describeConnectionLoss(f.loss, 'past') + joined(': ', because),
+  'connection-lost': (
+    f: Connection & { event: number; why: keyof typeof DISCONNECT_REASONS; reply?: LongReply },
+    { because }: Context,
+  ) => `${f.client} lost its connection to ${f.server} because ${because ?? describeDisconnect(f.why, f.reply)}`,
+  loss: (f: Connection & { loss: ConnectionLoss }, { because }: Context) =>
+    describeConnectionLoss(f.loss, 'past') + joined(': ', because),
   'timed-out': (f: Connection, { because }: Context) => because && `${f.server} didn't answer in time: ${because}`,
   'told-to-disconnect': (f: Connection) => `the script disconnected ${f.client} from ${f.server}`,
-  'reply-lost': (f: { zxid: string }, { because }: Context) => `the write was committed as ${f.zxid}${joined(', but ', because)}`,
-  unsent: (f: Client & { request: string | null; event: number; why: 'disconnected' | 'unconnected' | 'no-server' }, c: Context) => {
+  'reply-lost': (f: { zxid: string }, { because }: Context) =>
+    `the write was committed as ${f.zxid}${joined(', but ', because)}`,
+  unsent: (
+    f: Client & { request: string | null; event: number; why: 'disconnected' | 'unconnected' | 'no-server' },
+    c: Context,
+  ) => {
     const reasons = {
       disconnected: `${f.client} was disconnected at the time`,
       unconnected: `${f.client} had never connected`,
@@ -153,8 +171,11 @@ export const CLIENT_WORDINGS = {
   'told-expired': (f: Connection & { session: string }) =>
     `${f.server} had told ${f.client} that its session had expired, although no leader had committed that`,
   sessionless: (f: Client & { hadOne: boolean }) =>
-    f.hadOne ? `${f.client} had opened no new session since its last one expired` : `${f.client} had never had a session`,
-  stranded: (f: Connection & { leader: string }) => `${f.client}'s server, ${f.server}, was cut off from the leader, ${f.leader}`,
+    f.hadOne
+      ? `${f.client} had opened no new session since its last one expired`
+      : `${f.client} had never had a session`,
+  stranded: (f: Connection & { leader: string }) =>
+    `${f.client}'s server, ${f.server}, was cut off from the leader, ${f.leader}`,
   unrelayed: describeUnrelayed,
   /** `event` is set if the client gave up by its own clock. */
   'session-abandoned': (f: Client & { event: number | null }, { because }: Context) =>
@@ -162,7 +183,8 @@ export const CLIENT_WORDINGS = {
       ? `${f.client} had stopped using it`
       : `${f.client} had given up on it (no server answered in time${joined(': ', because)})`,
   'unaware-of-expiry': (f: { name: string; hasAnswered: boolean }, { because, yet }: Context) =>
-    because && `${because}, but ${f.name} ${f.hasAnswered ? 'had answered without knowing that' : `hadn't found out${yet}`}`,
+    because &&
+    `${because}, but ${f.name} ${f.hasAnswered ? 'had answered without knowing that' : `hadn't found out${yet}`}`,
   // The next two continue a sentence, as in "it belonged to alice's session".
   'session-alive': describeLiveSession,
   'session-stuck': (f: Session, { because }: Context) =>
@@ -176,7 +198,8 @@ export const CLIENT_WORDINGS = {
     const events = f.count === 0 ? 'no event' : `at most ${pluralize(f.count, 'event')}`;
     return `the writes that were committed after ${f.client} had set its watches could cause ${events}${f.path === ANY_PATH ? '' : ` for ${f.path}`}`;
   },
-  'no-watch': (f: Client & { path: string }) => `${f.client} hadn't set a watch on ${f.path === ANY_PATH ? 'any znode' : f.path}`,
+  'no-watch': (f: Client & { path: string }) =>
+    `${f.client} hadn't set a watch on ${f.path === ANY_PATH ? 'any znode' : f.path}`,
   'fired-watch': (f: Client & { request: string; watchEvent: string }) =>
     `${f.client} had a watch from ${f.request}, and received ${f.watchEvent} for it`,
   'undelivered-event': (f: Connection & { watchEvent: string; path: string; isHeld: boolean }) =>
@@ -191,7 +214,8 @@ export const CLIENT_WORDINGS = {
   'spent-watch': (f: Watched & { spender: string }) =>
     `a watch fires only once: ${f.spender} used up ${f.client}'s, and ${f.client} had set no other before ${f.write}`,
   'removed-watch': (f: Client) => `${f.client} had removed its watch`,
-  'expired-watch': (f: Client, { because }: Context) => `${because ?? `${f.client}'s session had expired`}, and its watches ended with it`,
+  'expired-watch': (f: Client, { because }: Context) =>
+    `${because ?? `${f.client}'s session had expired`}, and its watches ended with it`,
   'earlier-watch': (f: Client) => `${f.client} had set its watch in an earlier session`,
   'interrupted-watch': (f: Watched & { event: number; isOneTime: boolean }) =>
     `${f.client} was disconnected during ${f.write}, and ${f.isOneTime ? 'a restored watch sees only the state that it finds' : "a persistent watch doesn't report what it missed"}`,

@@ -9,7 +9,9 @@ export interface RunLimit {
 }
 
 export function describeRunLimit({ untilUs, defaultUs }: RunLimit): string {
-  return untilUs === null ? `a run lasts at most ${timeSpanText(defaultUs)}` : `\`until\` limits the run to ${timeSpanText(untilUs)}`;
+  return untilUs === null
+    ? `a run lasts at most ${timeSpanText(defaultUs)}`
+    : `\`until\` limits the run to ${timeSpanText(untilUs)}`;
 }
 
 export const LINE_WORDINGS = {

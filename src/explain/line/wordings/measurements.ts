@@ -52,8 +52,11 @@ export const MEASUREMENT_WORDINGS = {
   'time-split': (f: TimeSplitFacts, { because }: Context) => {
     const began = `${nameWaiter(f.waiter)} began at ${shortTimeText(f.from)}`;
     if (f.parts.length === 0) return `${began} and took no time`;
+
     const { total, parts } = describeSplit(f.parts);
-    const load = f.saturated && `${f.saturated.resource} was busy for ${Math.floor(100 * f.saturated.share)}% of the time around then`;
+    const load =
+      f.saturated &&
+      `${f.saturated.resource} was busy for ${Math.floor(100 * f.saturated.share)}% of the time around then`;
 
     // The condition's cause says what such a wait was for, even where the split can't.
     if (f.waiter.is === 'script' && because !== null) {
@@ -65,21 +68,33 @@ export const MEASUREMENT_WORDINGS = {
   },
   'own-rate': (f: { rate: number }, { because }: Context) =>
     `the workload's own rate is only ${formatAmount('per-second', f.rate)} in all${joined('. Besides, ', because)}`,
-  'kept-up': (f: { workload: string }) => `the servers kept up with ${f.workload}'s requests, so the limit is how many were sent`,
-  'busy-resource': (f: { resource: string }, { because }: Context) => `the limit is ${f.resource}${joined(', and ', because)}`,
+  'kept-up': (f: { workload: string }) =>
+    `the servers kept up with ${f.workload}'s requests, so the limit is how many were sent`,
+  'busy-resource': (f: { resource: string }, { because }: Context) =>
+    `the limit is ${f.resource}${joined(', and ', because)}`,
   'few-in-flight': (f: { count: number }, { because }: Context) =>
     `the workload keeps only ${pluralize(f.count, 'request')} in flight${joined(', and ', because)}`,
-  'request-counts': ({ workload, total, succeeded, errors, waiting, troubleAt }: RequestCounts, { because }: Context) => {
+  'request-counts': (
+    { workload, total, succeeded, errors, waiting, troubleAt }: RequestCounts,
+    { because }: Context,
+  ) => {
     if (total === 0) return `there was no request from ${workload}`;
-    if (succeeded?.count === total && succeeded.lost === 0) return `of ${workload}'s ${pluralize(total, 'request')}, none failed`;
+    if (succeeded?.count === total && succeeded.lost === 0) {
+      return `of ${workload}'s ${pluralize(total, 'request')}, none failed`;
+    }
+
     const others = errors.slice(ERRORS_MAX).reduce((sum, { count }) => sum + count, 0);
-    const lost = succeeded === null || succeeded.lost === 0 ? '' : ` (${formatCount(succeeded.lost)} of them lost later)`;
+    const lost =
+      succeeded === null || succeeded.lost === 0 ? '' : ` (${formatCount(succeeded.lost)} of them lost later)`;
     const clauses = [
       ...(succeeded === null ? [] : [`${formatCount(succeeded.count)} succeeded${lost}`]),
       ...errors.slice(0, ERRORS_MAX).map(describeErrors),
       ...(others === 0 ? [] : [`${formatCount(others)} got other errors`]),
-      ...(waiting === null ? [] : [`${formatCount(waiting.count)} still had no reply (waiting since ${shortTimeText(waiting.since)})`]),
+      ...(waiting === null
+        ? []
+        : [`${formatCount(waiting.count)} still had no reply (waiting since ${shortTimeText(waiting.since)})`]),
     ];
+
     const list = clauses.map((each, i) => (i > 0 && i === clauses.length - 1 ? `and ${each}` : each)).join(', ');
     return `of ${workload}'s ${pluralize(total, 'request')}, ${list}${joined(`. At ${shortTimeText(troubleAt)}, `, because)}`;
   },
@@ -100,7 +115,10 @@ export const MEASUREMENT_WORDINGS = {
     f.losses.length === 0
       ? 'no confirmed write was known to be lost'
       : joinFirstFew(
-          f.losses.map(({ name, count, at }) => `${name} led without ${pluralize(count, 'confirmed write')} at ${shortTimeText(at)}`),
+          f.losses.map(
+            ({ name, count, at }) =>
+              `${name} led without ${pluralize(count, 'confirmed write')} at ${shortTimeText(at)}`,
+          ),
         ),
 };
 
@@ -115,6 +133,7 @@ function nameWaiter(waiter: Waiter): string {
 function describeErrors({ error, count, unknown, firstAt, lastAt }: ErrorCount): string {
   const [from, to] = [shortTimeText(firstAt), shortTimeText(lastAt)];
   const ending = error === null ? "ended with the client's process" : `got ${error}`;
-  const doubt = unknown === 0 ? '' : ` (${unknown === count ? '' : `${formatCount(unknown)} of them `}with an unknown outcome)`;
+  const doubt =
+    unknown === 0 ? '' : ` (${unknown === count ? '' : `${formatCount(unknown)} of them `}with an unknown outcome)`;
   return `${formatCount(count)} ${ending} ${from === to ? `at ${from}` : `between ${from} and ${to}`}${doubt}`;
 }

@@ -37,7 +37,9 @@ export const SERVER_WORDINGS = {
   'too-few-voters': (f: { running: number; voters: number; quorum: number; nonVoters: readonly string[] }) => {
     const count = `${f.running === 0 ? 'none' : `only ${f.running}`} of the ${f.voters} voters ${f.running <= 1 ? 'was' : 'were'} running`;
     const others =
-      f.nonVoters.length === 0 ? '' : ` (${joinFirstFew(f.nonVoters)} ${f.nonVoters.length === 1 ? "isn't" : "aren't"} among those voters)`;
+      f.nonVoters.length === 0
+        ? ''
+        : ` (${joinFirstFew(f.nonVoters)} ${f.nonVoters.length === 1 ? "isn't" : "aren't"} among those voters)`;
     return `${count}, and a quorum is ${f.quorum}${others}`;
   },
   'too-few-groups': () => 'the servers that were running and in contact had no majority of the groups',
@@ -45,11 +47,19 @@ export const SERVER_WORDINGS = {
     `the network kept every running server from reaching a quorum, which is ${f.quorum} of the ${f.voters} voters`,
   alone: (f: { server: string }) => `${f.server} was cut off from all the other servers`,
   'full-disks': ({ servers, stopped }: { servers: readonly string[]; stopped: readonly string[] }) => {
-    const absent = stopped.length === 0 ? '' : ` and ${joinFirstFew(stopped)} ${stopped.length === 1 ? "wasn't" : "weren't"} running`;
+    const absent =
+      stopped.length === 0
+        ? ''
+        : ` and ${joinFirstFew(stopped)} ${stopped.length === 1 ? "wasn't" : "weren't"} running`;
     return `${joinFirstFew(servers)} had ${servers.length === 1 ? 'a full disk' : 'full disks'}${absent}, which left too few voters that could write`;
   },
   'silent-leader': (
-    f: { leader: string; follower: string; how: 'removed' | 'down' | 'off' | 'paused' | 'cut-off'; syncLimitUs: number },
+    f: {
+      leader: string;
+      follower: string;
+      how: 'removed' | 'down' | 'off' | 'paused' | 'cut-off';
+      syncLimitUs: number;
+    },
     { yet }: Context,
   ) => {
     const how = {
@@ -63,13 +73,17 @@ export const SERVER_WORDINGS = {
   },
   'failed-terms': (f: { server: string; times: number; reason: string }) =>
     `${f.server} had won ${f.times === 1 ? 'an election' : pluralize(f.times, 'election')}, but had stepped down${f.times === 1 ? '' : ' each time'} because ${f.reason}`,
-  forming: (f: { server: string }, { yet }: Context) => `${f.server} had won the election, but hadn't synchronized a quorum${yet}`,
+  forming: (f: { server: string }, { yet }: Context) =>
+    `${f.server} had won the election, but hadn't synchronized a quorum${yet}`,
   // An election that never ends has another cause.
   electing: (f: { isFirst: boolean }, { leftUs }: Context) =>
     leftUs === null ? null : `the servers hadn't elected ${f.isFirst ? 'their first' : 'a new'} leader yet`,
   outsider: (f: { server: string; why: Outsider['why']; failure?: string }, { yet }: Context) =>
-    f.failure === undefined ? `${f.server} ${OUTSIDERS[f.why]}${yet}` : `${f.server} kept leaving the leader, since ${f.failure}`,
-  starved: (f: { server: string }, { because }: Context) => because && `${f.server} had lost its leader in a timeout, because ${because}`,
+    f.failure === undefined
+      ? `${f.server} ${OUTSIDERS[f.why]}${yet}`
+      : `${f.server} kept leaving the leader, since ${f.failure}`,
+  starved: (f: { server: string }, { because }: Context) =>
+    because && `${f.server} had lost its leader in a timeout, because ${because}`,
   caught: (f: { packet: string; isHeld: boolean; blockedOthers: boolean }) =>
     `the network had ${f.isHeld ? 'held' : 'delayed'} ${f.packet}${f.blockedOthers ? ', and later packets had waited behind it' : ''}`,
   deposed: (f: { server: string; epoch: number }) =>
@@ -84,7 +98,9 @@ export const SERVER_WORDINGS = {
   working: (f: { server: string; voters: readonly string[] }) =>
     `${f.server} ${f.voters.includes(f.server) ? 'was part of' : 'was observing'} a working quorum (${joinFirstFew(f.voters)})`,
   'wrong-role': (f: { server: string; isObserver: boolean }) =>
-    f.isObserver ? `${f.server} is an observer, so it can't follow or be elected` : `${f.server} is a voter, not an observer`,
+    f.isObserver
+      ? `${f.server} is an observer, so it can't follow or be elected`
+      : `${f.server} is a voter, not an observer`,
   'joined-late': (f: { server: string; leader: string }) =>
     `${f.leader} had already been elected when ${f.server} joined, and a leader keeps its role`,
   'newer-zxid': (f: { server: string; leader: string; own: string; winning: string }) =>
@@ -92,14 +108,21 @@ export const SERVER_WORDINGS = {
   elected: (f: { server: string; leader: string; isById: boolean }) =>
     `${f.leader} won the election${f.isById ? `, because it had the same last zxid as ${f.server} and a higher server ID` : ''}`,
   /** `role` is what the client uses the server for. */
-  unapplied: (f: { server: string; zxid: string; client?: { name: string; role: 'read from' | 'watches through' } }, c: Context) => {
+  unapplied: (
+    f: { server: string; zxid: string; client?: { name: string; role: 'read from' | 'watches through' } },
+    c: Context,
+  ) => {
     const subject = f.client === undefined ? f.server : `${f.client.name} ${f.client.role} ${f.server}, which`;
     return `${subject} hadn't applied ${f.zxid}${c.yet}${joined(', because ', c.because)}`;
   },
-  unproposed: (f: { zxid: string; latest: string }) => `no leader had proposed ${f.zxid}, and the latest proposal was ${f.latest}`,
-  'no-tree': (_: NoFacts, { because }: Context) => because && `${because}, and a condition on znodes can't be read on a server that's down`,
+  unproposed: (f: { zxid: string; latest: string }) =>
+    `no leader had proposed ${f.zxid}, and the latest proposal was ${f.latest}`,
+  'no-tree': (_: NoFacts, { because }: Context) =>
+    because && `${because}, and a condition on znodes can't be read on a server that's down`,
   unloaded: (f: { servers: readonly string[] }) => `${joinFirstFew(f.servers)} had no tree loaded`,
-  'setting-off': (f: { setting: 'extendedTypesEnabled' | 'reconfigEnabled' | 'readOnlyModeEnabled' | 'enforceQuota' }) => {
+  'setting-off': (f: {
+    setting: 'extendedTypesEnabled' | 'reconfigEnabled' | 'readOnlyModeEnabled' | 'enforceQuota';
+  }) => {
     const effects: Partial<Record<typeof f.setting, string>> = {
       extendedTypesEnabled: ', which TTL znodes need',
       enforceQuota: ', so no quota refuses a write',

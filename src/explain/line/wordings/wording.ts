@@ -1,4 +1,7 @@
-/** A wording turns one kind of cause into a clause. Its first parameter declares the facts of that kind. It returns null if they explain nothing. */
+/**
+ * A wording turns one kind of cause into a clause. Its first parameter declares the facts of that kind. It returns null
+ * if they explain nothing.
+ */
 
 export interface Context {
   /** The clause for the cause's own cause; null if it has none. */

@@ -53,7 +53,8 @@ export const ZNODE_WORDINGS = {
     return `${f.server} had ${f.isReplayed ? `replayed ${write} from its log` : `applied ${write}`}, although that write was uncommitted`;
   },
   initial: (f: Znode) => `${f.path} had existed from the start`,
-  persistent: (f: Znode & { client: string }) => `${f.client} had created ${f.path} as a persistent znode, and nothing had deleted it`,
+  persistent: (f: Znode & { client: string }) =>
+    `${f.client} had created ${f.path} as a persistent znode, and nothing had deleted it`,
   unreaped: (f: Znode & { isTtl: boolean }) =>
     `${f.path} is a ${f.isTtl ? 'TTL znode' : 'container'}, which the leader removes only in a periodic check after ${f.isTtl ? 'its TTL has passed' : 'its last child is gone'}`,
   ephemeral: (f: Znode, { because }: Context) => because && `${f.path} belonged to ${because}`,
@@ -62,27 +63,33 @@ export const ZNODE_WORDINGS = {
     if (children.length === 0) return `${path} had no children`;
     return `${path} still had ${children.length === 1 ? 'a child' : 'children'}: ${joinFirstFew(children)}${joined('. The ephemeral znode ', because)}`;
   },
-  'sequence-number': (f: Znode) => `a sequential znode's number counts every earlier create under ${f.path}, from 0 and in ten digits`,
+  'sequence-number': (f: Znode) =>
+    `a sequential znode's number counts every earlier create under ${f.path}, from 0 and in ten digits`,
 
   unwritten: (f: Znode) => `nothing had written to ${f.path}`,
   'last-write': (f: Change & { isLagging: boolean }) =>
     `the last write to ${f.path}${f.isLagging ? ' that the server had applied' : ''} was ${f.client}'s ${f.write}`,
   'set-count': (f: Change & { sets: number }) =>
     `${f.sets === 0 ? `nothing had set ${f.path} since` : `${f.path} had been set ${pluralize(f.sets, 'time')}, last by`} ${f.client}'s ${f.write}`,
-  overwritten: (f: Change & { replaced: string }) => `${f.client}'s ${f.write} came later, and replaced "${f.replaced}"`,
-  overtaken: (f: Change & { reader: string; zxid: string }) => `${f.client}'s ${f.write} was committed only after ${f.reader} had asked`,
+  overwritten: (f: Change & { replaced: string }) =>
+    `${f.client}'s ${f.write} came later, and replaced "${f.replaced}"`,
+  overtaken: (f: Change & { reader: string; zxid: string }) =>
+    `${f.client}'s ${f.write} was committed only after ${f.reader} had asked`,
   version: (f: Znode & { version: number }) =>
     `${f.path} was at version ${f.version}, because a znode starts at 0 and it had ${f.version === 0 ? 'never been set' : `been set ${pluralize(f.version, 'time')}`}`,
   'any-version': () => 'the request names no version, so any version matches',
-  'right-version': (f: Znode & { version: number }) => `${f.path} was still at version ${f.version}, as the request required`,
+  'right-version': (f: Znode & { version: number }) =>
+    `${f.path} was still at version ${f.version}, as the request required`,
   'wrong-version': (f: Change & { required: number; version: number; isAcl: boolean }) =>
     `the request required ${f.isAcl ? 'ACL version' : 'version'} ${f.required}, but ${f.client}'s ${f.write} had left it at ${f.version}`,
 
   'acl-allows': (f: Acl) => `${aclText(f)}, and that's the only one that this request is checked against`,
   'acl-denies': (f: Acl & { client: string; permission: string; needsLogin: boolean }) =>
     `${aclText(f)}, which gives ${f.client} no ${f.permission} permission${f.needsLogin ? ` (${f.client} hadn't called addauth)` : ''}`,
-  'no-identity': (f: { client: string }) => `the scheme auth stands for the client's own identities, but ${f.client} hadn't called addauth`,
-  'reconfig-denied': () => 'a reconfig needs write permission on /zookeeper/config, which by default only the super user has',
+  'no-identity': (f: { client: string }) =>
+    `the scheme auth stands for the client's own identities, but ${f.client} hadn't called addauth`,
+  'reconfig-denied': () =>
+    'a reconfig needs write permission on /zookeeper/config, which by default only the super user has',
   quota: (f: Znode) => `the write would have exceeded the hard quota on ${f.path}, which includes that znode itself`,
 
   uncommitted: (f: Attempt, { because, yet }: Context) =>
@@ -90,7 +97,9 @@ export const ZNODE_WORDINGS = {
   /** `discardedBy` are the servers that removed its proposal from their logs. */
   dropped: (f: Attempt & { discardedBy: readonly string[] }, { because }: Context) => {
     const fate =
-      f.discardedBy.length === 0 ? joined(': ', because) : `. It had been proposed, but ${joinFirstFew(f.discardedBy)} later discarded it`;
+      f.discardedBy.length === 0
+        ? joined(': ', because)
+        : `. It had been proposed, but ${joinFirstFew(f.discardedBy)} later discarded it`;
     return `${f.client}'s ${f.request} ended with CONNECTIONLOSS, and hadn't been committed${fate}`;
   },
   refused: (f: Attempt & { error: string; missingParent: string | null }, { because }: Context) => {
@@ -103,7 +112,8 @@ export const ZNODE_WORDINGS = {
     `${f.client}'s ${f.request} was part of a multi that failed with ${f.error}, so none of it was applied`,
   retried: (f: Change) =>
     `${f.client}'s earlier ${f.write} had been committed, although ${f.client} got CONNECTIONLOSS instead of its reply`,
-  'multi-part': (f: { request: string }, { because }: Context) => because && `the multi failed at ${f.request}: ${because}`,
+  'multi-part': (f: { request: string }, { because }: Context) =>
+    because && `the multi failed at ${f.request}: ${because}`,
   'own-part': (f: { request: string }) => `it came after the multi's own ${f.request}`,
 
   'empty-queue': (f: Znode) => `the queue ${f.path} was empty, and take doesn't wait for an item`,

@@ -1,6 +1,7 @@
 /**
- * The cases of the search around leader changes. A first run records what the servers do during one change. Each further run repeats it up to
- * one of those actions, and injects a fault there. A case is encoded in a seed, so that `--seed` can repeat it.
+ * The cases of the search around leader changes. A first run records what the servers do during one change. Each
+ * further run repeats it up to one of those actions, and injects a fault there. A case is encoded in a seed, so that
+ * `--seed` can repeat it.
  */
 import type { ScriptedRun } from '../script-steps.ts';
 import { SITUATIONS } from './situations.ts';
@@ -39,23 +40,30 @@ export interface SearchCase {
   /** Number of the action, from 1; 0 in the run that records them. */
   readonly point: number;
   readonly fault: SearchFault;
-  /** Position in the quorum of the survivor: the one member that also joins the next quorum, with the servers outside this one. */
+  /**
+   * Position in the quorum of the survivor: the one member that also joins the next quorum, with the servers outside
+   * this one.
+   */
   readonly survivor: number;
   /**
-   * For a delayed message: how many actions further a competing election gets than the delayed one (negative for fewer); 0 if it finishes.
+   * For a delayed message: how many actions further a competing election gets than the delayed one (negative for
+   * fewer); 0 if it finishes.
    */
   readonly rivalLead: number;
 }
 
-/** Decimal place values of the fields in a search seed. The units digit is a variant, which encodes `survivor` and `rivalLead`. */
+/**
+ * Decimal place values of the fields in a search seed. The units digit is a variant, which encodes `survivor` and
+ * `rivalLead`.
+ */
 const PLACE = { round: 1_000_000, situation: 10_000, point: 100, fault: 10 } as const;
 /** Possible values of `rivalLead`. For a delay fault, the seed's variant digit is 2 * (index in this list) + survivor. */
 const RIVAL_LEADS = [0, 1, 2, 4, -1] as const;
 const ROUNDS = 1_000_000;
 
 /**
- * Returns the seeds of the fault-free recording runs. `rounds` may be a fraction. The first round ignores `first`, so any bug that it finds
- * in practice, it also finds with an instructor's secret seed.
+ * Returns the seeds of the fault-free recording runs. `rounds` may be a fraction. The first round ignores `first`, so
+ * any bug that it finds in practice, it also finds with an instructor's secret seed.
  */
 export function recordingSeeds(first: number, rounds: number): number[] {
   return Array.from({ length: Math.ceil(rounds * SITUATIONS.length) }, (_, i) => {
@@ -69,13 +77,17 @@ export function recordingSeeds(first: number, rounds: number): number[] {
 export function faultSeeds(seed: number, points: readonly ActionPoint[], servers: number): number[] {
   const situation = Math.floor(seed / PLACE.situation);
   const election = points.findIndex(({ isElection }) => isElection);
-  // Quorum positions of the followers that two leaders can compete for: all but the election's winner, or both if there's no leader.
+  // Quorum positions of the followers that two leaders can compete for: all but the election's winner, or both if
+  // there's no leader.
   const contested = [0, 1].filter((position) => position !== points[election]?.actor);
   return points.flatMap(({ actor, receiver, isDurable }, i) => {
     const isSend = receiver !== -1;
-    // In a larger ensemble, trying every survivor would take too long, and the servers that the action involves matter most.
+    // In a larger ensemble, trying every survivor would take too long, and the servers that the action involves matter
+    // most.
     const isSmall = servers === 3;
-    // To save runs, some faults are injected at each action in only half of the situations, since their effect rarely varies.
+
+    // To save runs, some faults are injected at each action in only half of the situations, since their effect rarely
+    // varies.
     const isSampled = i % 2 === situation % 2;
     const leads = isDurable && i < election ? [...RIVAL_LEADS.keys()] : [0];
     const variants: Readonly<Record<SearchFault, readonly number[]>> = {
@@ -86,7 +98,10 @@ export function faultSeeds(seed: number, points: readonly ActionPoint[], servers
       lose: isSend ? [receiver] : [],
       repeat: isSmall && isDurable && !isSend && isSampled ? [1 - actor] : [],
     };
-    return FAULTS.flatMap((fault, f) => variants[fault].map((variant) => seed + (i + 1) * PLACE.point + f * PLACE.fault + variant));
+
+    return FAULTS.flatMap((fault, f) =>
+      variants[fault].map((variant) => seed + (i + 1) * PLACE.point + f * PLACE.fault + variant),
+    );
   });
 }
 
@@ -97,10 +112,26 @@ export function searchRunFor(seed: number): ScriptedRun | null {
   const situation = digits(PLACE.situation, 100);
   const fault = FAULTS[digits(PLACE.fault, 10)];
   const { about, servers } = SITUATIONS[situation] ?? {};
-  if (code < 0 || digits(PLACE.round, Infinity) > ROUNDS || fault === undefined || about === undefined || servers === undefined)
+  if (
+    code < 0 ||
+    digits(PLACE.round, Infinity) > ROUNDS ||
+    fault === undefined ||
+    about === undefined ||
+    servers === undefined
+  ) {
     return null;
+  }
+
   const variant = digits(1, 10);
   const [survivor, rivalLead = 0] = fault === 'delay' ? [variant % 2, RIVAL_LEADS[Math.floor(variant / 2)]] : [variant];
-  const search = { worldSeed: seed - (code % PLACE.situation), situation, point: digits(PLACE.point, 100), fault, survivor, rivalLead };
+  const search = {
+    worldSeed: seed - (code % PLACE.situation),
+    situation,
+    point: digits(PLACE.point, 100),
+    fault,
+    survivor,
+    rivalLead,
+  };
+
   return { about: `${about}, and ${FAULT_CLAUSES[fault]}`, servers, cues: [], search };
 }

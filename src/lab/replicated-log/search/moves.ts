@@ -1,4 +1,7 @@
-/** What the search can do to an ensemble. Like a script, it can't read messages, and it does only what crashes and the network could do by chance. */
+/**
+ * What the search can do to an ensemble. Like a script, it can't read messages, and it does only what crashes and the
+ * network could do by chance.
+ */
 import { isClientIdle, sendRequestsTo } from '../clients.ts';
 import { crashServer, setPartitions, startServer } from '../faults.ts';
 import type { LogRun } from '../state.ts';
@@ -19,11 +22,15 @@ export const HEARTBEAT: Wait = { ms: 60 };
 const ELECTION_MS_MAX = 1500;
 const REJOIN_MS = 120;
 const WRITE_ATTEMPTS = { count: 12, ms: 100 } as const;
-/** Index of the client whose writes should commit. The other two send writes that never commit, and stay blocked on them. */
+/**
+ * Index of the client whose writes should commit. The other two send writes that never commit, and stay blocked on
+ * them.
+ */
 const COMMITTING_CLIENT = 2;
 const APPEND = [{ op: 'append', key: 'x' }] as const;
 
-export const without = (servers: Servers, ...others: Servers): Servers => servers.filter((node) => !others.includes(node));
+export const without = (servers: Servers, ...others: Servers): Servers =>
+  servers.filter((node) => !others.includes(node));
 export const outside = ({ names }: LogRun, quorum: Servers): Servers => without([...names.keys()], ...quorum);
 
 export function crash(run: LogRun, servers: Servers): void {

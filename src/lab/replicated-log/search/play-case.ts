@@ -1,6 +1,7 @@
 /**
- * Plays one case of the search: a situation, a leader change with one fault, and then two more quorums. Each of those shares just one server
- * with the one before it, so whatever that server has forgotten or wrongly claims leads to a violation.
+ * Plays one case of the search: a situation, a leader change with one fault, and then two more quorums. Each of those
+ * shares just one server with the one before it, so whatever that server has forgotten or wrongly claims leads to a
+ * violation.
  */
 import { crashServer, deliverMessage, replayMessages, startServer } from '../faults.ts';
 import type { SeededDraws } from '../plan.ts';
@@ -23,17 +24,32 @@ import {
 import { SITUATIONS } from './situations.ts';
 
 /** How far a later quorum gets before the next one takes over. */
-const ENDINGS = ['commit', 'commit', 'commit', 'commit', 'election', 'election', 'stranded write', 'interrupted'] as const;
+const ENDINGS = [
+  'commit',
+  'commit',
+  'commit',
+  'commit',
+  'election',
+  'election',
+  'stranded write',
+  'interrupted',
+] as const;
 const INTERRUPTED_POINTS_MAX = 14;
 const REPEATED_CRASHES = 2;
 
 /**
- * Yields the moves of one search case: it sets up the situation, injects the fault at the given point of a leader change, and lets later leaders
- * commit. `draws` makes the smaller choices after the fault, so that neighboring points try different ones.
+ * Yields the moves of one search case: it sets up the situation, injects the fault at the given point of a leader
+ * change, and lets later leaders commit. `draws` makes the smaller choices after the fault, so that neighboring points
+ * try different ones.
  */
-export function* playCase(run: LogRun, { situation, point, fault, survivor, rivalLead, worldSeed }: SearchCase, draws: SeededDraws): Moves {
+export function* playCase(
+  run: LogRun,
+  { situation, point, fault, survivor, rivalLead, worldSeed }: SearchCase,
+  draws: SeededDraws,
+): Moves {
   const { setUp, isPartition } = SITUATIONS[situation] ?? {};
   if (setUp === undefined) return;
+
   const all = [...run.names.keys()];
   const leader = yield* elect(run, all);
   yield* commit(run, all);
@@ -54,11 +70,13 @@ export function* playCase(run: LogRun, { situation, point, fault, survivor, riva
     yield* repeatCrash(run, quorum, name ?? '', next);
     return;
   }
+
   if (fault === 'delay') yield* overtake(run, quorum, next, point, rivalLead, draws);
   else {
     yield* recover(run, fault, quorum, actor, draws);
     yield* takeOver(run, next, draws);
   }
+
   const last = [draws.pick(next, 'last survivor', 0), ...outside(run, next)];
   formQuorum(run, last, draws.pick(last, 'last candidate', 0), 'crashed');
   yield* elect(run, last);
@@ -76,10 +94,14 @@ function* changeLeader(run: LogRun, quorum: Servers, isEnough: (points: readonly
     yield { ms, isOver: () => isEnough(search.points) || isOver?.() === true };
     if (isEnough(search.points)) break;
   }
+
   search.watched = [];
 }
 
-/** A server that keeps failing at the same point gets ahead of the others, for example in epochs. It must still be able to rejoin them. */
+/**
+ * A server that keeps failing at the same point gets ahead of the others, for example in epochs. It must still be able
+ * to rejoin them.
+ */
 function* repeatCrash(run: LogRun, quorum: Servers, point: string, next: Servers): Moves {
   for (let i = 0; i < REPEATED_CRASHES; i++) {
     crash(run, quorum);
@@ -109,19 +131,23 @@ function* recover(run: LogRun, fault: SearchCase['fault'], quorum: Servers, acto
     yield ROUND_TRIP;
     return;
   }
+
   crash(run, [actor]);
   if (fault === 'restart') {
     startServer(run, actor);
     yield ROUND_TRIP;
-    for (const from of without(quorum, actor))
+    for (const from of without(quorum, actor)) {
       replayMessages(run, from, actor, draws.between('replayed', 0, 1, 4), draws.isIn(50, 'reversed', 0));
+    }
   }
+
   yield* duplicateLatest(run, without(quorum, actor));
   if (quorum.includes(run.leader) && draws.isIn(30, 'offered', 0)) yield* offerWrites(run, run.leader, 1);
 }
 
 /**
- * Redelivers the latest messages among servers that are one short of a quorum, to catch programs that count messages instead of senders.
+ * Redelivers the latest messages among servers that are one short of a quorum, to catch programs that count messages
+ * instead of senders.
  */
 function* duplicateLatest(run: LogRun, servers: Servers): Moves {
   for (let round = 0; round < 2; round++) {
@@ -132,10 +158,18 @@ function* duplicateLatest(run: LogRun, servers: Servers): Moves {
 }
 
 /**
- * Races two leader changes. While the first is stalled at action `point`, the quorum `next` commits or stalls nearby. The server in both
- * quorums then switches back and forth between them, and may restart so that it switches before they time out.
+ * Races two leader changes. While the first is stalled at action `point`, the quorum `next` commits or stalls nearby.
+ * The server in both quorums then switches back and forth between them, and may restart so that it switches before they
+ * time out.
  */
-function* overtake(run: LogRun, quorum: Servers, next: Servers, point: number, rivalLead: number, draws: SeededDraws): Moves {
+function* overtake(
+  run: LogRun,
+  quorum: Servers,
+  next: Servers,
+  point: number,
+  rivalLead: number,
+  draws: SeededDraws,
+): Moves {
   const [survivor = 0, newcomer = 0] = next;
   const [stalled = 0] = outside(run, next);
   const isRunning = run.processes[newcomer] !== null;
@@ -144,13 +178,16 @@ function* overtake(run: LogRun, quorum: Servers, next: Servers, point: number, r
     if (isRestarted) crash(run, [survivor]);
     formQuorum(run, servers, candidate, 'cut off');
   };
+
   join(next, rivalLead !== 0 || draws.isIn(65, 'candidate', 0) ? newcomer : survivor, restarts);
   if (isRunning) {
     // The old leader is still running, so it gets time to replicate through the server that both quorums share.
     yield ROUND_TRIP;
     yield* offerWrites(run, newcomer, 0);
   } else yield* changeLeader(run, next, (points) => rivalLead !== 0 && points.length >= point + rivalLead);
-  // If the competing election is behind, the shared server doesn't restart, so it still follows that leader when the held message arrives.
+
+  // If the competing election is behind, the shared server doesn't restart, so it still follows that leader when the
+  // held message arrives.
   join(quorum, stalled, restarts && rivalLead >= 0);
   yield ROUND_TRIP;
   releaseHeld(run);
@@ -174,6 +211,7 @@ function* takeOver(run: LogRun, quorum: Servers, draws: SeededDraws): Moves {
     yield* changeLeader(run, quorum, (points) => points.length >= point);
     return;
   }
+
   const leader = yield* elect(run, quorum);
   yield ROUND_TRIP;
   if (ending === 'commit') yield* commit(run, quorum);

@@ -1,4 +1,7 @@
-/** Counts what servers do during a leader change, so that a search can put a fault at the nth action or delay the nth message. */
+/**
+ * Counts what servers do during a leader change, so that a search can put a fault at the nth action or delay the nth
+ * message.
+ */
 import { messageKind, type ProgramAction } from '../protocol.ts';
 import type { LogNote, TimerBias } from '../server.ts';
 import type { LogRun, RunEntry } from '../state.ts';
@@ -22,23 +25,34 @@ export interface SearchState {
 }
 
 export function makeSearchState(): SearchState {
-  return { moves: null, watched: [], points: [], seen: new Map(), recorded: [], holdAt: 0, held: null, candidate: null };
+  return {
+    moves: null,
+    watched: [],
+    points: [],
+    seen: new Map(),
+    recorded: [],
+    holdAt: 0,
+    held: null,
+    candidate: null,
+  };
 }
 
 /**
- * How many actions of one kind become fault points. Further ones are mostly heartbeats and retransmissions, unless the sender writes to
- * disk.
+ * How many actions of one kind become fault points. Further ones are mostly heartbeats and retransmissions, unless the
+ * sender writes to disk.
  */
 const REPEATS_MAX = { durable: 3, other: 1 } as const;
 const POINTS_MAX = 40;
 
-const isDurable = (entry: RunEntry | undefined): boolean => entry?.printed?.some((each) => each.do === 'persist') === true;
+const isDurable = (entry: RunEntry | undefined): boolean =>
+  entry?.printed?.some((each) => each.do === 'persist') === true;
 
 /** Returns a name for the action's kind; null if the search never injects a fault after such an action. */
 function pointKind({ search, entries }: LogRun, node: number, entry: number, action: ProgramAction): string | null {
   if (!search.watched.includes(node) || search.points.length === POINTS_MAX) return null;
   if (action.do === 'persist' || action.do === 'lead') return `${node} ${action.do}`;
   if (action.do !== 'send' || !search.watched.includes(action.to)) return null;
+
   const durability = isDurable(entries[entry]) ? 'durable' : 'other';
   const kind = `${node} ${action.to} ${durability} ${messageKind(action.message)}`;
   return (search.seen.get(kind) ?? 0) < REPEATS_MAX[durability] ? kind : null;
@@ -47,7 +61,9 @@ function pointKind({ search, entries }: LogRun, node: number, entry: number, act
 /** Whether the entry handles a randomized timer, as opposed to a periodic one. */
 function isTimeout({ entries }: LogRun, entry: RunEntry | undefined): boolean {
   if (entry?.line['event'] !== 'timer') return false;
-  const set = entries[entry.cause]?.actions.findLast((action) => action.do === 'timer' && action.name === entry.line['name']);
+  const set = entries[entry.cause]?.actions.findLast(
+    (action) => action.do === 'timer' && action.name === entry.line['name'],
+  );
   return set?.do === 'timer' && set.after !== null && set.after[0] < set.after[1];
 }
 
@@ -55,11 +71,18 @@ export function countPoint(run: LogRun, node: number, note: LogNote): void {
   const { search } = run;
   const entry = run.entries[note.entry];
   if (search.candidate?.node === node && isTimeout(run, entry)) search.candidate.hasTimedOut = true;
+
   // A disk write counts as a point for fault injection only once it's durable.
   const action =
-    note.type === 'kept' ? entry?.actions.at(-1) : note.type === 'did' && note.action.do !== 'persist' ? note.action : undefined;
+    note.type === 'kept'
+      ? entry?.actions.at(-1)
+      : note.type === 'did' && note.action.do !== 'persist'
+        ? note.action
+        : undefined;
+
   const kind = action === undefined ? null : pointKind(run, node, note.entry, action);
   if (action === undefined || kind === null) return;
+
   search.seen.set(kind, (search.seen.get(kind) ?? 0) + 1);
   search.points.push({
     name: `${kind} ${search.seen.get(kind)}`,
@@ -71,17 +94,23 @@ export function countPoint(run: LogRun, node: number, note: LogNote): void {
 }
 
 /** Whether the network holds back this message. Call it before the action is counted. */
-export function holdsBack(run: LogRun, node: number, entry: number, action: Extract<ProgramAction, { do: 'send' }>): boolean {
+export function holdsBack(
+  run: LogRun,
+  node: number,
+  entry: number,
+  action: Extract<ProgramAction, { do: 'send' }>,
+): boolean {
   const { search } = run;
   if (search.holdAt !== search.points.length + 1 || pointKind(run, node, entry, action) === null) return false;
+
   search.held = { entry, action };
   search.holdAt = 0;
   return true;
 }
 
 /**
- * Biases a server's election timer. The preferred candidate times out first, and afterward waits longest, so that a stalled election stays
- * open and others can try if it can't win.
+ * Biases a server's election timer. The preferred candidate times out first, and afterward waits longest, so that a
+ * stalled election stays open and others can try if it can't win.
  */
 export function searchTimerBias(run: LogRun, node: number): TimerBias {
   const { candidate } = run.search;

@@ -1,4 +1,7 @@
-/** The states in which the searched leader changes begin: the ways in which logs and epochs can differ within a quorum and outside it. */
+/**
+ * The states in which the searched leader changes begin: the ways in which logs and epochs can differ within a quorum
+ * and outside it.
+ */
 import type { LogRun } from '../state.ts';
 import { commit, crash, elect, HEARTBEAT, strandWrites, without, type Moves, type Servers } from './moves.ts';
 
@@ -32,7 +35,10 @@ function* strandedWrite(run: LogRun, { leader, near }: Cast): Moves<Servers> {
   return [leader, ...near];
 }
 
-/** The first leader crashes with two writes of its own, and the others start an epoch. Returns their leader and follower. */
+/**
+ * The first leader crashes with two writes of its own, and the others start an epoch. Returns their leader and
+ * follower.
+ */
 function* secondEpoch(run: LogRun, cast: Cast): Moves<{ readonly second: number; readonly followers: Servers }> {
   const quorum = withoutLeader(cast);
   yield* strandWrites(run, cast.leader, 0, 2);

@@ -25,7 +25,8 @@ export function readBreakdown(trace: LabTrace, end: Moment, text: string): Break
 
   const isPython = output.some((line) => line.startsWith('Traceback'));
   const errors = output.flatMap((line) => ERROR_LINE.exec(line)?.[1] ?? []);
-  const error = /^threw (?:an error: )?(.*)/.exec(deed)?.[1] ?? (isPython ? (errors.at(-1) ?? output.at(-1)) : errors[0]);
+  const error =
+    /^threw (?:an error: )?(.*)/.exec(deed)?.[1] ?? (isPython ? (errors.at(-1) ?? output.at(-1)) : errors[0]);
   const lead = `While ${activityText(end)}, ${end.node}`;
   if (error === undefined) {
     return {
@@ -53,7 +54,9 @@ export function readBreakdown(trace: LabTrace, end: Moment, text: string): Break
 function activityText({ event, arrival }: Moment): string {
   if (event.type === 'timer') return `handling its timer ${code(event.name)}`;
   if (arrival?.action.do === 'request') return `handling ${code(arrival.action.command)} from ${arrival.sender.node}`;
-  return arrival?.action.do === 'send' ? `handling ${code(messageName(arrival.action.message))} from ${arrival.sender.node}` : 'starting';
+  return arrival?.action.do === 'send'
+    ? `handling ${code(messageName(arrival.action.message))} from ${arrival.sender.node}`
+    : 'starting';
 }
 
 /** Leaves out the frames of the language's library. */

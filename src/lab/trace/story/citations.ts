@@ -23,10 +23,17 @@ export function findHelpers({ events }: LabTrace): ReadonlySet<string> {
 }
 
 /** Cites the event's most important action, or the one of the kind `preferred`. */
-export function citeEvent(moment: Moment, helpers: ReadonlySet<string>, preferred?: TraceAction['do']): Citation | null {
+export function citeEvent(
+  moment: Moment,
+  helpers: ReadonlySet<string>,
+  preferred?: TraceAction['do'],
+): Citation | null {
   const { change, write } = moment;
   const candidates: [TraceAction | null | undefined, string][] = [
-    [change.deleted.length > 0 ? write : null, change.stored.length === 0 ? 'saved the shorter log' : 'saved the changed log'],
+    [
+      change.deleted.length > 0 ? write : null,
+      change.stored.length === 0 ? 'saved the shorter log' : 'saved the changed log',
+    ],
     [actionsOf(moment, 'lead').find(({ epoch }) => epoch !== null), 'made it the leader'],
     [changesLog(change) ? write : null, 'saved the log'],
     [actionsOf(moment, 'snapshot')[0], 'loaded the snapshot'],
@@ -37,6 +44,7 @@ export function citeEvent(moment: Moment, helpers: ReadonlySet<string>, preferre
     [actionsOf(moment, 'reject')[0], 'rejected the request'],
     [actionsOf(moment, 'timer').at(-1), 'changed the timer'],
   ];
+
   const located = candidates.filter(([action]) => action?.lines?.[0] !== undefined);
   const [action, deed] = located.find(([each]) => each?.do === preferred) ?? located[0] ?? [];
   const [line, caller = null, outer = null] = action?.lines ?? [];

@@ -31,33 +31,42 @@ export function explainConflict(history: History, end: Moment): Findings | null 
     ...side,
     entry: trackEntry(history, side.name, index, side.value),
   }));
+
   const [firstSteps = [], secondSteps = []] = sides.map(({ moment, name, value, entry }) => [
     appliedStep(moment, index, name, value),
     ...entrySteps(history, entry, moment, end, 'apply'),
   ]);
+
   const steps = [...firstSteps, ...withoutConsequences(firstSteps, secondSteps, end)];
 
   const mismatches = sides.flatMap(({ moment }) => mismatchSteps(history, moment, index));
-  const isExplained = steps.some(({ isDanger }) => isDanger === true) && history.moments.some(isElection) && end.disk.log !== null;
+  const isExplained =
+    steps.some(({ isDanger }) => isDanger === true) && history.moments.some(isElection) && end.disk.log !== null;
   const origins = isExplained
     ? []
     : sides
         .toReversed()
-        .flatMap(({ entry, moment }) => originSteps(history, history.moments.find(({ disk }) => entry.isOn(disk)) ?? moment));
+        .flatMap(({ entry, moment }) =>
+          originSteps(history, history.moments.find(({ disk }) => entry.isOn(disk)) ?? moment),
+        );
 
   const isSameServer = first.moment.node === end.node;
   const verdict = {
-    headline: isSameServer ? `${end.node} applied a different entry after a restart` : 'Two servers applied different entries',
+    headline: isSameServer
+      ? `${end.node} applied a different entry after a restart`
+      : 'Two servers applied different entries',
     text: `Entry ${index} is ${firstName} on ${first.moment.node}, but ${secondName} ${isSameServer ? 'after its restart' : `on ${end.node}`}.`,
     index,
   };
+
   return { steps: [...steps, ...mismatches, ...origins], end, verdict };
 }
 
 /** Entries with the same request are told apart by the fields that differ. */
 function distinctNames(a: unknown, b: unknown): [string, string] {
   if (entryText(a) !== entryText(b)) return [entryText(a), entryText(b)];
-  const name = (own: unknown, other: unknown): string => `${entryText(own)} with ${code(formatJsonValue(differingPart(own, other)))}`;
+  const name = (own: unknown, other: unknown): string =>
+    `${entryText(own)} with ${code(formatJsonValue(differingPart(own, other)))}`;
   return [name(a, b), name(b, a)];
 }
 
@@ -67,23 +76,33 @@ function differingPart(own: unknown, other: unknown): unknown {
   return Object.fromEntries(fields.map(([key, value]) => [key, differingPart(value, other[key])]));
 }
 
-/** Once the first entry is in danger, how the second one spreads is no cause. It's enough to see it reach the server that applies it. */
+/**
+ * Once the first entry is in danger, how the second one spreads is no cause. It's enough to see it reach the server
+ * that applies it.
+ */
 function withoutConsequences(first: readonly Step[], second: readonly Step[], end: Moment): readonly Step[] {
   const dangers = first.filter(({ isDanger }) => isDanger === true);
   if (dangers.length === 0) return second;
 
   const isEarlier = (moment: Moment): boolean => dangers.every((danger) => moment.number < danger.moment.number);
-  const setsScene = ({ moment, isRoutine }: Step): boolean => isRoutine === true && (isEarlier(moment) || moment.node === end.node);
+  const setsScene = ({ moment, isRoutine }: Step): boolean =>
+    isRoutine === true && (isEarlier(moment) || moment.node === end.node);
   return second.filter((step) => step.moment === end || step.cites !== undefined || setsScene(step));
 }
 
-/** A list of steps needs the entry only if the disk has another, or if it's from an epoch other than the one that the server won. */
+/**
+ * A list of steps needs the entry only if the disk has another, or if it's from an epoch other than the one that the
+ * server won.
+ */
 function appliedStep(moment: Moment, index: number, name: string, value: unknown): Step {
   const { disk, epoch } = moment;
   const stored = disk.log?.get(index);
   const led = epoch === null ? '' : ` The last epoch that it won is ${epoch}.`;
   if (stored !== undefined && !isSameEntry(stored.value, value)) {
-    return { moment, notes: [`It applies ${name} as entry ${index}, but its disk has ${entryText(stored.value)} there.${led}`] };
+    return {
+      moment,
+      notes: [`It applies ${name} as entry ${index}, but its disk has ${entryText(stored.value)} there.${led}`],
+    };
   }
 
   const note = `Its entry ${index} is ${stored === undefined ? name : entryText(stored.value)}.${led}`;
@@ -96,7 +115,11 @@ function mismatchSteps(history: History, apply: Moment, index: number): Step[] {
   if (!isReceipt(apply)) return [];
   const receipts = pastOf(history, apply.node, apply)
     .filter(isReceipt)
-    .filter((receipt) => senderOf(receipt) === senderOf(apply) && (kindOf(receipt) === kindOf(apply) || changesLog(receipt.change)));
+    .filter(
+      (receipt) =>
+        senderOf(receipt) === senderOf(apply) && (kindOf(receipt) === kindOf(apply) || changesLog(receipt.change)),
+    );
+
   const steps = receipts.flatMap((receipt) => {
     const differences = differingEntries(receipt.disk, receipt.arrival.sender.disk);
     const disputed = differences.find((each) => each.index === index);
@@ -104,18 +127,29 @@ function mismatchSteps(history: History, apply: Moment, index: number): Step[] {
 
     // The message's entries follow the last difference, so that's the one that the server should have noticed.
     const notes = [...new Set([differences.at(-1) ?? disputed, disputed])].map(
-      (each) => `Its log now has ${entryText(each.own)} as entry ${each.index}, where ${senderOf(receipt)} had ${entryText(each.theirs)}.`,
+      (each) =>
+        `Its log now has ${entryText(each.own)} as entry ${each.index}, where ${senderOf(receipt)} had ${entryText(each.theirs)}.`,
     );
+
     return stepAt(receipt, ...notes);
   });
   if (steps.at(-1)?.moment !== apply) return [];
-  return [...steps.slice(0, 1), ...steps.filter(({ moment }) => changesLog(moment.change)).slice(0, 2), ...steps.slice(-1)];
+  return [
+    ...steps.slice(0, 1),
+    ...steps.filter(({ moment }) => changesLog(moment.change)).slice(0, 2),
+    ...steps.slice(-1),
+  ];
 }
 
-/** Finds how an entry came to be proposed: by its leader's election, or else by the exchange before it, such as Paxos's promises. */
+/**
+ * Finds how an entry came to be proposed: by its leader's election, or else by the exchange before it, such as Paxos's
+ * promises.
+ */
 function originSteps(history: History, origin: Moment): Step[] {
   const chain = [origin];
-  for (let at = origin; isReceipt(at) && chain.length < CHAIN_MAX; at = at.arrival.sender) chain.push(at.arrival.sender);
+  for (let at = origin; isReceipt(at) && chain.length < CHAIN_MAX; at = at.arrival.sender) {
+    chain.push(at.arrival.sender);
+  }
 
   const win = chain.flatMap((moment) => pastOf(history, moment.node, moment).findLast(isElection) ?? [])[0];
   if (win !== undefined) return electionSteps(history, win);

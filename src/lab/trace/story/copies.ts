@@ -29,7 +29,10 @@ export function isSameEntry(a: unknown, b: unknown): boolean {
 }
 
 /** The indexes at which both logs have an entry, but not the same one. */
-export function differingEntries(one: DiskContents, other: DiskContents): { index: number; own: unknown; theirs: unknown }[] {
+export function differingEntries(
+  one: DiskContents,
+  other: DiskContents,
+): { index: number; own: unknown; theirs: unknown }[] {
   return [...(one.log ?? [])].flatMap(([index, { value: own }]) => {
     const theirs = other.log?.get(index);
     return theirs === undefined || isSameEntry(own, theirs.value) ? [] : [{ index, own, theirs: theirs.value }];
@@ -50,6 +53,7 @@ export function trackEntry({ moments }: History, name: string, index: number | n
     const entries = index === null ? [...(log?.values() ?? [])] : [log?.get(index) ?? []].flat();
     return entries.some((entry) => isSameEntry(entry.value, value)) || holdsEntry([...keys.values()], value);
   };
+
   const isOn = (disk: DiskContents): boolean => {
     const found = known.get(disk) ?? search(disk);
     known.set(disk, found);
@@ -62,8 +66,13 @@ export function trackEntry({ moments }: History, name: string, index: number | n
     const { log, keys, snapshotIndex } = disk;
     if (isOn(disk) || (snapshotIndex === null ? holdsStore(disk) : snapshotIndex >= firstIndex)) return false;
     const isTiny = [...keys.values()].every((each) => jsonText(each).length < ENTRY_LENGTH_MIN);
-    return isRecognizable || isTiny || (log !== null && [...log.values()].some((entry) => entryCommand(entry.value) !== null));
+    return (
+      isRecognizable ||
+      isTiny ||
+      (log !== null && [...log.values()].some((entry) => entryCommand(entry.value) !== null))
+    );
   };
+
   return { name, index, isOn, isMissingFrom };
 }
 
@@ -71,18 +80,26 @@ export function trackEntry({ moments }: History, name: string, index: number | n
 const ENTRY_LENGTH_MIN = 10;
 
 /** Says which servers store an entry at a moment. There's no note if some disk leaves that open. */
-export function countCopies(history: History, entry: TrackedEntry, moment: Moment): { notes: string[]; isMinority: boolean } {
+export function countCopies(
+  history: History,
+  entry: TrackedEntry,
+  moment: Moment,
+): { notes: string[]; isMinority: boolean } {
   const servers = serversAt(history, moment).map(({ node, disk, event, next }) => ({
     node,
     // Only the restart shows whether the last write before a crash survived.
     disk: event.type === 'crash' && next !== null ? next.diskBefore : disk,
   }));
-  if (servers.some(({ disk }) => !entry.isOn(disk) && !entry.isMissingFrom(disk))) return { notes: [], isMinority: false };
+
+  if (servers.some(({ disk }) => !entry.isOn(disk) && !entry.isMissingFrom(disk))) {
+    return { notes: [], isMinority: false };
+  }
 
   const holders = servers.filter(({ disk }) => entry.isOn(disk)).map(({ node }) => node);
   const size = history.trace.servers.length;
   const isMinority = 2 * holders.length <= size;
   if (holders.length === 0) return { notes: [`No server has ${entry.name} on its disk.`], isMinority };
+
   const count = `${isMinority ? 'Only ' : ''}${holders.length} of ${size} servers ${holders.length === 1 ? 'has' : 'have'}`;
   return { notes: size === 1 ? [] : [`${count} ${entry.name} on disk: ${joinWithAnd(holders)}.`], isMinority };
 }
@@ -99,5 +116,9 @@ function holdsStore({ keys }: DiskContents): boolean {
 }
 
 function contains(data: unknown, part: object): boolean {
-  return typeof data === 'object' && data !== null && (isEqual(data, part) || Object.values(data).some((each) => contains(each, part)));
+  return (
+    typeof data === 'object' &&
+    data !== null &&
+    (isEqual(data, part) || Object.values(data).some((each) => contains(each, part)))
+  );
 }

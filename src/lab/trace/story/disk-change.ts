@@ -36,8 +36,11 @@ export function compareDisks(before: DiskContents, after: DiskContents, applied:
   if (before === after) return NO_CHANGE;
   const keys = compareKeys(before.keys, after.keys);
   const { log } = after;
+
   // A program that reports its log may start doing so with its first entry.
-  const old = before.log ?? (log !== null && writesIn([...before.keys.values()]).length === 0 ? new Map<number, StoredEntry>() : null);
+  const old =
+    before.log ??
+    (log !== null && writesIn([...before.keys.values()]).length === 0 ? new Map<number, StoredEntry>() : null);
   if (old === null || log === null) return { ...NO_CHANGE, keys };
 
   const added = entriesMissing(log, old);
@@ -58,7 +61,10 @@ export function compareDisks(before: DiskContents, after: DiskContents, applied:
   };
 }
 
-/** The last index that a snapshot covers. One that doesn't say is taken to end where the log starts, if the server has applied that much. */
+/**
+ * The last index that a snapshot covers. One that doesn't say is taken to end where the log starts, if the server has
+ * applied that much.
+ */
 function coveredIndex({ log, snapshotIndex, keys }: DiskContents, applied: number): number {
   if (snapshotIndex !== null) return snapshotIndex;
 
@@ -68,17 +74,25 @@ function coveredIndex({ log, snapshotIndex, keys }: DiskContents, applied: numbe
     .flatMap(([key, value]) => (typeof value === 'number' && !EPOCH_KEY.test(key) ? [value] : []));
   if (numbers.length > 0) return Math.max(...numbers);
 
-  const hasState = [...keys].some(([key, value]) => (SNAPSHOT_KEY.test(key) && typeof value === 'string') || writesIn(value).length > 0);
+  const hasState = [...keys].some(
+    ([key, value]) => (SNAPSHOT_KEY.test(key) && typeof value === 'string') || writesIn(value).length > 0,
+  );
   const [first = Infinity] = log?.keys() ?? [];
   return hasState ? Math.min(applied, first - 1) : 0;
 }
 
 /** Of an object that exists both before and after, only the changed fields are listed. */
-export function compareKeys(old: ReadonlyMap<string, unknown>, current: ReadonlyMap<string, unknown>, prefix = ''): KeyChange[] {
+export function compareKeys(
+  old: ReadonlyMap<string, unknown>,
+  current: ReadonlyMap<string, unknown>,
+  prefix = '',
+): KeyChange[] {
   return [...new Set([...current.keys(), ...old.keys()])].flatMap((key) => {
     const [before, after] = [old.get(key) ?? undefined, current.get(key) ?? undefined];
     if (isEqual(before, after)) return [];
-    if (prefix !== '' || !isRecord(before) || !isRecord(after) || isRequest(after)) return [{ key: prefix + key, before, after }];
+    if (prefix !== '' || !isRecord(before) || !isRecord(after) || isRequest(after)) {
+      return [{ key: prefix + key, before, after }];
+    }
     return compareKeys(new Map(Object.entries(before)), new Map(Object.entries(after)), `${key}.`);
   });
 }
@@ -88,6 +102,7 @@ export function isEqual(a: unknown, b: unknown): boolean {
   if (a === b) return true;
   if (Array.isArray(a)) return Array.isArray(b) && a.length === b.length && a.every((item, i) => isEqual(item, b[i]));
   if (!isRecord(a) || !isRecord(b)) return false;
+
   const keys = Object.keys(a);
   return keys.length === Object.keys(b).length && keys.every((key) => isEqual(a[key], b[key]));
 }
@@ -102,6 +117,7 @@ export function isSameRequest(a: unknown, b: unknown): boolean {
     const [own = [], other = []] = [a, b].map((each): string[] => jsonText(each).match(pattern) ?? []);
     return own.length === 0 || other.length === 0 || own.some((text) => other.includes(text));
   };
+
   return entryName(a) === entryName(b) && agreesOn(/\bc\d\b/g) && agreesOn(/"n":\d+/gi);
 }
 
@@ -112,7 +128,10 @@ function keepsRequest(before: unknown, after: unknown): boolean {
   return typeof before !== 'string';
 }
 
-function entriesMissing(log: NonNullable<DiskContents['log']>, other: NonNullable<DiskContents['log']>): IndexedEntry[] {
+function entriesMissing(
+  log: NonNullable<DiskContents['log']>,
+  other: NonNullable<DiskContents['log']>,
+): IndexedEntry[] {
   const missing: IndexedEntry[] = [];
   for (const [index, { value }] of log) if (!isEqual(value, other.get(index)?.value)) missing.push({ index, value });
   return missing;

@@ -43,8 +43,12 @@ export function electionSteps(history: History, win: Moment): Step[] {
 
 /** Whether the winner sent several kinds of messages before it won, as in Zab. */
 function hasPhases(history: History, { win, candidacy, votes }: Election): boolean {
-  const asked = pastOf(history, win.node, win).filter(({ number }) => number >= candidacy.number && number < win.number);
-  const kinds = new Set(asked.flatMap((moment) => actionsOf(moment, 'send').map(({ message }) => messageName(message))));
+  const asked = pastOf(history, win.node, win).filter(
+    ({ number }) => number >= candidacy.number && number < win.number,
+  );
+  const kinds = new Set(
+    asked.flatMap((moment) => actionsOf(moment, 'send').map(({ message }) => messageName(message))),
+  );
   for (const vote of votes) kinds.delete(kindOf(vote));
   return kinds.size > 1 || isReceipt(candidacy);
 }
@@ -53,7 +57,9 @@ function hasPhases(history: History, { win, candidacy, votes }: Election): boole
 function earlierPhaseSteps(history: History, { win, candidacy, others }: Election): Step[] {
   const past = pastOf(history, win.node, candidacy).slice(0, -1);
   const recent = past.slice(past.findLastIndex(({ event }) => event.type === 'start')).slice(-RECENT_MAX);
-  const saves = [...candidacy.disk.keys.keys()].map((key) => past.findLast(({ change }) => change.keys.some((each) => each.key === key)));
+  const saves = [...candidacy.disk.keys.keys()].map((key) =>
+    past.findLast(({ change }) => change.keys.some((each) => each.key === key)),
+  );
   return stepsAt([
     ...others.map(({ arrival }) => arrival.sender),
     ...lastOfEach(recent.filter(isReceipt), kindOf).slice(-2),
@@ -62,7 +68,9 @@ function earlierPhaseSteps(history: History, { win, candidacy, others }: Electio
 }
 
 export function explainTwoLeaders(history: History, end: Moment): Findings | null {
-  const first = history.moments.find((moment) => isElection(moment) && moment.epoch === end.epoch && moment.node !== end.node);
+  const first = history.moments.find(
+    (moment) => isElection(moment) && moment.epoch === end.epoch && moment.node !== end.node,
+  );
   if (first === undefined) return null;
 
   const [one, other] = [findElection(history, first), findElection(history, end)];
@@ -75,9 +83,13 @@ export function explainTwoLeaders(history: History, end: Moment): Findings | nul
     })),
     ...sharedVoterSteps(history, one, other),
     // No log decides who may win an epoch twice, so the disks are details.
-    ...[one, other].flatMap((election) => [...electionSteps(history, election.win).map(withNotesAsDetails), ...stepsAt(election.votes)]),
+    ...[one, other].flatMap((election) => [
+      ...electionSteps(history, election.win).map(withNotesAsDetails),
+      ...stepsAt(election.votes),
+    ]),
     ...[one, other].flatMap((election) => (lacksVotes(history, election) ? earlierVotes(history, election) : [])),
   ];
+
   return { steps, end, verdict: { headline: `Two servers became the leader of epoch ${end.epoch}` } };
 }
 
@@ -98,7 +110,8 @@ function findElection(history: History, win: Moment): Election {
   const calls = own.filter((moment) => moment.event.type === 'timer' && actionsOf(moment, 'send').length > 0);
   const saved = calls.findLast(({ change }) => changesDisk(change));
   const asked = actionsOf(root, 'send')[0]?.message;
-  const original = own.find((moment) => actionsOf(moment, 'send').some(({ message }) => isEqual(message, asked))) ?? root;
+  const original =
+    own.find((moment) => actionsOf(moment, 'send').some(({ message }) => isEqual(message, asked))) ?? root;
   const begun = root === win ? (calls.at(-1) ?? own[0] ?? win) : original;
   const candidacy = saved !== undefined && saved.number > begun.number ? saved : begun;
 
@@ -108,8 +121,14 @@ function findElection(history: History, win: Moment): Election {
     received.filter((receipt) => !isVote(receipt)),
     (receipt) => `${senderOf(receipt)} ${kindOf(receipt)}`,
   );
+
   const votes = received.filter(isVote);
-  return { win, candidacy, votes: votes.length > VOTES_MAX ? lastOfEach(votes, senderOf) : votes, others: others.slice(-OTHERS_MAX) };
+  return {
+    win,
+    candidacy,
+    votes: votes.length > VOTES_MAX ? lastOfEach(votes, senderOf) : votes,
+    others: others.slice(-OTHERS_MAX),
+  };
 }
 
 function tallyNotes({ trace }: History, { win, candidacy, votes }: Election): string[] {
@@ -149,6 +168,7 @@ function sharedVoterSteps(history: History, one: Election, other: Election): Ste
       if (server === win.node) return [{ moment: candidacy, action: actionsOf(candidacy, 'send')[0] }];
       return vote === undefined ? [] : [{ moment: vote.sender, action: vote.action }];
     });
+
     const [first, second] = parts.sort((a, b) => a.moment.number - b.moment.number);
     if (first?.action === undefined || second?.action === undefined) return [];
 

@@ -36,6 +36,7 @@ export function endangeredEntrySteps(history: History, end: Moment): Step[] {
     const steps = entrySteps(history, trackEntry(history, entryText(value), index, value), moment, at, 'apply');
     if (steps.some((step) => step.moment === at && step.isDanger === true)) return steps;
   }
+
   return [];
 }
 
@@ -48,20 +49,27 @@ function deletedBy(at: Moment, applied: readonly AppliedEntry[]): Suspect[] {
   const gone = new Set<string | null>(replaced.filter((write) => !kept.has(write)));
   const isDeleted = ({ index, value }: AppliedEntry): boolean =>
     deleted.some((each) => each.index === index && isSameEntry(each.value, value));
-  const lost = applied.find((entry) => entry.moment.number < at.number && (gone.has(entry.command) || isDeleted(entry)));
+  const lost = applied.find(
+    (entry) => entry.moment.number < at.number && (gone.has(entry.command) || isDeleted(entry)),
+  );
   return lost === undefined ? [] : [{ ...lost, at }];
 }
 
 /** A leader that goes on to apply an entry has recovered it, as in Paxos. */
 function lackedBy(history: History, win: Moment, applied: readonly AppliedEntry[], end: Moment): Suspect[] {
   const reach = pastOf(history, win.node, end).reduce((most, moment) => Math.max(most, moment.applied), 0);
-  const lacked = applied.find((entry) => entry.index > reach && entry.moment.number < win.number && !mayStore(win, entry));
+  const lacked = applied.find(
+    (entry) => entry.index > reach && entry.moment.number < win.number && !mayStore(win, entry),
+  );
   return lacked === undefined ? [] : [{ ...lacked, at: win }];
 }
 
 function isOnMinority(history: History, entry: AppliedEntry): boolean {
   if (entry.command === null || entry.command === 'get') return false;
-  return 2 * serversAt(history, entry.moment).filter((server) => mayStore(server, entry)).length <= history.trace.servers.length;
+  return (
+    2 * serversAt(history, entry.moment).filter((server) => mayStore(server, entry)).length <=
+    history.trace.servers.length
+  );
 }
 
 function mayStore({ disk: { log, keys } }: Moment, { index, value, command }: AppliedEntry): boolean {

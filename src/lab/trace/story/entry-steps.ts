@@ -9,15 +9,25 @@ import { earlierDiskNote } from './phrases.ts';
 const COPIES_MAX = 3;
 
 /** `commit` is where a server applied the entry, or told the client that it succeeded. */
-export function entrySteps(history: History, entry: TrackedEntry, commit: Moment, end: Moment, cites: 'apply' | 'reply'): Step[] {
+export function entrySteps(
+  history: History,
+  entry: TrackedEntry,
+  commit: Moment,
+  end: Moment,
+  cites: 'apply' | 'reply',
+): Step[] {
   const before = history.moments.slice(0, commit.number);
   const after = history.moments.slice(commit.number, end.number);
   const { notes, isMinority } = countCopies(history, entry, commit);
-  const stores = before.filter(({ disk, previous }) => entry.isOn(disk) && (previous === null || !entry.isOn(previous.disk)));
+  const stores = before.filter(
+    ({ disk, previous }) => entry.isOn(disk) && (previous === null || !entry.isOn(previous.disk)),
+  );
 
   // Once a leader lacks the entry, more losses are only the consequence.
   const leader = findLeaderWithout(entry, after);
-  const lateLosses = after.filter((moment) => loses(moment, entry)).filter(({ number }, i) => i === 0 || number < (leader ?? end).number);
+  const lateLosses = after
+    .filter((moment) => loses(moment, entry))
+    .filter(({ number }, i) => i === 0 || number < (leader ?? end).number);
   const losses = [...before.filter((moment) => loses(moment, entry)).slice(-2), ...lateLosses.slice(0, COPIES_MAX)];
   const lossStep = (moment: Moment): Step => {
     const isDanger = moment.number > commit.number;
@@ -42,9 +52,11 @@ export function entrySteps(history: History, entry: TrackedEntry, commit: Moment
 
   const lacked = entry.index === null ? entry.name : `${entry.name} as entry ${entry.index}`;
   const ending = `but it lacks ${lacked}, which ${commit.node} has ${cites === 'apply' ? 'applied' : 'confirmed'}`;
+
   // In Zab, a new leader replaces its followers' logs before it reports that it leads.
   const wasLostAnyway =
-    isMinority || lateLosses.some(({ number, arrival }) => number < leader.number && arrival?.sender.node !== leader.node);
+    isMinority ||
+    lateLosses.some(({ number, arrival }) => number < leader.number && arrival?.sender.node !== leader.node);
   return [
     ...steps,
     { moment: leader, ending, notes: [], cites: 'lead', isDanger: true },
@@ -62,10 +74,13 @@ function formerLeaderSteps(history: History, loss: Moment): Step[] {
   const sender = loss.arrival?.sender;
   const latest = history.moments.slice(0, loss.number).findLast(isElection);
   if (sender === undefined || latest === undefined || sender.epoch === null || sender.node === latest.node) return [];
+
   // In Zab, the next leader replaces its followers' logs before it reports that it leads.
   if (history.moments.slice(loss.number).find(isElection)?.arrival?.sender === loss) return [];
 
-  const news = pastOf(history, sender.node, sender).find(({ number, change }) => number > latest.number && change.keys.length > 0);
+  const news = pastOf(history, sender.node, sender).find(
+    ({ number, change }) => number > latest.number && change.keys.length > 0,
+  );
   return [
     ...stepAt(loss, `${sender.node} last won epoch ${sender.epoch}, and ${latest.node} has won epoch ${latest.epoch}.`),
     ...stepAt(news),

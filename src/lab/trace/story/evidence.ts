@@ -25,14 +25,19 @@ export function evidenceSteps(history: History, entry: TrackedEntry, commit: Mom
     alike.findLast(({ arrival }) => arrival.isDuplicate || arrival.isLate),
   ].filter((receipt) => receipt !== undefined);
 
-  // An exchange that was over before the entry existed, and whose sender had nothing that the server lacks, can't be the mistake.
+  // An exchange that was over before the entry existed, and whose sender had nothing that the server lacks, can't be
+  // the mistake.
   const stored = past.findLast(({ diskBefore }) => !entry.isOn(diskBefore)) ?? commit;
-  const isSound = ({ arrival: { sender } }: Receipt): boolean => sender.number < stored.number && isPrefix(sender.disk, commit.disk);
-  const doubtful = [last, ...earlier.filter(({ arrival }) => last !== commit && !entry.isOn(arrival.sender.disk))].filter(
-    (receipt) => !isSound(receipt),
-  );
+  const isSound = ({ arrival: { sender } }: Receipt): boolean =>
+    sender.number < stored.number && isPrefix(sender.disk, commit.disk);
+  const doubtful = [
+    last,
+    ...earlier.filter(({ arrival }) => last !== commit && !entry.isOn(arrival.sender.disk)),
+  ].filter((receipt) => !isSound(receipt));
 
-  const shown = repeated.filter((receipt) => !isSound(receipt) || receipt.arrival.isDuplicate || receipt.arrival.isLate);
+  const shown = repeated.filter(
+    (receipt) => !isSound(receipt) || receipt.arrival.isDuplicate || receipt.arrival.isLate,
+  );
   return [
     ...doubtful.slice(0, SENDERS_MAX).flatMap(({ arrival: { sender } }) => stepAt(sender, diskNote(sender))),
     ...doubtful.flatMap((receipt) => unsavedAckSteps(entry, receipt, commit)),
@@ -44,7 +49,9 @@ export function evidenceSteps(history: History, entry: TrackedEntry, commit: Mom
 /** Blames a server that got the entry and had those before it, but acked without saving it. */
 function unsavedAckSteps({ name, index, isMissingFrom }: TrackedEntry, answer: Receipt, commit: Moment): Step[] {
   const { sender, action } = answer.arrival;
-  if (index === null || !isReceipt(sender) || senderOf(sender) !== commit.node || !isMissingFrom(sender.disk)) return [];
+  if (index === null || !isReceipt(sender) || senderOf(sender) !== commit.node || !isMissingFrom(sender.disk)) {
+    return [];
+  }
 
   const offered = [...(commit.disk.log ?? [])]
     .filter(([, { value }]) => holdsEntry(sender.arrival.action.message, value))

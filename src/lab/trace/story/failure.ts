@@ -46,6 +46,7 @@ export function explainFailure(history: History, violation: Violation): Failure 
       found.filter((step) => step.moment === moment),
     ),
   );
+
   const [text = '', ...output] = violation.text.split('\n');
   return {
     ...findings,
@@ -60,7 +61,9 @@ export function explainFailure(history: History, violation: Violation): Failure 
 function analyze(history: History, { rule, text, steps, lacksLeader }: Violation): Findings {
   if (rule === 'message limit') return explainNoProgress(history, true, false);
   // Traces from before 0.15.0 say it only in their text.
-  if (rule === 'liveness') return explainNoProgress(history, false, lacksLeader ?? /^(?:No leader lasts|There is no leader)/.test(text));
+  if (rule === 'liveness') {
+    return explainNoProgress(history, false, lacksLeader ?? /^(?:No leader lasts|There is no leader)/.test(text));
+  }
 
   const end = momentAt(history, steps.at(-1) ?? history.moments.length);
   return ANALYSES.get(rule)?.(history, end) ?? explainOneServer(history, end, rule, text);
@@ -70,10 +73,19 @@ function mergeSteps(moment: Moment, steps: readonly Step[]): Step {
   const leading = steps.find(({ isDanger }) => isDanger === true) ?? steps.find(({ cites }) => cites !== undefined);
   const notes = [...new Set(steps.flatMap((step) => step.notes))];
   const details = [...new Set(steps.flatMap((step) => step.details ?? []))].filter((detail) => !notes.includes(detail));
-  return { ...leading, moment, notes, details, isRoutine: steps.length > 0 && steps.every(({ isRoutine }) => isRoutine === true) };
+  return {
+    ...leading,
+    moment,
+    notes,
+    details,
+    isRoutine: steps.length > 0 && steps.every(({ isRoutine }) => isRoutine === true),
+  };
 }
 
-/** Finds where the steps' servers may have forgotten something: a restart, the write that its crash prevented, or a counter that went back. */
+/**
+ * Finds where the steps' servers may have forgotten something: a restart, the write that its crash prevented, or a
+ * counter that went back.
+ */
 function findLostState(history: History, chosen: readonly Moment[]): Moment[] {
   const first = Math.min(...chosen.map(({ number }) => number));
   const pasts = chosen.map((moment) => pastOf(history, moment.node, moment).filter(({ number }) => number >= first));
@@ -82,20 +94,28 @@ function findLostState(history: History, chosen: readonly Moment[]): Moment[] {
   const isCutShort = ({ prevented, next }: Moment): boolean =>
     next?.event.type === 'crash' && (changesDisk(prevented) || (next.next !== null && changesDisk(next.next.lost)));
   const goesBack = ({ change }: Moment): boolean =>
-    change.keys.some(({ before, after }) => typeof before === 'number' && typeof after === 'number' && after > 0 && after < before);
+    change.keys.some(
+      ({ before, after }) => typeof before === 'number' && typeof after === 'number' && after > 0 && after < before,
+    );
+
   const latest = (isWanted: (moment: Moment) => boolean): Moment[] =>
     [...new Set(pasts.flatMap((past) => past.findLast(isWanted) ?? []))].slice(0, 2);
   return [...restarts, ...latest(isCutShort), ...latest(goesBack)];
 }
 
-/** A script can hold messages behind a partition and deliver them itself. Such a partition would only contradict the steps. */
+/**
+ * A script can hold messages behind a partition and deliver them itself. Such a partition would only contradict the
+ * steps.
+ */
 function findStandingPartitions(history: History, steps: readonly Moment[], first: Moment): Moment[] {
   const { events } = history.trace;
   const crossed = steps
     .filter(isReceipt)
     .filter(({ arrival }) => !arrival.isDuplicate)
     .flatMap(({ number, node, arrival: { sender } }) =>
-      partitionsAfter(events, number).filter((each) => each.event < sender.number && separates(each, node, sender.node)),
+      partitionsAfter(events, number).filter(
+        (each) => each.event < sender.number && separates(each, node, sender.node),
+      ),
     );
   return partitionsAfter(events, first.number)
     .filter(({ event }) => !crossed.some((each) => each.event === event))
@@ -111,6 +131,7 @@ function findContext(history: History, steps: readonly Moment[], end: Moment): M
     ...findStandingPartitions(history, steps, first),
     ...before.filter(({ event, next }) => event.type === 'crash' && (next === null || next.number >= first.number)),
   ];
+
   const between = moments
     .slice(first.number, end.number)
     .filter((moment) => (isFault(moment) || isElection(moment)) && !steps.includes(moment));

@@ -1,4 +1,7 @@
-/** What the analysis of a violation returns. Its steps are facts and likely causes, not proven ones, and they never affect a grade. */
+/**
+ * What the analysis of a violation returns. Its steps are facts and likely causes, not proven ones, and they never
+ * affect a grade.
+ */
 import type { TraceAction } from '../schema.ts';
 import type { Moment } from './history.ts';
 import type { Citation, Verdict } from './rows.ts';
@@ -36,7 +39,8 @@ export function stepAt(moment: Moment | null | undefined, ...notes: string[]): S
   return moment === undefined || moment === null ? [] : [{ moment, notes }];
 }
 
-export const stepsAt = (moments: readonly (Moment | null | undefined)[]): Step[] => moments.flatMap((moment) => stepAt(moment));
+export const stepsAt = (moments: readonly (Moment | null | undefined)[]): Step[] =>
+  moments.flatMap((moment) => stepAt(moment));
 
 export const asRoutine = (steps: readonly Step[]): Step[] => steps.map((step) => ({ ...step, isRoutine: true }));
 

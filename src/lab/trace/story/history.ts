@@ -5,7 +5,15 @@ import { findLogLayout } from '../log-layout.ts';
 import type { LabTrace, TraceAction, TraceEvent } from '../schema.ts';
 import { applyAction, applyEvent, initialState, type ServerState } from '../server-state.ts';
 import { readDiskContents, type DiskContents } from '../stored-entries.ts';
-import { changesDisk, changesLog, compareDisks, compareKeys, NO_CHANGE, type DiskChange, type KeyChange } from './disk-change.ts';
+import {
+  changesDisk,
+  changesLog,
+  compareDisks,
+  compareKeys,
+  NO_CHANGE,
+  type DiskChange,
+  type KeyChange,
+} from './disk-change.ts';
 
 interface Arrival {
   readonly action: TraceAction;
@@ -77,8 +85,12 @@ const NO_EFFECT: Effect = {
 export function replayTrace(trace: LabTrace): History {
   const layout = findLogLayout(trace.events);
   const servers = new Map(
-    trace.servers.map((name): [string, ReplayedServer] => [name, { state: initialState(name, layout), reported: new Map() }]),
+    trace.servers.map((name): [string, ReplayedServer] => [
+      name,
+      { state: initialState(name, layout), reported: new Map() },
+    ]),
   );
+
   const byServer = new Map(trace.servers.map((name): [string, Moment[]] => [name, []]));
   const moments: Moment[] = [];
   const receipts = new Map<TraceAction, Moment>();
@@ -98,9 +110,11 @@ export function replayTrace(trace: LabTrace): History {
     byServer.get(node)?.push(moment);
     if (previous !== null) previous.next = moment;
     if (arrival !== null && !arrival.isDuplicate) receipts.set(arrival.action, moment);
-    for (const { index, entry } of actionsOf(moment, 'apply'))
+    for (const { index, entry } of actionsOf(moment, 'apply')) {
       if (!firstApplied.has(index)) firstApplied.set(index, { moment, value: entry });
+    }
   }
+
   return history;
 }
 
@@ -110,7 +124,10 @@ export function momentAt({ moments }: History, event: number): Moment {
   return moment;
 }
 
-export function actionsOf<Kind extends TraceAction['do']>({ event }: Moment, kind: Kind): Extract<TraceAction, { do: Kind }>[] {
+export function actionsOf<Kind extends TraceAction['do']>(
+  { event }: Moment,
+  kind: Kind,
+): Extract<TraceAction, { do: Kind }>[] {
   return event.actions.filter((action): action is Extract<TraceAction, { do: Kind }> => action.do === kind);
 }
 
@@ -126,8 +143,10 @@ export function serversAt({ byServer }: History, moment: Moment): Moment[] {
 
 export const isElection = (moment: Moment): boolean => actionsOf(moment, 'lead').some(({ epoch }) => epoch !== null);
 export const isRestart = ({ event, previous }: Moment): boolean => event.type === 'start' && previous !== null;
-export const isFault = (moment: Moment): boolean => moment.event.type === 'network' || moment.event.type === 'crash' || isRestart(moment);
-export const isInterrupted = ({ event, next }: Moment): boolean => event.dropped.length > 0 && next?.event.type === 'crash';
+export const isFault = (moment: Moment): boolean =>
+  moment.event.type === 'network' || moment.event.type === 'crash' || isRestart(moment);
+export const isInterrupted = ({ event, next }: Moment): boolean =>
+  event.dropped.length > 0 && next?.event.type === 'crash';
 
 /** Finds where an event applies an entry without the one before it. */
 export function findSkip({ event, previous }: Moment): { from: number; to: number } | null {
@@ -140,7 +159,9 @@ export function findSkip({ event, previous }: Moment): { from: number; to: numbe
 }
 
 /** An event that receives a server's message. */
-export type Receipt = Moment & { readonly arrival: Arrival & { readonly action: Extract<TraceAction, { do: 'send' }> } };
+export type Receipt = Moment & {
+  readonly arrival: Arrival & { readonly action: Extract<TraceAction, { do: 'send' }> };
+};
 export const isReceipt = (moment: Moment): moment is Receipt => moment.arrival?.action.do === 'send';
 
 function findArrival(history: History, event: TraceEvent): Arrival | null {
@@ -168,12 +189,19 @@ function replayEvent(server: ReplayedServer, event: TraceEvent, number: number, 
     applyAction(state, action, number);
     if (action.do === 'persist') writes.push({ action, disk: readDiskContents(state) });
   }
+
   const disk = writes.at(-1)?.disk ?? (event.state.some(isLogReport) ? readDiskContents(state) : diskBefore);
 
   // A crash can come between saving a snapshot and reporting it.
-  const reach = event.dropped.reduce((most, action) => ('index' in action ? Math.max(most, action.index) : most), state.applied);
+  const reach = event.dropped.reduce(
+    (most, action) => ('index' in action ? Math.max(most, action.index) : most),
+    state.applied,
+  );
+
   const change = compareDisks(diskBefore, disk, reach);
-  const write = writes.find((each) => each.disk === disk || isMainPart(compareDisks(diskBefore, each.disk, reach), change));
+  const write = writes.find(
+    (each) => each.disk === disk || isMainPart(compareDisks(diskBefore, each.disk, reach), change),
+  );
   return {
     diskBefore,
     disk,

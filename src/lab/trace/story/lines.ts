@@ -11,7 +11,12 @@ export function briefRows({ rows, verdict }: TraceStory): readonly StoryRow[] {
 }
 
 /** Two spaces precede each text, which is where a terminal continues a line that it wraps. */
-export function formatRows({ events }: LabTrace, { opening }: TraceStory, rows: readonly StoryRow[], isDetailed = false): string[] {
+export function formatRows(
+  { events }: LabTrace,
+  { opening }: TraceStory,
+  rows: readonly StoryRow[],
+  isDetailed = false,
+): string[] {
   const timeOf = (row: StoryRow): string => shortTimeText(events[row.event - 1]?.at ?? 0);
   const shown = isDetailed ? rows : joinSimultaneous(rows, timeOf);
   const lines = shown.flatMap((row) => {
@@ -19,7 +24,10 @@ export function formatRows({ events }: LabTrace, { opening }: TraceStory, rows: 
     const number = step === null ? '' : `${event === opening ? '> ' : ''}${step}.`;
     const margin = `${timeOf(row).padStart(8)} ${number.padStart(5)}  `;
     const place = citation === null || (step === null && !isDetailed) ? '' : ` (${citationText(citation)})`;
-    return [margin + text + place, ...(isDetailed ? remarks : briefRemarks).map((remark) => `${' '.repeat(margin.length + 2)}${remark}`)];
+    return [
+      margin + text + place,
+      ...(isDetailed ? remarks : briefRemarks).map((remark) => `${' '.repeat(margin.length + 2)}${remark}`),
+    ];
   });
 
   const start = rows.find(({ event }) => event === opening);
@@ -29,7 +37,8 @@ export function formatRows({ events }: LabTrace, { opening }: TraceStory, rows: 
 
 /** Puts the faults and elections between two steps on one line if they have the same time. */
 function joinSimultaneous(rows: readonly StoryRow[], timeOf: (row: StoryRow) => string): StoryRow[] {
-  const isBare = ({ level, step, briefRemarks }: StoryRow): boolean => level === 'steps' && step === null && briefRemarks.length === 0;
+  const isBare = ({ level, step, briefRemarks }: StoryRow): boolean =>
+    level === 'steps' && step === null && briefRemarks.length === 0;
   const joined: StoryRow[] = [];
   for (const row of rows) {
     const last = joined.at(-1);

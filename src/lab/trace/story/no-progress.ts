@@ -4,7 +4,18 @@ import { writesIn } from '../payloads.ts';
 import { changesDisk, changesLog } from './disk-change.ts';
 import { endangeredEntrySteps } from './endangered.ts';
 import { asRoutine, stepAt, stepsAt, type Findings, type Step } from './findings.ts';
-import { actionsOf, isElection, isFault, isReceipt, isRestart, momentAt, pastOf, serversAt, type History, type Moment } from './history.ts';
+import {
+  actionsOf,
+  isElection,
+  isFault,
+  isReceipt,
+  isRestart,
+  momentAt,
+  pastOf,
+  serversAt,
+  type History,
+  type Moment,
+} from './history.ts';
 import { appliedText, code, diskText } from './phrases.ts';
 import { repeatingSteps, timersNote } from './repetition.ts';
 import { acceptedAttempts, traceRequests, type TracedRequest } from './requests.ts';
@@ -23,7 +34,9 @@ export function explainNoProgress(history: History, isFlood: boolean, lacksLeade
   const behind = running.find(({ applied }) => !lacksLeader && applied < newest);
 
   const calm = moments.findLast((moment) => isFault(moment) || moment.arrival?.action.do === 'reply')?.number ?? 0;
-  const tail = moments.slice(isFlood ? Math.floor(moments.length / 2) : calm).filter(({ node }) => history.byServer.has(node));
+  const tail = moments
+    .slice(isFlood ? Math.floor(moments.length / 2) : calm)
+    .filter(({ node }) => history.byServer.has(node));
   const found = [
     ...endangeredEntrySteps(history, last),
     ...repeatingSteps(history, tail, behind),
@@ -31,16 +44,22 @@ export function explainNoProgress(history: History, isFlood: boolean, lacksLeade
     ...(waiting === undefined || isFlood ? [] : requestSteps(history, waiting, last)),
     ...(behind === undefined ? [] : lastProgressSteps(history, behind)),
     // A program that never gets going may have printed why when it started.
-    ...asRoutine(stepAt(history.firstApplied.get(newest)?.moment ?? moments.find((moment) => actionsOf(moment, 'log').length > 0))),
+    ...asRoutine(
+      stepAt(history.firstApplied.get(newest)?.moment ?? moments.find((moment) => actionsOf(moment, 'log').length > 0)),
+    ),
   ];
+
   const leader = moments.findLast(isElection);
-  if (leader !== undefined && !found.some(({ moment }) => isElection(moment))) found.push(...asRoutine(stepAt(leader, timersNote(leader))));
+  if (leader !== undefined && !found.some(({ moment }) => isElection(moment))) {
+    found.push(...asRoutine(stepAt(leader, timersNote(leader))));
+  }
 
   const end =
     found
       .map(({ moment }) => moment)
       .sort((a, b) => a.number - b.number)
       .at(-1) ?? last;
+
   const concerned = behind === undefined || waiting !== undefined ? running : [behind];
   const others = running.filter((server) => !concerned.includes(server));
   return {
@@ -59,7 +78,9 @@ function stallHeadline(waiting: TracedRequest | undefined, behind: Moment | unde
 function lostTimerSteps(history: History, server: Moment): Step[] {
   if (server.timers.length > 0) return [];
   const past = pastOf(history, server.node, server);
-  const moment = past.findLast(({ event, previous }) => event.type === 'start' || (previous !== null && previous.timers.length > 0));
+  const moment = past.findLast(
+    ({ event, previous }) => event.type === 'start' || (previous !== null && previous.timers.length > 0),
+  );
   if (moment === undefined) return [];
 
   const changed = past.findLast(({ number, change }) => number <= moment.number && change.keys.length > 0);
@@ -76,7 +97,9 @@ function lostTimerSteps(history: History, server: Moment): Step[] {
 
 function requestSteps({ moments }: History, request: TracedRequest, last: Moment): Step[] {
   const attempts = acceptedAttempts(request, last);
-  const applied = moments.find((moment) => actionsOf(moment, 'apply').some(({ entry }) => writesIn(entry).includes(request.value.trim())));
+  const applied = moments.find((moment) =>
+    actionsOf(moment, 'apply').some(({ entry }) => writesIn(entry).includes(request.value.trim())),
+  );
   return [
     ...stepAt(attempts[0] ?? request.arrivals[0], 'This request never gets a reply.'),
     ...stepAt(attempts[1]),
@@ -88,10 +111,13 @@ function lastProgressSteps(history: History, server: Moment): Step[] {
   const past = pastOf(history, server.node, server);
   const progress = past.findLast(({ applied, previous }) => applied > (previous?.applied ?? 0));
   const heard = past.findLast(isReceipt);
-  const isForgotten = heard !== undefined && momentAt(history, history.moments.length).event.at - heard.event.at > SILENCE_US;
+  const isForgotten =
+    heard !== undefined && momentAt(history, history.moments.length).event.at - heard.event.at > SILENCE_US;
   return [
     ...asRoutine(stepAt(progress, 'It applies nothing after this.')),
-    ...asRoutine(stepsAt([past.findLast(({ change }) => changesLog(change)), past.findLast(({ change }) => changesDisk(change))])),
+    ...asRoutine(
+      stepsAt([past.findLast(({ change }) => changesLog(change)), past.findLast(({ change }) => changesDisk(change))]),
+    ),
     ...stepAt(past.findLast(isRestart)),
     ...(isForgotten ? stepAt(heard, 'This is the last message that it receives.') : []),
   ];
@@ -103,5 +129,7 @@ function finalNotes(running: readonly Moment[]): string[] {
     const state = `${appliedText(applied)}. On disk: ${diskText(disk)}`;
     groups.set(state, [...(groups.get(state) ?? []), node]);
   }
-  return [...groups].map(([state, nodes]) => `When the run ends, ${joinWithAnd(nodes)} ${nodes.length === 1 ? 'has' : 'have'} ${state}.`);
+  return [...groups].map(
+    ([state, nodes]) => `When the run ends, ${joinWithAnd(nodes)} ${nodes.length === 1 ? 'has' : 'have'} ${state}.`,
+  );
 }

@@ -1,4 +1,7 @@
-/** Explains a violation that one server commits by itself, such as an exception, by what that server last received and changed. */
+/**
+ * Explains a violation that one server commits by itself, such as an exception, by what that server last received and
+ * changed.
+ */
 import { messageText } from '../payloads.ts';
 import { readBreakdown } from './breakdown.ts';
 import { changesLog } from './disk-change.ts';
@@ -20,14 +23,18 @@ const HEADLINES: ReadonlyMap<string, string> = new Map([
 
 export function explainOneServer(history: History, end: Moment, rule: string, text: string): Findings {
   const past = pastOf(history, end.node, end).slice(0, -1);
-  const breakdown = rule === 'I/O protocol' || rule === 'response time limit' ? readBreakdown(history.trace, end, text) : null;
+  const breakdown =
+    rule === 'I/O protocol' || rule === 'response time limit' ? readBreakdown(history.trace, end, text) : null;
   const receipts = lastOfEach(
     past.filter(isReceipt).slice(-2 * RECEIPTS_MAX),
     (each) => `${senderOf(each)} ${messageText(each.arrival.action.message)}`,
   );
+
   const compaction = past.findLast(({ change }) => change.compacted.length > 0);
   const notes =
-    end.event.type === 'start' || end.previous === null ? [] : [diskNote(end), `Before this, it had ${appliedText(end.previous.applied)}.`];
+    end.event.type === 'start' || end.previous === null
+      ? []
+      : [diskNote(end), `Before this, it had ${appliedText(end.previous.applied)}.`];
 
   const steps = [
     ...stepAt(end, ...notes),
@@ -45,6 +52,7 @@ export function explainOneServer(history: History, end: Moment, rule: string, te
     ]),
     ...endangeredEntrySteps(history, end).map((step) => ({ ...step, isDanger: false })),
   ];
+
   const deed = HEADLINES.get(rule);
   const headline = deed === undefined ? `The run violated ${rule}` : `${end.node} ${deed}`;
   if (breakdown === null) return { steps, end, verdict: { headline } };

@@ -12,7 +12,8 @@ const CODE_LENGTH_MAX = 480;
 const KEYS_MAX = 6;
 
 /** A program's own backtick would end the span. */
-const plain = (text: string): string => escapeControlChars(truncateText(text, CODE_LENGTH_MAX)).replaceAll('`', '\\x60');
+const plain = (text: string): string =>
+  escapeControlChars(truncateText(text, CODE_LENGTH_MAX)).replaceAll('`', '\\x60');
 export const code = (text: string): string => `\`${plain(text)}\``;
 export const timeOf = ({ event }: Moment): string => shortTimeText(event.at);
 
@@ -36,21 +37,30 @@ export function indexesText(entries: readonly { readonly index: number }[]): str
     if (last?.to === index - 1) last.to = index;
     else ranges.push({ from: index, to: index });
   }
-  const texts = ranges.flatMap(({ from, to }) => (to - from > 1 ? [`${from} to ${to}`] : [...new Set([from, to])].map(String)));
+  const texts = ranges.flatMap(({ from, to }) =>
+    to - from > 1 ? [`${from} to ${to}`] : [...new Set([from, to])].map(String),
+  );
   return `${entries.length === 1 ? 'entry' : 'entries'} ${joinWithAnd(firstFew(texts))}`;
 }
 
-export const entriesText = (entries: readonly IndexedEntry[]): string => joinFirstFew(entries.map(({ value }) => entryText(value)));
+export const entriesText = (entries: readonly IndexedEntry[]): string =>
+  joinFirstFew(entries.map(({ value }) => entryText(value)));
 
 const firstFew = (texts: readonly string[]): readonly string[] =>
   texts.length > KEYS_MAX ? [...texts.slice(0, KEYS_MAX - 1), `${texts.length - KEYS_MAX + 1} more`] : texts;
 
-export const keyChangesText = (changes: readonly KeyChange[]): string => joinWithAnd(firstFew(changes.map(keyChangeText)));
+export const keyChangesText = (changes: readonly KeyChange[]): string =>
+  joinWithAnd(firstFew(changes.map(keyChangeText)));
 
 function keyChangeText({ key, before, after }: KeyChange): string {
   if (before === undefined) return code(`${key}: ${compactValue(after)}`);
 
-  if (Array.isArray(before) && Array.isArray(after) && writesIn([before, after]).length > 0 && typeof before[0] !== 'number') {
+  if (
+    Array.isArray(before) &&
+    Array.isArray(after) &&
+    writesIn([before, after]).length > 0 &&
+    typeof before[0] !== 'number'
+  ) {
     const firstChanged = before.findIndex((item, i) => !isEqual(item, after[i]));
     const kept = firstChanged === -1 ? before.length : firstChanged;
     const parts = [
@@ -75,10 +85,18 @@ export function diskText({ log, keys }: DiskContents): string {
 
   const entries = [...(log ?? [])].map(([index, { value }]) => ({ index, value }));
   const last = entries.at(-1);
-  if (last === undefined) return values.length === 0 ? 'nothing' : joinWithAnd([...values, ...(log === null ? [] : ['no entries'])]);
-  return joinWithAnd([...values, `${indexesText(entries)}, ${entries.length > 1 ? 'ending with ' : ''}${entryText(last.value)}`]);
+  if (last === undefined) {
+    return values.length === 0 ? 'nothing' : joinWithAnd([...values, ...(log === null ? [] : ['no entries'])]);
+  }
+
+  return joinWithAnd([
+    ...values,
+    `${indexesText(entries)}, ${entries.length > 1 ? 'ending with ' : ''}${entryText(last.value)}`,
+  ]);
 }
 
 export const diskNote = ({ disk }: Moment): string => `Its disk holds ${diskText(disk)}.`;
-export const earlierDiskNote = ({ diskBefore }: Moment): string => `Before this, its disk held ${diskText(diskBefore)}.`;
-export const appliedText = (index: number): string => (index === 0 ? 'applied nothing' : `applied through entry ${index}`);
+export const earlierDiskNote = ({ diskBefore }: Moment): string =>
+  `Before this, its disk held ${diskText(diskBefore)}.`;
+export const appliedText = (index: number): string =>
+  index === 0 ? 'applied nothing' : `applied through entry ${index}`;

@@ -16,18 +16,42 @@ export function traceRequests({ moments, trace }: History): TracedRequest[] {
     const { node, event, arrival } = moment;
     for (const { n, command } of actionsOf(moment, 'request')) {
       const [op, key, value] = command.split(' ');
-      if (requests.has(`${node} ${n}`) || key === undefined || (op !== 'get' && op !== 'put' && op !== 'append')) continue;
-      const call = { client: trace.clients.indexOf(node), op, key, value: value === undefined ? '' : `${value} `, from: event.at } as const;
-      requests.set(`${node} ${n}`, { ...call, to: Infinity, answer: null, entry: -1, command, arrivals: [], reply: null });
+      if (requests.has(`${node} ${n}`) || key === undefined || (op !== 'get' && op !== 'put' && op !== 'append')) {
+        continue;
+      }
+      const call = {
+        client: trace.clients.indexOf(node),
+        op,
+        key,
+        value: value === undefined ? '' : `${value} `,
+        from: event.at,
+      } as const;
+      requests.set(`${node} ${n}`, {
+        ...call,
+        to: Infinity,
+        answer: null,
+        entry: -1,
+        command,
+        arrivals: [],
+        reply: null,
+      });
     }
+
     if (arrival === null) continue;
 
     const { action, sender } = arrival;
     if (action.do === 'request') requests.get(`${sender.node} ${action.n}`)?.arrivals.push(moment);
     if (action.do !== 'reply') continue;
+
     const request = requests.get(`${node} ${action.n}`);
     if (request === undefined) continue;
-    requests.set(`${node} ${action.n}`, { ...request, to: event.at, answer: request.op === 'get' ? action.value : null, reply: sender });
+
+    requests.set(`${node} ${action.n}`, {
+      ...request,
+      to: event.at,
+      answer: request.op === 'get' ? action.value : null,
+      reply: sender,
+    });
   }
   return [...requests.values()];
 }

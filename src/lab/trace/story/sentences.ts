@@ -7,7 +7,16 @@ import type { TraceAction } from '../schema.ts';
 import { isSameEntry } from './copies.ts';
 import { changesDisk, type DiskChange } from './disk-change.ts';
 import { actionsOf, findSkip, isElection, isInterrupted, isRestart, type History, type Moment } from './history.ts';
-import { appliedText, code, diskText, entriesText, entryText, indexesText, joinClauses, keyChangesText } from './phrases.ts';
+import {
+  appliedText,
+  code,
+  diskText,
+  entriesText,
+  entryText,
+  indexesText,
+  joinClauses,
+  keyChangesText,
+} from './phrases.ts';
 import type { StoryRow } from './rows.ts';
 
 type Telling = Pick<StoryRow, 'text' | 'remarks'>;
@@ -27,8 +36,10 @@ interface Emphasis {
 
 export function tellEvent(history: History, moment: Moment, { outcome, ending, disputedIndex }: Emphasis): Telling {
   const { event, node } = moment;
-  if (event.type === 'network')
+  if (event.type === 'network') {
     return { text: escapeControlChars(`${event.text.charAt(0).toUpperCase()}${event.text.slice(1)}.`), remarks: [] };
+  }
+
   if (event.type === 'crash') return { text: `${node} crashes.`, remarks: [] };
   if (!history.byServer.has(node)) return { text: `${node} ${clientClause(moment)}.`, remarks: [] };
 
@@ -50,6 +61,7 @@ export function tellEvent(history: History, moment: Moment, { outcome, ending, d
       remarks: [...causeRemarks(moment), ...entryRemarks(moment, disputedIndex), ...gapRemarks(moment), ...response],
     };
   }
+
   if (saves.length > 0 && (sends.length === 0 || saves.join().length <= HEADLINE_LENGTH_MAX)) {
     const names = joinWithAnd(moment.change.keys.slice(0, MESSAGES_MAX).map(({ key }) => code(key)));
     const fits = saves.join().length <= HEADLINE_LENGTH_MAX;
@@ -58,19 +70,26 @@ export function tellEvent(history: History, moment: Moment, { outcome, ending, d
       remarks: [...causeRemarks(moment), ...response.slice(fits ? 1 : 0)],
     };
   }
-  return { text: exchangeText(moment), remarks: [...(event.type === 'timer' ? [] : causeRemarks(moment)), ...response] };
+
+  return {
+    text: exchangeText(moment),
+    remarks: [...(event.type === 'timer' ? [] : causeRemarks(moment)), ...response],
+  };
 }
 
-const sentence = (clauses: readonly string[]): string[] => (clauses.length === 0 ? [] : [`It ${joinClauses(clauses)}.`]);
+const sentence = (clauses: readonly string[]): string[] =>
+  clauses.length === 0 ? [] : [`It ${joinClauses(clauses)}.`];
 
 export const sendRemarks = (moment: Moment): string[] => sentence(sendClauses(moment));
 
-export const reportRemarks = ({ reported }: Moment): string[] => (reported.length === 0 ? [] : [`It reports ${keyChangesText(reported)}.`]);
+export const reportRemarks = ({ reported }: Moment): string[] =>
+  reported.length === 0 ? [] : [`It reports ${keyChangesText(reported)}.`];
 
 function clientClause(moment: Moment): string {
   const { event, arrival } = moment;
   if (arrival?.action.do === 'reply') return `gets ${resultText(arrival.action)} from ${arrival.sender.node}`;
   if (arrival !== null) return `is turned away by ${arrival.sender.node}`;
+
   const verb = event.type === 'call' && event.retry ? 'resends' : 'sends';
   return joinWithAnd(actionsOf(moment, 'request').map(({ command, to }) => `${verb} ${code(command)} to ${to}`));
 }
@@ -100,13 +119,18 @@ function deletionClauses({ firstApplied }: History, { change: { deleted }, numbe
     const first = firstApplied.get(index);
     // No-ops may be applied without their terms, so only the disk tells them apart.
     const stored = entryCommand(value) === null ? (first?.moment.disk.log?.get(index)?.value ?? value) : value;
-    const isApplied = first !== undefined && first.moment.number < number && isSameEntry(first.value, value) && isSameEntry(stored, value);
+    const isApplied =
+      first !== undefined &&
+      first.moment.number < number &&
+      isSameEntry(first.value, value) &&
+      isSameEntry(stored, value);
     return isApplied ? [{ index, by: first.moment.node }] : [];
   });
 
   const clause = `deletes ${indexesText(deleted)}`;
   const by = applied[0]?.by;
   if (by === undefined) return [clause];
+
   const own = applied.filter((entry) => entry.by === by);
   const subject = by === node ? 'it' : by;
   return [
@@ -133,7 +157,9 @@ function entryRemarks({ change: { deleted, rewritten }, diskBefore }: Moment, di
     return `Entry ${index} was ${before}, and is now ${after}.`;
   });
   return [
-    ...(deleted.length === 0 ? [] : [`The deleted ${deleted.length === 1 ? 'entry was' : 'entries were'} ${entriesText(deleted)}.`]),
+    ...(deleted.length === 0
+      ? []
+      : [`The deleted ${deleted.length === 1 ? 'entry was' : 'entries were'} ${entriesText(deleted)}.`]),
     ...rewrites,
   ];
 }
@@ -143,11 +169,16 @@ export function gapRemarks(moment: Moment): string[] {
   const { deleted, stored, rewritten } = moment.change;
   const changed = Math.max(...[deleted, stored, rewritten].map((entries) => entries.at(-1)?.index ?? 0));
   const later =
-    deleted.length === 0 ? [] : [...(moment.disk.log ?? [])].flatMap(([index, { value }]) => (index > changed ? [{ index, value }] : []));
+    deleted.length === 0
+      ? []
+      : [...(moment.disk.log ?? [])].flatMap(([index, { value }]) => (index > changed ? [{ index, value }] : []));
+
   const skip = findSkip(moment);
   return [
     ...(later.length === 0 ? [] : [`Its disk still has ${indexesText(later)}: ${entriesText(later)}.`]),
-    ...(skip === null ? [] : [`It applies entry ${skip.to} ${skip.from === 0 ? 'as its first' : `right after entry ${skip.from}`}.`]),
+    ...(skip === null
+      ? []
+      : [`It applies entry ${skip.to} ${skip.from === 0 ? 'as its first' : `right after entry ${skip.from}`}.`]),
   ];
 }
 
@@ -179,8 +210,11 @@ export function causeRemarks({ event, arrival }: Moment): string[] {
   const age = isDuplicate || isLate ? `, sent ${timeSpanText(event.at - sender.event.at)} earlier` : '';
   if (action.do === 'request') {
     const isRetry = sender.event.type === 'call' && sender.event.retry;
-    return [`It received ${isRetry ? 'a retry of ' : ''}${sender.node}'s request ${action.n}${age}: ${code(action.command)}.`];
+    return [
+      `It received ${isRetry ? 'a retry of ' : ''}${sender.node}'s request ${action.n}${age}: ${code(action.command)}.`,
+    ];
   }
+
   if (action.do !== 'send') return [];
   const message = code(messageText(action.message));
   if (age === '') return [`It received ${message} from ${sender.node}.`];
@@ -191,7 +225,8 @@ export function causeRemarks({ event, arrival }: Moment): string[] {
 function exchangeText(moment: Moment): string {
   const { node, event, arrival } = moment;
   const names = [...new Set(actionsOf(moment, 'send').map(({ message }) => code(messageName(message))))];
-  const isSilent = [...event.actions, ...event.dropped].every((action) => action.do === 'log') && moment.reported.length === 0;
+  const isSilent =
+    [...event.actions, ...event.dropped].every((action) => action.do === 'log') && moment.reported.length === 0;
   const isRejected = actionsOf(moment, 'reject').length > 0;
   const quiet = isSilent ? 'shows no reaction' : 'sends no message';
   const response = names.length > 0 ? `sends ${joinWithAnd(names)}` : isRejected ? 'turns a client away' : quiet;
@@ -213,7 +248,9 @@ function sendClauses(moment: Moment): string[] {
     receivers.set(text, (receivers.get(text) ?? new Set<string>()).add(to));
   }
 
-  const messages = [...receivers].slice(0, MESSAGES_MAX).map(([text, to]) => `${code(text)} to ${joinWithAnd([...to])}`);
+  const messages = [...receivers]
+    .slice(0, MESSAGES_MAX)
+    .map(([text, to]) => `${code(text)} to ${joinWithAnd([...to])}`);
   if (receivers.size > MESSAGES_MAX) messages.push(pluralize(receivers.size - MESSAGES_MAX, 'more message'));
   const toClients = [
     ...actionsOf(moment, 'reject').map(({ to, try: other }) =>
@@ -223,6 +260,7 @@ function sendClauses(moment: Moment): string[] {
       command === null ? [`answers request ${n}, for which ${to} isn't waiting`] : [],
     ),
   ];
+
   return [
     ...(messages.length === 0 ? [] : [`sends ${joinClauses(messages)}`]),
     ...toClients.slice(0, MESSAGES_MAX).map((text) => escapeControlChars(text)),
@@ -232,7 +270,11 @@ function sendClauses(moment: Moment): string[] {
 export function crashRemarks(moment: Moment): string[] {
   const { prevented, event, next } = moment;
   const isWriteLost =
-    event.actions.at(-1)?.do === 'persist' && next?.event.type === 'crash' && next.next !== null && changesDisk(next.next.lost);
+    event.actions.at(-1)?.do === 'persist' &&
+    next?.event.type === 'crash' &&
+    next.next !== null &&
+    changesDisk(next.next.lost);
+
   if (isWriteLost) {
     const hasSpoken = event.actions.some((action) => 'to' in action);
     return [
@@ -241,6 +283,7 @@ export function crashRemarks(moment: Moment): string[] {
         : 'It crashes before its last write is durable.',
     ];
   }
+
   if (!isInterrupted(moment)) return [];
 
   const clauses = [
@@ -248,10 +291,15 @@ export function crashRemarks(moment: Moment): string[] {
     ...storageClauses(prevented),
     ...(prevented.compacted.length === 0 ? [] : [`compacts ${indexesText(prevented.compacted)}`]),
     ...(prevented.keys.length === 0 ? [] : [`saves ${keyChangesText(prevented.keys)}`]),
-    ...new Set(event.dropped.flatMap((action) => (action.do === 'send' ? [`sends ${code(messageName(action.message))}`] : []))),
+    ...new Set(
+      event.dropped.flatMap((action) => (action.do === 'send' ? [`sends ${code(messageName(action.message))}`] : [])),
+    ),
     ...(event.dropped.some((action) => action.do === 'reply') ? ['replies'] : []),
   ];
-  return clauses.length === 0 ? [] : [`A crash prevents the rest of its response, in which it ${joinClauses(clauses)}.`];
+
+  return clauses.length === 0
+    ? []
+    : [`A crash prevents the rest of its response, in which it ${joinClauses(clauses)}.`];
 }
 
 export function printRemarks(moment: Moment): string[] {

@@ -20,7 +20,12 @@ export function tellStory(trace: LabTrace): TraceStory {
     if (steps.includes(moment.number) || failure?.context.has(moment) === true) return 'steps';
     return isMain(history, moment) ? 'main' : 'detail';
   };
-  const rowOf = (moment: Moment): StoryRow => ({ ...tellRow(history, moment, failure, helpers), level: levelOf(moment) });
+
+  const rowOf = (moment: Moment): StoryRow => ({
+    ...tellRow(history, moment, failure, helpers),
+    level: levelOf(moment),
+  });
+
   return {
     rows: history.moments.filter((moment) => levelOf(moment) !== 'detail').map(rowOf),
     rowAt: (event) => rowOf(momentAt(history, event)),
@@ -32,14 +37,23 @@ export function tellStory(trace: LabTrace): TraceStory {
 
 function isMain({ firstApplied }: History, moment: Moment): boolean {
   const { change, disk } = moment;
-  if (isFault(moment) || isElection(moment) || changesLog(change) || actionsOf(moment, 'snapshot').length > 0) return true;
+  if (isFault(moment) || isElection(moment) || changesLog(change) || actionsOf(moment, 'snapshot').length > 0) {
+    return true;
+  }
+
   if (actionsOf(moment, 'reply').some(({ command }) => command !== null)) return true;
   if (actionsOf(moment, 'apply').some(({ index }) => firstApplied.get(index)?.moment === moment)) return true;
+
   // Where no log is recognized, any key may hold it.
   return change.keys.some(({ before, after }) => disk.log === null || writesIn([before, after]).length > 0);
 }
 
-function tellRow(history: History, moment: Moment, failure: Failure | null, helpers: ReadonlySet<string>): Omit<StoryRow, 'level'> {
+function tellRow(
+  history: History,
+  moment: Moment,
+  failure: Failure | null,
+  helpers: ReadonlySet<string>,
+): Omit<StoryRow, 'level'> {
   const position = failure?.steps.findIndex((step) => step.moment === moment) ?? -1;
   const step = failure?.steps[position];
   const breakdown = failure?.end === moment ? failure.breakdown : undefined;
@@ -51,10 +65,16 @@ function tellRow(history: History, moment: Moment, failure: Failure | null, help
 
   // A broadcast matters only where it arrives, which has a row of its own.
   const answers = moment.event.actions.filter(
-    (action) => action.do === 'reply' || ('to' in action && action.to === moment.arrival?.sender.node && !isElection(moment)),
+    (action) =>
+      action.do === 'reply' || ('to' in action && action.to === moment.arrival?.sender.node && !isElection(moment)),
   );
+
   const omitted = step === undefined ? failure?.context.get(moment) : undefined;
-  const remarks = omitted === undefined ? [...told.remarks, ...(step?.notes ?? []), ...(step?.details ?? [])] : omissionRemarks(omitted);
+  const remarks =
+    omitted === undefined
+      ? [...told.remarks, ...(step?.notes ?? []), ...(step?.details ?? [])]
+      : omissionRemarks(omitted);
+
   const isListed = failure !== null && (step !== undefined || omitted !== undefined);
   return {
     event: moment.number,
@@ -62,7 +82,8 @@ function tellRow(history: History, moment: Moment, failure: Failure | null, help
     text: told.text,
     remarks,
     briefRemarks: isListed ? chooseBriefRemarks(failure, moment, remarks) : [],
-    citation: breakdown === undefined ? citeEvent(step?.citesLater ?? moment, helpers, step?.cites) : breakdown.citation,
+    citation:
+      breakdown === undefined ? citeEvent(step?.citesLater ?? moment, helpers, step?.cites) : breakdown.citation,
     messages: [
       ...(moment.arrival === null ? [] : [moment.number]),
       ...answers.flatMap((action) => history.receipts.get(action)?.number ?? []),
@@ -72,5 +93,7 @@ function tellRow(history: History, moment: Moment, failure: Failure | null, help
 }
 
 function omissionRemarks(count: number): string[] {
-  return count === 0 ? [] : [`The steps leave out ${pluralize(count, 'earlier fault or election', 'earlier faults and elections')}.`];
+  return count === 0
+    ? []
+    : [`The steps leave out ${pluralize(count, 'earlier fault or election', 'earlier faults and elections')}.`];
 }

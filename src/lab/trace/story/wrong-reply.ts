@@ -27,9 +27,12 @@ export function explainWrongReply(history: History, end: Moment): Findings | nul
 
   const { write, symptom = 'unexplained' } = read.answer === null ? {} : diagnoseRead(read, read.answer, requests);
   const earlier = requests.filter(({ key, from }) => key === read.key && from <= read.to);
-  const writes = write === undefined ? suspectWrites(history, read, earlier, end) : requests.filter((each) => each === write);
+  const writes =
+    write === undefined ? suspectWrites(history, read, earlier, end) : requests.filter((each) => each === write);
   const completed = earlier.filter(({ to }) => to < read.to).sort((a, b) => a.to - b.to);
-  const sameAnswer = requests.findLast(({ client, to, answer }) => client === read.client && to < read.to && answer === read.answer);
+  const sameAnswer = requests.findLast(
+    ({ client, to, answer }) => client === read.client && to < read.to && answer === read.answer,
+  );
 
   const steps: Step[] = [
     { moment: end, notes: symptom === 'repeated' ? [] : readerNotes(history, read, end), cites: 'reply' },
@@ -43,18 +46,25 @@ export function explainWrongReply(history: History, end: Moment): Findings | nul
     ),
     ...(write === undefined ? stepsAt(completed.slice(-3).map(({ reply }) => reply)) : []),
   ];
+
   if (!steps.some(({ isDanger }) => isDanger === true)) steps.push(...endangeredEntrySteps(history, end));
   return { steps, end, verdict: { headline: HEADLINES[symptom] } };
 }
 
 /** The last completed write, and the last one that the reply shows or that another read has shown. */
-function suspectWrites(history: History, read: TracedRequest, earlier: readonly TracedRequest[], end: Moment): TracedRequest[] {
+function suspectWrites(
+  history: History,
+  read: TracedRequest,
+  earlier: readonly TracedRequest[],
+  end: Moment,
+): TracedRequest[] {
   const seen = writesIn(read.answer);
   const writes = earlier.filter(({ op }) => op !== 'get');
   const seenBefore = writesIn(earlier.findLast(({ op, to }) => op === 'get' && to < read.from)?.answer);
   const shown = writes.filter(({ value }) => seen.includes(value.trim()));
   const hidden = writes.filter((write) => !shown.includes(write));
-  const isRepeated = (write: TracedRequest): boolean => new Set(findApplies(history, write, end).map(({ index }) => index)).size > 1;
+  const isRepeated = (write: TracedRequest): boolean =>
+    new Set(findApplies(history, write, end).map(({ index }) => index)).size > 1;
   return [
     hidden.findLast(({ to, value }) => to < read.from || seenBefore.includes(value.trim())),
     shown.findLast(isRepeated) ?? shown.at(-1),
@@ -64,7 +74,9 @@ function suspectWrites(history: History, read: TracedRequest, earlier: readonly 
 /** Finds where the server of the event `end` applied a write. */
 function findApplies(history: History, { value }: TracedRequest, end: Moment): { moment: Moment; index: number }[] {
   return pastOf(history, end.node, end).flatMap((moment) =>
-    actionsOf(moment, 'apply').flatMap(({ index, entry }) => (writesIn(entry).includes(value.trim()) ? [{ moment, index }] : [])),
+    actionsOf(moment, 'apply').flatMap(({ index, entry }) =>
+      writesIn(entry).includes(value.trim()) ? [{ moment, index }] : [],
+    ),
   );
 }
 
@@ -75,13 +87,16 @@ function writeSteps(history: History, write: TracedRequest, end: Moment, isLost:
   const applySteps = applies.map(({ moment, index }): Step => {
     const other = applies.find((each) => each.index < index);
     const note =
-      other === undefined ? `Entry ${index} is ${name}.` : `Entry ${index} is ${name}, the same request as entry ${other.index}.`;
+      other === undefined
+        ? `Entry ${index} is ${name}.`
+        : `Entry ${index} is ${name}, the same request as entry ${other.index}.`;
     return { moment, notes: [note], cites: 'apply', isDanger: other !== undefined && !isLost };
   });
 
   const { reply } = write;
   const isConfirmed = reply !== null && reply.number <= end.number;
-  const path = isConfirmed && isLost ? entrySteps(history, trackEntry(history, name, null, write.value), reply, end, 'reply') : [];
+  const path =
+    isConfirmed && isLost ? entrySteps(history, trackEntry(history, name, null, write.value), reply, end, 'reply') : [];
   const hasApplied = isConfirmed && findApplies(history, write, reply).length > 0;
   const hasSnapshot = isConfirmed && snapshotSteps(history, reply).length > 0;
   const reportsWrites = [...history.firstApplied.values()].some(({ value }) => entryCommand(value) !== null);
@@ -101,7 +116,9 @@ function newerRequestNotes({ moments }: History, { arrival, number }: Moment): s
   if (arrival?.action.do !== 'request') return [];
   const replies = moments.slice(0, number - 1).flatMap((moment) => actionsOf(moment, 'reply'));
   const last = replies.findLast(({ to, command }) => to === arrival.sender.node && command !== null);
-  return last === undefined || last.n < arrival.action.n ? [] : [`${last.to} already has the reply to its request ${last.n}.`];
+  return last === undefined || last.n < arrival.action.n
+    ? []
+    : [`${last.to} already has the reply to its request ${last.n}.`];
 }
 
 /** Says how much the replying server knew. */
@@ -118,12 +135,16 @@ function readerNotes(history: History, read: TracedRequest, end: Moment): string
           .map(senderOf),
       ),
     ];
-    notes.push(`Between this request and its reply, it heard from ${heard.length === 0 ? 'no other server' : joinWithAnd(heard)}.`);
+    notes.push(
+      `Between this request and its reply, it heard from ${heard.length === 0 ? 'no other server' : joinWithAnd(heard)}.`,
+    );
   }
 
   const ahead = serversAt(history, end).find(({ applied }) => applied > end.applied);
   if (history.firstApplied.size > 0) {
-    notes.push(`It has ${appliedText(end.applied)}${ahead === undefined ? '' : `, but ${ahead.node} has ${appliedText(ahead.applied)}`}.`);
+    notes.push(
+      `It has ${appliedText(end.applied)}${ahead === undefined ? '' : `, but ${ahead.node} has ${appliedText(ahead.applied)}`}.`,
+    );
   }
 
   const latest = history.moments.slice(0, end.number).findLast(isElection);
@@ -131,6 +152,7 @@ function readerNotes(history: History, read: TracedRequest, end: Moment): string
     const own = end.epoch === null ? "It hasn't led since it started" : `It last won epoch ${end.epoch}`;
     notes.push(`${own}, and ${latest.node} won epoch ${latest.epoch} at ${timeOf(latest)}.`);
   }
+
   return [...notes, diskNote(end)];
 }
 

@@ -26,7 +26,8 @@ export function latestCalls({ eventLog, ensemble }: PictureMoment): CallEnd[] {
   return lists.flatMap((calls) => latestAt(calls, ensemble.world.events) ?? []).sort((a, b) => a.event - b.event);
 }
 
-export const isCallRecent = ({ time }: PictureMoment, { at, outcome }: CallEnd): boolean => time - at < SHOWN_US[outcome];
+export const isCallRecent = ({ time }: PictureMoment, { at, outcome }: CallEnd): boolean =>
+  time - at < SHOWN_US[outcome];
 
 export function listCalls(moment: PictureMoment, cards: readonly ApplicationCard[]): ApplicationCall[] {
   const { world } = moment.ensemble;
@@ -40,12 +41,23 @@ export function listCalls(moment: PictureMoment, cards: readonly ApplicationCard
 
   for (const end of latestCalls(moment)) {
     const outcome = isCallRecent(moment, end) ? end.outcome : 'idle';
-    add({ from: nodeOf(world, end.node).name, to: end.peer, event: end.event, outcome, text: outcome === 'refused' ? end.error : '' });
+    add({
+      from: nodeOf(world, end.node).name,
+      to: end.peer,
+      event: end.event,
+      outcome,
+      text: outcome === 'refused' ? end.error : '',
+    });
   }
 
-  const failures = [...moment.eventLog.live.application.failures.values()].flatMap((each) => latestAt(each, world.events) ?? []);
+  const failures = [...moment.eventLog.live.application.failures.values()].flatMap(
+    (each) => latestAt(each, world.events) ?? [],
+  );
   for (const { node, event, call } of failures) {
-    if (call !== null) add({ from: call.peer, to: nodeOf(world, node).name, event, outcome: 'harmful', text: call.message });
+    if (call !== null) {
+      add({ from: call.peer, to: nodeOf(world, node).name, event, outcome: 'harmful', text: call.message });
+    }
   }
+
   return [...calls.values()];
 }

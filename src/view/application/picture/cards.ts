@@ -1,4 +1,7 @@
-/** Seats a column of processes. The number of a program's seats depends only on the scenario, so a fault never moves a card. */
+/**
+ * Seats a column of processes. The number of a program's seats depends only on the scenario, so a fault never moves a
+ * card.
+ */
 import { groupByKey } from '../../logs/collapse.ts';
 import type { Process, ProcessFacts, ProcessStatus } from './processes.ts';
 import { shareSeats } from './seats.ts';
@@ -40,6 +43,7 @@ function fillSeats(group: readonly Process[], count: number, actor: number | nul
     const isAway = status !== 'connected' && status !== 'connecting' && status !== 'not-started';
     return [client.node === actor, failure !== null, isAway, role?.isHolder, true].indexOf(true);
   };
+
   const chosen = group.toSorted((a, b) => rankOf(a) - rankOf(b)).slice(0, count - 1);
   const regulars = group.slice(0, count - 1);
   const guests = chosen.filter((process) => !regulars.includes(process));
@@ -54,9 +58,18 @@ function mergeProcesses(members: readonly Process[], key: string, actor: number 
   if (first === undefined) return null;
 
   const shared = <Key extends keyof ProcessFacts>(name: Key): ProcessFacts[Key] | null =>
-    others.every(({ facts }) => JSON.stringify(facts[name]) === JSON.stringify(first.facts[name])) ? first.facts[name] : null;
-  const statuses = members.flatMap(({ facts: { status } }) => (status === null || status === 'connected' ? [] : status));
-  const exceptions = groupByKey(statuses, (status) => status).map((alike) => ({ status: alike[0], count: alike.length }));
+    others.every(({ facts }) => JSON.stringify(facts[name]) === JSON.stringify(first.facts[name]))
+      ? first.facts[name]
+      : null;
+
+  const statuses = members.flatMap(({ facts: { status } }) =>
+    status === null || status === 'connected' ? [] : status,
+  );
+  const exceptions = groupByKey(statuses, (status) => status).map((alike) => ({
+    status: alike[0],
+    count: alike.length,
+  }));
+
   return {
     key,
     names: members.map(({ client }) => client.name),

@@ -35,7 +35,12 @@ export type ExchangeHistory = Map<number, ProcessExchanges>;
 
 export const TEXT_MAX = 120;
 
-export const WATCH_EVENTS: readonly WatchEventType[] = ['NodeCreated', 'NodeDeleted', 'NodeDataChanged', 'NodeChildrenChanged'];
+export const WATCH_EVENTS: readonly WatchEventType[] = [
+  'NodeCreated',
+  'NodeDeleted',
+  'NodeDataChanged',
+  'NodeChildrenChanged',
+];
 const WRITES: readonly Exchange['verb'][] = ['create', 'set', 'delete', 'write'];
 const VERBS: Partial<Record<Operation['op'], RequestVerb>> = {
   create: 'create',
@@ -87,7 +92,10 @@ export function latestExchanges(history: ExchangeHistory, node: number, id: numb
   return finished.slice(Math.max(0, end - count), end);
 }
 
-/** Returns null for an operation that isn't about znodes. Until a sequential znode has its name, its parent stands for it. */
+/**
+ * Returns null for an operation that isn't about znodes. Until a sequential znode has its name, its parent stands for
+ * it.
+ */
 export function describeRequest(operation: Operation, result: Result | null): ZnodeRequest | null {
   if ('ops' in operation) {
     const results = result !== null && 'results' in result ? result.results : [];
@@ -115,12 +123,15 @@ export function describeExchange(note: EventNote, event: number, at: number): Ex
     const change = WATCH_EVENTS.find((each) => each === note.event);
     return change === undefined ? null : { event, at, verb: 'notify', paths: [note.path], change };
   }
+
   if (note.type !== 'client-returned') return null;
 
   const { operation, result } = note;
   const request = describeRequest(operation, result);
   const failedPart = result?.op === 'multi' ? result.results.find(({ error }) => error !== 'OK') : undefined;
-  return request === null ? null : { event, at, ...request, error: failedPart?.error ?? note.error, answer: answerOf(result) };
+  return request === null
+    ? null
+    : { event, at, ...request, error: failedPart?.error ?? note.error, answer: answerOf(result) };
 }
 
 function answerOf(result: Result | null): string | number | null {

@@ -21,12 +21,16 @@ export function findHeldRole(moment: PictureMoment, node: number, owned: readonl
   const gainedAt = gains.get(role.name)?.findLast((gain) => gain.role === role)?.event ?? events;
   const createdAt = (path: string): number => index.versions.get(path)?.[0]?.event ?? 0;
   const inLine = owned.filter((path) => parentPath(path) === role.recipe);
+
   // Under a chroot, the recipe's path isn't the tree's.
-  if (znodeAt(moment, role.recipe) === null || inLine.some((path) => createdAt(path) <= gainedAt)) return { role, hasLostZnode: false };
+  if (znodeAt(moment, role.recipe) === null || inLine.some((path) => createdAt(path) <= gainedAt)) {
+    return { role, hasLostZnode: false };
+  }
 
   const hasRejoined = [...index.versions].some(([path, [creation]]) => {
     const isLater = creation !== undefined && creation.event > gainedAt && creation.event <= events;
     return isLater && parentPath(path) === role.recipe && eventLog.sessionOwners.get(creation.session) === node;
   });
+
   return hasRejoined ? { role: null, hasLostZnode: false } : { role, hasLostZnode: true };
 }

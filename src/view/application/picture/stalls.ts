@@ -5,7 +5,9 @@ import type { World } from '../../../kernel/world.ts';
 import { EVENT_THREAD, SEND_THREAD } from '../../../zookeeper/client/thread-kinds.ts';
 
 export function isThreadStalled(world: World, node: number, thread: number): boolean {
-  return peek(world.parts, nodeOf(world, node).part).stalls.some(({ kind, until }) => kind === thread && until > world.now);
+  return peek(world.parts, nodeOf(world, node).part).stalls.some(
+    ({ kind, until }) => kind === thread && until > world.now,
+  );
 }
 
 /** Whether the client can neither send nor run its program, which is as good as a pause. */

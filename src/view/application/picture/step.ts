@@ -64,13 +64,18 @@ function describeAct(act: Act, moment: Moment): Exchange | null {
       return change === undefined ? null : { ...moment, verb: 'notify', paths: [act.path], change };
     }
     case 'strike':
-      return act.path === '' ? null : { ...moment, verb: 'strike', paths: [rowPath(act.path)], leg: act.leg, fate: act.fate };
+      return act.path === ''
+        ? null
+        : { ...moment, verb: 'strike', paths: [rowPath(act.path)], leg: act.leg, fate: act.fate };
     default:
       return null;
   }
 }
 
-function locateRequest({ op, path }: RequestName): { readonly verb: RequestVerb; readonly paths: readonly string[] } | null {
+function locateRequest({
+  op,
+  path,
+}: RequestName): { readonly verb: RequestVerb; readonly paths: readonly string[] } | null {
   const verb = VERBS[op];
   return verb === undefined || path === '' ? null : { verb, paths: [rowPath(path)] };
 }

@@ -57,8 +57,14 @@ const PULSE_EXCHANGES = 6;
 
 export function stepTies({ node, exchange, outdated }: PictureStep): ProcessTie[] {
   if (exchange === null) return [];
-  const arrow: ProcessTie = { facts: { kind: 'step', exchange, isInbound: !isWrite(exchange) }, node, paths: exchange.paths };
-  return outdated === null ? [arrow] : [arrow, { facts: { kind: 'earlier', value: outdated.value }, node, paths: [outdated.path] }];
+  const arrow: ProcessTie = {
+    facts: { kind: 'step', exchange, isInbound: !isWrite(exchange) },
+    node,
+    paths: exchange.paths,
+  };
+  return outdated === null
+    ? [arrow]
+    : [arrow, { facts: { kind: 'earlier', value: outdated.value }, node, paths: [outdated.path] }];
 }
 
 export function standingTies(moment: PictureMoment, process: Process): ProcessTie[] {
@@ -94,7 +100,9 @@ export function attachTies(card: ApplicationCard, all: readonly ProcessTie[], se
     const rows = [...new Set(paths.flatMap((path) => findRowKey(seats, path) ?? []))];
     const members = card.nodes.length === 1 ? null : new Set(alike.map(({ node }) => node)).size;
     const key = `${card.key} ${variantOf(facts)}`;
-    return rows.length === 0 ? [] : [{ ...facts, key, card: card.key, rows, paths: paths.slice(0, PATHS_MAX), members }];
+    return rows.length === 0
+      ? []
+      : [{ ...facts, key, card: card.key, rows, paths: paths.slice(0, PATHS_MAX), members }];
   });
 
   const essential = ties.filter(({ kind }) => ESSENTIAL.includes(kind));
@@ -103,7 +111,11 @@ export function attachTies(card: ApplicationCard, all: readonly ProcessTie[], se
 }
 
 /** Returns the card's latest watch event and its main request, which is a write if it has made one. */
-export function listPulses({ eventLog, ensemble, time }: PictureMoment, card: ApplicationCard, seats: ZnodeSeats): Pulse[] {
+export function listPulses(
+  { eventLog, ensemble, time }: PictureMoment,
+  card: ApplicationCard,
+  seats: ZnodeSeats,
+): Pulse[] {
   const recent = card.nodes
     .flatMap((node) => latestExchanges(eventLog.exchanges, node, ensemble.world.events, PULSE_EXCHANGES))
     .filter((each) => time - each.at < PULSE_US && (!('error' in each) || each.error === 'OK'));
@@ -113,12 +125,20 @@ export function listPulses({ eventLog, ensemble, time }: PictureMoment, card: Ap
   return [watchEvent, request].flatMap((exchange) => {
     if (exchange === undefined) return [];
     const rows = new Set(exchange.paths.slice(0, PATHS_MAX).flatMap((path) => findRowKey(seats, path) ?? []));
-    const pulse = { event: exchange.event, card: card.key, isWatchEvent: exchange === watchEvent, isInbound: !isWrite(exchange) };
+    const pulse = {
+      event: exchange.event,
+      card: card.key,
+      isWatchEvent: exchange === watchEvent,
+      isInbound: !isWrite(exchange),
+    };
     return [...rows].map((row) => ({ ...pulse, row }));
   });
 }
 
-function slowRequestTies({ ensemble: { world }, eventLog, time }: PictureMoment, { client, facts }: Process): ProcessTie[] {
+function slowRequestTies(
+  { ensemble: { world }, eventLog, time }: PictureMoment,
+  { client, facts }: Process,
+): ProcessTie[] {
   const { pending } = peek(world.parts, client.client);
   const oldest = pending.items[pending.head];
   if (oldest === undefined || facts.status === 'down') return [];
@@ -126,7 +146,9 @@ function slowRequestTies({ ensemble: { world }, eventLog, time }: PictureMoment,
   const request = describeRequest(oldest.operation, null);
   if (request === null) return [];
 
-  const sent = eventLog.exchanges.get(client.node)?.invoked.findLast(({ event, call }) => call === oldest.call && event <= world.events);
+  const sent = eventLog.exchanges
+    .get(client.node)
+    ?.invoked.findLast(({ event, call }) => call === oldest.call && event <= world.events);
   if (sent === undefined || time - sent.at < SLOW_REQUEST_US) return [];
   return [{ facts: { kind: 'waits', verb: request.verb }, node: client.node, paths: request.paths }];
 }

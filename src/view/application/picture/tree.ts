@@ -1,6 +1,6 @@
 /**
- * The znodes as a few rows. A parent keeps as many seats as its children have ever needed, so rows stay put while others come and go. The
- * work depends on the number of seats, and not on the tree's size.
+ * The znodes as a few rows. A parent keeps as many seats as its children have ever needed, so rows stay put while
+ * others come and go. The work depends on the number of seats, and not on the tree's size.
  */
 import { truncateText } from '../../../base/text.ts';
 import { childPath, isValidPath, parentPath } from '../../../zookeeper/server/tree/path.ts';
@@ -62,13 +62,19 @@ const SEATS_MAX = 12;
 const SPARE_SEATS = 2;
 const STEP_ROWS_MAX = 4;
 const DEPTH_MAX = 4;
-/** How long a change stays marked. An expiry's deletions are rare, so they can stay long enough to be read at full speed. */
+/**
+ * How long a change stays marked. An expiry's deletions are rare, so they can stay long enough to be read at full
+ * speed.
+ */
 const FRESH_US = { step: 10_000, write: 600_000, expiry: 3_000_000 } as const;
 
 const OTHERS_KEY = 'others';
 const moreKey = (parent: string): string => `more ${parent}`;
 
-export function seatZnodes(picture: PictureMoment, { ofStep, harmed, urgent, watched, keepsChanges = false }: WantedPaths): ZnodeSeats {
+export function seatZnodes(
+  picture: PictureMoment,
+  { ofStep, harmed, urgent, watched, keepsChanges = false }: WantedPaths,
+): ZnodeSeats {
   if (picture.server === null) return [];
   const wanted = [...new Set([...ofStep, ...harmed, ...urgent, ...watched])].filter(isValidPath);
   const absent = wanted.filter((path) => znodeAt(picture, path) === null).slice(0, SEATS_MAX);
@@ -79,8 +85,12 @@ export function seatZnodes(picture: PictureMoment, { ofStep, harmed, urgent, wat
 
   const hasNoRow = (path: string): boolean => isValidPath(path) && !seats.some((row) => row?.key === path);
   const outside = wanted.filter((path) => path === '/' || !isUserNode(path) || znodeAt(moment, path) === null);
-  const expired = recentDeletions(moment, moment.index.deletions).filter((each) => spare > 0 && each.endsSession && isFresh(moment, each));
-  const extras = [...new Set([...ofStep, ...harmed, ...urgent, ...expired.map(({ path }) => path), ...outside])].filter(hasNoRow);
+  const expired = recentDeletions(moment, moment.index.deletions).filter(
+    (each) => spare > 0 && each.endsSession && isFresh(moment, each),
+  );
+  const extras = [...new Set([...ofStep, ...harmed, ...urgent, ...expired.map(({ path }) => path), ...outside])].filter(
+    hasNoRow,
+  );
   const room = Math.max(SPARE_SEATS, Math.min(STEP_ROWS_MAX, ofStep.filter(hasNoRow).length));
   const rows = extras.slice(0, room).map((path) => describeRow(moment, path, 0, true));
 
@@ -100,6 +110,7 @@ export function findRowKey(seats: ZnodeSeats, path: string): string | null {
     const row = rowOf(moreKey(parent)) ?? rowOf(parent);
     if (row?.kind === 'more' || (row?.kind === 'znode' && row.folded > 0)) return row.key;
   }
+
   return null;
 }
 
@@ -117,6 +128,7 @@ function seatChildren(moment: TreeMoment, parent: string, depth: number, room: n
     const below = seatChildren(moment, path, depth + 1, shares[i] ?? 0);
     return [describeRow(moment, path, depth, below.length === 0), ...below];
   });
+
   return [...rows, ...more, ...vacantSeats(ownSeats - paths.length - more.length)];
 }
 
@@ -127,8 +139,15 @@ function countDemand(moment: TreeMoment, parent: string, depth: number): number 
   return paths.reduce((sum, path) => (sum > SEATS_MAX ? sum : sum + countDemand(moment, path, depth + 1)), seats);
 }
 
-/** Returns the first children in order, with more than `room` of them if there are more. A deleted one keeps its seat until it's needed. */
-function listFamily(moment: TreeMoment, parent: string, room: number): { readonly paths: readonly string[]; readonly seats: number } {
+/**
+ * Returns the first children in order, with more than `room` of them if there are more. A deleted one keeps its seat
+ * until it's needed.
+ */
+function listFamily(
+  moment: TreeMoment,
+  parent: string,
+  room: number,
+): { readonly paths: readonly string[]; readonly seats: number } {
   const { index, ensemble, absent } = moment;
   const znode = znodeAt(moment, parent);
   const names = znode === null ? [] : firstNames(znode.children, SEATS_MAX + 2);
@@ -138,10 +157,16 @@ function listFamily(moment: TreeMoment, parent: string, room: number): { readonl
 
   const awaited = znode === null ? [] : absent.filter((path) => parentPath(path) === parent);
   const seats = Math.max(peak, existing.length + awaited.length);
-  const gone = recentDeletions(moment, family?.deletions ?? []).filter((each) => sequenceOf(each.path) === null || isFresh(moment, each));
+  const gone = recentDeletions(moment, family?.deletions ?? []).filter(
+    (each) => sequenceOf(each.path) === null || isFresh(moment, each),
+  );
   const isCrowded = countChildren(moment, parent) > room;
   const others = [...new Set([...awaited, ...gone.map(({ path }) => path)])];
-  const paths = inTreeOrder([...existing, ...others.slice(0, (isCrowded ? seats : Math.min(seats, room)) - existing.length)]);
+  const paths = inTreeOrder([
+    ...existing,
+    ...others.slice(0, (isCrowded ? seats : Math.min(seats, room)) - existing.length),
+  ]);
+
   return { paths: parent === '/' ? inOrderOfCreation(moment, paths) : paths, seats };
 }
 

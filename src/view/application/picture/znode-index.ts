@@ -1,8 +1,8 @@
 /** The committed changes by path. It's built on demand, so a run without an application pays nothing for it. */
 import { truncateText } from '../../../base/text.ts';
 import type { Zxid } from '../../../base/zxid.ts';
-import { bodyOf } from '../../../zookeeper/server/tree/txn-body.ts';
 import { parentPath } from '../../../zookeeper/server/tree/path.ts';
+import { bodyOf } from '../../../zookeeper/server/tree/txn-body.ts';
 import type { CommitRecord, CommittedTxn } from '../../record/commits.ts';
 import { znodeChangesOf } from '../../record/znode-changes.ts';
 import { TEXT_MAX } from './exchanges.ts';
@@ -22,7 +22,10 @@ export interface ZnodeVersion {
 
 interface Family {
   size: number;
-  /** Each new record for the number of seats that the children need. A queue needs one more, for the znode that has just left. */
+  /**
+   * Each new record for the number of seats that the children need. A queue needs one more, for the znode that has just
+   * left.
+   */
   readonly peaks: { readonly event: number; readonly seats: number }[];
   readonly deletions: ZnodeVersion[];
 }
@@ -40,7 +43,14 @@ export interface ZnodeIndex {
 const indexes = new WeakMap<CommitRecord, ZnodeIndex>();
 
 export function indexZnodes(commits: CommitRecord): ZnodeIndex {
-  const index = indexes.get(commits) ?? { versions: new Map(), families: new Map(), deletions: [], ranks: new Map(), txnCount: 0 };
+  const index = indexes.get(commits) ?? {
+    versions: new Map(),
+    families: new Map(),
+    deletions: [],
+    ranks: new Map(),
+    txnCount: 0,
+  };
+
   indexes.set(commits, index);
 
   for (const commit of commits.txns.slice(index.txnCount)) addCommit(index, commit);

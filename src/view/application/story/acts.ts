@@ -1,4 +1,7 @@
-/** What Story can say about an application's process. Each act is something that the run recorded, never a guess at the program's intent. */
+/**
+ * What Story can say about an application's process. Each act is something that the run recorded, never a guess at the
+ * program's intent.
+ */
 import type { ChangeKind } from '../../../ensemble/txn-view.ts';
 import type { FailureKind, Report, SourceLine } from '../../../programs/program.ts';
 import type { WatchRemovedType } from '../../../zookeeper/client/note.ts';
@@ -40,9 +43,19 @@ export type Act =
   | { readonly kind: 'write'; readonly changes: readonly [WrittenChange, ...WrittenChange[]] }
   | ReadAct
   /** `isUnknown` is set for a write that may have succeeded anyway. */
-  | ({ readonly kind: 'rejected'; readonly error: ErrorCode; readonly owner: Owner | null; readonly isUnknown: boolean } & RequestName)
+  | ({
+      readonly kind: 'rejected';
+      readonly error: ErrorCode;
+      readonly owner: Owner | null;
+      readonly isUnknown: boolean;
+    } & RequestName)
   /** A persistent watch may be on an ancestor of the path. */
-  | { readonly kind: 'watch'; readonly isPersistent: boolean; readonly change: WatchEventType | WatchRemovedType; readonly path: string }
+  | {
+      readonly kind: 'watch';
+      readonly isPersistent: boolean;
+      readonly change: WatchEventType | WatchRemovedType;
+      readonly path: string;
+    }
   /** A fault that was waiting for a message has met one. */
   | ({
       readonly kind: 'strike';
@@ -58,10 +71,20 @@ export type Act =
   | { readonly kind: 'new-session' }
   /** The process learns of the expiry from a server, or assumes it. */
   | { readonly kind: 'session-lost'; readonly isAssumed: boolean }
-  | { readonly kind: 'expiry'; readonly deleted: readonly string[]; readonly isOld: boolean; readonly isWatched: boolean }
+  | {
+      readonly kind: 'expiry';
+      readonly deleted: readonly string[];
+      readonly isOld: boolean;
+      readonly isWatched: boolean;
+    }
   | { readonly kind: 'closed'; readonly deleted: readonly string[] }
   /** An answered call is an act only after one that failed. */
-  | { readonly kind: 'call'; readonly peer: string; readonly outcome: 'answered' | 'refused' | 'unanswered'; readonly error: string }
+  | {
+      readonly kind: 'call';
+      readonly peer: string;
+      readonly outcome: 'answered' | 'refused' | 'unanswered';
+      readonly error: string;
+    }
   | { readonly kind: 'report'; readonly values: Report }
   /** The last of `count` prints in one event. */
   | { readonly kind: 'print'; readonly text: string; readonly count: number }

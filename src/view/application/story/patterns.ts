@@ -2,15 +2,23 @@
 import { reportedValue } from '../../../programs/state.ts';
 import type { Act, Activity, Owner, PlacedAct } from './acts.ts';
 
-/** Acts with the same pattern are repeats: the same line did the same thing with the same outcome, whatever the values were. */
+/**
+ * Acts with the same pattern are repeats: the same line did the same thing with the same outcome, whatever the values
+ * were.
+ */
 export function patternOf({ node, acts }: Activity): string {
   return JSON.stringify(acts.map((act) => [act.kind, act.place, ...listTraits(act, node)]));
 }
 
-/** Rows with the same likeness read the same, apart from the process's name and what it stores in the znodes that it creates. */
+/**
+ * Rows with the same likeness read the same, apart from the process's name and what it stores in the znodes that it
+ * creates.
+ */
 export function likenessOf(client: string, acts: readonly PlacedAct[]): string {
   const withoutData = (act: PlacedAct): PlacedAct | object =>
-    act.kind === 'write' ? act.changes.map((change) => (change.kind === 'create' ? { ...change, value: '' } : change)) : act;
+    act.kind === 'write'
+      ? act.changes.map((change) => (change.kind === 'create' ? { ...change, value: '' } : change))
+      : act;
   return JSON.stringify(acts.map(withoutData)).replaceAll(`/${client}"`, '/*"');
 }
 

@@ -1,9 +1,12 @@
-/** The acts that happen in a process. A reply or a watch event counts when the program handles it, so what it reports then is in the same step. */
+/**
+ * The acts that happen in a process. A reply or a watch event counts when the program handles it, so what it reports
+ * then is in the same step.
+ */
 import { notesOf, type EventNote } from '../../../actions/note.ts';
+import type { Item } from '../../../base/step.ts';
 import { truncateText } from '../../../base/text.ts';
 import type { Ensemble } from '../../../ensemble/ensemble.ts';
 import { nodeOf } from '../../../kernel/node-index.ts';
-import type { Item } from '../../../base/step.ts';
 import { mergeReport, reportedValue } from '../../../programs/state.ts';
 import type { EventThreadItem } from '../../../zookeeper/client/items.ts';
 import { isWrite, type Operation } from '../../../zookeeper/server/protocol.ts';
@@ -40,12 +43,20 @@ export function recordProcess(story: StoryRecord, { world }: Ensemble): void {
   }
 
   const wasFrozen = story.milestones.get(node)?.findLast(({ kind }) => kind !== 'disconnect')?.kind === 'freeze';
-  if (wasFrozen !== isFrozen(world, node)) append(story.milestones, node, { event, kind: wasFrozen ? 'unfreeze' : 'freeze' });
+  if (wasFrozen !== isFrozen(world, node)) {
+    append(story.milestones, node, { event, kind: wasFrozen ? 'unfreeze' : 'freeze' });
+  }
+
   if (notes.some(isStimulus)) story.stimuli.push({ event });
 
   for (const note of notes) {
     if (note.type === 'program-logged') {
-      story.prints.push({ event, at, client: nodeOf(world, node).name, text: truncateText(note.text, PRINT_LENGTH_MAX) });
+      story.prints.push({
+        event,
+        at,
+        client: nodeOf(world, node).name,
+        text: truncateText(note.text, PRINT_LENGTH_MAX),
+      });
     } else if (note.type === 'program-started' || isConnectionLoss(note)) {
       append(story.milestones, node, { event, kind: note.type === 'program-started' ? 'start' : 'disconnect' });
     } else if (note.type === 'program-requested' || note.type === 'call-sent') {
@@ -67,16 +78,21 @@ export function listProcessActs(eventLog: EventLog, ensemble: Ensemble): PlacedA
 
   const notes = notesOf(world.record);
   const outputs = listOutputs(notes);
-  const causes = [...deliveryActs(eventLog, ensemble, outputs.length > 0), ...notes.flatMap((note) => noteActs(eventLog, ensemble, note))];
+  const causes = [
+    ...deliveryActs(eventLog, ensemble, outputs.length > 0),
+    ...notes.flatMap((note) => noteActs(eventLog, ensemble, note)),
+  ];
 
   // A freeze that runs out has no action to tell of its end.
-  const isUnfrozen = eventLog.live.story.milestones.get(node)?.some(({ event, kind }) => event === id && kind === 'unfreeze') === true;
+  const isUnfrozen =
+    eventLog.live.story.milestones.get(node)?.some(({ event, kind }) => event === id && kind === 'unfreeze') === true;
   if (isUnfrozen && actor === 'thread') causes.unshift({ kind: 'unfrozen', place: null });
 
   // Counters are on the process's card, and so is the role that it starts with.
   const isStart = notes.some(({ type }) => type === 'program-started');
   const isReply = isDelivery(world.record.input);
-  const isTold = (act: Act): boolean => act.kind !== 'report' || isReply || (!isStart && reportedValue(act.values, 'role') !== undefined);
+  const isTold = (act: Act): boolean =>
+    act.kind !== 'report' || isReply || (!isStart && reportedValue(act.values, 'role') !== undefined);
   return [...causes, ...outputs.filter(isTold)];
 }
 
@@ -109,7 +125,13 @@ function deliveryActs(eventLog: EventLog, ensemble: Ensemble, hasOutput: boolean
     const [table = 'persistent'] = input.consumed;
     const setter = story.watches.get(`${node} ${table === 'exist' ? 'data' : table} ${input.path}`)?.at(-1);
     return [
-      { kind: 'watch', change: input.event, path: input.path, isPersistent: input.consumed.length === 0, place: setter?.place ?? null },
+      {
+        kind: 'watch',
+        change: input.event,
+        path: input.path,
+        isPersistent: input.consumed.length === 0,
+        place: setter?.place ?? null,
+      },
     ];
   }
 
@@ -144,7 +166,15 @@ function noteActs({ live }: EventLog, ensemble: Ensemble, note: EventNote): Plac
   if (call === undefined || calls.slice(-2).every(({ outcome }) => outcome === 'answered')) return [];
 
   const place = findRequest(live.story, node, note.call)?.place ?? null;
-  return [{ kind: 'call', peer: call.peer, outcome: call.outcome, error: call.outcome === 'refused' ? call.error : '', place }];
+  return [
+    {
+      kind: 'call',
+      peer: call.peer,
+      outcome: call.outcome,
+      error: call.outcome === 'refused' ? call.error : '',
+      place,
+    },
+  ];
 }
 
 /** At most one report, one print, and one failure. */
@@ -155,10 +185,22 @@ function listOutputs(notes: readonly EventNote[]): PlacedAct[] {
   const [report, print] = [reports.at(-1), prints.at(-1)];
 
   const acts: PlacedAct[] = [];
-  if (report !== undefined)
+  if (report !== undefined) {
     acts.push({ kind: 'report', values: reports.map(({ values }) => values).reduce(mergeReport), place: report.place });
-  if (print !== undefined)
-    acts.push({ kind: 'print', text: truncateText(print.text, PRINT_LENGTH_MAX), count: prints.length, place: print.place });
-  if (failure !== undefined) acts.push({ kind: 'failure', failure: failure.kind, message: failure.message, place: failure.place });
+  }
+
+  if (print !== undefined) {
+    acts.push({
+      kind: 'print',
+      text: truncateText(print.text, PRINT_LENGTH_MAX),
+      count: prints.length,
+      place: print.place,
+    });
+  }
+
+  if (failure !== undefined) {
+    acts.push({ kind: 'failure', failure: failure.kind, message: failure.message, place: failure.place });
+  }
+
   return acts;
 }

@@ -1,6 +1,7 @@
 /**
- * Decides which acts become steps. Programs loop forever, so Story tells an act only if its pattern is new since the last disturbance, or
- * if it follows such an act at once. That tells each routine round once, and again after each fault. The repeats are only counted.
+ * Decides which acts become steps. Programs loop forever, so Story tells an act only if its pattern is new since the
+ * last disturbance, or if it follows such an act at once. That tells each routine round once, and again after each
+ * fault. The repeats are only counted.
  */
 import type { Ensemble } from '../../../ensemble/ensemble.ts';
 import { isSimulatedClient } from '../../../ensemble/memory.ts';
@@ -19,7 +20,10 @@ import { findRequest } from './record.ts';
 import { findExpiry, findStrike, recordWrite } from './remote-acts.ts';
 import { areAlike, CONNECTION_ACTS, isProcessStep, joinRow, ROUND_US, type ProcessStep } from './rows.ts';
 
-/** A loop within one round is told this many times. Its last read matters more than its last write, because the process acts on it. */
+/**
+ * A loop within one round is told this many times. Its last read matters more than its last write, because the process
+ * acts on it.
+ */
 const LOOPS_MAX = 3;
 const READ_LOOPS_MAX = 6;
 /** After a disturbance, playback pauses for at most this many requests and watch events. */
@@ -40,11 +44,15 @@ export function recordProcessStep(eventLog: EventLog, ensemble: Ensemble): NextS
   const earlier = recent.filter(({ facts }) => facts.pattern === pattern);
   const original = isOutcomeOfStrike(live, activity) ? undefined : earlier.at(-1);
   if (original !== undefined && !isWorthRepeating(activity, recent, earlier, at)) {
-    if (isCounted(acts[0], original, recent, at)) append(live.story.repeats, original.sequence.first, { event: id, at });
+    if (isCounted(acts[0], original, recent, at)) {
+      append(live.story.repeats, original.sequence.first, { event: id, at });
+    }
     return null;
   }
 
-  const previous = live.steps.findLast((step) => at - step.at > ROUND_US || step.focus?.node === node || step.facts.kind === 'fault');
+  const previous = live.steps.findLast(
+    (step) => at - step.at > ROUND_US || step.focus?.node === node || step.facts.kind === 'fault',
+  );
   const open = previous !== undefined && isProcessStep(previous) && at - previous.at <= ROUND_US ? previous : null;
   const joined = open && joinRow(open.facts.acts, acts);
   if (joined !== null && joined.length === open?.facts.acts.length) return null;
@@ -61,6 +69,7 @@ export function recordProcessStep(eventLog: EventLog, ensemble: Ensemble): NextS
     likeness: likenessOf(client, joined ?? acts),
     isNew: original === undefined,
   };
+
   const isAside = isPartial(live, ensemble, activity, facts) || isMinor(live, facts);
   const path = facts.acts.flatMap(pathsOf).at(-1);
   return {
@@ -79,7 +88,9 @@ function recordActivity(eventLog: EventLog, ensemble: Ensemble): Activity | null
   if (node === -1) return null;
 
   const strike = findStrike(eventLog, ensemble);
-  if (!isSimulatedClient(world, node)) return recordWrite(eventLog, ensemble) ?? findExpiry(eventLog, ensemble) ?? strike;
+  if (!isSimulatedClient(world, node)) {
+    return recordWrite(eventLog, ensemble) ?? findExpiry(eventLog, ensemble) ?? strike;
+  }
 
   recordProcess(eventLog.live.story, ensemble);
   const [first, ...rest] = listProcessActs(eventLog, ensemble);
@@ -87,7 +98,9 @@ function recordActivity(eventLog: EventLog, ensemble: Ensemble): Activity | null
 }
 
 function isAboutUnusedSession({ exchanges }: EventLog, { world }: Ensemble, { node, acts }: Activity): boolean {
-  const isAboutSession = acts.every(({ kind }) => kind === 'expiry' || (kind !== 'unfrozen' && CONNECTION_ACTS.includes(kind)));
+  const isAboutSession = acts.every(
+    ({ kind }) => kind === 'expiry' || (kind !== 'unfrozen' && CONNECTION_ACTS.includes(kind)),
+  );
   return isAboutSession && !hasSentRequest(exchanges, node, world.events);
 }
 
@@ -124,11 +137,16 @@ function isWorthRepeating(
   const news = recent.findLast(({ facts }) => facts.isNew && facts.acts[0].kind !== 'call');
   const loops = earlier.filter((step) => step.focus?.node === node && at - step.at <= ROUND_US).length;
   return (
-    news !== undefined && at - news.at <= ROUND_US && loops < (act.kind === 'read' || act.kind === 'watch' ? READ_LOOPS_MAX : LOOPS_MAX)
+    news !== undefined &&
+    at - news.at <= ROUND_US &&
+    loops < (act.kind === 'read' || act.kind === 'watch' ? READ_LOOPS_MAX : LOOPS_MAX)
   );
 }
 
-/** A row counts the repeats of its main act. A later round's reads and watch events follow from its writes, so counting them would only add noise. */
+/**
+ * A row counts the repeats of its main act. A later round's reads and watch events follow from its writes, so counting
+ * them would only add noise.
+ */
 function isCounted(act: PlacedAct, original: ProcessStep, recent: readonly ProcessStep[], at: number): boolean {
   const { acts } = (recent.findLast(({ sequence }) => sequence === original.sequence) ?? original).facts;
   const main = acts.find(({ kind }) => kind !== 'report') ?? acts[0];
@@ -137,7 +155,12 @@ function isCounted(act: PlacedAct, original: ProcessStep, recent: readonly Proce
 }
 
 /** Whether Next passes it, because another step of its row says more. */
-function isPartial({ story }: LiveHistory, { world: { record } }: Ensemble, { node, acts }: Activity, facts: ProcessFacts): boolean {
+function isPartial(
+  { story }: LiveHistory,
+  { world: { record } }: Ensemble,
+  { node, acts }: Activity,
+  facts: ProcessFacts,
+): boolean {
   const [act, ...others] = acts;
   const latest = story.requests.get(node)?.at(-1);
   if (others.length > 0) return false;
@@ -153,19 +176,28 @@ function isPartial({ story }: LiveHistory, { world: { record } }: Ensemble, { no
   return request !== latest && request?.event === latest?.event && request?.place?.line === latest?.place?.line;
 }
 
-/** Whether Next passes it, because another process has just done the same, or because it only continues a series of failed calls. */
+/**
+ * Whether Next passes it, because another process has just done the same, or because it only continues a series of
+ * failed calls.
+ */
 function isMinor({ steps }: LiveHistory, facts: ProcessFacts): boolean {
   const start = steps.findLastIndex((step) => facts.since - step.at > RETRY_US || step.facts.kind === 'fault');
   const latest = steps.slice(start + 1).filter(isProcessStep);
   const [act, ...others] = facts.acts;
   if (act.kind !== 'call' || others.length > 0) return latest.some((step) => areAlike(step.facts, facts));
 
-  const isRetry = ({ facts: { client, acts } }: ProcessStep): boolean => client === facts.client && acts[0].kind === 'call';
+  const isRetry = ({ facts: { client, acts } }: ProcessStep): boolean =>
+    client === facts.client && acts[0].kind === 'call';
   return act.outcome !== 'answered' && latest.some((step) => isRetry(step) || areAlike(step.facts, facts));
 }
 
 /** Playback pauses only for what follows from a fault, so routine rounds run in real time. */
-function deservesHold({ steps, faults, isChaosOn }: LiveHistory, { acts }: Activity, recent: readonly ProcessStep[], at: number): boolean {
+function deservesHold(
+  { steps, faults, isChaosOn }: LiveHistory,
+  { acts }: Activity,
+  recent: readonly ProcessStep[],
+  at: number,
+): boolean {
   const [act] = acts;
   if (acts.some(({ kind }) => kind === 'failure')) return true;
   if (isChaosOn || act.kind === 'print') return false;

@@ -1,4 +1,7 @@
-/** What Story remembers about programs besides its steps: their requests, their prints, and the repeats that it left out. */
+/**
+ * What Story remembers about programs besides its steps: their requests, their prints, and the repeats that it left
+ * out.
+ */
 import type { Zxid } from '../../../base/zxid.ts';
 import type { SourceLine } from '../../../programs/program.ts';
 import { entriesUpTo, firstIndexBeyond } from '../../record/binary-search.ts';
@@ -34,7 +37,10 @@ export interface StoryRecord {
   readonly repeats: Map<number, { readonly event: number; readonly at: number }[]>;
   readonly prints: Print[];
   /** By process. */
-  readonly milestones: Map<number, { readonly event: number; readonly kind: 'start' | 'disconnect' | 'freeze' | 'unfreeze' }[]>;
+  readonly milestones: Map<
+    number,
+    { readonly event: number; readonly kind: 'start' | 'disconnect' | 'freeze' | 'unfreeze' }[]
+  >;
   /** The events in which a server was the first to apply a transaction. */
   readonly applied: { readonly event: number; readonly zxid: Zxid }[];
 }
@@ -57,7 +63,9 @@ export function storyRecordUpTo(
   id: number,
 ): StoryRecord {
   const cutEach = <Key, T extends { readonly event: number }>(lists: ReadonlyMap<Key, T[]>): Map<Key, T[]> =>
-    new Map([...lists].map(([key, list]) => [key, entriesUpTo(list, id)] as const).filter(([, list]) => list.length > 0));
+    new Map(
+      [...lists].map(([key, list]) => [key, entriesUpTo(list, id)] as const).filter(([, list]) => list.length > 0),
+    );
   return {
     requests: cutEach(requests),
     watches: cutEach(watches),
@@ -71,7 +79,11 @@ export function storyRecordUpTo(
 }
 
 /** Returns undefined for a script's request. A process's call numbers only rise, even across restarts. */
-export function findRequest({ requests }: StoryRecord, node: number, call: number | undefined): ProgramRequest | undefined {
+export function findRequest(
+  { requests }: StoryRecord,
+  node: number,
+  call: number | undefined,
+): ProgramRequest | undefined {
   if (call === undefined) return undefined;
 
   const own = requests.get(node) ?? [];

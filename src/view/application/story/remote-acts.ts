@@ -1,6 +1,6 @@
 /**
- * A process's acts that happen elsewhere: on a server, or in the network. A write counts when the first server applies it, because the watch events
- * that it causes can overtake its reply, and the reply may never arrive.
+ * A process's acts that happen elsewhere: on a server, or in the network. A write counts when the first server applies
+ * it, because the watch events that it causes can overtake its reply, and the reply may never arrive.
  */
 import { notesOf } from '../../../actions/note.ts';
 import { peek } from '../../../base/parts.ts';
@@ -10,18 +10,18 @@ import { clientRefAt, isSimulatedClient } from '../../../ensemble/memory.ts';
 import { listTreeChanges } from '../../../ensemble/txn-view.ts';
 import { linkOf } from '../../../kernel/link-index.ts';
 import { nodeOf } from '../../../kernel/node-index.ts';
-import { parentPath } from '../../../zookeeper/server/tree/path.ts';
-import { hasPersistentWatch } from '../../../zookeeper/client/watch-manager.ts';
 import type { CallPacket } from '../../../zookeeper/client/client-state.ts';
 import { isServerPacket } from '../../../zookeeper/client/read-thread.ts';
+import { hasPersistentWatch } from '../../../zookeeper/client/watch-manager.ts';
 import { isClientPacket, isWrite, NO_SESSION } from '../../../zookeeper/server/protocol.ts';
+import { parentPath } from '../../../zookeeper/server/tree/path.ts';
 import { bodyOf } from '../../../zookeeper/server/tree/txn-body.ts';
+import { isExpired } from '../../facts/session-ends.ts';
 import type { EventLog } from '../../record/event-log.ts';
 import { messageViews } from '../../stage/network.ts';
 import type { Act, Activity, WrittenChange } from './acts.ts';
 import { findRequest, findSentRequest } from './record.ts';
 import { firstError, nameRequest, shortValue } from './replies.ts';
-import { isExpired } from '../../facts/session-ends.ts';
 
 type Strike = Extract<Act, { readonly kind: 'strike' }>;
 
@@ -45,6 +45,7 @@ export function recordWrite({ live, sessionOwners, commits }: EventLog, ensemble
   const { txn } = note;
   const last = live.story.applied.at(-1);
   if (last !== undefined && txn.zxid <= last.zxid && last.event > (commits.rollbacks.at(-1)?.event ?? 0)) return null;
+
   live.story.applied.push({ event: record.id, zxid: txn.zxid });
 
   const node = sessionOwners.get(txn.session);
@@ -78,10 +79,14 @@ export function findStrike(eventLog: EventLog, ensemble: Ensemble): Activity | n
   if (message === null || fate === null) return null;
 
   const drop = notesOf(world.record).find((note) => note.type === 'packet-dropped');
-  const ends = drop === undefined ? linkOf(world, effect.link)?.ends.map((end) => end.node) : [drop.sender, drop.receiver];
+  const ends =
+    drop === undefined ? linkOf(world, effect.link)?.ends.map((end) => end.node) : [drop.sender, drop.receiver];
   const node = ends?.find((each) => isSimulatedClient(world, each));
   if (node === undefined) return null;
-  if (message.leg === 'event') return { node, acts: [{ kind: 'strike', ...message, ...fate, op: '', isApplied: false, place: null }] };
+
+  if (message.leg === 'event') {
+    return { node, acts: [{ kind: 'strike', ...message, ...fate, op: '', isApplied: false, place: null }] };
+  }
 
   const sent = findPending(ensemble, node, effect.link, message.xid);
   if (sent === undefined) return null;
@@ -96,8 +101,12 @@ export function findStrike(eventLog: EventLog, ensemble: Ensemble): Activity | n
 }
 
 /** Returns null for heartbeats, and for anything else that a program doesn't see. */
-export function identifyMessage(packet: Item): { leg: 'event'; path: string } | { leg: 'request' | 'reply'; xid: number } | null {
-  if (isClientPacket(packet)) return packet.type === 'OP' && packet.xid > 0 ? { leg: 'request', xid: packet.xid } : null;
+export function identifyMessage(
+  packet: Item,
+): { leg: 'event'; path: string } | { leg: 'request' | 'reply'; xid: number } | null {
+  if (isClientPacket(packet)) {
+    return packet.type === 'OP' && packet.xid > 0 ? { leg: 'request', xid: packet.xid } : null;
+  }
   if (!isServerPacket(packet)) return null;
   if (packet.type === 'EVENT') return { leg: 'event', path: packet.path };
   return packet.type === 'REPLY' && packet.xid > 0 ? { leg: 'reply', xid: packet.xid } : null;

@@ -1,7 +1,7 @@
+import type { Bytes } from '../../../base/bytes.ts';
 /** Turns the answer to a program's read, or to a request that failed, into an act. */
 import { peek } from '../../../base/parts.ts';
 import { compareText, truncateText } from '../../../base/text.ts';
-import type { Bytes } from '../../../base/bytes.ts';
 import type { Ensemble } from '../../../ensemble/ensemble.ts';
 import { clientRefAt } from '../../../ensemble/memory.ts';
 import { kindOfChange } from '../../../ensemble/txn-view.ts';
@@ -41,7 +41,12 @@ export function nameRequest(operation: Operation): RequestName {
 }
 
 /** Returns null unless it's a read that ZooKeeper answered. */
-export function describeRead(eventLog: EventLog, ensemble: Ensemble, reply: Reply, { after }: ProgramRequest): ReadAct | null {
+export function describeRead(
+  eventLog: EventLog,
+  ensemble: Ensemble,
+  reply: Reply,
+  { after }: ProgramRequest,
+): ReadAct | null {
   const { operation, error, result } = reply;
   const op = READS[operation.op];
   if (op === undefined || (error !== 'OK' && error !== 'NONODE')) return null;
@@ -51,7 +56,8 @@ export function describeRead(eventLog: EventLog, ensemble: Ensemble, reply: Repl
   const owned = ownedZnodes(ensemble, bestInformedServer(ensemble), ensemble.world.record.node);
   const isLine = names.every((name) => /\d{10}$/.test(name));
   const first = names.toSorted(isLine ? compareInLine : compareText).slice(0, CHILDREN_MAX);
-  const isOutdated = after !== null && after.path !== path && (findZnode(ensemble, after.path)?.mzxid ?? 0) > after.mzxid;
+  const isOutdated =
+    after !== null && after.path !== path && (findZnode(ensemble, after.path)?.mzxid ?? 0) > after.mzxid;
   return {
     kind: 'read',
     op,

@@ -11,7 +11,13 @@ const TOGETHER_US = 100_000;
 const RECONNECT_US = 2_000_000;
 const ROW_ACTS_MAX = 4;
 
-export const CONNECTION_ACTS: readonly Act['kind'][] = ['unfrozen', 'disconnected', 'reconnected', 'new-session', 'session-lost'];
+export const CONNECTION_ACTS: readonly Act['kind'][] = [
+  'unfrozen',
+  'disconnected',
+  'reconnected',
+  'new-session',
+  'session-lost',
+];
 
 export const isProcessStep = (step: Step): step is ProcessStep => step.facts.kind === 'process';
 
@@ -29,7 +35,9 @@ export function joinRow(row: Activity['acts'], acts: Activity['acts']): Activity
   if (next === undefined) return row;
 
   const isAnnounced = row.length === 1 && last.kind === 'report' && next.kind === 'write';
-  return row.length + added.length <= ROW_ACTS_MAX && (isAnnounced || continues(last, next)) ? [...row, ...added] : null;
+  return row.length + added.length <= ROW_ACTS_MAX && (isAnnounced || continues(last, next))
+    ? [...row, ...added]
+    : null;
 }
 
 /** Whether the act only finds what the process's create has just shown. */
@@ -43,8 +51,12 @@ function isConfirmation(last: Act, act: Act): boolean {
 const isTaken = (act: Act): boolean => act.kind === 'rejected' && act.error === 'NODEEXISTS';
 
 function continues(last: Act, next: Act): boolean {
-  if (next.kind === 'report' || next.kind === 'print') return !['expiry', 'strike', 'call', 'report', 'print'].includes(last.kind);
+  if (next.kind === 'report' || next.kind === 'print') {
+    return !['expiry', 'strike', 'call', 'report', 'print'].includes(last.kind);
+  }
   if (next.kind !== 'read') return false;
   if (last.kind === 'write') return last.changes[0].kind === 'create';
-  return isTaken(last) || (last.kind === 'read' && last.outdated === null && (last.op !== 'list' || next.op === 'exists'));
+  return (
+    isTaken(last) || (last.kind === 'read' && last.outdated === null && (last.op !== 'list' || next.op === 'exists'))
+  );
 }

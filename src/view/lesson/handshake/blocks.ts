@@ -1,6 +1,6 @@
 /**
- * A lesson's handshake: the sequence charts since the lesson began, as one growing list. The latest election's rows are divided into phases,
- * and each earlier attempt is one block.
+ * A lesson's handshake: the sequence charts since the lesson began, as one growing list. The latest election's rows are
+ * divided into phases, and each earlier attempt is one block.
  */
 import { epochOf } from '../../../base/zxid.ts';
 import { BLOCK_TEXT } from '../../../text/handshake.ts';
@@ -10,7 +10,16 @@ import { znodeChangesOf } from '../../record/znode-changes.ts';
 import { exchangeUpTo, notesOfType, type ChartSource, type Exchange } from '../../sequence/exchange.ts';
 import { isHello } from '../../sequence/handshake-rows.ts';
 import { outcomeRows, waitingRows, type OutcomeRow } from './outcomes.ts';
-import { arrivalRows, isJoin, listBatches, messageRow, saveRows, serverFaultRows, type MarkRow, type MessageRow } from './rows.ts';
+import {
+  arrivalRows,
+  isJoin,
+  listBatches,
+  messageRow,
+  saveRows,
+  serverFaultRows,
+  type MarkRow,
+  type MessageRow,
+} from './rows.ts';
 
 export type HandshakeRow = MessageRow | MarkRow | OutcomeRow;
 
@@ -35,7 +44,13 @@ interface Entry {
 /** A lesson under load would otherwise list every write. */
 const EXCHANGES_MAX = 12;
 
-const RESULT_KINDS: ReadonlySet<HandshakeRow['kind']> = new Set(['refused', 'failed', 'promised', 'established', 'committed']);
+const RESULT_KINDS: ReadonlySet<HandshakeRow['kind']> = new Set([
+  'refused',
+  'failed',
+  'promised',
+  'established',
+  'committed',
+]);
 
 export function handshakeBlocks(all: readonly Exchange[], source: ChartSource, since: number): HandshakeBlock[] {
   const { event: now } = source.horizon;
@@ -43,6 +58,7 @@ export function handshakeBlocks(all: readonly Exchange[], source: ChartSource, s
     .filter((exchange) => isSince(exchange, since))
     .map((exchange) => exchangeUpTo(exchange, now))
     .filter((exchange) => isJoin(exchange) || changesZnodes(exchange));
+
   const exchanges = drawn.slice(-EXCHANGES_MAX);
 
   const faults = serverFaultRows(source, drawn.at(-EXCHANGES_MAX - 1)?.event ?? since);
@@ -72,14 +88,20 @@ function listEntries(exchange: Exchange, source: ChartSource): Entry[] {
   const isOfWrite = !isJoin(exchange);
   return [
     ...[...saveRows(exchange, source), ...outcomeRows(exchange, source)].map((row) => ({ row })),
-    ...listBatches(exchange).map((batch) => ({ row: messageRow(exchange, batch, source), message: batch[0], isOfWrite })),
+    ...listBatches(exchange).map((batch) => ({
+      row: messageRow(exchange, batch, source),
+      message: batch[0],
+      isOfWrite,
+    })),
   ];
 }
 
 /** An attempt begins with an election's result, or with the faults and departures that lead up to it. */
 function splitAttempts(entries: readonly Entry[]): Entry[][] {
   const isOfAttempt = ({ row }: Entry): boolean => row.kind !== 'fault' && row.kind !== 'left';
-  const starts = entries.flatMap(({ row }, i) => (row.kind === 'elected' ? entries.slice(0, i).findLastIndex(isOfAttempt) + 1 : []));
+  const starts = entries.flatMap(({ row }, i) =>
+    row.kind === 'elected' ? entries.slice(0, i).findLastIndex(isOfAttempt) + 1 : [],
+  );
   return [0, ...starts].map((start, i) => entries.slice(start, starts[i])).filter((attempt) => attempt.length > 0);
 }
 
@@ -91,7 +113,8 @@ function labelAttempt(attempt: readonly Entry[]): string {
 
 /** The phases are the leader's. A learner that comes after the last one gets a block of its own. */
 function splitPhases(attempt: readonly Entry[], { names }: ChartSource): HandshakeBlock[] {
-  const eventOf = (kind: OutcomeRow['kind']): number | undefined => attempt.find(({ row }) => row.kind === kind)?.row.event;
+  const eventOf = (kind: OutcomeRow['kind']): number | undefined =>
+    attempt.find(({ row }) => row.kind === kind)?.row.event;
   const hasElection = eventOf('elected') !== undefined;
   const established = eventOf('established') ?? (hasElection ? Infinity : 0);
   const promised = eventOf('promised') ?? Infinity;
@@ -102,12 +125,15 @@ function splitPhases(attempt: readonly Entry[], { names }: ChartSource): Handsha
     return message.event > promised ? BLOCK_TEXT.sync : BLOCK_TEXT.discovery;
   };
 
-  const phases: { readonly label: string; readonly entries: Entry[] }[] = [{ label: hasElection ? BLOCK_TEXT.election : '', entries: [] }];
+  const phases: { readonly label: string; readonly entries: Entry[] }[] = [
+    { label: hasElection ? BLOCK_TEXT.election : '', entries: [] },
+  ];
   for (const entry of attempt) {
     const label = entry.isOfWrite === true ? BLOCK_TEXT.broadcast : entry.message && labelOf(entry.message);
     if (label !== undefined && label !== phases.at(-1)?.label) phases.push({ label, entries: [] });
     phases.at(-1)?.entries.push(entry);
   }
+
   return phases.flatMap(({ label, entries }) => (entries.length === 0 ? [] : makeBlock(label, entries, false)));
 }
 

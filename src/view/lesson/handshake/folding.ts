@@ -2,10 +2,14 @@
 import type { HandshakeBlock } from './blocks.ts';
 
 /**
- * One phase stays open: the last one, or the one with a refusal since the question in event `askedIn`, because that's the answer. Earlier
- * attempts and later phases always fold. The phases before it fold if the rows don't fit, oldest first.
+ * One phase stays open: the last one, or the one with a refusal since the question in event `askedIn`, because that's
+ * the answer. Earlier attempts and later phases always fold. The phases before it fold if the rows don't fit, oldest
+ * first.
  */
-export function listFoldable(blocks: readonly HandshakeBlock[], askedIn = Infinity): Record<'always' | 'forRoom', HandshakeBlock[]> {
+export function listFoldable(
+  blocks: readonly HandshakeBlock[],
+  askedIn = Infinity,
+): Record<'always' | 'forRoom', HandshakeBlock[]> {
   const answer = blocks.findIndex(
     ({ isEarlier, rows }) => !isEarlier && rows.some(({ kind, event }) => kind === 'refused' && event > askedIn),
   );

@@ -20,7 +20,10 @@ export function outcomeRows(exchange: Exchange, source: ChartSource): OutcomeRow
 }
 
 /** Returns a row for each learner whose leader is down, until it notices. Nothing else would move in the meantime. */
-export function waitingRows(exchanges: readonly Exchange[], { ensemble, eventLog, horizon, names }: ChartSource): OutcomeRow[] {
+export function waitingRows(
+  exchanges: readonly Exchange[],
+  { ensemble, eventLog, horizon, names }: ChartSource,
+): OutcomeRow[] {
   const hellos = exchanges.flatMap(({ messages }) => messages.filter(isHello));
   return ensemble.servers.flatMap(({ node }) => {
     const hello = hellos.findLast(({ from }) => from === node);
@@ -43,7 +46,9 @@ function describeNote(exchange: Exchange, noted: NotedEvent, source: ChartSource
   switch (note.type) {
     case 'elected': {
       if (names.server(note.leader) !== name) return [];
-      const agreed = notesOfType(exchange, 'quorum-agrees').findLast((each) => each.event <= event && each.node === node);
+      const agreed = notesOfType(exchange, 'quorum-agrees').findLast(
+        (each) => each.event <= event && each.node === node,
+      );
       return [
         { kind: 'elected', event, node, text: OUTCOME_TEXT.elected(name, agreed?.note.vote) },
         ...failedAttempt(exchange, noted, source),
@@ -64,7 +69,9 @@ function describeNote(exchange: Exchange, noted: NotedEvent, source: ChartSource
     }
     case 'broadcast': {
       const exit = notesOfType(exchange, 'committed').length === 0 ? findNextRole(noted, source) : undefined;
-      return exit === undefined ? [] : [{ kind: 'failed', event: exit.event, node, text: OUTCOME_TEXT.notCommitted(name, note.zxid) }];
+      return exit === undefined
+        ? []
+        : [{ kind: 'failed', event: exit.event, node, text: OUTCOME_TEXT.notCommitted(name, note.zxid) }];
     }
     case 'committed':
       return [{ kind: 'committed', event, node, text: OUTCOME_TEXT.committed(name, note.zxid) }];
@@ -79,14 +86,17 @@ function failedAttempt(exchange: Exchange, won: NotedEvent, source: ChartSource)
   if (exit === undefined || exit.role === 'leader') return [];
 
   const hadPromises = notesOfType(exchange, 'epoch-acked').some(
-    ({ event, node, note }) => node === won.node && won.event < event && event < exit.event && note.quorum !== undefined,
+    ({ event, node, note }) =>
+      node === won.node && won.event < event && event < exit.event && note.quorum !== undefined,
   );
+
   const describe = hadPromises ? OUTCOME_TEXT.notEstablished : OUTCOME_TEXT.noPromises;
   return [{ kind: 'failed', event: exit.event, node: won.node, text: describe(source.names.node(won.node)) }];
 }
 
 function findNextRole({ node, event }: NotedEvent, { eventLog, horizon }: ChartSource): RoleChange | undefined {
   return eventLog.processes.servers.find(
-    (change) => change.node === node && change.role !== 'elected' && change.event > event && change.event <= horizon.event,
+    (change) =>
+      change.node === node && change.role !== 'elected' && change.event > event && change.event <= horizon.event,
   );
 }

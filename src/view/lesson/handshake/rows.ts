@@ -1,4 +1,7 @@
-/** The rows of a lesson's handshake that lie on servers' lines: messages, saves, and faults. A lesson's holds and cuts get no rows. */
+/**
+ * The rows of a lesson's handshake that lie on servers' lines: messages, saves, and faults. A lesson's holds and cuts
+ * get no rows.
+ */
 import type { Rule } from '../../../spec/rule.ts';
 import { BROADCAST } from '../../../spec/rules.ts';
 import { RULES } from '../../../spec/step.ts';
@@ -38,7 +41,10 @@ export function isJoin({ kind }: Exchange): boolean {
   return kind === 'takeover' || kind === 'rejoin';
 }
 
-/** Returns the messages that get a row each. What a DIFF carries has none, because its COMMIT would pass for the one that commits it. */
+/**
+ * Returns the messages that get a row each. What a DIFF carries has none, because its COMMIT would pass for the one
+ * that commits it.
+ */
 export function listBatches(exchange: Exchange): Batch[] {
   if (isJoin(exchange)) return exchange.messages.filter(isHandshakeStep).map((message) => [message]);
 
@@ -63,7 +69,10 @@ export function messageRow(exchange: Exchange, messages: Readonly<Batch>, source
   };
 }
 
-/** An arrow is drawn where it's sent. So one that was kept back gets a mark where it arrives, if its receiver has sent something meanwhile. */
+/**
+ * An arrow is drawn where it's sent. So one that was kept back gets a mark where it arrives, if its receiver has sent
+ * something meanwhile.
+ */
 export function arrivalRows(messages: readonly Message[], source: ChartSource): MarkRow[] {
   return messages.flatMap((message) => {
     const { event, received, from, to, packet } = message;
@@ -92,7 +101,9 @@ export function saveRows(exchange: Exchange, source: ChartSource): MarkRow[] {
     return elected !== undefined && source.names.server(elected.note.leader) === source.names.node(node);
   };
   return saves
-    .filter(({ kind, node }, i) => kind !== 'history' || saves.slice(i + 1).find((next) => next.node === node)?.kind !== kind)
+    .filter(
+      ({ kind, node }, i) => kind !== 'history' || saves.slice(i + 1).find((next) => next.node === node)?.kind !== kind,
+    )
     .map(({ kind, event, value, node }) => {
       // The leader's write races with the acks, so its row would seem to follow from one.
       const describe = kind === 'currentEpoch' && isLeader(node, event) ? SAVE_TEXT.leaderEpoch : SAVE_TEXT[kind];
@@ -108,7 +119,12 @@ export function serverFaultRows(source: ChartSource, since: number): MarkRow[] {
   for (const [i, { name, event, at, nodes }] of faults.entries()) {
     const isTogether = faults[i - 1]?.name === name && faults[i - 1]?.at === at;
     const earlier = isTogether ? rows.pop() : undefined;
-    rows.push({ kind: 'fault', event: earlier?.event ?? event, text: name, nodes: [...(earlier?.nodes ?? []), ...nodes] });
+    rows.push({
+      kind: 'fault',
+      event: earlier?.event ?? event,
+      text: name,
+      nodes: [...(earlier?.nodes ?? []), ...nodes],
+    });
   }
   return rows;
 }

@@ -1,18 +1,21 @@
+import { int64Decimal, type Int64 } from '../../../base/int64.ts';
 /**
- * Commands of the AdminServer (ADM-10, ADM-11). Each command returns the fields of its JSON response and changes nothing: the caller performs the
- * resets. The trace mask can't be changed.
+ * Commands of the AdminServer (ADM-10, ADM-11). Each command returns the fields of its JSON response and changes
+ * nothing: the caller performs the resets. The trace mask can't be changed.
  */
 import { peek } from '../../../base/parts.ts';
-import { int64Decimal, type Int64 } from '../../../base/int64.ts';
 import { sortedKeys } from '../../../base/table.ts';
 import { counterOf, epochOf } from '../../../base/zxid.ts';
 import { membersOf } from '../../zab/quorum-config.ts';
+import { zxidHexText } from '../config/java-text.ts';
 import type { ServerContext } from '../context.ts';
+import { isInCharge, trackerOf, type RequestProcessors } from '../thread-state.ts';
 import { digestText } from '../tree/digest.ts';
+import { watchesByConnection, watchesByPath, watchesSummary } from '../watch-manager.ts';
 import { environmentOf } from './four-letter-conf.ts';
 import { monitorValues } from './four-letter-mntr.ts';
 import { TRACE_MASK } from './four-letter-word.ts';
-import { zxidHexText } from '../config/java-text.ts';
+import type { BufferStats } from './server-stats.ts';
 import {
   addressOf,
   clientAddressOf,
@@ -26,9 +29,6 @@ import {
   viewServer,
   type ConnectionView,
 } from './server-view.ts';
-import type { BufferStats } from './server-stats.ts';
-import { isInCharge, trackerOf, type RequestProcessors } from '../thread-state.ts';
-import { watchesByConnection, watchesByPath, watchesSummary } from '../watch-manager.ts';
 
 /** 64-bit number in decimal. JSON can hold it, but a JavaScript number cannot. */
 export interface AdminLong {
@@ -68,7 +68,10 @@ const SERVING: readonly Command[] = [
 
 const NAMES = ['environment', 'get_trace_mask', 'monitor', 'set_trace_mask', 'system_properties', 'zabstate'];
 
-/** Commands that reset statistics. The caller performs the reset. A server that does not serve refuses these commands too. */
+/**
+ * Commands that reset statistics. The caller performs the reset. A server that does not serve refuses these commands
+ * too.
+ */
 const RESETS: readonly { readonly names: readonly string[]; readonly of: 'server' | 'connections' }[] = [
   { names: ['connection_stat_reset', 'crst'], of: 'connections' },
   { names: ['stat_reset', 'srst'], of: 'server' },
@@ -79,12 +82,16 @@ export function adminReset(name: string): 'server' | 'connections' | null {
   return RESETS.find(({ names }) => names.includes(name))?.of ?? null;
 }
 
-export const ADMIN_COMMANDS: readonly string[] = [...[...SERVING, ...RESETS].map(({ names }) => names[0] ?? ''), ...NAMES].sort((a, b) =>
-  a < b ? -1 : 1,
-);
+export const ADMIN_COMMANDS: readonly string[] = [
+  ...[...SERVING, ...RESETS].map(({ names }) => names[0] ?? ''),
+  ...NAMES,
+].sort((a, b) => (a < b ? -1 : 1));
 
 /** Returns the command's own name and its response fields; null for an unknown command. */
-export function adminCommand(ctx: ServerContext, name: string): { readonly command: string; readonly fields: AdminFields } | null {
+export function adminCommand(
+  ctx: ServerContext,
+  name: string,
+): { readonly command: string; readonly fields: AdminFields } | null {
   const chain = servingChain(ctx);
   switch (name) {
     case 'environment':
@@ -116,7 +123,10 @@ function servingCommand(ctx: ServerContext, chain: Chain | null, name: string): 
   const command = known.names[0] ?? name;
   return {
     command,
-    fields: chain === null ? { error: 'This ZooKeeper instance is not currently serving requests' } : known.fields(ctx, chain),
+    fields:
+      chain === null
+        ? { error: 'This ZooKeeper instance is not currently serving requests' }
+        : known.fields(ctx, chain),
   };
 }
 
@@ -190,7 +200,10 @@ function dirs(ctx: ServerContext): AdminFields {
   return { datadir_size: data, logdir_size: log };
 }
 
-/** LastSnapshotCommand. Simulated files have no modification time, so the timestamp is -1, which Java uses for an unknown one. */
+/**
+ * LastSnapshotCommand. Simulated files have no modification time, so the timestamp is -1, which Java uses for an
+ * unknown one.
+ */
 function lastSnapshot({ disk }: ServerContext): AdminFields {
   const zxids = disk.names().flatMap((name) => /^snapshot\.([0-9a-f]+)$/.exec(name)?.[1] ?? []);
   return { zxid: zxidHexText(Math.max(-1, ...zxids.map((hex) => Number.parseInt(hex, 16)))), timestamp: -1 };
@@ -198,7 +211,9 @@ function lastSnapshot({ disk }: ServerContext): AdminFields {
 
 /** The entries of the environment that are properties of a JVM. */
 function systemProperties(ctx: ServerContext): AdminFields {
-  return Object.fromEntries(Object.entries(environmentOf(ctx)).filter(([key]) => /^(java|user|os(?!\.memory))\./.test(key)));
+  return Object.fromEntries(
+    Object.entries(environmentOf(ctx)).filter(([key]) => /^(java|user|os(?!\.memory))\./.test(key)),
+  );
 }
 
 function leader(ctx: ServerContext, chain: Chain): AdminFields {
@@ -258,7 +273,9 @@ function bufferStats({ last, min, max }: Readonly<BufferStats>): AdminFields {
 }
 
 function monitor(ctx: ServerContext, chain: Chain): AdminFields {
-  return Object.fromEntries(monitorValues(ctx, chain).map(([key, value]) => [key, typeof value === 'object' ? value.double : value]));
+  return Object.fromEntries(
+    monitorValues(ctx, chain).map(([key, value]) => [key, typeof value === 'object' ? value.double : value]),
+  );
 }
 
 /** Current configuration with its voters only (ADM-11). */
@@ -268,7 +285,11 @@ function votingView(ctx: ServerContext, chain: Chain): AdminFields {
     current_config: Object.fromEntries(
       membersOf(ctx).verifier.voters.map((sid) => {
         const { host, quorumPort, electionPort } = addressOf(ctx, sid);
-        const addresses = { server_addresses: [`${host}:${quorumPort}`], election_addresses: [`${host}:${electionPort}`] };
+        const addresses = {
+          server_addresses: [`${host}:${quorumPort}`],
+          election_addresses: [`${host}:${electionPort}`],
+        };
+
         const own = sid === ctx.config.sid ? `${host}:${clientPortOf(ctx)}` : ''; // a server always knows its own port
         const client_address = clientAddressOf(ctx, sid) ?? own;
         return [String(sid), { ...addresses, client_address, learner_type: 'participant' }];
@@ -286,7 +307,8 @@ function watches(ctx: ServerContext): AdminFields {
 
 function pathsWatched(ctx: ServerContext): AdminFields {
   const entries = watchesByPath(ctx.parts, ctx.refs.watches).map(
-    ({ path, connections: watching }) => [path, watching.map((connection) => longOf(sessionOfConnection(ctx, connection)))] as const,
+    ({ path, connections: watching }) =>
+      [path, watching.map((connection) => longOf(sessionOfConnection(ctx, connection)))] as const,
   );
   return { path_to_session_ids: Object.fromEntries(entries) };
 }
@@ -341,19 +363,30 @@ function dump(ctx: ServerContext, chain: Chain): AdminFields {
     expiry_time_to_session_ids: Object.fromEntries(
       buckets.map(([time, sessions]) => [String(Math.floor(Number(time) / 1000)), sortedKeys(sessions).map(longOf)]),
     ),
-    session_id_to_ephemeral_paths: Object.fromEntries(viewEphemerals(ctx).map(({ session, paths }) => [int64Decimal(session), paths])),
+    session_id_to_ephemeral_paths: Object.fromEntries(
+      viewEphemerals(ctx).map(({ session, paths }) => [int64Decimal(session), paths]),
+    ),
   };
 }
 
 /** Logged digests of the tree (DIG-07). */
 function digests(ctx: ServerContext): AdminFields {
   const log = peek(ctx.parts, ctx.refs.stats).digests;
-  return { digests: log.map(({ zxid, digest }) => ({ zxid, digest_version: DIGEST_VERSION, digest: longOf(digestText(digest)) })) };
+  return {
+    digests: log.map(({ zxid, digest }) => ({
+      zxid,
+      digest_version: DIGEST_VERSION,
+      digest: longOf(digestText(digest)),
+    })),
+  };
 }
 
 const DIGEST_VERSION = 2;
 
 /** SyncedObserverConsCommand. Statistics of the observers' connections are not collected, so that list is always empty. */
 function observers(ctx: ServerContext, chain: Chain): AdminFields {
-  return { synced_observers: chain.role === 'leader' ? peek(ctx.parts, ctx.refs.leader).observingLearners.length : 0, observers: [] };
+  return {
+    synced_observers: chain.role === 'leader' ? peek(ctx.parts, ctx.refs.leader).observingLearners.length : 0,
+    observers: [],
+  };
 }

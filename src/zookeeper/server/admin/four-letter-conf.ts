@@ -2,7 +2,14 @@
 import { isParticipant } from '../../zab/quorum-config.ts';
 import { hasFeature } from '../config/features.ts';
 import type { ServerContext } from '../context.ts';
-import { addressOf, clientPortOf, directorySizes, membershipText, secureClientPortOf, versionOf } from './server-view.ts';
+import {
+  addressOf,
+  clientPortOf,
+  directorySizes,
+  membershipText,
+  secureClientPortOf,
+  versionOf,
+} from './server-view.ts';
 
 export function confText(ctx: ServerContext): string {
   const lines = inRelease(ctx, confFields(ctx)).map(([key, value]) => `${key}=${value}\n`);

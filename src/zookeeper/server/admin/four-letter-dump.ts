@@ -1,12 +1,12 @@
 /** The four-letter word dump: sessions, ephemeral nodes and connections, with their expiry times (ADM-20). */
 import { peek } from '../../../base/parts.ts';
 import { sortedKeys } from '../../../base/table.ts';
+import { dateText, hexText } from '../config/java-text.ts';
 import { slotOf } from '../connections.ts';
 import type { ServerContext } from '../context.ts';
-import { dateText, hexText } from '../config/java-text.ts';
-import { liveConnections, viewEphemerals } from './server-view.ts';
 import { sessionEntries } from '../session-table.ts';
 import { isInCharge, trackerOf, type RequestProcessors } from '../thread-state.ts';
+import { liveConnections, viewEphemerals } from './server-view.ts';
 
 export function dumpText(ctx: ServerContext, chain: Readonly<RequestProcessors>): string {
   return [
@@ -22,7 +22,9 @@ export function dumpText(ctx: ServerContext, chain: Readonly<RequestProcessors>)
 function sessionSets(ctx: ServerContext, chain: Readonly<RequestProcessors>): string {
   const tracker = trackerOf(peek(ctx.parts, ctx.refs.trackers), chain.incarnation);
   const buckets =
-    tracker === null ? [] : [...tracker.buckets].map(([time, sessions]) => ({ time: Number(time), lines: sortedKeys(sessions) }));
+    tracker === null
+      ? []
+      : [...tracker.buckets].map(([time, sessions]) => ({ time: Number(time), lines: sortedKeys(sessions) }));
   return `Session ${setsText(
     buckets.map(({ time, lines }) => ({ time, lines: lines.map((session) => `0x${hexText(session)}`) })),
     tracker?.sessions.size ?? 0,
@@ -38,7 +40,9 @@ function globalSessions(ctx: ServerContext): string {
 
 function ephemeralsText(ctx: ServerContext): string {
   const entries = viewEphemerals(ctx);
-  const lines = entries.map(({ session, paths }) => `0x${hexText(session)}:\n${paths.map((path) => `\t${path}\n`).join('')}`);
+  const lines = entries.map(
+    ({ session, paths }) => `0x${hexText(session)}:\n${paths.map((path) => `\t${path}\n`).join('')}`,
+  );
   return `Sessions with Ephemerals (${entries.length}):\n${lines.join('')}`;
 }
 

@@ -4,12 +4,19 @@ import { membersOf } from '../../zab/quorum-config.ts';
 import { hasFeature } from '../config/features.ts';
 import type { ServerContext } from '../context.ts';
 import { countLocalSessions } from '../local-sessions.ts';
-import { goText, prometheusDump, prometheusText } from './prometheus.ts';
-import { isInRelease, METRICS, type MetricValue } from './server-metrics.ts';
-import { approximateDataSize, servingChain, versionOf, viewEphemerals, viewServer, type ServerView } from './server-view.ts';
-import type { BufferStats } from './server-stats.ts';
 import type { RequestProcessors, Role } from '../thread-state.ts';
 import { watchesSummary } from '../watch-manager.ts';
+import { goText, prometheusDump, prometheusText } from './prometheus.ts';
+import { isInRelease, METRICS, type MetricValue } from './server-metrics.ts';
+import type { BufferStats } from './server-stats.ts';
+import {
+  approximateDataSize,
+  servingChain,
+  versionOf,
+  viewEphemerals,
+  viewServer,
+  type ServerView,
+} from './server-view.ts';
 
 export type MonitorValue = string | MetricValue;
 
@@ -20,15 +27,22 @@ export function mntrText(ctx: ServerContext, chain: Readonly<RequestProcessors>)
 }
 
 /**
- * Returns all metrics in the order of a real server. Metrics that the simulator does not measure are missing, such as caches and times within a
- * processor.
+ * Returns all metrics in the order of a real server. Metrics that the simulator does not measure are missing, such as
+ * caches and times within a processor.
  */
-export function monitorValues(ctx: ServerContext, chain: Readonly<RequestProcessors>): readonly (readonly [string, MonitorValue])[] {
+export function monitorValues(
+  ctx: ServerContext,
+  chain: Readonly<RequestProcessors>,
+): readonly (readonly [string, MonitorValue])[] {
   if (!hasFeature(ctx.config, 'metrics')) return earlyValues(ctx, chain);
   if (ctx.config.hasPrometheus) return prometheusDump(ctx, gaugeValues(ctx, chain));
+
   const { metrics } = peek(ctx.parts, ctx.refs.stats);
   const known = [...METRICS].filter(([key]) => isInRelease(ctx.config, key));
-  return [...gaugeValues(ctx, chain), ...(metrics === null ? [] : known.map(([key, of]) => [key, of(metrics)] as const))];
+  return [
+    ...gaugeValues(ctx, chain),
+    ...(metrics === null ? [] : known.map(([key, of]) => [key, of(metrics)] as const)),
+  ];
 }
 
 /** Keys of 3.4 and 3.5, in their order. The last six are a leader's. */
@@ -46,7 +60,10 @@ function earlyValues(ctx: ServerContext, chain: Readonly<RequestProcessors>): (r
   });
 }
 
-/** Returns the body of the Prometheus endpoint. Gauges belong to the server object, so a server that isn't serving has none. */
+/**
+ * Returns the body of the Prometheus endpoint. Gauges belong to the server object, so a server that isn't serving has
+ * none.
+ */
 export function metricsText(ctx: ServerContext): string {
   const chain = servingChain(ctx);
   return prometheusText(ctx, chain === null ? [] : gaugeValues(ctx, chain));
@@ -64,12 +81,16 @@ function gaugeValues(ctx: ServerContext, chain: Readonly<RequestProcessors>): (r
 /** Returns one numeric metric; null for a text, and for a metric that this server does not show. */
 export function monitorNumber(ctx: ServerContext, chain: Readonly<RequestProcessors>, key: string): number | null {
   const { metrics } = peek(ctx.parts, ctx.refs.stats);
-  const value = GAUGES.get(key)?.(ctx, viewServer(ctx, chain)) ?? (metrics === null ? null : METRICS.get(key)?.(metrics));
+  const value =
+    GAUGES.get(key)?.(ctx, viewServer(ctx, chain)) ?? (metrics === null ? null : METRICS.get(key)?.(metrics));
   if (typeof value === 'object') return value?.double ?? null;
   return typeof value === 'number' ? value : null;
 }
 
-/** Simulated servers have no file descriptors. The maximum is a common process limit. An idle Java server holds 40, and one more per connection. */
+/**
+ * Simulated servers have no file descriptors. The maximum is a common process limit. An idle Java server holds 40, and
+ * one more per connection.
+ */
 const FILE_DESCRIPTORS_MAX = 20_000;
 const FILE_DESCRIPTORS_OF_IDLE = 40;
 
@@ -146,7 +167,9 @@ function quorumSize(ctx: ServerContext): number {
 function nonVotingFollowers(ctx: ServerContext): number {
   const { forwardingFollowers, handlers } = peek(ctx.parts, ctx.refs.leader);
   const { voters } = membersOf(ctx).verifier;
-  return handlers.filter(({ key, ref }) => forwardingFollowers.includes(key) && !voters.includes(peek(ctx.parts, ref).sid)).length;
+  return handlers.filter(
+    ({ key, ref }) => forwardingFollowers.includes(key) && !voters.includes(peek(ctx.parts, ref).sid),
+  ).length;
 }
 
 function sizes(name: string, of: (view: ServerView) => Readonly<BufferStats> | null): (readonly [string, Gauge])[] {
@@ -160,4 +183,6 @@ function sizes(name: string, of: (view: ServerView) => Readonly<BufferStats> | n
 const TEXTS = ['version', 'server_state', 'peer_state'];
 
 /** Keys of all numeric metrics. */
-export const METRIC_NAMES: readonly string[] = [...GAUGES.keys(), ...METRICS.keys()].filter((key) => !TEXTS.includes(key));
+export const METRIC_NAMES: readonly string[] = [...GAUGES.keys(), ...METRICS.keys()].filter(
+  (key) => !TEXTS.includes(key),
+);

@@ -1,10 +1,10 @@
 /** Four-letter words about traffic: srvr, stat and cons (ADM-13 to ADM-16). */
 import { hasFeature } from '../config/features.ts';
-import type { ServerContext } from '../context.ts';
 import { doubleText, hexText, zxidHexText } from '../config/java-text.ts';
+import type { ServerContext } from '../context.ts';
+import type { RequestProcessors } from '../thread-state.ts';
 import type { BufferStats } from './server-stats.ts';
 import { viewConnections, viewServer, versionOf, type ConnectionView } from './server-view.ts';
-import type { RequestProcessors } from '../thread-state.ts';
 
 export function srvrText(ctx: ServerContext, chain: Readonly<RequestProcessors>): string {
   return versionLine(ctx, chain) + serverLines(ctx, chain);
@@ -16,7 +16,9 @@ export function statText(ctx: ServerContext, chain: Readonly<RequestProcessors>,
 }
 
 export function consText(ctx: ServerContext, asking: number): string {
-  const lines = viewConnections(ctx, asking).map((connection) => `${briefText(connection)}${sessionText(connection)})\n`);
+  const lines = viewConnections(ctx, asking).map(
+    (connection) => `${briefText(connection)}${sessionText(connection)})\n`,
+  );
   return `${lines.join('')}\n`;
 }
 

@@ -1,8 +1,8 @@
+import { hexText } from '../config/java-text.ts';
 /** Four-letter words about watches: wchs, wchc and wchp. They cover the data table only (ADM-22). */
 import type { ServerContext } from '../context.ts';
-import { hexText } from '../config/java-text.ts';
-import { sessionOfConnection } from './server-view.ts';
 import { watchesByConnection, watchesByPath, watchesSummary } from '../watch-manager.ts';
+import { sessionOfConnection } from './server-view.ts';
 
 export function wchsText(ctx: ServerContext): string {
   const { connections, paths, watches } = watchesSummary(ctx.parts, ctx.refs.watches);

@@ -1,21 +1,21 @@
+import { int64Decimal } from '../../../base/int64.ts';
 /**
- * Four-letter words: commands for operators, sent as the first four bytes of a connection to the client port (ADM-01). Every answer depends only on
- * the server's current memory. `crst` and `srst` also reset statistics.
+ * Four-letter words: commands for operators, sent as the first four bytes of a connection to the client port (ADM-01).
+ * Every answer depends only on the server's current memory. `crst` and `srst` also reset statistics.
  */
 import { peek } from '../../../base/parts.ts';
-import { int64Decimal } from '../../../base/int64.ts';
 import { hasFeature } from '../config/features.ts';
+import { zxidHexText } from '../config/java-text.ts';
 import type { ServerContext } from '../context.ts';
+import type { RequestProcessors } from '../thread-state.ts';
 import { digestText } from '../tree/digest.ts';
 import { confText, dirsText, enviText } from './four-letter-conf.ts';
 import { dumpText } from './four-letter-dump.ts';
 import { mntrText } from './four-letter-mntr.ts';
 import { consText, srvrText, statText } from './four-letter-stat.ts';
 import { wchcText, wchpText, wchsText } from './four-letter-watches.ts';
-import { zxidHexText } from '../config/java-text.ts';
 import { resetConnectionStats, resetServerStats } from './server-stats.ts';
 import { servingChain } from './server-view.ts';
-import type { RequestProcessors } from '../thread-state.ts';
 
 /** ZooTrace's default mask of log categories. The simulator does not use it. */
 export const TRACE_MASK = 306;
@@ -49,7 +49,10 @@ export function isWord(word: string): word is Word {
   return words.includes(word);
 }
 
-/** Returns the answer; null for an unknown word, or one without an answer. The connection is then closed without a reply (ADM-24). */
+/**
+ * Returns the answer; null for an unknown word, or one without an answer. The connection is then closed without a reply
+ * (ADM-24).
+ */
 export function fourLetterWordText(ctx: ServerContext, word: string, asking: number): string | null {
   if (!isWord(word) || ((word === 'dirs' || word === 'hash') && !hasFeature(ctx.config, word))) return null;
   if (!isEnabled(ctx, word)) return `${word} is not executed because it is not in the whitelist.\n`;
@@ -77,7 +80,10 @@ function isroText(chain: Readonly<RequestProcessors> | null): string {
   return chain.role === 'read-only' ? 'ro' : 'rw';
 }
 
-/** Whether the word is on the whitelist (CFG-56). Read-only mode also enables `isro`, with which clients search for a read-write server. */
+/**
+ * Whether the word is on the whitelist (CFG-56). Read-only mode also enables `isro`, with which clients search for a
+ * read-write server.
+ */
 function isEnabled(ctx: ServerContext, word: Word): boolean {
   if (word === 'isro' && ctx.config.readOnlyModeEnabled) return true;
   const enabled = ctx.config.fourLetterWhitelist.split(',').map((each) => each.trim());

@@ -1,19 +1,19 @@
 /**
- * Updates the metrics of a server. The meter observes the inputs of all threads and their notes, so the threads' own code counts nothing. Each value
- * is measured where ServerMetrics measures it in a real server.
+ * Updates the metrics of a server. The meter observes the inputs of all threads and their notes, so the threads' own
+ * code counts nothing. Each value is measured where ServerMetrics measures it in a real server.
  */
 import { own, peek } from '../../../base/parts.ts';
 import { isReceivedPacket, type Item } from '../../../base/step.ts';
 import type { Zxid } from '../../../base/zxid.ts';
-import { isQuorumPacket, type QuorumPacket } from '../../zab/packet.ts';
 import type { ZabNote } from '../../zab/note.ts';
+import { isQuorumPacket, type QuorumPacket } from '../../zab/packet.ts';
 import { LEARNER_HANDLER, QUORUM_PEER, SYNC } from '../../zab/thread-kinds.ts';
 import type { Txn } from '../../zab/txn.ts';
 import type { ServerContext } from '../context.ts';
 import type { ServerNote } from '../note.ts';
 import { isClientPacket, NO_SESSION, type WatchEventType } from '../protocol.ts';
-import { add, increase, makeServerMetrics, observe, type ServerMetrics, type SummaryName } from './server-metrics.ts';
 import { CLIENT_READER, COMMIT, FOLLOWER_REQUEST, PREP, REQUEST_THROTTLER } from '../thread-kinds.ts';
+import { add, increase, makeServerMetrics, observe, type ServerMetrics, type SummaryName } from './server-metrics.ts';
 
 /** Starts new metrics when the server's process starts. */
 export function beginMetrics(ctx: ServerContext): void {
@@ -57,9 +57,11 @@ function packetOf(input: Item): QuorumPacket | null {
 function meterReader(ctx: ServerContext, metrics: ServerMetrics, input: Item): void {
   if (input.type === 'timeout') add(metrics, 'sessionless_connections_expired');
   if (!isReceivedPacket(input) || !isClientPacket(input.packet)) return;
+
   if (input.packet.type === 'TLS' && input.packet.failure !== null) add(metrics, 'unsuccessful_handshake');
   if (input.packet.type !== 'CONNECT') return;
   if (peek(ctx.parts, ctx.refs.connections).published === -1) return;
+
   add(metrics, 'connection_request_count');
   if (input.packet.session !== NO_SESSION) add(metrics, 'connection_revalidate_count');
   observe(metrics, 'connection_token_deficit', 0);
@@ -78,7 +80,9 @@ function meterSync(ctx: ServerContext, metrics: ServerMetrics, input: Item, wait
       return;
     case 'flushed':
       // A flush without files takes no time and does not count.
-      if ('files' in input && Array.isArray(input.files) && input.files.length > 0) end(metrics, 'fsynctime', 'fsync', ctx.now);
+      if ('files' in input && Array.isArray(input.files) && input.files.length > 0) {
+        end(metrics, 'fsynctime', 'fsync', ctx.now);
+      }
       return;
     case 'failed':
       add(metrics, 'unrecoverable_error_count');
@@ -91,6 +95,7 @@ function meterSync(ctx: ServerContext, metrics: ServerMetrics, input: Item, wait
 function meterLearner(ctx: ServerContext, metrics: ServerMetrics, input: Item): void {
   const packet = packetOf(input);
   if (packet === null || peek(ctx.parts, ctx.refs.peer).zabState !== 'BROADCAST') return;
+
   const { underWay: inProgress } = metrics;
   const nowMs = msOf(ctx.now);
   switch (packet.type) {
@@ -115,6 +120,7 @@ function meterLearner(ctx: ServerContext, metrics: ServerMetrics, input: Item): 
 export function meterNote(ctx: ServerContext, note: ServerNote | ZabNote): void {
   const { metrics } = own(ctx.parts, ctx.refs.stats);
   if (metrics === null) return;
+
   const { underWay: inProgress } = metrics;
   const nowMs = msOf(ctx.now);
   switch (note.type) {
@@ -178,7 +184,11 @@ function end(metrics: ServerMetrics, name: SummaryName, moment: Moment, now: num
 }
 
 /** Measures elections, synchronizations and times without a leader, as FastLeaderElection and QuorumPeer.setZabState do. */
-function meterState(ctx: ServerContext, metrics: ServerMetrics, note: Extract<ZabNote, { type: 'state' | 'zab-state' }>): void {
+function meterState(
+  ctx: ServerContext,
+  metrics: ServerMetrics,
+  note: Extract<ZabNote, { type: 'state' | 'zab-state' }>,
+): void {
   const { underWay: inProgress } = metrics;
   const { state } = peek(ctx.parts, ctx.refs.peer);
   if (note.type === 'state') {
@@ -189,12 +199,16 @@ function meterState(ctx: ServerContext, metrics: ServerMetrics, note: Extract<Za
     } else if (note.state !== 'OBSERVING') end(metrics, 'election_time', 'looking', ctx.now);
     return;
   }
+
   if (note.zabState === 'SYNCHRONIZATION') inProgress.synchronization = ctx.now;
   if (note.zabState !== 'BROADCAST') return;
+
   if (state === 'FOLLOWING') end(metrics, 'follower_sync_time', 'synchronization', ctx.now);
   if (state === 'OBSERVING') end(metrics, 'observer_sync_time', 'synchronization', ctx.now);
-  if (state === 'LEADING' && inProgress.unavailable !== null)
+  if (state === 'LEADING' && inProgress.unavailable !== null) {
     observe(metrics, 'leader_unavailable_time', msOf(ctx.now - inProgress.unavailable));
+  }
+
   end(metrics, 'unavailable_time', 'unavailable', ctx.now);
 }
 
@@ -219,7 +233,10 @@ const WATCH_SUMMARIES: Readonly<Record<WatchEventType, SummaryName>> = {
 };
 
 /** Counts a fired watch. All watches on one node that one transaction fires make up one value of the summary. */
-function meterWatch(metrics: ServerMetrics, { event, path, zxid }: Extract<ServerNote, { type: 'watch-fired' | 'watch-withheld' }>): void {
+function meterWatch(
+  metrics: ServerMetrics,
+  { event, path, zxid }: Extract<ServerNote, { type: 'watch-fired' | 'watch-withheld' }>,
+): void {
   const { fired } = metrics.underWay;
   if (fired !== null && fired.event === event && fired.path === path && fired.zxid === zxid) {
     increase(metrics, WATCH_SUMMARIES[event], fired.count);

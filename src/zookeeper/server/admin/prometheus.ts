@@ -1,7 +1,7 @@
 /** Metrics under the names and types of ZooKeeper's PrometheusMetricsProvider, for its endpoint and for `mntr`. */
 import { peek } from '../../../base/parts.ts';
-import type { ServerContext } from '../context.ts';
 import { doubleText } from '../config/java-text.ts';
+import type { ServerContext } from '../context.ts';
 import {
   COUNTERS,
   isAdvanced,
@@ -22,7 +22,10 @@ interface Summary {
   readonly quantiles: readonly (readonly [quantile: number, value: number])[];
 }
 
-/** Master has moved to version 1 of the Prometheus client, which names and formats metrics differently. No release has that yet. */
+/**
+ * Master has moved to version 1 of the Prometheus client, which names and formats metrics differently. No release has
+ * that yet.
+ */
 function hasNewClient({ config }: ServerContext): boolean {
   return config.preset === 'master';
 }
@@ -40,7 +43,12 @@ function summariesOf(ctx: ServerContext): Summary[] {
   return SUMMARIES.filter((name) => isInRelease(ctx.config, name)).map((name) => {
     const summary = summaryOf(metrics, name);
     const quantiles = isAdvanced(name) ? [0.5, hasNewClient(ctx) ? 0.95 : 0.9, 0.99] : [0.5];
-    return { name, count: summary.count, sum: summary.sum, quantiles: quantiles.map((each) => [each, quantileOf(summary, each)]) };
+    return {
+      name,
+      count: summary.count,
+      sum: summary.sum,
+      quantiles: quantiles.map((each) => [each, quantileOf(summary, each)]),
+    };
   });
 }
 
@@ -48,11 +56,15 @@ function summariesOf(ctx: ServerContext): Summary[] {
 export function prometheusText(ctx: ServerContext, gauges: readonly NamedValue[]): string {
   const isNew = hasNewClient(ctx);
   const families = [
-    ...gauges.flatMap(([name, value]) => (typeof value === 'string' ? [] : family(name, 'gauge', [['', goText(numberOf(value))]]))),
+    ...gauges.flatMap(([name, value]) =>
+      typeof value === 'string' ? [] : family(name, 'gauge', [['', goText(numberOf(value))]]),
+    ),
     ...countersOf(ctx).map(([name, value]) => family(isNew ? `${name}_total` : name, 'counter', [['', goText(value)]])),
     ...summariesOf(ctx).map(({ name, count, sum, quantiles }) =>
       family(name, 'summary', [
-        ...quantiles.map(([quantile, value]) => [`{quantile="${quantile}"${isNew ? '' : ','}}`, goText(value)] as const),
+        ...quantiles.map(
+          ([quantile, value]) => [`{quantile="${quantile}"${isNew ? '' : ','}}`, goText(value)] as const,
+        ),
         ['_count', isNew ? String(count) : goText(count)],
         ['_sum', goText(sum)],
       ]),
@@ -69,7 +81,10 @@ export function prometheusDump(ctx: ServerContext, gauges: readonly NamedValue[]
     if (!hasNewClient(ctx)) return [...spread, ...totals];
     return [[`${name}_avg`, count === 0 ? 0 : sum / count], ...totals, ...(isAdvanced(name) ? spread : [])];
   });
-  return [...gauges, ...countersOf(ctx), ...samples].map(([name, value]) => [name, typeof value === 'number' ? { double: value } : value]);
+  return [...gauges, ...countersOf(ctx), ...samples].map(([name, value]) => [
+    name,
+    typeof value === 'number' ? { double: value } : value,
+  ]);
 }
 
 function numberOf(value: MetricValue): number {
@@ -77,7 +92,11 @@ function numberOf(value: MetricValue): number {
 }
 
 /** Formats one metric. Each sample consists of the text after the metric's name, and a value. */
-function family(name: string, type: 'gauge' | 'counter' | 'summary', samples: readonly (readonly [string, string])[]): string {
+function family(
+  name: string,
+  type: 'gauge' | 'counter' | 'summary',
+  samples: readonly (readonly [string, string])[],
+): string {
   return `# HELP ${name} ${name}\n# TYPE ${name} ${type}\n${samples.map(([rest, value]) => `${name}${rest} ${value}\n`).join('')}`;
 }
 

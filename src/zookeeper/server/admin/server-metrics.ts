@@ -1,6 +1,6 @@
 /**
- * ServerMetrics (ADM-19): counters and summaries of one server process, with the names and order of a real server. They exist only in runs that can
- * show them; in other runs they are null and cost nothing.
+ * ServerMetrics (ADM-19): counters and summaries of one server process, with the names and order of a real server. They
+ * exist only in runs that can show them; in other runs they are null and cost nothing.
  */
 import type { Zxid } from '../../../base/zxid.ts';
 import type { ServerConfig } from '../config/config.ts';
@@ -9,7 +9,8 @@ import { averageOf } from '../config/java-text.ts';
 import type { WatchEventType } from '../protocol.ts';
 
 /**
- * Names of all counters. Those of observer masters and authentication within the ensemble stay 0, as on a real server without these features.
+ * Names of all counters. Those of observer masters and authentication within the ensemble stay 0, as on a real server
+ * without these features.
  */
 export const COUNTERS = [
   'proposal_count',
@@ -112,7 +113,10 @@ const LATER_METRICS: readonly (Counter | SummaryName)[] = [
 
 /** Whether the server's release has a counter or summary. `key` may have a prefix such as `avg_`. */
 export function isInRelease(config: ServerConfig, key: string): boolean {
-  return hasFeature(config, 'laterMetrics') || !LATER_METRICS.some((name) => key === name || key.replace(/^\w+?_/, '') === name);
+  return (
+    hasFeature(config, 'laterMetrics') ||
+    !LATER_METRICS.some((name) => key === name || key.replace(/^\w+?_/, '') === name)
+  );
 }
 
 /** AvgMinMaxCounter and AvgMinMaxPercentileCounter. All values are whole numbers; times are in milliseconds. */
@@ -215,6 +219,7 @@ export function increase(metrics: ServerMetrics, name: SummaryName, from: number
   observe(metrics, name, from + 1);
   const summary = metrics.summaries[name];
   if (summary === undefined) return;
+
   summary.count -= 1;
   summary.sum -= from;
   summary.classes[classOf(from)] = (summary.classes[classOf(from)] ?? 1) - 1;
@@ -250,9 +255,11 @@ export function summaryOf({ summaries }: Readonly<ServerMetrics>, name: SummaryN
 export function quantileOf(summary: Readonly<Summary>, quantile: number): number {
   const { count, min, max } = summary;
   if (count === 0) return NaN;
+
   const place = quantile * (count + 1);
   if (place < 1) return min;
   if (place >= count) return max;
+
   const lower = valueAt(summary, Math.floor(place));
   return lower + (place - Math.floor(place)) * (valueAt(summary, Math.floor(place) + 1) - lower);
 }
@@ -297,10 +304,13 @@ function percentile(prefix: string, quantile: number): Form {
 
 /** All keys of mntr that ServerMetrics provides, with functions that return their values. */
 export const METRICS: ReadonlyMap<string, (metrics: Readonly<ServerMetrics>) => MetricValue> = new Map([
-  ...COUNTERS.map((name) => [name, ({ counters }: Readonly<ServerMetrics>): MetricValue => counters[name] ?? 0] as const),
+  ...COUNTERS.map(
+    (name) => [name, ({ counters }: Readonly<ServerMetrics>): MetricValue => counters[name] ?? 0] as const,
+  ),
   ...SUMMARIES.flatMap((name) =>
     (isAdvanced(name) ? ADVANCED_FORMS : BASIC_FORMS).map(
-      ([prefix, of]) => [`${prefix}_${name}`, (metrics: Readonly<ServerMetrics>): MetricValue => of(summaryOf(metrics, name))] as const,
+      ([prefix, of]) =>
+        [`${prefix}_${name}`, (metrics: Readonly<ServerMetrics>): MetricValue => of(summaryOf(metrics, name))] as const,
     ),
   ),
 ]);

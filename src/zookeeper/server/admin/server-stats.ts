@@ -1,6 +1,6 @@
 /**
- * ServerStats, and the statistics of each ServerCnxn. They are only for operators: the protocol never reads them, and state keys ignore them. Each
- * packet changes some of them, so every change takes constant time.
+ * ServerStats, and the statistics of each ServerCnxn. They are only for operators: the protocol never reads them, and
+ * state keys ignore them. Each packet changes some of them, so every change takes constant time.
  */
 import { copyDeque, lengthOf, makeDeque, push, shift, type Deque } from '../../../base/deque.ts';
 import { makePartKind, own, peek, type Parts, type Ref } from '../../../base/parts.ts';
@@ -218,9 +218,11 @@ export function countSent(parts: Parts, ref: Ref<ServerStats>, slot: number): vo
 export function touchConnection(parts: Parts, ref: Ref<ServerStats>, slot: number, expiresAt: number): void {
   const known = peek(parts, ref).connections[slot];
   if (known === null || known === undefined || known.expiresAt === expiresAt) return;
+
   const stats = own(parts, ref);
   const connection = stats.connections[slot];
   if (connection === null || connection === undefined) return;
+
   moveBucket(stats.buckets, connection.expiresAt, expiresAt);
   connection.expiresAt = expiresAt;
 }
@@ -247,7 +249,8 @@ export interface AnsweredRequest {
 }
 
 /**
- * FinalRequestProcessor.updateStats: records the latency of an answered request. Older requests that ended without an answer are removed (ACL-12).
+ * FinalRequestProcessor.updateStats: records the latency of an answered request. Older requests that ended without an
+ * answer are removed (ACL-12).
  */
 export function countAnswered(
   parts: Parts,
@@ -258,6 +261,7 @@ export function countAnswered(
   const stats = own(parts, ref);
   const connection = stats.connections[slot];
   if (connection === null || connection === undefined) return;
+
   const latencyMs = nowMs - (takeCreated(connection.created, cxid) ?? nowMs);
   addLatency(stats.latency, latencyMs);
   addLatency(connection.latency, latencyMs);

@@ -1,17 +1,17 @@
-/** Data that operators see of a server at one moment. The four-letter words and the AdminServer's commands share it. */
-import { noNames, sortedListOf } from '../tree/name-set.ts';
 import { bytesLength, utf8OfBytes } from '../../../base/bytes.ts';
 import { peek } from '../../../base/parts.ts';
 import { sortedKeys } from '../../../base/table.ts';
 import type { Zxid } from '../../../base/zxid.ts';
-import { connectionAt, slotOf } from '../connections.ts';
 import { hasFeature, releaseOf } from '../config/features.ts';
-import type { ServerContext } from '../context.ts';
-import { nodeAt } from '../tree/data-tree.ts';
 import { averageOf, bySession } from '../config/java-text.ts';
+import { connectionAt, slotOf } from '../connections.ts';
+import type { ServerContext } from '../context.ts';
 import { NO_SESSION } from '../protocol.ts';
-import type { BufferStats, ConnectionStats, Latency } from './server-stats.ts';
 import { chainOf, type Connection, type RequestProcessors, type Role } from '../thread-state.ts';
+import { nodeAt } from '../tree/data-tree.ts';
+/** Data that operators see of a server at one moment. The four-letter words and the AdminServer's commands share it. */
+import { noNames, sortedListOf } from '../tree/name-set.ts';
+import type { BufferStats, ConnectionStats, Latency } from './server-stats.ts';
 
 /** Request processors of the role that serves clients; null if none does (ADM-21). */
 export function servingChain(ctx: ServerContext): Readonly<RequestProcessors> | null {
@@ -26,6 +26,7 @@ export function versionOf(ctx: ServerContext): string {
   const text = config.version ?? ctx.decide.server.versionText;
   const release = config.version === null ? releaseOf(config) : null;
   if (release === null) return text;
+
   const own = text.replace(/^[\d.]+/, release);
   return hasFeature(config, 'isoBuildDate') ? own : own.replace(/(\d+)-(\d+)-(\d+) (\S+) UTC$/, '$2/$3/$1 $4 GMT');
 }
@@ -105,7 +106,11 @@ export function viewConnections(
   });
 }
 
-function viewConnection(connection: Readonly<Connection>, stats: Readonly<ConnectionStats>, asking: number): ConnectionView {
+function viewConnection(
+  connection: Readonly<Connection>,
+  stats: Readonly<ConnectionStats>,
+  asking: number,
+): ConnectionView {
   const { id, address, stage, throttled, outstandingCount, session, timeoutMs } = connection;
   const latency = latencyOf(stats.latency);
   return {
@@ -119,7 +124,11 @@ function viewConnection(connection: Readonly<Connection>, stats: Readonly<Connec
 }
 
 /** Latencies of a connection. Their average is a whole number (ADM-15). */
-function latencyOf({ total, count, min, max }: Readonly<Latency>): { readonly min: number; readonly avg: number; readonly max: number } {
+function latencyOf({ total, count, min, max }: Readonly<Latency>): {
+  readonly min: number;
+  readonly avg: number;
+  readonly max: number;
+} {
   return { min: min === Infinity ? 0 : min, avg: count === 0 ? 0 : Math.floor(total / count), max };
 }
 
@@ -209,6 +218,7 @@ export function clientPortOf(ctx: ServerContext): number {
   const { servers, sid, clientPorts } = ctx.config;
   const own = /:(\d+)$/.exec(clientAddressOf(ctx, sid) ?? '')?.[1];
   if (own !== undefined) return Number(own);
+
   const at = servers.findIndex((server) => server.sid === sid);
   return Number(clientPorts.split(',')[at] ?? '') || 2181 + at;
 }

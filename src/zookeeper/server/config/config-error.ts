@@ -1,6 +1,6 @@
 /**
- * Errors of QuorumPeerConfig with Java's exception types and messages, and Java's number and string parsing. Servers log the messages, and clients
- * get a different error code for each type.
+ * Errors of QuorumPeerConfig with Java's exception types and messages, and Java's number and string parsing. Servers
+ * log the messages, and clients get a different error code for each type.
  */
 
 export type ConfigErrorType = 'ConfigException' | 'IllegalArgumentException';

@@ -1,4 +1,7 @@
-/** Reads and writes the text of a quorum configuration, as /zookeeper/config and the transaction of a reconfiguration contain it (RCFG-01). */
+/**
+ * Reads and writes the text of a quorum configuration, as /zookeeper/config and the transaction of a reconfiguration
+ * contain it (RCFG-01).
+ */
 import type { Zxid } from '../../../base/zxid.ts';
 import type { QuorumConfig } from '../../zab/quorum-config.ts';
 import { makeVerifier } from '../../zab/quorum-verifier.ts';
@@ -39,8 +42,8 @@ export function readConfigText(text: string): QuorumConfig {
 }
 
 /**
- * Sorts servers as QuorumMaj.toString lists them: in the order of a Java HashMap, which doubles its buckets when three quarters are in use. Ids up to
- * 15 are in ascending order.
+ * Sorts servers as QuorumMaj.toString lists them: in the order of a Java HashMap, which doubles its buckets when three
+ * quarters are in use. Ids up to 15 are in ascending order.
  */
 export function inTextOrder<T extends { readonly sid: number }>(servers: readonly T[]): T[] {
   let buckets = 16;

@@ -1,4 +1,7 @@
-/** Settings of a server with ZooKeeper's defaults. They are constant during a run. Names that end in Ms are in virtual milliseconds. */
+/**
+ * Settings of a server with ZooKeeper's defaults. They are constant during a run. Names that end in Ms are in virtual
+ * milliseconds.
+ */
 import { sha1 } from '@noble/hashes/legacy.js';
 import type { AuthConfig } from '../tree/auth-provider.ts';
 
@@ -16,7 +19,10 @@ export interface ServerConfig extends AuthConfig {
   readonly maxClientCnxns: number;
   /** Maximum number of connections of all hosts together; 0 for no limit. */
   readonly maxCnxns: number;
-  /** Authentication schemes, separated by commas. A client must authenticate with one of them before its first request; '' requires none (ERR-31). */
+  /**
+   * Authentication schemes, separated by commas. A client must authenticate with one of them before its first request;
+   * '' requires none (ERR-31).
+   */
   readonly enforceAuthSchemes: string;
   /** Whether a connection stays open after a failed SASL exchange, unless SASL is required (SASL-14). */
   readonly allowSaslFailedClients: boolean;
@@ -28,7 +34,10 @@ export interface ServerConfig extends AuthConfig {
   readonly fourLetterWhitelist: string;
   /** Version text of this server, `<version>-<revision>, built on <date>`; null for that of the simulated release. */
   readonly version: string | null;
-  /** Client ports of all servers in their order, separated by commas, as `conf` shows them (ADM-17). '' stands for 2181, 2182 and so on. */
+  /**
+   * Client ports of all servers in their order, separated by commas, as `conf` shows them (ADM-17). '' stands for 2181,
+   * 2182 and so on.
+   */
   readonly clientPorts: string;
   /** Secure client ports of all servers in their order, separated by commas; '' without a secureClientPort. */
   readonly secureClientPorts: string;
@@ -36,12 +45,18 @@ export interface ServerConfig extends AuthConfig {
   readonly hasPrometheus: boolean;
   /** The release that this server runs. */
   readonly preset: string;
-  /** Whether the server reports the version of the release in `preset` and has only that release's features (features.ts). */
+  /**
+   * Whether the server reports the version of the release in `preset` and has only that release's features
+   * (features.ts).
+   */
   readonly matchesRelease: boolean;
   readonly dataDir: string;
   /** Directory of the transaction logs; null for dataDir. */
   readonly dataLogDir: string | null;
-  /** The `server.<sid>=<host>:<quorumPort>:<electionPort>:<type>` lines of zoo.cfg; '' for the defaults of an ensemble on one machine. */
+  /**
+   * The `server.<sid>=<host>:<quorumPort>:<electionPort>:<type>` lines of zoo.cfg; '' for the defaults of an ensemble
+   * on one machine.
+   */
   readonly serverLines: string;
   /** Configuration text that the server started with; only the AdminServer shows it. */
   readonly initialConfig: string | null;

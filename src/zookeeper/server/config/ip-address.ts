@@ -17,10 +17,12 @@ function parseV4(text: string): readonly number[] | null {
 function parseV6(text: string): readonly number[] | null {
   const halves = text.split('::');
   if (halves.length > 2) return null;
+
   const [front = [], back = []] = halves.map((half) => (half === '' ? [] : half.split(':')));
   const groups = [...front, ...back];
   const isWhole = halves.length === 1 ? groups.length === 8 : groups.length < 8;
   if (!isWhole || !groups.every((group) => /^[0-9a-fA-F]{1,4}$/.test(group))) return null;
+
   const zeros: string[] = Array.from({ length: 8 - groups.length }, () => '0');
   return [...front, ...zeros, ...back].flatMap((group) => {
     const value = parseInt(group, 16);

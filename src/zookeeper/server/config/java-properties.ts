@@ -1,4 +1,7 @@
-/** Parser for java.util.Properties, the format of zoo.cfg and of dynamic configurations, with its comments, continued lines and escapes. */
+/**
+ * Parser for java.util.Properties, the format of zoo.cfg and of dynamic configurations, with its comments, continued
+ * lines and escapes.
+ */
 import { illegalArgument } from './config-error.ts';
 
 export interface Property {
@@ -40,7 +43,10 @@ interface LogicalLine {
   readonly column: number;
 }
 
-/** Yields the lines without comments and empty lines. A line that ends in a backslash continues in the next one, without its indentation. */
+/**
+ * Yields the lines without comments and empty lines. A line that ends in a backslash continues in the next one, without
+ * its indentation.
+ */
 function* logicalLines(text: string): Generator<LogicalLine> {
   const lines = text.split(/\r\n|\n|\r/);
   for (let i = 0; i < lines.length; i++) {
@@ -49,11 +55,13 @@ function* logicalLines(text: string): Generator<LogicalLine> {
     let content = first.slice(indent);
     const line = i + 1;
     if (content === '' || content.startsWith('#') || content.startsWith('!')) continue;
+
     while (/(^|[^\\])(\\\\)*\\$/.test(content)) {
       i += 1;
       content = content.slice(0, -1) + (lines[i] ?? '').replace(/^[ \t\f]*/, '');
       if (i >= lines.length) break;
     }
+
     yield { content, line, column: indent + 1 };
   }
 }

@@ -49,7 +49,9 @@ function civilOf(day: number): { readonly year: number; readonly month: number; 
   const shifted = day + 719_468;
   const era = Math.floor(shifted / daysOf400Years);
   const ofEra = shifted - era * daysOf400Years;
-  const yearOfEra = Math.floor((ofEra - Math.floor(ofEra / 1460) + Math.floor(ofEra / 36_524) - Math.floor(ofEra / 146_096)) / 365);
+  const yearOfEra = Math.floor(
+    (ofEra - Math.floor(ofEra / 1460) + Math.floor(ofEra / 36_524) - Math.floor(ofEra / 146_096)) / 365,
+  );
   const ofYear = ofEra - (365 * yearOfEra + Math.floor(yearOfEra / 4) - Math.floor(yearOfEra / 100));
   const fromMarch = Math.floor((5 * ofYear + 2) / 153);
   const month = (fromMarch + 2) % 12;

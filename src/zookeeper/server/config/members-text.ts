@@ -1,4 +1,7 @@
-/** QuorumPeerConfig.parseDynamicConfig: reads the members of an ensemble from the properties of a file or of a reconfiguration (RCFG-07). */
+/**
+ * QuorumPeerConfig.parseDynamicConfig: reads the members of an ensemble from the properties of a file or of a
+ * reconfiguration (RCFG-07).
+ */
 import { ConfigError, illegalArgument, parseInt64, readLine, splitParts } from './config-error.ts';
 import { isVoter } from './config-text.ts';
 import type { Property } from './java-properties.ts';
@@ -22,6 +25,7 @@ type Pair = Pick<Property, 'key' | 'value'>;
 export function readMembers(properties: readonly Pair[], { standaloneEnabled, mayHaveOthers }: Rules): MembersText {
   const strange = properties.find(({ key }) => !/^(server\.|group|weight|version$)/.test(key));
   if (strange !== undefined && !mayHaveOthers) throw new ConfigError(`Unrecognised parameter: ${strange.key}`);
+
   const servers = properties
     .filter(({ key }) => key.startsWith('server.'))
     .map(({ key, value }) => readLine(key, value, () => parseServerLine(idOf(key), value)));
@@ -47,13 +51,18 @@ function groupsOf(properties: readonly Pair[], servers: readonly ServerLine[]): 
       groupOf.set(sid, group);
     }
   }
+
   for (const { sid } of servers.filter(isVoter)) {
     if (!groupOf.has(sid)) throw new ConfigError(`Server ${sid}is not in a group`);
     if (!weights.has(sid)) weights.set(sid, 1);
   }
+
   // The real server fails with an exception if a member of a group has no weight.
   const unweighted = [...groupOf.keys()].find((sid) => !weights.has(sid));
-  if (unweighted !== undefined) throw illegalArgument(`group.${groupOf.get(unweighted)} has server ${unweighted}, which has no weight`);
+  if (unweighted !== undefined) {
+    throw illegalArgument(`group.${groupOf.get(unweighted)} has server ${unweighted}, which has no weight`);
+  }
+
   const groups = [...new Set(groupOf.values())].sort(ascending);
   const sids = [...groupOf.keys()].sort(ascending);
   return [
@@ -69,7 +78,12 @@ function ascending(a: number, b: number): number {
 function checkVoters(servers: readonly ServerLine[], standaloneEnabled: boolean): void {
   const voters = servers.filter(isVoter).length;
   const hasObservers = servers.length > voters;
-  if (voters === 0 && !standaloneEnabled) throw illegalArgument('standaloneEnabled = false then number of participants should be >0');
+  if (voters === 0 && !standaloneEnabled) {
+    throw illegalArgument('standaloneEnabled = false then number of participants should be >0');
+  }
+
   if (voters === 0 && hasObservers) throw illegalArgument('Observers w/o participants is an invalid configuration');
-  if (voters === 1 && standaloneEnabled && hasObservers) throw illegalArgument('Observers w/o quorum is an invalid configuration');
+  if (voters === 1 && standaloneEnabled && hasObservers) {
+    throw illegalArgument('Observers w/o quorum is an invalid configuration');
+  }
 }

@@ -15,22 +15,32 @@ const WRONG_FORMAT =
   ' does not have the form server_config or server_config;client_config where server_config is the pipe separated list of host:port:port or host:port:port:type and client_config is port or host:port';
 
 /**
- * QuorumServer.initializeWithAddressString (RCFG-02). A client port without a host is open on all addresses. Throws a ConfigError for an invalid
- * line.
+ * QuorumServer.initializeWithAddressString (RCFG-02). A client port without a host is open on all addresses. Throws a
+ * ConfigError for an invalid line.
  */
 export function parseServerLine(sid: number, spec: string): ServerLine {
   const [servers, clientSpec, ...more] = splitParts(spec, ';');
   if (servers === undefined) throw illegalArgument('Index 0 out of bounds for length 0');
+
   const client = clientSpec === undefined || more.length > 0 ? null : clientOf(clientSpec, spec);
   const [address = '', ...others] = splitParts(servers, '|');
-  if (others.length > 0)
+  if (others.length > 0) {
     throw new ConfigError(`Multiple address feature is disabled, but multiple addresses were specified for sid ${sid}`);
+  }
+
   const [host = '', quorum, election, role, ...rest] = hostAndPorts(address);
-  if (more.length > 0 || quorum === undefined || election === undefined || rest.length > 0) throw new ConfigError(spec + WRONG_FORMAT);
+  if (more.length > 0 || quorum === undefined || election === undefined || rest.length > 0) {
+    throw new ConfigError(spec + WRONG_FORMAT);
+  }
+
   const quorumPort = portOf(host, quorum);
   const electionPort = portOf(host, election);
-  if (quorumPort === electionPort)
-    throw new ConfigError(`Client and election port must be different! Please update the configuration file on server.${sid}`);
+  if (quorumPort === electionPort) {
+    throw new ConfigError(
+      `Client and election port must be different! Please update the configuration file on server.${sid}`,
+    );
+  }
+
   return { sid, learnerType: roleOf(role), host: hostText(host), quorumPort, electionPort, client };
 }
 
@@ -47,15 +57,22 @@ function hostAndPorts(text: string): string[] {
   const end = text.indexOf(']');
   if (end === -1) throw new ConfigError(`${text} starts with '[' but has no matching ']:'`);
   if (end + 2 === text.length) throw new ConfigError(`${text} doesn't have a port after colon`);
-  return end + 2 < text.length ? [text.slice(1, end), ...splitParts(text.slice(end + 2), ':')] : [text.replace(/[[\]]/g, '')];
+  return end + 2 < text.length
+    ? [text.slice(1, end), ...splitParts(text.slice(end + 2), ':')]
+    : [text.replace(/[[\]]/g, '')];
 }
 
-/** InetSocketAddress.getHostString. An empty host becomes localhost, and an IPv6 address is written with all eight groups. */
+/**
+ * InetSocketAddress.getHostString. An empty host becomes localhost, and an IPv6 address is written with all eight
+ * groups.
+ */
 export function hostText(host: string): string {
   if (host === '') return 'localhost';
   if (!host.includes(':')) return host;
+
   const [left = [], right] = host.split('::').map((half) => half.split(':').filter((part) => part !== ''));
-  const zeros = right === undefined ? [] : Array.from({ length: Math.max(0, 8 - left.length - right.length) }, () => '0');
+  const zeros =
+    right === undefined ? [] : Array.from({ length: Math.max(0, 8 - left.length - right.length) }, () => '0');
   const parts = [...left, ...zeros, ...(right ?? [])];
   return parts.every((part) => /^[0-9a-f]{1,4}$/i.test(part))
     ? `[${parts.map((part) => Number.parseInt(part, 16).toString(16)).join(':')}]`

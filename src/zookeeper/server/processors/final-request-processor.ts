@@ -1,6 +1,7 @@
 /**
- * FinalRequestProcessor: applies a committed transaction, queues its watch events on their connections, and then replies (WATCH-28, WATCH-29). It
- * runs on the CommitProcessor's threads. Each queued packet and each operation of a multi takes one event.
+ * FinalRequestProcessor: applies a committed transaction, queues its watch events on their connections, and then
+ * replies (WATCH-28, WATCH-29). It runs on the CommitProcessor's threads. Each queued packet and each operation of a
+ * multi takes one event.
  */
 import { assert, unreachable } from '../../../base/assert.ts';
 import { own, peek } from '../../../base/parts.ts';
@@ -10,22 +11,22 @@ import { toBeAppliedDone } from '../../zab/broadcast.ts';
 import { addCommittedProposal } from '../../zab/database.ts';
 import { configIn, currentConfig } from '../../zab/quorum-config.ts';
 import type { Txn } from '../../zab/txn.ts';
-import { closeAfterSending, closeConnection, connectionAt, connectionOfSession, sendTo } from '../connections.ts';
-import { finishSessionInit } from '../connect-request.ts';
-import type { ServerContext } from '../context.ts';
-import { forgetOutstanding } from './prep-request.ts';
-import { applySteps, applyTxnStep, NOTHING_APPLIED, type ApplyOutcome } from '../tree/process-txn.ts';
-import { PING_XID, type ErrorCode, type Operation, type Result } from '../protocol.ts';
-import { readOperation, registerReadWatch, type ReadOutcome } from './read-operations.ts';
-import { NO_CONNECTION, type ServerRequest } from './request.ts';
-import { endRequest, lastOperationOf, sendResponse, updateStats } from './request-accounting.ts';
 import { logDigest } from '../admin/server-stats.ts';
+import { finishSessionInit } from '../connect-request.ts';
+import { closeAfterSending, closeConnection, connectionAt, connectionOfSession, sendTo } from '../connections.ts';
+import type { ServerContext } from '../context.ts';
+import { PING_XID, type ErrorCode, type Operation, type Result } from '../protocol.ts';
 import { commitSession, forgetSession } from '../session-tracker.ts';
 import { WATCH_EVENTS } from '../thread-kinds.ts';
-import { bodyOf } from '../tree/txn-body.ts';
 import { isInCharge, type RequestProcessors, type StartItem } from '../thread-state.ts';
+import { applySteps, applyTxnStep, NOTHING_APPLIED, type ApplyOutcome } from '../tree/process-txn.ts';
+import { bodyOf } from '../tree/txn-body.ts';
 import type { WatchDelivery } from '../watch-manager.ts';
 import { addPersistentWatch, checkWatches, removeWatches, resetWatches } from '../watch-operations.ts';
+import { forgetOutstanding } from './prep-request.ts';
+import { readOperation, registerReadWatch, type ReadOutcome } from './read-operations.ts';
+import { endRequest, lastOperationOf, sendResponse, updateStats } from './request-accounting.ts';
+import { NO_CONNECTION, type ServerRequest } from './request.ts';
 
 /** Result of a transaction or a read, before its events and the reply are sent. */
 interface FinalResult {
@@ -66,8 +67,16 @@ function isFinalItem(item: Item): item is FinalItem {
   return item.type === 'final';
 }
 
-/** Processes one request of a standalone server. Requests run in order on its log thread, writes after their fsync (PIPE-05). */
-export function processInOrder(ctx: ServerContext, chain: RequestProcessors, request: ServerRequest, txn: Txn | null): void {
+/**
+ * Processes one request of a standalone server. Requests run in order on its log thread, writes after their fsync
+ * (PIPE-05).
+ */
+export function processInOrder(
+  ctx: ServerContext,
+  chain: RequestProcessors,
+  request: ServerRequest,
+  txn: Txn | null,
+): void {
   if (txn !== null) {
     processWrite(ctx, chain, request, txn);
     return;
@@ -95,9 +104,18 @@ export function stepFinal(ctx: ServerContext, chain: RequestProcessors, { next }
 }
 
 /** Processes a committed transaction. `request` is null if another server received the request. */
-export function processWrite(ctx: ServerContext, chain: RequestProcessors, request: ServerRequest | null, txn: Txn): void {
-  if (ctx.decide.server.leaderAppliesAt === 'proposal' && txn.zxid <= peek(ctx.parts, ctx.refs.database).lastProcessedZxid) {
-    // With the bug leader-applies-on-propose, the transaction is already applied, so its commit only removes it from toBeApplied.
+export function processWrite(
+  ctx: ServerContext,
+  chain: RequestProcessors,
+  request: ServerRequest | null,
+  txn: Txn,
+): void {
+  if (
+    ctx.decide.server.leaderAppliesAt === 'proposal' &&
+    txn.zxid <= peek(ctx.parts, ctx.refs.database).lastProcessedZxid
+  ) {
+    // With the bug leader-applies-on-propose, the transaction is already applied, so its commit only removes it from
+    // toBeApplied.
     if (chain.role === 'leader' && !isEarly(ctx, txn)) continueWith(ctx, { stage: 'to-be-applied', zxid: txn.zxid });
     return;
   }
@@ -117,32 +135,46 @@ function apply(
     continueWith(ctx, { stage: 'apply', request, txn, step: step + 1, outcome });
     return;
   }
+
   ctx.note({ type: 'delivered', zxid: txn.zxid, txn, via: 'commit' });
-  if (ctx.config.reconfigEnabled && configIn(txn) !== null)
+  if (ctx.config.reconfigEnabled && configIn(txn) !== null) {
     ctx.note({ type: 'reconfig-applied', zxid: txn.zxid, version: currentConfig(ctx).version });
+  }
+
   logDigest(ctx.parts, ctx.refs.stats, txn.zxid, peek(ctx.parts, ctx.refs.tree).digest);
   if (!addCommittedProposal(ctx, txn)) {
     failCriticalThread(ctx);
     return;
   }
+
   if (isInCharge(chain.role)) forgetOutstanding(ctx, txn.zxid);
   const body = bodyOf(txn);
   if (body.type === 'closeSession') forgetSession(ctx, chain.incarnation, txn.session);
-  else if (body.type === 'createSession' && ctx.config.localSessionsEnabled)
+  else if (body.type === 'createSession' && ctx.config.localSessionsEnabled) {
     commitSession(ctx, chain.incarnation, txn.session, body.timeoutMs);
+  }
+
   // Nothing is sent if the request came from another server's client and no watch fired.
   if (request !== null || outcome !== NOTHING_APPLIED) {
     const { result, events } = outcome;
     // The server that received the request knows the exact reason for the leader's refusal (SESS-29).
-    const error = body.type === 'error' && request !== null && request.exception !== 'OK' ? request.exception : outcome.error;
+    const error =
+      body.type === 'error' && request !== null && request.exception !== 'OK' ? request.exception : outcome.error;
     deliver(ctx, chain, { request, txn, error, result, events }, 0);
   }
+
   if (chain.role === 'leader' && !isEarly(ctx, txn)) continueWith(ctx, { stage: 'to-be-applied', zxid: txn.zxid });
 }
 
-/** Whether the bug leader-applies-on-propose is applying the transaction before its commit, so it isn't in toBeApplied yet. */
+/**
+ * Whether the bug leader-applies-on-propose is applying the transaction before its commit, so it isn't in toBeApplied
+ * yet.
+ */
 function isEarly(ctx: ServerContext, txn: Txn): boolean {
-  return ctx.decide.server.leaderAppliesAt === 'proposal' && peek(ctx.parts, ctx.refs.leader).toBeApplied[0]?.zxid !== txn.zxid;
+  return (
+    ctx.decide.server.leaderAppliesAt === 'proposal' &&
+    peek(ctx.parts, ctx.refs.leader).toBeApplied[0]?.zxid !== txn.zxid
+  );
 }
 
 /** Answers a sync of this server's own client. There is nothing to apply (SYNCOP-03). */
@@ -156,8 +188,8 @@ function syncResult({ operation }: ServerRequest): Result {
 }
 
 /**
- * Answers a read on a worker, or refuses it if PrepRequestProcessor found its session invalid (SESS-28). With the bug watch-after-read,
- * returns the watch registration to run once writes may resume; otherwise null.
+ * Answers a read on a worker, or refuses it if PrepRequestProcessor found its session invalid (SESS-28). With the bug
+ * watch-after-read, returns the watch registration to run once writes may resume; otherwise null.
  */
 export function processRead(ctx: ServerContext, chain: RequestProcessors, request: ServerRequest): FinalItem | null {
   const { operation, exception, isLocal } = request;
@@ -166,10 +198,12 @@ export function processRead(ctx: ServerContext, chain: RequestProcessors, reques
     endRequest(ctx, chain, request);
     return null;
   }
+
   if (exception !== 'OK') {
     deliver(ctx, chain, { request, txn: null, error: exception, result: null, events: [] }, 0);
     return null;
   }
+
   switch (operation.op) {
     case 'sync': // at the leader, a sync is answered like a read (SYNCOP-05)
       processSync(ctx, chain, request);
@@ -200,9 +234,12 @@ export function processRead(ctx: ServerContext, chain: RequestProcessors, reques
     default: {
       const outcome = readOperation(ctx, request);
       deliver(ctx, chain, { request, txn: null, error: outcome.error, result: outcome.result, events: [] }, 0);
-      return ctx.decide.server.watchRegisteredWithRead ? null : { type: 'final', next: { stage: 'register-watch', request, outcome } };
+      return ctx.decide.server.watchRegisteredWithRead
+        ? null
+        : { type: 'final', next: { stage: 'register-watch', request, outcome } };
     }
   }
+
   return null;
 }
 
@@ -239,7 +276,10 @@ function deliver(ctx: ServerContext, chain: RequestProcessors, answer: FinalResu
   continueWith(ctx, { stage: 'deliver', answer, at: at + 1 });
 }
 
-/** Sends a watch event. Its header has the zxid of its transaction (WATCH-22; ZOOKEEPER-4655), or -1 if setWatches created it. */
+/**
+ * Sends a watch event. Its header has the zxid of its transaction (WATCH-22; ZOOKEEPER-4655), or -1 if setWatches
+ * created it.
+ */
 export function sendEvent(ctx: ServerContext, delivery: WatchDelivery, ofTxn: Zxid): void {
   const zxid = ctx.decide.server.eventCarriesZxid ? ofTxn : -1;
   if (ctx.decide.server.queuesEventsWithReplies) {
@@ -277,19 +317,23 @@ function finish(ctx: ServerContext, chain: RequestProcessors, answer: FinalResul
     if (txn?.body.type === 'closeSession') closeHolder(ctx, txn.session);
     return;
   }
+
   endRequest(ctx, chain, request);
   const connection = connectionAt(ctx, request.connection);
   if (connection === null) return;
+
   if (isMoved(answer)) {
     closeAfterSending(ctx, request.connection); // a moved session gets no answer (SESS-26)
     return;
   }
+
   updateStats(ctx, request, lastOperationOf(request, txn?.body.type === 'error'));
   if (request.operation.op === 'createSession') {
     // A client may send createSession within its session, and gets the same answer again (SESS-44).
     finishSessionInit(ctx, request.connection, true, connection.stage === 'established' ? 'reattached' : 'created');
     return;
   }
+
   if (request.operation.op === 'check' && answer.error === 'OK') return; // a successful check outside a multi gets no answer (PIPE-08)
   reply(ctx, chain, request, answer);
   if (request.operation.op === 'closeSession') closeAfterSending(ctx, request.connection);
@@ -308,9 +352,15 @@ function isMoved({ error, result }: FinalResult): boolean {
   return false;
 }
 
-function reply(ctx: ServerContext, chain: RequestProcessors, request: ServerRequest, { txn, error, result }: FinalResult): void {
+function reply(
+  ctx: ServerContext,
+  chain: RequestProcessors,
+  request: ServerRequest,
+  { txn, error, result }: FinalResult,
+): void {
   const { operation, session } = request;
   if (operation.op === 'createSession') return;
+
   const xid = operation.op === 'ping' ? PING_XID : request.cxid;
   const zxid = headerZxid(ctx, chain, txn);
   ctx.note({ type: 'replied', session, xid, zxid, txnZxid: txn === null ? -1 : txn.zxid, operation, error, result });
@@ -328,8 +378,13 @@ function continueWith(ctx: ServerContext, next: Next): void {
   ctx.effects.push({ type: 'continue', item });
 }
 
-/** ZooKeeperCriticalThread: marks the server object as failed, which ends its role (LOGT-08, LIVE-18). A later role has its own object. */
+/**
+ * ZooKeeperCriticalThread: marks the server object as failed, which ends its role (LOGT-08, LIVE-18). A later role has
+ * its own object.
+ */
 export function failCriticalThread(ctx: ServerContext): void {
-  if (peek(ctx.parts, ctx.refs.peer).incarnation === ctx.thread.incarnation) own(ctx.parts, ctx.refs.peer).failed = true;
+  if (peek(ctx.parts, ctx.refs.peer).incarnation === ctx.thread.incarnation) {
+    own(ctx.parts, ctx.refs.peer).failed = true;
+  }
   ctx.thread.ending = true;
 }

@@ -1,6 +1,6 @@
 /**
- * Outstanding changes of PrepRequestProcessor: the nodes that proposals will change when they are applied (PIPE-14), with the tree's digest after
- * each change (DIG-04). Only the leader uses them.
+ * Outstanding changes of PrepRequestProcessor: the nodes that proposals will change when they are applied (PIPE-14),
+ * with the tree's digest after each change (DIG-04). Only the leader uses them.
  */
 import type { Bytes } from '../../../base/bytes.ts';
 import type { Deque } from '../../../base/deque.ts';
@@ -73,8 +73,8 @@ export function forgetUpTo(parts: Parts, ref: Ref<OutstandingChanges>, zxid: Zxi
 }
 
 /**
- * Removes the records of the latest transaction, a multi that failed. Every path gets its previous record back. Java restores only the paths in the
- * operations and their parents (TREE-11), but not paths with a sequence suffix.
+ * Removes the records of the latest transaction, a multi that failed. Every path gets its previous record back. Java
+ * restores only the paths in the operations and their parents (TREE-11), but not paths with a sequence suffix.
  */
 export function rollBack(parts: Parts, ref: Ref<OutstandingChanges>, zxid: Zxid): void {
   if (lastOutstanding(parts, ref)?.zxid !== zxid) return;
@@ -87,6 +87,7 @@ export function rollBack(parts: Parts, ref: Ref<OutstandingChanges>, zxid: Zxid)
     push(remaining, record);
     changes.forPath.set(record.key, record);
   }
+
   changes.records = remaining;
 }
 

@@ -1,6 +1,6 @@
 /**
- * Sets a znode's counters, which no client can do. The result is an ordinary multi by session 0, so it's logged, replicated, and replayed like any
- * write, and a real server can read it.
+ * Sets a znode's counters, which no client can do. The result is an ordinary multi by session 0, so it's logged,
+ * replicated, and replayed like any write, and a real server can read it.
  */
 import { assert } from '../../../base/assert.ts';
 import type { Txn } from '../../zab/txn.ts';
@@ -11,7 +11,14 @@ import { addChange, addDeletion, draftOf, recordFor, type Prep } from './prep-re
 import { NO_CONNECTION, type Counters, type ServerRequest } from './request.ts';
 
 export function makeCountersRequest(counters: Counters): ServerRequest {
-  const from = { session: NO_SESSION, cxid: 0, connection: NO_CONNECTION, origin: NO_CONNECTION, owner: null, authInfo: [] };
+  const from = {
+    session: NO_SESSION,
+    cxid: 0,
+    connection: NO_CONNECTION,
+    origin: NO_CONNECTION,
+    owner: null,
+    authInfo: [],
+  };
   return { type: 'request', ...from, operation: { op: 'multi', ops: [] }, exception: 'OK', counters };
 }
 
@@ -36,7 +43,15 @@ function raiseSequence(prep: Prep, key: string, sequence: number): SubTxn[] {
   const { ctx, zxid, timeMs } = prep;
   const parent = recordFor(ctx, key);
   const path = `${key}/set-counter-${zxid}`;
-  if (parent === null || isEphemeral(parent) || ((sequence - parent.cversion) | 0) <= 0 || recordFor(ctx, path) !== null) return [];
+  if (
+    parent === null ||
+    isEphemeral(parent) ||
+    ((sequence - parent.cversion) | 0) <= 0 ||
+    recordFor(ctx, path) !== null
+  ) {
+    return [];
+  }
+
   const raised = draftOf(parent, parent.data, parent.acl, parent.childCount + 1);
   raised.cversion = sequence;
   raised.pzxid = zxid;

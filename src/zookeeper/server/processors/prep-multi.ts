@@ -1,13 +1,16 @@
-/** Operations of a multi in PrepRequestProcessor: which ones are allowed, and how they are converted (MULTI-02, MULTI-06). */
+/**
+ * Operations of a multi in PrepRequestProcessor: which ones are allowed, and how they are converted (MULTI-02,
+ * MULTI-06).
+ */
 import type { ServerContext } from '../context.ts';
-import { isTtl, type AnyCreateOperation } from './prep-create.ts';
 import type { CreateOperation, Operation } from '../protocol.ts';
+import { isTtl, type AnyCreateOperation } from './prep-create.ts';
 
 export type MultiOperation = Extract<Operation, { readonly op: 'delete' | 'setData' | 'check' }> | AnyCreateOperation;
 
 /**
- * MultiOperationRecord.deserialize and Op. Returns null if the multi cannot be decoded: it contains an operation that is not allowed, or a create
- * with an impossible mode.
+ * MultiOperationRecord.deserialize and Op. Returns null if the multi cannot be decoded: it contains an operation that
+ * is not allowed, or a create with an impossible mode.
  */
 export function multiOperations(ctx: ServerContext, ops: readonly Operation[]): readonly MultiOperation[] | null {
   const made: MultiOperation[] = [];
@@ -37,11 +40,16 @@ function multiOperation(ctx: ServerContext, operation: Operation): MultiOperatio
 }
 
 /** Converts a create operation. The mode CONTAINER always makes a container. */
-function byMode(ctx: ServerContext, operation: CreateOperation<'create' | 'create2' | 'createContainer'>): MultiOperation | null {
+function byMode(
+  ctx: ServerContext,
+  operation: CreateOperation<'create' | 'create2' | 'createContainer'>,
+): MultiOperation | null {
   const { path, data, acl, mode } = operation;
   if (isTtl(mode)) return null;
   if (mode === 'CONTAINER') return { op: 'createContainer', path, data, acl, mode };
-  // ZOOKEEPER-4026: only the mode counted. A create2 therefore returned no Stat, and a createContainer made a plain node.
+
+  // ZOOKEEPER-4026: only the mode counted. A create2 therefore returned no Stat, and a createContainer made a plain
+  // node.
   if (!ctx.decide.server.multiKeepsCreateOperation) return { op: 'create', path, data, acl, mode };
   return mode === 'UNKNOWN' ? null : { op: operation.op, path, data, acl, mode };
 }

@@ -1,24 +1,35 @@
-/** ReadOnlyRequestProcessor and the stages behind it in one thread (PIPE-06). It answers reads, and refuses other requests with NOTREADONLY. */
+/**
+ * ReadOnlyRequestProcessor and the stages behind it in one thread (PIPE-06). It answers reads, and refuses other
+ * requests with NOTREADONLY.
+ */
 import { peek } from '../../../base/parts.ts';
-import type { ServerContext } from '../context.ts';
 import { finishSessionInit } from '../connect-request.ts';
-import { processRead } from './final-request-processor.ts';
-import { endRequest, sendResponse } from './request-accounting.ts';
-import { isQuorumRequest, type ServerRequest } from './request.ts';
+import type { ServerContext } from '../context.ts';
 import { putSession, removeSession } from '../session-table.ts';
 import type { RequestProcessors } from '../thread-state.ts';
 import { changesZnodes } from '../tree/txn-body.ts';
+import { processRead } from './final-request-processor.ts';
+import { endRequest, sendResponse } from './request-accounting.ts';
+import { isQuorumRequest, type ServerRequest } from './request.ts';
 
 const SESSION_OPERATIONS: readonly string[] = ['createSession', 'closeSession', 'ping'];
 
 export function processReadOnly(ctx: ServerContext, chain: RequestProcessors, request: ServerRequest): void {
   const { op } = request.operation;
   if (!isQuorumRequest(request) && op !== 'sync') {
-    if (!SESSION_OPERATIONS.includes(op) && mayHaveUncommittedWrite(ctx) && ctx.decide.server.readOnlyHidesUncommitted)
+    if (
+      !SESSION_OPERATIONS.includes(op) &&
+      mayHaveUncommittedWrite(ctx) &&
+      ctx.decide.server.readOnlyHidesUncommitted
+    ) {
       return refuse(ctx, chain, request);
+    }
     const rest = processRead(ctx, chain, request);
     if (rest !== null) ctx.effects.push({ type: 'continue', item: rest });
-  } else if ((op === 'createSession' || op === 'closeSession') && ctx.decide.server.readOnlySessions === 'in-database') {
+  } else if (
+    (op === 'createSession' || op === 'closeSession') &&
+    ctx.decide.server.readOnlySessions === 'in-database'
+  ) {
     changeOwnTable(ctx, chain, request);
   } else {
     refuse(ctx, chain, request);
@@ -48,6 +59,7 @@ function changeOwnTable(ctx: ServerContext, chain: RequestProcessors, request: S
     finishSessionInit(ctx, connection, true, 'created');
     return;
   }
+
   removeSession(ctx.parts, ctx.refs.sessions, session);
   const rest = processRead(ctx, chain, { ...request, isLocal: true });
   if (rest !== null) ctx.effects.push({ type: 'continue', item: rest });

@@ -1,17 +1,17 @@
+import { InternalError } from '../../../base/assert.ts';
+import type { ServerContext } from '../context.ts';
+import { PERMS, type ErrorCode, type Id, type Operation, type Result } from '../protocol.ts';
+import { clientInfos, isAllowed, maskedAcl } from '../tree/acl.ts';
+import { countBelow, ephemeralsOf, nodeAt } from '../tree/data-tree.ts';
 /**
- * Reads that a server answers from its own tree, and the watches that they register. A read and its registration are one step, so no write can come
- * between them (WATCH-30, COMMIT-04).
+ * Reads that a server answers from its own tree, and the watches that they register. A read and its registration are
+ * one step, so no write can come between them (WATCH-30, COMMIT-04).
  */
 import { listOf } from '../tree/name-set.ts';
-import { InternalError } from '../../../base/assert.ts';
-import { clientInfos, isAllowed, maskedAcl } from '../tree/acl.ts';
-import type { ServerContext } from '../context.ts';
-import { countBelow, ephemeralsOf, nodeAt } from '../tree/data-tree.ts';
-import { PERMS, type ErrorCode, type Id, type Operation, type Result } from '../protocol.ts';
+import { statOf, type Znode } from '../tree/znode.ts';
 import type { WatchTableName } from '../watch-manager.ts';
 import { setWatch } from '../watch-operations.ts';
 import { isMultiWrite } from './prep-multi.ts';
-import { statOf, type Znode } from '../tree/znode.ts';
 
 export interface ReadOutcome {
   readonly error: ErrorCode;
@@ -27,7 +27,10 @@ interface ReadRequest {
   readonly authInfo: readonly Id[];
 }
 
-/** Performs a read and registers its watch. With the mutation watch-after-read, the caller registers the watch in a later step. */
+/**
+ * Performs a read and registers its watch. With the mutation watch-after-read, the caller registers the watch in a
+ * later step.
+ */
 export function readOperation(ctx: ServerContext, request: ReadRequest): ReadOutcome {
   const { operation, connection, session } = request;
   const outcome = read(ctx, operation, request);
@@ -70,7 +73,11 @@ function read(ctx: ServerContext, operation: Operation, request: ReadRequest): R
       return readNode(ctx, operation.path, request, (node) => ({ op: 'getData', data: node.data, stat: statOf(node) }));
     case 'getChildren':
     case 'getChildren2':
-      return readNode(ctx, operation.path, request, (node) => ({ op: operation.op, children: listOf(node.children), stat: statOf(node) }));
+      return readNode(ctx, operation.path, request, (node) => ({
+        op: operation.op,
+        children: listOf(node.children),
+        stat: statOf(node),
+      }));
     case 'getAllChildrenNumber':
       return readNode(ctx, operation.path, request, () => {
         return { op: 'getAllChildrenNumber', totalNumber: countBelow(ctx.parts, ctx.refs, operation.path) };
@@ -99,7 +106,12 @@ function failed(error: ErrorCode): ReadOutcome {
 }
 
 /** Reads a node if the client may. A malformed path is an ordinary missing node here (VAL-08). */
-function readNode(ctx: ServerContext, path: string, request: ReadRequest, resultOf: (node: Znode) => Result): ReadOutcome {
+function readNode(
+  ctx: ServerContext,
+  path: string,
+  request: ReadRequest,
+  resultOf: (node: Znode) => Result,
+): ReadOutcome {
   const node = nodeAt(ctx.parts, ctx.refs, path);
   if (node === null) return failed('NONODE');
   return mayRead(ctx, node, PERMS.READ, request) ? found(resultOf(node)) : failed('NOAUTH');
@@ -123,6 +135,7 @@ function readAcl(ctx: ServerContext, path: string, request: ReadRequest): ReadOu
   const node = nodeAt(ctx.parts, ctx.refs, path);
   if (node === null) return failed('NONODE');
   if (!mayRead(ctx, node, PERMS.READ | PERMS.ADMIN, request)) return failed('NOAUTH');
+
   const acl = mayRead(ctx, node, PERMS.ADMIN, request) ? node.acl : maskedAcl(node.acl);
   return found({ op: 'getACL', acl, stat: statOf(node) });
 }
@@ -135,8 +148,8 @@ function ephemeralsBelow(ctx: ServerContext, prefix: string | null, session: str
 }
 
 /**
- * Answers a multiRead. A failed read doesn't affect the others (MULTI-12). Any non-read operation fails the whole request: the reply then
- * has an empty body if every operation is a write, and otherwise no body (VAL-13).
+ * Answers a multiRead. A failed read doesn't affect the others (MULTI-12). Any non-read operation fails the whole
+ * request: the reply then has an empty body if every operation is a write, and otherwise no body (VAL-13).
  */
 function readMulti(ctx: ServerContext, ops: readonly Operation[], request: ReadRequest): ReadOutcome {
   if (!ops.every(isMultiRead)) {

@@ -1,17 +1,21 @@
 /**
- * Counts requests in process: those of this server's own clients (ZooKeeperServer.requestsInProcess), and the unanswered ones of each connection
- * (ServerCnxn.outstandingCount). Above a limit, the server stops reading from a connection until it has fewer (THR-01, THR-02).
+ * Counts requests in process: those of this server's own clients (ZooKeeperServer.requestsInProcess), and the
+ * unanswered ones of each connection (ServerCnxn.outstandingCount). Above a limit, the server stops reading from a
+ * connection until it has fewer (THR-01, THR-02).
  */
 import { own, peek } from '../../../base/parts.ts';
 import type { Zxid } from '../../../base/zxid.ts';
+import { countAnswered, countCreated } from '../admin/server-stats.ts';
 import { connectionAt, ownConnection, readerOf, sendTo, slotOf } from '../connections.ts';
 import type { ServerContext } from '../context.ts';
 import type { Operation, ServerPacket } from '../protocol.ts';
-import { isQuorumRequest, NO_CONNECTION, type ServerRequest } from './request.ts';
-import { countAnswered, countCreated } from '../admin/server-stats.ts';
 import { chainOf, RECEIVE, type Connection, type ConnectionId, type RequestProcessors } from '../thread-state.ts';
+import { isQuorumRequest, NO_CONNECTION, type ServerRequest } from './request.ts';
 
-/** ServerCnxn.incrOutstandingAndCheckThrottle. Requests with an xid up to 0 do not count: sessions, pings, auth and watch resets. */
+/**
+ * ServerCnxn.incrOutstandingAndCheckThrottle. Requests with an xid up to 0 do not count: sessions, pings, auth and
+ * watch resets.
+ */
 export function countOutstanding(ctx: ServerContext, id: ConnectionId, xid: number): void {
   if (xid <= 0) return;
   const connection = ownConnection(ctx, id);
@@ -20,7 +24,11 @@ export function countOutstanding(ctx: ServerContext, id: ConnectionId, xid: numb
 }
 
 /** NIOServerCnxn.sendResponse: sends a reply, and resumes reading if few enough requests remain unanswered. */
-export function sendResponse(ctx: ServerContext, id: ConnectionId, packet: Extract<ServerPacket, { type: 'REPLY' }>): void {
+export function sendResponse(
+  ctx: ServerContext,
+  id: ConnectionId,
+  packet: Extract<ServerPacket, { type: 'REPLY' }>,
+): void {
   sendTo(ctx, id, packet);
   countReplied(ctx, id, packet.xid);
 }
@@ -31,6 +39,7 @@ function countReplied(ctx: ServerContext, id: ConnectionId, xid: number): void {
   const connection = ownConnection(ctx, id);
   connection.outstandingCount--;
   if (!connection.throttled || shouldThrottle(ctx, connection)) return;
+
   connection.throttled = false;
   ctx.effects.push({ type: 'enqueue', to: readerOf(id), item: RECEIVE }); // ServerCnxn.enableRecv
 }
@@ -45,6 +54,7 @@ function shouldThrottle(ctx: ServerContext, { role, outstandingCount }: Readonly
 function globalOutstandingLimit(ctx: ServerContext, { role }: Readonly<RequestProcessors>): number {
   const { globalOutstandingLimit: limit, servers } = ctx.config;
   if (role !== 'leader' && role !== 'follower') return limit;
+
   let voters = 0;
   for (const { learnerType } of servers) if (learnerType === 'PARTICIPANT') voters++;
   return voters > 2 ? Math.floor(limit / (voters - 1)) : limit;

@@ -1,21 +1,26 @@
 /**
- * RequestThrottler (THR-03, THR-04): a thread between the connections and the first processor. It runs only if a setting requires it. It delays
- * requests while too many are in process, and drops requests whose clients no longer wait. Late requests are marked: they pass through the processors
- * without effect, and get the answer THROTTLEDOP.
+ * RequestThrottler (THR-03, THR-04): a thread between the connections and the first processor. It runs only if a
+ * setting requires it. It delays requests while too many are in process, and drops requests whose clients no longer
+ * wait. Late requests are marked: they pass through the processors without effect, and get the answer THROTTLEDOP.
  */
 import { assert, unreachable } from '../../../base/assert.ts';
 import { own } from '../../../base/parts.ts';
 import { threadId } from '../../../base/step.ts';
-import { closeConnection, connectionAt } from '../connections.ts';
 import type { ServerConfig } from '../config/config.ts';
+import { closeConnection, connectionAt } from '../connections.ts';
 import type { ServerContext } from '../context.ts';
-import { NO_CONNECTION, type ServerRequest } from './request.ts';
-import { throttleCondition } from './request-accounting.ts';
-import { submitRequestNow } from './submit-request.ts';
 import { REQUEST_THROTTLER } from '../thread-kinds.ts';
 import { chainOf, type RequestProcessors, type StartItem, type StopItem, type ThrottledItem } from '../thread-state.ts';
+import { throttleCondition } from './request-accounting.ts';
+import { NO_CONNECTION, type ServerRequest } from './request.ts';
+import { submitRequestNow } from './submit-request.ts';
 
-export type ThrottlerInput = StartItem | StopItem | ThrottledItem | { readonly type: 'signalled' } | { readonly type: 'timeout' };
+export type ThrottlerInput =
+  | StartItem
+  | StopItem
+  | ThrottledItem
+  | { readonly type: 'signalled' }
+  | { readonly type: 'timeout' };
 
 /** Whether the settings require the throttler's thread. */
 export function throttlesRequests({ requestThrottleMaxRequests, throttledOpWaitTimeMs }: ServerConfig): boolean {
@@ -23,14 +28,21 @@ export function throttlesRequests({ requestThrottleMaxRequests, throttledOpWaitT
 }
 
 /** ZooKeeperServer.submitRequest: passes a request to the throttler, or directly to the first processor. */
-export function submitRequest(ctx: ServerContext, incarnation: number, request: ServerRequest, timeoutMs: number): void {
+export function submitRequest(
+  ctx: ServerContext,
+  incarnation: number,
+  request: ServerRequest,
+  timeoutMs: number,
+): void {
   const createdMs = Math.floor(ctx.now / 1000);
   if (!throttlesRequests(ctx.config)) {
     submitRequestNow(ctx, incarnation, request, timeoutMs, createdMs);
     return;
   }
+
   const chain = chainOf(own(ctx.parts, ctx.refs.processors), incarnation);
   if (chain === null || chain.stopped) return;
+
   chain.inflight++;
   const item: ThrottledItem = { type: 'submitted', request, timeoutMs, createdMs };
   ctx.effects.push({ type: 'enqueue', to: threadId(REQUEST_THROTTLER, incarnation), item });
@@ -66,21 +78,25 @@ function goOn(ctx: ServerContext, chain: RequestProcessors): void {
   const { requestThrottleMaxRequests: max, requestThrottleDropStale, requestThrottleStallTimeMs } = ctx.config;
   const { held } = chain;
   if (held === null) return;
+
   if (chain.dropped.has(String(held.request.connection))) {
     chain.held = null; // after a dropped request, all later ones of the connection are dropped too
     return;
   }
+
   if (max > 0 && requestThrottleDropStale && isStale(ctx, held)) {
     chain.held = null;
     chain.dropped.set(String(held.request.connection), true);
     closeConnection(ctx, held.request.connection, 'stale-request');
     return;
   }
+
   if (max > 0 && chain.requestsInProcess >= max) {
     const deadline = ctx.now + requestThrottleStallTimeMs * 1000;
     ctx.thread.blockedOn = { on: 'condition', condition: throttleCondition(chain.incarnation), deadline };
     return;
   }
+
   chain.held = null;
   submitRequestNow(ctx, chain.incarnation, markIfLate(ctx, held), held.timeoutMs, held.createdMs);
 }
@@ -98,7 +114,11 @@ function markIfLate(ctx: ServerContext, { request, createdMs }: ThrottledItem): 
   const { throttledOpWaitTimeMs: limit } = ctx.config;
   const { op } = request.operation;
   if (op === 'ping' || op === 'closeSession' || op === 'createSession') return request;
+
   const isLate = limit > 0 && Math.floor(ctx.now / 1000) - createdMs > limit;
-  if (!isLate || ((op === 'setWatches' || op === 'setWatches2') && !ctx.decide.server.throttlesSetWatches)) return request;
+  if (!isLate || ((op === 'setWatches' || op === 'setWatches2') && !ctx.decide.server.throttlesSetWatches)) {
+    return request;
+  }
+
   return { ...request, exception: 'THROTTLEDOP' };
 }

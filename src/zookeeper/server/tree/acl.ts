@@ -1,6 +1,6 @@
+import { OPEN_ACL_UNSAFE, PERMS, type Acl, type AclEntry, type Id } from '../protocol.ts';
 /** Access control lists: the permissions that each identity has on a node. Children do not inherit them (ACL-04). */
 import { providerOf } from './auth-provider.ts';
-import { OPEN_ACL_UNSAFE, PERMS, type Acl, type AclEntry, type Id } from '../protocol.ts';
 
 /** Inputs of a permission check besides the ACL itself. */
 export interface Access {
@@ -21,7 +21,9 @@ export function isAllowed(acl: Acl, perms: number, { authInfo, skipACL, authProv
 function letsIn(entry: AclEntry, authInfo: readonly Id[], authProviders?: readonly string[]): boolean {
   if (isAnyone(entry)) return true;
   const provider = providerOf(entry.scheme, authProviders);
-  return provider !== null && authInfo.some(({ scheme, id }) => scheme === entry.scheme && provider.matches(id, entry.id));
+  return (
+    provider !== null && authInfo.some(({ scheme, id }) => scheme === entry.scheme && provider.matches(id, entry.id))
+  );
 }
 
 function isAnyone({ scheme, id }: AclEntry): boolean {
@@ -29,18 +31,27 @@ function isAnyone({ scheme, id }: AclEntry): boolean {
 }
 
 /**
- * PrepRequestProcessor.fixupACL (ACL-05): returns the ACL in its stored form, or null for INVALIDACL. With ZOOKEEPER-4240 (`takesIpv6` false), an
- * entry with an IPv6 address is invalid.
+ * PrepRequestProcessor.fixupACL (ACL-05): returns the ACL in its stored form, or null for INVALIDACL. With
+ * ZOOKEEPER-4240 (`takesIpv6` false), an entry with an IPv6 address is invalid.
  */
-export function fixupAcl(acl: Acl, authInfo: readonly Id[], takesIpv6 = true, authProviders: readonly string[] = []): Acl | null {
+export function fixupAcl(
+  acl: Acl,
+  authInfo: readonly Id[],
+  takesIpv6 = true,
+  authProviders: readonly string[] = [],
+): Acl | null {
   const [first] = acl;
-  if (acl.length === 1 && first !== undefined && isAnyone(first)) return first.perms === PERMS.ALL ? OPEN_ACL_UNSAFE : acl;
+  if (acl.length === 1 && first !== undefined && isAnyone(first)) {
+    return first.perms === PERMS.ALL ? OPEN_ACL_UNSAFE : acl;
+  }
+
   const fixed: AclEntry[] = [];
   for (const entry of acl.filter((each, at) => acl.findIndex((other) => isSameEntry(each, other)) === at)) {
     const entries = fixupEntry(entry, authInfo, authProviders);
     if (entries.length === 0 || (!takesIpv6 && entry.scheme === 'ip' && entry.id.includes(':'))) return null;
     fixed.push(...entries);
   }
+
   return fixed.length === 0 ? null : fixed;
 }
 

@@ -1,7 +1,7 @@
 /**
- * Authentication providers (ProviderRegistry). A provider authenticates clients, validates the ids of ACL entries, and matches clients with entries.
- * Every server has `ip` and `digest`, while `sasl` and `x509` must be configured (ACL-14). `world` needs no provider, because acl.ts handles its only
- * id (ACL-17).
+ * Authentication providers (ProviderRegistry). A provider authenticates clients, validates the ids of ACL entries, and
+ * matches clients with entries. Every server has `ip` and `digest`, while `sasl` and `x509` must be configured
+ * (ACL-14). `world` needs no provider, because acl.ts handles its only id (ACL-17).
  */
 import { sha1 } from '@noble/hashes/legacy.js';
 import { base64OfBytes } from '../../../base/base64.ts';
@@ -50,6 +50,7 @@ function parsePrefix(text: string): { readonly address: readonly number[]; reado
   const address = parseIp(slash === -1 ? text : text.slice(0, slash));
   if (address === null) return null;
   if (slash === -1) return { address, bits: 8 * address.length };
+
   const digits = text.slice(slash + 1);
   const bits = /^[+-]?[0-9]+$/.test(digits) ? Number(digits) : NaN;
   return bits >= 0 && bits <= 8 * address.length ? { address, bits } : null;
@@ -68,7 +69,10 @@ function userOf(id: string): string {
   return colon === -1 ? id : id.slice(0, colon);
 }
 
-/** A name with an `@` must have the form of a Kerberos principal (SASL-18). The user `super` matches every entry (SASL-20). */
+/**
+ * A name with an `@` must have the form of a Kerberos principal (SASL-18). The user `super` matches every entry
+ * (SASL-20).
+ */
 const sasl: AuthProvider = {
   isAuthenticated: true,
   isValid: (id) => !id.includes('@') || /^[^/@]*(?:\/[^/@]*)?@[^/@]*$/.test(id),
@@ -91,7 +95,10 @@ const x509: AuthProvider = {
   userName: (id) => id,
 };
 
-/** Returns null for a scheme without a provider. `configured` lists the schemes that a server has besides `ip` and `digest`. */
+/**
+ * Returns null for a scheme without a provider. `configured` lists the schemes that a server has besides `ip` and
+ * `digest`.
+ */
 export function providerOf(scheme: string, configured: readonly string[] = []): AuthProvider | null {
   if (scheme === 'digest') return digest;
   if (scheme === 'ip') return ip;
@@ -100,8 +107,9 @@ export function providerOf(scheme: string, configured: readonly string[] = []): 
 }
 
 /**
- * Returns the ids that an `auth` packet adds to a connection with the ids `known` (ACL-09), or null for AUTHFAILED. `digest` accepts any
- * "user:password". `ip` and `x509` only confirm what the connection has already (TLS-17). Every other scheme fails, even `sasl` (SASL-16).
+ * Returns the ids that an `auth` packet adds to a connection with the ids `known` (ACL-09), or null for AUTHFAILED.
+ * `digest` accepts any "user:password". `ip` and `x509` only confirm what the connection has already (TLS-17). Every
+ * other scheme fails, even `sasl` (SASL-16).
  */
 export function authenticate(operation: AuthOperation, known: readonly Id[], config: AuthConfig): readonly Id[] | null {
   const { scheme, auth } = operation;

@@ -1,6 +1,7 @@
 /**
- * EphemeralType: the type of a node, which its owner field encodes (TREE-18). With extended types off, Java takes the mark of a TTL node for a
- * session id. Here server ids end at 254, so no session id looks like such a mark. The owner alone therefore determines the type.
+ * EphemeralType: the type of a node, which its owner field encodes (TREE-18). With extended types off, Java takes the
+ * mark of a TTL node for a session id. Here server ids end at 254, so no session id looks like such a mark. The owner
+ * alone therefore determines the type.
  */
 import { int64OfNumber } from '../../../base/int64.ts';
 import { NO_SESSION } from '../protocol.ts';

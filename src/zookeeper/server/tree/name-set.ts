@@ -1,15 +1,19 @@
 /**
- * Immutable sets of names that keep the order of Java's HashSet. Each change returns a new set that shares most of its data with the old one, and
- * forks share sets.
+ * Immutable sets of names that keep the order of Java's HashSet. Each change returns a new set that shares most of its
+ * data with the old one, and forks share sets.
  *
- * Names are ordered by their slot in the hash table, and within a slot by insertion. Large sets are trees, so a change copies only some dozens of
- * names. Java uses another order if more than eight names share a slot, which happens only to names chosen to collide.
+ * Names are ordered by their slot in the hash table, and within a slot by insertion. Large sets are trees, so a change
+ * copies only some dozens of names. Java uses another order if more than eight names share a slot, which happens only
+ * to names chosen to collide.
  */
 import { compareText } from '../../../base/text.ts';
 
 export interface Names {
   readonly length: number;
-  /** Number of slots in the hash table, a power of two. It never shrinks, so the order also depends on the largest size that the set has had. */
+  /**
+   * Number of slots in the hash table, a power of two. It never shrinks, so the order also depends on the largest size
+   * that the set has had.
+   */
   readonly slots: number;
   readonly tree: Tree;
 }
@@ -62,8 +66,11 @@ export function withName(names: Names, name: string): Names {
   const { slots } = names;
   const tree = changed(names.tree, slots, spreadHash(name), name, true);
   if (tree === names.tree) return names;
+
   const length = names.length + 1;
-  return length <= LOAD_MAX * slots ? { length, slots, tree } : { length, slots: 2 * slots, tree: doubled({ length, slots, tree }) };
+  return length <= LOAD_MAX * slots
+    ? { length, slots, tree }
+    : { length, slots: 2 * slots, tree: doubled({ length, slots, tree }) };
 }
 
 /** Removes a name. Returns the same set if it does not contain the name. */
@@ -72,7 +79,10 @@ export function withoutName(names: Names, name: string): Names {
   return tree === names.tree ? names : { length: names.length - 1, slots: names.slots, tree };
 }
 
-/** Whether both sets contain the same names in the same order. Shared subtrees are not compared, so versions of one set are compared quickly. */
+/**
+ * Whether both sets contain the same names in the same order. Shared subtrees are not compared, so versions of one set
+ * are compared quickly.
+ */
 export function isSameSet(a: Names, b: Names): boolean {
   return a === b || (a.length === b.length && a.slots === b.slots && isSameTree(a.tree, b.tree));
 }
@@ -89,18 +99,27 @@ function changed(tree: Tree, slots: number, hash: number, name: string, isIn: bo
   const before = tree.trees[at] ?? noTree;
   const part = changed(before, slots / BRANCHES, hash, name, isIn);
   if (part === before) return tree;
+
   const trees = tree.trees.slice();
   trees[at] = part;
   return { trees };
 }
 
-function changedList(names: readonly string[], slots: number, hash: number, name: string, isIn: boolean): readonly string[] {
+function changedList(
+  names: readonly string[],
+  slots: number,
+  hash: number,
+  name: string,
+  isIn: boolean,
+): readonly string[] {
   const place = placeOf(names, slots, hash, name);
   if (place >= 0 === isIn) return names;
+
   const next = names.slice();
   if (~place === names.length) next.push(name);
   else if (isIn) next.splice(~place, 0, name);
   else next.splice(place, 1);
+
   return next;
 }
 
@@ -114,14 +133,19 @@ function placeOf(names: readonly string[], slots: number, hash: number, name: st
     if (slotOf(names[middle], slots) <= slot) low = middle + 1;
     else high = middle;
   }
+
   for (let i = low - 1; i >= 0; i--) {
     if (names[i] === name) return i;
     if (slotOf(names[i], slots) !== slot) break;
   }
+
   return ~low;
 }
 
-/** Doubles the number of slots. Some names of each slot move to the new half of the table; all keep their relative order. */
+/**
+ * Doubles the number of slots. Some names of each slot move to the new half of the table; all keep their relative
+ * order.
+ */
 function doubled(names: Names): Tree {
   const { slots } = names;
   const list = listOf(names);

@@ -37,6 +37,7 @@ export function nameOf(path: string): string {
 export function isValidPath(path: string): boolean {
   if (path === '/') return true;
   if (!path.startsWith('/') || path.endsWith('/')) return false;
+
   let start = 1;
   for (let i = 1; i < path.length; i++) {
     const unit = path.charCodeAt(i);
@@ -45,6 +46,7 @@ export function isValidPath(path: string): boolean {
       start = i + 1;
     } else if (isRefused(unit)) return false;
   }
+
   return isValidComponent(path, start, path.length);
 }
 

@@ -1,13 +1,13 @@
-/**
- * Quotas: clients store limits below /zookeeper/quota. Each server counts the usage itself while it applies transactions, and stores it beside the
- * limits. Only the nearest quota above a changed node is charged (QUOTA-03).
- */
-import { listOf } from './name-set.ts';
 import { bytesLength, bytesOfUtf8, utf8OfBytes, type Bytes } from '../../../base/bytes.ts';
 import { own, peek, replace, type Parts } from '../../../base/parts.ts';
 import { makeTable } from '../../../base/table.ts';
 import { compareText } from '../../../base/text.ts';
 import { nodeAt, rewriteData, type TreeRefs } from './data-tree.ts';
+/**
+ * Quotas: clients store limits below /zookeeper/quota. Each server counts the usage itself while it applies
+ * transactions, and stores it beside the limits. Only the nearest quota above a changed node is charged (QUOTA-03).
+ */
+import { listOf } from './name-set.ts';
 
 const quotaRoot = '/zookeeper/quota';
 const limitsName = '/zookeeper_limits';
@@ -32,7 +32,8 @@ export interface StatsTrack {
 }
 
 /**
- * Parses the data of a limits or stats node (QUOTA-07). Returns null if Java's parser would throw. As in Java, empty parts at the end are ignored.
+ * Parses the data of a limits or stats node (QUOTA-07). Returns null if Java's parser would throw. As in Java, empty
+ * parts at the end are ignored.
  */
 export function parseStats(data: Bytes | null): StatsTrack | null {
   if (data === null) return null;
@@ -44,11 +45,21 @@ export function parseStats(data: Bytes | null): StatsTrack | null {
     if (value === undefined || !/^([+-]?[0-9]+)?$/.test(value)) return null;
     said.set(key, value === '' ? -1 : Number(value));
   }
+
   const of = (key: string): number => said.get(key) ?? -1;
-  return { count: of('count'), bytes: of('bytes'), countHardLimit: of('countHardLimit'), byteHardLimit: of('byteHardLimit'), said };
+  return {
+    count: of('count'),
+    bytes: of('bytes'),
+    countHardLimit: of('countHardLimit'),
+    byteHardLimit: of('byteHardLimit'),
+    said,
+  };
 }
 
-/** Formats usage or limits, followed by the other values sorted by name. The '=' before them makes old parsers ignore them. */
+/**
+ * Formats usage or limits, followed by the other values sorted by name. The '=' before them makes old parsers ignore
+ * them.
+ */
 export function statsText(count: number, bytes: number, said: ReadonlyMap<string, number> = makeTable()): Bytes {
   const others = [...said.keys()].filter((key) => key !== 'count' && key !== 'bytes').sort(compareText);
   const rest = others.map((key) => `;${key}=${said.get(key) ?? -1}`).join('');
@@ -59,7 +70,10 @@ export function hasQuotas(parts: Parts, refs: TreeRefs): boolean {
   return peek(parts, refs.quotas).size > 0;
 }
 
-/** DataTree.getMaxPrefixWithQuota: the nearest path with limits, starting at the path itself; null if none. The root never has limits. */
+/**
+ * DataTree.getMaxPrefixWithQuota: the nearest path with limits, starting at the path itself; null if none. The root
+ * never has limits.
+ */
 export function quotaPrefix(parts: Parts, refs: TreeRefs, path: string): string | null {
   const quotas = peek(parts, refs.quotas);
   if (quotas.size === 0) return null;
@@ -77,8 +91,8 @@ function subjectOf(path: string, name: string): string | null {
 }
 
 /**
- * Updates quotas in DataTree.createNode. New limits take effect, a new stats node gets the current usage, and the nearest quota is charged (QUOTA-02,
- * QUOTA-04).
+ * Updates quotas in DataTree.createNode. New limits take effect, a new stats node gets the current usage, and the
+ * nearest quota is charged (QUOTA-02, QUOTA-04).
  */
 export function quotaAtCreate(parts: Parts, refs: TreeRefs, path: string, data: Bytes | null): void {
   const limited = subjectOf(path, limitsName);
@@ -95,7 +109,13 @@ export function quotaAtDelete(parts: Parts, refs: TreeRefs, path: string, data: 
   charge(parts, refs, path, -lengthOf(data), -1);
 }
 
-export function quotaAtSetData(parts: Parts, refs: TreeRefs, path: string, before: Bytes | null, after: Bytes | null): void {
+export function quotaAtSetData(
+  parts: Parts,
+  refs: TreeRefs,
+  path: string,
+  before: Bytes | null,
+  after: Bytes | null,
+): void {
   charge(parts, refs, path, lengthOf(after) - lengthOf(before), 0);
 }
 
@@ -107,9 +127,11 @@ function lengthOf(data: Bytes | null): number {
 function charge(parts: Parts, refs: TreeRefs, path: string, bytesDiff: number, countDiff: number): void {
   const prefix = quotaPrefix(parts, refs, path);
   if (prefix === null) return;
+
   const key = statsPath(prefix);
   const stats = parseStats(nodeAt(parts, refs, key)?.data ?? null);
   if (stats === null) return;
+
   rewriteData(parts, refs, key, statsText(stats.count + countDiff, stats.bytes + bytesDiff, stats.said));
 }
 
@@ -123,6 +145,7 @@ function recount(parts: Parts, refs: TreeRefs, path: string): void {
 function addCounts(parts: Parts, refs: TreeRefs, path: string, counts: { count: number; bytes: number }): void {
   const node = nodeAt(parts, refs, path);
   if (node === null) return;
+
   counts.count++;
   counts.bytes += lengthOf(node.data);
   for (const child of listOf(node.children)) addCounts(parts, refs, `${path}/${child}`, counts);
@@ -137,9 +160,11 @@ export function setupQuotas(parts: Parts, refs: TreeRefs): void {
 function traverse(parts: Parts, refs: TreeRefs, path: string): void {
   const node = nodeAt(parts, refs, path);
   if (node === null) return;
+
   for (const child of listOf(node.children)) traverse(parts, refs, `${path}/${child}`);
   const limited = node.children.length === 0 ? subjectOf(path, limitsName) : null;
   if (limited === null) return;
+
   recount(parts, refs, limited);
   own(parts, refs.quotas).set(limited, true);
 }

@@ -1,6 +1,6 @@
 /**
- * Changes of a transaction to the database (DISK-11): the record that follows the header in a log. Replication treats it as an opaque item, which
- * `bodyOf` narrows again.
+ * Changes of a transaction to the database (DISK-11): the record that follows the header in a log. Replication treats
+ * it as an opaque item, which `bodyOf` narrows again.
  */
 import { assert, unreachable } from '../../../base/assert.ts';
 import type { Bytes } from '../../../base/bytes.ts';
@@ -11,7 +11,10 @@ import type { QuorumConfig } from '../../zab/quorum-config.ts';
 import type { Txn } from '../../zab/txn.ts';
 import { OPEN_ACL_UNSAFE, type Acl, type ErrorCode } from '../protocol.ts';
 
-/** Fields of all transactions that create a node. `parentCVersion` is the parent's new cversion, which counts creates (TREE-13). */
+/**
+ * Fields of all transactions that create a node. `parentCVersion` is the parent's new cversion, which counts creates
+ * (TREE-13).
+ */
 interface NewNodeTxn extends Item {
   readonly path: string;
   readonly data: Bytes | null;
@@ -20,8 +23,8 @@ interface NewNodeTxn extends Item {
 }
 
 /**
- * Creates an ordinary node. If it is ephemeral, the transaction's session owns it. The type is that of the client's request, and determines the
- * reply.
+ * Creates an ordinary node. If it is ephemeral, the transaction's session owns it. The type is that of the client's
+ * request, and determines the reply.
  */
 export interface CreateTxn extends NewNodeTxn {
   readonly type: 'create' | 'create2';
@@ -63,8 +66,8 @@ export interface SetAclTxn extends Item {
 }
 
 /**
- * Checks a node's version. Part of a multi; 3.8.0 also accepts a separate one (PIPE-08). As in Java, `version` is the node's version plus one. It has
- * no effect when applied.
+ * Checks a node's version. Part of a multi; 3.8.0 also accepts a separate one (PIPE-08). As in Java, `version` is the
+ * node's version plus one. It has no effect when applied.
  */
 export interface CheckTxn extends Item {
   readonly type: 'check';
@@ -78,7 +81,8 @@ export interface CreateSessionTxn extends Item {
 }
 
 /**
- * Closes the transaction's session. PREP determines the ephemeral nodes to delete, so every server deletes the same ones in the same order (SESS-20).
+ * Closes the transaction's session. PREP determines the ephemeral nodes to delete, so every server deletes the same
+ * ones in the same order (SESS-20).
  */
 export interface CloseSessionTxn extends Item {
   readonly type: 'closeSession';
@@ -94,7 +98,10 @@ export interface ErrorTxn extends Item {
 /** Transaction that can also be part of a multi. Only setACL never is (MULTI-02). */
 export type SubTxn = AnyCreateTxn | DeleteTxn | SetDataTxn | SetAclTxn | CheckTxn | ErrorTxn;
 
-/** Transactions of a multi. If an operation failed, ErrorTxns replace it and all later ones, and none has an effect (MULTI-04). */
+/**
+ * Transactions of a multi. If an operation failed, ErrorTxns replace it and all later ones, and none has an effect
+ * (MULTI-04).
+ */
 export interface MultiTxn extends Item {
   readonly type: 'multi';
   readonly txns: readonly SubTxn[];
@@ -180,7 +187,9 @@ function bytesOfNewNode({ path, data, acl }: AnyCreateTxn): number {
 const openAclBytes = 27;
 
 export function bytesOfAcl(acl: Acl): number {
-  return acl === OPEN_ACL_UNSAFE ? openAclBytes : acl.reduce((sum, { scheme, id }) => sum + 4 + bytesOfText(scheme) + bytesOfText(id), 4);
+  return acl === OPEN_ACL_UNSAFE
+    ? openAclBytes
+    : acl.reduce((sum, { scheme, id }) => sum + 4 + bytesOfText(scheme) + bytesOfText(id), 4);
 }
 
 /** Length of a string in Jute: a length field and the UTF-8 bytes. */

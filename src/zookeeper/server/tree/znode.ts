@@ -1,13 +1,16 @@
-/** Node of the tree and its metadata. Nodes are immutable: a change replaces the node, and forks share all others. */
-import type { Names } from './name-set.ts';
 import type { Bytes } from '../../../base/bytes.ts';
 import { bytesLength } from '../../../base/bytes.ts';
 import type { Item } from '../../../base/step.ts';
 import type { Zxid } from '../../../base/zxid.ts';
-import { ephemeralTypeOf } from './ephemeral-type.ts';
 import { NO_SESSION, type Acl, type Stat } from '../protocol.ts';
+import { ephemeralTypeOf } from './ephemeral-type.ts';
+/** Node of the tree and its metadata. Nodes are immutable: a change replaces the node, and forks share all others. */
+import type { Names } from './name-set.ts';
 
-/** Metadata of a node as snapshots store it. Times are in virtual milliseconds. `cversion` counts only the creates of children (TREE-02). */
+/**
+ * Metadata of a node as snapshots store it. Times are in virtual milliseconds. `cversion` counts only the creates of
+ * children (TREE-02).
+ */
 export interface StatPersisted {
   readonly czxid: Zxid;
   readonly mzxid: Zxid;
@@ -33,7 +36,10 @@ export interface Znode extends StatPersisted, Item {
   readonly digest: number;
 }
 
-/** Metadata as clients see it. `cversion` also counts deletes (TREE-03), and the owner marks of containers and TTL nodes are hidden (TREE-09). */
+/**
+ * Metadata as clients see it. `cversion` also counts deletes (TREE-03), and the owner marks of containers and TTL nodes
+ * are hidden (TREE-09).
+ */
 export function statOf(node: Znode): Stat {
   return {
     czxid: node.czxid,
@@ -52,7 +58,17 @@ export function statOf(node: Znode): Stat {
 
 /** Metadata of a new node (TREE-01). */
 export function statOfNew(zxid: Zxid, time: number, ephemeralOwner: string): StatPersisted {
-  return { czxid: zxid, mzxid: zxid, pzxid: zxid, ctime: time, mtime: time, version: 0, cversion: 0, aversion: 0, ephemeralOwner };
+  return {
+    czxid: zxid,
+    mzxid: zxid,
+    pzxid: zxid,
+    ctime: time,
+    mtime: time,
+    version: 0,
+    cversion: 0,
+    aversion: 0,
+    ephemeralOwner,
+  };
 }
 
 /** Whether the node is deleted when its session closes. */

@@ -1,11 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { own } from '../../../../src/base/parts.ts';
-import { application } from '../../../../src/zookeeper/server/application.ts';
-import { closeConnection, connectionAt, openConnection, slotOf } from '../../../../src/zookeeper/server/connections.ts';
-import type { ServerConfig } from '../../../../src/zookeeper/server/config/config.ts';
 import { fourLetterWordText } from '../../../../src/zookeeper/server/admin/four-letter-word.ts';
-import { averageOf, dateText, doubleText } from '../../../../src/zookeeper/server/config/java-text.ts';
-import { noNames, withName } from '../../../../src/zookeeper/server/tree/name-set.ts';
 import {
   countAnswered,
   countCreated,
@@ -14,10 +9,22 @@ import {
   countSent,
   logDigest,
 } from '../../../../src/zookeeper/server/admin/server-stats.ts';
+import { application } from '../../../../src/zookeeper/server/application.ts';
+import type { ServerConfig } from '../../../../src/zookeeper/server/config/config.ts';
+import { averageOf, dateText, doubleText } from '../../../../src/zookeeper/server/config/java-text.ts';
+import { closeConnection, connectionAt, openConnection, slotOf } from '../../../../src/zookeeper/server/connections.ts';
 import { CLIENT_READER } from '../../../../src/zookeeper/server/thread-kinds.ts';
 import type { Role } from '../../../../src/zookeeper/server/thread-state.ts';
+import { noNames, withName } from '../../../../src/zookeeper/server/tree/name-set.ts';
 import { addWatch } from '../../../../src/zookeeper/server/watch-manager.ts';
-import { attach, enqueued, makeProcessors, sessionId, step, type Processors } from '../../../support/processors-context.ts';
+import {
+  attach,
+  enqueued,
+  makeProcessors,
+  sessionId,
+  step,
+  type Processors,
+} from '../../../support/processors-context.ts';
 
 const S = sessionId(1);
 const ALL = { fourLetterWhitelist: '*' };
@@ -30,7 +37,14 @@ function makeServer(role: Role, config: Partial<ServerConfig> = ALL): Processors
   const slot = slotOf(attach(ctx, S));
   countReceived(parts, refs.stats, slot);
   countCreated(parts, refs.stats, slot, 2, 1_796_082_629_997);
-  countAnswered(parts, refs.stats, slot, { cxid: 2, zxid: 0x1_0000_0002, operation: 'GETD', isUpdate: true, nowMs: 1_796_082_630_000 });
+  countAnswered(parts, refs.stats, slot, {
+    cxid: 2,
+    zxid: 0x1_0000_0002,
+    operation: 'GETD',
+    isUpdate: true,
+    nowMs: 1_796_082_630_000,
+  });
+
   countSent(parts, refs.stats, slot);
   return ctx;
 }
@@ -39,7 +53,9 @@ function makeServer(role: Role, config: Partial<ServerConfig> = ALL): Processors
 function ask(ctx: Processors, word: string): { readonly text: string; readonly closes: boolean } {
   const id = openConnection(ctx, 60, '127.0.0.1:4444');
   const input = { type: 'packet', packet: { type: 'FOUR-LETTER-WORD', word }, link: 60, zxid: 0 };
-  const items = enqueued(step(ctx, CLIENT_READER, input, slotOf(id), Math.floor(id / 0x100000))).map(({ item }) => item);
+  const items = enqueued(step(ctx, CLIENT_READER, input, slotOf(id), Math.floor(id / 0x100000))).map(
+    ({ item }) => item,
+  );
   const text = items.map((item) => ('text' in item ? item.text : '')).join('');
   const closes = items.some(({ type }) => type === 'close-conn') || connectionAt(ctx, id) === null;
   closeConnection(ctx, id, 'test');
@@ -62,9 +78,14 @@ describe('four-letter words', () => {
       text: `${version}${SERVER_LINES}Mode: follower\nNode count: 5\n`,
       closes: true,
     });
-    expect(ask(makeServer('standalone', config), 'srvr').text).toBe(`${version}${SERVER_LINES}Mode: standalone\nNode count: 5\n`);
+
+    expect(ask(makeServer('standalone', config), 'srvr').text).toBe(
+      `${version}${SERVER_LINES}Mode: standalone\nNode count: 5\n`,
+    );
+
     const leader = makeServer('leader', config);
-    const srvr = (sizes: string): string => `${version}${SERVER_LINES}Mode: leader\nNode count: 5\nProposal sizes last/min/max: ${sizes}\n`;
+    const srvr = (sizes: string): string =>
+      `${version}${SERVER_LINES}Mode: leader\nNode count: 5\nProposal sizes last/min/max: ${sizes}\n`;
     expect(ask(leader, 'srvr').text).toBe(srvr('-1/-1/-1'));
     for (const bytes of [86, 48, 87]) countProposal(leader.parts, leader.refs.stats, bytes);
     expect(ask(leader, 'srvr').text.split('\n').at(-2)).toBe('Proposal sizes last/min/max: 87/48/87');
@@ -93,6 +114,7 @@ describe('four-letter words', () => {
       '',
       '',
     ]);
+
     expect(ask(ctx, 'crst').text).toBe('Connection stats reset.\n');
     expect(ask(ctx, 'cons').text.split('\n')[0]).toBe(
       line(
@@ -108,6 +130,7 @@ describe('four-letter words', () => {
         .text.trimEnd()
         .split('\n')
         .map((line) => line.split('\t')[0]!);
+
     const text = ask(makeServer('leader'), 'mntr').text;
     for (const line of [
       'server_state\tleader',
@@ -120,6 +143,7 @@ describe('four-letter words', () => {
     ]) {
       expect(text).toContain(`zk_${line}\n`);
     }
+
     const extra = (role: Role): string[] => keys(role).filter((key) => !keys('standalone').includes(key));
     expect(extra('follower')).toEqual(['zk_peer_state', 'zk_quorum_size']);
     expect(extra('leader')).toContain('zk_synced_followers');
@@ -143,14 +167,20 @@ describe('four-letter words', () => {
       'Connections Sets (0)/(2):',
       '',
     ]);
-    expect(ask(makeServer('observer'), 'dump').text).toContain('dump:\nGlobal Sessions(1):\n0x100000000000001\t4000ms\nephemeral');
+
+    expect(ask(makeServer('observer'), 'dump').text).toContain(
+      'dump:\nGlobal Sessions(1):\n0x100000000000001\t4000ms\nephemeral',
+    );
   });
 
   test('dump groups connections into 10 s buckets and lists an emptied bucket until it expires [ADM-20]', () => {
     const ctx = makeServer('follower');
     const id = openConnection(ctx, 61, '10.0.0.9:7');
     step(ctx, CLIENT_READER, { type: 'start' }, slotOf(id), Math.floor(id / 0x100000));
-    expect(ask(ctx, 'dump').text).toContain('Sets (1)/(3):\n1 expire at Mon Nov 30 23:50:50 UTC 2026:\n\tip: /10.0.0.9:7 sessionId: 0x0\n');
+    expect(ask(ctx, 'dump').text).toContain(
+      'Sets (1)/(3):\n1 expire at Mon Nov 30 23:50:50 UTC 2026:\n\tip: /10.0.0.9:7 sessionId: 0x0\n',
+    );
+
     closeConnection(ctx, id, 'test');
     expect(ask(ctx, 'dump').text).toContain('Sets (1)/(2):\n0 expire at Mon Nov 30 23:50:50 UTC 2026:\n');
   });
@@ -165,13 +195,19 @@ describe('four-letter words', () => {
     ] as const) {
       addWatch(ctx.parts, ctx.refs.watches, { table, path, connection }, 'STANDARD', true);
     }
+
     expect(ask(ctx, 'wchs').text).toBe('1 connections watching 2 paths\nTotal watches:2\n');
     expect(ask(ctx, 'wchc').text).toBe('0x100000000000001\n\t/a\n\t/b\n\n');
     expect(ask(ctx, 'wchp').text).toBe('/a\n\t0x100000000000001\n/b\n\t0x100000000000001\n\n');
   });
 
   test('conf ends, in an ensemble, with the membership and no newline [ADM-06] [ADM-17]', () => {
-    const config = { ...ALL, clientPorts: '24191,24192,24193', dataDir: '/d', serverLines: 'server.1=h1:24201:24211:participant' };
+    const config = {
+      ...ALL,
+      clientPorts: '24191,24192,24193',
+      dataDir: '/d',
+      serverLines: 'server.1=h1:24201:24211:participant',
+    };
     expect(ask(makeServer('follower', config), 'conf').text.split('\n')).toEqual([
       'clientPort=24191',
       'secureClientPort=-1',
@@ -209,6 +245,7 @@ describe('four-letter words', () => {
       '',
       'Server stats reset.\n',
     ]);
+
     for (const zxid of [127, 128, 256]) logDigest(ctx.parts, ctx.refs.stats, zxid, zxid);
     expect(ask(ctx, 'hash').text).toBe('80: 128\n100: 256\n');
     expect(ask(ctx, 'envi').text).toMatch(/^Environment:\nzookeeper.version=[^\n]*\nhost.name=/);
@@ -219,10 +256,29 @@ describe('four-letter words', () => {
     const ctx = makeServer('follower');
     application.unpublish(ctx);
     const notServing = 'This ZooKeeper instance is not currently serving requests';
-    for (const word of ['srvr', 'stat', 'cons', 'mntr', 'dump', 'conf', 'dirs', 'wchs', 'wchc', 'wchp', 'crst', 'srst']) {
+    for (const word of [
+      'srvr',
+      'stat',
+      'cons',
+      'mntr',
+      'dump',
+      'conf',
+      'dirs',
+      'wchs',
+      'wchc',
+      'wchp',
+      'crst',
+      'srst',
+    ]) {
       expect([word, ask(ctx, word)]).toEqual([word, { text: `${notServing}\n`, closes: true }]);
     }
-    expect(['hash', 'ruok', 'isro', 'gtmk'].map((word) => ask(ctx, word).text)).toEqual([notServing, 'imok', 'null', '306']);
+
+    expect(['hash', 'ruok', 'isro', 'gtmk'].map((word) => ask(ctx, word).text)).toEqual([
+      notServing,
+      'imok',
+      'null',
+      '306',
+    ]);
   });
 
   test('only srvr is in the whitelist unless it is set [ADM-01] [ADM-02] [CFG-56]', () => {

@@ -10,7 +10,9 @@ import { act, call, makeServing, nodeOf, runMs, type Serving } from '../../../su
 function mntr({ ensemble }: Serving, server: string): Record<string, number> {
   const ctx = serverContextOf(ensemble, nodeOf({ ensemble } as Serving, server));
   const lines = (fourLetterWordText(ctx, 'mntr', -1) ?? '').trimEnd().split('\n');
-  return Object.fromEntries(lines.map((line) => [line.slice(3, line.indexOf('\t')), Number(line.slice(line.indexOf('\t') + 1))]));
+  return Object.fromEntries(
+    lines.map((line) => [line.slice(3, line.indexOf('\t')), Number(line.slice(line.indexOf('\t') + 1))]),
+  );
 }
 
 const ALL = { fourLetterWhitelist: '*' };
@@ -41,6 +43,7 @@ test("counters and summaries reflect the server's activity [ADM-19]", () => {
     snap_count: 1, // The observer joins after the first writes.
     connection_request_count: 0,
   });
+
   expect(mntr(it, 's1')).toMatchObject({
     learner_proposal_received_count: writes,
     learner_commit_received_count: writes,
@@ -54,11 +57,13 @@ test("counters and summaries reflect the server's activity [ADM-19]", () => {
     cnt_readlatency: 3, // Two reads and a ping.
     cnt_node_changed_watch_count: 1,
   });
+
   expect(mntr(it, 's4')).toMatchObject({
     cnt_observer_sync_time: 1,
     learner_commit_received_count: writes,
     learner_proposal_received_count: 0,
   });
+
   // An fsync takes about a millisecond, and a change reaches the other servers later.
   const { avg_fsynctime, avg_propagation_latency, avg_updatelatency } = mntr(it, 's1');
   expect(avg_fsynctime).toBeGreaterThan(0);

@@ -47,5 +47,9 @@ test('a byte-order mark belongs to the first key, and blanks at the end to the v
 });
 
 test('a \\u without four digits is malformed unless its backslash is escaped', () => {
-  expect(parseProperties('a=C:\\users\nb=C:\\\\users\nc=\\u0041').map(({ isMalformed }) => isMalformed)).toEqual([true, false, false]);
+  expect(parseProperties('a=C:\\users\nb=C:\\\\users\nc=\\u0041').map(({ isMalformed }) => isMalformed)).toEqual([
+    true,
+    false,
+    false,
+  ]);
 });

@@ -1,11 +1,10 @@
 import { expect, test } from 'vitest';
 import { application } from '../../../../src/zookeeper/server/application.ts';
-import { OPEN_ACL_UNSAFE } from '../../../../src/zookeeper/server/protocol.ts';
 import { queueRequest } from '../../../../src/zookeeper/server/processors/commit-processor.ts';
 import type { ServerRequest } from '../../../../src/zookeeper/server/processors/request.ts';
+import { OPEN_ACL_UNSAFE } from '../../../../src/zookeeper/server/protocol.ts';
 import { CLIENT_WRITER, COMMIT, COMMIT_WORKER } from '../../../../src/zookeeper/server/thread-kinds.ts';
 import type { Txn } from '../../../../src/zookeeper/zab/txn.ts';
-import { create } from '../../../support/server-context.ts';
 import {
   asPeer,
   attach,
@@ -24,6 +23,7 @@ import {
   sync,
   type Processors,
 } from '../../../support/processors-context.ts';
+import { create } from '../../../support/server-context.ts';
 
 const S = sessionId(1);
 const T = sessionId(2);
@@ -91,6 +91,7 @@ test('committing a local write answers it and releases the reads up to the next 
       .pendingRequests.get(S)!
       .map(({ cxid }) => cxid),
   ).toEqual([3, 4]);
+
   chain(ctx).numRequestsProcessing = 0;
   run(ctx, COMMIT, commit(txn(S, 3, '/b', ZXID + 1)));
   expect(chain(ctx).pendingRequests.size).toBe(0);

@@ -1,10 +1,25 @@
 import { describe, expect, test } from 'vitest';
 import { own } from '../../../../src/base/parts.ts';
-import { createNode } from '../../../../src/zookeeper/server/tree/data-tree.ts';
-import { OPEN_ACL_UNSAFE, PERMS, READ_ACL_UNSAFE, type Acl, type Operation } from '../../../../src/zookeeper/server/protocol.ts';
+import {
+  OPEN_ACL_UNSAFE,
+  PERMS,
+  READ_ACL_UNSAFE,
+  type Acl,
+  type Operation,
+} from '../../../../src/zookeeper/server/protocol.ts';
 import { CLIENT_WRITER, FOLLOWER_REQUEST, PREP } from '../../../../src/zookeeper/server/thread-kinds.ts';
+import { createNode } from '../../../../src/zookeeper/server/tree/data-tree.ts';
+import {
+  attach,
+  chain,
+  enqueued,
+  makeProcessors,
+  request,
+  sessionId,
+  step,
+  type Processors,
+} from '../../../support/processors-context.ts';
 import { check, create, multi, remove, setData } from '../../../support/server-context.ts';
-import { attach, chain, enqueued, makeProcessors, request, sessionId, step, type Processors } from '../../../support/processors-context.ts';
 
 const S = sessionId(1);
 
@@ -16,14 +31,26 @@ function makeGuarded(role: 'leader' | 'follower' | 'observer', enableEagerACLChe
     ['/p/a', 1],
   ] as const) {
     const acl: Acl = READ_ACL_UNSAFE;
-    createNode(ctx.parts, ctx.refs, { path, data: null, acl, owner: '0000000000000000', parentCVersion, zxid: 1, time: 1 });
+    createNode(ctx.parts, ctx.refs, {
+      path,
+      data: null,
+      acl,
+      owner: '0000000000000000',
+      parentCVersion,
+      zxid: 1,
+      time: 1,
+    });
   }
   return ctx;
 }
 
 function refusalOf(ctx: Processors, operation: Operation): unknown {
   const connection = attach(ctx, S);
-  const effects = step(ctx, chain(ctx).role === 'leader' ? PREP : FOLLOWER_REQUEST, request(S, 3, operation, connection));
+  const effects = step(
+    ctx,
+    chain(ctx).role === 'leader' ? PREP : FOLLOWER_REQUEST,
+    request(S, 3, operation, connection),
+  );
   const replies = enqueued(effects).filter(({ to }) => Math.floor(to / 0x40000000000) === CLIENT_WRITER);
   return replies.length === 1 && effects.length === 1 ? replies[0]?.item : null;
 }
@@ -51,11 +78,19 @@ describe('with enableEagerACLCheck [ACL-12] [CFG-50]', () => {
   });
 
   test("permitted requests and those the check doesn't cover pass through", () => {
-    const others = [create('/b'), create('/no/b'), create('bad'), remove('/zookeeper'), multi(check('/p', 7), setData('/p', 'x'))];
+    const others = [
+      create('/b'),
+      create('/no/b'),
+      create('bad'),
+      remove('/zookeeper'),
+      multi(check('/p', 7), setData('/p', 'x')),
+    ];
     for (const operation of others) expect(refusalOf(makeGuarded('follower', true), operation)).toBeNull();
   });
 });
 
 test('without enableEagerACLCheck, no request is refused early', () => {
-  for (const operation of [create('/p/b'), setAcl('/p/a', bad)]) expect(refusalOf(makeGuarded('follower', false), operation)).toBeNull();
+  for (const operation of [create('/p/b'), setAcl('/p/a', bad)]) {
+    expect(refusalOf(makeGuarded('follower', false), operation)).toBeNull();
+  }
 });

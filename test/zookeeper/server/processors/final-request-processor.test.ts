@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { peek } from '../../../../src/base/parts.ts';
 import { connectionAt, ownConnection } from '../../../../src/zookeeper/server/connections.ts';
-import { OPEN_ACL_UNSAFE } from '../../../../src/zookeeper/server/protocol.ts';
 import type { ServerRequest } from '../../../../src/zookeeper/server/processors/request.ts';
+import { OPEN_ACL_UNSAFE } from '../../../../src/zookeeper/server/protocol.ts';
 import {
   CLIENT_READER,
   CLIENT_WRITER,
@@ -13,7 +13,6 @@ import {
 } from '../../../../src/zookeeper/server/thread-kinds.ts';
 import type { TxnBody } from '../../../../src/zookeeper/server/tree/txn-body.ts';
 import { addWatch, makeWatches } from '../../../../src/zookeeper/server/watch-manager.ts';
-import { check, closeSession, create, multi, remove } from '../../../support/server-context.ts';
 import {
   attach,
   enqueued,
@@ -28,6 +27,7 @@ import {
   tracker,
   type Processors,
 } from '../../../support/processors-context.ts';
+import { check, closeSession, create, multi, remove } from '../../../support/server-context.ts';
 
 const S = sessionId(1);
 const T = sessionId(2);
@@ -69,6 +69,7 @@ test('events are queued on all connections before the reply, each by itself, wit
     { type: 'EVENT', event: 'NodeChildrenChanged', path: '/', zxid: ZXID },
     { type: 'REPLY', xid: 1, zxid: ZXID, error: 'OK' },
   ]);
+
   expect(ctx.notes.map(({ type }) => type).filter((type) => type === 'watch-fired' || type === 'replied')).toEqual([
     'watch-fired',
     'watch-fired',
@@ -98,7 +99,13 @@ test("a reply header carries the tree's last processed zxid [ID-04] (ZOOKEEPER-1
 test('a ping is answered with its xid and the last zxid [OP-11]', () => {
   const ctx = makeProcessors('follower');
   const effects = read(ctx, request(S, -2, ping, attach(ctx, S)));
-  expect(enqueued(effects)[0]!.item).toEqual({ type: 'REPLY', xid: -2, zxid: ZXID - 1, error: 'OK', result: { op: 'ping' } });
+  expect(enqueued(effects)[0]!.item).toEqual({
+    type: 'REPLY',
+    xid: -2,
+    zxid: ZXID - 1,
+    error: 'OK',
+    result: { op: 'ping' },
+  });
 });
 
 test('a committed error transaction is returned to the client as an error [PIPE-15]', () => {
@@ -120,9 +127,14 @@ test('SESSIONMOVED closes the connection instead of an answer, on a read, a writ
   const connection = attach(ctx, S);
   const write = ask(ctx, request(S, 1, create('/a'), connection), { type: 'error', error: 'SESSIONMOVED' });
   expect(itemsFor(write, CLIENT_WRITER)).toEqual(['close-conn']);
-  expect(itemsFor(read(ctx, { ...request(S, 2, ping, connection), exception: 'SESSIONMOVED' }), CLIENT_WRITER)).toEqual(['close-conn']);
+  expect(itemsFor(read(ctx, { ...request(S, 2, ping, connection), exception: 'SESSIONMOVED' }), CLIENT_WRITER)).toEqual(
+    ['close-conn'],
+  );
+
   const failed: TxnBody = { type: 'multi', txns: [{ type: 'error', error: 'SESSIONMOVED' }] };
-  expect(itemsFor(ask(ctx, request(S, 3, multi(remove('/a')), connection), failed), CLIENT_WRITER)).toEqual(['close-conn']);
+  expect(itemsFor(ask(ctx, request(S, 3, multi(remove('/a')), connection), failed), CLIENT_WRITER)).toEqual([
+    'close-conn',
+  ]);
 });
 
 test('an expired session gets its error as an answer [SESS-16]', () => {
@@ -171,7 +183,12 @@ test("the leader's tracker forgets a session when its close is applied", () => {
 
 test('each operation of a multi is an event of its own [MULTI-01]', () => {
   const ctx = makeProcessors('follower');
-  const first = step(ctx, COMMIT, commit(T, 1, { type: 'multi', txns: [creates('/a') as never, creates('/b') as never] }));
+  const first = step(
+    ctx,
+    COMMIT,
+    commit(T, 1, { type: 'multi', txns: [creates('/a') as never, creates('/b') as never] }),
+  );
+
   expect(first).toMatchObject([{ type: 'continue' }]);
   expect(peek(ctx.parts, ctx.refs.database).lastProcessedZxid).toBe(ZXID - 1);
   step(ctx, COMMIT, first[0]!.type === 'continue' ? first[0].item : null);

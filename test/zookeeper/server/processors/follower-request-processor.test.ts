@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest';
 import { peek } from '../../../../src/base/parts.ts';
 import { COMMIT, FOLLOWER_REQUEST } from '../../../../src/zookeeper/server/thread-kinds.ts';
-import { closeSession, create, multi, remove, setData } from '../../../support/server-context.ts';
 import {
   attach,
   chain,
@@ -16,6 +15,7 @@ import {
   step,
   sync,
 } from '../../../support/processors-context.ts';
+import { closeSession, create, multi, remove, setData } from '../../../support/server-context.ts';
 
 const S = sessionId(1);
 
@@ -48,6 +48,7 @@ test('a follower forwards writes, syncs, and session requests, but not reads [PI
     ping,
     { op: 'exists', path: '/a', watch: true } as const,
   ];
+
   const forwards = operations.map((operation) =>
     run(ctx, FOLLOWER_REQUEST, request(S, 1, operation, connection)).some(({ type }) => type === 'send'),
   );

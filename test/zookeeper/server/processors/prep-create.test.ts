@@ -2,8 +2,6 @@ import { describe, expect, test } from 'vitest';
 import { peek } from '../../../../src/base/parts.ts';
 import type { ServerConfig } from '../../../../src/zookeeper/server/config/config.ts';
 import type { ServerDecisions } from '../../../../src/zookeeper/server/decisions.ts';
-import { CONTAINER_OWNER, ephemeralTypeOf, TTL_MAX_MS, ttlOf, ttlOwner } from '../../../../src/zookeeper/server/tree/ephemeral-type.ts';
-import { nodeAt } from '../../../../src/zookeeper/server/tree/data-tree.ts';
 import {
   CREATE_MODES,
   NO_SESSION,
@@ -12,6 +10,14 @@ import {
   type ErrorCode,
   type Operation,
 } from '../../../../src/zookeeper/server/protocol.ts';
+import { nodeAt } from '../../../../src/zookeeper/server/tree/data-tree.ts';
+import {
+  CONTAINER_OWNER,
+  ephemeralTypeOf,
+  TTL_MAX_MS,
+  ttlOf,
+  ttlOwner,
+} from '../../../../src/zookeeper/server/tree/ephemeral-type.ts';
 import { bodyOf } from '../../../../src/zookeeper/server/tree/txn-body.ts';
 import {
   apply,
@@ -70,7 +76,11 @@ describe('flags and TTLs are validated before the session and path [VAL-01]', ()
     ['flags that are no mode', make('create', 'x', 'UNKNOWN'), 'BADARGUMENTS'],
     ['flags that are no mode, of a container', make('createContainer', 'x', 'UNKNOWN'), 'BADARGUMENTS'],
     ['a TTL mode without a time to live', make('create', 'x', 'PERSISTENT_WITH_TTL'), 'BADARGUMENTS'],
-    ['a TTL mode of a container [TREE-27]', make('createContainer', 'x', 'PERSISTENT_SEQUENTIAL_WITH_TTL'), 'BADARGUMENTS'],
+    [
+      'a TTL mode of a container [TREE-27]',
+      make('createContainer', 'x', 'PERSISTENT_SEQUENTIAL_WITH_TTL'),
+      'BADARGUMENTS',
+    ],
     ['no time to live', makeTtl('x', 0), 'BADARGUMENTS'],
     ['a negative time to live', makeTtl('x', -1), 'BADARGUMENTS'],
     ['too long a time to live', makeTtl('x', TTL_MAX_MS + 1), 'BADARGUMENTS'],
@@ -83,7 +93,9 @@ describe('flags and TTLs are validated before the session and path [VAL-01]', ()
 
   test('TTL modes are UNIMPLEMENTED where extended types are off, whatever the time to live [CFG-51]', () => {
     const operations = [makeTtl('/t', 5), makeTtl('/t', 0), make('create', '/t', 'PERSISTENT_WITH_TTL')];
-    for (const operation of operations) expect(errorOf(makeDatabase(), operation, 'SESSIONMOVED')).toBe('UNIMPLEMENTED');
+    for (const operation of operations) {
+      expect(errorOf(makeDatabase(), operation, 'SESSIONMOVED')).toBe('UNIMPLEMENTED');
+    }
     expect(errorOf(makeExtended(), makeTtl('/t', TTL_MAX_MS))).toBe('OK');
   });
 
@@ -110,9 +122,19 @@ describe('the type of a created znode', () => {
   test('createContainer makes a container of any mode, with a suffix for the sequential ones [TREE-27]', () => {
     const db = makeDatabase();
     for (const mode of CREATE_MODES.slice(0, 5)) write(db, make('createContainer', `/${mode}`, mode));
-    const paths = ['/CONTAINER', '/EPHEMERAL', '/EPHEMERAL_SEQUENTIAL0000000003', '/PERSISTENT', '/PERSISTENT_SEQUENTIAL0000000002'];
+    const paths = [
+      '/CONTAINER',
+      '/EPHEMERAL',
+      '/EPHEMERAL_SEQUENTIAL0000000003',
+      '/PERSISTENT',
+      '/PERSISTENT_SEQUENTIAL0000000002',
+    ];
+
     expect([...peek(db.parts, db.refs.containers).keys()].toSorted()).toEqual(paths);
-    for (const path of paths) expect([ownerAt(db, path), statAt(db, path)?.ephemeralOwner]).toEqual([CONTAINER_OWNER, NO_SESSION]); // TREE-09
+    for (const path of paths) {
+      expect([ownerAt(db, path), statAt(db, path)?.ephemeralOwner]).toEqual([CONTAINER_OWNER, NO_SESSION]);
+    } // TREE-09
+
     expect(peek(db.parts, db.refs.ephemerals).size).toBe(0);
     expect(digestMismatches(db)).toEqual([]);
   });
@@ -120,14 +142,20 @@ describe('the type of a created znode', () => {
   test('createTTL stores the TTL in ephemeralOwner [TREE-18] [DISK-11]', () => {
     const db = makeExtended();
     write(db, makeTtl('/t', 5000));
-    expect(write(db, makeTtl('/t-', 7, 'PERSISTENT_SEQUENTIAL_WITH_TTL')).result).toMatchObject({ op: 'createTTL', path: '/t-0000000001' });
+    expect(write(db, makeTtl('/t-', 7, 'PERSISTENT_SEQUENTIAL_WITH_TTL')).result).toMatchObject({
+      op: 'createTTL',
+      path: '/t-0000000001',
+    });
+
     expect([ownerAt(db, '/t'), ownerAt(db, '/t-0000000001')]).toEqual([ttlOwner(5000), ttlOwner(7)]);
     expect(digestMismatches(db)).toEqual([]);
   });
 
   test('containers and TTL nodes may have children, ephemerals may not [VAL-01]', () => {
     const db = makeExtended();
-    for (const operation of [make('createContainer', '/c', 'CONTAINER'), makeTtl('/t', 5), ephemeral('/e')]) write(db, operation);
+    for (const operation of [make('createContainer', '/c', 'CONTAINER'), makeTtl('/t', 5), ephemeral('/e')]) {
+      write(db, operation);
+    }
     expect([create('/c/x'), create('/t/x'), create('/e/x')].map((operation) => errorOf(db, operation))).toEqual([
       'OK',
       'OK',
@@ -150,8 +178,12 @@ describe('deleteContainer [VAL-06]', () => {
       ['/full', 'NOTEMPTY'],
       ['/e', 'BADVERSION'],
     ];
+
     for (const [path, expected] of rows) expect(errorOf(db, drop(path), 'SESSIONEXPIRED')).toBe(expected);
-    for (const path of ['/c', '/plain']) expect(write(db, drop(path))).toMatchObject({ error: 'OK', result: { op: 'deleteContainer' } });
+    for (const path of ['/c', '/plain']) {
+      expect(write(db, drop(path))).toMatchObject({ error: 'OK', result: { op: 'deleteContainer' } });
+    }
+
     expect([...peek(db.parts, db.refs.containers).keys()]).toEqual(['/full']);
     expect(digestMismatches(db)).toEqual([]);
   });
@@ -167,12 +199,19 @@ describe('deleteContainer [VAL-06]', () => {
 describe('inside a multi', () => {
   const resultsOf = (db: Database, ...ops: Operation[]): unknown => {
     const { result } = write(db, multi(...ops));
-    return result?.op === 'multi' ? result.results.map(({ error, result: each }) => (error === 'OK' ? each?.op : error)) : result;
+    return result?.op === 'multi'
+      ? result.results.map(({ error, result: each }) => (error === 'OK' ? each?.op : error))
+      : result;
   };
 
   test('each create variant keeps its operation type in the results [MULTI-02] [MULTI-05]', () => {
     const db = makeExtended();
-    const ops = [make('create', '/a', 'PERSISTENT'), make('create2', '/b', 'EPHEMERAL'), make('createContainer', '/c', 'PERSISTENT')];
+    const ops = [
+      make('create', '/a', 'PERSISTENT'),
+      make('create2', '/b', 'EPHEMERAL'),
+      make('createContainer', '/c', 'PERSISTENT'),
+    ];
+
     expect(resultsOf(db, ...ops, makeTtl('/d', 5), setData('/a', 'x'), remove('/a'))).toEqual([
       'create',
       'create2',
@@ -181,13 +220,22 @@ describe('inside a multi', () => {
       'setData',
       'delete',
     ]);
-    expect([ownerAt(db, '/b'), ownerAt(db, '/c'), ownerAt(db, '/d')]).toEqual([session(1), CONTAINER_OWNER, ttlOwner(5)]);
+
+    expect([ownerAt(db, '/b'), ownerAt(db, '/c'), ownerAt(db, '/d')]).toEqual([
+      session(1),
+      CONTAINER_OWNER,
+      ttlOwner(5),
+    ]);
+
     expect(digestMismatches(db)).toEqual([]);
   });
 
   test('the mode can turn create into createContainer, and createTTL into create [MULTI-06]', () => {
     const db = makeExtended();
-    expect(resultsOf(db, make('create', '/a', 'CONTAINER'), makeTtl('/b', 5, 'PERSISTENT'))).toEqual(['createContainer', 'create']);
+    expect(resultsOf(db, make('create', '/a', 'CONTAINER'), makeTtl('/b', 5, 'PERSISTENT'))).toEqual([
+      'createContainer',
+      'create',
+    ]);
     expect([ownerAt(db, '/a'), ownerAt(db, '/b')]).toEqual([CONTAINER_OWNER, NO_SESSION]);
   });
 
@@ -199,7 +247,10 @@ describe('inside a multi', () => {
       make('createContainer', '/c', 'CONTAINER'),
     ];
     expect(resultsOf(db, ...ops)).toEqual(['create', 'create', 'createContainer']);
-    expect(resultsOf(db, make('create2', '/d', 'UNKNOWN'), create('/e'))).toEqual(['BADARGUMENTS', 'RUNTIMEINCONSISTENCY']);
+    expect(resultsOf(db, make('create2', '/d', 'UNKNOWN'), create('/e'))).toEqual([
+      'BADARGUMENTS',
+      'RUNTIMEINCONSISTENCY',
+    ]);
   });
 
   test('an invalid create mode or unsupported operation fails the whole multi with MARSHALLINGERROR [MULTI-02]', () => {
@@ -231,7 +282,14 @@ describe('versions without ZOOKEEPER-4743 [VAL-14]', () => {
 
 test('undecodable requests and reconfig each use a zxid for their error [VAL-18] [RCFG-04] [RCFG-37]', () => {
   const db = makeDatabase();
-  const reconfig: Operation = { op: 'reconfig', joiningServers: null, leavingServers: '1', newMembers: null, curConfigId: -1 };
+  const reconfig: Operation = {
+    op: 'reconfig',
+    joiningServers: null,
+    leavingServers: '1',
+    newMembers: null,
+    curConfigId: -1,
+  };
+
   const before = db.next.zxid;
   expect(errorOf(db, reconfig, 'SESSIONMOVED')).toBe('RECONFIGDISABLED');
   expect(errorOf(db, { op: 'undecodable', code: 7 }, 'SESSIONMOVED')).toBe('MARSHALLINGERROR');

@@ -1,11 +1,10 @@
 import { expect, test } from 'vitest';
-import { application } from '../../../../src/zookeeper/server/application.ts';
 import { own, peek } from '../../../../src/base/parts.ts';
+import { application } from '../../../../src/zookeeper/server/application.ts';
 import { setOwner, trackSession } from '../../../../src/zookeeper/server/session-tracker.ts';
 import { COMMIT, PREP } from '../../../../src/zookeeper/server/thread-kinds.ts';
 import { LEARNER_HANDLER_SENDER, SYNC } from '../../../../src/zookeeper/zab/thread-kinds.ts';
 import type { Txn } from '../../../../src/zookeeper/zab/txn.ts';
-import { closeSession, create, ephemeral } from '../../../support/server-context.ts';
 import {
   asPeer,
   attach,
@@ -23,6 +22,7 @@ import {
   tracker,
   type Processors,
 } from '../../../support/processors-context.ts';
+import { closeSession, create, ephemeral } from '../../../support/server-context.ts';
 
 const S = sessionId(1);
 const T = sessionId(2);
@@ -71,7 +71,13 @@ test("a learner's request enters here, without a connection, owned by its handle
 test('the leader tracks a new session at prep, before its commit, and sets its owner [SESS-06] [SESS-07]', () => {
   const ctx = makeProcessors('leader');
   run(ctx, PREP, { ...request(S, 0, { op: 'createSession', timeoutMs: 4000 }), owner: HANDLER, origin: 77 });
-  expect(tracker(ctx).sessions.get(S)).toMatchObject({ timeoutMs: 4000, owner: HANDLER, ownerConnection: 77, closing: false });
+  expect(tracker(ctx).sessions.get(S)).toMatchObject({
+    timeoutMs: 4000,
+    owner: HANDLER,
+    ownerConnection: 77,
+    closing: false,
+  });
+
   expect(peek(ctx.parts, ctx.refs.sessions).has(S)).toBe(false);
   expect(proposed(ctx)[0]).toMatchObject({ session: S, cxid: 0, body: { type: 'createSession', timeoutMs: 4000 } });
 });
@@ -107,7 +113,11 @@ test('a write from an earlier connection to the same server fails only with owne
     run(ctx, PREP, { ...request(S, 1, create('/a')), owner: HANDLER, origin: 77 });
     run(ctx, PREP, { ...request(S, 2, create('/b')), owner: HANDLER, origin: 78 });
     run(ctx, PREP, { ...request(S, 3, closeSession), owner: HANDLER, origin: 77 }); // SESS-23
-    expect(proposed(ctx).map(({ body }) => body.type)).toEqual([ownerIsConnection ? 'error' : 'create', 'create', 'closeSession']);
+    expect(proposed(ctx).map(({ body }) => body.type)).toEqual([
+      ownerIsConnection ? 'error' : 'create',
+      'create',
+      'closeSession',
+    ]);
   }
 });
 
@@ -118,7 +128,12 @@ test('on the leader reads are checked too, take no zxid and carry the error alon
   setOwner(ctx, INCARNATION, S, HANDLER, 8);
   run(ctx, PREP, request(S, 2, getData('/'), connection));
   run(ctx, PREP, request(T, 1, getData('/'), connection));
-  expect(chain(ctx).queuedRequests.items.map(({ exception }) => exception)).toEqual(['OK', 'SESSIONMOVED', 'SESSIONEXPIRED']);
+  expect(chain(ctx).queuedRequests.items.map(({ exception }) => exception)).toEqual([
+    'OK',
+    'SESSIONMOVED',
+    'SESSIONEXPIRED',
+  ]);
+
   expect(chain(ctx).hzxid).toBe(0x1_0000_0000);
 });
 
@@ -172,6 +187,7 @@ test('an undecodable reconfig uses a zxid and is proposed only with undecodableR
     const kinds = effects.map((effect) => (effect.type === 'continue' ? effect.item.type : effect.type));
     return [chain(ctx).hzxid - hzxid, ...kinds];
   };
+
   expect(prepared('leader', true)).toEqual([1, 'enqueue', 'propose']);
   expect(prepared('leader', false)).toEqual([0, 'enqueue']);
   expect(prepared('standalone', false)).toEqual([0, 'enqueue']);

@@ -1,7 +1,11 @@
 import { describe, expect, test } from 'vitest';
-import { peek } from '../../../../src/base/parts.ts';
 import { lengthOf } from '../../../../src/base/deque.ts';
-import { clearOutstanding, prepareCreateSession, prepareRequest } from '../../../../src/zookeeper/server/processors/prep-request.ts';
+import { peek } from '../../../../src/base/parts.ts';
+import {
+  clearOutstanding,
+  prepareCreateSession,
+  prepareRequest,
+} from '../../../../src/zookeeper/server/processors/prep-request.ts';
 import { OPEN_ACL_UNSAFE, type ErrorCode, type Operation } from '../../../../src/zookeeper/server/protocol.ts';
 import { hasSession } from '../../../../src/zookeeper/server/session-table.ts';
 import { bodyOf, bytesOfTxn } from '../../../../src/zookeeper/server/tree/txn-body.ts';
@@ -78,6 +82,7 @@ describe('the first failing check determines the error', () => {
     ['check of this version [VAL-05]', check('/d', 2), 'OK'],
     ['check of any version [VAL-14]', check('/d', -1), 'OK'],
   ];
+
   test.for(rows)('%s', ([, operation, expected]) => {
     expect(errorOf(makeSample(), operation)).toBe(expected);
   });
@@ -98,10 +103,32 @@ describe('the first failing check determines the error', () => {
 describe('requests see what was prepared before them [VAL-16] [PIPE-14]', () => {
   test('a pending create, update, or delete is visible to the next request', () => {
     const db = makeDatabase();
-    const requests = [create('/a'), create('/a'), create('/a/b'), remove('/a'), setData('/a', 'x', 0), setData('/a', 'x', 0)];
+    const requests = [
+      create('/a'),
+      create('/a'),
+      create('/a/b'),
+      remove('/a'),
+      setData('/a', 'x', 0),
+      setData('/a', 'x', 0),
+    ];
+
     const more = [remove('/a/b'), remove('/a', 0), remove('/a', 1), setData('/a', 'x'), create('/a/b'), create('/a')];
     const txns = [...requests, ...more].map((operation) => prepare(db, operation));
-    const expected = ['OK', 'NODEEXISTS', 'OK', 'NOTEMPTY', 'OK', 'BADVERSION', 'OK', 'BADVERSION', 'OK', 'NONODE', 'NONODE', 'OK'];
+    const expected = [
+      'OK',
+      'NODEEXISTS',
+      'OK',
+      'NOTEMPTY',
+      'OK',
+      'BADVERSION',
+      'OK',
+      'BADVERSION',
+      'OK',
+      'NONODE',
+      'NONODE',
+      'OK',
+    ];
+
     expect(txns.map(bodyOf).map((body) => (body.type === 'error' ? body.error : 'OK'))).toEqual(expected);
     expect(txns.map((txn) => apply(db, txn).error)).toEqual(expected);
     expect(digestMismatches(db)).toEqual([]);
@@ -114,6 +141,7 @@ describe('requests see what was prepared before them [VAL-16] [PIPE-14]', () => 
       const { records, forPath } = peek(db.parts, db.refs.outstanding);
       return [lengthOf(records), forPath.size];
     };
+
     expect(changes()).toEqual([3, 2]);
     txns.forEach((txn, i) => {
       apply(db, txn);
@@ -185,7 +213,12 @@ describe('multi', () => {
     const body = bodyOf(prepare(db, multi(create('/a'), create('/no/b'), create('/c'), check('/', 0))));
     expect(body).toMatchObject({
       type: 'multi',
-      txns: [{ type: 'create' }, { type: 'error', error: 'NONODE' }, { error: 'RUNTIMEINCONSISTENCY' }, { error: 'RUNTIMEINCONSISTENCY' }],
+      txns: [
+        { type: 'create' },
+        { type: 'error', error: 'NONODE' },
+        { error: 'RUNTIMEINCONSISTENCY' },
+        { error: 'RUNTIMEINCONSISTENCY' },
+      ],
     });
     expect(errorOf(db, setData('/a', 'x'))).toBe('NONODE');
   });
@@ -198,6 +231,7 @@ describe('multi', () => {
       prepare(db, multi(sequential('/s-'), check('/no', 0))),
       prepare(db, create('/s-0000000001')),
     ];
+
     expect(txns.map((txn) => apply(db, txn).error)).toEqual(['OK', 'OK', 'OK']);
     expect(digestMismatches(db)).toEqual([]);
   });
@@ -278,13 +312,25 @@ test('a request that fails changes nothing but the zxid [ID-03] [PIPE-12]', () =
 });
 
 test('a transaction knows its serialized length [SYNC-07]', () => {
-  const body = { type: 'create', path: '/a', data: null, acl: OPEN_ACL_UNSAFE, ephemeral: false, parentCVersion: 1 } as const;
+  const body = {
+    type: 'create',
+    path: '/a',
+    data: null,
+    acl: OPEN_ACL_UNSAFE,
+    ephemeral: false,
+    parentCVersion: 1,
+  } as const;
   expect(bytesOfTxn(body)).toBe(32 + (6 + 4 + 27 + 1 + 4) + 12);
-  expect(bytesOfTxn({ type: 'multi', txns: [body, { type: 'delete', path: '/é' }] })).toBe(32 + 4 + 8 + 42 + 8 + 7 + 12);
+  expect(bytesOfTxn({ type: 'multi', txns: [body, { type: 'delete', path: '/é' }] })).toBe(
+    32 + 4 + 8 + 42 + 8 + 7 + 12,
+  );
 });
 
 test("a request that isn't a write produces no transaction", () => {
   expect(() =>
-    prepareRequest({ ctx: makeDatabase(), session: session(1), authInfo: [], zxid: 1, timeMs: 1, sessionCheck: 'OK' }, { op: 'ping' }),
+    prepareRequest(
+      { ctx: makeDatabase(), session: session(1), authInfo: [], zxid: 1, timeMs: 1, sessionCheck: 'OK' },
+      { op: 'ping' },
+    ),
   ).toThrow('ping makes no transaction');
 });

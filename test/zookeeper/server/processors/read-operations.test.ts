@@ -1,7 +1,17 @@
 import { expect, test } from 'vitest';
-import { digestId } from '../../../../src/zookeeper/server/tree/auth-provider.ts';
 import { READ_ACL_UNSAFE, type Operation } from '../../../../src/zookeeper/server/protocol.ts';
-import { create, ephemeral, makeDatabase, read, remove, session, setData, write, type Database } from '../../../support/server-context.ts';
+import { digestId } from '../../../../src/zookeeper/server/tree/auth-provider.ts';
+import {
+  create,
+  ephemeral,
+  makeDatabase,
+  read,
+  remove,
+  session,
+  setData,
+  write,
+  type Database,
+} from '../../../support/server-context.ts';
 
 const getData = (path: string, watch = false): Operation => ({ op: 'getData', path, watch });
 const getChildren = (path: string): Operation => ({ op: 'getChildren', path, watch: false });
@@ -16,7 +26,15 @@ test('getAllChildrenNumber counts all descendants of a znode, including the root
   const db = makeDatabase();
   expect(numberOf(db, '/')).toBe(3);
   for (const path of ['/a', '/a/b', '/a/b/c', '/ab']) write(db, create(path));
-  expect(['/', '/a', '/a/b', '/ab', '/no', '/zookeeper'].map((path) => numberOf(db, path))).toEqual([7, 2, 1, 0, 'NONODE', 2]);
+  expect(['/', '/a', '/a/b', '/ab', '/no', '/zookeeper'].map((path) => numberOf(db, path))).toEqual([
+    7,
+    2,
+    1,
+    0,
+    'NONODE',
+    2,
+  ]);
+
   expect(numberOf(db, '')).toBe(8); // Java stores the root as both '' and '/', and counts the latter here.
 });
 
@@ -29,9 +47,13 @@ test("getEphemerals returns the session's ephemerals by string prefix, not by pa
     const { result } = read(db, { op: 'getEphemerals', prefix });
     return result?.op === 'getEphemerals' ? result.ephemerals : null;
   };
+
   expect(['/a', '/a/', '/x', 'a'].map(below)).toEqual([['/a/x', '/ab'], ['/a/x'], [], []]);
   for (const all of [null, '', ' ', '/', ' /\t']) expect(below(all)).toEqual(['/a/x', '/ab', '/b']);
-  expect(read(db, { op: 'getEphemerals', prefix: null }, 1, session(3)).result).toEqual({ op: 'getEphemerals', ephemerals: [] });
+  expect(read(db, { op: 'getEphemerals', prefix: null }, 1, session(3)).result).toEqual({
+    op: 'getEphemerals',
+    ephemerals: [],
+  });
 });
 
 test("whoAmI lists the connection's authenticated identities [OP-30] [ACL-16]", () => {
@@ -71,6 +93,7 @@ test('null data is distinct from empty data [TREE-08]', () => {
     const { result } = read(db, getData(path));
     return result?.op === 'getData' ? result.data : result;
   };
+
   expect([dataOf('/null'), dataOf('/empty')]).toEqual([null, '']);
   write(db, setData('/empty', null));
   expect(dataOf('/empty')).toBeNull();
@@ -79,7 +102,14 @@ test('null data is distinct from empty data [TREE-08]', () => {
 test('multiRead runs each read independently and sets no watches [MULTI-11] [MULTI-12] [VAL-13]', () => {
   const db = makeDatabase();
   write(db, create('/a', 'x'));
-  write(db, { op: 'create', path: '/shut', data: null, acl: [{ ...READ_ACL_UNSAFE[0]!, perms: 2 }], mode: 'PERSISTENT' });
+  write(db, {
+    op: 'create',
+    path: '/shut',
+    data: null,
+    acl: [{ ...READ_ACL_UNSAFE[0]!, perms: 2 }],
+    mode: 'PERSISTENT',
+  });
+
   const ops = [getData('/a', true), getData('/no'), getChildren('/shut'), getChildren('/')];
   const { error, result } = read(db, { op: 'multiRead', ops });
   expect(error).toBe('OK');
@@ -89,6 +119,7 @@ test('multiRead runs each read independently and sets no watches [MULTI-11] [MUL
     'NOAUTH',
     'getChildren',
   ]);
+
   expect(write(db, setData('/a', 'y')).events).toEqual([]);
   expect(read(db, { op: 'multiRead', ops: [] })).toEqual({ error: 'OK', result: { op: 'multiRead', results: [] } });
 });
@@ -98,7 +129,10 @@ test('multiRead with unsupported operations returns MARSHALLINGERROR, with a bod
   const noBody = { error: 'MARSHALLINGERROR', result: null };
   expect(errorOf({ op: 'exists', path: '/', watch: false })).toEqual(noBody);
   expect(errorOf(getData('/'), create('/a'))).toEqual(noBody);
-  expect(errorOf(create('/a'), remove('/b'))).toEqual({ error: 'MARSHALLINGERROR', result: { op: 'multiRead', results: [] } });
+  expect(errorOf(create('/a'), remove('/b'))).toEqual({
+    error: 'MARSHALLINGERROR',
+    result: { op: 'multiRead', results: [] },
+  });
 });
 
 test('a read that cannot be decoded is MARSHALLINGERROR [VAL-18]', () => {

@@ -1,11 +1,17 @@
 import { expect, test } from 'vitest';
 import { peek } from '../../../../src/base/parts.ts';
 import type { Effect } from '../../../../src/base/step.ts';
-import { closeConnection, connectionAt, slotOf } from '../../../../src/zookeeper/server/connections.ts';
-import type { Operation } from '../../../../src/zookeeper/server/protocol.ts';
-import type { ServerRequest } from '../../../../src/zookeeper/server/processors/request.ts';
 import { resetConnectionStats, resetServerStats } from '../../../../src/zookeeper/server/admin/server-stats.ts';
-import { CLIENT_READER, CLIENT_WRITER, COMMIT, COMMIT_WORKER, FOLLOWER_REQUEST } from '../../../../src/zookeeper/server/thread-kinds.ts';
+import { closeConnection, connectionAt, slotOf } from '../../../../src/zookeeper/server/connections.ts';
+import type { ServerRequest } from '../../../../src/zookeeper/server/processors/request.ts';
+import type { Operation } from '../../../../src/zookeeper/server/protocol.ts';
+import {
+  CLIENT_READER,
+  CLIENT_WRITER,
+  COMMIT,
+  COMMIT_WORKER,
+  FOLLOWER_REQUEST,
+} from '../../../../src/zookeeper/server/thread-kinds.ts';
 import {
   attach,
   chain,
@@ -84,11 +90,16 @@ test('a request stops counting as in process when it finishes, even if its conne
 test('packets, latency and sizes are counted for the server and for each connection [ADM-13] [ADM-15] [ADM-16]', () => {
   const ctx = makeProcessors('follower');
   const connection = attach(ctx, S);
-  const submitted = [asks(ctx, connection, 1, get), asks(ctx, connection, 2, { op: 'getData', path: '/none', watch: false })];
+  const submitted = [
+    asks(ctx, connection, 1, get),
+    asks(ctx, connection, 2, { op: 'getData', path: '/none', watch: false }),
+  ];
+
   for (const effects of submitted) {
     ctx.now += 7000;
     for (const { item } of enqueued(answer(ctx, effects))) step(ctx, CLIENT_WRITER, item, connection % 0x100000, 0);
   }
+
   const stats = peek(ctx.parts, ctx.refs.stats);
   expect(stats).toMatchObject({
     packetsReceived: 2,
@@ -96,6 +107,7 @@ test('packets, latency and sizes are counted for the server and for each connect
     latency: { count: 2, total: 21, min: 7, max: 14 },
     clientResponse: { last: 16, min: 16, max: 16 + 4 + 68 },
   });
+
   expect(stats.connections[slotOf(connection)]).toMatchObject({
     packetsReceived: 2,
     packetsSent: 2,
@@ -105,8 +117,14 @@ test('packets, latency and sizes are counted for the server and for each connect
     lastLatencyMs: 14,
     latency: { total: 21, max: 14 },
   });
+
   resetServerStats(ctx.parts, ctx.refs.stats);
-  expect(peek(ctx.parts, ctx.refs.stats)).toMatchObject({ packetsReceived: 0, latency: { count: 0 }, clientResponse: { last: -1 } });
+  expect(peek(ctx.parts, ctx.refs.stats)).toMatchObject({
+    packetsReceived: 0,
+    latency: { count: 0 },
+    clientResponse: { last: -1 },
+  });
+
   resetConnectionStats(ctx.parts, ctx.refs.stats);
   expect(peek(ctx.parts, ctx.refs.stats).connections[slotOf(connection)]).toMatchObject({
     packetsReceived: 0,

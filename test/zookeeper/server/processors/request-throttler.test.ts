@@ -1,10 +1,11 @@
 import { expect, test } from 'vitest';
+import { own } from '../../../../src/base/parts.ts';
 import type { Effect } from '../../../../src/base/step.ts';
-import { closeConnection, connectionAt } from '../../../../src/zookeeper/server/connections.ts';
 import type { ServerConfig } from '../../../../src/zookeeper/server/config/config.ts';
-import type { Operation } from '../../../../src/zookeeper/server/protocol.ts';
+import { closeConnection, connectionAt } from '../../../../src/zookeeper/server/connections.ts';
 import { endRequest } from '../../../../src/zookeeper/server/processors/request-accounting.ts';
 import type { ServerRequest } from '../../../../src/zookeeper/server/processors/request.ts';
+import type { Operation } from '../../../../src/zookeeper/server/protocol.ts';
 import {
   CLIENT_READER,
   COMMIT,
@@ -13,7 +14,6 @@ import {
   PREP,
   REQUEST_THROTTLER,
 } from '../../../../src/zookeeper/server/thread-kinds.ts';
-import { own } from '../../../../src/base/parts.ts';
 import {
   attach,
   chain,
@@ -51,7 +51,9 @@ function throttler(ctx: Processors, input: unknown): readonly Effect[] {
 
 test('the throttler thread is off by default and runs in every role when configured [THR-03]', () => {
   const threads = (ctx: Processors): boolean =>
-    ctx.started.some((effect) => effect.type === 'start' && Math.floor(effect.thread / 0x40000000000) === REQUEST_THROTTLER);
+    ctx.started.some(
+      (effect) => effect.type === 'start' && Math.floor(effect.thread / 0x40000000000) === REQUEST_THROTTLER,
+    );
   expect(threads(makeThrottled({}))).toBe(false);
   expect(threads(makeThrottled({ requestThrottleMaxRequests: 5 }))).toBe(true);
   expect(threads(makeThrottled({ throttledOpWaitTimeMs: 5 }, 'leader'))).toBe(true);
@@ -103,6 +105,7 @@ test('a late request goes through the processors without effect and is answered 
       ServerRequest,
       ServerRequest,
     ];
+
     expect([late.exception, pinged.exception]).toEqual(['THROTTLEDOP', 'OK']);
     const first = run(ctx, role === 'leader' ? PREP : FOLLOWER_REQUEST, late);
     expect(first.some(({ type }) => type === 'send')).toBe(false); // No other server receives the request.

@@ -1,7 +1,13 @@
 import { expect, test } from 'vitest';
+import {
+  OPEN_ACL_UNSAFE,
+  PERMS,
+  READ_ACL_UNSAFE,
+  type AclEntry,
+  type Id,
+} from '../../../../src/zookeeper/server/protocol.ts';
 import { clientInfos, fixupAcl, isAllowed, maskedAcl } from '../../../../src/zookeeper/server/tree/acl.ts';
 import { digestId } from '../../../../src/zookeeper/server/tree/auth-provider.ts';
-import { OPEN_ACL_UNSAFE, PERMS, READ_ACL_UNSAFE, type AclEntry, type Id } from '../../../../src/zookeeper/server/protocol.ts';
 
 const entry = (perms: number, scheme: string, id: string): AclEntry => ({ perms, scheme, id });
 const alice: Id = { scheme: 'digest', id: digestId('alice:a') };
@@ -10,7 +16,12 @@ const above: Id = { scheme: 'super', id: '' };
 const as = (...authInfo: Id[]): { authInfo: Id[]; skipACL: boolean } => ({ authInfo, skipACL: false });
 
 test('an ACL entry grants its permissions to the identity it names [ACL-01] [ACL-03]', () => {
-  const acl = [entry(PERMS.READ, 'world', 'anyone'), entry(PERMS.WRITE, 'digest', alice.id), entry(PERMS.ADMIN, 'ip', '10.0.0.0/24')];
+  const acl = [
+    entry(PERMS.READ, 'world', 'anyone'),
+    entry(PERMS.WRITE, 'digest', alice.id),
+    entry(PERMS.ADMIN, 'ip', '10.0.0.0/24'),
+  ];
+
   expect(isAllowed(acl, PERMS.READ, as())).toBe(true);
   expect(isAllowed(acl, PERMS.WRITE, as(near))).toBe(false);
   expect(isAllowed(acl, PERMS.WRITE, as(near, alice))).toBe(true);
@@ -30,7 +41,12 @@ test('the ACL check passes for super, an empty ACL, or skipACL, and a scheme wit
 });
 
 test('a list is stored without duplicates and otherwise as given, whatever its bits [ACL-04] [ACL-15]', () => {
-  const odd = [entry(-1, 'world', 'anyone'), entry(0, 'ip', '10.0.0.1/8'), entry(-1, 'world', 'anyone'), entry(64, 'digest', 'u:h')];
+  const odd = [
+    entry(-1, 'world', 'anyone'),
+    entry(0, 'ip', '10.0.0.1/8'),
+    entry(-1, 'world', 'anyone'),
+    entry(64, 'digest', 'u:h'),
+  ];
   expect(fixupAcl(odd, [])).toEqual([odd[0], odd[1], odd[3]]);
   expect(fixupAcl([entry(PERMS.ALL, 'world', 'anyone')], [])).toBe(OPEN_ACL_UNSAFE);
   expect(fixupAcl([...READ_ACL_UNSAFE, ...READ_ACL_UNSAFE], [])).toEqual(READ_ACL_UNSAFE);

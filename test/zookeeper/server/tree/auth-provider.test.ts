@@ -2,7 +2,12 @@ import { sha1 } from '@noble/hashes/legacy.js';
 import { sha256, sha512 } from '@noble/hashes/sha2.js';
 import { expect, test } from 'vitest';
 import { bytesOfUtf8 } from '../../../../src/base/bytes.ts';
-import { authenticate, digestId, providerOf, type AuthConfig } from '../../../../src/zookeeper/server/tree/auth-provider.ts';
+import {
+  authenticate,
+  digestId,
+  providerOf,
+  type AuthConfig,
+} from '../../../../src/zookeeper/server/tree/auth-provider.ts';
 
 const config: AuthConfig = { digestHash: sha1, superDigest: null, authProviders: [] };
 const prove = (scheme: string, auth: string, using = config): unknown =>
@@ -40,8 +45,30 @@ test('a digest id in an ACL has two parts, by the way Java splits [ACL-06]', () 
 
 test('an ip id is an address, with prefix bits from none to all [ACL-08] [ACL-18]', () => {
   const valid = ['10.0.0.1', '10.0.0.1/0', '10.0.0.1/32', '::', '::1/128', '1::', '2001:db8:0:0:0:0:0:1', 'A:b::1/7'];
-  const invalid = ['', 'host', '10.0.0', '10.0.0.256', '10.0.0.-1', '10.0.0.1/33', '10.0.0.1/-1', '10.0.0.1/', '10.0.0.1/8/8', 'x.0.0.1'];
-  const invalid6 = [':::', '1::2::3', '1:2:3:4:5:6:7', '::12345', '1:2:3:4:5:6:7:8::', '::g', '::1/129', '::ffff:1.2.3.4'];
+  const invalid = [
+    '',
+    'host',
+    '10.0.0',
+    '10.0.0.256',
+    '10.0.0.-1',
+    '10.0.0.1/33',
+    '10.0.0.1/-1',
+    '10.0.0.1/',
+    '10.0.0.1/8/8',
+    'x.0.0.1',
+  ];
+
+  const invalid6 = [
+    ':::',
+    '1::2::3',
+    '1:2:3:4:5:6:7',
+    '::12345',
+    '1:2:3:4:5:6:7:8::',
+    '::g',
+    '::1/129',
+    '::ffff:1.2.3.4',
+  ];
+
   expect(valid.filter((id) => isValid('ip', id) !== true)).toEqual([]);
   expect([...invalid, ...invalid6].filter((id) => isValid('ip', id) !== false)).toEqual([]);
 });

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { bytesOfUtf8 } from '../../../../src/base/bytes.ts';
 import { forkParts, peek } from '../../../../src/base/parts.ts';
-import { childrenOf, dumpTree, ephemeralsOf, nodeAt } from '../../../../src/zookeeper/server/tree/data-tree.ts';
 import { NO_SESSION, OPEN_ACL_UNSAFE } from '../../../../src/zookeeper/server/protocol.ts';
+import { childrenOf, dumpTree, ephemeralsOf, nodeAt } from '../../../../src/zookeeper/server/tree/data-tree.ts';
 import type { CreateTxn, DeleteTxn } from '../../../../src/zookeeper/server/tree/txn-body.ts';
 import {
   apply,
@@ -24,11 +24,27 @@ import {
   read,
 } from '../../../support/server-context.ts';
 
-const zeros = { czxid: 0, mzxid: 0, pzxid: 0, ctime: 0, mtime: 0, version: 0, aversion: 0, ephemeralOwner: NO_SESSION, dataLength: 0 };
+const zeros = {
+  czxid: 0,
+  mzxid: 0,
+  pzxid: 0,
+  ctime: 0,
+  mtime: 0,
+  version: 0,
+  aversion: 0,
+  ephemeralOwner: NO_SESSION,
+  dataLength: 0,
+};
 
 test('in a new tree, the root has cversion -1 and /zookeeper has -2 [TREE-04] [TREE-22]', () => {
   const db = makeDatabase();
-  expect(dumpTree(db.parts, db.refs).map(({ path }) => path)).toEqual(['/', '/zookeeper', '/zookeeper/config', '/zookeeper/quota']);
+  expect(dumpTree(db.parts, db.refs).map(({ path }) => path)).toEqual([
+    '/',
+    '/zookeeper',
+    '/zookeeper/config',
+    '/zookeeper/quota',
+  ]);
+
   expect(statAt(db, '/')).toEqual({ ...zeros, cversion: -1, numChildren: 1 });
   expect(statAt(db, '/zookeeper')).toEqual({ ...zeros, cversion: -2, numChildren: 2 });
   expect(statAt(db, '/zookeeper/quota')).toEqual({ ...zeros, cversion: 0, numChildren: 0 });
@@ -98,6 +114,7 @@ test('/ and the empty path both refer to the root [VAL-08] [TREE-26]', () => {
     error: 'OK',
     result: { data: bytesOfUtf8('root'), stat: { version: 1 } },
   });
+
   expect(dumpTree(db.parts, db.refs).filter(({ path }) => path === '/' || path === '')).toHaveLength(1);
 });
 
@@ -118,7 +135,15 @@ test('the index of ephemerals follows creates, deletes and the close [TREE-21]',
 test('replay tolerates znodes that already exist or are already deleted [DISK-23]', () => {
   const db = makeDatabase();
   write(db, create('/a'));
-  const body: CreateTxn = { type: 'create', path: '/a', data: null, acl: OPEN_ACL_UNSAFE, ephemeral: false, parentCVersion: 1 };
+  const body: CreateTxn = {
+    type: 'create',
+    path: '/a',
+    data: null,
+    acl: OPEN_ACL_UNSAFE,
+    ephemeral: false,
+    parentCVersion: 1,
+  };
+
   expect(apply(db, txnOf(db, body)).error).toBe('NODEEXISTS');
   expect(apply(db, txnOf(db, { ...body, path: '/no/a' })).error).toBe('NONODE');
   expect(apply(db, txnOf(db, { type: 'delete', path: '/no' })).error).toBe('NONODE');
@@ -130,9 +155,21 @@ test('a replayed create updates its parent only if it is newer [TREE-13] [DISK-2
   const db = makeDatabase();
   for (const name of ['1', '2', '3']) write(db, create(`/${name}`));
   const before = nodeAt(db.parts, db.refs, '/');
-  apply(db, txnOf(db, { type: 'create', path: '/1', data: null, acl: OPEN_ACL_UNSAFE, ephemeral: false, parentCVersion: 1 }));
+  apply(
+    db,
+    txnOf(db, { type: 'create', path: '/1', data: null, acl: OPEN_ACL_UNSAFE, ephemeral: false, parentCVersion: 1 }),
+  );
+
   expect(nodeAt(db.parts, db.refs, '/')).toBe(before);
-  const txn = txnOf(db, { type: 'create', path: '/1', data: null, acl: OPEN_ACL_UNSAFE, ephemeral: false, parentCVersion: 9 });
+  const txn = txnOf(db, {
+    type: 'create',
+    path: '/1',
+    data: null,
+    acl: OPEN_ACL_UNSAFE,
+    ephemeral: false,
+    parentCVersion: 9,
+  });
+
   apply(db, txn);
   expect(nodeAt(db.parts, db.refs, '/')).toMatchObject({ cversion: 9, pzxid: txn.zxid });
 });

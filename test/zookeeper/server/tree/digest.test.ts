@@ -5,7 +5,15 @@ import { bytesOfUtf8 } from '../../../../src/base/bytes.ts';
 import { peek } from '../../../../src/base/parts.ts';
 import { dumpTree } from '../../../../src/zookeeper/server/tree/data-tree.ts';
 import { digestText, nodeDigest } from '../../../../src/zookeeper/server/tree/digest.ts';
-import { create, digestMismatches, ephemeral, makeDatabase, session, setData, write } from '../../../support/server-context.ts';
+import {
+  create,
+  digestMismatches,
+  ephemeral,
+  makeDatabase,
+  session,
+  setData,
+  write,
+} from '../../../support/server-context.ts';
 
 test('a fresh tree has the digest that a real server logs for an empty one: 1371985504 [DIG-01] [DIG-03]', () => {
   const db = makeDatabase();
@@ -24,6 +32,7 @@ test("a znode's digest covers its path, data, and 60 bytes of Stat [DIG-02]", ()
     aversion: -1,
     ephemeralOwner: '0200001234567890',
   };
+
   const bytes = Buffer.alloc(60);
   const longs = [stat.czxid, stat.mzxid, stat.pzxid, stat.ctime, stat.mtime];
   longs.forEach((long, i) => bytes.writeBigInt64BE(BigInt(long), 8 * i));
@@ -37,8 +46,15 @@ test("a znode's digest covers its path, data, and 60 bytes of Stat [DIG-02]", ()
 
 test('the digest of the tree is the sum over its nodes', () => {
   const db = makeDatabase();
-  for (const operation of [create('/a', 'x'), ephemeral('/a/e'), setData('/', 'root'), setData('/a', null), create('/b')])
+  for (const operation of [
+    create('/a', 'x'),
+    ephemeral('/a/e'),
+    setData('/', 'root'),
+    setData('/a', null),
+    create('/b'),
+  ]) {
     write(db, operation);
+  }
   const sum = dumpTree(db.parts, db.refs).reduce((total, { node }) => total + node.digest, 0);
   expect(peek(db.parts, db.refs.tree).digest).toBe(sum);
 });

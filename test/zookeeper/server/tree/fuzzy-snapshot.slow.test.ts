@@ -1,8 +1,8 @@
 import fc from 'fast-check';
-import { dumpTree } from '../../../../src/zookeeper/server/tree/data-tree.ts';
 import { describe, expect, test } from 'vitest';
 import type { Item } from '../../../../src/base/step.ts';
 import type { ServerDecisions } from '../../../../src/zookeeper/server/decisions.ts';
+import { dumpTree } from '../../../../src/zookeeper/server/tree/data-tree.ts';
 import {
   beginSnapshot,
   clearDatabase,
@@ -79,7 +79,12 @@ function recover(snapshot: Snapshot, log: readonly Txn[], decisions: Partial<Ser
   return db;
 }
 
-function expectRecovery(db: Database, snapshot: Snapshot, log: readonly Txn[], decisions: Partial<ServerDecisions> = {}): void {
+function expectRecovery(
+  db: Database,
+  snapshot: Snapshot,
+  log: readonly Txn[],
+  decisions: Partial<ServerDecisions> = {},
+): void {
   const recovered = recover(snapshot, log, decisions);
   expect(stateOf(recovered)).toEqual(stateOf(db));
   expect(digestMismatches(recovered)).toEqual([]);
@@ -97,12 +102,16 @@ function applyStep(applier: Applier, txn: Txn): boolean {
   applier.outcome = applyTxnStep(applier.db, txn, applier.step, applier.outcome, false);
   applier.step++;
   if (applier.step < applySteps(applier.db, txn)) return false;
+
   applier.step = 0;
   applier.outcome = NOTHING_APPLIED;
   return true;
 }
 
-/** Runs random writes while a snapshot walks the tree. `pauses` sets how the steps of both interleave. A leader creates the transactions. */
+/**
+ * Runs random writes while a snapshot walks the tree. `pauses` sets how the steps of both interleave. A leader creates
+ * the transactions.
+ */
 function runFuzzy(
   writes: readonly RandomWrite[],
   beginAt: number,
@@ -117,6 +126,7 @@ function runFuzzy(
     log.push(txn);
     apply(leader, txn);
   }
+
   const db = makeDatabase(decisions);
   const applier: Applier = { db, log, step: 0, outcome: NOTHING_APPLIED };
   let running: Walk | null = null;
@@ -126,6 +136,7 @@ function runFuzzy(
     if (running !== null) walk(db, running, pauses[i % pauses.length]);
     if (applyStep(applier, log[at] as Txn)) at++;
   }
+
   return { db, snapshot: walk(db, running ?? begin(db)), log };
 }
 
@@ -134,7 +145,10 @@ function pausesOf(...counts: number[]): fc.Arbitrary<number[]> {
   return fc.array(fc.constantFrom(...counts), { minLength: 1, maxLength: 20 });
 }
 
-/** Searches for a run that does not recover correctly. With a single name, nodes are constantly deleted and created again. */
+/**
+ * Searches for a run that does not recover correctly. With a single name, nodes are constantly deleted and created
+ * again.
+ */
 function findBrokenRun(names: readonly string[], decisions: Partial<ServerDecisions>, numRuns: number): unknown {
   const fuzzyRun = fc.record({
     writes: fc.array(makeRandomWrite(names), { minLength: 20, maxLength: 50 }),
@@ -161,9 +175,16 @@ describe('a fuzzy snapshot taken during any writes recovers to the same database
   const broken: [why: string, decisions: Partial<ServerDecisions>][] = [
     ['the zxid is raised before the apply [ZOOKEEPER-1090]', { advancesZxidBeforeApply: true }],
     ['the zxid is raised by the first operation of a multi [ZOOKEEPER-3127]', { multiAdvancesZxidPerSubop: true }],
-    ['a delete of a missing child leaves the pzxid of its parent [ZOOKEEPER-3125]', { deleteOfMissingRaisesPzxid: false }],
-    ['a child that is there stays out of the list of its new parent [ZOOKEEPER-4846]', { existingChildRejoinsParent: false }],
+    [
+      'a delete of a missing child leaves the pzxid of its parent [ZOOKEEPER-3125]',
+      { deleteOfMissingRaisesPzxid: false },
+    ],
+    [
+      'a child that is there stays out of the list of its new parent [ZOOKEEPER-4846]',
+      { existingChildRejoinsParent: false },
+    ],
   ];
+
   test.for(broken)('recovery breaks when %s', ([, decisions]) => {
     expect(findBrokenRun(few, decisions, 6000) ?? findBrokenRun(more, decisions, 6000)).not.toBeNull();
   });
@@ -175,7 +196,11 @@ test('a snapshot holds sessions, then znodes depth first, then the digest [DISK-
   openSession(db, session(1));
   for (const operation of [create('/b'), create('/a'), create('/a/c'), ephemeral('/a/__proto__')]) write(db, operation);
   const { records } = walk(db, begin(db));
-  expect(records[0]).toMatchObject({ type: 'snapshot-sessions', sessions: [{ session: session(1) }, { session: session(2) }] });
+  expect(records[0]).toMatchObject({
+    type: 'snapshot-sessions',
+    sessions: [{ session: session(1) }, { session: session(2) }],
+  });
+
   const paths = ['', '/a', '/a/__proto__', '/a/c', '/b', '/zookeeper', '/zookeeper/config', '/zookeeper/quota'];
   expect(records.slice(1, -1).map((record) => ('path' in record ? record.path : record.type))).toEqual(paths);
   expect(records.at(-1)).toMatchObject({ type: 'snapshot-digest', since: zxidOf(db), wholeAt: zxidOf(db) });
@@ -219,7 +244,9 @@ test('a multi that is half applied when the snapshot ends causes no digest misma
 
 test('a snapshot of a tree that is still fuzzy defers its digest check to the same zxid [DIG-05]', () => {
   const leader = makeDatabase();
-  const log = [create('/a'), remove('/a'), create('/b'), setData('/b', 'x')].map((operation) => prepare(leader, operation));
+  const log = [create('/a'), remove('/a'), create('/b'), setData('/b', 'x')].map((operation) =>
+    prepare(leader, operation),
+  );
   const [first, ...others] = log as [Txn, ...Txn[]];
   apply(leader, first);
   const running = begin(leader);
@@ -233,7 +260,12 @@ test('a snapshot of a tree that is still fuzzy defers its digest check to the sa
 
 test("recovery tolerates replaying transactions applied between choosing a SNAP's zxid and serializing it [DIG-05] [SYNC-26]", () => {
   const leader = makeDatabase();
-  const log = [create('/a'), create('/b'), setData('/b', 'x')].map((operation) => prepare(leader, operation)) as [Txn, Txn, Txn];
+  const log = [create('/a'), create('/b'), setData('/b', 'x')].map((operation) => prepare(leader, operation)) as [
+    Txn,
+    Txn,
+    Txn,
+  ];
+
   apply(leader, log[0]);
   const name = zxidOf(leader);
   apply(leader, log[1]);
@@ -273,7 +305,9 @@ test('a znode deleted and recreated during a snapshot keeps its children, unless
     walk(db, running, 2); // Visits the root, which lists /p.
     const log = [remove('/p'), create('/p'), create('/p/c')].map((operation) => prepare(db, operation));
     for (const txn of log) apply(db, txn);
-    const { nodes } = stateOf(recover(walk(db, running), log, decisions)) as { nodes: { path: string; children: string[] }[] };
+    const { nodes } = stateOf(recover(walk(db, running), log, decisions)) as {
+      nodes: { path: string; children: string[] }[];
+    };
     return nodes.flatMap(({ path, children }) => (path.startsWith('/p') ? [`${path}: ${children.join()}`] : []));
   };
   expect(run({})).toEqual(['/p: c', '/p/c: ']);
@@ -292,7 +326,10 @@ test('loading refuses a znode without a parent, and a truncated stream keeps wha
     { path: '/a', children: ['b'] },
     { path: '/a/b', children: [] },
   ]);
-  expect(() => recover({ name: 0, records: records.filter((_, i) => i !== 2) }, [])).toThrow('/a/b comes before its parent');
+
+  expect(() => recover({ name: 0, records: records.filter((_, i) => i !== 2) }, [])).toThrow(
+    '/a/b comes before its parent',
+  );
 });
 
 test('clearing resets the database to that of a new server', () => {
@@ -314,6 +351,7 @@ test('snapshot record sizes match the file format', () => {
     sizes.push(walked.bytes);
     cursor = walked.cursor;
   }
+
   const nodes = [4 + 4, 14 + 4, 21 + 4, 20 + 4, 4 + 3 + 4 + 3].map((bytes) => bytes + 68);
   expect(sizes.toSorted((a, b) => a - b)).toEqual([4 + 12, 5 + 20, ...nodes].toSorted((a, b) => a - b));
 });

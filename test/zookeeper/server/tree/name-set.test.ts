@@ -27,6 +27,7 @@ test("20,000 names iterate in Java's order after some are removed and added agai
     names.filter((_, i) => i % 9 === 0),
     fewer,
   );
+
   expect([all.length, hashCode(listOf(all).join())]).toEqual([15_556, -456_198_226]);
   expect(sortedListOf(all)).toEqual(listOf(all).toSorted((a, b) => (a < b ? -1 : 1)));
   expect([names[0], names[3], names[1]].map((name = '') => hasName(all, name))).toEqual([true, false, true]);

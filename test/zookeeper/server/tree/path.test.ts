@@ -1,7 +1,28 @@
 import { expect, test } from 'vitest';
-import { isSpecialPath, isValidPath, nameOf, parentOf, sequenceSuffix } from '../../../../src/zookeeper/server/tree/path.ts';
+import {
+  isSpecialPath,
+  isValidPath,
+  nameOf,
+  parentOf,
+  sequenceSuffix,
+} from '../../../../src/zookeeper/server/tree/path.ts';
 
-const valid = ['/', '/a', '/a/b', '/...', '/.a', '/a.', '/..a', '/a b', '/\u00a0', '/\uffef', '/__proto__', '/zookeeper', '/-1', '/01'];
+const valid = [
+  '/',
+  '/a',
+  '/a/b',
+  '/...',
+  '/.a',
+  '/a.',
+  '/..a',
+  '/a b',
+  '/\u00a0',
+  '/\uffef',
+  '/__proto__',
+  '/zookeeper',
+  '/-1',
+  '/01',
+];
 const invalid = [
   '',
   'a',
@@ -36,7 +57,15 @@ test('invalid paths are refused [TREE-15] [TREE-29]', () => {
 });
 
 test('the parent is the text before the last slash, and there is none without a slash or with a NUL [VAL-17]', () => {
-  expect(['/a', '/', '/a/', 'x/y', '/a/b/c', 'a', '/a\0/b'].map(parentOf)).toEqual(['', '', '/a', 'x', '/a/b', null, null]);
+  expect(['/a', '/', '/a/', 'x/y', '/a/b/c', 'a', '/a\0/b'].map(parentOf)).toEqual([
+    '',
+    '',
+    '/a',
+    'x',
+    '/a/b',
+    null,
+    null,
+  ]);
   expect(['/a', '/a/b', '/'].map(nameOf)).toEqual(['a', 'b', '']);
 });
 

@@ -1,8 +1,6 @@
 // Each operation checks the ACL at the right point among its other checks (ACL-02).
 
 import { describe, expect, test } from 'vitest';
-import { digestId } from '../../../../src/zookeeper/server/tree/auth-provider.ts';
-import { nodeAt } from '../../../../src/zookeeper/server/tree/data-tree.ts';
 import {
   OPEN_ACL_UNSAFE,
   PERMS,
@@ -12,6 +10,8 @@ import {
   type Id,
   type Operation,
 } from '../../../../src/zookeeper/server/protocol.ts';
+import { digestId } from '../../../../src/zookeeper/server/tree/auth-provider.ts';
+import { nodeAt } from '../../../../src/zookeeper/server/tree/data-tree.ts';
 import { bodyOf } from '../../../../src/zookeeper/server/tree/txn-body.ts';
 import {
   apply,
@@ -35,7 +35,13 @@ const above: Id = { scheme: 'super', id: '' };
 /** Returns an ACL that grants these permissions to alice and nothing to others. */
 const only = (perms: number): Acl => [{ perms, ...alice }];
 const setAcl = (path: string, acl: Acl, version = -1): Operation => ({ op: 'setACL', path, acl, version });
-const createWith = (path: string, acl: Acl): Operation => ({ op: 'create2', path, data: null, acl, mode: 'PERSISTENT' });
+const createWith = (path: string, acl: Acl): Operation => ({
+  op: 'create2',
+  path,
+  data: null,
+  acl,
+  mode: 'PERSISTENT',
+});
 
 /** Makes a tree with /p and /p/a, both of which grant these permissions to alice. */
 function makeGuarded(perms: number, ...args: Parameters<typeof makeDatabase>): Database {
@@ -46,7 +52,12 @@ function makeGuarded(perms: number, ...args: Parameters<typeof makeDatabase>): D
   return db;
 }
 
-function writeAs(db: Database, operation: Operation, authInfo: readonly Id[], sessionCheck: ErrorCode = 'OK'): ErrorCode {
+function writeAs(
+  db: Database,
+  operation: Operation,
+  authInfo: readonly Id[],
+  sessionCheck: ErrorCode = 'OK',
+): ErrorCode {
   return apply(db, prepare(db, operation, session(1), sessionCheck, authInfo)).error;
 }
 
@@ -63,6 +74,7 @@ describe('each operation requires its permission on the znode or its parent [ACL
     ['setData: WRITE', WRITE, setData('/p/a', 'x')],
     ['setACL: ADMIN', ADMIN, setAcl('/p/a', OPEN_ACL_UNSAFE)],
   ];
+
   test.for(writes)('%s', ([, needs, operation]) => {
     expect(writeAs(makeGuarded(needs), operation, [alice])).toBe('OK');
     expect(writeAs(makeGuarded(ALL - needs), operation, [alice])).toBe('NOAUTH');
@@ -88,6 +100,7 @@ describe('each operation requires its permission on the znode or its parent [ACL
     ['getAllChildrenNumber', READ, { op: 'getAllChildrenNumber', path: '/p/a' }],
     ['getACL', READ | ADMIN, { op: 'getACL', path: '/p/a' }],
   ];
+
   test.for(reads)('%s [VAL-07] [VAL-08] [VAL-09]', ([, needs, operation]) => {
     expect(readAs(makeGuarded(needs), operation, [alice])).toBe('OK');
     expect(readAs(makeGuarded(ALL - needs), operation, [alice])).toBe('NOAUTH');
@@ -97,7 +110,9 @@ describe('each operation requires its permission on the znode or its parent [ACL
   });
 
   test('without ZOOKEEPER-2590, exists requires no permission [VAL-07]', () => {
-    expect(readAs(makeGuarded(0, { existsChecksAcl: false }), { op: 'exists', path: '/p/a', watch: false }, [])).toBe('OK');
+    expect(readAs(makeGuarded(0, { existsChecksAcl: false }), { op: 'exists', path: '/p/a', watch: false }, [])).toBe(
+      'OK',
+    );
   });
 });
 
@@ -146,7 +161,11 @@ describe('setACL', () => {
     const db = makeDatabase();
     write(db, create('/a', 'x'));
     const before = statAt(db, '/a');
-    expect(write(db, setAcl('/a', READ_ACL_UNSAFE, 0)).result).toEqual({ op: 'setACL', stat: { ...before, aversion: 1 } });
+    expect(write(db, setAcl('/a', READ_ACL_UNSAFE, 0)).result).toEqual({
+      op: 'setACL',
+      stat: { ...before, aversion: 1 },
+    });
+
     expect(statAt(db, '/a')).toEqual({ ...before, aversion: 1 });
     expect(nodeAt(db.parts, db.refs, '/a')?.acl).toEqual(READ_ACL_UNSAFE);
     expect(writeAs(db, setAcl('/a', OPEN_ACL_UNSAFE, 1), [])).toBe('NOAUTH');
@@ -157,7 +176,12 @@ describe('setACL', () => {
     const db = makeDatabase();
     write(db, create('/a'));
     const txns = [prepare(db, setAcl('/a', only(WRITE))), prepare(db, setData('/a', 'x')), prepare(db, create('/a/b'))];
-    expect(txns.map(bodyOf).map((body) => (body.type === 'error' ? body.error : body.type))).toEqual(['setACL', 'NOAUTH', 'NOAUTH']);
+    expect(txns.map(bodyOf).map((body) => (body.type === 'error' ? body.error : body.type))).toEqual([
+      'setACL',
+      'NOAUTH',
+      'NOAUTH',
+    ]);
+
     for (const txn of txns) apply(db, txn);
     expect(digestMismatches(db)).toEqual([]);
   });
@@ -178,6 +202,7 @@ test('getACL hides hashes from a client that has only READ [VAL-09]', () => {
     const { result } = read(db, { op: 'getACL', path: '/a' }, 1, session(1), authInfo);
     return result?.op === 'getACL' ? result.acl.map(({ id }) => id) : result;
   };
+
   expect(shown([])).toEqual(['alice:x', 'anyone']);
   expect(shown([alice])).toEqual([alice.id, 'anyone']);
 });

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { peek } from '../../../../src/base/parts.ts';
+import { sessionTimeout } from '../../../../src/zookeeper/server/session-table.ts';
 import {
   applySteps,
   applyTxn,
@@ -7,7 +8,6 @@ import {
   NOTHING_APPLIED,
   removeDeadEphemerals,
 } from '../../../../src/zookeeper/server/tree/process-txn.ts';
-import { sessionTimeout } from '../../../../src/zookeeper/server/session-table.ts';
 import {
   apply,
   check,
@@ -34,8 +34,16 @@ const lastProcessed = (db: Database): number => peek(db.parts, db.refs.database)
 
 test('applying each type of write returns the matching result or error', () => {
   const db = makeDatabase();
-  expect(write(db, create('/a', 'x'))).toMatchObject({ error: 'OK', result: { op: 'create', path: '/a', stat: { dataLength: 1 } } });
-  expect(write(db, setData('/a', 'yy'))).toMatchObject({ error: 'OK', result: { op: 'setData', stat: { version: 1, dataLength: 2 } } });
+  expect(write(db, create('/a', 'x'))).toMatchObject({
+    error: 'OK',
+    result: { op: 'create', path: '/a', stat: { dataLength: 1 } },
+  });
+
+  expect(write(db, setData('/a', 'yy'))).toMatchObject({
+    error: 'OK',
+    result: { op: 'setData', stat: { version: 1, dataLength: 2 } },
+  });
+
   expect(write(db, check('/a', 1))).toMatchObject({ error: 'OK', result: { op: 'check' } });
   expect(write(db, remove('/a', 1))).toMatchObject({ error: 'OK', result: { op: 'delete' } });
   expect(write(db, remove('/a'))).toMatchObject({ error: 'NONODE', result: null });
@@ -65,6 +73,7 @@ test('a failed multi has no top-level error and returns one code per operation [
     op: 'multi',
     results: ['OK', 'OK', 'NONODE', 'RUNTIMEINCONSISTENCY'].map((each) => ({ error: each, result: null })),
   });
+
   expect(stateOf(db)).toEqual({ ...(before as object), lastProcessedZxid: lastProcessed(db) });
 });
 
@@ -79,7 +88,13 @@ test('a session is in the table from its creation to its close, on every server 
   const db = makeDatabase();
   openSession(db, session(3), 12_000);
   expect(sessionTimeout(db.parts, db.refs.sessions, session(3))).toBe(12_000);
-  expect(db.notes).toContainEqual({ type: 'session-opened', session: session(3), timeoutMs: 12_000, zxid: lastProcessed(db) });
+  expect(db.notes).toContainEqual({
+    type: 'session-opened',
+    session: session(3),
+    timeoutMs: 12_000,
+    zxid: lastProcessed(db),
+  });
+
   write(db, closeSession, session(3));
   expect(sessionTimeout(db.parts, db.refs.sessions, session(3))).toBeNull();
 });
@@ -91,7 +106,12 @@ test('closeSession deletes listed and leftover ephemerals under one zxid and tol
   const txn = txnOf(db, { type: 'closeSession', paths2Delete: ['/gone', '/listed'] });
   expect(apply(db, txn)).toMatchObject({ error: 'OK', deleted: ['/listed', '/left'] });
   expect(statAt(db, '/')).toMatchObject({ pzxid: txn.zxid, numChildren: 1 });
-  expect(db.notes).toContainEqual({ type: 'session-closed', session: session(1), zxid: txn.zxid, deleted: ['/listed', '/left'] });
+  expect(db.notes).toContainEqual({
+    type: 'session-closed',
+    session: session(1),
+    zxid: txn.zxid,
+    deleted: ['/listed', '/left'],
+  });
 });
 
 test("with ephemeralsDeletedOnClose false, a closed session's ephemerals remain", () => {
@@ -128,7 +148,11 @@ test('applying a transaction step by step gives the same result, and only the la
     read(db, { op: 'getChildren', path: '/', watch: true }, 1, session(2));
     read(db, { op: 'exists', path: '/f', watch: true }, 1, session(2));
   }
-  for (const operation of [multi(create('/a'), setData('/a', 'x'), remove('/e')), multi(create('/b'), remove('/no')), closeSession]) {
+  for (const operation of [
+    multi(create('/a'), setData('/a', 'x'), remove('/e')),
+    multi(create('/b'), remove('/no')),
+    closeSession,
+  ]) {
     const txn = prepare(steps, operation);
     const before = lastProcessed(steps);
     let outcome = NOTHING_APPLIED;
@@ -136,6 +160,7 @@ test('applying a transaction step by step gives the same result, and only the la
       expect(lastProcessed(steps)).toBe(before);
       outcome = applyTxnStep(steps, txn, step, outcome);
     }
+
     expect(outcome).toEqual(applyTxn(whole, prepare(whole, operation)));
     expect(stateOf(steps)).toEqual(stateOf(whole));
   }
@@ -167,10 +192,13 @@ test('a leader that loads removes ephemerals whose session is unknown, without a
     session(1),
     session(1),
   ]);
+
   expect(lastProcessed(db)).toBe(before);
 });
 
 test('applying a transaction that belongs to another layer is treated as a bug', () => {
   const db = makeDatabase();
-  expect(() => applyTxn(db, { ...prepare(db, create('/a')), body: { type: 'other' } })).toThrow('a transaction of type other');
+  expect(() => applyTxn(db, { ...prepare(db, create('/a')), body: { type: 'other' } })).toThrow(
+    'a transaction of type other',
+  );
 });

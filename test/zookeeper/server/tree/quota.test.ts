@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { bytesOfUtf8, utf8OfBytes } from '../../../../src/base/bytes.ts';
 import { own, peek } from '../../../../src/base/parts.ts';
-import { nodeAt } from '../../../../src/zookeeper/server/tree/data-tree.ts';
 import type { ErrorCode, Operation } from '../../../../src/zookeeper/server/protocol.ts';
+import { nodeAt } from '../../../../src/zookeeper/server/tree/data-tree.ts';
 import { parseStats, quotaPrefix, setupQuotas, statsText } from '../../../../src/zookeeper/server/tree/quota.ts';
 import { bodyOf } from '../../../../src/zookeeper/server/tree/txn-body.ts';
 import {
@@ -53,7 +53,13 @@ describe('the quota string format [QUOTA-07]', () => {
   });
 
   test("fails to parse when a value isn't a number", () => {
-    expect(['count', 'count=x', 'count=1.5', ',count=1', 'count=1,=bytes'].map(parse)).toEqual([null, null, null, null, null]);
+    expect(['count', 'count=x', 'count=1.5', ',count=1', 'count=1,=bytes'].map(parse)).toEqual([
+      null,
+      null,
+      null,
+      null,
+      null,
+    ]);
     expect(parseStats(null)).toBeNull();
   });
 
@@ -87,7 +93,10 @@ describe('usage', () => {
     const before = statAt(db, '/zookeeper/quota/q/zookeeper_stats');
     for (let i = 0; i < 9; i++) write(db, create(`/q/${i}`, ''));
     expect(usage(db, '/q')).toBe('count=10,bytes=0');
-    expect(statAt(db, '/zookeeper/quota/q/zookeeper_stats')).toEqual({ ...before, dataLength: 'count=10,bytes=0'.length });
+    expect(statAt(db, '/zookeeper/quota/q/zookeeper_stats')).toEqual({
+      ...before,
+      dataLength: 'count=10,bytes=0'.length,
+    });
   });
 
   test('is charged to the nearest quota above, and to no other [QUOTA-03]', () => {
@@ -98,14 +107,9 @@ describe('usage', () => {
     write(db, create('/q/out', '22'));
     write(db, create('/qq/x', '333'));
     expect([usage(db, '/q'), usage(db, '/q/in')]).toEqual(['count=3,bytes=2', 'count=2,bytes=1']);
-    expect(['/q/in/x/y', '/q/in', '/q/inn', '/q', '/qq', '/'].map((path) => quotaPrefix(db.parts, db.refs, path))).toEqual([
-      '/q/in',
-      '/q/in',
-      '/q',
-      '/q',
-      null,
-      null,
-    ]);
+    expect(
+      ['/q/in/x/y', '/q/in', '/q/inn', '/q', '/qq', '/'].map((path) => quotaPrefix(db.parts, db.refs, path)),
+    ).toEqual(['/q/in', '/q/in', '/q', '/q', null, null]);
   });
 
   test('is no longer tracked once the limits are removed [QUOTA-02]', () => {
@@ -151,6 +155,7 @@ describe('limits [QUOTA-05]', () => {
     db.notes.length = 0;
     return db;
   }
+
   const notes = (db: Database): unknown => db.notes.filter(({ type }) => type === 'quota-exceeded');
 
   test('a hard limit refuses what goes beyond it, and only that', () => {
@@ -171,6 +176,7 @@ describe('limits [QUOTA-05]', () => {
       { type: 'quota-exceeded', path: '/q', of: 'count', value: 2, limit: 1, isHard: false },
       { type: 'quota-exceeded', path: '/q', of: 'bytes', value: 4, limit: 3, isHard: false },
     ]);
+
     const lax = makeLimited('countHardLimit=1', false);
     expect(errorOf(lax, create('/q/a', 'x'))).toBe('OK');
     expect(notes(lax)).toEqual([]);

@@ -47,9 +47,16 @@ export function ClientsFigure({ beat, picture, clients, scope, onPress }: Props)
   const clock = useMemo(() => ({ subscribe: onTick, now: shownTime, isStill }), [isStill]);
 
   const application = stepPicture(picture, clients, scope);
-  const counts = { far: 0, near: application.cards.length, znodes: application.znodes.length, servers: stage.servers.length };
+  const counts = {
+    far: 0,
+    near: application.cards.length,
+    znodes: application.znodes.length,
+    servers: stage.servers.length,
+  };
+
   const layout = frame.width > 0 && frame.height > 0 ? layOutClients(counts, frame) : null;
   const details = allowedDetails(beat.draw, scope);
+
   // The reader has to type them.
   const hasFullNames = beat.panes.includes('console');
   const clientOf = (card: ApplicationCard | undefined): LessonClient | undefined =>
@@ -60,14 +67,21 @@ export function ClientsFigure({ beat, picture, clients, scope, onPress }: Props)
     const { version = null, endsSession = false } = picture.changes.find(({ path }) => path === row.path) ?? {};
     if (row.kind === 'deleted' && endsSession && !hasFullNames) return { name, note: CLIENTS_TEXT.goneWithSession };
     if (row.kind !== 'znode' || row.folded > 0) return { name, note: rowNote(row) };
+
     if (details.includes('versions') && version !== null && row.value !== '') {
       return { name, note: '', suffix: CLIENTS_TEXT.version(version) };
     }
+
     return { name, note: row.isEphemeral && !hasFullNames ? CLIENTS_TEXT.ephemeral : '' };
   };
 
   return (
-    <section ref={root} className="clients-figure" aria-label={DIAGRAM_TEXT.title} style={{ minHeight: leastHeight(counts, frame.width) }}>
+    <section
+      ref={root}
+      className="clients-figure"
+      aria-label={DIAGRAM_TEXT.title}
+      style={{ minHeight: leastHeight(counts, frame.width) }}
+    >
       {layout !== null && (
         <ApplicationPicture
           {...{ stage, application, layout, onPress }}
@@ -79,9 +93,22 @@ export function ClientsFigure({ beat, picture, clients, scope, onPress }: Props)
           {layout.replies.map((box, i) => {
             const client = clientOf(application.cards[i]);
             if (client === undefined) return null;
-            const all = [...stepReplies(client, scope).map((update) => describeReply(update, details)), ...describePending(client)];
+
+            const all = [
+              ...stepReplies(client, scope).map((update) => describeReply(update, details)),
+              ...describePending(client),
+            ];
+
             const replies = hasFullNames ? all : all.map(shortenNames);
-            return <Replies key={client.name} name={personName(client.name)} replies={replies} box={box} isSlim={layout.isSlim} />;
+            return (
+              <Replies
+                key={client.name}
+                name={personName(client.name)}
+                replies={replies}
+                box={box}
+                isSlim={layout.isSlim}
+              />
+            );
           })}
           {!scope.hasTree && (
             <p className="hidden-tree" style={boxStyle(layout.panel)}>

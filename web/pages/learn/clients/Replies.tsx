@@ -17,10 +17,17 @@ export function Replies({ name, replies, box, isSlim }: Props): ReactElement | n
 
   const { shown, earlier } = fitReplies(replies, box, isSlim);
   return (
-    <ol className="client-replies" data-below={isSlim || undefined} aria-label={CLIENTS_TEXT.replies(name)} style={boxStyle(box)}>
+    <ol
+      className="client-replies"
+      data-below={isSlim || undefined}
+      aria-label={CLIENTS_TEXT.replies(name)}
+      style={boxStyle(box)}
+    >
       {shown.map(({ kind, heading, answer }, i) => (
         <li key={i} data-reply={kind}>
-          {i === 0 && earlier.length > 0 && <em title={CLIENTS_TEXT.list(earlier)}>{CLIENTS_TEXT.earlier(earlier.length)}</em>}
+          {i === 0 && earlier.length > 0 && (
+            <em title={CLIENTS_TEXT.list(earlier)}>{CLIENTS_TEXT.earlier(earlier.length)}</em>
+          )}
           <span>{heading}</span>{' '}
           <b>
             {kind === 'notified' && <Icon name="eye" size={12} />}

@@ -1,4 +1,7 @@
-/** One bar for a step about clients: how far it has played, and its faults. It counts events, because most steps take almost no time. */
+/**
+ * One bar for a step about clients: how far it has played, and its faults. It counts events, because most steps take
+ * almost no time.
+ */
 import type { ReactElement } from 'react';
 import { tenthsText } from '../../../../src/text/time.ts';
 import { moveCursor } from '../../../run/controller.ts';
@@ -16,7 +19,9 @@ export function StepBar({ progress }: { readonly progress: LessonProgress }): Re
   const begun = progress.begun.map((place) => place.event);
   const start = stepStart(begun, event);
   const from = useStore((state) => replayableRange(state)?.from) ?? start;
-  const to = useStore((state) => replayableRange(state)?.to ?? (progress.phase === 'running' ? state.cursor.head : state.cursor.event));
+  const to = useStore(
+    (state) => replayableRange(state)?.to ?? (progress.phase === 'running' ? state.cursor.head : state.cursor.event),
+  );
 
   const spans = changes
     .map((change, i) => ({ ...change, end: changes[i + 1]?.event ?? Infinity }))

@@ -12,7 +12,10 @@ const BUBBLES_MAX = 4;
 const SIZES = { wide: { line: 14, frame: 10 }, slim: { line: 13, frame: 4 } } as const;
 const PADDING = 14;
 
-/** Keeps the latest replies. Notifications at the end share a bubble if that leaves out fewer, such as the request that set their watch. */
+/**
+ * Keeps the latest replies. Notifications at the end share a bubble if that leaves out fewer, such as the request that
+ * set their watch.
+ */
 export function fitReplies(replies: readonly Reply[], room: Size, isSlim: boolean): FittedReplies {
   const hidden = Math.min(replies.length - 1, countHidden(replies, room, isSlim));
   const separate = { shown: replies.slice(hidden), earlier: replies.slice(0, hidden) };
@@ -31,7 +34,11 @@ function countHidden(replies: readonly Reply[], room: Size, isSlim: boolean): nu
   const countLines = (text: string, size: number): number =>
     text.split('\n').reduce((sum, each) => sum + Math.ceil(measureText(each, size) / (room.width - PADDING)), 0);
 
-  const heights = replies.map(({ heading, answer }) => frame + line * (countLines(heading, 10.5) + countLines(answer, 12)));
-  const fitting = heights.filter((_, i) => heights.slice(i).reduce((sum, height) => sum + height) <= room.height).length;
+  const heights = replies.map(
+    ({ heading, answer }) => frame + line * (countLines(heading, 10.5) + countLines(answer, 12)),
+  );
+  const fitting = heights.filter(
+    (_, i) => heights.slice(i).reduce((sum, height) => sum + height) <= room.height,
+  ).length;
   return replies.length - Math.min(BUBBLES_MAX, fitting);
 }

@@ -1,5 +1,14 @@
-/** Places a lesson's cards with room for their replies: on their left, or below them in a narrow window. It all grows with the room. */
-import { leftOf, neededHeight, placePanel, type ApplicationLayout, type SeatCounts } from '../../../panes/ensemble/application/layout.ts';
+/**
+ * Places a lesson's cards with room for their replies: on their left, or below them in a narrow window. It all grows
+ * with the room.
+ */
+import {
+  leftOf,
+  neededHeight,
+  placePanel,
+  type ApplicationLayout,
+  type SeatCounts,
+} from '../../../panes/ensemble/application/layout.ts';
 import type { Box, Size } from '../../../robots/geometry.ts';
 
 export interface ClientsLayout extends ApplicationLayout {
@@ -51,7 +60,12 @@ function placeBelow(middles: readonly number[], pitch: number, room: number): Co
   const across = Math.min(width + 176, room - 3 * GAP);
   return {
     cards: middles.map((y) => ({ x: GAP + width / 2, y: y + GAP + (height - pitch) / 2, width, height })),
-    replies: middles.map((y) => ({ x: GAP + across / 2, y: y + (height + GAP) / 2 + 2, width: across, height: pitch - height - GAP })),
+    replies: middles.map((y) => ({
+      x: GAP + across / 2,
+      y: y + (height + GAP) / 2 + 2,
+      width: across,
+      height: pitch - height - GAP,
+    })),
     labelRoom: { width: across - width + GAP, height },
   };
 }

@@ -1,4 +1,7 @@
-/** The stage of a step about Zab's handshake: the servers in a row, and below them what they've sent and saved since the lesson began. */
+/**
+ * The stage of a step about Zab's handshake: the servers in a row, and below them what they've sent and saved since the
+ * lesson began.
+ */
 import { useRef, useState, type ComponentProps, type ReactElement } from 'react';
 import type { HandshakeBlock } from '../../../../src/view/lesson/handshake/blocks.ts';
 import { listFoldable } from '../../../../src/view/lesson/handshake/folding.ts';
@@ -45,8 +48,11 @@ export function HandshakeFigure({ servers, focus, answers, buttonOf }: Props): R
 
 function Blocks({ servers }: Pick<Props, 'servers'>): ReactElement {
   const since = useStore(({ lessonProgress }) => lessonProgress?.begun[0]?.event ?? 0);
-  const start = useStore(({ lessonProgress, cursor }) => stepStart(lessonProgress?.begun.map(({ event }) => event) ?? [], cursor.event));
+  const start = useStore(({ lessonProgress, cursor }) =>
+    stepStart(lessonProgress?.begun.map(({ event }) => event) ?? [], cursor.event),
+  );
   const isChallenge = useStore((state) => currentStep(state)?.isGoal === true);
+
   // A timeout draws nearer without any event.
   const restingAt = useStore((state) => (isRunPlaying(state) ? -1 : state.cursor.time));
   const blocks = useQuery('handshake', { since }, { dependsOn: String(restingAt) }) ?? [];
@@ -101,7 +107,12 @@ function Block({ block: { label, gist, rows }, servers, start, canFold }: BlockP
   return (
     <div className="handshake-block">
       {canFold ? (
-        <button type="button" className="handshake-label link" aria-expanded={isOpened} onClick={() => setOpened(!isOpened)}>
+        <button
+          type="button"
+          className="handshake-label link"
+          aria-expanded={isOpened}
+          onClick={() => setOpened(!isOpened)}
+        >
           {label} <i aria-hidden="true">›</i>
         </button>
       ) : (

@@ -25,8 +25,12 @@ export function RowContent({ row, servers }: Props): ReactElement {
       </>
     );
   }
+
   if (row.kind !== 'message') {
-    const place: Record<string, string> = { '--line-x': `${100 * xOf(row.node)}cqw`, '--column': `${100 / servers.length}cqw` };
+    const place: Record<string, string> = {
+      '--line-x': `${100 * xOf(row.node)}cqw`,
+      '--column': `${100 / servers.length}cqw`,
+    };
     return (
       <span className="handshake-outcome" style={place}>
         {row.text}
@@ -40,8 +44,8 @@ export function RowContent({ row, servers }: Props): ReactElement {
   return (
     <>
       <span className="handshake-words" style={placeAt((Math.min(...ends) + Math.max(...ends)) / 2)}>
-        <span className="hidden">{HANDSHAKE_TEXT.route(nameOf(from), receivers.map(nameOf))}</span> <b>{name}</b> {detail}{' '}
-        <em>{trouble}</em>
+        <span className="hidden">{HANDSHAKE_TEXT.route(nameOf(from), receivers.map(nameOf))}</span> <b>{name}</b>{' '}
+        {detail} <em>{trouble}</em>
       </span>
       {arrows.map(({ to, state }) => (
         <i

@@ -11,11 +11,23 @@ import type { LessonStepProps } from './step.ts';
 
 const WAITS_MS = [10, 1000, 5000];
 
-export function ChallengeClock({ progress: { phase, answer, isHeld, startedAt }, beat }: LessonStepProps): ReactElement | null {
+export function ChallengeClock({
+  progress: { phase, answer, isHeld, startedAt },
+  beat,
+}: LessonStepProps): ReactElement | null {
   const isOver = useStore((state) => state.internalError !== null || isChallengeLost(state));
   const isStopped = useStore((state) => !isRunPlaying(state) && (isHeld || phase !== 'running'));
   const elapsed = useStore(({ cursor }) => GUIDE_TEXT.elapsed(Math.max(0, cursor.time - (startedAt ?? Infinity))));
-  if (!beat.isGoal || isOver || phase === 'setup' || phase === 'over' || (phase === 'running' && answer !== SOLVED_BY_READER)) return null;
+  if (
+    !beat.isGoal ||
+    isOver ||
+    phase === 'setup' ||
+    phase === 'over' ||
+    (phase === 'running' && answer !== SOLVED_BY_READER)
+  ) {
+    return null;
+  }
+
   return (
     <fieldset className="lesson-clock" aria-label={GUIDE_TEXT.clock}>
       <button

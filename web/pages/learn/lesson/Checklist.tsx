@@ -12,7 +12,9 @@ export function Checklist({ progress }: Pick<LessonStepProps, 'progress'>): Reac
   const { verdict, phase } = progress;
   const run = useStore((state) => state.run);
   if (verdict === null) return null;
-  const next = phase === 'told' || verdict.loss !== null ? undefined : verdict.checklist.find(({ state }) => state === 'open');
+
+  const next =
+    phase === 'told' || verdict.loss !== null ? undefined : verdict.checklist.find(({ state }) => state === 'open');
   return (
     <ul className="lesson-checklist" aria-label={GUIDE_TEXT.goal}>
       {verdict.checklist.map((item, i) => (
@@ -22,7 +24,9 @@ export function Checklist({ progress }: Pick<LessonStepProps, 'progress'>): Reac
           <p>
             {' '}
             <span key={item.state}>
-              <WithLiterals text={smartQuotes(substituteNamesInText(item.text, boundNames({ lessonProgress: progress, run })))} />
+              <WithLiterals
+                text={smartQuotes(substituteNamesInText(item.text, boundNames({ lessonProgress: progress, run })))}
+              />
               <span className="hidden">{GUIDE_TEXT.goalStates[item.state]}</span>
               {item === next && item.found !== '' && (
                 <small className="muted" aria-live="off">

@@ -1,4 +1,7 @@
-/** The possible answers to a step's question. Once the reader has answered, an icon and a label mark the correct one and the reader's. */
+/**
+ * The possible answers to a step's question. Once the reader has answered, an icon and a label mark the correct one and
+ * the reader's.
+ */
 import type { ReactElement } from 'react';
 import { Icon } from '../../../browser/icons.tsx';
 import { chooseAnswer } from '../../../run/lesson.ts';

@@ -48,6 +48,7 @@ export function Lesson({
     for (const scroller of [box.current, box.current?.closest('main')]) scroller?.scrollTo({ top: 0 });
     // oxlint-disable-next-line react/exhaustive-effect-dependencies
   }, [progress.beat]);
+
   return (
     <section className={beat.isGoal ? 'lesson is-challenge' : 'lesson'} aria-label={GUIDE_TEXT.title} ref={box}>
       <LessonHead progress={progress} run={run} number={number} share={share} />
@@ -83,7 +84,11 @@ export function Lesson({
               {progress.phase === 'over' ? GUIDE_TEXT.tryIt : GUIDE_TEXT.reset}
             </button>
           )}
-        {isAtEnd && onward !== null ? <OnwardLinks onward={onward} /> : <MainButton progress={progress} beat={beat} isLast={isLast} />}
+        {isAtEnd && onward !== null ? (
+          <OnwardLinks onward={onward} />
+        ) : (
+          <MainButton progress={progress} beat={beat} isLast={isLast} />
+        )}
       </div>
     </section>
   );
@@ -125,12 +130,13 @@ function LessonHead({ progress, run, number, share }: HeadProps): ReactElement {
 
 function Hint({ text }: { readonly text: string }): ReactElement {
   const [isShown, show] = useState(false);
-  if (isShown)
+  if (isShown) {
     return (
       <p className="lesson-hint" ref={reveal}>
         <WithLiterals text={text} />
       </p>
     );
+  }
   return (
     <p>
       <button type="button" className="link" onClick={() => show(true)}>
@@ -160,7 +166,10 @@ function MainButton({ progress, beat, isLast }: LessonStepProps & { readonly isL
   );
 }
 
-function mainAction({ progress: { phase, answer }, beat }: LessonStepProps, isLast: boolean): readonly [label: string, press: Operation] {
+function mainAction(
+  { progress: { phase, answer }, beat }: LessonStepProps,
+  isLast: boolean,
+): readonly [label: string, press: Operation] {
   if (phase === 'running' && !(beat.isGoal && answer === SOLVED_BY_READER)) return [GUIDE_TEXT.ahead, endBeat];
   if (phase === 'over' || beat.isStill) return [isLast ? GUIDE_TEXT.finish : GUIDE_TEXT.next, nextBeat];
   if (beat.isGoal) return [GUIDE_TEXT.oneWay, showSolution];

@@ -1,4 +1,7 @@
-/** What a lesson's last step offers: its pitfalls, a lab, the course's next scenarios, the matching application, faults to try, and related scenarios. */
+/**
+ * What a lesson's last step offers: its pitfalls, a lab, the course's next scenarios, the matching application, faults
+ * to try, and related scenarios.
+ */
 import type { ReactElement } from 'react';
 import {
   isLesson,
@@ -38,13 +41,17 @@ export function LessonEnd({ run: { beats, tries, next }, id: lesson, onward }: P
   const labs = isInCourse && EMBEDDED === null ? labsOf(course).filter(({ offeredBy }) => offeredBy === lesson) : [];
   const scenarios = isInCourse && EMBEDDED === null ? listScenariosAfter(course, lesson) : [];
 
-  const applications = APPLICATION_LINKS.cards.filter(({ address }) => next.some((id) => lessonAddress(id) === address));
+  const applications = APPLICATION_LINKS.cards.filter(({ address }) =>
+    next.some((id) => lessonAddress(id) === address),
+  );
   const pitfalls = listPitfalls(beats, next);
   const isShown = (id: string): boolean =>
     id === onward || pitfalls.includes(id) || applications.some(({ address }) => lessonAddress(id) === address);
   const isOffCourse = (id: string, text: string): boolean =>
     isInCourse && scenarioKind(text) === 'lesson' && lessonNumber(course, id) === 0;
-  const related = next.flatMap((id) => (isShown(id) ? [] : (findScenario(id) ?? []))).filter(({ id, text }) => !isOffCourse(id, text));
+  const related = next
+    .flatMap((id) => (isShown(id) ? [] : (findScenario(id) ?? [])))
+    .filter(({ id, text }) => !isOffCourse(id, text));
 
   return (
     <div className="lesson-end" tabIndex={-1}>

@@ -35,7 +35,11 @@ export function LessonText({ text, className, heading: Heading }: Props): ReactE
   return (
     <div {...around}>
       {Heading !== undefined && (
-        <Heading tabIndex={-1} data-holds-focus className={first.length > HEADLINE_MAX ? 'lesson-headline is-long' : 'lesson-headline'}>
+        <Heading
+          tabIndex={-1}
+          data-holds-focus
+          className={first.length > HEADLINE_MAX ? 'lesson-headline is-long' : 'lesson-headline'}
+        >
           <WithLiterals text={first} />
         </Heading>
       )}

@@ -22,11 +22,13 @@ const LINGER_MS = 1200;
 export function StepOutcome({ progress, beat, isLast }: LessonStepProps & { readonly isLast: boolean }): ReactElement {
   const box = useRef<HTMLDivElement>(null);
   const isDone = progress.phase === 'over' || beat.isStill;
-  const hasOutcome = progress.phase === 'over' || progress.phase === 'astray' || isChallengeLost({ lessonProgress: progress });
+  const hasOutcome =
+    progress.phase === 'over' || progress.phase === 'astray' || isChallengeLost({ lessonProgress: progress });
   const delayMs = useStore(({ isNarrow }) => (isNarrow && progress.phase === 'over' ? LINGER_MS : 0));
   useEffect(() => {
     const element = box.current;
     if (!hasOutcome || element === null) return undefined;
+
     // An experiment's plot arrives after the text.
     const observer = new ResizeObserver(() => element.scrollIntoView({ block: 'nearest' }));
     const timer = setTimeout(() => observer.observe(element), delayMs);
@@ -35,6 +37,7 @@ export function StepOutcome({ progress, beat, isLast }: LessonStepProps & { read
       observer.disconnect();
     };
   }, [hasOutcome, delayMs]);
+
   return (
     <div ref={box} className="lesson-outcome">
       <Verdict progress={progress} beat={beat} />
@@ -54,18 +57,32 @@ export function StepOutcome({ progress, beat, isLast }: LessonStepProps & { read
 function Verdict({ progress: { phase, answer, right, begun, verdict }, beat }: LessonStepProps): ReactElement | null {
   const from = begun.at(-1)?.event ?? 0;
   const actions = useStore(({ clicks }) => clicks.filter(({ after }) => after >= from).length);
-  if (verdict !== null && verdict.loss !== null && phase !== 'over') return <LossFeedback loss={verdict.loss} event={verdict.undoTo} />;
-  if (phase === 'astray')
-    return beat.isGoal ? <Feedback title={GUIDE_TEXT.notYet}>{GUIDE_TEXT.tryMore}</Feedback> : <Feedback title={GUIDE_TEXT.astray} />;
+  if (verdict !== null && verdict.loss !== null && phase !== 'over') {
+    return <LossFeedback loss={verdict.loss} event={verdict.undoTo} />;
+  }
+
+  if (phase === 'astray') {
+    return beat.isGoal ? (
+      <Feedback title={GUIDE_TEXT.notYet}>{GUIDE_TEXT.tryMore}</Feedback>
+    ) : (
+      <Feedback title={GUIDE_TEXT.astray} />
+    );
+  }
+
   if (phase !== 'over') return null;
-  if (beat.isGoal)
+  if (beat.isGoal) {
     return answer === SOLVED_BY_READER ? (
-      <Feedback title={GUIDE_TEXT.solved(actions)}>{beat.par !== null && beat.par < actions ? GUIDE_TEXT.par(beat.par) : null}</Feedback>
+      <Feedback title={GUIDE_TEXT.solved(actions)}>
+        {beat.par !== null && beat.par < actions ? GUIDE_TEXT.par(beat.par) : null}
+      </Feedback>
     ) : (
       <Feedback title={GUIDE_TEXT.shown}>{`${beat.solution ?? ''} ${GUIDE_TEXT.tryYourself}`.trim()}</Feedback>
     );
+  }
+
   const correct = beat.answers[right];
   if (correct === undefined) return null;
+
   const title = answer === right ? GUIDE_TEXT.right : answer === -1 ? GUIDE_TEXT.revealed : GUIDE_TEXT.wrong;
   return <Feedback title={title}>{(beat.answers[answer] ?? correct).why}</Feedback>;
 }
@@ -97,7 +114,13 @@ function LossFeedback({ loss: { why, replay }, event }: { readonly loss: Loss; r
   );
 }
 
-function Feedback({ title, children = null }: { readonly title: string; readonly children?: string | null }): ReactElement {
+function Feedback({
+  title,
+  children = null,
+}: {
+  readonly title: string;
+  readonly children?: string | null;
+}): ReactElement {
   return (
     <div className="lesson-feedback">
       <b>{title}</b>

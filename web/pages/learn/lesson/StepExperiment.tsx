@@ -1,4 +1,7 @@
-/** An experiment's result in a lesson's step. It draws stored results if there are any, and otherwise runs the experiment. */
+/**
+ * An experiment's result in a lesson's step. It draws stored results if there are any, and otherwise runs the
+ * experiment.
+ */
 import { useEffect, useMemo, useRef, useState, type ReactElement } from 'react';
 import { formatAnswer } from '../../../../src/experiment/answer.ts';
 import { layOutSpread } from '../../../../src/experiment/plot/spread-plot.ts';
@@ -43,7 +46,13 @@ export function StepExperiment({ name, measurement }: ExperimentChoice): ReactEl
   );
 }
 
-function LiveResult({ id, measurement }: { readonly id: string; readonly measurement: string | undefined }): ReactElement {
+function LiveResult({
+  id,
+  measurement,
+}: {
+  readonly id: string;
+  readonly measurement: string | undefined;
+}): ReactElement {
   const { id: open, summary, error } = useExperiment();
   useEffect(() => void loadExperiment(id), [id]);
   useEffect(() => {
@@ -53,7 +62,11 @@ function LiveResult({ id, measurement }: { readonly id: string; readonly measure
     resumeExperiment();
     return stopExperiment;
   }, [open, id]);
-  if (open !== id || summary === null) return <p className="muted">{(open === id && error) || EXPERIMENT_TEXT.loading}</p>;
+
+  if (open !== id || summary === null) {
+    return <p className="muted">{(open === id && error) || EXPERIMENT_TEXT.loading}</p>;
+  }
+
   return <Result id={id} summary={summary} measurement={measurement} />;
 }
 
@@ -69,13 +82,20 @@ function Result({
   const room = useRef<HTMLDivElement>(null);
   const { width } = useSize(room);
   const name = measurement ?? mainMeasurement(summary);
-  const plot = useMemo(() => layOutSpread(summary, name, { width, rowHeight: ROW_HEIGHT, isCompact: true }), [summary, name, width]);
+  const plot = useMemo(
+    () => layOutSpread(summary, name, { width, rowHeight: ROW_HEIGHT, isCompact: true }),
+    [summary, name, width],
+  );
+
   const variables = summary.experiment.variables.map((each) => each.name);
   return (
     <div ref={room}>
       {variables.length > 0 && <p className="muted">{plotCaption(id, name, variables)}</p>}
       {width > 0 && <PlotImage plot={plot} />}
-      <p>{formatAnswer(summary, name) || (summary.runs.length === 0 ? EXPERIMENT_TEXT.waiting : EXPERIMENT_TEXT.unmeasured(name))}</p>
+      <p>
+        {formatAnswer(summary, name) ||
+          (summary.runs.length === 0 ? EXPERIMENT_TEXT.waiting : EXPERIMENT_TEXT.unmeasured(name))}
+      </p>
     </div>
   );
 }

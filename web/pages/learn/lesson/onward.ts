@@ -27,5 +27,6 @@ export function findOnward(id: string | null, { next: [next] }: RunInfo): Onward
     if (isLesson(stop)) return { lesson: stop.id, labs };
     if (EMBEDDED === null && !isLabFinished(stop.id)) labs.push(stop);
   }
+
   return { lesson: null, labs };
 }

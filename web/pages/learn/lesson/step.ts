@@ -16,7 +16,8 @@ export const smartQuotes = (text: string): string => text.replaceAll(/"([^"]*)"/
 export function substituteNames(written: BeatInfo, progress: LessonProgress, run: RunInfo): BeatInfo {
   const beat = progress.phase === 'over' ? { ...written, ...written.conclusion, say: written.say } : written;
   const names = boundNames({ lessonProgress: progress, run });
-  const fill = <T extends string | null>(text: T): T | string => (text === null ? text : smartQuotes(substituteNamesInText(text, names)));
+  const fill = <T extends string | null>(text: T): T | string =>
+    text === null ? text : smartQuotes(substituteNamesInText(text, names));
   const resolve = (refs: readonly string[]): string[] => refs.flatMap((name) => names[name] ?? [name]);
   return {
     ...beat,

@@ -1,11 +1,15 @@
 /**
- * Moves the keyboard focus through a lesson: to a new question or challenge, to the button after an answer, and to the end of the lesson. The
- * focus moves only if it is already inside the lesson.
+ * Moves the keyboard focus through a lesson: to a new question or challenge, to the button after an answer, and to the
+ * end of the lesson. The focus moves only if it is already inside the lesson.
  */
 import { useEffect, useRef, type RefObject } from 'react';
 import type { LessonStepProps } from './step.ts';
 
-export function useLessonFocus(box: RefObject<HTMLElement | null>, { progress, beat }: LessonStepProps, isLast: boolean): void {
+export function useLessonFocus(
+  box: RefObject<HTMLElement | null>,
+  { progress, beat }: LessonStepProps,
+  isLast: boolean,
+): void {
   const isHere = useRef(false);
   useEffect(() => {
     const onFocus = ({ target }: FocusEvent): void => {
@@ -16,7 +20,9 @@ export function useLessonFocus(box: RefObject<HTMLElement | null>, { progress, b
   }, [box]);
   const place = focusSelector({ progress, beat }, isLast);
   useEffect(() => {
-    if (isHere.current && place !== null) box.current?.querySelector<HTMLElement>(place)?.focus({ preventScroll: true });
+    if (isHere.current && place !== null) {
+      box.current?.querySelector<HTMLElement>(place)?.focus({ preventScroll: true });
+    }
     // `progress.beat` is a dependency because the next question may have the same selector.
     // oxlint-disable-next-line react/exhaustive-effect-dependencies
   }, [box, progress.beat, place]);

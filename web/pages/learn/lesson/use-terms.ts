@@ -1,6 +1,7 @@
 /**
- * Selects the glossary term to explain: the term under the pointer or with the keyboard focus, otherwise the one clicked last. A second click closes
- * it. The explanation stays until the pointer leaves the whole text, so that it can be read.
+ * Selects the glossary term to explain: the term under the pointer or with the keyboard focus, otherwise the one
+ * clicked last. A second click closes it. The explanation stays until the pointer leaves the whole text, so that it can
+ * be read.
  */
 import { useId, useState, type ComponentProps } from 'react';
 import type { GlossaryTerm } from '../../../../src/text/glossary.ts';

@@ -1,4 +1,7 @@
-/** Draws an application beside its znodes. Like the ensemble's scene, it reads only its props and fills its positioned ancestor. */
+/**
+ * Draws an application beside its znodes. Like the ensemble's scene, it reads only its props and fills its positioned
+ * ancestor.
+ */
 import { useRef, type ReactElement, type ReactNode } from 'react';
 import type { ViolationMark } from '../../../../src/explain/steps/explanation.ts';
 import type { ApplicationCard } from '../../../../src/view/application/picture/cards.ts';
@@ -40,7 +43,9 @@ export function ApplicationScene(props: Props): ReactElement {
   const counts = { far: cards.length - near, near, znodes: znodes.length, servers: props.stage.servers.length };
   return (
     <div ref={root} className="scene-frame">
-      {frame.width > 0 && frame.height > 0 && <ApplicationPicture {...props} layout={layOutApplication(counts, frame)} />}
+      {frame.width > 0 && frame.height > 0 && (
+        <ApplicationPicture {...props} layout={layOutApplication(counts, frame)} />
+      )}
     </div>
   );
 }
@@ -54,7 +59,18 @@ interface PictureProps extends Props {
 
 /** A lesson brings its own layout, and draws its `children` in it. */
 export function ApplicationPicture({ layout, extrasOf, labelRow, children, ...props }: PictureProps): ReactElement {
-  const { stage, application, time, marks, selected = NONE, selectedPath = null, hasPulses = false, onPress, onPressZnode } = props;
+  const {
+    stage,
+    application,
+    time,
+    marks,
+    selected = NONE,
+    selectedPath = null,
+    hasPulses = false,
+    onPress,
+    onPressZnode,
+  } = props;
+
   const { cards, znodes, ties, pulses, calls, service } = application;
   const places = findPlaces(application, layout);
   const style = { width: layout.width, height: layout.height, ...scaleStyle(layout.scale) };
@@ -75,7 +91,14 @@ export function ApplicationPicture({ layout, extrasOf, labelRow, children, ...pr
           />
         ))}
         <ZooKeeperPanel stage={stage} service={service} layout={layout} selected={selected} />
-        <ZnodeRows znodes={znodes} places={places} marks={marks} selectedPath={selectedPath} onPress={onPressZnode} labelRow={labelRow} />
+        <ZnodeRows
+          znodes={znodes}
+          places={places}
+          marks={marks}
+          selectedPath={selectedPath}
+          onPress={onPressZnode}
+          labelRow={labelRow}
+        />
         <Ties ties={ties} pulses={hasPulses ? pulses : NONE} places={places} time={time} />
       </PressContext>
       {children}

@@ -25,12 +25,18 @@ export function Calls({ calls, cards, places, hasPulses }: Props): ReactElement 
   const id = useId();
   const { layout } = places;
   const boxes = new Map(cards.flatMap(({ key, names }) => names.map((name) => [name, boxAt(places.cards, key)])));
+
   // On a phone, roles stick out above their cards.
-  const taken = [...layout.cards.map((box) => (layout.isSlim ? { ...box, y: box.y - 4, height: box.height + 8 } : box)), layout.panel];
+  const taken = [
+    ...layout.cards.map((box) => (layout.isSlim ? { ...box, y: box.y - 4, height: box.height + 8 } : box)),
+    layout.panel,
+  ];
+
   const routes = calls.map((call) => {
     const [from, to] = [boxAt(boxes, call.from), boxAt(boxes, call.to)];
     // A label stands where fewer calls meet, so that it's clear which one it's about.
-    const isPeerBusier = calls.filter((each) => each.to === call.to).length > calls.filter((each) => each.from === call.from).length;
+    const isPeerBusier =
+      calls.filter((each) => each.to === call.to).length > calls.filter((each) => each.from === call.from).length;
     const isAtCaller = from.x === to.x ? isPeerBusier : from.x > to.x;
     const text = callLabel(call);
     const label = text === '' ? null : placeLabel(text, isAtCaller ? from : to, isAtCaller ? 1 : -1, taken, layout);
@@ -54,7 +60,13 @@ export function Calls({ calls, cards, places, hasPulses }: Props): ReactElement 
       {routes.map(
         ({ key, call, text, label }) =>
           label !== null && (
-            <p key={key} className="app-call-label" data-call={call.outcome} style={boxStyle(label)} title={describeCall(call)}>
+            <p
+              key={key}
+              className="app-call-label"
+              data-call={call.outcome}
+              style={boxStyle(label)}
+              title={describeCall(call)}
+            >
               <Icon name={call.outcome === 'harmful' ? 'bolt' : 'x'} size={11} />
               <span aria-hidden="true">{text}</span>
               <span className="hidden">{describeCall(call)}</span>
@@ -72,7 +84,10 @@ function drawCall(from: Box, to: Box): string {
   return `M${start.x} ${start.y}C${bow} ${start.y} ${bow} ${end.y} ${end.x} ${end.y}`;
 }
 
-/** `side` is 1 for below the call's line, and -1 for above it. Without room beside the card, the label goes along its edge. */
+/**
+ * `side` is 1 for below the call's line, and -1 for above it. Without room beside the card, the label goes along its
+ * edge.
+ */
 function placeLabel(text: string, card: Box, side: number, taken: readonly Box[], stage: Size): Box {
   const size = { width: Math.min(LABEL.widthMax, LABEL.padding + measureText(text)), height: LABEL.height };
   const beside = { ...size, x: leftOf(card) - 4 - size.width / 2, y: card.y + (side > 0 ? EXIT_DROP + 12 : -14) };

@@ -4,7 +4,14 @@ import type { ViolationMark } from '../../../../src/explain/steps/explanation.ts
 import type { ApplicationCard } from '../../../../src/view/application/picture/cards.ts';
 import type { Tie } from '../../../../src/view/application/picture/ties.ts';
 import { boxStyle, type Box } from '../../../robots/geometry.ts';
-import { cardReport, cardState, cardTitle, countdownLabel, describeTie, PICTURE_TEXT } from '../../../text/application-picture.ts';
+import {
+  cardReport,
+  cardState,
+  cardTitle,
+  countdownLabel,
+  describeTie,
+  PICTURE_TEXT,
+} from '../../../text/application-picture.ts';
 import { firstToFit, measureText } from '../layout/text-fit.ts';
 import { classNames, Pressable } from '../scene/context.tsx';
 import type { AnimationClock } from '../scene/Traffic.tsx';
@@ -61,10 +68,28 @@ export function ProcessCard({ card, ties, box, time, marks, isSelected, ...extra
   );
 
   const [node = -1] = nodes;
-  const label = [title, ...(role === null ? [] : [role.name]), ...facts, ...ties.map(describeTie), ...connection, ...notes].join(', ');
-  const badge = classNames('app-role', role?.isHolder === true && 'is-holder', (card.isExpired || card.hasLostZnode) && 'is-stale');
+  const label = [
+    title,
+    ...(role === null ? [] : [role.name]),
+    ...facts,
+    ...ties.map(describeTie),
+    ...connection,
+    ...notes,
+  ].join(', ');
+
+  const badge = classNames(
+    'app-role',
+    role?.isHolder === true && 'is-holder',
+    (card.isExpired || card.hasLostZnode) && 'is-stale',
+  );
+
   return (
-    <Pressable subject={nodes.length === 1 ? { node } : { clients: [...nodes] }} label={label} className={className} style={boxStyle(box)}>
+    <Pressable
+      subject={nodes.length === 1 ? { node } : { clients: [...nodes] }}
+      label={label}
+      className={className}
+      style={boxStyle(box)}
+    >
       <span className="app-name">
         {portrait}
         <b translate="no">{title}</b> {role !== null && <span className={badge}>{role.name}</span>}
@@ -75,7 +100,9 @@ export function ProcessCard({ card, ties, box, time, marks, isSelected, ...extra
       {countdown !== null && (
         <small className="app-card-countdown" aria-hidden="true">
           <span>
-            {lineCount === 0 ? facts[0] : firstToFit([countdownLabel(countdown), PICTURE_TEXT.expiresIn, ''], room - TIME_LEFT_WIDTH)}
+            {lineCount === 0
+              ? facts[0]
+              : firstToFit([countdownLabel(countdown), PICTURE_TEXT.expiresIn, ''], room - TIME_LEFT_WIDTH)}
           </span>{' '}
           <TimeLeft {...countdown} time={time} />
         </small>

@@ -31,6 +31,7 @@ export function Ties({ ties, pulses, places, time }: Props): ReactElement {
     key: `${pulse.event} ${pulse.row}`,
     path: routePulse(pulse, routed, places),
   }));
+
   return (
     <>
       <svg className="app-lines" width={layout.width} height={layout.height} aria-hidden="true">
@@ -61,13 +62,19 @@ export function Ties({ ties, pulses, places, time }: Props): ReactElement {
 }
 
 /** Screen readers get the same facts from the card. */
-function TieLabel({ tie, port, layout, time }: RoutedTie & Pick<Props, 'time'> & { readonly layout: ApplicationLayout }): ReactElement {
+function TieLabel({
+  tie,
+  port,
+  layout,
+  time,
+}: RoutedTie & Pick<Props, 'time'> & { readonly layout: ApplicationLayout }): ReactElement {
   const countdown = tie.kind === 'owns' ? tie.countdown : null;
   const hasEye = tie.kind === 'watches' || (tie.kind === 'step' && tie.exchange.verb === 'notify');
   const gap = layout.isSlim ? 8 : 16;
   const maxWidth = layout.labelRoom.width;
 
-  const room = maxWidth - EXTRA_WIDTH.padding - (hasEye ? EXTRA_WIDTH.eye : 0) - (countdown === null ? 0 : EXTRA_WIDTH.countdown);
+  const room =
+    maxWidth - EXTRA_WIDTH.padding - (hasEye ? EXTRA_WIDTH.eye : 0) - (countdown === null ? 0 : EXTRA_WIDTH.countdown);
   const labels = tieLabels(tie);
   return (
     <p
@@ -98,7 +105,11 @@ function isBroken(tie: Tie): boolean {
   if (tie.kind === 'owns') return tie.session !== 'live';
   if (tie.kind === 'watches') return tie.state !== 'live';
   if (tie.kind === 'step' && tie.exchange.verb === 'strike') return true;
-  if (tie.kind === 'step') return 'error' in tie.exchange && ['CONNECTIONLOSS', 'SESSIONEXPIRED'].includes(tie.exchange.error);
+
+  if (tie.kind === 'step') {
+    return 'error' in tie.exchange && ['CONNECTIONLOSS', 'SESSIONEXPIRED'].includes(tie.exchange.error);
+  }
+
   return tie.kind === 'waits' || tie.kind === 'refused';
 }
 

@@ -31,7 +31,14 @@ interface Props {
 
 const NAME = { padding: 34, character: 7.9, slimPadding: 24, slimCharacter: 6.7, share: 0.6 } as const;
 
-export function ZnodeRows({ znodes, places, marks, selectedPath, onPress, labelRow = usualLabel }: Props): ReactElement {
+export function ZnodeRows({
+  znodes,
+  places,
+  marks,
+  selectedPath,
+  onPress,
+  labelRow = usualLabel,
+}: Props): ReactElement {
   const { layout } = places;
   const rows = znodes.flatMap((row) => (row === null ? [] : { row, box: boxAt(places.rows, row.key) }));
   const branches = rows.map(({ row, box }, i) => {
@@ -48,21 +55,36 @@ export function ZnodeRows({ znodes, places, marks, selectedPath, onPress, labelR
         const wrong = marks.find((mark) => mark.on === 'znode' && mark.path === row.key)?.label;
         const label = labelRow(row);
         const look = {
-          className: classNames('app-znode', `is-${row.kind}`, wrong !== undefined && 'is-wrong', row.key === selectedPath && 'is-chosen'),
+          className: classNames(
+            'app-znode',
+            `is-${row.kind}`,
+            wrong !== undefined && 'is-wrong',
+            row.key === selectedPath && 'is-chosen',
+          ),
           style: boxStyle(box),
           title: wrong === undefined ? describeRow(row) : `${describeRow(row)}, ${wrong}`,
           children: (
-            <RowContent row={row} {...label} wrong={wrong} nameLength={countNameCharacters(row, label, box.width, layout.isSlim)} />
+            <RowContent
+              row={row}
+              {...label}
+              wrong={wrong}
+              nameLength={countNameCharacters(row, label, box.width, layout.isSlim)}
+            />
           ),
         };
         if (onPress === undefined || row.kind === 'others') return <div key={row.key} {...look} />;
-        return <button key={row.key} type="button" aria-label={look.title} onClick={() => onPress(row.path)} {...look} />;
+        return (
+          <button key={row.key} type="button" aria-label={look.title} onClick={() => onPress(row.path)} {...look} />
+        );
       })}
     </>
   );
 }
 
-/** Siblings often differ only at the end, so a long name loses its middle. It shares its line with the value, except on a phone. */
+/**
+ * Siblings often differ only at the end, so a long name loses its middle. It shares its line with the value, except on
+ * a phone.
+ */
 function countNameCharacters(row: ZnodeRow, { note, suffix = '' }: RowLabel, width: number, isSlim: boolean): number {
   if (isSlim) return Math.floor((width - NAME.slimPadding) / NAME.slimCharacter);
 
@@ -87,7 +109,8 @@ function RowContent({ row, name, note, suffix, wrong, nameLength }: ContentProps
         <span translate="no">{shortenMiddle(name, nameLength)}</span>
       </span>{' '}
       <span className="app-znode-value">
-        {note !== '' && <small>{note}</small>} {znode !== null && znode.oldValue !== null && <s translate="no">{znode.oldValue}</s>}{' '}
+        {note !== '' && <small>{note}</small>}{' '}
+        {znode !== null && znode.oldValue !== null && <s translate="no">{znode.oldValue}</s>}{' '}
         {znode !== null && znode.value !== '' && (
           <b className={znode.isFresh ? 'is-fresh' : undefined} translate="no">
             {znode.value}

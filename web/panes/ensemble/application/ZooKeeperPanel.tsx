@@ -35,6 +35,7 @@ export function ZooKeeperPanel({ stage, service, layout, selected }: Props): Rea
       {servers.map((box, i) => {
         const server = stage.servers[i];
         if (server === undefined) return null;
+
         const { node, name, role } = server;
         const trouble = findTrouble(stage, server);
         return (
@@ -42,7 +43,12 @@ export function ZooKeeperPanel({ stage, service, layout, selected }: Props): Rea
             key={node}
             subject={{ node }}
             label={`${name} ${trouble ?? roleName(server)}`}
-            className={classNames('app-server', `is-${role}`, trouble !== null && 'is-away', selected.includes(node) && 'is-chosen')}
+            className={classNames(
+              'app-server',
+              `is-${role}`,
+              trouble !== null && 'is-away',
+              selected.includes(node) && 'is-chosen',
+            )}
             style={boxStyle(box)}
           >
             <RobotHead server={server} />

@@ -1,4 +1,7 @@
-/** Places an application's cards in one or two columns, left of a panel for ZooKeeper. Places depend only on the numbers of seats. */
+/**
+ * Places an application's cards in one or two columns, left of a panel for ZooKeeper. Places depend only on the numbers
+ * of seats.
+ */
 import type { Box, Size } from '../../../robots/geometry.ts';
 
 export interface SeatCounts {
@@ -37,18 +40,26 @@ const MARGIN = 8;
 export const leftOf = ({ x, width }: Box): number => x - width / 2;
 export const rightOf = ({ x, width }: Box): number => x + width / 2;
 
-const clamp = (least: number, value: number, most: number): number => Math.round(Math.max(least, Math.min(value, most)));
+const clamp = (least: number, value: number, most: number): number =>
+  Math.round(Math.max(least, Math.min(value, most)));
 
 export function layOutApplication(counts: SeatCounts, frame: Size): ApplicationLayout {
   const roomy = Math.min(SCALE_MAX, frame.width / WIDTH.usual, frame.height / USUAL_HEIGHT);
   let scale = Math.min(Math.max(1, roomy), frame.width / WIDTH.least);
   const widthAt = (factor: number): number => Math.min(WIDTH.most, frame.width / factor);
+
   // A smaller scale also gives more width, which may allow a lower arrangement.
   while (neededHeight(counts, widthAt(scale)) > frame.height / scale) scale *= 0.98;
 
   const size = { width: widthAt(scale), height: frame.height / scale };
   const zooKeeper = placePanel(counts, size);
-  return { ...size, scale, isSlim: size.width < WIDTH.slim, ...zooKeeper, ...placeCards(counts, size, leftOf(zooKeeper.panel)) };
+  return {
+    ...size,
+    scale,
+    isSlim: size.width < WIDTH.slim,
+    ...zooKeeper,
+    ...placeCards(counts, size, leftOf(zooKeeper.panel)),
+  };
 }
 
 export function neededHeight(counts: SeatCounts, width: number): number {
@@ -69,7 +80,10 @@ function measurePanel({ servers }: SeatCounts, stageWidth: number) {
   return { width, inner, isBeside, perLine, serversTop, headHeight, margin: isSlim ? 4 : 16 };
 }
 
-export function placePanel(counts: SeatCounts, stage: Size): Pick<ApplicationLayout, 'panel' | 'heading' | 'servers' | 'znodes'> {
+export function placePanel(
+  counts: SeatCounts,
+  stage: Size,
+): Pick<ApplicationLayout, 'panel' | 'heading' | 'servers' | 'znodes'> {
   const { width, inner, isBeside, perLine, serversTop, headHeight, margin } = measurePanel(counts, stage.width);
   const x = stage.width - margin - width / 2;
   const panel = { x, y: stage.height / 2 + 2, width, height: stage.height - 2 * MARGIN + 4 };
@@ -87,11 +101,21 @@ export function placePanel(counts: SeatCounts, stage: Size): Pick<ApplicationLay
   const centered = counts.znodes <= 1 ? 1 : Math.max(SMALL_TREE_ROWS, counts.znodes);
   const top = Math.max(MARGIN + headHeight, (stage.height - centered * pitch) / 2);
   const height = stage.width < WIDTH.slim ? clamp(29, pitch - 4, ROW.height) : clamp(22, pitch - 6, ROW.height);
-  const znodes = Array.from({ length: counts.znodes }, (_, i) => ({ x, y: top + (i + 0.5) * pitch, width: inner, height }));
+  const znodes = Array.from({ length: counts.znodes }, (_, i) => ({
+    x,
+    y: top + (i + 0.5) * pitch,
+    width: inner,
+    height,
+  }));
+
   return { panel, heading, servers, znodes };
 }
 
-function placeCards({ far, near }: SeatCounts, stage: Size, room: number): Pick<ApplicationLayout, 'cards' | 'labelRoom'> {
+function placeCards(
+  { far, near }: SeatCounts,
+  stage: Size,
+  room: number,
+): Pick<ApplicationLayout, 'cards' | 'labelRoom'> {
   const isSlim = stage.width < WIDTH.slim;
   const hasTwoColumns = far > 0 && stage.width >= WIDTH.twoColumns;
   const pitchOf = (count: number): number => Math.min(CARD.pitchMax, (stage.height - 2 * MARGIN) / count);

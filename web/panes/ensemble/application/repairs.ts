@@ -34,7 +34,8 @@ function findSubject(stage: StageViewModel, { kind, nodes, subject, isIsolation 
   if (kind === 'partition') return isIsolation === true ? subject : '';
   if (kind !== 'cut') return subject;
 
-  const countCuts = (node: number): number => stage.faults.filter((each) => each.kind === 'cut' && each.nodes.includes(node)).length;
+  const countCuts = (node: number): number =>
+    stage.faults.filter((each) => each.kind === 'cut' && each.nodes.includes(node)).length;
   const isClient = (node: number): boolean => stage.clients.some((client) => client.node === node);
   const shared = nodes.filter((node) => countCuts(node) > 1).sort((a, b) => countCuts(b) - countCuts(a));
   const victim = shared.find(isClient) ?? shared[0];

@@ -1,4 +1,7 @@
-/** Routes the lines from the cards to the znodes. A line runs straight past its label, and only then bends, so none crosses a label. */
+/**
+ * Routes the lines from the cards to the znodes. A line runs straight past its label, and only then bends, so none
+ * crosses a label.
+ */
 import type { Pulse, Tie } from '../../../../src/view/application/picture/ties.ts';
 import type { ApplicationStage } from '../../../../src/view/application/stage.ts';
 import type { Box, Point } from '../../../robots/geometry.ts';
@@ -43,7 +46,11 @@ export function routeTies(ties: readonly Tie[], { layout, cards, rows }: Places)
   const ported = ties.map((tie) => {
     const card = boxAt(cards, tie.card);
     const siblings = ties.filter((other) => other.card === tie.card).sort((a, b) => targetOf(a) - targetOf(b));
-    const pitch = Math.min(PORT_PITCH_MAX, layout.labelRoom.height / siblings.length, (card.height - 8) / (siblings.length - 1));
+    const pitch = Math.min(
+      PORT_PITCH_MAX,
+      layout.labelRoom.height / siblings.length,
+      (card.height - 8) / (siblings.length - 1),
+    );
     return { tie, port: { x: rightOf(card), y: card.y + offsetAmong(siblings, tie) * pitch } };
   });
 
@@ -52,7 +59,10 @@ export function routeTies(ties: readonly Tie[], { layout, cards, rows }: Places)
       const box = boxAt(rows, row);
       const arrivals = ported.filter(({ tie }) => tie.rows.includes(row)).sort((a, b) => a.port.y - b.port.y);
       const pitch = Math.min(END_PITCH_MAX, (box.height - 4) / arrivals.length);
-      return { row, path: drawLine(own.port, { x: leftOf(box), y: box.y + offsetAmong(arrivals, own) * pitch }, layout) };
+      return {
+        row,
+        path: drawLine(own.port, { x: leftOf(box), y: box.y + offsetAmong(arrivals, own) * pitch }, layout),
+      };
     });
     return { ...own, lines };
   });

@@ -16,7 +16,10 @@ const CORNER = { widthMin: 124, widthMax: 190, height: 2 * CAPTION_LINE_HEIGHT }
 const KEY = { widthMin: 140, widthMax: 320 };
 const STRIP = { countWidth: 186, threePartsMin: 540 };
 
-/** Returns the upper corners, and the gap between the lowest cards for the key; null if the servers leave too little of them. */
+/**
+ * Returns the upper corners, and the gap between the lowest cards for the key; null if the servers leave too little of
+ * them.
+ */
 export function captionsInCorners({ card, boxes, ports }: ServerPlacement, stage: Size): CaptionRooms | null {
   const parts = boxes.flatMap((box) => [...serverParts(box, card), faultWordsBox(box, card)]);
   const middle = stage.width / 2;
@@ -29,7 +32,11 @@ export function captionsInCorners({ card, boxes, ports }: ServerPlacement, stage
   const keyHeight = (ports.size > 0 ? 2 : 1) * CAPTION_LINE_HEIGHT;
   const keyY = stage.height - keyHeight / 2 - (ports.size > 0 ? 6 : 1);
   const low = parts.filter(({ y, height }) => y + height / 2 > keyY - keyHeight / 2);
-  const keyWidth = Math.min(KEY.widthMax, stage.width, ...low.map((box) => 2 * Math.abs(box.x - middle) - box.width - MARGIN));
+  const keyWidth = Math.min(
+    KEY.widthMax,
+    stage.width,
+    ...low.map((box) => 2 * Math.abs(box.x - middle) - box.width - MARGIN),
+  );
   if (width < CORNER.widthMin || keyWidth < KEY.widthMin) return null;
 
   const corner = { y: CORNER.height / 2 + 2, height: CORNER.height };
@@ -53,9 +60,12 @@ export function captionsInStrip({ width, height }: Size): CaptionRooms {
     width: right - left,
     height: CAPTION_LINE_HEIGHT,
   });
+
   const end = width - MARGIN - STRIP.countWidth;
   const count = between(end, width - MARGIN);
-  if (width >= STRIP.threePartsMin) return { subject: between(MARGIN, end / 2), key: between(end / 2 + 4, end - 4), count };
+  if (width >= STRIP.threePartsMin) {
+    return { subject: between(MARGIN, end / 2), key: between(end / 2 + 4, end - 4), count };
+  }
 
   const shared = between(MARGIN, end - 4);
   return { subject: shared, key: shared, count };

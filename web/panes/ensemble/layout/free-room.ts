@@ -17,9 +17,12 @@ export function findFreeRoom(
   const nodes = [...new Set(layout.outlines.values())].map((box) => boxWithFoot(box, 24));
   const taken = [...reserved, ...(layout.panels.length > 0 ? layout.panels.map(({ box }) => box) : nodes)];
   const spots: Box[] = [];
-  for (let x = size.width / 2 + 6; x < layout.width - size.width / 2; x += GRID_STEP)
-    for (let y = size.height / 2 + 6; y < layout.height - size.height / 2; y += GRID_STEP)
+  for (let x = size.width / 2 + 6; x < layout.width - size.width / 2; x += GRID_STEP) {
+    for (let y = size.height / 2 + 6; y < layout.height - size.height / 2; y += GRID_STEP) {
       spots.push({ x, y, width: size.width, height: size.height });
+    }
+  }
+
   const walls = taken.map((box) => expandBox(box, 6));
   const distance = ({ x, y }: Point): number => Math.hypot(x - near.x, y - near.y);
   return (
@@ -37,7 +40,10 @@ export interface SiteLinkLabel {
 }
 
 /** Gives each link between sites the first of its texts that fits. A link without room for any has no label. */
-export function placeSiteLinkLabels(layout: SceneLayout, textsOf: (link: SiteLink) => readonly string[]): SiteLinkLabel[] {
+export function placeSiteLinkLabels(
+  layout: SceneLayout,
+  textsOf: (link: SiteLink) => readonly string[],
+): SiteLinkLabel[] {
   const labels: SiteLinkLabel[] = [];
   for (const link of layout.siteLinks) {
     const taken = [...layout.panels, ...labels].map(({ box }) => expandBox(box, 3));
@@ -50,7 +56,10 @@ export function placeSiteLinkLabels(layout: SceneLayout, textsOf: (link: SiteLin
           box: { ...link.route.at(part), width: 18 + 6 * text.length, height: 20 },
         })),
       )
-      .find(({ box }) => hiddenArea(box, taken, layout) === 0 && !others.some(({ route }) => crossesAny(route.points, [box])));
+      .find(
+        ({ box }) =>
+          hiddenArea(box, taken, layout) === 0 && !others.some(({ route }) => crossesAny(route.points, [box])),
+      );
     if (label !== undefined) labels.push(label);
   }
   return labels;

@@ -1,4 +1,7 @@
-/** Grows each dot that rests in a slot into the longest of its labels that touches nothing. Only one that would stay a dot moves along its link. */
+/**
+ * Grows each dot that rests in a slot into the longest of its labels that touches nothing. Only one that would stay a
+ * dot moves along its link.
+ */
 import { least, range } from 'd3';
 import { boxContains, expandBox, hiddenArea, type Box, type Point, type Size } from '../../../robots/geometry.ts';
 import type { Wording } from '../../../text/link-labels.ts';
@@ -44,7 +47,10 @@ const SHIFTS = [0.05, 0.1, 0.15, 0.2, 0.25, 0.3].flatMap((shift) => [shift, -shi
 /** A busier picture has no room to find, and searching would cost its frame rate. */
 const MOVING_DOTS_MAX = 8;
 
-export function growLabels<Dot extends RestingDot>(dots: readonly Dot[], { stage, obstacles, routes }: Surroundings): (Dot & Label)[] {
+export function growLabels<Dot extends RestingDot>(
+  dots: readonly Dot[],
+  { stage, obstacles, routes }: Surroundings,
+): (Dot & Label)[] {
   const words = obstacles.map((obstacle) => expandBox(obstacle, -BLANK_EDGE));
   const labels = dots.map((dot): Dot & Omit<Label, 'tip'> => ({ ...dot, box: dotAt(dot.slot), wording: null }));
   const isClear = (box: Box, own: Dot): boolean => {
@@ -53,12 +59,18 @@ export function growLabels<Dot extends RestingDot>(dots: readonly Dot[], { stage
     return !touchesLink && hiddenArea(box, [...obstacles, ...others], stage) === 0;
   };
 
-  const grow = (label: (typeof labels)[number], wording: Wording | undefined, slot: Slot): (typeof labels)[number] | null => {
+  const grow = (
+    label: (typeof labels)[number],
+    wording: Wording | undefined,
+    slot: Slot,
+  ): (typeof labels)[number] | null => {
     if (wording === undefined) return null;
     const box = { ...dotAt(slot), ...measureWording(wording) };
     // More words aren't worth hiding which way the message goes, if a dot would show it.
     const tipsMin = box.height > DOT_SIZE ? 2 : Math.min(1, listTips(dotAt(label.slot), label.slot, words).length);
-    return listTips(box, slot, words).length >= tipsMin && isClear(box, label) ? { ...label, slot, box, wording } : null;
+    return listTips(box, slot, words).length >= tipsMin && isClear(box, label)
+      ? { ...label, slot, box, wording }
+      : null;
   };
 
   // They grow in turns, so that one long label doesn't keep its neighbor a dot.
@@ -76,7 +88,10 @@ export function growLabels<Dot extends RestingDot>(dots: readonly Dot[], { stage
   return labels.map((label) => {
     const tips = listTips(label.box, label.slot, words);
     const neighbors = labels.filter((other) => other !== label).map(({ box }) => expandBox(box, ARROW_LENGTH));
-    return { ...label, tip: tips.find((tip) => isOutside(tip, neighbors)) ?? tips.at(-1) ?? pointAhead(label.box, label.slot, GAP) };
+    return {
+      ...label,
+      tip: tips.find((tip) => isOutside(tip, neighbors)) ?? tips.at(-1) ?? pointAhead(label.box, label.slot, GAP),
+    };
   });
 }
 
@@ -92,7 +107,10 @@ function slotsNear({ route, slot }: RestingDot): Slot[] {
 
 const isOutside = (point: Point, boxes: readonly Box[]): boolean => !boxes.some((box) => boxContains(box, point));
 
-const directionOf = ({ angle }: Slot): Point => ({ x: Math.cos((angle * Math.PI) / 180), y: Math.sin((angle * Math.PI) / 180) });
+const directionOf = ({ angle }: Slot): Point => ({
+  x: Math.cos((angle * Math.PI) / 180),
+  y: Math.sin((angle * Math.PI) / 180),
+});
 
 /** Returns the point that's this far past where the link leaves a label. */
 function pointAhead({ x, y, width, height }: Box, slot: Slot, length: number): Point {
@@ -101,7 +119,10 @@ function pointAhead({ x, y, width, height }: Box, slot: Slot, length: number): P
   return { x: x + (edge + length) * way.x, y: y + (edge + length) * way.y };
 }
 
-/** Returns where an arrowhead can end without covering words, farthest first. It stands off a long side, which would hide half of it. */
+/**
+ * Returns where an arrowhead can end without covering words, farthest first. It stands off a long side, which would
+ * hide half of it.
+ */
 function listTips(box: Box, slot: Slot, words: readonly Box[]): Point[] {
   const way = directionOf(slot);
   const longest = box.width === DOT_SIZE ? 8 : ARROW_LENGTH * (1 + Math.abs(way.x * way.y)) - 1;
@@ -111,8 +132,12 @@ function listTips(box: Box, slot: Slot, words: readonly Box[]): Point[] {
 }
 
 function measureWording({ title, detail, cargo, footer }: Wording): Size {
-  const cargoWidth = (cargo ?? []).reduce((sum, { zxid, value }) => sum + measureText(`${zxid} ${value}`) + CARGO_PADDING, 0);
+  const cargoWidth = (cargo ?? []).reduce(
+    (sum, { zxid, value }) => sum + measureText(`${zxid} ${value}`) + CARGO_PADDING,
+    0,
+  );
   const width = Math.max(measureText(title), measureText(detail ?? '') + cargoWidth, measureText(footer ?? ''));
-  const rows = Math.max(detail ? ROW_HEIGHTS.detail : 0, cargo ? ROW_HEIGHTS.cargo : 0) + (footer ? ROW_HEIGHTS.footer : 0);
+  const rows =
+    Math.max(detail ? ROW_HEIGHTS.detail : 0, cargo ? ROW_HEIGHTS.cargo : 0) + (footer ? ROW_HEIGHTS.footer : 0);
   return { width: width + 2 * PADDING, height: DOT_SIZE + rows };
 }

@@ -16,17 +16,28 @@ const CORNER_RADIUS = 12;
 
 export const distance = (a: Point, b: Point): number => Math.sqrt((a.x - b.x) ** 2 + (a.y - b.y) ** 2);
 
-/** Takes the first of the `preferred` lines that is clear, or else the shortest detour. Those lines start inside `a` and end inside `b`. */
-export function routeAround(a: Box, b: Box, preferred: readonly (readonly Point[])[], obstacles: readonly Box[], stage: Size): LinkRoute {
+/**
+ * Takes the first of the `preferred` lines that is clear, or else the shortest detour. Those lines start inside `a` and
+ * end inside `b`.
+ */
+export function routeAround(
+  a: Box,
+  b: Box,
+  preferred: readonly (readonly Point[])[],
+  obstacles: readonly Box[],
+  stage: Size,
+): LinkRoute {
   const lines = preferred.map((line) => trimLine(line, a, b));
   const direct = lines.find((line) => !crossesAny(line, obstacles));
   if (direct !== undefined) return routeAlong(direct);
+
   for (const clearance of CLEARANCES) {
     const detour = shortestDetour(a, b, obstacles, clearance, stage);
     if (detour === null) continue;
     const rounded = trimLine(roundCorners(detour), a, b);
     return routeAlong(crossesAny(rounded, obstacles) ? trimLine(detour, a, b) : rounded);
   }
+
   return routeAlong(trimLine([a, b], a, b));
 }
 
@@ -45,6 +56,7 @@ export function routeAlong(points: readonly Point[]): LinkRoute {
     at: (part, aside = 0) => {
       const segment = segments.find(({ end }) => end >= part * length) ?? segments.at(-1);
       if (segment === undefined) throw new Error('a route needs two points');
+
       const { from, to, start, end } = segment;
       const { x, y } = interpolatePoint(from, to, (part * length - start) / (end - start || 1));
       const angle = Math.atan2(to.y - from.y, to.x - from.x);
@@ -73,12 +85,16 @@ export function roundCorners(line: readonly Point[]): Point[] {
   return line.flatMap((corner, i) => {
     const [before, after] = [line[i - 1], line[i + 1]];
     if (before === undefined || after === undefined) return [corner];
-    const toward = (other: Point): Point => interpolatePoint(corner, other, Math.min(0.45, CORNER_RADIUS / distance(corner, other)));
+    const toward = (other: Point): Point =>
+      interpolatePoint(corner, other, Math.min(0.45, CORNER_RADIUS / distance(corner, other)));
     return curveThrough(toward(before), corner, toward(after), 4);
   });
 }
 
-/** The fractions of a segment at which it enters and leaves the box; null if it misses. This is the Liang-Barsky algorithm. */
+/**
+ * The fractions of a segment at which it enters and leaves the box; null if it misses. This is the Liang-Barsky
+ * algorithm.
+ */
 function spanInside(from: Point, to: Point, box: Box): readonly [number, number] | null {
   const dx = to.x - from.x || 1e-9;
   const dy = to.y - from.y || 1e-9;
@@ -136,14 +152,30 @@ interface Waypoint extends Point {
 }
 
 /** An A* search over the corners of the obstacles. Returns null if they leave no way. */
-function shortestDetour(from: Point, to: Point, obstacles: readonly Box[], clearance: number, stage: Size): Point[] | null {
+function shortestDetour(
+  from: Point,
+  to: Point,
+  obstacles: readonly Box[],
+  clearance: number,
+  stage: Size,
+): Point[] | null {
   const walls = obstacles.map((box) => expandBox(box, clearance - 0.5));
   const corners = obstacles
     .map((box) => expandBox(box, clearance))
-    .flatMap(({ x, y, width, height }) => [-1, 1].flatMap((i) => [-1, 1].map((j) => ({ x: x + (i * width) / 2, y: y + (j * height) / 2 }))))
+    .flatMap(({ x, y, width, height }) =>
+      [-1, 1].flatMap((i) => [-1, 1].map((j) => ({ x: x + (i * width) / 2, y: y + (j * height) / 2 }))),
+    )
     .filter(({ x, y }) => x > 0 && y > 0 && x < stage.width && y < stage.height)
     .filter((corner) => !walls.some((wall) => boxContains(wall, corner)));
-  const waypoint = ({ x, y }: Point, cost = Infinity): Waypoint => ({ x, y, cost, left: distance({ x, y }, to), before: null });
+
+  const waypoint = ({ x, y }: Point, cost = Infinity): Waypoint => ({
+    x,
+    y,
+    cost,
+    left: distance({ x, y }, to),
+    before: null,
+  });
+
   const goal = waypoint(to);
   let open = [goal, ...corners.map((corner) => waypoint(corner))];
   let here = waypoint(from, 0);
@@ -151,15 +183,21 @@ function shortestDetour(from: Point, to: Point, obstacles: readonly Box[], clear
     let best = goal;
     for (const next of open) {
       const cost = here.cost + distance(here, next);
-      if (cost < next.cost && cost + next.left < goal.cost + 1e-6 && !crossesAny([here, next], walls))
+      if (cost < next.cost && cost + next.left < goal.cost + 1e-6 && !crossesAny([here, next], walls)) {
         Object.assign(next, { cost, before: here });
+      }
       if (next.cost + next.left < best.cost + best.left) best = next;
     }
+
     if (best.cost === Infinity) return null;
     open = open.filter((each) => each !== best);
     here = best;
   }
+
   const line: Point[] = [];
-  for (let point: Waypoint | null = goal; point !== null; point = point.before) line.unshift({ x: point.x, y: point.y });
+  for (let point: Waypoint | null = goal; point !== null; point = point.before) {
+    line.unshift({ x: point.x, y: point.y });
+  }
+
   return line;
 }

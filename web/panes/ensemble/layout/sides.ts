@@ -1,4 +1,7 @@
-/** Moves the sides of a partition apart. Each gets a panel with its servers in rows, and a barrier separates it from the next. */
+/**
+ * Moves the sides of a partition apart. Each gets a panel with its servers in rows, and a barrier separates it from the
+ * next.
+ */
 import type { Box, Size } from '../../../robots/geometry.ts';
 import { placeClientsInSide, type ClientGroup, type SceneClient } from './clients.ts';
 import { SIDE_CARD_SIZES, type CardSize } from './seats.ts';
@@ -46,14 +49,18 @@ const CLIENT_ROOMS = [
   { width: 58, height: 32 },
 ];
 const BAND_COUNTS = [1, 2, 3, 4];
-/** Which sides must be about square, in order of preference. In a column of four, most links are hidden and have no room for a sign. */
+/**
+ * Which sides must be about square, in order of preference. In a column of four, most links are hidden and have no room
+ * for a sign.
+ */
 const SQUARE_SIDES = ['all', 'of-four', 'none'] as const;
 
 const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);
 const cellHeight = ({ head, height }: CardSize): number => head + height;
 const spareWidth = (band: readonly Shape[], stage: Size): number =>
   stage.width - 2 * MARGIN.x - SIDE_GAP * (band.length - 1) - sum(band.map(({ width }) => width));
-const bandHeight = (bands: number, stage: Size): number => (stage.height - 2 * MARGIN.y - SIDE_GAP * (bands - 1)) / bands;
+const bandHeight = (bands: number, stage: Size): number =>
+  (stage.height - 2 * MARGIN.y - SIDE_GAP * (bands - 1)) / bands;
 
 /** Uses the largest card that fits. The sides stand in one band from left to right, unless they need several. */
 export function placeSides(sides: readonly SceneSide[], clients: readonly SceneClient[], stage: Size): SidePlacement {
@@ -61,24 +68,39 @@ export function placeSides(sides: readonly SceneSide[], clients: readonly SceneC
   for (const card of SIDE_CARD_SIZES.filter(({ serversMax }) => count <= serversMax)) {
     const isWide = card.width > 110;
     // A client gives up its status only to keep the servers' roles and epochs in view.
-    for (const room of CLIENT_ROOMS.slice(0, isWide ? 1 : undefined))
-      for (const bandCount of BAND_COUNTS.slice(0, sides.length))
+    for (const room of CLIENT_ROOMS.slice(0, isWide ? 1 : undefined)) {
+      for (const bandCount of BAND_COUNTS.slice(0, sides.length)) {
         for (const squares of SQUARE_SIDES.filter((each) => each !== 'none' || !isWide)) {
           const shapes = sides.flatMap((side) => {
             const isSquare = squares === 'all' || (squares === 'of-four' && side.servers.length === 4);
             const own = clients.filter((client) => client.side === side.side);
-            const fitting = listShapes(side, own, card, room, isSquare).filter(({ height }) => height <= bandHeight(bandCount, stage));
+            const fitting = listShapes(side, own, card, room, isSquare).filter(
+              ({ height }) => height <= bandHeight(bandCount, stage),
+            );
             return fitting.toSorted((a, b) => a.width - b.width).slice(0, 1);
           });
           const bands = wrapIntoBands(shapes, stage);
-          if (shapes.length === sides.length && bands.length <= bandCount && bands.every((band) => spareWidth(band, stage) >= 0))
+          if (
+            shapes.length === sides.length &&
+            bands.length <= bandCount &&
+            bands.every((band) => spareWidth(band, stage) >= 0)
+          ) {
             return placeBands(bands, card, stage);
+          }
         }
+      }
+    }
   }
   return placeSides(sides, clients, { width: stage.width * 1.1, height: stage.height * 1.1 });
 }
 
-function listShapes(side: SceneSide, clients: readonly SceneClient[], card: CardSize, room: Size, isSquare: boolean): Shape[] {
+function listShapes(
+  side: SceneSide,
+  clients: readonly SceneClient[],
+  card: CardSize,
+  room: Size,
+  isSquare: boolean,
+): Shape[] {
   const count = side.servers.length;
   if (count === 0) {
     const size = { width: Math.max(HEADER.width, room.width), height: HEADER.height + room.height };
@@ -87,10 +109,21 @@ function listShapes(side: SceneSide, clients: readonly SceneClient[], card: Card
   return Array.from({ length: isSquare ? Math.ceil(Math.sqrt(count)) : count }, (_, i) => i + 1).flatMap((rows) => {
     const width = Math.ceil(count / rows) * (card.width + CARD_GAP.x) - CARD_GAP.x + 2 * PADDING;
     const height = HEADER.height + rows * (cellHeight(card) + CARD_GAP.y) + PADDING / 2;
-    const plain = { ...side, clients, rows, width: Math.max(HEADER.width, width), height, clientRoom: { width: 0, height: 0 } };
+    const plain = {
+      ...side,
+      clients,
+      rows,
+      width: Math.max(HEADER.width, width),
+      height,
+      clientRoom: { width: 0, height: 0 },
+    };
     if (clients.length === 0) return [plain];
+
     // The tip of a triangle has room on both sides.
-    if (count === 3 && rows === 2 && isSquare) return [{ ...plain, width: Math.max(width, card.width + 2 * room.width) }];
+    if (count === 3 && rows === 2 && isSquare) {
+      return [{ ...plain, width: Math.max(width, card.width + 2 * room.width) }];
+    }
+
     return [
       {
         ...plain,
@@ -121,7 +154,15 @@ function placeBands(bands: readonly (readonly Shape[])[], card: CardSize, stage:
     const top = MARGIN.y + row * (height + SIDE_GAP);
     const y = top + height / 2;
     const stretch = 1 + spareWidth(band, stage) / sum(band.map(({ width }) => width));
-    if (row > 0) barriers.push({ x: stage.width / 2, y: top - SIDE_GAP / 2, width: stage.width - 2 * MARGIN.x, height: BARRIER_WIDTH });
+    if (row > 0) {
+      barriers.push({
+        x: stage.width / 2,
+        y: top - SIDE_GAP / 2,
+        width: stage.width - 2 * MARGIN.x,
+        height: BARRIER_WIDTH,
+      });
+    }
+
     let left = MARGIN.x;
     return band.map((shape, i) => {
       if (i > 0) barriers.push({ x: left - SIDE_GAP / 2, y, width: BARRIER_WIDTH, height });
@@ -135,10 +176,23 @@ function placeBands(bands: readonly (readonly Shape[])[], card: CardSize, stage:
 }
 
 function fillPanel(shape: Shape, box: Box, card: CardSize): SidePanel {
-  const onStage = (inner: Box): Box => ({ ...inner, x: inner.x + box.x - box.width / 2, y: inner.y + box.y - box.height / 2 });
+  const onStage = (inner: Box): Box => ({
+    ...inner,
+    x: inner.x + box.x - box.width / 2,
+    y: inner.y + box.y - box.height / 2,
+  });
+
   const header = { x: box.width / 2, y: HEADER.height / 2, width: box.width, height: HEADER.height };
   const seats = seatInRows(shape, box, card);
-  const groups = placeClientsInSide(shape.clients, { stage: box, card, servers: seats, middle: [], isRing: false, reserved: [header] });
+  const groups = placeClientsInSide(shape.clients, {
+    stage: box,
+    card,
+    servers: seats,
+    middle: [],
+    isRing: false,
+    reserved: [header],
+  });
+
   return {
     side: shape.side,
     servers: shape.servers,

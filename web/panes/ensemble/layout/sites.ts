@@ -1,4 +1,7 @@
-/** Places each site as a panel with its servers in a grid. Every server has a slot for clients, so servers never move when clients do. */
+/**
+ * Places each site as a panel with its servers in a grid. Every server has a slot for clients, so servers never move
+ * when clients do.
+ */
 import { expandBox, type Box, type Point, type Size } from '../../../robots/geometry.ts';
 import { CHIP, groupClients, TALL_FIGURE, type ClientGroup, type FigureSize, type SceneClient } from './clients.ts';
 import { roundCorners, routeAround, type LinkRoute } from './routes.ts';
@@ -44,27 +47,36 @@ interface Plan {
 
 const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);
 const rowHeight = (row: readonly Shape[]): number => Math.max(...row.map(({ height }) => height));
-const rowWidth = (row: readonly Shape[], gap: number): number => sum(row.map(({ width }) => width)) + gap * (row.length - 1);
+const rowWidth = (row: readonly Shape[], gap: number): number =>
+  sum(row.map(({ width }) => width)) + gap * (row.length - 1);
 
 /** `sites` lists each site's servers. */
-export function placeSites(sites: readonly (readonly number[])[], clients: readonly SceneClient[], stage: Size): SitePlacement {
+export function placeSites(
+  sites: readonly (readonly number[])[],
+  clients: readonly SceneClient[],
+  stage: Size,
+): SitePlacement {
   const { card, rows, scale } = bestPlan(sites, stage);
   const size = { width: stage.width / scale, height: stage.height / scale };
   const spare = size.height - 2 * MARGIN.y - sum(rows.map(rowHeight));
   const gapY = rows.length === 1 ? 0 : Math.min(GAP.yMost, spare);
   let top = MARGIN.y + (spare - gapY) / 2;
   const frames = rows.flatMap((row) => {
-    const gap = row.length === 1 ? 0 : Math.min(GAP.xMost, (size.width - 2 * MARGIN.x - rowWidth(row, 0)) / (row.length - 1));
+    const gap =
+      row.length === 1 ? 0 : Math.min(GAP.xMost, (size.width - 2 * MARGIN.x - rowWidth(row, 0)) / (row.length - 1));
     let left = (size.width - rowWidth(row, gap)) / 2;
     const placed = row.map((shape) => {
       const corner = { x: left, y: top };
       left += shape.width + gap;
       return { shape, corner };
     });
+
     top += rowHeight(row) + gapY;
     return placed;
   });
-  const siteOf = ({ site, home }: SceneClient): number => (site === -1 ? sites.findIndex((servers) => servers.includes(home)) : site);
+
+  const siteOf = ({ site, home }: SceneClient): number =>
+    site === -1 ? sites.findIndex((servers) => servers.includes(home)) : site;
   const panels = frames.map(({ shape, corner }, i) =>
     fillPanel(
       shape,
@@ -74,6 +86,7 @@ export function placeSites(sites: readonly (readonly number[])[], clients: reado
       clients.filter((client) => siteOf(client) === i),
     ),
   );
+
   return { size, card, panels };
 }
 
@@ -104,11 +117,18 @@ function shapeOf(servers: number, columnsMax: number, isFlat: boolean, card: Car
     width: Math.max(2 * CHIP.width + 14, card.width + 32),
     height: card.head + card.height + CARD_GAP + (hasSideSlot ? PADDING : PADDING + SLOT_HEIGHT + CHIP.foot + 2),
   };
+
   const width = columns * cell.width + 2 * PADDING + (hasSideSlot ? SIDE_SLOT_WIDTH : 0);
   return { columns, cell, hasSideSlot, width, height: HEADER_HEIGHT + rows * cell.height };
 }
 
-function fillPanel(shape: Shape, corner: Point, card: CardSize, servers: readonly number[], clients: readonly SceneClient[]): SitePanel {
+function fillPanel(
+  shape: Shape,
+  corner: Point,
+  card: CardSize,
+  servers: readonly number[],
+  clients: readonly SceneClient[],
+): SitePanel {
   const { width, height, columns, cell, hasSideSlot } = shape;
   const seats = Array.from({ length: Math.max(1, servers.length) }, (_, i) => ({
     x: corner.x + PADDING + ((i % columns) + 0.5) * cell.width,
@@ -116,32 +136,44 @@ function fillPanel(shape: Shape, corner: Point, card: CardSize, servers: readonl
     width: card.width,
     height: card.height,
   }));
+
   const slots = seats.map(({ x, y }) => ({
     center: hasSideSlot
       ? { x: x + (cell.width + SIDE_SLOT_WIDTH) / 2, y: y - (card.name === 'tiny' ? 6 : 12) }
       : { x, y: y + card.height / 2 + CARD_GAP + PADDING + SLOT_HEIGHT / 2 },
     groups: new Array<SceneClient[]>(),
   }));
-  // All clients that use other sites' servers share a figure, which takes the emptiest slot once the others have theirs.
+
+  // All clients that use other sites' servers share a figure, which takes the emptiest slot once the others have
+  // theirs.
   const slotOf = (client: SceneClient | undefined): number => servers.indexOf(client?.home ?? -1);
   const groups = groupClients(clients, (client) => `${slotOf(client)} ${client.side}`);
   for (const group of groups.toSorted((a, b) => slotOf(b[0]) - slotOf(a[0]))) {
     const choices = [slots[slotOf(group[0])], ...slots.toSorted((a, b) => a.groups.length - b.groups.length)];
     choices.find((slot) => slot !== undefined && slot.groups.length < 2)?.groups.push(group);
   }
+
   const whole: FigureSize =
     hasSideSlot && card.name !== 'tiny'
       ? TALL_FIGURE
       : { name: 'wide', width: (hasSideSlot ? SIDE_SLOT_WIDTH : cell.width) - 8, height: SLOT_HEIGHT, foot: CHIP.foot };
+
   return {
     box: { x: corner.x + width / 2, y: corner.y + height / 2, width, height },
-    header: { x: corner.x + width / 2, y: corner.y + 3 + HEADER_HEIGHT / 2, width: width - 2 * PADDING, height: HEADER_HEIGHT - 2 },
+    header: {
+      x: corner.x + width / 2,
+      y: corner.y + 3 + HEADER_HEIGHT / 2,
+      width: width - 2 * PADDING,
+      height: HEADER_HEIGHT - 2,
+    },
     servers: new Map(seats.slice(0, servers.length).map((seat, i) => [servers[i] ?? -1, seat])),
     groups: slots.flatMap(({ center, groups: own }) =>
       own.map((group, i) => {
         const figure = own.length === 1 ? whole : CHIP;
         const shift = own.length === 1 ? 0 : i - 0.5;
-        const place = hasSideSlot ? { x: center.x, y: center.y + shift * 34 } : { x: center.x + shift * (CHIP.width + 6), y: center.y };
+        const place = hasSideSlot
+          ? { x: center.x, y: center.y + shift * 34 }
+          : { x: center.x + shift * (CHIP.width + 6), y: center.y };
         return {
           nodes: group.map(({ node }) => node),
           home: group[0]?.home ?? -1,
@@ -156,9 +188,13 @@ function fillPanel(shape: Shape, corner: Point, card: CardSize, servers: readonl
 /** The one link between two sites, of which `a` comes first. It's level, upright, or bent once if it can be. */
 export function routeBetweenSites(a: Box, b: Box, panels: readonly Box[], stage: Size): LinkRoute {
   const overlap = (one: number, oneLength: number, other: number, otherLength: number): number[] => {
-    const [from, to] = [Math.max(one - oneLength / 2, other - otherLength / 2), Math.min(one + oneLength / 2, other + otherLength / 2)];
+    const [from, to] = [
+      Math.max(one - oneLength / 2, other - otherLength / 2),
+      Math.min(one + oneLength / 2, other + otherLength / 2),
+    ];
     return to - from > 16 ? [(from + to) / 2] : [];
   };
+
   const toward = Math.sign(b.x - a.x);
   const bendX = a.x + toward * Math.min(a.width / 4, Math.abs(b.x - a.x) - b.width / 2 - 50);
   const canBend = panels.length === 3 && Math.abs(bendX - a.x) < a.width / 2 - 16 && toward !== 0;
@@ -168,6 +204,7 @@ export function routeBetweenSites(a: Box, b: Box, panels: readonly Box[], stage:
     ...overlap(a.x, a.width, b.x, b.width).map((x) => [a, b].map(({ y }) => ({ x, y }))),
     [a, b],
   ];
+
   const others = panels.filter((box) => box !== a && box !== b).map((box) => expandBox(box, 2));
   return routeAround(a, b, preferred, others, stage);
 }

@@ -1,6 +1,6 @@
 /**
- * Reserves slots on the links. A dot in a slot touches no node, caption, other link, or other link's slot, so whatever rests in the slots can't
- * collide.
+ * Reserves slots on the links. A dot in a slot touches no node, caption, other link, or other link's slot, so whatever
+ * rests in the slots can't collide.
  */
 import { greatest } from 'd3';
 import { hiddenArea, type Box, type Point, type Size } from '../../../robots/geometry.ts';
@@ -38,27 +38,40 @@ const LINKS_MAX = 24;
 
 export const dotAt = ({ x, y }: Point): Box => ({ x, y, width: DOT_SIZE, height: DOT_SIZE });
 
-export function reserveSlots(routes: readonly LinkRoute[], obstacles: readonly Box[], stage: Size): Map<LinkRoute, LinkSlots> {
+export function reserveSlots(
+  routes: readonly LinkRoute[],
+  obstacles: readonly Box[],
+  stage: Size,
+): Map<LinkRoute, LinkSlots> {
   const slots = new Map<LinkRoute, LinkSlots>();
   if (routes.length > LINKS_MAX) return slots;
 
   const taken: Slot[] = [];
   // Short links have the least choice, so they choose first.
   for (const route of routes.toSorted((a, b) => a.length - b.length)) {
-    const free = listCandidates(route, routes, obstacles, stage).filter((each) => taken.every((slot) => areApart(each, slot)));
+    const free = listCandidates(route, routes, obstacles, stage).filter((each) =>
+      taken.every((slot) => areApart(each, slot)),
+    );
     const pair = choosePair(free);
     const best = greatest(free, (each) => worth(each, 0.5));
-    const isRoomy = best !== undefined && (pair === null || (Math.abs(best.part - 0.5) < 0.1 && best.clearance === AMPLE_CLEARANCE));
+    const isRoomy =
+      best !== undefined && (pair === null || (Math.abs(best.part - 0.5) < 0.1 && best.clearance === AMPLE_CLEARANCE));
     slots.set(route, { pair, middle: isRoomy ? best : null });
     taken.push(...(pair ?? []), ...(isRoomy ? [best] : []));
   }
+
   return slots;
 }
 
 const areApart = (a: Point, b: Point): boolean => distance(a, b) >= SLOT_DISTANCE_MIN;
 const worth = ({ part, clearance }: Candidate, ideal: number): number => clearance - PULL * Math.abs(part - ideal);
 
-function listCandidates(route: LinkRoute, routes: readonly LinkRoute[], obstacles: readonly Box[], stage: Size): Candidate[] {
+function listCandidates(
+  route: LinkRoute,
+  routes: readonly LinkRoute[],
+  obstacles: readonly Box[],
+  stage: Size,
+): Candidate[] {
   const others = routes.filter((other) => other !== route);
   const points = Array.from({ length: SAMPLES - 1 }, (_, i) => route.at((i + 1) / SAMPLES));
   const open = points.filter((point) => hiddenArea(dotAt(point), obstacles, stage) === 0);

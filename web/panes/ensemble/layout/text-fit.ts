@@ -30,7 +30,9 @@ export function shortenToFit(text: string, room: number, fontSize = SMALL_TYPE, 
 
 /** Returns the first of the wordings that fits, or else the last one, shortened. */
 export function firstToFit(wordings: readonly string[], room: number, shorten = shortenMiddle): string {
-  return wordings.find((text) => measureText(text) <= room) ?? shortenToFit(wordings.at(-1) ?? '', room, SMALL_TYPE, shorten);
+  return (
+    wordings.find((text) => measureText(text) <= room) ?? shortenToFit(wordings.at(-1) ?? '', room, SMALL_TYPE, shorten)
+  );
 }
 
 /** Returns a long name without the words that all the `names` start with, which would crowd out what tells them apart. */

@@ -44,7 +44,9 @@ export function SceneCaptions({ view }: { readonly view: SceneView }): ReactElem
 
 /** The most important comes first. A znode is named here if the cards have no room for its path. */
 function listSubjects({ stage, layout }: SceneView): string[] {
-  const path = layout.card.hasDetails ? undefined : stage.subject?.servers.find(({ znode }) => znode !== null)?.znode?.path;
+  const path = layout.card.hasDetails
+    ? undefined
+    : stage.subject?.servers.find(({ znode }) => znode !== null)?.znode?.path;
   const write = stage.subject?.servers[0]?.write ?? null;
   const hidden = stage.moreClients + stage.clients.filter(({ node }) => !layout.boxes.has(node)).length;
   const fits = (text: string): boolean => measureText(text, FONT_SIZE) <= layout.rooms.subject.width;
@@ -73,18 +75,35 @@ export function findCount(stage: StageViewModel): Count | null {
 
   const [favorite] = tallyVotes(stage);
   if (favorite === undefined || favorite.votes === 0) return null;
+
   const needed = stage.quorum.of === 'servers' ? stage.quorum.needed : null;
   const names = stage.servers.map(({ name }) => name);
-  return { name: dropSharedPrefix(favorite.candidate, names), count: favorite.votes, needed, text: voteCountText(favorite.votes, needed) };
+  return {
+    name: dropSharedPrefix(favorite.candidate, names),
+    count: favorite.votes,
+    needed,
+    text: voteCountText(favorite.votes, needed),
+  };
 }
 
-function Tally({ name, count, needed, text, voters, box }: Count & { readonly voters: number; readonly box: Box }): ReactElement {
+function Tally({
+  name,
+  count,
+  needed,
+  text,
+  voters,
+  box,
+}: Count & { readonly voters: number; readonly box: Box }): ReactElement {
   const isOneLine = box.height <= CAPTION_LINE_HEIGHT;
   const room = box.width - (isOneLine ? measureText(text) : 0) - 6;
   const width = Math.min(METER_WIDTH_MAX, CELL_WIDTH * voters, 0.6 * room);
   return (
     <p
-      className={classNames('scene-tally', isOneLine && 'is-one-line', needed !== null && count >= needed && 'is-reached')}
+      className={classNames(
+        'scene-tally',
+        isOneLine && 'is-one-line',
+        needed !== null && count >= needed && 'is-reached',
+      )}
       style={boxStyle(box)}
     >
       <b>{shortenToFit(name, room - width, FONT_SIZE)}</b>{' '}

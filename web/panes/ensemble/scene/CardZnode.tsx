@@ -26,7 +26,8 @@ const EYE_WIDTH = 14;
 const LARGE_TYPE = 18;
 const MEDIUM_TYPE = 13;
 
-export const fitsOneLine = (value: string, room: number): boolean => measureText(value.slice(0, room)) <= room - PADDING;
+export const fitsOneLine = (value: string, room: number): boolean =>
+  measureText(value.slice(0, room)) <= room - PADDING;
 
 /** Without `hasPath`, it has one line, and a caption names the znode. */
 export function CardZnode({ hasPath, ...props }: Props & { readonly hasPath: boolean }): ReactElement {
@@ -77,7 +78,11 @@ function TwoLines(props: Props): ReactElement {
   // The remarks join whichever line is shorter.
   const valueWidth = measureText(value?.slice(0, room) ?? SERVER_TEXT.missing);
   const isAbove = measureText(path) < valueWidth;
-  const remarksRoom = Math.max(Math.min(remarksWidth, 0.55 * room), room - GAP - (isAbove ? measureText(path) : valueWidth));
+  const remarksRoom = Math.max(
+    Math.min(remarksWidth, 0.55 * room),
+    room - GAP - (isAbove ? measureText(path) : valueWidth),
+  );
+
   const rest = remarksWidth === 0 ? room : room - GAP - remarksRoom;
   const aside = <Remarks remarks={remarks} watchers={watchers} room={remarksRoom} />;
   return (
@@ -92,11 +97,20 @@ function TwoLines(props: Props): ReactElement {
   );
 }
 
-function Value({ znode: { value }, values, room, fontSizes }: Props & { readonly fontSizes: readonly number[] }): ReactElement {
+function Value({
+  znode: { value },
+  values,
+  room,
+  fontSizes,
+}: Props & { readonly fontSizes: readonly number[] }): ReactElement {
   if (value === null) return <span>{firstToFit([SERVER_TEXT.missing, SERVER_CARD_TEXT.none], room)}</span>;
   const { text, fontSize } = fitValue(value, values, room, fontSizes);
   return (
-    <span className={classNames('subject-value', fontSize === LARGE_TYPE && 'is-large')} style={{ fontSize }} translate="no">
+    <span
+      className={classNames('subject-value', fontSize === LARGE_TYPE && 'is-large')}
+      style={{ fontSize }}
+      translate="no"
+    >
       {text}
     </span>
   );

@@ -1,4 +1,7 @@
-/** A bar for each timeout that's running out, in its server's card or below its client. A group of clients shows the one that ends first. */
+/**
+ * A bar for each timeout that's running out, in its server's card or below its client. A group of clients shows the one
+ * that ends first.
+ */
 import { useSyncExternalStore, type ReactElement } from 'react';
 import type { Countdown } from '../../../../src/view/live/countdowns.ts';
 import type { Box } from '../../../robots/geometry.ts';
@@ -21,7 +24,9 @@ interface Props {
 const STEP_US = 100_000;
 
 export function Countdowns({ countdowns, layout, clock, asking }: Props): ReactElement {
-  const time = useSyncExternalStore(clock.subscribe, () => (countdowns.length === 0 ? 0 : Math.round(clock.now() / STEP_US) * STEP_US));
+  const time = useSyncExternalStore(clock.subscribe, () =>
+    countdowns.length === 0 ? 0 : Math.round(clock.now() / STEP_US) * STEP_US,
+  );
   const readingOf = ({ kind, peer, endsAt, lengthUs, isOld }: Countdown): Reading => ({
     label: isOld ? COUNTDOWN_LABELS.old : COUNTDOWN_LABELS[kind === 'leader' && peer === '' ? 'check' : kind],
     part: (endsAt - time) / lengthUs,
@@ -70,7 +75,11 @@ export function ServerBar({ layout, node, isTransfer = false, ...reading }: Serv
   return <Bar box={box} className={className} {...reading} />;
 }
 
-function Bar({ box, className, ...reading }: Reading & { readonly box: Box; readonly className: string }): ReactElement {
+function Bar({
+  box,
+  className,
+  ...reading
+}: Reading & { readonly box: Box; readonly className: string }): ReactElement {
   const style = { left: Math.round(box.x - box.width / 2), top: Math.round(box.y + box.height / 2), width: box.width };
   return (
     <p className={`countdown ${className}`} style={style}>

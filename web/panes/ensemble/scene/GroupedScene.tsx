@@ -5,7 +5,14 @@ import { groupByKey } from '../../../../src/view/logs/collapse.ts';
 import { orderSides } from '../../../../src/view/stage/side-order.ts';
 import type { StageViewModel } from '../../../../src/view/stage/stage.ts';
 import { votesToWinText } from '../../../text/election.ts';
-import { clientLabel, clientStatus, GROUP_TEXT, moreClientsText, partitionSideCaption, serverLabel } from '../../../text/ensemble.ts';
+import {
+  clientLabel,
+  clientStatus,
+  GROUP_TEXT,
+  moreClientsText,
+  partitionSideCaption,
+  serverLabel,
+} from '../../../text/ensemble.ts';
 import { classNames, Pressable, PressContext } from './context.tsx';
 import { findHeadway, groupServers, type Headway } from './server-groups.ts';
 import { Barrier } from './Sides.tsx';
@@ -26,7 +33,12 @@ export function GroupedScene(props: Props): ReactElement {
       {parts.map(({ side, nodes }, i) => (
         <Fragment key={nodes[0]}>
           {i > 0 && <Barrier isFirst={i === 1} />}
-          <div className={classNames('grouped-side', side !== undefined && (side.hasQuorum ? 'has-quorum' : 'has-no-quorum'))}>
+          <div
+            className={classNames(
+              'grouped-side',
+              side !== undefined && (side.hasQuorum ? 'has-quorum' : 'has-no-quorum'),
+            )}
+          >
             {side !== undefined && <p>{partitionSideCaption(side).join(': ')}</p>}
             <Side {...props} nodes={nodes} />
           </div>
@@ -39,17 +51,23 @@ export function GroupedScene(props: Props): ReactElement {
 
 function Side({ stage, selected, marks, nodes }: Props & { readonly nodes: readonly number[] }): ReactElement {
   const isHere = ({ node }: { readonly node: number }): boolean => nodes.includes(node);
-  const wrongAt = (node: number): string[] => marks.flatMap((mark) => (mark.on === 'node' && mark.node === node ? [mark.label] : []));
+  const wrongAt = (node: number): string[] =>
+    marks.flatMap((mark) => (mark.on === 'node' && mark.node === node ? [mark.label] : []));
   const chip = (node: number, name: string, label: string): ReactElement => (
     <Pressable
       key={node}
       subject={{ node }}
       label={label}
-      className={classNames('grouped-chip', selected.includes(node) && 'is-chosen', wrongAt(node).length > 0 && 'is-wrong')}
+      className={classNames(
+        'grouped-chip',
+        selected.includes(node) && 'is-chosen',
+        wrongAt(node).length > 0 && 'is-wrong',
+      )}
     >
       {name}
     </Pressable>
   );
+
   const here = stage.servers.filter(isHere);
   const headway = findHeadway(stage, here);
   return (

@@ -27,10 +27,16 @@ export function describeMessage(message: MessageViewModel, { stage }: SceneView)
   return messageTitle(named, nodeName(stage, message.from), nodeName(stage, message.to));
 }
 
-export function MessageLabel({ label, view, stack, time }: Props & { readonly stack: MessageStack; readonly time: number }): ReactElement {
+export function MessageLabel({
+  label,
+  view,
+  stack,
+  time,
+}: Props & { readonly stack: MessageStack; readonly time: number }): ReactElement {
   const { top, below } = stack;
   const { selection } = view;
-  const isSelected = isMessageSelected(top, selection) || (selection?.kind === 'zxid' && selection.zxid === top.zxid && !top.isFollowed);
+  const isSelected =
+    isMessageSelected(top, selection) || (selection?.kind === 'zxid' && selection.zxid === top.zxid && !top.isFollowed);
   return (
     <Pressable
       subject={{ message: top.key }}

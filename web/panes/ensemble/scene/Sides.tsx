@@ -1,4 +1,7 @@
-/** The sides of a partition: a panel behind each, and the barrier between them, which heals the network when it's clicked. */
+/**
+ * The sides of a partition: a panel behind each, and the barrier between them, which heals the network when it's
+ * clicked.
+ */
 import { use, type CSSProperties, type MouseEvent, type ReactElement } from 'react';
 import { boxStyle } from '../../../robots/geometry.ts';
 import { BARRIER_TEXT, partitionSideCaption } from '../../../text/ensemble.ts';
@@ -16,7 +19,11 @@ export function SidePanels({ view: { stage, layout } }: { readonly view: SceneVi
         const count = servers.length === 0 ? undefined : stage.sides[side];
         const [title, detail] = count === undefined ? [BARRIER_TEXT.noServers, ''] : partitionSideCaption(count);
         return (
-          <p key={side} className={classNames('scene-side', count?.hasQuorum === true && 'has-quorum')} style={boxStyle(box)}>
+          <p
+            key={side}
+            className={classNames('scene-side', count?.hasQuorum === true && 'has-quorum')}
+            style={boxStyle(box)}
+          >
             <b>{title}</b> {box.width >= HEADER_PADDING + CHARACTER * (title + detail).length && detail}
           </p>
         );
@@ -28,11 +35,25 @@ export function SidePanels({ view: { stage, layout } }: { readonly view: SceneVi
   );
 }
 
-/** With more than two sides, the barrier has several stretches. Each can be clicked, but only the first has a label and a tab stop. */
-export function Barrier({ style, isFirst }: { readonly style?: CSSProperties; readonly isFirst: boolean }): ReactElement {
+/**
+ * With more than two sides, the barrier has several stretches. Each can be clicked, but only the first has a label and
+ * a tab stop.
+ */
+export function Barrier({
+  style,
+  isFirst,
+}: {
+  readonly style?: CSSProperties;
+  readonly isFirst: boolean;
+}): ReactElement {
   const onHeal = use(HealContext);
   return (
-    <div className={classNames('barrier', onHeal !== null && 'can-heal')} style={style} role="presentation" onClick={onHeal ?? undefined}>
+    <div
+      className={classNames('barrier', onHeal !== null && 'can-heal')}
+      style={style}
+      role="presentation"
+      onClick={onHeal ?? undefined}
+    >
       {isFirst && onHeal !== null && (
         <button type="button" className="btn" aria-label={BARRIER_TEXT.label} onClick={keepFocusOnStage}>
           {BARRIER_TEXT.heal}

@@ -19,14 +19,22 @@ const WIDE_HEADER = 200;
 export function SitePanels({ view: { stage, layout } }: { readonly view: SceneView }): ReactElement[] {
   return layout.panels.map(({ box }, i) => {
     const isCutOff = stage.sides[sideOfPanel(stage, layout, i)]?.hasQuorum === false;
-    const className = classNames('scene-site', isSiteLost(stage, stage.sites[i]) && 'is-lost', isCutOff && 'is-cut-off');
+    const className = classNames(
+      'scene-site',
+      isSiteLost(stage, stage.sites[i]) && 'is-lost',
+      isCutOff && 'is-cut-off',
+    );
     return <div key={i} className={className} style={boxStyle(box)} />;
   });
 }
 
 export function SiteLinks({ view: { stage, layout } }: { readonly view: SceneView }): ReactElement[] {
   return layout.siteLinks.map((link) => (
-    <path key={`${link.a} ${link.b}`} className={`scene-site-link is-${siteLinkLook(stage, layout, link)}`} d={link.route.path} />
+    <path
+      key={`${link.a} ${link.b}`}
+      className={`scene-site-link is-${siteLinkLook(stage, layout, link)}`}
+      d={link.route.path}
+    />
   ));
 }
 
@@ -37,13 +45,16 @@ export function SiteLabels({
   readonly view: SceneView;
   readonly labels: readonly SiteLinkLabel[];
 }): ReactElement {
-  const cut = labels.filter(({ link }) => new Set([-1, sideOfPanel(stage, layout, link.a), sideOfPanel(stage, layout, link.b)]).size === 3);
+  const cut = labels.filter(
+    ({ link }) => new Set([-1, sideOfPanel(stage, layout, link.a), sideOfPanel(stage, layout, link.b)]).size === 3,
+  );
   return (
     <>
       {layout.panels.map(({ header }, i) => {
         const site = stage.sites[i];
         const side = stage.sides[sideOfPanel(stage, layout, i)];
-        const caption = side === undefined ? [] : partitionSideCaption(side).slice(0, header.width < WIDE_HEADER ? 1 : 2);
+        const caption =
+          side === undefined ? [] : partitionSideCaption(side).slice(0, header.width < WIDE_HEADER ? 1 : 2);
         const note = isSiteLost(stage, site) ? SITE_TEXT.lost : caption.join(', ');
         const { width, ...style } = boxStyle(header);
         const name = shortenMiddle(site?.name ?? SITE_TEXT.none, Math.floor((width - 30 - 5.8 * note.length) / 7.6));
@@ -54,7 +65,12 @@ export function SiteLabels({
               <span>{note}</span>
             </p>
             {site !== undefined && (
-              <Pressable subject={{ site: i }} label={siteLabel(site.name, note)} className="scene-site-name" style={style}>
+              <Pressable
+                subject={{ site: i }}
+                label={siteLabel(site.name, note)}
+                className="scene-site-name"
+                style={style}
+              >
                 <b>{name}</b>
                 <Icon name="down" size={12} />
               </Pressable>

@@ -28,7 +28,11 @@ export function StatusRow({ status, room }: { readonly status: CardStatus; reado
   );
 }
 
-function Stages({ zxid, stages, room }: Extract<CardStatus, { kind: 'stages' }> & { readonly room: number }): ReactElement {
+function Stages({
+  zxid,
+  stages,
+  room,
+}: Extract<CardStatus, { kind: 'stages' }> & { readonly room: number }): ReactElement {
   const shown = chooseStages(stages, room);
   return (
     <>
@@ -43,7 +47,10 @@ function Stages({ zxid, stages, room }: Extract<CardStatus, { kind: 'stages' }> 
   );
 }
 
-/** A mark without its name says nothing, so a narrow card keeps only the latest stage that it has passed, and the next if that fits too. */
+/**
+ * A mark without its name says nothing, so a narrow card keeps only the latest stage that it has passed, and the next
+ * if that fits too.
+ */
 function chooseStages(stages: readonly CardStage[], room: number): readonly CardStage[] {
   const latest = Math.max(
     0,

@@ -1,4 +1,7 @@
-/** The progress of slow work on a large database: a bar in each server's card, and a card for the SNAP that matters most. */
+/**
+ * The progress of slow work on a large database: a bar in each server's card, and a card for the SNAP that matters
+ * most.
+ */
 import { useMemo, useSyncExternalStore, type ReactElement } from 'react';
 import type { TransferViewModel } from '../../../../src/view/stage/transfers.ts';
 import { boxStyle, type Box } from '../../../robots/geometry.ts';
@@ -26,11 +29,14 @@ interface Props {
 
 export function Transfers({ view: { stage, layout }, clock, box }: Props): ReactElement {
   const transfers = longTransfers(stage);
-  const time = useSyncExternalStore(clock.subscribe, () => (transfers.length === 0 ? 0 : Math.round(clock.now() / STEP_US) * STEP_US));
+  const time = useSyncExternalStore(clock.subscribe, () =>
+    transfers.length === 0 ? 0 : Math.round(clock.now() / STEP_US) * STEP_US,
+  );
   const snap = findMainSnap(transfers);
   const [learner, leader] = [snap?.node ?? -1, snap?.from ?? -1];
   const since = ({ at }: TransferViewModel): number => Math.max(0, time - at);
-  const waitsUs = snap === undefined || snap.leaderWaitsUs === null ? null : Math.max(0, snap.leaderWaitsUs - since(snap));
+  const waitsUs =
+    snap === undefined || snap.leaderWaitsUs === null ? null : Math.max(0, snap.leaderWaitsUs - since(snap));
   return (
     <>
       {transfers.map((transfer) => {
@@ -38,7 +44,13 @@ export function Transfers({ view: { stage, layout }, clock, box }: Props): React
         // A load is one event, so only the clock moves its bar.
         const part = Math.min(1, doneBytes / totalBytes + (phase === 'load' ? since(transfer) / lengthUs : 0));
         return (
-          <ServerBar key={node} {...{ layout, node, part }} label={TRANSFER_TEXT[phase]} value={`${Math.floor(100 * part)}%`} isTransfer />
+          <ServerBar
+            key={node}
+            {...{ layout, node, part }}
+            label={TRANSFER_TEXT[phase]}
+            value={`${Math.floor(100 * part)}%`}
+            isTransfer
+          />
         );
       })}
       {snap !== undefined && waitsUs !== null && (
@@ -51,7 +63,13 @@ export function Transfers({ view: { stage, layout }, clock, box }: Props): React
         />
       )}
       {snap !== undefined && box !== null && (
-        <SnapCard snap={snap} box={box} waitsUs={waitsUs} learner={nodeName(stage, learner)} leader={nodeName(stage, leader)} />
+        <SnapCard
+          snap={snap}
+          box={box}
+          waitsUs={waitsUs}
+          learner={nodeName(stage, learner)}
+          leader={nodeName(stage, leader)}
+        />
       )}
     </>
   );
@@ -65,18 +83,30 @@ function findMainSnap(transfers: readonly TransferViewModel[]): TransferViewMode
 export function useSnapCardBox({ stage, layout }: SceneView, labels: readonly Box[]): Box | null {
   const snap = findMainSnap(longTransfers(stage));
   const [learner, leader] = [snap?.node ?? -1, snap?.from ?? -1];
-  return useMemo(() => placeCard(layout, learner, leader, [...labels, ...layout.captions]), [layout, learner, leader, labels]);
+  return useMemo(
+    () => placeCard(layout, learner, leader, [...labels, ...layout.captions]),
+    [layout, learner, leader, labels],
+  );
 }
 
 function placeCard(layout: SceneLayout, learner: number, leader: number, reserved: readonly Box[]): Box | null {
   const near = layout.boxes.get(learner);
   if (near === undefined) return null;
+
   const ends = [
     ...layout.order.map((node) => [leader, node] as const),
     ...layout.groups.flatMap(({ nodes, home }) => [[nodes[0] ?? -1, home] as const]),
   ];
-  const routes = [...ends.flatMap(([from, to]) => layout.route(from, to) ?? []), ...layout.siteLinks.map(({ route }) => route)];
-  return CARD_SIZES.reduce<Box | null>((found, size) => found ?? findFreeRoom(layout, size, near, routes, reserved), null);
+
+  const routes = [
+    ...ends.flatMap(([from, to]) => layout.route(from, to) ?? []),
+    ...layout.siteLinks.map(({ route }) => route),
+  ];
+
+  return CARD_SIZES.reduce<Box | null>(
+    (found, size) => found ?? findFreeRoom(layout, size, near, routes, reserved),
+    null,
+  );
 }
 
 interface SnapCardProps {

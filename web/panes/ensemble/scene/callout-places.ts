@@ -31,7 +31,8 @@ export function placeCallouts(
   wires: readonly Wire[],
 ): Callout[] {
   const { layout } = view;
-  const isOffLinks = (box: Box): boolean => wires.every(({ route, look }) => look === 'idle' || !crossesAny(route.points, [box]));
+  const isOffLinks = (box: Box): boolean =>
+    wires.every(({ route, look }) => look === 'idle' || !crossesAny(route.points, [box]));
   const callouts: Callout[] = [];
   const pick = (spots: readonly Box[], own?: Callout): Box | undefined => {
     const taken = [...obstacles, ...callouts.filter((other) => other !== own).map(({ box }) => expandBox(box, 1))];
@@ -43,11 +44,13 @@ export function placeCallouts(
     const box = BADGE_GAPS.map((gap) => pick(badgeSpots(callout.beside, gap))).find((spot) => spot !== undefined);
     if (box !== undefined) callouts.push({ ...callout, box, hasRoom: false, isLeft: false });
   }
+
   for (const [i, callout] of callouts.entries()) {
     const { beside, text } = callout;
     const box = pick(spotsAround(expandBox(beside, 10), 30 + 6.6 * text.length), callout);
     if (box !== undefined) callouts[i] = { ...callout, box, hasRoom: true, isLeft: box.x + box.width / 2 <= beside.x };
   }
+
   return callouts;
 }
 
@@ -76,10 +79,14 @@ function badgeSpots(box: Box, gap: number): Box[] {
     ...down.flatMap((dy) => [reachX, -reachX].map((dx) => ({ dx, dy }))),
     ...across.map((dx) => ({ dx, dy: reachY })),
   ];
+
   return offsets.map(({ dx, dy }) => ({ x: box.x + dx, y: box.y + dy, width: BADGE_SIZE, height: BADGE_SIZE }));
 }
 
-/** Places for a text that's `length` pixels long, wrapped into one to three lines: beside the box, below it, or above it. */
+/**
+ * Places for a text that's `length` pixels long, wrapped into one to three lines: beside the box, below it, or above
+ * it.
+ */
 function spotsAround({ x, y, width, height }: Box, length: number): Box[] {
   return (length < 150 ? [1, 2] : [2, 1, 3]).flatMap((lines) => {
     const size = { width: Math.round(lines === 1 ? length : 44 + length / lines), height: lines * LINE_HEIGHT };
@@ -94,6 +101,7 @@ function spotsAround({ x, y, width, height }: Box, length: number): Box[] {
       [flush, -down],
       [-size.width / 2 - width / 5, -down],
     ];
+
     return offsets.map(([dx = 0, dy = 0]) => ({ ...size, x: x + dx, y: y + dy }));
   });
 }

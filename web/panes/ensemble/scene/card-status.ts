@@ -1,4 +1,7 @@
-/** Chooses what the last row of a server's card says: its vote, the stages that it has passed, or what's unusual about it. */
+/**
+ * Chooses what the last row of a server's card says: its vote, the stages that it has passed, or what's unusual about
+ * it.
+ */
 import { zxidText } from '../../../../src/base/zxid.ts';
 import type { ViolationMark } from '../../../../src/explain/steps/explanation.ts';
 import type { RejoinProgress } from '../../../../src/view/live/rejoins.ts';
@@ -32,7 +35,16 @@ interface StatusSource {
   readonly serverNames: readonly string[];
 }
 
-export function chooseStatus({ server, write, comparison, rejoin, alerts, marks, tags, serverNames }: StatusSource): CardStatus | null {
+export function chooseStatus({
+  server,
+  write,
+  comparison,
+  rejoin,
+  alerts,
+  marks,
+  tags,
+  serverNames,
+}: StatusSource): CardStatus | null {
   const { name, vote, serving, membership, nextMembership } = server;
   const mark = marks.find((each) => each.on !== 'znode' && each.node === server.node);
   if (mark?.on === 'record') return { kind: 'harm', wordings: [`${zxidText(mark.zxid)} ${mark.label}`, mark.label] };
@@ -40,22 +52,29 @@ export function chooseStatus({ server, write, comparison, rejoin, alerts, marks,
   if (rejoin?.hasLostCommit === true) return { kind: 'harm', wordings: LOST_COMMIT_WORDINGS };
 
   if (vote !== null && membership === 'voter') {
-    return { kind: 'vote', wordings: voteWordings(name, vote.for, dropSharedPrefix(vote.for, serverNames), comparison) };
+    return {
+      kind: 'vote',
+      wordings: voteWordings(name, vote.for, dropSharedPrefix(vote.for, serverNames), comparison),
+    };
   }
+
   if (alerts.length > 0) return { kind: 'alerts', wordings: shorterLists(alerts) };
   if (rejoin !== undefined) return { kind: 'stages', zxid: '', stages: rejoinStages(rejoin) };
 
-  const isSettled = (serving || isStopped(server)) && membership !== 'none' && (nextMembership ?? membership) === membership;
+  const isSettled =
+    (serving || isStopped(server)) && membership !== 'none' && (nextMembership ?? membership) === membership;
   if (write !== null && (isSettled || tags.length === 0)) {
     const stages = writeStages(write, server);
     if (!isStopped(server)) return { kind: 'stages', zxid: write.zxid, stages };
     // Nothing is pending on a server that's down, and an ack deserves no check unless the write is on its disk.
     if (write.isFsynced) return { kind: 'stages', zxid: write.zxid, stages: stages.filter(({ isDone }) => isDone) };
   }
+
   return tags.length === 0 ? null : { kind: 'tags', wordings: shorterLists(tags) };
 }
 
-const shorterLists = (items: readonly string[]): string[] => items.map((_, i) => items.slice(0, items.length - i).join(', '));
+const shorterLists = (items: readonly string[]): string[] =>
+  items.map((_, i) => items.slice(0, items.length - i).join(', '));
 
 function writeStages({ isFsynced, ack, isApplied }: WriteProgress, { membership }: ServerViewModel): CardStage[] {
   const acked = { label: WRITE_STAGE_LABELS[ack === 'sent' ? 'sent' : 'acked'], isDone: ack !== 'none' };

@@ -17,8 +17,12 @@ export interface SceneView {
   readonly culprit: number;
 }
 
-/** The part of a view that cards need. It rarely changes, so a card is drawn again only when its own server or client does. */
-export interface CardView extends Omit<SceneView, 'stage'>, Pick<StageViewModel, 'faults' | 'islands' | 'sides' | 'sites'> {
+/**
+ * The part of a view that cards need. It rarely changes, so a card is drawn again only when its own server or client
+ * does.
+ */
+export interface CardView
+  extends Omit<SceneView, 'stage'>, Pick<StageViewModel, 'faults' | 'islands' | 'sides' | 'sites'> {
   /** Whether the servers run different releases. */
   readonly isMixed: boolean;
   readonly zxidsOnAll: readonly string[];

@@ -20,13 +20,17 @@ const MORE_WIDTH = 22;
 export function buildDotKey({ labels, unslotted }: LinkLabels, room: Size): KeyEntry[][] {
   const dots = labels.flatMap(({ occupant, wording }) => (wording === null && 'top' in occupant ? occupant.top : []));
   const messages = [...dots, ...unslotted].sort((a, b) => Number(b.isFollowed) - Number(a.isFollowed));
+
   // One vote explains the others, if their symbols are the candidates' names.
   const vote = dots.find((message) => message.vote !== null);
   const explain = (message: MessageViewModel): string =>
     messages.length === 1 ? firstToFit(keyWordings(message), room.width - SYMBOL_WIDTH) : messageMeaning(message);
   const all = messages
-    .filter((message) => message.vote?.candidate !== messageSymbol(message) || message === vote || !dots.includes(message))
+    .filter(
+      (message) => message.vote?.candidate !== messageSymbol(message) || message === vote || !dots.includes(message),
+    )
     .map((message) => ({ symbol: dots.includes(message) ? messageSymbol(message) : '', meaning: explain(message) }));
+
   const entries = all.filter((entry) => all.find(({ meaning }) => meaning === entry.meaning) === entry);
 
   const width = room.width - (entries.length > 1 ? MORE_WIDTH : 0);
@@ -39,6 +43,7 @@ export function buildDotKey({ labels, unslotted }: LinkLabels, room: Size): KeyE
       lines.push([]);
       left = width;
     }
+
     lines.at(-1)?.push({ ...entry, meaning });
     left -= needed;
   }

@@ -36,7 +36,12 @@ export interface LinkLabels {
 
 const wayOf = (occupant: Occupant): Pick<LinkSign, 'from' | 'to'> => ('top' in occupant ? occupant.top : occupant);
 
-export function placeLinkLabels(view: View, messages: readonly MessageViewModel[], room: LinkRoom, time: number): LinkLabels {
+export function placeLinkLabels(
+  view: View,
+  messages: readonly MessageViewModel[],
+  room: LinkRoom,
+  time: number,
+): LinkLabels {
   const { stage, layout } = view;
   const signs = listLinkSigns(stage, time).filter(({ from, to }) => isOwnLink(from, to, layout));
   const messagesOn = group(messages, ({ from, to }) => linkRoute(layout, from, to));
@@ -53,9 +58,12 @@ export function placeLinkLabels(view: View, messages: readonly MessageViewModel[
     }));
   });
 
-  const orderOf = (occupant: Occupant): number => ('top' in occupant ? messages.indexOf(occupant.top) : messages.length);
+  const orderOf = (occupant: Occupant): number =>
+    'top' in occupant ? messages.indexOf(occupant.top) : messages.length;
   const ordered = dots.toSorted((a, b) => orderOf(a.occupant) - orderOf(b.occupant));
-  const unslotted = [...messagesOn].flatMap(([route, own]) => (route === null || dots.some((dot) => dot.route === route) ? [] : own));
+  const unslotted = [...messagesOn].flatMap(([route, own]) =>
+    route === null || dots.some((dot) => dot.route === route) ? [] : own,
+  );
   return { labels: growLabels(ordered, room), unslotted };
 }
 
@@ -71,7 +79,12 @@ function goesForward({ layout }: View, occupant: Occupant, route: LinkRoute): bo
 }
 
 /** Returns at most one occupant for each slot. The first belongs at its sender's end. */
-function chooseOccupants(view: View, messages: readonly MessageViewModel[], signs: readonly LinkSign[], hasPair: boolean): Occupant[] {
+function chooseOccupants(
+  view: View,
+  messages: readonly MessageViewModel[],
+  signs: readonly LinkSign[],
+  hasPair: boolean,
+): Occupant[] {
   if (!hasPair) return [...stack(view, messages), ...signs].slice(0, 1);
 
   const ways = [...group(messages, ({ from, to }) => view.layout.route(from, to)).values()];
@@ -88,7 +101,10 @@ function chooseOccupants(view: View, messages: readonly MessageViewModel[], sign
 
 /** Returns one stack, or none for no messages. */
 function stack({ selection }: View, messages: readonly MessageViewModel[]): MessageStack[] {
-  const top = messages.find((each) => isMessageSelected(each, selection)) ?? messages.find(({ isFollowed }) => isFollowed) ?? messages[0];
+  const top =
+    messages.find((each) => isMessageSelected(each, selection)) ??
+    messages.find(({ isFollowed }) => isFollowed) ??
+    messages[0];
   return top === undefined ? [] : [{ top, below: messages.filter((each) => each !== top) }];
 }
 
@@ -104,11 +120,12 @@ function assignSlots(
   if (pair === null) return [];
 
   const [near, far] = goesForward(view, first, route) ? pair : [pair[1], pair[0]];
-  if (second !== undefined)
+  if (second !== undefined) {
     return [
       [first, near],
       [second, far],
     ];
+  }
 
   // A leader's links fan out, so there's more room at the follower's end.
   const isFromLeader = view.stage.servers.some(({ node, role }) => node === wayOf(first).from && role === 'leading');

@@ -23,7 +23,9 @@ const latest = new WeakMap<SceneLayout, { readonly key: string; readonly slots: 
 /** The nodes and the captions. `counting` lists the nodes that have a countdown. */
 export function listObstacles(stage: StageViewModel, layout: SceneLayout, counting: readonly number[]): Box[] {
   const { card, seats, groups, captions } = layout;
-  const faulty = stage.servers.filter((server) => faultWords(server, serverFaults(stage, server.node), isTinyCard(card)).length > 0);
+  const faulty = stage.servers.filter(
+    (server) => faultWords(server, serverFaults(stage, server.node), isTinyCard(card)).length > 0,
+  );
   return [
     ...captions,
     ...[...seats.values()].flatMap((seat) => serverParts(seat, card)),
@@ -34,9 +36,14 @@ export function listObstacles(stage: StageViewModel, layout: SceneLayout, counti
 }
 
 /** Whether a link between sites hides its round trip for now. A short one has room for either that or a message. */
-export function givesWayToMessages(route: LinkRoute, { stage, layout }: SceneView, messages: readonly MessageViewModel[]): boolean {
+export function givesWayToMessages(
+  route: LinkRoute,
+  { stage, layout }: SceneView,
+  messages: readonly MessageViewModel[],
+): boolean {
   return (
-    route.length < SHORT_SITE_LINK && messages.some(({ from, to }) => linkRoute(layout, from, to) === route && !areApart(stage, from, to))
+    route.length < SHORT_SITE_LINK &&
+    messages.some(({ from, to }) => linkRoute(layout, from, to) === route && !areApart(stage, from, to))
   );
 }
 

@@ -21,7 +21,12 @@ const SECOND_US = 1_000_000;
 
 /** The most important signs come first. */
 export function listLinkSigns(stage: StageViewModel, time: number): LinkSign[] {
-  const signs = [...cutSigns(stage), ...retransmissionSigns(stage, time), ...incidentSigns(stage, time), ...qualitySigns(stage)];
+  const signs = [
+    ...cutSigns(stage),
+    ...retransmissionSigns(stage, time),
+    ...incidentSigns(stage, time),
+    ...qualitySigns(stage),
+  ];
   return signs.filter(({ from, to }) => !areApart(stage, from, to));
 }
 
@@ -31,7 +36,15 @@ function cutSigns({ links }: StageViewModel): LinkSign[] {
     .map(({ a, b, cutAB, cutBA }) => {
       const [from, to] = cutAB ? [a, b] : [b, a];
       const isOneWay = cutAB !== cutBA;
-      return { from, to, icon: 'cut', name: isOneWay ? LINK_TEXT.oneWay : LINK_TEXT.cut, texts: [], isOneWay, isMinor: false };
+      return {
+        from,
+        to,
+        icon: 'cut',
+        name: isOneWay ? LINK_TEXT.oneWay : LINK_TEXT.cut,
+        texts: [],
+        isOneWay,
+        isMinor: false,
+      };
     });
 }
 
@@ -57,8 +70,17 @@ function incidentSigns({ incidents }: StageViewModel, time: number): LinkSign[] 
     .filter(({ until }) => until > time)
     .map((incident) => {
       const { kind, from, to, label, resentAt } = incident;
-      if (kind === 'reset')
-        return { from, to, icon: 'bolt', name: LINK_TEXT.reset, texts: [LINK_TEXT.reset], isOneWay: false, isMinor: true };
+      if (kind === 'reset') {
+        return {
+          from,
+          to,
+          icon: 'bolt',
+          name: LINK_TEXT.reset,
+          texts: [LINK_TEXT.reset],
+          isOneWay: false,
+          isMinor: true,
+        };
+      }
 
       const outcome = lossText(incident, time);
       const name = `${label} ${outcome}`;

@@ -27,11 +27,16 @@ const orderOf = ({ zxid }: Pick<CardRecord, 'zxid'>): number => parseZxid(zxid) 
 export const recordWidth = ({ zxid }: CardRecord): number => Math.max(34, 11 + 7 * zxid.length);
 
 /** `room` is in pixels. At least one record is returned if the server has any. */
-export function selectCardRecords(server: ServerViewModel, { marks, zxidsOnAll }: RecordContext, room: number): CardRecord[] {
+export function selectCardRecords(
+  server: ServerViewModel,
+  { marks, zxidsOnAll }: RecordContext,
+  room: number,
+): CardRecord[] {
   const own = listTail(server).map((cell): CardRecord => {
     const { zxid, storage } = cell;
     return { zxid, storage, fill: recordFill(cell, zxidsOnAll.includes(zxid)), hint: cellText(cell) };
   });
+
   const marked = marks.flatMap((mark): CardRecord[] => {
     if (mark.on !== 'record' || mark.node !== server.node) return [];
     const storage = mark.how === 'missing' ? 'absent' : 'fsynced';
@@ -46,6 +51,7 @@ export function selectCardRecords(server: ServerViewModel, { marks, zxidsOnAll }
     if (left < 0 && shown.length > 0) break;
     shown.push(record);
   }
+
   return shown.sort((a, b) => orderOf(a) - orderOf(b));
 }
 
@@ -58,7 +64,8 @@ export function listZxidsOnAll(servers: readonly ServerViewModel[]): string[] {
 function isDoneWith(server: ServerViewModel, zxid: number): boolean {
   const { tail, snapshot } = server.disk;
   const isBeforeTail =
-    zxid <= orderOf({ zxid: snapshot ?? '' }) || (tail.length === TAIL_RECORDS && tail.every((record) => zxid < orderOf(record)));
+    zxid <= orderOf({ zxid: snapshot ?? '' }) ||
+    (tail.length === TAIL_RECORDS && tail.every((record) => zxid < orderOf(record)));
   const isStored = isBeforeTail || tail.some((record) => orderOf(record) === zxid);
   return isStored && (isStopped(server) || server.role === 'starting' || zxid <= orderOf(server));
 }
@@ -67,12 +74,25 @@ function isDoneWith(server: ServerViewModel, zxid: number): boolean {
 function listTail(server: ServerViewModel): TailCell[] {
   const { tail, snapshot, isSnapshotUncommitted } = server.disk;
   const last = orderOf({ zxid: snapshot ?? '' });
-  if (snapshot !== null && !isSnapshotUncommitted && !snapshot.endsWith('.0') && tail.every((record) => orderOf(record) < last)) {
-    return [{ zxid: snapshot, storage: 'snapshot', committed: true, applied: last <= orderOf(server), isDiverged: false }];
+  if (
+    snapshot !== null &&
+    !isSnapshotUncommitted &&
+    !snapshot.endsWith('.0') &&
+    tail.every((record) => orderOf(record) < last)
+  ) {
+    return [
+      { zxid: snapshot, storage: 'snapshot', committed: true, applied: last <= orderOf(server), isDiverged: false },
+    ];
   }
 
   return tail.map(({ zxid, synced, committed, applied, isObsolete }) => {
     const storage = synced ? 'fsynced' : 'logged';
-    return { zxid, storage: isObsolete ? 'obsolete' : storage, committed, applied: applied && !isObsolete, isDiverged: false };
+    return {
+      zxid,
+      storage: isObsolete ? 'obsolete' : storage,
+      committed,
+      applied: applied && !isObsolete,
+      isDiverged: false,
+    };
   });
 }

@@ -1,4 +1,7 @@
-/** Groups the servers of a large ensemble that are alike, so that an election or a partition takes a few lines at any size. */
+/**
+ * Groups the servers of a large ensemble that are alike, so that an election or a partition takes a few lines at any
+ * size.
+ */
 import { groupByKey } from '../../../../src/view/logs/collapse.ts';
 import type { DisplayRole, ServerViewModel } from '../../../../src/view/stage/nodes.ts';
 import type { StageViewModel } from '../../../../src/view/stage/stage.ts';
@@ -27,8 +30,12 @@ export function groupServers(stage: StageViewModel, servers: readonly ServerView
     ...serverTags(server, isMixed),
     ...(isStopped(server) || server.paused ? [] : faultWords(server, serverFaults(stage, server.node), false)),
   ];
+
   const sorted = servers.toSorted((a, b) => ROLE_ORDER.indexOf(a.role) - ROLE_ORDER.indexOf(b.role) || a.sid - b.sid);
-  return groupByKey(sorted, (server) => traitsOf(server).join()).map((members) => ({ traits: traitsOf(members[0]), servers: members }));
+  return groupByKey(sorted, (server) => traitsOf(server).join()).map((members) => ({
+    traits: traitsOf(members[0]),
+    servers: members,
+  }));
 }
 
 /** How far these servers have come: `count` of `total`, where a quorum takes `needed`, if a number decides that. */
@@ -43,12 +50,25 @@ export interface Headway {
 export function findHeadway(stage: StageViewModel, servers: readonly ServerViewModel[]): Headway | null {
   const voters = servers.filter((server) => server.membership === 'voter' && !isStopped(server) && !server.paused);
   const [favorite = { candidate: '', votes: 0 }] = tallyVotes({ ...stage, servers: voters });
-  const supporters = ({ name }: ServerViewModel): ServerViewModel[] => voters.filter(({ votedFor }) => votedFor === name);
-  const [leader] = voters.filter(({ role }) => role === 'leading').sort((a, b) => supporters(b).length - supporters(a).length);
-  if (leader !== undefined && voters.length > 1 && (favorite.candidate === leader.name || supporters(leader).length >= favorite.votes)) {
+  const supporters = ({ name }: ServerViewModel): ServerViewModel[] =>
+    voters.filter(({ votedFor }) => votedFor === name);
+  const [leader] = voters
+    .filter(({ role }) => role === 'leading')
+    .sort((a, b) => supporters(b).length - supporters(a).length);
+  if (
+    leader !== undefined &&
+    voters.length > 1 &&
+    (favorite.candidate === leader.name || supporters(leader).length >= favorite.votes)
+  ) {
     const count = supporters(leader).filter(({ role, serving }) => role === 'following' && serving).length;
-    return { text: GROUP_TEXT.joined(leader.name, count, voters.length - 1), count, total: voters.length - 1, needed: null };
+    return {
+      text: GROUP_TEXT.joined(leader.name, count, voters.length - 1),
+      count,
+      total: voters.length - 1,
+      needed: null,
+    };
   }
+
   if (favorite.votes === 0) return null;
   const total = stage.servers.filter(({ membership }) => membership === 'voter').length;
   const needed = stage.quorum.of === 'servers' ? stage.quorum.needed : null;
@@ -57,8 +77,10 @@ export function findHeadway(stage: StageViewModel, servers: readonly ServerViewM
 
 function describeVoteOrEpoch(server: ServerViewModel, favorites: readonly string[]): string[] {
   const { vote, membership } = server;
-  if (vote !== null && membership === 'voter')
+  if (vote !== null && membership === 'voter') {
     return [favorites.includes(vote.for) ? GROUP_TEXT.votesFor(vote.for) : GROUP_TEXT.otherVotes];
+  }
+
   if (server.role === 'looking' && membership === 'voter') return [GROUP_TEXT.noVote];
   const epoch = server.serving ? shownEpoch(server) : null;
   return epoch === null ? [] : [GROUP_TEXT.epoch(epoch)];

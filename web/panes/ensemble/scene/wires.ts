@@ -1,4 +1,7 @@
-/** Decides which links are drawn and how they look. Every pair of servers on one side has one that can be clicked, even while it's idle. */
+/**
+ * Decides which links are drawn and how they look. Every pair of servers on one side has one that can be clicked, even
+ * while it's idle.
+ */
 import type { MessageViewModel } from '../../../../src/view/stage/messages.ts';
 import type { LinkViewModel, StageViewModel } from '../../../../src/view/stage/stage.ts';
 import type { SceneLayout } from '../layout/layout.ts';
@@ -14,7 +17,9 @@ export interface Wire {
 /** Returns the same route for both directions. */
 export function linkRoute(layout: SceneLayout, one: number, other: number): LinkRoute | null {
   const order =
-    layout.panelOf(one) - layout.panelOf(other) || Number(layout.seats.has(other)) - Number(layout.seats.has(one)) || one - other;
+    layout.panelOf(one) - layout.panelOf(other) ||
+    Number(layout.seats.has(other)) - Number(layout.seats.has(one)) ||
+    one - other;
   return order < 0 ? layout.route(one, other) : layout.route(other, one);
 }
 
@@ -23,7 +28,10 @@ export function isOwnLink(one: number, other: number, { panelOf }: SceneLayout):
   return panelOf(one) === panelOf(other);
 }
 
-export function runsOn({ a, b }: Pick<LinkViewModel, 'a' | 'b'>): (way: Pick<MessageViewModel, 'from' | 'to'>) => boolean {
+export function runsOn({
+  a,
+  b,
+}: Pick<LinkViewModel, 'a' | 'b'>): (way: Pick<MessageViewModel, 'from' | 'to'>) => boolean {
   return ({ from, to }) => (from === a && to === b) || (from === b && to === a);
 }
 
@@ -32,9 +40,20 @@ export function listWires(stage: StageViewModel, layout: SceneLayout, messages: 
   // A connection may close while its last messages are in flight.
   const closed = messages.flatMap(({ from, to }): LinkViewModel[] =>
     findLink(stage, from, to) === undefined
-      ? [{ a: Math.min(from, to), b: Math.max(from, to), kind: null, connecting: false, cutAB: false, cutBA: false, isApart: false }]
+      ? [
+          {
+            a: Math.min(from, to),
+            b: Math.max(from, to),
+            kind: null,
+            connecting: false,
+            cutAB: false,
+            cutBA: false,
+            isApart: false,
+          },
+        ]
       : [],
   );
+
   // Links in use come last, so they get the click where lines cross.
   const ordered = [...closed, ...stage.links].sort((a, b) => Number(a.kind === 'quorum') - Number(b.kind === 'quorum'));
 
@@ -45,6 +64,7 @@ export function listWires(stage: StageViewModel, layout: SceneLayout, messages: 
     const route = look === null ? null : linkRoute(layout, link.a, link.b);
     if (look !== null && route !== null) wires.set(route, { link, route, look });
   }
+
   return [...wires.values()];
 }
 
@@ -72,15 +92,26 @@ function chooseLook(
 
   if (isChanged) return 'lossy';
   const isAlive = !ends.some(isStopped);
-  if (isAlive && kind === 'quorum' && !isAbandoned(ends)) return stage.network.usual.lossPerMillion > 0 ? 'lossy' : 'quorum';
+  if (isAlive && kind === 'quorum' && !isAbandoned(ends)) {
+    return stage.network.usual.lossPerMillion > 0 ? 'lossy' : 'quorum';
+  }
 
   // While there are messages, quiet links make room for their labels.
-  const isVoting = isAlive && kind === 'election' && ends.some(({ role }) => role === 'looking') && !layout.isRing && messages.length === 0;
+  const isVoting =
+    isAlive &&
+    kind === 'election' &&
+    ends.some(({ role }) => role === 'looking') &&
+    !layout.isRing &&
+    messages.length === 0;
+
   return isVoting || hasMessages || stage.incidents.some(isOnLink) ? 'election' : 'idle';
 }
 
 /** A paused leader keeps its end of a connection open after the follower has moved on. */
 function isAbandoned(ends: StageViewModel['servers']): boolean {
   const leader = ends.find(({ role, paused }) => role === 'leading' && paused);
-  return leader !== undefined && ends.some((end) => end !== leader && end.role !== 'observing' && end.votedFor !== leader.name);
+  return (
+    leader !== undefined &&
+    ends.some((end) => end !== leader && end.role !== 'observing' && end.votedFor !== leader.name)
+  );
 }

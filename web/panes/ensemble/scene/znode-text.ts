@@ -13,12 +13,19 @@ const SMALLEST_TYPE = 11;
 const LEAD = 0.65;
 
 /** Uses the largest type that fits. A value that's too long for the smallest shows where it differs from the `others`. */
-export function fitValue(value: string, others: readonly string[], room: number, fontSizes: readonly number[]): FittedValue {
+export function fitValue(
+  value: string,
+  others: readonly string[],
+  room: number,
+  fontSizes: readonly number[],
+): FittedValue {
   const text = escapeControlChars(value);
   const fontSize = [...fontSizes, SMALLEST_TYPE].find((size) => text.length < room && measureText(text, size) <= room);
   if (fontSize !== undefined) return { text, fontSize };
 
-  const differences = others.filter((other) => other !== value).map((other) => commonLength(text, escapeControlChars(other)));
+  const differences = others
+    .filter((other) => other !== value)
+    .map((other) => commonLength(text, escapeControlChars(other)));
   const shorten = differences.length === 0 ? shortenMiddle : excerptAround(Math.min(...differences));
   return { text: shortenToFit(text, room, SMALLEST_TYPE, shorten), fontSize: SMALLEST_TYPE };
 }

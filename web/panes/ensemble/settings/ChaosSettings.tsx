@@ -35,7 +35,9 @@ export function ChaosSettings(): ReactElement {
               checked={kinds.includes(kind)}
               disabled={kinds.length === 1 && kinds.includes(kind)}
               onChange={({ target }) => {
-                change({ kinds: CHAOS_KINDS.filter((each) => (each === kind ? target.checked : kinds.includes(each))) });
+                change({
+                  kinds: CHAOS_KINDS.filter((each) => (each === kind ? target.checked : kinds.includes(each))),
+                });
                 apply();
               }}
             />

@@ -41,7 +41,14 @@ export function EnsembleSettings(): ReactElement {
           </Popover>
         </DialogTrigger>
       )}
-      <Button icon="wave" className="ensemble-control" hasMenu aria-haspopup="dialog" aria-expanded={isNetworkOpen} onPress={showNetwork}>
+      <Button
+        icon="wave"
+        className="ensemble-control"
+        hasMenu
+        aria-haspopup="dialog"
+        aria-expanded={isNetworkOpen}
+        onPress={showNetwork}
+      >
         <span>{NETWORK_TEXT.title}</span>
       </Button>
       <Switch className="btn ensemble-chaos" isSelected={hasChaos} onChange={(isOn) => void setChaosEnabled(isOn)}>

@@ -24,7 +24,9 @@ export function LinkPopover({ a, b, triggerRef, onClose }: Props): ReactElement 
   const stage = useStore((state) => state.stage);
   const one = nodeName(stage, a);
   const other = nodeName(stage, b);
-  const isEven = isSameQuality(linkQuality(stage, a, b), linkQuality(stage, b, a)) && isLinkCut(stage, a, b) === isLinkCut(stage, b, a);
+  const isEven =
+    isSameQuality(linkQuality(stage, a, b), linkQuality(stage, b, a)) &&
+    isLinkCut(stage, a, b) === isLinkCut(stage, b, a);
   const [isSplit, setSplit] = useState(!isEven);
   const isSame = isEven && !isSplit;
   const both = linkDirection(stage, a, b, true);
@@ -36,13 +38,26 @@ export function LinkPopover({ a, b, triggerRef, onClose }: Props): ReactElement 
     const quality = model === undefined ? [] : [both.set(model.quality)];
     await performEnsembleActions([...quality, ...(cuts.length === 1 ? [both.cut(true)] : [])]);
   };
+
   const setSame = (isOn: boolean): void => {
     setSplit(!isOn);
     if (isOn && !isEven) void equalize();
   };
-  const restore = [...(changed.length > 0 ? [both.set(stage.network.usual)] : []), ...(cuts.length > 0 ? [both.cut(false)] : [])];
+
+  const restore = [
+    ...(changed.length > 0 ? [both.set(stage.network.usual)] : []),
+    ...(cuts.length > 0 ? [both.cut(false)] : []),
+  ];
+
   return (
-    <Popover title={linkTitle(one, other)} className="settings" triggerRef={triggerRef} placement="end top" isOpen onOpenChange={onClose}>
+    <Popover
+      title={linkTitle(one, other)}
+      className="settings"
+      triggerRef={triggerRef}
+      placement="end top"
+      isOpen
+      onOpenChange={onClose}
+    >
       <div className="settings-block settings-row">
         <h2 className="settings-title">{linkTitle(one, other)}</h2>
         <Switch isSelected={isSame} onChange={setSame}>
@@ -82,9 +97,11 @@ export function LinkPopover({ a, b, triggerRef, onClose }: Props): ReactElement 
             {LINK_SETTINGS_TEXT.restore}
           </Button>
         </div>
-        {[...changed.map((way) => way.set(way.quality)), ...cuts.map((way) => way.cut(true))].map(lineText).map((text) => (
-          <code key={text}>{text}</code>
-        ))}
+        {[...changed.map((way) => way.set(way.quality)), ...cuts.map((way) => way.cut(true))]
+          .map(lineText)
+          .map((text) => (
+            <code key={text}>{text}</code>
+          ))}
       </div>
     </Popover>
   );
@@ -114,6 +131,8 @@ function linkDirection(stage: StageViewModel, a: number, b: number, isBoth: bool
 /** The line as it would appear in a scenario. */
 function lineText([verb, value]: FaultEndingLine): string {
   if (typeof value !== 'object' || value === null) return `${verb}: ${String(value)}`;
-  const entries = Object.entries(value).map(([key, text]) => `${key}: ${String(text).includes(',') ? `"${text}"` : text}`);
+  const entries = Object.entries(value).map(
+    ([key, text]) => `${key}: ${String(text).includes(',') ? `"${text}"` : text}`,
+  );
   return `${verb}: { ${entries.join(', ')} }`;
 }

@@ -8,7 +8,13 @@ import { NetworkSettings } from './NetworkSettings.tsx';
 
 export function NetworkPopover({ triggerRef }: { readonly triggerRef: RefObject<Element | null> }): ReactElement {
   return (
-    <Popover title={NETWORK_TEXT.title} className="settings is-double" triggerRef={triggerRef} placement="end top" {...usePopup('network')}>
+    <Popover
+      title={NETWORK_TEXT.title}
+      className="settings is-double"
+      triggerRef={triggerRef}
+      placement="end top"
+      {...usePopup('network')}
+    >
       <NetworkSettings />
       <ChaosSettings />
     </Popover>

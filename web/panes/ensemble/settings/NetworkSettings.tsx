@@ -16,8 +16,13 @@ export function NetworkSettings(): ReactElement {
   const presets = [
     { id: 'initial', label: NETWORK_PRESET_LABELS.initial, quality: initial },
     { id: 'far', label: NETWORK_PRESET_LABELS.far, quality: { lossPerMillion: 1000, lowUs: 30_000, highUs: 80_000 } },
-    { id: 'flaky', label: NETWORK_PRESET_LABELS.flaky, quality: { lossPerMillion: 100_000, lowUs: 1000, highUs: 50_000 } },
+    {
+      id: 'flaky',
+      label: NETWORK_PRESET_LABELS.flaky,
+      quality: { lossPerMillion: 100_000, lowUs: 1000, highUs: 50_000 },
+    },
   ];
+
   const set = (quality: LinkQualityViewModel): Promise<void> =>
     performEnsembleActions([['network', qualityToScriptKeys(quality, initial)]]);
   return (
@@ -74,7 +79,12 @@ function LinkTable({ stage }: { readonly stage: StageViewModel }): ReactElement 
               const quality = linkQuality(stage, from.node, to.node);
               const cut = isLinkCut(stage, from.node, to.node);
               const isOwn = quality !== network.usual;
-              const text = cut ? NETWORK_TEXT.cut : isOwn && quality.lossPerMillion === 0 ? delayText(quality) : lossText(quality);
+              const text = cut
+                ? NETWORK_TEXT.cut
+                : isOwn && quality.lossPerMillion === 0
+                  ? delayText(quality)
+                  : lossText(quality);
+
               return (
                 <td key={to.node}>
                   <button
@@ -113,9 +123,13 @@ const ARROW_KEY_OFFSETS: Readonly<Record<string, readonly [number, number]>> = {
 function moveFocus(event: KeyboardEvent<HTMLElement>, row: number, column: number): void {
   const step = ARROW_KEY_OFFSETS[event.key];
   if (step === undefined) return;
+
   event.preventDefault();
   const cellAt = (far: number): HTMLElement | null | undefined =>
-    event.currentTarget.closest('table')?.querySelector<HTMLElement>(`[data-cell="${row + step[0] * far} ${column + step[1] * far}"]`);
+    event.currentTarget
+      .closest('table')
+      ?.querySelector<HTMLElement>(`[data-cell="${row + step[0] * far} ${column + step[1] * far}"]`);
+
   // The diagonal has no buttons.
   (cellAt(1) ?? cellAt(2))?.focus();
 }

@@ -28,23 +28,27 @@ export function LinkQualityFields({ subject, quality, usual, onChange }: Props):
     clearTimeout(timer.current);
     setDraft({ ...shown, ...change });
   };
+
   const apply = (change: Partial<LinkQualityViewModel>, waitMs: number): void => {
     const next = { ...shown, ...change };
     const settle = async (): Promise<void> => {
       if (!isSameQuality(next, quality)) await onChange(next);
       setDraft((now) => (now === next ? null : now));
     };
+
     clearTimeout(timer.current);
     setProblem('');
     setDraft(next);
     timer.current = window.setTimeout(() => void settle(), waitMs);
   };
+
   const typed = (change: Partial<LinkQualityViewModel> | null, advice: string): void =>
     change === null ? setProblem(advice) : apply(change, 0);
   const delayAt = (i: number): Partial<LinkQualityViewModel> => {
     const ms = DELAYS_MS[i - 1];
     return ms === undefined ? { lowUs: usual.lowUs, highUs: usual.highUs } : { lowUs: ms * 1000, highUs: ms * 1000 };
   };
+
   const loss = settingLabel(NETWORK_TEXT.loss, subject);
   const delay = settingLabel(NETWORK_TEXT.delay, subject);
   return (
@@ -71,7 +75,11 @@ export function LinkQualityFields({ subject, quality, usual, onChange }: Props):
           onChange={(i) => preview(delayAt(i))}
           onChangeEnd={(i) => apply(delayAt(i), DEBOUNCE_MS)}
         />
-        <Field label={delay} value={delayText(shown)} onEnter={(text) => typed(parseDelay(text), NETWORK_TEXT.badDelay)} />
+        <Field
+          label={delay}
+          value={delayText(shown)}
+          onEnter={(text) => typed(parseDelay(text), NETWORK_TEXT.badDelay)}
+        />
       </div>
       {problem !== '' && <p role="alert">{problem}</p>}
     </>

@@ -30,6 +30,7 @@ export function EnsembleSizeSettings(): ReactElement {
       onPress={() => resize({ voters, observers: to })}
     />
   );
+
   return (
     <div className="settings-block">
       <h2 className="settings-title">{ENSEMBLE_SIZE_TEXT.title}</h2>
@@ -73,7 +74,8 @@ export function EnsembleSizeSettings(): ReactElement {
         </Button>
       </div>
       <p>
-        {quorum.of === 'servers' && quorumSizeText(quorum.needed, quorum.voters)} {isRecorded ? CANNOT_RESIZE_TEXT : RESIZE_RESTARTS_TEXT}
+        {quorum.of === 'servers' && quorumSizeText(quorum.needed, quorum.voters)}{' '}
+        {isRecorded ? CANNOT_RESIZE_TEXT : RESIZE_RESTARTS_TEXT}
       </p>
     </div>
   );
@@ -87,7 +89,10 @@ function useEnsembleSize(): [Size, (size: Size) => void] {
 
   const resize = (size: Size): void => {
     setOpening(size);
-    void setEnsembleSize(size.voters, size.observers).finally(() => setOpening((latest) => (latest === size ? null : latest)));
+    void setEnsembleSize(size.voters, size.observers).finally(() =>
+      setOpening((latest) => (latest === size ? null : latest)),
+    );
   };
+
   return [opening ?? { voters: count('voter'), observers: count('observer') }, resize];
 }

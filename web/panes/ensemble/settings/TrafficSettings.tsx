@@ -53,7 +53,13 @@ export function TrafficSettings(): ReactElement {
             onPress={() => void removeClient()}
           />
           <output>{clients.length}</output>
-          <Button variant="plain" icon="plus" aria-label={TRAFFIC_TEXT.add} isDisabled={isRecorded} onPress={() => void addClient()} />
+          <Button
+            variant="plain"
+            icon="plus"
+            aria-label={TRAFFIC_TEXT.add}
+            isDisabled={isRecorded}
+            onPress={() => void addClient()}
+          />
         </span>
       </div>
       <p>{hasSpare || isRecorded ? TRAFFIC_TEXT.applies : `${TRAFFIC_TEXT.applies} ${TRAFFIC_TEXT.restarts}`}</p>

@@ -12,7 +12,9 @@ const numberOf = (text: string): number => Number(text.replace(',', '.'));
 /** Reads `30` or `30%`. Returns null for anything else. */
 export function parseLoss(text: string): Pick<LinkQualityViewModel, 'lossPerMillion'> | null {
   const [, percent] = new RegExp(`^${NUMBER} *%?$`).exec(text.trim()) ?? [];
-  return percent === undefined || numberOf(percent) > 99 ? null : { lossPerMillion: Math.round(numberOf(percent) * 10_000) };
+  return percent === undefined || numberOf(percent) > 99
+    ? null
+    : { lossPerMillion: Math.round(numberOf(percent) * 10_000) };
 }
 
 const UNITS: Readonly<Record<string, number>> = { us: 1, ms: 1000, s: 1_000_000 };
@@ -22,12 +24,16 @@ export function parseDelay(text: string): Pick<LinkQualityViewModel, 'lowUs' | '
   const form = new RegExp(String.raw`^(?:${NUMBER} *(us|ms|s)? *(?:-|–|\.\.) *)?${NUMBER} *(us|ms|s)?$`);
   const [, low, lowUnit, high, unit = 'ms'] = form.exec(text.trim().toLowerCase()) ?? [];
   if (high === undefined) return null;
+
   const lowUs = Math.round(numberOf(low ?? high) * (UNITS[lowUnit ?? unit] ?? 1));
   const highUs = Math.round(numberOf(high) * (UNITS[unit] ?? 1));
   return lowUs <= highUs && highUs <= 60_000_000 ? { lowUs, highUs } : null;
 }
 
-/** The keys of a `link` or `network` line. It leaves out what equals `usual`, which keeps the usual distribution of delays. */
+/**
+ * The keys of a `link` or `network` line. It leaves out what equals `usual`, which keeps the usual distribution of
+ * delays.
+ */
 export function qualityToScriptKeys(
   { lossPerMillion, lowUs, highUs }: LinkQualityViewModel,
   usual: LinkQualityViewModel,
