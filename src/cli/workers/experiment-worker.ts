@@ -69,8 +69,8 @@ async function runTask(task: ExperimentTask): Promise<ExperimentReport> {
   }
 }
 
-// oxlint-disable-next-line unicorn/require-post-message-target-origin -- between threads there are no origins
 parentPort?.on(
   'message',
+  // oxlint-disable-next-line unicorn/require-post-message-target-origin -- between threads there are no origins
   (task: ExperimentTask) => void runTask(task).then((report) => parentPort?.postMessage(report)),
 );

@@ -3,8 +3,8 @@ area: sessions
 origin: slip
 edits:
   - file: src/zookeeper/server/session-tracker.ts
-    old: 'ctx.refs.sessions)) addSession(ctx, tracker, session, timeoutMs);'
-    new: 'ctx.refs.sessions)) addSession(ctx, tracker, session, ctx.config.minSessionTimeoutMs);'
+    old: "ctx.refs.sessions)) {\n    addSession(ctx, tracker, session, timeoutMs);"
+    new: "ctx.refs.sessions)) {\n    addSession(ctx, tracker, session, ctx.config.minSessionTimeoutMs);"
 scenario:
   clients: [{ name: alice, timeout: 40s }]
   script:

@@ -10,9 +10,9 @@ edits:
     old: 'if (shouldThrottle(ctx, connection)) connection.throttled = true;'
     new: 'if (shouldThrottle(ctx, { ...connection, outstandingCount: 1 })) connection.throttled = true;'
   - file: src/zookeeper/server/connection.ts
-    old: 'SECOND_CONNECT)) blockOnRead(ctx, connection);'
+    old: "SECOND_CONNECT)) {\n        blockOnRead(ctx, connection);"
     new: |-
-      SECOND_CONNECT))
+      SECOND_CONNECT)) {
         packet.type === 'OP' && packet.xid > 0 ? ctx.effects.push({ type: 'continue', item: { type: 'count' } }) : blockOnRead(ctx, connection);
   - file: src/zookeeper/server/connection.ts
     old: "case 'own-session':"
