@@ -3,6 +3,7 @@
  * can't see the part of an address after `#`, so the bug's real page can't have its own. The small page forwards
  * readers there.
  */
+
 import { existsSync, readFileSync } from 'node:fs';
 import type { Plugin } from 'vite';
 import { escapeXml } from '../src/base/xml.ts';

@@ -3,6 +3,7 @@
  * share is a request. The first frame's panes and text must import only types from files that load the simulator, or
  * the page downloads a second copy of it.
  */
+
 import { realpathSync } from 'node:fs';
 import { normalizePath, type Rolldown } from 'vite';
 

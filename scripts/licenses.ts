@@ -2,6 +2,7 @@
  * Gives a build Zablab's own license, and LICENSES.md for its packages. Vite's own `build.license` leaves out workers,
  * and notices that a package keeps in its README.
  */
+
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Plugin } from 'vite';

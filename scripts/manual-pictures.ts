@@ -1,4 +1,5 @@
 /** How the builds of the web UI carry the manual's pictures. */
+
 import { readFileSync } from 'node:fs';
 import type { Plugin, Rolldown } from 'vite';
 

@@ -1,4 +1,5 @@
 // Starts the mutation testing tool. Vite loads it, because Node 20 can't run TypeScript.
+
 import { fileURLToPath } from 'node:url';
 import { runnerImport } from 'vite';
 

@@ -1,5 +1,6 @@
 // Starts the tool that checks the specification. It's bundled first, because Node 20 can't run TypeScript, and the
 // checks need full speed.
+
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

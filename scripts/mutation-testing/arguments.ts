@@ -1,4 +1,5 @@
 /** Parsers for the options of the commands that alter the simulator. */
+
 import { InvalidArgumentError } from 'commander';
 
 export function parsePositiveInteger(text: string): number {

@@ -2,6 +2,7 @@
  * Finds the code that only runs with a bug enabled, by evaluating a file's conditions with the decisions of `fixed`. A
  * condition that depends on anything else counts as going both ways, so code that `fixed` can run is never included.
  */
+
 import type { Node } from 'oxc-parser';
 import { childrenOf } from './syntax-tree.ts';
 

@@ -1,4 +1,5 @@
 /** Bundles a worker with an altered simulator. Only the bundle has the changes, so the working tree stays as it is. */
+
 import { build, type Plugin } from 'vite';
 import { engineChunk } from '../vite-plugins.ts';
 

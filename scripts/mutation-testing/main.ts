@@ -1,4 +1,5 @@
 /** Mutation testing: measures how many one-line changes to src/zookeeper the default `zablab hunt` detects. */
+
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, relative, resolve } from 'node:path';

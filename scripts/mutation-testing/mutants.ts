@@ -3,6 +3,7 @@
  * instrumenter switches mutants the same way, but the versions that run on Node 20 can't delete a single statement,
  * which is what many real bugs amount to.
  */
+
 import { parseSync, type Node } from 'oxc-parser';
 import { findBugOnlyCode, isInRanges } from './bug-only-code.ts';
 import { childrenOf } from './syntax-tree.ts';

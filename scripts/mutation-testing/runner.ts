@@ -1,4 +1,5 @@
 /** Keeps a worker thread for the runs, and replaces it when a mutant hangs it or exhausts its memory. */
+
 import { once } from 'node:events';
 import { Worker } from 'node:worker_threads';
 import type { MutantRunResult, MutantRunner } from './trial.ts';

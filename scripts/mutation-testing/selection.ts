@@ -1,4 +1,5 @@
 /** Chooses the mutants to test. */
+
 import { createHash } from 'node:crypto';
 import type { Mutant } from './mutants.ts';
 

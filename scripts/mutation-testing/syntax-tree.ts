@@ -1,4 +1,5 @@
 /** Walks the syntax tree of a source file. */
+
 import { visitorKeys, type Node } from 'oxc-parser';
 
 export function childrenOf(node: Node): Node[] {

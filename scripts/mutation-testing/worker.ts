@@ -1,4 +1,5 @@
 /** Runs single seeds of the default hunt in the instrumented build. */
+
 import { createHash } from 'node:crypto';
 import { parentPort } from 'node:worker_threads';
 import { notesOf } from '../../src/actions/note.ts';

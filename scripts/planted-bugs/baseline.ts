@@ -2,6 +2,7 @@
  * Runs of the unedited build. Each seed runs once, and is kept for later commands until the code or the strategy
  * changes.
  */
+
 import { appendFileSync, existsSync, mkdirSync, readFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import type { SeedResult, SeedRunner } from './trial.ts';

@@ -1,4 +1,5 @@
 /** Builds edited copies of a checkout in a temporary folder, and runs each in a process. */
+
 import { fork } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { existsSync, mkdtempSync, readdirSync, readFileSync, realpathSync, rmSync } from 'node:fs';

@@ -1,4 +1,5 @@
 /** `npm run hunt:planted`: measures how many bugs outside the catalog a hunt finds. */
+
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { Command, InvalidArgumentError } from 'commander';

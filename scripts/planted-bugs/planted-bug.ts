@@ -2,6 +2,7 @@
  * Bugs outside the catalog. Each is a file in test/planted, with edits of the simulated ZooKeeper and a scenario that
  * shows the harm.
  */
+
 import { readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { fileURLToPath } from 'node:url';

@@ -1,4 +1,5 @@
 /** Hashes a hunt's run in a checkout of any version. The build makes the kernel report each event here. */
+
 import type { EventRecord } from '../../src/kernel/world.ts';
 import { addToRunHash, runHashText } from '../../src/search/effect/run-hash.ts';
 

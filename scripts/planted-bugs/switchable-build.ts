@@ -2,6 +2,7 @@
  * One build with every planted bug behind a switch, for tests. Each edited function gets a copy, and calls it while
  * that bug is on.
  */
+
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, relative } from 'node:path';

@@ -2,6 +2,7 @@
  * Runs seeds as `zablab hunt` does, or a scenario, in one build. It's a process of its own, so that its CPU time is the
  * hunt's alone.
  */
+
 import { parseHuntOptions } from '../../src/cli/hunt/options.ts';
 import { NODE_CHUNK_HOST } from '../../src/cli/workers/watchdog.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';

@@ -2,6 +2,7 @@
  * Switches off one condition at a time, and searches for a short run that then breaks a guarantee. The Zab page plays
  * these runs.
  */
+
 import { assert } from '../../src/base/assert.ts';
 import { makeEmptyEnsemble, replaySteps } from '../../src/spec/replay.ts';
 import type { Scope } from '../../src/spec/rule.ts';

@@ -10,6 +10,7 @@
  * - The synchronization of a server that has accepted a later epoch.
  * - The acks of an epoch that has nothing left to commit.
  */
+
 import { at, NONE, type Zab } from '../../src/spec/state.ts';
 import { proposalsIn, range, type Bounds } from './model.ts';
 import { byteOf } from './packing.ts';

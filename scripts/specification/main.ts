@@ -2,6 +2,7 @@
  * `npm run spec`: the checks of the specification that take too long for the tests. docs/specification.md has their
  * results.
  */
+
 import { readFileSync, writeFileSync } from 'node:fs';
 import { Argument, Command, InvalidArgumentError, Option } from 'commander';
 import { findStrategy } from '../../src/search/strategies/strategy.ts';

@@ -2,6 +2,7 @@
  * The specification within bounds: its first state, and all the steps that the model checker tries. The voters never
  * change.
  */
+
 import { counterOf, makeZxid } from '../../src/base/zxid.ts';
 import { makeEmptyEnsemble } from '../../src/spec/replay.ts';
 import type { Rule, Scope } from '../../src/spec/rule.ts';

@@ -1,4 +1,5 @@
 /** Stores a state as a few dozen bytes, so that millions fit in memory. */
+
 import { counterOf, epochOf, makeZxid, type Zxid } from '../../src/base/zxid.ts';
 import { at, NONE, type Zab } from '../../src/spec/state.ts';
 

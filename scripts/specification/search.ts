@@ -1,4 +1,5 @@
 /** Visits the reachable states of the specification breadth first, and checks the guarantees after every step. */
+
 import { brokenGuarantees } from '../../src/spec/guarantees.ts';
 import type { Scope } from '../../src/spec/rule.ts';
 import { at, type Zab } from '../../src/spec/state.ts';

@@ -1,4 +1,5 @@
 /** Checks hunt runs of `fixed` against the specification, and measures what that costs. */
+
 import { BUG_FREE_DECISIONS } from '../../src/ensemble/spec.ts';
 import { FAULT_SEARCH_PROPERTIES } from '../../src/properties/catalog.ts';
 import { runHuntPlan } from '../../src/search/hunt/hunt-run.ts';

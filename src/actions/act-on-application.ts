@@ -2,6 +2,7 @@
  * Actions on applications. Verbs treat an application like a simulated client, and `adaptToApplication` then translates
  * their actions.
  */
+
 import type { ActionResult } from '../base/action-result.ts';
 import { own, peek } from '../base/parts.ts';
 import type { Ensemble } from '../ensemble/ensemble.ts';

@@ -1,4 +1,5 @@
 /** Names an action by what it does, since several verbs share one type of action. */
+
 import type { Action } from './action.ts';
 
 export function verbOfAction(action: Action) {

@@ -2,6 +2,7 @@
  * The catalog of all verbs (the commands of a scenario script). Error messages, the schema, and the editor list them in
  * this order.
  */
+
 import type { Action, OtherAction } from './action.ts';
 import type { ActionWithFields } from './fields.ts';
 import { OPERATION_LINES } from './operation.ts';

@@ -1,3 +1,8 @@
+/**
+ * Chaos injects one random fault per interval and ends it before the next. The faults depend only on the seed and the
+ * settings. The script's driver imports this file, so it must not import the parser, which the home page doesn't load.
+ */
+
 import { assert } from '../base/assert.ts';
 import { drawBelow, streamOf, subStream } from '../base/random.ts';
 import { applicationsOf } from '../ensemble/applications.ts';
@@ -9,10 +14,6 @@ import type { DriverPart } from '../kernel/driver.ts';
 import { nodesToStart } from '../kernel/node-index.ts';
 import { stallThreads } from '../kernel/stall.ts';
 import { QUORUM_PEER } from '../zookeeper/zab/thread-kinds.ts';
-/**
- * Chaos injects one random fault per interval and ends it before the next. The faults depend only on the seed and the
- * settings. The script's driver imports this file, so it must not import the parser, which the home page doesn't load.
- */
 import { applyAction } from './action.ts';
 import type { VerbLine } from './catalog.ts';
 import { actionsForLine } from './line.ts';

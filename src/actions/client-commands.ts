@@ -1,5 +1,6 @@
-import type { ActionResult } from '../base/action-result.ts';
 /** Sends commands to a simulated client: submit a call, move to another server, disconnect, or open a new session. */
+
+import type { ActionResult } from '../base/action-result.ts';
 import { at, lengthOf } from '../base/deque.ts';
 import { peek } from '../base/parts.ts';
 import { threadId } from '../base/step.ts';

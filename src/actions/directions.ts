@@ -1,4 +1,5 @@
 /** Parses the direction of a network link: `s1 > s2` is one way, and `s1 <> s2` is both ways. */
+
 import type { VerbContext } from './verb.ts';
 
 const DIRECTION = /^([^<>]+?)\s*(<>|>)\s*([^<>]+)$/;

@@ -2,6 +2,7 @@
  * The settings of the world that an action changes, such as whether a process runs or a link is cut, and how to put
  * each of them back.
  */
+
 import { peek } from '../base/parts.ts';
 import { externalClientsRefAt } from '../ensemble/external-clients-state.ts';
 import { isSimulatedClient } from '../ensemble/memory.ts';

@@ -2,6 +2,7 @@
  * Schemas for the fields of actions. They validate recorded sessions, and TypeScript derives the type of each action
  * from them.
  */
+
 import * as z from 'zod/mini';
 
 export const COUNT_SCHEMA = z.int().check(z.minimum(0));

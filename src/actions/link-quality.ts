@@ -1,4 +1,5 @@
 /** Delay and loss, as the verbs `link` and `network` read, write, and describe them. */
+
 import * as z from 'zod/mini';
 import { formatDuration, latenciesBetween } from '../base/duration.ts';
 import { isSameQuality } from '../kernel/link-path.ts';

@@ -2,6 +2,7 @@
  * A pattern such as `/lock/*` refers to its lowest ephemeral match. In ZooKeeper's recipes its owner is the leader, or
  * holds the lock.
  */
+
 import type { Parts } from '../base/parts.ts';
 import { compareText } from '../base/text.ts';
 import { matchesPath } from '../ensemble/request-pattern.ts';

@@ -2,6 +2,7 @@
  * `as` gives the path that a `create` returned a name, and `$name` then stands for that path. Any other `$` is plain
  * text.
  */
+
 import { bytesOfUtf8 } from '../base/bytes.ts';
 import type { Ensemble } from '../ensemble/ensemble.ts';
 import type { World } from '../kernel/world.ts';

@@ -1,4 +1,5 @@
 /** Lines such as `alice: create /a hello`: a client's name, and an operation in the syntax of zkCli. */
+
 import { ANY_SERVER } from '../zookeeper/client/items.ts';
 import { withPaddedData } from '../zookeeper/client/workload.ts';
 import { formatCommand } from '../zookeeper/client/zkcli-print.ts';

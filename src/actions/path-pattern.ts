@@ -1,4 +1,5 @@
 /** Finds the znodes that a path with `*` stands for. */
+
 import type { Parts } from '../base/parts.ts';
 import { matchesPath } from '../ensemble/request-pattern.ts';
 import { childrenOf, type TreeRefs } from '../zookeeper/server/tree/data-tree.ts';

@@ -2,6 +2,7 @@
  * The state of a real client, for conditions. An application may have several sessions and connections, and is in a
  * state if any of them is.
  */
+
 import { peek } from '../base/parts.ts';
 import type { Ensemble } from '../ensemble/ensemble.ts';
 import type { ExternalClient } from '../ensemble/external-clients-state.ts';

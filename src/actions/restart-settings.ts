@@ -1,4 +1,5 @@
 /** The settings that `restart` shares with `ensemble`: as a script writes them, and as an action stores them. */
+
 import * as z from 'zod/mini';
 import { formatDuration } from '../base/duration.ts';
 import type { ServerSettings } from '../ensemble/server-settings.ts';

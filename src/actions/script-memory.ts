@@ -2,6 +2,7 @@
  * What a script remembers of earlier events: the paths that `as` has named, how sessions ended, and the last commit. It
  * forks with the world.
  */
+
 import { own, peek } from '../base/parts.ts';
 import type { Item } from '../base/step.ts';
 import { counterOf, type Zxid } from '../base/zxid.ts';

@@ -3,6 +3,7 @@
  * keep their own. A session counts as expired when the servers end it for a timeout or its client gives it up,
  * whichever comes first.
  */
+
 import { peek } from '../base/parts.ts';
 import type { Zxid } from '../base/zxid.ts';
 import { serverRefsAt } from '../ensemble/memory.ts';

@@ -2,6 +2,7 @@
  * Faults that last `for` a time. Each one holds the settings that it changed, and restores them at its end. A later
  * action on the same setting takes it over, so ending one fault never ends another.
  */
+
 import { isMissing } from '../base/action-result.ts';
 import { own, peek } from '../base/parts.ts';
 import type { Item } from '../base/step.ts';

@@ -1,4 +1,5 @@
 /** A full event of a run, as a replay produces it. The stored trace (ensemble/trace.ts) has fewer fields. */
+
 import type { Effect, Item } from '../base/step.ts';
 import type { EventRecord } from '../kernel/world.ts';
 import { notesOf, type EventNote } from './note.ts';

@@ -3,6 +3,7 @@
  * name checking, and the editor's completion are all derived from shapes. So is the type of the value that a verb's
  * `actions` function receives.
  */
+
 import type { ZooConfig } from '../ensemble/spec.ts';
 
 /**

@@ -1,4 +1,5 @@
 /** Conversion between durations with units and virtual microseconds. */
+
 import { NUMBER_PATTERN, TIME_UNITS } from './quantity.ts';
 
 /** Longest accepted duration, in microseconds: one thousand hours. */

@@ -2,6 +2,7 @@
  * Snapshots of a world's parts, for the explorer, which visits a hundred thousand states a second. One world runs all
  * of them; of each state only the difference from an image is stored.
  */
+
 import type { Hash64 } from './hash.ts';
 import { disown, ownedSlots, type Parts } from './parts.ts';
 

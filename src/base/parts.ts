@@ -4,6 +4,7 @@
  * the list of references: parts stay shared until one side owns them. Scrubbing, exploration, shrinking and what-if all
  * use this mechanism. The parts whose reference changed are also the answer to "what did this event change".
  */
+
 import { assert } from './assert.ts';
 import { hashPlain, hashString, mixLanes, type Hash64 } from './hash.ts';
 

@@ -10,6 +10,7 @@
  * An `atomic` effect holds what must not be divided, because the original Java code holds a monitor there. A `continue`
  * effect runs the thread's own code at that later moment, including its memory writes.
  */
+
 import type { Parts } from './parts.ts';
 
 /** Item of a mailbox or a connection: any plain immutable data with a type, and a `zxid` if it concerns one transaction. */

@@ -1,4 +1,5 @@
 /** Escapes text for XML, SVG, and HTML. */
+
 import { escapeControlChars } from './text.ts';
 
 const ENTITIES: Readonly<Record<string, string>> = { '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&quot;' };

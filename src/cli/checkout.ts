@@ -1,4 +1,5 @@
 /** Brings a checkout's builds up to date. An installed package or a read-only checkout has finished ones. */
+
 import { spawnSync } from 'node:child_process';
 import { accessSync, constants, existsSync } from 'node:fs';
 import { join } from 'node:path';

@@ -1,4 +1,5 @@
 /** What a course's file can name: the built-in scenarios and labs, and an instructor's own. */
+
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { lessonsOf } from '../lab/course.ts';

@@ -1,5 +1,6 @@
-import { processTerminal } from './io/terminal.ts';
 /** Entry point of the `zablab` command. The launcher zablab.mjs imports the bundle of this file and calls `main` once. */
+
+import { processTerminal } from './io/terminal.ts';
 import { runCli } from './program.ts';
 
 export async function main(argv: readonly string[]): Promise<void> {

@@ -2,6 +2,7 @@
  * `zablab page --include`: reads a directory's course, lessons, and labs, and puts them into the page's HTML, so that
  * they load from a file too.
  */
+
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve } from 'node:path';
 import { assert } from '../base/assert.ts';

@@ -2,6 +2,7 @@
  * `zablab page`: serves the web UI on localhost, with a file that it follows if one is named, or exports it to a
  * directory. The exported page works on any static host and when opened as a file.
  */
+
 import { once } from 'node:events';
 import { cpSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';

@@ -1,4 +1,5 @@
 /** Reads a file from beginning to end in chunks. Only the current chunk stays in memory, however long the file is. */
+
 import type { Reader } from '../zookeeper/wire/reader.ts';
 import { adler32 } from './adler32.ts';
 

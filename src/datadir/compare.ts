@@ -1,4 +1,5 @@
 /** Compares the transaction logs of several data directories, to find which directories have which transactions. */
+
 import type { Txn } from '../zookeeper/zab/txn.ts';
 import type { DataDirectory } from './directory.ts';
 import type { ZxidRange } from './log-file.ts';

@@ -1,4 +1,5 @@
 /** Compression of snapshots, as set by `snapshot.compression.method`. A file's extension shows which method was used. */
+
 import { Gunzip } from 'fflate';
 import { WireError } from '../zookeeper/wire/reader.ts';
 import type { ByteChunks } from './byte-stream.ts';

@@ -2,6 +2,7 @@
  * Reads a data directory as a server does: recognizes logs, snapshots, and epoch files by name, and reads their
  * content.
  */
+
 import type { ByteChunks } from './byte-stream.ts';
 import { compressionOf, decompress, type Compression } from './compression.ts';
 import { EPOCH_FILE_NAMES, type EpochFileName } from './epoch-file-names.ts';

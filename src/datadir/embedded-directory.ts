@@ -2,6 +2,7 @@
  * Embeds a data directory in a scenario as text: each file by name, gzipped and in base64. That way, a run that starts
  * from real data can be shared as one file.
  */
+
 import { gzipSync } from 'fflate';
 import { base64OfBytes, bytesOfBase64 } from '../base/base64.ts';
 import { arrayOfBytes, bytesOfArray } from '../base/bytes.ts';

@@ -1,4 +1,5 @@
 /** Converts a simulated server's files to the format of a real server. */
+
 import { bytesOfUtf8 } from '../base/bytes.ts';
 import type { FilePart } from '../kernel/disk-state.ts';
 import { recordAt } from '../kernel/file.ts';

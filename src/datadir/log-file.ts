@@ -2,6 +2,7 @@
  * Reads and writes transaction logs, the files `log.<zxid>` (DISK-01, DISK-02). A header is followed by records and by
  * zeros that preallocate space. Each record has a checksum and a length before its content, and an end mark after it.
  */
+
 import { int, long, record } from '../zookeeper/wire/codec.ts';
 import { readInt, readLong, WireError } from '../zookeeper/wire/reader.ts';
 import { decodeTxn, encodeTxn, UnknownTxnType } from '../zookeeper/wire/transaction.ts';

@@ -1,5 +1,6 @@
-import { compressionOf } from './compression.ts';
 /** Lets a caller follow how much of a file has been read, to show progress and to stop before the memory runs out. */
+
+import { compressionOf } from './compression.ts';
 import type { DirectoryFile } from './directory.ts';
 
 /** Typical compression ratio of a snapshot. */

@@ -2,6 +2,7 @@
  * Removes confidential content from a data directory, so that it can be shared. Values are replaced by others of the
  * same length, and password hashes in ACLs by a constant.
  */
+
 import { bytesLength, bytesOfUnits, type Bytes } from '../base/bytes.ts';
 import type { Acl } from '../zookeeper/server/protocol.ts';
 import { bodyOf, type SubTxn, type TxnBody } from '../zookeeper/server/tree/txn-body.ts';

@@ -1,4 +1,5 @@
 /** Works out which directories belong to the same server. With a separate dataLogDir, each server has two. */
+
 import { parseZxidFromFileName, type DirectoryFile } from './directory.ts';
 import { EPOCH_FILE_NAMES } from './epoch-file-names.ts';
 

@@ -2,6 +2,7 @@
  * Decompresses the stream format of snappy-java, which servers use with `snapshot.compression.method=snappy`. The
  * available packages hang on some damaged files. This code always terminates, because each step consumes input.
  */
+
 import { WireError } from '../zookeeper/wire/reader.ts';
 import { hasBytes, openByteStream, type ByteChunks } from './byte-stream.ts';
 

@@ -2,6 +2,7 @@
  * Reads and writes decompressed snapshots, the files `snapshot.<zxid>`. They contain sessions, ACLs and znodes. Up to
  * three seals follow, each with a checksum of all preceding bytes.
  */
+
 import { int64OfNumber } from '../base/int64.ts';
 import type { SessionEntry } from '../zookeeper/server/session-table.ts';
 import type { Znode } from '../zookeeper/server/tree/znode.ts';

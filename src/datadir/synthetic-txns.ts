@@ -2,6 +2,7 @@
  * Reconstructs the state before the first logged transaction. A snapshot shows the sessions and znodes that still
  * existed.
  */
+
 import type { TxnBody } from '../zookeeper/server/tree/txn-body.ts';
 import { isEphemeral, type Znode } from '../zookeeper/server/tree/znode.ts';
 import type { Txn } from '../zookeeper/zab/txn.ts';

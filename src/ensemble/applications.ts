@@ -2,6 +2,7 @@
  * Applications: real clients with a name, from ports of their own or from a program in `zablab/node`. Each is a guest
  * of the node `outside`, so network faults can single it out.
  */
+
 import { assert } from '../base/assert.ts';
 import { own, peek } from '../base/parts.ts';
 import { addGuest } from '../kernel/network-faults.ts';

@@ -1,4 +1,5 @@
 /** State of the node that represents all real clients: their connections, addresses, names and sessions. */
+
 import { makePartKind, peek, type Ref } from '../base/parts.ts';
 import type { LinkId } from '../base/step.ts';
 import { compareText } from '../base/text.ts';

@@ -6,6 +6,7 @@
  * Input from real clients arrives as the actions of tcp-action.ts. The gateway observes the input of these threads and
  * forwards it to the clients.
  */
+
 import { allocate, own, peek, type Parts, type Ref } from '../base/parts.ts';
 import type { Context, HostInput, LinkId, ThreadControl } from '../base/step.ts';
 import type { Program } from '../kernel/world.ts';

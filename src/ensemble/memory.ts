@@ -1,4 +1,5 @@
 /** Finds the memory of a server or client by its node, for code that has the world but not the ensemble. */
+
 import type { Ref } from '../base/parts.ts';
 import { nodeOf } from '../kernel/node-index.ts';
 import type { World } from '../kernel/world.ts';

@@ -1,4 +1,5 @@
 /** Display names for nodes, servers, sessions, and connections, which event notes refer to by number. */
+
 import { peek } from '../base/parts.ts';
 import { zxidText } from '../base/zxid.ts';
 import { groupOfEndpoint } from '../kernel/network-faults.ts';

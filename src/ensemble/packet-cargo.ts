@@ -2,6 +2,7 @@
  * Finds out what a packet is about. A COMMIT or an ACK has only a zxid, so its transaction comes from the servers at
  * the connection's ends.
  */
+
 import { peek } from '../base/parts.ts';
 import type { Item } from '../base/step.ts';
 import { counterOf, type Zxid } from '../base/zxid.ts';

@@ -1,8 +1,9 @@
-import type { ActionResult } from '../base/action-result.ts';
 /**
  * Input from a real ZooKeeper server that backs a simulated node: its connections, its packets, and observations of its
  * process (real-server.ts).
  */
+
+import type { ActionResult } from '../base/action-result.ts';
 import { peek } from '../base/parts.ts';
 import { threadId, type Item, type ThreadId } from '../base/step.ts';
 import type { Zxid } from '../base/zxid.ts';

@@ -2,6 +2,7 @@
  * Real clients, each identified by its session or, without one, by its connection. A client stays the same across
  * reconnects.
  */
+
 import { peek } from '../base/parts.ts';
 import type { LinkId } from '../base/step.ts';
 import { NODES_MAX } from '../kernel/link-connect.ts';

@@ -1,4 +1,5 @@
 /** Mirrors a real server in its node's simulated memory and disk, based on observations of its process. */
+
 import { assert, unreachable } from '../base/assert.ts';
 import { own, peek } from '../base/parts.ts';
 import { threadId, type Item, type PartialWrite } from '../base/step.ts';

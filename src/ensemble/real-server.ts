@@ -6,6 +6,7 @@
  * Observations of the process (real-action.ts) fill the same memory and disk that a simulated server has. Conditions,
  * invariants, and view models read them there.
  */
+
 import { assert } from '../base/assert.ts';
 import { allocate, own, peek, replace, type Parts } from '../base/parts.ts';
 import { threadId, type HostInput, type Item } from '../base/step.ts';

@@ -1,4 +1,5 @@
 /** Additional state of a real server's node: the connections of its process, and the transactions observed on them. */
+
 import { makePartKind, own, peek, type Ref } from '../base/parts.ts';
 import { threadId, type Effect, type Item, type LinkId } from '../base/step.ts';
 import { epochOf, type Zxid } from '../base/zxid.ts';

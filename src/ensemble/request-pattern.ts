@@ -1,4 +1,5 @@
 /** Picks the packets of a client's request by their client, operation, path, and result. */
+
 import { at, lengthOf } from '../base/deque.ts';
 import { peek } from '../base/parts.ts';
 import type { Item } from '../base/step.ts';

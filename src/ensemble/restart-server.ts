@@ -1,5 +1,6 @@
-import type { ActionResult } from '../base/action-result.ts';
 /** Restarts a server on the same disk with an edited zoo.cfg: a different release, membership, role, or settings. */
+
+import type { ActionResult } from '../base/action-result.ts';
 import { peek } from '../base/parts.ts';
 import { nodeOf } from '../kernel/node-index.ts';
 import { boot, isUp, kill, wipe } from '../kernel/node.ts';

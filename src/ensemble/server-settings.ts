@@ -1,4 +1,5 @@
 /** The settings that a restart can change, and that may therefore differ between servers. */
+
 import type { ServerConfig } from '../zookeeper/server/config/config.ts';
 import type { EnsembleSpec, ZooConfig } from './spec.ts';
 

@@ -1,4 +1,5 @@
 /** The sites of an ensemble: which servers and clients each has, and how far apart they are. */
+
 import type { NetworkConfig } from '../kernel/network-state.ts';
 import { nodeOf } from '../kernel/node-index.ts';
 import type { Ensemble } from './ensemble.ts';

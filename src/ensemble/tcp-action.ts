@@ -1,5 +1,6 @@
-import type { ActionResult } from '../base/action-result.ts';
 /** Actions of real clients: connections, packets and closes. A gateway's input log consists of them. */
+
+import type { ActionResult } from '../base/action-result.ts';
 import { unreachable } from '../base/assert.ts';
 import { own, peek } from '../base/parts.ts';
 import { threadId, type Item, type LinkId, type ThreadId } from '../base/step.ts';

@@ -1,4 +1,5 @@
 /** Names of all threads of servers and clients, for scripts and commands that refer to one. */
+
 import { CLIENT_THREAD_NAMES, SEND_THREAD } from '../zookeeper/client/thread-kinds.ts';
 import { SERVER_KIND_FIRST, SERVER_THREAD_NAMES } from '../zookeeper/server/thread-kinds.ts';
 import { ZAB_THREAD_NAMES } from '../zookeeper/zab/thread-kinds.ts';

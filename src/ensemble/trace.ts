@@ -2,6 +2,7 @@
  * The stored trace: 32 bytes per event, in typed arrays that are split into blocks. A row holds time, node, thread,
  * kind, zxid and cause. A replay restores the full event with its notes. Long runs drop their oldest blocks.
  */
+
 import { assert } from '../base/assert.ts';
 import type { Effect, Item } from '../base/step.ts';
 import type { EventRecord } from '../kernel/world.ts';

@@ -3,6 +3,7 @@
  * fails with CONNECTIONLOSS, although the server is serving by then. So a call that follows a wait for serving servers
  * lets that moment pass.
  */
+
 import { peek } from '../base/parts.ts';
 import { linkSlots } from '../kernel/link-index.ts';
 import type { ClientHandle, Ensemble } from './ensemble.ts';

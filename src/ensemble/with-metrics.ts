@@ -2,6 +2,7 @@
  * Wraps a server's program so that it collects metrics. Runs without metrics skip the wrapper, so they have no
  * overhead.
  */
+
 import { lengthOf } from '../base/deque.ts';
 import type { Context, Item, ThreadControl } from '../base/step.ts';
 import type { ThreadPart } from '../kernel/thread-state.ts';

@@ -1,4 +1,5 @@
 /** Wraps a client so that it runs a program. Other clients skip the wrapper, so they have no extra state or events. */
+
 import { allocate, peek, type Ref } from '../base/parts.ts';
 import { threadId } from '../base/step.ts';
 import { nodeOf, threadRef } from '../kernel/node-index.ts';

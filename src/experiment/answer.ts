@@ -1,4 +1,5 @@
 /** Answers an experiment's question: any harm first, and then one measurement, or else one of the script's lines. */
+
 import { joinFirstFew } from '../base/english.ts';
 import { durationNames } from '../scenario/readings.ts';
 import { describeClientRules } from './client-rules.ts';

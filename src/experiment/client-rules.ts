@@ -2,6 +2,7 @@
  * When a client gives up its session depends on its library and release. This finds the runs in which that matters, and
  * says so.
  */
+
 import { notesOf } from '../actions/note.ts';
 import { isServing } from '../actions/server-states.ts';
 import { joinWithAnd } from '../base/english.ts';

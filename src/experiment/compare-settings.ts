@@ -2,6 +2,7 @@
  * Compares one measurement across the settings, and says how far the seeds support that. Two settings are compared only
  * if they differ in one variable.
  */
+
 import { formatCount, joinWithAnd, pluralize } from '../base/english.ts';
 import { isUnrepresentative } from '../measurements/limits.ts';
 import { formatAmount, formatMeasurement, hasAmount, withNotes } from '../text/measurements.ts';

@@ -1,4 +1,5 @@
 /** Names groups of settings and runs in an answer. */
+
 import { formatCount, pluralize } from '../base/english.ts';
 import { settingAt, type Experiment } from './experiment.ts';
 import type { RunOutcome } from './outcome.ts';

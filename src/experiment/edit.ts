@@ -1,8 +1,9 @@
-import { setEntry, withSeed } from '../scenario/edit-entry.ts';
 /**
  * Edits an experiment's text for a form: its seeds, and which of its values are variables. Everything else stays as it
  * was written.
  */
+
+import { setEntry, withSeed } from '../scenario/edit-entry.ts';
 import {
   readScenarioYaml,
   withValues,

@@ -1,4 +1,5 @@
 /** How an experiment's runs ended: which expectations they met, and the state that they were left in. */
+
 import { joinFirstFew, pluralize } from '../base/english.ts';
 import { parseThreshold } from '../scenario/workloads/measurement-names.ts';
 import { describeOutsiders } from '../view/end-state-text.ts';

@@ -1,6 +1,7 @@
+/** An experiment: a scenario that runs once for each combination of its variables' values (a setting) and each seed. */
+
 import { assert } from '../base/assert.ts';
 import { formatCount, pluralize } from '../base/english.ts';
-/** An experiment: a scenario that runs once for each combination of its variables' values (a setting) and each seed. */
 import { isObjectSource } from '../base/place.ts';
 import { isCommandOf } from '../measurements/command-names.ts';
 import { expectedCondition } from '../scenario/expected-condition.ts';

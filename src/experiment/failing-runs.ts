@@ -1,4 +1,5 @@
 /** Counts an experiment's failures, and picks the runs that show them. */
+
 import { formatCount, joinWithAnd, pluralize } from '../base/english.ts';
 import { escapeControlChars } from '../base/text.ts';
 import { describeSetting, describeSettings } from './describe-runs.ts';

@@ -1,4 +1,5 @@
 /** Reports what went wrong in an experiment's runs, and what held in all of them. */
+
 import { formatCount, joinWithAnd, pluralize } from '../base/english.ts';
 import { invariantLabel } from '../properties/names.ts';
 import { parseThreshold } from '../scenario/workloads/measurement-names.ts';

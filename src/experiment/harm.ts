@@ -2,6 +2,7 @@
  * What an answer says before its measurement, whatever `show` lists: lost data, how the runs ended, and requests that
  * weren't served.
  */
+
 import { formatCount, joinFirstFew, joinWithAnd, pluralize } from '../base/english.ts';
 import { listWorkloads } from '../measurements/measure.ts';
 import { STUCK_US } from '../measurements/outages.ts';

@@ -1,4 +1,5 @@
 /** An experiment's results as plain data, for `zablab run --json` and the library. Times are in milliseconds. */
+
 import { listWorkloads, type Measurement } from '../measurements/measure.ts';
 import { exportWarning } from '../simulation/warnings/warning.ts';
 import { formatAnswer } from './answer.ts';

@@ -1,4 +1,5 @@
 /** What an answer says about the script's own lines. */
+
 import { pluralize } from '../base/english.ts';
 import { shortenMiddle } from '../base/text.ts';
 import { describeRuns, emphasize, type Sentence } from './describe-runs.ts';

@@ -1,4 +1,5 @@
 /** Reduces what a run's lines did to the few facts that an experiment compares. */
+
 import { shortenMiddle } from '../base/text.ts';
 import type { ScriptLine } from '../scenario/parse-scenario.ts';
 import { describeReply, type LineProgress, type ReplyNote } from '../simulation/line-observer.ts';

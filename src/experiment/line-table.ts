@@ -1,4 +1,5 @@
 /** The table of an experiment's lines: a row for each line that its author wrote, and a cell for each setting. */
+
 import { formatCount, pluralize } from '../base/english.ts';
 import { formatAmount } from '../text/measurements.ts';
 import { describeSetting, describeSettings, isDescribedExactly } from './describe-runs.ts';

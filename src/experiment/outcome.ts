@@ -2,6 +2,7 @@
  * What an experiment keeps of each run. It's small plain data, so it can cross threads and queues, and memory doesn't
  * depend on a run's length.
  */
+
 import type { Measurement } from '../measurements/measure.ts';
 import type { Violation } from '../properties/catalog.ts';
 import { isDataLoss, leadingViolation } from '../properties/violation-order.ts';

@@ -1,4 +1,5 @@
 /** Answers a built-in question in its own terms. It's found by its title, which survives a change of settings. */
+
 import { formatMeasurement, withNotes } from '../text/measurements.ts';
 import { PLAIN_TERMS } from '../text/plain-answers.ts';
 import { timeSpanText } from '../text/time.ts';

@@ -1,4 +1,5 @@
 /** Says which ZooKeeper an experiment's figures describe. */
+
 import { joinWithAnd } from '../base/english.ts';
 import { NEWEST_RELEASE } from '../mutations/releases.ts';
 import type { Experiment } from './experiment.ts';

@@ -1,4 +1,5 @@
 /** What the seeds can tell: whether two settings differ, and whether one setting's runs split into groups. */
+
 import type { Figure, Spread } from './summary.ts';
 
 export type Comparison = 'different' | 'alike' | 'too-few-seeds';

@@ -1,8 +1,9 @@
-import type { Variable } from '../scenario/variables.ts';
 /**
  * An experiment's main measurement in a few hundred bytes of JSON, so that a gallery can draw it without running
  * anything.
  */
+
+import type { Variable } from '../scenario/variables.ts';
 import type { MeasuredValue, MeasurementKind, MeasurementUnit } from '../text/measurements.ts';
 import type { Experiment } from './experiment.ts';
 import { emptyOutcome, type RunOutcome } from './outcome.ts';

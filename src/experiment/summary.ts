@@ -1,4 +1,5 @@
 /** Groups the finished runs of an experiment by setting. The result doesn't depend on the order in which they finished. */
+
 import { isUnrepresentative } from '../measurements/limits.ts';
 import { ELECTIONS, type Measurement } from '../measurements/measure.ts';
 import { STUCK_US } from '../measurements/outages.ts';

@@ -1,5 +1,6 @@
-import { formatCsvRows } from '../base/csv.ts';
 /** An experiment's results as a table for people, and as CSV with one row per run. */
+
+import { formatCsvRows } from '../base/csv.ts';
 import { formatCount, pluralize } from '../base/english.ts';
 import { listWorkloads } from '../measurements/measure.ts';
 import { readsMetric } from '../scenario/metric-readings.ts';

@@ -2,6 +2,7 @@
  * A watch's result comes long after its line's reply, so the events of each client that sets one get a row of their
  * own.
  */
+
 import { notesOf } from '../actions/note.ts';
 import { formatCount } from '../base/english.ts';
 import type { ScriptLine } from '../scenario/parse-scenario.ts';

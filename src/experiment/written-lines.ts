@@ -2,6 +2,7 @@
  * The lines of an experiment as its author wrote them: with their variables, and before `repeat` and groups are
  * unrolled.
  */
+
 import { formatInlineValue } from '../scenario/inline-value.ts';
 import { actorKey } from '../scenario/modifiers.ts';
 import { isRecord, valueAt, type YamlPath } from '../scenario/yaml-text.ts';

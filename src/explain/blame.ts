@@ -1,4 +1,5 @@
 /** Says who is at fault for a violation: the application, ZooKeeper, or some of its bugs. */
+
 import { joinWithAnd } from '../base/english.ts';
 import { findMutation, MUTATIONS } from '../mutations/catalog.ts';
 import type { Violation } from '../properties/catalog.ts';

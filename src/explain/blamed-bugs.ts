@@ -1,4 +1,5 @@
 /** Finds the bugs that a violation is blamed on, by repeating its run with fewer of them. */
+
 import type { Violation } from '../properties/catalog.ts';
 import type { Scenario } from '../scenario/parse-scenario.ts';
 import { findResponsibleBugs, repeatsViolation } from '../search/hunt/responsible-bugs.ts';

@@ -1,4 +1,5 @@
 /** Formats an explanation for the terminal and for Markdown. */
+
 import { joinFirstFew } from '../base/english.ts';
 import { escapeControlChars } from '../base/text.ts';
 import { brokenCondition, describePurge } from '../spec/firing.ts';

@@ -2,6 +2,7 @@
  * Finds the settings that a counterexample needs, by repeating its run without each. If no bug explains a violation,
  * one of them often does.
  */
+
 import { joinWithAnd } from '../base/english.ts';
 import type { Violation } from '../properties/catalog.ts';
 import type { Scenario } from '../scenario/parse-scenario.ts';

@@ -5,6 +5,7 @@
  *
  * The first points are evenly spaced. Later ones bisect the interval with the steepest rise, down to a single event.
  */
+
 import { assert } from '../base/assert.ts';
 import type { PropertyId, Violation } from '../properties/catalog.ts';
 import { finalPropertyReports } from '../properties/checker.ts';

@@ -1,12 +1,13 @@
-import { isVerb } from '../actions/catalog.ts';
-import type { Ensemble } from '../ensemble/ensemble.ts';
-import { makeNameLookup } from '../ensemble/names.ts';
-import { addRule } from '../kernel/message-rules.ts';
 /**
  * Explains a violation without comparing versions of the rules. It looks for the smallest change of the run that
  * prevents the violation: leaving out a single line of the script, or delaying a single message between servers. Later
  * messages are tried first.
  */
+
+import { isVerb } from '../actions/catalog.ts';
+import type { Ensemble } from '../ensemble/ensemble.ts';
+import { makeNameLookup } from '../ensemble/names.ts';
+import { addRule } from '../kernel/message-rules.ts';
 import type { Violation } from '../properties/catalog.ts';
 import { formatInlineValue } from '../scenario/inline-value.ts';
 import type { Scenario, ScriptLine } from '../scenario/parse-scenario.ts';

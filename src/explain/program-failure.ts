@@ -2,6 +2,7 @@
  * The steps of a failure in a client's code. It usually takes one replay, and needs no violation, so grades and failed
  * lines use it.
  */
+
 import { escapeControlChars } from '../base/text.ts';
 import type { Violation } from '../properties/catalog.ts';
 import { InputError } from '../scenario/input-error.ts';

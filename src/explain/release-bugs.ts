@@ -1,4 +1,5 @@
 /** Names the bugs of a run's release that made it fail. Someone who picks a preset usually asks about something else. */
+
 import { presetMutations } from '../mutations/presets.ts';
 import type { ReleaseBugs } from '../simulation/release-bugs-text.ts';
 import type { RunResult } from '../simulation/result.ts';

@@ -1,8 +1,9 @@
-import type { Violation } from '../properties/catalog.ts';
 /**
  * Runs a simulation in slices, so that the workbench stays responsive and Ctrl-C works while a long run is being
  * explained.
  */
+
+import type { Violation } from '../properties/catalog.ts';
 import { leadingViolation } from '../properties/violation-order.ts';
 import type { Scenario } from '../scenario/parse-scenario.ts';
 import { reportedInvariant } from '../simulation/outcome.ts';

@@ -2,6 +2,7 @@
  * AdminServer of each simulated server (ADM-10). `/commands` lists the commands; `/commands/<name>` returns the result
  * as JSON.
  */
+
 import { serverContextOf } from '../ensemble/views.ts';
 import { ADMIN_COMMANDS, adminCommand, adminReset } from '../zookeeper/server/admin/admin-commands.ts';
 import { hasFeature } from '../zookeeper/server/config/features.ts';

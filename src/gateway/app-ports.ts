@@ -2,6 +2,7 @@
  * Client ports that belong to one application. Nothing in ZooKeeper's protocol ties a new session to an earlier one, so
  * the port that a connection arrives on is the only reliable way to tell whose it is.
  */
+
 import { CLIENT_NAME_PATTERN } from '../actions/verbs/name-client.ts';
 import { InputError } from '../scenario/input-error.ts';
 import { bindPorts, closePort, type ClientPort } from './client-port.ts';

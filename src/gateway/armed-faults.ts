@@ -2,6 +2,7 @@
  * The faults of a served ensemble that wait for a packet: the network's rules, and lines that `after` runs once a
  * request has its reply.
  */
+
 import * as z from 'zod/mini';
 import type { Action } from '../actions/action.ts';
 import { findAppName } from '../ensemble/real-clients.ts';

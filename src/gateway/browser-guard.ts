@@ -2,6 +2,7 @@
  * Keeps web pages away from the HTTP ports of a served ensemble. Any site that the user visits can send requests to
  * localhost.
  */
+
 import type { IncomingHttpHeaders } from 'node:http';
 import { isIP } from 'node:net';
 import { InputError } from '../scenario/input-error.ts';

@@ -1,4 +1,5 @@
 /** Writes down the faults that `chaos` injects, as a script that repeats them without it. */
+
 import { notesOf } from '../actions/note.ts';
 import { chaosStateOf, type ChaosState } from '../actions/verbs/chaos.ts';
 import { formatDuration } from '../base/duration.ts';

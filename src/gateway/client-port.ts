@@ -2,6 +2,7 @@
  * The real TCP port on which clients reach one simulated server. It's closed whenever the simulated server would refuse
  * connections.
  */
+
 import { createServer, type Server, type Socket } from 'node:net';
 import { InputError } from '../scenario/input-error.ts';
 

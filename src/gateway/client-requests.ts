@@ -1,4 +1,5 @@
 /** Follows the requests of real clients, except for pings. */
+
 import { notesOf } from '../actions/note.ts';
 import { peek } from '../base/parts.ts';
 import type { Operation } from '../zookeeper/server/protocol.ts';

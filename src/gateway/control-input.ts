@@ -1,4 +1,5 @@
 /** Validates the structured bodies of the control API. */
+
 import type * as z from 'zod/mini';
 import { truncateText } from '../base/text.ts';
 import { InputError } from '../scenario/input-error.ts';

@@ -4,6 +4,7 @@
  * `chaos` has injected, and `POST /reset` starts a new ensemble. Test fixtures also use `GET /unfired` and the steps of
  * a sweep.
  */
+
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import { InputError } from '../scenario/input-error.ts';
 import { readYaml } from '../scenario/yaml-text.ts';

@@ -1,4 +1,5 @@
 /** Measures this process's heap against its limit. */
+
 import { getHeapSpaceStatistics, getHeapStatistics, setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { oldGenerationLimitBytes } from './heap-limit.ts';

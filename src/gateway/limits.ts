@@ -4,6 +4,7 @@
  * A real server exits when its heap is full, and so does this ensemble. It first prints a warning, then the cause and
  * the remedy. Without this check, the JavaScript engine would abort with a stack trace.
  */
+
 import { constants, PerformanceObserver, type PerformanceEntry } from 'node:perf_hooks';
 import { peek } from '../base/parts.ts';
 import type { Ensemble } from '../ensemble/ensemble.ts';

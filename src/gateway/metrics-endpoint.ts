@@ -1,4 +1,5 @@
 /** The Prometheus endpoint `/metrics` of each simulated server, modeled on PrometheusMetricsProvider. */
+
 import { serverContextOf } from '../ensemble/views.ts';
 import { metricsText } from '../zookeeper/server/admin/four-letter-mntr.ts';
 import { hasFeature } from '../zookeeper/server/config/features.ts';

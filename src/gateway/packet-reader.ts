@@ -1,4 +1,5 @@
 /** Decodes the byte stream of a client's connection into packets. */
+
 import type { ClientPacket } from '../zookeeper/server/protocol.ts';
 import { decodeConnect, decodeRequest } from '../zookeeper/wire/client-packet.ts';
 import { makeFramer, piecesOf, type Piece } from '../zookeeper/wire/framer.ts';

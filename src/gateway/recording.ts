@@ -1,4 +1,5 @@
 /** Records a session to a file while it runs, so that the recording survives a crash of the gateway. */
+
 import { closeSync, openSync, writeSync } from 'node:fs';
 import { assert } from '../base/assert.ts';
 import { hashText } from '../base/hash.ts';

@@ -3,6 +3,7 @@
  * names. Ports that the system chose are chosen again, so a client that a test left running can't disturb the next
  * test.
  */
+
 import { statSync } from 'node:fs';
 import { format, parse, resolve } from 'node:path';
 import { connectStringsByApp } from './app-ports.ts';

@@ -1,8 +1,9 @@
-import { describeAssumedReleases } from '../mutations/releases.ts';
 /**
  * Resolves the input of `zablab serve` into a configuration. The input is a scenario, a zoo.cfg, or neither, plus
  * system properties that override it.
  */
+
+import { describeAssumedReleases } from '../mutations/releases.ts';
 import { parseScenario } from '../scenario/parse-scenario.ts';
 import { withAuthProvider } from '../scenario/settings/security-settings.ts';
 import type { RawSetting } from '../scenario/settings/setting-handlers.ts';

@@ -3,6 +3,7 @@
  * for a time or a condition while clients continue. Each action enters the run separately, so that a recording contains
  * it.
  */
+
 import { setTimeout as pause } from 'node:timers/promises';
 import { findUnresolvedRef, actionsForLine } from '../actions/line.ts';
 import { assert } from '../base/assert.ts';

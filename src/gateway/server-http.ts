@@ -2,6 +2,7 @@
  * HTTP port of each simulated server. It resets connections while the server is down, and does not answer while the
  * process is paused or the server is unreachable.
  */
+
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import { hostname } from 'node:os';
 import { peek } from '../base/parts.ts';

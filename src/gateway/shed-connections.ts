@@ -2,6 +2,7 @@
  * The AdminServer's ShedConnectionsCommand (ZOOKEEPER-5015): closes about a given percentage of a server's client
  * connections.
  */
+
 import { randomInt } from 'node:crypto';
 import type { IncomingMessage } from 'node:http';
 import { resolveClientRef } from '../actions/client-ref.ts';

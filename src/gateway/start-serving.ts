@@ -1,8 +1,9 @@
-import { establishedLeader } from '../actions/server-ref.ts';
 /**
  * Starts an ensemble for real clients: its run, first election, gateway and recording. `zablab serve` and the library
  * both use it.
  */
+
+import { establishedLeader } from '../actions/server-ref.ts';
 import { assert } from '../base/assert.ts';
 import { peek } from '../base/parts.ts';
 import type { Ensemble, ServerHandle } from '../ensemble/ensemble.ts';

@@ -1,5 +1,6 @@
-import { establishedLeader } from '../actions/server-ref.ts';
 /** Status of a served ensemble, for the control port and for the program that started it. */
+
+import { establishedLeader } from '../actions/server-ref.ts';
 import { peek } from '../base/parts.ts';
 import { zxidHex } from '../base/zxid.ts';
 import type { Ensemble } from '../ensemble/ensemble.ts';

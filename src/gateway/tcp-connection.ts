@@ -2,6 +2,7 @@
  * TCP connection of a real client. It converts between bytes and packets and limits the amount of waiting data in both
  * directions. It contains no ZooKeeper rules.
  */
+
 import type { ClientPacket, ServerPacket } from '../zookeeper/server/protocol.ts';
 import { encodeServerPacket } from '../zookeeper/wire/server-packet.ts';
 import { makePacketReader, type PacketReader } from './packet-reader.ts';

@@ -2,6 +2,7 @@
  * Reads a zoo.cfg as a description of a whole ensemble, not only of the server whose `myid` is next to it. The hosts in
  * it do not exist here, so each server gets a local port.
  */
+
 import { SID_MAX } from '../ensemble/spec.ts';
 import { InputError, type SourceLocation } from '../scenario/input-error.ts';
 import { parseQuorumGroups } from '../scenario/settings/quorum-groups.ts';

@@ -1,4 +1,5 @@
 /** Creates the context that the steps of one node get in one world. */
+
 import { assert } from '../base/assert.ts';
 import { own, peek, type Parts } from '../base/parts.ts';
 import { drawBelow, streamOf, subStream } from '../base/random.ts';

@@ -1,9 +1,10 @@
-import { setTie, setTime } from '../base/heap.ts';
-import { allocate, makePartKind, own, peek, release, type Ref } from '../base/parts.ts';
 /**
  * Datagrams: messages without a connection. Each travels independently, so it may get lost, arrive twice, or overtake
  * another. A datagram is an actor of the world until it arrives.
  */
+
+import { setTie, setTime } from '../base/heap.ts';
+import { allocate, makePartKind, own, peek, release, type Ref } from '../base/parts.ts';
 import { drawBelow, streamOf, subStream } from '../base/random.ts';
 import type { Effect, Item, ThreadId } from '../base/step.ts';
 import { isBlocked, isOff, qualityOf } from './link-path.ts';

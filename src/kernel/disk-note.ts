@@ -1,4 +1,5 @@
 /** The note about a disk operation that a fault made fail. Only traced runs have it, and it never affects the run. */
+
 import type { DiskOperation } from './disk-state.ts';
 import type { World } from './world.ts';
 

@@ -1,4 +1,5 @@
 /** Reads files as a process sees them, through the page cache. */
+
 import { peek, type Parts, type Ref } from '../base/parts.ts';
 import type { FileReader, Item } from '../base/step.ts';
 import { compareText } from '../base/text.ts';

@@ -1,10 +1,11 @@
-import type { ActionResult } from '../base/action-result.ts';
 /**
  * Simulated disk. Operations take effect in the page cache immediately, and an fsync takes its own time. After a power
  * loss, names are durable at once, as on a journalling file system: create, rename, truncate and delete happen whole
  * and in order. Contents are durable after an fsync or a write-back. With the fault `lateNames`, the name of a new file
  * is durable some seconds later, or when its directory is synced.
  */
+
+import type { ActionResult } from '../base/action-result.ts';
 import { unreachable } from '../base/assert.ts';
 import { hashString } from '../base/hash.ts';
 import { own, peek, type Ref } from '../base/parts.ts';

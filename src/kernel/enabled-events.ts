@@ -3,6 +3,7 @@
  * has a name made of its actor and object, which stays the same when other events are added or removed. Choosing an
  * event sets now = max(now, its earliest time).
  */
+
 import { at, lengthOf } from '../base/deque.ts';
 import { peek, type Ref } from '../base/parts.ts';
 import { incarnationOf, keyOf, kindOf, type Effect, type Item, type ThreadId } from '../base/step.ts';

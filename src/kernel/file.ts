@@ -1,4 +1,5 @@
 /** Files of one disk: lists of records whose full chunks are immutable. */
+
 import { allocate, own, peek, release, type Parts, type Ref } from '../base/parts.ts';
 import type { Item, PartialWrite } from '../base/step.ts';
 import { CHUNK_RECORDS, FILE, type DiskPart, type FilePart, type SyncMark } from './disk-state.ts';

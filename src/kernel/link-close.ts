@@ -5,6 +5,7 @@
  * loss or a partition is silent: the other side only finds out when its retransmissions or keepalives time out. A
  * broken connection loses a suffix in each direction, and each side notices at its own time.
  */
+
 import { at, lengthOf, refill } from '../base/deque.ts';
 import { setTime } from '../base/heap.ts';
 import { own, peek, release, type Ref } from '../base/parts.ts';

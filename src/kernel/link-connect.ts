@@ -1,4 +1,5 @@
 /** Connection establishment: a SYN, repeated while there is no answer, and the answer's way back. */
+
 import { assert } from '../base/assert.ts';
 import { hashString } from '../base/hash.ts';
 import { setTie } from '../base/heap.ts';

@@ -1,4 +1,5 @@
 /** Index of the connections: by id, and by the processes that hold their sockets. */
+
 import { at, lengthOf } from '../base/deque.ts';
 import { peek, type Ref } from '../base/parts.ts';
 import type { LinkId } from '../base/step.ts';

@@ -2,6 +2,7 @@
  * Effects of new delays and losses on what TCP has yet to deliver. With Linux's TCP, a SYN, a FIN, or a reset keeps its
  * arrival.
  */
+
 import { own, peek, type Ref } from '../base/parts.ts';
 import { lastArrival } from './link-close.ts';
 import { afterPathChange, holdArrivals } from './link-cut.ts';

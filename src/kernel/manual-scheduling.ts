@@ -4,6 +4,7 @@
  * every order of the enabled events is a valid run, and two orders never differ only in their times. The exception is a
  * timeout: picking one moves the clock to its deadline.
  */
+
 import { peek } from '../base/parts.ts';
 import { DISK, type DiskPart } from './disk-state.ts';
 import { LINK, type LinkPart } from './network-state.ts';

@@ -1,8 +1,9 @@
-import type { ActionResult } from '../base/action-result.ts';
 /**
  * Faults that select messages by type: for example, the next PROPOSAL from A to C is dropped, held, duplicated or
  * delayed.
  */
+
+import type { ActionResult } from '../base/action-result.ts';
 import { own, peek } from '../base/parts.ts';
 import type { Item } from '../base/step.ts';
 import { isSideOf, otherSide } from './link-index.ts';

@@ -1,5 +1,6 @@
-import type { ActionResult } from '../base/action-result.ts';
 /** Network faults: partitions, broken connections, and interventions on single messages. */
+
+import type { ActionResult } from '../base/action-result.ts';
 import { lengthOf } from '../base/deque.ts';
 import { own, peek, type Ref } from '../base/parts.ts';
 import { drawBelow, streamOf, subStream } from '../base/random.ts';

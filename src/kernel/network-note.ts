@@ -2,6 +2,7 @@
  * Notes about caught and dropped packets, retransmissions, and resets. They never affect the run. Except for catches,
  * only traced runs have them.
  */
+
 import type { Item, LinkId } from '../base/step.ts';
 import { endpointAt, linkOf, otherSide } from './link-index.ts';
 import type { InFlight, LinkPart, MessageMatch, ResetReason, Side } from './network-state.ts';

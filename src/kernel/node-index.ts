@@ -1,8 +1,9 @@
+/** Lookup of nodes, their guests, and their threads by number. */
+
 import { InternalError } from '../base/assert.ts';
 import { highLane } from '../base/mix.ts';
 import { peek, type Ref } from '../base/parts.ts';
 import type { ThreadId } from '../base/step.ts';
-/** Lookup of nodes, their guests, and their threads by number. */
 import type { Clock } from './clock.ts';
 import { FIRST_GUEST, type Guest } from './network-state.ts';
 import { hintIndex, makeHints } from './slot-cache.ts';

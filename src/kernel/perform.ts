@@ -1,4 +1,5 @@
 /** Performs one effect of a thread. */
+
 import { assert, unreachable } from '../base/assert.ts';
 import { own, peek, type Ref } from '../base/parts.ts';
 import type { Effect, HostInput } from '../base/step.ts';

@@ -1,6 +1,7 @@
+/** Computes when each actor can act next. Called whenever one of its preconditions has changed. */
+
 import { setTime } from '../base/heap.ts';
 import { peek, type Ref } from '../base/parts.ts';
-/** Computes when each actor can act next. Called whenever one of its preconditions has changed. */
 import { drawBelow } from '../base/random.ts';
 import type { Effect, Item, LinkId } from '../base/step.ts';
 import { worldTimeOf } from './clock.ts';

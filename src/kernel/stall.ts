@@ -1,8 +1,9 @@
-import type { ActionResult } from '../base/action-result.ts';
 /**
  * Stalls one thread of a process while the others run on, as an operating system's scheduler may. This decides which of
  * two threads comes first.
  */
+
+import type { ActionResult } from '../base/action-result.ts';
 import { own, peek } from '../base/parts.ts';
 import { keyOf, kindOf } from '../base/step.ts';
 import { nodeOf } from './node-index.ts';

@@ -3,6 +3,7 @@
  * caused it. They are codes of names and plain numbers. Notes are left out, so a run has the same hash with and without
  * tracing.
  */
+
 import { unreachable } from '../base/assert.ts';
 import { hashString, type Hash64 } from '../base/hash.ts';
 import { mix, mixed, highLane } from '../base/mix.ts';

@@ -2,6 +2,7 @@
  * Makes threads that wait for a connection check it again. Links store these threads' slots only as hints, because
  * slots are reused.
  */
+
 import { own, peek, type Ref } from '../base/parts.ts';
 import type { LinkPart, Side } from './network-state.ts';
 import type { NodePart } from './node-state.ts';

@@ -4,6 +4,7 @@
  *
  * Each bug replaces rules of the servers (sealed-bug.ts). Scripts that reveal them are in test/lab/find.
  */
+
 import type { SealedBugCode } from './sealed-bug.ts';
 
 export interface KnownBug extends SealedBugCode {

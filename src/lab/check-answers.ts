@@ -1,4 +1,5 @@
 /** Checks the results of functions that a student wrote. */
+
 import { InputError } from '../scenario/input-error.ts';
 import { formatCallInline } from '../text/lab-calls.ts';
 import type { QuestionResult } from './lab.ts';

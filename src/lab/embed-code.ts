@@ -1,4 +1,5 @@
 /** Embeds a student's code in a scenario, so that the scenario reproduces the student's run anywhere. */
+
 import { customMutationName } from '../mutations/custom-mutations.ts';
 import { formatScenarioYaml } from '../scenario/format.ts';
 import { readYaml } from '../scenario/yaml-text.ts';

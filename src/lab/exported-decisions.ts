@@ -2,6 +2,7 @@
  * A module whose exports replace the servers' decisions of the same names. Lab 6's bugs and instructors' labs are
  * limited to these.
  */
+
 import { BUG_FREE_DECISIONS } from '../ensemble/spec.ts';
 import type { DecisionEdit } from '../mutations/mutation.ts';
 import { InputError } from '../scenario/input-error.ts';

@@ -1,4 +1,5 @@
 /** Finds the moment at which to show a run of a student's script. */
+
 import { failsRun } from '../simulation/outcome.ts';
 import { runToEnd, type RunResult } from '../simulation/result.ts';
 import type { Run } from '../simulation/run-scenario.ts';

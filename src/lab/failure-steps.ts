@@ -1,4 +1,5 @@
 /** Adds the steps of a failing run to a grade. They cost a replay, so only the mistake to fix first gets them. */
+
 import { runToCompletion } from '../explain/run-in-slices.ts';
 import type { ExplanationStep } from '../explain/steps/explanation.ts';
 import { indexOfFirstMistake } from './first-mistake.ts';

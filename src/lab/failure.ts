@@ -1,9 +1,10 @@
-import { makeNameLookup, type NameLookup } from '../ensemble/names.ts';
-import { BUG_FREE_DECISIONS } from '../ensemble/spec.ts';
 /**
  * Explains a run that fails with a student's code: the wrong decision, its consequences, and a scenario file that
  * reproduces it.
  */
+
+import { makeNameLookup, type NameLookup } from '../ensemble/names.ts';
+import { BUG_FREE_DECISIONS } from '../ensemble/spec.ts';
 import { differenceAtDecisiveEvent } from '../explain/divergence/decisive-difference.ts';
 import { describeViolation, PROPERTIES_BY_ID } from '../properties/catalog.ts';
 import type { PropertyReport } from '../properties/checker.ts';

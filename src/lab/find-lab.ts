@@ -1,10 +1,11 @@
-import { customMutationName } from '../mutations/custom-mutations.ts';
-import { invariantLabel } from '../properties/names.ts';
-import { formatScenarioYaml } from '../scenario/format.ts';
 /**
  * Lab 6: finding and explaining bugs. For each of four bugs, the student writes a script that reveals it, a near miss
  * and an explanation. A near miss is the same script with one line changed, so that it no longer reveals the bug.
  */
+
+import { customMutationName } from '../mutations/custom-mutations.ts';
+import { invariantLabel } from '../properties/names.ts';
+import { formatScenarioYaml } from '../scenario/format.ts';
 import { InputError } from '../scenario/input-error.ts';
 import { parseScenario, type Scenario } from '../scenario/parse-scenario.ts';
 import { readYaml, type ParsedYaml } from '../scenario/yaml-text.ts';

@@ -1,6 +1,7 @@
+/** Lab 0. Instead of code, students write script lines that provoke a given situation. */
+
 import { invariantLabel } from '../properties/names.ts';
 import { formatScenarioYaml } from '../scenario/format.ts';
-/** Lab 0. Instead of code, students write script lines that provoke a given situation. */
 import { InputError } from '../scenario/input-error.ts';
 import { parseScenario } from '../scenario/parse-scenario.ts';
 import { readYaml } from '../scenario/yaml-text.ts';

@@ -1,4 +1,5 @@
 /** Hidden runs test the student's code under random faults that the student hasn't seen. */
+
 import { assert } from '../base/assert.ts';
 import type { PropertyReport } from '../properties/checker.ts';
 import { formatScenarioYaml } from '../scenario/format.ts';

@@ -1,4 +1,5 @@
 /** The settings of hidden runs with random faults. */
+
 import { FAST_RETRANSMIT_NETWORK, SHORT_TIMEOUT_ENSEMBLE, type FixedEnsemble } from '../search/strategies/plan.ts';
 import type { HiddenRunSetting } from './lab.ts';
 

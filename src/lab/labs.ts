@@ -1,6 +1,7 @@
+/** All labs, in the order of the course. */
+
 import { BUG_FINDING_LAB } from './find-lab.ts';
 import { SCRIPTING_LAB } from './happen-lab.ts';
-/** All labs, in the order of the course. */
 import type { ApplicationLab, Lab } from './lab.ts';
 import { LOCK_LAB } from './lock-lab.ts';
 import { STEP_ORDER_LAB } from './order-lab.ts';

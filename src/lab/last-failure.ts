@@ -1,4 +1,5 @@
 /** Decides which failure a practice grade keeps and retries, on the page and in the terminal. */
+
 import { formatScenarioYaml } from '../scenario/format.ts';
 import { parseScenario } from '../scenario/parse-scenario.ts';
 import { isSameValue } from '../scenario/yaml-text.ts';

@@ -1,4 +1,5 @@
 /** The steps to a failure as the page lists them, whether they come from a client's calls or from lab 7's story. */
+
 import { assert } from '../base/assert.ts';
 import type { ExplanationStep } from '../explain/steps/explanation.ts';
 import type { SourceLine } from '../programs/program.ts';

@@ -2,6 +2,7 @@
  * Lab 4: a distributed lock. The student's async functions run as programs of simulated clients, and are graded by what
  * they do.
  */
+
 import { utf8OfBytes } from '../base/bytes.ts';
 import type { CodeLab } from './lab.ts';
 import { EFFICIENCY_QUESTIONS } from './lock/efficiency.ts';

@@ -1,7 +1,8 @@
+/** Counts the messages that servers exchange, with a student's rules or with those of the reference solution. */
+
 import type { World } from '../kernel/world.ts';
 import { parseScenario } from '../scenario/parse-scenario.ts';
 import { runHuntPlan } from '../search/hunt/hunt-run.ts';
-/** Counts the messages that servers exchange, with a student's rules or with those of the reference solution. */
 import { decisionsForBugs } from '../search/hunt/required-mutations.ts';
 import type { HuntPlan } from '../search/strategies/plan.ts';
 import { runToEnd } from '../simulation/result.ts';

@@ -1,4 +1,5 @@
 /** Lab 2: ordering. The student orders the steps that a follower takes after it has received a new leader's history. */
+
 import { makeKey, streamOf } from '../base/random.ts';
 import { formatScenarioYaml } from '../scenario/format.ts';
 import { InputError } from '../scenario/input-error.ts';

@@ -2,6 +2,7 @@
  * Reads a user's own change to ZooKeeper from a module. Unlike a lab, it may replace every rule that takes and returns
  * plain data.
  */
+
 import { z } from 'zod';
 import { closestMatch } from '../base/text.ts';
 import { BUG_FREE_DECISIONS } from '../ensemble/spec.ts';

@@ -2,6 +2,7 @@
  * Decides whether a grade had enough runs to include every kind that its lab has. With fewer, even full points say
  * little.
  */
+
 import type { Grade } from './grade.ts';
 import { ROUND_RUNS } from './hidden-settings.ts';
 import { isApplicationLab, isCodeLab, isProgramLab, PRACTICE_HUNT_RUNS, type Lab } from './lab.ts';

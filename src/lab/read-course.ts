@@ -1,4 +1,5 @@
 /** Reads a course's file, and looks up its stops among the site's scenarios and labs. */
+
 import { joinWithAnd } from '../base/english.ts';
 import { defaultScenarioName } from '../scenario/header.ts';
 import { nearestName, type InputError } from '../scenario/input-error.ts';

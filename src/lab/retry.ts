@@ -1,4 +1,5 @@
 /** Repeats the last failure's run with the student's latest code, and judges it as a grade would. */
+
 import { normalizeSource } from '../programs/files.ts';
 import { InputError } from '../scenario/input-error.ts';
 import { parseScenario } from '../scenario/parse-scenario.ts';

@@ -3,6 +3,7 @@
  * with the same answers therefore produces the same run, which need not be repeated. Grading many correct submissions
  * costs little more than grading one.
  */
+
 import type { SandboxedCode } from './sandboxed-code.ts';
 import type { Harm } from './worst-failure.ts';
 

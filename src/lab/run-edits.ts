@@ -1,5 +1,6 @@
-import { readListText, withEditedList, withValue } from '../scenario/edit-yaml.ts';
 /** Turns an edit of a run's scenario into an edit of the student's file from which the lab made that scenario. */
+
+import { readListText, withEditedList, withValue } from '../scenario/edit-yaml.ts';
 import { isRecord, readPlainOrNull, valueAt, isSameValue } from '../scenario/yaml-text.ts';
 
 export interface RunOrigin {

@@ -5,6 +5,7 @@
  * The text is only scrambled, because the student's own computer must be able to decode it. The same bug has a
  * different text for each student.
  */
+
 import { base64OfBytes, bytesOfBase64 } from '../base/base64.ts';
 import { byteAt, bytesLength, bytesOfArray, bytesOfUtf8, utf8OfBytes, type Bytes } from '../base/bytes.ts';
 import { hashString } from '../base/hash.ts';

@@ -2,6 +2,7 @@
  * A scenario's `studentFile` names the file that a student is editing, so that the scenario runs it instead of the code
  * that it holds.
  */
+
 import { customMutationName } from '../mutations/custom-mutations.ts';
 import { collectFiles } from '../programs/files.ts';
 import { removeEntry, setEntry } from '../scenario/edit-entry.ts';

@@ -1,4 +1,5 @@
 /** Opens a student's file and registers it as a mutation. Its name consists of the lab's id and a hash of the text. */
+
 import { predates } from '../base/version.ts';
 import { BUG_FREE_DECISIONS } from '../ensemble/spec.ts';
 import { addCustomMutation, customMutationName, customMutations, editedRules } from '../mutations/custom-mutations.ts';

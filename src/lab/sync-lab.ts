@@ -1,4 +1,5 @@
 /** Lab 3: synchronization. The student decides what a leader sends to a server that was disconnected. */
+
 import { assert } from '../base/assert.ts';
 import { epochOf, makeZxid } from '../base/zxid.ts';
 import { BUG_FREE_DECISIONS } from '../ensemble/spec.ts';

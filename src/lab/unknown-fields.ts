@@ -2,6 +2,7 @@
  * Names the fields that a student's functions read although an argument or a Stat doesn't have them. The sandbox
  * doesn't check types.
  */
+
 import { closestMatch } from '../base/text.ts';
 import { describeUnknownStatField, locateFieldRead } from '../library/client/stat-fields.ts';
 import { LAB_TEXT } from '../text/labs.ts';

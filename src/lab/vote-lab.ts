@@ -1,4 +1,5 @@
 /** Lab 1: leader election. The student implements the comparison of votes and the definition of a quorum. */
+
 import { makeZxid } from '../base/zxid.ts';
 import { BUG_FREE_DECISIONS } from '../ensemble/spec.ts';
 import { LAB_TEXT } from '../text/labs.ts';

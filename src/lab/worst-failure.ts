@@ -1,4 +1,5 @@
 /** Scores the hidden runs of labs 1 and 3 by their worst failure, however rare it is. */
+
 import type { PropertyId } from '../properties/catalog.ts';
 import type { PropertyReport } from '../properties/checker.ts';
 import { parseScenario } from '../scenario/parse-scenario.ts';

@@ -2,6 +2,7 @@
  * Calls between the library's clients. They take the delays and losses that the network gives a sandboxed program's
  * calls, but they aren't events, so that the run still replays without the programs.
  */
+
 import { datagramDelays } from '../kernel/datagram.ts';
 import { isBlocked, isOff } from '../kernel/link-path.ts';
 import { LOOKUP_US, refusalFailure, timeoutFailure, unknownPeerFailure } from '../programs/calls.ts';

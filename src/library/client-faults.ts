@@ -1,4 +1,5 @@
 /** Draws the faults that a hunt injects into programs. `forSeeds` uses them only on request. */
+
 import type { Action } from '../actions/action.ts';
 import { allowsFault, CLIENT_FAULTS } from '../actions/chaos-faults.ts';
 import { actionsForLine } from '../actions/line.ts';

@@ -2,6 +2,7 @@
  * Decides a program's second argument when `program` is given no options. 0.4 passed nothing and 0.5 passed `{}`, and
  * no value suits both `rounds ?? 3` and `{ rounds = 3 }`, so this reads how the function uses the parameter.
  */
+
 import { withoutComments } from '../programs/files.ts';
 
 export function defaultOptions(main: (...args: never[]) => unknown): object | undefined {

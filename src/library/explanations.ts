@@ -2,6 +2,7 @@
  * Explains a timeout or a failed experiment in the command's words. It loads on demand, because a passing test needs
  * none of it.
  */
+
 import { joinFirstFew } from '../base/english.ts';
 import { asSingleRun } from '../experiment/edit.ts';
 import { settingAt } from '../experiment/experiment.ts';

@@ -2,6 +2,7 @@
  * Exports a run as a scenario file or a link. Neither contains the user's programs: the log has everything that they
  * did.
  */
+
 import { formatDuration } from '../base/duration.ts';
 import { hashText } from '../base/hash.ts';
 import { VERSION } from '../base/version.ts';

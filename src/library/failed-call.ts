@@ -2,6 +2,7 @@
  * Tells a test where a ZooKeeper error that it didn't catch came from. Tests compare an error's class, `code`, and
  * `message`, so the context becomes its `cause`, which Node and the test runners all print.
  */
+
 import { truncateText } from '../base/text.ts';
 import { operationText } from '../text/narration/operations.ts';
 import type { Submission } from '../zookeeper/client/items.ts';

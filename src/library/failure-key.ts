@@ -2,6 +2,7 @@
  * Decides whether two runs fail in the same way: by the same property, or by the same error at the same line. Numbers
  * in messages may differ.
  */
+
 import { Violation, type ViolationRecord } from './errors.ts';
 import { firstUserFrame } from './stack-frames.ts';
 

@@ -1,4 +1,5 @@
 /** Reads the argument of `sim.fault`. */
+
 import { InputError } from '../scenario/input-error.ts';
 import type { ScriptLine } from '../scenario/parse-scenario.ts';
 import { isRecord, readYaml } from '../scenario/yaml-text.ts';

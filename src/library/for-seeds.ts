@@ -5,6 +5,7 @@
  * The first seed runs twice, to detect tests that depend on anything outside the simulation. The error names the first
  * call that differs.
  */
+
 import { formatDuration } from '../base/duration.ts';
 import { makeNameLookup } from '../ensemble/names.ts';
 import { deltaDebug } from '../search/shrink/delta-debugging.ts';

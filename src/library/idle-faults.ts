@@ -1,4 +1,5 @@
 /** Warns when one of the test's own faults doesn't do what it says. */
+
 import type { Action } from '../actions/action.ts';
 import { describeNobody } from '../actions/client-ref.ts';
 import { findUnresolvedRef } from '../actions/line.ts';

@@ -2,6 +2,7 @@
  * Reads options as JavaScript does, including those that come from a prototype or from a class's getters. Spreading an
  * object would drop them.
  */
+
 import { CLIENT_KEYS, SERVER_KEYS, SETTING_SCHEMAS } from '../scenario/document.ts';
 import { isRecord } from '../scenario/yaml-text.ts';
 

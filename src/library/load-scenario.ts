@@ -1,4 +1,5 @@
 /** `loadScenario`: reads a scenario with its programs, so that the synchronous `simulate` can take it. */
+
 import { loadPrograms } from './sandbox/load-programs.ts';
 
 /** The file that each text came from, for messages about its lines. */

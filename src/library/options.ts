@@ -1,3 +1,8 @@
+/**
+ * Checks the options of `simulate` and turns them into a scenario. Errors say what was expected and suggest the nearest
+ * valid name.
+ */
+
 import { BUG_FREE_DECISIONS } from '../ensemble/spec.ts';
 import { addCustomMutation, type CustomMutation } from '../mutations/custom-mutations.ts';
 import { CLIENT_KEYS, scenarioDocumentSchema, SETTING_SCHEMAS, type WrittenDocument } from '../scenario/document.ts';
@@ -5,10 +10,6 @@ import { formatScenarioYaml } from '../scenario/format.ts';
 import { parseScenario, type Scenario } from '../scenario/parse-scenario.ts';
 import { isRecord } from '../scenario/yaml-text.ts';
 import type { RunOptions } from '../simulation/run-scenario.ts';
-/**
- * Checks the options of `simulate` and turns them into a scenario. Errors say what was expected and suggest the nearest
- * valid name.
- */
 import { checkOptionKeys } from './client/arguments.ts';
 import { withInherited } from './inherited-options.ts';
 import type { ScenarioClient, Mutation as MutationOption, Setup } from './simulate-types.d.ts';

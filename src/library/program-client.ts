@@ -1,4 +1,5 @@
 /** The client object that programs use: calls return promises, and watches are callbacks. */
+
 import type { EventNote } from '../actions/note.ts';
 import { own } from '../base/parts.ts';
 import { clientRefAt } from '../ensemble/memory.ts';

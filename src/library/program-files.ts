@@ -2,6 +2,7 @@
  * Reads programs from the disk. A scenario can reach only the script files under its own directory, by their real
  * paths.
  */
+
 import { existsSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { dirname, isAbsolute, join, relative, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';

@@ -1,5 +1,6 @@
-import { asSingleRun } from '../experiment/edit.ts';
 /** `runExperiment`: runs a scenario over its settings and seeds in this thread, with the same results as `zablab run`. */
+
+import { asSingleRun } from '../experiment/edit.ts';
 import {
   countRuns,
   isOneScript,

@@ -1,7 +1,3 @@
-import type { Action } from '../actions/action.ts';
-import { actionToScriptLine } from '../actions/line.ts';
-import { notesOf, type ActionNote, type EventNote } from '../actions/note.ts';
-import { establishedLeader } from '../actions/server-ref.ts';
 /**
  * Runs a simulation together with the user's programs. Virtual time advances only while a program or the test waits for
  * it.
@@ -9,6 +5,11 @@ import { establishedLeader } from '../actions/server-ref.ts';
  * The runtime stops after each event that replies to a program and after each timer, until programs have nothing left
  * to do at that time. Their calls are recorded in the run's log, so the run can be replayed without them.
  */
+
+import type { Action } from '../actions/action.ts';
+import { actionToScriptLine } from '../actions/line.ts';
+import { notesOf, type ActionNote, type EventNote } from '../actions/note.ts';
+import { establishedLeader } from '../actions/server-ref.ts';
 import { assert } from '../base/assert.ts';
 import { own, peek } from '../base/parts.ts';
 import { threadId } from '../base/step.ts';

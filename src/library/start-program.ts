@@ -1,4 +1,5 @@
 /** Starts a program that was given no options, whichever release it was written for. */
+
 import { defaultOptions } from './default-options.ts';
 
 type Attempt = { readonly error: unknown; readonly isBeforeFirstCall: boolean } | null;

@@ -2,6 +2,7 @@
  * Collects what went wrong in a test without failing it: the scenario's failed lines, and the test's own mistakes. A
  * test can outlast its scenario, so the scenario is judged in passing, at the moment when `zablab run` would end it.
  */
+
 import type { Action } from '../actions/action.ts';
 import { isControlVerb } from '../actions/catalog.ts';
 import type { EventRecord } from '../kernel/world.ts';

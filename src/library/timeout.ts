@@ -2,6 +2,7 @@
  * Explains a wait that timed out. Tests recognize a timeout by its message, so the explanation becomes its `cause`, as
  * for a failed call.
  */
+
 import type { Condition } from '../scenario/condition.ts';
 import { InputError } from '../scenario/input-error.ts';
 import { describeActualState } from '../simulation/conditions/actual-state.ts';

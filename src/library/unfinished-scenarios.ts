@@ -3,6 +3,7 @@
  * waits until no simulation is advancing and no file is being read or written. That can be after the last test, when
  * Jest fails a run that uses the console, so it emits a process warning instead.
  */
+
 import { afterRealTime, waitForPendingPromises } from './settle.ts';
 
 /** One for each call of `simulate`, which its forks share. */

@@ -1,4 +1,5 @@
 /** Warns when a `forSeeds` test passes without having met any of the faults that it asked for. */
+
 import { pluralize } from '../base/english.ts';
 import { NO_PLACE } from '../simulation/warnings/warning.ts';
 import { shortTimeText } from '../text/time.ts';

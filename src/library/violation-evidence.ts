@@ -1,11 +1,12 @@
-import type { EventNote } from '../actions/note.ts';
-import { traceEventOf, type TraceEvent } from '../actions/trace-event.ts';
 /**
  * Finds the causes of a violation and describes them in sentences. The run is replayed from its log without the user's
  * programs, this time with tracing, and each event is followed back to its cause.
  *
  * The log records no cause for a program's call, so the last reply that the client received is taken as its cause.
  */
+
+import type { EventNote } from '../actions/note.ts';
+import { traceEventOf, type TraceEvent } from '../actions/trace-event.ts';
 import type { Ensemble } from '../ensemble/ensemble.ts';
 import { makeNameLookup } from '../ensemble/names.ts';
 import { differenceAtDecisiveEvent } from '../explain/divergence/decisive-difference.ts';

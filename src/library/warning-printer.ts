@@ -1,4 +1,5 @@
 /** Prints the warnings that a test's author must see without asking, each only once. */
+
 import { isObjectSource } from '../base/place.ts';
 import { formatWarning, type RunWarning } from '../simulation/warnings/warning.ts';
 import { loadedFileOf } from './load-scenario.ts';

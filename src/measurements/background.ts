@@ -2,6 +2,7 @@
  * Distinguishes a workload's requests, transactions, and packets from the user's own. Servers can't tell them apart, so
  * this reads the event notes. Entries are never removed, so the newest state is also valid for earlier events.
  */
+
 import type { EventNote } from '../actions/note.ts';
 import type { Zxid } from '../base/zxid.ts';
 import { isWorkloadCall } from '../zookeeper/client/workload.ts';

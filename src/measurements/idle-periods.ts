@@ -1,4 +1,5 @@
 /** Finds periods in which no program had a request of a workload underway. Nobody waits in them, so they aren't outages. */
+
 import { faultEffectOf } from '../actions/action-effect.ts';
 import type { EventNote } from '../actions/note.ts';
 import type { Measurement } from './measure.ts';

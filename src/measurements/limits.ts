@@ -1,4 +1,5 @@
 /** Decides whether a measurement meets a limit. A figure meets only the limits that its basis supports. */
+
 import type { MeasuredValue } from '../text/measurements.ts';
 
 /**

@@ -1,4 +1,5 @@
 /** Finds the confirmed writes that the newest leader doesn't have. */
+
 import { epochOf, type Zxid } from '../base/zxid.ts';
 import type { Checker } from '../properties/checker.ts';
 import { itemAt, makeChunkedList, pushItem } from '../properties/ghost/chunked-list.ts';

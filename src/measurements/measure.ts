@@ -1,4 +1,5 @@
 /** The named measurements of a run, each with what it's based on. */
+
 import type { Ensemble } from '../ensemble/ensemble.ts';
 import type { MeasuredValue, MeasurementKind, MeasurementUnit, RequestBasis, Stop } from '../text/measurements.ts';
 import { percentile } from './latencies.ts';

@@ -1,4 +1,5 @@
 /** The periods in which a workload's client waits for an answer. The longest is the workload's outage. */
+
 import { workloadAt } from '../actions/verbs/workload.ts';
 import { peek } from '../base/parts.ts';
 import type { Ensemble } from '../ensemble/ensemble.ts';

@@ -1,4 +1,5 @@
 /** Tells whether a count could still rise because of what has already happened. */
+
 import { sessionRecordOf } from '../actions/script-memory.ts';
 import { hasExpired } from '../actions/session-record.ts';
 import { peek } from '../base/parts.ts';

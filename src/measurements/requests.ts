@@ -2,6 +2,7 @@
  * The only code that turns notes into requests: when each one began, and how it ended. The tallies and the workbench
  * both get them from here. It only reads the notes, so measuring never changes a run.
  */
+
 import type { EventNote } from '../actions/note.ts';
 import { workloadAt } from '../actions/verbs/workload.ts';
 import { peek } from '../base/parts.ts';

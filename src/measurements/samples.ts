@@ -2,6 +2,7 @@
  * A record of each request of a workload, for plots and timelines. Old ones are thinned out, so a long run needs no
  * more memory.
  */
+
 import type { Zxid } from '../base/zxid.ts';
 import { itemAt, makeChunkedList, pushItem, type ChunkedList } from '../properties/ghost/chunked-list.ts';
 

@@ -1,4 +1,5 @@
 /** Follows the clients' sessions: a process's first connection isn't measured, and each expiry counts once. */
+
 import { sessionRecordOf } from '../actions/script-memory.ts';
 import type { EventRecord, World } from '../kernel/world.ts';
 import { isOnlyConnecting } from './outages.ts';

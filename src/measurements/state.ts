@@ -2,6 +2,7 @@
  * Follows a run's notes to measure its workloads, its timed waits, and its elections. The state is copied when the run
  * forks.
  */
+
 import { faultEffectOf } from '../actions/action-effect.ts';
 import { endangersDurability } from '../actions/catalog.ts';
 import { notesOf, type ActionNote, type EventNote } from '../actions/note.ts';

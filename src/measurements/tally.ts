@@ -1,4 +1,5 @@
 /** Running totals of one workload, over all its clients. */
+
 import { addLatency, type Latencies } from './latencies.ts';
 import type { RequestEnding } from './requests.ts';
 import type { RequestOutcome, RequestSample } from './samples.ts';

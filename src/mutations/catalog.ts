@@ -1,4 +1,5 @@
 /** All mutations in catalog order. Their edits are applied in this order. */
+
 import { ackBeforeFsync } from './bugs/ack-before-fsync.ts';
 import { ackedWriteNeverCommits } from './bugs/acked-write-never-commits.ts';
 import { bestVoteNeverRepeated } from './bugs/best-vote-never-repeated.ts';

@@ -2,6 +2,7 @@
  * Mutations that users provide as code. Files and links refer to them by name and code hash. The hash shows
  * whether the code has changed since the run was made.
  */
+
 import { hashString } from '../base/hash.ts';
 import { closestMatch } from '../base/text.ts';
 import type { DecisionTable, DecisionEdit, Mutation } from './mutation.ts';

@@ -1,9 +1,10 @@
-import type { KernelDecisions } from '../kernel/decisions.ts';
 /**
  * A mutation injects a bug through a short list of edits to named decision points, the places where protocol behavior
  * can vary. Correct and mutated runs share all other code, so mutations can be combined. An edit moves, removes,
  * replaces, or inserts a step in a plan (an ordered list of protocol steps), or sets a predicate or flag.
  */
+
+import type { KernelDecisions } from '../kernel/decisions.ts';
 import type { ClientDecisions } from '../zookeeper/client/decisions.ts';
 import type { FunctionTracer } from '../zookeeper/client/function-trace.ts';
 import type { ServerDecisions } from '../zookeeper/server/decisions.ts';

@@ -1,4 +1,5 @@
 /** Wraps decision tables, to record which decisions an event evaluates or to switch rules during a run. */
+
 import type { DecisionTable } from './mutation.ts';
 
 /** A named place where protocol behavior can vary, such as `newLeaderPlan` in the `zab` layer. */

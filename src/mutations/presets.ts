@@ -1,4 +1,5 @@
 /** A preset is the list of mutations that a release contains, derived from their `versions`. */
+
 import { MUTATIONS } from './catalog.ts';
 import type { Mutation } from './mutation.ts';
 import { isInReleases, modeledRelease, releasesSince } from './releases.ts';

@@ -2,6 +2,7 @@
  * Parses the releases that a bug affects, such as `3.4.10-3.4.14, 3.5.3-3.8.4, master`. Ranges include both ends.
  * Releases are ordered by version number, so a range may span several release lines.
  */
+
 import { assert } from '../base/assert.ts';
 
 /** Patch number of the last release in each line. `master` follows all releases. */

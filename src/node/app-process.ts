@@ -4,6 +4,7 @@
  *
  * While a process is paused, its callbacks wait. After its end they are dropped.
  */
+
 import { AsyncLocalStorage, AsyncResource } from 'node:async_hooks';
 
 const current = new AsyncLocalStorage<AppProcess>();

@@ -1,11 +1,12 @@
-import { adaptToApplication } from '../actions/act-on-application.ts';
-import type { Action } from '../actions/action.ts';
-import { actionsForLine } from '../actions/line.ts';
-import { notesOf, type ActionNote } from '../actions/note.ts';
 /**
  * The runtime for unmodified applications. The simulation treats their connections as those of real clients, and logs
  * them as in a recorded session.
  */
+
+import { adaptToApplication } from '../actions/act-on-application.ts';
+import type { Action } from '../actions/action.ts';
+import { actionsForLine } from '../actions/line.ts';
+import { notesOf, type ActionNote } from '../actions/note.ts';
 import { assert } from '../base/assert.ts';
 import { endpointOfApp } from '../ensemble/applications.ts';
 import { realClients } from '../ensemble/real-clients.ts';

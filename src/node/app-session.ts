@@ -1,4 +1,5 @@
 /** Opens a run for applications, and writes it as a recorded session that others can replay. */
+
 import { hashText } from '../base/hash.ts';
 import { VERSION } from '../base/version.ts';
 import { applicationsOf } from '../ensemble/applications.ts';

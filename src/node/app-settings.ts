@@ -2,6 +2,7 @@
  * Reads the settings of `takeOver` that scenarios don't have: system properties, and the authentication keys of
  * zoo.cfg.
  */
+
 import type { SaslLogins } from '../gateway/secure/logins.ts';
 import { checkRequiredAuthSchemes, readSaslConfig } from '../gateway/secure/security.ts';
 import { readSettings, optionsToSettings, type ResolvedSettings } from '../zoocfg/zoo-cfg-settings.ts';

@@ -1,4 +1,5 @@
 /** Replaces Node's clock and timer functions by those of a simulation. */
+
 import os from 'node:os';
 import timersModule from 'node:timers';
 import promisesModule from 'node:timers/promises';

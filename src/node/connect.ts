@@ -2,6 +2,7 @@
  * Replaces `socket.connect` in this process. It reaches the simulated servers and programs that listen, and refuses
  * every other address.
  */
+
 import { Socket } from 'node:net';
 import type { ByteSocket } from '../gateway/tcp-connection.ts';
 import { bindToContext, type AppProcess } from './app-process.ts';

@@ -1,4 +1,5 @@
 /** Replaces properties of Node's own objects, and restores them later. */
+
 import { syncBuiltinESMExports } from 'node:module';
 
 export interface GlobalReplacement {

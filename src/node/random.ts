@@ -2,6 +2,7 @@
  * Replaces Node's random functions by draws from the seed of the simulation. This includes UUIDs and keys, which would
  * otherwise differ between runs.
  */
+
 import nodeCrypto from 'node:crypto';
 import { draw, makeKey, streamOf } from '../base/random.ts';
 import { withRealFallback, type GlobalReplacement, type SimulationStatus } from './patch-globals.ts';

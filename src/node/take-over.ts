@@ -1,8 +1,9 @@
-import { peek } from '../base/parts.ts';
 /**
  * Implements the entry point `zablab/node`: applications of this process in virtual time. take-over-types.d.ts
  * documents its interface.
  */
+
+import { peek } from '../base/parts.ts';
 import { drawBelow, makeKey, streamOf } from '../base/random.ts';
 import { addApplication, applicationsOf, endpointOfApp } from '../ensemble/applications.ts';
 import type { Ensemble } from '../ensemble/ensemble.ts';

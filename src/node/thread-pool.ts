@@ -2,6 +2,7 @@
  * Tracks work that Node does in its own threads, such as hashing, compression and compiling. Virtual time doesn't
  * advance until the work has finished.
  */
+
 import nodeCrypto from 'node:crypto';
 import zlib from 'node:zlib';
 import { withRealFallback, type GlobalReplacement, type SimulationStatus } from './patch-globals.ts';

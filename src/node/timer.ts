@@ -1,4 +1,5 @@
 /** An application's timer in virtual time, with the methods of Node's own timers. */
+
 import { bindToContext, type AppProcess } from './app-process.ts';
 
 /** The part of the simulation that timers need. */

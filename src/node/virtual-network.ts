@@ -4,6 +4,7 @@
  *
  * Latency is the same as to the servers. A program that is cut off can't reach any other.
  */
+
 import { Server, Socket } from 'node:net';
 import type { AppProcess } from './app-process.ts';
 import type { GlobalReplacement } from './patch-globals.ts';

@@ -4,6 +4,7 @@
  *
  * In this file, "near" is the application's side, and "far" is the side of the server or of another program.
  */
+
 import { EventEmitter } from 'node:events';
 import type { Socket } from 'node:net';
 import type { ByteSocket } from '../gateway/tcp-connection.ts';

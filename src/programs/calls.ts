@@ -2,6 +2,7 @@
  * Calls between clients. A call and its answer are one datagram each, so they obey the network, and nothing is
  * delivered twice.
  */
+
 import { closestMatch } from '../base/text.ts';
 import type { CallFailure, CallOutcome } from './program.ts';
 

@@ -1,4 +1,5 @@
 /** Carries out a program's commands. As in Java, a request joins the client's queue on the caller's thread. */
+
 import { unreachable } from '../base/assert.ts';
 import { own } from '../base/parts.ts';
 import { EVENT_THREAD_ID, SEND_THREAD_ID } from '../zookeeper/client/client-cnxn.ts';

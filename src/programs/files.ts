@@ -1,4 +1,5 @@
 /** Finds a program's files by their imports. Names are relative to the scenario, with forward slashes. */
+
 import type { ProgramFiles } from './program.ts';
 
 export const SCRIPT_FILE = /\.m?[jt]s$/;

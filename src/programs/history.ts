@@ -3,6 +3,7 @@
  * be copied, so a world holds only the number of its latest turn. Repeating a turn needs no interpreter, and a new
  * branch rebuilds the program from its inputs.
  */
+
 import { assert } from '../base/assert.ts';
 import { installedInterpreter, type ProgramOwner, type RunningProgram } from './interpreter.ts';
 import type { ClientProgram, ProgramInput, ProgramOutput } from './program.ts';

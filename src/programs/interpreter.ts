@@ -2,6 +2,7 @@
  * The interpreter as the pure layers see it. It's large and loads asynchronously, so install it before opening a
  * scenario with programs.
  */
+
 import type { ClientProgram, ProgramFiles, ProgramInput, ProgramOutput, SourceLine } from './program.ts';
 
 /**

@@ -1,4 +1,5 @@
 /** Limits on what a program asks of the world. The sandbox has its own, on computing and memory. */
+
 import { formatCount } from '../base/english.ts';
 import type { Report } from './program.ts';
 import type { ProgramState } from './state.ts';

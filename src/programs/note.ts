@@ -2,6 +2,7 @@
  * What clients' programs record. `place` is the line of the program that did it, if that's known. Messages and replies
  * are JSON.
  */
+
 import type { CallOutcome, FailureKind, ProgramWarning, Report, SourceLine } from './program.ts';
 
 interface Placed {

@@ -2,6 +2,7 @@
  * What a client's program is, and how it talks to the world. A program's state depends only on its inputs, and it acts
  * only through its commands, so the same inputs rebuild it in any fork.
  */
+
 import type { Submission } from '../zookeeper/client/items.ts';
 import type { ClientStateName, WatchTable } from '../zookeeper/client/note.ts';
 import type { OutputLine } from '../zookeeper/client/sequence.ts';

@@ -1,4 +1,5 @@
 /** The part of a program's state that's in the world, and the context of its thread. */
+
 import { makePartKind, type Ref } from '../base/parts.ts';
 import type { ClientContext } from '../zookeeper/client/context.ts';
 import type { ClientNote } from '../zookeeper/client/note.ts';

@@ -1,4 +1,5 @@
 /** Runs a program on its client's EventThread, where replies, watch events, calls, and timers arrive in one queue. */
+
 import { unreachable } from '../base/assert.ts';
 import { own, peek, replace } from '../base/parts.ts';
 import { isClosed } from '../zookeeper/client/client-cnxn.ts';

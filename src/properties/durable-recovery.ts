@@ -1,4 +1,5 @@
 /** Runs a server's own recovery on the files that would survive a power loss, without changing the run. */
+
 import { makeParts, own, peek, type Parts, type Ref } from '../base/parts.ts';
 import type { FileReader } from '../base/step.ts';
 import type { Zxid } from '../base/zxid.ts';

@@ -1,9 +1,10 @@
-import type { EventNote } from '../actions/note.ts';
 /**
  * The input of the invariants. A note is a record that a server, a client, or the ensemble emits about something it
  * did. Invariants get one note at a time, with the event that emitted it, plus a read-only view of state that no note
  * reports.
  */
+
+import type { EventNote } from '../actions/note.ts';
 import { isReceivedPacket, type Item } from '../base/step.ts';
 import type { Zxid } from '../base/zxid.ts';
 import type { EnsembleSpec } from '../ensemble/spec.ts';

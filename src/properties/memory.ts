@@ -2,6 +2,7 @@
  * A memory is the state that an invariant keeps between checks. It's plain data, so it can be copied when the
  * simulation forks.
  */
+
 import type { EventNote } from '../actions/note.ts';
 import type { NoteType, NoteOrigin } from './fact.ts';
 import type { GhostState } from './ghost/ghost.ts';

@@ -1,4 +1,5 @@
 /** What people call each invariant. This file loads no checks, so the web UI's first frame can use it. */
+
 import type { PropertyId } from './catalog.ts';
 
 interface InvariantNames {

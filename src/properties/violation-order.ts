@@ -1,4 +1,5 @@
 /** Decides which of a run's violations is its headline. */
+
 import type { Violation } from './catalog.ts';
 
 /**

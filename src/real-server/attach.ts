@@ -2,6 +2,7 @@
  * Adds a real server to an ensemble that the gateway serves. Clients reach it through the gateway's port, like any
  * other server.
  */
+
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

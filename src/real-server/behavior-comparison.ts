@@ -2,6 +2,7 @@
  * Compares the behavior of a run with a real server to the model's, and looks for a bug of the release or a timing that
  * explains a difference.
  */
+
 import { findMutation } from '../mutations/catalog.ts';
 import { runToEnd } from '../simulation/result.ts';
 import type { Run } from '../simulation/run-scenario.ts';

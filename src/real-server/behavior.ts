@@ -2,6 +2,7 @@
  * Records a run's behavior as text that another run can be compared with. It leaves out what no two runs share: times,
  * zxids, ports, and addresses. A session appears as its client's name.
  */
+
 import { notesOf } from '../actions/note.ts';
 import { utf8OfBytes, type Bytes } from '../base/bytes.ts';
 import { compareText } from '../base/text.ts';

@@ -1,8 +1,9 @@
-import type { FactBreakpoint, LockstepGate } from './breakpoints.ts';
 /**
  * Decides which of a real server's suspended threads may continue in lockstep. A gate is a breakpoint that a real
  * thread may pass only once the matching thread in the model has passed the same point.
  */
+
+import type { FactBreakpoint, LockstepGate } from './breakpoints.ts';
 import type { SuspendedThread } from './jdwp.ts';
 
 export class BreakpointGates {

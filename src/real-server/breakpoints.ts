@@ -2,6 +2,7 @@
  * The methods at which the debugger stops a real server's threads, and the fact that each breakpoint reports to the
  * simulation. Method names and argument slots are those of ZooKeeper 3.6 to 3.9.
  */
+
 import type { RealServerObservation } from '../ensemble/real-action.ts';
 import { COMMIT, FOLLOWER_REQUEST, PREP } from '../zookeeper/server/thread-kinds.ts';
 import type { ZabState } from '../zookeeper/zab/note.ts';

@@ -9,6 +9,7 @@
  * Two control runs follow a confirmed violation: the model without its bug, and the real server without the schedule
  * that provokes the bug.
  */
+
 import { existsSync, mkdirSync, readdirSync, renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseScenario } from '../scenario/parse-scenario.ts';

@@ -2,6 +2,7 @@
  * Reports what a real server has written to its data directory since the last check, as facts for the simulation. Also
  * applies power losses to the files.
  */
+
 import {
   closeSync,
   existsSync,

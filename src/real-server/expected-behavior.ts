@@ -2,6 +2,7 @@
  * Works out from the model what a real server of some release should do in a scenario. A release has all of its bugs,
  * not just the scenario's.
  */
+
 import type { Mutation } from '../mutations/mutation.ts';
 import { presetMutations } from '../mutations/presets.ts';
 import { isInReleases, releasesSince } from '../mutations/releases.ts';

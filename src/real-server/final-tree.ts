@@ -2,6 +2,7 @@
  * Reads a real server's DataTree from its memory. A client couldn't, because it would need a quorum for its session,
  * and every permission.
  */
+
 import { setTimeout } from 'node:timers/promises';
 import { bytesOfArray } from '../base/bytes.ts';
 import type { Znode } from '../zookeeper/server/tree/znode.ts';

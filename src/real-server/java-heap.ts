@@ -2,6 +2,7 @@
  * Reads a JVM's objects through its debugger. An object is its ID, and 0 is null. Methods throw a JdwpError if what
  * they ask for is missing.
  */
+
 import {
   ARRAY_LENGTH,
   ARRAY_VALUES,

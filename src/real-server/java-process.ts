@@ -2,6 +2,7 @@
  * Starts and ends the process of a real ZooKeeper server, and writes its configuration. The server never outlives this
  * process, even if this process is killed.
  */
+
 import { spawn, spawnSync, type ChildProcess } from 'node:child_process';
 import { appendFileSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

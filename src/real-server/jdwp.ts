@@ -2,6 +2,7 @@
  * Client for the Java Debug Wire Protocol, which every JVM supports. It stops threads at the beginning or end of a
  * method, reads or sets a number there, and suspends threads by name. The server's code is not modified.
  */
+
 import { createServer, type Server, type Socket } from 'node:net';
 import { assert } from '../base/assert.ts';
 import { findQueuePollOffsets, findReturnOffsets } from './bytecode.ts';

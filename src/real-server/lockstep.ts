@@ -7,6 +7,7 @@
  * Everything here is something that a network or a scheduler could do: it delays threads and packets, drops duplicates,
  * and resets connections. It also picks the random point at which the log rolls, within ZooKeeper's own range.
  */
+
 import type { HostInput } from '../base/step.ts';
 import type { RealServerInput } from '../ensemble/real-action.ts';
 import { QUORUM_PORT } from '../zookeeper/zab/packet.ts';

@@ -2,6 +2,7 @@
  * Configures each logging library that ZooKeeper's jars may come with, because some failures of a real server show only
  * in its log.
  */
+
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';

@@ -2,6 +2,7 @@
  * Encodes and decodes the bytes between a real server and the simulated nodes, with one protocol for each port. Throws
  * a WireError for bytes that cannot begin a packet.
  */
+
 import type { Item } from '../base/step.ts';
 import { restoreCredentials } from '../gateway/secure/credentials.ts';
 import { NO_CONNECTION } from '../zookeeper/server/processors/request.ts';

@@ -1,4 +1,5 @@
 /** Chooses free ports on 127.0.0.1 for an ensemble that includes a real server. */
+
 import { createServer, type Server } from 'node:net';
 import type { ServerOptions } from '../ensemble/spec.ts';
 

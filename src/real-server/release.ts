@@ -1,4 +1,5 @@
 /** Detects which ZooKeeper release the jars contain, and recognizes a class path that can't run a server. */
+
 import { spawnSync } from 'node:child_process';
 import { isPreset } from '../mutations/presets.ts';
 import { modeledRelease } from '../mutations/releases.ts';

@@ -2,6 +2,7 @@
  * Runs a scenario with one real server, either in lockstep with the model or at the speed of the wall clock. The run
  * replays without Java.
  */
+
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

@@ -1,4 +1,5 @@
 /** Derives variants of a scenario for runs with a real server. Each function returns the text of a scenario. */
+
 import { formatDuration } from '../base/duration.ts';
 import { formatScenarioYaml } from '../scenario/format.ts';
 import type { Scenario } from '../scenario/parse-scenario.ts';

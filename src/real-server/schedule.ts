@@ -1,4 +1,5 @@
 /** Makes the schedule for a run in lockstep, from a simulated run under the same conditions. */
+
 import { runToEnd } from '../simulation/result.ts';
 import type { LockstepSchedule } from './lockstep.ts';
 import { openLikeRealRun, type SimulatedRun } from './simulated-run.ts';

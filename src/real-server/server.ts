@@ -5,6 +5,7 @@
  * In return, each breakpoint hit is reported to the simulation as a fact. The thread stays suspended until the fact has
  * been processed, so that a script can act before the thread's next step.
  */
+
 import { lengthOf } from '../base/deque.ts';
 import { peek } from '../base/parts.ts';
 import { threadId } from '../base/step.ts';

@@ -1,4 +1,5 @@
 /** Translates a scenario's ensemble settings into a real server's zoo.cfg and Java system properties. */
+
 import { join } from 'node:path';
 import type { EnsembleSpec } from '../ensemble/spec.ts';
 import type { ServerPorts } from './ports.ts';

@@ -2,6 +2,7 @@
  * Reads the simulated disk of a server. For a real server, that disk mirrors its data directory and decides what
  * survives a power loss.
  */
+
 import type { Context } from '../base/step.ts';
 import type { Ensemble } from '../ensemble/ensemble.ts';
 import { serverContextOf } from '../ensemble/views.ts';

@@ -2,6 +2,7 @@
  * Runs a scenario entirely in the model, as a baseline for a run with a real server. Only the server that will be
  * replaced has bugs.
  */
+
 import type { Mutation } from '../mutations/mutation.ts';
 import { invariantLabel } from '../properties/names.ts';
 import { InputError } from '../scenario/input-error.ts';

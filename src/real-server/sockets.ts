@@ -3,6 +3,7 @@
  * as actions, and packets that arrive at its node are sent to it as bytes. The pacer determines when, as for real
  * clients (gateway/traffic.ts).
  */
+
 import { connect, type Socket } from 'node:net';
 import { peek } from '../base/parts.ts';
 import { incarnationOf, keyOf, kindOf, type HostInput, type Item } from '../base/step.ts';

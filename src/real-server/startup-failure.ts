@@ -2,6 +2,7 @@
  * Finds failures in a real server's log, and translates its reason for not starting into the model's name for that
  * reason.
  */
+
 import type { RealServerObservation } from '../ensemble/real-action.ts';
 import { InputError } from '../scenario/input-error.ts';
 

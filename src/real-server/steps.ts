@@ -1,4 +1,5 @@
 /** Records what one server does in a simulated run, as the steps that a real server is then taken through (lockstep.ts). */
+
 import { notesOf, type EventNote } from '../actions/note.ts';
 import { peek } from '../base/parts.ts';
 import { kindOf, type Effect, type HostInput, type Item, type LinkId } from '../base/step.ts';

@@ -2,6 +2,7 @@
  * Holds back a real server's packets and connection attempts in both directions, until the lockstep schedule reaches
  * them.
  */
+
 import type { HostInput, LinkId } from '../base/step.ts';
 import type { RealServerInput } from '../ensemble/real-action.ts';
 import { QUORUM_PORT } from '../zookeeper/zab/packet.ts';

@@ -1,4 +1,5 @@
 /** Finds the parts of a scenario that can't be forced on a real server from outside. */
+
 import { notesOf } from '../actions/note.ts';
 import { establishedLeader, resolveServerRefs } from '../actions/server-ref.ts';
 import type { Ensemble } from '../ensemble/ensemble.ts';

@@ -2,6 +2,7 @@
  * Compares a run with a real server to the model's runs of the same scenario. A match counts however it came about, but
  * a difference counts only if neither chance nor a slow machine can explain it.
  */
+
 import type { Violation } from '../properties/catalog.ts';
 import type { PropertyReport } from '../properties/checker.ts';
 import type { RunResult } from '../simulation/result.ts';

@@ -1,4 +1,5 @@
 /** Finds the code under a scenario's `code` key, however the YAML is laid out. */
+
 import { InputError } from './input-error.ts';
 import { readPlainOrNull, readYaml, valueAt } from './yaml-text.ts';
 

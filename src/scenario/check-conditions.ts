@@ -1,9 +1,10 @@
+/** Checks a scenario's conditions before it runs. */
+
 import { clientRefKind, isOwnerRef } from '../actions/client-ref.ts';
 import { replacePathNames } from '../actions/named-paths.ts';
 import { formatServerRefs, ROLE_NAMES } from '../actions/server-ref.ts';
 import { SERVER_STATE_NAMES } from '../actions/server-states.ts';
 import { parseDuration } from '../base/duration.ts';
-/** Checks a scenario's conditions before it runs. */
 import { THREAD_NAMES } from '../ensemble/thread-names.ts';
 import { WORKLOAD_MEASURES } from '../measurements/measure.ts';
 import { NOTE_TYPES } from '../text/narration/narrate.ts';

@@ -2,6 +2,7 @@
  * Clicks: actions that a person performed by hand during a run. A scenario file stores them as lines under `clicks`,
  * beside the script.
  */
+
 import { formatDuration } from '../base/duration.ts';
 import { contentStart, FLOW_TOKEN, indentOfKeys } from './header.ts';
 import { alignWhitespace } from './whitespace.ts';

@@ -2,6 +2,7 @@
  * Completion and hints for the scenario editor, based on the published schema. The text may be incomplete. It is parsed
  * with a marker in place of the word at the cursor, and syntax errors are ignored.
  */
+
 import { isMap, isPair, isScalar, isSeq, type Pair } from 'yaml';
 import { isFaultVerb, isControlVerb, isVerb, VERBS_BY_NAME } from '../actions/catalog.ts';
 import { ROLE_NAMES } from '../actions/server-ref.ts';

@@ -1,4 +1,5 @@
 /** Corrects a condition that's nearly right. A correction keeps every word that carries meaning, and never adds one. */
+
 import { closestMatch } from '../base/text.ts';
 import { reword } from './condition-rewordings.ts';
 import { countFittingWords, isNameSlot, splitWords, type WordForm, type WordSlot } from './condition-words.ts';

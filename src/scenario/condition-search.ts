@@ -1,4 +1,5 @@
 /** Finds the common conditions whose meaning shares words with one that isn't valid. It only runs after an error. */
+
 import { ROLE_NAMES } from '../actions/server-ref.ts';
 import type { Scope } from './name-scope.ts';
 import { listStems } from './word-stems.ts';

@@ -1,4 +1,5 @@
 /** The forms of conditions, word by word. Completion and corrections both match a text's words against them. */
+
 import { ROLE_NAMES } from '../actions/server-ref.ts';
 import { parseZxid } from '../base/zxid.ts';
 import { THREAD_NAMES } from '../ensemble/thread-names.ts';

@@ -1,4 +1,5 @@
 /** Resolves the names whose members are known before the run: groups, sites, `all`, `voters`, and `observers`. */
+
 import { parseServerRefs } from '../actions/server-ref.ts';
 import { makeServerOptions } from '../ensemble/spec.ts';
 import type { ScenarioDocument } from './document.ts';

@@ -1,4 +1,5 @@
 /** Refuses a `$name` where it doesn't work, and says what does. Only a path's name has a `$`. */
+
 import { isNodeRef, refsInLine, type LineRef } from '../actions/line.ts';
 import { listUsedPathNames, replacePathNames } from '../actions/named-paths.ts';
 import { fail, type Scope } from './name-scope.ts';

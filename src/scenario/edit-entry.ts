@@ -3,6 +3,7 @@
  * it parses to that data. Otherwise the text is written again from the data, which loses its comments and layout. All
  * of these throw InputError for invalid YAML.
  */
+
 import { escapeControlChars } from '../base/text.ts';
 import { InputError } from './input-error.ts';
 import {

@@ -1,4 +1,5 @@
 /** Changes one value in a user's YAML file, and keeps their comments and layout where it can. */
+
 import { isMap, isNode, isScalar, isSeq } from 'yaml';
 import { normalizeWhitespace } from './whitespace.ts';
 import { isSameValue, parseDraft, readPlainOrNull, valueAt, type YamlPath } from './yaml-text.ts';

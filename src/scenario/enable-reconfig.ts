@@ -1,4 +1,5 @@
 /** Edits a scenario's text so that clients may reconfigure the ensemble. */
+
 import { isMap, isScalar, type YAMLMap } from 'yaml';
 import type { TextEdit } from './steps.ts';
 import { alignWhitespace } from './whitespace.ts';

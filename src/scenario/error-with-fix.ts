@@ -1,4 +1,5 @@
 /** Builds the InputError for an invalid value in a scenario, with an example that can replace the value. */
+
 import { exampleForPath, pathWithinLine, type NodeNames } from './examples.ts';
 import { InputError, type FixExample, type SourceLocation } from './input-error.ts';
 import { isRecord, readYaml, valueAt, type YamlPath, type ParsedYaml } from './yaml-text.ts';

@@ -2,6 +2,7 @@
  * Short examples of the keys, verbs, and operations of a scenario, for error messages and completion. Tests paste each
  * one and parse it.
  */
+
 import { isVerb, VERBS_BY_NAME, type VerbName } from '../actions/catalog.ts';
 import type { YamlPath } from './yaml-text.ts';
 

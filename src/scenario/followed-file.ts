@@ -1,4 +1,5 @@
 /** What `zablab page FILE` tells the page about the file that it follows. */
+
 import type { RunLink } from './link.ts';
 
 /** The page asks this path for the file. It does so only if its HTML has an element with the same ID. */

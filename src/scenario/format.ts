@@ -1,8 +1,9 @@
-import { Document, isCollection, isMap, isPair, isScalar, isSeq, visit } from 'yaml';
 /**
  * Formats the data of a scenario as a readable YAML file. Each entry has its own line, and short values stay on one
  * line.
  */
+
+import { Document, isCollection, isMap, isPair, isScalar, isSeq, visit } from 'yaml';
 import { escapeControlChars } from '../base/text.ts';
 import { SCRIPT_FILE } from '../programs/files.ts';
 

@@ -1,4 +1,5 @@
 /** Reads a scenario's top-level keys without the YAML parser, which the pages that list scenarios don't load. */
+
 import { alignWhitespace } from './whitespace.ts';
 
 /** Returns the name or description on a single line; '' if the text has none. */

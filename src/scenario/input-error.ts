@@ -1,4 +1,5 @@
 /** Error for invalid user input. The message says where the problem is, what's wrong, and what to do. */
+
 import { formatPlace, type Place } from '../base/place.ts';
 import { closestMatch, nearestVersion, escapeControlChars } from '../base/text.ts';
 

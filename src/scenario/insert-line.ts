@@ -1,4 +1,5 @@
 /** Adds script lines to a scenario's text, and keeps its comments and layout. A line is given as YAML, without its dash. */
+
 import { isMap, isNode, isSeq, type YAMLSeq } from 'yaml';
 import { formatFlowYaml } from './click.ts';
 import { withValue } from './edit-yaml.ts';

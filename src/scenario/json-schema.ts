@@ -5,6 +5,7 @@
  * Editors parse YAML scalars into numbers and booleans, so the schema allows these where our parser expects strings.
  * Rules that JSON Schema cannot express, such as references to names, are left to the parser.
  */
+
 import { parse } from 'yaml';
 import * as z from 'zod/mini';
 import { isVerb, KILL_ALIAS, VERBS_BY_NAME, VERB_NAMES, type VerbName } from '../actions/catalog.ts';

@@ -1,4 +1,5 @@
 /** Keeps the former names and texts of built-in scenarios working. */
+
 import { predates } from '../base/version.ts';
 
 /**

@@ -1,4 +1,5 @@
 /** Reads what a lesson says, without checking the lesson or loading the simulator. */
+
 import { readPlainOrNull, valueAt } from './yaml-text.ts';
 
 const PROSE_KEYS: readonly string[] = ['say', 'ask', 'why'];

@@ -1,5 +1,6 @@
-import { isVerb, VERB_NAMES, VERBS_BY_NAME, type VerbName } from '../actions/catalog.ts';
 /** Errors for script lines with a word that isn't recognized. They guess what the author meant. */
+
+import { isVerb, VERB_NAMES, VERBS_BY_NAME, type VerbName } from '../actions/catalog.ts';
 import { closestMatch } from '../base/text.ts';
 import { parseCondition } from './condition.ts';
 import { entryText, extractNodeNames, inputErrorAt } from './error-with-fix.ts';

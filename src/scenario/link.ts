@@ -15,6 +15,7 @@
  * Packed text is base64url of UTF-8, usually after a raw deflate. The caller must unpack it, because browsers inflate
  * asynchronously and this layer is synchronous.
  */
+
 import { joinFirstFew } from '../base/english.ts';
 import { hashString } from '../base/hash.ts';
 import { truncateText } from '../base/text.ts';

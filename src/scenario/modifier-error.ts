@@ -1,8 +1,9 @@
-import { ROLE_NAMES } from '../actions/server-ref.ts';
 /**
  * Errors for script lines whose keys are known, but don't go together. Dropping a key would change the line's meaning,
  * so no example does that.
  */
+
+import { ROLE_NAMES } from '../actions/server-ref.ts';
 import { joinWithAnd } from '../base/english.ts';
 import { reword } from './condition-rewordings.ts';
 import { parseCondition, affirmed } from './condition.ts';

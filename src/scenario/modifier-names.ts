@@ -1,4 +1,5 @@
 /** The modifiers' names alone, for code that the page loads without the verbs. */
+
 import type { LineModifier } from './modifiers.ts';
 
 export const ALL_MODIFIERS = [

@@ -1,4 +1,5 @@
 /** Modifiers: the additional keys of a script line beside its verb or operation, such as `at` and `within`. */
+
 import * as z from 'zod/mini';
 import { isVerb, VERBS_BY_NAME, type VerbName } from '../actions/catalog.ts';
 import { ALL_MODIFIERS } from './modifier-names.ts';

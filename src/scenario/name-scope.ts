@@ -1,10 +1,11 @@
+/** The names that a place in a scenario may use, and the checks of references against them. */
+
 import { isOwnerRef } from '../actions/client-ref.ts';
 import { parseServerRefs, ROLE_NAMES } from '../actions/server-ref.ts';
 import { STATE_SELECTORS } from '../actions/server-states.ts';
 import { parseDuration } from '../base/duration.ts';
 import { explainUnknownTicket } from '../text/bugs/tickets.ts';
 import type { MeasurementUnit } from '../text/measurements.ts';
-/** The names that a place in a scenario may use, and the checks of references against them. */
 import { type ServerRefList } from './condition.ts';
 import type { SuggestedFix } from './error-with-fix.ts';
 import { nearestName, unknownNameMessage } from './input-error.ts';

@@ -2,6 +2,7 @@
  * Identifies the notes that explain why something happened, as opposed to what happened. Only a traced run records
  * them, so a scenario that expects one must be traced.
  */
+
 import type { DiskNote } from '../kernel/disk-note.ts';
 import type { NetworkNote } from '../kernel/network-note.ts';
 import type { ClientReason } from '../zookeeper/client/note.ts';

@@ -1,4 +1,5 @@
 /** The error for a client's line that isn't a zkCli command. Its example is a correction of that line, or absent. */
+
 import { replacePathNames, placeholderFor } from '../actions/named-paths.ts';
 import { describeCommandFault } from '../text/command-faults.ts';
 import { CommandError } from '../zookeeper/client/command-error.ts';

@@ -1,4 +1,5 @@
 /** Names of all packets that a selector or condition can refer to. Omitting one is a compile error. */
+
 import type { ClientPacket, ServerPacket } from '../zookeeper/server/protocol.ts';
 import type { ElectionPacket, QuorumPacket } from '../zookeeper/zab/packet.ts';
 

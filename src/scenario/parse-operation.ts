@@ -1,4 +1,5 @@
 /** Parses a client's line: its zkCli command, with the names of earlier paths, and what `size` and `as` add to it. */
+
 import { listUsedPathNames, placeholderFor, replacePathNames } from '../actions/named-paths.ts';
 import type { OperationLine } from '../actions/operation.ts';
 import { bytesLength } from '../base/bytes.ts';

@@ -1,5 +1,6 @@
-import { isPathPattern } from '../actions/path-pattern.ts';
 /** Collects the paths that a script creates, so that a misspelled path is reported before the run. */
+
+import { isPathPattern } from '../actions/path-pattern.ts';
 import type { Submission } from '../zookeeper/client/items.ts';
 import { isSequence } from '../zookeeper/client/sequence.ts';
 import { withClientName } from '../zookeeper/client/workload.ts';

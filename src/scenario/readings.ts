@@ -1,4 +1,5 @@
 /** The entries of `show` that read the run's state, as conditions do: numbers, conditions, and the sessions of clients. */
+
 import { WORKLOAD_MEASURES } from '../measurements/measure.ts';
 import { METRIC_NAMES } from '../zookeeper/server/admin/four-letter-mntr.ts';
 import { checkCondition } from './check-conditions.ts';

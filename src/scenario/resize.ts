@@ -1,4 +1,5 @@
 /** Edits a scenario's text to change the size of its ensemble, or to add clients. */
+
 import { isMap, isSeq, stringify, visit, type Document } from 'yaml';
 import { withClientName } from '../zookeeper/client/workload.ts';
 import { isDemonstration } from './demonstration.ts';

@@ -1,4 +1,5 @@
 /** Compares the result of an operation with the script's expectation. */
+
 import { utf8OfBytes, type Bytes } from '../base/bytes.ts';
 import { compareText } from '../base/text.ts';
 import { zxidText } from '../base/zxid.ts';

@@ -2,6 +2,7 @@
  * Conditions for those who watch a run from outside, such as lessons. They can be joined with `&&`, and can ask about
  * the invariants.
  */
+
 import { CONDITION_SEPARATOR, parseCondition, type Condition } from './condition.ts';
 
 /** A `property` of null stands for any invariant. */

@@ -1,5 +1,6 @@
-import type * as z from 'zod/mini';
 /** Turns schema errors into one InputError, which names the field, quotes the value, and gives an example. */
+
+import type * as z from 'zod/mini';
 import { isVerb, VERBS_BY_NAME } from '../actions/catalog.ts';
 import { EVERY_PACKET } from '../actions/fault-settings.ts';
 import { closestMatch } from '../base/text.ts';

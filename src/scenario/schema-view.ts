@@ -1,4 +1,5 @@
 /** Looks up the allowed values and the descriptions for a path of a scenario in the published JSON Schema. */
+
 import { DURATION_FORM, DURATION_PATTERN } from '../base/duration.ts';
 import { buildScenarioJsonSchema } from './json-schema.ts';
 import type { YamlPath } from './yaml-text.ts';

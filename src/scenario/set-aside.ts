@@ -2,6 +2,7 @@
  * Takes the entry with an error out of a scenario's data, so that the rest can be checked. Every other entry keeps its
  * path.
  */
+
 import { isVerb } from '../actions/catalog.ts';
 import { ROLE_NAMES } from '../actions/server-ref.ts';
 import { extractNodeNames } from './error-with-fix.ts';

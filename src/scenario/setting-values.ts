@@ -1,4 +1,5 @@
 /** Reads the values that a setting allows from its definition in the schema. */
+
 import * as z from 'zod/mini';
 import { SETTING_SCHEMAS } from './document.ts';
 

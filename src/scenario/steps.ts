@@ -1,4 +1,5 @@
 /** Lists the script lines and clicks of a scenario's text, each with the edit that turns it off or on. */
+
 import { isMap, isScalar, isSeq, type Pair, type YAMLMap } from 'yaml';
 import { actorKey } from './modifiers.ts';
 import { alignWhitespace } from './whitespace.ts';

@@ -1,4 +1,5 @@
 /** Errors for an unknown key on a line that already has its verb or client. */
+
 import { isVerb, VERB_NAMES, type VerbName } from '../actions/catalog.ts';
 import { parseDuration } from '../base/duration.ts';
 import { joinWithAnd } from '../base/english.ts';

@@ -1,4 +1,5 @@
 /** Edits a scenario's `traceVersion`, which selects the corrections that its run has (src/base/corrections.ts). */
+
 import { lacksCorrection } from '../base/corrections.ts';
 import { VERSION } from '../base/version.ts';
 import { setEntry } from './edit-entry.ts';

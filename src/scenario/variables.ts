@@ -3,6 +3,7 @@
  * rest of the parser sees an ordinary scenario: the one with each variable's first value and the first seed. To select
  * another, `withValues` edits the text.
  */
+
 import { closestMatch } from '../base/text.ts';
 import { replaceEntry } from './edit-entry.ts';
 import { inputErrorAt } from './error-with-fix.ts';

@@ -2,6 +2,7 @@
  * Builds a valid line for a verb out of what its author wrote. The verb's shape says where each value goes, and its
  * examples fill the gaps.
  */
+
 import { VERBS_BY_NAME, type VerbName } from '../actions/catalog.ts';
 import { refsInLine, validateLine } from '../actions/line.ts';
 import { parseServerRefs, ROLE_NAMES } from '../actions/server-ref.ts';

@@ -1,4 +1,5 @@
 /** Schemas for the values of verbs, derived from the value shape that each verb declares. */
+
 import * as z from 'zod/mini';
 import { VERB_NAMES, VERBS_BY_NAME, type VerbLine, type VerbName } from '../actions/catalog.ts';
 import { SETTING_SHAPES } from '../actions/restart-settings.ts';

@@ -2,6 +2,7 @@
  * Finds the verbs that a guessed word may mean, from their own names, keys, descriptions, and examples. It only runs
  * after an error.
  */
+
 import { isFaultVerb, VERB_NAMES, VERBS_BY_NAME, type VerbName } from '../actions/catalog.ts';
 import { ROLE_NAMES } from '../actions/server-ref.ts';
 import { parseCondition } from './condition.ts';

@@ -2,6 +2,7 @@
  * Explains a YAML syntax error by trying the usual corrections on the lines around it. The first one that parses
  * becomes the example.
  */
+
 import type { FixExample } from './input-error.ts';
 import { ALL_MODIFIERS } from './modifier-names.ts';
 

@@ -1,4 +1,5 @@
 /** Where the clients were connected, as far as the logs show it. */
+
 import { compareText } from '../base/text.ts';
 import type { LoggedServer } from './timeline.ts';
 

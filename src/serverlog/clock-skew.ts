@@ -2,6 +2,7 @@
  * Estimates clock differences between servers from the votes in their logs. No server can receive a vote before it was
  * sent. A server also receives its own votes, immediately, so its log shows when it sent them.
  */
+
 import type { PatternValues } from './match-patterns.ts';
 
 /** Time at which a server first received each vote, in milliseconds. Keys contain the vote's sender and content. */

@@ -2,6 +2,7 @@
  * Reads from log messages who leads which epoch, which servers are in contact, and to which server each client is
  * connected.
  */
+
 import { epochOf, parseZxid } from '../base/zxid.ts';
 import type { ServerState, LoggedFactKind } from './log-patterns.ts';
 import type { PatternMatch } from './match-patterns.ts';

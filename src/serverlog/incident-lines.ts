@@ -1,4 +1,5 @@
 /** Puts each incident into one line: its time, its length, and its cause. */
+
 import { pluralize } from '../base/english.ts';
 import type { LogIncident } from './diagnosis/diagnose.ts';
 import { roughDurationText } from './diagnosis/finding.ts';

@@ -1,5 +1,6 @@
-import { describePatternMatch, matchPattern, type PatternMatch } from './match-patterns.ts';
 /** Reads logs line by line, in bounded memory, and keeps what the timeline and the diagnosis need. */
+
+import { describePatternMatch, matchPattern, type PatternMatch } from './match-patterns.ts';
 import { makeLogEntryReader, type ServerLogEntry, type LogEntryReader } from './read/entries.ts';
 import { isRefusedByAll, recordAttempt } from './refusals.ts';
 import { addRuleMatch } from './rule-matches.ts';

@@ -1,4 +1,5 @@
 /** Formats the verdict of an incident report for a ticket or a chat. */
+
 import { occurrencesText } from './diagnosis/finding.ts';
 import { describeWorstIncident, formatIncidentLine, listIncidents } from './incident-lines.ts';
 import {

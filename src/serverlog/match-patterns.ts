@@ -1,4 +1,5 @@
 /** Matches a log message against the patterns, in time proportional to its length. */
+
 import { parseZxid, zxidText } from '../base/zxid.ts';
 import { LOG_PATTERNS, type LogPattern } from './log-patterns.ts';
 

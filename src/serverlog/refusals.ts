@@ -1,4 +1,5 @@
 /** Tracks which servers have refused a client since it last had a session. */
+
 import type { RuleMatch } from './rules/match.ts';
 import type { LogSource } from './source.ts';
 

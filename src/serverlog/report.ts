@@ -1,4 +1,5 @@
 /** The incident report that the terminal and the browser both show. */
+
 import { joinWithAnd, pluralize } from '../base/english.ts';
 import { describeAssumedReleases } from '../mutations/releases.ts';
 import { diagnose, type Diagnosis } from './diagnosis/diagnose.ts';

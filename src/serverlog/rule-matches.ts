@@ -2,6 +2,7 @@
  * Keeps the entries that match a rule in bounded space, as bursts, so that the diagnosis can tell one episode from the
  * next.
  */
+
 import type { RuleMatch } from './rules/match.ts';
 import type { LogQuote } from './source.ts';
 

@@ -1,4 +1,5 @@
 /** Attributes log entries to processes. A source is everything that one process wrote to one file. */
+
 import type { VoteArrivalTimes } from './clock-skew.ts';
 import type { LoggedFact } from './facts.ts';
 import type { LoggedState, LogPattern, ServerState } from './log-patterns.ts';

@@ -1,4 +1,5 @@
 /** Follows a process through its log: its release, its settings, and the states that it goes through. */
+
 import { voteKey } from './clock-skew.ts';
 import { extractFacts, isNewFact, impliedServerState } from './facts.ts';
 import type { PatternMatch } from './match-patterns.ts';

@@ -1,4 +1,5 @@
 /** Names the servers and clients in the logs, and merges their events onto one clock. */
+
 import { estimateClockSkews, type VoteArrivalTimes } from './clock-skew.ts';
 import type { LoggedFact } from './facts.ts';
 import type { ParsedLogs } from './log-reader.ts';

@@ -1,4 +1,5 @@
 /** Finds the times when two servers both acted as the leader, and the clients that were connected to the old one. */
+
 import { makeClientTracker, type ConnectedClient } from './clients.ts';
 import { CLOCK_SKEW_TOLERANCE_MS } from './clock-skew.ts';
 import type { TimeSpan } from './source.ts';

@@ -1,4 +1,5 @@
 /** The workbench's chaos switch. Its faults enter the run as clicks, which can be undone one by one. */
+
 import { FAULT_DURATION_FRACTION, faultLines, type ChaosSettings } from '../actions/chaos-faults.ts';
 import { parseLiveLine } from './parse-line.ts';
 import {

@@ -1,4 +1,5 @@
 /** Continues a copy of a run, to find out what would happen if its script only waited. */
+
 import { own } from '../base/parts.ts';
 import { forkEnsemble, type Ensemble } from '../ensemble/ensemble.ts';
 import { NO_MONITOR, openSimulation, type RunMonitor, type Simulation } from './simulation.ts';

@@ -1,4 +1,5 @@
 /** The report on data directories that the terminal and the browser both show. */
+
 import { pluralize } from '../base/english.ts';
 import { zxidText } from '../base/zxid.ts';
 import type { ZxidRangeWithHolders } from '../datadir/compare.ts';

@@ -1,4 +1,5 @@
 /** A saved run replays with the decisions that its version had, whatever its preset. */
+
 import { lacksCorrection, type CorrectionName } from '../base/corrections.ts';
 import type { DecisionTable } from '../mutations/mutation.ts';
 

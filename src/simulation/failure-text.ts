@@ -1,4 +1,5 @@
 /** Puts each of a run's violations and failed lines into one line of text. */
+
 import { makeNameLookup } from '../ensemble/names.ts';
 import { describeViolation, type Violation } from '../properties/catalog.ts';
 import { invariantLabel } from '../properties/names.ts';

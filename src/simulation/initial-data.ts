@@ -1,9 +1,10 @@
+/** Starts a run from real servers' data directories. */
+
 import { mergedHistory } from '../datadir/compare.ts';
 import type { DataDirectory } from '../datadir/directory.ts';
 import { fitsWhenUnpacked, readPackedDirectory, UNPACKED_MB_MAX } from '../datadir/embedded-directory.ts';
 import { synthesizeSnapshotTxns } from '../datadir/synthetic-txns.ts';
 import type { Ensemble } from '../ensemble/ensemble.ts';
-/** Starts a run from real servers' data directories. */
 import type { InitialHistory, InitialTxn } from '../properties/ghost/initial-history.ts';
 import { InputError, type SourceLocation } from '../scenario/input-error.ts';
 import type { Scenario } from '../scenario/parse-scenario.ts';

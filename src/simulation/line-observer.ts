@@ -2,6 +2,7 @@
  * Follows what each line of a script does, for experiments, sweeps, explanations, the editor's margin, and the
  * narration.
  */
+
 import { isControlVerb } from '../actions/catalog.ts';
 import { notesOf, type EventNote } from '../actions/note.ts';
 import type { Ensemble } from '../ensemble/ensemble.ts';

@@ -2,6 +2,7 @@
  * Runs a scenario to find out what each script line did and which expectations fail, for the notes in the editor's
  * margin.
  */
+
 import type { ScriptLine } from '../scenario/parse-scenario.ts';
 import { scriptStateOf } from './driver.ts';
 import { describeReply, makeLineObserver, type LineProgress, type LineStatus } from './line-observer.ts';

@@ -2,6 +2,7 @@
  * Performs script lines one at a time from outside the run, for the libraries and the control API. A test asserts
  * between its faults, so what one line leaves for the next, such as a name from `as`, lasts as long as the ensemble.
  */
+
 import type { Action } from '../actions/action.ts';
 import { isControlVerb } from '../actions/catalog.ts';
 import { actionsForLine, affectedNodes, findUnresolvedRef } from '../actions/line.ts';

@@ -1,4 +1,5 @@
 /** Says what a line expected and what happened instead. Call these at the moment when it fails. */
+
 import { withNamedPaths } from '../actions/named-paths.ts';
 import { truncateText } from '../base/text.ts';
 import type { Ensemble } from '../ensemble/ensemble.ts';

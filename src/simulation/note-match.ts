@@ -1,6 +1,7 @@
+/** Matches event notes against the patterns in a scenario's expectations: type, node and operands. */
+
 import type { EventNote } from '../actions/note.ts';
 import { resolveNodes, type NameBindings } from '../actions/server-ref.ts';
-/** Matches event notes against the patterns in a scenario's expectations: type, node and operands. */
 import { zxidText } from '../base/zxid.ts';
 import type { Ensemble } from '../ensemble/ensemble.ts';
 import { matchesPath } from '../ensemble/request-pattern.ts';

@@ -2,6 +2,7 @@
  * Finds a scenario's independent mistakes. Reading stops at the first, so each is set aside before the scenario is read
  * again.
  */
+
 import { validateScenarioNames } from '../scenario/check-names.ts';
 import { InputError, InputErrorList } from '../scenario/input-error.ts';
 import { buildScenario } from '../scenario/parse-scenario.ts';

@@ -2,6 +2,7 @@
  * Finds a scenario's outline: the events where it begins and ends, and the key moments that the reader should watch
  * for.
  */
+
 import { substituteNamesInText, type BoundNames } from '../scenario/lesson/beats.ts';
 import { parseConditions } from '../scenario/run-condition.ts';
 import { allConditionsHold, runContextOf } from './conditions/run-conditions.ts';

@@ -1,3 +1,8 @@
+/**
+ * Reads script lines that a user enters during a run, for example by a click on the page. The scenario's own parser
+ * reads them, so they mean the same as in a file.
+ */
+
 import {
   describeKnownClients,
   resolveClientRef,
@@ -8,10 +13,6 @@ import {
 import { actionsForLine, addedServerNames, findUnresolvedRef, refsInLine } from '../actions/line.ts';
 import { describeUnnamedPath, listKnownPathNames } from '../actions/named-paths.ts';
 import type { NameBindings } from '../actions/server-ref.ts';
-/**
- * Reads script lines that a user enters during a run, for example by a click on the page. The scenario's own parser
- * reads them, so they mean the same as in a file.
- */
 import { assert } from '../base/assert.ts';
 import { applicationsOf } from '../ensemble/applications.ts';
 import type { Ensemble } from '../ensemble/ensemble.ts';

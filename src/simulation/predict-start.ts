@@ -1,8 +1,9 @@
-import { notesOf, type EventNote } from '../actions/note.ts';
 /**
  * Predicts what servers would do if they started from the given data directories, by simulating servers of the same
  * release.
  */
+
+import { notesOf, type EventNote } from '../actions/note.ts';
 import { peek } from '../base/parts.ts';
 import { zxidText } from '../base/zxid.ts';
 import type { DataDirectory } from '../datadir/directory.ts';

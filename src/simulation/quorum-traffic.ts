@@ -2,6 +2,7 @@
  * Records the messages that a server sends and receives on its quorum port, and finds where two runs of a scenario
  * differ there.
  */
+
 import { isReceivedPacket, type Item } from '../base/step.ts';
 import type { Zxid } from '../base/zxid.ts';
 import type { Ensemble } from '../ensemble/ensemble.ts';

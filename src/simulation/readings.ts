@@ -1,6 +1,7 @@
+/** Takes a scenario's readings as the run goes on, through the code that evaluates conditions. */
+
 import { sessionRecordOf } from '../actions/script-memory.ts';
 import { isUp, resolveNodes } from '../actions/server-ref.ts';
-/** Takes a scenario's readings as the run goes on, through the code that evaluates conditions. */
 import { unreachable } from '../base/assert.ts';
 import { peek } from '../base/parts.ts';
 import type { Ensemble } from '../ensemble/ensemble.ts';

@@ -2,6 +2,7 @@
  * Validates the actions in a recorded session before the replay begins, because an invalid one would break the world
  * midway. The codec checks clients' packets: each must survive encoding and decoding.
  */
+
 import { z } from 'zod';
 import { PROCESS_CHANGES } from '../actions/act-on-application.ts';
 import type { Action, OtherAction } from '../actions/action.ts';

@@ -2,6 +2,7 @@
  * File of a recorded session, with one JSON object per line. The first describes the served ensemble. Each further line
  * is an input; the last holds the number of events and the hash of their trace. A replay needs no clocks or sockets.
  */
+
 import { z } from 'zod';
 import type { Action } from '../actions/action.ts';
 import { InputError } from '../scenario/input-error.ts';

@@ -1,4 +1,5 @@
 /** Validates the recorded inputs of a real server. Each packet must survive encoding and decoding. */
+
 import { z } from 'zod';
 import type { Item } from '../base/step.ts';
 import type { ServerPacket } from '../zookeeper/server/protocol.ts';

@@ -1,6 +1,7 @@
+/** Opens a recorded session like any other run, from its scenario and its recorded inputs. */
+
 import type { Action } from '../actions/action.ts';
 import { lacksAnyCorrection, lacksCorrection } from '../base/corrections.ts';
-/** Opens a recorded session like any other run, from its scenario and its recorded inputs. */
 import { hashText } from '../base/hash.ts';
 import type { Ensemble } from '../ensemble/ensemble.ts';
 import { isServer } from '../ensemble/views.ts';

@@ -1,4 +1,5 @@
 /** Says which bugs of its release made a run fail. */
+
 import { isModelOnly, modelOnlyMark } from '../text/bugs/model-only.ts';
 import type { Run } from './run-scenario.ts';
 

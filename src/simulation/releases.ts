@@ -1,8 +1,9 @@
-import { refsInLine } from '../actions/line.ts';
 /**
  * Provides each ZooKeeper release's decisions (the points where behavior varies by version or bug), because the servers
  * of one run may have different releases. The run's extra mutations apply to all of them.
  */
+
+import { refsInLine } from '../actions/line.ts';
 import { BUG_FREE_DECISIONS, type EnsembleSpec } from '../ensemble/spec.ts';
 import { sortMutations } from '../mutations/catalog.ts';
 import { applyMutations, MutationConflict, type DecisionTable, type Mutation } from '../mutations/mutation.ts';

@@ -1,4 +1,5 @@
 /** Runs a scenario to its end, and builds its result. */
+
 import { formatCount } from '../base/english.ts';
 import { hashText } from '../base/hash.ts';
 import { zxidHex } from '../base/zxid.ts';

@@ -2,6 +2,7 @@
  * Lets the host stop any scenario's run before the memory runs out, including the replays that explain or minimize a
  * violation.
  */
+
 import { InputError } from '../scenario/input-error.ts';
 import type { Scenario } from '../scenario/parse-scenario.ts';
 

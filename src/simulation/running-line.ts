@@ -1,4 +1,5 @@
 /** Where a script is at, for the editor's mark and for keeping a place. */
+
 import type { World } from '../kernel/world.ts';
 import type { Scenario } from '../scenario/parse-scenario.ts';
 import { scriptStateOf } from './driver.ts';

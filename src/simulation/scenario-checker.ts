@@ -2,6 +2,7 @@
  * RunMonitor of a scenario's run. It checks the invariants and the expectations, takes the measurements, and decides
  * when the run is over.
  */
+
 import { REQUESTS_MAX } from '../measurements/measure.ts';
 import { copyMeasurementState, recordMeasurements, type MeasurementState } from '../measurements/state.ts';
 import { copyChecker, isLoopingForever, observeEvent, type Checker } from '../properties/checker.ts';

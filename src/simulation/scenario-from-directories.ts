@@ -1,4 +1,5 @@
 /** Converts real servers' data directories to a self-contained scenario that starts from them. */
+
 import { readAllBytes, packDirectory, type PackedDirectory } from '../datadir/embedded-directory.ts';
 import { redactValues } from '../datadir/redact.ts';
 import { formatScenarioYaml } from '../scenario/format.ts';

@@ -1,4 +1,5 @@
 /** What a scenario says about the members of its ensemble. */
+
 import { voterIdsOf } from '../ensemble/server-program.ts';
 import { InputError } from '../scenario/input-error.ts';
 import type { Scenario, ScriptLine } from '../scenario/parse-scenario.ts';

@@ -1,4 +1,5 @@
 /** Reads and checks a scenario's `sites` and `network.between`. */
+
 import { addedServerNames } from '../actions/line.ts';
 import type { Site } from '../kernel/network-state.ts';
 import { declaredSets } from '../scenario/declared-names.ts';

@@ -1,4 +1,5 @@
 /** Autocompletes a stop condition with the names, states, and note types that are valid at that position. */
+
 import type { Ensemble } from '../ensemble/ensemble.ts';
 import { PROPERTY_IDS } from '../properties/catalog.ts';
 import { listNextWords, listWordForms } from '../scenario/condition-words.ts';

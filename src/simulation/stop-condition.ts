@@ -1,9 +1,10 @@
-import { formatServerRefs, parseServerRefs, resolveServerRefs, type ServerRef } from '../actions/server-ref.ts';
 /**
  * A stop condition is the target of a search through a run, forward or backward. The search stops where conditions
  * become true, a value of a server or client changes, or a property is violated. Examples: `leader elected`, `s1 is
  * down && s2 is LEADING`, `s3.acceptedEpoch changed`, `I-LOSS violated`.
  */
+
+import { formatServerRefs, parseServerRefs, resolveServerRefs, type ServerRef } from '../actions/server-ref.ts';
 import { unreachable } from '../base/assert.ts';
 import { closestMatch } from '../base/text.ts';
 import type { Ensemble } from '../ensemble/ensemble.ts';

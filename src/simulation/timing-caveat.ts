@@ -2,6 +2,7 @@
  * The line with which a run says what its simple timing left out. It isn't a warning, because nothing is wrong with the
  * scenario.
  */
+
 import { TIMINGS } from '../ensemble/timing.ts';
 import type { Measurement } from '../measurements/measure.ts';
 import type { Violation } from '../properties/catalog.ts';

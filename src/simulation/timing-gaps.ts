@@ -1,4 +1,5 @@
 /** Notices when a run with simple timing does something that realistic timing would judge differently. */
+
 import { restoresLinks, type EventNote } from '../actions/note.ts';
 import type { Ensemble } from '../ensemble/ensemble.ts';
 import { isServer } from '../ensemble/views.ts';

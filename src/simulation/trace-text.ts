@@ -2,6 +2,7 @@
  * Formats the events of a run as NDJSON. The first line describes the run. Each further line is an event with its
  * input, effect, notes and cause. `at` is virtual microseconds, and `node` an index into the first line's `nodes`.
  */
+
 import type { EventNote } from '../actions/note.ts';
 import { traceEventOf } from '../actions/trace-event.ts';
 import { threadName } from '../kernel/enabled-events.ts';

@@ -1,5 +1,6 @@
-import type { EventNote } from '../actions/note.ts';
 /** Formats a run as text, one line per note, for the terminal and for golden files. */
+
+import type { EventNote } from '../actions/note.ts';
 import type { Ensemble } from '../ensemble/ensemble.ts';
 import { makeNameLookup, type NameLookup } from '../ensemble/names.ts';
 import { isBackgroundNote } from '../measurements/background.ts';

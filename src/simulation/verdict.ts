@@ -1,9 +1,10 @@
+/** Final verdict on a run: the result of every expectation, and the unexpected violations. */
+
 import { formatDuration } from '../base/duration.ts';
 import type { Ensemble } from '../ensemble/ensemble.ts';
 import type { Measurement } from '../measurements/measure.ts';
 import { findMutation } from '../mutations/catalog.ts';
 import type { Mutation } from '../mutations/mutation.ts';
-/** Final verdict on a run: the result of every expectation, and the unexpected violations. */
 import type { PropertyReport } from '../properties/checker.ts';
 import { matchesCountRange } from '../scenario/count-range.ts';
 import type { Expectation } from '../scenario/document.ts';

@@ -1,4 +1,5 @@
 /** Describes a step for people: each of its conditions, whether it holds, and the values that decide it. */
+
 import { zxidText, type Zxid } from '../base/zxid.ts';
 import { ackedConfig } from './reconfiguration.ts';
 import type { Scope } from './rule.ts';

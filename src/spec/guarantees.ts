@@ -5,6 +5,7 @@
  * The paper's "delivers" means two things here. A leader delivers what it commits, and a serving server delivers what
  * it has applied.
  */
+
 import { counterOf, epochOf, type Zxid } from '../base/zxid.ts';
 import {
   at,

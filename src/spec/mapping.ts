@@ -3,6 +3,7 @@
  * connections, so it doesn't depend on what the server believes. This file decides which step happened, and never
  * whether it was allowed: that's up to the rules.
  */
+
 import type { EventNote } from '../actions/note.ts';
 import { peek } from '../base/parts.ts';
 import { keyOf, type Effect, type LinkId } from '../base/step.ts';

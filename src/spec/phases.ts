@@ -2,6 +2,7 @@
  * The phases in which rules fire. `accept` is defined under Broadcast, but a follower also saves the leader's history
  * with it.
  */
+
 import { assert } from '../base/assert.ts';
 import { at, NONE, type Zab } from './state.ts';
 import { PHASES, RULES, type RuleName, type Step } from './step.ts';

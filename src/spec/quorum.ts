@@ -2,6 +2,7 @@
  * Quorums for the specification and the invariants. They don't use the servers' own quorum code, which may have an
  * injected bug.
  */
+
 import type { QuorumVerifier } from '../zookeeper/zab/quorum-verifier.ts';
 
 export function formsQuorum({ voters, groups }: QuorumVerifier, sids: readonly number[]): boolean {

@@ -2,6 +2,7 @@
  * Rules for changing the voters, after Shraer, Reed, Malkhi, and Junqueira (USENIX ATC 2012). The Zab paper has none. A
  * configuration takes over once a quorum of the old voters and a quorum of the new ones have acked it.
  */
+
 import type { Rule, Scope } from './rule.ts';
 import { ackedThrough } from './rules.ts';
 import { isQuorumOf, NONE, parentOf, type Server } from './state.ts';

@@ -2,6 +2,7 @@
  * Checks that a run refines the specification: each event maps to a few steps, usually none, and each step's rule must
  * be able to fire.
  */
+
 import { endangersDurability } from '../actions/catalog.ts';
 import { notesOf, type EventNote } from '../actions/note.ts';
 import { peek } from '../base/parts.ts';

@@ -1,4 +1,5 @@
 /** Plays a list of steps on three servers, for the runs of the Zab page. */
+
 import { makeMajority } from '../zookeeper/zab/quorum-verifier.ts';
 import { describeStep, type Firing } from './firing.ts';
 import { brokenGuarantees } from './guarantees.ts';

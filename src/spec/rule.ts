@@ -1,4 +1,5 @@
 /** The form of a rule: conditions, and an effect that may happen whenever all of them hold. */
+
 import type { Zxid } from '../base/zxid.ts';
 import type { Config, Epoch, Member, Server, Zab } from './state.ts';
 

@@ -8,6 +8,7 @@
  * 2. Step f.2.1 isn't atomic. It's split into `truncate`, `accept`, `adoptEpoch`, and `ackNewLeader`.
  * 3. A server that isn't serving may apply uncommitted transactions.
  */
+
 import { epochOf, makeZxid } from '../base/zxid.ts';
 import type { Rule, Scope } from './rule.ts';
 import {

@@ -5,6 +5,7 @@
  * Each transaction is proposed after exactly one other, so all histories form a tree, and the zxid of its last
  * transaction names a whole history.
  */
+
 import { assert } from '../base/assert.ts';
 import { counterOf, epochOf, type Zxid } from '../base/zxid.ts';
 import type { QuorumVerifier } from '../zookeeper/zab/quorum-verifier.ts';

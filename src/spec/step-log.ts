@@ -1,4 +1,5 @@
 /** The steps of a run, stored so that any of them can be described later with the values that it saw. */
+
 import type { World } from '../kernel/world.ts';
 import { describeStep, type Firing } from './firing.ts';
 import { phaseOf } from './phases.ts';

@@ -2,6 +2,7 @@
  * Stored runs have one line for each step, such as "s1 promise(s2, epoch 2, 1.3)". It's the text that `describeStep`
  * writes.
  */
+
 import { assert } from '../base/assert.ts';
 import { parseZxid } from '../base/zxid.ts';
 import { isRuleName, type Step } from './step.ts';

@@ -1,4 +1,5 @@
 /** All rules by phase, and how to take a step. */
+
 import { RECONFIGURATION } from './reconfiguration.ts';
 import type { Rule, RuleArguments, Scope } from './rule.ts';
 import { BROADCAST, DELIVERY, DISCOVERY, SYNCHRONIZATION } from './rules.ts';

@@ -1,4 +1,5 @@
 /** Starts a sentence with a capital letter, without changing a name. */
+
 import { capitalize } from '../base/english.ts';
 import type { Ensemble } from '../ensemble/ensemble.ts';
 

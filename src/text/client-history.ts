@@ -1,4 +1,5 @@
 /** User-facing text for the history of one client. */
+
 import { pluralize } from '../base/english.ts';
 import type { ZnodeChange } from '../ensemble/txn-view.ts';
 import { timeSpanText } from './time.ts';

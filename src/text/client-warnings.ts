@@ -1,4 +1,5 @@
 /** User-facing text for the warnings in a client's history. */
+
 import { pluralize } from '../base/english.ts';
 import { shortTimeText, timeSpanText } from './time.ts';
 

@@ -2,6 +2,7 @@
  * Says what's wrong with a zkCli command. It's apart from the parser, which workloads bring into the home page's
  * download.
  */
+
 import type { CommandFault, Expectation } from '../zookeeper/client/command-error.ts';
 
 /** Describes an argument that's missing or doesn't have the required form. */

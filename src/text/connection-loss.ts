@@ -1,5 +1,6 @@
-import { verbOfAction } from '../actions/action-verb.ts';
 /** Says why a client lost its connection: in the present for Story and its history, and in the past for a failed line. */
+
+import { verbOfAction } from '../actions/action-verb.ts';
 import type { Action } from '../actions/action.ts';
 import { unreachable } from '../base/assert.ts';
 import { formatCount, pluralize } from '../base/english.ts';

@@ -1,4 +1,5 @@
 /** Describes the files in real servers' data directories. */
+
 import { pluralize } from '../base/english.ts';
 import { counterOf, epochOf, zxidText } from '../base/zxid.ts';
 import type { ZxidRangeWithHolders } from '../datadir/compare.ts';

@@ -1,4 +1,5 @@
 /** The words for the step at which a bug, or a student's code, decides the outcome. */
+
 import { capitalize } from '../base/english.ts';
 
 type Sides<T> = Readonly<Record<'bug' | 'fix', T>>;

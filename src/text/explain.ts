@@ -1,4 +1,5 @@
 /** Text of `zablab explain`. */
+
 import { pluralize } from '../base/english.ts';
 import { nameStudentCode } from './student-code.ts';
 

@@ -1,4 +1,5 @@
 /** The one wording of a failed line, for the terminal, JUnit, and Story. */
+
 import { nameLine, type Place } from '../base/place.ts';
 import { escapeControlChars, truncateText } from '../base/text.ts';
 

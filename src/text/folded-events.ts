@@ -1,4 +1,5 @@
 /** Text of the rows that stand for several events, and of the lists of writes. */
+
 import { formatCount, joinWithAnd } from '../base/english.ts';
 import { timeSpanText } from './time.ts';
 

@@ -1,4 +1,5 @@
 /** The words that a lesson's handshake adds to those of a sequence chart. */
+
 import { joinWithAnd } from '../base/english.ts';
 import { counterOf, zxidText, type Zxid } from '../base/zxid.ts';
 import type { Vote } from '../zookeeper/zab/vote.ts';

@@ -1,4 +1,5 @@
 /** User-facing text for the inspector's detail views. */
+
 import { pluralize } from '../base/english.ts';
 import type { HandlerStage, LeaderStage } from '../zookeeper/zab/leader-state.ts';
 import type { LearnerStage } from '../zookeeper/zab/learner-state.ts';

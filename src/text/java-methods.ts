@@ -1,4 +1,5 @@
 /** ZooKeeper's Java method for each type of note, as named in 3.8 and 3.9. */
+
 import type { EventNote } from '../actions/note.ts';
 
 export const JAVA_METHODS: Partial<Readonly<Record<EventNote['type'], string>>> = {

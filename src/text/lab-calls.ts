@@ -1,4 +1,5 @@
 /** Formats the arguments of a student's function, with zxids as epoch and counter. */
+
 import { zxidText } from '../base/zxid.ts';
 
 export interface FunctionCall {

@@ -1,8 +1,9 @@
+/** Texts of course labs, which compare a student's answers with the correct ones. */
+
 import { pluralize } from '../base/english.ts';
 import { truncateText } from '../base/text.ts';
 import { epochOf, zxidText } from '../base/zxid.ts';
 import type { NameLookup } from '../ensemble/names.ts';
-/** Texts of course labs, which compare a student's answers with the correct ones. */
 import type { SourceLine } from '../programs/program.ts';
 import type { SyncPlan } from '../zookeeper/zab/sync-plan.ts';
 import type { Vote } from '../zookeeper/zab/vote.ts';

@@ -1,4 +1,5 @@
 /** Why a lock of lab 4 loses points. `name` is the student's function. */
+
 import { joinWithAnd, pluralize } from '../base/english.ts';
 import { methodName } from './narration/client-calls.ts';
 

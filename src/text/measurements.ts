@@ -1,4 +1,5 @@
 /** Formats the measurements of a run. */
+
 import { formatCount, pluralize } from '../base/english.ts';
 
 export type MeasurementUnit = 'us' | 'per-second' | 'count';

@@ -1,4 +1,5 @@
 /** Explanations of rejected reconfigurations, with advice on what to change. */
+
 import type { ErrorCode } from '../zookeeper/server/protocol.ts';
 
 const REJECTION_ADVICE: Readonly<Partial<Record<ErrorCode, string>>> = {

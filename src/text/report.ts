@@ -1,4 +1,5 @@
 /** Texts of a counterexample's report. */
+
 import { nameStudentCode } from './student-code.ts';
 export const REPORT_TEXT = {
   violated: (property: string, event: number, time: string, explanation: string): string =>

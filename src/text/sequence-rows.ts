@@ -1,4 +1,5 @@
 /** The words on a sequence chart's rows. A message speaks for its sender. */
+
 import { joinWithAnd, pluralize } from '../base/english.ts';
 import { truncateText } from '../base/text.ts';
 import { epochOf, zxidText, type Zxid } from '../base/zxid.ts';

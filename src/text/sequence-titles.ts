@@ -2,6 +2,7 @@
  * A sequence chart's title, and the sentence below it. A title states an outcome only once the chart has it, and
  * otherwise the attempt.
  */
+
 import { joinWithAnd, pluralize } from '../base/english.ts';
 import { zxidText } from '../base/zxid.ts';
 import type { Txn } from '../zookeeper/zab/txn.ts';

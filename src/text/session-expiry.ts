@@ -1,4 +1,5 @@
 /** User-facing text that explains why a session expired. */
+
 import { shortTimeText, timeSpanText } from './time.ts';
 
 /** The timeout is unknown if the session's creation was never committed. */

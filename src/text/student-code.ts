@@ -2,6 +2,7 @@
  * What a run calls a student's code. It runs as a mutation, but it has its functions' names, and it may well have no
  * bug.
  */
+
 import { joinWithAnd } from '../base/english.ts';
 import { findCustomMutation, isCustomMutation } from '../mutations/custom-mutations.ts';
 

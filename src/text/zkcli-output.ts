@@ -1,4 +1,5 @@
 /** Output of zkCli, with the wording of CliWrapperException, KeeperException, StatPrinter and WatchedEvent. */
+
 import type { ResultView, StatRows } from '../zookeeper/client/zkcli-result.ts';
 import type { ErrorCode } from '../zookeeper/server/protocol.ts';
 

@@ -1,4 +1,5 @@
 /** What a client's console prints for a reply, with the wording of each command's class in org.apache.zookeeper.cli. */
+
 import { unreachable } from '../base/assert.ts';
 import { base64OfBytes } from '../base/base64.ts';
 import { bytesOfUtf8, noBytes, utf8OfBytes, type Bytes } from '../base/bytes.ts';

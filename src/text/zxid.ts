@@ -1,4 +1,5 @@
 /** Converts between the two ways to write a zxid: `1.2` in this simulator, and `0x100000002` in real servers' logs. */
+
 import { parseZxid, zxidHex, zxidText } from '../base/zxid.ts';
 
 /** Matches a number with one dot, unless it's a duration, a percentage, or part of a version. */

@@ -1,4 +1,5 @@
 /** Describes the state that a run is left in. The page loads this, so it imports nothing of the simulator. */
+
 import { joinWithAnd } from '../base/english.ts';
 import type { BrokenRule, EndState, Outsider } from './end-state.ts';
 

@@ -1,4 +1,5 @@
 /** The state that a run is left in. Result cards, experiments, and explanations all take it from here. */
+
 import { peek } from '../base/parts.ts';
 import type { Ensemble, ServerHandle } from '../ensemble/ensemble.ts';
 import { findWorkingQuorum, isQuorumPossible, isRunning } from '../ensemble/health.ts';

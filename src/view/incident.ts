@@ -1,4 +1,5 @@
 /** Turns an incident report into plain, bounded data for the browser. */
+
 import type { LogIncident } from '../serverlog/diagnosis/diagnose.ts';
 import type { Finding } from '../serverlog/diagnosis/finding.ts';
 import { describeWorstIncident, listIncidents, type IncidentLine } from '../serverlog/incident-lines.ts';

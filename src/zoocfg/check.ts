@@ -2,6 +2,7 @@
  * Decides whether a real server would start with a zoo.cfg or a Compose file, and names whatever that verdict doesn't
  * cover.
  */
+
 import { joinWithAnd, pluralize } from '../base/english.ts';
 import { describeAssumedReleases } from '../mutations/releases.ts';
 import { InputError } from '../scenario/input-error.ts';

@@ -2,6 +2,7 @@
  * Derives the zoo.cfg that each ZooKeeper service in a Compose file would generate, and accounts for each of its
  * variables.
  */
+
 import { readYaml } from '../scenario/yaml-text.ts';
 import { findImage, guessRepository, type ImageStart } from './images.ts';
 

@@ -1,4 +1,5 @@
 /** Compares the servers that several configuration files list. */
+
 import { ConfigError } from '../zookeeper/server/config/config-error.ts';
 import { isVoter } from '../zookeeper/server/config/config-text.ts';
 import { loadProperties } from '../zookeeper/server/config/java-properties.ts';

@@ -2,6 +2,7 @@
  * Determines whether a real server would start with a zoo.cfg. It applies the checks of QuorumPeerConfig in the same
  * order and with the same messages. Each server of the file is checked, as if it had this file and its own `myid`.
  */
+
 import { compareText } from '../base/text.ts';
 import {
   ConfigError,

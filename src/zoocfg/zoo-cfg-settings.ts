@@ -1,4 +1,5 @@
 /** Reads settings of a zoo.cfg and of the command line. setting-table.ts defines the meaning of each. */
+
 import { closestMatch } from '../base/text.ts';
 import { InputError, type SourceLocation } from '../scenario/input-error.ts';
 import { requiresSasl, type SecureSettings } from '../scenario/settings/security-settings.ts';

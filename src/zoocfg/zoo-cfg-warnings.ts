@@ -1,4 +1,5 @@
 /** Finds errors in a zoo.cfg that a real server accepts, but that keep it from working. */
+
 import { isInReleases, isRelease } from '../mutations/releases.ts';
 import { isTrue } from '../scenario/settings/setting-handlers.ts';
 import { parseProperties } from '../zookeeper/server/config/java-properties.ts';

@@ -1,4 +1,5 @@
 // Each script's harm has a known cause, and the faults that are added to it are known to be harmless.
+
 import { expect, test } from 'vitest';
 import { findPreventingChanges } from '../../src/explain/prevention.ts';
 import { findViolationFaults, reportViolationFaults } from '../../src/explain/replay/violation-faults.ts';

@@ -1,4 +1,5 @@
 /** Checks answers to a lesson's challenge without a page. */
+
 import type { Scenario } from '../../src/scenario/parse-scenario.ts';
 import { checkLesson } from '../../src/simulation/lesson/check-lesson.ts';
 import type { SampleResult } from '../../src/simulation/lesson/sample-answers.ts';

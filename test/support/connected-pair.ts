@@ -1,4 +1,5 @@
 /** Nodes that connect to each other, read every packet, and send what a test asks for. */
+
 import { own, peek } from '../../src/base/parts.ts';
 import { threadId, type Item } from '../../src/base/step.ts';
 import { postItem } from '../../src/kernel/thread.ts';

@@ -1,8 +1,9 @@
-import { allocate, makePartKind, type Ref } from '../../src/base/parts.ts';
 /**
  * Worlds for tests of the kernel. Each thread of a node is a function that the test provides; the network is
  * configurable.
  */
+
+import { allocate, makePartKind, type Ref } from '../../src/base/parts.ts';
 import { kindOf, threadId, type Context, type Effect, type HostInput, type Item } from '../../src/base/step.ts';
 import type { Driver } from '../../src/kernel/driver.ts';
 import type { NetworkConfig } from '../../src/kernel/network-state.ts';

@@ -2,6 +2,7 @@
  * Verb `add`: adds servers and starts them. The others count their votes only after a `reconfig`, or a `restart` that
  * lists them.
  */
+
 import * as z from 'zod/mini';
 import type { ActionResult } from '../../base/action-result.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';

@@ -1,4 +1,5 @@
 /** Verb `break`: breaks TCP connections. Each side notices at its own time. */
+
 import * as z from 'zod/mini';
 import { formatDuration } from '../../base/duration.ts';
 import { breakBetween } from '../../kernel/network-faults.ts';

@@ -2,6 +2,7 @@
  * Verb `chaos`: injects one random fault after another, until `calm`. The script's driver chooses them when its timer
  * rings.
  */
+
 import * as z from 'zod/mini';
 import { formatDuration } from '../../base/duration.ts';
 import { own } from '../../base/parts.ts';

@@ -1,5 +1,6 @@
-import { sendClientCommand } from '../client-commands.ts';
 /** Verbs that control a client's connection and session. */
+
+import { sendClientCommand } from '../client-commands.ts';
 import { NODE_INDEX_SCHEMA } from '../fields.ts';
 import { CLIENT_SHAPE, SERVER_SHAPE } from '../value-shape.ts';
 import { defineActionVerb } from '../verb.ts';

@@ -1,4 +1,5 @@
 /** Verb `close`: breaks the connection of one client, which may reconnect. */
+
 import { breakConnections } from '../act-on-client.ts';
 import { resolveSessionRefs, describeClient, stableClientRef } from '../client-ref.ts';
 import { CLIENT_NAME_SCHEMA } from '../fields.ts';

@@ -1,4 +1,5 @@
 /** Verb `cut-off`: blocks all packets to and from one client until `let-back`. */
+
 import { setClientCutOff } from '../act-on-client.ts';
 import { resolveClientOrApp, describeClient, stableClientRef } from '../client-ref.ts';
 import { CLIENT_NAME_SCHEMA } from '../fields.ts';

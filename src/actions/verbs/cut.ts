@@ -1,4 +1,5 @@
 /** Verb `cut`: blocks one direction of the network between two nodes, or both. */
+
 import { setBlocked } from '../../kernel/network-faults.ts';
 import { directionEndpoints, validateDirections, parseDirections } from '../directions.ts';
 import { NODE_INDEX_SCHEMA } from '../fields.ts';

@@ -1,4 +1,5 @@
 /** Verb `expire`: expires the session of one client, as if the leader had not heard from it in time. */
+
 import { expireSession } from '../act-on-client.ts';
 import { resolveSessionRefs, describeClient, stableClientRef } from '../client-ref.ts';
 import { CLIENT_NAME_SCHEMA } from '../fields.ts';

@@ -1,4 +1,5 @@
 /** Verb `heal`: ends all network partitions and cuts, including those that isolate a single client. */
+
 import * as z from 'zod/mini';
 import type { ActionResult } from '../../base/action-result.ts';
 import type { NameLookup } from '../../ensemble/names.ts';

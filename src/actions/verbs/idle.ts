@@ -1,4 +1,5 @@
 /** Verbs that do not act on the ensemble: they wait, check, bind a name or print a sentence. */
+
 import { DURATION_SHAPE, TEXT_SHAPE, NODE_LIST_SHAPE } from '../value-shape.ts';
 import { defineControlVerb } from '../verb.ts';
 

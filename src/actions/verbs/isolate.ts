@@ -1,4 +1,5 @@
 /** Verb `isolate`: partitions the listed nodes from all the others. */
+
 import { ENDPOINT_LIST_SHAPE } from '../value-shape.ts';
 import type { VerbContext } from '../verb.ts';
 import { partitionVerb } from './partition.ts';

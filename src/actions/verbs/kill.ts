@@ -1,4 +1,5 @@
 /** Verb `kill`: ends a process immediately. The operating system's page cache survives. */
+
 import { kill as killProcess, isUp } from '../../kernel/node.ts';
 import { NODE_INDEX_SCHEMA } from '../fields.ts';
 import { NODE_LIST_SHAPE } from '../value-shape.ts';

@@ -1,4 +1,5 @@
 /** Verb `let-back`: reconnects a client that `cut-off` isolated. */
+
 import { setClientCutOff } from '../act-on-client.ts';
 import { resolveClientOrApp, describeClient, stableClientRef } from '../client-ref.ts';
 import { CLIENT_NAME_SCHEMA } from '../fields.ts';

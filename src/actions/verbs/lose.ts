@@ -1,10 +1,11 @@
-import { EVERY_PACKET } from '../fault-settings.ts';
-import type { ParsedValue } from '../value-shape.ts';
-import { defineMultiActionVerb, type ActionOfType, type VerbContext } from '../verb.ts';
 /**
  * Verbs `lose-reply` and `lose-request`: break a client's connection at one request, so that the client can't know
  * whether it took effect.
  */
+
+import { EVERY_PACKET } from '../fault-settings.ts';
+import type { ParsedValue } from '../value-shape.ts';
+import { defineMultiActionVerb, type ActionOfType, type VerbContext } from '../verb.ts';
 import { PACKET_COUNT_FIELDS, PACKET_LINES, REQUEST_FIELDS, RESULT_FIELD, requestMatches } from './packets.ts';
 
 const REPLY_SELECTOR = {

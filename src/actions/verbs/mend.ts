@@ -1,4 +1,5 @@
 /** Verb `mend`: restores a network link that `cut` blocked. */
+
 import { setBlocked } from '../../kernel/network-faults.ts';
 import { directionEndpoints, validateDirections, parseDirections } from '../directions.ts';
 import { NODE_INDEX_SCHEMA } from '../fields.ts';

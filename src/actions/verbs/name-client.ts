@@ -1,4 +1,5 @@
 /** Verb `name-client`: names a real client. Faults, client histories, and the status output then use the name. */
+
 import * as z from 'zod/mini';
 import { sessionHex } from '../../zookeeper/server/session-id.ts';
 import { nameClient as give } from '../act-on-client.ts';

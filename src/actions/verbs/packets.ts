@@ -1,4 +1,5 @@
 /** Verbs that act on single packets, in flight or still to be sent. */
+
 import { formatDuration } from '../../base/duration.ts';
 import { parseZxid, zxidText } from '../../base/zxid.ts';
 import type { MessageMatch } from '../../kernel/network-state.ts';

@@ -1,4 +1,5 @@
 /** Verb `partition`: splits the network into groups that cannot reach each other. */
+
 import * as z from 'zod/mini';
 import { joinFirstFew, joinWithAnd } from '../../base/english.ts';
 import type { NameLookup } from '../../ensemble/names.ts';

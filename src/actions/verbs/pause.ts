@@ -1,4 +1,5 @@
 /** Verb `pause`: suspends a process, as a long garbage collection does. */
+
 import { setPaused } from '../../kernel/node.ts';
 import { NODE_INDEX_SCHEMA } from '../fields.ts';
 import { NODE_LIST_SHAPE } from '../value-shape.ts';

@@ -1,4 +1,5 @@
 /** Verb `power-loss`: cuts a server's power. Data that was not synced may be lost. */
+
 import * as z from 'zod/mini';
 import { powerLoss as cutPower } from '../../kernel/node.ts';
 import { COUNT_SCHEMA, NODE_INDEX_SCHEMA } from '../fields.ts';

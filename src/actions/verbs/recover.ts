@@ -2,6 +2,7 @@
  * Verb `recover`: ends every fault, as `calm` does, and begins the recovery phase that I-APP checks
  * (properties/causes/recovery.ts).
  */
+
 import * as z from 'zod/mini';
 import { joinWithAnd } from '../../base/english.ts';
 import { NODE_INDEX_SCHEMA } from '../fields.ts';

@@ -1,4 +1,5 @@
 /** Verb `remove`: removes servers from the run permanently. */
+
 import { removeMachine } from '../../kernel/node.ts';
 import { NODE_INDEX_SCHEMA } from '../fields.ts';
 import { SERVER_LIST_SHAPE } from '../value-shape.ts';

@@ -1,4 +1,5 @@
 /** Verb `restart`: restarts a server on the same disk with an edited zoo.cfg. */
+
 import * as z from 'zod/mini';
 import { restartServer, stopAndEdit } from '../../ensemble/restart-server.ts';
 import { isUp } from '../../kernel/node.ts';

@@ -1,4 +1,5 @@
 /** Verb `resume`: continues a paused process. */
+
 import { setPaused } from '../../kernel/node.ts';
 import { NODE_INDEX_SCHEMA } from '../fields.ts';
 import { NODE_LIST_SHAPE } from '../value-shape.ts';

@@ -1,4 +1,5 @@
 /** Verb `set-counter`: sets a znode's sequence number or version, as billions of writes would. */
+
 import * as z from 'zod/mini';
 import type { ActionResult } from '../../base/action-result.ts';
 import { peek } from '../../base/parts.ts';

@@ -1,4 +1,5 @@
 /** Verb `stall`: suspends single threads of a server. */
+
 import * as z from 'zod/mini';
 import { formatDuration } from '../../base/duration.ts';
 import { threadKindOf, threadNameOf } from '../../ensemble/thread-names.ts';

@@ -1,4 +1,5 @@
 /** Verb `start`: starts the processes of servers and clients. */
+
 import { boot } from '../../kernel/node.ts';
 import { NODE_INDEX_SCHEMA } from '../fields.ts';
 import { NODE_LIST_SHAPE } from '../value-shape.ts';

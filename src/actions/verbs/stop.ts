@@ -1,5 +1,6 @@
-import type { ActionResult } from '../../base/action-result.ts';
 /** Verb `stop`: shuts a server down cleanly, through the shutdown of its QuorumPeer thread. */
+
+import type { ActionResult } from '../../base/action-result.ts';
 import { peek } from '../../base/parts.ts';
 import { threadId } from '../../base/step.ts';
 import { serverRefsAt } from '../../ensemble/memory.ts';

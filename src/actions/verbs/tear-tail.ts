@@ -1,4 +1,5 @@
 /** Verb `tear-tail`: damages the end of a file. */
+
 import * as z from 'zod/mini';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { serverContextOf } from '../../ensemble/views.ts';

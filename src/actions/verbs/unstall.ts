@@ -1,4 +1,5 @@
 /** Verb `unstall`: continues stalled threads. */
+
 import { threadKindOf, threadNameOf } from '../../ensemble/thread-names.ts';
 import { releaseStall } from '../../kernel/stall.ts';
 import { COUNT_SCHEMA, NODE_INDEX_SCHEMA } from '../fields.ts';

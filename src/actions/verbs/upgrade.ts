@@ -1,4 +1,5 @@
 /** Verb `upgrade`: restarts a server on the same disk with another release. */
+
 import * as z from 'zod/mini';
 import { upgradeServer } from '../../ensemble/restart-server.ts';
 import { isUp } from '../../kernel/node.ts';

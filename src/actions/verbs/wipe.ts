@@ -1,4 +1,5 @@
 /** Verb `wipe`: deletes the data of a server that is not running. Its configuration stays. */
+
 import { wipe as emptyDisk } from '../../kernel/node.ts';
 import { isConfigFile } from '../../zookeeper/zab/quorum-config.ts';
 import { NODE_INDEX_SCHEMA } from '../fields.ts';

@@ -1,4 +1,5 @@
 /** Verb `workload`: starts, changes, or stops the commands that clients repeat in the background. */
+
 import * as z from 'zod/mini';
 import type { ActionResult } from '../../base/action-result.ts';
 import { formatDuration } from '../../base/duration.ts';

@@ -2,6 +2,7 @@
  * The mistakes that `bench applications` hunts for. The planted ones were written after the hunt, so don't tune the
  * hunt on them.
  */
+
 import { assert } from '../../base/assert.ts';
 import { HELPERS_SOURCE } from '../../library/sandbox/package-files.ts';
 import { withAddedFile } from '../../scenario/programs/embed.ts';

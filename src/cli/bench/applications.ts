@@ -1,5 +1,6 @@
-import { runToCompletion } from '../../explain/run-in-slices.ts';
 /** Measures how well hunts find the mistakes of applications, and how a run's cost grows with its length. */
+
+import { runToCompletion } from '../../explain/run-in-slices.ts';
 import { loadPrograms } from '../../library/sandbox/load-programs.ts';
 import { parseScenario } from '../../scenario/parse-scenario.ts';
 import { runSeedRange, type Counterexample, type FinishedRun } from '../../search/hunt/campaign.ts';

@@ -2,6 +2,7 @@
  * Schema of `zablab bench --json`: one object. New figures may be added. The meaning of an existing figure never
  * changes.
  */
+
 import { z } from 'zod';
 
 const huntBench = z.strictObject({

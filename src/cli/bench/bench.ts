@@ -1,4 +1,5 @@
 /** `zablab bench`: measures this machine and prints each figure beside its target and the figures of other tools. */
+
 import { formatCount } from '../../base/english.ts';
 import { VERSION } from '../../base/version.ts';
 import type { Mutation } from '../../mutations/mutation.ts';

@@ -1,4 +1,5 @@
 /** The figures that `zablab bench` reports, each with its unit, its target and the figures of other tools. */
+
 import type { Measurement } from './measure.ts';
 
 interface BenchmarkDescription {

@@ -1,4 +1,5 @@
 /** Measures how many random hunt runs one core completes per second with all properties checked. */
+
 import { runSeedRange, type HuntSettings } from '../../search/hunt/campaign.ts';
 import { DEFAULT_STRATEGY } from '../../search/strategies/strategy.ts';
 import { makeBenchmarkResult, type BenchmarkResult } from './benchmarks.ts';

@@ -1,4 +1,5 @@
 /** Measures how close the built-in experiments come to the paper and to real servers, and what they cost. */
+
 import { runExperiment } from '../../library/run-experiment.ts';
 import type { ExperimentResult } from '../../library/simulate-types.d.ts';
 import { readBuiltInScenario } from '../io/scenario-input.ts';

@@ -1,6 +1,7 @@
+/** Measures how many distinct states an exhaustive exploration visits per second, with all properties checked. */
+
 import { parseScenario } from '../../scenario/parse-scenario.ts';
 import { startExploration } from '../../search/explore/explore.ts';
-/** Measures how many distinct states an exhaustive exploration visits per second, with all properties checked. */
 import { buildExplorationModel } from '../../search/explore/model.ts';
 import { readBuiltInScenario } from '../io/scenario-input.ts';
 import { makeBenchmarkResult, type BenchmarkResult } from './benchmarks.ts';

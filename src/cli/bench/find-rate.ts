@@ -2,6 +2,7 @@
  * Measures how often the default hunt finds a bug. Each run has only this bug switched on. Runs continue until enough
  * of them have found it or the time budget is spent. A violation counts only if the same run without the bug has none.
  */
+
 import { formatCount } from '../../base/english.ts';
 import { MUTATIONS } from '../../mutations/catalog.ts';
 import type { Mutation } from '../../mutations/mutation.ts';

@@ -1,4 +1,5 @@
 /** Measures how long it takes to fork a whole world: data, pending events and clients. */
+
 import { forkEnsemble } from '../../ensemble/ensemble.ts';
 import { runNext } from '../../kernel/run.ts';
 import { makeBenchmarkResult, type BenchmarkResult } from './benchmarks.ts';

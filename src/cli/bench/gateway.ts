@@ -2,6 +2,7 @@
  * Measures the gateway and, where it is installed, Debian's ZooKeeper. Both run three servers on this machine, driven
  * by the same client from another process.
  */
+
 import { formatCount } from '../../base/english.ts';
 import { startEnsemble } from '../../gateway/library.ts';
 import { makeBenchmarkResult, type BenchmarkResult, type BenchmarkId } from './benchmarks.ts';

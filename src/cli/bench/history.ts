@@ -1,4 +1,5 @@
 /** Measures time travel in a long run: the time to seek to an event, and the memory of the history. */
+
 import { advanceSimulation, checkpointsOf } from '../../simulation/simulation.ts';
 import { seek } from '../../simulation/timeline.ts';
 import { makeBenchmarkResult, type BenchmarkResult } from './benchmarks.ts';

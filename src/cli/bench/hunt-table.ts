@@ -1,4 +1,5 @@
 /** Tables of hunt figures, one bug per line: for the terminal, and as a Markdown page. */
+
 import { formatCount, pluralize } from '../../base/english.ts';
 import { tenthsText } from '../../text/time.ts';
 import { listBuiltInScenarios } from '../io/scenario-input.ts';

@@ -2,6 +2,7 @@
  * Measures user programs: a test of a lock, single writes compared with the same writes in a script, and one test under
  * many seeds.
  */
+
 import { setImmediate } from 'node:timers/promises';
 import { forSeeds } from '../../library/for-seeds.ts';
 import type { Client, Simulation } from '../../library/simulate-types.d.ts';

@@ -2,6 +2,7 @@
  * The ensemble under write load that most benchmarks use: five servers, and five clients with twenty outstanding writes
  * each.
  */
+
 import { makeEnsemble, type Ensemble } from '../../ensemble/ensemble.ts';
 import { runNext } from '../../kernel/run.ts';
 import type { Mode, World } from '../../kernel/world.ts';

@@ -1,4 +1,5 @@
 /** The machine that a measurement was made on. */
+
 import { arch, availableParallelism, cpus, platform } from 'node:os';
 import type { BenchJson } from './bench-json.ts';
 

@@ -1,4 +1,5 @@
 /** Repeated measurement: a warm-up for the JIT compiler, then several runs and their median. */
+
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 

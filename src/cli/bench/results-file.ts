@@ -2,6 +2,7 @@
  * The results file of `zablab bench`, in the format of `--json`. It allows a measurement of several hours to be done in
  * parts.
  */
+
 import { existsSync, readFileSync } from 'node:fs';
 import { VERSION } from '../../base/version.ts';
 import { InputError } from '../../scenario/input-error.ts';

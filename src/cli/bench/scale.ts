@@ -2,6 +2,7 @@
  * Measures scalability: memory and time per additional znode, write, or server, in a typical ensemble and in a large
  * one.
  */
+
 import { makeEnsemble, type Ensemble } from '../../ensemble/ensemble.ts';
 import { parseScenario } from '../../scenario/parse-scenario.ts';
 import { DEFAULT_WRITE_LOAD, writeLoadSpec } from '../../search/strategies/write-load.ts';

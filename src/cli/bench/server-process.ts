@@ -1,4 +1,5 @@
 /** Starts ensembles as separate processes: `zablab serve`, and Debian's ZooKeeper where it is installed. */
+
 import { spawn, spawnSync, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';

@@ -1,7 +1,8 @@
+/** Measures events per second under write load: alone, with the properties checked, and with trace and checkpoints. */
+
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { runUntil } from '../../kernel/run.ts';
 import type { Mode } from '../../kernel/world.ts';
-/** Measures events per second under write load: alone, with the properties checked, and with trace and checkpoints. */
 import { copyChecker, makeChecker, observeEvent, type Checker } from '../../properties/checker.ts';
 import {
   advanceSimulation,

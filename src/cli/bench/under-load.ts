@@ -1,4 +1,5 @@
 /** Measures one ensemble, simulated or real, under each client load that the benchmark reports. */
+
 import { setTimeout as pause } from 'node:timers/promises';
 import { bytesOfUtf8 } from '../../base/bytes.ts';
 import { OPEN_ACL_UNSAFE } from '../../zookeeper/server/protocol.ts';

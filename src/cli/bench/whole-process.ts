@@ -1,4 +1,5 @@
 /** Measures commands as a user sees them: from the start of the process to its exit. */
+
 import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';

@@ -4,6 +4,7 @@
  *
  * To add little overhead, it sends the requests of one event-loop turn in one write and matches answers by their order.
  */
+
 import { connect, type Socket } from 'node:net';
 import { makeDeque, push, shift, type Deque } from '../../base/deque.ts';
 import { NO_SESSION, PING_XID, type Operation, type ServerPacket } from '../../zookeeper/server/protocol.ts';

@@ -1,4 +1,5 @@
 /** Client loads for benchmarks: a closed loop, a pipeline, or idle sessions that only ping. */
+
 import { setTimeout as pause } from 'node:timers/promises';
 import { quantile } from './measure.ts';
 import { sendRequest, openWireClient, type ServerAddress, type WireRequest, type WireClient } from './wire-client.ts';

@@ -1,4 +1,5 @@
 /** Defines the commands that show Zablab itself and what it contains, and their options. */
+
 import type { BenchFlags } from '../bench/bench.ts';
 import { DEFAULT_BENCH_DURATION } from '../bench/duration.ts';
 import type { ExitCallback } from '../io/exit-code.ts';

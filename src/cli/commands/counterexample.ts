@@ -1,4 +1,5 @@
 /** Defines the commands that work on a counterexample, and their options. */
+
 import type { ExplainFlags } from '../explain/explain.ts';
 import type { ReportFlags } from '../explain/report.ts';
 import type { ShrinkFlags } from '../explain/shrink.ts';

@@ -1,4 +1,5 @@
 /** Defines `zablab help`, and which commands the main help describes. */
+
 import { Help, type Command } from 'commander';
 import { InputError, unknownNameMessage } from '../../scenario/input-error.ts';
 import type { Terminal } from '../io/terminal.ts';

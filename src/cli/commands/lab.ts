@@ -1,4 +1,5 @@
 /** Defines `zablab lab`, its subcommands, and their options. */
+
 import type { ExitCallback } from '../io/exit-code.ts';
 import type { OutputFlags } from '../io/printer.ts';
 import type { Terminal } from '../io/terminal.ts';

@@ -2,6 +2,7 @@
  * Keeps the flags of earlier releases working, with their old meaning, although the help lists only one spelling of
  * each.
  */
+
 import { Option } from 'commander';
 
 /** An option with older spellings. All of them set the value that is named after the first one in `aliases`. */

@@ -1,4 +1,5 @@
 /** Defines `zablab run` and its options. */
+
 import type { ExitCallback } from '../io/exit-code.ts';
 import type { Terminal } from '../io/terminal.ts';
 import type { RunSeveralFlags } from '../run/run-files.ts';

@@ -1,4 +1,5 @@
 /** Defines the commands that search for bugs, and their options. */
+
 import type { ExploreFlags } from '../explain/explore.ts';
 import type { HuntFlags } from '../hunt/options.ts';
 import type { ExitCallback } from '../io/exit-code.ts';

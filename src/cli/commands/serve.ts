@@ -1,4 +1,5 @@
 /** Defines the commands that involve real clients or real servers, and their options. */
+
 import type { ExitCallback } from '../io/exit-code.ts';
 import type { Terminal } from '../io/terminal.ts';
 import type { ConfirmFlags } from '../serve/confirm.ts';

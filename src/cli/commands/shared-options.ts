@@ -1,4 +1,5 @@
 /** The grammar that the commands share. A flag that several commands have is defined here, so that it has one meaning. */
+
 import { InputError, unknownNameMessage } from '../../scenario/input-error.ts';
 import { OptionWithAliases } from './option-aliases.ts';
 

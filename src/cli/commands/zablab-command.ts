@@ -1,4 +1,5 @@
 /** Adapts Commander: options bring their aliases, and a mistake on the command line reads like every other input error. */
+
 import { Command, type ErrorOptions, type Option } from 'commander';
 import { InputError, nearestName, unknownNameMessage } from '../../scenario/input-error.ts';
 import { AliasOption, OptionWithAliases } from './option-aliases.ts';

@@ -1,4 +1,5 @@
 /** Hands an experiment's runs to threads or a queue, shows the progress, and writes the CSV and the plot. */
+
 import { setTimeout as pause } from 'node:timers/promises';
 import { formatCount, pluralize } from '../../base/english.ts';
 import { countRuns, isOneScript, runKeyAt, settingAt, type RunKey } from '../../experiment/experiment.ts';

@@ -2,6 +2,7 @@
  * Schema of `zablab run --json` for an experiment. Fields may be added without a new formatVersion. Fields are never
  * removed or changed.
  */
+
 import { z } from 'zod';
 
 /** In the measurement's unit; null for a wait that didn't end, or a figure without samples. */

@@ -1,4 +1,5 @@
 /** Repeats one of an experiment's runs, so that its failure can be reported. */
+
 import { dirname } from 'node:path';
 import { listSetAssignments, settingAt } from '../../experiment/experiment.ts';
 import type { RunOutcome } from '../../experiment/outcome.ts';

@@ -1,4 +1,5 @@
 /** Prints an experiment's lines: with the settings side by side if they fit, and otherwise below each line. */
+
 import { truncateText } from '../../base/text.ts';
 import { describeSeeds, describeSetting } from '../../experiment/describe-runs.ts';
 import {

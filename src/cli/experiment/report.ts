@@ -1,4 +1,5 @@
 /** Output of `zablab run` for an experiment: the answer, the tables, and the runs that went wrong. */
+
 import { formatCount, pluralize } from '../../base/english.ts';
 import { escapeControlChars } from '../../base/text.ts';
 import { formatAnswer, needsMoreSeeds } from '../../experiment/answer.ts';

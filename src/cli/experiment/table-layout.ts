@@ -1,4 +1,5 @@
 /** Fits an experiment's tables to the terminal. */
+
 import { formatTable } from '../io/terminal.ts';
 
 type Cells = readonly (readonly string[])[];

@@ -1,4 +1,5 @@
 /** Starts the threads that do an experiment's runs. */
+
 import { Worker } from 'node:worker_threads';
 import { customMutationFiles } from '../workers/custom-mutations.ts';
 import type { ExperimentReport, ExperimentTask, ExperimentWorkerData } from '../workers/experiment-worker.ts';

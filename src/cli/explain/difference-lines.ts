@@ -1,4 +1,5 @@
 /** Prints what differs between two runs, with one row for each. */
+
 import { escapeControlChars } from '../../base/text.ts';
 import { differenceHeadline, differenceRows } from '../../explain/changed-run/changed-run-text.ts';
 import type { RunDifference } from '../../explain/changed-run/difference.ts';

@@ -2,6 +2,7 @@
  * Schema of `zablab explain --json`: one object. Fields may be added without a new formatVersion. Fields are never
  * removed or changed.
  */
+
 import { z } from 'zod';
 import { DIFFERENCE_KINDS } from '../../explain/changed-run/difference.ts';
 import { failedLineJson } from './failed-line.ts';

@@ -1,4 +1,5 @@
 /** `zablab explain TRACE`: tells the story of a saved run of lab 7. */
+
 import { escapeControlChars } from '../../base/text.ts';
 import { readTrace } from '../../lab/trace/read.ts';
 import { placeText } from '../../lab/trace/story/citations.ts';

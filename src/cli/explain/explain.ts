@@ -2,6 +2,7 @@
  * `zablab explain`: shows why a line failed or the steps that lead to a violation, and where the run diverges from the
  * same run with the fix.
  */
+
 import { existsSync, statSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { formatDuration } from '../../base/duration.ts';

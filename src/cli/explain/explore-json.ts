@@ -2,6 +2,7 @@
  * Schema of `zablab explore --json`: one object. Fields may be added without a new formatVersion. Fields are never
  * removed or changed.
  */
+
 import { z } from 'zod';
 
 const bound = z.int().nonnegative().nullable();

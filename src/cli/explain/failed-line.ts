@@ -1,4 +1,5 @@
 /** The Why? of a failed line, as `run` and `explain` print it. */
+
 import { z } from 'zod';
 import { concludeLine, type LineHistory } from '../../explain/line/explain-line.ts';
 import { examineLine } from '../../explain/line/history.ts';

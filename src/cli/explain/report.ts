@@ -1,4 +1,5 @@
 /** `zablab report`: writes files that explain a counterexample: a narration, diagrams, and exports for other tools. */
+
 import { join } from 'node:path';
 import { formatCount } from '../../base/english.ts';
 import { VERSION } from '../../base/version.ts';

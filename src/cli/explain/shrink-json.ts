@@ -2,6 +2,7 @@
  * Schema of `zablab shrink --json`: one object. Fields may be added without a new formatVersion. Fields are never
  * removed or changed.
  */
+
 import { z } from 'zod';
 
 export const shrinkJson = z.strictObject({

@@ -1,4 +1,5 @@
 /** `zablab shrink`: reduces a counterexample to a smaller one that violates the same property. */
+
 import { formatCount } from '../../base/english.ts';
 import { invariantLabel } from '../../properties/names.ts';
 import { replaceClicksSection, type ManualAction } from '../../scenario/click.ts';

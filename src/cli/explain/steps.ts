@@ -1,4 +1,5 @@
 /** The steps that explain a violation, as `run`, `explain`, and `report` print them. */
+
 import { z } from 'zod';
 import { makeNameLookup } from '../../ensemble/names.ts';
 import { explainViolation } from '../../explain/explain-violation.ts';

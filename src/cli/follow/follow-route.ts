@@ -2,6 +2,7 @@
  * The one route that `zablab page FILE` adds. The page polls it, and gets the file again after each save. Nothing is
  * ever written.
  */
+
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { setTimeout as pause } from 'node:timers/promises';
 import {

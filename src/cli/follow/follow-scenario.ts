@@ -1,5 +1,6 @@
-import { createHash } from 'node:crypto';
 /** Follows a scenario, its programs, and its bugs' files through their saves. */
+
+import { createHash } from 'node:crypto';
 import { basename } from 'node:path';
 import { FILE_ADDRESS, type FollowedContent, type FollowedFile } from '../../scenario/followed-file.ts';
 import { InputError } from '../../scenario/input-error.ts';

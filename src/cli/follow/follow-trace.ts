@@ -1,4 +1,5 @@
 /** Follows a trace of lab 7 through the next tests, which may rewrite it, remove it, or save another step's beside it. */
+
 import { basename, dirname, join } from 'node:path';
 import { readTrace } from '../../lab/trace/read.ts';
 import { TRACE_ADDRESS, type FollowedTrace } from '../../scenario/followed-file.ts';

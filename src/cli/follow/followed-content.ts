@@ -2,6 +2,7 @@
  * Reads what `zablab page FILE` names, with its flags, as a run or an experiment that the page can open without any
  * other file.
  */
+
 import { VERSION } from '../../base/version.ts';
 import { runToCompletion } from '../../explain/run-in-slices.ts';
 import { prepareEmbeddedCode } from '../../lab/sandbox/embedded-code.ts';

@@ -1,4 +1,5 @@
 /** Prints one line with the followed file's verdict after each save, whether or not a page is open. */
+
 import { setImmediate as nextTick, setTimeout as pause } from 'node:timers/promises';
 import { escapeControlChars } from '../../base/text.ts';
 import { runToCompletion } from '../../explain/run-in-slices.ts';

@@ -1,4 +1,5 @@
 /** `zablab hunt --against`: repeats each chunk on the hunt threads of another checkout, and counts the runs that differ. */
+
 import { execFile } from 'node:child_process';
 import { resolve } from 'node:path';
 import { promisify } from 'node:util';

@@ -1,4 +1,5 @@
 /** Shows a run that the user's change altered without violating anything. */
+
 import { join } from 'node:path';
 import { escapeControlChars } from '../../base/text.ts';
 import {

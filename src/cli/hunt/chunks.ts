@@ -1,4 +1,5 @@
 /** Distributes a hunt's chunks (ranges of seeds) to worker threads or a queue, and collects their reports. */
+
 import { setTimeout as pause } from 'node:timers/promises';
 import { formatCount } from '../../base/english.ts';
 import { InputError } from '../../scenario/input-error.ts';

@@ -1,4 +1,5 @@
 /** Reports what a hunt left out: the known bugs that it missed and, with --coverage, what it never tested. */
+
 import { formatCount } from '../../base/english.ts';
 import { escapeControlChars } from '../../base/text.ts';
 import { findMutation } from '../../mutations/catalog.ts';

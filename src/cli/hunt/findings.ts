@@ -1,4 +1,5 @@
 /** Describes a hunt's counterexamples: a single one in full, or one line per bug with the worst harm first. */
+
 import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { joinWithAnd, pluralize } from '../../base/english.ts';

@@ -1,10 +1,11 @@
-import { InputError } from '../../scenario/input-error.ts';
 /**
  * `zablab hunt`: searches for invariant violations by running ranges of seeds on worker threads or a queue.
  *
  * Each counterexample is shrunk and written as a scenario. If a preset has several bugs, those already found are
  * switched off, so that the hunt can find the next one.
  */
+
+import { InputError } from '../../scenario/input-error.ts';
 import { hangsTooOften } from '../../search/hunt/aborted-runs.ts';
 import { SEEDS_PER_CHUNK, areAllSeedsScheduled, makeHunt, type Hunt } from '../../search/hunt/hunt-state.ts';
 import { findStrategy, strategyForSeed } from '../../search/strategies/strategy.ts';

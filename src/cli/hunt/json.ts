@@ -2,6 +2,7 @@
  * Schema of `zablab hunt --json`, and of hunt.json in a hunt's folder. Fields may be added without a new formatVersion.
  * Fields are never removed or changed.
  */
+
 import { z } from 'zod';
 import { runDifferenceJson } from '../explain/explain-json.ts';
 

@@ -1,5 +1,6 @@
-import { hashString } from '../../base/hash.ts';
 /** `zablab hunt --merge`: merges the folders of several hunts, such as shards of one hunt, into one report. */
+
+import { hashString } from '../../base/hash.ts';
 import { makeTable, type Table } from '../../base/table.ts';
 import { VERSION } from '../../base/version.ts';
 import { InputError } from '../../scenario/input-error.ts';

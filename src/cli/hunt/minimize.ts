@@ -2,6 +2,7 @@
  * The last stage of a hunt: extends each broken rule into harm, minimizes each counterexample, and describes its
  * violation.
  */
+
 import { setTimeout as pause } from 'node:timers/promises';
 import { formatCount, pluralize } from '../../base/english.ts';
 import { makeNameLookup } from '../../ensemble/names.ts';

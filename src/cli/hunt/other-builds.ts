@@ -2,6 +2,7 @@
  * A resumed or merged hunt may hold results of other builds, such as the one before an edit. Those say nothing about
  * this build.
  */
+
 import { joinFirstFew } from '../../base/english.ts';
 import { VERSION } from '../../base/version.ts';
 import { currentBuildId } from '../queue/build-id.ts';

@@ -1,4 +1,5 @@
 /** The `--out` folder of a hunt: one file for each counterexample or changed run, and hunt.json, which lists them. */
+
 import { existsSync, readFileSync, rmSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { InputError } from '../../scenario/input-error.ts';

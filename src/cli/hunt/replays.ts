@@ -2,6 +2,7 @@
  * After the search, replays runs without the user's change: a counterexample in the other checkout, or else a run that
  * the change affected.
  */
+
 import {
   observerWithoutRules,
   startChangedRunSearch,

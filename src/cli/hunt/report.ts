@@ -1,4 +1,5 @@
 /** Reports the result of a hunt as text, JSON and JUnit XML. */
+
 import { formatCount, pluralize } from '../../base/english.ts';
 import { escapeControlChars } from '../../base/text.ts';
 import { VERSION } from '../../base/version.ts';

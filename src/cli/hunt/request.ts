@@ -1,4 +1,5 @@
 /** What the user typed, so that a report can print commands that run where the hunt ran. */
+
 import { findMutation } from '../../mutations/catalog.ts';
 import { FAULT_SEARCH_PROPERTIES } from '../../properties/catalog.ts';
 import { APPLICATION_STRATEGY, findStrategy, recoveryCheckOf } from '../../search/strategies/strategy.ts';

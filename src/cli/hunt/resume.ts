@@ -1,4 +1,5 @@
 /** `zablab hunt --resume`: restores a hunt from its hunt.json. */
+
 import { PROPERTY_IDS } from '../../properties/catalog.ts';
 import { InputError } from '../../scenario/input-error.ts';
 import { sumEffectCounts } from '../../search/effect/effect.ts';

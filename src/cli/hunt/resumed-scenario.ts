@@ -2,6 +2,7 @@
  * Finds the text of a built-in scenario that a saved hunt ran, because a later version may have rewritten or retitled
  * it.
  */
+
 import { isDeepStrictEqual } from 'node:util';
 import { InputError } from '../../scenario/input-error.ts';
 import { resolveLinkedName } from '../../scenario/legacy-names.ts';

@@ -1,4 +1,5 @@
 /** Says what a hunt tested and how to search longer, so that finding no harm doesn't pass for a proof. */
+
 import { formatCount, joinWithAnd, pluralize } from '../../base/english.ts';
 import { escapeControlChars } from '../../base/text.ts';
 import { customMutationRules, isCustomMutation } from '../../mutations/custom-mutations.ts';

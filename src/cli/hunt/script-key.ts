@@ -1,4 +1,5 @@
 /** Decides whether two hunts started from the same script. */
+
 import { isRecord, readPlainOrNull } from '../../scenario/yaml-text.ts';
 
 /**

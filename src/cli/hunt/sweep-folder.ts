@@ -1,4 +1,5 @@
 /** `zablab hunt FOLDER --sweep`: sweeps each scenario in turn, and reports them like a test suite. */
+
 import { resolve, sep } from 'node:path';
 import { pluralize } from '../../base/english.ts';
 import { escapeControlChars } from '../../base/text.ts';

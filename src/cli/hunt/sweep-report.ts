@@ -1,4 +1,5 @@
 /** Reports a sweep of a script as text, JSON, and JUnit XML. */
+
 import { joinWithAnd } from '../../base/english.ts';
 import { escapeControlChars } from '../../base/text.ts';
 import type { JUnitTestCase } from '../../explain/report/junit.ts';

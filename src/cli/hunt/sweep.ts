@@ -1,4 +1,5 @@
 /** `zablab hunt FILE --sweep`: looks for the mildest fault that breaks each of a scenario's expectations. */
+
 import { existsSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { formatCount } from '../../base/english.ts';

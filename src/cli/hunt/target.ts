@@ -1,4 +1,5 @@
 /** Reads the scenario or link that `zablab hunt` was given. */
+
 import { escapeControlChars } from '../../base/text.ts';
 import { InputError } from '../../scenario/input-error.ts';
 import { parseScenario, type Scenario } from '../../scenario/parse-scenario.ts';

@@ -1,4 +1,5 @@
 /** Says how to test a change that affected none of a hunt's runs. */
+
 import { escapeControlChars } from '../../base/text.ts';
 import { altersScenario } from '../../explain/changed-run/changed-run.ts';
 import { findMutation } from '../../mutations/catalog.ts';

@@ -1,4 +1,5 @@
 /** For the commands that don't print a run's warnings. */
+
 import { describeAssumedReleases } from '../../mutations/releases.ts';
 import type { Scenario } from '../../scenario/parse-scenario.ts';
 import { listNamedReleases } from '../../simulation/releases.ts';

@@ -1,4 +1,5 @@
 /** Puts the code of the user's bug files into counterexamples, so that they replay anywhere. */
+
 import { isCustomMutation, withoutCustomMutations } from '../../mutations/custom-mutations.ts';
 import { setEntry } from '../../scenario/edit-entry.ts';
 import { formatScenarioYaml } from '../../scenario/format.ts';

@@ -1,4 +1,5 @@
 /** Runs a scenario, usually a counterexample, against the user's files instead of the source that it embeds. */
+
 import { existsSync } from 'node:fs';
 import { basename, dirname, resolve, sep } from 'node:path';
 import { joinWithAnd } from '../../base/english.ts';

@@ -2,6 +2,7 @@
  * Reads the scenario for `replay` and `shrink`. A practice grade saves its failing run as a test of the student's file,
  * which expects no violation. These commands make it a counterexample again.
  */
+
 import { hasCode } from '../../scenario/carried-code.ts';
 import { removeEntry, setEntry } from '../../scenario/edit-entry.ts';
 import { parseScenario } from '../../scenario/parse-scenario.ts';

@@ -2,6 +2,7 @@
  * Notices that scenarios were saved. It compares their content instead of watching them, because many editors save by
  * renaming.
  */
+
 import { readScenarioWithPrograms } from '../../library/program-files.ts';
 import { filesIn, isFolder, isScenarioFile, statOf } from './scenario-files.ts';
 import { SCENARIO_BYTES_MAX } from './scenario-input.ts';

@@ -1,4 +1,5 @@
 /** Reads a flag whose value is a whole number. */
+
 import { InputError } from '../../scenario/input-error.ts';
 
 export function parseIntegerFlag(text: string, flag: string, most: number): number {

@@ -1,4 +1,5 @@
 /** Reads a web UI link that was passed on the command line. src/scenario/link.ts defines the format. */
+
 import { invalidLinkError } from '../../scenario/link.ts';
 import { readFragment, type DecodedLink } from '../../scenario/share/fragment.ts';
 

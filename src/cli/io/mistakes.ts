@@ -1,4 +1,5 @@
 /** Lists all the mistakes of an invalid scenario, whichever command has met the first. */
+
 import type { InputError } from '../../scenario/input-error.ts';
 import { listOtherErrors } from '../../simulation/other-errors.ts';
 import { describeInputError } from './scenario-code.ts';

@@ -2,6 +2,7 @@
  * Output files and folders of commands. Commands check them before the work begins, so that no result is lost because
  * of an invalid path.
  */
+
 import { accessSync, constants, mkdirSync, statSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { replaceFile } from '../../gateway/replace-file.ts';

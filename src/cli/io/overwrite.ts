@@ -1,4 +1,5 @@
 /** Keeps a command's output from destroying its input, under whatever path or link the two are named. */
+
 import { copyFileSync, existsSync, statSync } from 'node:fs';
 import { escapeControlChars } from '../../base/text.ts';
 import { InputError } from '../../scenario/input-error.ts';

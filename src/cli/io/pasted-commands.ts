@@ -1,4 +1,5 @@
 /** Finds the commands that output suggests. */
+
 import { stripVTControlCharacters } from 'node:util';
 
 /** The command alone, or after a label such as "To rerun:". */

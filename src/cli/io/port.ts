@@ -1,4 +1,5 @@
 /** Parses a port number from the command line. */
+
 import { InputError } from '../../scenario/input-error.ts';
 
 const PORT_MAX = 65_535;

@@ -1,4 +1,5 @@
 /** All output of the commands passes through here. It's made safe for a terminal and wrapped at the terminal's width. */
+
 import { escapeControlChars, truncateText } from '../../base/text.ts';
 import { addNpx } from './pasted-commands.ts';
 import type { Terminal } from './terminal.ts';

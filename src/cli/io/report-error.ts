@@ -1,4 +1,5 @@
 /** Prints the message for a failed command and returns its exit code. */
+
 import { InputError } from '../../scenario/input-error.ts';
 import { RunCrashedError } from '../run/execute.ts';
 import { formatRunSettings } from '../run/run-report.ts';

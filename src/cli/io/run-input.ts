@@ -1,4 +1,5 @@
 /** Opens the run that a command line names: a scenario, a link or a recorded session, with the options that override it. */
+
 import { dirname, resolve } from 'node:path';
 import type { DataDirectory } from '../../datadir/directory.ts';
 import { findMutation } from '../../mutations/catalog.ts';

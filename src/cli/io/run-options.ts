@@ -1,8 +1,9 @@
-import { DURATION_FORM, formatDuration, parseDuration } from '../../base/duration.ts';
 /**
  * Checks the options that override a scenario's settings. An error names the expected values and the most similar valid
  * name.
  */
+
+import { DURATION_FORM, formatDuration, parseDuration } from '../../base/duration.ts';
 import { escapeControlChars } from '../../base/text.ts';
 import { BUG_FREE_DECISIONS } from '../../ensemble/spec.ts';
 import { findMutation, sortMutations, MUTATIONS } from '../../mutations/catalog.ts';

@@ -1,4 +1,5 @@
 /** Loads the code that a scenario contains, and reports its errors at their place in the scenario. */
+
 import { customMutations } from '../../mutations/custom-mutations.ts';
 import { hasCode, locateCodeError } from '../../scenario/carried-code.ts';
 import { InputError } from '../../scenario/input-error.ts';

@@ -1,4 +1,5 @@
 /** Lists the scenarios in a directory. */
+
 import { readdirSync, readFileSync, realpathSync, statSync, type Stats } from 'node:fs';
 import { basename, join, relative } from 'node:path';
 import { compareText } from '../../base/text.ts';

@@ -1,4 +1,5 @@
 /** Reads the scenario that a command line names: a file, `-` for stdin, a built-in scenario, or a web UI link. */
+
 import { closeSync, existsSync, openSync, readdirSync, readSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { joinFirstFew } from '../../base/english.ts';

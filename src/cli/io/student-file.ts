@@ -1,4 +1,5 @@
 /** Reads the file that a scenario's `studentFile` names, and says which code a run uses. */
+
 import { basename, dirname, join } from 'node:path';
 import { escapeControlChars } from '../../base/text.ts';
 import type { StudentSource } from '../../lab/student-file.ts';

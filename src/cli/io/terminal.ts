@@ -2,6 +2,7 @@
  * Terminal interface of the commands: output streams, colors, progress, and Ctrl-C. Commands receive it as an argument,
  * so that tests can capture the output.
  */
+
 import { setImmediate } from 'node:timers/promises';
 import pc from 'picocolors';
 import { escapeControlChars } from '../../base/text.ts';

@@ -1,4 +1,5 @@
 /** Reads a trace of lab 7 that's named on the command line. */
+
 import { readFileSync } from 'node:fs';
 import { isTraceFile, TRACE_BYTES_MAX } from '../../lab/trace/format.ts';
 import { InputError } from '../../scenario/input-error.ts';

@@ -1,4 +1,5 @@
 /** Reads `--set`, which picks the values of an experiment's variables and of programs' options. */
+
 import { pluralize } from '../../base/english.ts';
 import { InputError, unknownNameMessage } from '../../scenario/input-error.ts';
 import { hasPrograms } from '../../scenario/programs/embed.ts';

@@ -1,4 +1,5 @@
 /** The `zablab page` command with which a failure's report ends. */
+
 import { escapeControlChars } from '../../base/text.ts';
 import { findMutation } from '../../mutations/catalog.ts';
 import type { Scenario } from '../../scenario/parse-scenario.ts';

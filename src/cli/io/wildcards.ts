@@ -1,4 +1,5 @@
 /** Expands `*` in file arguments, which Windows shells leave to the command. */
+
 import { existsSync, readdirSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { compareText } from '../../base/text.ts';

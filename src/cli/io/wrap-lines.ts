@@ -1,4 +1,5 @@
 /** Fits finished output to the terminal's width. Lines break between words, under the column where their text starts. */
+
 import { isCommandLine } from './pasted-commands.ts';
 
 const ESCAPE = '\u001B';

@@ -2,6 +2,7 @@
  * Picks one student's bugs pseudorandomly, seeded by the student's name and the teacher's secret. The teacher's own
  * bugs are used before those that come with the lab.
  */
+
 import { createHmac } from 'node:crypto';
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';

@@ -3,6 +3,7 @@
  * proves nothing. An entry is a class only if a name says so, or if nobody could be graded otherwise. Any other entry
  * that may be one is reported as unclear.
  */
+
 import { LABS } from '../../lab/labs.ts';
 import { parseMoodleName } from './student-names.ts';
 

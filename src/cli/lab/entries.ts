@@ -2,6 +2,7 @@
  * Shows directories and zip archives as one tree. Whatever can't be read stays in the tree with the reason, so that it
  * can be reported.
  */
+
 import { isUtf8 } from 'node:buffer';
 import { closeSync, existsSync, lstatSync, openSync, readdirSync, readSync, statSync } from 'node:fs';
 import { basename, dirname, join, resolve, sep } from 'node:path';

@@ -1,4 +1,5 @@
 /** Exports grades to Gradescope, GitHub Classroom, and Moodle. */
+
 import { escapeControlChars } from '../../base/text.ts';
 import { escapeXml } from '../../base/xml.ts';
 import { maxPoints } from '../../lab/grade.ts';

@@ -2,6 +2,7 @@
  * `zablab lab grade`: grades submissions on several threads. Grading is repeatable: the same submission always gets the
  * same points.
  */
+
 import { createHmac, randomUUID } from 'node:crypto';
 import { rmSync } from 'node:fs';
 import { availableParallelism } from 'node:os';

@@ -1,4 +1,5 @@
 /** Decides whether it mattered that an unclear entry was graded as one student. */
+
 import { dirname, join, sep } from 'node:path';
 import type { GradingReportJson } from './json.ts';
 import { collectSubmissions, type StudentFile } from './submissions.ts';

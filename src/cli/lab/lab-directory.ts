@@ -1,4 +1,5 @@
 /** Finds a lab by its name, its number, or its directory, and reads its files. */
+
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { isLabSource } from '../../lab/application/files.ts';

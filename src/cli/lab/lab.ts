@@ -1,4 +1,5 @@
 /** `zablab lab`: course labs in which students implement a part of ZooKeeper. */
+
 import { basename, dirname } from 'node:path';
 import { LABS } from '../../lab/labs.ts';
 import { EXIT_CODE, type ExitCode } from '../io/exit-code.ts';

@@ -1,4 +1,5 @@
 /** The file in `--out` that says which run failed last, so that a student's next test can start with it. */
+
 import { readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import * as z from 'zod/mini';

@@ -2,6 +2,7 @@
  * What the last test of a lab 7 program found. A step that passes leaves no trace, so this is how `zablab page TRACE`
  * learns of it.
  */
+
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import * as z from 'zod/mini';

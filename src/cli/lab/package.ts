@@ -2,6 +2,7 @@
  * Makes a student's working directory an npm package. The directory contains Zablab itself as a tarball, so that it
  * works on any computer.
  */
+
 import { spawnSync } from 'node:child_process';
 import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';

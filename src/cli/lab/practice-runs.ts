@@ -2,6 +2,7 @@
  * The failing runs of a student's own `npm test`. They name the student's file, and the last failure keeps its file
  * until it passes.
  */
+
 import { existsSync, rmSync } from 'node:fs';
 import { basename, join, relative, sep } from 'node:path';
 import { escapeControlChars } from '../../base/text.ts';

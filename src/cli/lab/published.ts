@@ -2,6 +2,7 @@
  * Recognizes the solutions in Zablab's repository. The package has only a fingerprint of each: the hash of the file or
  * of a few token sequences, which can't be put back together. test/lab/published.slow.test.ts writes them.
  */
+
 import { createHash } from 'node:crypto';
 import { hashString } from '../../base/hash.ts';
 import { compareText } from '../../base/text.ts';

@@ -2,6 +2,7 @@
  * The copy of Zablab in a student's directory. It keeps the command, the library, the manual's text, and the web UI
  * that the handouts link to. Whatever it leaves out says so when it's needed.
  */
+
 import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import * as z from 'zod/mini';

@@ -1,5 +1,6 @@
-import { formatCsvRows } from '../../base/csv.ts';
 /** Formats a class's grades as text, as CSV, and as JUnit test results. */
+
+import { formatCsvRows } from '../../base/csv.ts';
 import { pluralize } from '../../base/english.ts';
 import { compareText, escapeControlChars } from '../../base/text.ts';
 import { formatJUnitXml, type JUnitTestCase } from '../../explain/report/junit.ts';

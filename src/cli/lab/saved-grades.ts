@@ -1,4 +1,5 @@
 /** The grades that `--out` has saved: which of them still stand, and which were given by another grader. */
+
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
 import { VERSION } from '../../base/version.ts';

@@ -1,4 +1,5 @@
 /** Decides which submissions `zablab lab grade` grades, so that each one counts once and only for the assignment's lab. */
+
 import { existsSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { MANIFEST } from '../../lab/directory/define.ts';

@@ -1,4 +1,5 @@
 /** `zablab lab start`: creates a student's working directory. */
+
 import { existsSync } from 'node:fs';
 import { basename, dirname, extname, join, resolve } from 'node:path';
 import { assertNeedsWork } from '../../lab/application/check.ts';

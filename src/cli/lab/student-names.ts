@@ -1,4 +1,5 @@
 /** Works out students' names from the names of their files and directories. */
+
 import { createHash } from 'node:crypto';
 
 /** Moodle's "Download all submissions" starts each name with the student's name and participant number. */

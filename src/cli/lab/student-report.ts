@@ -1,4 +1,5 @@
 /** Formats one student's grade for the terminal: the points, the one thing to fix, and a list of all tests. */
+
 import { escapeControlChars } from '../../base/text.ts';
 import { BUG_FINDING_LAB } from '../../lab/find-lab.ts';
 import { indexOfFirstMistake, isFileRejected, isPassed, mainReasons } from '../../lab/first-mistake.ts';

@@ -2,6 +2,7 @@
  * Finds the submissions in a directory. Each of its entries ends up graded, missing, or skipped, unless it's one of
  * `SYSTEM_ENTRY` or `HANDED_OUT`.
  */
+
 import { basename, dirname, extname, join, relative, resolve, sep } from 'node:path';
 import { isLabSource } from '../../lab/application/files.ts';
 import type { LoadedLab } from '../../lab/directory/load.ts';

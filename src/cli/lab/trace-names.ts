@@ -1,4 +1,5 @@
 /** The names under which a test saves its traces, such as ada-log-4-rerun.trace.json. */
+
 import { TRACE_EXTENSION } from '../../lab/trace/format.ts';
 
 interface TraceName {

@@ -1,4 +1,5 @@
 /** Saves the traces of lab 7 runs, and tells the user how to open them. */
+
 import { existsSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import type { GradedItem } from '../../lab/grade.ts';

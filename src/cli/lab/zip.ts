@@ -2,6 +2,7 @@
  * Reads only the needed parts of a zip archive. Nothing is written to disk, so no entry's name can reach another
  * directory.
  */
+
 import { gzipSync, inflateRawSync } from 'node:zlib';
 
 /** An archive or one of its files can't be read. The message completes "it's …" or stands alone in parentheses. */

@@ -1,4 +1,5 @@
 /** `zablab facts`: lists ZooKeeper's behaviors by ID. Each is tested, modeled, or left out for a stated reason. */
+
 import { z } from 'zod';
 import { InputError, unknownNameMessage } from '../../scenario/input-error.ts';
 import { EXIT_CODE, type ExitCode } from '../io/exit-code.ts';

@@ -1,4 +1,5 @@
 /** Schema of `zablab list --json`: one object with all lists, or with the requested one. */
+
 import { z } from 'zod';
 import { ruleJson } from './rules.ts';
 

@@ -1,4 +1,5 @@
 /** `zablab list`: lists scenarios, verbs, presets, bugs, invariants, rules, and settings of zoo.cfg. */
+
 import { pluralize } from '../../base/english.ts';
 import { findMutation, MUTATIONS } from '../../mutations/catalog.ts';
 import type { Mutation } from '../../mutations/mutation.ts';

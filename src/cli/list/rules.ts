@@ -2,6 +2,7 @@
  * The rules and plans that a bug can replace. Their types and comments don't survive the build, so `npm run generate`
  * copies them.
  */
+
 import { z } from 'zod';
 import rules from './rules.generated.json';
 

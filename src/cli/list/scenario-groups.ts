@@ -1,4 +1,5 @@
 /** Groups the built-in scenarios for `zablab list`, with the everyday ones first. */
+
 import { listCourseLessons } from '../course-material.ts';
 import type { ListJson } from './list-json.ts';
 

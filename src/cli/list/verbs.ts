@@ -1,4 +1,5 @@
 /** The script's verbs, for `zablab list verbs` and `zablab help VERB`. */
+
 import { isFaultVerb, VERB_NAMES, VERBS_BY_NAME, type VerbName } from '../../actions/catalog.ts';
 import { listVerbExamples } from '../../scenario/examples.ts';
 import { modifiersOf } from '../../scenario/modifiers.ts';

@@ -1,4 +1,5 @@
 /** Finds and reads the data directories of real servers. It never writes to them. */
+
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { basename, dirname, join, resolve, sep } from 'node:path';
 import { getHeapStatistics } from 'node:v8';

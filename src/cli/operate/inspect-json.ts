@@ -1,4 +1,5 @@
 /** Schema of `zablab inspect --json`. Zxids are hexadecimal digits, as in file names. */
+
 import { z } from 'zod';
 
 const span = z.strictObject({ count: z.number(), first: z.string(), last: z.string() });

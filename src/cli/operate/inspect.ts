@@ -1,4 +1,5 @@
 /** `zablab inspect`: checks real servers' data directories and predicts their next start. */
+
 import { existsSync } from 'node:fs';
 import { basename } from 'node:path';
 import { pluralize } from '../../base/english.ts';

@@ -1,4 +1,5 @@
 /** Streams log files, pipes, and standard input into the log reader. */
+
 import { constants, createReadStream, openSync, statSync } from 'node:fs';
 import { Socket } from 'node:net';
 import { Readable } from 'node:stream';

@@ -1,4 +1,5 @@
 /** The output of `zablab logs --json`, and its schema. */
+
 import { z } from 'zod';
 import { modeledRelease } from '../../mutations/releases.ts';
 import { knownBugInRelease, type Finding } from '../../serverlog/diagnosis/finding.ts';

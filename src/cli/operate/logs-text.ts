@@ -1,4 +1,5 @@
 /** Prints an incident report: the verdict first, then the timeline. */
+
 import { pluralize } from '../../base/english.ts';
 import { escapeControlChars } from '../../base/text.ts';
 import { knownBugText, occurrencesText, type Finding } from '../../serverlog/diagnosis/finding.ts';

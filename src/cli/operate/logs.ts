@@ -1,4 +1,5 @@
 /** `zablab logs`: diagnoses an incident from the logs of real servers and clients. */
+
 import { pluralize } from '../../base/english.ts';
 import { InputError } from '../../scenario/input-error.ts';
 import { buildIncidentReport } from '../../serverlog/report.ts';

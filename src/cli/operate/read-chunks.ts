@@ -1,4 +1,5 @@
 /** Reads files of any size in pieces. */
+
 import { closeSync, openSync, readSync } from 'node:fs';
 
 const CHUNK_BYTES = 0x10_0000;

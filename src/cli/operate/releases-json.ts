@@ -2,6 +2,7 @@
  * Schema of `zablab releases --json`: one object. Fields may be added without a new formatVersion. Fields are never
  * removed or changed.
  */
+
 import { z } from 'zod';
 
 const harm = z.enum(['lost-data', 'wrong-answers', 'standstill', 'small']);

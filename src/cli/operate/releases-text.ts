@@ -1,4 +1,5 @@
 /** Text output of `zablab releases`: first whether a release can lose data and what an upgrade changes, then the bugs. */
+
 import { formatCount } from '../../base/english.ts';
 import { findMutation } from '../../mutations/catalog.ts';
 import { NEWEST_RELEASE } from '../../mutations/releases.ts';

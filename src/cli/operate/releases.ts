@@ -2,6 +2,7 @@
  * `zablab releases`: lists the known bugs of ZooKeeper releases, the most harmful first, and the effect of an upgrade
  * on them.
  */
+
 import { MUTATIONS } from '../../mutations/catalog.ts';
 import { BUG_IMPACTS, type Mutation } from '../../mutations/mutation.ts';
 import { isPreset, RELEASE_PRESETS } from '../../mutations/presets.ts';

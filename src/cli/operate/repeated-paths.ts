@@ -1,4 +1,5 @@
 /** Overlapping patterns and links can name one input twice, which would count its contents twice. */
+
 import { realpathSync } from 'node:fs';
 
 /**

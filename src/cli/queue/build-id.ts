@@ -2,6 +2,7 @@
  * Identifies the exact build of Zablab. Two builds may run the same seed differently, so each build has its own queues.
  * A worker never takes work of another build.
  */
+
 import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';

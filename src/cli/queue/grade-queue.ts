@@ -1,4 +1,5 @@
 /** `zablab lab grade --queue`: submits grading tasks to workers on other machines. */
+
 import type { LabTask } from '../../lab/sandbox/grade-task.ts';
 import type { Terminal } from '../io/terminal.ts';
 import type { GraderPool, GradeResult } from '../workers/graders.ts';

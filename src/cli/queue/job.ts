@@ -1,4 +1,5 @@
 /** Kinds of jobs in a queue, and the requirements that a worker must meet for them. */
+
 import { createHash } from 'node:crypto';
 import { isProgramLab } from '../../lab/lab.ts';
 import { findLab } from '../../lab/labs.ts';

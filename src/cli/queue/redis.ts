@@ -1,4 +1,5 @@
 /** Connects to the Redis server that holds the queue, and keeps a list of the processes that use it. */
+
 import { isIP } from 'node:net';
 import { setTimeout as pause } from 'node:timers/promises';
 import { Redis, type RedisOptions } from 'ioredis';

@@ -1,4 +1,5 @@
 /** Serializes tasks and reports for Redis: JSON with support for Map and Set. */
+
 import { assert } from '../../base/assert.ts';
 
 const MAP_TAG = '$map';

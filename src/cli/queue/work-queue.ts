@@ -4,6 +4,7 @@
  * This makes submission idempotent: a job that Redis lost is submitted again, and an existing job is not duplicated. A
  * resumed hunt finds the reports that were completed in its absence.
  */
+
 import { createHash } from 'node:crypto';
 import { hostname } from 'node:os';
 import { Queue, QueueEvents } from 'bullmq';

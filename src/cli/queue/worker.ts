@@ -1,4 +1,5 @@
 /** `zablab work`: runs the tasks that hunts, experiments, and graders put into a queue, until it is stopped. */
+
 import { availableParallelism, hostname } from 'node:os';
 import { Worker as Thread } from 'node:worker_threads';
 import { Worker } from 'bullmq';

@@ -2,6 +2,7 @@
  * Prints what happened to clients: one client's history for `--client NAME`, and otherwise the warnings about real
  * clients.
  */
+
 import { closestMatch, escapeControlChars } from '../../base/text.ts';
 import { InputError } from '../../scenario/input-error.ts';
 import type { Run } from '../../simulation/run-scenario.ts';

@@ -2,6 +2,7 @@
  * Explains what went wrong in a run, and builds its JSON. This is a third of the code that `run` can need, so it loads
  * on demand.
  */
+
 import { violationToExplain } from '../../explain/run-in-slices.ts';
 import type { ReleaseBugs } from '../../simulation/release-bugs-text.ts';
 import type { RunOptions } from '../../simulation/run-scenario.ts';

@@ -2,6 +2,7 @@
  * Runs a scenario in slices, so that Ctrl-C takes effect. An internal error is reported together with the data needed
  * to reproduce it.
  */
+
 import { formatCount } from '../../base/english.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { describe, threadName } from '../../kernel/enabled-events.ts';

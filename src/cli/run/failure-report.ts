@@ -1,4 +1,5 @@
 /** Reports one failing run of a folder or an experiment in a single run's words, without its narration. */
+
 import { violationToExplain } from '../../explain/run-in-slices.ts';
 import { describeFailures, describeUnexpected } from '../../simulation/failure-text.ts';
 import { releaseBugsText } from '../../simulation/release-bugs-text.ts';

@@ -1,4 +1,5 @@
 /** Runs one file of a test suite, as a single run or an experiment, and reports its failure. */
+
 import { settingAt } from '../../experiment/experiment.ts';
 import {
   countFailingRuns,

@@ -1,4 +1,5 @@
 /** Stops a run that outgrows Node's heap, which would otherwise abort the process. */
+
 import { describeHeapLimit, heapLimitBytes, isHeapFull, withoutReserve } from '../../gateway/heap-usage.ts';
 import { HeapFullError, setRunGuard } from '../../simulation/run-guard.ts';
 

@@ -1,4 +1,5 @@
 /** `zablab run` on a lesson: plays its steps after the script, and reports each one. */
+
 import { escapeControlChars } from '../../base/text.ts';
 import { splitHeading } from '../../scenario/lesson/beats.ts';
 import { checkLesson, type StepResult } from '../../simulation/lesson/check-lesson.ts';

@@ -1,4 +1,5 @@
 /** Checks, while a run from a web UI link executes, that it matches the run in which the link was created. */
+
 import { hashText } from '../../base/hash.ts';
 import { VERSION } from '../../base/version.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';

@@ -1,4 +1,5 @@
 /** A line of a run's narration, and how it's printed. */
+
 import type { EventNote } from '../../actions/note.ts';
 import { escapeControlChars } from '../../base/text.ts';
 import { formatTranscriptLine, type TranscriptLine } from '../../simulation/transcript.ts';

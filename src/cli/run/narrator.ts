@@ -1,4 +1,5 @@
 /** Prints a run's narration in color. It's held back so that the verdict can come first. */
+
 import { deserialize, serialize } from 'node:v8';
 import { deflateRawSync, inflateRawSync } from 'node:zlib';
 import { joinWithAnd } from '../../base/english.ts';

@@ -1,5 +1,6 @@
-import { blameRelease } from '../../explain/release-bugs.ts';
 /** Finds the bugs of a run's release that made it fail, unless the user interrupts. */
+
+import { blameRelease } from '../../explain/release-bugs.ts';
 import type { ReleaseBugs } from '../../simulation/release-bugs-text.ts';
 import type { Run, RunOptions } from '../../simulation/run-scenario.ts';
 import type { Terminal } from '../io/terminal.ts';

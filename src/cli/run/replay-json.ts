@@ -1,4 +1,5 @@
 /** Schema of `zablab replay --json`: one object. */
+
 import { z } from 'zod';
 import { runJson } from './run-json.ts';
 

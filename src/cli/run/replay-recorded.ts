@@ -1,4 +1,5 @@
 /** `zablab replay` for a session recorded by `zablab serve --record`: checks that the replay equals the recording. */
+
 import { formatCount } from '../../base/english.ts';
 import { escapeControlChars } from '../../base/text.ts';
 import { VERSION } from '../../base/version.ts';

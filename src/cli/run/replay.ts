@@ -4,6 +4,7 @@
  * A different trace hash is reported but does not count as a failure: other versions may produce another trace. If the
  * file expects no violation, only the trace hash is compared.
  */
+
 import { escapeControlChars } from '../../base/text.ts';
 import { VERSION } from '../../base/version.ts';
 import { invariantLabel } from '../../properties/names.ts';

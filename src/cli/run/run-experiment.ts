@@ -1,5 +1,6 @@
-import { introduceRun, pickFailingRun } from '../../experiment/failing-runs.ts';
 /** `zablab run` on a single experiment. */
+
+import { introduceRun, pickFailingRun } from '../../experiment/failing-runs.ts';
 import { executeExperiment } from '../experiment/execute.ts';
 import { repeatRun } from '../experiment/failing-runs.ts';
 import type { ExperimentFlags, ExperimentPlan } from '../experiment/options.ts';

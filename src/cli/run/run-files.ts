@@ -1,4 +1,5 @@
 /** `zablab run` as a test runner for files and folders: a summary, the failures, and one line for each other scenario. */
+
 import { stripVTControlCharacters } from 'node:util';
 import { joinFirstFew, pluralize } from '../../base/english.ts';
 import { escapeControlChars } from '../../base/text.ts';

@@ -2,6 +2,7 @@
  * Schema of `zablab run --json`: one object. Fields may be added without a new formatVersion. Fields are never removed
  * or changed.
  */
+
 import { z } from 'zod';
 import { exportBasis, exportMeasurements } from '../../experiment/json.ts';
 import type { Violation } from '../../properties/catalog.ts';

@@ -1,3 +1,5 @@
+/** Text output of `zablab run`: the settings before the narration, and the result after it. */
+
 import { joinWithAnd, pluralize, joinFirstFew } from '../../base/english.ts';
 import { escapeControlChars } from '../../base/text.ts';
 import { zxidText } from '../../base/zxid.ts';
@@ -14,7 +16,6 @@ import { describeMeasurement } from '../../text/measurements.ts';
 import { nameStudentCode } from '../../text/student-code.ts';
 import { shortTimeText } from '../../text/time.ts';
 import { describeEndState } from '../../view/end-state-text.ts';
-/** Text output of `zablab run`: the settings before the narration, and the result after it. */
 import { findEndState } from '../../view/end-state.ts';
 import { reproduceCommand } from '../io/run-options.ts';
 import { latestInputOf } from '../io/scenario-input.ts';

@@ -1,4 +1,5 @@
 /** Checks the experiment that a lesson's step shows, without running it. */
+
 import { joinWithAnd } from '../../base/english.ts';
 import { parseExperiment } from '../../experiment/experiment.ts';
 import type { LessonBeat } from '../../scenario/document.ts';

@@ -1,4 +1,5 @@
 /** `--trace OUT`: writes the events of a run as NDJSON while it executes. */
+
 import { closeSync, openSync, writeSync } from 'node:fs';
 import type { EventRecord } from '../../kernel/world.ts';
 import type { Run } from '../../simulation/run-scenario.ts';

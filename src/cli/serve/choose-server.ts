@@ -1,4 +1,5 @@
 /** Chooses which of a scenario's servers to replace with a real one, from the model's forecast for each. */
+
 import { joinWithAnd } from '../../base/english.ts';
 import { invariantLabel } from '../../properties/names.ts';
 import {

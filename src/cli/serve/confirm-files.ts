@@ -1,8 +1,9 @@
-import { findMutation } from '../../mutations/catalog.ts';
 /**
  * Decides what a real server says about each of several files: it chooses the server, and falls back to a bug's own
  * scenario.
  */
+
+import { findMutation } from '../../mutations/catalog.ts';
 import type { ConfirmationResult } from '../../real-server/confirm.ts';
 import { firstViolationOf, VERDICT_BY_REASON } from '../../real-server/verdict.ts';
 import { InputError } from '../../scenario/input-error.ts';

@@ -1,4 +1,5 @@
 /** Output of `zablab confirm --json`. */
+
 import type { ConfirmationResult } from '../../real-server/confirm.ts';
 import {
   VERDICT_BY_REASON,

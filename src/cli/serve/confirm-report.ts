@@ -1,5 +1,6 @@
-import { pluralize } from '../../base/english.ts';
 /** The text that `zablab confirm` prints. */
+
+import { pluralize } from '../../base/english.ts';
 import { escapeControlChars, shortenMiddle } from '../../base/text.ts';
 import { zxidText } from '../../base/zxid.ts';
 import { makeNameLookup } from '../../ensemble/names.ts';

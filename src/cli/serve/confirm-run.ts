@@ -1,4 +1,5 @@
 /** Runs one scenario with a real server for `zablab confirm`, and shows how far it has come. */
+
 import { confirmOnRealServer, type ConfirmationResult, type ConfirmOptions } from '../../real-server/confirm.ts';
 import { makeProgressLine, type Terminal } from '../io/terminal.ts';
 

@@ -1,4 +1,5 @@
 /** What `zablab confirm` prints for a directory, or when it chooses the server: a table or a report, and JSON. */
+
 import { relative } from 'node:path';
 import { joinWithAnd, pluralize } from '../../base/english.ts';
 import { escapeControlChars } from '../../base/text.ts';

@@ -2,6 +2,7 @@
  * `zablab confirm`: runs scenarios with a real ZooKeeper in place of one simulated server, and reports whether both
  * behave alike.
  */
+
 import { existsSync, rmdirSync } from 'node:fs';
 import { basename, join, relative } from 'node:path';
 import { escapeControlChars } from '../../base/text.ts';

@@ -1,4 +1,5 @@
 /** `zablab fault`: sends faults and status requests to the control port of a running `zablab serve`. */
+
 import { z } from 'zod';
 import { formatCount, pluralize } from '../../base/english.ts';
 import { escapeControlChars } from '../../base/text.ts';

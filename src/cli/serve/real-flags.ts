@@ -1,4 +1,5 @@
 /** Checks `--real` and `--jar`, which select the real server and its Java code. */
+
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { jarError } from '../../real-server/release.ts';

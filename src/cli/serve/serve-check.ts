@@ -1,4 +1,5 @@
 /** `zablab serve --check`: reports whether a real server would start with these configuration files. Starts no server. */
+
 import { existsSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { escapeControlChars } from '../../base/text.ts';

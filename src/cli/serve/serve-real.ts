@@ -1,4 +1,5 @@
 /** `zablab serve --real`: replaces one simulated server with a real ZooKeeper. */
+
 import type { Gateway } from '../../gateway/gateway.ts';
 import type { ServedEnsemble } from '../../gateway/start-serving.ts';
 import { attachRealServer } from '../../real-server/attach.ts';

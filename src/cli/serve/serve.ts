@@ -1,4 +1,5 @@
 /** `zablab serve`: serves real ZooKeeper clients from an ensemble of simulated servers. */
+
 import { appendFileSync, writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';

@@ -1,4 +1,5 @@
 /** Reads a zoo.cfg as Java does, with one character per byte (ISO-8859-1), regardless of its actual encoding. */
+
 import { dirname, resolve } from 'node:path';
 import { looksLikeZooCfg } from '../../gateway/resolve-config.ts';
 import { inputSizeLimit, readFileWithLimit, readScenarioInput } from '../io/scenario-input.ts';

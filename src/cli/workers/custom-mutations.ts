@@ -2,6 +2,7 @@
  * Loads mutations from the user's own files, as in `--bug ./mine.ts`. Each thread loads the files itself, because
  * functions cannot be sent between threads.
  */
+
 import { readFileSync } from 'node:fs';
 import module from 'node:module';
 import { parse, resolve } from 'node:path';

@@ -1,4 +1,5 @@
 /** The thread that notices when the main thread doesn't return from a rule in the user's bug file. */
+
 import { Session } from 'node:inspector/promises';
 import { setTimeout as pause } from 'node:timers/promises';
 import { workerData } from 'node:worker_threads';

@@ -2,6 +2,7 @@
  * Ends the command when a rule from the user's bug file doesn't return. The main thread can't handle a signal while
  * it's in such a loop, so another thread watches the calls, and interrupts it through the inspector.
  */
+
 import { closeSync } from 'node:fs';
 import { url as debuggerUrl } from 'node:inspector';
 import { Worker } from 'node:worker_threads';

@@ -1,4 +1,5 @@
 /** Worker thread of an experiment. It does one run at a time. */
+
 import { dirname } from 'node:path';
 import { parentPort, workerData } from 'node:worker_threads';
 import type { RunKey } from '../../experiment/experiment.ts';

@@ -2,6 +2,7 @@
  * Reaches a program through named pipes, where the system has them. That's faster than a relay, and lets it open
  * /dev/stdin.
  */
+
 import { spawn, spawnSync } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
 import { closeSync, existsSync, openSync, readSync, rmSync, writeSync } from 'node:fs';

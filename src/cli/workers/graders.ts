@@ -3,6 +3,7 @@
  * limit, regardless of what the student's program does. The submission is then not graded, and a new thread takes the
  * next one.
  */
+
 import { existsSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { Worker } from 'node:worker_threads';

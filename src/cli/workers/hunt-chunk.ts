@@ -1,4 +1,5 @@
 /** Runs a hunt's chunk of seeds in Node. */
+
 import { runChunk, type ChunkHost, type ChunkReport, type ChunkTask } from '../../search/hunt/chunk.ts';
 import { placeInScenario } from '../io/scenario-code.ts';
 import { NODE_CHUNK_HOST } from './watchdog.ts';

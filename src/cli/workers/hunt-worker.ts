@@ -1,4 +1,5 @@
 /** Worker thread of a hunt. It runs one chunk of seeds at a time, or minimizes one counterexample. */
+
 import { parentPort, workerData } from 'node:worker_threads';
 import { loadPrograms } from '../../library/sandbox/load-programs.ts';
 import { guardHeap } from '../run/heap-guard.ts';

@@ -1,4 +1,5 @@
 /** Worker thread of `zablab lab grade`. It grades one submission at a time. */
+
 import { parentPort, workerData } from 'node:worker_threads';
 import { LOG_LAB } from '../../lab/replicated-log/log-lab.ts';
 import { gradeInSandbox, type LabTask } from '../../lab/sandbox/grade-task.ts';

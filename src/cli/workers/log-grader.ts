@@ -1,4 +1,5 @@
 /** Grades lab 7. The student's program may be in any language and runs with the grader's permissions. */
+
 import { extname } from 'node:path';
 import { setImmediate as pause } from 'node:timers/promises';
 import { assert } from '../../base/assert.ts';

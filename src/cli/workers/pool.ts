@@ -2,6 +2,7 @@
  * Pool of worker threads, each with one task at a time. If a thread dies, for example from lack of memory, a new thread
  * repeats its task. The report is the same, because runs are deterministic.
  */
+
 import type { Worker } from 'node:worker_threads';
 
 export interface WorkerPool<Task, Report> {

@@ -1,4 +1,5 @@
 /** Refines one counterexample under a watchdog, in the command's thread or in a worker. */
+
 import { InputError } from '../../scenario/input-error.ts';
 import type { HuntSettings } from '../../search/hunt/campaign.ts';
 import { HangError } from '../../search/hunt/chunk.ts';

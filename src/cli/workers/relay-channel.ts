@@ -2,6 +2,7 @@
  * Reaches a program on any system. Another thread owns its ordinary pipes, and wakes the grader whenever there's
  * output.
  */
+
 import type * as ChildProcesses from 'node:child_process';
 import type * as Files from 'node:fs';
 import { MessageChannel, receiveMessageOnPort, Worker, type MessagePort } from 'node:worker_threads';

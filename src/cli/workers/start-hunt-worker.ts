@@ -1,4 +1,5 @@
 /** Starts the threads that run hunt-worker.ts. */
+
 import { Worker } from 'node:worker_threads';
 import type { ChunkReport } from '../../search/hunt/chunk.ts';
 import type { HuntCounterexample } from '../../search/hunt/hunt-state.ts';

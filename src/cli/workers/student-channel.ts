@@ -2,6 +2,7 @@
  * A blocking connection to a student's program. Node can't read a child's ordinary pipes synchronously, so there are
  * two kinds.
  */
+
 import type { StudentWorkspace } from './student-workspace.ts';
 
 export interface ProgramLaunch {

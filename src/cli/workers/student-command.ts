@@ -2,6 +2,7 @@
  * Builds the command that starts a student's program, depending on its language. Java and Go are compiled first. This
  * happens outside any container, because compilers do not execute the program.
  */
+
 import { execFileSync, spawnSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { extname, join, parse } from 'node:path';

@@ -2,6 +2,7 @@
  * Runs a student's program as a process that answers one line at a time. The caller blocks until the answer arrives, so
  * no virtual time passes.
  */
+
 import { randomUUID } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -2,6 +2,7 @@
  * Tracks the temporary directory and process groups of a student's program, so that another thread can clean up after a
  * blocked grader.
  */
+
 import { spawnSync } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
 import { closeSync, constants, mkdirSync, openSync, readdirSync, rmSync } from 'node:fs';

@@ -1,4 +1,5 @@
 /** Checks the `--with` command, so that a broken container never costs a student points. */
+
 import { spawnSync } from 'node:child_process';
 import { extname } from 'node:path';
 import { wrapperScript } from './student-channel.ts';

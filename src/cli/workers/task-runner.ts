@@ -2,6 +2,7 @@
  * Interface to the workers that run a command's tasks: threads of this process, or processes on any host that take
  * tasks from a queue.
  */
+
 import type { WorkerPool } from './pool.ts';
 
 export interface TaskRunner<Task, Report> {

@@ -2,6 +2,7 @@
  * Module hooks that let Node import TypeScript, which some supported versions cannot do themselves. Node 20 loads this
  * file in a separate thread.
  */
+
 import type { LoadHook } from 'node:module';
 import { fileURLToPath } from 'node:url';
 import { stripTypes } from '../../library/sandbox/strip-types.ts';

@@ -1,4 +1,5 @@
 /** Interrupts endless loops in simulated code. Node can stop synchronous code only through the timeout of its vm module. */
+
 import { createContext, Script, type RunningScriptOptions } from 'node:vm';
 import { onHeartbeat } from '../../base/heartbeat.ts';
 import { HangError, type ChunkHost } from '../../search/hunt/chunk.ts';

@@ -1,4 +1,5 @@
 /** Chooses the ticks of a plot's axes. */
+
 import { formatCount } from '../../base/english.ts';
 import type { MeasurementUnit } from '../../text/measurements.ts';
 

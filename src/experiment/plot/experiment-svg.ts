@@ -1,4 +1,5 @@
 /** The picture of an experiment: its question and answer, the spread over the seeds, and the requests of one run. */
+
 import { formatAnswer } from '../answer.ts';
 import { describeRun } from '../experiment.ts';
 import { describeWarning, listDistinctWarnings } from '../findings.ts';

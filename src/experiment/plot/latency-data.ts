@@ -1,4 +1,5 @@
 /** Collects what the latency plot shows. It's plain data, so a worker can send it. */
+
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { makeNameLookup } from '../../ensemble/names.ts';
 import type { RequestSample } from '../../measurements/samples.ts';

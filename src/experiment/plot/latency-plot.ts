@@ -2,6 +2,7 @@
  * Lays out the requests of one run: a mark for each at the time it was due, with its latency on a log scale. Faults are
  * shaded.
  */
+
 import { formatAmount } from '../../text/measurements.ts';
 import type { Rates } from '../../view/live/request-totals.ts';
 import { decadeTicks, linearTicks, log10, timeTicks, type Tick } from './axis.ts';

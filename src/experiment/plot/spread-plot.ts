@@ -1,4 +1,5 @@
 /** Lays out one measurement over the seeds: a row for each setting, with a dot for each run and a bar at the median. */
+
 import { isUnrepresentative } from '../../measurements/limits.ts';
 import { invariantLabel } from '../../properties/names.ts';
 import { describeMeasurement, formatAmount, formatMeasurement } from '../../text/measurements.ts';

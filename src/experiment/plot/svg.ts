@@ -1,8 +1,9 @@
-import { escapeXml } from '../../base/xml.ts';
 /**
  * Writes plots as one SVG file that needs no fonts, scripts, or other files. It follows the viewer's light or dark
  * scheme.
  */
+
+import { escapeXml } from '../../base/xml.ts';
 import { FONT_PX, textWidth, type Plot, type Point, type Shape } from './shapes.ts';
 
 export interface SvgPanel {

@@ -1,4 +1,5 @@
 /** Words a changed run, for the commands and the Hunt page. */
+
 import { pluralize } from '../../base/english.ts';
 import { countedStepsText } from '../../search/shrink/document.ts';
 import { shortTimeText } from '../../text/time.ts';

@@ -3,6 +3,7 @@
  * change, so both runs get the same faults and requests. A hunt's own runs wouldn't, because its strategy reacts to the
  * servers.
  */
+
 import { formatDuration } from '../../base/duration.ts';
 import { formatScenarioYaml } from '../../scenario/format.ts';
 import { parseScenario, scenarioFromPlainData } from '../../scenario/parse-scenario.ts';

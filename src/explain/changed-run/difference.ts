@@ -1,4 +1,5 @@
 /** Finds the difference between two runs of a scenario that matters most to the author of a change. */
+
 import { findDifferingField, type DifferingField } from '../../base/differing-field.ts';
 import type { RunObservation } from './observation.ts';
 

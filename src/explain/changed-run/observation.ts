@@ -1,4 +1,5 @@
 /** Records a run as plain data, so that it can be compared with a run that has other rules, or that another build made. */
+
 import { notesOf, type EventNote } from '../../actions/note.ts';
 import { traceEventOf } from '../../actions/trace-event.ts';
 import { forkEnsemble, type Ensemble } from '../../ensemble/ensemble.ts';

@@ -6,6 +6,7 @@
  * search finds the last decision at which the correction still prevents the violation. Up to that decision both runs
  * have the same history.
  */
+
 import { peek } from '../../base/parts.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import type { DecisionTable } from '../../mutations/mutation.ts';

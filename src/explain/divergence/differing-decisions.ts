@@ -1,4 +1,5 @@
 /** Finds the decision at which two runs of a scenario diverge, with its arguments and the answer of each run. */
+
 import type { DecisionTable } from '../../mutations/mutation.ts';
 import {
   decisionDifferences,

@@ -1,8 +1,9 @@
-import { traceEventOf, type TraceEvent } from '../../actions/trace-event.ts';
 /**
  * Compares a run with mutations to the same run without them. Both use the same seed and are equal up to the first
  * event that differs or leaves a different state. That event shows why a fix works.
  */
+
+import { traceEventOf, type TraceEvent } from '../../actions/trace-event.ts';
 import { assert } from '../../base/assert.ts';
 import type { Hash64 } from '../../base/hash.ts';
 import { hashParts } from '../../base/parts.ts';

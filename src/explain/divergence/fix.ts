@@ -1,4 +1,5 @@
 /** The run that a violation is compared with: the same one without the bugs that are responsible for it. */
+
 import type { DecisionTable } from '../../mutations/mutation.ts';
 import { presetMutations } from '../../mutations/presets.ts';
 import type { Violation } from '../../properties/catalog.ts';

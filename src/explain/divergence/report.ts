@@ -1,8 +1,9 @@
+/** Reports the first difference of two runs as JSON data and as text. */
+
 import type { TraceEvent } from '../../actions/trace-event.ts';
 import { escapeControlChars } from '../../base/text.ts';
 import { makeNameLookup } from '../../ensemble/names.ts';
 import { serverView } from '../../ensemble/views.ts';
-/** Reports the first difference of two runs as JSON data and as text. */
 import { findMutation } from '../../mutations/catalog.ts';
 import { withoutComments } from '../../programs/files.ts';
 import { invariantLabel } from '../../properties/names.ts';

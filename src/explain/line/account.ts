@@ -1,4 +1,5 @@
 /** What the history of a line's subject says, and the steps that all subjects share. */
+
 import { faultEffectOf } from '../../actions/action-effect.ts';
 import type { Action } from '../../actions/action.ts';
 import type { EventNote } from '../../actions/note.ts';

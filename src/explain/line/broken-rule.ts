@@ -2,6 +2,7 @@
  * Explains a broken `always` or `eventually` in a scenario without programs. There's no application to blame, so it's
  * told like a failed line.
  */
+
 import { notesOf } from '../../actions/note.ts';
 import { escapeControlChars } from '../../base/text.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';

@@ -1,4 +1,5 @@
 /** Explains what the packets that a `hold` or a `delay` caught have to do with a failed line. */
+
 import { notesOf, type EventNote } from '../../actions/note.ts';
 import type { Zxid } from '../../base/zxid.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';

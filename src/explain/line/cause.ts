@@ -2,6 +2,7 @@
  * A cause as data: the facts that it states, and the faults behind them. It comes from the run's record alone, and no
  * replay changes it.
  */
+
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { CLIENT_WORDINGS } from './wordings/clients.ts';
 import { LINE_WORDINGS } from './wordings/lines.ts';

@@ -1,4 +1,5 @@
 /** Explains a condition on a znode's children through the child that makes it fail. */
+
 import { isPathPattern } from '../../actions/path-pattern.ts';
 import { matchesPath } from '../../ensemble/request-pattern.ts';
 import { serverAt } from '../../ensemble/views.ts';

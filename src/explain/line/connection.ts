@@ -1,4 +1,5 @@
 /** Explains what happened to a client's connection. */
+
 import { isServing } from '../../actions/server-states.ts';
 import { truncateText } from '../../base/text.ts';
 import { clientView, currentServers, serverContextOf, serverView } from '../../ensemble/views.ts';

@@ -1,4 +1,5 @@
 /** Explains a count of watch events. Too few events of any type come down to the one type that's missing. */
+
 import { isPathPattern } from '../../actions/path-pattern.ts';
 import { matchesPath } from '../../ensemble/request-pattern.ts';
 import { ANY_EVENT, WATCH_EVENT_NAMES } from '../../scenario/condition.ts';

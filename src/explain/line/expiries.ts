@@ -1,4 +1,5 @@
 /** Explains a condition on expired sessions, which fails because there are too many of them or too few. */
+
 import type { NameBindings } from '../../actions/server-ref.ts';
 import { findLatestSession, hasExpired } from '../../actions/session-record.ts';
 import { clientsInCondition } from '../../simulation/conditions/client-state.ts';

@@ -2,6 +2,7 @@
  * Puts the Why? of a failed line into words: the cause and the history from the run's record, and the verdicts of its
  * replays.
  */
+
 import { nameLine } from '../../base/place.ts';
 import { escapeControlChars } from '../../base/text.ts';
 import type { Scenario } from '../../scenario/parse-scenario.ts';

@@ -1,4 +1,5 @@
 /** Picks the failed line to explain, and plays a run up to its failure. */
+
 import { notesOf } from '../../actions/note.ts';
 import type { Expectation } from '../../scenario/document.ts';
 import { expectedCondition } from '../../scenario/expected-condition.ts';

@@ -1,8 +1,9 @@
-import { joinFirstFew, joinWithAnd } from '../../base/english.ts';
 /**
  * Finds the faults that a failed line passes without. A replay shows only what the line finds, so its reasons are never
  * read.
  */
+
+import { joinFirstFew, joinWithAnd } from '../../base/english.ts';
 import { nameLine } from '../../base/place.ts';
 import { truncateText } from '../../base/text.ts';
 import { shortTimeText } from '../../text/time.ts';

@@ -2,6 +2,7 @@
  * Explains what keeps a session's heartbeats from the leader. They travel from the client to its server, which relays
  * them in its pings.
  */
+
 import { findWorkingQuorum, isClientCutOff } from '../../ensemble/health.ts';
 import { clientView, currentServers } from '../../ensemble/views.ts';
 import { findSessionTimeout } from '../../view/causes/session-timeout.ts';

@@ -1,4 +1,5 @@
 /** Repeats a run up to its first failed line, and tells the history of what that line is about. */
+
 import type { Action } from '../../actions/action.ts';
 import { withNamedPaths } from '../../actions/named-paths.ts';
 import { notesOf, type EventNote } from '../../actions/note.ts';

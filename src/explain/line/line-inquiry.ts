@@ -1,4 +1,5 @@
 /** Sets up the replays of a failed line: which faults are in question, and how a replay gets the line's verdict. */
+
 import { compareText } from '../../base/text.ts';
 import type { SourceLocation } from '../../scenario/input-error.ts';
 import type { Scenario, ScriptLine } from '../../scenario/parse-scenario.ts';

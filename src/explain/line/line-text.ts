@@ -1,4 +1,5 @@
 /** Formats the explanation of a failed line, for the terminal and for JUnit. */
+
 import { pluralize } from '../../base/english.ts';
 import { escapeControlChars } from '../../base/text.ts';
 import { formatTranscriptLine } from '../../simulation/transcript.ts';

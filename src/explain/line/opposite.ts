@@ -1,4 +1,5 @@
 /** Rewrites `not X` as a condition without `not`, so that both spellings get one cause. */
+
 import { formatServerRefs, parseServerRefs } from '../../actions/server-ref.ts';
 import { CLIENT_STATES, type Condition, type CountRange, type ZnodeFact } from '../../scenario/condition.ts';
 

@@ -1,4 +1,5 @@
 /** The steps behind a measured wait, or behind a workload's errors. */
+
 import type { CausalStep } from '../../view/causes/evidence.ts';
 import type { Span } from '../measurement/critical-path.ts';
 import { decisive, faultsAmong, stepOf } from './account.ts';

@@ -1,4 +1,5 @@
 /** Finds out what would have changed if the script had only waited. */
+
 import { CONTINUATION_EVENTS_MAX, openContinuation } from '../../simulation/continuation.ts';
 import { runInSlices } from '../run-in-slices.ts';
 import { chainOf, type Cause, type Outlook, type Prospect } from './cause.ts';

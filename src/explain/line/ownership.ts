@@ -1,4 +1,5 @@
 /** Explains why a znode or a lock has another owner than a condition says. */
+
 import { matchesPath } from '../../ensemble/request-pattern.ts';
 import { serverAt } from '../../ensemble/views.ts';
 import { clientsInCondition } from '../../simulation/conditions/client-state.ts';

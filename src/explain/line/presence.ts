@@ -2,6 +2,7 @@
  * Explains why a server has too many or too few of some znodes. Conditions on paths, patterns, children, and locks all
  * come down to that.
  */
+
 import { epochOf } from '../../base/zxid.ts';
 import { findWorkingQuorum, isClientCutOff, isRunning } from '../../ensemble/health.ts';
 import { kindOfChange } from '../../ensemble/txn-view.ts';

@@ -1,5 +1,6 @@
-import { findFunctionTracer } from '../../mutations/mutation.ts';
 /** Decides whether a failed line is about a client's own code, whose calls then make up its history. */
+
+import { findFunctionTracer } from '../../mutations/mutation.ts';
 import { parseCondition } from '../../scenario/condition.ts';
 import type { ScriptLine } from '../../scenario/parse-scenario.ts';
 import type { ExpectationResult } from '../../simulation/outcome.ts';

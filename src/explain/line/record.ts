@@ -2,6 +2,7 @@
  * What a run must remember to explain a failed line. The commits and the lost connections are those of a client's
  * history.
  */
+
 import type { Action } from '../../actions/action.ts';
 import { exitNoteOf, notesOf, type EventNote } from '../../actions/note.ts';
 import { sessionRecordOf } from '../../actions/script-memory.ts';

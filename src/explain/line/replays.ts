@@ -1,5 +1,6 @@
-import { joinFirstFew } from '../../base/english.ts';
 /** Replays a run without its faults and its bugs, to find those that a failed line needed. */
+
+import { joinFirstFew } from '../../base/english.ts';
 import { nameLine } from '../../base/place.ts';
 import { customMutationRules } from '../../mutations/custom-mutations.ts';
 import { presetMutations } from '../../mutations/presets.ts';

@@ -1,4 +1,5 @@
 /** Explains the reply to a request, or why none came. */
+
 import { truncateText } from '../../base/text.ts';
 import { kindOfChange } from '../../ensemble/txn-view.ts';
 import { serverAt, serverContextOf, serverView } from '../../ensemble/views.ts';

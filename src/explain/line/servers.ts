@@ -1,4 +1,5 @@
 /** Explains the state of the servers: why there's no quorum, why one is outside it, or why another one leads. */
+
 import type { EventNote } from '../../actions/note.ts';
 import { establishedLeader } from '../../actions/server-ref.ts';
 import { peek } from '../../base/parts.ts';

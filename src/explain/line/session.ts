@@ -1,4 +1,5 @@
 /** Explains why a session ended, or why it didn't. */
+
 import { sessionRecordOf } from '../../actions/script-memory.ts';
 import { findSession, type Expiry, type ExpiryDecision } from '../../actions/session-record.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';

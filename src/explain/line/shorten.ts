@@ -1,4 +1,5 @@
 /** Turns the steps that a line's subjects offer into a history that fits on a screen. */
+
 import { joinFirstFew } from '../../base/english.ts';
 import { escapeControlChars } from '../../base/text.ts';
 import { shortTimeText } from '../../text/time.ts';

@@ -1,4 +1,5 @@
 /** Explains why a condition on znodes is false on one server. */
+
 import { isPathPattern } from '../../actions/path-pattern.ts';
 import { unreachable } from '../../base/assert.ts';
 import { matchesPath } from '../../ensemble/request-pattern.ts';

@@ -2,6 +2,7 @@
  * The Why? of a wait that timed out outside the script. It leaves no fault out, because the waiting code would then
  * have acted differently.
  */
+
 import { escapeControlChars } from '../../base/text.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import type { Condition } from '../../scenario/condition.ts';

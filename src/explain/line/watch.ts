@@ -1,4 +1,5 @@
 /** Explains why a client didn't receive a watch event. */
+
 import { matchesPath } from '../../ensemble/request-pattern.ts';
 import { kindOfChange } from '../../ensemble/txn-view.ts';
 import { clientView } from '../../ensemble/views.ts';

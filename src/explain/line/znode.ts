@@ -1,6 +1,7 @@
+/** Explains why a znode is missing, exists, or has its data. */
+
 import { notesOf } from '../../actions/note.ts';
 import { closestMatch, truncateText } from '../../base/text.ts';
-/** Explains why a znode is missing, exists, or has its data. */
 import type { Zxid } from '../../base/zxid.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { findWorkingQuorum } from '../../ensemble/health.ts';

@@ -1,4 +1,5 @@
 /** Explains a missed measurement: where a time went, what a count consists of, or what limited a throughput. */
+
 import { assert } from '../../base/assert.ts';
 import { percentile } from '../../measurements/latencies.ts';
 import { currentMeasurements, type Measurement } from '../../measurements/measure.ts';

@@ -1,4 +1,5 @@
 /** Says what a count consists of, by name and time. */
+
 import type { MeasurementState } from '../../measurements/state.ts';
 import type { RequestTally } from '../../measurements/tally.ts';
 import { faultsAmong, type Account } from '../line/account.ts';

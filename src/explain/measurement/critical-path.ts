@@ -2,6 +2,7 @@
  * Follows the event that ended a wait back through its causes. Each moment of the wait lies between two of them, so the
  * pieces add up.
  */
+
 import { notesOf } from '../../actions/note.ts';
 import { peek } from '../../base/parts.ts';
 import { kindOf } from '../../base/step.ts';

@@ -1,4 +1,5 @@
 /** Stretches of time, each with what it was spent on. */
+
 import type { OutagePhase } from '../../view/live/outage-parts.ts';
 import { firstIndexBeyond } from '../../view/record/binary-search.ts';
 

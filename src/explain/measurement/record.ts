@@ -1,4 +1,5 @@
 /** What a run must remember to explain a missed measurement. Its size doesn't grow with the number of requests. */
+
 import { notesOf } from '../../actions/note.ts';
 import { sessionRecordOf } from '../../actions/script-memory.ts';
 import type { Expiry } from '../../actions/session-record.ts';

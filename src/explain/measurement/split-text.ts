@@ -1,4 +1,5 @@
 /** Words the parts of a wait so that the printed figures add up. */
+
 import { joinWithAnd } from '../../base/english.ts';
 import type { TimePart, TimeUse } from './pieces.ts';
 

@@ -1,4 +1,5 @@
 /** Repeats a run up to the end of one wait, and finds out where that wait's time went. */
+
 import { notesOf } from '../../actions/note.ts';
 import { joinFirstFew } from '../../base/english.ts';
 import { peek } from '../../base/parts.ts';

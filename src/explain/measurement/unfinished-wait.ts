@@ -1,4 +1,5 @@
 /** Gives a measured `until` that never ended the cause that it would get without `measure`. */
+
 import { notesOf } from '../../actions/note.ts';
 import { forkEnsemble, type Ensemble } from '../../ensemble/ensemble.ts';
 import { parseCondition } from '../../scenario/condition.ts';

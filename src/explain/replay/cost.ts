@@ -1,4 +1,5 @@
 /** Measures what a result card reports in a replay, and decides whether two runs cost the same. */
+
 import { notesOf } from '../../actions/note.ts';
 import { nodeOf } from '../../kernel/node-index.ts';
 import { ongoingOutages } from '../../measurements/outages.ts';

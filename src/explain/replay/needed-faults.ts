@@ -2,6 +2,7 @@
  * Finds the faults that a harm depends on, by replaying the run without them. Its callers differ only in what they
  * measure.
  */
+
 import type { Origin } from './replay.ts';
 import { openReplayer, type ChangedRun, type Doubt, type Inquiry, type Replayer } from './replayer.ts';
 import type { Suspect } from './suspects.ts';

@@ -2,6 +2,7 @@
  * Any bug shifts a run's timing, which can tip a race that has nothing to do with it. Other seeds tip such a race
  * without the bug.
  */
+
 import type { Run, RunOptions } from '../../simulation/run-scenario.ts';
 
 const SEEDS_MIN = 3;

@@ -2,6 +2,7 @@
  * Repeats a run without some of its script lines and clicks. Repairs stay in, because one that finds nothing broken
  * does nothing.
  */
+
 import { isNodeRef, refsInLine } from '../../actions/line.ts';
 import { assert } from '../../base/assert.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';

@@ -2,6 +2,7 @@
  * Plays a run once to learn what acted in it, and then repeats it with changes. Every "what if" of an explanation is
  * answered here.
  */
+
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import type { Scenario } from '../../scenario/parse-scenario.ts';
 import type { RunInput } from '../../simulation/entry.ts';

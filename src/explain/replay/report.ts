@@ -1,4 +1,5 @@
 /** Says what the replays showed, as plain data for the terminal and the workbench. */
+
 import { joinWithAnd } from '../../base/english.ts';
 import type { ManualAction } from '../../scenario/click.ts';
 import type { NeededFaults, Replay } from './needed-faults.ts';

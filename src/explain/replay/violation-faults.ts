@@ -1,4 +1,5 @@
 /** Finds the faults that a violation depends on. */
+
 import { joinWithAnd } from '../../base/english.ts';
 import type { Violation } from '../../properties/catalog.ts';
 import { finalPropertyReports } from '../../properties/checker.ts';

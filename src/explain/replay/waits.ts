@@ -2,6 +2,7 @@
  * Keeps a replay on the actual run's schedule. A line may wait for the effect of a fault that the replay leaves out.
  * Everything after it then comes too late, and the fault would be blamed for that alone.
  */
+
 import type { Scenario, ScriptLine } from '../../scenario/parse-scenario.ts';
 import { followLines } from '../../simulation/line-observer.ts';
 import type { ScenarioSimulation } from '../../simulation/scenario-checker.ts';

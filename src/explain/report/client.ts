@@ -1,4 +1,5 @@
 /** Markdown page about one client: a summary and the client's history. */
+
 import { escapeControlChars } from '../../base/text.ts';
 import { invariantLabel } from '../../properties/names.ts';
 import { CLIENT_REPORT_TEXT as WORDS } from '../../text/client-history.ts';

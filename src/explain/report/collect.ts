@@ -1,8 +1,9 @@
+/** Replays a counterexample and collects the data for its reports: narration, messages, events, and result. */
+
 import { notesOf, type EventNote } from '../../actions/note.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { makeNameLookup } from '../../ensemble/names.ts';
 import type { EventRecord } from '../../kernel/world.ts';
-/** Replays a counterexample and collects the data for its reports: narration, messages, events, and result. */
 import { describeViolation, type Violation } from '../../properties/catalog.ts';
 import { buildRunResult, type RunResult } from '../../simulation/result.ts';
 import type { Run } from '../../simulation/run-scenario.ts';

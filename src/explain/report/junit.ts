@@ -1,4 +1,5 @@
 /** Formats results as JUnit XML for continuous integration servers. */
+
 import { escapeXml } from '../../base/xml.ts';
 
 export interface JUnitTestCase {

@@ -1,4 +1,5 @@
 /** Main Markdown report: the violation, the narration of the run, and the scenario. */
+
 import { escapeControlChars } from '../../base/text.ts';
 import { invariantLabel } from '../../properties/names.ts';
 import { formatTranscriptLine } from '../../simulation/transcript.ts';

@@ -1,8 +1,9 @@
-import type { EventNote } from '../../actions/note.ts';
 /**
  * Markdown report for the maintainers of ZooKeeper: effect, affected releases, schedule in terms of the Java code, and
  * how to reproduce the bug on a real server.
  */
+
+import type { EventNote } from '../../actions/note.ts';
 import { escapeControlChars } from '../../base/text.ts';
 import { makeNameLookup } from '../../ensemble/names.ts';
 import type { Mutation } from '../../mutations/mutation.ts';

@@ -1,4 +1,5 @@
 /** Escapes untrusted text for Markdown, so that it cannot create headings, links, images or HTML. */
+
 import { escapeControlChars } from '../../base/text.ts';
 
 /** Matches words that Markdown or the site that renders it may interpret: markup, addresses, mentions and emoji names. */

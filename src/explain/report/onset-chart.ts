@@ -1,12 +1,13 @@
+/**
+ * Draws an SVG chart of when a bug takes effect. The x axis shows the run's events. The y axis shows the share of runs
+ * that still fail when they're reseeded after that event. The events at the steepest rise are listed below the chart.
+ */
+
 import { escapeXml, svgText } from '../../base/xml.ts';
 import { makeNameLookup } from '../../ensemble/names.ts';
 import { invariantLabel } from '../../properties/names.ts';
 import { needsSubject, isNarrated, describeNote } from '../../text/narration/narrate.ts';
 import { REPORT_TEXT as WORDS } from '../../text/report.ts';
-/**
- * Draws an SVG chart of when a bug takes effect. The x axis shows the run's events. The y axis shows the share of runs
- * that still fail when they're reseeded after that event. The events at the steepest rise are listed below the chart.
- */
 import { shortTimeText } from '../../text/time.ts';
 import { steepestRise, type OnsetAnalysisProgress, type OnsetPoint, type FailureRateRise } from '../onset.ts';
 import type { RunReportData } from './collect.ts';

@@ -3,6 +3,7 @@
  * then two lines per event. A host's own clock entry counts its logged events. Entries of other hosts are propagated
  * through causes, including events that are not logged.
  */
+
 import { escapeControlChars } from '../../base/text.ts';
 import { REPORT_TEXT as WORDS } from '../../text/report.ts';
 import { isHeartbeat } from '../../view/space-time/arrows.ts';

@@ -3,6 +3,7 @@
  * colored by family. The width of a server's line shows its role, and a leader is labeled with its epoch. Long gaps are
  * compressed. For a long run, only the last messages before the violation are drawn.
  */
+
 import { unreachable } from '../../base/assert.ts';
 import { escapeXml, svgText } from '../../base/xml.ts';
 import { invariantLabel } from '../../properties/names.ts';

@@ -2,6 +2,7 @@
  * Some invariants concern only a server's insides. Their last step says what follows in this run, or that no client
  * notices.
  */
+
 import { escapeControlChars, truncateText } from '../../base/text.ts';
 import { makeNameLookup, type NameLookup } from '../../ensemble/names.ts';
 import { isRejection } from '../../measurements/requests.ts';

@@ -1,4 +1,5 @@
 /** If a check fails on another process's answer, these steps show what that process had read. */
+
 import { truncateText } from '../../base/text.ts';
 import { isAtOrBelow } from '../../properties/ghost/persistent-watches.ts';
 import { programCallStep, SLOW_US, withSentences } from './call-steps.ts';

@@ -2,6 +2,7 @@
  * Explains a violation of I-APP in the application's terms: its faults, sessions, reports, and requests, with their
  * source lines.
  */
+
 import { joinWithAnd } from '../../base/english.ts';
 import { truncateText } from '../../base/text.ts';
 import type { SourceLine } from '../../programs/program.ts';

@@ -2,6 +2,7 @@
  * Builds the explanation step at which an injected bug decides the outcome, including what the fixed code would have
  * done.
  */
+
 import type { TraceEvent } from '../../actions/trace-event.ts';
 import type { Mutation } from '../../mutations/mutation.ts';
 import { describeMistake } from '../../text/bugs/mistakes.ts';

@@ -1,4 +1,5 @@
 /** Puts one call of a program into words: what it asked, what it got, what became of it, and what the program printed. */
+
 import { joinWithAnd } from '../../base/english.ts';
 import { truncateText } from '../../base/text.ts';
 import type { SourceLine } from '../../programs/program.ts';

@@ -1,4 +1,5 @@
 /** Decides which of an explanation's callouts and marks are true at a moment. */
+
 import type { Explanation, ExplanationStep } from './explanation.ts';
 
 /** Returns the steps up to `event`, without the callouts about what's still to come. */

@@ -1,5 +1,6 @@
-import { utf8OfBytes, type Bytes } from '../../base/bytes.ts';
 /** Candidates for the steps of an explanation, and the wording that all kinds of step share. */
+
+import { utf8OfBytes, type Bytes } from '../../base/bytes.ts';
 import { joinWithAnd } from '../../base/english.ts';
 import { truncateText } from '../../base/text.ts';
 import type { Zxid } from '../../base/zxid.ts';

@@ -2,6 +2,7 @@
  * Explanation steps for the invariants I-CAUSE and I-RULE: when things were still fine, and what the other end of the
  * failed connection did.
  */
+
 import { stepPosition, STEP_WEIGHTS, type StepCandidate } from './candidate.ts';
 import { nodeOfSid, type ViolationEvidence } from './evidence.ts';
 import { notesOfType, latestNote } from './history.ts';

@@ -1,4 +1,5 @@
 /** Keeps the faults that the replays have cleared out of an explanation's steps, and those that they count as needed in. */
+
 import { countUpToEvent } from '../../view/record/binary-search.ts';
 import type { StepCandidate } from './candidate.ts';
 import type { ViolationEvidence } from './evidence.ts';

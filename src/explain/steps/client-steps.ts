@@ -1,4 +1,5 @@
 /** Steps about the clients that a violation concerns: their watches, calls, reconnects, recipes, and expired sessions. */
+
 import { truncateText } from '../../base/text.ts';
 import { operationText, describeOutput, describeResult } from '../../text/narration/operations.ts';
 import { shortTimeText } from '../../text/time.ts';

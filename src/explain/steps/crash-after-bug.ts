@@ -2,6 +2,7 @@
  * Many mistakes are harmless without the crash that follows, so a heading tells that crash: the mistake's, or one of
  * its own.
  */
+
 import type { StepCandidate } from './candidate.ts';
 import type { ViolationEvidence } from './evidence.ts';
 import type { ExplanationStep } from './explanation.ts';

@@ -1,4 +1,5 @@
 /** Finds the znode that makes a server's digest wrong, by comparing its tree with the committed history. */
+
 import { zxidText, type Zxid } from '../../base/zxid.ts';
 import { serverAt, serverView } from '../../ensemble/views.ts';
 import { describeZnodeDifference } from '../../properties/checks/reference.ts';

@@ -2,6 +2,7 @@
  * ZooKeeper relies on TCP, so a packet that a script drops can break an invariant without any bug. The explanation has
  * to say so.
  */
+
 import { markImpossibleOnTcp } from '../../text/narration/ensemble.ts';
 import { packetName } from '../../text/narration/network.ts';
 import { findRuleOnset } from '../../view/record/fault-spans.ts';

@@ -2,6 +2,7 @@
  * Steps about leadership: who won an election and why, who led an epoch first, and why a server keeps giving up its
  * role.
  */
+
 import { pluralize } from '../../base/english.ts';
 import { type NameLookup } from '../../ensemble/names.ts';
 import { describeLeaveReason } from '../../text/narration/left-role.ts';

@@ -2,6 +2,7 @@
  * Everything that's known about a violation: the run up to it, and the servers, clients, transactions, and znodes that
  * it concerns.
  */
+
 import { traceEventOf } from '../../actions/trace-event.ts';
 import { counterOf, epochOf, type Zxid } from '../../base/zxid.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';

@@ -1,4 +1,5 @@
 /** A server only decides to expire a session. If it has lost its quorum, the session survives. */
+
 import { bodyOf } from '../../zookeeper/server/tree/txn-body.ts';
 import type { RecordedNoteOf, RunHistory } from './history.ts';
 

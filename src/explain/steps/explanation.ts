@@ -1,4 +1,5 @@
 /** How a run came to violate an invariant, as plain data. The panes draw it, and the command line prints it. */
+
 import type { Zxid } from '../../base/zxid.ts';
 import type { SourceLine } from '../../programs/program.ts';
 import type { PropertyId } from '../../properties/catalog.ts';

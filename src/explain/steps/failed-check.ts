@@ -1,4 +1,5 @@
 /** What the check that failed had looked at. */
+
 import { parseCondition } from '../../scenario/condition.ts';
 import { isWrite, type Operation } from '../../zookeeper/server/protocol.ts';
 import { requestText, SLOW_US } from './call-steps.ts';

@@ -1,4 +1,5 @@
 /** Finds the calls that faults hit, and tells what their processes did around them. */
+
 import { truncateText } from '../../base/text.ts';
 import { shortTimeText } from '../../text/time.ts';
 import { faultActionAt, findRuleOnset } from '../../view/record/fault-spans.ts';

@@ -2,6 +2,7 @@
  * Explains the failure of a user's function that replaces a recipe: its calls, and those of the functions that it
  * depended on.
  */
+
 import { pluralize } from '../../base/english.ts';
 import type { SourceLine } from '../../programs/program.ts';
 import { clientCallText, clientResultText } from '../../text/narration/client-calls.ts';

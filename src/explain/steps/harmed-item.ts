@@ -2,6 +2,7 @@
  * Decides which item a failure is about: the one that the check names, or that changed what it read more or less often
  * than the others.
  */
+
 import { groupByKey } from '../../view/logs/collapse.ts';
 import { affects, traceData } from './data-flow.ts';
 import type { ViolationEvidence } from './evidence.ts';

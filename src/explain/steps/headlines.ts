@@ -1,4 +1,5 @@
 /** The headline of each kind of violation, the transactions that it concerns, and the labels of its marks. */
+
 import { epochOf, type Zxid } from '../../base/zxid.ts';
 import type { PropertyId, ViolationFor } from '../../properties/catalog.ts';
 

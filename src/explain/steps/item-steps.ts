@@ -1,4 +1,5 @@
 /** The steps that follow the harmed item, and the marks on its znodes. */
+
 import { truncateText } from '../../base/text.ts';
 import { methodName } from '../../text/narration/client-calls.ts';
 import { atLine } from '../../text/narration/programs.ts';

@@ -3,6 +3,7 @@
  * make up and pass around: in a message, in a new znode's data, or as its name. Nothing here knows a particular
  * application.
  */
+
 import { utf8OfBytes } from '../../base/bytes.ts';
 import { groupByKey } from '../../view/logs/collapse.ts';
 import type { Operation } from '../../zookeeper/server/protocol.ts';

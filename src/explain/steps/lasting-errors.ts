@@ -1,4 +1,5 @@
 /** The errors that a process never got past, and the calls that they came from. */
+
 import { pluralize } from '../../base/english.ts';
 import { shortTimeText } from '../../text/time.ts';
 import { groupByKey } from '../../view/logs/collapse.ts';

@@ -1,4 +1,5 @@
 /** I-LIVE only notices that a deadline has passed. These steps and sentences say what is stuck, and what that costs. */
+
 import { joinWithAnd, pluralize } from '../../base/english.ts';
 import { epochOf } from '../../base/zxid.ts';
 import { currentServers, serverView, type ServerView } from '../../ensemble/views.ts';

@@ -2,6 +2,7 @@
  * Every call that the programs made, to ZooKeeper or to each other, with its line, its result, and the write that it
  * committed.
  */
+
 import type { CallOutcome, SourceLine } from '../../programs/program.ts';
 import type { RequestLife } from '../../view/record/requests.ts';
 import { errorOf, type OperationResult } from '../../zookeeper/client/sequence.ts';

@@ -1,4 +1,5 @@
 /** Steps for a program's replies and calls, and the ones on which the failing process acted. */
+
 import { truncateText } from '../../base/text.ts';
 import type { SourceLine } from '../../programs/program.ts';
 import { describeNote } from '../../text/narration/narrate.ts';

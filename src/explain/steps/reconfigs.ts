@@ -1,4 +1,5 @@
 /** Says what a reconfiguration does to the ensemble's members. */
+
 import { joinWithAnd } from '../../base/english.ts';
 import { configIn } from '../../zookeeper/zab/quorum-config.ts';
 import { nodeOfSid, type ViolationEvidence } from './evidence.ts';

@@ -2,6 +2,7 @@
  * Finds the calls that let an item's work be done twice: a check that passed, or a write that erased the record of the
  * first time.
  */
+
 import { groupByKey } from '../../view/logs/collapse.ts';
 import { affects, isEphemeralCreation } from './data-flow.ts';
 import { unique, type ViolationEvidence } from './evidence.ts';

@@ -1,4 +1,5 @@
 /** When a request can be told, and what held it up. */
+
 import { kindOf } from '../../base/step.ts';
 import { threadNameOf } from '../../ensemble/thread-names.ts';
 import { firstIndexBeyond } from '../../view/record/binary-search.ts';

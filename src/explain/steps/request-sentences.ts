@@ -1,4 +1,5 @@
 /** Describes requests with their results, and folds repeats and plain setup. */
+
 import { joinFirstFew, joinWithAnd } from '../../base/english.ts';
 import { truncateText } from '../../base/text.ts';
 import { classifyTxn } from '../../ensemble/txn-view.ts';

@@ -1,4 +1,5 @@
 /** Adds the requests that no other step mentions. In a minimized run, the violation needs every one of them. */
+
 import { listTreeChanges } from '../../ensemble/txn-view.ts';
 import { OPEN_ACL_UNSAFE } from '../../zookeeper/server/protocol.ts';
 import { bodyOf } from '../../zookeeper/server/tree/txn-body.ts';

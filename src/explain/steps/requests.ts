@@ -1,4 +1,5 @@
 /** Finds the requests that a story tells: all that were submitted in a short run, and those on the harmed znode. */
+
 import { listTreeChanges } from '../../ensemble/txn-view.ts';
 import { parentPath } from '../../properties/history/znode-history.ts';
 import { originOf, type CallOrigin, type RequestLife } from '../../view/record/requests.ts';

@@ -1,4 +1,5 @@
 /** Finds a process that wiped out a znode's updates without looking at them, as setup code does if it runs again. */
+
 import { truncateText } from '../../base/text.ts';
 import { programCallStep, withSentences } from './call-steps.ts';
 import { quoteZnodeData, STEP_WEIGHTS, type StepCandidate } from './candidate.ts';

@@ -3,6 +3,7 @@
  * and the four with the highest weights become steps. Nothing here is specific to one bug, so a new counterexample is
  * explained as well as a known one.
  */
+
 import { escapeControlChars } from '../../base/text.ts';
 import { PROPERTIES_BY_ID } from '../../properties/catalog.ts';
 import { capitalizeSentence } from '../../text/capitalization.ts';

@@ -1,4 +1,5 @@
 /** Records when each recipe got its answers. With them, a user's function can be repeated to see what it did. */
+
 import { notesOf } from '../../actions/note.ts';
 import { peek } from '../../base/parts.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';

@@ -1,4 +1,5 @@
 /** The step for a server that comes back from a crash with less than it had acked. */
+
 import type { Zxid } from '../../base/zxid.ts';
 import { stepPosition, STEP_WEIGHTS, subjectAndVerb, type StepCandidate } from './candidate.ts';
 import { nodeOfSid, unique, type ViolationEvidence } from './evidence.ts';

@@ -1,4 +1,5 @@
 /** A watch fires once, so a process that's slow to read again gets one event for several changes. */
+
 import { truncateText } from '../../base/text.ts';
 import { programCallStep, withSentences } from './call-steps.ts';
 import { STEP_WEIGHTS, type StepCandidate } from './candidate.ts';

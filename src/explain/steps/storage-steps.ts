@@ -1,4 +1,5 @@
 /** Steps about how a server got its data: synchronization, truncation, snapshots, and recovery. */
+
 import { joinWithAnd, pluralize } from '../../base/english.ts';
 import { counterOf } from '../../base/zxid.ts';
 import { describeNote } from '../../text/narration/narrate.ts';

@@ -1,5 +1,6 @@
-import type { Operation } from '../../zookeeper/server/protocol.ts';
 /** The writes that a failed check would have seen, but that had failed for good or were still under way. */
+
+import type { Operation } from '../../zookeeper/server/protocol.ts';
 import { programCallStep, requestText, withSentences } from './call-steps.ts';
 import { STEP_WEIGHTS, type StepCandidate } from './candidate.ts';
 import { affects, traceData, type Write } from './data-flow.ts';

@@ -1,4 +1,5 @@
 /** Builds the last step of an explanation, and the marks that highlight what's wrong at that moment. */
+
 import { joinWithAnd } from '../../base/english.ts';
 import { truncateText } from '../../base/text.ts';
 import type { Zxid } from '../../base/zxid.ts';

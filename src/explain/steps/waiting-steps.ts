@@ -1,4 +1,5 @@
 /** When something never happens, these steps show where the processes have stopped. */
+
 import { truncateText } from '../../base/text.ts';
 import { processStatus } from '../../ensemble/views.ts';
 import { waitingLineAt } from '../../ensemble/with-program.ts';

@@ -2,6 +2,7 @@
  * Reads what an earlier `zablab serve --data`, or a real server, left in the directory, and refuses what can't be
  * served without losing writes.
  */
+
 import { existsSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { counterOf, zxidText } from '../../base/zxid.ts';

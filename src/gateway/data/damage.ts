@@ -1,4 +1,5 @@
 /** Explains why a server couldn't start from its directory, in the words of `zablab inspect`. */
+
 import { join } from 'node:path';
 import type { DataDirectory } from '../../datadir/directory.ts';
 import { predictStart } from '../../simulation/predict-start.ts';

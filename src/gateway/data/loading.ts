@@ -3,6 +3,7 @@
  * and each znode's data, and a server's snapshots share the znodes that haven't changed. But their files hold one copy
  * per server, log, and snapshot.
  */
+
 import { createHash } from 'node:crypto';
 import { isDeepStrictEqual } from 'node:util';
 import type { RecordPool } from '../../datadir/record-pool.ts';

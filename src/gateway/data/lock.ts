@@ -6,6 +6,7 @@
  * A process ID means nothing in another container, so each process also holds a kernel lock on its file, which ends
  * when the process does.
  */
+
 import { spawnSync } from 'node:child_process';
 import {
   closeSync,

@@ -3,6 +3,7 @@
  * zoo.cfg.dynamic. What an operator would have done by hand is kept in servers.json: adding a server, removing one, or
  * editing the members in its zoo.cfg.
  */
+
 import * as z from 'zod/mini';
 import { peek } from '../../base/parts.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';

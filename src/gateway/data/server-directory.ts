@@ -1,4 +1,5 @@
 /** Mirrors one simulated server's disk in a directory that a real server can open. */
+
 import { appendFileSync, existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { peek } from '../../base/parts.ts';

@@ -2,6 +2,7 @@
  * The directory of `zablab serve --data`: a subdirectory for each server, in ZooKeeper's own layout. Changes are
  * written before clients get their replies, so killing this process loses no acknowledged write.
  */
+
 import { existsSync, mkdirSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { establishedLeader } from '../../actions/server-ref.ts';

@@ -2,6 +2,7 @@
  * Keeps one connection's secrets out of the simulation. Passwords and SASL tokens are checked here and only the outcome
  * is passed on, so no recording, trace, or link can contain them. SASL tokens for the client are added on the way out.
  */
+
 import { arrayOfBytes, bytesOfUtf8, noBytes, utf8OfBytes } from '../../base/bytes.ts';
 import { describeSaslRequest, describeSaslResult } from '../../text/narration/authentication.ts';
 import type { ClientPacket, Operation, ServerPacket } from '../../zookeeper/server/protocol.ts';

@@ -2,6 +2,7 @@
  * The server's side of one SASL DIGEST-MD5 exchange (RFC 2831), with ZooKeeper's fixed realm and URI (SASL-05 to
  * SASL-12).
  */
+
 import { createHash, randomBytes } from 'node:crypto';
 import type { SaslFailure, SaslOutcome } from '../../zookeeper/server/protocol.ts';
 import type { SaslLogins } from './logins.ts';

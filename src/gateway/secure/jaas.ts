@@ -2,6 +2,7 @@
  * Parses a JAAS login configuration with the grammar of Java's ConfigFile. Errors never quote the file, because any
  * word in it may be a password.
  */
+
 import { InputError } from '../../scenario/input-error.ts';
 
 export interface LoginModule {

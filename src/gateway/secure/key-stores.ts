@@ -2,6 +2,7 @@
  * Reads key stores and trust stores in the formats PEM, PKCS12, and JKS (TLS-07 to TLS-09). The content decides the
  * format, so a few files work here that a real server refuses. Each of those causes a warning.
  */
+
 import { createPrivateKey, X509Certificate, type KeyObject } from 'node:crypto';
 import jks from 'jks-js';
 import forge from 'node-forge';

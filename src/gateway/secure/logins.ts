@@ -1,4 +1,5 @@
 /** Reads who may log in with SASL from the JAAS file, as ServerCnxnFactory.configureSaslLogin does (SASL-01, SASL-03). */
+
 import { EOL, homedir, userInfo } from 'node:os';
 import { delimiter, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';

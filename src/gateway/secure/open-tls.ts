@@ -2,6 +2,7 @@
  * Sets up TLS at startup. If a store is bad or a secure port is taken, the ensemble starts without it, unless it has no
  * other client port.
  */
+
 import { InputError } from '../../scenario/input-error.ts';
 import type { ClientPort } from '../client-port.ts';
 import type { TlsPlan } from './tls-plan.ts';

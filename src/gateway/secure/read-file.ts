@@ -1,4 +1,5 @@
 /** Reads the files that security settings name: JAAS files, key stores, trust stores, and password files. */
+
 import { readFileSync, statSync } from 'node:fs';
 import { InputError } from '../../scenario/input-error.ts';
 import type { RawSetting } from '../../scenario/settings/setting-handlers.ts';

@@ -2,6 +2,7 @@
  * Turns the SASL and TLS settings into what the gateway and the servers need. A problem that keeps a real server from
  * starting is only a warning here, as long as the ensemble is still useful without the feature.
  */
+
 import { InputError } from '../../scenario/input-error.ts';
 import { authProviderLine, requiresSasl, type SecureSettings } from '../../scenario/settings/security-settings.ts';
 import { isTrue, type RawSetting } from '../../scenario/settings/setting-handlers.ts';

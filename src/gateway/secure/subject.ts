@@ -2,6 +2,7 @@
  * Formats a certificate's subject as Java's X500Principal.getName does, because x509 ACLs compare that text exactly
  * (TLS-14).
  */
+
 import type { X509Certificate } from 'node:crypto';
 import forge from 'node-forge';
 

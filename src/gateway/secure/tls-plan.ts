@@ -1,4 +1,5 @@
 /** Decides from the settings which ports speak TLS, and how. It doesn't open the stores. */
+
 import { isInReleases, isRelease } from '../../mutations/releases.ts';
 import { authProviderLine, type SecureSettings } from '../../scenario/settings/security-settings.ts';
 import { isTrue } from '../../scenario/settings/setting-handlers.ts';

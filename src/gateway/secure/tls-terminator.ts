@@ -2,6 +2,7 @@
  * Terminates TLS for the client ports. The simulation gets the outcome of each handshake, and then the connection's
  * plain packets (TLS-02).
  */
+
 import type { X509Certificate } from 'node:crypto';
 import type { Socket } from 'node:net';
 import { createServer, type TlsOptions, type TLSSocket } from 'node:tls';

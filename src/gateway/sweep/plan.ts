@@ -1,4 +1,5 @@
 /** Decides which faults a sweep tries, and in which order, from the requests of a run without faults. */
+
 import { pluralize } from '../../base/english.ts';
 import { matchesOperation, OPERATION_NAMES, operationNameOf } from '../../ensemble/request-pattern.ts';
 import type { ClientRequest } from '../client-requests.ts';

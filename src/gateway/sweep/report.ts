@@ -1,4 +1,5 @@
 /** Classifies and groups the reruns of a sweep, and writes its report. */
+
 import { pluralize } from '../../base/english.ts';
 import { escapeControlChars } from '../../base/text.ts';
 import { SWEEP_FAULTS, type SweepCase, type SweepPlan } from './plan.ts';

@@ -2,6 +2,7 @@
  * Leads a test framework through a sweep: one run that lists a test's requests, and then a rerun for each request and
  * fault. Each run calls `begin` and `end` around the test's body, and `result` after its teardown.
  */
+
 import * as z from 'zod/mini';
 import { pluralize } from '../../base/english.ts';
 import { watchRequests, type ClientRequest } from '../client-requests.ts';

@@ -2,6 +2,7 @@
  * TCP's exponential backoff across a cut. A sender can't tell that a path works again, so its bytes wait for its next
  * retransmission.
  */
+
 import { peek } from '../../base/parts.ts';
 import { otherSide } from '../link-index.ts';
 import { firstTimeoutUs } from '../link-path.ts';

@@ -2,6 +2,7 @@
  * What a new loss rate does to the fixed schedules of simple timing. Each retransmission is lost at the rate in force
  * when it's sent, and once the rate has fallen, the traffic resumes as soon as it does after a cut.
  */
+
 import { own, type Ref } from '../../base/parts.ts';
 import { lastArrival } from '../link-close.ts';
 import { otherSide } from '../link-index.ts';

@@ -3,6 +3,7 @@
  * else the connection sends, which keeps stories short and stored runs unchanged. It overstates light loss, and
  * understates a partition.
  */
+
 import type { NetworkConfig } from '../network-state.ts';
 
 /** Returns the time from sending a packet to its nth retransmission. The wait doubles each time. */

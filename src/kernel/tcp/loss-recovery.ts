@@ -2,6 +2,7 @@
  * Connects a direction of a connection to Linux's sender (sender.ts), which decides when its packets arrive while the
  * path loses some.
  */
+
 import { at, lengthOf, push } from '../../base/deque.ts';
 import { drawBelow, subStream } from '../../base/random.ts';
 import { otherSide } from '../link-index.ts';

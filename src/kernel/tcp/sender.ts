@@ -7,6 +7,7 @@
  * Retransmissions aren't events of the kernel. The sender catches up whenever it's given a packet, and a copy then runs
  * ahead to say when each packet will arrive if nothing more is sent.
  */
+
 import { probeTimeoutUs, timeoutUs } from './linux-timers.ts';
 
 /** What the sender needs to know about its path. Each answer depends only on the arguments. */

@@ -1,4 +1,5 @@
 /** Checks an instructor's application lab before it's handed out. */
+
 import { mainFileOf } from '../../programs/program.ts';
 import { InputError } from '../../scenario/input-error.ts';
 import { parseScenario } from '../../scenario/parse-scenario.ts';

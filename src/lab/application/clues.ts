@@ -1,4 +1,5 @@
 /** Collects what helps a student to debug a failing run of an application. */
+
 import { notesOf } from '../../actions/note.ts';
 import type { NameLookup } from '../../ensemble/names.ts';
 import type { EventRecord } from '../../kernel/world.ts';

@@ -2,6 +2,7 @@
  * The source files of an application lab. Its scenarios and programs name `starter.ts`, and the student's file takes
  * that one's place.
  */
+
 import { normalizeSource, SCRIPT_FILE } from '../../programs/files.ts';
 import type { ProgramFiles } from '../../programs/program.ts';
 import { embedPrograms, readProgramFiles, type ProgramReader } from '../../scenario/programs/embed.ts';

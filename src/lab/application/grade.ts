@@ -2,6 +2,7 @@
  * Grades an application: each scenario as it's written, then some with a fault at each write, and then the others with
  * random faults.
  */
+
 import { assert } from '../../base/assert.ts';
 import { makeNameLookup } from '../../ensemble/names.ts';
 import { listFailedLines } from '../../explain/line/failure.ts';

@@ -2,6 +2,7 @@
  * Repeats a scenario with one more fault, at each of the application's writes in turn. Random runs rarely put two
  * faults on one item, and a script can't know which writes a student's design makes.
  */
+
 import { allowsFault } from '../../actions/chaos-faults.ts';
 import { notesOf } from '../../actions/note.ts';
 import { formatDuration } from '../../base/duration.ts';

@@ -2,6 +2,7 @@
  * Builds a lab from `lab.yaml` and the scenarios beside it. It extends a built-in lab, or students write decisions or
  * an application.
  */
+
 import { compareText } from '../../base/text.ts';
 import { PROPERTY_IDS, type PropertyId } from '../../properties/catalog.ts';
 import { formatScenarioYaml } from '../../scenario/format.ts';

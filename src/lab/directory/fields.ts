@@ -1,4 +1,5 @@
 /** Reads the values of an instructor's YAML file. Each error names the place, and gives an example. */
+
 import { InputError, unknownNameMessage } from '../../scenario/input-error.ts';
 import { isRecord, readYaml, valueAt, type YamlPath } from '../../scenario/yaml-text.ts';
 

@@ -1,4 +1,5 @@
 /** Adapts a lab's handout to the student's language and to a variant's points. */
+
 import { joinWithAnd, pluralize } from '../../base/english.ts';
 import { isApplicationLab, isCodeLab, isProgramLab, starterFileName, type Lab } from '../lab.ts';
 import { findLab } from '../labs.ts';

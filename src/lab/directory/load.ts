@@ -2,6 +2,7 @@
  * Loads a lab from the texts in its directory. Built-in labs and instructors' labs load alike, in the terminal and in
  * the browser.
  */
+
 import { InputError } from '../../scenario/input-error.ts';
 import { parseScenario } from '../../scenario/parse-scenario.ts';
 import { isLabSource, usedSources } from '../application/files.ts';

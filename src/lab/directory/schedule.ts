@@ -1,4 +1,5 @@
 /** Reads an instructor's fault schedule for lab 7, and translates it to the commands of a scripted run. */
+
 import { unreachable } from '../../base/assert.ts';
 import { parseDuration } from '../../base/duration.ts';
 import type { YamlPath } from '../../scenario/yaml-text.ts';

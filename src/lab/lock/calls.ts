@@ -1,4 +1,5 @@
 /** Plays a scenario of lab 4 up to its first failed line, and records what each call of the student's functions did. */
+
 import { notesOf } from '../../actions/note.ts';
 import { makeNameLookup } from '../../ensemble/names.ts';
 import type { World } from '../../kernel/world.ts';

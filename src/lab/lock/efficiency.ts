@@ -1,4 +1,5 @@
 /** Grades how a lock waits, in runs of four clients without faults. */
+
 import { formatScenarioYaml } from '../../scenario/format.ts';
 import { LOCK_TEXT } from '../../text/lock-lab.ts';
 import { embedStudentCode } from '../embed-code.ts';

@@ -2,6 +2,7 @@
  * The hidden runs of lab 4. A client that suffers a fault is the last in the queue at that time, so the order of the
  * turns doesn't depend on how quickly a lock recovers.
  */
+
 import { makeKey, streamOf } from '../../base/random.ts';
 import { formatScenarioYaml } from '../../scenario/format.ts';
 import { makeRandomInt, pickFrom, type RandomInt } from '../../search/strategies/plan.ts';

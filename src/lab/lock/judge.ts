@@ -1,4 +1,5 @@
 /** Decides whether a lock failed in a run, how bad that is, and which of its functions is the cause. */
+
 import { utf8OfBytes } from '../../base/bytes.ts';
 import { peek } from '../../base/parts.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';

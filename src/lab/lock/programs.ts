@@ -1,4 +1,5 @@
 /** Runs the three functions of lab 4 as programs of a simulated client. */
+
 import { InputError } from '../../scenario/input-error.ts';
 import { LOCK_TEXT } from '../../text/lock-lab.ts';
 import { errorOf, type OperationResult, type Program } from '../../zookeeper/client/sequence.ts';

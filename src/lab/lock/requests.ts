@@ -2,6 +2,7 @@
  * Turns lab 4's calls into the requests of `Client`. The lab is more lenient: an argument of the wrong type counts as
  * left out.
  */
+
 import { assert } from '../../base/assert.ts';
 import { REQUESTS, ZooKeeperError, type ClientRequest } from '../../library/client/requests.ts';
 import { InputError } from '../../scenario/input-error.ts';

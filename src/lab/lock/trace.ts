@@ -1,4 +1,5 @@
 /** Repeats one call of a student's function, to learn its lines and prints. */
+
 import { utf8OfBytes } from '../../base/bytes.ts';
 import type { FunctionAct, FunctionTrace, FunctionTracer } from '../../zookeeper/client/function-trace.ts';
 import type { OperationResult, Program } from '../../zookeeper/client/sequence.ts';

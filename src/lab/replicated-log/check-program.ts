@@ -2,6 +2,7 @@
  * Determines which of the seven steps of lab 7 a program passes. The first failure is minimized to the smallest run
  * that still shows it.
  */
+
 import type { ProgramLab } from '../lab.ts';
 import { makeRuleViolation, type LogRule } from './invariants.ts';
 import { findFirstDifference, type RunDifference } from './nondeterminism.ts';

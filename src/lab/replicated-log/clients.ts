@@ -2,6 +2,7 @@
  * Three simulated clients, each with one request at a time. After a timeout, a client repeats its request, possibly to
  * another server.
  */
+
 import { postItem } from '../../kernel/thread.ts';
 import { makeRuleViolation, type RuleViolation } from './invariants.ts';
 import type { ClientCall } from './linearizability.ts';

@@ -1,5 +1,6 @@
-import { makeRuleViolation, type RuleViolation } from './invariants.ts';
 /** Identifies the bug behind a violation, as far as the run's evidence allows. */
+
+import { makeRuleViolation, type RuleViolation } from './invariants.ts';
 import type { ClientCall } from './linearizability.ts';
 import type { RunEntry } from './state.ts';
 

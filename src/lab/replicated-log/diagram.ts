@@ -1,4 +1,5 @@
 /** Draws a run of lab 7 as a space-time diagram, with one event for each recorded entry. */
+
 import { drawSpaceTime, type SpaceTimeDiagramInput } from '../../explain/report/space-time.ts';
 import { LAB_TEXT } from '../../text/labs.ts';
 import { briefRows } from '../trace/story/lines.ts';

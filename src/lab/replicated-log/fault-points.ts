@@ -1,5 +1,6 @@
-import { diskSpaceFreedBy } from './invariants.ts';
 /** Recognizes the moments at which faults strike, from what a program does rather than from what its messages say. */
+
+import { diskSpaceFreedBy } from './invariants.ts';
 import type { FaultPoint } from './plan.ts';
 import type { ProgramAction } from './protocol.ts';
 import type { LogNote } from './server.ts';

@@ -1,5 +1,6 @@
-import { setLinkQuality } from '../../kernel/link-path.ts';
 /** Applies and ends the faults of a run: crashes, partitions, and slow links. */
+
+import { setLinkQuality } from '../../kernel/link-path.ts';
 import { healAll, partition, setBlocked } from '../../kernel/network-faults.ts';
 import type { LinkQuality } from '../../kernel/network-state.ts';
 import { boot, powerLoss } from '../../kernel/node.ts';

@@ -1,4 +1,5 @@
 /** The rules that every replicated log must obey, whatever its protocol. Raft, Zab and Paxos all satisfy them. */
+
 import type { Json, JsonObject } from './protocol.ts';
 
 export type LogRule =

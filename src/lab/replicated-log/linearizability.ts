@@ -5,6 +5,7 @@
  * Each client has one request at a time. A search state therefore consists of the current value and the number of
  * requests executed for each client.
  */
+
 import type { PlannedOperation } from './plan.ts';
 
 export interface ClientCall extends Pick<PlannedOperation, 'op' | 'key' | 'value'> {

@@ -2,6 +2,7 @@
  * A run of lab 7 that a student controls. It follows its plan until their first action. Programs are deterministic, so
  * going back in time or changing the code only means playing the same actions again.
  */
+
 import { runInput } from '../../kernel/run.ts';
 import { isClientIdle, replaceUnsentRequests } from './clients.ts';
 import { crashServer, setPartitions, setServerLink, startServer } from './faults.ts';

@@ -1,4 +1,5 @@
 /** Lab 7: a replicated log. The student writes the server program, in any language. */
+
 import { assert } from '../../base/assert.ts';
 import type { ProgramFiles } from '../../programs/program.ts';
 import type { Grade, GradedItem } from '../grade.ts';

@@ -1,4 +1,5 @@
 /** Lists a run's raw events, for `--level detail`. Its story is told in `trace/story`. */
+
 import { pluralize } from '../../base/english.ts';
 import { HANDLING_US } from '../trace/arrivals.ts';
 import { jsonText } from '../trace/payloads.ts';

@@ -1,4 +1,5 @@
 /** Finds where two runs of the same plan first differ. */
+
 import { compareText } from '../../base/text.ts';
 import { describeInput } from './narration.ts';
 import type { RunEntry, RunOutcome } from './state.ts';

@@ -2,6 +2,7 @@
  * The plan of a run, drawn from a seed: operations of the clients, faults and network quality. It is plain data, so
  * that shrinking can remove parts of it. Times are in milliseconds.
  */
+
 import { assert } from '../../base/assert.ts';
 import { drawBelow, makeKey, streamOf } from '../../base/random.ts';
 import type { FaultSchedule } from '../lab.ts';

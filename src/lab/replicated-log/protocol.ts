@@ -2,6 +2,7 @@
  * The protocol between the simulator and a student's program, which acts as one server of the log. Messages are lines
  * of JSON. docs/labs/07-a-log-of-your-own/protocol.md documents them.
  */
+
 import type { SourceLine } from '../../programs/program.ts';
 
 export type Json = null | boolean | number | string | readonly Json[] | { readonly [key: string]: Json };

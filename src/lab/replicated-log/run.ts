@@ -1,4 +1,5 @@
 /** Plays one run of lab 7. The student's program runs on every server of a simulated world, according to a plan. */
+
 import { assert } from '../../base/assert.ts';
 import { hashText, makeHash, rollText } from '../../base/hash.ts';
 import { nextTime, runInput, runNext } from '../../kernel/run.ts';

@@ -3,6 +3,7 @@
  * situation one command at a time. It can't read a program's messages, so it works with any protocol, and it does only
  * what an asynchronous network and crashes could do by chance.
  */
+
 import type { FaultPoint, PlannedOperation } from './plan.ts';
 
 /** A server's role in a script. A is the server that was leading at the last `assignRoles`, and B to E are the others. */

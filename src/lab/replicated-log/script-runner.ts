@@ -1,4 +1,5 @@
 /** Executes the commands of a scripted run in order. The faults end when the script does. */
+
 import { replaceUnsentRequests, isClientIdle, resendWrites, sendRequestsTo } from './clients.ts';
 import { endAllFaults, crashServer, replayMessages, setPartitions, startServer } from './faults.ts';
 import { makeRuleViolation } from './invariants.ts';

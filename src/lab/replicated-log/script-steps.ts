@@ -1,4 +1,5 @@
 /** Sequences of commands that the scripted runs share. */
+
 import {
   A,
   sendAppend,

@@ -1,4 +1,5 @@
 /** The scripted runs of the steps on persistence and elections. */
+
 import {
   A,
   B,

@@ -3,6 +3,7 @@
  * program may save the change only in some branches, so each run is repeated for every way in which the server can have
  * come by it. A later write would often repair the disk, so none comes before the restart.
  */
+
 import {
   A,
   awaitReplies,

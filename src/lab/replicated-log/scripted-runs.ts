@@ -1,4 +1,5 @@
 /** The scripted runs of each step. Each one sets up a situation that exposes a well-known consensus bug. */
+
 import {
   A,
   sendAppend,

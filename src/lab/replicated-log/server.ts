@@ -2,6 +2,7 @@
  * Runs a student's program as the single thread of a simulated node. Its writes use the node's disk, and a crash can
  * occur between any two of its actions.
  */
+
 import { allocate, makePartKind, own, peek, type Ref } from '../../base/parts.ts';
 import { threadId, type Context, type Item } from '../../base/step.ts';
 import type { EventRecord, Program } from '../../kernel/world.ts';

@@ -1,4 +1,5 @@
 /** Minimizes a run that violates a rule, by removing parts of the plan as long as it still fails in the same way. */
+
 import type { PlannedFault, PlannedOperation, LogRunPlan } from './plan.ts';
 import type { StudentProcessProvider } from './protocol.ts';
 import { executePlan } from './run.ts';

@@ -4,6 +4,7 @@
  * compacts, and the others start just before that. A seed encodes the size, so it repeats the same script after the
  * program has changed.
  */
+
 import { assignRoles, sendPuts } from './script-commands.ts';
 import { awaitFirstLeader, C1, scriptedRun, type ScriptedRun } from './script-steps.ts';
 import { SCRIPTED_RUNS } from './scripted-runs.ts';

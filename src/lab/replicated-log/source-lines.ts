@@ -2,6 +2,7 @@
  * Finds the lines of a student's code behind each action. Stack traces are slow, so programs send them only in a run
  * that will be shown.
  */
+
 import type { SourceLine } from '../../programs/program.ts';
 import type { StudentProcessProvider } from './protocol.ts';
 

@@ -1,4 +1,5 @@
 /** The state of a lab 7 run in progress, and its final outcome. */
+
 import type { Hash64 } from '../../base/hash.ts';
 import type { World } from '../../kernel/world.ts';
 import type { RuleViolation, LogCheckerState } from './invariants.ts';

@@ -1,4 +1,5 @@
 /** The seven steps of lab 7. Each step has its own runs and is graded on its own. */
+
 import type { PlannedFault } from './plan.ts';
 
 export interface LogLabStep {

@@ -1,4 +1,5 @@
 /** Opens the code that a scenario contains. This must happen before the scenario is run. */
+
 import type { InputError } from '../../scenario/input-error.ts';
 import { parseScenario } from '../../scenario/parse-scenario.ts';
 import type { SandboxedCode } from '../sandboxed-code.ts';

@@ -1,4 +1,5 @@
 /** Grades a submission in the sandbox. The task is plain data, so that it can be sent to a worker thread. */
+
 import { assert } from '../../base/assert.ts';
 import { loadPrograms } from '../../library/sandbox/load-programs.ts';
 import { InputError } from '../../scenario/input-error.ts';

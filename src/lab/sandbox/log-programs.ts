@@ -1,5 +1,6 @@
-import { stripTypes } from '../../library/sandbox/strip-types.ts';
 /** Runs lab 7 programs in the sandbox. The web UI needs this because a browser can't start processes. */
+
+import { stripTypes } from '../../library/sandbox/strip-types.ts';
 import { InputError } from '../../scenario/input-error.ts';
 import type { JsonObject, StudentProcess, StudentProcessProvider } from '../replicated-log/protocol.ts';
 import type { SandboxedCode } from '../sandboxed-code.ts';

@@ -4,6 +4,7 @@
  *
  * Its limits are counted in steps and bytes rather than time, so the result is the same on every computer.
  */
+
 import variant from '@jitl/quickjs-singlefile-mjs-release-sync';
 import {
   newQuickJSWASMModuleFromVariant,

@@ -3,6 +3,7 @@
  * secret can miss it. Alice is the only client, and her session outlasts every restart, so a script has exactly the
  * transactions that it writes.
  */
+
 import { formatScenarioYaml } from '../../scenario/format.ts';
 import type { HiddenRunSetting } from '../lab.ts';
 

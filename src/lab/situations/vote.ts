@@ -2,6 +2,7 @@
  * Lab 1's situations. Any order of the IDs may break a tie, so the scripts name servers by their roles, and give each
  * role to both followers.
  */
+
 import type { HiddenRunSetting } from '../lab.ts';
 import { logAlone, moveTo, situation, startAndServe, write, type Lines } from './script.ts';
 

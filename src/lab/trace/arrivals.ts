@@ -1,4 +1,5 @@
 /** Connects the events of a trace with the messages that they receive. */
+
 import type { LabTrace, TraceAction, TraceEvent } from './schema.ts';
 
 /** Extra time, beyond the network latency, that a message can take because its sender and receiver fsync. */

@@ -1,8 +1,9 @@
-import { describeInput } from '../replicated-log/narration.ts';
 /**
  * Converts a run's entries to the events of a trace. Entries describe only servers and the network, so this adds what
  * the clients send and receive.
  */
+
+import { describeInput } from '../replicated-log/narration.ts';
 import type { ProgramAction, Json } from '../replicated-log/protocol.ts';
 import type { RequestAttempt, RunEntry, RunOutcome } from '../replicated-log/state.ts';
 import type { TraceAction, TraceEventInput } from './schema.ts';

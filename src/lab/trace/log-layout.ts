@@ -2,6 +2,7 @@
  * Works out where a program keeps its log. The protocol doesn't prescribe that, so the entries that servers apply must
  * confirm a layout.
  */
+
 import { isRecord } from '../../scenario/yaml-text.ts';
 import { entryCommand, entryEpoch, hasStoreValues, writesIn } from './payloads.ts';
 import type { TraceEvent } from './schema.ts';

@@ -1,4 +1,5 @@
 /** Finds the partitions that are in place at an event. They may overlap. */
+
 import type { TraceEvent } from './schema.ts';
 
 interface Partition {

@@ -1,4 +1,5 @@
 /** Names the entries and messages of a student's program, whose formats are the student's own. */
+
 import { escapeControlChars, shortenMiddle, truncateText } from '../../base/text.ts';
 import { isRecord } from '../../scenario/yaml-text.ts';
 

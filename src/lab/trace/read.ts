@@ -1,4 +1,5 @@
 /** Reads a trace file, and checks its fields and the references between its events. */
+
 import { truncateText } from '../../base/text.ts';
 import { InputError } from '../../scenario/input-error.ts';
 import { TRACE_FORMAT, TRACE_VERSION } from './format.ts';

@@ -4,6 +4,7 @@
  *
  * The file has neither the seed nor the plan of the run, so it can't be used to predict other hidden runs.
  */
+
 import { z } from 'zod';
 import { TRACE_FORMAT, TRACE_VERSION } from './format.ts';
 

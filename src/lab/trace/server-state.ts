@@ -1,4 +1,5 @@
 /** Works out each server's state at an event from the actions in a trace. */
+
 import { findLogLayout, type LogLayout } from './log-layout.ts';
 import type { LabTrace, TraceAction, TraceEvent } from './schema.ts';
 

@@ -1,4 +1,5 @@
 /** Reads the log that a student's server has stored. An unfamiliar layout gives no entries. */
+
 import { isRecord } from '../../scenario/yaml-text.ts';
 import { baseOf, decodeValue, diskFields, isLogPath, isSnapshotIndex, itemsAt, SNAPSHOT_KEY } from './log-layout.ts';
 import type { Disk, LogLayout, StoredValue } from './log-layout.ts';

@@ -1,6 +1,7 @@
+/** Writes the outcome of a run as a trace file, with one event per line. */
+
 import type { ProgramFiles } from '../../programs/program.ts';
 import { summarizePlan } from '../replicated-log/narration.ts';
-/** Writes the outcome of a run as a trace file, with one event per line. */
 import type { RunOutcome } from '../replicated-log/state.ts';
 import { LOG_LAB_STEPS } from '../replicated-log/steps.ts';
 import { toTraceEvents } from './events.ts';

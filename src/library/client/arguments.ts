@@ -2,6 +2,7 @@
  * Validates the arguments of the library's API. JavaScript callers can pass any value, and a wrong one would otherwise
  * fail far from the call.
  */
+
 import { bytesOfArray, bytesOfUtf8, type Bytes } from '../../base/bytes.ts';
 import { closestMatch } from '../../base/text.ts';
 import type { Report } from '../../programs/program.ts';

@@ -1,4 +1,5 @@
 /** Finds requests that can be sent, but that Java's client wouldn't accept. */
+
 import type { Submission } from '../../zookeeper/client/items.ts';
 import type { Operation } from '../../zookeeper/server/protocol.ts';
 import { isValidPath } from '../../zookeeper/server/tree/path.ts';

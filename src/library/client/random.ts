@@ -1,4 +1,5 @@
 /** A program's seeded replacement for Math.random. */
+
 import { draw, makeKey } from '../../base/random.ts';
 
 export function makeRandom(seed: string): () => number {

@@ -2,6 +2,7 @@
  * The `Client` methods that ask ZooKeeper: which request each sends, and what it makes of the reply. The library, the
  * sandbox, and lab 4 share them.
  */
+
 import { arrayOfBytes, noBytes, utf8OfBytes } from '../../base/bytes.ts';
 import type { ZooKeeperReply } from '../../programs/program.ts';
 import { describeCommandFault } from '../../text/command-faults.ts';

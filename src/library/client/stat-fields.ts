@@ -1,4 +1,5 @@
 /** Guesses which of a Stat's fields a program meant, and finds where it read another. */
+
 import { closestMatch } from '../../base/text.ts';
 import { withoutComments } from '../../programs/files.ts';
 import type { SourceLine } from '../../programs/program.ts';

@@ -1,4 +1,5 @@
 /** The watchers that a program has passed to its reads, until their events arrive. */
+
 import type { Submission } from '../../zookeeper/client/items.ts';
 import type { WatchTable } from '../../zookeeper/client/note.ts';
 import type { ErrorCode } from '../../zookeeper/server/protocol.ts';

@@ -3,6 +3,7 @@
  * don't locate loops, so both get a marker with their line. So does each assertion, to tell whether a run reached it.
  * No line moves.
  */
+
 import { parser } from '@lezer/javascript';
 import { importCandidates, withoutComments } from '../../programs/files.ts';
 import { mainFileOf, type ProgramFiles, type SourceLine } from '../../programs/program.ts';

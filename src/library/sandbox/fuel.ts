@@ -5,6 +5,7 @@
  *
  * The encoding follows chapter 5 of the WebAssembly Core Specification.
  */
+
 import { assert } from '../../base/assert.ts';
 
 interface Reader {

@@ -2,6 +2,7 @@
  * The scripts that run inside the sandbox before a program, and give it its `Client`. They hold only what can't leave
  * the sandbox: promises and callbacks. Everything else goes to host.ts as JSON, which trusts none of it.
  */
+
 import { NO_SESSION } from '../../zookeeper/server/protocol.ts';
 import { REQUESTS } from '../client/requests.ts';
 import bridge from './guest/bridge.ts?raw';

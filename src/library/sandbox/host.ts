@@ -2,6 +2,7 @@
  * The outer half of a sandboxed program's `Client`. It turns the program's calls into commands, and the world's events
  * into messages for guest/events.ts.
  */
+
 import { assert, unreachable } from '../../base/assert.ts';
 import { closestMatch } from '../../base/text.ts';
 import { DEFAULT_CALL_TIMEOUT_MS, refusalFailure } from '../../programs/calls.ts';

@@ -1,6 +1,7 @@
+/** Runs clients' programs in QuickJS. They have no access to the real clock, the network, the disk, or the page. */
+
 import type { Interpreter, ProgramOwner, RunningProgram } from '../../programs/interpreter.ts';
 import type { ClientProgram, ProgramFiles, ProgramOutput, SourceLine } from '../../programs/program.ts';
-/** Runs clients' programs in QuickJS. They have no access to the real clock, the network, the disk, or the page. */
 import { InputError } from '../../scenario/input-error.ts';
 import { compileProgram, type CompiledProgram } from './compile.ts';
 import { SandboxedProgram } from './sandboxed-program.ts';

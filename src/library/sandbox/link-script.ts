@@ -1,4 +1,5 @@
 /** Turns the source files of a `guest` folder into a script for QuickJS. */
+
 import { stripTypes } from './strip-types.ts';
 
 /**

@@ -1,4 +1,5 @@
 /** Loads what's needed to run the code in a scenario. Other scenarios load no interpreter. */
+
 import { installInterpreter } from '../../programs/interpreter.ts';
 import { hasPrograms } from '../../scenario/programs/embed.ts';
 

@@ -1,4 +1,5 @@
 /** What `import … from 'zablab'` finds in the sandbox. */
+
 import helpersSource from '../session.ts?raw';
 
 export const PACKAGE_NAME = 'zablab';

@@ -3,6 +3,7 @@
  * tracking rejections, or setting the clock. package.json pins that version, and test/programs/javascript.slow.test.ts
  * fails if any of this moves.
  */
+
 import type { QuickJSContext, QuickJSHandle, QuickJSRuntime } from 'quickjs-emscripten-core';
 import { assert } from '../../base/assert.ts';
 

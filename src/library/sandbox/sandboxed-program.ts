@@ -1,4 +1,5 @@
 /** One process's program in its own QuickJS runtime, with the limits on what it may compute for one input. */
+
 import type { QuickJSContext, QuickJSHandle } from 'quickjs-emscripten-core';
 import { formatCount } from '../../base/english.ts';
 import type { ClientProgram, ProgramCommand, ProgramOutput, SourceLine } from '../../programs/program.ts';

@@ -1,4 +1,5 @@
 /** Converts TypeScript to JavaScript by removing the types. Types are not checked, and line numbers do not change. */
+
 import { transform } from 'sucrase';
 import { InputError } from '../../scenario/input-error.ts';
 

@@ -3,6 +3,7 @@
  * one by one. Instead, `reset` restores the instance's initial memory, and the programs that are still needed are
  * rebuilt from their inputs. That also repairs it after a trap.
  */
+
 import variant from '@jitl/quickjs-singlefile-mjs-release-sync';
 import {
   newQuickJSWASMModuleFromVariant,

@@ -2,6 +2,7 @@
  * Finds the work that a server still holds although the ensemble is idle. Every queue, counter, and thread that serves
  * a request or a role must end with it. One that doesn't is a memory leak, or slowly eats up a limit.
  */
+
 import { lengthOf } from '../../base/deque.ts';
 import { peek } from '../../base/parts.ts';
 import { incarnationOf, kindOf } from '../../base/step.ts';

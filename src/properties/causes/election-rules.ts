@@ -1,9 +1,10 @@
-import { formsQuorum } from '../../spec/quorum.ts';
 /**
  * The rules of FastLeaderElection: a server leads or follows only with the votes that justify it, and joins a leader as
  * soon as it has them. Discovery keeps a wrong election safe, so breaking one only costs an outage, which I-LIVE
  * accepts if it ends. This shares no code with the election.
  */
+
+import { formsQuorum } from '../../spec/quorum.ts';
 import type { ElectionState } from '../../zookeeper/zab/election-state.ts';
 import type { QuorumVerifier } from '../../zookeeper/zab/quorum-verifier.ts';
 import type { ReceivedVote } from '../../zookeeper/zab/vote-set.ts';

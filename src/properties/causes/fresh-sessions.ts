@@ -1,4 +1,5 @@
 /** Tracks the sessions that were opened after the ensemble had settled, and the recipes that clients are running. */
+
 import { faultEffectOf } from '../../actions/action-effect.ts';
 import { endsAllFaults, type ActionNote, type EventNote } from '../../actions/note.ts';
 import type { EnsembleSpec } from '../../ensemble/spec.ts';

@@ -2,6 +2,7 @@
  * What holds up a process or a connection right now. It reads the simulated machines and links, and knows nothing of
  * earlier faults.
  */
+
 import { peek } from '../../base/parts.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { clientRefAt } from '../../ensemble/memory.ts';

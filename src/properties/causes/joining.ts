@@ -2,6 +2,7 @@
  * Whether a server in an election can learn who leads, and how long that may take while other servers still have
  * faults.
  */
+
 import { peek } from '../../base/parts.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { specOfServer } from '../../ensemble/server-program.ts';

@@ -1,4 +1,5 @@
 /** Finds threads and sockets that a process has leaked. Only meaningful once the ensemble has been stable for a while. */
+
 import { peek } from '../../base/parts.ts';
 import { keyOf, kindOf, type LinkId } from '../../base/step.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';

@@ -2,6 +2,7 @@
  * Finds what a settled ensemble or a connected client should have cleaned up. None of it does harm until a disk or a
  * limit is reached.
  */
+
 import { peek } from '../../base/parts.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { serverRefsAt } from '../../ensemble/memory.ts';

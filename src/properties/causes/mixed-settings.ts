@@ -3,6 +3,7 @@
  * server's own settings. A deadline that involves several servers allows for the slowest, and settings that can't work
  * together count as a fault for as long as they last.
  */
+
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { hasEditedSettings, serverProgramOf, specOfServer } from '../../ensemble/server-program.ts';
 import { withServerSettings } from '../../ensemble/server-settings.ts';

@@ -1,5 +1,6 @@
-import type { ZooConfig } from '../../ensemble/spec.ts';
 /** Duties that a server or client must fulfill in time. Omitting one corrupts nothing, so no other invariant notices. */
+
+import type { ZooConfig } from '../../ensemble/spec.ts';
 import { formsQuorum } from '../../spec/quorum.ts';
 import { itemAt } from '../ghost/chunked-list.ts';
 import type { ClientGhost, ServerGhost } from '../ghost/ghost.ts';

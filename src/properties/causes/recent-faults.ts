@@ -2,6 +2,7 @@
  * What has happened lately that could explain a failure: faults, reconfigurations, lost roles, and the state of each
  * client's connection.
  */
+
 import { faultTraitsOf } from '../../actions/action-effect.ts';
 import type { ActionNote, EventNote } from '../../actions/note.ts';
 import { counterOf, type Zxid } from '../../base/zxid.ts';

@@ -3,6 +3,7 @@
  * opens, in which the application must work. Its times come from the run alone, so they also fit a minimized run or an
  * edited program.
  */
+
 import { faultEffectOf } from '../../actions/action-effect.ts';
 import { affectsRun, notesOf, type EventNote } from '../../actions/note.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';

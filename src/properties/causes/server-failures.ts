@@ -1,4 +1,5 @@
 /** Decides whether a server had a reason to give up its role or to exit. */
+
 import { counterOf } from '../../base/zxid.ts';
 import type { EnsembleSpec } from '../../ensemble/spec.ts';
 import { formsQuorum } from '../../spec/quorum.ts';

@@ -3,6 +3,7 @@
  * servers carries a heartbeat or times out within syncLimit ticks. So an ensemble that has kept its roles for longer
  * than that has no failure left to discover.
  */
+
 import type { EventNote } from '../../actions/note.ts';
 import { counterOf } from '../../base/zxid.ts';
 import type { EnsembleSpec } from '../../ensemble/spec.ts';

@@ -1,4 +1,5 @@
 /** Compares what an idle server reports to operators in `srvr` and `cons` with what happened in the run. */
+
 import { peek } from '../../base/parts.ts';
 import { epochOf } from '../../base/zxid.ts';
 import { serverRefsAt } from '../../ensemble/memory.ts';

@@ -1,4 +1,3 @@
-import type { EventNote } from '../../actions/note.ts';
 /**
  * I-AGR, agreement and total order (DSN'11): the transactions that each server delivers are a prefix of the committed
  * sequence.
@@ -9,6 +8,8 @@ import type { EventNote } from '../../actions/note.ts';
  * that, a tree may contain logged transactions that were never committed. Deliveries by `sync`, recovery and
  * fast-forward are therefore not checked immediately. Exercised by the delivery of a committed transaction.
  */
+
+import type { EventNote } from '../../actions/note.ts';
 import type { Zxid } from '../../base/zxid.ts';
 import type { CheckState } from '../check-state.ts';
 import { isSameTxn, type Txn, type NoteOrigin } from '../fact.ts';

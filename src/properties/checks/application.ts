@@ -3,6 +3,7 @@
  * and the scenario's `always` and `eventually` conditions hold. After `recover`, its measured requests succeed again.
  * It's checked whenever a scenario has any of these.
  */
+
 import type { EventNote } from '../../actions/note.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { programStateAt, waitingLineAt } from '../../ensemble/with-program.ts';

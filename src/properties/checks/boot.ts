@@ -3,6 +3,7 @@
  * server was stopped isn't crash damage, so the server may refuse to load it until its disk is wiped. Checked whenever
  * a server cannot load its disk. Exercised by a load after a process has ended.
  */
+
 import { damagesDisk } from '../../actions/catalog.ts';
 import type { EventNote } from '../../actions/note.ts';
 import { describeStartupRefusal } from '../../text/narration/zab.ts';

@@ -1,4 +1,3 @@
-import type { EventNote } from '../../actions/note.ts';
 /**
  * I-FIFO: a session's requests take effect and are answered in the order in which its client sent them.
  *
@@ -13,6 +12,8 @@ import type { EventNote } from '../../actions/note.ts';
  *
  * Checked at each reply, return and commit. Exercised by a session's second reply.
  */
+
+import type { EventNote } from '../../actions/note.ts';
 import { unreachable } from '../../base/assert.ts';
 import type { Zxid } from '../../base/zxid.ts';
 import type { NameLookup } from '../../ensemble/names.ts';

@@ -1,4 +1,3 @@
-import type { EventNote } from '../../actions/note.ts';
 /**
  * I-CFG: servers agree on the configuration of each version. One configuration follows another only with quorums of
  * both. A server that applies a reconfiguration uses it, and none uses it before it is committed. Two versions need no
@@ -7,6 +6,8 @@ import type { EventNote } from '../../actions/note.ts';
  * configuration comes into force at a server, and when a server applies one. Exercised by a configuration that comes
  * into force.
  */
+
+import type { EventNote } from '../../actions/note.ts';
 import { unreachable } from '../../base/assert.ts';
 import { counterOf, epochOf, makeZxid, type Zxid } from '../../base/zxid.ts';
 import type { NameLookup } from '../../ensemble/names.ts';

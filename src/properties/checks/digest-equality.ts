@@ -1,4 +1,3 @@
-import type { EventNote } from '../../actions/note.ts';
 /**
  * I-DIG: servers that have applied the same history have the same tree, and its digest is the one that the leader
  * predicted. The digest covers the content and metadata of all znodes, including the owners of ephemeral ones (DIG-02).
@@ -8,6 +7,8 @@ import type { EventNote } from '../../actions/note.ts';
  * tree. That digest must equal the one in the transaction (DIG-04). A server reports none while it replays transactions
  * onto a fuzzy snapshot (DIG-05). Exercised by the first digest.
  */
+
+import type { EventNote } from '../../actions/note.ts';
 import type { Zxid } from '../../base/zxid.ts';
 import type { CheckState } from '../check-state.ts';
 import type { NoteOrigin } from '../fact.ts';

@@ -8,6 +8,7 @@
  * damaged counts as holding whatever had been proposed until then, and one that may lose fsynced data as holding
  * everything. Not checked after the members were edited by hand. Exercised by a commit.
  */
+
 import { endangersDurability } from '../../actions/catalog.ts';
 import type { EventNote } from '../../actions/note.ts';
 import { epochOf, makeZxid, type Zxid } from '../../base/zxid.ts';

@@ -3,6 +3,7 @@
  * history, and no reconnection succeeds if it began after that close committed. A deposed leader and its learners can't
  * know about a later epoch's close.
  */
+
 import type { EventNote } from '../../actions/note.ts';
 import { epochOf, type Zxid } from '../../base/zxid.ts';
 import { classifyTxn, isSessionWrite } from '../../ensemble/txn-view.ts';

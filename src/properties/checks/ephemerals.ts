@@ -1,4 +1,3 @@
-import type { EventNote } from '../../actions/note.ts';
 /**
  * I-EPH: every server that has applied the close of a session has deleted the session's ephemeral znodes, and no other
  * znodes. No ephemeral znode is created for a closed session.
@@ -8,6 +7,8 @@ import type { EventNote } from '../../actions/note.ts';
  * searched for those of closed sessions. Creations are checked at each commit, in the order of the committed history.
  * Exercised by a close that deletes a znode, and by a commit that creates an ephemeral znode.
  */
+
+import type { EventNote } from '../../actions/note.ts';
 import { unreachable } from '../../base/assert.ts';
 import type { Zxid } from '../../base/zxid.ts';
 import type { NameLookup } from '../../ensemble/names.ts';

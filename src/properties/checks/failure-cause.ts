@@ -7,6 +7,7 @@
  * Nothing justifies replacing a client's session without the client's knowledge. Exercised by a reply at a time when no
  * fault is recent.
  */
+
 import type { EventNote } from '../../actions/note.ts';
 import { unreachable } from '../../base/assert.ts';
 import type { Zxid } from '../../base/zxid.ts';

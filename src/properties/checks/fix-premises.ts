@@ -6,6 +6,7 @@
  * Not checked with real clients or imported data, or once a disk has lost data or the members were edited by hand.
  * Exercised by a new leader.
  */
+
 import { endangersDurability } from '../../actions/catalog.ts';
 import type { EventNote } from '../../actions/note.ts';
 import { peek } from '../../base/parts.ts';

@@ -1,4 +1,3 @@
-import type { EventNote } from '../../actions/note.ts';
 /**
  * I-CODE: no server reaches a state that its own code considers impossible: an ack, proposal or commit that matches
  * nothing, a null pointer, or an invalid state (I-11 to I-14 of Remix). In addition, no follower serves clients before
@@ -8,6 +7,8 @@ import type { EventNote } from '../../actions/note.ts';
  *
  * Checked at each 'bad' note, and when a server starts to serve clients. Exercised by the first such start.
  */
+
+import type { EventNote } from '../../actions/note.ts';
 import type { Zxid } from '../../base/zxid.ts';
 import type { NameLookup } from '../../ensemble/names.ts';
 import { describeImpossibleState } from '../../text/narration/zab.ts';

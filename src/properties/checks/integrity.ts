@@ -1,8 +1,9 @@
-import type { EventNote } from '../../actions/note.ts';
 /**
  * I-INT, integrity (DSN'11): a server delivers only what some primary broadcast. This includes deliveries by a replay
  * of the log, because everything in a log was once proposed. Checked at each delivery; exercised by the first one.
  */
+
+import type { EventNote } from '../../actions/note.ts';
 import type { Zxid } from '../../base/zxid.ts';
 import type { CheckState } from '../check-state.ts';
 import type { NoteOrigin } from '../fact.ts';

@@ -6,6 +6,7 @@
  * It times the packets on each learner's connection, and reads none of the leader's own timers. Exercised by a
  * learner's first ack.
  */
+
 import { notesOf, type EventNote } from '../../actions/note.ts';
 import { incarnationOf, keyOf, kindOf, threadId, type Item } from '../../base/step.ts';
 import type { Zxid } from '../../base/zxid.ts';

@@ -1,5 +1,3 @@
-import type { EventNote } from '../../actions/note.ts';
-import { unreachable } from '../../base/assert.ts';
 /**
  * I-LIN, linearizable writes: the writes of all clients, conditional ones and multis included, take effect one after
  * the other, each between its call and its return. A read shows the tree after the writes up to the zxid of its reply.
@@ -12,6 +10,9 @@ import { unreachable } from '../../base/assert.ts';
  *
  * The property uses only what clients observe. Exercised by a reply that shows or changes the tree.
  */
+
+import type { EventNote } from '../../actions/note.ts';
+import { unreachable } from '../../base/assert.ts';
 import type { Zxid } from '../../base/zxid.ts';
 import type { NameLookup } from '../../ensemble/names.ts';
 import { NO_SESSION, type ErrorCode, type Operation, type Result, type Stat } from '../../zookeeper/server/protocol.ts';

@@ -15,6 +15,7 @@
  * start (I-BOOT's concern) or ended by themselves. The report then says so and nothing is checked. Exercised by a
  * deadline, or an end of the run, at which the ensemble is stable.
  */
+
 import { faultEffectOf } from '../../actions/action-effect.ts';
 import type { EventNote } from '../../actions/note.ts';
 import { unreachable } from '../../base/assert.ts';

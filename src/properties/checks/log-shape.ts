@@ -1,4 +1,3 @@
-import type { EventNote } from '../../actions/note.ts';
 /**
  * I-LOG: the zxids in a server's log increase, without a gap within an epoch. Where a new epoch begins, no transaction
  * is missing or extra between the end of its initial history and its first transaction. Transactions that a complete
@@ -7,6 +6,8 @@ import type { EventNote } from '../../actions/note.ts';
  * Checked at each append against the previous record. Recovery and truncation report where a log really ends, so
  * records lost in a power loss do not count. Exercised by a server's second append.
  */
+
+import type { EventNote } from '../../actions/note.ts';
 import type { Zxid } from '../../base/zxid.ts';
 import type { NameLookup } from '../../ensemble/names.ts';
 import type { CheckState } from '../check-state.ts';

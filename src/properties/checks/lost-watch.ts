@@ -8,6 +8,7 @@
  * change. An exist watch is not lost if its znode appeared and vanished while the client was disconnected (WATCH-43). A
  * read without a reply sets no watch. Exercised by an event for a change to a watched znode.
  */
+
 import type { EventNote } from '../../actions/note.ts';
 import { maxHealthyLatencyUs } from '../causes/client-failures.ts';
 import { canSettingsCauseTimeouts } from '../causes/recent-faults.ts';

@@ -1,4 +1,3 @@
-import type { EventNote } from '../../actions/note.ts';
 /**
  * I-MONO: the zxid that a session sees never decreases, not even across reconnects (SESS-04). It is the zxid in the
  * headers of the replies to the session's calls; pings do not count (CLI-08). A new session may see older states
@@ -6,6 +5,8 @@ import type { EventNote } from '../../actions/note.ts';
  *
  * Checked when a call is answered. Exercised by a session's second reply.
  */
+
+import type { EventNote } from '../../actions/note.ts';
 import type { Zxid } from '../../base/zxid.ts';
 import type { CheckState } from '../check-state.ts';
 import type { NoteOrigin } from '../fact.ts';

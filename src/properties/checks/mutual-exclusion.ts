@@ -1,4 +1,3 @@
-import type { EventNote } from '../../actions/note.ts';
 /**
  * I-MUTEX: among the clients that believe they hold a lock, only one has an existing lock znode. A guarded write takes
  * effect only while the writer's lock znode exists.
@@ -7,6 +6,8 @@ import type { EventNote } from '../../actions/note.ts';
  * that it holds the lock for longer than its session lives. The second rule, fencing, protects the resource from such a
  * client. Exercised by a granted lock, and by a guarded write that succeeds.
  */
+
+import type { EventNote } from '../../actions/note.ts';
 import type { Zxid } from '../../base/zxid.ts';
 import type { CheckState } from '../check-state.ts';
 import type { NoteOf, NoteOrigin } from '../fact.ts';

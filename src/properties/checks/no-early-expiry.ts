@@ -6,6 +6,7 @@
  * Checked at each expiry, including a local session's, which its own server decides. Exercised by a reply on a
  * connection that is older than the session timeout.
  */
+
 import type { EventNote } from '../../actions/note.ts';
 import { canSettingsCauseTimeouts } from '../causes/recent-faults.ts';
 import type { CheckState } from '../check-state.ts';

@@ -1,4 +1,3 @@
-import type { EventNote } from '../../actions/note.ts';
 /**
  * I-UNC: clients see only committed transactions. A reply or watch event reveals the tree that it comes from. Every
  * transaction in that tree must therefore be committed at that moment: by a leader's decision, or as part of an
@@ -8,6 +7,8 @@ import type { EventNote } from '../../actions/note.ts';
  * Checked when a server queues a reply or an event. Pings are exempt, because they reveal nothing about the tree. When
  * a write is answered, its own transaction is already in the tree. Exercised by the first reply or event.
  */
+
+import type { EventNote } from '../../actions/note.ts';
 import type { Zxid } from '../../base/zxid.ts';
 import type { NameLookup } from '../../ensemble/names.ts';
 import type { CheckState } from '../check-state.ts';

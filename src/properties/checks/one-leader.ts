@@ -8,6 +8,7 @@
  * Checked when a leader is established; exercised by the first one. Source: the bug catalog, and the assumption of the
  * Zab paper (DSN'11) that each epoch has one primary.
  */
+
 import type { EventNote } from '../../actions/note.ts';
 import type { CheckState } from '../check-state.ts';
 import type { NoteOrigin } from '../fact.ts';

@@ -1,4 +1,3 @@
-import type { EventNote } from '../../actions/note.ts';
 /**
  * I-PO, primary order (DSN'11), in three parts.
  *
@@ -15,6 +14,8 @@ import type { EventNote } from '../../actions/note.ts';
  *
  * Checked at each broadcast, commit and delivery. Exercised by a server's second delivery.
  */
+
+import type { EventNote } from '../../actions/note.ts';
 import { unreachable } from '../../base/assert.ts';
 import { counterOf, epochOf, makeZxid, type Zxid } from '../../base/zxid.ts';
 import type { NameLookup } from '../../ensemble/names.ts';

@@ -4,6 +4,7 @@
  *
  * Exercised by a learner's ack of NEWLEADER.
  */
+
 import type { EventNote } from '../../actions/note.ts';
 import { unreachable } from '../../base/assert.ts';
 import { counterOf, epochOf, type Zxid } from '../../base/zxid.ts';

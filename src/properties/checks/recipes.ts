@@ -1,4 +1,3 @@
-import type { EventNote } from '../../actions/note.ts';
 /**
  * I-RECIPE: the guarantees of the recipes in ZooKeeper's documentation. An election has one leader at a time. A call
  * that waits or is done has one znode in the queue. A waiting client is woken only when the znode before its own was
@@ -6,6 +5,8 @@ import type { EventNote } from '../../actions/note.ts';
  *
  * Exercised by a completed recipe.
  */
+
+import type { EventNote } from '../../actions/note.ts';
 import { unreachable } from '../../base/assert.ts';
 import type { Zxid } from '../../base/zxid.ts';
 import type { CheckState } from '../check-state.ts';

@@ -1,4 +1,3 @@
-import type { EventNote } from '../../actions/note.ts';
 /**
  * I-REC: recovery from the newest valid snapshot and the log after it rebuilds the state that the run's history has at
  * the same zxid.
@@ -9,6 +8,8 @@ import type { EventNote } from '../../actions/note.ts';
  * that epoch. Third, the tree has the digest that the leader predicted for the last transaction, unless the tree is
  * incomplete. Uncommitted transactions at the end may survive or vanish. Exercised by a load that finds a history.
  */
+
+import type { EventNote } from '../../actions/note.ts';
 import { unreachable } from '../../base/assert.ts';
 import { epochOf, type Zxid } from '../../base/zxid.ts';
 import type { NameLookup } from '../../ensemble/names.ts';

@@ -17,6 +17,7 @@
  * Not checked if the run began with data, or while a server's tree holds uncommitted or fuzzy content. Exercised by a
  * reply.
  */
+
 import { endangersDurability } from '../../actions/catalog.ts';
 import type { EventNote } from '../../actions/note.ts';
 import { unreachable } from '../../base/assert.ts';

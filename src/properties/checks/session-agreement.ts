@@ -1,4 +1,3 @@
-import type { EventNote } from '../../actions/note.ts';
 /**
  * I-SESS: the session table of every server matches the history, a session has one owner, and an ended one does nothing
  * (ended-sessions.ts).
@@ -13,6 +12,8 @@ import type { EventNote } from '../../actions/note.ts';
  * (SESS-38). A closeSession may come from any server (SESS-23), and a new leader accepts the first server that reports
  * the session (SESS-32). Exercised by the creation of a session.
  */
+
+import type { EventNote } from '../../actions/note.ts';
 import { unreachable } from '../../base/assert.ts';
 import { epochOf, type Zxid } from '../../base/zxid.ts';
 import type { NameLookup } from '../../ensemble/names.ts';

@@ -3,6 +3,7 @@
  * reaches its client. To the other invariants, a recent fault or reconnect excuses any lost session, and those are just
  * the moments at which the limits matter.
  */
+
 import type { EventNote } from '../../actions/note.ts';
 import { unreachable } from '../../base/assert.ts';
 import { kindOf } from '../../base/step.ts';

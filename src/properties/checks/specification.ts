@@ -5,6 +5,7 @@
  *
  * Exercised by any step of the protocol.
  */
+
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { brokenCondition, describePurge, type Firing } from '../../spec/firing.ts';
 import { copyRefinement, openRefinement, refineEvent, type Refinement } from '../../spec/refinement.ts';

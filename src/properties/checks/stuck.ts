@@ -5,6 +5,7 @@
  *
  * Exercised by a look at a request that such a quorum has to answer.
  */
+
 import type { EventNote } from '../../actions/note.ts';
 import { unreachable } from '../../base/assert.ts';
 import { joinWithAnd } from '../../base/english.ts';

@@ -6,6 +6,7 @@
  *
  * Exercised by a read after a sync in the same session.
  */
+
 import type { EventNote } from '../../actions/note.ts';
 import type { CheckState } from '../check-state.ts';
 import type { NoteOrigin } from '../fact.ts';

@@ -1,4 +1,3 @@
-import type { EventNote } from '../../actions/note.ts';
 /**
  * I-TREE: the tree is consistent. Every znode has a parent that lists it, and every listed name is a znode. No znode
  * with children is deleted. A sequential create never finds its name taken, unless a client has created a znode with a
@@ -8,6 +7,8 @@ import type { EventNote } from '../../actions/note.ts';
  * once the server's tree is complete (DIG-05), these znodes in that tree. A tree that was loaded or received is checked
  * as a whole. Exercised by the creation of a znode.
  */
+
+import type { EventNote } from '../../actions/note.ts';
 import { unreachable } from '../../base/assert.ts';
 import type { Zxid } from '../../base/zxid.ts';
 import type { NameLookup } from '../../ensemble/names.ts';

@@ -1,4 +1,3 @@
-import type { EventNote } from '../../actions/note.ts';
 /**
  * I-WORD, watch before read: a client that watches a znode receives the event before it sees the new state. A server
  * sends everything to a client through one queue (WATCH-28), so the event must even precede any reply whose zxid covers
@@ -8,6 +7,8 @@ import type { EventNote } from '../../actions/note.ts';
  * one if a server has already queued the event, or if the event arrives later. Exercised by an event for a change to a
  * watched znode.
  */
+
+import type { EventNote } from '../../actions/note.ts';
 import type { Zxid } from '../../base/zxid.ts';
 import type { NameLookup } from '../../ensemble/names.ts';
 import type { CheckState } from '../check-state.ts';

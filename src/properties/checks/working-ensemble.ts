@@ -8,6 +8,7 @@
  *
  * Exercised by a reply in such a session. Hunts end their runs with these sessions (src/search/hunt/acceptance.ts).
  */
+
 import type { EventNote } from '../../actions/note.ts';
 import { unreachable } from '../../base/assert.ts';
 import { formatCount } from '../../base/english.ts';

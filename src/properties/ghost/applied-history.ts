@@ -3,6 +3,7 @@
  * remaining transactions. The rest is short: transactions that are logged but not committed, or errors. A delivery
  * therefore costs one comparison, however long the run.
  */
+
 import type { Zxid } from '../../base/zxid.ts';
 import { isSameTxn, type Txn } from '../fact.ts';
 import { itemAt, type ChunkedList } from './chunked-list.ts';

@@ -2,6 +2,7 @@
  * Records every broadcast of the run by zxid: its primary and its event. Zxids of an epoch are consecutive, so each
  * epoch is a list. Exceptions, such as one zxid given out by two leaders, are stored separately.
  */
+
 import { epochOf, type Zxid } from '../../base/zxid.ts';
 import { isSameTxn, type Txn } from '../fact.ts';
 import { copyChunkedList, itemAt, makeChunkedList, pushItem, type ChunkedList } from './chunked-list.ts';

@@ -2,6 +2,7 @@
  * Long list that forks share, in chunks that are copied on the first write after a fork. A run can commit many
  * transactions, and forking its world must stay cheap.
  */
+
 import { assert } from '../../base/assert.ts';
 
 /** Size of a chunk as a power of two, because finding an item is the hottest operation here. */

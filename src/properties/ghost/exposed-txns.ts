@@ -1,4 +1,5 @@
 /** Which uncommitted transactions a server's replies and watch events can show to a client. */
+
 import { changesZnodes } from '../../zookeeper/server/tree/txn-body.ts';
 import type { NoteOf, Txn } from '../fact.ts';
 import { absorbCommittedTail } from './applied-history.ts';

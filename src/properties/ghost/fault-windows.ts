@@ -1,8 +1,9 @@
-import { faultEffectOf, faultTraitsOf } from '../../actions/action-effect.ts';
 /**
  * When the faults on the network and on each process ended. A fault excuses only the failures of what it can reach, and
  * only for a while, so the invariants need more than the time of the last one.
  */
+
+import { faultEffectOf, faultTraitsOf } from '../../actions/action-effect.ts';
 import type { Action } from '../../actions/action.ts';
 import { endsAllFaults, type ActionNote } from '../../actions/note.ts';
 import type { ActiveFaults } from '../fact.ts';

@@ -3,6 +3,7 @@
  * properties later, so an exploration merges them only if this hash is equal too. It omits times, counts and who
  * reported something first, and covers everything that a property compares.
  */
+
 import { hashPlain, makeHash, roll, rollHash, rollText, type Hash64 } from '../../base/hash.ts';
 import { sortedKeys } from '../../base/table.ts';
 import type { CheckState } from '../check-state.ts';

@@ -6,6 +6,7 @@
  * (SYNC-57: nothing is proposed again). They form one list ordered by zxid. Each server's own history is an
  * `AppliedHistory` relative to that list.
  */
+
 import type { Zxid } from '../../base/zxid.ts';
 import type { QuorumConfig } from '../../zookeeper/zab/quorum-config.ts';
 import { makeVerifier } from '../../zookeeper/zab/quorum-verifier.ts';

@@ -2,6 +2,7 @@
  * The initial history of a run that starts from existing data directories. The invariants treat what's on disk as if
  * they had observed it being written, and check only what follows.
  */
+
 import { formsQuorum } from '../../spec/quorum.ts';
 import type { Txn } from '../fact.ts';
 import { recordBroadcast } from './broadcast-index.ts';

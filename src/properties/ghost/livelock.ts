@@ -1,4 +1,3 @@
-import { notesOf, type EventNote } from '../../actions/note.ts';
 /**
  * Detects a livelock: servers that outvote each other forever. If the order of votes is wrong, two votes may beat each
  * other. Notifications then circulate as fast as the servers can process them, and in coarse mode virtual time doesn't
@@ -13,6 +12,8 @@ import { notesOf, type EventNote } from '../../actions/note.ts';
  * changes to a better vote, so no vote ever returns. Repeated notifications carry the same vote, a repeated election
  * has a round of its own, and writes, heartbeats and clients change no vote.
  */
+
+import { notesOf, type EventNote } from '../../actions/note.ts';
 import { pluralize } from '../../base/english.ts';
 import { peek } from '../../base/parts.ts';
 import { threadId } from '../../base/step.ts';

@@ -1,4 +1,5 @@
 /** Deadlines and counters of the bounded-liveness property. */
+
 import type { Zxid } from '../../base/zxid.ts';
 
 export interface LivenessOptions {

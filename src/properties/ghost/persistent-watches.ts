@@ -4,6 +4,7 @@
  * after the reply to setWatches2 (WATCH-41), or at the latest after the first reply to anything else. A change causes
  * one event, however many watches concern it (WATCH-16), and however often one multi makes it.
  */
+
 import type { Zxid } from '../../base/zxid.ts';
 import type { ZnodeChange } from '../../ensemble/txn-view.ts';
 import type { NoteOf } from '../fact.ts';

@@ -2,6 +2,7 @@
  * Finds the transaction immediately before another: the previous zxid within an epoch, or the last one of the epoch's
  * initial history.
  */
+
 import { counterOf, epochOf, type Zxid } from '../../base/zxid.ts';
 import type { GhostState } from './ghost.ts';
 

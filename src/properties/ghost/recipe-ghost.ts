@@ -1,9 +1,10 @@
-import type { EventNote } from '../../actions/note.ts';
 /**
  * Tracks the znodes that recipes (locks, elections, barriers, and queues) use: the call that created each one, the
  * client that holds something through it, and when it was deleted. All of this follows from the committed history,
  * which is read incrementally, and only once a client uses a recipe.
  */
+
+import type { EventNote } from '../../actions/note.ts';
 import type { Zxid } from '../../base/zxid.ts';
 import type { ZnodeChange } from '../../ensemble/txn-view.ts';
 import { tagOf } from '../../zookeeper/client/sequence.ts';

@@ -3,6 +3,7 @@
  * znode's present and past number of children. It computes by itself which znodes a closed session deletes, because the
  * list in a closeSession is only the leader's view.
  */
+
 import type { Zxid } from '../../base/zxid.ts';
 import { classifyTxn, forEachZnodeChange, type ZnodeChange } from '../../ensemble/txn-view.ts';
 import type { Txn } from '../fact.ts';

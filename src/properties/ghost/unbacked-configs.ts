@@ -3,6 +3,7 @@
  * missing after it was proposed, or so shortly before that its leader couldn't know. Otherwise the configuration is
  * unbacked, and excuses nothing.
  */
+
 import { formsQuorum } from '../../spec/quorum.ts';
 import { configIn, lastSeenConfig } from '../../zookeeper/zab/quorum-config.ts';
 import type { Txn } from '../fact.ts';

@@ -1,4 +1,5 @@
 /** Updates the checker's shared history (the ghost state) from what a client reports. */
+
 import type { EventNote } from '../../actions/note.ts';
 import type { NoteOf, NoteOrigin } from '../fact.ts';
 import { isCommitted } from './applied-history.ts';

@@ -1,9 +1,10 @@
-import type { EventNote } from '../../actions/note.ts';
 /**
  * The watches that each client relies on, and the events that are due for them. If a change is committed after the zxid
  * at which a watch was set, the client must receive an event before any reply that shows the change (WATCH-28). I-WORD
  * and I-WLOST share this memory.
  */
+
+import type { EventNote } from '../../actions/note.ts';
 import { sortedKeys } from '../../base/table.ts';
 import type { Zxid } from '../../base/zxid.ts';
 import type { ZnodeChange } from '../../ensemble/txn-view.ts';

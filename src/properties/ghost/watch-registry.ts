@@ -1,4 +1,5 @@
 /** The registry of watches that clients rely on. The trackers for one-shot and persistent watches both write to it. */
+
 import type { Zxid } from '../../base/zxid.ts';
 import type { ZnodeChange } from '../../ensemble/txn-view.ts';
 import type { NoteOf } from '../fact.ts';

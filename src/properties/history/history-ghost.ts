@@ -1,4 +1,5 @@
 /** State for the invariants that check client histories. It's plain data, so it can be copied when the run forks. */
+
 import type { Zxid } from '../../base/zxid.ts';
 import type { Operation } from '../../zookeeper/server/protocol.ts';
 import type { CallIdentity } from './history.ts';

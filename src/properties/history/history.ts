@@ -1,9 +1,10 @@
-import type { EventNote } from '../../actions/note.ts';
 /**
  * History of the clients: each call, its time, and its reply. It contains nothing from the servers' internal state, so
  * histories that real clients recorded can be checked in the same way. Entries are in the order in which they
  * happened.
  */
+
+import type { EventNote } from '../../actions/note.ts';
 import type { Zxid } from '../../base/zxid.ts';
 import type { NameLookup } from '../../ensemble/names.ts';
 import { isWrite, type ErrorCode, type Operation, type Result } from '../../zookeeper/server/protocol.ts';

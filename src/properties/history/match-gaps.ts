@@ -3,6 +3,7 @@
  * explains at most one change, and only one that happened after the call was made. Versions fix the order, so this is
  * bipartite matching rather than a search over orderings.
  */
+
 import {
   candidateWritesFor,
   type CandidateWrite,

@@ -1,4 +1,5 @@
 /** Updates the history of client calls from what the clients report. */
+
 import type { EventNote } from '../../actions/note.ts';
 import type { CreateOperation, Operation } from '../../zookeeper/server/protocol.ts';
 import type { NoteOrigin } from '../fact.ts';

@@ -1,4 +1,5 @@
 /** Compares what a reply says about one znode with what earlier replies showed. */
+
 import type { Zxid } from '../../base/zxid.ts';
 import type { LinearizabilityViolation as Contradiction } from '../checks/linearizable.ts';
 import type { CallIdentity } from './history.ts';

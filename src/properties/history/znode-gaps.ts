@@ -1,4 +1,5 @@
 /** A gap is an unobserved change that must have happened between two known states of a znode. This file finds the gaps. */
+
 import type { Zxid } from '../../base/zxid.ts';
 import {
   NO_ZNODE_GAPS,

@@ -4,6 +4,7 @@
  * that a client knows of, or one whose outcome is unknown. Replies may come in any order; each is compared only with
  * its neighbors.
  */
+
 import type { Bytes } from '../../base/bytes.ts';
 import type { Zxid } from '../../base/zxid.ts';
 import type { OpenCall } from './history-ghost.ts';

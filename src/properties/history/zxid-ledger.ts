@@ -2,6 +2,7 @@
  * Records the zxids of answered writes. Each transaction has a zxid of its own, so an unanswered call that took effect
  * must have had a free one.
  */
+
 import { epochOf, type Zxid } from '../../base/zxid.ts';
 import type { CallIdentity } from './history.ts';
 

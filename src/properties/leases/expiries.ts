@@ -4,6 +4,7 @@
  * at which the tracker polls for due sessions. So a pause, a partition, or a newer leader needs no excuse. It reads
  * none of the tracker's own deadlines.
  */
+
 import { notesOf } from '../../actions/note.ts';
 import { incarnationOf, kindOf, type Item } from '../../base/step.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';

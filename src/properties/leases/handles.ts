@@ -3,6 +3,7 @@
  * for its whole life (CLI-01 to CLI-04, CLI-07). A client is late only for time that its SendThread chose to sleep, so
  * a pause or a stall needs no excuse.
  */
+
 import { notesOf, type EventNote } from '../../actions/note.ts';
 import { peek } from '../../base/parts.ts';
 import { incarnationOf, kindOf } from '../../base/step.ts';

@@ -1,4 +1,5 @@
 /** A process keeps its timeouts by its own clock, so a clock that runs fast or slow needs no excuse. */
+
 import { peek } from '../../base/parts.ts';
 import { localTimeAt } from '../../kernel/clock.ts';
 import { nodeOf } from '../../kernel/node-index.ts';

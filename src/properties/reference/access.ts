@@ -2,6 +2,7 @@
  * Permissions in the reference model. The model sees only a client's calls, so some answers depend on things that it
  * doesn't know.
  */
+
 import { PERMS, type Acl, type AclEntry } from '../../zookeeper/server/protocol.ts';
 
 /**

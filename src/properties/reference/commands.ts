@@ -3,6 +3,7 @@
  * each must achieve, but little about the requests that it takes. So it checks only a command that ran alone on an
  * up-to-date server, and whose requests met no errors besides missing znodes.
  */
+
 import type { EventNote } from '../../actions/note.ts';
 import { compareText } from '../../base/text.ts';
 import type { Zxid } from '../../base/zxid.ts';

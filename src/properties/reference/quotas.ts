@@ -1,4 +1,5 @@
 /** Quotas in the reference model, which counts each subtree afresh instead of keeping a running total. */
+
 import { bytesLength, type Bytes } from '../../base/bytes.ts';
 import type { Zxid } from '../../base/zxid.ts';
 import type { GhostState } from '../ghost/ghost.ts';

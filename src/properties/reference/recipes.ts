@@ -2,6 +2,7 @@
  * Reference model of a single call of a recipe. It knows which results the replies to the call's requests allow, and
  * what the call may wait for. Whether those replies are right is checked separately (replies.ts).
  */
+
 import { compareText } from '../../base/text.ts';
 import type { RecipeOperation, SequenceOperation } from '../../zookeeper/client/items.ts';
 import { errorOf, tagOf } from '../../zookeeper/client/sequence.ts';

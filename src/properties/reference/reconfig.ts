@@ -1,8 +1,9 @@
-import type { ZooConfig } from '../../ensemble/spec.ts';
 /**
  * Derives the outcome of a reconfiguration from the request. The model covers majorities and members in the usual
  * notation.
  */
+
+import type { ZooConfig } from '../../ensemble/spec.ts';
 import type { Operation } from '../../zookeeper/server/protocol.ts';
 import { READ_ACL_UNSAFE, PERMS } from '../../zookeeper/server/protocol.ts';
 import type { TxnBody } from '../../zookeeper/server/tree/txn-body.ts';

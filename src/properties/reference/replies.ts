@@ -2,6 +2,7 @@
  * Checks replies against the reference model. A reply names the zxid of the tree that it shows, which for a write is
  * that of its own transaction.
  */
+
 import type { Zxid } from '../../base/zxid.ts';
 import { PERMS, STAT_FIELDS, type Operation, type Result, type Stat } from '../../zookeeper/server/protocol.ts';
 import { listOf } from '../../zookeeper/server/tree/name-set.ts';

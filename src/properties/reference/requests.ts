@@ -1,4 +1,5 @@
 /** Pairs each committed transaction with the request that caused it, even if the client never gets the reply. */
+
 import { counterOf, epochOf, type Zxid } from '../../base/zxid.ts';
 import { isWrite } from '../../zookeeper/server/protocol.ts';
 import { bodyOf } from '../../zookeeper/server/tree/txn-body.ts';

@@ -2,6 +2,7 @@
  * Who has asked for the end of each session: its client, or a server that expired it. Nothing else may end one. The
  * checks of an expiry run only when a server reports it, so a close that nobody reports would pass them all.
  */
+
 import type { EventNote } from '../../actions/note.ts';
 import { epochOf } from '../../base/zxid.ts';
 import { classifyTxn } from '../../ensemble/txn-view.ts';

@@ -3,6 +3,7 @@
  * history and keeps every earlier state of each znode, so a reply can be compared with the tree at its zxid. It shares
  * no rule with the servers.
  */
+
 import { noBytes, type Bytes } from '../../base/bytes.ts';
 import type { Zxid } from '../../base/zxid.ts';
 import { NO_SESSION, OPEN_ACL_UNSAFE, READ_ACL_UNSAFE, type Acl } from '../../zookeeper/server/protocol.ts';

@@ -2,6 +2,7 @@
  * Each client's watches in the reference model. I-WLOST makes sure that a watch fires. This model makes sure that
  * nothing else does, and that checkWatches and removeWatches find exactly the watches that are set.
  */
+
 import type { EventNote } from '../../actions/note.ts';
 import type { Zxid } from '../../base/zxid.ts';
 import type { WatchTable } from '../../zookeeper/client/note.ts';

@@ -2,6 +2,7 @@
  * Derives the outcome of a write from the client's request and the tree before it, and compares the leader's
  * transaction with that. Each operation lists its reasons to fail in the order in which ZooKeeper checks them.
  */
+
 import { bytesLength, type Bytes } from '../../base/bytes.ts';
 import type { Zxid } from '../../base/zxid.ts';
 import { NO_SESSION, PERMS, type Acl, type ErrorCode, type Operation } from '../../zookeeper/server/protocol.ts';

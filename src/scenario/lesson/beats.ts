@@ -2,6 +2,7 @@
  * Beats are the steps of a lesson. Each may run the scenario further and ask a question, whose correct answer is
  * determined by the run itself.
  */
+
 import { parseDuration } from '../../base/duration.ts';
 import { hashString } from '../../base/hash.ts';
 import type { LessonBeat, STAGE_DETAILS, ScriptLines } from '../document.ts';

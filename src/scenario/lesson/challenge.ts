@@ -1,4 +1,5 @@
 /** The parts of a challenge, whichever of their forms the file uses. */
+
 import type { LessonBeat, ScriptLines } from '../document.ts';
 import { splitConditions } from '../run-condition.ts';
 

@@ -1,4 +1,5 @@
 /** Checks the keys of a lesson's challenge before it runs. */
+
 import { isControlVerb, VERB_NAMES } from '../../actions/catalog.ts';
 import { checkState } from '../check-conditions.ts';
 import type { LessonBeat, ScriptLines } from '../document.ts';

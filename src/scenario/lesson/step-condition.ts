@@ -1,4 +1,5 @@
 /** The conditions of a lesson's step. Besides the present state, they can ask what has happened since the step began. */
+
 import {
   parseConditions,
   parseRunCondition,

@@ -1,5 +1,6 @@
-import { lacksCorrection } from '../../base/corrections.ts';
 /** Which program each client of a scenario runs. */
+
+import { lacksCorrection } from '../../base/corrections.ts';
 import type { ClientProgram, ProgramFiles } from '../../programs/program.ts';
 import type { ScenarioDocument } from '../document.ts';
 import { typeOptions } from './option-types.ts';

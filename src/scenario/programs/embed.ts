@@ -2,6 +2,7 @@
  * Puts programs' source code into a scenario's text. This happens as soon as a scenario file is read, so links,
  * counterexamples, and queued jobs carry their code, and nothing else ever reads a file.
  */
+
 import { escapeControlChars } from '../../base/text.ts';
 import { collectFiles, normalizeFileName, SCRIPT_FILE } from '../../programs/files.ts';
 import type { ProgramFiles } from '../../programs/program.ts';

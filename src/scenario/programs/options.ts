@@ -1,5 +1,6 @@
-import { replaceEntry } from '../edit-entry.ts';
 /** A scenario's `options`: the second argument of every program. */
+
+import { replaceEntry } from '../edit-entry.ts';
 import { InputError } from '../input-error.ts';
 import { isRecord, readYaml, valueAt } from '../yaml-text.ts';
 import { typeValue } from './option-types.ts';

@@ -1,4 +1,5 @@
 /** Checks that a scenario's programs can run. */
+
 import { normalizeFileName, SCRIPT_FILE } from '../../programs/files.ts';
 import { installedInterpreter } from '../../programs/interpreter.ts';
 import { mainFileOf, type ProgramFiles } from '../../programs/program.ts';

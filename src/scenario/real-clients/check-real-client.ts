@@ -1,4 +1,5 @@
 /** Says why a line or a condition can't apply to a real client, although a simulated one could take its place. */
+
 import { isNodeRef, refsInLine, type ParsedLine } from '../../actions/line.ts';
 import { parseServerRefs, ROLE_NAMES } from '../../actions/server-ref.ts';
 import { EXTERNAL_CLIENTS_NODE_NAME } from '../../ensemble/external-clients.ts';

@@ -1,4 +1,5 @@
 /** Makes the table of ZooKeeper's settings available under a scenario's `ensemble`. */
+
 import * as z from 'zod/mini';
 import { assert } from '../../base/assert.ts';
 import { SYSTEM_PROPERTY_TEXT, ZOO_CFG_SETTING_TEXT, type SettingText } from '../../text/settings.ts';

@@ -2,6 +2,7 @@
  * The settings `group.N` and `weight.N`, which make quorums hierarchical, in a zoo.cfg or under a scenario's
  * `ensemble`.
  */
+
 import * as z from 'zod/mini';
 import { isWellGrouped, makeVerifier } from '../../zookeeper/zab/quorum-verifier.ts';
 import { InputError } from '../input-error.ts';

@@ -1,4 +1,5 @@
 /** Errors for settings in a `restart` or `add` line that doesn't take them. */
+
 import { SETTING_SHAPES } from '../../actions/restart-settings.ts';
 import { joinWithAnd } from '../../base/english.ts';
 import { SETTING_SCHEMAS } from '../document.ts';

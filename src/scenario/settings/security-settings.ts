@@ -1,4 +1,5 @@
 /** Reads the settings for SASL and TLS. The gateway opens the files that they name. */
+
 import {
   InvalidSettingError,
   isTrue,

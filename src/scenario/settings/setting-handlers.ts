@@ -2,6 +2,7 @@
  * Handlers that say what Zablab does with a ZooKeeper setting: apply it to the ensemble's configuration, refuse it, or
  * ignore it for a stated reason.
  */
+
 import type { ZooConfig } from '../../ensemble/spec.ts';
 import type { ServerConfig } from '../../zookeeper/server/config/config.ts';
 import type { SourceLocation } from '../input-error.ts';

@@ -5,6 +5,7 @@
  * Both `serve` and scenarios read it. As in ZooKeeper, a line of zoo.cfg that the file format doesn't define becomes
  * the property `zookeeper.<key>`.
  */
+
 import { hashNamed } from '../../zookeeper/server/tree/digest-hashes.ts';
 import { addAuthProvider, securitySettingHandler } from './security-settings.ts';
 import {

@@ -1,4 +1,5 @@
 /** Reads and writes links (src/scenario/link.ts), using the compression streams that browsers and Node share. */
+
 import {
   formatLinkFragment,
   completeLink,

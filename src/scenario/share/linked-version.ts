@@ -2,6 +2,7 @@
  * A link keeps its version outside the scenario. Where a later version corrected the model, the text gets a
  * `traceVersion` that selects the old one.
  */
+
 import { mayHaveRunDifferently } from '../../base/corrections.ts';
 import type { RunLink } from '../link.ts';
 

@@ -1,4 +1,5 @@
 /** Finds what's wrong with a workload's command, or with a condition on a measurement. */
+
 import { describeCommandFault } from '../../text/command-faults.ts';
 import type { MeasurementUnit } from '../../text/measurements.ts';
 import { CommandError } from '../../zookeeper/client/command-error.ts';

@@ -1,4 +1,5 @@
 /** Rejects a scenario whose groups of clients need more nodes than a run can have. */
+
 import { formatCount } from '../../base/english.ts';
 import { NODES_MAX } from '../../kernel/link-connect.ts';
 import type { Scenario } from '../parse-scenario.ts';

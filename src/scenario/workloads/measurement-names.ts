@@ -1,4 +1,5 @@
 /** The measurements that a scenario can have, and conditions on them, such as `app has outage below 10s`. */
+
 import { parseDuration } from '../../base/duration.ts';
 import { parseQuantity, splitQuantity } from '../../base/quantity.ts';
 import { nameCommands } from '../../measurements/command-names.ts';

@@ -1,6 +1,7 @@
+/** Unrolls the `repeat` lines of a script and the operations of groups, so that nothing else has to know about them. */
+
 import { isVerb, resolveVerbAlias } from '../../actions/catalog.ts';
 import { ROLE_NAMES } from '../../actions/server-ref.ts';
-/** Unrolls the `repeat` lines of a script and the operations of groups, so that nothing else has to know about them. */
 import { formatCount } from '../../base/english.ts';
 import type { DeclaredSets } from '../declared-names.ts';
 import { inputErrorAt } from '../error-with-fix.ts';

@@ -1,4 +1,5 @@
 /** Refuses a script whose workloads are certain to send more than a run can hold in memory. */
+
 import { formatCount } from '../../base/english.ts';
 import { REQUESTS_MAX } from '../../measurements/measure.ts';
 import { usesCounter } from '../../zookeeper/client/workload.ts';

@@ -2,6 +2,7 @@
  * Counts what the user's bugs do to the runs of one chunk. A function shows its effect by answering differently. A
  * plain value can be read without mattering, so the chunk's first run that reads one is repeated without that bug.
  */
+
 import { findMutation } from '../../mutations/catalog.ts';
 import { editedPoints } from '../../mutations/custom-mutations.ts';
 import type { DecisionPoint } from '../../mutations/observe-decisions.ts';

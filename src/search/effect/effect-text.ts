@@ -1,4 +1,5 @@
 /** Words the counts of affected runs, for the command and the Hunt page. */
+
 import { formatCount, joinWithAnd, pluralize } from '../../base/english.ts';
 import { isCustomMutation } from '../../mutations/custom-mutations.ts';
 import {

@@ -1,4 +1,5 @@
 /** How many of a hunt's runs a change affected. A hunt that finds nothing has tested the change only in those. */
+
 import { isCustomMutation } from '../../mutations/custom-mutations.ts';
 
 /** Runs that were repeated without the change. */

@@ -1,4 +1,5 @@
 /** Hashes a hunt's run, to tell whether a change made any difference to it. */
+
 import { notesOf } from '../../actions/note.ts';
 import { hashString, type Hash64 } from '../../base/hash.ts';
 import { rollEvent } from '../../kernel/trace-hash.ts';

@@ -1,4 +1,5 @@
 /** Records which of some rules a run consults, and hashes its events. It only reads, so the run stays the same. */
+
 import type { Hash64 } from '../../base/hash.ts';
 import { BUG_FREE_DECISIONS } from '../../ensemble/spec.ts';
 import type { World } from '../../kernel/world.ts';

@@ -1,4 +1,5 @@
 /** Writes the runs that a hunt gives a seed as scenarios, so that they can be replayed with and without a change. */
+
 import { affectsRun, notesOf } from '../../actions/note.ts';
 import { formatDuration } from '../../base/duration.ts';
 import type { World } from '../../kernel/world.ts';

@@ -1,4 +1,5 @@
 /** Chooses a built-in scenario from which a hunt reaches a change that random runs didn't. */
+
 import { findMutation } from '../../mutations/catalog.ts';
 import { bugScenarioId } from '../../text/bugs/entry.ts';
 import { listUntestedRules, type BugEffect } from './effect.ts';

@@ -1,4 +1,5 @@
 /** Limits of an exploration, from the section `explore` of the scenario. Command-line options override them. */
+
 import type { ExplorationSettings } from '../../scenario/document.ts';
 
 /** Kinds of events with a limited number of uses on each path. */

@@ -2,6 +2,7 @@
  * A copy of an explored world that really runs its moves, without the explorer's caches, so that its times are those of
  * the saved run.
  */
+
 import { notesOf } from '../../actions/note.ts';
 import { forkEnsemble } from '../../ensemble/ensemble.ts';
 import { beginChoosing, endChoosing } from '../../kernel/manual-scheduling.ts';

@@ -1,4 +1,5 @@
 /** The results of an exploration as its clients see them. */
+
 import { affirmed, parseCondition, type Condition } from '../../scenario/condition.ts';
 import { expectedCondition } from '../../scenario/expected-condition.ts';
 import type { Scenario } from '../../scenario/parse-scenario.ts';

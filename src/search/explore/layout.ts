@@ -3,6 +3,7 @@
  * connections made so far. The parts don't contain this information themselves. A cached effect can be applied to
  * another state only if the slots mean the same there.
  */
+
 import { assert } from '../../base/assert.ts';
 import { makeHash, roll, rollText, type Hash64 } from '../../base/hash.ts';
 import { peek, type Parts } from '../../base/parts.ts';

@@ -3,6 +3,7 @@
  * what all nodes share, such as the network. A node's possible events depend on nothing else, so they're computed once
  * for each distinct view.
  */
+
 import { assert } from '../../base/assert.ts';
 import { makeHash, roll, type Hash64 } from '../../base/hash.ts';
 import type { PartsImage } from '../../base/parts-snapshot.ts';

@@ -1,4 +1,5 @@
 /** Describes the final state of a path as text. Equal outcomes give equal texts, whatever path led to them. */
+
 import { zxidText } from '../../base/zxid.ts';
 import { serverView } from '../../ensemble/views.ts';
 import type { PathUsage } from './budget.ts';

@@ -3,6 +3,7 @@
  * up while its stale reply is still on the way, and someone who steps through the run would see a picture that
  * contradicts the reply.
  */
+
 import { isServer } from '../../ensemble/views.ts';
 import type { ExplorationModel } from './model.ts';
 import {

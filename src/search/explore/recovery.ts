@@ -3,6 +3,7 @@
  * an ordinary run, so the recovery has one timing. At each change that a client could notice, a request or another
  * fault may come.
  */
+
 import { hashPlain, makeHash } from '../../base/hash.ts';
 import { peek } from '../../base/parts.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';

@@ -1,4 +1,5 @@
 /** Lists the results that clients can see, from an exploration and from the same one with its clients on other servers. */
+
 import { InputError } from '../../scenario/input-error.ts';
 import type { Scenario } from '../../scenario/parse-scenario.ts';
 import type { RunOptions } from '../../simulation/run-scenario.ts';

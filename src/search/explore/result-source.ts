@@ -2,6 +2,7 @@
  * A search that finds results for one placement of the clients. Across a fault, it tries every order up to the fault,
  * lets the world recover by its clock (recovery.ts), and then tries every order again.
  */
+
 import type { Violation } from '../../properties/catalog.ts';
 import { applyMove, forkBranch, type Branch } from './branch.ts';
 import { makePathUsage } from './budget.ts';

@@ -2,6 +2,7 @@
  * Set of 64-bit keys in typed arrays with open addressing. A slot takes eight bytes and no object, so that millions of
  * states fit into memory.
  */
+
 import { assert } from '../../base/assert.ts';
 
 export interface StateSet {

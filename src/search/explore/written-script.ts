@@ -2,6 +2,7 @@
  * A scenario as its author wrote it. Its `lines` are numbered differently, because they unroll `repeat` and leave out
  * what's `off`.
  */
+
 import { isControlVerb } from '../../actions/catalog.ts';
 import type { Scenario, ScriptLine } from '../../scenario/parse-scenario.ts';
 import { readScenarioYaml } from '../../scenario/variables.ts';

@@ -2,6 +2,7 @@
  * Draws single faults for a hunt of an application: in the clients that allow them, in the network, and in ZooKeeper's
  * servers.
  */
+
 import { allowsFault, asWritten, CLIENT_FAULTS, SERVER_FAULTS } from '../../actions/chaos-faults.ts';
 import { establishedLeader } from '../../actions/server-ref.ts';
 import type { FaultLine } from '../../actions/verbs/chaos.ts';

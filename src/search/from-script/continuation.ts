@@ -3,6 +3,7 @@
  * recorded as a click. It has a microsecond to itself and precedes that moment's events, so its time alone reproduces
  * it.
  */
+
 import type { Action } from '../../actions/action.ts';
 import { actionsForLine, actionToScriptLine } from '../../actions/line.ts';
 import { affectsRun } from '../../actions/note.ts';

@@ -3,6 +3,7 @@
  * because they would break the application's own rules. Most faults come right after a process learns something, and
  * many come in pairs.
  */
+
 import { allowsFault, asWritten } from '../../actions/chaos-faults.ts';
 import { notesOf, type EventNote } from '../../actions/note.ts';
 import type { FaultLine } from '../../actions/verbs/chaos.ts';

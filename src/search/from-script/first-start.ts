@@ -1,8 +1,9 @@
-import { isControlVerb } from '../../actions/catalog.ts';
 /**
  * Extra runs that inject a fault while an application starts for the first time. A script usually waits for that, so
  * the runs that continue the script never interrupt it.
  */
+
+import { isControlVerb } from '../../actions/catalog.ts';
 import { notesOf } from '../../actions/note.ts';
 import { makeKey, streamOf } from '../../base/random.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';

@@ -1,4 +1,5 @@
 /** Continues a run with the requests and faults of one of the hunts' strategies. */
+
 import type { Action } from '../../actions/action.ts';
 import { allowsFault } from '../../actions/chaos-faults.ts';
 import type { ClientFaultKind } from '../../ensemble/spec.ts';

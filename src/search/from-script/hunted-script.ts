@@ -2,6 +2,7 @@
  * Writes a run as one scenario that needs nothing else, so that threads, browser workers, and other machines can hunt
  * from it.
  */
+
 import { formatDuration } from '../../base/duration.ts';
 import type { ManualAction } from '../../scenario/click.ts';
 import { formatScenarioYaml } from '../../scenario/format.ts';

@@ -2,6 +2,7 @@
  * One run of a hunt from a starting point. `hunt --from-script`, hunts of applications, and the workbench's search all
  * use it.
  */
+
 import type { RawScriptLine } from '../../actions/verb.ts';
 import { installedInterpreter } from '../../programs/interpreter.ts';
 import type { Violation } from '../../properties/catalog.ts';

@@ -2,6 +2,7 @@
  * Runs the seeds of a hunt from a script. A counterexample is the scenario itself, with the hunt's actions added as
  * clicks.
  */
+
 import { formatDuration } from '../../base/duration.ts';
 import { VERSION } from '../../base/version.ts';
 import { embeddedMutationCode } from '../../mutations/custom-mutations.ts';

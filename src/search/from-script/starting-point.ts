@@ -2,6 +2,7 @@
  * The moment of a scenario's run from which a hunt continues at random. Each seed forks it, so the script is played
  * only once.
  */
+
 import { FAULT_SEARCH_PROPERTIES, type PropertyId } from '../../properties/catalog.ts';
 import type { Scenario } from '../../scenario/parse-scenario.ts';
 import { isApplication } from '../../simulation/application-rules.ts';

@@ -1,4 +1,5 @@
 /** Groups the runs that crashed or hung, so that a bug that affects most runs is reported once. */
+
 import type { Counterexample } from './campaign.ts';
 import type { AbortedRun } from './chunk.ts';
 

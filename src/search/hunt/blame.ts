@@ -2,6 +2,7 @@
  * Decides which bugs a counterexample is blamed on. A seed may need a second bug only because that bug changes the
  * run's timing. The hunt turns off what it blames, so it would never find that bug.
  */
+
 import { activeMutationIds } from '../shrink/mutations.ts';
 import { currentShrinkResult, prepareShrinkJob } from '../shrink/shrink.ts';
 import type { Counterexample } from './campaign.ts';

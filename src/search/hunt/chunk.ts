@@ -1,4 +1,5 @@
 /** A chunk is a range of seeds that one worker runs and reports on. Its result is the same on every computer. */
+
 import { InputError } from '../../scenario/input-error.ts';
 import { HeapFullError } from '../../simulation/run-guard.ts';
 import { makeEffectCounter } from '../effect/effect-counter.ts';

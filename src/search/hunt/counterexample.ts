@@ -1,10 +1,11 @@
-import { actionToScriptLine } from '../../actions/line.ts';
-import type { RawScriptLine } from '../../actions/verb.ts';
-import { formatDuration } from '../../base/duration.ts';
 /**
  * Writes a randomly generated run as a scenario file. Every action becomes a timed script line, so the file alone
  * reproduces the run.
  */
+
+import { actionToScriptLine } from '../../actions/line.ts';
+import type { RawScriptLine } from '../../actions/verb.ts';
+import { formatDuration } from '../../base/duration.ts';
 import { VERSION } from '../../base/version.ts';
 import { embeddedMutationCode } from '../../mutations/custom-mutations.ts';
 import type { PropertyReport } from '../../properties/checker.ts';

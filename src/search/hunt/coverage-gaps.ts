@@ -1,4 +1,5 @@
 /** Records which settings, requests, messages, and faults runs have tested, and lists the ones that no run has. */
+
 import { notesOf } from '../../actions/note.ts';
 import { compareText } from '../../base/text.ts';
 import type { World } from '../../kernel/world.ts';

@@ -4,6 +4,7 @@
  * epoch, and its last ack's epoch, and how its log compares with the committed history. Server identities are ignored.
  * Two runs with the same states count as having tested the same behavior.
  */
+
 import { epochOf } from '../../base/zxid.ts';
 import type { World } from '../../kernel/world.ts';
 import { lastCommittedZxid, type GhostState, type ServerGhost } from '../../properties/ghost/ghost.ts';

@@ -3,6 +3,7 @@
  * and ends as soon as it has read its disk. The original run continues unaffected. A probe takes a few events, whereas
  * a crash in the run itself costs an election and a synchronization.
  */
+
 import type { Action } from '../../actions/action.ts';
 import { affectsRun, notesOf } from '../../actions/note.ts';
 import { own } from '../../base/parts.ts';

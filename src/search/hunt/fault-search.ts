@@ -2,6 +2,7 @@
  * Hunts from a moment of the workbench's open run. The result is a short list of clicks that leads the run from there
  * to a violation.
  */
+
 import type { PropertyId, Violation } from '../../properties/catalog.ts';
 import type { ManualAction } from '../../scenario/click.ts';
 import type { Scenario } from '../../scenario/parse-scenario.ts';

@@ -1,4 +1,5 @@
 /** Ranks violations by what they cost a client. */
+
 import type { PropertyId, ViolationFor } from '../../properties/catalog.ts';
 import type { Counterexample, HuntSettings } from './campaign.ts';
 import { getsLongSearch } from './own-change.ts';

@@ -3,6 +3,7 @@
  * The caller runs the chunks in threads or web workers. It takes tasks from nextChunkTask and returns their reports
  * with addChunkReport.
  */
+
 import { isCustomMutation } from '../../mutations/custom-mutations.ts';
 import {
   makeAbortedRunGroup,

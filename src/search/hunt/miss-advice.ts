@@ -1,4 +1,5 @@
 /** Decides what a hunt that missed its chosen bugs suggests: walks, or another size. */
+
 import { isRecord } from '../../scenario/yaml-text.ts';
 import { APPLICATION_STRATEGY } from '../strategies/strategy.ts';
 

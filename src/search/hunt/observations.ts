@@ -1,4 +1,5 @@
 /** What a hunt records while one run is in progress, and when that run ends. */
+
 import { affectsRun, notesOf } from '../../actions/note.ts';
 import { peek } from '../../base/parts.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';

@@ -1,4 +1,5 @@
 /** What's special about a hunt of the user's own change, which nobody has shown to be harmful yet. */
+
 import { isCustomMutation } from '../../mutations/custom-mutations.ts';
 import type { Counterexample, HuntSettings } from './campaign.ts';
 

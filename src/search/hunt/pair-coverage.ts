@@ -1,9 +1,10 @@
-import { notesOf } from '../../actions/note.ts';
 /**
  * Situations that runs have reached. A situation is a pair of facts about one server at one event: its role, files,
  * running thread, evaluated rules and faults. Pairs of roles of two servers count too. Pairs that no run has reached
  * show what a hunt has not tested.
  */
+
+import { notesOf } from '../../actions/note.ts';
 import { peek } from '../../base/parts.ts';
 import { kindOf } from '../../base/step.ts';
 import type { Decisions } from '../../ensemble/spec.ts';

@@ -1,4 +1,5 @@
 /** What a search learns about an application's programs, besides violations. */
+
 import { joinWithAnd } from '../../base/english.ts';
 import { formatWarning, programWarning } from '../../simulation/warnings/warning.ts';
 

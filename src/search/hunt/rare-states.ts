@@ -2,6 +2,7 @@
  * States that few runs reach. A hunt counts the runs that reach each one, so that a change that makes one unreachable
  * gets noticed.
  */
+
 import type { EventNote } from '../../actions/note.ts';
 import { counterOf } from '../../base/zxid.ts';
 import type { NoteOf, NoteType } from '../../properties/fact.ts';

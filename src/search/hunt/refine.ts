@@ -1,4 +1,5 @@
 /** Turns a hunt's find into what its user sees: it extends a broken rule into harm, and minimizes the counterexample. */
+
 import { countSteps } from '../shrink/document.ts';
 import { currentShrinkResult } from '../shrink/shrink.ts';
 import { strategyForSeed, type StrategyName } from '../strategies/strategy.ts';

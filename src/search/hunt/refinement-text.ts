@@ -1,4 +1,5 @@
 /** Says how far the search for harm and minimizing got, for the command and the Hunt page. */
+
 import { pluralize } from '../../base/english.ts';
 import { isBrokenRule, type HarmLevel } from './harm-level.ts';
 import type { HuntCounterexample } from './hunt-state.ts';

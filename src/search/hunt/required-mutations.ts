@@ -1,4 +1,5 @@
 /** Finds which mutations a violation needs. Without any one of them, the same seed no longer violates the property. */
+
 import { assert } from '../../base/assert.ts';
 import { BUG_FREE_DECISIONS, type Decisions } from '../../ensemble/spec.ts';
 import { findMutation, sortMutations } from '../../mutations/catalog.ts';

@@ -1,4 +1,5 @@
 /** Finds out which of a run's bugs cause a violation, by repeating the run with fewer of them. */
+
 import { isInReleases, NEWEST_RELEASE } from '../../mutations/releases.ts';
 import type { Violation } from '../../properties/catalog.ts';
 import { finalPropertyReports } from '../../properties/checker.ts';

@@ -1,4 +1,5 @@
 /** Combines the runs of one seed, because a hunt's totals count seeds. */
+
 import type { PropertyReport } from '../../properties/checker.ts';
 import { makeStateCoverage, mergeCoverage } from './coverage.ts';
 import { addTally, type RunSummary, type Tally } from './observations.ts';

@@ -1,4 +1,5 @@
 /** Finds the setting that causes a violation, by repeating its run without it. */
+
 import { notesOf } from '../../actions/note.ts';
 import { pluralize } from '../../base/english.ts';
 import { ZOO_DEFAULTS } from '../../ensemble/spec.ts';

@@ -1,12 +1,13 @@
-import { countSteps } from '../shrink/document.ts';
-import { activeMutationIds } from '../shrink/mutations.ts';
-import { prepareShrinkJob, type ShrinkJob } from '../shrink/shrink.ts';
-import { findStrategy, makeHuntPlan, type PlannedStrategy, type StrategyName } from '../strategies/strategy.ts';
 /**
  * Minimizes a counterexample. Some stay long because they depend on exact timing. Other runs may show the same bug in
  * fewer steps, so the search also minimizes a few of those and keeps the smallest. A run that loses an ordinary write
  * beats one that doesn't.
  */
+
+import { countSteps } from '../shrink/document.ts';
+import { activeMutationIds } from '../shrink/mutations.ts';
+import { prepareShrinkJob, type ShrinkJob } from '../shrink/shrink.ts';
+import { findStrategy, makeHuntPlan, type PlannedStrategy, type StrategyName } from '../strategies/strategy.ts';
 import { makeSeedRunner, type Counterexample, type HuntSettings } from './campaign.ts';
 import { runCatchingCrash } from './chunk.ts';
 import { runHuntPlan } from './hunt-run.ts';

@@ -2,6 +2,7 @@
  * Lists what no run of a hunt has reached: facts that never occurred, and pairs of facts that never occurred together.
  * pair-coverage.ts defines both.
  */
+
 import { compareText } from '../../base/text.ts';
 import { BUG_FREE_DECISIONS } from '../../ensemble/spec.ts';
 import { SERVER_THREAD_NAMES } from '../../zookeeper/server/thread-kinds.ts';

@@ -3,6 +3,7 @@
  * is a fork of a run whose script hasn't looked past some line yet. Any script that agrees through that line can
  * continue it, and gets the run that it would have had anyway.
  */
+
 import { peek } from '../../base/parts.ts';
 import { ensembleOfFork, type Ensemble } from '../../ensemble/ensemble.ts';
 import { nextTime } from '../../kernel/run.ts';

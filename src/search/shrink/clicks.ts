@@ -1,4 +1,5 @@
 /** Minimizes clicks: the actions that a user or a hunt performed at fixed times, beside the script. */
+
 import { formatDuration } from '../../base/duration.ts';
 import { deltaDebug, removeItemPairs, type SufficiencyTest } from './delta-debugging.ts';
 import { clicksOf, isRecoveryLine, withKey, type PlainMapping } from './document.ts';

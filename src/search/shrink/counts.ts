@@ -2,6 +2,7 @@
  * Pass that lowers a count together with the requests that fill it. If a violation needs the zxid counter to run out at
  * `maxCounter: 66`, no request can go while the count stays, and the count can't fall while the requests stay.
  */
+
 import { assert } from '../../base/assert.ts';
 import type { SETTING_SCHEMAS } from '../../scenario/document.ts';
 import { allowedSettingValues } from '../../scenario/setting-values.ts';

@@ -1,7 +1,8 @@
+/** A scenario file as plain values, in which every scalar is text. Shrinking operates on this form. */
+
 import { resolveVerbAlias, isControlVerb, isVerb, VERBS_BY_NAME } from '../../actions/catalog.ts';
 import { mayHaveRunDifferently } from '../../base/corrections.ts';
 import type { ScenarioDocument } from '../../scenario/document.ts';
-/** A scenario file as plain values, in which every scalar is text. Shrinking operates on this form. */
 import { actorKey } from '../../scenario/modifiers.ts';
 import type { Scenario } from '../../scenario/parse-scenario.ts';
 import { readScenarioYaml } from '../../scenario/variables.ts';

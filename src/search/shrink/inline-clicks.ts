@@ -1,8 +1,9 @@
-import { isVerb } from '../../actions/catalog.ts';
 /**
  * Converts clicks (recorded user actions) to timed script lines, which can be removed and moved. The run may change
  * slightly, so the caller must rerun it to confirm the violation.
  */
+
+import { isVerb } from '../../actions/catalog.ts';
 import { parseDuration } from '../../base/duration.ts';
 import { modifiersOf } from '../../scenario/modifiers.ts';
 import { clicksOf, scriptLinesOf, asText, lineVerb, withKey, withScriptLines, type PlainMapping } from './document.ts';

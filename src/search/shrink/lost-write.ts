@@ -1,4 +1,5 @@
 /** Losing only a session or a reconfiguration violates I-LOSS too, but it's a lesser harm than losing a client's data. */
+
 import { isSessionWrite } from '../../ensemble/txn-view.ts';
 import type { Violation } from '../../properties/catalog.ts';
 import { listLostTxns } from '../../properties/checks/no-loss.ts';

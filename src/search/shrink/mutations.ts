@@ -1,8 +1,9 @@
-import { findMutation, sortMutations } from '../../mutations/catalog.ts';
 /**
  * Pass that removes unnecessary mutations. Applied to a preset, it finds which of the preset's bugs cause the
  * violation.
  */
+
+import { findMutation, sortMutations } from '../../mutations/catalog.ts';
 import { presetMutations } from '../../mutations/presets.ts';
 import { deltaDebug } from './delta-debugging.ts';
 import { parseNameList, asText, withKey, type PlainMapping } from './document.ts';

@@ -1,4 +1,5 @@
 /** Passes that remove or simplify script lines and schedule entries. */
+
 import { isControlVerb, VERBS_BY_NAME, VERB_NAMES } from '../../actions/catalog.ts';
 import { deltaDebug, removeItemPairs } from './delta-debugging.ts';
 import {

@@ -3,6 +3,7 @@
  * deviations, which are the actions that the run does not perform by itself. The others simplify what remains. A change
  * is kept only if a run still shows the violation.
  */
+
 import { assert } from '../../base/assert.ts';
 import { formatDuration } from '../../base/duration.ts';
 import { joinFirstFew } from '../../base/english.ts';

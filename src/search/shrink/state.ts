@@ -2,6 +2,7 @@
  * State of the shrinker: the smallest file so far and the rejected candidates. Passes propose candidates, and this
  * module runs and accepts them.
  */
+
 import { formatDuration } from '../../base/duration.ts';
 import { findSettingCause } from '../hunt/setting-cause.ts';
 import type { Checkpoints } from './checkpoints.ts';

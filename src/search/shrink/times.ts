@@ -2,6 +2,7 @@
  * Passes that simplify times in a script. They remove a time, replace it by a condition, or make it rounder and
  * shorter.
  */
+
 import { formatDuration, parseDuration } from '../../base/duration.ts';
 import {
   clientName,

@@ -1,5 +1,6 @@
-import { withTime } from './clicks.ts';
 /** Removes an application's faults that only shift the timing, by finding another way to the same timing. */
+
+import { withTime } from './clicks.ts';
 import {
   asText,
   clicksOf,

@@ -1,4 +1,5 @@
 /** Passes that simplify single values: mode, seed, latency and operations. */
+
 import { isVerb } from '../../actions/catalog.ts';
 import {
   isPlainMapping,

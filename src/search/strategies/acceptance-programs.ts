@@ -2,6 +2,7 @@
  * Programs for the acceptance phase (hunt/acceptance.ts). In each round every client runs one, and all of them finish
  * on a correct ensemble however they interleave.
  */
+
 import type { Action } from '../../actions/action.ts';
 import { bytesOfUtf8 } from '../../base/bytes.ts';
 import type { World } from '../../kernel/world.ts';

@@ -2,6 +2,7 @@
  * Delays the end of a run's faults: first only a majority of the voters runs, and the old sessions use it. With every
  * server up, the others would hide one that has stopped doing its part. This checks nothing itself. I-STUCK does.
  */
+
 import { makeKey, streamOf } from '../../base/random.ts';
 import type { Item } from '../../base/step.ts';
 import type { DriverPart } from '../../kernel/driver.ts';

@@ -2,6 +2,7 @@
  * Extracts the ensemble and mutations that a hunt takes from a scenario file. The script and the expectations are
  * ignored.
  */
+
 import { InputError } from '../../scenario/input-error.ts';
 import { readRawSetup, type Scenario } from '../../scenario/parse-scenario.ts';
 import { scenarioServers } from '../../simulation/ensemble-spec.ts';

@@ -3,6 +3,7 @@
  * events and a reply, and a reconnect causes a burst of them. The client then gets only the first few, and must recover
  * the rest on its next connection.
  */
+
 import { bytesOfUtf8 } from '../../base/bytes.ts';
 import { makeKey, streamOf } from '../../base/random.ts';
 import type { Submission } from '../../zookeeper/client/items.ts';

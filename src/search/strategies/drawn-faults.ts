@@ -2,6 +2,7 @@
  * Which faults the strategies draw, and what they leave out. A new fault verb counts as drawn until it's listed here,
  * and a test checks that.
  */
+
 import type { Action } from '../../actions/action.ts';
 import { isFaultVerb, isVerb, VERB_NAMES, type VerbName } from '../../actions/catalog.ts';
 import { actionToScriptLine } from '../../actions/line.ts';

@@ -3,6 +3,7 @@
  * grouped into fault patterns, such as "a write that only the leader logs, then a crash of the leader". Each run draws
  * its patterns, their number, and the time and target of every move.
  */
+
 import type { Action } from '../../actions/action.ts';
 import { unreachable } from '../../base/assert.ts';
 import type { Submission } from '../../zookeeper/client/items.ts';

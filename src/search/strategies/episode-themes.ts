@@ -3,6 +3,7 @@
  * produce. The themes follow past ZooKeeper bugs: joining during writes, failed elections, fuzzy or damaged snapshots,
  * ending sessions, and competing recipes. Times, targets, and faults are random.
  */
+
 import { unreachable } from '../../base/assert.ts';
 import { makeKey, streamOf } from '../../base/random.ts';
 import type { EpisodeMove } from './episode-moves.ts';

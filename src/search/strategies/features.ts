@@ -2,6 +2,7 @@
  * The `features` strategy: `generated` runs that each stress three features that need several settings and steps
  * together, and that random draws therefore rarely reach. hunt/rare-states.ts counts how often runs get there.
  */
+
 import { bytesOfUtf8 } from '../../base/bytes.ts';
 import { makeKey, streamOf } from '../../base/random.ts';
 import type { Submission } from '../../zookeeper/client/items.ts';

@@ -3,6 +3,7 @@
  * compile until it has a row. Arguments come from the protocol's own lists of modes and permissions, and paths from a
  * small grammar.
  */
+
 import { bytesOfArray, bytesOfUtf8, type Bytes } from '../../base/bytes.ts';
 import type { ClientOperation, RecipeOperation, Submission } from '../../zookeeper/client/items.ts';
 import { QUOTA_LIMITS, WATCH_MODES, WATCHER_TYPES } from '../../zookeeper/client/zkcli-operations.ts';

@@ -3,6 +3,7 @@
  * new setting is varied without any change here. Each setting has its own random stream, so adding one doesn't change
  * the values of the others.
  */
+
 import { streamOf, type DrawKey } from '../../base/random.ts';
 import { SETTING_SCHEMAS } from '../../scenario/document.ts';
 import { allowedSettingValues, type SettingSection } from '../../scenario/setting-values.ts';

@@ -2,6 +2,7 @@
  * Which requests a run's load sends. Most runs take a few kinds on a few znodes, so that they meet often, and some take
  * every kind.
  */
+
 import type { Submission } from '../../zookeeper/client/items.ts';
 import {
   drawFocusedWorkload,

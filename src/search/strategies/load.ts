@@ -4,6 +4,7 @@
  * server or a client changes its state. In some runs, threads also stall in the middle of their work, so that requests
  * overtake each other.
  */
+
 import type { Action } from '../../actions/action.ts';
 import { lengthOf } from '../../base/deque.ts';
 import { own, peek } from '../../base/parts.ts';

@@ -2,6 +2,7 @@
  * Runs that test what counts as a quorum, for the search for harm. A write reaches at most half of three to five
  * servers, because the others are down or lose power while they log it. Then those others take over without them.
  */
+
 import { makeKey, streamOf } from '../../base/random.ts';
 import type { EpisodeMove } from './episode-moves.ts';
 import { EPISODE_OBSERVATION_US, makeEpisodePlan, SESSION_SETUP_MOVES } from './episodes.ts';

@@ -4,6 +4,7 @@
  * it. Every other majority is interrupted while its new member catches up, and the one after it leaves out the server
  * that stayed.
  */
+
 import { makeKey, streamOf } from '../../base/random.ts';
 import { SYNC } from '../../zookeeper/zab/thread-kinds.ts';
 import { CRASH_TRIGGERS, type EpisodeMove } from './episode-moves.ts';

@@ -3,6 +3,7 @@
  * without waiting for replies, and may close its session, while one thread is stalled in the middle of its work.
  * Another client watches every znode, and crash probes (hunt/crash-probe.ts) check what each snapshot would recover.
  */
+
 import { bytesOfUtf8 } from '../../base/bytes.ts';
 import { makeKey, streamOf } from '../../base/random.ts';
 import type { ClientOperation } from '../../zookeeper/client/items.ts';

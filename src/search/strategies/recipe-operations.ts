@@ -1,4 +1,5 @@
 /** Random operations of the recipes in ZooKeeper's documentation. They share a few paths, so that clients compete. */
+
 import { bytesOfUtf8 } from '../../base/bytes.ts';
 import type { ClientOperation, Submission } from '../../zookeeper/client/items.ts';
 import { OPEN_ACL_UNSAFE } from '../../zookeeper/server/protocol.ts';

@@ -1,4 +1,5 @@
 /** Finds the current leader and the state of servers, for strategies that choose their targets. */
+
 import { lengthOf } from '../../base/deque.ts';
 import { peek } from '../../base/parts.ts';
 import { threadId } from '../../base/step.ts';

@@ -3,6 +3,7 @@
  * I-CAUSE, the invariant that nothing fails without a cause. Clients behave normally: they send requests, stay idle for
  * longer than any timeout, switch servers, and open new sessions.
  */
+
 import type { Action } from '../../actions/action.ts';
 import { makeKey, streamOf, subStream, type DrawKey } from '../../base/random.ts';
 import type { DriverPart } from '../../kernel/driver.ts';

@@ -1,4 +1,5 @@
 /** Client operations that random runs draw. */
+
 import { bytesOfUtf8, type Bytes } from '../../base/bytes.ts';
 import type { ClientOperation, Submission } from '../../zookeeper/client/items.ts';
 import { OPEN_ACL_UNSAFE, type Acl } from '../../zookeeper/server/protocol.ts';

@@ -1,4 +1,5 @@
 /** Test sequences that focus on clients: switching servers, watches, ending sessions, and competing recipes. */
+
 import { bytesOfUtf8 } from '../../base/bytes.ts';
 import type { Submission } from '../../zookeeper/client/items.ts';
 import { OPEN_ACL_UNSAFE, READ_ACL_UNSAFE } from '../../zookeeper/server/protocol.ts';

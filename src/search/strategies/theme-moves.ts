@@ -1,4 +1,5 @@
 /** Building blocks shared by the test sequences of the `themes` strategy. */
+
 import { bytesOfUtf8 } from '../../base/bytes.ts';
 import type { Submission } from '../../zookeeper/client/items.ts';
 import { OPEN_ACL_UNSAFE } from '../../zookeeper/server/protocol.ts';

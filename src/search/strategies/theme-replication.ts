@@ -1,4 +1,5 @@
 /** Test sequences in which servers rejoin: behind the leader, ahead of it, with slow disks, or after failed elections. */
+
 import { unreachable } from '../../base/assert.ts';
 import { COMMIT } from '../../zookeeper/server/thread-kinds.ts';
 import { LEARNER_HANDLER, QUORUM_PEER, SYNC } from '../../zookeeper/zab/thread-kinds.ts';

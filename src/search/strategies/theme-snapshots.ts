@@ -1,4 +1,5 @@
 /** Test sequences in which servers restart from a snapshot that is fuzzy, incomplete, or damaged. */
+
 import { bytesOfUtf8 } from '../../base/bytes.ts';
 import type { Submission } from '../../zookeeper/client/items.ts';
 import { OPEN_ACL_UNSAFE } from '../../zookeeper/server/protocol.ts';

@@ -1,4 +1,5 @@
 /** Chooses client operations that are likely to succeed, because runs in which most calls fail test little. */
+
 import type { Action } from '../../actions/action.ts';
 import { bytesOfUtf8 } from '../../base/bytes.ts';
 import { peek } from '../../base/parts.ts';

@@ -3,6 +3,7 @@
  * settings. A new flag or whole number is therefore hunted without any change here. Numbers are often at their lowest,
  * because most limits matter only once they're reached.
  */
+
 import { streamOf, type DrawKey } from '../../base/random.ts';
 import { SETTING_SCHEMAS } from '../../scenario/document.ts';
 import { allowedSettingValues, type SettingSection } from '../../scenario/setting-values.ts';

@@ -3,6 +3,7 @@
  * fixes all three for its own purpose, so a bug that needs one's setting, another's request, and a third one's fault is
  * in none of their runs.
  */
+
 import { makeKey, streamOf, type DrawKey } from '../../base/random.ts';
 import { withBareQuorum } from './bare-quorum.ts';
 import { drawRequestMix } from './load-requests.ts';

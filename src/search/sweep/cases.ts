@@ -2,6 +2,7 @@
  * The order of a sweep's runs. The kinds of change take turns, so any budget tries some of each. Cases are made on
  * demand, because a long script has millions.
  */
+
 import { assert } from '../../base/assert.ts';
 import { STALL_KINDS, type SweepFault } from './faults.ts';
 import type { ScriptSlot } from './script-slots.ts';

@@ -1,4 +1,5 @@
 /** The faults that a sweep tries before each script line. Each one ends by itself, so the script needs no other change. */
+
 import { allowsFault } from '../../actions/chaos-faults.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import type { ClientFaultKind, EnsembleSpec } from '../../ensemble/spec.ts';

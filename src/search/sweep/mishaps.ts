@@ -1,4 +1,5 @@
 /** Notices the script lines that don't do their work, and why. */
+
 import type { World } from '../../kernel/world.ts';
 import type { Scenario } from '../../scenario/parse-scenario.ts';
 import type { ScriptLine } from '../../scenario/parse-scenario.ts';

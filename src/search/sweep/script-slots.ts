@@ -1,4 +1,5 @@
 /** Adds lines to a script and leaves the rest of the user's text as it is, with its comments and layout. */
+
 import { isMap, isNode, isSeq, type YAMLSeq } from 'yaml';
 import type { SourceLocation } from '../../scenario/input-error.ts';
 import { parseDraft } from '../../scenario/yaml-text.ts';

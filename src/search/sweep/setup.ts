@@ -1,4 +1,5 @@
 /** Tells when a sweep's fault has only spoiled a script's setup, which says nothing about what the script tests. */
+
 import { isControlVerb, isFaultVerb } from '../../actions/catalog.ts';
 import { parseCondition, type Condition } from '../../scenario/condition.ts';
 import type { ScriptLine } from '../../scenario/parse-scenario.ts';

@@ -1,4 +1,5 @@
 /** What a sweep has found and tried, as data and as the sentences that the command and the Hunt page share. */
+
 import { formatCount, joinWithAnd, pluralize } from '../../base/english.ts';
 import type { SweepFinding } from './sweep.ts';
 

@@ -1,4 +1,5 @@
 /** Tests a passing scenario against its own expectations: with other seeds, and with one fault before each script line. */
+
 import { withSeed } from '../../scenario/edit-entry.ts';
 import { InputError } from '../../scenario/input-error.ts';
 import type { Scenario } from '../../scenario/parse-scenario.ts';

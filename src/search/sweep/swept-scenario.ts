@@ -1,4 +1,5 @@
 /** Prepares a scenario for a sweep. */
+
 import type { ManualAction } from '../../scenario/click.ts';
 import { removeEntry, setEntry } from '../../scenario/edit-entry.ts';
 import { InputError } from '../../scenario/input-error.ts';

@@ -1,4 +1,5 @@
 /** One run of a sweep: the user's scenario with a small change, checked against its own expectations. */
+
 import { makeNameLookup } from '../../ensemble/names.ts';
 import { describeViolation } from '../../properties/catalog.ts';
 import { propertyTitle } from '../../properties/names.ts';

@@ -2,6 +2,7 @@
  * The `walks` strategy. A seed names a batch of walks on one ensemble, which may continue from each other's states.
  * Nothing carries over to another seed, so any thread can run any batch.
  */
+
 import { faultEffectOf } from '../../actions/action-effect.ts';
 import type { Decisions } from '../../ensemble/spec.ts';
 import type { World } from '../../kernel/world.ts';

@@ -1,4 +1,5 @@
 /** Draws a seed's ensemble and boots it. All walks of that seed fork from there. */
+
 import type { Action } from '../../actions/action.ts';
 import { makeEnsemble } from '../../ensemble/ensemble.ts';
 import type { Decisions } from '../../ensemble/spec.ts';

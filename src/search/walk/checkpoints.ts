@@ -2,6 +2,7 @@
  * Keeps a fork of each state that's new to a batch, so that later walks can continue from it. A failure that needs
  * several unlikely moves in a row then gets several tries at each.
  */
+
 import { epochOf, type Zxid } from '../../base/zxid.ts';
 import { lastCommittedZxid, type GhostState, type ServerGhost } from '../../properties/ghost/ghost.ts';
 import type { RandomInt } from '../strategies/plan.ts';

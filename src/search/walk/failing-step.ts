@@ -1,4 +1,5 @@
 /** Makes a step's own effect fail, so that the code which handles the error runs. */
+
 import type { Action } from '../../actions/action.ts';
 import type { Effect } from '../../base/step.ts';
 import type { DiskOperation } from '../../kernel/disk-state.ts';

@@ -3,6 +3,7 @@
  * the chosen one. A frozen thread stays frozen for whole moves, so a window of microseconds can stay open through an
  * election.
  */
+
 import type { Action } from '../../actions/action.ts';
 import { assert, unreachable } from '../../base/assert.ts';
 import { keyOf, kindOf, type ThreadId } from '../../base/step.ts';

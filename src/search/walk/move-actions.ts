@@ -1,4 +1,5 @@
 /** Draws the actions with which a move begins. */
+
 import type { Action } from '../../actions/action.ts';
 import { unreachable } from '../../base/assert.ts';
 import type { Submission } from '../../zookeeper/client/items.ts';

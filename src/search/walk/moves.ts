@@ -1,4 +1,5 @@
 /** Takes a walk's moves, and ends it. A move acts, and then runs until the ensemble is quiet, unless it's interrupted. */
+
 import type { Action } from '../../actions/action.ts';
 import { findUnhinderedServers } from '../../properties/causes/hindrances.ts';
 import { isEnsembleHealthy } from '../../properties/checks/liveness.ts';

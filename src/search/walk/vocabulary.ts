@@ -2,6 +2,7 @@
  * Each walk draws its moves from a tiny vocabulary of its own, so the same few things meet again and again, in
  * different orders.
  */
+
 import { OPERATION_NAMES, type Workload } from '../strategies/generated-operations.ts';
 import { pickFrom, type RandomInt } from '../strategies/plan.ts';
 import type { WalkEnsemble } from './boot.ts';

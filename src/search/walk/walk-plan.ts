@@ -1,4 +1,5 @@
 /** Turns a walk into an ordinary plan, which repeats it event by event without any forks. */
+
 import type { Action } from '../../actions/action.ts';
 import { isGeneratorState, type ActionGenerator, type GeneratorState, type HuntPlan } from '../strategies/plan.ts';
 

@@ -2,6 +2,7 @@
  * A walk is a short run that's made move by move (moves.ts), and can be forked between any two events. This file holds
  * its state and advances it. Only the driver acts, so a walk's actions make an ordinary script.
  */
+
 import type { Action } from '../../actions/action.ts';
 import { own, peek } from '../../base/parts.ts';
 import { makeKey, streamOf } from '../../base/random.ts';

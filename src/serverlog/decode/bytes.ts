@@ -1,4 +1,5 @@
 /** Turns the bytes of a log into lines: gzip or not, and UTF-8 or UTF-16 with or without a byte order mark. */
+
 import { Gunzip } from 'fflate';
 import type { LogFileSummary } from '../log-reader.ts';
 import { makeLineSplitter } from '../read/lines.ts';

@@ -1,4 +1,5 @@
 /** Finds the faults that could have caused an incident, by how far their harm reaches and when they happened. */
+
 import { syncLimitMs } from '../states.ts';
 import { periodAt, type LoggedServer } from '../timeline.ts';
 import { DEFAULT_TIMEOUT_MS, isOver, recoveryMs, TRANSIENT_MS_MAX, type Fault } from './episodes.ts';

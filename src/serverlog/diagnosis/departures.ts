@@ -1,4 +1,5 @@
 /** Finds followers that are gone for good. */
+
 import { isContactWith, type LoggedFact } from '../facts.ts';
 import { formatLogSecond, periodAt, serversEndMs, type LoggedServer, type LogTimeline } from '../timeline.ts';
 import type { Fault } from './episodes.ts';

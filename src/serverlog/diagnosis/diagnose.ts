@@ -1,4 +1,5 @@
 /** Splits the logs into incidents, finds the cause of each, and puts the worst first. */
+
 import { joinBursts } from '../rule-matches.ts';
 import { RULE_WEIGHTS } from '../rules/rule.ts';
 import { between, serversEndMs, type LogTimeline } from '../timeline.ts';

@@ -1,4 +1,5 @@
 /** Groups the entries that rules matched into episodes, and leaves out those that belong to a normal start or election. */
+
 import type { LoggedFactKind } from '../log-patterns.ts';
 import { joinBursts, type RuleMatches } from '../rule-matches.ts';
 import type { RuleMatch } from '../rules/match.ts';

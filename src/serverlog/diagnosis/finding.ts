@@ -1,4 +1,5 @@
 /** A finding is one problem in the logs, with its evidence. */
+
 import { pluralize } from '../../base/english.ts';
 import { MUTATIONS } from '../../mutations/catalog.ts';
 import { isInReleases, isRelease, modeledRelease } from '../../mutations/releases.ts';

@@ -1,4 +1,5 @@
 /** A root cause needs harm. This decides which entries show some, and which expired sessions nobody was using. */
+
 import { pluralize } from '../../base/english.ts';
 import type { LoggedFact } from '../facts.ts';
 import type { LogRule } from '../rules/rule.ts';

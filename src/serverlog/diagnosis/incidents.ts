@@ -1,4 +1,5 @@
 /** Groups outages into incidents, and says which is worse. */
+
 import type { TimeSpan } from '../source.ts';
 import { ABSENCE_MS_MIN } from './departures.ts';
 import { DEFAULT_TIMEOUT_MS, TRANSIENT_MS_MAX } from './episodes.ts';

@@ -1,4 +1,5 @@
 /** Works out why a leader was lost by comparing its log with those of its followers. */
+
 import { joinWithAnd } from '../../base/english.ts';
 import type { LogEvent } from '../source.ts';
 import { syncLimitMs } from '../states.ts';

@@ -1,4 +1,5 @@
 /** Explains a lost quorum by what happened to a majority of the servers. */
+
 import { joinWithAnd, pluralize } from '../../base/english.ts';
 import { between, formatLogSecond, type LoggedServer, type LogTimeline } from '../timeline.ts';
 import { TRANSIENT_MS_MAX, type Fault } from './episodes.ts';

@@ -1,4 +1,5 @@
 /** Finds servers that can't form one ensemble, which shows only when their logs are compared. */
+
 import { joinWithAnd } from '../../base/english.ts';
 import { JOIN_ADVICE } from '../rules/rule.ts';
 import { correctClockSkew, SIMULTANEOUS_START_MS, sourceHostName, type LoggedServer } from '../timeline.ts';

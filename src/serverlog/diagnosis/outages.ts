@@ -1,4 +1,5 @@
 /** Measures the outages in the logs: what was out, from when, and for how long. It doesn't ask why. */
+
 import type { LoggedFact } from '../facts.ts';
 import type { LoggedFactKind } from '../log-patterns.ts';
 import type { RuleMatch } from '../rules/match.ts';

@@ -1,4 +1,5 @@
 /** Turns episodes into findings, one for each rule. */
+
 import { joinBursts, type RuleMatches } from '../rule-matches.ts';
 import { fillTemplate } from '../rules/match.ts';
 import { isOver, lengthMs, type Episode, type Fault } from './episodes.ts';

@@ -2,6 +2,7 @@
  * Finds servers whose process ended. A process that's killed logs nothing, so only its next start, or its closed port,
  * shows that.
  */
+
 import { isContactWith, type LoggedFact } from '../facts.ts';
 import type { LogEvent, TimeSpan } from '../source.ts';
 import {

@@ -1,4 +1,5 @@
 /** Groups lines into log entries: a message with its wrapped lines and its stack trace. */
+
 import { matchPattern } from '../match-patterns.ts';
 import { normalizeLogLevel, parseLogLine, type LogLine } from './read-line.ts';
 import { DAY_MS, findTimestamp } from './timestamp.ts';

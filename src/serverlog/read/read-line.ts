@@ -2,6 +2,7 @@
  * Finds the time, level, and message of a log line in any layout. The level is the anchor, and the other fields are
  * recognized by their shape.
  */
+
 import { findTimestamp, type Timestamp } from './timestamp.ts';
 
 export interface LogLine {

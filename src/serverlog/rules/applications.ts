@@ -1,4 +1,5 @@
 /** What applications such as Kafka, ClickHouse, HBase, and Solr say about ZooKeeper in their own words. */
+
 import { CHECK_SERVER } from './client.ts';
 import type { LogRule } from './rule.ts';
 

@@ -1,4 +1,5 @@
 /** What the Java client, Curator, and ZkClient log, and the most common messages of the C client and kazoo. */
+
 import { guessProtocolFromLength, type LogRule } from './rule.ts';
 
 const CONNECTION =

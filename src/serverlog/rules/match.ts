@@ -1,4 +1,5 @@
 /** Finds the rule that explains a log entry. */
+
 import { formatLogValue } from '../match-patterns.ts';
 import { APPLICATION_RULES } from './applications.ts';
 import { CLIENT_RULES } from './client.ts';

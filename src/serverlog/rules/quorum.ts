@@ -1,4 +1,5 @@
 /** Elections, synchronization, and the connections between servers. */
+
 import { isServerId } from '../facts.ts';
 import { guessProtocolFromLength, RESYNC_ADVICE, type CaptureGroups, type LogRule } from './rule.ts';
 

@@ -1,4 +1,5 @@
 /** What a server logs about its clients. */
+
 import { guessProtocolFromLength, JOIN_ADVICE, type LogRule } from './rule.ts';
 
 const LENGTH = /Len error\.? (?:A message from (?<address>\S+) with advertised length of )?(?<length>-?\d+)/;

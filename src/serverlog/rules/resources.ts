@@ -2,6 +2,7 @@
  * Rules for when the JVM or the operating system runs out of a resource. These exceptions explain any message that they
  * follow.
  */
+
 import type { LogRule } from './rule.ts';
 
 export const RESOURCE_RULES: readonly LogRule[] = [

@@ -1,4 +1,5 @@
 /** Warnings that healthy servers log, or that only accompany another entry. They are recognized, but never shown. */
+
 import type { LogRule } from './rule.ts';
 
 const MESSAGES = [

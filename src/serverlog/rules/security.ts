@@ -1,4 +1,5 @@
 /** TLS, SASL, and ACLs, on servers and clients. */
+
 import type { LogRule } from './rule.ts';
 
 export const SECURITY_RULES: readonly LogRule[] = [

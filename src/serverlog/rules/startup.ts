@@ -1,4 +1,5 @@
 /** Rules for a server that doesn't start because of its configuration or its ports. */
+
 import type { LogRule } from './rule.ts';
 
 const IN_USE = /Address (?:already )?in use|Only one usage of each socket address/;

@@ -1,4 +1,5 @@
 /** Problems with snapshots, transaction logs, and epoch files. */
+
 import { RESYNC_ADVICE, type LogRule } from './rule.ts';
 
 const LOADING =

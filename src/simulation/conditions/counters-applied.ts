@@ -1,4 +1,5 @@
 /** The moment at which a `set-counter` line is done, so that the next line reads the new values from any server. */
+
 import { notesOf } from '../../actions/note.ts';
 import { isUp } from '../../actions/server-ref.ts';
 import { peek } from '../../base/parts.ts';

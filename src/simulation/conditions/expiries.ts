@@ -1,4 +1,5 @@
 /** Conditions on the sessions that have expired so far, such as `session of alice not expired`. */
+
 import { describeNobody } from '../../actions/client-ref.ts';
 import { sessionRecordOf } from '../../actions/script-memory.ts';
 import type { NameBindings } from '../../actions/server-ref.ts';

@@ -1,6 +1,7 @@
+/** The condition `new leader`: a leader has been established since the last fault. */
+
 import { faultEffectOf } from '../../actions/action-effect.ts';
 import type { Action } from '../../actions/action.ts';
-/** The condition `new leader`: a leader has been established since the last fault. */
 import { establishedLeader } from '../../actions/server-ref.ts';
 import { peek } from '../../base/parts.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';

@@ -1,4 +1,5 @@
 /** Conditions on what programs report, such as `1 of master report role active`. */
+
 import { isUp, resolveServerRefs, type NameBindings } from '../../actions/server-ref.ts';
 import type { ClientHandle, Ensemble } from '../../ensemble/ensemble.ts';
 import { reportAt } from '../../ensemble/with-program.ts';

@@ -1,4 +1,5 @@
 /** Evaluates conditions for those who watch a run from outside: lessons, guided scenarios, and searches through a run. */
+
 import type { NameBindings } from '../../actions/server-ref.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import type { RunCondition } from '../../scenario/run-condition.ts';

@@ -1,4 +1,5 @@
 /** `stop` only begins a shutdown, so a script line that needs the server to be down waits for it. */
+
 import type { Action } from '../../actions/action.ts';
 import { endsAllFaults } from '../../actions/note.ts';
 import { isShuttingDown } from '../../actions/verbs/stop.ts';

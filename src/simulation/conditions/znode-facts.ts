@@ -1,4 +1,5 @@
 /** Conditions on a znode's facts, such as `/lock has 2 children` or `alice holds /lock`. */
+
 import { clientOfSession, describeClient, resolveClientRef, resolveSessionRefs } from '../../actions/client-ref.ts';
 import { lowestChild } from '../../actions/lowest-child.ts';
 import { isPathPattern, matchingPaths } from '../../actions/path-pattern.ts';

@@ -1,4 +1,5 @@
 /** Counts and compares znodes whose names or data the reader chooses, so that a lesson can't spell them out. */
+
 import { compareText } from '../../base/text.ts';
 import { serverAt } from '../../ensemble/views.ts';
 import type { ZnodesCondition } from '../../scenario/lesson/step-condition.ts';

@@ -1,5 +1,6 @@
-import { resolveNodes, type NameBindings } from '../../actions/server-ref.ts';
 /** Resolves the names that a lesson's step gives with `as`. */
+
+import { resolveNodes, type NameBindings } from '../../actions/server-ref.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import type { LessonBeat } from '../../scenario/document.ts';
 

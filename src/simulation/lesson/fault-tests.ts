@@ -1,4 +1,5 @@
 /** Replays the reader's answer under each fault that the challenge says it must survive. */
+
 import { matchesAction, toScriptLineList } from '../../scenario/lesson/beats.ts';
 import type { FaultTest } from '../../scenario/lesson/challenge.ts';
 import { describeWait, playStep, type StepHost } from './play-step.ts';

@@ -1,4 +1,5 @@
 /** Tells the reader of a challenge what the run has instead of a goal, and what's in the way. */
+
 import { establishedLeader, isUp, resolveNodes } from '../../actions/server-ref.ts';
 import { joinWithAnd } from '../../base/english.ts';
 import { peek } from '../../base/parts.ts';

@@ -1,9 +1,10 @@
-import { actionsForLine } from '../../actions/line.ts';
-import { isShuttingDown } from '../../actions/verbs/stop.ts';
 /**
  * Plays one step of a lesson: performs its lines, waits where they say so, and stops at its end. The page and the
  * command share this.
  */
+
+import { actionsForLine } from '../../actions/line.ts';
+import { isShuttingDown } from '../../actions/verbs/stop.ts';
 import { parseDuration } from '../../base/duration.ts';
 import type { LessonBeat } from '../../scenario/document.ts';
 import { InputError } from '../../scenario/input-error.ts';

@@ -1,4 +1,5 @@
 /** What the reader has done in a challenge, and how much time that takes. */
+
 import { isRecord } from '../../scenario/yaml-text.ts';
 import { clientFacts, isClientInState } from '../conditions/client-state.ts';
 import type { StepHost } from './play-step.ts';

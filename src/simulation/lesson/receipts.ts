@@ -1,4 +1,5 @@
 /** Matches what a client receives against a step's `got` conditions. */
+
 import type { EventNote } from '../../actions/note.ts';
 import { matchesPath } from '../../ensemble/request-pattern.ts';
 import type { Receipt } from '../../scenario/lesson/step-condition.ts';

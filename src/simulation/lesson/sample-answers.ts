@@ -1,4 +1,5 @@
 /** Plays a challenge's `wrong` and `right` answers the way that a reader would enter them. */
+
 import { parseDuration } from '../../base/duration.ts';
 import type { ScriptLines } from '../../scenario/document.ts';
 import { toScriptLineList } from '../../scenario/lesson/beats.ts';

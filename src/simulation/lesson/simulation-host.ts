@@ -1,4 +1,5 @@
 /** Plays steps directly in a simulation, with no page around it. */
+
 import type { NameBindings } from '../../actions/server-ref.ts';
 import type { LessonBeat } from '../../scenario/document.ts';
 import { toScriptLineList } from '../../scenario/lesson/beats.ts';

@@ -1,4 +1,5 @@
 /** What has happened since a lesson's step began, as far as the step's conditions ask about it. */
+
 import { notesOf } from '../../actions/note.ts';
 import { resolveNodes } from '../../actions/server-ref.ts';
 import { parseDuration } from '../../base/duration.ts';

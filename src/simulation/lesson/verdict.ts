@@ -1,4 +1,5 @@
 /** Decides whether a challenge is solved, and says what's missing. The page and the command share this. */
+
 import { formatDuration } from '../../base/duration.ts';
 import { pluralize } from '../../base/english.ts';
 import type { LessonBeat } from '../../scenario/document.ts';

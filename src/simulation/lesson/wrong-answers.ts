@@ -1,4 +1,5 @@
 /** Explains a question that has no right answer. */
+
 import { notesOf } from '../../actions/note.ts';
 import { resolveNodes } from '../../actions/server-ref.ts';
 import { joinFirstFew } from '../../base/english.ts';

@@ -1,5 +1,6 @@
-import { compareText } from '../../base/text.ts';
 /** Warns about a list after an operation's `expect` that passed, but checks less than it seems to. */
+
+import { compareText } from '../../base/text.ts';
 import type { Scenario, ScriptLine } from '../../scenario/parse-scenario.ts';
 import { adviseOnExpectedResult, RESULT_NAMES, statFieldIn } from '../../scenario/result-match.ts';
 import type { ExpectationResult } from '../outcome.ts';

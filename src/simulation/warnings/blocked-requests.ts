@@ -2,6 +2,7 @@
  * Finds the caught packet that made a client time out. A script that waits for a reply can be stuck behind its own
  * fault.
  */
+
 import { notesOf } from '../../actions/note.ts';
 import { peek } from '../../base/parts.ts';
 import { truncateText } from '../../base/text.ts';

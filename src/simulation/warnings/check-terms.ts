@@ -1,4 +1,5 @@
 /** Lists the names and values that a check can pass without, such as the value in `at most 1 of app report role active`. */
+
 import { parseServerRefs } from '../../actions/server-ref.ts';
 import { affirmed, NOBODY, parseCondition, type Condition } from '../../scenario/condition.ts';
 import { matchesCountRange } from '../../scenario/count-range.ts';

@@ -1,5 +1,6 @@
-import type { Action } from '../../actions/action.ts';
 /** Warnings about a client's settings and its program. */
+
+import type { Action } from '../../actions/action.ts';
 import type { EventNote } from '../../actions/note.ts';
 import { isUp } from '../../actions/server-ref.ts';
 import { assert } from '../../base/assert.ts';

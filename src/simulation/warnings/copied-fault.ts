@@ -1,4 +1,5 @@
 /** Warns of a `link` line that copies a value from a timed `network` fault, and keeps it after that fault has ended. */
+
 import { NETWORK_KEY } from '../../actions/fault-settings.ts';
 import type { ActionNote } from '../../actions/note.ts';
 import { findRestoreTime } from '../../actions/timed-faults.ts';

@@ -1,4 +1,5 @@
 /** Warnings about background activity that the script didn't wait for. */
+
 import { formatDuration } from '../../base/duration.ts';
 import type { Scenario } from '../../scenario/parse-scenario.ts';
 import type { ScenarioSimulation } from '../scenario-checker.ts';

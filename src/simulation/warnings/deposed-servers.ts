@@ -1,4 +1,5 @@
 /** Warns about a wait for serving servers that ends because a server doesn't know yet that it has been left behind. */
+
 import { establishedLeader, formatServerRefs, type NameBindings } from '../../actions/server-ref.ts';
 import { statesOf } from '../../actions/server-states.ts';
 import { peek } from '../../base/parts.ts';

@@ -1,4 +1,5 @@
 /** Warns of a wait for a client's expiry that an earlier session satisfied, while its current one is alive. */
+
 import { sessionRecordOf } from '../../actions/script-memory.ts';
 import type { NameBindings } from '../../actions/server-ref.ts';
 import { findLatestSession, hasExpired } from '../../actions/session-record.ts';

@@ -1,8 +1,9 @@
-import { chaosStateOf } from '../../actions/verbs/chaos.ts';
 /**
  * Looks past the end of a passing run, and warns about each expectation that holds only because the run ends before a
  * timeout does.
  */
+
+import { chaosStateOf } from '../../actions/verbs/chaos.ts';
 import { formatDuration } from '../../base/duration.ts';
 import { own, peek } from '../../base/parts.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';

@@ -2,6 +2,7 @@
  * Warns about a fault that lands before a client's first session, because `until: all serving` doesn't wait for
  * clients.
  */
+
 import { affectedNodes, refsInLine } from '../../actions/line.ts';
 import type { ActionNote } from '../../actions/note.ts';
 import { isUp, parseServerRefs, resolveNodes } from '../../actions/server-ref.ts';

@@ -1,5 +1,6 @@
-import { listIncompleteOutages, type IdlePeriods } from '../../measurements/idle-periods.ts';
 /** Warnings about figures that don't measure what the scenario asks. */
+
+import { listIncompleteOutages, type IdlePeriods } from '../../measurements/idle-periods.ts';
 import { ELECTIONS, type Measurement } from '../../measurements/measure.ts';
 import { formatFlowYaml } from '../../scenario/click.ts';
 import { expectedCondition } from '../../scenario/expected-condition.ts';

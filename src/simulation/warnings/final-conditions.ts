@@ -1,4 +1,5 @@
 /** Lists what a scenario expects at its end that a longer wait could still change. */
+
 import { notesOf } from '../../actions/note.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { affirmed, CLIENT_STATES, parseCondition, type Condition } from '../../scenario/condition.ts';

@@ -2,6 +2,7 @@
  * Warns about a condition on `followers` or `observers` that passed without some server, because those words mean only
  * the ones in that state.
  */
+
 import { resolveNodes } from '../../actions/server-ref.ts';
 import { joinFirstFew } from '../../base/english.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';

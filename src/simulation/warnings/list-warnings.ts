@@ -1,4 +1,5 @@
 /** Decides a run's warnings, for every interface. */
+
 import { actionToScriptLine } from '../../actions/line.ts';
 import { serverProgramOf } from '../../ensemble/server-program.ts';
 import type { World } from '../../kernel/world.ts';

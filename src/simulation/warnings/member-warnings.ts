@@ -2,6 +2,7 @@
  * Warnings about a rehearsal that edits the members by hand. With reconfigEnabled, the servers agree on them by
  * themselves.
  */
+
 import { isUp } from '../../actions/server-ref.ts';
 import { joinFirstFew, joinWithAnd } from '../../base/english.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';

@@ -2,6 +2,7 @@
  * Warns about a condition that held only because a server hadn't loaded its tree, a process was paused, or a server
  * didn't count.
  */
+
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { parseCondition } from '../../scenario/condition.ts';
 import { expectedCondition } from '../../scenario/expected-condition.ts';

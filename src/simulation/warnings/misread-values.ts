@@ -1,4 +1,5 @@
 /** Finds values that are valid, but probably don't mean what their author thinks. */
+
 import { addedServerNames } from '../../actions/line.ts';
 import { replacePathNames } from '../../actions/named-paths.ts';
 import { joinWithAnd } from '../../base/english.ts';

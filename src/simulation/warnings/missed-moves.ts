@@ -2,6 +2,7 @@
  * The script continues right after a `move`, and a client that its new server turns away tries the next one. So later
  * lines may hit the wrong server.
  */
+
 import { isFaultVerb } from '../../actions/catalog.ts';
 import type { ActionNote, EventNote } from '../../actions/note.ts';
 import { parseCondition } from '../../scenario/condition.ts';

@@ -1,4 +1,5 @@
 /** Explains a NONODE that a missing parent caused, since the error doesn't say which znode is missing. */
+
 import type { EventNote } from '../../actions/note.ts';
 import { joinWithAnd } from '../../base/english.ts';
 import { peek } from '../../base/parts.ts';

@@ -2,6 +2,7 @@
  * Warns of a condition that passes only because its path is misspelled. One that needs the znode to exist is refused
  * before the run.
  */
+
 import { closestMatch } from '../../base/text.ts';
 import { affirmed, parseCondition } from '../../scenario/condition.ts';
 import type { Scenario } from '../../scenario/parse-scenario.ts';

@@ -2,6 +2,7 @@
  * Warns about a fault on packets that hit something other than the script's next request. Opening a session is a write
  * too, and a slow follower still exchanges packets about a write after its client has the reply.
  */
+
 import { notesOf, type ActionNote, type EventNote } from '../../actions/note.ts';
 import { establishedLeader } from '../../actions/server-ref.ts';
 import { peek } from '../../base/parts.ts';

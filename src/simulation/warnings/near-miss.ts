@@ -1,4 +1,5 @@
 /** Tells a typo from a name that's meant to be another one. */
+
 import { editDistance } from '../../base/text.ts';
 
 /** In a shorter word, another letter makes another name, as in worker-a and worker-b. */

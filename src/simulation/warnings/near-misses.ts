@@ -2,6 +2,7 @@
  * Keeps the packets that went a waiting fault's way without matching it. If it never fires, one of them is probably
  * what the script meant.
  */
+
 import { joinWithAnd } from '../../base/english.ts';
 import { truncateText } from '../../base/text.ts';
 import { findCargo } from '../../ensemble/packet-cargo.ts';

@@ -1,4 +1,5 @@
 /** An older link adds a `traceVersion` to its scenario, which someone who edits that scenario could overlook. */
+
 import { restoresLinks, type EventNote } from '../../actions/note.ts';
 import { lacksCorrection } from '../../base/corrections.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';

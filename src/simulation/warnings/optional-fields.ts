@@ -1,4 +1,5 @@
 /** The fields that only some notes of a type have. A check may ask for one of them to say that it never occurs. */
+
 import type { EventNote } from '../../actions/note.ts';
 
 type NoteOfType<Type, Note = EventNote> = Note extends { readonly type: infer Own }

@@ -1,4 +1,5 @@
 /** The script continues right after a `restart`, so a rolling restart without a wait takes its servers down together. */
+
 import { affectedNodes } from '../../actions/line.ts';
 import { isUp } from '../../actions/server-ref.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';

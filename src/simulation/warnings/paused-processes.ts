@@ -1,4 +1,5 @@
 /** Warns about a condition that holds only because a paused process keeps its state. */
+
 import { sessionRecordOf } from '../../actions/script-memory.ts';
 import { establishedLeader } from '../../actions/server-ref.ts';
 import { hasExpired } from '../../actions/session-record.ts';

@@ -1,4 +1,5 @@
 /** Collects the programs' warnings, one for each line and cause. */
+
 import type { ProgramNote } from '../../programs/note.ts';
 import type { ProgramWarning } from '../../programs/program.ts';
 import { atLine, describeProgramWarning } from '../../text/narration/programs.ts';

@@ -1,4 +1,5 @@
 /** Warnings for what the model accepts, although a real server would refuse it. */
+
 import { notesOf, type EventNote } from '../../actions/note.ts';
 import { peek } from '../../base/parts.ts';
 import { isReceivedPacket } from '../../base/step.ts';

@@ -2,6 +2,7 @@
  * Warns where a client gets something from `fixed` that the newest release wouldn't give it. These differences need no
  * race or crash, so a script that relies on one fails on real servers every time.
  */
+
 import type { EventNote } from '../../actions/note.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { BUG_FREE_DECISIONS } from '../../ensemble/spec.ts';

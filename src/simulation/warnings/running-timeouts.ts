@@ -1,4 +1,5 @@
 /** Tells whether waiting could still change an ensemble, and how long its timeouts take. */
+
 import { sessionRecordOf } from '../../actions/script-memory.ts';
 import { peek } from '../../base/parts.ts';
 import { sortedKeys } from '../../base/table.ts';

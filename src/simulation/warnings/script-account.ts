@@ -1,5 +1,6 @@
-import { faultEffectOf } from '../../actions/action-effect.ts';
 /** Follows a run, and keeps account of what its script's lines really did. It's copied with the world. */
+
+import { faultEffectOf } from '../../actions/action-effect.ts';
 import type { Action } from '../../actions/action.ts';
 import { affectedNodes } from '../../actions/line.ts';
 import { exitNoteOf, notesOf, type ActionNote, type EventNote } from '../../actions/note.ts';

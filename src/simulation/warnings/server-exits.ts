@@ -1,4 +1,5 @@
 /** No invariant reports an exit that ZooKeeper would make too, so a run can pass with a server down. */
+
 import { currentServers, processStatus } from '../../ensemble/views.ts';
 import { describePastExit } from '../../text/narration/exits.ts';
 import type { ScenarioSimulation } from '../scenario-checker.ts';

@@ -1,4 +1,5 @@
 /** Names the setting that made a request fail, since the error alone doesn't. */
+
 import { notesOf, type EventNote } from '../../actions/note.ts';
 import type { World } from '../../kernel/world.ts';
 import { DISCONNECT_REASONS } from '../../text/narration/client.ts';

@@ -1,5 +1,6 @@
-import type { Action } from '../../actions/action.ts';
 /** Warns about chaos whose faults all end before ZooKeeper notices them. */
+
+import type { Action } from '../../actions/action.ts';
 import { FAULT_DURATION_FRACTION } from '../../actions/chaos-faults.ts';
 import type { EventNote } from '../../actions/note.ts';
 import type { ChaosState } from '../../actions/verbs/chaos.ts';

@@ -2,6 +2,7 @@
  * Before ZOOKEEPER-3756, WorkerSender opened election connections itself, so a silent host held up the votes for every
  * other server.
  */
+
 import { peek } from '../../base/parts.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { findServer, serverContextOf } from '../../ensemble/views.ts';

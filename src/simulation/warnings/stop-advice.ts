@@ -1,4 +1,5 @@
 /** `stop` only begins a shutdown, so its servers are still serving when the next line runs. */
+
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import type { Scenario, ScriptLine } from '../../scenario/parse-scenario.ts';
 

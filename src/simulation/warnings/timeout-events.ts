@@ -2,6 +2,7 @@
  * Names the events that end a timeout or follow from one. No name includes a server, because each seed gives the
  * servers other roles.
  */
+
 import { notesOf, type EventNote } from '../../actions/note.ts';
 import { sessionRecordOf } from '../../actions/script-memory.ts';
 import { findSession, hasExpired } from '../../actions/session-record.ts';

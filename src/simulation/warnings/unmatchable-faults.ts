@@ -1,4 +1,5 @@
 /** Says why no packet can match a fault, and what to write instead. */
+
 import { peek } from '../../base/parts.ts';
 import { serverRefsAt } from '../../ensemble/memory.ts';
 import { matchesOperation } from '../../ensemble/request-pattern.ts';

@@ -1,4 +1,5 @@
 /** Looks for the terms of a scenario's checks during a run, and warns about those that matched nothing. */
+
 import { addedServerNames } from '../../actions/line.ts';
 import type { EventNote } from '../../actions/note.ts';
 import { ROLE_NAMES } from '../../actions/server-ref.ts';

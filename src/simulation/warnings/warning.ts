@@ -1,4 +1,5 @@
 /** A warning says what didn't happen as the scenario was written. It never changes a run's verdict. */
+
 import { formatPlace } from '../../base/place.ts';
 import { escapeControlChars } from '../../base/text.ts';
 import type { SourceLocation } from '../../scenario/input-error.ts';

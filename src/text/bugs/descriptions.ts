@@ -2,6 +2,7 @@
  * Text for the bug catalog. A mutation (an injected bug) that has a scenario takes its title and symptom from it; the
  * others have them here. This file also lists the bugs that have no mutation, each with the reason.
  */
+
 import { EDITED_MEMBERS_BUG, SILENT_HOST_BUG } from './warned-bugs.ts';
 
 interface MutationText {

@@ -1,4 +1,5 @@
 /** An entry in the bug catalog: a mutation (an injected bug) with its title and symptom. */
+
 import type { BugImpact, Mutation } from '../../mutations/mutation.ts';
 import { MUTATION_TEXT } from './descriptions.ts';
 

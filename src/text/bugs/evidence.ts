@@ -2,6 +2,7 @@
  * What's known about each bug outside the model, for `zablab releases`, the Bugs pages, the reports, and the manual.
  * The observations are generated from the verdicts that `npm run evidence` saves in scenarios/real/verdicts.json.
  */
+
 import { joinWithAnd } from '../../base/english.ts';
 import type { Mutation } from '../../mutations/mutation.ts';
 import observations from './evidence.generated.json' with { type: 'json' };

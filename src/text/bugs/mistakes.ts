@@ -1,4 +1,5 @@
 /** What a cataloged bug makes a server or client do, such as "saves its epoch before its log". */
+
 import { decisionNameOf, type Mutation } from '../../mutations/mutation.ts';
 import generated from './mistakes.generated.json' with { type: 'json' };
 

@@ -1,4 +1,5 @@
 /** Marks the bugs that Zablab attributes to a release although they have no ticket, and no real server has shown them. */
+
 import { joinWithAnd } from '../../base/english.ts';
 import { findMutation } from '../../mutations/catalog.ts';
 import { bugEvidenceOf } from './evidence.ts';

@@ -1,4 +1,5 @@
 /** Text of `zablab releases`, and the categories of bugs that the Bugs pages use too. */
+
 import { joinWithAnd, pluralize } from '../../base/english.ts';
 import type { BugImpact } from '../../mutations/mutation.ts';
 

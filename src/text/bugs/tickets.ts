@@ -2,6 +2,7 @@
  * Recognizes the names of ZooKeeper's tickets. A ticket's number is never a typo for another, however similar the two
  * are.
  */
+
 import { findMutation } from '../../mutations/catalog.ts';
 
 /** A scenario's folder, or the rest of the ticket's address. */

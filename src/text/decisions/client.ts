@@ -1,5 +1,6 @@
-import type { KernelDecisions } from '../../kernel/decisions.ts';
 /** User-facing text for the decision points of clients, disks, and links. */
+
+import type { KernelDecisions } from '../../kernel/decisions.ts';
 import type { ClientDecisions } from '../../zookeeper/client/decisions.ts';
 import { noIf, yesIf, type DecisionTextTable } from './types.ts';
 

@@ -3,6 +3,7 @@
  * answers. If two runs diverge at a decision, the question is the headline of their comparison, and the answers head
  * the two columns.
  */
+
 import type { DecisionTable } from '../../mutations/mutation.ts';
 import type { EvaluatedDecision } from '../../mutations/observe-decisions.ts';
 import { CLIENT_DECISION_TEXT, KERNEL_DECISION_TEXT } from './client.ts';

@@ -1,4 +1,5 @@
 /** Types for wording a decision point as a question with answers, and the answers that many points share. */
+
 import type { NameLookup } from '../../ensemble/names.ts';
 
 /** Names from the event in which a decision is made, for use in the question's text. */

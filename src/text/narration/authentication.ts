@@ -1,4 +1,5 @@
 /** User-facing text for the authentication of real clients. */
+
 import type { SaslFailure, SaslOutcome, TlsHandshake } from '../../zookeeper/server/protocol.ts';
 
 const SASL_FAILURE_WORDS: Readonly<Record<SaslFailure, string>> = {

@@ -1,5 +1,6 @@
-import type { EventNote } from '../../actions/note.ts';
 /** Narrates a run in plain sentences of at most 80 characters, for readers who do not know ZooKeeper. */
+
+import type { EventNote } from '../../actions/note.ts';
 import { joinWithAnd } from '../../base/english.ts';
 import type { NameLookup } from '../../ensemble/names.ts';
 import type { SequenceOperation } from '../../zookeeper/client/items.ts';

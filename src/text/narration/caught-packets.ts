@@ -2,6 +2,7 @@
  * Narration for the packets that a `hold` or a `delay` catches. Unlike network.ts, which the page loads, it imports the
  * simulator.
  */
+
 import { truncateText } from '../../base/text.ts';
 import type { NameLookup } from '../../ensemble/names.ts';
 import { cargoOf, type Cargo } from '../../ensemble/packet-cargo.ts';

@@ -1,4 +1,5 @@
 /** Requests and their results as a program's author knows them: by the methods of `Client`, and not by zkCli's commands. */
+
 import { utf8OfBytes, type Bytes } from '../../base/bytes.ts';
 import { truncateText } from '../../base/text.ts';
 import { errorOf, type OperationResult } from '../../zookeeper/client/sequence.ts';

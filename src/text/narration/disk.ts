@@ -1,4 +1,5 @@
 /** Narration for a disk operation that failed. */
+
 import { joinFirstFew } from '../../base/english.ts';
 import type { DiskNote } from '../../kernel/disk-note.ts';
 import type { NarrationTable } from './zab.ts';

@@ -1,3 +1,5 @@
+/** Narration for faults, client operations, and the scenario's script. */
+
 import type { PacketAction } from '../../actions/act-on-packets.ts';
 import type { Action } from '../../actions/action.ts';
 import { withActionRecord, isVerbDefinedAction } from '../../actions/catalog.ts';
@@ -5,7 +7,6 @@ import { describeClient } from '../../actions/client-ref.ts';
 import { EVERY_PACKET } from '../../actions/fault-settings.ts';
 import type { ActionNote } from '../../actions/note.ts';
 import { isMissing, type MissingTarget } from '../../base/action-result.ts';
-/** Narration for faults, client operations, and the scenario's script. */
 import { unreachable } from '../../base/assert.ts';
 import { thereIsNo } from '../../base/english.ts';
 import type { NameLookup } from '../../ensemble/names.ts';

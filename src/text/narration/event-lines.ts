@@ -2,6 +2,7 @@
  * Narrates one event. Unlike `describeNote`, this sees all the event's notes at once, so it can merge them and leave
  * out the redundant ones.
  */
+
 import { notesOf, type EventNote } from '../../actions/note.ts';
 import { peek } from '../../base/parts.ts';
 import { escapeControlChars } from '../../base/text.ts';

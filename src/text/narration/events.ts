@@ -1,5 +1,6 @@
-import type { TraceEvent } from '../../actions/trace-event.ts';
 /** User-facing text for events that emit no notes, for parts of the simulator's state, and for plain values. */
+
+import type { TraceEvent } from '../../actions/trace-event.ts';
 import { pluralize } from '../../base/english.ts';
 import type { Effect, Item } from '../../base/step.ts';
 import type { DiskFaults } from '../../kernel/disk-state.ts';

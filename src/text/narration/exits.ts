@@ -1,4 +1,5 @@
 /** Says why a server's process ended by itself. */
+
 import type { ExitReason } from '../../base/step.ts';
 
 /** Each reason completes "because", in the present and in the past. */

@@ -1,4 +1,5 @@
 /** Why a server left its role. The page's first frame needs this, but none of the other narration. */
+
 import type { LeaveReason, ZabNote } from '../../zookeeper/zab/note.ts';
 
 const LEAVE_REASONS: Readonly<Record<LeaveReason, string>> = {

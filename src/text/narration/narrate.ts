@@ -1,7 +1,8 @@
+/** Turns notes (structured trace records) into sentences for the terminal, the web app, and transcripts. */
+
 import type { Action } from '../../actions/action.ts';
 import { isCoveredByNotes } from '../../actions/catalog.ts';
 import { exitNoteOf, notesOf, type EventNote } from '../../actions/note.ts';
-/** Turns notes (structured trace records) into sentences for the terminal, the web app, and transcripts. */
 import { escapeControlChars } from '../../base/text.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import type { NameLookup } from '../../ensemble/names.ts';

@@ -1,5 +1,6 @@
-import { utf8OfBytes, type Bytes } from '../../base/bytes.ts';
 /** User-facing text for client operations and their results. */
+
+import { utf8OfBytes, type Bytes } from '../../base/bytes.ts';
 import { pluralize } from '../../base/english.ts';
 import { compareText } from '../../base/text.ts';
 import type { Submission } from '../../zookeeper/client/items.ts';

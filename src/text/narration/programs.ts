@@ -1,4 +1,5 @@
 /** Narration for what clients' programs do. */
+
 import { joinWithAnd } from '../../base/english.ts';
 import type { ProgramNote } from '../../programs/note.ts';
 import type { CallOutcome, FailureKind, ProgramWarning, Report, SourceLine } from '../../programs/program.ts';

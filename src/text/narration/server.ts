@@ -1,4 +1,5 @@
 /** Narration for the notes (structured trace records) that the server layer emits. */
+
 import { pluralize } from '../../base/english.ts';
 import { type NameLookup } from '../../ensemble/names.ts';
 import type { ServerNote } from '../../zookeeper/server/note.ts';

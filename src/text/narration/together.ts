@@ -1,4 +1,5 @@
 /** Sentences for several servers or clients that take the same step together. */
+
 import type { EventNote } from '../../actions/note.ts';
 import { joinWithAnd, pluralize } from '../../base/english.ts';
 import { compareText } from '../../base/text.ts';

@@ -2,6 +2,7 @@
  * Narration for the notes (structured trace records) that the replication layer emits. A note type without an entry is
  * a compile error.
  */
+
 import { joinWithAnd, pluralize } from '../../base/english.ts';
 import type { NameLookup } from '../../ensemble/names.ts';
 import type { ExpiredLimit, VoteOperands, ZabNote } from '../../zookeeper/zab/note.ts';

@@ -1,4 +1,5 @@
 /** Converts scenarios, bugs, and settings to documents for the search index. */
+
 import { bugScenarioId, type BugCatalogEntry } from '../bugs/entry.ts';
 import type { SearchDocument } from './search-index.ts';
 

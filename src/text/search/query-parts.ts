@@ -1,4 +1,5 @@
 /** Reads a search query as words and phrases, each with its synonyms. */
+
 import { readTicket } from '../bugs/tickets.ts';
 import { haveSameStems } from './stems.ts';
 import { THESAURUS } from './synonyms.ts';

@@ -2,6 +2,7 @@
  * Searches lessons, scenarios, bugs and settings. A query may be a sentence, a line of a server's log, a release or an
  * issue number. MiniSearch ranks the hits, and each hit lists the reasons for its match.
  */
+
 import MiniSearch, { type Query, type SearchResult } from 'minisearch';
 import { isInReleases, isRelease } from '../../mutations/releases.ts';
 import type { MatchReason } from './match-reasons.ts';

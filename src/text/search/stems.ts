@@ -1,4 +1,5 @@
 /** Both searches compare words by their stems, so that "deleting" finds "delete". */
+
 import { stemmer } from 'stemmer';
 
 const knownStems = new Map<string, string>();

@@ -1,4 +1,5 @@
 /** What every search says about a ticket that the catalog doesn't model. */
+
 import { findMutation } from '../../mutations/catalog.ts';
 import { UNMODELED_BUGS } from '../bugs/descriptions.ts';
 import { readTicket, TICKET_TEXT } from '../bugs/tickets.ts';

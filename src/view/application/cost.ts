@@ -1,4 +1,5 @@
 /** What a fault cost the application, and who took over. The waits are the ones that `zablab run` reports as outages. */
+
 import { peek } from '../../base/parts.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { isRunning, type WorkingQuorum } from '../../ensemble/health.ts';

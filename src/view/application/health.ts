@@ -3,6 +3,7 @@
  * counts as the application's only once it has outlasted the faults, the sessions that they ended, and the programs'
  * own sleeps.
  */
+
 import { notesOf } from '../../actions/note.ts';
 import { peek } from '../../base/parts.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';

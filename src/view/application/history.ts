@@ -2,6 +2,7 @@
  * Records what an application did: its processes' roles, calls, and failures. A run has an application if its clients
  * run programs, or use the `lock` or `elect` recipe.
  */
+
 import { notesOf, type EventNote } from '../../actions/note.ts';
 import { peek } from '../../base/parts.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';

@@ -2,6 +2,7 @@
  * Picks the changes of a recipe's role at which playback holds. Routine ones, such as a lock's turns, pass without a
  * caption.
  */
+
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { nodeOf } from '../../kernel/node-index.ts';
 import type { EventLog } from '../record/event-log.ts';

@@ -1,4 +1,5 @@
 /** What a process believes that it is: the role that its program reports, or its place in a `lock` or `elect` recipe. */
+
 import type { EventNote } from '../../actions/note.ts';
 import { peek } from '../../base/parts.ts';
 import type { Ensemble, ServerHandle } from '../../ensemble/ensemble.ts';

@@ -2,6 +2,7 @@
  * An application's picture at one moment: its processes, its znodes, and the lines between them. It knows no particular
  * application.
  */
+
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { findWorkingQuorum, isQuorumPossible } from '../../ensemble/health.ts';
 import { processStatus } from '../../ensemble/views.ts';

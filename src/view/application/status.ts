@@ -1,4 +1,5 @@
 /** How the application is doing at one moment, for the scoreboard and the caption. */
+
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { isRunning } from '../../ensemble/health.ts';
 import { nodeOf } from '../../kernel/node-index.ts';

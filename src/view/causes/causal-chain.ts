@@ -3,6 +3,7 @@
  * each event to an earlier one, but at a timer that's only the last thing that the thread did, so the walk needs other
  * evidence there.
  */
+
 import type { EventNote } from '../../actions/note.ts';
 import type { TraceEvent } from '../../actions/trace-event.ts';
 import { kindOf } from '../../base/step.ts';

@@ -2,6 +2,7 @@
  * What a run must remember to say why a client lost its connection. Story's event log and the clients' activity log
  * each keep one.
  */
+
 import { notesOf, type EventNote } from '../../actions/note.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import type { EventRecord } from '../../kernel/world.ts';

@@ -1,4 +1,5 @@
 /** What a run must remember so that its events can be explained later. */
+
 import { notesOf, type EventNote } from '../../actions/note.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import type { NameLookup } from '../../ensemble/names.ts';

@@ -2,6 +2,7 @@
  * Finds out why a client lost its connection, from the server's own reason, the state of the ensemble, and the faults
  * before it.
  */
+
 import type { Action } from '../../actions/action.ts';
 import type { ClientName } from '../../actions/fields.ts';
 import { bytesLength, bytesOfUtf8 } from '../../base/bytes.ts';

@@ -1,4 +1,5 @@
 /** Finds the fault that made a server leave its role. It follows the same causes as `walkCauses`, but needs no replay. */
+
 import type { EventNote } from '../../actions/note.ts';
 import { traceRowAt } from '../../ensemble/trace.ts';
 import { faultActionAt } from '../record/fault-spans.ts';

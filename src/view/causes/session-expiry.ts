@@ -1,14 +1,15 @@
+/**
+ * Explains why a session expired: its owner, its last contact with the leader, and what blocked later messages.
+ * Messages travel from the client to its server, and from there to the leader. If no fault blocked that route, any on
+ * it since the last contact counts, unless it's slight.
+ */
+
 import { faultEffectOf } from '../../actions/action-effect.ts';
 import type { Action } from '../../actions/action.ts';
 import { isVerbDefinedAction, ACTION_RECORDS, type VerbDefinedAction } from '../../actions/catalog.ts';
 import type { ClientName } from '../../actions/fields.ts';
 import type { EventNote } from '../../actions/note.ts';
 import type { TraceEvent } from '../../actions/trace-event.ts';
-/**
- * Explains why a session expired: its owner, its last contact with the leader, and what blocked later messages.
- * Messages travel from the client to its server, and from there to the leader. If no fault blocked that route, any on
- * it since the last contact counts, unless it's slight.
- */
 import { peek } from '../../base/parts.ts';
 import { endpointOfApp } from '../../ensemble/applications.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';

@@ -1,4 +1,5 @@
 /** The one account of a session's timeout. The narration, the cards, Inspect, and Why? all read it. */
+
 import type { EventNote } from '../../actions/note.ts';
 import { sessionRecordOf } from '../../actions/script-memory.ts';
 import { findSession } from '../../actions/session-record.ts';

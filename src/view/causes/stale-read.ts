@@ -2,6 +2,7 @@
  * Explains a read that missed a committed write. It shows the write, the leader that committed it, and what separates
  * the reader's server from that leader.
  */
+
 import { faultEffectOf } from '../../actions/action-effect.ts';
 import type { EventNote } from '../../actions/note.ts';
 import type { TraceEvent } from '../../actions/trace-event.ts';

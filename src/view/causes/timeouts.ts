@@ -1,4 +1,5 @@
 /** Explains a timeout. No event causes one, so its cause is the fault that blocked the message that it waited for. */
+
 import type { EventNote } from '../../actions/note.ts';
 import type { TraceEvent } from '../../actions/trace-event.ts';
 import { kindOf } from '../../base/step.ts';

@@ -2,6 +2,7 @@
  * Records what every client does and hears. One client is selected afterward (history.ts), because it may be identified
  * by a znode that it owned. The run should be traced, or the servers' reasons for closing connections are missing.
  */
+
 import type { Action } from '../../actions/action.ts';
 import { notesOf, type EventNote } from '../../actions/note.ts';
 import { peek } from '../../base/parts.ts';

@@ -2,6 +2,7 @@
  * What a lost reply or a lost session left behind. These are facts for a client's history, and may be just what the
  * client intended.
  */
+
 import { CLIENT_HISTORY_TEXT as WORDS } from '../../text/client-history.ts';
 import type { ClientActivityLog } from './activity-log.ts';
 import type { Moment } from './committed-changes.ts';

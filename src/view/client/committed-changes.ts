@@ -1,4 +1,5 @@
 /** Indexes the record of commits for a client's history: the changes to the tree, and the life of every ephemeral znode. */
+
 import { classifyTxn, forEachZnodeChange, type ZnodeChange } from '../../ensemble/txn-view.ts';
 import type { CommittedTxn } from '../record/commits.ts';
 

@@ -2,6 +2,7 @@
  * Shortens a client's history. An application polls the same znodes or reconnects for hours, so repeats are counted
  * instead of listed.
  */
+
 import { CLIENT_HISTORY_TEXT as WORDS } from '../../text/client-history.ts';
 import type { NarrationLine } from './history.ts';
 

@@ -2,6 +2,7 @@
  * Builds one client's history across all its connections: its calls and their replies, the changes it missed while
  * disconnected, the sessions that took over from it, and its mistakes.
  */
+
 import { pluralize } from '../../base/english.ts';
 import { compareText } from '../../base/text.ts';
 import { CLIENT_HISTORY_TEXT as WORDS } from '../../text/client-history.ts';

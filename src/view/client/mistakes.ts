@@ -3,6 +3,7 @@
  * mistake and the absence of every step that a careful client would take. test/real/clients/recipes.test.ts checks that
  * Curator's and kazoo's recipes get none.
  */
+
 import { compareText } from '../../base/text.ts';
 import { CLIENT_WARNING_TEXT as WORDS } from '../../text/client-warnings.ts';
 import { operationText } from '../../text/narration/operations.ts';

@@ -1,4 +1,5 @@
 /** What a client did and heard in one session. Simulated and real clients leave the same record. */
+
 import type { ErrorCode, Operation, Result } from '../../zookeeper/server/protocol.ts';
 import type { Moment } from './committed-changes.ts';
 

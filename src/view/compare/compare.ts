@@ -1,13 +1,14 @@
+/**
+ * Compares two runs: their common prefix, the first differing event, both narrations from there on, and the current
+ * differences.
+ */
+
 import type { TraceEvent } from '../../actions/trace-event.ts';
 import { zxidText } from '../../base/zxid.ts';
 import type { Ensemble, ServerHandle } from '../../ensemble/ensemble.ts';
 import { makeNameLookup } from '../../ensemble/names.ts';
 import { lastEventAtOrBefore, traceRowAt, type Trace, type TraceRow } from '../../ensemble/trace.ts';
 import { logView, currentServers, serverView } from '../../ensemble/views.ts';
-/**
- * Compares two runs: their common prefix, the first differing event, both narrations from there on, and the current
- * differences.
- */
 import { PROPERTIES } from '../../properties/catalog.ts';
 import type { DifferingDecision } from '../../text/decisions/questions.ts';
 import { stepOfEvent } from '../application/picture/step.ts';

@@ -2,6 +2,7 @@
  * Finds the consequences after two runs diverge: for each server or client, the first sentence in which its two
  * narrations differ.
  */
+
 import type { EventRow } from '../timeline/event-row.ts';
 
 export interface DivergenceConsequence {

@@ -1,4 +1,5 @@
 /** What the faults cost in two runs, according to their result cards. */
+
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { findWorkingQuorum } from '../../ensemble/health.ts';
 import { latestResults, type FaultResult } from '../live/fault-results.ts';

@@ -1,9 +1,10 @@
-import type { ActionNote, EventNote } from '../../actions/note.ts';
-import type { TraceEvent } from '../../actions/trace-event.ts';
 /**
  * States the first difference of two runs as a question with two answers. The difference is a decision, an action in
  * only one run, another seed, or the next event.
  */
+
+import type { ActionNote, EventNote } from '../../actions/note.ts';
+import type { TraceEvent } from '../../actions/trace-event.ts';
 import { counterOf } from '../../base/zxid.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { makeNameLookup, type NameLookup } from '../../ensemble/names.ts';

@@ -1,4 +1,5 @@
 /** Completes a console command: command names, options, and paths in the tree of the client's server. */
+
 import { compareText } from '../../base/text.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { clientView, findServer } from '../../ensemble/views.ts';

@@ -1,4 +1,5 @@
 /** A client's commands, each with the output that zkCli would print. Background traffic is left out. */
+
 import type { EventNote } from '../../actions/note.ts';
 import { formatInvocation } from '../../actions/operation.ts';
 import type { ActionOfType } from '../../actions/verb.ts';

@@ -2,6 +2,7 @@
  * Answers a four-letter word in the console. It reads the server's memory, so it needs no connection or whitelist, and
  * doesn't change the run.
  */
+
 import { peek } from '../../base/parts.ts';
 import { forkEnsemble, type Ensemble } from '../../ensemble/ensemble.ts';
 import { isRunning } from '../../ensemble/health.ts';

@@ -1,4 +1,5 @@
 /** The text above the prompt: one output for each of the latest commands, below the command as it was typed. */
+
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { watchedEventLines } from '../../text/zkcli-output.ts';
 import { entriesUpTo } from '../record/binary-search.ts';

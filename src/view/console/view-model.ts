@@ -2,6 +2,7 @@
  * Console of a client: its commands, the output that zkCli would print, and its connection events. Background traffic
  * is left out.
  */
+
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { makeNameLookup } from '../../ensemble/names.ts';
 import { clientView } from '../../ensemble/views.ts';

@@ -2,6 +2,7 @@
  * Who was running or leading when. It reads the world, because a clean exit leaves no note, and one action, such as
  * `calm`, can start many processes without a note for each.
  */
+
 import { faultEffectOf } from '../../actions/action-effect.ts';
 import { notesOf } from '../../actions/note.ts';
 import { peek } from '../../base/parts.ts';

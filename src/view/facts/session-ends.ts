@@ -2,6 +2,7 @@
  * How and when sessions ended, according to the run's session record. An isolated leader's attempt to expire one isn't
  * an end.
  */
+
 import { notesOf } from '../../actions/note.ts';
 import { sessionRecordOf } from '../../actions/script-memory.ts';
 import { findSession, type KnownSession } from '../../actions/session-record.ts';

@@ -1,4 +1,5 @@
 /** The actions that a visitor to the home page can take on the servers, and their translation into simulator actions. */
+
 import type { Action } from '../../actions/action.ts';
 import type { HomeState } from './state.ts';
 

@@ -2,6 +2,7 @@
  * Turns a visitor's attempt into the home page's animation. Copies of Alice's note fly from the leader to the servers
  * that lacked it.
  */
+
 import { leaderWithFollower, type HomeState } from './state.ts';
 import { chooseVerdict, type DataLossAttempt } from './verdict.ts';
 

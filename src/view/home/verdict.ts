@@ -2,6 +2,7 @@
  * Chooses the sentence that the home page shows after a visitor tries to make the servers lose Alice's note. The choice
  * depends only on the attempts and their results, so each sentence is true in any order of attempts.
  */
+
 import type { HomeAction } from './actions.ts';
 import { canCommunicate, leaderWithFollower, type HomeServer, type HomeState } from './state.ts';
 

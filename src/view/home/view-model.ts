@@ -1,4 +1,5 @@
 /** Derives the state of the home page's demo from a run. */
+
 import { utf8OfBytes, type Bytes } from '../../base/bytes.ts';
 import type { Item } from '../../base/step.ts';
 import type { Ensemble, ServerHandle } from '../../ensemble/ensemble.ts';

@@ -1,6 +1,7 @@
+/** The inspector's details for a client and for a session. A session outlives its connections. */
+
 import { sessionRecordOf } from '../../actions/script-memory.ts';
 import { findSession } from '../../actions/session-record.ts';
-/** The inspector's details for a client and for a session. A session outlives its connections. */
 import { peek } from '../../base/parts.ts';
 import { sortedKeys } from '../../base/table.ts';
 import { zxidText } from '../../base/zxid.ts';

@@ -1,4 +1,5 @@
 /** The details that the inspector shows for one object: sections of named values, some of which are links. */
+
 import type { Selection } from './selection.ts';
 
 /** Target of a link: another object, or another moment of the run. */

@@ -1,5 +1,6 @@
-import type { TraceEvent } from '../../actions/trace-event.ts';
 /** Full description of one event: its input, its effect, its notes and the fields that it changed. */
+
+import type { TraceEvent } from '../../actions/trace-event.ts';
 import type { Effect, Item } from '../../base/step.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import type { NameLookup } from '../../ensemble/names.ts';

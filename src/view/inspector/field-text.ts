@@ -1,4 +1,5 @@
 /** Formats plain data as short text, for note operands, packets and changed fields. */
+
 import { zxidText } from '../../base/zxid.ts';
 import { INSPECTOR_TEXT } from '../../text/inspector.ts';
 import { VALUE_TEXT } from '../../text/narration/events.ts';

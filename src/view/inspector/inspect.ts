@@ -1,9 +1,10 @@
-import type { TraceEvent } from '../../actions/trace-event.ts';
-import { unreachable } from '../../base/assert.ts';
 /**
  * Builds the inspector's content for the selection: an event with its reasons and effects, or the details of an object
  * at the cursor.
  */
+
+import type { TraceEvent } from '../../actions/trace-event.ts';
+import { unreachable } from '../../base/assert.ts';
 import { utf8OfBytes } from '../../base/bytes.ts';
 import { peek } from '../../base/parts.ts';
 import { compareText } from '../../base/text.ts';

@@ -1,4 +1,5 @@
 /** The inspector's details for the link between two nodes: each direction's quality and its messages in flight. */
+
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import type { NameLookup } from '../../ensemble/names.ts';
 import { isBlocked, qualityOf } from '../../kernel/link-path.ts';

@@ -1,4 +1,5 @@
 /** The inspector's details for a message in flight. */
+
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import type { NameLookup } from '../../ensemble/names.ts';
 import { isServer } from '../../ensemble/views.ts';

@@ -1,4 +1,5 @@
 /** Names each part of the simulation's state and the node that owns it, for the list of an event's changes. */
+
 import { peek, type Ref } from '../../base/parts.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import type { DiskPart } from '../../kernel/disk-state.ts';

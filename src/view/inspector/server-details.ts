@@ -1,5 +1,6 @@
-import { listWrittenSettings } from '../../actions/restart-settings.ts';
 /** The inspector's details for one server. */
+
+import { listWrittenSettings } from '../../actions/restart-settings.ts';
 import { peek } from '../../base/parts.ts';
 import { sortedKeys } from '../../base/table.ts';
 import { escapeControlChars } from '../../base/text.ts';

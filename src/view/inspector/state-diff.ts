@@ -2,6 +2,7 @@
  * Lists what one event changed: each part of the simulation's state that was replaced, with its owner and its fields
  * before and after.
  */
+
 import { diffParts, peek } from '../../base/parts.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { LINK, type LinkPart } from '../../kernel/network-state.ts';

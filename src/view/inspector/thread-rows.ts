@@ -1,4 +1,5 @@
 /** Sections on a node's threads: the current wait or next action of each, its mailbox, and its timer. */
+
 import { lengthOf } from '../../base/deque.ts';
 import { peek } from '../../base/parts.ts';
 import type { Block } from '../../base/step.ts';

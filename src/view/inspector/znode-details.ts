@@ -2,6 +2,7 @@
  * Everything about one znode: each version's value, and its Stat, ACL, owner, watchers, and children on the servers
  * that are up.
  */
+
 import { formatCount } from '../../base/english.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { INSPECTOR_TEXT as WORDS } from '../../text/inspector.ts';

@@ -1,4 +1,5 @@
 /** The inspector's details for a transaction: what it changes and how far it got on each server. */
+
 import { escapeControlChars } from '../../base/text.ts';
 import { counterOf, epochOf, parseZxid, zxidText } from '../../base/zxid.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';

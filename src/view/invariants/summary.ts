@@ -2,6 +2,7 @@
  * Summarizes all invariants as one status indicator. This module imports no text, so it can load without the invariants
  * panel.
  */
+
 import type { PropertyReport } from '../../properties/checker.ts';
 import { leadingViolation } from '../../properties/violation-order.ts';
 

@@ -1,6 +1,7 @@
+/** The view model of the invariants panel at one moment, with the overall status. */
+
 import type { NameLookup } from '../../ensemble/names.ts';
 import { describeViolation, PROPERTIES_BY_ID } from '../../properties/catalog.ts';
-/** The view model of the invariants panel at one moment, with the overall status. */
 import type { PropertyReport } from '../../properties/checker.ts';
 import { propertyTitle } from '../../properties/names.ts';
 import { networkAnomaliesUpTo } from '../causes/causal-chain.ts';

@@ -2,6 +2,7 @@
  * The messages in flight in a lesson's diagram. Those with the same sender and receiver form one group, so that their
  * order is visible.
  */
+
 import type { Item } from '../../base/step.ts';
 import { counterOf, zxidText } from '../../base/zxid.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';

@@ -2,6 +2,7 @@
  * The latest election, ack count, synchronization, and refused connection. Each has its event, so a lesson can keep
  * showing it.
  */
+
 import { peek } from '../../base/parts.ts';
 import { epochOf, zxidText } from '../../base/zxid.ts';
 import type { Ensemble, ServerHandle } from '../../ensemble/ensemble.ts';

@@ -2,6 +2,7 @@
  * The applications' picture of a lesson's clients. A lesson's clock barely moves, so marks can't fade with time. They
  * come with their events instead, and each step keeps its own.
  */
+
 import { hasPrograms, latestAt } from '../application/history.ts';
 import { listCalls } from '../application/picture/calls.ts';
 import { seatColumn } from '../application/picture/cards.ts';

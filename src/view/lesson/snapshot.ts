@@ -1,4 +1,5 @@
 /** The latest snapshot of a lesson's server: what it holds, and which writes came during it. */
+
 import { zxidHex, zxidText } from '../../base/zxid.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { serverContextOf } from '../../ensemble/views.ts';

@@ -2,6 +2,7 @@
  * Narrows a lesson's picture to one step: its own marks and replies, and nothing that gives its answer away. It runs in
  * the page.
  */
+
 import type { ApplicationCard } from '../application/picture/cards.ts';
 import { sequenceOf } from '../application/picture/sequence.ts';
 import type { Tie } from '../application/picture/ties.ts';

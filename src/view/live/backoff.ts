@@ -1,4 +1,5 @@
 /** Finds the servers that a repaired cut still holds up, because TCP hasn't retransmitted yet. */
+
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { isRunning, type WorkingQuorum } from '../../ensemble/health.ts';
 import { currentServers, isServer } from '../../ensemble/views.ts';

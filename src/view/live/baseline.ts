@@ -1,4 +1,5 @@
 /** What requests were like while nothing was wrong, for a result card to compare with. */
+
 import { countUpToEvent, entriesUpTo } from '../record/binary-search.ts';
 import type { EventLog } from '../record/event-log.ts';
 import { faultActionAt, type FaultSnapshot } from '../record/fault-spans.ts';

@@ -2,6 +2,7 @@
  * What a result's own faults don't tell: what was broken already, which servers can't vote, and which went down by
  * themselves.
  */
+
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { isRunning } from '../../ensemble/health.ts';
 import { currentServers } from '../../ensemble/views.ts';

@@ -1,4 +1,5 @@
 /** Finds the actions that came from one click. It imports only types, because the page loads it without the simulator. */
+
 import type { FaultAction } from './fault-actions.ts';
 
 /** The lines of one menu item enter a playing run within this time. */

@@ -2,6 +2,7 @@
  * Paces the way to a step by its messages instead of by virtual time, so that each flight can be followed however short
  * it is. Next and Play share it. It imports only types, because the page loads it without the simulator.
  */
+
 import type { Step } from './steps.ts';
 
 /** The cursor rests at most this long after a step. */

@@ -2,6 +2,7 @@
  * Finds the time in which no write was possible. A stall can be shorter, because it begins only when some client
  * happens to write.
  */
+
 import type { RoleChange } from '../facts/processes.ts';
 import { countUpToEvent } from '../record/binary-search.ts';
 import type { EventLog } from '../record/event-log.ts';

@@ -2,6 +2,7 @@
  * The steps of an election, from the loss of a leader to the next one's epoch. Each is placed where the stage shows
  * what its caption says.
  */
+
 import type { EventNote } from '../../actions/note.ts';
 import { peek } from '../../base/parts.ts';
 import { epochOf } from '../../base/zxid.ts';

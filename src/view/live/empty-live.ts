@@ -1,4 +1,5 @@
 /** The live view model before a run is open. It imports only types, because the page loads it without the simulator. */
+
 import type { LiveViewModel } from './view-model.ts';
 
 export const EMPTY_LIVE: LiveViewModel = {

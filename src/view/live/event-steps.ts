@@ -1,4 +1,5 @@
 /** The steps that come from the event log: faults, and the important key events that no other step tells. */
+
 import { faultEffectOf } from '../../actions/action-effect.ts';
 import { notesOf, type EventNote } from '../../actions/note.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';

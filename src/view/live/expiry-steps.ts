@@ -2,6 +2,7 @@
  * The two steps of a session's expiry: the leader gives up on it, and then commits the transaction that deletes its
  * ephemeral znodes. If another leader takes over first, the second step says what became of it.
  */
+
 import type { EventNote } from '../../actions/note.ts';
 import { peek } from '../../base/parts.ts';
 import { zxidText } from '../../base/zxid.ts';

@@ -2,6 +2,7 @@
  * The last step of a write whose client never got an answer. It says whether the write took effect, once nothing can
  * change that.
  */
+
 import { peek } from '../../base/parts.ts';
 import { epochOf, zxidText } from '../../base/zxid.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';

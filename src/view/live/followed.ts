@@ -2,6 +2,7 @@
  * Tells the messages of the steps from background traffic, and records how far each followed write has come. A message
  * is classified once, in the event that sends it.
  */
+
 import { notesOf, type EventNote } from '../../actions/note.ts';
 import { peek } from '../../base/parts.ts';
 import type { Item, LinkId } from '../../base/step.ts';

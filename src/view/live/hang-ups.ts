@@ -1,4 +1,5 @@
 /** A client only sees its connection or its session end. Story says why, from the same evidence as the client's history. */
+
 import type { EventNote } from '../../actions/note.ts';
 import { peek } from '../../base/parts.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';

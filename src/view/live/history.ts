@@ -1,4 +1,5 @@
 /** The part of the event log behind the scoreboard, the captions, and the result cards. */
+
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { recordHealth } from '../application/health.ts';
 import {

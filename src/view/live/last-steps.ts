@@ -1,4 +1,5 @@
 /** The last step of an expiry or a synchronization that a fault has cut short. A write gets its own from `fate-step.ts`. */
+
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { makeNameLookup } from '../../ensemble/names.ts';
 import type { EventLog } from '../record/event-log.ts';

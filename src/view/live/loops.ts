@@ -2,6 +2,7 @@
  * Finds servers that keep taking a role and leaving it. With a full disk, that happens every few milliseconds, so it's
  * shown as one state.
  */
+
 import { notesOf, type EventNote } from '../../actions/note.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { findServer } from '../../ensemble/views.ts';

@@ -2,6 +2,7 @@
  * The steps in which a message sets out: a write's first ACK, a notification, and a packet that the network catches or
  * drops. They let Next rest while that message can still be held or lost. Playback doesn't pause for them.
  */
+
 import { notesOf } from '../../actions/note.ts';
 import { zxidText } from '../../base/zxid.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';

@@ -1,4 +1,5 @@
 /** Story's future: the requests and faults that are still to come, and the end. */
+
 import { countUpToEvent } from '../record/binary-search.ts';
 import type { Stop } from '../timeline/step-axis.ts';
 import type { Position } from './course.ts';

@@ -1,4 +1,5 @@
 /** Why the running voters with a higher ID than an election's winner didn't win. */
+
 import { peek } from '../../base/parts.ts';
 import type { Ensemble, ServerHandle } from '../../ensemble/ensemble.ts';
 import { isRunning } from '../../ensemble/health.ts';

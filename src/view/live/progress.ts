@@ -1,4 +1,5 @@
 /** Story's past: the steps so far, as one row per sequence, and the election or synchronization that's under way. */
+
 import { compareText } from '../../base/text.ts';
 import type { Print, StoryRecord } from '../application/story/record.ts';
 import { areAlike, isProcessStep } from '../application/story/rows.ts';

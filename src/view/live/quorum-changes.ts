@@ -2,6 +2,7 @@
  * Records when a quorum becomes impossible, and possible again. Actions alone can't tell, because servers also exit and
  * return by themselves.
  */
+
 import { notesOf, type EventNote } from '../../actions/note.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { isQuorumPossible } from '../../ensemble/health.ts';

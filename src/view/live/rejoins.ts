@@ -1,4 +1,5 @@
 /** The servers that are rejoining their leader, or just have. Their cards and the Logs pane tell that story. */
+
 import { peek } from '../../base/parts.ts';
 import { epochOf } from '../../base/zxid.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';

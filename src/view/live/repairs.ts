@@ -1,4 +1,5 @@
 /** Links a result's repairs to their faults, and says what each did for the recovery. */
+
 import type { Zxid } from '../../base/zxid.ts';
 import type { WorkingQuorum } from '../../ensemble/health.ts';
 import { countUpToEvent } from '../record/binary-search.ts';

@@ -2,6 +2,7 @@
  * Sums up a run's requests for the Metrics tab: outcomes, latencies, and outages during each fault, and the rate of
  * successes.
  */
+
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { addLatency, percentile, type Latencies } from '../../measurements/latencies.ts';
 import { openWaits, STUCK_US, type Wait } from '../../measurements/outages.ts';

@@ -2,6 +2,7 @@
  * Keeps every request that the measurements report, in a form that can rewind, and the stretches in which no write got
  * through.
  */
+
 import type { Zxid } from '../../base/zxid.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { findWorkingQuorum } from '../../ensemble/health.ts';

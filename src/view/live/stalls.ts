@@ -1,4 +1,5 @@
 /** Picks the stalls that count as an outage on the timeline and in the caption. */
+
 import type { EventLog } from '../record/event-log.ts';
 import { stallsSince, type Stall } from './requests.ts';
 

@@ -1,4 +1,5 @@
 /** Picks the one thing that best describes the ensemble's state, for the caption between steps. */
+
 import { peek } from '../../base/parts.ts';
 import type { Ensemble, ServerHandle } from '../../ensemble/ensemble.ts';
 import {

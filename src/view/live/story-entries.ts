@@ -2,6 +2,7 @@
  * Merges everything that Story lists into one order: that of the run's events. It imports only types, because the page
  * loads it.
  */
+
 import type { Print } from '../application/story/record.ts';
 import type { CausalStep } from '../causes/evidence.ts';
 import type { FaultResult } from './fault-results.ts';

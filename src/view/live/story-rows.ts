@@ -2,6 +2,7 @@
  * Puts Story's past rows in order, each at the step that it quotes. It imports only types, because the page loads it
  * without the simulator.
  */
+
 import type { StepRow } from './progress.ts';
 import type { Step } from './steps.ts';
 

@@ -1,4 +1,5 @@
 /** Checks what a synchronization has achieved on the learner. An ACK of NEWLEADER only claims it. */
+
 import { peek } from '../../base/parts.ts';
 import { noZxid, type Zxid } from '../../base/zxid.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';

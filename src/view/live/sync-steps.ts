@@ -2,6 +2,7 @@
  * The four steps in which a server rejoins: it reports its log, the leader sends a parcel, the server acks that, and it
  * may serve.
  */
+
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { serverContextOf } from '../../ensemble/views.ts';
 import { hasGap } from '../logs/gap.ts';

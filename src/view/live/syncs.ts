@@ -2,6 +2,7 @@
  * Follows each synchronization of a learner: what it reported, why the leader chose DIFF, TRUNC, or SNAP, and what the
  * learner discarded.
  */
+
 import { notesOf, type EventNote } from '../../actions/note.ts';
 import { peek } from '../../base/parts.ts';
 import { truncateText } from '../../base/text.ts';

@@ -2,6 +2,7 @@
  * A user who acts in a demonstration takes it over. Its remaining lines still run, so that links replay and the class
  * sees the write that it asked about, but what they expect and say was written for another run.
  */
+
 import type { EventNote } from '../../actions/note.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import type { LiveHistory } from './history.ts';

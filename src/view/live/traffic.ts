@@ -1,4 +1,5 @@
 /** The background traffic that the workbench's controls offer, as workloads. */
+
 import type { ClientState } from '../../zookeeper/client/client-state.ts';
 
 /** Name of the workload that the controls start when a client has none. */

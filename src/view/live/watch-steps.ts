@@ -2,6 +2,7 @@
  * The steps in which a notification leaves and arrives, for a watch that one of its own steps set. A persistent watch's
  * notifications share a row.
  */
+
 import type { EventNote } from '../../actions/note.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { makeNameLookup } from '../../ensemble/names.ts';

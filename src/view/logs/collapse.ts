@@ -1,4 +1,5 @@
 /** Splits ranges of zxids, and groups the servers that share a row. */
+
 import { counterOf, type Zxid } from '../../base/zxid.ts';
 import type { LogCell } from './segments.ts';
 

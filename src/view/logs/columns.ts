@@ -3,6 +3,7 @@
  * and a violation's records, then to the newest, and then to where the logs start to differ. A block never hides a
  * difference between servers.
  */
+
 import { counterOf, type Zxid } from '../../base/zxid.ts';
 import type { Rejoin } from '../live/rejoins.ts';
 import { countZxids, rangeSplitPoints, splitRanges } from './collapse.ts';

@@ -2,6 +2,7 @@
  * Compares a learner's log and tree with its leader's. It reads the servers themselves, because with a bug, a leader's
  * own idea of them is wrong.
  */
+
 import { peek } from '../../base/parts.ts';
 import { counterOf, epochOf, makeZxid, noZxid, type Zxid } from '../../base/zxid.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';

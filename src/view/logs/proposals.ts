@@ -2,6 +2,7 @@
  * Finds the proposals that leaders have broadcast but not yet committed. During a partition, more than one server can
  * be leading.
  */
+
 import { peek } from '../../base/parts.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { processStatus, currentServers } from '../../ensemble/views.ts';

@@ -2,6 +2,7 @@
  * How the Logs pane shows a rejoining server. Its columns follow from how the logs differed at first, so they stay
  * still during the repair.
  */
+
 import type { Zxid } from '../../base/zxid.ts';
 import type { Rejoin } from '../live/rejoins.ts';
 import type { SyncReason } from '../live/syncs.ts';

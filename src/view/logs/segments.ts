@@ -2,6 +2,7 @@
  * Aligns all logs by zxid and cuts them into segments. Within a segment, nothing changes from one zxid to the next on
  * any server.
  */
+
 import { epochOf, makeZxid, type Zxid } from '../../base/zxid.ts';
 import { isCommitted, isUncommitted, type CommittedCounters } from '../record/commits.ts';
 import { cellsKey } from './collapse.ts';

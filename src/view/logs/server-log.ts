@@ -1,4 +1,5 @@
 /** Reads a server's log as runs of consecutive zxids, so that a log of any length takes only a few comparisons. */
+
 import { peek } from '../../base/parts.ts';
 import type { Item } from '../../base/step.ts';
 import { noZxid, type Zxid } from '../../base/zxid.ts';

@@ -1,4 +1,5 @@
 /** Works out the most important thing to say about each server's log. */
+
 import { noZxid, type Zxid } from '../../base/zxid.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { blockedDirections } from '../stage/cuts.ts';

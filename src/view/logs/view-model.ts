@@ -2,6 +2,7 @@
  * The Logs pane: a row for each server, and a column for each zxid or range of zxids. Its size doesn't depend on the
  * logs' length.
  */
+
 import { peek } from '../../base/parts.ts';
 import { epochOf, type Zxid } from '../../base/zxid.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';

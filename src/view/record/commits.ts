@@ -2,6 +2,7 @@
  * The one record of what was proposed and committed. It can be rewound. The invariants keep their own, so that they
  * stay an independent check.
  */
+
 import { notesOf } from '../../actions/note.ts';
 import { counterOf, epochOf, makeZxid, type Zxid } from '../../base/zxid.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';

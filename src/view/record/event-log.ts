@@ -1,9 +1,10 @@
-import { notesOf, type EventNote } from '../../actions/note.ts';
-import type { ActionOfType } from '../../actions/verb.ts';
 /**
  * Everything that the web UI remembers about a run's past, extended event by event. The panes derive their view models
  * from it.
  */
+
+import { notesOf, type EventNote } from '../../actions/note.ts';
+import type { ActionOfType } from '../../actions/verb.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import type { MeasurementState } from '../../measurements/state.ts';
 import type { Checker } from '../../properties/checker.ts';

@@ -2,6 +2,7 @@
  * Groups a run's events into the rows of the short event list. Repeated events share a row, and so does background
  * traffic.
  */
+
 import type { EventNote } from '../../actions/note.ts';
 import { counterOf } from '../../base/zxid.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';

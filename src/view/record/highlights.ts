@@ -2,6 +2,7 @@
  * Records the events that a lesson keeps showing after they've happened: votes, commits, synchronizations, and what
  * clients received.
  */
+
 import { notesOf, type EventNote } from '../../actions/note.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { countUpToEvent } from './binary-search.ts';

@@ -1,4 +1,5 @@
 /** Records the single moments that the timeline draws, such as truncations and dropped packets. */
+
 import { faultTraitsOf } from '../../actions/action-effect.ts';
 import { exitNoteOf, notesOf, type EventNote } from '../../actions/note.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';

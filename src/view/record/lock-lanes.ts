@@ -2,6 +2,7 @@
  * Finds the locks in a run, and who held each one when. A lock is either a parent of ephemeral sequential znodes, of
  * which the lowest number holds it, or an ephemeral znode that another live session takes over.
  */
+
 import { compareText } from '../../base/text.ts';
 import { forEachZnodeChange, type ZnodeChange } from '../../ensemble/txn-view.ts';
 import { isSequential } from '../../zookeeper/server/processors/prep-create.ts';

@@ -1,8 +1,9 @@
-import { notesOf } from '../../actions/note.ts';
 /**
  * Records the event in which each server logged each transaction, and the transactions that its log lost. The history
  * grows with the run.
  */
+
+import { notesOf } from '../../actions/note.ts';
 import type { Zxid } from '../../base/zxid.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { isServer, logView } from '../../ensemble/views.ts';

@@ -1,8 +1,9 @@
-import { peek } from '../../base/parts.ts';
 /**
  * Charts of server metrics over virtual time, as operators watch them. Samples are taken while the run advances and
  * read existing state, so servers count nothing extra.
  */
+
+import { peek } from '../../base/parts.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import type { NameLookup } from '../../ensemble/names.ts';
 import { serverContextOf, currentServers } from '../../ensemble/views.ts';

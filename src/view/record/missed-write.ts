@@ -1,4 +1,5 @@
 /** Decides whether a read was stale: whether its answer lacks a write that was already committed when the client asked. */
+
 import type { EventNote } from '../../actions/note.ts';
 import type { Zxid } from '../../base/zxid.ts';
 import { isTreeRead } from '../../properties/history/history.ts';

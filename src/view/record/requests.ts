@@ -3,6 +3,7 @@
  * lost. The run must be traced. Real clients make no calls, so their requests aren't here. Story has its own record in
  * `src/view/live/followed.ts`, and the invariants keep theirs, so that they stay an independent check.
  */
+
 import { notesOf, type EventNote } from '../../actions/note.ts';
 import { peek } from '../../base/parts.ts';
 import { isReceivedPacket, type Item } from '../../base/step.ts';

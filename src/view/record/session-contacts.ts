@@ -3,6 +3,7 @@
  * active sessions (SESS-18), or its request to revalidate one (SESS-13). Contacts are stored in event order, so any
  * past moment can be reconstructed.
  */
+
 import { peek } from '../../base/parts.ts';
 import { keyOf, kindOf } from '../../base/step.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';

@@ -1,4 +1,5 @@
 /** Finds the client that owns a session, so that texts can name the client instead of the session's number. */
+
 import { peek } from '../../base/parts.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { makeNameLookup, type NameLookup } from '../../ensemble/names.ts';

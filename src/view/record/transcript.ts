@@ -2,6 +2,7 @@
  * Records the packets and notes from which sequence charts are drawn, in event order. Sorting them into exchanges waits
  * until someone looks.
  */
+
 import { notesOf, type EventNote } from '../../actions/note.ts';
 import { peek } from '../../base/parts.ts';
 import type { Item } from '../../base/step.ts';

@@ -1,4 +1,5 @@
 /** Records how the servers compared votes, and the events that make a server's earlier comparisons obsolete. */
+
 import { notesOf, type EventNote } from '../../actions/note.ts';
 import type { EventRecord } from '../../kernel/world.ts';
 

@@ -1,4 +1,5 @@
 /** Accounts for the servers that a takeover's rows don't mention. */
+
 import { FACT_TEXT } from '../../text/sequence-rows.ts';
 import { entriesUpTo } from '../record/binary-search.ts';
 import { notesOfType, type ChartSource, type Exchange } from './exchange.ts';

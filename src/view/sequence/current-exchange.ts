@@ -1,4 +1,5 @@
 /** Decides which exchange a chart draws: the one that the cursor or Story is at, or else the latest. */
+
 import { traceRowAt } from '../../ensemble/trace.ts';
 import { operationText } from '../../text/narration/operations.ts';
 import { isWrite } from '../../zookeeper/server/protocol.ts';

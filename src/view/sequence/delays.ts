@@ -2,6 +2,7 @@
  * Says where the time went, since a chart isn't to scale. A loss, a hold, a silence, and a fault get rows, but a slow
  * message doesn't.
  */
+
 import {
   BLOCKAGE_TEXT,
   DELAY_TEXT,

@@ -1,4 +1,5 @@
 /** Sorts a run's transcript into exchanges. It continues where it left off, so a frame pays only for its new events. */
+
 import { countUpToEvent } from '../record/binary-search.ts';
 import { recentCauses, type ChartSource, type Exchange } from './exchange.ts';
 import { makeJoinSorter, sortJoinMessage, sortJoinNote, type JoinSorter } from './sort-joins.ts';

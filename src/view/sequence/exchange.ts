@@ -1,4 +1,5 @@
 /** An exchange is the messages and notes that one sequence chart draws. */
+
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import type { NameLookup } from '../../ensemble/names.ts';
 import { traceRowAt, type Trace, type TraceRow } from '../../ensemble/trace.ts';

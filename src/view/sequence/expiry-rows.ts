@@ -1,4 +1,5 @@
 /** What comes before an expiry's transaction: the last word from the client, the silence, and the server's decision. */
+
 import { traceRowAt } from '../../ensemble/trace.ts';
 import { FACT_TEXT, packetWords, WAIT_TEXT } from '../../text/sequence-rows.ts';
 import { REQUEST_TITLES } from '../../text/sequence-titles.ts';

@@ -2,6 +2,7 @@
  * Folds the phases that a chart has finished, to make room for the current one. It imports only types, because the page
  * loads it.
  */
+
 import type { ChartRow, SequenceChart } from './view-model.ts';
 
 /** The rows of a phase, from its heading at `from` up to `to`. */

@@ -1,4 +1,5 @@
 /** The rows from FOLLOWERINFO to UPTODATE. Learners that say or hear the same thing together share a row. */
+
 import { ACK_TEXT, FACT_TEXT, packetWords, parcelWords, type RowWords } from '../../text/sequence-rows.ts';
 import { groupByKey } from '../logs/collapse.ts';
 import type { Message } from '../record/transcript.ts';

@@ -1,4 +1,5 @@
 /** Tells a takeover or a rejoin: its votes, its quorums, its waits, and each learner's handshake. */
+
 import { describeLeaveReason } from '../../text/narration/left-role.ts';
 import { FACT_TEXT, WAIT_TEXT } from '../../text/sequence-rows.ts';
 import { JOIN_TITLES, LEADER_FAULTS } from '../../text/sequence-titles.ts';

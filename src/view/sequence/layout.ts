@@ -1,4 +1,5 @@
 /** Spaces a sequence chart's lines, so that their names don't touch and the words keep at least half of the width. */
+
 import type { ChartLine } from './lines.ts';
 
 export interface SequenceLayout {

@@ -2,6 +2,7 @@
  * Chooses and orders a chart's vertical lines. The sides of a partition stand apart, and a large ensemble's bystanders
  * share lines.
  */
+
 import { LINE_TEXT } from '../../text/sequence-rows.ts';
 import { roleAt } from '../facts/processes.ts';
 import { groupByKey } from '../logs/collapse.ts';

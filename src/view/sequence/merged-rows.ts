@@ -1,4 +1,5 @@
 /** Merges a finished takeover's or rejoin's rows, so that their number no longer depends on the size of the ensemble. */
+
 import { MERGED_TEXT, VOTE_TEXT, winReason, type RowWords } from '../../text/sequence-rows.ts';
 import type { Notification } from '../../zookeeper/zab/packet.ts';
 import { groupByKey } from '../logs/collapse.ts';

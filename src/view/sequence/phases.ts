@@ -2,6 +2,7 @@
  * Divides a takeover or a rejoin into Zab's phases. Time that the result card doesn't count as its election gets a
  * heading of its own.
  */
+
 import { PHASE_WORDS } from '../../text/sequence-rows.ts';
 import { timeSpanText } from '../../text/time.ts';
 import { outageSpans } from '../live/outage-parts.ts';

@@ -1,4 +1,5 @@
 /** The three quorums of a takeover: of votes, of promises, and of synchronized servers. */
+
 import { QUORUM_TEXT, WAIT_TEXT } from '../../text/sequence-rows.ts';
 import { groupByKey } from '../logs/collapse.ts';
 import { isRead, type Message, type NotedEvent } from '../record/transcript.ts';

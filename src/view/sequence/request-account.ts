@@ -1,4 +1,5 @@
 /** Tells a read, a write, or an expiry, with the watches that it fires. */
+
 import { epochOf } from '../../base/zxid.ts';
 import { isServer, serverContextOf } from '../../ensemble/views.ts';
 import { ACK_TEXT, FACT_TEXT, packetWords, QUORUM_TEXT, WAIT_TEXT, type RowWords } from '../../text/sequence-rows.ts';

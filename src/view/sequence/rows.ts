@@ -1,4 +1,5 @@
 /** A chart's rows, before they're placed on its lines. */
+
 import type { PHASE_WORDS, RowWords } from '../../text/sequence-rows.ts';
 import { timeSpanText } from '../../text/time.ts';
 import type { Message } from '../record/transcript.ts';

@@ -2,6 +2,7 @@
  * What each server puts on its disk during a handshake. Zab is safe because of their order, so they're marked on its
  * line.
  */
+
 import { zxidText } from '../../base/zxid.ts';
 import { traceRowAt } from '../../ensemble/trace.ts';
 import { isRead, type NotedEvent } from '../record/transcript.ts';

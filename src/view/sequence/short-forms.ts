@@ -2,6 +2,7 @@
  * The forms in which a finished chart can be drawn, from the whole one to the shortest. It imports only types, because
  * the page loads it.
  */
+
 import type { ChartRow, SequenceChart } from './view-model.ts';
 
 /** A wait of this length is most of an outage, so it's the last thing to go. */

@@ -1,4 +1,5 @@
 /** Sorts votes and handshakes into takeovers and rejoins. A takeover begins and ends where Story's election does. */
+
 import { counterOf } from '../../base/zxid.ts';
 import type { Step } from '../live/steps.ts';
 import { countUpToEvent } from '../record/binary-search.ts';

@@ -2,6 +2,7 @@
  * Sorts the messages of requests and expiries. A request is followed by its session and xid, and from its proposal on
  * by its zxid.
  */
+
 import { epochOf, type Zxid } from '../../base/zxid.ts';
 import { watchSetBy } from '../live/watch-steps.ts';
 import type { Message, NotedEvent } from '../record/transcript.ts';

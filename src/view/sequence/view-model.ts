@@ -1,4 +1,5 @@
 /** Places an exchange's rows on its lines, as seen from the cursor. */
+
 import { FACT_TEXT, FATE_TEXT } from '../../text/sequence-rows.ts';
 import { timeSpanText } from '../../text/time.ts';
 import { roleAt } from '../facts/processes.ts';

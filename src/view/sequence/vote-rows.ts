@@ -1,4 +1,5 @@
 /** An election's votes as rows. Those that lead to the result stand alone, and the others fold. */
+
 import { VOTE_TEXT, voteWords } from '../../text/sequence-rows.ts';
 import type { Notification } from '../../zookeeper/zab/packet.ts';
 import { groupByKey } from '../logs/collapse.ts';

@@ -2,6 +2,7 @@
  * Defines the arrows of a space-time diagram. An arrow is a packet, drawn from the event that sent it to the event that
  * read it. The page and the reports share this definition.
  */
+
 import { isReceivedPacket, type Item } from '../../base/step.ts';
 import type { EventRecord } from '../../kernel/world.ts';
 import { messageCategory, messageIcon, type MessageCategory, type MessageIcon } from '../stage/messages.ts';

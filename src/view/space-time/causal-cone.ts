@@ -2,6 +2,7 @@
  * Computes an event's causal past and future (happens-before), from the order of events on each node and the messages
  * between nodes. The past is a prefix of each node's events, and the future is a suffix.
  */
+
 import { traceRowAt, type Trace, type TraceRow } from '../../ensemble/trace.ts';
 
 export interface CausalCone {

@@ -1,4 +1,5 @@
 /** Kinds of marks on a line of the space-time diagram. */
+
 import type { EventNote } from '../../actions/note.ts';
 import { isLeaveTimeout } from '../causes/timeouts.ts';
 

@@ -1,7 +1,8 @@
+/** Cuts a window out of the space-time diagram. Arrows that would overlap are drawn once. */
+
 import type { RoleChange } from '../facts/processes.ts';
 import { firstIndexBeyond } from '../record/binary-search.ts';
 import type { ArrowKind } from './arrows.ts';
-/** Cuts a window out of the space-time diagram. Arrows that would overlap are drawn once. */
 import {
   ARROWS_PER_BLOCK,
   copyArrow,

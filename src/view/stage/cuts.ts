@@ -1,4 +1,5 @@
 /** The directions of the network that are blocked. */
+
 import { peek } from '../../base/parts.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { endpointsOfDirection } from '../../kernel/network-state.ts';

@@ -2,6 +2,7 @@
  * The script line that ends every fault of a disk. It has its own file because the page imports it without the
  * simulator.
  */
+
 import type { FaultEndingLine } from './faults.ts';
 
 export function diskRepairLine(server: string): FaultEndingLine {

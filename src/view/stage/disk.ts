@@ -1,4 +1,5 @@
 /** Summary of a server's disk: both epoch files, the newest snapshot, and the end of the log with its unsynced records. */
+
 import { peek } from '../../base/parts.ts';
 import { epochOf, noZxid, zxidText, type Zxid } from '../../base/zxid.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';

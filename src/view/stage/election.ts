@@ -2,6 +2,7 @@
  * The state of leader election: who votes for whom, which votes each server has seen, and the comparisons that led
  * there.
  */
+
 import { peek } from '../../base/parts.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { makeNameLookup, type NameLookup } from '../../ensemble/names.ts';

@@ -2,6 +2,7 @@
  * The ensemble diagram (the "stage") before a run is open. It imports only types, because the page loads it without the
  * simulator.
  */
+
 import type { StageViewModel } from './stage.ts';
 
 const PERFECT_NETWORK = { lossPerMillion: 0, lowUs: 0, highUs: 0 };

@@ -1,4 +1,5 @@
 /** Finds the leader, for view models that compare servers with it. */
+
 import type { Ensemble, ServerHandle } from '../../ensemble/ensemble.ts';
 import { serverView } from '../../ensemble/views.ts';
 

@@ -1,4 +1,5 @@
 /** Describes the end of a server's log, the durability of each record, and the last transaction applied to the tree. */
+
 import { peek } from '../../base/parts.ts';
 import { noZxid, type Zxid } from '../../base/zxid.ts';
 import type { Ensemble, ServerHandle } from '../../ensemble/ensemble.ts';

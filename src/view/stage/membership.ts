@@ -2,6 +2,7 @@
  * Determines the members of the ensemble from the leader's configuration, or without a leader from the newest one on
  * any server. During a reconfiguration there is a next configuration, and every decision needs a quorum of both.
  */
+
 import { zxidText, type Zxid } from '../../base/zxid.ts';
 import type { Ensemble, ServerHandle } from '../../ensemble/ensemble.ts';
 import { serverContextOf, currentServers } from '../../ensemble/views.ts';

@@ -1,4 +1,5 @@
 /** Tells messages apart. It imports only types, because the page loads it without the simulator. */
+
 import type { MessageViewModel } from './messages.ts';
 
 /**

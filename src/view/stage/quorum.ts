@@ -1,5 +1,6 @@
-import type { ReachableVoters } from '../../text/narration/beginner.ts';
 /** Counts whether enough servers can reach each other for a quorum, in the current and in the next configuration. */
+
+import type { ReachableVoters } from '../../text/narration/beginner.ts';
 import {
   countingGroups,
   hasGroupMajority,

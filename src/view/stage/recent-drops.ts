@@ -2,6 +2,7 @@
  * Recent packet drops and connection resets, taken from the simulator's notes, which the ensemble diagram marks on
  * their links.
  */
+
 import { zxidText } from '../../base/zxid.ts';
 import { countUpToEvent } from '../record/binary-search.ts';
 import type { EventLog } from '../record/event-log.ts';

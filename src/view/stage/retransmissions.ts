@@ -1,4 +1,5 @@
 /** Finds the connections that are silent only because TCP has backed off, so that a healed partition doesn't look stuck. */
+
 import { otherSide } from '../../kernel/link-index.ts';
 import { openLinks } from '../../kernel/network-faults.ts';
 import type { Flow } from '../../kernel/network-state.ts';

@@ -1,4 +1,5 @@
 /** The order in which every pane shows the sides of a partition. */
+
 import type { StageViewModel } from './stage.ts';
 
 /**

@@ -1,4 +1,5 @@
 /** Sites for the ensemble diagram: their nodes, and the delay between each pair. */
+
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { nodesOfSite, type SiteNodes } from '../../ensemble/sites.ts';
 

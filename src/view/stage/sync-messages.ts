@@ -2,6 +2,7 @@
  * Says which part a message plays in a synchronization. Everything from DIFF, TRUNC, or SNAP through NEWLEADER is one
  * parcel.
  */
+
 import { makeZxid, type Zxid } from '../../base/zxid.ts';
 import type { SyncOutcome } from '../live/sync-outcome.ts';
 import type { Parcel, Sync } from '../live/syncs.ts';

@@ -1,4 +1,5 @@
 /** Progress of the slow work on a large database: loading it, receiving it from the leader, and writing it to disk. */
+
 import { peek } from '../../base/parts.ts';
 import { threadId } from '../../base/step.ts';
 import { zxidHex } from '../../base/zxid.ts';

@@ -1,5 +1,6 @@
-import type { AclEntry } from '../../zookeeper/server/protocol.ts';
 /** Shared descriptions of znodes. */
+
+import type { AclEntry } from '../../zookeeper/server/protocol.ts';
 import { ephemeralTypeOf, ttlOf } from '../../zookeeper/server/tree/ephemeral-type.ts';
 
 /**

@@ -1,8 +1,9 @@
-import { compareText } from '../../base/text.ts';
 /**
  * The timeline's lanes for an application: one for each workload, one for each process with a role, and one for
  * ZooKeeper.
  */
+
+import { compareText } from '../../base/text.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { nodeOf } from '../../kernel/node-index.ts';
 import { STUCK_US } from '../../measurements/outages.ts';

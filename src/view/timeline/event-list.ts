@@ -1,7 +1,8 @@
+/** A window of the event list, which holds either the key events or all events. */
+
 import type { EventNote } from '../../actions/note.ts';
 import type { TraceEvent } from '../../actions/trace-event.ts';
 import { pluralize } from '../../base/english.ts';
-/** A window of the event list, which holds either the key events or all events. */
 import { truncateText } from '../../base/text.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import type { NameLookup } from '../../ensemble/names.ts';

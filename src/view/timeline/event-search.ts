@@ -1,4 +1,5 @@
 /** Search for events by their sentences: words, names of servers and clients, or zxids. */
+
 import type { TraceEvent } from '../../actions/trace-event.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import type { NameLookup } from '../../ensemble/names.ts';

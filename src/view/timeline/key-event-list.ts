@@ -1,4 +1,5 @@
 /** A window of the short event list. The row at the cursor counts only what has happened so far. */
+
 import { compareText } from '../../base/text.ts';
 import type { NameLookup } from '../../ensemble/names.ts';
 import { FOLDED_TEXT, TRAFFIC_COUNT_TEXT } from '../../text/folded-events.ts';

@@ -1,4 +1,5 @@
 /** Who leads when, for the playback bar's strip and an application's ZooKeeper lane. */
+
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { nodeOf } from '../../kernel/node-index.ts';
 import { listTerms } from '../facts/processes.ts';

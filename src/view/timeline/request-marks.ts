@@ -1,4 +1,5 @@
 /** The timeline's lane of client requests. */
+
 import { noZxid, type Zxid } from '../../base/zxid.ts';
 import type { RequestOutcome } from '../../measurements/samples.ts';
 import { statusOf } from '../live/request-totals.ts';

@@ -2,6 +2,7 @@
  * The axis of a script's strip. Its steps are evenly spaced, and time is linear only between two of them. Places run
  * from 0 to 1.
  */
+
 import { countUpToEvent } from '../record/binary-search.ts';
 
 export interface Stop {

@@ -2,6 +2,7 @@
  * The Timeline pane. The visible range is divided into cells of a few pixels, and a lane shows at most one thing of
  * each kind per cell.
  */
+
 import type { Zxid } from '../../base/zxid.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { STUCK_US } from '../../measurements/outages.ts';

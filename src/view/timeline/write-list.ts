@@ -1,4 +1,5 @@
 /** Lists the writes that ended a certain way, for a click on one of the scoreboard's counts. */
+
 import type { NameLookup } from '../../ensemble/names.ts';
 import type { RequestOutcome } from '../../measurements/samples.ts';
 import { WRITE_LIST_TEXT } from '../../text/folded-events.ts';

@@ -2,6 +2,7 @@
  * Whether a server's copy of a znode is current, stale, or uncommitted. The cards, the lessons' robots, and Znodes all
  * ask here.
  */
+
 import { peek } from '../../base/parts.ts';
 import type { Zxid } from '../../base/zxid.ts';
 import type { Ensemble, ServerHandle } from '../../ensemble/ensemble.ts';

@@ -2,6 +2,7 @@
  * Finds the znodes on which servers disagree. Usually one is just behind, and then the cost depends on its lag and not
  * on the tree's size.
  */
+
 import { peek, type Parts } from '../../base/parts.ts';
 import type { Ensemble, ServerHandle } from '../../ensemble/ensemble.ts';
 import { listTreeChanges } from '../../ensemble/txn-view.ts';

@@ -2,6 +2,7 @@
  * Decides which znodes get a row. The room goes to the selection, then to matches and differences, and then to shallow
  * znodes. What the user opens or closes is applied afterwards, so that it moves no other row.
  */
+
 import { parentPath } from '../../zookeeper/server/tree/path.ts';
 import { inTreeOrder } from './order.ts';
 

@@ -2,6 +2,7 @@
  * The order in which znodes are listed. Numbers sort by value, and sequential znodes come last, in the order of their
  * queue.
  */
+
 import { compareText } from '../../base/text.ts';
 import type { Names } from '../../zookeeper/server/tree/name-set.ts';
 

@@ -1,4 +1,5 @@
 /** The servers whose trees are laid over each other, and the writes that are waiting to change them. */
+
 import { epochOf, type Zxid } from '../../base/zxid.ts';
 import type { Ensemble, ServerHandle } from '../../ensemble/ensemble.ts';
 import { listTreeChanges } from '../../ensemble/txn-view.ts';

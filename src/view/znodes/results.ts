@@ -1,4 +1,5 @@
 /** Finds znodes by part of their paths, and steps through a list of matches or differences. */
+
 import { peek } from '../../base/parts.ts';
 import { inTreeOrder } from './order.ts';
 import type { Overlay } from './overlay.ts';

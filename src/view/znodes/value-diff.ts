@@ -1,4 +1,5 @@
 /** Marks where one version of a value differs from another: JSON field by field, and other text word by word. */
+
 import { diffArrays } from 'diff';
 import { jsonLines, type JsonLine } from './json-lines.ts';
 

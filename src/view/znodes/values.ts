@@ -2,6 +2,7 @@
  * A znode's data for display, whole or as an excerpt. Znodes are immutable, so a large value is decoded and compared
  * only once.
  */
+
 import { bytesOfUtf8, hexOfBytes, utf8OfBytes } from '../../base/bytes.ts';
 import { escapeControlChars, truncateText } from '../../base/text.ts';
 import type { Znode } from '../../zookeeper/server/tree/znode.ts';

@@ -2,6 +2,7 @@
  * Compares the servers' trees. Servers with identical trees are compared only once, so an ensemble that agrees costs
  * almost nothing.
  */
+
 import { peek } from '../../base/parts.ts';
 import type { Ensemble, ServerHandle } from '../../ensemble/ensemble.ts';
 import { nodeAt } from '../../zookeeper/server/tree/data-tree.ts';

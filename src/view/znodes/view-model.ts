@@ -1,4 +1,5 @@
 /** The Znodes pane, which overlays the servers' trees and folds them to fit its room. */
+
 import { peek } from '../../base/parts.ts';
 import type { Ensemble, ServerHandle } from '../../ensemble/ensemble.ts';
 import { nodeAt } from '../../zookeeper/server/tree/data-tree.ts';

@@ -1,4 +1,5 @@
 /** The sessions that watch a znode at one server. */
+
 import { peek } from '../../base/parts.ts';
 import type { Ensemble, ServerHandle } from '../../ensemble/ensemble.ts';
 

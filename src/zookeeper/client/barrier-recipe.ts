@@ -2,6 +2,7 @@
  * Recipe of the double barrier. Clients start only after `size` of them have entered, and leave only after all have
  * finished.
  */
+
 import { compareText } from '../../base/text.ts';
 import type { ErrorCode } from '../server/protocol.ts';
 import type { ClientDecisions } from './decisions.ts';

@@ -1,4 +1,5 @@
 /** Memory of a client library: that of ClientCnxn, HostConnectionManager and ZKWatchManager. */
+
 import { copyDeque, makeDeque, type Deque } from '../../base/deque.ts';
 import { makePartKind } from '../../base/parts.ts';
 import type { LinkId } from '../../base/step.ts';

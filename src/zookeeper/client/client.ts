@@ -5,6 +5,7 @@
  * Its threads are the SendThread, a ReadThread for each connection, and an EventThread if there is an application. All
  * of them share one memory.
  */
+
 import { InternalError } from '../../base/assert.ts';
 import { own, replace } from '../../base/parts.ts';
 import { EVENT_THREAD_ID, openHandle, SEND_THREAD_ID } from './client-cnxn.ts';

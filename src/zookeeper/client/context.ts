@@ -1,4 +1,5 @@
 /** Context of a client's code: its memory, configuration and decisions, and the application that uses it, if any. */
+
 import { NONE_MISSING, type MissingCorrections } from '../../base/corrections.ts';
 import type { Ref } from '../../base/parts.ts';
 import type { Context, Effect, Item } from '../../base/step.ts';

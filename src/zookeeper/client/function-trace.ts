@@ -2,6 +2,7 @@
  * What a user's function did in place of a recipe. It's rebuilt from the sequence's answers on demand, so runs record
  * none of it.
  */
+
 import type { ClientOperation } from './items.ts';
 import type { OperationResult, RunningSequence } from './sequence.ts';
 

@@ -1,4 +1,5 @@
 /** HostConnectionManager: selects the next server to connect to (CLI-05). */
+
 import { assert } from '../../base/assert.ts';
 import type { ClientState } from './client-state.ts';
 import type { ClientContext } from './context.ts';

@@ -1,4 +1,5 @@
 /** Items in the mailboxes of a client's threads. */
+
 import type { Bytes } from '../../base/bytes.ts';
 import type { HostInput } from '../../base/step.ts';
 import type { Zxid } from '../../base/zxid.ts';

@@ -1,4 +1,5 @@
 /** Observations that a simulated client reports. The client properties check this history. */
+
 import type { Zxid } from '../../base/zxid.ts';
 import type { ErrorCode, Operation, Result, WatchEventType } from '../server/protocol.ts';
 import type { SequenceOperation } from './items.ts';

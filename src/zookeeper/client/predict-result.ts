@@ -1,4 +1,5 @@
 /** Predicts whether an item would have an effect on a client in its current state. */
+
 import type { ActionResult } from '../../base/action-result.ts';
 import { isOver } from './client-cnxn.ts';
 import type { ClientState } from './client-state.ts';

@@ -1,4 +1,5 @@
 /** Recipe of a queue. Items are sequential nodes, and the item with the lowest number comes first. */
+
 import type { Bytes } from '../../base/bytes.ts';
 import type { ClientDecisions } from './decisions.ts';
 import { createOf, childrenBySequence, pathOf, retryUntilAnswered, withPath } from './recipe.ts';

@@ -2,6 +2,7 @@
  * zkCli's setquota, listquota and delquota, with the same requests as SetQuotaCommand, ListQuotaCommand and
  * DelQuotaCommand.
  */
+
 import { utf8OfBytes, type Bytes } from '../../base/bytes.ts';
 import { copyTable, makeTable } from '../../base/table.ts';
 import { OPEN_ACL_UNSAFE, type ErrorCode } from '../server/protocol.ts';

@@ -3,6 +3,7 @@
  * intervals, whether they accept writes. In Java the SendThread blocks for up to a second on each probe. Here each
  * probe has a thread of its own.
  */
+
 import { own, peek } from '../../base/parts.ts';
 import { threadId } from '../../base/step.ts';
 import { type ClientPacket } from '../server/protocol.ts';

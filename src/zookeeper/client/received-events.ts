@@ -1,4 +1,5 @@
 /** The watch events that a client has received, for the condition `CLIENT received EVENT PATH`. */
+
 import type { Table } from '../../base/table.ts';
 
 /** Counts by event type and path, such as `NodeDeleted /lock`. The least recent comes first. */

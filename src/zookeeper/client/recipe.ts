@@ -2,6 +2,7 @@
  * Helpers for ZooKeeper's lock, election, queue, and barrier recipes. A recipe is a program that requests one operation
  * after another and depends only on their answers. To wait, it sets a watch and requests its event.
  */
+
 import type { Bytes } from '../../base/bytes.ts';
 import { compareText } from '../../base/text.ts';
 import { OPEN_ACL_UNSAFE, type CreateMode, type ErrorCode } from '../server/protocol.ts';

@@ -3,6 +3,7 @@
  * recipe, the program runs again from its start with the stored answers (see run-sequence.ts). Unlike one, nobody calls
  * it, and its requests are ordinary calls.
  */
+
 import { assert } from '../../base/assert.ts';
 import { own, peek } from '../../base/parts.ts';
 import type { ErrorCode } from '../server/protocol.ts';

@@ -5,6 +5,7 @@
  * A client's memory must be plain data, so the generator itself cannot be stored. Only the answers are. For each step
  * the program runs again from its start with these answers. It must therefore depend on nothing else.
  */
+
 import { unreachable } from '../../base/assert.ts';
 import { own, peek } from '../../base/parts.ts';
 import { enterBarrier, leaveBarrier } from './barrier-recipe.ts';

@@ -2,6 +2,7 @@
  * Commands that consist of several requests: the types of their requests, answers and output. run-sequence.ts runs
  * them.
  */
+
 import type { Zxid } from '../../base/zxid.ts';
 import type { ErrorCode, Result } from '../server/protocol.ts';
 import type { ClientOperation, SequenceOperation } from './items.ts';

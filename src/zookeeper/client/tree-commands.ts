@@ -2,6 +2,7 @@
  * zkCli's commands on whole subtrees, with the same requests as ZKUtil. They work without a snapshot, so other clients
  * may change the tree meanwhile.
  */
+
 import { compareText } from '../../base/text.ts';
 import type { Acl, ErrorCode, Operation } from '../server/protocol.ts';
 import { childPath } from '../server/tree/path.ts';

@@ -2,6 +2,7 @@
  * ZKWatchManager: the watches that the client believes it has, and the requests that set them again on a new
  * connection.
  */
+
 import { sortedKeys } from '../../base/table.ts';
 import type { Zxid } from '../../base/zxid.ts';
 import type { ErrorCode, Operation, WatchEventType } from '../server/protocol.ts';

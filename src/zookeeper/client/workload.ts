@@ -2,6 +2,7 @@
  * Background traffic: commands that a client repeats by itself. The SendThread submits them between its other work, and
  * their state is part of the client's memory, so a workload forks and rewinds with the world.
  */
+
 import { assert } from '../../base/assert.ts';
 import { own, peek } from '../../base/parts.ts';
 import { isWrite, type Operation } from '../server/protocol.ts';

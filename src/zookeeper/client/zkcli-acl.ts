@@ -2,6 +2,7 @@
  * Parses ACLs as zkCli's AclParser does: `world:anyone:cdrwa,digest:user:hash:r`. As an extension, permissions may also
  * be a number, which can contain bits without a letter.
  */
+
 import { compareText } from '../../base/text.ts';
 import type { Acl, AclEntry } from '../server/protocol.ts';
 import { CommandError, type Expectation } from './command-error.ts';

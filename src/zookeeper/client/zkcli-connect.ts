@@ -1,4 +1,5 @@
 /** Parses zkCli's `connect`. It replaces the client's handle, so it isn't among the commands of workloads and programs. */
+
 import { faultAt } from './zkcli-options.ts';
 import { makeScanner, takeWord, takeWords } from './zkcli-words.ts';
 

@@ -1,4 +1,5 @@
 /** Converts a parsed command to the request that zkCli's class for that command makes. */
+
 import { bytesOfBase64 } from '../../base/base64.ts';
 import { bytesOfUtf8, type Bytes } from '../../base/bytes.ts';
 import { OPEN_ACL_UNSAFE, type CreateMode } from '../server/protocol.ts';

@@ -1,4 +1,5 @@
 /** Splits the words after a command's name into options, their values, and arguments. */
+
 import { CommandError, type Expectation } from './command-error.ts';
 import type { Scanner, Word } from './zkcli-words.ts';
 

@@ -2,6 +2,7 @@
  * The client's own validation of paths (CLI-17, TREE-15), which reports the position of an error. The server validates
  * them again.
  */
+
 import { CommandError, type Expectation } from './command-error.ts';
 import type { Word } from './zkcli-words.ts';
 

@@ -1,5 +1,6 @@
-import { unreachable } from '../../base/assert.ts';
 /** Converts operations back into zkCli commands. */
+
+import { unreachable } from '../../base/assert.ts';
 import { base64OfBytes } from '../../base/base64.ts';
 import { bytesOfUtf8, utf8OfBytes, type Bytes } from '../../base/bytes.ts';
 import { OPEN_ACL_UNSAFE, type Acl, type CreateOperation, type Operation } from '../server/protocol.ts';

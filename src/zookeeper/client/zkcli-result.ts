@@ -1,4 +1,5 @@
 /** Converts the results of commands to data. It corresponds to zkCli's output, but contains no wording. */
+
 import { utf8OfBytes } from '../../base/bytes.ts';
 import { compareText } from '../../base/text.ts';
 import { zxidHex } from '../../base/zxid.ts';

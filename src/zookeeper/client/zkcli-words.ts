@@ -5,6 +5,7 @@
  * There are two extensions. Adjacent quoted pieces form one word, so that it can contain both kinds of quotes
  * ("it's"'"'). Between the braces of multi, an unquoted word also ends at ; and }.
  */
+
 import { CommandError } from './command-error.ts';
 
 export interface Word {

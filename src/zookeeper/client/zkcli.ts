@@ -8,6 +8,7 @@
  *
  * Zablab also adds `set -n` and `create -n` for null data, and `create -b` for data in base64, as in `set -b`.
  */
+
 import { closestMatch } from '../../base/text.ts';
 import { CommandError, type Expectation } from './command-error.ts';
 import type { ClientOperation, Submission } from './items.ts';

@@ -3,6 +3,7 @@
  * session (ACL-09, SASL-21). The reader thread handles all three, so their replies have zxid 0 and may overtake earlier
  * requests (ACL-10, WIRE-08, WIRE-10, SASL-11).
  */
+
 import { noBytes } from '../../base/bytes.ts';
 import { closeAfterSending, ownConnection } from './connections.ts';
 import type { ServerContext } from './context.ts';

@@ -2,6 +2,7 @@
  * NIOServerCnxnFactory and ServerCnxn: the open client connections of a server, their sessions, and their outgoing
  * packets.
  */
+
 import { assert } from '../../base/assert.ts';
 import { own, peek } from '../../base/parts.ts';
 import { threadId, type Item, type LinkId, type ThreadControl, type ThreadId } from '../../base/step.ts';

@@ -1,4 +1,5 @@
 /** Context of server code: replication's context, extended by the server's own memory, decisions and notes. */
+
 import { assert } from '../../base/assert.ts';
 import type { PeerConfig, ZabContext } from '../zab/context.ts';
 import type { ZabDecisions } from '../zab/decisions.ts';

@@ -3,6 +3,7 @@
  * opening it takes no transaction. A local session cannot own ephemeral nodes. With localSessionsUpgradingEnabled, the
  * first create of an ephemeral node makes the session global.
  */
+
 import { peek } from '../../base/parts.ts';
 import type { ServerContext } from './context.ts';
 import { isEphemeralMode } from './processors/prep-create.ts';

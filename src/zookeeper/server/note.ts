@@ -2,6 +2,7 @@
  * Notes that the server layer emits. Facts are always emitted, for the invariant checks. Reasons only explain, and are
  * emitted in traced runs.
  */
+
 import type { Zxid } from '../../base/zxid.ts';
 import type { ErrorCode, Operation, Result, WatchEventType } from './protocol.ts';
 

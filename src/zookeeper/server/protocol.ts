@@ -2,6 +2,7 @@
  * Packets between clients and servers: requests, replies and watch events as plain data. Names and numbers are those of
  * ZooKeeper (ZooDefs.OpCode). `src/zookeeper/wire` converts them from and to bytes.
  */
+
 import type { Bytes } from '../../base/bytes.ts';
 import type { Item } from '../../base/step.ts';
 import type { Zxid } from '../../base/zxid.ts';

@@ -2,6 +2,7 @@
  * NIOServerCnxn.readLength: a request that is longer than jute.maxbuffer ends its connection (CFG-54). The gateway
  * checks the frames of real clients itself, so a length computed here must never exceed the one on the wire.
  */
+
 import type { ServerContext } from './context.ts';
 import type { Operation } from './protocol.ts';
 import type { Connection } from './thread-state.ts';

@@ -2,6 +2,7 @@
  * State of a server's database, apart from the Zab layer's: the tree, the sessions, the watches, and the leader's
  * outstanding changes. Each is a separate copy-on-write part, which only its own module modifies.
  */
+
 import type { Parts, Ref } from '../../base/parts.ts';
 import { allocate, replace } from '../../base/parts.ts';
 import { makeTable } from '../../base/table.ts';

@@ -1,4 +1,5 @@
 /** Session ids and passwords. Both are computed, and passwords are never stored (SESS-01, SESS-02). */
+
 import { hexText } from './config/java-text.ts';
 import { NO_SESSION } from './protocol.ts';
 

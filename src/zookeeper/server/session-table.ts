@@ -2,6 +2,7 @@
  * ZKDatabase.sessionsWithTimeouts: the global sessions. The table is replicated to every server (SESS-08), and is part
  * of snapshots.
  */
+
 import type { Parts, Ref } from '../../base/parts.ts';
 import { makePartKind, own, peek } from '../../base/parts.ts';
 import { copyTable, makeTable, sortedKeys, type Table } from '../../base/table.ts';

@@ -3,6 +3,7 @@
  * of each role. Threads can outlive their role. Each role therefore has its own state, identified by its incarnation.
  * An old thread cannot reach the queues of a new role.
  */
+
 import { copyDeque, makeDeque, type Deque } from '../../base/deque.ts';
 import { allocate, makePartKind, replace, type Parts, type Ref } from '../../base/parts.ts';
 import type { Item, LinkId } from '../../base/step.ts';

@@ -3,6 +3,7 @@
  * The ACL is that of the node, or of its parent for NodeChildrenChanged. A standard watch is removed even if its event
  * is withheld.
  */
+
 import type { Zxid } from '../../base/zxid.ts';
 import { connectionAt } from './connections.ts';
 import type { ServerContext } from './context.ts';

@@ -2,6 +2,7 @@
  * Encodes and decodes transactions as servers send and log them (DISK-02): TxnHeader, the record of the transaction's
  * type, and TxnDigest. All formats since release 3.3 can be read.
  */
+
 import { arrayOfBytes, bytesOfUtf8, utf8OfBytes, type Bytes } from '../../base/bytes.ts';
 import { epochLimit, epochOf } from '../../base/zxid.ts';
 import { readConfigText } from '../server/config/config-text.ts';

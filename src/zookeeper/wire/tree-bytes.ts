@@ -2,6 +2,7 @@
  * Encodes and decodes a database in the format that snapshot files and SNAP share: sessions, a table of numbered ACLs,
  * and the nodes. Each node refers to its ACL by number. The path '/' marks the end.
  */
+
 import { OPEN_ACL_UNSAFE, type Acl } from '../server/protocol.ts';
 import type { SessionEntry } from '../server/session-table.ts';
 import { makeNode } from '../server/tree/znode-draft.ts';

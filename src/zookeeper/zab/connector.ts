@@ -1,4 +1,5 @@
 /** QuorumCnxManager.QuorumConnectionReqThread: one attempt to connect to one server, without a retry. */
+
 import { assert } from '../../base/assert.ts';
 import { own } from '../../base/parts.ts';
 import type { Effect, Item, LinkId } from '../../base/step.ts';

@@ -1,4 +1,5 @@
 /** Items that the threads of the connection manager and of the election send to each other and to themselves. */
+
 import { assert } from '../../base/assert.ts';
 import type { Effect, HostInput, LinkId } from '../../base/step.ts';
 import type { ReceivedNotification } from './election-state.ts';

@@ -1,4 +1,5 @@
 /** State of QuorumCnxManager and FastLeaderElection. Only their modules write it. */
+
 import { makePartKind } from '../../base/parts.ts';
 import type { LinkId } from '../../base/step.ts';
 import type { Notification } from './packet.ts';

@@ -1,4 +1,5 @@
 /** acceptedEpoch and currentEpoch. Both exist in a file and in memory (ID-08, ID-09). */
+
 import { own } from '../../base/parts.ts';
 import type { Effect, Item } from '../../base/step.ts';
 import type { ZabContext } from './context.ts';

@@ -2,6 +2,7 @@
  * Lookups of servers' host names. Each function notes a failure, which in Java is an UnknownHostException or an
  * unresolved address.
  */
+
 import type { ZabContext } from './context.ts';
 
 /**

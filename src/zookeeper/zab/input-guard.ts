@@ -2,6 +2,7 @@
  * Guards for the inputs of a thread. Senders and receivers know the types of a thread's items, but the mailbox between
  * them does not. A guard checks each input once, and tells the compiler its type. An unknown input is a Bug.
  */
+
 import { assert } from '../../base/assert.ts';
 import type { HostInput, Item } from '../../base/step.ts';
 

@@ -2,6 +2,7 @@
  * State of Leader and its LearnerHandlers. Only their modules write it. Each term as leader has its own Leader object.
  * Threads of an earlier term may still run, and recognize by `incarnation` that the object is no longer theirs.
  */
+
 import { assert } from '../../base/assert.ts';
 import { allocate, makePartKind, own, peek, release, type Parts, type Ref } from '../../base/parts.ts';
 import type { Block, LinkId, ThreadId } from '../../base/step.ts';

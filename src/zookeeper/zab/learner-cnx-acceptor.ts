@@ -1,4 +1,5 @@
 /** Leader.LearnerCnxAcceptor: creates a LearnerHandler for every connection to the quorum port (DISC-02, DISC-03). */
+
 import { own, peek } from '../../base/parts.ts';
 import { threadId, type HostInput, type Item } from '../../base/step.ts';
 import { isOwnTerm } from './broadcast.ts';

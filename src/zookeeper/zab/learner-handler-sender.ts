@@ -2,6 +2,7 @@
  * LearnerHandler.sendPackets: the thread that writes the packets queued for one learner. It starts with the connection,
  * because its mailbox is that queue (queuedPackets). It writes nothing until the reader thread lets it.
  */
+
 import { assert } from '../../base/assert.ts';
 import { internedNames } from '../../base/interned-names.ts';
 import { own, peek, type Ref } from '../../base/parts.ts';

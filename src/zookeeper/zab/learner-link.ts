@@ -1,4 +1,5 @@
 /** The learner's connection to its leader, as the QuorumPeer thread uses it. */
+
 import { peek } from '../../base/parts.ts';
 import type { ZabContext } from './context.ts';
 import type { QuorumPacket } from './packet.ts';

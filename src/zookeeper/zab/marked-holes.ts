@@ -2,6 +2,7 @@
  * Only for stored runs that lack the correction 'proven-history'. Their leaders found the holes in a log by its
  * snapshots.
  */
+
 import { counterOf, type Zxid } from '../../base/zxid.ts';
 import type { ZabContext } from './context.ts';
 import { isSeal, isSealed, sealedSnapshots, snapshotFiles } from './snapshot-file.ts';

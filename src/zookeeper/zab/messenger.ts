@@ -2,6 +2,7 @@
  * FastLeaderElection.Messenger. WorkerSender passes the election's messages to the connection manager. WorkerReceiver
  * passes received messages to lookForLeader while this server is LOOKING, and otherwise replies to servers that are.
  */
+
 import { assert } from '../../base/assert.ts';
 import { own, peek } from '../../base/parts.ts';
 import { threadId, type Effect, type Item } from '../../base/step.ts';

@@ -2,6 +2,7 @@
  * Notes that the replication layer emits. Facts are always emitted, for the invariant checks. Reasons only explain, and
  * are built only if `ctx.traced`. `src/text` turns notes into sentences.
  */
+
 import type { Zxid } from '../../base/zxid.ts';
 import type { ServerState } from './packet.ts';
 import type { QuorumVerifier } from './quorum-verifier.ts';

@@ -1,4 +1,5 @@
 /** Packets between servers: QuorumPackets on the quorum port, notifications and handshakes on the election port. */
+
 import type { Item } from '../../base/step.ts';
 import type { Zxid } from '../../base/zxid.ts';
 import type { QuorumConfig } from './quorum-config.ts';

@@ -1,4 +1,5 @@
 /** State of one server's replication layer: QuorumPeer's fields, and the allocation of every module's state. */
+
 import { allocate, makePartKind, type Parts } from '../../base/parts.ts';
 import type { PeerRefs, QuorumPeerState } from './context.ts';
 import { DATABASE, makeDatabase } from './database.ts';

@@ -3,6 +3,7 @@
  * array is an atomic group: its steps change memory in one event, and their enqueues and signals form one atomic
  * effect.
  */
+
 import type { Context, Effect, Item } from '../../base/step.ts';
 
 /** Item that a thread sends itself to run entry `at` of a plan, which is a list of named steps. */

@@ -2,6 +2,7 @@
  * QuorumPeer: the start of a server process and its main loop. The loop looks for a leader, takes the elected role, and
  * looks again after that role's shutdown. Each role has its own module; this one passes inputs to them.
  */
+
 import { assert } from '../../base/assert.ts';
 import { own, peek, replace } from '../../base/parts.ts';
 import { type ExitReason, threadId, type Item } from '../../base/step.ts';

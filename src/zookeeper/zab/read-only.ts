@@ -2,6 +2,7 @@
  * Read-only server (SESS-37). With readonlymode.enabled, a server that has long looked for a leader answers reads of
  * clients that allow this. It stops when the election ends, whatever the result.
  */
+
 import { own, peek } from '../../base/parts.ts';
 import { threadId, type Item } from '../../base/step.ts';
 import { noZxid } from '../../base/zxid.ts';

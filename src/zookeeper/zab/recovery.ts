@@ -2,6 +2,7 @@
  * Recovery: loads the newest valid snapshot and all later log records, committed or not (ID-22). Then checks whether
  * QuorumPeer may start with the result.
  */
+
 import { assert } from '../../base/assert.ts';
 import { own, peek } from '../../base/parts.ts';
 import { isFailure, type Item } from '../../base/step.ts';

@@ -1,4 +1,5 @@
 /** QuorumCnxManager.RecvWorker: moves messages from one connection to recvQueue. It reads without a timeout (CNX-12). */
+
 import { assert } from '../../base/assert.ts';
 import { peek } from '../../base/parts.ts';
 import type { Item } from '../../base/step.ts';

@@ -3,6 +3,7 @@
  * that queue. A worker whose socket is closed can therefore still take a message, which then survives only in
  * lastMessageSent.
  */
+
 import { assert } from '../../base/assert.ts';
 import { own, peek } from '../../base/parts.ts';
 import type { Item } from '../../base/step.ts';

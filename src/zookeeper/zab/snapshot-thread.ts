@@ -5,6 +5,7 @@
  * The database may be cleared during the walk. ZooKeeper's thread then finishes the old DataTree. Here that tree is
  * gone, so the thread gives up and leaves its file without a seal. To go on would mix two trees.
  */
+
 import { assert } from '../../base/assert.ts';
 import { own, peek } from '../../base/parts.ts';
 import type { Item } from '../../base/step.ts';

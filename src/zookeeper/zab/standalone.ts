@@ -3,6 +3,7 @@
  * is logged, flushed and applied (PIPE-05). Java has no QuorumPeer here; the simulator uses its main thread. The
  * server's state is LEADING, so that a search for the leader finds it.
  */
+
 import { assert } from '../../base/assert.ts';
 import { own, peek } from '../../base/parts.ts';
 import type { Item } from '../../base/step.ts';

@@ -2,6 +2,7 @@
  * Entry point of the replication layer: passes an input to the code of its thread. All thread kinds below 32 belong to
  * this layer.
  */
+
 import { InternalError } from '../../base/assert.ts';
 import type { Item } from '../../base/step.ts';
 import { stepConnector } from './connector.ts';

@@ -2,6 +2,7 @@
  * Functions by which other threads start, feed and stop a SyncRequestProcessor. Its own code is in
  * sync-request-processor.ts.
  */
+
 import { assert } from '../../base/assert.ts';
 import { own, peek } from '../../base/parts.ts';
 import { threadId, type Effect, type Item, type ThreadId } from '../../base/step.ts';

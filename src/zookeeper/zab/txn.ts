@@ -2,6 +2,7 @@
  * Transaction as replication knows it: a zxid, the origin of the request, and a body that only the server layer
  * understands. It is immutable. Proposals, logs and trees share one object.
  */
+
 import type { Item } from '../../base/step.ts';
 import type { Zxid } from '../../base/zxid.ts';
 import type { ZabContext } from './context.ts';

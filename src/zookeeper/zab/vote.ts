@@ -1,4 +1,5 @@
 /** A vote and the order of votes (ELEC-21). */
+
 import type { Zxid } from '../../base/zxid.ts';
 
 /**

@@ -1,4 +1,5 @@
 /** QuorumPeer.setZabState: sets the phase of Zab that a server is in. */
+
 import { own } from '../../base/parts.ts';
 import type { ZabContext } from './context.ts';
 import type { ZabState } from './note.ts';

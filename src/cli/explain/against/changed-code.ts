@@ -1,4 +1,5 @@
 /** Finds the edits between two checkouts that are inside the functions that ran during an event. */
+
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { SourceRange } from './source-lines.ts';

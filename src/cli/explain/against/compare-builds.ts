@@ -3,6 +3,7 @@
  * change to the server code. Both have the same seed, so their first difference is the direct effect of the change.
  * It's often in a server's memory, long before an event shows it.
  */
+
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';

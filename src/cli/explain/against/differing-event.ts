@@ -1,4 +1,5 @@
 /** Finds the first event in which this build's run differs from another build's trace. */
+
 import { z } from 'zod';
 import { findDifferingField, type DifferingField } from '../../../base/differing-field.ts';
 import type { Ensemble } from '../../../ensemble/ensemble.ts';

@@ -1,4 +1,5 @@
 /** Runs a scenario with the command of another Zablab build, which also brings that build's bundle up to date. */
+
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';

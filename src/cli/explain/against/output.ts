@@ -1,4 +1,5 @@
 /** Text output of `zablab explain --against`. What both builds have in common is printed once. */
+
 import { escapeControlChars } from '../../../base/text.ts';
 import { zxidText } from '../../../base/zxid.ts';
 import { BUILD_COMPARISON_TEXT as WORDS, DIFFERENCE_TEXT } from '../../../text/explain.ts';

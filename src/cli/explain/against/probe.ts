@@ -1,8 +1,9 @@
-import { valueAtPath, type FieldKey } from '../../../base/differing-field.ts';
 /**
  * Steps through a run, exposes its state, and reports which source lines wrote it. `--against` loads this module from
  * both builds' bundles, so its exports must stay compatible with those of earlier versions.
  */
+
+import { valueAtPath, type FieldKey } from '../../../base/differing-field.ts';
 import { disown, ownedSlots } from '../../../base/parts.ts';
 import type { Ensemble } from '../../../ensemble/ensemble.ts';
 import { observeScenario, type RunObservation } from '../../../explain/changed-run/observation.ts';

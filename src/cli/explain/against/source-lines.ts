@@ -1,4 +1,5 @@
 /** Finds the engine's source lines behind a call stack or a piece of work, through the bundle's source map. */
+
 import { existsSync, readFileSync } from 'node:fs';
 import { Session, type Profiler } from 'node:inspector';
 import { SourceMap, type SourceMapPayload } from 'node:module';

@@ -1,4 +1,5 @@
 /** A debugger's watchpoint for plain data: reports the writes to the value at one path. */
+
 import { stringifyValue, valueAtPath, type FieldKey } from '../../../base/differing-field.ts';
 
 /**

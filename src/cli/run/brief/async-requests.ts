@@ -1,4 +1,5 @@
 /** A request is narrated when it returns. The script doesn't wait for one with `async`, so its start gets a line too. */
+
 import { notesOf } from '../../../actions/note.ts';
 import { peek } from '../../../base/parts.ts';
 import type { Ensemble } from '../../../ensemble/ensemble.ts';

@@ -2,6 +2,7 @@
  * A block is one turn of a `repeat`, or one request that a whole group makes. The narration gives it a row instead of
  * its lines.
  */
+
 import type { EventNote } from '../../../actions/note.ts';
 import { formatCount, pluralize } from '../../../base/english.ts';
 import { escapeControlChars, truncateText } from '../../../base/text.ts';

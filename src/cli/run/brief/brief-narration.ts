@@ -2,6 +2,7 @@
  * What `zablab run` narrates without `--level`: the story with the script's own checks, without routine events, and
  * with each thing once.
  */
+
 import { notesOf, type EventNote } from '../../../actions/note.ts';
 import type { Zxid } from '../../../base/zxid.ts';
 import type { Ensemble } from '../../../ensemble/ensemble.ts';

@@ -1,4 +1,5 @@
 /** Gives a fault that catches many packets one line, with their number. */
+
 import { notesOf } from '../../../actions/note.ts';
 import { pluralize } from '../../../base/english.ts';
 import type { EventRecord } from '../../../kernel/world.ts';

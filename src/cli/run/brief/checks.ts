@@ -1,4 +1,5 @@
 /** Puts the results of a script's waits and checks, and of its expectations, into the narration. */
+
 import { notesOf } from '../../../actions/note.ts';
 import { formatCount } from '../../../base/english.ts';
 import { escapeControlChars } from '../../../base/text.ts';

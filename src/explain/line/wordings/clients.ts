@@ -2,6 +2,7 @@
  * The causes that are about connections, sessions, and watches. A kind with an `event` makes its own cause a claim
  * about that moment.
  */
+
 import { joinFirstFew, pluralize } from '../../../base/english.ts';
 import { ANY_PATH } from '../../../scenario/condition.ts';
 import { describeConnectionLoss, type ConnectionLoss } from '../../../text/connection-loss.ts';

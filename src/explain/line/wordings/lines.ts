@@ -1,4 +1,5 @@
 /** The causes that are about the line itself: how it's written, and when it ran. */
+
 import { shortTimeText, timeSpanText } from '../../../text/time.ts';
 import { joined, type Context } from './wording.ts';
 

@@ -1,4 +1,5 @@
 /** The causes of a missed measurement. */
+
 import { formatCount, joinFirstFew, pluralize } from '../../../base/english.ts';
 import { formatAmount } from '../../../text/measurements.ts';
 import { shortTimeText } from '../../../text/time.ts';

@@ -1,4 +1,5 @@
 /** The causes that are about processes, quorums, and elections. */
+
 import { joinFirstFew, pluralize } from '../../../base/english.ts';
 import type { ExitReason } from '../../../base/step.ts';
 import { describePastExit } from '../../../text/narration/exits.ts';

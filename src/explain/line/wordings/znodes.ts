@@ -1,4 +1,5 @@
 /** The causes that are about znodes, and the requests that tried to change them. A `write` is a zkCli command. */
+
 import { joinFirstFew, pluralize } from '../../../base/english.ts';
 import { joined, type Context } from './wording.ts';
 

@@ -3,6 +3,7 @@
  * further run repeats it up to one of those actions, and injects a fault there. A case is encoded in a seed, so that
  * `--seed` can repeat it.
  */
+
 import type { ScriptedRun } from '../script-steps.ts';
 import { SITUATIONS } from './situations.ts';
 

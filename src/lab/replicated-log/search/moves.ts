@@ -2,6 +2,7 @@
  * What the search can do to an ensemble. Like a script, it can't read messages, and it does only what crashes and the
  * network could do by chance.
  */
+
 import { isClientIdle, sendRequestsTo } from '../clients.ts';
 import { crashServer, setPartitions, startServer } from '../faults.ts';
 import type { LogRun } from '../state.ts';

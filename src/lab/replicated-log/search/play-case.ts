@@ -3,6 +3,7 @@
  * shares just one server with the one before it, so whatever that server has forgotten or wrongly claims leads to a
  * violation.
  */
+
 import { crashServer, deliverMessage, replayMessages, startServer } from '../faults.ts';
 import type { SeededDraws } from '../plan.ts';
 import type { LogRun } from '../state.ts';

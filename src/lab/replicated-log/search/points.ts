@@ -2,6 +2,7 @@
  * Counts what servers do during a leader change, so that a search can put a fault at the nth action or delay the nth
  * message.
  */
+
 import { messageKind, type ProgramAction } from '../protocol.ts';
 import type { LogNote, TimerBias } from '../server.ts';
 import type { LogRun, RunEntry } from '../state.ts';

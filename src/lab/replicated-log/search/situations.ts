@@ -2,6 +2,7 @@
  * The states in which the searched leader changes begin: the ways in which logs and epochs can differ within a quorum
  * and outside it.
  */
+
 import type { LogRun } from '../state.ts';
 import { commit, crash, elect, HEARTBEAT, strandWrites, without, type Moves, type Servers } from './moves.ts';
 

@@ -1,4 +1,5 @@
 /** Reads why a program gave no response. A trace stores that only as text, which quotes the language's own error output. */
+
 import type { SourceLine } from '../../../programs/program.ts';
 import { messageName } from '../payloads.ts';
 import type { LabTrace } from '../schema.ts';

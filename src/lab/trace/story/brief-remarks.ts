@@ -1,4 +1,5 @@
 /** Chooses the remarks that a step needs when it's read in order with the others. */
+
 import { changesLog } from './disk-change.ts';
 import type { Failure } from './failure.ts';
 import type { Step } from './findings.ts';

@@ -1,4 +1,5 @@
 /** Chooses the line of the student's program that a row cites. */
+
 import type { SourceLine } from '../../../programs/program.ts';
 import type { LabTrace, TraceAction } from '../schema.ts';
 import { changesLog } from './disk-change.ts';

@@ -1,4 +1,5 @@
 /** Explains how two different entries came to be applied at one index. */
+
 import { isRecord } from '../../../scenario/yaml-text.ts';
 import { entryEpoch, formatJsonValue } from '../payloads.ts';
 import { differingEntries, isSameEntry, trackEntry } from './copies.ts';

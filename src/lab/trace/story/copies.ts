@@ -1,4 +1,5 @@
 /** Finds an entry on the servers' disks. Every write has a unique value, so that works even where the log can't be read. */
+
 import { joinWithAnd } from '../../../base/english.ts';
 import { compareText } from '../../../base/text.ts';
 import { isRecord } from '../../../scenario/yaml-text.ts';

@@ -1,4 +1,5 @@
 /** Compares a server's disk before and after an event. */
+
 import { isRecord } from '../../../scenario/yaml-text.ts';
 import { EPOCH_KEY, SNAPSHOT_KEY } from '../log-layout.ts';
 import { entryCommand, entryEpoch, entryName, hasStoreValues, isRequest, jsonText, writesIn } from '../payloads.ts';

@@ -1,4 +1,5 @@
 /** Finds the messages that made a server the leader, without knowing the protocol. */
+
 import { joinWithAnd, pluralize } from '../../../base/english.ts';
 import { messageName, messageText } from '../payloads.ts';
 import { changesDisk, isEqual } from './disk-change.ts';

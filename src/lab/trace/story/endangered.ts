@@ -1,4 +1,5 @@
 /** Finds an entry that was in danger in a run that hangs, throws, or replies wrongly before any two servers disagree. */
+
 import { entryCommand, writesIn } from '../payloads.ts';
 import { isSameEntry, trackEntry } from './copies.ts';
 import { entrySteps } from './entry-steps.ts';

@@ -1,4 +1,5 @@
 /** Follows one entry through a run: where it's stored, committed, and lost. */
+
 import { countCopies, type TrackedEntry } from './copies.ts';
 import { electionSteps } from './elections.ts';
 import { evidenceSteps } from './evidence.ts';

@@ -1,4 +1,5 @@
 /** Finds what a server had to go by when it committed an entry that too few had stored. */
+
 import { joinWithAnd } from '../../../base/english.ts';
 import { compareText } from '../../../base/text.ts';
 import { messageText } from '../payloads.ts';

@@ -1,4 +1,5 @@
 /** Chooses the steps that lead to a trace's violation, and the faults and elections to show between them. */
+
 import { partitionsAfter, separates } from '../partitions.ts';
 import type { LabTrace } from '../schema.ts';
 import { explainConflict } from './conflict.ts';

@@ -2,6 +2,7 @@
  * What the analysis of a violation returns. Its steps are facts and likely causes, not proven ones, and they never
  * affect a grade.
  */
+
 import type { TraceAction } from '../schema.ts';
 import type { Moment } from './history.ts';
 import type { Citation, Verdict } from './rows.ts';

@@ -1,4 +1,5 @@
 /** Replays a trace once, and records what each event received and changed. */
+
 import { assert } from '../../../base/assert.ts';
 import { deliveredAction, HANDLING_US, subjectOf } from '../arrivals.ts';
 import { findLogLayout } from '../log-layout.ts';

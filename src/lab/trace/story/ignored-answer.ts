@@ -1,4 +1,5 @@
 /** Tells whether a server stays behind because another one keeps ignoring its answers. */
+
 import { entryCommand, hasStoreValues, writesIn } from '../payloads.ts';
 import { trackEntry } from './copies.ts';
 import { isEqual } from './disk-change.ts';

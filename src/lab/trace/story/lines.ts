@@ -1,4 +1,5 @@
 /** Lays out a story's rows as plain text. */
+
 import { escapeControlChars } from '../../../base/text.ts';
 import { shortTimeText } from '../../../text/time.ts';
 import type { LabTrace } from '../schema.ts';

@@ -1,4 +1,5 @@
 /** Explains a run that gets nowhere: where it last made progress, and what has kept repeating since. */
+
 import { joinWithAnd } from '../../../base/english.ts';
 import { writesIn } from '../payloads.ts';
 import { changesDisk, changesLog } from './disk-change.ts';

@@ -2,6 +2,7 @@
  * Explains a violation that one server commits by itself, such as an exception, by what that server last received and
  * changed.
  */
+
 import { messageText } from '../payloads.ts';
 import { readBreakdown } from './breakdown.ts';
 import { changesLog } from './disk-change.ts';

@@ -1,4 +1,5 @@
 /** The parts from which the story's sentences are made. */
+
 import { joinFirstFew, joinWithAnd } from '../../../base/english.ts';
 import { escapeControlChars, truncateText } from '../../../base/text.ts';
 import { shortTimeText } from '../../../text/time.ts';

@@ -1,4 +1,5 @@
 /** Finds the events that keep repeating in a run that gets nowhere. */
+
 import { formatCount, joinWithAnd } from '../../../base/english.ts';
 import { compareText } from '../../../base/text.ts';
 import { timeSpanText } from '../../../text/time.ts';

@@ -1,4 +1,5 @@
 /** Rebuilds the clients' requests from a trace. */
+
 import type { ClientCall } from '../../replicated-log/linearizability.ts';
 import { actionsOf, type History, type Moment } from './history.ts';
 

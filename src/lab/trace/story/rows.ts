@@ -1,4 +1,5 @@
 /** The story of a lab 7 run, as the terminal and the page show it. Its texts put the program's own data in `backticks`. */
+
 import type { SourceLine } from '../../../programs/program.ts';
 
 /** `steps` lead to the violation. `main` adds every fault, new leader, change to a log, and reply. `detail` is the rest. */

@@ -1,4 +1,5 @@
 /** Says what one event changed, what caused it, and how the server responded. */
+
 import { joinWithAnd, pluralize } from '../../../base/english.ts';
 import { escapeControlChars } from '../../../base/text.ts';
 import { timeSpanText } from '../../../text/time.ts';

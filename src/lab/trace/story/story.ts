@@ -1,4 +1,5 @@
 /** Tells what changed in a run of lab 7, and which steps led to its violation. */
+
 import { pluralize } from '../../../base/english.ts';
 import { writesIn } from '../payloads.ts';
 import type { LabTrace } from '../schema.ts';

@@ -1,4 +1,5 @@
 /** Explains a reply that no order of the requests allows. */
+
 import { joinWithAnd } from '../../../base/english.ts';
 import { diagnoseRead } from '../../replicated-log/diagnosis.ts';
 import { firstNonLinearizableCall } from '../../replicated-log/linearizability.ts';

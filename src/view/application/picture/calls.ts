@@ -1,4 +1,5 @@
 /** The calls between an application's cards. */
+
 import { truncateText } from '../../../base/text.ts';
 import { nodeOf } from '../../../kernel/node-index.ts';
 import { latestAt, type CallEnd } from '../history.ts';

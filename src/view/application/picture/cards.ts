@@ -2,6 +2,7 @@
  * Seats a column of processes. The number of a program's seats depends only on the scenario, so a fault never moves a
  * card.
  */
+
 import { groupByKey } from '../../logs/collapse.ts';
 import type { Process, ProcessFacts, ProcessStatus } from './processes.ts';
 import { shareSeats } from './seats.ts';

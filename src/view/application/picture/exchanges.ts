@@ -1,4 +1,5 @@
 /** Records what passes between each process and the znodes: requests with their results, and watch events. */
+
 import { notesOf, type EventNote } from '../../../actions/note.ts';
 import { truncateText } from '../../../base/text.ts';
 import type { Ensemble } from '../../../ensemble/ensemble.ts';

@@ -1,4 +1,5 @@
 /** Checks the role that a process believes in against the znode that gave it that role. */
+
 import { parentPath } from '../../../zookeeper/server/tree/path.ts';
 import { latestAt } from '../history.ts';
 import type { Role } from '../roles.ts';

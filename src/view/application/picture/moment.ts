@@ -1,4 +1,5 @@
 /** What every part of the picture is derived from. */
+
 import type { Ensemble, ServerHandle } from '../../../ensemble/ensemble.ts';
 import type { WorkingQuorum } from '../../../ensemble/health.ts';
 import { nodeAt } from '../../../zookeeper/server/tree/data-tree.ts';

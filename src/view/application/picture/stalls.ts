@@ -1,4 +1,5 @@
 /** Which of a client's threads are stalled. */
+
 import { peek } from '../../../base/parts.ts';
 import { nodeOf } from '../../../kernel/node-index.ts';
 import type { World } from '../../../kernel/world.ts';

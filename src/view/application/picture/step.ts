@@ -1,4 +1,5 @@
 /** Turns the current step into the picture's heavy arrow. */
+
 import { parentPath } from '../../../zookeeper/server/tree/path.ts';
 import type { Step } from '../../live/steps.ts';
 import type { EventLog } from '../../record/event-log.ts';

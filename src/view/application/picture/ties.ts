@@ -1,4 +1,5 @@
 /** The lines between the cards and the znodes. Each tie has one label at its card, and a line to each of its rows. */
+
 import { peek } from '../../../base/parts.ts';
 import { groupByKey } from '../../logs/collapse.ts';
 import { isCallRecent, latestCalls } from './calls.ts';

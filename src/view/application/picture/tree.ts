@@ -2,6 +2,7 @@
  * The znodes as a few rows. A parent keeps as many seats as its children have ever needed, so rows stay put while
  * others come and go. The work depends on the number of seats, and not on the tree's size.
  */
+
 import { truncateText } from '../../../base/text.ts';
 import { childPath, isValidPath, parentPath } from '../../../zookeeper/server/tree/path.ts';
 import { isEphemeral } from '../../../zookeeper/server/tree/znode.ts';

@@ -1,4 +1,5 @@
 /** The committed changes by path. It's built on demand, so a run without an application pays nothing for it. */
+
 import { truncateText } from '../../../base/text.ts';
 import type { Zxid } from '../../../base/zxid.ts';
 import { parentPath } from '../../../zookeeper/server/tree/path.ts';

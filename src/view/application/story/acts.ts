@@ -2,6 +2,7 @@
  * What Story can say about an application's process. Each act is something that the run recorded, never a guess at the
  * program's intent.
  */
+
 import type { ChangeKind } from '../../../ensemble/txn-view.ts';
 import type { FailureKind, Report, SourceLine } from '../../../programs/program.ts';
 import type { WatchRemovedType } from '../../../zookeeper/client/note.ts';

@@ -1,4 +1,5 @@
 /** Says when two acts count as the same: in another round, or in another process. */
+
 import { reportedValue } from '../../../programs/state.ts';
 import type { Act, Activity, Owner, PlacedAct } from './acts.ts';
 

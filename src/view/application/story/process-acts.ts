@@ -2,6 +2,7 @@
  * The acts that happen in a process. A reply or a watch event counts when the program handles it, so what it reports
  * then is in the same step.
  */
+
 import { notesOf, type EventNote } from '../../../actions/note.ts';
 import type { Item } from '../../../base/step.ts';
 import { truncateText } from '../../../base/text.ts';

@@ -3,6 +3,7 @@
  * last disturbance, or if it follows such an act at once. That tells each routine round once, and again after each
  * fault. The repeats are only counted.
  */
+
 import type { Ensemble } from '../../../ensemble/ensemble.ts';
 import { isSimulatedClient } from '../../../ensemble/memory.ts';
 import { nodeOf } from '../../../kernel/node-index.ts';

@@ -2,6 +2,7 @@
  * What Story remembers about programs besides its steps: their requests, their prints, and the repeats that it left
  * out.
  */
+
 import type { Zxid } from '../../../base/zxid.ts';
 import type { SourceLine } from '../../../programs/program.ts';
 import { entriesUpTo, firstIndexBeyond } from '../../record/binary-search.ts';

@@ -2,6 +2,7 @@
  * A process's acts that happen elsewhere: on a server, or in the network. A write counts when the first server applies
  * it, because the watch events that it causes can overtake its reply, and the reply may never arrive.
  */
+
 import { notesOf } from '../../../actions/note.ts';
 import { peek } from '../../../base/parts.ts';
 import type { Item, LinkId } from '../../../base/step.ts';

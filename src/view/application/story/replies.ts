@@ -1,5 +1,6 @@
-import type { Bytes } from '../../../base/bytes.ts';
 /** Turns the answer to a program's read, or to a request that failed, into an act. */
+
+import type { Bytes } from '../../../base/bytes.ts';
 import { peek } from '../../../base/parts.ts';
 import { compareText, truncateText } from '../../../base/text.ts';
 import type { Ensemble } from '../../../ensemble/ensemble.ts';

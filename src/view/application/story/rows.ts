@@ -1,4 +1,5 @@
 /** Says which acts share a row of Story, and which rows fold into one. */
+
 import type { Step } from '../../live/steps.ts';
 import type { Act, Activity, ProcessFacts } from './acts.ts';
 

@@ -2,6 +2,7 @@
  * A lesson's handshake: the sequence charts since the lesson began, as one growing list. The latest election's rows are
  * divided into phases, and each earlier attempt is one block.
  */
+
 import { epochOf } from '../../../base/zxid.ts';
 import { BLOCK_TEXT } from '../../../text/handshake.ts';
 import { entriesUpTo } from '../../record/binary-search.ts';

@@ -1,4 +1,5 @@
 /** Chooses the blocks of a lesson's handshake that fold into one row. It imports only types, because the page loads it. */
+
 import type { HandshakeBlock } from './blocks.ts';
 
 /**

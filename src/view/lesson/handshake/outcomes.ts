@@ -1,4 +1,5 @@
 /** The rows of a lesson's handshake that say what its messages have achieved, or failed to. */
+
 import { OUTCOME_TEXT } from '../../../text/handshake.ts';
 import { describeLeftRole } from '../../../text/narration/left-role.ts';
 import { roleAt, type RoleChange } from '../../facts/processes.ts';

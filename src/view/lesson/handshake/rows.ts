@@ -2,6 +2,7 @@
  * The rows of a lesson's handshake that lie on servers' lines: messages, saves, and faults. A lesson's holds and cuts
  * get no rows.
  */
+
 import type { Rule } from '../../../spec/rule.ts';
 import { BROADCAST } from '../../../spec/rules.ts';
 import { RULES } from '../../../spec/step.ts';

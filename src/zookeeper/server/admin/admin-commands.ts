@@ -1,8 +1,9 @@
-import { int64Decimal, type Int64 } from '../../../base/int64.ts';
 /**
  * Commands of the AdminServer (ADM-10, ADM-11). Each command returns the fields of its JSON response and changes
  * nothing: the caller performs the resets. The trace mask can't be changed.
  */
+
+import { int64Decimal, type Int64 } from '../../../base/int64.ts';
 import { peek } from '../../../base/parts.ts';
 import { sortedKeys } from '../../../base/table.ts';
 import { counterOf, epochOf } from '../../../base/zxid.ts';

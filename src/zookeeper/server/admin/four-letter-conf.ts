@@ -1,4 +1,5 @@
 /** Four-letter words about a server's configuration and environment: conf, envi and dirs (ADM-17, ADM-23). */
+
 import { isParticipant } from '../../zab/quorum-config.ts';
 import { hasFeature } from '../config/features.ts';
 import type { ServerContext } from '../context.ts';

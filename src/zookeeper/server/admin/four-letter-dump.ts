@@ -1,4 +1,5 @@
 /** The four-letter word dump: sessions, ephemeral nodes and connections, with their expiry times (ADM-20). */
+
 import { peek } from '../../../base/parts.ts';
 import { sortedKeys } from '../../../base/table.ts';
 import { dateText, hexText } from '../config/java-text.ts';

@@ -1,4 +1,5 @@
 /** The four-letter word mntr: metrics for monitoring systems, one line `zk_<key>` TAB value for each (ADM-18, ADM-19). */
+
 import { peek } from '../../../base/parts.ts';
 import { membersOf } from '../../zab/quorum-config.ts';
 import { hasFeature } from '../config/features.ts';

@@ -1,4 +1,5 @@
 /** Four-letter words about traffic: srvr, stat and cons (ADM-13 to ADM-16). */
+
 import { hasFeature } from '../config/features.ts';
 import { doubleText, hexText, zxidHexText } from '../config/java-text.ts';
 import type { ServerContext } from '../context.ts';

@@ -1,5 +1,6 @@
-import { hexText } from '../config/java-text.ts';
 /** Four-letter words about watches: wchs, wchc and wchp. They cover the data table only (ADM-22). */
+
+import { hexText } from '../config/java-text.ts';
 import type { ServerContext } from '../context.ts';
 import { watchesByConnection, watchesByPath, watchesSummary } from '../watch-manager.ts';
 import { sessionOfConnection } from './server-view.ts';

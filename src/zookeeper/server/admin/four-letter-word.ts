@@ -1,8 +1,9 @@
-import { int64Decimal } from '../../../base/int64.ts';
 /**
  * Four-letter words: commands for operators, sent as the first four bytes of a connection to the client port (ADM-01).
  * Every answer depends only on the server's current memory. `crst` and `srst` also reset statistics.
  */
+
+import { int64Decimal } from '../../../base/int64.ts';
 import { peek } from '../../../base/parts.ts';
 import { hasFeature } from '../config/features.ts';
 import { zxidHexText } from '../config/java-text.ts';

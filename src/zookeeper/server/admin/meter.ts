@@ -2,6 +2,7 @@
  * Updates the metrics of a server. The meter observes the inputs of all threads and their notes, so the threads' own
  * code counts nothing. Each value is measured where ServerMetrics measures it in a real server.
  */
+
 import { own, peek } from '../../../base/parts.ts';
 import { isReceivedPacket, type Item } from '../../../base/step.ts';
 import type { Zxid } from '../../../base/zxid.ts';

@@ -1,4 +1,5 @@
 /** Metrics under the names and types of ZooKeeper's PrometheusMetricsProvider, for its endpoint and for `mntr`. */
+
 import { peek } from '../../../base/parts.ts';
 import { doubleText } from '../config/java-text.ts';
 import type { ServerContext } from '../context.ts';

@@ -2,6 +2,7 @@
  * Length of replies and events on the wire, without their length field. ServerCnxn.serialize reports the same number to
  * ServerStats.
  */
+
 import { bytesLength } from '../../../base/bytes.ts';
 import { utf8Length } from '../../../base/utf8.ts';
 import type { Acl, Result, ServerPacket } from '../protocol.ts';

@@ -2,6 +2,7 @@
  * ServerMetrics (ADM-19): counters and summaries of one server process, with the names and order of a real server. They
  * exist only in runs that can show them; in other runs they are null and cost nothing.
  */
+
 import type { Zxid } from '../../../base/zxid.ts';
 import type { ServerConfig } from '../config/config.ts';
 import { hasFeature } from '../config/features.ts';

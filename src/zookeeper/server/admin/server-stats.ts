@@ -2,6 +2,7 @@
  * ServerStats, and the statistics of each ServerCnxn. They are only for operators: the protocol never reads them, and
  * state keys ignore them. Each packet changes some of them, so every change takes constant time.
  */
+
 import { copyDeque, lengthOf, makeDeque, push, shift, type Deque } from '../../../base/deque.ts';
 import { makePartKind, own, peek, type Parts, type Ref } from '../../../base/parts.ts';
 import { copyTable, makeTable, type Table } from '../../../base/table.ts';

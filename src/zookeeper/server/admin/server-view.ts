@@ -1,3 +1,5 @@
+/** Data that operators see of a server at one moment. The four-letter words and the AdminServer's commands share it. */
+
 import { bytesLength, utf8OfBytes } from '../../../base/bytes.ts';
 import { peek } from '../../../base/parts.ts';
 import { sortedKeys } from '../../../base/table.ts';
@@ -9,7 +11,6 @@ import type { ServerContext } from '../context.ts';
 import { NO_SESSION } from '../protocol.ts';
 import { chainOf, type Connection, type RequestProcessors, type Role } from '../thread-state.ts';
 import { nodeAt } from '../tree/data-tree.ts';
-/** Data that operators see of a server at one moment. The four-letter words and the AdminServer's commands share it. */
 import { noNames, sortedListOf } from '../tree/name-set.ts';
 import type { BufferStats, ConnectionStats, Latency } from './server-stats.ts';
 

@@ -2,6 +2,7 @@
  * Reads and writes the text of a quorum configuration, as /zookeeper/config and the transaction of a reconfiguration
  * contain it (RCFG-01).
  */
+
 import type { Zxid } from '../../../base/zxid.ts';
 import type { QuorumConfig } from '../../zab/quorum-config.ts';
 import { makeVerifier } from '../../zab/quorum-verifier.ts';

@@ -2,6 +2,7 @@
  * Settings of a server with ZooKeeper's defaults. They are constant during a run. Names that end in Ms are in virtual
  * milliseconds.
  */
+
 import { sha1 } from '@noble/hashes/legacy.js';
 import type { AuthConfig } from '../tree/auth-provider.ts';
 

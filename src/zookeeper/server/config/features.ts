@@ -2,6 +2,7 @@
  * Features that ZooKeeper gained over time. A preset always has its release's bugs. It's limited to that release's
  * features only when it serves real clients, so that any scenario can run with any preset.
  */
+
 import type { Operation } from '../protocol.ts';
 import type { ServerConfig } from './config.ts';
 

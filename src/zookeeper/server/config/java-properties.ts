@@ -2,6 +2,7 @@
  * Parser for java.util.Properties, the format of zoo.cfg and of dynamic configurations, with its comments, continued
  * lines and escapes.
  */
+
 import { illegalArgument } from './config-error.ts';
 
 export interface Property {

@@ -1,4 +1,5 @@
 /** Numbers and times in Java's text formats, which tools for operators parse. */
+
 import { compareInt64Unsigned, type Int64 } from '../../../base/int64.ts';
 import type { Zxid } from '../../../base/zxid.ts';
 

@@ -2,6 +2,7 @@
  * QuorumPeerConfig.parseDynamicConfig: reads the members of an ensemble from the properties of a file or of a
  * reconfiguration (RCFG-07).
  */
+
 import { ConfigError, illegalArgument, parseInt64, readLine, splitParts } from './config-error.ts';
 import { isVoter } from './config-text.ts';
 import type { Property } from './java-properties.ts';

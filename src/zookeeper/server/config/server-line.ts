@@ -1,4 +1,5 @@
 /** Parses and formats `server.N=` lines of a configuration (QuorumPeer.QuorumServer). */
+
 import { ConfigError, illegalArgument, splitParts, trimmed } from './config-error.ts';
 
 export interface ServerLine {

@@ -6,6 +6,7 @@
  * through its mailbox. Commits arrive in the mailbox itself. A commit can therefore be handled while its own request is
  * still queued (ZOOKEEPER-1863).
  */
+
 import { assert, unreachable } from '../../../base/assert.ts';
 import { at, lengthOf, push, shift } from '../../../base/deque.ts';
 import { own } from '../../../base/parts.ts';

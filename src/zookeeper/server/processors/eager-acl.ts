@@ -1,10 +1,11 @@
-import type { ServerContext } from '../context.ts';
-import { PERMS, type Acl, type Operation } from '../protocol.ts';
-import type { RequestProcessors } from '../thread-state.ts';
 /**
  * ZooKeeperServer.authWriteRequest: with enableEagerACLCheck, a server refuses writes that the ACLs in its own tree
  * forbid, before they take a zxid (ACL-12).
  */
+
+import type { ServerContext } from '../context.ts';
+import { PERMS, type Acl, type Operation } from '../protocol.ts';
+import type { RequestProcessors } from '../thread-state.ts';
 import { fixupAcl, isAllowed } from '../tree/acl.ts';
 import { nodeAt } from '../tree/data-tree.ts';
 import { isSpecialPath, parentOf } from '../tree/path.ts';

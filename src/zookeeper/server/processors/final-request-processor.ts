@@ -3,6 +3,7 @@
  * replies (WATCH-28, WATCH-29). It runs on the CommitProcessor's threads. Each queued packet and each operation of a
  * multi takes one event.
  */
+
 import { assert, unreachable } from '../../../base/assert.ts';
 import { own, peek } from '../../../base/parts.ts';
 import { threadId, type Item } from '../../../base/step.ts';

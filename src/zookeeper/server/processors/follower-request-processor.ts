@@ -3,6 +3,7 @@
  * request goes to the local CommitProcessor first, so it is already queued when its commit arrives. Requests that only
  * the leader can decide are then sent to the leader (PIPE-03, PIPE-04, PIPE-09, PIPE-10).
  */
+
 import { unreachable } from '../../../base/assert.ts';
 import { own } from '../../../base/parts.ts';
 import type { Effect } from '../../../base/step.ts';

@@ -2,6 +2,7 @@
  * Outstanding changes of PrepRequestProcessor: the nodes that proposals will change when they are applied (PIPE-14),
  * with the tree's digest after each change (DIG-04). Only the leader uses them.
  */
+
 import type { Bytes } from '../../../base/bytes.ts';
 import type { Deque } from '../../../base/deque.ts';
 import { at, copyDeque, lengthOf, makeDeque, push, shift } from '../../../base/deque.ts';

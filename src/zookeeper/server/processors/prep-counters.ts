@@ -2,6 +2,7 @@
  * Sets a znode's counters, which no client can do. The result is an ordinary multi by session 0, so it's logged,
  * replicated, and replayed like any write, and a real server can read it.
  */
+
 import { assert } from '../../../base/assert.ts';
 import type { Txn } from '../../zab/txn.ts';
 import { NO_SESSION, OPEN_ACL_UNSAFE } from '../protocol.ts';

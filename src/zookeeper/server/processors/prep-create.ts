@@ -2,6 +2,7 @@
  * PrepRequestProcessor.pRequest2TxnCreate: validates the four create operations in ZooKeeper's order of checks
  * (VAL-01), and makes their transactions.
  */
+
 import { assert } from '../../../base/assert.ts';
 import { NO_SESSION, PERMS, type CreateMode, type ErrorCode, type Operation } from '../protocol.ts';
 import { fixupAcl } from '../tree/acl.ts';

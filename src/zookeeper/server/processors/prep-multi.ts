@@ -2,6 +2,7 @@
  * Operations of a multi in PrepRequestProcessor: which ones are allowed, and how they are converted (MULTI-02,
  * MULTI-06).
  */
+
 import type { ServerContext } from '../context.ts';
 import type { CreateOperation, Operation } from '../protocol.ts';
 import { isTtl, type AnyCreateOperation } from './prep-create.ts';

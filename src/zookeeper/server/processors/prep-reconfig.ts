@@ -2,6 +2,7 @@
  * PrepRequestProcessor's part of a reconfiguration: computes the next configuration, or the error code of the first
  * failed check (OP-16, RCFG-05, RCFG-06, VAL-10, ERR-11, ERR-12).
  */
+
 import { bytesOfUtf8 } from '../../../base/bytes.ts';
 import { configText, currentConfig, nextConfig, type QuorumConfig } from '../../zab/quorum-config.ts';
 import { isQuorumSynced } from '../../zab/reconfig.ts';

@@ -2,6 +2,7 @@
  * ReadOnlyRequestProcessor and the stages behind it in one thread (PIPE-06). It answers reads, and refuses other
  * requests with NOTREADONLY.
  */
+
 import { peek } from '../../../base/parts.ts';
 import { finishSessionInit } from '../connect-request.ts';
 import type { ServerContext } from '../context.ts';

@@ -1,12 +1,13 @@
+/**
+ * Reads that a server answers from its own tree, and the watches that they register. A read and its registration are
+ * one step, so no write can come between them (WATCH-30, COMMIT-04).
+ */
+
 import { InternalError } from '../../../base/assert.ts';
 import type { ServerContext } from '../context.ts';
 import { PERMS, type ErrorCode, type Id, type Operation, type Result } from '../protocol.ts';
 import { clientInfos, isAllowed, maskedAcl } from '../tree/acl.ts';
 import { countBelow, ephemeralsOf, nodeAt } from '../tree/data-tree.ts';
-/**
- * Reads that a server answers from its own tree, and the watches that they register. A read and its registration are
- * one step, so no write can come between them (WATCH-30, COMMIT-04).
- */
 import { listOf } from '../tree/name-set.ts';
 import { statOf, type Znode } from '../tree/znode.ts';
 import type { WatchTableName } from '../watch-manager.ts';

@@ -3,6 +3,7 @@
  * unanswered ones of each connection (ServerCnxn.outstandingCount). Above a limit, the server stops reading from a
  * connection until it has fewer (THR-01, THR-02).
  */
+
 import { own, peek } from '../../../base/parts.ts';
 import type { Zxid } from '../../../base/zxid.ts';
 import { countAnswered, countCreated } from '../admin/server-stats.ts';

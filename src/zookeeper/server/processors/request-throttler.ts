@@ -3,6 +3,7 @@
  * setting requires it. It delays requests while too many are in process, and drops requests whose clients no longer
  * wait. Late requests are marked: they pass through the processors without effect, and get the answer THROTTLEDOP.
  */
+
 import { assert, unreachable } from '../../../base/assert.ts';
 import { own } from '../../../base/parts.ts';
 import { threadId } from '../../../base/step.ts';

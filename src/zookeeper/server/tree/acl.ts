@@ -1,5 +1,6 @@
-import { OPEN_ACL_UNSAFE, PERMS, type Acl, type AclEntry, type Id } from '../protocol.ts';
 /** Access control lists: the permissions that each identity has on a node. Children do not inherit them (ACL-04). */
+
+import { OPEN_ACL_UNSAFE, PERMS, type Acl, type AclEntry, type Id } from '../protocol.ts';
 import { providerOf } from './auth-provider.ts';
 
 /** Inputs of a permission check besides the ACL itself. */

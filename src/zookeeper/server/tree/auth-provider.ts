@@ -3,6 +3,7 @@
  * matches clients with entries. Every server has `ip` and `digest`, while `sasl` and `x509` must be configured
  * (ACL-14). `world` needs no provider, because acl.ts handles its only id (ACL-17).
  */
+
 import { sha1 } from '@noble/hashes/legacy.js';
 import { base64OfBytes } from '../../../base/base64.ts';
 import { bytesOfArray, utf8OfBytes } from '../../../base/bytes.ts';

@@ -1,4 +1,5 @@
 /** Hash functions for digest ACLs (CFG-62), by their Java names. */
+
 import { sha1 } from '@noble/hashes/legacy.js';
 import { sha256, sha512 } from '@noble/hashes/sha2.js';
 import type { Hash } from './auth-provider.ts';

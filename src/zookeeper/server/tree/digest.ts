@@ -2,6 +2,7 @@
  * Digest of the tree: the sum of its nodes' checksums as a safe integer. Packets and notes contain it as 16 hex digits.
  * Only checksums that were added are ever subtracted, so every sum is exact.
  */
+
 import { bytesOfUtf8 } from '../../../base/bytes.ts';
 import type { Bytes } from '../../../base/bytes.ts';
 import { crc32OfBytes, crc32OfWords } from '../../../base/crc32.ts';

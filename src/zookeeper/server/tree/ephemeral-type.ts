@@ -3,6 +3,7 @@
  * mark of a TTL node for a session id. Here server ids end at 254, so no session id looks like such a mark. The owner
  * alone therefore determines the type.
  */
+
 import { int64OfNumber } from '../../../base/int64.ts';
 import { NO_SESSION } from '../protocol.ts';
 

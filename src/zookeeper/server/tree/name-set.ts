@@ -6,6 +6,7 @@
  * copies only some dozens of names. Java uses another order if more than eight names share a slot, which happens only
  * to names chosen to collide.
  */
+
 import { compareText } from '../../../base/text.ts';
 
 export interface Names {

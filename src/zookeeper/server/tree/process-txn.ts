@@ -7,6 +7,7 @@
  * between them. `applyTxnStep` applies one of them. Callers use a separate event for each if other threads can observe
  * the tree, and `applyTxn` otherwise.
  */
+
 import { unreachable } from '../../../base/assert.ts';
 import { own, peek } from '../../../base/parts.ts';
 import { sortedKeys } from '../../../base/table.ts';

@@ -1,4 +1,5 @@
 /** ZooKeeperServer.checkQuota: checks a write against the limits of its nearest quota (QUOTA-05, QUOTA-06). */
+
 import { bytesLength, type Bytes } from '../../../base/bytes.ts';
 import { hasFeature } from '../config/features.ts';
 import type { ServerContext } from '../context.ts';

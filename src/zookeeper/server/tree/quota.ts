@@ -1,12 +1,13 @@
+/**
+ * Quotas: clients store limits below /zookeeper/quota. Each server counts the usage itself while it applies
+ * transactions, and stores it beside the limits. Only the nearest quota above a changed node is charged (QUOTA-03).
+ */
+
 import { bytesLength, bytesOfUtf8, utf8OfBytes, type Bytes } from '../../../base/bytes.ts';
 import { own, peek, replace, type Parts } from '../../../base/parts.ts';
 import { makeTable } from '../../../base/table.ts';
 import { compareText } from '../../../base/text.ts';
 import { nodeAt, rewriteData, type TreeRefs } from './data-tree.ts';
-/**
- * Quotas: clients store limits below /zookeeper/quota. Each server counts the usage itself while it applies
- * transactions, and stores it beside the limits. Only the nearest quota above a changed node is charged (QUOTA-03).
- */
 import { listOf } from './name-set.ts';
 
 const quotaRoot = '/zookeeper/quota';

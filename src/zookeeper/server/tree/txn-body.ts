@@ -2,6 +2,7 @@
  * Changes of a transaction to the database (DISK-11): the record that follows the header in a log. Replication treats
  * it as an opaque item, which `bodyOf` narrows again.
  */
+
 import { assert, unreachable } from '../../../base/assert.ts';
 import type { Bytes } from '../../../base/bytes.ts';
 import { bytesLength } from '../../../base/bytes.ts';

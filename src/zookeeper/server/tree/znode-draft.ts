@@ -2,6 +2,7 @@
  * Creates nodes. Equal nodes are one object: all servers of an ensemble create the same nodes, so each is stored once
  * and its digest computed once. A cache of recent nodes makes this possible. Results do not depend on it.
  */
+
 import type { Bytes } from '../../../base/bytes.ts';
 import type { Acl } from '../protocol.ts';
 import { nodeDigest } from './digest.ts';

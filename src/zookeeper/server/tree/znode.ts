@@ -1,10 +1,11 @@
+/** Node of the tree and its metadata. Nodes are immutable: a change replaces the node, and forks share all others. */
+
 import type { Bytes } from '../../../base/bytes.ts';
 import { bytesLength } from '../../../base/bytes.ts';
 import type { Item } from '../../../base/step.ts';
 import type { Zxid } from '../../../base/zxid.ts';
 import { NO_SESSION, type Acl, type Stat } from '../protocol.ts';
 import { ephemeralTypeOf } from './ephemeral-type.ts';
-/** Node of the tree and its metadata. Nodes are immutable: a change replaces the node, and forks share all others. */
 import type { Names } from './name-set.ts';
 
 /**

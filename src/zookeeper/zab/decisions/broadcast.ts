@@ -1,4 +1,5 @@
 /** Decisions in broadcast, from a proposal to its commit, and when a server leaves that phase. See ../decisions.ts. */
+
 import type { FlushStep, LeaderShutdownStep, LearnerShutdownStep } from '../plan-steps.ts';
 
 export interface BroadcastDecisions {

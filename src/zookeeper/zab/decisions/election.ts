@@ -1,4 +1,5 @@
 /** Decisions in leader election. See ../decisions.ts. */
+
 import { containsMajority } from '../quorum-verifier.ts';
 import { voteBeats, type Vote } from '../vote.ts';
 

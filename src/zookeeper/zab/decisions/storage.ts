@@ -1,4 +1,5 @@
 /** Decisions about a server's files, and the database that it loads from them. See ../decisions.ts. */
+
 import type { LeaderLoadStep } from '../plan-steps.ts';
 
 export interface StorageDecisions {

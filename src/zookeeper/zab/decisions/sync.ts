@@ -1,4 +1,5 @@
 /** Decisions in synchronization, where each learner gets the leader's history. See ../decisions.ts. */
+
 import type { LearnerSyncStep, NewLeaderStep, UpToDateStep } from '../plan-steps.ts';
 import { planSync, type SyncInput, type SyncPlan } from '../sync-plan.ts';
 
