@@ -1,4 +1,3 @@
-import type { EventNote } from '../../actions/note.ts';
 /**
  * I-LOSS: the initial history of an established epoch is a prefix of that of every later epoch. Each transaction that
  * was committed or shown to a client is in the history of every leader established later. This is Zab's primary
@@ -10,6 +9,8 @@ import type { EventNote } from '../../actions/note.ts';
  * newest one's history must contain it. A history may be longer than the committed one, because it becomes committed
  * with its leader (SYNC-57). Exercised when a leader is established after something was committed.
  */
+
+import type { EventNote } from '../../actions/note.ts';
 import { assert, unreachable } from '../../base/assert.ts';
 import { epochOf, makeZxid, type Zxid } from '../../base/zxid.ts';
 import type { NameLookup } from '../../ensemble/names.ts';
@@ -65,6 +66,7 @@ function checkNote(check: CheckState, note: EventNote, where: NoteOrigin): Findi
   return note.type === 'established' ? checkLeader(check, server, note.epoch) : null;
 }
 
+/** Finds a commit of an old epoch that the newest leader's history lacks. */
 function checkCommit(ghost: GhostState, { sid, node }: ServerGhost, zxid: number): Finding | null {
   const epoch = epochOf(zxid);
   if (epoch >= ghost.maxEstablished) return null;
@@ -78,6 +80,7 @@ function checkCommit(ghost: GhostState, { sid, node }: ServerGhost, zxid: number
   };
 }
 
+/** Compares a newly established leader's history with the committed one. */
 function checkLeader({ ghost, counts }: CheckState, server: ServerGhost, epoch: number): Finding | null {
   const { line } = server;
   const { committed } = ghost;
@@ -95,8 +98,8 @@ function checkLeader({ ghost, counts }: CheckState, server: ServerGhost, epoch: 
 }
 
 /**
- * The histories differ within the first `required` transactions. The committed ones may still follow later in the
- * leader's.
+ * Returns the first of the `required` committed transactions that the leader lacks. If it has them all, returns the
+ * extra transaction that makes its history differ.
  */
 function findLostOrStray(
   { committed }: GhostState,
@@ -119,6 +122,7 @@ function findLostOrStray(
   return { property: 'I-LOSS', kind: 'stray', operands: { epoch, leader, zxid: stray.zxid } };
 }
 
+/** Finds an uncommitted transaction that a client has seen, and that the new leader lacks. */
 function checkSeen({ seen }: GhostState, { line, sid: leader }: ServerGhost, epoch: number): Finding | null {
   for (const shown of seen) {
     if (line.tail.some((txn) => isSameTxn(txn, shown))) continue;
@@ -127,6 +131,7 @@ function checkSeen({ seen }: GhostState, { line, sid: leader }: ServerGhost, epo
   return null;
 }
 
+/** Finds a transaction that this leader has, but that the next epoch, which was established first, lacks. */
 function checkLateLeader(ghost: GhostState, { line, sid: leader }: ServerGhost, epoch: number): Finding | null {
   let laterEpoch = Infinity;
   let length = Infinity;
