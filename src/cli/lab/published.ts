@@ -1,6 +1,6 @@
 /**
  * Recognizes the solutions in Zablab's repository. The package has only a fingerprint of each: the hash of the file or
- * of a few token sequences, which can't be put back together. test/lab/published.slow.test.ts writes them.
+ * of a few token sequences, which can't be put back together. test/generated/fingerprints.ts writes them.
  */
 
 import { createHash } from 'node:crypto';

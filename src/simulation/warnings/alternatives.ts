@@ -4,7 +4,7 @@ import { compareText } from '../../base/text.ts';
 import type { Scenario, ScriptLine } from '../../scenario/parse-scenario.ts';
 import { adviseOnExpectedResult, RESULT_NAMES, statFieldIn } from '../../scenario/result-match.ts';
 import type { ExpectationResult } from '../outcome.ts';
-import { isNearMiss } from './near-miss.ts';
+import { isTypo } from './typos.ts';
 import type { RunWarning } from './warning.ts';
 
 type OperationLine = Extract<ScriptLine, { readonly verb: 'operation' }>;
@@ -32,7 +32,7 @@ function describeMisspelledItem({ expect = [], operation }: OperationLine): stri
   const possible = [...RESULT_NAMES, ...createdPath];
 
   for (const item of expect.filter((each) => !possible.includes(each))) {
-    const meant = possible.find((each) => isNearMiss(item, each));
+    const meant = possible.find((each) => isTypo(item, each));
     if (meant !== undefined) return `"${item}" was compared with the result as plain text. Did you mean ${meant}?`;
   }
   return null;

@@ -17,7 +17,7 @@ import { reportedNumber } from '../conditions/reports.ts';
 import { scenarioServers } from '../ensemble-spec.ts';
 import { operandOf, operandText } from '../note-match.ts';
 import { listCheckTerms, type CheckTerm, type TermSource } from './check-terms.ts';
-import { isNearMiss } from './near-miss.ts';
+import { isTypo } from './typos.ts';
 import type { RunWarning } from './warning.ts';
 
 export interface UnmatchedTerm extends CheckTerm {
@@ -110,7 +110,7 @@ function findMeant({ source, wanted, mayBeAbsent }: CheckTerm, texts: readonly s
 
   // A pattern only matches a zxid that's written as epoch and counter.
   const zxid = source.is === 'note-value' && wanted.startsWith('0x') ? parseZxid(wanted) : null;
-  return texts.find((text) => isNearMiss(wanted, text) || (zxid !== null && parseZxid(text) === zxid)) ?? null;
+  return texts.find((text) => isTypo(wanted, text) || (zxid !== null && parseZxid(text) === zxid)) ?? null;
 }
 
 /** Whether a request or a program has the term too. Its author then means it, even if it resembles another. */

@@ -33,7 +33,6 @@ export interface LogTail {
   readonly applied: Zxid;
   /** Latest epoch that the server has joined. */
   readonly epoch: number;
-  readonly hasSlowDisk: boolean;
 }
 
 const RECORDS_MAX = 64;
@@ -53,7 +52,6 @@ export function logTailOf(ensemble: Ensemble, server: ServerHandle, committed: C
     covered: isWhole ? snapshot : Math.max(snapshot, older?.txn.zxid ?? noZxid),
     applied: lastProcessedZxid,
     epoch: currentEpoch,
-    hasSlowDisk: faults.slow > 1,
   };
 }
 

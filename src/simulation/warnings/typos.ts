@@ -10,7 +10,7 @@ const TEXT_LENGTH_MAX = 200;
  * Whether the texts differ only in case, in the separators between words, or by one slip in a word. Another number is
  * never a slip.
  */
-export function isNearMiss(written: string, actual: string): boolean {
+export function isTypo(written: string, actual: string): boolean {
   if (written === actual || written.length > TEXT_LENGTH_MAX || Math.abs(written.length - actual.length) > 2) {
     return false;
   }
