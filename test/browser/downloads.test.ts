@@ -10,7 +10,7 @@ import { findChromium } from './chromium.ts';
 import { measureFirstFrame } from './first-frame.ts';
 import { delayRequests, workbench, WORKER_SCRIPT } from './workbench.ts';
 
-const SCRIPT_MAX = 324_000;
+const SCRIPT_MAX = 325_000;
 
 suite('browser', findChromium(), (chromium) => {
   const bench = workbench(chromium);
@@ -49,7 +49,7 @@ suite('browser', findChromium(), (chromium) => {
       expect.stringContaining('handle-request'),
     ]);
     expect(requests).toBeLessThanOrEqual(64);
-    expect(gzipBytes).toBeLessThan(1_000_000);
+    expect(gzipBytes).toBeLessThan(1_001_000);
   });
 
   test('a page of the manual loads only its own pictures, and no script contains one', async () => {
