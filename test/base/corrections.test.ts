@@ -10,7 +10,7 @@ test('versions are compared as numbers', () => {
   fc.assert(fc.property(parts, parts, (a, b) => predates(a.join('.'), b.join('.')) === rank(a) < rank(b)));
 });
 
-test.each([null, undefined, '', 'next', VERSION, '0.15.1', '1.0.0'])(
+test.each([null, undefined, '', 'next', VERSION, '0.16.1', '1.0.0'])(
   'a run of version %s has every correction',
   (version) => {
     expect(lacksAnyCorrection(version)).toBe(false);

@@ -92,6 +92,7 @@ export const COMPATIBLE_VERSIONS: readonly string[] = [
   '0.12.0',
   '0.13.0',
   '0.14.0',
+  '0.15.0',
 ];
 
 /** Whether a seed means the same run in both hunts, so that they can be merged. */
