@@ -139,8 +139,20 @@ function applicationSteps(isQuick: boolean, { atOnce }: Terminal): Omit<BenchSte
 }
 
 /** A small load for `--quick`, which skips the idle sessions and the real ZooKeeper. */
-const QUICK_GATEWAY_SIZE = { starts: 1, warmUpMs: 0, durationMs: 100, crowds: [], idleMs: 0 };
-const FULL_GATEWAY_SIZE = { starts: 9, warmUpMs: 6000, durationMs: 4000, crowds: [1000, 10_000], idleMs: 15_000 };
+const QUICK_GATEWAY_SIZE = {
+  starts: 1,
+  pipelined: { reads: 1000, writes: 500 },
+  sequential: 100,
+  crowds: [],
+  idleMs: 0,
+};
+const FULL_GATEWAY_SIZE = {
+  starts: 9,
+  pipelined: { reads: 200_000, writes: 45_000 },
+  sequential: 10_000,
+  crowds: [1000, 10_000],
+  idleMs: 15_000,
+};
 
 function gatewaySteps(isQuick: boolean, real: ZooKeeperInstallation | null): Omit<BenchStep, 'part'>[] {
   const size = isQuick ? QUICK_GATEWAY_SIZE : FULL_GATEWAY_SIZE;

@@ -7,9 +7,12 @@ import type { ServerProcesses } from './server-process.ts';
 import { sendRequest, type WireRequest } from './wire-client.ts';
 import { driveLoad, openIdleClients, timeToFirstReply, type LoadResult } from './wire-load.ts';
 
+/** Loads are counted instead of timed, because memory grows with the writes, and a faster machine would do more. */
 export interface LoadBenchOptions {
-  readonly warmUpMs: number;
-  readonly durationMs: number;
+  /** Requests in the pipelined loads, and again in their warm-up. */
+  readonly pipelined: Readonly<Record<'reads' | 'writes', number>>;
+  /** Requests in each load that sends one at a time. */
+  readonly sequential: number;
   /** Numbers of idle sessions to measure with, one measurement each. */
   readonly crowds: readonly number[];
   /** Time in milliseconds that the idle sessions ping before the survivors are counted. */
@@ -51,17 +54,18 @@ export async function measureUnderLoad(processes: ServerProcesses, size: LoadBen
 
   await sendRequest(one, { op: 'create', path: PATH, data: DATA, acl: OPEN_ACL_UNSAFE, mode: 'PERSISTENT' });
   for (const client of idle.clients) await sendRequest(client, { op: 'sync', path: PATH }); // otherwise a read could miss the new znode
-  const { warmUpMs, durationMs } = size;
-  for (const call of [READ, WRITE]) {
-    await driveLoad(idle.clients, { window: PIPELINE_DEPTH, durationMs: warmUpMs / 2, call });
-  }
 
-  const reads = await driveLoad(idle.clients, { window: PIPELINE_DEPTH, durationMs, call: READ });
-  const writes = await driveLoad(idle.clients, { window: PIPELINE_DEPTH, durationMs, call: WRITE });
-  const readAlone = await driveLoad([one], { window: 1, durationMs, call: READ });
-  const writeAlone = await driveLoad([one], { window: 1, durationMs, call: WRITE });
+  const readLoad = { window: PIPELINE_DEPTH, count: size.pipelined.reads, call: READ };
+  const writeLoad = { window: PIPELINE_DEPTH, count: size.pipelined.writes, call: WRITE };
+  for (const warmUp of [readLoad, writeLoad]) await driveLoad(idle.clients, warmUp);
+
+  const reads = await driveLoad(idle.clients, readLoad);
+  const writes = await driveLoad(idle.clients, writeLoad);
+  const readAlone = await driveLoad([one], { window: 1, count: size.sequential, call: READ });
+  const writeAlone = await driveLoad([one], { window: 1, count: size.sequential, call: WRITE });
   const memory = processes.memory();
   idle.leave();
+
   const crowds: IdleSessionsResult[] = [];
   for (const count of size.crowds) crowds.push(await measureIdleSessions(processes, count, size));
   return { reads, writes, readAlone, writeAlone, memory, crowds };
@@ -70,7 +74,7 @@ export async function measureUnderLoad(processes: ServerProcesses, size: LoadBen
 async function measureIdleSessions(
   { addresses, memory }: ServerProcesses,
   count: number,
-  { durationMs, idleMs }: LoadBenchOptions,
+  { sequential, idleMs }: LoadBenchOptions,
 ): Promise<IdleSessionsResult> {
   const start = performance.now();
   const idle = await openIdleClients(addresses, count);
@@ -79,7 +83,7 @@ async function measureIdleSessions(
   const [one] = idle.clients;
   if (one === undefined) throw new Error('there is no server to measure');
 
-  const reads = await driveLoad([one], { window: 1, durationMs, call: READ });
+  const reads = await driveLoad([one], { window: 1, count: sequential, call: READ });
   const result = { count, openedPerSecond, alive: idle.alive(), memory: memory(), reads };
   idle.leave();
   return result;

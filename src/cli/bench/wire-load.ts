@@ -7,7 +7,8 @@ import { sendRequest, openWireClient, type ServerAddress, type WireRequest, type
 export interface LoadSpec {
   /** Number of outstanding requests per client; 1 is a closed loop. */
   readonly window: number;
-  readonly durationMs: number;
+  /** Number of requests of all clients together. */
+  readonly count: number;
   readonly call: WireRequest;
 }
 
@@ -18,22 +19,24 @@ export interface LoadResult {
   readonly p99: number;
 }
 
-/** Drives the load for `durationMs`. Each answer triggers the next request. Resolves when all requests are answered. */
+/** Returns the load's rate and latencies, once every request is answered. Each answer triggers the next request. */
 export async function driveLoad(
   clients: readonly WireClient[],
-  { window, durationMs, call }: LoadSpec,
+  { window, count, call }: LoadSpec,
 ): Promise<LoadResult> {
   const latencies: number[] = [];
   const start = performance.now();
-  const end = start + durationMs;
+  let sent = 0;
   const loop = async (client: WireClient): Promise<void> =>
     new Promise((resolve, reject) => {
       const next = (): void => {
-        const left = performance.now();
-        if (left >= end) return resolve();
+        if (sent === count) return resolve();
+
+        sent += 1;
+        const sentAt = performance.now();
         client.call(call, ({ error }) => {
           if (error !== 'OK') return reject(new Error(`${call.op} failed with ${error}`));
-          latencies.push(performance.now() - left);
+          latencies.push(performance.now() - sentAt);
           next();
         });
       };

@@ -5,6 +5,8 @@ import { benchJson } from '../../../src/cli/bench/bench-json.ts';
 import { BENCHMARKS } from '../../../src/cli/bench/benchmarks.ts';
 import { measureFailoverCost, measureOutages, measurePaperDeviation } from '../../../src/cli/bench/experiments.ts';
 import { measureLock, measureSeeds, measureWrites } from '../../../src/cli/bench/library.ts';
+import type { WireClient } from '../../../src/cli/bench/wire-client.ts';
+import { driveLoad } from '../../../src/cli/bench/wire-load.ts';
 import { memoryTerminal, runInTerminal, zablab } from '../../support/command-line.ts';
 import { newFolder } from '../../support/folder.ts';
 
@@ -33,6 +35,19 @@ test('bench applications prints its own figures', { tags: ['full'] }, async () =
       .filter((id) => id.startsWith('app-'))
       .sort(),
   );
+});
+
+test.for([7, 250])('a load sends exactly its %i requests, however many may be in flight', async (count) => {
+  let sent = 0;
+  const client = {
+    call: (_request: unknown, onReply: (reply: unknown) => void) => {
+      sent += 1;
+      queueMicrotask(() => onReply({ error: 'OK' }));
+    },
+  } as unknown as WireClient;
+
+  await driveLoad([client, client], { window: 10, count, call: { op: 'ping' } });
+  expect(sent).toBe(count);
 });
 
 test('Ctrl-C stops bench and prints the results so far', async () => {
