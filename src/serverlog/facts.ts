@@ -12,19 +12,20 @@ export interface LoggedFact {
   readonly shows: LoggedFactKind;
   /** Name of the other server, id of the session, or number of the epoch; '' if the message names none. */
   readonly about: string;
-  /** Address of the client; null if the message names none. */
+  /** Address of the client or the other server; null if the message names none. */
   readonly address: string | null;
   /** The session's timeout, if the message gives it. */
   readonly timeoutMs?: number;
 }
 
+/** Returns what the message shows. */
 export function extractFacts({ pattern: { shows }, values }: PatternMatch, atMs: number): LoggedFact[] {
   if (shows === undefined) return [];
   const session = values.get('session');
   const sid = values.get('sid') ?? values.get('from');
   if (sid !== undefined && !isServerId(sid)) return [];
 
-  const address = session === undefined ? null : (values.get('address')?.replace(/^\//, '') ?? null);
+  const address = values.get('address')?.replace(/^\//, '') ?? null;
   if (session !== undefined && values.has('ms')) {
     return [{ atMs, shows, about: session, address, timeoutMs: Number(values.get('ms')) }];
   }
@@ -39,6 +40,27 @@ export function extractFacts({ pattern: { shows }, values }: PatternMatch, atMs:
     { atMs, shows, about: zxid === null ? '' : String(epochOf(zxid)), address },
     ...[...supporters].map((each): LoggedFact => ({ atMs, shows: 'follower', about: `s${each}`, address })),
   ];
+}
+
+/**
+ * Returns the contact that a call to the election port shows; none unless exactly one unreachable server has the
+ * caller's host.
+ */
+export function identifyCaller(caller: string, atMs: number, contacts: ReadonlyMap<string, LoggedFact>): LoggedFact[] {
+  const host = hostOf(caller);
+  if (isLoopback(host)) return [];
+
+  const peers = [...contacts.values()].filter(({ address }) => address !== null && hostOf(address) === host);
+  return peers.length === 1 ? peers.map((peer) => ({ ...peer, atMs, shows: 'hears' })) : [];
+}
+
+/** Returns the IP address in a socket's address, such as zk2/192.0.2.2:3888. */
+export function hostOf(address: string): string {
+  return address.replace(/^.*\/|:\d+$/g, '');
+}
+
+export function isLoopback(host: string): boolean {
+  return /^127\.|^\[?(?:0:0:0:0:0:0:0:|::)1\]?$/.test(host);
 }
 
 /** Whether the fact shows that this server was running and in reach. */

@@ -37,6 +37,8 @@ export type LoggedState = ServerState | 'started' | 'stopped';
  * - `opens`: {session} begins. Every server logs this, and the session ID says where it was opened.
  * - `serves`, `drops`: the client of {session} is connected to it, or no longer is.
  * - `expires`: it finds that {session} has timed out.
+ * - `asks`: the client of {session} asks to resume it.
+ * - `rejects`: it tells the client of {session} that the session has ended.
  * - `loads`: it has loaded its data, which is all that a standalone server needs to serve.
  */
 export type LoggedFactKind =
@@ -53,6 +55,8 @@ export type LoggedFactKind =
   | 'serves'
   | 'drops'
   | 'expires'
+  | 'asks'
+  | 'rejects'
   | 'loads';
 
 const vote = {
@@ -98,6 +102,7 @@ const election: readonly LogPattern[] = [
     text: 'loses its election connection to s{sid}',
     shows: 'loses',
   },
+  { message: 'Received connection request {caller}', text: '', shows: 'hears' },
 ];
 
 const synchronization: readonly LogPattern[] = [
@@ -188,7 +193,9 @@ const sessions: readonly LogPattern[] = [
   {
     message: 'Invalid session {session} for client {address}, probably expired',
     text: 'tells {address} that session {session} has expired',
+    shows: 'rejects',
   },
+  { message: 'Client attempting to renew session {session} at {address}', text: '', shows: 'asks' },
   { message: 'Revalidating client: {session}', text: 'takes over session {session}', shows: 'serves' },
   {
     message:

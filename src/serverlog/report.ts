@@ -4,6 +4,7 @@ import { joinWithAnd, pluralize } from '../base/english.ts';
 import { describeAssumedReleases } from '../mutations/releases.ts';
 import { diagnose, type Diagnosis } from './diagnosis/diagnose.ts';
 import { roughDurationText } from './diagnosis/finding.ts';
+import type { Outage } from './diagnosis/outages.ts';
 import type { LogFileSummary, ParsedLogs } from './log-reader.ts';
 import { fillTemplate } from './rules/match.ts';
 import type { LogEvent, LogQuote } from './source.ts';
@@ -83,6 +84,12 @@ function caveatsOf({ servers }: LogTimeline, omitted: number): string[] {
 
 export const NO_ROOT_CAUSE = 'No root cause found';
 const NO_INCIDENT = 'These logs show no incident';
+const HARM_TEXTS: Readonly<Record<Outage['kind'], string>> = {
+  data: 'data was lost or had diverged',
+  leader: 'the servers lost their leader',
+  server: 'a server or client was cut off',
+  session: 'a session ended',
+};
 
 /** The heading of the findings that aren't the root cause, nor harmless. */
 export function otherFindingsHeading({ rootCause }: { readonly rootCause: object | null }): string {
@@ -95,7 +102,9 @@ export function explainMissingRootCause({ incidents, others, warnings, servers, 
     ({ weight, lacksHarm }) => weight === 'symptom' && (lacksHarm !== true || incidents.length > 0),
   );
   if (showsFailure) return 'The logs show that something failed, but not why. What they do show is listed below.';
-  if (incidents.length > 0) return 'The logs show that the servers lost their leader, but not why.';
+
+  const worst = incidents[0]?.outages[0];
+  if (worst !== undefined) return `The logs show that ${HARM_TEXTS[worst.kind]}, but not why.`;
   if (warnings.unrecognized > 0) return 'Zablab has no rule for some of the warnings and errors, so read those first.';
 
   if (others.length === 0 && servers.every(({ role }) => role === null)) {

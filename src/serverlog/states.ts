@@ -1,12 +1,12 @@
 /** Follows a process through its log: its release, its settings, and the states that it goes through. */
 
 import { voteKey } from './clock-skew.ts';
-import { extractFacts, isNewFact, impliedServerState } from './facts.ts';
+import { extractFacts, identifyCaller, isNewFact, impliedServerState } from './facts.ts';
 import type { PatternMatch } from './match-patterns.ts';
-import type { StatePeriod, LogQuote, LogSource } from './source.ts';
+import { isStandalone, type StatePeriod, type LogQuote, type LogSource } from './source.ts';
 
 const ENVIRONMENT = /^(?:Server|Client) environment:(zookeeper\.version|host\.name)=(\S+)/;
-const SETTING = /^(tickTime|syncLimit|initLimit) set to (\d+)/;
+const SETTING = /^(?:Created server with )?(tickTime|syncLimit|initLimit)(?: set to)? (\d+)/;
 
 export function recordSettings(source: LogSource, message: string, known: PatternMatch | null): void {
   const timeout = known?.values.get('timeout');
@@ -48,7 +48,9 @@ export function recordState(source: LogSource, quote: LogQuote, known: PatternMa
   // A rotated log begins in the middle of a state, which has to be inferred from its messages.
   const before = source.state === null && known !== null ? impliedServerState(known, context) : null;
   if (before !== null && state === null) beginPeriod(source, { fromMs: source.firstMs, toMs: atMs, state: before });
-  if (state === null || state === source.state) return;
+
+  const startsAgain = state === 'started' && hasRunAlone(source);
+  if (state === null || (state === source.state && !startsAgain)) return;
 
   if (state === 'started') recordStart(source, atMs);
   else if (state === 'stopped') source.absences.push({ fromMs: atMs, toMs: Infinity });
@@ -56,6 +58,13 @@ export function recordState(source: LogSource, quote: LogQuote, known: PatternMa
 
   if (state === 'started' || state === 'stopped') source.period = null;
   source.state = state;
+}
+
+/** Whether a standalone server has done anything since its start. It has no later state that would show that. */
+function hasRunAlone(source: LogSource): boolean {
+  const startMs = source.absences.at(-1)?.toMs ?? Infinity;
+  const latestMs = source.facts.at(-1)?.atMs ?? -Infinity;
+  return isStandalone(source) && latestMs > startMs;
 }
 
 function beginPeriod(source: LogSource, period: StatePeriod): void {
@@ -84,11 +93,17 @@ function recordSilence({ silences, settledSilences, last }: LogSource, after: Lo
 /** A few thousand votes are enough to compare clocks. */
 const VOTES_MAX = 20_000;
 
-/** Records the vote and the new facts in a matched message. Returns the number of facts added. */
+/** Returns the number of new facts in a matched message, after recording them and its vote. */
 export function recordFacts({ facts, contacts, voteArrivals }: LogSource, atMs: number, known: PatternMatch): number {
   const vote = voteKey(known.values);
   if (vote !== null && voteArrivals.size < VOTES_MAX && !voteArrivals.has(vote)) voteArrivals.set(vote, atMs);
-  const news = extractFacts(known, atMs).filter((fact) => isNewFact(fact, contacts));
+
+  // Votes name their sender, which is safer than an address, because servers can share a host.
+  const caller = known.values.get('caller');
+  if (caller !== undefined && voteArrivals.size > 0) return 0;
+
+  const shown = caller === undefined ? extractFacts(known, atMs) : identifyCaller(caller, atMs, contacts);
+  const news = shown.filter((fact) => isNewFact(fact, contacts));
   facts.push(...news);
   return news.length;
 }

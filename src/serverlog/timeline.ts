@@ -240,6 +240,13 @@ export function between<T>(items: readonly T[], timeOf: (item: T) => number, fro
   );
 }
 
+/** Returns the event that states a fact about a session; undefined if the timeline leaves it out. */
+export function findEntry({ atMs, shows, about }: LoggedFact, { events }: LogTimeline): LogEvent | undefined {
+  return between(events, (event) => event.atMs, atMs, atMs).find(
+    ({ pattern, message, exception }) => (pattern?.shows === shows ? message : exception)?.includes(about) === true,
+  );
+}
+
 function serverNames(servers: readonly LoggedServer[]): string[] {
   const names = new Set(servers.flatMap(({ sid }) => (sid === null ? [] : [`s${sid}`])));
   for (const { facts } of servers) {

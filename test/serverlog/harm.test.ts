@@ -8,8 +8,9 @@ import { outageMs } from '../../src/serverlog/diagnosis/outages.ts';
 import { describeWorstIncident } from '../../src/serverlog/incident-lines.ts';
 import { emptyLogs, openLog } from '../../src/serverlog/log-reader.ts';
 import { formatReportAsMarkdown } from '../../src/serverlog/markdown.ts';
+import { LOG_RULES } from '../../src/serverlog/rules/match.ts';
 import { closesSocket, expires, follows, fsync, info, leads, losesLeader, refusedBy, warn } from './entries.ts';
-import { reportOn, SAMPLES } from './read.ts';
+import { reportOn, sample, SAMPLES } from './read.ts';
 
 const startsAlone = (seconds: number): string =>
   warn(seconds, 3, 'Either no config or no quorum defined in config, running in standalone mode');
@@ -24,6 +25,9 @@ const lateRequest = info(
   3,
   'Got user-level KeeperException when processing sessionid:0x7a Error:KeeperErrorCode = Session expired',
 );
+const rejects = (seconds: number, sid = 3, host = '192.0.2.9'): string =>
+  info(seconds, sid, `Invalid session 0x7a for client /${host}:40001, probably expired`);
+const servesAnother = (seconds: number): string => serves(seconds).replace('0x7a', '0x7b');
 const running = startsAlone(0) + loads(1);
 const later = info(5000, 3, 'Creating new log file: log.5c3');
 
@@ -37,8 +41,30 @@ function manyExpiries(exits: number): string {
 test.for([
   ['a client connects before the data is loaded', startsAlone(0) + refuses(0.5) + loads(1), /show no incident/],
   ['a session from before the restart expires', running + expires(8), /dates from before its restart/],
-  ['a client exits without closing its session', running + closesSocket(93) + expires(100), /whose client had left/],
-  ['many clients exit together', manyExpiries(40), /whose client had left/],
+  [
+    'a client exits without closing its session',
+    running + closesSocket(93) + expires(100),
+    /whose connection had closed/,
+  ],
+  ['many clients exit together', manyExpiries(40), /whose connection had closed/],
+  [
+    'a client exits, and another opens a session from its address',
+    running + serves(2) + closesSocket(93) + expires(100) + servesAnother(101),
+    /whose connection had closed/,
+  ],
+  ['a 3.4 server takes long to load a leftover session', startsAlone(0) + expires(40) + servesAnother(50), /restart/],
+  ['a restart is in the middle of the log', running + startsAlone(50) + loads(51) + expires(58), /its restart/],
+  [
+    'a leftover session waits for a long tick',
+    startsAlone(0) + info(0, 3, 'Created server with tickTime 5000 ms') + loads(1) + expires(12),
+    /its restart/,
+  ],
+  ['a leader stalls for just 10 s', leads(0, 3) + fsync(100, 3, 10_000), /show no incident/],
+  [
+    'a follower stalls, and only a health check leaves',
+    follows(0, 3) + closesSocket(95).replace('0x7a', '0x0') + fsync(100, 3, 16_000),
+    /show no incident/,
+  ],
   ['an fsync is slow', running + fsync(100, 3, 3700), /show no incident[^]*Worth a look[^]*fsync took 3700 ms/],
   ['a client exits during a slow fsync', running + closesSocket(99) + fsync(100, 3, 9000), /show no incident/],
   [
@@ -77,6 +103,19 @@ test.for([
     running + closesSocket(90) + serves(92) + expires(100),
     'session-timed-out',
   ],
+  ['a client comes back too late', running + closesSocket(93) + expires(100) + rejects(900), 'session-timed-out'],
+  [
+    'a client comes back to another server',
+    leads(0, 3) + closesSocket(93) + expires(100) + follows(0, 1) + info(105, 1, 'Revalidating client: 0x7a'),
+    'session-timed-out',
+  ],
+  [
+    'a client asks a 3.4 server for its expired session',
+    running + closesSocket(93) + expires(100) + info(105, 3, 'Client attempting to renew session 0x7a at /192.0.2.9:1'),
+    'session-timed-out',
+  ],
+  ['a client comes back too late after a restart', running + expires(8) + rejects(9), 'session-timed-out'],
+  ["a log wouldn't show a session's client", startsAlone(0) + expires(40), 'session-timed-out'],
   ['one of many expired sessions still had its client', manyExpiries(39), 'session-timed-out'],
   ['a client leaves during a stall', leads(0, 3) + closesSocket(98) + expires(100) + fsync(101, 3, 7000), 'fsync-slow'],
   [
@@ -96,6 +135,119 @@ test.for([
   ],
 ] as const)('if %s, the root cause is still found', ([, log, id]) => {
   expect(reportOn([log]).rootCause?.id).toBe(id);
+});
+
+test.for([
+  ['a standalone server', running, /runs standalone/],
+  ['a leader', leads(0, 3), /was the leader/],
+  ['a follower whose client leaves', follows(0, 3) + closesSocket(95), /1 client disconnected\./],
+  ['a server of unknown role', '', /may have been the leader/],
+] as const)('a stall of over 10 s is harm on %s', ([, log, says]) => {
+  const { rootCause } = reportOn([log + fsync(100, 3, 10_001)]);
+  expect(rootCause?.id).toBe('fsync-stall');
+  expect(rootCause?.evidence.at(-1)?.text).toMatch(says);
+});
+
+test("a lost session is harm without a cause if the leader's log is missing", () => {
+  const report = reportOn([follows(0, 1) + rejects(100, 1)]);
+  expect(formatReportAsMarkdown(report)).toMatch(/No root cause[^]*failed, but not why[^]*session has expired/);
+});
+
+describe('sessions that expire together', () => {
+  test.for([
+    ['proxy-stopped', '4 sessions expired together, which points to the path to s1'],
+    ['ensemble-proxy-stopped', '6 sessions expired together, which points to the path to s3'],
+    ['server-paused', "4 sessions expired together, which points to s1's machine"],
+    ['clients-paused', "4 sessions expired together, which points to the clients' machine, 127.0.0.1"],
+    ['long-fsync', "s1's disk stalled: an fsync took 13002 ms"],
+    ['restart-with-leftovers', undefined],
+  ] as const)('get the right verdict on real servers: %s', ([name, title]) => {
+    const { rootCause } = reportOn([sample(`sessions/${name}.txt`)]);
+    expect(rootCause?.title).toBe(title);
+  });
+
+  /** Each host has one session, which expires at 100 s. */
+  function reportWith(hosts: readonly string[], backAfter: number) {
+    const forEach = (entry: (host: string) => string): string =>
+      hosts.map((host, i) => entry(host).replace('0x7a', `0x7${i}`)).join('');
+    return reportOn([running + forEach(() => expires(100)) + forEach((host) => rejects(100 + backAfter, 3, host))]);
+  }
+
+  test.for([
+    [['192.0.2.8', '192.0.2.9'], 0.5, "s3's machine"],
+    [['127.0.0.1', '127.0.0.1'], 0.5, "s3's machine"],
+    [['192.0.2.8', '192.0.2.9'], 9, 'the path to s3'],
+    [['192.0.2.9', '192.0.2.9'], 0.5, "the clients' machine, 192.0.2.9"],
+  ] as const)('with clients at %j that are back after %d s point to %s', ([hosts, backAfter, suspect]) => {
+    const { rootCause } = reportWith(hosts, backAfter);
+    expect(rootCause?.title).toBe(`2 sessions expired together, which points to ${suspect}`);
+  });
+
+  test("aren't blamed on a client that exited, if only another came back", () => {
+    const both = (entry: string): string => entry.replace('0x7a', '0x7b') + entry;
+    const { rootCause } = reportOn([running + both(closesSocket(93)) + both(expires(100)) + rejects(110)]);
+    expect(rootCause?.title).toMatch(/expires session 0x7a/);
+  });
+
+  test("need the followers' logs, which may show closed connections", () => {
+    const stepsOf = (log: string) => reportOn([log]).rootCause?.steps.join();
+    const all = sample('sessions/ensemble-proxy-stopped.txt');
+    expect(stepsOf(all.slice(all.lastIndexOf('\n', all.indexOf('[myid:3]'))))).toMatch(/other servers' logs/);
+    expect(stepsOf(all)).not.toMatch(/other servers' logs/);
+  });
+
+  test('are an incident exactly if a client comes back, and only those that do are counted', () => {
+    const property = fc.property(fc.array(fc.boolean(), { minLength: 1, maxLength: 50 }), (comesBack) => {
+      const forEach = (entry: string, chosen = comesBack.map(() => true)): string =>
+        chosen.map((isChosen, i) => (isChosen ? entry.replace('0x7a', `0x7${i}`) : '')).join('');
+      const returns = forEach(rejects(110), comesBack);
+      const { rootCause } = reportOn([running + forEach(closesSocket(93)) + forEach(expires(100)) + returns]);
+
+      const count = comesBack.filter(Boolean).length;
+      expect(rootCause === null).toBe(count === 0);
+      expect(rootCause?.title.startsWith(`${count} sessions expired together`) === true).toBe(count > 1);
+    });
+    fc.assert(property, { numRuns: 25 });
+  });
+});
+
+describe('servers that start two minutes apart', () => {
+  const waits = info(0, 1, 'LOOKING') + [1, 50, 100].map((seconds) => refusedBy(seconds, 1, 3)).join('');
+  const calls = (host: string): string => info(119, 1, `Received connection request /${host}:54905`);
+  const vote =
+    'Notification: 1 (n.leader), 0x1 (n.zxid), 0x1 (n.round), LOOKING (n.state), 1 (n.sid), 0x1 (n.peerEpoch)';
+
+  test('are reported as a problem that has ended', () => {
+    const { rootCause } = reportOn([waits + calls('192.0.2.3') + follows(120, 1)]);
+    expect(rootCause?.title).toBe("s1 couldn't reach s3 because nothing was listening at 192.0.2.3:3888");
+    expect(rootCause?.summary).toBe('This began at 09:00:01, and had ended by 09:01:59.');
+    expect(rootCause?.steps[1]).toMatch(/^If it happens again, check that s3/);
+  });
+
+  test.for([
+    ['another host calls', calls('192.0.2.2')],
+    ['the log has votes, but none from that server', info(110, 1, vote) + calls('192.0.2.3')],
+  ] as const)("aren't if %s", ([, lines]) => {
+    expect(reportOn([waits + lines + follows(120, 1)]).rootCause?.title).toMatch(/can't reach s3/);
+  });
+
+  test('have a title in the past tense, like every cause that can pass', () => {
+    const passing = LOG_RULES.filter(({ canPass, weight }) => canPass === true && weight !== 'symptom');
+    expect(passing.filter(({ title, pastTitle = title }) => pastTitle === title)).toEqual([]);
+  });
+});
+
+test.for([
+  ['nohup: ignoring input', 0],
+  ["nohup: appending output to 'nohup.out'", 0],
+  ['Picked up _JAVA_OPTIONS: -Xmx1g -XX:+ExitOnOutOfMemoryError', 0],
+  ['NOTE: Picked up JDK_JAVA_OPTIONS: -Dlevel=INFO', 0],
+  ['Removing file: Feb 10, 2025, 9:00:00 AM\t/data/version-2/log.1', 0],
+  ["nohup: failed to run command 'java': No such file or directory", 2],
+] as const)('%j, before and after a healthy log, leaves %d lines unread', ([line, unread]) => {
+  const report = reportOn([`${line}\n${running}${line}\n`]);
+  expect(report.files[0]?.unread).toBe(unread);
+  expect(formatReportAsMarkdown(report).includes('show no incident')).toBe(unread === 0);
 });
 
 const oneServer = warn(0, 3, 'Invalid configuration, only one server specified (ignoring)');

@@ -217,7 +217,7 @@ test.for<[string, string | undefined, string[]]>([
   [
     'a client leaves long before a stall that harms nobody',
     undefined,
-    [closesSocket(13) + expires(20) + fsync(9000, 3, 22_000)],
+    [closesSocket(13) + expires(20) + fsync(9000, 3, 9000)],
   ],
   ['a client falls silent long before a stall', 'session-timed-out', [expires(20) + fsync(9000, 3, 22_000)]],
   [

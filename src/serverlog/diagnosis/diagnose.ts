@@ -6,10 +6,12 @@ import { between, serversEndMs, type LogTimeline } from '../timeline.ts';
 import { findCauses, takesServerOut } from './causes.ts';
 import { ABSENCE_MS_MIN } from './departures.ts';
 import { findEpisodes, recoveryMs, type Episode, type Fault } from './episodes.ts';
-import type { Finding } from './finding.ts';
-import { excuseExpiries, findDisconnectingStall } from './harm.ts';
+import { excuseExpiries, listExpiries, type Expiries } from './expiries.ts';
+import type { Evidence, Finding } from './finding.ts';
+import { findHarmfulStall } from './harm.ts';
 import { compareOutages, groupOutages, type OutageGroup } from './incidents.ts';
 import type { DiagnosedLoss } from './leader-loss.ts';
+import { findSharedExpiry, findUnexplainedRejections } from './lost-sessions.ts';
 import { findLostMajority } from './majority.ts';
 import { duplicateIdFindings, standaloneFindings } from './membership.ts';
 import { findOutages } from './outages.ts';
@@ -42,7 +44,7 @@ interface Clues {
   readonly longestStallMs: number;
   readonly sharedIds: readonly Finding[];
   readonly standalones: readonly Finding[];
-  readonly lacksLogs: boolean;
+  readonly expiries: Expiries;
 }
 
 interface Explanation {
@@ -67,7 +69,7 @@ export function diagnose(timeline: LogTimeline): Diagnosis {
   const clues = gatherClues(timeline, sightings);
   const endMs = serversEndMs(servers);
   const explanations = groupOutages(findOutages(timeline, clues.faults), endMs).map((group) => explain(group, clues));
-  const excuses = new Map(explanations.flatMap((each) => listExcusedExpiries(each, timeline)));
+  const excuses = new Map(explanations.flatMap((each) => listExcusedExpiries(each, clues)));
   const isExcused = ({ group }: Explanation): boolean =>
     group.signs.every(({ fault }) => fault !== undefined && excuses.has(fault));
   const all = explanations.filter((each) => !isExcused(each)).sort(compareIncidents);
@@ -77,7 +79,7 @@ export function diagnose(timeline: LogTimeline): Diagnosis {
   // happened.
   const incidents = failures.length > 0 ? failures : all.slice(0, 1);
   const [worst] = incidents;
-  const stall = worst === undefined ? findDisconnectingStall(clues.faults, timeline) : null;
+  const stall = worst === undefined ? findHarmfulStall(clues.faults, timeline) : null;
   const combined = [...clues.sharedIds, ...clues.standalones, ...all.flatMap((each) => each.combined)];
   const explained = new Set([
     ...combined.flatMap(({ explains }) => explains ?? []),
@@ -85,15 +87,13 @@ export function diagnose(timeline: LogTimeline): Diagnosis {
   ]);
 
   const involved = worst?.involved ?? new Set(stall === null ? [] : [stall.fault]);
-  const single = ruleFindings(withExcuses(sightings, excuses), involved, clues.lacksLogs).map((finding) =>
-    finding.id === stall?.fault.match.rule.id
-      ? { ...finding, lacksHarm: false, evidence: [...finding.evidence, stall.evidence] }
-      : finding,
+  const single = ruleFindings(withExcuses(sightings, excuses), involved, timeline).map((finding) =>
+    finding.id === stall?.fault.match.rule.id ? withHarm(finding, stall.evidence) : finding,
   );
 
   // These quote the same entries, but count those in the whole log.
   const own = (worst?.findings ?? []).map((finding) => single.find(({ id }) => id === finding.id) ?? finding);
-  const rest = [...combined, ...single]
+  const rest = [...combined, ...single, ...findUnexplainedRejections(clues.expiries, timeline)]
     .filter(({ id }) => !explained.has(id))
     .sort((a, b) => rankOf(a) - rankOf(b) || a.atMs - b.atMs);
   const fallback =
@@ -111,23 +111,30 @@ export function diagnose(timeline: LogTimeline): Diagnosis {
   return { rootCause, incidents: diagnosed, others };
 }
 
-/**
- * Pairs each expiry that hurt nobody with its harmless version. After a stall or another outage, clients may have left
- * for that reason.
- */
-function listExcusedExpiries(
-  { group: { outages, signs }, hasCause }: Explanation,
-  { servers }: LogTimeline,
-): [Fault, Fault][] {
-  if (hasCause || outages.some(({ kind }) => kind !== 'session')) return [];
+/** Returns a stall's finding with the evidence of its harm. In a numbered list, every item needs a text. */
+function withHarm(stall: Finding, harm: Evidence): Finding {
+  const own = stall.evidence.map((each) => ({ ...each, text: each.text || `${stall.title}.` }));
+  return { ...stall, lacksHarm: false, evidence: [...own, harm] };
+}
 
-  return signs.flatMap(({ fault }): [Fault, Fault][] => {
-    const excused = fault === undefined ? null : excuseExpiries(fault, servers);
+/**
+ * Returns each expiry that hurt nobody, with its harmless version. After a stall or another outage, clients may have
+ * left for that reason.
+ */
+function listExcusedExpiries({ group, hasCause }: Explanation, { expiries }: Clues): [Fault, Fault][] {
+  if (hasCause || !endsOnlySessions(group)) return [];
+
+  return group.signs.flatMap(({ fault }): [Fault, Fault][] => {
+    const excused = fault === undefined ? null : excuseExpiries(fault, expiries);
     return fault === undefined || excused === null ? [] : [[fault, excused]];
   });
 }
 
-/** Replaces the excused entries with their harmless versions. */
+function endsOnlySessions({ outages }: OutageGroup): boolean {
+  return outages.every(({ kind }) => kind === 'session');
+}
+
+/** Returns the sightings, with harmless versions in place of the excused entries. */
 function withExcuses(
   sightings: readonly (readonly Episode[])[],
   excuses: ReadonlyMap<Fault, Fault>,
@@ -141,7 +148,7 @@ function withExcuses(
 }
 
 function gatherClues(timeline: LogTimeline, sightings: readonly (readonly Episode[])[]): Clues {
-  const { servers, members } = timeline;
+  const { servers } = timeline;
   const faults = sightings
     .flat()
     .flatMap(({ bursts }) => bursts)
@@ -153,7 +160,7 @@ function gatherClues(timeline: LogTimeline, sightings: readonly (readonly Episod
     longestStallMs: faults.reduce((ms, { stall }) => Math.max(ms, stall === null ? 0 : stall.toMs - stall.fromMs), 0),
     sharedIds: duplicateIdFindings(servers),
     standalones: standaloneFindings(servers, faults),
-    lacksLogs: servers.filter(({ role }) => role === 'server').length < Math.max(2, members.length),
+    expiries: listExpiries(servers),
   };
 }
 
@@ -193,7 +200,16 @@ function explain(group: OutageGroup, clues: Clues): Explanation {
 
   const involved = new Set([...reports, ...causes]);
   const causeIds = new Set([...misconfigurations.map(({ id }) => id), ...causes.map(({ match }) => match.rule.id)]);
-  const ranked = [...misconfigurations, ...findings, ...ruleFindings(asSightings(involved), involved, clues.lacksLogs)]
+  const shared =
+    causes.length === 0 && endsOnlySessions(group) ? findSharedExpiry(shown, clues.expiries, timeline) : [];
+  for (const id of shared.flatMap(({ explains }) => explains ?? [])) explained.add(id);
+
+  const ranked = [
+    ...misconfigurations,
+    ...findings,
+    ...shared,
+    ...ruleFindings(asSightings(involved), involved, timeline),
+  ]
     .filter(({ id }) => !explained.has(id))
     .sort(
       (a, b) => rankOf(a) - rankOf(b) || Number(causeIds.has(b.id)) - Number(causeIds.has(a.id)) || a.atMs - b.atMs,
@@ -202,10 +218,7 @@ function explain(group: OutageGroup, clues: Clues): Explanation {
   return { group, combined, involved, hasCause: causeIds.size > 0, explained, findings: ranked };
 }
 
-/**
- * A follower that its leader has dropped finds the connection closed when it resumes. Returns the rules that report
- * that.
- */
+/** Returns the rules by which a follower that its leader has dropped reports the closed connection when it resumes. */
 function echoesOf(faults: readonly Fault[]): string[] {
   const dropped = new Set(faults.map(({ match }) => match.groups['follower']));
   return faults.flatMap(({ server, match: { rule } }) =>
@@ -223,7 +236,7 @@ function suspectsOf({ signs, lines }: OutageGroup, { faults, fatal, longestStall
   return [...earlier, ...logged.filter(({ quote, stall }) => (stall?.fromMs ?? quote.atMs) <= lines.toMs)];
 }
 
-/** A restart shows that a leader was lost even if no follower reports it. */
+/** Returns the lost leaders and the absent followers. A restart shows a loss even if no follower reports it. */
 function lossesAndAbsences({ signs }: OutageGroup): { readonly losses: DiagnosedLoss[]; readonly absences: Finding[] } {
   const losses = signs.flatMap(({ loss }) => loss ?? []);
   const departures = signs.flatMap(({ departure }) => departure ?? []);
@@ -240,7 +253,7 @@ function lossesAndAbsences({ signs }: OutageGroup): { readonly losses: Diagnosed
   };
 }
 
-/** Makes one episode of the faults of each server and rule. */
+/** Returns one episode of the faults of each server and rule. */
 function asSightings(faults: ReadonlySet<Fault>): Episode[][] {
   const byRule = new Map<string, Fault[]>();
   for (const fault of faults) {
@@ -258,7 +271,7 @@ function asSightings(faults: ReadonlySet<Fault>): Episode[][] {
   );
 }
 
-/** Of two equal outages, the one with the more definite cause comes first. */
+/** Negative if `a` is worse. Of two equal outages, the one with the more definite cause comes first. */
 function compareIncidents(a: Explanation, b: Explanation): number {
   const rank = ({ findings: [cause] }: Explanation): number =>
     cause === undefined ? RULE_WEIGHTS.length : rankOf(cause);
@@ -266,8 +279,8 @@ function compareIncidents(a: Explanation, b: Explanation): number {
 }
 
 /**
- * ZooKeeper logs nothing when it's told to stop, so a shutdown shows only as peers that vanish just before all logs
- * end.
+ * Whether the incident may be a shutdown. ZooKeeper logs nothing when it's told to stop, so that shows only as peers
+ * that vanish just before all logs end.
  */
 function isShutdown({ group: { outages, signs }, findings: [cause] }: Explanation, endMs: number): boolean {
   const isAtEnd = outages.every(({ fromMs }) => endMs - fromMs < ABSENCE_MS_MIN);
@@ -277,7 +290,7 @@ function isShutdown({ group: { outages, signs }, findings: [cause] }: Explanatio
   return isAtEnd && losesLeader && (cause === undefined || STOP_IDS.includes(cause.id));
 }
 
-/** A server that failed to start and later ran doesn't explain what's wrong now. */
+/** Returns 0 for the best explanation. A server that failed to start and later ran doesn't explain what's wrong now. */
 function rankOf({ weight, isOver }: Finding): number {
   return weight === 'fatal' && isOver ? RULE_WEIGHTS.indexOf('likely') - 0.5 : RULE_WEIGHTS.indexOf(weight);
 }

@@ -2,18 +2,20 @@
 
 import { joinBursts, type RuleMatches } from '../rule-matches.ts';
 import { fillTemplate } from '../rules/match.ts';
-import { isOver, lengthMs, type Episode, type Fault } from './episodes.ts';
+import { formatLogSecond, type LogTimeline } from '../timeline.ts';
+import { isOver, lengthMs, logsInfo, recoveryMs, type Episode, type Fault } from './episodes.ts';
 import { knownBugInRelease, occurrencesText, type Finding } from './finding.ts';
 import { showsHarm } from './harm.ts';
 
 const EVIDENCE_MAX = 4;
-const ADD_LOGS_ADVICE = "Add the other servers' logs. They show what happened at the other end of the connection.";
+export const ADD_LOGS_ADVICE =
+  "Add the other servers' logs. They show what happened at the other end of the connection.";
 
-/** If some of a rule's entries are `involved` in the outage, its finding quotes only those. */
+/** Returns a finding for each rule. If some of its entries are `involved` in the outage, it quotes only those. */
 export function ruleFindings(
   sightings: readonly (readonly Episode[])[],
   involved: ReadonlySet<Fault>,
-  lacksLogs: boolean,
+  timeline: LogTimeline,
 ): Finding[] {
   const byRule = new Map<string, Episode[]>();
   const isInvolved = ({ bursts }: Episode): boolean => bursts.some((burst) => involved.has(burst));
@@ -32,11 +34,11 @@ export function ruleFindings(
 
   return [...byRule.values()].flatMap((all) => {
     all.sort((a, b) => Number(isOver(a)) - Number(isOver(b)) || a.quote.atMs - b.quote.atMs);
-    return findingOf(all, preferInvolved(all), lacksLogs);
+    return findingOf(all, preferInvolved(all), timeline);
   });
 }
 
-function findingOf(all: readonly Episode[], quoted: readonly Episode[], lacksLogs: boolean): Finding[] {
+function findingOf(all: readonly Episode[], quoted: readonly Episode[], timeline: LogTimeline): Finding[] {
   const [first] = quoted;
   if (first === undefined) return [];
 
@@ -51,19 +53,21 @@ function findingOf(all: readonly Episode[], quoted: readonly Episode[], lacksLog
 
   // Harmless entries about other servers or files would only make this one look worse.
   const count = rule.weight === 'harmless' ? repeats : all.reduce((sum, seen) => sum + seen.count, 0);
-  const needsLogs = lacksLogs && (rule.ends === 'following' || rule.ends === 'quorum');
+  const needsLogs = lacksLogs(timeline) && (rule.ends === 'following' || rule.ends === 'quorum');
+  const steps = [...(needsLogs ? [ADD_LOGS_ADVICE] : []), ...(rule.steps ?? []).map((step) => text(step))];
+  const advice = hasPassed(first) ? adviceAfterward(first, steps, timeline) : { summary: text(rule.why ?? ''), steps };
+
   return [
     {
       id: rule.id,
       weight: rule.weight,
-      title: text(rule.title),
-      summary: text(rule.why ?? ''),
+      title: titleOf(first),
+      ...advice,
       evidence: quoted.slice(0, EVIDENCE_MAX).map((seen) => ({
         server: seen.server.name,
-        text: evidenceText(text(rule.title, seen), seen, quoted.length),
+        text: evidenceText(titleOf(seen), seen, quoted.length),
         quotes: [seen.quote],
       })),
-      steps: [...(needsLogs ? [ADD_LOGS_ADVICE] : []), ...(rule.steps ?? []).map((step) => text(step))],
       scenario: rule.scenario ?? null,
       bug: knownBugInRelease(rule, server.release),
       release: server.release,
@@ -74,6 +78,40 @@ function findingOf(all: readonly Episode[], quoted: readonly Episode[], lacksLog
       lacksHarm: !all.some(({ bursts }) => bursts.some(showsHarm)),
     },
   ];
+}
+
+export function lacksLogs({ servers, members }: LogTimeline): boolean {
+  return servers.filter(({ role }) => role === 'server').length < Math.max(2, members.length);
+}
+
+/** Whether the problem has ended, and the log shows when. */
+function hasPassed(episode: Episode): boolean {
+  return episode.match.rule.pastTitle !== undefined && isOver(episode) && logsInfo(episode.server);
+}
+
+function titleOf(episode: Episode): string {
+  const { rule, groups } = episode.match;
+  const { title, pastTitle = title } = rule;
+  return fillTemplate(hasPassed(episode) ? pastTitle : title, groups, episode.server.subject);
+}
+
+/** Returns what to say about a problem that has ended. A rule's own texts assume that it hasn't. */
+function adviceAfterward(
+  episode: Episode,
+  steps: readonly string[],
+  timeline: LogTimeline,
+): Pick<Finding, 'summary' | 'steps'> {
+  const began = formatLogSecond(episode.firstMs, timeline);
+  const ended = formatLogSecond(recoveryMs(episode), timeline);
+  const lowercase = (step: string): string => step.charAt(0).toLowerCase() + step.slice(1);
+
+  return {
+    summary: `This began at ${began}, and had ended by ${ended}.`,
+    steps: [
+      "If that wasn't a planned start or restart, find out what changed at those times.",
+      ...steps.map((step, i) => (i === 0 ? `If it happens again, ${lowercase(step)}` : step)),
+    ],
+  };
 }
 
 function repeatsOf({ countsByText, text, count }: RuleMatches): number {

@@ -106,12 +106,12 @@ const FRAME =
   /(?:^|\s)(?:at [\w$./<>@-]+ ?\(|\.\.\. \d+ (?:more|common frames))|^\s*at(?: [\w$./]*)?$|^\d+\. .* @ 0x[\da-f]+/;
 const EXCEPTION =
   /(?:^\s*|Caused by: |Exception in thread ".{0,200}" |(?<=[\s\]:|!])(?=(?:[a-z]\w*\.){2}))((?:(?:[a-z]\w*\.)*[A-Z][\w$]*|java\.lang\.)(?:Exception|Error|Throwable)(?:\$\w+)?(?::.*|\s*$))/;
-/**
- * Lines to ignore: blank lines, horizontal rules, ellipses, the start script's banner, and the configuration that some
- * messages print.
- */
+/** Lines to ignore: blank lines, horizontal rules, ellipses, and the configuration that some messages print. */
 const FILLER =
-  /^[\s.…=_*#[\]-]*$|^(?:ZooKeeper )?JMX enabled by default|^Using config: |^\s*(?:server\.\d+|version|group\.\d+|weight\.\d+)=|^(?:log|text|java|bash|shell|console)$/;
+  /^[\s.…=_*#[\]-]*$|^\s*(?:server\.\d+|version|group\.\d+|weight\.\d+)=|^(?:log|text|java|bash|shell|console)$/;
+/** What the start script, nohup, the JVM, and the purge task print beside the log when all is well. */
+const CONSOLE_NOTICE =
+  /^(?:(?:ZooKeeper )?JMX enabled by default|Using config: |Starting zookeeper \.\.\. STARTED|nohup: (?:ignoring input|appending output|redirecting stderr)|(?:NOTE: )?Picked up \w*JAVA\w*_OPTIONS: |Removing file: )/;
 const LINES_PER_ENTRY_MAX = 40;
 
 function take(reading: ReaderState, text: string, origin: string | null): void {
@@ -140,7 +140,7 @@ function take(reading: ReaderState, text: string, origin: string | null): void {
     if (owner.exceptions.length === LINES_PER_ENTRY_MAX) owner.exceptions.pop();
     owner.exceptions.push(exception);
   } else if (line !== null) beginEntry(reading, line, text, origin);
-  else if (!FILLER.test(text)) takeText(reading, entry, text, origin, previous);
+  else if (!FILLER.test(text) && !CONSOLE_NOTICE.test(text)) takeText(reading, entry, text, origin, previous);
 }
 
 /** Takes a line that is neither the start of an entry nor part of a stack trace. */

@@ -76,6 +76,7 @@ const election: readonly LogRule[] = [
     when: /UnknownHostException|UnresolvedAddressException/,
     and: CHANNEL,
     title: "{who} can't resolve s{sid}'s host name ({address})",
+    pastTitle: "{who} couldn't resolve s{sid}'s host name ({address})",
     steps: [
       'Fix DNS or the server.{sid} line. On Kubernetes, the name exists only while the pod does, and the headless service needs publishNotReadyAddresses: true.',
     ],
@@ -86,6 +87,7 @@ const election: readonly LogRule[] = [
     canPass: true,
     when: /Failed to resolve address: (?<host>\S+)/,
     title: "{who} can't resolve the host name {host}",
+    pastTitle: "{who} couldn't resolve the host name {host}",
     steps: ['Fix DNS or the server.N line. On Kubernetes, the headless service needs publishNotReadyAddresses: true.'],
   },
   {
@@ -95,6 +97,7 @@ const election: readonly LogRule[] = [
     when: /NoRouteToHost|No route to host|(?:Network|Host) is (?:unreachable|down)/,
     and: CHANNEL,
     title: "{who} has no route to s{sid}'s election port ({address})",
+    pastTitle: "{who} had no route to s{sid}'s election port ({address})",
     why: 'That host is down, the address is out of date, or a firewall is rejecting the connection.',
     steps: ['Check the host and its firewall. The quorum and election ports must be open between all servers.'],
   },
@@ -105,6 +108,7 @@ const election: readonly LogRule[] = [
     when: /[Cc]onnect(?:ion)? timed out|Operation timed out/,
     and: CHANNEL,
     title: "{who} gets no answer from s{sid}'s election port ({address})",
+    pastTitle: "{who} got no answer from s{sid}'s election port ({address})",
     why: 'Either a firewall is dropping the packets, that host is down, or the address is wrong.',
     steps: [
       'Check the host, firewalls, and security groups. The quorum and election ports must be open between all servers.',
@@ -117,6 +121,7 @@ const election: readonly LogRule[] = [
     when: /Connection refused|ConnectException/,
     and: CHANNEL,
     title: "{who} can't reach s{sid} because nothing is listening at {address}",
+    pastTitle: "{who} couldn't reach s{sid} because nothing was listening at {address}",
     why: "Either s{sid} isn't running, it listens on a different address, or a firewall is rejecting the connection. This is normal while s{sid} starts.",
     steps: [
       "Check that s{sid} is running. If it isn't, its own log says why.",
@@ -130,6 +135,7 @@ const election: readonly LogRule[] = [
     canPass: true,
     when: CHANNEL,
     title: "{who} can't reach s{sid}'s election port ({address})",
+    pastTitle: "{who} couldn't reach s{sid}'s election port ({address})",
     steps: ['Check that s{sid} is running, and that its address and port are reachable from this server.'],
   },
   {
@@ -139,6 +145,7 @@ const election: readonly LogRule[] = [
     when: /UnknownHostException(?:: (?<host>[^\s:]+))?|UnresolvedAddressException/,
     and: /QuorumCnxManager|QuorumPeer\$QuorumServer/,
     title: "{who} can't resolve a peer's host name[[ ({host})]]",
+    pastTitle: "{who} couldn't resolve a peer's host name[[ ({host})]]",
     steps: [
       "Check the server.N lines and the peer's DNS record. On Kubernetes, the headless service needs publishNotReadyAddresses: true.",
     ],
@@ -150,6 +157,7 @@ const election: readonly LogRule[] = [
     when: /(?<error>Connection refused|[Cc]onnect(?:ion)? timed out|No route to host)/,
     and: /QuorumCnxManager\.(?:connectOne|initiateConnection)/,
     title: "{who} can't reach a peer's election port ({error})",
+    pastTitle: "{who} couldn't reach a peer's election port ({error})",
     steps: [
       'The line above this stack trace names the peer. Check that it is running, and that its server.N line is right.',
     ],
@@ -170,6 +178,7 @@ const election: readonly LogRule[] = [
     when: /^Notification time out: (?<ms>\d+)/,
     only: ({ ms }) => Number(ms) >= 25_600,
     title: '{who} is stuck in an election',
+    pastTitle: '{who} was stuck in an election',
     why: 'Its notification timeout has grown to {ms} ms, so it has gone a long time without a majority that agrees on a leader.',
     steps: [
       'Check that it can reach a majority. Those servers must be running, and the election ports must be open in both directions.',
@@ -237,6 +246,7 @@ const following: readonly LogRule[] = [
     and: TO_LEADER,
     derive: address,
     title: "{who} can't connect to the leader's quorum port[[ at {address}]][[ ({error})]]",
+    pastTitle: "{who} couldn't connect to the leader's quorum port[[ at {address}]][[ ({error})]]",
     why: 'A few failures are normal while a new leader opens the port. If they continue, the port is blocked or bound to another address.',
     steps: ["Check the leader's log and its quorum port, the first port in its server.N line."],
   },
@@ -331,6 +341,7 @@ const leading: readonly LogRule[] = [
     canPass: true,
     when: /Timeout while waiting for epoch from quorum/,
     title: '{who} wins the election, but no quorum reaches its quorum port within initLimit',
+    pastTitle: '{who} won the election, but no quorum reached its quorum port within initLimit',
     why: 'The election port works, because it received the votes.',
     steps: [
       "Check that the followers can reach its quorum port. That's the first port in its server.N line. The followers' logs say what went wrong.",
@@ -342,6 +353,7 @@ const leading: readonly LogRule[] = [
     canPass: true,
     when: /Timeout while waiting for epoch to be acked by quorum/,
     title: "{who} wins the election, but its followers don't ack the new epoch within initLimit",
+    pastTitle: "{who} won the election, but its followers didn't ack the new epoch within initLimit",
     why: 'Its quorum port works, because it proposes an epoch only after a quorum has connected. Each follower saves that epoch before it acks.',
     steps: [
       "Look for slow disks, pauses, or large data in the followers' logs. If they only need more time, raise initLimit.",
@@ -354,6 +366,7 @@ const leading: readonly LogRule[] = [
     isInfo: true,
     when: /Timeout while waiting for NEWLEADER to be acked|Waiting for a quorum of followers, only synced with|Perhaps the initTicks need to be increased/,
     title: "{who} steps down because its followers don't finish synchronizing within initLimit",
+    pastTitle: "{who} stepped down because its followers didn't finish synchronizing within initLimit",
     steps: ["Raise initLimit if the snapshot is large, and check the followers' logs."],
   },
   {
@@ -375,6 +388,7 @@ const leading: readonly LogRule[] = [
     canPass: true,
     when: /Follower is ahead of the leader \(has a later activated configuration\)/,
     title: '{who} turns away a follower whose configuration has a higher version',
+    pastTitle: '{who} turned away a follower whose configuration had a higher version',
     why: 'The leader closes only that connection, and keeps leading if the others are a quorum.',
     steps: ["If this repeats, compare the servers' dynamic configuration files. Each file's name ends in its version."],
   },
@@ -384,6 +398,7 @@ const leading: readonly LogRule[] = [
     canPass: true,
     when: /Follower is ahead of the leader(?! \(has a later)/,
     title: "{who} can't lead because a follower has newer data",
+    pastTitle: "{who} couldn't lead because a follower had newer data",
     steps: ['If this repeats, back up the data directories and compare them with `zablab inspect`.'],
   },
   {

@@ -56,6 +56,7 @@ export const REQUEST_RULES: readonly LogRule[] = [
     when: NOT_RUNNING,
     only: (_, { isStandalone }) => isStandalone,
     title: "{who} turns clients away because it isn't running yet, or no longer",
+    pastTitle: "{who} turned clients away because it wasn't running yet, or no longer",
     why: 'A standalone server accepts sessions from when it has loaded its data until it shuts down.',
     steps: ['Look for an earlier error in its log. If there is none, it may still be loading a large snapshot.'],
   },
@@ -66,6 +67,7 @@ export const REQUEST_RULES: readonly LogRule[] = [
     canPass: true,
     when: NOT_RUNNING,
     title: "{who} turns clients away because it isn't in a quorum",
+    pastTitle: "{who} turned clients away because it wasn't in a quorum",
     why: 'A server accepts sessions only after it has loaded its data and joined a leader.',
     steps: [
       "Find out why there's no quorum. Check that a majority of the servers are running and can reach each other, and read their logs.",
@@ -125,7 +127,7 @@ export const REQUEST_RULES: readonly LogRule[] = [
     why: 'Heartbeats stop if the client exits without closing its session, if the network fails, or if either side is paused. Closing a session deletes its ephemeral znodes.',
     steps: [
       'Check that client. Its own log and its GC log show whether it paused.',
-      "If several sessions expired together, or this log had been silent for longer than the timeout, check the server's machine for a pause first.",
+      "If it kept running, check the path to the server, including any proxy, and whether the server's machine paused.",
     ],
     scenario: 'basics/session-expiry',
   },

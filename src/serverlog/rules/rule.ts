@@ -88,6 +88,8 @@ export interface LogRule {
   readonly isStall?: boolean;
   /** Empty if the entry isn't worth showing. */
   readonly title: string;
+  /** For a problem that can pass, the title once it has. */
+  readonly pastTitle?: string;
   readonly why?: string;
   readonly steps?: readonly string[];
   /** Built-in scenario that shows the same failure. */

@@ -154,6 +154,7 @@ export const SECURITY_RULES: readonly LogRule[] = [
     canPass: true,
     when: /SASL configuration failed[^]*Will continue connection/,
     title: "{who} can't log in with its JAAS configuration and continues without SASL",
+    pastTitle: "{who} couldn't log in with its JAAS configuration and continued without SASL",
     why: 'That matters only if ZooKeeper or its ACLs require SASL.',
     steps: ['Add a working Client section to the JAAS file, or set -Dzookeeper.sasl.client=false.'],
   },
