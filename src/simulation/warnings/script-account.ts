@@ -14,14 +14,12 @@ import type { CaughtNote } from '../../kernel/network-note.ts';
 import type { World } from '../../kernel/world.ts';
 import { followIdlePeriods, type IdlePeriods } from '../../measurements/idle-periods.ts';
 import { endingOf } from '../../measurements/requests.ts';
-import { parseCondition } from '../../scenario/condition.ts';
 import type { Scenario, ScriptLine } from '../../scenario/parse-scenario.ts';
 import { valueAt } from '../../scenario/yaml-text.ts';
 import { sourceLineText } from '../../text/narration/programs.ts';
 import { isSequence } from '../../zookeeper/client/sequence.ts';
 import { SNAPSHOT } from '../../zookeeper/zab/thread-kinds.ts';
-import { isServingCondition } from '../conditions/evaluate-condition.ts';
-import { nodesInCondition, scriptStateOf, type ScriptState } from '../driver.ts';
+import { scriptStateOf, type ScriptState } from '../driver.ts';
 import type { ExpectationState } from '../outcome.ts';
 import { editsVoters } from '../scenario-members.ts';
 import { followTimingGaps, NO_TIMING_GAPS, type TimingGaps } from '../timing-gaps.ts';
@@ -38,14 +36,8 @@ import {
 import { copiedFaultWarning } from './copied-fault.ts';
 import { deposedServerWarning } from './deposed-servers.ts';
 import { earlierExpiryWarning } from './earlier-expiry.ts';
-import {
-  checkEarlyFault,
-  isInMinority,
-  listNewcomers,
-  waitForClients,
-  type EnteredLine,
-  type Newcomer,
-} from './early-faults.ts';
+import { checkEarlyFault, listNewcomers, waitForClients, type EnteredLine, type Newcomer } from './early-faults.ts';
+import { idleWaitWarning } from './idle-waits.ts';
 import { strangersWarning, unmodeledBugWarning } from './member-warnings.ts';
 import { misreadValues } from './misread-values.ts';
 import { followMoveLines, followMoves, type PendingMove } from './missed-moves.ts';
@@ -61,7 +53,6 @@ import { releaseDifferenceWarning } from './release-differences.ts';
 import { findSettingCause, followOversizedSessions } from './setting-causes.ts';
 import { isTimeoutSign, shortChaosWarning } from './short-chaos.ts';
 import { silentHostWarning } from './silent-hosts.ts';
-import { adviseWaitForStop } from './stop-advice.ts';
 import { explainUnmatchable } from './unmatchable-faults.ts';
 import { followTerms, openTerms, type UnmatchedTerm } from './unmatched-terms.ts';
 import { lineBefore, NO_PLACE, type RunWarning } from './warning.ts';
@@ -162,7 +153,7 @@ export function makeScriptAccount(scenario: Scenario): ScriptAccount {
   };
 }
 
-/** Call this before the expectations see the event, because they forget a call once it has returned. */
+/** Records the latest event. Call it before the expectations see it, because they forget a call once it has returned. */
 export function updateAccount({ account, calls }: ExpectationState, scenario: Scenario, ensemble: Ensemble): void {
   const { world } = ensemble;
   const { record } = world;
@@ -242,7 +233,7 @@ export function warn(account: ScriptAccount, warning: RunWarning | null): void {
   }
 }
 
-/** A line in a `repeat`, or a group's, gets one warning of each kind. */
+/** Whether two warnings count as one. A line in a `repeat`, or a group's, gets one of each kind. */
 export function isRepeat(a: RunWarning, b: RunWarning): boolean {
   // After the first difference, a release's run would be another one.
   if (a.kind === 'releases-differ') return b.kind === a.kind;
@@ -291,7 +282,10 @@ function onDriverEvent(account: ScriptAccount, scenario: Scenario, ensemble: Ens
   const early = checkEarlyFault(scenario, ensemble, account.newcomers, current);
   account.newcomers = early.newcomers;
   warn(account, early.warning);
-  const problem = findIdleLine(scenario, ensemble, current, previous?.at === world.now ? previous : null);
+
+  const before = previous?.at === world.now ? previous : null;
+  if (before !== null) warn(account, idleWaitWarning(scenario, ensemble, current, before));
+  const problem = findIdleLine(ensemble, current, before);
   if (problem !== null) {
     warn(account, { kind: 'no-effect', text: `"${current.line.text}" ${problem}`, place: current.line.place });
   } else if (isRedundant(current)) {
@@ -326,7 +320,10 @@ function onWorkload(account: ScriptAccount, current: EnteredLine): void {
   warn(account, { kind: 'no-effect', text, place: replaced.line.place });
 }
 
-/** `hardware.data` comes without the transactions that wrote it. A wiped or added server needs a snapshot in any case. */
+/**
+ * Returns a warning if a server needs a snapshot only because `hardware.data` comes without the transactions that wrote
+ * it. A wiped or added server needs one in any case.
+ */
 function noHistoryWarning(
   { document, lines, placeOf }: Scenario,
   plan: Extract<EventNote, { type: 'sync-plan' }>,
@@ -339,8 +336,8 @@ function noHistoryWarning(
 }
 
 /**
- * Without this, a workload that runs through a periodic snapshot would seem to show that the size of the data doesn't
- * matter.
+ * Returns a warning that snapshots don't slow the log. Without it, a workload that runs through a periodic snapshot
+ * would seem to show that the size of the data doesn't matter.
  */
 function sharedDiskWarning({ document, placeOf }: Scenario): RunWarning | null {
   if (document.hardware?.data === undefined) return null;
@@ -356,12 +353,7 @@ function isRedundant({ acted }: EnteredLine): boolean {
  * Says why the line that has just ended did nothing. `before` is the last line that acted, unless time has passed
  * since.
  */
-function findIdleLine(
-  scenario: Scenario,
-  ensemble: Ensemble,
-  current: EnteredLine,
-  before: EnteredLine | null,
-): string | null {
+function findIdleLine(ensemble: Ensemble, current: EnteredLine, before: EnteredLine | null): string | null {
   const { line, acted } = current;
   const nodesOf = (notes: readonly ActionNote[]): number[] =>
     affectedNodes(
@@ -374,34 +366,12 @@ function findIdleLine(
     return `changed nothing, because that was already the case${names.length === 0 ? '' : ` for ${joinFirstFew(names)}`}`;
   }
 
-  if (before === null) return null;
+  if (before === null || ENDED_FAULTS[line.verb]?.includes(before.line.verb) !== true) return null;
+
   const hit = nodesOf(before.acted);
-  if (ENDED_FAULTS[line.verb]?.includes(before.line.verb) === true) {
-    const freed = nodesOf(acted);
-    const isEnded = freed.length === 0 || hit.every((node) => freed.includes(node));
-    return isEnded ? `ended "${before.line.text}" before any time had passed. Put a "wait" between them` : null;
-  }
-
-  const condition = line.verb === 'until' ? parseCondition(line.value) : null;
-  if (
-    condition === null ||
-    !isServingCondition(condition) ||
-    !['stop', 'pause', 'isolate', 'partition'].includes(before.line.verb)
-  ) {
-    return null;
-  }
-
-  const servers = nodesInCondition(ensemble, condition, scriptStateOf(ensemble.world).bindings);
-  const isHit = (node: number): boolean =>
-    before.line.verb === 'stop' || before.line.verb === 'pause' ? hit.includes(node) : isInMinority(ensemble, node);
-  if (!servers.some(isHit)) return null;
-
-  const advice =
-    before.line.verb === 'stop' && condition.is !== 'leader-elected'
-      ? adviseWaitForStop(scenario, ensemble, before.line)
-      : 'Wait for the change instead, as in "until: new leader"';
-
-  return `didn't wait, because it still held right after "${before.line.text}". ${advice}`;
+  const freed = nodesOf(acted);
+  const isEnded = freed.length === 0 || hit.every((node) => freed.includes(node));
+  return isEnded ? `ended "${before.line.text}" before any time had passed. Put a "wait" between them` : null;
 }
 
 function onReply(
@@ -445,7 +415,7 @@ function onReply(
   });
 }
 
-/** A workload's errors are results, so only those that a setting causes get a warning. */
+/** Warns about a workload's error if a setting causes it. Its other errors are results. */
 function onBackgroundReply(
   account: ScriptAccount,
   world: World,
@@ -484,7 +454,7 @@ export function armRule(account: ArmedRules, world: World, action: Action, line:
   ];
 }
 
-/** Nobody wrote a hunt's lines, so they need no advice. */
+/** Records the packets that a fault almost matched. Nobody wrote a hunt's lines, so they need no advice. */
 function followNearMisses(account: ArmedRules, world: World): void {
   account.unfired = account.unfired.map((rule) => {
     const { action, line, isCleared } = rule;
